@@ -58,6 +58,7 @@ type options struct {
 	bins   []string
 	json   bool
 	forms  bool
+	growth bool
 }
 
 func bench(ctx context.Context, args []string, stdout, stderr io.Writer) error {
@@ -76,6 +77,7 @@ func bench(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		return nil
 	})
 	flags.BoolVar(&o.forms, "forms", false, "only compare the forms of logs, and other tools")
+	flags.BoolVar(&o.growth, "growth", false, "only compare the cost of -size with that of a tenth of the lines, groups and files")
 	flags.BoolVar(&o.json, "json", false, "print JSON instead of Markdown")
 	if err := flags.Parse(args); err != nil {
 		return err
@@ -104,6 +106,24 @@ func bench(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	if load, err := os.ReadFile("/proc/loadavg"); err == nil {
 		r.Load, _, _ = strings.Cut(string(load), " ")
 	}
+	if o.growth {
+		r.Growth, err = measureGrowth(ctx, o, dir, stderr)
+	} else {
+		err = r.measureSpeed(ctx, o, dir, stderr)
+	}
+	if err != nil {
+		return err
+	}
+	if o.json {
+		enc := json.NewEncoder(stdout)
+		enc.SetIndent("", "  ")
+		return enc.Encode(r)
+	}
+	return r.markdown(stdout)
+}
+
+// measureSpeed compares analyze with other tools, and the forms of logs with each other.
+func (r *result) measureSpeed(ctx context.Context, o options, dir string, stderr io.Writer) (err error) {
 	for _, form := range []loggen.Form{loggen.Events, loggen.ReadyLoop} {
 		if o.forms {
 			break
@@ -117,15 +137,8 @@ func bench(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	if r.Compared, err = compareForms(ctx, o, dir, stderr); err != nil {
 		return err
 	}
-	if r.Tools, r.Missing, err = compareTools(ctx, o, dir, stderr); err != nil {
-		return err
-	}
-	if o.json {
-		enc := json.NewEncoder(stdout)
-		enc.SetIndent("", "  ")
-		return enc.Encode(r)
-	}
-	return r.markdown(stdout)
+	r.Tools, r.Missing, err = compareTools(ctx, o, dir, stderr)
+	return err
 }
 
 // parseSize reads 500MB, 2GB, 64MiB or a number of bytes.

@@ -19,6 +19,7 @@ type result struct {
 	Forms      []formResult `json:"forms"`
 	Compared   []formSpeed  `json:"compared"`
 	Tools      []toolSpeed  `json:"tools"`
+	Growth     []growth     `json:"growth,omitempty"`
 	Missing    []string     `json:"missing_tools,omitempty"`
 }
 
@@ -116,7 +117,7 @@ func (r *result) markdown(w io.Writer) error {
 	if r.Load != "" {
 		fmt.Fprintf(&b, ", load %s before the first run", r.Load)
 	}
-	fmt.Fprintf(&b, ".\nMedians of %d runs, the commands in turn, after a run that warms up. MB is 10^6 bytes.\n", r.Runs)
+	fmt.Fprintf(&b, ".\nMedians of %d runs, the commands in turn. MB is 10^6 bytes.\n", r.Runs)
 	if r.Processors < 2 {
 		b.WriteString("There is one processor: the figures for two cores show the cost of two threads on it.\n")
 	}
@@ -153,6 +154,7 @@ func (r *result) markdown(w io.Writer) error {
 			fmt.Fprintf(&b, "\nNote: %s.\n", strings.Join(m.Notes, "; "))
 		}
 	}
+	growths(&b, r.Growth)
 	speeds(&b, r.Compared)
 	beside(&b, r.Tools, r.Missing)
 	_, err := w.Write(b.Bytes())

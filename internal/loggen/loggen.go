@@ -32,11 +32,13 @@ const (
 	EtcdDebug
 	Consul
 	NATS
+	EtcdPeerDown // a fourth member does not answer
 )
 
 var formNames = [...]string{
 	Events: "events JSON", ReadyLoop: "Ready-loop text", UnknownPrefix: "Ready-loop text, unknown prefix",
 	EtcdInfo: "etcd JSON, info", EtcdDebug: "etcd JSON, debug", Consul: "Consul text", NATS: "NATS text",
+	EtcdPeerDown: "etcd JSON with a dead peer",
 }
 
 // String names the form as reports do.

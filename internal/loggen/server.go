@@ -14,10 +14,11 @@ type server struct {
 }
 
 var servers = map[Form]*server{
-	EtcdInfo:  {layout: "2006-01-02T15:04:05.000000Z", start: etcdStart, lines: etcdInfo},
-	EtcdDebug: {layout: "2006-01-02T15:04:05.000000Z", start: etcdStart, lines: etcdDebug},
-	Consul:    {layout: "2006-01-02T15:04:05.000Z", start: consulStart, lines: consulLines},
-	NATS:      {layout: "2006/01/02 15:04:05.000000", start: natsStart, lines: natsLines},
+	EtcdInfo:     {layout: "2006-01-02T15:04:05.000000Z", start: etcdStart, lines: etcdInfo},
+	EtcdDebug:    {layout: "2006-01-02T15:04:05.000000Z", start: etcdStart, lines: etcdDebug},
+	Consul:       {layout: "2006-01-02T15:04:05.000Z", start: consulStart, lines: consulLines},
+	NATS:         {layout: "2006/01/02 15:04:05.000000", start: natsStart, lines: natsLines},
+	EtcdPeerDown: {layout: "2006-01-02T15:04:05.000000Z", start: etcdStart, lines: etcdPeerDown},
 }
 
 var etcdStart = []string{
@@ -45,6 +46,11 @@ var etcdDebug = append([]string{
 	`{"level":"debug","ts":"%t","caller":"etcdserver/server.go:1855","msg":"Applying entry","index":%i,"term":2,"type":"EntryNormal"}`,
 	`{"level":"debug","ts":"%t","caller":"etcdserver/server.go:1914","msg":"apply entry normal","consistent-index":%i,"entry-index":%i,"should-applyV3":true}`,
 	`{"level":"debug","ts":"%t","caller":"etcdhttp/metrics.go:86","msg":"/health OK","status-code":200}`,
+}, etcdInfo...)
+
+var etcdPeerDown = append([]string{
+	`{"level":"warn","ts":"%t","caller":"rafthttp/probing_status.go:68","msg":"prober detected unhealthy status","round-tripper-name":"ROUND_TRIPPER_RAFT_MESSAGE","remote-peer-id":"8211f1d0f64f3264","rtt":"%n.3µs","error":"dial tcp 10.0.0.4:2380: connect: connection refused"}`,
+	`{"level":"warn","ts":"%t","caller":"etcdserver/cluster_util.go:294","msg":"failed to reach the peer URL","address":"https://10.0.0.4:2380/version","remote-member-id":"8211f1d0f64f3264","error":"read tcp 10.0.0.%m:%p->10.0.0.4:2380: i/o timeout"}`,
 }, etcdInfo...)
 
 var consulStart = []string{
