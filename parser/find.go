@@ -133,8 +133,11 @@ func parted(before []byte, a prefix) bool {
 	if len(before)-len(t) > 1 || before[len(before)-1] == '\t' || bytes.IndexByte([]byte(":|]>)}-=\"'"), t[len(t)-1]) >= 0 {
 		return a.time != raftdiag.NoStamp || a.level != raftdiag.UnknownLevel || bytes.Count(t, []byte(" ")) < 8
 	}
-	return a.stamp.to >= len(t) || bytes.Count(t, []byte(" ")) < 2
+	return a.stamp.to >= len(t) || bytes.Count(t, []byte(" ")) < 2 && !negations[string(bytes.ToLower(t[bytes.LastIndexByte(t, ' ')+1:]))]
 }
+
+// negations turn the meaning of the words behind them: "failed to send", "not elected".
+var negations = map[string]bool{"to": true, "not": true, "no": true, "never": true, "cannot": true, "can't": true, "couldn't": true, "failed": true}
 
 // loggerBefore is the word with a colon that stands in front of a message.
 func loggerBefore(s []byte) []byte {

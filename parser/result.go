@@ -189,8 +189,8 @@ func (r *Result) conclude(all []*source, cancelled bool) {
 	for _, s := range all {
 		r.Inputs = append(r.Inputs, r.input(s, cancelled))
 	}
-	for _, s := range all {
-		r.note(s)
+	for i, s := range all {
+		r.note(s, r.Inputs[i])
 	}
 	r.overlaps(all)
 }
@@ -325,12 +325,11 @@ func (s *source) format() string {
 }
 
 // note says what is unclear about a source.
-func (r *Result) note(s *source) {
+func (r *Result) note(s *source, in raftdiag.Input) {
 	res := r.streams[s]
 	if res == nil || s.events == 0 {
 		return
 	}
-	in := r.Inputs[slices.IndexFunc(r.Inputs, func(in raftdiag.Input) bool { return in.Source == s.name })]
 	add := func(format string, args ...any) { r.Notes = append(r.Notes, fmt.Sprintf(format, args...)) }
 	if s.ownLines > 0 {
 		r.Notes = append(r.Notes, s.ownNote())
@@ -483,7 +482,7 @@ func (r *Result) overlaps(all []*source) {
 				near = b
 			}
 		}
-		if !alone || len(list) == 2 && i == 1 {
+		if !alone || i == 1 && told > 0 { // the first note names the first two
 			continue
 		}
 		if told++; told > 5 {

@@ -220,7 +220,7 @@ func (o *ownText) messageEvent(m messageName, e *raftdiag.Event, row *int, more 
 	}
 	kind := raftdiag.NoKind
 	switch {
-	case s.has(fails) && !s.has(incoming) && !m.answer:
+	case s.has(fails) && !s.has(incoming) && (!m.answer || s.said[fails] < s.said[outgoing] && s.said[outgoing] <= s.said[fails]+2):
 		return false // it did not leave: see failure
 	case m.of == raftdiag.MsgProp && (m.answer || s.has(refusing)):
 		return false // whether a proposal was taken the client's line tells

@@ -190,7 +190,7 @@ func (o *ownText) fact(m messageName, said bool, e *raftdiag.Event, row *int, mo
 	}
 	starts, stops, applies, asks, appends := false, false, false, false, false
 	for i := range o.small {
-		if o.tokens[o.small[i].token].isKey {
+		if t := o.small[i].token; o.tokens[t].isKey && !o.tells(t) {
 			continue
 		}
 		switch w := o.said(i); w {

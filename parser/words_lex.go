@@ -14,8 +14,8 @@ type token struct {
 	from, to int  // its small words
 }
 
-// mostTokens is how much of a line is read by its words.
-const mostTokens = 192
+// mostTokens is how much of a message is read by its words: a list of a thousand entries.
+const mostTokens = 1 << 14
 
 // lex cuts a text into tokens, and its words into small words in lower case:
 // AppendEntriesRequest, append_entries_request and "append entries request" are

@@ -47,8 +47,9 @@ type openText struct {
 	lines int
 }
 
-// mostOwnParts is how many lines a message's fields may take.
-const mostOwnParts = 400
+// mostOpenText is how many bytes a message over several lines may have: an append
+// that catches a follower up lists many entries.
+const mostOpenText = 256 << 10
 
 // speaks reports whether the log speaks of Raft in words of its own: something
 // in it is said of nothing else, and no dialect knows most of it.
@@ -116,7 +117,7 @@ func (r *resolver) owns(w *writer, it *item) {
 func (r *resolver) goesOn(w *writer, o *openText, text string) {
 	o.text = append(append(o.text, ' '), text...)
 	o.depth += balance([]byte(text))
-	if o.lines++; o.depth <= 0 || o.lines > mostOwnParts || len(o.text) > 1<<14 {
+	if o.lines++; o.depth <= 0 || len(o.text) > mostOpenText {
 		r.endText(w, o)
 	}
 }
@@ -150,7 +151,10 @@ func (r *resolver) endText(w *writer, o *openText) {
 		e.Node = was.Node
 	}
 	o.it.ev, o.it.row = e, int64(row&^textOpen)|o.it.row&raftNamed
-	r.said1(w, &o.it)
+	read := r.src.ownLines
+	if r.said1(w, &o.it); r.src.ownLines > read {
+		r.src.ownLines += int64(o.lines)
+	}
 }
 
 func (r *resolver) reads1(text []byte, e *raftdiag.Event, more *[]item) (int, bool) {
@@ -440,7 +444,7 @@ func (r *resolver) placeOwn(w *writer, it *item) {
 }
 
 // ownShown is how many lines of a log are shown with what was understood.
-const ownShown = 4
+const ownShown = 3
 
 // tellOwn keeps count of the lines that were read by their words, and a few of
 // different sorts.
@@ -474,7 +478,7 @@ func (s *source) ownNote() string {
 		return s.restored.ownNote
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s is read by its words, since no known program writes so: %d of %s", s.name, s.ownLines, count(s.lines, "line"))
+	fmt.Fprintf(&b, "%s is read by its words: %d of %s", s.name, s.ownLines, count(s.lines, "line"))
 	for i, o := range s.owned {
 		if i == 0 {
 			b.WriteString("; for example ")
@@ -483,7 +487,7 @@ func (s *source) ownNote() string {
 		}
 		fmt.Fprintf(&b, "line %d as %q", o.line, o.says)
 	}
-	b.WriteString(" (hint: raftdiag formats learn makes a format file of it, which reads it exactly)")
+	b.WriteString(" (hint: raftdiag formats learn drafts an exact format)")
 	return b.String()
 }
 

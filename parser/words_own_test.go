@@ -71,6 +71,11 @@ func TestOwnWords(t *testing.T) {
 		{"S1 commitIndex 5 -> 7 (entry term=2)", "node 1 entry Term:2 Index:7"},
 		{"S3 got AppendEntries from S1: term=4 prevLogIndex=7 prevLogTerm=2 entries=0", "node 3 received 1->3 MsgApp Term:4 Log:2/7"},
 		{"S2 command refused: not the leader, commitIndex=7", `node 2 proposal_dropped Text:"not the leader, commitIndex=7"`},
+		{"S2 command refused: store: no space left, commitIndex=7", `node 2 proposal_dropped Text:"store: no space left, commitIndex=7"`},
+		{"Server 2 started: currentTerm=4, lastLogIndex=7", "node 2 boot Term:4 Last:7"},
+		{"S2 failed to send AppendEntriesResponse to 3: queue full", `node 2 send_failed 2->3 MsgAppResp Peer:3 "queue full"`},
+		{"S1 becomes leader, currentTerm=4\nFailed to send HeartbeatRequest to 3: refused", `node 1 send_failed ?->3 MsgHeartbeat Peer:3 "refused"`},
+		{"[node 2] recv from 1: AppendEntries {\n  term: 4,\n  entries: [\n" + strings.Repeat("    Entry {\n      term: 4,\n    },\n", 900) + "  ],\n}", "node 2 received 1->2 MsgApp Term:4 Entries:900 EntryTerm:4"},
 		{"apply error: server 4 apply out of order 92", `node 4 rule_broken Index:92 Text:"applied-out-of-order"`},
 		{"apply error: commit index=2 server=1 102 != server=3 103", `node 1 rule_broken Index:2 Peer:3 Text:"committed-conflict"`},
 	} {

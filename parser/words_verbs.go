@@ -204,10 +204,13 @@ func (o *ownText) moods(m messageName, named bool) (s sentenceMood) {
 	return s
 }
 
-// tells reports whether a sentence, and no value, follows the colon behind a token:
-// "command refused: not the leader".
+// tells reports whether a sentence or fields, and no value, follow the colon behind a token:
+// "command refused: not the leader", "started: term=1".
 func (o *ownText) tells(i int) bool {
-	return i+3 < len(o.tokens) && o.tokens[i+1].kind == ':' && o.tokens[i+2].kind == 'w' && o.tokens[i+3].kind == 'w' && !o.tokens[i+2].isKey && !o.tokens[i+3].isKey
+	if i+3 >= len(o.tokens) || o.tokens[i+1].kind != ':' || o.tokens[i+2].kind != 'w' {
+		return false
+	}
+	return o.tokens[i+2].isKey || o.tokens[i+3].kind == 'w' && !o.tokens[i+3].isKey
 }
 
 func (s *sentenceMood) has(m mood) bool { return s.said[m] > 0 }

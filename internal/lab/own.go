@@ -118,3 +118,40 @@ func (p *ownPrinter) since(e *raftdiag.Event) time.Duration {
 	p.now = max(p.now, time.Duration(e.Time-begin))
 	return p.now
 }
+
+// ownStyles compares the logs that are read by their words with the same runs in a known format.
+func (t *Tally) ownStyles() Table {
+	x := Table{Title: "Programs with their own log lines",
+		Note: "Runs with an impact whose failure point is right in a known format, read without configuration. Another point: it is true of the logged lines, and is not the injected one.",
+		Head: []string{"style", "runs", "point right", "another point", "undecided", "nothing found", "wrong confirmed"}}
+	exact := map[string]bool{}
+	for _, m := range t.Marks {
+		if m.Tool == "raftdiag" && m.Damage == "none" && hurt(m) && develops(m) && m.Grade <= Near {
+			exact[m.Plan] = true
+		}
+	}
+	for _, style := range ownStyles {
+		var n, right, other, open, quiet, wrong int
+		for _, m := range t.Marks {
+			if m.Tool != "raftdiag" || m.Damage != style.name || !exact[m.Plan] {
+				continue
+			}
+			switch n++; {
+			case m.Grade == Wrong:
+				wrong++
+			case m.Grade == Right, m.Grade == Near && m.Rank == 1:
+				right++
+			case m.Point != "":
+				other++
+			case slices.Contains(calm, raftdiag.RunVerdict(m.Verdict)):
+				quiet++
+			default:
+				open++
+			}
+		}
+		if n > 0 {
+			x.row(style.name, n, share(right, n), share(other, n), share(open, n), share(quiet, n), wrong)
+		}
+	}
+	return x
+}
