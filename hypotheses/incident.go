@@ -68,6 +68,7 @@ type incident struct {
 	outs     []*span             // outages that touch it
 	last     bool                // nothing follows it
 	question bool                // its lines name no cause for sure: what they fit is asked
+	sleepers []*member           // voters that stood still; nil until it was observed
 	seen     map[sighted][]*fact // what was observed
 }
 

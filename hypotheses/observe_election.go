@@ -65,8 +65,8 @@ func seeNoLeader(c *incident, m *member) []*fact {
 		calls = nil
 	}
 	calls = append(calls, c.own(m, func(f *fact) bool { return f.sign == raftdiag.QuorumLost && !c.left[f] && !c.foundSoon(f) })...)
-	for _, f := range c.events {
-		if f.by == m && barren(f) {
+	for _, f := range between(c.said[m.no], c.from-c.times(around), c.to+c.times(around)) {
+		if barren(f) {
 			return append(calls, f)
 		}
 	}

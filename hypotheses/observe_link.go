@@ -31,12 +31,13 @@ var (
 	findsAgain      = &observation{"it loses the leader and finds it again, and the others do not", seeFindingAgain}
 	badTLS          = identity("certificates do not agree", raftdiag.TLSExpired, raftdiag.TLSAuthority, raftdiag.TLSHost, raftdiag.TLSOther)
 	failsHandshakes = &observation{"TLS handshakes with it fail, of peers or of clients", func(c *incident, m *member) []*fact {
-		if slices.ContainsFunc(c.troubles, func(f *fact) bool {
+		own := c.own(m, func(f *fact) bool { return f.what() == raftdiag.AnyCaller })
+		if len(own) > 0 && slices.ContainsFunc(c.troubles, func(f *fact) bool {
 			return isLink[f.sign] && f.has(raftdiag.Refused, raftdiag.TimedOut, raftdiag.NoRoute, raftdiag.NameUnknown)
 		}) {
 			return nil // the links to peers fail before any handshake
 		}
-		return c.own(m, func(f *fact) bool { return f.what() == raftdiag.AnyCaller })
+		return own
 	}}
 	badCluster   = identity("the ids of the clusters differ", raftdiag.ClusterMismatch)
 	noAddress    = identity("no address is known for it", raftdiag.AddressUnknown)
@@ -70,9 +71,15 @@ func (c *incident) identity(m *member, troubles ...raftdiag.Trouble) []*fact {
 // seeLeadingBack finds that a node that cannot reach a member refuses a connection of
 // its own: it talks to itself at the member's address.
 func seeLeadingBack(c *incident, m *member) []*fact {
-	own := filter(c.troubles, func(f *fact) bool { return isRefusal[f.sign] && f.trouble == raftdiag.PeerMismatch && f.of == f.by })
-	return filter(own, func(f *fact) bool {
-		return slices.ContainsFunc(c.about(m, signs(linkSigns...)), func(x *fact) bool { return x.by == f.by })
+	misses := map[*member]bool{}
+	for _, f := range c.about(m, signs(linkSigns...)) {
+		misses[f.by] = true
+	}
+	if len(misses) == 0 {
+		return nil
+	}
+	return filter(c.troubles, func(f *fact) bool {
+		return isRefusal[f.sign] && f.trouble == raftdiag.PeerMismatch && f.of == f.by && misses[f.by]
 	})
 }
 
@@ -217,7 +224,7 @@ func seeHalfAnswered(c *incident, m *member) []*fact {
 }
 
 func seeIgnored(c *incident, m *member) []*fact {
-	return filter(c.troubles, func(f *fact) bool { return f.sign == raftdiag.VoteIgnored && f.of == m && m != nil })
+	return filter(c.cases[m], func(f *fact) bool { return f.sign == raftdiag.VoteIgnored && f.of == m && m != nil })
 }
 
 func seeLateAnswers(c *incident, m *member) []*fact {

@@ -167,22 +167,12 @@ func seeSleep(c *incident, m *member) []*fact {
 // seeOthersSleep finds that nobody leads, and the logs of the others do not say
 // so: they are away, not this member.
 func seeOthersSleep(c *incident, m *member) []*fact {
-	var first []*fact
-	n := 0
 	voters, size := c.voters("")
-	for _, o := range voters {
-		if o == m || !o.logged() {
-			continue
-		}
-		if list := c.observe(sleeps, o); len(list) > 0 {
-			n++
-			if first == nil {
-				first = list
-			}
-		}
+	if c.sleepers == nil {
+		c.sleepers = append([]*member{}, filter(voters, func(o *member) bool { return o.logged() && len(c.observe(sleeps, o)) > 0 })...)
 	}
-	if n >= size/2+1 {
-		return first
+	if others := filter(c.sleepers, func(o *member) bool { return o != m }); len(others) > size/2 {
+		return c.observe(sleeps, others[0])
 	}
 	return nil
 }

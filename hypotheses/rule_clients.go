@@ -21,11 +21,14 @@ func (j *judgement) unserved() {
 			continue
 		}
 		role, _ := l.RoleAt(last.I + 1)
-		summary := fmt.Sprintf("clients of %s are refused or wait in vain, %s, and these logs do not show why", named(l.Node), times(n))
+		summary := fmt.Sprintf("clients of %s are refused or time out, %s, and these logs do not show why", named(l.Node), times(n))
 		ep := j.plain(proposalDropped, timeline.Proposed, first, role.Term, summary)
 		ask, open := "log who leads: role, term and leader of each node when they change (fields role, term and lead), and the commit index", []*Hypothesis{proposalDropped, noLeader, noBroadcast, applyStalled}
+		if l.Shows(raftdiag.State) > 0 {
+			ask = "log each proposal where it is made, forwarded and appended, with its index, and the reply to its client"
+		}
 		if campaigning(role) && !hearsLeader(l, int(role.At), last.I) {
-			summary = fmt.Sprintf("%s campaigns, hears of no leader, and its clients are refused or wait in vain, %s", named(l.Node), times(n))
+			summary = fmt.Sprintf("%s campaigns, hears of no leader, and its clients are refused or time out, %s", named(l.Node), times(n))
 			ask, open = "give the logs of all nodes, with the requests for votes and their answers", []*Hypothesis{noLeader, noBroadcast, noQuorum}
 		}
 		ep.Summary = summary

@@ -275,6 +275,9 @@ func (r *rows) episode(t *trial, o *outcome) raftdiag.Episode {
 	if o.words != "" {
 		what = o.words
 	}
+	if what == "" && len(list) == 0 {
+		what = "signs of trouble, and no line names a cause"
+	}
 	ep := r.open(first, o, what, list)
 	for _, s := range o.outs {
 		from = min(from, s.from)
@@ -450,9 +453,12 @@ func (r *rows) nodeState(m *member) raftdiag.NodeState {
 	if len(m.words) > 1 {
 		s.Also = slices.DeleteFunc(slices.Clone(m.words), func(w string) bool { return w == m.name })
 	}
+	listed := map[string]bool{}
 	for _, sp := range m.speakers {
-		if !slices.Contains(s.Sources, sp.Source) {
-			s.Sources = append(s.Sources, sp.Source)
+		for _, name := range append([]string{sp.Source}, sp.Later...) {
+			if !listed[name] {
+				listed[name], s.Sources = true, append(s.Sources, name)
+			}
 		}
 	}
 	return s

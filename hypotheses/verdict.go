@@ -56,7 +56,7 @@ func (h *history) try() []*trial {
 		forced := slices.ContainsFunc(c.outs, func(o *span) bool { return o.forced })
 		won := c.endsWell(func(f *fact) bool { return f.view == leads }) && !slices.ContainsFunc(c.troubles, func(f *fact) bool { return !isGroups[f.sign] })
 		if len(t.causes) == 0 && !forced && (c.last && c.lasts() && !won || c.unsaid()) {
-			c.question, c.seen = true, map[sighted][]*fact{}
+			c.question, c.sleepers, c.seen = true, nil, map[sighted][]*fact{}
 			t.causes, t.open = filter(c.explain(), func(x *explanation) bool { return !x.cause.after }), true
 		}
 		if len(t.causes) > 0 && c.last && c.lasts() && !c.ledSince(c.from) && !slices.ContainsFunc(t.causes, func(x *explanation) bool { return !x.hearsay }) {

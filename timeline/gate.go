@@ -1333,8 +1333,12 @@ func (v *view) judgeHealed() {
 		}
 	}
 	unknown := func() {
+		missing := fmt.Sprintf("node %s's log", p.Node)
+		if v.f != nil {
+			missing += " with the time and index of every append and response"
+		}
 		for g := Received; g <= Matched; g++ {
-			v.dunno(g, fmt.Sprintf("node %s's log", p.Node), "where it was late does not show")
+			v.dunno(g, missing, "where it was late does not show")
 		}
 	}
 	if v.f == nil || len(sends) == 0 {

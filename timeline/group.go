@@ -96,7 +96,7 @@ func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) 
 		if f.forms != nil {
 			f.forms.ids, f.forms.cache = nil, nil
 		}
-		f.speech = speech{}
+		f.speech = &speech{}
 	}
 	if len(t.groups) == 0 && len(t.common) == 0 && !s.apart.told(node) {
 		t.nameless(nameless, orphans)

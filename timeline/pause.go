@@ -3,6 +3,8 @@ package timeline
 import (
 	"slices"
 	"time"
+
+	"github.com/raftdiag/raftdiag"
 )
 
 // A Gap is a time in which a lane is silent.
@@ -22,6 +24,10 @@ func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
 	// A silence stands out: it is many times as long as what is usual.
 	n := l.hi - l.lo
 	if n < 16 || best.Silence < 20*l.span(l.lo, l.hi)/time.Duration(n) {
+		return Gap{}, false
+	}
+	// A node that has not sent anything yet waits for its first election.
+	if l.Shows(raftdiag.Sent) > 0 && l.Count(raftdiag.Sent, l.lo, best.Last+1) == 0 {
 		return Gap{}, false
 	}
 	// One that comes again and again is how the node speaks: it hears nobody.

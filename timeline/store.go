@@ -15,6 +15,7 @@ import (
 type Store struct {
 	mu      sync.Mutex
 	feeds   []*feed
+	logs    int // feeds that continue no other
 	nodes   intern[raftdiag.NodeID, uint16]
 	texts   intern[string, uint32]
 	names   map[string]string // of lanes, each once
@@ -85,7 +86,7 @@ type feed struct {
 	// The newest answers of the two maps.
 	lastNode  [8]raftdiag.NodeID
 	lastNodeN [8]uint16
-	speech    speech
+	speech    *speech // shared by the pieces of a rotated log
 	answers   []*raftdiag.Event
 }
 
@@ -109,24 +110,30 @@ const (
 // Continue is Open for a source that is the next piece of the log of which the
 // source before it in order is a piece.
 func (s *Store) Continue(name string, order int) func(*raftdiag.Event) {
-	add := s.Open(name, order)
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.feeds[len(s.feeds)-1].goesOn = true
-	return add
+	return s.open(name, order, true).add
 }
 
 // Open begins a source. The returned function takes its events in order; the
 // store keeps no pointer to what it is given, but for Config and a group's name.
 func (s *Store) Open(name string, order int) func(*raftdiag.Event) {
+	return s.open(name, order, false).add
+}
+
+func (s *Store) open(name string, order int, goesOn bool) *feed {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	f := &feed{
-		name: name, order: order, index: len(s.feeds), store: s, strips: map[laneKey]*strip{},
+		name: name, order: order, index: len(s.feeds), goesOn: goesOn, store: s, strips: map[laneKey]*strip{},
 		nodes: map[raftdiag.NodeID]uint16{}, texts: map[string]uint32{}, cache: make([]*strip, firstCache),
 	}
+	if n := len(s.feeds); goesOn && n > 0 && s.feeds[n-1].order == order-1 {
+		f.speech = s.feeds[n-1].speech
+	} else {
+		f.speech = &speech{full: max(manySeen>>(s.logs/fewLogs), fewSeen)}
+		s.logs++
+	}
 	s.feeds = append(s.feeds, f)
-	return f.add
+	return f
 }
 
 func (f *feed) node(n raftdiag.NodeID) uint16 {

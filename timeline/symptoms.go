@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -12,8 +13,9 @@ import (
 // A Speaker is one process as a source and its prefix name it, with what its
 // log gives away beside messages, in the order of its lines.
 type Speaker struct {
-	Source  string // the first of its sources
-	Writer  string // what a collector calls it, or empty
+	Source  string   // the first of its sources
+	Later   []string // the further pieces of a rotated log
+	Writer  string   // what a collector calls it, or empty
 	Node    raftdiag.NodeID
 	Seen    []Sighting
 	Spans   []Span // when it wrote anything, in order
@@ -50,8 +52,8 @@ const (
 	manySeen = 1 << 16             // sightings after which a speaker folds repeats
 	mostSeen = 1 << 18             // sightings that a speaker keeps
 
-	manySources = 1000 // speakers of sources after these fold repeats sooner
-	fewSeen     = 64
+	fewLogs = 8  // after each so many logs, speakers fold repeats twice as soon,
+	fewSeen = 64 // down to this many sightings
 
 	// A log with Raft messages may start many groups and never show a symptom. Until it
 	// does, a speaker keeps at most this many sightings, the newest.
@@ -60,42 +62,56 @@ const (
 	mostSpan = 1 << 16 // spans that a speaker keeps
 )
 
-// A speech collects what the speakers of one source say.
+// A speech collects what the speakers of one log say.
 type speech struct {
-	list []*Speaker
-	by   map[string]*Speaker
-	open map[*Speaker]map[seenKey]int
+	mu     sync.Mutex
+	full   int // see Speaker.full
+	list   []*Speaker
+	by     map[string]*openSpeaker
+	newest *openSpeaker
 }
 
-// A seenKey says which symptoms say the same.
-type seenKey struct {
-	sign    raftdiag.Sign
-	trouble raftdiag.Trouble
-	way     raftdiag.Way
-	group   string
-	peer    string
-	what    string
-	term    raftdiag.Term
-	index   raftdiag.Index
-	role    raftdiag.Role
+// An openSpeaker is a speaker whose log is being read.
+type openSpeaker struct {
+	*Speaker
+	feed  *feed
+	names map[nameKey]bool // what harmless lines have told
+}
+
+// A nameKey is what a harmless line tells: who speaks of whom.
+type nameKey struct{ group, self, peer string }
+
+// speaker returns who wrote e. The next piece of a rotated log continues a speaker
+// unless its stamps go back.
+func (s *speech) speaker(f *feed, e *raftdiag.Event) *openSpeaker {
+	sp := s.newest
+	if sp == nil || sp.Writer != e.Writer {
+		sp = s.by[e.Writer]
+	}
+	if sp != nil && sp.feed != f && sp.continuesAt(e.Time) {
+		sp.feed, sp.Later = f, append(sp.Later, f.name)
+	}
+	if sp == nil || sp.feed != f || sp.another(e.Time) {
+		if s.by == nil {
+			s.by = map[string]*openSpeaker{}
+		}
+		sp = &openSpeaker{&Speaker{Source: f.name, Writer: strings.Clone(e.Writer), fold: runGap, full: s.full}, f, map[nameKey]bool{}}
+		s.by[sp.Writer] = sp
+		s.list = append(s.list, sp.Speaker)
+	}
+	s.newest = sp
+	return sp
+}
+
+func (sp *Speaker) continuesAt(t raftdiag.Stamp) bool {
+	n := len(sp.Spans)
+	return n > 0 && (t == raftdiag.NoStamp || t >= sp.Spans[n-1].To-pause)
 }
 
 func (s *speech) add(f *feed, e *raftdiag.Event) {
-	sp := s.by[e.Writer]
-	if sp == nil || sp.another(e.Time) {
-		if s.by == nil {
-			s.by, s.open = map[string]*Speaker{}, map[*Speaker]map[seenKey]int{}
-		}
-		delete(s.open, sp)
-		name := strings.Clone(e.Writer)
-		sp = &Speaker{Source: f.name, Writer: name, fold: runGap, full: manySeen}
-		if f.order >= manySources {
-			sp.full = fewSeen
-		}
-		s.by[name] = sp
-		s.list = append(s.list, sp)
-		s.open[sp] = map[seenKey]int{}
-	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	sp := s.speaker(f, e)
 	sp.lives(e)
 	if e.Kind == raftdiag.SymptomSeen && e.Symptom.Sign == raftdiag.OtherLine {
 		return
@@ -106,24 +122,16 @@ func (s *speech) add(f *feed, e *raftdiag.Event) {
 	}
 	if len(sp.Seen) >= sp.full {
 		sp.condense()
-		s.open[sp] = map[seenKey]int{} // the next of each kind begins a sighting
+		clear(sp.names)
 	}
-	if y := e.Symptom; y != nil {
-		key := keyOf(e)
-		open := s.open[sp]
-		if y.Sign == raftdiag.NoiseLine && len(y.Members) == 0 && e.Node == 0 {
-			// A harmless line only tells names, and once is enough.
-			key = seenKey{sign: y.Sign, group: e.Group, peer: key.peer, what: strings.Join(y.Self, "\x00")}
-			if _, ok := open[key]; ok {
-				return
-			}
+	if y := e.Symptom; y != nil && y.Sign == raftdiag.NoiseLine && len(y.Members) == 0 && e.Node == 0 {
+		key := nameKey{e.Group, strings.Join(y.Self, "\x00"), strings.Join(y.Peer, "\x00")}
+		if sp.names[key] {
+			return
 		}
-		if at, ok := open[key]; ok && e.Time != raftdiag.NoStamp {
-			if last := &sp.Seen[at]; last.Until == e.Time && last.Text == e.Text && last.Duration == e.Duration && slices.Equal(last.Symptom.Self, y.Self) {
-				return // the line is there twice
-			}
-		}
-		open[key] = len(sp.Seen)
+		sp.names[key] = true
+	} else if sp.hasLine(e) {
+		return
 	}
 	kept := *e
 	kept.Text, kept.Group = strings.Clone(e.Text), strings.Clone(e.Group)
@@ -134,10 +142,22 @@ func (s *speech) add(f *feed, e *raftdiag.Event) {
 	sp.Seen = append(sp.Seen, Sighting{Event: kept, Until: e.Time, LastPos: e.Pos, Times: 1})
 }
 
-// keyOf is what the symptom of e says.
-func keyOf(e *raftdiag.Event) seenKey {
-	y := e.Symptom
-	return seenKey{sign: y.Sign, trouble: y.Trouble, way: y.Way, group: e.Group, peer: strings.Join(y.Peer, "\x00"), what: y.What, term: e.Term, index: e.Index, role: e.Role}
+// hasLine reports whether the line of a symptom was seen a short way back, with the same stamp.
+func (sp *Speaker) hasLine(e *raftdiag.Event) bool {
+	if e.Symptom == nil || e.Time == raftdiag.NoStamp {
+		return false
+	}
+	late := e.Time < sp.Spans[len(sp.Spans)-1].To || len(sp.Seen) > 0 && e.Time < sp.Seen[len(sp.Seen)-1].Until
+	for i := len(sp.Seen) - 1; i >= max(len(sp.Seen)-fewSeen, 0); i-- {
+		s := &sp.Seen[i]
+		if s.Until < e.Time && !late {
+			break
+		}
+		if s.Until == e.Time && s.Symptom != nil && s.Text == e.Text && s.Duration == e.Duration && s.repeats(e, false) {
+			return true
+		}
+	}
+	return false
 }
 
 // condense makes room for further sightings without losing what was seen: it
@@ -181,7 +201,7 @@ func (sp *Speaker) foldRepeats(gap raftdiag.Stamp, coarse bool) {
 			continue
 		}
 		about := subjectOf(&s.Event)
-		if at, ok := newest[about]; ok && kept[at].repeats(s, gap, coarse) {
+		if at, ok := newest[about]; ok && kept[at].repeats(&s.Event, coarse) && kept[at].near(s, gap) {
 			first := &kept[at]
 			first.Until, first.LastPos = s.Until, s.LastPos
 			first.Times += s.Times
@@ -207,15 +227,16 @@ func subjectOf(e *raftdiag.Event) subject {
 	return subject{e.Group, strings.Join(e.Symptom.Peer, "\x00")}
 }
 
-// repeats reports whether next says what s says, at most gap later.
-func (s *Sighting) repeats(next *Sighting, gap raftdiag.Stamp, coarse bool) bool {
-	a, b := keyOf(&s.Event), keyOf(&next.Event)
-	if coarse {
-		a.term, a.index, b.term, b.index = 0, 0, 0, 0
-	}
-	if a != b || !slices.Equal(s.Symptom.Self, next.Symptom.Self) {
-		return false
-	}
+// repeats reports whether the symptom of e says what s says. With coarse, terms and
+// indexes may differ.
+func (s *Sighting) repeats(e *raftdiag.Event, coarse bool) bool {
+	a, b := s.Symptom, e.Symptom
+	return a.Sign == b.Sign && a.Trouble == b.Trouble && a.Way == b.Way && a.What == b.What && s.Role == e.Role && s.Group == e.Group &&
+		(coarse || s.Term == e.Term && s.Index == e.Index) && slices.Equal(a.Peer, b.Peer) && slices.Equal(a.Self, b.Self)
+}
+
+// near reports whether next is at most gap later.
+func (s *Sighting) near(next *Sighting, gap raftdiag.Stamp) bool {
 	if s.Time == raftdiag.NoStamp || next.Time == raftdiag.NoStamp {
 		return s.Time == next.Time
 	}
@@ -281,7 +302,10 @@ func speaks(k raftdiag.Kind) bool {
 func (t *Timelines) collectSpeakers(feeds []*feed, node func(source, writer, group string) raftdiag.NodeID) {
 	feeds = slices.Clone(feeds)
 	slices.SortStableFunc(feeds, func(a, b *feed) int { return cmp.Compare(a.order, b.order) })
-	for _, f := range feeds {
+	for i, f := range feeds {
+		if i > 0 && f.speech == feeds[i-1].speech {
+			continue
+		}
 		for _, sp := range f.speech.list {
 			// A crash line of any program counts only beside lines about Raft. That of a
 			// known system names the node, the step that failed, or what became of its log.

@@ -173,14 +173,14 @@ func worstOf(d diagnosis) string {
 }
 
 // The unit of time is the log's own election timeout: a cluster whose timers are
-// all five times longer, or shorter, is judged as this one.
+// all many times longer, or shorter, is judged as this one.
 func TestSymptomTimeScale(t *testing.T) {
 	from := time.Date(2026, 11, 25, 12, 0, 0, 0, time.UTC)
 	for _, c := range symptomCases(t) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			want := worstOf(analyze(t, c.write(t), nil, c.args...))
-			for _, by := range []float64{0.2, 5} {
+			for _, by := range []float64{0.2, 5, 10} {
 				files := slices.Clone(c.files)
 				for i, f := range files {
 					files[i].Data = slower(t, f.Data, from, by)
@@ -209,6 +209,26 @@ func TestSymptomRepetition(t *testing.T) {
 			}
 			if got := worstOf(analyze(t, caseFile{files: files}.write(t), nil, c.args...)); got != want {
 				t.Errorf("each line twice: %s became %s", want, got)
+			}
+		})
+	}
+}
+
+// The pieces of a rotated log are one node's, also those in which it does not name itself.
+func TestSymptomRotation(t *testing.T) {
+	for _, c := range symptomCases(t) {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			var pieces []txtar.File
+			for _, f := range c.files {
+				parts := slices.Collect(slices.Chunk(slices.Collect(bytes.Lines(f.Data)), 7))
+				for i, lines := range parts {
+					pieces = append(pieces, txtar.File{Name: fmt.Sprintf("%s.%d", f.Name, len(parts)-i), Data: bytes.Join(lines, nil)})
+				}
+			}
+			want := sketch(analyze(t, c.write(t), nil, "."))
+			if got := sketch(analyze(t, caseFile{files: pieces}.write(t), nil, ".")); got != want {
+				t.Errorf("in pieces, %s became %s", want, got)
 			}
 		})
 	}
