@@ -36,7 +36,7 @@ func (p *reader) grave(rec *record, it *item) bool {
 var otherLine = raftdiag.Symptom{Sign: raftdiag.OtherLine}
 
 // stopWords are words of errors that may keep a node from committing, in lower case.
-var stopWords = []string{"raft", "leadership", "quorum", "consensus", "election", "too many open files", "cannot allocate memory"}
+var stopWords = []string{"raft", "leadership", "not the leader", "quorum", "consensus", "election", "too many open files", "cannot allocate memory"}
 
 // mayStopRaft reports whether a word of the texts begins with one of stopWords.
 func mayStopRaft(texts ...[]byte) bool {

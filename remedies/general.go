@@ -30,7 +30,13 @@ var general = []entry{
 			{Does: "look up how your system recovers from a lost quorum, and force that one voter", Destroys: "writes that this copy lacks"},
 			{Does: "move the other data directories away and let the others join as new members; an old member must not start again by itself"},
 		}}},
-	{causes: "partition one-way-partition connection-refused packet-loss flapping-link no-delivery", remedy: remedy{
+	{causes: "packet-loss", remedy: remedy{
+		Title: "Find out whether the network or the sending program loses the messages",
+		Steps: []step{
+			{Run: "ping -c 100 -i 0.2 -s 1472 PEER_HOST", Does: "from the sender: shows whether the network loses large packets"},
+			{Does: "if heartbeats arrive and one type of message never does, look at the program: does it pass each logged message to the transport, and is there a size limit?"},
+		}}},
+	{causes: "partition one-way-partition connection-refused flapping-link no-delivery", remedy: remedy{
 		Title: "Repair the network between the nodes, in both directions",
 		Steps: []step{
 			{Run: "nc -vz PEER_HOST PEER_PORT", Does: "from each node to each other: shows which direction fails. Refused means that nothing listens there, no answer means that packets are dropped"},
@@ -149,7 +155,13 @@ var general = []entry{
 			{Does: "ask another member for the list of members: is this one missing there?"},
 			{Does: "stop the process and keep it from starting again; with its old data it will always be refused"},
 		}}},
-	{causes: "wrong-peer-address no-address", remedy: remedy{
+	{causes: "no-address", remedy: remedy{
+		Title: "Give the sender an address for each member, one that resolves",
+		Steps: []step{
+			{Does: "compare the list of members with the addresses that the sender's transport knows"},
+			{Does: "if a member has no process, start it, or remove it while a majority runs"},
+		}}},
+	{causes: "wrong-peer-address", remedy: remedy{
 		Title: "Give NODE its old address back, or correct the address in the list of members",
 		Steps: []step{
 			{Does: "compare the address in the list of members with the one that the node has today"},

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"iter"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -289,7 +290,8 @@ func allAbsent(inputs []string) bool {
 			in = file
 		}
 		_, err := os.Stat(in)
-		return in == "-" || strings.ContainsAny(in, "*?[") || !errors.Is(err, fs.ErrNotExist)
+		matches, _ := filepath.Glob(strings.TrimRight(in, "/"))
+		return in == "-" || len(matches) > 0 || !errors.Is(err, fs.ErrNotExist)
 	})
 }
 
