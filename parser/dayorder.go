@@ -1,6 +1,7 @@
 package parser
 
 import (
+	"bytes"
 	"regexp"
 	"strconv"
 	"time"
@@ -23,7 +24,7 @@ var slashedDate = regexp.MustCompile(`\b(\d{1,2})/(\d{1,2})/(\d{4})[ ,T]{1,2}(\d
 // lie close together.
 func orderOfDays(text []byte) dayOrder {
 	first := text[:min(len(text), 1<<13)]
-	if !slashedDate.Match(first) {
+	if !hasSlashedYear(first) {
 		return noSlashes
 	}
 	var last, begin [2]time.Time
@@ -62,4 +63,17 @@ func orderOfDays(text []byte) dayOrder {
 		return dayFirst
 	}
 	return eitherFirst
+}
+
+// hasSlashedYear reports whether a text has such a date. The expression alone is slow.
+func hasSlashedYear(text []byte) bool {
+	for i := 0; ; i++ {
+		n := bytes.IndexByte(text[i:], '/')
+		if i += n; n < 0 || i+4 >= len(text) {
+			return false
+		}
+		if i > 0 && digit(text[i-1]) && allDigits(stringOf(text[i+1:i+5])) && slashedDate.Match(text[max(i-6, 0):min(i+16, len(text))]) {
+			return true
+		}
+	}
 }

@@ -34,6 +34,7 @@ type reader struct {
 	walked    []byte       // that object, if it is the line's own
 	value     gjson.Result // of a member that gjson reads: it would be allocated
 	found     []int32
+	ruled     line // the record that a rule reads
 	scratch   item // for readers of prefixes
 	asked     item // what the rules of systems made of a line before others were asked
 	caught    []catch
@@ -81,6 +82,8 @@ func (p *reader) line(s []byte, it *item) outcome {
 	got := notRaft
 	if p.custom != nil {
 		got = p.described(s, it)
+	} else if !p.cut && systemHead(s) && p.server(s, it) {
+		got = raft
 	} else {
 		got = p.known(s, it)
 	}
@@ -130,7 +133,7 @@ func (p *reader) asWritten(s []byte, it *item) outcome {
 		*other = *it
 		more, guessed := len(p.extra), p.clock.guessed
 		asked = p.foreign(s, other)
-		known := firstSay[other.dialect] && (s[0] != '{' || other.dialect == etcdServer) || other.dialect == anyDialect && p.rec.ofSystem()
+		known := answersFirst(other.dialect, s) || other.dialect == anyDialect && p.rec.ofSystem()
 		if asked == raft && known && other.part == noPart {
 			*it = *other
 			return raft
@@ -574,9 +577,14 @@ func numbered(s []byte) int {
 	return 0
 }
 
-func wordByte(c byte) bool {
-	return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || digit(c) || c == '-' || c == '_' || c == '.' || c == '/' || c == '@'
-}
+func wordByte(c byte) bool { return inWord[c] }
+
+var inWord = func() (is [256]bool) {
+	for _, c := range []byte(wordBytes) {
+		is[c] = true
+	}
+	return is
+}()
 
 // bracketed reads [pod/raft-0/app] or [node1] in front of a line, or a level
 // in brackets.

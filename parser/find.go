@@ -8,8 +8,8 @@ import (
 
 // A list of envelopes never ends: editors, shells, wrappers and web pages put
 // something of their own in front of a line. Where no known envelope is left and no
-// rule fits, the words of the rules are looked for within the text (the search for
-// their anchors has told already which may stand there). In front of them a known
+// rule fits, the words of the rules are looked for within the text, by their
+// anchors. In front of them a known
 // head is sought, from the inside out: an object of JSON, then the last stamp. What
 // stands before that head is the prefix; its stamp, level and writer are taken by
 // what they look like, and the rest is dropped.
@@ -22,9 +22,10 @@ var complete = [numEnvelopes]bool{jsonLog: true, zapConsole: true, capnslog: tru
 // record, begin behind something unknown.
 func (p *reader) inside(outer *record, it *item) outcome {
 	s := outer.msg
-	if len(s) < 12 || outer.nested || outer.level != raftdiag.UnknownLevel && complete[outer.env] || len(p.found) == 0 {
+	if len(s) < 12 || outer.nested || outer.level != raftdiag.UnknownLevel && complete[outer.env] {
 		return notRaft
 	}
+	p.found = builtin().index.in(s[:min(len(s), mostForeign)], p.found[:0])
 	places, n := builtin().within(s, p.found)
 	if n == 0 {
 		return notRaft

@@ -100,6 +100,12 @@ type line struct {
 	caught []catch
 }
 
+// lineOf returns a line that holds until the next call.
+func (p *reader) lineOf(rec *record, e *raftdiag.Event, caught []catch) *line {
+	p.ruled = line{rec, p, e, caught}
+	return &p.ruled
+}
+
 // get is what a hole took, or the value of a field; nil if there is neither.
 func (l *line) get(name string) []byte {
 	for _, c := range l.caught {
@@ -148,6 +154,7 @@ var foreigners = []*foreign{
 type lexicon struct {
 	rules []*rule
 	index *anchors
+	first *candidates
 	rests []*rule
 }
 
@@ -197,7 +204,7 @@ func newLexicon(all []*foreign) *lexicon {
 	for i, r := range x.rules {
 		texts[i] = r.t.anchor
 	}
-	x.index = newAnchors(texts)
+	x.index, x.first = newAnchors(texts), newCandidates(x.rules)
 	return x
 }
 
@@ -210,7 +217,7 @@ const mostForeign = 4096
 
 // read finds what the record is a sign of.
 func (x *lexicon) read(p *reader, rec *record, e *raftdiag.Event) *rule {
-	p.found = x.index.in(rec.msg[:min(len(rec.msg), mostForeign)], p.found[:0])
+	p.found = x.first.of(rec.msg[:min(len(rec.msg), mostForeign)], p.found)
 	if r := x.fitting(p, rec, e, false); r != nil {
 		return r
 	}
@@ -220,7 +227,7 @@ func (x *lexicon) read(p *reader, rec *record, e *raftdiag.Event) *rule {
 		}
 	}
 	for _, r := range x.rests {
-		if (r.of.speaks == nil || r.of.speaks(rec)) && (r.of.restOf == nil || r.of.restOf(rec)) && r.apply(p, &line{rec, p, e, nil}) {
+		if (r.of.speaks == nil || r.of.speaks(rec)) && (r.of.restOf == nil || r.of.restOf(rec)) && r.apply(p, p.lineOf(rec, e, nil)) {
 			return r
 		}
 	}
@@ -246,7 +253,7 @@ func (x *lexicon) fitting(p *reader, rec *record, e *raftdiag.Event, anybody boo
 		if !ok {
 			continue
 		}
-		if r.apply(p, &line{rec, p, e, caught}) {
+		if r.apply(p, p.lineOf(rec, e, caught)) {
 			return r
 		}
 	}

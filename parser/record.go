@@ -618,6 +618,9 @@ func levelNamed(s []byte) raftdiag.Level {
 // A duration in any of the loggers' spellings: 1.2s, 1m3.5s, 250ms, 1.5 sec,
 // 300 milliseconds, 0.25 (seconds). It reports false for anything else.
 func readDuration(s []byte) (time.Duration, bool) {
+	if d, err := time.ParseDuration(stringOf(s)); err == nil {
+		return d, true
+	}
 	text := strings.TrimSpace(string(bytes.Trim(s, `"'`)))
 	if d, err := time.ParseDuration(text); err == nil {
 		return d, true

@@ -12,6 +12,9 @@ var firstSay = func() (is [numDialects]bool) {
 	return is
 }()
 
+// answersFirst reports whether what a dialect makes of the line s stands without asking others.
+func answersFirst(d dialect, s []byte) bool { return firstSay[d] && (s[0] != '{' || d == etcdServer) }
+
 // ofSystem reports whether a record is of a system with a dialect here: what no rule
 // knows of it is neither a Ready loop's text nor a program's own words for Raft.
 func (r *record) ofSystem() bool { return r.system || systemLogs[r.env] }

@@ -3,6 +3,7 @@ package picture
 import (
 	"strings"
 	"sync"
+	"unsafe"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -19,7 +20,7 @@ type feed struct {
 	source string
 	order  int
 	tracks map[trackKey]*track
-	recent [64]*track // by the end of the group's name; spares most looks into tracks
+	recent []*track // by the place of the group's name in memory; spares most looks into tracks
 	voices map[string]*voice
 }
 
@@ -91,7 +92,7 @@ func (r *Recorder) Tap(source string, order int, next func(*raftdiag.Event)) fun
 }
 
 func (r *Recorder) feed(source string, order int) *feed {
-	f := &feed{source: source, order: order, tracks: map[trackKey]*track{}, voices: map[string]*voice{}}
+	f := &feed{source: source, order: order, recent: make([]*track, 16), tracks: map[trackKey]*track{}, voices: map[string]*voice{}}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.feeds = append(r.feeds, f)
@@ -102,17 +103,17 @@ func (f *feed) add(e *raftdiag.Event) {
 	if e.Time == raftdiag.NoStamp {
 		return
 	}
-	slot := uint(e.Node)
-	if n := len(e.Group); n > 1 {
-		slot += uint(e.Group[n-1]) + 10*uint(e.Group[n-2])
-	}
-	at := &f.recent[slot%uint(len(f.recent))]
+	slot := (uint64(e.Node) + uint64(uintptr(unsafe.Pointer(unsafe.StringData(e.Group))))) * 0x9e3779b97f4a7c15 >> 32
+	at := &f.recent[slot&uint64(len(f.recent)-1)]
 	t := *at
 	if t == nil || t.node != e.Node || t.group != e.Group || t.writer != e.Writer {
 		key := trackKey{e.Node, e.Writer, e.Group}
 		if t = f.tracks[key]; t == nil {
 			key.writer, key.group = strings.Clone(e.Writer), strings.Clone(e.Group)
 			t = f.begin(key, e.Time)
+			if n := len(f.recent); len(f.tracks) > n/4 && n < 1<<16 {
+				f.recent = make([]*track, 4*n)
+			}
 		}
 		*at = t
 	}
@@ -133,7 +134,7 @@ func (f *feed) begin(key trackKey, at raftdiag.Stamp) *track {
 
 func (t *track) add(e *raftdiag.Event) {
 	t.voice.hear(e.Time)
-	if changeKinds>>e.Kind&1 == 0 {
+	if changeKinds>>e.Kind&1 == 0 || e.Symptom != nil && (e.Symptom.Sign == raftdiag.OtherLine || e.Symptom.Sign == raftdiag.NoiseLine) {
 		return
 	}
 	m, ok := changeIn(e)

@@ -61,7 +61,7 @@ func begins(line []byte) int {
 // Opens reports whether an output may begin with a line. It answers no at once to
 // nearly all lines of logs.
 func Opens(line []byte) bool {
-	if len(line) == 0 {
+	if len(line) == 0 || isLogLine(line) {
 		return false
 	}
 	if c := line[0]; c == ' ' || c == '\t' || c == '>' {
@@ -78,6 +78,20 @@ func Opens(line []byte) bool {
 		}
 	}
 	return false
+}
+
+// isLogLine reports whether a line begins with a date or a process id, or as slog and zap write JSON.
+func isLogLine(s []byte) bool {
+	if len(s) <= 10 {
+		return false
+	}
+	switch s[0] {
+	case '2':
+		return s[4] == '-' && s[7] == '-' && (s[10] == 'T' || s[10] == ' ')
+	case '[':
+		return s[1] >= '0' && s[1] <= '9' && bytes.IndexByte(s[:6], ':') < 0 // not [2001:db8::1]:2379
+	}
+	return string(s[:9]) == `{"time":"` || string(s[:9]) == `{"level":`
 }
 
 // A Finder finds the outputs in one text, in order.
@@ -202,13 +216,20 @@ func (a *answer) leader(words ...string) {
 // would go through.
 const lookBack = 1 << 14
 
+// mostLogLines is how many log lines an output may hold, such as the warnings of a client.
+const mostLogLines = 16
+
 // Whole is how much of a text, which ends with a line's end and goes on, can be read
 // without what follows: an output at its end may not be over.
 func Whole(text []byte) int {
-	least := max(0, len(text)-lookBack)
+	least, logLines := max(0, len(text)-lookBack), 0
 	for end := len(text); end > least; {
 		from := bytes.LastIndexByte(text[:end-1], '\n') + 1
-		if Opens(text[from : end-1]) {
+		if isLogLine(text[from:end]) {
+			if logLines++; logLines > mostLogLines {
+				break
+			}
+		} else if Opens(text[from : end-1]) {
 			var f Finder
 			switch out := f.At(text, from); {
 			case out != nil && from+out.Bytes < len(text):

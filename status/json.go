@@ -43,8 +43,8 @@ var firstKeys = func() map[string]bool {
 // mayBeAnswer reports whether a line of JSON can begin an answer. Logs in JSON are
 // told by their first key.
 func mayBeAnswer(line []byte) bool {
-	if len(line) > 9 && (string(line[:9]) == `{"time":"` || string(line[:9]) == `{"level":`) {
-		return false // slog and zap
+	if isLogLine(line) {
+		return false
 	}
 	rest := line[1:]
 	for len(rest) > 0 && (rest[0] == ' ' || rest[0] == '\r' || rest[0] == '{' || rest[0] == '[') {

@@ -1,0 +1,126 @@
+package parser
+
+import (
+	"bytes"
+	"unsafe"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// server is the fast path for lines exactly as etcd, Consul and NATS write them. It
+// reports false for all others, which then take the general path.
+func (p *reader) server(s []byte, it *item) bool {
+	rec := &p.rec
+	*rec = record{msg: s, fields: rec.fields[:0]}
+	text := s // in which damage would hide a rule's words
+	switch s[0] {
+	case '{':
+		if !p.zapRecord(rec) {
+			return false
+		}
+		text = rec.msg
+	case '[':
+		if rec.env = natsLog; !readNATS(p, rec) {
+			return false
+		}
+		if rec.level <= raftdiag.Debug && rec.time != raftdiag.NoStamp && natsClient(rec.msg) {
+			return it.other(rec.time, natsLog)
+		}
+	default:
+		t, n := p.clock.stamp(s)
+		if n == 0 || !has(s[n:], " [") {
+			return false
+		}
+		if consulClient(s[n:]) {
+			return it.other(t, hclog)
+		}
+		if rec.time, rec.msg, rec.env = t, s[n+1:], hclog; !readHclog(p, rec) {
+			return false
+		}
+	}
+	if !rec.ofSystem() && !hasEnd(rec.logger, ".raft") || rec.time == raftdiag.NoStamp || rec.level == raftdiag.UnknownLevel || len(rec.msg) == 0 ||
+		rec.env != natsLog && !letter(rec.msg[0]) || rec.msg[len(rec.msg)-1] <= ' ' || bytes.IndexByte(text, 0x1b) >= 0 {
+		return false
+	}
+	extra := len(p.extra)
+	if p.recorded(rec, it) == raft && it.part == noPart && (it.dialect == anyDialect && rec.ofSystem() && p.mend(text) == nil || answersFirst(it.dialect, s)) {
+		return true
+	}
+	*it, p.extra = item{line: it.line, row: -1}, p.extra[:extra]
+	return false
+}
+
+// other makes an item that is zero one of a line that says nothing of Raft.
+func (it *item) other(t raftdiag.Stamp, env envelope) bool {
+	it.ev.Kind, it.ev.Set, it.ev.Time, it.ev.Symptom = raftdiag.SymptomSeen, raftdiag.HasSymptom, t, &otherLine
+	it.dialect, it.env = anyDialect, env
+	return true
+}
+
+// natsClient reports whether a message is about a client's connection: "10.0.0.7:51234 - cid:5 - ...".
+func natsClient(msg []byte) bool {
+	i := bytes.IndexByte(msg, ' ')
+	return i > 0 && has(msg[i:], " - cid:")
+}
+
+// consulClient reports whether s, behind its stamp, is a debug line about requests, services or checks.
+func consulClient(s []byte) bool {
+	const head = " [DEBUG] agent"
+	return has(s, head) && (has(s[len(head):], ": ") || has(s[len(head):], ".http: ") || has(s[len(head):], ".dns: "))
+}
+
+// zapRecord reads an etcd server's object of level, ts, caller, msg and fields, without blanks.
+func (p *reader) zapRecord(r *record) bool {
+	s, i := r.msg, 0
+	var head [4][]byte
+	for k, key := range [...]string{`{"level":"`, `","ts":"`, `","caller":"`, `","msg":"`} {
+		if !has(s[i:], key) {
+			return false
+		}
+		from := i + len(key)
+		i = plainEnd(s, from)
+		head[k] = s[from:i]
+	}
+	if i == len(s) || s[i] != '"' || !etcdCaller(head[2]) {
+		return false
+	}
+	for i++; has(s[i:], `,"`); {
+		end := plainEnd(s, i+2)
+		key := s[i+2 : end]
+		if !has(s[end:], `":`) || keyPartOf(stringOf(key)) != fieldPart || len(r.fields) == mostFields {
+			return false
+		}
+		var value []byte
+		if value, i = jsonValue(s, end+2); i < 0 || len(value) >= 1<<14 {
+			return false
+		}
+		r.fields = append(r.fields, field{key, value})
+	}
+	r.level, _ = raftdiag.LevelByName(stringOf(head[0]))
+	r.time, _ = p.clock.stamp(head[1])
+	r.msg, r.env, r.system = head[3], jsonLog, true
+	return string(s[i:]) == "}"
+}
+
+// jsonValue returns the value at i without quotes and escapes, and the index behind it, or -1.
+func jsonValue(s []byte, i int) ([]byte, int) {
+	quoted := i < len(s) && s[i] == '"'
+	if quoted {
+		if end := plainEnd(s, i+1); end < len(s) && s[end] == '"' {
+			return s[i+1 : end], end + 1
+		}
+	}
+	end := skipValue(s, i, 0)
+	switch {
+	case end < 0:
+		return nil, end
+	case quoted:
+		return bytesOf(gjson.Parse(stringOf(s[i:end])).Str), end
+	}
+	return s[i:end], end
+}
+
+// stringOf is a part of a line as a string, which must not be kept.
+func stringOf(b []byte) string { return unsafe.String(unsafe.SliceData(b), len(b)) }
