@@ -49,6 +49,7 @@ type Span struct {
 const (
 	pause    = raftdiag.Stamp(5e8) // a shorter silence is none
 	runGap   = raftdiag.Stamp(2e9) // repeats this near are folded first, where a log is long
+	someSeen = 1 << 12             // sightings after which a speaker folds routine symptoms
 	manySeen = 1 << 16             // sightings after which a speaker folds repeats
 	mostSeen = 1 << 18             // sightings that a speaker keeps
 
@@ -76,6 +77,7 @@ type openSpeaker struct {
 	*Speaker
 	feed  *feed
 	names map[nameKey]bool // what harmless lines have told
+	runs  map[subject]int  // the newest sighting of each routine symptom
 }
 
 // A nameKey is what a harmless line tells: who speaks of whom.
@@ -95,7 +97,7 @@ func (s *speech) speaker(f *feed, e *raftdiag.Event) *openSpeaker {
 		if s.by == nil {
 			s.by = map[string]*openSpeaker{}
 		}
-		sp = &openSpeaker{&Speaker{Source: f.name, Writer: strings.Clone(e.Writer), fold: runGap, full: s.full}, f, map[nameKey]bool{}}
+		sp = &openSpeaker{&Speaker{Source: f.name, Writer: strings.Clone(e.Writer), fold: runGap, full: s.full}, f, map[nameKey]bool{}, map[subject]int{}}
 		s.by[sp.Writer] = sp
 		s.list = append(s.list, sp.Speaker)
 	}
@@ -117,20 +119,22 @@ func (s *speech) add(f *feed, e *raftdiag.Event) {
 		return
 	}
 	sp.told++
+	known := sp.symptoms
 	if sp.symptoms = sp.symptoms || e.Symptom != nil; !sp.symptoms && len(sp.Seen) >= manyStarts {
 		sp.Seen = slices.Delete(sp.Seen, 0, manyStarts/2)
 	}
 	if len(sp.Seen) >= sp.full {
 		sp.condense()
 		clear(sp.names)
+		clear(sp.runs)
 	}
 	if y := e.Symptom; y != nil && y.Sign == raftdiag.NoiseLine && len(y.Members) == 0 && e.Node == 0 {
 		key := nameKey{e.Group, strings.Join(y.Self, "\x00"), strings.Join(y.Peer, "\x00")}
-		if sp.names[key] {
+		if key == (nameKey{}) && known || sp.names[key] {
 			return
 		}
 		sp.names[key] = true
-	} else if sp.hasLine(e) {
+	} else if sp.hasLine(e) || sp.extendsRun(e) {
 		return
 	}
 	kept := *e
@@ -140,6 +144,26 @@ func (s *speech) add(f *feed, e *raftdiag.Event) {
 		sp.Seen = slices.Grow(sp.Seen, max(min(n, sp.full-n), 1)) // append would copy a long list every few thousand lines
 	}
 	sp.Seen = append(sp.Seen, Sighting{Event: kept, Until: e.Time, LastPos: e.Pos, Times: 1})
+}
+
+// routine are the signs that a busy server logs for single requests and snapshots, without end.
+var routine = [256]bool{raftdiag.RequestSlow: true, raftdiag.ReadSlow: true, raftdiag.ApplySlow: true, raftdiag.AppendSlow: true, raftdiag.SnapshotMade: true}
+
+// extendsRun counts a routine symptom of a long log with an equal one just before it.
+func (sp *openSpeaker) extendsRun(e *raftdiag.Event) bool {
+	if len(sp.Seen) < someSeen || e.Symptom == nil || !routine[e.Symptom.Sign] || e.Time == raftdiag.NoStamp {
+		return false
+	}
+	about := subjectOf(e)
+	if at, ok := sp.runs[about]; ok {
+		if s := &sp.Seen[at]; e.Time >= s.Until && e.Time-s.Time <= sp.fold && s.repeats(e, false) {
+			s.Until, s.LastPos, s.Duration = e.Time, e.Pos, max(s.Duration, e.Duration)
+			s.Times++
+			return true
+		}
+	}
+	sp.runs[about] = len(sp.Seen)
+	return false
 }
 
 // hasLine reports whether the line of a symptom was seen a short way back, with the same stamp.
@@ -215,8 +239,12 @@ func (sp *Speaker) foldRepeats(gap raftdiag.Stamp, coarse bool) {
 	sp.Seen = kept
 }
 
-// A subject is what a symptom speaks of: a peer, or the node itself.
-type subject struct{ group, peer string }
+// A subject is what a symptom speaks of: a peer, or the node itself. Each routine
+// symptom is its own subject, so that they fold although they alternate.
+type subject struct {
+	group, peer string
+	sign        raftdiag.Sign
+}
 
 // subjectOf is the subject of e. Elections and leaders concern the node itself,
 // whichever peer the line names.
@@ -224,7 +252,10 @@ func subjectOf(e *raftdiag.Event) subject {
 	if sign := e.Symptom.Sign; sign >= raftdiag.CampaignBegun && sign <= raftdiag.NoLeaderKnown {
 		return subject{group: e.Group}
 	}
-	return subject{e.Group, strings.Join(e.Symptom.Peer, "\x00")}
+	if y := e.Symptom; routine[y.Sign] {
+		return subject{e.Group, y.What, y.Sign}
+	}
+	return subject{group: e.Group, peer: strings.Join(e.Symptom.Peer, "\x00")}
 }
 
 // repeats reports whether the symptom of e says what s says. With coarse, terms and
@@ -232,7 +263,7 @@ func subjectOf(e *raftdiag.Event) subject {
 func (s *Sighting) repeats(e *raftdiag.Event, coarse bool) bool {
 	a, b := s.Symptom, e.Symptom
 	return a.Sign == b.Sign && a.Trouble == b.Trouble && a.Way == b.Way && a.What == b.What && s.Role == e.Role && s.Group == e.Group &&
-		(coarse || s.Term == e.Term && s.Index == e.Index) && slices.Equal(a.Peer, b.Peer) && slices.Equal(a.Self, b.Self)
+		(coarse || routine[a.Sign] || s.Term == e.Term && s.Index == e.Index) && slices.Equal(a.Peer, b.Peer) && slices.Equal(a.Self, b.Self)
 }
 
 // near reports whether next is at most gap later.
