@@ -154,7 +154,7 @@ func TestMarkdown(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := `raftdiag analyze on generated logs of 512 groups: linux/amd64, go1.26, 2 processors, load 0.10 before the first run.
-Medians of 2 runs, the commands in turn, after a run that warms up. MB is 10^6 bytes.
+Medians of 2 runs, the commands in turn. MB is 10^6 bytes.
 
 ## events JSON: 500 MB, 2,400,000 lines, 2,300,000 events, verdict fault
 
