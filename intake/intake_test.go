@@ -339,3 +339,10 @@ func TestWrappedLines(t *testing.T) {
 		t.Errorf("a stack trace is %+v", found.Logs[0])
 	}
 }
+
+func TestRepeatedCommandIsNoWrap(t *testing.T) {
+	output := "$ date -u +%FT%TZ; curl -s http://127.0.0.1:2379/metrics\n2025-03-04T05:06:07Z\n" + strings.Repeat("etcd_server_has_leader 1\n", 9)
+	if found := look(t, "status.txt", []byte(strings.Repeat(output, 5))); found != nil {
+		t.Errorf("the lines are joined: %+v", found.Logs[0])
+	}
+}

@@ -70,12 +70,14 @@ func wrapOf(head []byte) *wrap {
 	if starts[w.start]*10 < short*8 || short < 3 {
 		return nil
 	}
-	rest, indented := 0, 0
+	rest, indented, records := 0, 0, 0
 	for i, line := range lines[1:] {
 		if !w.full(lines[i]) {
 			continue
 		}
-		full++
+		if full++; startOf(lines[i]) == w.start {
+			records++
+		}
 		if startOf(line) != w.start {
 			rest++
 			if len(line) > 0 && (line[0] == ' ' || line[0] == '\t') {
@@ -83,7 +85,8 @@ func wrapOf(head []byte) *wrap {
 			}
 		}
 	}
-	if rest < 3 || rest*10 < full*8 || indented*2 > rest {
+	// Long lines of which none begins like a record are others, such as a repeated command.
+	if records == 0 || rest < 3 || rest*10 < full*8 || indented*2 > rest {
 		return nil
 	}
 	return w
