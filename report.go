@@ -171,6 +171,7 @@ type Violation struct {
 	Unsafe   bool     `json:"unsafe"`
 	Remedy   string   `json:"remedy"`                  // what to do now
 	Title    string   `json:"title" schema:"optional"` // what the name means
+	Rule     string   `json:"rule,omitempty"`          // of the Raft paper, where code that shows this breaks one
 }
 
 // A Cause is what lies beneath a failure point, by a name of the catalogue.
@@ -183,7 +184,8 @@ type Cause struct {
 	Title    string   `json:"title" schema:"optional"` // what the name means
 	// Proven says that a line proves it, such as a full disk, also where the failure
 	// point stays open.
-	Proven bool `json:"proven" schema:"optional"`
+	Proven bool   `json:"proven" schema:"optional"`
+	Rule   string `json:"rule,omitempty"` // of the Raft paper, where code that shows this breaks one
 }
 
 // A Suspect is a hypothesis that was not ruled out. Scores of one episode are

@@ -17,6 +17,7 @@ type Doc struct {
 	Needs  []string // the log lines that it takes
 	Remedy string
 	Ask    string
+	Rule   string // of the Raft paper, where code that shows this breaks one
 }
 
 // Catalogue lists everything that a report can name: hypotheses in the order of
@@ -28,10 +29,10 @@ func Catalogue() []Doc {
 			Needs: h.Lines, Remedy: h.Remedy, Ask: h.Ask})
 	}
 	for _, c := range causeDocs {
-		out = append(out, Doc{Name: c.name, Class: "cause", Title: c.title, Doc: c.evidence, Under: strings.Fields(c.under), Remedy: c.remedy})
+		out = append(out, Doc{Name: c.name, Class: "cause", Title: c.title, Doc: c.evidence, Under: strings.Fields(c.under), Remedy: c.remedy, Rule: paperRules[c.name]})
 	}
 	for _, v := range violationDocs {
-		out = append(out, Doc{Name: v.name, Class: "violation", Title: v.title, Doc: v.evidence, Remedy: v.remedy})
+		out = append(out, Doc{Name: v.name, Class: "violation", Title: v.title, Doc: v.evidence, Remedy: v.remedy, Rule: paperRules[v.name]})
 	}
 	return append(out, Doc{Name: "old-term-entries", Class: "note", Title: "entries of an older term wait for one of the leader's own",
 		Doc: "A majority holds an entry of an earlier term and commit does not cover it. That is legal: a leader commits by counting only entries of its own term (Raft, section 5.4.2). " +
@@ -246,10 +247,10 @@ var causeDocs = []entry{
 
 var violationDocs = []entry{
 	{"two-leaders", "", "two leaders in one term", "Two nodes lead one group in one term, and their voters overlap.", "Stop writes. Two nodes voted twice, or ids are shared: compare HardState and voters of all nodes before anything is restarted."},
-	{"committed-conflict", "", "one index committed with two terms", "Two nodes committed different entries at one index.", "Stop writes. State machines differ from here on; find the node that lost its log or voted twice, and rebuild from the side that clients saw."},
+	{"committed-conflict", "", "different entries were committed at one index", "Two nodes committed different entries at one index.", "Stop writes. State machines differ from here on; find the node that lost its log or voted twice, and rebuild from the side that clients saw."},
 	{"double-vote", "", "a node voted for two candidates in one term", "Grants in one term go to different candidates.", "The vote was not on disk when it was sent, or was lost at a restart: save HardState before sending."},
 	{"old-term-committed", "", "a leader commits an entry of an older term by counting replicas", "The commit index of a leader rises to an entry of an older term before any entry of its own term is committed.",
-		"Advance commitIndex only to an entry whose term is currentTerm (Raft, section 5.4.2 and figure 8); older entries are committed with it. Else a later leader may replace what was committed."},
+		"Advance commitIndex only to an entry whose term is currentTerm; older entries are committed with it. Else a later leader may replace what was committed."},
 	{"stale-match", "", "a leader takes match from an answer of an older term", "A follower's match rises to the index of an answer whose term is below the leader's.",
 		"Drop answers whose term is not currentTerm, and those to requests of an older term: the follower may have replaced these entries since. Else entries commit that no majority holds."},
 	{"term-regressed", "", "a node's term fell", "The term falls within one run, or below one that the node voted in.", "HardState was lost. Take the node out before it votes twice."},
@@ -262,5 +263,5 @@ var violationDocs = []entry{
 	{"wrong-peer-address", "no-delivery", "a message arrived at another node", "A received message is addressed to another node.", "Correct the address that the sender has."},
 	{"duplicate-id", "no-leader", "a node received a message from its own id", "A received network message has the node itself as its sender.", "Give every node an id of its own, and look for a sender that has its own address for a peer."},
 	{"applied-out-of-order", "", "entries are applied out of order", "An entry is applied before an earlier one, or twice; or the program's own check says so.",
-		"Apply entries one after the other, from lastApplied + 1 to commitIndex, in one place only (Raft, figure 2, Rules for All Servers). Two threads that each apply a range take turns wrongly: hold a lock, or let one thread apply."},
+		"Apply entries one after the other, from lastApplied + 1 to commitIndex, in one place only. Two threads that each apply a range take turns wrongly: hold a lock, or let one thread apply."},
 }

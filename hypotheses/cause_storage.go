@@ -12,7 +12,7 @@ var storageCauses = []*symptomCause{
 		name: "log-lost", tells: "%s lost entries that {it|they} had acknowledged",
 		shows: []expect{{see: losesData, yes: proves, no: excludes}, {see: diesAtStart, yes: weak}},
 	},
-	{name: "quota-exceeded", tells: "%s {refuses writes, since its|refuse writes, since their} quota of space is exceeded", stops: proposalDropped, shows: []expect{{see: overQuota, yes: proves}}},
+	{name: "quota-exceeded", tells: "%s {refuses|refuse} writes", stops: proposalDropped, shows: []expect{{see: overQuota, yes: proves}}},
 	{
 		name: "slow-apply", tells: "applying is slow on %s",
 		shows: []expect{{see: appliesSlowly, yes: strong}, {see: runsLate, yes: against}, {see: writesSlowly, yes: against}},

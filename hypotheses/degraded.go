@@ -383,7 +383,7 @@ func (j *judgement) slowWrites(l *timeline.Lane) {
 	first, last := t.Slow[0], t.Slow[len(t.Slow)-1]
 	j.slight(first, []cause{{"slow-disk", []raftdiag.NodeID{l.Node}, fmt.Sprintf("what arrives at node %s waits for %s behind its writes, %s, and heartbeats go every %s: its disk is slow for this cluster",
 		l.Node, t.Wait.Round(time.Millisecond), times(len(t.Slow)), t.Beat.Round(time.Millisecond)),
-		add(j.quote(first, "the first slow write"), j.quote(last, "the last one")...)}}, fmt.Sprintf("node %s's writes are slow", l.Node))
+		add(j.quote(first, "the first slow write"), j.quote(last, "the last slow write")...)}}, fmt.Sprintf("node %s's writes are slow", l.Node))
 }
 
 // overloaded files what a node says of its own ticks and of its processor.
@@ -427,7 +427,7 @@ func (j *judgement) snapshotLoops(ten *timeline.Tenure, blamed map[string]bool) 
 		blamed[c.To.String()] = true
 		first, last := sent[0], sent[len(sent)-1]
 		j.slight(first, []cause{{"snapshot-loop", []raftdiag.NodeID{c.To}, fmt.Sprintf("node %s gets %d snapshots, each newer than the one before", c.To, len(sent)),
-			add(j.quote(first, "the first snapshot"), j.quote(last, "the last one")...)}}, fmt.Sprintf("node %s gets snapshot after snapshot, and a quorum goes on without it", c.To))
+			add(j.quote(first, "the first snapshot"), j.quote(last, "the last snapshot")...)}}, fmt.Sprintf("node %s gets snapshot after snapshot, and a quorum goes on without it", c.To))
 	}
 }
 
@@ -462,7 +462,7 @@ func (j *judgement) paused(l *timeline.Lane) {
 		meanwhile = fmt.Sprintf("leader %s stepped down meanwhile", gap.Witness.Lane.Node)
 	}
 	j.slight(l.Proof(gap.Last), []cause{{"process-paused", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s's log is silent for %s and goes on without a restart, while node %s goes on", l.Node, gap.Silence.Round(time.Millisecond), gap.Witness.Lane.Node),
-		add(j.quote(l.Proof(gap.Last), "its last line"), j.quote(l.Proof(gap.Last+1), "its next one")...)}}, fmt.Sprintf("node %s stood still for a while, and %s", l.Node, meanwhile))
+		add(j.quote(l.Proof(gap.Last), "the last line before the silence"), j.quote(l.Proof(gap.Last+1), "the first line after the silence")...)}}, fmt.Sprintf("node %s stood still for a while, and %s", l.Node, meanwhile))
 }
 
 // panicCauses reads what a panic says about the log.

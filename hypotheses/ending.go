@@ -11,6 +11,11 @@ import (
 
 // ending is that nobody is known to lead where the logs end, nil if somebody is.
 func (r *rows) ending(name string) *outcome {
+	if voters, size := r.voters(name); size == 1 && len(voters) == 1 && len(r.members) == 1 && r.lists(name) {
+		if f := r.death(voters[0]); f != nil {
+			return &outcome{point: noLeader, open: true, held: true, first: f, words: fmt.Sprintf("%s, the only voter, died", f.by)}
+		}
+	}
 	stuck, stale := r.stuck(name)
 	switch {
 	case len(stuck) > 0:
@@ -96,19 +101,25 @@ func (h *history) leaderDied(group string) *fact {
 	if l == nil || l.leader == nil {
 		return nil
 	}
-	for _, f := range slices.Backward(h.said[l.leader.no]) {
-		switch {
-		case f.sign == raftdiag.Died:
-			later := slices.ContainsFunc(h.members, func(m *member) bool { return m != l.leader && m.lastWord() > f.at+h.times(missed) })
-			if later || slices.ContainsFunc(between(h.facts, f.at, forever), func(x *fact) bool { return x.no > f.no && (x.view == leads || x.view == knows) }) {
-				return nil
-			}
-			return f
-		case f.begins:
-			return nil
-		}
+	f := h.death(l.leader)
+	if f == nil || slices.ContainsFunc(h.members, func(m *member) bool { return m != l.leader && m.lastWord() > f.at+h.times(missed) }) {
+		return nil
 	}
-	return nil
+	return f
+}
+
+// death is the line with which a member's last run dies, if no line tells of a leader after it.
+func (h *history) death(m *member) *fact {
+	said := h.said[m.no]
+	i := lastIndex(said, func(f *fact) bool { return f.sign == raftdiag.Died || f.begins })
+	if i < 0 || said[i].sign != raftdiag.Died {
+		return nil
+	}
+	f := said[i]
+	if slices.ContainsFunc(between(h.facts, f.at, forever), func(x *fact) bool { return x.no > f.no && (x.view == leads || x.view == knows) }) {
+		return nil
+	}
+	return f
 }
 
 // seemsToLead reports whether a node, since it last took a role, said what only leaders

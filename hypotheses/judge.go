@@ -92,6 +92,7 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 		r.Summary = "no Raft event was read"
 	}
 	r.System = o.System
+	citeRules(r)
 	remedies.Advise(r, o.SystemOf)
 	r.Harmless = remedies.Harmless(r, o.Alarms)
 	for i := range r.Harmless {
@@ -224,6 +225,7 @@ func (j *judgement) judge() {
 	j.atMostLikely(open)
 	j.unserved()
 	j.died()
+	j.suspicions()
 	j.understood()
 	j.commitsShown()
 }

@@ -373,7 +373,7 @@ func eliminate(sets *wordSets, speakers []*timeline.Speaker, several map[int]boo
 					left = append(left, root)
 				}
 			}
-			if len(left) == 1 && (len(addressed) > 0 || nameless == 1 && endsBefore(sets, speakers, i, left[0])) {
+			if len(left) == 1 && (len(addressed) > 0 || nameless == 1 && silentWhileMissed(sets, speakers, i, left[0])) {
 				join(speakerWord(i), left[0])
 				changed = true
 				break
@@ -383,26 +383,25 @@ func eliminate(sets *wordSets, speakers []*timeline.Speaker, several map[int]boo
 	matchAddress(sets, known, owner, speakers)
 }
 
-// endsBefore reports whether a log ends before others begin to miss a node: it may be
-// that node's.
-func endsBefore(sets *wordSets, speakers []*timeline.Speaker, i int, root string) bool {
-	if len(speakers[i].Spans) == 0 {
-		return false
-	}
-	end, missed := speakers[i].Spans[len(speakers[i].Spans)-1].To, false
+// silentWhileMissed reports whether a log falls silent before others begin to miss a node, and
+// goes on, if at all, with a start once they miss it no more: it may be that node's.
+func silentWhileMissed(sets *wordSets, speakers []*timeline.Speaker, i int, root string) bool {
+	from, to := forever, raftdiag.NoStamp
 	for _, sp := range speakers {
 		for k := range sp.Seen {
-			s := &sp.Seen[k]
-			if s.Symptom == nil || !isLink[s.Symptom.Sign] || len(s.Symptom.Peer) == 0 || sets.find(s.Symptom.Peer[0]) != root {
-				continue
+			if s := &sp.Seen[k]; s.Symptom != nil && isLink[s.Symptom.Sign] && len(s.Symptom.Peer) > 0 && sets.find(s.Symptom.Peer[0]) == root {
+				from, to = min(from, s.Time), max(to, s.Until)
 			}
-			if s.Time <= end {
-				return false
-			}
-			missed = true
 		}
 	}
-	return missed
+	spans := speakers[i].Spans
+	if from == forever || len(spans) == 0 {
+		return false
+	}
+	next := slices.IndexFunc(spans, func(s timeline.Span) bool { return s.To >= from })
+	return next < 0 || next > 0 && spans[next].From >= to && slices.ContainsFunc(speakers[i].Seen, func(s timeline.Sighting) bool {
+		return s.Time >= to && s.Time <= spans[next].To && signOf(&s.Event) == raftdiag.StartedUp
+	})
 }
 
 // matchAddress joins the one node without a log that is known by its name or id only

@@ -72,7 +72,7 @@ func quorumCauses(c *stuck, blocked []*timeline.Place) []cause {
 			first, last := p.Rejects[0], p.Rejects[len(p.Rejects)-1]
 			e := last.Event()
 			out = append(out, cause{"rejected", who, fmt.Sprintf("node %s rejects %s, the last one at index %d", p.Node, times(len(p.Rejects)), e.Index),
-				add(add(c.j.quote(first, "the first rejection"), c.j.quote(last, "the last one")...), row...)})
+				add(add(c.j.quote(first, "the first rejection"), c.j.quote(last, "the last rejection")...), row...)})
 			if p.Row.OK() {
 				if r := p.Row.Event(); r.Has(raftdiag.HasMatch) && e.Has(raftdiag.HasHint) && e.Hint < r.Match {
 					out = append(out, cause{"log-lost", who, fmt.Sprintf("node %s's log ends at %d now, below its match %d: it lost entries that it had acknowledged", p.Node, e.Hint, r.Match), row})

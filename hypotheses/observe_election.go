@@ -12,7 +12,7 @@ var (
 	findsNoLeader = &observation{"it finds no leader", seeNoLeader}
 	allCampaign   = &observation{"a quorum of the nodes campaigns, and nobody wins", seeAllCampaign}
 	termsRace     = &observation{"term follows on term, and none has a leader", seeTermsRace}
-	winsInVain    = &observation{"a leader is elected and loses its quorum at once", seeWinsInVain}
+	winsInVain    = &observation{"a leader is elected and loses the quorum at once", seeWinsInVain}
 	losesAgain    = &observation{"it is elected and loses its quorum, more than once", seeLosesAgain}
 	changesAgain  = &observation{"leaders follow one another, and none was missed", seeChanges}
 	deposes       = &observation{"its higher term makes the leader step down", seeDeposing}

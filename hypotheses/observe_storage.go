@@ -13,13 +13,13 @@ var (
 	appliesBehind = ownSign("it is behind with what is committed", raftdiag.ApplyBehind) // as each server is when it starts
 	noSpace       = ownTrouble("its disk is full", raftdiag.DiskFull)
 	diskFails     = ownTrouble("its disk gives errors", raftdiag.DiskBroken, raftdiag.PermissionDenied)
-	dataCorrupt   = ownTrouble("its data cannot be right", raftdiag.Corrupted)
+	dataCorrupt   = ownTrouble("its data fails a check", raftdiag.Corrupted)
 	storageFails  = &observation{"its storage fails", func(c *incident, m *member) []*fact {
 		return c.own(m, func(f *fact) bool {
 			return f.sign == raftdiag.StorageBroken && f.has(raftdiag.UnclearTrouble, raftdiag.NoTrouble)
 		})
 	}}
-	overQuota  = ownSign("its quota of space is exceeded", raftdiag.QuotaExceeded)
+	overQuota  = ownSign("the space quota is exceeded", raftdiag.QuotaExceeded)
 	losesData  = &observation{"entries that it had acknowledged are gone", seeLostData}
 	storageBad = ownSign("its storage fails", raftdiag.StorageBroken)
 )

@@ -71,7 +71,7 @@ func (j *judgement) refusedBy(l *timeline.Lane) {
 			ep.Leader = ptr(role.Lead.String())
 		}
 		j.settle(ep, []cause{{name, []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s: %s", l.Node, refusalWords[name]),
-			add(j.quote(first, "refused here first"), j.quote(list[len(list)-1], "and here last")...)}})
+			add(j.quote(first, "the first refused proposal"), j.quote(list[len(list)-1], "the last refused proposal")...)}})
 	}
 }
 
@@ -242,7 +242,7 @@ func (j *judgement) forwardLost(l *timeline.Lane) {
 		}
 		role, _ := l.RoleAt(lost[0].I + 1)
 		first := cause{"forward-lost", []raftdiag.NodeID{l.Node, c.To}, fmt.Sprintf("node %s forwards proposals to node %s and they do not arrive", l.Node, c.To),
-			add(j.quote(lost[0], "the first one that is lost"), j.quote(lost[len(lost)-1], "the last one")...)}
+			add(j.quote(lost[0], "the first lost proposal"), j.quote(lost[len(lost)-1], "the last lost proposal")...)}
 		if j.alsoLost(c.To, first) || j.lostToTheDead(c.To, first) {
 			continue
 		}

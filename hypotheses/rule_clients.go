@@ -2,6 +2,7 @@ package hypotheses
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -21,6 +22,14 @@ func (j *judgement) unserved() {
 			continue
 		}
 		role, _ := l.RoleAt(last.I + 1)
+		if roles := j.nobodyEverLeads(); roles != nil {
+			summary := fmt.Sprintf("none of %d nodes leads or hears a leader since it started, and clients of %s are refused or time out, %s", len(j.t.Lanes), named(l.Node), times(n))
+			ep := j.plain(noLeader, timeline.Proposed, first, role.Term, summary)
+			j.settle(ep, nil)
+			ep.Hypotheses[slices.Index(hypotheses, noLeader)].Evidence = add(j.quote(last, "a client is not served"), roles...)
+			ep.Remedy = "No node campaigns: check that the election timer runs, and that each node is a voter in its own configuration."
+			return
+		}
 		summary := fmt.Sprintf("clients of %s are refused or time out, %s, and these logs do not show why", named(l.Node), times(n))
 		ep := j.plain(proposalDropped, timeline.Proposed, first, role.Term, summary)
 		ask, open := "log who leads: role, term and leader of each node when they change (fields role, term and lead), and the commit index", []*Hypothesis{proposalDropped, noLeader, noBroadcast, applyStalled}
@@ -33,9 +42,27 @@ func (j *judgement) unserved() {
 		}
 		ep.Summary = summary
 		j.settle(ep, nil)
-		j.leaveUnknown(ep, open, summary, ask, j.quote(first, "the first client that is not served"), j.quote(last, "the last one"))
+		j.leaveUnknown(ep, open, summary, ask, j.quote(first, "the first client that is not served"), j.quote(last, "the last such client"))
 		return
 	}
+}
+
+// nobodyEverLeads quotes the last role of each node, if the logs of at least three, and of
+// all that are named, begin with their starts and show no campaign, leader or commit.
+func (j *judgement) nobodyEverLeads() (roles []raftdiag.Quote) {
+	if len(j.t.Lanes) < max(3, len(j.t.Nodes)) {
+		return nil
+	}
+	for _, l := range j.t.Lanes {
+		lo, hi := l.Bounds()
+		role, ok := l.RoleAt(hi)
+		commits := l.CommitRange()
+		if !ok || !l.BeginsWithBoot() || role.Lead != 0 || campaigning(role) || l.Shows(raftdiag.Sent) > 0 || len(l.Tenures()) > 0 || hearsLeader(l, lo, hi) || len(commits) > 1 && commits[0] < commits[len(commits)-1] {
+			return nil
+		}
+		roles = add(roles, j.quote(l.Proof(int(role.At)), "the last role of node %s", l.Node)...)
+	}
+	return roles
 }
 
 // heldUp reports whether an episode tells of writes that were held up.

@@ -62,6 +62,7 @@ func (j *judgement) atMostLikely(states []state) {
 	}
 	for _, s := range states {
 		ep := j.plain(noQuorum, timeline.Matched, s.at, s.term, s.Summary+", if the lines mean what was inferred")
+		ep.Impact = raftdiag.SlowedBy // no line shows a write that failed
 		j.settle(ep, []cause{{name: s.Name, summary: s.Summary, evidence: s.Evidence}})
 		ep.Causes[0].Nodes = s.Nodes
 		j.leaveUnknown(ep, hypotheses, ep.Summary, askExact, s.Evidence)

@@ -754,8 +754,8 @@ func (s *sight) moves() (movement, bool) {
 	return best, best.b != nil
 }
 
-// rests is the newest look at a leader that has nothing uncommitted and whose voters all
-// have what it has.
+// rests is the newest look at a leader that has nothing uncommitted and hears a majority
+// that has what it has.
 func (s *sight) rests() *look {
 	for _, l := range slices.Backward(s.looks) {
 		if !l.leads() || !l.commit.ok() {
@@ -766,7 +766,7 @@ func (s *sight) rests() *look {
 		}
 		if t, ok := s.matches(l); !ok && s.allHave(l) {
 			return l
-		} else if ok && t.quorum == l.commit.n && len(s.lost(l)) == 0 && (!l.waiting.ok() || l.waiting.n == 0) {
+		} else if ok && t.quorum == l.commit.n && 2*len(s.lost(l)) < len(s.voters) && (!l.waiting.ok() || l.waiting.n == 0) {
 			return l
 		}
 		return nil

@@ -490,7 +490,10 @@ func withSymptoms(groups []raftdiag.Group, speakers []*timeline.Speaker, o Optio
 			continue
 		}
 		old := &groups[i]
-		if len(old.Episodes)+len(old.Violations) == 0 || len(old.Violations) == 0 && len(old.Ledgers.Pairs) == 0 && !talks(old) {
+		more := slices.ContainsFunc(old.Violations, func(v raftdiag.Violation) bool {
+			return !slices.ContainsFunc(g.Violations, func(o raftdiag.Violation) bool { return o.Name == v.Name && o.Unsafe == v.Unsafe })
+		})
+		if len(old.Episodes)+len(old.Violations) == 0 || !more && len(old.Ledgers.Pairs) == 0 && !talks(old) {
 			g.Ledgers.Pairs, g.Ledgers.Clocks, g.Ledgers.Membership = old.Ledgers.Pairs, old.Ledgers.Clocks, old.Ledgers.Membership
 			if follows {
 				g.Notes = append(old.Notes, g.Notes...)

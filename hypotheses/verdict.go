@@ -117,7 +117,7 @@ func (t *trial) outcome(group string) outcome {
 	switch {
 	case len(o.dead) > 0:
 		o.point, o.held = noQuorum, true
-		o.open = o.open || t.last
+		o.open = o.open || t.last && !t.cameBack(group, o.dead)
 	case len(o.outs) > 0:
 		o.point = noLeader
 	case t.open:
@@ -145,6 +145,24 @@ func (t *trial) outcome(group string) outcome {
 		}
 	}
 	return o
+}
+
+// cameBack reports whether enough dead voters for a quorum started again and stayed, and a
+// leader of the group is known since.
+func (t *trial) cameBack(group string, dead []*member) bool {
+	_, size := t.voters(group)
+	back := filter(dead, func(m *member) bool {
+		runs := t.runs[m.no]
+		if len(runs) == 0 || t.death(m) != nil {
+			return false
+		}
+		start := runs[len(runs)-1].at
+		stays := !slices.ContainsFunc(t.missing(m), func(f *fact) bool { return f.until > start+t.times(missed) })
+		return start > t.from && stays && slices.ContainsFunc(between(t.facts, start, t.over), func(f *fact) bool {
+			return f.Group == group && (f.view == leads || f.view == knows)
+		})
+	})
+	return size-len(dead)+len(back) >= t.quorum(group) && !t.leaderless(group)
 }
 
 // leaderUnfit reports whether a cause keeps the last known leader of a group from

@@ -3,6 +3,7 @@ package hypotheses
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"time"
 
@@ -28,6 +29,21 @@ type reason struct {
 	*observation
 	of    *member
 	lines []*fact
+}
+
+var pronoun = regexp.MustCompile(`\bits?\b`)
+
+// naming is what the observation says, with its member's name for the first "it" or "its".
+func (r reason) naming() string {
+	at := pronoun.FindStringIndex(r.says)
+	if at == nil || r.of == nil {
+		return r.says
+	}
+	name := r.of.name
+	if r.says[at[0]:at[1]] == "its" {
+		name += "'s"
+	}
+	return r.says[:at[0]] + name + r.says[at[1]:]
 }
 
 // weigh finds the causes for which the lines about a member speak, apart from
@@ -204,10 +220,10 @@ func (c *incident) report(x *explanation) raftdiag.Cause {
 	}
 	for _, r := range pros {
 		first, last := r.lines[0], r.lines[len(r.lines)-1]
-		says := r.says
+		says := r.naming()
 		if n := occurrences(r.lines); n > 1 {
 			says += fmt.Sprintf(" (%s", counted(n, "line"))
-			if d := time.Duration(last.until - first.at); c.timed && d > 0 {
+			if d := time.Duration(last.until - first.at); c.timed && d >= 10*time.Millisecond {
 				says += " in " + lasting(d)
 			}
 			says += ")"

@@ -257,7 +257,7 @@ var hashiraft = foreign{
 		{text: "Snapshot version for {} not supported: {}", sign: raftdiag.StorageBroken, trouble: raftdiag.VersionMismatch, what: "snapshot"},
 
 		// The transport.
-		{text: "accepted connection", sign: raftdiag.NoiseLine},
+		{text: "accepted connection", sign: raftdiag.NoiseLine, logger: "raft"},
 		{text: "{} accepted connection from: {}", sign: raftdiag.NoiseLine},
 		{text: "stream layer is closed", sign: raftdiag.NoiseLine},
 		{text: "failed to decode incoming command", sign: raftdiag.LinkDown, way: raftdiag.Inbound},

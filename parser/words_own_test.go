@@ -30,26 +30,22 @@ func readOwn(t *testing.T, text string) (events []string, res *Result) {
 	return events, res
 }
 
-// Programs without Raft speak of leaders, terms, votes and heartbeats too: at
-// most one log in twenty gives an event.
+// Programs without Raft speak of leaders, terms, votes and heartbeats too: none of
+// their logs gives an event.
 func TestOtherPrograms(t *testing.T) {
 	files, err := filepath.Glob("testdata/others/*.log")
 	if err != nil || len(files) < 20 {
 		t.Fatal(len(files), err)
 	}
-	var taken []string
 	for _, name := range files {
 		text, err := os.ReadFile(name)
 		if err != nil {
 			t.Fatal(err)
 		}
 		events, res := readOwn(t, string(text))
-		if strings.Contains(res.Inputs[0].Format, dialectNames[ownRaft]) {
-			taken = append(taken, filepath.Base(name)+": "+strings.Join(events, "; "))
+		if res.Inputs[0].Events > 0 {
+			t.Errorf("%s gives events: %q", name, events)
 		}
-	}
-	if len(taken)*20 > len(files) {
-		t.Errorf("%d of %d logs without Raft are read by their words:\n%s", len(taken), len(files), strings.Join(taken, "\n"))
 	}
 }
 

@@ -47,7 +47,7 @@ func advise(g *raftdiag.Group, e *raftdiag.Episode) {
 		}
 		for _, r := range list {
 			r = names.fill(r)
-			if starts[cause] && slices.ContainsFunc(e.Causes, func(o raftdiag.Cause) bool { return looksDown[o.Name] && covers(o.Nodes, nodes) }) {
+			if cause == "node-down" && slices.ContainsFunc(e.Causes, func(o raftdiag.Cause) bool { return looksDown[o.Name] && covers(o.Nodes, nodes) }) {
 				r.Title = "If it does not run: " + strings.ToLower(r.Title[:1]) + r.Title[1:]
 			}
 			if !slices.ContainsFunc(e.Remedies, func(o raftdiag.Remedy) bool { return o.Title == r.Title }) {
@@ -77,7 +77,8 @@ func advise(g *raftdiag.Group, e *raftdiag.Episode) {
 			}
 		}
 	}
-	if len(e.Causes) == 0 && e.FailurePoint != nil {
+	// Where every node has a log and the system is not known, nobody is to be started.
+	if len(e.Causes) == 0 && e.FailurePoint != nil && !(noticed[*e.FailurePoint] && e.System == raftdiag.UnknownSystem && len(g.Nodes) > 1 && len(absent(g, nil)) == 0) {
 		if noticed[*e.FailurePoint] && len(absent(g, nil)) == 0 {
 			e.Remedies = append(e.Remedies, ask(e.System)...) // no line tells who is missing, if anybody is
 		}

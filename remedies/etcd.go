@@ -31,7 +31,7 @@ func etcdReplace(after ...step) []step {
 }
 
 var etcd = []entry{
-	{causes: "node-down node-restart", remedy: remedy{
+	{causes: "node-down", remedy: remedy{
 		Title: "Start etcd on NODE again, with the old data directory and address",
 		Keep:  "the data directory of NODE", NotWhen: "its log ends with a full disk or a damaged file: mend that first", Source: etcdFailures,
 		Steps: []step{

@@ -4,7 +4,7 @@ const fabricRaft = "https://hyperledger-fabric.readthedocs.io/en/latest/raft_con
 
 // fabric has one Raft group for each channel.
 var fabric = []entry{
-	{causes: "node-down node-restart dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
+	{causes: "node-down dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
 		Title: "Start the orderers of MISSING again, with their ledger, log, snapshots and TLS identity", Keep: "the volume of every orderer", Source: fabricRaft,
 		NotWhen: "an older backup would be started in place of the newest volume: the others then write other blocks",
 		Steps: []step{

@@ -3,13 +3,19 @@ package remedies
 // general is for systems that are not known, and for causes that are mended in
 // the same way everywhere. It names no command of any system.
 var general = []entry{
-	{causes: "node-down node-restart", remedy: remedy{
+	{causes: "node-down", remedy: remedy{
 		Title: "Start NODE again, with the old data directory and address",
 		Keep:  "the data directory of NODE", NotWhen: "it ended because its disk is full or its log is damaged: mend that first",
 		Steps: []step{
 			{Does: "on NODE: read the last 50 lines of its log; they say why it ended"},
 			{Run: "df -h", Does: "on NODE: shows whether the disk is full"},
 			{Does: "start the process; do not empty its data directory, since the cluster has no spare member until it is back"},
+		}}},
+	{causes: "node-restart", remedy: remedy{
+		Title: "Find out why NODE ended, unless the restart was planned",
+		Steps: []step{
+			{Does: "on NODE: read the lines before its last start; in Kubernetes, kubectl logs --previous has them"},
+			{Run: "journalctl -k | grep -i 'killed process'", Does: "on NODE: shows whether the kernel ended it for lack of memory"},
 		}}},
 	{causes: "dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
 		Title: "Start MISSING again, with the old data; a majority of the voters is enough",
@@ -43,7 +49,13 @@ var general = []entry{
 			{Does: "look at what lies between: firewall rules, security groups, network policies, routes, the MTU, the address that the peer listens on"},
 			{Does: "leave the members running: a restart costs an election and repairs no network"},
 		}}},
-	{causes: "slow-disk overloaded", remedy: remedy{
+	{causes: "overloaded", remedy: remedy{
+		Title: "Find out whether processor, memory or disk is short on NODE, and take load off it",
+		Steps: []step{
+			{Run: "vmstat 1 5; iostat -x 1 5", Does: "on NODE: shows waiting processes, swapping, and how long a write waits"},
+			{Does: "look for a limit on the container's processor, another program on the machine, and clients with large requests"},
+		}}},
+	{causes: "slow-disk", remedy: remedy{
 		Title: "Take other load off the disk that holds the log",
 		Steps: []step{
 			{Run: "iostat -x 1 5", Does: "on the slow node: shows how busy the disk is and how long a write waits"},

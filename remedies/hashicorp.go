@@ -33,7 +33,7 @@ func (s server) table() []entry {
 		remove = append([]step{{Run: s.leave, Does: "on HEALTHY: marks the server as gone for good; if it stays in the list, remove it by its id"}}, remove...)
 	}
 	out := []entry{
-		{causes: "node-down node-restart", remedy: remedy{
+		{causes: "node-down", remedy: remedy{
 			Title: "Start " + title + " on NODE again, with the old data directory and address", Keep: s.dir + " on NODE", Source: s.outage,
 			NotWhen: "its log ends with a full disk or a damaged file: mend that first", Steps: start}},
 		{causes: "dead-voters quorum-lost no-quorum no-leader", remedy: remedy{

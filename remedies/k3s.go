@@ -40,7 +40,7 @@ func rancher(d distribution) []entry {
 		{Run: "systemctl start " + d.service, Does: "on the same server. Its config.yaml must name the first one (`server: https://FIRST:" + d.port + "`) and have no cluster-init: else it founds a cluster of its own"},
 	}
 	return []entry{
-		{causes: "node-down node-restart", remedy: remedy{
+		{causes: "node-down", remedy: remedy{
 			Title: "Start " + title + " on NODE again, with the old data", Keep: d.dir + " on NODE", Source: d.restore,
 			NotWhen: "its log ends with a full disk or a damaged file: mend that first",
 			Steps: []step{

@@ -4,7 +4,7 @@ const kraft = "https://kafka.apache.org/documentation/#kraft"
 
 // kafka keeps its metadata in the Raft group of the controllers.
 var kafka = []entry{
-	{causes: "node-down node-restart dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
+	{causes: "node-down dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
 		Title: "Start the controllers of MISSING again, with the old metadata directory; a majority is enough", Keep: "the metadata.log.dir of every controller, and of the brokers: they hold the metadata too", Source: kraft,
 		Steps: []step{
 			{Run: "kafka-metadata-quorum.sh --bootstrap-controller HOST:9093 describe --status", Does: "shows the leader and the voters"},

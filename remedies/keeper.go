@@ -4,7 +4,7 @@ const keeperDoc = "https://clickhouse.com/docs/guides/sre/keeper/clickhouse-keep
 
 // keeper answers four-letter words on its client port, 9181 or 2181.
 var keeper = []entry{
-	{causes: "node-down node-restart dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
+	{causes: "node-down dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
 		Title: "Start Keeper on MISSING again, with the old log and snapshot folders; a majority is enough", Keep: "the coordination folder of every node", Source: keeperDoc,
 		Steps: []step{
 			{Run: "echo mntr | nc HOST 9181", Does: "for each node: shows whether it leads or follows"},

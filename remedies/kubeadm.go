@@ -9,7 +9,7 @@ var kubeadmCall = step{Run: `alias etcdctl='crictl exec $(crictl ps --name etcd 
 // kubeadm runs etcd as a static pod of each control-plane node: the kubelet
 // starts it, and moving its manifest away stops it.
 var kubeadm = []entry{
-	{causes: "node-down node-restart", remedy: remedy{
+	{causes: "node-down", remedy: remedy{
 		Title: "Let the kubelet start etcd on NODE again, with the old data", Keep: "/var/lib/etcd on NODE", Source: kubernetesEtcd,
 		NotWhen: "its log ends with a full disk or a damaged file: mend that first",
 		Steps: []step{

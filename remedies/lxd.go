@@ -7,7 +7,7 @@ const (
 
 // lxd keeps its database in dqlite, on some members of the cluster.
 var lxd = []entry{
-	{causes: "node-down node-restart dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
+	{causes: "node-down dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
 		Title: "Start LXD on MISSING again, with the old database; a majority of the database members is enough", Keep: "the database folder of every member", Source: lxdRecover,
 		Steps: []step{
 			{Run: "sudo lxd cluster list-database", Does: "on a member that runs: shows which members hold the database"},

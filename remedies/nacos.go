@@ -10,7 +10,7 @@ var nacos = []entry{
 			{Run: "nc -vz PEER_IP 7848", Does: "from each server to each other: the Raft port is the main port minus 1000"},
 			{Run: "cat NACOS_HOME/conf/cluster.conf", Does: "on each server: the list must be the same, with the addresses that the servers have today"},
 		}}},
-	{causes: "node-down node-restart dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
+	{causes: "node-down dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
 		Title: "Start Nacos on MISSING again, with the old data and address; a majority of the servers is enough", Keep: "NACOS_HOME/data of every server", Source: nacosCluster,
 		Steps: []step{
 			{Run: "nc -vz PEER_IP 7848", Does: "from each server to each other: the Raft port is the main port minus 1000"},

@@ -7,7 +7,7 @@ const (
 
 // nats has one Raft group for the cluster and one for each stream and consumer.
 var nats = []entry{
-	{causes: "node-down node-restart dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
+	{causes: "node-down dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
 		Title: "Start nats-server on MISSING again, with the old store_dir and server_name; a majority of the servers is enough", Keep: "the store_dir of every server", Source: natsAdmin,
 		Steps: []step{
 			{Run: "nats server report jetstream --user SYSTEM_USER", Does: "as a user of the system account: shows the expected servers, those that answer, and the meta leader"},

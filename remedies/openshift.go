@@ -4,7 +4,7 @@ const openshiftQuorum = "https://docs.okd.io/4.18/backup_and_restore/control_pla
 
 // openshift runs etcd under an operator, which replaces members by itself.
 var openshift = []entry{
-	{causes: "node-down node-restart dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
+	{causes: "node-down dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
 		Title: "Start MISSING again, with the old disks; a majority of the control-plane machines is enough", Keep: "/var/lib/etcd on every control-plane node", Source: openshiftQuorum,
 		Steps: []step{
 			{Run: "sudo crictl ps --name '^etcd$'", Does: "over ssh on each control-plane node: shows where etcd runs"},

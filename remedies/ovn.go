@@ -6,7 +6,7 @@ const ovsdbDoc = "https://docs.openvswitch.org/en/latest/ref/ovsdb.7/"
 // control socket, such as /var/run/ovn/ovnnb_db.ctl, and DB the database, such as
 // OVN_Northbound.
 var ovn = []entry{
-	{causes: "node-down node-restart dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
+	{causes: "node-down dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
 		Title: "Start ovsdb-server on MISSING again, with its database file; a majority of the servers is enough", Keep: "the database file of every server", Source: ovsdbDoc,
 		Steps: []step{
 			{Run: "ovs-appctl -t CTL cluster/status DB", Does: "on each server: shows its role and term, and the servers that it counts. Look at both databases: they are two clusters"},

@@ -4,7 +4,7 @@ const quorumQueues = "https://www.rabbitmq.com/docs/quorum-queues"
 
 // rabbitmq has one Raft group for each quorum queue.
 var rabbitmq = []entry{
-	{causes: "node-down node-restart dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
+	{causes: "node-down dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
 		Title: "Start RabbitMQ on MISSING again, with the old data and the same node name; a majority of a queue's members is enough", Keep: "the data directory of every node", Source: quorumQueues,
 		Steps: []step{
 			{Run: "rabbitmq-diagnostics cluster_status", Does: "shows which nodes run"},

@@ -4,7 +4,7 @@ const redpandaRecovery = "https://docs.redpanda.com/current/manage/cluster-maint
 
 // redpanda has one Raft group for each partition, and one for the controller.
 var redpanda = []entry{
-	{causes: "node-down node-restart dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
+	{causes: "node-down dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
 		Title: "Start Redpanda on MISSING again, with the old disk; a majority of a partition's replicas is enough", Keep: "the data directory of every broker: an emptied one gets a new id, and the old one goes on counting", Source: redpandaRecovery,
 		Steps: []step{
 			{Run: "rpk cluster health", Does: "shows the brokers that are down and the partitions without a leader"},

@@ -4,7 +4,7 @@ const swarmAdmin = "https://docs.docker.com/engine/swarm/admin_guide/"
 
 // swarm keeps services running without a quorum; only changes wait.
 var swarm = []entry{
-	{causes: "node-down node-restart dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
+	{causes: "node-down dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
 		Title: "Start Docker on MISSING again, with the old /var/lib/docker/swarm; a majority of the managers is enough", Keep: "/var/lib/docker/swarm of every manager", Source: swarmAdmin,
 		Steps: []step{
 			{Run: "docker node ls", Does: "on a manager: shows which managers are reachable. Without a quorum it fails; then ask each one with `docker info`"},

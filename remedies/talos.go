@@ -4,7 +4,7 @@ const talosRecovery = "https://docs.siderolabs.com/talos/v1.13/build-and-extend-
 
 // talos has no shell: everything goes through talosctl.
 var talos = []entry{
-	{causes: "node-down node-restart dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
+	{causes: "node-down dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
 		Title: "Start MISSING again, with the old disks; a majority of the control-plane nodes is enough", Keep: "the EPHEMERAL partition of every control-plane node", Source: talosRecovery,
 		Steps: []step{
 			{Run: "talosctl -n IP1,IP2,IP3 etcd status", Does: "shows which members run and how far each is"},

@@ -4,7 +4,13 @@ const unsafeRecovery = "https://docs.pingcap.com/tidb/stable/online-unsafe-recov
 
 // tikv has one Raft group for each region; pd is the group that leads them all.
 var tikv = []entry{
-	{causes: "node-down node-restart dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
+	{causes: "quota-exceeded", remedy: remedy{
+		Title: "Free disk space on NODE or enlarge its volume: TiKV refuses writes when its disk is nearly full", Keep: "everything in the data directory",
+		Steps: []step{
+			{Run: "df -h", Does: "on NODE: shows the free space"},
+			{Run: "pd-ctl -u http://PD:2379 store", Does: "shows capacity and available space of each store"},
+		}}},
+	{causes: "node-down dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
 		Title: "Start TiKV on MISSING again, with the old data directory", Keep: "the data directory of every store", Source: unsafeRecovery,
 		Steps: []step{
 			{Run: "pd-ctl -u http://PD:2379 member", Does: "shows whether PD has a leader; if not, mend PD first"},
@@ -23,7 +29,7 @@ var tikv = []entry{
 }
 
 var pd = []entry{
-	{causes: "node-down node-restart dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
+	{causes: "node-down dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
 		Title: "Start PD on MISSING again, with the old data directory; a majority of the PD members is enough", Keep: "the data directory of every PD member", Source: "https://docs.pingcap.com/tidb/stable/pd-recover",
 		Steps: []step{
 			{Run: "pd-ctl -u http://PD:2379 member", Does: "shows the members and who leads"},

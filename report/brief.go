@@ -111,6 +111,7 @@ func (b *briefing) trouble(groups []*raftdiag.Group) {
 	b.writes(g, e)
 	b.act(g, e)
 	b.proof(g, e, v)
+	b.brokenRule(e, v)
 	b.others(g, e)
 	b.harmless()
 	b.noted()
@@ -317,7 +318,11 @@ func (b *briefing) act(g *raftdiag.Group, e *raftdiag.Episode) {
 	}
 	if e != nil && len(e.Remedies) > 0 && unsafeFirst(g, e) == nil {
 		first := slices.IndexFunc(e.Remedies, func(m raftdiag.Remedy) bool { return len(e.Causes) > 0 && m.Cause == e.Causes[0].Name })
-		b.remedy(&e.Remedies[max(first, 0)], len(e.Remedies)-1)
+		m, label := &e.Remedies[max(first, 0)], "do first"
+		if m.Cause == "dead-voters" && !lasts(e) {
+			label = "next time" // they are back
+		}
+		b.remedy(label, m, len(e.Remedies)-1)
 		return
 	}
 	name := "do first"
@@ -356,19 +361,12 @@ func (b *briefing) command(s *raftdiag.RemedyStep) {
 
 // remedy writes the first commands of a remedy, whole so that they can be
 // copied, and what it destroys.
-func (b *briefing) remedy(m *raftdiag.Remedy, others int) {
-	b.row("do first", 2, say(strong, m.Title))
-	shown := 0
+func (b *briefing) remedy(label string, m *raftdiag.Remedy, others int) {
+	var shown []*raftdiag.RemedyStep
 	for i := range m.Steps {
-		s := &m.Steps[i]
-		if s.Run == "" || strings.Contains(s.Run, "\n") {
-			continue
+		if s := &m.Steps[i]; s.Run != "" && !strings.Contains(s.Run, "\n") && len(shown) < 3 {
+			shown = append(shown, s)
 		}
-		if shown == 3 {
-			break
-		}
-		shown++
-		b.command(s)
 	}
 	risk := "destroys nothing"
 	if m.Destroys != "" {
@@ -380,10 +378,19 @@ func (b *briefing) remedy(m *raftdiag.Remedy, others int) {
 	if m.Keep != "" {
 		risk += "; keep " + m.Keep
 	}
-	if left := len(m.Steps) - shown; left > 0 || others > 0 {
+	if left := len(m.Steps) - len(shown); left > 0 || others > 0 {
 		risk += "; all steps: --full"
 	}
-	b.row("risk", 3, say(normal, risk))
+	if m.Destroys != "" { // to be read before the commands
+		b.row("risk", 3, say(warn, risk))
+	}
+	b.row(label, 2, say(strong, m.Title))
+	for _, s := range shown {
+		b.command(s)
+	}
+	if m.Destroys == "" {
+		b.row("risk", 3, say(normal, risk))
+	}
 }
 
 // proof writes the lines that prove the finding, from as many logs as there are,
@@ -519,13 +526,13 @@ func (b *briefing) commands() {
 func (b *briefing) healthy(groups []*raftdiag.Group) {
 	g := groups[0]
 	for _, o := range groups { // the one that the logs say least about
-		if !seesCommits(o) {
+		if !SeesCommits(o) {
 			g = o
 			break
 		}
 	}
 	word := noFault
-	if seesCommits(g) {
+	if SeesCommits(g) {
 		word = ""
 	}
 	b.title(raftdiag.Healthy, word, groupHeadline(g))
@@ -591,7 +598,7 @@ func unshown(g *raftdiag.Group) []string {
 	}
 	switch {
 	case len(g.Ledgers.Pairs) > 0:
-	case seesCommits(g):
+	case SeesCommits(g):
 		out = append(out, "Raft messages (not recorded at this log level)")
 	default:
 		out = append(out, "Raft messages and commits (not recorded at this log level)")
@@ -630,6 +637,19 @@ func (b *briefing) harmless() {
 	}
 	h := b.r.Harmless[0]
 	b.row("ignore", 1, sayf(normal, "%q (%s %s): %s", h.Kind, count(h.Times), plural(int(h.Times), "time", "times"), h.Why))
+}
+
+// brokenRule names the rule of the Raft paper to the authors of a program, where there is room for it.
+func (b *briefing) brokenRule(e *raftdiag.Episode, v *raftdiag.Violation) {
+	rule := ""
+	if v != nil {
+		rule = v.Rule
+	} else if e != nil && len(e.Causes) > 0 {
+		rule = e.Causes[0].Rule
+	}
+	if rule != "" && b.r.System == raftdiag.UnknownSystem && b.lines()+6 <= briefLines {
+		b.row("rule", 3, say(normal, rule))
+	}
 }
 
 // noted writes the first note on the inputs, where there is room for it.

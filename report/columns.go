@@ -236,7 +236,7 @@ func (x *cell) compare(y *cell) int {
 // time where the logs print them.
 func (c *Columns) Write(w io.Writer, o Options) error {
 	p := newPage(o)
-	p.line(say(strong, "Group "+groupName(c.Group)))
+	p.line(say(strong, groupTitle(c.Group)))
 	if len(c.cells) == 0 {
 		p.line(say(warn, "No event to show."))
 	} else if err := c.draw(w, p); err != nil {
@@ -283,10 +283,8 @@ func (c *Columns) draw(w io.Writer, p *page) error {
 				return -1
 			}
 			return 1
-		} else if xn {
-			return cmp.Or(cmp.Compare(len(x.name), len(y.name)), strings.Compare(x.name, y.name)) // node9 before node10
 		}
-		return cmp.Compare(x.id, y.id)
+		return cmp.Or(cmp.Compare(len(x.name), len(y.name)), strings.Compare(x.name, y.name)) // node9 before node10
 	})
 	column := make([]int, len(order))
 	for i, k := range order {

@@ -70,7 +70,7 @@ func groupHeadline(g *raftdiag.Group) string {
 		return strings.Join(titles, "; ")
 	case g.Verdict == raftdiag.Undecided:
 		return "nothing shows that proposals commit"
-	case seesCommits(g):
+	case SeesCommits(g):
 		return "proposals commit"
 	}
 	if noted(g, "nothing-waits") {
@@ -84,8 +84,8 @@ func noted(g *raftdiag.Group, name string) bool {
 	return slices.ContainsFunc(g.Notes, func(n raftdiag.Note) bool { return n.Name == name })
 }
 
-// seesCommits reports whether the logs show how far the group committed.
-func seesCommits(g *raftdiag.Group) bool {
+// SeesCommits reports whether the logs show how far the group committed.
+func SeesCommits(g *raftdiag.Group) bool {
 	return noted(g, "writes-commit") || slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
 		return n.Commit != nil && *n.Commit > 0 && (len(g.Ledgers.Pairs) > 0 || n.Applied != nil) // a commit alone may be that of the start
 	})

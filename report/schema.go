@@ -375,6 +375,7 @@ var docs = map[string]string{
 	"Violation.evidence": "the lines that show it",
 	"Violation.unsafe":   "whether it breaks a safety property of Raft",
 	"Violation.remedy":   "what to do now",
+	"Violation.rule":     "the rule of the Raft paper that code with this finding breaks; absent for other findings",
 	"Violation.title":    "what the name means",
 
 	"Cause":          "what lies beneath a failure point",
@@ -383,6 +384,7 @@ var docs = map[string]string{
 	"Cause.summary":  "what it is here",
 	"Cause.evidence": "the lines that show it",
 	"Cause.remedy":   "what to do about it",
+	"Cause.rule":     "the rule of the Raft paper that code with this finding breaks; absent for other findings",
 	"Cause.title":    "what the name means",
 	"Cause.proven":   "a line proves it, also where the failure point stays open",
 

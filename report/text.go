@@ -262,6 +262,7 @@ func (p *page) group(g *raftdiag.Group, k class) {
 		p.line(say(badStrong, "  Impossible state"), say(strong, "  "+v.Name), say(faint, whom(v.Nodes)))
 		p.wrap([]span{say(normal, "    ")}, say(normal, v.Summary))
 		p.quotes(v.Evidence, seen, maxQuotes)
+		p.paperRule(v.Rule)
 		p.remedy(v.Remedy)
 	}
 	e := worst(g)
@@ -341,6 +342,7 @@ func (p *page) episode(g *raftdiag.Group, e *raftdiag.Episode, seen map[raftdiag
 				p.wrap([]span{say(normal, "    ")}, say(normal, c.Summary))
 			}
 			p.quotes(c.Evidence, seen, maxQuotes)
+			p.paperRule(c.Rule)
 			p.remedy(c.Remedy)
 		}
 	}
@@ -353,6 +355,12 @@ func (p *page) episode(g *raftdiag.Group, e *raftdiag.Episode, seen map[raftdiag
 	p.remedies(repairs(e))
 	p.suspects(e)
 	p.places(e, seen)
+}
+
+func (p *page) paperRule(rule string) {
+	if rule != "" {
+		p.wrap([]span{say(faint, "    Rule: ")}, say(normal, rule))
+	}
 }
 
 // remedies writes ways to mend the causes, with their commands whole so that they
@@ -887,7 +895,7 @@ func (p *page) nothingRead(r *raftdiag.Report) {
 func (p *page) healthy(r *raftdiag.Report, groups []*raftdiag.Group) {
 	word, headline := "HEALTHY", "no fault found"
 	for _, g := range groups {
-		if !seesCommits(g) {
+		if !SeesCommits(g) {
 			word, headline = noFault, groupHeadline(g)
 			break
 		}

@@ -33,7 +33,7 @@ func Timeline(w io.Writer, transcripts []raftdiag.Transcript, sayings []raftdiag
 		if i > 0 {
 			p.blank()
 		}
-		p.line(say(strong, "Group "+groupName(t.Group)))
+		p.line(say(strong, groupTitle(t.Group)))
 		p.tally(t)
 		day := ""
 		if len(t.Passages) > 0 {
@@ -380,4 +380,11 @@ func nanos(n *int64) *time.Duration {
 	}
 	d := time.Duration(*n)
 	return &d
+}
+
+func groupTitle(name string) string {
+	if name == "" {
+		return "The cluster"
+	}
+	return "Group " + groupName(name)
 }

@@ -229,6 +229,13 @@ func (t *Timeline) refused(n raftdiag.NodeID) bool {
 		if !Refused(l.Event(newest).Text) {
 			continue
 		}
+		if f := t.Lane(n); f != nil && len(f.Incarnations) > 1 {
+			then, known := l.CommitAt(newest)
+			start, _ := f.CommitAt(f.Incarnations[len(f.Incarnations)-1].Begin)
+			if now, _ := f.CommitAt(f.hi); known && now > max(then, start) {
+				continue // it came back and caught up; followers do not hear one another
+			}
+		}
 		heard := false
 		for c, places := range l.receives.all() {
 			heard = heard || c.From == n && len(places) > 0 && int(places[len(places)-1]) > newest

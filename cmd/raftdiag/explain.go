@@ -302,6 +302,7 @@ func (p *page) doc(d hypotheses.Doc) {
 	}
 	p.hanging(head+" ("+classTitles[d.Class]+"): ", "  ", d.Title)
 	p.block("What it means", d.Doc)
+	p.block("The rule that it breaks", d.Rule)
 	p.block("Where it stands", under(d))
 	p.lines("Log lines that it takes", d.Needs)
 	p.block("What to do", d.Remedy)
@@ -472,7 +473,7 @@ func (p *page) logging() {
 
 // systems is how the systems that people run print more of their Raft.
 var systems = []struct{ name, advice string }{
-	{"etcd", "--log-level=debug adds rejected appends, progress and snapshots. No level prints messages; a build with the tag with_tla writes a state trace, which has them."},
+	{"etcd", "--log-level=debug adds rejected appends, progress and snapshots. No level prints messages. With journalctl -o json, add --all: without it, long lines become null."},
 	{"Consul, Nomad, Vault", "log_level = \"debug\" adds votes. No level prints messages."},
 	{"rqlite", "-raft-log-level=INFO; the default, WARN, leaves out who leads."},
 	{"NATS", "debug: true; without it the log has warnings and errors of Raft only."},
