@@ -60,9 +60,9 @@ real: ## record real etcd, hashicorp/raft and NATS with faults in bin/real, and 
 picture: ## the parts of the README that come from the program
 	$(GO) test -count=1 -run TestREADME . -update
 
-web: ## build the page of -o html from web/, and test it in a browser; needs npm
+web: ## build the page of -o html from web/, and open every fixture in a browser; needs npm
 	cd web && npm ci --ignore-scripts && npm run build
-	.ci/web
+	FIXTURES=all .ci/web
 
 screenshots: build ## the pictures at the top of the README; needs npm, Chromium and pngquant
 	cd web && npm ci --ignore-scripts && node readme.mjs

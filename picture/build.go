@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/report"
 )
 
 // An Input is what a picture is made of.
@@ -53,10 +54,11 @@ func Build(in Input) *Model {
 		b.m.Verdict = string(*v)
 	}
 	for _, g := range in.Report.Groups {
+		b.m.Unproven = b.m.Unproven || b.m.Verdict == string(raftdiag.Healthy) && len(g.Nodes) > 0 && !report.SeesCommits(&g)
 		b.m.Groups = append(b.m.Groups, GroupRow{g.Group, string(g.Verdict), g.Summary, g.Alike})
 	}
 	if b.Group == nil {
-		b.m.Headline, b.m.Summary = "No line about Raft was read", in.Report.Summary
+		b.m.Headline, b.m.Summary = "No line about Raft was read", b.capital(in.Report.Summary)
 		return b.m
 	}
 	b.m.Group = b.Group.Group
@@ -257,7 +259,7 @@ func btoi(b bool) int {
 // words fills in what the page says in words.
 func (b *builder) words() {
 	m := b.m
-	m.Headline, m.Summary = b.capital(b.Group.Headline), b.Group.Summary
+	m.Headline, m.Summary = b.capital(b.Group.Headline), b.capital(b.Group.Summary)
 	files := []string{}
 	for _, in := range b.Report.Inputs {
 		if in.Events > 0 {
@@ -277,7 +279,7 @@ func (b *builder) words() {
 	if b.main == nil {
 		return
 	}
-	m.Summary, m.Remedy = b.main.Summary, b.main.Remedy
+	m.Summary, m.Remedy = b.capital(b.main.Summary), b.main.Remedy
 	q := b.main.ToDecide
 	asks := q != nil && q.Run != ""
 	if q != nil {

@@ -8,6 +8,22 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
+// A follower that has nothing to log is not drawn as dead, though a node that is cut off
+// misses it; and a node that never names itself has one lane.
+func TestQuietNodes(t *testing.T) {
+	for _, dir := range []string{"hraft-leader-partitioned-reset", "hraft-two-killed-healed"} {
+		lanes := build(t, "../fixtures/real/"+dir).Lanes()
+		if len(lanes) != 3 {
+			t.Fatalf("%s: %d lanes", dir, len(lanes))
+		}
+		for _, l := range lanes {
+			if l.Lives[len(l.Lives)-1].End == "died" {
+				t.Errorf("%s: %s died", dir, l.Node)
+			}
+		}
+	}
+}
+
 // The lanes of the JSON report tell who led, who died and who was missed, in order of
 // time and with the names that the report uses.
 func TestLanes(t *testing.T) {

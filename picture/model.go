@@ -7,6 +7,7 @@ type Model struct {
 	Start    int64  `json:"start"` // microseconds since 1970, UTC
 	End      int64  `json:"end"`
 	Verdict  string `json:"verdict"`
+	Unproven bool   `json:"unproven,omitempty"` // healthy, but the logs show no commit
 	Group    string `json:"group"`
 	Headline string `json:"headline"`
 	Summary  string `json:"summary"`

@@ -59,7 +59,7 @@ func list(words []string) string {
 	return strings.Join(words, "")
 }
 
-// capital begins a headline with a capital letter, unless a node's name does.
+// capital begins a sentence with a capital letter, unless a node's name does.
 func (b *builder) capital(head string) string {
 	for _, n := range b.names {
 		if strings.HasPrefix(head, n) {

@@ -148,7 +148,7 @@ func (b *builder) lives(n *Node, tracks []*track, missed []raftdiag.Stamp) {
 		}
 	}
 	run.To, run.Last = b.at(last), b.at(last)
-	b.end(&run, missed, b.down(n.Name))
+	b.end(&run, missed, b.down(n.Name, run))
 	closeRole(run.To)
 	n.Runs = append(n.Runs, run)
 }
@@ -189,10 +189,12 @@ func (b *builder) take(n *Node, role *Role, m mark, closeRole func(int64)) *Role
 	return nil
 }
 
-// down reports whether the report says that a node is down when the logs end.
-func (b *builder) down(name string) bool {
+// down reports whether the report says that a node is down when the logs end, or in an
+// episode of its last run after which its log has no line.
+func (b *builder) down(name string, last Run) bool {
 	for _, e := range b.Group.Episodes {
-		if !e.Ongoing {
+		start, _ := parse(e.Start)
+		if end, ok := parse(e.End); !e.Ongoing && (!ok || b.at(start) < last.From || b.at(end) <= last.Last || !blames(e, name, "node-down", "dead-voters")) {
 			continue
 		}
 		for _, c := range e.Causes {
@@ -204,34 +206,27 @@ func (b *builder) down(name string) bool {
 	return false
 }
 
-// end decides how the last run ended: a log that just ends while others miss its
-// node is of a process that died, and it lived until they first missed it. down
-// is what the report says of it.
+// end decides how the last run ended. A process that the report finds down lived until
+// others first missed it; any other may just have had nothing to log.
 func (b *builder) end(run *Run, missed []raftdiag.Stamp, down bool) {
-	if run.End == "runs" && down {
+	switch {
+	case run.End != "runs":
+	case down:
 		run.End, run.To = "died", b.heardUntil(run.Last, b.m.End, missed)
-		return
-	}
-	if run.End == "runs" {
-		for _, t := range missed {
-			if at := b.at(t); at >= run.Last-1000 && b.m.End-run.Last > b.m.End/50 {
-				run.End, run.To = "died", max(at, run.Last)
-				return
-			}
-		}
+	default:
 		run.To = b.m.End
 	}
 }
 
-// pause is when a node stood still, if that is a cause that the report names.
+// blames reports whether the first cause of an episode that names a node is one of causes.
+func blames(e raftdiag.Episode, node string, causes ...string) bool {
+	i := slices.IndexFunc(e.Causes, func(c raftdiag.Cause) bool { return slices.Contains(c.Nodes, node) })
+	return i >= 0 && slices.Contains(causes, e.Causes[i].Name)
+}
+
+// pause is when a node stood still, if that is the cause that the report names first for it.
 func (b *builder) pause(name string, tracks []*track) *[2]int64 {
-	named := false
-	for _, e := range b.Group.Episodes {
-		for _, c := range e.Causes {
-			named = named || c.Name == "process-paused" && slices.Contains(c.Nodes, name)
-		}
-	}
-	if !named {
+	if !slices.ContainsFunc(b.Group.Episodes, func(e raftdiag.Episode) bool { return blames(e, name, "process-paused") }) {
 		return nil
 	}
 	var longest silence

@@ -2,7 +2,7 @@
 
 export interface Model {
   version: number; start: number; end: number;
-  verdict: string; group: string; headline: string; summary: string; remedy: string; cause: string; command: string;
+  verdict: string; unproven?: boolean; group: string; headline: string; summary: string; remedy: string; cause: string; command: string;
   decide: { says: string; run: string } | null;
   nodes: Node[]; clock: number; culprits: number[]; episodes: Episode[]; stuck: Stuck | null;
   proof: Proof[]; troubles: Trouble[]; messages: Columns; entries: Entry[]; stages: Stage[];

@@ -65,7 +65,8 @@ function episodes(s: Scene) {
   }
   s.font(12, 600);
   for (const e of [...seen.filter(costs), ...seen.filter(e => !costs(e))]) { // what cost writes is said first
-    const { from, width } = edges(e), what = !costs(e) ? "degraded for " : !e.point ? "trouble for " : e.point === "apply-stalled" ? "nothing is applied for " : e.impact === "slow" ? "writes waited " : "no write commits for ";
+    const { from, width } = edges(e), what = !costs(e) ? "degraded for " : !e.point ? "trouble for " : e.point === "apply-stalled" ? "nothing is applied for " : e.point === "proposal-dropped" ? "proposals fail for "
+      : e.impact === "slow" ? (e.point === "no-leader" ? "trouble for " : "writes waited ") : "no write commits for ";
     const brief = e.to - e.from < 1e3 && e.open ? "trouble where the logs end" : what + duration(e.to - e.from), whole = e.open && !brief.endsWith("end") ? brief + ", to the end of the logs" : brief;
     let said = 8;
     for (const text of [whole, brief]) {

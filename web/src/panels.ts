@@ -7,12 +7,12 @@ const $ = (id: string) => document.getElementById(id)!;
 
 export function header(model: Model, names: Names) {
   document.title = "raftdiag: " + model.headline;
-  $("verdict").textContent = (model.verdict || "nothing read").toUpperCase();
-  $("verdict").className = "badge " + model.verdict;
+  $("verdict").textContent = (model.unproven ? "no fault found" : model.verdict || "nothing read").toUpperCase();
+  $("verdict").className = "badge " + (model.unproven ? "unproven" : model.verdict);
   const when = model.end > 0 ? `${names.day(0)} ${names.stamp(0)} to ${names.stamp(model.end)} UTC` : "";
   $("where").textContent = [model.group, model.cause, when].filter(Boolean).join("  ·  ");
   $("headline").textContent = model.headline;
-  $("summary").textContent = model.summary ? model.summary[0].toUpperCase() + model.summary.slice(1) + (/[.!?]$/.test(model.summary) ? "" : ".") : "";
+  $("summary").textContent = model.summary ? model.summary + (/[.!?]$/.test(model.summary) ? "" : ".") : "";
   $("summary").onclick = () => $("summary").classList.toggle("all");
   if (model.decide) {
     $("do").append(element("b", "To decide"), element("p", model.decide.says));

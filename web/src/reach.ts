@@ -27,6 +27,7 @@ export function drawReach(model: Model, names: Names): ((at: number | null) => v
 function worstMoment(model: Model, links: Trouble[]): number {
   const episode = model.episodes.find(e => e.to - e.from > model.end / 100);
   let best = episode ? (episode.from + episode.to) / 2 : Math.min(...model.nodes.map(n => n.runs.at(-1)?.to ?? model.end)), most = 0;
+  if (!model.episodes.length) return best; // links fail at every start
   for (const t of links) {
     const at = (t.from + t.until) / 2;
     if (episode && t.until < episode.from) continue;

@@ -1,18 +1,20 @@
 // Opens the page of recorded incidents in headless Chromium: no error, no request,
 // no sideways scroll, no words over others, and keys and pointer work.
 // RAFTDIAG is the program; CHROMIUM the browser, if it has another name.
+// FIXTURES=all opens every fixture, not only one of each kind.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { chromium } from "playwright-core";
 
 const program = process.env.RAFTDIAG, browserPath = process.env.CHROMIUM ?? "/usr/bin/chromium";
 const fixtures = fileURLToPath(new URL("../../fixtures/", import.meta.url));
-const incidents = ["addresses-of-followers-lost", "all-well", "answers-lost-text", "appends-dropped-before-send", "appends-lost", "appends-rejected", "elections-never-end", "follower-down",
+const every = [...new Set(readdirSync(fixtures, { recursive: true }).filter(f => f.includes(".log")).map(dirname))].sort();
+const incidents = process.env.FIXTURES === "all" ? every : ["addresses-of-followers-lost", "all-well", "answers-lost-text", "appends-dropped-before-send", "appends-lost", "appends-rejected", "elections-never-end", "follower-down",
   "leadership-handed-over", "quorum-stopped", "state-machine-blocked", "real/etcd-leader-paused", "real/etcd-two-of-five-partitioned", "real/hraft-crash-loop", "real/nats-two-killed"];
 const skip = !program ? "RAFTDIAG names no program" : !existsSync(browserPath) ? "no Chromium" : false;
 
@@ -57,12 +59,17 @@ const collisions = page => page.evaluate(() => {
 });
 
 for (const incident of incidents) test(incident, { skip }, async () => {
-  const address = write(incident);
-  for (const [width, scheme] of [[390, "dark"], [820, "light"], [1440, "light"]]) {
-    const { page, wrong } = await open(address, width, scheme);
-    assert.deepEqual(wrong, []);
-    assert.deepEqual(await collisions(page), [], `words at ${width} pixels`);
-    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `sideways scroll at ${width} pixels`);
+  const { page, wrong } = await open(write(incident), 1440, "light");
+  try {
+    for (const width of [1440, 820, 390]) for (const colorScheme of ["light", "dark"]) {
+      await page.setViewportSize({ width, height: 900 });
+      await page.emulateMedia({ colorScheme });
+      await page.evaluate(() => new Promise(drawn => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+      assert.deepEqual(wrong, []);
+      assert.deepEqual(await collisions(page), [], `words at ${width} pixels`);
+      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `sideways scroll at ${width} pixels`);
+    }
+  } finally {
     await page.close();
   }
 });
