@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
 )
 
 // A program is a main package of a released module.
@@ -29,10 +30,15 @@ func cacheDir() (string, error) {
 	return dir, os.MkdirAll(dir, 0o755)
 }
 
+// building keeps scenarios that run side by side from building one program twice.
+var building sync.Mutex
+
 // build answers the path of the program's binary, and builds it unless it is
 // there. Each program has a module to itself: two versions of one module do
 // not fit into one.
 func (p program) build(ctx context.Context) (string, error) {
+	building.Lock()
+	defer building.Unlock()
 	cache, err := cacheDir()
 	if err != nil {
 		return "", err

@@ -269,7 +269,7 @@ func analyze(ctx context.Context, binary, dir string, status bool) (*reportJSON,
 		return nil, fmt.Errorf("no logs in %s", dir)
 	}
 	if status {
-		outputs, _ := filepath.Glob(filepath.Join(dir, "status-*.txt")) // the pattern is well formed
+		outputs, _ := filepath.Glob(filepath.Join(dir, "status-*.txt*")) // the pattern is well formed
 		logs = append(logs, outputs...)
 	}
 	out, err := os.CreateTemp("", "report-*.json")

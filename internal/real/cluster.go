@@ -32,14 +32,15 @@ type System interface {
 
 // A Node is one process at a time, and what all of its lives print.
 type Node struct {
-	Name   string // in its system
-	Dir    string // its data
-	Log    string // the file that holds what it prints
-	Client string // address for clients, as seen from its own namespace
-	Listen string // address for peers
-	Peer   string // what peers are told
-	Extra  []string
-	Env    []string
+	Name    string // in its system
+	Dir     string // its data
+	Log     string // the file that holds what it prints
+	Client  string // address for clients, as seen from its own namespace
+	Monitor string // likewise, of a system that has its status on another port
+	Listen  string // address for peers
+	Peer    string // what peers are told
+	Extra   []string
+	Env     []string
 
 	cmd    *exec.Cmd
 	exited chan struct{}
@@ -306,13 +307,16 @@ func (c *Cluster) addNode(i int) error {
 	}
 	n.Listen, n.Peer = c.Net.Listen(i)
 	if c.Net.Namespace(i) != "" {
-		n.Client = "127.0.0.1:2379"
+		n.Client, n.Monitor = "127.0.0.1:2379", "127.0.0.1:8222"
 	} else {
 		a, err := freeAddr()
 		if err != nil {
 			return err
 		}
 		n.Client = a
+		if n.Monitor, err = freeAddr(); err != nil {
+			return err
+		}
 	}
 	c.Nodes = append(c.Nodes, n)
 	return nil

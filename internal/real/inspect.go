@@ -88,31 +88,42 @@ func curlFails(err error, addr string) string {
 	return "curl: (56) Recv failure: " + err.Error()
 }
 
-// Inspect asks an etcd server for the status of its Raft.
-func (e *etcd) Inspect(ctx context.Context, c *Cluster, i int) (command, output string) {
-	addr := c.Nodes[i].Client
-	command = "curl -Ssm2 http://" + addr + "/debug/vars | grep raft.status"
+// curl is the page at an address of node i, or the error as curl words it.
+func curl(ctx context.Context, c *Cluster, i int, addr, path string) string {
 	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true,
 		DialContext: func(ctx context.Context, _, addr string) (net.Conn, error) { return c.dial(ctx, i, addr) }}}
-	req, err := http.NewRequestWithContext(ctx, "GET", "http://"+addr+"/debug/vars", nil)
+	req, err := http.NewRequestWithContext(ctx, "GET", "http://"+addr+path, nil)
 	if err != nil {
-		return command, err.Error()
+		return curlFails(err, addr)
 	}
 	resp, err := client.Do(req)
 	if err != nil {
-		return command, curlFails(err, addr)
+		return curlFails(err, addr)
 	}
 	defer resp.Body.Close()
 	data, err := io.ReadAll(resp.Body)
 	if err != nil {
-		return command, curlFails(err, addr)
+		return curlFails(err, addr)
 	}
-	for line := range strings.Lines(string(data)) {
-		if strings.Contains(line, "raft.status") {
-			return command, line
+	return string(data)
+}
+
+// Inspect asks an etcd server for the status of its Raft.
+func (e *etcd) Inspect(ctx context.Context, c *Cluster, i int) (command, output string) {
+	addr := c.Nodes[i].Client
+	for line := range strings.Lines(curl(ctx, c, i, addr, "/debug/vars")) {
+		if strings.Contains(line, "raft.status") || strings.HasPrefix(line, "curl: ") {
+			output = line
 		}
 	}
-	return command, ""
+	return "curl -Ssm2 http://" + addr + "/debug/vars | grep raft.status", output
+}
+
+// Inspect asks a NATS server for the Raft groups of its streams and consumers.
+func (s *natsSystem) Inspect(ctx context.Context, c *Cluster, i int) (command, output string) {
+	const path = "/raftz?acc=$G"
+	addr := c.Nodes[i].Monitor
+	return "curl -Ssm2 'http://" + addr + path + "'", curl(ctx, c, i, addr, path)
 }
 
 // Inspect prints the library's Stats as consul info does.

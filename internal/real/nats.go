@@ -74,7 +74,7 @@ func (s *natsSystem) configure(c *Cluster, i int, routes []string) error {
 		name = "nats"
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "server_name: %s\nlisten: %s\n", n.Name, n.Client)
+	fmt.Fprintf(&b, "server_name: %s\nlisten: %s\nhttp: %s\n", n.Name, n.Client, n.Monitor)
 	sync := ""
 	if o.Disk == "fuse" { // its own choice is to sync every two minutes
 		sync = ", sync_interval: always"

@@ -11,7 +11,7 @@ import (
 )
 
 // runPack copies recordings as small directories: SYSTEM-FAULT, with packed
-// logs and the truth.
+// logs and status outputs, and the truth.
 func runPack(args []string) error {
 	flags := flag.NewFlagSet("pack", flag.ContinueOnError)
 	out := flags.String("o", "", "`directory` to write to")
@@ -46,7 +46,8 @@ func pack(r recording, out string, limit int) error {
 	dir := filepath.Join(out, name)
 	files := map[string][]byte{}
 	size := 0
-	for _, log := range r.logs {
+	status, _ := filepath.Glob(filepath.Join(filepath.Dir(r.logs[0]), "status-*.txt")) // the pattern is well formed
+	for _, log := range append(status, r.logs...) {
 		data, err := os.ReadFile(log)
 		if err != nil {
 			return err
