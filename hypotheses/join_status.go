@@ -13,8 +13,15 @@ import (
 // end of an incident shows health.
 func withStatuses(groups []raftdiag.Group, answers []*raftdiag.Event, o Options) []raftdiag.Group {
 	byGroup := map[string][]*raftdiag.Event{}
+	hosts := groupsByHost(answers)
 	for _, e := range answers {
-		byGroup[e.Group] = append(byGroup[e.Group], e)
+		names := []string{e.Group}
+		if y := e.Status; e.Group == "" && y.Failed != "" && len(y.Self) > 0 && len(hosts[hostIn(y.Self[0])]) > 0 {
+			names = sortedKeys(hosts[hostIn(y.Self[0])]) // a node that gives no answer names no group
+		}
+		for _, name := range names {
+			byGroup[name] = append(byGroup[name], e)
+		}
 	}
 	for _, name := range sortedKeys(byGroup) {
 		if o.Groups != nil && !slices.Contains(o.Groups, name) && name != "" {
@@ -39,6 +46,28 @@ func withStatuses(groups []raftdiag.Group, answers []*raftdiag.Event, o Options)
 	}
 	return groups
 }
+
+// groupsByHost returns the named groups that list each host as a peer.
+func groupsByHost(answers []*raftdiag.Event) map[string]map[string]bool {
+	hosts := map[string]map[string]bool{}
+	for _, e := range answers {
+		if e.Group == "" {
+			continue
+		}
+		for _, p := range e.Status.Peers {
+			for _, w := range p.Words {
+				if w = hostIn(w); hosts[w] == nil {
+					hosts[w] = map[string]bool{}
+				}
+				hosts[w][e.Group] = true
+			}
+		}
+	}
+	return hosts
+}
+
+// hostIn is a word for a node without its port.
+func hostIn(word string) string { return cmp.Or(hostOf(plainWord(word)), word) }
 
 // groupOf is the place of the group that outputs are of, or -1. An output that names no
 // group is of the only one, or of the one whose nodes it names.

@@ -93,7 +93,8 @@ func (s *sight) waiting(m *member) (out []statusProof, asks []question) {
 			continue
 		}
 		waits := func(l *look) bool {
-			return l.last.ok() && l.last.n > l.commit.n || l.waiting.ok() && l.waiting.n > 0
+			t, ok := s.matches(l)
+			return ok && t.quorum > l.commit.n || l.last.ok() && l.last.n > l.commit.n || l.waiting.ok() && l.waiting.n > 0
 		}
 		if !waits(last) {
 			continue
@@ -406,7 +407,8 @@ func (s *sight) why(l *look, t tally, lost []*member) []blamed {
 		}
 		answered, silent := s.near(m)
 		switch {
-		case answered != nil && answered.noLeader != nil && answered.term.ok() && answered.term.n <= l.term.n: // one of a higher term refuses the leader
+		case answered != nil && answered.term.ok() && l.term.ok() && answered.term.n > l.term.n: // it ignores this leader
+		case answered != nil && answered.noLeader != nil && answered.term.ok() && l.term.ok():
 			cut = append(cut, m)
 			cutLines = add(add(cutLines, s.row(l, m)...), s.quoteLeader(answered.noLeader, m.name+" runs and knows no leader")...)
 		case answered != nil && slices.Contains(lost, m):
@@ -673,6 +675,9 @@ func title(name string) string {
 // refusesAt is how far an etcd server may apply behind its commit before it refuses writes.
 const refusesAt = 5000
 
+// busyQueue is how many batches may wait for a state machine that keeps up with new commits.
+const busyQueue = 16
+
 // unapplied judges a state machine that stays behind the commit.
 func (s *sight) unapplied(m *member) (out []statusProof) {
 	looks := s.of(m)
@@ -692,7 +697,7 @@ func (s *sight) unapplied(m *member) (out []statusProof) {
 	gap := func(l *look) uint64 { return l.commit.n - l.applied.n }
 	switch {
 	case !b.applied.ok():
-		if a == b || !apart(a, b) || b.undone.n == 0 {
+		if a == b || !apart(a, b) || b.undone.n == 0 || b.commit.n > a.commit.n && b.undone.n < busyQueue {
 			return nil
 		}
 		words = fmt.Sprintf("committed entries wait for the state machine of %s in two outputs", m.name)
@@ -775,11 +780,11 @@ func (s *sight) rests() *look {
 }
 
 // allHave reports whether a majority of the voters answered for themselves and has what
-// the leader has committed.
+// is committed, and no more.
 func (s *sight) allHave(l *look) bool {
 	have := 0
 	for _, m := range s.voters {
-		if answered, _ := s.near(m); answered != nil && answered.last.ok() && answered.last.n >= l.commit.n {
+		if answered, _ := s.near(m); answered != nil && answered.last.ok() && answered.last.n == max(l.commit.n, answered.commit.n) {
 			have++
 		}
 	}

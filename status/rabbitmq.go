@@ -2,6 +2,7 @@ package status
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
@@ -50,14 +51,16 @@ var replicas = boxed{
 	},
 }
 
-// members gives each answer the list of all.
+// members gives each answer the list of all. Where all answer and none leads, none has a leader.
 func members(list []*answer) []*answer {
 	var peers []raftdiag.Standing
 	for _, a := range list {
 		learner := len(a.Peers) > 0 && a.Peers[0].Learner
 		peers = append(peers, raftdiag.Standing{Words: a.Self, Learner: learner, Line: a.Pos.Line})
 	}
+	mayLead := slices.ContainsFunc(list, func(a *answer) bool { return a.Role == raftdiag.Leader || a.Failed != "" })
 	for _, a := range list {
+		a.NoLeader = a.NoLeader || !mayLead
 		a.Peers, a.Complete = append([]raftdiag.Standing{}, peers...), true
 	}
 	return list

@@ -24,6 +24,15 @@ func TestStatusDecides(t *testing.T) {
 	}
 	others := []string{"healthy", "leader-transfer", "partition", "term-mismatch", "drop-requests", "answer-not-sent", "rejected", "node-restart"}
 	open, decided, wrong := 0, 0, 0
+	// What the outputs of other systems can show, and how often they do without any log.
+	systems := map[raftdiag.System][]string{
+		raftdiag.Consul:   {"no-leader"},
+		raftdiag.NATS:     {"no-leader", "no-quorum", "no-commit-advance", "apply-stalled"},
+		raftdiag.OVN:      {"no-leader", "no-quorum", "no-commit-advance", "apply-stalled"},
+		raftdiag.RabbitMQ: {"no-leader", "no-quorum", "apply-stalled"},
+		raftdiag.Kafka:    {"no-commit-advance"},
+	}
+	could, did := map[raftdiag.System]int{}, map[raftdiag.System]int{}
 	seeds := uint64(2)
 	if program.Long {
 		seeds = 20
@@ -45,6 +54,22 @@ func TestStatusDecides(t *testing.T) {
 			}
 			before, after := analyze(t, dir, nil, args...), analyze(t, dir, nil, append(args, "status.txt")...)
 			was, is := pointsOf(before), pointsOf(after)
+			for system, can := range systems {
+				d := analyze(t, dir, []byte(run.StatusOf(system, first)+run.StatusOf(system, last)), "-")
+				for point := range pointsOf(d) {
+					switch {
+					case slices.Contains(points, point):
+					case point == "no-leader" && !run.Led(first) && !run.Led(last): // a result of the fault
+					case point == "no-quorum" && system == raftdiag.Kafka && run.Impact != lab.NoImpact: // only its leader answers, and hears no majority
+					default:
+						t.Errorf("%s: two outputs of %s confirm %s: %s", p, system, point, sketch(d))
+					}
+				}
+				if shown && run.Impact == lab.Blocked && slices.Contains(can, points[0]) {
+					could[system]++
+					did[system] += min(len(pointsOf(d)), 1)
+				}
+			}
 			for point := range is {
 				if !was[point] && !slices.Contains(points, point) {
 					wrong++
@@ -60,6 +85,11 @@ func TestStatusDecides(t *testing.T) {
 			} else {
 				t.Logf("%s stays open: %s", p, sketch(after))
 			}
+		}
+	}
+	for system, n := range could {
+		if t.Logf("two outputs of %s decide %d of %d", system, did[system], n); did[system]*10 < n*8 {
+			t.Fail()
 		}
 	}
 	t.Logf("%d runs were open, two outputs decided %d; %d wrong", open, decided, wrong)

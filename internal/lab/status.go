@@ -17,6 +17,10 @@ type standpoint struct {
 	alive bool
 	state *raftdiag.Event
 	rows  map[uint64]*raftdiag.Event
+	heard map[uint64]raftdiag.Stamp // by peer
+
+	last     raftdiag.Index
+	lastTerm raftdiag.Term // in which the log last grew
 }
 
 // Status is what an operator sees who asks every node for the status of the first group
@@ -66,11 +70,19 @@ func (r *Run) Status(at time.Time) string {
 	return b.String()
 }
 
+// Led reports whether a node that runs leads the first group at a moment.
+func (r *Run) Led(at time.Time) bool {
+	return slices.ContainsFunc(r.Config.IDs, func(id uint64) bool {
+		p := r.standpoint(id, raftdiag.Stamp(at.UnixNano()))
+		return p.alive && p.state != nil && p.state.Role == raftdiag.Leader
+	})
+}
+
 func hexID(n uint64) string { return strconv.FormatUint(n, 16) }
 
 // standpoint finds what a node said last.
 func (r *Run) standpoint(node uint64, until raftdiag.Stamp) *standpoint {
-	p := &standpoint{rows: map[uint64]*raftdiag.Event{}}
+	p := &standpoint{rows: map[uint64]*raftdiag.Event{}, heard: map[uint64]raftdiag.Stamp{}}
 	for i := range r.Said {
 		w := &r.Said[i]
 		if w.Node != node || w.Time > until {
@@ -83,8 +95,15 @@ func (r *Run) standpoint(node uint64, until raftdiag.Stamp) *standpoint {
 			p.alive = false
 		case e.Group != r.Config.Names[0]:
 		case e.Kind == raftdiag.State:
-			p.state, p.at = e, e.Time
+			state := *e
+			p.state, p.at = &state, e.Time
 			clear(p.rows)
+		case e.Kind == raftdiag.Applied && p.state != nil:
+			p.state.Applied = min(e.Index, p.state.Commit)
+		case e.Kind == raftdiag.Received:
+			p.heard[uint64(e.From)] = e.Time
+		case e.Kind == raftdiag.LogRow && e.Last != p.last && p.state != nil:
+			p.last, p.lastTerm = e.Last, p.state.Term
 		case e.Kind == raftdiag.ProgressRow:
 			p.rows[uint64(e.Peer)] = e
 		}
