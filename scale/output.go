@@ -18,6 +18,7 @@ import (
 // The files in a job's Output.
 const (
 	ReportFile  = "report.json"
+	FullFile    = "full.txt" // what analyze --full prints
 	PageFile    = "incident.html"
 	SummaryFile = "summary.txt" // the first screen
 	VerdictFile = "verdict"     // one word, or empty if no Raft event was read; written last
@@ -44,6 +45,7 @@ func writeOutput(ctx context.Context, dir string, m *steps.Merged) error {
 	}{
 		{ReportFile, func(w io.Writer) error { return report.JSON(w, m.Report) }},
 		{PageFile, func(w io.Writer) error { return picture.Write(w, page) }},
+		{FullFile, func(w io.Writer) error { return report.Text(w, m.Report, report.Options{}) }},
 		{SummaryFile, func(w io.Writer) error { return report.Brief(w, m.Report, report.Options{}) }},
 	} {
 		f, err := store.OpenWrite(ctx, within(dir, file.name))

@@ -104,6 +104,9 @@ func run(ctx context.Context, job scale.Job, stdout, stderr io.Writer) (int, err
 		}
 	}
 	if _, err := beam.Run(ctx, *runners.Runner, p); err != nil {
+		if ctx.Err() != nil {
+			err = errors.New("interrupted")
+		}
 		return exitFailed, err
 	}
 	summary, summaryErr := job.Result(ctx, scale.SummaryFile)
@@ -115,9 +118,10 @@ func run(ctx context.Context, job scale.Job, stdout, stderr io.Writer) (int, err
 	if !ok {
 		return exitFailed, fmt.Errorf("read the report: %q is no verdict", verdict)
 	}
-	more := fmt.Sprintf("--output DIR keeps %s and %s", scale.ReportFile, scale.PageFile)
+	files := fmt.Sprintf("%s (the text of --full), %s and %s", scale.FullFile, scale.ReportFile, scale.PageFile)
+	more := "--output DIR keeps " + files
 	if kept {
-		more = fmt.Sprintf("%s and %s in %s", scale.ReportFile, scale.PageFile, job.Output)
+		more = files + " in " + job.Output
 	}
 	fmt.Fprintf(stdout, "%sfiles      %s\n", summary, more)
 	return code, nil
