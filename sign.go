@@ -169,7 +169,7 @@ var signTable = [numSigns]SignInfo{
 	NamesPeer:     {NamesPeer, "peer", "a node says by which names another goes"},
 	TellsSettings: {TellsSettings, "settings", "a node prints how it is set up: its election timeout or heartbeat interval"},
 
-	CampaignBegun:    {CampaignBegun, "campaign", "a node campaigns; term is its own before or in the election, type MsgPreVote where it only asks ahead"},
+	CampaignBegun:    {CampaignBegun, "campaign", "a node campaigns; term is its own before or in the election, type MsgPreVote for a pre-vote"},
 	RoleTaken:        {RoleTaken, "role", "a node takes a role in a term; peer is the leader where it is named"},
 	LeaderKnown:      {LeaderKnown, "leader", "a node knows that peer leads"},
 	LeaderLost:       {LeaderLost, "leader_lost", "a node knows no leader any more, or has not heard it for an election timeout; peer is the old one"},

@@ -186,7 +186,7 @@ func (t *trace) node(i int) int {
 		inside = append(inside, s)
 	}
 	if n.Pause != nil {
-		inside = append(inside, slice{from: at(n.Pause[0]), to: at(n.Pause[1]), name: "paused: the process stood still", color: "terrible"})
+		inside = append(inside, slice{from: at(n.Pause[0]), to: at(n.Pause[1]), name: "paused: the process was frozen", color: "terrible"})
 	}
 	runs = inTurn(runs)
 	for _, s := range runs {

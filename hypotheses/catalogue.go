@@ -206,7 +206,7 @@ var causeDocs = []entry{
 		"Append Ready's entries to storage before Advance, and report them persisted (on_persist in raft-rs)."},
 	{"log-regressed", "no-commit-advance", "the leader's own log is shorter than what its followers acknowledged",
 		"The leader's last_index fell, or stays below a follower's match.",
-		"The leader's storage loses entries: append them before Advance, and look for an in-memory log that is made anew for each Ready."},
+		"The leader's storage loses entries: append them before Advance, and look for an in-memory log that is rebuilt for each Ready."},
 	{"hardstate-unpersisted", "no-commit-advance", "the commit index is never persisted",
 		"A HardState with the commit is shown in Ready and the commit falls back after it.",
 		"Save HardState before Advance, with every Ready that has one."},

@@ -14,7 +14,7 @@ var processCauses = []*symptomCause{
 		shows: []expect{{see: restarts, yes: strong, no: excludes}, {see: repeated(restarts), yes: strong}, {see: closes, yes: weak}},
 	},
 	{
-		name: "process-paused", tells: "the process of %s stood still and went on",
+		name: "process-paused", tells: "the process of %s was frozen, then resumed",
 		shows: []expect{
 			{see: wakes, yes: proves}, {see: measuresPause, yes: 2 * strong}, {see: sleeps, yes: strong}, {see: leftBehind, yes: strong}, {see: unheard, yes: weak},
 			{see: closes, yes: against}, {see: restarts, yes: against}, {see: refuses, yes: excludes}, {see: cutOff, yes: excludes}, {see: hearsSuccessor, yes: excludes},

@@ -462,7 +462,7 @@ func (j *judgement) paused(l *timeline.Lane) {
 		meanwhile = fmt.Sprintf("leader %s stepped down meanwhile", gap.Witness.Lane.Node)
 	}
 	j.slight(l.Proof(gap.Last), []cause{{"process-paused", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s's log is silent for %s and goes on without a restart, while node %s goes on", l.Node, gap.Silence.Round(time.Millisecond), gap.Witness.Lane.Node),
-		add(j.quote(l.Proof(gap.Last), "the last line before the silence"), j.quote(l.Proof(gap.Last+1), "the first line after the silence")...)}}, fmt.Sprintf("node %s stood still for a while, and %s", l.Node, meanwhile))
+		add(j.quote(l.Proof(gap.Last), "the last line before the silence"), j.quote(l.Proof(gap.Last+1), "the first line after the silence")...)}}, fmt.Sprintf("node %s was frozen for a while, and %s", l.Node, meanwhile))
 }
 
 // panicCauses reads what a panic says about the log.

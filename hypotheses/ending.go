@@ -26,10 +26,10 @@ func (r *rows) ending(name string) *outcome {
 		}
 		return o
 	case !r.told(name):
-		return &outcome{unsure: true, words: "no line tells of a leader"}
+		return &outcome{unsure: true, words: "no line names a leader"}
 	}
 	if f := r.leaderDied(name); f != nil {
-		return &outcome{open: true, unsure: true, first: f, words: fmt.Sprintf("%s, the last leader that is known, died, and no line tells of another", f.by)}
+		return &outcome{open: true, unsure: true, first: f, words: fmt.Sprintf("%s, the last leader that is known, died, and no line names another", f.by)}
 	}
 	return r.restless(name)
 }

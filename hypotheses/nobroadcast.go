@@ -108,7 +108,7 @@ func (j *judgement) frozen() {
 		name, what := "leader-stalled", "shows nothing"
 		detail := fmt.Sprintf("node %s's loop stands still: its log goes on with %d proposals and %d receipts, and no Ready, no state and no message", leader, f.Waiting, f.Received)
 		if f.States > 1 {
-			name, what = "ready-not-drained", "takes nothing in hand"
+			name, what = "ready-not-drained", "processes no Ready"
 			detail = fmt.Sprintf("node %s shows %d times that something is ready, and no Ready is taken and no message leaves", leader, f.States)
 		}
 		summary := fmt.Sprintf("leader %s of term %d gets %s and its Raft loop %s after that", leader, f.Tenure.Term, proposals(f.Waiting), what)

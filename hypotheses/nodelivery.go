@@ -149,7 +149,7 @@ func (c *stuck) silentLoss(p *timeline.Place, from, to raftdiag.NodeID) []cause 
 	if p.OnWay {
 		slow := cause{"slow-network", who, fmt.Sprintf("what nodes %s and %s send to one another arrives, and takes long on the way: %s", from, to, p.Marks[p.Stop].Why), ev}
 		if c.burst(p) {
-			return []cause{{"sender-blocked", []raftdiag.NodeID{p.Node, c.s.Tenure.Leader}, fmt.Sprintf("what node %s sent over a long time arrives at once, as out of a queue that stood still", p.Node), ev}, slow}
+			return []cause{{"sender-blocked", []raftdiag.NodeID{p.Node, c.s.Tenure.Leader}, fmt.Sprintf("what node %s sent over a long time arrives at once, as from a blocked queue", p.Node), ev}, slow}
 		}
 		return []cause{slow}
 	}
@@ -168,7 +168,7 @@ func (c *stuck) silentLoss(p *timeline.Place, from, to raftdiag.NodeID) []cause 
 		slow := cause{"slow-network", who, fmt.Sprintf("%d messages from node %s to node %s arrive when the leader's time is over", there.late, from, to), ev}
 		held := cause{"sender-blocked", who, fmt.Sprintf("or they waited in node %s's transport, which no log of the two tells from the network", from), ev}
 		if c.flushed(from, to) {
-			held.summary = fmt.Sprintf("%d messages from node %s to node %s arrive when the leader's time is over, and those sent first come with those sent last, as out of a queue that stood still", there.late, from, to)
+			held.summary = fmt.Sprintf("%d messages from node %s to node %s arrive when the leader's time is over, and those sent first come with those sent last, as from a blocked queue", there.late, from, to)
 			return []cause{held, slow}
 		}
 		return []cause{slow, held}

@@ -26,7 +26,7 @@ var (
 		return c.own(m, func(f *fact) bool { return m != nil && c.left[f] })
 	}}
 	timesOut        = &observation{"connections time out", seeTimeouts}
-	comesAndGoes    = &observation{"its links break and mend, and it has a leader in between", seeComingAndGoing}
+	comesAndGoes    = &observation{"its connections fail and recover, and it has a leader in between", seeComingAndGoing}
 	foundAgain      = &observation{"a follower that lost it finds it leading again", seeFoundAgain}
 	findsAgain      = &observation{"it loses the leader and finds it again, and the others do not", seeFindingAgain}
 	badTLS          = identity("certificates do not agree", raftdiag.TLSExpired, raftdiag.TLSAuthority, raftdiag.TLSHost, raftdiag.TLSOther)

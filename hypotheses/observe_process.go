@@ -11,7 +11,7 @@ var (
 	dies          = &observation{"its process ended with an error", seeDeath}
 	diesAtStart   = &observation{"it died while it started", seeDeathAtStart}
 	stops         = &observation{"it was stopped and did not come back", seeStop}
-	restarts      = ownSign("its process started anew", raftdiag.StartedUp)
+	restarts      = ownSign("its process restarted", raftdiag.StartedUp)
 	refuses       = &observation{"connections to it are refused", seeRefusals}
 	closes        = &observation{"its connections ended", seeClosing}
 	unheard       = &observation{"others do not hear it", seeUnheard}

@@ -123,7 +123,7 @@ func (j *judgement) leaveUnknown(ep *episode, open []*Hypothesis, summary, ask s
 	toDecide(&ep.Episode, ask)
 	ep.Suspects = []raftdiag.Suspect{}
 	for i, h := range hypotheses {
-		f := finding(h, raftdiag.RuledOut, "nothing speaks for it")
+		f := finding(h, raftdiag.RuledOut, "the logs contain no evidence for it")
 		for _, o := range open {
 			if o != h {
 				continue

@@ -141,7 +141,7 @@ func (t *trial) outcome(group string) outcome {
 		}
 		if o.point == nil && t.leaderUnfit(group) {
 			o.open, o.unsure = true, true
-			o.words = "the last leader that is known cannot write, and no line tells of another"
+			o.words = "the last leader that is known cannot write, and no line names another"
 		}
 	}
 	return o

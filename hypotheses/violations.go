@@ -201,7 +201,7 @@ func (j *judgement) doubleVote() {
 					if to != c.To {
 						if again, ok := j.restartedBetween(c.From, was, p); ok {
 							j.violate("double-vote", true, []raftdiag.NodeID{c.From}, p, e.Term,
-								add(j.quote(was, "a vote for node %s in term %d", to, e.Term), add(j.quote(again, "it starts anew"), j.quote(p, "a vote for node %s in term %d", c.To, e.Term)...)...),
+								add(j.quote(was, "a vote for node %s in term %d", to, e.Term), add(j.quote(again, "it restarts"), j.quote(p, "a vote for node %s in term %d", c.To, e.Term)...)...),
 								"node %s forgot its vote over a restart: in term %d it voted for node %s before and for node %s after it", c.From, e.Term, to, c.To)
 							continue
 						}

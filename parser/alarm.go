@@ -34,7 +34,7 @@ var alarmKinds = []alarmKind{
 	{words: "health check for peer", dialect: etcdServer, system: raftdiag.Etcd, only: raftdiag.Passing,
 		why: "the peer was not up yet; the lines end while the log goes on", counts: "it goes on after the peer has started"},
 	{words: "rejected connection", dialect: etcdServer, system: raftdiag.Etcd, only: raftdiag.AnyTime, errors: []raftdiag.Trouble{raftdiag.Closed, raftdiag.Reset},
-		why: "something opened the port and hung up without a word, as load balancers and TCP health checks do", counts: "the remote address is a member's"},
+		why: "something opened the port and closed it without sending data, as load balancers and TCP health checks do", counts: "the remote address is a member's"},
 	{words: "failed to find remote peer in cluster", dialect: etcdServer, system: raftdiag.Etcd, only: raftdiag.Passing,
 		why: "a peer connected before this member had read the list of members", counts: "it goes on: then the peer is not in the list"},
 	{words: "lost TCP streaming connection", dialect: etcdServer, system: raftdiag.Etcd, only: raftdiag.Passing,
@@ -68,7 +68,7 @@ var alarmKinds = []alarmKind{
 	{words: "JetStream is not current with the meta leader", dialect: natsRaft, system: raftdiag.NATS, only: raftdiag.Passing, why: "the server catches up after its start", counts: "it goes on"},
 	{words: "JetStream cluster no metadata leader", dialect: natsRaft, system: raftdiag.NATS, only: raftdiag.Passing, why: "an election", counts: "no new leader follows"},
 	{words: "Error trying to connect to route", dialect: natsRaft, system: raftdiag.NATS, only: raftdiag.Passing, why: "the other server was not up yet", counts: "the attempts go on"},
-	{words: "has no checksum present", dialect: natsRaft, system: raftdiag.NATS, only: raftdiag.AnyTime, why: "an index file is made anew from the messages", counts: "the replicas have different numbers of messages"},
+	{words: "has no checksum present", dialect: natsRaft, system: raftdiag.NATS, only: raftdiag.AnyTime, why: "an index file is rebuilt from the messages", counts: "the replicas have different numbers of messages"},
 
 	{words: "poll interval", dialect: otherRaft, system: raftdiag.OVN, only: raftdiag.Rarely, why: "a large transaction or a compaction", counts: "it takes longer than the election timer"},
 	{words: "Transferring leadership to write a snapshot", dialect: otherRaft, system: raftdiag.OVN, only: raftdiag.Rarely, why: "the leader hands over before it compacts its log", counts: "it comes several times a minute"},

@@ -33,7 +33,7 @@ func etcdReplace(after ...step) []step {
 var etcd = []entry{
 	{causes: "node-down", remedy: remedy{
 		Title: "Start etcd on NODE again, with the old data directory and address",
-		Keep:  "the data directory of NODE", NotWhen: "its log ends with a full disk or a damaged file: mend that first", Source: etcdFailures,
+		Keep:  "the data directory of NODE", NotWhen: "its log ends with a full disk or a damaged file: repair that first", Source: etcdFailures,
 		Steps: []step{
 			{Run: "journalctl -u etcd -n 50", Does: "on NODE: shows why it ended (or read the log of its container)"},
 			{Run: "systemctl start etcd", Does: "on NODE: starts it with its data; do not empty its data directory"},
@@ -54,7 +54,7 @@ var etcd = []entry{
 		}}},
 	{causes: "dead-voters quorum-lost", size: several, remedy: remedy{
 		Title:    "Only if the disks of a majority are lost for good: start a new cluster from the newest remaining member",
-		Destroys: "the last writes before the outage; leases and watches start anew",
+		Destroys: "the last writes before the outage; leases and watches restart",
 		NotWhen:  "a majority can still be started with its old data", Source: etcdRecovery,
 		Keep: "the data directory of every remaining member, until the new cluster has been checked",
 		Steps: []step{

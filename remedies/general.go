@@ -5,7 +5,7 @@ package remedies
 var general = []entry{
 	{causes: "node-down", remedy: remedy{
 		Title: "Start NODE again, with the old data directory and address",
-		Keep:  "the data directory of NODE", NotWhen: "it ended because its disk is full or its log is damaged: mend that first",
+		Keep:  "the data directory of NODE", NotWhen: "it ended because its disk is full or its log is damaged: repair that first",
 		Steps: []step{
 			{Does: "on NODE: read the last 50 lines of its log; they say why it ended"},
 			{Run: "df -h", Does: "on NODE: shows whether the disk is full"},

@@ -35,7 +35,7 @@ func (s server) table() []entry {
 	out := []entry{
 		{causes: "node-down", remedy: remedy{
 			Title: "Start " + title + " on NODE again, with the old data directory and address", Keep: s.dir + " on NODE", Source: s.outage,
-			NotWhen: "its log ends with a full disk or a damaged file: mend that first", Steps: start}},
+			NotWhen: "its log ends with a full disk or a damaged file: repair that first", Steps: start}},
 		{causes: "dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
 			Title: "Start " + title + " on MISSING again, with the old data; a majority of the servers is enough", Keep: s.dir + " on every server", Source: s.outage,
 			Steps: append([]step{look}, start...)}},

@@ -42,7 +42,7 @@ func rancher(d distribution) []entry {
 	return []entry{
 		{causes: "node-down", remedy: remedy{
 			Title: "Start " + title + " on NODE again, with the old data", Keep: d.dir + " on NODE", Source: d.restore,
-			NotWhen: "its log ends with a full disk or a damaged file: mend that first",
+			NotWhen: "its log ends with a full disk or a damaged file: repair that first",
 			Steps: []step{
 				{Run: "journalctl -u " + d.service + " -n 50", Does: "on NODE: shows why it ended"},
 				{Run: "systemctl start " + d.service, Does: "on NODE: starts it with its data"},

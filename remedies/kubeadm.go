@@ -11,7 +11,7 @@ var kubeadmCall = step{Run: `alias etcdctl='crictl exec $(crictl ps --name etcd 
 var kubeadm = []entry{
 	{causes: "node-down", remedy: remedy{
 		Title: "Let the kubelet start etcd on NODE again, with the old data", Keep: "/var/lib/etcd on NODE", Source: kubernetesEtcd,
-		NotWhen: "its log ends with a full disk or a damaged file: mend that first",
+		NotWhen: "its log ends with a full disk or a damaged file: repair that first",
 		Steps: []step{
 			{Run: "crictl ps -a --name etcd", Does: "on NODE: shows whether the container runs, and its id"},
 			{Run: "crictl logs --tail 50 CONTAINER_ID", Does: "on NODE: shows why it ended"},

@@ -24,7 +24,7 @@ var nacos = []entry{
 			{Does: "give the machines or pods these addresses again, or stable names, and restart them one by one"},
 		}}},
 	{causes: "wrong-peer-address not-a-voter ghost-voters member-removed", remedy: remedy{
-		Title: "Only if the old addresses are gone for good: let the groups form anew from the current list", Destroys: "persistent instances and service metadata; with embedded storage also configurations",
+		Title: "Only if the old addresses are gone for good: let the groups form again from the current list", Destroys: "persistent instances and service metadata; with embedded storage also configurations",
 		NotWhen: "the configurations are in the embedded storage and were not exported", Keep: "a copy of NACOS_HOME/data of every server, and an export of the configurations", Source: nacosCluster,
 		Steps: []step{
 			{Does: "export the configurations in the console, and stop ALL servers"},

@@ -54,7 +54,7 @@ var ovn = []entry{
 		Title: "Give the election timer more time than the longest transaction or compaction needs", Versions: "2.12 on", Source: "https://docs.openvswitch.org/en/latest/ref/ovsdb-server.1/",
 		NotWhen: "there is no leader: the timer can be changed only by it",
 		Steps: []step{
-			{Run: "ovs-appctl -t CTL cluster/status DB", Does: "shows the Election timer. The log's `Unreasonably long … poll interval` shows how long the server stood still"},
+			{Run: "ovs-appctl -t CTL cluster/status DB", Does: "shows the Election timer. The log's `Unreasonably long … poll interval` shows how long the server was frozen"},
 			{Run: "ovs-appctl -t CTL cluster/change-election-timer DB MILLISECONDS", Does: "on the leader; at most double it each time"},
 		}}},
 }

@@ -12,7 +12,7 @@ var swarm = []entry{
 			{Run: "systemctl start docker", Does: "on those managers: 2 of 3 are enough. Services go on running meanwhile"},
 		}}},
 	{causes: "dead-voters quorum-lost", size: several, remedy: remedy{
-		Title: "Only if a majority of the managers is lost for good: found the swarm anew from one remaining manager", Destroys: "the last changes of services, secrets and configs that only the lost managers had",
+		Title: "Only if a majority of the managers is lost for good: create a new swarm from one remaining manager", Destroys: "the last changes of services, secrets and configs that only the lost managers had",
 		NotWhen: "a lost manager can be started again, or another manager still runs: each side would go on with a state of its own", Keep: "a copy of /var/lib/docker/swarm of every manager, and the unlock key if autolock is on", Source: swarmAdmin,
 		Steps: []step{
 			{Run: "cp -a /var/lib/docker/swarm ~/swarm.copy", Does: "on every remaining manager. The copy is clean only while Docker is stopped, and that stops the containers of the node"},

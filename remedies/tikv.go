@@ -13,7 +13,7 @@ var tikv = []entry{
 	{causes: "node-down dead-voters quorum-lost no-quorum no-leader", remedy: remedy{
 		Title: "Start TiKV on MISSING again, with the old data directory", Keep: "the data directory of every store", Source: unsafeRecovery,
 		Steps: []step{
-			{Run: "pd-ctl -u http://PD:2379 member", Does: "shows whether PD has a leader; if not, mend PD first"},
+			{Run: "pd-ctl -u http://PD:2379 member", Does: "shows whether PD has a leader; if not, repair PD first"},
 			{Run: "pd-ctl -u http://PD:2379 store", Does: "shows which stores are down, with their ids"},
 			{Does: "start them with their data. Within 30 minutes nothing is copied to other stores"},
 		}}},

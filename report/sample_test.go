@@ -334,7 +334,7 @@ func sayings() []raftdiag.Saying {
 	list := []raftdiag.Saying{
 		made("etcd-0", "leads in term 2", raftdiag.Ruling, 1, 87, 10),
 		made("etcd-0", "waits for its disk", raftdiag.Ailing, 3, 99, 9120),
-		made("etcd-1", "has no connection with etcd-0: the other side hung up", raftdiag.Ailing, 48, 101, 10311),
+		made("etcd-1", "has no connection with etcd-0: connection closed by the peer", raftdiag.Ailing, 48, 101, 10311),
 		made("etcd-2", "campaigns in term 2", raftdiag.Ruling, 1, 90, 11388),
 		made("a-node-with-a-name-that-is-longer-than-its-column", "makes a snapshot at 1000", raftdiag.Routine, 1, 2, 86400000),
 	}

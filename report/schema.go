@@ -310,7 +310,7 @@ var docs = map[string]string{
 	"Lane.node":     "the node",
 	"Lane.lives":    "runs of its process, in order",
 	"Lane.roles":    "when it led or asked for votes; else it followed",
-	"Lane.paused":   "when the process stood still and went on, if that is a cause; else null",
+	"Lane.paused":   "when the process was frozen, if that is a cause; else null",
 	"Lane.troubles": "what its log complains of",
 
 	"Life":           "one run of a process",
@@ -428,7 +428,7 @@ var docs = map[string]string{
 	"Episode.headline":      "what happened, in a few words",
 	"Episode.ongoing":       "whether it is not over when the logs end",
 	"Episode.served":        "a line that shows a commit or a served write after the episode began, if that held up no write; null if no line does, and then nothing tells whether writes went on",
-	"Episode.remedies":      "ways to mend its causes in that system, the safest first",
+	"Episode.remedies":      "ways to repair its causes in that system, the safest first",
 	"Episode.to_decide":     "what would name the failure point; absent if it is confirmed, or if the episode cost nothing",
 
 	"Question":         "what would decide a verdict that is open; text in capitals stands for what the logs do not tell",
@@ -442,7 +442,7 @@ var docs = map[string]string{
 	"Question.read":    "whether raftdiag reads the output, given beside the logs",
 	"Question.collect": "the command that prints a script which gathers such outputs and the logs of all nodes; empty if none does",
 
-	"Remedy":          "one way to mend a cause; text in capitals stands for what the logs do not tell",
+	"Remedy":          "one way to repair a cause; text in capitals stands for what the logs do not tell",
 	"Remedy.cause":    "the cause, by its name in the catalogue; empty for what helps to find one",
 	"Remedy.title":    "what is done, in one line",
 	"Remedy.destroys": "what is lost even if all goes well; empty if nothing",

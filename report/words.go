@@ -332,7 +332,7 @@ func impact(e *raftdiag.Episode) string {
 	}
 	switch e.Impact {
 	case raftdiag.NoImpact:
-		return "cost no write"
+		return "no write was affected"
 	case raftdiag.SlowedBy:
 		return "slow: committed late"
 	case raftdiag.Blocked:

@@ -61,7 +61,7 @@ func (t *Timeline) Transcript(f Filter) raftdiag.Transcript {
 		}
 	}
 	if t.Lives > 1 {
-		note("the cluster began anew; this is its life %d of %d", t.Life+1, t.Lives)
+		note("the cluster was created again; this is its life %d of %d", t.Life+1, t.Lives)
 	}
 	return out
 }

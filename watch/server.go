@@ -93,7 +93,7 @@ func (s *Server) Exposes() string {
 	if !s.local {
 		whom = "everybody who can reach " + s.address.String() + ", without a password or encryption"
 	}
-	return s.URL() + " shows the report, with the names of nodes and lines of their logs, to " + whom
+	return s.URL() + " shows node names and log lines to " + whom
 }
 
 // Show gives the server an update.
