@@ -1,0 +1,188 @@
+package timeline
+
+import (
+	"fmt"
+	"sort"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// judgeAnswered looks for the answer on the voter.
+func (v *view) judgeAnswered() {
+	p := v.p
+	if v.f == nil {
+		v.dunno(Answered, fmt.Sprintf("node %s's log", p.Node), "node %s's log is not among the inputs", p.Node)
+		return
+	}
+	receipt := v.f.hi
+	if len(v.receipts) > 0 {
+		receipt = int(v.receipts[0])
+	}
+	var held Proof // an answer that was made and not handed over
+	helds := 0
+	var made Proof // one of which that is not known
+	short := 0
+	for k := len(v.replies) - 1; k >= 0; k-- {
+		i := int(v.replies[k])
+		r := v.f.rec(i)
+		if i > receipt && !r.reject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) < p.HeadLast {
+			short++
+		}
+		if !r.has(raftdiag.HasIndex) {
+			if i > receipt {
+				v.dunno(Answered, fmt.Sprintf("the index in node %s's answers", p.Node), "node %s answered, with what index its log does not print", p.Node)
+				return
+			}
+			continue
+		}
+		if !r.reject() && raftdiag.Index(r.b) >= p.HeadLast || r.reject() && i > receipt {
+			switch v.f.handOver(i, v.pat) {
+			case No:
+				held = Proof{v.f, i}
+				helds++
+				continue
+			case CannotSay:
+				made = Proof{v.f, i}
+				continue
+			}
+			if r0 := int(v.replies[sort.Search(k, func(n int) bool { return int(v.replies[n]) > receipt })]); receipt < i && p.Marks[Heard].Answer == No && v.passed(v.f, receipt, r0) {
+				if !v.dawdles(receipt, r0) {
+					v.dunno(Answered, "", "node %s answered late, and whether the append was late there or its loop does not show", p.Node)
+					return
+				}
+				v.set(Answered, No, Proof{v.f, receipt}, "node %s received it, and answered only when the leader's time was over", p.Node)
+				p.Reply = Proof{v.f, i}
+				return
+			}
+			if v.f.handed&(1<<(r.mtype&31)) == 0 && v.keptBack(i, receipt) {
+				return
+			}
+			p.Reply = Proof{v.f, i}
+			word := "accepts"
+			if r.reject() {
+				word = "rejects"
+			}
+			v.set(Answered, Yes, p.Reply, "node %s %s it", p.Node, word)
+			return
+		}
+	}
+	switch {
+	case held.OK() && v.byChance(Answered, v.f, receipt, v.f.hi, helds, "that the hand-over of its answer may be among them"):
+		return
+	case held.OK():
+		v.set(Answered, No, held, "its answer was made and not handed to the transport")
+		return
+	case made.OK():
+		v.dunno(Answered, fmt.Sprintf("node %s's hand-over of MsgAppResp to the transport", p.Node), "node %s made its answer, and whether it was handed to the transport does not show", p.Node)
+		p.Reply = made
+		return
+	case short >= v.pat.Rounds:
+		v.set(Answered, Yes, Proof{v.f, int(v.replies[len(v.replies)-1])}, "node %s answers, %d times, with an index that does not cover it", p.Node, short)
+		return
+	}
+	if len(v.receipts) == 0 {
+		v.dunno(Answered, "", "whether node %s received it is not known", p.Node)
+		return
+	}
+	by := Proof{v.f, receipt}
+	switch {
+	case v.f.Prints(Out, raftdiag.MsgAppResp) == 0 && !v.f.listsAll(receipt, v.f.hi):
+		v.dunno(Answered, fmt.Sprintf("lines of node %s that show sent MsgAppResp", p.Node), "node %s's log shows no sent MsgAppResp at all", p.Node)
+	case !v.passed(v.f, receipt, v.f.hi) && !v.pat.Complete:
+		v.dunno(Answered, fmt.Sprintf("more of node %s's log", p.Node), "node %s's log ends too soon after the receipt", p.Node)
+	case short > 0:
+		v.dunno(Answered, fmt.Sprintf("more of node %s's log", p.Node), "node %s's answers after the receipt cover less, and may belong to earlier appends", p.Node)
+	case v.byChance(Answered, v.f, receipt, v.f.hi, len(v.receipts), "that an answer may be among them"):
+	case v.inferior(receipt):
+		v.set(Answered, No, by, "node %s is in a later term and does not answer an append of term %d", p.Node, v.term)
+	default:
+		v.set(Answered, No, by, "node %s received it, goes on, and sends no answer", p.Node)
+	}
+}
+
+// keptBack reports whether the voter's answer at a place cannot have left, or none
+// that it is asked for again does, and says so. An answer is printed when it is
+// made: in a lane without hand-overs what the loop and the storage do next tells.
+func (v *view) keptBack(reply, receipt int) bool {
+	if row, stays := v.unstored(receipt); row.OK() && !v.f.rec(reply).reject() {
+		if stays {
+			v.set(Answered, No, row, "node %s's storage does not take the entry, and its answer waits for that", v.p.Node)
+		} else {
+			v.dunno(Answered, fmt.Sprintf("more of node %s's log", v.p.Node), "node %s makes its answer, and its log ends before its storage has taken the entry", v.p.Node)
+		}
+		return true
+	}
+	n := v.silentBehind(receipt)
+	if n == 0 {
+		return false
+	}
+	if !v.byChance(Answered, v.f, receipt, v.f.hi, n, "that what its loop did after its answer may be among them") {
+		v.set(Answered, No, Proof{v.f, reply}, "its answer is the last that its Raft loop shows, and %d messages of the leader arrive behind it", n)
+	}
+	return true
+}
+
+// unstored is the voter's newest row, if that shows entries which its storage has
+// not taken: since the receipt the stored part of its log ends below the entry and
+// does not grow. Whether it stays so, for the voter's patience and as many rows as
+// that has rounds, is told as well.
+func (v *view) unstored(receipt int) (row Proof, stays bool) {
+	var stored uint64
+	n, first, at := 0, -1, -1
+	for _, i := range v.f.placesOf(raftdiag.LogRow, receipt, v.f.hi) {
+		r := v.f.rec(int(i))
+		if r.wide() || !r.has(raftdiag.HasLast|raftdiag.HasUnstable) {
+			continue
+		}
+		if r.d == 0 && n == 0 {
+			continue // of the time before
+		}
+		if r.d == 0 || r.d > r.a || n > 0 && r.a-r.d != stored || raftdiag.Index(r.a-r.d) >= v.s.Index {
+			return Proof{}, false
+		}
+		if n == 0 {
+			first = int(i)
+		}
+		stored, at = r.a-r.d, int(i)
+		n++
+	}
+	if n == 0 {
+		return Proof{}, false
+	}
+	return Proof{v.f, at}, n >= v.pat.Rounds && v.passed(v.f, first, at)
+}
+
+// silentBehind counts the leader's messages that arrive behind the voter's first
+// answer to what it received at a place and that its Raft loop lets pass, if they
+// are as many as patience has rounds and the loop shows nothing else behind the
+// answer.
+func (v *view) silentBehind(receipt int) int {
+	k := sort.Search(len(v.replies), func(k int) bool { return int(v.replies[k]) > receipt })
+	if k == len(v.replies) {
+		return 0
+	}
+	first, n := -1, 0
+	for _, way := range [][2]raftdiag.MessageType{{raftdiag.MsgApp, raftdiag.MsgAppResp}, {raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp}} {
+		if v.f.Prints(Out, way[1]) == 0 {
+			continue
+		}
+		list := v.ofTerm(v.f, between(v.f.receives.of(v.channel(v.leader, v.p.Node, way[0])), int(v.replies[k]), v.f.hi))
+		if n += len(list); len(list) > 0 && (first < 0 || int(list[0]) < first) {
+			first = int(list[0])
+		}
+	}
+	if n < v.pat.Rounds {
+		return 0
+	}
+	if _, turns := v.f.LoopRow(first, v.f.hi); turns {
+		return 0
+	}
+	return n
+}
+
+// inferior reports whether the voter was in a later term when it got the
+// append.
+func (v *view) inferior(i int) bool {
+	role, ok := v.f.RoleAt(i + blockRows) // the Ready after the receipt shows it
+	return ok && role.Term > v.term
+}

@@ -1,0 +1,529 @@
+package timeline
+
+import (
+	"fmt"
+	"slices"
+	"sort"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// judgeHealed finds the gate at which an entry was late that committed in the
+// end.
+func (v *view) judgeHealed() {
+	p, s := v.p, v.s
+	for g := Sent; g <= Matched; g++ {
+		p.Marks[g] = Mark{Answer: Yes, Proof: p.MatchBy, Why: "passed in the end"}
+	}
+	if v.l == nil {
+		return
+	}
+	first := -1
+	for _, i := range v.heard {
+		r := v.l.rec(int(i))
+		if !r.reject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) >= s.Index {
+			first = int(i)
+			break
+		}
+	}
+	late := func(g Gate, by Proof, why string, args ...any) {
+		for h := g; h <= Matched; h++ {
+			p.Marks[h] = Mark{Answer: No, Proof: by, Why: fmt.Sprintf(why, args...), Late: true}
+		}
+	}
+	if first >= 0 && v.l.Rounds(s.From, first) < v.pat.Rounds { // heard in time
+		if row, ok := v.ignored(first); ok {
+			late(Matched, row, "its accept arrived, and for long its match stayed below entry %d", s.Index)
+			p.Marks[Heard].Proof = Proof{v.l, first}
+		}
+		return
+	}
+	end := first
+	if end < 0 {
+		end = v.hi
+	}
+	var sends []int32
+	for _, i := range v.ofTerm(v.l, between(v.l.sends.of(v.channel(v.leader, p.Node, raftdiag.MsgApp)), v.lo, end)) {
+		if r := v.l.rec(int(i)); r.has(raftdiag.HasIndex) && reach(r) >= s.Index {
+			sends = append(sends, i)
+		}
+	}
+	var rejects []Proof // those of a voter that does not hold the entry: its hint would cover it
+	for _, r := range p.Rejects {
+		if o := v.l.rec(r.I); !o.has(raftdiag.HasHint) || raftdiag.Index(uint32(o.d)) < s.Index {
+			rejects = append(rejects, r)
+		}
+	}
+	if len(rejects) >= v.pat.Rounds && v.l.Rounds(s.From, rejects[len(rejects)-1].I) >= v.pat.Rounds {
+		late(Matched, rejects[0], "its answers were rejections")
+		return
+	}
+	gets := len(p.Rejects) >= v.pat.Rounds // who rejects appends over and over gets them: that one is sent late is then no reason
+	if !gets && len(sends) > 0 && v.l.Rounds(s.From, int(sends[0])) >= v.pat.Rounds && v.unsentBy(int(sends[0])) >= v.t.Chance(v.l, s.From, int(sends[0])) {
+		late(Sent, Proof{v.l, int(sends[0])}, "the leader sent it late")
+		return
+	}
+	if i, over := v.heldBack(sends); !gets && len(sends) > 0 && i >= 0 && v.l.Rounds(s.From, over) >= v.pat.Rounds {
+		p.Head = Proof{v.l, i}
+		late(Sent, p.Head, "it was generated and for long not handed to the transport")
+		return
+	}
+	for _, fail := range p.Failures {
+		if fail.I > s.From && fail.I < end {
+			late(Received, fail, "the transport said: %s", fail.Event().Text)
+			return
+		}
+	}
+	unknown := func() {
+		missing := fmt.Sprintf("node %s's log", p.Node)
+		if v.f != nil {
+			missing += " with the time and index of every append and response"
+		}
+		for g := Received; g <= Matched; g++ {
+			v.dunno(g, missing, "where it was late does not show")
+		}
+	}
+	if v.f == nil || len(sends) == 0 {
+		unknown()
+		return
+	}
+	var receipts, accepts []int32
+	for _, i := range v.ofTerm(v.f, v.f.receives.of(v.channel(v.leader, p.Node, raftdiag.MsgApp))) {
+		if r := v.f.rec(int(i)); r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) < s.Index && reach(r) >= s.Index {
+			receipts = append(receipts, i)
+		}
+	}
+	for _, i := range v.replies {
+		if r := v.f.rec(int(i)); !r.reject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) >= s.Index && v.f.handOver(int(i), v.pat) != No {
+			accepts = append(accepts, i)
+		}
+	}
+	if len(receipts) == 0 || len(accepts) == 0 {
+		unknown()
+		return
+	}
+	p.Receipt, p.Reply = Proof{v.f, int(receipts[0])}, Proof{v.f, int(accepts[0])}
+	lostThere, lostBack := v.lost(v.leader, p.Node, end), v.lost(p.Node, v.leader, end)
+	switch short := v.shortReplies(int(receipts[0]), int(accepts[0])); {
+	case len(short) >= v.pat.Rounds && v.passed(v.f, int(receipts[0]), int(accepts[0])):
+		late(Matched, Proof{v.f, short[0]}, "%d answers of node %s do not cover it", len(short), p.Node)
+		if i := v.heardShort(); i >= 0 {
+			p.Marks[Heard].Proof = Proof{v.l, i}
+		}
+	case v.answerFails(int(accepts[0])).OK() && !v.passed(v.f, int(receipts[0]), int(accepts[0])):
+		fail := v.answerFails(int(accepts[0]))
+		late(Heard, fail, "the transport said: %s", fail.Event().Text)
+	case v.woke(sends[0], receipts[0]):
+		unknown() // whether its process stood still, or a loop that prints what it takes in, does not show
+	case first >= 0 && lostThere < v.pat.Rounds && lostBack < v.pat.Rounds && v.onTheWay(sends[0], receipts[0], accepts[0], first):
+		p.OnWay = true
+		if v.overtakenBack(accepts[0], first) {
+			late(Heard, p.Reply, "node %s answered at once, and what it sent later arrived before the answer", p.Node)
+		} else {
+			late(Received, Proof{v.l, int(sends[0])}, "node %s answered at once when it came, by its clock, and the answer arrived: the time went on the way there or back", p.Node)
+		}
+	case accepts[0] > receipts[0] && v.dawdles(int(receipts[0]), v.firstReply(int(receipts[0]), int(accepts[0]))) &&
+		v.unanswered(int(receipts[0]), v.firstReply(int(receipts[0]), int(accepts[0]))) >= v.t.Chance(v.f, int(receipts[0]), int(accepts[0])):
+		late(Answered, p.Receipt, "node %s received it and answered late", p.Node)
+	case accepts[0] > receipts[0] && v.passed(v.f, int(receipts[0]), v.firstReply(int(receipts[0]), int(accepts[0]))):
+		unknown() // what came late comes all at once
+	case v.askedAgain(receipts, int(accepts[0])):
+		late(Heard, p.Reply, "node %s answered, and the leader sent it again and again", p.Node)
+	case v.beatsBefore(sends[0], receipts[0]) && v.missesFirst(sends, int(receipts[0])):
+		late(Received, Proof{v.l, int(sends[0])}, "the first append that carries it did not arrive, and what the leader sent later did")
+	case lostBack >= v.pat.Rounds && lostThere < v.pat.Rounds:
+		late(Heard, p.Reply, "%d answers of node %s did not arrive", lostBack, p.Node)
+	case lostThere >= v.pat.Rounds:
+		late(Received, Proof{v.l, int(sends[0])}, "%d messages to node %s did not arrive", lostThere, p.Node)
+	default:
+		unknown()
+	}
+}
+
+// onTheWay reports whether an append and its answer, which both arrived, spent
+// the leader's patience on the way: neither lane stood still meanwhile, and the
+// voter answered in a fourth of the time at most. A node that is paused, or
+// whose loop is, prints late what arrived in time, but nothing else either. It
+// needs stamps, of each node's own clock.
+func (v *view) onTheWay(send, receipt, reply int32, heard int) bool {
+	there := v.t.Pair(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))
+	back := v.t.Pair(v.channel(v.p.Node, v.leader, raftdiag.MsgAppResp))
+	if !there.joins(send, receipt) || reply < receipt || !back.joins(reply, int32(heard)) || !v.passed(v.l, int(send), heard) {
+		return false
+	}
+	wait := v.l.span(int(send), heard+1)
+	since := v.f.rec(int(receipt)).time - int64(wait)
+	from := int(receipt)
+	for from > v.f.lo && (v.f.rec(from-1).time == 0 || v.f.rec(from-1).time > since) {
+		from--
+	}
+	return wait >= 4*v.l.Grain(heard) && v.f.rec(int(receipt)).time != 0 && 4*(v.f.span(int(receipt), int(reply)+1)+v.f.Grain(int(receipt))) <= wait &&
+		4*v.f.longestGap(max(from-1, v.f.lo), int(reply)+1) <= 3*wait && 4*v.l.longestGap(int(send), heard+1) <= 3*wait
+}
+
+// Trips counts the voter's accepts that the leader heard while the entry waited
+// and that belong to appends whose way shows from end to end; and those of them
+// that spent the leader's patience on the way. Where a message is missing that
+// was sent before one that arrived, nothing is counted: it may have been lost,
+// and another come in its place.
+func (t *Timeline) Trips(s *Stall, n raftdiag.NodeID, pat Patience) (slow, all int) {
+	v := view{t: t, s: s, p: &Place{Node: n}, pat: pat, l: s.Tenure.Lane, f: t.Lane(n), term: s.Tenure.Term, leader: s.Tenure.Leader}
+	if v.l == nil || v.f == nil || v.f.Adrift {
+		return 0, 0
+	}
+	there, back := t.Pair(v.channel(v.leader, n, raftdiag.MsgApp)), t.Pair(v.channel(n, v.leader, raftdiag.MsgAppResp))
+	for k, i := range between(back.Receives, s.Tenure.Begin, s.To) {
+		k += sort.Search(len(back.Receives), func(k int) bool { return int(back.Receives[k]) >= s.Tenure.Begin })
+		r := v.l.rec(int(i))
+		if back.SendOf[k] < 0 || int(i) < s.From || r.reject() || !r.has(raftdiag.HasIndex) {
+			continue
+		}
+		reply := back.Sends[back.SendOf[k]]
+		// The append that it answers is the last one that came before.
+		at := sort.Search(len(there.Receives), func(k int) bool { return there.Receives[k] >= reply }) - 1
+		for ; at >= 0; at-- {
+			if a := v.f.rec(int(there.Receives[at])); a.has(raftdiag.HasIndex) && reach(a) == raftdiag.Index(r.b) {
+				break
+			}
+		}
+		if at < 0 || there.SendOf[at] < 0 {
+			continue
+		}
+		all++
+		if v.onTheWay(there.Sends[there.SendOf[at]], there.Receives[at], reply, int(i)) {
+			slow++
+		}
+	}
+	if there.gaps(s) || back.gaps(s) {
+		return 0, all
+	}
+	return slow, all
+}
+
+// gaps reports whether some message did not arrive though one that was sent
+// later did, as far as the stall's term goes.
+func (p *Pairing) gaps(s *Stall) bool {
+	arrived := false
+	for k := len(p.Sends) - 1; k >= 0; k-- {
+		r := p.From.rec(int(p.Sends[k]))
+		if r.has(raftdiag.HasTerm) && raftdiag.Term(r.a>>32) != s.Tenure.Term {
+			continue
+		}
+		if p.ReceiveOf[k] >= 0 {
+			arrived = true
+		} else if arrived {
+			return true
+		}
+	}
+	return false
+}
+
+// joins reports whether the send at one place is the receive at another, beyond
+// doubt.
+func (p *Pairing) joins(send, receive int32) bool {
+	k, ok := slices.BinarySearch(p.Sends, send)
+	if !ok || p.ReceiveOf[k] < 0 || p.Vague(k) {
+		return false
+	}
+	return p.Receives[p.ReceiveOf[k]] == receive
+}
+
+// Grain is how fine the stamps around a place are: the least by which two of
+// them differ.
+func (l *Lane) Grain(i int) time.Duration {
+	var last int64
+	least := time.Duration(0)
+	for k := max(l.lo, i-256); k < min(l.hi, i+256); k++ {
+		t := l.rec(k).time
+		if t == 0 {
+			continue
+		}
+		if d := time.Duration(t - last); last != 0 && d > 0 && (least == 0 || d < least) {
+			least = d
+		}
+		last = t
+	}
+	return least
+}
+
+// longestGap is the longest time without a line between two places.
+func (l *Lane) longestGap(i, j int) time.Duration {
+	var last, most int64
+	for k := i; k < j; k++ {
+		t := l.rec(k).time
+		if t == 0 {
+			continue
+		}
+		if last != 0 {
+			most = max(most, t-last)
+		}
+		last = t
+	}
+	return time.Duration(most)
+}
+
+// overtakenBack reports whether heartbeat answers that left after the voter's
+// answer arrived before it, as many as patience has rounds.
+func (v *view) overtakenBack(reply int32, heard int) bool {
+	p := v.t.Pair(v.channel(v.p.Node, v.leader, raftdiag.MsgHeartbeatResp))
+	n := 0
+	for k, i := range p.Sends {
+		if j := p.ReceiveOf[k]; i > reply && j >= 0 && int(p.Receives[j]) < heard && !p.Vague(k) {
+			n++
+		}
+	}
+	return n >= v.pat.Rounds
+}
+
+// answerFails is what the voter's transport says of the answer at a place: that
+// it could not be sent.
+func (v *view) answerFails(reply int) Proof {
+	r := v.f.rec(reply)
+	for _, fail := range v.f.Failures(v.leader, reply, min(reply+blockRows, v.f.hi)) {
+		o := v.f.rec(fail.I)
+		if o.has(raftdiag.HasType) && o.mtype == r.mtype && o.has(raftdiag.HasIndex) && o.b == r.b {
+			return fail
+		}
+	}
+	return Proof{}
+}
+
+// ignored is the last Progress row that shows the voter's match below the entry
+// although the leader heard its accept long before: the loop went on for its
+// patience, and it turned more than once, for what arrives waits for it.
+func (v *view) ignored(heard int) (Proof, bool) {
+	row := -1
+	turns := 0
+	for _, i := range between(v.l.progress(v.p.Node), heard, v.hi) {
+		r := v.l.rec(int(i))
+		if !r.has(raftdiag.HasMatch) {
+			continue
+		}
+		if raftdiag.Index(r.a) >= v.s.Index {
+			break
+		}
+		row = int(i)
+		turns++
+	}
+	if turns < v.pat.Rounds || !v.l.Passed(v.pat, 1, heard, row+1) {
+		return Proof{}, false
+	}
+	return Proof{v.l, row}, true
+}
+
+// woke reports whether the voter's log stood still while the append was on its
+// way, and shows it as soon as it goes on.
+func (v *view) woke(send, receipt int32) bool {
+	gap, ok := v.t.Pause(v.f, v.pat)
+	if !ok || int(receipt) <= gap.Last || 4*v.f.span(gap.Last+1, int(receipt)+1) > gap.Silence || !v.passed(v.l, int(send), gap.Witness.I) || gap.Witness.Lane != v.l {
+		return false
+	}
+	v.p.Asleep = Proof{v.f, gap.Last}
+	return true
+}
+
+// dawdles reports whether the voter let its patience pass between a receipt and
+// its first answer. Messages that were late on the way arrive all at once, many
+// rounds of them before the loop could turn. It takes time to tell that apart,
+// or, without stamps, many more rounds, or a turn of the loop without an answer.
+func (v *view) dawdles(receipt, reply int) bool {
+	if !v.passed(v.f, receipt, reply) || v.atOnce(receipt, reply) {
+		return false
+	}
+	turns := 0
+	for i := receipt + 1; i < reply; i++ {
+		switch r := v.f.rec(i); r.kind {
+		case raftdiag.State, raftdiag.Ready:
+			if r.kind == raftdiag.Ready && r.has(raftdiag.HasPersisted) && uint32(r.a) > 0 && !v.f.lists(i, reply) {
+				return false // it made an answer, whose line is missing
+			}
+			if r.kind == raftdiag.Ready || v.f.kinds[raftdiag.Ready] == 0 {
+				turns++
+			}
+		}
+	}
+	return turns > 1 || v.f.StampNear(receipt) != raftdiag.NoStamp || v.f.Waits(receipt, reply) >= 4*v.pat.Rounds
+}
+
+// atOnce reports whether the rounds between two places of the voter's lane went
+// by in next to no time: what waited on the way, or in the leader, has come all
+// together. Clocks may go at any pace; the difference is of orders of magnitude.
+func (v *view) atOnce(i, j int) bool {
+	rounds := v.f.Waits(v.f.lo, v.f.hi)
+	usual := v.f.span(v.f.lo, v.f.hi) / time.Duration(max(rounds, 1))
+	return v.f.span(i, j)*8 < usual*time.Duration(v.pat.Rounds)
+}
+
+// lists reports whether as many messages are listed behind the Ready row, up to
+// the next one, as it announces, or the reply is among them: lines that are
+// equal in every letter count once.
+func (l *Lane) lists(ready, reply int) bool {
+	r := l.rec(ready)
+	announced, listed := r.a>>32+uint64(uint32(r.a)), uint64(0)
+	for i := ready + 1; i < reply; i++ {
+		switch l.rec(i).kind {
+		case raftdiag.Ready:
+			return listed >= announced
+		case raftdiag.Sent:
+			listed++
+		}
+	}
+	return true
+}
+
+// heldBack is the first of an append's sends that was not handed to the
+// transport, with the place of the first one that was, or of the end; -1 if the
+// first one was handed over or that is not known.
+func (v *view) heldBack(sends []int32) (first, over int) {
+	first = -1
+	for _, i := range sends {
+		switch v.l.handOver(int(i), v.pat) {
+		case No:
+			if first < 0 {
+				first = int(i)
+			}
+		case Yes:
+			return first, int(i)
+		default:
+			return -1, 0
+		}
+	}
+	return first, v.hi
+}
+
+// shortReplies are the voter's accepts between a receipt and the accept that
+// covers it, which cover less and do not grow: those to earlier appends do.
+func (v *view) shortReplies(receipt, accept int) []int {
+	var out []int
+	var top raftdiag.Index
+	for _, i := range v.replies {
+		r := v.f.rec(int(i))
+		if int(i) <= receipt || int(i) >= accept || r.reject() || !r.has(raftdiag.HasIndex) || v.f.handOver(int(i), v.pat) == No {
+			continue
+		}
+		if idx := raftdiag.Index(r.b); idx > top {
+			top, out = idx, out[:0]
+		}
+		out = append(out, int(i))
+	}
+	return out
+}
+
+// heardShort is the leader's place of the first accept that it heard while the
+// entry waited and that does not cover it, or -1.
+func (v *view) heardShort() int {
+	for _, i := range v.heard {
+		r := v.l.rec(int(i))
+		if int(i) > v.s.From && !r.reject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) < v.s.Index {
+			return int(i)
+		}
+	}
+	return -1
+}
+
+// firstReply is the place of the voter's first answer of either kind behind a
+// receipt, or of the accept: a rejection in time is no silence.
+func (v *view) firstReply(receipt, accept int) int {
+	for _, i := range v.replies {
+		if int(i) > receipt && int(i) < accept && v.f.rec(int(i)).reject() {
+			return int(i)
+		}
+	}
+	return accept
+}
+
+// askedAgain reports whether the leader's append came once more, its patience
+// after the voter had answered it.
+func (v *view) askedAgain(receipts []int32, accept int) bool {
+	for _, i := range receipts {
+		if int(i) > accept && v.passed(v.f, accept, int(i)) {
+			return true
+		}
+	}
+	return false
+}
+
+// beatsBefore reports whether heartbeats that left after the append arrived
+// before it, as many as patience has rounds.
+func (v *view) beatsBefore(send, receipt int32) bool {
+	p := v.t.Pair(v.channel(v.leader, v.p.Node, raftdiag.MsgHeartbeat))
+	n := 0
+	for k, i := range p.Sends {
+		if j := p.ReceiveOf[k]; i > send && j >= 0 && p.Receives[j] < receipt && !p.Vague(k) {
+			n++
+		}
+	}
+	return n >= v.pat.Rounds
+}
+
+// unanswered counts the appends that the voter received between two places: each
+// would have an answer.
+func (v *view) unanswered(receipt, reply int) int {
+	return len(between(v.f.receives.of(v.channel(v.leader, v.p.Node, raftdiag.MsgApp)), receipt, reply))
+}
+
+// missesFirst reports whether so many of the appends that carry the entry lack a
+// receipt before the first one that arrived that lost lines are no likely reason.
+func (v *view) missesFirst(sends []int32, receipt int) bool {
+	p := v.t.Pair(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))
+	n, end := 0, int(sends[0])
+	for k, i := range p.Sends {
+		if i < sends[0] {
+			continue
+		}
+		if p.ReceiveOf[k] >= 0 {
+			break
+		}
+		n, end = n+1, int(i)
+	}
+	lo, _ := v.t.stretch(v.leader, v.p.Node, int(sends[0]), end)
+	return max(n, 1) >= v.t.Chance(v.f, lo, receipt)
+}
+
+// lost counts the messages between the two nodes that were sent while the entry
+// waited and are proven lost: the receiver prints their kind, and equal headers
+// are counted, not told apart.
+func (v *view) lost(from, to raftdiag.NodeID, end int) int {
+	n, sent := 0, 0
+	for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgAppResp, raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp} {
+		p := v.t.Pair(v.channel(from, to, mt))
+		if p.From == nil || p.To == nil || p.To.Prints(In, mt) == 0 {
+			continue
+		}
+		if p.From == v.l {
+			for k, i := range p.Sends {
+				if int(i) <= v.s.From || int(i) >= end {
+					continue
+				}
+				sent++
+				if p.ReceiveOf[k] < 0 {
+					n++
+				}
+			}
+			continue
+		}
+		// The voter's places are not the leader's: what it sent between arrivals
+		// that lie on either side of the wait, or within it.
+		missing, over := 0, false
+		for k := range p.Sends {
+			r := p.ReceiveOf[k]
+			if r < 0 {
+				missing++
+				continue
+			}
+			if at := int(p.Receives[r]); at > v.s.From && !over {
+				n, sent = n+missing, sent+missing+1
+				over = at >= end
+			}
+			missing = 0
+		}
+		if !over {
+			n, sent = n+missing, sent+missing
+		}
+	}
+	if l := v.t.Lane(to); l != nil && float64(n) < 2*v.t.share(l)*float64(sent) {
+		return 0 // the receiver's log lacks lines as often
+	}
+	return n
+}

@@ -1,0 +1,269 @@
+package timeline
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// judgeReceived looks for the append on the voter.
+func (v *view) judgeReceived() {
+	p := v.p
+	if v.f == nil {
+		if !v.undeliverable() {
+			v.dunno(Received, fmt.Sprintf("node %s's log", p.Node), "node %s's log is not among the inputs", p.Node)
+		}
+		return
+	}
+	if len(v.receipts) > 0 {
+		p.Receipt = Proof{v.f, int(v.receipts[0])}
+		if v.tooLong() {
+			v.set(Received, No, p.Head, "what the leader sent did not arrive for as long as its patience; when it arrives again node %s is in a later term", p.Node)
+			return
+		}
+		v.set(Received, Yes, p.Receipt, "node %s received it", p.Node)
+		return
+	}
+	if w, ok := v.witness(); ok {
+		v.set(Received, Yes, w, "node %s's log grew to cover it", p.Node)
+		return
+	}
+	if v.undeliverable() {
+		return
+	}
+	if v.l != nil && len(v.sends) == 0 {
+		v.dunno(Received, "", "whether it was sent is not known")
+		return
+	}
+	switch why, ok := v.voterCovers(); {
+	case v.f.Prints(In, raftdiag.MsgApp) == 0:
+		v.dunno(Received, fmt.Sprintf("lines of node %s that show received MsgApp", p.Node), "node %s's log shows no received MsgApp at all", p.Node)
+	case v.nameless():
+		v.dunno(Received, fmt.Sprintf("the index in node %s's Received lines", p.Node), "node %s received appends whose index its log does not print", p.Node)
+	case !ok:
+		v.dunno(Received, fmt.Sprintf("more of node %s's log", p.Node), "%s", why)
+		if k := v.f.rec(v.f.hi - 1).kind; v.l != nil && v.waited() && k != raftdiag.Stopped && k != raftdiag.Panicked {
+			p.Quiet = Proof{v.f, v.f.hi - 1}
+		}
+	case v.receiptByChance():
+	default:
+		v.set(Received, No, v.lastFrom(), "node %s's log goes on and shows no such append", p.Node)
+	}
+}
+
+// tooLong reports whether the first append that arrived was sent when the
+// leader's patience over the head had run out, to a voter that had gone on to a
+// later term: then the way was closed, and that the voter is silent follows.
+func (v *view) tooLong() bool {
+	if v.l == nil || len(v.sends) == 0 || !v.inferior(int(v.receipts[0])) {
+		return false
+	}
+	p := v.t.Pair(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))
+	j, ok := slices.BinarySearch(p.Receives, v.receipts[0])
+	if !ok || p.SendOf[j] < 0 || p.Vague(int(p.SendOf[j])) {
+		return false
+	}
+	first := int(v.sends[0])
+	return v.passed(v.l, first, int(p.Sends[p.SendOf[j]])) && v.lost(v.leader, v.p.Node, int(p.Sends[p.SendOf[j]])) >= v.pat.Rounds
+}
+
+// receiptByChance reports whether the voter's log lacks so many lines that those
+// of the receipts may be among them. Where nothing at all arrives after the head,
+// each message that left counts.
+func (v *view) receiptByChance() bool {
+	if v.l == nil || len(v.sends) == 0 {
+		return false
+	}
+	head := int(v.sends[0])
+	lo, hi := v.t.stretch(v.leader, v.p.Node, head, head)
+	n := len(v.sends)
+	beats := v.t.Pair(v.channel(v.leader, v.p.Node, raftdiag.MsgHeartbeat))
+	lost := 0
+	for k, i := range beats.Sends {
+		if int(i) < head || int(i) >= v.hi {
+			continue
+		}
+		if beats.ReceiveOf[k] >= 0 {
+			break
+		}
+		lost++
+	}
+	return v.byChance(Received, v.f, lo, hi, n+lost, "that the receipt may be among them")
+}
+
+// nameless reports whether the voter received appends of the term without an
+// index.
+func (v *view) nameless() bool {
+	for _, i := range v.ofTerm(v.f, v.f.receives.of(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))) {
+		if !v.f.rec(int(i)).has(raftdiag.HasIndex) {
+			return true
+		}
+	}
+	return false
+}
+
+// witness finds a row that shows the voter's log grown over the head within
+// the leader's term.
+func (v *view) witness() (Proof, bool) {
+	begin := -1
+	for _, r := range v.f.roles {
+		if r.Term == v.term {
+			begin = int(r.At)
+			break
+		}
+	}
+	if begin < 0 {
+		return Proof{}, false
+	}
+	before, _ := v.f.LastAt(begin)
+	for _, s := range v.f.lasts {
+		if int(s.At) >= begin && s.Value >= v.p.HeadLast && before < v.p.HeadLast {
+			if role, ok := v.f.RoleAt(int(s.At) + 1); ok && role.Term == v.term && role.Role != raftdiag.Leader {
+				return Proof{v.f, int(s.At)}, true
+			}
+		}
+	}
+	return Proof{}, false
+}
+
+// undeliverable looks for a transport error of the leader that no later sign
+// of life answers, and for the append at another node.
+func (v *view) undeliverable() bool {
+	p := v.p
+	if v.l == nil || len(v.sends) == 0 {
+		return false
+	}
+	head := int(v.sends[0])
+	for _, s := range p.Strays {
+		if e := s.Event(); e.From == v.leader {
+			v.set(Received, No, s, "node %s received what was meant for node %s", s.Lane.Node, p.Node)
+			return true
+		}
+	}
+	var after []Proof
+	for _, fail := range p.Failures {
+		if fail.I > head {
+			after = append(after, fail)
+		}
+	}
+	if len(after) == 0 {
+		return false
+	}
+	// Anything heard of the voter after the first failure shows that the road
+	// to it is open again, unless the failures go on.
+	lastFail := after[len(after)-1].I
+	for _, mt := range []raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp} {
+		if places := v.l.receives.of(v.channel(p.Node, v.leader, mt)); len(between(places, lastFail, v.hi)) > 0 {
+			return false
+		}
+	}
+	e := after[0].Event()
+	v.set(Received, No, after[0], "the transport says: %s", e.Text)
+	p.Refused = Refused(after[len(after)-1].Event().Text) && (v.f == nil || !v.t.outlives(v.f, p.Node, v.pat) && !v.aliveMeanwhile() && !v.t.speaksLater(after[0], p.Node))
+	return true
+}
+
+// lastFrom is the voter's last message from the leader in its term, or its
+// last event.
+func (v *view) lastFrom() Proof {
+	i := v.lastHeard()
+	if i < 0 {
+		i = v.f.hi - 1
+	}
+	return Proof{v.f, i}
+}
+
+func (v *view) lastHeard() int {
+	at := -1
+	for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap} {
+		places := v.ofTerm(v.f, v.f.receives.of(v.channel(v.leader, v.p.Node, mt)))
+		if len(places) > 0 {
+			at = max(at, int(places[len(places)-1]))
+		}
+	}
+	return at
+}
+
+// voterCovers reports whether the voter's lane would show the head if it had
+// arrived: the lane begins before the head was sent and goes on after.
+func (v *view) voterCovers() (string, bool) {
+	n := v.p.Node
+	if v.l == nil {
+		return fmt.Sprintf("node %s's log is not among the inputs", v.leader), false
+	}
+	if !v.waited() {
+		return "the leader's log ends too soon after the append", false
+	}
+	if !v.beginsBefore() {
+		return fmt.Sprintf("node %s's log may begin after the append", n), false
+	}
+	if v.pat.Complete {
+		return "", true
+	}
+	// A heartbeat that left after the head has come.
+	c := v.channel(v.leader, n, raftdiag.MsgHeartbeat)
+	pr := v.t.Pair(c)
+	later := 0
+	for j, k := range pr.SendOf {
+		if k >= 0 && int(pr.Sends[k]) > int(v.sends[0]) && !pr.Twice[j] {
+			later++
+		}
+	}
+	if later >= v.pat.Rounds {
+		return "", true
+	}
+	from := v.lastHeard()
+	if from < 0 {
+		from = v.voteFor()
+	}
+	if from < 0 {
+		return fmt.Sprintf("node %s's log shows nothing of the leader in term %d", n, v.term), false
+	}
+	if v.passed(v.f, from, v.f.hi) && !v.f.endedIdle(from) {
+		return "", true
+	}
+	return fmt.Sprintf("node %s's log ends too soon after its last message from the leader", n), false
+}
+
+// voteFor is the place of the voter's vote for the leader, or of its step into
+// the leader's term, or -1.
+func (v *view) voteFor() int {
+	for _, i := range v.ofTerm(v.f, v.f.sends.of(v.channel(v.p.Node, v.leader, raftdiag.MsgVoteResp))) {
+		if !v.f.rec(int(i)).reject() {
+			return int(i)
+		}
+	}
+	for k, r := range v.f.roles {
+		if r.Term >= v.term && (k > 0 || r.Term > v.term) {
+			return int(r.At)
+		}
+	}
+	return -1
+}
+
+// beginsBefore reports whether the voter's lane begins before the head was
+// sent: it shows an append below the head, its vote, an earlier term, or a log
+// that ends before the head.
+func (v *view) beginsBefore() bool {
+	for _, i := range v.ofTerm(v.f, v.f.receives.of(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))) {
+		if r := v.f.rec(int(i)); r.has(raftdiag.HasIndex) && reach(r) < v.p.HeadLast {
+			return true
+		}
+	}
+	if len(v.f.roles) > 0 && v.f.roles[0].Term > 0 && v.f.roles[0].Term < v.term {
+		return true
+	}
+	if len(v.f.Incarnations) > 0 && v.f.kinds[raftdiag.Booted] > 0 {
+		return true
+	}
+	for _, i := range v.f.sends.of(v.channel(v.p.Node, v.leader, raftdiag.MsgVoteResp)) {
+		if r := v.f.rec(int(i)); r.has(raftdiag.HasTerm) && raftdiag.Term(r.a>>32) == v.term {
+			return true
+		}
+	}
+	// More heartbeats came than left after the head.
+	c := v.channel(v.leader, v.p.Node, raftdiag.MsgHeartbeat)
+	after := len(between(v.l.sends.of(c), int(v.sends[0]), v.l.hi))
+	return len(v.ofTerm(v.f, v.f.receives.of(c))) > after
+}

@@ -1,0 +1,214 @@
+package timeline
+
+import (
+	"fmt"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// judgeSent looks for the head on the leader.
+func (v *view) judgeSent() {
+	p, s := v.p, v.s
+	if v.l == nil {
+		v.dunno(Sent, fmt.Sprintf("node %s's log", v.leader), "the leader's log is not among the inputs")
+		return
+	}
+	if len(v.sends) > 0 {
+		over, held := CannotSay, 0
+		for _, i := range v.sends {
+			if h := v.l.handOver(int(i), v.pat); h == Yes {
+				over = Yes
+				break
+			} else if h == No {
+				over = No
+				held++
+			}
+		}
+		switch over {
+		case CannotSay:
+			v.dunno(Sent, fmt.Sprintf("node %s's hand-over of MsgApp to the transport", v.leader), "the leader made it, and whether it was handed to the transport does not show")
+			return
+		case No:
+			if len(p.Failures) > 0 {
+				v.dunno(Sent, fmt.Sprintf("node %s's hand-over of MsgApp to the transport", v.leader), "its hand-over does not show, and the transport to node %s has errors", p.Node)
+				return
+			}
+			if v.byChance(Sent, v.l, p.Head.I, v.hi, held, "that its hand-over may be among them") {
+				return
+			}
+			v.set(Sent, No, p.Head, "it was generated and not handed to the transport")
+			return
+		}
+		v.set(Sent, Yes, p.Head, "the leader sent it")
+		return
+	}
+	switch {
+	case !v.birthSeen():
+		v.dunno(Sent, fmt.Sprintf("the earlier part of node %s's log", v.leader), "the leader's log begins after the entry was appended")
+	case v.byChance(Sent, v.l, s.From, v.hi, v.unsent(), "that an append may be among them"):
+	case v.l.Prints(Out, raftdiag.MsgApp) > 0 || v.l.listsAll(s.From, v.hi):
+		by := Proof{v.l, s.From}
+		if r, ok := v.l.Last(raftdiag.Ready, v.hi); ok && r.I > s.From && v.l.Prints(Out, raftdiag.MsgApp) == 0 {
+			by = r // it counts its messages
+		}
+		v.set(Sent, No, by, "the leader sends node %s no append that covers entry %d", p.Node, max(p.Match+1, s.Index))
+	default:
+		v.dunno(Sent, fmt.Sprintf("lines of node %s that show sent MsgApp", v.leader), "node %s's log shows no sent MsgApp at all", v.leader)
+	}
+}
+
+// unsent counts the appends that the leader's log would show, had they been made:
+// as many as another voter got while the entry waited, or one for each answer to a
+// heartbeat.
+func (v *view) unsent() int { return v.unsentBy(v.hi) }
+
+func (v *view) unsentBy(end int) int {
+	most := 1
+	for _, c := range v.l.sends.channels {
+		if c.Type == raftdiag.MsgApp && c.To != v.p.Node {
+			most = max(most, len(between(v.l.sends.of(c), v.s.From, end)))
+		}
+	}
+	return max(most, len(between(v.l.receives.of(v.channel(v.p.Node, v.leader, raftdiag.MsgHeartbeatResp)), v.s.From, end)))
+}
+
+// birthSeen reports whether the lane shows the log before the entry was in it.
+func (v *view) birthSeen() bool {
+	inc := v.l.Incarnations[v.l.incarnation(v.s.From)]
+	want := min(v.s.Index, v.p.Match+1)
+	if !v.p.MatchBy.OK() {
+		want = v.s.Index
+	}
+	for _, st := range v.l.lasts {
+		if int(st.At) >= inc.Begin && int(st.At) <= v.s.From && st.Value < want {
+			return true
+		}
+	}
+	// The row itself is the birth: the proposal is taken, or Ready has entries.
+	for i := v.s.From; want >= v.s.Index && i < v.hi && i < v.s.From+blockRows; i++ {
+		r := v.l.rec(i)
+		if r.kind == raftdiag.Proposed && r.has(raftdiag.HasIndex) && raftdiag.Index(r.a) >= want ||
+			r.kind == raftdiag.Ready && !r.wide() && r.b>>32 > 0 {
+			return true
+		}
+	}
+	// The tenure's beginning is in the lane: a new leader probes every peer.
+	for _, r := range v.l.roles {
+		if int(r.At) >= inc.Begin && int(r.At) < v.s.Tenure.Begin && (r.Role != raftdiag.Leader || r.Term < v.term) {
+			return true
+		}
+	}
+	return false
+}
+
+// handOver reports whether the message at place i was given to the transport. A
+// lane that prints no hand-over, message by message, is taken to have done so.
+// One that prints it for other types only does not tell, and neither does the
+// end of a log, where the hand-over may only not be written yet: the loop has to
+// turn once more, or the log has to go on for its patience without it.
+func (l *Lane) handOver(i int, pat Patience) Answer {
+	r := l.rec(i)
+	switch {
+	case l.handed == 0:
+		return Yes
+	case l.handed&(1<<(r.mtype&31)) == 0:
+		return CannotSay
+	}
+	torn := false
+	hands := func(o *record) bool {
+		switch {
+		case o.kind != raftdiag.HandedOver && o.kind != raftdiag.SendFailed || !l.isPerMessage(o) || l.peerOf(o) != l.store.nodes.list[r.to]:
+			return false
+		case o.has(raftdiag.HasType):
+			return o.mtype == r.mtype
+		}
+		torn = torn || o.kind == raftdiag.HandedOver // this log prints the types
+		return o.kind == raftdiag.SendFailed
+	}
+	goesOn := false
+	end := l.Incarnations[l.incarnation(i)].End // a process that died hands over nothing when it comes back
+	for k := i + 1; k < end && k < i+256; k++ {
+		o := l.rec(k)
+		goesOn = goesOn || o.kind == raftdiag.State || o.kind == raftdiag.Ready
+		if o.kind == raftdiag.State && k > i+64 {
+			break
+		}
+		if hands(o) {
+			return Yes
+		}
+	}
+	// Lines of one moment may have changed places on their way: is there a
+	// hand-over that no earlier message needs?
+	spare, needed := 0, 0
+	for k := i - 1; k >= l.lo && k >= i-64 && r.time != 0 && (spare > 0 || k >= i-16); k-- {
+		o := l.rec(k)
+		switch {
+		case o.has(raftdiag.HasIndex) && r.has(raftdiag.HasIndex) && o.b != r.b && o.kind == raftdiag.HandedOver:
+		case hands(o) && (k < i-16 || o.time < r.time):
+			needed++
+		case hands(o):
+			spare++
+		case o.kind != raftdiag.Sent || o.to != r.to || o.mtype != r.mtype:
+		case needed > 0:
+			needed--
+		default:
+			spare--
+		}
+	}
+	if spare > 0 {
+		return Yes
+	}
+	if (goesOn || l.Passed(pat, 1, i, l.hi)) && !torn {
+		return No
+	}
+	return CannotSay
+}
+
+func (l *Lane) isPerMessage(r *record) bool { return r.has(raftdiag.HasTo) || r.has(raftdiag.HasPeer) }
+
+func (l *Lane) peerOf(r *record) raftdiag.NodeID {
+	if r.has(raftdiag.HasPeer) {
+		return l.store.nodes.list[r.from]
+	}
+	return l.store.nodes.list[r.to]
+}
+
+// BeginsWithBoot reports whether the lane's log begins when its process did.
+func (l *Lane) BeginsWithBoot() bool {
+	for i := l.lo; i < l.hi && i < l.lo+blockRows; i++ {
+		switch k := l.rec(i).kind; {
+		case k == raftdiag.Booted:
+			return true
+		case isRaft(k):
+			return false
+		}
+	}
+	return false
+}
+
+// listsAll reports whether the Ready rows between two places say how many
+// messages were made, and each is followed by that many: then a message that is
+// not listed was not made.
+func (l *Lane) listsAll(i, j int) bool {
+	readies, announced, listed := 0, uint64(0), uint64(0)
+	for n := 0; n < 2*blockRows && i > l.lo && l.rec(i).kind != raftdiag.Ready; n++ {
+		i-- // the Ready whose rows these are
+	}
+	for k := i; k < j; k++ {
+		r := l.rec(k)
+		switch r.kind {
+		case raftdiag.Ready:
+			if !r.has(raftdiag.HasImmediate) && !r.has(raftdiag.HasPersisted) {
+				continue
+			}
+			if readies > 0 && listed < announced {
+				return false
+			}
+			readies++
+			announced, listed = r.a>>32+uint64(uint32(r.a)), 0
+		case raftdiag.Sent:
+			listed++
+		}
+	}
+	return readies > 0 && listed >= announced
+}
