@@ -132,8 +132,8 @@ func (c *counting) line(p *reader, line []byte) {
 	case got == raft && it.role == fileHead:
 		c.c.Other++
 		return
-	case got == raft && !unrecognised(e):
-		name := dialectNames[it.dialect]
+	case got == raft && !unrecognised(e) && (it.dialect != anyDialect || !aboutLease(p.opened(line))):
+		name := cmp.Or(dialectNames[it.dialect], "fatal and storage errors")
 		if (it.dialect == customDialect || it.dialect == otherRaft) && p.hit != nil {
 			name = p.hit.of.name
 		}
@@ -207,7 +207,7 @@ var raftWords = newAnchors([]string{"raft", "leader", "follower", "candidate", "
 	" wal ", "wal:", "fsync", "fdatasync", " peer", "membership", "conf change", "confchange"})
 
 // leaseWords are words of Kubernetes' client for leases, in lower case.
-var leaseWords = newAnchors([]string{"leaderelection", "leader election lost", "leader lease", "acquired lease", "acquire lease", "renew lease", "leaselock", "leader-elect", "resourcelock", "coordination.k8s.io", "/leases/"})
+var leaseWords = newAnchors([]string{"leaderelection", "leader election lost", "leader lease", "acquired lease", "acquire lease", "renew lease", "leaselock", "leader-elect", "resourcelock", "resource lock", "coordination.k8s.io", "/leases/"})
 
 // aboutLease reports whether a line is about who of several controllers works.
 func aboutLease(r *record) bool {

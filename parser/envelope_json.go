@@ -1,0 +1,194 @@
+package parser
+
+import (
+	"bytes"
+	"strings"
+	"unsafe"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// object reads a JSON line: an event of our own, or a log record whose message
+// is text of a dialect.
+func (p *reader) object(s []byte, it *item, depth int, decode func([]byte, *raftdiag.Event, *interner) (bool, error)) outcome {
+	writer, stamp := it.ev.Writer, it.ev.Time
+	ok, err := decode(s, &it.ev, p.in)
+	if err != nil && p.respelt(s, &it.ev) {
+		ok, err = true, nil
+	}
+	switch {
+	case err != nil:
+		it.ev = raftdiag.Event{Time: stamp, Writer: writer}
+		it.dialect = ownEvents
+		return unreadable
+	case ok:
+		it.dialect, it.env = ownEvents, bare
+		if it.ev.Writer == "" {
+			it.ev.Writer = writer
+		}
+		if it.ev.Time == raftdiag.NoStamp {
+			it.ev.Time = p.loggerTime(s)
+		}
+		if it.ev.Time == raftdiag.NoStamp {
+			it.ev.Time = stamp
+		}
+		return raft
+	}
+	it.ev = raftdiag.Event{Time: stamp, Writer: writer}
+	if depth > 2 || p.cut {
+		return notRaft
+	}
+	return p.record(s, it, depth)
+}
+
+// loggerTime is the time of an event under the key that its logger uses: zap writes ts,
+// hclog @timestamp.
+func (p *reader) loggerTime(s []byte) raftdiag.Stamp {
+	for _, key := range [...]string{"ts", `\@timestamp`, "timestamp"} {
+		if v := gjson.GetBytes(s, key); v.Exists() {
+			return p.jsonStamp(&v)
+		}
+	}
+	return raftdiag.NoStamp
+}
+
+// record reads a JSON log line: its message and, behind it as key=value, the
+// fields that stand beside the message.
+func (p *reader) record(s []byte, it *item, depth int) outcome {
+	p.words = p.words[:0]
+	var message string
+	var stamp raftdiag.Stamp
+	var writer string
+	rank, coded := 0, false
+	var walk func(k string, v *gjson.Result, level int)
+	walk = func(k string, v *gjson.Result, level int) {
+		switch k {
+		case "caller":
+			coded = true
+		case "message", "msg", "log", "MESSAGE", "line", "@message":
+			if v.Type == gjson.String && message == "" {
+				message = v.Str
+			}
+		case "timestamp", "time", "ts", "@timestamp", "__REALTIME_TIMESTAMP":
+			if stamp == raftdiag.NoStamp {
+				stamp = p.jsonStamp(counted(v))
+			}
+		case "pod_name", "podName", "pod", "container_name", "CONTAINER_NAME", "_HOSTNAME", "host", "hostname":
+			if coded && k == "host" { // a logger's own field, see readJSONRecord
+				return
+			}
+			name := v.Str
+			if v.IsObject() { // "pod":{"name":"etcd-0"}
+				name = v.Get("name").Str
+			}
+			if n := labelRanks[k]; name != "" && (writer == "" || n > rank) {
+				writer, rank = name, n
+			}
+		case "threadId":
+			if at := len("ThreadId("); len(v.Str) > at {
+				n, _ := uintAt([]byte(v.Str[at:]))
+				it.thread = uint32(n)
+			}
+		case "fields", "span", "kubernetes", "attributes", "labels":
+			if v.IsObject() && level == 0 {
+				v.ForEach(func(key, v gjson.Result) bool { p.value = v; walk(key.Str, &p.value, level+1); return true })
+			}
+		case "level", "target", "severity", "logger", "stream", "name":
+		default:
+			if v.Type != gjson.JSON && len(k) < 64 && len(v.Raw) < 4096 {
+				p.words = append(append(p.words, ' '), k...)
+				p.words = append(p.words, '=')
+				if v.Type == gjson.String {
+					p.words = append(append(append(p.words, '"'), v.Str...), '"')
+				} else {
+					p.words = append(p.words, v.Raw...)
+				}
+			}
+		}
+	}
+	members, ok := p.walk(s)
+	if ok {
+		for i := range members {
+			walk(members[i].key, &members[i].value, 0)
+		}
+		if depth == 0 {
+			p.walked = s
+		}
+	} else {
+		gjson.Parse(unsafe.String(unsafe.SliceData(s), len(s))).ForEach(func(key, v gjson.Result) bool {
+			p.value = v
+			walk(key.Str, &p.value, 0)
+			return true
+		})
+	}
+	if message == "" {
+		return notRaft
+	}
+	if it.ev.Time == raftdiag.NoStamp {
+		it.ev.Time = stamp
+	}
+	if writer != "" && it.ev.Writer == "" {
+		it.ev.Writer = p.in.string([]byte(writer))
+	}
+	if message[0] == '{' { // a whole record
+		p.words = p.words[:0]
+	}
+	if strings.IndexByte(message, '=') >= 0 {
+		// The message says it all; of the fields only the node's name counts.
+		at := bytes.Index(p.words, []byte(" node_id="))
+		if at < 0 {
+			p.words = p.words[:0]
+		} else {
+			words := p.words[at:]
+			if end := bytes.IndexByte(words[1:], ' '); end >= 0 {
+				words = words[:1+end]
+			}
+			p.words = append(p.words[:0], words...)
+		}
+	}
+	text := roomy(append(append(p.inner[depth][:0], message...), p.words...))
+	p.inner[depth] = text
+	for len(text) > len(p.words) && text[len(text)-len(p.words)-1] == '\n' { // docker keeps the newline
+		at := len(text) - len(p.words) - 1
+		text = append(text[:at], text[at+1:]...)
+	}
+	if i := bytes.IndexByte(text, '\n'); i >= 0 {
+		text = text[:i]
+	}
+	got := p.peel(text, it, depth+1)
+	if got == raft {
+		it.env = jsonLog
+	}
+	return got
+}
+
+func (p *reader) jsonStamp(v *gjson.Result) raftdiag.Stamp {
+	switch v.Type {
+	case gjson.Number:
+		if n, ok := seconds(v.Raw); ok {
+			return n
+		}
+		if n, ok := whole([]byte(v.Raw)); ok {
+			return since1970(n)
+		}
+		return epoch(v.Num)
+	case gjson.String:
+		if t, n := p.clock.stamp([]byte(v.Str)); n > 0 {
+			return t
+		}
+		if n, w := uintAt([]byte(v.Str)); w > 9 && w == len(v.Str) {
+			return since1970(n)
+		}
+		if t, ok := seconds(v.Str); ok { // 1715000000.123456789
+			return t
+		}
+		if len(v.Str) < 48 { // 05/06/2024 10:11:12
+			if f, ok := p.clock.find([]byte(v.Str), 0); ok && f.guess == told && f.from == 0 {
+				return f.time
+			}
+		}
+	}
+	return raftdiag.NoStamp
+}
