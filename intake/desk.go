@@ -288,7 +288,7 @@ func (r reading) Read(b []byte) (int, error) {
 // that is looked at.
 func (d *Desk) enter(f *Found, name string) error {
 	if f.files++; f.files > d.limits.Files {
-		return &Refusal{fmt.Sprintf("it holds more than %d files", d.limits.Files), "unpack it, and give the directory of the logs"}
+		return exhausted{&Refusal{fmt.Sprintf("it holds more than %d files", d.limits.Files), "unpack it, and give the directory of the logs"}}
 	}
 	if base := path.Base(name); strings.HasPrefix(base, ".") || notLog(name) {
 		f.Passed++
@@ -306,12 +306,9 @@ func (d *Desk) inner(ctx context.Context, f *Found, p part, r io.Reader) error {
 	archives := f.Archive
 	_, err := d.stream(ctx, f, p, bufio.NewReaderSize(r, headSize))
 	f.Archive = archives
-	var refusal *Refusal
 	switch {
 	case err == nil:
-	case errors.As(err, &refusal) && strings.HasPrefix(refusal.Why, "its text"), errors.As(err, &refusal) && strings.HasPrefix(refusal.Why, "it holds more"):
-		return err
-	case endsEarly(err):
+	case errors.As(err, &exhausted{}), endsEarly(err):
 		return err
 	default:
 		f.Passed++

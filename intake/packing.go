@@ -124,6 +124,11 @@ type Refusal struct{ Why, Hint string }
 
 func (r *Refusal) Error() string { return r.Why + " (hint: " + r.Hint + ")" }
 
+// An exhausted is a refusal for a limit that all files of an archive share.
+type exhausted struct{ *Refusal }
+
+func (e exhausted) Unwrap() error { return e.Refusal }
+
 // Foreign says what a file is that is no log by its first bytes, nil if it may
 // be one.
 func Foreign(head []byte) error {
