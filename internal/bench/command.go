@@ -12,6 +12,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/raftdiag/raftdiag/internal/bench/peak"
 )
 
 // A command is run again and again, in turn with others.
@@ -57,7 +59,7 @@ func (c *command) run(ctx context.Context) (s sampleOf, err error) {
 		return s, fmt.Errorf("run %s: %w\n%s", c.name, err, strings.TrimSpace(stderr.String()))
 	}
 	s.cpu = cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
-	s.peak = peakOf(cmd.ProcessState)
+	s.peak = peak.Of(cmd.ProcessState)
 	s.speed = float64(c.bytes) / 1e6 / max(s.cpu.Seconds(), 1e-3)
 	return s, nil
 }

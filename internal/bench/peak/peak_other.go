@@ -1,8 +1,8 @@
 //go:build !unix
 
-package main
+package peak
 
 import "os"
 
-// peakOf is 0: the system does not tell the peak of an ended process.
-func peakOf(*os.ProcessState) int64 { return 0 }
+// Of is 0: the system does not tell the peak of an ended process.
+func Of(*os.ProcessState) int64 { return 0 }

@@ -1,6 +1,6 @@
 //go:build unix
 
-package main
+package peak
 
 import (
 	"os"
@@ -8,9 +8,9 @@ import (
 	"syscall"
 )
 
-// peakOf is the largest resident size that an ended process had. A child
+// Of is the largest resident size that an ended process had. A child
 // inherits its parent's on Linux, so this program itself must stay small.
-func peakOf(p *os.ProcessState) int64 {
+func Of(p *os.ProcessState) int64 {
 	usage, ok := p.SysUsage().(*syscall.Rusage)
 	if !ok {
 		return 0

@@ -22,6 +22,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/bench/peak"
 	"github.com/raftdiag/raftdiag/internal/loggen"
 )
 
@@ -137,7 +138,7 @@ func (m *meter) run(step string, args ...string) error {
 		m.order = append(m.order, step)
 	}
 	m.cpu[step] += cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
-	m.peak[step] = max(m.peak[step], peak(cmd.ProcessState))
+	m.peak[step] = max(m.peak[step], peak.Of(cmd.ProcessState))
 	return nil
 }
 

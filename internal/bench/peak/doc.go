@@ -1,0 +1,2 @@
+// Package peak tells the most memory that an ended process had.
+package peak
