@@ -126,7 +126,7 @@ func (p *reader) record(s []byte, it *item, depth int) outcome {
 	if message == "" {
 		return notRaft
 	}
-	if it.ev.Time == raftdiag.NoStamp {
+	if stamp != raftdiag.NoStamp { // the innermost stamp wins
 		it.ev.Time = stamp
 	}
 	if writer != "" && it.ev.Writer == "" {

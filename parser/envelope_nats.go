@@ -10,6 +10,7 @@ import (
 // node and the group of a Raft line.
 var natsSamples = []struct{ line, want string }{
 	{`[7] 2024/05/06 10:11:12.123456 [DBG] RAFT [aB3dE5gH - S-R3F-Zx12Cv34] Switching to candidate`, "debug RAFT|Switching to candidate| self=aB3dE5gH group=S-R3F-Zx12Cv34"},
+	{`[7] 2024/05/06 10:11:12.123456 [INF]`, "info ||"},
 	{`[7] [INF] Server is ready`, "info |Server is ready|"},
 	{`[1] 2024/05/06 10:11:12.123456 [INF] STREAM: raft: Election won. Tally: 2`, "info raft|Election won. Tally: 2|"},
 	{`2024/05/06 10:11:12.123456 [WRN] RAFT [aB3dE5gH - _meta_] 10 append entries pending`, "warn RAFT|10 append entries pending| self=aB3dE5gH group=_meta_"},
@@ -38,7 +39,7 @@ func readNATS(p *reader, r *record) bool {
 			s = bytes.TrimLeft(s[n:], " ")
 		}
 	}
-	if len(s) < 6 || s[0] != '[' || s[4] != ']' || s[5] != ' ' {
+	if len(s) < 5 || s[0] != '[' || s[4] != ']' || len(s) > 5 && s[5] != ' ' {
 		return false
 	}
 	switch string(s[1:4]) {
@@ -47,8 +48,8 @@ func readNATS(p *reader, r *record) bool {
 		return false
 	}
 	level, _ := raftdiag.LevelByName(string(s[1:4]))
-	s = bytes.TrimLeft(s[6:], " ")
-	if len(s) == 0 || !pid && loggerAt(s) > 0 {
+	s = bytes.TrimLeft(s[5:], " ")
+	if !pid && (len(s) == 0 || loggerAt(s) > 0) {
 		return false // Go's log with hclog's levels
 	}
 	r.level = level

@@ -70,3 +70,14 @@ func TestProse(t *testing.T) {
 		}
 	}
 }
+
+// A collector that is late changes the time of no line, whichever reader takes it.
+func TestInnermostStampOfJSON(t *testing.T) {
+	for _, msg := range []string{"8e9e05c52164694d became leader at term 2", "8e9e05c52164694d switched to configuration voters=(1 2 3)"} {
+		var it item
+		newReader().line(roomyClone([]byte(`2024-05-06T10:59:00.000000000Z stderr F {"level":"info","ts":"2024-05-06T10:11:12Z","msg":"`+msg+`"}`)), &it)
+		if got := it.ev.Time.String(); got != "2024-05-06T10:11:12Z" {
+			t.Errorf("%s: %s", msg, got)
+		}
+	}
+}
