@@ -243,6 +243,10 @@ func (j *judgement) degraded() {
 			j.slight(by, append(found, j.panicCauses(n)...), fmt.Sprintf("node %s is down, and a quorum goes on without it", n))
 			continue
 		}
+		if _, refused := j.t.Refusal(n); refused.OK() {
+			j.cameBack(j.t.Lane(n), refused)
+			continue
+		}
 		if at, found, ok := j.stranger(n); ok {
 			j.slight(at, []cause{found}, fmt.Sprintf("node %s takes itself for a voter, and the leader does not know it", n))
 			continue
@@ -429,6 +433,16 @@ func (j *judgement) snapshotLoops(ten *timeline.Tenure, blamed map[string]bool) 
 		j.slight(first, []cause{{"snapshot-loop", []raftdiag.NodeID{c.To}, fmt.Sprintf("node %s gets %d snapshots, each newer than the one before", c.To, len(sent)),
 			add(j.quote(first, "the first snapshot"), j.quote(last, "the last snapshot")...)}}, fmt.Sprintf("node %s gets snapshot after snapshot, and a quorum goes on without it", c.To))
 	}
+}
+
+// cameBack files a node that refused connections, and then restarted and caught up.
+func (j *judgement) cameBack(l *timeline.Lane, refused timeline.Proof) {
+	start := l.Proof(l.Incarnations[len(l.Incarnations)-1].Begin)
+	summary := fmt.Sprintf("node %s was down, then restarted and caught up", l.Node)
+	j.slight(refused, []cause{{"node-restart", []raftdiag.NodeID{l.Node}, summary,
+		add(j.quote(refused, "node %s refuses connections", l.Node), j.quote(start, "node %s restarts", l.Node)...)}}, summary)
+	ep := j.episodes[len(j.episodes)-1]
+	ep.End, ep.EndAt = stamp(l.StampNear(start.I)), where(start)
 }
 
 // storageCause names what a storage's error speaks of.

@@ -220,6 +220,13 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 // refused reports whether somebody's newest word about a node is a refusal,
 // after which it heard nothing of it.
 func (t *Timeline) refused(n raftdiag.NodeID) bool {
+	still, _ := t.Refusal(n)
+	return still
+}
+
+// Refusal reports whether a node's last word of n is that it refuses connections. Where
+// n has restarted and caught up since, it returns that line instead.
+func (t *Timeline) Refusal(n raftdiag.NodeID) (still bool, over Proof) {
 	for _, l := range t.Lanes {
 		fails := l.failures[n]
 		if l.Node == n || len(fails) == 0 {
@@ -229,22 +236,24 @@ func (t *Timeline) refused(n raftdiag.NodeID) bool {
 		if !Refused(l.Event(newest).Text) {
 			continue
 		}
-		if f := t.Lane(n); f != nil && len(f.Incarnations) > 1 {
-			then, known := l.CommitAt(newest)
-			start, _ := f.CommitAt(f.Incarnations[len(f.Incarnations)-1].Begin)
-			if now, _ := f.CommitAt(f.hi); known && now > max(then, start) {
-				continue // it came back and caught up; followers do not hear one another
-			}
-		}
 		heard := false
 		for c, places := range l.receives.all() {
 			heard = heard || c.From == n && len(places) > 0 && int(places[len(places)-1]) > newest
 		}
-		if !heard {
-			return true
+		if heard {
+			continue
 		}
+		if f := t.Lane(n); f != nil && len(f.Incarnations) > 1 {
+			then, known := l.CommitAt(newest)
+			start, _ := f.CommitAt(f.Incarnations[len(f.Incarnations)-1].Begin)
+			if now, _ := f.CommitAt(f.hi); known && now > max(then, start) {
+				over = Proof{l, newest}
+				continue // it came back and caught up; followers do not hear one another
+			}
+		}
+		return true, Proof{}
 	}
-	return false
+	return false, over
 }
 
 // outlives reports whether a node's log goes on for its patience after the last
