@@ -205,7 +205,6 @@ func longestRun(text string, c byte) int {
 // many columns at most, or as many as it has for 0.
 func fence(list []raftdiag.Quote, limit, columns int) string {
 	var lines []string
-	ticks := 2
 	for i, q := range list {
 		if i == limit {
 			lines = append(lines, fmt.Sprintf("(%s more in the JSON report)", count(len(list)-i)))
@@ -221,11 +220,16 @@ func fence(list []raftdiag.Quote, limit, columns int) string {
 			}
 			line += "\n    " + text
 		}
-		ticks = max(ticks, longestRun(line, '`'))
 		lines = append(lines, line)
 	}
-	edge := strings.Repeat("`", ticks+1)
-	return edge + "text\n" + strings.Join(lines, "\n") + "\n" + edge
+	return codeBlock(lines...)
+}
+
+// codeBlock puts safe lines into a block that none of them can close.
+func codeBlock(lines ...string) string {
+	text := strings.Join(lines, "\n")
+	edge := strings.Repeat("`", max(longestRun(text, '`'), 2)+1)
+	return edge + "text\n" + text + "\n" + edge
 }
 
 func row(cells ...string) string {
@@ -506,7 +510,6 @@ func (d *document) remedies(list []raftdiag.Remedy, h string) {
 			}
 		}
 		var steps []string
-		ticks := 2
 		for _, s := range m.Steps {
 			does := capped(s.Does)
 			if s.Destroys != "" {
@@ -519,10 +522,8 @@ func (d *document) remedies(list []raftdiag.Remedy, h string) {
 				}
 			}
 		}
-		all := strings.Join(steps, "\n")
-		if ticks = max(ticks, longestRun(all, '`')); all != "" {
-			edge := strings.Repeat("`", ticks+1)
-			d.block(text, edge+"text\n"+all+"\n"+edge)
+		if len(steps) > 0 {
+			d.block(text, codeBlock(steps...))
 			continue
 		}
 		d.block(text)

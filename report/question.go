@@ -92,13 +92,12 @@ func (d *document) question(q *raftdiag.Question, h string) {
 	if q == nil || q.Run == "" {
 		return
 	}
-	edge := strings.Repeat("`", max(longestRun(q.Run, '`'), 2)+1)
 	text := prose(askWords(q))
 	var rows []string
 	for _, x := range questionRows(q) {
 		rows = append(rows, fmt.Sprintf("- %s: %s", x[0], prose(x[1])))
 	}
-	d.block(h+" What would decide it", text, edge+"text\n"+capped(q.Run)+"\n"+edge, strings.Join(rows, "\n"))
+	d.block(h+" What would decide it", text, codeBlock(capped(q.Run)), strings.Join(rows, "\n"))
 }
 
 // questionRows are the details of a question's command.

@@ -1,0 +1,9 @@
+package cluster
+
+import (
+	"testing"
+
+	"github.com/raftdiag/raftdiag/internal/draws"
+)
+
+func TestMain(m *testing.M) { draws.Main(m) }
