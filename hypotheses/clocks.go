@@ -70,7 +70,7 @@ func (e *evidence) clockOffsets() map[*member]raftdiag.Stamp {
 		}
 		bound[b] = low > -noBound || high < noBound
 		switch {
-		case low > -noBound && high < noBound && (low > 0 || high < 0) && high-low < second:
+		case low > -noBound && high < noBound && (low > 0 || high < 0) && high-low < second+2*e.tick:
 			offset[b] = low + (high-low)/2
 		case low > 0:
 			offset[b] = low

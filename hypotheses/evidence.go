@@ -31,6 +31,7 @@ type fact struct {
 	*timeline.Sighting
 	no        int            // its place in the order of times
 	at, until raftdiag.Stamp // on the clock that all logs have in common
+	reached   raftdiag.Term  // the highest term that its log has printed so far
 	sign      raftdiag.Sign
 	trouble   raftdiag.Trouble
 	by, of    *member // who says it, and of whom; of may be nil
@@ -124,8 +125,8 @@ func viewOf(f *fact) view {
 		default:
 			return knows
 		}
-	case raftdiag.VoteIgnored, raftdiag.SnapshotApplied, raftdiag.ApplyBehind:
-		return knows // commits arrive
+	case raftdiag.VoteIgnored, raftdiag.SnapshotApplied, raftdiag.ApplyBehind, raftdiag.LogConflict:
+		return knows // a leader's messages arrive
 	case raftdiag.HigherTermSeen:
 		if f.Type == raftdiag.MsgHeartbeat || f.Type == raftdiag.MsgApp {
 			return knows
@@ -185,7 +186,7 @@ func gather(speakers []*timeline.Speaker, o Options) *evidence {
 	}
 	served := slices.ContainsFunc(speakers, func(sp *timeline.Speaker) bool { return !clients[sp] && len(sp.Seen) > 0 })
 	for _, sp := range speakers {
-		now := raftdiag.NoStamp
+		now, reached := raftdiag.NoStamp, raftdiag.Term(0)
 		if i := slices.IndexFunc(sp.Seen, func(s timeline.Sighting) bool { return s.Time != raftdiag.NoStamp }); i >= 0 {
 			now = sp.Seen[i].Time
 		}
@@ -217,9 +218,15 @@ func gather(speakers []*timeline.Speaker, o Options) *evidence {
 			if f.sign == raftdiag.Died && f.has(raftdiag.Closed, raftdiag.Cancelled) {
 				continue // what is closed on purpose says so, too
 			}
-			f.view = viewOf(f)
+			if f.Has(raftdiag.HasTerm) {
+				reached = max(reached, f.Term)
+			}
+			f.view, f.reached = viewOf(f), reached
 			e.facts = append(e.facts, f)
 		}
+	}
+	if !e.timed {
+		shortenElections(e.facts)
 	}
 	e.dropStrangers()
 	e.order()
@@ -263,9 +270,10 @@ func isClient(sp *timeline.Speaker) bool {
 
 func ofClient(what string) bool { return what == raftdiag.ClientLink || what == raftdiag.ClientRequest }
 
-// order sorts the facts by their times, and lists them by who says them.
+// order sorts the facts by their times, those of one stamp by their terms, and lists
+// them by who says them.
 func (e *evidence) order() {
-	slices.SortStableFunc(e.facts, func(a, b *fact) int { return cmp.Compare(a.at, b.at) })
+	slices.SortStableFunc(e.facts, func(a, b *fact) int { return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.reached, b.reached)) })
 	e.said, e.about = make([][]*fact, len(e.members)), make([][]*fact, len(e.members))
 	for i, f := range e.facts {
 		f.no = i

@@ -424,10 +424,7 @@ func (h *history) leaders() {
 		}
 		if f.begins {
 			for _, x := range h.groups {
-				if s := x.lost[m]; s != nil {
-					s.to, s.last = f.at, f
-					delete(x.lost, m)
-				}
+				x.found(m, f)
 			}
 			young[m] = true // a new run knows nothing yet
 		} else if v == leads || v == knows || v == without {
@@ -456,14 +453,11 @@ func (h *history) leaders() {
 		switch v {
 		case leads, knows:
 			l.known = true
-			if s := l.lost[m]; s != nil {
-				s.to, s.last = f.at, f
-				delete(l.lost, m)
-			}
+			l.found(m, f)
 			x := f.of
 			if v == leads {
 				x = m
-			} else if f.is(raftdiag.VoteIgnored, raftdiag.SnapshotApplied, raftdiag.ApplyBehind) {
+			} else if f.is(raftdiag.VoteIgnored, raftdiag.SnapshotApplied, raftdiag.ApplyBehind, raftdiag.LogConflict) {
 				x = nil
 			}
 			if h.outdated(l, f) {
@@ -521,6 +515,14 @@ func (h *history) lose(l *leadership, f *fact) {
 	}
 }
 
+// found ends the time in which a member knows no leader.
+func (l *leadership) found(m *member, f *fact) {
+	if s := l.lost[m]; s != nil {
+		s.to, s.last = f.at, f
+		delete(l.lost, m)
+	}
+}
+
 // change notes that a member leads from here on.
 func (h *history) change(l *leadership, f *fact, x *member) {
 	h.led = min(h.led, f.at)
@@ -571,7 +573,7 @@ func (h *history) change(l *leadership, f *fact, x *member) {
 			l.outages = append(l.outages, o)
 		}
 	}
-	if l.leader != x && !c.forced && len(l.changes) > 0 {
+	if l.leader != x && !c.forced && len(l.changes) > 0 && (h.timed || !h.wanted(l, f.at)) {
 		c.hasty = f.at-l.changes[len(l.changes)-1].at < h.times(missed)
 	}
 	if old := l.leader; old != nil && old != x && !old.logged() && !c.forced && !h.wanted(l, f.at) {
@@ -579,9 +581,9 @@ func (h *history) change(l *leadership, f *fact, x *member) {
 		c.unsaid = f.by == x && slices.ContainsFunc(between(h.campaigns[x.no], f.at-h.times(around), f.at), func(f *fact) bool { return f.Group == l.name }) &&
 			len(mentioned) == 0
 	}
-	if s := l.lost[x]; s != nil { // others follow it, though its own log ends before it says so
-		s.to, s.last = f.at, f
-		delete(l.lost, x)
+	l.found(x, f) // others follow it, though its own log may end before it says so
+	if s := l.lost[c.old]; s != nil && s.first.view == yields && f.at-s.from <= h.times(atOnce) && l.said[c.old] == s.first.until {
+		l.found(c.old, f) // it stepped down for its successor, and not all logs name a new leader
 	}
 	l.changes = append(l.changes, c)
 	h.changes = append(h.changes, c)
@@ -664,7 +666,7 @@ func (h *history) deposer(l *leadership, f *fact) *member {
 		return nil
 	}
 	for _, x := range between(h.said[f.by.no], f.at-h.times(atOnce), f.at) {
-		if x.sign == raftdiag.HigherTermSeen && x.of != nil && x.of != f.by {
+		if x.no <= f.no && x.sign == raftdiag.HigherTermSeen && x.of != nil && x.of != f.by {
 			return x.of
 		}
 	}

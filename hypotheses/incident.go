@@ -148,7 +148,8 @@ func (h *history) restarted(f *fact) bool {
 	}
 	said := h.said[f.by.no]
 	i := slices.IndexFunc(said, func(x *fact) bool { return x.is(raftdiag.RoleTaken, raftdiag.LeaderKnown, raftdiag.Serving) })
-	return i >= 0 && said[i].at+h.times(atOnce) < f.at // etcd raft tells its first role before it tells that it starts
+	// etcd raft prints its first role in the line before that of its start.
+	return i >= 0 && said[i].at+h.times(atOnce) < f.at && (h.timed || said[i].view != yields || said[i+1] != f)
 }
 
 // excused reports whether this trouble comes with any start, stop or hand-over.

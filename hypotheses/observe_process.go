@@ -123,7 +123,7 @@ func seeSilence(c *incident, m *member) []*fact {
 }
 
 func seeLife(c *incident, m *member) []*fact {
-	if m == nil || !m.logged() || c.stopped[m.no] != nil || len(c.observe(dies, m)) > 0 {
+	if m == nil || !m.logged() || c.stopped[m.no] != nil && c.stopped[m.no].at < c.over || len(c.observe(dies, m)) > 0 {
 		return nil
 	}
 	runs := c.runs[m.no]

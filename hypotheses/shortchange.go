@@ -68,7 +68,7 @@ func (h *history) troubled(m *member, from, elected raftdiag.Stamp) bool {
 // successor, no connection failed, and no log prints how long the timeout is.
 func (t *trial) unproven(s *span) bool {
 	end := min(s.to, t.end, t.over)
-	if s.old == nil || end-s.from >= 2*t.timeout || !s.old.logged() || s.old.lastWord() <= min(end, t.end-1) || t.printed() > 0 {
+	if s.old == nil || end-s.from-t.tick >= 2*t.timeout || !s.old.logged() || s.old.lastWord() <= min(end, t.end-1) || t.printed() > 0 {
 		return false
 	}
 	if slices.ContainsFunc(t.causes, func(x *explanation) bool { return x.proven && slices.Contains(x.nodes, s.old) }) ||
@@ -83,4 +83,14 @@ func (t *trial) unproven(s *span) bool {
 	return !slices.ContainsFunc(between(t.evidence.about[s.old.no], from, to), failed) && !slices.ContainsFunc(between(t.said[s.old.no], from, to), func(f *fact) bool {
 		return failed(f) || isFatal[f.sign] || isOwn[f.sign] || f.begins
 	})
+}
+
+// ledThrough reports whether the leader that its followers missed led all the while: they
+// follow it again in its old term, and its own log covers that time and shows no step down.
+func (h *history) ledThrough(s *span) bool {
+	if s.open() || s.old == nil || !s.last.Has(raftdiag.HasTerm) || !s.first.Has(raftdiag.HasTerm) || s.last.Term != s.first.Term || s.last.of != s.old {
+		return false
+	}
+	return s.old.firstWord() < s.from && s.old.lastWord() >= s.to &&
+		!slices.ContainsFunc(between(h.said[s.old.no], s.from, s.to), func(f *fact) bool { return f.Group == s.group && f.view != noView })
 }

@@ -179,7 +179,7 @@ func (r *rows) group(name string) raftdiag.Group {
 		end = r.unknownError(name)
 	}
 	if end != nil && !slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool {
-		return e.FailurePoint != nil && e.End == nil && e.Impact == raftdiag.Blocked
+		return e.FailurePoint != nil && e.End == nil && e.EndAt == nil && e.Impact == raftdiag.Blocked
 	}) {
 		e, from := r.open(end.first, end, end.words, nil), raftdiag.Stamp(0)
 		if end.first != nil {
@@ -259,7 +259,7 @@ func (r *rows) episode(t *trial, o *outcome) raftdiag.Episode {
 		switch {
 		case o.open:
 			what = "no leader is known, to the end of the logs"
-		case longest.to-longest.from < r.times(atOnce):
+		case !r.timed || longest.to-longest.from < r.times(atOnce):
 			what = "the leader was lost and another elected"
 		default:
 			what = "there was no leader for " + lasting(time.Duration(longest.to-longest.from))
@@ -292,7 +292,10 @@ func (r *rows) episode(t *trial, o *outcome) raftdiag.Episode {
 		}
 	}
 	if !o.open && (len(o.outs) > 0 || !t.goesOn()) { // a new leader ended an outage
-		ep.End = r.stampOf(t.to)
+		if ep.End = r.stampOf(t.to); !r.timed && len(o.outs) > 0 { // without stamps, only a line shows an end
+			end := o.outs[len(o.outs)-1].last.Pos
+			ep.EndAt = &raftdiag.Where{Source: end.Source, Line: end.Line}
+		}
 	}
 	return ep
 }

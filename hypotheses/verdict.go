@@ -64,7 +64,8 @@ func (h *history) try() []*trial {
 		}
 		for _, x := range t.causes {
 			for _, m := range x.nodes {
-				down := x.cause.name == "node-down" || x.cause.name == "connection-refused" || x.cause.name == "process-paused" && len(c.observe(ends, m)) > 0
+				down := x.cause.name == "node-down" || x.cause.name == "connection-refused" && !t.campaignsWhileRefused(m) ||
+					x.cause.name == "process-paused" && len(c.observe(ends, m)) > 0
 				if m != nil && down && !slices.Contains(t.down, m) {
 					t.down = append(t.down, m)
 				}
@@ -75,6 +76,13 @@ func (h *history) try() []*trial {
 		}
 	}
 	return out
+}
+
+// campaignsWhileRefused reports whether a member takes part in elections while connections
+// to it are refused: its Raft node runs.
+func (c *incident) campaignsWhileRefused(m *member) bool {
+	refused := c.observe(lives, m)
+	return len(refused) > 0 && len(between(c.campaigns[m.no], refused[0].at, refused[len(refused)-1].until)) > 0
 }
 
 // ledSince reports whether a line tells of a leader since a moment.
@@ -91,6 +99,10 @@ func (t *trial) outcome(group string) outcome {
 			if t.justLost(s) {
 				o.open, o.unsure, o.first = true, true, s.first
 				o.words = "the leader was lost where the logs end, and they do not show whether another was elected"
+				continue
+			}
+			if t.ledThrough(s) {
+				o.unsure, o.words = true, "a quorum did not hear the leader, which stayed in its term"
 				continue
 			}
 			if t.unproven(s) {
@@ -118,6 +130,8 @@ func (t *trial) outcome(group string) outcome {
 	case len(o.dead) > 0:
 		o.point, o.held = noQuorum, true
 		o.open = o.open || t.last && !t.cameBack(group, o.dead)
+	case !o.held && len(o.outs) == 1 && o.outs[0].first.sign == raftdiag.QuorumLost && t.campaignsWhileRefused(o.outs[0].old):
+		o.point = noDelivery // the election was prompt: writes waited for answers that could not reach the leader
 	case len(o.outs) > 0:
 		o.point = noLeader
 	case t.open:
@@ -216,7 +230,7 @@ func (t *trial) downAtOnce(of []*member) []*member {
 			a.from = min(a.from, f.at)
 		}
 		if a.from == forever {
-			a.from = t.from
+			continue // only its log is silent, as is that of a process that hangs
 		}
 		for _, f := range t.runs[m.no] { // until it is back
 			if f.at > a.from {
