@@ -38,7 +38,7 @@ fuzz: ## every fuzz target for FUZZTIME, one after the other: half an hour and m
 	.ci/fuzz $(FUZZTIME)
 
 promises: ## every promise on CHECKS drawn runs of the lab, one after the other: hours; what fails is for testdata/promises.jsonl
-	$(GO) test ./cmd/raftdiag -run '^TestPromiseLab$$' -timeout 0 -v -rapid.nofailfile -rapid.checks=$(CHECKS)
+	$(GO) test -tags long ./cmd/raftdiag -run '^TestPromiseLab$$' -timeout 0 -v -rapid.nofailfile -rapid.checks=$(CHECKS)
 
 bench: ## the whole program's speed and memory beside wc, grep and jq
 	$(GO) run ./internal/bench
@@ -49,7 +49,7 @@ profile: ## what the compiler is told of where time goes; after changes of speed
 api: ## that exported names of the first release still work
 	.ci/api
 
-accuracy: ## grade at length and write the tables of docs/ACCURACY.md; half an hour on two cores
+accuracy: ## grade at length and write the tables of docs/ACCURACY.md; an hour on two cores
 	.ci/accuracy
 
 real: ## record real etcd, hashicorp/raft and NATS with faults in bin/real, and grade raftdiag on them; takes hours, best as root

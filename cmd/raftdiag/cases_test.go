@@ -226,12 +226,12 @@ func TestCases(t *testing.T) {
 
 // TestCasesCut holds promise 6 on every case: taking a log away, or cutting
 // the head or tail off one, confirms nothing that the whole did not confirm.
-// RAFTDIAG_CUTS=n cuts at n places of each log (by default 2, of which a run
-// that is not long tries one).
+// RAFTDIAG_CUTS=n cuts at n places of each log (by default 2).
 func TestCasesCut(t *testing.T) {
-	places, every := 2, program.Long
+	program.OnlyLong(t)
+	places := 2
 	if n, err := strconv.Atoi(os.Getenv("RAFTDIAG_CUTS")); err == nil {
-		places, every = n, true
+		places = n
 	}
 	paths, err := filepath.Glob("testdata/cases/*.txtar")
 	if err != nil || len(paths) == 0 {
@@ -256,9 +256,6 @@ func TestCasesCut(t *testing.T) {
 			for i, f := range c.files {
 				lines := bytes.SplitAfter(f.Data, []byte("\n"))
 				for k := 1; k <= places; k++ {
-					if !every && k != 1+i%2 {
-						continue
-					}
 					at := k * len(lines) / (places + 1)
 					cut := slices.Clone(c.files)
 					cut[i].Data = bytes.Join(lines[:at], nil)
@@ -278,19 +275,18 @@ var stamped = regexp.MustCompile(`\d{4}-\d\d-\d\dT(\d\d):\d\d:\d\d`)
 
 // TestCasesLaws holds what else must not change a diagnosis: a log given twice
 // and a line that stands twice (promise 3), a clock that goes ahead (promise 2),
-// and compression (promise 5). A run that is not long tries half of them on each
-// case, in turns.
+// and compression (promise 5).
 func TestCasesLaws(t *testing.T) {
+	program.OnlyLong(t)
 	paths, err := filepath.Glob("testdata/cases/*.txtar")
 	if err != nil || len(paths) == 0 {
 		t.Fatalf("no cases: %v", err)
 	}
-	for i, path := range paths {
+	for _, path := range paths {
 		c := readCase(t, path)
 		if c.pending || len(c.stdin) > 0 || len(c.files) == 0 {
 			continue
 		}
-		turn := func(law int) bool { return program.Long || (i+law)%2 == 0 }
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			whole := c.whole(t)
@@ -316,11 +312,11 @@ func TestCasesLaws(t *testing.T) {
 			}
 			k := len(c.files) - 1
 			given := slices.Contains(c.args, c.files[k].Name)
-			if given && turn(0) {
+			if given {
 				twice := append(slices.Clone(c.files), txtar.File{Name: "copy/" + c.files[k].Name, Data: c.files[k].Data})
 				same("the last log given twice", twice, append(slices.Clone(c.args), "copy/"+c.files[k].Name), false)
 			}
-			if !bytes.Contains(c.files[k].Data, []byte{0}) && turn(1) {
+			if !bytes.Contains(c.files[k].Data, []byte{0}) {
 				packed := slices.Clone(c.files)
 				var b bytes.Buffer
 				z := gzip.NewWriter(&b)
@@ -338,7 +334,7 @@ func TestCasesLaws(t *testing.T) {
 			for _, l := range lines {
 				all = all && (len(l) == 0 || stamped.Match(l))
 			}
-			if all && turn(0) {
+			if all {
 				double := slices.Clone(c.files)
 				double[k].Data = nil
 				for _, l := range lines {
@@ -346,7 +342,7 @@ func TestCasesLaws(t *testing.T) {
 				}
 				same("each line of the last log twice", double, c.args, false)
 			}
-			if all && len(c.files) > 1 && turn(1) {
+			if all && len(c.files) > 1 {
 				ahead := slices.Clone(c.files)
 				ahead[k].Data = stamped.ReplaceAllFunc(ahead[k].Data, func(m []byte) []byte { // hours that stay two digits, and grow
 					m = slices.Clone(m)

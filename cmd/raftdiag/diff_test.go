@@ -38,12 +38,10 @@ func differ(t *testing.T, good, bad string) *diff.Result {
 
 // Healthy clusters of other sizes, names, latencies and run times do not differ.
 func TestDiffOfHealthyRuns(t *testing.T) {
+	OnlyLong(t)
 	t.Parallel()
-	before, last := staged(t, "healthy", 1), uint64(5)
-	if Long {
-		last = 14
-	}
-	for seed := uint64(2); seed <= last; seed++ {
+	before := staged(t, "healthy", 1)
+	for seed := uint64(2); seed <= 14; seed++ {
 		next := staged(t, "healthy", seed)
 		if r := differ(t, before, next); !r.Same || len(r.Groups) > 0 {
 			t.Errorf("seeds %d and %d: %+v", seed-1, seed, r.Groups)
@@ -55,6 +53,7 @@ func TestDiffOfHealthyRuns(t *testing.T) {
 // A fault of each of the five hypotheses diverges at the gate at which it stops
 // the entry, and every gate before it is passed.
 func TestDiffFindsTheGate(t *testing.T) {
+	OnlyLong(t)
 	t.Parallel()
 	for _, c := range []struct{ fault, point, gate string }{
 		{"dropped-before-send", "no-broadcast", "sent"},
@@ -64,7 +63,7 @@ func TestDiffFindsTheGate(t *testing.T) {
 		{"stale-answer", "no-quorum", "matched"},
 		{"leader-unmatched", "no-commit-advance", "committed"},
 	} {
-		for seed := uint64(3); seed <= 5 && (Long || seed == 3); seed++ {
+		for seed := uint64(3); seed <= 5; seed++ {
 			r := differ(t, staged(t, "healthy", seed), staged(t, c.fault, seed))
 			i := slices.IndexFunc(r.Groups, func(g diff.Group) bool { return g.First != nil && g.First.Gate != nil })
 			if r.Same || i < 0 {

@@ -17,6 +17,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/drill"
 )
 
@@ -177,6 +178,7 @@ func lineKind(line []byte) string {
 // all lines of one kind of one node's log, or some of all lines. That must
 // hardly ever confirm what is not so: at most once in a hundred.
 func TestDrillsThinned(t *testing.T) {
+	program.OnlyLong(t)
 	t.Parallel()
 	first, last := seeds(t)
 	for _, style := range []drill.Style{drill.Text, drill.Odd, drill.Events} {

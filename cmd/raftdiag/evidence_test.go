@@ -18,17 +18,14 @@ import (
 // node's log, and of all logs in one stream. The lines are those of the logs,
 // byte for byte and in their order.
 func TestEvidence(t *testing.T) {
+	OnlyLong(t)
 	var (
 		mu    sync.Mutex
 		sizes []int
 	)
 	t.Run("fixtures", func(t *testing.T) {
-		for i, f := range fixtures(t) {
-			parts := []string{"all", "first", "merged"}
-			if !Long { // of half of the fixtures all logs, of the others in turns one log or one stream
-				parts = parts[i%2*(1+i/2%2):][:1]
-			}
-			for _, part := range parts {
+		for _, f := range fixtures(t) {
+			for _, part := range []string{"all", "first", "merged"} {
 				t.Run(f.name+"/"+part, func(t *testing.T) {
 					t.Parallel()
 					n := evidenceOf(t, f, part)

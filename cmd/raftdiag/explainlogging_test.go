@@ -46,6 +46,7 @@ var typeOfTypeScript = regexp.MustCompile(`: (number|string|boolean|object)\b`)
 
 // What each helper prints is read whole, as it was meant.
 func TestLoggingHelpers(t *testing.T) {
+	OnlyLong(t)
 	want := []string{
 		`{"node":"1","kind":"boot","term":3,"text":""}`,
 		`{"node":"1","kind":"sent","type":"MsgApp","from":"1","to":"2","term":3,"index":7,"entries":2,"reject":false}`,

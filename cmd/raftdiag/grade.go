@@ -106,7 +106,7 @@ Damages: ` + damageNames() + `.`,
 	flags.StringVar(&seeds, "seeds", "1-10", "`FIRST-LAST` of the seeds")
 	flags.StringSliceVar(&names, "faults", nil, "only these `FAULTS` of the cluster; all: with those held out; harmless: what must not be blamed (default all but those held out)")
 	flags.StringSliceVar(&damages, "damage", []string{"none"}, "the `DAMAGES` that each run's logs suffer, or all")
-	flags.BoolVar(&full, "full", false, "the whole matrix of docs/ACCURACY.md, which takes half an hour on two cores")
+	flags.BoolVar(&full, "full", false, "the whole matrix of docs/ACCURACY.md, which takes an hour on two cores")
 	cmd.MarkFlagsMutuallyExclusive("full", "faults")
 	cmd.MarkFlagsMutuallyExclusive("full", "seeds")
 	cmd.MarkFlagsMutuallyExclusive("full", "damage")

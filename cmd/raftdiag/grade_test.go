@@ -9,6 +9,7 @@ import (
 // One seed gives the same logs and the same grades each time, however many runs
 // there are at once.
 func TestGradeIsDeterministic(t *testing.T) {
+	OnlyLong(t)
 	t.Parallel()
 	cases, err := parseCases([]string{"partition", "rejected"})
 	if err != nil {

@@ -23,6 +23,13 @@ func TestMain(m *testing.M) {
 	testscript.Main(tests{m}, map[string]func(){"raftdiag": main, "raftdiag-server": serve})
 }
 
+// OnlyLong leaves a test to .ci/long, which finds it by this call in its first line.
+func OnlyLong(t *testing.T) {
+	if !Long {
+		t.Skip("needs -tags long")
+	}
+}
+
 // The scripts run the program as a user does.
 func TestScripts(t *testing.T) {
 	testscript.Run(t, testscript.Params{

@@ -200,6 +200,7 @@ func drawLook(t *rapid.T) (l lab.Look) {
 
 // TestPromiseLab holds every promise to drawn runs of the lab.
 func TestPromiseLab(t *testing.T) {
+	OnlyLong(t)
 	t.Parallel()
 	names, seeds := labCases(drawsFew)
 	for _, p := range promised {

@@ -789,8 +789,9 @@ var failures = map[raftdiag.Kind]bool{
 // type for messages) create no confirmed verdict, whether one node lacks them or
 // all.
 func TestPromiseSilence(t *testing.T) {
+	OnlyLong(t)
 	t.Parallel()
-	for i, f := range fixtures(t) {
+	for _, f := range fixtures(t) {
 		t.Run(f.name, func(t *testing.T) {
 			whole := f.whole(t)
 			kinds := map[string]bool{}
@@ -835,10 +836,7 @@ func TestPromiseSilence(t *testing.T) {
 				}
 				created(t, what, whole, diagnosed(t, files))
 			}
-			for j, kind := range sortedKeys(kinds) {
-				if !Long && (i+j)%2 > 0 { // each kind is there in many fixtures
-					continue
-				}
+			for _, kind := range sortedKeys(kinds) {
 				t.Run(strings.ReplaceAll(kind, " ", "-"), func(t *testing.T) { silenced(t, kind, -1) })
 			}
 			t.Run("one-node", func(t *testing.T) {

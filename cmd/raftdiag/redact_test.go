@@ -77,7 +77,7 @@ func sharings(t *testing.T, fixtures []string, every int) (list []sharing) {
 // With --redact no address, name, id, key or value of the logs is in any output or in the
 // evidence, and the verdict is the same, also that of the evidence alone.
 func TestRedact(t *testing.T) {
-	fixtures, every := []string{"testdata/redact", "../../fixtures/answers-lost", "../../fixtures/real/etcd-dead-voters", "../../fixtures/real/hraft-member-removed", "../../fixtures/real/nats-leader-partitioned-reset"}, 12
+	fixtures, every := []string{"testdata/redact", "../../fixtures/real/etcd-dead-voters"}, 48
 	if program.Long {
 		every = 1
 		for _, pattern := range []string{"../../fixtures/*/node1.log*", "../../fixtures/*/*/node1.log*"} {

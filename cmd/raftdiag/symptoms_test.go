@@ -65,6 +65,7 @@ func ahead(t *testing.T, data []byte, by time.Duration) []byte {
 // Promise 2, for logs that are compared by time: a clock that is off by up to two
 // seconds confirms nothing new.
 func TestSymptomClocks(t *testing.T) {
+	program.OnlyLong(t)
 	for _, c := range symptomCases(t) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -88,6 +89,7 @@ var telling = map[string]bool{"started": true, "stopping": true, "symptoms-hraft
 
 // Promise 6: without all lines of one sign, nothing new is confirmed.
 func TestSymptomSilence(t *testing.T) {
+	program.OnlyLong(t)
 	for _, c := range symptomCases(t) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
