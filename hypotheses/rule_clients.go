@@ -16,35 +16,41 @@ func (j *judgement) unserved() {
 	if len(j.group.Violations) > 0 || j.heldUp() || !j.sparse() {
 		return
 	}
+	var first, last timeline.Proof // of the node with most of them
+	n, all := 0, 0
 	for _, l := range j.t.Lanes {
-		first, last, n := j.complaints(l)
-		if n < storm*j.pat.Rounds {
-			continue
+		from, to, own := j.complaints(l)
+		if own > n {
+			first, last, n = from, to, own
 		}
-		role, _ := l.RoleAt(last.I + 1)
-		if roles := j.nobodyEverLeads(); roles != nil {
-			summary := fmt.Sprintf("none of %d nodes leads or hears a leader since it started, and clients of %s are refused or time out, %s", len(j.t.Lanes), named(l.Node), times(n))
-			ep := j.plain(noLeader, timeline.Proposed, first, role.Term, summary)
-			j.settle(ep, nil)
-			ep.Hypotheses[slices.Index(hypotheses, noLeader)].Evidence = add(j.quote(last, "a client is not served"), roles...)
-			ep.Remedy = "No node campaigns: check that the election timer runs, and that each node is a voter in its own configuration."
-			return
-		}
-		summary := fmt.Sprintf("clients of %s are refused or time out, %s, and these logs do not show why", named(l.Node), times(n))
-		ep := j.plain(proposalDropped, timeline.Proposed, first, role.Term, summary)
-		ask, open := "log who leads: role, term and leader of each node when they change (fields role, term and lead), and the commit index", []*Hypothesis{proposalDropped, noLeader, noBroadcast, applyStalled}
-		if l.Shows(raftdiag.State) > 0 {
-			ask = "log each proposal where it is made, forwarded and appended, with its index, and the reply to its client"
-		}
-		if campaigning(role) && !hearsLeader(l, int(role.At), last.I) {
-			summary = fmt.Sprintf("%s campaigns, hears of no leader, and its clients are refused or time out, %s", named(l.Node), times(n))
-			ask, open = "give the logs of all nodes, with the requests for votes and their answers", []*Hypothesis{noLeader, noBroadcast, noQuorum}
-		}
-		ep.Summary = summary
-		j.settle(ep, nil)
-		j.leaveUnknown(ep, open, summary, ask, j.quote(first, "the first client that is not served"), j.quote(last, "the last such client"))
+		all += own
+	}
+	if n < j.pat.Rounds || all < storm*j.pat.Rounds {
 		return
 	}
+	l := first.Lane
+	role, _ := l.RoleAt(last.I + 1)
+	if roles := j.nobodyEverLeads(); roles != nil {
+		summary := fmt.Sprintf("none of %d nodes leads or hears a leader since it started, and clients of %s are refused or time out, %s", len(j.t.Lanes), named(l.Node), times(n))
+		ep := j.plain(noLeader, timeline.Proposed, first, role.Term, summary)
+		j.settle(ep, nil)
+		ep.Hypotheses[slices.Index(hypotheses, noLeader)].Evidence = add(j.quote(last, "a client is not served"), roles...)
+		ep.Remedy = "No node campaigns: check that the election timer runs, and that each node is a voter in its own configuration."
+		return
+	}
+	summary := fmt.Sprintf("clients of %s are refused or time out, %s, and these logs do not show why", named(l.Node), times(n))
+	ep := j.plain(proposalDropped, timeline.Proposed, first, role.Term, summary)
+	ask, open := "log who leads: role, term and leader of each node when they change (fields role, term and lead), and the commit index", []*Hypothesis{proposalDropped, noLeader, noBroadcast, applyStalled}
+	if l.Shows(raftdiag.State) > 0 {
+		ask = "log each proposal where it is made, forwarded and appended, with its index, and the reply to its client"
+	}
+	if campaigning(role) && !hearsLeader(l, int(role.At), last.I) {
+		summary = fmt.Sprintf("%s campaigns, hears of no leader, and its clients are refused or time out, %s", named(l.Node), times(n))
+		ask, open = "give the logs of all nodes, with the requests for votes and their answers", []*Hypothesis{noLeader, noBroadcast, noQuorum}
+	}
+	ep.Summary = summary
+	j.settle(ep, nil)
+	j.leaveUnknown(ep, open, summary, ask, j.quote(first, "the first client that is not served"), j.quote(last, "the last such client"))
 }
 
 // nobodyEverLeads quotes the last role of each node, if the logs of at least three, and of

@@ -16,7 +16,9 @@ func TestUnserved(t *testing.T) {
 	taken := raftdiag.Event{Kind: raftdiag.Replied, Node: 1}
 	events := []raftdiag.Event{commit(1), commit(2), commit(3), commit(4)}
 	served := append([]raftdiag.Event{}, events...)
-	for range storm * 3 {
+	spread := append([]raftdiag.Event{}, events...)
+	for i := range storm * 3 {
+		spread = append(spread, raftdiag.Event{Kind: raftdiag.ProposalTimedOut, Node: raftdiag.NodeID(1 + i%2)})
 		events = append(events, refused)
 		served = append(served, refused, taken, taken)
 	}
@@ -24,7 +26,7 @@ func TestUnserved(t *testing.T) {
 		name    string
 		events  []raftdiag.Event
 		verdict raftdiag.RunVerdict
-	}{{"refused", events, raftdiag.Undecided}, {"mostly served", served, raftdiag.Healthy}} {
+	}{{"refused", events, raftdiag.Undecided}, {"refused by two nodes", spread, raftdiag.Undecided}, {"mostly served", served, raftdiag.Healthy}} {
 		if r := judged(c.events...); r.Verdict == nil || *r.Verdict != c.verdict {
 			t.Errorf("%s: %v, and not %s", c.name, deref(r.Verdict), c.verdict)
 		}
