@@ -66,6 +66,9 @@ func known(g *raftdiag.Group, nodes []string) names {
 	case len(nodes) > 5:
 		one = list(nodes[:4]) + " and others"
 		missing = one
+	case len(nodes) == 1 && strings.Trim(nodes[0], "0123456789") == "":
+		one = "node " + nodes[0]
+		missing = one
 	case len(nodes) > 0:
 		one = list(nodes)
 		missing = one
