@@ -152,6 +152,7 @@ type evidence struct {
 	about   [][]*fact // by the number of the member of which another says it
 	end     raftdiag.Stamp
 	timed   bool // some line has a stamp
+	aligned bool // stamps, or one file, give the order between the lines of different members
 
 	tick     raftdiag.Stamp // what the stamps can tell apart
 	timeout  raftdiag.Stamp // the election timeout
@@ -180,6 +181,7 @@ func gather(speakers []*timeline.Speaker, o Options) *evidence {
 	for _, sp := range speakers {
 		e.timed = e.timed || len(sp.Spans) > 0
 	}
+	e.aligned = e.timed || !slices.ContainsFunc(speakers, func(sp *timeline.Speaker) bool { return sp.Source != speakers[0].Source })
 	clients := map[*timeline.Speaker]bool{}
 	for _, sp := range speakers {
 		clients[sp] = isClient(sp)

@@ -302,7 +302,7 @@ func (c *incident) suspect(f *fact) *member {
 // lasts: a process that runs would miss the others too, if its log tells of links,
 // and would answer a leader, which counts the answers.
 func (c *incident) fellSilent(m *member) bool {
-	if !m.logged() || m.lastWord() >= c.from+c.times(around) || c.to-m.lastWord() <= c.times(missed) || c.stopped[m.no] != nil {
+	if !c.aligned || !m.logged() || m.lastWord() >= c.from+c.times(around) || c.to-m.lastWord() <= c.times(missed) || c.stopped[m.no] != nil {
 		return false
 	}
 	return slices.ContainsFunc(c.said[m.no], signs(raftdiag.LinkUp, raftdiag.LinkDown, raftdiag.ContactLost)) ||

@@ -31,7 +31,7 @@ var (
 		take := func(f *fact) bool { return f.sign == raftdiag.SnapshotSendFailed && f.trouble != raftdiag.Refused }
 		return append(c.about(m, take), c.own(m, func(f *fact) bool { return f.of == nil && take(f) })...) // some lines do not say to whom
 	}}
-	snapshotsCome = ownSign("it gets a snapshot", raftdiag.SnapshotArrived, raftdiag.SnapshotApplied)
+	snapshotsCome = &observation{"it gets a snapshot", seeSnapshots}
 )
 
 // changesIn are the leader changes of a time.
@@ -243,6 +243,26 @@ func seeStaysBehind(c *incident, m *member) []*fact {
 		}
 	}
 	return most
+}
+
+// seeSnapshots finds one line for each snapshot of one group. A large snapshot prints
+// different lines over minutes, so only the most frequent kind of line counts.
+func seeSnapshots(c *incident, m *member) []*fact {
+	type kind struct {
+		group  string
+		sign   raftdiag.Sign
+		fields raftdiag.Field
+	}
+	by, lines := map[kind][]*fact{}, map[kind]int{}
+	var most kind
+	for _, f := range c.own(m, signs(raftdiag.SnapshotArrived, raftdiag.SnapshotApplied)) {
+		k := kind{f.Group, f.sign, f.Set}
+		by[k] = append(by[k], f)
+		if lines[k] += f.Times; lines[k] > lines[most] {
+			most = k
+		}
+	}
+	return by[most]
 }
 
 // mentions is what others say of a member, whoever is the suspect.

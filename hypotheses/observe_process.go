@@ -140,7 +140,7 @@ func seeLife(c *incident, m *member) []*fact {
 // seeSleep finds that a member is missed, or nobody leads, for so long that it
 // had to campaign; and its log, which would show that, does not.
 func seeSleep(c *incident, m *member) []*fact {
-	if m == nil || !m.logged() || !slices.ContainsFunc(c.campaigns, func(l []*fact) bool { return len(l) > 0 }) {
+	if m == nil || !c.aligned || !m.logged() || !slices.ContainsFunc(c.campaigns, func(l []*fact) bool { return len(l) > 0 }) {
 		return nil
 	}
 	quietFrom := func(from, to raftdiag.Stamp) bool {
@@ -181,7 +181,7 @@ func seeOthersSleep(c *incident, m *member) []*fact {
 // begins with lateness.
 func seeWaking(c *incident, m *member) []*fact {
 	lost := c.missing(m)
-	if m == nil || len(lost) == 0 || m.firstWord() > lost[0].at {
+	if m == nil || !c.timed || len(lost) == 0 || m.firstWord() > lost[0].at {
 		return nil
 	}
 	next, ok := m.nextWord(lost[0].at)

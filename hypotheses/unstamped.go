@@ -74,3 +74,9 @@ func withinElection(list []*fact) []bool {
 	}
 	return prompt
 }
+
+// campaignedAgain reports whether one member began several campaigns in an outage: its
+// own log then shows, without a clock, that the outage lasted.
+func (h *history) campaignedAgain(s *span) bool {
+	return slices.ContainsFunc(h.campaigns, func(list []*fact) bool { return occurrences(between(list, s.from, s.to)) >= again })
+}

@@ -101,6 +101,10 @@ func (t *trial) outcome(group string) outcome {
 				o.words = "the leader was lost where the logs end, and they do not show whether another was elected"
 				continue
 			}
+			if !t.aligned && !s.open() && !t.campaignedAgain(s) {
+				o.unsure, o.words = true, "the leader changed, and logs without stamps do not show how long that took"
+				continue
+			}
 			if t.ledThrough(s) {
 				o.unsure, o.words = true, "a quorum did not hear the leader, which stayed in its term"
 				continue
@@ -276,7 +280,7 @@ func (t *trial) gone(m *member) bool {
 		return true
 	}
 	lost := t.missing(m)
-	return len(lost) > 0 && lost[len(lost)-1].until > m.lastWord() && len(t.observe(lives, m)) == 0
+	return t.aligned && len(lost) > 0 && lost[len(lost)-1].until > m.lastWord() && len(t.observe(lives, m)) == 0
 }
 
 // stuck are the times without a leader that last to the end of the logs, if no
