@@ -67,7 +67,7 @@ func (p *ownPrinter) line(format string, args ...any) {
 	parts := strings.Split(fmt.Sprintf(format, args...), "\n")
 	for i, text := range parts {
 		l := Line{Node: p.word.Node, Kind: p.word.Kind, Event: &p.word.Event, Text: text}
-		if i == len(parts)-1 {
+		if i == 0 { // an event has the position of its first line
 			l.Number = p.word.Number
 		}
 		p.lines = append(p.lines, l)
