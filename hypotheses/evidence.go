@@ -125,8 +125,8 @@ func viewOf(f *fact) view {
 		default:
 			return knows
 		}
-	case raftdiag.VoteIgnored, raftdiag.SnapshotApplied, raftdiag.ApplyBehind, raftdiag.LogConflict:
-		return knows // a leader's messages arrive
+	case raftdiag.VoteIgnored, raftdiag.SnapshotApplied, raftdiag.ApplyBehind:
+		return knows // commits arrive
 	case raftdiag.HigherTermSeen:
 		if f.Type == raftdiag.MsgHeartbeat || f.Type == raftdiag.MsgApp {
 			return knows

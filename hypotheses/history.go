@@ -412,6 +412,11 @@ func (h *history) leaders() {
 		if _, size := h.listed(f); size > 0 && f.is(raftdiag.StartedUp, raftdiag.Membership) {
 			alone[m] = size == 1
 		}
+		if l := h.groups[f.Group]; f.sign == raftdiag.LogConflict && f.what() == "" && l != nil && l.leader != nil && l.out == nil {
+			if s := l.lost[m]; s != nil && len(l.changes) > 0 && l.changes[len(l.changes)-1].by.no > s.first.no {
+				l.found(m, f) // the entries of a leader that was elected since replace its own
+			}
+		}
 		if v == noView && !f.begins && f.sign != raftdiag.TransferBegun {
 			continue
 		}
@@ -457,7 +462,7 @@ func (h *history) leaders() {
 			x := f.of
 			if v == leads {
 				x = m
-			} else if f.is(raftdiag.VoteIgnored, raftdiag.SnapshotApplied, raftdiag.ApplyBehind, raftdiag.LogConflict) {
+			} else if f.is(raftdiag.VoteIgnored, raftdiag.SnapshotApplied, raftdiag.ApplyBehind) {
 				x = nil
 			}
 			if h.outdated(l, f) {
@@ -573,8 +578,12 @@ func (h *history) change(l *leadership, f *fact, x *member) {
 			l.outages = append(l.outages, o)
 		}
 	}
-	if l.leader != x && !c.forced && len(l.changes) > 0 && (h.timed || !h.wanted(l, f.at)) {
-		c.hasty = f.at-l.changes[len(l.changes)-1].at < h.times(missed)
+	if l.leader != x && !c.forced && len(l.changes) > 0 {
+		last := l.changes[len(l.changes)-1]
+		c.hasty = f.at-last.at < h.times(missed)
+		if !h.timed { // nothing shows how soon it came, so repeated changes count, and one requested transfer does not
+			c.hasty = last.old != nil || c.hasty && !h.wanted(l, f.at)
+		}
 	}
 	if old := l.leader; old != nil && old != x && !old.logged() && !c.forced && !h.wanted(l, f.at) {
 		mentioned := between(h.about[old.no], f.at, forever)
