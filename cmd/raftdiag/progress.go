@@ -49,7 +49,7 @@ const eventShare = 6
 
 // analysisCost says what the analysis of so many bytes takes.
 func analysisCost(total int64) string {
-	return fmt.Sprintf("%s of logs take about 1 GB of memory and up to %s in %s (TMPDIR), ten times that space if they are compressed; more memory if one group has millions of messages or thousands have findings",
+	return fmt.Sprintf("%s of logs take about 1 GB of memory and up to %s in %s (TMPDIR), many times that space if they are compressed; more memory if one group has millions of messages or thousands have findings",
 		gigabytes(total), gigabytes(total/eventShare), os.TempDir())
 }
 
