@@ -346,3 +346,10 @@ func TestRepeatedCommandIsNoWrap(t *testing.T) {
 		t.Errorf("the lines are joined: %+v", found.Logs[0])
 	}
 }
+
+func TestTwoLoggersInTurnAreNoWrap(t *testing.T) {
+	const pair = "2025/03/04 05:06:07 cannot send to node 2: dial tcp 10.0.0.2:7000: connect: connection refused\nraft2025/03/04 05:06:07 INFO: 1 became candidate at term 4\n"
+	if found := look(t, "n1.log", []byte(strings.Repeat(pair, 9))); found != nil {
+		t.Errorf("the lines are joined: %+v", found.Logs[0])
+	}
+}

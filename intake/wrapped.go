@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"regexp"
 	"unicode/utf8"
 )
 
@@ -31,6 +32,10 @@ func startOf(line []byte) (s [8]byte) {
 	}
 	return s
 }
+
+// stampFirst matches a line that begins with a date and a time: a record of a second logger,
+// and not the rest of the line above.
+var stampFirst = regexp.MustCompile(`^\D{0,8}[\d/-]{4,10}[T ]\d\d:\d\d:\d\d`)
 
 // Widths at which terminals break lines.
 const (
@@ -78,7 +83,7 @@ func wrapOf(head []byte) *wrap {
 		if full++; startOf(lines[i]) == w.start {
 			records++
 		}
-		if startOf(line) != w.start {
+		if startOf(line) != w.start && !stampFirst.Match(line) {
 			rest++
 			if len(line) > 0 && (line[0] == ' ' || line[0] == '\t') {
 				indented++
