@@ -59,6 +59,13 @@ const MemberAddress = "member address"
 // as well. It counts only where the node knows no leader afterwards.
 const AnyCaller = "peer or client"
 
+// The What of an UnknownError in which an application says in its own words that a
+// request failed, or that a message to a peer did.
+const (
+	OwnRequest = "own request"
+	OwnSend    = "own send"
+)
+
 // VotedAlready is the What of a VoteRefused by a node that has voted in that term.
 const VotedAlready = "voted already"
 

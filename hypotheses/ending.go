@@ -34,29 +34,6 @@ func (r *rows) ending(name string) *outcome {
 	return r.restless(name)
 }
 
-// unknownError returns that the logs end with an error of the group that no rule knows
-// and no incident explains, or nil.
-func (r *rows) unknownError(group string) *outcome {
-	var first *fact
-	for _, f := range slices.Backward(r.facts) {
-		if f.at >= r.over || group != "" && f.Group != "" && f.Group != group {
-			continue
-		}
-		if n := len(r.trials); f.view == leads || f.view == knows || n > 0 && f.at <= r.trials[n-1].to+r.times(around) {
-			break
-		}
-		stop := r.stopped[f.by.no]
-		recent := first != nil || min(r.end, r.over)-f.until <= r.times(quiet)
-		if f.sign == raftdiag.UnknownError && recent && !r.excused(f) && (stop == nil || f.at < stop.at) {
-			first = f
-		}
-	}
-	if first == nil {
-		return nil
-	}
-	return &outcome{open: true, unsure: true, first: first, words: "the logs end with an error that raftdiag does not know"}
-}
-
 // proven reports whether nodes that know no leader where the logs end have gone
 // without one for longer than an election takes. Where no campaign shows how long
 // that is, they say so more than once, and are not just starting.

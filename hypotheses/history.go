@@ -192,11 +192,9 @@ func (h *history) processes() {
 			last = append(last, stop.at)
 		}
 	}
-	// Where most processes stop in order and none comes back, the recording is
-	// over: what follows is nobody's fault.
 	h.over = h.end + 1
 	if len(last) > 1 && 2*len(last) > logged {
-		h.over = slices.Min(last)
+		h.over = h.shutdown(last)
 	}
 }
 

@@ -68,7 +68,7 @@ const mostShown = 3
 func (h *history) shown(group string, from raftdiag.Stamp) []raftdiag.Quote {
 	last, times := map[raftdiag.Sign]*fact{}, map[raftdiag.Sign]int{}
 	for _, f := range h.facts {
-		if f.until >= from && f.at < h.over && (f.Group == group || f.Group == "" || group == "") {
+		if f.until >= from && (f.at < h.over || from >= h.over) && (f.Group == group || f.Group == "" || group == "") {
 			last[f.sign] = f
 			times[f.sign] += f.Times
 		}

@@ -176,12 +176,12 @@ func (r *rows) group(name string) raftdiag.Group {
 		g.Episodes = append(g.Episodes, e)
 	}
 	if end == nil {
-		end = r.unknownError(name)
+		end = cmp.Or(r.lastErrors(name), r.afterShutdown(name))
 	}
 	if end != nil && !slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool {
 		return e.FailurePoint != nil && e.End == nil && e.EndAt == nil && e.Impact == raftdiag.Blocked
 	}) {
-		e, from := r.open(end.first, end, end.words, nil), raftdiag.Stamp(0)
+		e, from := r.open(end.first, end, end.words, end.causes), raftdiag.Stamp(0)
 		if end.first != nil {
 			from = end.first.at
 		}
@@ -493,6 +493,9 @@ func withSymptoms(groups []raftdiag.Group, speakers []*timeline.Speaker, o Optio
 			continue
 		}
 		old := &groups[i]
+		if g.Verdict == raftdiag.Healthy && old.Verdict.Worse(g.Verdict) {
+			continue // the other lines show trouble
+		}
 		more := slices.ContainsFunc(old.Violations, func(v raftdiag.Violation) bool {
 			return !slices.ContainsFunc(g.Violations, func(o raftdiag.Violation) bool { return o.Name == v.Name && o.Unsafe == v.Unsafe })
 		})

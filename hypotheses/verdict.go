@@ -28,6 +28,8 @@ type outcome struct {
 	unsure bool   // no line tells whether writes went on
 	first  *fact  // where it begins, if no incident does
 	words  string // what it is, if the incident's times without a leader do not say it
+
+	causes []raftdiag.Cause // where no incident has them
 }
 
 // join adds to an incident how the logs end.

@@ -312,7 +312,12 @@ func (b *block) parse(p *reader) {
 				p.cut = b.cut
 			}
 		}
-		b.took(p, p.line(line, it), line, it, n)
+		p.rec.msg = nil
+		got := p.line(line, it)
+		if p.rec.msg != nil && (got == notRaft || it.ev.Symptom == &otherLine || it.dialect == ownRaft) {
+			p.addFailure()
+		}
+		b.took(p, got, line, it, n)
 		p.cut = false
 		if len(p.asides) > 0 {
 			for _, a := range p.asides {

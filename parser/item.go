@@ -19,6 +19,7 @@ const (
 	fileHead          // ==> node1.log <==
 	panicPart         // one of the lines of a panic
 	groupless         // names no group, and belongs to the work around it: a failed send
+	ownFailure        // an application's own words for a failure; see failure.go
 )
 
 // An item is what one line gave: an event, what binds it to the lines around

@@ -51,12 +51,13 @@ type resolver struct {
 // parts are the writers of one name. There is one, unless logs were put one
 // behind the other: then the clock falls back where the next one begins.
 type parts struct {
-	list   []*writer
-	merged bool              // lines of several nodes mix
-	called raftdiag.NodeID   // what prefix, file name or label calls it, or 0
-	selves []raftdiag.NodeID // what each part sends as, as far as the window shows
-	met    bool
-	ends   []raftdiag.NodeID // the nodes that every message of a describer is from or to, as far as the window shows
+	list     []*writer
+	merged   bool              // lines of several nodes mix
+	called   raftdiag.NodeID   // what prefix, file name or label calls it, or 0
+	selves   []raftdiag.NodeID // what each part sends as, as far as the window shows
+	symptoms bool              // a rule has read a symptom of it
+	met      bool
+	ends     []raftdiag.NodeID // the nodes that every message of a describer is from or to, as far as the window shows
 }
 
 // maxParts is how many logs may follow one another in a source.
@@ -547,6 +548,9 @@ func (r *resolver) item(it *item, at int64) {
 	if r.folder != "" && e.Writer == "" {
 		e.Writer = r.folder
 	}
+	if it.role == ownFailure && (r.writers[e.Writer] == nil || !r.takesFailures(r.writer(e.Writer))) {
+		return
+	}
 	w := r.reads(r.writer(e.Writer), e.Time)
 	// Some loggers print whole seconds among the lines of others that print more:
 	// such a line is no older than the one before it.
@@ -572,6 +576,7 @@ func (r *resolver) item(it *item, at int64) {
 	if e.Kind == raftdiag.SymptomSeen {
 		r.database(it)
 		if !r.rehears {
+			w.all.symptoms = w.all.symptoms || it.dialect != anyDialect
 			w.hearTerm(it)
 			r.keep(it, nil, nil)
 		}

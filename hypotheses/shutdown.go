@@ -1,0 +1,49 @@
+package hypotheses
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// shutdown returns when the shutdown of the whole cluster begins, after which trouble is no
+// fault. stops are the last orderly stops of most processes. A stop is not part of it if a
+// member that ran at that time goes on for long.
+func (h *history) shutdown(stops []raftdiag.Stamp) raftdiag.Stamp {
+	slices.Sort(stops)
+	begin := h.end + 1
+	for _, at := range slices.Backward(stops) {
+		if slices.ContainsFunc(between(h.facts, at+h.times(quiet), begin), func(f *fact) bool { return h.aligned && f.by.firstWord() <= at && h.beforeStop(f) }) {
+			break
+		}
+		begin = at
+	}
+	return begin
+}
+
+// beforeStop reports whether a line is too early to come from the last stop of its process.
+func (h *history) beforeStop(f *fact) bool {
+	stop := h.stopped[f.by.no]
+	return stop == nil || f.at < stop.at-h.times(missed)
+}
+
+// afterShutdown returns that a log ends in trouble which cannot be put in order with the stops
+// of the others, or nil. Its clock is off, it is of another run, or the logs have no stamps.
+func (h *history) afterShutdown(group string) *outcome {
+	for _, m := range h.members {
+		if h.aligned && m.firstWord() <= h.over {
+			continue
+		}
+		said := between(h.said[m.no], h.over, forever)
+		said = said[lastIndex(said, func(f *fact) bool { return f.view == leads || f.view == knows })+1:]
+		said = filter(said, func(f *fact) bool {
+			return (isTrouble[f.sign] && !isPassing[f.sign] || f.sign == raftdiag.UnknownError) && (f.Group == "" || f.Group == group) &&
+				(isFatal[f.sign] || h.beforeStop(f)) && m.lastWord()-f.until <= h.times(quiet) && !h.excused(f)
+		})
+		if len(said) > 0 {
+			return &outcome{open: true, unsure: true, first: said[0], words: fmt.Sprintf("the log of %s ends in trouble, and not all other logs cover that time", m)}
+		}
+	}
+	return nil
+}

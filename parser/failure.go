@@ -1,0 +1,147 @@
+package parser
+
+import (
+	"bytes"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// An application on a Raft library reports failed sends, proposals and writes in its own
+// words, and the library often prints nothing meanwhile. Such a line names no cause here.
+// It keeps the log from passing for healthy.
+
+// A wordClass says what a word tells about a line.
+type wordClass uint8
+
+const (
+	failureWord wordClass = 1 << iota
+	slowWord
+	raftWord    // a part of Raft: any failure of it counts
+	trafficWord // any program has these: only errors of isTransport count
+	requestWord // what a client waits for
+	peerWord    // what goes to another node
+	benignWord
+)
+
+// wordClasses has the words in lower case.
+var wordClasses = func() map[string]wordClass {
+	classes := map[string]wordClass{}
+	for class, words := range map[wordClass]string{
+		failureWord: "fail fails failed failing failure error cannot can't couldn't unable timed dropped dropping refused rejected unreachable unavailable exceeded stuck stalled",
+		slowWord:    "slow",
+		raftWord: "raft consensus quorum propose proposing proposal proposals commit committing committed apply applying append appending entries replicate replicating replication " +
+			"leader follower heartbeat snapshot wal peer peers persist fsync",
+		trafficWord: "request requests write writes put set command operation send sending message messages rpc transport node member replica",
+		requestWord: "request requests write writes put set command operation propose proposing proposal proposals commit",
+		peerWord:    "send sending message messages peer peers follower replica transport tcp",
+		benignWord:  "recovered succeeded successfully metrics telemetry tracing",
+	} {
+		for _, w := range strings.Fields(words) {
+			classes[w] |= class
+		}
+	}
+	return classes
+}()
+
+// isTransport has the errors of a request or message that got no answer.
+var isTransport = [256]bool{raftdiag.TimedOut: true, raftdiag.Refused: true, raftdiag.NoRoute: true, raftdiag.NameUnknown: true, raftdiag.AddressUnknown: true,
+	raftdiag.BufferFull: true, raftdiag.Unavailable: true, raftdiag.TLSExpired: true, raftdiag.TLSAuthority: true, raftdiag.TLSHost: true}
+
+// mostFailure is how much of a message is searched for these words.
+const mostFailure = 256
+
+// classesIn returns the classes of the words of a text. Keys (failed=0), parts of paths and
+// words that are denied or counted as none ("no error", "0 failed") have no class.
+func classesIn(text []byte) (classes wordClass) {
+	var room [mostFailure]byte
+	s := room[:copy(room[:], text)]
+	var before []byte
+	for i := 0; i < len(s); i++ {
+		from := i
+		for ; i < len(s) && (letter(s[i]) || digit(s[i]) || s[i] == '\'' || s[i] == '/' || s[i] == '_'); i++ {
+			s[i] |= 0x20
+		}
+		if i == from {
+			continue
+		}
+		word, rest := s[from:i], s[i:]
+		class := wordClasses[string(word)]
+		switch string(before) {
+		case "no", "0", "without":
+			class &^= failureWord | slowWord
+			if string(word) == "leader" || string(word) == "quorum" {
+				class |= failureWord
+			}
+		case "could", "did":
+			if string(word) == "not" {
+				class = failureWord
+			}
+		case "by": // connection reset by peer
+			class &^= raftWord
+		}
+		if !has(rest, "=") && !has(rest, ": 0") && !has(rest, ": <nil>") {
+			classes |= class
+		}
+		before = word
+	}
+	return classes
+}
+
+// addFailure adds an item for the newest record, which no rule knows, if it reports a failure
+// on the way of a write.
+func (p *reader) addFailure() {
+	rec := &p.rec
+	if rec.level != raftdiag.UnknownLevel && rec.level < raftdiag.Warn || rec.ofSystem() && rec.env != capnslog {
+		return
+	}
+	classes := classesIn(rec.msg)
+	if classes&(raftWord|trafficWord) == 0 || classes&benignWord != 0 {
+		return
+	}
+	err := bytes.Join([][]byte{rec.msg[:min(len(rec.msg), 2*mostFailure)], rec.get("error"), rec.get("err")}, []byte(" "))
+	trouble := troubleOf(err)
+	// Without a level, "timeout" may be the name of a setting.
+	failed := classes&failureWord != 0 || rec.level >= raftdiag.Error || rec.level == raftdiag.Warn && trouble != raftdiag.UnclearTrouble
+	ofRaft := classes&raftWord != 0
+	var sign raftdiag.Sign
+	switch {
+	case trouble == raftdiag.Cancelled || aboutLease(rec):
+		return
+	case ofRaft && (trouble == raftdiag.DiskFull || trouble == raftdiag.DiskBroken):
+		sign = raftdiag.StorageBroken
+	case failed && (ofRaft || isTransport[trouble]):
+		sign = raftdiag.UnknownError
+	case ofRaft && classes&slowWord != 0:
+		sign, trouble = raftdiag.RequestSlow, raftdiag.NoTrouble
+	default:
+		return
+	}
+	it := item{row: -1, role: ownFailure, dialect: anyDialect, env: rec.env, guess: rec.guess, zone: rec.zone}
+	it.ev = raftdiag.Event{Kind: raftdiag.SymptomSeen, Set: raftdiag.HasSymptom, Time: rec.time, Writer: rec.writer,
+		Symptom: &raftdiag.Symptom{Sign: sign, Trouble: trouble, Level: rec.level}}
+	switch {
+	case sign != raftdiag.UnknownError:
+	case classes&peerWord != 0:
+		it.ev.Symptom.What = raftdiag.OwnSend
+	case classes&requestWord != 0:
+		it.ev.Symptom.What = raftdiag.OwnRequest
+	}
+	p.say(&it.ev, rec.msg)
+	p.extra = append(p.extra, it)
+}
+
+// takesFailures reports whether w is an application on a Raft library. The failures of
+// servers such as etcd, k3s or Vault have rules, and their other warnings are not about Raft.
+func (r *resolver) takesFailures(w *writer) bool {
+	if !w.all.symptoms || r.ownLog.speaks() {
+		return false
+	}
+	switch r.src.system() {
+	case raftdiag.UnknownSystem, raftdiag.EtcdRaft, raftdiag.HashicorpRaft, raftdiag.RaftRs, raftdiag.Fabric:
+		return true
+	case raftdiag.Etcd: // also the answer for a program that logs as etcd does
+		return r.src.formats[etcdServer] == [numEnvelopes]int64{}
+	}
+	return false
+}
