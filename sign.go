@@ -69,6 +69,9 @@ const (
 // VotedAlready is the What of a VoteRefused by a node that has voted in that term.
 const VotedAlready = "voted already"
 
+// NotInConfiguration is the What of a VoteRefused for a candidate that is no member.
+const NotInConfiguration = "not in configuration"
+
 // MeasuredPause is the What of a LoopSlow in which the whole process did not run.
 const MeasuredPause = "JVM pause"
 

@@ -20,7 +20,7 @@ var electionCauses = []*symptomCause{
 	{name: "empty-voters", tells: "%s {knows|know} no members", shows: []expect{{see: barred, yes: strong, no: excludes}}},
 	{
 		name: "rejected", tells: "%s {refuses the entries that it is|refuse the entries that they are} sent",
-		shows: []expect{{see: repeated(staysBehind), yes: strong}, {see: staysBehind, yes: weak}, {see: snapshotsCome, yes: against}, {see: storageBad, yes: against}, {see: restarts, yes: against}},
+		shows: []expect{{see: repeated(staysBehind), yes: strong}, {see: doesNotFit, yes: weak}, {see: snapshotsCome, yes: against}, {see: storageBad, yes: against}, {see: restarts, yes: against}},
 	},
 	{
 		name: "snapshot-loop", tells: "%s {gets|get} snapshots over and over",

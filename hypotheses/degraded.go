@@ -352,44 +352,6 @@ func (j *judgement) lonely(v timeline.Vacancy, found []cause) {
 	}
 }
 
-// slowStorage files what a node says of its storage, over and over.
-func (j *judgement) slowStorage(l *timeline.Lane) {
-	lo, hi := l.Bounds()
-	if p, ok := l.First(raftdiag.StorageFailed, lo, hi); ok {
-		name := storageCause(p.Event().Text)
-		j.slight(p, []cause{{name, []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s's storage failed: %s", l.Node, p.Event().Text), j.cite(p, p.Event().Text)}},
-			fmt.Sprintf("node %s's storage failed, and a quorum went on", l.Node))
-		return
-	}
-	var slow []timeline.Proof
-	for _, p := range l.All(raftdiag.Slow, lo, hi) {
-		if aboutStorage(p.Event().Text) {
-			slow = append(slow, p)
-		}
-	}
-	if len(slow) < j.pat.Rounds {
-		j.slowWrites(l)
-		return
-	}
-	first, last := slow[0], slow[len(slow)-1]
-	j.slight(first, []cause{{"slow-disk", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s's storage is slow, %s: %s took %s", l.Node, times(len(slow)), first.Event().Text, first.Event().Duration),
-		add(j.quote(first, "the first time"), j.quote(last, "the last time")...)}}, fmt.Sprintf("node %s's storage is slow", l.Node))
-}
-
-// slowWrites files a node whose loop lets work wait for a heartbeat's time behind
-// its writes, over and over, and not behind what needs no write. The node does
-// not say so; its stamps do.
-func (j *judgement) slowWrites(l *timeline.Lane) {
-	t := l.Turns()
-	if n := len(t.Slow); n < 2*j.pat.Rounds || 2*n < t.Writes || n < 4*t.Others {
-		return
-	}
-	first, last := t.Slow[0], t.Slow[len(t.Slow)-1]
-	j.slight(first, []cause{{"slow-disk", []raftdiag.NodeID{l.Node}, fmt.Sprintf("what arrives at node %s waits for %s behind its writes, %s, and heartbeats go every %s: its disk is slow for this cluster",
-		l.Node, t.Wait.Round(time.Millisecond), times(len(t.Slow)), t.Beat.Round(time.Millisecond)),
-		add(j.quote(first, "the first slow write"), j.quote(last, "the last slow write")...)}}, fmt.Sprintf("node %s's writes are slow", l.Node))
-}
-
 // overloaded files what a node says of its own ticks and of its processor.
 func (j *judgement) overloaded(l *timeline.Lane) {
 	lo, hi := l.Bounds()
@@ -445,25 +407,6 @@ func (j *judgement) cameBack(l *timeline.Lane, refused timeline.Proof) {
 	ep.End, ep.EndAt = stamp(l.StampNear(start.I)), where(start)
 }
 
-// storageCause names what a storage's error speaks of.
-func storageCause(text string) string {
-	low := strings.ToLower(text)
-	if strings.Contains(low, "space") || strings.Contains(low, "full") {
-		return "disk-full"
-	}
-	for _, w := range []string{"unexpected eof", "corrupt", "checksum", "crc", "cannot parse", "unmarshal", "invalid page", "torn"} {
-		if strings.Contains(low, w) {
-			return "log-corrupt"
-		}
-	}
-	return "slow-disk"
-}
-
-func aboutStorage(text string) bool {
-	low := strings.ToLower(text)
-	return slices.ContainsFunc([]string{"storage", "disk", "sync", "i/o", "append", "wal", "save"}, func(w string) bool { return strings.Contains(low, w) })
-}
-
 // paused files a node that stood still and went on without a restart, while
 // others waited for it.
 func (j *judgement) paused(l *timeline.Lane) {
@@ -477,30 +420,6 @@ func (j *judgement) paused(l *timeline.Lane) {
 	}
 	j.slight(l.Proof(gap.Last), []cause{{"process-paused", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s's log is silent for %s and goes on without a restart, while node %s goes on", l.Node, gap.Silence.Round(time.Millisecond), gap.Witness.Lane.Node),
 		add(j.quote(l.Proof(gap.Last), "the last line before the silence"), j.quote(l.Proof(gap.Last+1), "the first line after the silence")...)}}, fmt.Sprintf("node %s was frozen for a while, and %s", l.Node, meanwhile))
-}
-
-// panicCauses reads what a panic says about the log.
-func (j *judgement) panicCauses(n raftdiag.NodeID) []cause {
-	l := j.t.Lane(n)
-	if l == nil {
-		return nil
-	}
-	p, ok := l.Panic()
-	if !ok {
-		return nil
-	}
-	text := strings.ToLower(p.Event().Text)
-	who := []raftdiag.NodeID{n}
-	switch {
-	case strings.Contains(text, "tocommit(") && strings.Contains(text, "out of range"):
-		return []cause{{"log-lost", who, fmt.Sprintf("node %s's log is shorter than what it acknowledged", n), j.cite(p, p.Event().Text)}}
-	case strings.Contains(text, "unmarshal"), strings.Contains(text, "checksum"), strings.Contains(text, "corrupt"), strings.Contains(text, "out of bound"),
-		strings.Contains(text, "can't leave a non-joint config"):
-		return []cause{{"log-corrupt", who, fmt.Sprintf("node %s's storage gave it what it cannot use", n), j.cite(p, p.Event().Text)}}
-	case strings.Contains(text, "no space"):
-		return []cause{{"disk-full", who, fmt.Sprintf("node %s's disk is full", n), j.cite(p, p.Event().Text)}}
-	}
-	return nil
 }
 
 // othersGoOn reports whether the voters that are not down are a quorum, and some

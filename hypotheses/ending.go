@@ -16,12 +16,18 @@ func (r *rows) ending(name string) *outcome {
 			return &outcome{point: noLeader, open: true, held: true, first: f, words: fmt.Sprintf("%s, the only voter, died", f.by)}
 		}
 	}
+	if o := r.ownClusters(name); o != nil {
+		return o
+	}
 	stuck, stale := r.stuck(name)
 	switch {
 	case len(stuck) > 0:
 		o := &outcome{outs: stuck, open: true, held: true, first: stuck[0].first, words: "no leader is known where the logs end"}
 		o.unsure = stale
-		if !stale && r.proven(stuck) {
+		if r.refusedAlone(stuck) {
+			o.held, o.unsure = false, true
+			o.words = fmt.Sprintf("%s knows no leader, and the others answer it and refuse their votes: they may have one", stuck[0].first.by)
+		} else if !stale && r.proven(stuck) {
 			o.point = noLeader
 		}
 		return o
@@ -31,7 +37,50 @@ func (r *rows) ending(name string) *outcome {
 	if f := r.leaderDied(name); f != nil {
 		return &outcome{open: true, unsure: true, first: f, words: fmt.Sprintf("%s, the last leader that is known, died, and no line names another", f.by)}
 	}
-	return r.restless(name)
+	if o := r.restless(name); o != nil {
+		return o
+	}
+	if f := r.newerTerm(name); f != nil {
+		o := &outcome{open: true, unsure: true, first: f, words: fmt.Sprintf("%s learns of term %d where the logs end, and no line names a leader of it", f.by, f.Term)}
+		if f.of != nil && (f.Type == raftdiag.MsgAppResp || f.Type == raftdiag.MsgHeartbeatResp) {
+			o.causes = []raftdiag.Cause{perhaps("disruptive-node", []*member{f.of}, r.quote(f, f.of.name+" answers the leader in a higher term"))}
+		}
+		return o
+	}
+	return nil
+}
+
+// newerTerm is the line with which a node learns of a term after that of every leader that
+// is known, if no line tells of a leader since.
+func (h *history) newerTerm(group string) *fact {
+	var newer *fact
+	for _, f := range slices.Backward(between(h.facts, 0, h.over-1)) {
+		switch {
+		case f.Group != group:
+		case f.view == leads || f.view == knows:
+			if newer == nil || !f.Has(raftdiag.HasTerm) || f.Term >= newer.Term {
+				return nil
+			}
+			if f.by == newer.by {
+				return newer
+			}
+		case newer == nil && f.sign == raftdiag.HigherTermSeen && f.Has(raftdiag.HasTerm) && !h.excused(f):
+			newer = f
+		}
+	}
+	return nil
+}
+
+// refusedAlone reports whether one node alone knows no leader, and others refuse it again and
+// again: they do so while they hear one.
+func (r *rows) refusedAlone(stuck []*span) bool {
+	m := stuck[0].first.by
+	if len(r.trials) == 0 || slices.ContainsFunc(stuck, func(s *span) bool { return s.first.by != m || s.first.sign == raftdiag.QuorumLost }) {
+		return false
+	}
+	t := r.trials[len(r.trials)-1]
+	others := t.own(m, func(f *fact) bool { return isLink[f.sign] || f.sign == raftdiag.VoteRefused }) // they are down, or campaign too
+	return len(t.observe(onlyRefused, m)) > 0 && len(others) == 0
 }
 
 // proven reports whether nodes that know no leader where the logs end have gone

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/corrupt"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -216,6 +217,9 @@ func gather(speakers []*timeline.Speaker, o Options) *evidence {
 						break
 					}
 				}
+			}
+			if s.Kind == raftdiag.Panicked && corrupt.In(s.Text) && !s.Has(raftdiag.HasLast) {
+				f.trouble = raftdiag.Corrupted
 			}
 			if f.sign == raftdiag.Died && f.has(raftdiag.Closed, raftdiag.Cancelled) {
 				continue // what is closed on purpose says so, too

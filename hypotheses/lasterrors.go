@@ -24,7 +24,7 @@ func (r *rows) lastErrors(group string) *outcome {
 			}
 			break
 		}
-		if f.sign != raftdiag.UnknownError {
+		if f.sign != raftdiag.UnknownError && !f.missesMembers() {
 			continue
 		}
 		if n := len(r.trials); n > 0 && f.at <= r.trials[n-1].to+r.times(around) && !r.failsAtLeader(f, group) {
@@ -40,13 +40,20 @@ func (r *rows) lastErrors(group string) *outcome {
 		return nil
 	}
 	o := &outcome{open: true, unsure: true, first: first, words: "the logs end with an error for which raftdiag has no rule"}
-	switch first.what() {
-	case raftdiag.OwnRequest:
+	switch {
+	case first.missesMembers():
+		o.words = "the logs end with a change of members that is refused, since not all members answer"
+	case first.what() == raftdiag.OwnRequest:
 		o.words = "the logs end with requests that fail"
-	case raftdiag.OwnSend:
+	case first.what() == raftdiag.OwnSend:
 		o.words, o.causes = "the logs end with messages to a peer that cannot be sent", r.sendCauses(first)
 	}
 	return o
+}
+
+// missesMembers reports whether a change of members is refused because of others that are down.
+func (f *fact) missesMembers() bool {
+	return f.sign == raftdiag.MembershipRefused && f.trouble == raftdiag.Unavailable
 }
 
 // failsAtLeader reports whether a request fails at the last known leader. Trouble of a
@@ -73,9 +80,7 @@ var causesOfSend = map[raftdiag.Trouble][]string{
 // peer in the line is not read.
 func (r *rows) sendCauses(f *fact) (list []raftdiag.Cause) {
 	for _, name := range causesOfSend[f.trouble] {
-		doc, _ := Lookup(name)
-		list = append(list, raftdiag.Cause{Name: name, Nodes: []string{}, Remedy: doc.Remedy, Summary: "perhaps " + doc.Title,
-			Evidence: []raftdiag.Quote{r.quote(f, "a message to a peer cannot be sent")}})
+		list = append(list, perhaps(name, nil, r.quote(f, "a message to a peer cannot be sent")))
 	}
 	return list
 }

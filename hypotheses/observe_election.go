@@ -21,12 +21,19 @@ var (
 	raisesTerm    = &observation{"it brings higher terms", func(c *incident, m *member) []*fact {
 		return c.mentions(m, signs(raftdiag.HigherTermSeen))
 	}}
-	asksInVain    = ownSign("requests find no leader", raftdiag.NoLeaderKnown, raftdiag.RequestFailed)
-	yieldsToTerm  = &observation{"it led, and a higher term made it step down", seeYielding}
-	refuseAlike   = &observation{"candidates refuse one another, though their logs are equal", seeRefusingAlike}
-	meetsRival    = &observation{"another candidate asks for its vote in a term in which it has voted", seeRival}
-	barred        = ownSign("it may not campaign", raftdiag.CampaignBarred)
-	staysBehind   = &observation{"it refuses the same entry", seeStaysBehind}
+	asksInVain   = ownSign("requests find no leader", raftdiag.NoLeaderKnown, raftdiag.RequestFailed)
+	yieldsToTerm = &observation{"it led, and a higher term made it step down", seeYielding}
+	refuseAlike  = &observation{"candidates refuse one another, though their logs are equal", seeRefusingAlike}
+	meetsRival   = &observation{"another candidate asks for its vote in a term in which it has voted", seeRival}
+	barred       = ownSign("it may not campaign", raftdiag.CampaignBarred)
+	staysBehind  = &observation{"it refuses the same entry", seeStaysBehind}
+	doesNotFit   = &observation{"it refuses an entry", func(c *incident, m *member) []*fact {
+		list := c.observe(staysBehind, m)
+		if occurrences(list) == 1 && list[0].Has(raftdiag.HasLast) && list[0].Last == 0 {
+			return nil // a leader probes each new follower
+		}
+		return list
+	}}
 	snapshotFails = &observation{"snapshots do not reach it", func(c *incident, m *member) []*fact {
 		take := func(f *fact) bool { return f.sign == raftdiag.SnapshotSendFailed && f.trouble != raftdiag.Refused }
 		return append(c.about(m, take), c.own(m, func(f *fact) bool { return f.of == nil && take(f) })...) // some lines do not say to whom

@@ -1,6 +1,7 @@
 package hypotheses
 
 import (
+	"net/netip"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
@@ -50,6 +51,7 @@ var (
 	otherAddress = &observation{"the members have another address for it", func(c *incident, m *member) []*fact {
 		return c.own(m, func(f *fact) bool { return f.what() == raftdiag.MemberAddress })
 	}}
+	atLoopback  = &observation{"its address is a loopback address, and that of the node which calls it is not", seeLoopback}
 	movedBefore = &observation{"its address was changed shortly before", seeMove}
 )
 
@@ -64,7 +66,7 @@ func (c *incident) identity(m *member, troubles ...raftdiag.Trouble) []*fact {
 		list = c.cases[m]
 	}
 	return filter(list, func(f *fact) bool {
-		return f.has(troubles...) && f.what() != raftdiag.AnyCaller && (isLink[f.sign] || isRefusal[f.sign] || f.sign == raftdiag.Died)
+		return f.has(troubles...) && f.what() != raftdiag.AnyCaller && (isLink[f.sign] || isRefusal[f.sign] || f.is(raftdiag.Died, raftdiag.JoinFailed))
 	})
 }
 
@@ -80,6 +82,24 @@ func seeLeadingBack(c *incident, m *member) []*fact {
 	}
 	return filter(c.troubles, func(f *fact) bool {
 		return isRefusal[f.sign] && f.trouble == raftdiag.PeerMismatch && f.of == f.by && misses[f.by]
+	})
+}
+
+// seeLoopback finds that a node with an address in a network calls a member on its own machine,
+// where nobody listens.
+func seeLoopback(c *incident, m *member) []*fact {
+	if m == nil || !hasAddress(m, netip.Addr.IsLoopback) || hasAddress(m, netip.Addr.IsGlobalUnicast) {
+		return nil
+	}
+	return filter(c.observe(refuses, m), func(f *fact) bool {
+		return hasAddress(f.by, netip.Addr.IsGlobalUnicast) && !hasAddress(f.by, netip.Addr.IsLoopback)
+	})
+}
+
+func hasAddress(m *member, is func(netip.Addr) bool) bool {
+	return slices.ContainsFunc(m.words, func(w string) bool {
+		a, err := netip.ParseAddrPort(w)
+		return err == nil && is(a.Addr())
 	})
 }
 

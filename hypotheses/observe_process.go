@@ -30,8 +30,11 @@ var (
 	clockSkewed = &observation{"it died because clocks differ", func(c *incident, m *member) []*fact {
 		return c.own(m, func(f *fact) bool { return f.sign == raftdiag.Died && f.what() == "clock_skew" })
 	}}
-	sharesItsID  = ownSign("its id is used twice", raftdiag.IDConflict)
-	runsTwice    = &observation{"two processes run at one time under its name", seeDoubles}
+	sharesItsID = ownSign("its id is used twice", raftdiag.IDConflict)
+	runsTwice   = &observation{"two processes run at one time under its name", seeDoubles}
+	notListed   = &observation{"others refuse it their votes, since it is not in their configuration", func(c *incident, m *member) []*fact {
+		return c.mentions(m, func(f *fact) bool { return f.sign == raftdiag.VoteRefused && f.what() == raftdiag.NotInConfiguration })
+	}}
 	noMoreMember = &observation{"it is no member any more", seeRemoval}
 )
 

@@ -220,7 +220,7 @@ func (r *rows) group(name string) raftdiag.Group {
 
 // episode reports an incident.
 func (r *rows) episode(t *trial, o *outcome) raftdiag.Episode {
-	var list []raftdiag.Cause
+	list := slices.Clone(o.causes)
 	if len(o.dead) > 0 {
 		_, size := t.voters("")
 		doc, _ := Lookup("dead-voters")

@@ -29,13 +29,13 @@ type outcome struct {
 	first  *fact  // where it begins, if no incident does
 	words  string // what it is, if the incident's times without a leader do not say it
 
-	causes []raftdiag.Cause // where no incident has them
+	causes []raftdiag.Cause // beside those of an incident
 }
 
 // join adds to an incident how the logs end.
 func (o *outcome) join(end *outcome) {
 	o.open, o.held, o.unsure, o.words = o.open || end.open, o.held || end.held, end.unsure, end.words
-	o.outs = append(o.outs, end.outs...)
+	o.outs, o.causes = append(o.outs, end.outs...), end.causes
 	if o.point == nil {
 		o.point = end.point
 	}

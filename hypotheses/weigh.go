@@ -89,7 +89,7 @@ func (c *incident) explain() []*explanation {
 	explained := map[*fact]bool{}
 	suspects := []*member{nil}
 	for _, m := range c.members {
-		if m.logged() || len(c.cases[m]) > 0 {
+		if m.logged() || len(c.cases[m]) > 0 || len(c.observe(notListed, m)) > 0 {
 			suspects = append(suspects, m)
 		}
 	}
@@ -267,4 +267,14 @@ func lostBy(e *raftdiag.Event) (string, bool) {
 		return fmt.Sprintf("entry %d is missing, its log ends at %d", want, e.Last), true
 	}
 	return fmt.Sprintf("the last %d entries up to %d are missing, its log ends at %d", n, want, e.Last), true
+}
+
+// perhaps words a cause that lines fit and do not prove.
+func perhaps(name string, who []*member, lines ...raftdiag.Quote) raftdiag.Cause {
+	doc, _ := Lookup(name)
+	c := raftdiag.Cause{Name: name, Nodes: []string{}, Evidence: lines, Remedy: doc.Remedy, Summary: "perhaps " + doc.Title}
+	for _, m := range who {
+		c.Nodes = append(c.Nodes, m.name)
+	}
+	return c
 }

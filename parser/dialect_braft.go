@@ -101,6 +101,9 @@ var braftLines = foreign{
 		// Typesense.
 		{text: "Node with no leader. Resetting peers of size: {count:int}", sign: raftdiag.NoLeaderKnown, what: "peers are reset"},
 		{text: "Multi-node with no leader: refusing to reset peers", sign: raftdiag.NoLeaderKnown},
+		{text: "{count:int} lagging entries > healthy {:name} lag of ", sign: raftdiag.ApplyBehind},
+		{text: "{count:int} queued writes > healthy {:name} lag of ", sign: raftdiag.ApplyBehind},
+		{text: "Term: {term:int}, last_index index: {last:int}, committed_index: {commit:int}, known_applied_index: {applied:int}", sign: raftdiag.NoiseLine},
 		{text: "Term: {term:int}, pending_queue: {}, last_index: {last:int}, committed: {commit:int}, known_applied: {applied:int}", sign: raftdiag.NoiseLine},
 	},
 	samples: []sample{

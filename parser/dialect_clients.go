@@ -21,7 +21,12 @@ var aroundRaft = foreign{
 		{text: "{}attempt {count:int}: server {peer:word} reported leader server is not the leader", sign: raftdiag.NoLeaderKnown, fix: dqliteClient},
 		{text: "{}attempt {count:int}: server {peer:word} {err}", sign: raftdiag.LinkDown, way: raftdiag.Outbound, what: "dqlite", fix: dqliteClient},
 		{text: "Failed connecting to global database (attempt {count:int}): {text}", sign: raftdiag.NoLeaderKnown, what: "database"},
+		{text: "no known leader address={peer:word} attempt={count:int}", sign: raftdiag.NoLeaderKnown},
 		{text: "{}no available dqlite leader server found", sign: raftdiag.NoLeaderKnown, what: "database"},
+
+		// What clients are told where no leader is known.
+		{text: "{}JetStream system temporarily unavailable", sign: raftdiag.NoLeaderKnown, what: raftdiag.ClientRequest},
+		{text: "{}Ignoring user request, because the server is not active yet", sign: raftdiag.NoLeaderKnown, what: "request"},
 
 		// etcd 2.0, whose lines have no head but a stamp.
 		{text: "etcdserver: name = {self:name}", sign: raftdiag.StartedUp},
@@ -87,7 +92,7 @@ var aroundRaft = foreign{
 		{`W0211 08:14:02.551209      14 raft.go:697] Raft.Ready took too long to process: 1.31s. Most likely due to slow disk: 1.29s. Num entries: 1. MustSync: true`,
 			"symptom Count:1 Duration:1.29s Symptom:disk_slow"},
 		{`time="2025-02-11T08:14:02.551209Z" level=error msg="raft node stopped" error="wal: max entry size limit exceeded" module=node`,
-			`symptom Text:"wal: max entry size limit exceeded" Symptom:died unclear`},
+			`symptom Text:"wal: max entry size limit exceeded" Symptom:died corrupted`},
 		{`Error response from daemon: rpc error: code = Unknown desc = raft: failed to process the request: node lost leader status`,
 			"symptom Symptom:no_leader What:request"},
 		{`time="2025-02-11T08:14:02.551209Z" level=info msg="raft node stopped" module=node`,

@@ -44,6 +44,7 @@ var cockroachLines = foreign{
 
 		// Node liveness.
 		{text: "failed node liveness heartbeat: {err}", sign: raftdiag.RequestFailed, what: "node liveness heartbeat"},
+		{text: "slow heartbeat took {dur:word}; err=disk write failed {text}", sign: raftdiag.DiskSlow, what: "node liveness heartbeat"},
 		{text: "slow heartbeat took {dur:word}; err={err}", sign: raftdiag.RequestSlow, what: "node liveness heartbeat"},
 		{text: "slow heartbeat detected (latency={dur:word})", sign: raftdiag.RequestSlow, what: "node liveness heartbeat"},
 		{text: "heartbeat failed on epoch increment", sign: raftdiag.NoiseLine},

@@ -21,12 +21,15 @@ var etcdClients = foreign{
 		{text: "{}etcdserver: request timed out", sign: raftdiag.RequestFailed, trouble: raftdiag.TimedOut, what: raftdiag.ClientRequest, fix: quoted},
 		{text: "{}etcdserver: leader changed", sign: raftdiag.RequestFailed, what: raftdiag.ClientRequest, fix: quoted},
 		{text: "{}etcdserver: mvcc: database space exceeded", sign: raftdiag.QuotaExceeded, trouble: raftdiag.DiskFull, what: raftdiag.ClientRequest},
+		{text: "{}etcdserver: unhealthy cluster", sign: raftdiag.RequestFailed, what: raftdiag.ClientRequest, fix: quoted},
 		{text: "{}etcd cluster is unavailable or misconfigured{text}", sign: raftdiag.LinkDown, way: raftdiag.Outbound, what: raftdiag.ClientLink, fix: etcdUnavailable},
 
 		// k3s and RKE2, which run etcd within their server.
 		{text: "{}this server is a not a member of the etcd cluster. Found [{text}], expect: {self:name}={}", sign: raftdiag.PeerRefuses, trouble: raftdiag.PeerMismatch, what: raftdiag.MemberAddress},
 		{text: "Failed to test data store connection: {err}", sign: raftdiag.RequestFailed, what: "data store"},
 		{text: "Failed to check local etcd status for learner management: {err}", sign: raftdiag.RequestFailed, what: "data store"},
+		{text: "Errors present on etcd cluster: {}alarm:NOSPACE", sign: raftdiag.QuotaExceeded, trouble: raftdiag.DiskFull},
+		{text: "Errors present on etcd cluster: {}alarm:CORRUPT", sign: raftdiag.StorageBroken, trouble: raftdiag.Corrupted},
 		{text: "Waiting for etcd server to become available", sign: raftdiag.NoiseLine},
 
 		{text: "Unhandled Error", sign: raftdiag.RequestFailed, what: raftdiag.ClientRequest, fix: unhandled},
@@ -71,6 +74,10 @@ func (l *line) answered(err []byte) bool {
 	case bytes.Contains(err, []byte("etcdserver: no leader")):
 		s.Sign = raftdiag.NoLeaderKnown
 	case bytes.Contains(err, []byte("etcdserver: request timed out")), bytes.Contains(err, []byte("etcdserver: leader changed")):
+	case bytes.Contains(err, []byte("database space exceeded")):
+		s.Sign, s.Trouble = raftdiag.QuotaExceeded, raftdiag.DiskFull
+	case bytes.Contains(err, []byte("etcdserver: corrupt cluster")):
+		s.Sign, s.Trouble = raftdiag.StorageBroken, raftdiag.Corrupted
 	case l.notReached(err):
 		s.Sign, s.Way, s.What = raftdiag.LinkDown, raftdiag.Outbound, raftdiag.ClientLink
 	default:

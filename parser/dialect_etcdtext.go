@@ -1,7 +1,6 @@
 package parser
 
 import (
-	"bytes"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -15,7 +14,7 @@ var etcdTextWords = foreign{
 	fix:     merged,
 	rest:    &rule{sign: raftdiag.Died, fix: diedSaying},
 	restOf: func(r *record) bool { // a critical line ends the process
-		return r.level == raftdiag.Fatal && r.env == capnslog && bytes.HasPrefix(r.logger, []byte("etcd"))
+		return r.level == raftdiag.Fatal && r.env == capnslog && (has(r.logger, "etcd") || has(r.logger, "mvcc") || string(r.logger) == "wal" || string(r.logger) == "snap")
 	},
 	rules: []rule{
 		// etcd 2.0.
@@ -137,8 +136,8 @@ var etcdTextWords = foreign{
 		{text: "promote member {peer:hex} in cluster {}", sign: raftdiag.MemberPromoted},
 		{text: "skipped updating attributes of removed member {peer:hex}", sign: raftdiag.NoiseLine},
 		{text: "Reject {} member request: the number of started member (", sign: raftdiag.MembershipRefused, fix: wholeText},
-		{text: "not enough started members, rejecting {text}", sign: raftdiag.MembershipRefused},
-		{text: "not healthy for reconfigure, rejecting {text}", sign: raftdiag.MembershipRefused},
+		{text: "not enough started members, rejecting {text}", sign: raftdiag.MembershipRefused, trouble: raftdiag.Unavailable},
+		{text: "not healthy for reconfigure, rejecting {text}", sign: raftdiag.MembershipRefused, trouble: raftdiag.Unavailable},
 		{text: "reconfigure breaks active quorum, rejecting {text}", sign: raftdiag.MembershipRefused},
 		{text: "error {:name} member {peer:hex} ({err})", sign: raftdiag.MembershipRefused},
 		{text: "failed to find local ID {self:hex} in cluster {}", sign: raftdiag.Died, trouble: raftdiag.PeerRemoved, fix: wholeText},
@@ -151,6 +150,7 @@ var etcdTextWords = foreign{
 		{text: "raft save snapshot error: {err}", sign: raftdiag.Died, what: "wal"},
 		{text: "create wal error: {err}", sign: raftdiag.Died, what: "wal"},
 		{text: "open wal error: {err}", sign: raftdiag.Died, trouble: raftdiag.Corrupted, what: "wal"},
+		{text: "read wal error: {err}", sign: raftdiag.Died, trouble: raftdiag.Corrupted, what: "wal"},
 		{text: "read wal error ({err}) and cannot be repaired", sign: raftdiag.Died, trouble: raftdiag.Corrupted, what: "wal"},
 		{text: "WAL error ({err}) cannot be repaired", sign: raftdiag.Died, trouble: raftdiag.Corrupted, what: "wal"},
 		{text: "could not repair {}", sign: raftdiag.StorageBroken, trouble: raftdiag.Corrupted, what: "wal", fix: wholeText},
@@ -286,7 +286,7 @@ var etcdTextWords = foreign{
 		{`2024-05-06 10:11:12.104182 I | embed: rejected connection from "10.0.0.2:48822" (error "tls: failed to verify client's certificate: x509: certificate has expired or is not yet valid", ServerName "infra0")`,
 			`symptom Text:"tls: failed to verify client's certificate: x509: certificate has expired or is not yet valid" Symptom:peer_refused tls_expired`},
 		{"2018-05-06 10:11:12.104182 C | etcdmain: database file (/var/lib/etcd/member/snap/db index 812) does not match with snapshot (index 904).",
-			`symptom Text:"database file (/var/lib/etcd/member/snap/db index 812) does not match with snapshot (index 904)." Symptom:died corrupted`},
+			`symptom Text:"database file (/var/lib/etcd/member/snap/db index 812) does not match with snapshot (index 904)." Symptom:died corrupted What:server`},
 		{"2015/05/06 10:11:12 rafthttp: roundtripping error: error roundtripping to http://infra1:7001/raft/stream/a2ab7b6697a74f25: dial tcp 10.0.0.2:7001: connection refused",
 			`symptom Text:"dial tcp 10.0.0.2:7001: connection refused" Symptom:link_down refused out Peer:infra1:7001`},
 		{"2024-05-06 10:11:12.104182 W | wal: sync duration of 2.104s, expected less than 1s", "symptom Duration:2.104s Symptom:disk_slow What:sync"},

@@ -20,7 +20,7 @@ var hashiapps = foreign{
 	samples: hashiAppLines,
 	rest:    &rule{sign: raftdiag.RequestFailed, fix: noLeaderSaid},
 	restOf: func(r *record) bool { // the line of any component whose error says that there is no leader
-		return r.level >= raftdiag.Warn && (noLeaderIn(r.msg) || noLeaderIn(r.get("error")))
+		return (r.level >= raftdiag.Warn || r.level == raftdiag.UnknownLevel) && (noLeaderIn(r.msg) || noLeaderIn(r.get("error")))
 	},
 	rules: slices.Concat(hashiServers, rqliteLines, []rule{
 		// Consul and Nomad.

@@ -158,7 +158,7 @@ var nats = foreign{
 		{text: "Got an error loading {index:int} index: {err}", sign: raftdiag.StorageBroken, what: "log", logger: "RAFT"},
 		{text: "Got an error applying commit for {index:int}: {text}", sign: raftdiag.ApplyBroken, logger: "RAFT"},
 		{text: "Got an error applying commit for {index:int}", sign: raftdiag.ApplyBroken, logger: "RAFT"},
-		{text: "Wrong index, ae is {}, index stored was {index:int}, n.pindex is {last:int}, will reset", sign: raftdiag.StorageBroken, trouble: raftdiag.Corrupted, what: "log", logger: "RAFT"},
+		{text: "Wrong index, ae is {}, index stored was {index:int}, n.pindex is {last:int}", sign: raftdiag.StorageBroken, trouble: raftdiag.Corrupted, what: "log", logger: "RAFT"},
 		{text: "Resetting WAL", sign: raftdiag.LogConflict, what: "reset", logger: "RAFT"},
 		{text: "Clearing WAL state (no commits)", sign: raftdiag.LogConflict, what: "reset", logger: "RAFT"},
 		{text: "Learner overrun, truncating to snapshot {index:int}", sign: raftdiag.LogConflict, what: "reset", logger: "RAFT"},
@@ -183,7 +183,7 @@ var nats = foreign{
 		{text: "Received invalid peer name for remove proposal: {}", sign: raftdiag.NoiseLine, logger: "RAFT"},
 		{text: "Removing snapshot, can't parse name: {}", sign: raftdiag.NoiseLine, logger: "RAFT"},
 		{text: "Will start in observer mode due to lame duck status", sign: raftdiag.NoiseLine, logger: "RAFT"},
-		{text: "Received malformed {text}", sign: raftdiag.NoiseLine, logger: "RAFT"},
+		{text: "Received malformed {text}", sign: raftdiag.UnknownError, logger: "RAFT"},
 
 		// Raft, debug.
 		{text: "Started (cluster size {count:int}, quorum {})", sign: raftdiag.StartedUp, logger: "RAFT"},
@@ -392,6 +392,9 @@ func natsTLS(l *line) bool {
 func dialled(l *line) bool {
 	if addr, _ := dialed(l.msg); len(addr) > 0 {
 		l.fill("peer", addr)
+	} else if _, rest, ok := bytes.Cut(l.msg, []byte(`lookup for host "`)); ok {
+		host, _, _ := bytes.Cut(rest, []byte(`"`))
+		l.fill("peer", host)
 	}
 	return true
 }

@@ -20,6 +20,8 @@ var sofaStorage = []rule{
 	{text: "Node <{self:word}> failed to persist votedFor when voting for {peer:word}, term=", sign: raftdiag.StorageBroken, what: "vote"},
 	{text: "Node {self:word} transferred leadership to self", sign: raftdiag.NoiseLine},
 	{text: "Fail to append configuration", sign: raftdiag.StorageBroken, what: "configuration"},
+	{text: "Fail to init log manager", sign: raftdiag.StorageBroken, what: "log"},
+	{text: "Node {self:word} init meta storage failed", sign: raftdiag.StorageBroken, what: "vote"},
 	{text: "Fail to save raft meta", sign: raftdiag.StorageBroken, what: "vote"},
 	{text: "Fail to load raft meta storage", sign: raftdiag.StorageBroken, what: "vote"},
 	{text: "Fail to append entry", sign: raftdiag.StorageBroken, what: "append", logger: "LogStorage"},
@@ -134,6 +136,7 @@ var sofaPeers = []rule{
 	// Nacos.
 	{text: "This Raft event changes : RaftEvent{{groupId='{group}', leader='{peer:name}', term={term:int}", sign: raftdiag.LeaderKnown},
 	{text: "This Raft event changes : RaftEvent{{groupId='{group}', leader='', ", sign: raftdiag.LeaderLost},
+	{text: "{}The Raft Group [{group:name}] did not find the Leader node", sign: raftdiag.NoLeaderKnown},
 	{text: "Failed to join the cluster, retry...", sign: raftdiag.JoinFailed},
 	{text: "Fail to refresh leader for group : {group:name}", sign: raftdiag.NoLeaderKnown},
 	{text: "Fail to refresh route configuration for group : {group:name}", sign: raftdiag.NoLeaderKnown},

@@ -225,7 +225,7 @@ var tikvLines = foreign{
 		{`[2024/05/06 10:12:14.100 +00:00] [INFO] [store.rs:2512] ["broadcasting unreachable"] [unreachable_store_id=3] [store_id=1]`,
 			"symptom Symptom:link_down out Self:store-1 Peer:store-3"},
 		{`[2023/12/27 04:42:01.909 +08:00] [FATAL] [lib.rs:509] ["Failed to recover sst file: /38457359.sst, error: file still exists"] [backtrace="   0: tikv_util"] [location=components/x.rs:1] [thread_name=store]`,
-			"symptom Text:\"Failed to recover sst file: /38457359.sst, error: file still exists\" Symptom:died"},
+			"symptom Text:\"Failed to recover sst file: /38457359.sst, error: file still exists\" Symptom:died What:server"},
 		{`[2024/05/06 10:13:14.000 +00:00] [WARN] [write.rs:812] ["[store 1] async write too slow, write_kv: 0s, write_raft: 2.1s, send: 0s, callback: 0s thread: store-writer-0"] [takes=2103]`,
 			"symptom Duration:2.103s Text:\"write_kv: 0s, write_raft: 2.1s, send: 0s, callback: 0s thread: store-writer-0\" Symptom:disk_slow Self:store-1 What:raft log"},
 		{`[2024/05/06 10:11:13.000 +00:00] [WARN] [peer.rs:700] ["leader missing longer than abnormal_leader_missing_duration"] [expect=10m] [peer_id=12] [region_id=10]`,

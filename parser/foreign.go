@@ -144,6 +144,7 @@ var foreigners = []*foreign{
 	&atomixLines,
 	&nebulaLines,
 	&aroundRaft,
+	&failedStarts,
 	&supervisorLines,
 	&redisRaftLines,
 	&ccfLines,
@@ -305,6 +306,12 @@ func (r *rule) apply(p *reader, l *line) bool {
 	}
 	if s.Sign == raftdiag.NoiseLine && l.level == raftdiag.Fatal && r.at == "" {
 		return false // a process ends with this line, whatever it says
+	}
+	if s.Sign == raftdiag.NoiseLine && l.level >= raftdiag.Warn && r.at == "" {
+		l.failedDisk()
+	}
+	if s.Sign == raftdiag.Died && s.What == "" && len(s.Self) == 0 && (l.ofServer() || r.of.dialect == etcdServer && l.env == capnslog) {
+		s.What = lastLine
 	}
 	if l.env == crdbLog && r.of.dialect == etcdRaft {
 		replicaWords(l)

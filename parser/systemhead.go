@@ -19,6 +19,10 @@ func answersFirst(d dialect, s []byte) bool { return firstSay[d] && (s[0] != '{'
 // knows of it is neither a Ready loop's text nor a program's own words for Raft.
 func (r *record) ofSystem() bool { return r.system || systemLogs[r.env] }
 
+// ofServer reports whether a record is surely a Raft server's. Other programs use capnslog,
+// and all of Open vSwitch has one form.
+func (r *record) ofServer() bool { return r.ofSystem() && r.env != capnslog && r.env != ovsLog }
+
 // etcdCaller reports whether a line of code, as zap names it, is of an etcd server, and
 // not where it hands on what its Raft library says.
 func etcdCaller(caller []byte) bool {

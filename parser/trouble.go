@@ -2,17 +2,16 @@ package parser
 
 import (
 	"bytes"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/corrupt"
 )
 
 // troubleWords are the words of operating systems, Go, Rust, Java and of
 // common libraries for the classes of errors; the first that an error holds
 // decides. Words are in lower case.
-var troubleWords = []struct {
-	words   string
-	trouble raftdiag.Trouble
-}{
+var troubleWords = slices.Concat([]troubleWord{
 	{"certificate has expired", raftdiag.TLSExpired},
 	{"certificate is not yet valid", raftdiag.TLSExpired},
 	{"not yet valid", raftdiag.TLSExpired},
@@ -88,14 +87,7 @@ var troubleWords = []struct {
 	{"read-only file system", raftdiag.DiskBroken},
 	{"stale file handle", raftdiag.DiskBroken},
 	{"parse peers.json", raftdiag.UnclearTrouble}, // written by hand, to recover
-	{"checksum", raftdiag.Corrupted},
-	{"crc mismatch", raftdiag.Corrupted},
-	{"crc32", raftdiag.Corrupted},
-	{"corrupt", raftdiag.Corrupted},
-	{"does not match with snapshot", raftdiag.Corrupted},
-	{"illegal tag", raftdiag.Corrupted},
-	{"proto: ", raftdiag.Corrupted},
-	{"unmarshal", raftdiag.Corrupted},
+}, allOf(raftdiag.Corrupted, corrupt.Words), []troubleWord{
 	{"permission denied", raftdiag.PermissionDenied},
 	{"unauthorized", raftdiag.PermissionDenied},
 	{"i/o timeout", raftdiag.TimedOut},
@@ -129,6 +121,18 @@ var troubleWords = []struct {
 	{"not running", raftdiag.Unavailable},
 	{"index is unavailable", raftdiag.UnclearTrouble}, // of the node's own log, as etcd's library says it
 	{"unavailable", raftdiag.Unavailable},
+})
+
+type troubleWord struct {
+	words   string
+	trouble raftdiag.Trouble
+}
+
+func allOf(t raftdiag.Trouble, texts []string) (list []troubleWord) {
+	for _, words := range texts {
+		list = append(list, troubleWord{words, t})
+	}
+	return list
 }
 
 var troubleIndex = newTroubleIndex()

@@ -18,7 +18,7 @@ func (p *reader) grave(rec *record, it *item) bool {
 	switch {
 	case rec.level >= raftdiag.Fatal:
 		sign = raftdiag.Died
-	case trouble == raftdiag.DiskFull || trouble == raftdiag.DiskBroken:
+	case trouble == raftdiag.DiskFull || trouble == raftdiag.DiskBroken, trouble == raftdiag.Corrupted && raftStorage(rec.logger, rec.msg, err):
 		sign = raftdiag.StorageBroken
 	case trouble != raftdiag.Cancelled && mayStopRaft(rec.logger, rec.msg, err) && !aboutLease(rec):
 		sign = raftdiag.UnknownError
@@ -29,7 +29,18 @@ func (p *reader) grave(rec *record, it *item) bool {
 		Symptom: &raftdiag.Symptom{Sign: sign, Trouble: trouble, Level: rec.level}}
 	p.say(&it.ev, rec.msg)
 	it.dialect, it.env = anyDialect, rec.env
+	if sign == raftdiag.Died && rec.ofServer() || onDisk(trouble) && raftStorage(rec.logger, rec.msg, err) {
+		it.dialect, it.ev.Symptom.What = otherRaft, lastLine // it needs no other line about Raft
+	}
 	return true
+}
+
+// lastLine is the What of an error that is known to be a Raft node's, and not of which step.
+const lastLine = "server"
+
+// raftStorage reports whether the texts name Raft and a file of its storage.
+func raftStorage(texts ...[]byte) bool {
+	return beginsWord([]string{"raft"}, texts...) && beginsWord([]string{"wal", "segment", "snapshot", "storage", "bolt", "log store"}, texts...)
 }
 
 // otherLine is shared by all lines that say nothing of Raft.
@@ -39,10 +50,13 @@ var otherLine = raftdiag.Symptom{Sign: raftdiag.OtherLine}
 var stopWords = []string{"raft", "leadership", "not the leader", "quorum", "consensus", "election", "too many open files", "cannot allocate memory"}
 
 // mayStopRaft reports whether a word of the texts begins with one of stopWords.
-func mayStopRaft(texts ...[]byte) bool {
+func mayStopRaft(texts ...[]byte) bool { return beginsWord(stopWords, texts...) }
+
+// beginsWord reports whether a word of the texts begins with one of words.
+func beginsWord(words []string, texts ...[]byte) bool {
 	for _, text := range texts {
 		text = bytes.ToLower(text[:min(len(text), 512)])
-		for _, word := range stopWords {
+		for _, word := range words {
 			if at := bytes.Index(text, []byte(word)); at == 0 || at > 0 && (text[at-1] < 'a' || text[at-1] > 'z') {
 				return true
 			}
@@ -54,4 +68,16 @@ func mayStopRaft(texts ...[]byte) bool {
 // unrecognised reports whether e stands for a line that no format reads.
 func unrecognised(e *raftdiag.Event) bool {
 	return e.Kind == raftdiag.SymptomSeen && (e.Symptom.Sign == raftdiag.OtherLine || e.Symptom.Sign == raftdiag.UnknownError)
+}
+
+// failedDisk takes a warning that is harmless with other errors for what its error proves,
+// if the disk is full or broken.
+func (l *line) failedDisk() {
+	for _, text := range [][]byte{l.record.get("error"), l.record.get("err"), l.msg} {
+		if t := troubleOf(text); t == raftdiag.DiskFull || t == raftdiag.DiskBroken {
+			l.ev.Symptom.Sign, l.ev.Symptom.Trouble = raftdiag.StorageBroken, t
+			l.p.say(l.ev, text)
+			return
+		}
+	}
 }
