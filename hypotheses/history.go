@@ -44,6 +44,8 @@ type history struct {
 	stopped   []*fact   // by member: the orderly stop after which it did not come back
 	knows     [][]raftdiag.Stamp
 	campaigns [][]*fact
+	broken    [][]*fact      // by member: the lines in which its storage fails
+	unreached [][]*fact      // by member: the lines in which another cannot reach it
 	over      raftdiag.Stamp // from here on all processes are stopped in order
 	votes     bool           // some log shows votes
 
@@ -109,6 +111,10 @@ func recount(e *evidence) *history {
 			h.votes = h.votes || f.is(raftdiag.VoteGot, raftdiag.VoteGranted)
 		}
 		h.campaigns[m.no] = instants(calls, e.times(atOnce))
+		h.unreached = append(h.unreached, filter(e.about[m.no], unreachable))
+		h.broken = append(h.broken, filter(e.said[m.no], func(f *fact) bool {
+			return f.is(raftdiag.StorageBroken, raftdiag.Died) && f.has(raftdiag.DiskFull, raftdiag.DiskBroken, raftdiag.Corrupted)
+		}))
 	}
 	h.processes()
 	h.addresses()
@@ -407,8 +413,10 @@ func (h *history) leaders() {
 			break
 		}
 		m, v := f.by, f.view
-		if _, size := h.listed(f); size > 0 && f.is(raftdiag.StartedUp, raftdiag.Membership) {
-			alone[m] = size == 1
+		if f.is(raftdiag.StartedUp, raftdiag.Membership) {
+			if _, size := h.listed(f); size > 0 {
+				alone[m] = size == 1
+			}
 		}
 		if l := h.groups[f.Group]; f.sign == raftdiag.LogConflict && f.what() == "" && l != nil && l.leader != nil && l.out == nil {
 			if s := l.lost[m]; s != nil && len(l.changes) > 0 && l.changes[len(l.changes)-1].by.no > s.first.no {
@@ -621,16 +629,13 @@ func (h *history) failing(l *leadership, at raftdiag.Stamp) *fact {
 	if n := len(l.changes); n > 0 {
 		since = max(since, l.changes[n-1].at+h.times(atOnce))
 	}
-	first := func(list []*fact, take func(*fact) bool) *fact {
-		if i := slices.IndexFunc(list, take); i >= 0 {
-			return list[i]
+	first := func(list []*fact) *fact {
+		if list = between(list, since, at); len(list) > 0 {
+			return list[0]
 		}
 		return nil
 	}
-	own := first(between(h.said[l.leader.no], since, at), func(f *fact) bool {
-		return f.is(raftdiag.StorageBroken, raftdiag.Died) && f.has(raftdiag.DiskFull, raftdiag.DiskBroken, raftdiag.Corrupted)
-	})
-	others := first(between(h.about[l.leader.no], since, at), unreachable)
+	own, others := first(h.broken[l.leader.no]), first(h.unreached[l.leader.no])
 	if own == nil || others != nil && others.no < own.no {
 		return others
 	}

@@ -3,6 +3,7 @@ package timeline
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -14,8 +15,9 @@ import (
 // changes, and so does a node that finds a leader and loses it. If a log repeats
 // little, more sightings are kept, up to mostSeen; beyond that terms and indexes
 // are no longer told apart, and at last the oldest quarter is given up.
-func (sp *Speaker) condense() {
+func (sp *openSpeaker) condense() {
 	const day = raftdiag.Stamp(24 * 3600e9)
+	sp.folded = true
 	sp.foldRepeats(sp.fold, false)
 	for len(sp.Seen) > sp.full/2 && sp.fold < day {
 		sp.fold *= 16
@@ -32,13 +34,15 @@ func (sp *Speaker) condense() {
 	if n := len(sp.Seen); n > mostSeen*3/4 {
 		sp.Dropped += n / 4
 		sp.Seen = slices.Delete(sp.Seen, 0, n/4)
+		clear(sp.runs)
 	}
 }
 
 // foldRepeats joins neighbours that say the same and are at most gap apart. With
 // coarse, terms and indexes may differ.
-func (sp *Speaker) foldRepeats(gap raftdiag.Stamp, coarse bool) {
-	newest := map[subject]int{} // by subject: its newest sighting in kept
+func (sp *openSpeaker) foldRepeats(gap raftdiag.Stamp, coarse bool) {
+	newest := sp.runs // in kept
+	clear(newest)
 	kept := sp.Seen[:0]
 	for i := range sp.Seen {
 		s := &sp.Seen[i]
@@ -49,10 +53,7 @@ func (sp *Speaker) foldRepeats(gap raftdiag.Stamp, coarse bool) {
 		}
 		about := subjectOf(&s.Event)
 		if at, ok := newest[about]; ok && kept[at].repeats(&s.Event, coarse) && kept[at].near(s, gap) {
-			first := &kept[at]
-			first.Until, first.LastPos = s.Until, s.LastPos
-			first.Times += s.Times
-			first.Duration = max(first.Duration, s.Duration)
+			kept[at].extend(s.Until, s.LastPos, s.Times, s.Duration)
 			continue
 		}
 		newest[about] = len(kept)
@@ -100,19 +101,34 @@ func (s *Sighting) near(next *Sighting, gap raftdiag.Stamp) bool {
 // routine are the signs that a busy server logs for single requests and snapshots, without end.
 var routine = [256]bool{raftdiag.RequestSlow: true, raftdiag.ReadSlow: true, raftdiag.ApplySlow: true, raftdiag.AppendSlow: true, raftdiag.SnapshotMade: true}
 
-// extendsRun counts a routine symptom of a long log with an equal one just before it.
+// extendsRun counts a symptom of a long log with an equal one before it: a routine one
+// soon, and any once the log had to be condensed.
 func (sp *openSpeaker) extendsRun(e *raftdiag.Event) bool {
-	if len(sp.Seen) < someSeen || e.Symptom == nil || !routine[e.Symptom.Sign] || e.Time == raftdiag.NoStamp {
+	if e.Symptom == nil {
+		clear(sp.runs) // a start, an end or a change of members
+		return false
+	}
+	if !sp.folded && (len(sp.Seen) < someSeen || !routine[e.Symptom.Sign]) {
 		return false
 	}
 	about := subjectOf(e)
-	if at, ok := sp.runs[about]; ok {
-		if s := &sp.Seen[at]; e.Time >= s.Until && e.Time-s.Time <= sp.fold && s.repeats(e, false) {
-			s.Until, s.LastPos, s.Duration = e.Time, e.Pos, max(s.Duration, e.Duration)
-			s.Times++
+	if at, ok := sp.runs[about]; ok && e.Time != raftdiag.NoStamp {
+		s := &sp.Seen[at]
+		since := s.Time
+		if sp.folded {
+			since = s.Until
+		}
+		if e.Time >= s.Until && e.Time-since <= sp.fold && s.repeats(e, false) {
+			s.extend(e.Time, e.Pos, 1, e.Duration)
 			return true
 		}
 	}
 	sp.runs[about] = len(sp.Seen)
 	return false
+}
+
+// extend adds later lines to a run.
+func (s *Sighting) extend(until raftdiag.Stamp, last raftdiag.Position, times int, d time.Duration) {
+	s.Until, s.LastPos, s.Duration = until, last, max(s.Duration, d)
+	s.Times += times
 }

@@ -50,7 +50,7 @@ const (
 	pause    = raftdiag.Stamp(5e8) // a shorter silence is none
 	runGap   = raftdiag.Stamp(2e9) // repeats this near are folded first, where a log is long
 	someSeen = 1 << 12             // sightings after which a speaker folds routine symptoms
-	manySeen = 1 << 16             // sightings after which a speaker folds repeats
+	manySeen = 1 << 14             // sightings after which a speaker folds repeats
 	mostSeen = 1 << 18             // sightings that a speaker keeps
 
 	fewLogs = 8  // after each so many logs, speakers fold repeats twice as soon,
@@ -77,7 +77,9 @@ type openSpeaker struct {
 	*Speaker
 	feed  *feed
 	names map[nameKey]bool // what harmless lines have told
-	runs  map[subject]int  // the newest sighting of each routine symptom
+	runs  map[subject]int  // the newest sighting of each subject that is folded
+
+	folded bool // it was condensed
 }
 
 // A nameKey is what a harmless line tells: who speaks of whom.
@@ -97,7 +99,7 @@ func (s *speech) speaker(f *feed, e *raftdiag.Event) *openSpeaker {
 		if s.by == nil {
 			s.by = map[string]*openSpeaker{}
 		}
-		sp = &openSpeaker{&Speaker{Source: f.name, Writer: strings.Clone(e.Writer), fold: runGap, full: s.full}, f, map[nameKey]bool{}, map[subject]int{}}
+		sp = &openSpeaker{&Speaker{Source: f.name, Writer: strings.Clone(e.Writer), fold: runGap, full: s.full}, f, map[nameKey]bool{}, map[subject]int{}, false}
 		s.by[sp.Writer] = sp
 		s.list = append(s.list, sp.Speaker)
 	}
@@ -122,11 +124,11 @@ func (s *speech) add(f *feed, e *raftdiag.Event) {
 	known := sp.symptoms
 	if sp.symptoms = sp.symptoms || e.Symptom != nil; !sp.symptoms && len(sp.Seen) >= manyStarts {
 		sp.Seen = slices.Delete(sp.Seen, 0, manyStarts/2)
+		clear(sp.runs)
 	}
 	if len(sp.Seen) >= sp.full {
 		sp.condense()
 		clear(sp.names)
-		clear(sp.runs)
 	}
 	if y := e.Symptom; y != nil && y.Sign == raftdiag.NoiseLine && len(y.Members) == 0 && e.Node == 0 {
 		key := nameKey{e.Group, strings.Join(y.Self, "\x00"), strings.Join(y.Peer, "\x00")}
