@@ -79,8 +79,9 @@ var alarmKinds = []alarmKind{
 
 // alarmOf is the number of the kind of alarm that a rule's lines are, from 1; 0 if none.
 func alarmOf(r *rule) uint8 {
+	text := strings.ToLower(r.text)
 	i := slices.IndexFunc(alarmKinds, func(w alarmKind) bool {
-		return w.dialect == r.of.dialect && strings.Contains(strings.ToLower(r.text), strings.ToLower(w.words))
+		return w.dialect == r.of.dialect && strings.Contains(text, strings.ToLower(w.words))
 	})
 	return uint8(i + 1)
 }

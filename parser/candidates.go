@@ -21,7 +21,7 @@ type candidate struct {
 }
 
 // headLengths are how many bytes of its beginning a rule is known by: the most that it has.
-var headLengths = [...]int{16, 8, 4}
+var headLengths = [...]int{26, 16, 8, 4}
 
 func headHash(s []byte, n int) uint64 {
 	h := uint64(binary.LittleEndian.Uint32(s))
@@ -33,7 +33,8 @@ func headHash(s []byte, n int) uint64 {
 
 func innerHash(s []byte) uint32 { return binary.LittleEndian.Uint32(s) * 0x9e3779b1 >> (32 - 15) }
 
-func newCandidates(rules []*rule) *candidates {
+// newCandidates indexes those of the rules that takes reports.
+func newCandidates(rules []*rule, takes func(*rule) bool) *candidates {
 	c := &candidates{}
 	add := func(t anchorText) int32 {
 		c.texts = append(c.texts, candidate{t, t.text[len(t.text)-1]})
@@ -41,12 +42,15 @@ func newCandidates(rules []*rule) *candidates {
 	}
 	var shared [len(c.inner)]int32
 	for _, r := range rules {
-		for a := bytesOf(r.t.anchor); len(a) >= 4; a = a[1:] {
+		for a := bytesOf(r.t.anchor); len(a) >= 4 && takes(r); a = a[1:] {
 			shared[innerHash(a)]++
 		}
 	}
 	const window = 7 // bytes that hold four bytes at each alignment
 	for n, r := range rules {
+		if !takes(r) {
+			continue
+		}
 		head, anchor := r.t.parts[0].text, bytesOf(r.t.anchor)
 		if k := slices.IndexFunc(headLengths[:], func(n int) bool { return n <= len(head) }); k >= 0 {
 			first := &c.heads[headHash(bytesOf(head), headLengths[k])]

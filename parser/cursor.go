@@ -2,6 +2,7 @@ package parser
 
 import (
 	"bufio"
+	"bytes"
 	"io"
 	"math"
 	"sort"
@@ -65,6 +66,9 @@ func (c *cursor) seek(s *source, line int64) ([]byte, error) {
 			c.r, c.line, c.done = bufio.NewReaderSize(z, 1<<16), 1, z.Close
 		}
 	}
+	if c.seekable {
+		c.skipTo(line)
+	}
 	for {
 		var kept []byte
 		for {
@@ -86,6 +90,21 @@ func (c *cursor) seek(s *source, line int64) ([]byte, error) {
 		if c.line > line {
 			return kept, nil
 		}
+	}
+}
+
+// skipTo passes over pieces of the text that end before a line, without looking at each line.
+// It may stop within an earlier line.
+func (c *cursor) skipTo(line int64) {
+	const piece = 2 << 10
+	for {
+		text, err := c.r.Peek(piece)
+		n := int64(bytes.Count(text, []byte{'\n'}))
+		if err != nil || c.line+n >= line {
+			return
+		}
+		c.line += n
+		_, _ = c.r.Discard(piece) // Peek has read them
 	}
 }
 

@@ -1,7 +1,6 @@
 package parser
 
 import (
-
 	"github.com/raftdiag/raftdiag"
 )
 

@@ -36,6 +36,11 @@ type reader struct {
 	scratch   item // for readers of prefixes
 	asked     item // what the rules of systems made of a line before others were asked
 	caught    []catch
+	unescaped []byte // values of the newest line of a server
+	others    otherLines
+	fitted    bool        // a rule's text fitted the line, whatever became of it
+	around    loopPrefix  // of the newest Ready-loop line in no known envelope
+	wordsAt   []byte      // where seek found the words of the line
 	sought    bool        // the words stood behind a head that was only searched
 	joined    []byte      // a line put together
 	asides    []strayLine // lines that stood between the parts of the newest one
@@ -80,10 +85,10 @@ func (p *reader) line(s []byte, it *item) outcome {
 	got := notRaft
 	if p.custom != nil {
 		got = p.described(s, it)
-	} else if !p.cut && systemHead(s) && p.server(s, it) {
+	} else if p.ownEvent(s, it) || p.sameHead(s, it) || p.samePrefix(s, it) || !p.cut && systemHead(s) && p.server(s, it) {
 		got = raft
 	} else {
-		got = p.known(s, it)
+		got = p.knownOrOther(s, it)
 	}
 	if got == raft && it.ev.Kind == raftdiag.Panicked {
 		p.checks(it)
@@ -150,18 +155,7 @@ func (p *reader) asWritten(s []byte, it *item) outcome {
 		return notRaft // source code, or a text about logs
 	}
 	if got == raft && p.sought {
-		// The words were found behind a head that only a record's envelopes read.
-		rec := &p.rec
-		*rec = record{msg: s, fields: rec.fields[:0], cut: p.cut}
-		guessed := p.clock.guessed
-		rec.open(p)
-		found := item{line: it.line, row: -1}
-		if (rec.time != raftdiag.NoStamp || rec.writer != "") && len(rec.msg) >= 8 && p.peel(roomyClone(rec.msg), &found, 1) == raft {
-			found.dress(rec)
-			*it = found
-		} else {
-			p.clock.guessed = guessed
-		}
+		p.readPrefix(s, it)
 	}
 	if got == raft && it.role == onlyGroup && it.ev.Group == "" {
 		// Where many groups share a log, the group stands in the envelope.
@@ -380,6 +374,7 @@ const searched = 4096
 // search looks for the words of a dialect behind each colon, and then behind
 // each mark that may stand in front of a message.
 func (p *reader) search(s []byte, it *item, logged bool, depth int) outcome {
+	p.wordsAt = nil
 	got := p.seek(s, it, logged, depth)
 	p.sought = p.sought || got == raft && (!logged || headed(s))
 	return got
@@ -405,6 +400,7 @@ func (p *reader) seek(s []byte, it *item, logged bool, depth int) outcome {
 		}
 		switch got := p.readyloop(text, it); {
 		case got == raft, got == unreadable && logged:
+			p.wordsAt = text
 			if it.env == bare {
 				it.env = textLog
 				if logged {
@@ -442,6 +438,7 @@ func (p *reader) seek(s []byte, it *item, logged bool, depth int) outcome {
 		}
 		got := p.readyloop(s[i+1:], it)
 		if got == raft && it.role != groupless && it.role != panicPart {
+			p.wordsAt = s[i+1:]
 			p.wrapped(it, true)
 			return raft
 		}

@@ -120,7 +120,7 @@ func callerAt(s []byte) int {
 	if i := bytes.IndexByte(head, ' '); i >= 0 {
 		head = head[:i]
 	}
-	if len(head) < len("a.go:1:") {
+	if len(head) < len("a.go:1:") || !digit(head[len(head)-2]) {
 		return 0
 	}
 	i := bytes.Index(head, []byte(".go:"))

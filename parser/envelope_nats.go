@@ -42,12 +42,10 @@ func readNATS(p *reader, r *record) bool {
 	if len(s) < 5 || s[0] != '[' || s[4] != ']' || len(s) > 5 && s[5] != ' ' {
 		return false
 	}
-	switch string(s[1:4]) {
-	case "INF", "WRN", "ERR", "DBG", "TRC", "FTL":
-	default:
+	level := natsLevel(s[1:4])
+	if level == raftdiag.UnknownLevel {
 		return false
 	}
-	level, _ := raftdiag.LevelByName(string(s[1:4]))
 	s = bytes.TrimLeft(s[5:], " ")
 	if !pid && (len(s) == 0 || loggerAt(s) > 0) {
 		return false // Go's log with hclog's levels
@@ -70,3 +68,23 @@ func readNATS(p *reader, r *record) bool {
 	r.msg = s
 	return true
 }
+
+// natsLevel reads a level of three capitals, without a branch for each.
+func natsLevel(s []byte) raftdiag.Level {
+	if l := &natsLevels[s[0]&31]; l.name == [3]byte(s) {
+		return l.level
+	}
+	return raftdiag.UnknownLevel
+}
+
+var natsLevels = func() (by [32]struct {
+	name  [3]byte
+	level raftdiag.Level
+}) {
+	for _, name := range []string{"INF", "WRN", "ERR", "DBG", "TRC", "FTL"} {
+		l := &by[name[0]&31]
+		l.name = [3]byte([]byte(name))
+		l.level, _ = raftdiag.LevelByName(name)
+	}
+	return by
+}()

@@ -172,11 +172,22 @@ func decodePlain(b []byte, e *raftdiag.Event, in *interner) reading {
 		// The value.
 		switch how {
 		case skipped:
+			if c == '"' {
+				if end := plainEnd(b, i+1); end < len(b) && b[end] == '"' {
+					i = end + 1
+					break
+				}
+			}
 			if i = skipValue(b, i, 0); i < 0 {
 				return unusual
 			}
 
 		case asNumber:
+			if c-'0' <= 9 && i+1 < len(b) && b[i+1] == ',' { // most have one digit
+				*(*uint64)(unsafe.Add(unsafe.Pointer(e), s.at)) = uint64(c - '0')
+				i++
+				break
+			}
 			n, next := digits(b, i)
 			if next < 0 {
 				return unusual
@@ -185,6 +196,11 @@ func decodePlain(b []byte, e *raftdiag.Event, in *interner) reading {
 			i = next
 
 		case asID:
+			if c == '"' && i+2 < len(b) && b[i+2] == '"' && b[i+1]-'1' < 9 {
+				*(*uint64)(unsafe.Add(unsafe.Pointer(e), s.at)) = uint64(b[i+1] - '0')
+				i += 3
+				break
+			}
 			quoted := 0
 			if c == '"' {
 				quoted = 1

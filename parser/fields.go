@@ -275,11 +275,20 @@ func eightDigits(x uint64) (num uint64, n int) {
 // raft-rs prints it, at place i, and answers the place behind it, or 0.
 func hardStateAt(s []byte, i int, e *raftdiag.Event) int {
 	var n [3]uint64
-	for k, before := range [...]string{"HardState { term: ", ", vote: ", ", commit: "} {
-		if i > len(s) || !has(s[i:], before) {
+	for k := range n {
+		const term, vote, commit = "HardState { term: ", ", vote: ", ", commit: "
+		switch { // constants are compared without a call
+		case i > len(s):
+			return 0
+		case k == 0 && has(s[i:], term):
+			i += len(term)
+		case k == 1 && has(s[i:], vote):
+			i += len(vote)
+		case k == 2 && has(s[i:], commit):
+			i += len(commit)
+		default:
 			return 0
 		}
-		i += len(before)
 		num, w := uintAt(s[i:])
 		if w == 0 {
 			return 0

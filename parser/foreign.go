@@ -2,11 +2,9 @@ package parser
 
 import (
 	"bytes"
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -85,7 +83,30 @@ type rule struct {
 	of *foreign
 	t  *template
 
-	alarm uint8 // see alarmKinds
+	alarm  uint8     // see alarmKinds
+	mayKey keyFilter // of keys and its dialect's
+}
+
+// A keyFilter tells fast of most keys that they are not among some.
+type keyFilter [4]uint64
+
+func keyBit(key []byte) uint8 {
+	if len(key) == 0 {
+		return 0
+	}
+	return uint8(len(key))*37 + key[0]*11 + key[len(key)-1]
+}
+
+func (k *keyFilter) add(keys map[string]string) {
+	for key := range keys {
+		b := keyBit(bytesOf(key))
+		k[b/64] |= 1 << (b % 64)
+	}
+}
+
+func (k *keyFilter) has(key []byte) bool {
+	b := keyBit(key)
+	return k[b/64]>>(b%64)&1 != 0
 }
 
 // A sample is a line that the dialect's test reads, and what it must come to,
@@ -151,123 +172,14 @@ var foreigners = []*foreign{
 	&kuduLines,
 }
 
-// A lexicon finds the rule for a line.
-type lexicon struct {
-	rules []*rule
-	index *anchors
-	first *candidates
-	rests []*rule
-}
-
-// builtin is made when the first foreign line comes.
-var builtin = sync.OnceValue(func() *lexicon { return newLexicon(foreigners) })
-
-func newLexicon(all []*foreign) *lexicon {
-	x := &lexicon{}
-	n := 0
-	for _, f := range all {
-		n += len(f.rules)
-	}
-	rules := make([]rule, 0, n)
-	x.rules = make([]*rule, 0, n)
-	for _, f := range all {
-		for i := range f.rules {
-			rules = append(rules, f.rules[i])
-			r := &rules[len(rules)-1]
-			t, err := newTemplate(r.text)
-			if err != nil { // of our own tables: a test reads them all
-				panic(err)
-			}
-			r.of, r.t = f, t
-			r.alarm = alarmOf(r)
-			for _, w := range r.when {
-				t.weight += len(w.value)
-			}
-			x.rules = append(x.rules, r)
-		}
-		if f.rest != nil {
-			f.rest.of = f
-			x.rests = append(x.rests, f.rest)
-		}
-	}
-	// Those of a system that knows its own records first, and heavier templates:
-	// they say more.
-	knows := func(r *rule) int {
-		if r.of.speaks != nil {
-			return 1
-		}
-		return 0
-	}
-	slices.SortStableFunc(x.rules, func(a, b *rule) int {
-		return cmp.Or(cmp.Compare(knows(b), knows(a)), cmp.Compare(b.t.weight, a.t.weight))
-	})
-	texts := make([]string, len(x.rules))
-	for i, r := range x.rules {
-		texts[i] = r.t.anchor
-	}
-	x.index, x.first = newAnchors(texts), newCandidates(x.rules)
-	return x
-}
-
-// mostlyText is how much text a rule must have to hold for a line whose logger is not
-// known, if its system is known by its logger.
-const mostlyText = 16
-
-// mostForeign is how much of a message is searched for a rule's text.
-const mostForeign = 4096
-
-// read finds what the record is a sign of.
-func (x *lexicon) read(p *reader, rec *record, e *raftdiag.Event) *rule {
-	p.found = x.first.of(rec.msg[:min(len(rec.msg), mostForeign)], p.found)
-	if r := x.fitting(p, rec, e, false); r != nil {
-		return r
-	}
-	if rec.free {
-		if r := x.fitting(p, rec, e, true); r != nil {
-			return r
-		}
-	}
-	for _, r := range x.rests {
-		if (r.of.speaks == nil || r.of.speaks(rec)) && (r.of.restOf == nil || r.of.restOf(rec)) && r.apply(p, p.lineOf(rec, e, nil)) {
-			return r
-		}
-	}
-	return x.fitTruncated(p, rec, e)
-}
-
-// fitting finds the first of the rules whose anchors were found that fits. With
-// anybody, a system that is known by its logger need not show it.
-func (x *lexicon) fitting(p *reader, rec *record, e *raftdiag.Event, anybody bool) *rule {
-	for _, n := range p.found {
-		r := x.rules[n]
-		if r.of.speaks != nil && !r.of.speaks(rec) && !(anybody && r.t.weight >= mostlyText) {
-			continue
-		}
-		if !r.holds(rec) {
-			continue
-		}
-		if r.logger != "" && len(rec.logger) > 0 && !bytes.Contains(rec.logger, []byte(r.logger)) {
-			continue
-		}
-		caught, ok := r.t.fit(rec.msg, p.caught[:0])
-		p.caught = caught[:0]
-		if !ok {
-			continue
-		}
-		if r.apply(p, p.lineOf(rec, e, caught)) {
-			return r
-		}
-	}
-	return nil
-}
-
 // apply makes the event of a record that fits.
 func (r *rule) apply(p *reader, l *line) bool {
 	if r.kind != raftdiag.NoKind {
 		return r.state(p, l)
 	}
 	e := l.ev
-	*e = raftdiag.Event{Kind: raftdiag.SymptomSeen, Set: raftdiag.HasSymptom, Time: l.time, Writer: l.writer}
+	*e = raftdiag.Event{}
+	e.Kind, e.Set, e.Time, e.Writer = raftdiag.SymptomSeen, raftdiag.HasSymptom, l.time, l.writer
 	s := &raftdiag.Symptom{Sign: r.sign, Trouble: r.trouble, Way: r.way, Level: l.level, What: r.what}
 	e.Symptom = s
 	if len(l.record.group) > 0 {
@@ -290,6 +202,9 @@ func (r *rule) apply(p *reader, l *line) bool {
 		}
 	}
 	for _, f := range l.fields {
+		if !r.mayKey.has(f.key) {
+			continue
+		}
 		name := r.keys[string(f.key)]
 		if name == "" {
 			name = r.of.keys[string(f.key)]
@@ -628,7 +543,7 @@ func (p *reader) recorded(rec *record, it *item) outcome {
 		*it = item{line: it.line, row: -1}
 	}
 	// CockroachDB quotes the library's texts in lines of its own.
-	if rec.env != crdbLog && rec.env != natsLog && !rec.system {
+	if rec.env != crdbLog && rec.env != natsLog && !rec.system && !rec.ofConsulRaft() {
 		if got := p.library(rec, it); got != notRaft {
 			return got
 		}
@@ -668,8 +583,9 @@ func (p *reader) recorded(rec *record, it *item) outcome {
 	if rec.level >= raftdiag.Error && p.grave(rec, it) {
 		return raft
 	}
-	it.ev = raftdiag.Event{Kind: raftdiag.SymptomSeen, Set: raftdiag.HasSymptom, Time: rec.time, Writer: rec.writer, Symptom: &otherLine}
-	it.dialect, it.env = anyDialect, rec.env
+	it.ev = raftdiag.Event{}
+	it.ev.Writer = rec.writer
+	it.other(rec.time, rec.env)
 	return raft
 }
 

@@ -179,6 +179,11 @@ func (in *interner) stamp(b []byte, i int) (raftdiag.Stamp, int) {
 	if b[i] == '.' {
 		i++
 		start, fraction := i, int64(0)
+		if len(b)-i >= 8 {
+			if v, w := eightDigits(binary.LittleEndian.Uint64(b[i:])); w >= 2 {
+				fraction, i = int64(v), i+w
+			}
+		}
 		for i < len(b) && b[i]-'0' <= 9 {
 			fraction = fraction*10 + int64(b[i]-'0')
 			i++

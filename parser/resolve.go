@@ -407,7 +407,7 @@ func (r *resolver) reads(w *writer, t raftdiag.Stamp) *writer {
 }
 
 func (w *writer) ident(group string) *ident {
-	if w.latestID != nil && w.latestID.group == group {
+	if w.latestID != nil && identical(w.latestID.group, group) {
 		return w.latestID
 	}
 	if len(w.cache) == 0 {
@@ -416,7 +416,7 @@ func (w *writer) ident(group string) *ident {
 	// A group has one name in memory for each reader of lines.
 	place := uint64(uintptr(unsafe.Pointer(unsafe.StringData(group)))) * 0x9e3779b97f4a7c15
 	slot := &w.cache[place>>32&uint64(len(w.cache)-1)]
-	if *slot == nil || (*slot).group != group {
+	if *slot == nil || !identical((*slot).group, group) && (*slot).group != group {
 		id := w.idents[group]
 		if id == nil {
 			id = w.newIdent()
@@ -432,6 +432,11 @@ func (w *writer) ident(group string) *ident {
 	}
 	w.latestID = *slot
 	return *slot
+}
+
+// identical reports whether two strings are the same bytes in memory.
+func identical(a, b string) bool {
+	return len(a) == len(b) && unsafe.StringData(a) == unsafe.StringData(b)
 }
 
 // newIdent is an ident of those that were made at once, as many as there are so

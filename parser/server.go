@@ -2,6 +2,8 @@ package parser
 
 import (
 	"bytes"
+	"slices"
+	"unicode/utf8"
 	"unsafe"
 
 	"github.com/tidwall/gjson"
@@ -13,7 +15,9 @@ import (
 // reports false for all others, which then take the general path.
 func (p *reader) server(s []byte, it *item) bool {
 	rec := &p.rec
-	*rec = record{msg: s, fields: rec.fields[:0]}
+	fields := rec.fields[:0]
+	*rec = record{}
+	rec.msg, rec.fields = s, fields
 	text := s // in which damage would hide a rule's words
 	switch s[0] {
 	case '{':
@@ -25,7 +29,7 @@ func (p *reader) server(s []byte, it *item) bool {
 		if rec.env = natsLog; !readNATS(p, rec) {
 			return false
 		}
-		if rec.level <= raftdiag.Debug && rec.time != raftdiag.NoStamp && natsClient(rec.msg) {
+		if rec.level <= raftdiag.Warn && rec.time != raftdiag.NoStamp && natsClient(rec.msg) {
 			return it.other(rec.time, natsLog)
 		}
 	default:
@@ -34,6 +38,7 @@ func (p *reader) server(s []byte, it *item) bool {
 			return false
 		}
 		if consulClient(s[n:]) {
+			rec.level = raftdiag.Debug
 			return it.other(t, hclog)
 		}
 		if rec.time, rec.msg, rec.env = t, s[n+1:], hclog; !readHclog(p, rec) {
@@ -41,7 +46,7 @@ func (p *reader) server(s []byte, it *item) bool {
 		}
 	}
 	if !rec.ofSystem() && !hasEnd(rec.logger, ".raft") || rec.time == raftdiag.NoStamp || rec.level == raftdiag.UnknownLevel || len(rec.msg) == 0 ||
-		rec.env != natsLog && !letter(rec.msg[0]) || rec.msg[len(rec.msg)-1] <= ' ' || bytes.IndexByte(text, 0x1b) >= 0 {
+		rec.env != natsLog && !letter(rec.msg[0]) && rec.msg[0] != '/' || rec.msg[len(rec.msg)-1] <= ' ' || bytes.IndexByte(text, 0x1b) >= 0 {
 		return false
 	}
 	extra := len(p.extra)
@@ -61,7 +66,10 @@ func (it *item) other(t raftdiag.Stamp, env envelope) bool {
 
 // natsClient reports whether a message is about a client's connection: "10.0.0.7:51234 - cid:5 - ...".
 func natsClient(msg []byte) bool {
-	i := bytes.IndexByte(msg, ' ')
+	i := spaceIn(msg, 0)
+	if i < 0 && len(msg) > 0 && msg[0] == '[' { // a long address of IPv6
+		i = bytes.IndexByte(msg, ' ')
+	}
 	return i > 0 && has(msg[i:], " - cid:")
 }
 
@@ -74,12 +82,23 @@ func consulClient(s []byte) bool {
 // zapRecord reads an etcd server's object of level, ts, caller, msg and fields, without blanks.
 func (p *reader) zapRecord(r *record) bool {
 	s, i := r.msg, 0
+	p.unescaped = p.unescaped[:0]
 	var head [4][]byte
-	for k, key := range [...]string{`{"level":"`, `","ts":"`, `","caller":"`, `","msg":"`} {
-		if !has(s[i:], key) {
+	for k := range head {
+		const level, stamp, caller, message = `{"level":"`, `","ts":"`, `","caller":"`, `","msg":"`
+		from := i
+		switch { // constants are compared without a call
+		case k == 0 && has(s[i:], level):
+			from += len(level)
+		case k == 1 && has(s[i:], stamp):
+			from += len(stamp)
+		case k == 2 && has(s[i:], caller):
+			from += len(caller)
+		case k == 3 && has(s[i:], message):
+			from += len(message)
+		default:
 			return false
 		}
-		from := i + len(key)
 		i = plainEnd(s, from)
 		head[k] = s[from:i]
 	}
@@ -93,7 +112,7 @@ func (p *reader) zapRecord(r *record) bool {
 			return false
 		}
 		var value []byte
-		if value, i = jsonValue(s, end+2); i < 0 || len(value) >= 1<<14 {
+		if value, i = p.jsonValue(s, end+2); i < 0 || len(value) >= 1<<14 {
 			return false
 		}
 		r.fields = append(r.fields, field{key, value})
@@ -105,21 +124,35 @@ func (p *reader) zapRecord(r *record) bool {
 }
 
 // jsonValue returns the value at i without quotes and escapes, and the index behind it, or -1.
-func jsonValue(s []byte, i int) ([]byte, int) {
-	quoted := i < len(s) && s[i] == '"'
-	if quoted {
-		if end := plainEnd(s, i+1); end < len(s) && s[end] == '"' {
-			return s[i+1 : end], end + 1
+// The value holds until the next line.
+func (p *reader) jsonValue(s []byte, i int) ([]byte, int) {
+	if i >= len(s) || s[i] != '"' {
+		end := skipValue(s, i, 0)
+		return s[i:max(i, end)], end
+	}
+	text, begin := p.unescaped, len(p.unescaped)
+	for from, end := i+1, i+1; ; {
+		switch end = plainEnd(s, end); {
+		case end+1 >= len(s):
+			return nil, -1 // the object's brace is missing
+		case s[end] >= utf8.RuneSelf:
+			end++
+		case s[end] == '"' && from == i+1:
+			return s[from:end], end + 1
+		case s[end] == '"':
+			p.unescaped = append(text, s[from:end]...)
+			return slices.Clip(p.unescaped[begin:]), end + 1
+		case s[end] == '\\' && escaped[s[end+1]] != 0:
+			text = append(append(text, s[from:end]...), escaped[s[end+1]])
+			end += 2
+			from = end
+		default: // a \u, or no JSON
+			if end = skipString(s, i); end < 0 {
+				return nil, end
+			}
+			return bytesOf(gjson.Parse(stringOf(s[i:end])).Str), end
 		}
 	}
-	end := skipValue(s, i, 0)
-	switch {
-	case end < 0:
-		return nil, end
-	case quoted:
-		return bytesOf(gjson.Parse(stringOf(s[i:end])).Str), end
-	}
-	return s[i:end], end
 }
 
 // stringOf is a part of a line as a string, which must not be kept.

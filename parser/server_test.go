@@ -58,7 +58,7 @@ func TestEveryRuleIsACandidate(t *testing.T) {
 					s = append(s, value...)
 				}
 			}
-			if !slices.Contains(x.first.of(s, nil), int32(n)) {
+			if !slices.Contains(x.of[anyHead]().of(s, nil), int32(n)) {
 				t.Errorf("%q is no candidate for %q", r.text, s)
 			}
 		}

@@ -123,7 +123,7 @@ var families = [numDialects][]raftdiag.System{
 // on in the first bytes of each block: what runs a process shows all the time.
 const (
 	markedFrom = 4 * defaultBlock
-	markedEach = 1 << 10
+	markedEach = 1 << 8
 )
 
 // findHallmarks notes the hallmarks that the block holds.

@@ -26,17 +26,20 @@ func (r *record) ofServer() bool { return r.ofSystem() && r.env != capnslog && r
 // etcdCaller reports whether a line of code, as zap names it, is of an etcd server, and
 // not where it hands on what its Raft library says.
 func etcdCaller(caller []byte) bool {
-	dir, file, _ := bytes.Cut(caller, []byte("/"))
-	switch string(dir) {
-	case "etcdserver", "mvcc", "rafthttp", "v3rpc", "traceutil", "etcdhttp", "etcdmain":
-		return !bytes.Contains(file, []byte("raft.go"))
+	if has(caller, "etcdserver/") {
+		return !has(caller[len("etcdserver/"):], "raft.go") && !has(caller[len("etcdserver/"):], "zap_raft.go")
 	}
-	return false
+	return has(caller, "mvcc/") || has(caller, "traceutil/") || has(caller, "v3rpc/") || has(caller, "rafthttp/") || has(caller, "etcdhttp/") || has(caller, "etcdmain/")
 }
 
 // consulLogger reports whether a logger is of a Consul agent, and not its Raft library's.
 func consulLogger(name []byte) bool {
-	return (string(name) == "agent" || has(name, "agent.")) && !bytes.Contains(name, []byte("raft"))
+	return string(name) == "agent" || has(name, "agent.") && !hasEnd(name, ".raft") && !bytes.Contains(name, []byte("raft"))
+}
+
+// ofConsulRaft reports whether a record is of the Raft library within a Consul agent.
+func (r *record) ofConsulRaft() bool {
+	return r.env == hclog && string(r.logger) == "agent.server.raft"
 }
 
 // systemHead reports whether a line begins as NATS, hclog and etcd's zap write them. Such

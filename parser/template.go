@@ -148,7 +148,12 @@ func (t *template) fitParts(parts []part, s []byte, caught []catch, tries *int) 
 			continue
 		}
 		for from := 0; ; from++ {
-			i := bytes.Index(s[from:], bytesOf(next))
+			i := end
+			if p.sort == anySort || p.sort.takes(next[0]) {
+				i = bytes.Index(s[from:], bytesOf(next))
+			} else if from > 0 || !has(s[end:], next) { // the text can only stand at the hole's end
+				i = -1
+			}
 			if i < 0 || from+i > end {
 				return caught, false
 			}
@@ -170,7 +175,22 @@ func (t *template) fitParts(parts []part, s []byte, caught []catch, tries *int) 
 	return caught, true
 }
 
-func (k holeSort) takes(c byte) bool {
+// takes reports whether a hole of this sort may hold the byte.
+func (k holeSort) takes(c byte) bool { return takenBy[c]>>k&1 != 0 }
+
+// takenBy has, for each byte, a bit for each sort that may hold it.
+var takenBy = func() (sorts [256]uint8) {
+	for c := range sorts {
+		for k := anySort; k <= nameSort; k++ {
+			if k.holds(byte(c)) {
+				sorts[c] |= 1 << k
+			}
+		}
+	}
+	return sorts
+}()
+
+func (k holeSort) holds(c byte) bool {
 	switch k {
 	case intSort:
 		return digit(c)

@@ -89,7 +89,7 @@ func isLogLine(s []byte) bool {
 	case '2':
 		return s[4] == '-' && s[7] == '-' && (s[10] == 'T' || s[10] == ' ')
 	case '[':
-		return s[1] >= '0' && s[1] <= '9' && bytes.IndexByte(s[:6], ':') < 0 // not [2001:db8::1]:2379
+		return s[1] >= '0' && s[1] <= '9' && s[2] != ':' && s[3] != ':' && s[4] != ':' && s[5] != ':' // not [2001:db8::1]:2379
 	}
 	return string(s[:9]) == `{"time":"` || string(s[:9]) == `{"level":`
 }

@@ -1,0 +1,166 @@
+package parser
+
+import (
+	"bytes"
+	"slices"
+	"sync"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A lexicon finds the rule for a line.
+type lexicon struct {
+	rules []*rule
+	index *anchors
+	of    [numHeads]func() *selection
+}
+
+// A selection is the rules that the records of one head can have.
+type selection struct {
+	*candidates
+	rests []*rule
+}
+
+// A headKind is the server that a record's head names.
+type headKind uint8
+
+const (
+	anyHead headKind = iota
+	natsHead
+	etcdHead
+	consulHead
+	numHeads
+)
+
+// headDialects are the dialects that the servers print.
+var headDialects = [numHeads][]dialect{natsHead: {natsRaft}, etcdHead: {etcdServer, etcdRaft}, consulHead: {hashiRaft}}
+
+func (r *record) head() headKind {
+	switch {
+	case r.env == natsLog && string(r.logger) != "raft": // else of NATS Streaming
+		return natsHead
+	case r.system && r.env == jsonLog:
+		return etcdHead
+	case r.system && r.env == hclog, r.ofConsulRaft():
+		return consulHead
+	}
+	return anyHead
+}
+
+// selected returns the rules for records of a head.
+func (x *lexicon) selected(h headKind, rests []*rule) *selection {
+	takes := func(r *rule) bool { return h == anyHead || r.of.like || slices.Contains(headDialects[h], r.of.dialect) }
+	return &selection{newCandidates(x.rules, takes), slices.DeleteFunc(slices.Clone(rests), func(r *rule) bool { return !takes(r) })}
+}
+
+// builtin is made when the first foreign line comes.
+var builtin = sync.OnceValue(func() *lexicon { return newLexicon(foreigners) })
+
+func newLexicon(all []*foreign) *lexicon {
+	x := &lexicon{}
+	n := 0
+	for _, f := range all {
+		n += len(f.rules)
+	}
+	var rests []*rule
+	rules := make([]rule, 0, n)
+	x.rules = make([]*rule, 0, n)
+	for _, f := range all {
+		var keys keyFilter
+		keys.add(f.keys)
+		for i := range f.rules {
+			rules = append(rules, f.rules[i])
+			r := &rules[len(rules)-1]
+			t, err := newTemplate(r.text)
+			if err != nil { // of our own tables: a test reads them all
+				panic(err)
+			}
+			r.of, r.t = f, t
+			r.alarm, r.mayKey = alarmOf(r), keys
+			r.mayKey.add(r.keys)
+			for _, w := range r.when {
+				t.weight += len(w.value)
+			}
+		}
+		if f.rest != nil {
+			f.rest.of, f.rest.mayKey = f, keys
+			f.rest.mayKey.add(f.rest.keys)
+			rests = append(rests, f.rest)
+		}
+	}
+	// Those of a system that knows its own records first, and heavier templates:
+	// they say more.
+	order := make([]uint64, len(rules))
+	for i, r := range rules {
+		order[i] = uint64(1<<30-r.t.weight)<<32 | uint64(i)
+		if r.of.speaks == nil {
+			order[i] |= 1 << 63
+		}
+	}
+	slices.Sort(order)
+	for _, k := range order {
+		x.rules = append(x.rules, &rules[uint32(k)])
+	}
+	texts := make([]string, len(x.rules))
+	for i, r := range x.rules {
+		texts[i] = r.t.anchor
+	}
+	x.index = newAnchors(texts)
+	for h := range numHeads {
+		x.of[h] = sync.OnceValue(func() *selection { return x.selected(h, rests) })
+	}
+	return x
+}
+
+// mostlyText is how much text a rule must have to hold for a line whose logger is not
+// known, if its system is known by its logger.
+const mostlyText = 16
+
+// mostForeign is how much of a message is searched for a rule's text.
+const mostForeign = 4096
+
+// read finds what the record is a sign of.
+func (x *lexicon) read(p *reader, rec *record, e *raftdiag.Event) *rule {
+	some := x.of[rec.head()]()
+	p.found = some.of(rec.msg[:min(len(rec.msg), mostForeign)], p.found)
+	if r := x.fitting(p, rec, e, false); r != nil {
+		return r
+	}
+	if rec.free {
+		if r := x.fitting(p, rec, e, true); r != nil {
+			return r
+		}
+	}
+	for _, r := range some.rests {
+		if (r.of.speaks == nil || r.of.speaks(rec)) && (r.of.restOf == nil || r.of.restOf(rec)) && r.apply(p, p.lineOf(rec, e, nil)) {
+			return r
+		}
+	}
+	return x.fitTruncated(p, rec, e)
+}
+
+// fitting finds the first of the rules whose anchors were found that fits. With
+// anybody, a system that is known by its logger need not show it.
+func (x *lexicon) fitting(p *reader, rec *record, e *raftdiag.Event, anybody bool) *rule {
+	for _, n := range p.found {
+		r := x.rules[n]
+		if r.of.speaks != nil && !r.of.speaks(rec) && !(anybody && r.t.weight >= mostlyText) {
+			continue
+		}
+		if !r.holds(rec) {
+			continue
+		}
+		if r.logger != "" && len(rec.logger) > 0 && !bytes.Contains(rec.logger, []byte(r.logger)) {
+			continue
+		}
+		caught, ok := r.t.fit(rec.msg, p.caught[:0])
+		p.caught = caught[:0]
+		if !ok {
+			continue
+		}
+		if p.fitted = true; r.apply(p, p.lineOf(rec, e, caught)) {
+			return r
+		}
+	}
+	return nil
+}

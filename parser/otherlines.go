@@ -1,0 +1,109 @@
+package parser
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// Most lines of an application are not about Raft, and each would be tried against all
+// envelopes and rules. They repeat with other numbers, so the reader remembers their shapes.
+
+// otherLines are the shapes of lines that no format reads, with their envelopes.
+type otherLines struct {
+	known map[string]envelope
+	shape []byte // of the newest line
+}
+
+const (
+	mostOtherLines = 1 << 12
+	longestShape   = 512
+)
+
+// knownOrOther is known, which it skips for a line of a shape that said nothing of Raft before.
+func (p *reader) knownOrOther(s []byte, it *item) outcome {
+	o := &p.others
+	t, rest := p.quietHead(s)
+	if rest == nil || !p.noWords || p.cut || len(rest) > longestShape {
+		return p.known(s, it)
+	}
+	var timeless bool
+	if o.shape, timeless = shapeOf(o.shape[:0], rest); !timeless {
+		return p.known(s, it)
+	}
+	if env, ok := o.known[string(o.shape)]; ok {
+		it.other(t, env)
+		return raft
+	}
+	extra := len(p.extra)
+	p.fitted = false
+	got := p.known(s, it)
+	plain := item{line: it.line, row: -1}
+	plain.other(t, it.env)
+	if got == raft && *it == plain && len(p.extra) == extra && !p.fitted && p.rec.level <= raftdiag.Info && p.rec.level != raftdiag.UnknownLevel && !needsDigits(o.shape) {
+		if o.known == nil || len(o.known) == mostOtherLines {
+			o.known = map[string]envelope{}
+		}
+		o.known[string(o.shape)] = it.env
+	}
+	return got
+}
+
+// quietHead returns the stamp of a line that begins as tracing and slog write one below the level
+// of warnings, and what follows the stamp; nil for other lines.
+func (p *reader) quietHead(s []byte) (raftdiag.Stamp, []byte) {
+	s, object := bytes.CutPrefix(s, []byte(`{"time":"`))
+	t, n := p.clock.stamp(s)
+	rest := s[n:]
+	level, quoted := bytes.CutPrefix(bytes.TrimLeft(rest, " "), []byte(`","level":"`))
+	if n == 0 || object != quoted || !has(level, "INFO") && !has(level, "DEBUG") && !has(level, "TRACE") {
+		return 0, nil
+	}
+	return t, rest
+}
+
+// shapeOf appends s with a 0 for each run of digits. timeless is false where a colon stands between
+// digits: a second stamp would win over the first.
+func shapeOf(out, s []byte) (shape []byte, timeless bool) {
+	out = slices.Grow(out, len(s))[:len(s)]
+	n := 0
+	for i := 0; i < len(s); i++ {
+		c := s[i]
+		if digit(c) {
+			for c = '0'; i+1 < len(s) && digit(s[i+1]); {
+				i++
+			}
+			if i+2 < len(s) && s[i+1] == ':' && digit(s[i+2]) && i+4 < len(s) && s[i+4] == ':' {
+				return out[:n], false
+			}
+		}
+		out[n] = c
+		n++
+	}
+	return out[:n], true
+}
+
+// needsDigits reports whether a rule's text with digits may fit other lines of a shape.
+func needsDigits(shape []byte) bool {
+	return slices.ContainsFunc(digitTexts(), func(text []byte) bool { return bytes.Contains(shape, text) })
+}
+
+// digitTexts are, for each rule with digits in its text, the shape of its longest such text.
+var digitTexts = sync.OnceValue(func() (list [][]byte) {
+	for _, r := range builtin().rules {
+		longest := ""
+		for _, part := range r.t.parts {
+			if len(part.text) > len(longest) && strings.ContainsAny(part.text, numerals) {
+				longest = part.text
+			}
+		}
+		if longest != "" {
+			shape, _ := shapeOf(nil, []byte(longest))
+			list = append(list, shape)
+		}
+	}
+	return list
+})
