@@ -280,9 +280,14 @@ func (l *Logs) explain(r *raftdiag.Report, formats *parser.Described) {
 // place gives quotes their times and writers, as far as the lines and the inputs
 // tell.
 func place(quotes []*raftdiag.Quote, inputs []raftdiag.Input, formats *parser.Described) {
-	of := map[string]*raftdiag.Input{}
+	type input struct {
+		*raftdiag.Input
+		first, last raftdiag.Stamp
+	}
+	of := map[string]*input{}
 	for i := range inputs {
-		of[inputs[i].Source] = &inputs[i]
+		in := &inputs[i]
+		of[in.Source] = &input{in, stamp(in.First), stamp(in.Last)}
 	}
 	lines := make([]string, len(quotes))
 	for i, q := range quotes {
@@ -297,7 +302,7 @@ func place(quotes []*raftdiag.Quote, inputs []raftdiag.Input, formats *parser.De
 			quotes[i].Node = *in.Node
 		}
 		// A line read alone may lack the year that its log has.
-		if t != raftdiag.NoStamp && t >= stamp(in.First) && t <= stamp(in.Last) {
+		if t != raftdiag.NoStamp && t >= in.first && t <= in.last {
 			quotes[i].Time = t.String()
 		}
 	}

@@ -25,11 +25,14 @@ func (j *judgement) nextRows(l *timeline.Lane) {
 	}
 }
 
+// rowsAfterAnswer is how soon a leader prints the progress that an answer changed.
+const rowsAfterAnswer = 4
+
 // staleBefore finds the answer of the peer that the row follows, if that is of an
 // older term than the leader's.
 func (j *judgement) staleBefore(l *timeline.Lane, row timeline.Proof) (timeline.Proof, bool) {
 	lo, _ := l.Bounds()
-	for i := row.I - 1; i >= max(lo, row.I-4); i-- {
+	for i := row.I - 1; i >= max(lo, row.I-rowsAfterAnswer); i-- {
 		e := l.Event(i)
 		if e.Kind != raftdiag.Received || e.Type != raftdiag.MsgAppResp || e.From != row.Event().Peer || !e.Has(raftdiag.HasTerm) {
 			continue

@@ -94,6 +94,9 @@ func answeredBetween(l *timeline.Lane, from, to int) bool {
 // staleMatch looks for a leader that raises what it knows of a follower by an answer of
 // an older term: what the follower held then may have been replaced since.
 func (j *judgement) staleMatch(l *timeline.Lane) {
+	if !l.HasOldAnswer(rowsAfterAnswer) {
+		return
+	}
 	lo, hi := l.Bounds()
 	last := map[raftdiag.NodeID]raftdiag.Index{}
 	for _, p := range l.All(raftdiag.ProgressRow, lo, hi) {

@@ -21,6 +21,7 @@ type feed struct {
 	order  int
 	tracks map[trackKey]*track
 	recent []*track // by the place of the group's name in memory; spares most looks into tracks
+	newest *track
 	voices map[string]*voice
 }
 
@@ -55,6 +56,15 @@ type track struct {
 	source string
 	voice  *voice
 	marks  []mark
+	as     trackKey // with the strings of the events, which compare fast
+	took   roleIn   // of the newest mark, if that is of a role
+}
+
+// A roleIn is a role in a term.
+type roleIn struct {
+	role  raftdiag.Role
+	term  raftdiag.Term
+	known bool
 }
 
 // A mark is a change in the life of a node.
@@ -103,21 +113,35 @@ func (f *feed) add(e *raftdiag.Event) {
 	if e.Time == raftdiag.NoStamp {
 		return
 	}
+	if t := f.newest; t != nil && t.isOf(e) {
+		t.add(e)
+		return
+	}
 	slot := (uint64(e.Node) + uint64(uintptr(unsafe.Pointer(unsafe.StringData(e.Group))))) * 0x9e3779b97f4a7c15 >> 32
 	at := &f.recent[slot&uint64(len(f.recent)-1)]
 	t := *at
-	if t == nil || t.node != e.Node || t.group != e.Group || t.writer != e.Writer {
+	if t == nil || !t.isOf(e) {
 		key := trackKey{e.Node, e.Writer, e.Group}
 		if t = f.tracks[key]; t == nil {
 			key.writer, key.group = strings.Clone(e.Writer), strings.Clone(e.Group)
 			t = f.begin(key, e.Time)
-			if n := len(f.recent); len(f.tracks) > n/4 && n < 1<<16 {
+			if n := len(f.recent); len(f.tracks) > n/8 && n < 1<<16 {
 				f.recent = make([]*track, 4*n)
 			}
 		}
-		*at = t
+		*at, t.as = t, trackKey{e.Node, e.Writer, e.Group}
 	}
+	f.newest = t
 	t.add(e)
+}
+
+func (t *track) isOf(e *raftdiag.Event) bool {
+	return t.as.node == e.Node && same(t.as.group, e.Group) && same(t.as.writer, e.Writer)
+}
+
+// same reports whether two strings are equal. The parser has one copy of each name.
+func same(a, b string) bool {
+	return len(a) == len(b) && (unsafe.StringData(a) == unsafe.StringData(b) || a == b)
 }
 
 // begin makes a track whose writer writes its first line at a moment, or wrote before.
@@ -137,11 +161,14 @@ func (t *track) add(e *raftdiag.Event) {
 	if changeKinds>>e.Kind&1 == 0 || e.Symptom != nil && (e.Symptom.Sign == raftdiag.OtherLine || e.Symptom.Sign == raftdiag.NoiseLine) {
 		return
 	}
+	if e.Kind == raftdiag.State && t.took == (roleIn{e.Role, e.Term, true}) {
+		return // as nearly always
+	}
 	m, ok := changeIn(e)
 	if !ok {
 		return
 	}
-	if n := len(t.marks); n > 0 && m.what == took && t.marks[n-1].what == took && t.marks[n-1].role == m.role && t.marks[n-1].term == m.term {
+	if m.what == took && t.took == (roleIn{m.role, m.term, true}) {
 		return // a sample that shows no change
 	}
 	if len(t.marks) >= mostMarks {
@@ -151,18 +178,18 @@ func (t *track) add(e *raftdiag.Event) {
 	if m.what == began {
 		m.down = t.voice.restart()
 	}
-	t.marks = append(t.marks, m)
+	t.marks, t.took = append(t.marks, m), roleIn{m.role, m.term, m.what == took}
 }
 
 // hear notes that a line was written at t.
 func (v *voice) hear(t raftdiag.Stamp) {
-	v.first = min(v.first, t)
 	if t <= v.last {
+		v.first = min(v.first, t)
 		return
 	}
 	gap := silence{v.last, t}
 	v.last = t
-	v.recent[v.lines%bannerLines] = gap
+	v.recent[uint(v.lines)%bannerLines] = gap
 	v.lines++
 	if len(v.silences) < mostSilences {
 		v.silences = append(v.silences, gap)

@@ -26,7 +26,7 @@ func JSON(w io.Writer, r *raftdiag.Report) error {
 			head.HealthyGroups = append(head.HealthyGroups, raftdiag.HealthyGroup{Group: g.Group, Summary: g.Summary})
 		}
 	}
-	whole, err := compact(&head)
+	whole, err := compact(new(bytes.Buffer), &head)
 	if err != nil {
 		return err
 	}
@@ -35,11 +35,12 @@ func JSON(w io.Writer, r *raftdiag.Report) error {
 	p.put(before)
 	p.put([]byte(`"groups":`))
 	next := byte('[')
+	var room bytes.Buffer
 	for i := range r.Groups {
 		if short(i) {
 			continue
 		}
-		g, err := compact(&r.Groups[i])
+		g, err := compact(&room, &r.Groups[i])
 		if err != nil {
 			return err
 		}
@@ -58,9 +59,10 @@ func JSON(w io.Writer, r *raftdiag.Report) error {
 }
 
 // compact is a value as JSON without white space, and without nulls for lists.
-func compact[T any](v *T) ([]byte, error) {
-	var b bytes.Buffer
-	enc := json.NewEncoder(&b)
+// It holds until b is used again.
+func compact[T any](b *bytes.Buffer, v *T) ([]byte, error) {
+	b.Reset()
+	enc := json.NewEncoder(b)
 	enc.SetEscapeHTML(false)
 	if err := enc.Encode(filled(reflect.ValueOf(v)).Interface()); err != nil {
 		return nil, fmt.Errorf("encode the report: %w", err)
@@ -81,8 +83,16 @@ func (p *indenter) put(b []byte) {
 	for i := 0; i < len(b); {
 		switch c := b[i]; c {
 		case '"':
-			end := stringEnd(b, i)
-			out = harmless(out, b[i:end])
+			end := i + 1
+			for ordinary[b[end]] {
+				end++
+			}
+			if end++; b[end-1] == '"' {
+				out = append(out, b[i:end]...)
+			} else {
+				end = stringEnd(b, i)
+				out = harmless(out, b[i:end])
+			}
 			i = end
 			continue
 		case '{', '[':
@@ -111,12 +121,22 @@ func (p *indenter) put(b []byte) {
 }
 
 func newline(out []byte, depth int) []byte {
-	out = append(out, '\n')
-	for range depth {
-		out = append(out, "  "...)
+	const indent = "\n                                "
+	n := min(2*depth, len(indent)-1)
+	out = append(out, indent[:1+n]...)
+	for ; n < 2*depth; n++ {
+		out = append(out, ' ')
 	}
 	return out
 }
+
+// ordinary are the bytes of a JSON string that neither end it nor need a second look.
+var ordinary = func() (is [256]bool) {
+	for c := range 0x7F {
+		is[c] = c != '"' && c != '\\' && c != '#'
+	}
+	return is
+}()
 
 // stringEnd is the place behind the JSON string at i.
 func stringEnd(b []byte, i int) int {

@@ -39,7 +39,7 @@ type strip struct {
 
 // is reports whether the event belongs to the lane.
 func (s *strip) is(e *raftdiag.Event) bool {
-	return s.node == e.Node && s.group == e.Group && int(s.writes) == len(e.Writer) && (e.Writer == "" || s.key.writer == e.Writer)
+	return s.node == e.Node && len(s.group) == len(e.Group) && (place(s.group) == place(e.Group) || s.group == e.Group) && int(s.writes) == len(e.Writer) && (e.Writer == "" || s.key.writer == e.Writer)
 }
 
 // highest is the highest line.
@@ -95,7 +95,7 @@ func (s *shapes) id(x shape) (uint16, bool) {
 		id = uint16(len(s.list))
 		s.ids[x] = id
 		s.list = append(s.list, x)
-		if n := len(s.cache); n == 0 || len(s.list) > n/4 && n < lastNumbered {
+		if n := len(s.cache); n == 0 || len(s.list) > n/16 && n < lastNumbered {
 			s.cache = make([]numbered, max(4*n, firstNumbered))
 			s.shift = uint8(64 - bits.TrailingZeros(uint(len(s.cache))))
 		}

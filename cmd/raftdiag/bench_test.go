@@ -14,7 +14,7 @@ import (
 // BenchmarkAnalyze is the whole way from logs to report. Its profile is what
 // the command is built with, see make profile.
 func BenchmarkAnalyze(b *testing.B) {
-	for _, form := range []loggen.Form{loggen.Events, loggen.ReadyLoop, loggen.EtcdInfo, loggen.EtcdDebug, loggen.Consul, loggen.NATS} {
+	for _, form := range []loggen.Form{loggen.Events, loggen.ReadyLoop, loggen.UnknownPrefix, loggen.EtcdInfo, loggen.EtcdDebug, loggen.Consul, loggen.NATS} {
 		b.Run(strings.ReplaceAll(form.String(), " ", "-"), func(b *testing.B) {
 			dir := b.TempDir()
 			args := []string{"analyze", "--quiet", "-o", "json=" + filepath.Join(dir, "report.json")}
