@@ -13,6 +13,9 @@ import (
 // before it begins.
 const mostMessages = 200
 
+// rowsAround is in how many events on each side of the beginning they are looked for.
+const rowsAround = 1 << 13
+
 // Messages sets the messages around the beginning of the incident that the report is
 // headed by, where the logs show messages and times.
 func (l *Logs) Messages(r *raftdiag.Report) {
@@ -24,13 +27,15 @@ func (l *Logs) Messages(r *raftdiag.Report) {
 	if !ok {
 		return
 	}
-	lives := l.Timelines.Build(g.Group)
-	if len(lives) == 0 {
-		return
-	}
-	for p := range window(lives[len(lives)-1].Passages(timeline.Filter{}), begins) {
-		g.Messages = append(g.Messages, row(&p))
-	}
+	l.Timelines.Visit(g.Group, func(lives []*timeline.Timeline) {
+		if len(lives) == 0 {
+			return
+		}
+		t := lives[len(lives)-1]
+		for p := range window(t.Passages(t.Around(begins, rowsAround)), begins) {
+			g.Messages = append(g.Messages, row(&p))
+		}
+	})
 }
 
 // beginning is when the worst incident of a group begins.

@@ -108,7 +108,7 @@ func dump(t interface{ Fatal(...any) }, tls *Timelines) string {
 			for _, l := range tl.Lanes {
 				showLane(&b, l)
 			}
-			for _, m := range tl.script().letters {
+			for _, m := range tl.script(Filter{}).letters {
 				showLetter(&b, tl, &m)
 			}
 			raw, err := json.Marshal(tl.Ledgers())
@@ -217,7 +217,7 @@ func TestPartition(t *testing.T) {
 				for _, l := range tl.Lanes {
 					showLane(&b, l)
 				}
-				for _, m := range tl.script().letters {
+				for _, m := range tl.script(Filter{}).letters {
 					showLetter(&b, tl, &m)
 				}
 			}
@@ -281,7 +281,7 @@ func TestPairsAreTrue(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawWire(t, 60)
 		for _, tl := range load(w.events).Build("") {
-			for _, m := range tl.script().letters {
+			for _, m := range tl.script(Filter{}).letters {
 				if m.sent < 0 || m.received < 0 || m.verdict.ambiguous || m.channel.Type == raftdiag.MsgHeartbeat {
 					continue
 				}
@@ -309,7 +309,7 @@ func TestCutting(t *testing.T) {
 			return e.Node == node && (e.Pos.Line <= head || e.Pos.Line > tail)
 		})
 		for _, tl := range load(events).Build("") {
-			for _, m := range tl.script().letters {
+			for _, m := range tl.script(Filter{}).letters {
 				if m.verdict.fate != lost || m.verdict.ambiguous {
 					continue
 				}
@@ -335,7 +335,7 @@ func TestScriptOrder(t *testing.T) {
 			}
 		}
 		for _, tl := range load(events).Build("") {
-			s := tl.script()
+			s := tl.script(Filter{})
 			if s.cycles != 0 {
 				t.Fatalf("%d contradictions in a history that happened", s.cycles)
 			}

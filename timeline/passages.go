@@ -13,12 +13,32 @@ import (
 func (t *Timeline) Passages(f Filter) iter.Seq[raftdiag.Passage] {
 	return func(yield func(raftdiag.Passage) bool) {
 		clocks, ticks := t.measures()
-		for _, m := range t.script().choose(f) {
+		for _, m := range t.script(f).choose(f) {
 			if !yield(m.passage(t.Lanes, clocks, ticks)) {
 				return
 			}
 		}
 	}
+}
+
+// Around returns a filter for a time around at in which some lane has that many rows on each
+// side. A side on which no lane has so many stays open.
+func (t *Timeline) Around(at raftdiag.Stamp, rows int) (f Filter) {
+	for _, l := range t.Lanes {
+		i := l.lo
+		for i < l.hi && raftdiag.Stamp(l.rec(i).time) < at {
+			i++
+		}
+		if i-rows > l.lo {
+			f.Since = max(f.Since, l.StampNear(i-rows))
+		}
+		if i+rows < l.hi {
+			if x := l.StampNear(i + rows); x > at && (f.Until == raftdiag.NoStamp || x < f.Until) {
+				f.Until = x
+			}
+		}
+	}
+	return f
 }
 
 // measures returns the clocks between nodes and how fine each lane's stamps are.

@@ -166,7 +166,7 @@ func show(t *testing.T, b *strings.Builder, tl *Timeline, d *datadriven.TestData
 			showLane(b, l)
 		}
 	case "fates":
-		for _, m := range tl.script().letters {
+		for _, m := range tl.script(Filter{}).letters {
 			showLetter(b, tl, &m)
 		}
 	case "pairs":

@@ -38,7 +38,7 @@ func (t *Timeline) Transcript(f Filter) raftdiag.Transcript {
 	for _, c := range t.Clocks() {
 		out.Clocks = append(out.Clocks, c.row())
 	}
-	s := t.script()
+	s := t.script(Filter{})
 	if s.cycles > 0 {
 		note("the logs contradict one another about what came first, %d times: is a log labelled with the wrong node, or sorted by time?", s.cycles)
 	}
@@ -80,9 +80,14 @@ type script struct {
 	cycles  int // how often no order was possible
 }
 
-// script collects the letters and puts them in order.
-func (t *Timeline) script() *script {
+// script collects the letters of the time that f chooses, and puts them in order.
+func (t *Timeline) script(f Filter) *script {
 	s := &script{}
+	add := func(m letter) {
+		if m.during(f.Since, f.Until) {
+			s.letters = append(s.letters, m)
+		}
+	}
 	for _, w := range t.ways() {
 		r := t.road(w.from, w.to)
 		for _, p := range r.pairings {
@@ -92,14 +97,14 @@ func (t *Timeline) script() *script {
 				if j >= 0 {
 					l.received = p.Receives[j]
 				}
-				s.letters = append(s.letters, l)
+				add(l)
 			}
 			for j, k := range p.SendOf {
 				switch {
 				case k < 0:
-					s.letters = append(s.letters, letter{p.From, p.To, -1, p.Receives[j], receives[j], p.Channel})
+					add(letter{p.From, p.To, -1, p.Receives[j], receives[j], p.Channel})
 				case p.Twice[j]:
-					s.letters = append(s.letters, letter{p.From, p.To, p.Sends[k], p.Receives[j], receives[j], p.Channel})
+					add(letter{p.From, p.To, p.Sends[k], p.Receives[j], receives[j], p.Channel})
 				}
 			}
 		}
@@ -114,7 +119,7 @@ func (t *Timeline) script() *script {
 				}
 				v := verdict{fate: unseenSend, reason: strayed, by: int32(n)}
 				for _, i := range l.receives.of(c) {
-					s.letters = append(s.letters, letter{nil, l, -1, i, v, c})
+					add(letter{nil, l, -1, i, v, c})
 				}
 			}
 		}
@@ -226,7 +231,7 @@ func (s *script) choose(f Filter) []letter {
 	if f.Index > 0 {
 		carry = map[Channel]map[uint64]bool{}
 	}
-	var out []letter
+	out := s.letters[:0]
 	for _, m := range s.letters {
 		if f.From != 0 && m.channel.From != f.From || f.To != 0 && m.channel.To != f.To || !m.during(f.Since, f.Until) {
 			continue
