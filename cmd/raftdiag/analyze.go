@@ -180,7 +180,7 @@ func failCode(v, least raftdiag.RunVerdict) int {
 }
 
 func runAnalyze(ctx context.Context, q question, w window, outs []output, proof string, least raftdiag.RunVerdict, stdout, stderr io.Writer, quiet bool, color string) error {
-	m := newMeter(stderr, quiet).announcing(analysisCost)
+	m := newMeter(stderr, quiet).announce(q.inputs, analysisCost)
 	q.progress = m.progress()
 	var few *evidence.Slice
 	var drawn *picture.Model

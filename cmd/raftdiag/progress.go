@@ -6,6 +6,9 @@ import (
 	"os"
 	"sync"
 	"time"
+
+	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/parser"
 )
 
 // A meter says what very large inputs will cost, and shows on a terminal how far the
@@ -13,8 +16,7 @@ import (
 type meter struct {
 	mu    sync.Mutex
 	w     io.Writer
-	draws bool                     // w is a terminal
-	cost  func(total int64) string // what to say before inputs of hugeInput are read; may be nil
+	draws bool // w is a terminal
 	start time.Time
 	last  time.Time
 	shown bool
@@ -24,6 +26,7 @@ type meter struct {
 const (
 	largeInput = 64 << 20
 	hugeInput  = 1 << 30
+	mostPacked = 32 // logs hardly compress better
 	meterEvery = 200 * time.Millisecond
 )
 
@@ -35,10 +38,23 @@ func newMeter(w io.Writer, quiet bool) *meter {
 	return &meter{w: w, draws: isTerminal(w), start: time.Now()}
 }
 
-// announcing makes m say the cost of very large inputs.
-func (m *meter) announcing(cost func(total int64) string) *meter {
-	if m != nil {
-		m.cost = cost
+// announce says what the inputs will cost, if they hold hugeInput of text. It returns m.
+func (m *meter) announce(inputs []string, cost func(text int64) string) *meter {
+	if m == nil {
+		return nil
+	}
+	var paths []string
+	size := int64(0)
+	for _, f := range parser.Find(inputs) {
+		if f.Info != nil && !f.Pipe {
+			paths, size = append(paths, f.Name), size+f.Info.Size()
+		}
+	}
+	if size < hugeInput/mostPacked {
+		return m
+	}
+	if text := intake.TextSize(paths); text >= hugeInput {
+		fmt.Fprintf(m.w, "raftdiag: %s\n", cost(text))
 	}
 	return m
 }
@@ -49,7 +65,7 @@ const eventShare = 6
 
 // analysisCost says what the analysis of so many bytes takes.
 func analysisCost(total int64) string {
-	return fmt.Sprintf("%s of logs take about 1 GB of memory and up to %s in %s (TMPDIR), many times that space if they are compressed; more memory if one group has millions of messages or thousands have findings",
+	return fmt.Sprintf("%s of log text take about 1 GB of memory and up to %s in %s (TMPDIR); more memory if one group has millions of messages or thousands have findings",
 		gigabytes(total), gigabytes(total/eventShare), os.TempDir())
 }
 
@@ -66,10 +82,6 @@ func (m *meter) progress() func(done, total int64) {
 func (m *meter) update(done, total int64) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.cost != nil && total >= hugeInput {
-		fmt.Fprintf(m.w, "raftdiag: %s\n", m.cost(total))
-		m.cost = nil
-	}
 	now := time.Now()
 	if !m.draws || m.ended || max(done, total) < largeInput || now.Sub(m.last) < meterEvery && done != total {
 		return

@@ -57,8 +57,8 @@ docs/SCALE.md shows the steps on several machines, and what they cost.`,
 				return err
 			}
 			o.Stdin = cmd.InOrStdin()
-			m := newMeter(cmd.ErrOrStderr(), quiet).announcing(func(total int64) string {
-				return fmt.Sprintf("%s of logs take up to %s in %s; more if they are compressed, or with --keep-lines", gigabytes(total), gigabytes(total/eventShare), out)
+			m := newMeter(cmd.ErrOrStderr(), quiet).announce(inputs, func(total int64) string {
+				return fmt.Sprintf("%s of log text take up to %s in %s; more with --keep-lines", gigabytes(total), gigabytes(total/eventShare), out)
 			})
 			o.Progress = m.progress()
 			err = steps.Scan(cmd.Context(), inputs, steps.Dir(out), o)

@@ -207,12 +207,14 @@ func TestBar(t *testing.T) {
 
 // The cost of a very large input is said once, also where stderr is no terminal.
 func TestCostIsAnnounced(t *testing.T) {
-	for total, want := range map[int64]int{100 << 20: 0, 60 << 30: 1} {
+	for total, want := range map[int64]int{100 << 20: 0, 3 << 29: 1} {
 		var b strings.Builder
-		tell := newMeter(&b, false).announcing(analysisCost).progress()
-		tell(1<<20, total)
-		tell(total, total)
-		if strings.Count(b.String(), "up to 10.0 GB in "+os.TempDir()) != want || strings.Count(b.String(), "\n") != want {
+		path := filepath.Join(t.TempDir(), "sparse.log")
+		if err := errors.Join(os.WriteFile(path, nil, 0o600), os.Truncate(path, total)); err != nil {
+			t.Skipf("no sparse file: %v", err)
+		}
+		newMeter(&b, false).announce([]string{path}, analysisCost)
+		if strings.Count(b.String(), "up to 0.2 GB in "+os.TempDir()) != want || strings.Count(b.String(), "\n") != want {
 			t.Errorf("%d bytes: %q", total, b.String())
 		}
 	}
