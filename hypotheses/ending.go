@@ -40,6 +40,10 @@ func (r *rows) ending(name string) *outcome {
 	if o := r.restless(name); o != nil {
 		return o
 	}
+	if l := r.history.groups[name]; l != nil && l.yielded != nil && min(r.end, r.over)-l.yielded.at <= r.times(missed) {
+		// It may have given way to another candidate. Only a quiet time after it shows heartbeats.
+		return &outcome{open: true, unsure: true, first: l.yielded, words: fmt.Sprintf("%s stops campaigning where the logs end, and no line names a leader", l.yielded.by)}
+	}
 	if f := r.newerTerm(name); f != nil {
 		o := &outcome{open: true, unsure: true, first: f, words: fmt.Sprintf("%s learns of term %d where the logs end, and no line names a leader of it", f.by, f.Term)}
 		if f.of != nil && (f.Type == raftdiag.MsgAppResp || f.Type == raftdiag.MsgHeartbeatResp) {

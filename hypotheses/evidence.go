@@ -152,8 +152,9 @@ type evidence struct {
 	said    [][]*fact // by the number of the member that says it
 	about   [][]*fact // by the number of the member of which another says it
 	end     raftdiag.Stamp
-	timed   bool // some line has a stamp
-	aligned bool // stamps, or one file, give the order between the lines of different members
+	counted raftdiag.Stamp // up to here, times are numbers of lines in a log without stamps
+	timed   bool           // some line has a stamp
+	aligned bool           // stamps, or one file, give the order between the lines of different members
 
 	tick     raftdiag.Stamp // what the stamps can tell apart
 	timeout  raftdiag.Stamp // the election timeout
@@ -203,6 +204,7 @@ func gather(speakers []*timeline.Speaker, o Options) *evidence {
 				f.at, f.until = now, now
 			default: // without stamps, lines pass like seconds
 				f.at, f.until = raftdiag.Stamp(s.Pos.Line)*raftdiag.Stamp(time.Second), raftdiag.Stamp(s.LastPos.Line)*raftdiag.Stamp(time.Second)
+				e.counted = max(e.counted, f.until)
 			}
 			if f.by == nil || f.sign == raftdiag.NoSign || f.sign == raftdiag.NoiseLine {
 				continue
@@ -514,7 +516,7 @@ func (e *evidence) quote(f *fact, says string) raftdiag.Quote {
 
 // stampOf is a moment as a report prints it, nil where the logs have no stamps.
 func (e *evidence) stampOf(at raftdiag.Stamp) *string {
-	if !e.timed || at >= forever {
+	if !e.timed || at >= forever || e.counted > 0 && at <= e.counted {
 		return nil
 	}
 	return stamp(at)

@@ -75,8 +75,10 @@ type leadership struct {
 	asked   raftdiag.Stamp             // when a transfer was asked for
 	terms   map[raftdiag.Term]*member
 	changes []*change
-	known   bool // some line tells of a leader
-	mixed   bool // two leaders in one term: several groups whose lines do not name them
+	known   bool  // some line tells of a leader
+	named   *fact // the newest line that does so outright
+	yielded *fact // a candidate became a follower after that, and did not say whose
+	mixed   bool  // two leaders in one term: several groups whose lines do not name them
 	voters  []*member
 	size    int     // how many voters the newest configuration has, or who is seen as a member
 	printed bool    // some line lists the voters
@@ -437,7 +439,8 @@ func (h *history) leaders() {
 			for _, x := range h.groups {
 				x.found(m, f)
 			}
-			young[m] = true // a new run knows nothing yet
+			// A new run knows nothing yet. ovsdb-server prints its start after its first election.
+			young[m] = l.named == nil || l.named.by != m || l.named.view != leads || l.named.at != f.at
 		} else if v == leads || v == knows || v == without {
 			delete(young, m)
 		}
@@ -450,6 +453,9 @@ func (h *history) leaders() {
 				v, l.leader = without, m
 			case lost != nil && lost.first.sign != raftdiag.QuorumLost:
 				v = knows
+				if !l.namedSince(lost.from - h.times(around)) {
+					l.yielded = f
+				}
 			default:
 				v = noView
 			}
@@ -464,6 +470,9 @@ func (h *history) leaders() {
 		switch v {
 		case leads, knows:
 			l.known = true
+			if f.view != yields {
+				l.named, l.yielded = f, nil
+			}
 			l.found(m, f)
 			x := f.of
 			if v == leads {
@@ -525,6 +534,9 @@ func (h *history) lose(l *leadership, f *fact) {
 		l.outages = append(l.outages, l.out)
 	}
 }
+
+// namedSince reports whether a line has told of a leader outright since a moment.
+func (l *leadership) namedSince(at raftdiag.Stamp) bool { return l.named != nil && l.named.until >= at }
 
 // found ends the time in which a member knows no leader.
 func (l *leadership) found(m *member, f *fact) {

@@ -54,6 +54,11 @@ var aroundRaft = foreign{
 		// Dgraph.
 		{text: "Raft.Ready took too long to process: {slow}. Most likely due to slow disk: {disk}. Num entries: {count:int}", sign: raftdiag.LoopSlow, fix: dgraphReady},
 		{text: "Raft.Ready took too long to process: {slow} Num entries: {count:int}", sign: raftdiag.LoopSlow, fix: dgraphReady},
+		{text: "Raft.Ready took too long to process: Timer Total: {slow:name}. Breakdown: [{{{step:name} {longest:name}}", sign: raftdiag.LoopSlow, fix: dgraphSteps},
+		{text: "[{self:word}] Read index context timed out", sign: raftdiag.RequestFailed, trouble: raftdiag.TimedOut, what: "read"},
+		{text: "Error while trying to call ReadIndex: {err}", sign: raftdiag.RequestFailed, what: "read"},
+		{text: "[{self:word}] While trying to do lin read index: {err}", sign: raftdiag.RequestFailed, what: "read"},
+		{text: "Error while sending message to node with addr: {peer:word}, err: {err}", sign: raftdiag.LinkDown, way: raftdiag.Outbound},
 		{text: "No healthy Zero leader found", sign: raftdiag.NoLeaderKnown, what: "Zero"},
 		{text: "Unable to connect to a healthy Zero leader", sign: raftdiag.NoLeaderKnown, what: "Zero"},
 		{text: "While retrieving Zero leader info. Error: {err}", sign: raftdiag.LinkDown, way: raftdiag.Outbound, what: "Zero"},
@@ -87,6 +92,10 @@ var aroundRaft = foreign{
 		{text: "{}sleeping for {} seconds before retrying", sign: raftdiag.NoiseLine, logger: "raft_group0"},
 	},
 	samples: []sample{
+		{`W0211 08:14:02.551209      14 raft.go:733] Raft.Ready took too long to process: Timer Total: 2.5s. Breakdown: [{disk 2.4s} {proposals 80ms}]. Num entries: 1. MustSync: true`,
+			"symptom Duration:2.4s Symptom:disk_slow"},
+		{`W0211 08:14:02.551209      14 raft.go:733] Raft.Ready took too long to process: Timer Total: 2.5s. Breakdown: [{advance 2.4s} {disk 1ms}] Num entries: 1. MustSync: true`,
+			"symptom Duration:2.5s Symptom:loop_slow"},
 		{`t=2025-02-11T08:14:02+0000 lvl=warn msg="Dqlite: attempt 4: server 10.7.0.5:8443: no known leader"`,
 			"symptom Count:4 Symptom:no_leader Peer:10.7.0.5:8443"},
 		{`W0211 08:14:02.551209      14 raft.go:697] Raft.Ready took too long to process: 1.31s. Most likely due to slow disk: 1.29s. Num entries: 1. MustSync: true`,
@@ -125,6 +134,15 @@ func dgraphReady(l *line) bool {
 	}
 	slow, _, _ := bytes.Cut(l.get("slow"), []byte(". "))
 	return l.fill("dur", bytes.TrimRight(slow, ". "))
+}
+
+// dgraphSteps reads the steps of a Ready, of which the longest stands first.
+func dgraphSteps(l *line) bool {
+	if step := string(l.get("step")); step == "disk" || step == "sync" {
+		l.ev.Symptom.Sign = raftdiag.DiskSlow
+		return l.fill("dur", l.get("longest"))
+	}
+	return l.fill("dur", l.get("slow"))
 }
 
 // qdrantPeer finds the address that could not be reached in gRPC's words for it:

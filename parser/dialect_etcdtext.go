@@ -144,6 +144,7 @@ var etcdTextWords = foreign{
 		{text: "member {self:hex} has already been bootstrapped", sign: raftdiag.Died, what: "bootstrapped before", fix: wholeText},
 		{text: "error validating peerURLs {err}", sign: raftdiag.Died, what: "initial cluster", fix: wholeText},
 		{text: "failed to raft save state and entries {err}", sign: raftdiag.Died, what: "wal"},
+		{text: "save state and entries error: {err}", sign: raftdiag.Died, what: "wal"},
 		{text: "raft save state and entries error: {err}", sign: raftdiag.Died, what: "wal"},
 		{text: "failed to save state and entries error: {err}", sign: raftdiag.Died, what: "wal"},
 		{text: "raft save snapshot error: {err}", sign: raftdiag.Died, what: "wal"},

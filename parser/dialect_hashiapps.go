@@ -50,6 +50,7 @@ var hashiapps = foreign{
 		{text: "Found expected number of peers, attempting bootstrap", sign: raftdiag.Membership, keys: map[string]string{"peers": "text"}, fix: hashiExpected},
 		{text: "Existing Raft peers reported by", sign: raftdiag.NoiseLine},
 		{text: "Raft data found, disabling bootstrap mode", sign: raftdiag.NoiseLine},
+		{text: "AuthorizeServerConn failed certificate validation", sign: raftdiag.PeerRefused, trouble: raftdiag.TLSHost},
 		{text: "Two nodes are in bootstrap mode", sign: raftdiag.MembershipRefused, what: "bootstrap"},
 		{text: "Member has a conflicting expect value", sign: raftdiag.MembershipRefused, what: "bootstrap"},
 		{text: "Failed to confirm peer status for ", sign: raftdiag.LinkDown, way: raftdiag.Outbound, what: "rpc", fix: rpcFailed},

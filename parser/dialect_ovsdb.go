@@ -65,6 +65,7 @@ var ovsdbLines = foreign{
 		{text: "added to configuration without reply", sign: raftdiag.NoiseLine},
 		{text: "starting to add server {peer:hex} ({} at {addr:word}) to cluster", sign: raftdiag.NamesPeer},
 		{text: "adding {peer:hex} ({} at {addr:word}) to cluster {} succeeded", sign: raftdiag.MemberAdded},
+		{text: "adding {:hex} ({} at {:word}) to cluster {} failed (lost leadership)", sign: raftdiag.RoleTaken, role: raftdiag.Follower},
 		{text: "adding {peer:hex} ({} at {addr:word}) to cluster {} failed ({text})", sign: raftdiag.MembershipRefused, fix: ovsNotLeader},
 		{text: "request {} to remove {peer:word} (ourselves) from cluster {} succeeded", sign: raftdiag.MemberRemoved},
 		{text: "request {} to remove {peer:word} from cluster {} succeeded", sign: raftdiag.MemberRemoved},

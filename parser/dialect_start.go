@@ -7,12 +7,15 @@ import "github.com/raftdiag/raftdiag"
 var failedStarts = foreign{
 	dialect: otherRaft,
 	name:    "starts that fail",
-	doc:     "the last line of Vault, dqlite, SwarmKit, RabbitMQ and ovsdb-server when the Raft log cannot be opened.",
+	doc:     "the last line of Vault, dqlite, SwarmKit, RabbitMQ, Nacos, old TiKV and ovsdb-server when the Raft log cannot be used.",
 	rules: []rule{
 		{text: "{}initializing storage of type raft: {err}", sign: raftdiag.Died, what: "storage"},
 		{text: "{}raft_start(): {err}", sign: raftdiag.Died, what: "storage"},
 		{text: "{}can't initialize raft node: {err}", sign: raftdiag.Died, what: "storage"},
 		{text: "{}wal_checksum_validation_failure", sign: raftdiag.Died, trouble: raftdiag.Corrupted, what: "wal"},
+		{text: "{}ra_log_segment_crc_check_failure", sign: raftdiag.StorageBroken, trouble: raftdiag.Corrupted, what: "log"},
+		{text: "org.rocksdb.RocksDBException: While {}/raft/{}: {err}", sign: raftdiag.StorageBroken, what: "log"},
+		{text: "{}panicked '{}to_commit {commit:int} is out of range [last_index {last:int}]", sign: raftdiag.Died},
 		{text: "{}ovsdb error: {err}", sign: raftdiag.Died, what: "database", fix: ifCorrupt},
 		{text: "{}syntax error: {}.db: {err}", sign: raftdiag.Died, what: "database", fix: ifCorrupt},
 	},

@@ -2,6 +2,7 @@ package parser
 
 import (
 	"bytes"
+	"math"
 	"slices"
 	"sync"
 
@@ -116,6 +117,9 @@ func newLexicon(all []*foreign) *lexicon {
 // known, if its system is known by its logger.
 const mostlyText = 16
 
+// sentenceText is the same for a message that was copied without the head of its line.
+const sentenceText = 40
+
 // mostForeign is how much of a message is searched for a rule's text.
 const mostForeign = 4096
 
@@ -123,11 +127,15 @@ const mostForeign = 4096
 func (x *lexicon) read(p *reader, rec *record, e *raftdiag.Event) *rule {
 	some := x.of[rec.head()]()
 	p.found = some.of(rec.msg[:min(len(rec.msg), mostForeign)], p.found)
-	if r := x.fitting(p, rec, e, false); r != nil {
+	if r := x.fitting(p, rec, e, math.MaxInt); r != nil {
 		return r
 	}
-	if rec.free {
-		if r := x.fitting(p, rec, e, true); r != nil {
+	if headless := rec.env == bare || rec.env == textLog; rec.free || headless && len(rec.logger) == 0 {
+		least := sentenceText
+		if rec.free {
+			least = mostlyText
+		}
+		if r := x.fitting(p, rec, e, least); r != nil {
 			return r
 		}
 	}
@@ -139,12 +147,12 @@ func (x *lexicon) read(p *reader, rec *record, e *raftdiag.Event) *rule {
 	return x.fitTruncated(p, rec, e)
 }
 
-// fitting finds the first of the rules whose anchors were found that fits. With
-// anybody, a system that is known by its logger need not show it.
-func (x *lexicon) fitting(p *reader, rec *record, e *raftdiag.Event, anybody bool) *rule {
+// fitting finds the first of the rules whose anchors were found that fits. For a rule with
+// at least that much text, a system that is known by its logger need not show it.
+func (x *lexicon) fitting(p *reader, rec *record, e *raftdiag.Event, least int) *rule {
 	for _, n := range p.found {
 		r := x.rules[n]
-		if r.of.speaks != nil && !r.of.speaks(rec) && !(anybody && r.t.weight >= mostlyText) {
+		if r.of.speaks != nil && !r.of.speaks(rec) && r.t.weight < least {
 			continue
 		}
 		if !r.holds(rec) {

@@ -36,7 +36,8 @@ import (
 //	cut no-leader                a part of the logs may confirm this besides: it is
 //	                             a consequence that the whole files under its point
 //	says TEXT                    the report contains TEXT somewhere, in any case
-//	stderr TEXT                  so does stderr
+//	lacks TEXT                   the report does not contain TEXT
+//	stderr TEXT                  stderr contains TEXT
 //
 //	in __meta-0                  what follows is about this group; at first, the only one
 //	group verdict degraded
@@ -511,6 +512,11 @@ func check(c caseFile, d diagnosis) (problems []string) {
 			sort.Strings(want)
 			if !slices.Equal(got, want) {
 				bad(line, "got %v", got)
+			}
+			continue
+		case "lacks":
+			if contains(d.raw, rest(1)) {
+				bad(line, "it is there")
 			}
 			continue
 		case "says":
