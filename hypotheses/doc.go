@@ -11,21 +11,14 @@
 // sums the group up. There is one file for each hypothesis; the list stands in
 // list.go, and the names of causes with their documentation in catalogue.go.
 //
-// Most systems' logs print no messages. They are judged by what they give away
-// (timeline.Speakers): the events' symptoms.
-//
-//	symptomnodes.go   who is who: ids, names and addresses that mean one node, its
-//	                  logs, and the lives of its process
-//	symptombooks.go   the books: who led in which term, who could reach whom and by
-//	                  whose word, when nobody led
-//	symptomcauses.go  suspicions: one cause each, with its time, its nodes, and how
-//	                  sure it is
-//	chronology.go     what the logs say, told in words, for the timeline command
-//	symptoms.go       what hurt clients, the causes around it, the failure point; where
-//	                  messages speak of the same group, they decide
-//
-// What went wrong first and explains the rest is the cause. Such a log confirms
-// nothing by what it lacks: that no append is printed says nothing about appends.
+// Most systems' logs print no messages. They are judged by the symptoms of their events
+// (timeline.Speakers), in the steps that evidence.go lists: members, one clock, history,
+// incidents, observations, causes and their weights. The failure point is a state that the
+// history shows (verdict.go). How the logs end is judged apart, since a group is healthy only
+// with a leader and no trouble after it: ending.go, lastelection.go, lasterrors.go and
+// shutdown.go. symptomreport.go makes the report's groups; where messages speak of the same
+// group, they decide. Such a log confirms nothing by what it lacks: that no append is printed
+// says nothing about appends.
 //
 // A verdict is confirmed only by what lines show, or by the absence of lines
 // that the log would have shown. Everything else is unknown, and says which

@@ -155,7 +155,7 @@ func (h *history) restarted(f *fact) bool {
 // excused reports whether this trouble comes with any start, stop or hand-over.
 func (h *history) excused(f *fact) bool {
 	if isFatal[f.sign] || isIdentity[f.trouble] {
-		return f.sign == raftdiag.StorageBroken && h.meant(f.by, f.at)
+		return f.sign == raftdiag.StorageBroken && (h.meant(f.by, f.at) || f.has(raftdiag.UnclearTrouble) && h.stopping(f))
 	}
 	if l := h.groups[f.Group]; l != nil && isGroups[f.sign] {
 		a := h.times(around)
@@ -193,7 +193,8 @@ func (h *history) booting(m *member, at raftdiag.Stamp) bool {
 }
 
 // lasts reports whether the logs end before the group was quiet again. What all
-// groups show now and then counts if it repeats itself.
+// groups show now and then counts if it repeats itself, comes with a request for votes, or is
+// a write that waited for longer than an election timeout.
 func (c *incident) lasts() bool {
 	calm := c.times(quiet)
 	if !c.measured {
@@ -202,8 +203,12 @@ func (c *incident) lasts() bool {
 	if min(c.end, c.over)-c.to > calm {
 		return false
 	}
-	passing := filter(c.troubles, func(f *fact) bool { return isPassing[f.sign] })
-	return len(passing) < len(c.troubles) || moments(passing, c.times(atOnce)) >= again
+	passing := filter(c.troubles, func(f *fact) bool {
+		return isPassing[f.sign] && !(f.sign == raftdiag.RequestSlow && raftdiag.Stamp(f.Duration) > c.times(around))
+	})
+	n := moments(passing, c.times(atOnce))
+	asked := slices.ContainsFunc(passing, signs(raftdiag.VoteIgnored)) // another node misses the leader
+	return len(passing) < len(c.troubles) || n >= again || n > 1 && asked
 }
 
 // unsaid reports whether leadership changed and no line says why.

@@ -54,7 +54,7 @@ func seeDeathAtStart(c *incident, m *member) []*fact {
 }
 
 func seeStop(c *incident, m *member) []*fact {
-	if m == nil || c.stopped[m.no] == nil {
+	if m == nil || c.stopped[m.no] == nil || c.startsAgain(m, c.stopped[m.no].at) {
 		return nil
 	}
 	if f := c.stopped[m.no]; c.from-c.times(quiet) < f.at && f.at < min(c.over, c.to+c.times(around)) {

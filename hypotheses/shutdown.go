@@ -17,9 +17,24 @@ func (h *history) shutdown(stops []raftdiag.Stamp) raftdiag.Stamp {
 		if slices.ContainsFunc(between(h.facts, at+h.times(quiet), begin), func(f *fact) bool { return h.aligned && f.by.firstWord() <= at && h.beforeStop(f) }) {
 			break
 		}
+		if slices.ContainsFunc(h.members, func(m *member) bool { return h.aligned && h.startsAgain(m, at) }) {
+			break
+		}
 		begin = at
 	}
 	return begin
+}
+
+// startsAgain reports whether a member that ran before a moment begins a run after it.
+func (h *history) startsAgain(m *member, at raftdiag.Stamp) bool {
+	runs := h.runs[m.no]
+	return len(runs) > 0 && m.firstWord() <= at && runs[len(runs)-1].at > at
+}
+
+// stopping reports whether a line comes while its process stops in order.
+func (h *history) stopping(f *fact) bool {
+	stop := h.stopped[f.by.no]
+	return stop != nil && stop.no < f.no && f.at-stop.at <= h.times(around)
 }
 
 // beforeStop reports whether a line is too early to come from the last stop of its process.

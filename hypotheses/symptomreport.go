@@ -444,7 +444,7 @@ func (r *rows) nodeState(m *member) raftdiag.NodeState {
 		s.Summary = "its log is not among the inputs"
 	case died != nil:
 		s.Summary = "its process died"
-	case r.stopped[m.no] != nil:
+	case r.stopped[m.no] != nil && !r.startsAgain(m, r.stopped[m.no].at):
 		s.Summary = "it was stopped"
 	case r.gone(m):
 		s.Summary = "presumed dead: its log ends without a shutdown message"

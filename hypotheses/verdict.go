@@ -299,7 +299,8 @@ func (h *history) stuck(group string) (out []*span, stale bool) {
 				first = min(first, s.from)
 			}
 		}
-		if !open && len(h.knows[m.no]) > 0 {
+		knows, runs := h.knows[m.no], h.runs[m.no]
+		if !open && len(knows) > 0 && (len(runs) == 0 || knows[len(knows)-1] >= runs[len(runs)-1].at) { // a new run knows nothing
 			know = append(know, m)
 		}
 	}
