@@ -78,6 +78,7 @@ type leadership struct {
 	known   bool  // some line tells of a leader
 	named   *fact // the newest line that does so outright
 	yielded *fact // a candidate became a follower after that, and did not say whose
+	higher  *fact // the newest line with a higher term that does not come from a leader
 	mixed   bool  // two leaders in one term: several groups whose lines do not name them
 	voters  []*member
 	size    int     // how many voters the newest configuration has, or who is seen as a member
@@ -424,6 +425,9 @@ func (h *history) leaders() {
 			if s := l.lost[m]; s != nil && len(l.changes) > 0 && l.changes[len(l.changes)-1].by.no > s.first.no {
 				l.found(m, f) // the entries of a leader that was elected since replace its own
 			}
+		}
+		if l := h.groups[f.Group]; l != nil && v == noView && f.sign == raftdiag.HigherTermSeen && f.Has(raftdiag.HasTerm) {
+			l.higher = f
 		}
 		if v == noView && !f.begins && f.sign != raftdiag.TransferBegun {
 			continue

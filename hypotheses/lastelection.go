@@ -2,7 +2,6 @@ package hypotheses
 
 import (
 	"fmt"
-	"slices"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -30,20 +29,12 @@ func (r *rows) lastElection(name string) *outcome {
 // newerTerm is the line with which a node learns of a term after that of every leader that
 // is known, if no line tells of a leader since.
 func (h *history) newerTerm(group string) *fact {
-	var newer *fact
-	for _, f := range slices.Backward(between(h.facts, 0, h.over-1)) {
-		switch {
-		case f.Group != group:
-		case f.view == leads || f.view == knows:
-			if newer == nil || !f.Has(raftdiag.HasTerm) || f.Term >= newer.Term {
-				return nil
-			}
-			if f.by == newer.by {
-				return newer
-			}
-		case newer == nil && f.sign == raftdiag.HigherTermSeen && f.Has(raftdiag.HasTerm) && !h.excused(f):
-			newer = f
-		}
+	l := h.groups[group]
+	if l == nil || l.higher == nil || l.named == nil || !l.named.Has(raftdiag.HasTerm) {
+		return nil
+	}
+	if f := l.higher; f.no > l.named.no && f.Term > l.named.Term && l.terms[f.Term] == nil && !h.excused(f) {
+		return f
 	}
 	return nil
 }

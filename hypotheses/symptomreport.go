@@ -96,7 +96,7 @@ func (r *rows) groups() []raftdiag.Group {
 	for _, n := range names {
 		leaderless := r.leaderless(n)
 		unfit := len(r.trials) > 0 && r.trials[len(r.trials)-1].leaderUnfit(n)
-		key := fmt.Sprint(leaderless, !leaderless && r.restless(n) != nil, unfit, errs[n], touched[n])
+		key := fmt.Sprint(leaderless, !leaderless && cmp.Or(r.restless(n), r.lastElection(n)) != nil, unfit, errs[n], touched[n])
 		if r.o.Groups != nil {
 			key = n
 		}

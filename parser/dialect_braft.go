@@ -99,6 +99,7 @@ var braftLines = foreign{
 		{text: "node {self:word} starts to do snapshot", sign: raftdiag.NoiseLine},
 
 		// Typesense.
+		{text: "Node becomes leader, term: {term:int}", sign: raftdiag.RoleTaken, role: raftdiag.Leader},
 		{text: "Node with no leader. Resetting peers of size: {count:int}", sign: raftdiag.NoLeaderKnown, what: "peers are reset"},
 		{text: "Multi-node with no leader: refusing to reset peers", sign: raftdiag.NoLeaderKnown},
 		{text: "{count:int} lagging entries > healthy {:name} lag of ", sign: raftdiag.ApplyBehind},

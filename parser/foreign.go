@@ -87,28 +87,6 @@ type rule struct {
 	mayKey keyFilter // of keys and its dialect's
 }
 
-// A keyFilter tells fast of most keys that they are not among some.
-type keyFilter [4]uint64
-
-func keyBit(key []byte) uint8 {
-	if len(key) == 0 {
-		return 0
-	}
-	return uint8(len(key))*37 + key[0]*11 + key[len(key)-1]
-}
-
-func (k *keyFilter) add(keys map[string]string) {
-	for key := range keys {
-		b := keyBit(bytesOf(key))
-		k[b/64] |= 1 << (b % 64)
-	}
-}
-
-func (k *keyFilter) has(key []byte) bool {
-	b := keyBit(key)
-	return k[b/64]>>(b%64)&1 != 0
-}
-
 // A sample is a line that the dialect's test reads, and what it must come to,
 // as Event.String says it.
 type sample struct{ line, want string }

@@ -172,3 +172,25 @@ func (x *lexicon) fitting(p *reader, rec *record, e *raftdiag.Event, least int) 
 	}
 	return nil
 }
+
+// A keyFilter tells fast of most keys that they are not among some.
+type keyFilter [4]uint64
+
+func keyBit(key []byte) uint8 {
+	if len(key) == 0 {
+		return 0
+	}
+	return uint8(len(key))*37 + key[0]*11 + key[len(key)-1]
+}
+
+func (k *keyFilter) add(keys map[string]string) {
+	for key := range keys {
+		b := keyBit(bytesOf(key))
+		k[b/64] |= 1 << (b % 64)
+	}
+}
+
+func (k *keyFilter) has(key []byte) bool {
+	b := keyBit(key)
+	return k[b/64]>>(b%64)&1 != 0
+}

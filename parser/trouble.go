@@ -61,6 +61,7 @@ var troubleWords = slices.Concat([]troubleWord{
 	{"unknown peer", raftdiag.AddressUnknown},
 	{"connection refused", raftdiag.Refused},
 	{"actively refused", raftdiag.Refused},
+	{"error 111", raftdiag.Refused}, // the number on Linux
 	{"econnrefused", raftdiag.Refused},
 	{"connection reset", raftdiag.Reset},
 	{"broken pipe", raftdiag.Reset},
