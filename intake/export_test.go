@@ -133,3 +133,16 @@ func TestLongDocumentBelowTitle(t *testing.T) {
 		t.Errorf("found %+v, want a log of %d lines", f, n)
 	}
 }
+
+// The records of a document are read into one buffer, so the names of their hosts must be copied.
+func TestNewestFirstWithHosts(t *testing.T) {
+	var hits []string
+	for i, host := range []string{"node2", "node3", "node3", "node2", "node3", "node1", "node1"} {
+		hits = append(hits, fmt.Sprintf(`{"_source":{"message":"%s","host":{"name":"%s"},"@timestamp":"2026-03-02T08:00:%02d.000Z"}}`,
+			strings.Repeat("a line of the log ", 20-2*i), host, 50-i))
+	}
+	found := look(t, "export.json", []byte(`{"hits":{"hits":[`+strings.Join(hits, ",\n")+`]}}`))
+	if found == nil || len(found.Logs) != 1 || !found.Logs[0].Turned {
+		t.Errorf("the export is not turned round: %+v", found)
+	}
+}

@@ -115,7 +115,7 @@ func (o *order) add(writer string, t time.Time) {
 	if !ok && len(o.last) > 1<<12 {
 		return
 	}
-	o.last[writer] = t
+	o.last[strings.Clone(writer)] = t // the memory of a record is used again
 	switch {
 	case !ok, (was.Year() == noYear) != (t.Year() == noYear):
 	case t.After(was):
