@@ -175,9 +175,10 @@ func (c *cluster) boot(b *box) error {
 		pass: func(ctx context.Context) bool { return b.pause.pass(c.clock, ctx) && b.wire.pass(c.clock, ctx) },
 	})
 	for _, g := range c.groups {
-		r, err := newReplica(n, b.raft, g, c.o, &b.hooks, raftlog.New(n.sink, b.raft, g), d)
+		log := raftlog.New(n.sink, b.raft, g)
+		r, err := newReplica(n, b.raft, g, c.o, &b.hooks, log, d)
 		if err != nil {
-			n.log.StorageFailed(err)
+			log.StorageFailed(err)
 			n.net.close()
 			return errors.Join(err, d.close())
 		}
