@@ -1,0 +1,187 @@
+package parser
+
+import (
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// threadHeads are the heads of one thread that may still get rows.
+type threadHeads struct {
+	thread uint32
+	rings  [3]ring // progress, messages, entries
+}
+
+// A ring holds the newest heads of one sort.
+type ring struct {
+	heads [4]head
+	n     int // ever opened
+}
+
+// A head is a line that rows belong to.
+type head struct {
+	group   string
+	id      *ident
+	time    raftdiag.Stamp
+	touched int64 // the line of the head or of its newest row, counted over all sources
+	next    int64 // number of the next row
+	total   int64 // rows, or -1
+	first   raftdiag.Index
+	seen    [8]raftdiag.NodeID
+	nseen   int
+	node    raftdiag.NodeID // that the head names
+	over    bool            // another line of its group's loop came behind its list
+	block   *readyBlock
+}
+
+// headLife is how many lines a head waits for its next row.
+const headLife = 200
+
+// open is a new head, in place of the oldest.
+func (r *ring) open() *head {
+	p := &r.heads[r.n%len(r.heads)]
+	*p = head{}
+	r.n++
+	return p
+}
+
+// fit finds the newest head that the row fits: first one that waits for just
+// this row, then one that it may belong to although rows are missing. Where alone
+// says that one node writes, rows of progress do not go to a list that is over.
+func (r *ring) fit(it *item, at int64, alone bool) *head {
+	n := min(r.n, len(r.heads))
+	var best, loose *head
+	score := 0
+	for k := range n {
+		h := &r.heads[(r.n-1-k)%len(r.heads)]
+		if at-h.touched > headLife || h.over && alone && it.role == progressRow {
+			continue
+		}
+		exact, may := h.fits(it)
+		// A row whose own head is late or lost must not go to another group's,
+		// which may wait for just this number.
+		if may && (!exact || at-h.touched > 1 || h.late(it)) && h.denies(it) {
+			continue
+		}
+		switch {
+		case !exact:
+			if may && loose == nil {
+				loose = h
+			}
+		case best == nil:
+			best = h
+		case h.group != best.group && (h.next == 0 && h.nseen == 0 || at-h.touched <= 4):
+			// Lists of two groups are being printed at a time.
+			if score == 0 {
+				score = best.suits(it)
+			}
+			if other := h.suits(it); other > score {
+				best, score = h, other
+			}
+		}
+	}
+	if best == nil {
+		return loose
+	}
+	return best
+}
+
+// denies reports whether the head's group is in a role in which its node does
+// not send such a message, or in another term.
+func (h *head) denies(it *item) bool {
+	e, id := &it.ev, h.id
+	return it.role == messageRow && id.states && e.Has(raftdiag.HasType) && e.Type.IsNetwork() && (!mayBeSaid(id.role, e.Type) || otherTerm(id, e))
+}
+
+// late reports whether the row was printed well after the head, which other rows
+// are not.
+func (h *head) late(it *item) bool {
+	return it.ev.Time != raftdiag.NoStamp && h.time != raftdiag.NoStamp && it.ev.Time-h.time > raftdiag.Stamp(10*time.Millisecond)
+}
+
+func otherTerm(id *ident, e *raftdiag.Event) bool {
+	return e.Has(raftdiag.HasTerm) && uint64(e.Term) != id.now[0] && e.Type != raftdiag.MsgPreVote && e.Type != raftdiag.MsgPreVoteResp
+}
+
+// suits grades, above 0, how well a row goes with what its head's group is
+// known to be.
+func (h *head) suits(it *item) int {
+	const plausible = 100
+	e, id := &it.ev, h.id
+	if e.Time != raftdiag.NoStamp && h.time != raftdiag.NoStamp && e.Time < h.time {
+		return 1 // no row is older than its head
+	}
+	grade := plausible
+	if h.late(it) {
+		grade -= 60
+	}
+	switch it.role {
+	case messageRow:
+		if id.states && e.Has(raftdiag.HasType) && e.Type.IsNetwork() {
+			if !mayBeSaid(id.role, e.Type) {
+				grade -= 50
+			}
+			if otherTerm(id, e) {
+				grade -= 50
+			}
+			if e.Has(raftdiag.HasCommit) && uint64(e.Commit) == id.now[1] {
+				grade++
+			}
+		}
+		if !id.rows || !e.Has(raftdiag.HasIndex|raftdiag.HasType) || e.Reject {
+			return grade
+		}
+		covers := e.Index
+		switch e.Type {
+		case raftdiag.MsgApp:
+			covers = e.LastIndex()
+		case raftdiag.MsgAppResp, raftdiag.MsgVote, raftdiag.MsgPreVote:
+		default:
+			return grade
+		}
+		switch {
+		case covers > id.last:
+			grade -= 40
+		case covers == id.last:
+			grade += 5
+		}
+	case progressRow:
+		if id.rows && e.Has(raftdiag.HasNext) {
+			switch {
+			case e.Next > id.last+1:
+				grade -= 40
+			case e.Next == id.last+1:
+				grade += 5
+			}
+		}
+	}
+	return grade
+}
+
+func (h *head) fits(it *item) (exact, may bool) {
+	if it.role == progressRow {
+		for _, p := range h.seen[:min(h.nseen, len(h.seen))] {
+			if p == it.ev.Peer {
+				return false, false
+			}
+		}
+		return true, true
+	}
+	if h.total >= 0 && it.row >= h.total {
+		return false, false
+	}
+	if it.role == entryRow && h.first > 0 && it.ev.Has(raftdiag.HasIndex) && it.ev.Index != h.first+raftdiag.Index(it.row) {
+		return false, false
+	}
+	return it.row == h.next, it.row >= h.next
+}
+
+func (h *head) take(it *item, at int64) {
+	h.touched = at
+	if it.role == progressRow {
+		h.seen[h.nseen%len(h.seen)] = it.ev.Peer
+		h.nseen++
+		return
+	}
+	h.next = it.row + 1
+}
