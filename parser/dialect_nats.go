@@ -102,7 +102,7 @@ var nats = foreign{
 		{text: "Detected route to self, ignoring", sign: raftdiag.NoiseLine},
 		{text: "Address \"{what}\" can not be resolved properly", sign: raftdiag.LinkDown, way: raftdiag.Outbound, trouble: raftdiag.NameUnknown},
 		{text: "Unable to get IP for {what:word}, will try with {}: {err}", sign: raftdiag.LinkDown, way: raftdiag.Outbound},
-		{text: "Waiting for routing to be established", sign: raftdiag.NoiseLine},
+		{text: "Waiting for routing to be established", sign: raftdiag.NoLeaderKnown, fix: metaGroup}, // Raft does not run without a route
 		{text: "{addr:name} - rid:{conn:int} - Sent local subscriptions to route", sign: raftdiag.NoiseLine},
 		{text: "{addr:name} - rid:{conn:int} - Removing {} subscriptions for account", sign: raftdiag.NoiseLine},
 		{text: "{addr:name} - rid:{conn:int} - Route pool size reached, closing extra connection", sign: raftdiag.NoiseLine},

@@ -35,7 +35,7 @@ var natsLines = []sample{
 	{`[7] 2024/05/06 10:11:12.300002 [ERR] Error trying to connect to route (attempt 1): lookup for host "nats-2": lookup nats-2: no such host`,
 		`symptom Count:1 Text:"lookup for host \"nats-2\": lookup nats-2: no such host" Symptom:link_down name_unknown out Peer:nats-2 What:route`},
 	{`[7] 2024/05/06 10:11:12.300003 [WRN] Waiting for routing to be established...`,
-		`symptom Symptom:noise`},
+		`symptom Symptom:no_leader`},
 	{`[7] 2024/05/06 10:11:12.300004 [INF] 10.0.0.2:6222 - rid:12 - Slow Consumer Detected: WriteDeadline of 10s exceeded with 3 chunks of 190000 total bytes.`,
 		`symptom Text:"Detected: WriteDeadline of 10s exceeded with 3 chunks of 190000 total bytes." Symptom:link_slow Peer:10.0.0.2:6222 What:route`},
 	{`[7] 2024/05/06 10:11:12.300005 [WRN] 10.0.0.2:6222 - rid:12 - Readloop processing time: 2.5s`,
