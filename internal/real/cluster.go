@@ -80,7 +80,7 @@ func (c *Cluster) start(i int) error {
 	defer log.Close()
 	cmd := exec.Command(path, args...)
 	cmd.Stdout, cmd.Stderr = log, log
-	cmd.Env = append(os.Environ(), n.Env...)
+	cmd.Env = append([]string{"PATH=" + os.Getenv("PATH")}, n.Env...) // some programs print their environment
 	cmd.Dir = c.Dir
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	if err := onForker(cmd.Start); err != nil {

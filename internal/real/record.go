@@ -13,7 +13,7 @@ import (
 
 // A Scenario is one thing that can be recorded.
 type Scenario struct {
-	System  string // etcd, hraft, nats
+	System  string // see systemOf
 	Version string
 	Fault   string
 	Variant string
@@ -107,6 +107,16 @@ func systemOf(s *Scenario) (System, error) {
 		return newNATS(s.Version), nil
 	case "etcd":
 		return newEtcd(s.Version), nil
+	case "consul":
+		return &consul{server{program: "consul"}}, nil
+	case "nomad":
+		return &nomad{server{program: "nomad"}}, nil
+	case "vault":
+		return &vault{server: server{program: "vault"}}, nil
+	case "ovsdb":
+		return &ovsdb{server{program: "ovsdb-server"}}, nil
+	case "rabbitmq":
+		return &rabbitmq{server{program: "rabbitmq-server"}}, nil
 	}
 	return nil, fmt.Errorf("no system %q", s.System)
 }
@@ -120,7 +130,7 @@ func record(ctx context.Context, s *Scenario, out string) (*Truth, error) {
 	if err := system.Build(ctx); err != nil {
 		return nil, fmt.Errorf("build %s %s: %w", s.System, s.Version, err)
 	}
-	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
 	defer cancel()
 	c, err := newCluster(system, s.Options.withDefaults())
 	if err != nil {
@@ -140,8 +150,12 @@ func record(ctx context.Context, s *Scenario, out string) (*Truth, error) {
 	if err := c.startAll(); err != nil {
 		return nil, err
 	}
-	t := &Truth{System: s.System, Version: s.Version, Fault: s.Fault, Variant: s.Variant, Cause: s.Cause, Also: s.Also, Healthy: s.Healthy, Points: s.Points, Partial: s.System == "nats", Nodes: []string{}}
-	first, stop := context.WithTimeout(ctx, 15*time.Second)
+	t := &Truth{System: s.System, Version: s.Version, Fault: s.Fault, Variant: s.Variant, Cause: s.Cause, Also: s.Also, Healthy: s.Healthy, Points: s.Points, Partial: s.System == "nats" || s.System == "rabbitmq", Nodes: []string{}}
+	boot := bootTime
+	if s.Break == nil && !s.Healthy {
+		boot = 15 * time.Second // the fault is in the setup, and may allow no leader
+	}
+	first, stop := context.WithTimeout(ctx, boot)
 	_, err = c.leader(first)
 	stop()
 	if err != nil && s.Break != nil {

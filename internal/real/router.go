@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"runtime"
+	"strconv"
 	"strings"
 	"sync"
 	"syscall"
@@ -97,6 +98,12 @@ func (r *router) Close() error {
 		d.Close()
 	}
 	for _, name := range r.names {
+		left, _ := exec.Command("ip", "netns", "pids", name).Output() // what a node started, such as Erlang's epmd
+		for word := range strings.FieldsSeq(string(left)) {
+			if pid, err := strconv.Atoi(word); err == nil && pid != os.Getpid() {
+				syscall.Kill(pid, syscall.SIGKILL)
+			}
+		}
 		exec.Command("ip", "netns", "del", name).Run()
 	}
 	return nil

@@ -1,0 +1,61 @@
+package main
+
+import (
+	"syscall"
+	"time"
+)
+
+// bootTime is how long a new cluster may take to elect its first leader.
+const bootTime = 90 * time.Second
+
+// serverScenarios are what is recorded of an installed server. The faults that
+// are listed here last to the end of the logs. The version is that of the recordings in fixtures/real.
+func serverScenarios(system, version, names string) []*Scenario {
+	leaderAndFollower := func(r *Run) []int { return []int{r.Leading, r.follower(0)} }
+	majority := func(r *Run) []int { return r.followers(r.Leading)[:3] }
+	noQuorum := []string{"dead-voters", "quorum-lost"}
+	list := []*Scenario{
+		{Fault: "healthy", Variant: "plain", Healthy: true, Hold: 15 * sec},
+		{Fault: "healthy", Variant: "rolling-restart", Healthy: true, Also: []string{"node-restart", "node-down"}, Hold: 10 * sec, Break: func(r *Run) error {
+			for i := range r.Nodes {
+				if err := r.restart(i, syscall.SIGTERM, sec); err != nil {
+					return err
+				}
+				r.sleep(20 * sec)
+			}
+			return nil
+		}},
+		{Fault: "follower-killed", Cause: "node-down", Break: each(follower, kill)},
+		{Fault: "leader-killed", Variant: "for-good", Cause: "node-down", Break: each(leader, kill)},
+		{Fault: "two-killed", Cause: "node-down", Also: noQuorum, Break: each(bothOthers, kill)},
+		{Fault: "two-killed", Variant: "with-leader", Cause: "node-down", Also: noQuorum, Break: each(leaderAndFollower, kill)},
+		{Fault: "two-stopped", Cause: "node-down", Also: noQuorum, Break: each(leaderAndFollower, stop)},
+		{Fault: "two-paused", Cause: "process-paused", Also: append([]string{"node-down"}, noQuorum...), Break: each(bothOthers, pause)},
+		{Fault: "three-of-five-killed", Cause: "node-down", Also: noQuorum, Options: Options{Nodes: 5}, Break: each(majority, kill)},
+		{Fault: "leader-partitioned", Cause: "partition", Break: each(leader, cut(dropped))},
+		{Fault: "follower-partitioned", Cause: "partition", Break: each(follower, cut(Policy{Refuse: true}))},
+		{Fault: "all-partitioned", Cause: "partition", Also: []string{"quorum-lost"}, Break: each(everyNode, cut(dropped))},
+		{Fault: "one-way-to-leader", Cause: "one-way-partition", Also: []string{"partition"}, Break: each(leader, toNode(dropped))},
+		{Fault: "packet-loss", Cause: "packet-loss", Also: []string{"slow-network", "flapping-link"}, Break: whole(Policy{Loss: 0.55})},
+		{Fault: "slow-disk", Cause: "slow-disk", Options: Options{Disk: "fuse"}, Break: each(everyNode, slowSync(5*sec))},
+		{Fault: "disk-full", Cause: "disk-full", Options: Options{Disk: "fuse"}, Break: each(leaderAndFollower, failWrites(syscall.ENOSPC))},
+	}
+	for _, s := range someOf(common(""), version, "follower-killed-healed", "leader-killed", "two-killed-healed", "crash-loop", "restart-of-all",
+		"leader-paused", "follower-paused", "one-way-from-leader", "one-way-to-follower", "slow-network", "flapping-link") {
+		s.Options, s.Hold, s.Tail = Options{}, max(2*s.Hold, 30*sec), 30*sec // their timers are longer
+		list = append(list, s)
+	}
+	for k, s := range list {
+		s.System, s.Version, s.Options.Net, s.Options.Names, s.Options.First = system, version, "ns", names, k%2
+		if k%3 == 2 {
+			s.Options.Format = "json" // where the system has it
+		}
+		if s.Hold == 0 {
+			s.Hold = 35 * sec
+		}
+		if system == "rabbitmq" && !s.Healthy && s.Cause != "node-down" && s.Cause != "node-restart" {
+			s.Hold = 85 * sec // Erlang misses a silent node after 45 to 75 s
+		}
+	}
+	return list
+}
