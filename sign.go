@@ -70,6 +70,13 @@ const (
 // suggests causes and proves none. Logs that end with one, or have nothing else, are undecided.
 const Hint = "hint"
 
+// Joined is the What of a LinkUp with which a node has joined its cluster.
+const Joined = "joined"
+
+// Connection is the What of a NamesPeer whose last word is the far end of one connection,
+// not an address at which the peer listens.
+const Connection = "connection"
+
 // VotedAlready is the What of a VoteRefused by a node that has voted in that term.
 const VotedAlready = "voted already"
 

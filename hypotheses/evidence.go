@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/corrupt"
+	"github.com/raftdiag/raftdiag/internal/storageerr"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -204,7 +204,8 @@ func gather(speakers []*timeline.Speaker, o Options) *evidence {
 			case s.Time != raftdiag.NoStamp:
 				now = s.Until
 			case now != raftdiag.NoStamp:
-				f.at, f.until = now, now
+				f.at = bannerTime(sp.Seen[k:], now)
+				f.until, now = f.at, f.at
 			default: // without stamps, lines pass like seconds
 				f.at, f.until = raftdiag.Stamp(s.Pos.Line)*raftdiag.Stamp(time.Second), raftdiag.Stamp(s.LastPos.Line)*raftdiag.Stamp(time.Second)
 				e.counted = max(e.counted, f.until)
@@ -223,8 +224,8 @@ func gather(speakers []*timeline.Speaker, o Options) *evidence {
 					}
 				}
 			}
-			if s.Kind == raftdiag.Panicked && corrupt.In(s.Text) && !s.Has(raftdiag.HasLast) {
-				f.trouble = raftdiag.Corrupted
+			if s.Kind == raftdiag.Panicked && !s.Has(raftdiag.HasLast) {
+				f.trouble = storageerr.Of(s.Text)
 			}
 			if f.sign == raftdiag.Died && f.has(raftdiag.Closed, raftdiag.Cancelled) {
 				continue // what is closed on purpose says so, too
@@ -239,27 +240,31 @@ func gather(speakers []*timeline.Speaker, o Options) *evidence {
 	if !e.timed {
 		shortenElections(e.facts)
 	}
+	e.dropUnreasoned()
 	e.dropStrangers()
+	e.dropEarlyJoins()
 	e.order()
 	return e
 }
 
-// dropStrangers drops refused connections that may be anybody's, unless the last thing
-// that their node says of a leader is that it has none, or it says nothing of one.
-func (e *evidence) dropStrangers() {
-	last := map[*member]*fact{}
-	led := map[*member]raftdiag.Stamp{} // until when
-	for _, f := range e.facts {
-		if old := last[f.by]; f.view != noView && (old == nil || f.at >= old.at) {
-			last[f.by] = f
+// bannerTime is the time of the first of some lines, which has no stamp. A process prints that it
+// starts or stops just before its next line, and its last one may be days old.
+func bannerTime(seen []timeline.Sighting, last raftdiag.Stamp) raftdiag.Stamp {
+	const most = 64 // lines without a stamp that are looked at
+	sign := signOf(&seen[0].Event)
+	if sign != raftdiag.StartedUp && sign != raftdiag.ShuttingDown {
+		return last
+	}
+	for i := range seen[:min(most, len(seen))] {
+		s := &seen[i]
+		if sign == raftdiag.ShuttingDown && signOf(&s.Event) == raftdiag.StartedUp {
+			break
 		}
-		if f.view == leads || f.view == knows {
-			led[f.by] = max(led[f.by], f.until)
+		if s.Time != raftdiag.NoStamp {
+			return max(last, s.Time)
 		}
 	}
-	e.facts = slices.DeleteFunc(e.facts, func(f *fact) bool {
-		return f.what() == raftdiag.AnyCaller && last[f.by] != nil && (last[f.by].view != without || f.at <= led[f.by])
-	})
+	return last
 }
 
 // isClient reports whether a log is that of a program that asks the servers and is no

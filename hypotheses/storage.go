@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/corrupt"
+	"github.com/raftdiag/raftdiag/internal/storageerr"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -74,7 +74,7 @@ func storageCause(text string) string {
 	switch {
 	case mentions(text, "space", "full"):
 		return "disk-full"
-	case corrupt.In(text), mentions(text, "unexpected eof", "crc", "cannot parse", "invalid page", "torn"):
+	case storageerr.Of(text) == raftdiag.Corrupted, mentions(text, "unexpected eof", "crc", "cannot parse", "invalid page", "torn"):
 		return "log-corrupt"
 	case mentions(text, "timeout", "timed out", "deadline", "slow", "took", "stall"):
 		return "slow-disk"
@@ -107,9 +107,9 @@ func (j *judgement) panicCauses(n raftdiag.NodeID) []cause {
 	switch {
 	case strings.Contains(text, "tocommit(") && strings.Contains(text, "out of range"):
 		return []cause{{"log-lost", who, fmt.Sprintf("node %s's log is shorter than what it acknowledged", n), j.cite(p, p.Event().Text)}}
-	case corrupt.In(text), strings.Contains(text, "out of bound"), strings.Contains(text, "can't leave a non-joint config"):
+	case storageerr.Of(text) == raftdiag.Corrupted, strings.Contains(text, "out of bound"), strings.Contains(text, "can't leave a non-joint config"):
 		return []cause{{"log-corrupt", who, fmt.Sprintf("node %s's storage gave it what it cannot use", n), j.cite(p, p.Event().Text)}}
-	case strings.Contains(text, "no space"):
+	case storageerr.Of(text) == raftdiag.DiskFull:
 		return []cause{{"disk-full", who, fmt.Sprintf("node %s's disk is full", n), j.cite(p, p.Event().Text)}}
 	}
 	return nil

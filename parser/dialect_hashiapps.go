@@ -3,6 +3,7 @@ package parser
 import (
 	"bytes"
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -32,6 +33,7 @@ var hashiapps = foreign{
 		{text: "Consul agent running!", sign: raftdiag.Serving},
 		{text: "Node ID: '{self}'", sign: raftdiag.NamesItself},
 		{text: "Node name: '{self}'", sign: raftdiag.NamesItself},
+		{text: "Advertise Addrs: HTTP: {}; RPC: {self}; Serf: ", sign: raftdiag.NamesItself},
 		{text: "Adding LAN server", sign: raftdiag.NamesPeer, fix: hashiServerMeta},
 		{text: "Updating LAN server", sign: raftdiag.NamesPeer, fix: hashiServerMeta},
 		{text: "Removing LAN server", sign: raftdiag.NoiseLine, fix: hashiServerMeta},
@@ -59,6 +61,7 @@ var hashiapps = foreign{
 		{text: "Failed to sync remote state", sign: raftdiag.RequestFailed, fix: leaderless},
 		{text: "Coordinate update error", sign: raftdiag.RequestFailed, fix: leaderless},
 		{text: "coordinate update error", sign: raftdiag.RequestFailed, fix: leaderless},
+		{text: "Raft apply failed", sign: raftdiag.RequestFailed, logger: "agent", fix: leaderless},
 		{text: "Request error", sign: raftdiag.RequestFailed, fix: leaderless},
 		{text: "request failed", sign: raftdiag.RequestFailed, fix: leaderless},
 		{text: "error registering", sign: raftdiag.RequestFailed, fix: leaderless},
@@ -77,7 +80,8 @@ var hashiapps = foreign{
 		{text: "(LAN) joining", sign: raftdiag.NoiseLine},
 		{text: "(WAN) {}", sign: raftdiag.NoiseLine, logger: "agent"},
 		{text: "Joining cluster...", sign: raftdiag.NoiseLine},
-		{text: "Join cluster completed", sign: raftdiag.NoiseLine},
+		{text: "Join cluster completed", sign: raftdiag.LinkUp, what: raftdiag.Joined},
+		{text: "retry join completed", sign: raftdiag.LinkUp, what: raftdiag.Joined},
 		{text: "Failed to bootstrap cluster", sign: raftdiag.JoinFailed, what: "bootstrap"},
 		{text: "server starting leave", sign: raftdiag.ShuttingDown},
 		{text: "Gracefully shutting down agent", sign: raftdiag.ShuttingDown},
@@ -96,6 +100,8 @@ var hashiapps = foreign{
 		// Vault.
 		{text: "creating Raft", sign: raftdiag.NamesItself, fix: vaultRaft},
 		{text: "vault is unsealed", sign: raftdiag.Serving, logger: "core"},
+		{text: "marked as sealed", sign: raftdiag.ShuttingDown, logger: "core", what: "sealed"},
+		{text: "security barrier initialized", sign: raftdiag.ShuttingDown, logger: "core", what: "sealed"}, // Raft stops after init, and starts at unseal
 		{text: "vault is sealed", sign: raftdiag.ShuttingDown, logger: "core", what: "sealed"},
 		{text: "==> Vault shutdown triggered", sign: raftdiag.ShuttingDown},
 		{text: "entering standby mode", sign: raftdiag.NoiseLine, logger: "core"},
@@ -104,7 +110,7 @@ var hashiapps = foreign{
 		{text: "leadership lost, stopping active operation", sign: raftdiag.NoiseLine, logger: "core"},
 		{text: "step-down detected, waiting to retry leadership", sign: raftdiag.NoiseLine},
 		{text: "attempting to join possible raft leader node", sign: raftdiag.NoiseLine},
-		{text: "successfully joined the raft cluster", sign: raftdiag.NoiseLine},
+		{text: "successfully joined the raft cluster", sign: raftdiag.LinkUp, what: raftdiag.Joined},
 		{text: "no TLS config found for ALPN", sign: raftdiag.PeerRefused, trouble: raftdiag.TLSOther, what: raftdiag.AnyCaller, fix: forRaftStorage},
 		{text: "join attempt failed", sign: raftdiag.JoinFailed},
 		{text: "failed to join raft cluster", sign: raftdiag.JoinFailed},
@@ -183,7 +189,12 @@ var serverKeys = map[string]string{"id": "peer", "name": "peer2", "address": "pe
 // hashiServerMeta reads a server as Consul and Nomad print it:
 //
 //	server2 (Addr: tcp/10.0.0.2:8300) (DC: dc1)
+//
+// Nomad 1.11 has fields for the name and the address.
 func hashiServerMeta(l *line) bool {
+	if name, addr := l.get("name"), l.get("addr"); name != nil && addr != nil {
+		return l.fill("peer", name) && l.fill("peer", addr)
+	}
 	s := l.get("server")
 	if s == nil { // older ones have it in the message
 		i := bytes.Index(l.msg, []byte("server "))
@@ -280,11 +291,18 @@ func vaultRaft(l *line) bool {
 	if ok {
 		l.fill("self", id)
 	}
-	if _, rest, found := bytes.Cut(l.get("config"), []byte("HeartbeatTimeout:")); found { // without a leader for as long, a follower campaigns
-		if _, w := uintAt(rest); w > 0 {
-			l.fill("election", append(bytes.Clone(rest[:w]), "ns"...))
-		}
+	setting := func(name string) uint64 {
+		_, rest, _ := bytes.Cut(l.get("config"), []byte(name+":"))
+		n, _ := uintAt(rest)
+		return n
 	}
+	// Without a leader for the heartbeat timeout, a follower campaigns. Vault waits three times
+	// as long for its first leader, and prints that; the lease is always half the usual time.
+	timeout := setting("HeartbeatTimeout")
+	if timeout == 6*setting("LeaderLeaseTimeout") {
+		timeout /= 3
+	}
+	l.ev.Symptom.Election = time.Duration(timeout)
 	return ok
 }
 

@@ -2,6 +2,18 @@ package parser
 
 // hashiAppLines are lines of Consul, Nomad, Vault and rqlite.
 var hashiAppLines = []sample{
+	{`2024-05-06T10:11:12.000Z [INFO]  nomad: adding server: name=n1.global addr=10.45.0.1:4647 dc=dc1`,
+		`symptom Symptom:peer Peer:n1.global=10.45.0.1:4647`},
+	{`       Advertise Addrs: HTTP: 10.45.0.1:4646; RPC: 10.45.0.1:4647; Serf: 10.45.0.1:4648`,
+		`symptom Symptom:self Self:10.45.0.1:4647`},
+	{`{"@level":"info","@message":"memberlist: Suspect n2.global has failed, no acks received","@module":"nomad","@timestamp":"2024-05-06T10:11:12.000000Z"}`,
+		`symptom Symptom:contact_lost Peer:n2.global What:gossip`},
+	{`2024-05-06T10:11:12.000Z [INFO]  agent.joiner: retry join completed: agent_mode=server initial_servers=3`,
+		`symptom Symptom:link_up What:joined`},
+	{`2024-05-06T10:11:12.000Z [INFO]  storage.raft: creating Raft: config="&raft.Config{HeartbeatTimeout:15000000000, LeaderLeaseTimeout:2500000000, LocalID:\"v1\"}"`,
+		`symptom Symptom:self Self:v1 Election:5s`},
+	{`2024-05-06T10:11:12.000Z [ERROR] agent.server.kvs: Raft apply failed: error="leadership lost while committing log"`,
+		`symptom Text:"leadership lost while committing log" Symptom:request_failed unclear`},
 	{`==> Starting Consul agent...`,
 		`symptom Symptom:started`},
 	{`           Node ID: '67aae0e2-3545-4641-ea61-21696bda8704'`,

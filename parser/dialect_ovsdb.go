@@ -22,7 +22,7 @@ var ovsdbLines = foreign{
 		{text: "local server ID is {self:hex}", sign: raftdiag.StartedUp},
 		{text: "opened log file {}", sign: raftdiag.NoiseLine},
 		{text: "terminating with signal {text}", sign: raftdiag.ShuttingDown},
-		{text: "Unreasonably long {ms:int}ms poll interval", sign: raftdiag.LoopSlow, what: "poll interval"},
+		{text: "Unreasonably long {ms:int}ms poll interval", sign: raftdiag.LoopSlow, what: "poll interval", fix: ovsThread},
 		{text: "{}entering failure mode due to I/O error{err}", sign: raftdiag.StorageBroken, what: "log", fix: ioError},
 		{text: "{}reported I/O error{err}", sign: raftdiag.StorageBroken, what: "log", fix: ioError},
 		{text: "{}: write failed ({err})", sign: raftdiag.StorageBroken, what: "log", logger: "ovsdb_log"},
@@ -77,8 +77,8 @@ var ovsdbLines = foreign{
 		{text: "received add_server_reply even though we're already part of the cluster", sign: raftdiag.NoiseLine},
 		{text: "attempted to send RPC to self", sign: raftdiag.NoiseLine},
 		{text: "learned cluster ID {}", sign: raftdiag.NoiseLine},
-		{text: "{conn:word}: learned server ID {peer:hex}", sign: raftdiag.NamesPeer},
-		{text: "{conn:word}: learned remote address {addr:word}", sign: raftdiag.NamesPeer},
+		{text: "{conn:word}: learned server ID {peer:hex}", sign: raftdiag.NamesPeer, what: raftdiag.Connection},
+		{text: "{conn:word}: learned remote address {addr:word}", sign: raftdiag.NamesPeer, what: raftdiag.Connection},
 		{text: "{addr:word}: learned new server address for joining cluster", sign: raftdiag.NamesPeer},
 		{text: "{conn:word}: syntax \"{}\": syntax error: Parsing raft {what:word} RPC failed: wrong cluster {text}", sign: raftdiag.PeerRefused, trouble: raftdiag.ClusterMismatch},
 		{text: "{conn:word}: syntax \"{}\": syntax error: Parsing raft {what:word} RPC failed: {text}", sign: raftdiag.PeerRefused, trouble: raftdiag.PeerMismatch},
@@ -110,8 +110,9 @@ var ovsdbLines = foreign{
 	samples: []sample{
 		{`2025-02-11T08:14:02.551Z|00015|raft|INFO|term 9: 1833 ms timeout expired, starting election`, "symptom Term:9 Symptom:campaign"},
 		{`2025-02-11T08:14:02.551Z|00016|raft|INFO|term 9: elected leader by 2+ of 3 servers`, "symptom Role:Leader Term:9 Count:2 Symptom:role"},
-		{`2025-02-11T08:14:02.551Z|00017|raft|INFO|ssl:10.7.0.5:50122: learned server ID 5d0e`, "symptom Symptom:peer Peer:5d0e=10.7.0.5:50122"},
-		{`2025-02-11T08:14:02.551Z|00018|raft|INFO|ssl:10.7.0.5:50122: learned remote address ssl:10.7.0.5:6643`, "symptom Symptom:peer Peer:10.7.0.5:6643=10.7.0.5:50122"},
+		{`2025-02-11T08:14:02.551Z|00017|raft|INFO|ssl:10.7.0.5:50122: learned server ID 5d0e`, "symptom Symptom:peer Peer:5d0e=10.7.0.5:50122 What:connection"},
+		{`2025-02-11T08:14:02.551Z|00018|raft|INFO|ssl:10.7.0.5:50122: learned remote address ssl:10.7.0.5:6643`, "symptom Symptom:peer Peer:10.7.0.5:6643=10.7.0.5:50122 What:connection"},
+		{`2025-02-11T08:14:02.551Z|00001|timeval(log_fsync2)|WARN|Unreasonably long 4100ms poll interval (0ms user, 1ms system)`, "symptom Duration:4.1s Symptom:disk_slow What:fsync"},
 		{`2025-02-11T08:14:02.551Z|00019|reconnect|INFO|ssl:10.7.0.5:6643: connection attempt failed (Connection refused)`,
 			`symptom Text:"Connection refused" Symptom:link_down refused out Peer:10.7.0.5:6643`},
 		{`2025-02-11T08:14:02.551Z|00020|reconnect|ERR|tcp:10.7.0.90:44870: no response to inactivity probe after 60 seconds, disconnecting`,
@@ -147,6 +148,14 @@ func ovsLink(l *line) bool {
 		l.fill("peer", addr)
 	} else {
 		y.Sign, y.Trouble, y.Way = raftdiag.NoiseLine, raftdiag.NoTrouble, raftdiag.AnyWay
+	}
+	return true
+}
+
+// ovsThread takes the delay of the thread that does nothing but sync the log for one of the disk.
+func ovsThread(l *line) bool {
+	if bytes.Contains(l.logger, []byte("log_fsync")) {
+		l.ev.Symptom.Sign, l.ev.Symptom.What = raftdiag.DiskSlow, "fsync"
 	}
 	return true
 }

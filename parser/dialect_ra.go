@@ -68,7 +68,7 @@ var raWords = foreign{
 		{text: "segment_writer in {}: {}", sign: raftdiag.NoiseLine},
 
 		// RabbitMQ around it.
-		{text: "Logging: configured log handlers are now ACTIVE", sign: raftdiag.StartedUp}, // its first words
+		{text: "Logging: configured log handlers are now ACTIVE", sign: raftdiag.StartedUp, what: "logging"}, // its first words
 		{text: "Starting RabbitMQ {}", sign: raftdiag.StartedUp},
 		{text: "node           : {self:word}", sign: raftdiag.NamesItself},
 		{text: "Server startup complete", sign: raftdiag.Serving},
@@ -82,6 +82,7 @@ var raWords = foreign{
 		{text: "Partial partition detected:", sign: raftdiag.LinkDown, what: "distribution"},
 		{text: "Mnesia({self}): ** ERROR ** mnesia_event got {text}", sign: raftdiag.LinkDown, what: "distribution", fix: raMnesia},
 		{text: "Cluster minority/secondary status detected - awaiting recovery", sign: raftdiag.QuorumLost, what: "distribution"},
+		{text: "Channel is stopping with {count:int} pending publisher confirms", sign: raftdiag.RequestSlow, what: "publish"},
 		{text: "Error on AMQP connection {}: {}", sign: raftdiag.NoiseLine},
 		{text: "** Node {other} not responding **", sign: raftdiag.ContactLost, trouble: raftdiag.TimedOut, what: "distribution"},
 		{text: "global: Node {other} disconnected", sign: raftdiag.ContactLost, what: "distribution"},

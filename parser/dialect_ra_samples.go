@@ -2,6 +2,8 @@ package parser
 
 // raLines are lines of RabbitMQ.
 var raLines = []sample{
+	{`2024-05-06 10:11:12.123456+00:00 [warning] <0.812.0> Channel is stopping with 3 pending publisher confirms`,
+		`symptom Count:3 Symptom:request_slow What:publish`},
 	{`2024-05-06 10:11:12.123456+00:00 [notice] <0.812.0> queue 'q1' in vhost '/': candidate -> leader in term: 5 machine version: 7, last applied 120`,
 		`symptom Role:Leader Term:5 Applied:120 Symptom:role`},
 	{`2024-05-06 10:11:12.123456+00:00 [info] <0.812.0> queue 'q1' in vhost 'v': follower -> pre_vote in term: 5 machine version: 7, last applied 120`,

@@ -59,14 +59,9 @@ func readHclog(p *reader, r *record) bool {
 			logger, s = s[:n], rest
 		}
 	}
-	for _, name := range hclogTwice { // the standard logger's name within hclog's
-		if has(s, name) {
-			if len(logger) == 0 {
-				logger = s[:len(name)-2]
-			}
-			s = s[len(name):]
-			break
-		}
+	s, inner := cutInnerLogger(s, hclogTwice)
+	if len(logger) == 0 && inner != nil {
+		logger = inner
 	}
 	r.level, r.logger, r.system = level, logger, consulLogger(logger)
 	r.msg, r.fields = splitFields(s, r.cut, r.fields)
@@ -75,7 +70,20 @@ func readHclog(p *reader, r *record) bool {
 
 // hclogTwice are names of loggers that a line repeats when the library writes
 // through Go's log.
-var hclogTwice = [...]string{"serf: ", "memberlist: ", "raft: ", "raft-net: ", "snapshot: "}
+var (
+	hclogTwice    = []string{"serf: ", "memberlist: ", "raft: ", "raft-net: ", "snapshot: "}
+	gossipLoggers = hclogTwice[:2] // in JSON, where "raft: " may begin a message of any library
+)
+
+// cutInnerLogger takes one of these names off a message, and returns it without its colon.
+func cutInnerLogger(s []byte, names []string) (rest, name []byte) {
+	for _, name := range names {
+		if has(s, name) && len(s) > len(name) {
+			return s[len(name):], s[:len(name)-2]
+		}
+	}
+	return s, nil
+}
 
 // hclogLevel reads [INFO], and how long it is.
 func hclogLevel(s []byte) (raftdiag.Level, int) {

@@ -2,6 +2,7 @@ package parser
 
 import (
 	"bytes"
+	"unicode"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -345,6 +346,7 @@ func (p *reader) dated(r *record) bool {
 		return false
 	}
 	f, ok := p.clock.find(r.msg[:min(len(r.msg), 100)], 0)
+	ok = ok && !inSentence(r.msg[:f.from])
 	if !ok {
 		return false
 	}
@@ -353,4 +355,12 @@ func (p *reader) dated(r *record) bool {
 	}
 	r.time, r.guess = f.time, f.guess
 	return true
+}
+
+// inSentence reports whether a time behind this text is what the line speaks of, and not when
+// it was written: "Version: 1.15.2, built ", "certificate: not valid before ".
+func inSentence(before []byte) bool {
+	text, spaced := bytes.CutSuffix(before, []byte(" "))
+	head := bytes.TrimRightFunc(text, unicode.IsLower)
+	return spaced && len(head) < len(text) && bytes.HasSuffix(head, []byte(" ")) && (bytes.Contains(head, []byte(", ")) || bytes.Contains(head, []byte(": ")))
 }

@@ -357,6 +357,7 @@ func readJSONRecord(p *reader, r *record) bool {
 	r.msg = message
 	if logger != nil {
 		r.logger = logger
+		r.msg, _ = cutInnerLogger(message, gossipLoggers)
 	}
 	if level != raftdiag.UnknownLevel {
 		r.level = level

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/corrupt"
+	"github.com/raftdiag/raftdiag/internal/storageerr"
 )
 
 // troubleWords are the words of operating systems, Go, Rust, Java and of
@@ -81,17 +81,9 @@ var troubleWords = slices.Concat([]troubleWord{
 	{"server misbehaving", raftdiag.NameUnknown},
 	{"name or service not known", raftdiag.NameUnknown},
 	{"unknownhost", raftdiag.NameUnknown},
-	{"no space left", raftdiag.DiskFull},
-	{"disk full", raftdiag.DiskFull},
-	{"disk quota", raftdiag.DiskFull},
-	{"outofdiskspace", raftdiag.DiskFull},
-	{"enospc", raftdiag.DiskFull},
-	{"input/output error", raftdiag.DiskBroken},
-	{"eio<", raftdiag.DiskBroken}, // SOFAJRaft
-	{"read-only file system", raftdiag.DiskBroken},
-	{"stale file handle", raftdiag.DiskBroken},
+}, allOf(raftdiag.DiskFull, storageerr.Full), allOf(raftdiag.DiskBroken, storageerr.Broken), []troubleWord{
 	{"parse peers.json", raftdiag.UnclearTrouble}, // written by hand, to recover
-}, allOf(raftdiag.Corrupted, corrupt.Words), []troubleWord{
+}, allOf(raftdiag.Corrupted, storageerr.Corrupt), []troubleWord{
 	{"permission denied", raftdiag.PermissionDenied},
 	{"unauthorized", raftdiag.PermissionDenied},
 	{"i/o timeout", raftdiag.TimedOut},
@@ -115,6 +107,7 @@ var troubleWords = slices.Concat([]troubleWord{
 	{"pipeline closed", raftdiag.Closed},
 	{"already shutdown", raftdiag.Closed},
 	{"transport shutdown", raftdiag.Cancelled},
+	{"rpc layer closed", raftdiag.Cancelled},
 	{"stream closed", raftdiag.Closed},
 	{"unexpected eof", raftdiag.Closed},
 	{"eof", raftdiag.Closed},

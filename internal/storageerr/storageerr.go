@@ -1,0 +1,46 @@
+// Package storageerr tells the errors of storage apart. The parser classifies the errors
+// of symptoms with it, and the judge those of panics and failed writes.
+package storageerr
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// Parts of the errors of a disk that is full, and of one that fails, in lower case.
+var (
+	Full   = []string{"no space left", "disk full", "disk quota", "outofdiskspace", "enospc"}
+	Broken = []string{"input/output error", "read-only file system", "stale file handle", "eio<"} // the last is SOFAJRaft's
+)
+
+// Corrupt are parts of the errors that mean corrupt data, in lower case.
+var Corrupt = []string{
+	"checksum", "crc mismatch", "crc32", "corrupt", "illegal tag", "proto: ", "unmarshal",
+	// bbolt, in etcd and under hashicorp/raft
+	"invalid database", "invalid page type", "invalid freelist page", "already freed", "failed to get all reachable pages",
+	// etcd
+	"does not match with snapshot", "recovering backend from snapshot", "snapshot file doesn't exist", "max entry size limit exceeded", "irreparable wal",
+	// hashicorp/raft
+	"failed to load any existing snapshots",
+	// dqlite
+	"load closed segment", "is past last snapshot",
+	// ovsdb-server
+	"skips past expected index", "but should have hash",
+}
+
+// Of is the class of an error's text, in any case; NoTrouble if it is none of storage.
+func Of(text string) raftdiag.Trouble {
+	text = strings.ToLower(text)
+	has := func(w string) bool { return strings.Contains(text, w) }
+	switch {
+	case slices.ContainsFunc(Full, has):
+		return raftdiag.DiskFull
+	case slices.ContainsFunc(Broken, has):
+		return raftdiag.DiskBroken
+	case slices.ContainsFunc(Corrupt, has):
+		return raftdiag.Corrupted
+	}
+	return raftdiag.NoTrouble
+}
