@@ -1,6 +1,7 @@
 package hypotheses
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -40,10 +41,7 @@ func (r *rows) ending(name string) *outcome {
 	if f := r.leaderDied(name); f != nil {
 		return &outcome{open: true, unsure: true, first: f, words: fmt.Sprintf("%s, the last leader that is known, died, and no line names another", f.by)}
 	}
-	if o := r.restless(name); o != nil {
-		return o
-	}
-	return r.lastElection(name)
+	return cmp.Or(r.leaderStopped(name), r.lastLinks(name), r.restless(name), r.lastElection(name))
 }
 
 // refusedAlone reports whether one node alone knows no leader, and others refuse it again and

@@ -14,6 +14,9 @@ var recoveries = setOf([]raftdiag.Sign{raftdiag.LinkUp, raftdiag.Serving, raftdi
 // among the last ones, and none after them shows that anything came right. What a group
 // shows now and then while all is well does not count.
 func (t *trial) goesOn() bool {
+	if t.last && len(t.causes) > 0 && t.staysUnfit(t.causes[0]) {
+		return true
+	}
 	if !t.last || !t.lasts() {
 		return false
 	}
@@ -31,5 +34,17 @@ func (t *trial) goesOn() bool {
 	last := slices.MaxFunc(lines, func(a, b *fact) int { return cmp.Or(cmp.Compare(a.until, b.until), cmp.Compare(a.no, b.no)) })
 	return !slices.ContainsFunc(between(t.facts, last.until, t.over), func(f *fact) bool {
 		return f.no > last.no && (recoveries[f.sign] || f.view == leads || f.view == knows)
+	})
+}
+
+// staysUnfit reports whether a node's storage failed, and its log shows no recovery after that. Some
+// systems say it once and then run on without their log.
+func (t *trial) staysUnfit(x *explanation) bool {
+	if !x.cause.unfit || !x.proven {
+		return false
+	}
+	last := slices.MaxFunc(x.lines, func(a, b *fact) int { return cmp.Compare(a.until, b.until) })
+	return !slices.ContainsFunc(between(t.said[last.by.no], last.until, t.over), func(f *fact) bool {
+		return f.no > last.no && (recoveries[f.sign] && f.sign != raftdiag.LinkUp || f.sign == raftdiag.SnapshotMade || f.view == leads || f.view == knows)
 	})
 }

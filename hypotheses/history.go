@@ -57,7 +57,7 @@ type history struct {
 	led     raftdiag.Stamp // when the first leader was known
 
 	left      map[*fact]bool      // the lines with which a leader learns late that it was replaced
-	connected []raftdiag.Stamp    // by member: when another first said that it is connected with it
+	connected []raftdiag.Stamp    // by member: when another first said that it is connected with it; gossip has no connections
 	moves     map[*member][]*fact // by member: the lines with which its address changed
 	yielding  map[*member]bool    // whether its log tells when it yields; see keeps
 }
@@ -92,6 +92,7 @@ func recount(e *evidence) *history {
 		campaigns: make([][]*fact, n), without: make([][]*span, n), groups: map[string]*leadership{}, led: forever}
 	for _, m := range e.members {
 		var calls []*fact
+		unfound(e.said[m.no])
 		campaigns := map[string]bool{} // by group: since its own campaign, it named no leader
 		for _, f := range e.said[m.no] {
 			switch {
@@ -131,6 +132,24 @@ func recount(e *evidence) *history {
 	return h
 }
 
+// unfound takes back that a node leads in its first terms if it follows another in term 1
+// later: it founded a group of its own, and gave that up to join this one.
+func unfound(said []*fact) {
+	founded := map[string][]*fact{}
+	for _, f := range said {
+		switch {
+		case f.Term >= again || !f.Has(raftdiag.HasTerm):
+		case f.view == leads:
+			founded[f.Group] = append(founded[f.Group], f)
+		case f.view == knows && f.Term == 1:
+			for _, x := range founded[f.Group] {
+				x.view = noView
+			}
+			delete(founded, f.Group)
+		}
+	}
+}
+
 // group is the leadership of a group.
 func (h *history) group(name string) *leadership {
 	l := h.groups[name]
@@ -140,117 +159,6 @@ func (h *history) group(name string) *leadership {
 		h.names = append(h.names, name)
 	}
 	return l
-}
-
-// processes finds the runs of each process, and its planned absences.
-func (h *history) processes() {
-	var last []raftdiag.Stamp
-	logged := 0
-	for _, m := range h.members {
-		said := h.said[m.no]
-		if len(said) == 0 {
-			continue
-		}
-		logged++
-		symptom := func(f *fact) bool { return f.sign == raftdiag.StartedUp && f.Symptom != nil }
-		shown := slices.ContainsFunc(said, symptom)
-		begins := func(f *fact) bool { return f.sign == raftdiag.StartedUp && (!shown || symptom(f)) }
-		whole := slices.ContainsFunc(said, func(f *fact) bool { return begins(f) && f.Group == "" })
-		var fatal []raftdiag.Stamp
-		for _, f := range said {
-			if f.is(raftdiag.Died, raftdiag.SelfRemoved, raftdiag.JoinFailed) {
-				fatal = append(fatal, f.at)
-			}
-		}
-		var stop *fact
-		swift := forever                         // a program that logs no stop came back this soon that it may have been meant
-		groups, heard := map[string]bool{}, true // one process starts many groups
-		ready := readied(said)
-		for _, f := range said {
-			switch {
-			case f == ready:
-				f.begins, heard = true, false
-				h.runs[m.no] = append(h.runs[m.no], f)
-			case f.sign == raftdiag.ShuttingDown && !near(fatal, f.at, h.times(2*around)):
-				if stop == nil {
-					stop = f
-				}
-			case begins(f) && (len(groups) == 0 || (whole && f.Group == "" || !whole && groups[f.Group]) && (heard || shown)):
-				f.begins = true
-				if since := h.missedSince(m, f); f.what() == raftdiag.EndsSilently && stop == nil && len(h.runs[m.no]) > 0 && f.at-since < h.times(missed) && !near(fatal, f.at, h.times(missed)) {
-					swift = since
-				}
-				h.runs[m.no] = append(h.runs[m.no], f)
-				groups, heard = map[string]bool{f.Group: true}, false
-			case stop != nil && len(h.runs[m.no]) > 0 && h.runs[m.no][len(h.runs[m.no])-1].at >= stop.at && (f.view == leads || f.view == knows):
-				h.planned[m.no] = append(h.planned[m.no], span{from: stop.at, to: f.at})
-				stop = nil
-			case swift < forever && (f.view == leads || f.view == knows):
-				h.planned[m.no] = append(h.planned[m.no], span{from: swift, to: f.at})
-				swift = forever
-			case begins(f):
-				groups[f.Group] = true
-			}
-			heard = heard || f.view == leads || f.view == knows || f.view == without
-		}
-		if swift < forever {
-			h.planned[m.no] = append(h.planned[m.no], span{from: swift, to: h.runs[m.no][len(h.runs[m.no])-1].at + h.times(missed)})
-		}
-		h.stopped[m.no] = stop
-		if runs := h.runs[m.no]; stop != nil && (len(runs) == 0 || runs[len(runs)-1].at <= stop.at) {
-			last = append(last, stop.at)
-		}
-	}
-	h.over = h.end + 1
-	if len(last) > 1 && 2*len(last) > logged {
-		h.over = h.shutdown(last)
-	}
-}
-
-// readied is the line by which a process becomes ready for clients where its log begins
-// after the line of its start, nil if there is none: it has just started.
-func readied(said []*fact) *fact {
-	for _, f := range said {
-		switch {
-		case f.sign == raftdiag.Serving:
-			return f
-		case f.sign == raftdiag.StartedUp || f.view != noView:
-			return nil
-		}
-	}
-	return nil
-}
-
-// missedSince is when others began to miss a member that starts anew.
-func (h *history) missedSince(m *member, start *fact) raftdiag.Stamp {
-	last := raftdiag.Stamp(0)
-	if said := h.said[m.no]; len(said) > 0 {
-		if i := sort.Search(len(said), func(i int) bool { return said[i].no >= start.no }); i > 0 {
-			last = said[i-1].until
-		}
-	}
-	for _, f := range between(h.about[m.no], last, start.at) {
-		if isLink[f.sign] || f.sign == raftdiag.LeaderLost {
-			return f.at
-		}
-	}
-	return start.at
-}
-
-// near reports whether one of the sorted moments is as close as that.
-func near(list []raftdiag.Stamp, at, by raftdiag.Stamp) bool {
-	i := sort.Search(len(list), func(i int) bool { return list[i] > at-by })
-	return i < len(list) && list[i] < at+by
-}
-
-// meant reports whether a member was away on purpose at a moment.
-func (h *history) meant(m *member, at raftdiag.Stamp) bool {
-	if m == nil {
-		return false
-	}
-	list := h.planned[m.no]
-	i := sort.Search(len(list), func(i int) bool { return list[i].to+h.times(around) >= at })
-	return i < len(list) && list[i].from-h.times(around) <= at
 }
 
 // countVoters takes the newest configuration that a line prints, or else the
@@ -751,10 +659,10 @@ func (h *history) addresses() {
 		}
 	}
 	for _, f := range h.facts {
-		if f.sign == raftdiag.LinkUp && f.of != nil && f.of != f.by {
+		if f.sign == raftdiag.LinkUp && f.of != nil && f.of != f.by && f.what() != "gossip" {
 			h.connected[f.of.no] = min(h.connected[f.of.no], f.at)
 		}
-		if f.Symptom == nil || !f.is(raftdiag.NamesItself, raftdiag.NamesPeer, raftdiag.Membership, raftdiag.StartedUp) {
+		if f.Symptom == nil || f.what() == raftdiag.Connection || !f.is(raftdiag.NamesItself, raftdiag.NamesPeer, raftdiag.Membership, raftdiag.StartedUp) {
 			continue
 		}
 		move(f, f.Symptom.Self)

@@ -62,6 +62,7 @@ type incident struct {
 	events   []*fact // all lines of that time
 	of       [][]*fact
 	links    []map[*member]bool
+	missers  map[*member]map[*member]bool // by member: who has trouble with the link to it
 	apart    [][]*span
 	refused  map[*member]bool
 	cases    map[*member][]*fact // by suspect
@@ -154,6 +155,12 @@ func (h *history) restarted(f *fact) bool {
 
 // excused reports whether this trouble comes with any start, stop or hand-over.
 func (h *history) excused(f *fact) bool {
+	if f.trouble == raftdiag.TLSOther && (h.stopsNow(f.by, f.at) || h.stopsNow(f.of, f.at) || h.refusedNext(f)) {
+		return true // a listener that shuts down breaks off handshakes
+	}
+	if h.beforeFirstLink(f) {
+		return true
+	}
 	if isFatal[f.sign] || isIdentity[f.trouble] {
 		return f.sign == raftdiag.StorageBroken && (h.meant(f.by, f.at) || f.has(raftdiag.UnclearTrouble) && h.stopping(f))
 	}
@@ -167,6 +174,24 @@ func (h *history) excused(f *fact) bool {
 		}
 	}
 	return h.meant(f.by, f.at) || h.booting(f.by, f.at) || f.of != nil && (h.meant(f.of, f.at) || h.booting(f.of, f.at))
+}
+
+// refusedNext reports whether the next thing that a node says of a peer, at once, is that nobody listens there.
+func (h *history) refusedNext(f *fact) bool {
+	said := between(h.said[f.by.no], f.at, f.at+h.times(atOnce))
+	i := slices.IndexFunc(said, func(x *fact) bool { return x.no > f.no && x.of == f.of && x.trouble != f.trouble })
+	return f.of != nil && i >= 0 && said[i].trouble == raftdiag.Refused
+}
+
+// beforeFirstLink reports whether a connection is refused by a member that was just added, and
+// is connected soon after: the leader calls it before it listens.
+func (h *history) beforeFirstLink(f *fact) bool {
+	if f.of == nil || f.trouble != raftdiag.Refused {
+		return false
+	}
+	first := h.connected[f.of.no]
+	return f.until <= first && first-f.at <= h.times(quiet) &&
+		slices.ContainsFunc(between(h.about[f.of.no], first-h.times(quiet), f.at), signs(raftdiag.MemberAdded))
 }
 
 // booting reports whether a member has not begun yet, or is starting: until it
@@ -198,7 +223,7 @@ func (c *incident) unsaid() bool {
 }
 
 func (h *history) incident(troubles []*fact, until raftdiag.Stamp) *incident {
-	c := &incident{history: h, troubles: troubles, from: troubles[0].at, to: until, refused: map[*member]bool{}, cases: map[*member][]*fact{}, seen: map[sighted][]*fact{},
+	c := &incident{history: h, troubles: troubles, from: troubles[0].at, to: until, refused: map[*member]bool{}, missers: map[*member]map[*member]bool{}, cases: map[*member][]*fact{}, seen: map[sighted][]*fact{},
 		of: make([][]*fact, len(h.members)), links: make([]map[*member]bool, len(h.members)), apart: make([][]*span, len(h.members))}
 	a := h.times(around)
 	c.events = between(h.facts, c.from-a, c.to+a)
@@ -208,6 +233,10 @@ func (h *history) incident(troubles []*fact, until raftdiag.Stamp) *incident {
 			c.refused[f.of] = true
 		}
 		if f.of != nil && f.of != f.by && (isLink[f.sign] || f.sign == raftdiag.LeaderLost) && !isIdentity[f.trouble] {
+			if c.missers[f.of] == nil {
+				c.missers[f.of] = map[*member]bool{}
+			}
+			c.missers[f.of][f.by] = true
 			for _, p := range [][2]*member{{f.by, f.of}, {f.of, f.by}} {
 				if c.links[p[0].no] == nil {
 					c.links[p[0].no] = map[*member]bool{}
@@ -265,6 +294,8 @@ func (c *incident) suspect(f *fact) *member {
 		return f.by
 	case c.refused[f.of] || isPeers[f.sign] || f.trouble == raftdiag.NameUnknown:
 		return f.of
+	case len(c.missers[f.of]) == 1 && len(c.links[f.by.no]) > 1 && c.missedBeside(f.by, f.of):
+		return f.by // a follower that only this node misses has nothing to log
 	case c.fellSilent(f.of) != c.fellSilent(f.by):
 		if c.fellSilent(f.of) {
 			return f.of
@@ -284,6 +315,12 @@ func (c *incident) suspect(f *fact) *member {
 	return f.of
 }
 
+// missedBeside reports whether a member is missed by one that is not this other.
+func (c *incident) missedBeside(m, other *member) bool {
+	n := len(c.missers[m])
+	return n > 1 || n == 1 && !c.missers[m][other]
+}
+
 // fellSilent reports whether a log ends when the trouble begins, though the trouble
 // lasts: a process that runs would miss the others too, if its log tells of links,
 // and would answer a leader, which counts the answers.
@@ -291,8 +328,12 @@ func (c *incident) fellSilent(m *member) bool {
 	if !c.aligned || !m.logged() || m.lastWord() >= c.from+c.times(around) || c.to-m.lastWord() <= c.times(missed) || c.stopped[m.no] != nil {
 		return false
 	}
-	return slices.ContainsFunc(c.said[m.no], signs(raftdiag.LinkUp, raftdiag.LinkDown, raftdiag.ContactLost)) ||
+	return slices.ContainsFunc(c.said[m.no], tellsOfLink) ||
 		slices.ContainsFunc(c.troubles, func(f *fact) bool { return f.sign == raftdiag.QuorumLost && f.by != m })
+}
+
+func tellsOfLink(f *fact) bool {
+	return f.is(raftdiag.LinkUp, raftdiag.LinkDown, raftdiag.ContactLost) && f.what() != raftdiag.Joined
 }
 
 // own is what a member says of itself; what all say of themselves if it is nil.

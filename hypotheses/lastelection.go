@@ -2,6 +2,7 @@ package hypotheses
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -23,7 +24,29 @@ func (r *rows) lastElection(name string) *outcome {
 		}
 		return o
 	}
-	return nil
+	return r.unaware(name)
+}
+
+// unaware returns that the log of the last leader but one goes on and does not tell of its
+// successor, though followers do so in this system; or nil.
+func (r *rows) unaware(group string) *outcome {
+	l := r.history.groups[group]
+	if l == nil || l.mixed || len(l.changes) == 0 || !r.timed {
+		return nil
+	}
+	c := l.changes[len(l.changes)-1]
+	if c.old == nil || c.old == c.new || c.forced || r.wanted(l, c.at) || l.views[c.old] >= c.at-r.times(around) || c.old.lastWord() <= c.at+r.times(missed) {
+		return nil
+	}
+	named := slices.ContainsFunc(between(r.facts, c.at, c.at+r.times(around)), func(f *fact) bool {
+		return f.Group == group && f.sign == raftdiag.LeaderKnown && f.view == knows && f.of == c.new
+	})
+	if !named {
+		return nil
+	}
+	line, who := r.quote(c.by, c.new.name+" is elected"), []*member{c.old}
+	return &outcome{open: true, unsure: true, first: c.by, causes: []raftdiag.Cause{perhaps("partition", who, line), perhaps("one-way-partition", who, line)},
+		words: fmt.Sprintf("%s replaced %s as the leader, whose log goes on and does not say so", c.new, c.old)}
 }
 
 // lastRequest returns that a request for votes is turned down just before the logs end, which

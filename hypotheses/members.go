@@ -189,6 +189,9 @@ func members(speakers []*timeline.Speaker) (list []*member, doubles []double) {
 					pair(x.Words[0], x.Words[n])
 				}
 			}
+			if !several[i] && joinsItself(sp.Seen[:k+1]) {
+				links = append(links, link{speakerWord(i), y.Peer[0], shapeOf(y.Peer[0])})
+			}
 			if len(y.Self) > 0 && several[i] {
 				sets.find(y.Self[0]) // who speaks is somebody
 			}
@@ -272,6 +275,25 @@ func members(speakers []*timeline.Speaker) (list []*member, doubles []double) {
 		m.no = i
 	}
 	return list, doubles
+}
+
+// joinsItself reports whether the last of some lines is the first that names a member of gossip, right
+// after the start of Raft: serf adds its own node before any other.
+func joinsItself(seen []timeline.Sighting) bool {
+	const within = 6 // lines
+	joins := func(y *raftdiag.Symptom) bool {
+		return y != nil && y.Sign == raftdiag.LinkUp && y.What == "gossip" && len(y.Peer) > 0
+	}
+	last := &seen[len(seen)-1]
+	if !joins(last.Symptom) {
+		return false
+	}
+	for i := len(seen) - 2; i >= 0 && last.Pos.Line-seen[i].Pos.Line <= within && !joins(seen[i].Symptom); i-- {
+		if y := seen[i].Symptom; y != nil && y.Sign == raftdiag.StartedUp && y.What == raftdiag.EndsSilently {
+			return true
+		}
+	}
+	return false
 }
 
 // A double is an id under which two logs speak at one time.

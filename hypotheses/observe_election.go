@@ -29,7 +29,7 @@ var (
 	staysBehind  = &observation{"it refuses the same entry", seeStaysBehind}
 	doesNotFit   = &observation{"it refuses an entry", func(c *incident, m *member) []*fact {
 		list := c.observe(staysBehind, m)
-		if occurrences(list) == 1 && list[0].Has(raftdiag.HasLast) && list[0].Last == 0 {
+		if occurrences(list) == 1 && list[0].Has(raftdiag.HasLast) && list[0].Last <= 1 {
 			return nil // a leader probes each new follower
 		}
 		return list
@@ -156,7 +156,9 @@ func several(run map[raftdiag.Term]*fact) bool {
 
 func seeWinsInVain(c *incident, m *member) []*fact {
 	return filter(c.own(m, signs(raftdiag.QuorumLost)), func(f *fact) bool {
-		return slices.ContainsFunc(c.changesIn(f.at-c.times(missed)+1, f.at-1), func(x *change) bool { return x.new == f.by })
+		return slices.ContainsFunc(c.changesIn(f.at-c.times(missed)+1, f.at-1), func(x *change) bool {
+			return x.new == f.by && (x.old != nil || len(c.runs[f.by.no]) == 0) // the first leader of a new cluster had answers in time
+		})
 	})
 }
 

@@ -36,6 +36,7 @@ var (
 		return c.mentions(m, func(f *fact) bool { return f.sign == raftdiag.VoteRefused && f.what() == raftdiag.NotInConfiguration })
 	}}
 	noMoreMember = &observation{"it is no member any more", seeRemoval}
+	removedLater = &observation{"the others removed it after they lost it", seeRemovalLater}
 )
 
 func seeDeath(c *incident, m *member) []*fact {
@@ -116,10 +117,25 @@ func seeEnd(c *incident, m *member) []*fact {
 	if lost := c.missing(m); len(lost) > 0 && c.fellSilent(m) {
 		return lost
 	}
+	if lost := c.observe(closes, m); c.droppedOut(m, lost) {
+		return lost
+	}
 	if list := c.observe(sleeps, m); len(list) > 0 && m.lastWord() < list[0].at+c.times(around) {
 		return list
 	}
 	return nil
+}
+
+// droppedOut reports whether several nodes see a member's connections end, and its own log, which
+// tells of links, has nothing from then on. Some systems say that once and never again.
+func (c *incident) droppedOut(m *member, closed []*fact) bool {
+	return len(closed) > 0 && c.aligned && m.logged() && m.lastWord() < closed[0].at && c.stopped[m.no] == nil && slices.ContainsFunc(c.said[m.no], tellsOfLink) &&
+		slices.ContainsFunc(closed, func(f *fact) bool { return f.by != closed[0].by }) && !c.linkedSince(m, closed[0].at)
+}
+
+// linkedSince reports whether another node says after a moment that it is connected with a member.
+func (h *history) linkedSince(m *member, at raftdiag.Stamp) bool {
+	return slices.ContainsFunc(between(h.about[m.no], at, forever), signs(raftdiag.LinkUp))
 }
 
 func seeSilence(c *incident, m *member) []*fact {
@@ -127,6 +143,9 @@ func seeSilence(c *incident, m *member) []*fact {
 		return nil
 	}
 	lost := c.observe(unheard, m)
+	if closed := filter(c.observe(closes, m), (*fact).losesConnection); len(lost) == 0 && len(closed) > 0 && !c.linkedSince(m, closed[len(closed)-1].at) {
+		return closed
+	}
 	if n := len(lost); n > 0 && slices.ContainsFunc(between(c.evidence.about[m.no], lost[0].at, lost[n-1].until+c.times(around)), signs(raftdiag.VoteIgnored)) {
 		return nil // it runs, and misses the leader in turn
 	}
@@ -155,15 +174,20 @@ func seeSleep(c *incident, m *member) []*fact {
 		return nil
 	}
 	quietFrom := func(from, to raftdiag.Stamp) bool {
-		return !slices.ContainsFunc(between(c.said[m.no], from-c.times(missed), to), func(f *fact) bool {
+		said := between(c.said[m.no], from-c.times(missed), to)
+		said = said[lastIndex(said, func(f *fact) bool { return f.at <= from && (f.view == knows || f.view == leads) })+1:]
+		return !slices.ContainsFunc(said, func(f *fact) bool {
 			return f.at < to && (f.view == without || f.is(raftdiag.StartedUp, raftdiag.Died, raftdiag.ShuttingDown))
 		})
 	}
 	lost := c.missing(m)
+	if n := len(lost); n > 0 && slices.ContainsFunc(between(c.said[m.no], lost[0].at+c.times(around), lost[n-1].until-c.times(around)), tellsOfLink) {
+		return nil // it writes lines while it is missed
+	}
 	if slices.ContainsFunc(c.outs, func(o *span) bool { return o.old == m && min(c.end, c.over)-o.from <= c.times(missed+2) }) {
 		return nil // a leader first waits for its followers, then steps down, then waits as they do
 	}
-	if len(lost) > 0 && quietFrom(lost[0].at-c.timeout, lost[len(lost)-1].until+c.timeout) {
+	if len(lost) > 0 && (occurrences(lost) > 1 || m.lastWord() < lost[0].at) && quietFrom(lost[0].at-c.timeout, lost[len(lost)-1].until+c.timeout) {
 		return lost
 	}
 	for _, o := range c.outs {
@@ -200,7 +224,7 @@ func seeWaking(c *incident, m *member) []*fact {
 		return nil
 	}
 	after := between(c.said[m.no], next, next+c.times(atOnce))
-	late := slices.ContainsFunc(after, signs(raftdiag.HeartbeatLate, raftdiag.LoopSlow, raftdiag.QuorumLost))
+	late := slices.ContainsFunc(after, signs(raftdiag.HeartbeatLate, raftdiag.LoopSlow, raftdiag.QuorumLost, raftdiag.LeaderLost))
 	if !late || slices.ContainsFunc(after, signs(raftdiag.StartedUp)) {
 		return nil
 	}
@@ -223,5 +247,19 @@ func seeDoubles(c *incident, m *member) []*fact {
 }
 
 func seeRemoval(c *incident, m *member) []*fact {
-	return slices.Concat(c.own(m, signs(raftdiag.SelfRemoved)), c.about(m, signs(raftdiag.MemberRemoved)), c.identity(m, raftdiag.PeerRemoved))
+	removals := c.about(m, signs(raftdiag.MemberRemoved))
+	if len(c.observe(removedLater, m)) > 0 {
+		removals = nil
+	}
+	return slices.Concat(c.own(m, signs(raftdiag.SelfRemoved)), removals, c.identity(m, raftdiag.PeerRemoved))
+}
+
+// seeRemovalLater finds that a member is removed after the others missed it, as Consul's
+// autopilot does it: the removal is not why it is missing.
+func seeRemovalLater(c *incident, m *member) []*fact {
+	removals, lost := c.about(m, signs(raftdiag.MemberRemoved)), c.missing(m)
+	if len(removals) == 0 || len(c.own(m, signs(raftdiag.SelfRemoved))) > 0 || len(between(lost, removals[0].at-c.times(quiet), removals[0].at-c.times(around))) == 0 {
+		return nil
+	}
+	return removals
 }

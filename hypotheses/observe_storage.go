@@ -19,9 +19,10 @@ var (
 			return f.sign == raftdiag.StorageBroken && f.has(raftdiag.UnclearTrouble, raftdiag.NoTrouble)
 		})
 	}}
-	overQuota  = ownSign("the space quota is exceeded", raftdiag.QuotaExceeded)
-	losesData  = &observation{"entries that it had acknowledged are gone", seeLostData}
-	storageBad = ownSign("its storage fails", raftdiag.StorageBroken)
+	appendsWait = &observation{"appends to it time out, and its leader misses no answer to a heartbeat", seeWaitingAppends}
+	overQuota   = ownSign("the space quota is exceeded", raftdiag.QuotaExceeded)
+	losesData   = &observation{"entries that it had acknowledged are gone", seeLostData}
+	storageBad  = ownSign("its storage fails", raftdiag.StorageBroken)
 )
 
 func seeLostData(c *incident, m *member) []*fact {
@@ -33,4 +34,31 @@ func seeLostData(c *incident, m *member) []*fact {
 		c.own(m, func(f *fact) bool {
 			return f.is(raftdiag.Died, raftdiag.JoinFailed) && (f.what() == "bootstrapped before" || f.Has(raftdiag.HasLast|raftdiag.HasCommit) && f.Last < f.Commit)
 		}))
+}
+
+// seeWaitingAppends finds that only appends to a member time out. A follower answers heartbeats
+// without its disk. The leader's log must begin before its term, to show that it missed none.
+func seeWaitingAppends(c *incident, m *member) []*fact {
+	if m == nil {
+		return nil
+	}
+	waits := func(f *fact) bool {
+		return f.sign == raftdiag.LinkDown && f.what() == "append" && f.trouble == raftdiag.TimedOut
+	}
+	list := c.mentions(m, waits)
+	if len(list) == 0 {
+		return nil
+	}
+	said := c.said[list[0].by.no]
+	elected := lastIndex(said, func(f *fact) bool { return f.no < list[0].no && f.sign == raftdiag.RoleTaken })
+	if elected < 0 || said[elected].view != leads {
+		return nil
+	}
+	since := max(said[elected].at, list[0].at-c.times(quiet))
+	if slices.ContainsFunc(between(said, since, c.to), func(f *fact) bool {
+		return f.view == without || f.view == yields || f.of == m && (f.sign == raftdiag.ContactLost || f.sign == raftdiag.LinkDown && f.what() == "heartbeat")
+	}) {
+		return nil
+	}
+	return list
 }

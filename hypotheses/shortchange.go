@@ -68,7 +68,7 @@ func (h *history) troubled(m *member, from, elected raftdiag.Stamp) bool {
 // successor, no connection failed, and no log prints how long the timeout is.
 func (t *trial) unproven(s *span) bool {
 	end := min(s.to, t.end, t.over)
-	if s.old == nil || end-s.from-t.tick >= 2*t.timeout || !s.old.logged() || s.old.lastWord() <= min(end, t.end-1) || t.printed() > 0 {
+	if s.old == nil || end-s.from-t.tick >= 2*t.timeout || !s.old.logged() || s.old.lastWord() <= min(end, t.end-1) || t.printed() > 0 || t.stillApart(s.old) {
 		return false
 	}
 	if slices.ContainsFunc(t.causes, func(x *explanation) bool { return x.proven && slices.Contains(x.nodes, s.old) }) ||

@@ -13,8 +13,17 @@ import (
 func (h *history) shutdown(stops []raftdiag.Stamp) raftdiag.Stamp {
 	slices.Sort(stops)
 	begin := h.end + 1
+	gone := raftdiag.Stamp(0) // when the last process that was stopped has ended
+	for _, m := range h.members {
+		if h.stopped[m.no] != nil {
+			gone = max(gone, m.lastWord())
+		}
+	}
 	for _, at := range slices.Backward(stops) {
-		if slices.ContainsFunc(between(h.facts, at+h.times(quiet), begin), func(f *fact) bool { return h.aligned && f.by.firstWord() <= at && h.beforeStop(f) }) {
+		if slices.ContainsFunc(between(h.facts, at+h.times(missed), begin), func(f *fact) bool {
+			stays := h.measured && f.at > gone+h.times(missed) && h.stopped[f.by.no] == nil && f.view == without // it campaigns, and its log ends without a stop
+			return h.aligned && f.by.firstWord() <= at && h.beforeStop(f) && (stays || f.at >= at+h.times(quiet))
+		}) {
 			break
 		}
 		if slices.ContainsFunc(h.members, func(m *member) bool { return h.aligned && h.startsAgain(m, at) }) {
@@ -35,6 +44,11 @@ func (h *history) startsAgain(m *member, at raftdiag.Stamp) bool {
 func (h *history) stopping(f *fact) bool {
 	stop := h.stopped[f.by.no]
 	return stop != nil && stop.no < f.no && f.at-stop.at <= h.times(around)
+}
+
+// stopsNow reports whether a member says at a moment that it stops in order.
+func (h *history) stopsNow(m *member, at raftdiag.Stamp) bool {
+	return m != nil && slices.ContainsFunc(between(h.said[m.no], at-h.times(atOnce), at+h.times(atOnce)), signs(raftdiag.ShuttingDown))
 }
 
 // beforeStop reports whether a line is too early to come from the last stop of its process.
@@ -65,6 +79,20 @@ func (h *history) afterShutdown(group string) *outcome {
 		}
 	}
 	return nil
+}
+
+// leaderStopped returns that the only log is the last known leader's and ends with its stop, though
+// the group has other voters; or nil.
+func (h *history) leaderStopped(group string) *outcome {
+	l := h.groups[group]
+	if _, size := h.voters(group); l == nil || l.leader == nil || size < 2 || len(filter(h.members, (*member).logged)) > 1 {
+		return nil
+	}
+	stop := h.stopped[l.leader.no]
+	if stop == nil || h.startsAgain(l.leader, stop.at) {
+		return nil
+	}
+	return &outcome{open: true, unsure: true, first: stop, words: fmt.Sprintf("%s, the last known leader, was stopped, and no line names another", l.leader)}
 }
 
 // leftAlone is the line with which a member that is not stopped loses the last of the others.

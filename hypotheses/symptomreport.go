@@ -101,7 +101,7 @@ func (r *rows) groups() []raftdiag.Group {
 			since[n] = slices.MinFunc(stuck, func(a, b *span) int { return cmp.Compare(a.from, b.from) }).from
 		}
 		unfit := len(r.trials) > 0 && r.trials[len(r.trials)-1].leaderUnfit(n)
-		key := fmt.Sprint(leaderless, !leaderless && cmp.Or(r.restless(n), r.lastElection(n), r.lastRequest(n), r.lastWait(n)) != nil, unfit, errs[n], touched[n])
+		key := fmt.Sprint(leaderless, !leaderless && cmp.Or(r.leaderStopped(n), r.lastLinks(n), r.restless(n), r.lastElection(n), r.lastRequest(n), r.lastWait(n)) != nil, unfit, errs[n], touched[n])
 		if r.o.Groups != nil {
 			key = n
 		}
@@ -261,6 +261,7 @@ func (r *rows) episode(t *trial, o *outcome, group string) raftdiag.Episode {
 		}
 		list = append(list, c)
 	}
+	t.storageFirst(list)
 	what := ""
 	if len(o.outs) > 0 {
 		longest := o.outs[0]
@@ -314,6 +315,23 @@ func (r *rows) episode(t *trial, o *outcome, group string) raftdiag.Episode {
 		}
 	}
 	return ep
+}
+
+// storageFirst moves to the front why the storage of nodes that are down failed: they come back when
+// that is mended, and no member has to be removed.
+func (t *trial) storageFirst(list []raftdiag.Cause) {
+	if len(list) == 0 || list[0].Name != "dead-voters" && list[0].Name != "node-down" {
+		return
+	}
+	for _, x := range t.causes {
+		if x.proven && x.cause.unfit && slices.ContainsFunc(x.nodes, func(m *member) bool { return m != nil && slices.Contains(list[0].Nodes, m.name) }) {
+			i := slices.IndexFunc(list, func(c raftdiag.Cause) bool { return c.Name == x.cause.name })
+			first := list[i]
+			copy(list[1:], list[:i])
+			list[0] = first
+			return
+		}
+	}
 }
 
 // speaking are the lines that speak for the causes of an incident, in order.

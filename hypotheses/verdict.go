@@ -125,7 +125,7 @@ func (t *trial) outcome(group string) outcome {
 	switch {
 	case size < 3 || len(o.dead) <= size-t.quorum(group):
 		o.dead = nil
-	case !t.lists(group) && !o.held && !t.leaderless(group):
+	case !t.lists(group) && !t.showsAll() && !o.held && !t.leaderless(group):
 		o.dead = nil // logs speak of voters that fail: those that answer may be there, too
 	case o.held || t.last && (!led || t.leaderless(group) || !slices.ContainsFunc(o.dead, func(m *member) bool { return !t.gone(m) })):
 	default:
@@ -162,8 +162,21 @@ func (t *trial) outcome(group string) outcome {
 			o.open, o.unsure = true, true
 			o.words = "the last leader that is known cannot write, and no line names another"
 		}
+		if o.point == nil && t.unwitnessed() {
+			o.unsure = true
+		}
 	}
 	return o
+}
+
+// unwitnessed reports whether no log shows that the group went on: the first cause is that nodes
+// found no leader, or that the storage of the only node with a log failed.
+func (t *trial) unwitnessed() bool {
+	if len(t.causes) == 0 || len(filter(t.members, (*member).logged)) > 1 {
+		return false
+	}
+	x := t.causes[0]
+	return x.cause.after || t.last && t.staysUnfit(x)
 }
 
 // cameBack reports whether enough dead voters for a quorum started again and stayed, and a
@@ -242,6 +255,18 @@ func (t *trial) downAtOnce(of []*member) []*member {
 				a.to = min(a.to, f.at)
 			}
 		}
+		if m.logged() {
+			list = append(list, a)
+			continue
+		}
+		for _, f := range t.missing(m) { // no log shows its starts: a new connection does
+			if f.at >= a.to {
+				list, a = append(list, a), absence{m, f.at, forever}
+			}
+			if a.to == forever && t.linkedSince(m, f.until) {
+				a.to = t.nextLink(m, f)
+			}
+		}
 		list = append(list, a)
 	}
 	var most []*member
@@ -257,6 +282,16 @@ func (t *trial) downAtOnce(of []*member) []*member {
 		}
 	}
 	return most
+}
+
+// nextLink is when the node that misses a member is connected with it again; forever if it is not.
+func (t *trial) nextLink(m *member, lost *fact) raftdiag.Stamp {
+	for _, f := range between(t.evidence.about[m.no], lost.until, forever) {
+		if f.no > lost.no && f.by == lost.by && f.sign == raftdiag.LinkUp && f.what() == lost.what() {
+			return f.at
+		}
+	}
+	return forever
 }
 
 // beside reports whether a member's log runs at the time of another, of one that

@@ -64,7 +64,7 @@ func (c *incident) weigh(m *member, explained map[*fact]bool) []*explanation {
 			all := c.observe(e.see, m)
 			fresh := filter(all, func(f *fact) bool { return !explained[f] })
 			switch {
-			case len(fresh) > 0:
+			case len(fresh) > 0, len(all) > 0 && e.yes == excludes:
 				x.weight += e.yes
 				if e.yes > 0 {
 					x.pros, x.lines = append(x.pros, reason{e.see, m, fresh}), append(x.lines, fresh...)
@@ -89,7 +89,7 @@ func (c *incident) explain() []*explanation {
 	explained := map[*fact]bool{}
 	suspects := []*member{nil}
 	for _, m := range c.members {
-		if m.logged() || len(c.cases[m]) > 0 || len(c.observe(notListed, m)) > 0 {
+		if m.logged() || len(c.cases[m]) > 0 || len(c.observe(notListed, m))+len(c.observe(appendsWait, m)) > 0 {
 			suspects = append(suspects, m)
 		}
 	}
@@ -133,7 +133,8 @@ func (c *incident) explain() []*explanation {
 		}
 		for _, x := range round {
 			for _, f := range x.lines {
-				explained[f] = true
+				// That a node is down does not explain the error of storage with which it died.
+				explained[f] = explained[f] || x.proven || f.sign != raftdiag.Died || !f.has(raftdiag.DiskFull, raftdiag.DiskBroken)
 			}
 			for _, m := range x.nodes {
 				list := c.cases[m]
@@ -241,6 +242,9 @@ func (c *incident) report(x *explanation) raftdiag.Cause {
 func (c *incident) because(x *explanation, r reason) string {
 	f := r.lines[0]
 	says := r.says
+	if len(x.nodes) > 1 {
+		says = r.naming()
+	}
 	if f.sign == raftdiag.EntriesLost || f.sign == raftdiag.Died {
 		if lost, ok := lostBy(&f.Event); ok {
 			return lost

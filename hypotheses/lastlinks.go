@@ -1,0 +1,81 @@
+package hypotheses
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// Some systems log once that a connection is lost and once that it is back, and their leaders
+// do not step down without a quorum. The last line about each link then holds to the end.
+
+// lastLinks returns that the last known leader has lost its links to so many voters that it has
+// no quorum, and no line tells of a leader since; or nil. Without its log, all others must have.
+func (r *rows) lastLinks(group string) *outcome {
+	l := r.history.groups[group]
+	if l == nil || l.leader == nil || l.named == nil {
+		return nil
+	}
+	who := []*member{l.leader}
+	if !l.leader.logged() {
+		who = filter(r.members, (*member).logged)
+	}
+	var o *outcome
+	for _, m := range who {
+		gone, last := r.lostLinks(m, group)
+		if _, size := r.voters(group); size-len(gone) >= r.quorum(group) || last == nil || l.named.no > last.no {
+			return nil
+		}
+		o = &outcome{open: true, unsure: true, first: last, words: fmt.Sprintf("%s has lost its connections to %s, and no line says that they are back", m, names(gone))}
+	}
+	return o
+}
+
+// lostLinks are the voters of which a member's last line says that the connection is lost, and the last such line.
+func (h *history) lostLinks(m *member, group string) (gone []*member, last *fact) {
+	lost := map[*member]*fact{}
+	for _, f := range between(h.said[m.no], 0, h.over-1) {
+		switch {
+		case f.begins:
+			clear(lost)
+		case f.of == nil || f.of == f.by || f.Group != "" && f.Group != group:
+		case f.sign == raftdiag.LinkUp:
+			delete(lost, f.of)
+		case f.losesConnection() && h.connected[f.of.no] < f.at && lost[f.of] == nil:
+			lost[f.of] = f
+		}
+	}
+	voters, _ := h.voters(group)
+	for _, n := range voters {
+		if f := lost[n]; f != nil {
+			gone = append(gone, n)
+			if last == nil || f.no > last.no {
+				last = f
+			}
+		}
+	}
+	return gone, last
+}
+
+// losesConnection reports whether a line says that a connection which lasts is lost. A peer that
+// misses one probe or heartbeat may answer the next without a line.
+func (f *fact) losesConnection() bool {
+	return f.sign == raftdiag.ContactLost && f.what() != "" && f.what() != "gossip"
+}
+
+// showsAll reports whether the logs show all members, though no line lists them: a log tells of
+// its start, and after that of a connection to each other voter.
+func (h *history) showsAll() bool {
+	voters, _ := h.voters("")
+	return slices.ContainsFunc(voters, func(m *member) bool {
+		if len(h.runs[m.no]) == 0 {
+			return false
+		}
+		met := map[*member]bool{m: true}
+		for _, f := range between(h.said[m.no], h.runs[m.no][0].at, forever) {
+			met[f.of] = met[f.of] || f.sign == raftdiag.LinkUp
+		}
+		return !slices.ContainsFunc(voters, func(n *member) bool { return !met[n] })
+	})
+}
