@@ -225,7 +225,7 @@ var causeDocs = []entry{
 		"A log ends with a panic or an exit, or everybody is refused and the node's own log does not go on.",
 		"Restart the node with its data; read the last lines of its log first."},
 	{"node-restart", "", "a process was restarted", "A log shows a new run of the process.", "See why it ended; a restart by itself is harmless."},
-	{"process-paused", "", "a process was frozen, then resumed",
+	{"process-paused", "", "a process was frozen",
 		"All lines of a node stop, and go on later without a restart.",
 		"Look for a stopped VM, SIGSTOP, a long garbage collection, or swapping."},
 	{"overloaded", "", "the machine is overloaded", "Ticks, heartbeats and applies are late together.", "Give the node CPU, or take load away."},

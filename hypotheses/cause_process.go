@@ -1,5 +1,7 @@
 package hypotheses
 
+import "slices"
+
 var processCauses = []*symptomCause{
 	{
 		name: "node-down", tells: "%s {is|are} down",
@@ -37,5 +39,5 @@ func linksAreShown(c *incident, m *member) bool {
 		return false
 	}
 	lost := c.observe(ends, m)
-	return occurrences(lost) < again || c.linkedSince(m, lost[0].at)
+	return occurrences(lost) < again && !slices.ContainsFunc(lost, (*fact).losesConnection) || c.linkedSince(m, lost[0].at)
 }

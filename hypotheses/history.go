@@ -325,8 +325,8 @@ func (h *history) leaders() {
 		}
 		m, v := f.by, f.view
 		if f.is(raftdiag.StartedUp, raftdiag.Membership) {
-			if _, size := h.listed(f); size > 0 {
-				alone[m] = size == 1
+			if list, size := h.listed(f); size > 0 {
+				alone[m] = size == 1 && !slices.ContainsFunc(list, func(n *member) bool { return n != m && len(m.words) > 0 })
 			}
 		}
 		if l := h.groups[f.Group]; f.sign == raftdiag.LogConflict && f.what() == "" && l != nil && l.leader != nil && l.out == nil {
@@ -357,6 +357,9 @@ func (h *history) leaders() {
 			delete(young, m)
 		}
 		if v == yields { // a candidate yields to somebody; a leader that steps down knows nobody yet
+			if n := len(l.changes); n > 0 && !young[m] && f.at-l.changes[n-1].at > h.times(missed) {
+				h.learnLate(l, f)
+			}
 			lost := l.lost[m]
 			switch {
 			case young[m]:
@@ -572,11 +575,11 @@ func unreachable(f *fact) bool {
 	return isLink[f.sign] && f.has(raftdiag.Reset, raftdiag.TimedOut, raftdiag.NoRoute)
 }
 
-// learnLate notes that a member that led lost its followers, or its leader, and has
+// learnLate notes that a member that led lost its followers or its leader, or steps down, and has
 // not said since its successor was elected that it knows of that: it was left, and
 // did not hand over.
 func (h *history) learnLate(l *leadership, f *fact) {
-	if f.by == l.leader || len(l.changes) == 0 || !f.is(raftdiag.QuorumLost, raftdiag.LeaderLost) {
+	if f.by == l.leader || len(l.changes) == 0 || !f.is(raftdiag.QuorumLost, raftdiag.LeaderLost) && f.view != yields {
 		return
 	}
 	c := l.changes[len(l.changes)-1]
@@ -593,7 +596,14 @@ func (h *history) learnLate(l *leadership, f *fact) {
 
 // wanted reports whether the leader of a group was to change at a moment.
 func (h *history) wanted(l *leadership, at raftdiag.Stamp) bool {
-	return at-l.asked < h.times(missed) || h.meant(l.leader, at)
+	if at-l.asked < h.times(missed) || h.meant(l.leader, at) {
+		return true
+	}
+	// A leader that is restarted may be back as a follower before the others miss it.
+	return l.leader != nil && slices.ContainsFunc(h.planned[l.leader.no], func(s span) bool {
+		return s.from <= at && at-s.from <= h.times(missed) &&
+			!slices.ContainsFunc(between(h.said[l.leader.no], s.to, at), func(f *fact) bool { return f.view == leads })
+	})
 }
 
 // deposer is the member whose higher term made a leader step down.

@@ -54,7 +54,7 @@ func barren(f *fact) bool {
 	return f.is(raftdiag.CampaignBegun, raftdiag.VoteAsked) && f.Has(raftdiag.HasTerm|raftdiag.HasLogTerm) && f.Term >= f.LogTerm+again
 }
 
-// seeNoLeader finds that a member campaigns again, or says that no quorum
+// seeNoLeader finds that a member campaigns again without winning at once, or says that no quorum
 // answers, or that many terms passed without an entry.
 func seeNoLeader(c *incident, m *member) []*fact {
 	if m == nil {
@@ -64,7 +64,9 @@ func seeNoLeader(c *incident, m *member) []*fact {
 	for _, f := range between(c.campaigns[m.no], c.from-c.times(around), c.to) {
 		gaps := c.groups[f.Group].gaps[m]
 		i := sort.Search(len(gaps), func(i int) bool { return gaps[i].to > f.at })
-		if i < len(gaps) && gaps[i].from <= f.at && (len(calls) == 0 || calls[0].Group == f.Group) {
+		wins := i < len(gaps) && !gaps[i].open() && gaps[i].last.view == leads && gaps[i].last.by == m && gaps[i].to-f.at <= c.times(atOnce) &&
+			len(between(c.campaigns[m.no], gaps[i].from, gaps[i].to)) == 1
+		if i < len(gaps) && gaps[i].from <= f.at && !wins && (len(calls) == 0 || calls[0].Group == f.Group) {
 			calls = append(calls, f)
 		}
 	}

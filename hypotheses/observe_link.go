@@ -29,6 +29,7 @@ var (
 		return c.own(m, func(f *fact) bool { return m != nil && c.left[f] })
 	}}
 	timesOut        = &observation{"connections time out", seeTimeouts}
+	allLinksWeak    = &observation{"every node misses the others at times, and still there is a leader", seeAllLinksWeak}
 	comesAndGoes    = &observation{"its connections fail and recover, and it has a leader in between", seeComingAndGoing}
 	foundAgain      = &observation{"a follower that lost it finds it leading again", seeFoundAgain}
 	findsAgain      = &observation{"it loses the leader and finds it again, and the others do not", seeFindingAgain}
@@ -264,6 +265,9 @@ func seeAnswered(c *incident, m *member) []*fact {
 
 func seeHalfAnswered(c *incident, m *member) []*fact {
 	yes, no := c.ballots(m)
+	if len(yes) == 1 && len(no) > 0 && yes[0].no > no[len(no)-1].no {
+		return nil // the link was mended before its last campaign
+	}
 	n := float64(len(yes) + len(no))
 	if n > again && len(c.observe(unanswered, m)) == 0 && float64(len(no)) > few*n && float64(len(no)) < (1-few)*n {
 		return no
@@ -306,6 +310,38 @@ func seeSuccessor(c *incident, m *member) []*fact {
 
 func seeTimeouts(c *incident, m *member) []*fact {
 	return c.about(m, func(f *fact) bool { return isLink[f.sign] && f.has(raftdiag.TimedOut, raftdiag.NoRoute) })
+}
+
+// seeAllLinksWeak finds that each voter misses so many others that no partition would leave a quorum,
+// and a leader stays or is elected meanwhile: some messages arrive.
+func seeAllLinksWeak(c *incident, _ *member) []*fact {
+	voters, size := c.voters("")
+	list := filter(c.troubles, func(f *fact) bool {
+		return isLink[f.sign] && f.of != nil && !f.losesConnection() && f.has(raftdiag.NoTrouble, raftdiag.TimedOut)
+	})
+	links, all := map[*member]map[*member]bool{}, forever // since when all are in trouble
+	weak := func(m *member) bool { return len(links[m]) >= c.quorum("") }
+	for _, f := range list {
+		for _, p := range [][2]*member{{f.by, f.of}, {f.of, f.by}} {
+			if links[p[0]] == nil {
+				links[p[0]] = map[*member]bool{}
+			}
+			links[p[0]][p[1]] = true
+		}
+		if size >= again && len(filter(voters, weak)) == size {
+			all = f.at
+			break
+		}
+	}
+	if all == forever {
+		return nil
+	}
+	// A partition that heals leaves errors for a while after the next election.
+	until := list[len(list)-1].until - c.times(missed)
+	if until-all-overlap(filter(c.outs, func(o *span) bool { return o.group == c.outs[0].group }), all, until) <= c.times(around) {
+		return nil
+	}
+	return list
 }
 
 func seeComingAndGoing(c *incident, m *member) []*fact {

@@ -213,7 +213,7 @@ func seeOthersSleep(c *incident, m *member) []*fact {
 }
 
 // seeWaking finds that long after others missed a member its log goes on, and
-// begins with lateness.
+// begins with lateness, or with connections that the others have given up.
 func seeWaking(c *incident, m *member) []*fact {
 	lost := c.missing(m)
 	if m == nil || !c.timed || len(lost) == 0 || m.firstWord() > lost[0].at {
@@ -224,7 +224,9 @@ func seeWaking(c *incident, m *member) []*fact {
 		return nil
 	}
 	after := between(c.said[m.no], next, next+c.times(atOnce))
-	late := slices.ContainsFunc(after, signs(raftdiag.HeartbeatLate, raftdiag.LoopSlow, raftdiag.QuorumLost, raftdiag.LeaderLost))
+	late := slices.ContainsFunc(after, func(f *fact) bool {
+		return f.is(raftdiag.HeartbeatLate, raftdiag.LoopSlow, raftdiag.QuorumLost, raftdiag.LeaderLost) || isLink[f.sign] && f.has(raftdiag.Closed, raftdiag.Reset)
+	})
 	if !late || slices.ContainsFunc(after, signs(raftdiag.StartedUp)) {
 		return nil
 	}

@@ -9,72 +9,129 @@ import (
 
 // The runs of each process, and the times in which it is away on purpose.
 
-// processes finds the runs of each process, and its planned absences.
+// processes finds the runs of each process, its planned absences, and when all are stopped.
 func (h *history) processes() {
 	var last []raftdiag.Stamp
 	logged := 0
 	for _, m := range h.members {
-		said := h.said[m.no]
-		if len(said) == 0 {
+		if len(h.said[m.no]) == 0 {
 			continue
 		}
 		logged++
-		symptom := func(f *fact) bool { return f.sign == raftdiag.StartedUp && f.Symptom != nil }
-		shown := slices.ContainsFunc(said, symptom)
-		begins := func(f *fact) bool { return f.sign == raftdiag.StartedUp && (!shown || symptom(f)) }
-		whole := slices.ContainsFunc(said, func(f *fact) bool { return begins(f) && f.Group == "" })
-		var fatal []raftdiag.Stamp
-		for _, f := range said {
-			if f.is(raftdiag.Died, raftdiag.SelfRemoved, raftdiag.JoinFailed) {
-				fatal = append(fatal, f.at)
-			}
+		p := newProcess(h, m)
+		for _, f := range h.said[m.no] {
+			p.read(f)
 		}
-		var stop *fact
-		swift := forever                         // a program that logs no stop came back this soon that it may have been meant
-		groups, heard := map[string]bool{}, true // one process starts many groups
-		ready := readied(said)
-		for _, f := range said {
-			switch {
-			case f == ready:
-				f.begins, heard = true, false
-				h.runs[m.no] = append(h.runs[m.no], f)
-			case f.sign == raftdiag.ShuttingDown && !near(fatal, f.at, h.times(2*around)):
-				if h.backQuietly(m, stop, f.at) || stop == nil {
-					stop = f
-				}
-			case begins(f) && h.sameStart(f):
-			case begins(f) && (len(groups) == 0 || (whole && f.Group == "" || !whole && groups[f.Group]) && (heard || shown)):
-				f.begins = true
-				if since := h.missedSince(m, f); f.what() == raftdiag.EndsSilently && stop == nil && len(h.runs[m.no]) > 0 && f.at-since < h.times(missed) && !near(fatal, f.at, h.times(missed)) && !h.mostStart(f.at) {
-					swift = since
-				}
-				h.runs[m.no] = append(h.runs[m.no], f)
-				groups, heard = map[string]bool{f.Group: true}, false
-			case stop != nil && len(h.runs[m.no]) > 0 && h.runs[m.no][len(h.runs[m.no])-1].at >= stop.at && (f.view == leads || f.view == knows):
-				h.planned[m.no] = append(h.planned[m.no], span{from: stop.at, to: f.at})
-				stop = nil
-			case swift < forever && (f.view == leads || f.view == knows):
-				h.planned[m.no] = append(h.planned[m.no], span{from: swift, to: f.at})
-				swift = forever
-			case begins(f):
-				groups[f.Group] = true
-			}
-			heard = heard || f.view == leads || f.view == knows || f.view == without
-		}
-		if swift < forever {
-			h.planned[m.no] = append(h.planned[m.no], span{from: swift, to: h.runs[m.no][len(h.runs[m.no])-1].at + h.times(missed)})
-		}
-		if h.backQuietly(m, stop, forever) {
-			stop = nil
-		}
-		h.stopped[m.no] = stop
-		if runs := h.runs[m.no]; stop != nil && (len(runs) == 0 || runs[len(runs)-1].at <= stop.at) {
-			last = append(last, stop.at)
+		p.backSwiftly(forever)
+		p.backQuietly()
+		h.stopped[m.no] = p.stop
+		if runs := h.runs[m.no]; p.stop != nil && (len(runs) == 0 || runs[len(runs)-1].at <= p.stop.at) {
+			last = append(last, p.stop.at)
 		}
 	}
 	h.over = h.end + 1
 	if len(last) > 1 && 2*len(last) > logged {
 		h.over = h.shutdown(last)
+	}
+}
+
+// A process is what a member's log has told of its starts and stops so far.
+type process struct {
+	*history
+	m      *member
+	shown  bool             // it prints its starts as symptoms
+	whole  bool             // some starts are of the process, not of a group
+	silent bool             // it logs no stop; a program with a banner does
+	fatal  []raftdiag.Stamp // when it says what ends it
+	ready  *fact            // see readied
+
+	groups map[string]bool // those that its run has started
+	heard  bool            // its run has said whether it knows a leader
+	stop   *fact           // the orderly stop from which it is not back
+	serves *fact           // it serves after that stop, and has missed no leader
+	swift  raftdiag.Stamp  // since when it was away, if it logs no stop and came back so soon that it may have been meant
+}
+
+func newProcess(h *history, m *member) *process {
+	said := h.said[m.no]
+	p := &process{history: h, m: m, ready: readied(said), heard: true, swift: forever}
+	p.shown = slices.ContainsFunc(said, func(f *fact) bool { return f.sign == raftdiag.StartedUp && f.Symptom != nil })
+	p.whole = slices.ContainsFunc(said, func(f *fact) bool { return p.starts(f) && f.Group == "" })
+	p.silent = !slices.ContainsFunc(said, func(f *fact) bool { return p.starts(f) && f.what() != raftdiag.EndsSilently })
+	for _, f := range filter(said, signs(raftdiag.Died, raftdiag.SelfRemoved, raftdiag.JoinFailed)) {
+		p.fatal = append(p.fatal, f.at)
+	}
+	return p
+}
+
+// starts reports whether a line is a start of the process or of one of its groups.
+func (p *process) starts(f *fact) bool {
+	return f.sign == raftdiag.StartedUp && (!p.shown || f.Symptom != nil)
+}
+
+// read takes the next line of the log.
+func (p *process) read(f *fact) {
+	starts := p.starts(f) && !p.sameStart(f)
+	switch {
+	case p.stop == nil:
+	case p.serves != nil && (f.at-p.serves.at > p.times(missed) || f.sign == raftdiag.ShuttingDown || starts):
+		p.backQuietly()
+	case f.view == without || isFatal[f.sign]:
+		p.serves = nil
+	case f.sign == raftdiag.Serving && p.startsAgain(p.m, p.stop.at-1):
+		p.serves = f
+	}
+	runs, led := p.runs[p.m.no], f.view == leads || f.view == knows
+	switch {
+	case f == p.ready:
+		f.begins, p.heard = true, false
+		p.runs[p.m.no] = append(runs, f)
+	case f.sign == raftdiag.ShuttingDown && !near(p.fatal, f.at, p.times(2*around)):
+		if p.stop == nil {
+			p.stop = f
+		}
+	case starts && (len(p.groups) == 0 || (p.whole && f.Group == "" || !p.whole && p.groups[f.Group]) && (p.heard || p.shown)):
+		p.begin(f)
+	case led && p.stop != nil && len(runs) > 0 && runs[len(runs)-1].at >= p.stop.at:
+		p.back(f.at)
+	case led:
+		p.backSwiftly(f.at)
+	case starts:
+		p.groups[f.Group] = true
+	}
+	p.heard = p.heard || led || f.view == without
+}
+
+// begin begins a run.
+func (p *process) begin(f *fact) {
+	p.backSwiftly(f.at)
+	since := p.missedSince(p.m, f)
+	if p.silent && p.stop == nil && p.ranLong(p.m, f.at) && f.at-since < p.times(missed) && !near(p.fatal, f.at, p.times(missed)) && !p.mostStart(f.at) {
+		p.swift = since
+	}
+	f.begins = true
+	p.runs[p.m.no] = append(p.runs[p.m.no], f)
+	p.groups, p.heard = map[string]bool{f.Group: true}, false
+}
+
+// back ends the absence that began with an orderly stop.
+func (p *process) back(at raftdiag.Stamp) {
+	p.planned[p.m.no] = append(p.planned[p.m.no], span{from: p.stop.at, to: at})
+	p.stop, p.serves = nil, nil
+}
+
+// backQuietly ends it where the process began to serve: many followers do not log whom they follow.
+func (p *process) backQuietly() {
+	if p.serves != nil {
+		p.back(p.serves.at)
+	}
+}
+
+// backSwiftly ends the short absence of a program that logs no stop.
+func (p *process) backSwiftly(at raftdiag.Stamp) {
+	if runs := p.runs[p.m.no]; p.swift < forever {
+		p.planned[p.m.no] = append(p.planned[p.m.no], span{from: p.swift, to: min(at, runs[len(runs)-1].at+p.times(missed))})
+		p.swift = forever
 	}
 }
 
@@ -94,6 +151,13 @@ func (h *history) sameStart(f *fact) bool {
 	return !shows(raftdiag.ShuttingDown, raftdiag.Died) && (f.at-first.at <= h.times(atOnce) || shows(raftdiag.RoleTaken) && !shows(raftdiag.Serving))
 }
 
+// ranLong reports whether a member's last run is its first, or began long before a moment: one that
+// starts again and again is not restarted on purpose.
+func (h *history) ranLong(m *member, at raftdiag.Stamp) bool {
+	runs := h.runs[m.no]
+	return len(runs) == 1 || len(runs) > 1 && at-runs[len(runs)-1].at > h.times(quiet)
+}
+
 // mostStart reports whether more than half of the members start at a moment: that is no rolling restart.
 func (h *history) mostStart(at raftdiag.Stamp) bool {
 	who := map[*member]bool{}
@@ -101,23 +165,6 @@ func (h *history) mostStart(at raftdiag.Stamp) bool {
 		who[f.by] = true
 	}
 	return len(who) > max(1, len(h.members)/2)
-}
-
-// backQuietly ends a planned absence if the member has started again, serves, and misses no leader
-// up to a moment: many followers do not log whom they follow. It reports whether it did.
-func (h *history) backQuietly(m *member, stop *fact, until raftdiag.Stamp) bool {
-	runs := h.runs[m.no]
-	if stop == nil || len(runs) == 0 || runs[len(runs)-1].no < stop.no {
-		return false
-	}
-	start := runs[len(runs)-1]
-	since := filter(between(h.said[m.no], start.at, until), func(f *fact) bool { return f.no >= start.no })
-	i := slices.IndexFunc(since, signs(raftdiag.Serving))
-	if i < 0 || slices.ContainsFunc(since, func(f *fact) bool { return f.view == without || isFatal[f.sign] }) {
-		return false
-	}
-	h.planned[m.no] = append(h.planned[m.no], span{from: stop.at, to: since[i].at})
-	return true
 }
 
 // readied is the line by which a process becomes ready for clients where its log begins

@@ -65,7 +65,8 @@ func (h *history) try() []*trial {
 		}
 		for _, x := range t.causes {
 			for _, m := range x.nodes {
-				down := x.cause.name == "node-down" || x.cause.name == "connection-refused" && !t.campaignsWhileRefused(m) ||
+				down := x.cause.name == "node-down" || x.cause.name == "node-restart" && len(c.observe(refuses, m)) > 0 ||
+					x.cause.name == "connection-refused" && !t.campaignsWhileRefused(m) ||
 					x.cause.name == "process-paused" && len(c.observe(ends, m)) > 0
 				if m != nil && down && !slices.Contains(t.down, m) {
 					t.down = append(t.down, m)
@@ -230,93 +231,6 @@ func (t *trial) unmeant(s *span) bool {
 	}
 	// Who gives leadership away hears of the next leader at once.
 	return s.first.sign == raftdiag.QuorumLost || !slices.ContainsFunc(between(t.said[s.old.no], s.from, s.to+t.times(atOnce)), func(f *fact) bool { return f.view == knows || f.view == yields })
-}
-
-// downAtOnce are the most of some members that are down at one moment.
-func (t *trial) downAtOnce(of []*member) []*member {
-	type absence struct {
-		m        *member
-		from, to raftdiag.Stamp
-	}
-	var list []absence
-	for _, m := range t.down {
-		if !slices.Contains(of, m) || m.logged() && !t.beside(m) {
-			continue
-		}
-		a := absence{m, forever, forever}
-		for _, f := range slices.Concat(t.missing(m), t.observe(dies, m), t.observe(stops, m)) {
-			a.from = min(a.from, f.at)
-		}
-		if a.from == forever {
-			continue // only its log is silent, as is that of a process that hangs
-		}
-		for _, f := range t.runs[m.no] { // until it is back
-			if f.at > a.from {
-				a.to = min(a.to, f.at)
-			}
-		}
-		if m.logged() {
-			list = append(list, a)
-			continue
-		}
-		for _, f := range t.missing(m) { // no log shows its starts: a new connection does
-			if f.at >= a.to {
-				list, a = append(list, a), absence{m, f.at, forever}
-			}
-			if a.to == forever && t.linkedSince(m, f.until) {
-				a.to = t.nextLink(m, f)
-			}
-		}
-		list = append(list, a)
-	}
-	var most []*member
-	for _, x := range list {
-		var now []*member
-		for _, a := range list {
-			if a.from <= x.from && a.to > x.from {
-				now = append(now, a.m)
-			}
-		}
-		if len(now) > len(most) {
-			most = now
-		}
-	}
-	return most
-}
-
-// nextLink is when the node that misses a member is connected with it again; forever if it is not.
-func (t *trial) nextLink(m *member, lost *fact) raftdiag.Stamp {
-	for _, f := range between(t.evidence.about[m.no], lost.until, forever) {
-		if f.no > lost.no && f.by == lost.by && f.sign == raftdiag.LinkUp && f.what() == lost.what() {
-			return f.at
-		}
-	}
-	return forever
-}
-
-// beside reports whether a member's log runs at the time of another, of one that
-// misses it if any does, or ended no longer before than the trouble lasts. Else its
-// clock is off, or the logs are of different days.
-func (t *trial) beside(m *member) bool {
-	who := t.members
-	if lost := t.missing(m); len(lost) > 0 {
-		who = nil
-		for _, f := range lost {
-			who = append(who, f.by)
-		}
-	}
-	return slices.ContainsFunc(who, func(n *member) bool {
-		return n != m && n.logged() && n.firstWord()-m.lastWord() <= t.to-t.from && m.firstWord() <= n.lastWord()
-	})
-}
-
-// gone reports whether others miss a member until after its last line.
-func (t *trial) gone(m *member) bool {
-	if !m.logged() {
-		return true
-	}
-	lost := t.missing(m)
-	return t.aligned && len(lost) > 0 && lost[len(lost)-1].until > m.lastWord() && len(t.observe(lives, m)) == 0
 }
 
 // stuck are the times without a leader that last to the end of the logs, if no
