@@ -30,14 +30,14 @@ func (c *incident) counts(troubles []*fact) bool {
 }
 
 // calm is how long the logs must go on without trouble to show that it is over. Where
-// they show no election timeout, that is no less than the last pauses within the trouble.
+// they show no election timeout, that is no less than the pauses within the trouble.
 func (c *incident) calm() raftdiag.Stamp {
 	if c.measured {
 		return c.times(quiet)
 	}
 	calm := c.times(missed)
 	if list := instants(c.troubles, c.times(atOnce)); len(list) > again {
-		for i := len(list) - again; i < len(list); i++ {
+		for i := 1; i < len(list); i++ {
 			calm = max(calm, list[i].at-list[i-1].at)
 		}
 	}
@@ -49,6 +49,11 @@ func (c *incident) calm() raftdiag.Stamp {
 func (c *incident) won() bool {
 	if slices.ContainsFunc(c.troubles, func(f *fact) bool { return !isGroups[f.sign] }) {
 		return false
+	}
+	if slices.ContainsFunc(between(c.troubles, min(c.end, c.over)-c.times(missed), forever), func(f *fact) bool {
+		return f.sign == raftdiag.RequestSlow && raftdiag.Stamp(f.Duration) > c.times(around)
+	}) {
+		return false // the last lines are of requests that waited, and none shows that the next ones do not
 	}
 	end := c.troubles[len(c.troubles)-1]
 	if i := lastIndex(c.troubles, func(f *fact) bool { return !isPassing[f.sign] }); i >= 0 {
