@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 )
@@ -80,6 +81,11 @@ func pack(r recording, out string, limit int) error {
 			return err
 		}
 	}
+	errs := map[string]int{}
+	for text, n := range t.Errors {
+		errs[string(stripPaths([]byte(text)))] += n
+	}
+	t.Errors = errs
 	return t.write(dir)
 }
 
@@ -91,6 +97,11 @@ func stripPaths(data []byte) []byte {
 	}
 	if home, err := os.UserHomeDir(); err == nil { // as a build with -trimpath prints it
 		data = bytes.ReplaceAll(data, []byte(filepath.Join(home, "go/pkg/mod")+"/"), nil)
+	}
+	if path, err := exec.LookPath("rabbitmq-server"); err == nil { // it prints where it is installed
+		if root, _, ok := strings.Cut(path, "/lib/rabbitmq/"); ok && root != "" {
+			data = bytes.ReplaceAll(data, []byte(root+"/"), []byte("/usr/"))
+		}
 	}
 	prefix := []byte(strings.TrimSuffix(os.TempDir(), "/") + "/raftdiag-real-")
 	for {

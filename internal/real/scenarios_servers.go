@@ -8,6 +8,9 @@ import (
 // bootTime is how long a new cluster may take to elect its first leader.
 const bootTime = 90 * time.Second
 
+// raftFiles are the patterns of the files that hold the Raft log.
+var raftFiles = map[string]string{"consul": "raft.db", "nomad": "raft.db", "vault": "raft.db", "ovsdb": "*.db", "rabbitmq": "*.wal"}
+
 // serverScenarios are what is recorded of an installed server. The faults that
 // are listed here last to the end of the logs. The version is that of the recordings in fixtures/real.
 func serverScenarios(system, version, names string) []*Scenario {
@@ -39,6 +42,11 @@ func serverScenarios(system, version, names string) []*Scenario {
 		{Fault: "packet-loss", Cause: "packet-loss", Also: []string{"slow-network", "flapping-link"}, Break: whole(Policy{Loss: 0.55})},
 		{Fault: "slow-disk", Cause: "slow-disk", Options: Options{Disk: "fuse"}, Break: each(everyNode, slowSync(5*sec))},
 		{Fault: "disk-full", Cause: "disk-full", Options: Options{Disk: "fuse"}, Break: each(leaderAndFollower, failWrites(syscall.ENOSPC))},
+		{Fault: "disk-error", Cause: "disk-failed", Options: Options{Disk: "fuse"}, Break: each(leader, failWrites(syscall.EIO))},
+		{Fault: "log-corrupt", Cause: "log-corrupt", Also: append([]string{"node-down"}, noQuorum...), Break: each(bothOthers, damage(raftFiles[system], func(file string) error { return cutTail(file, 0.01) }))},
+		{Fault: "two-of-five-partitioned", Cause: "partition", Options: Options{Nodes: 5}, Break: each(leaderAndFollower, cut(dropped))},
+		{Fault: "one-way-from-follower", Cause: "one-way-partition", Also: []string{"partition"}, Break: each(follower, fromNode(dropped))},
+		{Fault: "packet-loss", Variant: "leader", Cause: "packet-loss", Also: []string{"slow-network", "flapping-link"}, Break: each(leader, cut(Policy{Loss: 0.6}))},
 	}
 	for _, s := range someOf(common(""), version, "follower-killed-healed", "leader-killed", "two-killed-healed", "crash-loop", "restart-of-all",
 		"leader-paused", "follower-paused", "one-way-from-leader", "one-way-to-follower", "slow-network", "flapping-link") {
