@@ -46,6 +46,7 @@ type history struct {
 	campaigns [][]*fact
 	broken    [][]*fact      // by member: the lines in which its storage fails
 	unreached [][]*fact      // by member: the lines in which another cannot reach it
+	dropped   [][]*fact      // by member: the lines in which another loses a lasting connection to it
 	over      raftdiag.Stamp // from here on all processes are stopped in order
 	votes     bool           // some log shows votes
 
@@ -116,6 +117,7 @@ func recount(e *evidence) *history {
 		}
 		h.campaigns[m.no] = instants(calls, e.times(atOnce))
 		h.unreached = append(h.unreached, filter(e.about[m.no], unreachable))
+		h.dropped = append(h.dropped, filter(e.about[m.no], (*fact).losesConnection))
 		h.broken = append(h.broken, filter(e.said[m.no], func(f *fact) bool {
 			return f.is(raftdiag.StorageBroken, raftdiag.Died) && f.has(raftdiag.DiskFull, raftdiag.DiskBroken, raftdiag.Corrupted)
 		}))
@@ -161,159 +163,6 @@ func (h *history) group(name string) *leadership {
 	return l
 }
 
-// countVoters takes the newest configuration that a line prints, or else the
-// members that speak or are spoken of as members.
-func (h *history) countVoters() {
-	seen := map[*member]bool{}
-	var later []*member // who is spoken of as a member after the newest configuration
-	learners := map[string]bool{}
-	for _, f := range h.facts {
-		seen[f.by] = true
-		if f.of != nil && (f.is(raftdiag.VoteAsked, raftdiag.VoteGot, raftdiag.ContactLost, raftdiag.NamesPeer, raftdiag.VoteGranted, raftdiag.VoteDenied) ||
-			f.sign == raftdiag.LinkDown && f.way() != raftdiag.Inbound && f.trouble != raftdiag.Closed) && f.what() != "gossip" {
-			seen[f.of] = true
-			later = append(later, f.of)
-		}
-		if f.Symptom != nil {
-			for _, x := range f.Symptom.Members {
-				for _, w := range x.Words {
-					learners[w] = learners[w] || x.Learner
-				}
-			}
-		}
-		list, size := h.listed(f)
-		if size > 0 {
-			l := h.group(f.Group)
-			l.voters, l.size, l.printed, later = list, size, true, nil
-		}
-	}
-	all := h.group("")
-	all.join(later, learners)
-	if all.size == 0 {
-		shadows := h.shadows()
-		for _, m := range h.members {
-			if seen[m] && !shadows[m] {
-				all.voters = append(all.voters, m)
-			}
-		}
-		all.size = len(all.voters)
-	}
-}
-
-// join adds the members that came after the configuration was printed: all that it
-// lists are known by their ids, and others speak of one with another id.
-func (l *leadership) join(later []*member, learners map[string]bool) {
-	if l.size == 0 || len(l.voters) != l.size || slices.ContainsFunc(l.voters, func(m *member) bool { return !hasShape(m.words, idShape) }) {
-		return
-	}
-	for _, m := range later {
-		learns := slices.ContainsFunc(m.words, func(w string) bool { return learners[w] })
-		if !learns && hasShape(m.words, idShape) && !slices.Contains(l.voters, m) {
-			l.voters = append(l.voters, m)
-			l.size++
-		}
-	}
-}
-
-// shadows are members without a log that may be another member: others call it by an
-// address, and the other's log does not say which it has, or nobody does.
-func (h *history) shadows() map[*member]bool {
-	anybody, unplaced := 0, 0
-	for _, m := range h.members {
-		switch {
-		case !m.logged():
-			if !nameless(m.words) && !hasShape(m.words, addressShape) {
-				unplaced++
-			}
-		case len(m.words) == 0:
-			anybody++
-		case !slices.ContainsFunc(m.words, func(w string) bool { return shapeOf(w) == addressShape }):
-			unplaced++
-		}
-	}
-	out := map[*member]bool{}
-	for _, m := range h.members {
-		switch {
-		case m.logged():
-		case unplaced > 0 && nameless(m.words):
-			unplaced--
-			out[m] = true
-		case anybody > 0 && !h.addressed(m):
-			anybody--
-			out[m] = true
-		}
-	}
-	return out
-}
-
-// addressed reports whether all logs of which nothing says whose they are speak of a
-// member: it wrote none of them.
-func (h *history) addressed(m *member) bool {
-	return !slices.ContainsFunc(h.members, func(n *member) bool {
-		return n.logged() && len(n.words) == 0 && !slices.ContainsFunc(h.about[m.no], func(f *fact) bool { return f.by == n })
-	})
-}
-
-// listed are the members with a vote that a line lists, and their number: not
-// each is known by another line.
-func (h *history) listed(f *fact) (list []*member, size int) {
-	if f.Has(raftdiag.HasConfig) && f.Config != nil {
-		for _, id := range f.Config.Voters {
-			if m := h.ofID(id); m != nil && !slices.Contains(list, m) {
-				list = append(list, m)
-			}
-		}
-		return list, len(f.Config.Voters)
-	}
-	if f.Symptom == nil || !f.is(raftdiag.StartedUp, raftdiag.Membership, raftdiag.MemberAdded, raftdiag.MemberRemoved, raftdiag.MemberPromoted, raftdiag.QuorumLost, raftdiag.CommitStuck) {
-		return nil, 0
-	}
-	for _, x := range f.Symptom.Members {
-		if x.Learner {
-			continue
-		}
-		size++
-		for _, w := range x.Words {
-			if m := h.byWord[w]; m != nil {
-				if slices.Contains(list, m) {
-					size--
-				} else {
-					list = append(list, m)
-				}
-				break
-			}
-		}
-	}
-	return list, size
-}
-
-// voters are the members with a vote in a group, and how many there are.
-func (h *history) voters(group string) ([]*member, int) {
-	if l := h.groups[group]; l != nil && l.size > 0 {
-		return l.voters, l.size
-	}
-	l := h.groups[""]
-	return l.voters, l.size
-}
-
-// lists reports whether some line lists the voters of a group.
-func (h *history) lists(group string) bool {
-	l := h.groups[group]
-	return h.groups[""].printed || l != nil && l.printed
-}
-
-// mayBeMore reports whether only one member is seen, and no line lists the voters: then
-// it may be one of many.
-func (h *history) mayBeMore(group string) bool {
-	_, size := h.voters(group)
-	return size <= 1 && !h.lists(group)
-}
-
-func (h *history) quorum(group string) int {
-	_, n := h.voters(group)
-	return n/2 + 1
-}
-
 // leaders finds the leader changes, the times in which a group has no leader,
 // and those in which a node knows none.
 func (h *history) leaders() {
@@ -334,7 +183,7 @@ func (h *history) leaders() {
 				l.found(m, f) // the entries of a leader that was elected since replace its own
 			}
 		}
-		if l := h.groups[f.Group]; l != nil && v == noView && f.sign == raftdiag.HigherTermSeen && f.Has(raftdiag.HasTerm) {
+		if l := h.groups[f.Group]; l != nil && v == noView && f.is(raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored) && f.Has(raftdiag.HasTerm) {
 			l.higher = f
 		}
 		if v == noView && !f.begins && f.sign != raftdiag.TransferBegun {
@@ -445,6 +294,11 @@ func (h *history) lose(l *leadership, f *fact) {
 	}
 	if m == l.leader || many >= h.quorum(l.name) {
 		l.out = &span{from: f.at, to: forever, first: f, group: l.name, old: l.leader, forced: !h.wanted(l, f.at), deposer: h.deposer(l, f)}
+		for _, n := range h.members { // who missed the leader before it restarted has had none since then
+			if s := l.lost[n]; s != nil && s.from < l.out.from && h.downSince(l.leader, s.from, f.at) {
+				l.out.from, l.out.first = s.from, s.first
+			}
+		}
 		h.outages = append(h.outages, l.out)
 		l.outages = append(l.outages, l.out)
 	}
@@ -504,9 +358,14 @@ func (h *history) change(l *leadership, f *fact, x *member) {
 		h.outages = append(h.outages, o)
 		l.outages = append(l.outages, o)
 	case l.leader != nil && l.leader != x && !h.wanted(l, f.at):
+		o := &span{from: f.at - h.timeout, to: f.at, first: f, last: f, group: l.name, old: l.leader, forced: true}
 		if broken := h.failing(l, f.at); broken != nil {
-			c.forced = true
-			o := &span{from: broken.at, to: f.at, first: broken, last: f, group: l.name, old: l.leader, forced: true}
+			o.from, o.first = broken.at, broken
+		}
+		if lost := h.lostLater(l, f.at); lost != nil && o.first == f {
+			c.late, c.learned = true, lost.at
+		}
+		if c.forced = o.first != f || c.late; c.forced {
 			h.outages = append(h.outages, o)
 			l.outages = append(l.outages, o)
 		}
@@ -569,6 +428,19 @@ func (h *history) failing(l *leadership, at raftdiag.Stamp) *fact {
 	return own
 }
 
+// lostLater is the line with which another node gives up its connection to a leader, whose log has said
+// nothing of its successor until then: the transport waits longer than Raft does.
+func (h *history) lostLater(l *leadership, at raftdiag.Stamp) *fact {
+	later := between(h.dropped[l.leader.no], at, forever)
+	if len(later) == 0 || !l.leader.logged() || l.leader.firstWord() > at {
+		return nil
+	}
+	if slices.ContainsFunc(between(h.said[l.leader.no], at-h.times(around), later[0].at), func(f *fact) bool { return f.Group == l.name && f.view != noView || f.is(raftdiag.StartedUp, raftdiag.ShuttingDown) }) {
+		return nil
+	}
+	return later[0]
+}
+
 // unreachable reports whether a node says that another cannot be reached, though it may
 // run.
 func unreachable(f *fact) bool {
@@ -597,6 +469,9 @@ func (h *history) learnLate(l *leadership, f *fact) {
 // wanted reports whether the leader of a group was to change at a moment.
 func (h *history) wanted(l *leadership, at raftdiag.Stamp) bool {
 	if at-l.asked < h.times(missed) || h.meant(l.leader, at) {
+		return true
+	}
+	if l.leader != nil && h.stopped[l.leader.no] != nil && near([]raftdiag.Stamp{h.stopped[l.leader.no].at}, at, h.times(around)) {
 		return true
 	}
 	// A leader that is restarted may be back as a follower before the others miss it.

@@ -12,6 +12,7 @@ import (
 
 // lastLinks returns that the last known leader has lost its links to so many voters that it has
 // no quorum, and no line tells of a leader since; or nil. Without its log, all others must have.
+// It is proven where the log of each voter says so.
 func (r *rows) lastLinks(group string) *outcome {
 	l := r.history.groups[group]
 	if l == nil || l.leader == nil || l.named == nil {
@@ -21,15 +22,19 @@ func (r *rows) lastLinks(group string) *outcome {
 	if !l.leader.logged() {
 		who = filter(r.members, (*member).logged)
 	}
-	var o *outcome
-	for _, m := range who {
+	voters, size := r.voters(group)
+	linked := func(m *member) bool {
 		gone, last := r.lostLinks(m, group)
-		if _, size := r.voters(group); size-len(gone) >= r.quorum(group) || last == nil || l.named.no > last.no {
-			return nil
-		}
-		o = &outcome{open: true, unsure: true, first: last, words: fmt.Sprintf("%s has lost its connections to %s, and no line says that they are back", m, names(gone))}
+		return size-len(gone) >= r.quorum(group) || last == nil || l.named.no > last.no
 	}
-	return o
+	if slices.ContainsFunc(who, linked) {
+		return nil
+	}
+	gone, last := r.lostLinks(who[0], group)
+	if len(voters) == size && (r.lists(group) || r.showsAll()) && !slices.ContainsFunc(voters, linked) {
+		return &outcome{point: noQuorum, open: true, held: true, first: last, words: "each voter has lost its connections to a majority"}
+	}
+	return &outcome{open: true, unsure: true, first: last, words: fmt.Sprintf("%s has lost its connections to %s, and no line says that they are back", who[0], names(gone))}
 }
 
 // lostLinks are the voters of which a member's last line says that the connection is lost, and the last such line.
@@ -42,7 +47,7 @@ func (h *history) lostLinks(m *member, group string) (gone []*member, last *fact
 		case f.of == nil || f.of == f.by || f.Group != "" && f.Group != group:
 		case f.sign == raftdiag.LinkUp:
 			delete(lost, f.of)
-		case f.losesConnection() && h.connected[f.of.no] < f.at && lost[f.of] == nil:
+		case f.losesConnection() && lost[f.of] == nil:
 			lost[f.of] = f
 		}
 	}

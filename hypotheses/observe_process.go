@@ -126,11 +126,18 @@ func seeEnd(c *incident, m *member) []*fact {
 	return nil
 }
 
-// droppedOut reports whether several nodes see a member's connections end, and its own log, which
-// tells of links, has nothing from then on. Some systems say that once and never again.
+// droppedOut reports whether a member's connections end and are not made again, and its own log, which
+// tells of links, has nothing from then on. Some systems say that once. Then it takes several nodes
+// that say so, or one whose log goes on.
 func (c *incident) droppedOut(m *member, closed []*fact) bool {
-	return len(closed) > 0 && c.aligned && m.logged() && m.lastWord() < closed[0].at && c.stopped[m.no] == nil && slices.ContainsFunc(c.said[m.no], tellsOfLink) &&
-		slices.ContainsFunc(closed, func(f *fact) bool { return f.by != closed[0].by }) && !c.linkedSince(m, closed[0].at)
+	if len(closed) == 0 || !c.aligned || !m.logged() || c.stopped[m.no] != nil {
+		return false
+	}
+	first := closed[0]
+	if m.lastWord() > first.at || !slices.ContainsFunc(c.said[m.no], tellsOfLink) || c.linkedSince(m, first.at) {
+		return false
+	}
+	return slices.ContainsFunc(closed, func(f *fact) bool { return f.by != first.by }) || first.losesConnection() && first.by.lastWord() > first.at+c.times(missed)
 }
 
 // linkedSince reports whether another node says after a moment that it is connected with a member.

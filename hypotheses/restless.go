@@ -102,7 +102,7 @@ func (r *rows) restless(group string) *outcome {
 	list, since := r.breaks(l)
 	n := len(list)
 	if n == 0 {
-		return nil
+		return r.barelyElected(l)
 	}
 	last := list[n-1]
 	enough := again // changes alone may be wanted: some systems do not log that leadership is given away
@@ -132,6 +132,21 @@ func (r *rows) restless(group string) *outcome {
 		words += " within " + lasting(d)
 	}
 	return &outcome{open: true, unsure: true, first: first, words: words + ", and the logs end too soon after that to show that one stays"}
+}
+
+// barelyElected returns that the logs begin within an election that takes several rounds, and end sooner
+// after it is won than it lasted; or nil.
+func (r *rows) barelyElected(l *leadership) *outcome {
+	if len(l.changes) != 1 || !r.timed {
+		return nil
+	}
+	c := l.changes[0]
+	said := between(r.said[c.by.by.no], 0, c.at)
+	rival := slices.IndexFunc(said, func(f *fact) bool { return f.what() == raftdiag.VotedAlready })
+	if rival < 0 || len(r.runs[c.by.by.no]) > 0 || len(between(r.campaigns[c.by.by.no], said[rival].at, c.at)) == 0 || min(r.end, r.over)-c.at >= c.at-said[rival].at {
+		return nil
+	}
+	return &outcome{open: true, unsure: true, first: said[rival], words: "an election took several rounds, and the logs end too soon after it to show that the leader stays"}
 }
 
 // unquiet reports whether the logs end soon after a moment, or in trouble.

@@ -151,6 +151,12 @@ func (h *history) sameStart(f *fact) bool {
 	return !shows(raftdiag.ShuttingDown, raftdiag.Died) && (f.at-first.at <= h.times(atOnce) || shows(raftdiag.RoleTaken) && !shows(raftdiag.Serving))
 }
 
+// downSince reports whether the next line of a member after a moment is a start, no later than another moment.
+func (h *history) downSince(m *member, from, to raftdiag.Stamp) bool {
+	next, ok := m.nextWord(from)
+	return ok && m.firstWord() < from && len(between(h.runs[m.no], next, min(to, next+h.times(atOnce)))) > 0
+}
+
 // ranLong reports whether a member's last run is its first, or began long before a moment: one that
 // starts again and again is not restarted on purpose.
 func (h *history) ranLong(m *member, at raftdiag.Stamp) bool {

@@ -19,6 +19,11 @@ func (h *history) shutdown(stops []raftdiag.Stamp) raftdiag.Stamp {
 			gone = max(gone, m.lastWord())
 		}
 	}
+	if h.aligned && slices.ContainsFunc(h.members, func(m *member) bool {
+		return h.stopped[m.no] == nil && m.firstWord() <= stops[0] && m.lastWord() > gone+h.times(quiet)
+	}) {
+		return begin
+	}
 	for _, at := range slices.Backward(stops) {
 		if slices.ContainsFunc(between(h.facts, at+h.times(missed), begin), func(f *fact) bool {
 			stays := h.measured && f.at > gone+h.times(missed) && h.stopped[f.by.no] == nil && f.view == without // it campaigns, and its log ends without a stop

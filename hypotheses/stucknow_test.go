@@ -34,6 +34,7 @@ type recording struct {
 		Start, End *time.Time
 		Nodes      []string
 		Impact     string
+		Healthy    bool
 	}
 	logs []*log
 }
@@ -62,7 +63,7 @@ func recordings(t *testing.T) (list []*recording) {
 		if err := json.Unmarshal(data, &r.truth); err != nil {
 			t.Fatalf("read %s: %v", path, err)
 		}
-		if r.truth.Impact != "blocked" {
+		if r.truth.Impact != "blocked" || r.truth.Healthy { // an orderly restart of a leader may block writes, too
 			continue
 		}
 		logs, err := filepath.Glob(filepath.Join(dir, "*.log.gz"))

@@ -101,7 +101,9 @@ func (r *rows) groups() []raftdiag.Group {
 			since[n] = slices.MinFunc(stuck, func(a, b *span) int { return cmp.Compare(a.from, b.from) }).from
 		}
 		unfit := len(r.trials) > 0 && r.trials[len(r.trials)-1].leaderUnfit(n)
-		key := fmt.Sprint(leaderless, !leaderless && cmp.Or(r.leaderStopped(n), r.lastLinks(n), r.restless(n), r.lastElection(n), r.lastRequest(n), r.lastWait(n)) != nil, unfit, errs[n], touched[n])
+		l := r.history.groups[n]
+		lostLeader := l != nil && slices.ContainsFunc(l.outages, func(s *span) bool { return s.forced })
+		key := fmt.Sprint(leaderless, lostLeader, !leaderless && cmp.Or(r.leaderStopped(n), r.lastLinks(n), r.restless(n), r.lastElection(n), r.lastRequest(n), r.lastWait(n)) != nil, unfit, errs[n], touched[n])
 		if r.o.Groups != nil {
 			key = n
 		}

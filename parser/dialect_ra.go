@@ -115,6 +115,9 @@ func raNames(l *line) bool {
 	for _, c := range l.caught {
 		switch c.name {
 		case "server":
+			if bytes.Contains(c.value, []byte("] <")) {
+				return false // a level and a process: the hole took the head of the line
+			}
 			if l.ev.Group == "" {
 				l.ev.Group = l.p.in.string(raGroup(c.value))
 			}
