@@ -75,7 +75,9 @@ func TestHealthyIsQuiet(t *testing.T) {
 	}
 	for _, dir := range dirs {
 		for _, n := range replay(t, logsIn(t, dir)) {
-			if n.Verdict != raftdiag.Degraded {
+			// A new Vault cluster serves nothing until somebody initialises and unseals it.
+			waits := strings.HasPrefix(filepath.Base(dir), "vault-") && n.Verdict == raftdiag.Undecided && n.early
+			if n.Verdict != raftdiag.Degraded && !waits {
 				t.Errorf("%s: %s", filepath.Base(dir), n)
 			}
 		}
