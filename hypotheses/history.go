@@ -435,7 +435,9 @@ func (h *history) lostLater(l *leadership, at raftdiag.Stamp) *fact {
 	if len(later) == 0 || !l.leader.logged() || l.leader.firstWord() > at {
 		return nil
 	}
-	if slices.ContainsFunc(between(h.said[l.leader.no], at-h.times(around), later[0].at), func(f *fact) bool { return f.Group == l.name && f.view != noView || f.is(raftdiag.StartedUp, raftdiag.ShuttingDown) }) {
+	if slices.ContainsFunc(between(h.said[l.leader.no], at-h.times(around), later[0].at), func(f *fact) bool {
+		return f.Group == l.name && f.view != noView || f.is(raftdiag.StartedUp, raftdiag.ShuttingDown)
+	}) {
 		return nil
 	}
 	return later[0]
