@@ -2,6 +2,8 @@ package parser
 
 // hashiAppLines are lines of Consul, Nomad, Vault and rqlite.
 var hashiAppLines = []sample{
+	{`==> Error starting agent: Failed to start Consul server: Failed to start Raft: open /consul/raft/raft.db: permission denied`,
+		`symptom Text:"/consul/raft/raft.db: permission denied" Symptom:died permission_denied What:storage`},
 	{`2024-05-06T10:11:12.000Z [INFO]  nomad: adding server: name=n1.global addr=10.45.0.1:4647 dc=dc1`,
 		`symptom Symptom:peer Peer:n1.global=10.45.0.1:4647`},
 	{`       Advertise Addrs: HTTP: 10.45.0.1:4646; RPC: 10.45.0.1:4647; Serf: 10.45.0.1:4648`,

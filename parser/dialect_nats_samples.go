@@ -2,6 +2,16 @@ package parser
 
 // natsLines are lines of nats-server.
 var natsLines = []sample{
+	{`[7] 2024/05/06 10:11:12.123456 [INF] STREAM: server became leader, performing leader promotion actions`,
+		`symptom Role:Leader Symptom:role`},
+	{`[7] 2024/05/06 10:11:12.123456 [INF] STREAM: server lost leadership, performing leader stepdown actions`,
+		`symptom Role:Follower Symptom:role`},
+	{`[7] 2024/05/06 10:11:12.123456 [ERR] Error trying to connect to route: dial tcp 10.0.0.2:6222: connect: connection refused`,
+		`symptom Text:"dial tcp 10.0.0.2:6222: connect: connection refused" Symptom:link_down refused out Peer:10.0.0.2:6222 What:route`},
+	{`[7] 2024/05/06 10:11:12.123456 [WRN] Error writing term and vote file for "_meta_": write tav.idx: no space left on device`,
+		`symptom Text:"write tav.idx: no space left on device" Symptom:storage_broken disk_full What:vote`},
+	{`[7] 2024/05/06 10:11:12.123456 [DBG] RAFT [aB3dE5gH - _meta_] Not switching to candidate, no resources`,
+		`symptom Symptom:storage_broken disk_full Self:aB3dE5gH`},
 	{`[7] 2024/05/06 10:11:12.100000 [INF] Starting nats-server`,
 		`symptom Symptom:started`},
 	{`[7] 2024/05/06 10:11:12.100001 [INF]   Version:  2.10.14`,

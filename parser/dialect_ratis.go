@@ -74,6 +74,10 @@ var ratisLines = foreign{
 		{text: "{self:word}: set configuration {text}", sign: raftdiag.Membership},
 	},
 	samples: []sample{
+		{`2024-05-06 10:11:12,123 [s1@group-1BB0AA22CC33-LeaderElection5] INFO org.apache.ratis.server.impl.LeaderElection: s1@group-1BB0AA22CC33-LeaderElection5: begin an election at term 3 for 7: [s1, s2, s3]`,
+			`symptom Term:3 Symptom:campaign Self:s1`},
+		{`2024-05-06 10:11:12,123 [s1@group-1BB0AA22CC33-LeaderElection5] INFO org.apache.ratis.server.impl.LeaderElection: s1@group-1BB0AA22CC33-LeaderElection5 got exception when requesting votes: java.net.ConnectException: Connection refused`,
+			`symptom Text:"java.net.ConnectException: Connection refused" Symptom:link_down refused out Self:s1 What:vote`},
 		{`2024-05-06 10:11:12,123 [s1@group-1BB0AA22CC33-LeaderElection5] INFO org.apache.ratis.server.RaftServer$Division: s1@group-1BB0AA22CC33: changes role from CANDIDATE to LEADER at term 2 for changeToLeader`,
 			"symptom Role:Leader Term:2 Text:\"changeToLeader\" Symptom:role Self:s1"},
 		{`2024-05-06 10:11:12,123 [grpc-default-executor-0] INFO org.apache.ratis.server.RaftServer$Division: s1@group-1BB0AA22CC33 replies to ELECTION vote request: s2<-s1#0:FAIL-t5-last:(t:4, i:90). Peer's state: s1@group-1BB0AA22CC33:t5`,
