@@ -52,7 +52,7 @@ api: ## that exported names of the first release still work
 accuracy: ## grade at length and write the tables of docs/ACCURACY.md; an hour on two cores
 	.ci/accuracy
 
-real: ## record real etcd, hashicorp/raft and NATS with faults in bin/real, and grade raftdiag on them; takes hours, best as root
+real: ## record real systems with faults in bin/real, and grade raftdiag on them; takes hours, best as root
 	$(GO) build -o bin/raftdiag ./cmd/raftdiag
 	$(GO) -C internal/real run . record -skip -o ../../bin/real
 	$(GO) -C internal/real run . check -raftdiag ../../bin/raftdiag ../../bin/real

@@ -9,8 +9,10 @@
 //	go run . pack -o DIR RECORDING...        make fixtures of recordings
 //
 // It is a module of its own, so that raftdiag does not depend on the systems.
-// They come from the Go module proxy, are built once and kept in the user's
-// cache directory. A recording is a directory:
+// etcd, hashicorp/raft and NATS come from the Go module proxy, are built once and
+// kept in the user's cache directory. consul, nomad, vault, ovsdb-server and
+// rabbitmq-server are taken from PATH, in whatever version is there; they run in
+// network namespaces and need root. A recording is a directory:
 //
 //	etcd-3.6.16/leader-killed/node1.log      what the process printed, over all its lives
 //	                          node2.log

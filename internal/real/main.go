@@ -2,9 +2,11 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
+	"os/exec"
 	"os/signal"
 	"path"
 	"sync"
@@ -108,7 +110,9 @@ func runRecord(ctx context.Context, args []string) error {
 				begun := time.Now()
 				t, err := record(ctx, s, *out)
 				mu.Lock()
-				if err != nil {
+				if errors.Is(err, exec.ErrNotFound) {
+					fmt.Printf("%-48s skipped: %v\n", s.path(), err)
+				} else if err != nil {
 					failed++
 					fmt.Printf("%-48s FAILED after %.0fs: %v\n", s.path(), time.Since(begun).Seconds(), err)
 				} else {
