@@ -62,14 +62,13 @@ func (t *trial) absenceLogged(m *member) []absence {
 // absencesSeen are those of a member without a log: each lasts until another node is connected with it
 // or follows it. Where a leader is elected after it was last missed, nothing shows that it stayed away.
 func (t *trial) absencesSeen(m *member) (list []absence) {
-	back := filter(t.evidence.about[m.no], func(f *fact) bool { return f.sign == raftdiag.LinkUp || f.sign == raftdiag.LeaderKnown })
 	lost := t.missing(m)
 	for _, f := range lost {
 		if n := len(list); n > 0 && f.at < list[n-1].to {
 			continue
 		}
 		a := absence{m, f.at, forever}
-		if later := between(back, f.until+1, forever); len(later) > 0 {
+		if later := between(t.reached[m.no], f.until+1, forever); len(later) > 0 {
 			a.to = later[0].at
 		}
 		list = append(list, a)

@@ -47,6 +47,8 @@ type history struct {
 	broken    [][]*fact      // by member: the lines in which its storage fails
 	unreached [][]*fact      // by member: the lines in which another cannot reach it
 	dropped   [][]*fact      // by member: the lines in which another loses a lasting connection to it
+	reached   [][]*fact      // by member: the lines in which another is connected with it or follows it
+	roles     [][]*fact      // by member: the lines in which it takes a role
 	over      raftdiag.Stamp // from here on all processes are stopped in order
 	votes     bool           // some log shows votes
 
@@ -59,6 +61,9 @@ type history struct {
 
 	left      map[*fact]bool      // the lines with which a leader learns late that it was replaced
 	connected []raftdiag.Stamp    // by member: when another first said that it is connected with it; gossip has no connections
+	linked    []raftdiag.Stamp    // by member: when another last said so, gossip too
+	lostLinks []map[*member]*fact // by member: the connections that are lost where its log ends
+	allShown  bool                // see showsAll
 	moves     map[*member][]*fact // by member: the lines with which its address changed
 	yielding  map[*member]bool    // whether its log tells when it yields; see keeps
 }
@@ -118,6 +123,8 @@ func recount(e *evidence) *history {
 		h.campaigns[m.no] = instants(calls, e.times(atOnce))
 		h.unreached = append(h.unreached, filter(e.about[m.no], unreachable))
 		h.dropped = append(h.dropped, filter(e.about[m.no], (*fact).losesConnection))
+		h.reached = append(h.reached, filter(e.about[m.no], signs(raftdiag.LinkUp, raftdiag.LeaderKnown)))
+		h.roles = append(h.roles, filter(e.said[m.no], signs(raftdiag.RoleTaken)))
 		h.broken = append(h.broken, filter(e.said[m.no], func(f *fact) bool {
 			return f.is(raftdiag.StorageBroken, raftdiag.Died) && f.has(raftdiag.DiskFull, raftdiag.DiskBroken, raftdiag.Corrupted)
 		}))
@@ -125,6 +132,7 @@ func recount(e *evidence) *history {
 	h.processes()
 	h.addresses()
 	h.countVoters()
+	h.connections()
 	h.leaders()
 	for _, f := range h.facts {
 		if l := h.groups[f.Group]; l != nil && f.is(raftdiag.TransferBegun, raftdiag.TransferDone, raftdiag.VoteGranted, raftdiag.VoteRefused, raftdiag.VoteIgnored) {
@@ -477,10 +485,13 @@ func (h *history) wanted(l *leadership, at raftdiag.Stamp) bool {
 		return true
 	}
 	// A leader that is restarted may be back as a follower before the others miss it.
-	return l.leader != nil && slices.ContainsFunc(h.planned[l.leader.no], func(s span) bool {
-		return s.from <= at && at-s.from <= h.times(missed) &&
-			!slices.ContainsFunc(between(h.said[l.leader.no], s.to, at), func(f *fact) bool { return f.view == leads })
-	})
+	if l.leader == nil {
+		return false
+	}
+	list := h.planned[l.leader.no]
+	i := sort.Search(len(list), func(i int) bool { return list[i].from > at }) - 1
+	return i >= 0 && at-list[i].from <= h.times(missed) &&
+		!slices.ContainsFunc(between(h.said[l.leader.no], list[i].to, at), func(f *fact) bool { return f.view == leads })
 }
 
 // deposer is the member whose higher term made a leader step down.

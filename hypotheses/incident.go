@@ -184,9 +184,9 @@ func (h *history) refusedNext(f *fact) bool {
 }
 
 // beforeFirstLink reports whether a connection is refused by a member that was just added, and
-// is connected soon after: the leader calls it before it listens.
+// is connected soon after: the leader calls it before it listens or has its certificate.
 func (h *history) beforeFirstLink(f *fact) bool {
-	if f.of == nil || f.trouble != raftdiag.Refused {
+	if f.of == nil || !f.has(raftdiag.Refused, raftdiag.TLSOther) {
 		return false
 	}
 	first := h.connected[f.of.no]

@@ -24,36 +24,49 @@ func (r *rows) lastLinks(group string) *outcome {
 	}
 	voters, size := r.voters(group)
 	linked := func(m *member) bool {
-		gone, last := r.lostLinks(m, group)
+		gone, last := r.lostVoters(m, group)
 		return size-len(gone) >= r.quorum(group) || last == nil || l.named.no > last.no
 	}
 	if slices.ContainsFunc(who, linked) {
 		return nil
 	}
-	gone, last := r.lostLinks(who[0], group)
-	if len(voters) == size && (r.lists(group) || r.showsAll()) && !slices.ContainsFunc(voters, linked) {
+	gone, last := r.lostVoters(who[0], group)
+	if len(voters) == size && (r.lists(group) || r.allShown) && !slices.ContainsFunc(voters, linked) {
 		return &outcome{point: noQuorum, open: true, held: true, first: last, words: "each voter has lost its connections to a majority"}
 	}
 	return &outcome{open: true, unsure: true, first: last, words: fmt.Sprintf("%s has lost its connections to %s, and no line says that they are back", who[0], names(gone))}
 }
 
-// lostLinks are the voters of which a member's last line says that the connection is lost, and the last such line.
-func (h *history) lostLinks(m *member, group string) (gone []*member, last *fact) {
-	lost := map[*member]*fact{}
-	for _, f := range between(h.said[m.no], 0, h.over-1) {
-		switch {
+// connections notes what the last line about each connection says.
+func (h *history) connections() {
+	h.linked = slices.Repeat([]raftdiag.Stamp{-forever}, len(h.members))
+	h.lostLinks = make([]map[*member]*fact, len(h.members))
+	for _, f := range h.facts {
+		if f.sign == raftdiag.LinkUp && f.of != nil && f.of != f.by {
+			h.linked[f.of.no] = f.at
+		}
+		switch lost := h.lostLinks[f.by.no]; {
+		case f.at >= h.over:
 		case f.begins:
 			clear(lost)
-		case f.of == nil || f.of == f.by || f.Group != "" && f.Group != group:
+		case f.of == nil || f.of == f.by || f.Group != "":
 		case f.sign == raftdiag.LinkUp:
 			delete(lost, f.of)
-		case f.losesConnection() && lost[f.of] == nil:
+		case !f.losesConnection() || lost[f.of] != nil:
+		case lost == nil:
+			h.lostLinks[f.by.no] = map[*member]*fact{f.of: f}
+		default:
 			lost[f.of] = f
 		}
 	}
+	h.allShown = h.showsAll()
+}
+
+// lostVoters are the voters to which a member's connection is lost where its log ends, and the last line that says so.
+func (h *history) lostVoters(m *member, group string) (gone []*member, last *fact) {
 	voters, _ := h.voters(group)
 	for _, n := range voters {
-		if f := lost[n]; f != nil {
+		if f := h.lostLinks[m.no][n]; f != nil {
 			gone = append(gone, n)
 			if last == nil || f.no > last.no {
 				last = f

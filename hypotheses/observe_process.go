@@ -142,7 +142,7 @@ func (c *incident) droppedOut(m *member, closed []*fact) bool {
 
 // linkedSince reports whether another node says after a moment that it is connected with a member.
 func (h *history) linkedSince(m *member, at raftdiag.Stamp) bool {
-	return slices.ContainsFunc(between(h.about[m.no], at, forever), signs(raftdiag.LinkUp))
+	return h.linked[m.no] >= at
 }
 
 func seeSilence(c *incident, m *member) []*fact {

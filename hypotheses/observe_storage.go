@@ -49,12 +49,11 @@ func seeWaitingAppends(c *incident, m *member) []*fact {
 	if len(list) == 0 {
 		return nil
 	}
-	said := c.said[list[0].by.no]
-	elected := lastIndex(said, func(f *fact) bool { return f.no < list[0].no && f.sign == raftdiag.RoleTaken })
-	if elected < 0 || said[elected].view != leads {
+	said, roles := c.said[list[0].by.no], between(c.roles[list[0].by.no], 0, list[0].at)
+	if len(roles) == 0 || roles[len(roles)-1].view != leads {
 		return nil
 	}
-	since := max(said[elected].at, list[0].at-c.times(quiet))
+	since := max(roles[len(roles)-1].at, list[0].at-c.times(quiet))
 	if slices.ContainsFunc(between(said, since, c.to), func(f *fact) bool {
 		return f.view == without || f.view == yields || f.of == m && (f.sign == raftdiag.ContactLost || f.sign == raftdiag.LinkDown && f.what() == "heartbeat")
 	}) {

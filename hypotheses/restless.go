@@ -141,8 +141,8 @@ func (r *rows) barelyElected(l *leadership) *outcome {
 		return nil
 	}
 	c := l.changes[0]
-	said := between(r.said[c.by.by.no], 0, c.at)
-	rival := slices.IndexFunc(said, func(f *fact) bool { return f.what() == raftdiag.VotedAlready })
+	said := between(l.turns, 0, c.at)
+	rival := slices.IndexFunc(said, func(f *fact) bool { return f.by == c.by.by && f.what() == raftdiag.VotedAlready })
 	if rival < 0 || len(r.runs[c.by.by.no]) > 0 || len(between(r.campaigns[c.by.by.no], said[rival].at, c.at)) == 0 || min(r.end, r.over)-c.at >= c.at-said[rival].at {
 		return nil
 	}

@@ -126,7 +126,7 @@ func (t *trial) outcome(group string) outcome {
 	switch {
 	case size < 3 || len(o.dead) <= size-t.quorum(group):
 		o.dead = nil
-	case !t.lists(group) && !t.showsAll() && !o.held && !t.leaderless(group):
+	case !t.lists(group) && !t.allShown && !o.held && !t.leaderless(group):
 		o.dead = nil // logs speak of voters that fail: those that answer may be there, too
 	case o.held || t.last && (!led || t.leaderless(group) || !slices.ContainsFunc(o.dead, func(m *member) bool { return !t.gone(m) })):
 	default:
