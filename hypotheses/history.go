@@ -481,13 +481,13 @@ func (h *history) wanted(l *leadership, at raftdiag.Stamp) bool {
 	if at-l.asked < h.times(missed) || h.meant(l.leader, at) {
 		return true
 	}
-	if l.leader != nil && h.stopped[l.leader.no] != nil && near([]raftdiag.Stamp{h.stopped[l.leader.no].at}, at, h.times(around)) {
-		return true
-	}
-	// A leader that is restarted may be back as a follower before the others miss it.
 	if l.leader == nil {
 		return false
 	}
+	if stop := h.stopped[l.leader.no]; stop != nil && max(at-stop.at, stop.at-at) < h.times(around) {
+		return true
+	}
+	// A leader that is restarted may be back as a follower before the others miss it.
 	list := h.planned[l.leader.no]
 	i := sort.Search(len(list), func(i int) bool { return list[i].from > at }) - 1
 	return i >= 0 && at-list[i].from <= h.times(missed) &&
