@@ -182,7 +182,7 @@ func seeSleep(c *incident, m *member) []*fact {
 	}
 	quietFrom := func(from, to raftdiag.Stamp) bool {
 		said := between(c.said[m.no], from-c.times(missed), to)
-		said = said[lastIndex(said, func(f *fact) bool { return f.at <= from && (f.view == knows || f.view == leads) })+1:]
+		said = said[lastIndex(said, func(f *fact) bool { return f.at <= from && f.view == knows })+1:] // what a follower said before it found its leader is over
 		return !slices.ContainsFunc(said, func(f *fact) bool {
 			return f.at < to && (f.view == without || f.is(raftdiag.StartedUp, raftdiag.Died, raftdiag.ShuttingDown))
 		})

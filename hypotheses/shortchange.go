@@ -68,8 +68,11 @@ func (h *history) troubled(m *member, from, elected raftdiag.Stamp) bool {
 // successor, no connection failed, and no log prints how long the timeout is.
 func (t *trial) unproven(s *span) bool {
 	end := min(s.to, t.end, t.over)
-	if s.old == nil || end-s.from-t.tick >= 2*t.timeout || !s.old.logged() || s.old.lastWord() <= min(end, t.end-1) || t.printed() > 0 || t.stillApart(s.old) {
+	if s.old == nil || end-s.from-t.tick >= 2*t.timeout || !s.old.logged() || s.old.lastWord() <= min(end, t.end-1) || t.printed() > 0 {
 		return false
+	}
+	if t.stillApart(s.old) && len(between(t.unreached[s.old.no], s.from, forever)) > 0 {
+		return false // its connections time out later
 	}
 	if slices.ContainsFunc(t.causes, func(x *explanation) bool { return x.proven && slices.Contains(x.nodes, s.old) }) ||
 		slices.ContainsFunc(t.changesIn(s.to, s.to), func(c *change) bool { return c.late }) {
