@@ -101,9 +101,7 @@ func (r *rows) groups() []raftdiag.Group {
 			since[n] = slices.MinFunc(stuck, func(a, b *span) int { return cmp.Compare(a.from, b.from) }).from
 		}
 		unfit := len(r.trials) > 0 && r.trials[len(r.trials)-1].leaderUnfit(n)
-		l := r.history.groups[n]
-		lostLeader := l != nil && slices.ContainsFunc(l.outages, func(s *span) bool { return s.forced })
-		key := fmt.Sprint(leaderless, lostLeader, !leaderless && cmp.Or(r.leaderStopped(n), r.lastLinks(n), r.restless(n), r.lastElection(n), r.lastRequest(n), r.lastWait(n)) != nil, unfit, errs[n], touched[n])
+		key := fmt.Sprint(leaderless, !leaderless && cmp.Or(r.leaderStopped(n), r.lastLinks(n), r.restless(n), r.lastElection(n), r.lastRequest(n), r.lastWait(n)) != nil, unfit, errs[n], touched[n])
 		if r.o.Groups != nil {
 			key = n
 		}
@@ -116,10 +114,14 @@ func (r *rows) groups() []raftdiag.Group {
 	for _, key := range row {
 		list := alike[key]
 		g := r.group(list[0])
-		// The group that has been without a leader longest may prove more.
-		if i := slices.Index(list, slices.MinFunc(list, func(a, b string) int { return cmp.Compare(since[a], since[b]) })); i > 0 {
-			if longest := r.group(list[i]); longest.Verdict.Worse(g.Verdict) {
-				g, list[0], list[i] = longest, list[i], list[0]
+		// The group that has been without a leader longest may prove more, and so may one that lost its leader.
+		longest := slices.MinFunc(list, func(a, b string) int { return cmp.Compare(since[a], since[b]) })
+		for _, i := range []int{slices.Index(list, longest), slices.IndexFunc(list, r.hadOutage)} {
+			if i <= 0 {
+				continue
+			}
+			if other := r.group(list[i]); other.Verdict.Worse(g.Verdict) {
+				g, list[0], list[i] = other, list[i], list[0]
 			}
 		}
 		if n := len(list); n > 1 {
@@ -141,6 +143,12 @@ func (r *rows) groups() []raftdiag.Group {
 		return cmp.Compare(harm[b.Group], harm[a.Group])
 	})
 	return out
+}
+
+// hadOutage reports whether a group was without a leader, and nobody meant that.
+func (h *history) hadOutage(group string) bool {
+	l := h.groups[group]
+	return l != nil && slices.ContainsFunc(l.outages, func(s *span) bool { return s.forced })
 }
 
 // concerns reports whether an incident is of a group: a line of it names the

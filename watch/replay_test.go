@@ -91,7 +91,7 @@ func TestFaultsAreTold(t *testing.T) {
 		"etcd-leader-partitioned":       "begins partition, ended partition",
 		"etcd-3.4.15-leader-killed":     "begins node-down, ended node-down",
 		"etcd-follower-partitioned":     "begins partition, ended partition", // degraded
-		"nats-leader-partitioned-reset": "begins flapping-link, cause flapping-link, ended flapping-link",
+		"nats-leader-partitioned-reset": "begins flapping-link, ended flapping-link",
 	} {
 		var got []string
 		for _, n := range replay(t, logsIn(t, filepath.Join("..", "fixtures", "real", dir))) {
