@@ -68,6 +68,9 @@ func (r *rows) proven(stuck []*span) bool {
 		if r.measured && lasts {
 			return true
 		}
+		if r.measured && r.wanted(r.history.groups[s.group], s.from) {
+			continue // the leader was stopped on purpose, and an election has not had its time yet
+		}
 		runs := r.runs[s.first.by.no]
 		starts := len(runs) > 0 && runs[len(runs)-1].at <= s.from && s.from-runs[len(runs)-1].at < r.times(missed) && !lasts
 		for _, f := range between(r.said[s.first.by.no], s.from, end) {

@@ -214,9 +214,6 @@ func (h *history) leaders() {
 			delete(young, m)
 		}
 		if v == yields { // a candidate yields to somebody; a leader that steps down knows nobody yet
-			if n := len(l.changes); n > 0 && !young[m] && f.at-l.changes[n-1].at > h.times(missed) {
-				h.learnLate(l, f)
-			}
 			lost := l.lost[m]
 			switch {
 			case young[m]:
@@ -457,16 +454,19 @@ func unreachable(f *fact) bool {
 	return isLink[f.sign] && f.has(raftdiag.Reset, raftdiag.TimedOut, raftdiag.NoRoute)
 }
 
-// learnLate notes that a member that led lost its followers or its leader, or steps down, and has
+// learnLate notes that a member that led lost its followers, or its leader, and has
 // not said since its successor was elected that it knows of that: it was left, and
 // did not hand over.
 func (h *history) learnLate(l *leadership, f *fact) {
-	if f.by == l.leader || len(l.changes) == 0 || !f.is(raftdiag.QuorumLost, raftdiag.LeaderLost) && f.view != yields {
+	if f.by == l.leader || len(l.changes) == 0 || !f.is(raftdiag.QuorumLost, raftdiag.LeaderLost) {
 		return
 	}
 	c := l.changes[len(l.changes)-1]
 	if c.old != f.by || c.forced || f.at-c.at <= h.times(atOnce) || l.views[f.by] >= c.at || c.at-l.asked < h.times(missed) || h.meant(c.old, c.at) {
 		return
+	}
+	if h.stopsNow(f.by, f.at) {
+		return // it says so as part of an orderly stop
 	}
 	c.forced, c.late, c.hasty, c.learned = true, true, false, f.at
 	h.left[f] = true

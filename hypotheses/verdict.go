@@ -68,7 +68,7 @@ func (h *history) try() []*trial {
 				down := x.cause.name == "node-down" || x.cause.name == "node-restart" && len(c.observe(refuses, m)) > 0 ||
 					x.cause.name == "connection-refused" && !t.campaignsWhileRefused(m) ||
 					x.cause.name == "process-paused" && len(c.observe(ends, m)) > 0
-				if m != nil && down && !slices.Contains(t.down, m) {
+				if m != nil && (down || x.cause.unfit && t.death(m) != nil) && !slices.Contains(t.down, m) {
 					t.down = append(t.down, m)
 				}
 			}
@@ -220,7 +220,7 @@ func (t *trial) follows(nodes []*member) bool {
 // unmeant reports whether an outage was surely nobody's intention: it lasted, or
 // the log of the old leader would say that it was, or a cause names that leader.
 func (t *trial) unmeant(s *span) bool {
-	if s.to-s.from > t.times(missed) || s.old == nil || slices.ContainsFunc(t.causes, func(x *explanation) bool { return x.weight > strong && slices.Contains(x.nodes, s.old) }) {
+	if t.measured && s.to-s.from > t.times(missed) || s.old == nil || slices.ContainsFunc(t.causes, func(x *explanation) bool { return x.weight > strong && slices.Contains(x.nodes, s.old) }) {
 		return true
 	}
 	if slices.ContainsFunc(between(t.evidence.about[s.old.no], s.from-t.times(around), s.to+t.times(around)), unreachable) {
