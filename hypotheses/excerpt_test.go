@@ -50,10 +50,6 @@ func brief(t *testing.T, r *raftdiag.Report) string {
 	return b.String()
 }
 
-// knownHealthy are the excerpts for which the law below does not hold. This one ends with a new
-// leader and one refused append, as the log of any follower that lagged does after an election.
-var knownHealthy = map[string]bool{"ovsdb-packet-loss, node1, the last 10 lines": true}
-
 // A few lines of one node's log that end inside an incident, and show any of its
 // trouble, are never healthy, and no report on them says that writes went on unless a
 // line shows it: none of these systems logs that at its usual level, but for etcd's slow
@@ -86,8 +82,8 @@ func TestExcerpts(t *testing.T) {
 					continue
 				}
 				judged++
-				if name := fmt.Sprintf("%s, %s, the last %d lines", r.name, l.node, strings.Count(text, "\n")); is(rep, raftdiag.Healthy) != knownHealthy[name] {
-					t.Errorf("%s: %s", name, verdict(rep))
+				if name := fmt.Sprintf("%s, %s, the last %d lines", r.name, l.node, strings.Count(text, "\n")); is(rep, raftdiag.Healthy) {
+					t.Errorf("%s: healthy", name)
 				}
 			}
 		}

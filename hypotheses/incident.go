@@ -161,6 +161,9 @@ func (h *history) excused(f *fact) bool {
 	if h.beforeFirstLink(f) {
 		return true
 	}
+	if f.sign == raftdiag.JoinFailed && f.what() == "" && !isIdentity[f.trouble] {
+		return h.measured && h.booting(f.by, f.at) && h.death(f.by) == nil // it tries again
+	}
 	if isFatal[f.sign] || isIdentity[f.trouble] {
 		return f.sign == raftdiag.StorageBroken && (h.meant(f.by, f.at) || f.has(raftdiag.UnclearTrouble) && h.stopping(f))
 	}

@@ -79,3 +79,19 @@ func (r *rows) lastHint() *outcome {
 	}
 	return nil
 }
+
+// lastRefusal returns that the last line of the logs is a refused append, or nil. After an election
+// that is usual, but only a later line or a quiet time shows that the follower catches up.
+func (r *rows) lastRefusal(group string) *outcome {
+	if len(r.facts) == 0 || r.over <= r.end {
+		return nil
+	}
+	f := r.facts[len(r.facts)-1]
+	if f.sign != raftdiag.AppendRefused || f.Group != group || f.until < r.end || r.meant(f.by, f.at) || r.booting(f.by, f.at) {
+		return nil
+	}
+	if n := len(r.trials); n > 0 && r.trials[n-1].to >= f.at {
+		return nil
+	}
+	return &outcome{open: true, unsure: true, first: f, words: "the logs end with a refused append, and do not show that the follower catches up"}
+}

@@ -101,7 +101,7 @@ func (r *rows) groups() []raftdiag.Group {
 			since[n] = slices.MinFunc(stuck, func(a, b *span) int { return cmp.Compare(a.from, b.from) }).from
 		}
 		unfit := len(r.trials) > 0 && r.trials[len(r.trials)-1].leaderUnfit(n)
-		key := fmt.Sprint(leaderless, !leaderless && cmp.Or(r.leaderStopped(n), r.lastLinks(n), r.restless(n), r.lastElection(n), r.lastRequest(n), r.lastWait(n)) != nil, unfit, errs[n], touched[n])
+		key := fmt.Sprint(leaderless, !leaderless && cmp.Or(r.leaderStopped(n), r.lastLinks(n), r.restless(n), r.lastElection(n), r.lastRequest(n), r.lastWait(n), r.lastRefusal(n)) != nil, unfit, errs[n], touched[n])
 		if r.o.Groups != nil {
 			key = n
 		}
@@ -145,10 +145,13 @@ func (r *rows) groups() []raftdiag.Group {
 	return out
 }
 
-// hadOutage reports whether a group was without a leader, and nobody meant that.
-func (h *history) hadOutage(group string) bool {
-	l := h.groups[group]
-	return l != nil && slices.ContainsFunc(l.outages, func(s *span) bool { return s.forced })
+// hadOutage reports whether a group was without a leader, and nobody meant that. While links still fail
+// just after it, it does not count yet: the next lines may show the same of the groups like it.
+func (r *rows) hadOutage(group string) bool {
+	l := r.history.groups[group]
+	return l != nil && slices.ContainsFunc(l.outages, func(s *span) bool {
+		return s.forced && (r.end-s.to > r.times(missed) || !slices.ContainsFunc(between(r.facts, r.end-r.times(around), r.end), signs(linkSigns...)))
+	})
 }
 
 // concerns reports whether an incident is of a group: a line of it names the
@@ -198,7 +201,7 @@ func (r *rows) group(name string) raftdiag.Group {
 		g.Episodes = append(g.Episodes, e)
 	}
 	if end == nil {
-		end = cmp.Or(r.lastErrors(name), r.afterShutdown(name), r.lastRequest(name), r.lastWait(name), r.lastHint())
+		end = cmp.Or(r.lastErrors(name), r.afterShutdown(name), r.lastRequest(name), r.lastWait(name), r.lastRefusal(name), r.lastHint())
 	}
 	if end != nil && !slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool {
 		return e.FailurePoint != nil && e.End == nil && e.EndAt == nil && e.Impact == raftdiag.Blocked

@@ -75,9 +75,7 @@ func TestHealthyIsQuiet(t *testing.T) {
 	}
 	for _, dir := range dirs {
 		for _, n := range replay(t, logsIn(t, dir)) {
-			// A new Vault cluster serves nothing until somebody initialises and unseals it.
-			waits := strings.HasPrefix(filepath.Base(dir), "vault-") && n.Verdict == raftdiag.Undecided && n.early
-			if n.Verdict != raftdiag.Degraded && !waits {
+			if n.Verdict != raftdiag.Degraded {
 				t.Errorf("%s: %s", filepath.Base(dir), n)
 			}
 		}
@@ -91,7 +89,7 @@ func TestFaultsAreTold(t *testing.T) {
 		"etcd-leader-partitioned":       "begins partition, ended partition",
 		"etcd-3.4.15-leader-killed":     "begins node-down, ended node-down",
 		"etcd-follower-partitioned":     "begins partition, ended partition", // degraded
-		"nats-leader-partitioned-reset": "begins flapping-link, ended flapping-link",
+		"nats-leader-partitioned-reset": "begins flapping-link, cause flapping-link, ended flapping-link",
 	} {
 		var got []string
 		for _, n := range replay(t, logsIn(t, filepath.Join("..", "fixtures", "real", dir))) {
