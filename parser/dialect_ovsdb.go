@@ -124,6 +124,11 @@ var ovsdbLines = foreign{
 // ovsNames reads the addresses in a line: one that other servers dial, and that
 // from which a connection came, which ties lines about it to one another.
 func ovsNames(l *line) bool {
+	for i, c := range l.caught {
+		if c.name == "conn" { // behind an unknown prefix, the hole takes the head of the line too
+			l.caught[i].value = c.value[bytes.LastIndexByte(c.value, '|')+1:]
+		}
+	}
 	for _, name := range [...]string{"addr", "conn"} {
 		if w := l.get(name); w != nil && l.ev.Symptom.Sign == raftdiag.NamesPeer || name == "addr" {
 			l.fill("peer", ovsAddress(w))
