@@ -89,7 +89,11 @@ type Log struct {
 	places places
 	joined bits // lines that go on with the one before
 	lines  int64
+	last   int64 // the last place
 }
+
+// Places is how many lines the file has, or records where positions count them.
+func (l *Log) Places() int64 { return l.last }
 
 // Open reads the lines.
 func (l *Log) Open() io.ReadSeekCloser { return l.text.reader() }

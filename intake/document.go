@@ -21,17 +21,20 @@ type document struct {
 }
 
 // oneALine reports whether a text has one record a line, though the first may be
-// damaged. Of the lines of an array only the last ends without a comma.
+// damaged. Of the lines of an array only the last ends without a comma, and a bracket
+// follows it.
 func oneALine(s []byte) bool {
-	whole := 0
+	whole := false // the line above is a record
 	for line := range bytes.Lines(s) {
-		if line = bytes.TrimSpace(line); len(line) > 2 && line[0] == '{' && gjson.ValidBytes(line) && !manyWithin(line) {
-			if whole++; whole == 2 {
-				return true
-			}
+		if line = bytes.TrimSpace(line); len(line) == 0 {
+			continue
 		}
+		if whole && bytes.IndexByte([]byte("]},"), line[0]) < 0 {
+			return true
+		}
+		whole = len(line) > 2 && line[0] == '{' && gjson.ValidBytes(line) && !manyWithin(line)
 	}
-	return false
+	return whole && len(s) < headSize/2 // a longer text may go on behind its head
 }
 
 // documentOf tells by the beginning of a text whether it is one.
@@ -279,6 +282,10 @@ func (d *Desk) records(s *sheet, doc *document, r *bufio.Reader) (form string, e
 			}
 		}
 		text := unsafe.String(unsafe.SliceData(unit), len(unit))
+		if unit[0] == '{' && !gjson.Valid(text) { // the reader of lines reads or counts it
+			s.records++
+			return s.line(bytes.Join(bytes.Fields(unit), []byte{' '}), line+above, false)
+		}
 		lines := &lineCounter{text: text, line: line + above}
 		for _, cells := range recordsOf(unit) {
 			found := rolesOf(cells)

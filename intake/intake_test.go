@@ -353,3 +353,29 @@ func TestTwoLoggersInTurnAreNoWrap(t *testing.T) {
 		t.Errorf("the lines are joined: %+v", found.Logs[0])
 	}
 }
+
+// A damaged first line does not make a document of a log with one record a line.
+func TestDamagedFirstRecord(t *testing.T) {
+	const record = `{"ts":"2026-04-09T22:17:23Z","msg":"1 became leader at term 2"}` + "\n"
+	for _, damaged := range []string{`{"ts":"2026-msg":"x"}`, `{"ts":"2026-04-09T22:17:22Z","msg":"x"}":"y"}`} {
+		if f := look(t, "a.log", []byte(damaged+"\n"+record)); f != nil {
+			t.Errorf("%s: taken for %s", damaged, f.Logs[0].Form)
+		}
+	}
+}
+
+// A damaged record of a document is handed over, and the lines of the file are counted.
+func TestDamagedRecordOfDocument(t *testing.T) {
+	f := look(t, "a.json", []byte(`{"records": [
+{"ts":"2026-04-09T22:17:22Z","msg":"1 became candidate at term 2"},
+{"ts":"2026-04-09T22:17:23Z",
+ "msg" "1 became leader at term 2"},
+{"ts":"2026-04-09T22:17:24Z","msg":"1 became follower at term 3"}
+]}`))
+	if got := lines(t, f.Logs[0]); strings.Count(got, "\n") != 3 || !strings.Contains(got, `3 {"ts":"2026-04-09T22:17:23Z", "msg" "1 became leader`) {
+		t.Errorf("lines:\n%s", got)
+	}
+	if n := f.Logs[0].Places(); n != 6 {
+		t.Errorf("%d places, want 6", n)
+	}
+}

@@ -1,7 +1,9 @@
 package intake
 
 import (
+	"bytes"
 	"cmp"
+	"io"
 	"slices"
 	"sort"
 )
@@ -107,3 +109,26 @@ func (b *bits) set(n int64) {
 }
 
 func (b bits) has(n int64) bool { return n/64 < int64(len(b)) && b[n/64]>>(n%64)&1 == 1 }
+
+// counting counts the lines that are read through it.
+type counting struct {
+	r    io.Reader
+	ends int64
+	open bool // the last line has no end yet
+}
+
+func (c *counting) Read(b []byte) (int, error) {
+	n, err := c.r.Read(b)
+	if n > 0 {
+		c.ends += int64(bytes.Count(b[:n], []byte{'\n'}))
+		c.open = b[n-1] != '\n'
+	}
+	return n, err
+}
+
+func (c *counting) lines() int64 {
+	if c.open {
+		return c.ends + 1
+	}
+	return c.ends
+}

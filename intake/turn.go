@@ -45,7 +45,7 @@ func (t *text) backwards(lines int64, each func(line []byte, n int64) error) err
 // turn puts the records of a log into the opposite order. The lines of one record
 // stay as they are.
 func (d *Desk) turn(l *Log) error {
-	turned := &Log{Name: l.Name, Written: l.Written, Counted: l.Counted, Turned: true, text: &text{in: l.text.in}}
+	turned := &Log{Name: l.Name, Written: l.Written, Counted: l.Counted, Turned: true, last: l.last, text: &text{in: l.text.in}}
 	s := &sheet{log: turned}
 	type kept struct {
 		line []byte

@@ -155,7 +155,7 @@ func (s *sheet) count() {
 		}
 		p.add(n)
 	}
-	l.places = p
+	l.places, l.last = p, n
 }
 
 // line writes a line that stands at a place. It goes on with the one before if
@@ -188,7 +188,8 @@ func (d *Desk) words(ctx context.Context, f *Found, p part, in *bufio.Reader, wh
 	}
 	log := &Log{Name: p.name, Written: p.written, text: &text{in: &d.kept}}
 	s := &sheet{log: log}
-	r := bufio.NewReaderSize(decoded(reading{ctx, in}, shape.encoding), mostLine)
+	file := &counting{r: decoded(reading{ctx, in}, shape.encoding)}
+	r := bufio.NewReaderSize(file, mostLine)
 	if b, _ := r.Peek(len(mark)); string(b) == mark {
 		r.Discard(len(mark))
 	}
@@ -207,7 +208,11 @@ func (d *Desk) words(ctx context.Context, f *Found, p part, in *bufio.Reader, wh
 	case shape.newest:
 		err = plainLines(s, r)
 	default:
-		err = log.copy(r)
+		_, err = io.Copy(log.text, r)
+		log.lines, err = file.lines(), early(err)
+	}
+	if !log.Counted {
+		log.last = file.lines()
 	}
 	if e := log.text.done(); err == nil {
 		err = e
@@ -234,31 +239,6 @@ func (d *Desk) words(ctx context.Context, f *Found, p part, in *bufio.Reader, wh
 
 // mostLine is how much of a line is kept.
 const mostLine = 1 << 18
-
-// copy takes a text as it is.
-func (l *Log) copy(r io.Reader) error {
-	b := make([]byte, 1<<16)
-	last := byte('\n')
-	for {
-		n, err := r.Read(b)
-		if n > 0 {
-			l.lines += int64(bytes.Count(b[:n], []byte{'\n'}))
-			last = b[n-1]
-			if _, e := l.text.Write(b[:n]); e != nil {
-				return e
-			}
-		}
-		if err != nil {
-			if last != '\n' {
-				l.lines++
-			}
-			if errors.Is(err, io.EOF) {
-				err = nil
-			}
-			return early(err)
-		}
-	}
-}
 
 // plainLines takes lines as they are. Lines without a stamp go on with the one
 // above, if the text begins with one that has a stamp.

@@ -196,7 +196,7 @@ func (r *Result) conclude(all []*source, cancelled bool) {
 }
 
 func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
-	in := raftdiag.Input{Source: s.name, Format: s.taken(), Lines: s.lines, Events: s.events, Garbled: s.garbled, Incarnation: 0, System: s.system()}
+	in := raftdiag.Input{Source: s.name, Format: s.taken(), Lines: s.places(), Events: s.events, Garbled: s.garbled, Incarnation: 0, System: s.system()}
 	if s.stamped > 0 {
 		first, last := s.first.String(), s.last.String()
 		in.First, in.Last = &first, &last

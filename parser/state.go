@@ -46,7 +46,7 @@ type SourceState struct {
 	Alarms                     []raftdiag.Alarm `json:",omitempty"`
 
 	Lines, Events, Garbled, LostEvents, Orphans, Undirected, Capped, Yearless int64 `json:",omitempty"`
-	Stamped, FirstLine, Binary, Sniffed, OwnLines                             int64 `json:",omitempty"`
+	Stamped, FirstLine, Binary, Sniffed, OwnLines, Places                     int64 `json:",omitempty"`
 	First, Last                                                               raftdiag.Stamp
 	EitherDay                                                                 bool      `json:",omitempty"`
 	OwnNote                                                                   string    `json:",omitempty"`
@@ -102,6 +102,7 @@ type Trace struct {
 
 // restored is what a source that was not read here is known by.
 type restored struct {
+	places  int64 // 0 if as many as lines
 	format  string
 	system  raftdiag.System
 	alarms  []raftdiag.Alarm
@@ -175,6 +176,9 @@ func (s *source) state() SourceState {
 		Lines: s.lines, Events: s.events, Garbled: s.garbled, LostEvents: s.lostEvents, Orphans: s.orphans, Undirected: s.undirected,
 		Capped: s.capped, Yearless: s.yearless, Stamped: s.stamped, FirstLine: s.firstLine, Binary: s.binary, Sniffed: s.sniffed, OwnLines: s.ownLines,
 		First: s.first, Last: s.last, EitherDay: s.days == eitherFirst,
+	}
+	if n := s.places(); n != s.lines {
+		x.Places = n
 	}
 	if s.log != nil {
 		x.Turned, x.Counted = s.log.Turned, s.log.Counted
@@ -363,7 +367,7 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 		capped: x.Capped, yearless: x.Yearless, stamped: x.Stamped, firstLine: x.FirstLine, binary: x.Binary, sniffed: x.Sniffed, ownLines: x.OwnLines,
 		first: x.First, last: x.Last, seen: x.Seen,
 	}
-	known := &restored{format: x.Format, system: x.System, alarms: x.Alarms, ownNote: x.OwnNote, written: x.Written, begin: x.Begin}
+	known := &restored{format: x.Format, system: x.System, alarms: x.Alarms, ownNote: x.OwnNote, written: x.Written, begin: x.Begin, places: x.Places}
 	if text != nil {
 		known.text = func(line int64) (string, bool) { return text(x.Name, line) }
 	}

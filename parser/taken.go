@@ -2,6 +2,7 @@ package parser
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -110,6 +111,18 @@ func (s *source) place(line int64) int64 {
 	return line
 }
 
+// places is how many lines the file that the user has holds, or records where positions
+// count them. An export has other lines than the text that is taken from it.
+func (s *source) places() int64 {
+	switch {
+	case s.restored != nil:
+		return cmp.Or(s.restored.places, s.lines)
+	case s.log != nil:
+		return s.log.Places()
+	}
+	return s.lines
+}
+
 // lineAt is the line that stands at a place, or 0.
 func (s *source) lineAt(place int64) int64 {
 	if s.held != nil {
@@ -130,7 +143,7 @@ func (r *Result) passOver(all []*source, cancelled bool) []*source {
 		for _, s := range h.logs {
 			if s.events == 0 {
 				idle++
-				lines += s.lines
+				lines += s.places()
 			}
 		}
 		all = slices.DeleteFunc(all, func(s *source) bool { return s.of == h && s.events == 0 })

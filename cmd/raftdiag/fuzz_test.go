@@ -21,6 +21,15 @@ func FuzzAnalyze(f *testing.F) {
 			f.Add(bytes.Join(list[i-1:i+1], parting))
 		}
 	}
+	const stop = `{"time":"2026-04-09T22:17:23.042865Z","node":"2","kind":"stop","text":"shutdown"}`
+	for _, text := range []string{
+		stop + "\r" + stop,
+		stop + stop,
+		`{"time":"2026-nd":"stop"}` + "\n" + stop + "\n",
+		"[\n" + stop + ",\n" + stop + "\n]\n",
+	} {
+		f.Add([]byte(text))
+	}
 	f.Fuzz(func(t *testing.T, text []byte) {
 		a, b, _ := bytes.Cut(text, parting)
 		accounted(t, []logFile{{"node1.log", a}, {"node2.log", b}})
