@@ -15,7 +15,7 @@ func FuzzTake(f *testing.F) {
 	t := &testing.T{}
 	for _, seed := range [][]byte{
 		[]byte(inOrder), []byte("time,pod,message\n2025-03-04T05:06:07Z,n1,\"a \"\"b\"\" c\nd\"\n2025-03-04T05:06:06Z,n1,\"open"), []byte("[" + zap + ",{\"a\":[1,{\"msg\":\"b c d\"}]},\"x"),
-		[]byte("\xff\xfea\x00\n\x00"), tarOf(t, member{"a/b.log", inOrder}, member{"c", "\x00\x01"}), zipOf(t, member{"a/b.log", inOrder}),
+		[]byte("\xff\xfea\x00\n\x00"), []byte("\xff\xfe\xff\xfe"), tarOf(t, member{"a/b.log", inOrder}, member{"c", "\x00\x01"}), zipOf(t, member{"a/b.log", inOrder}),
 		pack(t, Gzip, tarOf(t, member{"a.log", inOrder})), pack(t, XZ, []byte(inOrder)), pack(t, Zstd, zipOf(t, member{"a.csv", "time,message\n2025-03-04T05:06:07Z,\"a b c\"\n"})),
 	} {
 		f.Add(seed)

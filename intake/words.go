@@ -208,8 +208,9 @@ func (d *Desk) words(ctx context.Context, f *Found, p part, in *bufio.Reader, wh
 	case shape.newest:
 		err = plainLines(s, r)
 	default:
-		_, err = io.Copy(log.text, r)
-		log.lines, err = file.lines(), early(err)
+		text := &counting{r: r}
+		_, err = io.Copy(log.text, text)
+		log.lines, err = text.lines(), early(err)
 	}
 	if !log.Counted {
 		log.last = file.lines()
