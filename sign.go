@@ -83,6 +83,9 @@ const VotedAlready = "voted already"
 // NotInConfiguration is the What of a VoteRefused for a candidate that is no member.
 const NotInConfiguration = "not in configuration"
 
+// Unconfirmed is the What of a RequestSlow whose client stopped waiting for its write.
+const Unconfirmed = "publish"
+
 // MeasuredPause is the What of a LoopSlow in which the whole process did not run.
 const MeasuredPause = "JVM pause"
 

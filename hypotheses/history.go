@@ -240,6 +240,9 @@ func (h *history) leaders() {
 		case leads, knows:
 			l.known = true
 			if f.view != yields {
+				if v == leads || f.sign == raftdiag.LeaderKnown && f.of != nil {
+					h.afterRestart(l, f)
+				}
 				l.named, l.yielded = f, nil
 			}
 			l.found(m, f)

@@ -15,14 +15,15 @@ func (c *incident) lasts() bool {
 
 // counts reports whether the last lines of the trouble are more than what all groups show
 // now and then. Such lines count if they repeat themselves or come with a request for votes;
-// a slow write counts if it took longer than an election timeout, or the logs end with it.
+// a slow write counts if it took longer than an election timeout, or the logs end with it, and so
+// does one that its client gave up.
 func (c *incident) counts(troubles []*fact) bool {
 	slow := c.times(around)
 	if min(c.end, c.over)-c.to <= c.times(around) {
 		slow = c.times(atOnce)
 	}
 	passing := filter(troubles, func(f *fact) bool {
-		return isPassing[f.sign] && !(f.sign == raftdiag.RequestSlow && raftdiag.Stamp(f.Duration) > slow)
+		return isPassing[f.sign] && !(f.sign == raftdiag.RequestSlow && raftdiag.Stamp(f.Duration) > slow) && !f.givenUp()
 	})
 	n := moments(passing, c.times(atOnce))
 	asked := slices.ContainsFunc(passing, signs(raftdiag.VoteIgnored)) // another node misses the leader

@@ -218,3 +218,21 @@ func (h *history) meant(m *member, at raftdiag.Stamp) bool {
 	i := sort.Search(len(list), func(i int) bool { return list[i].to+h.times(around) >= at })
 	return i < len(list) && list[i].from-h.times(around) <= at
 }
+
+// afterRestart notes that a group had no leader until a line tells of one, since its leader started
+// anew together with a majority. No node says that it misses the leader then.
+func (h *history) afterRestart(l *leadership, led *fact) {
+	if l.leader == nil || l.named == nil {
+		return
+	}
+	runs := between(h.runs[l.leader.no], l.named.at, led.at)
+	i := slices.IndexFunc(runs, func(f *fact) bool { return f.no > l.named.no && h.restarted(f) && h.mostStart(f.at) })
+	if i < 0 || slices.ContainsFunc(h.members, func(m *member) bool { return len(spansIn(l.gaps[m], l.named.at+1, runs[i].at-1)) > 0 }) {
+		return // a node missed the leader before
+	}
+	if l.out == nil {
+		l.out = &span{from: led.at, to: forever, group: l.name, old: l.leader, forced: true}
+		h.outages, l.outages = append(h.outages, l.out), append(l.outages, l.out)
+	}
+	l.out.from, l.out.first = min(l.out.from, h.missedSince(l.leader, runs[i])), runs[i]
+}

@@ -63,3 +63,15 @@ func (j *judgement) commitsSince(at timeline.Proof) timeline.Proof {
 	}
 	return timeline.Proof{}
 }
+
+// givenUp reports whether a line tells of a write whose client stopped waiting for it.
+func (f *fact) givenUp() bool { return f.sign == raftdiag.RequestSlow && f.what() == raftdiag.Unconfirmed }
+
+// unanswered reports whether clients give up their writes again and again at a majority of the
+// voters. Trouble of a minority does not explain that.
+func (t *trial) unanswered(group string) bool {
+	voters, _ := t.voters(group)
+	return len(voters) > 0 && len(filter(voters, func(m *member) bool {
+		return moments(t.own(m, (*fact).givenUp), t.times(atOnce)) >= again
+	})) >= t.quorum(group)
+}

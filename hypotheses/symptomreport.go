@@ -322,7 +322,11 @@ func (r *rows) episode(t *trial, o *outcome, group string) raftdiag.Episode {
 		}
 	}
 	if !o.open && (len(o.outs) > 0 || !t.goesOn()) { // a new leader ended an outage
-		if ep.End = r.stampOf(t.to); !r.timed && len(o.outs) > 0 { // without stamps, only a line shows an end
+		to := t.to
+		for _, s := range o.outs {
+			to = max(to, s.to)
+		}
+		if ep.End = r.stampOf(to); !r.timed && len(o.outs) > 0 { // without stamps, only a line shows an end
 			end := o.outs[len(o.outs)-1].last.Pos
 			ep.EndAt = &raftdiag.Where{Source: end.Source, Line: end.Line}
 		}

@@ -163,6 +163,9 @@ func (t *trial) outcome(group string) outcome {
 			o.open, o.unsure = true, true
 			o.words = "the last leader that is known cannot write, and no line names another"
 		}
+		if o.point == nil && t.unanswered(group) {
+			o.unsure, o.words = true, "clients gave up their writes at a majority of the nodes"
+		}
 		if o.point == nil && t.unwitnessed() {
 			o.unsure = true
 		}
@@ -220,7 +223,7 @@ func (t *trial) follows(nodes []*member) bool {
 // unmeant reports whether an outage was surely nobody's intention: it lasted, or
 // the log of the old leader would say that it was, or a cause names that leader.
 func (t *trial) unmeant(s *span) bool {
-	if t.measured && s.to-s.from > t.times(missed) || s.old == nil || slices.ContainsFunc(t.causes, func(x *explanation) bool { return x.weight > strong && slices.Contains(x.nodes, s.old) }) {
+	if t.measured && s.to-s.from > t.times(missed) || s.old == nil || s.first.begins || slices.ContainsFunc(t.causes, func(x *explanation) bool { return x.weight > strong && slices.Contains(x.nodes, s.old) }) {
 		return true
 	}
 	if slices.ContainsFunc(between(t.evidence.about[s.old.no], s.from-t.times(around), s.to+t.times(around)), unreachable) {

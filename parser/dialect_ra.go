@@ -82,7 +82,7 @@ var raWords = foreign{
 		{text: "Partial partition detected:", sign: raftdiag.LinkDown, what: "distribution"},
 		{text: "Mnesia({self}): ** ERROR ** mnesia_event got {text}", sign: raftdiag.LinkDown, what: "distribution", fix: raMnesia},
 		{text: "Cluster minority/secondary status detected - awaiting recovery", sign: raftdiag.QuorumLost, what: "distribution"},
-		{text: "Channel is stopping with {count:int} pending publisher confirms", sign: raftdiag.RequestSlow, what: "publish"},
+		{text: "Channel is stopping with {count:int} pending publisher confirms", sign: raftdiag.RequestSlow, what: raftdiag.Unconfirmed},
 		{text: "Error on AMQP connection {}: {}", sign: raftdiag.NoiseLine},
 		{text: "** Node {other} not responding **", sign: raftdiag.ContactLost, trouble: raftdiag.TimedOut, what: "distribution"},
 		{text: "global: Node {other} disconnected", sign: raftdiag.ContactLost, what: "distribution"},
