@@ -86,6 +86,13 @@ const NotInConfiguration = "not in configuration"
 // Unconfirmed is the What of a RequestSlow whose client stopped waiting for its write.
 const Unconfirmed = "publish"
 
+// AnyWriteError is the What of a StorageBroken whose Trouble is only the most common one: the line
+// follows any write that fails.
+const AnyWriteError = "any write"
+
+// Backlog is the What of a CommitStuck in which a leader has proposed far more than it has applied.
+const Backlog = "backlog"
+
 // MeasuredPause is the What of a LoopSlow in which the whole process did not run.
 const MeasuredPause = "JVM pause"
 

@@ -104,7 +104,7 @@ var causeDocs = []entry{
 	{"inflight-full", "no-broadcast", "the window of unanswered appends is full",
 		"The Progress row is in Replicate and paused, with appends that were answered.",
 		"Raise MaxInflightMsgs, and see why answers do not free the window."},
-	{"not-a-voter", "no-broadcast", "the leader does not know the follower as a member",
+	{"not-a-voter", "no-broadcast", "a node is missing from the list of members",
 		"The leader has no Progress row for the node, or its configuration has fewer voters than it should.",
 		"Add the node by a configuration change; compare ConfState on all nodes."},
 	{"snapshot-pending", "no-broadcast", "the leader waits for a snapshot to be reported",

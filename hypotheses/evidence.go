@@ -241,6 +241,8 @@ func gather(speakers []*timeline.Speaker, o Options) *evidence {
 		shortenElections(e.facts)
 	}
 	e.dropUnreasoned()
+	e.dropAssumed()
+	e.dropOutvoted()
 	e.dropStrangers()
 	e.dropEarlyJoins()
 	e.order()

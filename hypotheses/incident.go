@@ -217,6 +217,9 @@ func (h *history) booting(m *member, at raftdiag.Stamp) bool {
 	if k := sort.Search(len(knows), func(k int) bool { return knows[k] >= start }); k < len(knows) {
 		until = min(until, knows[k])
 	}
+	if h.ranInVain(m, at) {
+		return false
+	}
 	return at <= until+h.times(atOnce)
 }
 

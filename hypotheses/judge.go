@@ -71,6 +71,9 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 		groups = withSymptoms(groups, t.HintSpeakers(), o)
 	}
 	doubtUnread(groups, o.Unread)
+	if len(t.Speakers()) == 0 {
+		doubtLeaderless(groups)
+	}
 	if len(groups) > raftdiag.MostWhole {
 		for i := range groups[1:] {
 			shorten(&groups[1+i])

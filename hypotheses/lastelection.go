@@ -65,6 +65,9 @@ func (r *rows) lastRequest(group string) *outcome {
 		from = max(from, r.trials[n-1].to+1)
 	}
 	for _, f := range between(l.turns, from, r.over-1) {
+		if f.sign == raftdiag.VoteIgnored && f.of == nil && !r.excused(f) {
+			return &outcome{open: true, unsure: true, first: f, words: fmt.Sprintf("a node asks %s for its vote where the logs end, so it does not hear the leader", f.by)}
+		}
 		if f.is(raftdiag.VoteIgnored, raftdiag.VoteRefused) && f.of != nil && f.of != f.by && !r.excused(f) && !r.knowsSince(f.of, f.at-r.times(atOnce)) {
 			return &outcome{open: true, unsure: true, first: f, words: fmt.Sprintf("%s asks for votes where the logs end, and no line shows that it hears a leader", f.of)}
 		}

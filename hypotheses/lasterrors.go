@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // Errors that no rule knows prove no cause. Where the logs end with them, the group is
@@ -66,18 +67,34 @@ func (r *rows) failsAtLeader(f *fact, group string) bool {
 }
 
 // lastHint returns that the logs end with a hint, after every line that tells of a leader and
-// after the last incident, or nil.
+// after the last incident, or nil. One that repeats lasts until it has failed to come twice, and one
+// of corrupt data to the end.
 func (r *rows) lastHint() *outcome {
-	from := min(r.end, r.over) - r.times(around)
-	if n := len(r.trials); n > 0 {
-		from = max(from, r.trials[n-1].to+r.times(around))
-	}
 	for _, s := range r.hints {
-		if s.Symptom.What == raftdiag.Hint && s.Symptom.Level >= raftdiag.Warn && s.Until >= from && s.Until < r.over && !r.ledSince(s.Until) {
+		lasts := r.times(around)
+		if s.Times >= again {
+			lasts = max(lasts, 2*(s.Until-s.Time)/raftdiag.Stamp(s.Times-1))
+		}
+		last := s.Symptom.Level >= raftdiag.Warn && s.Until >= min(r.end, r.over)-lasts && !r.explains(s.Until) && !r.ledAfter(s)
+		corrupt := s.Symptom.Sign == raftdiag.StorageBroken && len(r.trials) == 0
+		if s.Symptom.What == raftdiag.Hint && s.Until < r.over && (last || corrupt) {
 			return &outcome{open: true, unsure: true, first: &fact{Sighting: s, at: s.Time}, words: "the logs end with an error for which raftdiag has no rule"}
 		}
 	}
 	return nil
+}
+
+// ledAfter reports whether a line tells of a leader after a hint. Within one stamp of one log, their order decides.
+func (r *rows) ledAfter(s *timeline.Sighting) bool {
+	return slices.ContainsFunc(between(r.facts, s.Until, r.over), func(f *fact) bool {
+		return (f.view == leads || f.view == knows) && (f.Pos.Source != s.Pos.Source || f.LastPos.Line > s.LastPos.Line)
+	})
+}
+
+// explains reports whether an incident lasts until a moment.
+func (r *rows) explains(at raftdiag.Stamp) bool {
+	n := len(r.trials)
+	return n > 0 && r.trials[n-1].to+r.times(around) > at
 }
 
 // lastRefusal returns that the last line of the logs is a refused append, or nil. After an election

@@ -37,7 +37,7 @@ func (c *incident) calm() raftdiag.Stamp {
 		return c.times(quiet)
 	}
 	calm := c.times(missed)
-	if list := instants(c.troubles, c.times(atOnce)); len(list) > again {
+	if list := instants(c.troubles, c.times(atOnce)); len(list) >= again {
 		for i := 1; i < len(list); i++ {
 			calm = max(calm, list[i].at-list[i-1].at)
 		}

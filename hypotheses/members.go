@@ -533,7 +533,9 @@ func (m *member) call() string {
 	}
 	if best == "" && len(m.speakers) > 0 {
 		names := speakerNames(m.speakers[0])
-		best = names[0]
+		if best = names[0]; best == "-" {
+			best = "stdin"
+		}
 	}
 	return best
 }

@@ -1,6 +1,10 @@
 package hypotheses
 
-import "github.com/raftdiag/raftdiag"
+import (
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
 
 // The numbers of the judge of logs without messages. There are no others: all
 // times are multiples of the election timeout that the logs show, so that a
@@ -24,6 +28,10 @@ const (
 	campaign = 1.5 // election timeouts from one campaign to the next: a node waits one to two
 	shares   = 40  // where no campaign shows the timeout, this part of the log's length groups the lines
 )
+
+// shortest is the least election timeout that is assumed where no line shows it. An excerpt of a few
+// milliseconds is one moment.
+const shortest = raftdiag.Stamp(100 * time.Millisecond)
 
 // A span of time in which a state lasts ends never if no line tells of its end.
 const forever = raftdiag.Stamp(1) << 62

@@ -245,7 +245,7 @@ func (c *incident) ballots(m *member) (yes, no []*fact) {
 func chance(n, all int) bool { return float64(n) <= max(1, few*float64(all)) }
 
 func seeUnanswered(c *incident, m *member) []*fact {
-	if !c.votes {
+	if !c.votes || m != nil && len(c.observe(barred, m)) > 0 { // who may not campaign sends no requests
 		return nil
 	}
 	yes, no := c.ballots(m)

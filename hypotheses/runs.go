@@ -236,3 +236,11 @@ func (h *history) afterRestart(l *leadership, led *fact) {
 	}
 	l.out.from, l.out.first = min(l.out.from, h.missedSince(l.leader, runs[i])), runs[i]
 }
+
+// ranInVain reports whether a member's run at a moment is one in which it campaigned for long, and
+// which ended before any log tells of a leader.
+func (h *history) ranInVain(m *member, at raftdiag.Stamp) bool {
+	runs := h.runs[m.no]
+	i := sort.Search(len(runs), func(i int) bool { return runs[i].at > at })
+	return i > 0 && i < len(runs) && runs[i].at < h.led && h.measured && len(between(h.campaigns[m.no], runs[i-1].at, runs[i].at)) > quiet
+}

@@ -65,7 +65,9 @@ func (j *judgement) commitsSince(at timeline.Proof) timeline.Proof {
 }
 
 // givenUp reports whether a line tells of a write whose client stopped waiting for it.
-func (f *fact) givenUp() bool { return f.sign == raftdiag.RequestSlow && f.what() == raftdiag.Unconfirmed }
+func (f *fact) givenUp() bool {
+	return f.sign == raftdiag.RequestSlow && f.what() == raftdiag.Unconfirmed
+}
 
 // unanswered reports whether clients give up their writes again and again at a majority of the
 // voters. Trouble of a minority does not explain that.

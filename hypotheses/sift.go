@@ -54,3 +54,27 @@ func (e *evidence) dropStrangers() {
 		return f.what() == raftdiag.AnyCaller && last[f.by] != nil && (last[f.by].view != without || f.at <= led[f.by])
 	})
 }
+
+// dropAssumed drops a line that follows any failed write, if its node has printed the error.
+func (e *evidence) dropAssumed() {
+	printed := map[*member]bool{}
+	e.facts = slices.DeleteFunc(e.facts, func(f *fact) bool {
+		if f.what() == raftdiag.AnyWriteError {
+			return printed[f.by]
+		}
+		printed[f.by] = printed[f.by] || f.sign == raftdiag.StorageBroken && f.has(raftdiag.Corrupted, raftdiag.DiskBroken, raftdiag.PermissionDenied)
+		return false
+	})
+}
+
+// dropOutvoted drops that a peer does not know a candidate, if the next thing that the candidate says
+// is that it leads: the peer has not learned the members yet.
+func (e *evidence) dropOutvoted() {
+	kept := e.facts[:0]
+	for i, f := range e.facts {
+		if next := e.facts[min(i+1, len(e.facts)-1)]; f.sign != raftdiag.PeerRefuses || f.trouble != raftdiag.PeerRemoved || f.Times > 1 || next.by != f.by || next.view != leads {
+			kept = append(kept, f)
+		}
+	}
+	e.facts = kept
+}

@@ -130,5 +130,5 @@ func (e *evidence) measureTimeout() {
 			length = max(length, m.lastWord()-m.firstWord())
 		}
 	}
-	e.timeout, e.measured = max(length/shares, raftdiag.Stamp(float64(first)/campaign), 1), false
+	e.timeout, e.measured = max(length/shares, raftdiag.Stamp(float64(first)/campaign), shortest), false
 }

@@ -37,18 +37,38 @@ func doubtUnread(groups []raftdiag.Group, unread []Unread) {
 			return !placed[u.Source] || slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return slices.Contains(n.Sources, u.Source) })
 		})
 		if at >= 0 && g.Verdict == raftdiag.Healthy {
-			doubt(g, unread[at])
+			summary, ask := unread[at].words()
+			doubt(g, summary, ask)
 		}
 	}
 }
 
-// doubt makes g undecided because of u.
-func doubt(g *raftdiag.Group, u Unread) {
-	summary := fmt.Sprintf("%s of %s about Raft could not be read, and what they say may be the fault", counted(int(u.Lines), "line"), u.Source)
-	ask := "save the log again as the program wrote it, or describe its format (raftdiag formats LOG lists the lines, raftdiag explain format-files says how)"
+// doubtLeaderless keeps logs from passing for healthy that list the voters, and tell of no leader and no
+// message in any group.
+func doubtLeaderless(groups []raftdiag.Group) {
+	if slices.ContainsFunc(groups, func(g raftdiag.Group) bool {
+		return g.Verdict != raftdiag.Healthy || len(g.Voters) < 2 || len(g.Ledgers.Leadership)+len(g.Ledgers.Pairs) > 0 ||
+			slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Commit != nil || n.Applied != nil })
+	}) {
+		return
+	}
+	for i := range groups {
+		doubt(&groups[i], "no line names a leader", "add the later lines of these logs, or log more (raftdiag explain logging)")
+	}
+}
+
+// words says what was not read, and what to do.
+func (u Unread) words() (summary, ask string) {
+	summary = fmt.Sprintf("%s of %s about Raft could not be read, and what they say may be the fault", counted(int(u.Lines), "line"), u.Source)
+	ask = "save the log again as the program wrote it, or describe its format (raftdiag formats LOG lists the lines, raftdiag explain format-files says how)"
 	if u.Incomplete {
 		summary, ask = u.Source+" could not be read to its end, and the rest may show a fault", "copy "+u.Source+" again, or unpack it and give the logs"
 	}
+	return summary, ask
+}
+
+// doubt makes g undecided.
+func doubt(g *raftdiag.Group, summary, ask string) {
 	ep := raftdiag.Episode{
 		Impact: raftdiag.SlowedBy, Summary: summary,
 		Suspects: []raftdiag.Suspect{}, Causes: []raftdiag.Cause{}, Hypotheses: []raftdiag.Finding{}, Followers: []raftdiag.Place{},

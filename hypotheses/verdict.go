@@ -159,6 +159,9 @@ func (t *trial) outcome(group string) outcome {
 				o.point, o.held = stops, true
 			}
 		}
+		if o.point == nil && !slices.ContainsFunc(t.members, func(m *member) bool { return m.logged() && !t.ranInVain(m, t.from) }) {
+			o.point, o.held, o.words = noLeader, true, "no leader was elected until the nodes were started anew"
+		}
 		if o.point == nil && t.leaderUnfit(group) {
 			o.open, o.unsure = true, true
 			o.words = "the last leader that is known cannot write, and no line names another"
@@ -180,7 +183,7 @@ func (t *trial) unwitnessed() bool {
 		return false
 	}
 	x := t.causes[0]
-	return x.cause.after || t.last && t.staysUnfit(x)
+	return x.cause.after || x.pros[0].observation == barred || t.last && t.staysUnfit(x)
 }
 
 // cameBack reports whether enough dead voters for a quorum started again and stayed, and a

@@ -89,7 +89,7 @@ func (c *incident) explain() []*explanation {
 	explained := map[*fact]bool{}
 	suspects := []*member{nil}
 	for _, m := range c.members {
-		if m.logged() || len(c.cases[m]) > 0 || len(c.observe(notListed, m))+len(c.observe(appendsWait, m)) > 0 {
+		if m.logged() || len(c.cases[m]) > 0 || len(c.observe(notListed, m))+len(c.observe(appendsWait, m))+len(c.observe(deposes, m)) > 0 {
 			suspects = append(suspects, m)
 		}
 	}
@@ -163,7 +163,7 @@ func (c *incident) absentFirst(list []*explanation) []*explanation {
 		return list
 	}
 	at := slices.IndexFunc(list, func(x *explanation) bool {
-		return !x.similar && x.nodes[0] != nil && x.from < list[0].from-c.times(around) && slices.ContainsFunc(x.pros, func(r reason) bool { return r.observation == refuses || r.observation == unnamed })
+		return !x.similar && x.nodes[0] != nil && (x.from < list[0].from-c.times(around) || c.ledBefore(x.nodes[0])) && slices.ContainsFunc(x.pros, func(r reason) bool { return r.observation == refuses || r.observation == unnamed })
 	})
 	if at < 0 {
 		return list
@@ -173,6 +173,11 @@ func (c *incident) absentFirst(list []*explanation) []*explanation {
 		end++
 	}
 	return slices.Concat(list[at:end], list[:at], list[end:])
+}
+
+// ledBefore reports whether a member is the leader with whose loss an outage of the incident begins.
+func (c *incident) ledBefore(m *member) bool {
+	return slices.ContainsFunc(c.outs, func(o *span) bool { return o.old == m })
 }
 
 // hearsay reports whether an explanation rests on what one node says of another at

@@ -319,7 +319,7 @@ func (b *block) parse(p *reader) {
 		if p.rec.msg != nil && (got == notRaft || it.ev.Symptom == &otherLine || it.dialect == ownRaft) {
 			p.addFailure()
 		}
-		if p.rec.msg != nil && (got == notRaft || unrecognised(&it.ev) || it.dialect == ownRaft) && (p.rec.level >= raftdiag.Warn || b.offset < markedFrom) {
+		if p.rec.msg != nil && (got == notRaft || unrecognised(&it.ev) || it.dialect == ownRaft || it.dialect == anyDialect) && (p.rec.level >= raftdiag.Warn || b.offset < markedFrom) {
 			p.addHint()
 		}
 		b.took(p, got, line, it, n)

@@ -57,8 +57,8 @@ var hashiraft = foreign{
 		{text: "newer term discovered, fallback to follower", sign: raftdiag.HigherTermSeen},
 		{text: "Newer term discovered, fallback to follower", sign: raftdiag.HigherTermSeen},
 		{text: "lost leadership because received a requestVote with a newer term", sign: raftdiag.HigherTermSeen},
-		{text: "peer has newer term, stopping replication", sign: raftdiag.HigherTermSeen},
-		{text: "peer {peer} has newer term, stopping replication", sign: raftdiag.HigherTermSeen},
+		{text: "peer has newer term, stopping replication", sign: raftdiag.HigherTermSeen, set: inAnswer},
+		{text: "peer {peer} has newer term, stopping replication", sign: raftdiag.HigherTermSeen, set: inAnswer},
 		{text: "failed to contact quorum of nodes, stepping down", sign: raftdiag.QuorumLost},
 		{text: "Failed to contact quorum of nodes, stepping down", sign: raftdiag.QuorumLost},
 
@@ -491,3 +491,6 @@ func hashiChange(l *line) bool {
 	}
 	return true
 }
+
+// inAnswer says of a higher term that a follower answered its leader with it.
+var inAnswer = []catch{{"type", []byte("MsgAppResp")}}

@@ -63,7 +63,7 @@ var hashiSamples = []sample{
 	{`2024-05-06T10:11:17.000Z [WARN]  raft: clearing log suffix: from=81 to=90`,
 		`symptom Index:81 Last:90 Symptom:log_conflict`},
 	{`2024-05-06T10:11:17.000Z [ERROR] raft: peer has newer term, stopping replication: peer="{Voter n2 10.0.0.2:8300}"`,
-		`symptom Symptom:higher_term Peer:n2=10.0.0.2:8300`},
+		`symptom Type:MsgAppResp Symptom:higher_term Peer:n2=10.0.0.2:8300`},
 	{`2024-05-06T10:11:17.000Z [ERROR] raft: failed to commit logs: error="write /data/raft.db: no space left on device"`,
 		`symptom Text:"write /data/raft.db: no space left on device" Symptom:storage_broken disk_full What:append`},
 	{`2024-05-06T10:11:17.000Z [ERROR] raft: failed to get log: index=12 error="log not found"`,

@@ -14,6 +14,7 @@ var natsAssets = []rule{
 	{text: "JetStream cluster new consumer leader for '{group}'", sign: raftdiag.RoleTaken, role: raftdiag.Leader},
 	{text: "JetStream cluster stream '{group}' has NO quorum, stalled", sign: raftdiag.QuorumLost},
 	{text: "JetStream cluster consumer '{group}' has NO quorum, stalled", sign: raftdiag.QuorumLost},
+	{text: "JetStream stream '{group}' has high message lag", sign: raftdiag.CommitStuck, what: raftdiag.Backlog},
 	{text: "Catchup for stream '{group}' complete", sign: raftdiag.NoiseLine},
 	{text: "Catchup for stream '{group}' stalled", sign: raftdiag.SnapshotSendFailed, way: raftdiag.Inbound, what: "catchup"},
 	{text: "Catchup for stream '{group}' errored, {}: {err}", sign: raftdiag.SnapshotSendFailed, way: raftdiag.Inbound, what: "catchup"},
@@ -36,7 +37,7 @@ var natsAssets = []rule{
 	// Resources.
 	{text: "JetStream out of Memory resources, will be DISABLED", sign: raftdiag.QuotaExceeded, what: "memory"},
 	{text: "JetStream out of {what:word} resources, will be DISABLED", sign: raftdiag.StorageBroken, trouble: raftdiag.DiskFull},
-	{text: "JetStream out of resources, will be DISABLED", sign: raftdiag.StorageBroken, trouble: raftdiag.DiskFull},
+	{text: "JetStream out of resources, will be DISABLED", sign: raftdiag.StorageBroken, trouble: raftdiag.DiskFull, what: raftdiag.AnyWriteError},
 	{text: "Error writing term and vote file for {}: {err}", sign: raftdiag.StorageBroken, what: "vote"},
 	{text: "STREAM: server became leader, performing", sign: raftdiag.RoleTaken, role: raftdiag.Leader},
 	{text: "STREAM: server lost leadership, performing", sign: raftdiag.RoleTaken, role: raftdiag.Follower},

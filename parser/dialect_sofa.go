@@ -46,6 +46,7 @@ var sofaLines = foreign{
 		{text: "Node <{self:word}> applyQueue is overload", sign: raftdiag.Overload, what: "apply queue"},
 		{text: "Node <{self:word}> received InstallSnapshotRequest from {peer:word}, lastIncludedLogIndex={index:int}", sign: raftdiag.SnapshotArrived},
 		{text: "Fail to install snapshot at peer={peer:word}, error={err}, group id={group}", sign: raftdiag.SnapshotSendFailed},
+		{text: "Unable to fsync directory {} on windows", sign: raftdiag.NoiseLine},
 		{text: "Node <{self:word}> shutdown, currTerm={term:int}", sign: raftdiag.ShuttingDown},
 	}),
 	samples: append(nacosSamples, []sample{
@@ -53,7 +54,7 @@ var sofaLines = foreign{
 			"symptom Term:4 Text:\"10.0.0.2:8081,10.0.0.3:8081\" Symptom:quorum_lost Self:10.0.0.1:8081 Members:10.0.0.1:8081 10.0.0.2:8081 10.0.0.3:8081"},
 		{`2024-05-06 10:11:12.123  INFO 1234 --- [main] c.a.s.jraft.core.NodeImpl : Node <orders/10.0.0.1:8081> received PreVoteResponse from 10.0.0.2:8081, term=4, granted=true.`,
 			"symptom Type:MsgPreVoteResp Term:4 Symptom:vote_got Self:10.0.0.1:8081 Peer:10.0.0.2:8081"},
-		{`2024-05-06 10:11:12.123  WARN 1234 --- [main] c.a.s.jraft.core.NodeImpl : Node <orders/10.0.0.1:8081> RequestVote to 10.0.0.2:8081 error: Status[EHOSTDOWN<1010>: connection refused].`,
+		{`2024-05-06 10:11:12.123  WARN 1234 --- [           main] c.a.s.jraft.core.NodeImpl                : Node <orders/10.0.0.1:8081> RequestVote to 10.0.0.2:8081 error: Status[EHOSTDOWN<1010>: connection refused].`,
 			"symptom Text:\"Status[EHOSTDOWN<1010>: connection refused].\" Symptom:link_down refused out Self:10.0.0.1:8081 Peer:10.0.0.2:8081"},
 		{`2024-05-06 10:11:12.123  WARN 1234 --- [main] c.a.s.jraft.core.Replicator : Fail to issue RPC to 10.0.0.2:8081, consecutiveErrorTimes=11, error=Status[EINTERNAL<1004>: RPC exception:Connection refused], groupId=orders`,
 			"symptom Count:11 Text:\"Status[EINTERNAL<1004>: RPC exception:Connection refused]\" Symptom:link_down refused out Peer:10.0.0.2:8081"},

@@ -69,6 +69,9 @@ func readLog4jRecord(p *reader, r *record) bool {
 		return false
 	}
 	rest := s[n:]
+	for has(rest, "  ") { // Spring pads the class to a width
+		rest = rest[1:]
+	}
 	switch {
 	case has(rest, " - "):
 		rest = rest[3:]

@@ -28,7 +28,7 @@ const (
 var wordClasses = func() map[string]wordClass {
 	classes := map[string]wordClass{}
 	for class, words := range map[wordClass]string{
-		failureWord: "fail fails failed failing failure error cannot can't couldn't unable timed dropped dropping refused rejected unreachable unavailable offline exceeded stuck stalled",
+		failureWord: "fail fails failed failing failure error cannot can't couldn't unable timed dropped dropping refused rejected unreachable unavailable offline exceeded stuck stalled skew",
 		slowWord:    "slow",
 		raftWord: "raft consensus quorum propose proposing proposal proposals commit committing committed apply applying append appending entries replicate replicating replication " +
 			"leader follower heartbeat snapshot wal peer peers persist fsync",

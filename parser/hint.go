@@ -15,6 +15,7 @@ var serverMarks = newAnchors([]string{
 	"etcdserver", "rafthttp", "etcdmain", "[etcd]", "consul: ", "consul[", "nomad: ", "nomad[", "agent.server", "JetStream", "] STREAM: ", "/jetstream/", "consensus_manager",
 	"[region_id=", "region_id: ", "pd_client", "PD cluster", "tso.go:", "] cluster - ", "groups.go:", "oracle.go:", "heartbeat round", "/internal/database",
 	"QuorumController", "NodeToController", "ControllerRegistration", "io.zeebe", "as voter",
+	"catalog manager", "hybrid_clock.cc", "tablet_bootstrap.cc", "master_main.cc", "tablet_server_main.cc", "] CONN: ",
 })
 
 // notMarks are words that end like a mark.
@@ -58,9 +59,15 @@ func (p *reader) addHint() {
 	switch {
 	case y.Trouble == raftdiag.Cancelled:
 		return
-	case beginsWord(clientWords, text): // its error is not one between the nodes
+	case rec.level < raftdiag.Fatal && beginsWord(clientWords, text): // its error is not one between the nodes
 		y.Trouble = raftdiag.UnclearTrouble
+	case y.Trouble == raftdiag.Corrupted && raftStorage(rec.logger, text):
+		y.Sign = raftdiag.StorageBroken
 	case onDisk(y.Trouble):
+	case beginsWord(skewWords, text) && !beginsWord([]string{"resolved"}, text):
+		y.Sign = raftdiag.ClockSkew
+	case rec.level >= raftdiag.Fatal:
+		y.Sign = raftdiag.Died
 	case beginsWord(exhaustedWords, text):
 		y.Sign = raftdiag.Overload
 	case beginsWord([]string{"snapshot"}, text) && beginsWord([]string{"send", "receiv", "retriev", "install", "chunk", "transfer", "replicat", "generat"}, rec.logger, text):
@@ -80,9 +87,12 @@ func (p *reader) addHint() {
 		y.Sign = raftdiag.RequestSlow
 	}
 	it := item{row: -1, role: hint, dialect: anyDialect, env: rec.env, guess: rec.guess, zone: rec.zone}
-	if classes&raftWord != 0 || y.Sign == raftdiag.Overload || onDisk(y.Trouble) || beginsWord([]string{"raft", "vote", "join"}, rec.logger, text) {
+	switch {
+	case (rec.level >= raftdiag.Error || rec.level == raftdiag.Warn && classes&failureWord != 0) && rec.ofRaftModule():
+		it.role = moduleHint
+	case classes&raftWord != 0 || y.Sign == raftdiag.Overload || onDisk(y.Trouble) || beginsWord([]string{"raft", "vote", "join"}, rec.logger, text):
 		it.role = raftHint
-	} else if plain { // takesHint would drop it, and such lines repeat
+	case plain: // takesHint would drop it, and such lines repeat
 		if p.noHints == nil || len(p.noHints) == mostOtherLines {
 			p.noHints = map[string]bool{}
 		}
@@ -94,17 +104,26 @@ func (p *reader) addHint() {
 	p.extra = append(p.extra, it)
 }
 
+// ofRaftModule reports whether the part of a server that runs Raft wrote a record: the library, its
+// transport or its log.
+func (r *record) ofRaftModule() bool {
+	name := bytes.ToLower(r.logger)
+	return hasEnd(name, "raft") || has(name, "raft") || string(name) == "wal" || bytes.Contains(name, []byte("raft.")) || r.ofRaft ||
+		has(r.msg, "Node <") || has(r.msg, "Replicator ") || r.env == natsLog && has(r.msg, "JetStream cluster ")
+}
+
 // Beginnings of words, in lower case: of lines about clients and other services, of what passes
 // between nodes, and of a machine that has run out of something.
 var (
 	clientWords    = []string{"cid:", "mid:", "lid:", "check ", "health check", "http: ", "dns", "acl", "metric", "telemetry", "plugin", "secret", "client connection", "client endpoint"}
 	linkWords      = []string{"dial", "connect", "i/o timeout", "heartbeat", "append", "vote", "poll", "probe", "ping", "peer", "send", "join"}
 	sentWords      = []string{"raft", "peer", "heartbeat", "vote", "append", "follower", "leader"}
+	skewWords      = []string{"clock skew", "time skew", "clock drift", "clock offset", "clock unsynchronized", "clock considered unsynchronized", "cannot initialize clock"}
 	exhaustedWords = []string{"too many open files", "cannot allocate memory", "out of memory", "outofmemory"}
 )
 
 // takesHint reports whether a hint of the current source is handed over. Beside lines that
-// rules know, it must speak of Raft and suggest a cause; logs that show messages need none.
+// rules know, it must speak of Raft and suggest a cause, or be of the Raft module; logs that show messages need none.
 func (r *resolver) takesHint(it *item) bool {
 	y := it.ev.Symptom
 	if r.ownLog.speaks() {
@@ -113,6 +132,6 @@ func (r *resolver) takesHint(it *item) bool {
 	if r.ownLog.exact == 0 && r.src.events == 0 {
 		return r.src.ofServer || it.env == crdbLog
 	}
-	return it.role == raftHint && r.src.formats[readyloop] == [numEnvelopes]int64{} && r.src.formats[ownEvents] == [numEnvelopes]int64{} &&
-		(y.Sign != raftdiag.UnknownError || y.Trouble != raftdiag.UnclearTrouble && y.Trouble != raftdiag.NoTrouble)
+	return it.role != hint && r.src.formats[readyloop] == [numEnvelopes]int64{} && r.src.formats[ownEvents] == [numEnvelopes]int64{} &&
+		(it.role == moduleHint || y.Sign != raftdiag.UnknownError || y.Trouble != raftdiag.UnclearTrouble && y.Trouble != raftdiag.NoTrouble)
 }

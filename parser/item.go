@@ -22,6 +22,7 @@ const (
 	ownFailure        // an application's own words for a failure; see failure.go
 	hint              // a Raft server's words for a failure; see hint.go
 	raftHint          // the same, with a word of Raft
+	moduleHint        // the same, from the part of the server that runs Raft
 )
 
 // An item is what one line gave: an event, what binds it to the lines around

@@ -26,6 +26,7 @@ type record struct {
 	cut     bool // the line's end is missing
 	wrapped bool // a collector's envelope was taken off
 	system  bool // its head tells that a system with a dialect here wrote it; see ofSystem
+	ofRaft  bool // the line of code that wrote it is of etcd's transport or log
 	nested  bool // it was found within another one
 	free    bool // its words were found without any known head
 
@@ -287,6 +288,7 @@ func readJSONRecord(p *reader, r *record) bool {
 		if k == "caller" {
 			coded = true
 			r.system = r.system || etcdCaller(textOf(v))
+			r.ofRaft = raftCaller(textOf(v))
 		} else if coded && k == "host" {
 			part = fieldPart
 		}

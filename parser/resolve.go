@@ -373,7 +373,7 @@ func (r *resolver) item(it *item, at int64) {
 	if r.folder != "" && e.Writer == "" {
 		e.Writer = r.folder
 	}
-	if (it.role == hint || it.role == raftHint) && (r.rehears || !r.takesHint(it)) {
+	if (it.role == hint || it.role == raftHint || it.role == moduleHint) && (r.rehears || !r.takesHint(it)) {
 		return
 	}
 	if it.role == ownFailure && (r.writers[e.Writer] == nil || !r.takesFailures(r.writer(e.Writer))) {

@@ -119,7 +119,7 @@ func (p *reader) zapRecord(r *record) bool {
 	}
 	r.level, _ = raftdiag.LevelByName(stringOf(head[0]))
 	r.time, _ = p.clock.stamp(head[1])
-	r.msg, r.env, r.system = head[3], jsonLog, true
+	r.msg, r.env, r.system, r.ofRaft = head[3], jsonLog, true, r.level >= raftdiag.Warn && raftCaller(head[2])
 	return string(s[i:]) == "}"
 }
 

@@ -32,6 +32,9 @@ func etcdCaller(caller []byte) bool {
 	return has(caller, "mvcc/") || has(caller, "traceutil/") || has(caller, "v3rpc/") || has(caller, "rafthttp/") || has(caller, "etcdhttp/") || has(caller, "etcdmain/")
 }
 
+// raftCaller reports whether it is of the transport of Raft messages or of the log of entries.
+func raftCaller(caller []byte) bool { return has(caller, "rafthttp/") || has(caller, "wal/") }
+
 // consulLogger reports whether a logger is of a Consul agent, and not its Raft library's.
 func consulLogger(name []byte) bool {
 	return string(name) == "agent" || has(name, "agent.") && !hasEnd(name, ".raft") && !bytes.Contains(name, []byte("raft"))

@@ -27,6 +27,8 @@ var troubleWords = slices.Concat([]troubleWord{
 	{"doesn't contain any ip sans", raftdiag.TLSHost},
 	{"does not match any of dnsnames", raftdiag.TLSHost},
 	{"not valid for any names", raftdiag.TLSHost},
+	{"handshake timeout", raftdiag.TimedOut}, // nothing came back, so no certificate was seen
+	{"handshake timed out", raftdiag.TimedOut},
 	{"certificate", raftdiag.TLSOther},
 	{"tls:", raftdiag.TLSOther},
 	{"ssl handshake", raftdiag.TLSOther},
@@ -81,6 +83,11 @@ var troubleWords = slices.Concat([]troubleWord{
 	{"server misbehaving", raftdiag.NameUnknown},
 	{"name or service not known", raftdiag.NameUnknown},
 	{"unknownhost", raftdiag.NameUnknown},
+	{"unresolvedaddress", raftdiag.NameUnknown},
+	{"name resolver error", raftdiag.NameUnknown},
+	{"failed to lookup address", raftdiag.NameUnknown},
+	{"no address associated with", raftdiag.NameUnknown},
+	{"nodename nor servname", raftdiag.NameUnknown},
 }, allOf(raftdiag.DiskFull, storageerr.Full), allOf(raftdiag.DiskBroken, storageerr.Broken), []troubleWord{
 	{"parse peers.json", raftdiag.UnclearTrouble}, // written by hand, to recover
 }, allOf(raftdiag.Corrupted, storageerr.Corrupt), []troubleWord{

@@ -16,11 +16,17 @@ func truncated(msg []byte) ([]byte, bool) {
 	return bytes.CutSuffix(msg, []byte("…"))
 }
 
+// endsInBrackets reports whether a message ends before its last bracket is closed, as one does
+// that was copied from a narrow window.
+func endsInBrackets(msg []byte) bool {
+	return bytes.LastIndexByte(msg, '(') > bytes.LastIndexByte(msg, ')')
+}
+
 // fitTruncated reads a message that was cut within the text of its rule. All rules that
 // begin like it must mean the same, and none may need the rest of the line.
 func (x *lexicon) fitTruncated(p *reader, rec *record, e *raftdiag.Event) *rule {
 	msg, marked := truncated(rec.msg)
-	if !marked && !(p.mending && p.cutInText) {
+	if !marked && !(p.mending && p.cutInText) && (rec.level < raftdiag.Warn || !endsInBrackets(msg)) {
 		return nil
 	}
 	var found *rule

@@ -207,7 +207,10 @@ func (sp *Speaker) lives(e *raftdiag.Event) {
 	}
 	if n := len(sp.Spans); n > 0 {
 		last := &sp.Spans[n-1]
-		if e.Time-last.To <= pause && e.Time >= last.From || n >= mostSpan {
+		if e.Time-last.To <= pause && e.Time >= last.From-pause || n >= mostSpan {
+			if e.Time < last.From && n < mostSpan { // threads pass one another
+				last.From, last.FromPos = e.Time, e.Pos
+			}
 			if e.Time >= last.To {
 				last.To, last.ToPos = e.Time, e.Pos
 			}

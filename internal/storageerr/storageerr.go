@@ -27,7 +27,7 @@ var Corrupt = []string{
 	// dqlite
 	"load closed segment", "is past last snapshot",
 	// ovsdb-server
-	"skips past expected index", "but should have hash",
+	"skips past expected index", "but should have hash", "but last log index is",
 }
 
 // Of is the class of an error's text, in any case; NoTrouble if it is none of storage.
@@ -43,4 +43,15 @@ func Of(text string) raftdiag.Trouble {
 		return raftdiag.Corrupted
 	}
 	return raftdiag.NoTrouble
+}
+
+// parts are words for what a node stores, and for the steps that open it, in lower case.
+var parts = []string{
+	"wal:", " wal ", "snapshot", "segment", "rocksdb", "bolt", "log store", "raft log", "raft.db", "manifest", "unstable.slice", "start raft", "high watermark",
+}
+
+// Mentions reports whether an error's text, in any case, names a part of a node's storage.
+func Mentions(text string) bool {
+	text = strings.ToLower(text)
+	return slices.ContainsFunc(parts, func(w string) bool { return strings.Contains(text, w) })
 }
