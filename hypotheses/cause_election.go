@@ -16,8 +16,8 @@ var electionCauses = []*symptomCause{
 		name: "quorum-lost", tells: "too few voters answer %s", after: true,
 		shows: []expect{{see: findsNoLeader, yes: strong}, {see: fails, yes: weak}, {see: asksInVain, yes: weak}, {see: yieldsToTerm, yes: excludes}, {see: denied, yes: against}, {see: cutOff, yes: excludes}, {see: othersSleep, yes: against}},
 	},
-	{name: "not-a-voter", tells: "%s {is not among the members that it knows|are not among the members that they know}, and may not campaign", shows: []expect{{see: barred, yes: strong, no: excludes}, {see: repeated(barred), yes: strong}}},
-	{name: "empty-voters", tells: "%s {knows|know} no members", shows: []expect{{see: barred, yes: strong, no: excludes}, {see: repeated(barred), yes: strong}}},
+	{name: "not-a-voter", tells: "%s {is not among the members that it knows|are not among the members that they know}, and may not campaign", shows: []expect{{see: barred, yes: strong, no: excludes}, {see: repeated(notAVoter), yes: strong}}},
+	{name: "empty-voters", tells: "%s {knows|know} no members", shows: []expect{{see: barred, yes: strong, no: excludes}, {see: repeated(notAVoter), yes: strong}, {see: knowsNoPeers, yes: weak}}},
 	{
 		name: "rejected", tells: "%s {refuses the entries that it is|refuse the entries that they are} sent",
 		shows: []expect{{see: repeated(staysBehind), yes: strong}, {see: doesNotFit, yes: weak}, {see: snapshotsCome, yes: against}, {see: storageBad, yes: against}, {see: restarts, yes: against}},

@@ -41,7 +41,7 @@ var linkCauses = []*symptomCause{
 	},
 	{
 		name: "flapping-link", tells: "the links of %s go up and down",
-		shows: []expect{{see: comesAndGoes, yes: proves}, {see: heardBetween, yes: strong}, {see: repeated(findsAgain), yes: 2*strong + weak}, {see: ends, yes: 3 * against}, {see: dies, yes: excludes}, {see: wakes, yes: excludes}, {see: repeated(restarts), yes: excludes}},
+		shows: []expect{{see: comesAndGoes, yes: proves}, {see: losesAgain, yes: 2*strong - weak}, {see: heardBetween, yes: strong}, {see: repeated(findsAgain), yes: 2*strong + weak}, {see: ends, yes: 3 * against}, {see: dies, yes: excludes}, {see: wakes, yes: excludes}, {see: repeated(restarts), yes: excludes}},
 	},
 	{
 		name: "connection-refused", tells: "connections to %s are refused, and {its process runs|their processes run}",

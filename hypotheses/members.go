@@ -176,8 +176,8 @@ func members(speakers []*timeline.Speaker) (list []*member, doubles []double) {
 				}
 				continue
 			}
-			if len(y.Peer) > 0 && (y.Sign == raftdiag.LeaderKnown || y.Sign == raftdiag.LeaderLost) && shapeOf(y.Peer[0]) < anyAddress {
-				sets.find(y.Peer[0]) // a leader is a member, though no other line speaks of it
+			if len(y.Peer) > 0 && (y.Sign == raftdiag.LeaderKnown || y.Sign == raftdiag.LeaderLost || y.Sign == raftdiag.HigherTermSeen) && shapeOf(y.Peer[0]) < anyAddress {
+				sets.find(y.Peer[0]) // a leader, or a node with a term, is a member, though no other line speaks of it
 			}
 			for _, list := range [...][]string{y.Self, y.Peer} {
 				for n := 1; n < len(list); n++ {

@@ -26,6 +26,8 @@ var (
 	refuseAlike  = &observation{"candidates refuse one another, though their logs are equal", seeRefusingAlike}
 	meetsRival   = &observation{"another candidate asks for its vote in a term in which it has voted", seeRival}
 	barred       = ownSign("it may not campaign", raftdiag.CampaignBarred)
+	notAVoter    = barredAs("its own configuration does not list it", "not a member", "not part of stable configuration", "no known peers")
+	knowsNoPeers = barredAs("its configuration is empty", "no known peers")
 	staysBehind  = &observation{"it refuses the same entry", seeStaysBehind}
 	doesNotFit   = &observation{"it refuses an entry", func(c *incident, m *member) []*fact {
 		list := c.observe(staysBehind, m)
@@ -40,6 +42,13 @@ var (
 	}}
 	snapshotsCome = &observation{"it gets a snapshot", seeSnapshots}
 )
+
+// barredAs observes that a member may not campaign for one of some reasons.
+func barredAs(says string, reasons ...string) *observation {
+	return &observation{says, func(c *incident, m *member) []*fact {
+		return filter(c.observe(barred, m), func(f *fact) bool { return slices.Contains(reasons, f.what()) })
+	}}
+}
 
 // changesIn are the leader changes of a time.
 func (h *history) changesIn(from, to raftdiag.Stamp) []*change {

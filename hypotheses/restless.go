@@ -131,7 +131,11 @@ func (r *rows) restless(group string) *outcome {
 	if d := time.Duration(last.to - min(list[from].from, since)); r.timed && d > 0 {
 		words += " within " + lasting(d)
 	}
-	return &outcome{open: true, unsure: true, first: first, words: words + ", and the logs end too soon after that to show that one stays"}
+	o := &outcome{open: true, unsure: true, first: first, words: words + ", and the logs end too soon after that to show that one stays"}
+	if n-from >= again {
+		o.behind = []raftdiag.Cause{perhaps("leader-flapping", nil, r.quote(first, "the first of these changes"), r.quote(last.first, "the last one"))}
+	}
+	return o
 }
 
 // barelyElected returns that the logs begin within an election that takes several rounds, and end sooner

@@ -363,6 +363,9 @@ func (t *trial) speaking() []*fact {
 
 // open makes an episode of what is known of it.
 func (r *rows) open(at *fact, o *outcome, what string, causes []raftdiag.Cause) raftdiag.Episode {
+	if len(causes) == 0 {
+		causes = o.behind
+	}
 	ep := raftdiag.Episode{Impact: raftdiag.NoImpact, Summary: what, Suspects: []raftdiag.Suspect{}, Causes: causes, Hypotheses: []raftdiag.Finding{}, Followers: []raftdiag.Place{}}
 	if causes == nil {
 		ep.Causes = []raftdiag.Cause{}

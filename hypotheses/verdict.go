@@ -30,12 +30,13 @@ type outcome struct {
 	words  string // what it is, if the incident's times without a leader do not say it
 
 	causes []raftdiag.Cause // beside those of an incident
+	behind []raftdiag.Cause // where nothing else is found
 }
 
 // join adds to an incident how the logs end.
 func (o *outcome) join(end *outcome) {
 	o.open, o.held, o.unsure, o.words = o.open || end.open, o.held || end.held, end.unsure, end.words
-	o.outs, o.causes = append(o.outs, end.outs...), end.causes
+	o.outs, o.causes, o.behind = append(o.outs, end.outs...), end.causes, end.behind
 	if o.point == nil {
 		o.point = end.point
 	}

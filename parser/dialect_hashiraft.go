@@ -415,6 +415,7 @@ func hashiServer(l *line) bool { return len(l.ev.Symptom.Peer) > 0 }
 func hashiNext(l *line) bool {
 	if next := l.get("next"); next != nil {
 		l.fill("text", append([]byte("next "), next...))
+		l.fill("index", next) // it falls with each refusal, unless the follower is stuck
 	}
 	return true
 }

@@ -203,7 +203,7 @@ func (r *rule) apply(p *reader, l *line) bool {
 	if s.Sign == raftdiag.NoiseLine && l.level >= raftdiag.Warn && r.at == "" {
 		l.failedDisk()
 	}
-	if s.Sign == raftdiag.Died && s.What == "" && len(s.Self) == 0 && (l.ofServer() || r.of.dialect == etcdServer && l.env == capnslog) {
+	if s.Sign == raftdiag.Died && s.What == "" && len(s.Self) == 0 && (l.ofServer() || r.of.dialect == etcdServer && l.env == capnslog || l.level == raftdiag.Fatal && beginsWord([]string{"raft"}, l.msg)) {
 		s.What = lastLine
 	}
 	if l.env == crdbLog && r.of.dialect == etcdRaft {

@@ -29,7 +29,7 @@ func (p *reader) grave(rec *record, it *item) bool {
 		Symptom: &raftdiag.Symptom{Sign: sign, Trouble: trouble, Level: rec.level}}
 	p.say(&it.ev, rec.msg)
 	it.dialect, it.env = anyDialect, rec.env
-	if sign == raftdiag.Died && rec.ofServer() || onDisk(trouble) && raftStorage(rec.logger, rec.msg, err) {
+	if sign == raftdiag.Died && (rec.ofServer() || rec.ofRaft) || onDisk(trouble) && raftStorage(rec.logger, rec.msg, err) {
 		it.dialect, it.ev.Symptom.What = otherRaft, lastLine // it needs no other line about Raft
 	}
 	return true
