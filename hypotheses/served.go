@@ -77,3 +77,19 @@ func (t *trial) unanswered(group string) bool {
 		return moments(t.own(m, (*fact).givenUp), t.times(atOnce)) >= again
 	})) >= t.quorum(group)
 }
+
+// lastGivenUp returns that a client gave up a write in the second half of the logs, and no leader was elected
+// since; or nil. Clients wait far longer than an election takes, so a few quiet timeouts do not show that it is over.
+func (r *rows) lastGivenUp() *outcome {
+	facts := between(r.facts, 0, r.over-1)
+	i := lastIndex(facts, (*fact).givenUp)
+	if i < 0 {
+		return nil
+	}
+	f, end := facts[i], min(r.end, r.over)
+	if r.excused(f) || r.explains(f.until) || end-f.until > (end-f.by.firstWord())/2 ||
+		slices.ContainsFunc(r.changesIn(f.until, end), func(c *change) bool { return c.old != nil }) {
+		return nil
+	}
+	return &outcome{open: true, unsure: true, first: f, words: "a client gave up a write, and no later line shows that writes pass"}
+}

@@ -201,7 +201,7 @@ func (r *rows) group(name string) raftdiag.Group {
 		g.Episodes = append(g.Episodes, e)
 	}
 	if end == nil {
-		end = cmp.Or(r.lastErrors(name), r.afterShutdown(name), r.lastRequest(name), r.lastWait(name), r.lastRefusal(name), r.lastHint())
+		end = cmp.Or(r.lastErrors(name), r.afterShutdown(name), r.lastRequest(name), r.lastWait(name), r.lastRefusal(name), r.lastGivenUp(), r.lastHint())
 	}
 	if end != nil && !slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool {
 		return e.FailurePoint != nil && e.End == nil && e.EndAt == nil && e.Impact == raftdiag.Blocked

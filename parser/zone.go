@@ -53,6 +53,28 @@ type calendar struct {
 	day  raftdiag.Stamp // the newest stamp with a day
 
 	firstFull, firstDay raftdiag.Stamp
+
+	raft, other raftdiag.Stamp // of the newest line about Raft, and of another line after it
+	ahead       raftdiag.Stamp // by how much the stamps of other lines are ahead
+}
+
+// align puts the lines of a second logger, which prints local time without its zone, on the clock of
+// the lines about Raft. Such a line shows the zone if it stands between two of them.
+func (c *calendar) align(e *raftdiag.Event) {
+	const soon = raftdiag.Stamp(time.Minute)
+	if e.Symptom == &otherLine {
+		c.other = e.Time
+		if c.ahead != 0 && time.Duration(e.Time-c.ahead-c.raft).Abs() < time.Duration(e.Time-c.raft).Abs() {
+			e.Time -= c.ahead
+		}
+		return
+	}
+	if c.other != raftdiag.NoStamp && c.raft <= e.Time && e.Time-c.raft < soon && (c.other > e.Time+soon || c.other < c.raft-soon) {
+		if z := zoneBetween(c.other, e.Time); z != 0 && z != zoneSame {
+			c.ahead = raftdiag.Stamp(time.Duration(z) * 15 * time.Minute)
+		}
+	}
+	c.raft, c.other = e.Time, raftdiag.NoStamp
 }
 
 // rewind begins anew, with what the lines told so far: the first one may lack what the
@@ -66,7 +88,8 @@ func (c *calendar) complete(it *item) {
 	case t == raftdiag.NoStamp:
 		return
 	case it.guess == told:
-		c.full = t
+		c.align(&it.ev)
+		c.full = it.ev.Time
 		if it.zone != 0 {
 			c.zone = it.zone
 		}

@@ -48,6 +48,7 @@ func Of(text string) raftdiag.Trouble {
 // parts are words for what a node stores, and for the steps that open it, in lower case.
 var parts = []string{
 	"wal:", " wal ", "snapshot", "segment", "rocksdb", "bolt", "log store", "raft log", "raft.db", "manifest", "unstable.slice", "start raft", "high watermark",
+	"write-ahead", "snap file", "keyindex",
 }
 
 // Mentions reports whether an error's text, in any case, names a part of a node's storage.
