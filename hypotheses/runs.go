@@ -244,3 +244,9 @@ func (h *history) ranInVain(m *member, at raftdiag.Stamp) bool {
 	i := sort.Search(len(runs), func(i int) bool { return runs[i].at > at })
 	return i > 0 && i < len(runs) && runs[i].at < h.led && h.measured && len(between(h.campaigns[m.no], runs[i-1].at, runs[i].at)) > quiet
 }
+
+// allRanInVain reports the same of all members that have a log.
+func (h *history) allRanInVain(at raftdiag.Stamp) bool {
+	logged := filter(h.members, (*member).logged)
+	return len(logged) > 0 && !slices.ContainsFunc(logged, func(m *member) bool { return !h.ranInVain(m, at) })
+}

@@ -304,3 +304,15 @@ func TestStuckNow(t *testing.T) {
 		}
 	}
 }
+
+// Clients give up their publishes at all three nodes, while the only cause that is found concerns two of
+// them for seconds. That is not a degraded cluster that has recovered.
+func TestWritesGivenUpAtMajority(t *testing.T) {
+	paths, err := filepath.Glob("../fixtures/real/rabbitmq-packet-loss/*.log.gz")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if rep, _ := diagnosed(t, paths, 0); !is(rep, raftdiag.Undecided) && !is(rep, raftdiag.Fault) {
+		t.Errorf("%s, want undecided or a fault", verdict(rep))
+	}
+}

@@ -69,12 +69,8 @@ var bySign = map[raftdiag.Sign]suggestion{
 func suggest(e *raftdiag.Event) suggestion {
 	y := e.Symptom
 	switch {
-	case strings.Contains(strings.ToLower(e.Text), "cannot assign requested address"):
-		return suggestion{"its machine does not have the address on which it is to listen", []string{"wrong-peer-address"}}
-	case (signOf(e) == raftdiag.Died || y != nil && y.Sign == raftdiag.UnknownError && y.What == raftdiag.Hint) && (y == nil || y.Trouble == raftdiag.NoTrouble || y.Trouble == raftdiag.UnclearTrouble) && storageerr.Mentions(e.Text):
-		return badData
 	case y == nil:
-		return suggestion{}
+		return byText(e)
 	case y.Sign == raftdiag.MembershipRefused && y.What == "bootstrap":
 		return suggestion{"more than one server is set to found the cluster", []string{"one-node-groups"}}
 	case (y.Sign == raftdiag.Died || y.Sign == raftdiag.ApplyBroken) && onStorage[y.What] && y.Trouble != raftdiag.DiskFull && y.Trouble != raftdiag.DiskBroken:
@@ -91,7 +87,22 @@ func suggest(e *raftdiag.Event) suggestion {
 	if s, ok := byTrouble[y.Trouble]; ok {
 		return s
 	}
-	return bySign[y.Sign]
+	if s, ok := bySign[y.Sign]; ok {
+		return s
+	}
+	return byText(e)
+}
+
+// byText returns what the error of a last line or of a hint suggests, if it is of no known class.
+func byText(e *raftdiag.Event) suggestion {
+	text := strings.ToLower(e.Text)
+	switch {
+	case strings.Contains(text, "cannot assign requested address") && !strings.Contains(text, "connect"):
+		return suggestion{"its machine does not have the address on which it is to listen", []string{"wrong-peer-address"}}
+	case (signOf(e) == raftdiag.Died || e.Symptom != nil && e.Symptom.What == raftdiag.Hint) && storageerr.Mentions(text):
+		return badData
+	}
+	return suggestion{}
 }
 
 // onStorage are the steps that read or write a node's data.
@@ -149,18 +160,3 @@ func (r *rows) withSuggestions(found []raftdiag.Cause, group string, from raftdi
 
 // outcomes are the causes that say what a fault led to, and leave open which fault it was.
 var outcomes = map[string]bool{"quorum-lost": true, "election-storm": true, "node-down": true, "state-machine-blocked": true}
-
-// withLater puts first what the last lines of an incident suggest, if they repeat and the lines of its causes
-// ended long before. Without a measure of time, an incident holds all trouble of the logs, that of the start too.
-func (r *rows) withLater(t *trial, found []raftdiag.Cause, group string) []raftdiag.Cause {
-	from := min(r.end, r.over) - r.times(quiet)
-	if r.measured || len(t.causes) == 0 || slices.ContainsFunc(t.causes, func(x *explanation) bool { return x.proven }) ||
-		slices.ContainsFunc(t.speaking(), func(f *fact) bool { return f.until >= from }) ||
-		moments(between(t.troubles, from, forever), r.times(atOnce)) < again {
-		return found
-	}
-	later := slices.DeleteFunc(r.withSuggestions(nil, group, from), func(c raftdiag.Cause) bool {
-		return slices.ContainsFunc(found, func(o raftdiag.Cause) bool { return o.Name == c.Name })
-	})
-	return append(later, found...)
-}

@@ -306,7 +306,7 @@ func (r *rows) episode(t *trial, o *outcome, group string) raftdiag.Episode {
 		what = "signs of trouble, and no line names a cause"
 	}
 	if t.last && (o.open || o.unsure) {
-		list = r.withLater(t, r.withSuggestions(list, group, t.from), group)
+		list = r.withSuggestions(list, group, t.from)
 	}
 	ep := r.open(first, o, what, list)
 	for _, s := range o.outs {

@@ -160,7 +160,7 @@ func (t *trial) outcome(group string) outcome {
 				o.point, o.held = stops, true
 			}
 		}
-		if o.point == nil && !slices.ContainsFunc(t.members, func(m *member) bool { return m.logged() && !t.ranInVain(m, t.from) }) {
+		if o.point == nil && t.allRanInVain(t.from) {
 			o.point, o.held, o.words = noLeader, true, "no leader was elected until the nodes were started anew"
 		}
 		if o.point == nil && t.leaderUnfit(group) {
