@@ -224,10 +224,10 @@ func (t *trial) follows(nodes []*member) bool {
 	return len(nodes) == 1 && nodes[0] != nil && len(spansIn(t.without[nodes[0].no], t.from, t.to)) > 0
 }
 
-// unmeant reports whether an outage was surely nobody's intention: it lasted, or
+// unmeant reports whether an outage was surely nobody's intention: it lasted, or took several rounds, or
 // the log of the old leader would say that it was, or a cause names that leader.
 func (t *trial) unmeant(s *span) bool {
-	if t.measured && s.to-s.from > t.times(missed) || s.old == nil || s.first.begins || slices.ContainsFunc(t.causes, func(x *explanation) bool { return x.weight > strong && slices.Contains(x.nodes, s.old) }) {
+	if t.measured && s.to-s.from > t.times(missed) || s.old == nil || s.first.begins || t.campaignedAgain(s) || slices.ContainsFunc(t.causes, func(x *explanation) bool { return x.weight > strong && slices.Contains(x.nodes, s.old) }) {
 		return true
 	}
 	if slices.ContainsFunc(between(t.evidence.about[s.old.no], s.from-t.times(around), s.to+t.times(around)), unreachable) {
