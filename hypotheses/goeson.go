@@ -12,7 +12,7 @@ var recoveries = setOf([]raftdiag.Sign{raftdiag.LinkUp, raftdiag.Serving, raftdi
 
 // goesOn reports whether the logs end in the trouble: the lines of its first cause are
 // among the last ones, and none after them shows that anything came right. What a group
-// shows now and then while all is well does not count.
+// shows now and then while all is well does not count, unless it repeats and is all that the cause rests on.
 func (t *trial) goesOn() bool {
 	if t.last && len(t.causes) > 0 && t.staysUnfit(t.causes[0]) {
 		return true
@@ -27,7 +27,9 @@ func (t *trial) goesOn() bool {
 		}
 		lines = t.causes[0].lines
 	}
-	lines = filter(lines, func(f *fact) bool { return !isPassing[f.sign] })
+	if len(t.causes) == 0 || moments(lines, t.times(atOnce)) < again || slices.ContainsFunc(lines, func(f *fact) bool { return !isPassing[f.sign] }) {
+		lines = filter(lines, func(f *fact) bool { return !isPassing[f.sign] })
+	}
 	if len(lines) == 0 {
 		return false
 	}
