@@ -1012,23 +1012,15 @@ func changed(whole []byte, list []change) []byte {
 	return data
 }
 
-// withLF is a text whose lines end with CR alone, with LF in its place.
-func withLF(data []byte) []byte {
-	if bytes.Contains(data, []byte("\n")) {
-		return data
-	}
-	return bytes.ReplaceAll(data, []byte("\r"), []byte("\n"))
-}
-
-// countsRecords reports whether the report says that it counts the records of an input,
-// since they stand on one line.
-func countsRecords(r *raftdiag.Report, in raftdiag.Input) bool {
-	return slices.ContainsFunc(r.Notes, func(note string) bool { return strings.HasPrefix(note, in.Source+" has its records on one line") })
-}
-
 // accounted fails unless each line of the files is counted, and what is written
 // about them is bounded by them.
 func accounted(t tester, files []logFile) {
+	t.Helper()
+	accountedBy(t, files, func(_ *raftdiag.Report, _ raftdiag.Input, data []byte) int64 { return int64(len(lines(data))) })
+}
+
+// accountedBy is accounted with another count of a file's lines.
+func accountedBy(t tester, files []logFile, count func(r *raftdiag.Report, in raftdiag.Input, data []byte) int64) {
 	t.Helper()
 	r := diagnosed(t, files)
 	for _, in := range r.Inputs {
@@ -1036,7 +1028,7 @@ func accounted(t tester, files []logFile) {
 			if !strings.HasSuffix(filepath.ToSlash(in.Source), "/"+file.name) {
 				continue
 			}
-			if n := int64(len(lines(withLF(file.data)))); in.Lines != n && in.Error == nil && !countsRecords(r, in) {
+			if n := count(r, in, file.data); in.Lines != n && in.Error == nil {
 				t.Fatalf("%s has %d lines, and the report counts %d", file.name, n, in.Lines)
 			}
 			if in.Garbled > in.Lines || in.Events < 0 {
