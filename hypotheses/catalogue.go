@@ -105,7 +105,7 @@ var causeDocs = []entry{
 		"The Progress row is in Replicate and paused, with appends that were answered.",
 		"Raise MaxInflightMsgs, and see why answers do not free the window."},
 	{"not-a-voter", "no-broadcast", "a node is missing from the list of members",
-		"The leader has no Progress row for the node, or its configuration has fewer voters than it should.",
+		"The leader has no Progress row for the node, or its configuration has fewer voters than it should. A node that its own configuration does not list may not campaign.",
 		"Add the node by a configuration change; compare ConfState on all nodes."},
 	{"snapshot-pending", "no-broadcast", "the leader waits for a snapshot to be reported",
 		"The Progress row is in Snapshot with a pending snapshot that nobody reports finished or failed.",

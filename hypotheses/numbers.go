@@ -7,7 +7,7 @@ import (
 )
 
 // The numbers of the judge of logs without messages. There are no others: all
-// times are multiples of the election timeout that the logs show, so that a
+// times but shortest are multiples of the election timeout that the logs show, so that a
 // cluster with timers of seconds is judged as one with timers of minutes.
 const (
 	// What an observation weighs for a cause. A cause weighs the sum.
