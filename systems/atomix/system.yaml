@@ -1,0 +1,2 @@
+name: atomix
+title: Atomix

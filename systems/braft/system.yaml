@@ -1,0 +1,2 @@
+name: braft
+title: braft

@@ -1,0 +1,2 @@
+name: canonical-kubernetes
+title: Canonical Kubernetes

@@ -1,0 +1,2 @@
+name: ccf
+title: CCF

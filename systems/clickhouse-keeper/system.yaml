@@ -1,0 +1,2 @@
+name: clickhouse-keeper
+title: ClickHouse Keeper

@@ -1,0 +1,2 @@
+name: cockroachdb
+title: CockroachDB

@@ -1,0 +1,2 @@
+name: consul
+title: Consul

@@ -1,0 +1,265 @@
+package systems
+
+import (
+	"encoding"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+
+	"go.yaml.in/yaml/v4"
+)
+
+// A Position is a line of a file. Decode fills in a field of this type with the line
+// at which its struct begins.
+type Position struct {
+	File string
+	Line int
+}
+
+func (p Position) String() string { return p.File + ":" + strconv.Itoa(p.Line) }
+
+// Errorf returns an error that begins with the position.
+func (p Position) Errorf(format string, args ...any) error {
+	return fmt.Errorf("%s: %w", p, fmt.Errorf(format, args...))
+}
+
+// Pairs are the entries of a mapping whose order matters.
+type Pairs[V any] []Pair[V]
+
+// A Pair is one entry of Pairs.
+type Pair[V any] struct {
+	At    Position
+	Key   string
+	Value V
+}
+
+func (Pairs[V]) isPairs() {}
+
+// Decode reads YAML into a value, strictly. The error names every mistake with the
+// file, the line and what is expected there.
+//
+// A struct has the keys that its fields' tags name: `yaml:"key"`, `yaml:"key,required"`, or
+// `yaml:",inline"` for the keys of another struct. Errors call it by the name of its type.
+// A value may be a text, a number, true or false, a time.Duration, an encoding.TextUnmarshaler,
+// a list, a map or Pairs. One text may stand for a list of texts. If a value has a method
+// Validate() error, it is called once the value has been read without a mistake.
+func Decode(file string, content []byte, into any) error {
+	content, err := plainYAML(file, content)
+	if err != nil {
+		return err
+	}
+	var doc yaml.Node
+	if err := yaml.Unmarshal(content, &doc); err != nil {
+		return yamlError(file, content, err)
+	}
+	if len(doc.Content) == 0 {
+		return Position{file, 1}.Errorf("the file is empty")
+	}
+	d := &decoder{file: file, budget: 16*len(content) + 1<<16}
+	d.decode(doc.Content[0], reflect.ValueOf(into).Elem())
+	return errors.Join(d.problems...)
+}
+
+// A decoder is a file being read, with the mistakes found so far.
+type decoder struct {
+	file     string
+	problems []error
+	budget   int // values that may still be read; aliases can repeat a value without end
+}
+
+func (d *decoder) at(n *yaml.Node) Position { return Position{d.file, n.Line} }
+
+func (d *decoder) report(n *yaml.Node, format string, args ...any) {
+	d.problems = append(d.problems, d.at(n).Errorf(format, args...))
+}
+
+func (d *decoder) decode(n *yaml.Node, v reflect.Value) {
+	if d.budget--; d.budget <= 0 {
+		if d.budget == 0 {
+			d.report(n, "aliases repeat too much of the file")
+		}
+		return
+	}
+	if n.Kind == yaml.AliasNode {
+		n = n.Alias
+	}
+	if v.Kind() == reflect.Pointer {
+		v.Set(reflect.New(v.Type().Elem()))
+		v = v.Elem()
+	}
+	before := len(d.problems)
+	switch {
+	case isScalar(v.Type()):
+		d.decodeScalar(n, v)
+	case v.Kind() == reflect.Map || isPairs(v.Type()):
+		d.decodeMapping(n, v)
+	case v.Kind() == reflect.Slice:
+		d.decodeList(n, v)
+	default:
+		d.decodeStruct(n, v)
+	}
+	if value, ok := v.Addr().Interface().(interface{ Validate() error }); ok && len(d.problems) == before && d.budget > 0 {
+		if err := value.Validate(); err != nil {
+			d.report(n, "%w", err)
+		}
+	}
+}
+
+func isScalar(t reflect.Type) bool {
+	k := t.Kind()
+	return k != reflect.Struct && k != reflect.Slice && k != reflect.Map || reflect.PointerTo(t).Implements(reflect.TypeFor[encoding.TextUnmarshaler]())
+}
+
+func isPairs(t reflect.Type) bool { return t.Implements(reflect.TypeFor[interface{ isPairs() }]()) }
+
+func (d *decoder) decodeScalar(n *yaml.Node, v reflect.Value) {
+	if n.Kind != yaml.ScalarNode {
+		d.report(n, "this is a text (hint: put quotes around one that begins with { or [)")
+		return
+	}
+	var err error
+	switch to := v.Addr().Interface().(type) {
+	case encoding.TextUnmarshaler:
+		err = to.UnmarshalText([]byte(n.Value))
+	case *time.Duration:
+		if *to, err = time.ParseDuration(n.Value); err != nil || *to < 0 {
+			err = fmt.Errorf("%q is no duration (hint: 150ms, 5s)", n.Value)
+		}
+	case *bool:
+		if *to, err = strconv.ParseBool(n.Value); err != nil {
+			err = fmt.Errorf("%q is neither true nor false", n.Value)
+		}
+	case *int:
+		if *to, err = strconv.Atoi(n.Value); err != nil {
+			err = fmt.Errorf("%q is no whole number", n.Value)
+		}
+	default:
+		v.SetString(n.Value)
+	}
+	if err != nil {
+		d.report(n, "%w", err)
+	}
+}
+
+func (d *decoder) decodeList(n *yaml.Node, v reflect.Value) {
+	items := n.Content
+	if n.Kind == yaml.ScalarNode && n.Value != "" && isScalar(v.Type().Elem()) {
+		items = []*yaml.Node{n}
+	} else if n.Kind != yaml.SequenceNode {
+		d.report(n, "this is a list: each of it begins with -")
+		return
+	}
+	v.Set(reflect.MakeSlice(v.Type(), len(items), len(items)))
+	for i, item := range items {
+		d.decode(item, v.Index(i))
+	}
+}
+
+func (d *decoder) decodeMapping(n *yaml.Node, v reflect.Value) {
+	if n.Kind != yaml.MappingNode {
+		d.report(n, "this is written as key: value")
+		return
+	}
+	if v.Kind() == reflect.Map {
+		v.Set(reflect.MakeMap(v.Type()))
+	}
+	for i := 0; i+1 < len(n.Content); i += 2 {
+		item := reflect.New(v.Type().Elem()).Elem()
+		if v.Kind() == reflect.Map {
+			key := reflect.New(v.Type().Key()).Elem()
+			d.decode(n.Content[i], key)
+			d.decode(n.Content[i+1], item)
+			v.SetMapIndex(key, item)
+			continue
+		}
+		item.FieldByName("At").Set(reflect.ValueOf(d.at(n.Content[i])))
+		d.decode(n.Content[i], item.FieldByName("Key"))
+		d.decode(n.Content[i+1], item.FieldByName("Value"))
+		v.Set(reflect.Append(v, item))
+	}
+}
+
+func (d *decoder) decodeStruct(n *yaml.Node, v reflect.Value) {
+	keys := keysOf(v.Type())
+	if n.Kind != yaml.MappingNode {
+		d.report(n, "%s is written as key: value (it has %s)", nounOf(v.Type()), listKeys(keys))
+		return
+	}
+	if at := v.FieldByName("At"); at.IsValid() && at.Type() == reflect.TypeFor[Position]() {
+		at.Set(reflect.ValueOf(d.at(n)))
+	}
+	seen := make([]bool, len(keys))
+	for i := 0; i+1 < len(n.Content); i += 2 {
+		name := n.Content[i]
+		switch k := slices.IndexFunc(keys, func(k key) bool { return k.name == name.Value }); {
+		case k < 0:
+			d.report(name, "%s has no %q (it has %s)", nounOf(v.Type()), name.Value, listKeys(keys))
+		case seen[k]:
+			d.report(name, "%q is there twice", name.Value)
+		default:
+			seen[k] = true
+			d.decode(n.Content[i+1], v.FieldByIndex(keys[k].Index))
+		}
+	}
+	for i, k := range keys {
+		if field := v.FieldByIndex(k.Index); k.isRequired && (!seen[i] || field.Kind() == reflect.String && field.Len() == 0) {
+			_, noun, _ := strings.Cut(nounOf(v.Type()), " ")
+			d.report(n, "the %s has no %s", noun, k.name)
+		}
+	}
+}
+
+// A key is a field of a struct that a file may set.
+type key struct {
+	reflect.StructField
+	name       string
+	isRequired bool
+}
+
+func keysOf(t reflect.Type) (keys []key) {
+	for i := range t.NumField() {
+		field := t.Field(i)
+		switch name, option, _ := strings.Cut(field.Tag.Get("yaml"), ","); {
+		case option == "inline":
+			for _, k := range keysOf(field.Type) {
+				k.Index = append([]int{i}, k.Index...)
+				keys = append(keys, k)
+			}
+		case name != "":
+			keys = append(keys, key{field, name, option == "required"})
+		}
+	}
+	return keys
+}
+
+func listKeys(keys []key) string {
+	names := make([]string, len(keys))
+	for i, k := range keys {
+		names[i] = k.name
+	}
+	slices.Sort(names)
+	return strings.Join(names, ", ")
+}
+
+// nounOf turns the name of a type into words: EnvelopeSample is "an envelope sample".
+func nounOf(t reflect.Type) string {
+	var noun []rune
+	for i, c := range t.Name() {
+		if unicode.IsUpper(c) && i > 0 {
+			noun = append(noun, ' ')
+		}
+		noun = append(noun, unicode.ToLower(c))
+	}
+	switch {
+	case len(noun) == 0:
+		return "an entry"
+	case strings.ContainsRune("aeiou", noun[0]):
+		return "an " + string(noun)
+	}
+	return "a " + string(noun)
+}

@@ -1,0 +1,2 @@
+name: dledger
+title: DLedger

@@ -1,0 +1,2 @@
+name: dqlite
+title: dqlite

@@ -1,0 +1,2 @@
+name: dragonboat
+title: Dragonboat

@@ -1,0 +1,2 @@
+name: etcd-raft
+title: a program on go.etcd.io/raft

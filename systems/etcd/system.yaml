@@ -1,0 +1,2 @@
+name: etcd
+title: etcd

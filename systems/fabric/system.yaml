@@ -1,0 +1,2 @@
+name: fabric
+title: Hyperledger Fabric

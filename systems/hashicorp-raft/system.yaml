@@ -1,0 +1,2 @@
+name: hashicorp-raft
+title: a program on hashicorp/raft

@@ -1,0 +1,3 @@
+name: k3s
+title: k3s
+runs: etcd

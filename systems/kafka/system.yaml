@@ -1,0 +1,2 @@
+name: kafka
+title: Kafka in KRaft mode

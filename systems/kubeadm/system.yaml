@@ -1,0 +1,3 @@
+name: kubeadm
+title: etcd under kubeadm
+runs: etcd

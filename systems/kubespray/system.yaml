@@ -1,0 +1,3 @@
+name: kubespray
+title: etcd under Kubespray
+runs: etcd

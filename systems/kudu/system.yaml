@@ -1,0 +1,2 @@
+name: kudu
+title: Apache Kudu

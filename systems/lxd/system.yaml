@@ -1,0 +1,2 @@
+name: lxd
+title: LXD

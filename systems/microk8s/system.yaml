@@ -1,0 +1,2 @@
+name: microk8s
+title: MicroK8s

@@ -1,0 +1,2 @@
+name: nacos
+title: Nacos

@@ -1,0 +1,2 @@
+name: nats
+title: NATS JetStream

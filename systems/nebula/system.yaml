@@ -1,0 +1,2 @@
+name: nebula
+title: NebulaGraph

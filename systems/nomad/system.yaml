@@ -1,0 +1,2 @@
+name: nomad
+title: Nomad

@@ -1,0 +1,2 @@
+name: nuraft
+title: NuRaft

@@ -1,0 +1,2 @@
+name: openraft
+title: openraft

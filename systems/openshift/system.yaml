@@ -1,0 +1,3 @@
+name: openshift
+title: OpenShift
+runs: etcd

@@ -1,0 +1,2 @@
+name: ovn
+title: OVN and ovsdb-server

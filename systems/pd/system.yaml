@@ -1,0 +1,2 @@
+name: pd
+title: TiKV's Placement Driver

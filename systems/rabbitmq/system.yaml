@@ -1,0 +1,2 @@
+name: rabbitmq
+title: RabbitMQ

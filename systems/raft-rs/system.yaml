@@ -1,0 +1,2 @@
+name: raft-rs
+title: a program on raft-rs

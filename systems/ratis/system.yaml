@@ -1,0 +1,2 @@
+name: ratis
+title: Apache Ratis

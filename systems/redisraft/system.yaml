@@ -1,0 +1,2 @@
+name: redisraft
+title: RedisRaft

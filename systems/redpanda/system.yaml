@@ -1,0 +1,2 @@
+name: redpanda
+title: Redpanda

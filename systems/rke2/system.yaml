@@ -1,0 +1,3 @@
+name: rke2
+title: RKE2
+runs: etcd

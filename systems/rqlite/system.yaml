@@ -1,0 +1,2 @@
+name: rqlite
+title: rqlite

@@ -1,0 +1,2 @@
+name: sofa-jraft
+title: SOFAJRaft

@@ -1,0 +1,2 @@
+name: swarm
+title: Docker Swarm

@@ -1,0 +1,53 @@
+package systems
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+func TestBuiltinPacks(t *testing.T) {
+	for _, name := range Names() {
+		p := Builtin(name)
+		if p.Name != name {
+			t.Errorf("the pack in the folder %s is called %s", name, p.Name)
+		}
+		if err := p.Check(); err != nil {
+			t.Error(err)
+		}
+	}
+	for _, info := range raftdiag.Systems() {
+		if p := Builtin(info.System); p == nil || p.Title != info.Title || p.Runs != info.Runs {
+			t.Errorf("%+v has the pack %+v", info, p)
+		}
+	}
+}
+
+func TestLoadNamesMistakes(t *testing.T) {
+	const head = "name: ferry\ntitle: Ferry\n"
+	for _, c := range []struct{ file, content, want string }{
+		{LinesFile, "", "the folder has no system.yaml"},
+		{SystemFile, "# nothing\n", "system.yaml:1: the file is empty"},
+		{SystemFile, "name: ferry\n", "system.yaml:1: the system has no title"},
+		{SystemFile, "name: Ferry 2\ntitle: x\n", "only lower-case letters"},
+		{SystemFile, head + "colour: red\n", `system.yaml:3: a system has no "colour" (it has `},
+		{SystemFile, head + "name: boat\n", `system.yaml:3: "name" is there twice`},
+		{SystemFile, head + "runs: [etcd]\n", "system.yaml:3: this is a text"},
+		{SystemFile, head + "runs: etc\n", `no other built-in system is called "etc"`},
+	} {
+		dir := t.TempDir()
+		if err := os.WriteFile(filepath.Join(dir, c.file), []byte(c.content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		p, err := Load(dir)
+		if err == nil {
+			err = p.Check()
+		}
+		if err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("%q: got %v, want %q", c.content, err, c.want)
+		}
+	}
+}

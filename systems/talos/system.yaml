@@ -1,0 +1,3 @@
+name: talos
+title: Talos Linux
+runs: etcd

@@ -1,0 +1,2 @@
+name: tikv
+title: TiKV

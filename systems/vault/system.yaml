@@ -1,0 +1,2 @@
+name: vault
+title: Vault

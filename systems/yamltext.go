@@ -1,0 +1,61 @@
+package systems
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+)
+
+// plainYAML is the text of a format file without what pages and editors put into it:
+// fences of Markdown around it and no-break spaces. Lines keep their numbers. Letters in
+// a code page are refused, since the file does not say in which.
+func plainYAML(name string, b []byte) ([]byte, error) {
+	if hasPrefix(b, "\xff\xfe", "\xfe\xff") {
+		return b, nil // YAML's reader knows UTF-16 by its mark
+	}
+	if !utf8.Valid(b) {
+		for i, line := range bytes.Split(b, []byte{'\n'}) {
+			if !utf8.Valid(line) {
+				return nil, fmt.Errorf("%s:%d: the line is not in UTF-8 (hint: save the file as UTF-8)", name, i+1)
+			}
+		}
+	}
+	b = bytes.ReplaceAll(b, []byte("\u00a0"), []byte{' '})
+	if fenced := bytes.TrimLeft(b, "\ufeff \t\r\n"); hasPrefix(fenced, "```", "~~~") {
+		lines := bytes.SplitAfter(b, []byte{'\n'})
+		for i, line := range lines {
+			if t := bytes.TrimSpace(bytes.TrimPrefix(line, []byte("\ufeff"))); hasPrefix(t, "```", "~~~") {
+				lines[i] = line[len(bytes.TrimRight(line, "\r\n")):]
+			}
+		}
+		b = bytes.Join(lines, nil)
+	}
+	return b, nil
+}
+
+// yamlError puts the file in front of the line that YAML's reader names.
+func yamlError(name string, b []byte, err error) error {
+	text := strings.TrimPrefix(err.Error(), "yaml: ")
+	at := 1
+	if rest, ok := strings.CutPrefix(text, "line "); ok {
+		if n, after, ok := strings.Cut(rest, ": "); ok {
+			if line, err := strconv.Atoi(n); err == nil {
+				at, text = line, after
+			}
+		}
+	}
+	lines := bytes.Split(b, []byte{'\n'})
+	for i := max(at-2, 0); i < min(at+1, len(lines)); i++ {
+		if indent := lines[i][:len(lines[i])-len(bytes.TrimLeft(lines[i], " \t"))]; bytes.IndexByte(indent, '\t') >= 0 {
+			return fmt.Errorf("%s:%d: the line is indented with a tab, which YAML does not allow (hint: put spaces)", name, i+1)
+		}
+	}
+	return fmt.Errorf("%s:%d: %s", name, at, text)
+}
+
+func hasPrefix(b []byte, prefixes ...string) bool {
+	return slices.ContainsFunc(prefixes, func(p string) bool { return bytes.HasPrefix(b, []byte(p)) })
+}
