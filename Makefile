@@ -6,7 +6,7 @@ CHECKS      ?= 200
 STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 VERSION     ?= $(shell git describe --tags --always --dirty 2>/dev/null)
 
-.PHONY: build test race lint golden fixtures fuzz promises api bench profile picture accuracy long real web screenshots release ci clean
+.PHONY: build test race lint golden fixtures fuzz promises same api bench profile picture accuracy long real web screenshots release ci clean
 
 build: ## bin/raftdiag
 	$(GO) build -trimpath -ldflags "-X main.version=$(VERSION)" -o bin/raftdiag ./cmd/raftdiag
@@ -46,7 +46,10 @@ bench: ## the whole program's speed and memory beside wc, grep and jq
 profile: ## what the compiler is told of where time goes; after changes of speed
 	$(GO) test ./cmd/raftdiag -run '^$$' -bench BenchmarkAnalyze -benchtime 10s -cpu 1 -cpuprofile cmd/raftdiag/default.pgo -o /dev/null
 
-api: ## that exported names of the first release still work
+same: ## that the working tree writes what BASE (the merge base with main) writes; ARGS='-sample -diff FOLDER'
+	$(GO) run ./internal/same -base "$(BASE)" $(ARGS)
+
+api: ## that the exported names of both releases still work
 	.ci/api
 
 accuracy: ## grade at length and write the tables of docs/ACCURACY.md; an hour on two cores
