@@ -3,47 +3,12 @@ package cluster
 import (
 	"fmt"
 	"io"
-	"log/slog"
 	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag/raftlog"
 	"go.etcd.io/raft/v3/raftpb"
 )
-
-// A Voice is the form in which nodes write their logs.
-type Voice int
-
-// The voices.
-const (
-	Events    Voice = iota // raftdiag's events as JSON lines
-	ReadyLoop              // the Ready-loop text
-)
-
-// String is the voice's name: events or readyloop.
-func (v Voice) String() string {
-	if v == ReadyLoop {
-		return "readyloop"
-	}
-	return "events"
-}
-
-// ParseVoice reads a voice's name.
-func ParseVoice(s string) (Voice, error) {
-	for _, v := range []Voice{Events, ReadyLoop} {
-		if s == v.String() {
-			return v, nil
-		}
-	}
-	return Events, fmt.Errorf("no voice %q (hint: events or readyloop)", s)
-}
-
-func (v Voice) sink(w io.Writer) raftlog.Sink {
-	if v == ReadyLoop {
-		return raftlog.Text(w)
-	}
-	return raftlog.Slog(slog.New(slog.NewJSONHandler(w, nil)))
-}
 
 // A Config says what to run. The zero value is three nodes with one group that
 // run healthily for five seconds, and whose logs go nowhere.
@@ -86,6 +51,9 @@ type Config struct {
 	// Library, if set, hears what the Raft library prints on a node until its
 	// process has ended. Without it nobody does.
 	Library func(node uint64, line LibraryLine)
+	// Transport, if set, gets the lines of the voice Transport, whatever the
+	// voice of the logs is. A line with several entries contains line ends.
+	Transport func(node uint64, line LibraryLine)
 
 	// Virtual, if set, runs the cluster on a virtual clock and a network and
 	// disks in memory: the same each time, and much faster than the clock.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -549,7 +550,7 @@ func (n *node) sent(group string, m raftpb.Message, id int, err error) {
 	d := n.byName[group]
 	if err != nil {
 		n.lost(id, Refused, err)
-		d.log.SendFailed(m, err)
+		d.sendFailed(m, err)
 	}
 	if err != nil || m.Type == raftpb.MsgSnap {
 		d.post(func() { d.sent(m, err) })
@@ -566,13 +567,14 @@ func (n *node) receive(ctx context.Context, family uint64, frame []byte) error {
 	if own := n.box.family.Load(); family != own {
 		err = fmt.Errorf("cluster ID mismatch: the message is of cluster %x, this node of cluster %x", family, own)
 		if d != nil {
-			d.log.StepFailed(m, err)
+			d.stepFailed(m, err)
 		}
 		return refused(codes.FailedPrecondition, err)
 	}
 	if err != nil {
 		e := raftdiag.Event{Kind: raftdiag.StepFailed, Set: raftdiag.HasText, Node: raftdiag.NodeID(n.box.raft), Group: group, Text: err.Error()}
 		n.sink.Emit(&e)
+		n.logTransport(group, slog.LevelWarn, "failed to process raft message: %v", err)
 		return refused(codes.InvalidArgument, err)
 	}
 	if d == nil {
@@ -584,14 +586,14 @@ func (n *node) receive(ctx context.Context, family uint64, frame []byte) error {
 	for _, f := range n.box.hooks.steps.all() {
 		ok, err := (*f)(group, m)
 		if err != nil {
-			d.log.StepFailed(m, err)
+			d.stepFailed(m, err)
 		}
 		if !ok {
 			return nil
 		}
 	}
 	if !d.deliver(m) {
-		d.log.StepFailed(m, errInboxFull)
+		d.stepFailed(m, errInboxFull)
 		return refused(codes.ResourceExhausted, errInboxFull)
 	}
 	return nil
@@ -601,6 +603,7 @@ func (n *node) receive(ctx context.Context, family uint64, frame []byte) error {
 func (n *node) received(d *driver, id int, m raftpb.Message) {
 	before := n.box.out.count()
 	d.log.Received(m)
+	n.logTransport(d.group, slog.LevelInfo, "recv %v", described(m))
 	line := n.box.out.count()
 	if line == before {
 		line = 0 // not every voice prints every message

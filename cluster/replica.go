@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"sync"
 	"time"
 
@@ -25,6 +26,7 @@ type env interface {
 	write(r *replica, w write)
 	dice() *dice
 	library(group string) raft.Logger
+	logTransport(group string, level slog.Level, format string, args ...any)
 
 	// The rest is for the truth. Messages have numbers there, or 0.
 	printed(group string) (line int) // of the oldest message that was not asked for
@@ -154,7 +156,7 @@ func (r *replica) step(m raftpb.Message) {
 		err = r.rn.Step(m)
 	}
 	if err != nil {
-		r.log.StepFailed(m, err)
+		r.stepFailed(m, err)
 	}
 }
 
@@ -320,9 +322,10 @@ func (r *replica) leave(m raftpb.Message, line int) error {
 		r.env.lost(id, Withheld, nil)
 		return nil
 	}
+	r.env.logTransport(r.group, slog.LevelInfo, "send %v", described(m))
 	if err := r.handOver(m, id); err != nil {
 		r.env.lost(id, Refused, err)
-		r.log.SendFailed(m, err)
+		r.sendFailed(m, err)
 		return err
 	}
 	r.log.HandedOver(m)

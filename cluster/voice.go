@@ -1,13 +1,86 @@
 package cluster
 
 import (
+	"fmt"
 	"io"
+	"log/slog"
 	"sync/atomic"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/raftlog"
 )
+
+// A Voice is the form in which nodes write their logs.
+type Voice int
+
+// The voices.
+const (
+	Events    Voice = iota // raftdiag's events as JSON lines
+	ReadyLoop              // the Ready-loop text
+	Transport              // each message where it is sent and received, and the errors there
+	Mixed                  // the Ready-loop text and the lines of the library's logger
+)
+
+// Voices lists all voices.
+func Voices() []Voice { return []Voice{Events, ReadyLoop, Transport, Mixed} }
+
+// String is the voice's name: events, readyloop, transport or mixed.
+func (v Voice) String() string {
+	switch v {
+	case ReadyLoop:
+		return "readyloop"
+	case Transport:
+		return "transport"
+	case Mixed:
+		return "mixed"
+	}
+	return "events"
+}
+
+// ParseVoice reads a voice's name.
+func ParseVoice(s string) (Voice, error) {
+	for _, v := range Voices() {
+		if s == v.String() {
+			return v, nil
+		}
+	}
+	return Events, fmt.Errorf("no voice %q (hint: events, readyloop, transport or mixed)", s)
+}
+
+// Hides returns why logs in this voice cannot show the failure point of the
+// named fault, or "" if they can. The reasons follow from what the fault does
+// and what the voice prints, not from any diagnosis.
+func (v Voice) Hides(fault string) string {
+	if v != Transport {
+		return ""
+	}
+	switch fault {
+	case "forwarding-disabled", "not-leader", "quota-exceeded":
+		return "the proposal is refused before it becomes a message"
+	case "empty-voters", "one-node-groups":
+		return "no node ever sends a message"
+	case "ready-not-drained":
+		return "all nodes stop sending at once, as if the logs ended"
+	case "progress-uninitialised", "leader-unmatched", "log-regressed":
+		return "a majority accepts and commit stands; only the leader's progress tells no-quorum from no-commit-advance"
+	case "joint-half":
+		return "a majority of the addressed nodes accepts; no message shows the joint configuration"
+	case "state-machine-blocked", "slow-apply", "waiter-not-notified":
+		return "no message says what was applied"
+	}
+	return ""
+}
+
+func (v Voice) sink(w io.Writer) raftlog.Sink {
+	switch v {
+	case ReadyLoop, Mixed:
+		return raftlog.Text(w)
+	case Transport:
+		return raftlog.Tee() // no events: logTransport writes the lines
+	}
+	return raftlog.Slog(slog.New(slog.NewJSONHandler(w, nil)))
+}
 
 // voice is the form of the box's log, stamped by its own clock.
 func (c *cluster) voice(b *box, w io.Writer) raftlog.Sink {

@@ -82,7 +82,7 @@ every message and proposal.`,
 	flags.StringArrayVar(&faults, "fault", nil, "`FAULT` to inject, as NAME or NAME:key=value,... (repeatable; see --list-faults)")
 	flags.DurationVar(&c.Duration, "for", 0, "how long to run (default until interrupted)")
 	flags.StringVar(&out, "out", "", "`DIR` for the logs, one file a node (default stdout)")
-	flags.StringVar(&voice, "voice", cluster.Events.String(), "how the nodes log: "+strings.Join(voiceNames(), " or "))
+	flags.StringVar(&voice, "voice", cluster.Events.String(), "how the nodes log: "+strings.Join(voiceNames(), ", "))
 	flags.BoolVar(&c.PreVote, "pre-vote", false, "campaign only when a majority would vote")
 	flags.BoolVar(&c.CheckQuorum, "check-quorum", false, "a leader steps down when it does not hear a majority")
 	flags.BoolVar(&c.AsyncWrites, "async-writes", false, "Raft goes on while its storage writes and while entries are applied")
@@ -99,7 +99,11 @@ every message and proposal.`,
 }
 
 func voiceNames() []string {
-	return []string{cluster.Events.String(), cluster.ReadyLoop.String()}
+	var names []string
+	for _, v := range cluster.Voices() {
+		names = append(names, v.String())
+	}
+	return names
 }
 
 func parseVoice(name string) (cluster.Voice, error) {

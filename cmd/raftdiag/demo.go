@@ -38,6 +38,7 @@ you like, or a hypothesis, by name or id. The default is ` + cluster.Default + `
 		Example: `  raftdiag demo
   raftdiag demo H1
   raftdiag demo no-response --voice readyloop
+  raftdiag demo H1 --voice transport
   raftdiag demo ` + cluster.Default + ` --keep logs/`,
 		Args: oneArg,
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
@@ -57,6 +58,9 @@ you like, or a hypothesis, by name or id. The default is ` + cluster.Default + `
 			if d.config.Voice, err = parseVoice(voice); err != nil {
 				return err
 			}
+			if reason := d.config.Voice.Hides(d.info.Name); reason != "" {
+				return usagef("--voice %s cannot show %s: %s (hint: --voice readyloop)", voice, d.info.Name, reason)
+			}
 			if d.config.Duration <= 0 {
 				return usagef("--for must be longer than 0 (hint: leave it out)")
 			}
@@ -74,7 +78,7 @@ you like, or a hypothesis, by name or id. The default is ` + cluster.Default + `
 	flags := cmd.Flags()
 	flags.DurationVar(&d.config.Duration, "for", demoTime, "how long the cluster runs")
 	flags.StringVar(&d.keep, "keep", "", "`DIR` in which to keep the logs (default a temporary one, removed)")
-	flags.StringVar(&voice, "voice", cluster.Events.String(), "how the nodes log: "+strings.Join(voiceNames(), " or "))
+	flags.StringVar(&voice, "voice", cluster.Events.String(), "how the nodes log: "+strings.Join(voiceNames(), ", "))
 	colorFlags(cmd, &d.color)
 	complete(cmd, "voice", voiceNames())
 	return cmd
@@ -106,7 +110,7 @@ func demoNames() []string {
 	return names
 }
 
-// showcases are faults that show a hypothesis and no other, in both voices.
+// showcases are faults that show a hypothesis and no other.
 var showcases = map[string]string{
 	"no-response":       "answer-not-sent",
 	"no-delivery":       "drop-responses",

@@ -54,6 +54,7 @@ Damages: ` + damageNames() + `.`,
 		Example: `  raftdiag grade
   raftdiag grade --seeds 1-50 -o markdown=accuracy.md -o json=marks.json
   raftdiag grade --faults drop-responses,healthy --damage none,drop20 -v
+  raftdiag grade --damage transport,mixed --seeds 1-2
   raftdiag grade --faults partition --seeds 7 --keep wrong/
   raftdiag grade --full -o markdown=accuracy.md`,
 		Args: noArgs,
@@ -334,6 +335,9 @@ func (e *exam) grade(ctx context.Context, p *part, c cluster.FaultInfo, seed uin
 
 // store writes the logs of a run, and its truth beside them.
 func store(dir string, files []lab.File, run *lab.Run) error {
+	if err := os.MkdirAll(dir, 0o777); err != nil { // a run may have no lines
+		return err
+	}
 	for _, f := range files {
 		path := filepath.Join(dir, filepath.FromSlash(f.Name))
 		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {

@@ -26,6 +26,8 @@ type Damage struct {
 	// hardly more.
 	library bool
 	own     *ownStyle // the nodes print in this style
+	// voice, if set, prints the run in another voice of the cluster.
+	voice func(r *Run, rng *rand.Rand) (*Look, []Line)
 
 	look  func(rng *rand.Rand, l Look) Look
 	words func(rng *rand.Rand, r *Run, said []Word) []Word
@@ -84,7 +86,7 @@ func Damages() []Damage {
 				return slices.DeleteFunc(lines, func(Line) bool { return rng.IntN(100) < n })
 			}})
 	}
-	return append(list, ownDamages()...)
+	return slices.Concat(list, ownDamages(), VoiceDamages())
 }
 
 // DamageByName finds a damage.
@@ -114,6 +116,8 @@ func (r *Run) Logs(d Damage) []File {
 	switch {
 	case d.library:
 		look, lines = r.library(rng)
+	case d.voice != nil:
+		look, lines = d.voice(r, rng)
 	case d.own != nil:
 		look, lines = r.own(d.own)
 	default:

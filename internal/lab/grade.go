@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/cluster"
 )
 
 // A Diagnosis is what raftdiag said about files, and which messages it paired.
@@ -99,7 +100,7 @@ func (r *Run) Judge(files []File, d Damage, got Diagnosis) *Mark {
 	})
 	r.fill(m, d, got)
 	r.asks(m, files, got.Report)
-	if got.Paired {
+	if got.Paired && d.Name != cluster.Transport.String() { // the truth has no line numbers for that voice
 		r.pairs(m, files, got.Pairs)
 	}
 	r.clocks(m, got.Report)

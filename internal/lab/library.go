@@ -25,7 +25,7 @@ type Heard struct {
 // own and gives the Raft library a logger: the library's lines, and a few about
 // the process and its transport.
 type libraryLook struct {
-	form    string // default, capnslog, zap, epoch, console, logrus, slog, fabric, bare
+	form    string // default, log, capnslog, zap, epoch, console, logrus, slog, fabric, bare
 	debug   bool   // the library's debug lines too
 	node    bool   // it is on raft.Node, which says whom it takes for the leader
 	words   string // of the application: plain, fields, fabric, none
@@ -200,6 +200,8 @@ func (p *libraryPrinter) print(node uint64, kind raftdiag.Kind, stamp raftdiag.S
 			s += map[string]string{"debug": "DEBUG", "info": "INFO", "warn": "WARN", "error": "ERROR"}[name] + ": "
 		}
 		s += text
+	case "log":
+		s = at.Format("2006/01/02 15:04:05.000000 ") + text
 	case "capnslog":
 		letter := strings.ToUpper(name[:1])
 		if panics {

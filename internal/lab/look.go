@@ -253,7 +253,12 @@ func (l *Look) prefix(line Line) string {
 	case raftdiag.Panicked:
 		return text
 	}
-	at := line.Event.Time.Time().Truncate(l.Grain)
+	return l.wrap(line.Node, line.Event.Time, level, target, text)
+}
+
+// wrap puts a text into the record of the look's logger.
+func (l *Look) wrap(node uint64, when raftdiag.Stamp, level, target, text string) string {
+	at := when.Time().Truncate(l.Grain)
 	layout := "2006-01-02T15:04:05.000000Z"
 	switch l.Grain {
 	case time.Millisecond:
@@ -262,7 +267,7 @@ func (l *Look) prefix(line Line) string {
 		layout = "2006-01-02T15:04:05Z"
 	}
 	stamp := at.Format(layout)
-	colour := map[string]int{"INFO": 32, "WARN": 33, "ERROR": 31}[level]
+	colour := map[string]int{"DEBUG": 34, "INFO": 32, "WARN": 33, "ERROR": 31}[level]
 	switch l.Prefix {
 	case "bare":
 		return text
@@ -279,7 +284,7 @@ func (l *Look) prefix(line Line) string {
 	case "docker":
 		return at.Format("2006-01-02 15:04:05") + " " + text
 	case "thread":
-		return fmt.Sprintf("%s %5s ThreadId(%02d) %s: %s", stamp, level, 2+line.Node%7, target, text)
+		return fmt.Sprintf("%s %5s ThreadId(%02d) %s: %s", stamp, level, 2+node%7, target, text)
 	}
 	esc := "\x1b"
 	if l.Prefix == "lost" {

@@ -17,8 +17,10 @@ type Run struct {
 	*Plan
 	Said  []Word  // in the order in which it was said
 	Heard []Heard // what the Raft library printed
-	Truth *cluster.Outcome
-	Twin  *cluster.Outcome // of the same run without the fault
+	// Transport is what the nodes printed in the voice cluster.Transport.
+	Transport []Heard
+	Truth     *cluster.Outcome
+	Twin      *cluster.Outcome // of the same run without the fault
 	// Impact is what the fault did, by comparison with the twin.
 	Impact Impact
 
@@ -67,6 +69,9 @@ func (p *Plan) Do(ctx context.Context) (*Run, error) {
 	conf := p.Config
 	conf.Library = func(node uint64, l cluster.LibraryLine) {
 		r.Heard = append(r.Heard, Heard{node, len(r.Said), l})
+	}
+	conf.Transport = func(node uint64, l cluster.LibraryLine) {
+		r.Transport = append(r.Transport, Heard{node, len(r.Said), l})
 	}
 	if r.Truth, err = stage(ctx, conf, &r.Said); err != nil {
 		return nil, err

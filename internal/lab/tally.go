@@ -155,7 +155,7 @@ func (t *Tally) damages() []string {
 func (t *Tally) Tables() []Table {
 	t.Sort()
 	var list []Table
-	list = append(list, t.tools(), t.calm(), t.heldOut(), t.byDamage(), t.curve(), t.oneLog(), t.library(), t.ownStyles(), t.points(), t.confusion(), t.messages(), t.evidence(), t.calibration(), t.byCase(), t.moot())
+	list = append(list, t.tools(), t.calm(), t.heldOut(), t.byDamage(), t.curve(), t.oneLog(), t.library(), t.ownStyles(), t.voices(), t.hiddenFaults(), t.points(), t.confusion(), t.messages(), t.evidence(), t.calibration(), t.byCase(), t.moot())
 	return slices.DeleteFunc(list, func(x Table) bool { return len(x.Rows) == 0 })
 }
 

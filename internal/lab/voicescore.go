@@ -1,0 +1,92 @@
+package lab
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/cluster"
+)
+
+// A VoiceScore counts the diagnoses of runs that were printed in one voice.
+type VoiceScore struct {
+	Shown       int // runs with an impact whose fault has a failure point that the voice can show
+	Right       int // of those, the runs in which it was confirmed
+	Others      int // runs with an impact and no such point
+	Wrong       int // runs with an impact in which something false was confirmed
+	Calm        int // runs that are healthy, harmless or without impact
+	FalseAlarms int // of the calm runs
+	Undecided   int // of the calm runs
+}
+
+// ScoreVoice counts the marks of a voice of VoiceDamages.
+func (t *Tally) ScoreVoice(v cluster.Voice) VoiceScore {
+	var s VoiceScore
+	count := func(n *int, is bool) {
+		if is {
+			*n++
+		}
+	}
+	for _, m := range t.Marks {
+		if m.Tool != "raftdiag" || m.Damage != v.String() || !develops(m) {
+			continue
+		}
+		if m.Calm {
+			s.Calm++
+			count(&s.FalseAlarms, m.Grade == Wrong)
+			count(&s.Undecided, m.Verdict == string(raftdiag.Undecided))
+			continue
+		}
+		isShown := m.Expect != "" && v.Hides(m.Case) == ""
+		count(&s.Shown, isShown)
+		count(&s.Right, isShown && hasRightPoint(m))
+		count(&s.Others, !isShown)
+		count(&s.Wrong, m.Grade == Wrong)
+	}
+	return s
+}
+
+// hasRightPoint reports whether a failure point of the mark's case is confirmed
+// and nothing false is. Where the case allows for no point, a right verdict is enough.
+func hasRightPoint(m *Mark) bool {
+	c, _ := cluster.Lookup(m.Case)
+	isRight := func(point string) bool { return point == c.Hypothesis || slices.Contains(c.OrHypothesis, point) }
+	return m.Grade != Wrong && slices.ContainsFunc(m.Points, isRight) || m.Grade <= Near && isRight("")
+}
+
+var gradedVoices = []cluster.Voice{cluster.Transport, cluster.Mixed}
+
+func (t *Tally) voices() Table {
+	x := Table{Title: "Message logs in other voices",
+		Note: "Transport: only sends, receives and their errors. Mixed: the Ready loop with the library's logger. " +
+			"The lines of a run show the failure point if its fault has one, had an impact, and is not in the next table. Wrong confirmed counts all runs with an impact.",
+		Head: []string{"voice", "runs that show the point", "point right", "other runs with an impact", "wrong confirmed", "calm runs", "false alarms", "calm and undecided"}}
+	for _, v := range gradedVoices {
+		if s := t.ScoreVoice(v); s != (VoiceScore{}) {
+			x.row(v, s.Shown, share(s.Right, s.Shown), s.Others, s.Wrong, s.Calm, s.FalseAlarms, s.Undecided)
+		}
+	}
+	return x
+}
+
+func (t *Tally) hiddenFaults() Table {
+	x := Table{Title: "Faults that a voice cannot show", Note: "Decided from what the fault does and what the voice prints.", Head: []string{"faults", "voice", "reason"}}
+	for _, v := range gradedVoices {
+		var reasons []string
+		faults := map[string][]string{}
+		for _, c := range Cases() {
+			reason := v.Hides(c.Name)
+			if reason == "" || !slices.ContainsFunc(t.Marks, func(m *Mark) bool { return m.Case == c.Name && m.Damage == v.String() }) {
+				continue
+			}
+			if faults[reason] == nil {
+				reasons = append(reasons, reason)
+			}
+			faults[reason] = append(faults[reason], c.Name)
+		}
+		for _, reason := range reasons {
+			x.row(strings.Join(faults[reason], ", "), v, reason)
+		}
+	}
+	return x
+}
