@@ -286,31 +286,38 @@ type state struct {
 	term raftdiag.Term
 }
 
-// sum draws the group's verdict, its hypotheses over the whole log, and its
-// summary from its parts.
-func sum(g *raftdiag.Group, activity string, blanks []blank) {
-	rank := func(v raftdiag.RunVerdict) {
-		if v.Worse(g.Verdict) {
-			g.Verdict = v
+// rank returns the worst of a group's verdict and those of its violations and episodes.
+func rank(g *raftdiag.Group) raftdiag.RunVerdict {
+	verdict := g.Verdict
+	raise := func(v raftdiag.RunVerdict) {
+		if v.Worse(verdict) {
+			verdict = v
 		}
 	}
 	for _, v := range g.Violations {
 		if v.Unsafe {
-			rank(raftdiag.Unsafe)
+			raise(raftdiag.Unsafe)
 		} else {
-			rank(raftdiag.Fault)
+			raise(raftdiag.Fault)
 		}
 	}
 	for _, e := range g.Episodes {
 		switch {
 		case e.FailurePoint != nil:
-			rank(raftdiag.Fault)
+			raise(raftdiag.Fault)
 		case e.Impact == raftdiag.NoImpact:
-			rank(raftdiag.Degraded)
+			raise(raftdiag.Degraded)
 		default:
-			rank(raftdiag.Undecided)
+			raise(raftdiag.Undecided)
 		}
 	}
+	return verdict
+}
+
+// sum draws the group's verdict, its hypotheses over the whole log, and its
+// summary from its parts.
+func sum(g *raftdiag.Group, activity string, blanks []blank) {
+	g.Verdict = rank(g)
 	g.Hypotheses = slices.Grow(g.Hypotheses, len(hypotheses))
 	for _, h := range hypotheses {
 		g.Hypotheses = append(g.Hypotheses, overall(g, h, activity, blanks))

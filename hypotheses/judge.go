@@ -167,7 +167,7 @@ type episode struct {
 	at    timeline.Proof
 	stall *timeline.Stall
 	state bool // it is the consequence of an impossible state
-	froze bool // the leader's loop stands still
+	froze bool // the leader sends no append, to the end of its tenure
 }
 
 // stuck reports whether the episode left entries or proposals behind that did
@@ -219,6 +219,7 @@ func (j *judgement) judge() {
 	open := j.notProven()
 	j.stalls()
 	j.frozen()
+	j.findUnsent()
 	j.storms()
 	j.leaderless()
 	j.dropped()

@@ -3,9 +3,9 @@ package hypotheses
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/transporterr"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -34,40 +34,6 @@ func deliveryCauses(c *stuck, blocked []*timeline.Place) []cause {
 	return out
 }
 
-// Transport errors by the words that they use; the first that fits names the
-// cause.
-var transportWords = []struct {
-	cause string
-	words []string
-}{
-	{"no-address", []string{"no address", "unknown peer", "peer not found", "unknown address", "no route for peer", "no such peer", "address not", "no client for", "could not resolve", "no such host", "failed to lookup"}},
-	{"cluster-id-mismatch", []string{"cluster id", "cluster-id", "cluster_id", "clusterid"}},
-	{"tls-failure", []string{"tls", "x509", "certificate", "handshake"}},
-	{"undecodable", []string{"decode", "unmarshal", "protobuf", "malformed", "invalid wire"}},
-	{"buffer-full", []string{"buffer full", "buffer is full", "queue full", "queue is full", "channel full", "channel is full", "no available capacity", "would block", "overflow", "sending buffer"}},
-	{"sender-blocked", []string{"sender blocked", "send blocked", "blocked sending", "blocked on send", "sender is stuck", "stream is stuck"}},
-	{"connection-refused", []string{"refused", "connection reset", "reset by peer", "broken pipe", "connection closed", "eof", "not connected", "unavailable"}},
-	{"partition", []string{"timed out", "timeout", "deadline", "unreachable", "no route to host", "host is down"}},
-}
-
-// transportCause names the cause that a transport's error text speaks of, or
-// the empty string.
-func transportCause(text string) string {
-	low := strings.ToLower(text)
-	for _, t := range transportWords {
-		for _, w := range t.words {
-			if strings.Contains(low, w) {
-				if t.cause == "connection-refused" && strings.Contains(low, "unavailable") && !strings.Contains(low, "refused") &&
-					(strings.Contains(low, "timeout") || strings.Contains(low, "timed out") || strings.Contains(low, "deadline")) {
-					return "partition"
-				}
-				return t.cause
-			}
-		}
-	}
-	return ""
-}
-
 // linkCauses explains why what goes from one node to another does not arrive.
 func (c *stuck) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) []cause {
 	t := c.j.t
@@ -87,7 +53,7 @@ func (c *stuck) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) []cause 
 		seen := map[string]bool{}
 		for _, q := range sender.Failures(to, lo, hi) {
 			text := q.Event().Text
-			name := transportCause(text)
+			name := transporterr.Cause(text)
 			if name == "" || seen[name] || c.over(q) {
 				continue
 			}
@@ -98,7 +64,7 @@ func (c *stuck) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) []cause 
 	if receiver := t.Lane(to); receiver != nil {
 		if q, ok := receiver.Last(raftdiag.StepFailed, c.hi(receiver)); ok && !c.over(q) {
 			words := map[string]string{"undecodable": "cannot decode what arrives", "cluster-id-mismatch": "refuses what arrives", "tls-failure": "refuses who connects"}
-			if name := transportCause(q.Event().Text); words[name] != "" {
+			if name := transporterr.Cause(q.Event().Text); words[name] != "" {
 				out = append(out, cause{name, who, fmt.Sprintf("node %s %s: %s", to, words[name], q.Event().Text), c.j.cite(q, q.Event().Text)})
 			}
 		}

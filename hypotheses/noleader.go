@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/raft/v3/quorum"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/transporterr"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -253,7 +254,7 @@ func (j *judgement) ghost(n raftdiag.NodeID) bool {
 	for _, l := range j.t.Lanes {
 		lo, hi := l.Bounds()
 		p, ok := l.FailuresTo(n, lo, hi)
-		if !ok || transportCause(p.Event().Text) != "no-address" {
+		if !ok || transporterr.Cause(p.Event().Text) != "no-address" {
 			return false
 		}
 		found = true

@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/raft/v3/quorum"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/transporterr"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -123,7 +124,7 @@ func (j *judgement) muffled(vacs []timeline.Vacancy, voters timeline.Voters) []c
 				continue
 			}
 			p := fails[0]
-			if name := transportCause(p.Event().Text); name != "" {
+			if name := transporterr.Cause(p.Event().Text); name != "" {
 				votes[n] = false
 				found = append(found, cause{name, []raftdiag.NodeID{me, n}, fmt.Sprintf("node %s's transport to node %s says, while nobody leads: %s", me, n, p.Event().Text), j.cite(p, p.Event().Text)})
 			}
@@ -180,7 +181,7 @@ func (j *judgement) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voter
 			}
 			who := []raftdiag.NodeID{me, n}
 			if p, failed := v.Lane.FailuresTo(n, v.From, v.To); failed {
-				if name := transportCause(p.Event().Text); name != "" {
+				if name := transporterr.Cause(p.Event().Text); name != "" {
 					links = append(links, cause{name, who, fmt.Sprintf("node %s's transport to node %s says: %s", me, n, p.Event().Text), j.cite(p, p.Event().Text)})
 					continue
 				}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/transporterr"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -46,7 +47,7 @@ func responseCauses(c *stuck, blocked []*timeline.Place) []cause {
 		}
 		if q, ok := f.First(raftdiag.StepFailed, from, hi); ok {
 			name := "step-error"
-			if transportCause(q.Event().Text) == "undecodable" {
+			if transporterr.Cause(q.Event().Text) == "undecodable" {
 				name = "undecodable"
 			}
 			named(name, c.j.cite(q, q.Event().Text), "node %s did not give it to Raft: %s", p.Node, q.Event().Text)

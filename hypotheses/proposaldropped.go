@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/transporterr"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -207,7 +208,7 @@ func (j *judgement) lostToTheDead(n raftdiag.NodeID, c cause) bool {
 
 // linkSays is the cause that a transport's error names.
 func (j *judgement) linkSays(l *timeline.Lane, to raftdiag.NodeID, p timeline.Proof) []cause {
-	name := transportCause(p.Event().Text)
+	name := transporterr.Cause(p.Event().Text)
 	if name == "" {
 		return nil
 	}

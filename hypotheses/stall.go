@@ -195,6 +195,9 @@ func (c *stuck) rule() ruling {
 	if c.s.Tenure.Lane == nil && !c.voters.Printed() {
 		return ruling{from: timeline.Received, to: timeline.Committed, why: fmt.Sprintf("node %s's log is not among the inputs, and the voters are not printed", c.s.Tenure.Leader)}
 	}
+	if c.s.Tenure.Lane == nil && !c.s.Open {
+		return ruling{from: timeline.Received, to: timeline.Committed, why: fmt.Sprintf("node %s's log is not among the inputs", c.s.Tenure.Leader)}
+	}
 	if gone := c.gone(); c.impossible(gone) {
 		return ruling{point: noQuorum, gate: timeline.Matched, because: gone,
 			why: fmt.Sprintf("%s %s down, so no quorum can form", list(nodesOf(gone)), plural(len(gone), "is", "are"))}
@@ -453,12 +456,10 @@ func (c *stuck) episode() *episode {
 			e.End, e.EndAt = stamp(l.StampNear(ten.End)), where(timeline.Proof{Lane: l, I: ten.End})
 		}
 	} else {
-		for _, p := range c.places {
-			if p.Receipt.OK() {
-				ep.at = p.Receipt
-				e.Start, e.StartAt = stamp(p.Lane.StampNear(p.Receipt.I)), where(p.Receipt)
-				break
-			}
+		ep.at = s.Receipt
+		e.Start, e.StartAt = stamp(s.Receipt.Lane.StampNear(s.Receipt.I)), where(s.Receipt)
+		if p := s.CommitHeard; p.OK() {
+			e.End, e.EndAt = stamp(p.Lane.StampNear(p.I)), where(p)
 		}
 	}
 	e.Impact = raftdiag.Blocked
@@ -546,6 +547,8 @@ func (c *stuck) decide(ep *episode) {
 	what := fmt.Sprintf("entry %d of leader %s in term %d", c.s.Index, ten.Leader, ten.Term)
 	still := "does not commit"
 	switch {
+	case !c.s.Open && ten.Lane == nil:
+		still = "was reported committed late"
 	case !c.s.Open:
 		still = "committed late"
 	case c.later.OK():

@@ -97,6 +97,12 @@ func (b *briefing) trouble(groups []*raftdiag.Group) {
 				b.row("suspects", 1, say(normal, suspects(e)))
 			}
 		}
+		if e.FailurePoint != nil && len(e.Causes) == 0 { // the headline has only the point
+			b.row("logs show", 3, say(normal, e.Summary))
+			if len(e.Suspects) > 1 {
+				b.row("suspects", 1, say(normal, suspects(e)))
+			}
+		}
 		counted := len(e.Causes) > 0 && e.Causes[0].Name == "dead-voters" // the headline says how many, not which
 		b.row(b.trait(e), 2, b.about(involved(e), !counted)...)
 		if followed(e) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/transporterr"
 )
 
 // A Gate is a step that an entry passes on its way to commit.
@@ -384,7 +385,7 @@ func (v *view) judge() {
 			return
 		}
 	}
-	if !s.Open {
+	if !s.Open && v.l != nil {
 		v.judgeHealed()
 		return
 	}
@@ -688,4 +689,16 @@ func (v *view) got() int {
 // Refused reports whether a transport error says that nobody listens.
 func Refused(text string) bool {
 	return strings.Contains(strings.ToLower(text), "refused")
+}
+
+// endsRefused reports whether the newest of some transport errors that gives a reason
+// is a refusal. A program often logs the reason once for each attempt to connect, and
+// "failed to connect: transport error" for each message.
+func (l *Lane) endsRefused(failures []int32) bool {
+	for _, i := range slices.Backward(failures) {
+		if text := l.Event(int(i)).Text; transporterr.Cause(text) != "" {
+			return Refused(text)
+		}
+	}
+	return false
 }

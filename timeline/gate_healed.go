@@ -16,9 +16,6 @@ func (v *view) judgeHealed() {
 	for g := Sent; g <= Matched; g++ {
 		p.Marks[g] = Mark{Answer: Yes, Proof: p.MatchBy, Why: "passed in the end"}
 	}
-	if v.l == nil {
-		return
-	}
 	first := -1
 	for _, i := range v.heard {
 		r := v.l.rec(int(i))

@@ -174,6 +174,7 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 		}
 	}
 	reporters := 0
+	var failed Proof // the first error of those that lead to the refusal
 	for _, l := range t.Lanes {
 		if l.Node == n {
 			continue
@@ -182,8 +183,8 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 		if len(fails) == 0 {
 			continue
 		}
-		if !Refused(l.Event(int(fails[len(fails)-1])).Text) {
-			return Proof{}, "" // the newest word is another one
+		if !l.endsRefused(fails) {
+			return Proof{}, ""
 		}
 		first := -1 // of the refusals after which nothing was heard
 		heard := -1
@@ -204,6 +205,7 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 		reporters++
 		if !by.OK() {
 			by = Proof{l, first}
+			failed = Proof{l, int(between(fails, heard, first+1)[0])}
 		}
 	}
 	switch {
@@ -211,7 +213,7 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 		return Proof{}, ""
 	case f == nil && reporters < 2:
 		return Proof{}, ""
-	case f != nil && (t.outlives(f, n, p) || t.cutShort(by, n) || t.speaksLater(by, n)):
+	case f != nil && (t.outlives(f, n, p) || t.cutShort(failed, n) || t.speaksLater(by, n)):
 		return Proof{}, ""
 	}
 	return by, "its address refuses connections and its own log does not go on"
@@ -233,7 +235,7 @@ func (t *Timeline) Refusal(n raftdiag.NodeID) (still bool, over Proof) {
 			continue
 		}
 		newest := int(fails[len(fails)-1])
-		if !Refused(l.Event(newest).Text) {
+		if !l.endsRefused(fails) {
 			continue
 		}
 		heard := false
@@ -317,7 +319,7 @@ func (t *Timeline) speaksLater(refusal Proof, n raftdiag.NodeID) bool {
 }
 
 // cutShort reports whether a node's log lacks the end of what the refused sender
-// had sent before the first refusal: then the log ends too early to say when
+// had sent before its first error: then the log ends too early to say when
 // its process did.
 func (t *Timeline) cutShort(refusal Proof, n raftdiag.NodeID) bool {
 	l := refusal.Lane

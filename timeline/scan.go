@@ -136,6 +136,13 @@ func (l *Lane) Prints(d Direction, t raftdiag.MessageType) int {
 // Shows is the number of events of a kind.
 func (l *Lane) Shows(k raftdiag.Kind) int { return int(l.kinds[k&63]) }
 
+// printsCommit reports whether the lane has lines of its own for the commit index,
+// beside the messages that carry it.
+func (l *Lane) printsCommit() bool {
+	k := &l.kinds
+	return k[raftdiag.State]+k[raftdiag.Ready]+k[raftdiag.LogRow]+k[raftdiag.HardStateSaved]+k[raftdiag.Committed]+k[raftdiag.EntryCommitted] > 0
+}
+
 // Sends are the places at which messages of the channel were generated here.
 func (l *Lane) Sends(c Channel) []int32 { return l.sends.of(c) }
 

@@ -34,6 +34,10 @@ type Stall struct {
 	Rounds   int
 	ByClock  bool           // no rounds show: the finding rests on the clock
 	Commit   raftdiag.Index // the commit index while it lasted
+
+	// Without the leader's log: where a follower first shows the entry, and its receipt
+	// of the message that says that it is committed.
+	Receipt, CommitHeard Proof
 }
 
 // Stalls are the stalls of a tenure in its leader's own lane, in order.

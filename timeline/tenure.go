@@ -215,22 +215,6 @@ func (l *Lane) CommitRow(from, to int) (Proof, bool) {
 	return Proof{}, false
 }
 
-// hearsCommitBelow reports whether the leader's messages still say, patience
-// after place from, that it has not committed an entry.
-func (l *Lane) hearsCommitBelow(leader raftdiag.NodeID, term raftdiag.Term, from int, entry raftdiag.Index, p Patience) bool {
-	for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat} {
-		places := l.receives.of(Channel{leader, l.Node, mt})
-		for k := len(places) - 1; k >= 0 && int(places[k]) > from; k-- {
-			r := l.rec(int(places[k]))
-			if raftdiag.Term(r.a>>32) != term || !r.has(raftdiag.HasCommit) {
-				continue
-			}
-			return raftdiag.Index(r.c) < entry && l.Rounds(from, int(places[k])+1) >= p.Rounds
-		}
-	}
-	return false
-}
-
 // LoopRow is the last row between two places that the Raft loop prints: a state,
 // a Ready, its log, or a message that it made.
 func (l *Lane) LoopRow(from, to int) (Proof, bool) {
@@ -241,44 +225,4 @@ func (l *Lane) LoopRow(from, to int) (Proof, bool) {
 		}
 	}
 	return Proof{}, false
-}
-
-// Orphans are stalls under leaders whose own logs are missing, as their
-// followers show them: entries that were received and that no lane knows to be
-// committed, while the leader goes on beyond patience.
-func (t *Timeline) Orphans(p Patience) []Stall {
-	var out []Stall
-	owned := map[raftdiag.Term]bool{}
-	for _, ten := range t.Tenures() {
-		owned[ten.Term] = true
-	}
-	var committed raftdiag.Index
-	for _, l := range t.Lanes {
-		for _, s := range l.commits {
-			committed = max(committed, s.Value)
-		}
-	}
-	for _, c := range t.Leaders() {
-		if owned[c.Term] || t.Lane(c.Leader) != nil {
-			continue
-		}
-		ten := &Tenure{Leader: c.Leader, Term: c.Term}
-		var s Stall
-		for _, l := range t.Lanes {
-			for _, i := range l.receives.of(Channel{c.Leader, l.Node, raftdiag.MsgApp}) {
-				r := l.rec(int(i))
-				if !r.has(raftdiag.HasTerm|raftdiag.HasIndex|raftdiag.HasEntries) || raftdiag.Term(r.a>>32) != c.Term || reach(r) <= committed {
-					continue
-				}
-				if rounds := l.Rounds(int(i), l.hi); rounds >= p.Rounds && l.hearsCommitBelow(c.Leader, c.Term, int(i), max(committed, raftdiag.Index(r.b))+1, p) && (s.Index == 0 || raftdiag.Index(r.b)+1 < s.Index) {
-					s = Stall{Tenure: ten, Index: max(committed, raftdiag.Index(r.b)) + 1, Open: true, Rounds: rounds, Commit: committed}
-				}
-				s.Last = max(s.Last, reach(r))
-			}
-		}
-		if s.Index > 0 {
-			out = append(out, s)
-		}
-	}
-	return out
 }

@@ -384,6 +384,10 @@ func (w *walker) received(i int, r *record, c *passage) {
 		if r.has(raftdiag.HasTerm) && term > w.role.Term && c.To == w.l.Node {
 			w.term(i, term)
 		}
+		// A follower takes a heartbeat's commit index as it is.
+		if r.mtype == raftdiag.MsgHeartbeat && r.has(raftdiag.HasTerm|raftdiag.HasCommit) && term == w.role.Term && c.To == w.l.Node && !w.l.printsCommit() {
+			w.commits(i, raftdiag.Index(r.c))
+		}
 	case raftdiag.MsgAppResp:
 		if r.reject() {
 			w.l.rejected[In] = true

@@ -1,0 +1,124 @@
+package timeline
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// Orphans are stalls under leaders whose own logs are missing, as their followers
+// show them: entries arrive, and the leader's later messages say beyond patience that
+// it has not committed them. A stall that lasts counts only if no lane knows its entry
+// to be committed.
+func (t *Timeline) Orphans(p Patience) []Stall {
+	var committed raftdiag.Index
+	for _, l := range t.Lanes {
+		for _, s := range l.commits {
+			committed = max(committed, s.Value)
+		}
+	}
+	var out []Stall
+	for _, c := range t.Leaders() {
+		if t.Lane(c.Leader) != nil || slices.ContainsFunc(t.tenures, func(ten *Tenure) bool { return ten.Term == c.Term }) {
+			continue
+		}
+		out = append(out, t.joinHeardStalls(&Tenure{Leader: c.Leader, Term: c.Term}, p, committed)...)
+	}
+	return out
+}
+
+// A heardStall is a stall as one follower's lane shows it.
+type heardStall struct {
+	Stall
+	lanes int // how many lanes show it
+
+	// A heartbeat carries no more than its receiver has matched. Only an append, or
+	// that no lane ever learns of the commit, proves that the other followers waited too.
+	isProven bool
+}
+
+// joinHeardStalls returns the stalls of a tenure that one lane proves, or that all lanes
+// show which hear its leader.
+func (t *Timeline) joinHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index) []Stall {
+	var heard []heardStall
+	followers := 0
+	for _, l := range t.Lanes {
+		if l.Heard(ten.Leader, raftdiag.MsgApp, raftdiag.MsgHeartbeat) {
+			followers++
+		}
+		for _, s := range l.findHeardStalls(ten, p, committed) {
+			k := slices.IndexFunc(heard, func(o heardStall) bool { return s.Index <= o.Last && o.Index <= s.Last })
+			if k < 0 {
+				heard = append(heard, s)
+				continue
+			}
+			o := &heard[k]
+			if o.lanes, o.isProven = o.lanes+1, o.isProven || s.isProven; s.Index < o.Index {
+				o.Stall = s.Stall
+			}
+		}
+	}
+	var out []Stall
+	for _, s := range heard {
+		if s.isProven || s.lanes >= followers {
+			out = append(out, s.Stall)
+		}
+	}
+	return out
+}
+
+// findHeardStalls returns the stalls that the appends and heartbeats of a tenure show in
+// a follower's lane. The entries up to committed are known to have committed in the end.
+func (l *Lane) findHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index) []heardStall {
+	places := slices.Concat(l.receives.of(Channel{ten.Leader, l.Node, raftdiag.MsgApp}), l.receives.of(Channel{ten.Leader, l.Node, raftdiag.MsgHeartbeat}))
+	slices.Sort(places)
+	var out []heardStall
+	var waiting []Step // the appends whose entries the leader has not committed
+	var commit raftdiag.Index
+	lastAppend, lastMessage, lastRise := 0, 0, 0
+	newStall := func() heardStall {
+		from := int(waiting[0].At)
+		s := Stall{Tenure: ten, Index: commit + 1, Last: waiting[len(waiting)-1].Value, Commit: commit, Rounds: l.Rounds(from, lastMessage+1), Receipt: Proof{l, from}}
+		return heardStall{Stall: s, lanes: 1, isProven: l.Rounds(from, lastAppend+1) >= healedFactor*p.Rounds}
+	}
+	for _, place := range places {
+		i, r := int(place), l.rec(int(place))
+		if !r.has(raftdiag.HasTerm|raftdiag.HasCommit) || raftdiag.Term(r.a>>32) != ten.Term {
+			continue
+		}
+		if now := raftdiag.Index(r.c); now > commit {
+			if len(waiting) > 0 {
+				s := newStall()
+				if s.Rounds >= healedFactor*p.Rounds && (len(out) == 0 || out[len(out)-1].Last < s.Index) {
+					s.CommitHeard = Proof{l, i}
+					out = append(out, s)
+				}
+			}
+			commit, lastRise = now, i
+			for len(waiting) > 0 && waiting[0].Value <= commit {
+				waiting = waiting[1:]
+			}
+		}
+		lastMessage = i
+		if r.mtype != raftdiag.MsgApp {
+			continue
+		}
+		lastAppend = i
+		if n := len(waiting); r.has(raftdiag.HasIndex|raftdiag.HasEntries) && reach(r) > commit && (n == 0 || reach(r) > waiting[n-1].Value) {
+			// Entries that come all at once have waited since they were forwarded.
+			forwarded := between(l.sends.of(Channel{l.Node, ten.Leader, raftdiag.MsgProp}), lastRise, i)
+			if n == 0 && min(len(forwarded), int(reach(r)-commit)) >= p.Rounds {
+				place = forwarded[0]
+			}
+			waiting = append(waiting, Step{place, reach(r)})
+		}
+	}
+	if waiting = slices.DeleteFunc(waiting, func(s Step) bool { return s.Value <= committed }); len(waiting) > 0 {
+		commit = max(commit, committed)
+		if s := newStall(); s.Rounds >= p.Rounds {
+			s.Open, s.isProven = true, true
+			out = append(out, s)
+		}
+	}
+	return out
+}

@@ -1,0 +1,117 @@
+package timeline
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// An Unsent is a time in which a leader takes proposals, sends heartbeats and sends no
+// append with a new entry. Its log shows its entries only in the appends that it sends:
+//
+//	recv 2->1 MsgProp Term:0 Log:0/0 Entries:[...]
+//	send 1->2 MsgHeartbeat Term:2 Log:0/0 Commit:403
+//	recv 3->1 MsgProp Term:0 Log:0/0 Entries:[...]
+//	send 1->2 MsgHeartbeat Term:2 Log:0/0 Commit:403
+type Unsent struct {
+	Tenure      *Tenure
+	Proposals   int
+	First, Last Proof          // the first and the last proposal
+	Commit      raftdiag.Index // the commit index, which is also the last index that was sent
+	Heartbeat   Proof          // the last heartbeat that carries Commit
+	Next        Proof          // the append that ends it; none if the tenure ends first
+
+	// Appended is whether the proposals became entries, as the appends from Next on show.
+	Appended Answer
+}
+
+// Unsent returns the times in which the tenure's leader sent no append for its
+// proposals, in order. It returns none for a lane that prints its Raft log, whose
+// entries Stalls follows, or that prints no append at all.
+func (ten *Tenure) Unsent(p Patience) []Unsent {
+	l := ten.Lane
+	if l == nil || l.Prints(Out, raftdiag.MsgApp) == 0 || l.kinds[raftdiag.LogRow]+l.kinds[raftdiag.Ready]+l.kinds[raftdiag.Appended] > 0 {
+		return nil
+	}
+	var out []Unsent
+	proposals := ten.listProposals()
+	for len(proposals) > 0 {
+		from, to := int(proposals[0]), ten.End
+		if later := within(l.lasts, from, ten.End); len(later) > 0 {
+			to = int(later[0].At)
+		}
+		waiting := between(proposals, from, to)
+		proposals = proposals[len(waiting):]
+		if u, ok := ten.checkUnsent(p, waiting, to); ok {
+			if u.Next.OK() {
+				u.Appended = ten.checkAppended(p, &u, proposals)
+			}
+			out = append(out, u)
+		}
+	}
+	return out
+}
+
+// listProposals returns the places at which the leader takes a proposal, from a client
+// or from a follower, in order.
+func (ten *Tenure) listProposals() []int32 {
+	l := ten.Lane
+	places := slices.Clone(l.placesOf(raftdiag.Proposing, ten.Begin, ten.End))
+	for c, received := range l.receives.all() {
+		if c.Type == raftdiag.MsgProp {
+			places = append(places, between(received, ten.Begin, ten.End)...)
+		}
+	}
+	slices.Sort(places)
+	return places
+}
+
+// checkUnsent reports whether the proposals at some places wait beyond patience until
+// place to, with every earlier entry committed and without a line that refuses them.
+func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, bool) {
+	l, from := ten.Lane, int(proposals[0])
+	need := p.Rounds
+	if to < ten.End {
+		need *= healedFactor
+	}
+	if len(proposals) < p.Rounds || count(l.rounds[beatRound], from, to) < need {
+		return Unsent{}, false
+	}
+	commit, isKnown := l.CommitAt(to)
+	if last, _ := l.LastAt(to); !isKnown || commit != last || !l.heartbeatsSay(from, to, need, commit) {
+		return Unsent{}, false
+	}
+	if l.Count(raftdiag.ProposalDropped, from, to)+l.Count(raftdiag.StepFailed, from, to) > 0 || l.Transferring(to) {
+		return Unsent{}, false
+	}
+	u := Unsent{Tenure: ten, Proposals: len(proposals), First: Proof{l, from}, Last: Proof{l, int(proposals[len(proposals)-1])}, Commit: commit}
+	for c, places := range l.sends.all() {
+		if k := last(places, to); c.Type == raftdiag.MsgHeartbeat && k >= 0 && int(places[k]) > max(from, u.Heartbeat.I) && raftdiag.Index(l.rec(int(places[k])).c) == commit {
+			u.Heartbeat = Proof{l, int(places[k])}
+		}
+	}
+	if to < ten.End {
+		u.Next = Proof{l, to}
+	}
+	return u, true
+}
+
+// checkAppended compares the proposals that waited with the entries that the leader
+// sends within its patience after them, less those of later proposals.
+func (ten *Tenure) checkAppended(p Patience, u *Unsent, later []int32) Answer {
+	l, end := ten.Lane, ten.End
+	beats := between(l.rounds[beatRound], u.Next.I, ten.End)
+	if len(beats) > p.Rounds {
+		end = int(beats[p.Rounds])
+	}
+	last, _ := l.LastAt(end)
+	entries := int(last-u.Commit) - len(between(later, u.Next.I, end))
+	commit, _ := l.CommitAt(end)
+	switch {
+	case 2*entries > u.Proposals:
+		return Yes
+	case end < ten.End && commit > u.Commit && entries < p.Rounds:
+		return No
+	}
+	return CannotSay
+}
