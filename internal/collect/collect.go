@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/secrets"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
@@ -153,7 +154,7 @@ func Script(system raftdiag.System, o Options) (string, error) {
 		}
 		line("\nnodes() { echo %s; }", strings.Join(names, " "))
 	}
-	b.WriteString("\n" + main)
+	b.WriteString("\n" + secrets.ShellFunction() + "\n" + main)
 	return b.String(), nil
 }
 

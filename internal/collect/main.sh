@@ -58,17 +58,6 @@ log() {
 
 missed() { echo "- $folder: $1" | clean >>"$work/missed.md"; }
 
-# clean leaves out what could be a password, a token or a key.
-clean() {
-	sed -E \
-		-e 's#(://)[^/@"[:space:]]*@#\1#g' \
-		-e 's/(([Pp]assw(or)?d|PASSW(OR)?D|[Ss]ecret|SECRET|[Tt]oken|TOKEN|[Aa]pi_?[Kk]ey)"?[[:space:]]*[=:][[:space:]]*"?)[^",;[:space:]]+/\1***/g' \
-		-e 's/(--?[a-z-]*(password|secret|token|api-key) +)[^ ]+/\1***/g' \
-		-e 's/(Bearer|Basic) [A-Za-z0-9._~+\/=-]+/\1 ***/g' \
-		-e 's/SWMTKN-[0-9A-Za-z-]+/***/g' \
-		-e '/^[A-Za-z0-9+\/]{64}$/d'
-}
-
 only=
 [ "${1:-}" != -n ] || { only=say; shift; }
 here=$(hostname)

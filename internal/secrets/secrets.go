@@ -1,0 +1,156 @@
+// Package secrets holds the one list of what analyze --redact and the script of collect
+// take out of logs: passwords, tokens, keys, and the host names in DNS and x509 errors.
+//
+// The patterns are POSIX extended expressions, which Go and every sed -E read alike.
+package secrets
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"sync"
+)
+
+// Mask stands in the place of a secret.
+const Mask = "***"
+
+// A rule finds a secret by what stands before and after it.
+type rule struct{ before, secret, after string }
+
+// name matches the end of the name of a secret: ETCD_ROOT_PASSWORD, secret_id, Unseal Key 1.
+var name = `(` + anyCase("passwords?", "passwd", "passphrase", "pwd", "secret", "token", "credentials?", "authorization", "cookie", "encrypt") +
+	`|[_.-]` + anyCase("pass") + `|` +
+	anyCase("api", "access", "private", "secret", "unseal", "recovery", "encryption", "gossip", "master", "unlock") + `[_. -]?` + anyCase("key") + `( [0-9]+)?)` +
+	`([_-]?` + anyCase("id", "key", "hash", "value") + `)?`
+
+// anyCase matches the words in lower case, in upper case, and with a capital first letter.
+func anyCase(words ...string) string {
+	var forms []string
+	for _, w := range words {
+		upper := strings.ToUpper(w)
+		forms = append(forms, "["+upper[:1]+w[:1]+"]"+w[1:], upper)
+	}
+	return "(" + strings.Join(forms, "|") + ")"
+}
+
+const (
+	assign = `[[:space:]]*(=>|:=|[=:]|%3[Dd])[[:space:]]*`
+	flag   = `(^|[^A-Za-z0-9])--?[A-Za-z0-9_.-]*`
+	// A bare value ends before a blank or a quote, and not with punctuation.
+	bare = `[^"'\\[:space:]]([^"\\[:space:]]|\\+[^"\\[:space:]])*[^]"\\[:space:],;()}]`
+	host = `[A-Za-z0-9*_]([A-Za-z0-9._-]*[A-Za-z0-9])?`
+)
+
+// credentials lists passwords, tokens and keys.
+func credentials() []rule {
+	// What leads to a quoted value: password="x", "password": "x", PASSWORD 'x',
+	// password: Some("x"), {password,<<"x">>} and "--password","x".
+	quoted := `(` + name + `(\\*["']?` + assign + `(\[|Some\(|<<|b)?| +|, *<<)|(` + flag + name + `\\*["']|\{[a-z_]*` + name + `), *)`
+	return []rule{
+		{before: `-----BEGIN [A-Z ]*PRIVATE KEY-----`, secret: `[^-"]+`},
+		{before: `^[[:space:]]*`, secret: `[A-Za-z0-9+/]{64}|[A-Za-z0-9+/]{16,63}==?`, after: `[[:space:]]*$`}, // a line of a key
+		{before: `://`, secret: `[^/"\\[:space:],]+`, after: `@`},
+		{before: `[A-Za-z0-9_]:`, secret: `[^:"[:space:]]+`, after: `@(tcp|unix)\(`},
+		{before: `(^|[ "'])(-u|--user)[ =][^ :"]+:`, secret: bare},
+		{before: `(Bearer|bearer|Basic) +`, secret: `[A-Za-z0-9._~+/=-]+`},
+		// A value is more than a comma or a brace: "msg":"bad token:","term":2 has none.
+		{before: quoted + `"`, secret: `([,}]*([^",}\\]|\\.))+`},
+		{before: quoted + `\\+"`, secret: `([,}]*([^",}\\]|\\+[^"\\]|\\\\\\"))+`}, // within a JSON string
+		{before: quoted + `'`, secret: `[^'"]+`},
+		{before: name + `\\*["']` + assign, secret: `[0-9]+`},
+		{before: name + assign + `((Token|ApiKey|Negotiate) +)?|` + flag + name + ` +`, secret: bare},
+		{before: `<[A-Za-z_-]*` + name + `>`, secret: `[^<"]+`},
+		// Tokens of Vault, Swarm, k3s, NATS, AWS and GitHub, and JSON web tokens.
+		{before: `^|[^A-Za-z0-9_.]`, secret: `hv[sbr]\.[A-Za-z0-9_-]{20,}|s\.[A-Za-z0-9]{24}|SWM(TKN|KEY)-[A-Za-z0-9+/-]+|K10[0-9a-f]{64}::[A-Za-z0-9:._-]+|` +
+			`S[UAON][A-Z2-7]{56}|AKIA[A-Z0-9]{16}|gh[pousr]_[A-Za-z0-9]{30,}|eyJ[A-Za-z0-9_-]+\.[A-Za-z0-9_-]+\.[A-Za-z0-9_-]*`},
+	}
+}
+
+// hosts lists the host names within errors of DNS and of certificates. A secret may be a
+// list of them. A name by which a parser knows the peer of a line must not be here: in what
+// collect gathers, all such peers would become one.
+func hosts() []rule {
+	return []rule{
+		{before: `(tcp|udp)[46]?: lookup `, secret: host},
+		{before: `lookup `, secret: host, after: ` on [[0-9]|: (no such host|i/o timeout|server misbehaving|Temporary failure|Name or service|Try again)`},
+		{before: `UnknownHostException: |([Cc]ould not|[Uu]nable to) resolve host:? |getaddrinfo E[A-Z_]+ |DNS resolution failed for |Failed to resolve '`, secret: host},
+		{before: `certificate is valid for `, secret: host + `(, ` + host + `)*`, after: `, not `},
+		{before: `certificate is valid for [^"]*, not |but wanted to match |No (subject alternative DNS )?name matching |[ "(/,]CN ?= ?`, secret: host},
+		{before: `(ServerName |authority certificate |server-name\\*":)\\*"`, secret: `[^"\\]+`},
+		{before: `(DNSNames |dns-names\\*":)\[\\*"`, secret: host + `(\\*"[, ]+\\*"` + host + `)*`},
+	}
+}
+
+// compile returns the expression of a rule, and the numbers of its groups that hold the
+// secret and what follows it. Group 1 is what stands before.
+func (r rule) compile() (find *regexp.Regexp, secret, after int) {
+	secret = 2 + regexp.MustCompilePOSIX(r.before).NumSubexp()
+	expr := "(" + r.before + ")(" + r.secret + ")"
+	if r.after != "" {
+		after = secret + 1 + regexp.MustCompilePOSIX(r.secret).NumSubexp()
+		expr += "(" + r.after + ")"
+	}
+	return regexp.MustCompilePOSIX(expr), secret, after
+}
+
+// A finder is a compiled rule.
+type finder struct {
+	find   *regexp.Regexp
+	secret int // the number of its group
+}
+
+func compileOnce(rules func() []rule) func() []finder {
+	return sync.OnceValue(func() (list []finder) {
+		for _, r := range rules() {
+			find, secret, _ := r.compile()
+			list = append(list, finder{find, secret})
+		}
+		return list
+	})
+}
+
+var credentialFinders, hostFinders = compileOnce(credentials), compileOnce(hosts)
+
+// MaskCredentials returns text with Mask in the place of each password, token and key.
+func MaskCredentials(text string) string {
+	for _, f := range credentialFinders() {
+		var out strings.Builder
+		at := 0
+		for _, m := range f.find.FindAllStringSubmatchIndex(text, -1) {
+			out.WriteString(text[at:m[2*f.secret]] + Mask)
+			at = m[2*f.secret+1]
+		}
+		text = out.String() + text[at:]
+	}
+	return text
+}
+
+// FindHosts returns the host names within the DNS and x509 errors of text. A wildcard
+// comes as its domain.
+func FindHosts(text string) (names []string) {
+	for _, f := range hostFinders() {
+		for _, m := range f.find.FindAllStringSubmatch(text, -1) {
+			for _, w := range strings.FieldsFunc(m[f.secret], func(c rune) bool { return strings.ContainsRune(`, "\`, c) }) {
+				names = append(names, strings.TrimLeft(w, "*."))
+			}
+		}
+	}
+	return names
+}
+
+// ShellFunction returns the shell function clean, which copies its input with Mask in the
+// place of each secret.
+func ShellFunction() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "# clean masks passwords, tokens, keys, and the host names in DNS and x509 errors.\nclean() {\n\tsecret='%s'\n\tsed -E", name)
+	for _, r := range append(credentials(), hosts()...) {
+		find, _, after := r.compile()
+		with := `\1` + Mask
+		if after > 0 {
+			with += fmt.Sprintf(`\%d`, after)
+		}
+		expr := strings.NewReplacer(name, `'"$secret"'`, `'`, `'\''`).Replace(find.String())
+		fmt.Fprintf(&b, " \\\n\t\t-e 's#%s#%s#g'", expr, with)
+	}
+	return b.String() + "\n}\n"
+}
