@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/secrets"
 )
 
 // Tap learns the names of nodes and groups from the events of a source and hands them on.
@@ -84,6 +85,9 @@ func (r *Redactor) Learn(s string) {
 	}
 	if m := f.syslog.FindStringSubmatch(s); m != nil {
 		r.node(m[1])
+	}
+	for _, host := range secrets.FindHosts(s) {
+		r.node(host)
 	}
 	for _, m := range f.url.FindAllStringSubmatch(s, -1) {
 		if !isPublished(m[3]) {
@@ -168,7 +172,7 @@ func (r *Redactor) enter(kind, w string) {
 	digits, letters, _ := classes(w)
 	base, number := ordinal(w)
 	switch {
-	case ordinary[strings.ToLower(w)] || letters <= 2 && digits == 0 || r.exact[w] != "":
+	case isOrdinaryPhrase(w) || letters <= 2 && digits == 0 || r.exact[w] != "":
 		return
 	case letters == 0 && digits < 10:
 		return // a Raft id
@@ -179,6 +183,9 @@ func (r *Redactor) enter(kind, w string) {
 	r.put(w, p)
 	if kind == "node" {
 		r.put(natsID(w), natsID(p))
+		if _, host, ok := strings.Cut(w, "@"); ok {
+			r.enter(kind, host)
+		}
 		if first, _, ok := strings.Cut(w, "."); ok && letters > 0 {
 			r.enter(kind, first)
 		}
@@ -208,6 +215,13 @@ func firstRun(s string) string {
 
 // call is the pseudonym of a name.
 func (r *Redactor) call(kind, w string) string {
+	// Parsers tell a node from other words by this form: rabbit@mq1.
+	if program, host, ok := strings.Cut(w, "@"); ok && program != "" && host != "" {
+		if !isOrdinaryPhrase(program) {
+			program = r.call(kind, program)
+		}
+		return program + "@" + r.machine(host)
+	}
 	if p, ok := r.shaped(w); ok {
 		return p
 	}

@@ -15,6 +15,8 @@ import (
 	"encoding/binary"
 	"regexp"
 	"sync"
+
+	"github.com/raftdiag/raftdiag/internal/secrets"
 )
 
 // A Redactor holds a key and the names that it learned. Only Tap may be used by several
@@ -55,7 +57,7 @@ func (r *Redactor) Text(s string) string {
 		return s
 	}
 	r.settle()
-	return r.pass(s, r.all())
+	return r.pass(secrets.MaskCredentials(s), r.all())
 }
 
 // command rewrites a command or another text of raftdiag's own, in which only names that
@@ -139,9 +141,9 @@ type finds struct {
 }
 
 var patterns = sync.OnceValue(func() finds {
-	const value = `(?:key|keys|range_end|value|val|payload|data|body|content|command|cmd|entry|record|proposal|context|ctx|password|passwd|secret|token|authorization)`
+	const value = `(?:key|keys|range_end|value|val|payload|data|body|content|command|cmd|entry|record|proposal|context|ctx)`
 	return finds{
-		payload: regexp.MustCompile(`(?i)(?:(?:^|[^a-z0-9_-])` + value + `\\*["']?\s*[:=]\s*|Entry(?:Normal|ConfChange|ConfChangeV2) +)(\\*["'])|(?:^|[^a-z0-9_-])(?:key|keys|value|val|payload|data|password|passwd|secret|token|authorization)=([^\s"'\\,;()\[\]{}<>]+)`),
+		payload: regexp.MustCompile(`(?i)(?:(?:^|[^a-z0-9_-])` + value + `\\*["']?\s*[:=]\s*|Entry(?:Normal|ConfChange|ConfChangeV2) +)(\\*["'])|(?:^|[^a-z0-9_-])(?:key|keys|value|val|payload|data)=([^\s"'\\,;()\[\]{}<>]+)`),
 		bytes:   regexp.MustCompile(`(?i)(?:^|[^a-z0-9_-])` + value + `\\*["']?\s*[:=]\s*\[([0-9]+(?:[, ]+[0-9]+)*)\]`),
 		url:     regexp.MustCompile(`\b([A-Za-z][A-Za-z0-9+.-]*://)([^\s/"'\\@,]*@)?(\[[^\]\s]*\]|[^\s/:"'\\,;()\[\]{}<>?#]*)((?::[0-9]+)?)([^\s"'\\,;()\[\]{}<>]*)`),
 		mail:    regexp.MustCompile(`([A-Za-z0-9_.+-]+)@([A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)*\.[A-Za-z]{2,})\b`),

@@ -25,6 +25,8 @@ var lines = []string{
 	`see https://etcd.io/docs/v3.6/op-guide/failures/ and go.etcd.io/raft/v3, path /var/lib/etcd/member/wal/0000000000000001-00000000000000a1.wal`,
 	`Host = "⟦ZEUS⟧", hostname=⟦hera⟧ and ⟦hera⟧ again`,
 	`GET https://⟦ops:pw9⟧@⟦pay.acme.io⟧:443/v1/⟦tenants⟧?⟦token=abc⟧`,
+	`clone https://⟦bot:pw9⟧@github.com/x failed, ETCD_ROOT_PASSWORD=⟦hunter2⟧ --token ⟦opensesame⟧`,
+	`dial tcp: lookup ⟦billing⟧ on ⟦10.0.0.53⟧:53: no such host; x509: certificate is valid for ⟦payroll⟧, *.⟦acme.zone⟧, localhost, not ⟦ledger.acme⟧`,
 }
 
 // What identifies somebody goes, equal words get equal pseudonyms, and all else stays.
@@ -54,7 +56,7 @@ func TestText(t *testing.T) {
 			}
 		}
 	}
-	if a, b := New("a key"), New(""); a.Text("10.1.2.3") != r.Text("10.1.2.3") || b.Text("10.1.2.3") == r.Text("10.1.2.3") {
+	if a, b := New("a key"), New(""); a.Text("10.1.2.3") != r.Text("10.1.2.3") || b.Text("39334db5959f5752") == r.Text("39334db5959f5752") {
 		t.Error("pseudonyms do not depend on the key alone")
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// payloads finds the keys and values of the application, and secrets.
+// payloads finds the keys and values of the application.
 func (r *Redactor) payloads(s string) (int, int, string) {
 	for at := 0; at < len(s); {
 		m := r.finds.payload.FindStringSubmatchIndex(s[at:])

@@ -1,6 +1,7 @@
 package redact
 
 import (
+	"slices"
 	"strings"
 )
 
@@ -11,10 +12,10 @@ var ordinary = set(`
 	address all alive apply available backend blocked candidate client close closed cluster command commit committed config confirmed
 	connection container current data database db default degraded disk down election entry entries error events false fault
 	follower group healthy host index instance id key leader leadership learner lease local localhost log logs machine main
-	majority member members message messages meta name network node nodes none null ok other others peer peers pod primary
+	majority member members message messages meta metadata name network node nodes none null ok other others peer peers pod primary
 	process quorum raft read ready replica role root running secondary server servers service snapshot state status storage
 	store stopped stuck system term test timeout true unknown up user value vote voter voters worker write writer
-	etcd consul nomad vault nats rabbitmq tikv pd cockroach cockroachdb kafka keeper clickhouse redpanda rqlite lxd microk8s ovn ovsdb
+	etcd consul nomad vault nats rabbit rabbitmq tikv pd cockroach cockroachdb kafka keeper clickhouse redpanda rqlite lxd microk8s ovn ovsdb
 	ovsdb-server ovsdb-server-nb ovsdb-server-sb kubernetes kubelet k3s rke2 rancher openshift talos swarm docker containerd containers pods kube-system kube
 	app application apps bin boot cache certs conf config.yaml dev etc go health healthz home incident incidents input inputs jetstream
 	lib library live livez logs lost+found manifests metrics mnt msgapp opt out output out previous pki pprof probing proc readyz registry
@@ -28,6 +29,11 @@ func set(words string) map[string]bool {
 		m[w] = true
 	}
 	return m
+}
+
+// isOrdinaryPhrase reports whether all words of a name stay, as in "RabbitMQ metadata store".
+func isOrdinaryPhrase(name string) bool {
+	return !slices.ContainsFunc(strings.Fields(strings.ToLower(name)), func(w string) bool { return !ordinary[w] })
 }
 
 // isOrdinary reports whether a word, or each part of one with hyphens and a number, stays.
