@@ -54,7 +54,7 @@ func commitCauses(c *stuck) []cause {
 	if q, ok := l.Last(raftdiag.Misconfigured, c.s.To); ok {
 		out = append(out, cause{"wrong-quorum", who, q.Event().Text, c.j.cite(q, q.Event().Text)})
 	}
-	if len(out) == 0 {
+	if len(out) == 0 && l.Shows(raftdiag.ProgressRow)+l.Shows(raftdiag.State) > 0 { // messages alone do not show how the leader counts
 		out = append(out, cause{"wrong-quorum", who, "nothing else in the log explains it: the quorum that the leader computes is not the one that its voters are", c.matchedRows()})
 	}
 	return out

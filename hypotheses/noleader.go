@@ -313,6 +313,9 @@ func (j *judgement) consequence(open map[raftdiag.NodeID]timeline.Vacancy) bool 
 			who = append(who, n)
 		}
 		slices.Sort(who)
+		if e.Impact == raftdiag.Blocked && !slices.ContainsFunc(j.t.Lanes, func(l *timeline.Lane) bool { _, leads := l.LeadsAtEnd(); return leads }) {
+			e.End, e.EndAt = nil, nil // that its leader stepped down did not end it
+		}
 		e.Summary += fmt.Sprintf("; then %s %s left without a leader", list(who), plural(len(who), "is", "are"))
 		return true
 	}

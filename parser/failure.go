@@ -99,6 +99,9 @@ func (p *reader) addFailure() {
 	if classes&(raftWord|trafficWord) == 0 || classes&benignWord != 0 {
 		return
 	}
+	if classes&failureWord != 0 {
+		p.addPeerFailure()
+	}
 	err := bytes.Join([][]byte{rec.msg[:min(len(rec.msg), 2*mostFailure)], rec.get("error"), rec.get("err")}, []byte(" "))
 	trouble := troubleOf(err)
 	// Without a level, "timeout" may be the name of a setting.

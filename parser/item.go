@@ -20,6 +20,7 @@ const (
 	panicPart         // one of the lines of a panic
 	groupless         // names no group, and belongs to the work around it: a failed send
 	ownFailure        // an application's own words for a failure; see failure.go
+	peerFailure       // the same for a message to or from a peer; see peerfailure.go
 	hint              // a Raft server's words for a failure; see hint.go
 	raftHint          // the same, with a word of Raft
 	moduleHint        // the same, from the part of the server that runs Raft

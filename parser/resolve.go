@@ -376,6 +376,9 @@ func (r *resolver) item(it *item, at int64) {
 	if (it.role == hint || it.role == raftHint || it.role == moduleHint) && (r.rehears || !r.takesHint(it)) {
 		return
 	}
+	if it.role == peerFailure && (r.writers[e.Writer] == nil || !r.writer(e.Writer).printsMessages()) {
+		return
+	}
 	if it.role == ownFailure && (r.writers[e.Writer] == nil || !r.takesFailures(r.writer(e.Writer))) {
 		return
 	}

@@ -373,7 +373,7 @@ func (v *view) dunno(g Gate, missing, why string, args ...any) {
 // passed the earlier ones.
 func (v *view) judge() {
 	p, s := v.p, v.s
-	if v.denied() {
+	if _, ok := v.findUncountedAccept(); ok || v.denied() {
 		p.Match = s.Index - 1
 	}
 	if p.MatchBy.OK() && p.Match >= s.Index {
@@ -419,9 +419,40 @@ func (v *view) denied() bool {
 	return n >= v.pat.Rounds && v.p.Match >= v.s.Index
 }
 
+// findUncountedAccept returns an append by which a leader without Progress rows shows
+// that it has not counted the voter's accept of the entry. A leader answers a heartbeat's
+// response with an append only while the voter's match is below its last index, so it
+// sends, round after round, what the voter has accepted.
+func (v *view) findUncountedAccept() (Proof, bool) {
+	n := v.p.Node
+	if v.l == nil || v.p.Row.OK() || v.p.MatchAt < 0 {
+		return Proof{}, false
+	}
+	var accepted raftdiag.Index
+	var again []int32
+	answers := between(v.heard, v.p.MatchAt, v.hi)
+	for _, i := range between(v.l.sends.of(v.channel(v.leader, n, raftdiag.MsgApp)), v.p.MatchAt, v.hi) {
+		for ; len(answers) > 0 && answers[0] < i; answers = answers[1:] {
+			if r := v.l.rec(int(answers[0])); !r.reject() {
+				accepted = max(accepted, raftdiag.Index(r.b))
+			}
+		}
+		if r := v.l.rec(int(i)); saysReach(r) && reach(r) <= accepted {
+			again = append(again, i)
+		}
+	}
+	beats := len(between(v.l.sends.of(v.channel(v.leader, n, raftdiag.MsgHeartbeat)), v.p.MatchAt, v.hi))
+	if beats < v.pat.Rounds || len(again) < max(v.pat.Rounds, beats/2) {
+		return Proof{}, false
+	}
+	return Proof{v.l, int(again[len(again)-1])}, true
+}
+
 func (v *view) judgeMatched() {
 	p, s := v.p, v.s
-	switch {
+	switch again, isUncounted := v.findUncountedAccept(); {
+	case isUncounted:
+		v.set(Matched, No, again, "the leader keeps sending what node %s has accepted, so its match is below entry %d", p.Node, s.Index)
 	case p.MatchBy.OK():
 		v.set(Matched, No, p.MatchBy, "match is %d, below entry %d", p.Match, s.Index)
 	case v.l == nil:

@@ -33,6 +33,9 @@ func (v *view) judgeHealed() {
 		if row, ok := v.ignored(first); ok {
 			late(Matched, row, "its accept arrived, and for long its match stayed below entry %d", s.Index)
 			p.Marks[Heard].Proof = Proof{v.l, first}
+		} else if again, ok := v.findUncountedAccept(); ok {
+			late(Matched, again, "its accept arrived, and for long the leader kept sending what it had accepted")
+			p.Marks[Heard].Proof = Proof{v.l, first}
 		}
 		return
 	}

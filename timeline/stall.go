@@ -246,7 +246,10 @@ func (l *Lane) heartbeatsSay(from, to, need int, commit raftdiag.Index) bool {
 		}
 		places := l.Sends(c)
 		k := last(places, to)
-		if k < 0 || int(places[k]) <= from || l.Waits(from, int(places[k])+1) < need {
+		if k < 0 || int(places[k]) <= from {
+			continue // it is no peer at that time
+		}
+		if l.Waits(from, int(places[k])+1) < need {
 			return false
 		}
 		if r := l.rec(int(places[k])); !r.has(raftdiag.HasCommit) || raftdiag.Index(r.c) > commit {

@@ -67,7 +67,7 @@ func (ten *Tenure) listProposals() []int32 {
 }
 
 // checkUnsent reports whether the proposals at some places wait beyond patience until
-// place to, with every earlier entry committed and without a line that refuses them.
+// place to, with every earlier entry committed and without lines that refuse most of them.
 func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, bool) {
 	l, from := ten.Lane, int(proposals[0])
 	need := p.Rounds
@@ -81,10 +81,11 @@ func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, b
 	if last, _ := l.LastAt(to); !isKnown || commit != last || !l.heartbeatsSay(from, to, need, commit) {
 		return Unsent{}, false
 	}
-	if l.Count(raftdiag.ProposalDropped, from, to)+l.Count(raftdiag.StepFailed, from, to) > 0 || l.Transferring(to) {
+	taken := len(proposals) - l.Count(raftdiag.ProposalDropped, from, to) - l.Count(raftdiag.StepFailed, from, to)
+	if taken < p.Rounds || 2*taken <= len(proposals) || l.Transferring(int(proposals[p.Rounds-1])) {
 		return Unsent{}, false
 	}
-	u := Unsent{Tenure: ten, Proposals: len(proposals), First: Proof{l, from}, Last: Proof{l, int(proposals[len(proposals)-1])}, Commit: commit}
+	u := Unsent{Tenure: ten, Proposals: taken, First: Proof{l, from}, Last: Proof{l, int(proposals[len(proposals)-1])}, Commit: commit}
 	for c, places := range l.sends.all() {
 		if k := last(places, to); c.Type == raftdiag.MsgHeartbeat && k >= 0 && int(places[k]) > max(from, u.Heartbeat.I) && raftdiag.Index(l.rec(int(places[k])).c) == commit {
 			u.Heartbeat = Proof{l, int(places[k])}

@@ -1,0 +1,48 @@
+package parser
+
+import (
+	"bytes"
+	"regexp"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A program that logs its messages with etcd raft's DescribeMessage reports the errors
+// of its transport in its own words, and names the peer as the messages do:
+//
+//	send 1->b MsgApp Term:2 Log:2/7 Commit:7
+//	failed to send message to b: dial tcp 10.0.0.11:2380: connect: connection refused
+//	cannot step message from peer 2: raft proposal dropped
+
+var peerFailureText = regexp.MustCompile(`(?i)\b(?:(send|sending|deliver|dial|connect)\b[^:]{0,40}?\bto|(?:step|stepping|process|processing)\b[^:]{0,40}?\bfrom) (peer |node |member )?([0-9a-f]{1,16})[:,] +(\S.*)`)
+
+// addPeerFailure adds an item for the newest record if it reports that a message to or
+// from a peer failed. It counts only in a log that prints messages: see printsMessages.
+func (p *reader) addPeerFailure() {
+	rec := &p.rec
+	m := peerFailureText.FindSubmatch(rec.msg[:min(len(rec.msg), 2*mostFailure)])
+	if m == nil {
+		return
+	}
+	id, _, _ := target(m[3])
+	if n, isDecimal := whole(m[3]); isDecimal && len(m[2]) > 0 && len(m[3]) < 16 {
+		id = raftdiag.NodeID(n)
+	}
+	it := item{row: -1, role: peerFailure, dialect: describe, env: rec.env, guess: rec.guess, zone: rec.zone}
+	e := &it.ev
+	e.Time, e.Writer = rec.time, rec.writer
+	switch {
+	case len(m[1]) > 0:
+		e.Kind, e.Peer, e.Set = raftdiag.SendFailed, id, raftdiag.HasPeer
+	case bytes.Contains(m[4], []byte("proposal dropped")):
+		e.Kind, e.From, e.Type, e.Set = raftdiag.StepFailed, id, raftdiag.MsgProp, raftdiag.HasFrom|raftdiag.HasType
+	default:
+		e.Kind, e.From, e.Set = raftdiag.StepFailed, id, raftdiag.HasFrom
+	}
+	p.describedGroup(rec, e)
+	p.say(e, m[4])
+	p.extra = append(p.extra, it)
+}
+
+// printsMessages reports whether a writer has logged a message with DescribeMessage.
+func (w *writer) printsMessages() bool { return w.script != nil && w.script.nrecent > 0 }
