@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/shell"
 )
 
 // Node is the node that wrote the lines of a source, a writer and a group, for
@@ -392,7 +393,7 @@ func (r *Result) note(s *source, in raftdiag.Input) {
 	}
 	if s.seen != nil && s.seen.Missed > s.events {
 		add("%s: %s %s of Raft and %s not understood%s (hint: raftdiag formats %s lists them)", s.name, count(s.seen.Missed, "line"),
-			verb(s.seen.Missed, "speaks", "speak"), verb(s.seen.Missed, "is", "are"), s.often(), s.name)
+			verb(s.seen.Missed, "speaks", "speak"), verb(s.seen.Missed, "is", "are"), s.often(), shell.Files(s.name))
 	}
 	if s.stamped == 0 {
 		add("%s prints no time: waits are counted in rounds, and nothing is dated", s.name)

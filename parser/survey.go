@@ -3,6 +3,8 @@ package parser
 import (
 	"bytes"
 	"fmt"
+
+	"github.com/raftdiag/raftdiag/internal/shell"
 )
 
 // surveyed is how many lines of a source are looked at again where few of them were
@@ -35,7 +37,7 @@ func (s *source) unknown() error {
 	switch {
 	case seen.Missed > 0:
 		return fmt.Errorf("read %s:%d: %d of %s %s of Raft, in a format that is not known%s (hint: raftdiag formats %s lists them; raftdiag explain format-files says how to describe a format)",
-			s.name, at, seen.Missed, count(seen.Lines, "line"), verb(seen.Missed, "speaks", "speak"), s.often(), s.name)
+			s.name, at, seen.Missed, count(seen.Lines, "line"), verb(seen.Missed, "speaks", "speak"), s.often(), shell.Files(s.name))
 	case seen.Leases > 0:
 		return fmt.Errorf("read %s:%d: %d of %s %s about a lease in Kubernetes, by which one of several controllers is chosen, and none about Raft "+
 			"(hint: the API server keeps leases in etcd, so give etcd's log: kubectl -n kube-system logs etcd-NODE)", s.name, at, seen.Leases, count(seen.Lines, "line"), verb(seen.Leases, "is", "are"))

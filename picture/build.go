@@ -5,9 +5,9 @@ import (
 	"iter"
 	"path"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/shell"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -269,7 +269,7 @@ func (b *builder) words() {
 	if len(files) > 6 {
 		files = []string{path.Dir(b.Report.Inputs[0].Source) + "/"}
 	}
-	m.Command = "raftdiag timeline " + strings.Join(files, " ")
+	m.Command = "raftdiag timeline " + shell.Files(files...)
 	for _, h := range b.Report.Harmless {
 		m.Harmless = append(m.Harmless, Harmless{h.Kind, h.Times, h.Why, path.Base(h.First.Source) + ":" + number(uint64(h.First.Line))})
 	}

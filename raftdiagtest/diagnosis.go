@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/evidence"
+	"github.com/raftdiag/raftdiag/internal/shell"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -83,7 +84,7 @@ func (r *Recorder) keep(ctx context.Context, logs *diagnose.Logs, rep *raftdiag.
 		})
 		if err == nil {
 			cut.Relocate(rep)
-			return fmt.Sprintf("kept       %d of %d lines, which give the same verdict alone:\n           raftdiag analyze --full %s", cut.Lines, cut.Of, strings.Join(inputs(cut, dir), " "))
+			return fmt.Sprintf("kept       %d of %d lines, which give the same verdict alone:\n           raftdiag analyze --full %s", cut.Lines, cut.Of, shell.Files(inputs(cut, dir)...))
 		}
 	}
 	if size > mostWhole {
@@ -96,7 +97,7 @@ func (r *Recorder) keep(ctx context.Context, logs *diagnose.Logs, rep *raftdiag.
 	if err := os.CopyFS(dir, os.DirFS(r.dir)); err != nil {
 		return failed(err)
 	}
-	return "kept       the whole logs: raftdiag analyze --full " + dir
+	return "kept       the whole logs: raftdiag analyze --full " + shell.Files(dir)
 }
 
 // inputs are the arguments by which the lines in dir are analysed.

@@ -1,5 +1,7 @@
 package remedies
 
+import "slices"
+
 // The pages of etcd's documentation.
 const (
 	etcdFailures    = "https://etcd.io/docs/v3.6/op-guide/failures/"
@@ -11,9 +13,25 @@ const (
 	etcdFAQ         = "https://etcd.io/docs/v3.6/faq/"
 )
 
-// etcdStatus asks every member by itself, so it works without a quorum.
+// etcdStatus asks every member by itself. A member serves clients only after it has
+// had a leader once since its start.
 var etcdStatus = step{Run: "etcdctl --endpoints URL1,URL2,URL3 endpoint status -w table",
-	Does: "shows which members run, who leads, and how far each is (RAFT INDEX). It needs no quorum"}
+	Does: "shows which members answer, who leads, and how far each is (RAFT INDEX). A member that was restarted after the quorum was lost runs, but does not answer"}
+
+// bumpVersions says which releases have the flags that keep the revision from going back.
+const bumpVersions = "--bump-revision and --mark-compacted exist from 3.4.27 and from 3.5.10 on; leave them out on older releases"
+
+// etcdNewest are the steps that find the member with the newest data without a quorum.
+// They end with all members stopped.
+var etcdNewest = []step{
+	{Run: "systemctl stop etcd", Does: "on every remaining member"},
+	{Run: "cp -a DATA_DIR DATA_DIR.copy", Does: "on every remaining member: copies its data"},
+	{Run: "systemctl start --no-block etcd", Does: "on every remaining member: it reads its log and prints how far that goes. Wait half a minute"},
+	{Run: "journalctl -u etcd | grep newRaft | tail -n 1", Does: "on every remaining member: the one with the highest commit has the newest data. Do not choose by `endpoint status`: the newest member may be one that does not answer"},
+	{Run: "systemctl stop etcd", Does: "on every remaining member"},
+}
+
+var etcdCount = step{Run: `etcdctl get "" --prefix --count-only --write-out=fields`, Does: "shows the number of keys: compare it with what you expect"}
 
 // etcdReplace are the steps that put a new member in the place of one. The other
 // members must have a leader.
@@ -48,25 +66,36 @@ var etcd = []entry{
 		Keep:  "the data directory of every member", Source: etcdFailures,
 		Steps: []step{
 			etcdStatus,
-			{Run: "journalctl -u etcd -n 50", Does: "on each member that does not answer: shows why it ended"},
-			{Run: "systemctl start etcd", Does: "on those members. 2 of 3 are enough, 3 of 5. Leave the membership as it is: without a quorum it cannot change"},
+			{Run: "journalctl -u etcd -n 50", Does: "on each member that does not answer: shows whether it runs, or why it ended"},
+			{Run: "systemctl start etcd", Does: "on the members that do not run. 2 of 3 are enough, 3 of 5. Leave the membership as it is: without a quorum it cannot change"},
 			{Run: "etcdctl endpoint health --cluster", Does: "shows that it worked"},
 		}}},
 	{causes: "dead-voters quorum-lost", size: several, remedy: remedy{
 		Title:    "Only if the disks of a majority are lost for good: start a new cluster from the newest remaining member",
 		Destroys: "the last writes before the outage; leases and watches restart",
 		NotWhen:  "a majority can still be started with its old data", Source: etcdRecovery,
-		Keep: "the data directory of every remaining member, until the new cluster has been checked",
-		Steps: []step{
-			etcdStatus,
-			{Run: "etcdctl --endpoints NEWEST_URL snapshot save backup.db", Does: "saves the data of the member with the highest RAFT INDEX; this works without a quorum"},
-			{Run: "systemctl stop etcd", Does: "on every member"},
+		Keep: "the data directory of every remaining member, until the new cluster has been checked", Versions: bumpVersions,
+		Steps: slices.Concat(etcdNewest, []step{
+			{Run: "cp DATA_DIR/member/snap/db backup.db", Does: "on the member with the newest data; then copy backup.db to every machine of the new cluster"},
 			{Run: "mv DATA_DIR DATA_DIR.old", Does: "on every member: moves the old data away; do not delete it"},
-			{Run: "etcdutl snapshot restore backup.db --name NAME --data-dir DATA_DIR --initial-advertise-peer-urls PEER_URL --initial-cluster NAME1=PEER_URL1,NAME2=PEER_URL2,NAME3=PEER_URL3 --initial-cluster-token NEW_TOKEN --bump-revision 1000000000 --mark-compacted",
-				Does: "on every member, from the same file. On 3.4 it is called etcdctl and has neither of the last two flags", Destroys: "writes that the saved member lacks"},
+			{Run: "etcdutl snapshot restore backup.db --skip-hash-check --name NAME --data-dir DATA_DIR --initial-advertise-peer-urls PEER_URL --initial-cluster NAME1=PEER_URL1,NAME2=PEER_URL2,NAME3=PEER_URL3 --initial-cluster-token NEW_TOKEN --bump-revision 1000000000 --mark-compacted",
+				Does: "on every member, from the same file. On 3.4 it is called etcdctl", Destroys: "writes that the saved member lacks"},
+			{Run: "chown -R ETCD_USER: DATA_DIR", Does: "on every member: gives the new directory to the user that runs etcd (User= in `systemctl cat etcd`, mostly etcd)"},
 			{Run: "systemctl start etcd", Does: "on every member"},
 			{Run: "etcdctl endpoint status --cluster -w table", Does: "shows that it worked: one leader, equal RAFT INDEX. Write a test key too"},
-		}}},
+		})}},
+	{causes: "dead-voters quorum-lost ghost-voters", size: stuck, remedy: remedy{
+		Title:    "Only if the missing members can never run: make the newest remaining member a cluster of one, in its own data directory",
+		Destroys: "the membership of all other members, and writes that this member does not know as committed",
+		NotWhen:  "another member runs or could start again: the cluster id stays the same, so its newer writes would be lost", Source: etcdMembers,
+		Keep: "the copy of every data directory, until the cluster has been checked",
+		Steps: slices.Concat(etcdNewest, []step{
+			{Run: "systemctl disable etcd", Does: "on all other members: they must not come back with their old data"},
+			{Does: "on the member with the newest data: start etcd with its usual flags and --force-new-cluster", Destroys: "writes that this member does not know as committed"},
+			{Run: "etcdctl member list", Does: "shows that it worked: one member"},
+			{Does: "take --force-new-cluster out and restart etcd: with that flag, each start removes all other members again"},
+			{Run: "etcdctl member add NAME --learner --peer-urls=PEER_URL", Does: "for one new member at a time. Start it with an empty data directory and --initial-cluster-state existing, then run `etcdctl member promote` with its id"},
+		})}},
 	{causes: "log-lost", size: spare, remedy: remedy{
 		Title: "If the other members have a leader: put a new member in the place of NODE", Destroys: "the copy of the data that NODE has",
 		NotWhen: "the others have no leader: then copy every data directory first, NODE's too", Keep: "the data of the members that have a leader", Source: etcdMembers,
@@ -77,16 +106,30 @@ var etcd = []entry{
 		Steps: append([]step{{Run: "etcdctl endpoint hashkv --cluster", Does: "shows which member's data differs from the others'"}},
 			etcdReplace(step{Run: "etcdctl alarm disarm", Does: "clears the alarm CORRUPT, if `etcdctl alarm list` shows one"})...)}},
 	{causes: "log-lost log-corrupt disk-failed", size: single, remedy: remedy{
-		Title:    "This is the only member, there are no peers to copy from: copy its data directory, then restore from a backup or from its own database file",
+		Title:    "This is the only member, there are no peers to copy from: copy its data directory, then restore from a backup or, if that file is intact, from its own database file",
 		Destroys: "writes since the backup; from its own database file, the last ones before the crash",
-		NotWhen:  "the cluster has other members with the data", Keep: "DATA_DIR.bad, until the number of keys has been checked", Source: etcdRecovery,
+		NotWhen:  "the cluster has other members with the data", Keep: "DATA_DIR.bad, until the number of keys has been checked", Source: etcdRecovery, Versions: bumpVersions,
 		Steps: []step{
 			{Run: "systemctl stop etcd", Does: "stops it; each further start can damage the data more"},
 			{Run: "mv DATA_DIR DATA_DIR.bad", Does: "keeps the data as it is"},
-			{Run: "etcdutl snapshot restore DATA_DIR.bad/member/snap/db --skip-hash-check --name NAME --data-dir DATA_DIR --initial-cluster NAME=PEER_URL --initial-advertise-peer-urls PEER_URL",
-				Does: "makes a new data directory from its database file; with a backup give that file instead, without --skip-hash-check. On 3.4 it is called etcdctl", Destroys: "writes that were only in the log"},
+			{Run: "etcdutl snapshot status DATA_DIR.bad/member/snap/db", Does: "checks the database file. If this fails or panics, or etcd's log names bbolt or a page, that file is the damaged one: do not restore from it. On 3.4 it is called etcdctl"},
+			{Run: "etcdutl snapshot restore DATA_DIR.bad/member/snap/db --skip-hash-check --name NAME --data-dir DATA_DIR --initial-cluster NAME=PEER_URL --initial-advertise-peer-urls PEER_URL --bump-revision 1000000000 --mark-compacted",
+				Does: "makes a new data directory from its database file; with a backup give that file instead, without --skip-hash-check", Destroys: "writes that were only in the log"},
+			{Run: "chown -R --reference=DATA_DIR.bad DATA_DIR", Does: "gives the new directory to the user that runs etcd"},
 			{Run: "systemctl start etcd", Does: "starts it with the new data directory"},
-			{Run: `etcdctl get "" --prefix --count-only --write-out=fields`, Does: "shows the number of keys: compare it with what you expect"},
+			etcdCount,
+		}}},
+	{causes: "log-corrupt", size: single, remedy: remedy{
+		Title:    "If the database file is the damaged one, and etcd has made no snapshot yet: let it build the database again from its log",
+		Destroys: "nothing if the log is intact; else the writes after the damage in the log",
+		NotWhen:  "DATA_DIR/member/snap holds a .snap file: then only a backup helps", Keep: "DATA_DIR.copy, until the number of keys has been checked",
+		Steps: []step{
+			{Run: "systemctl stop etcd", Does: "stops it. If its data directory was moved away, move it back"},
+			{Run: "cp -a DATA_DIR DATA_DIR.copy", Does: "copies its data"},
+			{Run: "ls DATA_DIR/member/snap", Does: "if this lists a .snap file, stop here: etcd reads its log only from that snapshot on"},
+			{Run: "mv DATA_DIR/member/snap/db DATA_DIR.db.bad", Does: "moves the damaged database away"},
+			{Run: "systemctl start etcd", Does: "it applies its whole log to a new database"},
+			etcdCount,
 		}}},
 	{causes: "ghost-voters not-a-voter", remedy: remedy{
 		Title:   "Start the member that was added and never started, or remove it from the members",
@@ -170,7 +213,8 @@ var etcd = []entry{
 		Title: "Keep more log behind each snapshot, so that the member can catch up", Source: "https://etcd.io/docs/v3.6/op-guide/configuration/",
 		NotWhen: "memory is short: the entries are kept there",
 		Steps: []step{
-			{Does: "raise --snapshot-count on the leader and restart it; write less until the member has caught up"},
+			{Does: "write less until the member has caught up: that needs no restart"},
+			{Does: "else raise --snapshot-catchup-entries (5000 by default) on the other members and restart one at a time. On 3.5 it is called --experimental-snapshot-catchup-entries. --snapshot-count keeps more log only up to 3.5"},
 			{Run: "etcdctl endpoint status --cluster -w table", Does: "shows that it worked: the RAFT INDEX of NODE follows the leader's"},
 		}}},
 	{causes: "disk-full", remedy: remedy{

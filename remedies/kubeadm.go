@@ -27,8 +27,10 @@ var kubeadm = []entry{
 	{causes: "dead-voters quorum-lost", size: several, remedy: remedy{
 		Title:    "Only if the disks of a majority are lost for good: restore the newest remaining copy as a cluster of one, then join the others again",
 		Destroys: "the last changes in Kubernetes; volumes and load balancers made since then are unknown to it",
-		NotWhen:  "a second disk can be brought back", Keep: "a copy of /var/lib/etcd of every control-plane node", Source: kubernetesEtcd,
+		NotWhen:  "a second disk can be brought back", Keep: "a copy of /var/lib/etcd of every control-plane node", Source: kubernetesEtcd, Versions: bumpVersions,
 		Steps: []step{
+			{Run: "crictl stop $(crictl ps --name etcd -q)", Does: "on every remaining control-plane node: the kubelet starts etcd again, which prints how far its log goes. Wait until it runs"},
+			{Run: "crictl logs $(crictl ps --name etcd -q) 2>&1 | grep newRaft", Does: "on the same nodes: the one with the highest commit has the newest data"},
 			{Run: "mkdir -p ~/aside && mv /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/manifests/etcd.yaml ~/aside/", Does: "on every control-plane node: stops the API server and etcd. No API server may run during a restore"},
 			{Run: "crictl ps --name etcd -q", Does: "on every control-plane node: wait until it prints nothing"},
 			{Run: "mv /var/lib/etcd /var/lib/etcd.old", Does: "on every control-plane node: keeps the data"},
@@ -49,13 +51,14 @@ var kubeadm = []entry{
 			{Run: "kubeadm reset", Does: "on NODE; then kubeadm join with --control-plane", Destroys: "the local state of NODE"},
 		}}},
 	{causes: "log-lost log-corrupt disk-failed", size: single, remedy: remedy{
-		Title:    "This is the only etcd member, there are no peers to copy from: keep its data, then restore from a backup or from its own database file",
+		Title:    "This is the only etcd member, there are no peers to copy from: keep its data, then restore from a backup or, if that file is intact, from its own database file",
 		Destroys: "changes since the backup; from its own database file, the last ones before the crash",
-		NotWhen:  "other control-plane nodes have the data", Keep: "/var/lib/etcd.bad, until the cluster has been checked", Source: kubernetesEtcd,
+		NotWhen:  "other control-plane nodes have the data", Keep: "/var/lib/etcd.bad, until the cluster has been checked", Source: kubernetesEtcd, Versions: bumpVersions,
 		Steps: []step{
 			{Run: "mkdir -p ~/aside && mv /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/manifests/etcd.yaml ~/aside/", Does: "stops the API server and etcd"},
 			{Run: "mv /var/lib/etcd /var/lib/etcd.bad", Does: "once `crictl ps --name etcd -q` prints nothing: keeps the data as it is"},
-			{Run: "etcdutl snapshot restore /var/lib/etcd.bad/member/snap/db --skip-hash-check --name NODE_NAME --data-dir /var/lib/etcd --initial-cluster NODE_NAME=https://NODE_IP:2380 --initial-advertise-peer-urls https://NODE_IP:2380",
+			{Run: "etcdutl snapshot status /var/lib/etcd.bad/member/snap/db", Does: "checks the database file. If this fails or panics, or etcd's log names bbolt or a page, that file is the damaged one: restore a backup instead"},
+			{Run: "etcdutl snapshot restore /var/lib/etcd.bad/member/snap/db --skip-hash-check --name NODE_NAME --data-dir /var/lib/etcd --initial-cluster NODE_NAME=https://NODE_IP:2380 --initial-advertise-peer-urls https://NODE_IP:2380 --bump-revision 1000000000 --mark-compacted",
 				Does: "makes a new data directory from its database file; with a backup give that file, without --skip-hash-check", Destroys: "changes that were only in the log"},
 			{Run: "mv ~/aside/*.yaml /etc/kubernetes/manifests/", Does: "starts both again"},
 		}}},

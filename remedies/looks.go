@@ -1,13 +1,19 @@
 package remedies
 
-import "github.com/raftdiag/raftdiag"
+import (
+	"cmp"
+
+	"github.com/raftdiag/raftdiag"
+)
 
 // A reach is how the members of an etcd answer in one distribution.
 type reach struct {
-	url  string // of the member on its own machine
-	peer string // the same for the other members
-	tls  string // the flags that curl and etcdctl both know; empty without TLS
-	heed string // how to call it
+	url      string // at which the member serves HTTP on its own machine
+	endpoint string // the same for etcdctl, in the script of collect
+	tls      string // the flags that curl and etcdctl both know; empty without TLS
+	heed     string // how to call it
+	peer     string // the arguments by which curl reaches the port for peers
+	peerHeed string
 }
 
 // etcdLooks is the table of etcd and of the distributions that run it.
@@ -26,22 +32,22 @@ func etcdLooks(r reach) []look {
 		{run: twice("etcdctl --endpoints=URL1,URL2,URL3" + space + r.tls + " endpoint status -w json"),
 			shows: "who answers, who leads, and how far each has applied", on: "one machine that reaches all members", takes: "6 s, and 5 s for each member that does not answer",
 			decides: "no-leader quorum-lost dead-voters apply-stalled quota-exceeded log-corrupt",
-			heed:    "name the members in --endpoints: --cluster asks the leader, and fails without one",
-			probe:   "ask etcdctl --endpoints=\"$url\" $tls endpoint status -w json"},
+			heed:    "name the members in --endpoints: --cluster asks the leader, and fails without one. A member that was restarted while the quorum is lost runs, but does not answer",
+			probe:   "ask etcdctl --endpoints=" + cmp.Or(r.endpoint, `"$url"`) + ` ${cacert:+--cacert "$cacert"} ${cert:+--cert "$cert"} ${key:+--key "$key"} endpoint status -w json`},
 		{run: "etcdctl --endpoints=URL1,URL2,URL3" + space + r.tls + " endpoint health",
 			shows: "whether a write commits now", on: "one machine that reaches all members", takes: "1 s, and 5 s for each member that does not answer",
 			decides: "proposal-dropped quota-exceeded",
 			heed:    "until 3.4 it only reads, and shows no more than that there is a leader",
 			probe:   "get \"$url/health\""},
-		{run: curl + r.peer + "/members",
+		{run: "curl -sSm3 " + r.peer + "/members",
 			shows: "the list of members; an answer proves that the process runs, also without a quorum", on: "every member", takes: "1 s",
-			decides: "node-down ghost-voters wrong-peer-address not-a-voter", heed: r.heed,
-			probe: "get \"$peers/members\""},
+			decides: "node-down ghost-voters wrong-peer-address not-a-voter", heed: r.peerHeed,
+			probe: "get_peer /members"},
 		{run: "for i in 1 2; do date -u +%FT%TZ; " + curl + r.url + "/metrics | grep -E '^etcd_(network_peer|server_(prop|heart))'; sleep 10; done",
 			shows: "bytes sent to and received from each peer", on: "the leader and the follower in question", takes: "20 s",
 			hints: "no-broadcast no-delivery no-response partition one-way-partition", heed: r.heed,
 			probe: "get \"$url/metrics\" '/^(etcd_(server|disk|network|mvcc)|process_start)/p'"},
-		{run: "for i in 1 2; do date -u +%FT%TZ; " + curl + r.url + "/metrics | grep ^etcd_disk_; sleep 30; done",
+		{run: "for i in 1 2; do date -u +%FT%TZ; " + curl + r.url + "/metrics | grep '^etcd_disk_'; sleep 30; done",
 			shows: "how long the disk takes for a sync", on: "every member", takes: "60 s",
 			decides: "slow-disk", hints: "overloaded", heed: "a sync that hangs is not counted until it ends"},
 	}
@@ -61,9 +67,12 @@ var looks = map[raftdiag.System][]look{
 			decides: "process-paused", hints: "loop-stalled leader-stalled slow-disk", heed: "the arguments may hold passwords", unread: true},
 		kubernetes,
 	},
-	raftdiag.Etcd: etcdLooks(reach{url: "http://127.0.0.1:2379", peer: "http://127.0.0.1:2380", heed: withTLS}),
-	raftdiag.Kubeadm: etcdLooks(reach{url: "https://127.0.0.1:2379", peer: "https://127.0.0.1:2380", heed: "Run it as root",
-		tls: "--cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key"}),
+	raftdiag.Etcd: etcdLooks(reach{url: "http://127.0.0.1:2379", heed: withTLS,
+		peer: "PEER_URL", peerHeed: "PEER_URL is one of the member's --listen-peer-urls. With TLS: --cacert, --cert and --key as its --peer- flags have them"}),
+	raftdiag.Kubeadm: etcdLooks(reach{url: "https://127.0.0.1:2379", heed: "Run it as root",
+		peer:     "--cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/peer.crt --key /etc/kubernetes/pki/etcd/peer.key https://NODE_IP:2380",
+		peerHeed: "Run it as root. This port listens on the node's own address only, not on 127.0.0.1",
+		tls:      "--cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key"}),
 	raftdiag.K3s:  etcdLooks(rancherReach("k3s")),
 	raftdiag.RKE2: etcdLooks(rancherReach("rke2")),
 	raftdiag.OpenShift: {
@@ -80,7 +89,7 @@ var looks = map[raftdiag.System][]look{
 	raftdiag.Nomad: hashicorpLooks("nomad agent-info", "nomad operator raft list-peers -stale=true"),
 	raftdiag.Vault: {
 		{run: twice("vault status -format=json"), shows: "whether the server is sealed, and its committed and applied index", on: "every server", takes: "6 s",
-			decides: "no-leader no-quorum apply-stalled quorum-lost dead-voters", heed: "a sealed server runs and takes no part: it counts as missing", probe: "ask vault status -format=json"},
+			decides: "no-leader no-quorum apply-stalled quorum-lost dead-voters", heed: "a sealed server runs and takes no part: it counts as missing", probe: `ask vault status -format=json ${url:+"-address=$url"} ${cacert:+"-ca-cert=$cacert"} ${cert:+"-client-cert=$cert"} ${key:+"-client-key=$key"}`},
 		{run: "vault operator raft list-peers", shows: "the servers of the configuration", on: "any server that is not sealed", takes: "1 s",
 			decides: "ghost-voters not-a-voter", heed: "it needs a token, and a leader"},
 	},
@@ -131,7 +140,7 @@ var looks = map[raftdiag.System][]look{
 		{run: twice("curl -sm9 'http://127.0.0.1:8080/_status/range/RANGE_ID'"), shows: "everything that the replicas of one range know of one another", on: "any node that runs", takes: "6 s",
 			decides: "no-leader no-quorum no-commit-advance apply-stalled quorum-lost dead-voters progress-paused snapshot-pending leader-stalled",
 			heed:    "a secure cluster wants a login: https:// and --cookie with what `cockroach auth-session login USER --only-cookie` prints. That cookie is a credential: do not pass it on",
-			probe:   "[ -z \"$group\" ] || get \"$url/_status/range/$group\""},
+			probe:   "for range in ${group:-1 2}; do\n\tget \"$url/_status/range/$range\"\ndone"},
 	},
 	raftdiag.TiKV: {
 		{run: twice("tikv-ctl --host STORE:20160 raft region -r REGION_ID"), shows: "last, committed and applied index of one replica", on: "any machine that reaches the stores; once for each store of the region", takes: "6 s",
@@ -168,8 +177,9 @@ var pdLook = look{run: "pd-ctl -u http://PD:2379 region REGION_ID; pd-ctl -u htt
 
 func rancherReach(name string) reach {
 	dir := "/var/lib/rancher/" + name + "/server/tls/etcd/"
-	return reach{url: "https://127.0.0.1:2379", peer: "https://127.0.0.1:2380", tls: "--cacert " + dir + "server-ca.crt --cert " + dir + "client.crt --key " + dir + "client.key",
-		heed: "Run it as root on a server"}
+	return reach{url: "https://127.0.0.1:2382", endpoint: "https://127.0.0.1:2379", tls: "--cacert " + dir + "server-ca.crt --cert " + dir + "client.crt --key " + dir + "client.key",
+		heed: "Run it as root on a server. Releases before September 2023 serve this on port 2379",
+		peer: "--cacert " + dir + "peer-ca.crt --cert " + dir + "peer-server-client.crt --key " + dir + "peer-server-client.key https://127.0.0.1:2380", peerHeed: "Run it as root on a server"}
 }
 
 // hashicorpLooks are the commands of Consul and Nomad: what one server knows of

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/shell"
 )
 
 // Names are what this incident's logs put in the place of placeholders. In
@@ -30,8 +31,6 @@ var (
 	address = regexp.MustCompile(`^(\[[0-9a-fA-F:]+\]|[0-9A-Za-z.-]+):[0-9]{2,5}$`)
 	// placeholder is a word in capitals that may be filled in.
 	placeholder = regexp.MustCompile(`\b(NODE_ID|NODE_ADDR|NODE|HEALTHY|PEER_HOST|PEER_PORT)\b`)
-	// plainName is what may stand in a command without quotes.
-	plainName = regexp.MustCompile(`^[0-9A-Za-z][0-9A-Za-z@._:\[\]-]*$`)
 )
 
 // known finds the names for a cause.
@@ -88,10 +87,10 @@ func list(nodes []string) string {
 	return nodes[0]
 }
 
-// put takes a name, unless there is one, or a shell could take it for more than
-// a word: logs can hold anything.
+// put takes a name, unless there is one. A name that needs quotes, or looks like a flag
+// or a path, is left out: logs can hold anything, and a placeholder may stand within quotes.
 func (n names) put(key, word string) {
-	if _, ok := n.words[key]; !ok && len(word) <= 128 && plainName.MatchString(word) {
+	if _, ok := n.words[key]; !ok && len(word) <= 128 && shell.IsPlain(word) && !strings.Contains(word, "/") && !strings.ContainsAny(word[:1], "-.") {
 		n.words[key] = word
 	}
 }

@@ -80,7 +80,7 @@ func addCommand(q *raftdiag.Question, g *raftdiag.Group, system raftdiag.System,
 var (
 	everyNode = regexp.MustCompile(`^every [a-z]+`)
 	number    = regexp.MustCompile(`[0-9]+`)
-	queue     = regexp.MustCompile(`^%2F_([0-9A-Za-z._-]+)$`)
+	queue     = regexp.MustCompile(`^%2F_([0-9A-Za-z][0-9A-Za-z._-]*)$`)
 )
 
 // named puts the group into a command: the number of a range or region, or the queue

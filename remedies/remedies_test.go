@@ -192,3 +192,38 @@ func TestAdviseStartsTheMissing(t *testing.T) {
 		t.Errorf("advice: %+v", e.Remedies)
 	}
 }
+
+// The steps that real servers showed to be needed are there, in their order.
+func TestRemediesHaveNeededSteps(t *testing.T) {
+	stuck, single, spare := remedies.Cluster{Voters: 3, Stuck: true}, remedies.Cluster{Voters: 1}, remedies.Cluster{Voters: 3}
+	for _, c := range []struct {
+		system  raftdiag.System
+		cause   string
+		cluster remedies.Cluster
+		want    string // a pattern over the steps of one remedy
+	}{
+		{raftdiag.Vault, "dead-voters", stuck, `^vault status.*systemctl start vault.*vault operator unseal.*list-peers`},
+		{raftdiag.Vault, "dead-voters", stuck, `cp -a STORAGE_PATH STORAGE_PATH.copy.*STORAGE_PATH/raft/peers.json.*start vault.*operator unseal.*raft recovery initiated`},
+		{raftdiag.Vault, "log-corrupt", spare, `remove-peer.*mv STORAGE_PATH/\* .*raft join.*operator unseal`},
+		{raftdiag.Vault, "log-corrupt", single, `mv STORAGE_PATH/\* .*operator init.*operator unseal.*snapshot restore.*operator unseal`},
+		{raftdiag.Rqlite, "dead-voters", stuck, `cp -a DATA_DIR DATA_DIR.copy.*DATA_DIR/raft/peers.json.*attempting node recovery using`},
+		{raftdiag.Consul, "dead-voters", stuck, `peers.json.*started empty must not get the file`},
+		{raftdiag.Etcd, "dead-voters", stuck, `grep newRaft.*member/snap/db.*snapshot restore.*chown -R.*systemctl start`},
+		{raftdiag.Etcd, "ghost-voters", remedies.Cluster{Voters: 2}, `cp -a.*--force-new-cluster.*take --force-new-cluster out`},
+		{raftdiag.Etcd, "log-corrupt", single, `snapshot status.*snapshot restore.*--bump-revision.*chown -R.*systemctl start`},
+		{raftdiag.Etcd, "log-corrupt", single, `cp -a.*mv DATA_DIR/member/snap/db`},
+		{raftdiag.Kubeadm, "log-corrupt", single, `snapshot status.*snapshot restore.*--bump-revision 1000000000 --mark-compacted`},
+		{raftdiag.Etcd, "snapshot-loop", spare, `--snapshot-catchup-entries`},
+	} {
+		c.cluster.System = c.system
+		if !slices.ContainsFunc(remedies.For(c.cause, c.cluster), func(r raftdiag.Remedy) bool {
+			var steps strings.Builder
+			for _, s := range r.Steps {
+				steps.WriteString(s.Run + " " + s.Does + " ")
+			}
+			return regexp.MustCompile(c.want).MatchString(steps.String())
+		}) {
+			t.Errorf("%s in %+v: no remedy has %s", c.cause, c.cluster, c.want)
+		}
+	}
+}

@@ -10,8 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/charmbracelet/lipgloss"
-
 	"github.com/raftdiag/raftdiag"
 )
 
@@ -354,26 +352,37 @@ func provenRemedy(e *raftdiag.Episode) *raftdiag.Remedy {
 	return nil
 }
 
-// command writes a command whole, so that it can be copied, and what it does where
-// there is room.
-func (b *briefing) command(s *raftdiag.RemedyStep) {
-	command := Safe(s.Run)
-	line := []span{say(normal, strings.Repeat(" ", briefLabel)), {text: command, tone: good, whole: true}}
-	if b.measure-briefLabel-lipgloss.Width(command) > 20 && s.Does != "" {
-		line = append(line, say(normal, "   # "+s.Does))
-	}
-	b.line(line...)
+// command writes a command whole and alone on its line. A remark after it would be
+// copied too, and zsh would run what a node's name in that remark holds.
+func (b *briefing) command(run string) {
+	b.line(say(normal, strings.Repeat(" ", briefLabel)), span{text: Safe(run), tone: good, whole: true})
 }
 
-// remedy writes the first commands of a remedy, whole so that they can be
-// copied, and what it destroys.
-func (b *briefing) remedy(label string, m *raftdiag.Remedy, others int) {
-	var shown []*raftdiag.RemedyStep
-	for i := range m.Steps {
-		if s := &m.Steps[i]; s.Run != "" && !strings.Contains(s.Run, "\n") && len(shown) < 3 {
-			shown = append(shown, s)
+// firstSteps are the steps of a remedy that the first screen shows. Of a remedy that
+// destroys something it skips none: a later step may be safe only after it.
+func firstSteps(m *raftdiag.Remedy) []raftdiag.RemedyStep {
+	limit := 3
+	if m.Destroys != "" {
+		limit = 2 // each takes two lines
+	}
+	var steps []raftdiag.RemedyStep
+	for _, s := range m.Steps {
+		isOneLine := s.Run != "" && !strings.Contains(s.Run, "\n")
+		if len(steps) == limit || !isOneLine && m.Destroys != "" {
+			break
+		}
+		if isOneLine {
+			steps = append(steps, s)
 		}
 	}
+	return steps
+}
+
+// remedy writes the first commands of a remedy and what it destroys. Below each
+// command stands where to run it and what it does: always if the remedy destroys
+// something, else if the proof keeps its room.
+func (b *briefing) remedy(label string, m *raftdiag.Remedy, others int) {
+	shown := firstSteps(m)
 	risk := "destroys nothing"
 	if m.Destroys != "" {
 		risk = "destroys " + m.Destroys
@@ -391,8 +400,13 @@ func (b *briefing) remedy(label string, m *raftdiag.Remedy, others int) {
 		b.row("risk", 3, say(warn, risk))
 	}
 	b.row(label, 2, say(strong, m.Title))
+	const later = 8 // lines of the risk, the proof and the last rows
+	withRemarks := m.Destroys != "" || b.lines()+2*len(shown)+later <= briefLines
 	for _, s := range shown {
-		b.command(s)
+		b.command(s.Run)
+		if withRemarks && s.Does != "" {
+			b.row("", 1, say(faint, "- "+s.Does))
+		}
 	}
 	if m.Destroys == "" {
 		b.row("risk", 3, say(normal, risk))
@@ -552,7 +566,7 @@ func (b *briefing) healthy(groups []*raftdiag.Group) {
 		b.row("not shown", 2, say(normal, strings.Join(lacks, "; ")))
 		b.row("next", 3, say(normal, ifWritesFail(g)))
 		if q := g.ToDecide; q != nil && q.Run != "" {
-			b.command(&raftdiag.RemedyStep{Run: q.Run})
+			b.command(q.Run)
 		}
 	} else {
 		b.row("next", 1, say(normal, "No action needed."))

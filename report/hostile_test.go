@@ -191,7 +191,7 @@ func shorten(v reflect.Value, name string) {
 		switch name {
 		case "Source":
 			v.SetString("é n.log")
-		case "Run": // commands stay whole
+		case "Run", "Collect": // commands stay whole
 			v.SetString("ls é")
 		}
 	}

@@ -496,7 +496,8 @@ func (d *document) episode(g *raftdiag.Group, e *raftdiag.Episode, h string) {
 	}
 }
 
-// remedies writes ways to mend the causes, the commands in blocks.
+// remedies writes ways to mend the causes. Each command has a block of its own, which
+// holds nothing else: a block is copied whole.
 func (d *document) remedies(list []raftdiag.Remedy, h string) {
 	if len(list) == 0 {
 		return
@@ -509,24 +510,22 @@ func (d *document) remedies(list []raftdiag.Remedy, h string) {
 				text += "\n- " + x[0] + ": " + prose(x[1])
 			}
 		}
-		var steps []string
-		for _, s := range m.Steps {
-			does := capped(s.Does)
+		parts := []string{text}
+		for k, s := range m.Steps {
+			does := s.Does
 			if s.Destroys != "" {
-				does += "; destroys " + capped(s.Destroys)
+				does += "; destroys " + s.Destroys
 			}
-			steps = append(steps, "# "+does)
+			parts = append(parts, fmt.Sprintf("Step %d: %s", k+1, prose(does)))
 			if s.Run != "" {
-				for line := range strings.SplitSeq(s.Run, "\n") {
-					steps = append(steps, capped(line))
+				lines := strings.Split(s.Run, "\n")
+				for i := range lines {
+					lines[i] = Safe(lines[i])
 				}
+				parts = append(parts, codeBlock(lines...))
 			}
 		}
-		if len(steps) > 0 {
-			d.block(text, codeBlock(steps...))
-			continue
-		}
-		d.block(text)
+		d.block(parts...)
 	}
 }
 

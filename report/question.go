@@ -65,12 +65,12 @@ func (b *briefing) ask(q *raftdiag.Question) {
 		return
 	}
 	b.row("to decide", 3, say(strong, askWords(q)))
-	b.command(&raftdiag.RemedyStep{Run: q.Run})
+	b.command(q.Run)
 	if q.Logs != "" {
 		b.row("or", 2, say(normal, q.Logs))
 	}
 	if q.Collect != "" {
-		b.row("at once", 1, together(good, q.Collect), say(normal, "prints a script that asks all nodes"))
+		b.row("at once", 1, say(normal, "for a script that asks all nodes:"), together(good, q.Collect))
 	}
 }
 
@@ -86,7 +86,13 @@ func (p *page) question(q *raftdiag.Question) {
 	for _, x := range questionRows(q) {
 		p.wrap([]span{say(normal, "       "+pad(x[0], 10))}, say(normal, x[1]))
 	}
+	if q.Collect != "" {
+		p.wrap([]span{say(normal, "    ")}, say(normal, collectWords))
+		p.line(say(normal, "       "), span{text: Safe(q.Collect), tone: good, whole: true})
+	}
 }
+
+const collectWords = "This prints a script that gathers such outputs and the logs from all nodes:"
 
 func (d *document) question(q *raftdiag.Question, h string) {
 	if q == nil || q.Run == "" {
@@ -97,7 +103,10 @@ func (d *document) question(q *raftdiag.Question, h string) {
 	for _, x := range questionRows(q) {
 		rows = append(rows, fmt.Sprintf("- %s: %s", x[0], prose(x[1])))
 	}
-	d.block(h+" What would decide it", text, codeBlock(capped(q.Run)), strings.Join(rows, "\n"))
+	d.block(h+" What would decide it", text, codeBlock(Safe(q.Run)), strings.Join(rows, "\n"))
+	if q.Collect != "" {
+		d.block(collectWords, codeBlock(Safe(q.Collect)))
+	}
 }
 
 // questionRows are the details of a question's command.
@@ -108,9 +117,6 @@ func questionRows(q *raftdiag.Question) [][2]string {
 	}
 	if len(q.Decides) > 0 {
 		rows = append(rows, [2]string{"decides", strings.Join(q.Decides, ", ")})
-	}
-	if q.Collect != "" {
-		rows = append(rows, [2]string{"at once", q.Collect + " prints a script that gathers such outputs and the logs from all nodes"})
 	}
 	if q.Heed != "" {
 		rows = append(rows, [2]string{"heed", q.Heed})

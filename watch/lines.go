@@ -32,11 +32,11 @@ func (c Change) String() string {
 	if who := c.who(); who != "" {
 		text += " (" + who + ")"
 	}
-	if c.Do != "" && c.News != Ended && c.News != Withdrawn {
-		text += "  do: " + c.Do
-	}
 	if proof := c.proof(); proof != "" && (c.News != Ended || c.Proof.Source != "-") {
 		text += "  proof: " + proof
+	}
+	if c.Do != "" && c.News != Ended && c.News != Withdrawn {
+		text += "  do: " + c.Do // last, so that no text of a log is copied with it
 	}
 	return report.Safe(text)
 }

@@ -195,17 +195,23 @@ func (v *view) incident(x *Incident, end time.Time) {
 		what += " (" + who + ")"
 	}
 	v.field("what", what)
-	v.field("do", x.Do)
+	if len(x.Do) <= v.width-fieldIndent {
+		v.field("do", x.Do)
+	} else { // a command that is broken or cut must not be copied
+		v.field("do", "the command is too long for this screen; raftdiag analyze prints it")
+	}
 	v.field("proof", x.proof())
 }
 
+// fieldIndent is the width of the column with the names of fields.
+const fieldIndent = 9
+
 // field writes a text with its name, on up to two lines.
 func (v *view) field(name, text string) {
-	const indent = 9
 	if text == "" {
 		return
 	}
-	for i, part := range strings.SplitN(ansi.Wrap(report.Safe(text), max(v.width-indent, 10), ""), "\n", 3) {
+	for i, part := range strings.SplitN(ansi.Wrap(report.Safe(text), max(v.width-fieldIndent, 10), ""), "\n", 3) {
 		if i == 2 || v.left() < 1 {
 			return
 		}

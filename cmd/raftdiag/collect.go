@@ -14,7 +14,7 @@ import (
 
 func newCollect() *cobra.Command {
 	var o collect.Options
-	var way, cacert, cert, key string
+	var way string
 	cmd := &cobra.Command{
 		Use:   "collect SYSTEM [NODE...]",
 		Short: "print a script that gathers logs and states of all nodes",
@@ -65,7 +65,6 @@ raftdiag explain commands SYSTEM says what the outputs decide.`,
 			if o.URL, err = withoutUser(o.URL); err != nil {
 				return err
 			}
-			o.TLS = collect.TLS(cacert, cert, key)
 			script, err := collect.Script(system, o)
 			if errors.Is(err, collect.ErrNoScript) {
 				return usagef("no script gathers the state of %s (hint: raftdiag explain commands %s; docs/LOGS.md says how to collect logs)", system.Info().Title, system)
@@ -84,9 +83,9 @@ raftdiag explain commands SYSTEM says what the outputs decide.`,
 	f.IntVar(&o.Minutes, "minutes", 60, "copy the logs of the last `N` minutes, where the log can be cut by time")
 	f.StringVar(&o.Group, "group", "", "ask for this Raft `GROUP`: a queue, range, region or account")
 	f.StringVar(&o.URL, "url", "", "`URL` at which a node answers on its own machine")
-	f.StringVar(&cacert, "cacert", "", "`FILE` on the nodes with the certificate of the authority")
-	f.StringVar(&cert, "cert", "", "`FILE` on the nodes with the client's certificate")
-	f.StringVar(&key, "key", "", "`FILE` on the nodes with the client's key; it is used and not copied")
+	f.StringVar(&o.TLS.CACert, "cacert", "", "`FILE` on the nodes with the certificate of the authority")
+	f.StringVar(&o.TLS.Cert, "cert", "", "`FILE` on the nodes with the client's certificate")
+	f.StringVar(&o.TLS.Key, "key", "", "`FILE` on the nodes with the client's key; it is used and not copied")
 	f.StringVar(&o.Unit, "unit", "", "systemd `UNIT` that has the log")
 	f.StringVarP(&o.Namespace, "namespace", "n", "", "`NAMESPACE` of the pods")
 	f.StringVarP(&o.Selector, "selector", "l", "", "`LABELS` of the pods")

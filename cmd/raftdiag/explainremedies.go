@@ -85,7 +85,7 @@ func (p *page) remedy(n int, r raftdiag.Remedy) {
 		}
 		p.hanging(fmt.Sprintf("     %c) ", 'a'+i), "        ", does)
 		if s.Run != "" {
-			p.line("          $ " + s.Run) // as typed, to be copied: never wrapped
+			p.line("          " + s.Run) // as typed, to be copied: never wrapped
 		}
 	}
 }

@@ -6,9 +6,10 @@ import (
 	"io"
 	"os"
 	"runtime/debug"
-	"strings"
 
 	"github.com/spf13/cobra"
+
+	"github.com/raftdiag/raftdiag/internal/shell"
 )
 
 // newRoot wires the commands.
@@ -81,7 +82,7 @@ func unknownCommand(cmd *cobra.Command, args []string) error {
 		return usagef("no command (hint: raftdiag analyze INPUT...)")
 	}
 	if _, err := os.Stat(args[0]); err == nil {
-		return usagef("%q is no command (hint: raftdiag analyze %s)", args[0], strings.Join(args, " "))
+		return usagef("%q is no command (hint: raftdiag analyze %s)", args[0], shell.Files(args...))
 	}
 	var names []string
 	for _, c := range cmd.Commands() {

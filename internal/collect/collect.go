@@ -11,6 +11,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/secrets"
+	"github.com/raftdiag/raftdiag/internal/shell"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
@@ -35,12 +36,15 @@ type Options struct {
 	Minutes   int      // of logs
 	Group     string   // queue, range, region or account
 	URL       string   // at which a node answers on its own machine
-	TLS       string   // flags of curl and etcdctl, with the names of files
-	Unit      string   // of systemd
+	TLS       TLS
+	Unit      string // of systemd
 	Namespace string
 	Selector  string
 	Container string
 }
+
+// TLS names the files on a node with which a client connects.
+type TLS struct{ CACert, Cert, Key string }
 
 var (
 	//go:embed main.sh
@@ -77,7 +81,15 @@ func Script(system raftdiag.System, o Options) (string, error) {
 	}
 	set((*string)(&h.way), string(o.Way))
 	set(&h.url, o.URL)
-	set(&h.tls, o.TLS)
+	set(&h.tls.CACert, o.TLS.CACert)
+	set(&h.tls.Cert, o.TLS.Cert)
+	set(&h.tls.Key, o.TLS.Key)
+	if h.peerTLS == (TLS{}) { // then peers most likely connect as clients do
+		h.peerTLS = h.tls
+		if strings.HasPrefix(h.url, "https:") {
+			h.peers = strings.Replace(h.peers, "http:", "https:", 1)
+		}
+	}
 	set(&h.unit, o.Unit)
 	set(&h.group, o.Group)
 	set(&h.namespace, o.Namespace)
@@ -105,8 +117,8 @@ func Script(system raftdiag.System, o Options) (string, error) {
 	line("# Not gathered: environments, settings, files of keys. What looks like a password, a token")
 	line("# or a key in a log is replaced: see clean.")
 	line("# shellcheck disable=SC2016,SC2034,SC2046,SC2086,SC2329 # words are split where they are several")
-	line("set -u\numask 077\n")
-	line("system=%s", quote(string(system)))
+	line("set -fu\numask 077\n")
+	line("system=%s", shell.Quote(string(system)))
 	line("minutes=%d # of logs", o.Minutes)
 	line("apart=5 # seconds between the two looks at the state")
 	line("patience=15 # seconds that a node has for an answer")
@@ -114,22 +126,27 @@ func Script(system raftdiag.System, o Options) (string, error) {
 	if body == "" {
 		return "", ErrNoScript
 	}
-	if !strings.Contains(body, "get ") { // nothing is asked over HTTP
+	if !strings.Contains(body, "get_peer ") {
+		main = without(main, "get_peer()")
+	}
+	if !isHTTP(body) {
 		part, main = without(part, "fetch()"), without(main, "get()")
 	}
 	for _, v := range []struct{ name, value, about string }{
-		{"url", h.url, "where a node answers on its own machine"}, {"peers", h.peers, "the same for the other nodes"}, {"tls", h.tls, "files for curl and the system's own client"},
+		{"url", h.url, "where a node answers on its own machine"}, {"peers", h.peers, "where it answers its peers"},
+		{"cacert", h.tls.CACert, "files for curl and the system's own client"}, {"cert", h.tls.Cert, ""}, {"key", h.tls.Key, ""},
+		{"peer_cacert", h.peerTLS.CACert, "the same for the port for peers"}, {"peer_cert", h.peerTLS.Cert, ""}, {"peer_key", h.peerTLS.Key, ""},
 		{"group", h.group, h.about}, {"address", h.address, ""}, {"sockets", h.sockets, ""}, {"bin", h.bin, ""},
 	} {
 		if used(body+part+main, v.name) {
-			line("%s", strings.TrimSuffix(v.name+"="+quote(v.value)+" # "+v.about, " # "))
+			line("%s", strings.TrimSuffix(v.name+"="+shell.Quote(v.value)+" # "+v.about, " # "))
 		}
 	}
 	if h.way == Kubectl {
-		line("namespace=%s\nselector=%s\ncontainer=%s\nlogged=%s # the container with the log", quote(h.namespace), quote(h.selector), quote(h.container), quote(h.logged))
+		line("namespace=%s\nselector=%s\ncontainer=%s\nlogged=%s # the container with the log", shell.Quote(h.namespace), shell.Quote(h.selector), shell.Quote(h.container), shell.Quote(h.logged))
 	}
 	if h.way == Docker {
-		line("name=%s # part of the containers' names", quote(h.name(system)))
+		line("name=%s # part of the containers' names", shell.Quote(h.name(system)))
 	}
 	line("\n# What each node is asked, twice.\nstate() {")
 	for l := range strings.SplitSeq(body, "\n") {
@@ -150,7 +167,7 @@ func Script(system raftdiag.System, o Options) (string, error) {
 	if len(o.Nodes) > 0 {
 		names := make([]string, len(o.Nodes))
 		for i, n := range o.Nodes {
-			names[i] = quote(n)
+			names[i] = shell.Quote(n)
 		}
 		line("\nnodes() { echo %s; }", strings.Join(names, " "))
 	}
@@ -179,15 +196,9 @@ func used(script, name string) bool {
 	return strings.Contains(script, "$"+name) || strings.Contains(script, "${"+name)
 }
 
-// plain are the characters that a shell takes for nothing but themselves.
-const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./:=,@%+"
-
-// quote is a word for the shell.
-func quote(s string) string {
-	if s != "" && strings.Trim(s, plain) == "" {
-		return s
-	}
-	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
+// isHTTP reports whether lines of the script ask a node over HTTP.
+func isHTTP(lines string) bool {
+	return strings.Contains(lines, "get ") || strings.Contains(lines, "get_peer ")
 }
 
 // state are the lines that ask a node for its state.
@@ -197,11 +208,10 @@ func (h *home) state(commands []remedies.Command) string {
 		if c.Probe == "" || slices.Contains(lines, c.Probe) {
 			continue
 		}
-		web := strings.Contains(c.Probe, "get \"")
 		switch {
-		case h.url == "" && strings.Contains(c.Probe, "$url"): // another program's address
-		case web && h.way == Kubectl && h.tls != "": // the API server has no certificate for it
-		case !web && h.tls != "" && h.way != Kubectl && h.way != Docker && strings.HasPrefix(c.Probe, "ask etcdctl"): // it is in the container
+		case h.url == "" && strings.Contains(c.Probe, `"$url`): // another program's address
+		case isHTTP(c.Probe) && h.way == Kubectl && h.tls != TLS{}: // the API server has no certificate for it
+		case !isHTTP(c.Probe) && h.isClientInside && h.way != Kubectl && h.way != Docker:
 		default:
 			lines = append(lines, c.Probe)
 		}
@@ -214,18 +224,7 @@ func (h *home) journal() string {
 	if h.logs != "" {
 		return h.logs
 	}
-	return fmt.Sprintf(`log "$folder/current.log" run journalctl -u %s -o short-iso --no-pager --since "-${minutes}min"`, quote(h.unit))
-}
-
-// TLS are the flags that name files of keys and certificates to curl and etcdctl.
-func TLS(cacert, cert, key string) string {
-	var flags []string
-	for _, f := range [][2]string{{"--cacert", cacert}, {"--cert", cert}, {"--key", key}} {
-		if f[1] != "" {
-			flags = append(flags, f[0], f[1])
-		}
-	}
-	return strings.Join(flags, " ")
+	return fmt.Sprintf(`log "$folder/current.log" run journalctl -u %s -o short-iso --no-pager --since "-${minutes}min"`, shell.Quote(h.unit))
 }
 
 // Systems are those that a script can ask, by name.

@@ -122,6 +122,7 @@ case $url in
 */debug/vars) printf '{\n"cmdline": ["etcd","--secret=hunter2"],\n"raft.status": {"id":"4f61f0a11faeb29d","term":7,"vote":"4f61f0a11faeb29d","commit":51,"lead":"0","raftState":"StatePreCandidate","applied":51,"progress":{},"leadtransferee":"0"}\n}\n';;
 *) echo '{"health":"false","reason":"RAFT NO LEADER"}';;
 esac`,
+	"ss":      "exit 1",
 	"etcdctl": `echo '{"level":"warn","error":"context deadline exceeded"}'; exit 1`,
 }
 
@@ -222,6 +223,63 @@ func TestWords(t *testing.T) {
 	for _, want := range []string{`group='a'\''; reboot; '\'''`, `echo '$(reboot)'`} {
 		if !strings.Contains(s, want) {
 			t.Errorf("no %s in\n%s", want, s)
+		}
+	}
+}
+
+// The script asks where each system answers, with its files of keys whole, and lists
+// an HTTP error as no answer. A port for peers that refuses is not held against a node.
+func TestRequests(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("needs programs that are scripts")
+	}
+	shell, bin := shells(t)[0], t.TempDir()
+	const note = `IFS='|'; echo "${0##*/}|$*" >>calls` + "\n"
+	for name, text := range map[string]string{
+		"etcdctl": note, "journalctl": note + "echo line", "tail": `[ "$1" = -c ] && exit 1; sed -n '$p'`,
+		"ss": "echo 'LISTEN 0 4096 10.7.0.5:2380 0.0.0.0:*'",
+		"curl": note + `case $* in
+*/members) echo 'curl: (60) SSL certificate problem' >&2; exit 60;;
+*/metrics) printf '\nhttp_code=415\n';;
+*/health) printf '{"health":"false"}\nhttp_code=503\n';;
+*) printf '{}\nhttp_code=200\n';;
+esac`,
+	} {
+		if err := os.WriteFile(filepath.Join(bin, name), []byte("#!/bin/sh\n"+text+"\n"), 0o700); err != nil {
+			t.Fatal(err)
+		}
+	}
+	const k3s = "/var/lib/rancher/k3s/server/tls/etcd/"
+	for _, c := range []struct {
+		system raftdiag.System
+		tls    collect.TLS
+		calls  []string
+	}{
+		{raftdiag.Etcd, collect.TLS{CACert: "/my certs/*.crt"}, []string{"|--cacert|/my certs/*.crt|http://127.0.0.1:2379/health", "etcdctl|--endpoints=http://127.0.0.1:2379|--cacert|/my certs/*.crt|endpoint"}},
+		{raftdiag.Kubeadm, collect.TLS{}, []string{"/peer.key|https://10.7.0.5:2380/members"}},
+		{raftdiag.K3s, collect.TLS{}, []string{"/client.key|https://127.0.0.1:2382/debug/vars", "|--cacert|" + k3s + "peer-ca.crt|--cert|" + k3s + "peer-server-client.crt"}},
+		{raftdiag.CockroachDB, collect.TLS{}, []string{"/_status/range/1\n", "/_status/range/2\n", "journalctl|-q|-u|*cockroach*"}},
+	} {
+		text := strings.Replace(script(t, c.system, collect.Options{Way: collect.Local, TLS: c.tls}), "\napart=5", "\napart=0", 1)
+		cmd := exec.Command(shell[0], append(slices.Clone(shell[1:]), "-c", text)...)
+		cmd.Dir = t.TempDir()
+		cmd.Env = append(os.Environ(), "PATH="+bin+string(os.PathListSeparator)+os.Getenv("PATH"))
+		said, err := cmd.CombinedOutput()
+		if err != nil {
+			t.Fatalf("%s: %v\n%s", c.system, err, said)
+		}
+		calls, err := os.ReadFile(filepath.Join(cmd.Dir, "calls"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, want := range c.calls {
+			if !strings.Contains(string(calls), want) {
+				t.Errorf("%s: no call has %q:\n%s", c.system, want, calls)
+			}
+		}
+		out := string(said)
+		if c.system != raftdiag.CockroachDB && (!strings.Contains(out, "/metrics: HTTP status 415") || strings.Contains(out, "/health") || strings.Contains(out, "/members")) {
+			t.Errorf("%s: only /metrics gave no answer:\n%s", c.system, out)
 		}
 	}
 }

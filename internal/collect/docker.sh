@@ -5,7 +5,7 @@ run() { exec docker exec "$node" "$@"; }
 fetch() {
 	address=$(docker inspect -f '{{range .NetworkSettings.Networks}}{{.IPAddress}} {{end}}' "$node") || return
 	address=${address%% *}
-	exec curl -sS -m 8 $tls "$(echo "$1" | sed "s#//127.0.0.1#//${address:-127.0.0.1}#")"
+	exec curl -sS -m 8 -w '\nhttp_code=%{http_code}\n' ${cacert:+--cacert "$cacert"} ${cert:+--cert "$cert"} ${key:+--key "$key"} "$(echo "$1" | sed "s#//127.0.0.1#//${address:-127.0.0.1}#")"
 }
 
 nodes() { docker ps -a --filter "name=$name" --format '{{.Names}}'; }

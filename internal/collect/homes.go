@@ -8,10 +8,12 @@ type home struct {
 	unit string // of systemd, which has its log
 	logs string // the lines that copy its logs, where systemd has none
 
-	url, peers, tls string
-	address         string // for clients that want no URL
-	sockets, bin    string // folders
-	group, about    string // which Raft group to ask for, and what it is
+	url, peers     string // where a node serves HTTP to clients, and to its peers
+	tls, peerTLS   TLS
+	isClientInside bool   // the system's own client exists only in its container
+	address        string // for clients that want no URL
+	sockets, bin   string // folders
+	group, about   string // which Raft group to ask for, and what it is
 
 	namespace, selector string
 	container, logged   string // the containers that are asked, and that log
@@ -40,15 +42,17 @@ func podLogs(pod string) string { return tail("$folder", "/var/log/pods/"+pod+"*
 // rancher is the home of etcd in k3s and RKE2.
 func rancher(name, unit, logs string) home {
 	dir := "/var/lib/rancher/" + name + "/server/tls/etcd/"
-	return home{way: SSH, unit: unit, logs: logs, url: "https://127.0.0.1:2379", peers: "https://127.0.0.1:2380",
-		tls:       "--cacert " + dir + "server-ca.crt --cert " + dir + "client.crt --key " + dir + "client.key",
+	return home{way: SSH, unit: unit, logs: logs, url: "https://127.0.0.1:2382", peers: "https://127.0.0.1:2380", isClientInside: true,
+		tls:       TLS{dir + "server-ca.crt", dir + "client.crt", dir + "client.key"},
+		peerTLS:   TLS{dir + "peer-ca.crt", dir + "peer-server-client.crt", dir + "peer-server-client.key"},
 		namespace: "kube-system", selector: "component=etcd", container: "etcd", logged: "etcd"}
 }
 
 var homes = map[raftdiag.System]home{
 	raftdiag.Etcd: {way: SSH, unit: "etcd", url: "http://127.0.0.1:2379", peers: "http://127.0.0.1:2380", namespace: "default", selector: byName + "etcd"},
 	raftdiag.Kubeadm: {way: SSH, logs: podLogs("kube-system_etcd-"), url: "https://127.0.0.1:2379", peers: "https://127.0.0.1:2380",
-		tls:       "--cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key",
+		tls: TLS{"/etc/kubernetes/pki/etcd/ca.crt", "/etc/kubernetes/pki/etcd/server.crt", "/etc/kubernetes/pki/etcd/server.key"}, isClientInside: true,
+		peerTLS:   TLS{"/etc/kubernetes/pki/etcd/ca.crt", "/etc/kubernetes/pki/etcd/peer.crt", "/etc/kubernetes/pki/etcd/peer.key"},
 		namespace: "kube-system", selector: "component=etcd", container: "etcd", logged: "etcd"},
 	raftdiag.K3s:       rancher("k3s", "k3s", ""),
 	raftdiag.RKE2:      rancher("rke2", "rke2-server", podLogs("kube-system_etcd-")),
@@ -68,7 +72,9 @@ var homes = map[raftdiag.System]home{
 	raftdiag.Keeper: {way: SSH, namespace: "default", selector: "app=clickhouse-keeper",
 		logs: tail("$folder", "/var/log/clickhouse-keeper/clickhouse-keeper.log")},
 	raftdiag.Swarm: {way: SSH, unit: "docker"},
-	raftdiag.CockroachDB: {way: SSH, unit: "cockroach", url: "http://127.0.0.1:8080", about: "the id of the range to ask for", namespace: "default", selector: byName + "cockroachdb",
+	raftdiag.CockroachDB: {way: SSH, url: "http://127.0.0.1:8080", about: "the ids of the ranges to ask for; empty for 1 and 2, on which all others depend",
+		logs:      `log "$folder/current.log" run sh -c 'tail -c 50000000 /var/lib/cockroach/cockroach-data/logs/cockroach.log || journalctl -q -u "*cockroach*" -o short-iso --no-pager --since "$1"' - "-${minutes}min"`,
+		namespace: "default", selector: byName + "cockroachdb",
 		container: "db", logged: "db"},
 	raftdiag.TiKV: {way: SSH, address: "127.0.0.1:20160", about: "the id of the region to ask for", namespace: "default", selector: "app.kubernetes.io/component=tikv", container: "tikv", logged: "tikv",
 		logs: tail("$folder", "/tidb-deploy/tikv-*/log/tikv.log")},

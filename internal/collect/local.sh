@@ -2,6 +2,6 @@
 run() { exec "$@"; }
 
 # fetch URL: what the node serves there.
-fetch() { run curl -sS -m 8 $tls "$1"; }
+fetch() { run curl -sS -m 8 -w '\nhttp_code=%{http_code}\n' ${cacert:+--cacert "$cacert"} ${cert:+--cert "$cert"} ${key:+--key "$key"} "$1"; }
 
 nodes() { echo "$here"; }

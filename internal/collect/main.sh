@@ -27,6 +27,17 @@ ask() { answer p "$*" within "$patience" run "$@"; }
 # of it.
 get() { answer "${2:-p}" "curl $1" within "$patience" fetch "$1"; }
 
+# get_peer PATH: the same at the port for peers, on the address at which it listens. A
+# failure is left out: that port may want other certificates, so it proves nothing.
+get_peer() (
+	port=${peers##*:}
+	within 5 run ss -Hltn "sport = :$port" >"$work/$folder.part" 2>/dev/null
+	host=$(awk '{ sub(/:[0-9]+$/, "", $4) } $4 ~ /^[0-9[]/ && $4 != "0.0.0.0" && $4 != "[::]" { print $4; exit }' "$work/$folder.part")
+	cacert=$peer_cacert cert=$peer_cert key=$peer_key
+	missed() { :; }
+	output=$(answer p "curl $peers$1" within "$patience" fetch "${peers%%:*}://${host:-127.0.0.1}:$port$1") && printf '%s\n\n' "$output"
+)
+
 answer() {
 	lines=$1
 	typed=$2
@@ -35,11 +46,18 @@ answer() {
 	part=$work/$folder.part
 	"$@" >"$part" 2>&1
 	code=$?
-	sed -n -E "$lines" "$part"
+	sed -n -E -e '/^http_code=/d' -e "$lines" "$part"
 	[ "$code" != 143 ] || echo "no answer within $limit s" | tee -a "$part"
-	[ "$code" = 0 ] || missed "$typed: $(tail -n 1 "$part" | cut -c 1-200)"
+	why=$(sed -e '/^http_code=/d' -e '/^$/d' "$part" | tail -n 1 | cut -c 1-200)
+	http=$(sed -n 's/^http_code=//p' "$part")
+	case $http in
+	'' | 000 | 2?? | 503) ;; # with 503 a node answers that it is not healthy
+	*) code=22 why="HTTP status $http $why" ;;
+	esac
+	[ "$code" = 0 ] || missed "$typed: $why"
 	rm -f "$part"
 	echo
+	return "$code"
 }
 
 # log FILE COMMAND...: writes a log.

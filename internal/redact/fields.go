@@ -12,11 +12,12 @@ import (
 type rule uint8
 
 const (
-	text    rule = iota
-	fixed        // words of raftdiag itself, such as verdicts and the names of causes
-	command      // of a remedy: raftdiag's words with names from the logs
-	file         // the name of an input
-	place        // file:line
+	text      rule = iota
+	fixed          // words of raftdiag itself, such as verdicts and the names of causes
+	command        // of a remedy: raftdiag's words with names from the logs
+	file           // the name of an input
+	place          // file:line
+	arguments      // a command with the names of inputs
 )
 
 // rules are the fields of reports and pictures that hold anything but text.
@@ -76,6 +77,7 @@ var rules = map[string]rule{
 	"raftdiag.ClockRow.Grade":       fixed,
 
 	"picture.Model.Verdict":    fixed,
+	"picture.Model.Command":    arguments,
 	"picture.Model.Remedy":     command,
 	"picture.Model.Cause":      command,
 	"picture.Run.End":          fixed,
@@ -159,6 +161,10 @@ func Copy[T any](r *Redactor, v *T) *T {
 			return r.Path(s[:max(i, 0)]) + s[max(i, 0):]
 		case command:
 			return r.command(s)
+		case arguments:
+			if strings.Contains(s, "'") {
+				return "" // a pseudonym could take the place of a quote
+			}
 		}
 		to, ok := seen[s]
 		if !ok {

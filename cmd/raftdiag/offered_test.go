@@ -1,0 +1,189 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/remedies"
+)
+
+// shellNames are names that a shell would run, expand or split. The program pwned
+// must never be called.
+var shellNames = []string{"a`pwned`", "a$(pwned)", "a;pwned", "a!b", "a*", "a b (1)", "a'; pwned; '", "=a", "a[1]"}
+
+// programs finds the first word of each simple command of a line.
+var programs = regexp.MustCompile(`(?:^|; |\| |&& |\$\()(?:do )?([a-z][\w.-]*)`)
+
+// runInShells has each installed shell run the lines in an empty folder. Every program
+// is a stand-in that notes its arguments; check gets those notes, one call a line.
+func runInShells(t *testing.T, lines []string, check func(shell string, calls []string)) {
+	t.Helper()
+	if runtime.GOOS == "windows" {
+		t.Skip("needs programs that are scripts")
+	}
+	slices.Sort(lines)
+	script := strings.Join(slices.Compact(lines), "\n") + "\n"
+	bin := t.TempDir()
+	standIn := filepath.Join(bin, "pwned")
+	if err := os.WriteFile(standIn, []byte("#!/bin/sh\nIFS='|'\nprintf '%s\\n' \"${0##*/}|$*\" >>\"$HOME/calls\"\n"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(script) {
+		for _, m := range programs.FindAllStringSubmatch(line, -1) {
+			if err := os.Symlink(standIn, filepath.Join(bin, m[1])); err != nil && !os.IsExist(err) {
+				t.Fatal(err)
+			}
+		}
+	}
+	for shell, setup := range map[string]string{"sh": "", "bash": "set -o history -H; shopt -s failglob\n", "zsh": "setopt extendedglob\n"} {
+		path, err := exec.LookPath(shell)
+		if err != nil {
+			continue
+		}
+		home := t.TempDir()
+		for _, dir := range []string{"DATA_DIR/raft", "DATA_DIR/server/raft", "STORAGE_PATH/raft", "aside/etcd.yaml", "abc"} {
+			if err := os.MkdirAll(filepath.Join(home, dir), 0o700); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if err := os.WriteFile(filepath.Join(home, "lines"), []byte(setup+script), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		var complaints bytes.Buffer
+		cmd := exec.Command(path, "lines")
+		cmd.Dir, cmd.Env, cmd.Stderr = home, []string{"PATH=" + bin, "HOME=" + home}, &complaints
+		if err := cmd.Run(); err != nil || complaints.Len() > 0 {
+			t.Errorf("%s: %v\n%s", shell, err, &complaints)
+		}
+		noted, err := os.ReadFile(filepath.Join(home, "calls"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		calls := strings.Split(string(noted), "\n")
+		if slices.ContainsFunc(calls, func(c string) bool { return strings.HasPrefix(c, "pwned|") }) {
+			t.Errorf("%s ran text from a log", shell)
+		}
+		check(shell, calls)
+	}
+}
+
+// Every command of every system is understood by sh, bash and zsh, whatever the nodes
+// are called.
+func TestAllCommandsRunInShells(t *testing.T) {
+	var lines []string
+	for _, s := range append(raftdiag.Systems(), raftdiag.SystemInfo{}) {
+		for _, c := range remedies.Commands(s.System) {
+			lines = append(lines, c.Run)
+		}
+		for _, d := range hypotheses.Catalogue() {
+			for _, r := range allRemedies(d.Name, s.System) {
+				for _, step := range r.Steps {
+					lines = append(lines, step.Run)
+				}
+			}
+		}
+		for _, name := range shellNames {
+			r := &raftdiag.Report{System: s.System, Groups: []raftdiag.Group{{Group: "%2F_" + name, Nodes: []raftdiag.NodeState{{Node: name, Also: []string{name + ":2380"}}},
+				Episodes: []raftdiag.Episode{{Impact: raftdiag.Blocked, Causes: []raftdiag.Cause{{Name: "log-lost", Nodes: []string{name}}, {Name: "partition", Nodes: []string{name}}, {Name: "no-leader"}}}}}}}
+			remedies.Advise(r, nil)
+			lines = append(lines, commandsOf(&r.Groups[0])...)
+		}
+	}
+	runInShells(t, lines, func(shell string, calls []string) {
+		if want := "vault|operator|raft|remove-peer|NODE"; !slices.Contains(calls, want) {
+			t.Errorf("%s did not call %s", shell, want)
+		}
+	})
+}
+
+func commandsOf(g *raftdiag.Group) (runs []string) {
+	for _, e := range g.Episodes {
+		if e.ToDecide != nil {
+			runs = append(runs, e.ToDecide.Run)
+		}
+		for _, r := range e.Remedies {
+			for _, s := range r.Steps {
+				runs = append(runs, s.Run)
+			}
+		}
+	}
+	return runs
+}
+
+// A line that a report offers for copying holds a command and nothing else, and the
+// names of files in it reach the program as they are.
+func TestOfferedLines(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("these are no names of files there")
+	}
+	log, err := os.ReadFile("../../diagnose/testdata/node2.log")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var (
+		lines, wanted []string
+		inScreen      = regexp.MustCompile(`(?m)^ +((?:etcdctl|etcdutl|journalctl|systemctl|mv|cp|for i) .*)$`)
+		inMarkdown    = regexp.MustCompile("(?ms)^Step [^\n]*\n\n```text\n(.*?)\n```$")
+		inPage        = regexp.MustCompile(`"(?:command|run)":("(?:[^"\\]|\\.)+")`)
+	)
+	for _, name := range append(shellNames, "-a", "a\x1b'\u202e") {
+		file := filepath.Join(t.TempDir(), name+".log")
+		if err := os.WriteFile(file, bytes.ReplaceAll(log, []byte("m1"), []byte(name)), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		analyze := func(flags ...string) string {
+			var out bytes.Buffer
+			cmd := newAnalyze()
+			cmd.SetOut(&out)
+			cmd.SetErr(&bytes.Buffer{})
+			cmd.SetArgs(append(flags, "-q", file))
+			cmd.SilenceUsage, cmd.SilenceErrors = true, true
+			_ = cmd.Execute() // a fault is an exit code
+			return out.String()
+		}
+		var r raftdiag.Report
+		if err := json.Unmarshal([]byte(analyze("-o", "json")), &r); err != nil || len(r.Groups) == 0 {
+			t.Fatalf("%q: no report: %v", name, err)
+		}
+		commands := commandsOf(&r.Groups[0])
+		for _, c := range []struct {
+			output string
+			lines  *regexp.Regexp
+		}{{analyze(), inScreen}, {analyze("--full"), inScreen}, {analyze("-o", "markdown"), inMarkdown}} {
+			found := c.lines.FindAllStringSubmatch(c.output, -1)
+			if len(found) == 0 {
+				t.Fatalf("%q: no command is offered:\n%s", name, c.output)
+			}
+			for _, m := range found {
+				if lines = append(lines, m[1]); !slices.Contains(commands, m[1]) {
+					t.Errorf("%q: the line is not one whole command: %s", name, m[1])
+				}
+			}
+		}
+		for _, m := range inPage.FindAllStringSubmatch(analyze("-o", "html")+analyze("-o", "html", "--redact"), -1) {
+			var line string
+			if err := json.Unmarshal([]byte(m[1]), &line); err != nil {
+				t.Fatal(err)
+			}
+			lines = append(lines, line)
+		}
+		wanted = append(wanted, "raftdiag|timeline|"+strings.Replace(name, "-a", "./-a", 1)+".log")
+	}
+	runInShells(t, lines, func(shell string, calls []string) {
+		for _, want := range wanted {
+			if !slices.Contains(calls, want) {
+				t.Errorf("%s did not call %q", shell, want)
+			}
+		}
+	})
+}
