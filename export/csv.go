@@ -48,7 +48,11 @@ func CSV(w io.Writer, r *Run) error {
 		rows++
 		return out.Write(x.cells()) == nil // the writer keeps the error
 	}
-	for t := range r.Traffic {
+	var traffic iter.Seq[Traffic] = func(func(Traffic) bool) {}
+	if r.Traffic != nil {
+		traffic = r.Traffic
+	}
+	for t := range traffic {
 		names := map[string]string{}
 		for i := range r.Report.Groups {
 			if g := &r.Report.Groups[i]; g.Group == t.Group {

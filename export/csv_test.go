@@ -110,3 +110,11 @@ func TestCSVWithoutMessages(t *testing.T) {
 		t.Errorf("%v", rows)
 	}
 }
+
+// The messages of a failed go test are not kept.
+func TestCSVWithoutTraffic(t *testing.T) {
+	v := raftdiag.Unsafe
+	if rows := table(t, &export.Run{Report: &raftdiag.Report{Verdict: &v}}); len(rows) != 1 || !strings.Contains(rows[0]["note"], "failed tests") {
+		t.Errorf("%v", rows)
+	}
+}
