@@ -5,6 +5,7 @@ import (
 	"archive/zip"
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	"os"
 	"path"
 	"strings"
+	"sync"
 	"time"
 )
 
@@ -74,7 +76,8 @@ type Found struct {
 	Archive bool
 	Err     error // why it was not read to its end
 
-	files int
+	files   int
+	tooDeep error // names the first archive that lay too deep to be opened
 }
 
 // A Log is lines of text, in order of time.
@@ -124,7 +127,7 @@ func (d *Desk) Look(ctx context.Context, name string) (*Found, error) {
 			return nil, err
 		}
 		f.Form, f.Archive = "zip", true
-		f.Err = d.zip(ctx, f, file, info.Size(), "", 1)
+		f.Err = cmp.Or(d.zip(ctx, f, file, info.Size(), "", 1), f.tooDeep)
 		return f, nil
 	}
 	return d.found(ctx, f, in)
@@ -169,7 +172,7 @@ func (d *Desk) found(ctx context.Context, f *Found, in *bufio.Reader) (*Found, e
 	if len(f.Logs) == 0 && !f.Archive && err != nil {
 		return nil, err
 	}
-	f.Err = err
+	f.Err = cmp.Or(err, f.tooDeep)
 	return f, nil
 }
 
@@ -292,6 +295,7 @@ func (r reading) Read(b []byte) (int, error) {
 // that is looked at.
 func (d *Desk) enter(f *Found, name string) error {
 	if f.files++; f.files > d.limits.Files {
+		f.Logs = nil // the first files say nothing of the nodes whose logs come later
 		return exhausted{&Refusal{fmt.Sprintf("it holds more than %d files", d.limits.Files), "unpack it, and give the directory of the logs"}}
 	}
 	if base := path.Base(name); strings.HasPrefix(base, ".") || notLog(name) {
@@ -303,12 +307,10 @@ func (d *Desk) enter(f *Found, name string) error {
 
 // inner takes in one file of an archive. Only what ends the archive is an error.
 func (d *Desk) inner(ctx context.Context, f *Found, p part, r io.Reader) error {
-	if p.depth > d.limits.Depth {
-		f.Passed++
-		return nil
-	}
+	in, release := borrowReader(&headReaders, r, headSize)
+	defer release()
 	archives := f.Archive
-	_, err := d.stream(ctx, f, p, bufio.NewReaderSize(r, headSize))
+	_, err := d.stream(ctx, f, p, in)
 	f.Archive = archives
 	switch {
 	case err == nil:
@@ -320,9 +322,37 @@ func (d *Desk) inner(ctx context.Context, f *Found, p part, r io.Reader) error {
 	return nil
 }
 
+// isTooDeep reports whether the archive of this name is not opened, and notes it in f.
+// The files beside it are still read.
+func (d *Desk) isTooDeep(f *Found, name string, depth int) bool {
+	if depth <= d.limits.Depth {
+		return false
+	}
+	f.Passed++
+	if f.tooDeep == nil {
+		f.tooDeep = &Refusal{fmt.Sprintf("%s is not opened, since archives are read only %d deep", name, d.limits.Depth), "unpack the outer archive, and give the directory"}
+	}
+	return true
+}
+
+// An archive may hold many small files, for which new buffers would cost more than the reading.
+var headReaders, lineReaders sync.Pool
+
+// borrowReader returns a buffered reader of r from a pool whose readers all have this size.
+func borrowReader(pool *sync.Pool, r io.Reader, size int) (in *bufio.Reader, release func()) {
+	in, ok := pool.Get().(*bufio.Reader)
+	if !ok {
+		in = bufio.NewReaderSize(nil, size)
+	}
+	in.Reset(r)
+	return in, func() {
+		in.Reset(nil)
+		pool.Put(in)
+	}
+}
+
 func (d *Desk) tar(ctx context.Context, f *Found, r io.Reader, outer string, depth int) error {
-	if depth > d.limits.Depth {
-		f.Passed++
+	if d.isTooDeep(f, outer, depth) {
 		return nil
 	}
 	t := tar.NewReader(r)
@@ -350,8 +380,7 @@ func (d *Desk) tar(ctx context.Context, f *Found, r io.Reader, outer string, dep
 }
 
 func (d *Desk) zip(ctx context.Context, f *Found, r io.ReaderAt, length int64, outer string, depth int) error {
-	if depth > d.limits.Depth {
-		f.Passed++
+	if d.isTooDeep(f, outer, depth) {
 		return nil
 	}
 	z, err := zip.NewReader(r, length)

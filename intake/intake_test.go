@@ -202,7 +202,12 @@ func TestLimits(t *testing.T) {
 	}
 	l := Ordinary()
 	l.Files = 10
-	wantRefusal(t, lookWithin(t, l, "a", tarOf(t, many...)), "more than 10 files")
+	for _, archive := range [][]byte{tarOf(t, many...), zipOf(t, many...)} {
+		f := lookWithin(t, l, "a", archive)
+		if wantRefusal(t, f, "more than 10 files"); len(f.Logs) != 0 {
+			t.Errorf("%d logs of a refused archive are kept", len(f.Logs))
+		}
+	}
 	l = Ordinary()
 	l.Text = 1 << 10
 	wantRefusal(t, lookWithin(t, l, "a", zipOf(t, many...)), "more than 1 KiB of text")
@@ -215,6 +220,10 @@ func TestLimits(t *testing.T) {
 	}
 	if f := look(t, "a", deep); len(f.Logs) != 0 || f.Passed != 1 {
 		t.Errorf("%+v", f)
+	}
+	beside := look(t, "a", zipOf(t, member{"deep.tar", string(deep)}, member{"a.log", inOrder}))
+	if wantRefusal(t, beside, "deep.tar/more.tar is not opened"); len(beside.Logs) != 1 {
+		t.Errorf("%d logs beside an archive that lies too deep, want 1", len(beside.Logs))
 	}
 	z, err := Unpack(bytes.NewReader(pack(t, Zstd, make([]byte, 300<<20))), Zstd)
 	if err != nil {

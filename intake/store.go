@@ -103,9 +103,6 @@ type text struct {
 func (t *text) Write(b []byte) (int, error) {
 	n := len(b)
 	for len(b) > 0 {
-		if t.rest == nil {
-			t.rest = make([]byte, 0, frameSize)
-		}
 		k := min(len(b), frameSize-len(t.rest))
 		t.rest = append(t.rest, b[:k]...)
 		t.size += int64(k)

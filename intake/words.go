@@ -189,7 +189,8 @@ func (d *Desk) words(ctx context.Context, f *Found, p part, in *bufio.Reader, wh
 	log := &Log{Name: p.name, Written: p.written, text: &text{in: &d.kept}}
 	s := &sheet{log: log}
 	file := &counting{r: decoded(reading{ctx, in}, shape.encoding)}
-	r := bufio.NewReaderSize(file, mostLine)
+	r, release := borrowReader(&lineReaders, file, mostLine)
+	defer release()
 	if b, _ := r.Peek(len(mark)); string(b) == mark {
 		r.Discard(len(mark))
 	}
@@ -209,7 +210,7 @@ func (d *Desk) words(ctx context.Context, f *Found, p part, in *bufio.Reader, wh
 		err = plainLines(s, r)
 	default:
 		text := &counting{r: r}
-		_, err = io.Copy(log.text, text)
+		_, err = io.CopyBuffer(log.text, text, make([]byte, min(len(head)+1, 32<<10)))
 		log.lines, err = text.lines(), early(err)
 	}
 	if !log.Counted {

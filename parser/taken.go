@@ -150,7 +150,7 @@ func (r *Result) passOver(all []*source, cancelled bool) []*source {
 		n := int64(len(h.logs) - idle)
 		passed := int64(idle + h.found.Passed)
 		if h.found.Err != nil {
-			r.Notes = append(r.Notes, fmt.Sprintf("%s was not read to its end: %v", h.name, h.found.Err))
+			r.Notes = append(r.Notes, fmt.Sprintf("%s was not read in full: %v", h.name, h.found.Err))
 		}
 		if n > 0 {
 			r.Notes = append(r.Notes, fmt.Sprintf("%s: %s, %s, %s passed over", h.name, h.found.Form, count(n, "log"), count(passed, "other file")))
