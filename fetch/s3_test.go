@@ -64,8 +64,9 @@ func now() fetch.Range {
 // its end.
 func TestS3Objects(t *testing.T) {
 	large := make([]byte, 300<<10)
+	random := rand.New(rand.NewPCG(1, 2))
 	for i := range large {
-		large[i] = "abcdefg\n"[rand.IntN(8)]
+		large[i] = "abcdefg\n"[random.IntN(8)]
 	}
 	objects := map[string][]byte{
 		"prod/etcd-0.log":         []byte("2026-12-01T10:00:00Z raft: L\n"),
