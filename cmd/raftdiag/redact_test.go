@@ -16,6 +16,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/evidence"
 )
 
 // telltales find the words of a log that tell whose it is, without the help of package
@@ -34,7 +35,7 @@ var telltales = []*regexp.Regexp{
 }
 
 // common are words that telltales find and --redact leaves: they are the same everywhere.
-var common = regexp.MustCompile(`^(?i:0\.0\.0\.0|localhost|default|true|false|0*|go\.etcd\.io.*|node|server|cluster|leader|follower|_*(etcd|raft|meta)[-_]*\d*|consul|nomad|keeper|nats)$|^([A-Z][a-z]+){2,}$|^[A-Z]+(_[A-Z]+)+$|^\d{1,15}$`)
+var common = regexp.MustCompile(`^(?i:0\.0\.0\.0|localhost|default|true|false|0*|go\.etcd\.io.*|node|server|cluster|leader|follower|_*(etcd|raft|meta)[-_]*\d*|consul|nomad|keeper|nats|RabbitMQ metadata store)$|^([A-Z][a-z]+){2,}$|^[A-Z]+(_[A-Z]+)+$|^\d{1,15}$`)
 
 // A sharing is a set of logs that somebody wants to show to others.
 type sharing struct {
@@ -78,6 +79,9 @@ func sharings(t *testing.T, fixtures []string, every int) (list []sharing) {
 // evidence, and the verdict is the same, also that of the evidence alone.
 func TestRedact(t *testing.T) {
 	fixtures, every := []string{"testdata/redact", "../../fixtures/real/etcd-dead-voters"}, 48
+	for _, system := range []string{"consul", "hraft", "nats", "nomad", "ovsdb", "rabbitmq", "vault"} {
+		fixtures = append(fixtures, "../../fixtures/real/"+system+"-two-killed")
+	}
 	if program.Long {
 		every = 1
 		for _, pattern := range []string{"../../fixtures/*/node1.log*", "../../fixtures/*/*/node1.log*"} {
@@ -141,7 +145,9 @@ func (s sharing) check(t *testing.T) {
 		t.Errorf("the verdict is %s, with pseudonyms %s", want, pointsAndCauses(&got))
 	}
 	if _, command, ok := strings.Cut(string(hidden.Err), ": raftdiag analyze "); !ok {
-		t.Logf("no evidence: %s", hidden.Err)
+		if strings.Contains(string(hidden.Err), evidence.ErrOtherVerdict.Error()) {
+			t.Errorf("no evidence: %s", hidden.Err)
+		}
 	} else {
 		command, _, _ = strings.Cut(command, "\n")
 		if alone := analyze(t, dir, nil, strings.Fields(command)...); alone.exit != open.exit {
