@@ -15,7 +15,7 @@ import (
 const module = "github.com/raftdiag/raftdiag"
 
 // imports is the picture of the house: which packages of ours a package may
-// import. Those below internal/ and cmd/ may import all.
+// import. Those below internal/ and cmd/ may import all, and all may import internal/abort.
 var imports = map[string][]string{
 	".":            nil,
 	"intake":       nil,
@@ -111,7 +111,7 @@ func TestImports(t *testing.T) {
 				if local == "" {
 					local = "."
 				}
-				if !slices.Contains(ours, local) && !strings.HasPrefix(local, pkg+"/") {
+				if !slices.Contains(ours, local) && local != "internal/abort" && !strings.HasPrefix(local, pkg+"/") {
 					t.Errorf("%s: %s must not import %s", file, pkg, local)
 				}
 			case strings.Contains(first, "."):

@@ -4,6 +4,8 @@ import (
 	"context"
 	"sync"
 	"time"
+
+	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
 // A clock tells the time, lets it pass, and runs things side by side. Whoever
@@ -157,7 +159,12 @@ func (c *crew) Wait(k clock) {
 type wallClock struct{}
 
 func (wallClock) Now() time.Time { return time.Now() }
-func (wallClock) Go(f func())    { go f() }
+func (wallClock) Go(f func()) {
+	go func() {
+		defer abort.ExitOnPanic()
+		f()
+	}()
+}
 
 func (wallClock) await(ctx context.Context, until time.Time, b *bell, cond func() bool) bool {
 	var late <-chan time.Time

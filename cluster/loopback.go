@@ -13,6 +13,8 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
+
+	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
 // loopback is the real network: gRPC over 127.0.0.1.
@@ -61,6 +63,7 @@ func serviceDesc() *grpc.ServiceDesc {
 		Methods: []grpc.MethodDesc{{
 			MethodName: "Send",
 			Handler: func(srv any, ctx context.Context, dec func(any) error, _ grpc.UnaryServerInterceptor) (any, error) {
+				defer abort.ExitOnPanic()
 				var in []byte
 				if err := dec(&in); err != nil {
 					return nil, err
@@ -116,6 +119,7 @@ func (l *loopback) serve(id uint64, take take) (listener, error) {
 	g := &grpcListener{grpc.NewServer(grpc.Creds(l.papers.server(id)), grpc.ForceServerCodec(raw{}), grpc.WaitForHandlers(true)), make(chan struct{})}
 	g.server.RegisterService(serviceDesc(), &taker{take})
 	go func() {
+		defer abort.ExitOnPanic()
 		defer close(g.done)
 		_ = g.server.Serve(lis) // ends with an error exactly when close stops it
 	}()

@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"go.etcd.io/raft/v3"
+
+	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
 // A cluster is the boxes of one run and what connects them.
@@ -75,7 +77,7 @@ func run(ctx context.Context, conf Config, watch func(c *cluster, end func())) (
 	c.disks = files{dir, o.Sync}
 	defer func() {
 		if o.Dir == "" {
-			err = errors.Join(err, os.RemoveAll(dir))
+			err = errors.Join(err, abort.RemoveAll(dir))
 		}
 	}()
 	c.ctx = newScope()
@@ -213,7 +215,7 @@ func (c *cluster) fail(err error) {
 
 func (c *cluster) prepareDir() (dir string, err error) {
 	if c.o.Dir == "" {
-		return os.MkdirTemp("", "raftdiag-cluster-")
+		return abort.MkdirTemp("raftdiag-cluster-")
 	}
 	dir = c.o.Dir
 	if err := os.MkdirAll(dir, 0o755); err != nil {

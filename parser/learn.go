@@ -14,6 +14,7 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
 // A lesson is a sort of line from which a rule of a format file can be made.
@@ -217,11 +218,11 @@ func fieldOf(e *raftdiag.Event, n uint64, taken map[string]bool) string {
 
 // tried keeps the rules that can be read back, with what their samples mean.
 func tried(name string, list []*lesson) ([]*lesson, error) {
-	dir, err := os.MkdirTemp("", "raftdiag-learn-*")
+	dir, err := abort.MkdirTemp("raftdiag-learn-*")
 	if err != nil {
 		return nil, err
 	}
-	defer os.RemoveAll(dir)
+	defer abort.RemoveAll(dir)
 	path := filepath.Join(dir, "draft.yaml")
 	load := func(list []*lesson) (*Described, error) {
 		text, err := draft(name, list, nil, 0, 0)

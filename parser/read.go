@@ -13,6 +13,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
 // Options say how Read reads.
@@ -132,6 +133,7 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 	for range o.Workers {
 		wg.Add(1)
 		go func() {
+			defer abort.ExitOnPanic()
 			defer wg.Done()
 			p.work()
 		}()

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"io"
 	"os"
+
+	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
 // A spool keeps what came through a pipe, so that its lines can be quoted: in a
@@ -53,6 +55,7 @@ func (r *Result) spool(ctx context.Context, s *source, o *Options) (io.ReadClose
 	r.spools = append(r.spools, sp)
 	r.texts.Unlock()
 	go func() {
+		defer abort.ExitOnPanic()
 		if named != nil {
 			defer named.Close()
 		}

@@ -15,6 +15,7 @@ import (
 	"sync"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -130,6 +131,7 @@ func (l *loading) replay(ctx context.Context, store *timeline.Store, files []int
 	var wg sync.WaitGroup
 	for i := range errs {
 		wg.Go(func() {
+			defer abort.ExitOnPanic()
 			for s := range next {
 				if errs[i] == nil {
 					errs[i] = each(s)

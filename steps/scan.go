@@ -21,6 +21,7 @@ import (
 	"unsafe"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -114,6 +115,7 @@ func Scan(ctx context.Context, logs []string, out Out, o ScanOptions) error {
 	var wg sync.WaitGroup
 	for i := range side {
 		wg.Go(func() {
+			defer abort.ExitOnPanic()
 			for u := range next {
 				s := &scanner{unit: u, out: out, o: o}
 				if s.o.Workers = max(o.Workers/side, 1); !u.Alone {

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"io"
 	"os"
+
+	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
 // An arrival is what came through a pipe.
@@ -19,6 +21,7 @@ type arrival struct {
 func (f *files) listen(ctx context.Context, p *part) {
 	in, name := f.stdin, p.name
 	go func() {
+		defer abort.ExitOnPanic()
 		var err error
 		if name != "-" {
 			var file *os.File

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"golang.org/x/term"
+
+	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
 // A Screen shows updates on a terminal, redrawn in place. What was on the terminal
@@ -69,6 +71,7 @@ func (s *Screen) Close() {
 // refresh draws anew when the terminal has another size, when the process goes on
 // after a stop, and as time passes.
 func (s *Screen) refresh() {
+	defer abort.ExitOnPanic()
 	stops, end := stops()
 	defer end()
 	tick := time.NewTicker(200 * time.Millisecond)

@@ -16,6 +16,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -59,7 +60,10 @@ func Serve(ctx context.Context, address string) (*Server, error) {
 	s := newServer(l.Addr(), host)
 	h := &http.Server{Handler: s, ReadHeaderTimeout: 5 * time.Second, ReadTimeout: 10 * time.Second, WriteTimeout: time.Minute, IdleTimeout: time.Minute, MaxHeaderBytes: 1 << 14,
 		ErrorLog: log.New(io.Discard, "", 0)} // of clients that break off
-	go func() { _ = h.Serve(l) }() // ends with Close
+	go func() {
+		defer abort.ExitOnPanic()
+		_ = h.Serve(l) // ends with Close
+	}()
 	context.AfterFunc(ctx, func() { h.Close() })
 	return s, nil
 }

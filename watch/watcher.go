@@ -9,6 +9,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
 )
@@ -115,7 +116,10 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 			if w.dirty && !busy && quiet && now.After(w.next) {
 				busy, w.dirty = true, false
 				held := w.files.held()
-				go func() { looks <- w.judge(stopped, held) }()
+				go func() {
+					defer abort.ExitOnPanic()
+					looks <- w.judge(stopped, held)
+				}()
 			}
 			if w.look != nil {
 				news := append(w.ledger.news(now, false), w.silence(now)...)

@@ -10,6 +10,8 @@ import (
 	"sync/atomic"
 	"syscall"
 	"time"
+
+	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
 // Exit codes of shells for a command that did not run, and for signals.
@@ -73,6 +75,7 @@ func (c *child) run() (code int, err error) {
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
 	defer signal.Ignore(syscall.SIGPIPE)
 	defer signal.Stop(signals)
+	signalOwner.Add(1)
 	err = cmd.Start()
 	for _, s := range streams {
 		s.out.Close()
@@ -86,6 +89,7 @@ func (c *child) run() (code int, err error) {
 	ended := make(chan struct{})
 	defer close(ended)
 	go func() {
+		defer abort.ExitOnPanic()
 		for {
 			select {
 			case s := <-signals:
@@ -129,6 +133,7 @@ type stream struct {
 // pass copies until the output ends. Where nobody reads what we write, the child's
 // next write fails, as it would without us.
 func (s *stream) pass() {
+	defer abort.ExitOnPanic()
 	defer close(s.done)
 	defer s.lines.end()
 	defer s.in.Close()

@@ -16,6 +16,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -162,10 +163,10 @@ func demoFault(arg string) (cluster.FaultInfo, string, error) {
 func (d *demo) run(ctx context.Context, stdout, stderr io.Writer) (err error) {
 	dir := d.keep
 	if dir == "" {
-		if dir, err = os.MkdirTemp("", "raftdiag-demo-*"); err != nil {
+		if dir, err = abort.MkdirTemp("raftdiag-demo-*"); err != nil {
 			return err
 		}
-		defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+		defer func() { err = errors.Join(err, abort.RemoveAll(dir)) }()
 	}
 	done := d.tick(stderr)
 	err = runCluster(ctx, d.config, dir, io.Discard)
@@ -248,6 +249,7 @@ func (d *demo) tick(w io.Writer) (done func()) {
 	quit, gone := make(chan struct{}), make(chan struct{})
 	end := time.Now().Add(d.config.Duration)
 	go func() {
+		defer abort.ExitOnPanic()
 		defer close(gone)
 		t := time.NewTicker(200 * time.Millisecond)
 		defer t.Stop()

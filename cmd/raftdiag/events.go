@@ -152,7 +152,7 @@ func (s *spool) add(e *raftdiag.Event) {
 
 func (s *spool) spill() (err error) {
 	if s.file == nil {
-		if s.file, err = os.CreateTemp("", "raftdiag-events-*"); err != nil {
+		if s.file, err = unnamed(""); err != nil {
 			return err
 		}
 	}
@@ -214,5 +214,6 @@ func (s *spool) close() error {
 	if s.file == nil {
 		return nil
 	}
-	return errors.Join(s.file.Close(), os.Remove(s.file.Name()))
+	defer os.Remove(s.file.Name()) // where an open file cannot be removed
+	return s.file.Close()
 }

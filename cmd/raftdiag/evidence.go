@@ -12,6 +12,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/internal/evidence"
 	"github.com/raftdiag/raftdiag/internal/redact"
 )
@@ -25,10 +26,10 @@ func (r *reading) evidence(ctx context.Context, q question, rep *raftdiag.Report
 	}
 	// The lines as they are must not get into the directory, not even for a moment.
 	var err error
-	if search.Dir, err = os.MkdirTemp("", "raftdiag-redact-*"); err != nil {
+	if search.Dir, err = abort.MkdirTemp("raftdiag-redact-*"); err != nil {
 		return nil, err
 	}
-	defer os.RemoveAll(search.Dir)
+	defer abort.RemoveAll(search.Dir)
 	few, err := evidence.Cut(ctx, r.Logs, rep, search)
 	if err != nil {
 		return nil, err

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/internal/evidence"
 	"github.com/raftdiag/raftdiag/internal/gotest"
 	"github.com/raftdiag/raftdiag/report"
@@ -40,11 +41,11 @@ func (d *failureDiagnosis) output(ctx context.Context, name string, again text) 
 	if err != nil {
 		return err
 	}
-	dir, err := os.MkdirTemp("", "raftdiag-run-*")
+	dir, err := abort.MkdirTemp("raftdiag-run-*")
 	if err != nil {
 		return err
 	}
-	defer os.RemoveAll(dir)
+	defer abort.RemoveAll(dir)
 	var tests []string
 	var reports []*raftdiag.Report
 	for _, f := range out.Failures {

@@ -19,6 +19,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/internal/evidence"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/report"
@@ -269,6 +270,7 @@ func (e *exam) hold(ctx context.Context) (*lab.Tally, error) {
 	var wg sync.WaitGroup
 	for range max(1, e.parallel) {
 		wg.Go(func() {
+			defer abort.ExitOnPanic()
 			for k := range tasks {
 				r, marks, err := e.grade(ctx, k.part, k.c, k.seed)
 				if err != nil {
@@ -364,11 +366,11 @@ func examine(ctx context.Context, files []lab.File, pairs, few bool) (got lab.Di
 			got = lab.Diagnosis{Broke: "panic: " + first}
 		}
 	}()
-	dir, err := os.MkdirTemp("", "raftdiag-grade-*")
+	dir, err := abort.MkdirTemp("raftdiag-grade-*")
 	if err != nil {
 		return got, err
 	}
-	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	defer func() { err = errors.Join(err, abort.RemoveAll(dir)) }()
 	var inputs []string
 	for _, f := range files {
 		path := filepath.Join(dir, filepath.FromSlash(f.Name))
@@ -405,11 +407,11 @@ var labEffort = evidence.Effort{Analyses: 300, Time: 24 * time.Hour}
 
 // few looks for the fewest lines that give the report's verdict.
 func (r *reading) few(ctx context.Context, q question, rep *raftdiag.Report) (*lab.Few, error) {
-	dir, err := os.MkdirTemp("", "raftdiag-few-*")
+	dir, err := abort.MkdirTemp("raftdiag-few-*")
 	if err != nil {
 		return nil, err
 	}
-	defer os.RemoveAll(dir)
+	defer abort.RemoveAll(dir)
 	f := &lab.Few{}
 	for _, in := range rep.Inputs {
 		f.Of += int(in.Lines)

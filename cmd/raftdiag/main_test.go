@@ -20,7 +20,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	testscript.Main(tests{m}, map[string]func(){"raftdiag": main, "raftdiag-server": serve})
+	testscript.Main(tests{m}, map[string]func(){"raftdiag": main, "raftdiag-server": serve, "raftdiag-stuck": stuckMain})
 }
 
 // OnlyLong leaves a test to .ci/long, which finds it by this call in its first line.

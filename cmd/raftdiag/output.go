@@ -17,6 +17,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -181,7 +182,7 @@ func buffered(w io.Writer, write func(io.Writer) error) error {
 
 // writeFile writes a file whole or not at all: a reader sees the old one or the
 // new one. What is no regular file (a fifo, /dev/stderr) is written in place.
-func writeFile(path string, write func(io.Writer) error) (err error) {
+func writeFile(path string, write func(io.Writer) error) error {
 	if info, serr := os.Stat(path); serr == nil && !info.Mode().IsRegular() {
 		f, err := os.OpenFile(path, os.O_WRONLY, 0)
 		if err != nil {
@@ -197,15 +198,17 @@ func writeFile(path string, write func(io.Writer) error) (err error) {
 	if serr == nil {
 		mode = info.Mode().Perm()
 	}
-	f, err := createBeside(path, mode)
+	var f *os.File
+	unfinished, err := abort.Track(func() (name string, err error) {
+		if f, err = createBeside(path, mode); err != nil {
+			return "", err
+		}
+		return f.Name(), nil
+	})
 	if err != nil {
 		return err
 	}
-	defer func() {
-		if err != nil {
-			_ = os.Remove(f.Name())
-		}
-	}()
+	defer abort.RemoveAll(unfinished)
 	if err := errors.Join(buffered(f, write), f.Close()); err != nil {
 		return err
 	}

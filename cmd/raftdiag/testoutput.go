@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -116,6 +117,7 @@ func (q *question) pipedTests(ctx context.Context) (*tail, error) {
 	// A read may block for ever, so it is left behind when ctx ends.
 	read := make(chan []byte)
 	go func() {
+		defer abort.ExitOnPanic()
 		defer close(read)
 		head := make([]byte, 4<<10)
 		n, _ := io.ReadAtLeast(in, head, len("=== RUN "))
@@ -139,6 +141,7 @@ func (q *question) pipedTests(ctx context.Context) (*tail, error) {
 	}
 	done := make(chan struct{})
 	go func() {
+		defer abort.ExitOnPanic()
 		defer close(done)
 		w := lineWriter{to: s}
 		w.add(head)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
 // write puts the lines of the units into files below dir.
@@ -41,7 +42,7 @@ func (c *cutter) write(units []unit, dir string) error {
 			}
 			continue
 		}
-		if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
+		if err := abort.Delay(func() error { return os.MkdirAll(filepath.Dir(name), 0o777) }); err != nil {
 			return err
 		}
 		if err := os.WriteFile(name, texts[i].Bytes(), 0o666); err != nil {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
 // An Effort bounds the search for few lines.
@@ -109,11 +110,11 @@ type cutter struct {
 // Cut writes the fewest lines of the logs that it finds to give the report's
 // verdict when they are analysed alone.
 func Cut(ctx context.Context, logs *diagnose.Logs, rep *raftdiag.Report, s Search) (*Slice, error) {
-	tmp, err := os.MkdirTemp("", "raftdiag-evidence-*")
+	tmp, err := abort.MkdirTemp("raftdiag-evidence-*")
 	if err != nil {
 		return nil, err
 	}
-	defer os.RemoveAll(tmp)
+	defer abort.RemoveAll(tmp)
 	c := &cutter{Search: s, ctx: ctx, logs: logs, want: verdictOf(rep), out: &Slice{}, by: map[string]int{}, end: time.Now().Add(s.Effort.Time), tmp: tmp}
 	c.Options.Stdin, c.Options.Progress, c.Options.Tap = nil, nil, nil
 	c.lay(rep)

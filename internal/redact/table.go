@@ -5,13 +5,18 @@ import (
 	"errors"
 	"io"
 	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
 // Table rewrites the CSV that write writes, cell by cell. The first row has the names of the
 // columns: those that end in source hold names of files.
 func (r *Redactor) Table(w io.Writer, write func(io.Writer) error) error {
 	in, out := io.Pipe()
-	go func() { out.CloseWithError(write(out)) }()
+	go func() {
+		defer abort.ExitOnPanic()
+		out.CloseWithError(write(out))
+	}()
 	defer in.Close() // ends write if w fails
 	from, to := csv.NewReader(in), csv.NewWriter(w)
 	from.FieldsPerRecord, to.UseCRLF = -1, true

@@ -1,0 +1,63 @@
+package main
+
+import (
+	"bufio"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"runtime"
+	"strings"
+	"syscall"
+	"testing"
+
+	"github.com/raftdiag/raftdiag/internal/abort"
+)
+
+// stuckMain holds a temporary folder and never ends by itself. It prints a line whenever it
+// waits for an interrupt. With STUCK=panic a goroutine panics.
+func stuckMain() {
+	ctx := prepareProcess()
+	if _, err := abort.MkdirTemp("stuck-*"); err != nil {
+		panic(err)
+	}
+	go func() {
+		defer abort.ExitOnPanic()
+		if os.Getenv("STUCK") == "panic" {
+			panic("in a goroutine")
+		}
+		fmt.Println("first")
+		<-ctx.Done()
+		fmt.Println("second")
+	}()
+	select {}
+}
+
+func TestAbortLeavesNoFolder(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("needs signals")
+	}
+	for how, want := range map[string]string{"panic": "exit status 70", "interrupt": "signal: terminated"} {
+		t.Run(how, func(t *testing.T) {
+			tmp := t.TempDir()
+			cmd := exec.CommandContext(t.Context(), "raftdiag-stuck")
+			var stderr strings.Builder
+			cmd.Env, cmd.Stderr = append(os.Environ(), "TMPDIR="+tmp, "STUCK="+how), &stderr
+			out, err := cmd.StdoutPipe()
+			if err := errors.Join(err, cmd.Start()); err != nil {
+				t.Fatal(err)
+			}
+			for lines := bufio.NewScanner(out); how == "interrupt" && lines.Scan(); {
+				if err := cmd.Process.Signal(syscall.SIGTERM); err != nil {
+					t.Fatal(err)
+				}
+			}
+			if err := cmd.Wait(); err == nil || err.Error() != want {
+				t.Errorf("it ended with %v, want %s: %s", err, want, &stderr)
+			}
+			if left, _ := os.ReadDir(tmp); len(left) > 0 {
+				t.Errorf("%v is left", left)
+			}
+		})
+	}
+}

@@ -1,0 +1,79 @@
+// Package abort ends the program where deferred calls do not run: at a second interrupt,
+// and at a panic in a goroutine. It removes the temporary files first, since they hold
+// lines of the user's logs.
+//
+// Its state is that of the process. In a program that calls neither [EnableExit] nor
+// [RemoveTemporary], as one that uses raftdiag as a library, it changes nothing.
+package abort
+
+import (
+	"fmt"
+	"os"
+	"runtime/debug"
+	"sync"
+	"sync/atomic"
+)
+
+var (
+	ending    sync.RWMutex // locked for good by RemoveTemporary
+	temporary sync.Map     // paths
+	panicCode atomic.Int32
+)
+
+// EnableExit makes [ExitOnPanic] exit with code.
+func EnableExit(code int) { panicCode.Store(int32(code)) }
+
+// ExitOnPanic is deferred at the start of each goroutine. The runtime would exit with 2,
+// which is the code of a verdict.
+func ExitOnPanic() {
+	code := panicCode.Load()
+	if code == 0 {
+		return
+	}
+	if p := recover(); p != nil {
+		fmt.Fprintf(os.Stderr, "raftdiag: internal error: %v\n%s", p, debug.Stack())
+		RemoveTemporary()
+		os.Exit(int(code))
+	}
+}
+
+// RemoveTemporary removes all temporary paths. The caller must then end the process:
+// from now on [Delay] blocks.
+func RemoveTemporary() {
+	ending.Lock()
+	for path := range temporary.Range {
+		// A file that is created meanwhile fails the first try.
+		for tries := 0; os.RemoveAll(path.(string)) != nil && tries < 10; tries++ {
+		}
+	}
+}
+
+// Delay runs create, and holds an abort back until it returns. It is for short work that
+// would bring a removed folder back, as os.MkdirAll does. Calls must not be nested.
+func Delay(create func() error) error {
+	ending.RLock()
+	defer ending.RUnlock()
+	return create()
+}
+
+// Track calls create, and has an abort remove the path that it returns.
+func Track(create func() (string, error)) (path string, err error) {
+	err = Delay(func() error {
+		if path, err = create(); err == nil {
+			temporary.Store(path, nil)
+		}
+		return err
+	})
+	return path, err
+}
+
+// MkdirTemp creates a folder in the temporary folder that an abort removes.
+func MkdirTemp(pattern string) (string, error) {
+	return Track(func() (string, error) { return os.MkdirTemp("", pattern) })
+}
+
+// RemoveAll removes a path of [Track] or [MkdirTemp], if it is still there.
+func RemoveAll(path string) error {
+	defer temporary.Delete(path)
+	return os.RemoveAll(path)
+}
