@@ -15,6 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/internal/evidence"
 	"github.com/raftdiag/raftdiag/internal/redact"
+	"github.com/raftdiag/raftdiag/internal/shell"
 )
 
 // evidence writes into dir the fewest lines of the inputs that it finds to give
@@ -65,7 +66,7 @@ func reproduce(s *evidence.Slice, q question, dir string) string {
 		command += fmt.Sprintf(" --patience %d", q.patience)
 	}
 	for _, f := range q.formatFiles {
-		command += " --format-file " + f
+		command += " --format-file " + shell.Quote(f)
 	}
 	files := s.Files(dir)
 	if !slices.ContainsFunc(files, func(f string) bool { // one that analyze would not read so in the directory
@@ -77,5 +78,5 @@ func reproduce(s *evidence.Slice, q question, dir string) string {
 	if !s.Minimal {
 		early = " (the search for fewer ended early)"
 	}
-	return fmt.Sprintf("%d of %d lines give the same verdict alone%s: %s %s", s.Lines, s.Of, early, command, strings.Join(files, " "))
+	return fmt.Sprintf("%d of %d lines give the same verdict alone%s: %s %s", s.Lines, s.Of, early, command, shell.Files(files...))
 }
