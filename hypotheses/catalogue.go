@@ -86,7 +86,7 @@ var causeDocs = []entry{
 		"Proposals are dropped because the limit of uncommitted entries is reached.",
 		"This is a consequence: something keeps entries from committing. Repair that; then raise MaxUncommittedEntriesSize if it is too small."},
 	{"duplicate-id", "no-leader", "two processes use one node id",
-		"A node receives network messages from its own id, or vote requests go out and nobody else exists.",
+		"Two logs under one id show their processes alive at one time, a node receives network messages from its own id, or vote requests go out and nobody else exists.",
 		"Stop the copy, keep the original: the node whose address is in the list of members. Move the copy's data away and add it with an id of its own."},
 	{"empty-voters", "no-leader", "the configuration has no voters",
 		"The node starts with an empty voter set, stays a follower and never campaigns.",

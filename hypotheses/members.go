@@ -141,10 +141,13 @@ func members(speakers []*timeline.Speaker) (list []*member, doubles []double) {
 		oa, ob := owner[ra], owner[rb]
 		if oa != 0 && ob != 0 && together(speakers[oa-1], speakers[ob-1]) && !copied(speakers[oa-1], speakers[ob-1]) {
 			timed := len(speakers[oa-1].Spans) > 0 && len(speakers[ob-1].Spans) > 0
-			if timed && a[0] == 0 && shapeOf(b) == idShape { // the log of a says that it is b
-				doubles = append(doubles, double{b, speakers[oa-1], speakers[ob-1]})
+			if !timed || a[0] != 0 || shapeOf(b) != idShape {
+				return
 			}
-			return
+			if areTwoProcesses(speakers[oa-1], speakers[ob-1]) { // the log of a says that it is b
+				doubles = append(doubles, double{b, speakers[oa-1], speakers[ob-1]})
+				return
+			}
 		}
 		sets.join(ra, rb)
 		if root := sets.find(ra); oa != 0 || ob != 0 {

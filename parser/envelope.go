@@ -258,8 +258,14 @@ func (p *reader) peel(s []byte, it *item, depth int) outcome {
 				return p.peel(p.withoutColour(s, false), it, depth+1)
 			case digit(s[1]):
 				if t, n := p.clock.stamp(s[1:]); n > 0 {
+					s = s[1+n:]
+					if has(s, " +") || has(s, " -") { // [2024/05/06 10:11:12.123 +08:00]
+						if offset, w := zoneAt(s[1:]); w > 0 {
+							t, s = t-raftdiag.Stamp(offset), s[1+w:]
+						}
+					}
 					it.ev.Time = t
-					s = bytes.TrimLeft(s[1+n:], "]")
+					s = bytes.TrimLeft(s, "]")
 					logged = true
 					continue
 				}
