@@ -183,13 +183,18 @@ const (
 	InferredCommit
 
 	HasStatus
+
+	// Of a RuleBroken event: its rule was guessed from the line's words; its line names no node.
+	InferredText
+	InferredNode
 )
 
 // inferredKeys are the bits of what was inferred, by the keys of the fields.
 var inferredKeys = [...]struct {
 	bit Field
 	key string
-}{{InferredTo, "to"}, {InferredRole, "role"}, {InferredTerm, "term"}, {InferredIndex, "index"}, {InferredCommit, "commit"}}
+}{{InferredTo, "to"}, {InferredRole, "role"}, {InferredTerm, "term"}, {InferredIndex, "index"}, {InferredCommit, "commit"},
+	{InferredText, "text"}, {InferredNode, "node"}}
 
 // Inferred lists the keys of the fields that the line leaves out, and that earlier
 // lines of its node tell.

@@ -122,6 +122,7 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 	if err != nil {
 		return nil, err
 	}
+	store.Discard(result.IsLeftOut)
 	return &Logs{result, store.Finish(result.Node)}, nil
 }
 
@@ -178,7 +179,7 @@ func unread(r *parser.Result) []hypotheses.Unread {
 		out = append(out, hypotheses.Unread{Source: name, Incomplete: true})
 	}
 	for _, in := range r.Inputs {
-		if n := r.Unread(in.Source); n > 0 {
+		if n := r.Unread(in.Source); n > 0 && !r.IsLeftOut(in.Source) {
 			out = append(out, hypotheses.Unread{Source: in.Source, Lines: n, Read: in.Events})
 		}
 	}

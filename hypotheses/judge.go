@@ -157,6 +157,7 @@ type judgement struct {
 	states   []state                    // impossible states of this life
 	voters   *timeline.Voters           // what allVoters answered
 	inferred map[raftdiag.Position]bool // quoted lines that prove little, see infers
+	guessed  map[raftdiag.Position]bool // quoted lines that were read by their words
 }
 
 // An episode is a report's episode with what its order is decided by.
@@ -256,6 +257,12 @@ func (j *judgement) cite(p timeline.Proof, says string) []raftdiag.Quote {
 			j.inferred = map[raftdiag.Position]bool{}
 		}
 		j.inferred[pos] = true
+	}
+	if j.isReadByWords(p) {
+		if j.guessed == nil {
+			j.guessed = map[raftdiag.Position]bool{}
+		}
+		j.guessed[pos] = true
 	}
 	q := raftdiag.Quote{Source: pos.Source, Line: pos.Line, Says: says}
 	if j.o.Text != nil {

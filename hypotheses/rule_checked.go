@@ -23,10 +23,16 @@ func (j *judgement) checked(l *timeline.Lane) {
 		if e.Has(raftdiag.HasPeer) {
 			nodes = append(nodes, e.Peer)
 		}
-		at := ""
-		if e.Has(raftdiag.HasIndex) {
-			at = fmt.Sprintf(" at entry %d", e.Index)
+		about := " of " + list(nodes)
+		if e.Has(raftdiag.InferredNode) {
+			nodes, about = nil, ""
 		}
-		j.violate(e.Text, unsafeRules[e.Text], nodes, p, e.Term, j.cite(p, "the program's own check"), "the program's own check says of %s%s: %s", list(nodes), at, doc.Title)
+		switch {
+		case e.Has(raftdiag.HasIndex):
+			about += fmt.Sprintf(" at entry %d", e.Index)
+		case e.Has(raftdiag.HasTerm):
+			about += fmt.Sprintf(" in term %d", e.Term)
+		}
+		j.violate(e.Text, unsafeRules[e.Text], nodes, p, e.Term, j.cite(p, "the program's own check"), "the program's own check says%s: %s", about, doc.Title)
 	}
 }

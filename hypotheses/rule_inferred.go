@@ -10,6 +10,9 @@ import (
 // askExact settles what rests on inferred facts.
 const askExact = "log the term, the index and the addressee with each message (raftdiag explain logging)"
 
+// askFormat settles what rests on lines that were read by their words.
+const askFormat = "check the quoted lines against the program's source, or describe the log in a format file (raftdiag formats learn LOG writes a draft)"
+
 // infers reports whether a line proves little: it leaves out a part of what it says, which
 // was inferred from the lines before it, and the log of the message's other end does not agree.
 func (j *judgement) infers(p timeline.Proof) bool {
@@ -35,11 +38,29 @@ func (j *judgement) infers(p timeline.Proof) bool {
 	return true
 }
 
-// notProven takes back the impossible states of which a line proves little. It returns them.
-func (j *judgement) notProven() (list []state) {
-	weak := func(v raftdiag.Violation) bool {
-		return slices.ContainsFunc(v.Evidence, func(q raftdiag.Quote) bool { return j.inferred[q.Position()] })
+// isReadByWords reports whether no exact rule read a line.
+func (j *judgement) isReadByWords(p timeline.Proof) bool {
+	if j.o.ByWords == nil {
+		return false
 	}
+	if e := p.Event(); e.Kind == raftdiag.RuleBroken {
+		return e.Has(raftdiag.InferredText)
+	}
+	return j.o.ByWords(p.Position().Source)
+}
+
+// isProven reports whether the lines of a violation prove it. Lines that were read by their words
+// prove nothing unsafe, and no duplicate id: words can mistake who wrote a line.
+func (j *judgement) isProven(v raftdiag.Violation) bool {
+	needsExactLines := v.Unsafe || v.Name == "duplicate-id"
+	return !slices.ContainsFunc(v.Evidence, func(q raftdiag.Quote) bool {
+		return j.inferred[q.Position()] || needsExactLines && j.guessed[q.Position()]
+	})
+}
+
+// notProven takes back the impossible states that their lines do not prove. It returns them.
+func (j *judgement) notProven() (list []state) {
+	weak := func(v raftdiag.Violation) bool { return !j.isProven(v) }
 	for _, s := range j.states {
 		if weak(s.Violation) {
 			list = append(list, s)
@@ -61,10 +82,14 @@ func (j *judgement) atMostLikely(states []state) {
 		}
 	}
 	for _, s := range states {
-		ep := j.plain(noQuorum, timeline.Matched, s.at, s.term, s.Summary+", if the lines mean what was inferred")
+		condition, ask := ", if the lines mean what was inferred", askExact
+		if !slices.ContainsFunc(s.Evidence, func(q raftdiag.Quote) bool { return j.inferred[q.Position()] }) {
+			condition, ask = ", if the lines mean what their words suggest", askFormat
+		}
+		ep := j.plain(noQuorum, timeline.Matched, s.at, s.term, s.Summary+condition)
 		ep.Impact = raftdiag.SlowedBy // no line shows a write that failed
 		j.settle(ep, []cause{{name: s.Name, summary: s.Summary, evidence: s.Evidence}})
 		ep.Causes[0].Nodes = s.Nodes
-		j.leaveUnknown(ep, hypotheses, ep.Summary, askExact, s.Evidence)
+		j.leaveUnknown(ep, hypotheses, ep.Summary, ask, s.Evidence)
 	}
 }

@@ -43,7 +43,7 @@ func TestOldTerms(t *testing.T) {
 		{"two votes in one run", []raftdiag.Event{grant(1), grant(2)}, "node 3 voted for node 1 and for node 2 in term 4"},
 	} {
 		got := ""
-		for _, g := range judged(c.events...).Groups {
+		for _, g := range judgeEvents(false, c.events).Groups {
 			for _, v := range g.Violations {
 				got += v.Summary
 			}

@@ -9,14 +9,16 @@ import (
 
 // judged judges events of one group, each of which names its node, as a log that
 // was read by its words.
-func judged(events ...raftdiag.Event) *raftdiag.Report {
+func judged(events ...raftdiag.Event) *raftdiag.Report { return judgeEvents(true, events) }
+
+func judgeEvents(byWords bool, events []raftdiag.Event) *raftdiag.Report {
 	s := timeline.New()
 	add := s.Open("all.log", 0)
 	for i, e := range events {
 		e.Pos = raftdiag.Position{Source: "all.log", Line: int64(i + 1)}
 		add(&e)
 	}
-	return Judge(s.Finish(nil), Options{Workers: 1, ByWords: func(string) bool { return true }})
+	return Judge(s.Finish(nil), Options{Workers: 1, ByWords: func(string) bool { return byWords }})
 }
 
 func TestRules(t *testing.T) {
@@ -33,7 +35,7 @@ func TestRules(t *testing.T) {
 	}{
 		{"rejections without end", []raftdiag.Event{reject, reject, reject, reject, reject}, raftdiag.Undecided, "rejected"},
 		{"an own check", []raftdiag.Event{{Kind: raftdiag.RuleBroken, Node: 1, Set: raftdiag.HasText, Text: "committed-conflict"}}, raftdiag.Unsafe, "committed-conflict"},
-		{"entries out of order", []raftdiag.Event{apply(1), apply(2), apply(3), apply(4), apply(9), apply(5), apply(10)}, raftdiag.Unsafe, "applied-out-of-order"},
+		{"entries out of order", []raftdiag.Event{apply(1), apply(2), apply(3), apply(4), apply(9), apply(5), apply(10)}, raftdiag.Undecided, "applied-out-of-order"},
 		{"entries in order", []raftdiag.Event{apply(1), apply(2), apply(3), apply(4), apply(9), apply(10)}, raftdiag.Undecided, ""},
 		{"next at 0", []raftdiag.Event{{Kind: raftdiag.ProgressRow, Node: 1, Set: raftdiag.HasPeer | raftdiag.HasNext, Progress: raftdiag.Progress{Peer: 2}}}, raftdiag.Fault, "progress-broken"},
 	} {
@@ -71,7 +73,10 @@ func TestInferred(t *testing.T) {
 		{"inferred", []raftdiag.Event{grant(raftdiag.Sent, 3, 1, 0), grant(raftdiag.Sent, 3, 2, term)}, raftdiag.Undecided},
 		{"both ends", []raftdiag.Event{grant(raftdiag.Sent, 3, 1, 0), grant(raftdiag.Sent, 3, 2, term), grant(raftdiag.Received, 2, 2, 0)}, raftdiag.Unsafe},
 	} {
-		r := judged(c.events...)
+		if r := judged(c.events...); deref(r.Verdict) != raftdiag.Undecided {
+			t.Errorf("%s, read by its words: %v, and not undecided", c.name, deref(r.Verdict))
+		}
+		r := judgeEvents(false, c.events)
 		if r.Verdict == nil || *r.Verdict != c.verdict || c.verdict == raftdiag.Undecided && r.Groups[0].Episodes[0].Causes[0].Name != "double-vote" {
 			t.Errorf("%s: %v, and not %s: %+v", c.name, deref(r.Verdict), c.verdict, r.Groups)
 		}

@@ -40,6 +40,7 @@ func (j *judgement) understood() {
 	}
 	summary := fmt.Sprintf("of what these logs say %s understood, by their words, and nothing in it shows that entries commit", wasOrWere(n))
 	ep := j.plain(noQuorum, timeline.Matched, at, 0, summary)
+	ep.Impact, ep.Start, ep.StartAt = raftdiag.SlowedBy, nil, nil // no line shows a write that failed, or when
 	j.settle(ep, nil)
 	const ask = "describe the log in a format file (raftdiag formats learn LOG writes a draft), or log more (raftdiag explain logging)"
 	ep.Suspects = []raftdiag.Suspect{}

@@ -41,7 +41,7 @@ func (j *judgement) violations() {
 func (j *judgement) shared() {
 	var doubled []string
 	for _, v := range j.group.Violations {
-		if v.Name == "duplicate-id" {
+		if v.Name == "duplicate-id" && j.isProven(v) {
 			doubled = append(doubled, v.Nodes...)
 		}
 	}
@@ -55,7 +55,7 @@ func (j *judgement) shared() {
 	}
 }
 
-// violate files a state once for each name and set of nodes.
+// violate files a state once for each name and set of nodes. A proven one replaces a likely one.
 //
 // at and term are where it shows and in which term; consequences are found by
 // them.
@@ -65,8 +65,13 @@ func (j *judgement) violate(name string, unsafe bool, nodes []raftdiag.NodeID, a
 	if v.Evidence == nil {
 		v.Evidence = []raftdiag.Quote{}
 	}
-	if slices.ContainsFunc(j.group.Violations, func(o raftdiag.Violation) bool { return o.Name == name && slices.Equal(o.Nodes, v.Nodes) }) {
-		return
+	isSame := func(o raftdiag.Violation) bool { return o.Name == name && slices.Equal(o.Nodes, v.Nodes) }
+	if i := slices.IndexFunc(j.group.Violations, isSame); i >= 0 {
+		if j.isProven(j.group.Violations[i]) || !j.isProven(v) {
+			return
+		}
+		j.group.Violations = slices.Delete(j.group.Violations, i, i+1)
+		j.states = slices.DeleteFunc(j.states, func(s state) bool { return isSame(s.Violation) })
 	}
 	j.group.Violations = append(j.group.Violations, v)
 	j.states = append(j.states, state{v, at, term})
@@ -345,8 +350,8 @@ func (j *judgement) strays(l *timeline.Lane) {
 			j.violate("wrong-peer-address", false, []raftdiag.NodeID{l.Node}, p, 0, j.quote(p, "from node %s to node %s, received by node %s", c.From, c.To, l.Node),
 				"node %s receives messages that node %s sends to node %s", l.Node, c.From, c.To)
 		case c.From == l.Node && c.To == l.Node:
-			if c.Type.IsResponse() {
-				continue // answers to oneself belong to async storage writes
+			if c.Type.IsResponse() || slices.Contains(l.Channels(timeline.Out), c) {
+				continue // answers to oneself belong to async storage writes, and some programs broadcast to themselves
 			}
 			j.violate("duplicate-id", false, []raftdiag.NodeID{l.Node}, p, 0, j.quote(p, "from its own id"), "node %s receives %s from its own id", l.Node, c.Type)
 		}

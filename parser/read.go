@@ -68,6 +68,8 @@ type Result struct {
 	cursors map[string]*cursor
 	formats *Described
 	zeros   map[string]bool // stems of names whose numbers begin with 0
+
+	hasExactLog bool // exact rules read the Raft lines of some source
 }
 
 // defaultBlock keeps a block and its items in a processor's cache.
@@ -351,6 +353,7 @@ func (f *flow) decide() []*block {
 		lines += b.lines
 	}
 	f.r.rehears = false
+	f.r.ownLog.end(min(lines, f.r.window))
 	if !f.r.ownLog.speaks() {
 		for _, s := range f.r.st.sources {
 			s.noWords.Store(true)

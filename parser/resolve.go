@@ -395,7 +395,7 @@ func (r *resolver) item(it *item, at int64) {
 		return
 	}
 	if r.rehears {
-		r.ownLog.knows(it)
+		r.ownLog.addItem(it, r.at)
 	}
 	if it.dialect == ownRaft {
 		r.owns(w, it)

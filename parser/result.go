@@ -166,6 +166,7 @@ func (r *Result) named(s *source, writer string) (raftdiag.NodeID, string) {
 // conclude makes the inputs' rows and the notes.
 func (r *Result) conclude(all []*source, cancelled bool) {
 	for _, res := range r.streams {
+		r.hasExactLog = r.hasExactLog || res.ownLog.hasExactRaft && !res.ownLog.speaks()
 		for _, parts := range res.writers {
 			for _, w := range parts.list {
 				w.over, w.sends = true, w.sole()
@@ -198,7 +199,7 @@ func (r *Result) conclude(all []*source, cancelled bool) {
 
 func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 	in := raftdiag.Input{Source: s.name, Format: s.taken(), Lines: s.places(), Events: s.events, Garbled: s.garbled, Incarnation: 0, System: s.system()}
-	if s.stamped > 0 {
+	if s.stamped > 0 && !r.IsLeftOut(s.name) {
 		first, last := s.first.String(), s.last.String()
 		in.First, in.Last = &first, &last
 	}
@@ -332,6 +333,10 @@ func (r *Result) note(s *source, in raftdiag.Input) {
 		return
 	}
 	add := func(format string, args ...any) { r.Notes = append(r.Notes, fmt.Sprintf(format, args...)) }
+	if r.IsLeftOut(s.name) {
+		add("%s is left out: no format knows it, and other logs are read by exact rules (hint: analyze it alone, or describe it with raftdiag formats learn)", s.name)
+		return
+	}
 	if s.ownLines > 0 {
 		r.Notes = append(r.Notes, s.ownNote())
 		if res.st.sources[0] == s {
@@ -455,7 +460,7 @@ func (r *Result) overlaps(all []*source) {
 	at := map[*resolver]int{}
 	for _, s := range all {
 		res := r.streams[s]
-		if res == nil || s.stamped == 0 {
+		if res == nil || s.stamped == 0 || r.IsLeftOut(s.name) {
 			continue
 		}
 		i, ok := at[res]

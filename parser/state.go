@@ -66,6 +66,7 @@ type StreamState struct {
 	Sources             []string
 	Node                uint64 `json:",omitempty"` // from a label
 	Zero, Speaks, Dated bool   `json:",omitempty"`
+	WordsOnly, Exact    bool   `json:",omitempty"` // no exact rule read a line; exact rules read its Raft lines
 	Mentioned, Speakers []uint64
 	Writers             []WriterState
 }
@@ -213,6 +214,7 @@ func (s *source) state() SourceState {
 
 func (res *resolver) state() StreamState {
 	out := StreamState{Node: uint64(res.node), Zero: res.ownLog.zero, Speaks: res.ownLog.speaks(), Dated: res.calendar.full != raftdiag.NoStamp,
+		WordsOnly: res.ownLog.speaks() && !res.ownLog.hasExactLine, Exact: res.ownLog.hasExactRaft,
 		Mentioned: numbers(res.ownLog.mentioned), Speakers: numbers(res.ownLog.speakers)}
 	for _, s := range res.st.sources {
 		out.Sources = append(out.Sources, s.name)
@@ -391,7 +393,7 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 
 func (x *StreamState) resolver() *resolver {
 	res := &resolver{node: raftdiag.NodeID(x.Node), writers: map[string]*parts{}}
-	res.ownLog.zero = x.Zero
+	res.ownLog.zero, res.ownLog.hasExactLine, res.ownLog.hasExactRaft = x.Zero, !x.WordsOnly, x.Exact
 	if x.Speaks {
 		res.ownLog.paper, res.ownLog.lines = 1, 1
 	}

@@ -19,7 +19,7 @@ import (
 // words_verbs.go its message and what is done with it, words_speaker.go who
 // speaks of whom, and words_facts.go what else it states. A line is read alone;
 // what it leaves out comes from the lines of its node before it
-// (words_memory.go), which also decides whether a log speaks of Raft at all.
+// (words_memory.go). words_gate.go decides which logs are read in this way.
 
 // An ownText is a line that is read by its words.
 type ownText struct {
@@ -49,11 +49,12 @@ const (
 	fieldLine               // a line of such fields; or one that ends them
 	raftNamed               // the line, its logger or its process is called by Raft's name
 	besides                 // a further fact of a line
+	harnessLine             // an exact rule read it, see harnessRules
 )
 
 // ownAnchors are words of which one stands in each line that can be read.
 var ownAnchors = newAnchors([]string{"raft", "append", "vote", "leader", "follower", "candidate", "commit", "heartbeat", "term", "snapshot", "election",
-	"index", "appl", "propos", "ommand", "log", "poll", "send", "persist", "shut", "kill", "start", "forward"})
+	"index", "appl", "propos", "ommand", "log", "poll", "send", "recv", "receiv", "persist", "shut", "kill", "start", "forward"})
 
 // mostOwn is how much of a line is read by its words.
 const mostOwn = 2048
@@ -137,6 +138,9 @@ func (o *ownText) read(s []byte, fields []field, level raftdiag.Level, e *raftdi
 	}
 	o.entryTerm = 0
 	o.lex(s)
+	if readHarnessLine(s, e) {
+		return paperWords | harnessLine, true
+	}
 	o.fields()
 	o.self, o.behind = o.speaker()
 	if o.self == 0 {
@@ -145,11 +149,13 @@ func (o *ownText) read(s []byte, fields []field, level raftdiag.Level, e *raftdi
 		}
 	}
 	if v := &o.values[groupSlot]; v.set && !v.loose {
-		e.Group = string(o.plain(&o.tokens[v.token]))
+		e.Group = string(o.groupNameAt(v.token))
 	}
 	for i := 0; i+3 < len(o.tokens) && e.Group == ""; i++ { // [group orders-1]
-		if o.tokens[i].kind == '[' && o.tokens[i+1].key == groupSlot && !o.tokens[i+1].isKey && o.tokens[i+3].kind == ']' {
-			e.Group = string(o.plain(&o.tokens[i+2]))
+		if o.tokens[i].kind == '[' && o.tokens[i+1].key == groupSlot && !o.tokens[i+1].isKey {
+			if name := o.groupNameAt(i + 2); has(s[o.tokens[i+2].at+len(name):], "]") || o.tokens[i+3].kind == ']' {
+				e.Group = string(name)
+			}
 		}
 	}
 	e.Node = o.self
@@ -199,6 +205,16 @@ func (o *ownText) read(s []byte, fields []field, level raftdiag.Level, e *raftdi
 		row |= textOpen
 	}
 	return row, true
+}
+
+// groupNameAt returns the name that begins at token i, with its dots, dashes and slashes.
+func (o *ownText) groupNameAt(i int) []byte {
+	s := o.text[o.tokens[i].at:]
+	n := 0
+	for n < len(s) && (wordLetter(s[n]) || digit(s[n]) || s[n] >= 0x80 || s[n] == '.' || s[n] == '-' || s[n] == '/') {
+		n++
+	}
+	return bytes.TrimRight(s[:n], ".-/")
 }
 
 // answers are the answers to requests.

@@ -9,16 +9,12 @@ var complaints = map[string]bool{"error": true, "panic": true, "assert": true, "
 // beyonds compare two numbers of a check.
 var beyonds = map[string]bool{"higher": true, "greater": true, "larger": true, "bigger": true, "beyond": true, "exceeds": true, "above": true, "less": true, "smaller": true, "lower": true, "below": true, "ahead": true}
 
-// check reads a line in which a program's own check, or its tester, says that a
-// rule of Raft is broken:
+// check guesses from its words whether a line says that a rule of Raft is broken:
 //
-//	apply error: commit index=2 server=1 102 != server=2 103
-//	apply error: server 4 apply out of order 92
 //	panic: matchIndex 382 is higher than nextIndex 381
 //
-// The event's text is the rule's name in the catalogue.
-//
-// complains says that the line is known to complain.
+// The event's text is the rule's name in the catalogue, marked as inferred.
+// complains says that the line is known to report a failure.
 func (o *ownText) check(e *raftdiag.Event, complains bool) bool {
 	compares, match, next := false, false, false
 	for i := range o.small {
@@ -29,7 +25,7 @@ func (o *ownText) check(e *raftdiag.Event, complains bool) bool {
 		next = next || w == "next"
 	}
 	if o.speaksOf("rollback", "truncate", "truncating", "roll", "rolling") && o.belowCommit() {
-		*e = raftdiag.Event{Kind: raftdiag.RuleBroken, Node: o.self, Text: "log-lost", Set: raftdiag.HasText}
+		*e = raftdiag.Event{Kind: raftdiag.RuleBroken, Node: o.self, Text: "log-lost", Set: raftdiag.HasText | raftdiag.InferredText}
 		return true
 	}
 	if !complains {
@@ -45,9 +41,9 @@ func (o *ownText) check(e *raftdiag.Event, complains bool) bool {
 	rule := ""
 	applies := o.speaksOf("apply", "applied", "applying")
 	switch {
-	case applies && o.speaksOf("order") && o.speaksOf("out"), applies && o.speaksOf("twice", "again"):
+	case applies && o.speaksOf("entry", "entries", "index", "log") && (o.speaksOf("order") && o.speaksOf("out") || o.speaksOf("twice")):
 		rule = "applied-out-of-order"
-	case unequal > 0 && (applies || o.speaksOf("commit", "committed")):
+	case unequal > 0 && o.speaksOf("entry", "entries", "index", "log") && (applies || o.speaksOf("commit", "committed")):
 		rule = "committed-conflict"
 	case o.speaksOf("conflict", "conflicts", "overwrite", "truncate", "overwriting", "truncating") && o.speaksOf("committed"):
 		rule = "committed-conflict"
@@ -58,7 +54,7 @@ func (o *ownText) check(e *raftdiag.Event, complains bool) bool {
 	default:
 		return false
 	}
-	*e = raftdiag.Event{Kind: raftdiag.RuleBroken, Node: o.self, Text: rule, Set: raftdiag.HasText}
+	*e = raftdiag.Event{Kind: raftdiag.RuleBroken, Node: o.self, Text: rule, Set: raftdiag.HasText | raftdiag.InferredText}
 	for i := range o.tokens { // server=1, server 4
 		if t := &o.tokens[i]; t.kind == 'w' && t.key == selfSlot {
 			n, behind := o.nodeAt(i + 1)
@@ -95,11 +91,16 @@ func (p *reader) checks(it *item) {
 	o.lex([]byte(it.ev.Text))
 	o.fields()
 	o.self, o.behind = o.speaker()
-	if !o.check(&x.ev, true) {
+	switch {
+	case readHarnessLine(o.text, &x.ev):
+		x.row = paperWords | harnessLine
+	case o.check(&x.ev, true):
+		x.row = paperWords
+	default:
 		return
 	}
 	x.ev.Time, x.ev.Writer, x.ev.Group = it.ev.Time, it.ev.Writer, it.ev.Group
-	x.dialect, x.env, x.role, x.row = ownRaft, it.env, plain, paperWords
+	x.dialect, x.env, x.role = ownRaft, it.env, plain
 	p.extra = append(p.extra, x)
 }
 

@@ -97,9 +97,3 @@ func (r *Result) guestNotes(res *resolver, s *source) (notes []string) {
 	}
 	return notes
 }
-
-// ByWords reports whether a source was read by its words: no dialect knows it.
-func (r *Result) ByWords(source string) bool {
-	s := r.sources[source]
-	return s != nil && s.ownLines > 0
-}

@@ -1,6 +1,7 @@
 package parser
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,9 +13,7 @@ import (
 // An ownLog is what is known of a stream whose lines are read by their words.
 // The window's lines decide whether it speaks of Raft, and how.
 type ownLog struct {
-	lines, paper, raft  int  // that can be read, that nothing but Raft says, that name Raft
-	exact               int  // lines that a dialect knows
-	commits             int  // lines with a commit index and nothing else
+	census
 	zero                bool // nodes count from 0
 	answers             map[raftdiag.MessageType]bool
 	leader              raftdiag.NodeID // the newest one that a line names as its speaker
@@ -50,22 +49,6 @@ type openText struct {
 // mostOpenText is how many bytes a message over several lines may have: an append
 // that catches a follower up lists many entries.
 const mostOpenText = 256 << 10
-
-// speaks reports whether the log speaks of Raft in words of its own: something
-// in it is said of nothing else, and no dialect knows most of it.
-func (o *ownLog) speaks() bool {
-	return (o.paper > 0 || o.commits > 2 || o.raft > 0 && 2*o.raft >= o.lines) && 3*o.exact < o.lines
-}
-
-// knows notes an event of a line that a dialect knows.
-func (o *ownLog) knows(it *item) {
-	switch {
-	case it.dialect == anyDialect, it.dialect == ownRaft, it.role == fileHead, it.ev.Kind == raftdiag.Panicked, it.ev.Kind == raftdiag.Garbled:
-	case it.ev.Kind == raftdiag.SymptomSeen && (it.ev.Symptom.Sign == raftdiag.NoiseLine || it.ev.Symptom.Sign == raftdiag.Died):
-	default:
-		o.exact++
-	}
-}
 
 // stamp gives a line the time that its counter stands for, if counters rise in
 // this log as time does.
@@ -151,6 +134,9 @@ func (r *resolver) endText(w *writer, o *openText) {
 		e.Node = was.Node
 	}
 	o.it.ev, o.it.row = e, int64(row&^textOpen)|o.it.row&raftNamed
+	if r.rehears {
+		r.ownLog.fields += o.lines
+	}
 	read := r.src.ownLines
 	if r.said1(w, &o.it); r.src.ownLines > read {
 		r.src.ownLines += int64(o.lines)
@@ -183,7 +169,7 @@ func (r *resolver) said1(w *writer, it *item) {
 			o.answers[e.Type] = true
 		}
 		o.zero = o.zero || e.Node == raftdiag.NodeZero || e.From == raftdiag.NodeZero || e.To == raftdiag.NodeZero || e.Peer == raftdiag.NodeZero
-	} else if !o.speaks() && it.row&wholeFact == 0 {
+	} else if !o.speaks() && it.row&(wholeFact|harnessLine) == 0 {
 		if e.Time != raftdiag.NoStamp && it.row&besides == 0 {
 			*e = raftdiag.Event{Kind: raftdiag.SymptomSeen, Set: raftdiag.HasSymptom, Time: e.Time, Writer: e.Writer, Pos: e.Pos, Symptom: &otherLine}
 			it.dialect = anyDialect
@@ -217,6 +203,9 @@ func (r *resolver) said1(w *writer, it *item) {
 	if e.Node != 0 {
 		w.says(e.Node)
 	}
+	if it.row&harnessLine != 0 && e.Node == 0 { // it concerns the whole group, and any lane can hold it
+		e.Node, e.Set = cmp.Or(o.leader, w.said, 1), e.Set|raftdiag.InferredNode
+	}
 	if it.row&aside != 0 {
 		n := o.nodes[ownKey{w, e.Node, e.Group}]
 		if r.rehears || n != nil && n.Role == e.Role && (!e.Has(raftdiag.HasTerm) || n.Term == e.Term) {
@@ -227,7 +216,7 @@ func (r *resolver) said1(w *writer, it *item) {
 		}
 	}
 	commits := false
-	if !r.rehears {
+	if !r.rehears && it.row&harnessLine == 0 {
 		commits = r.remember(w, it)
 		r.src.tellOwn(e)
 	}

@@ -61,12 +61,14 @@ func (o *ownText) speaker() (n raftdiag.NodeID, behind int) {
 	i := 0
 	for i < len(o.tokens) && i < 3 { // 012345 VOTE S2 ...
 		t := &o.tokens[i]
-		topic := t.kind == 'w' && t.end-t.at <= 5 && t.end-t.at >= 3 && upperCase(o.text[t.at:t.end]) && i+1 < len(o.tokens) && o.tokens[i+1].kind == 'w' && o.tokens[i+1].numbered
+		topic := t.kind == 'w' && t.end-t.at <= 5 && t.end-t.at >= 3 && upperCase(o.text[t.at:t.end]) && i+1 < len(o.tokens) && o.tokens[i+1].kind == 'w' &&
+			(o.tokens[i+1].numbered || o.isNodeAndNumber(i+1))
 		if !(i == 0 && t.kind == 'n' && i+1 < len(o.tokens) && o.tokens[i+1].kind == 'w') && !topic {
 			break
 		}
 		i++
 	}
+	first := i
 	for end := min(i+10, len(o.tokens)); i < end; i++ {
 		t := &o.tokens[i]
 		k := func(d int) *token {
@@ -105,7 +107,7 @@ func (o *ownText) speaker() (n raftdiag.NodeID, behind int) {
 				}
 			}
 			return nodeNamed(k(2).num), i + 3
-		case nodeNouns[o.said(t.from)] && t.to == t.from+1 && k(1).kind == 'n' && k(1).numbered && i == 0:
+		case i == first && o.isNodeAndNumber(i):
 			return nodeNamed(k(1).num), i + 2
 		case i > 0 && (o.tokens[i-1].kind == '[' || o.tokens[i-1].kind == '{'):
 			continue // a word in brackets: a module, a thread
@@ -114,6 +116,12 @@ func (o *ownText) speaker() (n raftdiag.NodeID, behind int) {
 		}
 	}
 	return 0, 0
+}
+
+// isNodeAndNumber reports whether the tokens from i on name a node as in "Server 2".
+func (o *ownText) isNodeAndNumber(i int) bool {
+	t := &o.tokens[i]
+	return nodeNouns[o.said(t.from)] && t.to == t.from+1 && i+1 < len(o.tokens) && o.tokens[i+1].kind == 'n' && o.tokens[i+1].numbered
 }
 
 func upperCase(s []byte) bool {

@@ -83,6 +83,7 @@ func Judge(ctx context.Context, scans []fs.FS, part int, out io.Writer, o JudgeO
 	if err := l.replay(ctx, store, []int{factsFile, part}, nil, o.Workers); err != nil {
 		return err
 	}
+	store.Discard(l.result.IsLeftOut)
 	logs := &diagnose.Logs{Result: l.result, Timelines: store.Finish(l.result.Node)}
 	atLeast := 0
 	for _, s := range l.logs {

@@ -136,6 +136,16 @@ func (s *Store) open(name string, order int, goesOn bool) *feed {
 	return f
 }
 
+// Discard drops the events of the sources for which unwanted is true. Call it before Finish.
+func (s *Store) Discard(unwanted func(source string) bool) {
+	for _, f := range s.feeds {
+		if unwanted(f.name) {
+			clear(f.strips)
+			f.speech = &speech{}
+		}
+	}
+}
+
 func (f *feed) node(n raftdiag.NodeID) uint16 {
 	if slot := n % 8; f.lastNode[slot] == n {
 		return f.lastNodeN[slot]

@@ -1,0 +1,79 @@
+package parser
+
+import "github.com/raftdiag/raftdiag"
+
+// A census counts the lines in the window of a stream. It decides whether the stream is read by its words.
+type census struct {
+	total   int64 // lines; those after a final panic are its stack, and do not count
+	lines   int   // that can be read by their words
+	fields  int   // that continue such a line with the fields of its message
+	paper   int   // with terms that only Raft has
+	raft    int   // that name Raft
+	commits int   // with a commit index and nothing else
+	exact   int   // that a dialect knows
+
+	endsInPanic  bool
+	hasExactLine bool // a dialect knows a line, a process ends, or a test harness states a violation
+	hasExactRaft bool // a dialect shows a role, a leader, an election or a message
+}
+
+// linesPerRaftLine is the most lines that a log may have for each one that is understood by its words.
+const linesPerRaftLine = 10
+
+// speaks reports whether the log is a Raft log in words of its own: some line can only be about Raft,
+// a clear share of the lines is understood, and no dialect knows most of them.
+func (c *census) speaks() bool {
+	isAboutRaft := c.paper > 0 || c.commits > 2 || c.raft > 0 && 2*c.raft >= c.lines
+	return isAboutRaft && int64(c.lines+c.fields)*linesPerRaftLine >= c.total && 3*c.exact < c.lines
+}
+
+// addItem takes an item at a line of the window.
+func (c *census) addItem(it *item, line int64) {
+	e := &it.ev
+	if it.dialect == anyDialect && e.Time == raftdiag.NoStamp {
+		return
+	}
+	if line > c.total {
+		c.total, c.endsInPanic = line, false
+	}
+	sign := raftdiag.OtherLine
+	if e.Kind == raftdiag.SymptomSeen {
+		sign = e.Symptom.Sign
+	}
+	switch {
+	case it.dialect == ownRaft:
+		c.hasExactLine = c.hasExactLine || it.row&harnessLine != 0
+	case it.dialect == anyDialect, it.role == fileHead, e.Kind == raftdiag.Garbled, sign == raftdiag.NoiseLine:
+	case e.Kind == raftdiag.Panicked, sign == raftdiag.Died:
+		c.hasExactLine, c.endsInPanic = true, true
+	default:
+		c.exact++
+		c.hasExactLine = true
+		c.hasExactRaft = c.hasExactRaft || showsRaft(e.Kind, sign)
+	}
+}
+
+// end takes the number of lines in the window, after all its items.
+func (c *census) end(lines int64) {
+	if !c.endsInPanic {
+		c.total = lines
+	}
+}
+
+func showsRaft(kind raftdiag.Kind, sign raftdiag.Sign) bool {
+	return kind == raftdiag.Sent || kind == raftdiag.Received || kind == raftdiag.State ||
+		sign == raftdiag.RoleTaken || sign == raftdiag.LeaderKnown || sign == raftdiag.LeaderLost || sign == raftdiag.CampaignBegun
+}
+
+// ByWords reports whether a source was read by its words: no dialect knows it.
+func (r *Result) ByWords(source string) bool {
+	s := r.sources[source]
+	return s != nil && s.ownLines > 0
+}
+
+// IsLeftOut reports whether a source must not be judged: all that is known of it comes from its words,
+// and exact rules read the Raft lines of another source. Pass it to timeline's Store.Discard.
+func (r *Result) IsLeftOut(source string) bool {
+	res := r.streams[r.sources[source]]
+	return r.hasExactLog && res != nil && res.ownLog.speaks() && !res.ownLog.hasExactLine
+}
