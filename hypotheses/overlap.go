@@ -97,7 +97,8 @@ func stampsByKind(sp *timeline.Speaker) map[lineKind]map[raftdiag.Stamp]bool {
 	return stamps
 }
 
-// haveSeparateAddresses reports whether both logs name their own addresses, and these differ.
+// haveSeparateAddresses reports whether both logs name their addresses as they start, and these differ.
+// Later lines do not count: a copy takes the original's address from the list of members.
 func haveSeparateAddresses(a, b *timeline.Speaker) bool {
 	ofA, ofB := ownAddresses(a), ownAddresses(b)
 	return len(ofA) > 0 && len(ofB) > 0 && !slices.ContainsFunc(slices.Collect(maps.Keys(ofA)), func(w string) bool { return ofB[w] })
@@ -106,7 +107,7 @@ func haveSeparateAddresses(a, b *timeline.Speaker) bool {
 func ownAddresses(sp *timeline.Speaker) map[string]bool {
 	addresses := map[string]bool{}
 	for i := range sp.Seen {
-		if y := sp.Seen[i].Symptom; y != nil {
+		if y := sp.Seen[i].Symptom; y != nil && y.Sign == raftdiag.StartedUp {
 			for _, w := range y.Self {
 				if shapeOf(w) == addressShape {
 					addresses[w] = true
