@@ -55,6 +55,7 @@ type Report struct {
 	Schema  string      `json:"schema"`
 	Verdict *RunVerdict `json:"verdict"` // nil if no input yielded a Raft event
 	Summary string      `json:"summary"`
+	Answer  *Answer     `json:"answer" schema:"optional"` // nil if no input yielded a Raft event
 	Inputs  []Input     `json:"inputs"`
 	Groups  []Group     `json:"groups"`
 	Notes   []string    `json:"notes"` // about the inputs as a whole: what could not be attributed, ranges that do not overlap
@@ -104,6 +105,7 @@ type Group struct {
 	Group      string      `json:"group"`
 	Verdict    RunVerdict  `json:"verdict"`
 	Summary    string      `json:"summary"`
+	Answer     *Answer     `json:"answer,omitempty"`
 	Alike      int         `json:"alike"`  // how many groups it stands for, itself among them, where one is told for all
 	Voters     []string    `json:"voters"` // as far as known
 	Nodes      []NodeState `json:"nodes"`

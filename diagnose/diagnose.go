@@ -253,6 +253,9 @@ func (l *Logs) explain(r *raftdiag.Report, formats *parser.Described) {
 	}
 	for i := range r.Groups {
 		g := &r.Groups[i]
+		if g.Answer != nil {
+			cite(g.Answer.Proof)
+		}
 		findings(g.Hypotheses)
 		for k := range g.Violations {
 			v := &g.Violations[k]

@@ -48,6 +48,7 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 
 // lessen judges a group by what is left of its findings.
 func lessen(g *raftdiag.Group, gone int) {
+	g.Answer = nil // it may speak of a finding that is gone
 	rest := raftdiag.Healthy
 	var first *raftdiag.Episode
 	worse := func(v raftdiag.RunVerdict, e *raftdiag.Episode) {

@@ -216,7 +216,7 @@ func TestJSONRoundTrip(t *testing.T) {
 	if err := report.JSON(&b, &raftdiag.Report{Groups: []raftdiag.Group{{}}}); err != nil {
 		t.Fatal(err)
 	}
-	if got := b.String(); strings.Count(got, "null") != 1 {
-		t.Errorf("only the verdict is null in %s", got)
+	if got := b.String(); strings.Count(got, "null") != 2 {
+		t.Errorf("only the verdict and the answer are null in %s", got)
 	}
 }

@@ -235,6 +235,10 @@ var enums = map[string][]string{
 	"Episode.impact":        {string(raftdiag.NoImpact), string(raftdiag.SlowedBy), string(raftdiag.Blocked), string(raftdiag.Lost)},
 	"Episode.failure_point": hypothesisNames,
 	"Episode.gate":          gateNames,
+	"Answer.state":          {string(raftdiag.Down), string(raftdiag.Impaired), string(raftdiag.Open), string(raftdiag.Recovered), string(raftdiag.Fine)},
+	"Answer.scope":          {string(raftdiag.NodeScope), string(raftdiag.ClusterScope)},
+	"Answer.certainty":      {string(raftdiag.Proven), string(raftdiag.Likely), string(raftdiag.Possible)},
+	"Answer.failure_point":  hypothesisNames,
 }
 
 func verdictNames() []string {
@@ -259,6 +263,35 @@ var docs = map[string]string{
 	"Report.notes":          "about the inputs as a whole",
 	"Report.headline":       "the worst finding in a few words",
 	"Report.ongoing":        "whether an episode is not over when the logs end",
+
+	"Report.answer": "the answer of the group that is worst off; null if no input yielded a Raft event",
+	"Group.answer":  "the answer for this group; may be absent",
+
+	"Answer":               "whether the cluster is down at the end of the logs, why, and what to do",
+	"Answer.state":         "down: writes do not pass, or the node is out; impaired: it works, and trouble goes on; open: the lines do not tell; recovered: a line shows that the trouble ended; fine: no line shows a fault",
+	"Answer.scope":         "whether the lines prove the state of the answer's nodes only, or of the cluster",
+	"Answer.group":         "the Raft group; empty where the system names none",
+	"Answer.nodes":         "the nodes that the state is about",
+	"Answer.cause":         "a name of the catalogue (raftdiag explain), or null; more may join",
+	"Answer.certainty":     "how far the lines bear out the cause; without a cause, the state",
+	"Answer.failure_point": "the hypothesis that is confirmed, else null",
+	"Answer.unsafe":        "whether the cause is a broken safety property; true only with the verdict unsafe",
+	"Answer.headline":      "the state, in whole sentences",
+	"Answer.because":       "the cause, in whole sentences; empty if there is none, or the headline has it",
+	"Answer.also":          "other trouble, which the cause does not explain",
+	"Answer.unknown":       "what the logs do not show",
+	"Answer.since":         "the time of the first line of the trouble, RFC 3339; null if no line tells",
+	"Answer.until":         "the time of the line that shows its end; null while it lasts, and without times",
+	"Answer.proof":         "the lines that prove it, the most telling first",
+	"Answer.harmless":      "lines that look alarming and are not the cause",
+	"Answer.steps":         "what to do, in order; the first destroys nothing unless the cause is proven",
+
+	"AnswerStep":          "one thing to do, or to look at; text in capitals stands for what the logs do not tell",
+	"AnswerStep.says":     "what to do, in whole sentences",
+	"AnswerStep.run":      "the commands as typed, without remarks",
+	"AnswerStep.on":       "where to run them; null for anywhere",
+	"AnswerStep.when":     "the condition under which to take the step; null for always",
+	"AnswerStep.destroys": "whether it moves or deletes data",
 
 	"Input":              "one source and what was read from it",
 	"Input.source":       "file name as given or found, or - for standard input",
@@ -588,7 +621,7 @@ func value(path string, t reflect.Type, defs *object, known map[string]bool) obj
 		return object{{"enum", set}}
 	}
 	switch path {
-	case "Input.first", "Input.last", "Episode.start", "Episode.end", "Quote.time":
+	case "Input.first", "Input.last", "Episode.start", "Episode.end", "Quote.time", "Answer.since", "Answer.until":
 		return object{{"type", "string"}, {"format", "date-time"}}
 	}
 	return object{{"type", "string"}}

@@ -2,6 +2,7 @@ package evidence
 
 import (
 	"path/filepath"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -42,8 +43,19 @@ func Relocate(r *raftdiag.Report, to func(raftdiag.Where) (raftdiag.Where, bool)
 			move(&list[i].Evidence)
 		}
 	}
+	// The report's answer may share its lines with a group's, so each gets a list of its own.
+	answer := func(a **raftdiag.Answer) {
+		if *a != nil {
+			moved := **a
+			moved.Proof = slices.Clone(moved.Proof)
+			move(&moved.Proof)
+			*a = &moved
+		}
+	}
+	answer(&r.Answer)
 	for i := range r.Groups {
 		g := &r.Groups[i]
+		answer(&g.Answer)
 		findings(g.Hypotheses)
 		for k := range g.Violations {
 			move(&g.Violations[k].Evidence)

@@ -202,6 +202,9 @@ func (c *cutter) cited(rep *raftdiag.Report) (cited, pinned map[place]bool) {
 	if g == nil {
 		return cited, pinned
 	}
+	if g.Answer != nil {
+		quotes(g.Answer.Proof)
+	}
 	findings(g.Hypotheses)
 	for _, v := range g.Violations {
 		quotes(v.Evidence)

@@ -15,6 +15,7 @@ const (
 	text      rule = iota
 	fixed          // words of raftdiag itself, such as verdicts and the names of causes
 	command        // of a remedy: raftdiag's words with names from the logs
+	advice         // of an answer: a command if a remedy or a question has the same text, else text
 	file           // the name of an input
 	place          // file:line
 	arguments      // a command with the names of inputs
@@ -23,6 +24,11 @@ const (
 // rules are the fields of reports and pictures that hold anything but text.
 var rules = map[string]rule{
 	"raftdiag.Report.Schema":        fixed,
+	"raftdiag.Answer.Cause":         fixed,
+	"raftdiag.Answer.FailurePoint":  fixed,
+	"raftdiag.Answer.Since":         fixed,
+	"raftdiag.Answer.Until":         fixed,
+	"raftdiag.AnswerStep.*":         advice,
 	"raftdiag.Input.Source":         file,
 	"raftdiag.Input.Format":         fixed,
 	"raftdiag.Input.First":          fixed,
@@ -125,6 +131,11 @@ func (r *Redactor) LearnReport(rep *raftdiag.Report) {
 		}
 	}
 	for _, g := range rep.Groups {
+		if g.Answer != nil {
+			for _, n := range g.Answer.Nodes {
+				r.node(n)
+			}
+		}
 		r.groups[g.Group], r.stale = true, true
 		for _, n := range g.Nodes {
 			r.node(n.Node)
@@ -137,8 +148,11 @@ func (r *Redactor) LearnReport(rep *raftdiag.Report) {
 		}
 	}
 	visit(reflect.ValueOf(rep), text, func(s string, is rule) string {
-		if is == text {
+		switch is {
+		case text:
 			r.Learn(s)
+		case command:
+			r.commands[s] = true
 		}
 		return s
 	})
@@ -161,6 +175,10 @@ func Copy[T any](r *Redactor, v *T) *T {
 			return r.Path(s[:max(i, 0)]) + s[max(i, 0):]
 		case command:
 			return r.command(s)
+		case advice:
+			if r.commands[s] {
+				return r.command(s)
+			}
 		case arguments:
 			if strings.Contains(s, "'") {
 				return "" // a pseudonym could take the place of a quote

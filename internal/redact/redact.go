@@ -32,6 +32,8 @@ type Redactor struct {
 	groups map[string]bool
 	files  map[string]bool // names of inputs, which texts may mention
 
+	commands map[string]bool // texts of the report's remedies and questions
+
 	stale bool              // names were learned since index was made
 	index map[string][]word // by their first run of letters and digits, the longest first
 	exact map[string]string
@@ -42,7 +44,7 @@ type Redactor struct {
 // New returns a Redactor. The same key gives the same pseudonyms; without one it is
 // drawn at random, and nobody can find out what a pseudonym stands for by trying words.
 func New(key string) *Redactor {
-	r := &Redactor{key: []byte(key), made: map[string]string{}, taken: map[string]bool{}, nodes: map[string]bool{}, users: map[string]bool{}, groups: map[string]bool{}, files: map[string]bool{}, stale: true}
+	r := &Redactor{key: []byte(key), made: map[string]string{}, taken: map[string]bool{}, nodes: map[string]bool{}, users: map[string]bool{}, groups: map[string]bool{}, files: map[string]bool{}, commands: map[string]bool{}, stale: true}
 	if key == "" {
 		r.key = make([]byte, 32)
 		_, _ = rand.Read(r.key) // never fails

@@ -1,6 +1,7 @@
 package redact
 
 import (
+	"encoding/json"
 	"reflect"
 	"regexp"
 	"strings"
@@ -124,4 +125,28 @@ func FuzzText(f *testing.F) {
 			_ = r.Path(s)
 		}
 	})
+}
+
+// An answer loses its names, also those in its commands. The command of a remedy keeps its paths.
+func TestAnswerIsRedacted(t *testing.T) {
+	const probe = "etcdctl --cert /etc/kubernetes/pki/etcd/healthcheck-client.crt endpoint status"
+	cause, on := "disk-full", "billing-7"
+	a := &raftdiag.Answer{State: raftdiag.Down, Nodes: []string{on}, Cause: &cause, Headline: "billing-7 at 10.4.2.9 is not running.",
+		Steps: []raftdiag.AnswerStep{{Says: "Free space on billing-7.", On: &on, Run: []string{"df -h /srv/acme/etcd", "dig db.acme.com", probe}}}}
+	rep := &raftdiag.Report{Answer: a, Groups: []raftdiag.Group{{Answer: a, ToDecide: &raftdiag.Question{Run: probe}}}}
+	r := New("key")
+	r.LearnReport(rep)
+	got := Copy(r, rep)
+	text, err := json.Marshal(got)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range []string{"billing", "10.4.2.9", "acme"} {
+		if strings.Contains(string(text), name) {
+			t.Errorf("%s stays in %s", name, text)
+		}
+	}
+	if *got.Answer.Cause != cause || got.Answer.Steps[0].Run[2] != probe {
+		t.Errorf("raftdiag's own words changed in %s", text)
+	}
 }

@@ -1,0 +1,66 @@
+package raftdiag
+
+// An Answer is what raftdiag says first: whether the cluster is down at the end of the
+// logs, why, and what to do. Every output takes its head from it.
+type Answer struct {
+	State        AnswerState `json:"state"`
+	Scope        Scope       `json:"scope"`
+	Group        string      `json:"group"`         // empty where the system names none
+	Nodes        []string    `json:"nodes"`         // the nodes that the state is about
+	Cause        *string     `json:"cause"`         // a name of the catalogue
+	Certainty    Certainty   `json:"certainty"`     // of the cause; without one, of the state
+	FailurePoint *string     `json:"failure_point"` // the hypothesis that is confirmed
+	Unsafe       bool        `json:"unsafe"`        // the cause is a broken safety property
+
+	// Each of these is one or more whole sentences.
+	Headline string   `json:"headline"` // the state
+	Because  string   `json:"because"`  // the cause; empty if there is none, or the headline has it
+	Also     []string `json:"also"`     // other trouble, which the cause does not explain
+	Unknown  []string `json:"unknown"`  // what the logs do not show
+
+	Since    *string      `json:"since"` // RFC 3339: the first line of the trouble
+	Until    *string      `json:"until"` // RFC 3339: the line that shows its end
+	Proof    []Quote      `json:"proof"` // the most telling line first
+	Harmless []Harmless   `json:"harmless"`
+	Steps    []AnswerStep `json:"steps"` // in order; the first only reads unless the cause is proven
+}
+
+// An AnswerState is how a cluster or a node is at the end of the logs.
+type AnswerState string
+
+// The states, worst first.
+const (
+	Down      AnswerState = "down"      // writes do not pass, or the node is out and does not come back by itself
+	Impaired  AnswerState = "impaired"  // it works, and trouble goes on
+	Open      AnswerState = "open"      // the lines do not tell
+	Recovered AnswerState = "recovered" // there was trouble, and a later line shows that it ended
+	Fine      AnswerState = "fine"      // the lines were understood, and none shows a fault
+)
+
+// A Scope says of what the lines prove a state.
+type Scope string
+
+// The scopes.
+const (
+	NodeScope    Scope = "node" // of the answer's nodes only
+	ClusterScope Scope = "cluster"
+)
+
+// A Certainty says how far the lines bear out a cause.
+type Certainty string
+
+// The certainties.
+const (
+	Proven   Certainty = "proven"   // a line states it, or several leave nothing else
+	Likely   Certainty = "likely"   // it explains the lines best
+	Possible Certainty = "possible" // it is one of several that fit
+)
+
+// An AnswerStep is one thing to do, or to look at.
+type AnswerStep struct {
+	Says     string   `json:"says"`     // a whole sentence
+	Run      []string `json:"run"`      // commands as typed, without remarks
+	On       *string  `json:"on"`       // the node on which to run them; nil for any
+	When     *string  `json:"when"`     // the condition under which to take it; nil for always
+	Destroys bool     `json:"destroys"` // it moves or deletes data
+}
