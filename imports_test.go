@@ -24,7 +24,7 @@ var imports = map[string][]string{
 	"parser":       {".", "systems", "intake", "status", "internal/shell", "internal/storageerr"},
 	"timeline":     {".", "internal/transporterr"},
 	"remedies":     {".", "systems", "internal/shell"},
-	"hypotheses":   {".", "timeline", "remedies", "internal/storageerr", "internal/transporterr"},
+	"hypotheses":   {".", "systems", "timeline", "remedies", "internal/storageerr", "internal/transporterr"},
 	"report":       {"."},
 	"picture":      {".", "report", "internal/shell"},
 	"export":       {".", "report", "picture"},

@@ -11,6 +11,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/remedies"
+	"github.com/raftdiag/raftdiag/systems"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -26,6 +27,7 @@ type Options struct {
 	// input. They may be left out.
 	System   raftdiag.System
 	SystemOf func(source string) raftdiag.System
+	Packs    systems.Set              // a user's packs, whose advice comes before the built-in
 	ByWords  func(source string) bool // whether a source was read by its words, not by a known format; nil means none was
 	Unread   []Unread                 // logs of which too little was understood to call anything healthy
 	Alarms   []raftdiag.Alarm         // lines that look alarming; the report names those that are harmless
@@ -99,7 +101,7 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	}
 	r.System = o.System
 	citeRules(r)
-	remedies.Advise(r, o.SystemOf)
+	remedies.Advisor{Packs: o.Packs}.Advise(r, o.SystemOf)
 	r.Harmless = remedies.Harmless(r, o.Alarms)
 	for i := range r.Harmless {
 		if q := &r.Harmless[i].First; o.Text != nil {

@@ -2,9 +2,10 @@ package remedies
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/shell"
+	"github.com/raftdiag/raftdiag/systems"
 )
 
 // A Command shows where the Raft of a system stands. It only reads. Words in
@@ -24,61 +25,67 @@ type Command struct {
 	Unread bool
 }
 
-// A look is a row of a table of commands.
-type look struct {
-	run, shows     string
-	decides, hints string // names of the catalogue, with spaces between
-	on, takes      string
-	heed, probe    string
-	unread         bool
+// Commands is Advisor.Commands with the built-in packs.
+func Commands(system raftdiag.System) []Command { return Advisor{}.Commands(system) }
+
+// Commands lists the commands that show where the Raft of a system stands, the one to
+// begin with first. A distribution has those of the system that it runs, unless it has
+// its own. UnknownSystem has those for a process of any system.
+func (a Advisor) Commands(system raftdiag.System) []Command {
+	probes, _ := a.Packs.Probes(system)
+	var list []Command
+	for _, p := range probes {
+		list = append(list, newCommand(&p))
+	}
+	return list
 }
 
-// Commands are those that show where the Raft of a system stands, the one to begin
-// with first. A distribution has those of the system that it runs, unless it has its
-// own. UnknownSystem has those for a process of any system.
-func Commands(system raftdiag.System) []Command {
-	rows, ok := looks[system]
-	if !ok {
-		rows = looks[system.Info().Runs]
+func newCommand(p *systems.Probe) Command {
+	run := p.Run
+	if p.Twice {
+		run = "for i in 1 2; do date -u +%FT%TZ; " + run + "; sleep 5; done"
 	}
-	if system != raftdiag.UnknownSystem && !ok && system.Info().Runs == raftdiag.UnknownSystem {
-		return nil
-	}
-	out := make([]Command, len(rows))
-	for i, l := range rows {
-		out[i] = Command{Run: l.run, Shows: l.shows, Decides: strings.Fields(l.decides), Hints: strings.Fields(l.hints),
-			On: l.on, Takes: l.takes, Heed: l.heed, Probe: l.probe, Unread: l.unread}
-	}
-	return out
+	return Command{Run: run, Shows: p.Shows, Decides: append([]string{}, p.Decides...), Hints: append([]string{}, p.Hints...),
+		On: p.Where, Takes: p.Takes, Heed: p.Heed, Probe: p.Script, Unread: p.Status == ""}
 }
 
-// decider is the command whose output decides most of what is open: of the causes
-// that are likely and not proven, and of the hypotheses, both best first. Of equal
-// ones it is the first of the table.
-func decider(system raftdiag.System, causes, suspects []string) (Command, bool) {
-	var best Command
+// CollectCommand returns the command that prints the script for a system, or "" if
+// there is no script.
+func (a Advisor) CollectCommand(system raftdiag.System) string {
+	if !a.Packs.CanCollect(system) {
+		return ""
+	}
+	command := "raftdiag collect " + string(system)
+	for _, p := range a.Packs.Lineage(system) {
+		if !p.IsBuiltin {
+			command += " --format-file " + shell.Quote(p.Dir)
+		}
+	}
+	return command
+}
+
+// chooseProbe returns the probe whose output decides most of what is open: of the causes
+// that are likely and not proven, best first, and of the suspected hypotheses. Of equal
+// ones it returns the first, and nil if none decides anything.
+func (a Advisor) chooseProbe(system raftdiag.System, causes, suspects []string) *systems.Probe {
+	probes, _ := a.Packs.Probes(system)
+	var best *systems.Probe
 	most := 0
-	for _, c := range Commands(system) {
+	for k, p := range probes {
 		worth := 0
 		for i, name := range causes {
-			if slices.Contains(c.Decides, name) {
+			if slices.Contains(p.Decides, name) {
 				worth += max(6-2*i, 1)
 			}
 		}
 		for _, name := range suspects {
-			if slices.Contains(c.Decides, name) {
+			if slices.Contains(p.Decides, name) {
 				worth += 2
 			}
 		}
 		if worth > most {
-			best, most = c, worth
+			best, most = &probes[k], worth
 		}
 	}
-	return best, most > 0
-}
-
-// twice runs a command two times, some seconds apart: one output cannot show what
-// stands still.
-func twice(command string) string {
-	return "for i in 1 2; do date -u +%FT%TZ; " + command + "; sleep 5; done"
+	return best
 }

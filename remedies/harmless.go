@@ -19,7 +19,7 @@ func Harmless(r *raftdiag.Report, alarms []raftdiag.Alarm) []raftdiag.Harmless {
 	serious := map[string]bool{}
 	for i := range alarms {
 		a := &alarms[i]
-		if serious[a.Kind] = serious[a.Kind] || !harmless(r, a); serious[a.Kind] {
+		if serious[a.Kind] = serious[a.Kind] || !isHarmless(r, a); serious[a.Kind] {
 			continue
 		}
 		k := slices.IndexFunc(out, func(h raftdiag.Harmless) bool { return h.Kind == a.Kind })
@@ -53,30 +53,30 @@ const (
 	shortWait   = time.Second
 )
 
-// harmless reports whether the lines are harmless in their input: not fatal, no
+// isHarmless reports whether the lines are harmless in their input: not fatal, no
 // evidence of a cause, and on their occasion.
-func harmless(r *raftdiag.Report, a *raftdiag.Alarm) bool {
-	if level(a.Level) >= raftdiag.Fatal || cited(r, a) {
+func isHarmless(r *raftdiag.Report, a *raftdiag.Alarm) bool {
+	if level(a.Level) >= raftdiag.Fatal || isEvidence(r, a) {
 		return false
 	}
 	switch a.Only {
 	case raftdiag.AnyTime:
 		return true
 	case raftdiag.Passing:
-		return stopped(a) && !during(r, a, true)
+		return hasStopped(a) && !isDuringEpisode(r, a, true)
 	}
-	return stopped(a) && a.Busiest <= fewInMinute && a.Longest <= shortWait && !during(r, a, false)
+	return hasStopped(a) && a.Busiest <= fewInMinute && a.Longest <= shortWait && !isDuringEpisode(r, a, false)
 }
 
-// stopped reports whether the input goes on without such lines for longer than
+// hasStopped reports whether the input goes on without such lines for longer than
 // they ever paused.
-func stopped(a *raftdiag.Alarm) bool {
+func hasStopped(a *raftdiag.Alarm) bool {
 	const least = 10 * time.Second
 	return a.To != raftdiag.NoStamp && time.Duration(a.End-a.To) > max(2*a.Gap, least)
 }
 
-// cited reports whether a line of the kind proves something in the report.
-func cited(r *raftdiag.Report, a *raftdiag.Alarm) bool {
+// isEvidence reports whether a line of the kind proves something in the report.
+func isEvidence(r *raftdiag.Report, a *raftdiag.Alarm) bool {
 	is := func(q raftdiag.Quote) bool {
 		return q.Position() == a.First.Position() || strings.Contains(strings.ToLower(q.Text), strings.ToLower(a.Kind))
 	}
@@ -97,9 +97,9 @@ func cited(r *raftdiag.Report, a *raftdiag.Alarm) bool {
 	return false
 }
 
-// during reports whether some of the lines may have come in an episode that lasts
+// isDuringEpisode reports whether some of the lines may have come in an episode that lasts
 // to the end of the logs, or in any that clients noticed.
-func during(r *raftdiag.Report, a *raftdiag.Alarm, lasting bool) bool {
+func isDuringEpisode(r *raftdiag.Report, a *raftdiag.Alarm, lasting bool) bool {
 	at := func(s *string) (raftdiag.Stamp, bool) {
 		if s == nil {
 			return 0, false

@@ -34,6 +34,21 @@ var formats = []*format{
 	&jsonOutput,
 }
 
+// Readers lists the names of the outputs that are read, in alphabetical order.
+func Readers() []string {
+	var names []string
+	for _, f := range formats {
+		if f != &jsonOutput && f != &boxOutput {
+			names = append(names, f.name)
+		}
+	}
+	for _, d := range documents {
+		names = append(names, d.name)
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
 // byHead are the formats by the first byte of an output.
 var byHead = func() (list [256][]headed) {
 	for _, f := range formats {

@@ -39,6 +39,8 @@ type System struct {
 	Name  raftdiag.System `yaml:"name,required" doc:"The name in reports and for --system: lower-case letters, digits and hyphens."`
 	Title string          `yaml:"title,required" doc:"The name as the system's makers write it."`
 	Runs  raftdiag.System `yaml:"runs" doc:"The system of which this one is a distribution."`
+
+	Advice `yaml:",inline"`
 }
 
 // Validate reports a name that cannot be used in a flag or a path.
@@ -56,6 +58,7 @@ type Pack struct {
 	Dir       string // as errors name it: systems/ovn, or the path that the user gave
 	IsBuiltin bool
 	files     fs.FS
+	remedies  remedyCache
 }
 
 // builtins holds a function for each built-in pack that reads it once.
@@ -135,7 +138,7 @@ func (p *Pack) Decode(file string, into any) (found bool, err error) {
 
 // Check reads all files of the pack. The error names every mistake, with its file and line.
 func (p *Pack) Check() error {
-	var problems []error
+	problems := []error{p.checkAdvice()}
 	if p.Runs != "" && (p.Runs == p.Name || !slices.Contains(Names(), p.Runs)) {
 		problems = append(problems, p.At.Errorf("runs: no other built-in system is called %q", p.Runs))
 	}

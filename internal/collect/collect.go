@@ -3,16 +3,19 @@
 package collect
 
 import (
+	"cmp"
 	_ "embed"
 	"errors"
 	"fmt"
+	"path"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/secrets"
 	"github.com/raftdiag/raftdiag/internal/shell"
-	"github.com/raftdiag/raftdiag/remedies"
+	"github.com/raftdiag/raftdiag/systems"
 )
 
 // A Way is how the script reaches the nodes.
@@ -31,6 +34,7 @@ func Ways() []string { return []string{string(SSH), string(Local), string(Docker
 
 // Options say how to gather. What is empty is as the system usually has it.
 type Options struct {
+	Packs     systems.Set // a user's packs
 	Way       Way
 	Nodes     []string // machines, containers or pods
 	Minutes   int      // of logs
@@ -44,7 +48,7 @@ type Options struct {
 }
 
 // TLS names the files on a node with which a client connects.
-type TLS struct{ CACert, Cert, Key string }
+type TLS = systems.TLS
 
 var (
 	//go:embed main.sh
@@ -64,46 +68,60 @@ var ways = map[Way]string{SSH: sshPart, Local: localPart, Docker: dockerPart, Ku
 // ErrNoScript is returned for a system that no script can ask.
 var ErrNoScript = errors.New("no script gathers its state")
 
-// Script writes the script for a system.
-func Script(system raftdiag.System, o Options) (string, error) {
-	h, ok := homes[system]
-	if !ok {
-		h, ok = homes[system.Info().Runs]
-	}
-	commands := remedies.Commands(system)
-	if !ok || len(commands) == 0 {
-		return "", ErrNoScript
-	}
-	set := func(s *string, to string) {
-		if to != "" {
-			*s = to
+// withOptions returns a system's usual settings with those of the user in their place.
+func withOptions(c systems.Collect, o Options) *systems.Collect {
+	c.Via, c.URL, c.Group = cmp.Or(string(o.Way), c.Via), cmp.Or(o.URL, c.URL), cmp.Or(o.Group, c.Group)
+	c.Namespace, c.Selector = cmp.Or(o.Namespace, c.Namespace), cmp.Or(o.Selector, c.Selector)
+	c.Container, c.LogContainer = cmp.Or(o.Container, c.Container), cmp.Or(o.Container, c.LogContainer)
+	c.TLS = TLS{CACert: cmp.Or(o.TLS.CACert, c.TLS.CACert), Cert: cmp.Or(o.TLS.Cert, c.TLS.Cert), Key: cmp.Or(o.TLS.Key, c.TLS.Key)}
+	if c.PeerTLS == (TLS{}) { // then peers most likely connect as clients do
+		c.PeerTLS = c.TLS
+		if strings.HasPrefix(c.URL, "https:") {
+			c.PeerURL = strings.Replace(c.PeerURL, "http:", "https:", 1)
 		}
-	}
-	set((*string)(&h.way), string(o.Way))
-	set(&h.url, o.URL)
-	set(&h.tls.CACert, o.TLS.CACert)
-	set(&h.tls.Cert, o.TLS.Cert)
-	set(&h.tls.Key, o.TLS.Key)
-	if h.peerTLS == (TLS{}) { // then peers most likely connect as clients do
-		h.peerTLS = h.tls
-		if strings.HasPrefix(h.url, "https:") {
-			h.peers = strings.Replace(h.peers, "http:", "https:", 1)
-		}
-	}
-	set(&h.unit, o.Unit)
-	set(&h.group, o.Group)
-	set(&h.namespace, o.Namespace)
-	set(&h.selector, o.Selector)
-	if o.Container != "" {
-		h.container, h.logged = o.Container, o.Container
 	}
 	if o.Unit != "" {
-		h.logs = ""
+		c.Unit, c.Files, c.Logs = o.Unit, nil, ""
 	}
-	part, ok := ways[h.way]
-	main := mainPart
+	return &c
+}
+
+// Origin returns a sentence that names the user's packs from which the script for a system
+// has its commands, or "" if they are all built in.
+func Origin(system raftdiag.System, packs systems.Set) string {
+	_, withProbes := packs.Probes(system)
+	_, withCollect := packs.Collect(system)
+	var dirs []string
+	for _, p := range slices.Compact([]*systems.Pack{withProbes, withCollect}) {
+		if p != nil && !p.IsBuiltin {
+			dirs = append(dirs, strconv.Quote(p.Dir))
+		}
+	}
+	if len(dirs) == 0 {
+		return ""
+	}
+	return "The script has commands from the pack " + strings.Join(dirs, " and the pack ") + ". Read them before you run it."
+}
+
+// onlyReads is promised only for the commands of built-in packs.
+const onlyReads = " It only reads."
+
+// Script writes the script for a system.
+func Script(system raftdiag.System, o Options) (string, error) {
+	if !o.Packs.CanCollect(system) {
+		return "", ErrNoScript
+	}
+	probes, _ := o.Packs.Probes(system)
+	usual, _ := o.Packs.Collect(system)
+	c := withOptions(*usual, o)
+	way := Way(c.Via)
+	part, ok := ways[way]
 	if !ok {
-		return "", fmt.Errorf("no way to the nodes is called %q; there are %s", h.way, strings.Join(Ways(), ", "))
+		return "", fmt.Errorf("no way to the nodes is called %q; there are %s", way, strings.Join(Ways(), ", "))
+	}
+	main, promise := mainPart, onlyReads
+	if origin := Origin(system, o.Packs); origin != "" {
+		main, promise = strings.Replace(main, onlyReads, "", 1), "\n# "+origin
 	}
 	if o.Minutes <= 0 {
 		o.Minutes = 60
@@ -111,8 +129,8 @@ func Script(system raftdiag.System, o Options) (string, error) {
 	var b strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
 	line("#!/bin/sh")
-	line("# Gathers the state and the logs of %s from all its nodes, for raftdiag. It only reads.", system.Info().Title)
-	line("#   sh %s [-n] [%s...]   # -n only says what it would do", "collect.sh", strings.ToUpper(h.way.node()))
+	line("# Gathers the state and the logs of %s from all its nodes, for raftdiag.%s", o.Packs.Info(system).Title, promise)
+	line("#   sh %s [-n] [%s...]   # -n only says what it would do", "collect.sh", strings.ToUpper(way.nodeNoun()))
 	line("#   raftdiag analyze raftdiag-%s-*.tar.gz", system)
 	line("# Not gathered: environments, settings, files of keys. What looks like a password, a token")
 	line("# or a key in a log is replaced: see clean.")
@@ -122,46 +140,46 @@ func Script(system raftdiag.System, o Options) (string, error) {
 	line("minutes=%d # of logs", o.Minutes)
 	line("apart=5 # seconds between the two looks at the state")
 	line("patience=15 # seconds that a node has for an answer")
-	body := h.state(commands)
+	body := stateLines(c, probes)
 	if body == "" {
 		return "", ErrNoScript
 	}
 	if !strings.Contains(body, "get_peer ") {
-		main = without(main, "get_peer()")
+		main = removeFunction(main, "get_peer()")
 	}
 	if !isHTTP(body) {
-		part, main = without(part, "fetch()"), without(main, "get()")
+		part, main = removeFunction(part, "fetch()"), removeFunction(main, "get()")
 	}
 	for _, v := range []struct{ name, value, about string }{
-		{"url", h.url, "where a node answers on its own machine"}, {"peers", h.peers, "where it answers its peers"},
-		{"cacert", h.tls.CACert, "files for curl and the system's own client"}, {"cert", h.tls.Cert, ""}, {"key", h.tls.Key, ""},
-		{"peer_cacert", h.peerTLS.CACert, "the same for the port for peers"}, {"peer_cert", h.peerTLS.Cert, ""}, {"peer_key", h.peerTLS.Key, ""},
-		{"group", h.group, h.about}, {"address", h.address, ""}, {"sockets", h.sockets, ""}, {"bin", h.bin, ""},
+		{"url", c.URL, "where a node answers on its own machine"}, {"peers", c.PeerURL, "where it answers its peers"},
+		{"cacert", c.TLS.CACert, "files for curl and the system's own client"}, {"cert", c.TLS.Cert, ""}, {"key", c.TLS.Key, ""},
+		{"peer_cacert", c.PeerTLS.CACert, "the same for the port for peers"}, {"peer_cert", c.PeerTLS.Cert, ""}, {"peer_key", c.PeerTLS.Key, ""},
+		{"group", c.Group, c.GroupDoc}, {"address", c.Address, ""}, {"sockets", c.Sockets, ""}, {"bin", c.Bin, ""},
 	} {
-		if used(body+part+main, v.name) {
+		if usesVariable(body+part+main, v.name) {
 			line("%s", strings.TrimSuffix(v.name+"="+shell.Quote(v.value)+" # "+v.about, " # "))
 		}
 	}
-	if h.way == Kubectl {
-		line("namespace=%s\nselector=%s\ncontainer=%s\nlogged=%s # the container with the log", shell.Quote(h.namespace), shell.Quote(h.selector), shell.Quote(h.container), shell.Quote(h.logged))
+	if way == Kubectl {
+		line("namespace=%s\nselector=%s\ncontainer=%s\nlogged=%s # the container with the log", shell.Quote(c.Namespace), shell.Quote(c.Selector), shell.Quote(c.Container), shell.Quote(c.LogContainer))
 	}
-	if h.way == Docker {
-		line("name=%s # part of the containers' names", shell.Quote(h.name(system)))
+	if way == Docker {
+		line("name=%s # part of the containers' names", shell.Quote(cmp.Or(c.Container, string(system))))
 	}
 	line("\n# What each node is asked, twice.\nstate() {")
 	for l := range strings.SplitSeq(body, "\n") {
 		line("\t%s", l)
 	}
 	line("}\n")
-	if h.way == SSH || h.way == Local {
+	if way == SSH || way == Local {
 		line("# The logs of each node.\nlogs() {")
-		for l := range strings.SplitSeq(h.journal(), "\n") {
+		for l := range strings.SplitSeq(logLines(c), "\n") {
 			line("\t%s", l)
 		}
 		line("}\n")
 	}
 	if len(o.Nodes) > 0 {
-		part = without(part, "nodes()")
+		part = removeFunction(part, "nodes()")
 	}
 	b.WriteString(part)
 	if len(o.Nodes) > 0 {
@@ -175,14 +193,14 @@ func Script(system raftdiag.System, o Options) (string, error) {
 	return b.String(), nil
 }
 
-// without is a script without the paragraph of a function.
-func without(script, function string) string {
+// removeFunction returns a script without the paragraph of a function.
+func removeFunction(script, function string) string {
 	parts := strings.Split(strings.TrimSuffix(script, "\n"), "\n\n")
 	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return strings.Contains("\n"+s, "\n"+function) }), "\n\n") + "\n"
 }
 
-// node is what the script calls a node that it reaches.
-func (w Way) node() string {
+// nodeNoun is what the script calls a node that it reaches.
+func (w Way) nodeNoun() string {
 	switch w {
 	case Docker:
 		return "container"
@@ -192,7 +210,7 @@ func (w Way) node() string {
 	return "host"
 }
 
-func used(script, name string) bool {
+func usesVariable(script, name string) bool {
 	return strings.Contains(script, "$"+name) || strings.Contains(script, "${"+name)
 }
 
@@ -201,37 +219,55 @@ func isHTTP(lines string) bool {
 	return strings.Contains(lines, "get ") || strings.Contains(lines, "get_peer ")
 }
 
-// state are the lines that ask a node for its state.
-func (h *home) state(commands []remedies.Command) string {
+// stateLines returns the lines that ask a node for its state.
+func stateLines(c *systems.Collect, probes []systems.Probe) string {
 	var lines []string
-	for _, c := range commands {
-		if c.Probe == "" || slices.Contains(lines, c.Probe) {
-			continue
-		}
+	way := Way(c.Via)
+	for _, p := range probes {
 		switch {
-		case h.url == "" && strings.Contains(c.Probe, `"$url`): // another program's address
-		case isHTTP(c.Probe) && h.way == Kubectl && h.tls != TLS{}: // the API server has no certificate for it
-		case !isHTTP(c.Probe) && h.isClientInside && h.way != Kubectl && h.way != Docker:
+		case p.Script == "" || slices.Contains(lines, p.Script):
+		case c.URL == "" && strings.Contains(p.Script, `"$url`): // another program's address
+		case isHTTP(p.Script) && way == Kubectl && c.TLS != TLS{}: // the API server has no certificate for it
+		case !isHTTP(p.Script) && c.ClientInContainer && way != Kubectl && way != Docker:
 		default:
-			lines = append(lines, c.Probe)
+			lines = append(lines, strings.TrimSpace(p.Script))
 		}
 	}
 	return strings.Join(lines, "\n")
 }
 
-// journal are the lines that copy the logs of a machine.
-func (h *home) journal() string {
-	if h.logs != "" {
-		return h.logs
+// logLines returns the lines that copy the logs of a machine.
+func logLines(c *systems.Collect) string {
+	if c.Logs != "" {
+		return strings.TrimSpace(c.Logs)
 	}
-	return fmt.Sprintf(`log "$folder/current.log" run journalctl -u %s -o short-iso --no-pager --since "-${minutes}min"`, shell.Quote(h.unit))
+	if len(c.Files) == 0 {
+		return fmt.Sprintf(`log "$folder/current.log" run journalctl -u %s -o short-iso --no-pager --since "-${minutes}min"`, shell.Quote(c.Unit))
+	}
+	var lines []string
+	for _, f := range c.Files {
+		newestPart := "cat " + quoteGlob(f.Path) + " | tail -c 50000000"
+		lines = append(lines, `log "`+path.Join(f.Under, "$folder/current.log")+`" run sh -c `+shell.Quote(newestPart))
+	}
+	return strings.Join(lines, "\n")
 }
 
-// Systems are those that a script can ask, by name.
+// quoteGlob quotes all of a path but its asterisks.
+func quoteGlob(pattern string) string {
+	parts := strings.Split(pattern, "*")
+	for i, part := range parts {
+		if part != "" {
+			parts[i] = shell.Quote(part)
+		}
+	}
+	return strings.Join(parts, "*")
+}
+
+// Systems lists the built-in systems that a script can ask, by name.
 func Systems() []string {
 	var names []string
 	for _, s := range raftdiag.Systems() {
-		if _, err := Script(s.System, Options{}); err == nil {
+		if systems.Set(nil).CanCollect(s.System) {
 			names = append(names, string(s.System))
 		}
 	}

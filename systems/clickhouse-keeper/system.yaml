@@ -1,2 +1,21 @@
 name: clickhouse-keeper
 title: ClickHouse Keeper
+probes:
+  - run: for c in lgif mntr; do echo $c | nc -w 3 127.0.0.1 9181; echo; done
+    twice: true
+    shows: last, committed and applied index; on the leader, how many followers keep up
+    where: every node
+    takes: 6 s
+    decides: [no-leader, no-quorum, apply-stalled, quorum-lost, state-machine-blocked]
+    heed: the words must stand in four_letter_word_allow_list; the port is often 2181
+    status: keeper lgif
+    script: |-
+      for word in lgif mntr srvr; do
+      	ask sh -c "echo $word | nc -w 3 127.0.0.1 9181"
+      done
+collect:
+  via: ssh
+  files:
+    - path: /var/log/clickhouse-keeper/clickhouse-keeper.log
+  namespace: default
+  selector: app=clickhouse-keeper

@@ -1,2 +1,27 @@
 name: cockroachdb
 title: CockroachDB
+probes:
+  - run: curl -sm9 'http://127.0.0.1:8080/_status/range/RANGE_ID'
+    twice: true
+    shows: everything that the replicas of one range know of one another
+    where: any node that runs
+    takes: 6 s
+    decides: [no-leader, no-quorum, no-commit-advance, apply-stalled, quorum-lost, dead-voters, progress-paused, snapshot-pending, leader-stalled]
+    heed: "a secure cluster wants a login: https:// and --cookie with what `cockroach auth-session login USER --only-cookie` prints. That cookie is a credential: do not pass it on"
+    status: cockroach range report
+    group:
+      match: '^[^0-9]*([0-9]+)[^0-9]*$'
+      fill: {RANGE_ID: $1}
+    script: |-
+      for range in ${group:-1 2}; do
+      	get "$url/_status/range/$range"
+      done
+collect:
+  via: ssh
+  logs: log "$folder/current.log" run sh -c 'tail -c 50000000 /var/lib/cockroach/cockroach-data/logs/cockroach.log || journalctl -q -u "*cockroach*" -o short-iso --no-pager --since "$1"' - "-${minutes}min"
+  url: http://127.0.0.1:8080
+  group_doc: the ids of the ranges to ask for; empty for 1 and 2, on which all others depend
+  namespace: default
+  selector: app.kubernetes.io/name=cockroachdb
+  container: db
+  log_container: db

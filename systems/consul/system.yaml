@@ -1,2 +1,33 @@
 name: consul
 title: Consul
+probes:
+  - run: consul info
+    twice: true
+    shows: role, term, last and committed index of the server, and when it heard the leader
+    where: every server
+    takes: 6 s
+    decides: [no-leader, no-quorum, quorum-lost, dead-voters, node-down, election-storm, state-machine-blocked]
+    hints: [apply-stalled, no-commit-advance]
+    heed: "the output does not name its server: keep one file for each"
+    status: consul info
+    script: ask consul info
+  - run: consul operator raft list-peers -stale=true
+    shows: the voters
+    where: any server
+    takes: 1 s
+    decides: [ghost-voters, not-a-voter, wrong-peer-address]
+    heed: the column Commit Index is each server's last index, not its commit
+    status: consul operator raft list-peers
+    script: ask consul operator raft list-peers -stale=true
+  - run: for i in 1 2; do date -u +%FT%TZ; curl -sm3 http://127.0.0.1:8500/v1/agent/metrics; sleep 10; done
+    shows: appends and heartbeats to each peer, as counts
+    where: the leader
+    takes: 20 s
+    hints: [no-broadcast, no-delivery, no-response]
+collect:
+  via: ssh
+  unit: consul
+  namespace: consul
+  selector: app=consul,component=server
+  container: consul
+  log_container: consul

@@ -1,2 +1,60 @@
 name: etcd
 title: etcd
+client: etcdctl
+probes:
+  - run: for i in 1 2 3 4 5; do date -u +%FT%TZ; curl -sSm3 http://127.0.0.1:2379/debug/vars http://127.0.0.1:2379/metrics | grep -E 'raft.status|^etcd_server_(id|is_l|has_l|prop)'; sleep 1; done
+    shows: role, term, committed and applied index of the member; on the leader, how far each other one is
+    where: every member, while a write hangs
+    takes: 5 s
+    decides: [no-leader, no-quorum, no-commit-advance, apply-stalled, state-machine-blocked, slow-apply, leader-unmatched, progress-broken, election-storm, split-vote]
+    heed: "a member that was restarted while the quorum is lost answers nothing until there is a leader. With TLS: https://, and --cacert, --cert and --key as your etcdctl has them"
+    status: etcd /debug/vars
+    script: 'get "$url/debug/vars" ''s/^.raft.status.: //p'''
+  - run: etcdctl --endpoints=URL1,URL2,URL3 endpoint status -w json
+    twice: true
+    shows: who answers, who leads, and how far each has applied
+    where: one machine that reaches all members
+    takes: 6 s, and 5 s for each member that does not answer
+    decides: [no-leader, quorum-lost, dead-voters, apply-stalled, quota-exceeded, log-corrupt]
+    heed: "name the members in --endpoints: --cluster asks the leader, and fails without one. A member that was restarted while the quorum is lost runs, but does not answer"
+    status: etcdctl endpoint status
+    script: ask etcdctl --endpoints="$url" ${cacert:+--cacert "$cacert"} ${cert:+--cert "$cert"} ${key:+--key "$key"} endpoint status -w json
+  - run: etcdctl --endpoints=URL1,URL2,URL3 endpoint health
+    shows: whether a write commits now
+    where: one machine that reaches all members
+    takes: 1 s, and 5 s for each member that does not answer
+    decides: [proposal-dropped, quota-exceeded]
+    heed: until 3.4 it only reads, and shows no more than that there is a leader
+    status: etcdctl endpoint health
+    script: get "$url/health"
+  - run: curl -sSm3 PEER_URL/members
+    shows: the list of members; an answer proves that the process runs, also without a quorum
+    where: every member
+    takes: 1 s
+    decides: [node-down, ghost-voters, wrong-peer-address, not-a-voter]
+    heed: "PEER_URL is one of the member's --listen-peer-urls. With TLS: --cacert, --cert and --key as its --peer- flags have them"
+    status: etcdctl member list
+    script: get_peer /members
+  - run: for i in 1 2; do date -u +%FT%TZ; curl -sSm3 http://127.0.0.1:2379/metrics | grep -E '^etcd_(network_peer|server_(prop|heart))'; sleep 10; done
+    shows: bytes sent to and received from each peer
+    where: the leader and the follower in question
+    takes: 20 s
+    hints: [no-broadcast, no-delivery, no-response, partition, one-way-partition]
+    heed: "With TLS: https://, and --cacert, --cert and --key as your etcdctl has them"
+    status: etcd /metrics
+    script: get "$url/metrics" '/^(etcd_(server|disk|network|mvcc)|process_start)/p'
+  - run: for i in 1 2; do date -u +%FT%TZ; curl -sSm3 http://127.0.0.1:2379/metrics | grep '^etcd_disk_'; sleep 30; done
+    shows: how long the disk takes for a sync
+    where: every member
+    takes: 60 s
+    decides: [slow-disk]
+    hints: [overloaded]
+    heed: a sync that hangs is not counted until it ends
+    status: etcd /metrics
+collect:
+  via: ssh
+  unit: etcd
+  url: http://127.0.0.1:2379
+  peer_url: http://127.0.0.1:2380
+  namespace: default
+  selector: app.kubernetes.io/name=etcd

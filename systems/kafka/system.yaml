@@ -1,2 +1,23 @@
 name: kafka
 title: Kafka in KRaft mode
+probes:
+  - run: kafka-metadata-quorum.sh --bootstrap-controller CONTROLLER:9093 describe --replication; kafka-metadata-quorum.sh --bootstrap-controller CONTROLLER:9093 describe --status
+    twice: true
+    shows: how far each controller is, and when it last fetched
+    where: any machine that reaches the controllers
+    takes: 30 s
+    decides: [no-leader, no-quorum, no-response, quorum-lost, dead-voters, node-down]
+    heed: before 3.7 it is --bootstrap-server, and needs a broker that answers. A wrong address looks like a cluster without a leader
+    status: kafka-metadata-quorum describe --replication
+    script: |-
+      ask "$bin/kafka-metadata-quorum.sh" --bootstrap-controller "$address" describe --replication
+      ask "$bin/kafka-metadata-quorum.sh" --bootstrap-controller "$address" describe --status
+collect:
+  via: ssh
+  unit: kafka
+  address: "127.0.0.1:9093"
+  bin: /opt/kafka/bin
+  namespace: kafka
+  selector: strimzi.io/controller-role=true
+  container: kafka
+  log_container: kafka

@@ -1,2 +1,8 @@
 name: lxd
 title: LXD
+probes:
+  - run: sudo lxd cluster list-database; lxc cluster list
+    shows: the members that hold the database, and those that are offline
+    where: any member that runs
+    takes: 2 s, longer without a quorum
+    decides: [no-leader, quorum-lost, node-down, dead-voters]

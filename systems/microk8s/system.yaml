@@ -1,2 +1,8 @@
 name: microk8s
 title: MicroK8s
+probes:
+  - run: microk8s status
+    shows: whether the cluster answers, and which nodes hold its database
+    where: any node that runs
+    takes: 2 s, longer without a quorum
+    decides: [no-leader, quorum-lost, node-down, dead-voters]

@@ -1,2 +1,26 @@
 name: nomad
 title: Nomad
+probes:
+  - run: nomad agent-info
+    twice: true
+    shows: role, term, last and committed index of the server, and when it heard the leader
+    where: every server
+    takes: 6 s
+    decides: [no-leader, no-quorum, quorum-lost, dead-voters, node-down, election-storm, state-machine-blocked]
+    hints: [apply-stalled, no-commit-advance]
+    heed: "the output does not name its server: keep one file for each"
+    status: consul info
+    script: ask nomad agent-info
+  - run: nomad operator raft list-peers -stale=true
+    shows: the voters
+    where: any server
+    takes: 1 s
+    decides: [ghost-voters, not-a-voter, wrong-peer-address]
+    heed: the column Commit Index is each server's last index, not its commit
+    status: consul operator raft list-peers
+    script: ask nomad operator raft list-peers -stale=true
+collect:
+  via: ssh
+  unit: nomad
+  namespace: default
+  selector: app.kubernetes.io/name=nomad

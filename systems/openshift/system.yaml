@@ -1,3 +1,22 @@
 name: openshift
 title: OpenShift
 runs: etcd
+probes:
+  - run: oc exec -n openshift-etcd -c etcdctl etcd-NODE -- etcdctl endpoint status -w json
+    twice: true
+    shows: who answers, who leads, and how far each has applied
+    where: any machine with oc
+    takes: 8 s
+    decides: [no-leader, quorum-lost, apply-stalled, quota-exceeded]
+    heed: "without a quorum oc may not answer: then run it with crictl exec on a control-plane node"
+    status: etcdctl endpoint status
+    script: ask etcdctl endpoint status -w json
+collect:
+  via: kubectl
+  files:
+    - path: /var/log/pods/openshift-etcd_etcd-*/etcd/*.log
+  url: https://127.0.0.1:2379
+  namespace: openshift-etcd
+  selector: app=etcd
+  container: etcdctl
+  log_container: etcd

@@ -1,2 +1,26 @@
 name: pd
 title: TiKV's Placement Driver
+probes:
+  - run: pd-ctl -u http://PD:2379 region REGION_ID; pd-ctl -u http://PD:2379 store
+    shows: the peers of a region that are down, and the state of each store
+    where: any machine that reaches PD
+    takes: 1 s
+    decides: [no-leader, quorum-lost, dead-voters, node-down]
+    heed: "PD knows what the last leader told it: look at the state of that leader's store first"
+    status: pd-ctl region
+    group:
+      match: '^[^0-9]*([0-9]+)[^0-9]*$'
+      fill: {REGION_ID: $1}
+    script: |-
+      [ -z "$group" ] || ask pd-ctl -u "$url" region "$group"
+      ask pd-ctl -u "$url" store
+collect:
+  via: ssh
+  files:
+    - path: /tidb-deploy/pd-*/log/pd.log
+  url: http://127.0.0.1:2379
+  group_doc: the id of the region to ask for
+  namespace: default
+  selector: app.kubernetes.io/component=pd
+  container: pd
+  log_container: pd

@@ -1,2 +1,34 @@
 name: rabbitmq
 title: RabbitMQ
+probes:
+  - run: rabbitmq-queues quorum_status QUEUE --vhost VHOST --formatter=json
+    twice: true
+    shows: state, last and committed index of each replica of one queue
+    where: any node that runs
+    takes: 10 to 20 s
+    decides: [no-leader, no-quorum, quorum-lost, dead-voters, node-down, apply-stalled, state-machine-blocked]
+    heed: "the leader keeps its title without a quorum: count the replicas that answer"
+    status: rabbitmq-queues quorum_status
+    group: # a queue of the default virtual host
+      match: '^%2F_([0-9A-Za-z][0-9A-Za-z._-]*)$'
+      fill: {QUEUE: $1, VHOST: /}
+    script: |-
+      for queue in ${group:-$(within "$patience" run rabbitmqctl -q list_queues name type | awk '$2 == "quorum" {print $1}' | head -n 20)}; do
+      	ask rabbitmq-queues quorum_status "$queue" --formatter=json
+      done
+  - run: rabbitmq-diagnostics cluster_status
+    shows: the nodes that run, and alarms that block publishers
+    where: any node that runs
+    takes: 5 s
+    decides: [proposal-dropped, overloaded, disk-full, node-down, partition]
+    status: rabbitmq-diagnostics cluster_status
+    script: ask rabbitmq-diagnostics cluster_status
+collect:
+  via: ssh
+  files:
+    - path: /var/log/rabbitmq/rabbit@*.log
+  group_doc: the queues to ask for, with spaces between; empty for the first 20
+  namespace: default
+  selector: app.kubernetes.io/component=rabbitmq
+  container: rabbitmq
+  log_container: rabbitmq

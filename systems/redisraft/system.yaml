@@ -1,2 +1,19 @@
 name: redisraft
 title: RedisRaft
+probes:
+  - run: redis-cli -h NODE_HOST INFO raft
+    twice: true
+    shows: role, term, last, committed and applied index of the node, and its connections
+    where: every node
+    takes: 6 s
+    decides: [no-leader, no-quorum, apply-stalled, quorum-lost, dead-voters, election-storm]
+    heed: "last_conn_secs is the age of a connection: large is good"
+    status: redis-cli INFO raft
+    script: ask redis-cli INFO raft
+collect:
+  via: ssh
+  unit: redis
+  namespace: default
+  selector: app.kubernetes.io/name=redis
+  container: redis
+  log_container: redis

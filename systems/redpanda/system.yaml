@@ -1,2 +1,16 @@
 name: redpanda
 title: Redpanda
+probes:
+  - run: rpk cluster health
+    shows: the brokers that are down, and the partitions without a leader
+    where: any broker that runs
+    takes: 2 s
+    decides: [no-leader, quorum-lost, node-down, dead-voters]
+    script: ask rpk cluster health
+collect:
+  via: ssh
+  unit: redpanda
+  namespace: redpanda
+  selector: app.kubernetes.io/name=redpanda
+  container: redpanda
+  log_container: redpanda

@@ -1,2 +1,16 @@
 name: swarm
 title: Docker Swarm
+probes:
+  - run: docker node ls; docker info
+    shows: which managers are reachable, and who leads
+    where: every manager
+    takes: 1 s, 10 s without a leader
+    decides: [no-leader, quorum-lost, dead-voters, node-down]
+    heed: "it shows no index: where an entry stopped, only the log of Docker tells, with debug on"
+    status: docker node ls
+    script: |-
+      ask docker node ls
+      ask docker info
+collect:
+  via: ssh
+  unit: docker

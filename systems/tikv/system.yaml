@@ -1,2 +1,38 @@
 name: tikv
 title: TiKV
+probes:
+  - run: tikv-ctl --host STORE:20160 raft region -r REGION_ID
+    twice: true
+    shows: last, committed and applied index of one replica
+    where: any machine that reaches the stores; once for each store of the region
+    takes: 6 s
+    decides: [no-quorum, apply-stalled, state-machine-blocked, joint-half]
+    heed: "it reads what is on disk: only what stands still in both outputs counts"
+    status: tikv-ctl raft region
+    group:
+      match: '^[^0-9]*([0-9]+)[^0-9]*$'
+      fill: {REGION_ID: $1}
+    script: '[ -z "$group" ] || ask tikv-ctl --host "$address" raft region -r "$group"'
+  - run: pd-ctl -u http://PD:2379 region REGION_ID; pd-ctl -u http://PD:2379 store
+    shows: the peers of a region that are down, and the state of each store
+    where: any machine that reaches PD
+    takes: 1 s
+    decides: [no-leader, quorum-lost, dead-voters, node-down]
+    heed: "PD knows what the last leader told it: look at the state of that leader's store first"
+    status: pd-ctl region
+    group:
+      match: '^[^0-9]*([0-9]+)[^0-9]*$'
+      fill: {REGION_ID: $1}
+    script: |-
+      [ -z "$group" ] || ask pd-ctl -u "$url" region "$group"
+      ask pd-ctl -u "$url" store
+collect:
+  via: ssh
+  files:
+    - path: /tidb-deploy/tikv-*/log/tikv.log
+  address: "127.0.0.1:20160"
+  group_doc: the id of the region to ask for
+  namespace: default
+  selector: app.kubernetes.io/component=tikv
+  container: tikv
+  log_container: tikv

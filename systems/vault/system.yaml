@@ -1,2 +1,26 @@
 name: vault
 title: Vault
+probes:
+  - run: vault status -format=json
+    twice: true
+    shows: whether the server is sealed, and its committed and applied index
+    where: every server
+    takes: 6 s
+    decides: [no-leader, no-quorum, apply-stalled, quorum-lost, dead-voters]
+    heed: "a sealed server runs and takes no part: it counts as missing"
+    status: vault status
+    script: ask vault status -format=json ${url:+"-address=$url"} ${cacert:+"-ca-cert=$cacert"} ${cert:+"-client-cert=$cert"} ${key:+"-client-key=$key"}
+  - run: vault operator raft list-peers
+    shows: the servers of the configuration
+    where: any server that is not sealed
+    takes: 1 s
+    decides: [ghost-voters, not-a-voter]
+    heed: it needs a token, and a leader
+    status: consul operator raft list-peers
+collect:
+  via: ssh
+  unit: vault
+  namespace: vault
+  selector: app.kubernetes.io/name=vault,component=server
+  container: vault
+  log_container: vault

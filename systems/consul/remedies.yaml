@@ -1,0 +1,128 @@
+# All data of a server is in DATA_DIR/raft.
+
+- causes: [node-down]
+  title: Start Consul on NODE again, with the old data directory and address
+  not_when: "its log ends with a full disk or a damaged file: repair that first"
+  keep: DATA_DIR/raft on NODE
+  source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
+  steps:
+    - run: journalctl -u consul -n 50
+      does: "on NODE: shows why it ended"
+    - run: systemctl start consul
+      does: "on NODE: starts it with its data"
+    - run: consul operator raft list-peers -stale=true
+      does: "shows that it worked: there is a leader"
+
+- causes: [dead-voters, quorum-lost, no-quorum, no-leader]
+  title: Start Consul on MISSING again, with the old data; a majority of the servers is enough
+  keep: DATA_DIR/raft on every server
+  source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
+  steps:
+    - run: consul operator raft list-peers -stale=true
+      does: shows the servers of the configuration; each must exist
+    - run: journalctl -u consul -n 50
+      does: "on NODE: shows why it ended"
+    - run: systemctl start consul
+      does: "on NODE: starts it with its data"
+    - run: consul operator raft list-peers -stale=true
+      does: "shows that it worked: there is a leader"
+
+- causes: [dead-voters, quorum-lost, ghost-voters]
+  cluster: cannot-remove-voter
+  title: "Only if a majority of the servers is lost for good: name those that still have their data in peers.json"
+  destroys: the last writes that only the lost servers had. Writes that clients were told had failed may be there afterwards
+  not_when: a lost server can be started with its data, or could come back by itself
+  keep: a copy of DATA_DIR/raft of every server that has data
+  source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
+  steps:
+    - run: systemctl stop consul
+      does: on ALL servers that run
+    - run: cp -a DATA_DIR/raft DATA_DIR/raft.copy
+      does: "on every server, after it was stopped: copies its data"
+    - run: echo '[{"id":"SERVER_ID","address":"SERVER_IP:8300","non_voter":false}]' > DATA_DIR/raft/peers.json
+      does: "on EACH server that still has its old data the same file, with one object for each of them. A server that was started empty must not get the file or stand in it: it refuses to recover. The id is in the file DATA_DIR/node-id; a wrong one leaves the cluster without a voter"
+      destroys: the membership of the lost servers
+    - run: systemctl start consul
+      does: on the servers that got the file. The log says `found peers.json file, recovering Raft configuration`, and the file is gone
+    - run: consul operator raft list-peers -stale=true
+      does: "shows that it worked: a leader, and only servers that exist. Then join the empty and new ones, one at a time"
+
+- causes: [ghost-voters]
+  cluster: can-remove-voter
+  title: Remove the servers that no longer exist from the voters
+  not_when: the server is only restarting
+  source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
+  steps:
+    - run: consul operator raft list-peers -stale=true
+      does: shows the servers of the configuration; each must exist
+    - run: consul force-leave NODE
+      does: "on HEALTHY: marks the server as gone for good; if it stays in the list, remove it by its id"
+    - run: consul operator raft remove-peer -id=NODE_ID
+      does: "on HEALTHY: takes it off the voters. This needs a leader"
+
+- causes: [log-lost, log-corrupt, disk-failed, cluster-id-mismatch]
+  cluster: can-remove-voter
+  title: "If the other servers have a leader: remove NODE, move its data away, and let it join again"
+  destroys: the copy of the data that this server has
+  not_when: the others have no leader
+  keep: the data of the servers that have a leader
+  source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
+  steps:
+    - run: consul operator raft list-peers -stale=true
+      does: shows the servers of the configuration; each must exist
+    - run: systemctl stop consul
+      does: on NODE
+    - run: consul force-leave NODE
+      does: "on HEALTHY: marks the server as gone for good; if it stays in the list, remove it by its id"
+    - run: consul operator raft remove-peer -id=NODE_ID
+      does: "on HEALTHY: takes it off the voters. This needs a leader"
+    - run: mv DATA_DIR/raft DATA_DIR/raft.bad
+      does: "on NODE: moves its data away; do not delete it yet"
+    - run: systemctl start consul
+      does: "on NODE: it joins by itself if its configuration names the others"
+    - run: consul operator raft list-peers -stale=true
+      does: "shows that it worked: it is a voter again"
+
+- causes: [log-lost, log-corrupt, disk-failed]
+  cluster: one-voter
+  title: "This is the only server, there are no peers to copy from: copy its data directory, then restore a snapshot into a new server"
+  destroys: everything younger than the snapshot; without one, all data
+  not_when: its data was not copied yet
+  keep: the copy of the data directory
+  source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
+  steps:
+    - run: systemctl stop consul
+      does: stops it
+    - run: mv DATA_DIR/raft DATA_DIR/raft.bad
+      does: keeps the data as it is
+    - run: systemctl start consul
+      does: starts it empty, as a cluster of one
+    - run: consul snapshot restore backup.snap
+      does: restores the newest snapshot
+      destroys: everything younger than the snapshot
+
+- causes: [one-node-groups]
+  title: Keep the server that clients used, and let the others join it
+  destroys: data that was written only to the others
+  not_when: you do not know yet which server the clients used
+  keep: a snapshot of every server
+  source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
+  steps:
+    - run: consul operator raft list-peers -stale=true
+      does: "on each server: each shows only itself"
+    - run: consul snapshot save -stale backup.snap
+      does: "on each server: saves its data"
+    - run: systemctl stop consul
+      does: on the servers that do not stay
+    - run: mv DATA_DIR/raft DATA_DIR/raft.old
+      does: "on the same servers: moves their data away"
+    - run: systemctl start consul
+      does: "on the same servers, after their configuration was changed: they join the one that stays, and do not bootstrap"
+
+- causes: [election-storm, leader-flapping]
+  title: Look for a slow disk or too little processor time; then give Raft longer timers
+  source: https://developer.hashicorp.com/consul/docs/install/performance
+  steps:
+    - run: iostat -x 1 5
+      does: "on the servers: shows how busy the disk is"
+    - does: "look at raft_multiplier under performance in the configuration: 1 is for fast machines, 5 is the default, 10 waits longest before an election. Raise it on all servers alike, one restart at a time"

@@ -1,0 +1,127 @@
+# etcd is a part of the server, which can reset the membership by itself. RKE2 has the same steps.
+
+- causes: [node-down]
+  title: Start k3s on NODE again, with the old data
+  not_when: "its log ends with a full disk or a damaged file: repair that first"
+  keep: /var/lib/rancher/k3s/server on NODE
+  source: https://docs.k3s.io/cli/etcd-snapshot
+  steps:
+    - run: journalctl -u k3s -n 50
+      does: "on NODE: shows why it ended"
+    - run: systemctl start k3s
+      does: "on NODE: starts it with its data"
+    - run: kubectl get nodes
+      does: "shows that it worked: NODE is Ready"
+
+- causes: [dead-voters, quorum-lost, no-quorum, no-leader]
+  title: Start k3s on MISSING again, with the old data; a majority of the servers is enough
+  keep: /var/lib/rancher/k3s/server on every server
+  source: https://docs.k3s.io/cli/etcd-snapshot
+  steps:
+    - run: journalctl -u k3s -n 50
+      does: "on each server: shows which of them run, and why the others ended"
+    - run: systemctl start k3s
+      does: "on the missing servers: 2 of 3 are enough"
+    - run: kubectl get nodes
+      does: shows that it worked
+
+- causes: [dead-voters, quorum-lost]
+  cluster: several-voters
+  title: "Only if the disks of a majority are lost for good: reset the cluster to the server with the newest data, then join the others again"
+  destroys: the last changes in Kubernetes that only the lost servers had
+  not_when: a majority of the servers can still be started with its data
+  keep: "the copies of /var/lib/rancher/k3s/server, with the token: snapshots are useless without it"
+  versions: "1.19.1 on"
+  source: https://docs.k3s.io/cli/etcd-snapshot
+  steps:
+    - run: systemctl stop k3s
+      does: "on EVERY server: none may run during the reset"
+    - run: cp -a /var/lib/rancher/k3s/server ~/k3s-server.copy
+      does: "on every server: copies the database, the token and the certificates"
+    - run: k3s server --cluster-reset
+      does: "on the server with the newest data: makes it the only member, and ends by itself. First take the line `server:` out of /etc/rancher/k3s/config.yaml"
+      destroys: the membership of all other servers, and what only they had
+    - run: systemctl start k3s
+      does: on that server; wait until `kubectl get nodes` answers
+    - run: mv /var/lib/rancher/k3s/server/db /var/lib/rancher/k3s/server/db.old
+      does: "on each other server, one after the other: its old data may not come back"
+    - run: systemctl start k3s
+      does: "on the same server. Its config.yaml must name the first one (`server: https://FIRST:6443`) and have no cluster-init: else it founds a cluster of its own"
+
+- causes: [log-lost, log-corrupt, cluster-id-mismatch]
+  cluster: can-remove-voter
+  title: "If the other servers have a leader: move the data of the odd server away and let it join again"
+  destroys: the copy of the data that the odd server has
+  not_when: the others do not answer, or the odd server is the one that was just reset
+  keep: the data of the servers that answer
+  source: https://docs.k3s.io/cli/etcd-snapshot
+  steps:
+    - run: kubectl get nodes
+      does: "on another server: shows that the others have a leader. If it does not answer, stop here"
+    - run: systemctl stop k3s
+      does: on the odd server
+    - run: kubectl delete node ODD
+      does: "on another server: takes it off the members too"
+    - run: mv /var/lib/rancher/k3s/server/db /var/lib/rancher/k3s/server/db.old
+      does: "on each other server, one after the other: its old data may not come back"
+    - run: systemctl start k3s
+      does: "on the same server. Its config.yaml must name the first one (`server: https://FIRST:6443`) and have no cluster-init: else it founds a cluster of its own"
+
+- causes: [log-lost, log-corrupt, disk-failed]
+  cluster: one-voter
+  title: "This is the only server, there are no peers to copy from: copy its data, then restore the newest snapshot"
+  destroys: everything younger than the snapshot
+  not_when: other servers have the data
+  keep: the copy of /var/lib/rancher/k3s/server, with the token
+  versions: "1.19.1 on"
+  source: https://docs.k3s.io/cli/etcd-snapshot
+  steps:
+    - run: systemctl stop k3s
+      does: stops it; each further start can damage the data more
+    - run: cp -a /var/lib/rancher/k3s/server ~/k3s-server.copy
+      does: "on every server: copies the database, the token and the certificates"
+    - run: ls -l /var/lib/rancher/k3s/server/db/snapshots
+      does: shows the snapshots; one is made every 12 hours unless that was turned off
+    - run: k3s server --cluster-reset --cluster-reset-restore-path=SNAPSHOT
+      does: restores it, and ends by itself
+      destroys: everything younger than the snapshot
+    - run: systemctl start k3s
+      does: on that server; wait until `kubectl get nodes` answers
+
+- causes: [wrong-peer-address, no-address]
+  title: Give NODE its old address back
+  source: https://docs.k3s.io/cli/etcd-snapshot
+  steps:
+    - run: ip -brief address
+      does: "on NODE: shows its addresses. The log says which one the cluster expects"
+    - does: give the machine its old address, or name it as node-ip in /etc/rancher/k3s/config.yaml, and restart the server
+
+- causes: [wrong-peer-address]
+  cluster: one-voter
+  title: "If the old address is gone: reset the membership of this only server"
+  destroys: the old membership, no data
+  not_when: there are other servers
+  keep: the copy of /var/lib/rancher/k3s/server
+  versions: "1.19.1 on"
+  source: https://docs.k3s.io/cli/etcd-snapshot
+  steps:
+    - run: systemctl stop k3s
+      does: stops it
+    - run: cp -a /var/lib/rancher/k3s/server ~/k3s-server.copy
+      does: "on every server: copies the database, the token and the certificates"
+    - run: k3s server --cluster-reset
+      does: takes the new address, and ends by itself
+    - run: systemctl start k3s
+      does: on that server; wait until `kubectl get nodes` answers
+
+- causes: [tls-failure]
+  title: Renew the certificates of k3s, one server at a time
+  not_when: the authority itself has expired
+  source: https://docs.k3s.io/cli/certificate
+  steps:
+    - run: systemctl stop k3s
+      does: on one server
+    - run: k3s certificate rotate
+      does: renews its certificates from the same authority
+    - run: systemctl start k3s
+      does: on the same server; wait until it is Ready before the next one

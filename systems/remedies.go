@@ -1,0 +1,102 @@
+package systems
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"unicode"
+)
+
+// A Remedy is one entry of a pack's remedies.yaml: a way to repair some causes.
+// Words in capitals are placeholders; package remedies fills in those that the logs tell.
+type Remedy struct {
+	At       Position
+	Causes   []string    `yaml:"causes,required" doc:"The causes or hypotheses that it repairs: see raftdiag explain."`
+	Cluster  ClusterSize `yaml:"cluster" doc:"The clusters that it is for: one-voter, several-voters, can-remove-voter or cannot-remove-voter. Without it, all."`
+	Title    string      `yaml:"title,required" doc:"What to do, in one sentence."`
+	Destroys string      `yaml:"destroys" doc:"What is lost if all goes well. Without it, reports say that nothing is."`
+	NotWhen  string      `yaml:"not_when" doc:"When not to do it."`
+	Keep     string      `yaml:"keep" doc:"Whose data must stay."`
+	Versions string      `yaml:"versions" doc:"The releases for which it holds, where that matters."`
+	Source   string      `yaml:"source" doc:"The address of the official page that describes it."`
+	Steps    []Step      `yaml:"steps,required" doc:"What to do, in order."`
+}
+
+// A Step is one thing to do, or to look at.
+type Step struct {
+	Run      string `yaml:"run" doc:"The command as it is typed, without a remark. raftdiag prints it and never runs it."`
+	Does     string `yaml:"does,required" doc:"Where to run it, and what it does."`
+	Destroys string `yaml:"destroys" doc:"What this step destroys."`
+}
+
+// A ClusterSize says for which clusters a remedy is, by their voters.
+type ClusterSize string
+
+// The sizes. Where the logs do not show the voters, there are taken to be three or more.
+const (
+	AnyCluster        ClusterSize = ""
+	OneVoter          ClusterSize = "one-voter"           // there are no peers to copy from
+	SeveralVoters     ClusterSize = "several-voters"      // two or more
+	CanRemoveVoter    ClusterSize = "can-remove-voter"    // three or more, of which a majority runs
+	CannotRemoveVoter ClusterSize = "cannot-remove-voter" // two, or more without a majority
+)
+
+// Validate reports a size that does not exist.
+func (s *ClusterSize) Validate() error {
+	return checkOneOf(string(*s), string(OneVoter), string(SeveralVoters), string(CanRemoveVoter), string(CannotRemoveVoter))
+}
+
+// Validate reports a remedy that could not be printed, or that hides what it destroys.
+func (r *Remedy) Validate() error {
+	switch {
+	case len(r.Causes) == 0:
+		return errors.New("the remedy has no causes")
+	case r.Destroys == "" && slices.ContainsFunc(r.Steps, func(s Step) bool { return s.Destroys != "" }):
+		return errors.New("a step destroys something, so the remedy needs destroys too")
+	case r.Destroys != "" && (r.NotWhen == "" || r.Keep == ""):
+		return errors.New("a remedy that destroys something needs not_when and keep")
+	}
+	return checkOneLine(r.Title, r.Destroys, r.NotWhen, r.Keep, r.Versions, r.Source)
+}
+
+// Validate reports a step that could not be printed as it is.
+func (s *Step) Validate() error { return checkOneLine(s.Run, s.Does, s.Destroys) }
+
+func checkOneOf(value string, allowed ...string) error {
+	if !slices.Contains(allowed, value) {
+		return fmt.Errorf("%q is not one of %s", value, strings.Join(allowed, ", "))
+	}
+	return nil
+}
+
+// checkOneLine reports a text with a line break, or with characters by which a printed
+// command could look different from what is copied.
+func checkOneLine(texts ...string) error {
+	for _, text := range texts {
+		if strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsPrint(r) }) {
+			return fmt.Errorf("%q must be one line of printable text (hint: >- joins the lines of a long text)", text)
+		}
+	}
+	return nil
+}
+
+// remedyCache holds a pack's remedies once they have been read.
+type remedyCache struct {
+	once sync.Once
+	list []Remedy
+	err  error
+}
+
+// Remedies reads the pack's remedies.yaml, once. The list is empty if the pack has
+// no such file or the file has mistakes. The caller must not change it.
+func (p *Pack) Remedies() ([]Remedy, error) {
+	c := &p.remedies
+	c.once.Do(func() {
+		if _, c.err = p.Decode(RemediesFile, &c.list); c.err != nil {
+			c.list = nil
+		}
+	})
+	return c.list, c.err
+}

@@ -1,0 +1,105 @@
+package systems
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// CommonPack is the pack of what holds for any system.
+const CommonPack raftdiag.System = "common"
+
+// A Set is a user's packs, which are found before the built-in ones and so replace
+// those of the same name. The nil Set finds only the built-in packs.
+type Set []*Pack
+
+// Find returns the pack of a system, or nil. That of UnknownSystem is CommonPack.
+func (s Set) Find(name raftdiag.System) *Pack {
+	if name == raftdiag.UnknownSystem {
+		name = CommonPack
+	}
+	if p := s.findOwn(name); p != nil {
+		return p
+	}
+	return Builtin(name)
+}
+
+func (s Set) findOwn(name raftdiag.System) *Pack {
+	if i := slices.IndexFunc(s, func(p *Pack) bool { return p.Name == name }); i >= 0 {
+		return s[i]
+	}
+	return nil
+}
+
+// Info describes a system. It reads no built-in pack.
+func (s Set) Info(name raftdiag.System) raftdiag.SystemInfo {
+	if p := s.findOwn(name); p != nil {
+		return raftdiag.SystemInfo{System: name, Title: p.Title, Runs: p.Runs}
+	}
+	return name.Info()
+}
+
+// Systems lists the built-in systems, then those that the user's packs add.
+func (s Set) Systems() []raftdiag.SystemInfo {
+	list := raftdiag.Systems()
+	for i := range list {
+		list[i] = s.Info(list[i].System)
+	}
+	for _, p := range s {
+		if p.Name != CommonPack && !slices.ContainsFunc(list, func(i raftdiag.SystemInfo) bool { return i.System == p.Name }) {
+			list = append(list, s.Info(p.Name))
+		}
+	}
+	return list
+}
+
+// CommonSystem is raftdiag.CommonSystem with the user's distributions.
+func (s Set) CommonSystem(all []raftdiag.System) (raftdiag.System, bool) {
+	for _, p := range s {
+		if slices.Contains(all, p.Name) {
+			all = slices.DeleteFunc(slices.Clone(all), func(name raftdiag.System) bool { return name == p.Runs })
+		}
+	}
+	return raftdiag.CommonSystem(all)
+}
+
+// Lineage returns the pack of a system and, for a distribution, that of the system that it runs.
+func (s Set) Lineage(name raftdiag.System) []*Pack {
+	p := s.Find(name)
+	if p == nil {
+		return nil
+	}
+	if p.Runs != raftdiag.UnknownSystem {
+		if base := s.Find(p.Runs); base != nil {
+			return []*Pack{p, base}
+		}
+	}
+	return []*Pack{p}
+}
+
+// Probes returns a system's probes, its own or inherited ones, and the pack that has them.
+func (s Set) Probes(name raftdiag.System) ([]Probe, *Pack) {
+	for _, p := range s.Lineage(name) {
+		if len(p.Probes) > 0 {
+			return p.Probes, p
+		}
+	}
+	return nil, nil
+}
+
+// Collect returns a system's own or inherited Collect and the pack that has it, or nil.
+func (s Set) Collect(name raftdiag.System) (*Collect, *Pack) {
+	for _, p := range s.Lineage(name) {
+		if p.Collect != nil {
+			return p.Collect, p
+		}
+	}
+	return nil, nil
+}
+
+// CanCollect reports whether the packs have what a script of raftdiag collect needs.
+func (s Set) CanCollect(name raftdiag.System) bool {
+	probes, _ := s.Probes(name)
+	collect, _ := s.Collect(name)
+	return collect != nil && hasScript(probes)
+}
