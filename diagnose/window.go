@@ -49,32 +49,14 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 // lessen judges a group by what is left of its findings.
 func lessen(g *raftdiag.Group, gone int) {
 	g.Answer = nil // it may speak of a finding that is gone
-	rest := raftdiag.Healthy
-	var first *raftdiag.Episode
-	worse := func(v raftdiag.RunVerdict, e *raftdiag.Episode) {
-		if v.Worse(rest) {
-			rest, first = v, e
-		}
-	}
-	for i := range g.Episodes {
-		switch e := &g.Episodes[i]; {
-		case e.FailurePoint != nil:
-			worse(raftdiag.Fault, e)
-		case e.Impact != raftdiag.NoImpact:
-			worse(raftdiag.Undecided, e)
-		default:
-			worse(raftdiag.Degraded, e)
-		}
-	}
-	for _, v := range g.Violations {
-		if v.Unsafe {
-			worse(raftdiag.Unsafe, nil)
-		} else {
-			worse(raftdiag.Fault, nil)
-		}
-	}
-	if g.Verdict.Worse(rest) {
+	if rest := g.Rank(); g.Verdict.Worse(rest) {
 		g.Verdict = rest
+	}
+	var first *raftdiag.Episode // of those with the worst verdict
+	for i := range g.Episodes {
+		if e := &g.Episodes[i]; first == nil || e.Verdict().Worse(first.Verdict()) {
+			first = e
+		}
 	}
 	switch {
 	case first != nil:

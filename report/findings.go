@@ -37,20 +37,14 @@ func notables(g *raftdiag.Group) []notable {
 	top := worst(g)
 	first := unsafeFirst(g, top)
 	violation := func(v *raftdiag.Violation) {
-		n := notable{group: g.Group, verdict: raftdiag.Fault, rule: v.Name, title: called(v.Name, v.Title), summary: v.Summary, remedy: v.Remedy, nodes: v.Nodes, lines: v.Evidence}
-		if v.Unsafe {
-			n.verdict = raftdiag.Unsafe
-		}
+		n := notable{group: g.Group, verdict: v.Verdict(), rule: v.Name, title: called(v.Name, v.Title), summary: v.Summary, remedy: v.Remedy, nodes: v.Nodes, lines: v.Evidence}
 		n.headline = n.title + involving(v.Nodes)
 		out = append(out, n)
 	}
 	episode := func(e *raftdiag.Episode) {
-		n := notable{group: g.Group, verdict: raftdiag.Undecided, headline: episodeHeadline(g, e), summary: e.Summary, nodes: involved(e), lines: evidence(g, e, nil)}
-		switch {
-		case e.FailurePoint != nil:
-			n.verdict, n.rule, n.title = raftdiag.Fault, *e.FailurePoint, cmp.Or(pointWords[*e.FailurePoint], *e.FailurePoint)
-		case e.Impact == raftdiag.NoImpact:
-			n.verdict = raftdiag.Degraded
+		n := notable{group: g.Group, verdict: e.Verdict(), headline: episodeHeadline(g, e), summary: e.Summary, nodes: involved(e), lines: evidence(g, e, nil)}
+		if e.FailurePoint != nil {
+			n.rule, n.title = *e.FailurePoint, cmp.Or(pointWords[*e.FailurePoint], *e.FailurePoint)
 		}
 		if len(e.Causes) > 0 {
 			n.rule, n.title = e.Causes[0].Name, called(e.Causes[0].Name, e.Causes[0].Title)

@@ -30,34 +30,7 @@ func point(name string) string {
 
 func gateRank(name string) int { return slices.Index(gateNames, name) }
 
-// worst is the episode that a group is summed up by: a failure point before an
-// open question before what cost nothing, then what still lasts, then the
-// earliest.
-func worst(g *raftdiag.Group) *raftdiag.Episode {
-	weight := func(e *raftdiag.Episode) int {
-		w := 0
-		if e.FailurePoint != nil {
-			w += 8
-		}
-		if e.Impact != raftdiag.NoImpact {
-			w += 4
-		}
-		if e.End == nil && e.EndAt == nil {
-			w += 2
-		}
-		if e.Impact == raftdiag.Blocked || e.Impact == raftdiag.Lost {
-			w++
-		}
-		return w
-	}
-	var best *raftdiag.Episode
-	for i := range g.Episodes {
-		if e := &g.Episodes[i]; best == nil || weight(e) > weight(best) {
-			best = e
-		}
-	}
-	return best
-}
+func worst(g *raftdiag.Group) *raftdiag.Episode { return g.WorstEpisode() }
 
 // Worst is the group and its episode that a report is summed up by, nil where
 // there is none.

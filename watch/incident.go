@@ -69,13 +69,7 @@ func incidents(r *raftdiag.Report) []Incident {
 }
 
 func episode(e *raftdiag.Episode) Incident {
-	x := Incident{Verdict: raftdiag.Undecided, What: e.Headline, Start: instant(e.Start), End: instant(e.End), Open: e.Ongoing}
-	switch {
-	case e.FailurePoint != nil:
-		x.Verdict = raftdiag.Fault
-	case e.Impact == raftdiag.NoImpact:
-		x.Verdict = raftdiag.Degraded
-	}
+	x := Incident{Verdict: e.Verdict(), What: e.Headline, Start: instant(e.Start), End: instant(e.End), Open: e.Ongoing}
 	if e.StartAt != nil {
 		x.Proof = *e.StartAt
 	}
@@ -99,10 +93,7 @@ func episode(e *raftdiag.Episode) Incident {
 }
 
 func violated(v *raftdiag.Violation) Incident {
-	x := Incident{Verdict: raftdiag.Fault, What: cmp.Or(v.Title, v.Name), Cause: v.Name, Nodes: v.Nodes, State: true}
-	if v.Unsafe {
-		x.Verdict = raftdiag.Unsafe
-	}
+	x := Incident{Verdict: v.Verdict(), What: cmp.Or(v.Title, v.Name), Cause: v.Name, Nodes: v.Nodes, State: true}
 	if len(v.Evidence) > 0 {
 		q := &v.Evidence[0]
 		x.quotes(q)
