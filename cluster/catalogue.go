@@ -658,10 +658,10 @@ func catalogue() []FaultInfo {
 		},
 		{
 			Name: "dead-voters", Doc: "so many nodes are killed that no quorum is left; the leader runs on",
-			Params: []Param{on("majority", "the nodes that are killed"), {"how", "kill", "kill: without a word; stop: with a word", word}},
+			Params: []Param{on("majority", "the nodes that are killed"), {"how", "kill", "kill: without a word; stop: with a word; panic: with a panic", word}},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"proposal-dropped", "no-leader"},
 			Causes: []string{"dead-voters", "node-down", "quorum-lost"}, Example: "dead-voters:on=2+3",
-			words: []string{"kill", "stop"}, leader: true,
+			words: []string{"kill", "stop", "panic"}, leader: true,
 			strike: func(s *strike) { s.stop(s.boxes("on"), goodbye(s.f)) },
 		},
 		{
@@ -889,17 +889,17 @@ func catalogue() []FaultInfo {
 		},
 		{
 			Name: "node-down", Doc: "one follower ends; the others go on",
-			Params: []Param{on("follower", "the nodes that end"), {"how", "kill", "kill: without a word; stop: with a word", word}},
+			Params: []Param{on("follower", "the nodes that end"), {"how", "kill", "kill: without a word; stop: with a word; panic: with a panic", word}},
 			At:     strikes, Verdict: raftdiag.Degraded, Causes: []string{"node-down"},
-			Example: "node-down:how=stop", words: []string{"kill", "stop"}, leader: true,
+			Example: "node-down:how=stop", words: []string{"kill", "stop", "panic"}, leader: true,
 			strike: func(s *strike) { s.stop(s.boxes("on"), goodbye(s.f)) },
 		},
 		{
 			Name: "node-restart", Doc: "a follower ends and comes back with its files",
-			Params: []Param{on("follower", "the nodes that are restarted"), {"how", "stop", "kill: without a word; stop: with a word", word}},
+			Params: []Param{on("follower", "the nodes that are restarted"), {"how", "stop", "kill: without a word; stop: with a word; panic: with a panic", word}},
 			At:     strikes, For: 500 * time.Millisecond, Verdict: raftdiag.Healthy, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
 			Example: "node-restart:how=kill",
-			words:   []string{"kill", "stop"}, leader: true,
+			words:   []string{"kill", "stop", "panic"}, leader: true,
 			strike: func(s *strike) { s.stop(s.boxes("on"), goodbye(s.f)) },
 		},
 		{

@@ -2,9 +2,11 @@ package cluster
 
 import (
 	"errors"
+	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 )
 
@@ -156,5 +158,44 @@ func more() []FaultInfo {
 				})
 			},
 		},
+		{
+			Name: "messages-lost", Doc: "messages of one type get lost at one place; by default the application does not take appends out of Ready",
+			Params: []Param{{"type", "MsgApp", "MsgApp, MsgAppResp or MsgSnap", word},
+				{"where", "ready", "ready: before the log shows them; wire: on the network; step: after they arrived", word},
+				{"from", "all", "their senders", nodeSet}, paramGroup},
+			At: strikes, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", Causes: []string{"ready-not-drained", "dropped-before-send", "inflight-full"},
+			Example: "messages-lost:type=MsgAppResp,where=wire,at=0s", perGroup: true,
+			words: []string{"MsgApp", "MsgAppResp", "MsgSnap", "ready", "wire", "step"},
+			check: func(f *Fault, _ *options) error {
+				if !strings.HasPrefix(f.param("type"), "Msg") || strings.HasPrefix(f.param("where"), "Msg") {
+					return errors.New("type is MsgApp, MsgAppResp or MsgSnap, and where is ready, wire or step")
+				}
+				return nil
+			},
+			strike: loseMessages,
+		},
+	}
+}
+
+// loseMessages is the script of messages-lost. It needs no leader, so it can
+// strike before the first entry.
+func loseMessages(s *strike) {
+	kind := raftpb.MessageType(raftpb.MessageType_value[s.f.param("type")])
+	isLost := func(m raftpb.Message) bool { return m.Type == kind && m.From != m.To && s.in("from", m.From) }
+	switch s.f.param("where") {
+	case "wire":
+		s.loseOnWire("from", kind)
+	case "step":
+		for _, b := range s.c.boxes {
+			s.undoing(b.hooks.steps.add(func(g string, m raftpb.Message) (bool, error) { return g != s.group || !isLost(m), nil }))
+		}
+	default:
+		for _, b := range s.c.boxes {
+			s.undoing(b.hooks.taken.add(func(g string, rd *raft.Ready) {
+				if g == s.group {
+					discard(rd, isLost)
+				}
+			}))
+		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/raftdiag/raftdiag/raftlog"
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -278,6 +279,10 @@ func (s *strike) swallow(param string, err error, types ...raftpb.MessageType) {
 func (s *strike) stop(boxes []*box, why string) {
 	for _, b := range boxes {
 		if n := b.running(); n != nil {
+			if s.f.param("how") == "panic" {
+				const text = "runtime error: index out of range [4096] with length 4096"
+				n.dies(text, func(l *raftlog.Log) { l.Panicked(text) })
+			}
 			n.stop(why)
 			s.undoing(func() { s.back(b) })
 		}

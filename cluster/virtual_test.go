@@ -152,6 +152,8 @@ var virtualStages = []stage{
 		return goesOn(w) && slices.ContainsFunc(w.c.o.truth.messages, func(m Message) bool { return m.Type == raftpb.MsgAppResp && m.Reject })
 	}},
 	{fault: "slow-follower", until: goesOn},
+	{fault: "messages-lost:at=3s", until: grew5, check: stuckEmpty},
+	{fault: "node-down:how=panic", until: goesOn, logs: says(`"panic"`, "index out of range")},
 	{fault: "follower-cut-off", until: func(w *witness) bool { return goesOn(w) && w.lost(LostOnWay, raftpb.MsgApp) }},
 	{fault: "late-apply:for=300ms", until: func(w *witness) bool { return goesOn(w) && !w.struck.Until.IsZero() }},
 	{fault: "healed-before:for=300ms", until: func(w *witness) bool { return goesOn(w) && !w.struck.Until.IsZero() }},
