@@ -1,0 +1,35 @@
+package main
+
+import (
+	"testing"
+
+	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/lab"
+)
+
+// In the voices transport and mixed, the failure point is right in at least nine
+// of ten runs whose lines show it, and no calm run raises an alarm. The sample has
+// faults of each point that both voices show; with the tag long it is every fault.
+func TestVoices(t *testing.T) {
+	t.Parallel()
+	names := []string{"quorum-lost", "forward-lost", "dropped-before-send", "progress-paused", "step-error", "answer-not-sent",
+		"drop-requests", "drop-responses", "dead-voters", "stale-answer", "wrong-quorum", "healthy", "idle", "leader-restart"}
+	p := part{first: 2, last: 2, damages: lab.VoiceDamages()}
+	if Long {
+		names, p.first = nil, 1
+	}
+	var err error
+	if p.cases, err = parseCases(names); err != nil {
+		t.Fatal(err)
+	}
+	e := exam{parts: []part{p}, parallel: 2, plain: true}
+	tally, err := e.hold(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, v := range []cluster.Voice{cluster.Transport, cluster.Mixed} {
+		if s := tally.ScoreVoice(v); s.Shown < 10 || s.Calm == 0 || s.Right*10 < s.Shown*9 || s.FalseAlarms > 0 {
+			t.Errorf("%s: %+v (hint: raftdiag grade --damage %[1]s --seeds %[3]d-%d -v)", v, s, p.first, p.last)
+		}
+	}
+}
