@@ -35,7 +35,8 @@ diagnoses it from the logs of the nodes alone. It exits with 0 when the diagnosi
 equals what was injected, and with 1 when not.
 
 FAULT is the name of a fault (raftdiag cluster --list-faults), with parameters if
-you like, or a hypothesis, by name or id. The default is ` + cluster.Default + `.`,
+you like, or a hypothesis, by name or id. The default is ` + cluster.Default + `.
+With --voice transport only the verdict and the failure point are compared.`,
 		Example: `  raftdiag demo
   raftdiag demo H1
   raftdiag demo no-response --voice readyloop
@@ -61,6 +62,9 @@ you like, or a hypothesis, by name or id. The default is ` + cluster.Default + `
 			}
 			if reason := d.config.Voice.Hides(d.info.Name); reason != "" {
 				return usagef("--voice %s cannot show %s: %s (hint: --voice readyloop)", voice, d.info.Name, reason)
+			}
+			if d.config.Voice == cluster.Transport {
+				d.info.Causes = nil // messages show where an entry stopped, not why a process held it back
 			}
 			if d.config.Duration <= 0 {
 				return usagef("--for must be longer than 0 (hint: leave it out)")
