@@ -51,39 +51,6 @@ type SystemInfo struct {
 	Runs System
 }
 
-var systemTable = []SystemInfo{
-	{Etcd, "etcd", UnknownSystem},
-	{Kubeadm, "etcd under kubeadm", Etcd},
-	{K3s, "k3s", Etcd},
-	{RKE2, "RKE2", Etcd},
-	{OpenShift, "OpenShift", Etcd},
-	{Talos, "Talos Linux", Etcd},
-	{Kubespray, "etcd under Kubespray", Etcd},
-	{Swarm, "Docker Swarm", UnknownSystem},
-	{Consul, "Consul", UnknownSystem},
-	{Nomad, "Nomad", UnknownSystem},
-	{Vault, "Vault", UnknownSystem},
-	{NATS, "NATS JetStream", UnknownSystem},
-	{OVN, "OVN and ovsdb-server", UnknownSystem},
-	{RabbitMQ, "RabbitMQ", UnknownSystem},
-	{PD, "TiKV's Placement Driver", UnknownSystem},
-	{TiKV, "TiKV", UnknownSystem},
-	{CockroachDB, "CockroachDB", UnknownSystem},
-	{Nacos, "Nacos", UnknownSystem},
-	{Keeper, "ClickHouse Keeper", UnknownSystem},
-	{Kafka, "Kafka in KRaft mode", UnknownSystem},
-	{Rqlite, "rqlite", UnknownSystem},
-	{Redpanda, "Redpanda", UnknownSystem},
-	{RedisRaft, "RedisRaft", UnknownSystem},
-	{LXD, "LXD", UnknownSystem},
-	{MicroK8s, "MicroK8s", UnknownSystem},
-	{CanonicalKubernetes, "Canonical Kubernetes", UnknownSystem},
-	{Fabric, "Hyperledger Fabric", UnknownSystem},
-	{EtcdRaft, "a program on go.etcd.io/raft", UnknownSystem},
-	{RaftRs, "a program on raft-rs", UnknownSystem},
-	{HashicorpRaft, "a program on hashicorp/raft", UnknownSystem},
-}
-
 // Systems lists the systems in a fixed order.
 func Systems() []SystemInfo { return append([]SystemInfo(nil), systemTable...) }
 

@@ -36,7 +36,7 @@ type block struct {
 	yearless  int64 // stamps without a year
 	firstLine int64 // the first line that is not empty, from 1; 0 if there is none
 
-	marked   uint64    // the hallmarks that it holds, a bit each
+	markers  []int32   // the numbers of the systemMarkers that it holds
 	ofServer bool      // it holds one of serverMarks
 	outputs  []stretch // of status commands
 }
@@ -268,8 +268,8 @@ func (c *countingReader) Read(b []byte) (int, error) {
 // parse makes items of the block's lines.
 func (b *block) parse(p *reader) {
 	p.clock.near, p.clock.guessed, p.clock.days = b.src.written(), 0, b.days
-	defer func() { b.yearless = p.clock.guessed }()
-	b.findHallmarks(p)
+	defer func() { b.yearless, b.markers = p.clock.guessed, p.markers }()
+	b.findMarkers(p)
 	p.noWords = b.src != nil && b.src.noWords.Load()
 	p.understood = b.src != nil && b.src.understood.Load()
 	p.outputs = status.Finder{}

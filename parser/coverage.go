@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/template"
 	"github.com/raftdiag/raftdiag/status"
 )
 
@@ -135,7 +136,7 @@ func (c *counting) line(p *reader, line []byte) {
 	case got == raft && !unrecognised(e) && (it.dialect != anyDialect || !aboutLease(p.opened(line))):
 		name := cmp.Or(dialectNames[it.dialect], "fatal and storage errors")
 		if (it.dialect == customDialect || it.dialect == otherRaft) && p.hit != nil {
-			name = p.hit.of.name
+			name = p.hit.of.Name
 		}
 		if env := envelopeNames[it.env]; env != "" {
 			name += " in " + env
@@ -202,17 +203,17 @@ func (p *reader) opened(s []byte) *record {
 }
 
 // raftWords are words by which a line speaks of Raft, in lower case.
-var raftWords = newAnchors([]string{"raft", "leader", "follower", "candidate", "election", "quorum", "consensus", "heartbeat", "snapshot",
+var raftWords = template.NewIndex([]string{"raft", "leader", "follower", "candidate", "election", "quorum", "consensus", "heartbeat", "snapshot",
 	"replica", " vote", "voter", "voting", "learner", "append entries", "appendentries", "commit index", "commitindex", "lastindex", "proposal", "proposing", "msgapp", "msgvote",
 	" wal ", "wal:", "fsync", "fdatasync", " peer", "membership", "conf change", "confchange"})
 
 // leaseWords are words of Kubernetes' client for leases, in lower case.
-var leaseWords = newAnchors([]string{"leaderelection", "leader election lost", "leader lease", "acquired lease", "acquire lease", "renew lease", "leaselock", "leader-elect", "resourcelock", "resource lock", "coordination.k8s.io", "/leases/"})
+var leaseWords = template.NewIndex([]string{"leaderelection", "leader election lost", "leader lease", "acquired lease", "acquire lease", "renew lease", "leaselock", "leader-elect", "resourcelock", "resource lock", "coordination.k8s.io", "/leases/"})
 
 // aboutLease reports whether a line is about who of several controllers works.
 func aboutLease(r *record) bool {
 	var space [8]int32
-	return len(leaseWords.in(bytes.ToLower(r.msg[:min(len(r.msg), 512)]), space[:0])) > 0
+	return len(leaseWords.Find(bytes.ToLower(r.msg[:min(len(r.msg), 512)]), space[:0])) > 0
 }
 
 // aboutRaft reports whether a line speaks of Raft, by its words or its logger.
@@ -226,7 +227,7 @@ func aboutRaft(r *record) bool {
 		return true
 	}
 	var space [8]int32
-	return len(raftWords.in(bytes.ToLower(r.msg[:min(len(r.msg), 512)]), space[:0])) > 0
+	return len(raftWords.Find(bytes.ToLower(r.msg[:min(len(r.msg), 512)]), space[:0])) > 0
 }
 
 // mostShape is the length of a shape.
@@ -239,9 +240,9 @@ func appendShape(b, s []byte) []byte {
 	for i := 0; i < len(s) && len(b) < mostShape; {
 		c := s[i]
 		word := i == 0 || !wordByte(s[i-1]) || s[i-1] == '-' || s[i-1] == '/' || s[i-1] == '.'
-		if word && hexSort.takes(c) {
+		if word && template.Hex.Takes(c) {
 			j, digits := i, 0
-			for j < len(s) && hexSort.takes(s[j]) {
+			for j < len(s) && template.Hex.Takes(s[j]) {
 				if digit(s[j]) {
 					digits++
 				}

@@ -6,6 +6,7 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/template"
 	"github.com/raftdiag/raftdiag/status"
 )
 
@@ -35,11 +36,13 @@ type reader struct {
 	walked     []byte          // that object, if it is the line's own
 	value      gjson.Result    // of a member that gjson reads: it would be allocated
 	found      []int32
-	ruled      line // the record that a rule reads
-	scratch    item // for readers of prefixes
-	asked      item // what the rules of systems made of a line before others were asked
-	caught     []catch
-	unescaped  []byte // values of the newest line of a server
+	ruled      line               // the record that a rule reads
+	scratch    item               // for readers of prefixes
+	asked      item               // what the rules of systems made of a line before others were asked
+	captures   []template.Capture // of the holes of a rule
+	tested     []template.Capture // of the holes of a condition
+	markers    []int32            // the numbers of the systemMarkers of the block
+	unescaped  []byte             // values of the newest line of a server
 	others     otherLines
 	fitted     bool        // a rule's text fitted the line, whatever became of it
 	around     loopPrefix  // of the newest Ready-loop line in no known envelope
@@ -52,7 +55,8 @@ type reader struct {
 	waiting    []record    // of a line that holds several
 	extra      []item      // what the line gave beside its first item
 
-	custom *Described // what the user describes; nil for nothing
+	packs  *packSet
+	custom *Described // the envelopes and format files of the user; nil for none
 	outer  record     // what envelopes that the user describes said of the line
 	hit    *rule      // of the newest line of another system
 	odd    []byte     // a word for a node that is none, for tests of formats
@@ -63,7 +67,7 @@ type reader struct {
 	outputs status.Finder // of status commands, in the block
 }
 
-func newReader() *reader { return &reader{in: newInterner()} }
+func newReader() *reader { return &reader{in: newInterner(), packs: builtinPacks()} }
 
 // line reads one line, without its newline, into an item that is zero but for
 // its place.
@@ -138,7 +142,7 @@ func (p *reader) asWritten(s []byte, it *item) outcome {
 	if p.custom == nil && systemHead(s) {
 		*other = *it
 		more, guessed := len(p.extra), p.clock.guessed
-		asked = p.foreign(s, other)
+		asked = p.readRecord(s, other)
 		known := answersFirst(other.dialect, s) || other.dialect == anyDialect && p.rec.ofSystem()
 		if asked == raft && known && other.part == noPart {
 			*it = *other
@@ -164,7 +168,7 @@ func (p *reader) asWritten(s []byte, it *item) outcome {
 		// Where many groups share a log, the group stands in the envelope.
 		saved := *it
 		*it = item{line: saved.line, row: -1}
-		if p.foreign(s, it) == raft && it.dialect != anyDialect && it.ev.Group != "" {
+		if p.readRecord(s, it) == raft && it.dialect != anyDialect && it.ev.Group != "" {
 			return raft
 		}
 		*it = saved
@@ -181,14 +185,14 @@ func (p *reader) asWritten(s []byte, it *item) outcome {
 	}
 	if got == notRaft {
 		writer, stamp := it.ev.Writer, it.ev.Time
-		if got = p.foreign(s, it); got == raft {
+		if got = p.readRecord(s, it); got == raft {
 			return got
 		}
 		it.ev = raftdiag.Event{Time: stamp, Writer: writer}
 	} else if (got == unreadable || it.ev.Kind == raftdiag.SendFailed) && bytes.Contains(s, arrowText) && bytes.Contains(s, msgText) {
 		// A describer's words behind those of a Ready loop say more.
 		other := item{line: it.line, row: -1}
-		if p.foreign(s, &other) == raft && other.part == messagePart {
+		if p.readRecord(s, &other) == raft && other.part == messagePart {
 			*it = other
 			return raft
 		}

@@ -101,7 +101,7 @@ func (p *reader) shapedText(x *shaped, key string, v []byte) {
 		}
 		return
 	}
-	p.found = builtin().index.in(v[:min(len(v), mostForeign)], p.found[:0])
+	p.found = p.packs.rules().index.Find(v[:min(len(v), mostForeign)], p.found[:0])
 	if known := len(p.found) > 0; x.message == nil || known && !x.known || known == x.known && len(v) > len(x.message) {
 		x.message, x.known = v, known
 	}

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
 // floggingSamples are lines of Hyperledger Fabric, of 2.x and of 1.4.
@@ -45,7 +46,7 @@ func readFlogging(_ *reader, r *record) bool {
 		for i := range floggingLevels {
 			if l := &floggingLevels[i]; has(s, l.word) && len(s) > 5 && s[4] == ' ' {
 				w := 5
-				for w < len(s) && hexSort.takes(s[w]) {
+				for w < len(s) && template.Hex.Takes(s[w]) {
 					w++
 				}
 				if w > 5 && w < len(s) && s[w] == ' ' {
@@ -76,7 +77,7 @@ func readFlogging(_ *reader, r *record) bool {
 // floggingHead reads "0a3f INFO " and answers how long it is.
 func floggingHead(s []byte) (raftdiag.Level, int) {
 	w := 0
-	for w < len(s) && w < 16 && hexSort.takes(s[w]) {
+	for w < len(s) && w < 16 && template.Hex.Takes(s[w]) {
 		w++
 	}
 	if w < 4 || len(s) < w+8 || s[w] != ' ' || s[w+5] != ' ' {

@@ -5,6 +5,7 @@ import (
 	"unicode"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
 // A list of envelopes never ends: editors, shells, wrappers and web pages put
@@ -26,8 +27,8 @@ func (p *reader) inside(outer *record, it *item) outcome {
 	if len(s) < 12 || outer.nested || outer.level != raftdiag.UnknownLevel && complete[outer.env] {
 		return notRaft
 	}
-	p.found = builtin().index.in(s[:min(len(s), mostForeign)], p.found[:0])
-	places, n := builtin().within(s, p.found)
+	p.found = p.packs.rules().index.Find(s[:min(len(s), mostForeign)], p.found[:0])
+	places, n := p.packs.rules().within(s, p.found)
 	if n == 0 {
 		return notRaft
 	}
@@ -244,7 +245,7 @@ func calledNode(w []byte) bool {
 		case letter(c):
 			letters++
 		}
-		hex = hex && hexSort.takes(c)
+		hex = hex && template.Hex.Takes(c)
 	}
 	if letters == 0 {
 		return dots == 3 && digits+3 == len(w)
@@ -274,13 +275,13 @@ const mostPlaces = 4
 
 // within finds where the words of these rules begin in a text: the first places, in
 // order, and their number.
-func (x *lexicon) within(s []byte, found []int32) (places [mostPlaces]int, n int) {
+func (x *ruleIndex) within(s []byte, found []int32) (places [mostPlaces]int, n int) {
 	for _, k := range found {
 		t := x.rules[k].t
-		if t.weight < leastWithin {
+		if t.Weight < leastWithin {
 			continue
 		}
-		at := t.within(s)
+		at := findTemplate(t, s)
 		i := 0
 		for i < n && places[i] < at {
 			i++
@@ -298,40 +299,40 @@ func (x *lexicon) within(s []byte, found []int32) (places [mostPlaces]int, n int
 // leastWithin is how much text a rule must have to be looked for within a line.
 const leastWithin = 9
 
-// within is where the template fits within a text, or -1.
-func (t *template) within(s []byte) int {
-	first := t.parts[0]
-	if first.text == "" {
-		if len(t.parts) < 2 || t.parts[1].text == "" {
+// findTemplate is where the template fits within a text, or -1.
+func findTemplate(t *template.Template, s []byte) int {
+	first := t.Parts[0]
+	if first.Text == "" {
+		if len(t.Parts) < 2 || t.Parts[1].Text == "" {
 			return -1
 		}
-		i := bytes.Index(s, []byte(t.parts[1].text))
+		i := bytes.Index(s, []byte(t.Parts[1].Text))
 		if i < 1 {
 			return -1
 		}
 		at := i
-		if first.sort == anySort || first.sort == wordSort {
+		if first.Sort == template.Any || first.Sort == template.Word {
 			for at > 0 && s[at-1] > ' ' && s[at-1] != '"' {
 				at--
 			}
 		} else {
-			for at > 0 && first.sort.takes(s[at-1]) {
+			for at > 0 && first.Sort.Takes(s[at-1]) {
 				at--
 			}
 		}
-		if _, ok := t.fit(s[at:], nil); !ok || at == i {
+		if _, ok := t.Fit(s[at:], nil); !ok || at == i {
 			return -1
 		}
 		return at
 	}
 	for from, tries := 0, 0; tries < 4; tries++ {
-		i := bytes.Index(s[from:], []byte(first.text))
+		i := bytes.Index(s[from:], []byte(first.Text))
 		if i < 0 {
 			return -1
 		}
 		from += i
-		if from == 0 || !simple[s[from-1]] || !simple[first.text[0]] {
-			if _, ok := t.fit(s[from:], nil); ok {
+		if from == 0 || !simple[s[from-1]] || !simple[first.Text[0]] {
+			if _, ok := t.Fit(s[from:], nil); ok {
 				return from
 			}
 		}

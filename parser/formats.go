@@ -23,12 +23,10 @@ func Formats() []Format {
 			envelopes = append(envelopes, f)
 		}
 	}
-	for _, f := range foreigners {
-		x := Format{Name: f.name, Class: "dialect", Doc: f.doc}
-		for _, s := range f.samples {
-			if s.want != "nothing" && len(x.Samples) < 16 {
-				x.Samples = append(x.Samples, s.line)
-			}
+	for _, d := range builtinPacks().dialects() {
+		x := Format{Name: d.Name, Class: "dialect", Doc: d.Doc}
+		for _, s := range d.Samples {
+			x.Samples = append(x.Samples, s.Line)
 		}
 		dialects = append(dialects, x)
 	}

@@ -4,13 +4,14 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
 // No list of rules knows every line of every version. A failure that a Raft server reports in
 // unknown words becomes a hint: it proves nothing, and suggests causes by the class of its error.
 
 // serverMarks are texts by which a log is taken for that of a Raft server.
-var serverMarks = newAnchors([]string{
+var serverMarks = template.NewIndex([]string{
 	"raft:", "raft.", "raft_", "raft-", "raft]", "raft ", "Raft", "RAFT", "dqlite", "Dqlite", "io.atomix", "ra_server", "ratis.", "@group-", "[Follower]", "[Leader]",
 	"etcdserver", "rafthttp", "etcdmain", "[etcd]", "consul: ", "consul[", "nomad: ", "nomad[", "agent.server", "JetStream", "] STREAM: ", "/jetstream/", "consensus_manager",
 	"[region_id=", "region_id: ", "pd_client", "PD cluster", "tso.go:", "] cluster - ", "groups.go:", "oracle.go:", "heartbeat round", "/internal/database",
@@ -28,7 +29,7 @@ func (p *reader) marksServer(text []byte) bool {
 			text = bytes.ReplaceAll(text, []byte(word), nil)
 		}
 	}
-	p.found = serverMarks.in(text, p.found[:0])
+	p.found = serverMarks.Find(text, p.found[:0])
 	return len(p.found) > 0
 }
 

@@ -55,9 +55,10 @@ type source struct {
 	binary                 int64 // bytes of the start that no text has
 	sniffed                int64
 	formats                [numDialects][numEnvelopes]int64
-	alarms                 map[uint8]*alarmCount
+	alarms                 map[uint16]*alarmCount
 	ofServer               bool            // it holds one of serverMarks
-	marked                 uint64          // the hallmarks of systems that it holds, a bit each
+	markers                []int32         // the numbers of the systemMarkers that it holds, in order
+	described              *Described      // the formats by which it is read
 	answered               raftdiag.System // of the status commands whose outputs it holds
 	outputs                []stretch       // where they stand
 	err                    error

@@ -30,17 +30,17 @@ const (
 // it, and where it stands in its block. It holds nothing of the lines before,
 // so blocks parse side by side.
 type item struct {
-	ev      raftdiag.Event
-	line    int64 // from the start of the block, counting from 0
-	role    role
-	env     envelope
-	dialect dialect
-	part    textPart // what it is within a describer's text
-	zone    zone     // between its two stamps
-	guess   guess    // of its time
-	row     int64    // the number that a row prints, or -1
-	thread  uint32   // the thread that the line prints, or 0
-	alarm   uint8    // the kind of alarm that it is, from 1, or 0
+	ev       raftdiag.Event
+	line     int64 // from the start of the block, counting from 0
+	role     role
+	env      envelope
+	dialect  dialect
+	part     textPart // what it is within a describer's text
+	zone     zone     // between its two stamps
+	guess    guess    // of its time
+	row      int64    // the number that a row prints, or -1
+	thread   uint32   // the thread that the line prints, or 0
+	harmless uint16   // the number, from 1, of its harmlessKind; 0 for none
 }
 
 // An envelope is how a line was wrapped.

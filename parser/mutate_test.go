@@ -9,10 +9,8 @@ import (
 // spoiled: no bytes make a reader panic.
 func TestMutated(t *testing.T) {
 	var lines []string
-	for _, f := range foreigners {
-		for _, s := range f.samples {
-			lines = append(lines, s.line)
-		}
+	for _, sample := range packSampleLines(t) {
+		lines = append(lines, sample)
 	}
 	for _, list := range [][]struct{ line, want string }{hclogSamples, goLogSamples, logfmtSamples, natsSamples, capnslogSamples, erlangSamples} {
 		for _, s := range list {

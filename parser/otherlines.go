@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -43,7 +42,7 @@ func (p *reader) knownOrOther(s []byte, it *item) outcome {
 	got := p.known(s, it)
 	plain := item{line: it.line, row: -1}
 	plain.other(t, it.env)
-	if got == raft && *it == plain && len(p.extra) == extra && !p.fitted && p.rec.level <= raftdiag.Info && p.rec.level != raftdiag.UnknownLevel && !needsDigits(o.shape) {
+	if got == raft && *it == plain && len(p.extra) == extra && !p.fitted && p.rec.level <= raftdiag.Info && p.rec.level != raftdiag.UnknownLevel && !p.needsDigits(o.shape) {
 		if o.known == nil || len(o.known) == mostOtherLines {
 			o.known = map[string]envelope{}
 		}
@@ -87,17 +86,16 @@ func shapeOf(out, s []byte) (shape []byte, timeless bool) {
 }
 
 // needsDigits reports whether a rule's text with digits may fit other lines of a shape.
-func needsDigits(shape []byte) bool {
-	return slices.ContainsFunc(digitTexts(), func(text []byte) bool { return bytes.Contains(shape, text) })
+func (p *reader) needsDigits(shape []byte) bool {
+	return slices.ContainsFunc(p.packs.rules().digitTexts(), func(text []byte) bool { return bytes.Contains(shape, text) })
 }
 
-// digitTexts are, for each rule with digits in its text, the shape of its longest such text.
-var digitTexts = sync.OnceValue(func() (list [][]byte) {
-	for _, r := range builtin().rules {
+func (x *ruleIndex) findDigitTexts() (list [][]byte) {
+	for _, r := range x.rules {
 		longest := ""
-		for _, part := range r.t.parts {
-			if len(part.text) > len(longest) && strings.ContainsAny(part.text, numerals) {
-				longest = part.text
+		for _, part := range r.t.Parts {
+			if len(part.Text) > len(longest) && strings.ContainsAny(part.Text, numerals) {
+				longest = part.Text
 			}
 		}
 		if longest != "" {
@@ -106,4 +104,4 @@ var digitTexts = sync.OnceValue(func() (list [][]byte) {
 		}
 	}
 	return list
-})
+}

@@ -100,7 +100,7 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 	}
 	total := &progress{report: o.Progress}
 	for _, s := range all {
-		if s.err != nil {
+		if s.described = o.Formats; s.err != nil {
 			continue
 		}
 		if s.pipe {
@@ -328,7 +328,7 @@ func (f *flow) resolve(b *block) []*block {
 	b.src.lines += b.lines
 	b.src.capped += b.capped
 	b.src.yearless += b.yearless
-	b.src.marked |= b.marked
+	b.src.addMarkers(b.markers)
 	b.src.ofServer = b.src.ofServer || b.ofServer
 	if f.open {
 		f.r.block(b, 0)

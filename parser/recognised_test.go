@@ -78,30 +78,28 @@ func TestMeanings(t *testing.T) {
 func TestMangledSamples(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	p := newReader()
-	for _, f := range foreigners {
-		for _, s := range f.samples {
-			for range 24 {
-				line := []byte(s.line)
-				p.cut = r.IntN(2) == 0
-				for range 1 + r.IntN(3) {
-					if len(line) < 2 {
-						break
-					}
-					i := r.IntN(len(line))
-					switch r.IntN(4) {
-					case 0:
-						line = line[:i]
-					case 1:
-						line = append(line[:i], line[i+1:]...)
-					case 2:
-						line[i] = "\x00 :{}[]()\"'\\=,-<>0aZ\xe2\xff"[r.IntN(22)]
-					case 3:
-						line = line[i:]
-					}
+	for _, sample := range packSampleLines(t) {
+		for range 24 {
+			line := []byte(sample)
+			p.cut = r.IntN(2) == 0
+			for range 1 + r.IntN(3) {
+				if len(line) < 2 {
+					break
 				}
-				var it item
-				p.line(line, &it)
+				i := r.IntN(len(line))
+				switch r.IntN(4) {
+				case 0:
+					line = line[:i]
+				case 1:
+					line = append(line[:i], line[i+1:]...)
+				case 2:
+					line[i] = "\x00 :{}[]()\"'\\=,-<>0aZ\xe2\xff"[r.IntN(22)]
+				case 3:
+					line = line[i:]
+				}
 			}
+			var it item
+			p.line(line, &it)
 		}
 	}
 }

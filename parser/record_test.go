@@ -14,10 +14,8 @@ import (
 func TestEnvelopesOf(t *testing.T) {
 	p := newReader()
 	var lines [][]byte
-	for _, f := range foreigners {
-		for _, s := range f.samples {
-			lines = append(lines, []byte(s.line))
-		}
+	for _, sample := range packSampleLines(t) {
+		lines = append(lines, []byte(sample))
 	}
 	for _, s := range collectorSamples {
 		lines = append(lines, []byte(s.line))

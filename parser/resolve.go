@@ -560,8 +560,8 @@ func (w *writer) addTerm(it *item) {
 // only that its process lives; it is no event that was read.
 func (r *resolver) symptom(it *item) {
 	s, e := r.src, &it.ev
-	if it.alarm != 0 {
-		s.alarm(it.alarm, e)
+	if it.harmless != 0 {
+		s.alarm(it.harmless, e)
 	}
 	if it.dialect != anyDialect {
 		s.events++

@@ -12,10 +12,8 @@ import (
 // serverLines are the samples of all dialects, and what busy servers print.
 func serverLines(t *testing.T) (lines [][]byte) {
 	t.Helper()
-	for _, f := range foreigners {
-		for _, s := range f.samples {
-			lines = append(lines, []byte(s.line))
-		}
+	for _, sample := range packSampleLines(t) {
+		lines = append(lines, []byte(sample))
 	}
 	for _, form := range []loggen.Form{loggen.EtcdDebug, loggen.EtcdPeerDown, loggen.Consul, loggen.NATS} {
 		var b bytes.Buffer
@@ -49,17 +47,17 @@ func TestServerEqualsGeneralPath(t *testing.T) {
 }
 
 func TestEveryRuleIsACandidate(t *testing.T) {
-	x := builtin()
+	x := builtinPacks().rules()
 	for n, r := range x.rules {
 		for _, value := range []string{"1", "12", "123", "1234"} {
 			var s []byte
-			for _, part := range r.t.parts {
-				if s = append(s, part.text...); part.text == "" {
+			for _, part := range r.t.Parts {
+				if s = append(s, part.Text...); part.Text == "" {
 					s = append(s, value...)
 				}
 			}
-			if !slices.Contains(x.of[anyHead]().of(s, nil), int32(n)) {
-				t.Errorf("%q is no candidate for %q", r.text, s)
+			if !slices.Contains(x.of[anyHead]().Find(s, nil), int32(n)) {
+				t.Errorf("%q is no candidate for %q", r.Text, s)
 			}
 		}
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/storageerr"
+	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
 // troubleWords are the words of operating systems, Go, Rust, Java and of
@@ -144,12 +145,12 @@ func allOf(t raftdiag.Trouble, texts []string) (list []troubleWord) {
 
 var troubleIndex = newTroubleIndex()
 
-func newTroubleIndex() *anchors {
+func newTroubleIndex() *template.Index {
 	texts := make([]string, len(troubleWords))
 	for i, t := range troubleWords {
 		texts[i] = t.words
 	}
-	return newAnchors(texts)
+	return template.NewIndex(texts)
 }
 
 // troubleOf is the class of an error by its words: UnclearTrouble for an error
@@ -171,7 +172,7 @@ func troubleOf(text []byte) raftdiag.Trouble {
 	} else {
 		lower = bytes.ToLower(text)
 	}
-	found := troubleIndex.in(lower, space[:0])
+	found := troubleIndex.Find(lower, space[:0])
 	if len(found) == 0 {
 		return raftdiag.UnclearTrouble
 	}

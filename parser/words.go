@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
 // What follows reads the logs of programs whose Raft, or whose words for it, are
@@ -53,7 +54,7 @@ const (
 )
 
 // ownAnchors are words of which one stands in each line that can be read.
-var ownAnchors = newAnchors([]string{"raft", "append", "vote", "leader", "follower", "candidate", "commit", "heartbeat", "term", "snapshot", "election",
+var ownAnchors = template.NewIndex([]string{"raft", "append", "vote", "leader", "follower", "candidate", "commit", "heartbeat", "term", "snapshot", "election",
 	"index", "appl", "propos", "ommand", "log", "poll", "send", "recv", "receiv", "persist", "shut", "kill", "start", "forward"})
 
 // mostOwn is how much of a line is read by its words.
@@ -78,7 +79,7 @@ func (p *reader) ownWords(rec *record, it *item) bool {
 			p.lowered[i] = c | 0x20
 		}
 	}
-	if p.found = ownAnchors.in(p.lowered, p.found[:0]); len(p.found) == 0 {
+	if p.found = ownAnchors.Find(p.lowered, p.found[:0]); len(p.found) == 0 {
 		return false
 	}
 	e := &it.ev

@@ -19,6 +19,27 @@ import (
 type Position struct {
 	File string
 	Line int
+	node *yaml.Node // the mapping that begins there
+}
+
+// Of returns the position of a key of the struct that begins at p, or p if the file does not give that key.
+func (p Position) Of(key string) Position {
+	if n := p.find(key); n != nil {
+		return Position{File: p.File, Line: n.Line}
+	}
+	return p
+}
+
+// Has reports whether the file gives a key of the struct that begins at p.
+func (p Position) Has(key string) bool { return p.find(key) != nil }
+
+func (p Position) find(key string) *yaml.Node {
+	for i := 0; p.node != nil && i < len(p.node.Content); i += 2 {
+		if p.node.Content[i].Value == key {
+			return p.node.Content[i]
+		}
+	}
+	return nil
 }
 
 func (p Position) String() string { return p.File + ":" + strconv.Itoa(p.Line) }
@@ -40,13 +61,19 @@ type Pair[V any] struct {
 
 func (Pairs[V]) isPairs() {}
 
+// Unread is the type of a key whose value may be anything, and is not read.
+type Unread struct{}
+
+// ErrEmpty is the error of a file that has no YAML in it.
+var ErrEmpty = errors.New("the file is empty")
+
 // Decode reads YAML into a value, strictly. The error names every mistake with the
 // file, the line and what is expected there.
 //
 // A struct has the keys that its fields' tags name: `yaml:"key"`, `yaml:"key,required"`, or
 // `yaml:",inline"` for the keys of another struct. Errors call it by the name of its type.
 // A value may be a text, a number, true or false, a time.Duration, an encoding.TextUnmarshaler,
-// a list, a map or Pairs. One text may stand for a list of texts. If a value has a method
+// a list, a map or Pairs. One text or one Pairs may stand for a list of them. If a value has a method
 // Validate() error, it is called once the value has been read without a mistake.
 func Decode(file string, content []byte, into any) error {
 	content, err := plainYAML(file, content)
@@ -58,7 +85,7 @@ func Decode(file string, content []byte, into any) error {
 		return yamlError(file, content, err)
 	}
 	if len(doc.Content) == 0 {
-		return Position{file, 1}.Errorf("the file is empty")
+		return Position{File: file, Line: 1}.Errorf("%w", ErrEmpty)
 	}
 	d := &decoder{file: file, budget: 16*len(content) + 1<<16}
 	d.decode(doc.Content[0], reflect.ValueOf(into).Elem())
@@ -72,7 +99,7 @@ type decoder struct {
 	budget   int // values that may still be read; aliases can repeat a value without end
 }
 
-func (d *decoder) at(n *yaml.Node) Position { return Position{d.file, n.Line} }
+func (d *decoder) at(n *yaml.Node) Position { return Position{d.file, n.Line, n} }
 
 func (d *decoder) report(n *yaml.Node, format string, args ...any) {
 	d.problems = append(d.problems, d.at(n).Errorf(format, args...))
@@ -94,6 +121,7 @@ func (d *decoder) decode(n *yaml.Node, v reflect.Value) {
 	}
 	before := len(d.problems)
 	switch {
+	case v.Type() == reflect.TypeFor[Unread]():
 	case isScalar(v.Type()):
 		d.decodeScalar(n, v)
 	case v.Kind() == reflect.Map || isPairs(v.Type()):
@@ -148,7 +176,7 @@ func (d *decoder) decodeScalar(n *yaml.Node, v reflect.Value) {
 
 func (d *decoder) decodeList(n *yaml.Node, v reflect.Value) {
 	items := n.Content
-	if n.Kind == yaml.ScalarNode && n.Value != "" && isScalar(v.Type().Elem()) {
+	if item := v.Type().Elem(); n.Kind == yaml.ScalarNode && n.ShortTag() != "!!null" && isScalar(item) || n.Kind == yaml.MappingNode && isPairs(item) {
 		items = []*yaml.Node{n}
 	} else if n.Kind != yaml.SequenceNode {
 		d.report(n, "this is a list: each of it begins with -")

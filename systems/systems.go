@@ -40,7 +40,8 @@ type System struct {
 	Title string          `yaml:"title,required" doc:"The name as the system's makers write it."`
 	Runs  raftdiag.System `yaml:"runs" doc:"The system of which this one is a distribution."`
 
-	Advice `yaml:",inline"`
+	Detection `yaml:",inline"`
+	Advice    `yaml:",inline"`
 }
 
 // Validate reports a name that cannot be used in a flag or a path.

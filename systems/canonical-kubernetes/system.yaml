@@ -1,5 +1,8 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: canonical-kubernetes
 title: Canonical Kubernetes
+detect: [k8s-dqlite]
+writes: [Raft]  # its lines are in ../common/lines.yaml
 probes:
   - run: sudo k8s status
     shows: whether the cluster answers, and its members

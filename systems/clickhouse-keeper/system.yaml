@@ -1,5 +1,8 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: clickhouse-keeper
 title: ClickHouse Keeper
+detect: [clickhouse-keeper, KeeperServer, KeeperStateMachine, KeeperLogStore, RaftInstance]
+writes: [NuRaft]  # its lines are in ../nuraft/lines.yaml
 probes:
   - run: for c in lgif mntr; do echo $c | nc -w 3 127.0.0.1 9181; echo; done
     twice: true

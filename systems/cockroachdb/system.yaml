@@ -1,5 +1,8 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: cockroachdb
 title: CockroachDB
+envelope: CockroachDB log
+assumed_for: [CockroachDB]
 probes:
   - run: curl -sm9 'http://127.0.0.1:8080/_status/range/RANGE_ID'
     twice: true

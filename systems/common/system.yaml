@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: common
 title: any system
 probes:

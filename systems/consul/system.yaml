@@ -1,5 +1,7 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: consul
 title: Consul
+detect: [agent.server, 'consul[', 'consul: ', Consul agent, ':8300']
 probes:
   - run: consul info
     twice: true

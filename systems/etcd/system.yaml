@@ -1,5 +1,9 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: etcd
 title: etcd
+detect: [etcdserver, rafthttp, 'etcd[', zap_raft.go, embed/etcd.go, 'raft/raft.go:', ' | raft: ']
+writes: [etcd, etcd raft]
+assumed_for: [etcd]
 client: etcdctl
 probes:
   - run: for i in 1 2 3 4 5; do date -u +%FT%TZ; curl -sSm3 http://127.0.0.1:2379/debug/vars http://127.0.0.1:2379/metrics | grep -E 'raft.status|^etcd_server_(id|is_l|has_l|prop)'; sleep 1; done

@@ -1,5 +1,8 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: fabric
 title: Hyperledger Fabric
+detect: [consensus.etcdraft]
+writes: [etcd raft]  # its lines are in ../etcd-raft/lines.yaml
 probes:
   - run: osnadmin channel list -o ORDERER:9443 --ca-file CA --client-cert CERT --client-key KEY --channelID CHANNEL
     shows: whether the orderer takes part in the channel

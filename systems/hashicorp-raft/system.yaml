@@ -1,2 +1,6 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: hashicorp-raft
 title: a program on hashicorp/raft
+detect: ['STREAM: raft']  # NATS Streaming
+writes: [hashicorp/raft, NATS]
+assumed_for: [hashicorp/raft]

@@ -1,5 +1,7 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: kafka
 title: Kafka in KRaft mode
+assumed_for: [KRaft]
 probes:
   - run: kafka-metadata-quorum.sh --bootstrap-controller CONTROLLER:9093 describe --replication; kafka-metadata-quorum.sh --bootstrap-controller CONTROLLER:9093 describe --status
     twice: true

@@ -1,6 +1,8 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: kubeadm
 title: etcd under kubeadm
 runs: etcd
+detect: ['/etc/kubernetes/pki/etcd', '/etc/kubernetes/manifests', 'kube-system_etcd-']
 client_setup:
   run: alias etcdctl='crictl exec $(crictl ps --name etcd -q) etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key'
   does: "as root on a control-plane node whose etcd runs: calls etcdctl inside its container, also while the API server is down"

@@ -1,3 +1,5 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: kubespray
 title: etcd under Kubespray
 runs: etcd
+detect: ['/etc/ssl/etcd/ssl']

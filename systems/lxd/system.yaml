@@ -1,5 +1,8 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: lxd
 title: LXD
+detect: [lxd]
+writes: [Raft]  # its lines are in ../common/lines.yaml
 probes:
   - run: sudo lxd cluster list-database; lxc cluster list
     shows: the members that hold the database, and those that are offline

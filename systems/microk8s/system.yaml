@@ -1,5 +1,8 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: microk8s
 title: MicroK8s
+detect: [microk8s]
+writes: [Raft]  # its lines are in ../common/lines.yaml
 probes:
   - run: microk8s status
     shows: whether the cluster answers, and which nodes hold its database

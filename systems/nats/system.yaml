@@ -1,5 +1,7 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: nats
 title: NATS JetStream
+assumed_for: [NATS]
 probes:
   - run: curl -sm3 'http://127.0.0.1:8222/raftz?acc=ACCOUNT'
     twice: true

@@ -1,2 +1,3 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: nebula
 title: NebulaGraph

@@ -1,5 +1,8 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: nomad
 title: Nomad
+detect: ['nomad[', 'nomad: ', nomad.raft, Nomad agent, ':4647']
+writes: [hashicorp/raft]  # its lines are in ../consul/lines.yaml
 probes:
   - run: nomad agent-info
     twice: true

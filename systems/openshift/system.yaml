@@ -1,6 +1,8 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: openshift
 title: OpenShift
 runs: etcd
+detect: [openshift-etcd, 'etcd-serving-']
 probes:
   - run: oc exec -n openshift-etcd -c etcdctl etcd-NODE -- etcdctl endpoint status -w json
     twice: true

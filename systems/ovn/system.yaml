@@ -1,5 +1,7 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: ovn
 title: OVN and ovsdb-server
+detect: [ovsdb, '|raft|']
 probes:
   - run: ovs-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound
     twice: true

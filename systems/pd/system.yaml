@@ -1,5 +1,9 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: pd
 title: TiKV's Placement Driver
+detect: ['-pd-peer']
+envelope: TiKV log
+writes: [etcd, etcd raft]  # its lines are in ../etcd/lines.yaml
 probes:
   - run: pd-ctl -u http://PD:2379 region REGION_ID; pd-ctl -u http://PD:2379 store
     shows: the peers of a region that are down, and the state of each store

@@ -1,5 +1,7 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: rabbitmq
 title: RabbitMQ
+assumed_for: [RabbitMQ]
 probes:
   - run: rabbitmq-queues quorum_status QUEUE --vhost VHOST --formatter=json
     twice: true

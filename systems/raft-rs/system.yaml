@@ -1,2 +1,6 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: raft-rs
 title: a program on raft-rs
+detect: ['immediate_msgs=', 'persisted_msgs=']
+writes: [raft-rs, readyloop]
+assumed_for: [raft-rs]

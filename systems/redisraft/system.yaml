@@ -1,5 +1,7 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: redisraft
 title: RedisRaft
+detect: ['<raftlib>', '<redisraft>']
 probes:
   - run: redis-cli -h NODE_HOST INFO raft
     twice: true

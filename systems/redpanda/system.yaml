@@ -1,5 +1,7 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: redpanda
 title: Redpanda
+assumed_for: [Redpanda]
 probes:
   - run: rpk cluster health
     shows: the brokers that are down, and the partitions without a leader

@@ -1,5 +1,8 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: rqlite
 title: rqlite
+detect: ['[rqlited]', '[store] ', rqlite, ':4002']
+writes: [hashicorp/raft]  # its lines are in ../consul/lines.yaml
 probes:
   - run: curl -sm3 'http://127.0.0.1:4001/status?pretty'
     twice: true

@@ -1,5 +1,8 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: swarm
 title: Docker Swarm
+detect: [dockerd, 'module=raft node.id=', 'module=node node.id=', swarmkit, docker/swarm]
+writes: [etcd raft]  # its lines are in ../common/lines.yaml
 probes:
   - run: docker node ls; docker info
     shows: which managers are reachable, and who leads

@@ -1,6 +1,8 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: talos
 title: Talos Linux
 runs: etcd
+detect: ['/system/secrets/etcd']
 probes:
   - run: talosctl -n IP1,IP2,IP3 etcd status
     twice: true

@@ -1,5 +1,9 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: tikv
 title: TiKV
+envelope: TiKV log
+writes: [TiKV, raft-rs]
+assumed_for: [TiKV]
 probes:
   - run: tikv-ctl --host STORE:20160 raft region -r REGION_ID
     twice: true

@@ -1,5 +1,8 @@
+# yaml-language-server: $schema=../../docs/system.schema.json
 name: vault
 title: Vault
+detect: ['vault[', storage.raft, Vault server, raft_storage, ':8201']
+writes: [hashicorp/raft]  # its lines are in ../consul/lines.yaml
 probes:
   - run: vault status -format=json
     twice: true

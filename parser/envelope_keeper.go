@@ -1,0 +1,56 @@
+package parser
+
+import (
+	"bytes"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// readKeeperRecord reads ClickHouse's lines, as ClickHouse Keeper writes them
+// around NuRaft.
+//
+//	2024.05.06 10:11:12.638046 [ 31337 ] {} <Information> RaftInstance: message
+func readKeeperRecord(p *reader, r *record) bool {
+	s := r.msg
+	if len(s) < 40 || !digit(s[0]) || s[4] != '.' || s[7] != '.' || s[10] != ' ' {
+		return false
+	}
+	for _, i := range [...]int{1, 2, 3, 5, 6, 8, 9} {
+		if !digit(s[i]) {
+			return false
+		}
+	}
+	since, n := clockTime(s[11:])
+	month, day := two(s[5:]), two(s[8:])
+	if n == 0 || month < 1 || month > 12 || day < 1 || day > 31 {
+		return false
+	}
+	rest := s[11+n:]
+	open := bytes.IndexByte(rest, '<')
+	if !has(rest, " [ ") || open < 0 || open > 128 {
+		return false
+	}
+	rest = rest[open+1:]
+	shut := bytes.Index(rest, []byte("> "))
+	if shut < 0 || shut > 16 {
+		return false
+	}
+	level, ok := raftdiag.LevelByName(string(rest[:shut]))
+	if !ok {
+		return false
+	}
+	rest = rest[shut+2:]
+	colon := bytes.Index(rest, []byte(": "))
+	if colon <= 0 || colon > 96 {
+		return false
+	}
+	r.stamped(raftdiag.Stamp(time.Date(two(s)*100+two(s[2:]), time.Month(month), day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano()))
+	r.level, r.logger, r.msg = level, rest[:colon], rest[colon+2:]
+	r.fields = append(r.fields, field{[]byte("keeper"), r.logger})
+	// Syslog writes a newline as #012.
+	if i := bytes.Index(r.msg, []byte("#012")); i > 0 {
+		r.msg = r.msg[:i]
+	}
+	return true
+}

@@ -1,0 +1,47 @@
+package parser
+
+import (
+	"bytes"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// readRedisRecord reads the lines of Redis and of its modules:
+//
+//	12345:M 06 May 2024 10:11:12.123 . <raft> <raftlib> 1 --> 2, sent appendentries_req ...
+func readRedisRecord(p *reader, r *record) bool {
+	s := r.msg
+	_, n := uintAt(s)
+	if n == 0 || n+30 > len(s) || s[n] != ':' || !letterByte(s[n+1]) || s[n+2] != ' ' || !digit(s[n+3]) || !digit(s[n+4]) || s[n+5] != ' ' {
+		return false
+	}
+	day, month, rest := two(s[n+3:]), monthNamed(s[n+6:]), s[n+9:]
+	if month == 0 || len(rest) < 20 || rest[0] != ' ' || !allDigits(string(rest[1:5])) || rest[5] != ' ' {
+		return false
+	}
+	since, w := clockTime(rest[6:])
+	if w == 0 || len(rest) < 6+w+4 || rest[6+w] != ' ' || rest[8+w] != ' ' {
+		return false
+	}
+	level, ok := redisLevels[rest[7+w]]
+	if !ok {
+		return false
+	}
+	r.stamped(raftdiag.Stamp(time.Date(two(rest[1:])*100+two(rest[3:]), time.Month(month), day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano()))
+	r.level, r.msg = level, rest[9+w:]
+	for len(r.msg) > 2 && r.msg[0] == '<' {
+		end := bytes.IndexByte(r.msg, '>')
+		if end < 0 || end > 48 {
+			break
+		}
+		r.logger = r.msg[:end+1]
+		if end+1 >= len(r.msg) {
+			break
+		}
+		r.msg = bytes.TrimLeft(r.msg[end+1:], " ")
+	}
+	return true
+}
+
+var redisLevels = map[byte]raftdiag.Level{'.': raftdiag.Debug, '-': raftdiag.Debug, '*': raftdiag.Info, '#': raftdiag.Warn}

@@ -1,0 +1,60 @@
+package parser
+
+import "bytes"
+
+// readRedpandaRecord reads Seastar's lines as Redpanda prints them; the group
+// is a partition.
+//
+//	INFO  2024-05-06 10:11:12,513 [shard 1:raft] raft - [group_id:42, {kafka/orders/3}] consensus.cc:931 - message
+func readRedpandaRecord(p *reader, r *record) bool {
+	s := r.msg
+	n := level(s)
+	if n == 0 {
+		return false
+	}
+	rest := bytes.TrimLeft(s[n:], " ")
+	stamp, w := p.clock.stamp(rest)
+	if w == 0 {
+		return false
+	}
+	rest = rest[w:]
+	if !has(rest, " [shard ") {
+		return false
+	}
+	end := bytes.IndexByte(rest, ']')
+	if end < 0 || end+2 >= len(rest) {
+		return false
+	}
+	shard := rest[len(" [shard "):end]
+	rest = bytes.TrimLeft(rest[end+1:], " ")
+	dash := bytes.Index(rest, []byte(" - "))
+	if dash <= 0 || dash > 64 {
+		return false
+	}
+	r.stamped(stamp)
+	r.level, r.logger = levelNamed(s[:n]), rest[:dash]
+	r.fields = append(r.fields, field{[]byte("shard"), shard})
+	rest = rest[dash+3:]
+	if has(rest, "[follower: ") {
+		if _, more, ok := bytes.Cut(rest, []byte("}] ")); ok {
+			rest = more
+		}
+	}
+	if has(rest, "[group_id:") {
+		if end := bytes.Index(rest, []byte("}] ")); end > 0 {
+			if open := bytes.IndexByte(rest[:end], '{'); open > 0 {
+				r.group = rest[open+1 : end]
+			}
+			rest = rest[end+3:]
+		} else if end := bytes.Index(rest, []byte("] ")); end > 0 {
+			r.group = append([]byte("group-"), rest[len("[group_id:"):end]...)
+			rest = rest[end+2:]
+		}
+	}
+	rest = bytes.TrimPrefix(rest, []byte("- "))
+	if at := bytes.Index(rest, []byte(" - ")); at > 0 && at < 64 && bytes.IndexByte(rest[:at], ' ') < 0 && bytes.IndexByte(rest[:at], ':') > 0 { // consensus.cc:931
+		rest = rest[at+3:]
+	}
+	r.msg = rest
+	return true
+}

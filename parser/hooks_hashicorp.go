@@ -1,0 +1,142 @@
+package parser
+
+import (
+	"bytes"
+	"strings"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// readHashicorpNodes reads who is meant by the fields that name nodes.
+func readHashicorpNodes(l *line) bool {
+	for _, f := range l.fields {
+		switch string(f.key) {
+		case "follower", "node":
+			l.readOwnAddress(f.value)
+		case "leader":
+			if has(f.value, "Node at ") {
+				l.readOwnAddress(f.value)
+			} else if l.ev.Symptom.Sign == raftdiag.RoleTaken { // 1.1 and 1.2
+				l.readServer(f.value)
+			}
+		case "peer", "target":
+			l.readServer(f.value)
+		case "server-id", "server-addr", "address", "last-leader-id", "last-leader-addr", "last-leader":
+			l.fill("peer", f.value)
+		case "leader-id", "leader-address":
+			if l.ev.Symptom.Sign == raftdiag.RoleTaken {
+				l.fill("peer", f.value)
+			}
+		case "servers":
+			l.readServers(f.value)
+		}
+	}
+	for _, c := range l.captures {
+		switch c.Name {
+		case "server":
+			l.readServer(c.Value)
+		case "servers":
+			l.readServers(c.Value)
+		}
+	}
+	// An id before an address: it is the better word.
+	if y := l.ev.Symptom; len(y.Peer) == 2 && strings.Contains(y.Peer[0], ":") && !strings.Contains(y.Peer[1], ":") {
+		y.Peer[0], y.Peer[1] = y.Peer[1], y.Peer[0]
+	}
+	return true
+}
+
+// readOwnAddress reads "Node at 10.0.0.1:8300 [Follower]".
+func (l *line) readOwnAddress(s []byte) {
+	if rest, ok := bytes.CutPrefix(s, []byte("Node at ")); ok {
+		addr, _, _ := bytes.Cut(rest, []byte(" "))
+		l.fill("self", addr)
+	}
+}
+
+// readServer reads a server as Go prints it, or as JSON, or a single word for it:
+//
+//	{Voter n2 10.0.0.2:8300}
+//	{"Suffrage":0,"ID":"n2","Address":"10.0.0.2:8300"}
+func (l *line) readServer(s []byte) {
+	if len(s) == 0 || s[0] != '{' {
+		l.fill("peer", s)
+		return
+	}
+	if len(s) > 1 && s[1] == '"' {
+		v := gjson.ParseBytes(s)
+		l.fill("peer", []byte(v.Get("ID").String()))
+		l.fill("peer", []byte(v.Get("Address").String()))
+		return
+	}
+	for i, w := range bytes.Fields(bytes.Trim(s, "{}")) {
+		if i > 0 { // Voter, Nonvoter or Staging stands first
+			l.fill("peer", w)
+		}
+	}
+}
+
+// readServers reads a configuration:
+//
+//	[{Suffrage:Voter ID:n1 Address:10.0.0.1:8300} {Suffrage:Nonvoter ID:n2 Address:10.0.0.2:8300}]
+func (l *line) readServers(s []byte) {
+	for len(s) > 0 {
+		open := bytes.IndexByte(s, '{')
+		if open < 0 {
+			return
+		}
+		s = s[open+1:]
+		end := bytes.IndexByte(s, '}')
+		if end < 0 {
+			return
+		}
+		var id, addr []byte
+		learner := false
+		words := bytes.Fields(s[:end])
+		if len(words) == 3 && !has(words[0], "Suffrage:") { // {Voter n1 10.0.0.1:8300}
+			id, addr, learner = words[1], words[2], string(words[0]) != "Voter"
+		}
+		for _, w := range words {
+			switch {
+			case has(w, "ID:"):
+				id = w[len("ID:"):]
+			case has(w, "Address:"):
+				addr = w[len("Address:"):]
+			case has(w, "Suffrage:"):
+				learner = string(w) != "Suffrage:Voter"
+			}
+		}
+		l.member(learner, id, addr)
+		s = s[end+1:]
+	}
+}
+
+var hashiCommands = [...]string{"AddVoter", "AddNonvoter", "DemoteVoter", "RemoveServer", "Promote"}
+
+// readHashicorpChange reads what a change of the configuration is.
+func readHashicorpChange(l *line) bool {
+	y := l.ev.Symptom
+	y.What = l.p.in.string(l.get("command"))
+	if n, w := uintAt(l.get("command")); w == 1 && n < uint64(len(hashiCommands)) { // JSON
+		y.What = hashiCommands[n]
+	}
+	switch y.What {
+	case "AddVoter", "AddStaging", "AddNonvoter":
+		y.Sign = raftdiag.MemberAdded
+	case "RemoveServer":
+		y.Sign = raftdiag.MemberRemoved
+	case "Promote":
+		y.Sign = raftdiag.MemberPromoted
+	}
+	return true
+}
+
+// readOldPeers reads the addresses of all members.
+func readOldPeers(l *line) bool {
+	for w := range bytes.FieldsSeq(l.get("peers")) {
+		l.member(false, w)
+	}
+	return true
+}

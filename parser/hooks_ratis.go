@@ -1,0 +1,60 @@
+package parser
+
+import (
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// splitRatisMembers parts s1@group-1BB0->s2-GrpcLogAppender into node, group and
+// peer.
+func splitRatisMembers(l *line) bool {
+	s := l.ev.Symptom
+	for i, w := range s.Self {
+		node, rest, ok := strings.Cut(w, "@group-")
+		if !ok {
+			continue
+		}
+		s.Self[i] = node
+		group, peer, to := strings.Cut(rest, "->")
+		if !to {
+			group, _, _ = strings.Cut(group, "-")
+			group = strings.TrimRight(group, ":")
+		} else if peer, _, _ = strings.Cut(peer, "-"); peer != "" {
+			l.p.fill(l.ev, "peer", []byte(peer))
+		}
+		if l.ev.Group == "" {
+			l.ev.Group = "group-" + group
+		}
+	}
+	for i, w := range s.Peer {
+		if node, _, ok := strings.Cut(w, "@group-"); ok {
+			s.Peer[i] = node
+		}
+	}
+	return true
+}
+
+// readRatisVote reads what a member replied to a candidate: s2<-s1#0:FAIL-t5.
+func readRatisVote(l *line) bool {
+	text := l.ev.Text
+	l.ev.Set &^= raftdiag.HasText
+	candidate, rest, ok := strings.Cut(text, "<-")
+	_, how, ok2 := strings.Cut(rest, "#")
+	if !ok || !ok2 || candidate == "" {
+		return true
+	}
+	l.p.fill(l.ev, "peer", []byte(candidate))
+	switch {
+	case strings.Contains(how, ":OK-"):
+		l.ev.Symptom.Sign = raftdiag.VoteGranted
+	case strings.Contains(how, ":FAIL-"):
+		l.ev.Symptom.Sign = raftdiag.VoteRefused
+	}
+	if _, term, ok := strings.Cut(how, "-t"); ok {
+		if _, n := uintAt([]byte(term)); n > 0 {
+			l.p.fill(l.ev, "term", []byte(term[:n]))
+		}
+	}
+	return true
+}

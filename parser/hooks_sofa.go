@@ -1,0 +1,53 @@
+package parser
+
+import (
+	"bytes"
+	"strings"
+)
+
+// trimPeerPath cuts an address at the path behind it.
+func trimPeerPath(l *line) bool {
+	for i, w := range l.ev.Symptom.Peer {
+		for at := range len(w) {
+			if w[at] == '/' {
+				l.ev.Symptom.Peer[i] = w[:at]
+				break
+			}
+		}
+	}
+	return true
+}
+
+// splitSofaNodes parts group/address.
+func splitSofaNodes(l *line) bool {
+	s := l.ev.Symptom
+	for i, w := range s.Peer {
+		s.Peer[i] = strings.TrimRight(w, ".,>")
+	}
+	l.readAddressList(l.get("conf"))
+	for i, w := range s.Self {
+		w = strings.TrimRight(w, ">")
+		slash := strings.LastIndexByte(w, '/')
+		colon := strings.LastIndexByte(w, ':')
+		switch {
+		case slash >= 0:
+			if l.ev.Group == "" {
+				l.ev.Group = w[:slash]
+			}
+			s.Self[i] = w[slash+1:]
+		case colon >= 0 && strings.Count(w, ":") == 2: // group:ip:port
+			at := strings.IndexByte(w, ':')
+			if l.ev.Group == "" {
+				l.ev.Group = w[:at]
+			}
+			s.Self[i] = w[at+1:]
+		}
+	}
+	return true
+}
+
+// trimGroupStop takes a sentence's end off a group's name.
+func trimGroupStop(l *line) bool {
+	l.ev.Group = l.p.in.string(bytes.TrimRight([]byte(l.ev.Group), "."))
+	return true
+}

@@ -1,0 +1,266 @@
+// Package template matches lines with templates, and finds the templates that may fit a line.
+package template
+
+import (
+	"bytes"
+	"fmt"
+	"strings"
+	"unsafe"
+)
+
+// A Template is how a system words one sort of line, with holes for what
+// varies:
+//
+//	{self:hex} became leader at term {term:int}
+//
+// A hole takes as little as it can, up to the text behind it; at the end of a
+// template it takes the rest of the line. Its sort limits what it may take:
+// int digits, hex hexadecimal digits, word anything without white space,
+// name letters, digits and -_.:/@[]%. A hole without a name takes and forgets.
+// A template that ends with text also fits lines that go on behind it. Two
+// opening braces are one that the line holds.
+//
+// The sorts s, ms, us and ns take a number, and address and listener a word. The caller
+// converts what they take, so such a sort stays in the name of its hole: "election:ms".
+type Template struct {
+	Parts   []Part
+	Accepts func(hole string, value []byte) bool // whether a hole may take this; nil for always
+	Anchor  string                               // the longest text, without which no line fits
+	Weight  int                                  // bytes of text: of two that fit, the heavier is meant
+	IsWhole bool                                 // nothing may follow what the template matches
+}
+
+// A Part of a template is text, or a hole.
+type Part struct {
+	Text string
+	Hole string // Unnamed for {}
+	Sort Sort
+}
+
+// Unnamed is the name of a hole that has none.
+const Unnamed = "-"
+
+// A Sort is the set of bytes that a hole may take.
+type Sort uint8
+
+// The sorts.
+const (
+	Any Sort = iota
+	Int
+	Hex
+	Word
+	Number
+	Name
+)
+
+var (
+	plainSorts      = map[string]Sort{"": Any, "int": Int, "hex": Hex, "word": Word, "name": Name}
+	convertingSorts = map[string]Sort{"s": Number, "ms": Number, "us": Number, "ns": Number, "address": Word, "listener": Word}
+)
+
+// ParseAnchored reads a template that has enough text to know a line by.
+func ParseAnchored(s string) (*Template, error) {
+	t, err := Parse(s)
+	if err == nil && len(t.Anchor) < 3 {
+		err = fmt.Errorf("template %q: no text of three bytes to know it by", s)
+	}
+	return t, err
+}
+
+// Parse reads a template.
+func Parse(s string) (*Template, error) {
+	t := &Template{}
+	text := ""
+	flush := func() {
+		if text == "" {
+			return
+		}
+		t.Parts = append(t.Parts, Part{Text: text})
+		t.Weight += len(text)
+		if len(text) > len(t.Anchor) {
+			t.Anchor = text
+		}
+		text = ""
+	}
+	for rest := s; rest != ""; {
+		open := strings.IndexByte(rest, '{')
+		if open < 0 {
+			open = len(rest)
+		}
+		text += rest[:open]
+		rest = rest[open:]
+		if strings.HasPrefix(rest, "{{") {
+			text += "{"
+			rest = rest[2:]
+			continue
+		}
+		flush()
+		if rest == "" {
+			break
+		}
+		shut := strings.IndexByte(rest, '}')
+		if shut < 0 {
+			return nil, fmt.Errorf("template %q: a hole is not closed", s)
+		}
+		name, sort, _ := strings.Cut(rest[1:shut], ":")
+		kind, ok := plainSorts[sort]
+		if !ok {
+			if kind, ok = convertingSorts[sort]; !ok {
+				return nil, fmt.Errorf("template %q: no sort of hole is called %q (there are int, hex, word, name, s, ms, us, ns, address, listener)", s, sort)
+			}
+			if strings.Contains(name, "=") {
+				return nil, fmt.Errorf("template %q: a hole of the sort %s cannot have a prefix", s, sort)
+			}
+			if name != "" {
+				name += ":" + sort
+			}
+		}
+		if n := len(t.Parts); n > 0 && t.Parts[n-1].Text == "" && t.Parts[n-1].Sort == Any {
+			return nil, fmt.Errorf("template %q: two holes touch, and nothing tells where the first one ends", s)
+		}
+		if name == "" {
+			name = Unnamed
+		}
+		t.Parts = append(t.Parts, Part{Hole: name, Sort: kind})
+		rest = rest[shut+1:]
+	}
+	flush()
+	return t, nil
+}
+
+// A Capture is what a hole took.
+type Capture struct {
+	Name  string
+	Value []byte
+}
+
+// Fit matches the line from its start and appends what the holes took.
+func (t *Template) Fit(s []byte, captures []Capture) ([]Capture, bool) {
+	tries := 64 // of one line: no line takes long
+	return t.fitParts(t.Parts, s, captures, &tries)
+}
+
+func (t *Template) fitParts(parts []Part, s []byte, captures []Capture, tries *int) ([]Capture, bool) {
+	for len(parts) > 0 {
+		p := parts[0]
+		if p.Text != "" {
+			if len(s) < len(p.Text) || string(s[:len(p.Text)]) != p.Text {
+				return captures, false
+			}
+			s, parts = s[len(p.Text):], parts[1:]
+			continue
+		}
+		end := len(s)
+		if p.Sort != Any {
+			end = 0
+			for end < len(s) && p.Sort.Takes(s[end]) {
+				end++
+			}
+			if end == 0 {
+				return captures, false
+			}
+		}
+		if len(parts) == 1 {
+			if t.IsWhole && end < len(s) || t.Accepts != nil && !t.Accepts(p.Hole, s[:end]) {
+				return captures, false
+			}
+			return append(captures, Capture{p.Hole, s[:end]}), true
+		}
+		next := parts[1].Text
+		if next == "" { // another hole: this one takes all that it may
+			captures, s, parts = append(captures, Capture{p.Hole, s[:end]}), s[end:], parts[1:]
+			continue
+		}
+		for from := 0; ; from++ {
+			i := end
+			if p.Sort == Any || p.Sort.Takes(next[0]) {
+				i = bytes.Index(s[from:], bytesOf(next))
+			} else if from > 0 || !has(s[end:], next) { // the text can only stand at the hole's end
+				i = -1
+			}
+			if i < 0 || from+i > end {
+				return captures, false
+			}
+			if *tries--; *tries < 0 {
+				return captures, false
+			}
+			from += i
+			if from == 0 && p.Sort != Any {
+				continue
+			}
+			if t.Accepts != nil && !t.Accepts(p.Hole, s[:from]) {
+				continue
+			}
+			if all, ok := t.fitParts(parts[2:], s[from+len(next):], append(captures, Capture{p.Hole, s[:from]}), tries); ok {
+				return all, true
+			}
+		}
+	}
+	return captures, !t.IsWhole || len(s) == 0
+}
+
+// Takes reports whether a hole of this sort may hold the byte.
+func (k Sort) Takes(c byte) bool { return takenBy[c]>>k&1 != 0 }
+
+// takenBy has, for each byte, a bit for each sort that may hold it.
+var takenBy = func() (sorts [256]uint8) {
+	for c := range sorts {
+		for k := Any; k <= Name; k++ {
+			if k.holds(byte(c)) {
+				sorts[c] |= 1 << k
+			}
+		}
+	}
+	return sorts
+}()
+
+func (k Sort) holds(c byte) bool {
+	switch k {
+	case Int:
+		return digit(c)
+	case Hex:
+		return digit(c) || c >= 'a' && c <= 'f' || c >= 'A' && c <= 'F'
+	case Number:
+		return digit(c) || c == '.'
+	case Word:
+		return c > ' '
+	case Name:
+		return digit(c) || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || strings.IndexByte("-_.:/@[]%", c) >= 0
+	}
+	return true
+}
+
+// FitBeginning matches s with a beginning of the template, and returns what the whole
+// holes took and how many bytes of text matched.
+func (t *Template) FitBeginning(s []byte) (captures []Capture, text int, ok bool) {
+	for i, p := range t.Parts {
+		if p.Text != "" {
+			if len(s) <= len(p.Text) {
+				return captures, text + len(s), strings.HasPrefix(p.Text, string(s))
+			}
+			if !has(s, p.Text) {
+				break
+			}
+			s, text = s[len(p.Text):], text+len(p.Text)
+			continue
+		}
+		end := 0
+		for end < len(s) && p.Sort.Takes(s[end]) && !(i+1 < len(t.Parts) && t.Parts[i+1].Text != "" && has(s[end:], t.Parts[i+1].Text)) {
+			end++
+		}
+		if end == 0 || end == len(s) {
+			return captures, text, end > 0
+		}
+		captures, s = append(captures, Capture{p.Hole, s[:end]}), s[end:]
+	}
+	return nil, 0, false
+}
+
+func digit(c byte) bool { return c-'0' <= 9 }
+
+func has(s []byte, prefix string) bool {
+	return len(s) >= len(prefix) && string(s[:len(prefix)]) == prefix
+}
+
+// bytesOf returns the bytes of s without a copy. They must not be changed.
+func bytesOf(s string) []byte { return unsafe.Slice(unsafe.StringData(s), len(s)) }

@@ -1,0 +1,49 @@
+package parser
+
+import (
+	"strings"
+
+	"go.yaml.in/yaml/v4"
+)
+
+// A yamlMap is a mapping in the order in which it is made.
+type yamlMap struct{ content []*yaml.Node }
+
+func (m *yamlMap) add(key string, v *yaml.Node) {
+	m.content = append(m.content, &yaml.Node{Kind: yaml.ScalarNode, Value: key}, v)
+}
+
+// put adds a text, if there is one.
+func (m *yamlMap) put(key, value string) {
+	if value != "" {
+		m.add(key, scalar(value))
+	}
+}
+
+func (m *yamlMap) node() *yaml.Node {
+	return &yaml.Node{Kind: yaml.MappingNode, Content: m.content}
+}
+
+// scalar quotes what is not a plain word, so that it is read as it is.
+func scalar(s string) *yaml.Node {
+	n := &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: s}
+	if strings.ContainsFunc(s, func(c rune) bool { return c < ' ' || c == '\'' || c > '~' }) {
+		n.Style = yaml.DoubleQuotedStyle
+	} else if s == "" || s[0] <= '9' || strings.ContainsFunc(s, func(c rune) bool {
+		return (c < 'a' || c > 'z') && (c < 'A' || c > 'Z') && (c < '0' || c > '9') && c != '_' && c != '/'
+	}) {
+		n.Style = yaml.SingleQuotedStyle
+	}
+	return n
+}
+
+// inRow writes a small table on one line.
+func inRow(table map[string]string) *yaml.Node {
+	m := &yamlMap{}
+	for _, k := range sortedKeys(table) {
+		m.content = append(m.content, scalar(k), scalar(table[k]))
+	}
+	n := m.node()
+	n.Style = yaml.FlowStyle
+	return n
+}

@@ -1,0 +1,190 @@
+package parser
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/template"
+	"github.com/raftdiag/raftdiag/systems"
+)
+
+// A ruleSet is a dialect of a pack or of a format file, ready for use.
+type ruleSet struct {
+	*systems.Dialect
+	dialect   dialect
+	applies   alternatives // nil for all records
+	hook      hook
+	finish    hook
+	rules     []rule
+	otherwise *rule
+	// marker is the number, from 1, of the systemMarker that its lines prove; 0 for none.
+	marker uint16
+	// isForAllHeads says that its rules are also tried on lines that begin as those of a known server.
+	isForAllHeads bool
+}
+
+// A rule is one sort of line.
+//
+// The holes of its template are named by what they hold:
+//
+//	self, self2          words for the node that speaks
+//	peer, peer2, peer3   words for the other node
+//	term index commit last applied logterm count   numbers
+//	dur                  a duration, in any spelling
+//	ms                   a duration in milliseconds, without a unit
+//	err                  an error: its text, and its class as trouble
+//	text what group      as in the event
+//	role type            a role, a message type
+//	voters               a list of ids, for Config, where they are numbers
+//	election heartbeat   the node's election timeout and heartbeat interval
+//
+// A word for a node, a group or a text may get a prefix: {peer=n:int} makes n3 of 3.
+// See rules_facts.go for the holes of rules with a kind.
+type rule struct {
+	*systems.Rule
+	of       *ruleSet
+	t        *template.Template // nil for a dialect's otherwise
+	kind     raftdiag.Kind
+	effect   effect
+	applies  alternatives
+	read     []test
+	cases    []ruleCase
+	mayKey   keyFilter // of its keys and its dialect's
+	harmless uint16    // the number, from 1, of its harmlessKind; 0 for none
+}
+
+// An effect is a systems.Effect with its names looked up. Zero values change nothing.
+type effect struct {
+	*systems.Effect
+	sign    raftdiag.Sign
+	trouble raftdiag.Trouble
+	way     raftdiag.Way
+	role    raftdiag.Role
+	hook    hook
+}
+
+// A ruleCase is a systems.Case, ready for use.
+type ruleCase struct {
+	*systems.Case
+	tests  condition
+	effect effect
+}
+
+// newRuleSet compiles a dialect that has passed checkDialect.
+func newRuleSet(d *systems.Dialect, family dialect) *ruleSet {
+	set := &ruleSet{Dialect: d, dialect: family, applies: newAlternatives(d.Applies), hook: hooks[d.Hook], finish: hooks[d.Finish], rules: make([]rule, len(d.Rules))}
+	var keys keyFilter
+	keys.add(d.Keys)
+	for i := range d.Rules {
+		set.rules[i] = newRule(&d.Rules[i], set, keys)
+	}
+	if d.Otherwise != nil {
+		otherwise := newRule(d.Otherwise, set, keys)
+		set.otherwise = &otherwise
+	}
+	return set
+}
+
+func newRule(spec *systems.Rule, set *ruleSet, keys keyFilter) rule {
+	r := rule{Rule: spec, of: set, effect: newEffect(&spec.Effect), applies: newAlternatives(spec.Applies), mayKey: keys}
+	r.mayKey.add(spec.Keys)
+	if spec.Text != "" {
+		r.t = mustParse(spec.Text)
+		for _, w := range spec.When {
+			r.t.Weight += len(w.Value)
+		}
+	}
+	if statesFact(spec) {
+		r.kind, _ = raftdiag.KindByName(spec.Kind)
+	}
+	for _, c := range spec.Read {
+		r.read = append(r.read, newCondition(c)...)
+	}
+	for i := range spec.Cases {
+		c := &spec.Cases[i]
+		r.cases = append(r.cases, ruleCase{c, newCondition(c.If), newEffect(&c.Effect)})
+	}
+	return r
+}
+
+// statesFact reports whether a rule gives an event of another kind than a symptom.
+func statesFact(r *systems.Rule) bool { return r.Kind != "" && r.Kind != raftdiag.SymptomSeen.String() }
+
+func mustParse(text string) *template.Template {
+	t, err := template.Parse(text)
+	if err != nil {
+		panic(err) // users' files are checked first, and a test checks the built-in packs
+	}
+	return t
+}
+
+var waysByName = map[string]raftdiag.Way{raftdiag.Inbound.String(): raftdiag.Inbound, raftdiag.Outbound.String(): raftdiag.Outbound}
+
+func newEffect(spec *systems.Effect) effect {
+	e := effect{Effect: spec, way: waysByName[spec.Way], hook: hooks[spec.Hook]}
+	if spec.Sign != "" {
+		e.sign, _ = raftdiag.SignByName(spec.Sign)
+	}
+	e.trouble, _ = raftdiag.TroubleByName(spec.Trouble)
+	if spec.Role != "" {
+		e.role, _ = anyRole([]byte(spec.Role))
+	}
+	return e
+}
+
+// appliesTo reports whether a record can be of this dialect at all, by its logger, fields or envelope.
+func (s *ruleSet) appliesTo(p *reader, rec *record) bool {
+	return s.applies == nil || s.applies.holds(p.lineOf(rec, nil, nil))
+}
+
+// logger is the text that the name of a record's logger must hold.
+func (r *rule) logger() string { return cmp.Or(r.Logger, r.of.Logger) }
+
+// needsWholeLine reports whether what the rule makes of a line may depend on the line's end.
+func (r *rule) needsWholeLine() bool {
+	return len(r.applies)+len(r.read)+len(r.cases)+len(r.When) > 0 || r.Quote || r.effect.hook != nil || r.kind != raftdiag.NoKind
+}
+
+// meansSameAs reports whether two rules give the same event, apart from their holes.
+func (r *rule) meansSameAs(other *rule) bool {
+	return r.effect.sign == other.effect.sign && r.effect.role == other.effect.role && r.effect.trouble == other.effect.trouble &&
+		slices.EqualFunc(r.Set, other.Set, func(a, b systems.Pair[string]) bool { return a.Key == b.Key && a.Value == b.Value })
+}
+
+// holeOf is the hole that a field beside the message fills, or "".
+func (r *rule) holeOf(key []byte) string {
+	if !r.mayKey.has(key) {
+		return ""
+	}
+	for _, keys := range [...]systems.Pairs[string]{r.Keys, r.of.Keys} {
+		for i := range keys {
+			if k := &keys[i]; k.Key == string(key) && k.Value != "" {
+				return k.Value
+			}
+		}
+	}
+	return ""
+}
+
+// A keyFilter tells fast of most keys that they are not among some.
+type keyFilter [4]uint64
+
+func keyBit(key []byte) uint8 {
+	if len(key) == 0 {
+		return 0
+	}
+	return uint8(len(key))*37 + key[0]*11 + key[len(key)-1]
+}
+
+func (k *keyFilter) add(keys systems.Pairs[string]) {
+	for _, key := range keys {
+		b := keyBit(bytesOf(key.Key))
+		k[b/64] |= 1 << (b % 64)
+	}
+}
+
+func (k *keyFilter) has(key []byte) bool {
+	b := keyBit(key)
+	return k[b/64]>>(b%64)&1 != 0
+}

@@ -1,0 +1,52 @@
+package parser
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// The system shows by dialect and envelope, by what lines name, and where that
+// does not tell, by the other inputs.
+func TestSystems(t *testing.T) {
+	const campaign = "3c1f7a90b2d4e856 is starting a new election at term 7"
+	for _, c := range []struct {
+		name, line string
+		want       raftdiag.System
+	}{
+		{"etcd", `{"level":"info","ts":"2025-03-01T10:00:00.5Z","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"` + campaign + `"}`, raftdiag.Etcd},
+		{"etcd under kubeadm", `{"level":"info","ts":"2025-03-01T10:00:00.5Z","caller":"embed/etcd.go:121","msg":"starting etcd server","trusted-ca":"/etc/kubernetes/pki/etcd/ca.crt"}
+{"level":"info","ts":"2025-03-01T10:00:01.5Z","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"` + campaign + `"}`, raftdiag.Kubeadm},
+		{"k3s", `Mar 01 10:00:00 srv-a k3s[812]: {"level":"info","ts":"2025-03-01T10:00:00.5Z","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"` + campaign + `"}`, raftdiag.K3s},
+		{"Swarm", `time="2025-03-01T10:00:00.5Z" level=info msg="` + campaign + `" module=raft node.id=9xk2m4v7c1b8n3q5w6e0r2t4y`, raftdiag.Swarm},
+		{"Placement Driver", `[2025/03/01 10:00:00.500 +00:00] [INFO] [raft.go:929] ["` + campaign + `"]`, raftdiag.PD},
+		{"a program on etcd's library", "2025/03/01 10:00:00 INFO: " + campaign, raftdiag.EtcdRaft},
+		{"Consul", "2025-03-01T10:00:00.500Z [WARN]  agent.server.raft: heartbeat timeout reached, starting election: last-leader=10.1.0.2:8300", raftdiag.Consul},
+		{"Nomad", "2025-03-01T10:00:00.500Z [WARN]  nomad.raft: heartbeat timeout reached, starting election: last-leader=10.1.0.2:4647", raftdiag.Nomad},
+		{"Vault", "2025-03-01T10:00:00.500Z [WARN]  storage.raft: heartbeat timeout reached, starting election: last-leader=10.1.0.2:8201", raftdiag.Vault},
+		{"a program on hashicorp/raft that uses Consul's port", `{"level":"warning","msg":"heartbeat timeout reached, starting election","last-leader":"10.1.0.2:8300","time":"2025-03-01T10:00:00Z"}`, raftdiag.HashicorpRaft},
+		{"NATS", "[7] 2025/03/01 10:00:00.500000 [WRN] JetStream cluster stream 'APP > JOBS' has NO quorum, stalled.", raftdiag.NATS},
+		{"nothing that tells", "Mar 01 10:00:00 host-a cron[99]: session opened", raftdiag.UnknownSystem},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			file := filepath.Join(t.TempDir(), "a.log")
+			if err := os.WriteFile(file, []byte(c.line+"\n"), 0o644); err != nil {
+				t.Fatal(err)
+			}
+			r, err := Read(context.Background(), []string{file}, Options{Open: func(string, int) func(*raftdiag.Event) { return func(*raftdiag.Event) {} }})
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer r.Close()
+			if got := r.SystemOf(file); got != c.want {
+				t.Errorf("SystemOf answers %q, not %q", got, c.want)
+			}
+			if got := r.System(); got != c.want {
+				t.Errorf("System answers %q, not %q", got, c.want)
+			}
+		})
+	}
+}

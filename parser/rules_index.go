@@ -1,0 +1,204 @@
+package parser
+
+import (
+	"bytes"
+	"math"
+	"slices"
+	"sync"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/template"
+)
+
+// A ruleIndex finds the rule for a line.
+type ruleIndex struct {
+	rules []*rule
+	index *template.Index
+	// digitTexts are, for each rule with digits in its text, the shape of its longest such text.
+	digitTexts func() [][]byte
+	of         [numHeads]func() *selection
+}
+
+// A selection is the rules that the records of one head can have.
+type selection struct {
+	*template.Candidates
+	rests []*rule
+}
+
+// A headKind is the server that a record's head names.
+type headKind uint8
+
+const (
+	anyHead headKind = iota
+	natsHead
+	etcdHead
+	consulHead
+	numHeads
+)
+
+// headDialects are the dialects that the servers print.
+var headDialects = [numHeads][]dialect{natsHead: {natsRaft}, etcdHead: {etcdServer, etcdRaft}, consulHead: {hashiRaft}}
+
+func (r *record) head() headKind {
+	switch {
+	case r.env == natsLog && string(r.logger) != "raft": // else of NATS Streaming
+		return natsHead
+	case r.system && r.env == jsonLog:
+		return etcdHead
+	case r.system && r.env == hclog, r.ofConsulRaft():
+		return consulHead
+	}
+	return anyHead
+}
+
+// selected returns the rules for records of a head.
+func (x *ruleIndex) selected(h headKind, rests []*rule) *selection {
+	takes := func(r *rule) bool {
+		return h == anyHead || r.of.isForAllHeads || slices.Contains(headDialects[h], r.of.dialect)
+	}
+	templates := make([]*template.Template, len(x.rules))
+	for i, r := range x.rules {
+		if takes(r) {
+			templates[i] = r.t
+		}
+	}
+	return &selection{template.NewCandidates(templates), slices.DeleteFunc(slices.Clone(rests), func(r *rule) bool { return !takes(r) })}
+}
+
+func newRuleIndex(sets []*ruleSet) *ruleIndex {
+	var rules, rests []*rule
+	for _, set := range sets {
+		for i := range set.rules {
+			rules = append(rules, &set.rules[i])
+		}
+		if set.otherwise != nil {
+			rests = append(rests, set.otherwise)
+		}
+	}
+	x := &ruleIndex{rules: make([]*rule, 0, len(rules))}
+	// Those of a system that knows its own records first, and heavier templates:
+	// they say more.
+	order := make([]uint64, len(rules))
+	for i, r := range rules {
+		order[i] = uint64(1<<30-r.t.Weight)<<32 | uint64(i)
+		if r.of.applies == nil {
+			order[i] |= 1 << 63
+		}
+	}
+	slices.Sort(order)
+	for _, k := range order {
+		x.rules = append(x.rules, rules[uint32(k)])
+	}
+	texts := make([]string, len(x.rules))
+	for i, r := range x.rules {
+		texts[i] = r.t.Anchor
+	}
+	x.index = template.NewIndex(texts)
+	x.digitTexts = sync.OnceValue(x.findDigitTexts)
+	for h := range numHeads {
+		x.of[h] = sync.OnceValue(func() *selection { return x.selected(h, rests) })
+	}
+	return x
+}
+
+// mostlyText is how much text a rule must have to hold for a line whose logger is not
+// known, if its system is known by its logger.
+const mostlyText = 16
+
+// sentenceText is the same for a message that was copied without the head of its line.
+const sentenceText = 40
+
+// mostForeign is how much of a message is searched for a rule's text.
+const mostForeign = 4096
+
+// read finds what the record is a sign of.
+func (x *ruleIndex) read(p *reader, rec *record, e *raftdiag.Event) *rule {
+	some := x.of[rec.head()]()
+	p.found = some.Find(rec.msg[:min(len(rec.msg), mostForeign)], p.found)
+	if r := x.fitting(p, rec, e, math.MaxInt); r != nil {
+		return r
+	}
+	if headless := rec.env == bare || rec.env == textLog; rec.free || headless && len(rec.logger) == 0 {
+		least := sentenceText
+		if rec.free {
+			least = mostlyText
+		}
+		if r := x.fitting(p, rec, e, least); r != nil {
+			return r
+		}
+	}
+	for _, r := range some.rests {
+		if (r.applies == nil || r.applies.holds(p.lineOf(rec, nil, nil))) && r.of.appliesTo(p, rec) && r.apply(p.lineOf(rec, e, nil)) {
+			return r
+		}
+	}
+	return x.fitTruncated(p, rec, e)
+}
+
+// fitting finds the first of the rules whose anchors were found that fits. For a rule with
+// at least that much text, a system that is known by its logger need not show it.
+func (x *ruleIndex) fitting(p *reader, rec *record, e *raftdiag.Event, least int) *rule {
+	for _, n := range p.found {
+		r := x.rules[n]
+		if r.t.Weight < least && !r.of.appliesTo(p, rec) {
+			continue
+		}
+		if !r.hasFields(rec) {
+			continue
+		}
+		if logger := r.logger(); logger != "" && len(rec.logger) > 0 && !bytes.Contains(rec.logger, bytesOf(logger)) {
+			continue
+		}
+		captures, ok := r.t.Fit(rec.msg, p.captures[:0])
+		p.captures = captures[:0]
+		if !ok {
+			continue
+		}
+		if p.fitted = true; r.apply(p.lineOf(rec, e, captures)) {
+			return r
+		}
+	}
+	return nil
+}
+
+// truncated returns msg without the mark with which a pager ends a line that it cut, and
+// whether there is one.
+func truncated(msg []byte) ([]byte, bool) {
+	if rest, ok := bytes.CutSuffix(msg, []byte(">")); ok {
+		return rest, bytes.IndexByte(rest, '<') < 0
+	}
+	return bytes.CutSuffix(msg, []byte("…"))
+}
+
+// endsInBrackets reports whether a message ends before its last bracket is closed, as one does
+// that was copied from a narrow window.
+func endsInBrackets(msg []byte) bool {
+	return bytes.LastIndexByte(msg, '(') > bytes.LastIndexByte(msg, ')')
+}
+
+// fitTruncated reads a message that was cut within the text of its rule. All rules that
+// begin like it must mean the same, and none may need the rest of the line.
+func (x *ruleIndex) fitTruncated(p *reader, rec *record, e *raftdiag.Event) *rule {
+	msg, marked := truncated(rec.msg)
+	if !marked && !(p.mending && p.cutInText) && (rec.level < raftdiag.Warn || !endsInBrackets(msg)) {
+		return nil
+	}
+	var found *rule
+	var captures []template.Capture
+	for _, r := range x.rules {
+		c, text, ok := r.t.FitBeginning(msg)
+		if !ok || text < mostlyText || !r.of.appliesTo(p, rec) {
+			continue
+		}
+		if r.needsWholeLine() || found != nil && !r.meansSameAs(found) {
+			return nil
+		}
+		if found == nil {
+			found, captures = r, c
+		}
+	}
+	if found == nil || !found.apply(&line{rec, p, e, captures}) {
+		return nil
+	}
+	return found
+}

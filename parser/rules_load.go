@@ -1,0 +1,263 @@
+package parser
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/systems"
+)
+
+// Described are the packs and format files of a user. The envelopes and dialects of a format file
+// are tried before those that are built in; a pack stands among the built-in packs. A nil
+// *Described describes nothing.
+type Described struct {
+	packs     []*systems.Pack
+	entries   []systems.Entry    // of packs, and of format files that change one
+	dialects  []*systems.Dialect // all, in the order in which they were read
+	envelopes []*userEnvelope
+	own       []*ruleSet // the dialects of format files
+	copies    []*ruleSet // those of them that are like built-in ones
+
+	ownIndex, copiesIndex *ruleIndex
+	packSet               *packSet // nil if only the built-in packs are in force
+}
+
+// ReadFormats reads format files and the folders of packs (docs/FORMATS.md).
+// Formats of earlier files come first. The error names every mistake, with its
+// file and line.
+func ReadFormats(files ...string) (*Described, error) {
+	f := &Described{}
+	var problems []error
+	for _, name := range files {
+		problems = append(problems, f.addPath(name))
+	}
+	if err := errors.Join(problems...); err != nil {
+		return nil, err
+	}
+	f.index()
+	return f, nil
+}
+
+// ParseFormats is ReadFormats for the content of one file. name is for errors.
+func ParseFormats(name string, content []byte) (*Described, error) {
+	f := &Described{}
+	if err := f.add(name, content); err != nil {
+		return nil, err
+	}
+	f.index()
+	return f, nil
+}
+
+// Packs lists the user's packs. One that has the name of a built-in pack replaces it.
+func (f *Described) Packs() []*systems.Pack {
+	if f == nil {
+		return nil
+	}
+	return f.packs
+}
+
+func (f *Described) addPath(path string) error {
+	if info, err := os.Stat(path); err == nil && info.IsDir() {
+		pack, err := systems.Load(path)
+		if err != nil {
+			return err
+		}
+		return f.addPack(pack)
+	}
+	content, err := os.ReadFile(path)
+	if err != nil {
+		return fmt.Errorf("read %s: %w", path, unwrapPath(err))
+	}
+	return f.add(path, content)
+}
+
+func (f *Described) addPack(pack *systems.Pack) error {
+	c := &checker{problems: []error{pack.Check()}}
+	c.checkSystem(&pack.System)
+	lines, err := pack.Lines()
+	if err != nil {
+		return errors.Join(c.err(), err)
+	}
+	c.checkLines(lines)
+	for _, d := range lines.Dialects {
+		for _, at := range append([]systems.Position{d.At}, positionsOf(d.Rules)...) {
+			if at.Has("like") {
+				c.report(at.Of("like"), "like is not for packs (hint: raftdiag formats show NAME prints the cases and hooks to copy)")
+			}
+		}
+	}
+	if f.hasEntry(pack.Name) {
+		c.report(pack.At, "the pack %s is given twice", pack.Name)
+	}
+	if err := c.err(); err != nil {
+		return err
+	}
+	f.packs = append(f.packs, pack)
+	f.entries = append(f.entries, pack.Entry(lines))
+	f.addLines(lines)
+	return nil
+}
+
+func positionsOf(rules []systems.Rule) (list []systems.Position) {
+	for _, r := range rules {
+		list = append(list, r.At)
+	}
+	return list
+}
+
+func (f *Described) hasEntry(name raftdiag.System) bool {
+	return name != "" && slices.ContainsFunc(f.entries, func(e systems.Entry) bool { return e.Name == name })
+}
+
+// add reads a format file.
+func (f *Described) add(name string, content []byte) error {
+	file := &systems.FormatFile{}
+	if err := systems.Decode(name, content, file); err != nil && !errors.Is(err, systems.ErrEmpty) {
+		return err
+	}
+	if len(file.Envelopes)+len(file.Dialects) == 0 {
+		return fmt.Errorf("%s:1: the file describes no format (hint: give envelopes: or dialects:; raftdiag formats show NAME prints a file)", name)
+	}
+	c := &checker{}
+	c.checkLines(file)
+	for i := range file.Dialects {
+		c.resolveLikes(&file.Dialects[i])
+	}
+	entry, isOfPack := entryOf(file)
+	if isOfPack && f.hasEntry(entry.Name) {
+		c.report(file.Dialects[0].At, "the lines of the pack %s are given twice", entry.Name)
+	}
+	if err := c.err(); err != nil {
+		return err
+	}
+	f.addLines(file)
+	if isOfPack {
+		f.entries = append(f.entries, entry)
+		return nil
+	}
+	for i := range file.Dialects {
+		if set := newRuleSet(&file.Dialects[i], customDialect); set.Like == "" {
+			f.own = append(f.own, set)
+		} else {
+			set.isForAllHeads = true
+			f.copies = append(f.copies, set)
+		}
+	}
+	return nil
+}
+
+// entryOf reports whether a format file is the lines.yaml of a pack, as formats show prints one: it has
+// families or harmless lines. If one of its dialects has a built-in name, it replaces the lines of that pack.
+func entryOf(file *systems.FormatFile) (entry systems.Entry, isOfPack bool) {
+	isOfPack = len(file.Harmless) > 0
+	for _, d := range file.Dialects {
+		isOfPack = isOfPack || d.Family != ""
+		if model, ok := builtinDialect(d.Name); ok && d.Family != "" {
+			entry = builtinTable.Entries[slices.IndexFunc(builtinTable.Entries, func(e systems.Entry) bool { return e.Name == model.pack })]
+		}
+	}
+	entry.Dialects, entry.Harmless = file.Dialects, file.Harmless
+	return entry, isOfPack
+}
+
+func (f *Described) addLines(file *systems.FormatFile) {
+	for i := range file.Envelopes {
+		f.envelopes = append(f.envelopes, newUserEnvelope(&file.Envelopes[i]))
+	}
+	for i := range file.Dialects {
+		f.dialects = append(f.dialects, &file.Dialects[i])
+	}
+}
+
+// resolveLikes gives a copy that an earlier release printed the conditions, cases and hooks of its built-in model.
+func (c *checker) resolveLikes(d *systems.Dialect) {
+	model, ok := builtinDialect(d.Like)
+	if ok {
+		d.Applies, d.Hook, d.Finish, d.Otherwise, d.Messages = model.Applies, model.Hook, model.Finish, model.Otherwise, model.Messages
+	} else if d.Like != "" {
+		c.report(d.At.Of("like"), "no built-in dialect of rules is called %q (there are %s)", d.Like, strings.Join(Shown(), ", "))
+		return
+	}
+	for i := range d.Rules {
+		r := &d.Rules[i]
+		if r.Like == "" {
+			continue
+		}
+		if !ok {
+			c.report(r.At.Of("like"), "a rule is like one of a built-in dialect, and like: of the dialect says of which")
+			continue
+		}
+		k := slices.IndexFunc(model.Rules, func(m systems.Rule) bool { return m.Text == r.Like })
+		if k < 0 { // a hole that nothing read may have lost its name since
+			holeNames := regexp.MustCompile(`\{\w+`)
+			k = slices.IndexFunc(model.Rules, func(m systems.Rule) bool {
+				return holeNames.ReplaceAllString(m.Text, "{") == holeNames.ReplaceAllString(r.Like, "{")
+			})
+		}
+		if k < 0 {
+			c.report(r.At.Of("like"), "%s has no rule of this text (hint: raftdiag formats show %q)", model.Name, model.Name)
+			continue
+		}
+		m := &model.Rules[k]
+		r.Applies, r.Read, r.Cases, r.Hook, r.Quote, r.Set = m.Applies, m.Read, m.Cases, m.Hook, m.Quote, slices.Concat(r.Set, m.Set)
+	}
+}
+
+// index prepares what has been read for use.
+func (f *Described) index() {
+	if len(f.own) > 0 {
+		f.ownIndex = newRuleIndex(f.own)
+	}
+	if len(f.copies) > 0 {
+		f.copiesIndex = newRuleIndex(f.copies)
+	}
+	if len(f.entries) > 0 {
+		kept := slices.DeleteFunc(slices.Clone(builtinTable.Entries), func(e systems.Entry) bool { return f.hasEntry(e.Name) })
+		f.packSet = newPackSet(slices.Concat(f.entries, kept))
+	}
+}
+
+// packsInForce returns the built-in packs together with the user's.
+func (f *Described) packsInForce() *packSet {
+	if f == nil || f.packSet == nil {
+		return builtinPacks()
+	}
+	return f.packSet
+}
+
+// reader makes a reader that knows the formats.
+func (f *Described) reader() *reader {
+	p := newReader()
+	p.packs = f.packsInForce()
+	if f != nil && len(f.envelopes)+len(f.own)+len(f.copies) > 0 {
+		p.custom = f
+	}
+	return p
+}
+
+// ShowFormat returns the lines.yaml of a built-in pack as it is written. name is that of the
+// pack or of one of its dialects. It reports false if there is no such file.
+func ShowFormat(name string) (string, bool, error) {
+	pack := raftdiag.System(strings.ToLower(name))
+	if d, ok := builtinDialect(name); ok {
+		pack = d.pack
+	}
+	if !slices.ContainsFunc(builtinTable.Entries, func(e systems.Entry) bool { return e.Name == pack && len(e.Dialects) > 0 }) {
+		return "", false, nil
+	}
+	text, err := systems.Builtin(pack).ReadFile(systems.LinesFile)
+	return string(text), true, err
+}
+
+// Shown are the names of the dialects that ShowFormat shows.
+func Shown() (names []string) {
+	for _, d := range builtinPacks().dialects() {
+		names = append(names, d.Name)
+	}
+	return names
+}

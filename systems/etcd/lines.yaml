@@ -1,0 +1,3605 @@
+# yaml-language-server: $schema=../../docs/lines.schema.json
+shared:
+  # The line counts only if something timed out, not if one side gave up.
+  only-timeouts: &only-timeouts
+    - {if: {trouble: timed_out}}
+    - {sign: noise}
+  # The error says what kept the member from starting.
+  failed-start: &failed-start
+    - {if: {error: '{}has already been bootstrapped{}'}, what: bootstrapped before}
+    - {if: {error: ['{}member count is unequal{}', '{}unmatched member while checking PeerURLs{}', '{}initial-cluster{}', '{}in the initial cluster configuration{}']}, what: initial cluster, trouble: unclear}
+    - {if: {error: '{}no match found for existing member{}'}, what: initial cluster}
+    - {if: {error: '{}address already in use{}'}, what: address in use}
+  # Other components use these words too.
+  only-wal: &only-wal
+    - {path: ['{}.wal', '{}.wal.broken']}
+  # Streams that are dialled and read bring messages in. "Removed" is what the peer says of this member.
+  way-by-error: &way-by-error
+    - {if: {error: '{}permanently removed{}'}, sign: self_removed, clear: peer}
+    - {if: {error: ['failed to dial{}', 'failed to read{}']}, way: in}
+    - {if: {error: 'failed to{}'}, way: out}
+  # A reader's stream brings messages in.
+  way-of-stream: &way-of-stream
+    - {if: {stream-reader-type: '{}'}, way: in}
+    - {way: out}
+  # On a listener that is not named, only errors of certificates count: anybody may probe a port.
+  only-certificates: &only-certificates
+    - {if: {trouble: [tls_expired, tls_authority, tls_host]}}
+    - {if: {event.text: '{}bad certificate{}'}, what: peer or client}
+    - {sign: noise}
+  # Only an alarm about space is one of the quota.
+  alarm: &alarm
+    - {if: {alarm: '{}NOSPACE{}'}}
+    - {if: {alarm: '{}CORRUPT{}'}, sign: storage_broken, trouble: corrupted, what: database}
+    - {sign: noise}
+  # The line counts only if the disk is full or broken.
+  only-disk: &only-disk
+    - {if: {trouble: [disk_full, disk_broken, corrupted]}}
+    - {sign: noise}
+  # Other programs may use these words too.
+  only-capnslog: &only-capnslog
+    - {envelope: capnslog}
+    - {logger: etcdserver}
+
+dialects:
+  # The lines of etcd's server beside its Raft library's, from 3.4 (zap) to 3.8, and those of capnslog before.
+  - name: etcd
+    doc: >-
+      the lines of an etcd server: streams and probes between peers, slow disks, applies and requests, members, snapshots, quotas,
+      certificates, starts and ends.
+    family: etcd
+    applies: {envelope: [JSON, zap console, TiKV log]}
+    keys: {local-member-id: self, remote-peer-id: peer, peer-id: peer, remote-member-id: peer, error: err, took: dur, remote-peer-name: what, stream-reader-type: what, stream-writer-type: what}
+    finish: markFatalStorageAsDeath
+    rules:
+      # Who is who.
+      - text: starting etcd server
+        sign: self
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:38:46.147Z","caller":"etcdserver/server.go:803","msg":"starting etcd server","local-member-id":"2c3d3eb84ba2b1f2","local-server-version":"3.4.15","cluster-version":"to_be_decided"}'
+            means: 'symptom Symptom:self Self:2c3d3eb84ba2b1f2'
+      - text: starting an etcd server
+        sign: started
+        keys: {name: self, initial-advertise-peer-urls: self2, election-timeout: election, heartbeat-interval: heartbeat}
+        hook: readEtcdStart
+        samples:
+          - line: '{"level":"info","ts":"2024-01-02T15:04:05.123456Z","caller":"embed/etcd.go:323","msg":"starting an etcd server","etcd-version":"3.6.0","member-initialized":false,"name":"infra0","initial-advertise-peer-urls":["http://10.0.0.1:2380"],"initial-cluster":"infra0=http://10.0.0.1:2380,infra1=http://10.0.0.2:2380","initial-cluster-state":"new"}'
+            means: 'symptom Symptom:started Self:infra0=10.0.0.1:2380 Members:infra0=10.0.0.1:2380 infra1=10.0.0.2:2380'
+      - text: starting local member
+        sign: self
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:38:46.107Z","caller":"etcdserver/raft.go:486","msg":"starting local member","local-member-id":"2c3d3eb84ba2b1f2","cluster-id":"b2b9f83648a19fbc"}'
+            means: 'symptom Symptom:self Self:2c3d3eb84ba2b1f2'
+      - text: restarting local member
+        sign: self
+        keys: {commit-index: commit}
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:39:11.951Z","caller":"etcdserver/raft.go:536","msg":"restarting local member","cluster-id":"b2b9f83648a19fbc","local-member-id":"9ca47fa0b662404a","commit-index":123}'
+            means: 'symptom Commit:123 Symptom:self Self:9ca47fa0b662404a'
+      - text: forcing restart member
+        sign: self
+        keys: {commit-index: commit}
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/raft.go:7","msg":"forcing restart member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","commit-index":7}'
+            means: 'symptom Commit:7 Symptom:self Self:8e9e05c52164694d'
+      - text: now serving peer/client/metrics
+        sign: self
+        keys: {initial-advertise-peer-urls: self2}
+        hook: readEtcdOwnURLs
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:38:46.150Z","caller":"embed/etcd.go:244","msg":"now serving peer/client/metrics","local-member-id":"2c3d3eb84ba2b1f2","initial-advertise-peer-urls":["http://127.0.0.1:39431"],"listen-peer-urls":["http://127.0.0.1:39431"],"advertise-client-urls":["http://127.0.0.1:33837"],"listen-client-urls":["http://127.0.0.1:33837"],"listen-metrics-urls":[]}'
+            means: 'symptom Symptom:self Self:2c3d3eb84ba2b1f2=127.0.0.1:39431'
+      - text: published local member to cluster through raft
+        sign: self
+        keys: {local-member-attributes: text}
+        hook: readEtcdAttributes
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:15:59.693493Z","caller":"etcdserver/server.go:1834","msg":"published local member to cluster through raft","local-member-id":"4b46fcf29b986c4","local-member-attributes":"{Name:e1 ClientURLs:[http://127.0.0.1:39141]}","cluster-id":"82d9cd709efdfced","publish-timeout":"7s"}'
+            means: 'symptom Text:"{Name:e1 ClientURLs:[http://127.0.0.1:39141]}" Symptom:self Self:4b46fcf29b986c4=e1'
+      - text: added member
+        sign: peer
+        keys: {added-peer-id: peer, added-peer-peer-urls: urls}
+        hook: readEtcdMember
+        samples:
+          - line: '{"level":"info","ts":"2024-01-02T15:04:05.123456Z","msg":"added member","cluster-id":"4d1f407773c4bc3a","local-member-id":"fcd8a8582a723779","added-peer-id":"a2ab7b6697a74f25","added-peer-peer-urls":["http://127.0.0.1:46883"],"added-peer-is-learner":false}'
+            means: 'symptom Symptom:peer Self:fcd8a8582a723779 Peer:a2ab7b6697a74f25=127.0.0.1:46883'
+          - line: '{"level":"info","ts":"2024-01-02T15:04:05.123456Z","msg":"added member","cluster-id":"4d1f407773c4bc3a","local-member-id":"fcd8a8582a723779","added-peer-id":"a2ab7b6697a74f25","added-peer-peer-urls":["http://127.0.0.1:46883"],"added-peer-is-learner":true}'
+            means: 'symptom Symptom:peer Self:fcd8a8582a723779 Peer:a2ab7b6697a74f25=127.0.0.1:46883 What:learner'
+      - text: recovered/added member from store
+        sign: peer
+        keys: {recovered-remote-peer-id: peer, recovered-remote-peer-urls: urls}
+        hook: readEtcdMember
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:17:18.931915Z","caller":"membership/cluster.go:297","msg":"recovered/added member from store","cluster-id":"3d2acc4ef53a7465","local-member-id":"78929185fd500f11","recovered-remote-peer-id":"17e6645637db75d8","recovered-remote-peer-urls":["http://127.0.0.1:45857"],"recovered-remote-peer-is-learner":false}'
+            means: 'symptom Symptom:peer Self:78929185fd500f11 Peer:17e6645637db75d8=127.0.0.1:45857'
+      - text: added remote peer
+        sign: peer
+        keys: {remote-peer-urls: urls}
+        hook: readEtcdMember
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:38:46.141Z","caller":"rafthttp/transport.go:327","msg":"added remote peer","local-member-id":"2c3d3eb84ba2b1f2","remote-peer-id":"78dcf5746c00dd4b","remote-peer-urls":["http://127.0.0.1:43341"]}'
+            means: 'symptom Symptom:peer Self:2c3d3eb84ba2b1f2 Peer:78dcf5746c00dd4b=127.0.0.1:43341'
+      - text: added new remote peer
+        sign: peer
+        keys: {remote-peer-urls: urls}
+        hook: readEtcdMember
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:39:12.004Z","caller":"rafthttp/transport.go:294","msg":"added new remote peer","local-member-id":"9ca47fa0b662404a","remote-peer-id":"2c3d3eb84ba2b1f2","remote-peer-urls":["http://127.0.0.1:39431"]}'
+            means: 'symptom Symptom:peer Self:9ca47fa0b662404a Peer:2c3d3eb84ba2b1f2=127.0.0.1:39431'
+      - text: updated member
+        sign: membership
+        what: address
+        keys: {updated-remote-peer-id: peer, updated-remote-peer-urls: urls}
+        hook: readEtcdMember
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:02:29.436497Z","caller":"membership/cluster.go:648","msg":"updated member","cluster-id":"e13218e8cf9206b3","local-member-id":"3f0e27cb4580a136","updated-remote-peer-id":"17e90af7e23bfb9a","updated-remote-peer-urls":["http://127.0.0.1:1"],"updated-remote-peer-is-learner":false}'
+            means: 'symptom Symptom:membership Self:3f0e27cb4580a136 Peer:17e90af7e23bfb9a=127.0.0.1:1 What:address'
+      - text: ignore already added member
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:17:18.941718Z","caller":"membership/cluster.go:433","msg":"ignore already added member","cluster-id":"3d2acc4ef53a7465","local-member-id":"78929185fd500f11","added-peer-id":"17e6645637db75d8","added-peer-peer-urls":["http://127.0.0.1:45857"],"added-peer-is-learner":false}'
+            means: 'symptom Symptom:noise Self:78929185fd500f11'
+      - text: Detected member only in v3store but missing in v2store
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:20:03.189145Z","caller":"membership/cluster.go:605","msg":"Detected member only in v3store but missing in v2store","member":"{ID:a646bf2f730ff163 RaftAttributes:{PeerURLs:[http://127.0.0.1:41477] IsLearner:false} Attributes:{Name:w2 ClientURLs:[http://127.0.0.1:37089]}}"}'
+            means: 'symptom Symptom:noise'
+      - text: snapshot storing member
+        sign: peer
+        keys: {id: peer}
+        hook: readEtcdMember
+        samples:
+          - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"snapshot storing member","id":"8e9e05c52164694d","peer-urls":["http://10.0.0.2:2380"],"is-learner":true}'
+            means: 'symptom Symptom:peer Peer:8e9e05c52164694d=10.0.0.2:2380 What:learner'
+
+      # Lives.
+      - text: ready to serve client requests
+        sign: serving
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:49:23.805449Z","caller":"embed/serve.go:125","msg":"ready to serve client requests"}'
+            means: 'symptom Symptom:serving'
+      - text: closing etcd server
+        sign: stopping
+        keys: {name: self}
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:07:04.866339Z","caller":"embed/etcd.go:426","msg":"closing etcd server","name":"s0","data-dir":"/var/lib/raft/s0","advertise-peer-urls":["http://127.0.0.1:46685"],"advertise-client-urls":["http://127.0.0.1:36257"]}'
+            means: 'symptom Symptom:stopping Self:s0'
+      - text: closed etcd server
+        sign: stopping
+        keys: {name: self}
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:07:05.872998Z","caller":"embed/etcd.go:428","msg":"closed etcd server","name":"s0","data-dir":"/var/lib/raft/s0","advertise-peer-urls":["http://127.0.0.1:46685"],"advertise-client-urls":["http://127.0.0.1:36257"]}'
+            means: 'symptom Symptom:stopping Self:s0'
+      - text: 'received signal; shutting down'
+        sign: stopping
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:18:04.146168Z","caller":"osutil/interrupt_unix.go:65","msg":"received signal; shutting down","signal":"terminated"}'
+            means: 'symptom Symptom:stopping'
+      - text: received terminated signal, shutting down
+        sign: stopping
+        unverified: true
+      - text: received interrupt signal, shutting down
+        sign: stopping
+        unverified: true
+      - text: failed to publish local member to cluster through raft
+        sign: request_failed
+        what: publish
+        keys: {publish-timeout: dur}
+        cases: *only-timeouts
+        samples:
+          - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdserver/server.go:1700","msg":"failed to publish local member to cluster through raft","local-member-id":"8e9e05c52164694d","local-member-attributes":"{Name:n1 ClientURLs:[http://10.0.0.1:2379]}","publish-timeout":"7s","error":"etcdserver: request timed out, possibly due to connection lost"}'
+            means: 'symptom Duration:7s Text:"etcdserver: request timed out, possibly due to connection lost" Symptom:request_failed timed_out Self:8e9e05c52164694d What:publish'
+          - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdserver/server.go:1700","msg":"failed to publish local member to cluster through raft","local-member-id":"8e9e05c52164694d","local-member-attributes":"{Name:n1 ClientURLs:[http://10.0.0.1:2379]}","publish-timeout":"7s","error":"etcdserver: server stopped"}'
+            means: 'symptom Duration:7s Text:"etcdserver: server stopped" Symptom:noise unclear Self:8e9e05c52164694d What:publish'
+      - text: stopped publish because server is stop
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T16:18:15.780408Z","caller":"etcdserver/server.go:1817","msg":"stopped publish because server is stopping","local-member-id":"15031d926d0ff086","local-member-attributes":"{Name:etcd0 ClientURLs:[http://127.0.0.1:46301]}","publish-timeout":"7s"}'
+            means: 'symptom Symptom:noise Self:15031d926d0ff086'
+      - text: notifying init daemon
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:49:23.805687Z","caller":"etcdmain/main.go:44","msg":"notifying init daemon"}'
+            means: 'symptom Symptom:noise'
+      - text: 'server has stopped; {}'
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:18:04.151054Z","caller":"etcdserver/server.go:2372","msg":"server has stopped; stopping storage version''s monitor"}'
+            means: 'symptom Symptom:noise'
+      - text: failed to save Raft hard state and entries
+        sign: died
+        what: wal
+        samples:
+          - line: '{"level":"fatal","ts":"2026-11-25T17:18:38.120259Z","caller":"etcdserver/raft.go:255","msg":"failed to save Raft hard state and entries","error":"input/output error","stacktrace":"go.etcd.io/etcd/server/v3/etcdserver.(*raftNode).start.func1\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/raft.go:255"}'
+            means: 'symptom Text:"input/output error" Symptom:died disk_broken What:wal'
+      - text: failed to save Raft snapshot
+        sign: died
+        what: wal
+        samples:
+          - line: '{"level":"fatal","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/raft.go:7","msg":"failed to save Raft snapshot","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:died timed_out What:wal'
+      - text: failed to sync Raft snapshot
+        sign: died
+        what: wal
+        samples:
+          - line: '{"level":"fatal","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/raft.go:7","msg":"failed to sync Raft snapshot","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:died timed_out What:wal'
+      - text: failed to release Raft wal
+        sign: died
+        what: wal
+        unverified: true
+      - text: failed to open WAL
+        sign: died
+        trouble: corrupted
+        what: wal
+        samples:
+          - line: '{"level":"fatal","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/storage.go:7","msg":"failed to open WAL","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:died corrupted What:wal'
+      - text: failed to read WAL, cannot be repaired
+        sign: died
+        trouble: corrupted
+        what: wal
+        samples:
+          - line: '{"level":"fatal","ts":"2024-05-06T10:02:00.000Z","caller":"etcdserver/server.go:1","msg":"failed to read WAL, cannot be repaired","error":"wal: crc mismatch"}'
+            means: 'symptom Text:"wal: crc mismatch" Symptom:died corrupted What:wal'
+      - text: failed to repair WAL
+        sign: died
+        trouble: corrupted
+        what: wal
+        samples:
+          - line: '{"level":"fatal","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/storage.go:7","msg":"failed to repair WAL","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:died corrupted What:wal'
+      - text: failed to recover v3 backend from snapshot
+        sign: died
+        trouble: corrupted
+        what: database
+        samples:
+          - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"failed to recover v3 backend from snapshot","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:died corrupted What:database'
+      - text: failed to load corruption alarm
+        sign: died
+        what: database
+        unverified: true
+      - text: unexpected committed entry index
+        sign: died
+        trouble: corrupted
+        what: log
+        keys: {current-applied-index: applied, first-committed-entry-index: index}
+        quote: true
+        samples:
+          - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"unexpected committed entry index","current-applied-index":7,"first-committed-entry-index":7}'
+            means: 'symptom Index:7 Applied:7 Text:"unexpected committed entry index" Symptom:died corrupted What:log'
+      - text: unexpected leader snapshot from outdated index
+        sign: died
+        trouble: corrupted
+        what: snapshot
+        keys: {current-applied-index: applied, incoming-leader-snapshot-index: index}
+        quote: true
+        samples:
+          - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"unexpected leader snapshot from outdated index","current-snapshot-index":7,"current-applied-index":7,"incoming-leader-snapshot-index":7,"incoming-leader-snapshot-term":7}'
+            means: 'symptom Index:7 Applied:7 Text:"unexpected leader snapshot from outdated index" Symptom:died corrupted What:snapshot'
+      - text: 'consistent_index({applied:int}) is older than snapshot index ({index:int})'
+        sign: died
+        trouble: corrupted
+        what: database
+        quote: true
+        samples:
+          - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"consistent_index(7) is older than snapshot index (7)"}'
+            means: 'symptom Index:7 Applied:7 Text:"consistent_index(7) is older than snapshot index (7)" Symptom:died corrupted What:database'
+      - text: failed to open snapshot backend
+        sign: died
+        what: snapshot
+        samples:
+          - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"failed to open snapshot backend","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:died timed_out What:snapshot'
+      - text: 'failed to restore {what} store'
+        sign: died
+        trouble: corrupted
+        samples:
+          - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"failed to restore v2 store","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:died corrupted What:v2'
+      - text: failed to recover from snapshot
+        sign: died
+        trouble: corrupted
+        what: snapshot
+        samples:
+          - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"failed to recover from snapshot"}'
+            means: 'symptom Symptom:died corrupted What:snapshot'
+      - text: failed to open database
+        sign: died
+        what: database
+        unverified: true
+      - text: failed to create WAL
+        sign: died
+        what: wal
+        samples:
+          - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/raft.go:7","msg":"failed to create WAL","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:died timed_out What:wal'
+      - text: failed to start etcd
+        sign: died
+        unverified: true
+      - text: discovery failed
+        sign: died
+        applies: {error: '{}'}
+        cases: *failed-start
+        samples:
+          - line: '{"level":"fatal","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdmain/etcd.go:183","msg":"discovery failed","error":"member 603b6aa90097c0c has already been bootstrapped"}'
+            means: 'symptom Text:"member 603b6aa90097c0c has already been bootstrapped" Symptom:died unclear What:bootstrapped before'
+          - line: '{"level":"fatal","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdmain/etcd.go:183","msg":"discovery failed","error":"error validating peerURLs {ClusterID:1 Members:[] RemovedMemberIDs:[]}: unmatched member while checking PeerURLs (\"http://10.0.0.4:2380\" not in the list)"}'
+            means: 'symptom Text:"error validating peerURLs {ClusterID:1 Members:[] RemovedMemberIDs:[]}: unmatched member while checking PeerURLs (\"http://10.0.0.4:2380\" not in the list)" Symptom:died unclear What:initial cluster'
+      - text: listener failed
+        sign: died
+        what: listener
+        unverified: true
+      - text: failed to find local ID in cluster members
+        sign: died
+        trouble: peer_removed
+        what: members
+        quote: true
+        samples:
+          - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"api/membership/cluster.go:7","msg":"failed to find local ID in cluster members","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d"}'
+            means: 'symptom Text:"failed to find local ID in cluster members" Symptom:died peer_removed Self:8e9e05c52164694d What:members'
+      - text: two member with same name found
+        sign: died
+        what: members
+        quote: true
+        samples:
+          - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"api/membership/cluster.go:7","msg":"two member with same name found","name":"8e9e05c52164694d"}'
+            means: 'symptom Text:"two member with same name found" Symptom:died What:members'
+      - text: 'invalid downgrade; server version is lower than determined cluster version'
+        sign: died
+        trouble: version_mismatch
+        quote: true
+        unverified: true
+      - text: bootstrap failed
+        sign: join_failed
+        # The error says what kept the member from starting.
+        applies: {error: '{}'}
+        cases:
+          - {if: {error: '{}has already been bootstrapped{}'}, what: bootstrapped before}
+          - {if: {error: ['{}member count is unequal{}', '{}unmatched member while checking PeerURLs{}', '{}initial-cluster{}', '{}in the initial cluster configuration{}']}, what: initial cluster, trouble: unclear}
+          - {if: {error: '{}no match found for existing member{}'}, what: initial cluster}
+          - {if: {error: '{}address already in use{}'}, what: address in use}
+          - {if: {event.what: ''}, sign: noise}
+        samples:
+          - line: '{"level":"error","ts":"2026-11-25T17:19:35.313735Z","caller":"etcdserver/server.go:309","msg":"bootstrap failed","error":"member 69445bf66a762c2b has already been bootstrapped","stacktrace":"go.etcd.io/etcd/server/v3/etcdserver.NewServer\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/server.go:309\ngo.etcd.io/etcd/server/v3/embed.StartEtcd\n\tgo.etcd.io/etcd/server/v3@v3.6.16/embed/etcd.go:262\ngo.etcd.io/etcd/server/v3/etcdmain.startEtcd\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdmain/etcd.go:207\ngo.etcd.io/etcd/server/v3/etcdmain.startEtcdOrProxyV2\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdmain/etcd.go:129\ngo.etcd.io/etcd/server/v3/etcdmain.Main\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdmain/main.go:40\nmain.main\n\tgo.etcd.io/etcd/server/v3@v3.6.16/main.go:31\nruntime.main\n\truntime/proc.go:290"}'
+            means: 'symptom Text:"member 69445bf66a762c2b has already been bootstrapped" Symptom:join_failed unclear What:bootstrapped before'
+      - text: 'failed to bootstrap; discovery token was already used'
+        sign: join_failed
+        what: discovery
+        unverified: true
+      - text: member with duplicated name has already been registered
+        sign: join_failed
+        what: discovery
+        unverified: true
+      - text: member has been registered with discovery service
+        sign: join_failed
+        what: discovery
+        unverified: true
+      - text: failed to get from discovery server
+        sign: join_failed
+        what: discovery
+        unverified: true
+      - text: failed to get cluster members from discovery service
+        sign: join_failed
+        what: discovery
+        unverified: true
+      - text: failed to get cluster size from discovery service
+        sign: join_failed
+        what: discovery
+        unverified: true
+      - text: failed to register members itself to the discovery service
+        sign: join_failed
+        what: discovery
+        unverified: true
+      - text: retry connecting to discovery service
+        sign: join_failed
+        what: discovery
+        keys: {reason: err}
+        unverified: true
+      - text: discovery got cluster successfully
+        sign: noise
+        unverified: true
+      - text: discovery joined cluster successfully
+        sign: noise
+        unverified: true
+      - text: found all needed peers from discovery service
+        sign: noise
+        unverified: true
+      - text: found all needed peers from discovery server
+        sign: noise
+        unverified: true
+      - text: 'found peers from discovery server; waiting for more'
+        sign: noise
+        unverified: true
+      - text: waiting for peers from discovery service
+        sign: noise
+        unverified: true
+      - text: failed to get cluster response
+        sign: link_down
+        what: members
+        keys: {address: peer}
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to get cluster response","address":"8e9e05c52164694d","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:link_down timed_out Peer:8e9e05c52164694d What:members'
+      - text: failed to get cluster from remote peers
+        sign: noise
+        unverified: true
+      - text: creating peer listener failed
+        sign: noise
+        unverified: true
+      - text: closing peer listener
+        sign: noise
+        unverified: true
+      # The last words of a process that does not start: it exits without a fatal line.
+      - text: failed to start
+        sign: died
+        what: start
+        applies: {error: '{}'}
+        cases: *failed-start
+        samples:
+          - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551209Z","caller":"etcdmain/etcd.go:145","msg":"failed to start","error":"error setting up initial cluster: no initial-cluster entry for db-b"}'
+            means: 'symptom Text:"error setting up initial cluster: no initial-cluster entry for db-b" Symptom:died unclear What:initial cluster'
+      - text: failed to verify flags
+        sign: died
+        what: flags
+        samples:
+          - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551209Z","caller":"etcdmain/etcd.go:75","msg":"failed to verify flags","error":"invalid value for ETCD_LISTEN_PEER_URLS: URL address does not have the form \"host:port\""}'
+            means: 'symptom Text:"invalid value for ETCD_LISTEN_PEER_URLS: URL address does not have the form \"host:port\"" Symptom:died unclear What:flags'
+      - text: setting up serving from embedded etcd failed
+        sign: died
+        what: listener
+        # A server that is being stopped says this of its listeners.
+        cases: [{if: {trouble: [closed, cancelled]}, sign: noise}]
+        samples:
+          - line: '{"level":"error","ts":"2026-11-25T16:18:15.780354Z","caller":"embed/etcd.go:912","msg":"setting up serving from embedded etcd failed.","error":"server is stopping","stacktrace":"go.etcd.io/etcd/server/v3/embed.(*Etcd).errHandler\n\tgo.etcd.io/etcd/server/v3@v3.6.16/embed/etcd.go:912\ngo.etcd.io/etcd/server/v3/embed.(*Etcd).startHandler.func1\n\tgo.etcd.io/etcd/server/v3@v3.6.16/embed/etcd.go:906"}'
+            means: 'symptom Text:"server is stopping" Symptom:died unclear What:listener'
+      - text: 'forgot to set --initial-cluster?'
+        sign: noise
+        unverified: true
+      - text: 'forgot to set --initial-advertise-peer-urls?'
+        sign: noise
+        unverified: true
+      - text: Initialize and start etcd server
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:15:56.984562Z","caller":"etcdmain/etcd.go:124","msg":"Initialize and start etcd server","data-dir":"/var/lib/raft/e0","dir-type":"empty"}'
+            means: 'symptom Symptom:noise'
+      - text: Removing zombie member from v3store
+        sign: membership
+        what: zombie
+        samples:
+          - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551209Z","caller":"membership/cluster.go:811","msg":"Removing zombie member from v3store","member":"9a31c07be2d4f658"}'
+            means: 'symptom Symptom:membership What:zombie'
+      - text: 'checking and cleaning up zombie members '
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:49:23.805014Z","caller":"membership/cluster.go:508","msg":"checking and cleaning up zombie members after attribute update"}'
+            means: 'symptom Symptom:noise'
+      - text: failed to delete zombie member from backend
+        sign: storage_broken
+        what: members
+        unverified: true
+      - text: Failed to sync learner promotion for v3store
+        sign: storage_broken
+        what: members
+        unverified: true
+      - text: 'failed to encode member{} '
+        sign: noise
+        unverified: true
+      - text: retrying WAL snapshot scan after transient file removal
+        sign: noise
+        unverified: true
+      - text: 'Cannot downgrade from {} to {}'
+        sign: request_failed
+        trouble: version_mismatch
+        what: downgrade
+        unverified: true
+      - text: failed to update storage version
+        sign: request_failed
+        what: version
+        samples:
+          - line: '{"level":"error","ts":"2026-11-25T16:18:29.877421Z","caller":"version/monitor.go:120","msg":"failed to update storage version","cluster-version":"3.6.0","error":"cannot detect storage schema version: missing term information","stacktrace":"go.etcd.io/etcd/server/v3/etcdserver/version.(*Monitor).UpdateStorageVersionIfNeeded\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/version/monitor.go:120\ngo.etcd.io/etcd/server/v3/etcdserver.(*EtcdServer).monitorStorageVersion\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/server.go:2375\ngo.etcd.io/etcd/server/v3/etcdserver.(*EtcdServer).GoAttach.func1\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/server.go:2556"}'
+            means: 'symptom Text:"cannot detect storage schema version: missing term information" Symptom:request_failed unclear What:version'
+      - text: cluster version differs from storage version.
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:10:48.661418Z","caller":"version/monitor.go:116","msg":"cluster version differs from storage version.","cluster-version":"3.6.0","storage-version":"3.5.0"}'
+            means: 'symptom Symptom:noise'
+      - text: server error
+        sign: died
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T16:17:47.620876Z","caller":"etcdserver/server.go:860","msg":"server error","error":"the member has been permanently removed from the cluster"}'
+            means: 'symptom Text:"the member has been permanently removed from the cluster" Symptom:died peer_removed What:server'
+      - text: repairing WAL
+        sign: recovered
+        unverified: true
+      - text: repaired WAL
+        sign: recovered
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:20:03.187043Z","caller":"etcdserver/bootstrap.go:636","msg":"repaired WAL","error":"unexpected EOF"}'
+            means: 'symptom Text:"unexpected EOF" Symptom:recovered closed'
+      - text: repairing
+        sign: noise
+        applies: *only-wal
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:20:03.186682Z","caller":"wal/repair.go:42","msg":"repairing","path":"/var/lib/raft/w0/member/wal/0000000000000000-0000000000000000.wal"}'
+            means: 'symptom Symptom:noise'
+      - text: repaired
+        sign: recovered
+        applies: *only-wal
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:20:03.187023Z","caller":"wal/repair.go:99","msg":"repaired","path":"/var/lib/raft/w0/member/wal/0000000000000000-0000000000000000.wal","error":"unexpected EOF"}'
+            means: 'symptom Text:"unexpected EOF" Symptom:recovered closed'
+      - text: failed to repair
+        sign: storage_broken
+        trouble: corrupted
+        what: wal
+        applies: *only-wal
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/repair.go:7","msg":"failed to repair","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:storage_broken corrupted What:wal'
+      - text: data-dir used by this member must be removed
+        sign: self_removed
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T16:17:47.620899Z","caller":"etcdserver/server.go:861","msg":"data-dir used by this member must be removed"}'
+            means: 'symptom Symptom:self_removed'
+
+      # Links.
+      - text: peer became active
+        sign: link_up
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:38:46.153Z","caller":"rafthttp/peer_status.go:51","msg":"peer became active","peer-id":"9ca47fa0b662404a"}'
+            means: 'symptom Symptom:link_up Peer:9ca47fa0b662404a'
+      - text: peer became inactive (message send to peer failed)
+        sign: link_down
+        cases: *way-by-error
+        samples:
+          - line: "2026-11-25T16:29:17.131866Z\twarn\trafthttp/peer_status.go:66\tpeer became inactive (message send to peer failed)\t{\"peer-id\": \"a2ab7b6697a74f25\", \"error\": \"failed to dial a2ab7b6697a74f25 on stream Message (dial tcp 10.0.0.2:2380: i/o timeout)\"}"
+            means: 'symptom Text:"failed to dial a2ab7b6697a74f25 on stream Message (dial tcp 10.0.0.2:2380: i/o timeout)" Symptom:link_down timed_out in Peer:a2ab7b6697a74f25'
+          - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"rafthttp/peer_status.go:66","msg":"peer became inactive (message send to peer failed)","peer-id":"a2ab7b6697a74f25","error":"failed to dial a2ab7b6697a74f25 on stream Message (the member has been permanently removed from the cluster)"}'
+            means: 'symptom Text:"failed to dial a2ab7b6697a74f25 on stream Message (the member has been permanently removed from the cluster)" Symptom:self_removed peer_removed'
+      - text: peer deactivated again
+        sign: link_down
+        cases: *way-by-error
+        samples:
+          - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/peer_status.go:7","msg":"peer deactivated again","peer-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:link_down timed_out Peer:a2ab7b6697a74f25'
+      - text: established TCP streaming connection with remote peer
+        sign: link_up
+        cases: *way-of-stream
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T17:38:46.154Z","caller":"rafthttp/stream.go:277","msg":"established TCP streaming connection with remote peer","stream-writer-type":"stream Message","local-member-id":"2c3d3eb84ba2b1f2","remote-peer-id":"9ca47fa0b662404a"}'
+            means: 'symptom Symptom:link_up out Self:2c3d3eb84ba2b1f2 Peer:9ca47fa0b662404a What:stream Message'
+      - text: lost TCP streaming connection with remote peer
+        sign: link_down
+        cases: *way-of-stream
+        samples:
+          - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"rafthttp/stream.go:421","msg":"lost TCP streaming connection with remote peer","stream-reader-type":"stream MsgApp v2","local-member-id":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","error":"unexpected EOF"}'
+            means: 'symptom Text:"unexpected EOF" Symptom:link_down closed in Self:8e9e05c52164694d Peer:a2ab7b6697a74f25 What:stream MsgApp v2'
+      - text: closed TCP streaming connection with remote peer
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T16:17:47.621004Z","caller":"rafthttp/stream.go:285","msg":"closed TCP streaming connection with remote peer","stream-writer-type":"stream Message","remote-peer-id":"15cc56b1a4efdd2"}'
+            means: 'symptom Symptom:noise Peer:15cc56b1a4efdd2 What:stream Message'
+      - text: stopped TCP streaming connection with remote peer
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:17:47.621009Z","caller":"rafthttp/stream.go:293","msg":"stopped TCP streaming connection with remote peer","stream-writer-type":"stream Message","remote-peer-id":"15cc56b1a4efdd2"}'
+            means: 'symptom Symptom:noise Peer:15cc56b1a4efdd2 What:stream Message'
+      - text: failed to close connection with remote peer
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/stream.go:7","msg":"failed to close connection with remote peer","remote-peer-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Peer:a2ab7b6697a74f25'
+      - text: failed to close remote peer connection
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/stream.go:7","msg":"failed to close remote peer connection","local-member-id":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
+      - text: dial stream reader
+        sign: noise
+        samples:
+          - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/stream.go:7","msg":"dial stream reader","from":"8e9e05c52164694d","to":"8e9e05c52164694d","address":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:noise'
+      - text: failed to add peer into prober
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/probing_status.go:7","msg":"failed to add peer into prober","remote-peer-id":"a2ab7b6697a74f25"}'
+            means: 'symptom Symptom:noise Peer:a2ab7b6697a74f25'
+      - text: skipped removing already removed peer
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/rafthttp/transport.go:7","msg":"skipped removing already removed peer","local-member-id":"8e9e05c52164694d","removed-remote-peer-id":"a2ab7b6697a74f25"}'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: prober detected unhealthy status
+        sign: link_down
+        what: probe
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T16:15:14.150473Z","caller":"rafthttp/probing_status.go:68","msg":"prober detected unhealthy status","round-tripper-name":"ROUND_TRIPPER_SNAPSHOT","remote-peer-id":"39d5c060c6e51a69","rtt":"0s"}'
+            means: 'symptom Symptom:link_down Peer:39d5c060c6e51a69 What:probe'
+      - text: prober found high clock drift
+        sign: clock_skew
+        keys: {clock-drift: dur}
+        hook: readEtcdClockDrift
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T16:13:57.178908Z","caller":"rafthttp/probing_status.go:82","msg":"prober found high clock drift","round-tripper-name":"ROUND_TRIPPER_RAFT_MESSAGE","remote-peer-id":"7ac22f3d52ceb12c","clock-drift":"1.171922194s","rtt":"353.598913ms"}'
+            means: 'symptom Duration:1.171922194s Symptom:clock_skew Peer:7ac22f3d52ceb12c'
+      - text: failed to reach the peer URL
+        sign: link_down
+        what: version
+        keys: {address: url}
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T17:40:18.903Z","caller":"etcdserver/cluster_util.go:315","msg":"failed to reach the peer URL","address":"http://10.69.167.13:2380/version","remote-member-id":"90f7449674ebf272","error":"Get \"http://10.69.167.13:2380/version\": dial tcp 10.69.167.13:2380: i/o timeout"}'
+            means: 'symptom Text:"Get \"http://10.69.167.13:2380/version\": dial tcp 10.69.167.13:2380: i/o timeout" Symptom:link_down timed_out Peer:90f7449674ebf272 What:version'
+      - text: failed to get version
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T17:40:18.903Z","caller":"etcdserver/cluster_util.go:168","msg":"failed to get version","remote-member-id":"90f7449674ebf272","error":"Get \"http://10.69.167.13:2380/version\": dial tcp 10.69.167.13:2380: i/o timeout"}'
+            means: 'symptom Text:"Get \"http://10.69.167.13:2380/version\": dial tcp 10.69.167.13:2380: i/o timeout" Symptom:noise timed_out Peer:90f7449674ebf272'
+      - text: failed to dial stream
+        sign: link_down
+        unverified: true
+      - text: dropped internal Raft message since sending buffer is full
+        sign: send_dropped
+        trouble: buffer_full
+        keys: {message-type: type}
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/peer.go:7","msg":"dropped internal Raft message since sending buffer is full (overloaded network)","message-type":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","from":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","remote-peer-active":true}'
+            means: 'symptom Symptom:send_dropped buffer_full Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
+      - text: dropped Raft message since sending buffer is full
+        sign: send_dropped
+        trouble: buffer_full
+        keys: {message-type: type}
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/remote.go:7","msg":"dropped Raft message since sending buffer is full (overloaded network)","message-type":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","from":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","remote-peer-active":true}'
+            means: 'symptom Symptom:send_dropped buffer_full Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
+      - text: dropped internal Raft message since receiving buffer is full
+        sign: overload
+        trouble: buffer_full
+        way: in
+        keys: {message-type: type, remote-peer-id: self, from: peer}
+        samples:
+          - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"rafthttp/stream.go:500","msg":"dropped internal Raft message since receiving buffer is full (overloaded network)","message-type":"MsgApp","local-member-id":"8e9e05c52164694d","from":"a2ab7b6697a74f25","remote-peer-id":"8e9e05c52164694d","remote-peer-active":true}'
+            means: 'symptom Type:MsgApp Symptom:overload buffer_full in Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
+      - text: dropped Raft message since receiving buffer is full
+        sign: overload
+        trouble: buffer_full
+        way: in
+        keys: {message-type: type, remote-peer-id: self, from: peer}
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/stream.go:7","msg":"dropped Raft message since receiving buffer is full (overloaded network)","message-type":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","from":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","remote-peer-active":true}'
+            means: 'symptom Symptom:overload buffer_full in Self:8e9e05c52164694d=a2ab7b6697a74f25 Peer:8e9e05c52164694d'
+      - text: 'ignored message send request; unknown remote peer target'
+        sign: send_dropped
+        trouble: address_unknown
+        keys: {unknown-target-peer-id: peer}
+        samples:
+          - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/transport.go:7","msg":"ignored message send request; unknown remote peer target","type":"8e9e05c52164694d","unknown-target-peer-id":"a2ab7b6697a74f25"}'
+            means: 'symptom Symptom:send_dropped address_unknown Peer:a2ab7b6697a74f25'
+      - text: rejected Raft message from removed member
+        sign: peer_refused
+        trouble: peer_removed
+        keys: {removed-member-id: peer}
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T16:17:47.622083Z","caller":"etcdserver/server.go:718","msg":"rejected Raft message from removed member","local-member-id":"15cc56b1a4efdd2","removed-member-id":"d950cecd5f6a23c7"}'
+            means: 'symptom Symptom:peer_refused peer_removed Self:15cc56b1a4efdd2 Peer:d950cecd5f6a23c7'
+      - text: rejected Raft message to mismatch member
+        sign: peer_refused
+        trouble: peer_mismatch
+        keys: {mismatch-member-id: peer}
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"rejected Raft message to mismatch member","local-member-id":"8e9e05c52164694d","mismatch-member-id":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:peer_refused peer_mismatch Self:8e9e05c52164694d Peer:8e9e05c52164694d'
+      - text: rejected stream from remote peer because it was removed
+        sign: peer_refused
+        trouble: peer_removed
+        keys: {remote-peer-id-from: peer, remote-peer-id-stream-handler: self}
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T16:17:47.620741Z","caller":"rafthttp/http.go:405","msg":"rejected stream from remote peer because it was removed","local-member-id":"7b491f3f9085a72","remote-peer-id-stream-handler":"7b491f3f9085a72","remote-peer-id-from":"d950cecd5f6a23c7"}'
+            means: 'symptom Symptom:peer_refused peer_removed Self:7b491f3f9085a72 Peer:d950cecd5f6a23c7'
+      - text: failed to find remote peer in cluster
+        sign: peer_refused
+        trouble: peer_mismatch
+        keys: {remote-peer-id-from: peer, remote-peer-id-stream-handler: self}
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T17:39:12.004Z","caller":"rafthttp/http.go:448","msg":"failed to find remote peer in cluster","local-member-id":"9ca47fa0b662404a","remote-peer-id-stream-handler":"9ca47fa0b662404a","remote-peer-id-from":"2c3d3eb84ba2b1f2","cluster-id":"b2b9f83648a19fbc"}'
+            means: 'symptom Symptom:peer_refused peer_mismatch Self:9ca47fa0b662404a Peer:2c3d3eb84ba2b1f2'
+      - text: 'ignored streaming request; ID mismatch'
+        sign: peer_refused
+        trouble: peer_mismatch
+        keys: {remote-peer-id-from: peer, remote-peer-id-stream-handler: self, remote-peer-id-header: text}
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/http.go:7","msg":"ignored streaming request; ID mismatch","local-member-id":"8e9e05c52164694d","remote-peer-id-stream-handler":"a2ab7b6697a74f25","remote-peer-id-header":"a2ab7b6697a74f25","remote-peer-id-from":"a2ab7b6697a74f25","cluster-id":"8e9e05c52164694d"}'
+            means: 'symptom Text:"a2ab7b6697a74f25" Symptom:peer_refused peer_mismatch Self:8e9e05c52164694d=a2ab7b6697a74f25 Peer:a2ab7b6697a74f25'
+      - text: request cluster ID mismatch
+        sign: peer_refused
+        trouble: cluster_mismatch
+        keys: {remote-peer-server-name: peer, remote-peer-id-from: peer}
+        hook: readEtcdClusterIDs
+        samples:
+          - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"rafthttp/http.go:511","msg":"request cluster ID mismatch","local-member-id":"8e9e05c52164694d","local-member-cluster-id":"4d50848464344ebc","local-member-server-version":"3.6.16","local-member-server-minimum-cluster-version":"3.0.0","remote-peer-server-name":"a2ab7b6697a74f25","remote-peer-server-version":"3.6.16","remote-peer-server-minimum-cluster-version":"3.0.0","remote-peer-cluster-id":"82d9cd709efdfced"}'
+            means: 'symptom Text:"its cluster is 82d9cd709efdfced, ours is 4d50848464344ebc" Symptom:peer_refused cluster_mismatch Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
+      - text: cluster ID mismatch
+        sign: peer_refuses
+        trouble: cluster_mismatch
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"cluster ID mismatch","local-member-id":"8e9e05c52164694d","local-member-revision":7,"local-member-compact-revision":7,"local-member-hash":7,"remote-peer-id":"a2ab7b6697a74f25","remote-peer-endpoints":["http://10.0.0.2:2380"],"error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:peer_refuses cluster_mismatch Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
+      - text: request sent was ignored by remote peer due to cluster ID mismatch
+        sign: peer_refuses
+        trouble: cluster_mismatch
+        hook: readEtcdClusterIDs
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T16:16:10.010085Z","caller":"rafthttp/stream.go:652","msg":"request sent was ignored by remote peer due to cluster ID mismatch","remote-peer-id":"4b46fcf29b986c4","remote-peer-cluster-id":"4d50848464344ebc","local-member-id":"159b144380e78ce6","local-member-cluster-id":"82d9cd709efdfced","error":"cluster ID mismatch"}'
+            means: 'symptom Text:"cluster ID mismatch" Symptom:peer_refuses cluster_mismatch Self:159b144380e78ce6 Peer:4b46fcf29b986c4'
+      - text: request sent was ignored due to cluster ID mismatch
+        sign: peer_refuses
+        trouble: cluster_mismatch
+        hook: readEtcdClusterIDs
+        samples:
+          - line: '{"level":"error","ts":"2026-11-25T16:16:10.291443Z","caller":"rafthttp/util.go:99","msg":"request sent was ignored due to cluster ID mismatch","remote-peer-id":"4b46fcf29b986c4","remote-peer-cluster-id":"4d50848464344ebc","local-member-cluster-id":"82d9cd709efdfced","stacktrace":"go.etcd.io/etcd/server/v3/etcdserver/api/rafthttp.checkPostResponse\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/api/rafthttp/util.go:99\ngo.etcd.io/etcd/server/v3/etcdserver/api/rafthttp.(*pipeline).post\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/api/rafthttp/pipeline.go:163\ngo.etcd.io/etcd/server/v3/etcdserver/api/rafthttp.(*pipeline).handle\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/api/rafthttp/pipeline.go:100"}'
+            means: 'symptom Text:"its cluster is 4d50848464344ebc, ours is 82d9cd709efdfced" Symptom:peer_refuses cluster_mismatch Peer:4b46fcf29b986c4'
+      - text: request sent was ignored by peer
+        sign: peer_refuses
+        trouble: version_mismatch
+        samples:
+          - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/rafthttp/util.go:7","msg":"request sent was ignored by peer","remote-peer-id":"a2ab7b6697a74f25"}'
+            means: 'symptom Symptom:peer_refuses version_mismatch Peer:a2ab7b6697a74f25'
+      - text: request sent was ignored by remote peer due to server version incompatibility
+        sign: peer_refuses
+        trouble: version_mismatch
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/stream.go:7","msg":"request sent was ignored by remote peer due to server version incompatibility","local-member-id":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:peer_refuses version_mismatch Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
+      - text: failed version compatibility check
+        sign: peer_refused
+        trouble: version_mismatch
+        keys: {remote-peer-server-name: peer}
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/rafthttp/http.go:7","msg":"failed version compatibility check","local-member-id":"8e9e05c52164694d","local-member-cluster-id":"8e9e05c52164694d","local-member-server-version":"8e9e05c52164694d","local-member-server-minimum-cluster-version":"8e9e05c52164694d","remote-peer-server-name":"a2ab7b6697a74f25","remote-peer-server-version":"a2ab7b6697a74f25","remote-peer-server-minimum-cluster-version":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:peer_refused version_mismatch Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
+      - text: failed to check version compatibility
+        sign: peer_refused
+        trouble: version_mismatch
+        keys: {remote-peer-server-name: peer}
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/http.go:7","msg":"failed to check version compatibility","local-member-id":"8e9e05c52164694d","local-member-cluster-id":"8e9e05c52164694d","local-member-server-version":"8e9e05c52164694d","local-member-server-minimum-cluster-version":"8e9e05c52164694d","remote-peer-server-name":"a2ab7b6697a74f25","remote-peer-server-version":"a2ab7b6697a74f25","remote-peer-server-minimum-cluster-version":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:peer_refused version_mismatch Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
+      - text: 'cluster version of remote member is not compatible; too {}'
+        sign: peer_refused
+        trouble: version_mismatch
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"cluster version of remote member is not compatible; too low","remote-member-id":"a2ab7b6697a74f25","remote-member-cluster-version":"a2ab7b6697a74f25","minimum-cluster-version-supported":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:peer_refused version_mismatch Peer:a2ab7b6697a74f25'
+      - text: leader found higher-versioned member
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"leader found higher-versioned member","local-member-version":"8e9e05c52164694d","remote-member-id":"a2ab7b6697a74f25","remote-member-version":"a2ab7b6697a74f25"}'
+            means: 'symptom Symptom:noise Peer:a2ab7b6697a74f25'
+      - text: remotes server has mismatching etcd version
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"remotes server has mismatching etcd version","remote-member-id":"a2ab7b6697a74f25","current-server-version":"8e9e05c52164694d","target-version":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:noise Peer:a2ab7b6697a74f25'
+      - text: 'failed to parse {:name} version of remote member'
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to parse server version of remote member","remote-member-id":"a2ab7b6697a74f25","remote-member-version":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Peer:a2ab7b6697a74f25'
+      - text: failed to parse cluster ID
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to parse cluster ID","address":"8e9e05c52164694d","header":"8e9e05c52164694d","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
+      - text: 'failed to read body of {}response'
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to read body of cluster response","address":"8e9e05c52164694d","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
+      - text: failed to unmarshal cluster response
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to unmarshal cluster response","address":"8e9e05c52164694d","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
+      - text: rejected connection on peer endpoint
+        sign: peer_refused
+        samples:
+          - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"embed/config_logging.go:187","msg":"rejected connection on peer endpoint","remote-addr":"10.0.0.9:48822","server-name":"","error":"remote error: tls: bad certificate"}'
+            means: 'symptom Text:"remote error: tls: bad certificate" Symptom:peer_refused tls_other'
+      - text: rejected connection on client endpoint
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"embed/config_logging.go:161","msg":"rejected connection on client endpoint","remote-addr":"10.0.0.9:48822","server-name":"","error":"EOF"}'
+            means: 'symptom Text:"EOF" Symptom:noise closed'
+      - text: rejected connection  # up to 3.4, of a client as well as of a peer
+        sign: peer_refused
+        cases: *only-certificates
+        unverified: true
+      - text: failed to resolve URL Host
+        sign: link_down
+        what: name
+        keys: {url: peer}
+        samples:
+          - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"netutil/netutil.go:121","msg":"failed to resolve URL Host","url":"http://infra9:2380","host":"infra9:2380","retry-interval":"1s","error":"lookup infra9 on 10.0.0.53:53: no such host"}'
+            means: 'symptom Text:"lookup infra9 on 10.0.0.53:53: no such host" Symptom:link_down name_unknown Peer:infra9:2380 What:name'
+      - text: resolved URL Host
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.895014Z","caller":"netutil/netutil.go:113","msg":"resolved URL Host","url":"http://127.0.0.1:42333","host":"127.0.0.1:42333","resolved-addr":"127.0.0.1:42333"}'
+            means: 'symptom Symptom:noise'
+      - text: failed to get downgrade enabled status
+        sign: noise
+        unverified: true
+      - text: failed to unmarshal response
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to unmarshal response","address":"8e9e05c52164694d","remote-member-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Peer:a2ab7b6697a74f25'
+      - text: failed to convert response
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to convert response","address":"8e9e05c52164694d","remote-member-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Peer:a2ab7b6697a74f25'
+      - text: ignored unexpected streaming request path
+        sign: noise
+        samples:
+          - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/http.go:7","msg":"ignored unexpected streaming request path","local-member-id":"8e9e05c52164694d","remote-peer-id-stream-handler":"a2ab7b6697a74f25","path":"/var/lib/etcd/member/wal/7.wal"}'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: rate limit on stream reader with remote peer
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/stream.go:7","msg":"rate limit on stream reader with remote peer","stream-reader-type":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Self:8e9e05c52164694d Peer:a2ab7b6697a74f25 What:8e9e05c52164694d'
+      - text: failed to read Raft message
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/http.go:7","msg":"failed to read Raft message","local-member-id":"8e9e05c52164694d","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Self:8e9e05c52164694d'
+      - text: failed to unmarshal Raft message
+        sign: peer_refused
+        trouble: corrupted
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/http.go:7","msg":"failed to unmarshal Raft message","local-member-id":"8e9e05c52164694d","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:peer_refused corrupted Self:8e9e05c52164694d'
+      - text: failed to process Raft message
+        sign: overload
+        cases: *only-timeouts
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T16:17:47.622140Z","caller":"rafthttp/peer.go:180","msg":"failed to process Raft message","error":"cannot process message from removed member"}'
+            means: 'symptom Text:"cannot process message from removed member" Symptom:noise unclear'
+      - text: failed to decode Raft message
+        sign: unknown_error
+        unverified: true
+      - text: unexpected Raft message type
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/http.go:7","msg":"unexpected Raft message type","local-member-id":"8e9e05c52164694d","remote-snapshot-sender-id":"a2ab7b6697a74f25","message-type":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: failed to parse path into ID
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/http.go:7","msg":"failed to parse path into ID","local-member-id":"8e9e05c52164694d","remote-peer-id-stream-handler":"a2ab7b6697a74f25","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Self:8e9e05c52164694d'
+      - text: 'started stream {}'
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:38:46.138Z","caller":"rafthttp/stream.go:166","msg":"started stream writer with remote peer","local-member-id":"2c3d3eb84ba2b1f2","remote-peer-id":"78dcf5746c00dd4b"}'
+            means: 'symptom Symptom:noise Self:2c3d3eb84ba2b1f2 Peer:78dcf5746c00dd4b'
+      - text: 'stopped stream {}'
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:17:47.621104Z","caller":"rafthttp/stream.go:441","msg":"stopped stream reader with remote peer","stream-reader-type":"stream Message","local-member-id":"d950cecd5f6a23c7","remote-peer-id":"15cc56b1a4efdd2"}'
+            means: 'symptom Symptom:noise Self:d950cecd5f6a23c7 Peer:15cc56b1a4efdd2 What:stream Message'
+      - text: started HTTP pipelining with remote peer
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:38:46.119Z","caller":"rafthttp/pipeline.go:71","msg":"started HTTP pipelining with remote peer","local-member-id":"2c3d3eb84ba2b1f2","remote-peer-id":"78dcf5746c00dd4b"}'
+            means: 'symptom Symptom:noise Self:2c3d3eb84ba2b1f2 Peer:78dcf5746c00dd4b'
+      - text: stopped HTTP pipelining with remote peer
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:17:47.621051Z","caller":"rafthttp/pipeline.go:85","msg":"stopped HTTP pipelining with remote peer","local-member-id":"d950cecd5f6a23c7","remote-peer-id":"15cc56b1a4efdd2"}'
+            means: 'symptom Symptom:noise Self:d950cecd5f6a23c7 Peer:15cc56b1a4efdd2'
+      - text: removing old peers from network
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.932492Z","caller":"etcdserver/server.go:1140","msg":"removing old peers from network"}'
+            means: 'symptom Symptom:noise'
+      - text: removed old peers from network
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.933411Z","caller":"etcdserver/server.go:1145","msg":"removed old peers from network"}'
+            means: 'symptom Symptom:noise'
+      - text: adding peers from new cluster configuration
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.933415Z","caller":"etcdserver/server.go:1146","msg":"adding peers from new cluster configuration"}'
+            means: 'symptom Symptom:noise'
+      - text: added peers from new cluster configuration
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.948898Z","caller":"etcdserver/server.go:1155","msg":"added peers from new cluster configuration"}'
+            means: 'symptom Symptom:noise'
+      - text: starting remote peer
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:38:46.119Z","caller":"rafthttp/peer.go:128","msg":"starting remote peer","remote-peer-id":"78dcf5746c00dd4b"}'
+            means: 'symptom Symptom:noise Peer:78dcf5746c00dd4b'
+      - text: started remote peer
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:38:46.141Z","caller":"rafthttp/peer.go:134","msg":"started remote peer","remote-peer-id":"78dcf5746c00dd4b"}'
+            means: 'symptom Symptom:noise Peer:78dcf5746c00dd4b'
+      - text: stopping remote peer
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:17:47.620948Z","caller":"rafthttp/peer.go:316","msg":"stopping remote peer","remote-peer-id":"15cc56b1a4efdd2"}'
+            means: 'symptom Symptom:noise Peer:15cc56b1a4efdd2'
+      - text: stopped remote peer
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:17:47.621115Z","caller":"rafthttp/peer.go:321","msg":"stopped remote peer","remote-peer-id":"15cc56b1a4efdd2"}'
+            means: 'symptom Symptom:noise Peer:15cc56b1a4efdd2'
+      - text: removed remote peer
+        sign: noise
+        keys: {removed-remote-peer-id: peer}
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:17:47.620353Z","caller":"rafthttp/transport.go:354","msg":"removed remote peer","local-member-id":"7b491f3f9085a72","removed-remote-peer-id":"d950cecd5f6a23c7"}'
+            means: 'symptom Symptom:noise Self:7b491f3f9085a72 Peer:d950cecd5f6a23c7'
+      - text: updated remote peer
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:02:29.436513Z","caller":"rafthttp/transport.go:390","msg":"updated remote peer","local-member-id":"3f0e27cb4580a136","updated-remote-peer-id":"17e90af7e23bfb9a","updated-remote-peer-urls":["http://127.0.0.1:1"]}'
+            means: 'symptom Symptom:noise Self:3f0e27cb4580a136'
+      - text: set message encoder
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:38:46.154Z","caller":"rafthttp/stream.go:250","msg":"set message encoder","from":"2c3d3eb84ba2b1f2","to":"2c3d3eb84ba2b1f2","stream-type":"stream Message"}'
+            means: 'symptom Symptom:noise'
+      - text: 'initialized peer connections; fast-forwarding election ticks'
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:38:46.199Z","caller":"etcdserver/server.go:716","msg":"initialized peer connections; fast-forwarding election ticks","local-member-id":"2c3d3eb84ba2b1f2","forward-ticks":8,"forward-duration":"800ms","election-ticks":10,"election-timeout":"1s","active-remote-members":2}'
+            means: 'symptom Symptom:noise Self:2c3d3eb84ba2b1f2'
+      - text: starting initial election tick advance
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:38:46.148Z","caller":"etcdserver/server.go:691","msg":"starting initial election tick advance","election-ticks":10}'
+            means: 'symptom Symptom:noise'
+      - text: skipping initial election tick advance
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"skipping initial election tick advance","election-ticks":7}'
+            means: 'symptom Symptom:noise'
+      - text: 'started as single-node; fast-forwarding election ticks'
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:16:09.924136Z","caller":"etcdserver/server.go:483","msg":"started as single-node; fast-forwarding election ticks","local-member-id":"7d17927068b0de9b","forward-ticks":9,"forward-duration":"900ms","election-ticks":10,"election-timeout":"1s"}'
+            means: 'symptom Symptom:noise Self:7d17927068b0de9b'
+
+      # Slowness.
+      - text: 'leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk'
+        sign: heartbeat_late
+        keys: {to: '', exceeded-duration: dur, heartbeat-interval: heartbeat}
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T17:21:19.631020Z","caller":"etcdserver/raft.go:387","msg":"leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk","to":"335f836de61cb01a","heartbeat-interval":"100ms","expected-duration":"200ms","exceeded-duration":"99.2µs"}'
+            means: 'symptom Duration:99.2µs Symptom:heartbeat_late Heartbeat:100ms'
+      - text: slow fdatasync
+        sign: disk_slow
+        what: fdatasync
+        samples:
+          - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"wal/wal.go:816","msg":"slow fdatasync","took":"1.50128s","expected-duration":"1s"}'
+            means: 'symptom Duration:1.50128s Symptom:disk_slow What:fdatasync'
+      - text: apply request took too long
+        sign: apply_slow
+        keys: {prefix: what}
+        # The time of a read is that of the whole request, with the wait for the leader.
+        cases:
+          - {if: {prefix: 'read-only{}', trouble: timed_out}, sign: request_failed}
+          - {if: {prefix: 'read-only{}'}, sign: read_slow}
+        samples:
+          - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"txn/util.go:93","msg":"apply request took too long","took":"7.000123s","expected-duration":"100ms","prefix":"read-only range ","request":"key:\"a\" ","response":"","error":"etcdserver: request timed out"}'
+            means: 'symptom Duration:7.000123s Text:"etcdserver: request timed out" Symptom:request_failed timed_out What:read-only range'
+          - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"txn/util.go:93","msg":"apply request took too long","took":"231.5ms","expected-duration":"100ms","prefix":"","request":"header:<ID:7 > put:<key:\"a\" value_size:1 >","response":"size:4"}'
+            means: 'symptom Duration:231.5ms Symptom:apply_slow'
+      - text: apply entries took too long
+        sign: apply_slow
+        unverified: true
+      - text: failed to apply request
+        sign: noise
+        cases: [{if: {error: '{}no space{}'}, sign: quota_exceeded}]
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T16:22:18.613133Z","caller":"txn/util.go:46","msg":"failed to apply request","took":"280ns","request":"header:<ID:14109674362272901476 > put:<key:\"key-3-97\" value_size:20000 >","response":"","error":"etcdserver: no space"}'
+            means: 'symptom Duration:280ns Text:"etcdserver: no space" Symptom:quota_exceeded unclear'
+      - text: request stats
+        sign: request_slow
+        keys: {time spent: dur, response type: what}
+        # A debug log prints quick requests too. A lock, an election or work on the database takes long whatever Raft does.
+        cases:
+          - {if: {level: debug}, sign: noise}
+          - {if: {event.what: ['{}/Lock', '{}/Campaign', '{}/Defragment', '{}/Hash', '{}/HashKV', '{}/Compact', '{}/Authenticate']}, sign: noise}
+        samples:
+          - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"v3rpc/interceptor.go:202","msg":"request stats","start time":"2024-01-02T15:04:00Z","time spent":"5.1s","remote":"10.0.0.9:5","response type":"/etcdserverpb.Maintenance/Defragment"}'
+            means: 'symptom Duration:5.1s Symptom:noise What:/etcdserverpb.Maintenance/Defragment'
+      - text: 'trace[{}] {what:name}'
+        sign: request_slow
+        keys: {duration: dur}
+        hook: readEtcdTrace
+        samples:
+          - line: '{"level":"info","ts":"2024-01-02T15:04:05.123456Z","caller":"traceutil/trace.go:172","msg":"trace[1321729034] put","detail":"{key:a; req_size:76; response_revision:123; }","duration":"1.203567256s","start":"2024-01-02T15:04:04Z","end":"2024-01-02T15:04:05.1Z","steps":["trace[1321729034] ''process raft request''  (duration: 1.203500707s)"],"step_count":1}'
+            means: 'symptom Duration:1.203567256s Symptom:request_slow What:put'
+          - line: '{"level":"info","ts":"2024-01-02T15:04:05.123456Z","caller":"traceutil/trace.go:172","msg":"trace[1321729035] range","detail":"{range_begin:a; }","duration":"3.2s","start":"2024-01-02T15:04:04Z","end":"2024-01-02T15:04:05.1Z","steps":["trace[1321729035] ''agreement among raft nodes before linearized reading''  (duration: 2.1ms)","trace[1321729035] ''range keys from in-memory index tree''  (duration: 3.19s)"],"step_count":2}'
+            means: 'symptom Duration:3.2s Symptom:noise What:range'
+      - text: retrying of unary invoker failed
+        sign: request_failed
+        what: client
+        hook: readEtcdOwnClient
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-13T10:11:12.104Z","logger":"etcd-client","caller":"v3@v3.5.13-k3s1/retry_interceptor.go:62","msg":"retrying of unary invoker failed","target":"etcd-endpoints://0xc000d1c000/127.0.0.1:2379","attempt":0,"error":"rpc error: code = Unavailable desc = etcdserver: request timed out"}'
+            means: 'symptom Text:"rpc error: code = Unavailable desc = etcdserver: request timed out" Symptom:request_failed timed_out What:client'
+          - line: '{"level":"warn","ts":"2024-05-13T10:11:12.104Z","logger":"etcd-client","caller":"v3@v3.5.13-k3s1/retry_interceptor.go:62","msg":"retrying of unary invoker failed","target":"etcd-endpoints://0xc000d1c000/127.0.0.1:2379","attempt":0,"error":"rpc error: code = Unavailable desc = connection error: desc = \"transport: Error while dialing: dial tcp 127.0.0.1:2379: connect: connection refused\""}'
+            means: 'symptom Text:"rpc error: code = Unavailable desc = connection error: desc = \"transport: Error while dialing: dial tcp 127.0.0.1:2379: connect: connection refused\"" Symptom:link_down refused out Peer:127.0.0.1:2379 What:client'
+      - text: 'grpc: addrConn.createTransport failed to connect to'
+        sign: noise
+        # Clients of etcd use this library too. Kubernetes' API server logs in klog's text, and etcd does not.
+        cases: [{if: {envelope: klog}, skip: true}]
+        unverified: true
+      - text: waiting for ReadIndex response took too long, retrying
+        sign: read_slow
+        keys: {retry-timeout: dur}
+        samples:
+          - line: '{"level":"warn","ts":"2026-04-27T11:44:05.827Z","caller":"etcdserver/v3_server.go:840","msg":"waiting for ReadIndex response took too long, retrying","sent-request-id":9013322111,"retry-timeout":"500ms"}'
+            means: 'symptom Duration:500ms Symptom:read_slow'
+      - text: timed out waiting for read index response (local node might have slow network)
+        sign: request_failed
+        what: read index
+        keys: {timeout: dur}
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/v3_server.go:7","msg":"timed out waiting for read index response (local node might have slow network)","timeout":"1.5s"}'
+            means: 'symptom Duration:1.5s Symptom:request_failed What:read index'
+      - text: ignored out-of-date read index response
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/v3_server.go:7","msg":"ignored out-of-date read index response; local node read indexes queueing up and waiting to be in sync with leader","sent-request-id":7,"received-request-id":7}'
+            means: 'symptom Symptom:noise'
+      - text: failed to get read index from Raft
+        sign: request_failed
+        what: read index
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/v3_server.go:7","msg":"failed to get read index from Raft","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:read index'
+      - text: 'first commit in current term: resending ReadIndex request'
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/v3_server.go:7","msg":"first commit in current term: resending ReadIndex request"}'
+            means: 'symptom Symptom:noise'
+      - text: timed out sending read state
+        sign: loop_slow
+        keys: {timeout: dur}
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/raft.go:7","msg":"timed out sending read state","timeout":"1.5s"}'
+            means: 'symptom Duration:1.5s Symptom:loop_slow'
+      - text: 'serving /health false; no leader'
+        sign: no_leader
+        what: health
+        unverified: true
+      - text: serving /health false due to an alarm
+        sign: quota_exceeded
+        keys: {alarm: text}
+        cases: *alarm
+        unverified: true
+      - text: 'serving /health false; {}'
+        sign: request_failed
+        what: health
+        cases: *only-timeouts
+        samples:
+          - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdhttp/health.go:233","msg":"serving /health false; Range fails","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:health'
+      - text: serving /health true
+        sign: noise
+        unverified: true
+      - text: '/health error'
+        sign: noise
+        keys: {output: err}
+        hook: readEtcdHealth
+        unverified: true
+      - text: '/health OK'
+        sign: noise
+        unverified: true
+      - text: Health check error
+        sign: noise
+        keys: {reason: err}
+        hook: readEtcdHealth
+        samples:
+          - line: '{"level":"error","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdhttp/health.go:400","msg":"Health check error","path":"/readyz","reason":"[+]data_corruption ok\n[-]linearizable_read failed: etcdserver: no leader\n","status-code":503}'
+            means: 'symptom Text:"[+]data_corruption ok\n[-]linearizable_read failed: etcdserver: no leader\n" Symptom:no_leader unclear What:health'
+      - text: Health check OK
+        sign: noise
+        unverified: true
+      - text: Health request error
+        sign: noise
+        unverified: true
+      - text: '/health excluded alarm'
+        sign: noise
+        unverified: true
+      - text: '80% of file descriptors are used'
+        sign: overload
+        what: file descriptors
+        unverified: true
+      - text: failed to revoke lease
+        sign: request_failed
+        cases: *only-timeouts
+        samples:
+          - line: '{"level":"warn","ts":"2026-03-02T08:04:00.300Z","caller":"etcdserver/server.go:1","msg":"failed to revoke lease","error":"etcdserver: request timed out"}'
+            means: 'symptom Text:"etcdserver: request timed out" Symptom:request_failed timed_out'
+      - text: snapshotting taking too long to transfer
+        sign: noise
+        unverified: true
+
+      # Leadership.
+      - text: leadership transfer starting
+        sign: transfer
+        keys: {transferee-member-id: peer}
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:23:31.973809Z","caller":"etcdserver/server.go:1257","msg":"leadership transfer starting","local-member-id":"6f4439dcc6214b2","current-leader-member-id":"6f4439dcc6214b2","transferee-member-id":"88d8cfd115507874"}'
+            means: 'symptom Symptom:transfer Self:6f4439dcc6214b2 Peer:88d8cfd115507874'
+      - text: leadership transfer finished
+        sign: transferred
+        keys: {new-leader-member-id: peer}
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:23:32.074727Z","caller":"etcdserver/server.go:1274","msg":"leadership transfer finished","local-member-id":"6f4439dcc6214b2","old-leader-member-id":"6f4439dcc6214b2","new-leader-member-id":"88d8cfd115507874","took":"100.916013ms"}'
+            means: 'symptom Duration:100.916013ms Symptom:transferred Self:6f4439dcc6214b2 Peer:88d8cfd115507874'
+      - text: leadership transfer failed
+        sign: transfer_failed
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T16:24:42.631039Z","caller":"etcdserver/server.go:1336","msg":"leadership transfer failed","local-member-id":"c3cd719c930321f5","error":"etcdserver: unhealthy cluster"}'
+            means: 'symptom Text:"etcdserver: unhealthy cluster" Symptom:transfer_failed unclear Self:c3cd719c930321f5'
+      - text: 'skipped leadership transfer; local server is not leader'
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:26:20.901439Z","caller":"etcdserver/server.go:1288","msg":"skipped leadership transfer; local server is not leader","local-member-id":"629e419efe555280","current-leader-member-id":"0"}'
+            means: 'symptom Symptom:noise Self:629e419efe555280'
+      - text: skipped leadership transfer for single voting member cluster
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"skipped leadership transfer for single voting member cluster","local-member-id":"8e9e05c52164694d","current-leader-member-id":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+
+      # Members.
+      - text: removed member
+        sign: member_removed
+        keys: {removed-remote-peer-id: peer}
+        hook: readEtcdRemoval
+        samples:
+          - line: '{"level":"info","ts":"2024-01-02T15:04:05.123456Z","msg":"removed member","cluster-id":"4d1f407773c4bc3a","local-member-id":"a2ab7b6697a74f25","removed-remote-peer-id":"a2ab7b6697a74f25","removed-remote-peer-urls":["http://127.0.0.1:46883"],"removed-remote-peer-is-learner":false}'
+            means: 'symptom Symptom:self_removed Self:a2ab7b6697a74f25=127.0.0.1:46883'
+      - text: promote member
+        sign: member_promoted
+        keys: {promoted-member-id: peer}
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:56.884562Z","caller":"membership/cluster.go:550","msg":"promote member","cluster-id":"f6f57d211b92bc9f","local-member-id":"72e585a422df5e20","promoted-member-id":"29a4c306d600a39f"}'
+            means: 'symptom Symptom:member_promoted Self:72e585a422df5e20 Peer:29a4c306d600a39f'
+      - text: applied a configuration change through raft
+        sign: membership
+        keys: {raft-conf-change: text, raft-conf-change-node-id: peer}
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:07:42.007560Z","caller":"etcdserver/server.go:1782","msg":"applied a configuration change through raft","local-member-id":"9b32e49980abe1c5","raft-conf-change":"ConfChangeAddNode","raft-conf-change-node-id":"64d5e271a13215fd"}'
+            means: 'symptom Text:"ConfChangeAddNode" Symptom:membership Self:9b32e49980abe1c5 Peer:64d5e271a13215fd'
+      - text: ignore already removed member
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"ignore already removed member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","removed-remote-peer-id":"a2ab7b6697a74f25"}'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: skipped removing already removed member
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/membership/cluster.go:7","msg":"skipped removing already removed member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","removed-remote-peer-id":"a2ab7b6697a74f25"}'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: skipped attributes update of removed member
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/membership/cluster.go:7","msg":"skipped attributes update of removed member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","updated-peer-id":"a2ab7b6697a74f25"}'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: ignored already updated member
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"ignored already updated member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","updated-remote-peer-id":"a2ab7b6697a74f25","updated-remote-peer-urls":["http://10.0.0.2:2380"],"updated-remote-peer-is-learner":true}'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: ignore already promoted member
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"ignore already promoted member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: ignore promoting non-existent member
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"ignore promoting non-existent member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","promoted-member-id":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: 'Skipped {} non-existent member in '
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"Skipped promoting non-existent member in v2store","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","promoted-member-id":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: Forcibly apply member promotion request in v3store
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"Forcibly apply member promotion request in v3store","member":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:noise'
+      - text: failed to promote a member
+        sign: membership_refused
+        keys: {member-id: peer}
+        unverified: true
+      - text: 'number of started member is 1; can accept add member request'
+        sign: noise
+        samples:
+          - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"api/membership/cluster.go:7","msg":"number of started member is 1; can accept add member request"}'
+            means: 'symptom Symptom:noise'
+      - text: Failed to monitor cluster version
+        sign: noise
+        samples:
+          - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"Failed to monitor cluster version","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
+      - text: Syncing member in v3store
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"Syncing member in v3store","member":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:noise'
+      - text: 'Removed {:name} from the backend'
+        sign: noise
+        samples:
+          - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/store.go:7","msg":"Removed member from the backend","member":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:noise'
+      - text: Trimming membership information from the backend
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/store.go:7","msg":"Trimming membership information from the backend..."}'
+            means: 'symptom Symptom:noise'
+      - text: Bootstrapping cluster using v3 discovery
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/bootstrap.go:7","msg":"Bootstrapping cluster using v3 discovery."}'
+            means: 'symptom Symptom:noise'
+      - text: V2 discovery is deprecated
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/bootstrap.go:7","msg":"V2 discovery is deprecated!"}'
+            means: 'symptom Symptom:noise'
+      - text: illegal v2store content
+        sign: join_failed
+        what: v2 store
+        samples:
+          - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"illegal v2store content","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:join_failed timed_out What:v2 store'
+      - text: 'aborting cluster version update; server is stopped'
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"aborting cluster version update; server is stopped","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
+      - text: failed to update cluster version
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"failed to update cluster version","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
+      - text: setting up initial cluster version
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:38:46.915Z","caller":"etcdserver/server.go:2528","msg":"setting up initial cluster version","cluster-version":"3.4"}'
+            means: 'symptom Symptom:noise'
+      - text: updating cluster version
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:26:19.961233Z","caller":"etcdserver/server.go:2439","msg":"updating cluster version using v3 API","from":"3.0","to":"3.6"}'
+            means: 'symptom Symptom:noise'
+      - text: cluster version is updated
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:38:46.921Z","caller":"etcdserver/server.go:2560","msg":"cluster version is updated","cluster-version":"3.4"}'
+            means: 'symptom Symptom:noise'
+      - text: enabled capabilities for version
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:38:46.921Z","caller":"api/capability.go:76","msg":"enabled capabilities for version","cluster-version":"3.4"}'
+            means: 'symptom Symptom:noise'
+      - text: 'rejecting member {} request; not enough healthy members'
+        sign: membership_refused
+        trouble: unavailable
+        samples:
+          - line: '{"level":"warn","ts":"2026-03-02T08:09:01.000Z","caller":"etcdserver/server.go:1700","msg":"rejecting member add request; not enough healthy members","error":"etcdserver: re-configuration failed due to not enough started members"}'
+            means: 'symptom Text:"etcdserver: re-configuration failed due to not enough started members" Symptom:membership_refused unavailable'
+      - text: 'rejecting member {} request; local member has not been connected to {text}'
+        sign: membership_refused
+        trouble: unavailable
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"rejecting member add request; local member has not been connected to all peers, reconfigure breaks active quorum","local-member-id":"8e9e05c52164694d","requested-member-add":"8e9e05c52164694d","error":"context deadline exceeded"}'
+            means: 'symptom Text:"all peers, reconfigure breaks active quorum" Symptom:membership_refused unavailable Self:8e9e05c52164694d'
+      - text: 'rejecting member {text}'
+        sign: membership_refused
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/membership/cluster.go:7","msg":"rejecting member add; started member will be less than quorum","number-of-started-member":7,"quorum":7,"cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d"}'
+            means: 'symptom Text:"add; started member will be less than quorum" Symptom:membership_refused Self:8e9e05c52164694d'
+      - text: 'rejecting promote learner: learner is not ready'
+        sign: membership_refused
+        samples:
+          - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"rejecting promote learner: learner is not ready","learner-ready-percent":0.7,"ready-percent-threshold":0.7}'
+            means: 'symptom Symptom:membership_refused'
+      - text: Validation on configuration change failed
+        sign: membership_refused
+        samples:
+          - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"Validation on configuration change failed","shouldApplyV3":true,"error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:membership_refused timed_out'
+
+      # Snapshots.
+      - text: triggering snapshot
+        sign: snapshot_made
+        keys: {local-member-applied-index: index}
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:35:34.998056Z","caller":"etcdserver/server.go:2215","msg":"triggering snapshot","local-member-id":"fd392a9f7d074ab7","local-member-applied-index":41,"local-member-snapshot-index":0,"local-member-snapshot-count":40,"snapshot-forced":false}'
+            means: 'symptom Index:41 Symptom:snapshot_made Self:fd392a9f7d074ab7'
+      - text: saved snapshot
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:35:35.001770Z","caller":"etcdserver/server.go:2260","msg":"saved snapshot to disk","snapshot-index":41}'
+            means: 'symptom Symptom:noise'
+      - text: compacted Raft logs
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"compacted Raft logs","compact-index":7}'
+            means: 'symptom Symptom:noise'
+      - text: sending merged snapshot
+        sign: snapshot_sent
+        keys: {from: self, to: peer}
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.922045Z","caller":"etcdserver/server.go:1868","msg":"sending merged snapshot","from":"72e585a422df5e20","to":"29a4c306d600a39f","bytes":62860,"size":"63 kB"}'
+            means: 'symptom Symptom:snapshot_sent Self:72e585a422df5e20 Peer:29a4c306d600a39f'
+      - text: sent merged snapshot
+        sign: noise
+        keys: {from: self, to: peer}
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:35:57.746123Z","caller":"etcdserver/server.go:1886","msg":"sent merged snapshot","from":"cfea5d64f11058f0","to":"fd392a9f7d074ab7","bytes":13218622,"size":"13 MB","took":"3.920641785s"}'
+            means: 'symptom Duration:3.920641785s Symptom:noise Self:cfea5d64f11058f0 Peer:fd392a9f7d074ab7'
+      - text: sending database snapshot
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.922192Z","caller":"rafthttp/snapshot_sender.go:82","msg":"sending database snapshot","snapshot-index":148,"remote-peer-id":"29a4c306d600a39f","bytes":62860,"size":"63 kB"}'
+            means: 'symptom Symptom:noise Peer:29a4c306d600a39f'
+      - text: sent database snapshot
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.923650Z","caller":"rafthttp/snapshot_sender.go:131","msg":"sent database snapshot","snapshot-index":148,"remote-peer-id":"29a4c306d600a39f","bytes":62860,"size":"63 kB"}'
+            means: 'symptom Symptom:noise Peer:29a4c306d600a39f'
+      - text: failed to send database snapshot
+        sign: snapshot_send_failed
+        keys: {snapshot-index: index}
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T17:35:57.746066Z","caller":"rafthttp/snapshot_sender.go:100","msg":"failed to send database snapshot","snapshot-index":2014,"remote-peer-id":"fd392a9f7d074ab7","bytes":13218622,"size":"13 MB","error":"read tcp 127.0.0.1:43880->127.0.0.1:42275: read: connection reset by peer"}'
+            means: 'symptom Index:2014 Text:"read tcp 127.0.0.1:43880->127.0.0.1:42275: read: connection reset by peer" Symptom:snapshot_send_failed reset Peer:fd392a9f7d074ab7'
+      - text: receiving database snapshot
+        sign: snapshot_arrived
+        keys: {remote-snapshot-sender-id: peer, incoming-snapshot-index: index}
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.922531Z","caller":"rafthttp/http.go:267","msg":"receiving database snapshot","local-member-id":"29a4c306d600a39f","remote-snapshot-sender-id":"72e585a422df5e20","incoming-snapshot-index":148,"incoming-snapshot-message-size-bytes":9612,"incoming-snapshot-message-size":"9.6 kB"}'
+            means: 'symptom Index:148 Symptom:snapshot_arrived Self:29a4c306d600a39f Peer:72e585a422df5e20'
+      - text: received and saved database snapshot
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.923524Z","caller":"rafthttp/http.go:296","msg":"received and saved database snapshot","local-member-id":"29a4c306d600a39f","remote-snapshot-sender-id":"72e585a422df5e20","incoming-snapshot-index":148,"incoming-snapshot-size-bytes":53248,"incoming-snapshot-size":"53 kB","download-took":"1.225288ms"}'
+            means: 'symptom Symptom:noise Self:29a4c306d600a39f'
+      - text: failed to save incoming database snapshot
+        sign: storage_broken
+        what: snapshot
+        keys: {remote-snapshot-sender-id: peer, incoming-snapshot-index: index}
+        cases:
+          - {if: {trouble: [disk_full, disk_broken]}, clear: peer}
+          - {sign: link_down, way: in}
+        samples:
+          - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"rafthttp/http.go:300","msg":"failed to save incoming database snapshot","local-member-id":"8e9e05c52164694d","remote-snapshot-sender-id":"a2ab7b6697a74f25","incoming-snapshot-index":7,"error":"unexpected EOF"}'
+            means: 'symptom Index:7 Text:"unexpected EOF" Symptom:link_down closed in Self:8e9e05c52164694d Peer:a2ab7b6697a74f25 What:snapshot'
+      - text: failed to receive database snapshot
+        sign: noise
+        unverified: true
+      - text: failed to send database snapshot to writer
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T17:36:21.760082Z","caller":"etcdserver/snapshot_merge.go:70","msg":"failed to send database snapshot to writer","size":"22 MB","error":"io: read/write on closed pipe"}'
+            means: 'symptom Text:"io: read/write on closed pipe" Symptom:noise unclear'
+      - text: sent database snapshot to writer
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.922742Z","caller":"etcdserver/snapshot_merge.go:64","msg":"sent database snapshot to writer","bytes":53248,"size":"53 kB"}'
+            means: 'symptom Symptom:noise'
+      - text: applied incoming Raft snapshot
+        sign: snapshot_applied
+        keys: {snapshot-index: index}
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.927384Z","caller":"etcdserver/raft.go:276","msg":"applied incoming Raft snapshot","snapshot-index":148}'
+            means: 'symptom Index:148 Symptom:snapshot_applied'
+      - text: applying snapshot
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.926725Z","caller":"etcdserver/server.go:1013","msg":"applying snapshot","current-snapshot-index":0,"current-applied-index":0,"incoming-leader-snapshot-index":148,"incoming-leader-snapshot-term":2}'
+            means: 'symptom Symptom:noise'
+      - text: applied snapshot
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.948911Z","caller":"etcdserver/server.go:1021","msg":"applied snapshot","current-snapshot-index":148,"current-applied-index":148,"incoming-leader-snapshot-index":148,"incoming-leader-snapshot-term":2}'
+            means: 'symptom Symptom:noise'
+      - text: 'applySnapshot: opened snapshot backend'
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.930255Z","caller":"etcdserver/server.go:1057","msg":"applySnapshot: opened snapshot backend"}'
+            means: 'symptom Symptom:noise'
+      - text: 'restored {} store'
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.932412Z","caller":"etcdserver/server.go:1131","msg":"restored v2 store"}'
+            means: 'symptom Symptom:noise'
+      - text: restored cluster configuration
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.932488Z","caller":"etcdserver/server.go:1139","msg":"restored cluster configuration"}'
+            means: 'symptom Symptom:noise'
+      - text: restore consistentIndex
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:49:23.270548Z","caller":"etcdserver/server.go:628","msg":"restore consistentIndex","index":0}'
+            means: 'symptom Symptom:noise'
+      - text: kvstore restored
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:49:23.270530Z","caller":"mvcc/kvstore.go:435","msg":"kvstore restored","current-rev":1}'
+            means: 'symptom Symptom:noise'
+      - text: Recovering from snapshot backend
+        sign: noise
+        unverified: true
+      - text: Skipping snapshot backend
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:25:58.362159Z","caller":"storage/backend.go:108","msg":"Skipping snapshot backend","consistent-index":907,"snapshot-index":808}'
+            means: 'symptom Symptom:noise'
+      - text: recovered v3 backend
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:17:18.930129Z","caller":"etcdserver/bootstrap.go:232","msg":"recovered v3 backend","backend-size-bytes":45056,"backend-size":"45 kB","backend-size-in-use-bytes":32768,"backend-size-in-use":"33 kB"}'
+            means: 'symptom Symptom:noise'
+      - text: constructed a snapshot from WAL record
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/bootstrap.go:7","msg":"constructed a snapshot from WAL record","snapshot-index":7,"snapshot-size":7,"confState":"8e9e05c52164694d","walSnaps-count":7}'
+            means: 'symptom Symptom:noise'
+      - text: Constructed a new raft snapshot from v3 state
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/bootstrap.go:7","msg":"Constructed a new raft snapshot from v3 state","index":7,"term":7,"confState":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:noise'
+      - text: consistent index was never saved
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"consistent index was never saved","snapshot-index":7}'
+            means: 'symptom Symptom:noise'
+      - text: purged
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:36:04.344915Z","caller":"fileutil/purge.go:93","msg":"purged","path":"/var/lib/raft/s0/member/snap/0000000000000002-0000000000000029.snap"}'
+            means: 'symptom Symptom:noise'
+      - text: Applying entries
+        sign: noise
+        samples:
+          - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"Applying entries","num-entries":7}'
+            means: 'symptom Symptom:noise'
+      - text: Applying entry
+        sign: noise
+        keys: {consistent-index: applied, entry-index: commit, index: commit, entry-term: logterm, term: logterm}
+        samples:
+          - line: '{"level":"debug","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdserver/server.go:1933","msg":"Applying entry","consistent-index":1203,"entry-index":1204,"entry-term":3,"entry-type":"EntryNormal"}'
+            means: 'symptom LogTerm:3 Commit:1204 Applied:1203 Symptom:noise'
+      - text: applyEntryNormal
+        sign: noise
+        samples:
+          - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"applyEntryNormal","V2request":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:noise'
+      - text: apply entry normal
+        sign: noise
+        samples:
+          - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"apply entry normal","consistent-index":7,"entry-index":7,"should-applyV3":true}'
+            means: 'symptom Symptom:noise'
+      - text: Apply
+        sign: noise
+        applies: {message: Apply, raftReq: '{}'}
+        unverified: true
+      - text: snap file is corrupt
+        sign: storage_broken
+        trouble: corrupted
+        what: snapshot
+        quote: true
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"snap file is corrupt","path":"/var/lib/etcd/member/wal/7.wal","prev-crc":7,"new-crc":7}'
+            means: 'symptom Text:"snap file is corrupt" Symptom:storage_broken corrupted What:snapshot'
+      - text: failed to unmarshal snappb.Snapshot
+        sign: storage_broken
+        trouble: corrupted
+        what: snapshot
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"failed to unmarshal snappb.Snapshot","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:storage_broken corrupted What:snapshot'
+      - text: failed to unmarshal raftpb.Snapshot
+        sign: storage_broken
+        trouble: corrupted
+        what: snapshot
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"failed to unmarshal raftpb.Snapshot","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:storage_broken corrupted What:snapshot'
+      - text: 'failed to read empty snapshot '
+        sign: storage_broken
+        trouble: corrupted
+        what: snapshot
+        quote: true
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"failed to read empty snapshot data","path":"/var/lib/etcd/member/wal/7.wal"}'
+            means: 'symptom Text:"failed to read empty snapshot data" Symptom:storage_broken corrupted What:snapshot'
+      - text: failed to read a snap file
+        sign: storage_broken
+        what: snapshot
+        cases: *only-disk
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"failed to read a snap file","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:snapshot'
+      - text: failed to write a snap file
+        sign: storage_broken
+        what: snapshot
+        cases: *only-disk
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"failed to write a snap file","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:snapshot'
+      - text: renamed to a broken snap file
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"renamed to a broken snap file","path":"/var/lib/etcd/member/wal/7.wal","broken-path":"/var/lib/etcd/member/wal/7.wal"}'
+            means: 'symptom Symptom:noise'
+      - text: failed to rename a broken snap file
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2026-03-02T08:09:01.000Z","caller":"snap/snapshotter.go:104","msg":"failed to rename a broken snap file","error":"rename a b: no space left on device"}'
+            means: 'symptom Text:"rename a b: no space left on device" Symptom:storage_broken disk_full'
+      - text: failed to remove a broken snap file
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"failed to remove a broken snap file","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
+      - text: 'found unexpected non-snap file; skipping'
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"found unexpected non-snap file; skipping","path":"/var/lib/etcd/member/wal/7.wal"}'
+            means: 'symptom Symptom:noise'
+      - text: failed to parse index from filename
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"failed to parse index from filename","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
+      - text: failed to remove orphaned .snap.db file
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"failed to remove orphaned .snap.db file","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
+      - text: failed to remove temp file(s) in snapshot directory
+        sign: noise
+        samples:
+          - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"failed to remove temp file(s) in snapshot directory","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
+      - text: 'updating snapshot{}count to default'
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"updating snapshot-count to default","given-snapshot-count":7,"updated-snapshot-count":7}'
+            means: 'symptom Symptom:noise'
+      - text: updating snapshot catch-up entries to default
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"updating snapshot catch-up entries to default","given-snapshot-catchup-entries":7,"updated-snapshot-catchup-entries":7}'
+            means: 'symptom Symptom:noise'
+      - text: closing old backend file
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.931337Z","caller":"etcdserver/server.go:1097","msg":"closing old backend file"}'
+            means: 'symptom Symptom:noise'
+      - text: closed old backend file
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.932030Z","caller":"etcdserver/server.go:1099","msg":"closed old backend file"}'
+            means: 'symptom Symptom:noise'
+      - text: 'found orphaned {} file; deleting'
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"found orphaned .snap.db file; deleting","path":"/var/lib/etcd/member/wal/7.wal"}'
+            means: 'symptom Symptom:noise'
+      - text: 'failed to find [SNAPSHOT-INDEX].snap.db'
+        sign: storage_broken
+        trouble: corrupted
+        what: snapshot
+        keys: {snapshot-index: index}
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/db.go:7","msg":"failed to find [SNAPSHOT-INDEX].snap.db","snapshot-index":7,"snapshot-file-path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Index:7 Text:"context deadline exceeded" Symptom:storage_broken corrupted What:snapshot'
+      - text: failed to fsync snap directory after saving database snapshot
+        sign: storage_broken
+        what: snapshot
+        cases: *only-disk
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/snap/db.go:7","msg":"failed to fsync snap directory after saving database snapshot","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:snapshot'
+
+      # Space and corruption.
+      - text: 'message exceeded backend quota; raising alarm'
+        sign: quota_exceeded
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"message exceeded backend quota; raising alarm","quota-size-bytes":7,"quota-size":"8e9e05c52164694d","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:quota_exceeded timed_out'
+      - text: alarm raised
+        sign: quota_exceeded
+        keys: {alarm: text, from: peer}
+        cases: *alarm
+        samples:
+          - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdserver/server.go:1000","msg":"alarm raised","alarm":"CORRUPT","from":"a2ab7b6697a74f25"}'
+            means: 'symptom Text:"CORRUPT" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database'
+      - text: alarm disarmed
+        sign: quota_cleared
+        keys: {alarm: text, from: peer}
+        # Only an alarm about space is one of the quota.
+        cases:
+          - {if: {alarm: '{}NOSPACE{}'}}
+          - {sign: noise}
+        samples:
+          - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdserver/server.go:1000","msg":"alarm disarmed","alarm":"NOSPACE","from":"a2ab7b6697a74f25"}'
+            means: 'symptom Text:"NOSPACE" Symptom:quota_cleared Peer:a2ab7b6697a74f25'
+      - text: Detected compaction hash mismatch
+        sign: storage_broken
+        trouble: corrupted
+        what: database
+        keys: {peer-ids: peer}
+        hook: splitPeerIDs
+        samples:
+          - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"Detected compaction hash mismatch","leader-id":"8e9e05c52164694d","leader-revision":7,"leader-compact-revision":7,"leader-hash":7,"peer-hash":7,"peer-ids":"a2ab7b6697a74f25","quorum-exist":true}'
+            means: 'symptom Text:"Detected compaction hash mismatch" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database'
+      - text: failed compaction hash check
+        sign: storage_broken
+        trouble: corrupted
+        what: database
+        keys: {follower-peer-id: peer}
+        quote: true
+        samples:
+          - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"failed compaction hash check","revision":7,"leader-compact-revision":7,"leader-hash":7,"follower-compact-revision":7,"follower-hash":7,"follower-peer-id":"a2ab7b6697a74f25"}'
+            means: 'symptom Text:"failed compaction hash check" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database'
+      - text: same compact revision then hashes must match
+        sign: storage_broken
+        trouble: corrupted
+        what: database
+        keys: {follower-peer-id: peer}
+        quote: true
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"same compact revision then hashes must match","leader-compact-revision":7,"leader-hash":7,"follower-compact-revision":7,"follower-hash":7,"follower-peer-id":"a2ab7b6697a74f25"}'
+            means: 'symptom Text:"same compact revision then hashes must match" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database'
+      - text: revision from follower must be less than or equal to leader's
+        sign: storage_broken
+        trouble: corrupted
+        what: database
+        keys: {follower-peer-id: peer}
+        quote: true
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"revision from follower must be less than or equal to leader''s","leader-revision":7,"follower-revision":7,"follower-peer-id":"a2ab7b6697a74f25"}'
+            means: 'symptom Text:"revision from follower must be less than or equal to leader''s" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database'
+      - text: compact revision from follower must be less than or equal to leader's
+        sign: storage_broken
+        trouble: corrupted
+        what: database
+        keys: {follower-peer-id: peer}
+        quote: true
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"compact revision from follower must be less than or equal to leader''s","leader-compact-revision":7,"follower-compact-revision":7,"follower-peer-id":"a2ab7b6697a74f25"}'
+            means: 'symptom Text:"compact revision from follower must be less than or equal to leader''s" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database'
+      - text: checkInitialHashKV failed
+        sign: storage_broken
+        trouble: corrupted
+        what: database
+        # Only a difference is corruption, not that nobody could be asked.
+        cases:
+          - {if: {error: '{}inconsisten{}'}}
+          - {sign: noise}
+        unverified: true
+      - text: found different compact revision values from remote peer
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"found different compact revision values from remote peer"}'
+            means: 'symptom Symptom:noise'
+      - text: failed to check hash KV
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"failed to check hash KV","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
+      - text: failed to get hashKV
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"failed to get hashKV","requested-revision":7,"error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
+      - text: failed hash kv request
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"failed hash kv request","local-member-id":"8e9e05c52164694d","requested-revision":7,"remote-peer-endpoint":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Self:8e9e05c52164694d'
+      - text: 'cannot fetch hash from {}'
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"cannot fetch hash from slow remote peer","local-member-id":"8e9e05c52164694d","local-member-revision":7,"local-member-compact-revision":7,"local-member-hash":7,"remote-peer-id":"a2ab7b6697a74f25","remote-peer-endpoints":["http://10.0.0.2:2380"],"error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
+      - text: enabled corruption checking
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"enabled corruption checking","local-member-id":"8e9e05c52164694d","interval":"1.5s"}'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: starting initial corruption check
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"starting initial corruption check","local-member-id":"8e9e05c52164694d","timeout":"1.5s"}'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: 'successfully checked hash on {}'
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"successfully checked hash on follower","revision":7,"peer-id":"a2ab7b6697a74f25"}'
+            means: 'symptom Symptom:noise Peer:a2ab7b6697a74f25'
+      - text: skipped revision in compaction hash check
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"skipped revision in compaction hash check; was not able to check all peers","number-of-peers-checked":7,"number-of-peers":7,"revision":7}'
+            means: 'symptom Symptom:noise'
+      - text: Skipped peer's hash
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"Skipped peer''s hash","number-of-peers":7,"leader-id":"8e9e05c52164694d","peer-id":"a2ab7b6697a74f25","reason":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:noise Peer:a2ab7b6697a74f25'
+      - text: verification of persisted state
+        sign: noise
+        unverified: true
+      - text: verification of persisted state failed
+        sign: storage_broken
+        trouble: corrupted
+        what: wal
+        unverified: true
+      - text: failed to preallocate space when creating a new WAL
+        sign: storage_broken
+        what: wal
+        cases: *only-disk
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/file_pipeline.go:7","msg":"failed to preallocate space when creating a new WAL","size":7,"error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:wal'
+      - text: failed to preallocate an initial WAL file
+        sign: storage_broken
+        what: wal
+        cases: *only-disk
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/wal.go:7","msg":"failed to preallocate an initial WAL file","path":"/var/lib/etcd/member/wal/7.wal","segment-bytes":7,"error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:wal'
+      - text: failed to create a temporary WAL directory
+        sign: storage_broken
+        what: wal
+        cases: *only-disk
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/wal.go:7","msg":"failed to create a temporary WAL directory","tmp-dir-path":"/var/lib/etcd/member/wal/7.wal","dir-path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:wal'
+      - text: failed to flock an initial WAL file
+        sign: storage_broken
+        what: wal
+        cases: *only-disk
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/wal.go:7","msg":"failed to flock an initial WAL file","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:wal'
+      - text: failed to seek an initial WAL file
+        sign: storage_broken
+        what: wal
+        cases: *only-disk
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/wal.go:7","msg":"failed to seek an initial WAL file","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:wal'
+      - text: failed to rename the temporary WAL directory
+        sign: storage_broken
+        what: wal
+        cases: *only-disk
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/wal.go:7","msg":"failed to rename the temporary WAL directory","tmp-dir-path":"/var/lib/etcd/member/wal/7.wal","dir-path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:wal'
+      - text: 'failed to {:name} the parent data directory'
+        sign: storage_broken
+        what: wal
+        cases: *only-disk
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/wal.go:7","msg":"failed to open the parent data directory","parent-dir-path":"/var/lib/etcd/member/wal/7.wal","dir-path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:wal'
+      - text: 'failed to close: '
+        sign: storage_broken
+        what: wal
+        cases: *only-disk
+        unverified: true
+      - text: failed to create backup file
+        sign: storage_broken
+        what: wal
+        applies: *only-wal
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/repair.go:7","msg":"failed to create backup file","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:storage_broken timed_out What:wal'
+      - text: failed to truncate
+        sign: storage_broken
+        what: wal
+        applies: *only-wal
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/repair.go:7","msg":"failed to truncate","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:storage_broken timed_out What:wal'
+      - text: failed to fsync
+        sign: storage_broken
+        what: wal
+        applies: *only-wal
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/repair.go:7","msg":"failed to fsync","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:storage_broken timed_out What:wal'
+      - text: failed to read file
+        sign: storage_broken
+        what: wal
+        applies: *only-wal
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/repair.go:7","msg":"failed to read file","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:storage_broken timed_out What:wal'
+      - text: failed to close WAL
+        sign: storage_broken
+        what: wal
+        cases: *only-disk
+        samples:
+          - line: '{"level":"panic","ts":"2025-02-11T08:14:02.551209Z","caller":"wal/wal.go:560","msg":"failed to close WAL during reopen","error":"close 0000000000000007-00000000000a1b2c.wal: input/output error"}'
+            means: 'symptom Text:"close 0000000000000007-00000000000a1b2c.wal: input/output error" Symptom:died disk_broken What:wal'
+      - text: db file is flocked by another process, or taking too long
+        sign: noise
+        unverified: true
+      - text: Skipping defragmentation
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"Skipping defragmentation","current-db-size-bytes":7,"current-db-size":"8e9e05c52164694d","current-db-size-in-use-bytes":7,"current-db-size-in-use":"8e9e05c52164694d","experimental-bootstrap-defrag-threshold-bytes":7,"experimental-bootstrap-defrag-threshold":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:noise'
+      - text: starting defragment
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:25:26.079396Z","caller":"v3rpc/maintenance.go:117","msg":"starting defragment"}'
+            means: 'symptom Symptom:noise'
+      - text: finished defragment
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:25:26.104748Z","caller":"v3rpc/maintenance.go:125","msg":"finished defragment"}'
+            means: 'symptom Symptom:noise'
+      - text: defragmented
+        sign: noise
+        unverified: true
+      - text: enabled backend quota
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:22:08.734899Z","caller":"storage/quota.go:116","msg":"enabled backend quota","quota-name":"v3-applier","quota-size-bytes":6000000,"quota-size":"6.0 MB"}'
+            means: 'symptom Symptom:noise'
+      - text: disabled backend quota
+        sign: noise
+        unverified: true
+      - text: found different hash values from remote peer
+        sign: storage_broken
+        trouble: corrupted
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"found different hash values from remote peer"}'
+            means: 'symptom Symptom:storage_broken corrupted'
+      - text: found hash mismatch
+        sign: storage_broken
+        trouble: corrupted
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"found hash mismatch","revision-1":7,"compact-revision-1":7,"hash-1":7,"revision-2":7,"compact-revision-2":7,"hash-2":7}'
+            means: 'symptom Symptom:storage_broken corrupted'
+      - text: 'initial corruption checking passed; no corruption'
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"initial corruption checking passed; no corruption","local-member-id":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: created a new WAL segment
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/wal.go:7","msg":"created a new WAL segment","path":"/var/lib/etcd/member/wal/7.wal"}'
+            means: 'symptom Symptom:noise'
+      - text: configuring peer listeners
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:38:44.095Z","caller":"embed/etcd.go:117","msg":"configuring peer listeners","listen-peer-urls":["http://127.0.0.1:39431"]}'
+            means: 'symptom Symptom:noise'
+      - text: configuring client listeners
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:39:59.579Z","caller":"embed/etcd.go:127","msg":"configuring client listeners","listen-client-urls":["http://127.0.0.1:2379"]}'
+            means: 'symptom Symptom:noise'
+      - text: starting with peer TLS
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:17:01.449063Z","caller":"embed/etcd.go:544","msg":"starting with peer TLS","tls-info":"cert = /var/lib/raft/t0.pem, key = /var/lib/raft/t0.key, client-cert=, client-key=, trusted-ca = /var/lib/raft/ca.pem, client-cert-auth = true, crl-file = ","cipher-suites":[]}'
+            means: 'symptom Symptom:noise'
+      - text: 'Opening db file '
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:06:52.342037Z","logger":"bbolt","caller":"backend/backend.go:203","msg":"Opening db file (/var/lib/raft/s1/member/snap/db) with mode -rw------- and with options: {Timeout: 0s, NoGrowSync: false, NoFreelistSync: true, PreLoadFreelist: false, FreelistType: hashmap, ReadOnly: false, MmapFlags: 8000, InitialMmapSize: 10737418240, PageSize: 0, NoSync: false, OpenFile: 0x0, Mlock: false, Logger: 0xb0abb06050}"}'
+            means: 'symptom Symptom:noise'
+      - text: 'Opening bbolt db '
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:15:56.985841Z","logger":"bbolt","caller":"bbolt@v1.4.3/db.go:322","msg":"Opening bbolt db (/var/lib/raft/e0/member/snap/db) successfully"}'
+            means: 'symptom Symptom:noise'
+      - text: bootstrapping raft
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:10:48.248703Z","caller":"etcdserver/bootstrap.go:109","msg":"bootstrapping raft"}'
+            means: 'symptom Symptom:noise'
+      - text: bootstrapping cluster
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:10:46.244713Z","caller":"etcdserver/bootstrap.go:94","msg":"bootstrapping cluster"}'
+            means: 'symptom Symptom:noise'
+      - text: bootstrapping storage
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:10:48.246502Z","caller":"etcdserver/bootstrap.go:101","msg":"bootstrapping storage"}'
+            means: 'symptom Symptom:noise'
+      - text: bootstrap successfully
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:10:48.248799Z","caller":"etcdserver/server.go:312","msg":"bootstrap successfully"}'
+            means: 'symptom Symptom:noise'
+      - text: serving peer traffic
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:38:46.153Z","caller":"embed/etcd.go:579","msg":"serving peer traffic","address":"127.0.0.1:39431"}'
+            means: 'symptom Symptom:noise'
+      - text: stopping serving peer traffic
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:18:04.171274Z","caller":"embed/etcd.go:621","msg":"stopping serving peer traffic","address":"127.0.0.1:39147"}'
+            means: 'symptom Symptom:noise'
+      - text: stopped serving peer traffic
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:18:05.171969Z","caller":"embed/etcd.go:626","msg":"stopped serving peer traffic","address":"127.0.0.1:39147"}'
+            means: 'symptom Symptom:noise'
+      - text: 'No snapshot found. Recovering WAL from scratch!'
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:49:35.141811Z","caller":"etcdserver/server.go:534","msg":"No snapshot found. Recovering WAL from scratch!"}'
+            means: 'symptom Symptom:noise'
+      - text: Bootstrapping WAL from snapshot
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:17:18.930298Z","caller":"etcdserver/bootstrap.go:90","msg":"Bootstrapping WAL from snapshot"}'
+            means: 'symptom Symptom:noise'
+      - text: ignored file in WAL directory
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2026-11-25T17:49:35.182221Z","caller":"wal/util.go:90","msg":"ignored file in WAL directory","path":"0000000000000000-0000000000000000.wal.broken"}'
+            means: 'symptom Symptom:noise'
+      - text: opened backend db
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:25:08.949452Z","caller":"storage/backend.go:80","msg":"opened backend db","path":"/var/lib/raft/b1/member/snap/db","took":"964.66µs"}'
+            means: 'symptom Duration:964.66µs Symptom:noise'
+      - text: started to purge file
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:46:29.802166Z","caller":"fileutil/purge.go:50","msg":"started to purge file","dir":"/var/lib/raft/z0/member/wal","suffix":"wal","max":5,"interval":"30s"}'
+            means: 'symptom Symptom:noise'
+      - text: set initial cluster version
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:38:46.921Z","caller":"membership/cluster.go:558","msg":"set initial cluster version","cluster-id":"b2b9f83648a19fbc","local-member-id":"2c3d3eb84ba2b1f2","cluster-version":"3.4"}'
+            means: 'symptom Symptom:noise Self:2c3d3eb84ba2b1f2'
+      - text: set cluster version from store
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:17:18.931930Z","caller":"membership/cluster.go:307","msg":"set cluster version from store","cluster-version":"3.6"}'
+            means: 'symptom Symptom:noise'
+      - text: updated cluster version
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:17:18.941979Z","caller":"membership/cluster.go:681","msg":"updated cluster version","cluster-id":"3d2acc4ef53a7465","local-member-id":"78929185fd500f11","from":"3.6","to":"3.6"}'
+            means: 'symptom Symptom:noise Self:78929185fd500f11'
+      - text: initialized peer connections
+        sign: noise
+        unverified: true
+      - text: recovered v3 backend from snapshot
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"recovered v3 backend from snapshot","backend-size-bytes":7,"backend-size":"8e9e05c52164694d","backend-size-in-use-bytes":7,"backend-size-in-use":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:noise'
+      - text: recovered v2 store from snapshot
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:25:58.362140Z","caller":"etcdserver/bootstrap.go:413","msg":"recovered v2 store from snapshot","snapshot-index":808,"snapshot-size":"9.0 kB"}'
+            means: 'symptom Symptom:noise'
+      - text: discarding uncommitted WAL entries
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/raft.go:7","msg":"discarding uncommitted WAL entries","entry-index":7,"commit-index-from-wal":7,"number-of-discarded-entries":7}'
+            means: 'symptom Symptom:noise'
+      - text: grpc service status changed
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:49:23.276082Z","caller":"v3rpc/health.go:61","msg":"grpc service status changed","service":"","status":"SERVING"}'
+            means: 'symptom Symptom:noise'
+      - text: skip compaction since there is an inflight snapshot
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:55.674038Z","caller":"etcdserver/server.go:2276","msg":"skip compaction since there is an inflight snapshot"}'
+            means: 'symptom Symptom:noise'
+      - text: 'canceled sending merged snapshot; server stopping'
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"canceled sending merged snapshot; server stopping"}'
+            means: 'symptom Symptom:noise'
+      - text: saved database snapshot to disk
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:24:50.923502Z","caller":"snap/db.go:85","msg":"saved database snapshot to disk","path":"/var/lib/raft/node4/member/snap/0000000000000094.snap.db","bytes":53248,"size":"53 kB"}'
+            means: 'symptom Symptom:noise'
+      - text: 'restoring {}'
+        sign: noise
+        samples:
+          - line: '{"@level":"info","@message":"restoring leases","@module":"core","@timestamp":"2026-12-26T01:30:54.246566Z"}'
+            means: 'symptom Symptom:noise'
+      - text: defragmenting
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:25:26.082632Z","caller":"backend/backend.go:522","msg":"defragmenting","path":"/var/lib/raft/node1/member/snap/db","current-db-size-bytes":3153920,"current-db-size":"3.2 MB","current-db-size-in-use-bytes":2936832,"current-db-size-in-use":"2.9 MB"}'
+            means: 'symptom Symptom:noise'
+      - text: finished defragmenting directory
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T16:25:26.104734Z","caller":"backend/backend.go:592","msg":"finished defragmenting directory","path":"/var/lib/raft/node1/member/snap/db","current-db-size-bytes-diff":-221184,"current-db-size-bytes":2932736,"current-db-size":"2.9 MB","current-db-size-in-use-bytes-diff":-12288,"current-db-size-in-use-bytes":2924544,"current-db-size-in-use":"2.9 MB","took":"25.296475ms"}'
+            means: 'symptom Duration:25.296475ms Symptom:noise'
+      - text: finished compaction hash check
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"finished compaction hash check","number-of-hashes-checked":7}'
+            means: 'symptom Symptom:noise'
+      - text: starting compact hash check
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"starting compact hash check","local-member-id":"8e9e05c52164694d","timeout":"1.5s"}'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: finished peer corruption check
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"finished peer corruption check","number-of-peers-checked":7}'
+            means: 'symptom Symptom:noise'
+      - text: Current member isn't a leader
+        sign: leader
+        keys: {new-lead: peer}
+        hook: convertDecimalIDs
+        samples:
+          - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdserver/server.go:946","msg":"Current member isn''t a leader","local-member-id":10276657743932975437,"new-lead":11720206943217897253}'
+            means: 'symptom Symptom:leader Self:8e9e05c52164694d Peer:a2a68a1e5891cf25'
+      - text: The member is active, skip checking leadership
+        sign: noise
+        samples:
+          - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"The member is active, skip checking leadership","latestTickTs":"8e9e05c52164694d","now":"8e9e05c52164694d"}'
+            means: 'symptom Symptom:noise'
+      - text: Failed to check current member's leadership
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"Failed to check current member''s leadership","error":"context deadline exceeded"}'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
+      - text: Ignore the lease revoking request because current member isn't a leader
+        sign: noise
+        hook: convertDecimalIDs
+        unverified: true
+      - text: Ignore the checkpoint request because current member isn't a leader
+        sign: noise
+        hook: convertDecimalIDs
+        samples:
+          - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"Ignore the checkpoint request because current member isn''t a leader","local-member-id":7}'
+            means: 'symptom Symptom:noise Self:7'
+      - text: failed to detect default host
+        sign: noise
+        samples:
+          - line: '{"level":"info","ts":"2026-11-25T17:39:59.578Z","caller":"etcdmain/etcd.go:110","msg":"failed to detect default host","error":"could not find default route"}'
+            means: 'symptom Text:"could not find default route" Symptom:noise unclear'
+      - text: 'failed to dial {}; retrying'
+        sign: noise
+        unverified: true
+
+  # The same, of capnslog, in etcd up to 3.4.
+  - name: etcd before 3.5
+    doc: the lines of an etcd server up to 3.4 in capnslog's text
+    family: etcd
+    applies:
+      - {envelope: [capnslog, syslog, journald]}
+      - {logger: [etcdserver, rafthttp, etcdmain]}
+      - {envelope: JSON, SYSLOG_IDENTIFIER: '{}'}
+    hook: trimMergedNote
+    rules:
+      # etcd 2.0.
+      - text: 'encountered error reading the client log stream: {err}'
+        sign: link_down
+        way: in
+        samples:
+          - line: '2015/02/11 08:14:02 rafthttp: encountered error reading the client log stream: read tcp 10.7.0.5:2380: connection reset by peer'
+            means: 'symptom Text:"read tcp 10.7.0.5:2380: connection reset by peer" Symptom:link_down reset in'
+      - text: 'client streaming to {peer:hex} at term {term:int} has been stopped'
+        sign: noise
+        unverified: true
+      - text: 'roundtripping error: error roundtripping to {peer:word} {err}'
+        sign: link_down
+        way: out
+        samples:
+          - line: '2015/05/06 10:11:12 rafthttp: roundtripping error: error roundtripping to http://infra1:7001/raft/stream/a2ab7b6697a74f25: dial tcp 10.0.0.2:7001: connection refused'
+            means: 'symptom Text:"dial tcp 10.0.0.2:7001: connection refused" Symptom:link_down refused out Peer:infra1:7001'
+      - text: 'error posting to {peer:hex}: {err}'
+        sign: link_down
+        way: out
+        unverified: true
+
+      - text: 'streaming request ignored (cluster ID mismatch got {text:hex} want {:hex})'
+        sign: peer_refused
+        trouble: cluster_mismatch
+        unverified: true
+      - text: "error verifying flags, {err}. See 'etcd --help'."
+        sign: died
+        what: flags
+        samples:
+          - line: "2025-02-11 08:14:02.551209 E | etcdmain: error verifying flags, expected IP in URL for binding (http://db-a:2380). See 'etcd --help'."
+            means: 'symptom Text:"expected IP in URL for binding (http://db-a:2380)" Symptom:died unclear What:flags'
+      - text: 'creating peer listener failed: {err}'
+        sign: died
+        what: listener
+        samples:
+          - line: '2025-02-11 08:14:02.551209 E | embed: creating peer listener failed: listen tcp 10.7.0.4:2380: bind: address already in use'
+            means: 'symptom Text:"listen tcp 10.7.0.4:2380: bind: address already in use" Symptom:died unclear What:listener'
+      - text: waiting for ReadIndex response took too long, retrying
+        sign: read_slow
+        what: read index
+        samples:
+          - line: '2025-02-11 08:14:02.551209 W | etcdserver: waiting for ReadIndex response took too long, retrying (sent-request-id: 7587851, retry-timeout: 500ms)'
+            means: 'symptom Symptom:read_slow What:read index'
+      - text: 'first commit in current term: resending ReadIndex request'
+        sign: noise
+        unverified: true
+      - text: "Current member {self:hex} isn't a leader"
+        sign: noise
+        unverified: true
+      - text: "Ignore the {:name} request because current member {} isn't a leader"
+        sign: noise
+        unverified: true
+      - text: "Failed to check current member's leadership: {err}"
+        sign: request_failed
+        what: read index
+        unverified: true
+      - text: 'rejected message to mismatch member {peer:hex}'
+        sign: peer_refused
+        trouble: peer_mismatch
+        samples:
+          - line: '2025-02-11 08:14:02.551209 W | etcdserver: rejected message to mismatch member 9a31c07be2d4f658'
+            means: 'symptom Symptom:peer_refused peer_mismatch Peer:9a31c07be2d4f658'
+      - text: 'applySnapshot: opened snapshot backend'
+        sign: noise
+        unverified: true
+      - text: 'the server is already initialized as {} before, starting as etcd {}'
+        sign: noise
+        unverified: true
+      - text: 'forgot to set --initial-cluster flag?'
+        sign: noise
+        unverified: true
+      - text: 'forgot to set --initial-advertise-peer-urls flag?'
+        sign: noise
+        unverified: true
+      - text: stopping listening for peers on
+        sign: noise
+        unverified: true
+      - text: listening for peers on
+        sign: noise
+        unverified: true
+      - text: 'failed to send out heartbeat on time (exceeded the {heartbeat:word} timeout for {dur:word}, to {})'
+        sign: heartbeat_late
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: failed to send out heartbeat on time (exceeded the 100ms timeout for 1.5s, to a2ab7b6697a74f25)'
+            means: 'symptom Duration:1.5s Symptom:heartbeat_late Heartbeat:100ms'
+      - text: 'failed to send out heartbeat on time (exceeded the {heartbeat:word} timeout for {dur})'
+        sign: heartbeat_late
+        unverified: true
+      - text: 'failed to send out heartbeat on time (deadline exceeded for {dur})'
+        sign: heartbeat_late
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: failed to send out heartbeat on time (deadline exceeded for 1.5s)'
+            means: 'symptom Duration:1.5s Symptom:heartbeat_late'
+      - text: server is likely overloaded
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: server is likely overloaded'
+            means: 'symptom Symptom:noise'
+      - text: 'avoid queries with large range/delete range!'
+        sign: noise
+        unverified: true
+      - text: 'sync duration of {dur:word}, expected less than '
+        sign: disk_slow
+        what: sync
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | wal: sync duration of 2.104s, expected less than 1s'
+            means: 'symptom Duration:2.104s Symptom:disk_slow What:sync'
+          - line: '{"__REALTIME_TIMESTAMP":"1715000000123456","_HOSTNAME":"node1","PRIORITY":"4","PACKAGE":"wal","SYSLOG_IDENTIFIER":"etcd","MESSAGE":"sync duration of 2.104s, expected less than 1s"}'
+            means: 'symptom Duration:2.104s Symptom:disk_slow What:sync'
+      - text: 'read-only range request {} with result "error:{err}" took too long ({dur:word}) to execute'
+        sign: read_slow
+        what: read-only range
+        cases: [{if: {trouble: timed_out}, sign: request_failed}]
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: read-only range request "key:\"a\" " with result "error:etcdserver: request timed out" took too long (7.000123s) to execute'
+            means: 'symptom Duration:7.000123s Text:"etcdserver: request timed out" Symptom:request_failed timed_out What:read-only range'
+      - text: 'read-only range request {} took too long ({dur:word}) to execute'
+        sign: read_slow
+        what: read-only range
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: read-only range request "key:\"a\" " with result "range_response_count:1 size:4" took too long (231.5ms) to execute'
+            means: 'symptom Duration:231.5ms Symptom:read_slow What:read-only range'
+      - text: 'read-only txn request {} took too long ({dur:word}) to execute'
+        sign: read_slow
+        what: read-only txn
+        unverified: true
+      - text: 'request {} took too long ({dur:word}) to execute'
+        sign: apply_slow
+        unverified: true
+      - text: 'apply entries took too long [{dur:word} for {count:int} entries]'
+        sign: apply_slow
+        unverified: true
+      - text: 'failed to apply request {}err is {err}'
+        sign: noise
+        cases: [{if: {event.text: '{}no space{}'}, sign: quota_exceeded}]
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: failed to apply request "a" with response "a" took (1.5s) to execute, err is 1.5s'
+            means: 'symptom Text:"1.5s" Symptom:noise unclear'
+      - text: 'failed to apply request,took {}err is {err}'
+        sign: noise
+        cases: [{if: {event.text: '{}no space{}'}, sign: quota_exceeded}]
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: failed to apply request,took 1.5s,request 8e9e05c52164694d,resp 8e9e05c52164694d,err is 1.5s'
+            means: 'symptom Text:"1.5s" Symptom:noise unclear'
+      - text: applying raft message exceeded backend quota
+        sign: quota_exceeded
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | etcdserver: applying raft message exceeded backend quota'
+            means: 'symptom Symptom:quota_exceeded'
+      - text: timed out waiting for read index response
+        sign: request_failed
+        what: read index
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: timed out waiting for read index response (local node might have slow network)'
+            means: 'symptom Symptom:request_failed What:read index'
+      - text: 'failed to get read index from raft: {err}'
+        sign: request_failed
+        what: read index
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | etcdserver: failed to get read index from raft: EOF'
+            means: 'symptom Text:"EOF" Symptom:request_failed closed What:read index'
+      - text: ignored out-of-date read index response
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: ignored out-of-date read index response; local node read indexes queueing up and waiting to be in sync with leader (request ID want 7, got 7)'
+            means: 'symptom Symptom:noise'
+      - text: timed out sending read state
+        sign: loop_slow
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: timed out sending read state'
+            means: 'symptom Symptom:loop_slow'
+      - text: 'start time = {}, time spent = {dur:word}, remote = {}, response type = '
+        sign: noise
+        unverified: true
+      - text: '/health error; no leader'
+        sign: no_leader
+        what: health
+        unverified: true
+      - text: '/health error'
+        sign: noise
+        unverified: true
+      - text: '/health OK'
+        sign: noise
+        unverified: true
+      - text: '80% of the file descriptor limit is used '
+        sign: overload
+        what: file descriptors
+        unverified: true
+      - text: 'failed to revoke {:hex} ("etcdserver: request timed out'
+        sign: request_failed
+        trouble: timed_out
+        unverified: true
+      - text: 'failed to revoke {:hex} ('
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: failed to revoke 8e9e05c52164694d ("a")'
+            means: 'symptom Symptom:noise'
+      - text: waiting for it to exit before starting
+        sign: noise
+        unverified: true
+      - text: force new cluster
+        sign: noise
+        applies: *only-capnslog
+        unverified: true
+      - text: 'discovery URL= '
+        sign: noise
+        unverified: true
+      - text: 'discovery proxy = '
+        sign: noise
+        unverified: true
+      - text: 'dedicated WAL dir = '
+        sign: noise
+        unverified: true
+      - text: 'set snapshot count to default '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: set snapshot count to default 7'
+            means: 'symptom Symptom:noise'
+      - text: disabling backend quota
+        sign: noise
+        unverified: true
+      - text: 'backend quota {} exceeds maximum recommended quota'
+        sign: noise
+        unverified: true
+      - text: 'peer {peer:hex} became active'
+        sign: link_up
+        samples:
+          - line: '2026-03-02 08:00:41.690992 I | rafthttp: peer 5f2a7b8c9d0e1f32 became active'
+            means: 'symptom Symptom:link_up Peer:5f2a7b8c9d0e1f32'
+      - text: 'peer {peer:hex} became inactive (message send to peer failed)'
+        sign: link_down
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: peer 8e9e05c52164694d became inactive (message send to peer failed)'
+            means: 'symptom Symptom:link_down Peer:8e9e05c52164694d'
+      - text: 'peer {peer:hex} became inactive'
+        sign: link_down
+        samples:
+          - line: 'May 06 10:11:12 node1 etcd[812]: rafthttp: peer a2ab7b6697a74f25 became inactive'
+            means: 'symptom Symptom:link_down Peer:a2ab7b6697a74f25'
+      - text: 'lost the TCP streaming connection with peer {peer:hex} ({what} reader)'
+        sign: link_down
+        way: in
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | rafthttp: lost the TCP streaming connection with peer a2ab7b6697a74f25 (stream MsgApp v2 reader)'
+            means: 'symptom Symptom:link_down in Peer:a2ab7b6697a74f25 What:stream MsgApp v2'
+          - line: 'May 06 10:11:12 node1 etcd[812]: lost the TCP streaming connection with peer a2ab7b6697a74f25 (stream Message reader)'
+            means: 'symptom Symptom:link_down in Peer:a2ab7b6697a74f25 What:stream Message'
+      - text: 'lost the TCP streaming connection with peer {peer:hex} ({what} writer)'
+        sign: link_down
+        way: out
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | rafthttp: lost the TCP streaming connection with peer 8e9e05c52164694d (stream MsgApp v2 writer)'
+            means: 'symptom Symptom:link_down out Peer:8e9e05c52164694d What:stream MsgApp v2'
+      - text: 'established a TCP streaming connection with peer {peer:hex} ({what} reader)'
+        sign: link_up
+        way: in
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | rafthttp: established a TCP streaming connection with peer 8e9e05c52164694d (stream Message reader)'
+            means: 'symptom Symptom:link_up in Peer:8e9e05c52164694d What:stream Message'
+      - text: 'established a TCP streaming connection with peer {peer:hex} ({what} writer)'
+        sign: link_up
+        way: out
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | rafthttp: established a TCP streaming connection with peer 8e9e05c52164694d (stream MsgApp v2 writer)'
+            means: 'symptom Symptom:link_up out Peer:8e9e05c52164694d What:stream MsgApp v2'
+      - text: 'closed an existing TCP streaming connection with peer {peer:hex} ({what} {})'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | rafthttp: closed an existing TCP streaming connection with peer 8e9e05c52164694d (stream MsgApp v2 writer)'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d What:stream'
+      - text: 'closed the TCP streaming connection with peer {peer:hex} ({what} {})'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | rafthttp: closed the TCP streaming connection with peer 8e9e05c52164694d (stream MsgApp v2 writer)'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d What:stream'
+      - text: 'failed to {what:name} {peer:hex} on {} ({err})'
+        sign: link_down
+        cases:
+          - {if: {event.text: '{}permanently removed{}'}, sign: self_removed, clear: peer}
+          - {if: {event.what: [dial, read]}, way: in}
+          - {way: out}
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | rafthttp: failed to dial a2ab7b6697a74f25 on stream Message (dial tcp 10.0.0.2:2380: i/o timeout)'
+            means: 'symptom Text:"dial tcp 10.0.0.2:2380: i/o timeout" Symptom:link_down timed_out in Peer:a2ab7b6697a74f25 What:dial'
+      - text: 'the connection with {peer:hex} became active'
+        sign: link_up
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: the connection with 8e9e05c52164694d became active'
+            means: 'symptom Symptom:link_up Peer:8e9e05c52164694d'
+      - text: 'the connection with {peer:hex} became inactive'
+        sign: link_down
+        samples:
+          - line: '2015/02/11 08:14:02 rafthttp: the connection with 6e3bd23ae5f1eae0 became inactive'
+            means: 'symptom Symptom:link_down Peer:6e3bd23ae5f1eae0'
+      - text: 'the connection to peer {peer:hex} is unhealthy'
+        sign: link_down
+        what: probe
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: the connection to peer 8e9e05c52164694d is unhealthy'
+            means: 'symptom Symptom:link_down Peer:8e9e05c52164694d What:probe'
+      - text: 'the connection to peer {peer:hex} became {}'
+        sign: noise
+        unverified: true
+      - text: 'the connection with peer {peer:hex} is unhealthy'
+        sign: link_down
+        what: probe
+        unverified: true
+      - text: 'failed to reach the peerURL({}) of member {peer:hex} ({err})'
+        sign: link_down
+        what: version
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: failed to reach the peerURL(http://10.0.0.2:2380) of member a2ab7b6697a74f25 (Get http://10.0.0.2:2380/version: dial tcp 10.0.0.2:2380: connect: no route to host)'
+            means: 'symptom Text:"Get http://10.0.0.2:2380/version: dial tcp 10.0.0.2:2380: connect: no route to host" Symptom:link_down no_route Peer:a2ab7b6697a74f25 What:version'
+      - text: 'failed to add peer {peer:hex} into prober'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | etcdserver: failed to add peer 8e9e05c52164694d into prober'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'cannot get the version of member {peer:hex} ({err})'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: cannot get the version of member 8e9e05c52164694d (EOF)'
+            means: 'symptom Text:"EOF" Symptom:noise closed Peer:8e9e05c52164694d'
+      - text: 'cannot understand the {} of member {peer:hex} ('
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | etcdserver: cannot understand the version of member 8e9e05c52164694d (EOF)'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'failed to read out the response body from the peerURL({}) of member {peer:hex} ({err})'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: failed to read out the response body from the peerURL(8e9e05c52164694d) of member 8e9e05c52164694d (EOF)'
+            means: 'symptom Text:"EOF" Symptom:noise closed Peer:8e9e05c52164694d'
+      - text: 'could not get cluster response from {peer:word}: {err}'
+        sign: link_down
+        what: members
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: could not get cluster response from 8e9e05c52164694d: EOF'
+            means: 'symptom Text:"EOF" Symptom:link_down closed Peer:8e9e05c52164694d What:members'
+      - text: 'peer {peer:hex} ({}) connection close error: '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | rafthttp: peer 8e9e05c52164694d (reader) connection close error: EOF'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'streaming with peer {peer:hex} ({}) rate limiter error: '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | rafthttp: streaming with peer 8e9e05c52164694d (stream Message reader) rate limiter error: EOF'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'rejected connection from {} (error "{err}", ServerName '
+        sign: peer_refused
+        cases: *only-certificates
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | embed: rejected connection from "10.0.0.2:48822" (error "tls: failed to verify client''s certificate: x509: certificate has expired or is not yet valid", ServerName "infra0")'
+            means: 'symptom Text:"tls: failed to verify client''s certificate: x509: certificate has expired or is not yet valid" Symptom:peer_refused tls_expired'
+          - line: '2024-05-06 10:11:12.104182 I | embed: rejected connection from "10.0.0.9:48822" (error "EOF", ServerName "")'
+            means: 'symptom Text:"EOF" Symptom:noise closed'
+      - text: 'rejected connection from {} ({err})'
+        sign: peer_refused
+        cases: *only-certificates
+        samples:
+          - line: '2025-02-11 08:14:02.551209 I | embed: rejected connection from "10.7.0.5:53656" (tls: "10.7.0.5" does not match any of DNSNames ["*.db.svc.cluster.local"])'
+            means: 'symptom Text:"tls: \"10.7.0.5\" does not match any of DNSNames [\"*.db.svc.cluster.local\"]" Symptom:peer_refused tls_host'
+      - text: 'rejected connection from {} (error "{err}'  # cut by a pager
+        sign: peer_refused
+        cases: *only-certificates
+        unverified: true
+      - text: 'member {} has previously registered with discovery service token'
+        sign: join_failed
+        what: bootstrapped before
+        unverified: true
+      - text: 'failed resolving host {peer:word} ({err}); retrying in '
+        sign: link_down
+        what: name
+        samples:
+          - line: '2026-03-02 08:00:00.100000 W | pkg/netutil: failed resolving host kv-1.kv:2380 (lookup kv-1.kv on 10.3.0.53:53: no such host); retrying in 1s'
+            means: 'symptom Text:"lookup kv-1.kv on 10.3.0.53:53: no such host" Symptom:link_down name_unknown Peer:kv-1.kv:2380 What:name'
+      - text: 'rejected connection from '
+        sign: noise
+        unverified: true
+      - text: 'health check for peer {peer:hex} could not connect: {err} (prober {})'
+        sign: link_down
+        what: probe
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: health check for peer 8e9e05c52164694d could not connect: EOF (prober "ROUND_TRIPPER_SNAPSHOT")'
+            means: 'symptom Text:"EOF" Symptom:link_down closed Peer:8e9e05c52164694d What:probe'
+      - text: 'health check for peer {peer:hex} could not connect: {err}'
+        sign: link_down
+        what: probe
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | rafthttp: health check for peer a2ab7b6697a74f25 could not connect: dial tcp 10.0.0.2:2380: connect: connection refused [merged 3 repeated lines in 1.86s]'
+            means: 'symptom Text:"dial tcp 10.0.0.2:2380: connect: connection refused" Symptom:link_down refused Peer:a2ab7b6697a74f25 What:probe'
+      - text: 'the clock difference against peer {peer:hex} is too high [{dur:word} > '
+        sign: clock_skew
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | rafthttp: the clock difference against peer 8e9e05c52164694d is too high [1.5s > 1.5s]'
+            means: 'symptom Duration:1.5s Symptom:clock_skew Peer:8e9e05c52164694d'
+      - text: "dropped {type:name} to {peer:hex} since {what}'s sending buffer is full"
+        sign: send_dropped
+        trouble: buffer_full
+        samples:
+          - line: "2024-05-06 10:11:12.104182 D | rafthttp: dropped MsgVote to 8e9e05c52164694d since 8e9e05c52164694d's sending buffer is full"
+            means: 'symptom Type:MsgVote Symptom:send_dropped buffer_full Peer:8e9e05c52164694d What:8e9e05c52164694d'
+      - text: 'dropped {type:name} to {peer:hex} since sending buffer is full'
+        sign: send_dropped
+        trouble: buffer_full
+        samples:
+          - line: '2024-05-06 10:11:12.104182 D | etcdserver: dropped MsgVote to 8e9e05c52164694d since sending buffer is full'
+            means: 'symptom Type:MsgVote Symptom:send_dropped buffer_full Peer:8e9e05c52164694d'
+      - text: 'dropped {type:name} from {peer:hex} since receiving buffer is full'
+        sign: overload
+        trouble: buffer_full
+        way: in
+        samples:
+          - line: '2024-05-06 10:11:12.104182 D | rafthttp: dropped MsgVote from 8e9e05c52164694d since receiving buffer is full'
+            means: 'symptom Type:MsgVote Symptom:overload buffer_full in Peer:8e9e05c52164694d'
+      - text: 'ignored message {type:name} (sent to unknown peer {peer:hex})'
+        sign: send_dropped
+        trouble: address_unknown
+        samples:
+          - line: '2024-05-06 10:11:12.104182 D | etcdserver: ignored message MsgVote (sent to unknown peer 8e9e05c52164694d)'
+            means: 'symptom Type:MsgVote Symptom:send_dropped address_unknown Peer:8e9e05c52164694d'
+      - text: 'rejected the stream from peer {peer:hex} since it was removed'
+        sign: peer_refused
+        trouble: peer_removed
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: rejected the stream from peer 8e9e05c52164694d since it was removed'
+            means: 'symptom Symptom:peer_refused peer_removed Peer:8e9e05c52164694d'
+      - text: 'reject message from removed member {peer:hex}'
+        sign: peer_refused
+        trouble: peer_removed
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: reject message from removed member 8e9e05c52164694d'
+            means: 'symptom Symptom:peer_refused peer_removed Peer:8e9e05c52164694d'
+      - text: 'failed to find member {peer:hex} in cluster {}'
+        sign: peer_refused
+        trouble: peer_mismatch
+        samples:
+          - line: '2026-03-02 08:00:41.754392 E | rafthttp: failed to find member 4e1f6a7b8c9d0e21 in cluster 6d000a66e218e540'
+            means: 'symptom Symptom:peer_refused peer_mismatch Peer:4e1f6a7b8c9d0e21'
+      - text: 'streaming request ignored (ID mismatch got {text:hex} want {self:hex})'
+        sign: peer_refused
+        trouble: peer_mismatch
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | rafthttp: streaming request ignored (ID mismatch got a2ab7b6697a74f25 want 8e9e05c52164694d)'
+            means: 'symptom Text:"a2ab7b6697a74f25" Symptom:peer_refused peer_mismatch Self:8e9e05c52164694d'
+      - text: 'request version incompatibility ({err})'
+        sign: peer_refused
+        trouble: version_mismatch
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | etcdserver: request version incompatibility (EOF)'
+            means: 'symptom Text:"EOF" Symptom:peer_refused version_mismatch'
+      - text: 'request sent was ignored by peer {peer:hex} (server version incompatible)'
+        sign: peer_refuses
+        trouble: version_mismatch
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | rafthttp: request sent was ignored by peer 8e9e05c52164694d (server version incompatible)'
+            means: 'symptom Symptom:peer_refuses version_mismatch Peer:8e9e05c52164694d'
+      - text: 'request sent was ignored (cluster ID mismatch: remote[{peer:hex}]='
+        sign: peer_refuses
+        trouble: cluster_mismatch
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | etcdserver: request sent was ignored (cluster ID mismatch: remote[a2ab7b6697a74f25]=8e9e05c52164694d, local=8e9e05c52164694d)'
+            means: 'symptom Symptom:peer_refuses cluster_mismatch Peer:a2ab7b6697a74f25'
+      - text: 'failed to read raft message ({err})'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | etcdserver: failed to read raft message (EOF)'
+            means: 'symptom Text:"EOF" Symptom:noise closed'
+      - text: 'failed to unmarshal raft message ({err})'
+        sign: peer_refused
+        trouble: corrupted
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | etcdserver: failed to unmarshal raft message (EOF)'
+            means: 'symptom Text:"EOF" Symptom:peer_refused corrupted'
+      - text: 'failed to process raft message ({err})'
+        sign: overload
+        cases: *only-timeouts
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: failed to process raft message (EOF)'
+            means: 'symptom Text:"EOF" Symptom:noise closed'
+      - text: 'member {peer:hex} has a higher version '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: member 8e9e05c52164694d has a higher version 8e9e05c52164694d'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'could not parse the cluster ID from cluster res: '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: could not parse the cluster ID from cluster res: EOF'
+            means: 'symptom Symptom:noise'
+      - text: 'could not read the body of cluster response: '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: could not read the body of cluster response: EOF'
+            means: 'symptom Symptom:noise'
+      - text: 'could not unmarshal cluster response: '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: could not unmarshal cluster response: EOF'
+            means: 'symptom Symptom:noise'
+      - text: failed to unmarshal the response body got from the peerURL(
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: failed to unmarshal the response body got from the peerURL(8e9e05c52164694d) of member 8e9e05c52164694d (EOF)'
+            means: 'symptom Symptom:noise'
+      - text: The number of started member is 1. This cluster can accept add member request
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 D | etcdserver/membership: The number of started member is 1. This cluster can accept add member request.'
+            means: 'symptom Symptom:noise'
+      - text: 'the local etcd version {} is not up-to-date'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: the local etcd version 8e9e05c52164694d is not up-to-date'
+            means: 'symptom Symptom:noise'
+      - text: 'the running cluster version({}) is {}'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: the running cluster version(EOF) is lower than the minimal cluster version(EOF) supported'
+            means: 'symptom Symptom:noise'
+      - text: 'starting member {self:hex} in cluster {}'
+        sign: self
+        samples:
+          - line: '2015/02/11 08:14:02 etcdserver: starting member ce2a822cea30bfca in cluster 7e27652122e8b2ae'
+            means: 'symptom Symptom:self Self:ce2a822cea30bfca'
+      - text: 'restarting member {self:hex} in cluster {:hex} at commit index {commit:int}'
+        sign: self
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: restarting member 8e9e05c52164694d in cluster 8e9e05c52164694d at commit index 7'
+            means: 'symptom Commit:7 Symptom:self Self:8e9e05c52164694d'
+      - text: 'forcing restart of member {self:hex} in cluster {:hex} at commit index {commit:int}'
+        sign: self
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: forcing restart of member 8e9e05c52164694d in cluster 8e9e05c52164694d at commit index 7'
+            means: 'symptom Commit:7 Symptom:self Self:8e9e05c52164694d'
+      - text: 'name = {self:name}'
+        sign: started
+        applies: *only-capnslog
+        unverified: true
+      - text: 'initial advertise peer URLs = {self}'
+        sign: self
+        hook: splitURLs
+        unverified: true
+      - text: 'added local member {self:hex} [{self2}] to cluster {}'
+        sign: self
+        hook: splitURLs
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: added local member 8e9e05c52164694d [http://10.0.0.2:2380] to cluster 8e9e05c52164694d'
+            means: 'symptom Symptom:self Self:8e9e05c52164694d=10.0.0.2:2380'
+      - text: 'added member {peer:hex} [{peer2}] to cluster {}'
+        sign: peer
+        hook: splitURLs
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver/membership: added member a2ab7b6697a74f25 [http://10.0.0.2:2380] to cluster 4d1f407773c4bc3a'
+            means: 'symptom Symptom:peer Peer:a2ab7b6697a74f25=10.0.0.2:2380'
+      - text: 'update member {peer:hex} [{peer2}] in cluster {}'
+        sign: membership
+        what: address
+        hook: splitURLs
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: update member 8e9e05c52164694d [http://10.0.0.2:2380] in cluster 8e9e05c52164694d'
+            means: 'symptom Symptom:membership Peer:8e9e05c52164694d=10.0.0.2:2380 What:address'
+      - text: 'updated member {peer:hex} [{peer2}] in cluster {}'
+        sign: membership
+        what: address
+        hook: splitURLs
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver/membership: updated member 8e9e05c52164694d [http://10.0.0.2:2380] in cluster 8e9e05c52164694d'
+            means: 'symptom Symptom:membership Peer:8e9e05c52164694d=10.0.0.2:2380 What:address'
+      - text: 'update local member {self:hex} [{self2}] in cluster {}'
+        sign: membership
+        what: address
+        hook: splitURLs
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: update local member 8e9e05c52164694d [http://10.0.0.2:2380] in cluster 8e9e05c52164694d'
+            means: 'symptom Symptom:membership Self:8e9e05c52164694d=10.0.0.2:2380 What:address'
+      - text: 'promote member {peer:hex} in cluster {}'
+        sign: member_promoted
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver/membership: promote member 8e9e05c52164694d in cluster 8e9e05c52164694d'
+            means: 'symptom Symptom:member_promoted Peer:8e9e05c52164694d'
+      - text: 'skipped updating attributes of removed member {peer:hex}'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver/membership: skipped updating attributes of removed member 8e9e05c52164694d'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'Reject {} member request: the number of started member ('
+        sign: membership_refused
+        quote: true
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver/membership: Reject add member request: the number of started member (7) will be less than the quorum number of the cluster (7)'
+            means: 'symptom Text:"Reject add member request: the number of started member (7) will be less than the quorum number of the cluster (7)" Symptom:membership_refused'
+      - text: 'not enough started members, rejecting {text}'
+        sign: membership_refused
+        trouble: unavailable
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: not enough started members, rejecting remove member 8e9e05c52164694d'
+            means: 'symptom Text:"remove member 8e9e05c52164694d" Symptom:membership_refused unavailable'
+      - text: 'not healthy for reconfigure, rejecting {text}'
+        sign: membership_refused
+        trouble: unavailable
+        unverified: true
+      - text: 'reconfigure breaks active quorum, rejecting {text}'
+        sign: membership_refused
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: reconfigure breaks active quorum, rejecting remove member 8e9e05c52164694d'
+            means: 'symptom Text:"remove member 8e9e05c52164694d" Symptom:membership_refused'
+      - text: 'error {:name} member {peer:hex} ({err})'
+        sign: membership_refused
+        unverified: true
+      - text: 'failed to find local ID {self:hex} in cluster {}'
+        sign: died
+        trouble: peer_removed
+        quote: true
+        samples:
+          - line: '2024-05-06 10:11:12.104182 C | etcdserver/membership: failed to find local ID 8e9e05c52164694d in cluster 8e9e05c52164694d'
+            means: 'symptom Text:"failed to find local ID 8e9e05c52164694d in cluster 8e9e05c52164694d" Symptom:died peer_removed Self:8e9e05c52164694d'
+      - text: 'two members with the given name '
+        sign: died
+        what: members
+        quote: true
+        samples:
+          - line: '2024-05-06 10:11:12.104182 C | etcdserver/membership: two members with the given name "a" exist'
+            means: 'symptom Text:"two members with the given name \"a\" exist" Symptom:died What:members'
+      - text: 'member {self:hex} has already been bootstrapped'
+        sign: died
+        what: bootstrapped before
+        quote: true
+        samples:
+          - line: '2024-05-06 10:11:12.104182 C | etcdmain: member 8e9e05c52164694d has already been bootstrapped'
+            means: 'symptom Text:"member 8e9e05c52164694d has already been bootstrapped" Symptom:died Self:8e9e05c52164694d What:bootstrapped before'
+      - text: 'error validating peerURLs {err}'
+        sign: died
+        what: initial cluster
+        quote: true
+        unverified: true
+      - text: 'failed to raft save state and entries {err}'
+        sign: died
+        what: wal
+        samples:
+          - line: '2024-05-06 10:11:12.104182 C | etcdserver: failed to raft save state and entries 7'
+            means: 'symptom Text:"7" Symptom:died unclear What:wal'
+      - text: 'save state and entries error: {err}'
+        sign: died
+        what: wal
+        unverified: true
+      - text: 'raft save state and entries error: {err}'
+        sign: died
+        what: wal
+        samples:
+          - line: '2024-05-06 10:11:12.104182 C | etcdserver: raft save state and entries error: EOF'
+            means: 'symptom Text:"EOF" Symptom:died closed What:wal'
+      - text: 'failed to save state and entries error: {err}'
+        sign: died
+        what: wal
+        samples:
+          - line: '2024-05-06 10:11:12.104182 C | etcdserver: failed to save state and entries error: EOF'
+            means: 'symptom Text:"EOF" Symptom:died closed What:wal'
+      - text: 'raft save snapshot error: {err}'
+        sign: died
+        what: wal
+        samples:
+          - line: '2024-05-06 10:11:12.104182 C | etcdserver: raft save snapshot error: EOF'
+            means: 'symptom Text:"EOF" Symptom:died closed What:wal'
+      - text: 'create wal error: {err}'
+        sign: died
+        what: wal
+        samples:
+          - line: '2024-05-06 10:11:12.104182 C | etcdserver: create wal error: EOF'
+            means: 'symptom Text:"EOF" Symptom:died closed What:wal'
+      - text: 'open wal error: {err}'
+        sign: died
+        trouble: corrupted
+        what: wal
+        samples:
+          - line: '2024-05-06 10:11:12.104182 C | etcdserver: open wal error: EOF'
+            means: 'symptom Text:"EOF" Symptom:died corrupted What:wal'
+      - text: 'read wal error: {err}'
+        sign: died
+        trouble: corrupted
+        what: wal
+        unverified: true
+      - text: 'read wal error ({err}) and cannot be repaired'
+        sign: died
+        trouble: corrupted
+        what: wal
+        samples:
+          - line: '2024-05-06 10:11:12.104182 C | etcdserver: read wal error (EOF) and cannot be repaired'
+            means: 'symptom Text:"EOF" Symptom:died corrupted What:wal'
+      - text: 'WAL error ({err}) cannot be repaired'
+        sign: died
+        trouble: corrupted
+        what: wal
+        samples:
+          - line: '2024-05-06 10:11:12.104182 C | etcdserver: WAL error (EOF) cannot be repaired'
+            means: 'symptom Text:"EOF" Symptom:died corrupted What:wal'
+      - text: 'could not repair {}'
+        sign: storage_broken
+        trouble: corrupted
+        what: wal
+        quote: true
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | wal: could not repair error (EOF)'
+            means: 'symptom Text:"could not repair error (EOF)" Symptom:storage_broken corrupted What:wal'
+      - text: 'repairing {}'
+        sign: noise
+        applies: *only-capnslog
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | wal: repairing 7'
+            means: 'symptom Symptom:noise'
+      - text: 'repaired WAL error ({})'
+        sign: recovered
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: repaired WAL error (EOF)'
+            means: 'symptom Symptom:recovered'
+      - text: 'failed to allocate space when creating new wal file ({err})'
+        sign: storage_broken
+        what: wal
+        cases: *only-disk
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | etcdserver: failed to allocate space when creating new wal file (EOF)'
+            means: 'symptom Text:"EOF" Symptom:noise closed What:wal'
+      - text: 'segmented wal file {} is created'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | wal: segmented wal file 7 is created'
+            means: 'symptom Symptom:noise'
+      - text: 'ignored file {} in wal'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: ignored file 7 in wal'
+            means: 'symptom Symptom:noise'
+      - text: 'discarding {:int} uncommitted WAL entries'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: discarding 7 uncommitted WAL entries '
+            means: 'symptom Symptom:noise'
+      - text: 'corrupted snapshot file {}: '
+        sign: storage_broken
+        trouble: corrupted
+        what: snapshot
+        quote: true
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | etcdserver: corrupted snapshot file 7: EOF'
+            means: 'symptom Text:"corrupted snapshot file 7: EOF" Symptom:storage_broken corrupted What:snapshot'
+      - text: unexpected empty snapshot
+        sign: storage_broken
+        trouble: corrupted
+        what: snapshot
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | etcdserver: unexpected empty snapshot'
+            means: 'symptom Symptom:storage_broken corrupted What:snapshot'
+      - text: 'cannot read file {}: {err}'
+        sign: storage_broken
+        what: snapshot
+        cases: *only-disk
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | etcdserver: cannot read file 7: EOF'
+            means: 'symptom Text:"EOF" Symptom:noise closed What:snapshot'
+      - text: 'cannot rename broken snapshot file '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: cannot rename broken snapshot file 7 to 7: EOF'
+            means: 'symptom Symptom:noise'
+      - text: 'failed to remove broken snapshot file '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | etcdserver: failed to remove broken snapshot file 8e9e05c52164694d'
+            means: 'symptom Symptom:noise'
+      - text: 'skipped unexpected non snapshot file '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: skipped unexpected non snapshot file 7'
+            means: 'symptom Symptom:noise'
+      - text: 'found orphaned .snap.db file; deleting'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: found orphaned .snap.db file; deleting "a"'
+            means: 'symptom Symptom:noise'
+      - text: 'found orphaned defragmentation file; deleting'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: found orphaned defragmentation file; deleting: 8e9e05c52164694d'
+            means: 'symptom Symptom:noise'
+      - text: 'releasing file lock to rename '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | wal: releasing file lock to rename "a" to "a"'
+            means: 'symptom Symptom:noise'
+      - text: 'failed to {:name} {:name} during closing wal: '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | wal: failed to destroy lock during closing wal: 8e9e05c52164694d'
+            means: 'symptom Symptom:noise'
+      - text: 'failed to unlock during closing wal: '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | wal: failed to unlock during closing wal: 8e9e05c52164694d'
+            means: 'symptom Symptom:noise'
+      - text: 'another etcd process is using {} and holds the file lock'
+        sign: noise
+        unverified: true
+      - text: 'starting server... [version: '
+        sign: noise
+        unverified: true
+      - text: 'etcd Version: '
+        sign: noise
+        unverified: true
+      - text: 'initial cluster = {urls}'
+        sign: peer
+        hook: readEtcdInitialCluster
+        samples:
+          - line: '2024-05-06 10:11:10.001382 I | etcdserver: initial cluster = infra0=http://10.0.0.1:2380,infra1=http://10.0.0.2:2380,infra1=http://192.0.2.2:2380'
+            means: 'symptom Symptom:peer Members:infra0=10.0.0.1:2380 infra1=10.0.0.2:2380=192.0.2.2:2380'
+      - text: 'advertise client URLs = '
+        sign: noise
+        unverified: true
+      - text: 'election = {election:word}'
+        sign: settings
+        samples:
+          - line: '2025-02-11 08:14:02.551209 I | etcdserver: election = 2500ms'
+            means: 'symptom Symptom:settings Election:2.5s'
+      - text: 'heartbeat = {heartbeat:word}'
+        sign: settings
+        samples:
+          - line: '2025-02-11 08:14:02.551209 I | etcdserver: heartbeat = 250ms'
+            means: 'symptom Symptom:settings Heartbeat:250ms'
+      - text: 'snapshot count = '
+        sign: noise
+        unverified: true
+      - text: 'data dir = '
+        sign: noise
+        unverified: true
+      - text: 'member dir = '
+        sign: noise
+        unverified: true
+      - text: ready to serve client requests
+        sign: serving
+        unverified: true
+      - text: 'listening for peers on '
+        sign: noise
+        unverified: true
+      - text: 'stopping listening for peers on '
+        sign: noise
+        unverified: true
+      - text: 'peerTLS: '
+        sign: noise
+        unverified: true
+      - text: 'set the initial cluster version to '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver/membership: set the initial cluster version to 7'
+            means: 'symptom Symptom:noise'
+      - text: 'set the cluster version to {} from store'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver/membership: set the cluster version to 7 from store'
+            means: 'symptom Symptom:noise'
+      - text: 'setting up the initial cluster version to '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: setting up the initial cluster version to 8e9e05c52164694d'
+            means: 'symptom Symptom:noise'
+      - text: 'updating the cluster version from '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: updating the cluster version from 8e9e05c52164694d to 8e9e05c52164694d'
+            means: 'symptom Symptom:noise'
+      - text: 'updated the cluster version from '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver/membership: updated the cluster version from 7 to 7'
+            means: 'symptom Symptom:noise'
+      - text: 'enabled capabilities for version '
+        sign: noise
+        unverified: true
+      - text: 'error updating cluster version ({err})'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | etcdserver: error updating cluster version (EOF)'
+            means: 'symptom Text:"EOF" Symptom:noise closed'
+      - text: aborting publish because server is stopped
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: aborting publish because server is stopped'
+            means: 'symptom Symptom:noise'
+      - text: aborting update cluster version because server is stopped
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: aborting update cluster version because server is stopped'
+            means: 'symptom Symptom:noise'
+      - text: '{self:hex} as single-node; fast-forwarding '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: 8e9e05c52164694d as single-node; fast-forwarding 7 ticks (election ticks 7)'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: '{self:hex} initialized peer connection; fast-forwarding '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: 8e9e05c52164694d initialized peer connection; fast-forwarding 7 ticks (election ticks 7) with 7 active peer(s)'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: '{self:hex} initialzed peer connection; fast-forwarding '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: 8e9e05c52164694d initialzed peer connection; fast-forwarding 7 ticks (election ticks 7) with 7 active peer(s)'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: skipping initial election tick advance
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: skipping initial election tick advance (election tick 7)'
+            means: 'symptom Symptom:noise'
+      - text: '{self:hex} starting initial corruption check with timeout '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: 8e9e05c52164694d starting initial corruption check with timeout 1.5s...'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: '{self:hex} succeeded on initial corruption checking: no corruption'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: 8e9e05c52164694d succeeded on initial corruption checking: no corruption'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: "{self:hex}'s hash {:int} != {peer:hex}'s hash "
+        sign: storage_broken
+        trouble: corrupted
+        what: database
+        quote: true
+        samples:
+          - line: "2024-05-06 10:11:12.104182 E | etcdserver: 8e9e05c52164694d's hash 7 != 8e9e05c52164694d's hash 7 (revision 7, peer revision 7, compact revision 7)"
+            means: 'symptom Text:"8e9e05c52164694d''s hash 7 != 8e9e05c52164694d''s hash 7 (revision 7, peer revision 7, compact revision 7)" Symptom:storage_broken corrupted Self:8e9e05c52164694d Peer:8e9e05c52164694d What:database'
+      - text: 'hash {:int} at revision {:int} from member {peer:hex}, expected hash '
+        sign: storage_broken
+        trouble: corrupted
+        what: database
+        quote: true
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: hash 7 at revision 7 from member a2ab7b6697a74f25, expected hash 7'
+            means: 'symptom Text:"hash 7 at revision 7 from member a2ab7b6697a74f25, expected hash 7" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database'
+      - text: 'mismatched hashes {:int} and {:int} for revision '
+        sign: storage_broken
+        trouble: corrupted
+        what: database
+        quote: true
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: mismatched hashes 7 and 7 for revision 7'
+            means: 'symptom Text:"mismatched hashes 7 and 7 for revision 7" Symptom:storage_broken corrupted What:database'
+      - text: '{self:hex} cannot check {} of peer('
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: 8e9e05c52164694d cannot check the hash of peer("a") at revision 7: peer is lagging behind("a")'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: '{self:hex} hash-kv error '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: 8e9e05c52164694d hash-kv error "a" on peer "a" with revision 7'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: 'enabled corruption checking with '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: enabled corruption checking with 8e9e05c52164694d interval'
+            means: 'symptom Symptom:noise'
+      - text: finished peer corruption check
+        sign: noise
+        unverified: true
+      - text: '{self:hex} failed to create client to peer {} for hash checking'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: 8e9e05c52164694d failed to create client to peer "a" for hash checking ("a")'
+            means: 'symptom Symptom:noise Self:8e9e05c52164694d'
+      - text: 'check hash kv failed '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 D | etcdserver: check hash kv failed 7'
+            means: 'symptom Symptom:noise'
+      - text: 'revision {:int} from member {peer:hex}, expected at most '
+        sign: storage_broken
+        trouble: corrupted
+        what: database
+        quote: true
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: revision 7 from member a2ab7b6697a74f25, expected at most 7'
+            means: 'symptom Text:"revision 7 from member a2ab7b6697a74f25, expected at most 7" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database'
+      - text: 'compact revision {:int} from member {peer:hex}, expected at most '
+        sign: storage_broken
+        trouble: corrupted
+        what: database
+        quote: true
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: compact revision 7 from member a2ab7b6697a74f25, expected at most 7'
+            means: 'symptom Text:"compact revision 7 from member a2ab7b6697a74f25, expected at most 7" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database'
+      - text: skip compaction since there is an inflight snapshot
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: skip compaction since there is an inflight snapshot'
+            means: 'symptom Symptom:noise'
+      - text: consistent index never saved (snapshot index=
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: consistent index never saved (snapshot index=7)'
+            means: 'symptom Symptom:noise'
+      - text: 'recovered store from snapshot at index {index:int}'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: recovered store from snapshot at index 7'
+            means: 'symptom Index:7 Symptom:noise'
+      - text: 'recovered from incoming snapshot at index {index:int}'
+        sign: snapshot_applied
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: recovered from incoming snapshot at index 7'
+            means: 'symptom Index:7 Symptom:snapshot_applied'
+      - text: restoring mvcc store
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: restoring mvcc store...'
+            means: 'symptom Symptom:noise'
+      - text: 'recovering {:name}'
+        sign: noise
+        applies: *only-capnslog
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: recovering alarms...'
+            means: 'symptom Symptom:noise'
+      - text: 'finished {:name} mvcc store'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: finished restoring mvcc store'
+            means: 'symptom Symptom:noise'
+      - text: 'finished recovering '
+        sign: noise
+        applies: *only-capnslog
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: finished recovering alarms'
+            means: 'symptom Symptom:noise'
+      - text: closing old backend
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: closing old backend...'
+            means: 'symptom Symptom:noise'
+      - text: finished closing old backend
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: finished closing old backend'
+            means: 'symptom Symptom:noise'
+      - text: removing old peers from network
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: removing old peers from network...'
+            means: 'symptom Symptom:noise'
+      - text: finished removing old peers from network
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: finished removing old peers from network'
+            means: 'symptom Symptom:noise'
+      - text: adding peers from new cluster configuration into network
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: adding peers from new cluster configuration into network...'
+            means: 'symptom Symptom:noise'
+      - text: finished adding peers from new cluster configuration into network
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: finished adding peers from new cluster configuration into network...'
+            means: 'symptom Symptom:noise'
+      - text: 'wrote database snapshot out [total bytes: '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: wrote database snapshot out [total bytes: 7]'
+            means: 'symptom Symptom:noise'
+      - text: 'failed to write database snapshot out [written bytes: '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: failed to write database snapshot out [written bytes: 7]: EOF'
+            means: 'symptom Symptom:noise'
+      - text: 'saved database snapshot to disk [total bytes: '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: saved database snapshot to disk [total bytes: 7]'
+            means: 'symptom Symptom:noise'
+      - text: 'received and saved database snapshot [index: {index:int}, from: {peer:hex}] successfully'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: received and saved database snapshot [index: 7, from: 8e9e05c52164694d] successfully'
+            means: 'symptom Index:7 Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'receiving database snapshot [index:{index:int}, from {peer:hex}] ...'
+        sign: snapshot_arrived
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: receiving database snapshot [index:7, from 8e9e05c52164694d] ...'
+            means: 'symptom Index:7 Symptom:snapshot_arrived Peer:8e9e05c52164694d'
+      - text: 'snapshotting is taking more than '
+        sign: noise
+        unverified: true
+      - text: starting to defragment the storage backend
+        sign: noise
+        unverified: true
+      - text: finished defragmenting the storage backend
+        sign: noise
+        unverified: true
+      - text: 'purged file {} successfully'
+        sign: noise
+        unverified: true
+      - text: server has stopped (skipping goAttach)
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: server has stopped (skipping goAttach)'
+            means: 'symptom Symptom:noise'
+      - text: 'updated peer {peer:hex}'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: updated peer 8e9e05c52164694d'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'unexpected raft message type '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | etcdserver: unexpected raft message type 8e9e05c52164694d on snapshot path'
+            means: 'symptom Symptom:noise'
+      - text: 'ignored unexpected streaming request path '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 D | etcdserver: ignored unexpected streaming request path 8e9e05c52164694d'
+            means: 'symptom Symptom:noise'
+      - text: 'removed member {peer:hex} from cluster {}'
+        sign: member_removed
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver/membership: removed member 8e9e05c52164694d from cluster 8e9e05c52164694d'
+            means: 'symptom Symptom:member_removed Peer:8e9e05c52164694d'
+      - text: 'starting peer {peer:hex}'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | rafthttp: starting peer 8e9e05c52164694d...'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'started peer {peer:hex}'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | rafthttp: started peer 8e9e05c52164694d'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'stopping peer {peer:hex}'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | rafthttp: stopping peer 8e9e05c52164694d...'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'stopped peer {peer:hex}'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | rafthttp: stopped peer 8e9e05c52164694d'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'started HTTP pipelining with peer {peer:hex}'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: started HTTP pipelining with peer 8e9e05c52164694d'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'stopped HTTP pipelining with peer {peer:hex}'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: stopped HTTP pipelining with peer 8e9e05c52164694d'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'started streaming with peer {peer:hex}'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | rafthttp: started streaming with peer 8e9e05c52164694d (writer)'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'stopped streaming with peer {peer:hex}'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | rafthttp: stopped streaming with peer 8e9e05c52164694d (writer)'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'added peer {peer:hex}'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: added peer 8e9e05c52164694d'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'removed peer {peer:hex}'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: removed peer 8e9e05c52164694d'
+            means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'start to send database snapshot [index: {index:int}, to {peer:hex}'
+        sign: snapshot_sent
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: start to send database snapshot [index: 7, to 8e9e05c52164694d]...'
+            means: 'symptom Index:7 Symptom:snapshot_sent Peer:8e9e05c52164694d'
+      - text: 'database snapshot [index: {index:int}, to: {peer:hex}] sent out successfully'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: database snapshot [index: 7, to: 8e9e05c52164694d] sent out successfully'
+            means: 'symptom Index:7 Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'database snapshot [index: {index:int}, to: {peer:hex}] failed to be sent out ({err})'
+        sign: snapshot_send_failed
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: database snapshot [index: 7, to: 8e9e05c52164694d] failed to be sent out (EOF)'
+            means: 'symptom Index:7 Text:"EOF" Symptom:snapshot_send_failed closed Peer:8e9e05c52164694d'
+      - text: 'receiving database snapshot [index: {index:int}, from: {peer:hex}'
+        sign: snapshot_arrived
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: receiving database snapshot [index: 7, from: 8e9e05c52164694d, raft message size: 8e9e05c52164694d]'
+            means: 'symptom Index:7 Symptom:snapshot_arrived Peer:8e9e05c52164694d'
+      - text: 'successfully received and saved database snapshot [index: {index:int}, from: {peer:hex}'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: successfully received and saved database snapshot [index: 7, from: 8e9e05c52164694d, raft message size: 8e9e05c52164694d, db size: 8e9e05c52164694d, took: 8e9e05c52164694d]'
+            means: 'symptom Index:7 Symptom:noise Peer:8e9e05c52164694d'
+      - text: 'start to snapshot (applied: {applied:int}, lastsnap: {index:int})'
+        sign: snapshot_made
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: start to snapshot (applied: 7, lastsnap: 7)'
+            means: 'symptom Index:7 Applied:7 Symptom:snapshot_made'
+      - text: 'saved snapshot at index {index:int}'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: saved snapshot at index 7'
+            means: 'symptom Index:7 Symptom:noise'
+      - text: 'compacted raft log at {index:int}'
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: compacted raft log at 7'
+            means: 'symptom Index:7 Symptom:noise'
+      - text: 'applying snapshot at index {index:int}'
+        sign: snapshot_arrived
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: applying snapshot at index 7...'
+            means: 'symptom Index:7 Symptom:snapshot_arrived'
+      - text: 'finished applying incoming snapshot at index {index:int}'
+        sign: snapshot_applied
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: finished applying incoming snapshot at index 7'
+            means: 'symptom Index:7 Symptom:snapshot_applied'
+      - text: 'raft applied incoming snapshot at index {index:int}'
+        sign: snapshot_applied
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: raft applied incoming snapshot at index 7'
+            means: 'symptom Index:7 Symptom:snapshot_applied'
+      - text: 'unexpected error: {err}'
+        logger: etcdhttp
+        sign: request_failed
+        what: client request
+        samples:
+          - line: '2015/05/06 10:11:12 etcdhttp: unexpected error: etcdserver: request timed out'
+            means: 'symptom Text:"etcdserver: request timed out" Symptom:request_failed timed_out What:client request'
+      - text: 'got unexpected response error ({err})'
+        logger: etcdhttp
+        sign: request_failed
+        what: client request
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | etcdhttp: got unexpected response error (etcdserver: request timed out)'
+            means: 'symptom Text:"etcdserver: request timed out" Symptom:request_failed timed_out What:client request'
+      - text: 'publish error: {err}'
+        sign: request_failed
+        what: publish
+        cases: *only-timeouts
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | etcdserver: publish error: etcdserver: request timed out'
+            means: 'symptom Text:"etcdserver: request timed out" Symptom:request_failed timed_out What:publish'
+      - text: 'published {{Name:{self} ClientURLs:{} to cluster {}'
+        sign: self
+        applies: *only-capnslog
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: published {Name:infra1 ClientURLs:[http://10.0.0.1:2379]} to cluster 4d1f407773c4bc3a'
+            means: 'symptom Symptom:self Self:infra1'
+      - text: '{self:hex} starts leadership transfer from {:hex} to {peer:hex}'
+        sign: transfer
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: 8e9e05c52164694d starts leadership transfer from 8e9e05c52164694d to 8e9e05c52164694d'
+            means: 'symptom Symptom:transfer Self:8e9e05c52164694d Peer:8e9e05c52164694d'
+      - text: '{self:hex} finished leadership transfer from {:hex} to {peer:hex}'
+        sign: transferred
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: 8e9e05c52164694d finished leadership transfer from 8e9e05c52164694d to 8e9e05c52164694d (took 1.5s)'
+            means: 'symptom Symptom:transferred Self:8e9e05c52164694d Peer:8e9e05c52164694d'
+      - text: '{self:hex} failed to transfer leadership ({err})'
+        sign: transfer_failed
+        samples:
+          - line: '2024-05-06 10:11:12.104182 W | etcdserver: 8e9e05c52164694d failed to transfer leadership (EOF)'
+            means: 'symptom Text:"EOF" Symptom:transfer_failed closed Self:8e9e05c52164694d'
+      - text: the member has been permanently removed from the cluster
+        sign: self_removed
+        unverified: true
+      - text: the data-dir used by this member must be removed
+        sign: self_removed
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: the data-dir used by this member must be removed.'
+            means: 'symptom Symptom:self_removed'
+      - text: 'skipped leadership transfer for '
+        sign: noise
+        samples:
+          - line: '2024-05-06 10:11:12.104182 I | etcdserver: skipped leadership transfer for single member cluster'
+            means: 'symptom Symptom:noise'
+      - text: 'received {:name} signal, shutting down...'
+        sign: stopping
+        applies: *only-capnslog
+        unverified: true
+      - text: 'request sent was ignored (cluster ID mismatch: peer[{peer:hex}]='
+        sign: peer_refuses
+        trouble: cluster_mismatch
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | rafthttp: request sent was ignored (cluster ID mismatch: peer[a2ab7b6697a74f25]=8e9e05c52164694d, local=8e9e05c52164694d)'
+            means: 'symptom Symptom:peer_refuses cluster_mismatch Peer:a2ab7b6697a74f25'
+      - text: 'request cluster ID mismatch (got {} want {})'
+        sign: peer_refused
+        trouble: cluster_mismatch
+        samples:
+          - line: '2024-05-06 10:11:12.104182 E | etcdserver: request cluster ID mismatch (got 8e9e05c52164694d want 8e9e05c52164694d)'
+            means: 'symptom Symptom:peer_refused cluster_mismatch'
+      - text: 'alarm NOSPACE raised by peer {peer:hex}'
+        sign: quota_exceeded
+        unverified: true
+      - text: 'alarm disarmed {}NOSPACE'
+        sign: quota_cleared
+        unverified: true
+      - text: '/health error due to an alarm {}NOSPACE'
+        sign: quota_exceeded
+        what: health
+        unverified: true
+      - text: 'alarm CORRUPT raised by peer {peer:hex}'
+        sign: storage_broken
+        trouble: corrupted
+        unverified: true
+    # A critical line ends the process.
+    otherwise:
+      sign: died
+      applies: {level: fatal, envelope: capnslog, logger: ['etcd{}', 'mvcc{}', wal, snap]}
+      hook: readLastWords
+      samples:
+        - line: '2018-05-06 10:11:12.104182 C | etcdmain: database file (/var/lib/etcd/member/snap/db index 812) does not match with snapshot (index 904).'
+          means: 'symptom Text:"database file (/var/lib/etcd/member/snap/db index 812) does not match with snapshot (index 904)." Symptom:died corrupted What:server'
+
+  # Lines of programs that ask etcd: Kubernetes' API server, etcdctl, Patroni. Often their log is all that is at hand while etcd is
+  # down.
+  - name: clients of etcd
+    doc: >-
+      what Kubernetes' API server, etcdctl and other clients print when etcd has no leader, does not answer in time or cannot be
+      reached.
+    family: etcd
+    rules:
+      - text: '{}etcdserver: no leader'
+        sign: no_leader
+        what: client request
+        hook: readQuotedEtcdError
+        samples:
+          - line: 'E0211 08:14:02.551209       1 controller.go:157] unable to create required kubernetes system namespace kube-system: etcdserver: no leader'
+            means: 'symptom Text:"etcdserver: no leader" Symptom:no_leader What:client request'
+      - text: '{}etcdserver: request timed out'
+        sign: request_failed
+        trouble: timed_out
+        what: client request
+        hook: readQuotedEtcdError
+        samples:
+          - line: 'E0211 08:14:02.551209       1 status.go:71] apiserver received an error that is not an metav1.Status: rpctypes.EtcdError{code:0xe, desc:"etcdserver: request timed out"}: etcdserver: request timed out'
+            means: 'symptom Text:"etcdserver: request timed out\"}: etcdserver: request timed out" Symptom:request_failed timed_out What:client request'
+      - text: '{}etcdserver: leader changed'
+        sign: request_failed
+        what: client request
+        hook: readQuotedEtcdError
+        unverified: true
+      - text: '{}etcdserver: mvcc: database space exceeded'
+        sign: quota_exceeded
+        trouble: disk_full
+        what: client request
+        samples:
+          - line: 'Error from server: etcdserver: mvcc: database space exceeded'
+            means: 'symptom Symptom:quota_exceeded disk_full What:client request'
+      - text: '{}etcdserver: unhealthy cluster'
+        sign: request_failed
+        what: client request
+        hook: readQuotedEtcdError
+        unverified: true
+      - text: '{}etcd cluster is unavailable or misconfigured{text}'
+        sign: link_down
+        way: out
+        what: client
+        cases:
+          - {if: {message: '{} has no leader{}'}, sign: no_leader, clear: [way, trouble], what: client request}
+          - {hook: readEtcdEndpoint}
+        samples:
+          - line: 'E0211 08:14:02.551209       1 status.go:62] apiserver received an error that is not an metav1.Status: client: etcd cluster is unavailable or misconfigured; error #0: client: etcd member http://10.0.0.1:2379 has no leader'
+            means: 'symptom Text:"; error #0: client: etcd member http://10.0.0.1:2379 has no leader" Symptom:no_leader What:client request'
+          - line: 'Error:  client: etcd cluster is unavailable or misconfigured; error #0: dial tcp 10.0.0.1:2379: getsockopt: connection refused'
+            means: 'symptom Text:"; error #0: dial tcp 10.0.0.1:2379: getsockopt: connection refused" Symptom:link_down refused out Peer:10.0.0.1:2379 What:client'
+
+      # k3s and RKE2, which run etcd within their server.
+      - text: '{}this server is a not a member of the etcd cluster. Found [{text}], expect: {self:name}={}'
+        sign: peer_refuses
+        trouble: peer_mismatch
+        what: member address
+        samples:
+          - line: 'time="2026-02-11T08:14:02Z" level=info msg="Failed to test data store connection: this server is a not a member of the etcd cluster. Found [red-7f8ec0db=https://10.0.0.4:2380], expect: red-7f8ec0db=10.0.0.9"'
+            means: 'symptom Text:"red-7f8ec0db=https://10.0.0.4:2380" Symptom:peer_refuses peer_mismatch Self:red-7f8ec0db What:member address'
+      - text: 'Failed to test data store connection: {err}'
+        sign: request_failed
+        what: data store
+        samples:
+          - line: 'INFO[0039] Failed to test data store connection: context deadline exceeded '
+            means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:data store'
+      - text: 'Failed to check local etcd status for learner management: {err}'
+        sign: request_failed
+        what: data store
+        unverified: true
+      - text: 'Errors present on etcd cluster: {}alarm:NOSPACE'
+        sign: quota_exceeded
+        trouble: disk_full
+        unverified: true
+      - text: 'Errors present on etcd cluster: {}alarm:CORRUPT'
+        sign: storage_broken
+        trouble: corrupted
+        unverified: true
+      - text: Waiting for etcd server to become available
+        sign: noise
+        unverified: true
+
+      - text: Unhandled Error
+        sign: request_failed
+        what: client request
+        hook: readAPIServerError
+        samples:
+          - line: 'E0211 08:14:02.551209       1 status.go:71] "Unhandled Error" err="apiserver received an error that is not an metav1.Status: etcdserver: no leader"'
+            means: 'symptom Symptom:no_leader What:client request'
+      - text: '{}:2379: {err}'
+        sign: link_down
+        way: out
+        what: client
+        hook: readEtcdEndpoint
+        samples:
+          - line: 'W0211 08:14:02.551209       1 logging.go:59] [core] [Channel #1 SubChannel #2] grpc: addrConn.createTransport failed to connect to {Addr: "127.0.0.1:2379", ServerName: "127.0.0.1", }. Err: connection error: desc = "transport: Error while dialing: dial tcp 127.0.0.1:2379: connect: connection refused"'
+            means: 'symptom Text:"connect: connection refused\"" Symptom:link_down refused out Peer:127.0.0.1:2379 What:client'
+    # Any line with an error of etcd beside its message.
+    otherwise:
+      sign: request_failed
+      what: client request
+      applies: {level: [warn, error], error: '{}etcdserver: {}'}
+      hook: readEtcdError
+      unverified: true
+
+harmless:
+  - text: apply request took too long
+    when: rarely
+    why: 'a few slow requests; a read of many keys is slow too'
+    unless: it comes many times a minute, or a request takes over a second
+  - text: failed to send out heartbeat on time
+    when: rarely
+    why: a few late writes to the disk, after which the leader went on
+    unless: elections follow
+  - text: waiting for ReadIndex response took too long
+    when: passing
+    why: reads waited for an election, and went on
+    unless: it goes on for over ten seconds
+  - text: prober detected unhealthy status
+    when: passing
+    why: 'the peer was not up yet; the lines end while the log goes on'
+    unless: it goes on after the peer has started
+  - text: health check for peer
+    when: passing
+    why: 'the peer was not up yet; the lines end while the log goes on'
+    unless: it goes on after the peer has started
+  - text: rejected connection
+    when: always
+    troubles: [closed, reset]
+    why: something opened the port and closed it without sending data, as load balancers and TCP health checks do
+    unless: the remote address is a member's
+  - text: failed to find remote peer in cluster
+    when: passing
+    why: a peer connected before this member had read the list of members
+    unless: 'it goes on: then the peer is not in the list'
+  - text: lost TCP streaming connection
+    when: passing
+    why: the peer restarted or the stream was renewed
+    unless: 'no `established` line follows'
+  - text: lost the TCP streaming connection
+    when: passing
+    why: the peer restarted or the stream was renewed
+    unless: 'no `established` line follows'
+  - text: dropped internal Raft message since sending buffer is full
+    when: passing
+    why: 'messages for a peer that was down; Raft sends them again'
+    unless: the peer is up
+  - text: failed to publish local member to cluster through raft
+    when: passing
+    why: the member waited for a leader, and got one
+    unless: 'it goes on: then there is no quorum'
+  - text: 'grpc: addrConn.createTransport failed to connect'
+    when: passing
+    why: etcd's own client connected before its server listened
+    unless: it goes on after the start
+  - text: prober found high clock drift
+    when: always
+    why: Raft uses no wall clock
+    unless: certificates or leases misbehave
+  - text: the clock difference against peer
+    when: always
+    why: Raft uses no wall clock
+    unless: certificates or leases misbehave
