@@ -35,7 +35,7 @@ var telltales = []*regexp.Regexp{
 }
 
 // common are words that telltales find and --redact leaves: they are the same everywhere.
-var common = regexp.MustCompile(`^(?i:0\.0\.0\.0|localhost|default|true|false|0*|go\.etcd\.io.*|node|server|cluster|leader|follower|_*(etcd|raft|meta)[-_]*\d*|consul|nomad|keeper|nats|RabbitMQ metadata store)$|^([A-Z][a-z]+){2,}$|^[A-Z]+(_[A-Z]+)+$|^\d{1,15}$`)
+var common = regexp.MustCompile(`^(?i:0\.0\.0\.0|localhost|default|true|false|0*|go\.etcd\.io.*|node|server|cluster|leader|follower|_*(etcd|raft|meta)[-_]*\d*|consul|nomad|keeper|nats|RabbitMQ metadata store|OVN_(North|South)bound|ovsdb-server(-[ns]b)?|::1)$|^([nsr]|(store|broker|region|tikv-peer|space-\d+-part)-)\d+(/\d+)?$|^([A-Z][a-z]+){2,}$|^[A-Z]+(_[A-Z]+)+$|^\d{1,15}$`)
 
 // A sharing is a set of logs that somebody wants to show to others.
 type sharing struct {
@@ -67,8 +67,10 @@ func sharings(t *testing.T, fixtures []string, every int) (list []sharing) {
 	if err != nil || len(paths) == 0 {
 		t.Fatalf("no cases: %v", err)
 	}
+	// The verdicts of these rest on the form of a name or an address.
+	always := []string{"one-of-many-groups-deposed", "ovsdb-follower-disk-full", "peer-at-loopback", "status-cockroach-in-error"}
 	for i, path := range paths {
-		if i%every == 0 {
+		if i%every == 0 || slices.Contains(always, strings.TrimSuffix(filepath.Base(path), ".txtar")) {
 			list = append(list, sharing{caseFile: readCase(t, path)})
 		}
 	}

@@ -93,7 +93,7 @@ func (s *Slice) Rewrite(ctx context.Context, from, to string, w Rewriter, want *
 		}
 		got := l.Judge(o)
 		l.Close()
-		if SameVerdict(want, got) {
+		if verdictOf(want).withoutGroupName() == verdictOf(got).withoutGroupName() {
 			return nil
 		}
 	}

@@ -22,6 +22,15 @@ type verdict struct {
 // and, of the group that sums it up, the failure point, the first cause and its nodes.
 func SameVerdict(a, b *raftdiag.Report) bool { return verdictOf(a) == verdictOf(b) }
 
+// withoutGroupName is for reports with pseudonyms: of groups that fare alike the first by
+// name sums the run up, and pseudonyms have another order.
+func (v verdict) withoutGroupName() verdict {
+	if v.group != "" {
+		v.group = "named"
+	}
+	return v
+}
+
 func verdictOf(r *raftdiag.Report) verdict {
 	if r.Verdict == nil {
 		return verdict{}

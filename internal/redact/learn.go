@@ -133,7 +133,7 @@ func (r *Redactor) settle() {
 		for _, part := range strings.Split(w, " > ") {
 			// Some lines name the topic and the number apart: __meta and 0 for __meta-0.
 			base, _ := ordinal(part)
-			if !ordinary[strings.ToLower(bare(base))] {
+			if !isOrdinaryPhrase(bare(base)) && !r.finds.numbered.MatchString(part) {
 				r.enter("group", part)
 				r.enter("group", base)
 			}
@@ -163,29 +163,25 @@ func (r *Redactor) enter(kind, w string) {
 	if _, err := netip.ParseAddr(w); err == nil || w == "" {
 		return // the shape tells
 	}
-	if strings.Contains(w, "/") {
-		for _, part := range strings.Split(w, "/") {
-			r.enter(kind, part)
-		}
+	// The parts are replaced one by one: parsers know a node by its form, as in rabbit@mq1.
+	if at := strings.IndexAny(w, "/@>"); at >= 0 {
+		r.enter(kind, w[:at])
+		r.enter(kind, w[at+1:])
 		return
 	}
 	digits, letters, _ := classes(w)
-	base, number := ordinal(w)
 	switch {
 	case isOrdinaryPhrase(w) || letters <= 2 && digits == 0 || r.exact[w] != "":
 		return
 	case letters == 0 && digits < 10:
 		return // a Raft id
-	case number != "" && strings.HasPrefix(number, "-") && (base == "store" || base == "broker"):
-		return // how raftdiag itself calls a node that has only a number
+	case r.finds.numbered.MatchString(w):
+		return
 	}
 	p := r.call(kind, w)
 	r.put(w, p)
 	if kind == "node" {
 		r.put(natsID(w), natsID(p))
-		if _, host, ok := strings.Cut(w, "@"); ok {
-			r.enter(kind, host)
-		}
 		if first, _, ok := strings.Cut(w, "."); ok && letters > 0 {
 			r.enter(kind, first)
 		}
@@ -215,13 +211,6 @@ func firstRun(s string) string {
 
 // call is the pseudonym of a name.
 func (r *Redactor) call(kind, w string) string {
-	// Parsers tell a node from other words by this form: rabbit@mq1.
-	if program, host, ok := strings.Cut(w, "@"); ok && program != "" && host != "" {
-		if !isOrdinaryPhrase(program) {
-			program = r.call(kind, program)
-		}
-		return program + "@" + r.machine(host)
-	}
 	if p, ok := r.shaped(w); ok {
 		return p
 	}

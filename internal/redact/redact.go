@@ -139,7 +139,7 @@ func (r *Redactor) pseudonym(kind, word string, form func(d *draw) string) strin
 // finds are the patterns by which words are known for what they are.
 type finds struct {
 	payload, bytes, url, mail, uuid, path, windows, ipv4, ipv6, dashed, host, unit *regexp.Regexp
-	context, flag, member, syslog, home, cut                                       *regexp.Regexp
+	context, flag, member, syslog, home, cut, numbered                             *regexp.Regexp
 }
 
 var patterns = sync.OnceValue(func() finds {
@@ -160,8 +160,11 @@ var patterns = sync.OnceValue(func() finds {
 		context: regexp.MustCompile(`(?i)(?:^|[^a-z0-9-])(?:_?host(?:_?name)?|node[_-]?name|pod(?:[_-]?name)?|instance|machine|initial-cluster-token)\\*["']?\s*[:=]\s*\\*["']?([^\s"'\\,;:=()\[\]{}<>|@]+)`),
 		flag:    regexp.MustCompile(`--(?:name|hostname|initial-cluster-token|node[_-]?(?:name|id)|server-name)(?:[= ]|\\*["'],? *\\*["'])([^\s"'\\,;:=()\[\]{}<>|@-][^\s"'\\,;:=()\[\]{}<>|@]*)`),
 		cut:     regexp.MustCompile(`([^\s"'=:/()\[\]{}<>,;…]*[^\s"'=:/()\[\]{}<>,;….])(?:\.\.\.|…)`),
-		member:  regexp.MustCompile(`([A-Za-z0-9_.-]+)=https?://`),
-		syslog:  regexp.MustCompile(`^(?:<[0-9]+>[0-9]* ?)?(?:[A-Z][a-z]{2} +[0-9]+ [0-9:]{8}|[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]+(?:Z|[+-][0-9:]+)) ([A-Za-z0-9_.-]+) [A-Za-z0-9_./-]+(?:\[[0-9]+\])?: `),
-		home:    regexp.MustCompile(`(?:/home/|/Users/|\\Users\\+|(?i:\buser(?:name)?\\*["']?[:=]\s*\\*["']?))([^\s"'\\,;:()\[\]{}<>|/=]+)`),
+		// Names that a system or raftdiag makes of numbers: n1 and r12 of CockroachDB, region-3,
+		// and a group of Ratis, whose id is replaced as one.
+		numbered: regexp.MustCompile(`^(?:[nsr][0-9]{1,9}|(?:store|broker|region|tikv-peer|space-[0-9]+-part)-[0-9]{1,9}|group-[0-9A-F]{12}(?:-.*)?)$`),
+		member:   regexp.MustCompile(`([A-Za-z0-9_.-]+)=https?://`),
+		syslog:   regexp.MustCompile(`^(?:<[0-9]+>[0-9]* ?)?(?:[A-Z][a-z]{2} +[0-9]+ [0-9:]{8}|[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]+(?:Z|[+-][0-9:]+)) ([A-Za-z0-9_.-]+) [A-Za-z0-9_./-]+(?:\[[0-9]+\])?: `),
+		home:     regexp.MustCompile(`(?:/home/|/Users/|\\Users\\+|(?i:\buser(?:name)?\\*["']?[:=]\s*\\*["']?))([^\s"'\\,;:()\[\]{}<>|/=]+)`),
 	}
 })

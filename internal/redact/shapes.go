@@ -13,8 +13,12 @@ func (r *Redactor) address(a netip.Addr) string {
 	switch {
 	case a.Is4In6():
 		return "::ffff:" + r.address(a.Unmap())
-	case a.IsUnspecified() || a == netip.AddrFrom4([4]byte{255, 255, 255, 255}):
+	case a.IsUnspecified() || a == netip.IPv6Loopback() || a == netip.AddrFrom4([4]byte{255, 255, 255, 255}):
 		return a.String()
+	case a.IsLoopback(): // it must stay one, since a peer at such an address is a cause
+		return r.pseudonym("ip", a.String(), func(d *draw) string {
+			return fmt.Sprintf("127.%d.%d.%d", 128+d.below(127), d.below(256), 1+d.below(254))
+		})
 	case a.Is6():
 		return r.pseudonym("ip", a.WithZone("").String(), func(d *draw) string {
 			return fmt.Sprintf("2001:db8::%x:%x", 1+d.below(0xffff), 1+d.below(0xffff))

@@ -141,7 +141,11 @@ func (r *Redactor) mails(s string) (int, int, string) {
 		}
 		from, to := at+m[0], at+m[1]
 		if domain := s[at+m[4] : at+m[5]]; !isPublished(domain) && !sourceFiles[domain[strings.LastIndexByte(domain, '.'):]] {
-			return from, to, r.call("user", s[at+m[2]:at+m[3]]) + "@" + r.letters("domain", domain) + ".example"
+			user := s[at+m[2] : at+m[3]]
+			if !isOrdinaryPhrase(user) {
+				user = r.call("user", user)
+			}
+			return from, to, user + "@" + r.host(domain) // it may be a node: rabbit@mq1.acme.com
 		}
 		at = to
 	}

@@ -9,14 +9,14 @@ import (
 // a file or a directory is called so.
 var ordinary = set(`
 	a an and at by for from in is it no not of on or the to with
-	address all alive apply available backend blocked candidate client close closed cluster command commit committed config confirmed
+	address agent all alive apply available backend blocked candidate client close closed cluster command commit committed config confirmed
 	connection container current data database db default degraded disk down election entry entries error events false fault
 	follower group healthy host index instance id key leader leadership learner lease local localhost log logs machine main
 	majority member members message messages meta metadata name network node nodes none null ok other others peer peers pod primary
 	process quorum raft read ready replica role root running secondary server servers service snapshot state status storage
 	store stopped stuck system term test timeout true unknown up user value vote voter voters worker write writer
 	etcd consul nomad vault nats rabbit rabbitmq tikv pd cockroach cockroachdb kafka keeper clickhouse redpanda rqlite lxd microk8s ovn ovsdb
-	ovsdb-server ovsdb-server-nb ovsdb-server-sb kubernetes kubelet k3s rke2 rancher openshift talos swarm docker containerd containers pods kube-system kube
+	ovn_northbound ovn_southbound ovnnb ovnsb ovsdb-server ovsdb-server-nb ovsdb-server-sb kubernetes kubelet k3s rke2 rancher openshift talos swarm docker containerd containers pods kube-system kube
 	app application apps bin boot cache certs conf config.yaml dev etc go health healthz home incident incidents input inputs jetstream
 	lib library live livez logs lost+found manifests metrics mnt msgapp opt out output out previous pki pprof probing proc readyz registry
 	run sbin snap src srv ssl stderr stdin stdout stream sys syslog journal tls tmp tmpfs usr users v1 v2 v3 var version volumes wal
@@ -39,7 +39,7 @@ func isOrdinaryPhrase(name string) bool {
 // isOrdinary reports whether a word, or each part of one with hyphens and a number, stays.
 func isOrdinary(w string) bool {
 	w = strings.ToLower(w)
-	if ordinary[w] {
+	if ordinary[w] || len(w) <= 2 && !strings.ContainsAny(w, "0123456789") {
 		return true
 	}
 	for _, part := range strings.FieldsFunc(w, func(c rune) bool { return c == '-' || c == '.' || c == '_' }) {
