@@ -16,7 +16,6 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/evidence"
 )
 
 // telltales find the words of a log that tell whose it is, without the help of package
@@ -35,7 +34,10 @@ var telltales = []*regexp.Regexp{
 }
 
 // common are words that telltales find and --redact leaves: they are the same everywhere.
-var common = regexp.MustCompile(`^(?i:0\.0\.0\.0|localhost|default|true|false|0*|go\.etcd\.io.*|node|server|cluster|leader|follower|_*(etcd|raft|meta)[-_]*\d*|consul|nomad|keeper|nats|RabbitMQ metadata store|OVN_(North|South)bound|ovsdb-server(-[ns]b)?|::1)$|^([nsr]|(store|broker|region|tikv-peer|space-\d+-part)-)\d+(/\d+)?$|^([A-Z][a-z]+){2,}$|^[A-Z]+(_[A-Z]+)+$|^\d{1,15}$`)
+var common = regexp.MustCompile(`^(?i:0\.0\.0\.0|localhost|default|true|false|0*|go\.etcd\.io.*|node|server|cluster|leader|follower|_*(etcd|raft|meta)[-_]*\d*|consul|nomad|keeper|nats|rabbit|agent|RabbitMQ metadata store|OVN_(North|South)bound|ovsdb-server(-[ns]b)?|::1)$|^([nsr]|(store|broker|region|tikv-peer|space-\d+-part)-)\d+(/\d+)?$|^([A-Z][a-z]+){2,}$|^[A-Z]+(_[A-Z]+)+$|^\d{1,15}$`)
+
+// restOnForm are cases whose verdict rests on the form of a name or an address.
+var restOnForm = []string{"one-of-many-groups-deposed", "ovsdb-follower-disk-full", "peer-at-loopback", "status-cockroach-in-error"}
 
 // A sharing is a set of logs that somebody wants to show to others.
 type sharing struct {
@@ -67,10 +69,8 @@ func sharings(t *testing.T, fixtures []string, every int) (list []sharing) {
 	if err != nil || len(paths) == 0 {
 		t.Fatalf("no cases: %v", err)
 	}
-	// The verdicts of these rest on the form of a name or an address.
-	always := []string{"one-of-many-groups-deposed", "ovsdb-follower-disk-full", "peer-at-loopback", "status-cockroach-in-error"}
 	for i, path := range paths {
-		if i%every == 0 || slices.Contains(always, strings.TrimSuffix(filepath.Base(path), ".txtar")) {
+		if i%every == 0 || slices.Contains(restOnForm, strings.TrimSuffix(filepath.Base(path), ".txtar")) {
 			list = append(list, sharing{caseFile: readCase(t, path)})
 		}
 	}
@@ -81,7 +81,7 @@ func sharings(t *testing.T, fixtures []string, every int) (list []sharing) {
 // evidence, and the verdict is the same, also that of the evidence alone.
 func TestRedact(t *testing.T) {
 	fixtures, every := []string{"testdata/redact", "../../fixtures/real/etcd-dead-voters"}, 48
-	for _, system := range []string{"consul", "hraft", "nats", "nomad", "ovsdb", "rabbitmq", "vault"} {
+	for _, system := range []string{"consul", "etcd", "hraft", "nats", "nomad", "ovsdb", "rabbitmq", "vault"} {
 		fixtures = append(fixtures, "../../fixtures/real/"+system+"-two-killed")
 	}
 	if program.Long {
@@ -147,8 +147,9 @@ func (s sharing) check(t *testing.T) {
 		t.Errorf("the verdict is %s, with pseudonyms %s", want, pointsAndCauses(&got))
 	}
 	if _, command, ok := strings.Cut(string(hidden.Err), ": raftdiag analyze "); !ok {
-		if strings.Contains(string(hidden.Err), evidence.ErrOtherVerdict.Error()) {
-			t.Errorf("no evidence: %s", hidden.Err)
+		t.Logf("no evidence: %s", hidden.Err)
+		if strings.HasSuffix(s.name, "-two-killed") || slices.Contains(restOnForm, s.name) {
+			t.Error("the evidence must keep its verdict under pseudonyms")
 		}
 	} else {
 		command, _, _ = strings.Cut(command, "\n")

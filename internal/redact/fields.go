@@ -126,6 +126,7 @@ func (r *Redactor) LearnReport(rep *raftdiag.Report) {
 			r.files[in.Source], r.stale = true, true
 			r.files[in.Source[strings.LastIndexAny(in.Source, `/\`)+1:]] = true
 		}
+		r.hasCockroach = r.hasCockroach || in.System == raftdiag.CockroachDB
 		if in.Node != nil {
 			r.node(*in.Node)
 		}

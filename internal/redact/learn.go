@@ -133,7 +133,7 @@ func (r *Redactor) settle() {
 		for _, part := range strings.Split(w, " > ") {
 			// Some lines name the topic and the number apart: __meta and 0 for __meta-0.
 			base, _ := ordinal(part)
-			if !isOrdinaryPhrase(bare(base)) && !r.finds.numbered.MatchString(part) {
+			if !isOrdinaryPhrase(bare(base)) && !r.isNumbered(part) {
 				r.enter("group", part)
 				r.enter("group", base)
 			}
@@ -175,7 +175,7 @@ func (r *Redactor) enter(kind, w string) {
 		return
 	case letters == 0 && digits < 10:
 		return // a Raft id
-	case r.finds.numbered.MatchString(w):
+	case r.isNumbered(w):
 		return
 	}
 	p := r.call(kind, w)
@@ -186,6 +186,15 @@ func (r *Redactor) enter(kind, w string) {
 			r.enter(kind, first)
 		}
 	}
+}
+
+// isNumbered reports whether the system made the name of numbers, so that it tells nothing and
+// a parser needs it as it is. Outside CockroachDB, n1, s1 and r12 may be names of hosts.
+func (r *Redactor) isNumbered(name string) bool {
+	if r.hasCockroach && len(name) > 1 && strings.Contains("nsr", name[:1]) && strings.Trim(name[1:], "0123456789") == "" {
+		return true
+	}
+	return r.finds.numbered.MatchString(name)
 }
 
 func (r *Redactor) put(text, with string) {

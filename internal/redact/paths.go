@@ -34,7 +34,7 @@ func (r *Redactor) part(p string) string {
 	if i := strings.LastIndexByte(stem, '.'); i > 0 && sourceFiles[stem[i:]] {
 		return p
 	}
-	if isOrdinary(stem) {
+	if isOrdinary(stem) || r.isNumbered(stem) {
 		return p
 	}
 	if strings.ContainsAny(stem, ":%") || r.finds.ipv4.MatchString(stem) {

@@ -32,7 +32,8 @@ type Redactor struct {
 	groups map[string]bool
 	files  map[string]bool // names of inputs, which texts may mention
 
-	commands map[string]bool // texts of the report's remedies and questions
+	commands     map[string]bool // texts of the report's remedies and questions
+	hasCockroach bool            // an input is of CockroachDB
 
 	stale bool              // names were learned since index was made
 	index map[string][]word // by their first run of letters and digits, the longest first
@@ -160,9 +161,9 @@ var patterns = sync.OnceValue(func() finds {
 		context: regexp.MustCompile(`(?i)(?:^|[^a-z0-9-])(?:_?host(?:_?name)?|node[_-]?name|pod(?:[_-]?name)?|instance|machine|initial-cluster-token)\\*["']?\s*[:=]\s*\\*["']?([^\s"'\\,;:=()\[\]{}<>|@]+)`),
 		flag:    regexp.MustCompile(`--(?:name|hostname|initial-cluster-token|node[_-]?(?:name|id)|server-name)(?:[= ]|\\*["'],? *\\*["'])([^\s"'\\,;:=()\[\]{}<>|@-][^\s"'\\,;:=()\[\]{}<>|@]*)`),
 		cut:     regexp.MustCompile(`([^\s"'=:/()\[\]{}<>,;…]*[^\s"'=:/()\[\]{}<>,;….])(?:\.\.\.|…)`),
-		// Names that a system or raftdiag makes of numbers: n1 and r12 of CockroachDB, region-3,
-		// and a group of Ratis, whose id is replaced as one.
-		numbered: regexp.MustCompile(`^(?:[nsr][0-9]{1,9}|(?:store|broker|region|tikv-peer|space-[0-9]+-part)-[0-9]{1,9}|group-[0-9A-F]{12}(?:-.*)?)$`),
+		// Names that a system or raftdiag makes of numbers: region-3, and a group
+		// of Ratis, whose id is replaced as one.
+		numbered: regexp.MustCompile(`^(?:(?:store|broker|region|tikv-peer|space-[0-9]+-part)-[0-9]{1,9}|group-[0-9A-F]{12}(?:-.*)?)$`),
 		member:   regexp.MustCompile(`([A-Za-z0-9_.-]+)=https?://`),
 		syslog:   regexp.MustCompile(`^(?:<[0-9]+>[0-9]* ?)?(?:[A-Z][a-z]{2} +[0-9]+ [0-9:]{8}|[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]+(?:Z|[+-][0-9:]+)) ([A-Za-z0-9_.-]+) [A-Za-z0-9_./-]+(?:\[[0-9]+\])?: `),
 		home:     regexp.MustCompile(`(?:/home/|/Users/|\\Users\\+|(?i:\buser(?:name)?\\*["']?[:=]\s*\\*["']?))([^\s"'\\,;:()\[\]{}<>|/=]+)`),
