@@ -2,7 +2,6 @@ package parser
 
 import (
 	"bytes"
-	"unicode"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
@@ -209,7 +208,7 @@ func (p *reader) prefixed(s []byte) prefix {
 			break
 		}
 		words(s[rest:max(rest, f.from)], rest == 0)
-		if a.time == raftdiag.NoStamp || f.guess == told {
+		if (a.time == raftdiag.NoStamp || f.guess == told) && !endsInProse(s[rest:max(rest, f.from)]) {
 			a.time, a.guess = f.time, f.guess
 		}
 		a.stamp = f
@@ -347,8 +346,7 @@ func (p *reader) dated(r *record) bool {
 		return false
 	}
 	f, ok := p.clock.find(r.msg[:min(len(r.msg), 100)], 0)
-	ok = ok && !inSentence(r.msg[:f.from])
-	if !ok {
+	if !ok || isDateInText(r.msg[:f.from], r.msg[f.to:]) {
 		return false
 	}
 	if f.guess != told {
@@ -356,12 +354,4 @@ func (p *reader) dated(r *record) bool {
 	}
 	r.time, r.guess = f.time, f.guess
 	return true
-}
-
-// inSentence reports whether a time behind this text is what the line speaks of, and not when
-// it was written: "Version: 1.15.2, built ", "certificate: not valid before ".
-func inSentence(before []byte) bool {
-	text, spaced := bytes.CutSuffix(before, []byte(" "))
-	head := bytes.TrimRightFunc(text, unicode.IsLower)
-	return spaced && len(head) < len(text) && bytes.HasSuffix(head, []byte(" ")) && (bytes.Contains(head, []byte(", ")) || bytes.Contains(head, []byte(": ")))
 }
