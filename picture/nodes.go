@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"sort"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -156,10 +157,9 @@ func (b *builder) lives(n *Node, tracks []*track, missed []raftdiag.Stamp) {
 // heardUntil returns when a process ended between its last line and its next
 // start: when others first missed it, for a healthy server may say nothing for long.
 func (b *builder) heardUntil(last, next int64, missed []raftdiag.Stamp) int64 {
-	for _, t := range missed {
-		if at := b.at(t); at >= last-1000 && at <= next {
-			return max(at, last)
-		}
+	i := sort.Search(len(missed), func(i int) bool { return b.at(missed[i]) >= last-1000 })
+	if i < len(missed) && b.at(missed[i]) <= next {
+		return max(b.at(missed[i]), last)
 	}
 	return last
 }

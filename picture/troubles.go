@@ -3,6 +3,7 @@ package picture
 import (
 	"cmp"
 	"slices"
+	"sort"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -17,7 +18,7 @@ var reasons = map[raftdiag.Trouble]string{
 
 // troubles lists what the logs complain of, beside messages that did not arrive.
 func (b *builder) troubles() {
-	links := map[[2]int]*complaints{}
+	links, waits := map[[2]int]*complaints{}, b.waits()
 	for _, s := range b.Sayings {
 		node := b.of(s.Node)
 		if node < 0 || s.Event == nil || s.Event.Time == raftdiag.NoStamp {
@@ -45,7 +46,7 @@ func (b *builder) troubles() {
 			from -= took // the line stands where the wait ended
 		}
 		t := Trouble{Node: node, Peers: []int{}, From: max(from, 0), To: to, Until: to, Times: s.Times, Kind: kind, Says: s.Says}
-		if kind == raftdiag.RequestSlow.String() && b.told(t) {
+		if kind == raftdiag.RequestSlow.String() && isTold(t, waits) {
 			continue
 		}
 		b.m.Troubles = append(b.m.Troubles, t)
@@ -81,14 +82,25 @@ func slow(e *raftdiag.Event) bool {
 	return false
 }
 
-// told reports whether an episode says already that requests waited.
-func (b *builder) told(t Trouble) bool {
-	for _, e := range b.m.Episodes {
-		if over := min(t.To, e.To) - max(t.From, e.From); e.Impact != string(raftdiag.NoImpact) && over*5 >= (t.To-t.From)*4 {
-			return true
+// waits returns the times in which episodes held up requests, in order. Episodes that
+// overlap are joined.
+func (b *builder) waits() (out []Episode) {
+	for _, e := range slices.SortedFunc(slices.Values(b.m.Episodes), func(x, y Episode) int { return cmp.Compare(x.From, y.From) }) {
+		switch n := len(out); {
+		case e.Impact == string(raftdiag.NoImpact):
+		case n > 0 && e.From <= out[n-1].To:
+			out[n-1].To = max(out[n-1].To, e.To)
+		default:
+			out = append(out, e)
 		}
 	}
-	return false
+	return out
+}
+
+// isTold reports whether four fifths of t lie within one of waits, which then hold its middle.
+func isTold(t Trouble, waits []Episode) bool {
+	i := sort.Search(len(waits), func(i int) bool { return waits[i].To >= (t.From+t.To)/2 })
+	return i < len(waits) && (min(t.To, waits[i].To)-max(t.From, waits[i].From))*5 >= (t.To-t.From)*4
 }
 
 // complaints are what one node says of its link to another.
@@ -111,9 +123,10 @@ func (b *builder) unreached(pair [2]int, c *complaints) []Trouble {
 		if now == nil {
 			return
 		}
-		for _, r := range b.m.Nodes[pair[0]].Runs {
-			if r.End != "runs" && r.From <= now.To && now.To <= max(r.To, r.Last) {
-				until = min(until, r.To) // who is gone misses nobody
+		runs := b.m.Nodes[pair[0]].Runs
+		for i := sort.Search(len(runs), func(i int) bool { return max(runs[i].To, runs[i].Last) >= now.To }); i < len(runs) && runs[i].From <= now.To; i++ {
+			if runs[i].End != "runs" {
+				until = min(until, runs[i].To) // who is gone misses nobody
 			}
 		}
 		now.Until = max(now.To, until)
@@ -163,12 +176,14 @@ func together(all []Trouble, b *builder) []Trouble {
 		return cmp.Or(cmp.Compare(x.Node, y.Node), cmp.Compare(x.From, y.From), cmp.Compare(x.Says, y.Says))
 	})
 	out := []Trouble{}
+	var open []int // the links in out that last until t begins
 	for _, t := range all {
+		open = slices.DeleteFunc(open, func(i int) bool { return out[i].Node != t.Node || out[i].To < t.From })
 		joined := false
-		for i := range out {
+		for _, i := range open {
 			o := &out[i]
 			over := min(t.To, o.To) - max(t.From, o.From)
-			if t.Kind != "link" || o.Kind != "link" || o.Node != t.Node || o.reason != t.reason || 2*over < max(t.To-t.From, o.To-o.From) || slices.Contains(o.Peers, t.Peers[0]) {
+			if t.Kind != "link" || o.reason != t.reason || 2*over < max(t.To-t.From, o.To-o.From) || slices.Contains(o.Peers, t.Peers[0]) {
 				continue
 			}
 			o.From, o.To, o.Until, o.Times = min(o.From, t.From), max(o.To, t.To), max(o.Until, t.Until), o.Times+t.Times
@@ -180,9 +195,13 @@ func together(all []Trouble, b *builder) []Trouble {
 			o.Says, joined = cannotReach(names, o.reason), true
 			break
 		}
-		if !joined {
-			out = append(out, t)
+		if joined {
+			continue
 		}
+		if t.Kind == "link" {
+			open = append(open, len(out))
+		}
+		out = append(out, t)
 	}
 	return out
 }
