@@ -51,10 +51,8 @@ func (t *trial) absenceLogged(m *member) []absence {
 	if a.from == forever {
 		return nil
 	}
-	for _, f := range t.runs[m.no] {
-		if f.at > a.from {
-			a.to = min(a.to, f.at)
-		}
+	if later := between(t.runs[m.no], a.from+1, forever); len(later) > 0 {
+		a.to = later[0].at
 	}
 	return []absence{a}
 }

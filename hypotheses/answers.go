@@ -12,25 +12,22 @@ import (
 
 // ledgers fills the list of leaderships that a report shows.
 func (r *rows) ledgers(g *raftdiag.Group, name string) {
-	ofTerm := map[raftdiag.Term][]*fact{}
-	for _, f := range r.facts {
-		if f.Has(raftdiag.HasTerm) && f.Term != 0 && (name == "" || f.Group == name) && f.is(raftdiag.VoteGranted, raftdiag.VoteRefused, raftdiag.VoteIgnored, raftdiag.RoleTaken) {
-			ofTerm[f.Term] = append(ofTerm[f.Term], f)
-		}
-	}
 	l := r.history.groups[name]
 	if l == nil {
 		return
 	}
+	votes := r.votesByTerm(name)
 	for i, c := range l.changes {
-		row := raftdiag.TermRow{Term: uint64(c.term), Leader: ptr(c.new.name), Candidates: []string{}, Grants: []string{}, Refusals: []string{}, Ended: "log end",
+		v := votes[c.term]
+		row := raftdiag.TermRow{Term: uint64(c.term), Leader: ptr(c.new.name),
+			Candidates: append([]string{}, v.Candidates...), Grants: append([]string{}, v.Grants...), Refusals: append([]string{}, v.Refusals...), Ended: "log end",
 			At: &raftdiag.Where{Source: c.by.Pos.Source, Line: c.by.Pos.Line}}
 		next := forever
 		if i+1 < len(l.changes) {
 			next, row.Ended = l.changes[i+1].at, "another was elected"
 		}
 		ends := next
-		for _, s := range spansIn(l.outages, c.at, next) {
+		for _, s := range l.outageIndex.touching(c.at, next) {
 			if s.from >= c.at && s.old == c.new {
 				row.Ended, ends = howEnded(s.first, c.new), s.from
 				break
@@ -40,23 +37,34 @@ func (r *rows) ledgers(g *raftdiag.Group, name string) {
 			ends = l.changes[i+1].learned
 		}
 		row.From, row.To = r.stampOf(c.at), r.stampOf(ends)
-		put := func(list *[]string, s string) {
-			if !slices.Contains(*list, s) {
-				*list = append(*list, s)
-			}
-		}
-		for _, f := range ofTerm[c.term] {
-			switch {
-			case f.sign == raftdiag.VoteGranted && f.of != nil && f.Type != raftdiag.MsgPreVote:
-				put(&row.Grants, f.by.name+" for "+f.of.name)
-			case f.is(raftdiag.VoteRefused, raftdiag.VoteIgnored) && f.of != nil:
-				put(&row.Refusals, f.by.name+" refused "+f.of.name)
-			case f.sign == raftdiag.RoleTaken && f.Role == raftdiag.Candidate:
-				put(&row.Candidates, f.by.name)
-			}
-		}
 		g.Ledgers.Leadership = append(g.Ledgers.Leadership, row)
 	}
+}
+
+// votesByTerm lists the candidates, grants and refusals of each term of a group.
+func (h *history) votesByTerm(group string) map[raftdiag.Term]raftdiag.TermRow {
+	put := func(list *[]string, s string) {
+		if !slices.Contains(*list, s) {
+			*list = append(*list, s)
+		}
+	}
+	rows := map[raftdiag.Term]raftdiag.TermRow{}
+	for _, f := range h.facts {
+		if !f.Has(raftdiag.HasTerm) || f.Term == 0 || group != "" && f.Group != group {
+			continue
+		}
+		row := rows[f.Term]
+		switch {
+		case f.sign == raftdiag.VoteGranted && f.of != nil && f.Type != raftdiag.MsgPreVote:
+			put(&row.Grants, f.by.name+" for "+f.of.name)
+		case f.is(raftdiag.VoteRefused, raftdiag.VoteIgnored) && f.of != nil:
+			put(&row.Refusals, f.by.name+" refused "+f.of.name)
+		case f.sign == raftdiag.RoleTaken && f.Role == raftdiag.Candidate:
+			put(&row.Candidates, f.by.name)
+		}
+		rows[f.Term] = row
+	}
+	return rows
 }
 
 func howEnded(f *fact, leader *member) string {

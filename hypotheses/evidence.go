@@ -156,9 +156,10 @@ type evidence struct {
 	timed   bool           // some line has a stamp
 	aligned bool           // stamps, or one file, give the order between the lines of different members
 
-	tick     raftdiag.Stamp // what the stamps can tell apart
-	timeout  raftdiag.Stamp // the election timeout
-	measured bool           // campaigns show it; else it only groups lines
+	tick      raftdiag.Stamp // what the stamps can tell apart
+	timeout   raftdiag.Stamp // the election timeout
+	measured  bool           // a line prints it or campaigns show it; else it is the system's default
+	isPrinted bool           // a line prints it
 }
 
 // times is a number of election timeouts as a time, which is no shorter than what the

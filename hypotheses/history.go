@@ -1,7 +1,6 @@
 package hypotheses
 
 import (
-	"cmp"
 	"slices"
 	"sort"
 
@@ -49,6 +48,7 @@ type history struct {
 	dropped   [][]*fact      // by member: the lines in which another loses a lasting connection to it
 	reached   [][]*fact      // by member: the lines in which another is connected with it or follows it
 	roles     [][]*fact      // by member: the lines in which it takes a role
+	applied   []*fact        // the lines that only a commit brings
 	over      raftdiag.Stamp // from here on all processes are stopped in order
 	votes     bool           // some log shows votes
 
@@ -58,6 +58,9 @@ type history struct {
 	changes []*change
 	without [][]*span      // by member: times in which it knew no leader
 	led     raftdiag.Stamp // when the first leader was known
+
+	outageIndex  spanIndex   // of outages
+	withoutIndex []spanIndex // of without
 
 	left      map[*fact]bool      // the lines with which a leader learns late that it was replaced
 	connected []raftdiag.Stamp    // by member: when another first said that it is connected with it; gossip has no connections
@@ -90,6 +93,8 @@ type leadership struct {
 	size    int     // how many voters the newest configuration has, or who is seen as a member
 	printed bool    // some line lists the voters
 	turns   []*fact // its lines about votes and transfers, in order
+
+	outageIndex spanIndex // of outages, once all are found
 }
 
 func recount(e *evidence) *history {
@@ -134,6 +139,7 @@ func recount(e *evidence) *history {
 	h.countVoters()
 	h.connections()
 	h.leaders()
+	h.applied = filter(h.facts, h.isApplied)
 	for _, f := range h.facts {
 		if l := h.groups[f.Group]; l != nil && f.is(raftdiag.TransferBegun, raftdiag.TransferDone, raftdiag.VoteGranted, raftdiag.VoteRefused, raftdiag.VoteIgnored) {
 			l.turns = append(l.turns, f)
@@ -262,15 +268,18 @@ func (h *history) leaders() {
 			h.lose(l, f)
 		}
 	}
-	slices.SortStableFunc(h.outages, func(a, b *span) int { return cmp.Compare(a.from, b.from) })
 	for _, name := range h.names {
-		h.ordinary(h.groups[name])
+		l := h.groups[name]
+		h.ordinary(l)
+		l.outageIndex = indexSpans(l.outages)
 	}
 	h.outages = slices.DeleteFunc(h.outages, func(s *span) bool { return h.groups[s.group].mixed })
 	h.changes = slices.DeleteFunc(h.changes, func(c *change) bool { return h.groups[c.group].mixed })
 	for i := range h.without {
 		h.without[i] = slices.DeleteFunc(h.without[i], func(s *span) bool { return h.groups[s.group].mixed })
+		h.withoutIndex = append(h.withoutIndex, indexSpans(h.without[i]))
 	}
+	h.outageIndex = indexSpans(h.outages)
 }
 
 // lose notes that a member knows no leader.
@@ -476,7 +485,6 @@ func (h *history) learnLate(l *leadership, f *fact) {
 	o := &span{from: c.at - h.timeout, to: c.at, first: c.by, last: c.by, group: l.name, old: c.old, forced: true}
 	h.outages = append(h.outages, o)
 	l.outages = append(l.outages, o)
-	slices.SortStableFunc(l.outages, func(a, b *span) int { return cmp.Compare(a.from, b.from) })
 }
 
 // wanted reports whether the leader of a group was to change at a moment.
@@ -517,18 +525,6 @@ func (h *history) told(group string) bool {
 		return true
 	}
 	return group == "" && slices.ContainsFunc(h.names, func(n string) bool { return h.groups[n].known })
-}
-
-// spansIn are those of a list, sorted by their beginnings, that touch a time.
-func spansIn(list []*span, from, to raftdiag.Stamp) []*span {
-	n := sort.Search(len(list), func(i int) bool { return list[i].from > to })
-	var out []*span
-	for _, s := range list[:n] {
-		if s.to >= from {
-			out = append(out, s)
-		}
-	}
-	return out
 }
 
 // overlap is how much of a time the spans cover. They do not overlap each other.

@@ -71,6 +71,8 @@ type incident struct {
 	question bool                // its lines name no cause for sure: what they fit is asked
 	sleepers []*member           // voters that stood still; nil until it was observed
 	seen     map[sighted][]*fact // what was observed
+
+	apartAtEnd map[*member]bool // what stillApart has found
 }
 
 // incidents cuts the trouble where the group was quiet.
@@ -101,7 +103,7 @@ func (h *history) incidents() []*incident {
 			covered = max(covered, h.outages[next].to)
 			next++
 		}
-		if len(part) > 0 && h.measured && f.at-until > h.times(quiet) && covered < f.at {
+		if len(part) > 0 && h.separates(f.at-until) && covered < f.at {
 			cut()
 		}
 		if len(part) == 0 {
@@ -114,6 +116,16 @@ func (h *history) incidents() []*incident {
 		list[n-1].last = true
 	}
 	return list
+}
+
+// separates reports whether trouble after a calm time of this length is another incident.
+// A default timeout may be far shorter than the configured one, so the calm must be longer
+// then. Lines without stamps show no calm, unless campaigns give them a measure.
+func (h *history) separates(calm raftdiag.Stamp) bool {
+	if h.measured {
+		return calm > h.times(quiet)
+	}
+	return h.timed && calm > h.times(longCalm)
 }
 
 // closing is the trouble since the last leader was known, where none is known at
@@ -230,7 +242,7 @@ func (c *incident) unsaid() bool {
 
 func (h *history) incident(troubles []*fact, until raftdiag.Stamp) *incident {
 	c := &incident{history: h, troubles: troubles, from: troubles[0].at, to: until, refused: map[*member]bool{}, missers: map[*member]map[*member]bool{}, cases: map[*member][]*fact{}, seen: map[sighted][]*fact{},
-		of: make([][]*fact, len(h.members)), links: make([]map[*member]bool, len(h.members)), apart: make([][]*span, len(h.members))}
+		apartAtEnd: map[*member]bool{}, of: make([][]*fact, len(h.members)), links: make([]map[*member]bool, len(h.members)), apart: make([][]*span, len(h.members))}
 	a := h.times(around)
 	c.events = between(h.facts, c.from-a, c.to+a)
 	for _, f := range troubles {
@@ -251,12 +263,12 @@ func (h *history) incident(troubles []*fact, until raftdiag.Stamp) *incident {
 			}
 		}
 	}
-	c.outs = spansIn(h.outages, c.from-a, c.to+a)
+	c.outs = h.outageIndex.touching(c.from-a, c.to+a)
 	for _, m := range h.members {
 		if !m.logged() {
 			continue
 		}
-		for _, s := range spansIn(h.without[m.no], c.from-a, c.to+a) {
+		for _, s := range h.withoutIndex[m.no].touching(c.from-a, c.to+a) {
 			if c.alone(m, s) {
 				c.apart[m.no] = append(c.apart[m.no], s)
 			}
@@ -274,14 +286,19 @@ func (h *history) incident(troubles []*fact, until raftdiag.Stamp) *incident {
 func (c *incident) alone(m *member, s *span) bool {
 	l := c.groups[s.group]
 	end := min(s.to, c.end, c.over)
-	led := func(gaps []*span, from, to raftdiag.Stamp) raftdiag.Stamp {
-		return to - from - overlap(spansIn(gaps, from, to), from, to)
+	wait := c.times(missed)
+	if !c.measured {
+		wait = c.times(2) // the longest wait for a leader, without a margin: installations shorten the default
 	}
-	if led(l.outages, s.from, end) <= c.times(missed) {
+	isLed := func(gaps []*span, from, to raftdiag.Stamp) bool {
+		return to-from-overlap(gaps, from, to) > wait
+	}
+	if !isLed(l.outageIndex.touching(s.from, end), s.from, end) {
 		return false
 	}
 	for _, n := range c.members {
-		if n != m && n.logged() && led(l.gaps[n], max(s.from, n.firstWord()), min(end, n.lastWord()+c.times(missed))) > c.times(missed) {
+		from, to := max(s.from, n.firstWord()), min(end, n.lastWord()+wait)
+		if n != m && n.logged() && isLed(l.gapsTouching(n, from, to), from, to) {
 			return true
 		}
 	}

@@ -72,6 +72,11 @@ func (c *incident) stillApart(m *member) bool {
 	if m == nil || len(c.apart[m.no]) == 0 {
 		return false
 	}
-	since := min(c.end, c.over) - c.calm()
-	return slices.ContainsFunc(c.apart[m.no], func(s *span) bool { return s.open() && c.groups[s.group].said[m] >= since })
+	apart, known := c.apartAtEnd[m]
+	if !known {
+		since := min(c.end, c.over) - c.calm()
+		apart = slices.ContainsFunc(c.apart[m.no], func(s *span) bool { return s.open() && c.groups[s.group].said[m] >= since })
+		c.apartAtEnd[m] = apart
+	}
+	return apart
 }

@@ -235,14 +235,14 @@ func seeRefusingAlike(c *incident, _ *member) []*fact {
 		if f.sign == raftdiag.VoteRefused && !(f.Has(raftdiag.HasIndex|raftdiag.HasLast) && f.Index >= f.Last) {
 			return false
 		}
-		return slices.ContainsFunc(spansIn(c.without[f.by.no], f.at, f.at), func(s *span) bool { return s.group == f.Group && s.open() })
+		return slices.ContainsFunc(c.withoutIndex[f.by.no].touching(f.at, f.at), func(s *span) bool { return s.group == f.Group && s.open() })
 	})
 }
 
 // seeRival finds that another node campaigns in the same terms as m, which finds no leader
 // to the end of the logs although enough voters are reachable.
 func seeRival(c *incident, m *member) []*fact {
-	if m == nil || !slices.ContainsFunc(c.without[m.no], (*span).open) {
+	if m == nil || len(c.withoutIndex[m.no].touching(forever, forever)) == 0 {
 		return nil
 	}
 	lost := len(c.links[m.no])

@@ -165,7 +165,7 @@ var fromIt = signs(raftdiag.VoteIgnored, raftdiag.VoteRefused, raftdiag.VoteGran
 // leader: a link that mends brings it one.
 func seeHeard(c *incident, m *member) []*fact {
 	return filter(c.mentions(m, fromIt), func(f *fact) bool {
-		return len(c.apart[f.by.no]) == 0 && slices.ContainsFunc(spansIn(c.without[m.no], f.at-c.times(around), f.at), func(s *span) bool {
+		return len(c.apart[f.by.no]) == 0 && slices.ContainsFunc(c.withoutIndex[m.no].touching(f.at-c.times(around), f.at), func(s *span) bool {
 			return min(s.to, c.end)-f.at > c.times(missed) && s.to-f.at > c.times(missed)
 		})
 	})
@@ -175,11 +175,11 @@ func seeHeard(c *incident, m *member) []*fact {
 // other log says that there is none: those that refuse it hear one, and it does not.
 func seeOnlyRefused(c *incident, m *member) []*fact {
 	list := c.own(m, signs(raftdiag.VoteDenied))
-	if m == nil || moments(list, c.times(atOnce)) < 2 || !slices.ContainsFunc(spansIn(c.without[m.no], c.from, c.to), (*span).open) {
+	if m == nil || moments(list, c.times(atOnce)) < 2 || !slices.ContainsFunc(c.withoutIndex[m.no].touching(c.from, c.to), (*span).open) {
 		return nil
 	}
 	for _, n := range c.members {
-		if n != m && len(spansIn(c.without[n.no], list[0].at, list[len(list)-1].until)) > 0 {
+		if n != m && len(c.withoutIndex[n.no].touching(list[0].at, list[len(list)-1].until)) > 0 {
 			return nil
 		}
 	}
@@ -195,7 +195,7 @@ func seeHeardBetween(c *incident, m *member) []*fact {
 	var out []*fact
 	last := map[string]*span{}
 	knows := c.knows[m.no]
-	for _, s := range spansIn(c.without[m.no], c.from-c.times(around), c.to) {
+	for _, s := range c.withoutIndex[m.no].touching(c.from-c.times(around), c.to) {
 		if len(knows) == 0 || s.from < knows[0] {
 			continue // who starts has lost no leader yet
 		}
@@ -355,7 +355,7 @@ func seeComingAndGoing(c *incident, m *member) []*fact {
 		return nil
 	}
 	ups := filter(c.events, func(f *fact) bool {
-		return f.sign == raftdiag.LinkUp && (f.by == m || f.of == m) && !slices.ContainsFunc(spansIn(c.without[m.no], f.at, f.at), func(s *span) bool { return s.from < f.at && s.to > f.at+c.timeout })
+		return f.sign == raftdiag.LinkUp && (f.by == m || f.of == m) && !slices.ContainsFunc(c.withoutIndex[m.no].touching(f.at, f.at), func(s *span) bool { return s.from < f.at && s.to > f.at+c.timeout })
 	})
 	var out []*fact
 	for i := 1; i < len(bad); i++ {
@@ -375,8 +375,8 @@ func seeFindingAgain(c *incident, m *member) []*fact {
 	}
 	by := map[string][]*fact{}
 	var most []*fact
-	for _, s := range spansIn(c.without[m.no], c.from-c.times(around), c.to+c.times(around)) {
-		if s.open() || slices.ContainsFunc(spansIn(c.groups[s.group].outages, s.from, s.from+c.timeout), func(o *span) bool { return o.from-c.timeout < s.from && s.from < min(o.to, c.end) }) {
+	for _, s := range c.withoutIndex[m.no].touching(c.from-c.times(around), c.to+c.times(around)) {
+		if s.open() || slices.ContainsFunc(c.groups[s.group].outageIndex.touching(s.from, s.from+c.timeout), func(o *span) bool { return o.from-c.timeout < s.from && s.from < min(o.to, c.end) }) {
 			continue
 		}
 		by[s.group] = append(by[s.group], s.first)

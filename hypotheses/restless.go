@@ -88,7 +88,7 @@ func (h *history) breaks(l *leadership) (list []leaderBreak, elected raftdiag.St
 func (h *history) knownElsewhere(l *leadership, m *member, s *span) bool {
 	return slices.ContainsFunc(h.members, func(n *member) bool {
 		return n != m && n.logged() && n.firstWord() <= s.from && n.lastWord()+h.times(missed) >= s.to && len(h.knows[n.no]) > 0 && h.knows[n.no][0] <= s.from &&
-			len(spansIn(l.gaps[n], s.from-h.times(around), s.to)) == 0
+			len(l.gapsTouching(n, s.from-h.times(around), s.to)) == 0
 	})
 }
 
@@ -116,7 +116,7 @@ func (r *rows) restless(group string) *outcome {
 		return nil
 	}
 	led, now := last.from-since, min(r.end, r.over)-last.to
-	if since >= last.from || now >= led || r.measured && led > r.times(quiet) || !r.unquiet(last.to) {
+	if since >= last.from || now >= led || r.separates(led) || !r.unquiet(last.to) {
 		return nil
 	}
 	from := n - 1 // of those that follow one another as closely

@@ -227,7 +227,7 @@ func (h *history) afterRestart(l *leadership, led *fact) {
 	}
 	runs := between(h.runs[l.leader.no], l.named.at, led.at)
 	i := slices.IndexFunc(runs, func(f *fact) bool { return f.no > l.named.no && h.restarted(f) && h.mostStart(f.at) })
-	if i < 0 || slices.ContainsFunc(h.members, func(m *member) bool { return len(spansIn(l.gaps[m], l.named.at+1, runs[i].at-1)) > 0 }) {
+	if i < 0 || slices.ContainsFunc(h.members, func(m *member) bool { return len(l.gapsTouching(m, l.named.at+1, runs[i].at-1)) > 0 }) {
 		return // a node missed the leader before
 	}
 	if l.out == nil {

@@ -13,12 +13,15 @@ import (
 
 // served is a line from a moment on that tells of an applied write or change of members.
 func (h *history) served(from raftdiag.Stamp) *raftdiag.Where {
-	for _, f := range between(h.facts, from, h.over) {
-		if f.sign == raftdiag.ApplySlow && f.trouble == raftdiag.NoTrouble || f.is(raftdiag.MemberAdded, raftdiag.MemberPromoted) && !h.booting(f.by, f.at) {
-			return &raftdiag.Where{Source: f.Pos.Source, Line: f.Pos.Line}
-		}
+	if later := between(h.applied, from, h.over); len(later) > 0 {
+		return &raftdiag.Where{Source: later[0].Pos.Source, Line: later[0].Pos.Line}
 	}
 	return nil
+}
+
+// isApplied reports whether a line tells of an applied write or change of members.
+func (h *history) isApplied(f *fact) bool {
+	return f.sign == raftdiag.ApplySlow && f.trouble == raftdiag.NoTrouble || f.is(raftdiag.MemberAdded, raftdiag.MemberPromoted) && !h.booting(f.by, f.at)
 }
 
 // commitsShown notes, for each episode that held up no write, a line after its beginning by
@@ -78,7 +81,7 @@ func (t *trial) unanswered(group string) bool {
 	})) >= t.quorum(group)
 }
 
-// lastGivenUp returns that a client gave up a write in the second half of the logs, and no leader was elected
+// lastGivenUp returns that a client gave up a write shortly before the logs end, and no leader was elected
 // since; or nil. Clients wait far longer than an election takes, so a few quiet timeouts do not show that it is over.
 func (r *rows) lastGivenUp() *outcome {
 	facts := between(r.facts, 0, r.over-1)
@@ -87,7 +90,7 @@ func (r *rows) lastGivenUp() *outcome {
 		return nil
 	}
 	f, end := facts[i], min(r.end, r.over)
-	if r.excused(f) || r.explains(f.until) || end-f.until > (end-f.by.firstWord())/2 ||
+	if r.excused(f) || r.explains(f.until) || end-f.until > r.times(retried) ||
 		slices.ContainsFunc(r.changesIn(f.until, end), func(c *change) bool { return c.old != nil }) {
 		return nil
 	}

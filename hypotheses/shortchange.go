@@ -37,12 +37,19 @@ func (h *history) outdated(l *leadership, f *fact) bool {
 // leader: they took less than two election timeouts, the old leader learned of its
 // successor at once, and no line tells of trouble with it then or soon after.
 func (h *history) ordinary(l *leadership) {
+	type ending struct {
+		at  raftdiag.Stamp
+		old *member
+	}
+	ended := map[ending]*span{}
+	for _, o := range slices.Backward(l.outages) {
+		ended[ending{o.to, o.old}] = o
+	}
 	for i, c := range l.changes {
-		k := slices.IndexFunc(l.outages, func(o *span) bool { return o.to == c.at && o.old == c.old })
-		if !c.forced || c.late || k < 0 || c.old == nil || c.old == c.new || c.old.lastWord() < c.at {
+		o := ended[ending{c.at, c.old}]
+		if !c.forced || c.late || o == nil || c.old == nil || c.old == c.new || c.old.lastWord() < c.at {
 			continue
 		}
-		o := l.outages[k]
 		if o.to-o.from >= 2*h.timeout || o.first.sign == raftdiag.QuorumLost || h.troubled(c.old, o.from, c.at) ||
 			!slices.ContainsFunc(between(h.said[c.old.no], o.from, c.at+h.times(atOnce)), func(f *fact) bool { return f.view == knows || f.view == yields }) {
 			continue
@@ -68,7 +75,7 @@ func (h *history) troubled(m *member, from, elected raftdiag.Stamp) bool {
 // successor, no connection failed, and no log prints how long the timeout is.
 func (t *trial) unproven(s *span) bool {
 	end := min(s.to, t.end, t.over)
-	if s.old == nil || end-s.from-t.tick >= 2*t.timeout || !s.old.logged() || s.old.lastWord() <= min(end, t.end-1) || t.printed() > 0 {
+	if s.old == nil || end-s.from-t.tick >= 2*t.timeout || !s.old.logged() || s.old.lastWord() <= min(end, t.end-1) || t.isPrinted {
 		return false
 	}
 	if t.stillApart(s.old) && len(between(t.unreached[s.old.no], s.from, forever)) > 0 {

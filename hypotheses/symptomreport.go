@@ -192,7 +192,7 @@ func (r *rows) group(name string) raftdiag.Group {
 			}
 		}
 		o := t.outcome(name)
-		if t.last && end != nil && (o.point == nil || !o.open) {
+		if t.last && end != nil && (o.point == nil || !o.open || !o.held) {
 			o.join(end)
 			end = nil
 		}

@@ -62,10 +62,15 @@ func (e *evidence) measure() {
 	e.timeout = max(e.timeout, e.tick)
 }
 
+// longestWait is the most that a node without a leader waits between two campaigns: twice
+// the 50 s that etcd allows as a timeout. Campaigns further apart are of different elections.
+const longestWait = 100 * second
+
 // measureTimeout finds the election timeout. Where no node prints it, campaigns show it: a node without a leader campaigns again
-// after one to two of them.
+// after one to two of them. Else it is the default of the system. The length of the logs has no part in it.
 func (e *evidence) measureTimeout() {
-	if e.timeout = e.printed(); e.timeout > 0 {
+	e.timeout = e.printed()
+	if e.isPrinted = e.timeout > 0; e.isPrinted {
 		e.measured = true
 		return
 	}
@@ -74,8 +79,7 @@ func (e *evidence) measureTimeout() {
 		group string
 	}
 	var gaps []raftdiag.Stamp
-	last, young := map[who]raftdiag.Stamp{}, map[*member]raftdiag.Stamp{}
-	first, led := raftdiag.Stamp(0), false
+	last, young := map[who]raftdiag.Stamp{}, map[*member]bool{}
 	// A new group campaigns at once, and may do so again: what it waits later counts if
 	// nothing better shows.
 	var early []raftdiag.Stamp
@@ -87,17 +91,16 @@ func (e *evidence) measureTimeout() {
 		}
 		switch {
 		case f.sign == raftdiag.StartedUp:
-			young[f.by] = f.at // a new group may campaign at once
+			young[f.by] = true // a new group may campaign at once
 		case f.view == leads || f.view == knows:
 			delete(young, f.by)
 			delete(last, k)
 		case f.lostLeader():
 			delete(young, f.by) // its first campaign stands just before
 		case f.sign == raftdiag.CampaignBegun:
-			start, isYoung := young[f.by]
-			if old, ok := last[k]; ok && f.at > old {
+			if old, ok := last[k]; ok && f.at > old && (!e.timed || f.at-old <= longestWait) {
 				switch {
-				case !isYoung:
+				case !young[f.by]:
 					gaps = append(gaps, f.at-old)
 				case again[k]:
 					early = append(early, f.at-old)
@@ -110,11 +113,7 @@ func (e *evidence) measureTimeout() {
 				}
 			}
 			last[k] = f.until
-			if isYoung && !led {
-				first = max(first, f.at-start)
-			}
 		}
-		led = led || f.view == leads || f.lostLeader()
 	}
 	if len(gaps) == 0 {
 		gaps = early
@@ -124,11 +123,8 @@ func (e *evidence) measureTimeout() {
 		e.timeout, e.measured = raftdiag.Stamp(float64(gaps[len(gaps)/2])/campaign), true
 		return
 	}
-	length := raftdiag.Stamp(0)
-	for _, m := range e.members {
-		if m.logged() {
-			length = max(length, m.lastWord()-m.firstWord())
-		}
+	e.timeout, e.measured = raftdiag.Stamp(defaultTimeout(e.o.System)), false
+	if !e.timed {
+		e.timeout = second / 4 // lines count as seconds, and nothing shows that two of them are close
 	}
-	e.timeout, e.measured = max(length/shares, raftdiag.Stamp(float64(first)/campaign), shortest), false
 }

@@ -54,7 +54,10 @@ func (h *history) try() []*trial {
 			list = append(list, c)
 		}
 	}
+	seen := map[sighted][]*fact{} // one table for all: an incident fills it with hundreds of empty results
 	for _, c := range list {
+		clear(seen)
+		c.seen = seen
 		t := &trial{incident: c, causes: c.explain()}
 		forced := slices.ContainsFunc(c.outs, func(o *span) bool { return o.forced })
 		if len(t.causes) == 0 && !forced && (c.last && c.lasts() && !c.won() || c.unsaid()) {
@@ -74,6 +77,7 @@ func (h *history) try() []*trial {
 				}
 			}
 		}
+		c.seen = map[sighted][]*fact{}
 		if len(t.causes) > 0 || t.open || forced {
 			out = append(out, t)
 		}
@@ -221,7 +225,7 @@ func (t *trial) leaderUnfit(group string) bool {
 // follows reports whether the only node of a cause misses a leader in the incident: then
 // it has others beside it, though no line lists them, and is no quorum alone.
 func (t *trial) follows(nodes []*member) bool {
-	return len(nodes) == 1 && nodes[0] != nil && len(spansIn(t.without[nodes[0].no], t.from, t.to)) > 0
+	return len(nodes) == 1 && nodes[0] != nil && len(t.withoutIndex[nodes[0].no].touching(t.from, t.to)) > 0
 }
 
 // unmeant reports whether an outage was surely nobody's intention: it lasted, or took several rounds, or
@@ -260,7 +264,7 @@ func (h *history) stuck(group string) (out []*span, stale bool) {
 		}
 	}
 	for _, m := range know {
-		if m.lastWord() > first+h.times(around) {
+		if m.lastWord() > first+h.times(around) || h.aligned && h.knowsSince(m, first+h.times(atOnce)+1) {
 			return nil, false
 		}
 	}

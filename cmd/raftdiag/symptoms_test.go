@@ -174,13 +174,19 @@ func worstOf(d diagnosis) string {
 	return fmt.Sprint(d.exit, slices.Sorted(maps.Keys(confirmedIn(d))))
 }
 
-// The unit of time is the log's own election timeout: a cluster whose timers are
-// all many times longer, or shorter, is judged as this one.
+// hidesTimeout are cases in which no node prints its election timeout or campaigns twice.
+var hidesTimeout = map[string]bool{"symptoms-hraft-leader-killed": true, "symptoms-nats-leader-partitioned": true}
+
+// Where a log shows its election timeout, that is the unit of time: a cluster whose
+// timers are all many times longer, or shorter, is judged as this one.
 func TestSymptomTimeScale(t *testing.T) {
 	from := time.Date(2026, 11, 25, 12, 0, 0, 0, time.UTC)
 	for _, c := range symptomCases(t) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
+			if hidesTimeout[c.name] {
+				t.Skip("no line shows the election timeout, so the default is assumed at any scale")
+			}
 			want := worstOf(analyze(t, c.write(t), nil, c.args...))
 			for _, by := range []float64{0.2, 5, 10} {
 				files := slices.Clone(c.files)
