@@ -389,7 +389,7 @@ func (h *history) change(l *leadership, f *fact, x *member) {
 	}
 	if l.leader != x && !c.forced && len(l.changes) > 0 {
 		last := l.changes[len(l.changes)-1]
-		c.hasty = f.at-last.at < h.times(missed)
+		c.hasty = f.at-last.at < h.times(missed) && !h.stopsNow(l.leader, f.at) // a rolling restart may be quick
 		if !h.timed { // nothing shows how soon it came, so repeated changes count, and one requested transfer does not
 			c.hasty = last.old != nil || c.hasty && !h.wanted(l, f.at)
 		}
