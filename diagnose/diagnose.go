@@ -158,6 +158,7 @@ func (l *Logs) judging(o Options) hypotheses.Options {
 		Workers:  o.Workers,
 		System:   l.System(),
 		SystemOf: l.SystemOf,
+		Packs:    o.Formats.Packs(),
 		Alarms:   l.Alarms(),
 		ByWords:  l.ByWords,
 		Unread:   unread(l.Result),

@@ -9,6 +9,7 @@ import (
 
 // Advice is the part of system.yaml that says how to ask a running system for its state.
 type Advice struct {
+	Logging     string   `yaml:"logging" doc:"How to make the system log more of its Raft, for raftdiag explain logging."`
 	Client      string   `yaml:"client" doc:"The system's command-line client. With it, a distribution inherits only the remedies that call nothing else."`
 	ClientSetup *Step    `yaml:"client_setup" doc:"For a distribution: the step before each inherited remedy that calls the client."`
 	Probes      []Probe  `yaml:"probes" doc:"Commands that only read and show where Raft stands, the most useful first."`
@@ -112,8 +113,8 @@ func checkScript(script string) error {
 func (p *Pack) checkAdvice() error {
 	_, err := p.Remedies()
 	problems := []error{err}
-	if err := checkOneLine(p.Title); err != nil { // it stands in a comment of the script
-		problems = append(problems, p.At.Errorf("title: %w", err))
+	if err := checkOneLine(p.Title, p.Logging); err != nil { // the title stands in a comment of the script
+		problems = append(problems, p.At.Errorf("%w", err))
 	}
 	packs := Set{p}
 	probes, _ := packs.Probes(p.Name)

@@ -53,6 +53,20 @@ func (s Set) Systems() []raftdiag.SystemInfo {
 	return list
 }
 
+// All returns every pack in force: those of Systems in that order, then the others.
+func (s Set) All() []*Pack {
+	var packs []*Pack
+	for _, info := range s.Systems() {
+		packs = append(packs, s.Find(info.System))
+	}
+	for _, name := range Names() {
+		if p := s.Find(name); !slices.Contains(packs, p) {
+			packs = append(packs, p)
+		}
+	}
+	return packs
+}
+
 // CommonSystem is raftdiag.CommonSystem with the user's distributions.
 func (s Set) CommonSystem(all []raftdiag.System) (raftdiag.System, bool) {
 	for _, p := range s {

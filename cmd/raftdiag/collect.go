@@ -2,6 +2,7 @@ package main
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"net/url"
 	"slices"
@@ -15,6 +16,7 @@ import (
 func newCollect() *cobra.Command {
 	var o collect.Options
 	var way string
+	var files []string
 	cmd := &cobra.Command{
 		Use:   "collect SYSTEM [NODE...]",
 		Short: "print a script that gathers logs and states of all nodes",
@@ -49,14 +51,18 @@ raftdiag explain commands SYSTEM says what the outputs decide.`,
 			return collect.Systems(), cobra.ShellCompDirectiveNoFileComp
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			system, err := systemNamed(args[0])
+			packs, err := userPacks(files)
+			if err != nil {
+				return err
+			}
+			system, err := systemNamed(args[0], packs)
 			if err != nil {
 				return err
 			}
 			if way != "" && !slices.Contains(collect.Ways(), way) {
 				return usagef("--by is one of %s, not %q%s", strings.Join(collect.Ways(), ", "), way, didYouMean(way, collect.Ways()))
 			}
-			o.Way, o.Nodes = collect.Way(way), args[1:]
+			o.Packs, o.Way, o.Nodes = packs, collect.Way(way), args[1:]
 			for _, n := range o.Nodes {
 				if strings.HasPrefix(n, "-") || strings.ContainsAny(n, " \t\n") {
 					return usagef("%q is no name of a node", n)
@@ -67,10 +73,13 @@ raftdiag explain commands SYSTEM says what the outputs decide.`,
 			}
 			script, err := collect.Script(system, o)
 			if errors.Is(err, collect.ErrNoScript) {
-				return usagef("no script gathers the state of %s (hint: raftdiag explain commands %s; docs/LOGS.md says how to collect logs)", system.Info().Title, system)
+				return usagef("no script gathers the state of %s (hint: raftdiag explain commands %s; docs/LOGS.md says how to collect logs)", packs.Info(system).Title, system)
 			}
 			if err != nil {
 				return err
+			}
+			if origin := collect.Origin(system, packs); origin != "" {
+				fmt.Fprintln(cmd.ErrOrStderr(), "raftdiag: "+origin)
 			}
 			if _, err := io.WriteString(cmd.OutOrStdout(), script); err != nil && !isClosed(err) {
 				return err
@@ -78,6 +87,7 @@ raftdiag explain commands SYSTEM says what the outputs decide.`,
 			return nil
 		},
 	}
+	formatFileFlag(cmd, &files)
 	f := cmd.Flags()
 	f.StringVar(&way, "by", "", "reach the nodes by `WAY`: ssh, local, docker or kubectl (default as the system mostly runs)")
 	f.IntVar(&o.Minutes, "minutes", 60, "copy the logs of the last `N` minutes, where the log can be cut by time")

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -13,10 +12,12 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/raftlog"
+	"github.com/raftdiag/raftdiag/remedies"
 )
 
 func newExplain() *cobra.Command {
 	var system string
+	var files []string
 	cmd := &cobra.Command{
 		Use:   "explain [NAME | logging LANGUAGE | commands SYSTEM]",
 		Short: "explain a name in a report: meaning, evidence and remedy",
@@ -69,9 +70,13 @@ they destroy and when not to run them.`,
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			out := cmd.OutOrStdout()
-			p := page{width: pageWidth(out)}
+			packs, err := userPacks(files)
+			if err != nil {
+				return err
+			}
+			p := page{width: pageWidth(out), advice: remedies.Advisor{Packs: packs}}
 			if system != "" {
-				s, err := systemNamed(system)
+				s, err := systemNamed(system, packs)
 				if err != nil {
 					return err
 				}
@@ -80,7 +85,7 @@ they destroy and when not to run them.`,
 			if len(args) == 0 {
 				p.list(explainable())
 			} else if len(args) == 2 && strings.EqualFold(args[0], "commands") {
-				s, err := systemNamed(args[1])
+				s, err := systemNamed(args[1], packs)
 				if err != nil {
 					return err
 				}
@@ -97,17 +102,9 @@ they destroy and when not to run them.`,
 		},
 	}
 	cmd.Flags().StringVar(&system, "system", "", "print the remedies in `SYSTEM`, such as etcd, k3s or consul")
-	_ = cmd.RegisterFlagCompletionFunc("system", cobra.FixedCompletions(systemNames(), cobra.ShellCompDirectiveNoFileComp))
+	formatFileFlag(cmd, &files)
+	_ = cmd.RegisterFlagCompletionFunc("system", cobra.FixedCompletions(systemNames(nil), cobra.ShellCompDirectiveNoFileComp))
 	return cmd
-}
-
-// systemNamed finds a system by the name that a user gives.
-func systemNamed(name string) (raftdiag.System, error) {
-	s, ok := raftdiag.SystemByName(name)
-	if !ok {
-		return s, usagef("unknown system %q%s", name, cmp.Or(didYouMean(name, systemNames()), " (hint: raftdiag explain systems lists them)"))
-	}
-	return s, nil
 }
 
 // A topic is something that explain knows.
@@ -200,6 +197,7 @@ type page struct {
 	strings.Builder
 	width  int
 	system raftdiag.System // whose remedies to print; UnknownSystem for an overview of all
+	advice remedies.Advisor
 }
 
 // pageWidth is the width of running text on w: that of the terminal, though not
@@ -466,20 +464,15 @@ func (p *page) logging() {
 	p.text("", "Such a system prints what it prints; its log level is all that you choose. Give the logs of all its nodes: what one does not say of itself, the others say. "+
 		"Each prints elections, lost connections and slow disks at its default level, unless the table says otherwise; few print messages.")
 	p.line("")
-	for _, s := range systems {
-		p.hanging(fmt.Sprintf("  %-22s ", s.name), strings.Repeat(" ", 25), s.advice)
+	var texts []string
+	titles := map[string][]string{} // of the systems that share a text
+	for _, pack := range p.advice.Packs.All() {
+		if pack.Logging != "" && titles[pack.Logging] == nil {
+			texts = append(texts, pack.Logging)
+		}
+		titles[pack.Logging] = append(titles[pack.Logging], pack.Title)
 	}
-}
-
-// systems is how the systems that people run print more of their Raft.
-var systems = []struct{ name, advice string }{
-	{"etcd", "--log-level=debug adds rejected appends, progress and snapshots. No level prints messages. With journalctl -o json, add --all: without it, long lines become null."},
-	{"Consul, Nomad, Vault", "log_level = \"debug\" adds votes. No level prints messages."},
-	{"rqlite", "-raft-log-level=INFO; the default, WARN, leaves out who leads."},
-	{"NATS", "debug: true; without it the log has warnings and errors of Raft only."},
-	{"TiKV", "log.level = \"debug\" prints messages."},
-	{"CockroachDB", "--vmodule=raft=5 prints every Ready with its messages; raft=2 who campaigns and leads."},
-	{"Redpanda", "rpk redpanda admin config log-level set raft -l trace"},
-	{"RedisRaft", "loglevel debug, raft.loglevel debug and raft.trace raftlib print messages."},
-	{"dqlite", "LIBDQLITE_TRACE=1 prints requests and results."},
+	for _, text := range texts {
+		p.hanging(fmt.Sprintf("  %-22s ", strings.Join(titles[text], ", ")), strings.Repeat(" ", 25), text)
+	}
 }

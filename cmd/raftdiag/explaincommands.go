@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/collect"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
@@ -28,8 +27,8 @@ func (p *page) commands() {
 		p.text("", "What logs leave open, a command can often decide. These only read. Give their output to raftdiag analyze beside the logs. "+
 			"raftdiag explain commands SYSTEM says what each decides, and raftdiag collect SYSTEM prints a script that runs them on all nodes.")
 		var distributions []string
-		for _, s := range append(raftdiag.Systems(), raftdiag.SystemInfo{Title: "Any system"}) {
-			list := remedies.Commands(s.System)
+		for _, s := range append(p.advice.Packs.Systems(), raftdiag.SystemInfo{Title: "Any system"}) {
+			list := p.advice.Commands(s.System)
 			if s.Runs != raftdiag.UnknownSystem {
 				distributions = append(distributions, string(s.System))
 				continue
@@ -56,13 +55,13 @@ func (p *page) commands() {
 		p.text("", "With their own certificates and tools: "+strings.Join(distributions, ", ")+".")
 		return
 	}
-	title := p.system.Info().Title
-	list := remedies.Commands(p.system)
+	title := p.advice.Packs.Info(p.system).Title
+	list := p.advice.Commands(p.system)
 	if len(list) == 0 {
 		p.text("", "No command is known that shows the Raft of "+title+". Its log does: raftdiag explain logging.")
 		return
 	}
-	p.text("", "What decides an open verdict about "+title+", without changing anything. Words in capitals are yours to fill in. Output that raftdiag reads can be given to raftdiag analyze beside the logs."+collected(p.system))
+	p.text("", "What decides an open verdict about "+title+", without changing anything. Words in capitals are yours to fill in. Output that raftdiag reads can be given to raftdiag analyze beside the logs."+p.collectHint())
 	for i, c := range list {
 		p.line("")
 		p.hanging(fmt.Sprintf("%d. ", i+1), "   ", upper(c.Shows))
@@ -85,8 +84,8 @@ func (p *page) commands() {
 // system, or the systems that have any.
 func (p *page) deciders(name string) {
 	var runs, systems []string
-	for _, s := range raftdiag.Systems() {
-		for _, c := range remedies.Commands(s.System) {
+	for _, s := range p.advice.Packs.Systems() {
+		for _, c := range p.advice.Commands(s.System) {
 			if !slices.Contains(c.Decides, name) {
 				continue
 			}
@@ -105,12 +104,12 @@ func (p *page) deciders(name string) {
 	}
 }
 
-// collected says how the outputs are gathered from all nodes, where a script can.
-func collected(system raftdiag.System) string {
-	if !slices.Contains(collect.Systems(), string(system)) {
-		return ""
+// collectHint says how the outputs are gathered from all nodes, where a script can.
+func (p *page) collectHint() string {
+	if command := p.advice.CollectCommand(p.system); command != "" {
+		return " " + command + " prints a script that gathers it from all nodes."
 	}
-	return " raftdiag collect " + string(system) + " prints a script that gathers it from all nodes."
+	return ""
 }
 
 func upper(s string) string { return strings.ToUpper(s[:1]) + s[1:] }

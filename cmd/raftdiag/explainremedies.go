@@ -9,21 +9,13 @@ import (
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
-func systemNames() []string {
-	var names []string
-	for _, s := range raftdiag.Systems() {
-		names = append(names, string(s.System))
-	}
-	return names
-}
-
 // remedies prints what to do about a cause: the commands of one system, or what
 // is done in each of them.
 func (p *page) remedies(cause string) {
 	if p.system != raftdiag.UnknownSystem {
 		p.line("")
-		p.line("In " + p.system.Info().Title)
-		list := allRemedies(cause, p.system)
+		p.line("In " + p.advice.Packs.Info(p.system).Title)
+		list := allRemedies(p.advice, cause, p.system)
 		if len(list) == 0 {
 			p.text("  ", "No command of its own: see above.")
 		}
@@ -32,25 +24,25 @@ func (p *page) remedies(cause string) {
 		}
 		return
 	}
-	systems := remedies.Systems(cause)
+	systems := p.advice.Systems(cause)
 	if len(systems) == 0 {
 		return
 	}
 	p.line("")
 	p.line("What to do in each system")
 	for _, s := range systems {
-		p.hanging(fmt.Sprintf("  %-20s  ", s), strings.Repeat(" ", 24), summary(allRemedies(cause, s)))
+		p.hanging(fmt.Sprintf("  %-20s  ", s), strings.Repeat(" ", 24), summary(allRemedies(p.advice, cause, s)))
 	}
 	p.line("")
 	p.text("  ", "The commands, what they destroy and when not to run them: raftdiag explain "+cause+" --system NAME")
 }
 
 // allRemedies are those for clusters of every sort, each once.
-func allRemedies(cause string, system raftdiag.System) []raftdiag.Remedy {
+func allRemedies(advice remedies.Advisor, cause string, system raftdiag.System) []raftdiag.Remedy {
 	var list []raftdiag.Remedy
 	for _, c := range []remedies.Cluster{{}, {Stuck: true}, {Voters: 1}} {
 		c.System = system
-		for _, r := range remedies.For(cause, c) {
+		for _, r := range advice.For(cause, c) {
 			if !slices.ContainsFunc(list, func(o raftdiag.Remedy) bool { return o.Title == r.Title }) {
 				list = append(list, r)
 			}
@@ -94,7 +86,7 @@ func (p *page) remedy(n int, r raftdiag.Remedy) {
 func (p *page) systems() {
 	p.text("", "The systems whose remedies are known. A report names the system that its logs show; raftdiag explain CAUSE --system NAME prints the commands.")
 	p.line("")
-	for _, s := range raftdiag.Systems() {
+	for _, s := range p.advice.Packs.Systems() {
 		p.hanging(fmt.Sprintf("  %-20s  ", s.System), strings.Repeat(" ", 24), s.Title)
 	}
 }

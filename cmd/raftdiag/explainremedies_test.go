@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"strings"
 	"testing"
+
+	"github.com/raftdiag/raftdiag/systems"
 )
 
 // A cause is explained with what to do in each system, or with the commands of one.
@@ -40,5 +42,12 @@ func TestExplainRemedies(t *testing.T) {
 	}
 	if _, err := run("dead-voters", "--system", "etdc"); err == nil || !strings.Contains(err.Error(), "etcd") {
 		t.Errorf("a misspelt system: %v", err)
+	}
+}
+
+// The built-in packs name only causes and status readers that exist.
+func TestBuiltinPacksUseKnownNames(t *testing.T) {
+	if err := checkPackNames(systems.Set(nil).All()); err != nil {
+		t.Error(err)
 	}
 }

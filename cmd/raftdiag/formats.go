@@ -70,7 +70,7 @@ func formatFiles(files []string) (*parser.Described, error) {
 	if len(files) == 0 {
 		return nil, nil
 	}
-	f, err := parser.ReadFormats(files...)
+	f, err := readFormats(files)
 	if err != nil {
 		return nil, usagef("--format-file: %s", safeLines(err))
 	}
@@ -103,7 +103,7 @@ samples mean what they should, with 1 when one does not or a file has mistakes.`
 					return usagef("%w", err)
 				}
 			}
-			f, err := parser.ReadFormats(args...)
+			f, err := readFormats(args)
 			if err != nil {
 				return coded{exitFault, errors.New(safeLines(err))}
 			}

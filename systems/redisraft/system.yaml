@@ -2,6 +2,7 @@
 name: redisraft
 title: RedisRaft
 detect: ['<raftlib>', '<redisraft>']
+logging: loglevel debug, raft.loglevel debug and raft.trace raftlib print messages.
 probes:
   - run: redis-cli -h NODE_HOST INFO raft
     twice: true

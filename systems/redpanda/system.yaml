@@ -2,6 +2,7 @@
 name: redpanda
 title: Redpanda
 assumed_for: [Redpanda]
+logging: rpk redpanda admin config log-level set raft -l trace
 probes:
   - run: rpk cluster health
     shows: the brokers that are down, and the partitions without a leader

@@ -4,6 +4,7 @@ title: TiKV
 envelope: TiKV log
 writes: [TiKV, raft-rs]
 assumed_for: [TiKV]
+logging: log.level = "debug" prints messages.
 probes:
   - run: tikv-ctl --host STORE:20160 raft region -r REGION_ID
     twice: true

@@ -3,6 +3,7 @@ name: vault
 title: Vault
 detect: ['vault[', storage.raft, Vault server, raft_storage, ':8201']
 writes: [hashicorp/raft]  # its lines are in ../consul/lines.yaml
+logging: log_level = "debug" adds votes. No level prints messages.
 probes:
   - run: vault status -format=json
     twice: true

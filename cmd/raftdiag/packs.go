@@ -1,0 +1,65 @@
+package main
+
+import (
+	"cmp"
+	"errors"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/parser"
+	"github.com/raftdiag/raftdiag/status"
+	"github.com/raftdiag/raftdiag/systems"
+)
+
+// userPacks returns the packs among the arguments of --format-file.
+func userPacks(files []string) (systems.Set, error) {
+	formats, err := formatFiles(files)
+	if err != nil {
+		return nil, err
+	}
+	return formats.Packs(), nil
+}
+
+// readFormats reads format files and packs, and checks the names that the packs use.
+func readFormats(files []string) (*parser.Described, error) {
+	formats, err := parser.ReadFormats(files...)
+	if err != nil {
+		return nil, err
+	}
+	return formats, checkPackNames(formats.Packs())
+}
+
+// checkPackNames reports the names of causes and of status readers in packs that do not exist.
+func checkPackNames(packs systems.Set) error {
+	var causes []string
+	for _, d := range hypotheses.Catalogue() {
+		if d.Class != "note" {
+			causes = append(causes, d.Name)
+		}
+	}
+	var problems []error
+	for _, p := range packs {
+		problems = append(problems, p.CheckNames(causes, status.Readers()))
+	}
+	return errors.Join(problems...)
+}
+
+func systemNames(packs systems.Set) []string {
+	var names []string
+	for _, s := range packs.Systems() {
+		names = append(names, string(s.System))
+	}
+	return names
+}
+
+// systemNamed finds a system by the name that a user gives, in any case.
+func systemNamed(name string, packs systems.Set) (raftdiag.System, error) {
+	names := systemNames(packs)
+	for _, known := range names {
+		if strings.EqualFold(known, name) {
+			return raftdiag.System(known), nil
+		}
+	}
+	return raftdiag.UnknownSystem, usagef("unknown system %q%s", name, cmp.Or(didYouMean(name, names), " (hint: raftdiag explain systems lists them)"))
+}
