@@ -40,6 +40,16 @@ var imports = map[string][]string{
 	"scale":        {".", "parser", "steps", "diagnose", "report", "picture", "fetch"},
 }
 
+// judgeImports says which packages below hypotheses/internal know one another. All of them
+// may import generic, phrase and catalogue.
+var judgeImports = map[string][]string{
+	"gates":     {"check"},
+	"history":   {"check"},
+	"patterns":  {"check", "history"},
+	"ending":    {"check", "history", "patterns"},
+	"snapshots": {"check", "history"},
+}
+
 // foreign is what a package may import of others, by prefix. The standard
 // library is open to all.
 var foreign = map[string][]string{
@@ -113,6 +123,11 @@ func TestImports(t *testing.T) {
 				}
 				if !slices.Contains(ours, local) && local != "internal/abort" && !strings.HasPrefix(local, pkg+"/") {
 					t.Errorf("%s: %s must not import %s", file, pkg, local)
+				}
+				_, from, isPart := strings.Cut(path.Dir(filepath.ToSlash(file)), "hypotheses/internal/")
+				to, isOtherPart := strings.CutPrefix(local, "hypotheses/internal/")
+				if isPart && isOtherPart && !slices.Contains(append(judgeImports[from], "generic", "phrase", "catalogue"), to) {
+					t.Errorf("%s: %s must not import %s", file, from, to)
 				}
 			case strings.Contains(first, "."):
 				if !slices.ContainsFunc(foreign[pkg], func(prefix string) bool { return strings.HasPrefix(name, prefix) }) {

@@ -1,6 +1,10 @@
 package hypotheses
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+)
 
 // A class names causes of the catalogue, at least two, and says why and what
 // would tell.
@@ -10,7 +14,7 @@ func TestAlikes(t *testing.T) {
 			t.Errorf("%v: a class has two causes, a reason, and what tells", c.Causes)
 		}
 		for _, name := range c.Causes {
-			if d, ok := Lookup(name); !ok || d.Class != "cause" {
+			if d, ok := catalogue.Lookup(name); !ok || d.Class != "cause" {
 				t.Errorf("%q is no cause", name)
 			}
 		}

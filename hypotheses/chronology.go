@@ -8,34 +8,36 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// sameAgain is how soon a log must repeat itself for both to be one saying.
-const sameAgain = raftdiag.Stamp(time.Minute)
+// repeatWithin is how soon a log must repeat itself for both to be one saying.
+const repeatWithin = raftdiag.Stamp(time.Minute)
 
 // Chronology lists what logs say beside messages, in the order of the stamps that
 // they print, those without a stamp first. Groups limits it to these groups and
 // to what names none; no groups means all. A node that says the same again
 // within a minute, with nothing about who leads between, is quoted once.
 func Chronology(speakers []*timeline.Speaker, groups []string) []raftdiag.Saying {
-	list, _ := members(speakers)
+	list, _ := history.IdentifyMembers(speakers)
 	called := map[string]string{}
 	for _, m := range list {
-		for _, w := range m.words {
-			called[w] = m.name
+		for _, w := range m.Aliases {
+			called[w] = m.Name
 		}
 	}
 	out := []raftdiag.Saying{}
 	for _, m := range list {
 		newest := map[string]int{} // by what is said, the place in out
-		for _, s := range m.seen {
-			says, mood := saying(&s.Event, m, called)
+		for _, s := range m.Lines {
+			says, mood := describeEvent(&s.Event, m, called)
 			if says == "" || s.Group != "" && len(groups) > 0 && !slices.Contains(groups, s.Group) {
 				continue
 			}
 			key := s.Group + "\x00" + says
-			if i, ok := newest[key]; ok && s.Time != raftdiag.NoStamp && s.Time-out[i].Until <= sameAgain {
+			if i, ok := newest[key]; ok && s.Time != raftdiag.NoStamp && s.Time-out[i].Until <= repeatWithin {
 				old := &out[i]
 				old.Times += s.Times
 				old.Until = max(old.Until, s.Until)
@@ -46,7 +48,7 @@ func Chronology(speakers []*timeline.Speaker, groups []string) []raftdiag.Saying
 				clear(newest)
 			}
 			newest[key] = len(out)
-			out = append(out, raftdiag.Saying{Node: m.name, Says: says, Mood: mood, Times: s.Times, Until: s.Until, Longest: s.Duration, Event: &s.Event})
+			out = append(out, raftdiag.Saying{Node: m.Name, Says: says, Mood: mood, Times: s.Times, Until: s.Until, Longest: s.Duration, Event: &s.Event})
 		}
 	}
 	slices.SortStableFunc(out, func(a, b raftdiag.Saying) int {
@@ -55,20 +57,20 @@ func Chronology(speakers []*timeline.Speaker, groups []string) []raftdiag.Saying
 	return out
 }
 
-// saying words what a log says; empty for what tells nothing of a system's course.
-// called is what the nodes are called, by the words that logs have for them.
-func saying(e *raftdiag.Event, by *member, called map[string]string) (string, raftdiag.Mood) {
+// describeEvent says in words what a line tells; it is empty for a line that tells nothing of what
+// happened. called maps the aliases of nodes to their names.
+func describeEvent(e *raftdiag.Event, by *history.Member, called map[string]string) (string, raftdiag.Mood) {
 	y := e.Symptom
 	if y == nil {
 		switch e.Kind {
 		case raftdiag.Panicked:
-			return complete("dies[: TEXT]", e, ""), raftdiag.Ailing
+			return fillTemplate("dies[: TEXT]", e, ""), raftdiag.Ailing
 		case raftdiag.Stopped:
-			return complete("stops in order[: TEXT]", e, ""), raftdiag.Routine
+			return fillTemplate("stops in order[: TEXT]", e, ""), raftdiag.Routine
 		case raftdiag.Booted:
-			return complete("starts[ in term TERM]", e, ""), raftdiag.Routine
+			return fillTemplate("starts[ in term TERM]", e, ""), raftdiag.Routine
 		case raftdiag.ConfigChanged:
-			return "has members " + configured(e.Config, called), raftdiag.Routine
+			return "has members " + describeConfig(e.Config, called), raftdiag.Routine
 		}
 		return "", ""
 	}
@@ -82,27 +84,27 @@ func saying(e *raftdiag.Event, by *member, called map[string]string) (string, ra
 			}
 		}
 	}
-	if peer != "" && peer == by.name {
+	if peer != "" && peer == by.Name {
 		peer = "itself"
 	}
-	t, ok := tellings[y.Sign]
+	t, ok := signTemplates[y.Sign]
 	if y.Sign == raftdiag.RoleTaken {
-		t, ok = roleTellings[e.Role]
+		t, ok = roleTemplates[e.Role]
 	}
 	if !ok {
 		return "", ""
 	}
 	if y.Sign == raftdiag.CampaignBegun && e.Type == raftdiag.MsgPreVote {
-		t = roleTellings[raftdiag.PreCandidate]
+		t = roleTemplates[raftdiag.PreCandidate]
 	}
 	if y.Sign == raftdiag.AppendRefused && y.Way == raftdiag.Outbound {
 		t.text = "refuses entries that do not fit its log[ at INDEX]"
 	}
-	return complete(t.text, e, peer), t.mood
+	return fillTemplate(t.text, e, peer), t.mood
 }
 
-// configured words a configuration with the names of its nodes.
-func configured(c *raftdiag.Config, called map[string]string) string {
+// describeConfig lists a configuration with the names of its nodes.
+func describeConfig(c *raftdiag.Config, called map[string]string) string {
 	if c == nil {
 		return "that it does not name"
 	}
@@ -129,8 +131,8 @@ func configured(c *raftdiag.Config, called map[string]string) string {
 	return text
 }
 
-// complete fills a telling in.
-func complete(text string, e *raftdiag.Event, peer string) string {
+// fillTemplate fills in the template of a sign.
+func fillTemplate(text string, e *raftdiag.Event, peer string) string {
 	var out strings.Builder
 	for {
 		before, rest, found := strings.Cut(text, "[")
@@ -142,8 +144,8 @@ func complete(text string, e *raftdiag.Event, peer string) string {
 		text = behind
 		part, instead, _ := strings.Cut(part, "|")
 		for _, f := range [...]struct{ name, value string }{
-			{"PEER", peer}, {"TERM", decimal(e, raftdiag.HasTerm, uint64(e.Term))}, {"INDEX", decimal(e, raftdiag.HasIndex, uint64(e.Index))},
-			{"LAST", decimal(e, raftdiag.HasLast, uint64(e.Last))}, {"TEXT", firstOf(e.Text, mostText)}, {"TROUBLE", troubleIn(e)},
+			{"PEER", peer}, {"TERM", formatField(e, raftdiag.HasTerm, uint64(e.Term))}, {"INDEX", formatField(e, raftdiag.HasIndex, uint64(e.Index))},
+			{"LAST", formatField(e, raftdiag.HasLast, uint64(e.Last))}, {"TEXT", phrase.FirstLine(e.Text, phrase.MaxText)}, {"TROUBLE", describeTrouble(e)},
 		} {
 			if strings.Contains(part, f.name) {
 				if f.value == "" {
@@ -158,33 +160,21 @@ func complete(text string, e *raftdiag.Event, peer string) string {
 	}
 }
 
-func decimal(e *raftdiag.Event, bit raftdiag.Field, n uint64) string {
+func formatField(e *raftdiag.Event, bit raftdiag.Field, n uint64) string {
 	if !e.Has(bit) {
 		return ""
 	}
 	return strconv.FormatUint(n, 10)
 }
 
-// mostText is how much of a text is quoted.
-const mostText = 100
-
-// firstOf is the first line of a text, cut to n bytes.
-func firstOf(text string, n int) string {
-	text, _, _ = strings.Cut(strings.TrimSpace(text), "\n")
-	if len(text) > n {
-		text = strings.ToValidUTF8(text[:n], "") + "..."
-	}
-	return text
-}
-
-func troubleIn(e *raftdiag.Event) string {
+func describeTrouble(e *raftdiag.Event) string {
 	if e.Symptom == nil {
 		return ""
 	}
 	if words, ok := troubleWords[e.Symptom.Trouble]; ok {
 		return words
 	}
-	return firstOf(e.Text, mostText)
+	return phrase.FirstLine(e.Text, phrase.MaxText)
 }
 
 var troubleWords = map[raftdiag.Trouble]string{
@@ -212,21 +202,21 @@ var troubleWords = map[raftdiag.Trouble]string{
 	raftdiag.Unavailable:      "it cannot serve now",
 }
 
-// A telling is how a sign is told. What stands in brackets is told if its word in
-// capitals is known, and else what stands behind the bar.
-type telling struct {
+// A signTemplate is the sentence for a sign. A part in brackets is used if its word in capitals is
+// known, and else what stands behind the bar.
+type signTemplate struct {
 	mood raftdiag.Mood
 	text string
 }
 
-var roleTellings = map[raftdiag.Role]telling{
+var roleTemplates = map[raftdiag.Role]signTemplate{
 	raftdiag.Leader:       {raftdiag.Ruling, "leads[ in term TERM]"},
 	raftdiag.Follower:     {raftdiag.Ruling, "follows[ PEER][ in term TERM]"},
 	raftdiag.Candidate:    {raftdiag.Ruling, "is a candidate[ in term TERM]"},
 	raftdiag.PreCandidate: {raftdiag.Ruling, "starts a pre-vote[ in term TERM]"},
 }
 
-var tellings = map[raftdiag.Sign]telling{
+var signTemplates = map[raftdiag.Sign]signTemplate{
 	raftdiag.StartedUp:    {raftdiag.Routine, "starts[ in term TERM]"},
 	raftdiag.Serving:      {raftdiag.Routine, "is ready for clients"},
 	raftdiag.ShuttingDown: {raftdiag.Routine, "stops in order[: TEXT]"},

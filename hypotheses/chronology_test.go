@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
 )
 
 // Whatever a log may say is told in words, unless it says nothing of what
@@ -19,7 +20,7 @@ func TestTellings(t *testing.T) {
 				e.Text, e.Symptom.Peer = text, []string{"n2"}
 				e.Set = raftdiag.HasTerm | raftdiag.HasIndex | raftdiag.HasLast
 			}
-			says, mood := saying(&e, &member{name: "n1"}, map[string]string{"n2": "node-2"})
+			says, mood := describeEvent(&e, &history.Member{Name: "n1"}, map[string]string{"n2": "node-2"})
 			if (says == "") != silent[s.Sign] || says != "" && mood == "" {
 				t.Errorf("%s: %q, %q", s.Name, says, mood)
 			}
@@ -30,7 +31,7 @@ func TestTellings(t *testing.T) {
 	}
 	for trouble := raftdiag.Trouble(1); int(trouble) <= len(raftdiag.Troubles()); trouble++ {
 		e := raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Trouble: trouble}, Text: "as it was"}
-		if says, _ := saying(&e, &member{}, nil); !strings.HasPrefix(says, "has no connection: ") {
+		if says, _ := describeEvent(&e, &history.Member{}, nil); !strings.HasPrefix(says, "has no connection: ") {
 			t.Errorf("%v: %q", trouble, says)
 		}
 	}

@@ -1,9 +1,12 @@
 package hypotheses
 
-import "github.com/raftdiag/raftdiag"
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+)
 
 // IsTrouble reports whether an event is trouble that a log gives away, and not
 // what comes with every start, stop or hand-over.
 func IsTrouble(e *raftdiag.Event) bool {
-	return isTrouble[signOf(e)] && (e.Symptom == nil || e.Symptom.Trouble != raftdiag.Cancelled)
+	return history.IsTrouble[history.SignOf(e)] && (e.Symptom == nil || e.Symptom.Trouble != raftdiag.Cancelled)
 }

@@ -9,81 +9,67 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/ending"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/patterns"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// symptomGroups judges what the speakers' symptoms add up to. Groups that suffer
+// judgeSymptoms judges what the speakers' symptoms add up to. Groups that suffer
 // alike are one row: the first of them stands for all, with their number.
-func symptomGroups(speakers []*timeline.Speaker, o Options) []raftdiag.Group {
+func judgeSymptoms(speakers []*timeline.Speaker, o check.Options) []raftdiag.Group {
 	if len(speakers) == 0 {
 		return nil
 	}
-	speakers = slices.Clone(speakers) // the order of the inputs is no matter
-	slices.SortStableFunc(speakers, func(a, b *timeline.Speaker) int {
-		return cmp.Or(strings.Compare(a.Source, b.Source), strings.Compare(a.Writer, b.Writer))
-	})
-	e := gather(speakers, o)
-	var notes []raftdiag.Note
-	if offsets := e.clockOffsets(); len(offsets) > 0 {
-		notes = e.clockNotes(offsets)
-		e = gather(e.setClocks(speakers, offsets), o)
-	}
-	dropped := 0
-	for _, sp := range speakers {
-		dropped += sp.Dropped
-	}
-	if dropped > 0 {
-		notes = append(notes, raftdiag.Note{Name: "too-many", Evidence: []raftdiag.Quote{},
-			Summary: fmt.Sprintf("%s beyond what is kept of one log were not judged (hint: give a shorter stretch of it)", counted(dropped, "line"))})
-	}
-	h := recount(e)
-	r := &rows{history: h, trials: h.try()}
-	if n := len(r.trials); n > 0 {
-		r.troubled = r.trials[n-1].last && r.trials[n-1].lasts()
-	}
-	out := r.groups()
+	h := history.Build(speakers, o)
+	r := &groupBuilder{History: h, incidents: patterns.Explain(h)}
+	r.atEnd = ending.New(h, r.incidents)
+	out := r.buildGroups()
 	if len(out) > 0 {
-		out[0].Notes = append(out[0].Notes, notes...)
+		out[0].Notes = append(out[0].Notes, h.Notes...)
 	}
 	return out
 }
 
-// rows makes the report's groups.
-type rows struct {
-	*history
-	trials   []*trial
-	troubled bool // the logs end in trouble
+// A groupBuilder makes the report's groups from logs without messages.
+type groupBuilder struct {
+	*history.History
+	incidents []*patterns.ExplainedIncident
+	atEnd     *ending.Judge
 }
 
-// groups makes one row for each way in which groups fare.
-func (r *rows) groups() []raftdiag.Group {
+// buildGroups returns one group for each set of groups that have the same trouble.
+func (r *groupBuilder) buildGroups() []raftdiag.Group {
 	harm, errs := map[string]int{}, map[string]bool{}
-	for _, f := range r.facts {
+	for _, f := range r.Facts {
 		if f.Group != "" {
 			n := 0
-			if isTrouble[f.sign] {
+			if history.IsTrouble[f.Sign] {
 				n = f.Times
 			}
 			harm[f.Group] += n
-			errs[f.Group] = errs[f.Group] || f.sign == raftdiag.UnknownError
+			errs[f.Group] = errs[f.Group] || f.Sign == raftdiag.UnknownError
 		}
 	}
 	names := slices.Collect(maps.Keys(harm))
-	if r.o.Groups != nil {
-		names = slices.DeleteFunc(names, func(n string) bool { return !slices.Contains(r.o.Groups, n) })
+	if r.Options.Groups != nil {
+		names = slices.DeleteFunc(names, func(n string) bool { return !slices.Contains(r.Options.Groups, n) })
 	}
 	if len(names) == 0 {
-		return []raftdiag.Group{r.group("")}
+		return []raftdiag.Group{r.buildGroup("")}
 	}
 	slices.Sort(names)
 	touched := map[string][]int{} // by group, the incidents that name it
-	for i, t := range r.trials {
+	for i, t := range r.incidents {
 		own := map[string]bool{}
-		for _, f := range t.troubles {
+		for _, f := range t.Troubles {
 			own[f.Group] = true
 		}
-		for _, s := range t.outs {
-			own[s.group] = true
+		for _, s := range t.OutagesNear {
+			own[s.Group] = true
 		}
 		if own[""] {
 			continue // it concerns them all
@@ -95,14 +81,14 @@ func (r *rows) groups() []raftdiag.Group {
 	alike, row := map[string][]string{}, []string{}
 	since := map[string]raftdiag.Stamp{} // when a group that has no leader lost it
 	for _, n := range names {
-		stuck, _ := r.stuck(n)
+		stuck, _ := r.LeaderlessAtEnd(n)
 		leaderless := len(stuck) > 0
 		if leaderless {
-			since[n] = slices.MinFunc(stuck, func(a, b *span) int { return cmp.Compare(a.from, b.from) }).from
+			since[n] = slices.MinFunc(stuck, func(a, b *history.Span) int { return cmp.Compare(a.From, b.From) }).From
 		}
-		unfit := len(r.trials) > 0 && r.trials[len(r.trials)-1].leaderUnfit(n)
-		key := fmt.Sprint(leaderless, !leaderless && cmp.Or(r.leaderStopped(n), r.lastLinks(n), r.restless(n), r.lastElection(n), r.lastRequest(n), r.lastWait(n), r.lastRefusal(n)) != nil, unfit, errs[n], touched[n])
-		if r.o.Groups != nil {
+		unfit := len(r.incidents) > 0 && r.incidents[len(r.incidents)-1].IsLeaderUnableToWrite(n)
+		key := fmt.Sprint(leaderless, !leaderless && cmp.Or(r.atEnd.LeaderStopped(n), r.atEnd.LastLinks(n), r.atEnd.UnstableLeader(n), r.atEnd.LastElection(n), r.atEnd.LastRequest(n), r.atEnd.LastWait(n), r.atEnd.LastRefusal(n)) != nil, unfit, errs[n], touched[n])
+		if r.Options.Groups != nil {
 			key = n
 		}
 		if alike[key] == nil {
@@ -113,20 +99,20 @@ func (r *rows) groups() []raftdiag.Group {
 	var out []raftdiag.Group
 	for _, key := range row {
 		list := alike[key]
-		g := r.group(list[0])
+		g := r.buildGroup(list[0])
 		// The group that has been without a leader longest may prove more, and so may one that lost its leader.
 		longest := slices.MinFunc(list, func(a, b string) int { return cmp.Compare(since[a], since[b]) })
 		for _, i := range []int{slices.Index(list, longest), slices.IndexFunc(list, r.hadOutage)} {
 			if i <= 0 {
 				continue
 			}
-			if other := r.group(list[i]); other.Verdict.Worse(g.Verdict) {
+			if other := r.buildGroup(list[i]); other.Verdict.Worse(g.Verdict) {
 				g, list[0], list[i] = other, list[i], list[0]
 			}
 		}
 		if n := len(list); n > 1 {
 			g.Alike = n
-			g.Summary = fmt.Sprintf("%s; %s are alike (--group NAME shows one)", g.Summary, counted(n, "group"))
+			g.Summary = fmt.Sprintf("%s; %s are alike (--group NAME shows one)", g.Summary, phrase.Count(n, "group"))
 			for _, o := range list[1:min(n, 4)] {
 				g.Notes = append(g.Notes, raftdiag.Note{Name: "alike", Summary: "group " + o + ": the same", Evidence: []raftdiag.Quote{}})
 			}
@@ -147,121 +133,111 @@ func (r *rows) groups() []raftdiag.Group {
 
 // hadOutage reports whether a group was without a leader, and nobody meant that. While links still fail
 // just after it, it does not count yet: the next lines may show the same of the groups like it.
-func (r *rows) hadOutage(group string) bool {
-	l := r.history.groups[group]
-	return l != nil && slices.ContainsFunc(l.outages, func(s *span) bool {
-		return s.forced && (r.end-s.to > r.times(missed) || !slices.ContainsFunc(between(r.facts, r.end-r.times(around), r.end), signs(linkSigns...)))
+func (r *groupBuilder) hadOutage(group string) bool {
+	l := r.Groups[group]
+	return l != nil && slices.ContainsFunc(l.Outages, func(s *history.Span) bool {
+		return s.IsUnplanned && (r.End-s.To > r.Timeouts(history.Missed) || !slices.ContainsFunc(history.Between(r.Facts, r.End-r.Timeouts(history.Around), r.End), history.WithSign(history.LinkSigns...)))
 	})
 }
 
-// concerns reports whether an incident is of a group: a line of it names the
-// group, or none.
-func (t *trial) concerns(group string) bool {
-	if group == "" {
-		return true
-	}
-	of := func(g string) bool { return g == "" || g == group }
-	return slices.ContainsFunc(t.troubles, func(f *fact) bool { return of(f.Group) }) || slices.ContainsFunc(t.outs, func(s *span) bool { return of(s.group) })
-}
-
-// group reports on one group.
-func (r *rows) group(name string) raftdiag.Group {
+// buildGroup returns the report of one group.
+func (r *groupBuilder) buildGroup(name string) raftdiag.Group {
 	group := raftdiag.Group{
 		Group: name, Verdict: raftdiag.Healthy, Voters: []string{}, Nodes: []raftdiag.NodeState{},
 		Hypotheses: []raftdiag.Finding{}, Violations: []raftdiag.Violation{}, Episodes: []raftdiag.Episode{}, Notes: []raftdiag.Note{},
 		Ledgers: raftdiag.Ledgers{Pairs: []raftdiag.PairRow{}, Leadership: []raftdiag.TermRow{}, Membership: []raftdiag.MemberRow{}, Clocks: []raftdiag.ClockRow{}},
 	}
 	g := &group
-	voters, _ := r.voters(name)
-	for _, m := range r.members {
-		g.Nodes = append(g.Nodes, r.nodeState(m))
+	voters, _ := r.Voters(name)
+	for _, m := range r.Members {
+		g.Nodes = append(g.Nodes, r.describeNode(m))
 		if slices.Contains(voters, m) {
-			g.Voters = append(g.Voters, m.name)
+			g.Voters = append(g.Voters, m.Name)
 		}
 	}
-	r.ledgers(g, name)
-	end := r.ending(name)
-	for _, t := range r.trials {
-		if !t.concerns(name) {
+	r.addLeaderships(g, name)
+	end := r.atEnd.Outcome(name)
+	for _, t := range r.incidents {
+		if !t.Concerns(name) {
 			continue
 		}
-		for _, x := range t.causes {
-			if x.cause.name == "log-lost" && x.proven {
-				c := t.report(x)
+		for _, x := range t.Causes {
+			if x.Cause.Name == "log-lost" && x.IsProven {
+				c := t.DescribeCause(x)
 				g.Violations = append(g.Violations, raftdiag.Violation{Name: c.Name, Nodes: c.Nodes, Summary: c.Summary, Evidence: c.Evidence, Remedy: c.Remedy})
 			}
 		}
-		o := t.outcome(name)
-		if t.last && end != nil && (o.point == nil || !o.open || !o.held) {
-			o.join(end)
+		o := t.OutcomeFor(name)
+		if t.IsLast && end != nil && (o.Point == nil || !o.IsOngoing || !o.IsBlocked) {
+			o.Join(end)
 			end = nil
 		}
-		e := r.episode(t, &o, name)
-		r.quoteOpen(&e, name, t.from)
+		e := r.buildEpisode(t, &o, name)
+		r.atEnd.QuoteOpen(&e, name, t.From)
 		g.Episodes = append(g.Episodes, e)
 	}
 	if end == nil {
-		end = cmp.Or(r.lastErrors(name), r.afterShutdown(name), r.lastRequest(name), r.lastWait(name), r.lastRefusal(name), r.lastGivenUp(), r.lastHint())
+		end = cmp.Or(r.atEnd.LastErrors(name), r.atEnd.AfterShutdown(name), r.atEnd.LastRequest(name), r.atEnd.LastWait(name), r.atEnd.LastRefusal(name), r.atEnd.LastGivenUp(), r.atEnd.LastHint())
 	}
 	if end != nil && !slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool {
 		return e.FailurePoint != nil && e.End == nil && e.EndAt == nil && e.Impact == raftdiag.Blocked
 	}) {
 		from := raftdiag.Stamp(0)
-		if end.first != nil {
-			from = end.first.at
+		if end.First != nil {
+			from = end.First.At
 		}
-		e := r.open(end.first, end, end.words, r.withSuggestions(end.causes, name, from))
-		r.quoteOpen(&e, name, from)
+		e := r.newEpisode(end.First, end, end.Summary, r.atEnd.WithSuggestions(end.Causes, name, from))
+		r.atEnd.QuoteOpen(&e, name, from)
 		g.Episodes = append(g.Episodes, e)
 	}
-	g.Notes = append(g.Notes, r.twoLeaders(name)...)
+	g.Notes = append(g.Notes, r.noteTwoLeaders(name)...)
 	if len(g.Episodes) > 0 {
-		g.Notes = append(g.Notes, r.campaigners(name)...)
+		g.Notes = append(g.Notes, r.noteCampaigner(name)...)
 	}
-	blanks := r.blanks()
-	sum(g, r.activity(name), nil)
+	blanks := r.findGaps()
+	sumUp(g, r.describeLeaders(name), nil)
 	if !slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.Impact != raftdiag.NoImpact }) {
 		if len(g.Episodes) == 0 && len(g.Violations) == 0 {
 			g.Summary = "no fault found; Raft messages are not recorded at this log level, so no write can be followed"
-			if activity := r.activity(name); activity != "" {
+			if activity := r.describeLeaders(name); activity != "" {
 				g.Summary = activity + "; " + g.Summary
 			}
 			for _, b := range blanks {
-				g.Summary += "; " + b.told
+				g.Summary += "; " + b.Summary
 			}
 		}
 		for i := range g.Hypotheses {
 			f := &g.Hypotheses[i]
 			f.Verdict, f.Summary = raftdiag.Unknown, "Raft messages are not recorded at this log level, and the other lines contain no evidence for it"
-			f.Missing, f.Ask = noMessages, askMessages
-			if l := r.history.groups[name]; f.Name == noLeader.Name && l != nil && l.leader != nil {
+			f.Missing, f.Ask = check.MissingMessages, check.AskMessages
+			if l := r.Groups[name]; f.Name == catalogue.NoLeader.Name && l != nil && l.Leader != nil {
 				f.Verdict, f.Summary, f.Missing, f.Ask = raftdiag.RuledOut, "a leader was there", []string{}, ""
 				continue
 			}
-			leaveOpen(f, hypotheses[i], blanks)
+			check.LeaveOpen(f, catalogue.Points[i], blanks)
 		}
 	}
 	return group
 }
 
-// episode reports an incident.
-func (r *rows) episode(t *trial, o *outcome, group string) raftdiag.Episode {
-	list := slices.Clone(o.causes)
-	if len(o.dead) > 0 {
-		_, size := t.voters("")
-		doc, _ := Lookup("dead-voters")
+// buildEpisode reports an incident.
+func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.Outcome, group string) raftdiag.Episode {
+	list := slices.Clone(o.Causes)
+	if len(o.Dead) > 0 {
+		_, size := t.Voters("")
+		doc, _ := catalogue.Lookup("dead-voters")
 		c := raftdiag.Cause{Name: "dead-voters", Nodes: []string{}, Evidence: []raftdiag.Quote{}, Remedy: doc.Remedy,
-			Summary: fmt.Sprintf("%d of %d voters are down (%s), so no quorum can form", len(o.dead), size, names(o.dead))}
-		for _, m := range o.dead {
-			c.Nodes = append(c.Nodes, m.name)
-			if lost := t.missing(m); len(lost) > 0 {
-				c.Evidence = add(c.Evidence, t.quote(lost[0], "the others lost contact with "+m.name))
+			Summary: fmt.Sprintf("%d of %d voters are down (%s), so no quorum can form", len(o.Dead), size, history.JoinNames(o.Dead))}
+		for _, m := range o.Dead {
+			c.Nodes = append(c.Nodes, m.Name)
+			if lost := t.LinesMissing(m); len(lost) > 0 {
+				c.Evidence = check.AddQuotes(c.Evidence, t.Quote(lost[0], "the others lost contact with "+m.Name))
 			}
 		}
 		list = append(list, c)
 	}
-	for _, x := range t.causes {
-		c := t.report(x)
+	for _, x := range t.Causes {
+		c := t.DescribeCause(x)
 		if i := slices.IndexFunc(list, func(o raftdiag.Cause) bool { return o.Name == c.Name }); i >= 0 {
 			for _, n := range c.Nodes {
 				if !slices.Contains(list[i].Nodes, n) {
@@ -269,163 +245,136 @@ func (r *rows) episode(t *trial, o *outcome, group string) raftdiag.Episode {
 				}
 			}
 			list[i].Summary += "; " + c.Summary
-			list[i].Evidence = add(list[i].Evidence, c.Evidence...)
+			list[i].Evidence = check.AddQuotes(list[i].Evidence, c.Evidence...)
 			continue
 		}
 		list = append(list, c)
 	}
-	t.storageFirst(list)
+	t.MoveStorageFirst(list)
 	what := ""
-	if len(o.outs) > 0 {
-		longest := o.outs[0]
-		for _, s := range o.outs {
-			if s.to-s.from > longest.to-longest.from {
+	if len(o.Outages) > 0 {
+		longest := o.Outages[0]
+		for _, s := range o.Outages {
+			if s.To-s.From > longest.To-longest.From {
 				longest = s
 			}
 		}
 		switch {
-		case o.open:
+		case o.IsOngoing:
 			what = "no leader is known, to the end of the logs"
-		case !r.timed || longest.to-longest.from < r.times(atOnce):
+		case !r.HasStamps || longest.To-longest.From < r.Timeouts(history.AtOnce):
 			what = "the leader was lost and another elected"
 		default:
-			what = "there was no leader for " + lasting(time.Duration(longest.to-longest.from))
+			what = "there was no leader for " + phrase.Duration(time.Duration(longest.To-longest.From))
 		}
 	}
-	first, from := t.troubles[0], t.from
-	if lines := t.speaking(); !r.measured && len(lines) > 0 {
-		first, from = lines[0], lines[0].at // without a measure of time, more lines were put together than belong
+	first, from := t.Troubles[0], t.From
+	if lines := t.SupportingLines(); !r.IsTimeoutKnown && len(lines) > 0 {
+		first, from = lines[0], lines[0].At // without a measure of time, more lines were put together than belong
 	}
-	if len(o.outs) > 0 && o.outs[0].first.at < first.at {
-		first = o.outs[0].first
+	if len(o.Outages) > 0 && o.Outages[0].First.At < first.At {
+		first = o.Outages[0].First
 	}
-	if o.words != "" {
-		what = o.words
+	if o.Summary != "" {
+		what = o.Summary
 	}
 	if what == "" && len(list) == 0 {
 		what = "signs of trouble, and no line names a cause"
 	}
-	if t.last && (o.open || o.unsure) {
-		list = r.withSuggestions(list, group, t.from)
+	if t.IsLast && (o.IsOngoing || o.IsUncertain) {
+		list = r.atEnd.WithSuggestions(list, group, t.From)
 	}
-	ep := r.open(first, o, what, list)
-	for _, s := range o.outs {
-		from = min(from, s.from)
+	ep := r.newEpisode(first, o, what, list)
+	for _, s := range o.Outages {
+		from = min(from, s.From)
 	}
-	ep.Start = r.stampOf(from)
+	ep.Start = r.FormatStamp(from)
 	if ep.Impact == raftdiag.NoImpact {
-		ep.Served = r.served(from)
+		ep.Served = r.FindCommitSince(from)
 		for i := range ep.Hypotheses {
 			if ep.Served == nil {
 				ep.Hypotheses[i].Summary = "no sign that a write was held up, and a leader is known"
 			}
 		}
 	}
-	if !o.open && (len(o.outs) > 0 || !t.goesOn()) { // a new leader ended an outage
-		to := t.to
-		for _, s := range o.outs {
-			to = max(to, s.to)
+	if !o.IsOngoing && (len(o.Outages) > 0 || !r.atEnd.IsOngoing(t)) { // a new leader ended an outage
+		to := t.To
+		for _, s := range o.Outages {
+			to = max(to, s.To)
 		}
-		if ep.End = r.stampOf(to); !r.timed && len(o.outs) > 0 { // without stamps, only a line shows an end
-			end := o.outs[len(o.outs)-1].last.Pos
+		if ep.End = r.FormatStamp(to); !r.HasStamps && len(o.Outages) > 0 { // without stamps, only a line shows an end
+			end := o.Outages[len(o.Outages)-1].Last.Pos
 			ep.EndAt = &raftdiag.Where{Source: end.Source, Line: end.Line}
 		}
 	}
 	return ep
 }
 
-// storageFirst moves to the front why the storage of nodes that are down failed: they come back when
-// that is mended, and no member has to be removed.
-func (t *trial) storageFirst(list []raftdiag.Cause) {
-	if len(list) == 0 || list[0].Name != "dead-voters" && list[0].Name != "node-down" {
-		return
-	}
-	for _, x := range t.causes {
-		if x.proven && x.cause.unfit && slices.ContainsFunc(x.nodes, func(m *member) bool { return m != nil && slices.Contains(list[0].Nodes, m.name) }) {
-			i := slices.IndexFunc(list, func(c raftdiag.Cause) bool { return c.Name == x.cause.name })
-			first := list[i]
-			copy(list[1:], list[:i])
-			list[0] = first
-			return
-		}
-	}
-}
-
-// speaking are the lines that speak for the causes of an incident, in order.
-func (t *trial) speaking() []*fact {
-	var out []*fact
-	for _, x := range t.causes {
-		out = append(out, x.lines...)
-	}
-	slices.SortFunc(out, func(a, b *fact) int { return a.no - b.no })
-	return out
-}
-
-// open makes an episode of what is known of it.
-func (r *rows) open(at *fact, o *outcome, what string, causes []raftdiag.Cause) raftdiag.Episode {
+// newEpisode makes an episode of what is known of it.
+func (r *groupBuilder) newEpisode(at *history.Fact, o *patterns.Outcome, what string, causes []raftdiag.Cause) raftdiag.Episode {
 	if len(causes) == 0 {
-		causes = o.behind
+		causes = o.FallbackCauses
 	}
 	ep := raftdiag.Episode{Impact: raftdiag.NoImpact, Summary: what, Suspects: []raftdiag.Suspect{}, Causes: causes, Hypotheses: []raftdiag.Finding{}, Followers: []raftdiag.Place{}}
 	if causes == nil {
 		ep.Causes = []raftdiag.Cause{}
 	}
 	switch {
-	case o.held:
+	case o.IsBlocked:
 		ep.Impact = raftdiag.Blocked
-	case o.point != nil || len(causes) == 0 || o.unsure:
+	case o.Point != nil || len(causes) == 0 || o.IsUncertain:
 		ep.Impact = raftdiag.SlowedBy
 	}
 	if at != nil {
-		ep.Start = r.stampOf(at.at)
+		ep.Start = r.FormatStamp(at.At)
 		ep.StartAt = &raftdiag.Where{Source: at.Pos.Source, Line: at.Pos.Line}
 	}
-	for _, s := range o.outs {
-		if s.old != nil && ep.Leader == nil {
-			ep.Leader = ptr(s.old.name)
+	for _, s := range o.Outages {
+		if s.OldLeader != nil && ep.Leader == nil {
+			ep.Leader = new(s.OldLeader.Name)
 		}
 	}
 	if len(causes) > 0 {
 		ep.Summary = strings.TrimPrefix(what+": "+causes[0].Summary, ": ")
 		ep.Remedy = causes[0].Remedy
 	}
-	blanks := r.blanks()
-	if o.point != nil {
-		ep.FailurePoint = ptr(o.point.Name)
+	blanks := r.findGaps()
+	if o.Point != nil {
+		ep.FailurePoint = new(o.Point.Name)
 		if len(causes) == 0 {
-			ep.Remedy = o.point.Remedy
+			ep.Remedy = o.Point.Remedy
 		}
 	} else if ep.Remedy == "" {
-		ep.Remedy = "to settle it, " + askMessages
+		ep.Remedy = "to settle it, " + check.AskMessages
 		for _, b := range blanks {
-			toDecide(&ep, b.ask)
+			check.SetQuestion(&ep, b.Ask)
 		}
 	}
-	for _, h := range hypotheses {
-		f := finding(h, raftdiag.Unknown, "Raft messages are not recorded at this log level")
-		f.Missing, f.Ask = noMessages, askMessages
+	for _, h := range catalogue.Points {
+		f := check.NewFinding(h, raftdiag.Unknown, "Raft messages are not recorded at this log level")
+		f.Missing, f.Ask = check.MissingMessages, check.AskMessages
 		switch {
-		case h == o.point:
-			f = finding(h, raftdiag.Confirmed, ep.Summary)
+		case h == o.Point:
+			f = check.NewFinding(h, raftdiag.Confirmed, ep.Summary)
 			if at != nil {
-				f.Evidence = []raftdiag.Quote{r.quote(at, "it begins here")}
+				f.Evidence = []raftdiag.Quote{r.Quote(at, "it begins here")}
 			}
 			if len(causes) > 0 {
-				f.Evidence = add(f.Evidence, causes[0].Evidence...)
+				f.Evidence = check.AddQuotes(f.Evidence, causes[0].Evidence...)
 			}
 		case ep.Impact == raftdiag.NoImpact:
-			f = finding(h, raftdiag.RuledOut, "no sign that a write was held up: a quorum went on")
-		case h == noLeader && o.point == noQuorum:
-			f = finding(h, raftdiag.RuledOut, "no leader can be elected without a quorum")
-		case o.point != nil && h != noLeader && (o.point == noQuorum || o.open):
-			f = finding(h, raftdiag.RuledOut, "without a leader that a quorum follows, proposals do not come this far")
+			f = check.NewFinding(h, raftdiag.RuledOut, "no sign that a write was held up: a quorum went on")
+		case h == catalogue.NoLeader && o.Point == catalogue.NoQuorum:
+			f = check.NewFinding(h, raftdiag.RuledOut, "no leader can be elected without a quorum")
+		case o.Point != nil && h != catalogue.NoLeader && (o.Point == catalogue.NoQuorum || o.IsOngoing):
+			f = check.NewFinding(h, raftdiag.RuledOut, "without a leader that a quorum follows, proposals do not come this far")
 		default:
-			leaveOpen(&f, h, blanks)
+			check.LeaveOpen(&f, h, blanks)
 		}
 		ep.Hypotheses = append(ep.Hypotheses, f)
 		if f.Verdict != raftdiag.RuledOut {
 			score := 0.1
-			if h == o.point {
+			if h == o.Point {
 				score = 1
 			}
 			ep.Suspects = append(ep.Suspects, raftdiag.Suspect{Name: h.Name, Score: score})
@@ -435,83 +384,78 @@ func (r *rows) open(at *fact, o *outcome, what string, causes []raftdiag.Cause) 
 	return ep
 }
 
-// blanks are the members whose logs are missing.
-func (e *evidence) blanks() []blank {
-	var missing []*member
-	for _, m := range e.members {
-		if !m.logged() {
+// findGaps are the members whose logs are missing.
+func (r *groupBuilder) findGaps() []check.CoverageGap {
+	var missing []*history.Member
+	for _, m := range r.Members {
+		if !m.HasLog() {
 			missing = append(missing, m)
 		}
 	}
 	if len(missing) == 0 {
 		return nil
 	}
-	return []blank{lacksLogs(names(missing), hypotheses)}
+	return []check.CoverageGap{check.NewLogGap(history.JoinNames(missing), catalogue.Points)}
 }
 
-// noMessages is what logs without messages lack for every hypothesis.
-var noMessages = []string{"Raft messages (MsgApp and others)"}
-
-const askMessages = "log messages and progress: raftdiag explain logging says how"
-
-// activity words who led.
-func (r *rows) activity(group string) string {
-	l := r.history.groups[group]
-	if l == nil || l.leader == nil {
+// describeLeaders says who led.
+func (r *groupBuilder) describeLeaders(group string) string {
+	l := r.Groups[group]
+	if l == nil || l.Leader == nil {
 		return ""
 	}
 	leaders := 0
-	for i, c := range l.changes {
-		if i == 0 || c.new != l.changes[i-1].new {
+	for i, c := range l.Changes {
+		if i == 0 || c.New != l.Changes[i-1].New {
 			leaders++
 		}
 	}
 	if leaders <= 1 {
-		return fmt.Sprintf("%s led all the time", l.leader)
+		return fmt.Sprintf("%s led all the time", l.Leader)
 	}
-	return fmt.Sprintf("%d leaders, the last one %s", leaders, l.leader)
+	return fmt.Sprintf("%d leaders, the last one %s", leaders, l.Leader)
 }
 
-func (r *rows) nodeState(m *member) raftdiag.NodeState {
-	s := raftdiag.NodeState{Node: m.name, Logged: m.logged(), Role: raftdiag.UnknownRole.String(), Also: []string{}, Sources: []string{}}
-	var died *fact
-	for _, f := range r.said[m.no] {
+func (r *groupBuilder) describeNode(m *history.Member) raftdiag.NodeState {
+	s := raftdiag.NodeState{Node: m.Name, Logged: m.HasLog(), Role: raftdiag.UnknownRole.String(), Also: []string{}, Sources: []string{}}
+	var died *history.Fact
+	for _, f := range r.FactsBy[m.Index] {
 		if f.Has(raftdiag.HasTerm) && (s.Term == nil || uint64(f.Term) > *s.Term) {
-			s.Term = ptr(uint64(f.Term))
+			s.Term = new(uint64(f.Term))
 		}
-		if f.Has(raftdiag.HasRole) && f.sign == raftdiag.RoleTaken {
+		if f.Has(raftdiag.HasRole) && f.Sign == raftdiag.RoleTaken {
 			s.Role = f.Role.String()
 		}
-		if f.Has(raftdiag.HasCommit) && f.Symptom != nil && !f.is(raftdiag.Died, raftdiag.EntriesLost) {
-			s.Commit = ptr(uint64(f.Commit))
+		if f.Has(raftdiag.HasCommit) && f.Symptom != nil && !f.HasSign(raftdiag.Died, raftdiag.EntriesLost) {
+			s.Commit = new(uint64(f.Commit))
 		}
 		switch {
-		case f.sign == raftdiag.Died:
+		case f.Sign == raftdiag.Died:
 			died = f
-		case f.begins:
+		case f.BeginsRun:
 			died = nil
 		}
 	}
-	n := len(r.runs[m.no])
+	n := len(r.Runs[m.Index])
 	switch {
-	case !m.logged():
+	case !m.HasLog():
 		s.Summary = "its log is not among the inputs"
 	case died != nil:
 		s.Summary = "its process died"
-	case r.stopped[m.no] != nil && !r.startsAgain(m, r.stopped[m.no].at):
+	case r.FinalStop[m.Index] != nil && !r.StartsAgain(m, r.FinalStop[m.Index].At):
 		s.Summary = "it was stopped"
-	case r.gone(m):
+	case r.isGone(m):
 		s.Summary = "presumed dead: its log ends without a shutdown message"
 	case n > 1:
-		s.Summary = fmt.Sprintf("it runs, after %s", counted(n-1, "restart"))
+		s.Summary = fmt.Sprintf("it runs, after %s", phrase.Count(n-1, "restart"))
 	default:
 		s.Summary = "it runs"
 	}
-	if len(m.words) > 1 {
-		s.Also = slices.DeleteFunc(slices.Clone(m.words), func(w string) bool { return w == m.name })
+	if len(m.Aliases) > 1 {
+		s.Also = slices.DeleteFunc(slices.Clone(m.Aliases), func(w string) bool { return w == m.Name })
 	}
 	listed := map[string]bool{}
-	for _, sp := range m.speakers {
+	for _, sp := range m.Speakers {
 		for _, name := range append([]string{sp.Source}, sp.Later...) {
 			if !listed[name] {
 				listed[name], s.Sources = true, append(s.Sources, name)
@@ -521,8 +465,8 @@ func (r *rows) nodeState(m *member) raftdiag.NodeState {
 	return s
 }
 
-// gone reports whether a member was found down at the end of the logs.
-func (r *rows) gone(m *member) bool {
-	n := len(r.trials)
-	return n > 0 && slices.Contains(r.trials[n-1].down, m) && r.trials[n-1].gone(m)
+// isGone reports whether a member was found down at the end of the logs.
+func (r *groupBuilder) isGone(m *history.Member) bool {
+	n := len(r.incidents)
+	return n > 0 && slices.Contains(r.incidents[n-1].Down, m) && r.incidents[n-1].IsGone(m)
 }

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -221,17 +223,17 @@ func FuzzSymptoms(f *testing.F) {
 
 // whoIsWho words the members that a chronicle comes to: name, words, logs.
 func (c *chronicle) whoIsWho() string {
-	list, doubles := members(c.speakers())
+	list, doubles := history.IdentifyMembers(c.speakers())
 	s := ""
 	for _, m := range list {
-		s += m.name + " [" + strings.Join(m.words, " ") + "]"
-		for _, sp := range m.speakers {
+		s += m.Name + " [" + strings.Join(m.Aliases, " ") + "]"
+		for _, sp := range m.Speakers {
 			s += " " + sp.Source
 		}
 		s += "\n"
 	}
 	for _, d := range doubles {
-		s += "double " + d.id + "\n"
+		s += "double " + d.Id + "\n"
 	}
 	return s
 }
@@ -335,7 +337,7 @@ func inTerm(term raftdiag.Term, role raftdiag.Role, y *raftdiag.Symptom) raftdia
 
 // Elections prove that a clock is off: who leads does so before others know it.
 func TestClockOffsets(t *testing.T) {
-	tell := func(off float64) *evidence {
+	tell := func(off float64) *history.Evidence {
 		c := newChronicle()
 		vote := func(log string, at float64, sign raftdiag.Sign, self, peer string, term raftdiag.Term) {
 			c.put(log, at, inTerm(term, 0, &raftdiag.Symptom{Sign: sign, Self: words(self), Peer: words(peer)}))
@@ -354,19 +356,19 @@ func TestClockOffsets(t *testing.T) {
 			}
 			c.put(leader+".log", at+0.003+map[string]float64{"n2": off}[leader], inTerm(term, raftdiag.Leader, &raftdiag.Symptom{Sign: raftdiag.RoleTaken, Self: words(leader)}))
 		}
-		return gather(c.speakers(), Options{})
+		return history.GatherEvidence(c.speakers(), check.Options{})
 	}
 	for _, off := range []float64{0, 0.01, -1.5, 0.3, 1.5, 7200} {
 		q := tell(off)
-		got := q.clockOffsets()
+		got := q.FindClockOffsets()
 		want := off
 		if off < 0.03 && off > -0.03 {
 			want = 0
 		}
-		for _, m := range q.members {
+		for _, m := range q.Members {
 			d := time.Duration(got[m]).Seconds()
-			if m.name != "n2" && d != 0 || m.name == "n2" && (d < want-0.005 || d > want+0.005) {
-				t.Errorf("the clock of n2 is %v ahead: %s is said to be %v", off, m.name, d)
+			if m.Name != "n2" && d != 0 || m.Name == "n2" && (d < want-0.005 || d > want+0.005) {
+				t.Errorf("the clock of n2 is %v ahead: %s is said to be %v", off, m.Name, d)
 			}
 		}
 	}

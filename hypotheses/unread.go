@@ -5,9 +5,12 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
 )
 
-// An Unread is a log that speaks of Raft in lines that were not understood, so many
+// A Unread is a log that speaks of Raft in lines that were not understood, so many
 // that what was understood of it proves nothing to be well.
 type Unread struct {
 	Source string
@@ -59,7 +62,7 @@ func doubtLeaderless(groups []raftdiag.Group) {
 
 // words says what was not read, and what to do.
 func (u Unread) words() (summary, ask string) {
-	summary = fmt.Sprintf("%s of %s about Raft could not be read, and what they say may be the fault", counted(int(u.Lines), "line"), u.Source)
+	summary = fmt.Sprintf("%s of %s about Raft could not be read, and what they say may be the fault", phrase.Count(int(u.Lines), "line"), u.Source)
 	ask = "save the log again as the program wrote it, or describe its format (raftdiag formats LOG lists the lines, raftdiag explain format-files says how)"
 	if u.Incomplete {
 		summary, ask = u.Source+" could not be read to its end, and the rest may show a fault", "copy "+u.Source+" again, or unpack it and give the logs"
@@ -73,9 +76,9 @@ func doubt(g *raftdiag.Group, summary, ask string) {
 		Impact: raftdiag.SlowedBy, Summary: summary,
 		Suspects: []raftdiag.Suspect{}, Causes: []raftdiag.Cause{}, Hypotheses: []raftdiag.Finding{}, Followers: []raftdiag.Place{},
 	}
-	toDecide(&ep, ask)
-	for _, h := range hypotheses {
-		f := finding(h, raftdiag.Unknown, "too little of these logs was understood")
+	check.SetQuestion(&ep, ask)
+	for _, h := range catalogue.Points {
+		f := check.NewFinding(h, raftdiag.Unknown, "too little of these logs was understood")
 		f.Ask, f.Missing = ask, append([]string{}, h.Lines...)
 		ep.Hypotheses = append(ep.Hypotheses, f)
 	}

@@ -1,0 +1,75 @@
+package hypotheses
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/snapshots"
+)
+
+// StatusSayings tell what nodes answered to status commands, for a chronology. Groups
+// limits them to these groups and to what names none; no groups means all.
+func StatusSayings(answers []*raftdiag.Event, groups []string) []raftdiag.Saying {
+	var out []raftdiag.Saying
+	s := snapshots.Read(answers, nil, check.Options{})
+	for _, e := range answers {
+		if e.Group != "" && len(groups) > 0 && !slices.Contains(groups, e.Group) {
+			continue
+		}
+		y := e.Status
+		var words []string
+		mood := raftdiag.Routine
+		say := func(format string, args ...any) { words = append(words, fmt.Sprintf(format, args...)) }
+		if e.Has(raftdiag.HasRole) {
+			say("is %s", strings.ToLower(e.Role.String()))
+		}
+		if e.Has(raftdiag.HasTerm) {
+			say("term %d", e.Term)
+		}
+		if e.Has(raftdiag.HasCommit) {
+			say("commit %d", e.Commit)
+		}
+		if e.Has(raftdiag.HasLast) {
+			say("last index %d", e.Last)
+		}
+		if e.Has(raftdiag.HasApplied) {
+			say("applied %d", e.Applied)
+		}
+		if y.NoLeader {
+			say("knows no leader")
+			mood = raftdiag.Ailing
+		}
+		for _, t := range y.Troubles {
+			say("%s", catalogue.Title(t))
+			mood = raftdiag.Ailing
+		}
+		if y.Failed != "" {
+			words, mood = []string{"gives no answer: " + phrase.Shorten(y.Failed)}, raftdiag.Ailing
+		}
+		if len(words) == 0 {
+			continue
+		}
+		name := "the node that was asked"
+		if m := s.FindMember(s.Self(e)); m != nil {
+			name = m.Name
+		}
+		out = append(out, raftdiag.Saying{Node: name, Says: "status: " + strings.Join(words, ", "), Mood: mood, Times: 1, Until: e.Time, Event: e})
+	}
+	return out
+}
+
+// StatusGroups are the groups that status outputs name, each once.
+func StatusGroups(answers []*raftdiag.Event) []string {
+	var out []string
+	for _, e := range answers {
+		if e.Group != "" && !slices.Contains(out, e.Group) {
+			out = append(out, e.Group)
+		}
+	}
+	return out
+}

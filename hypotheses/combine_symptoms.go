@@ -1,0 +1,163 @@
+package hypotheses
+
+import (
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// combineSymptoms adds what symptoms show to the groups that messages and states show.
+// Where those follow a group's writes, they decide: see addSymptoms.
+func combineSymptoms(groups []raftdiag.Group, speakers []*timeline.Speaker, o Options) []raftdiag.Group {
+	hasMessages := slices.ContainsFunc(groups, func(g raftdiag.Group) bool { return len(g.Ledgers.Pairs) > 0 || canDecide(g) })
+	judged := len(groups)
+	var told []raftdiag.Group
+	for _, cluster := range history.SplitClusters(speakers) {
+		told = append(told, judgeSymptoms(cluster, o.forChecks())...)
+	}
+	for _, g := range told {
+		if hasMessages && g.Verdict == raftdiag.Healthy {
+			continue // the messages say more
+		}
+		i := slices.IndexFunc(groups, func(o raftdiag.Group) bool { return o.Group == g.Group })
+		if i < 0 && g.Group == "" {
+			// A library's own lines name no group, and concern the groups of their nodes.
+			if first := slices.IndexFunc(groups[:judged], canDecide); first >= 0 {
+				i = first
+				for k := first; k < judged; k++ {
+					if groups[k].Verdict.Worse(groups[i].Verdict) && canDecide(groups[k]) {
+						i = k
+					}
+				}
+			}
+		}
+		switch {
+		case i < 0 && (o.Groups == nil || slices.Contains(o.Groups, g.Group)):
+			groups = append(groups, g)
+		case i < 0:
+		case i < judged && canDecide(groups[i]):
+			addSymptoms(&groups[i], &g)
+		default:
+			preferSymptoms(&groups[i], &g, hasMessages)
+		}
+	}
+	return groups
+}
+
+// canDecide reports whether the messages and states of a group show a leader, and a
+// commit or a finding.
+func canDecide(g raftdiag.Group) bool {
+	if slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.Index != nil }) {
+		return true
+	}
+	return slices.ContainsFunc(g.Ledgers.Leadership, func(t raftdiag.TermRow) bool { return t.Leader != nil }) &&
+		slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Commit != nil && *n.Commit > 0 }) ||
+		len(g.Ledgers.Pairs) > 0 && slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.FailurePoint != nil })
+}
+
+// preferSymptoms puts what symptoms show in the place of a group whose other lines
+// follow no write, or beside it if those have findings of their own.
+func preferSymptoms(g, symptoms *raftdiag.Group, keepsNotes bool) {
+	if symptoms.Verdict == raftdiag.Healthy && g.Verdict.Worse(raftdiag.Healthy) {
+		return // the other lines show trouble
+	}
+	hasOwnViolation := slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return !hasViolation(symptoms, v) })
+	if len(g.Episodes)+len(g.Violations) == 0 || !hasOwnViolation && len(g.Ledgers.Pairs) == 0 {
+		symptoms.Ledgers.Pairs, symptoms.Ledgers.Clocks, symptoms.Ledgers.Membership = g.Ledgers.Pairs, g.Ledgers.Clocks, g.Ledgers.Membership
+		if keepsNotes {
+			symptoms.Notes = append(g.Notes, symptoms.Notes...)
+		}
+		*g = *symptoms
+		return
+	}
+	g.Episodes = append(g.Episodes, symptoms.Episodes...)
+	g.Notes = append(g.Notes, symptoms.Notes...)
+	if symptoms.Verdict.Worse(g.Verdict) {
+		g.Verdict = symptoms.Verdict
+	}
+}
+
+func hasViolation(g *raftdiag.Group, v raftdiag.Violation) bool {
+	return slices.ContainsFunc(g.Violations, func(o raftdiag.Violation) bool { return o.Name == v.Name && o.Unsafe == v.Unsafe })
+}
+
+// addSymptoms adds to a group that its messages decide what they cannot show: the
+// causes of its episodes, what happened to a process or its storage, and what began
+// after the last message. It takes nothing away from what the messages prove.
+func addSymptoms(g, symptoms *raftdiag.Group) {
+	for _, v := range symptoms.Violations {
+		if !hasViolation(g, v) {
+			g.Violations = append(g.Violations, v)
+		}
+	}
+	own := len(g.Episodes)
+	for _, e := range symptoms.Episodes {
+		k := slices.IndexFunc(g.Episodes[:own], func(o raftdiag.Episode) bool { return isConcurrent(&o, &e) })
+		isDuring, isAfter := compareWithMessages(g, e.StartAt)
+		isOfNode := len(e.Causes) > 0 && !e.Causes[0].Suggested && canStandUnder(e.Causes[0].Name, "")
+		switch {
+		case k >= 0 && (g.Episodes[k].FailurePoint != nil || e.FailurePoint == nil || isDuring && !isOfNode):
+			addCauses(&g.Episodes[k], e.Causes)
+		case isAfter, e.FailurePoint != nil && !isDuring, isOfNode && (e.Impact == raftdiag.NoImpact || e.End == nil && e.EndAt == nil):
+			g.Episodes = append(g.Episodes, e)
+		}
+	}
+	if before := g.Verdict; rank(g).Worse(before) {
+		g.Verdict, g.Summary = rank(g), summarizeGroup(g, "", nil)
+		for i, h := range catalogue.Points {
+			if g.Verdict != raftdiag.Degraded {
+				g.Hypotheses[i] = overallFinding(g, h, "", nil)
+			}
+		}
+	}
+}
+
+// isConcurrent reports whether two episodes overlap in time, or may.
+func isConcurrent(a, b *raftdiag.Episode) bool {
+	endsBefore := func(a, b *raftdiag.Episode) bool {
+		if a.End == nil || b.Start == nil {
+			return false
+		}
+		end, _ := time.Parse(time.RFC3339Nano, *a.End)
+		start, _ := time.Parse(time.RFC3339Nano, *b.Start)
+		return end.Before(start)
+	}
+	return !endsBefore(a, b) && !endsBefore(b, a)
+}
+
+// compareWithMessages reports whether a line stands before or after the last append,
+// heartbeat or response to them in its file. It is neither if that file has none.
+func compareWithMessages(g *raftdiag.Group, at *raftdiag.Where) (isDuring, isAfter bool) {
+	replication := []string{raftdiag.MsgApp.String(), raftdiag.MsgAppResp.String(), raftdiag.MsgHeartbeat.String(), raftdiag.MsgHeartbeatResp.String()}
+	for _, p := range g.Ledgers.Pairs {
+		if at != nil && p.Last != nil && p.Last.Source == at.Source && slices.Contains(replication, p.Type) {
+			if p.Last.Line > at.Line {
+				return true, false
+			}
+			isAfter = true
+		}
+	}
+	return false, isAfter
+}
+
+// canStandUnder reports whether a cause can explain a failure point. Those of a
+// process or its storage can explain any, and are the only ones for the empty point.
+func canStandUnder(cause, point string) bool {
+	doc, _ := catalogue.Lookup(cause)
+	return len(doc.Under) == 0 || slices.Contains(doc.Under, point)
+}
+
+// addCauses appends the causes that an episode lacks and that can explain it.
+func addCauses(e *raftdiag.Episode, more []raftdiag.Cause) {
+	for _, c := range more {
+		isKnown := slices.ContainsFunc(e.Causes, func(o raftdiag.Cause) bool { return o.Name == c.Name })
+		if !isKnown && !c.Suggested && canStandUnder(c.Name, generic.Deref(e.FailurePoint)) {
+			e.Causes = append(e.Causes, c)
+		}
+	}
+}

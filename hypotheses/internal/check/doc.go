@@ -1,0 +1,2 @@
+// Package check holds what all judges share.
+package check

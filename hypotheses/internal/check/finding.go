@@ -1,0 +1,39 @@
+package check
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+)
+
+// SetQuestion sets what would decide an episode that stays open.
+func SetQuestion(ep *raftdiag.Episode, ask string) {
+	ep.Remedy = "to settle it, " + ask
+	ep.ToDecide = &raftdiag.Question{Logs: strings.ToUpper(ask[:1]) + ask[1:]}
+}
+
+// AddQuotes appends quotes without repeating a line.
+func AddQuotes(list []raftdiag.Quote, more ...raftdiag.Quote) []raftdiag.Quote {
+	for _, q := range more {
+		if !slices.ContainsFunc(list, func(o raftdiag.Quote) bool { return o.Source == q.Source && o.Line == q.Line }) {
+			list = append(list, q)
+		}
+	}
+	return list
+}
+
+// NewFinding returns the row of a hypothesis in a report.
+func NewFinding(h *catalogue.Hypothesis, v raftdiag.Verdict, summary string) raftdiag.Finding {
+	f := raftdiag.Finding{Name: h.Name, Verdict: v, Summary: summary, Evidence: []raftdiag.Quote{}, Missing: []string{}}
+	if h.ID != "" {
+		f.ID = &h.ID
+	}
+	return f
+}
+
+// MissingMessages is what logs without messages lack for every hypothesis.
+var MissingMessages = []string{"Raft messages (MsgApp and others)"}
+
+const AskMessages = "log messages and progress: raftdiag explain logging says how"

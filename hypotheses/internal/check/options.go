@@ -1,0 +1,13 @@
+package check
+
+import "github.com/raftdiag/raftdiag"
+
+// Options are those of hypotheses.Options that the judges need.
+type Options struct {
+	Patience int                            // rounds; 0 means the default of three
+	Complete bool                           // the end of the input is final
+	Text     func(raftdiag.Position) string // the line at a position, for quotes; may be nil
+	Groups   []string                       // only these; nil means all
+	System   raftdiag.System
+	ByWords  func(source string) bool // whether a source was read by its words; may be nil
+}

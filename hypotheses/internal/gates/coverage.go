@@ -1,0 +1,116 @@
+package gates
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// findGaps are what the logs of the group's last life do not carry.
+func (j *judgement) findGaps() []check.CoverageGap {
+	var out []check.CoverageGap
+	if b, ok := j.findMissingLogs(); ok {
+		out = append(out, b)
+	}
+	if b, ok := j.findWarningsOnly(); ok {
+		out = append(out, b)
+	}
+	return append(out, j.findMissingLines()...)
+}
+
+// findMissingLines are the blanks of logs that lack lines: other nodes received what their
+// nodes sent, and they do not show it.
+func (j *judgement) findMissingLines() []check.CoverageGap {
+	var out []check.CoverageGap
+	for _, l := range j.t.Lanes {
+		head, tail, within, shown := j.t.Lacking(l)
+		for _, part := range []struct {
+			n        int
+			what, is string
+		}{{head, "the beginning", "is"}, {tail, "the end", "is"}, {within, "lines in the middle", "are"}} {
+			if part.n < j.pat.Rounds || 100*part.n < shown {
+				continue
+			}
+			what := fmt.Sprintf("%s of node %s's log", part.what, l.Node)
+			out = append(out, check.CoverageGap{
+				Why:     fmt.Sprintf("these logs contain no evidence for it, and %s, which may, %s missing: others received %s that it does not show", what, part.is, phrase.Count(part.n, "message")),
+				Summary: what + " " + part.is + " missing",
+				Missing: what,
+				Ask:     fmt.Sprintf("give the whole log of node %s: %s %s missing", l.Node, part.what, part.is),
+				Open:    catalogue.Points,
+			})
+		}
+	}
+	return out
+}
+
+// findMissingLogs is the blank of the nodes that are known and whose logs are not given.
+// The log of a leader shows where its own entries stopped, whoever else is
+// missing; what a client of the missing node had to bear only that node's log
+// shows.
+func (j *judgement) findMissingLogs() (check.CoverageGap, bool) {
+	voters := j.allVoters()
+	var missing []raftdiag.NodeID
+	for _, n := range slices.Concat(voters.All(), j.t.Nodes) {
+		if n != 0 && j.t.Lane(n) == nil && !slices.Contains(missing, n) {
+			missing = append(missing, n)
+		}
+	}
+	if len(missing) == 0 {
+		return check.CoverageGap{}, false
+	}
+	slices.Sort(missing)
+	open := []*catalogue.Hypothesis{catalogue.ProposalDropped, catalogue.ApplyStalled}
+	if slices.ContainsFunc(j.t.Leaders(), func(c timeline.Claim) bool { return slices.Contains(missing, c.Leader) }) || len(j.t.Tenures()) == 0 {
+		open = slices.DeleteFunc(slices.Clone(catalogue.Points), func(h *catalogue.Hypothesis) bool { return h == catalogue.NoLeader })
+	}
+	if 2*len(missing) > len(voters.All()) {
+		open = append(open, catalogue.NoLeader)
+	}
+	return check.NewLogGap(phrase.Nodes(missing), open), true
+}
+
+// findWarningsOnly is the blank of logs that print only what goes wrong: their level
+// is warnings and errors, and what stops without one does not show.
+func (j *judgement) findWarningsOnly() (check.CoverageGap, bool) {
+	var who []raftdiag.NodeID
+	for _, l := range j.t.Lanes {
+		if !printsRoutineLines(l) {
+			who = append(who, l.Node)
+		}
+	}
+	if len(who) == 0 {
+		return check.CoverageGap{}, false
+	}
+	told, of := "these logs hold warnings and errors only", "the logs"
+	if len(who) < len(j.t.Lanes) {
+		of = "the log of " + phrase.Nodes(who)
+		told = of + " holds warnings and errors only"
+	}
+	return check.CoverageGap{
+		Why:     told + ", and what stops without one does not show",
+		Summary: told,
+		Missing: of + " at info level and below: role, term, commit and messages with every Ready",
+		Ask:     "log at info level, or at debug level, and give the logs again: raftdiag explain logging says which lines tell",
+		Open:    catalogue.Points,
+		IsTotal: len(who) == len(j.t.Lanes),
+	}, true
+}
+
+// printsRoutineLines reports whether a lane prints anything of what goes on while nothing is
+// wrong.
+func printsRoutineLines(l *timeline.Lane) bool {
+	for _, k := range []raftdiag.Kind{raftdiag.State, raftdiag.Ready, raftdiag.ProgressRow, raftdiag.LogRow, raftdiag.Outgoing, raftdiag.Sent, raftdiag.HandedOver, raftdiag.Received,
+		raftdiag.Appended, raftdiag.HardStateSaved, raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting, raftdiag.Committed, raftdiag.EntryCommitted, raftdiag.Applied,
+		raftdiag.Replied, raftdiag.RoleChanged, raftdiag.SnapshotCreated, raftdiag.SnapshotReceived, raftdiag.SnapshotInstalled, raftdiag.SymptomSeen} {
+		if l.Shows(k) > 0 {
+			return true
+		}
+	}
+	return false
+}

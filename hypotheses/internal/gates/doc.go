@@ -1,0 +1,2 @@
+// Package gates judges logs that print Raft messages.
+package gates

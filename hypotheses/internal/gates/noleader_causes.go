@@ -1,0 +1,253 @@
+package gates
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"go.etcd.io/raft/v3/quorum"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/transporterr"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// Why a group whose logs show messages has no leader.
+
+// vacancyCauses explains why nobody wins.
+func (j *judgement) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) []cause {
+	var out []cause
+	for _, l := range j.t.Lanes {
+		configs := l.Configs()
+		if len(configs) == 0 {
+			continue
+		}
+		p := configs[len(configs)-1]
+		if len(p.Event().Config.Voters) == 0 && l.Elections(l.Bounds()) == 0 {
+			out = append(out, cause{"empty-voters", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s's configuration has no voters", l.Node), j.quote(p, "the configuration")})
+		}
+	}
+	for _, l := range j.t.Lanes {
+		_, hi := l.Bounds()
+		if p, ok := l.Last(raftdiag.Misconfigured, hi); ok && saysNoVoters(p.Event().Text) {
+			out = append(out, cause{"empty-voters", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s says: %s", l.Node, p.Event().Text), j.cite(p, p.Event().Text)})
+		}
+	}
+	for _, v := range j.group.Violations {
+		if v.Name == "duplicate-id" {
+			out = append(out, cause{name: "duplicate-id", summary: v.Summary, evidence: v.Evidence})
+		}
+	}
+	silent := map[raftdiag.NodeID]timeline.Tally{}
+	var late []timeline.Proof
+	contested := 0              // candidates that enough voters answer
+	var full []timeline.Vacancy // candidates whose Ready nobody takes
+	for _, v := range vacs {
+		if v.Campaigns == 0 {
+			continue
+		}
+		if j.isReadyUndrained(v) {
+			full = append(full, v)
+			continue
+		}
+		if j.isUnanswered(v) {
+			v = v.Unanswered()
+		}
+		t := v.Lane.Tally(v.From, v.To)
+		late = append(late, t.Late...)
+		answered := map[raftdiag.NodeID]bool{v.Lane.Node: true}
+		for _, n := range voters.All() {
+			if n != v.Lane.Node {
+				answered[n] = slices.Contains(t.Granted, n) || slices.Contains(t.Refused, n)
+			}
+		}
+		if voters.Vote(answered) == quorum.VoteLost {
+			silent[v.Lane.Node] = t
+		} else {
+			contested++
+		}
+	}
+	for _, v := range full {
+		out = append(out, cause{"ready-not-drained", []raftdiag.NodeID{v.Lane.Node}, fmt.Sprintf("node %s campaigns, %s, and no Ready is taken: its vote requests do not leave", v.Lane.Node, phrase.Times(v.Campaigns)),
+			j.quote(timeline.Proof{Lane: v.Lane, I: v.From}, "no Ready from here on")})
+	}
+	if len(silent) > 0 && contested == 0 {
+		out = append(out, j.silenceCauses(vacs, voters, silent)...)
+	} else {
+		out = append(out, j.transportCauses(vacs, voters)...)
+	}
+	if split := j.countSplitTerms(); split >= 2 && contested > 0 {
+		out = append(out, cause{"split-vote", nil, fmt.Sprintf("in %d terms several candidates stood and none had a majority", split), j.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")})
+	}
+	if len(late) >= 2 {
+		out = append(out, cause{"slow-network", nil, fmt.Sprintf("votes arrive after their term is over, %s", phrase.Times(len(late))), check.AddQuotes(j.quote(late[0], "a late vote"), j.quote(late[len(late)-1], "another late vote")...)})
+	}
+	campaigns := 0
+	for _, v := range vacs {
+		campaigns += v.Campaigns
+	}
+	if campaigns > 0 {
+		storm := cause{"election-storm", nil, fmt.Sprintf("%d campaigns follow one another", campaigns), j.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")}
+		if len(late) >= 2 || contested > 0 && len(out) == 0 {
+			out = append([]cause{storm}, out...)
+		} else {
+			out = append(out, storm)
+		}
+	}
+	return out
+}
+
+// isReadyUndrained reports whether a candidate's Raft changes its state again and again
+// while its application, which printed its Readys before, takes none.
+func (j *judgement) isReadyUndrained(v timeline.Vacancy) bool {
+	l := v.Lane
+	return l.Shows(raftdiag.Ready) > 0 && l.Shows(raftdiag.Sent) > 0 && l.Count(raftdiag.State, v.From, v.To) >= j.pat.Rounds &&
+		l.Count(raftdiag.Ready, v.From, v.To)+l.Count(raftdiag.Sent, v.From, v.To) == 0
+}
+
+// transportCauses explains candidates that are answered in the end, and whose
+// transports said before, campaign after campaign, why their requests did not
+// leave for so many voters that none could win.
+func (j *judgement) transportCauses(vacs []timeline.Vacancy, voters timeline.Voters) []cause {
+	var out []cause
+	for _, v := range vacs {
+		if v.Campaigns == 0 {
+			continue
+		}
+		me := v.Lane.Node
+		votes := map[raftdiag.NodeID]bool{}
+		var found []cause
+		for _, n := range voters.All() {
+			votes[n] = true
+			fails := v.Lane.Failures(n, v.From, v.To)
+			if n == me || len(fails) == 0 || 2*len(fails) < v.Campaigns {
+				continue
+			}
+			p := fails[0]
+			if name := transporterr.Cause(p.Event().Text); name != "" {
+				votes[n] = false
+				found = append(found, cause{name, []raftdiag.NodeID{me, n}, fmt.Sprintf("node %s's transport to node %s says, while nobody leads: %s", me, n, p.Event().Text), j.cite(p, p.Event().Text)})
+			}
+		}
+		if voters.Vote(votes) == quorum.VoteLost {
+			out = append(out, found...)
+		}
+	}
+	return out
+}
+
+// saysNoVoters reports whether an application says that its configuration is empty.
+func saysNoVoters(text string) bool {
+	low := strings.ToLower(text)
+	return strings.Contains(low, " 0 voters") || strings.Contains(low, "no voters") || strings.Contains(low, "empty voter") || strings.Contains(low, "without voters")
+}
+
+// silenceCauses explains candidates that too few voters answer.
+func (j *judgement) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, silent map[raftdiag.NodeID]timeline.Tally) []cause {
+	var out, links []cause
+	var gone, ghosts []raftdiag.NodeID
+	var goneBy, ghostBy, ask []raftdiag.Quote
+	alive := map[raftdiag.NodeID]bool{}
+	for _, n := range voters.All() {
+		alive[n] = true
+		// A proof tells how the logs end, and nothing of a vacancy before that.
+		if by, why := j.t.DownProof(n, j.pat); by.OK() && (vacs[0].Open || by.Lane.StampNear(by.I) <= vacs[0].Lane.StampNear(vacs[0].To)) {
+			alive[n] = false
+			gone = append(gone, n)
+			goneBy = check.AddQuotes(goneBy, j.cite(by, why)...)
+		} else if voters.From == "config" && !j.t.EverHeard(n) && j.t.Lane(n) == nil {
+			ghosts = append(ghosts, n)
+			for _, l := range j.t.Lanes {
+				lo, hi := l.Bounds()
+				if p, ok := l.FailuresTo(n, lo, hi); ok && len(ghostBy) < 3 {
+					ghostBy = check.AddQuotes(ghostBy, j.cite(p, p.Event().Text)...)
+				}
+			}
+		}
+	}
+	if len(gone) > 0 && voters.Vote(alive) == quorum.VoteLost {
+		out = append(out, cause{"dead-voters", gone, fmt.Sprintf("%s %s down, and the others are no quorum", phrase.Nodes(gone), phrase.Plural(len(gone), "is", "are")), goneBy})
+	}
+	for _, v := range vacs {
+		t, ok := silent[v.Lane.Node]
+		if !ok {
+			continue
+		}
+		me := v.Lane.Node
+		ask = check.AddQuotes(ask, j.quote(t.Ask, "node %s asks for votes", me)...)
+		for _, n := range t.Asked {
+			if slices.Contains(t.Granted, n) || slices.Contains(t.Refused, n) || slices.Contains(gone, n) {
+				continue
+			}
+			who := []raftdiag.NodeID{me, n}
+			if p, failed := v.Lane.FailuresTo(n, v.From, v.To); failed {
+				if name := transporterr.Cause(p.Event().Text); name != "" {
+					links = append(links, cause{name, who, fmt.Sprintf("node %s's transport to node %s says: %s", me, n, p.Event().Text), j.cite(p, p.Event().Text)})
+					continue
+				}
+			}
+			other := j.t.Lane(n)
+			if other == nil || !other.ShowsIn() || !t.HearsVotes && !v.Lane.ShowsIn() {
+				continue
+			}
+			if other.Heard(me, raftdiag.MsgVote, raftdiag.MsgPreVote) && (v.Open || mostArrive(v.Lane, other)) {
+				links = append(links, cause{"one-way-partition", who, fmt.Sprintf("node %s hears node %s's requests, and its answers do not arrive", n, me), j.quote(t.Ask, "a request that was heard")})
+			} else {
+				links = append(links, cause{"partition", who, fmt.Sprintf("node %s's requests do not reach node %s", me, n), j.quote(t.Ask, "a request that does not arrive")})
+			}
+		}
+	}
+	if len(gone) > 0 {
+		links = append(links, cause{"node-down", gone, fmt.Sprintf("%s %s down", phrase.Nodes(gone), phrase.Plural(len(gone), "is", "are")), goneBy})
+	}
+	lost := cause{"quorum-lost", nil, "vote requests go out, and fewer than a majority answer", ask}
+	// Who is silent together with voters that were heard before may be behind the
+	// same cut.
+	alone := !slices.ContainsFunc(voters.All(), func(n raftdiag.NodeID) bool {
+		return !slices.Contains(ghosts, n) && !slices.Contains(gone, n) && slices.ContainsFunc(vacs, func(v timeline.Vacancy) bool {
+			t, ok := silent[v.Lane.Node]
+			return ok && n != v.Lane.Node && slices.Contains(t.Asked, n) && !slices.Contains(t.Granted, n) && !slices.Contains(t.Refused, n)
+		})
+	})
+	if len(out) == 0 && len(ghosts) > 0 && !j.hasCommittedWith(voters, ghosts) && (alone || slices.ContainsFunc(ghosts, j.isUnknownToAll)) {
+		ghost := cause{"ghost-voters", ghosts, fmt.Sprintf("%s %s in the configuration and never heard of", phrase.Nodes(ghosts), phrase.Plural(len(ghosts), "is", "are")), check.AddQuotes(j.quote(voters.At, "the configuration"), ghostBy...)}
+		if slices.ContainsFunc(ghosts, j.isUnknownToAll) {
+			out = append(out, ghost)
+		} else {
+			links = append(links, ghost)
+		}
+	}
+	if heard := !slices.ContainsFunc(links, func(c cause) bool { return c.name != "one-way-partition" }); heard && len(links) > 0 {
+		// The voters are there, and what the candidates do not hear is the point.
+		return append(append(out, links...), lost)
+	}
+	return append(append(out, lost), links...)
+}
+
+// mostArrive reports whether most vote requests of one node show in the log of another.
+func mostArrive(from, to *timeline.Lane) bool {
+	sent, received := 0, 0
+	for _, t := range []raftdiag.MessageType{raftdiag.MsgVote, raftdiag.MsgPreVote} {
+		c := timeline.Channel{From: from.Node, To: to.Node, Type: t}
+		sent, received = sent+len(from.Sends(c)), received+len(to.Receives(c))
+	}
+	return 3*received > 2*sent
+}
+
+// countSplitTerms counts the terms without a leader in which several candidates
+// stood.
+func (j *judgement) countSplitTerms() int {
+	led := map[raftdiag.Term]bool{}
+	for _, c := range j.t.Leaders() {
+		led[c.Term] = true
+	}
+	n := 0
+	for term, who := range j.t.Candidates() {
+		if len(who) >= 2 && !led[term] {
+			n++
+		}
+	}
+	return n
+}

@@ -1,0 +1,126 @@
+package gates
+
+import (
+	"sort"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// oldTermCommits looks for a leader that commits an entry of an older term because
+// enough nodes hold it (Raft, figure 8): the commit index rises in its term, after
+// answers of followers, to an entry that its own lines show to be older.
+func (j *judgement) oldTermCommits() {
+	for _, ten := range j.t.Tenures() {
+		l := ten.Lane
+		if l == nil || l.Adrift || ten.End-ten.Begin < 2 {
+			continue
+		}
+		shown, ok := findFirstCommit(ten)
+		if !ok {
+			continue
+		}
+		before, _ := l.CommitAt(shown.I + 1)
+		n := sort.Search(ten.End-shown.I-1, func(i int) bool { now, _ := l.CommitAt(shown.I + i + 2); return now > before })
+		if n == ten.End-shown.I-1 {
+			continue
+		}
+		rise := l.Proof(shown.I + 1 + n)
+		now, _ := l.CommitAt(rise.I + 1)
+		if old, ok := findOlderUpTo(ten, now, rise.I); ok && isAcceptedBetween(l, shown.I, rise.I) {
+			e := old.Event()
+			j.violate("old-term-committed", false, []raftdiag.NodeID{l.Node}, rise, ten.Term,
+				check.AddQuotes(j.quote(old, "entry %d is of a term before %d", e.Index, ten.Term), j.quote(rise, "commit is %d", now)...),
+				"leader %s of term %d commits entry %d, which is of an older term, before any of its own", l.Node, ten.Term, now)
+		}
+	}
+}
+
+// findFirstCommit is the first line of a leadership that prints the leader's commit index.
+func findFirstCommit(ten *timeline.Tenure) (timeline.Proof, bool) {
+	for i := ten.Begin; i < ten.End; i++ {
+		e := ten.Lane.Event(i)
+		if e.Has(raftdiag.HasCommit) && (e.Kind == raftdiag.State || e.Kind == raftdiag.LogRow || e.Kind == raftdiag.Ready || e.Kind == raftdiag.Sent && e.Type == raftdiag.MsgApp) {
+			return ten.Lane.Proof(i), true // a heartbeat may carry less
+		}
+	}
+	return timeline.Proof{}, false
+}
+
+// findOlderUpTo is a line of a leader that shows its log to be of older terms up to an index
+// at least: its request for votes, or an append of its first entry.
+func findOlderUpTo(ten *timeline.Tenure, index raftdiag.Index, end int) (timeline.Proof, bool) {
+	l := ten.Lane
+	for _, c := range l.Channels(timeline.Out) {
+		if c.Type != raftdiag.MsgVote && c.Type != raftdiag.MsgApp {
+			continue
+		}
+		for _, i := range l.Sends(c) {
+			if int(i) >= end {
+				break
+			}
+			p := l.Proof(int(i))
+			e := p.Event()
+			if e.Term != ten.Term || !e.Has(raftdiag.HasTerm|raftdiag.HasIndex) || e.Index < index {
+				continue
+			}
+			if c.Type == raftdiag.MsgVote || e.Has(raftdiag.HasLogTerm) && e.LogTerm < ten.Term {
+				return p, true
+			}
+		}
+	}
+	return timeline.Proof{}, false
+}
+
+// isAcceptedBetween reports whether a follower accepts an append between two places.
+func isAcceptedBetween(l *timeline.Lane, from, to int) bool {
+	for _, c := range l.Channels(timeline.In) {
+		if c.Type != raftdiag.MsgAppResp {
+			continue
+		}
+		places := l.Receives(c)
+		for _, i := range places[sort.Search(len(places), func(k int) bool { return int(places[k]) > from }):] {
+			if int(i) > to {
+				break
+			}
+			if !l.Event(int(i)).Reject {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// staleMatch looks for a leader that raises what it knows of a follower by an answer of
+// an older term: what the follower held then may have been replaced since.
+func (j *judgement) staleMatch(l *timeline.Lane) {
+	if !l.HasOldAnswer(rowsAfterAnswer) {
+		return
+	}
+	lo, hi := l.Bounds()
+	last := map[raftdiag.NodeID]raftdiag.Index{}
+	for _, p := range l.All(raftdiag.ProgressRow, lo, hi) {
+		e := p.Event()
+		if !e.Has(raftdiag.HasMatch) || e.Peer == l.Node {
+			continue
+		}
+		before, known := last[e.Peer]
+		last[e.Peer] = e.Match
+		if !known || e.Match <= before {
+			continue
+		}
+		answer, ok := j.findStaleAnswer(l, p)
+		if !ok {
+			continue
+		}
+		if a := answer.Event(); a.Reject || !a.Has(raftdiag.HasIndex) || a.Index != e.Match {
+			continue
+		}
+		role, _ := l.RoleAt(p.I + 1)
+		j.violate("stale-match", false, []raftdiag.NodeID{l.Node}, p, role.Term,
+			check.AddQuotes(j.quote(answer, "an answer of term %d", answer.Event().Term), j.quote(p, "match is %d", e.Match)...),
+			"leader %s of term %d takes match of node %s from an answer of term %d", l.Node, role.Term, e.Peer, answer.Event().Term)
+		return
+	}
+}

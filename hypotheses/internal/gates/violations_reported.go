@@ -1,0 +1,40 @@
+package gates
+
+import (
+	"fmt"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// unsafeRules are the rules whose breach makes state machines differ.
+var unsafeRules = map[string]bool{"committed-conflict": true, "two-leaders": true, "applied-out-of-order": true, "double-vote": true}
+
+// checked files what a program's own checks, or those of its tester, found broken.
+func (j *judgement) checked(l *timeline.Lane) {
+	lo, hi := l.Bounds()
+	for _, p := range l.All(raftdiag.RuleBroken, lo, hi) {
+		e := p.Event()
+		doc, ok := catalogue.Lookup(e.Text)
+		if !ok {
+			continue
+		}
+		nodes := []raftdiag.NodeID{l.Node}
+		if e.Has(raftdiag.HasPeer) {
+			nodes = append(nodes, e.Peer)
+		}
+		about := " of " + phrase.Nodes(nodes)
+		if e.Has(raftdiag.InferredNode) {
+			nodes, about = nil, ""
+		}
+		switch {
+		case e.Has(raftdiag.HasIndex):
+			about += fmt.Sprintf(" at entry %d", e.Index)
+		case e.Has(raftdiag.HasTerm):
+			about += fmt.Sprintf(" in term %d", e.Term)
+		}
+		j.violate(e.Text, unsafeRules[e.Text], nodes, p, e.Term, j.cite(p, "the program's own check"), "the program's own check says%s: %s", about, doc.Title)
+	}
+}

@@ -1,0 +1,2 @@
+// Package generic holds small generic functions that the standard library lacks.
+package generic

@@ -1,0 +1,116 @@
+package history
+
+import (
+	"net"
+	"slices"
+	"strings"
+)
+
+// AliasSets joins the aliases of one node. It is a union-find structure with the aliases of each
+// set at its root.
+type AliasSets struct {
+	Parent  map[string]string
+	aliases map[string][]string
+}
+
+// NewAliasSets returns empty sets.
+func NewAliasSets() *AliasSets {
+	return &AliasSets{Parent: map[string]string{}, aliases: map[string][]string{}}
+}
+
+// Find returns the root of the set of s, which it adds if it is new.
+func (w *AliasSets) Find(s string) string {
+	p, ok := w.Parent[s]
+	if !ok {
+		w.Parent[s], w.aliases[s] = s, []string{s}
+		return s
+	}
+	if p == s {
+		return s
+	}
+	root := w.Find(p)
+	w.Parent[s] = root
+	return root
+}
+
+// Join unites the sets of a and b.
+func (w *AliasSets) Join(a, b string) {
+	a, b = w.Find(a), w.Find(b)
+	if a == b {
+		return
+	}
+	if len(w.aliases[a]) > len(w.aliases[b]) {
+		a, b = b, a
+	}
+	w.Parent[a], w.aliases[b] = b, append(w.aliases[b], w.aliases[a]...)
+	delete(w.aliases, a)
+}
+
+// AliasesOf returns all aliases of the node that s means.
+func (w *AliasSets) AliasesOf(s string) []string { return w.aliases[w.Find(s)] }
+
+// An AliasKind says what sort of alias names a node. Earlier ones are more reliable.
+type AliasKind uint8
+
+const (
+	IDAlias AliasKind = iota
+	NameAlias
+	AddressAlias
+	WildcardAlias // a listener's address that every host has
+)
+
+// KindOf tells ids, names and addresses apart.
+func KindOf(w string) AliasKind {
+	if host, port, err := net.SplitHostPort(w); err == nil && port != "" && strings.Trim(port, "0123456789") == "" {
+		if host == "" || host == "localhost" {
+			return WildcardAlias
+		}
+		if ip := net.ParseIP(host); ip != nil && (ip.IsUnspecified() || ip.IsLoopback()) {
+			if ip.IsUnspecified() {
+				return WildcardAlias
+			}
+			return AddressAlias
+		}
+		return AddressAlias
+	}
+	if net.ParseIP(w) != nil {
+		return AddressAlias
+	}
+	if len(w) >= 6 && strings.Trim(w, "0123456789abcdef") == "" || strings.Trim(w, "0123456789") == "" {
+		return IDAlias
+	}
+	if len(w) == 36 && strings.Count(w, "-") == 4 || isHash(w) {
+		return IDAlias
+	}
+	return NameAlias
+}
+
+// isHash reports whether an alias is eight letters and digits of both cases at
+// random, as NATS calls its nodes: aB3dE5gH.
+func isHash(w string) bool {
+	if len(w) != 8 {
+		return false
+	}
+	upper, other := false, false
+	for i := range len(w) {
+		switch c := w[i]; {
+		case c >= 'A' && c <= 'Z':
+			upper = upper || i > 0
+		case c >= 'a' && c <= 'z' || c >= '0' && c <= '9':
+			other = true
+		default:
+			return false
+		}
+	}
+	return upper && other
+}
+
+// lacksNameAndID reports whether none of the aliases is a name or an id.
+func lacksNameAndID(words []string) bool {
+	return !slices.ContainsFunc(words, func(w string) bool { return w[0] != 0 && KindOf(w) < AddressAlias })
+}
+
+// hasAliasOfKind reports whether one of the aliases is of that kind.
+func hasAliasOfKind(words []string, shape AliasKind) bool {
+	return slices.ContainsFunc(words, func(w string) bool { return w[0] != 0 && KindOf(w) == shape })
+}

@@ -1,0 +1,80 @@
+package history
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// Lines that another line of the same log explains or takes back are no evidence.
+
+// dropLossWithoutReason drops a line that tells of a lost peer if one of the next lines of its log tells it
+// again, with the reason. The facts are still in the order of their logs.
+func (e *Evidence) dropLossWithoutReason() {
+	const within = 4 // facts
+	kept := e.Facts[:0]
+	for i, f := range e.Facts {
+		if f.Sign != raftdiag.ContactLost || f.Trouble != raftdiag.NoTrouble || f.Times > 1 || !slices.ContainsFunc(e.Facts[i+1:min(i+within, len(e.Facts))], func(x *Fact) bool {
+			return x.Sign == f.Sign && x.By == f.By && x.About == f.About && x.What() == f.What() && x.Trouble != raftdiag.NoTrouble
+		}) {
+			kept = append(kept, f)
+		}
+	}
+	e.Facts = kept
+}
+
+// dropEarlyJoins drops failed attempts to join after which the node joins: a node that
+// starts before the others tries until they are there.
+func (e *Evidence) dropEarlyJoins() {
+	joined := map[*Member]raftdiag.Stamp{}
+	for _, f := range e.Facts {
+		if f.View == Leads || f.View == KnowsLeader || f.Sign == raftdiag.LinkUp && f.What() == raftdiag.Joined {
+			joined[f.By] = max(joined[f.By], f.At)
+		}
+	}
+	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
+		return f.Sign == raftdiag.JoinFailed && f.What() == "" && !IsIdentity[f.Trouble] && f.End < joined[f.By]
+	})
+}
+
+// dropUnknownCallers drops refused connections that may be anybody's, unless the last thing
+// that their node says of a leader is that it has none, or it says nothing of one.
+func (e *Evidence) dropUnknownCallers() {
+	last := map[*Member]*Fact{}
+	led := map[*Member]raftdiag.Stamp{} // until when
+	for _, f := range e.Facts {
+		if old := last[f.By]; f.View != NoView && (old == nil || f.At >= old.At) {
+			last[f.By] = f
+		}
+		if f.View == Leads || f.View == KnowsLeader {
+			led[f.By] = max(led[f.By], f.End)
+		}
+	}
+	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
+		return f.What() == raftdiag.AnyCaller && last[f.By] != nil && (last[f.By].View != Leaderless || f.At <= led[f.By])
+	})
+}
+
+// dropAssumedWriteErrors drops a line that follows any failed write, if its node has printed the error.
+func (e *Evidence) dropAssumedWriteErrors() {
+	printed := map[*Member]bool{}
+	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
+		if f.What() == raftdiag.AnyWriteError {
+			return printed[f.By]
+		}
+		printed[f.By] = printed[f.By] || f.Sign == raftdiag.StorageBroken && f.HasTrouble(raftdiag.Corrupted, raftdiag.DiskBroken, raftdiag.PermissionDenied)
+		return false
+	})
+}
+
+// dropRefusalsBeforeWin drops that a peer does not know a candidate, if the next thing that the candidate says
+// is that it leads: the peer has not learned the members yet.
+func (e *Evidence) dropRefusalsBeforeWin() {
+	kept := e.Facts[:0]
+	for i, f := range e.Facts {
+		if next := e.Facts[min(i+1, len(e.Facts)-1)]; f.Sign != raftdiag.PeerRefuses || f.Trouble != raftdiag.PeerRemoved || f.Times > 1 || next.By != f.By || next.View != Leads {
+			kept = append(kept, f)
+		}
+	}
+	e.Facts = kept
+}

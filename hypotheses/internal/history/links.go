@@ -1,0 +1,101 @@
+package history
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// findAddresses notes since when members are connected, and where they moved.
+func (h *History) findAddresses() {
+	h.FirstConnectedAt = make([]raftdiag.Stamp, len(h.Members))
+	for i := range h.FirstConnectedAt {
+		h.FirstConnectedAt[i] = Forever
+	}
+	at := map[*Member]string{}
+	move := func(f *Fact, words []string) {
+		for _, w := range words[min(1, len(words)):] {
+			m := h.ByAlias[w]
+			if m == nil || KindOf(w) != AddressAlias {
+				continue
+			}
+			if old, ok := at[m]; ok && old != w {
+				h.AddressChanges[m] = append(h.AddressChanges[m], f)
+			}
+			at[m] = w
+		}
+	}
+	for _, f := range h.Facts {
+		if f.Sign == raftdiag.LinkUp && f.About != nil && f.About != f.By && f.What() != "gossip" {
+			h.FirstConnectedAt[f.About.Index] = min(h.FirstConnectedAt[f.About.Index], f.At)
+		}
+		if f.Symptom == nil || f.What() == raftdiag.Connection || !f.HasSign(raftdiag.NamesItself, raftdiag.NamesPeer, raftdiag.Membership, raftdiag.StartedUp) {
+			continue
+		}
+		move(f, f.Symptom.Self)
+		move(f, f.Symptom.Peer)
+		for _, x := range f.Symptom.Members {
+			move(f, x.Words)
+		}
+	}
+}
+
+// findLostLinks notes what the last line about each connection says.
+func (h *History) findLostLinks() {
+	h.LastConnectedAt = slices.Repeat([]raftdiag.Stamp{-Forever}, len(h.Members))
+	h.LostLinks = make([]map[*Member]*Fact, len(h.Members))
+	for _, f := range h.Facts {
+		if f.Sign == raftdiag.LinkUp && f.About != nil && f.About != f.By {
+			h.LastConnectedAt[f.About.Index] = f.At
+		}
+		switch lost := h.LostLinks[f.By.Index]; {
+		case f.At >= h.ShutdownAt:
+		case f.BeginsRun:
+			clear(lost)
+		case f.About == nil || f.About == f.By || f.Group != "":
+		case f.Sign == raftdiag.LinkUp:
+			delete(lost, f.About)
+		case !f.IsConnectionLoss() || lost[f.About] != nil:
+		case lost == nil:
+			h.LostLinks[f.By.Index] = map[*Member]*Fact{f.About: f}
+		default:
+			lost[f.About] = f
+		}
+	}
+	h.ShowsAllMembers = h.connectsToAllVoters()
+}
+
+// FindLostVoters returns the voters to which a member's connection is lost where its log ends, and the last line that says so.
+func (h *History) FindLostVoters(m *Member, group string) (gone []*Member, last *Fact) {
+	voters, _ := h.Voters(group)
+	for _, n := range voters {
+		if f := h.LostLinks[m.Index][n]; f != nil {
+			gone = append(gone, n)
+			if last == nil || f.Seq > last.Seq {
+				last = f
+			}
+		}
+	}
+	return gone, last
+}
+
+// connectsToAllVoters reports whether the logs show all members, though no line lists them: a log tells of
+// its start, and after that of a connection to each other voter.
+func (h *History) connectsToAllVoters() bool {
+	voters, _ := h.Voters("")
+	return slices.ContainsFunc(voters, func(m *Member) bool {
+		if len(h.Runs[m.Index]) == 0 {
+			return false
+		}
+		met := map[*Member]bool{m: true}
+		for _, f := range Between(h.FactsBy[m.Index], h.Runs[m.Index][0].At, Forever) {
+			met[f.About] = met[f.About] || f.Sign == raftdiag.LinkUp
+		}
+		return !slices.ContainsFunc(voters, func(n *Member) bool { return !met[n] })
+	})
+}
+
+// IsConnectedSince reports whether another node says after a moment that it is connected with a member.
+func (h *History) IsConnectedSince(m *Member, at raftdiag.Stamp) bool {
+	return h.LastConnectedAt[m.Index] >= at
+}

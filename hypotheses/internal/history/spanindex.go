@@ -1,0 +1,70 @@
+package history
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A SpanIndex finds the spans that touch a time without reading all earlier ones. The
+// spans may overlap, as those of several groups do, and must not change once indexed.
+//
+// It is a search tree laid over the sorted list: the root of a range is its middle.
+type SpanIndex struct {
+	spans  []*Span          // by their beginnings
+	latest []raftdiag.Stamp // the latest end in the range of which this place is the root
+}
+
+// indexSpans sorts spans by their beginnings and indexes them.
+func indexSpans(spans []*Span) SpanIndex {
+	slices.SortStableFunc(spans, func(a, b *Span) int { return cmp.Compare(a.From, b.From) })
+	x := SpanIndex{spans, make([]raftdiag.Stamp, len(spans))}
+	x.fill(0, len(spans))
+	return x
+}
+
+// fill notes the latest ends within spans[lo:hi] and returns the latest of all.
+func (x SpanIndex) fill(lo, hi int) raftdiag.Stamp {
+	if lo >= hi {
+		return -Forever
+	}
+	mid := (lo + hi) / 2
+	x.latest[mid] = max(x.fill(lo, mid), x.spans[mid].To, x.fill(mid+1, hi))
+	return x.latest[mid]
+}
+
+// Touching returns the spans that touch the time from from to to, by their beginnings.
+func (x SpanIndex) Touching(from, to raftdiag.Stamp) []*Span {
+	return x.collect(nil, 0, len(x.spans), from, to)
+}
+
+func (x SpanIndex) collect(out []*Span, lo, hi int, from, to raftdiag.Stamp) []*Span {
+	mid := (lo + hi) / 2
+	if lo >= hi || x.latest[mid] < from || x.spans[lo].From > to {
+		return out
+	}
+	out = x.collect(out, lo, mid, from, to)
+	if s := x.spans[mid]; s.From <= to && s.To >= from {
+		out = append(out, s)
+	}
+	return x.collect(out, mid+1, hi, from, to)
+}
+
+// LeaderlessTouching returns the times in which m knew no leader of the group and that touch
+// the time from from to to. They follow one another, so they need no index.
+func (l *Leadership) LeaderlessTouching(m *Member, from, to raftdiag.Stamp) []*Span {
+	gaps := l.Leaderless[m]
+	gaps = gaps[:sort.Search(len(gaps), func(i int) bool { return gaps[i].From > to })]
+	return gaps[sort.Search(len(gaps), func(i int) bool { return gaps[i].To >= from }):]
+}
+
+// Covered returns how much of a time the spans cover. They must not overlap each other.
+func Covered(list []*Span, from, to raftdiag.Stamp) raftdiag.Stamp {
+	sum := raftdiag.Stamp(0)
+	for _, s := range list {
+		sum += max(0, min(to, s.To)-max(from, s.From))
+	}
+	return sum
+}

@@ -1,0 +1,76 @@
+package history
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// In a log without stamps each line counts as one second. An election that is won prints
+// dozens of lines within one round trip, so its lines count as one moment.
+
+// electionStep is the time between two lines of one election: it keeps their order.
+const electionStep = second / 1000
+
+var isElectionStep = NewSet([]raftdiag.Sign{raftdiag.CampaignBegun, raftdiag.RoleTaken, raftdiag.VoteAsked, raftdiag.VoteGranted, raftdiag.VoteRefused,
+	raftdiag.VoteGot, raftdiag.VoteDenied, raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored, raftdiag.LeaderLost, raftdiag.LeaderKnown, raftdiag.TransferBegun})
+
+// shortenElections moves the lines of each won election together, in logs without stamps.
+func shortenElections(facts []*Fact) {
+	logs := map[string][]*Fact{}
+	for _, f := range facts {
+		logs[f.Pos.Source] = append(logs[f.Pos.Source], f)
+	}
+	for _, list := range logs {
+		slices.SortStableFunc(list, func(a, b *Fact) int { return cmp.Compare(a.At, b.At) })
+		old := make([]raftdiag.Stamp, len(list))
+		saved := make([]raftdiag.Stamp, len(list)) // up to each line
+		for i, prompt := range markElectionLines(list) {
+			old[i] = list[i].At
+			if i > 0 {
+				saved[i] = saved[i-1]
+				if prompt {
+					saved[i] += max(0, old[i]-old[i-1]-electionStep)
+				}
+			}
+		}
+		for i, f := range list {
+			next := sort.Search(len(old), func(k int) bool { return old[k] > f.End })
+			f.At -= saved[i]
+			f.End -= saved[max(next-1, i)]
+			if next < len(old) {
+				f.End = min(f.End, old[next]-saved[next])
+			}
+		}
+	}
+}
+
+// markElectionLines marks the lines that follow the line before them without a wait: those
+// from the winner's last campaign, or the transfer that asks for it, until the others know it.
+func markElectionLines(list []*Fact) []bool {
+	prompt := make([]bool, len(list))
+	campaigns := map[*Member]int{}
+	var winner *Member
+	for i, f := range list {
+		switch {
+		case f.Sign == raftdiag.CampaignBegun:
+			campaigns[f.By], winner = i, nil
+			prompt[i] = i > 0 && list[i-1].Sign == raftdiag.TransferBegun
+		case winner != nil && f.About == winner && (f.View == KnowsLeader || f.View == Leads):
+			prompt[i] = true
+		case f.View == Leads:
+			if from, ok := campaigns[f.By]; ok {
+				for k := from + 1; k <= i; k++ {
+					prompt[k] = isElectionStep[list[k].Sign]
+				}
+			}
+			winner = f.By
+			clear(campaigns)
+		case !isElectionStep[f.Sign] || f.View == Leaderless:
+			winner = nil
+		}
+	}
+	return prompt
+}

@@ -1,0 +1,106 @@
+package patterns
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+)
+
+// Which voters are down at the same time.
+
+// An absence is a time in which a member is down.
+type absence struct {
+	m        *history.Member
+	from, to raftdiag.Stamp
+}
+
+// findDownAtOnce returns the most of some members that are down at one moment.
+func (t *ExplainedIncident) findDownAtOnce(of []*history.Member) []*history.Member {
+	var list []absence
+	for _, m := range t.Down {
+		switch {
+		case !slices.Contains(of, m):
+		case !m.HasLog():
+			list = append(list, t.findSeenAbsences(m)...)
+		case t.overlapsOtherLog(m):
+			list = append(list, t.findLoggedAbsence(m)...)
+		}
+	}
+	var most []*history.Member
+	for _, x := range list {
+		var now []*history.Member
+		for _, a := range list {
+			if a.from <= x.from && a.to > x.from {
+				now = append(now, a.m)
+			}
+		}
+		if len(now) > len(most) {
+			most = now
+		}
+	}
+	return most
+}
+
+// findLoggedAbsence is from when a member with a log is missed until it starts again. It has none if
+// only its log is silent, as is that of a process that hangs.
+func (t *ExplainedIncident) findLoggedAbsence(m *history.Member) []absence {
+	a := absence{m, history.Forever, history.Forever}
+	for _, f := range slices.Concat(t.LinesMissing(m), t.Observe(dies, m), t.Observe(stops, m)) {
+		a.from = min(a.from, f.At)
+	}
+	if a.from == history.Forever {
+		return nil
+	}
+	if later := history.Between(t.Runs[m.Index], a.from+1, history.Forever); len(later) > 0 {
+		a.to = later[0].At
+	}
+	return []absence{a}
+}
+
+// findSeenAbsences returns those of a member without a log: each lasts until another node is connected with it
+// or follows it. Where a leader is elected after it was last missed, nothing shows that it stayed away.
+func (t *ExplainedIncident) findSeenAbsences(m *history.Member) (list []absence) {
+	lost := t.LinesMissing(m)
+	for _, f := range lost {
+		if n := len(list); n > 0 && f.At < list[n-1].to {
+			continue
+		}
+		a := absence{m, f.At, history.Forever}
+		if later := history.Between(t.Reached[m.Index], f.End+1, history.Forever); len(later) > 0 {
+			a.to = later[0].At
+		}
+		list = append(list, a)
+	}
+	if n := len(list); n > 0 {
+		if last := lost[len(lost)-1].End; len(t.ChangesBetween(last+1, history.Forever)) > 0 {
+			list[n-1].to = min(list[n-1].to, last+t.Timeouts(history.Around))
+		}
+	}
+	return list
+}
+
+// overlapsOtherLog reports whether a member's log runs at the time of another, of one that
+// misses it if any does, or ended no longer before than the trouble lasts. Else its
+// clock is off, or the logs are of different days.
+func (t *ExplainedIncident) overlapsOtherLog(m *history.Member) bool {
+	who := t.Members
+	if lost := t.LinesMissing(m); len(lost) > 0 {
+		who = nil
+		for _, f := range lost {
+			who = append(who, f.By)
+		}
+	}
+	return slices.ContainsFunc(who, func(n *history.Member) bool {
+		return n != m && n.HasLog() && n.FirstLineAt()-m.LastLineAt() <= t.To-t.From && m.FirstLineAt() <= n.LastLineAt()
+	})
+}
+
+// IsGone reports whether others miss a member until after its last line.
+func (t *ExplainedIncident) IsGone(m *history.Member) bool {
+	if !m.HasLog() {
+		return true
+	}
+	lost := t.LinesMissing(m)
+	return t.IsAligned && len(lost) > 0 && lost[len(lost)-1].End > m.LastLineAt() && len(t.Observe(keepsRunning, m)) == 0
+}

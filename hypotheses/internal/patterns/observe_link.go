@@ -1,0 +1,411 @@
+package patterns
+
+import (
+	"net/netip"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+)
+
+// A campaign tells whether messages pass: it brings nothing, an answer, or an
+// answer to an older question.
+
+var (
+	cutOff         = &observation{"it knows no leader while others have one", seeCutOff}
+	neverJoins     = &observation{"it finds no leader since its start while others have one, and it has no connection to them", seeNeverJoining}
+	closesSince    = &observation{"its connections ended since its last start", seeClosingSince}
+	hearsNobody    = &observation{"it hears none of several others", seeHearsNobody}
+	othersLive     = &observation{"those that it does not hear run on", seeOthersLive}
+	heard          = &observation{"others hear it, and it finds no leader", seeHeard}
+	OnlyRefused    = &observation{"others answer its vote requests and refuse, and it hears no leader", seeOnlyRefused}
+	unanswered     = &observation{"its vote requests bring no answer", seeUnanswered}
+	answered       = &observation{"others hear its vote requests, and it hears no leader", seeAnswered}
+	halfAnswered   = &observation{"some of its vote requests are answered and some are not", seeHalfAnswered}
+	ignored        = &observation{"others ignore its vote requests, since they hear a leader", seeIgnored}
+	lateAnswers    = &observation{"answers arrive when their question is over", seeLateAnswers}
+	heardBetween   = &observation{"it finds the leader in between and loses it again", seeHeardBetween}
+	hearsSuccessor = &observation{"it learns of its successor at once, though it reaches nobody", seeSuccessor}
+	leftBehind     = &observation{"the others elected another, and it learned of that late", func(c *Incident, m *history.Member) []*history.Fact {
+		return c.OwnLines(m, func(f *history.Fact) bool { return m != nil && c.LateLosses[f] })
+	}}
+	timesOut        = &observation{"connections time out", seeTimeouts}
+	allLinksWeak    = &observation{"every node misses the others at times, and still there is a leader", seeAllLinksWeak}
+	comesAndGoes    = &observation{"its connections fail and recover, and it has a leader in between", seeComingAndGoing}
+	foundAgain      = &observation{"a follower that lost it finds it leading again", seeFoundAgain}
+	findsAgain      = &observation{"it loses the leader and finds it again, and the others do not", seeFindingAgain}
+	badTLS          = observeIdentity("certificates do not agree", raftdiag.TLSExpired, raftdiag.TLSAuthority, raftdiag.TLSHost, raftdiag.TLSOther)
+	failsHandshakes = &observation{"TLS handshakes with it fail, of peers or of clients", func(c *Incident, m *history.Member) []*history.Fact {
+		own := c.OwnLines(m, func(f *history.Fact) bool { return f.What() == raftdiag.AnyCaller })
+		if len(own) > 0 && slices.ContainsFunc(c.Troubles, func(f *history.Fact) bool {
+			return history.IsLink[f.Sign] && f.HasTrouble(raftdiag.Refused, raftdiag.TimedOut, raftdiag.NoRoute, raftdiag.NameUnknown)
+		}) {
+			return nil // the links to peers fail before any handshake
+		}
+		return own
+	}}
+	badCluster   = observeIdentity("the ids of the clusters differ", raftdiag.ClusterMismatch)
+	noAddress    = observeIdentity("no address is known for it", raftdiag.AddressUnknown)
+	otherNode    = observeIdentity("another node answers at its address", raftdiag.PeerMismatch)
+	leadsBack    = &observation{"what is sent to it comes back to the sender", seeLeadingBack}
+	otherVersion = observeIdentity("the versions do not fit", raftdiag.VersionMismatch)
+	fullBuffer   = &observation{"messages to it are dropped, since a queue is full", func(c *Incident, m *history.Member) []*history.Fact {
+		return c.linesAbout(m, func(f *history.Fact) bool { return f.Sign == raftdiag.SendDropped && f.Trouble == raftdiag.BufferFull })
+	}}
+	otherAddress = &observation{"the members have another address for it", func(c *Incident, m *history.Member) []*history.Fact {
+		return c.OwnLines(m, func(f *history.Fact) bool { return f.What() == raftdiag.MemberAddress })
+	}}
+	atLoopback  = &observation{"its address is a loopback address, and that of the node which calls it is not", seeLoopback}
+	movedBefore = &observation{"its address was changed shortly before", seeMove}
+)
+
+// observeIdentity observes trouble that only an operator can repair.
+func observeIdentity(says string, troubles ...raftdiag.Trouble) *observation {
+	return &observation{says, func(c *Incident, m *history.Member) []*history.Fact { return c.identityLines(m, troubles...) }}
+}
+
+func (c *Incident) identityLines(m *history.Member, troubles ...raftdiag.Trouble) []*history.Fact {
+	list := c.Troubles
+	if m != nil {
+		list = c.troublesOf[m]
+	}
+	return generic.Filter(list, func(f *history.Fact) bool {
+		return f.HasTrouble(troubles...) && f.What() != raftdiag.AnyCaller && (history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.HasSign(raftdiag.Died, raftdiag.JoinFailed))
+	})
+}
+
+// seeLeadingBack finds that a node that cannot reach a member refuses a connection of
+// its own: it talks to itself at the member's address.
+func seeLeadingBack(c *Incident, m *history.Member) []*history.Fact {
+	misses := map[*history.Member]bool{}
+	for _, f := range c.linesAbout(m, history.WithSign(history.LinkSigns...)) {
+		misses[f.By] = true
+	}
+	if len(misses) == 0 {
+		return nil
+	}
+	return generic.Filter(c.Troubles, func(f *history.Fact) bool {
+		return history.IsRefusal[f.Sign] && f.Trouble == raftdiag.PeerMismatch && f.About == f.By && misses[f.By]
+	})
+}
+
+// seeLoopback finds that a node with an address in a network calls a member on its own machine,
+// where nobody listens.
+func seeLoopback(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil || !hasAddress(m, netip.Addr.IsLoopback) || hasAddress(m, netip.Addr.IsGlobalUnicast) {
+		return nil
+	}
+	return generic.Filter(c.Observe(refuses, m), func(f *history.Fact) bool {
+		return hasAddress(f.By, netip.Addr.IsGlobalUnicast) && !hasAddress(f.By, netip.Addr.IsLoopback)
+	})
+}
+
+func hasAddress(m *history.Member, is func(netip.Addr) bool) bool {
+	return slices.ContainsFunc(m.Aliases, func(w string) bool {
+		a, err := netip.ParseAddrPort(w)
+		return err == nil && is(a.Addr())
+	})
+}
+
+func seeCutOff(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil {
+		return nil
+	}
+	var out []*history.Fact
+	for _, s := range c.apart[m.Index] {
+		out = append(out, s.First)
+	}
+	return out
+}
+
+func seeNeverJoining(c *Incident, m *history.Member) []*history.Fact {
+	if !c.IsStillApart(m) || len(c.Runs[m.Index]) == 0 {
+		return nil
+	}
+	start := c.Runs[m.Index][len(c.Runs[m.Index])-1].At
+	lost := history.Between(c.Observe(cutOff, m), start, history.Forever)
+	if len(lost) == 0 || c.KnowsLeaderSince(m, start) {
+		return nil
+	}
+	talks := func(f *history.Fact) bool {
+		return history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.Sign == raftdiag.LinkUp || isReaction(f)
+	}
+	if slices.ContainsFunc(history.Between(c.FactsBy[m.Index], lost[0].At, history.Forever), talks) || slices.ContainsFunc(history.Between(c.FactsAbout[m.Index], lost[0].At, c.ShutdownAt-1), talks) {
+		return nil
+	}
+	return lost
+}
+
+// seeClosingSince leaves out what a restart closed: addresses change at a restart.
+func seeClosingSince(c *Incident, m *history.Member) []*history.Fact {
+	if len(c.Observe(neverJoins, m)) > 0 {
+		return nil
+	}
+	return c.Observe(closes, m)
+}
+
+func seeHearsNobody(c *Incident, m *history.Member) []*history.Fact {
+	list := generic.Filter(c.troublesOf[m], func(f *history.Fact) bool {
+		return f.By == m && f.About != nil && history.IsLink[f.Sign] && !f.HasTrouble(raftdiag.Refused, raftdiag.Closed, raftdiag.Reset, raftdiag.NameUnknown) && !history.IsIdentity[f.Trouble]
+	})
+	if len(list) > 0 && slices.ContainsFunc(list, func(f *history.Fact) bool { return f.About != list[0].About }) {
+		return list
+	}
+	return nil
+}
+
+// seeOthersLive finds that a member hears none of several others, whose logs are
+// there and go on: without them, the others may as well be down.
+func seeOthersLive(c *Incident, m *history.Member) []*history.Fact {
+	return generic.Filter(c.Observe(hearsNobody, m), func(f *history.Fact) bool { return f.About.HasLog() && f.About.LastLineAt() > f.At })
+}
+
+var isMessageOfPeer = history.WithSign(raftdiag.VoteIgnored, raftdiag.VoteRefused, raftdiag.VoteGranted, raftdiag.HigherTermSeen)
+
+// seeHeard finds that messages of a member arrive at others, and it goes on without a
+// leader: a link that mends brings it one.
+func seeHeard(c *Incident, m *history.Member) []*history.Fact {
+	return generic.Filter(c.mentions(m, isMessageOfPeer), func(f *history.Fact) bool {
+		return len(c.apart[f.By.Index]) == 0 && slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(f.At-c.Timeouts(history.Around), f.At), func(s *history.Span) bool {
+			return min(s.To, c.End)-f.At > c.Timeouts(history.Missed) && s.To-f.At > c.Timeouts(history.Missed)
+		})
+	})
+}
+
+// seeOnlyRefused finds that a member is refused again and finds no leader, and no
+// other log says that there is none: those that refuse it hear one, and it does not.
+func seeOnlyRefused(c *Incident, m *history.Member) []*history.Fact {
+	list := c.OwnLines(m, history.WithSign(raftdiag.VoteDenied))
+	if m == nil || history.CountEvents(list, c.Timeouts(history.AtOnce)) < 2 || !slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(c.From, c.To), (*history.Span).IsOpen) {
+		return nil
+	}
+	for _, n := range c.Members {
+		if n != m && len(c.LeaderlessIndex[n.Index].Touching(list[0].At, list[len(list)-1].End)) > 0 {
+			return nil
+		}
+	}
+	return list
+}
+
+// seeHeardBetween finds that a member that others can do without has a leader for
+// a while, and loses it again: some messages arrive.
+func seeHeardBetween(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil || len(c.apart[m.Index]) == 0 {
+		return nil
+	}
+	var out []*history.Fact
+	last := map[string]*history.Span{}
+	knows := c.KnewLeaderAt[m.Index]
+	for _, s := range c.LeaderlessIndex[m.Index].Touching(c.From-c.Timeouts(history.Around), c.To) {
+		if len(knows) == 0 || s.From < knows[0] {
+			continue // who starts has lost no leader yet
+		}
+		if old := last[s.Group]; old != nil && old.Last != nil && !old.Last.BeginsRun {
+			out = append(out, old.Last)
+		}
+		last[s.Group] = s
+	}
+	return out
+}
+
+var isReaction = history.WithSign(raftdiag.VoteIgnored, raftdiag.VoteRefused, raftdiag.VoteGranted, raftdiag.VoteGot, raftdiag.VoteDenied, raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored)
+
+// splitCampaigns returns the campaigns of a member, or of all, to which a node reacts that is
+// not apart itself, and those to which none does before the next.
+func (c *Incident) splitCampaigns(m *history.Member) (yes, no []*history.Fact) {
+	who := c.Members
+	if m != nil {
+		who = []*history.Member{m}
+	}
+	for _, n := range who {
+		list := history.Between(c.Campaigns[n.Index], c.From-c.Timeouts(history.Around), c.To)
+		for i, f := range list {
+			end := f.At + 2*c.Timeout
+			if i+1 < len(list) {
+				end = min(end, list[i+1].At)
+			} else if c.End <= end {
+				continue // the log ends too soon to tell
+			}
+			if slices.ContainsFunc(history.Between(c.Facts, f.At, end), func(x *history.Fact) bool {
+				if x.At >= end || !isReaction(x) {
+					return false
+				}
+				return x.About == n && x.By != n && len(c.apart[x.By.Index]) == 0 ||
+					x.By == n && x.About != nil && x.About != n && x.HasSign(raftdiag.VoteGot, raftdiag.VoteDenied) && len(c.apart[x.About.Index]) == 0
+			}) {
+				yes = append(yes, f)
+			} else {
+				no = append(no, f)
+			}
+		}
+	}
+	return yes, no
+}
+
+// isChance reports whether so many of all are what chance can bring.
+func isChance(n, all int) bool { return float64(n) <= max(1, history.ChanceShare*float64(all)) }
+
+func seeUnanswered(c *Incident, m *history.Member) []*history.Fact {
+	if !c.ShowsVotes || m != nil && len(c.Observe(barred, m)) > 0 { // who may not campaign sends no requests
+		return nil
+	}
+	yes, no := c.splitCampaigns(m)
+	if len(no) >= 2 && isChance(len(yes), len(yes)+len(no)) {
+		return no
+	}
+	return nil
+}
+
+func seeAnswered(c *Incident, m *history.Member) []*history.Fact {
+	yes, no := c.splitCampaigns(m)
+	if len(yes) >= 2 && isChance(len(no), len(yes)+len(no)) && len(c.Observe(cutOff, m)) > 0 {
+		return yes
+	}
+	return nil
+}
+
+func seeHalfAnswered(c *Incident, m *history.Member) []*history.Fact {
+	yes, no := c.splitCampaigns(m)
+	if len(yes) == 1 && len(no) > 0 && yes[0].Seq > no[len(no)-1].Seq {
+		return nil // the link was mended before its last campaign
+	}
+	n := float64(len(yes) + len(no))
+	if n > history.Repeated && len(c.Observe(unanswered, m)) == 0 && float64(len(no)) > history.ChanceShare*n && float64(len(no)) < (1-history.ChanceShare)*n {
+		return no
+	}
+	return nil
+}
+
+func seeIgnored(c *Incident, m *history.Member) []*history.Fact {
+	return generic.Filter(c.troublesOf[m], func(f *history.Fact) bool { return f.Sign == raftdiag.VoteIgnored && f.About == m && m != nil })
+}
+
+func seeLateAnswers(c *Incident, m *history.Member) []*history.Fact {
+	late := c.OwnLines(m, history.WithSign(raftdiag.LowerTermIgnored))
+	yes, no := c.splitCampaigns(m)
+	if n := history.CountEvents(late, c.Timeouts(history.AtOnce)); n >= history.Repeated && float64(n) >= history.ChanceShare*float64(len(yes)+len(no)) {
+		return late
+	}
+	return nil
+}
+
+// seeSuccessor finds that a member led, the others elected another, and it learns
+// of that at once: they reach it, and it does not reach them.
+func seeSuccessor(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil {
+		return nil
+	}
+	var out []*history.Fact
+	for _, x := range c.ChangesBetween(c.From-c.Timeouts(history.Around), c.To+c.Timeouts(history.Around)) {
+		if x.Old != m || x.New == m || !x.IsUnplanned {
+			continue
+		}
+		for _, f := range history.Between(c.FactsBy[m.Index], x.At-c.Timeouts(history.AtOnce), x.At+c.Timeouts(history.AtOnce)) {
+			if f.About == x.New && f.HasSign(raftdiag.LeaderKnown, raftdiag.HigherTermSeen) {
+				out = append(out, f)
+			}
+		}
+	}
+	return out
+}
+
+func seeTimeouts(c *Incident, m *history.Member) []*history.Fact {
+	return c.linesAbout(m, func(f *history.Fact) bool {
+		return history.IsLink[f.Sign] && f.HasTrouble(raftdiag.TimedOut, raftdiag.NoRoute)
+	})
+}
+
+// seeAllLinksWeak finds that each voter misses so many others that no partition would leave a quorum,
+// and a leader stays or is elected meanwhile: some messages arrive.
+func seeAllLinksWeak(c *Incident, _ *history.Member) []*history.Fact {
+	voters, size := c.Voters("")
+	list := generic.Filter(c.Troubles, func(f *history.Fact) bool {
+		return history.IsLink[f.Sign] && f.About != nil && !f.IsConnectionLoss() && f.HasTrouble(raftdiag.NoTrouble, raftdiag.TimedOut)
+	})
+	links, all := map[*history.Member]map[*history.Member]bool{}, history.Forever // since when all are in trouble
+	weak := func(m *history.Member) bool { return len(links[m]) >= c.Quorum("") }
+	for _, f := range list {
+		for _, p := range [][2]*history.Member{{f.By, f.About}, {f.About, f.By}} {
+			if links[p[0]] == nil {
+				links[p[0]] = map[*history.Member]bool{}
+			}
+			links[p[0]][p[1]] = true
+		}
+		if size >= history.Repeated && len(generic.Filter(voters, weak)) == size {
+			all = f.At
+			break
+		}
+	}
+	if all == history.Forever {
+		return nil
+	}
+	// A partition that heals leaves errors for a while after the next election.
+	until := list[len(list)-1].End - c.Timeouts(history.Missed)
+	if until-all-history.Covered(generic.Filter(c.OutagesNear, func(o *history.Span) bool { return o.Group == c.OutagesNear[0].Group }), all, until) <= c.Timeouts(history.Around) {
+		return nil
+	}
+	return list
+}
+
+func seeComingAndGoing(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil {
+		return nil
+	}
+	bad := history.FirstOfEach(generic.Filter(c.troublesOf[m], func(f *history.Fact) bool {
+		return history.IsLink[f.Sign] && f.HasTrouble(raftdiag.Closed, raftdiag.Reset, raftdiag.TimedOut)
+	}), c.Timeouts(history.Around))
+	if len(bad) < history.Repeated {
+		return nil
+	}
+	ups := generic.Filter(c.events, func(f *history.Fact) bool {
+		return f.Sign == raftdiag.LinkUp && (f.By == m || f.About == m) && !slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(f.At, f.At), func(s *history.Span) bool { return s.From < f.At && s.To > f.At+c.Timeout })
+	})
+	var out []*history.Fact
+	for i := 1; i < len(bad); i++ {
+		if up := history.Between(ups, bad[i-1].At+1, bad[i].At-1); len(up) > 0 {
+			out = append(out, bad[i-1])
+		}
+	}
+	if len(out) >= history.Repeated {
+		return out
+	}
+	return nil
+}
+
+func seeFindingAgain(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil {
+		return nil
+	}
+	by := map[string][]*history.Fact{}
+	var most []*history.Fact
+	for _, s := range c.LeaderlessIndex[m.Index].Touching(c.From-c.Timeouts(history.Around), c.To+c.Timeouts(history.Around)) {
+		if s.IsOpen() || slices.ContainsFunc(c.Groups[s.Group].OutageIndex.Touching(s.From, s.From+c.Timeout), func(o *history.Span) bool { return o.From-c.Timeout < s.From && s.From < min(o.To, c.End) }) {
+			continue
+		}
+		by[s.Group] = append(by[s.Group], s.First)
+		if len(by[s.Group]) > len(most) {
+			most = by[s.Group]
+		}
+	}
+	return most
+}
+
+// seeFoundAgain finds that a leader whose log is missing is lost by a follower that soon
+// follows it again: it runs.
+func seeFoundAgain(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil || m.HasLog() {
+		return nil
+	}
+	return generic.Filter(c.mentions(m, (*history.Fact).NamesLostLeader), func(f *history.Fact) bool {
+		return slices.ContainsFunc(history.Between(c.FactsBy[f.By.Index], f.At, f.At+c.Timeouts(history.Missed)), func(x *history.Fact) bool { return x.Seq > f.Seq && x.View == history.KnowsLeader && x.About == m })
+	})
+}
+
+// seeMove finds that a member's address changed shortly before the trouble.
+func seeMove(c *Incident, m *history.Member) []*history.Fact {
+	if m == nil {
+		return nil
+	}
+	return generic.Filter(c.AddressChanges[m], func(f *history.Fact) bool { return c.From-c.Timeouts(history.Quiet) < f.At && f.At <= c.To })
+}

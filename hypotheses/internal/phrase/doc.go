@@ -1,0 +1,2 @@
+// Package phrase puts numbers, times and nodes into words for reports.
+package phrase
