@@ -6,13 +6,13 @@
 // [Read] takes files, directories, globs and pipes, compressed or rotated, and
 // hands every event to the caller in the order of its lines. A line is an
 // envelope (when, who, where) around the words of a dialect (what happened);
-// each dialect is one file.
+// each dialect that is read by code is one file.
 //
 // Three sorts of dialects: those that print messages and are read by code
 // (readyloop.go, describe.go, statetrace.go, eventjson.go); those of systems'
-// own logs, which are tables of rules (foreign.go, dialect_*.go) that say what a
+// own logs, which are rules in packs (package systems, rules_*.go) that say what a
 // line is a sign of; and those that a user describes in a file, which become
-// such tables (formatfile.go). Envelopes (envelope*.go) are taken off one after
+// such rules (rules_load.go). Envelopes (envelope*.go) are taken off one after
 // the other until words of a dialect are left: a container's around journald's
 // around zap's. Behind a prefix that none of them knows, the words are looked for
 // within the line (find.go), and a stamp in any spelling (findstamp.go); text that was

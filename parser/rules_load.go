@@ -1,9 +1,11 @@
 package parser
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -68,6 +70,11 @@ func (f *Described) addPath(path string) error {
 			return err
 		}
 		return f.addPack(pack)
+	}
+	if base := filepath.Base(path); base == systems.SystemFile || base == systems.RemediesFile {
+		if _, err := systems.Load(filepath.Dir(path)); err == nil {
+			return fmt.Errorf("read %s: this is one file of a pack (hint: give its folder, %s)", path, filepath.Dir(path))
+		}
 	}
 	content, err := os.ReadFile(path)
 	if err != nil {
@@ -240,18 +247,23 @@ func (f *Described) reader() *reader {
 	return p
 }
 
-// ShowFormat returns the lines.yaml of a built-in pack as it is written. name is that of the
-// pack or of one of its dialects. It reports false if there is no such file.
+// ShowFormat returns a file of a built-in pack as it is written. name is that of a dialect or of
+// a pack, for its lines.yaml, or PACK/FILE. It reports false if there is no such dialect or pack.
 func ShowFormat(name string) (string, bool, error) {
-	pack := raftdiag.System(strings.ToLower(name))
+	packName, file, _ := strings.Cut(strings.ToLower(name), "/")
 	if d, ok := builtinDialect(name); ok {
-		pack = d.pack
+		packName, file = string(d.pack), ""
 	}
-	if !slices.ContainsFunc(builtinTable.Entries, func(e systems.Entry) bool { return e.Name == pack && len(e.Dialects) > 0 }) {
+	pack := systems.Builtin(raftdiag.System(packName))
+	if pack == nil {
 		return "", false, nil
 	}
-	text, err := systems.Builtin(pack).ReadFile(systems.LinesFile)
-	return string(text), true, err
+	file = cmp.Or(file, systems.LinesFile)
+	text, err := pack.ReadFile(file)
+	if err != nil {
+		return "", true, fmt.Errorf("the pack %s has no %s (hint: raftdiag formats show %s/%s)", pack.Name, file, pack.Name, systems.SystemFile)
+	}
+	return string(text), true, nil
 }
 
 // Shown are the names of the dialects that ShowFormat shows.

@@ -423,7 +423,7 @@ func (p *page) limits() {
 }
 
 func (p *page) formatFiles() {
-	p.text("", "A log that raftdiag does not know is described in a file of YAML and given along with --format-file. docs/FORMATS.md has the form, and an example. "+
+	p.text("", "A log that raftdiag does not know is described in a file of YAML and given along with --format-file. So is a whole system, as a folder. docs/FORMATS.md has the form, and an example. "+
 		"A dialect has rules: the words of a line, with holes for what varies, and what they state (a kind) or are a sign of.")
 	p.line("")
 	for _, l := range []string{

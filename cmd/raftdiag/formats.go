@@ -28,8 +28,8 @@ With FILEs it counts, for each, how many lines each format recognises, and shows
 the lines about Raft that none does, the most frequent first, with # for numbers.
 This shows when a new version of a system words its lines differently.
 
-A format of your own is a file in YAML (docs/FORMATS.md), given to analyze, events,
-timeline and formats with --format-file. It comes before what is built in.`,
+A system of your own is a folder of YAML, called a pack, and a format alone is one file
+(docs/FORMATS.md). Give either with --format-file. A pack replaces a built-in one of its name.`,
 		Example: `  raftdiag formats
   raftdiag formats node1.log node2.log
   raftdiag formats show "etcd raft" > my.yaml
@@ -62,7 +62,7 @@ timeline and formats with --format-file. It comes before what is built in.`,
 
 // formatFileFlag adds --format-file.
 func formatFileFlag(cmd *cobra.Command, files *[]string) {
-	cmd.Flags().StringArrayVar(files, "format-file", nil, "`FILE` that describes a log format of your own, see raftdiag formats --help (repeatable)")
+	cmd.Flags().StringArrayVar(files, "format-file", nil, "`FILE` with a log format of your own, or the folder of a pack, see raftdiag formats --help (repeatable)")
 }
 
 // formatFiles reads the files of --format-file.
@@ -88,12 +88,13 @@ func safeLines(err error) string {
 
 func newFormatsTest() *cobra.Command {
 	return &cobra.Command{
-		Use:   "test FILE...",
-		Short: "try the sample lines of a format of your own",
-		Long: `test reads files that describe formats, reads the sample lines that stand in them,
+		Use:   "test FILE|DIR...",
+		Short: "try the sample lines of a format file or a pack",
+		Long: `test checks format files and the folders of packs, reads the sample lines in them,
 and says for each which rule took it and what came out. It exits with 0 when all
 samples mean what they should, with 1 when one does not or a file has mistakes.`,
-		Example: `  raftdiag formats test my.yaml`,
+		Example: `  raftdiag formats test my.yaml
+  raftdiag formats test ferry/`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return usagef("no file (hint: raftdiag formats test my.yaml)")
@@ -194,11 +195,12 @@ reads it through. What speaks of Raft and is not understood stands in comments.`
 func newFormatsShow() *cobra.Command {
 	return &cobra.Command{
 		Use:   "show NAME",
-		Short: "a built-in dialect as YAML, to copy and change",
-		Long: `show prints the rules of a built-in dialect in the form that --format-file takes.
-Where the built-in dialect computes more than rules can say, like: names the code
-that a copy goes on to share.`,
-		Example: `  raftdiag formats show "etcd raft" > my.yaml`,
+		Short: "a file of a built-in pack, to copy and change",
+		Long: `show prints the lines.yaml of a built-in pack as it is written. NAME is that of the
+pack or of one of its dialects. Given with --format-file, a changed copy replaces the
+lines of that pack. PACK/FILE prints another file of the pack.`,
+		Example: `  raftdiag formats show "etcd raft" > my.yaml
+  raftdiag formats show ovn/system.yaml`,
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 			if len(args) > 0 {
 				return nil, cobra.ShellCompDirectiveNoFileComp
@@ -213,7 +215,7 @@ that a copy goes on to share.`,
 			text, ok, err := parser.ShowFormat(name)
 			switch {
 			case err != nil:
-				return err
+				return usagef("%w", err)
 			case ok:
 				_, err := io.WriteString(cmd.OutOrStdout(), text)
 				return err

@@ -243,26 +243,30 @@ func TestShownFormats(t *testing.T) {
 	}
 }
 
-// The example of docs/FORMATS.md is complete, and all its samples are right.
+// The example of docs/FORMATS.md is complete, as a pack and as a format file, and all its samples are right.
 func TestFormatsDoc(t *testing.T) {
 	b, err := os.ReadFile("../../docs/FORMATS.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, rest, ok := strings.Cut(string(b), "<!-- begin example -->\n```yaml\n")
-	text, _, ok2 := strings.Cut(rest, "```\n<!-- end example -->")
-	if !ok || !ok2 {
-		t.Fatal("docs/FORMATS.md has no example")
+	dir := t.TempDir()
+	for mark, file := range map[string]string{"system": "system.yaml", "example": "lines.yaml"} {
+		_, rest, ok := strings.Cut(string(b), "<!-- begin "+mark+" -->\n```yaml\n")
+		text, _, ok2 := strings.Cut(rest, "```\n<!-- end "+mark+" -->")
+		if !ok || !ok2 {
+			t.Fatalf("docs/FORMATS.md has no %s", file)
+		}
+		if err := os.WriteFile(filepath.Join(dir, file), []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
 	}
-	file := filepath.Join(t.TempDir(), "ferry.yaml")
-	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	var out, errOut strings.Builder
-	if code := run(context.Background(), []string{"formats", "test", file}, strings.NewReader(""), &out, &errOut); code != 0 {
-		t.Errorf("exit code %d\n%s%s", code, &out, &errOut)
-	}
-	if strings.Contains(out.String(), "note") {
-		t.Errorf("a rule without a sample:\n%s", &out)
+	for _, path := range []string{dir, filepath.Join(dir, "lines.yaml")} {
+		var out, errOut strings.Builder
+		if code := run(context.Background(), []string{"formats", "test", path}, strings.NewReader(""), &out, &errOut); code != 0 {
+			t.Errorf("exit code %d\n%s%s", code, &out, &errOut)
+		}
+		if strings.Contains(out.String(), "note") {
+			t.Errorf("a rule without a sample:\n%s", &out)
+		}
 	}
 }
