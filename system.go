@@ -1,6 +1,9 @@
 package raftdiag
 
-import "strings"
+import (
+	"strings"
+	"time"
+)
 
 // A System is the program that wrote a log, or the distribution that runs it.
 // Remedies depend on it: etcd under kubeadm is mended with other commands than
@@ -49,6 +52,9 @@ type SystemInfo struct {
 	// Runs is the system that this one is a distribution of, or is built on:
 	// what holds for that one holds here, unless this one has its own way.
 	Runs System
+	// ElectionTimeout is the one that the system is shipped with. It is 0 if that is
+	// not known, or is that of the system that it runs.
+	ElectionTimeout time.Duration
 }
 
 // Systems lists the systems in a fixed order.

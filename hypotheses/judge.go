@@ -28,7 +28,7 @@ type Options struct {
 	// input. They may be left out.
 	System   raftdiag.System
 	SystemOf func(source string) raftdiag.System
-	Packs    systems.Set              // a user's packs, whose advice comes before the built-in
+	Packs    systems.Set              // a user's packs, whose timeouts and advice come before the built-in
 	ByWords  func(source string) bool // whether a source was read by its words, not by a known format; nil means none was
 	Unread   []Unread                 // logs of which too little was understood to call anything healthy
 	Alarms   []raftdiag.Alarm         // lines that look alarming; the report names those that are harmless
@@ -36,7 +36,7 @@ type Options struct {
 
 // forChecks returns the options that the judges need.
 func (o Options) forChecks() check.Options {
-	return check.Options{Patience: o.Patience, Complete: o.Complete, Text: o.Text, Groups: o.Groups, System: o.System, ByWords: o.ByWords}
+	return check.Options{Patience: o.Patience, Complete: o.Complete, Text: o.Text, Groups: o.Groups, System: o.System, Packs: o.Packs, ByWords: o.ByWords}
 }
 
 // Judge weighs every group and sums up. It leaves the report's inputs and notes

@@ -1,7 +1,9 @@
 package systems
 
 import (
+	"cmp"
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -34,9 +36,19 @@ func (s Set) findOwn(name raftdiag.System) *Pack {
 // Info describes a system. It reads no built-in pack.
 func (s Set) Info(name raftdiag.System) raftdiag.SystemInfo {
 	if p := s.findOwn(name); p != nil {
-		return raftdiag.SystemInfo{System: name, Title: p.Title, Runs: p.Runs}
+		return p.Info()
 	}
 	return name.Info()
+}
+
+// usualTimeout is the election timeout that is assumed of a system whose pack gives none.
+// It is the default of etcd and of hashicorp/raft.
+const usualTimeout = time.Second
+
+// ElectionTimeout returns the election timeout that a system has unless it is configured.
+func (s Set) ElectionTimeout(name raftdiag.System) time.Duration {
+	info := s.Info(name)
+	return cmp.Or(info.ElectionTimeout, s.Info(info.Runs).ElectionTimeout, usualTimeout)
 }
 
 // Systems lists the built-in systems, then those that the user's packs add.

@@ -19,6 +19,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -40,14 +41,24 @@ type System struct {
 	Title string          `yaml:"title,required" doc:"The name as the system's makers write it."`
 	Runs  raftdiag.System `yaml:"runs" doc:"The system of which this one is a distribution."`
 
+	ElectionTimeout time.Duration `yaml:"election_timeout" doc:"The election timeout as the system is shipped, as 1500ms or 5s. It is assumed where no line shows one."`
+
 	Detection `yaml:",inline"`
 	Advice    `yaml:",inline"`
 }
 
-// Validate reports a name that cannot be used in a flag or a path.
+// Info is what the root package knows of a built-in system.
+func (s *System) Info() raftdiag.SystemInfo {
+	return raftdiag.SystemInfo{System: s.Name, Title: s.Title, Runs: s.Runs, ElectionTimeout: s.ElectionTimeout}
+}
+
+// Validate reports a name that cannot be used in a flag or a path, and a timeout that no system has.
 func (s *System) Validate() error {
 	if strings.Trim(string(s.Name), "abcdefghijklmnopqrstuvwxyz0123456789-") != "" {
 		return fmt.Errorf("the name %q may have only lower-case letters, digits and hyphens", s.Name)
+	}
+	if t := s.ElectionTimeout; s.At.Has("election_timeout") && (t < time.Millisecond || t > time.Hour) {
+		return fmt.Errorf("election_timeout is %s, and must be between 1ms and 1h", t)
 	}
 	return nil
 }

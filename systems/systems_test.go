@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -20,7 +21,7 @@ func TestBuiltinPacks(t *testing.T) {
 		}
 	}
 	for _, info := range raftdiag.Systems() {
-		if p := Builtin(info.System); p == nil || p.Title != info.Title || p.Runs != info.Runs {
+		if p := Builtin(info.System); p == nil || p.Info() != info {
 			t.Errorf("%+v has the pack %+v", info, p)
 		}
 	}
@@ -36,6 +37,8 @@ func TestLoadNamesMistakes(t *testing.T) {
 		{SystemFile, head + "colour: red\n", `system.yaml:3: a system has no "colour" (it has `},
 		{SystemFile, head + "name: boat\n", `system.yaml:3: "name" is there twice`},
 		{SystemFile, head + "runs: [etcd]\n", "system.yaml:3: this is a text"},
+		{SystemFile, head + "election_timeout: 5\n", `system.yaml:3: "5" is no duration`},
+		{SystemFile, head + "election_timeout: 0s\n", "must be between 1ms and 1h"},
 		{SystemFile, head + "runs: etc\n", `no other built-in system is called "etc"`},
 	} {
 		dir := t.TempDir()
@@ -48,6 +51,26 @@ func TestLoadNamesMistakes(t *testing.T) {
 		}
 		if err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%q: got %v, want %q", c.content, err, c.want)
+		}
+	}
+}
+
+func TestElectionTimeout(t *testing.T) {
+	own := Set{{System: System{Name: raftdiag.Etcd, ElectionTimeout: 7 * time.Second}}, {System: System{Name: "ferry", Runs: raftdiag.Consul}}}
+	for _, c := range []struct {
+		packs  Set
+		system raftdiag.System
+		want   time.Duration
+	}{
+		{nil, raftdiag.UnknownSystem, time.Second},
+		{nil, raftdiag.Redpanda, 1500 * time.Millisecond},
+		{nil, raftdiag.Kubeadm, time.Second},
+		{own, raftdiag.Kubeadm, 7 * time.Second},
+		{own, raftdiag.K3s, 5 * time.Second},
+		{own, "ferry", 5 * time.Second},
+	} {
+		if got := c.packs.ElectionTimeout(c.system); got != c.want {
+			t.Errorf("%q with %d packs: got %s, want %s", c.system, len(c.packs), got, c.want)
 		}
 	}
 }

@@ -35,9 +35,9 @@ func systemsFile(table *systems.Table) []byte {
 	for _, name := range names {
 		info := raftdiag.SystemInfo{System: name}
 		if p := systems.Builtin(name); p != nil {
-			info.Title, info.Runs = p.Title, p.Runs
+			info = p.Info()
 		}
-		fmt.Fprintf(b, "\t{%q, %q, %q},\n", info.System, info.Title, info.Runs)
+		fmt.Fprintf(b, "\t{System: %q, Title: %q, Runs: %q, ElectionTimeout: %d},\n", info.System, info.Title, info.Runs, info.ElectionTimeout)
 	}
 	b.WriteString("}\n")
 	return b.Bytes()

@@ -3,6 +3,7 @@ name: clickhouse-keeper
 title: ClickHouse Keeper
 detect: [clickhouse-keeper, KeeperServer, KeeperStateMachine, KeeperLogStore, RaftInstance]
 writes: [NuRaft]  # its lines are in ../nuraft/lines.yaml
+election_timeout: 1s  # election_timeout_lower_bound_ms
 probes:
   - run: for c in lgif mntr; do echo $c | nc -w 3 127.0.0.1 9181; echo; done
     twice: true

@@ -3,6 +3,7 @@ name: cockroachdb
 title: CockroachDB
 envelope: CockroachDB log
 assumed_for: [CockroachDB]
+election_timeout: 2s  # COCKROACH_RAFT_ELECTION_TIMEOUT_TICKS, 4 ticks of 500 ms
 logging: --vmodule=raft=5 prints every Ready with its messages; raft=2 who campaigns and leads.
 probes:
   - run: curl -sm9 'http://127.0.0.1:8080/_status/range/RANGE_ID'

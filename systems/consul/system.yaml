@@ -2,6 +2,7 @@
 name: consul
 title: Consul
 detect: [agent.server, 'consul[', 'consul: ', Consul agent, ':8300']
+election_timeout: 5s  # raft_multiplier 5
 logging: log_level = "debug" adds votes. No level prints messages.
 probes:
   - run: consul info

@@ -4,6 +4,7 @@ title: etcd
 detect: [etcdserver, rafthttp, 'etcd[', zap_raft.go, embed/etcd.go, 'raft/raft.go:', ' | raft: ']
 writes: [etcd, etcd raft]
 assumed_for: [etcd]
+election_timeout: 1s  # --election-timeout
 logging: '--log-level=debug adds rejected appends, progress and snapshots. No level prints messages. With journalctl -o json, add --all: without it, long lines become null.'
 client: etcdctl
 probes:

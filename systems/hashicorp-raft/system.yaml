@@ -4,3 +4,4 @@ title: a program on hashicorp/raft
 detect: ['STREAM: raft']  # NATS Streaming
 writes: [hashicorp/raft, NATS]
 assumed_for: [hashicorp/raft]
+election_timeout: 1s  # ElectionTimeout

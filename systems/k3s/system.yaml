@@ -3,6 +3,7 @@ name: k3s
 title: k3s
 runs: etcd
 detect: [rancher/k3s, 'k3s[', Starting k3s, test data store connection]  # RKE2 prints "test data store connection" too, and a text of its own before it.
+election_timeout: 5s  # election-timeout of the embedded etcd
 client_setup:
   run: alias etcdctl='etcdctl --cacert /var/lib/rancher/k3s/server/tls/etcd/server-ca.crt --cert /var/lib/rancher/k3s/server/tls/etcd/client.crt --key /var/lib/rancher/k3s/server/tls/etcd/client.key'
   does: "as root on a server: gives etcdctl the certificates; etcdctl itself does not come with k3s"

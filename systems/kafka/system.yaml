@@ -2,6 +2,7 @@
 name: kafka
 title: Kafka in KRaft mode
 assumed_for: [KRaft]
+election_timeout: 2s  # controller.quorum.fetch.timeout.ms
 probes:
   - run: kafka-metadata-quorum.sh --bootstrap-controller CONTROLLER:9093 describe --replication; kafka-metadata-quorum.sh --bootstrap-controller CONTROLLER:9093 describe --status
     twice: true

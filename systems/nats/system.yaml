@@ -2,6 +2,7 @@
 name: nats
 title: NATS JetStream
 assumed_for: [NATS]
+election_timeout: 4s  # fixed, 4 to 9 s
 logging: 'debug: true; without it the log has warnings and errors of Raft only.'
 probes:
   - run: curl -sm3 'http://127.0.0.1:8222/raftz?acc=ACCOUNT'

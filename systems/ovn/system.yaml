@@ -2,6 +2,7 @@
 name: ovn
 title: OVN and ovsdb-server
 detect: [ovsdb, '|raft|']
+election_timeout: 1s  # cluster/change-election-timer
 probes:
   - run: ovs-appctl -t /var/run/ovn/ovnnb_db.ctl cluster/status OVN_Northbound
     twice: true

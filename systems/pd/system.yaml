@@ -4,6 +4,7 @@ title: TiKV's Placement Driver
 detect: ['-pd-peer']
 envelope: TiKV log
 writes: [etcd, etcd raft]  # its lines are in ../etcd/lines.yaml
+election_timeout: 3s  # election-interval
 probes:
   - run: pd-ctl -u http://PD:2379 region REGION_ID; pd-ctl -u http://PD:2379 store
     shows: the peers of a region that are down, and the state of each store

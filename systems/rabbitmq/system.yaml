@@ -2,6 +2,7 @@
 name: rabbitmq
 title: RabbitMQ
 assumed_for: [RabbitMQ]
+election_timeout: 2s  # Ra has no single one: a candidate waits 0.1 to 5.1 s
 probes:
   - run: rabbitmq-queues quorum_status QUEUE --vhost VHOST --formatter=json
     twice: true

@@ -2,6 +2,7 @@
 name: redpanda
 title: Redpanda
 assumed_for: [Redpanda]
+election_timeout: 1500ms  # election_timeout_ms
 logging: rpk redpanda admin config log-level set raft -l trace
 probes:
   - run: rpk cluster health

@@ -3,6 +3,7 @@ name: rke2
 title: RKE2
 runs: etcd
 detect: [rancher/rke2, 'rke2[', rke2-server]
+election_timeout: 5s  # as k3s
 probes:
   - run: for i in 1 2 3 4 5; do date -u +%FT%TZ; curl -sSm3 --cacert /var/lib/rancher/rke2/server/tls/etcd/server-ca.crt --cert /var/lib/rancher/rke2/server/tls/etcd/client.crt --key /var/lib/rancher/rke2/server/tls/etcd/client.key https://127.0.0.1:2382/debug/vars https://127.0.0.1:2382/metrics | grep -E 'raft.status|^etcd_server_(id|is_l|has_l|prop)'; sleep 1; done
     shows: role, term, committed and applied index of the member; on the leader, how far each other one is

@@ -3,6 +3,7 @@ name: swarm
 title: Docker Swarm
 detect: [dockerd, 'module=raft node.id=', 'module=node node.id=', swarmkit, docker/swarm]
 writes: [etcd raft]  # its lines are in ../common/lines.yaml
+election_timeout: 10s  # ElectionTick, 10 ticks of 1 s
 probes:
   - run: docker node ls; docker info
     shows: which managers are reachable, and who leads

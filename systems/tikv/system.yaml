@@ -4,6 +4,7 @@ title: TiKV
 envelope: TiKV log
 writes: [TiKV, raft-rs]
 assumed_for: [TiKV]
+election_timeout: 10s  # raft-election-timeout-ticks, 10 ticks of 1 s
 logging: log.level = "debug" prints messages.
 probes:
   - run: tikv-ctl --host STORE:20160 raft region -r REGION_ID

@@ -3,6 +3,7 @@ name: vault
 title: Vault
 detect: ['vault[', storage.raft, Vault server, raft_storage, ':8201']
 writes: [hashicorp/raft]  # its lines are in ../consul/lines.yaml
+election_timeout: 5s  # performance_multiplier 5
 logging: log_level = "debug" adds votes. No level prints messages.
 probes:
   - run: vault status -format=json

@@ -1,6 +1,9 @@
 package check
 
-import "github.com/raftdiag/raftdiag"
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/systems"
+)
 
 // Options are those of hypotheses.Options that the judges need.
 type Options struct {
@@ -9,5 +12,6 @@ type Options struct {
 	Text     func(raftdiag.Position) string // the line at a position, for quotes; may be nil
 	Groups   []string                       // only these; nil means all
 	System   raftdiag.System
+	Packs    systems.Set              // a user's packs; nil for the built-in ones alone
 	ByWords  func(source string) bool // whether a source was read by its words; may be nil
 }

@@ -123,7 +123,7 @@ func (e *Evidence) measureTimeout() {
 		e.Timeout, e.IsTimeoutKnown = raftdiag.Stamp(float64(gaps[len(gaps)/2])/campaignInterval), true
 		return
 	}
-	e.Timeout, e.IsTimeoutKnown = raftdiag.Stamp(defaultTimeout(e.Options.System)), false
+	e.Timeout, e.IsTimeoutKnown = raftdiag.Stamp(e.Options.Packs.ElectionTimeout(e.Options.System)), false
 	if !e.HasStamps {
 		e.Timeout = second / 4 // lines count as seconds, and nothing shows that two of them are close
 	}
