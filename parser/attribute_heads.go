@@ -21,7 +21,7 @@ type ring struct {
 // A head is a line that rows belong to.
 type head struct {
 	group   string
-	id      *ident
+	id      *identity
 	time    raftdiag.Stamp
 	touched int64 // the line of the head or of its newest row, counted over all sources
 	next    int64 // number of the next row
@@ -30,7 +30,7 @@ type head struct {
 	seen    [8]raftdiag.NodeID
 	nseen   int
 	node    raftdiag.NodeID // that the head names
-	over    bool            // another line of its group's loop came behind its list
+	over    bool            // another line of its group's loop came after its list
 	block   *readyBlock
 }
 
@@ -60,7 +60,7 @@ func (r *ring) fit(it *item, at int64, alone bool) *head {
 		exact, may := h.fits(it)
 		// A row whose own head is late or lost must not go to another group's,
 		// which may wait for just this number.
-		if may && (!exact || at-h.touched > 1 || h.late(it)) && h.denies(it) {
+		if may && (!exact || at-h.touched > 1 || h.isLate(it)) && h.contradicts(it) {
 			continue
 		}
 		switch {
@@ -73,9 +73,9 @@ func (r *ring) fit(it *item, at int64, alone bool) *head {
 		case h.group != best.group && (h.next == 0 && h.nseen == 0 || at-h.touched <= 4):
 			// Lists of two groups are being printed at a time.
 			if score == 0 {
-				score = best.suits(it)
+				score = best.score(it)
 			}
-			if other := h.suits(it); other > score {
+			if other := h.score(it); other > score {
 				best, score = h, other
 			}
 		}
@@ -86,42 +86,42 @@ func (r *ring) fit(it *item, at int64, alone bool) *head {
 	return best
 }
 
-// denies reports whether the head's group is in a role in which its node does
+// contradicts reports whether the head's group is in a role in which its node does
 // not send such a message, or in another term.
-func (h *head) denies(it *item) bool {
+func (h *head) contradicts(it *item) bool {
 	e, id := &it.ev, h.id
-	return it.role == messageRow && id.states && e.Has(raftdiag.HasType) && e.Type.IsNetwork() && (!mayBeSaid(id.role, e.Type) || otherTerm(id, e))
+	return it.role == messageRow && id.states && e.Has(raftdiag.HasType) && e.Type.IsNetwork() && (!canSend(id.role, e.Type) || isOtherTerm(id, e))
 }
 
-// late reports whether the row was printed well after the head, which other rows
+// isLate reports whether the row was printed well after the head, which other rows
 // are not.
-func (h *head) late(it *item) bool {
+func (h *head) isLate(it *item) bool {
 	return it.ev.Time != raftdiag.NoStamp && h.time != raftdiag.NoStamp && it.ev.Time-h.time > raftdiag.Stamp(10*time.Millisecond)
 }
 
-func otherTerm(id *ident, e *raftdiag.Event) bool {
+func isOtherTerm(id *identity, e *raftdiag.Event) bool {
 	return e.Has(raftdiag.HasTerm) && uint64(e.Term) != id.now[0] && e.Type != raftdiag.MsgPreVote && e.Type != raftdiag.MsgPreVoteResp
 }
 
-// suits grades, above 0, how well a row goes with what its head's group is
+// score grades, above 0, how well a row goes with what its head's group is
 // known to be.
-func (h *head) suits(it *item) int {
+func (h *head) score(it *item) int {
 	const plausible = 100
 	e, id := &it.ev, h.id
 	if e.Time != raftdiag.NoStamp && h.time != raftdiag.NoStamp && e.Time < h.time {
 		return 1 // no row is older than its head
 	}
 	grade := plausible
-	if h.late(it) {
+	if h.isLate(it) {
 		grade -= 60
 	}
 	switch it.role {
 	case messageRow:
 		if id.states && e.Has(raftdiag.HasType) && e.Type.IsNetwork() {
-			if !mayBeSaid(id.role, e.Type) {
+			if !canSend(id.role, e.Type) {
 				grade -= 50
 			}
-			if otherTerm(id, e) {
+			if isOtherTerm(id, e) {
 				grade -= 50
 			}
 			if e.Has(raftdiag.HasCommit) && uint64(e.Commit) == id.now[1] {
@@ -176,7 +176,7 @@ func (h *head) fits(it *item) (exact, may bool) {
 	return it.row == h.next, it.row >= h.next
 }
 
-func (h *head) take(it *item, at int64) {
+func (h *head) addRow(it *item, at int64) {
 	h.touched = at
 	if it.role == progressRow {
 		h.seen[h.nseen%len(h.seen)] = it.ev.Peer

@@ -40,15 +40,15 @@ type readyBlock struct {
 // A heldItem waits for its block to say who wrote it.
 type heldItem struct {
 	it    item
-	id    *ident
+	id    *identity
 	block *readyBlock
 }
 
 // blockLife is how many lines a Ready may take.
 const blockLife = 256
 
-// claim attributes an event of a merged stream.
-func (r *resolver) claim(w *writer, h *head, it *item) {
+// attributeMerged attributes an event of a merged stream.
+func (r *resolver) attributeMerged(w *writer, h *head, it *item) {
 	e := &it.ev
 	id := w.ident(e.Group)
 	key := blockKey{it.thread, e.Group}
@@ -62,7 +62,7 @@ func (r *resolver) claim(w *writer, h *head, it *item) {
 		if e.Node = c.node; e.Node == 0 && c.block != nil && c.block.closed {
 			e.Node = c.block.writer()
 		}
-		r.keep(it, id, c.block)
+		r.emitInOrder(it, id, c.block)
 		return
 	}
 	switch {
@@ -92,10 +92,10 @@ func (r *resolver) claim(w *writer, h *head, it *item) {
 		if e.Has(raftdiag.HasFrom) && (!e.Has(raftdiag.HasType) || e.Type.IsNetwork()) {
 			e.Node = e.From
 			if h != nil && h.block != nil {
-				h.block.sends(e, it.role == messageRow)
+				h.block.addMessage(e, it.role == messageRow)
 			}
 			if b != nil {
-				b.sends(e, it.role == messageRow)
+				b.addMessage(e, it.role == messageRow)
 			}
 			b, rowOf = nil, b
 		} else if h != nil && h.block != nil {
@@ -143,7 +143,7 @@ func (r *resolver) claim(w *writer, h *head, it *item) {
 		if h != nil {
 			h.block = b
 		}
-	case it.role == groupless && e.Kind == raftdiag.SendFailed && e.Has(raftdiag.HasPeer) && atOnce(e.Text):
+	case it.role == groupless && e.Kind == raftdiag.SendFailed && e.Has(raftdiag.HasPeer) && failsLocally(e.Text):
 		// The Ready whose lines end right above it, if that sent to this peer.
 		if n := w.newest; n != nil && !n.closed && !n.doubtful && w.newestLine == r.at-1 {
 			for _, to := range n.to {
@@ -159,46 +159,46 @@ func (r *resolver) claim(w *writer, h *head, it *item) {
 	if open := w.blocks[key]; open != nil && open != b && !open.closed {
 		switch {
 		case e.Node != 0:
-			open.after = also(open.after, e.Node)
+			open.after = appendNode(open.after, e.Node)
 		case b != nil:
-			open.joined()
+			open.addLine()
 		}
 	}
 	if b != nil {
-		b.joined()
+		b.addLine()
 		if b.closed && e.Node == 0 {
 			e.Node = b.writer()
 		}
 	}
 	r.claimed.ev, r.claimed.line, r.claimed.node, r.claimed.block = said, r.at, e.Node, b
-	r.keep(it, id, b)
+	r.emitInOrder(it, id, b)
 }
 
-// keep hands an event over once its Ready, if it has one, is complete, and not
+// emitInOrder passes an event on once its Ready, if it has one, is complete, and not
 // before those of earlier lines. A symptom has no ident.
-func (r *resolver) keep(it *item, id *ident, b *readyBlock) {
+func (r *resolver) emitInOrder(it *item, id *identity, b *readyBlock) {
 	if it.ev.Node != 0 {
 		b = nil
 	}
 	if b == nil && len(r.held) == 0 {
-		r.let(it, id)
+		r.emitItem(it, id)
 		return
 	}
 	r.held = append(r.held, heldItem{*it, id, b})
 	r.release()
 }
 
-func (r *resolver) let(it *item, id *ident) {
+func (r *resolver) emitItem(it *item, id *identity) {
 	if id == nil {
-		r.symptom(it)
+		r.emitSymptom(it)
 		return
 	}
-	r.pass(it, id)
+	r.emitOrHoldPanic(it, id)
 }
 
-// atOnce reports whether a send fails in this way without asking the network.
+// failsLocally reports whether a send fails in this way without asking the network.
 // All other failures come late, when another node's lines may stand above.
-func atOnce(text string) bool {
+func failsLocally(text string) bool {
 	for _, s := range [...]string{"o address", "onfiguration error", "nknown peer", "unknown node"} {
 		if strings.Contains(text, s) {
 			return true
@@ -207,10 +207,10 @@ func atOnce(text string) bool {
 	return false
 }
 
-// joined notes that a line belongs to the Ready.
-func (b *readyBlock) joined() {
+// addLine notes that a line belongs to the Ready.
+func (b *readyBlock) addLine() {
 	for _, n := range b.after {
-		b.within = also(b.within, n)
+		b.within = appendNode(b.within, n)
 	}
 	b.after = b.after[:0]
 }
@@ -233,7 +233,7 @@ func (b *readyBlock) writer() raftdiag.NodeID {
 	return b.id
 }
 
-func also(list []raftdiag.NodeID, n raftdiag.NodeID) []raftdiag.NodeID {
+func appendNode(list []raftdiag.NodeID, n raftdiag.NodeID) []raftdiag.NodeID {
 	if len(list) >= 8 || slices.Contains(list, n) {
 		return list
 	}
@@ -249,19 +249,19 @@ func (r *resolver) openBlock(w *writer, key blockKey) *readyBlock {
 	return b
 }
 
-// sends notes that the Ready sends this message.
-func (b *readyBlock) sends(e *raftdiag.Event, row bool) {
+// addMessage notes that the Ready sends this message.
+func (b *readyBlock) addMessage(e *raftdiag.Event, row bool) {
 	if row {
 		b.sent++
 	}
-	b.joined()
+	b.addLine()
 	if e.Has(raftdiag.HasTo) && len(b.to) < 16 {
 		b.to = append(b.to, e.To)
 	}
 	switch {
 	case b.id != 0 && b.id != e.From:
 		b.doubtful = true
-	case b.role != raftdiag.UnknownRole && e.Has(raftdiag.HasType) && !mayBeSaid(b.role, e.Type),
+	case b.role != raftdiag.UnknownRole && e.Has(raftdiag.HasType) && !canSend(b.role, e.Type),
 		b.hasTerm && e.Has(raftdiag.HasTerm) && e.Term != b.term && e.Type != raftdiag.MsgPreVote && e.Type != raftdiag.MsgPreVoteResp && !e.Reject:
 		b.doubtful = true
 	}
@@ -270,8 +270,8 @@ func (b *readyBlock) sends(e *raftdiag.Event, row bool) {
 	}
 }
 
-// mayBeSaid reports whether a node in this role sends messages of this type.
-func mayBeSaid(r raftdiag.Role, t raftdiag.MessageType) bool {
+// canSend reports whether a node in this role sends messages of this type.
+func canSend(r raftdiag.Role, t raftdiag.MessageType) bool {
 	switch t {
 	case raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap:
 		return r == raftdiag.Leader
@@ -283,7 +283,7 @@ func mayBeSaid(r raftdiag.Role, t raftdiag.MessageType) bool {
 	return true
 }
 
-// release hands over the events at the front whose Ready is complete.
+// release passes on the events at the front whose Ready is complete.
 func (r *resolver) release() {
 	n := 0
 	for ; n < len(r.held); n++ {
@@ -294,7 +294,7 @@ func (r *resolver) release() {
 			}
 			x.it.ev.Node = x.block.writer()
 		}
-		r.let(&x.it, x.id)
+		r.emitItem(&x.it, x.id)
 	}
 	if n > 0 {
 		r.held = r.held[:copy(r.held, r.held[n:])]

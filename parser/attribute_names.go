@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // nodeWords are what people call a node in names of files and processes.
@@ -15,7 +16,7 @@ var nodeWords = []string{"node", "raft", "server", "peer", "replica", "pod", "me
 // numberIn is the number that a name ends with: 2 of node2, n2, raft-2 and 2.
 func numberIn(name string) raftdiag.NodeID {
 	i := len(name)
-	for i > 0 && digit(name[i-1]) {
+	for i > 0 && ascii.IsDigit(name[i-1]) {
 		i--
 	}
 	if i == len(name) || len(name)-i > 19 {
@@ -46,12 +47,12 @@ func numberOf(name string, loose bool) nameNumber {
 	lower := strings.ToLower(name)
 	found := nameNumber{}
 	for i := 0; i < len(lower); {
-		if !digit(lower[i]) {
+		if !ascii.IsDigit(lower[i]) {
 			i++
 			continue
 		}
 		j := i
-		for j < len(lower) && digit(lower[j]) {
+		for j < len(lower) && ascii.IsDigit(lower[j]) {
 			j++
 		}
 		before := strings.TrimRight(lower[:i], "-_.")
@@ -80,8 +81,8 @@ func numberOf(name string, loose bool) nameNumber {
 	return found
 }
 
-// dullNames are what files and directories of logs are called on every node.
-var dullNames = map[string]bool{"current": true, "previous": true, "previous.insecure": true, "stdout": true, "stderr": true, "output": true, "log": true, "logs": true,
+// genericNames are what files and directories of logs are called on every node.
+var genericNames = map[string]bool{"current": true, "previous": true, "previous.insecure": true, "stdout": true, "stderr": true, "output": true, "log": true, "logs": true,
 	"messages": true, "syslog": true, "journal": true, "ovsdb-server": true, "ovsdb-server-nb": true, "ovsdb-server-sb": true, "container": true, "containers": true, "pods": true, "var": true, "tmp": true}
 
 // folderName is the name of the process that a directory tells, where the file's own
@@ -93,7 +94,7 @@ func folderName(path string) string {
 	parts := strings.Split(filepath.ToSlash(path), "/")
 	base, dirs := parts[len(parts)-1], parts[:len(parts)-1]
 	stem, _, _ := strings.Cut(base, ".")
-	if allDigits(stem) {
+	if ascii.AllDigits(stem) {
 		if len(dirs) < 2 {
 			return ""
 		}
@@ -102,7 +103,7 @@ func folderName(path string) string {
 		}
 		return ""
 	}
-	if !dullNames[strings.ToLower(stem)] {
+	if !genericNames[strings.ToLower(stem)] {
 		return ""
 	}
 	for i := len(dirs) - 1; i >= 0 && i >= len(dirs)-5; i-- {
@@ -110,7 +111,7 @@ func folderName(path string) string {
 		if pod := strings.Split(d, "_"); len(pod) == 3 {
 			return pod[1]
 		}
-		if !dullNames[strings.ToLower(d)] && strings.ContainsAny(d, "0123456789") && !allDigits(d) {
+		if !genericNames[strings.ToLower(d)] && strings.ContainsAny(d, "0123456789") && !ascii.AllDigits(d) {
 			return d
 		}
 	}

@@ -16,8 +16,8 @@ func ovnDatabase(name string) string {
 	return ""
 }
 
-// database gives a line of ovsdb-server the group of its database, as far as names tell.
-func (r *resolver) database(it *item) {
+// setOVNGroup gives a line of ovsdb-server the group of its database, as far as names tell.
+func (r *resolver) setOVNGroup(it *item) {
 	if e := &it.ev; it.env == ovsLog && e.Group == "" {
 		if e.Group = ovnDatabase(e.Writer); e.Group == "" {
 			e.Group = r.db

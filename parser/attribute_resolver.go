@@ -7,56 +7,59 @@ import (
 	"unsafe"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/freeform"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
 // defaultWindow is how many lines of a stream are seen before the first of its events
-// is handed over. What they show decides whether several nodes write in it.
+// is passed on. What they show decides whether several nodes write in it.
 const defaultWindow = 1 << 14
 
 // A resolver sees the items of one stream in the order of their lines.
 type resolver struct {
-	st       *stream
-	window   int64
-	line     int64 // before the current block, in its source
-	src      *source
-	srcNo    int
-	tail     string // the newest ==> name <==
-	folder   string // what a directory calls the process, see folderName
-	db       string // of OVN, which the source is named after
-	writers  map[string]*parts
-	recent   *writer
-	rehears  bool  // only collect what is known of the writers
-	copy     item  // in the rehearsal
-	before   int64 // lines of the sources before
-	at       int64
-	held     []heldItem
-	calendar calendar
-	row      lastRow
-	claimed  struct { // the newest event of a merged stream
+	st            *stream
+	window        int64
+	line          int64 // before the current block, in its source
+	src           *source
+	srcNo         int
+	tail          string // the newest ==> name <==
+	folder        string // what a directory calls the process, see folderName
+	db            string // of OVN, which the source is named after
+	writers       map[string]*writerParts
+	recent        *writer
+	firstPass     bool  // only collect what is known of the writers
+	firstPassItem item  // in the first pass
+	before        int64 // lines of the sources before
+	at            int64
+	held          []heldItem
+	calendar      stamp.Calendar
+	row           lastRow
+	claimed       struct { // the newest event of a merged stream
 		ev    raftdiag.Event
 		line  int64
 		node  raftdiag.NodeID
 		block *readyBlock
 	}
-	panic   *item // a panic whose next line may say more
-	panicAt int64
-	node    raftdiag.NodeID // the label's
-	named   map[string]bool // groups
-	only    string          // the group, if there is one
-	ownLog  ownLog
-	words   *ownText // made when a message over several lines comes
+	panic     *item // a panic whose next line may say more
+	panicAt   int64
+	node      raftdiag.NodeID // the label's
+	named     map[string]bool // groups
+	only      string          // the group, if there is one
+	freeform  freeformLog
+	multiline *freeform.Line // made when a message over several lines comes
 }
 
-// parts are the writers of one name. There is one, unless logs were put one
+// writerParts are the writers of one name. There is one, unless logs were put one
 // behind the other: then the clock falls back where the next one begins.
-type parts struct {
-	list     []*writer
-	merged   bool              // lines of several nodes mix
-	called   raftdiag.NodeID   // what prefix, file name or label calls it, or 0
-	selves   []raftdiag.NodeID // what each part sends as, as far as the window shows
-	symptoms bool              // a rule has read a symptom of it
-	met      bool
-	ends     []raftdiag.NodeID // the nodes that every message of a describer is from or to, as far as the window shows
+type writerParts struct {
+	list      []*writer
+	merged    bool              // lines of several nodes mix
+	namedNode raftdiag.NodeID   // what prefix, file name or label calls it, or 0
+	selves    []raftdiag.NodeID // what each part sends as, as far as the window shows
+	symptoms  bool              // a rule has read a symptom of it
+	hasEnds   bool
+	ends      []raftdiag.NodeID // the nodes that every message of a describer is from or to, as far as the window shows
 }
 
 // maxParts is how many logs may follow one another in a source.
@@ -65,14 +68,14 @@ const maxParts = 256
 // A writer is one process as the lines name it.
 type writer struct {
 	name           string
-	all            *parts
+	all            *writerParts
 	part           int
 	begin, latest  raftdiag.Stamp
 	lines          int
-	idents         map[string]*ident
-	unused         []ident  // made, and nobody's yet
-	cache          []*ident // by the place of a group's name in memory; it grows with the number of groups
-	latestID       *ident
+	idents         map[string]*identity
+	unused         []identity  // made, and nobody's yet
+	cache          []*identity // by the place of a group's name in memory; it grows with the number of groups
+	latestID       *identity
 	heads          []threadHeads
 	evicted        int
 	seenExtracting bool
@@ -83,12 +86,12 @@ type writer struct {
 	newestLine     int64           // the last line of it so far
 	named          map[string]bool // groups
 	only           string          // the group, if there is one
-	said           raftdiag.NodeID // node_id=, 0 if none
-	over           bool            // all was read
+	namedNode      raftdiag.NodeID // node_id=, 0 if none
+	isComplete     bool            // all was read
 	sends          raftdiag.NodeID // self, once all was read
-	terms          map[termOf]raftdiag.Term
-	guest          raftdiag.NodeID // the number that it goes by where nothing says whose log it is
-	script         *script         // nil if no describer's text was seen
+	terms          map[termKey]raftdiag.Term
+	assignedNode   raftdiag.NodeID // the number that it goes by where nothing says whose log it is
+	describer      *describerState // nil if no describer's text was seen
 }
 
 // A lastRow is the newest row, to know a line that is there twice.
@@ -102,7 +105,7 @@ type lastRow struct {
 	raftdiag.Progress
 }
 
-func (l *lastRow) again(w *writer, it *item, at int64) bool {
+func (l *lastRow) isRepeatedBy(w *writer, it *item, at int64) bool {
 	e := &it.ev
 	return l.by == w && l.line == at-1 && l.role == it.role && l.time == e.Time && l.Message == e.Message && l.Progress == e.Progress
 }
@@ -110,12 +113,12 @@ func (l *lastRow) again(w *writer, it *item, at int64) bool {
 // maxThreads is how many threads of a writer are told apart.
 const maxThreads = 128
 
-// An ident is what a stream gives away of the node behind one writer and
+// An identity is what a stream shows of the node behind one writer and
 // group.
 //
-// What most events ask for stands first: where groups are many, each line of the
+// What most events ask for is first: where groups are many, each line of the
 // processor's cache is one to wait for.
-type ident struct {
+type identity struct {
 	group string
 	w     *writer
 	self  raftdiag.NodeID // from= of what it sends, leader= where it leads
@@ -131,21 +134,21 @@ type ident struct {
 	sampled      bool
 	openRun      bool
 
-	now          [2]uint64 // term and commit
-	term, commit uint64    // of this run
-	sent         []way     // who sent what arrived, and to whom
-	few          [2]way    // room for the first of them
+	now          [2]uint64      // term and commit
+	term, commit uint64         // of this run
+	sent         []messageEnds  // who sent what arrived, and to whom
+	few          [2]messageEnds // room for the first of them
 	runs         int
 	zero         []int64 // events without a node, by source
 }
 
-// A way is a message's sender and receiver.
-type way struct{ from, to raftdiag.NodeID }
+// A messageEnds is a message's sender and receiver.
+type messageEnds struct{ from, to raftdiag.NodeID }
 
 func newResolver(st *stream, window int64) *resolver {
 	r := &resolver{st: st, window: window, named: map[string]bool{}}
-	r.ownLog.answers, r.ownLog.mentioned, r.ownLog.speakers = map[raftdiag.MessageType]bool{}, map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]bool{}
-	r.forget()
+	r.freeform.printedResponses, r.freeform.mentioned, r.freeform.speakers = map[raftdiag.MessageType]bool{}, map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]bool{}
+	r.reset()
 	for _, s := range st.sources {
 		if s.node != 0 {
 			r.node = s.node
@@ -154,18 +157,18 @@ func newResolver(st *stream, window int64) *resolver {
 	return r
 }
 
-// forget drops what was collected, but for which writers are several nodes.
-func (r *resolver) forget() {
+// reset drops what the first pass collected, except which writers hold several nodes.
+func (r *resolver) reset() {
 	old := r.writers
-	r.writers = map[string]*parts{}
+	r.writers = map[string]*writerParts{}
 	r.recent, r.tail = nil, ""
-	r.calendar.rewind()
+	r.calendar.Rewind()
 	r.src, r.srcNo, r.line = nil, -1, 0
-	r.ownLog.nodes, r.ownLog.open = map[ownKey]*ownNode{}, map[*writer]*openText{}
+	r.freeform.nodes, r.freeform.open = map[freeformKey]*freeformNode{}, map[*writer]*openMessage{}
 	for name, was := range old {
 		now := r.writer(name)
 		now.all.merged, now.named, now.only = was.merged, was.list[0].named, was.list[0].only
-		now.all.met, now.all.ends = was.met, was.ends
+		now.all.hasEnds, now.all.ends = was.hasEnds, was.ends
 		for _, w := range was.list {
 			now.all.selves = append(now.all.selves, w.self())
 		}
@@ -173,8 +176,8 @@ func (r *resolver) forget() {
 	r.recent = nil
 }
 
-func newWriter(name string, all *parts) *writer {
-	w := &writer{name: name, all: all, part: len(all.list), idents: map[string]*ident{}, blocks: map[blockKey]*readyBlock{}, named: map[string]bool{}}
+func newWriter(name string, all *writerParts) *writer {
+	w := &writer{name: name, all: all, part: len(all.list), idents: map[string]*identity{}, blocks: map[blockKey]*readyBlock{}, named: map[string]bool{}}
 	all.list = append(all.list, w)
 	return w
 }
@@ -185,7 +188,7 @@ func (r *resolver) writer(name string) *writer {
 	}
 	all := r.writers[name]
 	if all == nil {
-		all = &parts{called: r.called(name)}
+		all = &writerParts{namedNode: r.nodeByName(name)}
 		r.writers[name] = all
 		newWriter(name, all)
 	}
@@ -193,8 +196,8 @@ func (r *resolver) writer(name string) *writer {
 	return r.recent
 }
 
-// called is the node that a writer is called by.
-func (r *resolver) called(name string) raftdiag.NodeID {
+// nodeByName is the node that a writer is called by.
+func (r *resolver) nodeByName(name string) raftdiag.NodeID {
 	if r.node != 0 {
 		return r.node
 	}
@@ -207,9 +210,9 @@ func (r *resolver) called(name string) raftdiag.NodeID {
 	return 0
 }
 
-// reads takes a line's stamp, and begins the next part if the clock falls back
+// advanceWriter takes a line's stamp, and begins the next part if the clock falls back
 // so far that another log must begin.
-func (r *resolver) reads(w *writer, t raftdiag.Stamp) *writer {
+func (r *resolver) advanceWriter(w *writer, t raftdiag.Stamp) *writer {
 	const least = raftdiag.Stamp(2e9)
 	w.lines++
 	switch {
@@ -226,12 +229,12 @@ func (r *resolver) reads(w *writer, t raftdiag.Stamp) *writer {
 	return w
 }
 
-func (w *writer) ident(group string) *ident {
+func (w *writer) ident(group string) *identity {
 	if w.latestID != nil && identical(w.latestID.group, group) {
 		return w.latestID
 	}
 	if len(w.cache) == 0 {
-		w.cache = make([]*ident, 64)
+		w.cache = make([]*identity, 64)
 	}
 	// A group has one name in memory for each reader of lines.
 	place := uint64(uintptr(unsafe.Pointer(unsafe.StringData(group)))) * 0x9e3779b97f4a7c15
@@ -242,8 +245,8 @@ func (w *writer) ident(group string) *ident {
 			id = w.newIdent()
 			id.w, id.group = w, group
 			w.idents[group] = id
-			if n := len(w.cache); len(w.idents) > n/4 && n < mostCached {
-				w.cache = make([]*ident, 4*n)
+			if n := len(w.cache); len(w.idents) > n/4 && n < maxCachedGroups {
+				w.cache = make([]*identity, 4*n)
 				w.latestID = id
 				return id
 			}
@@ -261,17 +264,17 @@ func identical(a, b string) bool {
 
 // newIdent is an ident of those that were made at once, as many as there are so
 // far.
-func (w *writer) newIdent() *ident {
+func (w *writer) newIdent() *identity {
 	if len(w.unused) == 0 {
-		w.unused = make([]ident, min(len(w.idents)+1, 64))
+		w.unused = make([]identity, min(len(w.idents)+1, 64))
 	}
 	id := &w.unused[0]
 	w.unused = w.unused[1:]
 	return id
 }
 
-// mostCached is how many of a writer's groups are found without a map.
-const mostCached = 1 << 18
+// maxCachedGroups is how many of a writer's groups are found without a map.
+const maxCachedGroups = 1 << 18
 
 func (w *writer) ring(thread uint32, which int) *ring {
 	for i := range w.heads {
@@ -289,9 +292,9 @@ func (w *writer) ring(thread uint32, which int) *ring {
 	return &old.rings[which]
 }
 
-// turns notes that a thread has come to the next line of a group's loop: the list
+// endProgressList notes that a thread has come to the next line of a group's loop: the list
 // of the group's progress before it is over.
-func (w *writer) turns(thread uint32, group string) {
+func (w *writer) endProgressList(thread uint32, group string) {
 	for i := range w.heads {
 		if w.heads[i].thread != thread {
 			continue
@@ -306,8 +309,8 @@ func (w *writer) turns(thread uint32, group string) {
 	}
 }
 
-// source begins a source of the stream.
-func (r *resolver) source(s *source) {
+// beginSource begins a source of the stream.
+func (r *resolver) beginSource(s *source) {
 	if r.src == s {
 		return
 	}
@@ -326,30 +329,30 @@ func (r *resolver) source(s *source) {
 	}
 }
 
-// block takes the items of one block. In the rehearsal it stops at the end of
-// the window and hands nothing over.
-func (r *resolver) block(b *block, total int64) {
-	r.source(b.src)
+// addBlock takes the items of one block. In the first pass it stops at the end of
+// the window and passes nothing on.
+func (r *resolver) addBlock(b *block, total int64) {
+	r.beginSource(b.src)
 	for i := range b.items {
 		it := &b.items[i]
 		at := r.line + it.line + 1
-		if r.rehears {
+		if r.firstPass {
 			if total+it.line >= r.window {
 				break
 			}
-			r.copy = *it
-			it = &r.copy
+			r.firstPassItem = *it
+			it = &r.firstPassItem
 		}
-		r.item(it, at)
+		r.addItem(it, at)
 	}
 	r.line += b.lines
 }
 
-// item gives an item its place, its group and its node, and hands it over.
-func (r *resolver) item(it *item, at int64) {
+// addItem gives an item its position, its group and its node, and passes it on.
+func (r *resolver) addItem(it *item, at int64) {
 	e := &it.ev
 	r.at = r.before + at
-	r.calendar.complete(it)
+	e.Time = r.calendar.Complete(e.Time, it.guess, it.zone, e.Symptom == &otherLine)
 	if it.role == fileHead {
 		r.tail = e.Writer
 		return
@@ -361,28 +364,28 @@ func (r *resolver) item(it *item, at int64) {
 		e.Writer = r.src.label
 	}
 	if e.Writer == "" {
-		e.Writer = r.src.called
+		e.Writer = r.src.writerName
 	}
 	if e.Kind == raftdiag.StatusSeen {
-		r.answer(it, at)
+		r.addStatusOutput(it, at)
 		return
 	}
-	if it.dialect == ownRaft {
-		r.ownLog.stamp(it, r.rehears)
+	if it.dialect == freeformDialect {
+		r.freeform.applyCounter(it, r.firstPass)
 	}
 	if r.folder != "" && e.Writer == "" {
 		e.Writer = r.folder
 	}
-	if (it.role == hint || it.role == raftHint || it.role == moduleHint) && (r.rehears || !r.takesHint(it)) {
+	if (it.role == hint || it.role == raftHint || it.role == moduleHint) && (r.firstPass || !r.acceptsHint(it)) {
 		return
 	}
 	if it.role == peerFailure && (r.writers[e.Writer] == nil || !r.writer(e.Writer).printsMessages()) {
 		return
 	}
-	if it.role == ownFailure && (r.writers[e.Writer] == nil || !r.takesFailures(r.writer(e.Writer))) {
+	if it.role == ownFailure && (r.writers[e.Writer] == nil || !r.acceptsFailures(r.writer(e.Writer))) {
 		return
 	}
-	w := r.reads(r.writer(e.Writer), e.Time)
+	w := r.advanceWriter(r.writer(e.Writer), e.Time)
 	// Some loggers print whole seconds among the lines of others that print more:
 	// such a line is no older than the one before it.
 	const whole = raftdiag.Stamp(1e9)
@@ -391,25 +394,25 @@ func (r *resolver) item(it *item, at int64) {
 	}
 	e.Pos = raftdiag.Position{Source: r.src.name, Line: r.src.place(at)}
 	if it.part != noPart {
-		r.part(w, it)
+		r.addDescriberPart(w, it)
 		return
 	}
-	if r.rehears {
-		r.ownLog.addItem(it, r.at)
+	if r.firstPass {
+		r.freeform.addItem(it, r.at)
 	}
-	if it.dialect == ownRaft {
-		r.owns(w, it)
+	if it.dialect == freeformDialect {
+		r.addFreeformLine(w, it)
 		return
 	}
-	if w.script != nil && (w.script.hasMsg || w.script.hasSoft) && e.Kind != raftdiag.SymptomSeen {
+	if w.describer != nil && (w.describer.hasMsg || w.describer.hasSoft) && e.Kind != raftdiag.SymptomSeen {
 		r.flush(w)
 	}
 	if e.Kind == raftdiag.SymptomSeen {
-		r.database(it)
-		if !r.rehears {
+		r.setOVNGroup(it)
+		if !r.firstPass {
 			w.all.symptoms = w.all.symptoms || it.dialect != anyDialect
-			w.hearTerm(it)
-			r.keep(it, nil, nil)
+			w.rememberTerm(it)
+			r.emitInOrder(it, nil, nil)
 		}
 		return
 	}
@@ -427,12 +430,12 @@ func (r *resolver) item(it *item, at int64) {
 		h = w.ring(it.thread, int(it.role-progressHead)).open()
 		h.group, h.id, h.time, h.touched, h.total, h.first, h.node = e.Group, w.ident(e.Group), e.Time, r.before+at, total, first, e.Node
 		if it.role == progressHead {
-			if w.all.merged && !r.rehears {
+			if w.all.merged && !r.firstPass {
 				h.block = r.openBlock(w, blockKey{it.thread, e.Group})
 			}
 			if !h.id.noted {
 				h.id.noted = true
-				r.name(w, e.Group)
+				r.noteGroup(w, e.Group)
 			}
 			return
 		}
@@ -440,13 +443,13 @@ func (r *resolver) item(it *item, at int64) {
 		if e.Group != "" {
 			break
 		}
-		if r.row.again(w, it, at) {
+		if r.row.isRepeatedBy(w, it, at) {
 			h = r.row.head
 			e.Group = h.group
 		} else if h = w.ring(it.thread, int(it.role-progressRow)).fit(it, r.before+at, !w.all.merged); h != nil {
-			h.take(it, r.before+at)
+			h.addRow(it, r.before+at)
 			e.Group = h.group
-		} else if !r.lone(w, e) {
+		} else if !r.setOnlyGroup(w, e) {
 			return
 		}
 		if h != nil {
@@ -458,28 +461,28 @@ func (r *resolver) item(it *item, at int64) {
 			l.Message, l.Progress = e.Message, e.Progress
 		}
 	case onlyGroup:
-		if e.Group == "" && !r.lone(w, e) {
+		if e.Group == "" && !r.setOnlyGroup(w, e) {
 			return
 		}
 	default:
 		switch e.Kind {
 		case raftdiag.State, raftdiag.Ready, raftdiag.LogRow:
 			if e.Group != "" {
-				w.turns(it.thread, e.Group)
+				w.endProgressList(it.thread, e.Group)
 			}
 		}
 	}
-	if e.Node != 0 && it.dialect.mixed() {
-		w.says(e.Node)
+	if e.Node != 0 && it.dialect.sometimesNamesNode() {
+		w.noteNamedNode(e.Node)
 	}
-	r.place(w, h, it)
+	r.attribute(w, h, it)
 }
 
-// place gives an event its node, as far as its writer shows it, and hands it
+// attribute gives an event its node, as far as its writer shows it, and hands it
 // over.
-func (r *resolver) place(w *writer, h *head, it *item) {
+func (r *resolver) attribute(w *writer, h *head, it *item) {
 	e := &it.ev
-	var id *ident
+	var id *identity
 	if h != nil {
 		id = h.id
 	} else {
@@ -488,13 +491,13 @@ func (r *resolver) place(w *writer, h *head, it *item) {
 	if !id.noted {
 		id.noted = true
 		if e.Group != "" {
-			r.name(w, e.Group)
+			r.noteGroup(w, e.Group)
 		}
 	}
-	if e.Node == 0 || it.dialect.mixed() {
+	if e.Node == 0 || it.dialect.sometimesNamesNode() {
 		id.learn(e)
 	}
-	if r.rehears {
+	if r.firstPass {
 		return
 	}
 	if it.dialect == raftRs {
@@ -503,10 +506,10 @@ func (r *resolver) place(w *writer, h *head, it *item) {
 	if r.node != 0 && e.Node == 0 {
 		e.Node = r.node
 	}
-	r.count(it, id)
+	r.countRuns(it, id)
 	switch {
 	case w.all.merged:
-		r.claim(w, h, it)
+		r.attributeMerged(w, h, it)
 	default:
 		if e.Node == 0 && id.other == 0 {
 			e.Node = id.self
@@ -515,31 +518,31 @@ func (r *resolver) place(w *writer, h *head, it *item) {
 			e.Node = selves[w.part]
 		}
 		if len(r.held) == 0 && r.panic == nil && it.role != panicPart { // as nearly always
-			r.hand(it, id)
+			r.emit(it, id)
 			return
 		}
-		r.keep(it, id, nil) // behind the lines of others that wait
+		r.emitInOrder(it, id, nil) // after the lines of others that wait
 	}
 }
 
-// A termOf is whose term it is.
-type termOf struct {
+// A termKey is whose term it is.
+type termKey struct {
 	group string
 	node  raftdiag.NodeID
 }
 
-// hearTerm remembers the term of a node of raft-rs, which logs a line each time
+// rememberTerm remembers the term of a node of raft-rs, which logs a line each time
 // that it changes.
-func (w *writer) hearTerm(it *item) {
+func (w *writer) rememberTerm(it *item) {
 	e := &it.ev
 	if it.dialect != raftRs || e.Symptom.Sign != raftdiag.RoleTaken || !e.Has(raftdiag.HasTerm) || len(e.Symptom.Self) == 0 {
 		return
 	}
-	if n, ok := whole([]byte(strings.TrimPrefix(e.Symptom.Self[0], "tikv-peer-"))); ok {
+	if n, ok := ascii.ParseUint([]byte(strings.TrimPrefix(e.Symptom.Self[0], "tikv-peer-"))); ok {
 		if w.terms == nil {
-			w.terms = map[termOf]raftdiag.Term{}
+			w.terms = map[termKey]raftdiag.Term{}
 		}
-		w.terms[termOf{e.Group, raftdiag.NodeID(n)}] = e.Term
+		w.terms[termKey{e.Group, raftdiag.NodeID(n)}] = e.Term
 	}
 }
 
@@ -550,15 +553,15 @@ func (w *writer) addTerm(it *item) {
 	if e.Kind != raftdiag.Sent || e.Has(raftdiag.HasTerm) || !e.Type.IsNetwork() || e.Type == raftdiag.MsgVote || e.Type == raftdiag.MsgPreVote {
 		return
 	}
-	if t := w.terms[termOf{e.Group, e.Node}]; t > 0 {
+	if t := w.terms[termKey{e.Group, e.Node}]; t > 0 {
 		e.Term, e.Set = t, e.Set|raftdiag.HasTerm
 	}
 }
 
-// symptom hands a symptom over as it is: who speaks, and of which group, is
+// emitSymptom passes a symptom on as it is: who logged it, and of which group, is
 // told apart where symptoms are judged. A line that says nothing of Raft shows
 // only that its process lives; it is no event that was read.
-func (r *resolver) symptom(it *item) {
+func (r *resolver) emitSymptom(it *item) {
 	s, e := r.src, &it.ev
 	if it.harmless != 0 {
 		s.alarm(it.harmless, e)
@@ -566,21 +569,15 @@ func (r *resolver) symptom(it *item) {
 	if it.dialect != anyDialect {
 		s.events++
 		s.formats[it.dialect][it.env]++
-		if e.Time != raftdiag.NoStamp {
-			s.stamped++
-			if s.first == raftdiag.NoStamp || e.Time < s.first {
-				s.first = e.Time
-			}
-			s.last = max(s.last, e.Time)
-		}
+		s.countStamp(e.Time)
 	}
 	if s.emit != nil {
 		s.emit(e)
 	}
 }
 
-// name notes that a writer names a group.
-func (r *resolver) name(w *writer, group string) {
+// noteGroup notes that a writer names a group.
+func (r *resolver) noteGroup(w *writer, group string) {
 	if group != w.only && !w.named[group] {
 		w.named[group] = true
 		w.only = group
@@ -591,10 +588,10 @@ func (r *resolver) name(w *writer, group string) {
 	}
 }
 
-// lone gives an event that names no group the only one of its writer, or of
+// setOnlyGroup gives an event that names no group the only one of its writer, or of
 // the stream if its writer names none. It reports false, and counts, if there
 // are several: then nothing tells whose it is.
-func (r *resolver) lone(w *writer, e *raftdiag.Event) bool {
+func (r *resolver) setOnlyGroup(w *writer, e *raftdiag.Event) bool {
 	named, only := w.named, w.only
 	if len(named) == 0 {
 		named, only = r.named, r.only
@@ -606,24 +603,24 @@ func (r *resolver) lone(w *writer, e *raftdiag.Event) bool {
 		e.Group = only
 		return true
 	}
-	if !r.rehears {
+	if !r.firstPass {
 		r.src.orphans++
 	}
 	return false
 }
 
-// says notes the node that a line names as its own.
-func (w *writer) says(n raftdiag.NodeID) {
-	if w.said == 0 {
-		w.said = n
+// noteNamedNode notes the node that a line names as its own.
+func (w *writer) noteNamedNode(n raftdiag.NodeID) {
+	if w.namedNode == 0 {
+		w.namedNode = n
 	}
-	if w.said != n {
+	if w.namedNode != n {
 		w.all.merged = true
 	}
 }
 
-// learn notes what an event gives away of its node.
-func (id *ident) learn(e *raftdiag.Event) {
+// learn notes what an event shows of its node.
+func (id *identity) learn(e *raftdiag.Event) {
 	var self raftdiag.NodeID
 	switch e.Kind {
 	case raftdiag.Sent, raftdiag.HandedOver:
@@ -651,12 +648,12 @@ func (id *ident) learn(e *raftdiag.Event) {
 				id.toAll = false
 			}
 			if e.Has(raftdiag.HasFrom) && (!e.Has(raftdiag.HasType) || e.Type.IsNetwork()) && len(id.sent) < 16 {
-				if x := (way{e.From, e.To}); !slices.Contains(id.sent, x) {
+				if x := (messageEnds{e.From, e.To}); !slices.Contains(id.sent, x) {
 					if id.sent == nil {
 						id.sent = id.few[:0]
 					}
 					id.sent = append(id.sent, x)
-					id.overheard()
+					id.detectMerged()
 				}
 			}
 		}
@@ -667,18 +664,18 @@ func (id *ident) learn(e *raftdiag.Event) {
 	}
 	if id.self == 0 {
 		id.self = self
-		id.overheard()
+		id.detectMerged()
 		return
 	}
 	id.other = self
 	id.w.all.merged = true
 }
 
-// overheard finds that what the node sent arrives, at two others: then their
-// lines stand among its own. But if the log is called by this very node, the
-// node hears itself: its id is used twice, or addresses lead back to it.
-func (id *ident) overheard() {
-	if id.self == 0 || id.self == id.w.all.called {
+// detectMerged marks the stream as merged if the messages of the node arrive at two other nodes in
+// it. If the log is named after this node, the node receives its own messages instead: its id is
+// used twice, or addresses lead back to it.
+func (id *identity) detectMerged() {
+	if id.self == 0 || id.self == id.w.all.namedNode {
 		return
 	}
 	var at raftdiag.NodeID
@@ -693,9 +690,9 @@ func (id *ident) overheard() {
 	}
 }
 
-// count notes runs of the process: a boot, a panic, or a fall of term and
+// countRuns notes runs of the process: a boot, a panic, or a fall of term and
 // commit together.
-func (r *resolver) count(it *item, id *ident) {
+func (r *resolver) countRuns(it *item, id *identity) {
 	e := &it.ev
 	switch e.Kind {
 	case raftdiag.Booted:
@@ -724,8 +721,8 @@ func (r *resolver) count(it *item, id *ident) {
 	id.openRun, id.w.openRun = true, true
 }
 
-// pass hands an event over, but keeps a panic until its next lines are seen.
-func (r *resolver) pass(it *item, id *ident) {
+// emitOrHoldPanic passes an event on, but keeps a panic until its next lines are seen.
+func (r *resolver) emitOrHoldPanic(it *item, id *identity) {
 	if it.role == panicPart {
 		if p := r.panic; p != nil && p.ev.Writer == it.ev.Writer && p.ev.Pos.Source == it.ev.Pos.Source && it.ev.Pos.Line-r.panicAt <= 3 {
 			r.panicAt = it.ev.Pos.Line
@@ -737,27 +734,27 @@ func (r *resolver) pass(it *item, id *ident) {
 			}
 			return
 		}
-		r.settle()
+		r.flushPanic()
 		copied := *it
 		r.panic, r.panicAt = &copied, it.ev.Pos.Line
 		return
 	}
 	if r.panic != nil {
-		r.settle()
+		r.flushPanic()
 	}
-	r.hand(it, id)
+	r.emit(it, id)
 }
 
-// settle hands the kept panic over.
-func (r *resolver) settle() {
+// flushPanic passes the kept panic on.
+func (r *resolver) flushPanic() {
 	if p := r.panic; p != nil {
 		r.panic = nil
-		r.hand(p, r.writer(p.ev.Writer).ident(p.ev.Group))
+		r.emit(p, r.writer(p.ev.Writer).ident(p.ev.Group))
 	}
 }
 
-// hand gives the event to the caller.
-func (r *resolver) hand(it *item, id *ident) {
+// emit gives the event to the caller.
+func (r *resolver) emit(it *item, id *identity) {
 	e := &it.ev
 	s := r.src
 	s.events++
@@ -769,15 +766,7 @@ func (r *resolver) hand(it *item, id *ident) {
 			s.lostEvents++
 		}
 	}
-	if e.Time != raftdiag.NoStamp {
-		s.stamped++
-		if s.first == raftdiag.NoStamp || e.Time < s.first {
-			s.first = e.Time
-		}
-		if e.Time > s.last {
-			s.last = e.Time
-		}
-	}
+	s.countStamp(e.Time)
 	if e.Node == 0 && e.Kind != raftdiag.Garbled {
 		for len(id.zero) <= r.srcNo {
 			id.zero = append(id.zero, 0)
@@ -789,16 +778,16 @@ func (r *resolver) hand(it *item, id *ident) {
 	}
 }
 
-// finish hands over what was kept.
+// finish passes on what was kept.
 func (r *resolver) finish() {
 	for _, all := range r.writers {
 		for _, w := range all.list {
 			r.flush(w)
-			if open := r.ownLog.open[w]; open != nil {
-				r.endText(w, open)
+			if open := r.freeform.open[w]; open != nil {
+				r.closeMessage(w, open)
 			}
 		}
 	}
 	r.closeAll()
-	r.settle()
+	r.flushPanic()
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/loggen"
 )
 
-// readyloopLog is the log of a healthy leader behind tracing's prefix.
+// readyloopLog is the log of a healthy leader after tracing's prefix.
 func readyloopLog(size int) []byte {
 	var b bytes.Buffer
 	for i := 0; b.Len() < size; i++ {
@@ -134,7 +134,7 @@ func BenchmarkLines(b *testing.B) {
 	}
 }
 
-// BenchmarkRead reads a file and hands the events over.
+// BenchmarkRead reads a file and passes the events on.
 func BenchmarkRead(b *testing.B) {
 	for _, c := range []struct {
 		name string

@@ -3,31 +3,33 @@
 //	bytes -> lines -> events -> lanes -> timelines -> findings -> report
 //	^^^^^^^^^^^^^^^^^^^^^^^^
 //
-// [Read] takes files, directories, globs and pipes, compressed or rotated, and
-// hands every event to the caller in the order of its lines. A line is an
-// envelope (when, who, where) around the words of a dialect (what happened);
-// each dialect that is read by code is one file.
+// [Read] takes files, directories, globs and pipes, compressed or rotated, and passes every
+// event to the caller in the order of its lines. A line is an envelope (when, who, where) around
+// the message of a dialect (what happened). [Formats] lists both, and [Cover] says how much of
+// a log they recognise.
 //
-// Three sorts of dialects: those that print messages and are read by code
-// (readyloop.go, describe.go, statetrace.go, eventjson.go); those of systems'
-// own logs, which are rules in packs (package systems, rules_*.go) that say what a
-// line is a sign of; and those that a user describes in a file, which become
-// such rules (rules_load.go). Envelopes (envelope*.go) are taken off one after
-// the other until words of a dialect are left: a container's around journald's
-// around zap's. Behind a prefix that none of them knows, the words are looked for
-// within the line (find.go), and a stamp in any spelling (findstamp.go); text that was
-// damaged on its way is mended first (mend.go). [Formats] lists them, [Cover] tells how much of a log they
-// recognise.
+// The prefix of a file names its stage:
 //
-// The work has two halves. A [reader] makes an item of one line, so blocks of one
-// file parse side by side. It remembers how lines were spelt, which makes it fast
-// (eventkeys.go, steps.go, groupname.go) and changes nothing of what a line
-// means: TestRemembering holds it to that. A [resolver] sees the
-// items in order and knows what the lines before said: it gives rows the group
-// of their head, and lines the node that wrote them. Where blocks are cut
-// therefore changes nothing.
+//	input_      finds sources, cuts them into blocks and lines, joins and repairs lines
+//	envelope_   takes off one envelope after another: a container's, journald's, zap's
+//	events_     reads raftdiag's own events
+//	messages_   reads logs of Raft messages: Ready loops, DescribeMessage, state traces
+//	rules_      applies the rules of packs (package systems) and of format files
+//	hooks_      has the functions that a rule calls by name
+//	guess_      reads what no rule knows: free text, errors and hints
+//	attribute_  gives each event its group and its node
 //
-// A bad line is data: it becomes a Garbled event and reading goes on. What the
-// log gives no proof of stays open: a node that cannot be told is 0, and is
-// counted.
+// read.go runs the stages, and reader.go chooses among them for one line; the reader_ files are
+// its fast paths and caches. The result and formats files hold what callers ask afterwards.
+// The packages in internal know nothing of the stages: stamp reads times, template matches the
+// text of a rule, freeform reads one line of unknown wording, and ascii classifies bytes.
+//
+// The work has two halves. A [reader] makes an item of one line, so the blocks of one file are
+// parsed concurrently. It remembers how earlier lines were spelled, which makes it fast and
+// never changes what a line means; TestRemembering checks that. A [resolver] gets the items in
+// order and knows the earlier lines: it gives rows the group of their head, and lines the node
+// that wrote them. The result therefore does not depend on where blocks are cut.
+//
+// A bad line is data: it becomes a Garbled event and reading goes on. A node that the log does
+// not identify is 0, and such events are counted.
 package parser

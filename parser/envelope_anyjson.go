@@ -14,14 +14,14 @@ import (
 // they hold: the time by being one, the level by its word, and the message by the words
 // of a dialect in it, or by being the longest text.
 
-// A shaped is what an object of unusual keys holds.
-type shaped struct {
+// A guessedRecord is what an object of unusual keys holds.
+type guessedRecord struct {
 	time    raftdiag.Stamp
 	level   raftdiag.Level
 	logger  []byte
 	writer  []byte
 	message []byte
-	known   bool // a rule's words stand in the message
+	known   bool // a rule's words are in the message
 }
 
 // hints are parts of keys, in lower case.
@@ -29,7 +29,7 @@ var timeHints, writerHints, loggerHints = []string{"time", "date", "when", "ts"}
 	[]string{"host", "pod", "node", "instance", "machine", "container", "server", "computer", "stream"},
 	[]string{"class", "logger", "module", "component", "category"}
 
-func hinted(key string, hints []string) bool {
+func containsHint(key string, hints []string) bool {
 	for _, h := range hints {
 		if strings.Contains(key, h) {
 			return true
@@ -38,22 +38,22 @@ func hinted(key string, hints []string) bool {
 	return false
 }
 
-// shapedJSON reads an object whose keys are none that loggers use.
-func (p *reader) shapedJSON(text string, r *record) bool {
-	x := shaped{}
+// readGuessedJSON reads an object whose keys are none that loggers use.
+func (p *reader) readGuessedJSON(text string, r *record) bool {
+	x := guessedRecord{}
 	var walk func(key string, v gjson.Result, depth int)
 	walk = func(key string, v gjson.Result, depth int) {
 		switch {
 		case v.IsObject() && depth < 4:
 			v.ForEach(func(k, v gjson.Result) bool { walk(strings.ToLower(k.String()), v, depth+1); return true })
-		case v.Type == gjson.Number && x.time == raftdiag.NoStamp && hinted(key, timeHints):
+		case v.Type == gjson.Number && x.time == raftdiag.NoStamp && containsHint(key, timeHints):
 			if t := p.jsonStamp(&v); t != raftdiag.NoStamp && t.Time().Year() > 2005 && t.Time().Year() < 2100 {
 				x.time = t
 			}
 		case v.Type == gjson.String:
-			p.shapedText(&x, key, []byte(v.String()))
+			p.guessJSONPart(&x, key, []byte(v.String()))
 		}
-		if !v.IsObject() && !v.IsArray() && len(r.fields) < mostFields && len(v.Raw) < 1<<12 {
+		if !v.IsObject() && !v.IsArray() && len(r.fields) < maxFields && len(v.Raw) < 1<<12 {
 			r.fields = append(r.fields, field{[]byte(strings.TrimLeft(key, "_")), bytes.Clone(textOf(&v))})
 		}
 	}
@@ -64,7 +64,7 @@ func (p *reader) shapedJSON(text string, r *record) bool {
 		return false
 	}
 	r.msg = x.message
-	r.stamped(x.time)
+	r.setTime(x.time)
 	if x.level != raftdiag.UnknownLevel {
 		r.level = x.level
 	}
@@ -72,20 +72,20 @@ func (p *reader) shapedJSON(text string, r *record) bool {
 		r.logger = x.logger
 	}
 	if x.writer != nil {
-		r.named(p.in.string(x.writer))
+		r.setWriter(p.in.string(x.writer))
 	}
 	r.wrapped = true
 	return true
 }
 
-// shapedText finds out which part a text is.
-func (p *reader) shapedText(x *shaped, key string, v []byte) {
+// guessJSONPart finds out which part a text is.
+func (p *reader) guessJSONPart(x *guessedRecord, key string, v []byte) {
 	if len(v) == 0 {
 		return
 	}
-	if x.time == raftdiag.NoStamp && len(v) < 48 && hinted(key, timeHints) {
-		if f, ok := p.clock.find(v, 0); ok && f.from < 5 {
-			x.time = f.time
+	if x.time == raftdiag.NoStamp && len(v) < 48 && containsHint(key, timeHints) {
+		if f, ok := p.clock.Find(v, 0); ok && f.From < 5 {
+			x.time = f.Time
 			return
 		}
 	}
@@ -94,9 +94,9 @@ func (p *reader) shapedText(x *shaped, key string, v []byte) {
 		switch {
 		case ok && len(v) > 2 && x.level == raftdiag.UnknownLevel:
 			x.level = l
-		case hinted(key, loggerHints) && x.logger == nil:
+		case containsHint(key, loggerHints) && x.logger == nil:
 			x.logger = v
-		case hinted(key, writerHints) && len(v) < 100 && (x.writer == nil || strings.Contains(key, "pod")):
+		case containsHint(key, writerHints) && len(v) < 100 && (x.writer == nil || strings.Contains(key, "pod")):
 			x.writer = v
 		}
 		return
@@ -107,16 +107,16 @@ func (p *reader) shapedText(x *shaped, key string, v []byte) {
 	}
 }
 
-// linesOf leaves the first line of a message that a collector handed on, and puts the
+// splitLines leaves the first line of a message that a collector handed on, and puts the
 // others off.
-func (p *reader) linesOf(r *record) {
+func (p *reader) splitLines(r *record) {
 	msg := bytes.TrimRight(r.msg, "\n")
 	i := bytes.IndexByte(msg, '\n')
-	if i < 0 || !r.wrapped || describes(msg) {
+	if i < 0 || !r.wrapped || isDescribed(msg) {
 		return
 	}
 	r.msg = msg[:i]
-	for rest := msg[i+1:]; len(rest) > 0 && len(p.waiting) < mostRecords; {
+	for rest := msg[i+1:]; len(rest) > 0 && len(p.waiting) < maxRecords; {
 		line, behind, _ := bytes.Cut(rest, []byte("\n"))
 		if rest = behind; len(bytes.TrimSpace(line)) > 0 {
 			next := *r

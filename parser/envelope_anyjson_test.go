@@ -2,7 +2,7 @@ package parser
 
 import "testing"
 
-// The parts of a record are found under whatever keys they stand.
+// The splits of a record are found under whatever keys they stand.
 func TestRecordsOfAnyService(t *testing.T) {
 	for _, c := range []struct{ line, time, writer, want string }{
 		{`{"Received":"2024-05-06 10:11:13","Raw":{"Text":"2024-05-06T10:11:12.500Z [INFO]  agent.server.raft: election won: term=7 tally=2","Sev":"INFO"},"OriginHost":"srv-2"}`,
@@ -13,7 +13,7 @@ func TestRecordsOfAnyService(t *testing.T) {
 			"2024-05-06T12:53:20.5Z", "alpha-1", "symptom Role:Leader Term:7 Symptom:role Self:3b5c7d9e1f20a4b6"},
 	} {
 		p, it := newReader(), item{}
-		if p.line([]byte(c.line), &it) != raft || it.dialect == anyDialect {
+		if p.readLine([]byte(c.line), &it) != raft || it.dialect == anyDialect {
 			t.Errorf("%s\nis not read", c.line)
 			continue
 		}
@@ -26,7 +26,7 @@ func TestRecordsOfAnyService(t *testing.T) {
 // journald keeps a field that is given twice as a list.
 func TestMessageGivenTwice(t *testing.T) {
 	p, it := newReader(), item{}
-	p.line([]byte(`{"__REALTIME_TIMESTAMP":"1715000000123456","_HOSTNAME":"n1","MESSAGE":["raft: state follows","3b5c7d9e1f20a4b6 became leader at term 7"]}`), &it)
+	p.readLine([]byte(`{"__REALTIME_TIMESTAMP":"1715000000123456","_HOSTNAME":"n1","MESSAGE":["raft: state follows","3b5c7d9e1f20a4b6 became leader at term 7"]}`), &it)
 	if len(p.extra) != 1 || p.extra[0].dialect != etcdRaft || p.extra[0].ev.Writer != "n1" {
 		t.Errorf("got %s and %d more", it.ev.String(), len(p.extra))
 	}

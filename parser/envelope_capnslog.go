@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // capnslogSamples are lines of etcd before 3.4 and of dragonboat.
@@ -74,7 +75,7 @@ func readDragonboat(p *reader, r *record) bool {
 	}
 	var fields [5]field
 	n := 0
-	if has(s, "[f:") {
+	if ascii.HasPrefix(s, "[f:") {
 		end := bytes.IndexByte(s, ']')
 		if end < 0 || end+2 >= len(s) || s[end+1] != ' ' {
 			return false
@@ -97,8 +98,8 @@ func readDragonboat(p *reader, r *record) bool {
 		return false
 	}
 	s = bytes.TrimLeft(s[len(shard)+len(replica)+3:], " ")
-	if n > 0 && len(s) > 1 && s[0] == 't' && digit(s[1]) {
-		if _, w := uintAt(s[1:]); 1+w == len(s) || s[1+w] == ' ' || s[1+w] == ',' {
+	if n > 0 && len(s) > 1 && s[0] == 't' && ascii.IsDigit(s[1]) {
+		if _, w := ascii.ReadUint(s[1:]); 1+w == len(s) || s[1+w] == ' ' || s[1+w] == ',' {
 			if n < len(fields) {
 				fields[n] = field{[]byte("term"), s[1 : 1+w]}
 				n++
@@ -122,11 +123,11 @@ func shardAt(s []byte) (shard, replica []byte) {
 	if len(s) < 13 || s[0] != '[' {
 		return nil, nil
 	}
-	_, a := uintAt(s[1:])
+	_, a := ascii.ReadUint(s[1:])
 	if a < 5 || 1+a >= len(s) || s[1+a] != ':' {
 		return nil, nil
 	}
-	_, b := uintAt(s[2+a:])
+	_, b := ascii.ReadUint(s[2+a:])
 	if b < 5 || 2+a+b >= len(s) || s[2+a+b] != ']' {
 		return nil, nil
 	}

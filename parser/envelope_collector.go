@@ -8,6 +8,8 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
 // collectorSamples are lines as collectors hand them on: what they say of time
@@ -58,7 +60,7 @@ var collectorSamples = []struct{ line, time, writer, want string }{
 	{`{"resourceLogs":[{"resource":{"attributes":[{"key":"k8s.pod.name","value":{"stringValue":"etcd-0"}}]},"scopeLogs":[{"logRecords":[{"timeUnixNano":"1715000000000000001","severityNumber":9,"body":{"stringValue":"became leader"},"attributes":[]}]}]}]}`, "2024-05-06T12:53:20.000000001Z", "etcd-0", "became leader"},
 }
 
-// readSyslog takes off what syslog and journald put in front of a line:
+// readSyslog takes off what syslog and journald put before a line:
 //
 //	<14>May  6 10:11:12 host prog[1]: line        RFC 3164; without <14>, journalctl
 //	<14>1 2024-05-06T10:11:12Z host prog 1 - - line        RFC 5424
@@ -66,26 +68,26 @@ func readSyslog(p *reader, r *record) bool {
 	s := r.msg
 	pri := -1
 	if s[0] == '<' {
-		n, w := uintAt(s[1:])
+		n, w := ascii.ReadUint(s[1:])
 		if w == 0 || w > 3 || n > 191 || len(s) < w+10 || s[1+w] != '>' {
 			return false
 		}
 		pri, s = int(n), s[w+2:]
-		if has(s, "1 ") {
+		if ascii.HasPrefix(s, "1 ") {
 			return p.rfc5424(r, s[2:], pri)
 		}
 	}
-	month := monthNamed(s)
-	if month == 0 || len(s) < 24 || s[3] != ' ' || s[6] != ' ' || !digit(s[5]) || s[4] != ' ' && !digit(s[4]) {
+	month := stamp.ReadMonth(s)
+	if month == 0 || len(s) < 24 || s[3] != ' ' || s[6] != ' ' || !ascii.IsDigit(s[5]) || s[4] != ' ' && !ascii.IsDigit(s[4]) {
 		return false
 	}
-	since, w := clockTime(s[7:])
-	if w == 0 || !has(s[7+w:], " ") {
+	since, w := stamp.ReadTimeOfDay(s[7:])
+	if w == 0 || !ascii.HasPrefix(s[7+w:], " ") {
 		return false
 	}
 	day := int(s[5] - '0')
-	if digit(s[4]) {
-		day = two(s[4:])
+	if ascii.IsDigit(s[4]) {
+		day = ascii.TwoDigits(s[4:])
 	}
 	if day < 1 || day > 31 {
 		return false
@@ -94,9 +96,9 @@ func readSyslog(p *reader, r *record) bool {
 	if !ok {
 		return false
 	}
-	r.dated(p, month, day, since)
-	r.named(p.in.string(host))
-	r.priority(pri)
+	r.setMonthDay(p, month, day, since)
+	r.setWriter(p.in.string(host))
+	r.setPriority(pri)
 	r.msg = rest
 	return true
 }
@@ -104,7 +106,7 @@ func readSyslog(p *reader, r *record) bool {
 // hostAndTag reads "host prog[1]: " or "host prog: ".
 func hostAndTag(s []byte) (host, rest []byte, ok bool) {
 	n := 0
-	for n < len(s) && n < 100 && (wordByte(s[n]) || s[n] == ':') {
+	for n < len(s) && n < 100 && (ascii.IsWordByte(s[n]) || s[n] == ':') {
 		n++
 	}
 	if n == 0 || n >= len(s) || s[n] != ' ' {
@@ -114,20 +116,20 @@ func hostAndTag(s []byte) (host, rest []byte, ok bool) {
 		return nil, nil, false // slog-term's level
 	}
 	i := n + 1
-	for i < len(s) && i < n+100 && wordByte(s[i]) {
+	for i < len(s) && i < n+100 && ascii.IsWordByte(s[i]) {
 		i++
 	}
 	if i == n+1 {
 		return nil, nil, false
 	}
 	if i < len(s) && s[i] == '[' {
-		_, w := uintAt(s[i+1:])
+		_, w := ascii.ReadUint(s[i+1:])
 		if w == 0 || i+1+w >= len(s) || s[i+1+w] != ']' {
 			return nil, nil, false
 		}
 		i += w + 2
 	}
-	if !has(s[i:], ": ") {
+	if !ascii.HasPrefix(s[i:], ": ") {
 		return nil, nil, false
 	}
 	return s[:n], s[i+2:], true
@@ -136,9 +138,9 @@ func hostAndTag(s []byte) (host, rest []byte, ok bool) {
 // rfc5424 reads "TIME HOST APP PROC ID DATA line".
 func (p *reader) rfc5424(r *record, s []byte, pri int) bool {
 	stamp := raftdiag.NoStamp
-	if t, n := p.clock.stamp(s); n > 0 && n < len(s) && s[n] == ' ' {
+	if t, n := p.clock.Read(s); n > 0 && n < len(s) && s[n] == ' ' {
 		stamp, s = t, s[n+1:]
-	} else if has(s, "- ") {
+	} else if ascii.HasPrefix(s, "- ") {
 		s = s[2:]
 	} else {
 		return false
@@ -152,24 +154,24 @@ func (p *reader) rfc5424(r *record, s []byte, pri int) bool {
 		words[i], s = s[:n], s[n+1:]
 	}
 	switch {
-	case has(s, "[") && !has(s, "[ "):
-		for has(s, "[") {
+	case ascii.HasPrefix(s, "[") && !ascii.HasPrefix(s, "[ "):
+		for ascii.HasPrefix(s, "[") {
 			n := dataEnd(s)
 			if n == 0 {
 				return false
 			}
 			s = s[n:]
 		}
-	case has(s, "- ") || string(s) == "-":
+	case ascii.HasPrefix(s, "- ") || string(s) == "-":
 		s = s[1:]
 	default:
 		return false
 	}
-	r.stamped(stamp)
+	r.setTime(stamp)
 	if string(words[0]) != "-" {
-		r.named(p.in.string(words[0]))
+		r.setWriter(p.in.string(words[0]))
 	}
-	r.priority(pri)
+	r.setPriority(pri)
 	r.msg = bytes.TrimPrefix(bytes.TrimLeft(s, " "), []byte("\ufeff"))
 	return true
 }
@@ -190,9 +192,9 @@ func dataEnd(s []byte) int {
 	return 0
 }
 
-// priority takes syslog's severity, the low three bits, unless something
+// setPriority takes syslog's severity, the low three bits, unless something
 // within says more.
-func (r *record) priority(pri int) {
+func (r *record) setPriority(pri int) {
 	if pri >= 0 && r.level == raftdiag.UnknownLevel {
 		r.level = severities[pri&7]
 	}
@@ -208,8 +210,8 @@ var severities = [8]raftdiag.Level{raftdiag.Fatal, raftdiag.Fatal, raftdiag.Fata
 func readJournal(p *reader, r *record) bool {
 	s := r.msg
 	switch c := s[0]; {
-	case c >= 'F' && c <= 'W' && len(s) > 24 && s[3] == ' ' && digit(s[4]) && weekdays[string(s[:3])]:
-		t, n := p.clock.stamp(s[4:])
+	case c >= 'F' && c <= 'W' && len(s) > 24 && s[3] == ' ' && ascii.IsDigit(s[4]) && stamp.IsWeekday(s[:3]):
+		t, n := p.clock.Read(s[4:])
 		if n == 0 {
 			return false
 		}
@@ -223,33 +225,33 @@ func readJournal(p *reader, r *record) bool {
 		if !ok {
 			return false
 		}
-		r.stamped(t)
-		r.named(p.in.string(host))
+		r.setTime(t)
+		r.setWriter(p.in.string(host))
 		r.msg = rest
 		return true
-	case digit(c) && c != '0':
+	case ascii.IsDigit(c) && c != '0':
 		n := 0
-		for n < len(s) && n < 32 && (digit(s[n]) || s[n] == '.') {
+		for n < len(s) && n < 32 && (ascii.IsDigit(s[n]) || s[n] == '.') {
 			n++
 		}
 		if n < 10 || n >= len(s) || s[n] != ' ' {
 			return false
 		}
-		t, ok := seconds(string(s[:n]))
+		t, ok := stamp.ParseUnixSeconds(string(s[:n]))
 		if !ok {
 			if n != 13 && n != 16 && n != 19 || bytes.IndexByte(s[:n], '.') >= 0 {
 				return false
 			}
 			f, _ := strconv.ParseUint(string(s[:n]), 10, 64)
-			t = since1970(f)
+			t = stamp.FromUnix(f)
 		}
 		if year := t.Time().Year(); year < 2000 || year > 2100 {
 			return false
 		}
-		r.stamped(t)
+		r.setTime(t)
 		r.msg = bytes.TrimLeft(s[n:], " ")
 		if host, rest, ok := hostAndTag(r.msg); ok {
-			r.named(p.in.string(host))
+			r.setWriter(p.in.string(host))
 			r.msg = rest
 		}
 		return true
@@ -259,28 +261,26 @@ func readJournal(p *reader, r *record) bool {
 			return false
 		}
 		for _, c := range s[1:end] {
-			if !digit(c) && c != ' ' && c != '.' {
+			if !ascii.IsDigit(c) && c != ' ' && c != '.' {
 				return false
 			}
 		}
-		if dot := bytes.IndexByte(s[:end], '.'); dot < 0 || end-dot != 7 || !has(s[end:], "] ") {
+		if dot := bytes.IndexByte(s[:end], '.'); dot < 0 || end-dot != 7 || !ascii.HasPrefix(s[end:], "] ") {
 			return false
 		}
 		host, rest, ok := hostAndTag(s[end+2:])
 		if !ok {
 			return false
 		}
-		r.named(p.in.string(host))
+		r.setWriter(p.in.string(host))
 		r.msg = rest
 		return true
 	}
 	return false
 }
 
-var weekdays = map[string]bool{"Mon": true, "Tue": true, "Wed": true, "Thu": true, "Fri": true, "Sat": true, "Sun": true}
-
 // readStern takes off stern's pod and container, with a namespace or without,
-// in front of a line that begins with a stamp, a brace, or a head of klog.
+// before a line that begins with a stamp, a brace, or a head of klog.
 func readStern(p *reader, r *record) bool {
 	if r.time != raftdiag.NoStamp || r.writer != "" {
 		return false
@@ -289,7 +289,7 @@ func readStern(p *reader, r *record) bool {
 	s := r.msg
 	for i := range words {
 		n := 0
-		for n < len(s) && n < 100 && wordByte(s[n]) && s[n] != '/' && s[n] != '@' {
+		for n < len(s) && n < 100 && ascii.IsWordByte(s[n]) && s[n] != '/' && s[n] != '@' {
 			n++
 		}
 		if n == 0 || n+10 >= len(s) || s[n] != ' ' {
@@ -299,9 +299,9 @@ func readStern(p *reader, r *record) bool {
 		if i == 0 {
 			continue
 		}
-		head := s[0] == '{' || digit(s[0]) || crdbLevel(s[0]) && digit(s[1]) || monthNamed(s) != 0
+		head := s[0] == '{' || ascii.IsDigit(s[0]) || crdbLevel(s[0]) && ascii.IsDigit(s[1]) || stamp.ReadMonth(s) != 0
 		if pod := words[i-1]; head && bytes.IndexByte(pod, '-') > 0 && bytes.ContainsAny(pod, "0123456789") && stampAhead(p, s) {
-			r.named(p.in.string(pod))
+			r.setWriter(p.in.string(pod))
 			r.msg = s
 			return true
 		}
@@ -315,27 +315,27 @@ func stampAhead(p *reader, s []byte) bool {
 		return s[len(s)-1] == '}'
 	}
 	probe := record{msg: s}
-	guessed := p.clock.guessed
+	guessed := p.clock.Yearless
 	ok := readPlainRecord(p, &probe) && probe.time != raftdiag.NoStamp || readKlogRecord(p, &probe) || readSyslog(p, &probe) || readSlogTerm(p, &probe)
-	p.clock.guessed = guessed
+	p.clock.Yearless = guessed
 	return ok
 }
 
-// readLabels takes off Loki's labels behind a stamp, as logcli prints them:
+// readLabels takes off Loki's labels after a stamp, as logcli prints them:
 //
 //	2024-05-06T10:11:12Z {app="etcd", pod="etcd-0"} line
 func readLabels(p *reader, r *record) bool {
 	s := r.msg
-	if r.time == raftdiag.NoStamp || s[0] != '{' || len(s) < 6 || !letter(s[1]) && s[1] != '_' {
+	if r.time == raftdiag.NoStamp || s[0] != '{' || len(s) < 6 || !ascii.IsLetter(s[1]) && s[1] != '_' {
 		return false
 	}
 	writer, rank := []byte(nil), 0
 	for i := 1; ; {
 		n := i
-		for n < len(s) && (letter(s[n]) || digit(s[n]) || s[n] == '_') {
+		for n < len(s) && (ascii.IsLetter(s[n]) || ascii.IsDigit(s[n]) || s[n] == '_') {
 			n++
 		}
-		if n == i || !has(s[n:], `="`) {
+		if n == i || !ascii.HasPrefix(s[n:], `="`) {
 			return false
 		}
 		key := s[i:n]
@@ -353,11 +353,11 @@ func readLabels(p *reader, r *record) bool {
 		}
 		n++
 		switch {
-		case has(s[n:], ", "):
+		case ascii.HasPrefix(s[n:], ", "):
 			i = n + 2
-		case has(s[n:], "}"):
+		case ascii.HasPrefix(s[n:], "}"):
 			if rank > 0 {
-				r.named(p.in.string(writer))
+				r.setWriter(p.in.string(writer))
 			}
 			r.msg = bytes.TrimLeft(s[n+1:], " \t")
 			return true
@@ -389,17 +389,17 @@ func readRunner(p *reader, r *record) bool {
 		}
 		s = s[n+1:]
 	}
-	t, n := p.clock.stamp(s)
+	t, n := p.clock.Read(s)
 	if n == 0 || n < 20 || s[n-1] != 'Z' {
 		return false
 	}
-	r.stamped(t)
+	r.setTime(t)
 	r.msg = r.msg[bytes.IndexByte(r.msg, '\t')+1:]
 	r.msg = r.msg[bytes.IndexByte(r.msg, '\t')+1+n:]
 	return true
 }
 
-// readZerolog reads the level of zerolog's console, behind a stamp or an hour:
+// readZerolog reads the level of zerolog's console, after a stamp or an hour:
 //
 //	2024-05-06T10:11:12Z INF message key=value
 //	10:11AM INF message key=value
@@ -407,10 +407,10 @@ func readZerolog(p *reader, r *record) bool {
 	s := r.msg
 	if r.time == raftdiag.NoStamp {
 		n := 0
-		for n < len(s) && n < 5 && (digit(s[n]) || s[n] == ':') {
+		for n < len(s) && n < 5 && (ascii.IsDigit(s[n]) || s[n] == ':') {
 			n++
 		}
-		if n < 4 || !has(s[n:], "AM ") && !has(s[n:], "PM ") {
+		if n < 4 || !ascii.HasPrefix(s[n:], "AM ") && !ascii.HasPrefix(s[n:], "PM ") {
 			return false
 		}
 		s = s[n+3:]
@@ -443,8 +443,8 @@ func readManyJSON(p *reader, r *record) bool {
 	if s[0] != '{' || s[len(s)-1] != '}' {
 		return false
 	}
-	otel := has(s[1:], `"resourceLogs"`)
-	if !otel && (!has(s[1:], `"status"`) || !bytes.Contains(s, []byte(`"values":[[`))) {
+	otel := ascii.HasPrefix(s[1:], `"resourceLogs"`)
+	if !otel && (!ascii.HasPrefix(s[1:], `"status"`) || !bytes.Contains(s, []byte(`"values":[[`))) {
 		return false
 	}
 	text := unsafe.String(unsafe.SliceData(s), len(s))
@@ -461,8 +461,8 @@ func readManyJSON(p *reader, r *record) bool {
 		return false
 	}
 	first := all[0]
-	r.stamped(first.time)
-	r.named(first.writer)
+	r.setTime(first.time)
+	r.setWriter(first.writer)
 	if first.level != raftdiag.UnknownLevel {
 		r.level = first.level
 	}
@@ -471,8 +471,8 @@ func readManyJSON(p *reader, r *record) bool {
 	return true
 }
 
-// mostRecords is how many records one line may hold.
-const mostRecords = 1 << 16
+// maxRecords is how many records one line may hold.
+const maxRecords = 1 << 16
 
 func otelRecords(p *reader, v gjson.Result) []record {
 	var all []record
@@ -486,7 +486,7 @@ func otelRecords(p *reader, v gjson.Result) []record {
 		})
 		resource.Get("scopeLogs").ForEach(func(_, scope gjson.Result) bool {
 			scope.Get("logRecords").ForEach(func(_, x gjson.Result) bool {
-				if len(all) >= mostRecords {
+				if len(all) >= maxRecords {
 					return false
 				}
 				rec := record{writer: writer, msg: otelValue(x.Get("body"))}
@@ -548,7 +548,7 @@ func lokiRecords(p *reader, v gjson.Result) []record {
 		}
 		for _, x := range values {
 			n, err := strconv.ParseInt(x.Get("0").String(), 10, 64)
-			if err != nil || len(all) >= mostRecords {
+			if err != nil || len(all) >= maxRecords {
 				continue
 			}
 			all = append(all, record{time: raftdiag.Stamp(n), writer: writer, msg: []byte(x.Get("1").String())})

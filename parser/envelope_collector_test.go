@@ -10,11 +10,11 @@ import (
 )
 
 // TestCollectorEnvelopes opens what collectors put around lines, and reads a
-// Ready loop's line and a describer's behind each.
+// Ready loop's line and a describer's after each.
 func TestCollectorEnvelopes(t *testing.T) {
 	for _, s := range collectorSamples {
 		p := newReader()
-		p.clock.near = time.Date(2024, 6, 1, 12, 0, 0, 0, time.UTC)
+		p.clock.Written = time.Date(2024, 6, 1, 12, 0, 0, 0, time.UTC)
 		r := record{msg: []byte(s.line)}
 		r.open(p)
 		if at := r.time.String(); at != s.time || r.writer != s.writer || string(r.msg) != s.want {
@@ -30,7 +30,7 @@ func TestCollectorEnvelopes(t *testing.T) {
 		} {
 			line := wrap(s.line, inner.text)
 			it := item{}
-			if p.line([]byte(line), &it) != raft || it.ev.Kind != inner.kind || it.part != inner.part {
+			if p.readLine([]byte(line), &it) != raft || it.ev.Kind != inner.kind || it.part != inner.part {
 				t.Errorf("%s\nis read as %s", line, it.ev.String())
 				continue
 			}

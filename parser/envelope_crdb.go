@@ -9,6 +9,8 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
 // crdbSamples are lines in CockroachDB's log formats, and the level, logger, message, fields and
@@ -42,7 +44,7 @@ var crdbSamples = []struct{ line, want string }{
 // stack.
 func readCrdbRecord(p *reader, r *record) bool {
 	s := r.msg
-	if len(s) < 40 || !crdbLevel(s[0]) || !allDigits(string(s[1:7])) || s[7] != ' ' || s[10] != ':' || s[13] != ':' || s[16] != '.' {
+	if len(s) < 40 || !crdbLevel(s[0]) || !ascii.AllDigits(string(s[1:7])) || s[7] != ' ' || s[10] != ':' || s[13] != ':' || s[16] != '.' {
 		return false
 	}
 	stamp, n := crdbStamp(s[1:])
@@ -50,15 +52,15 @@ func readCrdbRecord(p *reader, r *record) bool {
 		return false
 	}
 	rest := s[1+n:]
-	if !has(rest, " ") {
+	if !ascii.HasPrefix(rest, " ") {
 		return false
 	}
-	_, w := uintAt(rest[1:]) // the goroutine
+	_, w := ascii.ReadUint(rest[1:]) // the goroutine
 	if w == 0 || 1+w >= len(rest) || rest[1+w] != ' ' {
 		return false
 	}
 	rest = bytes.TrimLeft(rest[1+w:], " ")
-	if has(rest, "(gostd) ") {
+	if ascii.HasPrefix(rest, "(gostd) ") {
 		rest = rest[len("(gostd) "):]
 	}
 	end := bytes.IndexByte(rest, ' ')
@@ -66,11 +68,11 @@ func readCrdbRecord(p *reader, r *record) bool {
 		return false
 	}
 	file := rest[:end]
-	if colon := bytes.LastIndexByte(file, ':'); colon < 0 || colon+1 == len(file) || !digit(file[colon+1]) {
+	if colon := bytes.LastIndexByte(file, ':'); colon < 0 || colon+1 == len(file) || !ascii.IsDigit(file[colon+1]) {
 		return false
 	}
 	rest = bytes.TrimLeft(rest[end:], " ")
-	marked := has(rest, "⋮")
+	marked := ascii.HasPrefix(rest, "⋮")
 	if marked {
 		rest = bytes.TrimLeft(rest[len("⋮"):], " ")
 	}
@@ -81,10 +83,10 @@ func readCrdbRecord(p *reader, r *record) bool {
 		}
 	}
 	goesOn := byte(' ')
-	if has(rest, " ") {
+	if ascii.HasPrefix(rest, " ") {
 		rest = rest[1:]
 		// The counter of entries, and the mark of what goes on.
-		if _, w := uintAt(rest); w > 0 && w+1 < len(rest) && rest[w] == ' ' {
+		if _, w := ascii.ReadUint(rest); w > 0 && w+1 < len(rest) && rest[w] == ' ' {
 			switch c := rest[w+1]; c {
 			case ' ', '+', '|', '=', '!':
 				goesOn, rest = c, rest[w+2:]
@@ -101,13 +103,13 @@ func readCrdbRecord(p *reader, r *record) bool {
 		r.level = raftdiag.Trace
 	}
 	r.logger = file
-	r.tagged(p, withoutMarks(tags))
+	r.readTags(p, withoutMarks(tags))
 	r.msg = withoutMarks(bytes.TrimLeft(rest, " "))
 	if goesOn == '+' {
-		r.continued()
+		r.setContinuedDirection()
 	}
 	if goesOn == '=' {
-		r.structured(r.msg)
+		r.readStructured(r.msg)
 	}
 	return true
 }
@@ -118,15 +120,15 @@ func crdbLevel(c byte) bool { return c == 'I' || c == 'W' || c == 'E' || c == 'F
 
 // crdbStamp reads 240506 10:11:12.123456, with a zone as +010000 if it has one.
 func crdbStamp(s []byte) (raftdiag.Stamp, int) {
-	year, month, day := 2000+two(s), two(s[2:]), two(s[4:])
-	t, n := clockTime(s[7:])
+	year, month, day := 2000+ascii.TwoDigits(s), ascii.TwoDigits(s[2:]), ascii.TwoDigits(s[4:])
+	t, n := stamp.ReadTimeOfDay(s[7:])
 	if n == 0 || month < 1 || month > 12 || day < 1 || day > 31 {
 		return 0, 0
 	}
 	n += 7
 	stamp := raftdiag.Stamp(time.Date(year, time.Month(month), day, 0, 0, 0, 0, time.UTC).UnixNano()) + raftdiag.Stamp(t)
-	if n+7 <= len(s) && (s[n] == '+' || s[n] == '-') && allDigits(string(s[n+1:n+7])) {
-		zone := raftdiag.Stamp(two(s[n+1:])*3600+two(s[n+3:])*60+two(s[n+5:])) * 1e9
+	if n+7 <= len(s) && (s[n] == '+' || s[n] == '-') && ascii.AllDigits(string(s[n+1:n+7])) {
+		zone := raftdiag.Stamp(ascii.TwoDigits(s[n+1:])*3600+ascii.TwoDigits(s[n+3:])*60+ascii.TwoDigits(s[n+5:])) * 1e9
 		if s[n] == '+' {
 			zone = -zone
 		}
@@ -168,10 +170,10 @@ func withoutMarks(s []byte) []byte {
 	return out
 }
 
-// tagged reads a line's tags: who speaks, and of which range.
+// readTags reads a line's tags: who logged it, and of which range.
 //
 //	n1,s1,r12/1:/Table/5{0-1},raft    T1,Vsystem,n2,rnode=3,raddr=10.0.0.3:26257,class=system,rpc
-func (r *record) tagged(p *reader, tags []byte) {
+func (r *record) readTags(p *reader, tags []byte) {
 	for len(tags) > 0 {
 		tag := tags
 		if i := bytes.IndexByte(tags, ','); i >= 0 {
@@ -180,37 +182,37 @@ func (r *record) tagged(p *reader, tags []byte) {
 			tags = nil
 		}
 		if key, value, ok := bytes.Cut(tag, []byte("=")); ok && bytes.IndexByte(key, ':') < 0 {
-			r.tag(key, value)
+			r.addTag(key, value)
 			continue
 		}
-		if len(tag) > 1 && digit(tag[1]) {
+		if len(tag) > 1 && ascii.IsDigit(tag[1]) {
 			switch tag[0] {
 			case 'n', 's':
-				if _, n := uintAt(tag[1:]); n == len(tag)-1 {
-					r.tag(tag[:1], tag[1:])
+				if _, n := ascii.ReadUint(tag[1:]); n == len(tag)-1 {
+					r.addTag(tag[:1], tag[1:])
 				}
 			case 'r':
-				r.tag(tag[:1], tag[1:])
+				r.addTag(tag[:1], tag[1:])
 			}
 		}
 	}
 }
 
-// tag keeps one tag: n and s name the node and the store, r range and replica.
-func (r *record) tag(key, value []byte) {
+// addTag keeps one tag: n and s name the node and the store, r range and replica.
+func (r *record) addTag(key, value []byte) {
 	switch string(key) {
 	case "n":
-		if n, ok := whole(value); ok && n > 0 {
+		if n, ok := ascii.ParseUint(value); ok && n > 0 {
 			r.self = append([]byte{'n'}, value...)
 		}
 	case "r":
-		rng, n := uintAt(value)
+		rng, n := ascii.ReadUint(value)
 		if n == 0 {
 			return
 		}
 		r.group = append([]byte{'r'}, value[:n]...)
 		if n+1 < len(value) && value[n] == '/' {
-			if replica, w := uintAt(value[n+1:]); w > 0 && replica > 0 {
+			if replica, w := ascii.ReadUint(value[n+1:]); w > 0 && replica > 0 {
 				r.fields = append(r.fields, field{[]byte("replica"), replicaWord(rng, replica)},
 					field{[]byte("raft_id"), strconv.AppendUint(nil, replica, 16)})
 			}
@@ -227,9 +229,9 @@ func replicaWord(rng, replica uint64) []byte {
 	return strconv.AppendUint(append(strconv.AppendUint([]byte{'r'}, rng, 10), '/'), replica, 10)
 }
 
-// continued says in which direction a message goes that stands alone in the
+// setContinuedDirection says in which direction a message goes that stands alone in the
 // lines of a record: from this replica, or to it.
-func (r *record) continued() {
+func (r *record) setContinuedDirection() {
 	self := r.get("raft_id")
 	arrow := bytes.Index(r.msg, []byte("->"))
 	if self == nil || arrow < 0 || arrow > 24 || bytes.IndexByte(r.msg[:arrow], ' ') >= 0 {
@@ -247,8 +249,8 @@ func (r *record) continued() {
 	r.fields = append(r.fields, field{[]byte("direction"), []byte(way)})
 }
 
-// structured reads a structured event: its type becomes the message.
-func (r *record) structured(payload []byte) {
+// readStructured reads a structured event: its type becomes the message.
+func (r *record) readStructured(payload []byte) {
 	text := string(payload)
 	if !gjson.Valid(text) {
 		return
@@ -267,9 +269,9 @@ func (r *record) structured(payload []byte) {
 	})
 }
 
-// channelled reports whether keys of a CockroachDB record, in either form, stand
+// hasCrdbKeys reports whether keys of a CockroachDB record, in either form, stand
 // in a line. Few lines have what is looked for first.
-func channelled(s []byte) bool {
+func hasCrdbKeys(s []byte) bool {
 	return bytes.Contains(s, []byte(`_numeric":`)) && mentions(s, `"channel_numeric":`) ||
 		bytes.Contains(s, []byte(`v":"`)) && mentions(s, `"sev":"`) && mentions(s, `"g":`)
 }
@@ -277,7 +279,7 @@ func channelled(s []byte) bool {
 // readCrdbJSON reads CockroachDB's json, json-compact and json-fluent.
 func readCrdbJSON(p *reader, r *record) bool {
 	s := r.msg
-	if s[0] != '{' || s[len(s)-1] != '}' || !channelled(s) {
+	if s[0] != '{' || s[len(s)-1] != '}' || !hasCrdbKeys(s) {
 		return false
 	}
 	text := unsafe.String(unsafe.SliceData(s), len(s))
@@ -294,7 +296,7 @@ func readCrdbJSON(p *reader, r *record) bool {
 		case "event":
 			event = v
 		case "timestamp", "t":
-			r.stamped(p.jsonStamp(&v))
+			r.setTime(p.jsonStamp(&v))
 		case "severity", "sev":
 			if l, ok := raftdiag.LevelByName(v.String()); ok {
 				r.level = l
@@ -303,7 +305,7 @@ func readCrdbJSON(p *reader, r *record) bool {
 			file = []byte(v.String())
 		case "tags":
 			v.ForEach(func(key, v gjson.Result) bool {
-				r.tag([]byte(key.String()), withoutMarks([]byte(v.String())))
+				r.addTag([]byte(key.String()), withoutMarks([]byte(v.String())))
 				return true
 			})
 		}
@@ -312,7 +314,7 @@ func readCrdbJSON(p *reader, r *record) bool {
 	r.logger = file
 	r.msg = withoutMarks(bytes.TrimSpace(message))
 	if event.IsObject() {
-		r.structured([]byte(event.Raw))
+		r.readStructured([]byte(event.Raw))
 	}
 	if len(r.msg) == 0 {
 		r.msg = []byte("-")

@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // erlangSamples are lines of RabbitMQ's log and of OTP's logger.
@@ -14,7 +15,7 @@ var erlangSamples = []struct{ line, want string }{
 	{`2024-05-06T10:11:12.123456+00:00 notice: cluster_a: follower -> pre_vote in term: 5`, "info |cluster_a: follower -> pre_vote in term: 5|"},
 }
 
-// readErlang takes level and process off what stands behind a stamp in
+// readErlang takes level and process off what is after a stamp in
 // RabbitMQ's log, or the level with a colon of OTP's own.
 //
 //	[info] <0.812.0> granting vote
@@ -26,7 +27,7 @@ func readErlang(p *reader, r *record) bool {
 	}
 	if s[0] == '[' {
 		end := bytes.IndexByte(s[:min(len(s), 12)], ']')
-		if end < 0 || !has(s[end:], "] <") {
+		if end < 0 || !ascii.HasPrefix(s[end:], "] <") {
 			return false
 		}
 		level, ok := raftdiag.LevelByName(string(s[1:end]))
@@ -38,7 +39,7 @@ func readErlang(p *reader, r *record) bool {
 		return true
 	}
 	for _, name := range erlangLevels {
-		if has(s, name) {
+		if ascii.HasPrefix(s, name) {
 			r.level, _ = raftdiag.LevelByName(name[:len(name)-2])
 			r.msg = s[len(name):]
 			return true

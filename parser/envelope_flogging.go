@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
@@ -17,7 +18,7 @@ var floggingSamples = []struct{ line, want string }{
 	{`2024-01-02 15:04:05.123 UTC 0001 PANI [orderer.common.server] Main -> it fails`, "fatal orderer.common.server|it fails|"},
 }
 
-// readFlogging takes off what Fabric's logger puts behind a stamp, and the
+// readFlogging takes off what Fabric's logger puts after a stamp, and the
 // channel and the node's decimal id at the end:
 //
 //	UTC 0a3f INFO [module] func -> text channel=c1 node=1
@@ -27,7 +28,7 @@ func readFlogging(_ *reader, r *record) bool {
 	if r.time == raftdiag.NoStamp || len(s) < 16 {
 		return false
 	}
-	if has(s, "UTC ") {
+	if ascii.HasPrefix(s, "UTC ") {
 		s = s[4:]
 	}
 	level, n := floggingHead(s)
@@ -44,7 +45,7 @@ func readFlogging(_ *reader, r *record) bool {
 	s = s[arrow+4:]
 	if level == raftdiag.UnknownLevel {
 		for i := range floggingLevels {
-			if l := &floggingLevels[i]; has(s, l.word) && len(s) > 5 && s[4] == ' ' {
+			if l := &floggingLevels[i]; ascii.HasPrefix(s, l.word) && len(s) > 5 && s[4] == ' ' {
 				w := 5
 				for w < len(s) && template.Hex.Takes(s[w]) {
 					w++
@@ -67,14 +68,14 @@ func readFlogging(_ *reader, r *record) bool {
 			return true
 		}
 		r.msg, r.group = s[:at], channel
-		if id, w := uintAt(node); w > 0 && w == len(node) {
+		if id, w := ascii.ReadUint(node); w > 0 && w == len(node) {
 			r.self = strconv.AppendUint(nil, id, 16)
 		}
 	}
 	return true
 }
 
-// floggingHead reads "0a3f INFO " and answers how long it is.
+// floggingHead reads "0a3f INFO " and returns how long it is.
 func floggingHead(s []byte) (raftdiag.Level, int) {
 	w := 0
 	for w < len(s) && w < 16 && template.Hex.Takes(s[w]) {
@@ -84,7 +85,7 @@ func floggingHead(s []byte) (raftdiag.Level, int) {
 		return raftdiag.UnknownLevel, 0
 	}
 	for _, l := range floggingLevels {
-		if has(s[w+1:], l.word) {
+		if ascii.HasPrefix(s[w+1:], l.word) {
 			return l.level, w + 6
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // goLogSamples are lines as Go's log writes them, with prefixes and file names.
@@ -34,11 +35,11 @@ func readGoLog(p *reader, r *record) bool {
 	at := 0
 	if s[0] == '[' {
 		end := bytes.IndexByte(s[:min(len(s), 80)], ']')
-		if end < 2 || nodeName(s[1:end]) || bytes.IndexByte(s[1:end], '/') >= 0 {
+		if end < 2 || isNodeAndNumber(s[1:end]) || bytes.IndexByte(s[1:end], '/') >= 0 {
 			return false
 		}
 		for _, c := range s[1:end] {
-			if !wordByte(c) || c == '@' {
+			if !ascii.IsWordByte(c) || c == '@' {
 				return false
 			}
 		}
@@ -55,10 +56,10 @@ func readGoLog(p *reader, r *record) bool {
 	for at < len(s) && s[at] == ' ' {
 		at++
 	}
-	if at+19 > len(s) || len(name) == 0 || s[at+4] != '/' || s[at+10] != ' ' || digit(name[0]) {
+	if at+19 > len(s) || len(name) == 0 || s[at+4] != '/' || s[at+10] != ' ' || ascii.IsDigit(name[0]) {
 		return false
 	}
-	t, n := p.clock.stamp(s[at:])
+	t, n := p.clock.Read(s[at:])
 	if n == 0 {
 		return false
 	}
@@ -67,7 +68,7 @@ func readGoLog(p *reader, r *record) bool {
 	} else {
 		r.logger = name
 	}
-	r.stamped(t)
+	r.setTime(t)
 	r.msg = s[at+n:]
 	return true
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // hclogSamples are lines as hashicorp's hclog writes them, and the level,
@@ -32,7 +33,7 @@ var hclogSamples = []struct{ line, want string }{
 //	[INFO]  agent.server.raft: election won: term=2 tally=2
 //	[WARN] raft: Heartbeat timeout from "" reached, starting election
 //
-// What stands in front of the level is other envelopes' matter.
+// What is before the level is other envelopes' matter.
 func readHclog(p *reader, r *record) bool {
 	s := r.msg
 	level, n := hclogLevel(s)
@@ -63,7 +64,7 @@ func readHclog(p *reader, r *record) bool {
 	if len(logger) == 0 && inner != nil {
 		logger = inner
 	}
-	r.level, r.logger, r.system = level, logger, consulLogger(logger)
+	r.level, r.logger, r.system = level, logger, isConsulLogger(logger)
 	r.msg, r.fields = splitFields(s, r.cut, r.fields)
 	return true
 }
@@ -78,7 +79,7 @@ var (
 // cutInnerLogger takes one of these names off a message, and returns it without its colon.
 func cutInnerLogger(s []byte, names []string) (rest, name []byte) {
 	for _, name := range names {
-		if has(s, name) && len(s) > len(name) {
+		if ascii.HasPrefix(s, name) && len(s) > len(name) {
 			return s[len(name):], s[:len(name)-2]
 		}
 	}
@@ -110,10 +111,10 @@ func hclogLevel(s []byte) (raftdiag.Level, int) {
 }
 
 // loggerAt is the length of a logger's name at the start of s, with ": "
-// behind it.
+// after it.
 func loggerAt(s []byte) int {
 	n := 0
-	for n < len(s) && n < 80 && wordByte(s[n]) {
+	for n < len(s) && n < 80 && ascii.IsWordByte(s[n]) {
 		n++
 	}
 	if n == 0 || n+2 >= len(s) || s[n] != ':' || s[n+1] != ' ' {
@@ -128,21 +129,21 @@ func callerAt(s []byte) int {
 	if i := bytes.IndexByte(head, ' '); i >= 0 {
 		head = head[:i]
 	}
-	if len(head) < len("a.go:1:") || !digit(head[len(head)-2]) {
+	if len(head) < len("a.go:1:") || !ascii.IsDigit(head[len(head)-2]) {
 		return 0
 	}
 	i := bytes.Index(head, []byte(".go:"))
 	if i < 1 {
 		return 0
 	}
-	_, w := uintAt(s[i+4:])
-	if w == 0 || !has(s[i+4+w:], ": ") {
+	_, w := ascii.ReadUint(s[i+4:])
+	if w == 0 || !ascii.HasPrefix(s[i+4+w:], ": ") {
 		return 0
 	}
 	return i + 4 + w + 2
 }
 
-// splitFields parts a message from the key=value behind its last colon.
+// splitFields splits a message from the key=value after its last colon.
 func splitFields(s []byte, cut bool, fields []field) ([]byte, []field) {
 	for i := 0; i < len(s); i++ {
 		j := bytes.IndexByte(s[i:], ':')

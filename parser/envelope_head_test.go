@@ -44,7 +44,7 @@ func TestHead(t *testing.T) {
 			if envelopesOf[need][s[0]]>>i&1 == 0 || !e.read(p, &want) {
 				continue
 			}
-			want.in(e.env)
+			want.setEnvelope(e.env)
 			if !reflect.DeepEqual(got, want) {
 				t.Fatalf("%q: envelope %d, %+v; readHead: %+v", s, e.env, want, got)
 			}
@@ -54,7 +54,7 @@ func TestHead(t *testing.T) {
 	})
 }
 
-// Behind a stamp, a line without signs is in none but a few envelopes.
+// After a stamp, a line without signs is in none but a few envelopes.
 func TestUnsigned(t *testing.T) {
 	var samples []string
 	for _, f := range Formats() {
@@ -63,7 +63,7 @@ func TestUnsigned(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := rapid.SampledFrom(samples).Draw(t, "line")
 		with := rapid.SampledFrom([]string{"", " ", "x", "="}).Draw(t, "instead")
-		for _, c := range headSigns {
+		for _, c := range headPunctuation {
 			s = strings.ReplaceAll(s, string(c), with)
 		}
 		if s = strings.TrimSpace(s); s == "" {
@@ -73,7 +73,7 @@ func TestUnsigned(t *testing.T) {
 		r := record{msg: []byte(s), time: 1, env: rapid.SampledFrom([]envelope{bare, syslog, jsonLog}).Draw(t, "env"),
 			level: rapid.SampledFrom([]raftdiag.Level{raftdiag.UnknownLevel, raftdiag.Info}).Draw(t, "level")}
 		for i, e := range envelopeReaders {
-			if got := r; s != "" && !e.unsigned && envelopesOf[1][s[0]]>>i&1 == 1 && e.read(newReader(), &got) {
+			if got := r; s != "" && !e.unpunctuated && envelopesOf[1][s[0]]>>i&1 == 1 && e.read(newReader(), &got) {
 				t.Fatalf("%q: envelope %d of %d", s, i, e.env)
 			}
 		}

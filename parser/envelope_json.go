@@ -8,14 +8,16 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// object reads a JSON line: an event of our own, or a log record whose message
+// readObject reads a JSON line: an event of our own, or a log record whose message
 // is text of a dialect.
-func (p *reader) object(s []byte, it *item, depth int, decode func([]byte, *raftdiag.Event, *interner) (bool, error)) outcome {
+func (p *reader) readObject(s []byte, it *item, depth int, decode func([]byte, *raftdiag.Event, *interner) (bool, error)) outcome {
 	writer, stamp := it.ev.Writer, it.ev.Time
 	ok, err := decode(s, &it.ev, p.in)
-	if err != nil && p.respelt(s, &it.ev) {
+	if err != nil && p.readRespelledEvent(s, &it.ev) {
 		ok, err = true, nil
 	}
 	switch {
@@ -40,7 +42,7 @@ func (p *reader) object(s []byte, it *item, depth int, decode func([]byte, *raft
 	if depth > 2 || p.cut {
 		return notRaft
 	}
-	return p.record(s, it, depth)
+	return p.readJSONLine(s, it, depth)
 }
 
 // loggerTime is the time of an event under the key that its logger uses: zap writes ts,
@@ -54,9 +56,9 @@ func (p *reader) loggerTime(s []byte) raftdiag.Stamp {
 	return raftdiag.NoStamp
 }
 
-// record reads a JSON log line: its message and, behind it as key=value, the
+// readJSONLine reads a JSON log line: its message and, after it as key=value, the
 // fields that stand beside the message.
-func (p *reader) record(s []byte, it *item, depth int) outcome {
+func (p *reader) readJSONLine(s []byte, it *item, depth int) outcome {
 	p.words = p.words[:0]
 	var message string
 	var stamp raftdiag.Stamp
@@ -73,7 +75,7 @@ func (p *reader) record(s []byte, it *item, depth int) outcome {
 			}
 		case "timestamp", "time", "ts", "@timestamp", "__REALTIME_TIMESTAMP":
 			if stamp == raftdiag.NoStamp {
-				stamp = p.jsonStamp(counted(v))
+				stamp = p.jsonStamp(withNumber(v))
 			}
 		case "pod_name", "podName", "pod", "container_name", "CONTAINER_NAME", "_HOSTNAME", "host", "hostname":
 			if coded && k == "host" { // a logger's own field, see readJSONRecord
@@ -88,7 +90,7 @@ func (p *reader) record(s []byte, it *item, depth int) outcome {
 			}
 		case "threadId":
 			if at := len("ThreadId("); len(v.Str) > at {
-				n, _ := uintAt([]byte(v.Str[at:]))
+				n, _ := ascii.ReadUint([]byte(v.Str[at:]))
 				it.thread = uint32(n)
 			}
 		case "fields", "span", "kubernetes", "attributes", "labels":
@@ -108,7 +110,7 @@ func (p *reader) record(s []byte, it *item, depth int) outcome {
 			}
 		}
 	}
-	members, ok := p.walk(s)
+	members, ok := p.parseMembers(s)
 	if ok {
 		for i := range members {
 			walk(members[i].key, &members[i].value, 0)
@@ -148,7 +150,7 @@ func (p *reader) record(s []byte, it *item, depth int) outcome {
 			p.words = append(p.words[:0], words...)
 		}
 	}
-	text := roomy(append(append(p.inner[depth][:0], message...), p.words...))
+	text := withSpareCapacity(append(append(p.inner[depth][:0], message...), p.words...))
 	p.inner[depth] = text
 	for len(text) > len(p.words) && text[len(text)-len(p.words)-1] == '\n' { // docker keeps the newline
 		at := len(text) - len(p.words) - 1
@@ -157,7 +159,7 @@ func (p *reader) record(s []byte, it *item, depth int) outcome {
 	if i := bytes.IndexByte(text, '\n'); i >= 0 {
 		text = text[:i]
 	}
-	got := p.peel(text, it, depth+1)
+	got := p.readLoopLine(text, it, depth+1)
 	if got == raft {
 		it.env = jsonLog
 	}
@@ -167,26 +169,26 @@ func (p *reader) record(s []byte, it *item, depth int) outcome {
 func (p *reader) jsonStamp(v *gjson.Result) raftdiag.Stamp {
 	switch v.Type {
 	case gjson.Number:
-		if n, ok := seconds(v.Raw); ok {
+		if n, ok := stamp.ParseUnixSeconds(v.Raw); ok {
 			return n
 		}
-		if n, ok := whole([]byte(v.Raw)); ok {
-			return since1970(n)
+		if n, ok := ascii.ParseUint([]byte(v.Raw)); ok {
+			return stamp.FromUnix(n)
 		}
-		return epoch(v.Num)
+		return stamp.FromUnixFloat(v.Num)
 	case gjson.String:
-		if t, n := p.clock.stamp([]byte(v.Str)); n > 0 {
+		if t, n := p.clock.Read([]byte(v.Str)); n > 0 {
 			return t
 		}
-		if n, w := uintAt([]byte(v.Str)); w > 9 && w == len(v.Str) {
-			return since1970(n)
+		if n, w := ascii.ReadUint([]byte(v.Str)); w > 9 && w == len(v.Str) {
+			return stamp.FromUnix(n)
 		}
-		if t, ok := seconds(v.Str); ok { // 1715000000.123456789
+		if t, ok := stamp.ParseUnixSeconds(v.Str); ok { // 1715000000.123456789
 			return t
 		}
 		if len(v.Str) < 48 { // 05/06/2024 10:11:12
-			if f, ok := p.clock.find([]byte(v.Str), 0); ok && f.guess == told && f.from == 0 {
-				return f.time
+			if f, ok := p.clock.Find([]byte(v.Str), 0); ok && f.Guess == stamp.Exact && f.From == 0 {
+				return f.Time
 			}
 		}
 	}

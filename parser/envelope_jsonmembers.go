@@ -13,19 +13,19 @@ type member struct {
 	value gjson.Result
 }
 
-// membersOf is walk, without a second walk over the line's own object.
+// membersOf is parseMembers, without a second pass over the line's own object.
 func (p *reader) membersOf(s []byte) ([]member, bool) {
 	if len(p.walked) == len(s) && unsafe.SliceData(p.walked) == unsafe.SliceData(s) {
 		return p.members, true
 	}
-	return p.walk(s)
+	return p.parseMembers(s)
 }
 
-// walk answers the members of the JSON object that is all of s, until the next call. It
+// parseMembers returns the members of the JSON object that is all of s, until the next call. It
 // does not allocate, but for escapes in a value. It reports false for what is
-// spelt in an unusual way, such as keys with escapes, or is no object: gjson
-// must look. Numbers are not read, see counted.
-func (p *reader) walk(s []byte) ([]member, bool) {
+// spelled in an unusual way, such as keys with escapes, or is no object: gjson
+// must look. Numbers are not read, see withNumber.
+func (p *reader) parseMembers(s []byte) ([]member, bool) {
 	p.walked = nil
 	members, ok := appendMembers(p.members[:0], s)
 	p.members = members

@@ -1,9 +1,13 @@
 package parser
 
-import "bytes"
+import (
+	"bytes"
 
-// readKafkaRecord takes the context in front of Kafka's messages, which names
-// the node, and the class behind it:
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
+
+// readKafkaRecord takes the context before Kafka's messages, which names
+// the node, and the class after it:
 //
 //	[RaftManager id=1] Become candidate due to fetch timeout (org.apache.kafka.raft.KafkaRaftClient)
 func readKafkaRecord(p *reader, r *record) bool {
@@ -24,10 +28,10 @@ func readKafkaRecord(p *reader, r *record) bool {
 		if end := bytes.Index(s, []byte("] ")); end > 0 && end < 120 {
 			name, rest, ok := bytes.Cut(s[1:end], []byte(" "))
 			for _, key := range [...]string{"id=", "nodeId="} {
-				if !ok || !has(rest, key) || len(name) == 0 || !letterByte(name[0]) {
+				if !ok || !ascii.HasPrefix(rest, key) || len(name) == 0 || !ascii.IsLetter(name[0]) {
 					continue
 				}
-				if _, n := uintAt(rest[len(key):]); n > 0 {
+				if _, n := ascii.ReadUint(rest[len(key):]); n > 0 {
 					r.self = rest[len(key) : len(key)+n]
 					r.fields = append(r.fields, field{[]byte("kafka"), name})
 					s, found = bytes.TrimLeft(s[end+2:], " "), true

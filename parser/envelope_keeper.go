@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
 // readKeeperRecord reads ClickHouse's lines, as ClickHouse Keeper writes them
@@ -13,22 +15,22 @@ import (
 //	2024.05.06 10:11:12.638046 [ 31337 ] {} <Information> RaftInstance: message
 func readKeeperRecord(p *reader, r *record) bool {
 	s := r.msg
-	if len(s) < 40 || !digit(s[0]) || s[4] != '.' || s[7] != '.' || s[10] != ' ' {
+	if len(s) < 40 || !ascii.IsDigit(s[0]) || s[4] != '.' || s[7] != '.' || s[10] != ' ' {
 		return false
 	}
 	for _, i := range [...]int{1, 2, 3, 5, 6, 8, 9} {
-		if !digit(s[i]) {
+		if !ascii.IsDigit(s[i]) {
 			return false
 		}
 	}
-	since, n := clockTime(s[11:])
-	month, day := two(s[5:]), two(s[8:])
+	since, n := stamp.ReadTimeOfDay(s[11:])
+	month, day := ascii.TwoDigits(s[5:]), ascii.TwoDigits(s[8:])
 	if n == 0 || month < 1 || month > 12 || day < 1 || day > 31 {
 		return false
 	}
 	rest := s[11+n:]
 	open := bytes.IndexByte(rest, '<')
-	if !has(rest, " [ ") || open < 0 || open > 128 {
+	if !ascii.HasPrefix(rest, " [ ") || open < 0 || open > 128 {
 		return false
 	}
 	rest = rest[open+1:]
@@ -45,7 +47,7 @@ func readKeeperRecord(p *reader, r *record) bool {
 	if colon <= 0 || colon > 96 {
 		return false
 	}
-	r.stamped(raftdiag.Stamp(time.Date(two(s)*100+two(s[2:]), time.Month(month), day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano()))
+	r.setTime(raftdiag.Stamp(time.Date(ascii.TwoDigits(s)*100+ascii.TwoDigits(s[2:]), time.Month(month), day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano()))
 	r.level, r.logger, r.msg = level, rest[:colon], rest[colon+2:]
 	r.fields = append(r.fields, field{[]byte("keeper"), r.logger})
 	// Syslog writes a newline as #012.

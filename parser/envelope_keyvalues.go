@@ -2,10 +2,12 @@ package parser
 
 import (
 	"bytes"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// mostFields is how many fields of a record are kept.
-const mostFields = 64
+// maxFields is how many fields of a record are kept.
+const maxFields = 64
 
 // keyValues reads key=value key="quoted value" up to the end of s and appends
 // them to fields. It reports false, and appends nothing, for any other text.
@@ -47,7 +49,7 @@ func keyValues(s []byte, cut bool, fields []field) ([]field, bool) {
 			end := bareEnd(s)
 			value, s = s[:end], s[end:]
 		}
-		if len(all) < mostFields && len(value) < 1<<14 {
+		if len(all) < maxFields && len(value) < 1<<14 {
 			all = append(all, field{key, value})
 		}
 	}
@@ -57,10 +59,10 @@ func keyValues(s []byte, cut bool, fields []field) ([]field, bool) {
 // backoff time=50ms.
 func keyAt(s []byte) int {
 	n := 0
-	if has(s, "backoff time=") {
+	if ascii.HasPrefix(s, "backoff time=") {
 		return len("backoff time")
 	}
-	for n < len(s) && n < 64 && (wordByte(s[n]) || s[n] == '@') {
+	for n < len(s) && n < 64 && (ascii.IsWordByte(s[n]) || s[n] == '@') {
 		n++
 	}
 	if n == 0 || n >= len(s) || s[n] != '=' {

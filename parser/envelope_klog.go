@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
 // klogSamples are lines in klog and glog, and the level, logger, message, fields and
@@ -25,23 +27,23 @@ var klogSamples = []struct{ line, want string }{
 //	I20240506 10:11:12.971657 31337 raft_consensus.cc:1120] message
 func readKlogRecord(p *reader, r *record) bool {
 	s := r.msg
-	if len(s) < 24 || !crdbLevel(s[0]) || !digit(s[1]) {
+	if len(s) < 24 || !crdbLevel(s[0]) || !ascii.IsDigit(s[1]) {
 		return false
 	}
 	n := 1
-	for n < len(s) && digit(s[n]) {
+	for n < len(s) && ascii.IsDigit(s[n]) {
 		n++
 	}
 	if n != 5 && n != 9 || s[n] != ' ' {
 		return false
 	}
-	since, w := clockTime(s[n+1:])
-	month, day := two(s[n-4:]), two(s[n-2:])
+	since, w := stamp.ReadTimeOfDay(s[n+1:])
+	month, day := ascii.TwoDigits(s[n-4:]), ascii.TwoDigits(s[n-2:])
 	if w == 0 || month < 1 || month > 12 || day < 1 || day > 31 {
 		return false
 	}
 	rest := bytes.TrimLeft(s[n+1+w:], " ")
-	_, t := uintAt(rest)
+	_, t := ascii.ReadUint(rest)
 	if t == 0 || t >= len(rest) || rest[t] != ' ' {
 		return false
 	}
@@ -51,9 +53,9 @@ func readKlogRecord(p *reader, r *record) bool {
 		return false
 	}
 	if n == 9 {
-		r.stamped(raftdiag.Stamp(time.Date(two(s[1:])*100+two(s[3:]), time.Month(month), day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano()))
+		r.setTime(raftdiag.Stamp(time.Date(ascii.TwoDigits(s[1:])*100+ascii.TwoDigits(s[3:]), time.Month(month), day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano()))
 	} else {
-		r.dated(p, month, day, since)
+		r.setMonthDay(p, month, day, since)
 	}
 	r.level = crdbLevels[s[0]]
 	r.logger = rest[:end]
@@ -64,7 +66,7 @@ func readKlogRecord(p *reader, r *record) bool {
 	return true
 }
 
-// klogFields parts a quoted message from the fields behind it.
+// klogFields splits a quoted message from the fields after it.
 func (r *record) klogFields() {
 	end := 1
 	for ; end < len(r.msg) && r.msg[end] != '"'; end++ {
@@ -79,7 +81,7 @@ func (r *record) klogFields() {
 	r.msg = unquoted(r.msg[:end+1])
 	for len(rest) > 0 && len(r.fields) < 64 {
 		var key, value []byte
-		if key, value, rest = pair(rest); len(key) == 0 {
+		if key, value, rest = cutPair(rest); len(key) == 0 {
 			return
 		}
 		r.fields = append(r.fields, field{key, unquoted(value)})
@@ -92,12 +94,12 @@ func (r *record) klogFields() {
 //	May 06 10:11:12.004 INFO became leader at term 1, term: 1, raft_id: 1
 func readSlogTerm(p *reader, r *record) bool {
 	s := r.msg
-	month := monthNamed(s)
-	if month == 0 || len(s) < 26 || s[3] != ' ' || !digit(s[4]) || !digit(s[5]) || s[6] != ' ' {
+	month := stamp.ReadMonth(s)
+	if month == 0 || len(s) < 26 || s[3] != ' ' || !ascii.IsDigit(s[4]) || !ascii.IsDigit(s[5]) || s[6] != ' ' {
 		return false
 	}
-	since, w := clockTime(s[7:])
-	if w == 0 || !has(s[7+w:], " ") {
+	since, w := stamp.ReadTimeOfDay(s[7:])
+	if w == 0 || !ascii.HasPrefix(s[7+w:], " ") {
 		return false
 	}
 	rest := s[8+w:]
@@ -108,7 +110,7 @@ func readSlogTerm(p *reader, r *record) bool {
 	if !ok {
 		return false
 	}
-	r.dated(p, month, two(s[4:]), since)
+	r.setMonthDay(p, month, ascii.TwoDigits(s[4:]), since)
 	r.level, r.msg = level, rest[5:]
 	return true
 }

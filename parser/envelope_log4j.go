@@ -4,6 +4,8 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
 // log4jSamples are lines in Java's layouts, and the level, logger, message, fields and
@@ -21,7 +23,7 @@ var log4jSamples = []struct{ line, want string }{
 		"info org.apache.kafka.raft.KafkaRaftClient|message|kafka=RaftManager self=1 group="},
 }
 
-// readLog4jRecord reads what Java's layouts put behind a stamp that was taken
+// readLog4jRecord reads what Java's layouts put after a stamp that was taken
 // off: thread, level and class, in the orders of log4j, logback and Spring.
 //
 //	[s1@group-1BB0-LeaderElection5] INFO org.apache.ratis.server.RaftServer$Division: message
@@ -29,17 +31,17 @@ var log4jSamples = []struct{ line, want string }{
 //	1234 --- [main] c.a.s.jraft.core.NodeImpl : message
 func readLog4jRecord(p *reader, r *record) bool {
 	s := r.msg
-	stamp := raftdiag.NoStamp
+	lineTime := raftdiag.NoStamp
 	if r.time == raftdiag.NoStamp { // logback's default has no date
-		since, n := clockTime(s)
-		if n < 12 || !has(s[n:], " [") {
+		since, n := stamp.ReadTimeOfDay(s)
+		if n < 12 || !ascii.HasPrefix(s[n:], " [") {
 			return false
 		}
-		stamp = p.clock.today(since)
+		lineTime = p.clock.FromTimeOfDay(since)
 		s = s[n+1:]
 	}
 	found := r.level
-	if _, n := uintAt(s); n > 0 && has(s[n:], " --- ") {
+	if _, n := ascii.ReadUint(s); n > 0 && ascii.HasPrefix(s[n:], " --- ") {
 		s = s[n+len(" --- "):]
 	}
 	for s[0] == '[' { // a thread, or an application and a thread
@@ -53,7 +55,7 @@ func readLog4jRecord(p *reader, r *record) bool {
 		}
 	}
 	if found == raftdiag.UnknownLevel {
-		n := level(s)
+		n := readLevel(s)
 		if n == 0 {
 			return false
 		}
@@ -61,33 +63,31 @@ func readLog4jRecord(p *reader, r *record) bool {
 		s = bytes.TrimLeft(s[n:], " ")
 	}
 	n, dots := 0, false
-	for n < len(s) && n < 160 && (wordByte(s[n]) || s[n] == '$' || s[n] == ':' && n+1 < len(s) && s[n+1] != ' ') {
+	for n < len(s) && n < 160 && (ascii.IsWordByte(s[n]) || s[n] == '$' || s[n] == ':' && n+1 < len(s) && s[n+1] != ' ') {
 		dots = dots || s[n] == '.' || s[n] == ':' || s[n] == '$'
 		n++
 	}
-	if n == 0 || !letterByte(s[0]) || !dots && len(s) == len(r.msg) {
+	if n == 0 || !ascii.IsLetter(s[0]) || !dots && len(s) == len(r.msg) {
 		return false
 	}
 	rest := s[n:]
-	for has(rest, "  ") { // Spring pads the class to a width
+	for ascii.HasPrefix(rest, "  ") { // Spring pads the class to a width
 		rest = rest[1:]
 	}
 	switch {
-	case has(rest, " - "):
+	case ascii.HasPrefix(rest, " - "):
 		rest = rest[3:]
-	case has(rest, " : "):
+	case ascii.HasPrefix(rest, " : "):
 		rest = rest[3:]
-	case has(rest, ": ") && dots && len(s) != len(r.msg):
+	case ascii.HasPrefix(rest, ": ") && dots && len(s) != len(r.msg):
 		rest = rest[2:]
 	default:
 		return false
 	}
-	if stamp != raftdiag.NoStamp {
-		r.stamped(stamp)
-		p.clock.guessed++
+	if lineTime != raftdiag.NoStamp {
+		r.setTime(lineTime)
+		p.clock.Yearless++
 	}
 	r.level, r.logger, r.msg = found, s[:n], rest
 	return true
 }
-
-func letterByte(c byte) bool { return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' }

@@ -4,6 +4,8 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
 // logfmtSamples are lines of logfmt and logrus, on a terminal too.
@@ -28,7 +30,7 @@ func readLogfmt(p *reader, r *record) bool {
 		return false
 	}
 	n := keyAt(s)
-	if n == 0 || !keyPartOf(string(s[:n])).opens() {
+	if n == 0 || !keyPartOf(string(s[:n])).canComeFirst() {
 		return false
 	}
 	from := len(r.fields)
@@ -46,22 +48,22 @@ func readLogfmt(p *reader, r *record) bool {
 	if !found {
 		return false
 	}
-	kept, level, stamp, taken := all[:from], raftdiag.UnknownLevel, raftdiag.NoStamp, false
+	kept, level, lineTime, taken := all[:from], raftdiag.UnknownLevel, raftdiag.NoStamp, false
 	for _, f := range all[from:] {
 		switch part := keyPartOf(string(f.key)); {
 		case part == messageText && !taken:
 			taken = true
-		case part == timePart && stamp == raftdiag.NoStamp:
-			if t, n := p.clock.stamp(f.value); n > 0 {
-				stamp = t
-			} else if t, ok := seconds(string(f.value)); ok {
-				stamp = t
+		case part == timePart && lineTime == raftdiag.NoStamp:
+			if t, n := p.clock.Read(f.value); n > 0 {
+				lineTime = t
+			} else if t, ok := stamp.ParseUnixSeconds(string(f.value)); ok {
+				lineTime = t
 			}
 		case part == levelPart && level == raftdiag.UnknownLevel:
 			level, _ = raftdiag.LevelByName(string(f.value))
 		case part == loggerPart && logger == nil:
 			logger = f.value
-		case part == dullPart:
+		case part == ignoredPart:
 		default:
 			kept = append(kept, f)
 		}
@@ -73,7 +75,7 @@ func readLogfmt(p *reader, r *record) bool {
 	if level != raftdiag.UnknownLevel {
 		r.level = level
 	}
-	r.stamped(stamp)
+	r.setTime(lineTime)
 	return true
 }
 
@@ -81,7 +83,7 @@ func readLogfmt(p *reader, r *record) bool {
 // fields.
 func readTTY(r *record, name, s []byte) bool {
 	level, ok := raftdiag.LevelByName(string(name))
-	_, w := uintAt(s)
+	_, w := ascii.ReadUint(s)
 	if !ok || w == 0 || w >= len(s) || s[w] != ']' {
 		return false
 	}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // natsSamples are lines of NATS servers: with and without time, and with the
@@ -27,14 +28,14 @@ func readNATS(p *reader, r *record) bool {
 		return false
 	}
 	pid, stamp := false, raftdiag.NoStamp
-	if digit(s[1]) {
-		_, w := uintAt(s[1:])
-		if w == 0 || !has(s[1+w:], "] ") {
+	if ascii.IsDigit(s[1]) {
+		_, w := ascii.ReadUint(s[1:])
+		if w == 0 || !ascii.HasPrefix(s[1+w:], "] ") {
 			return false
 		}
 		pid = true
 		s = s[w+3:]
-		if t, n := p.clock.stamp(s); n > 0 {
+		if t, n := p.clock.Read(s); n > 0 {
 			stamp = t
 			s = bytes.TrimLeft(s[n:], " ")
 		}
@@ -51,12 +52,12 @@ func readNATS(p *reader, r *record) bool {
 		return false // Go's log with hclog's levels
 	}
 	r.level = level
-	r.stamped(stamp)
+	r.setTime(stamp)
 	if rest, ok := bytes.CutPrefix(s, []byte("STREAM: raft: ")); ok { // NATS Streaming, whose Raft is hashicorp's
 		r.logger, r.msg = []byte("raft"), rest
 		return true
 	}
-	if has(s, "RAFT [") {
+	if ascii.HasPrefix(s, "RAFT [") {
 		if end := bytes.IndexByte(s, ']'); end > 0 {
 			if id, group, ok := bytes.Cut(s[len("RAFT ["):end], []byte(" - ")); ok {
 				r.self, r.group = id, bytes.TrimSpace(group)

@@ -4,17 +4,18 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // ovsSamples are lines as Open vSwitch's vlog writes them, with and without a
-// thread behind the module.
+// thread after the module.
 var ovsSamples = []struct{ line, want string }{
 	{`2025-02-11T08:14:02.551Z|00015|raft|INFO|server 5d0e is leader for term 4`, "info raft|server 5d0e is leader for term 4|"},
 	{`2025-02-11T08:14:02Z|00102|timeval(log_fsync2)|WARN|Unreasonably long 5210ms poll interval (12ms user, 40ms system)`,
 		"warn timeval(log_fsync2)|Unreasonably long 5210ms poll interval (12ms user, 40ms system)|"},
 }
 
-// readOVS takes off what Open vSwitch's programs put in front of a message: the
+// readOVS takes off what Open vSwitch's programs put before a message: the
 // stamp, the number of the line, module and level, with bars between. The stamp may
 // have been taken off before.
 //
@@ -23,14 +24,14 @@ func readOVS(p *reader, r *record) bool {
 	s := r.msg
 	stamp, n := raftdiag.NoStamp, 0
 	if s[0] != '|' {
-		if stamp, n = p.clock.stamp(s); n == 0 {
+		if stamp, n = p.clock.Read(s); n == 0 {
 			return false
 		}
 	}
-	if s = s[n:]; len(s) < 10 || s[0] != '|' || !digit(s[1]) {
+	if s = s[n:]; len(s) < 10 || s[0] != '|' || !ascii.IsDigit(s[1]) {
 		return false
 	}
-	_, w := uintAt(s[1:])
+	_, w := ascii.ReadUint(s[1:])
 	rest := s[1+w:]
 	if len(rest) == 0 || rest[0] != '|' {
 		return false
@@ -47,7 +48,7 @@ func readOVS(p *reader, r *record) bool {
 	if !ok {
 		return false
 	}
-	r.stamped(stamp)
+	r.setTime(stamp)
 	r.level, r.logger, r.msg = level, module, rest
 	return true
 }

@@ -4,15 +4,16 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// pdSamples are lines in which PD before 3.0 hands on what its etcd says.
+// pdSamples are lines in which PD before 3.0 passes on what its etcd says.
 var pdSamples = []struct{ line, want string }{
 	{`2019/06/04 02:29:14.914 log.go:84: [warning] rafthttp: [the connection to peer b09c3e71f5a2d846 is unhealthy]`,
 		"warn rafthttp|the connection to peer b09c3e71f5a2d846 is unhealthy|"},
 }
 
-// pdPackages are the packages of etcd whose lines PD hands on.
+// pdPackages are the packages of etcd whose lines PD passes on.
 var pdPackages = [...]string{"rafthttp: [", "etcdserver: [", "etcdserver/membership: [", "wal: [", "snap: [", "embed: [", "raft: [", "pkg/netutil: ["}
 
 // readPD takes off the level, the package and the brackets in which PD before 3.0
@@ -30,7 +31,7 @@ func readPD(p *reader, r *record) bool {
 		s = rest
 	}
 	for _, head := range pdPackages {
-		if has(s, head) && s[len(s)-1] == ']' {
+		if ascii.HasPrefix(s, head) && s[len(s)-1] == ']' {
 			r.level, r.logger, r.msg = level, s[:len(head)-3], bytes.TrimSpace(s[len(head):len(s)-1])
 			return true
 		}

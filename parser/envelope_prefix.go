@@ -2,57 +2,51 @@ package parser
 
 import (
 	"bytes"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// numbered reads "12:" in front of a stamp, a head or a row, as grep -n puts it.
-func numbered(s []byte) int {
+// readLineNumber reads "12:" before a stamp, a head or a row, as grep -n puts it.
+func readLineNumber(s []byte) int {
 	n := 0
-	for n < len(s) && digit(s[n]) {
+	for n < len(s) && ascii.IsDigit(s[n]) {
 		n++
 	}
 	if n == 0 || n > 9 || n+8 >= len(s) || s[n] != ':' && s[n] != '-' {
 		return 0
 	}
 	rest := s[n+1:]
-	if digit(rest[0]) && len(rest) > 10 && digit(rest[3]) && (rest[4] == '-' || rest[4] == '/') ||
+	if ascii.IsDigit(rest[0]) && len(rest) > 10 && ascii.IsDigit(rest[3]) && (rest[4] == '-' || rest[4] == '/') ||
 		rest[0] == 0x1b || rest[0] == '{' || rest[0] == ' ' || opener[rest[0]] || rest[0] >= 'A' && s[n] == ':' {
 		return n + 1
 	}
 	return 0
 }
 
-func wordByte(c byte) bool { return inWord[c] }
-
-var inWord = func() (is [256]bool) {
-	for _, c := range []byte(wordBytes) {
-		is[c] = true
-	}
-	return is
-}()
-
-// bracketed reads [pod/raft-0/app] or [node1] in front of a line, or a level
+// readBracketedPrefix reads [pod/raft-0/app] or [node1] before a line, or a level
 // in brackets.
-func (p *reader) bracketed(s []byte, it *item, logged bool) int {
+func (p *reader) readBracketedPrefix(s []byte, it *item, logged bool) int {
 	end := bytes.IndexByte(s, ']')
 	if end < 2 || end > 200 {
 		return 0
 	}
 	name := s[1:end]
 	for _, c := range name {
-		if !wordByte(c) && c != ':' {
+		if !ascii.IsWordByte(c) && c != ':' {
 			return 0
 		}
 	}
-	if !logged && it.ev.Writer == "" && (has(name, "pod/") || digit(name[len(name)-1]) && nodeName(name)) {
+	if !logged && it.ev.Writer == "" && (ascii.HasPrefix(name, "pod/") || ascii.IsDigit(name[len(name)-1]) && isNodeAndNumber(name)) {
 		it.ev.Writer = p.in.string(name)
 	}
 	return end + 1
 }
 
-// nodeName reports whether a word is a word for a node and a number.
-func nodeName(name []byte) bool {
+// isNodeAndNumber reports whether a word is a word for a node and a number.
+func isNodeAndNumber(name []byte) bool {
 	n := len(name)
-	for n > 0 && digit(name[n-1]) {
+	for n > 0 && ascii.IsDigit(name[n-1]) {
 		n--
 	}
 	if n == len(name) || len(name) > 64 {
@@ -60,22 +54,22 @@ func nodeName(name []byte) bool {
 	}
 	word := bytes.TrimRight(name[:n], "-_.")
 	for _, k := range nodeWords {
-		if len(k) > 1 && hasEnd(word, k) {
+		if len(k) > 1 && ascii.HasSuffix(word, k) {
 			return true
 		}
 	}
 	return false
 }
 
-// prefix reads what a collector puts in front of a line, and keeps it as the
-// line's writer. Behind a stamp only the first form is one:
+// readWriterPrefix reads what a collector puts before a line, and keeps it as the
+// line's writer. After a stamp only the first form is one:
 //
 //	node1  | line
 //	node1.log:line       node1.log:12:line       node1.log-11-line
 //	raft-0 app 2025-10-20T12:00:00Z line
-func (p *reader) prefix(s []byte, it *item, logged bool) int {
+func (p *reader) readWriterPrefix(s []byte, it *item, logged bool) int {
 	n := 0
-	for n < len(s) && n < 200 && wordByte(s[n]) {
+	for n < len(s) && n < 200 && ascii.IsWordByte(s[n]) {
 		n++
 	}
 	if n == 0 || n+2 >= len(s) {
@@ -89,8 +83,8 @@ func (p *reader) prefix(s []byte, it *item, logged bool) int {
 			i++
 		}
 		if i+1 < len(s) && s[i] == '|' && (s[i+1] == ' ' || s[i+1] == 0x1b) {
-			if !logged || n > 1 { // behind a stamp, a letter is a level
-				p.writer(it, name)
+			if !logged || n > 1 { // after a stamp, a letter is a level
+				p.setWriter(it, name)
 			}
 			return i + 2
 		}
@@ -99,12 +93,12 @@ func (p *reader) prefix(s []byte, it *item, logged bool) int {
 		}
 		// stern: pod and container before the line's own stamp.
 		m := i
-		for m < len(s) && wordByte(s[m]) {
+		for m < len(s) && ascii.IsWordByte(s[m]) {
 			m++
 		}
-		if i == n+1 && m > i && m+20 < len(s) && s[m] == ' ' && digit(s[m+1]) {
-			if _, w := p.clock.stamp(s[m+1:]); w > 0 && bytes.ContainsAny(name, "0123456789") {
-				p.writer(it, name)
+		if i == n+1 && m > i && m+20 < len(s) && s[m] == ' ' && ascii.IsDigit(s[m+1]) {
+			if _, w := p.clock.Read(s[m+1:]); w > 0 && bytes.ContainsAny(name, "0123456789") {
+				p.setWriter(it, name)
 				return m + 1
 			}
 		}
@@ -119,13 +113,13 @@ func (p *reader) prefix(s []byte, it *item, logged bool) int {
 	i := end + 1
 	switch s[end] {
 	case ':':
-		if m := numbered(s[i:]); m > 0 {
+		if m := readLineNumber(s[i:]); m > 0 {
 			i += m
-		} else if !digit(s[i]) && s[i] != 0x1b && s[i] != '{' && s[i] != ' ' && s[i] != '[' && s[i] != '<' && !opener[s[i]] && !lastWords(s[i:]) && monthNamed(s[i:]) == 0 {
+		} else if !ascii.IsDigit(s[i]) && s[i] != 0x1b && s[i] != '{' && s[i] != ' ' && s[i] != '[' && s[i] != '<' && !opener[s[i]] && !isPanicLine(s[i:]) && stamp.ReadMonth(s[i:]) == 0 {
 			return 0
 		}
 	case '-':
-		m := numbered(s[i:])
+		m := readLineNumber(s[i:])
 		if m == 0 && s[i] != ' ' {
 			return 0
 		}
@@ -133,13 +127,13 @@ func (p *reader) prefix(s []byte, it *item, logged bool) int {
 	default:
 		return 0
 	}
-	p.writer(it, name[:end])
+	p.setWriter(it, name[:end])
 	return i
 }
 
-// lastWords reports whether a dying process speaks: its lines have no logger.
-func lastWords(s []byte) bool {
-	return has(s, "thread '") || has(s, "panic: ") || has(s, "tocommit(") || has(s, "to_commit ")
+// isPanicLine reports whether a dying process wrote the line: its lines have no logger.
+func isPanicLine(s []byte) bool {
+	return ascii.HasPrefix(s, "thread '") || ascii.HasPrefix(s, "panic: ") || ascii.HasPrefix(s, "tocommit(") || ascii.HasPrefix(s, "to_commit ")
 }
 
 // fileEnd is the length of a log's name at the start of a word, or 0.
@@ -155,7 +149,7 @@ func fileEnd(word []byte) int {
 		i += len(ending)
 		for i < len(word) && word[i] == '.' { // node1.log.2.gz
 			j := i + 1
-			for j < len(word) && wordByte(word[j]) && word[j] != '.' && word[j] != '-' && word[j] != '/' {
+			for j < len(word) && ascii.IsWordByte(word[j]) && word[j] != '.' && word[j] != '-' && word[j] != '/' {
 				j++
 			}
 			i = j
@@ -167,16 +161,16 @@ func fileEnd(word []byte) int {
 	return 0
 }
 
-func (p *reader) writer(it *item, name []byte) {
+func (p *reader) setWriter(it *item, name []byte) {
 	if it.ev.Writer == "" {
 		it.ev.Writer = p.in.string(name)
 	}
 }
 
-// collector reads what stands behind a collector's own stamp: "stdout F " of
+// readCollectorHead reads what is after a collector's own stamp: "stdout F " of
 // CRI, "host app[12]: " of journald.
-func (p *reader) collector(s []byte, it *item) int {
-	if has(s, "stdout ") || has(s, "stderr ") {
+func (p *reader) readCollectorHead(s []byte, it *item) int {
+	if ascii.HasPrefix(s, "stdout ") || ascii.HasPrefix(s, "stderr ") {
 		if len(s) > 9 && (s[7] == 'F' || s[7] == 'P') {
 			switch s[8] {
 			case ' ':
@@ -190,23 +184,23 @@ func (p *reader) collector(s []byte, it *item) int {
 		return 0
 	}
 	n := 0
-	for n < len(s) && n < 100 && wordByte(s[n]) {
+	for n < len(s) && n < 100 && ascii.IsWordByte(s[n]) {
 		n++
 	}
 	if n == 0 || n >= len(s) || s[n] != ' ' {
 		return 0
 	}
 	i := n + 1
-	for i < len(s) && i < n+100 && wordByte(s[i]) {
+	for i < len(s) && i < n+100 && ascii.IsWordByte(s[i]) {
 		i++
 	}
 	if i == n+1 || i >= len(s) || s[i] != '[' {
 		return 0
 	}
-	_, w := uintAt(s[i+1:])
-	if w == 0 || !has(s[i+1+w:], "]: ") {
+	_, w := ascii.ReadUint(s[i+1:])
+	if w == 0 || !ascii.HasPrefix(s[i+1+w:], "]: ") {
 		return 0
 	}
-	p.writer(it, s[:n])
+	p.setWriter(it, s[:n])
 	return i + 1 + w + len("]: ")
 }

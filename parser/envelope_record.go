@@ -10,28 +10,30 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
 // A record is a line of a system's log with its envelopes taken off.
 type record struct {
-	time    raftdiag.Stamp
-	writer  string // what a collector calls the process
-	level   raftdiag.Level
-	logger  []byte // the component that speaks: etcdserver, raft, agent.server.raft
-	msg     []byte
-	fields  []field // what stands beside the message, in order
-	self    []byte  // the node, where the envelope names it
-	group   []byte  // the group, where the envelope names it
-	env     envelope
-	cut     bool // the line's end is missing
-	wrapped bool // a collector's envelope was taken off
-	system  bool // its head tells that a system with a dialect here wrote it; see ofSystem
-	ofRaft  bool // the line of code that wrote it is of etcd's transport or log
-	nested  bool // it was found within another one
-	free    bool // its words were found without any known head
+	time       raftdiag.Stamp
+	writer     string // what a collector calls the process
+	level      raftdiag.Level
+	logger     []byte // the component that logs: etcdserver, raft, agent.server.raft
+	msg        []byte
+	fields     []field // what stands beside the message, in order
+	self       []byte  // the node, where the envelope names it
+	group      []byte  // the group, where the envelope names it
+	env        envelope
+	cut        bool // the line's end is missing
+	wrapped    bool // a collector's envelope was taken off
+	system     bool // its head tells that a system with a dialect here wrote it; see isKnownSystem
+	ofRaft     bool // the line of code that wrote it is of etcd's transport or log
+	nested     bool // it was found within another one
+	isHeadless bool // its words were found without any known head
 
-	guess guess // of its time
-	zone  zone
+	guess stamp.Guess // of its time
+	zone  stamp.Zone
 }
 
 // A field stands beside a message, without its quotes and escapes.
@@ -59,26 +61,26 @@ type envelopeReader struct {
 	opens string
 	// stamp says whether a stamp must have been taken off before, or none.
 	stamp stampNeed
-	// unsigned says that its envelope may stand behind a stamp in a line without
-	// any of the signs of heads.
-	unsigned bool
+	// unpunctuated says that its envelope may occur after a stamp in a line without
+	// any of headPunctuation.
+	unpunctuated bool
 }
 
-// headSigns are the signs of heads: one of them stands in nearly all envelopes.
-const headSigns = ":|[{)-"
+// headPunctuation are characters of which nearly every envelope contains one.
+const headPunctuation = ":|[{)-"
 
-// signed reports whether a line holds one.
-func signed(s []byte) bool {
+// hasHeadPunctuation reports whether a line holds one.
+func hasHeadPunctuation(s []byte) bool {
 	for _, c := range s {
-		if signs[c] {
+		if isHeadPunctuation[c] {
 			return true
 		}
 	}
 	return false
 }
 
-var signs = func() (is [256]bool) {
-	for _, c := range []byte(headSigns) {
+var isHeadPunctuation = func() (is [256]bool) {
+	for _, c := range []byte(headPunctuation) {
 		is[c] = true
 	}
 	return is
@@ -94,25 +96,21 @@ const (
 
 // Bytes that envelopes begin with.
 const (
-	numerals  = "0123456789"
-	capitals  = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
-	smalls    = "abcdefghijklmnopqrstuvwxyz"
-	wordBytes = numerals + capitals + smalls + "-_./@" // see wordByte
-	months    = "JFMASOND"
-	klogs     = "IWEF"
-	levels    = "IWEDTFPC" // see level
+	months = "JFMASOND"
+	klogs  = "IWEF"
+	levels = "IWEDTFPC" // see readLevel
 )
 
 // envelopeReaders are tried in this order, again and again, until none fits: they
 // nest.
 var envelopeReaders = []envelopeReader{
 	{syslog, "syslog", readSyslog, "<" + months, anyStamp, false},
-	{journald, "journald", readJournal, "[MTWFS" + numerals, anyStamp, true},
-	{ovsLog, "Open vSwitch log", readOVS, "|" + numerals, anyStamp, false},
+	{journald, "journald", readJournal, "[MTWFS" + ascii.Digits, anyStamp, true},
+	{ovsLog, "Open vSwitch log", readOVS, "|" + ascii.Digits, anyStamp, false},
 	{natsLog, "NATS log", readNATS, "[", anyStamp, false},
-	{hclog, "hclog", readHclog, "[" + wordBytes, anyStamp, false},
-	{capnslog, "capnslog", readCapnslog, "CEWNIDT" + smalls, behindStamp, false},
-	{textLog, "Fabric log", readFlogging, "[U" + numerals + smalls, behindStamp, false},
+	{hclog, "hclog", readHclog, "[" + ascii.WordBytes, anyStamp, false},
+	{capnslog, "capnslog", readCapnslog, "CEWNIDT" + ascii.LowerLetters, behindStamp, false},
+	{textLog, "Fabric log", readFlogging, "[U" + ascii.Digits + ascii.LowerLetters, behindStamp, false},
 	{textLog, "", readDragonboat, "[", anyStamp, false},
 	{capnslog, "capnslog", readPD, "[rewsp", behindStamp, false},
 	{erlang, "Erlang logger", readErlang, "[dinweca", behindStamp, false},
@@ -126,24 +124,24 @@ var envelopeReaders = []envelopeReader{
 	{textLog, "", readSlogTerm, months, anyStamp, false},
 	{textLog, "", readEnvLogger, "[", anyStamp, false},
 	{textLog, "Redpanda log", readRedpandaRecord, levels, anyStamp, false},
-	{textLog, "ClickHouse log", readKeeperRecord, numerals, anyStamp, false},
-	{textLog, "Redis log", readRedisRecord, numerals, anyStamp, false},
+	{textLog, "ClickHouse log", readKeeperRecord, ascii.Digits, anyStamp, false},
+	{textLog, "Redis log", readRedisRecord, ascii.Digits, anyStamp, false},
 	{jsonLog, "CCF trace", readCCFRecord, "{", anyStamp, false},
 	{otlp, "OTLP", readManyJSON, "{", anyStamp, false},
 	{jsonLog, "JSON", readJSONRecord, "{", anyStamp, false},
 	{container, "container log", readLabels, "{", behindStamp, false},
-	{container, "container log", readStern, wordBytes, withoutStamp, false},
+	{container, "container log", readStern, ascii.WordBytes, withoutStamp, false},
 	{container, "container log", readRunner, "", withoutStamp, false},
-	{textLog, "", readZerolog, "TDIWEFP:" + numerals, anyStamp, true},
-	{zapConsole, "zap console", readZapConsole, numerals, anyStamp, false},
-	{textLog, "", readPlainRecord, "[" + wordBytes, anyStamp, true},
-	{tracing, "tracing", readTracingRecord, ":<>" + wordBytes, anyStamp, false},
-	{log4j, "log4j", readLog4jRecord, "[" + numerals + capitals + smalls, anyStamp, false},
+	{textLog, "", readZerolog, "TDIWEFP:" + ascii.Digits, anyStamp, true},
+	{zapConsole, "zap console", readZapConsole, ascii.Digits, anyStamp, false},
+	{textLog, "", readPlainRecord, "[" + ascii.WordBytes, anyStamp, true},
+	{tracing, "tracing", readTracingRecord, ":<>" + ascii.WordBytes, anyStamp, false},
+	{log4j, "log4j", readLog4jRecord, "[" + ascii.Digits + ascii.UpperLetters + ascii.LowerLetters, anyStamp, false},
 	{textLog, "Kafka log", readKafkaRecord, "", anyStamp, false},
 	{textLog, "", readSlogRecord, "", anyStamp, false},
 }
 
-// envelopesOf are, without a stamp and behind one and by the first byte, the
+// envelopesOf are, without a stamp and after one and by the first byte, the
 // envelopes that a line may be in: a bit for each of envelopeReaders.
 var envelopesOf = func() (of [2][256]uint64) {
 	for i, e := range envelopeReaders {
@@ -162,10 +160,10 @@ var envelopesOf = func() (of [2][256]uint64) {
 	return of
 }()
 
-// unsignedEnvelopes are those that a line may be in that is not signed.
-var unsignedEnvelopes = func() (of uint64) {
+// unpunctuatedEnvelopes are the envelopes that a line without headPunctuation may be in.
+var unpunctuatedEnvelopes = func() (of uint64) {
 	for i, e := range envelopeReaders {
-		if e.unsigned {
+		if e.unpunctuated {
 			of |= 1 << i
 		}
 	}
@@ -194,8 +192,8 @@ func (r *record) openOne(p *reader) bool {
 	if len(s) == 0 {
 		return false
 	}
-	if r.time != raftdiag.NoStamp && r.level != raftdiag.UnknownLevel && (r.env == natsLog || (r.env == hclog || r.system) && letter(s[0])) {
-		return false // no program has a head of another behind such a one
+	if r.time != raftdiag.NoStamp && r.level != raftdiag.UnknownLevel && (r.env == natsLog || (r.env == hclog || r.system) && ascii.IsLetter(s[0])) {
+		return false // no program has a head of another after such a one
 	}
 	if readHead(p, r) {
 		return true
@@ -203,8 +201,8 @@ func (r *record) openOne(p *reader) bool {
 	left := envelopesOf[0][s[0]]
 	if r.time != raftdiag.NoStamp {
 		left = envelopesOf[1][s[0]]
-		if !signed(s) {
-			left &= unsignedEnvelopes
+		if !hasHeadPunctuation(s) {
+			left &= unpunctuatedEnvelopes
 		}
 	}
 	for ; left != 0; left &= left - 1 {
@@ -220,15 +218,15 @@ func (r *record) openOne(p *reader) bool {
 			}
 			return false
 		}
-		r.in(e.env)
+		r.setEnvelope(e.env)
 		r.wrapped = r.wrapped || collected[e.env]
 		return true
 	}
 	return false
 }
 
-// in takes the name of an envelope that was taken off.
-func (r *record) in(e envelope) {
+// setEnvelope takes the name of an envelope that was taken off.
+func (r *record) setEnvelope(e envelope) {
 	if e != textLog || r.env == bare {
 		r.env = e
 	}
@@ -246,7 +244,7 @@ const (
 	loggerPart
 	writerPart
 	insidePart // an object whose keys count as the record's own
-	dullPart
+	ignoredPart
 )
 
 func keyPartOf(key string) keyPart {
@@ -264,13 +262,13 @@ func keyPartOf(key string) keyPart {
 	case "fields", "kubernetes", "span", "attributes", "context", "labels":
 		return insidePart
 	case "stream", "caller", "source", "spans", "stacktrace", "@caller":
-		return dullPart
+		return ignoredPart
 	}
 	return fieldPart
 }
 
-// opens reports whether a logger may write the part first.
-func (k keyPart) opens() bool { return k == messageText || k == timePart || k == levelPart }
+// canComeFirst reports whether a logger may write the part first.
+func (k keyPart) canComeFirst() bool { return k == messageText || k == timePart || k == levelPart }
 
 // readJSONRecord reads one JSON object as loggers write it.
 func readJSONRecord(p *reader, r *record) bool {
@@ -287,8 +285,8 @@ func readJSONRecord(p *reader, r *record) bool {
 		part := keyPartOf(k)
 		if k == "caller" {
 			coded = true
-			r.system = r.system || etcdCaller(textOf(v))
-			r.ofRaft = raftCaller(textOf(v))
+			r.system = r.system || isEtcdCaller(textOf(v))
+			r.ofRaft = isRaftCaller(textOf(v))
 		} else if coded && k == "host" {
 			part = fieldPart
 		}
@@ -306,9 +304,9 @@ func readJSONRecord(p *reader, r *record) bool {
 			})
 			r.wrapped = true
 		case part == timePart && stamp == raftdiag.NoStamp:
-			stamp = p.jsonStamp(counted(v))
+			stamp = p.jsonStamp(withNumber(v))
 		case part == levelPart && level == raftdiag.UnknownLevel:
-			level = jsonLevel(counted(v))
+			level = jsonLevel(withNumber(v))
 		case part == loggerPart && logger == nil && v.Type == gjson.String:
 			logger = textOf(v)
 		case part == writerPart && v.Type == gjson.String:
@@ -321,7 +319,7 @@ func readJSONRecord(p *reader, r *record) bool {
 			}
 		case part == insidePart && v.IsObject() && depth == 0:
 			v.ForEach(func(key, v gjson.Result) bool { p.value = v; take(key.String(), &p.value, depth+1); return true })
-		case part == dullPart:
+		case part == ignoredPart:
 		default:
 			if value := textOf(v); len(value) < 1<<14 && len(r.fields)-before < 64 {
 				r.fields = append(r.fields, field{bytesOf(k), value})
@@ -335,12 +333,12 @@ func readJSONRecord(p *reader, r *record) bool {
 	} else {
 		text := unsafe.String(unsafe.SliceData(s), len(s))
 		if !gjson.Valid(text) {
-			end := closedAt(s)
-			if end > 0 && has(s[end:], "<br") { // a page's line break
+			end := objectLength(s)
+			if end > 0 && ascii.HasPrefix(s[end:], "<br") { // a page's line break
 				r.msg = s[:end]
 				return readJSONRecord(p, r)
 			}
-			if end == 0 || end == len(s) || s[end] != '{' || len(p.waiting) >= mostFields {
+			if end == 0 || end == len(s) || s[end] != '{' || len(p.waiting) >= maxFields {
 				return false
 			}
 			p.waiting = append(p.waiting, record{msg: s[end:]}) // a newline between two was lost
@@ -351,7 +349,7 @@ func readJSONRecord(p *reader, r *record) bool {
 	}
 	if message == nil {
 		r.fields = r.fields[:before]
-		return !r.cut && p.shapedJSON(string(s), r)
+		return !r.cut && p.readGuessedJSON(string(s), r)
 	}
 	if bytes.IndexByte(message, 0x1b) >= 0 { // colours, escaped
 		message = bytes.Clone(p.withoutColour(message, true))
@@ -364,8 +362,8 @@ func readJSONRecord(p *reader, r *record) bool {
 	if level != raftdiag.UnknownLevel {
 		r.level = level
 	}
-	r.stamped(stamp)
-	r.named(writer)
+	r.setTime(stamp)
+	r.setWriter(writer)
 	return true
 }
 
@@ -385,8 +383,8 @@ func textOf(v *gjson.Result) []byte {
 // bytesOf are the bytes of a string that is part of a line.
 func bytesOf(s string) []byte { return unsafe.Slice(unsafe.StringData(s), len(s)) }
 
-// counted is a value of a member with its number.
-func counted(v *gjson.Result) *gjson.Result {
+// withNumber is a value of a member with its number.
+func withNumber(v *gjson.Result) *gjson.Result {
 	if v.Type == gjson.Number && v.Num == 0 {
 		number := gjson.Parse(v.Raw)
 		return &number
@@ -395,9 +393,9 @@ func counted(v *gjson.Result) *gjson.Result {
 }
 
 // readZapConsole reads zap's console form: stamp, level, logger where there is
-// one, caller and message with tabs between, and the fields as JSON behind.
+// one, caller and message with tabs between, and the fields as JSON at the end.
 func readZapConsole(p *reader, r *record) bool {
-	t, n := p.clock.stamp(r.msg)
+	t, n := p.clock.Read(r.msg)
 	if n == 0 || n >= len(r.msg) || r.msg[n] != '\t' {
 		return false
 	}
@@ -438,7 +436,7 @@ func readZapConsole(p *reader, r *record) bool {
 			return true
 		})
 	}
-	r.stamped(t)
+	r.setTime(t)
 	r.level = l
 	if logger != nil {
 		r.logger = logger
@@ -447,26 +445,26 @@ func readZapConsole(p *reader, r *record) bool {
 	return true
 }
 
-// dated takes a time without a year, unless an envelope around it tells one
+// setMonthDay takes a time without a year, unless an envelope around it tells one
 // with a year.
-func (r *record) dated(p *reader, month, day int, since time.Duration) {
+func (r *record) setMonthDay(p *reader, month, day int, since time.Duration) {
 	if r.time == raftdiag.NoStamp {
-		r.time, r.guess = p.clock.dated(month, day, since), yearGuessed
+		r.time, r.guess = p.clock.FromMonthDay(month, day, since), stamp.YearGuessed
 	}
 }
 
-// stamped takes a time: of several envelopes, the innermost knows best.
-func (r *record) stamped(t raftdiag.Stamp) {
+// setTime takes a time: of several envelopes, the innermost knows best.
+func (r *record) setTime(t raftdiag.Stamp) {
 	if t != raftdiag.NoStamp {
-		if r.guess != told {
-			r.zone, r.guess = zoneBetween(r.time, t), told
+		if r.guess != stamp.Exact {
+			r.zone, r.guess = stamp.ZoneBetween(r.time, t), stamp.Exact
 		}
 		r.time = t
 	}
 }
 
-// named takes what a collector calls the process: the outermost knows best.
-func (r *record) named(writer string) {
+// setWriter takes what a collector calls the process: the outermost knows best.
+func (r *record) setWriter(writer string) {
 	if r.writer == "" {
 		r.writer = writer
 	}
@@ -502,36 +500,36 @@ func jsonLevel(v *gjson.Result) raftdiag.Level {
 	return l
 }
 
-// readHead takes off what most lines begin with: a date, behind it a level and a
-// space, and behind these tracing's target. No reader before readPlainRecord and
-// readTracingRecord takes any of it: those that take a date want a tab behind
-// it, or another spelling; Redpanda's has its stamp behind the level; and two
+// readHead takes off what most lines begin with: a date, after it a level and a
+// space, and after these tracing's target. No reader before readPlainRecord and
+// readTracingRecord takes any of it: those that take a date want a tab after
+// it, or another spelling; Redpanda's has its stamp after the level; and two
 // colons are no other's.
 func readHead(p *reader, r *record) bool {
 	s := r.msg
 	switch {
 	case r.time == raftdiag.NoStamp:
-		if t, n := p.clock.stamp(s); n > 0 && bytes.IndexByte(s, '\t') < 0 {
-			r.stamped(t)
+		if t, n := p.clock.Read(s); n > 0 && bytes.IndexByte(s, '\t') < 0 {
+			r.setTime(t)
 			r.msg = s[n:]
-			r.in(textLog)
+			r.setEnvelope(textLog)
 			return true
 		}
 	case r.level == raftdiag.UnknownLevel:
-		n := level(s)
+		n := readLevel(s)
 		if n == 0 || n == len(s) || len(s) < 8 || s[n-1] != ' ' {
 			return false
 		}
-		if rest := bytes.TrimLeft(s[n:], " "); len(rest) > 0 && digit(rest[0]) {
+		if rest := bytes.TrimLeft(s[n:], " "); len(rest) > 0 && ascii.IsDigit(rest[0]) {
 			return false
 		}
 		r.level = levelNamed(s[:n])
 		r.msg = s[n:]
-		r.in(textLog)
+		r.setEnvelope(textLog)
 		return true
-	case len(r.logger) == 0 && lower(s[0]):
+	case len(r.logger) == 0 && ascii.IsLower(s[0]):
 		n, colons := 1, false
-		for n < len(s) && (simple[s[n]] || s[n] == ':') {
+		for n < len(s) && (ascii.InIdentifier[s[n]] || s[n] == ':') {
 			colons = colons || s[n] == ':' && s[n-1] == ':'
 			n++
 		}
@@ -544,56 +542,56 @@ func readHead(p *reader, r *record) bool {
 		}
 		r.logger = target
 		r.msg = bytes.TrimLeft(s[n:], " ")
-		r.in(tracing)
+		r.setEnvelope(tracing)
 		return true
 	}
 	return false
 }
 
 // readPlainRecord takes off a stamp, a collector's prefix or a level in
-// capitals that stands first, whatever the logger.
+// capitals that is first, whatever the logger.
 func readPlainRecord(p *reader, r *record) bool {
 	s := r.msg
 	if len(s) < 8 {
 		return false
 	}
 	switch {
-	case digit(s[0]):
-		if t, n := p.clock.stamp(s); n > 0 {
-			r.stamped(t)
+	case ascii.IsDigit(s[0]):
+		if t, n := p.clock.Read(s); n > 0 {
+			r.setTime(t)
 			r.msg = s[n:]
 			return true
 		}
-	case s[0] == '[' && digit(s[1]):
-		if t, n := p.clock.stamp(s[1:]); n > 0 {
-			r.stamped(t)
+	case s[0] == '[' && ascii.IsDigit(s[1]):
+		if t, n := p.clock.Read(s[1:]); n > 0 {
+			r.setTime(t)
 			r.msg = bytes.TrimLeft(s[1+n:], "]")
 			return true
 		}
 	}
-	if n := level(s); n > 0 && r.level == raftdiag.UnknownLevel {
+	if n := readLevel(s); n > 0 && r.level == raftdiag.UnknownLevel {
 		r.level = levelNamed(s[:n])
 		r.msg = s[n:]
 		return true
 	}
-	if r.time == raftdiag.NoStamp { // a collector's prefix stands before everything
+	if r.time == raftdiag.NoStamp { // a collector's prefix is before everything
 		it, n := &p.scratch, 0
 		it.ev.Writer = ""
 		if s[0] == '[' {
-			n = p.bracketed(s, it, false)
+			n = p.readBracketedPrefix(s, it, false)
 		} else {
-			n = p.prefix(s, it, false)
+			n = p.readWriterPrefix(s, it, false)
 		}
 		if n > 0 && it.ev.Writer != "" {
-			r.named(it.ev.Writer)
+			r.setWriter(it.ev.Writer)
 			r.msg = s[n:]
 			return true
 		}
 	} else {
 		it := &p.scratch
 		it.ev.Writer = ""
-		if n := p.collector(s, it); n > 0 {
-			r.named(it.ev.Writer)
+		if n := p.readCollectorHead(s, it); n > 0 {
+			r.setWriter(it.ev.Writer)
 			r.msg = s[n:]
 			return true
 		}
@@ -601,7 +599,7 @@ func readPlainRecord(p *reader, r *record) bool {
 	return false
 }
 
-// levelNamed is the level that level found.
+// levelNamed is the level that readLevel found.
 func levelNamed(s []byte) raftdiag.Level {
 	switch s[0] {
 	case 'T':
@@ -632,7 +630,7 @@ func readDuration(s []byte) (time.Duration, bool) {
 		return d, true
 	}
 	i := 0
-	for i < len(text) && (digit(text[i]) || text[i] == '.') {
+	for i < len(text) && (ascii.IsDigit(text[i]) || text[i] == '.') {
 		i++
 	}
 	if i == 0 {

@@ -59,12 +59,12 @@ func FuzzJSONMembers(f *testing.F) {
 	f.Fuzz(func(t *testing.T, s []byte) {
 		type pair struct{ key, value string }
 		var got, want []pair
-		members, ok := newReader().walk(s)
+		members, ok := newReader().parseMembers(s)
 		if !ok {
 			return
 		}
 		for _, m := range members {
-			v := counted(&m.value)
+			v := withNumber(&m.value)
 			got = append(got, pair{m.key, v.Type.String() + v.String()})
 		}
 		if !gjson.ValidBytes(s) {

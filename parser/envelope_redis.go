@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
 // readRedisRecord reads the lines of Redis and of its modules:
@@ -12,15 +14,15 @@ import (
 //	12345:M 06 May 2024 10:11:12.123 . <raft> <raftlib> 1 --> 2, sent appendentries_req ...
 func readRedisRecord(p *reader, r *record) bool {
 	s := r.msg
-	_, n := uintAt(s)
-	if n == 0 || n+30 > len(s) || s[n] != ':' || !letterByte(s[n+1]) || s[n+2] != ' ' || !digit(s[n+3]) || !digit(s[n+4]) || s[n+5] != ' ' {
+	_, n := ascii.ReadUint(s)
+	if n == 0 || n+30 > len(s) || s[n] != ':' || !ascii.IsLetter(s[n+1]) || s[n+2] != ' ' || !ascii.IsDigit(s[n+3]) || !ascii.IsDigit(s[n+4]) || s[n+5] != ' ' {
 		return false
 	}
-	day, month, rest := two(s[n+3:]), monthNamed(s[n+6:]), s[n+9:]
-	if month == 0 || len(rest) < 20 || rest[0] != ' ' || !allDigits(string(rest[1:5])) || rest[5] != ' ' {
+	day, month, rest := ascii.TwoDigits(s[n+3:]), stamp.ReadMonth(s[n+6:]), s[n+9:]
+	if month == 0 || len(rest) < 20 || rest[0] != ' ' || !ascii.AllDigits(string(rest[1:5])) || rest[5] != ' ' {
 		return false
 	}
-	since, w := clockTime(rest[6:])
+	since, w := stamp.ReadTimeOfDay(rest[6:])
 	if w == 0 || len(rest) < 6+w+4 || rest[6+w] != ' ' || rest[8+w] != ' ' {
 		return false
 	}
@@ -28,7 +30,7 @@ func readRedisRecord(p *reader, r *record) bool {
 	if !ok {
 		return false
 	}
-	r.stamped(raftdiag.Stamp(time.Date(two(rest[1:])*100+two(rest[3:]), time.Month(month), day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano()))
+	r.setTime(raftdiag.Stamp(time.Date(ascii.TwoDigits(rest[1:])*100+ascii.TwoDigits(rest[3:]), time.Month(month), day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano()))
 	r.level, r.msg = level, rest[9+w:]
 	for len(r.msg) > 2 && r.msg[0] == '<' {
 		end := bytes.IndexByte(r.msg, '>')

@@ -1,6 +1,10 @@
 package parser
 
-import "bytes"
+import (
+	"bytes"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
 
 // readRedpandaRecord reads Seastar's lines as Redpanda prints them; the group
 // is a partition.
@@ -8,17 +12,17 @@ import "bytes"
 //	INFO  2024-05-06 10:11:12,513 [shard 1:raft] raft - [group_id:42, {kafka/orders/3}] consensus.cc:931 - message
 func readRedpandaRecord(p *reader, r *record) bool {
 	s := r.msg
-	n := level(s)
+	n := readLevel(s)
 	if n == 0 {
 		return false
 	}
 	rest := bytes.TrimLeft(s[n:], " ")
-	stamp, w := p.clock.stamp(rest)
+	stamp, w := p.clock.Read(rest)
 	if w == 0 {
 		return false
 	}
 	rest = rest[w:]
-	if !has(rest, " [shard ") {
+	if !ascii.HasPrefix(rest, " [shard ") {
 		return false
 	}
 	end := bytes.IndexByte(rest, ']')
@@ -31,16 +35,16 @@ func readRedpandaRecord(p *reader, r *record) bool {
 	if dash <= 0 || dash > 64 {
 		return false
 	}
-	r.stamped(stamp)
+	r.setTime(stamp)
 	r.level, r.logger = levelNamed(s[:n]), rest[:dash]
 	r.fields = append(r.fields, field{[]byte("shard"), shard})
 	rest = rest[dash+3:]
-	if has(rest, "[follower: ") {
+	if ascii.HasPrefix(rest, "[follower: ") {
 		if _, more, ok := bytes.Cut(rest, []byte("}] ")); ok {
 			rest = more
 		}
 	}
-	if has(rest, "[group_id:") {
+	if ascii.HasPrefix(rest, "[group_id:") {
 		if end := bytes.Index(rest, []byte("}] ")); end > 0 {
 			if open := bytes.IndexByte(rest[:end], '{'); open > 0 {
 				r.group = rest[open+1 : end]

@@ -2,6 +2,8 @@ package parser
 
 import (
 	"bytes"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // slogSamples are lines in Rust's slog and env_logger, and the level, logger, message, fields and
@@ -15,7 +17,7 @@ var slogSamples = []struct{ line, want string }{
 		"info raft.rs:1120|[region 20] 22 became follower at term 8|"},
 }
 
-// readSlogRecord parts what Rust's slog puts behind a message where its
+// readSlogRecord splits what Rust's slog puts after a message where its
 // renderer has no fields:
 //
 //	became leader at term 1, term: 1, raft_id: 1
@@ -27,7 +29,7 @@ func readSlogRecord(p *reader, r *record) bool {
 		}
 		if i := bytes.Index(head, []byte(".rs:")); i > 0 {
 			n := i + len(".rs:")
-			if _, w := uintAt(r.msg[n:]); w > 0 && has(r.msg[n+w:], ": ") {
+			if _, w := ascii.ReadUint(r.msg[n:]); w > 0 && ascii.HasPrefix(r.msg[n+w:], ": ") {
 				r.logger, r.msg = r.msg[:n+w], r.msg[n+w+2:]
 				return true
 			}
@@ -89,31 +91,31 @@ func slogEnd(s []byte) int {
 
 // slogKey reports whether s begins with ", key: ".
 func slogKey(s []byte) bool {
-	if !has(s, ", ") {
+	if !ascii.HasPrefix(s, ", ") {
 		return false
 	}
 	n := 2
-	for n < len(s) && n < 32 && (simple[s[n]] || s[n] == ' ') {
+	for n < len(s) && n < 32 && (ascii.InIdentifier[s[n]] || s[n] == ' ') {
 		n++
 	}
-	return n > 2 && n < 32 && has(s[n:], ": ") && s[2] != ' '
+	return n > 2 && n < 32 && ascii.HasPrefix(s[n:], ": ") && s[2] != ' '
 }
 
 // readEnvLogger reads the head of Rust's env_logger: a level and a target up
-// to a bracket, behind a stamp that was taken off.
+// to a bracket, after a stamp that was taken off.
 //
 //	[2024-05-06T10:11:12.600Z INFO  raft::raft] became leader at term 1
 func readEnvLogger(p *reader, r *record) bool {
 	s := r.msg
-	if s[0] != '[' || len(s) < 30 || !digit(s[1]) {
+	if s[0] != '[' || len(s) < 30 || !ascii.IsDigit(s[1]) {
 		return false
 	}
-	stamp, n := p.clock.stamp(s[1:])
+	stamp, n := p.clock.Read(s[1:])
 	if n == 0 || 2+n > len(s) || s[1+n] != ' ' {
 		return false
 	}
 	rest := s[2+n:]
-	w := level(rest)
+	w := readLevel(rest)
 	if w == 0 {
 		return false
 	}
@@ -121,7 +123,7 @@ func readEnvLogger(p *reader, r *record) bool {
 	if end < w || end > 128 || end+1 >= len(rest) || bytes.IndexByte(bytes.TrimLeft(rest[w:end], " "), ' ') >= 0 {
 		return false
 	}
-	r.stamped(stamp)
+	r.setTime(stamp)
 	r.level = levelNamed(rest[:w])
 	r.logger = bytes.TrimSpace(rest[w:end])
 	r.msg = rest[end+1:]

@@ -49,7 +49,7 @@ func TestOddStamps(t *testing.T) {
 		{`{"c":0,"t":"1715000000.123456789","sev":"I","g":77,"n":412,"message":"started"}`, near, "2024-05-06T12:53:20.123456789Z"},
 	} {
 		p := newReader()
-		p.clock.near = c.near
+		p.clock.Written = c.near
 		r := record{msg: []byte(c.line)}
 		r.open(p)
 		if got := r.time.String(); got != c.want {

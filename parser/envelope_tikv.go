@@ -5,6 +5,8 @@ import (
 	"strconv"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
 // tikvLogSamples are lines in TiKV's log format, and the level, logger, message, fields and
@@ -29,20 +31,20 @@ func readTiKVRecord(p *reader, r *record) bool {
 	if !tikvStart(s) {
 		return false
 	}
-	stamp, n := p.clock.stamp(s[1:])
+	lineTime, n := p.clock.Read(s[1:])
 	if n == 0 {
 		return false
 	}
 	s = s[1+n:]
 	if len(s) > 6 && s[0] == ' ' {
-		offset, w := zoneAt(s[1:])
+		offset, w := stamp.ReadOffset(s[1:])
 		if w == 0 {
 			return false
 		}
-		stamp -= raftdiag.Stamp(offset)
+		lineTime -= raftdiag.Stamp(offset)
 		s = s[1+w:]
 	}
-	if !has(s, "] [") {
+	if !ascii.HasPrefix(s, "] [") {
 		return false
 	}
 	s = s[len("] "):]
@@ -80,14 +82,14 @@ func readTiKVRecord(p *reader, r *record) bool {
 	if msg == nil {
 		return false
 	}
-	r.stamped(stamp)
+	r.setTime(lineTime)
 	r.level, r.msg, r.fields = level, msg, fields
 	return true
 }
 
 // tikvStart reports whether s begins as TiKV's lines do: [2024/05/06 10:
 func tikvStart(s []byte) bool {
-	return len(s) > 40 && s[0] == '[' && digit(s[1]) && s[5] == '/' && s[8] == '/' && s[11] == ' ' && s[14] == ':'
+	return len(s) > 40 && s[0] == '[' && ascii.IsDigit(s[1]) && s[5] == '/' && s[8] == '/' && s[11] == ' ' && s[14] == ':'
 }
 
 // bracketWord takes [word] or ["quoted word"] off the start of s. Of a line
@@ -96,7 +98,7 @@ func bracketWord(s []byte, cut bool) (word, rest []byte, ok bool) {
 	if len(s) < 2 || s[0] != '[' {
 		return nil, s, false
 	}
-	end := bracketEnd(s)
+	end := indexUnquoted(s, 1, ']')
 	if end < 0 {
 		if !cut {
 			return nil, s, false
@@ -106,35 +108,27 @@ func bracketWord(s []byte, cut bool) (word, rest []byte, ok bool) {
 	return unquoted(s[1:end]), s[end+1:], true
 }
 
-// bracketEnd finds the ] that ends the bracket at the start of s.
-func bracketEnd(s []byte) int {
+// indexUnquoted returns the index of the first want in s from i on that is outside quotes, or -1.
+func indexUnquoted(s []byte, i int, want byte) int {
 	quoted := false
-	for i := 1; i < len(s); i++ {
+	for ; i < len(s); i++ {
 		switch c := s[i]; {
 		case quoted && c == '\\':
 			i++
 		case c == '"':
 			quoted = !quoted
-		case c == ']' && !quoted:
+		case c == want && !quoted:
 			return i
 		}
 	}
 	return -1
 }
 
-// bracketPair parts key=value, each quoted or not.
+// bracketPair splits key=value, each quoted or not.
 func bracketPair(s []byte) (key, value []byte) {
 	s = bytes.TrimRight(s, " ]")
-	quoted := false
-	for i := 0; i < len(s); i++ {
-		switch c := s[i]; {
-		case quoted && c == '\\':
-			i++
-		case c == '"':
-			quoted = !quoted
-		case c == '=' && !quoted:
-			return unquoted(s[:i]), unquoted(s[i+1:])
-		}
+	if i := indexUnquoted(s, 0, '='); i >= 0 {
+		return unquoted(s[:i]), unquoted(s[i+1:])
 	}
 	return nil, nil
 }

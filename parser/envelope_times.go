@@ -10,7 +10,7 @@ func Times(lines []string, formats *Described) []raftdiag.Stamp {
 	for i, line := range lines {
 		it := item{}
 		if out[i] = raftdiag.NoStamp; len(line) > 0 {
-			reader.line([]byte(line), &it)
+			reader.readLine([]byte(line), &it)
 			out[i] = it.ev.Time
 		}
 	}

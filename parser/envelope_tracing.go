@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // tracingSamples are lines in Rust's tracing, and the level, logger, message, fields and
@@ -24,7 +25,7 @@ func readTracingRecord(p *reader, r *record) bool {
 		return false
 	}
 	s := r.msg
-	if has(s, "ThreadId(") {
+	if ascii.HasPrefix(s, "ThreadId(") {
 		if end := bytes.IndexByte(s, ' '); end > 0 {
 			s = bytes.TrimLeft(s[end:], " ")
 		}
@@ -32,7 +33,7 @@ func readTracingRecord(p *reader, r *record) bool {
 	fields, spans := r.fields, 0
 	for range 16 {
 		n := 0
-		for n < len(s) && n < 128 && (wordByte(s[n]) || s[n] == ':' && n+1 < len(s) && s[n+1] != ' ' || s[n] == '<' || s[n] == '>') {
+		for n < len(s) && n < 128 && (ascii.IsWordByte(s[n]) || s[n] == ':' && n+1 < len(s) && s[n+1] != ' ' || s[n] == '<' || s[n] == '>') {
 			n++
 		}
 		if n == 0 || n >= len(s) {
@@ -46,12 +47,12 @@ func readTracingRecord(p *reader, r *record) bool {
 			}
 			for inside := s[n+1 : n+end]; len(inside) > 0 && len(fields) < 64; {
 				var key, value []byte
-				if key, value, inside = pair(inside); len(key) == 0 {
+				if key, value, inside = cutPair(inside); len(key) == 0 {
 					break
 				}
 				fields = append(fields, field{key, bareValue(value)})
 			}
-			if s = s[n+end+1:]; !has(s, ":") {
+			if s = s[n+end+1:]; !ascii.HasPrefix(s, ":") {
 				return false
 			}
 			s = bytes.TrimLeft(s[1:], " ")

@@ -4,26 +4,28 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
 // A list of envelopes never ends: editors, shells, wrappers and web pages put
-// something of their own in front of a line. Where no known envelope is left and no
+// something of their own before a line. Where no known envelope is left and no
 // rule fits, the words of the rules are looked for within the text, by their
-// anchors. In front of them a known
+// anchors. Before them a known
 // head is sought, from the inside out: an object of JSON, then the last stamp. What
-// stands before that head is the prefix; its stamp, level and writer are taken by
+// is before that head is the prefix; its stamp, level and writer are taken by
 // what they look like, and the rest is dropped.
 
-// complete are the envelopes whose message begins where they end: nothing else is
-// in front of it.
-var complete = [numEnvelopes]bool{jsonLog: true, zapConsole: true, capnslog: true, hclog: true, logfmt: true, natsLog: true, ovsLog: true}
+// endsAtMessage are the envelopes whose message begins where they end: nothing else is
+// before it.
+var endsAtMessage = [numEnvelopes]bool{jsonLog: true, zapConsole: true, capnslog: true, hclog: true, logfmt: true, natsLog: true, ovsLog: true}
 
-// inside reads a record in whose message the words of a dialect, or another
-// record, begin behind something unknown.
-func (p *reader) inside(outer *record, it *item) outcome {
+// readAfterPrefix reads a record in whose message the words of a dialect, or another
+// record, begin after something unknown.
+func (p *reader) readAfterPrefix(outer *record, it *item) outcome {
 	s := outer.msg
-	if len(s) < 12 || outer.nested || outer.level != raftdiag.UnknownLevel && complete[outer.env] {
+	if len(s) < 12 || outer.nested || outer.level != raftdiag.UnknownLevel && endsAtMessage[outer.env] {
 		return notRaft
 	}
 	p.found = p.packs.rules().index.Find(s[:min(len(s), mostForeign)], p.found[:0])
@@ -31,7 +33,7 @@ func (p *reader) inside(outer *record, it *item) outcome {
 	if n == 0 {
 		return notRaft
 	}
-	if !p.mending && p.mend(s) != nil {
+	if !p.isRepairing && p.repair(s) != nil {
 		return notRaft // it will come again without its damage
 	}
 	at := places[0]
@@ -40,14 +42,14 @@ func (p *reader) inside(outer *record, it *item) outcome {
 	if object >= 0 {
 		before = s[:object]
 	}
-	around := p.prefixed(before)
+	around := p.parsePrefix(before)
 	try := func(from int, rec record) bool {
 		inner := &p.deeper
 		fields := inner.fields[:0]
 		*inner = rec
 		inner.fields, inner.cut, inner.nested = fields, outer.cut, true
 		inner.msg = s[from:]
-		if inner.free {
+		if inner.isHeadless {
 			inner.msg, inner.fields = splitFields(inner.msg, inner.cut, inner.fields)
 		} else {
 			inner.open(p)
@@ -72,8 +74,8 @@ func (p *reader) inside(outer *record, it *item) outcome {
 		if inner.env == bare {
 			inner.env = outer.env
 		}
-		if outer.guess != told && inner.guess == told {
-			inner.zone = zoneBetween(outer.time, inner.time)
+		if outer.guess != stamp.Exact && inner.guess == stamp.Exact {
+			inner.zone = stamp.ZoneBetween(outer.time, inner.time)
 		}
 		if p.recorded(inner, it) == raft && it.dialect != anyDialect {
 			it.guess, it.zone = inner.guess, inner.zone
@@ -88,11 +90,11 @@ func (p *reader) inside(outer *record, it *item) outcome {
 		}
 		return notRaft
 	}
-	if stamp := around.stamp; stamp.to > 0 {
-		if from := headStart(s, stamp.from); from > 0 && try(from, record{}) {
+	if stamp := around.stamp; stamp.To > 0 {
+		if from := headStart(s, stamp.From); from > 0 && try(from, record{}) {
 			return raft
 		}
-		if try(stamp.to, record{time: stamp.time, guess: stamp.guess}) {
+		if try(stamp.To, record{time: stamp.Time, guess: stamp.Guess}) {
 			return raft
 		}
 	}
@@ -100,7 +102,7 @@ func (p *reader) inside(outer *record, it *item) outcome {
 		return raft
 	}
 	for _, at := range places[:n] {
-		if at > 0 && parted(s[:at], around) && try(at, record{time: around.time, guess: around.guess, free: true, logger: loggerBefore(s[:at])}) {
+		if at > 0 && canStartMessage(s[:at], around) && try(at, record{time: around.time, guess: around.guess, isHeadless: true, logger: loggerBefore(s[:at])}) {
 			return raft
 		}
 	}
@@ -108,14 +110,14 @@ func (p *reader) inside(outer *record, it *item) outcome {
 }
 
 // headStart is where the word that holds a stamp begins, with the number of a
-// process in front of it: [7] 2024/05/06 10:11:12.
+// process before it: [7] 2024/05/06 10:11:12.
 func headStart(s []byte, at int) int {
 	for at > 0 && s[at-1] > ' ' && s[at-1] != '|' && s[at-1] != ')' && s[at-1] != ']' && s[at-1] != '>' {
 		at--
 	}
 	if at > 4 && s[at-1] == ' ' && s[at-2] == ']' {
 		i := at - 2
-		for i > 0 && digit(s[i-1]) {
+		for i > 0 && ascii.IsDigit(s[i-1]) {
 			i--
 		}
 		if i < at-2 && i > 0 && s[i-1] == '[' {
@@ -125,9 +127,9 @@ func headStart(s []byte, at int) int {
 	return at
 }
 
-// parted reports whether a message may begin behind this text: a sign parts them, or
+// canStartMessage reports whether a message may begin after this text: punctuation separates them, or
 // the text is no more than a head.
-func parted(before []byte, a prefix) bool {
+func canStartMessage(before []byte, a prefix) bool {
 	t := bytes.TrimRight(before, " \t")
 	if len(t) == 0 {
 		return true
@@ -135,13 +137,13 @@ func parted(before []byte, a prefix) bool {
 	if len(before)-len(t) > 1 || before[len(before)-1] == '\t' || bytes.IndexByte([]byte(":|]>)}-=\"'"), t[len(t)-1]) >= 0 {
 		return a.time != raftdiag.NoStamp || a.level != raftdiag.UnknownLevel || bytes.Count(t, []byte(" ")) < 8
 	}
-	return a.stamp.to >= len(t) || bytes.Count(t, []byte(" ")) < 2 && !negations[string(bytes.ToLower(t[bytes.LastIndexByte(t, ' ')+1:]))]
+	return a.stamp.To >= len(t) || bytes.Count(t, []byte(" ")) < 2 && !negations[string(bytes.ToLower(t[bytes.LastIndexByte(t, ' ')+1:]))]
 }
 
-// negations turn the meaning of the words behind them: "failed to send", "not elected".
+// negations turn the meaning of the words after them: "failed to send", "not elected".
 var negations = map[string]bool{"to": true, "not": true, "no": true, "never": true, "cannot": true, "can't": true, "couldn't": true, "failed": true}
 
-// loggerBefore is the word with a colon that stands in front of a message.
+// loggerBefore is the word with a colon that is before a message.
 func loggerBefore(s []byte) []byte {
 	s = bytes.TrimRight(s, " ")
 	if len(s) < 2 || s[len(s)-1] != ':' {
@@ -149,27 +151,27 @@ func loggerBefore(s []byte) []byte {
 	}
 	s = s[:len(s)-1]
 	i := len(s)
-	for i > 0 && wordByte(s[i-1]) {
+	for i > 0 && ascii.IsWordByte(s[i-1]) {
 		i--
 	}
-	if i == len(s) || digit(s[len(s)-1]) {
+	if i == len(s) || ascii.IsDigit(s[len(s)-1]) {
 		return nil
 	}
 	return s[i:]
 }
 
-// A prefix is what stands in front of a record, by what its words look like.
+// A prefix is what is before a record, by what its words look like.
 type prefix struct {
-	stamp    foundStamp // the last one
+	stamp    stamp.Match // the last one
 	time     raftdiag.Stamp
-	guess    guess
+	guess    stamp.Guess
 	level    raftdiag.Level
 	writer   string
 	writerAt int
 }
 
-// prefixed reads a prefix.
-func (p *reader) prefixed(s []byte) prefix {
+// parsePrefix reads a prefix.
+func (p *reader) parsePrefix(s []byte) prefix {
 	var a prefix
 	if len(s) > 400 {
 		s = s[:400]
@@ -177,12 +179,12 @@ func (p *reader) prefixed(s []byte) prefix {
 	var writer []byte
 	words := func(t []byte, first bool) {
 		for len(t) > 0 {
-			for len(t) > 0 && !wordByte(t[0]) {
+			for len(t) > 0 && !ascii.IsWordByte(t[0]) {
 				first = first && (t[0] == ' ' || t[0] == '[')
 				t = t[1:]
 			}
 			n := 0
-			for n < len(t) && (wordByte(t[n]) || t[n] == ':' && n+1 < len(t) && wordByte(t[n+1])) {
+			for n < len(t) && (ascii.IsWordByte(t[n]) || t[n] == ':' && n+1 < len(t) && ascii.IsWordByte(t[n+1])) {
 				n++
 			}
 			if n == 0 {
@@ -196,27 +198,27 @@ func (p *reader) prefixed(s []byte) prefix {
 					continue
 				}
 			}
-			if writer == nil && calledNode(w) {
+			if writer == nil && isNodeName(w) {
 				writer, a.writerAt = w, cap(s)-cap(w)
 			}
 		}
 	}
 	rest := 0
 	for range 4 {
-		f, ok := p.clock.find(s, rest)
+		f, ok := p.clock.Find(s, rest)
 		if !ok {
 			break
 		}
-		words(s[rest:max(rest, f.from)], rest == 0)
-		if (a.time == raftdiag.NoStamp || f.guess == told) && !endsInProse(s[rest:max(rest, f.from)]) {
-			a.time, a.guess = f.time, f.guess
+		words(s[rest:max(rest, f.From)], rest == 0)
+		if (a.time == raftdiag.NoStamp || f.Guess == stamp.Exact) && !stamp.EndsInProse(s[rest:max(rest, f.From)]) {
+			a.time, a.guess = f.Time, f.Guess
 		}
 		a.stamp = f
-		rest = f.to
+		rest = f.To
 	}
 	words(s[rest:], rest == 0)
-	if f := a.stamp; f.guess != told && f.time == a.time {
-		p.clock.guessed++
+	if f := a.stamp; f.Guess != stamp.Exact && f.Time == a.time {
+		p.clock.Yearless++
 	}
 	if writer != nil {
 		a.writer = p.in.string(writer)
@@ -224,9 +226,9 @@ func (p *reader) prefixed(s []byte) prefix {
 	return a
 }
 
-// calledNode reports whether a word is what a process or its machine may be called
+// isNodeName reports whether a word is what a process or its machine may be called
 // by: an address, or a name with a number that is no thread's, file's or version's.
-func calledNode(w []byte) bool {
+func isNodeName(w []byte) bool {
 	if i := bytes.IndexByte(w, ':'); i >= 0 {
 		w = w[:i]
 	}
@@ -239,9 +241,9 @@ func calledNode(w []byte) bool {
 		switch {
 		case c == '.':
 			dots++
-		case digit(c):
+		case ascii.IsDigit(c):
 			digits++
-		case letter(c):
+		case ascii.IsLetter(c):
 			letters++
 		}
 		hex = hex && template.Hex.Takes(c)
@@ -249,7 +251,7 @@ func calledNode(w []byte) bool {
 	if letters == 0 {
 		return dots == 3 && digits+3 == len(w)
 	}
-	if digits == 0 || hex || !letter(w[0]) || w[0]|0x20 == 'v' && digit(w[1]) {
+	if digits == 0 || hex || !ascii.IsLetter(w[0]) || w[0]|0x20 == 'v' && ascii.IsDigit(w[1]) {
 		return false
 	}
 	low := bytes.ToLower(w)
@@ -262,22 +264,22 @@ func calledNode(w []byte) bool {
 	return i < 0 || !codeEnds[string(low[i+1:])]
 }
 
-// threadWords stand in the names of threads, and not of machines.
+// threadWords are in the names of threads, and not of machines.
 var threadWords = [][]byte{[]byte("thread"), []byte("worker"), []byte("exec"), []byte("pool"), []byte("task"), []byte("conn"), []byte("queue"), []byte("shard"), []byte("processor"),
 	[]byte("appender"), []byte("http"), []byte("ipc"), []byte("timer"), []byte("utf")}
 
 // codeEnds are the ends of the names of source files.
 var codeEnds = map[string]bool{"go": true, "rs": true, "java": true, "c": true, "cc": true, "cpp": true, "cxx": true, "h": true, "hpp": true, "py": true, "erl": true, "kt": true, "scala": true, "cs": true}
 
-// mostPlaces is how many places of a line may be tried as the begin of its message.
-const mostPlaces = 4
+// maxPlaces is how many places of a line may be tried as the start of its message.
+const maxPlaces = 4
 
 // within finds where the words of these rules begin in a text: the first places, in
 // order, and their number.
-func (x *ruleIndex) within(s []byte, found []int32) (places [mostPlaces]int, n int) {
+func (x *ruleIndex) within(s []byte, found []int32) (places [maxPlaces]int, n int) {
 	for _, k := range found {
 		t := x.rules[k].t
-		if t.Weight < leastWithin {
+		if t.Weight < minWeightWithin {
 			continue
 		}
 		at := findTemplate(t, s)
@@ -285,18 +287,18 @@ func (x *ruleIndex) within(s []byte, found []int32) (places [mostPlaces]int, n i
 		for i < n && places[i] < at {
 			i++
 		}
-		if at < 0 || i == mostPlaces || i < n && places[i] == at {
+		if at < 0 || i == maxPlaces || i < n && places[i] == at {
 			continue
 		}
-		n = min(n+1, mostPlaces)
+		n = min(n+1, maxPlaces)
 		copy(places[i+1:n], places[i:])
 		places[i] = at
 	}
 	return places, n
 }
 
-// leastWithin is how much text a rule must have to be looked for within a line.
-const leastWithin = 9
+// minWeightWithin is how much text a rule must have to be looked for within a line.
+const minWeightWithin = 9
 
 // findTemplate is where the template fits within a text, or -1.
 func findTemplate(t *template.Template, s []byte) int {
@@ -330,7 +332,7 @@ func findTemplate(t *template.Template, s []byte) int {
 			return -1
 		}
 		from += i
-		if from == 0 || !simple[s[from-1]] || !simple[first.Text[0]] {
+		if from == 0 || !ascii.InIdentifier[s[from-1]] || !ascii.InIdentifier[first.Text[0]] {
 			if _, ok := t.Fit(s[from:], nil); ok {
 				return from
 			}
@@ -340,18 +342,18 @@ func findTemplate(t *template.Template, s []byte) int {
 	return -1
 }
 
-// dated finds the stamp of a record that nothing known was taken off.
-func (p *reader) dated(r *record) bool {
+// findRecordStamp finds the stamp of a record that nothing known was taken off.
+func (p *reader) findRecordStamp(r *record) bool {
 	if r.nested {
 		return false
 	}
-	f, ok := p.clock.find(r.msg[:min(len(r.msg), 100)], 0)
-	if !ok || isDateInText(r.msg[:f.from], r.msg[f.to:]) {
+	f, ok := p.clock.Find(r.msg[:min(len(r.msg), 100)], 0)
+	if !ok || stamp.IsDateInText(r.msg[:f.From], r.msg[f.To:]) {
 		return false
 	}
-	if f.guess != told {
-		p.clock.guessed++
+	if f.Guess != stamp.Exact {
+		p.clock.Yearless++
 	}
-	r.time, r.guess = f.time, f.guess
+	r.time, r.guess = f.Time, f.Guess
 	return true
 }

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// A line is read behind whatever stands in front of it, and what that says of time
+// A line is read after whatever is before it, and what that says of time
 // and writer is the line's.
 func TestUnknownPrefixes(t *testing.T) {
 	const (
@@ -46,9 +46,9 @@ func TestUnknownPrefixes(t *testing.T) {
 		{"2024-05-06 10:11:12.500 [vault] ", consul, inner, ""},
 	} {
 		p := newReader()
-		p.clock.near = time.Date(2024, 6, 20, 0, 0, 0, 0, time.UTC)
+		p.clock.Written = time.Date(2024, 6, 20, 0, 0, 0, 0, time.UTC)
 		it := item{}
-		if p.line([]byte(c.before+c.line), &it) != raft || it.dialect == anyDialect {
+		if p.readLine([]byte(c.before+c.line), &it) != raft || it.dialect == anyDialect {
 			t.Errorf("%s%s\nis not read", c.before, c.line)
 			continue
 		}
@@ -65,7 +65,7 @@ func TestProse(t *testing.T) {
 		`After the upgrade we saw on all our machines that 3b5c7d9e1f20a4b6 became leader at term 7`,
 	} {
 		p, it := newReader(), item{}
-		if p.line([]byte(s), &it) == raft && it.dialect != anyDialect {
+		if p.readLine([]byte(s), &it) == raft && it.dialect != anyDialect {
 			t.Errorf("%s\nis read as %s", s, it.ev.String())
 		}
 	}
@@ -75,7 +75,7 @@ func TestProse(t *testing.T) {
 func TestInnermostStampOfJSON(t *testing.T) {
 	for _, msg := range []string{"8e9e05c52164694d became leader at term 2", "8e9e05c52164694d switched to configuration voters=(1 2 3)"} {
 		var it item
-		newReader().line(roomyClone([]byte(`2024-05-06T10:59:00.000000000Z stderr F {"level":"info","ts":"2024-05-06T10:11:12Z","msg":"`+msg+`"}`)), &it)
+		newReader().readLine(cloneWithSpareCapacity([]byte(`2024-05-06T10:59:00.000000000Z stderr F {"level":"info","ts":"2024-05-06T10:11:12Z","msg":"`+msg+`"}`)), &it)
 		if got := it.ev.Time.String(); got != "2024-05-06T10:11:12Z" {
 			t.Errorf("%s: %s", msg, got)
 		}

@@ -11,6 +11,7 @@ import (
 	"unsafe"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // decodeEvent reads one line of raftdiag's own events into e, as
@@ -59,13 +60,13 @@ func decodeAny(line []byte, e *raftdiag.Event) (bool, error) {
 	return false, err
 }
 
-// mentionsKind reports whether the key "kind" can stand in the line, spelt
+// mentionsKind reports whether the key "kind" can occur in the line, spelled
 // plainly or with escapes.
 func mentionsKind(b []byte) bool {
 	return mentions(b, `"kind"`) || bytes.IndexByte(b, '\\') >= 0 && bytes.Contains(b, []byte(`\u00`))
 }
 
-// mentions reports whether the text, which begins with a quote, stands in the
+// mentions reports whether the text, which begins with a quote, is in the
 // line. Quotes are everywhere in it, and the search for what begins with one is
 // slow: that for the rest tells nearly always.
 func mentions(b []byte, text string) bool {
@@ -139,7 +140,7 @@ func decodePlain(b []byte, e *raftdiag.Event, in *interner) reading {
 	for {
 		// The key and its colon.
 		at := s
-		for s = at.next; s != nil && !s.begins(b, i); s = s.other {
+		for s = at.next; s != nil && !s.matches(b, i); s = s.other {
 		}
 		if s == nil {
 			if at.kind == raftdiag.NoKind && !mentionsKind(b[min(i, len(b)):]) {
@@ -159,7 +160,7 @@ func decodePlain(b []byte, e *raftdiag.Event, in *interner) reading {
 		// Which of the keys count, depends on the kind.
 		if s.how == asKindSays {
 			kind, ok := kindAhead(b, i)
-			if s = in.of(s, kind); !ok || s == nil {
+			if s = in.stepForKind(s, kind); !ok || s == nil {
 				return unusual
 			}
 			e.Kind = kind
@@ -256,11 +257,11 @@ func decodePlain(b []byte, e *raftdiag.Event, in *interner) reading {
 			i = next
 
 		case asTime:
-			stamp, next := in.stamp(b, i)
+			t, next := in.clock.Read(b, i)
 			if next < 0 {
 				return unusual
 			}
-			e.Time = stamp
+			e.Time = t
 			i = next
 
 		case asConfig:
@@ -288,7 +289,7 @@ func decodePlain(b []byte, e *raftdiag.Event, in *interner) reading {
 			}
 			if b[i] != '"' {
 				// An escape, or a letter beyond ASCII: ordinary in texts.
-				text, next := in.escaped(b, start-1)
+				text, next := in.readEscaped(b, start-1)
 				if next < 0 {
 					return unusual
 				}
@@ -321,7 +322,7 @@ func decodePlain(b []byte, e *raftdiag.Event, in *interner) reading {
 					return unusual
 				}
 				e.Kind = kind
-				if s = in.of(s, kind); s == nil {
+				if s = in.stepForKind(s, kind); s == nil {
 					return unusual
 				}
 			case asType:
@@ -376,8 +377,8 @@ func decodePlain(b []byte, e *raftdiag.Event, in *interner) reading {
 	}
 }
 
-// plainConfig reads the configuration at i, spelt without white space, and
-// gives the index behind it, or -1 for any other spelling.
+// plainConfig reads the configuration at i, spelled without white space, and
+// gives the index after it, or -1 for any other spelling.
 func plainConfig(b []byte, i int) (*raftdiag.Config, int) {
 	if i >= len(b) || b[i] != '{' {
 		return nil, -1
@@ -389,7 +390,7 @@ func plainConfig(b []byte, i int) (*raftdiag.Config, int) {
 			key string
 			to  *[]raftdiag.NodeID
 		}{{`"voters":[`, &c.Voters}, {`"voters_outgoing":[`, &c.VotersOutgoing}, {`"learners":[`, &c.Learners}, {`"learners_next":[`, &c.LearnersNext}} {
-			if has(b[i+1:], k.key) && *k.to == nil {
+			if ascii.HasPrefix(b[i+1:], k.key) && *k.to == nil {
 				list, i = k.to, i+1+len(k.key)
 				break
 			}
@@ -521,7 +522,7 @@ func blanks(b []byte, i int) int {
 }
 
 // digits reads an unsigned number of at most 19 digits at i, and gives the
-// index behind it, or -1 if something else stands there.
+// index after it, or -1 if something else stands there.
 func digits(b []byte, i int) (n uint64, next int) {
 	if len(b)-i < 8 {
 		return manyDigits(b, i)
@@ -534,7 +535,7 @@ func digits(b []byte, i int) (n uint64, next int) {
 	case ends == 0, w == 0, w > 1 && x&0xff == 0, behind == '.'^'0', behind|0x20 == 'e'^'0':
 		return manyDigits(b, i)
 	}
-	x <<= (64 - 8*w) & 63 // noughts in front
+	x <<= (64 - 8*w) & 63 // leading zeros
 	x = x * 2561 >> 8 & 0x00ff00ff00ff00ff
 	x = x * 6553601 >> 16 & 0x0000ffff0000ffff
 	return x * 42949672960001 >> 32, i + w
@@ -542,7 +543,7 @@ func digits(b []byte, i int) (n uint64, next int) {
 
 func manyDigits(b []byte, i int) (n uint64, next int) {
 	start := i
-	for i < len(b) && digit(b[i]) {
+	for i < len(b) && ascii.IsDigit(b[i]) {
 		n = n*10 + uint64(b[i]-'0')
 		i++
 	}
@@ -583,7 +584,7 @@ func plainEnd(b []byte, i int) int {
 	return i
 }
 
-// skipString is the index behind the JSON string at i, or -1.
+// skipString is the index after the JSON string at i, or -1.
 func skipString(b []byte, i int) int {
 	if i >= len(b) || b[i] != '"' {
 		return -1
@@ -633,7 +634,7 @@ func hex4(b []byte, i int) (r rune, ok bool) {
 	return r, true
 }
 
-// skipLiteral is the index behind true, false or null at i, or -1.
+// skipLiteral is the index after true, false or null at i, or -1.
 func skipLiteral(b []byte, i int) int {
 	for _, word := range [...]string{"false", "true", "null"} {
 		if len(b)-i >= len(word) && string(b[i:i+len(word)]) == word {
@@ -643,7 +644,7 @@ func skipLiteral(b []byte, i int) int {
 	return -1
 }
 
-// skipNumber is the index behind the JSON number at i, or -1.
+// skipNumber is the index after the JSON number at i, or -1.
 func skipNumber(b []byte, i int) int {
 	run := func() bool {
 		start := i
@@ -676,7 +677,7 @@ func skipNumber(b []byte, i int) int {
 	return i
 }
 
-// skipValue is the index behind the JSON value at i, or -1 if there is none,
+// skipValue is the index after the JSON value at i, or -1 if there is none,
 // or one that is nested deeper than log lines are.
 func skipValue(b []byte, i, depth int) int {
 	if i >= len(b) || depth > 32 {

@@ -11,10 +11,11 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/datadriven"
-	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/loggen"
 	"github.com/tidwall/gjson"
 	"pgregory.net/rapid"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/loggen"
 )
 
 // The cases are lines, each with what becomes of it: the event, "not an
@@ -218,14 +219,14 @@ func FuzzDecodeEvent(f *testing.F) {
 // what is kept is bounded.
 func TestInterner(t *testing.T) {
 	in := newInterner()
-	for i := range 3 * mostNames {
+	for i := range 3 * maxNames {
 		name := fmt.Sprintf("group-%d", i)
 		if got := in.string([]byte(name)); got != name {
 			t.Fatalf("%q became %q", name, got)
 		}
 	}
-	if len(in.names) > mostNames {
-		t.Errorf("%d places, the limit is %d", len(in.names), mostNames)
+	if len(in.names) > maxNames {
+		t.Errorf("%d places, the limit is %d", len(in.names), maxNames)
 	}
 	for n := range 40 {
 		name := strings.Repeat("x", n)

@@ -5,6 +5,7 @@ import (
 	"unsafe"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // A form is how the value of a key is read.
@@ -102,39 +103,39 @@ var meanings = func() map[string]meaning {
 	}
 }()
 
-// A keyStep is a key on the way from the begin of an object. Most lines have the
+// A keyStep is a key on the way from the start of an object. Most lines have the
 // same keys in the same order: what there is to know of a key is found out once,
 // and a line is read by comparing its keys with those that may come next.
 type keyStep struct {
 	text       string // the key with its quotes and colon
 	word, mask [3]uint64
 	meaning
-	next  *keyStep      // one that may come behind it
+	next  *keyStep      // one that may come after it
 	other *keyStep      // one that may come in its place
 	kinds []*keyStep    // by kind, the step instead where the way parts by it
 	kind  raftdiag.Kind // known by then
 	seen  raftdiag.Field
 }
 
-// mostKeySteps bounds what the keys of odd logs cost.
-const mostKeySteps = 1 << 12
+// maxKeySteps bounds what the keys of odd logs cost.
+const maxKeySteps = 1 << 12
 
-// begins reports whether the key stands at place i of b. It may look behind b.
-func (s *keyStep) begins(b []byte, i int) bool {
+// matches reports whether the key is at place i of b. It may read beyond len(b).
+func (s *keyStep) matches(b []byte, i int) bool {
 	size := len(s.text)
 	if i+size > len(b) || cap(b)-i < 24 {
-		return i < len(b) && has(b[i:], s.text)
+		return i < len(b) && ascii.HasPrefix(b[i:], s.text)
 	}
 	// At once: which of the words tells is hard to foresee for a processor.
 	p := (*[24]byte)(b[i : i+24])
 	return binary.LittleEndian.Uint64(p[:])&s.mask[0]^s.word[0]|
 		binary.LittleEndian.Uint64(p[8:])&s.mask[1]^s.word[1]|
 		binary.LittleEndian.Uint64(p[16:])&s.mask[2]^s.word[2] == 0 &&
-		(size <= 24 || has(b[i+24:], s.text[24:]))
+		(size <= 24 || ascii.HasPrefix(b[i+24:], s.text[24:]))
 }
 
-// mean sets what the key means where the kind is s.kind.
-func (s *keyStep) mean() {
+// setMeaning sets what the key means where the kind is s.kind.
+func (s *keyStep) setMeaning() {
 	s.meaning = meanings[s.text[1:len(s.text)-2]]
 	switch {
 	case s.bit&^seenAlways != 0 && s.kind == raftdiag.NoKind:
@@ -145,10 +146,10 @@ func (s *keyStep) mean() {
 	s.seen |= s.bit
 }
 
-// learn finds the key at place i, which no step behind s is, and adds it to them.
-// It answers nil if the key is spelt in an unusual way or comes a second time.
+// learn finds the key at place i, which no step after s is, and adds it to them.
+// It returns nil if the key is spelled in an unusual way or comes a second time.
 func (in *interner) learn(s *keyStep, b []byte, i int) *keyStep {
-	if i >= len(b) || b[i] != '"' || in.steps == mostKeySteps {
+	if i >= len(b) || b[i] != '"' || in.steps == maxKeySteps {
 		return nil
 	}
 	end := plainEnd(b, i+1)
@@ -160,7 +161,7 @@ func (in *interner) learn(s *keyStep, b []byte, i int) *keyStep {
 	}
 	n := &keyStep{text: string(b[i : end+2]), kind: s.kind, seen: s.seen, other: s.next}
 	n.mask, n.word = masked(n.text)
-	if n.mean(); n.bit&s.seen != 0 {
+	if n.setMeaning(); n.bit&s.seen != 0 {
 		return nil
 	}
 	s.next = n
@@ -168,17 +169,17 @@ func (in *interner) learn(s *keyStep, b []byte, i int) *keyStep {
 	return n
 }
 
-// of is the step instead of s if the kind is k.
-func (in *interner) of(s *keyStep, k raftdiag.Kind) *keyStep {
+// stepForKind is the step instead of s if the kind is k.
+func (in *interner) stepForKind(s *keyStep, k raftdiag.Kind) *keyStep {
 	if s.kinds == nil {
 		s.kinds = make([]*keyStep, len(kindFields))
 	}
 	n := s.kinds[k]
-	if n == nil && in.steps < mostKeySteps {
+	if n == nil && in.steps < maxKeySteps {
 		n = &keyStep{}
 		*n = *s
 		n.next, n.other, n.kinds, n.kind = nil, nil, nil, k
-		n.mean()
+		n.setMeaning()
 		s.kinds[k] = n
 		in.steps++
 	}

@@ -13,14 +13,16 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
 // Tools that save events again spell their values in other ways: "5" and 5.0 for 5,
-// "true" for true, other signs in dates, keys and names in capitals. respelt reads such an event.
+// "true" for true, other separators in dates, keys and names in capitals. readRespelledEvent reads such an event.
 // It is asked only about lines that decodeEvent refuses.
-func (p *reader) respelt(s []byte, e *raftdiag.Event) bool {
+func (p *reader) readRespelledEvent(s []byte, e *raftdiag.Event) bool {
 	if !gjson.ValidBytes(s) {
-		if s = wholeObject(s); s == nil || !gjson.ValidBytes(s) {
+		if s = repairObject(s); s == nil || !gjson.ValidBytes(s) {
 			return false // cut: half a number would be another fact
 		}
 	}
@@ -53,7 +55,7 @@ var eventKeys = func() map[string]string {
 	return keys
 }()
 
-// plainKey is a key in small letters, without the signs between its words.
+// plainKey is a key in small letters, without the separators between its words.
 func plainKey(key string) string {
 	return strings.ToLower(keySigns.Replace(key))
 }
@@ -119,11 +121,11 @@ func (p *reader) plainValue(key string, v *gjson.Result) (value json.RawMessage,
 		if text == "" {
 			return json.RawMessage("null"), true
 		}
-		f, ok := p.clock.find([]byte(text), 0)
-		if !ok || f.guess != told || f.from != 0 || f.to != len(text) {
+		f, ok := p.clock.Find([]byte(text), 0)
+		if !ok || f.Guess != stamp.Exact || f.From != 0 || f.To != len(text) {
 			return nil, false
 		}
-		return json.RawMessage(strconv.Quote(f.time.String())), true
+		return json.RawMessage(strconv.Quote(f.Time.String())), true
 	case asConfig:
 		if v.Type == gjson.String && gjson.Valid(text) { // an object in a cell
 			return json.RawMessage(text), true
@@ -140,7 +142,7 @@ func (p *reader) plainValue(key string, v *gjson.Result) (value json.RawMessage,
 }
 
 // wholeNumber is the number that 5, 5.0, 5E+00, 1,234,567 and -5 say. Where digits may be
-// missing, as in 1.23457E+06, or where a sign may part thousands or a fraction, as in
+// missing, as in 1.23457E+06, or where a character may separate thousands or a fraction, as in
 // 5.000, it is none.
 func wholeNumber(s string) (string, bool) {
 	digits := strings.TrimPrefix(s, "-")
@@ -176,7 +178,7 @@ func writtenOut(mantissa, power string) (string, bool) {
 	return whole + part[:by] + "." + part[by:] + "0", true
 }
 
-// withoutGroups is a number whose thousands are parted by commas, points, blanks or
+// withoutGroups is a number whose thousands are separated by commas, points, blanks or
 // apostrophes, without these.
 func withoutGroups(s string) (string, bool) {
 	i := strings.IndexFunc(s, func(r rune) bool { return r < '0' || r > '9' })
@@ -189,16 +191,16 @@ func withoutGroups(s string) (string, bool) {
 	}
 	groups := strings.Split(s, s[i:i+size])
 	for _, g := range groups[1:] {
-		if len(g) != 3 || !allDigits(g) {
+		if len(g) != 3 || !ascii.AllDigits(g) {
 			return "", false
 		}
 	}
 	return strings.Join(groups, ""), true
 }
 
-// oddlySpelt reports whether an object may be an event whose key or name of the kind
-// is spelt in another way.
-func oddlySpelt(s []byte) bool {
+// mayBeRespelled reports whether an object may be an event whose key or name of the kind
+// is spelled in another way.
+func mayBeRespelled(s []byte) bool {
 	return bytes.Contains(s, []byte(`ind"`)) || bytes.Contains(s, []byte(`IND"`))
 }
 
@@ -229,7 +231,7 @@ func (p *reader) decodeOdd(s []byte, e *raftdiag.Event, _ *interner) (bool, erro
 		}
 		return false, nil
 	}
-	if !p.respelt(s, e) {
+	if !p.readRespelledEvent(s, e) {
 		return false, errUnreadEvent
 	}
 	return true, nil

@@ -11,7 +11,7 @@ func TestRespeltEvents(t *testing.T) {
 	const plain = `{"time":"2026-03-04T05:06:07.5Z","node":"3","group":"stock","kind":"sent","type":"MsgAppResp","from":"3","to":"2","term":5,"index":70,"reject":true,"source":"b.log","line":12}`
 	read := func(line string) (raftdiag.Event, outcome) {
 		it := item{}
-		got := newReader().line([]byte(line), &it)
+		got := newReader().readLine([]byte(line), &it)
 		return it.ev, got
 	}
 	want, got := read(plain)

@@ -5,17 +5,18 @@ import (
 	"strconv"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// eventText reads an event of our own that a logger wrote as key=value, as
+// readEventText reads an event of our own that a logger wrote as key=value, as
 // slog.TextHandler does:
 //
 //	level=INFO msg=raft node=1 group=db kind=sent type=MsgApp from=1 to=2
-func (p *reader) eventText(s []byte, it *item) outcome {
+func (p *reader) readEventText(s []byte, it *item) outcome {
 	j := append(p.join[:0], '{')
 	var config []byte
 	for {
-		key, val, rest := pair(s)
+		key, val, rest := cutPair(s)
 		if key == nil {
 			break
 		}
@@ -31,7 +32,7 @@ func (p *reader) eventText(s []byte, it *item) outcome {
 			j = append(j, ',')
 		}
 		j = append(append(append(j, '"'), key...), '"', ':')
-		_, isNumber := whole(val)
+		_, isNumber := ascii.ParseUint(val)
 		switch {
 		case isNumber, string(val) == "true", string(val) == "false", len(val) > 1 && val[0] == '"' && val[len(val)-1] == '"':
 			j = append(j, val...)
@@ -69,7 +70,7 @@ func (p *reader) eventText(s []byte, it *item) outcome {
 // map, map[voters:[1 2 3] ...]. It returns nil if no voters are named.
 func configText(s []byte) *raftdiag.Config {
 	names := [...]string{"Voters:", "VotersOutgoing:", "Learners:", "LearnersNext:", "AutoLeave:true"}
-	if has(bytes.TrimLeft(s, `"`), "map[") {
+	if ascii.HasPrefix(bytes.TrimLeft(s, `"`), "map[") {
 		names = [...]string{"voters:", "voters_outgoing:", "learners:", "learners_next:", "auto_leave:true"}
 	}
 	if !bytes.Contains(s, []byte(names[0])) {

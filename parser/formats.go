@@ -4,7 +4,7 @@ import "slices"
 
 // A Format is something that Read understands: an envelope (when, who and
 // where a line was written) or a dialect (what its words mean). Any dialect
-// may stand in any envelope.
+// may occur in any envelope.
 type Format struct {
 	Name    string
 	Class   string // envelope or dialect

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 	"github.com/raftdiag/raftdiag/status"
 )
@@ -37,9 +38,9 @@ type Shape struct {
 	First raftdiag.Position
 }
 
-// mostShapes is how many shapes of a source are told apart; lines of further
+// maxShapes is how many shapes of a source are told apart; lines of further
 // ones count as missed, without a shape.
-const mostShapes = 1 << 14
+const maxShapes = 1 << 14
 
 // Cover reads the inputs line by line and counts which format reads how many
 // of them, and which lines about Raft none reads. It judges lines one at a
@@ -47,21 +48,21 @@ const mostShapes = 1 << 14
 // each source.
 func Cover(ctx context.Context, inputs []string, o Options, most int) []Coverage {
 	res := &Result{cursors: map[string]*cursor{}}
-	all := res.take(ctx, expand(inputs), &o)
+	all := res.openArchives(ctx, expand(inputs), &o)
 	defer res.Close()
 	p := o.Formats.reader()
 	total := &progress{report: o.Progress}
 	var out []Coverage
 	for _, st := range streams(all) {
-		f := &feeder{ctx: ctx, st: st, o: &o, total: total, size: defaultBlock, res: res}
+		f := &blockReader{ctx: ctx, st: st, o: &o, total: total, size: defaultBlock, res: res}
 		b := &block{}
-		var c *counting
+		var c *coverageCounter
 		for f.read(b) {
 			if c == nil || c.src != b.src {
 				if c != nil {
-					out = append(out, c.done(most))
+					out = append(out, c.result(most))
 				}
-				c = newCounting(b.src)
+				c = newCoverageCounter(b.src)
 			}
 			c.block(p, b)
 			if b.end {
@@ -69,7 +70,7 @@ func Cover(ctx context.Context, inputs []string, o Options, most int) []Coverage
 			}
 		}
 		if c != nil {
-			out = append(out, c.done(most))
+			out = append(out, c.result(most))
 		}
 	}
 	for _, s := range all {
@@ -80,8 +81,8 @@ func Cover(ctx context.Context, inputs []string, o Options, most int) []Coverage
 	return out
 }
 
-// A counting counts the lines of one source.
-type counting struct {
+// A coverageCounter counts the lines of one source.
+type coverageCounter struct {
 	src    *source
 	c      Coverage
 	shares map[string]int64
@@ -89,19 +90,16 @@ type counting struct {
 	buf    []byte
 }
 
-func newCounting(s *source) *counting {
-	return &counting{src: s, c: Coverage{Source: s.name}, shares: map[string]int64{}, shapes: map[string]*Shape{}}
+func newCoverageCounter(s *source) *coverageCounter {
+	return &coverageCounter{src: s, c: Coverage{Source: s.name}, shares: map[string]int64{}, shapes: map[string]*Shape{}}
 }
 
-func (c *counting) block(p *reader, b *block) {
+func (c *coverageCounter) block(p *reader, b *block) {
 	outputs := status.Finder{}
 	for rest := b.data; len(rest) > 0; {
 		from := len(b.data) - len(rest)
-		var line []byte
-		if nl := bytes.IndexByte(rest, '\n'); nl >= 0 {
-			line, rest = rest[:nl], rest[nl+1:]
-		} else {
-			line, rest = rest, nil
+		line, n := lineAt(rest)
+		if rest = rest[n:]; n == len(line) { // it has no newline
 			p.cut = b.cut
 		}
 		if status.Opens(line) {
@@ -120,11 +118,11 @@ func (c *counting) block(p *reader, b *block) {
 	}
 }
 
-func (c *counting) line(p *reader, line []byte) {
+func (c *coverageCounter) line(p *reader, line []byte) {
 	c.c.Lines++
 	it := item{}
 	p.hit = nil
-	got := p.line(line, &it)
+	got := p.readLine(line, &it)
 	e := &it.ev
 	switch {
 	case got == unreadable:
@@ -133,7 +131,7 @@ func (c *counting) line(p *reader, line []byte) {
 	case got == raft && it.role == fileHead:
 		c.c.Other++
 		return
-	case got == raft && !unrecognised(e) && (it.dialect != anyDialect || !aboutLease(p.opened(line))):
+	case got == raft && !isUnrecognised(e) && (it.dialect != anyDialect || !isAboutLease(p.openRecord(line))):
 		name := cmp.Or(dialectNames[it.dialect], "fatal and storage errors")
 		if (it.dialect == customDialect || it.dialect == otherRaft) && p.hit != nil {
 			name = p.hit.of.Name
@@ -144,13 +142,13 @@ func (c *counting) line(p *reader, line []byte) {
 		c.shares[name]++
 		return
 	}
-	rec := p.opened(line)
-	if aboutLease(rec) {
+	rec := p.openRecord(line)
+	if isAboutLease(rec) {
 		c.c.Leases++
 		c.c.Other++
 		return
 	}
-	if !aboutRaft(rec) {
+	if !isAboutRaft(rec) {
 		c.c.Other++
 		return
 	}
@@ -158,7 +156,7 @@ func (c *counting) line(p *reader, line []byte) {
 	c.buf = appendShape(c.buf[:0], rec.msg)
 	s := c.shapes[string(c.buf)]
 	if s == nil {
-		if len(c.shapes) >= mostShapes {
+		if len(c.shapes) >= maxShapes {
 			return
 		}
 		s = &Shape{Text: string(c.buf), First: raftdiag.Position{Source: c.src.name, Line: c.c.Lines}}
@@ -167,11 +165,11 @@ func (c *counting) line(p *reader, line []byte) {
 	s.Lines++
 }
 
-func (c *counting) done(most int) Coverage {
+func (c *coverageCounter) result(most int) Coverage {
 	if c.src.err != nil {
 		c.c.Err = c.src.err
 	} else if c.c.Lines == 0 {
-		c.c.Err = (&source{name: c.src.name}).nothing()
+		c.c.Err = (&source{name: c.src.name}).explainNoEvents()
 	}
 	for name, n := range c.shares {
 		c.c.Formats = append(c.c.Formats, Share{name, n})
@@ -187,8 +185,8 @@ func (c *counting) done(most int) Coverage {
 	return c.c
 }
 
-// opened is a line with all envelopes off.
-func (p *reader) opened(s []byte) *record {
+// openRecord is a line with all envelopes off.
+func (p *reader) openRecord(s []byte) *record {
 	rec := &p.rec
 	*rec = record{msg: s, fields: rec.fields[:0], cut: p.cut}
 	if bytes.IndexByte(s, 0x1b) >= 0 {
@@ -210,16 +208,16 @@ var raftWords = template.NewIndex([]string{"raft", "leader", "follower", "candid
 // leaseWords are words of Kubernetes' client for leases, in lower case.
 var leaseWords = template.NewIndex([]string{"leaderelection", "leader election lost", "leader lease", "acquired lease", "acquire lease", "renew lease", "leaselock", "leader-elect", "resourcelock", "resource lock", "coordination.k8s.io", "/leases/"})
 
-// aboutLease reports whether a line is about who of several controllers works.
-func aboutLease(r *record) bool {
+// isAboutLease reports whether a line is about who of several controllers works.
+func isAboutLease(r *record) bool {
 	var space [8]int32
 	return len(leaseWords.Find(bytes.ToLower(r.msg[:min(len(r.msg), 512)]), space[:0])) > 0
 }
 
-// aboutRaft reports whether a line speaks of Raft, by its words or its logger.
-func aboutRaft(r *record) bool {
+// isAboutRaft reports whether a line speaks of Raft, by its words or its logger.
+func isAboutRaft(r *record) bool {
 	stack := bytes.Contains(r.msg, []byte(".go:")) && bytes.Contains(r.msg, []byte(" +0x")) ||
-		bytes.Contains(r.msg, []byte("(0x")) && bytes.HasSuffix(r.msg, []byte(")")) || has(r.msg, "created by ")
+		bytes.Contains(r.msg, []byte("(0x")) && bytes.HasSuffix(r.msg, []byte(")")) || ascii.HasPrefix(r.msg, "created by ")
 	if stack {
 		return false
 	}
@@ -230,31 +228,31 @@ func aboutRaft(r *record) bool {
 	return len(raftWords.Find(bytes.ToLower(r.msg[:min(len(r.msg), 512)]), space[:0])) > 0
 }
 
-// mostShape is the length of a shape.
-const mostShape = 160
+// maxShapeBytes is the length of a shape.
+const maxShapeBytes = 160
 
 // appendShape appends the line with # for each number, and for each word of
 // eight and more hexadecimal digits.
 func appendShape(b, s []byte) []byte {
-	s = s[:min(len(s), 4*mostShape)]
-	for i := 0; i < len(s) && len(b) < mostShape; {
+	s = s[:min(len(s), 4*maxShapeBytes)]
+	for i := 0; i < len(s) && len(b) < maxShapeBytes; {
 		c := s[i]
-		word := i == 0 || !wordByte(s[i-1]) || s[i-1] == '-' || s[i-1] == '/' || s[i-1] == '.'
+		word := i == 0 || !ascii.IsWordByte(s[i-1]) || s[i-1] == '-' || s[i-1] == '/' || s[i-1] == '.'
 		if word && template.Hex.Takes(c) {
 			j, digits := i, 0
 			for j < len(s) && template.Hex.Takes(s[j]) {
-				if digit(s[j]) {
+				if ascii.IsDigit(s[j]) {
 					digits++
 				}
 				j++
 			}
-			if j-i >= 8 && digits > 0 && (j == len(s) || !wordByte(s[j]) || s[j] == '-') {
+			if j-i >= 8 && digits > 0 && (j == len(s) || !ascii.IsWordByte(s[j]) || s[j] == '-') {
 				b, i = append(b, '#'), j
 				continue
 			}
 		}
-		if digit(c) {
-			for i < len(s) && (digit(s[i]) || s[i] == '.' && i+1 < len(s) && digit(s[i+1])) {
+		if ascii.IsDigit(c) {
+			for i < len(s) && (ascii.IsDigit(s[i]) || s[i] == '.' && i+1 < len(s) && ascii.IsDigit(s[i+1])) {
 				i++
 			}
 			b = append(b, '#')

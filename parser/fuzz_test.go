@@ -25,7 +25,7 @@ func FuzzReadyloop(f *testing.F) {
 	seed(f)
 	f.Fuzz(func(t *testing.T, s []byte) {
 		it := item{row: -1}
-		if newReader().readyloop(s, &it) == raft {
+		if newReader().readReadyLoop(s, &it) == raft {
 			check(t, &it)
 		}
 	})
@@ -39,7 +39,7 @@ func FuzzLines(f *testing.F) {
 		for _, cut := range []bool{false, true} {
 			it := item{}
 			p.cut = cut
-			if p.line(s, &it) == raft {
+			if p.readLine(s, &it) == raft {
 				check(t, &it)
 			}
 		}

@@ -1,16 +1,19 @@
 package parser
 
-import "github.com/raftdiag/raftdiag"
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/freeform"
+)
 
 // A census counts the lines in the window of a stream. It decides whether the stream is read by its words.
 type census struct {
-	total   int64 // lines; those after a final panic are its stack, and do not count
-	lines   int   // that can be read by their words
-	fields  int   // that continue such a line with the fields of its message
-	paper   int   // with terms that only Raft has
-	raft    int   // that name Raft
-	commits int   // with a commit index and nothing else
-	exact   int   // that a dialect knows
+	total     int64 // lines; those after a final panic are its stack, and do not count
+	lines     int   // that can be read by their words
+	fields    int   // that continue such a line with the fields of its message
+	raftTerms int   // with terms that only Raft has
+	raft      int   // that name Raft
+	commits   int   // with a commit index and nothing else
+	exact     int   // that a dialect knows
 
 	endsInPanic  bool
 	hasExactLine bool // a dialect knows a line, a process ends, or a test harness states a violation
@@ -20,10 +23,10 @@ type census struct {
 // linesPerRaftLine is the most lines that a log may have for each one that is understood by its words.
 const linesPerRaftLine = 10
 
-// speaks reports whether the log is a Raft log in words of its own: some line can only be about Raft,
+// isRaftLog reports whether the log is a Raft log in words of its own: some line can only be about Raft,
 // a clear share of the lines is understood, and no dialect knows most of them.
-func (c *census) speaks() bool {
-	isAboutRaft := c.paper > 0 || c.commits > 2 || c.raft > 0 && 2*c.raft >= c.lines
+func (c *census) isRaftLog() bool {
+	isAboutRaft := c.raftTerms > 0 || c.commits > 2 || c.raft > 0 && 2*c.raft >= c.lines
 	return isAboutRaft && int64(c.lines+c.fields)*linesPerRaftLine >= c.total && 3*c.exact < c.lines
 }
 
@@ -41,8 +44,8 @@ func (c *census) addItem(it *item, line int64) {
 		sign = e.Symptom.Sign
 	}
 	switch {
-	case it.dialect == ownRaft:
-		c.hasExactLine = c.hasExactLine || it.row&harnessLine != 0
+	case it.dialect == freeformDialect:
+		c.hasExactLine = c.hasExactLine || it.row&freeform.FromHarness != 0
 	case it.dialect == anyDialect, it.role == fileHead, e.Kind == raftdiag.Garbled, sign == raftdiag.NoiseLine:
 	case e.Kind == raftdiag.Panicked, sign == raftdiag.Died:
 		c.hasExactLine, c.endsInPanic = true, true
@@ -68,12 +71,12 @@ func showsRaft(kind raftdiag.Kind, sign raftdiag.Sign) bool {
 // ByWords reports whether a source was read by its words: no dialect knows it.
 func (r *Result) ByWords(source string) bool {
 	s := r.sources[source]
-	return s != nil && s.ownLines > 0
+	return s != nil && s.freeformLines > 0
 }
 
 // IsLeftOut reports whether a source must not be judged: all that is known of it comes from its words,
 // and exact rules read the Raft lines of another source. Pass it to timeline's Store.Discard.
 func (r *Result) IsLeftOut(source string) bool {
 	res := r.streams[r.sources[source]]
-	return r.hasExactLog && res != nil && res.ownLog.speaks() && !res.ownLog.hasExactLine
+	return r.hasExactLog && res != nil && res.freeform.isRaftLog() && !res.freeform.hasExactLine
 }

@@ -6,9 +6,9 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// grave reads an error that no rule knows, whatever program and component prints it: the
+// readUnknownError reads an error that no rule knows, whatever program and component prints it: the
 // last line of a process, an error of storage, or any error about Raft.
-func (p *reader) grave(rec *record, it *item) bool {
+func (p *reader) readUnknownError(rec *record, it *item) bool {
 	err := rec.get("error")
 	trouble := troubleOf(rec.msg)
 	if t := troubleOf(err); t > raftdiag.NoTrouble && t < raftdiag.UnclearTrouble {
@@ -18,9 +18,9 @@ func (p *reader) grave(rec *record, it *item) bool {
 	switch {
 	case rec.level >= raftdiag.Fatal:
 		sign = raftdiag.Died
-	case trouble == raftdiag.DiskFull || trouble == raftdiag.DiskBroken, trouble == raftdiag.Corrupted && raftStorage(rec.logger, rec.msg, err):
+	case trouble == raftdiag.DiskFull || trouble == raftdiag.DiskBroken, trouble == raftdiag.Corrupted && isRaftStorage(rec.logger, rec.msg, err):
 		sign = raftdiag.StorageBroken
-	case trouble != raftdiag.Cancelled && mayStopRaft(rec.logger, rec.msg, err) && !aboutLease(rec):
+	case trouble != raftdiag.Cancelled && mayStopRaft(rec.logger, rec.msg, err) && !isAboutLease(rec):
 		sign = raftdiag.UnknownError
 	default:
 		return false
@@ -29,7 +29,7 @@ func (p *reader) grave(rec *record, it *item) bool {
 		Symptom: &raftdiag.Symptom{Sign: sign, Trouble: trouble, Level: rec.level}}
 	p.say(&it.ev, rec.msg)
 	it.dialect, it.env = anyDialect, rec.env
-	if sign == raftdiag.Died && (rec.ofServer() || rec.ofRaft) || onDisk(trouble) && raftStorage(rec.logger, rec.msg, err) {
+	if sign == raftdiag.Died && (rec.isRaftServer() || rec.ofRaft) || onDisk(trouble) && isRaftStorage(rec.logger, rec.msg, err) {
 		it.dialect, it.ev.Symptom.What = otherRaft, lastLine // it needs no other line about Raft
 	}
 	return true
@@ -38,8 +38,8 @@ func (p *reader) grave(rec *record, it *item) bool {
 // lastLine is the What of an error that is known to be a Raft node's, and not of which step.
 const lastLine = "server"
 
-// raftStorage reports whether the texts name Raft and a file of its storage.
-func raftStorage(texts ...[]byte) bool {
+// isRaftStorage reports whether the texts name Raft and a file of its storage.
+func isRaftStorage(texts ...[]byte) bool {
 	return beginsWord([]string{"raft"}, texts...) && beginsWord([]string{"wal", "segment", "snapshot", "storage", "bolt", "log store"}, texts...)
 }
 
@@ -65,14 +65,14 @@ func beginsWord(words []string, texts ...[]byte) bool {
 	return false
 }
 
-// unrecognised reports whether e stands for a line that no format reads.
-func unrecognised(e *raftdiag.Event) bool {
+// isUnrecognised reports whether e stands for a line that no format reads.
+func isUnrecognised(e *raftdiag.Event) bool {
 	return e.Kind == raftdiag.SymptomSeen && (e.Symptom.Sign == raftdiag.OtherLine || e.Symptom.Sign == raftdiag.UnknownError)
 }
 
-// failedDisk takes a warning that is harmless with other errors for what its error proves,
+// checkDiskError takes a warning that is harmless with other errors for what its error proves,
 // if the disk is full or broken.
-func (l *line) failedDisk() {
+func (l *line) checkDiskError() {
 	for _, text := range [][]byte{l.record.get("error"), l.record.get("err"), l.msg} {
 		if t := troubleOf(text); t == raftdiag.DiskFull || t == raftdiag.DiskBroken {
 			l.ev.Symptom.Sign, l.ev.Symptom.Trouble = raftdiag.StorageBroken, t

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // An application on a Raft library reports failed sends, proposals and writes in its own
@@ -48,18 +49,18 @@ var wordClasses = func() map[string]wordClass {
 var isTransport = [256]bool{raftdiag.TimedOut: true, raftdiag.Refused: true, raftdiag.NoRoute: true, raftdiag.NameUnknown: true, raftdiag.AddressUnknown: true,
 	raftdiag.BufferFull: true, raftdiag.Unavailable: true, raftdiag.TLSExpired: true, raftdiag.TLSAuthority: true, raftdiag.TLSHost: true}
 
-// mostFailure is how much of a message is searched for these words.
-const mostFailure = 256
+// maxFailureBytes is how much of a message is searched for these words.
+const maxFailureBytes = 256
 
 // classesIn returns the classes of the words of a text. Keys (failed=0), parts of paths and
 // words that are denied or counted as none ("no error", "0 failed") have no class.
 func classesIn(text []byte) (classes wordClass) {
-	var room [mostFailure]byte
+	var room [maxFailureBytes]byte
 	s := room[:copy(room[:], text)]
 	var before []byte
 	for i := 0; i < len(s); i++ {
 		from := i
-		for ; i < len(s) && (letter(s[i]) || digit(s[i]) || s[i] == '\'' || s[i] == '/' || s[i] == '_'); i++ {
+		for ; i < len(s) && (ascii.IsLetter(s[i]) || ascii.IsDigit(s[i]) || s[i] == '\'' || s[i] == '/' || s[i] == '_'); i++ {
 			s[i] |= 0x20
 		}
 		if i == from {
@@ -80,7 +81,7 @@ func classesIn(text []byte) (classes wordClass) {
 		case "by": // connection reset by peer
 			class &^= raftWord
 		}
-		if !has(rest, "=") && !has(rest, ": 0") && !has(rest, ": <nil>") {
+		if !ascii.HasPrefix(rest, "=") && !ascii.HasPrefix(rest, ": 0") && !ascii.HasPrefix(rest, ": <nil>") {
 			classes |= class
 		}
 		before = word
@@ -92,7 +93,7 @@ func classesIn(text []byte) (classes wordClass) {
 // on the way of a write.
 func (p *reader) addFailure() {
 	rec := &p.rec
-	if rec.level != raftdiag.UnknownLevel && rec.level < raftdiag.Warn || rec.ofSystem() && rec.env != capnslog {
+	if rec.level != raftdiag.UnknownLevel && rec.level < raftdiag.Warn || rec.isKnownSystem() && rec.env != capnslog {
 		return
 	}
 	classes := classesIn(rec.msg)
@@ -102,14 +103,14 @@ func (p *reader) addFailure() {
 	if classes&failureWord != 0 {
 		p.addPeerFailure()
 	}
-	err := bytes.Join([][]byte{rec.msg[:min(len(rec.msg), 2*mostFailure)], rec.get("error"), rec.get("err")}, []byte(" "))
+	err := bytes.Join([][]byte{rec.msg[:min(len(rec.msg), 2*maxFailureBytes)], rec.get("error"), rec.get("err")}, []byte(" "))
 	trouble := troubleOf(err)
 	// Without a level, "timeout" may be the name of a setting.
 	failed := classes&failureWord != 0 || rec.level >= raftdiag.Error || rec.level == raftdiag.Warn && trouble != raftdiag.UnclearTrouble
 	ofRaft := classes&raftWord != 0
 	var sign raftdiag.Sign
 	switch {
-	case trouble == raftdiag.Cancelled || aboutLease(rec):
+	case trouble == raftdiag.Cancelled || isAboutLease(rec):
 		return
 	case ofRaft && (trouble == raftdiag.DiskFull || trouble == raftdiag.DiskBroken):
 		sign = raftdiag.StorageBroken
@@ -134,10 +135,10 @@ func (p *reader) addFailure() {
 	p.extra = append(p.extra, it)
 }
 
-// takesFailures reports whether w is an application on a Raft library. The failures of
+// acceptsFailures reports whether w is an application on a Raft library. The failures of
 // servers such as etcd, k3s or Vault have rules, and their other warnings are not about Raft.
-func (r *resolver) takesFailures(w *writer) bool {
-	if !w.all.symptoms || r.ownLog.speaks() {
+func (r *resolver) acceptsFailures(w *writer) bool {
+	if !w.all.symptoms || r.freeform.isRaftLog() {
 		return false
 	}
 	switch r.src.system() {

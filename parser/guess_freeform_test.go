@@ -83,7 +83,7 @@ func TestOwnWords(t *testing.T) {
 }
 
 // An answer that names nobody is for the node that asked last; a message's fields
-// may stand on the lines below it.
+// may are on the lines below it.
 func TestOwnMemory(t *testing.T) {
 	events, res := readOwn(t, strings.Join([]string{
 		"[node 2] recv from 1: AppendEntries {", "    term: 4,", "    prev_log_index: 7,", "    entries: [", "        Entry {", "            term: 4,", "        },", "    ],", "}",

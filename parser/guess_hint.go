@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
@@ -22,8 +23,8 @@ var serverMarks = template.NewIndex([]string{
 // notMarks are words that end like a mark.
 var notMarks = []string{"craft", "draft ", "draft_", "draft-", "draft:", "graft"}
 
-// marksServer reports whether a text is from the log of a Raft server.
-func (p *reader) marksServer(text []byte) bool {
+// isServerText reports whether a text is from the log of a Raft server.
+func (p *reader) isServerText(text []byte) bool {
 	for _, word := range notMarks {
 		if bytes.Contains(text, []byte(word)) {
 			text = bytes.ReplaceAll(text, []byte(word), nil)
@@ -40,8 +41,8 @@ func (p *reader) addHint() {
 	if rec.level != raftdiag.UnknownLevel && rec.level < raftdiag.Info {
 		return
 	}
-	text := rec.msg[:min(len(rec.msg), 2*mostFailure)]
-	plain := p.understood && rec.get("error") == nil && rec.get("err") == nil
+	text := rec.msg[:min(len(rec.msg), 2*maxFailureBytes)]
+	plain := p.hasRuleLines && rec.get("error") == nil && rec.get("err") == nil
 	if plain {
 		p.shape, plain = shapeOf(p.shape[:0], text)
 	}
@@ -52,7 +53,7 @@ func (p *reader) addHint() {
 	}
 	classes := classesIn(text)
 	thrown := rec.level == raftdiag.UnknownLevel && bytes.Contains(text, []byte("Exception"))
-	if rec.level < raftdiag.Warn && !thrown && (classes&(failureWord|slowWord) == 0 || classes&benignWord != 0) || aboutLease(rec) || has(text, "at ") {
+	if rec.level < raftdiag.Warn && !thrown && (classes&(failureWord|slowWord) == 0 || classes&benignWord != 0) || isAboutLease(rec) || ascii.HasPrefix(text, "at ") {
 		return
 	}
 	text = bytes.ToLower(bytes.Join([][]byte{text, rec.get("error"), rec.get("err")}, []byte(" ")))
@@ -62,7 +63,7 @@ func (p *reader) addHint() {
 		return
 	case rec.level < raftdiag.Fatal && beginsWord(clientWords, text): // its error is not one between the nodes
 		y.Trouble = raftdiag.UnclearTrouble
-	case y.Trouble == raftdiag.Corrupted && raftStorage(rec.logger, text):
+	case y.Trouble == raftdiag.Corrupted && isRaftStorage(rec.logger, text):
 		y.Sign = raftdiag.StorageBroken
 	case onDisk(y.Trouble):
 	case beginsWord(skewWords, text) && !beginsWord([]string{"resolved"}, text):
@@ -89,12 +90,12 @@ func (p *reader) addHint() {
 	}
 	it := item{row: -1, role: hint, dialect: anyDialect, env: rec.env, guess: rec.guess, zone: rec.zone}
 	switch {
-	case (rec.level >= raftdiag.Error || rec.level == raftdiag.Warn && classes&failureWord != 0) && rec.ofRaftModule():
+	case (rec.level >= raftdiag.Error || rec.level == raftdiag.Warn && classes&failureWord != 0) && rec.isRaftModule():
 		it.role = moduleHint
 	case classes&raftWord != 0 || y.Sign == raftdiag.Overload || onDisk(y.Trouble) || beginsWord([]string{"raft", "vote", "join"}, rec.logger, text):
 		it.role = raftHint
-	case plain: // takesHint would drop it, and such lines repeat
-		if p.noHints == nil || len(p.noHints) == mostOtherLines {
+	case plain: // acceptsHint would drop it, and such lines repeat
+		if p.noHints == nil || len(p.noHints) == maxOtherLines {
 			p.noHints = map[string]bool{}
 		}
 		p.noHints[string(p.shape)] = true
@@ -105,12 +106,12 @@ func (p *reader) addHint() {
 	p.extra = append(p.extra, it)
 }
 
-// ofRaftModule reports whether the part of a server that runs Raft wrote a record: the library, its
+// isRaftModule reports whether the part of a server that runs Raft wrote a record: the library, its
 // transport or its log.
-func (r *record) ofRaftModule() bool {
+func (r *record) isRaftModule() bool {
 	name := bytes.ToLower(r.logger)
-	return hasEnd(name, "raft") || has(name, "raft") || string(name) == "wal" || bytes.Contains(name, []byte("raft.")) || r.ofRaft ||
-		has(r.msg, "Node <") || has(r.msg, "Replicator ") || r.env == natsLog && has(r.msg, "JetStream cluster ")
+	return ascii.HasSuffix(name, "raft") || ascii.HasPrefix(name, "raft") || string(name) == "wal" || bytes.Contains(name, []byte("raft.")) || r.ofRaft ||
+		ascii.HasPrefix(r.msg, "Node <") || ascii.HasPrefix(r.msg, "Replicator ") || r.env == natsLog && ascii.HasPrefix(r.msg, "JetStream cluster ")
 }
 
 // Beginnings of words, in lower case: of lines about clients and other services, of what passes
@@ -123,14 +124,14 @@ var (
 	exhaustedWords = []string{"too many open files", "cannot allocate memory", "out of memory", "outofmemory"}
 )
 
-// takesHint reports whether a hint of the current source is handed over. Beside lines that
+// acceptsHint reports whether a hint of the current source is passed on. Beside lines that
 // rules know, it must speak of Raft and suggest a cause, or be of the Raft module; logs that show messages need none.
-func (r *resolver) takesHint(it *item) bool {
+func (r *resolver) acceptsHint(it *item) bool {
 	y := it.ev.Symptom
-	if r.ownLog.speaks() {
+	if r.freeform.isRaftLog() {
 		return false
 	}
-	if r.ownLog.exact == 0 && r.src.events == 0 {
+	if r.freeform.exact == 0 && r.src.events == 0 {
 		return r.src.ofServer || it.env == crdbLog
 	}
 	return it.role != hint && r.src.formats[readyloop] == [numEnvelopes]int64{} && r.src.formats[ownEvents] == [numEnvelopes]int64{} &&

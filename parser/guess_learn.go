@@ -15,10 +15,12 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/freeform"
 )
 
-// A lesson is a sort of line from which a rule of a format file can be made.
-type lesson struct {
+// A draftRule is a sort of line from which a rule of a format file can be made.
+type draftRule struct {
 	text  string // the template
 	kind  raftdiag.Kind
 	set   map[string]string
@@ -28,8 +30,8 @@ type lesson struct {
 	means string
 }
 
-// mostLessons is how many rules a draft has.
-const mostLessons = 60
+// maxDraftRules is how many rules a draft has.
+const maxDraftRules = 60
 
 // Learn drafts a format file from logs that no dialect knows: a rule for each sort
 // of line that is understood by its words, with a sample, and as comments the
@@ -39,10 +41,10 @@ func Learn(ctx context.Context, name string, inputs []string, o Options) (string
 	res := &Result{cursors: map[string]*cursor{}}
 	defer res.Close()
 	p := newReader()
-	lessons, missed := map[string]*lesson{}, map[string]int{}
+	lessons, missed := map[string]*draftRule{}, map[string]int{}
 	lines, known, zero := 0, 0, false // zero: nodes count from 0
 	for _, st := range streams(all) {
-		f := &feeder{ctx: ctx, st: st, o: &o, total: &progress{}, size: defaultBlock, res: res}
+		f := &blockReader{ctx: ctx, st: st, o: &o, total: &progress{}, size: defaultBlock, res: res}
 		b := &block{}
 		for f.read(b) {
 			for rest := b.data; len(rest) > 0; {
@@ -50,17 +52,17 @@ func Learn(ctx context.Context, name string, inputs []string, o Options) (string
 				rest = rest[n:]
 				lines++
 				it := item{}
-				got := p.line(line, &it)
+				got := p.readLine(line, &it)
 				p.extra = p.extra[:0]
 				switch {
-				case got == raft && it.dialect == ownRaft && it.row&fieldLine == 0 && it.row&textOpen == 0 && it.ev.Kind != raftdiag.SymptomSeen:
+				case got == raft && it.dialect == freeformDialect && it.row&freeform.FieldLine == 0 && it.row&freeform.Continues == 0 && it.ev.Kind != raftdiag.SymptomSeen:
 					known++
 					e := &it.ev
 					zero = zero || e.Node == raftdiag.NodeZero || e.From == raftdiag.NodeZero || e.To == raftdiag.NodeZero || e.Peer == raftdiag.NodeZero
 					p.learnFrom(string(bytes.TrimRight(line, "\r ")), zero, lessons)
-				case got == raft && it.dialect != anyDialect && it.dialect != ownRaft:
+				case got == raft && it.dialect != anyDialect && it.dialect != freeformDialect:
 				default:
-					if rec := p.opened(line); len(rec.msg) > 8 && aboutRaft(rec) {
+					if rec := p.openRecord(line); len(rec.msg) > 8 && isAboutRaft(rec) {
 						missed[string(appendShape(nil, rec.msg))]++
 					}
 				}
@@ -78,13 +80,13 @@ func Learn(ctx context.Context, name string, inputs []string, o Options) (string
 	if len(lessons) == 0 {
 		return "", fmt.Errorf("none of %s speaks of Raft in words that are understood, or a known format reads them all (hint: raftdiag formats LOG tells; docs/FORMATS.md describes a format file)", count(int64(lines), "line"))
 	}
-	list := make([]*lesson, 0, len(lessons))
+	list := make([]*draftRule, 0, len(lessons))
 	for _, l := range lessons {
 		list = append(list, l)
 	}
-	slices.SortFunc(list, func(a, b *lesson) int { return cmp.Or(cmp.Compare(b.count, a.count), cmp.Compare(a.text, b.text)) })
-	list = list[:min(len(list), mostLessons)]
-	list, err := tried(name, list)
+	slices.SortFunc(list, func(a, b *draftRule) int { return cmp.Or(cmp.Compare(b.count, a.count), cmp.Compare(a.text, b.text)) })
+	list = list[:min(len(list), maxDraftRules)]
+	list, err := keepValidRules(name, list)
 	if err != nil {
 		return "", err
 	}
@@ -93,37 +95,36 @@ func Learn(ctx context.Context, name string, inputs []string, o Options) (string
 
 // learnFrom makes a template of a line: each number is replaced by another one,
 // and the field in which that turns up gives the hole its name.
-func (p *reader) learnFrom(line string, zero bool, lessons map[string]*lesson) {
-	rec := p.opened([]byte(line))
+func (p *reader) learnFrom(line string, zero bool, lessons map[string]*draftRule) {
+	rec := p.openRecord([]byte(line))
 	msg := string(rec.msg)
 	fields := slices.Clone(rec.fields)
-	o := &ownText{}
+	o := &freeform.Line{Classify: troubleOf}
 	read := func(s string) (raftdiag.Event, bool) {
 		var e raftdiag.Event
-		var more []item
-		_, ok := o.read([]byte(s), fields, rec.level, &e, &more)
+		_, ok := o.Read(p.appendFields([]byte(s), fields), rec.level, &e)
 		return e, ok
 	}
 	base, ok := read(msg)
 	if !ok || base.Kind == raftdiag.RuleBroken || base.Kind == raftdiag.SymptomSeen {
 		return
 	}
-	tokens := slices.Clone(o.tokens)
-	l := &lesson{kind: base.Kind, line: line, count: 1, set: map[string]string{}}
+	tokens := slices.Clone(o.Tokens)
+	l := &draftRule{kind: base.Kind, line: line, count: 1, set: map[string]string{}}
 	var b strings.Builder
 	at, taken := 0, map[string]bool{}
 	literal := func(to int) { b.WriteString(strings.ReplaceAll(msg[at:to], "{", "{{")) }
 	for i := 0; i < len(tokens); i++ {
 		t := &tokens[i]
-		if t.at < at || t.end > len(msg) {
+		if t.Start < at || t.End > len(msg) {
 			continue
 		}
-		if t.kind == '[' && i > 1 && tokens[i-2].key == entriesSlot { // a list of entries
+		if t.Kind == '[' && i > 1 && tokens[i-2].Key == freeform.EntriesKey { // a list of entries
 			end, depth := i, 0
 			for ; end < len(tokens); end++ {
-				if isOpen(tokens[end].kind) {
+				if freeform.IsOpenBracket(tokens[end].Kind) {
 					depth++
-				} else if c := tokens[end].kind; c == ']' || c == '}' || c == ')' {
+				} else if c := tokens[end].Kind; c == ']' || c == '}' || c == ')' {
 					if depth--; depth == 0 {
 						break
 					}
@@ -132,25 +133,25 @@ func (p *reader) learnFrom(line string, zero bool, lessons map[string]*lesson) {
 			if end == len(tokens) {
 				return
 			}
-			literal(t.at)
+			literal(t.Start)
 			b.WriteString("{}")
-			at, l.list = tokens[end].end, true
+			at, l.list = tokens[end].End, true
 			continue
 		}
-		digits := t.at
-		for digits < t.end && !digit(msg[digits]) {
+		digits := t.Start
+		for digits < t.End && !ascii.IsDigit(msg[digits]) {
 			digits++
 		}
-		if !t.numbered || digits == t.end || digits > 0 && msg[digits-1] == '.' {
-			if t.kind == 'n' {
-				literal(t.at)
+		if !t.HasNumber || digits == t.End || digits > 0 && msg[digits-1] == '.' {
+			if t.Kind == 'n' {
+				literal(t.Start)
 				b.WriteString("{}")
-				at = t.end
+				at = t.End
 			}
 			continue
 		}
 		end := digits
-		for end < t.end && digit(msg[end]) {
+		for end < t.End && ascii.IsDigit(msg[end]) {
 			end++
 		}
 		// No log has this number.
@@ -160,12 +161,12 @@ func (p *reader) learnFrom(line string, zero bool, lessons map[string]*lesson) {
 		if ok && e.Kind == base.Kind {
 			hole = fieldOf(&e, odd, taken)
 		}
-		if hole == "" && t.kind == 'w' && !strings.ContainsAny(msg[t.at:digits], "-_") && t.to > t.from && !nodeNouns[string(bytes.ToLower([]byte(msg[t.at:digits])))] {
+		if hole == "" && t.Kind == 'w' && !strings.ContainsAny(msg[t.Start:digits], "-_") && t.EndSubword > t.FirstSubword && !freeform.NodeNouns[string(bytes.ToLower([]byte(msg[t.Start:digits])))] {
 			continue // LOG1: a word
 		}
 		from := digits
 		if nodeHoles[hole] {
-			from = t.at
+			from = t.Start
 		}
 		literal(from)
 		switch {
@@ -216,15 +217,15 @@ func fieldOf(e *raftdiag.Event, n uint64, taken map[string]bool) string {
 	return ""
 }
 
-// tried keeps the rules that can be read back, with what their samples mean.
-func tried(name string, list []*lesson) ([]*lesson, error) {
+// keepValidRules keeps the rules that can be read back, with what their samples mean.
+func keepValidRules(name string, list []*draftRule) ([]*draftRule, error) {
 	dir, err := abort.MkdirTemp("raftdiag-learn-*")
 	if err != nil {
 		return nil, err
 	}
 	defer abort.RemoveAll(dir)
 	path := filepath.Join(dir, "draft.yaml")
-	load := func(list []*lesson) (*Described, error) {
+	load := func(list []*draftRule) (*Described, error) {
 		text, err := draft(name, list, nil, 0, 0)
 		if err != nil {
 			return nil, err
@@ -234,7 +235,7 @@ func tried(name string, list []*lesson) ([]*lesson, error) {
 		}
 		return ReadFormats(path)
 	}
-	list = slices.DeleteFunc(list, func(l *lesson) bool { _, err := load([]*lesson{l}); return err != nil })
+	list = slices.DeleteFunc(list, func(l *draftRule) bool { _, err := load([]*draftRule{l}); return err != nil })
 	if len(list) == 0 {
 		return nil, fmt.Errorf("no line of these logs makes a rule (hint: docs/FORMATS.md describes a format file)")
 	}
@@ -249,7 +250,7 @@ func tried(name string, list []*lesson) ([]*lesson, error) {
 }
 
 // draft writes the format file.
-func draft(name string, list []*lesson, missed map[string]int, lines, known int) (string, error) {
+func draft(name string, list []*draftRule, missed map[string]int, lines, known int) (string, error) {
 	rules, samples := &yaml.Node{Kind: yaml.SequenceNode}, &yaml.Node{Kind: yaml.SequenceNode}
 	for _, l := range list {
 		m := &yamlMap{}

@@ -8,52 +8,54 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/freeform"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// An ownLog is what is known of a stream whose lines are read by their words.
-// The window's lines decide whether it speaks of Raft, and how.
-type ownLog struct {
+// A freeformLog is the state of a stream whose lines are of unknown wording. The lines of the
+// window decide whether it is a Raft log.
+type freeformLog struct {
 	census
-	zero                bool // nodes count from 0
-	answers             map[raftdiag.MessageType]bool
-	leader              raftdiag.NodeID // the newest one that a line names as its speaker
+	countsFromZero      bool // nodes count from 0
+	printedResponses    map[raftdiag.MessageType]bool
+	leader              raftdiag.NodeID // the newest one that a line names as its writer
 	ups, downs          int             // how often counters rise and fall
 	count               time.Duration   // the newest counter
 	mentioned, speakers map[raftdiag.NodeID]bool
-	guests              []guest
-	nodes               map[ownKey]*ownNode
-	open                map[*writer]*openText
+	unnamed             []unnamedLog
+	nodes               map[freeformKey]*freeformNode
+	open                map[*writer]*openMessage
 }
 
-type ownKey struct {
+type freeformKey struct {
 	w     *writer
 	node  raftdiag.NodeID
 	group string
 }
 
-// An ownNode is what a node's lines said so far.
-type ownNode struct {
+// A freeformNode is the state that the lines of a node have shown so far.
+type freeformNode struct {
 	raftdiag.Event
-	rises int                                         // how often lines showed that its commit index rose
-	asked map[raftdiag.MessageType][]raftdiag.Message // requests of each type that it has not answered, the oldest first
+	rises   int                                         // how often lines showed that its commit index rose
+	pending map[raftdiag.MessageType][]raftdiag.Message // requests of each type that it has not answered, the oldest first
 }
 
-// An openText is a message whose fields stand on the lines below it.
-type openText struct {
+// An openMessage is a message whose fields follow on the next lines.
+type openMessage struct {
 	it    item
 	text  []byte
 	depth int
 	lines int
 }
 
-// mostOpenText is how many bytes a message over several lines may have: an append
+// maxOpenMessage is how many bytes a message over several lines may have: an append
 // that catches a follower up lists many entries.
-const mostOpenText = 256 << 10
+const maxOpenMessage = 256 << 10
 
-// stamp gives a line the time that its counter stands for, if counters rise in
+// applyCounter gives a line the time that its counter stands for, if counters rise in
 // this log as time does.
-func (o *ownLog) stamp(it *item, rehears bool) {
-	if it.row&counterTime == 0 || it.dialect != ownRaft {
+func (o *freeformLog) applyCounter(it *item, rehears bool) {
+	if it.row&freeform.HasCounter == 0 || it.dialect != freeformDialect {
 		return
 	}
 	now := it.ev.Duration
@@ -61,7 +63,7 @@ func (o *ownLog) stamp(it *item, rehears bool) {
 	switch {
 	case !rehears:
 		if o.downs*50 < o.ups && it.ev.Time == raftdiag.NoStamp {
-			it.ev.Time = raftdiag.Stamp(time.Date(yearUnknown, 1, 1, 0, 0, 0, 0, time.UTC).UnixNano() + int64(now))
+			it.ev.Time = raftdiag.Stamp(time.Date(stamp.UnknownYear, 1, 1, 0, 0, 0, 0, time.UTC).UnixNano() + int64(now))
 		}
 	case now > o.count:
 		o.ups++
@@ -71,41 +73,41 @@ func (o *ownLog) stamp(it *item, rehears bool) {
 	o.count = now
 }
 
-// owns takes a line that was read by its words, in the order of the lines.
-func (r *resolver) owns(w *writer, it *item) {
-	open := r.ownLog.open[w]
-	if it.row&fieldLine != 0 {
+// addFreeformLine takes a line that was read by its words, in the order of the lines.
+func (r *resolver) addFreeformLine(w *writer, it *item) {
+	open := r.freeform.open[w]
+	if it.row&freeform.FieldLine != 0 {
 		if open != nil {
-			r.goesOn(w, open, it.ev.Text)
+			r.addFieldLine(w, open, it.ev.Text)
 		}
 		return
 	}
 	if open != nil {
-		r.endText(w, open)
+		r.closeMessage(w, open)
 	}
-	if it.row&textOpen != 0 {
-		o := &openText{it: *it, text: []byte(it.ev.Text)}
-		o.depth = balance(o.text)
+	if it.row&freeform.Continues != 0 {
+		o := &openMessage{it: *it, text: []byte(it.ev.Text)}
+		o.depth = bracketBalance(o.text)
 		o.it.ev.Text = ""
 		if o.depth > 0 {
-			r.ownLog.open[w] = o
+			r.freeform.open[w] = o
 			return
 		}
 		it = &o.it
 	}
-	r.said1(w, it)
+	r.resolveFreeform(w, it)
 }
 
-// goesOn takes the next line of a message's fields.
-func (r *resolver) goesOn(w *writer, o *openText, text string) {
+// addFieldLine takes the next line of a message's fields.
+func (r *resolver) addFieldLine(w *writer, o *openMessage, text string) {
 	o.text = append(append(o.text, ' '), text...)
-	o.depth += balance([]byte(text))
-	if o.lines++; o.depth <= 0 || len(o.text) > mostOpenText {
-		r.endText(w, o)
+	o.depth += bracketBalance([]byte(text))
+	if o.lines++; o.depth <= 0 || len(o.text) > maxOpenMessage {
+		r.closeMessage(w, o)
 	}
 }
 
-func balance(s []byte) (n int) {
+func bracketBalance(s []byte) (n int) {
 	for _, c := range s {
 		switch c {
 		case '{', '[', '(':
@@ -117,11 +119,14 @@ func balance(s []byte) (n int) {
 	return n
 }
 
-// endText reads a message with all its fields.
-func (r *resolver) endText(w *writer, o *openText) {
-	delete(r.ownLog.open, w)
-	e, more := raftdiag.Event{}, []item(nil)
-	row, ok := r.reads1(o.text, &e, &more)
+// closeMessage reads a message with all its fields.
+func (r *resolver) closeMessage(w *writer, o *openMessage) {
+	delete(r.freeform.open, w)
+	if r.multiline == nil {
+		r.multiline = &freeform.Line{Classify: troubleOf}
+	}
+	var e raftdiag.Event
+	row, ok := r.multiline.Read(o.text, raftdiag.UnknownLevel, &e)
 	if !ok {
 		return
 	}
@@ -133,60 +138,54 @@ func (r *resolver) endText(w *writer, o *openText) {
 	if e.Node == 0 {
 		e.Node = was.Node
 	}
-	o.it.ev, o.it.row = e, int64(row&^textOpen)|o.it.row&raftNamed
-	if r.rehears {
-		r.ownLog.fields += o.lines
+	o.it.ev, o.it.row = e, int64(row&^freeform.Continues)|o.it.row&freeform.NamesRaft
+	if r.firstPass {
+		r.freeform.fields += o.lines
 	}
-	read := r.src.ownLines
-	if r.said1(w, &o.it); r.src.ownLines > read {
-		r.src.ownLines += int64(o.lines)
+	read := r.src.freeformLines
+	if r.resolveFreeform(w, &o.it); r.src.freeformLines > read {
+		r.src.freeformLines += int64(o.lines)
 	}
 }
 
-func (r *resolver) reads1(text []byte, e *raftdiag.Event, more *[]item) (int, bool) {
-	if r.words == nil {
-		r.words = &ownText{}
-	}
-	return r.words.read(text, nil, raftdiag.UnknownLevel, e, more)
-}
-
-// said1 completes what a line says by what its node said before, and hands it on.
-func (r *resolver) said1(w *writer, it *item) {
-	e, o := &it.ev, &r.ownLog
-	if r.rehears {
+// resolveFreeform completes the event of a line from the earlier lines of its node, and passes it
+// on.
+func (r *resolver) resolveFreeform(w *writer, it *item) {
+	e, o := &it.ev, &r.freeform
+	if r.firstPass {
 		o.lines++
-		if it.row&paperWords != 0 {
-			if tells(e) {
-				o.paper++
+		if it.row&freeform.HasRaftTerms != 0 {
+			if identifiesRaft(e) {
+				o.raftTerms++
 			} else if e.Kind == raftdiag.State {
 				o.commits++
 			}
 		}
-		if it.row&raftNamed != 0 && tells(e) {
+		if it.row&freeform.NamesRaft != 0 && identifiesRaft(e) {
 			o.raft++
 		}
-		if it.row&implied == 0 && e.Kind == raftdiag.Sent && isAnswer(e.Type) {
-			o.answers[e.Type] = true
+		if it.row&freeform.Implied == 0 && e.Kind == raftdiag.Sent && isResponse(e.Type) {
+			o.printedResponses[e.Type] = true
 		}
-		o.zero = o.zero || e.Node == raftdiag.NodeZero || e.From == raftdiag.NodeZero || e.To == raftdiag.NodeZero || e.Peer == raftdiag.NodeZero
-	} else if !o.speaks() && it.row&(wholeFact|harnessLine) == 0 {
-		if e.Time != raftdiag.NoStamp && it.row&besides == 0 {
+		o.countsFromZero = o.countsFromZero || e.Node == raftdiag.NodeZero || e.From == raftdiag.NodeZero || e.To == raftdiag.NodeZero || e.Peer == raftdiag.NodeZero
+	} else if !o.isRaftLog() && it.row&(freeform.FromKnownSystem|freeform.FromHarness) == 0 {
+		if e.Time != raftdiag.NoStamp && it.row&freeform.Additional == 0 {
 			*e = raftdiag.Event{Kind: raftdiag.SymptomSeen, Set: raftdiag.HasSymptom, Time: e.Time, Writer: e.Writer, Pos: e.Pos, Symptom: &otherLine}
 			it.dialect = anyDialect
-			r.keep(it, nil, nil)
+			r.emitInOrder(it, nil, nil)
 		}
 		return
-	} else if it.row&implied != 0 && o.answers[e.Type] {
+	} else if it.row&freeform.Implied != 0 && o.printedResponses[e.Type] {
 		return // the answer itself is printed too
 	}
 	if e.Kind == raftdiag.SymptomSeen {
-		if !r.rehears {
-			r.src.tellOwn(e)
-			r.keep(it, nil, nil)
+		if !r.firstPass {
+			r.src.countFreeform(e)
+			r.emitInOrder(it, nil, nil)
 		}
 		return
 	}
-	if !o.zero {
+	if !o.countsFromZero {
 		if e.Lead == raftdiag.NodeZero {
 			e.Lead = 0
 		}
@@ -194,31 +193,31 @@ func (r *resolver) said1(w *writer, it *item) {
 			e.Vote = 0
 		}
 	}
-	if it.row&faintSelf != 0 && writerNumber(e.Writer).ok {
-		r.unname(e) // the prefix tells who writes
+	if it.row&freeform.UncertainNode != 0 && writerNumber(e.Writer).ok {
+		r.clearNode(e) // the prefix tells who writes
 	}
 	if e.Kind == raftdiag.ProgressRow && e.Peer == e.Node && o.leader != 0 && !e.Has(raftdiag.HasMatch) {
 		e.Node = o.leader // "S4 not accepted, nextIndex[4]: 3": of S4, and not by it
 	}
 	if e.Node != 0 {
-		w.says(e.Node)
+		w.noteNamedNode(e.Node)
 	}
-	if it.row&harnessLine != 0 && e.Node == 0 { // it concerns the whole group, and any lane can hold it
-		e.Node, e.Set = cmp.Or(o.leader, w.said, 1), e.Set|raftdiag.InferredNode
+	if it.row&freeform.FromHarness != 0 && e.Node == 0 { // it concerns the whole group, and any lane can hold it
+		e.Node, e.Set = cmp.Or(o.leader, w.namedNode, 1), e.Set|raftdiag.InferredNode
 	}
-	if it.row&aside != 0 {
-		n := o.nodes[ownKey{w, e.Node, e.Group}]
-		if r.rehears || n != nil && n.Role == e.Role && (!e.Has(raftdiag.HasTerm) || n.Term == e.Term) {
+	if it.row&freeform.RepeatedRole != 0 {
+		n := o.nodes[freeformKey{w, e.Node, e.Group}]
+		if r.firstPass || n != nil && n.Role == e.Role && (!e.Has(raftdiag.HasTerm) || n.Term == e.Term) {
 			return
 		}
 		if n != nil && e.Role == raftdiag.Leader && n.Role == raftdiag.Follower && (!e.Has(raftdiag.HasTerm) || n.Term >= e.Term) {
-			return // nobody follows and then leads in one term: the word is an old one
+			return // nobody follows and then leads in one term: the role in this line is out of date
 		}
 	}
 	commits := false
-	if !r.rehears && it.row&harnessLine == 0 {
-		commits = r.remember(w, it)
-		r.src.tellOwn(e)
+	if !r.firstPass && it.row&freeform.FromHarness == 0 {
+		commits = r.completeFromHistory(w, it)
+		r.src.countFreeform(e)
 	}
 	if e.Node != 0 && (e.Role == raftdiag.Leader || e.Kind == raftdiag.Sent && (e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgHeartbeat)) {
 		o.leader = e.Node
@@ -231,18 +230,18 @@ func (r *resolver) said1(w *writer, it *item) {
 			o.mentioned[n] = true
 		}
 	}
-	r.placeOwn(w, it)
+	r.attributeFreeform(w, it)
 	if commits {
 		x := *it
-		x.row, x.ev = besides, raftdiag.Event{Kind: raftdiag.Committed, Set: raftdiag.HasCommit, Time: e.Time, Writer: e.Writer, Pos: e.Pos, Node: e.Node, Group: e.Group}
+		x.row, x.ev = freeform.Additional, raftdiag.Event{Kind: raftdiag.Committed, Set: raftdiag.HasCommit, Time: e.Time, Writer: e.Writer, Pos: e.Pos, Node: e.Node, Group: e.Group}
 		x.ev.Commit = e.Commit
-		r.placeOwn(w, &x)
+		r.attributeFreeform(w, &x)
 	}
 }
 
-// tells reports whether an event says enough to speak of Raft: a message without a term
-// and without its ends, or a commit of nobody, may be any program's.
-func tells(e *raftdiag.Event) bool {
+// identifiesRaft reports whether an event says enough to speak of Raft: a message without a term
+// and without its ends, or a commit without a node, may be any program's.
+func identifiesRaft(e *raftdiag.Event) bool {
 	switch e.Kind {
 	case raftdiag.Sent, raftdiag.Received:
 		return e.Has(raftdiag.HasTerm) || e.From != 0 && e.To != 0
@@ -252,8 +251,8 @@ func tells(e *raftdiag.Event) bool {
 	return true
 }
 
-// unname takes the speaker off an event.
-func (r *resolver) unname(e *raftdiag.Event) {
+// clearNode removes the logging node from an event.
+func (r *resolver) clearNode(e *raftdiag.Event) {
 	self := e.Node
 	e.Node = 0
 	switch {
@@ -264,7 +263,7 @@ func (r *resolver) unname(e *raftdiag.Event) {
 	}
 }
 
-func isAnswer(t raftdiag.MessageType) bool {
+func isResponse(t raftdiag.MessageType) bool {
 	switch t {
 	case raftdiag.MsgAppResp, raftdiag.MsgVoteResp, raftdiag.MsgPreVoteResp, raftdiag.MsgHeartbeatResp:
 		return true
@@ -272,16 +271,16 @@ func isAnswer(t raftdiag.MessageType) bool {
 	return false
 }
 
-// remember fills in what the line leaves out, and learns from it. It reports
+// completeFromHistory fills in what the line leaves out, and learns from it. It reports
 // whether the line shows that the node's commit index rose, in a log that says so
 // each time.
-func (r *resolver) remember(w *writer, it *item) (commits bool) {
+func (r *resolver) completeFromHistory(w *writer, it *item) (commits bool) {
 	e := &it.ev
-	key := ownKey{w, e.Node, e.Group}
-	n := r.ownLog.nodes[key]
+	key := freeformKey{w, e.Node, e.Group}
+	n := r.freeform.nodes[key]
 	if n == nil {
-		n = &ownNode{asked: map[raftdiag.MessageType][]raftdiag.Message{}}
-		r.ownLog.nodes[key] = n
+		n = &freeformNode{pending: map[raftdiag.MessageType][]raftdiag.Message{}}
+		r.freeform.nodes[key] = n
 	}
 	learn := func(t raftdiag.Term) {
 		if t > n.Term {
@@ -298,23 +297,23 @@ func (r *resolver) remember(w *writer, it *item) (commits bool) {
 		}
 		vote := e.Type == raftdiag.MsgPreVote || e.Type == raftdiag.MsgPreVoteResp
 		switch {
-		case !e.Has(raftdiag.HasTerm) && n.Has(raftdiag.HasTerm) && !vote && (e.Kind == raftdiag.Sent || isAnswer(e.Type)):
+		case !e.Has(raftdiag.HasTerm) && n.Has(raftdiag.HasTerm) && !vote && (e.Kind == raftdiag.Sent || isResponse(e.Type)):
 			e.Term, e.Set = n.Term, e.Set|raftdiag.HasTerm|raftdiag.InferredTerm
 		case e.Has(raftdiag.HasTerm) && !vote:
 			learn(e.Term)
 		}
-		if isAnswer(e.Type) {
+		if isResponse(e.Type) {
 			if e.Kind == raftdiag.Sent {
-				n.completes(e)
+				n.completeResponse(e)
 			}
 			break
 		}
 		if e.Kind == raftdiag.Received {
-			list := append(n.asked[e.Type], e.Message)
-			if len(list) > mostAsked { // they are not answered one by one
+			list := append(n.pending[e.Type], e.Message)
+			if len(list) > maxPendingRequests { // they are not answered one by one
 				list = list[len(list)-1:]
 			}
-			n.asked[e.Type] = list
+			n.pending[e.Type] = list
 			if e.From != 0 && (e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgHeartbeat) && e.Term == n.Term {
 				n.Lead = e.From
 			}
@@ -349,7 +348,7 @@ func (r *resolver) remember(w *writer, it *item) (commits bool) {
 			e.Lead, e.Set = e.Node, e.Set|raftdiag.HasLead
 		}
 	case raftdiag.Booted:
-		*n = ownNode{asked: map[raftdiag.MessageType][]raftdiag.Message{}}
+		*n = freeformNode{pending: map[raftdiag.MessageType][]raftdiag.Message{}}
 		if e.Has(raftdiag.HasTerm) {
 			n.Term, n.Set = e.Term, raftdiag.HasTerm
 		}
@@ -364,15 +363,15 @@ func (r *resolver) remember(w *writer, it *item) (commits bool) {
 	return commits
 }
 
-// mostAsked is how many requests wait for their answers.
-const mostAsked = 32
+// maxPendingRequests is how many requests wait for their answers.
+const maxPendingRequests = 32
 
-// completes fills in whom an answer is for and how far it goes, by the request
+// completeResponse fills in whom an answer is for and how far it goes, by the request
 // that it answers: several may arrive before the first answer is printed.
-func (n *ownNode) completes(e *raftdiag.Event) {
+func (n *freeformNode) completeResponse(e *raftdiag.Event) {
 	for _, t := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgSnap, raftdiag.MsgVote, raftdiag.MsgPreVote, raftdiag.MsgHeartbeat} {
-		list := n.asked[t]
-		if answers[t] != e.Type || len(list) == 0 {
+		list := n.pending[t]
+		if freeform.ResponseTypes[t] != e.Type || len(list) == 0 {
 			continue
 		}
 		if e.Has(raftdiag.HasTerm) && t != raftdiag.MsgPreVote { // older requests get no answer any more
@@ -381,7 +380,7 @@ func (n *ownNode) completes(e *raftdiag.Event) {
 			}
 		}
 		if !e.Has(raftdiag.HasTo) && slices.ContainsFunc(list, func(m raftdiag.Message) bool { return m.From != list[0].From }) {
-			n.asked[t] = list[1:]
+			n.pending[t] = list[1:]
 			return // several asked: whom it answers is not known
 		}
 		at := slices.IndexFunc(list, func(m raftdiag.Message) bool {
@@ -391,7 +390,7 @@ func (n *ownNode) completes(e *raftdiag.Event) {
 			at = 0
 		}
 		asked := list[at]
-		n.asked[t] = list[at+1:]
+		n.pending[t] = list[at+1:]
 		if e.Has(raftdiag.HasTo) && e.To != asked.From {
 			return
 		}
@@ -408,67 +407,67 @@ func (n *ownNode) completes(e *raftdiag.Event) {
 	}
 }
 
-// placeOwn gives the event its node, as far as its writer shows it.
-func (r *resolver) placeOwn(w *writer, it *item) {
+// attributeFreeform gives the event its node, as far as its writer shows it.
+func (r *resolver) attributeFreeform(w *writer, it *item) {
 	e := &it.ev
 	id := w.ident(e.Group)
 	if !id.noted {
 		id.noted = true
 		if e.Group != "" {
-			r.name(w, e.Group)
+			r.noteGroup(w, e.Group)
 		}
 	}
 	id.learn(e)
-	if r.rehears {
+	if r.firstPass {
 		return
 	}
 	if r.node != 0 && e.Node == 0 {
 		e.Node = r.node
 	}
-	r.count(it, id)
+	r.countRuns(it, id)
 	if !w.all.merged && e.Node == 0 && id.other == 0 && !(e.Kind == raftdiag.Received && e.From == id.self) {
 		e.Node = id.self
 	}
-	r.keep(it, id, nil)
+	r.emitInOrder(it, id, nil)
 }
 
-// ownShown is how many lines of a log are shown with what was understood.
-const ownShown = 3
+// maxFreeformExamples is how many lines of a log are shown with what was understood.
+const maxFreeformExamples = 3
 
-// tellOwn keeps count of the lines that were read by their words, and a few of
+// countFreeform keeps count of the lines that were read by their words, and a few of
 // different sorts.
-func (s *source) tellOwn(e *raftdiag.Event) {
-	if e.Pos.Line != s.ownLine {
-		s.ownLines++
-		s.ownLine = e.Pos.Line
+func (s *source) countFreeform(e *raftdiag.Event) {
+	if e.Pos.Line != s.lastFreeformLine {
+		s.freeformLines++
+		s.lastFreeformLine = e.Pos.Line
 	}
-	if len(s.owned) >= ownShown {
+	if len(s.examples) >= maxFreeformExamples {
 		return
 	}
 	sort := fmt.Sprint(e.Kind, e.Type)
-	for _, o := range s.owned {
+	for _, o := range s.examples {
 		if o.sort == sort {
 			return
 		}
 	}
-	s.owned = append(s.owned, ownExample{e.Pos.Line, sort, e.String()})
+	s.examples = append(s.examples, freeformExample{e.Pos.Line, sort, e.String()})
 }
 
-// An ownExample is a line that was read by its words, and what was understood.
-type ownExample struct {
+// A freeformExample is a line that was read by its words, and what was understood.
+type freeformExample struct {
 	line int64
 	sort string
 	says string
 }
 
-// ownNote tells how much of a log was read by its words.
-func (s *source) ownNote() string {
+// freeformNote tells how much of a log was read by its words.
+func (s *source) freeformNote() string {
 	if s.restored != nil {
-		return s.restored.ownNote
+		return s.restored.freeformNote
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s is read by its words: %d of %s", s.name, s.ownLines, count(s.lines, "line"))
-	for i, o := range s.owned {
+	fmt.Fprintf(&b, "%s is read by its words: %d of %s", s.name, s.freeformLines, count(s.lines, "line"))
+	for i, o := range s.examples {
 		if i == 0 {
 			b.WriteString("; for example ")
 		} else {
@@ -478,39 +477,4 @@ func (s *source) ownNote() string {
 	}
 	b.WriteString(" (hint: raftdiag formats learn drafts an exact format)")
 	return b.String()
-}
-
-// shortField reads the shortest lines of a message's fields.
-func (p *reader) shortField(s []byte, it *item) outcome {
-	for len(s) > 0 && (s[0] == ' ' || s[0] == '\t') {
-		s = s[1:]
-	}
-	if !p.own.partOf(s) {
-		return notRaft
-	}
-	it.ev = raftdiag.Event{Kind: raftdiag.LogRow, Text: p.in.string(s)}
-	it.dialect, it.row = ownRaft, fieldLine
-	return raft
-}
-
-// partOf reports whether a line can be one of a message's fields, as {:#?} and
-// its like print them: "term: 2,", "entries: [", "},".
-func (o *ownText) partOf(s []byte) bool {
-	if len(s) == 0 || len(s) > 200 {
-		return false
-	}
-	i := 0
-	for i < len(s) && (s[i] == '}' || s[i] == ']' || s[i] == ')' || s[i] == ',' || s[i] == ';') {
-		i++
-	}
-	if i == len(s) {
-		return true
-	}
-	if last := s[len(s)-1]; i > 0 || last != ',' && !isOpen(last) {
-		return false
-	}
-	for i < len(s) && (wordLetter(s[i]) || digit(s[i]) || s[i] == '"') {
-		i++
-	}
-	return i == len(s)-1 || s[i] == ':' || s[i] == '=' || s[i] == '(' || s[i] == ' ' && i == len(s)-2
 }

@@ -5,6 +5,7 @@ import (
 	"regexp"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // A program that logs its messages with etcd raft's DescribeMessage reports the errors
@@ -20,12 +21,12 @@ var peerFailureText = regexp.MustCompile(`(?i)\b(?:(send|sending|deliver|dial|co
 // from a peer failed. It counts only in a log that prints messages: see printsMessages.
 func (p *reader) addPeerFailure() {
 	rec := &p.rec
-	m := peerFailureText.FindSubmatch(rec.msg[:min(len(rec.msg), 2*mostFailure)])
+	m := peerFailureText.FindSubmatch(rec.msg[:min(len(rec.msg), 2*maxFailureBytes)])
 	if m == nil {
 		return
 	}
 	id, _, _ := target(m[3])
-	if n, isDecimal := whole(m[3]); isDecimal && len(m[2]) > 0 && len(m[3]) < 16 {
+	if n, isDecimal := ascii.ParseUint(m[3]); isDecimal && len(m[2]) > 0 && len(m[3]) < 16 {
 		id = raftdiag.NodeID(n)
 	}
 	it := item{row: -1, role: peerFailure, dialect: describe, env: rec.env, guess: rec.guess, zone: rec.zone}
@@ -45,4 +46,4 @@ func (p *reader) addPeerFailure() {
 }
 
 // printsMessages reports whether a writer has logged a message with DescribeMessage.
-func (w *writer) printsMessages() bool { return w.script != nil && w.script.nrecent > 0 }
+func (w *writer) printsMessages() bool { return w.describer != nil && w.describer.nrecent > 0 }

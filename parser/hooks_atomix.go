@@ -1,10 +1,14 @@
 package parser
 
-import "bytes"
+import (
+	"bytes"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
 
 // isOfAtomix demands that a line without a server in front is of the library.
 func isOfAtomix(l *line) bool {
-	return has(l.msg, "RaftServer{") || bytes.Contains(l.logger, []byte("atomix"))
+	return ascii.HasPrefix(l.msg, "RaftServer{") || bytes.Contains(l.logger, []byte("atomix"))
 }
 
 // readAtomixLeader reads the leader that was not heard, if it was known.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/status"
 )
 
@@ -17,7 +18,7 @@ func nameCockroachReplicas(l *line) bool {
 		return true
 	}
 	s := l.ev.Symptom
-	rng, _ := uintAt(bytes.TrimPrefix([]byte(l.ev.Group), []byte("r")))
+	rng, _ := ascii.ReadUint(bytes.TrimPrefix([]byte(l.ev.Group), []byte("r")))
 	if rng == 0 {
 		return true
 	}
@@ -55,7 +56,7 @@ func readCockroachState(l *line) bool {
 		return true
 	}
 	var e raftdiag.Event
-	l.p.nested(l.get("state"), &e)
+	l.p.readNestedState(l.get("state"), &e)
 	e.Set &= raftdiag.HasTerm | raftdiag.HasVote | raftdiag.HasCommit | raftdiag.HasLead | raftdiag.HasRole
 	if e.Set != 0 {
 		e.Kind, e.Time, e.Writer, e.Group, e.Node = raftdiag.State, l.ev.Time, l.ev.Writer, l.ev.Group, raftdiag.NodeID(id)
@@ -77,7 +78,7 @@ func readCockroachReplica(l *line) bool {
 	}
 	l.ev.Set &^= raftdiag.HasText
 	l.p.fill(l.ev, "peer=n", strconv.AppendUint(nil, node, 10))
-	if rng, _ := uintAt(bytes.TrimPrefix([]byte(l.ev.Group), []byte("r"))); rng > 0 && replica > 0 {
+	if rng, _ := ascii.ReadUint(bytes.TrimPrefix([]byte(l.ev.Group), []byte("r"))); rng > 0 && replica > 0 {
 		l.p.fill(l.ev, "peer", replicaWord(rng, replica))
 	}
 	return true
@@ -86,17 +87,17 @@ func readCockroachReplica(l *line) bool {
 // replicaIn reads (n2,s2):2 at the start of s.
 func replicaIn(s []byte) (node, replica uint64, n int) {
 	i := 2
-	node, w := uintAt(s[i:])
-	if w == 0 || !has(s[i+w:], ",s") {
+	node, w := ascii.ReadUint(s[i:])
+	if w == 0 || !ascii.HasPrefix(s[i+w:], ",s") {
 		return 0, 0, 0
 	}
 	i += w + 2
-	if _, w = uintAt(s[i:]); w == 0 || !has(s[i+w:], ")") {
+	if _, w = ascii.ReadUint(s[i:]); w == 0 || !ascii.HasPrefix(s[i+w:], ")") {
 		return 0, 0, 0
 	}
 	i += w + 1
-	if has(s[i:], ":") {
-		replica, w = uintAt(s[i+1:])
+	if ascii.HasPrefix(s[i:], ":") {
+		replica, w = ascii.ReadUint(s[i+1:])
 		i += 1 + w
 	}
 	return node, replica, i
@@ -110,18 +111,18 @@ func readUnavailableReplica(l *line) bool {
 	s := l.msg
 	if at := bytes.Index(s, []byte(" request to r")); at >= 0 {
 		rest := s[at+len(" request to r"):]
-		if n, w := uintAt(rest); w > 0 && l.ev.Group == "" {
+		if n, w := ascii.ReadUint(rest); w > 0 && l.ev.Group == "" {
 			l.ev.Group = l.p.in.string(strconv.AppendUint([]byte{'r'}, n, 10))
 		}
 		if open := bytes.Index(rest, []byte("[(n")); open >= 0 {
-			for list := rest[open+1:]; has(list, "(n") && len(l.ev.Symptom.Members) < 64; {
+			for list := rest[open+1:]; ascii.HasPrefix(list, "(n") && len(l.ev.Symptom.Members) < 64; {
 				node, replica, n := replicaIn(list)
 				if n == 0 || replica == 0 {
 					break
 				}
 				list = list[n:]
 				l.ev.Symptom.Members = append(l.ev.Symptom.Members, raftdiag.Member{Words: []string{"n" + strconv.FormatUint(node, 10), l.ev.Group + "/" + strconv.FormatUint(replica, 10)},
-					Learner: has(list, "LEARNER") || has(list, "NON_VOTER")})
+					Learner: ascii.HasPrefix(list, "LEARNER") || ascii.HasPrefix(list, "NON_VOTER")})
 				end := bytes.Index(list, []byte(", "))
 				if end < 0 {
 					break
@@ -162,7 +163,7 @@ func readUnavailableReplica(l *line) bool {
 func (l *line) readRangeStatus(s, text []byte) {
 	var down []string
 	if _, list, ok := bytes.Cut(s, []byte("(down: ")); ok {
-		for has(list, "(n") {
+		for ascii.HasPrefix(list, "(n") {
 			node, _, n := replicaIn(list)
 			if n == 0 {
 				break
@@ -200,7 +201,7 @@ func replicaBefore(s []byte, words string) (node, replica uint64, n int) {
 func readCockroachNode(l *line) bool {
 	s := []byte(l.ev.Text)
 	if at := bytes.Index(s, []byte("node_id:")); at >= 0 {
-		if n, w := uintAt(s[at+len("node_id:"):]); w > 0 && n > 0 {
+		if n, w := ascii.ReadUint(s[at+len("node_id:"):]); w > 0 && n > 0 {
 			l.p.fill(l.ev, "self=n", strconv.AppendUint(nil, n, 10))
 		}
 	}
@@ -222,7 +223,7 @@ func readBreakerPeer(l *line) bool {
 	before, _, _ = bytes.Cut(before, []byte(" event:"))
 	before, _, _ = bytes.Cut(before, []byte(": breaker"))
 	if at := bytes.LastIndex(before, []byte("->")); at >= 0 {
-		if n, ok := whole(before[at+2:]); ok {
+		if n, ok := ascii.ParseUint(before[at+2:]); ok {
 			l.p.fill(l.ev, "peer=n", strconv.AppendUint(nil, n, 10))
 		} else {
 			l.p.fill(l.ev, "peer", before[at+2:])
@@ -235,7 +236,7 @@ func readBreakerPeer(l *line) bool {
 		return true
 	}
 	if at := bytes.Index(before, []byte("[n")); at >= 0 {
-		if n, w := uintAt(before[at+2:]); w > 0 {
+		if n, w := ascii.ReadUint(before[at+2:]); w > 0 {
 			l.p.fill(l.ev, "peer=n", strconv.AppendUint(nil, n, 10))
 		}
 	}
@@ -271,10 +272,10 @@ func readFirstDuration(l *line) bool {
 	words := bytes.Fields([]byte(l.ev.Text))
 	for i, w := range words {
 		w = bytes.Trim(w, "[](),;:")
-		if len(w) == 0 || !digit(w[0]) {
+		if len(w) == 0 || !ascii.IsDigit(w[0]) {
 			continue
 		}
-		if whole, ok := bytes.CutSuffix(w, []byte("s")); ok && len(whole) > 0 && (digit(whole[len(whole)-1]) || w[len(w)-2] == 'm' || bytes.HasSuffix(w, []byte("µs"))) {
+		if whole, ok := bytes.CutSuffix(w, []byte("s")); ok && len(whole) > 0 && (ascii.IsDigit(whole[len(whole)-1]) || w[len(w)-2] == 'm' || bytes.HasSuffix(w, []byte("µs"))) {
 			if l.p.fill(l.ev, "dur", w) && l.ev.Duration > 0 {
 				return true
 			}

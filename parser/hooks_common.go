@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // readAddressList reads members by their addresses with commas between.
@@ -116,7 +117,7 @@ func convertEvent(kind raftdiag.Kind, keep raftdiag.Field) hook {
 // stateAs turns a symptom into an event of another kind.
 func stateAs(e *raftdiag.Event, kind raftdiag.Kind, keep raftdiag.Field) {
 	if self := e.Symptom.Self; e.Node == 0 && len(self) > 0 {
-		if n, ok := whole([]byte(self[0])); ok {
+		if n, ok := ascii.ParseUint([]byte(self[0])); ok {
 			e.Node = raftdiag.NodeID(n)
 		}
 	}

@@ -3,6 +3,8 @@ package parser
 import (
 	"bytes"
 	"time"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // readConsulServer reads a server as Consul and Nomad print it:
@@ -52,7 +54,7 @@ func readVaultConfig(l *line) bool {
 	}
 	setting := func(name string) uint64 {
 		_, rest, _ := bytes.Cut(l.get("config"), []byte(name+":"))
-		n, _ := uintAt(rest)
+		n, _ := ascii.ReadUint(rest)
 		return n
 	}
 	// Without a leader for the heartbeat timeout, a follower campaigns. Vault waits three times

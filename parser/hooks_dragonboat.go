@@ -1,6 +1,10 @@
 package parser
 
-import "bytes"
+import (
+	"bytes"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
 
 // nameDragonboatReplicas makes of a replica's number, n00002 or 2, the word by which its
 // own lines call it, with its shard: 00001:00002. Numbers are of one shard.
@@ -14,7 +18,7 @@ func nameDragonboatReplicas(l *line) bool {
 			continue
 		}
 		number := bytes.TrimPrefix(bytes.Trim(c.Value, "[]() ,"), []byte("n"))
-		if _, w := uintAt(number); w == 0 || w != len(number) || l.record.self == nil {
+		if _, w := ascii.ReadUint(number); w == 0 || w != len(number) || l.record.self == nil {
 			continue
 		}
 		shard, _, _ := bytes.Cut(l.record.self, []byte(":"))

@@ -8,12 +8,13 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // readQuotedEtcdError keeps an answer that etcd gave a client. What etcd itself logs is another
 // dialect's.
 func readQuotedEtcdError(l *line) bool {
-	if has(l.msg, "etcd") || has(l.logger, "etcd") {
+	if ascii.HasPrefix(l.msg, "etcd") || ascii.HasPrefix(l.logger, "etcd") {
 		return false
 	}
 	if i := bytes.Index(l.msg, []byte("etcdserver: ")); i >= 0 {

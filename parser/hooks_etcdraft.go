@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // convertFabricPeer writes an id as the library does: Fabric's own are decimal.
@@ -128,7 +129,7 @@ func isHexID(w []byte) bool {
 	letters := false
 	for _, c := range w {
 		switch {
-		case digit(c):
+		case ascii.IsDigit(c):
 		case c >= 'a' && c <= 'f':
 			letters = true
 		default:

@@ -7,6 +7,7 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // readHashicorpNodes reads who is meant by the fields that name nodes.
@@ -16,7 +17,7 @@ func readHashicorpNodes(l *line) bool {
 		case "follower", "node":
 			l.readOwnAddress(f.value)
 		case "leader":
-			if has(f.value, "Node at ") {
+			if ascii.HasPrefix(f.value, "Node at ") {
 				l.readOwnAddress(f.value)
 			} else if l.ev.Symptom.Sign == raftdiag.RoleTaken { // 1.1 and 1.2
 				l.readServer(f.value)
@@ -95,16 +96,16 @@ func (l *line) readServers(s []byte) {
 		var id, addr []byte
 		learner := false
 		words := bytes.Fields(s[:end])
-		if len(words) == 3 && !has(words[0], "Suffrage:") { // {Voter n1 10.0.0.1:8300}
+		if len(words) == 3 && !ascii.HasPrefix(words[0], "Suffrage:") { // {Voter n1 10.0.0.1:8300}
 			id, addr, learner = words[1], words[2], string(words[0]) != "Voter"
 		}
 		for _, w := range words {
 			switch {
-			case has(w, "ID:"):
+			case ascii.HasPrefix(w, "ID:"):
 				id = w[len("ID:"):]
-			case has(w, "Address:"):
+			case ascii.HasPrefix(w, "Address:"):
 				addr = w[len("Address:"):]
-			case has(w, "Suffrage:"):
+			case ascii.HasPrefix(w, "Suffrage:"):
 				learner = string(w) != "Suffrage:Voter"
 			}
 		}
@@ -119,7 +120,7 @@ var hashiCommands = [...]string{"AddVoter", "AddNonvoter", "DemoteVoter", "Remov
 func readHashicorpChange(l *line) bool {
 	y := l.ev.Symptom
 	y.What = l.p.in.string(l.get("command"))
-	if n, w := uintAt(l.get("command")); w == 1 && n < uint64(len(hashiCommands)) { // JSON
+	if n, w := ascii.ReadUint(l.get("command")); w == 1 && n < uint64(len(hashiCommands)) { // JSON
 		y.What = hashiCommands[n]
 	}
 	switch y.What {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // readKafkaState reads epoch= and leader= out of a state. What follows " from "
@@ -13,8 +14,8 @@ func readKafkaState(l *line) bool {
 	l.ev.Set &^= raftdiag.HasText
 	number := func(hole string, keys ...string) {
 		for _, key := range keys {
-			if at := bytes.Index(text, []byte(key)); at > 0 && !letterByte(text[at-1]) {
-				if _, w := uintAt(text[at+len(key):]); w > 0 {
+			if at := bytes.Index(text, []byte(key)); at > 0 && !ascii.IsLetter(text[at-1]) {
+				if _, w := ascii.ReadUint(text[at+len(key):]); w > 0 {
 					l.p.fill(l.ev, hole, text[at+len(key):at+len(key)+w])
 					return
 				}
@@ -23,7 +24,7 @@ func readKafkaState(l *line) bool {
 	}
 	number("term", "epoch=")
 	if _, after, ok := bytes.Cut(text, []byte("electionTimeoutMs=")); ok { // drawn for this election
-		if _, w := uintAt(after); w > 0 {
+		if _, w := ascii.ReadUint(after); w > 0 {
 			l.p.fill(l.ev, "election", append(bytes.Clone(after[:w]), "ms"...))
 		}
 	}
@@ -41,7 +42,7 @@ func readKafkaCandidate(l *line) bool {
 			continue
 		}
 		if at := bytes.Index(text, []byte(f.key)); at >= 0 {
-			if _, w := uintAt(text[at+len(f.key):]); w > 0 {
+			if _, w := ascii.ReadUint(text[at+len(f.key):]); w > 0 {
 				l.p.fill(l.ev, f.hole, text[at+len(f.key):at+len(f.key)+w])
 			}
 		}

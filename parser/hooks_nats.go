@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // natsID is the id by which Raft calls the server of a name: digits of the
@@ -97,7 +98,7 @@ func readNATSVote(l *line) bool {
 				l.fill("peer", value)
 			}
 		case "granted":
-			granted = has(value, "true")
+			granted = ascii.HasPrefix(value, "true")
 		}
 	}
 	if !granted {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // readMembersFrom reads a configuration out of a field.
@@ -34,7 +35,7 @@ func nameRegionPeers(l *line) bool {
 	}
 	for _, list := range [...][]string{s.Self, s.Peer} {
 		for i, w := range list {
-			if w != "" && digit(w[0]) {
+			if w != "" && ascii.IsDigit(w[0]) {
 				list[i] = l.p.in.string(append([]byte("tikv-peer-"), w...))
 			}
 		}
@@ -57,8 +58,8 @@ func readRaftRsMessage(l *line) bool {
 	if len(e.Symptom.Self) == 0 || len(e.Symptom.Peer) == 0 {
 		return true
 	}
-	from, ok := whole([]byte(e.Symptom.Self[0]))
-	to, ok2 := whole([]byte(e.Symptom.Peer[0]))
+	from, ok := ascii.ParseUint([]byte(e.Symptom.Self[0]))
+	to, ok2 := ascii.ParseUint([]byte(e.Symptom.Peer[0]))
 	if !ok || !ok2 {
 		return true
 	}
@@ -79,7 +80,7 @@ func readRaftRsMessage(l *line) bool {
 //
 // The first leaves out what is zero.
 func eraftMessage(s []byte, cut bool, e *raftdiag.Event) bool {
-	debug := has(s, "Message {")
+	debug := ascii.HasPrefix(s, "Message {")
 	if debug {
 		s = s[len("Message {"):]
 	}
@@ -87,7 +88,7 @@ func eraftMessage(s []byte, cut bool, e *raftdiag.Event) bool {
 	for len(s) > 0 {
 		s = bytes.TrimLeft(s, " ,")
 		n := 0
-		for n < len(s) && simple[s[n]] {
+		for n < len(s) && ascii.InIdentifier[s[n]] {
 			n++
 		}
 		if n == 0 {
@@ -108,19 +109,19 @@ func eraftMessage(s []byte, cut bool, e *raftdiag.Event) bool {
 				e.Type, e.Set = t, e.Set|raftdiag.HasType
 			}
 		case "term":
-			if number(e, raftdiag.HasTerm, &e.Term, value) && e.Term == 0 {
+			if setNumber(e, raftdiag.HasTerm, &e.Term, value) && e.Term == 0 {
 				e.Set &^= raftdiag.HasTerm
 			}
 		case "log_term":
-			number(e, raftdiag.HasLogTerm, &e.LogTerm, value)
+			setNumber(e, raftdiag.HasLogTerm, &e.LogTerm, value)
 		case "index":
-			number(e, raftdiag.HasIndex, &e.Index, value)
+			setNumber(e, raftdiag.HasIndex, &e.Index, value)
 		case "commit":
-			number(e, raftdiag.HasCommit, &e.Commit, value)
+			setNumber(e, raftdiag.HasCommit, &e.Commit, value)
 		case "reject":
 			e.Reject = string(value) == "true"
 		case "reject_hint":
-			number(e, raftdiag.HasHint, &e.Hint, value)
+			setNumber(e, raftdiag.HasHint, &e.Hint, value)
 		case "entries":
 			if !debug {
 				entries++
@@ -129,7 +130,7 @@ func eraftMessage(s []byte, cut bool, e *raftdiag.Event) bool {
 			entries = uint64(bytes.Count(value, []byte("Entry {")))
 		case "snapshot":
 			if at := bytes.Index(value, []byte("index: ")); at >= 0 {
-				if n, w := uintAt(value[at+len("index: "):]); w > 0 {
+				if n, w := ascii.ReadUint(value[at+len("index: "):]); w > 0 {
 					e.Snapshot, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasSnapshot
 				}
 			}

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // splitRatisMembers parts s1@group-1BB0->s2-GrpcLogAppender into node, group and
@@ -52,7 +53,7 @@ func readRatisVote(l *line) bool {
 		l.ev.Symptom.Sign = raftdiag.VoteRefused
 	}
 	if _, term, ok := strings.Cut(how, "-t"); ok {
-		if _, n := uintAt([]byte(term)); n > 0 {
+		if _, n := ascii.ReadUint([]byte(term)); n > 0 {
 			l.p.fill(l.ev, "term", []byte(term[:n]))
 		}
 	}

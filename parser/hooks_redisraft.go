@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // readRedisMessage makes an event of a message:
@@ -15,8 +16,8 @@ func readRedisMessage(kind raftdiag.Kind) hook {
 		if len(e.Symptom.Self) == 0 || len(e.Symptom.Peer) == 0 {
 			return true
 		}
-		self, ok := whole([]byte(e.Symptom.Self[0]))
-		peer, ok2 := whole([]byte(e.Symptom.Peer[0]))
+		self, ok := ascii.ParseUint([]byte(e.Symptom.Self[0]))
+		peer, ok2 := ascii.ParseUint([]byte(e.Symptom.Peer[0]))
 		if !ok || !ok2 || self == 0 || peer == 0 {
 			return true
 		}
@@ -29,7 +30,7 @@ func readRedisMessage(kind raftdiag.Kind) hook {
 		value := func(key string) (uint64, bool) {
 			for _, w := range bytes.FieldsFunc([]byte(e.Text), func(r rune) bool { return r == ' ' || r == ',' }) {
 				if v, ok := bytes.CutPrefix(w, []byte(key)); ok {
-					n, ok := whole(v)
+					n, ok := ascii.ParseUint(v)
 					return n, ok
 				}
 			}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // readRedpandaPeer reads {id: 0, revision: 7} out of the text: the other node.
@@ -16,7 +17,7 @@ func readRedpandaPeer(l *line) bool {
 		if _, rest, ok := bytes.Cut(word, []byte("id: ")); ok {
 			word = bytes.TrimPrefix(rest, []byte("{")) // {0} up to Redpanda 22
 		}
-		if _, n := uintAt(word); n > 0 {
+		if _, n := ascii.ReadUint(word); n > 0 {
 			l.p.fill(l.ev, "peer", word[:n])
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // readTiKVStore reads the store that registers with PD:
@@ -41,7 +42,7 @@ func readTiKVStore(l *line) bool {
 func readPeerIn(key string) hook {
 	return func(l *line) bool {
 		v := l.get(key)
-		if n, ok := whole(v); ok && n > 0 {
+		if n, ok := ascii.ParseUint(v); ok && n > 0 {
 			l.p.fill(l.ev, "peer=tikv-peer-", v)
 			return true
 		}
@@ -65,7 +66,7 @@ func regionPeer(s []byte) (peer, store uint64, learner bool) {
 			}
 			at += i + len(key)
 			if i := at - len(key); i == 0 || s[i-1] == ' ' || s[i-1] == '{' {
-				n, _ := uintAt(s[at:])
+				n, _ := ascii.ReadUint(s[at:])
 				return n
 			}
 		}

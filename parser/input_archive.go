@@ -15,18 +15,18 @@ import (
 	"github.com/raftdiag/raftdiag/intake"
 )
 
-// A holder is an archive among the inputs.
-type holder struct {
+// An archive is an archive among the inputs.
+type archive struct {
 	name  string
 	found *intake.Found
 	logs  []*source
 }
 
-// take looks into the sources. Plain text, packed or not, stays as it is; an
-// archive makes room for the logs in it, and of an export lines are read.
-func (r *Result) take(ctx context.Context, all []*source, o *Options) []*source {
+// openArchives inspects the sources. Plain text, compressed or not, stays as it is. An archive is
+// replaced by the logs in it, and an export is converted to lines.
+func (r *Result) openArchives(ctx context.Context, all []*source, o *Options) []*source {
 	r.desk = intake.New(intake.Ordinary())
-	r.desk.Plain = heldOutputs
+	r.desk.Plain = beginsWithOutput
 	var out []*source
 	for _, s := range all {
 		var found *intake.Found
@@ -65,10 +65,10 @@ func (r *Result) take(ctx context.Context, all []*source, o *Options) []*source 
 			}
 			out = append(out, s)
 		default:
-			h := &holder{name: s.name, found: found}
-			r.holders = append(r.holders, h)
+			h := &archive{name: s.name, found: found}
+			r.archives = append(r.archives, h)
 			for _, l := range found.Logs {
-				part := &source{name: s.name + "/" + l.Name, path: s.path, label: s.label, node: s.node, log: l, of: h, called: intake.Writer(s.name + "/" + l.Name)}
+				part := &source{name: s.name + "/" + l.Name, path: s.path, label: s.label, node: s.node, log: l, archive: h, writerName: intake.Writer(s.name + "/" + l.Name)}
 				h.logs = append(h.logs, part)
 				out = append(out, part)
 			}
@@ -83,8 +83,8 @@ type spooled struct {
 	io.Closer
 }
 
-// converted reports whether the source's lines are not those of a file.
-func (s *source) converted() bool { return s.log != nil || s.held != nil || s.pipe }
+// isConverted reports whether the source's lines are not those of a file.
+func (s *source) isConverted() bool { return s.log != nil || s.held != nil || s.pipe }
 
 // open opens the source's text: unpacked, if it had to be converted.
 func (s *source) open() (io.ReadSeekCloser, error) {
@@ -100,7 +100,7 @@ func (s *source) open() (io.ReadSeekCloser, error) {
 	return os.Open(s.path)
 }
 
-// place is where a line stands in the file that the user has.
+// place is where a line is in the file that the user has.
 func (s *source) place(line int64) int64 {
 	if s.log != nil {
 		line = s.log.Place(line)
@@ -123,7 +123,7 @@ func (s *source) places() int64 {
 	return s.lines
 }
 
-// lineAt is the line that stands at a place, or 0.
+// lineAt is the line that is at a place, or 0.
 func (s *source) lineAt(place int64) int64 {
 	if s.held != nil {
 		place -= s.held.Before
@@ -134,10 +134,10 @@ func (s *source) lineAt(place int64) int64 {
 	return s.log.Line(place)
 }
 
-// passOver drops the logs of archives that hold nothing of Raft, and says what
+// dropUnrelatedLogs drops the logs of archives that hold nothing of Raft, and says what
 // each archive was taken for. Of an archive without any it leaves one row.
-func (r *Result) passOver(all []*source, cancelled bool) []*source {
-	for _, h := range r.holders {
+func (r *Result) dropUnrelatedLogs(all []*source, cancelled bool) []*source {
+	for _, h := range r.archives {
 		idle := 0
 		lines := int64(0)
 		for _, s := range h.logs {
@@ -146,7 +146,7 @@ func (r *Result) passOver(all []*source, cancelled bool) []*source {
 				lines += s.places()
 			}
 		}
-		all = slices.DeleteFunc(all, func(s *source) bool { return s.of == h && s.events == 0 })
+		all = slices.DeleteFunc(all, func(s *source) bool { return s.archive == h && s.events == 0 })
 		n := int64(len(h.logs) - idle)
 		passed := int64(idle + h.found.Passed)
 		if h.found.Err != nil {
@@ -169,8 +169,8 @@ func (r *Result) passOver(all []*source, cancelled bool) []*source {
 	return all
 }
 
-// taken is the format of a source with what it was taken for.
-func (s *source) taken() string {
+// fullFormat is the format of a source with what it was taken for.
+func (s *source) fullFormat() string {
 	if s.restored != nil {
 		return s.restored.format
 	}

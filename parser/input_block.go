@@ -11,6 +11,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 	"github.com/raftdiag/raftdiag/status"
 )
 
@@ -24,26 +26,26 @@ type block struct {
 	data  []byte
 	lines int64
 	items []item
-	used  int  // how many items its memory has held; those behind hold nothing
+	used  int  // how many items its memory has held; those after hold nothing
 	cut   bool // the last line has no newline
-	last  bool // nothing of the source comes behind it
-	end   bool // nothing of the stream comes behind it
+	last  bool // nothing of the source comes after it
+	end   bool // nothing of the stream comes after it
 
 	offset    int64 // of its first byte in the source, unpacked
 	capped    int64 // lines longer than maxLine
-	days      dayOrder
+	dayOrder  stamp.DayOrder
 	export    bool  // of a source in journalctl's export form
 	yearless  int64 // stamps without a year
 	firstLine int64 // the first line that is not empty, from 1; 0 if there is none
 
-	markers  []int32   // the numbers of the systemMarkers that it holds
-	ofServer bool      // it holds one of serverMarks
-	outputs  []stretch // of status commands
+	markers  []int32     // the numbers of the systemMarkers that it holds
+	ofServer bool        // it holds one of serverMarks
+	outputs  []lineRange // of status commands
 }
 
-// A feeder reads the sources of a stream in order, cut into blocks at the ends
+// A blockReader reads the sources of a stream in order, cut into blocks at the ends
 // of lines.
-type feeder struct {
+type blockReader struct {
 	ctx   context.Context
 	st    *stream
 	o     *Options
@@ -60,7 +62,7 @@ type feeder struct {
 }
 
 // read fills b with the next block and reports whether there was one.
-func (f *feeder) read(b *block) bool {
+func (f *blockReader) read(b *block) bool {
 	if f.r == nil {
 		if f.next >= len(f.st.sources) || f.ctx.Err() != nil && f.st.sources[f.next].in == nil {
 			return false
@@ -79,7 +81,7 @@ func (f *feeder) read(b *block) bool {
 	b.src, b.seq = src, f.seq
 	f.seq++
 	if b.last {
-		f.shut()
+		f.closeSource()
 		f.next++
 		b.end = f.next == len(f.st.sources)
 	}
@@ -87,7 +89,7 @@ func (f *feeder) read(b *block) bool {
 }
 
 // fill reads into b.data up to the end of a line.
-func (f *feeder) fill(b *block, src *source) {
+func (f *blockReader) fill(b *block, src *source) {
 	data := append(b.data[:0], f.carry...)
 	*b = block{items: b.items[:0], used: b.used, offset: f.taken - int64(len(f.carry))}
 	f.carry = f.carry[:0]
@@ -109,7 +111,7 @@ func (f *feeder) fill(b *block, src *source) {
 		}
 		if src.sniffed < 8192 {
 			f.inspect(data[from:], src)
-			src.export = src.export || b.offset == 0 && has(data, exportHead)
+			src.export = src.export || b.offset == 0 && ascii.HasPrefix(data, exportHead)
 		}
 		if f.skip { // within a line that is too long
 			nl := bytes.IndexByte(data[from:], '\n')
@@ -125,11 +127,11 @@ func (f *feeder) fill(b *block, src *source) {
 		}
 		if nl := bytes.LastIndexByte(data[from:], '\n'); nl >= 0 && !f.skip {
 			end := from + nl + 1
-			if end = wholeEnd(data[:end], src.export); end == 0 {
+			if end = lastRecordEnd(data[:end], src.export); end == 0 {
 				continue // all of it goes on
 			}
 			if whole := status.Whole(data[:end]); !src.export && whole < end {
-				if whole == 0 && len(data) < mostAtOnce {
+				if whole == 0 && len(data) < maxOutputBytes {
 					continue
 				}
 				end = cmp.Or(whole, end)
@@ -150,14 +152,14 @@ func (f *feeder) fill(b *block, src *source) {
 		}
 	}
 	if err != nil && !errors.Is(err, io.EOF) {
-		// The data breaks off: what stands behind the last newline is no line.
+		// The data breaks off: what is after the last newline is no line.
 		data = data[:bytes.LastIndexByte(data, '\n')+1]
 	}
 	b.data, b.export = data, src.export
 	if b.offset == 0 {
-		src.days = orderOfDays(data)
+		src.dayOrder = stamp.FindDayOrder(data)
 	}
-	b.days = src.days
+	b.dayOrder = src.dayOrder
 	if err != nil {
 		b.last = true
 		b.cut = len(data) > 0 && data[len(data)-1] != '\n'
@@ -168,7 +170,7 @@ func (f *feeder) fill(b *block, src *source) {
 }
 
 // inspect counts what no text has in the first bytes of a source.
-func (f *feeder) inspect(s []byte, src *source) {
+func (f *blockReader) inspect(s []byte, src *source) {
 	for _, c := range s[:min(len(s), int(8192-src.sniffed))] {
 		if c < ' ' && c != '\n' && c != '\r' && c != '\t' && c != 0x1b {
 			src.binary++
@@ -190,7 +192,7 @@ func readError(src *source, err error) error {
 }
 
 // open begins a source.
-func (f *feeder) open(src *source) error {
+func (f *blockReader) open(src *source) error {
 	f.carry, f.taken, f.skip = f.carry[:0], 0, false
 	if src.log != nil {
 		file := src.log.Open()
@@ -228,9 +230,9 @@ func (f *feeder) open(src *source) error {
 		}
 		return readError(src, err)
 	}
-	f.r, f.file = r, both{r, file}
+	f.r, f.file = r, closerPair{r, file}
 	if f.size = cmp.Or(f.o.block, defaultBlock); src.info != nil && src.kind == intake.Unpacked && opensWithOutput(head) {
-		f.size = int(min(max(src.info.Size()+1, int64(f.size)), mostAtOnce))
+		f.size = int(min(max(src.info.Size()+1, int64(f.size)), maxOutputBytes))
 	}
 	return nil
 }
@@ -244,15 +246,15 @@ func unwrapPath(err error) error {
 	return err
 }
 
-func (f *feeder) shut() {
+func (f *blockReader) closeSource() {
 	f.file.Close()
 	f.r, f.file = nil, nil
 }
 
-// both closes what unpacks, and the file.
-type both [2]io.Closer
+// closerPair closes what unpacks, and the file.
+type closerPair [2]io.Closer
 
-func (b both) Close() error { return errors.Join(b[0].Close(), b[1].Close()) }
+func (b closerPair) Close() error { return errors.Join(b[0].Close(), b[1].Close()) }
 
 type countingReader struct {
 	r     io.Reader
@@ -267,11 +269,11 @@ func (c *countingReader) Read(b []byte) (int, error) {
 
 // parse makes items of the block's lines.
 func (b *block) parse(p *reader) {
-	p.clock.near, p.clock.guessed, p.clock.days = b.src.written(), 0, b.days
-	defer func() { b.yearless, b.markers = p.clock.guessed, p.markers }()
+	p.clock.Written, p.clock.Yearless, p.clock.DayOrder = b.src.written(), 0, b.dayOrder
+	defer func() { b.yearless, b.markers = p.clock.Yearless, p.markers }()
 	b.findMarkers(p)
-	p.noWords = b.src != nil && b.src.noWords.Load()
-	p.understood = b.src != nil && b.src.understood.Load()
+	p.skipsFreeform = b.src != nil && b.src.skipsFreeform.Load()
+	p.hasRuleLines = b.src != nil && b.src.hasRuleLines.Load()
 	p.outputs = status.Finder{}
 	rest := b.data
 	for len(rest) > 0 {
@@ -289,10 +291,10 @@ func (b *block) parse(p *reader) {
 		if b.firstLine == 0 && len(line) > 0 {
 			b.firstLine = b.lines
 			if b.offset == 0 && !b.export {
-				line = append(lostHead(line, rest), line...)
+				line = append(findLostHead(line, rest), line...)
 			}
 		}
-		if status.Opens(line) && b.status(p, len(b.data)-len(rest), &rest) {
+		if status.Opens(line) && b.readStatusOutput(p, len(b.data)-len(rest), &rest) {
 			continue
 		}
 		if len(line) >= maxLine {
@@ -303,9 +305,9 @@ func (b *block) parse(p *reader) {
 		it := b.add()
 		it.line = b.lines - 1
 		first := it.line
-		if len(line) >= 9 && (mayGoOn(line) || b.export) {
-			whole, lines, taken := p.gather(line, rest)
-			if taken > 0 && javaHead(line) {
+		if len(line) >= 9 && (mayContinue(line) || b.export) {
+			whole, lines, taken := p.joinRecord(line, rest)
+			if taken > 0 && isJavaHead(line) {
 				it.line++ // the message stands there
 			}
 			line, rest = whole, rest[taken:]
@@ -315,28 +317,28 @@ func (b *block) parse(p *reader) {
 			}
 		}
 		p.rec.msg = nil
-		got := p.line(line, it)
-		if p.rec.msg != nil && (got == notRaft || it.ev.Symptom == &otherLine || it.dialect == ownRaft) {
+		got := p.readLine(line, it)
+		if p.rec.msg != nil && (got == notRaft || it.ev.Symptom == &otherLine || it.dialect == freeformDialect) {
 			p.addFailure()
 		}
-		if p.rec.msg != nil && (got == notRaft || unrecognised(&it.ev) || it.dialect == ownRaft || it.dialect == anyDialect) && (p.rec.level >= raftdiag.Warn || b.offset < markedFrom) {
+		if p.rec.msg != nil && (got == notRaft || isUnrecognised(&it.ev) || it.dialect == freeformDialect || it.dialect == anyDialect) && (p.rec.level >= raftdiag.Warn || b.offset < markedFrom) {
 			p.addHint()
 		}
-		b.took(p, got, line, it, n)
+		b.keepItems(p, got, line, it, n)
 		p.cut = false
-		if len(p.asides) > 0 {
-			for _, a := range p.asides {
+		if len(p.strayLines) > 0 {
+			for _, a := range p.strayLines {
 				n, it := len(b.items), b.add()
 				it.line = first + a.line
-				b.took(p, p.line(a.text, it), a.text, it, n)
+				b.keepItems(p, p.readLine(a.text, it), a.text, it, n)
 			}
-			p.asides = p.asides[:0]
+			p.strayLines = p.strayLines[:0]
 		}
 	}
 }
 
-// took keeps what a line gave: its item, which is the nth, and those beside it.
-func (b *block) took(p *reader, got outcome, line []byte, it *item, n int) {
+// keepItems keeps what a line gave: its item, which is the nth, and those beside it.
+func (b *block) keepItems(p *reader, got outcome, line []byte, it *item, n int) {
 	first := it.line
 	switch got {
 	case notRaft:
@@ -377,5 +379,5 @@ func (b *block) add() *item {
 }
 
 func (p *reader) garbledText(it *item, line []byte) {
-	p.text(it, bytes.ToValidUTF8(line[:min(len(line), 160)], []byte("?")))
+	p.setText(it, bytes.ToValidUTF8(line[:min(len(line), 160)], []byte("?")))
 }

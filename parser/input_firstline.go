@@ -1,29 +1,34 @@
 package parser
 
-import "bytes"
+import (
+	"bytes"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
+)
 
 // Who copies lines with the mouse often misses the first letters of the first one. Its
 // stamp then lacks the year or more, and would be of another time than its neighbours'.
 
-// mostBeside is how many lines are compared with the first one.
-const mostBeside = 5
+// maxComparedLines is how many lines are compared with the first one.
+const maxComparedLines = 5
 
-// lostHead is what the first line of a text has lost at its beginning, as the lines
-// behind it have it; nil if it has lost nothing, or no line behind it is of its form.
-func lostHead(first, rest []byte) []byte {
-	at := timeOfDay(first)
+// findLostHead is what the first line of a text has lost at its beginning, as the lines
+// after it have it; nil if it has lost nothing, or no line after it is of its form.
+func findLostHead(first, rest []byte) []byte {
+	at := findTimeOfDay(first)
 	if at < 0 {
 		return nil
 	}
-	for range mostBeside {
+	for range maxComparedLines {
 		line, more, _ := bytes.Cut(rest, []byte{'\n'})
-		lost := timeOfDay(line) - at
+		lost := findTimeOfDay(line) - at
 		if lost == 0 {
 			return nil
 		}
-		if lost > 0 && insideField(line[lost-1]) && sameForm(first[:at], line[lost:]) {
+		if lost > 0 && isWithinField(line[lost-1]) && hasSameForm(first[:at], line[lost:]) {
 			head := bytes.Clone(line[:lost])
-			if lost == 1 && bytes.IndexByte([]byte(klogs), head[0]) >= 0 && digit(first[0]) {
+			if lost == 1 && bytes.IndexByte([]byte(klogs), head[0]) >= 0 && ascii.IsDigit(first[0]) {
 				head[0] = 'I' // the level was of that line only
 			}
 			return head
@@ -35,12 +40,12 @@ func lostHead(first, rest []byte) []byte {
 	return nil
 }
 
-// timeOfDay is where the first time of day stands near the beginning of a line, or -1.
-func timeOfDay(s []byte) int {
+// findTimeOfDay is where the first time of day stands near the beginning of a line, or -1.
+func findTimeOfDay(s []byte) int {
 	s = s[:min(len(s), 64)]
 	for i := 0; i+8 <= len(s); i++ {
-		if s[i+2] == ':' && (i == 0 || !digit(s[i-1])) {
-			if _, n := clockTime(s[i:]); n > 0 {
+		if s[i+2] == ':' && (i == 0 || !ascii.IsDigit(s[i-1])) {
+			if _, n := stamp.ReadTimeOfDay(s[i:]); n > 0 {
 				return i
 			}
 		}
@@ -48,16 +53,16 @@ func timeOfDay(s []byte) int {
 	return -1
 }
 
-// insideField reports whether a field can go on behind the byte: else what is missing
+// isWithinField reports whether a field can go on after the byte: else what is missing
 // is a field of its own, such as a prefix that only some lines have.
-func insideField(c byte) bool {
-	return digit(c) || letter(c) || c == '-' || c == '/' || c == '.' || c == '['
+func isWithinField(c byte) bool {
+	return ascii.IsDigit(c) || ascii.IsLetter(c) || c == '-' || c == '/' || c == '.' || c == '['
 }
 
-// sameForm reports whether s and the beginning of t differ only in their digits and letters.
-func sameForm(s, t []byte) bool {
+// hasSameForm reports whether s and the beginning of t differ only in their digits and letters.
+func hasSameForm(s, t []byte) bool {
 	for i, c := range s {
-		if c != t[i] && !(digit(c) && digit(t[i])) && !(letter(c) && letter(t[i])) {
+		if c != t[i] && !(ascii.IsDigit(c) && ascii.IsDigit(t[i])) && !(ascii.IsLetter(c) && ascii.IsLetter(t[i])) {
 			return false
 		}
 	}

@@ -22,7 +22,7 @@ func TestLostHead(t *testing.T) {
 		{"a title", "2024-06-03 10:11:13 b", ""},
 		{"024/06/03 10:11:12 a", "goes on\n\t here\n2024/06/03 10:11:13 b", "2"},
 	} {
-		if got := string(lostHead([]byte(c.first), []byte(c.rest))); got != c.lost {
+		if got := string(findLostHead([]byte(c.first), []byte(c.rest))); got != c.lost {
 			t.Errorf("%q before %q has lost %q, not %q", c.first, c.rest, got, c.lost)
 		}
 	}

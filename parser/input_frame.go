@@ -3,20 +3,22 @@ package parser
 import (
 	"bytes"
 	"encoding/json"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// frameEnds are the last bytes of the frames that unframed knows.
+// frameEnds are the last bytes of the frames that trimFrame knows.
 var frameEnds = [256]bool{'`': true, ',': true, 'M': true, 0x82: true}
 
 const border = "│" // ends with 0x82
 
-// unframed returns a line without what a copy put around it: the borders of a panel as
+// trimFrame returns a line without what a copy put around it: the borders of a panel as
 // in k9s, the backticks or the quote mark of Markdown, the quotes of an element of a JSON
 // list, or a carriage return that an editor shows as ^M.
-func unframed(s []byte) []byte {
+func trimFrame(s []byte) []byte {
 	inner := bytes.TrimLeft(s, " ")
 	between := func(open, shut string) bool {
-		return len(inner) > len(open)+len(shut) && has(inner, open) && bytes.HasSuffix(inner, []byte(shut))
+		return len(inner) > len(open)+len(shut) && ascii.HasPrefix(inner, open) && bytes.HasSuffix(inner, []byte(shut))
 	}
 	switch {
 	case between(border, border):
@@ -28,11 +30,11 @@ func unframed(s []byte) []byte {
 	case between(`"`, `",`):
 		var text string
 		if json.Unmarshal(inner[:len(inner)-1], &text) == nil {
-			s = roomy([]byte(text))
+			s = withSpareCapacity([]byte(text))
 		}
 	case between("> ", ""):
 		// Transcripts of raft's tests have lines such as "> 1 handling Ready".
-		if _, n := uintAt(inner[2:]); n == 0 || !has(inner[2+n:], " ") {
+		if _, n := ascii.ReadUint(inner[2:]); n == 0 || !ascii.HasPrefix(inner[2+n:], " ") {
 			s = inner[2:]
 		}
 	}

@@ -49,7 +49,7 @@ type Held struct {
 	Pipe        bool      // it came through a pipe
 	Written     time.Time // when the file was last written
 	Size        int64     // bytes that Open gives
-	Before      int64     // lines of the file that stand before the text
+	Before      int64     // lines of the file that are before the text
 	Open        func() io.ReadSeekCloser
 }
 
@@ -57,7 +57,7 @@ type Held struct {
 func (h *Held) source() *source {
 	s := &source{name: h.Name, label: h.Label, node: numberIn(h.Label), pipe: h.Pipe, held: h}
 	if !h.Pipe {
-		s.info, s.called = heldInfo{h}, intake.Writer(h.Name)
+		s.info, s.writerName = heldInfo{h}, intake.Writer(h.Name)
 	}
 	return s
 }
@@ -65,9 +65,14 @@ func (h *Held) source() *source {
 // heldInfo describes a held log as the file that it came from.
 type heldInfo struct{ h *Held }
 
-func (i heldInfo) Name() string       { return i.h.Name }
-func (i heldInfo) Size() int64        { return i.h.Size }
-func (i heldInfo) Mode() fs.FileMode  { return 0 }
+func (i heldInfo) Name() string { return i.h.Name }
+
+func (i heldInfo) Size() int64 { return i.h.Size }
+
+func (i heldInfo) Mode() fs.FileMode { return 0 }
+
 func (i heldInfo) ModTime() time.Time { return i.h.Written }
-func (i heldInfo) IsDir() bool        { return false }
-func (i heldInfo) Sys() any           { return nil }
+
+func (i heldInfo) IsDir() bool { return false }
+
+func (i heldInfo) Sys() any { return nil }

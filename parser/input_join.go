@@ -5,6 +5,8 @@ import (
 	"encoding/binary"
 	"encoding/json"
 	"math/bits"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // Collectors cut long lines, and journalctl's export form puts each field of a
@@ -24,13 +26,13 @@ import (
 // Such lines are put together before they are read. A block never ends within
 // them, so they join whatever the reads.
 
-// criTag finds the tag of a line of CRI, and the place of its text behind it.
+// criTag finds the tag of a line of CRI, and the place of its text after it.
 func criTag(line []byte) (tag byte, stream, text int) {
-	if len(line) < 30 || !digit(line[0]) || line[10] != 'T' {
+	if len(line) < 30 || !ascii.IsDigit(line[0]) || line[10] != 'T' {
 		return 0, 0, 0
 	}
 	i := spaceIn(line, 19) // its stamp holds no space
-	if i < 0 || line[i+1] != 's' || !has(line[i:], " stdout ") && !has(line[i:], " stderr ") || len(line) < i+10 {
+	if i < 0 || line[i+1] != 's' || !ascii.HasPrefix(line[i:], " stdout ") && !ascii.HasPrefix(line[i:], " stderr ") || len(line) < i+10 {
 		return 0, 0, 0
 	}
 	switch line[i+9] {
@@ -44,19 +46,19 @@ func criTag(line []byte) (tag byte, stream, text int) {
 	return 0, 0, 0
 }
 
-// criTagAt is where the tag stands behind the begin of the stream's name.
+// criTagAt is where the tag is after the start of the stream's name.
 const criTagAt = len("stdout ")
 
-// mayGoOn reports whether a line may be a part of CRI's or docker's. It says no at
+// mayContinue reports whether a line may be a part of CRI's or docker's. It says no at
 // once to nearly all others.
-func mayGoOn(line []byte) bool {
+func mayContinue(line []byte) bool {
 	if line[0] == '{' {
-		return len(line) >= dockerLeast
+		return len(line) >= dockerSplitSize
 	}
-	if len(line) < 37 || !digit(line[0]) {
-		return digit(line[0]) || javaHead(line)
+	if len(line) < 37 || !ascii.IsDigit(line[0]) {
+		return ascii.IsDigit(line[0]) || isJavaHead(line)
 	}
-	// Behind the first space, in most lines one of these sixteen bytes, there must
+	// After the first space, in most lines one of these sixteen bytes, there must
 	// be the stream's name.
 	const ones, tops = 0x0101010101010101, 0x8080808080808080
 	x, y := binary.LittleEndian.Uint64(line[19:])^' '*ones, binary.LittleEndian.Uint64(line[27:])^' '*ones
@@ -81,25 +83,25 @@ func spaceIn(line []byte, i int) int {
 	return -1
 }
 
-// dockerLeast is where docker begins to cut.
-const dockerLeast = 16000
+// dockerSplitSize is where docker begins to cut.
+const dockerSplitSize = 16000
 
 // dockerPart finds the text of a record of docker that does not end with a
 // newline though it is long: the next record goes on with it.
 func dockerPart(line []byte) (from, to int) {
 	const opening, closing = `{"log":"`, `","stream":"`
-	if len(line) < dockerLeast || !has(line, opening) {
+	if len(line) < dockerSplitSize || !ascii.HasPrefix(line, opening) {
 		return 0, 0
 	}
 	i := bytes.LastIndex(line, []byte(closing))
-	if i < dockerLeast/2 || bytes.HasSuffix(line[:i], []byte(`\n`)) {
+	if i < dockerSplitSize/2 || bytes.HasSuffix(line[:i], []byte(`\n`)) {
 		return 0, 0
 	}
 	return len(opening), i
 }
 
-func goesOn(line []byte) bool {
-	if len(line) > 0 && javaHead(line) {
+func isContinued(line []byte) bool {
+	if len(line) > 0 && isJavaHead(line) {
 		return true
 	}
 	if tag, _, _ := criTag(line); tag == 'P' {
@@ -109,11 +111,11 @@ func goesOn(line []byte) bool {
 	return to > 0
 }
 
-// partBefore is where a line of CRI begins whose last part does not stand in front of
+// partBefore is where a line of CRI begins whose last part does not come before
 // end, though lines of the other stream do. It is end if there is none.
 func partBefore(data []byte, end int) int {
 	var seen [2]bool // stdout, stderr
-	for at, n := end, 0; at > 0 && n <= mostAsides; n++ {
+	for at, n := end, 0; at > 0 && n <= maxStrayLines; n++ {
 		start := bytes.LastIndexByte(data[:at-1], '\n') + 1
 		tag, stream, _ := criTag(data[start : at-1])
 		if tag == 0 {
@@ -136,20 +138,20 @@ func partBefore(data []byte, end int) int {
 
 const exportHead = "__CURSOR="
 
-// wholeEnd is how much of data, which ends with a line's end, ends with a whole
+// lastRecordEnd is how much of data, which ends with a line's end, ends with a whole
 // record too. What is longer than a line may be is not waited for.
-func wholeEnd(data []byte, export bool) int {
+func lastRecordEnd(data []byte, export bool) int {
 	end := len(data)
 	if export {
 		at := bytes.LastIndex(data, []byte("\n"+exportHead)) + 1
-		if (at > 0 || has(data, exportHead)) && end-at < maxLine {
+		if (at > 0 || ascii.HasPrefix(data, exportHead)) && end-at < maxLine {
 			return at
 		}
 		return end
 	}
 	for end > 0 {
 		start := bytes.LastIndexByte(data[:end-1], '\n') + 1
-		if !goesOn(data[start : end-1]) {
+		if !isContinued(data[start : end-1]) {
 			if start = partBefore(data, end); start == end {
 				break
 			}
@@ -162,9 +164,9 @@ func wholeEnd(data []byte, export bool) int {
 	return end
 }
 
-// gather answers the line with what follows it of the same record, and how many
+// joinRecord returns the line with what follows it of the same record, and how many
 // lines and bytes of rest that took. line is answered as it is if nothing does.
-func (p *reader) gather(line, rest []byte) (whole []byte, lines int64, taken int) {
+func (p *reader) joinRecord(line, rest []byte) (whole []byte, lines int64, taken int) {
 	if tag, stream, _ := criTag(line); tag == 'P' {
 		out := append(p.joined[:0], line...)
 		out[stream+criTagAt] = 'F'
@@ -175,12 +177,12 @@ func (p *reader) gather(line, rest []byte) (whole []byte, lines int64, taken int
 				break
 			}
 			if !bytes.Equal(next[s:s+6], line[stream:stream+6]) {
-				if len(p.asides) == mostAsides {
+				if len(p.strayLines) == maxStrayLines {
 					break
 				}
 				taken += n
 				lines++
-				p.setAside(next, s, at, t, lines)
+				p.keepStrayLine(next, s, at, t, lines)
 				continue
 			}
 			out = append(out, bytes.TrimSuffix(next[at:], []byte("\r"))...)
@@ -197,7 +199,7 @@ func (p *reader) gather(line, rest []byte) (whole []byte, lines int64, taken int
 		out := append(p.joined[:0], line[:to]...)
 		for len(out) < maxLine && taken < len(rest) {
 			next, n := lineAt(rest[taken:])
-			if !has(next, `{"log":"`) {
+			if !ascii.HasPrefix(next, `{"log":"`) {
 				break
 			}
 			_, end := dockerPart(next)
@@ -216,38 +218,38 @@ func (p *reader) gather(line, rest []byte) (whole []byte, lines int64, taken int
 		p.joined = out
 		return out, lines, taken
 	}
-	if javaHead(line) {
+	if isJavaHead(line) {
 		next, n := lineAt(rest)
 		if whole := javaRecord(line, next); whole != nil {
 			return whole, 1, n
 		}
 	}
-	if has(line, exportHead) { // of a source that begins so
-		return p.exported(line, rest)
+	if ascii.HasPrefix(line, exportHead) { // of a source that begins so
+		return p.readJournalExport(line, rest)
 	}
 	return line, 0, 0
 }
 
-// A strayLine is a line of the other stream that stands between the parts of a line.
+// A strayLine is a line of the other stream that is between the parts of a line.
 type strayLine struct {
 	text []byte
-	line int64 // how far behind the line's first part
+	line int64 // how far after the line's first part
 	open bool  // it has more parts itself
 }
 
-const mostAsides = 16
+const maxStrayLines = 16
 
-// setAside keeps a line of the other stream, or the next part of one.
-func (p *reader) setAside(line []byte, stream, text int, tag byte, at int64) {
+// keepStrayLine keeps a line of the other stream, or the next part of one.
+func (p *reader) keepStrayLine(line []byte, stream, text int, tag byte, at int64) {
 	line = bytes.TrimSuffix(line, []byte("\r"))
-	if n := len(p.asides); n > 0 && p.asides[n-1].open {
-		last := &p.asides[n-1]
+	if n := len(p.strayLines); n > 0 && p.strayLines[n-1].open {
+		last := &p.strayLines[n-1]
 		last.text, last.open = append(last.text, line[text:]...), tag == 'P'
 		return
 	}
-	kept := roomyClone(line)
+	kept := cloneWithSpareCapacity(line)
 	kept[stream+criTagAt] = 'F'
-	p.asides = append(p.asides, strayLine{kept, at, tag == 'P'})
+	p.strayLines = append(p.strayLines, strayLine{kept, at, tag == 'P'})
 }
 
 func lineAt(s []byte) (line []byte, n int) {
@@ -257,9 +259,9 @@ func lineAt(s []byte) (line []byte, n int) {
 	return s, len(s)
 }
 
-// exported makes one JSON record of an export's fields, up to the empty line.
+// readJournalExport makes one JSON record of an export's fields, up to the empty line.
 // Values that are no plain text come with their length in front.
-func (p *reader) exported(line, rest []byte) (whole []byte, lines int64, taken int) {
+func (p *reader) readJournalExport(line, rest []byte) (whole []byte, lines int64, taken int) {
 	fields := map[string]string{}
 	for taken < len(rest) {
 		next, n := lineAt(rest[taken:])
@@ -268,7 +270,7 @@ func (p *reader) exported(line, rest []byte) (whole []byte, lines int64, taken i
 		if len(bytes.TrimRight(next, "\r")) == 0 {
 			break
 		}
-		if has(next, exportHead) { // the empty line is missing
+		if ascii.HasPrefix(next, exportHead) { // the empty line is missing
 			taken -= n
 			lines--
 			break

@@ -14,8 +14,8 @@ import (
 //
 // They are read as one line in the layout that other loggers of Java have.
 
-// javaHead reports whether a line may be the first of such two.
-func javaHead(line []byte) bool {
+// isJavaHead reports whether a line may be the first of such two.
+func isJavaHead(line []byte) bool {
 	return len(line) > 24 && line[3] == ' ' && (line[5] == ',' || line[6] == ',') && line[0] >= 'A' && line[0] <= 'S'
 }
 

@@ -9,7 +9,7 @@ import (
 )
 
 // The two lines of Java's own logger are one record, whatever the size of the reads.
-// It stands at the line with its message.
+// It is at the line with its message.
 func TestJavaRecords(t *testing.T) {
 	const log = "Apr 22, 2019 3:16:23 PM org.example.raft.Server$Candidate run\n" +
 		"INFO: Server 1 becomes candidate in term 2\n" +

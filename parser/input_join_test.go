@@ -16,10 +16,10 @@ import (
 // A line that is said to be whole is a part of nothing.
 func TestMayGoOn(t *testing.T) {
 	pieces := rapid.SampledFrom([]string{"2025-10-20T12:00:01", "2025-10-20T12:00:01.123456789Z", "2025-10-20T12:00:01.1+02:00", "2025-10-20 12:00:01", " ", "stdout", "stderr", " stdout P ", " stderr P ", " stdout F ", "s", "P", "Z", "12345", "x",
-		`{"log":"`, `","stream":"stdout"}`, strings.Repeat("y", dockerLeast)})
+		`{"log":"`, `","stream":"stdout"}`, strings.Repeat("y", dockerSplitSize)})
 	rapid.Check(t, func(t *rapid.T) {
 		line := []byte(strings.Join(rapid.SliceOfN(pieces, 1, 9).Draw(t, "pieces"), ""))
-		if len(line) < 9 || mayGoOn(line) {
+		if len(line) < 9 || mayContinue(line) {
 			return
 		}
 		tag, _, _ := criTag(line)
@@ -29,7 +29,7 @@ func TestMayGoOn(t *testing.T) {
 	})
 }
 
-// CRI's tag may have others behind it.
+// CRI's tag may have others after it.
 func TestMoreTags(t *testing.T) {
 	const log = "2024-05-06T10:11:12.100000000Z stderr P:a:b raft2024/05/06 10:11:12 INFO: 3b5c7d9e1f20a4b6 became lea\n" +
 		"2024-05-06T10:11:12.130000000Z stderr F:c der at term 7\n" +
@@ -43,7 +43,7 @@ func TestMoreTags(t *testing.T) {
 	}
 }
 
-// The parts of a line belong together though lines of the other stream stand between
+// The splits of a line belong together though lines of the other stream are between
 // them, whatever the size of the reads.
 func TestPartsAmongOtherStream(t *testing.T) {
 	const log = `2024-05-06T10:11:12.100000000Z stderr P raft2024/05/06 10:11:12 INFO: 3b5c7d9e1f20a4b6 became lea

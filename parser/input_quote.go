@@ -136,7 +136,7 @@ func (r *Result) Text(p raftdiag.Position) string {
 	if c == nil {
 		c = &cursor{cache: map[int64]string{}}
 		r.cursors[s.name] = c
-		if err := s.unchanged(); err != nil {
+		if err := s.checkUnchanged(); err != nil {
 			r.lost = append(r.lost, err)
 		}
 	}
@@ -155,16 +155,16 @@ func (r *Result) Text(p raftdiag.Position) string {
 	if s.log != nil && s.log.Form != "" {
 		raw = intake.Shown(bytes.TrimRight(raw, "\r\n"))
 	}
-	t := safe(raw)
+	t := sanitize(raw)
 	if len(c.cache) < 4096 {
 		c.cache[p.Line] = t
 	}
 	return t
 }
 
-// safe makes a line of a log fit to be shown.
-func safe(s []byte) string {
-	if line := bytes.TrimRight(s, "\r\n"); len(line) <= maxQuote && printable(line) {
+// sanitize makes a line of a log fit to be shown.
+func sanitize(s []byte) string {
+	if line := bytes.TrimRight(s, "\r\n"); len(line) <= maxQuote && isPrintable(line) {
 		return string(bytes.TrimRight(line, " "))
 	}
 	var b strings.Builder
@@ -205,8 +205,8 @@ func safe(s []byte) string {
 	return strings.TrimRight(b.String(), " ")
 }
 
-// printable reports whether s has only printable ASCII.
-func printable(s []byte) bool {
+// isPrintable reports whether s has only printable ASCII.
+func isPrintable(s []byte) bool {
 	for _, c := range s {
 		if c < ' ' || c > '~' {
 			return false

@@ -2,22 +2,21 @@ package parser
 
 import (
 	"bytes"
-	"encoding/binary"
 	"html"
 	"strconv"
 
 	"github.com/tidwall/gjson"
 
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// Text is damaged on its way: a web page escapes it, an office program puts other
-// spaces and quotes into it, a pager cuts it, a wrapper quotes it. mend undoes that
-// for a line that makes no sense as it stands. It answers nil for a line that shows
-// no such damage.
-func (p *reader) mend(s []byte) []byte {
+// repair undoes damage that copying did to a line: a web page escapes it, an office program
+// changes its spaces and quotes, a pager cuts it, a wrapper quotes it. It returns nil for a line
+// without such damage.
+func (p *reader) repair(s []byte) []byte {
 	brace := bytes.IndexByte(s, '{') >= 0 || s[len(s)-1] == '}'
-	if !brace && bytes.IndexByte(s, '&') < 0 && ascii(s) {
+	if !brace && bytes.IndexByte(s, '&') < 0 && ascii.Valid(s) {
 		return nil
 	}
 	out := s
@@ -25,48 +24,48 @@ func (p *reader) mend(s []byte) []byte {
 	if bytes.IndexByte(s, '&') >= 0 && (bytes.Contains(s, []byte("&quot;")) || bytes.Contains(s, []byte("&#")) || bytes.Contains(s, []byte("&gt;")) || bytes.Contains(s, []byte("&amp;"))) {
 		out = []byte(html.UnescapeString(string(out)))
 	}
-	if !ascii(out) && typeset(out) {
-		out = plainSigns(out)
+	if !ascii.Valid(out) && hasTypography(out) {
+		out = replaceTypography(out)
 	}
 	if !brace {
 		// no record within
-	} else if i := bytes.Index(out, []byte(`="{\"`)); i >= 0 && closedAt(unescaped(out[i+2:])) == 0 { // a record in a value of logfmt, cut
-		out, p.cutInText = strconv.AppendQuote(bytes.Clone(out[:i+1]), string(closed(unescaped(out[i+2:])))), true
+	} else if i := bytes.Index(out, []byte(`="{\"`)); i >= 0 && objectLength(unescapeOnce(out[i+2:])) == 0 { // a record in a value of logfmt, cut
+		out, p.cutInText = strconv.AppendQuote(bytes.Clone(out[:i+1]), string(closeObject(unescapeOnce(out[i+2:])))), true
 	} else if i := bytes.Index(out, []byte(`{\"`)); i >= 0 { // a text within a text, whose end is missing
-		out = append(bytes.Clone(out[:i]), unescaped(out[i:])...)
+		out = append(bytes.Clone(out[:i]), unescapeOnce(out[i:])...)
 	} else if i := bytes.Index(out, []byte(`{""`)); i >= 0 && !bytes.Contains(out, []byte(`{"":`)) { // a table's quotes
 		out = append(bytes.Clone(out[:i]), bytes.ReplaceAll(bytes.TrimRight(out[i:], `"`), []byte(`""`), []byte(`"`))...)
 	}
-	if whole := headless(out); whole != nil {
+	if whole := restoreObjectStart(out); whole != nil {
 		out = whole
 	}
 	if object := bytes.Index(out, []byte(`{"`)); object >= 0 {
-		if whole := wholeObject(out[object:]); whole != nil {
+		if whole := repairObject(out[object:]); whole != nil {
 			out = append(bytes.Clone(out[:object]), whole...)
 		}
-		if end := closedAt(out[object:]); end == 0 {
-			out = append(bytes.Clone(out[:object]), closed(out[object:])...)
+		if end := objectLength(out[object:]); end == 0 {
+			out = append(bytes.Clone(out[:object]), closeObject(out[object:])...)
 			p.cutInText = bytes.HasSuffix(out, []byte(`"}`))
 		}
 	}
 	if len(out) == len(s) && bytes.Equal(out, s) {
 		return nil
 	}
-	p.mended = roomy(append(p.mended[:0], out...))
-	return p.mended
+	p.repaired = withSpareCapacity(append(p.repaired[:0], out...))
+	return p.repaired
 }
 
-// wholeObject is an object without what makes it no JSON although nothing is missing: a
-// comma behind its last member, and letters in a code page of East Asia, whose second
-// byte may be a backslash. It answers nil for one that shows neither.
-func wholeObject(s []byte) []byte {
+// repairObject is an object without what makes it no JSON although nothing is missing: a
+// comma after its last member, and letters in a code page of East Asia, whose second
+// byte may be a backslash. It returns nil for one that shows neither.
+func repairObject(s []byte) []byte {
 	out := bytes.TrimRight(s, " \t\r,")
 	if n := len(out); n > 2 && out[n-1] == '}' {
 		if body := bytes.TrimRight(out[:n-1], " \t"); body[len(body)-1] == ',' {
 			out = append(bytes.Clone(body[:len(body)-1]), '}')
 		}
 	}
-	if !ascii(out) && !gjson.ValidBytes(out) {
+	if !ascii.Valid(out) && !gjson.ValidBytes(out) {
 		if other := intake.WithoutPairs(out); other != nil {
 			out = other
 		}
@@ -77,35 +76,22 @@ func wholeObject(s []byte) []byte {
 	return out
 }
 
-// ascii reports whether a text holds nothing else.
-func ascii(s []byte) bool {
-	var all uint64
-	for len(s) >= 8 {
-		all |= binary.LittleEndian.Uint64(s)
-		s = s[8:]
-	}
-	for _, c := range s {
-		all |= uint64(c)
-	}
-	return all&0x8080808080808080 == 0
-}
-
-// typeset reports whether a text holds spaces, quotes or hyphens that no logger
+// hasTypography reports whether a text holds spaces, quotes or hyphens that no logger
 // writes and that programs for letters and web pages put in their place.
-func typeset(s []byte) bool {
+func hasTypography(s []byte) bool {
 	for i := 0; i+1 < len(s); i++ {
 		if s[i] < 0x80 {
 			continue
 		}
-		if s[i] == 0xc2 && s[i+1] == 0xa0 || s[i] == 0xe2 && s[i+1] == 0x80 || has(s[i:], "\ufeff") || has(s[i:], "\u3000") {
+		if s[i] == 0xc2 && s[i+1] == 0xa0 || s[i] == 0xe2 && s[i+1] == 0x80 || ascii.HasPrefix(s[i:], "\ufeff") || ascii.HasPrefix(s[i:], "\u3000") {
 			return true
 		}
 	}
 	return false
 }
 
-// plainSigns puts plain signs in their place.
-func plainSigns(s []byte) []byte {
+// replaceTypography replaces typographic spaces, quotes and hyphens with those of ASCII.
+func replaceTypography(s []byte) []byte {
 	return bytes.Map(func(r rune) rune {
 		switch r {
 		case '\u00a0', '\u2002', '\u2003', '\u2007', '\u2009', '\u202f', '\u3000':
@@ -123,8 +109,8 @@ func plainSigns(s []byte) []byte {
 	}, s)
 }
 
-// unescaped takes one level of backslashes off, up to the quote that ends the text.
-func unescaped(s []byte) []byte {
+// unescapeOnce takes one level of backslashes off, up to the quote that ends the text.
+func unescapeOnce(s []byte) []byte {
 	out := make([]byte, 0, len(s))
 	for i := 0; i < len(s); i++ {
 		switch {
@@ -138,8 +124,8 @@ func unescaped(s []byte) []byte {
 	return out
 }
 
-// closedAt is the length of the object at the start of s, 0 if it does not end.
-func closedAt(s []byte) int {
+// objectLength is the length of the object at the start of s, 0 if it does not end.
+func objectLength(s []byte) int {
 	deep, quoted := 0, false
 	for i := 0; i < len(s); i++ {
 		switch c := s[i]; {
@@ -159,9 +145,9 @@ func closedAt(s []byte) int {
 	return 0
 }
 
-// closed ends an object that was cut: the last value is kept as far as it goes. Half a
+// closeObject ends an object that was cut: the last value is kept as far as it goes. Half a
 // name is dropped, and half of a single word: it may be an id, and would be another node's.
-func closed(s []byte) []byte {
+func closeObject(s []byte) []byte {
 	s = bytes.TrimRight(s, " \t\r>")
 	s = bytes.TrimSuffix(bytes.TrimSuffix(s, []byte("…")), []byte("..."))
 	var open []byte
@@ -208,7 +194,7 @@ func closed(s []byte) []byte {
 			out = append(t, "null"...)
 		case t[len(t)-1] == ',':
 			out = t[:len(t)-1]
-		case letter(t[len(t)-1]) || t[len(t)-1] == '.': // tru
+		case ascii.IsLetter(t[len(t)-1]) || t[len(t)-1] == '.': // tru
 			out = t[:last]
 		}
 	}
@@ -218,9 +204,9 @@ func closed(s []byte) []byte {
 	return out
 }
 
-// headless gives an object whose first bytes are missing a head: what stands in front
-// of its first whole member is dropped. It answers nil for all else.
-func headless(s []byte) []byte {
+// restoreObjectStart gives an object whose first bytes are missing a head: what is in front
+// of its first whole member is dropped. It returns nil for all else.
+func restoreObjectStart(s []byte) []byte {
 	if len(s) < 20 || s[0] == '{' || s[len(s)-1] != '}' || bytes.Contains(s, []byte(`{"`)) || !bytes.Contains(s, []byte(`"msg":"`)) {
 		return nil
 	}

@@ -31,7 +31,7 @@ func TestDamagedText(t *testing.T) {
 		{"coloured, within another record", `{"log":"\u001b[33m` + quoted + `\u001b[0m\n","stream":"stderr","time":"2024-05-06T10:11:12.6Z"}`},
 	} {
 		p, it := newReader(), item{}
-		if p.line([]byte(c.line), &it) != raft || it.dialect != etcdServer {
+		if p.readLine([]byte(c.line), &it) != raft || it.dialect != etcdServer {
 			t.Errorf("%s: %s\nis not read", c.how, c.line)
 			continue
 		}
@@ -45,7 +45,7 @@ func TestDamagedText(t *testing.T) {
 func TestGluedRecords(t *testing.T) {
 	const line = `{"level":"info","ts":"2024-05-06T10:11:12.5Z","caller":"x/y.go:1","msg":"3b5c7d9e1f20a4b6 became follower at term 7"}`
 	p, it := newReader(), item{}
-	if p.line([]byte(line+line+line), &it) != raft || it.dialect != etcdRaft || len(p.extra) != 2 || p.extra[1].dialect != etcdRaft {
+	if p.readLine([]byte(line+line+line), &it) != raft || it.dialect != etcdRaft || len(p.extra) != 2 || p.extra[1].dialect != etcdRaft {
 		t.Errorf("got %s and %d more", it.ev.String(), len(p.extra))
 	}
 }
@@ -55,7 +55,7 @@ func TestDamagedWords(t *testing.T) {
 	const line = `{"level":"warn","ts":"2024-05-06T10:11:12.5Z","logger":"raft","caller":"raft/raft.go:1","msg":"3b5c7d9e1f20a4b6 stepped down to follower since quorum is not active"}`
 	for _, s := range []string{html.EscapeString(line), strings.ReplaceAll(line, " ", "\u00a0")} {
 		p, it := newReader(), item{}
-		if p.line([]byte(s), &it) != raft || it.dialect != etcdRaft || len(p.extra) > 0 {
+		if p.readLine([]byte(s), &it) != raft || it.dialect != etcdRaft || len(p.extra) > 0 {
 			t.Errorf("%s\ngot %s and %d more", s, it.ev.String(), len(p.extra))
 		}
 	}
@@ -66,7 +66,7 @@ func TestFramedLines(t *testing.T) {
 	const line = `2024-05-06T10:11:12.500Z [ERROR] raft: failed to heartbeat to: peer=10.3.0.2:8300 error="dial tcp 10.3.0.2:8300: i/o timeout"`
 	read := func(s string) string {
 		var it item
-		newReader().line(roomy([]byte(s)), &it)
+		newReader().readLine(withSpareCapacity([]byte(s)), &it)
 		return it.ev.String()
 	}
 	for _, framed := range []string{"│ " + line + "   │", "`" + line + "`", "> " + line, line + "^M", line + ",", "  " + strconv.Quote(line) + ","} {
@@ -79,7 +79,7 @@ func TestFramedLines(t *testing.T) {
 // Half an id names no node.
 func TestCutID(t *testing.T) {
 	var it item
-	newReader().line(roomy([]byte(`{"level":"warn","ts":"2024-05-06T10:11:12.5Z","msg":"peer became inactive (message send to peer failed)","peer-id":"3b5c7>`)), &it)
+	newReader().readLine(withSpareCapacity([]byte(`{"level":"warn","ts":"2024-05-06T10:11:12.5Z","msg":"peer became inactive (message send to peer failed)","peer-id":"3b5c7>`)), &it)
 	if y := it.ev.Symptom; y == nil || y.Sign != raftdiag.LinkDown || len(y.Peer) > 0 {
 		t.Errorf("got %s", it.ev.String())
 	}
@@ -88,7 +88,7 @@ func TestCutID(t *testing.T) {
 func TestBlanksBeforeClosingQuote(t *testing.T) {
 	for _, quote := range []string{"`", `"`, "'"} {
 		line := quote + "some words of a table:" + strings.Repeat(" ", 30) + quote
-		if got := newReader().line(roomy([]byte(line)), &item{}); got != notRaft {
+		if got := newReader().readLine(withSpareCapacity([]byte(line)), &item{}); got != notRaft {
 			t.Errorf("%s: %v", line, got)
 		}
 	}

@@ -16,30 +16,32 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
 // A source is one input file, or a pipe, and what was read from it.
 type source struct {
-	name   string // as the user gave it, or as a directory or glob expands it
-	path   string // where its bytes are; of a pipe its copy, empty if there is none
-	label  string
-	node   raftdiag.NodeID // from the label
-	copies []string        // names of files with the same name and bytes
-	called string          // what its path calls the writer
-	order  int
-	info   fs.FileInfo
-	pipe   bool
-	kind   intake.Packing
-	in     *spooled    // of a pipe that was looked at
-	held   *Held       // where the caller holds its text
-	copy   *spool      // of a pipe: what came through it
-	log    *intake.Log // where the text had to be converted
-	of     *holder     // the archive that it is in
-	emit   func(*raftdiag.Event)
-	marks  []mark
+	name       string // as the user gave it, or as a directory or glob expands it
+	path       string // where its bytes are; of a pipe its copy, empty if there is none
+	label      string
+	node       raftdiag.NodeID // from the label
+	copies     []string        // names of files with the same name and bytes
+	writerName string          // what its path calls the writer
+	order      int
+	info       fs.FileInfo
+	pipe       bool
+	kind       intake.Packing
+	in         *spooled    // of a pipe that was looked at
+	held       *Held       // where the caller holds its text
+	copy       *spool      // of a pipe: what came through it
+	log        *intake.Log // where the text had to be converted
+	archive    *archive    // the archive that it is in
+	emit       func(*raftdiag.Event)
+	marks      []mark
 
-	noWords    atomic.Bool // its window says nothing of Raft in words of its own
-	understood atomic.Bool // rules know lines of its window
+	skipsFreeform atomic.Bool // its window says nothing of Raft in words of its own
+	hasRuleLines  atomic.Bool // rules know lines of its window
 
 	lines, events, garbled int64
 	lostEvents             int64 // of the garbled lines, events of our own
@@ -51,7 +53,7 @@ type source struct {
 	stamped                int64
 	firstLine              int64 // of the first line that is not empty, 0 if there is none
 	export                 bool  // journalctl's export form
-	days                   dayOrder
+	dayOrder               stamp.DayOrder
 	binary                 int64 // bytes of the start that no text has
 	sniffed                int64
 	formats                [numDialects][numEnvelopes]int64
@@ -59,15 +61,15 @@ type source struct {
 	ofServer               bool            // it holds one of serverMarks
 	markers                []int32         // the numbers of the systemMarkers that it holds, in order
 	described              *Described      // the formats by which it is read
-	answered               raftdiag.System // of the status commands whose outputs it holds
-	outputs                []stretch       // where they stand
+	statusSystem           raftdiag.System // of the status commands whose outputs it holds
+	outputs                []lineRange     // where they stand
 	err                    error
-	seen                   *Coverage // of its first lines, where few were understood
+	coverage               *Coverage // of its first lines, where few were understood
 
 	restored *restored // of a source that was read elsewhere, see Join
 
-	ownLines, ownLine int64 // lines that were read by their words, and the newest one
-	owned             []ownExample
+	freeformLines, lastFreeformLine int64 // lines that were read by their words, and the newest one
+	examples                        []freeformExample
 }
 
 // written is when the source was last written, zero if nobody knows.
@@ -82,6 +84,18 @@ func (s *source) written() time.Time {
 		return time.Time{}
 	}
 	return s.info.ModTime()
+}
+
+// countStamp widens the time range of the source to t, the time of one of its events.
+func (s *source) countStamp(t raftdiag.Stamp) {
+	if t == raftdiag.NoStamp {
+		return
+	}
+	s.stamped++
+	if s.first == raftdiag.NoStamp || t < s.first {
+		s.first = t
+	}
+	s.last = max(s.last, t)
 }
 
 // A mark is a line and the place where it begins.
@@ -112,20 +126,20 @@ type sources struct {
 	all    []*source
 	byName map[string]*source
 	byInfo map[fileInfo][]*source // those that may be one file under several names
-	byLook map[likeness][]*source // those that may be copies of one another
+	byLook map[copyKey][]*source  // those that may be copies of one another
 
 	unopened bool // copies are not looked for
 }
 
 func newSources() *sources {
-	return &sources{byName: map[string]*source{}, byInfo: map[fileInfo][]*source{}, byLook: map[likeness][]*source{}}
+	return &sources{byName: map[string]*source{}, byInfo: map[fileInfo][]*source{}, byLook: map[copyKey][]*source{}}
 }
 
 // A fileInfo is equal for one file under several names.
 type fileInfo struct{ size, written int64 }
 
-// A likeness is equal for a file and its copies, and for few others.
-type likeness struct {
+// A copyKey is equal for a file and its copies, and for few others.
+type copyKey struct {
 	size        int64
 	base, label string
 	node        uint64
@@ -143,9 +157,9 @@ func (l *sources) add(s *source) {
 				return
 			}
 		}
-		look := likeness{}
+		look := copyKey{}
 		if s.info.Size() > 0 && !l.unopened {
-			look = s.likeness()
+			look = s.copyKey()
 		}
 		for _, have := range l.byLook[look] {
 			if have.isCopy(s) {
@@ -165,9 +179,9 @@ func (l *sources) add(s *source) {
 	l.all = append(l.all, s)
 }
 
-// likeness looks at the beginning of the file, where logs differ by a time.
-func (s *source) likeness() likeness {
-	l := likeness{size: s.info.Size(), base: filepath.Base(s.name), label: s.label, node: fileNumber(s.name).n}
+// copyKey looks at the beginning of the file, where logs differ by a time.
+func (s *source) copyKey() copyKey {
+	l := copyKey{size: s.info.Size(), base: filepath.Base(s.name), label: s.label, node: fileNumber(s.name).n}
 	if f, err := s.open(); err == nil {
 		var head [256]byte
 		n, _ := io.ReadFull(f, head[:])
@@ -246,7 +260,7 @@ func expandOne(in, label string, add func(*source)) {
 }
 
 func fileSource(name, label string, info fs.FileInfo) *source {
-	s := &source{name: name, path: name, label: label, node: numberIn(label), info: info, called: intake.Writer(name)}
+	s := &source{name: name, path: name, label: label, node: numberIn(label), info: info, writerName: intake.Writer(name)}
 	if !info.Mode().IsRegular() {
 		// A named pipe or a device is read once, like standard input.
 		s.pipe = true
@@ -320,7 +334,7 @@ func rotationOf(path string) rotation {
 	for _, end := range []string{".gz", ".zst", ".zstd"} {
 		base = strings.TrimSuffix(base, end)
 	}
-	if i := strings.LastIndexByte(base, '.'); i > 0 && allDigits(base[i+1:]) && len(base)-i-1 <= 4 {
+	if i := strings.LastIndexByte(base, '.'); i > 0 && ascii.AllDigits(base[i+1:]) && len(base)-i-1 <= 4 {
 		n := 0
 		for _, c := range base[i+1:] {
 			n = n*10 + int(c-'0')
@@ -336,26 +350,17 @@ func rotationOf(path string) rotation {
 	return rotation{stem: dir + base}
 }
 
-func allDigits(s string) bool {
-	for i := range len(s) {
-		if !digit(s[i]) {
-			return false
-		}
-	}
-	return s != ""
-}
-
-// dateIn finds a date, with or without a time, that begins after a sign.
+// dateIn finds a date, with or without a time, that begins after a separator.
 func dateIn(s string) (from, to int) {
 	for i := 1; i+8 <= len(s); i++ {
-		if !digit(s[i]) || digit(s[i-1]) || s[i-1] != '.' && s[i-1] != '-' && s[i-1] != '_' {
+		if !ascii.IsDigit(s[i]) || ascii.IsDigit(s[i-1]) || s[i-1] != '.' && s[i-1] != '-' && s[i-1] != '_' {
 			continue
 		}
 		if !strings.HasPrefix(s[i:], "20") {
 			continue
 		}
 		j := i
-		for j < len(s) && (digit(s[j]) || j+1 < len(s) && (s[j] == '-' || s[j] == '_' || s[j] == 'T' || s[j] == ':' || s[j] == '.') && digit(s[j+1])) {
+		for j < len(s) && (ascii.IsDigit(s[j]) || j+1 < len(s) && (s[j] == '-' || s[j] == '_' || s[j] == 'T' || s[j] == ':' || s[j] == '.') && ascii.IsDigit(s[j+1])) {
 			j++
 		}
 		if j < len(s) && s[j] == 'Z' {
@@ -417,7 +422,7 @@ func streams(all []*source) []*stream {
 		out = append(out, &stream{name: name, sources: list})
 	}
 	slices.SortFunc(out, func(a, b *stream) int {
-		return cmp.Or(natural(a.name, b.name), cmp.Compare(a.sources[0].name, b.sources[0].name), cmp.Compare(a.sources[0].label, b.sources[0].label))
+		return cmp.Or(compareNatural(a.name, b.name), cmp.Compare(a.sources[0].name, b.sources[0].name), cmp.Compare(a.sources[0].label, b.sources[0].label))
 	})
 	n := 0
 	for _, st := range out {
@@ -429,15 +434,15 @@ func streams(all []*source) []*stream {
 	return out
 }
 
-// natural orders names so that node2 comes before node10.
-func natural(a, b string) int {
+// compareNatural orders names so that node2 comes before node10.
+func compareNatural(a, b string) int {
 	for i, j := 0, 0; i < len(a) && j < len(b); {
-		if digit(a[i]) && digit(b[j]) {
+		if ascii.IsDigit(a[i]) && ascii.IsDigit(b[j]) {
 			m, n := i, j
-			for m < len(a) && digit(a[m]) {
+			for m < len(a) && ascii.IsDigit(a[m]) {
 				m++
 			}
-			for n < len(b) && digit(b[n]) {
+			for n < len(b) && ascii.IsDigit(b[n]) {
 				n++
 			}
 			x, y := strings.TrimLeft(a[i:m], "0"), strings.TrimLeft(b[j:n], "0")

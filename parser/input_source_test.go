@@ -63,7 +63,7 @@ func TestTruncatedGzip(t *testing.T) {
 	wantError(t, res.Inputs[0], "ends early")
 }
 
-// A line may be of any length: its beginning counts, and the lines behind it.
+// A line may be of any length: its beginning counts, and the lines after it.
 func TestLongLines(t *testing.T) {
 	long := strings.TrimSuffix(aRow, "\n") + ", rest=" + strings.Repeat("x", 10<<20) + "\n"
 	name := write(t, "node1.log", []byte(aRow+long+strings.Repeat("y", 3<<20)+"\n"+aRow))
@@ -120,7 +120,7 @@ func TestCancel(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	go func() {
 		io.WriteString(w, aRow+aRow)
-		io.WriteString(w, "x") // taken only after what stands before it
+		io.WriteString(w, "x") // taken only after what is before it
 		cancel()
 	}()
 	n := 0
@@ -181,7 +181,7 @@ func TestFormats(t *testing.T) {
 	for _, f := range Formats() {
 		for _, s := range f.Samples {
 			it := item{}
-			if got := newReader().line([]byte(s), &it); got != raft {
+			if got := newReader().readLine([]byte(s), &it); got != raft {
 				t.Errorf("%s: %q is not read", f.Name, s)
 			}
 		}

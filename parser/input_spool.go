@@ -26,8 +26,8 @@ type spool struct {
 	err    error
 }
 
-// mostTail is how much of a pipe is kept in memory.
-const mostTail = 64 << 20
+// maxTailBytes is how much of a pipe is kept in memory.
+const maxTailBytes = 64 << 20
 
 type chunk struct {
 	data []byte
@@ -79,7 +79,7 @@ func (r *Result) spool(ctx context.Context, s *source, o *Options) (io.ReadClose
 	return sp, nil
 }
 
-// Read answers what came through the pipe and keeps a copy.
+// Read returns what came through the pipe and keeps a copy.
 func (s *spool) Read(b []byte) (int, error) {
 	for len(s.rest) == 0 {
 		if s.err != nil {
@@ -116,7 +116,7 @@ func (s *spool) take(c chunk) {
 		data, s.full = data[n:], err
 	}
 	if s.full != nil {
-		n := min(len(data), mostTail-len(s.tail))
+		n := min(len(data), maxTailBytes-len(s.tail))
 		s.tail = append(s.tail, data[:n]...)
 		s.lost += int64(len(data) - n)
 	}
@@ -139,7 +139,7 @@ func (s *spool) create() string {
 	return s.file.Name()
 }
 
-// remove takes the file away.
+// remove deletes the file.
 func (s *spool) remove() error {
 	if s.file == nil {
 		return nil

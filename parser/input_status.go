@@ -7,16 +7,16 @@ import (
 	"github.com/raftdiag/raftdiag/status"
 )
 
-// Outputs of status commands stand in a text of their own or between the lines of a
+// Outputs of status commands are in a text of their own or between the lines of a
 // log. Package status reads them; here they are taken out of the lines, so that no
 // dialect tries them.
 
-// A stretch is some lines, counted from 0; to is behind the last.
-type stretch struct{ from, to int64 }
+// A lineRange is some lines, counted from 0; to is after the last.
+type lineRange struct{ from, to int64 }
 
-// status takes the output of a status command out of the block, if one begins with the
+// readStatusOutput takes the output of a status command out of the block, if one begins with the
 // line that ends at behind. rest is what follows.
-func (b *block) status(p *reader, behind int, rest *[]byte) bool {
+func (b *block) readStatusOutput(p *reader, behind int, rest *[]byte) bool {
 	from := bytes.LastIndexByte(b.data[:max(behind-1, 0)], '\n') + 1
 	out := p.outputs.At(b.data, from)
 	if out == nil {
@@ -30,13 +30,13 @@ func (b *block) status(p *reader, behind int, rest *[]byte) bool {
 	}
 	*rest = b.data[from+out.Bytes:]
 	b.lines += int64(out.Lines) - 1
-	b.outputs = append(b.outputs, stretch{first - int64(out.Above), first + int64(out.Lines)})
+	b.outputs = append(b.outputs, lineRange{first - int64(out.Above), first + int64(out.Lines)})
 	return true
 }
 
-// answer gives the lines of an answer their places and hands it over.
-func (r *resolver) answer(it *item, at int64) {
-	if r.rehears {
+// addStatusOutput gives the lines of a status output their positions, and passes its event on.
+func (r *resolver) addStatusOutput(it *item, at int64) {
+	if r.firstPass {
 		return
 	}
 	e, s := &it.ev, it.ev.Status
@@ -63,15 +63,15 @@ func (r *resolver) answer(it *item, at int64) {
 			s.Saved = raftdiag.Stamp(w.UnixNano())
 		}
 	}
-	if r.src.answered == raftdiag.UnknownSystem {
-		r.src.answered = s.System
+	if r.src.statusSystem == raftdiag.UnknownSystem {
+		r.src.statusSystem = s.System
 	}
-	r.keep(it, nil, nil)
+	r.emitInOrder(it, nil, nil)
 }
 
-// mostAtOnce is how much of a file of outputs is read at a time: one of them may be
+// maxOutputBytes is how much of a file of outputs is read at a time: one of them may be
 // as long.
-const mostAtOnce = 16 << 20
+const maxOutputBytes = 16 << 20
 
 // opensWithOutput reports whether one of the first lines can begin an output.
 func opensWithOutput(head []byte) bool {
@@ -83,9 +83,9 @@ func opensWithOutput(head []byte) bool {
 	return false
 }
 
-// heldOutputs reports whether a text begins with the output of a status command: it is
+// beginsWithOutput reports whether a text begins with the output of a status command: it is
 // read as it stands, though it looks like a table or a document.
-func heldOutputs(head []byte) bool {
+func beginsWithOutput(head []byte) bool {
 	var f status.Finder
 	for at, n := 0, 0; at < len(head) && n < 20; n++ {
 		line := head[at:]
@@ -100,11 +100,11 @@ func heldOutputs(head []byte) bool {
 	return false
 }
 
-// mostOutputs is how many outputs of a source are remembered by their lines.
-const mostOutputs = 1 << 12
+// maxOutputs is how many outputs of a source are remembered by their lines.
+const maxOutputs = 1 << 12
 
-// isAnswered reports whether a line, counted from 1, is of an output.
-func (s *source) isAnswered(line int64) bool {
+// isStatusLine reports whether a line, counted from 1, is of an output.
+func (s *source) isStatusLine(line int64) bool {
 	for _, o := range s.outputs {
 		if line-1 >= o.from && line-1 < o.to {
 			return true

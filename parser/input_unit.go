@@ -13,11 +13,11 @@ type Unit struct {
 	Size   int64               // of its files
 	Pipe   bool                // its size is not known
 	Err    error               // why its input cannot be found
-	Alone  bool                // it is one log, and not several; else only one worker hands their events over in order
+	Alone  bool                // it is one log, and not several; else only one worker passes their events on in order
 	Copies map[string][]string // by source: names of files with the same bytes, which are not read
 }
 
-// Units parts inputs into those that can be read apart with the same result.
+// Units splits inputs into those that can be read apart with the same result.
 func Units(inputs []string) []Unit {
 	all := expand(inputs)
 	again := func(s *source) string {
@@ -35,7 +35,7 @@ func Units(inputs []string) []Unit {
 	for _, st := range streams(all) {
 		u := Unit{Copies: map[string][]string{}, Alone: true}
 		for _, s := range st.sources {
-			u.Alone = u.Alone && s.plain()
+			u.Alone = u.Alone && s.isPlainText()
 			u.Inputs = append(u.Inputs, again(s))
 			if u.Pipe = s.pipe; !s.pipe {
 				u.Size += s.info.Size()
@@ -66,22 +66,22 @@ func Pieces(names []string) [][]string {
 	return out
 }
 
-// renamed applies Options.Rename to the sources.
-func renamed(rename func(string) string, all []*source) []*source {
+// applyRename applies Options.Rename to the sources.
+func applyRename(rename func(string) string, all []*source) []*source {
 	if rename == nil {
 		return all
 	}
 	for _, s := range all {
 		s.name = rename(s.name)
 		if !s.pipe {
-			s.called = intake.Writer(s.name)
+			s.writerName = intake.Writer(s.name)
 		}
 	}
 	return all
 }
 
-// plain reports whether a file is text as it stands, and so no archive of several logs.
-func (s *source) plain() bool {
+// isPlainText reports whether a file is text as it stands, and so no archive of several logs.
+func (s *source) isPlainText() bool {
 	if s.pipe {
 		return false
 	}

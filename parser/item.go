@@ -2,6 +2,7 @@ package parser
 
 import (
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
 // A role says what an item is to the lines around it.
@@ -19,15 +20,15 @@ const (
 	fileHead          // ==> node1.log <==
 	panicPart         // one of the lines of a panic
 	groupless         // names no group, and belongs to the work around it: a failed send
-	ownFailure        // an application's own words for a failure; see failure.go
-	peerFailure       // the same for a message to or from a peer; see peerfailure.go
-	hint              // a Raft server's words for a failure; see hint.go
+	ownFailure        // an application's own words for a failure; see guess_failure.go
+	peerFailure       // the same for a message to or from a peer; see guess_peerfailure.go
+	hint              // a Raft server's words for a failure; see guess_hint.go
 	raftHint          // the same, with a word of Raft
 	moduleHint        // the same, from the part of the server that runs Raft
 )
 
 // An item is what one line gave: an event, what binds it to the lines around
-// it, and where it stands in its block. It holds nothing of the lines before,
+// it, and where it is in its block. It holds nothing of the lines before,
 // so blocks parse side by side.
 type item struct {
 	ev       raftdiag.Event
@@ -35,12 +36,12 @@ type item struct {
 	role     role
 	env      envelope
 	dialect  dialect
-	part     textPart // what it is within a describer's text
-	zone     zone     // between its two stamps
-	guess    guess    // of its time
-	row      int64    // the number that a row prints, or -1
-	thread   uint32   // the thread that the line prints, or 0
-	harmless uint16   // the number, from 1, of its harmlessKind; 0 for none
+	part     textPart    // what it is within a describer's text
+	zone     stamp.Zone  // between its two stamps
+	guess    stamp.Guess // of its time
+	row      int64       // the number that a row prints, or -1
+	thread   uint32      // the thread that the line prints, or 0
+	harmless uint16      // the number, from 1, of its harmlessKind; 0 for none
 }
 
 // An envelope is how a line was wrapped.
@@ -80,7 +81,7 @@ type dialect uint8
 const (
 	readyloop dialect = iota
 	ownEvents
-	anyDialect // a line of another matter
+	anyDialect // a line that is not about Raft
 	etcdRaft
 	etcdServer
 	describe   // etcd raft's DescribeMessage, DescribeReady, Status
@@ -98,17 +99,17 @@ const (
 	nuraft
 	otherRaft
 	customDialect
-	ownRaft      // a program's own words
-	statusOutput // the output of a status command
+	freeformDialect // a program's own words
+	statusOutput    // the output of a status command
 	numDialects
 )
 
 var dialectNames = [numDialects]string{"readyloop", "events", "", "etcd raft", "etcd", "DescribeMessage", "state trace", "hashicorp/raft", "NATS", "TiKV", "raft-rs",
 	"CockroachDB", "dragonboat", "openraft", "RabbitMQ", "Redpanda", "KRaft", "NuRaft", "Raft", "custom", "own words", "status output"}
 
-// mixed reports whether some lines of a dialect name their node and others do
+// sometimesNamesNode reports whether some lines of a dialect name their node and others do
 // not.
-func (d dialect) mixed() bool { return d == readyloop || d == customDialect }
+func (d dialect) sometimesNamesNode() bool { return d == readyloop || d == customDialect }
 
 // An outcome is what a reader made of a text.
 type outcome uint8

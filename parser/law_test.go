@@ -66,7 +66,7 @@ func drawLog(t *rapid.T) string {
 	return b.String()
 }
 
-// readAll answers the events of a log as text, and the inputs' rows.
+// readAll returns the events of a log as text, and the inputs' rows.
 func readAll(t interface{ Fatal(args ...any) }, o Options, input string) (events, inputs string) {
 	var out []string
 	o.Open = func(string, int) func(*raftdiag.Event) {
@@ -154,7 +154,7 @@ func TestText(t *testing.T) {
 		for range 10 {
 			n := rapid.IntRange(1, len(want)).Draw(t, "line")
 			for _, source := range []string{plain, zipped, "-"} {
-				if got := res.Text(raftdiag.Position{Source: source, Line: int64(n)}); got != safe([]byte(want[n-1])) {
+				if got := res.Text(raftdiag.Position{Source: source, Line: int64(n)}); got != sanitize([]byte(want[n-1])) {
 					t.Fatalf("%s:%d: %q, want %q", source, n, got, want[n-1])
 				}
 			}
@@ -200,14 +200,14 @@ func TestSteps(t *testing.T) {
 		s := append(b, strings.Repeat(behind, rapid.IntRange(0, 40).Draw(t, "times"))...)[:len(b)]
 		kind := rapid.SampledFrom(kinds).Draw(t, "kind").Kind
 		got, want := raftdiag.Event{Kind: kind}, raftdiag.Event{Kind: kind}
-		var x, y sentence
-		ok := p.fields(s, &got, &x)
+		var x, y lineExtras
+		ok := p.readFields(s, &got, &x)
 		slow := newReader()
-		slow.steps = mostSteps // it learns none
-		if slow.fields(s, &want, &y) != ok || ok && (got != want || !reflect.DeepEqual(x, y)) {
+		slow.steps = maxSteps // it learns none
+		if slow.readFields(s, &want, &y) != ok || ok && (got != want || !reflect.DeepEqual(x, y)) {
 			t.Fatalf("%q: %+v %+v; pair and field: %+v %+v", s, got, x, want, y)
 		}
-		if p.steps == mostSteps || p.ways[kind&63].tries > mostTries {
+		if p.steps == maxSteps || p.ways[kind&63].tries > maxTries {
 			p = newReader()
 		}
 	})
@@ -239,7 +239,7 @@ func TestRemembering(t *testing.T) {
 			fresh := newReader()
 			old.cut = rapid.IntRange(0, 9).Draw(t, "cut") == 0
 			fresh.cut = old.cut
-			is, should := old.line(text, &got), fresh.line(text, &want)
+			is, should := old.readLine(text, &got), fresh.readLine(text, &want)
 			if is != should || is == raft && !reflect.DeepEqual(got, want) {
 				t.Fatalf("%q: %d, %+v; for a new reader %d, %+v", s, is, got, should, want)
 			}

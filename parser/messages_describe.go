@@ -8,10 +8,11 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // What follows reads the texts of go.etcd.io/raft's describers, which
-// applications print behind any logger and any words:
+// applications print after any logger and any words:
 //
 //	sending 1->2 MsgApp Term:1 Log:1/2 Commit:2 Entries:[1/3 EntryNormal "x"]
 //
@@ -25,7 +26,7 @@ import (
 //
 // Node ids are hexadecimal in messages, and decimal in states, configurations
 // and Progress. A line says what it is (a part); what it belongs to, and who
-// says it, is told where the lines come in order (script.go).
+// says it, is told where the lines come in order (attribute_describe.go).
 
 // A part is what a line is within such a text.
 type textPart uint8
@@ -65,23 +66,23 @@ const (
 
 // Bits of a message's item.row.
 const (
-	entriesOpen   = 1 << iota // its entries stand on the lines below
+	entriesOpen   = 1 << iota // its entries are on the lines below
 	responsesOpen             // so do its answers, which leave when they are stored
 	toThread                  // it is for a storage thread
 	fromThread                // or from one
 	failing                   // the line says that it was not sent, or not taken
 
-	// Which words announced it; 0 if it stands in a list.
+	// Which words announced it; 0 if it is in a list.
 	wordingBits  = 0xffff << wordingShift
 	wordingShift = 16
 )
 
-// library reads what go.etcd.io/raft's own printers make: describers' texts,
+// readLibraryText reads what go.etcd.io/raft's own printers make: describers' texts,
 // Status, and state traces.
-func (p *reader) library(rec *record, it *item) outcome {
+func (p *reader) readLibraryText(rec *record, it *item) outcome {
 	s := rec.msg
 	if string(rec.get("tag")) == "trace" || s[0] == '{' && mentions(s, `"nid":`) {
-		if got := p.trace(rec, it); got != notRaft {
+		if got := p.readStateTrace(rec, it); got != notRaft {
 			return got
 		}
 	}
@@ -90,16 +91,16 @@ func (p *reader) library(rec *record, it *item) outcome {
 			return got
 		}
 	}
-	got := p.describe(rec, it)
+	got := p.readDescribed(rec, it)
 	if got == notRaft {
 		it.part, it.row = noPart, -1
 	}
 	return got
 }
 
-// shortPart reads the lines of a describer's text that are shorter than any
+// readShortPart reads the lines of a describer's text that are shorter than any
 // other dialect's.
-func (p *reader) shortPart(s []byte, it *item) outcome {
+func (p *reader) readShortPart(s []byte, it *item) outcome {
 	s = bytes.TrimLeft(s, " \t")
 	if len(s) == 0 || p.describedPart(s, it) != raft {
 		return notRaft
@@ -108,14 +109,14 @@ func (p *reader) shortPart(s []byte, it *item) outcome {
 	return raft
 }
 
-// describe reads a record whose message, or one of whose fields, is such a
+// readDescribed reads a record whose message, or one of whose fields, is such a
 // text.
-func (p *reader) describe(rec *record, it *item) outcome {
+func (p *reader) readDescribed(rec *record, it *item) outcome {
 	s := rec.msg
 	if len(s) == 0 {
 		return notRaft
 	}
-	if i := bytes.IndexByte(s, '\n'); i >= 0 && describes(s) {
+	if i := bytes.IndexByte(s, '\n'); i >= 0 && isDescribed(s) {
 		return p.describeLines(rec, s, it)
 	}
 	got := p.describeLine(rec, s, it)
@@ -125,7 +126,7 @@ func (p *reader) describe(rec *record, it *item) outcome {
 			if len(f.value) < len("-> Msg") {
 				continue // nothing of a describer is as short
 			}
-			if bytes.IndexByte(f.value, '\n') >= 0 && describes(f.value) {
+			if bytes.IndexByte(f.value, '\n') >= 0 && isDescribed(f.value) {
 				return p.describeLines(rec, f.value, it)
 			}
 			if bytes.Contains(f.value, arrowText) && bytes.Contains(f.value, msgText) || bytes.Contains(f.value, mustSync) {
@@ -145,8 +146,8 @@ var (
 	mustSync  = []byte("Ready MustSync=")
 )
 
-// describes reports whether a text over several lines is a describer's.
-func describes(s []byte) bool {
+// isDescribed reports whether a text over several lines is a describer's.
+func isDescribed(s []byte) bool {
 	return bytes.Contains(s, mustSync) || bytes.Contains(s, arrowText) && bytes.Contains(s, msgText) ||
 		bytes.Contains(s, []byte(": State")) && bytes.Contains(s, []byte(" match="))
 }
@@ -281,10 +282,10 @@ func (p *reader) describedPart(s []byte, it *item) outcome {
 		}
 		return notRaft
 	case c == '>':
-		if !has(s, "> ") {
+		if !ascii.HasPrefix(s, "> ") {
 			return notRaft
 		}
-		n, w := uintAt(s[2:])
+		n, w := ascii.ReadUint(s[2:])
 		if w == 0 {
 			return notRaft
 		}
@@ -306,28 +307,28 @@ func (p *reader) describedPart(s []byte, it *item) outcome {
 			return is(sectionHead, otherSection)
 		}
 		return notRaft
-	case digit(c):
+	case ascii.IsDigit(c):
 		if got := p.describedEntry(s, it); got != notRaft {
 			return got
 		}
 		return p.describedProgress(s, it)
 	case c == 'L':
-		if at := bytes.Index(s, []byte(" State:State")); has(s, "Lead:") && at > 0 {
+		if at := bytes.Index(s, []byte(" State:State")); ascii.HasPrefix(s, "Lead:") && at > 0 {
 			return p.describedSoft(s, at, it)
 		}
 	case c == 'H':
-		if has(s, "HardState Term:") {
+		if ascii.HasPrefix(s, "HardState Term:") {
 			return p.describedHard(s[len("HardState "):], it)
 		}
 	case c == 'S':
-		if has(s, "Snapshot Index:") || has(s, "Snapshot: Index:") {
+		if ascii.HasPrefix(s, "Snapshot Index:") || ascii.HasPrefix(s, "Snapshot: Index:") {
 			return p.describedSnapshot(s, it)
 		}
 	case c == 'E' || c == 'C' || c == 'M' || c == 'P' || c == 'R':
 		if sec := sectionTexts[string(s)]; sec != noSection {
 			return is(sectionHead, sec)
 		}
-		if has(s, "ReadStates [{") {
+		if ascii.HasPrefix(s, "ReadStates [{") {
 			return is(sectionHead, otherSection)
 		}
 	case c == 'p' || c == 'd' || c == 's':
@@ -335,11 +336,11 @@ func (p *reader) describedPart(s []byte, it *item) outcome {
 			text string
 			sec  section
 		}{{"process-ready ", readySection}, {"deliver-msgs ", receivingSection}, {"status ", statusSection}} {
-			if !has(s, cmd.text) {
+			if !ascii.HasPrefix(s, cmd.text) {
 				continue
 			}
 			words := s[len(cmd.text):]
-			if n, ok := whole(words); ok {
+			if n, ok := ascii.ParseUint(words); ok {
 				e.Node = raftdiag.NodeID(n)
 			} else if cmd.sec != receivingSection {
 				return notRaft
@@ -352,17 +353,17 @@ func (p *reader) describedPart(s []byte, it *item) outcome {
 	}
 	if at := bytes.Index(s, mustSync); at >= 0 {
 		rest := s[at+len(mustSync):]
-		if has(rest, "true:") || has(rest, "false:") {
+		if ascii.HasPrefix(rest, "true:") || ascii.HasPrefix(rest, "false:") {
 			e.Kind = raftdiag.Ready
 			return is(readyHead, readySection)
 		}
 	}
-	if at := bytes.Index(s, []byte("Term:")); at > 0 && at < 200 && bytes.Contains(s[at:], []byte(" Commit:")) && hardWords(s[:at]) {
+	if at := bytes.Index(s, []byte("Term:")); at > 0 && at < 200 && bytes.Contains(s[at:], []byte(" Commit:")) && announcesHardState(s[:at]) {
 		return p.describedHard(s[at:], it)
 	}
 	if at := bytes.Index(s, []byte(": State")); at > 0 && at < 300 && bytes.Contains(s[at:], []byte(" match=")) {
 		n := at
-		for n > 0 && digit(s[n-1]) {
+		for n > 0 && ascii.IsDigit(s[n-1]) {
 			n--
 		}
 		if n < at && (n == 0 || s[n-1] == ' ') {
@@ -372,14 +373,14 @@ func (p *reader) describedPart(s []byte, it *item) outcome {
 	return notRaft
 }
 
-// hardWords reports whether words announce a HardState.
-func hardWords(s []byte) bool {
+// announcesHardState reports whether words announce a HardState.
+func announcesHardState(s []byte) bool {
 	l := bytes.ToLower(s)
 	return bytes.Contains(l, []byte("hardstate")) || bytes.Contains(l, []byte("hard state")) || bytes.Contains(l, []byte("hard_state"))
 }
 
 func (p *reader) describedSoft(s []byte, at int, it *item) outcome {
-	lead, ok := whole(s[len("Lead:"):at])
+	lead, ok := ascii.ParseUint(s[len("Lead:"):at])
 	role, known := raftdiag.RoleByName(string(s[at+len(" State:"):]))
 	if !ok || !known {
 		return notRaft
@@ -395,7 +396,7 @@ func (p *reader) describedHard(s []byte, it *item) outcome {
 	e := &it.ev
 	for _, f := range bytes.Fields(s) {
 		key, val, ok := bytes.Cut(f, []byte(":"))
-		n, isNumber := whole(val)
+		n, isNumber := ascii.ParseUint(val)
 		if !ok || !isNumber {
 			break
 		}
@@ -421,12 +422,12 @@ func (p *reader) describedHard(s []byte, it *item) outcome {
 func (p *reader) describedSnapshot(s []byte, it *item) outcome {
 	e := &it.ev
 	at := bytes.Index(s, []byte("Index:"))
-	index, w := uintAt(s[at+len("Index:"):])
+	index, w := ascii.ReadUint(s[at+len("Index:"):])
 	rest := s[at+len("Index:")+w:]
-	if w == 0 || !has(rest, " Term:") {
+	if w == 0 || !ascii.HasPrefix(rest, " Term:") {
 		return notRaft
 	}
-	term, w := uintAt(rest[len(" Term:"):])
+	term, w := ascii.ReadUint(rest[len(" Term:"):])
 	if w == 0 {
 		return notRaft
 	}
@@ -463,18 +464,18 @@ func (p *reader) describedEntry(s []byte, it *item) outcome {
 
 // entryAt reads the head of an entry: 1/3 EntryNormal.
 func entryAt(s []byte) (term raftdiag.Term, index raftdiag.Index, kind raftdiag.EntryType, rest []byte, ok bool) {
-	t, w := uintAt(s)
+	t, w := ascii.ReadUint(s)
 	if w == 0 || w >= len(s) || s[w] != '/' {
 		return 0, 0, 0, nil, false
 	}
-	i, v := uintAt(s[w+1:])
+	i, v := ascii.ReadUint(s[w+1:])
 	rest = s[w+1+v:]
-	if v == 0 || !has(rest, " Entry") {
+	if v == 0 || !ascii.HasPrefix(rest, " Entry") {
 		return 0, 0, 0, nil, false
 	}
 	rest = rest[1:]
 	n := 0
-	for n < len(rest) && (rest[n] >= 'A' && rest[n] <= 'z' || digit(rest[n])) && rest[n] != '[' && rest[n] != ']' {
+	for n < len(rest) && (rest[n] >= 'A' && rest[n] <= 'z' || ascii.IsDigit(rest[n])) && rest[n] != '[' && rest[n] != ']' {
 		n++
 	}
 	kind, ok = raftdiag.EntryTypeByName(string(rest[:n]))
@@ -483,8 +484,8 @@ func entryAt(s []byte) (term raftdiag.Term, index raftdiag.Index, kind raftdiag.
 
 // describedProgress reads "1: StateReplicate match=3 next=4 paused inflight=2[full]".
 func (p *reader) describedProgress(s []byte, it *item) outcome {
-	peer, w := uintAt(s)
-	if w == 0 || !has(s[w:], ": State") {
+	peer, w := ascii.ReadUint(s)
+	if w == 0 || !ascii.HasPrefix(s[w:], ": State") {
 		return notRaft
 	}
 	words := bytes.Fields(s[w+2:])
@@ -498,7 +499,7 @@ func (p *reader) describedProgress(s []byte, it *item) outcome {
 	e.Set = raftdiag.HasPeer | raftdiag.HasProgressState | raftdiag.HasPaused | raftdiag.HasRecentActive | raftdiag.HasLearner | raftdiag.HasInflight | raftdiag.HasPendingSnapshot
 	for _, word := range words[1:] {
 		key, val, _ := bytes.Cut(word, []byte("="))
-		n, width := uintAt(val)
+		n, width := ascii.ReadUint(val)
 		switch string(key) {
 		case "match":
 			if width > 0 {
@@ -529,7 +530,7 @@ func (p *reader) describedProgress(s []byte, it *item) outcome {
 }
 
 // describedMessage finds a message in the line, and its direction in the words
-// in front of it.
+// before it.
 func (p *reader) describedMessage(rec *record, s []byte, it *item) outcome {
 	if bytes.IndexByte(s, 'M') < 0 && bytes.IndexByte(s, '{') < 0 {
 		return notRaft
@@ -548,11 +549,11 @@ func (p *reader) describedMessage(rec *record, s []byte, it *item) outcome {
 	e := &it.ev
 	it.part = messagePart
 	way, failed, word := directionOf(before)
-	if way == noWay {
+	if way == noDirection {
 		for i := range rec.fields {
 			switch f := &rec.fields[i]; string(f.key) {
 			case "direction", "dir", "op", "action", "event", "type":
-				if w, _, x := directionOf(append(bytes.Clone(f.value), ' ')); w != noWay {
+				if w, _, x := directionOf(append(bytes.Clone(f.value), ' ')); w != noDirection {
 					way, word = w, x
 				}
 			}
@@ -569,9 +570,9 @@ func (p *reader) describedMessage(rec *record, s []byte, it *item) outcome {
 	}
 	if failed {
 		it.row |= failing
-		p.failure(rec, e, before, rest)
+		p.setSendFailure(rec, e, before, rest)
 	}
-	// A field that names the node as the message does is the node that speaks.
+	// A field that names the node as the message does is the logging node.
 	for i := range rec.fields {
 		switch f := &rec.fields[i]; string(f.key) {
 		case "node", "node_id", "nodeID", "nodeId", "node-id", "id", "self", "local", "raft_id", "member":
@@ -586,8 +587,8 @@ func (p *reader) describedMessage(rec *record, s []byte, it *item) outcome {
 	return raft
 }
 
-// failure makes the event of a message that did not go its way.
-func (p *reader) failure(rec *record, e *raftdiag.Event, before, after []byte) {
+// setSendFailure makes the event of a message that did not go its way.
+func (p *reader) setSendFailure(rec *record, e *raftdiag.Event, before, after []byte) {
 	text := rec.get("error")
 	if text == nil {
 		text = rec.get("err")
@@ -609,8 +610,8 @@ func (p *reader) failure(rec *record, e *raftdiag.Event, before, after []byte) {
 	}
 }
 
-// describedTargets finds "1->2 Msg" and answers the two words as printed, what
-// stands in front, and what follows from the type on.
+// describedTargets finds "1->2 Msg" and returns the two words as printed, what
+// is in front, and what follows from the type on.
 func (p *reader) describedTargets(s []byte, it *item) (from, to, before, rest []byte, ok bool) {
 	base := 0
 	for range 8 {
@@ -628,7 +629,7 @@ func (p *reader) describedTargets(s []byte, it *item) (from, to, before, rest []
 		for m < len(s) && targetByte(s[m]) {
 			m++
 		}
-		if n == at || m == base || !has(s[m:], " Msg") {
+		if n == at || m == base || !ascii.HasPrefix(s[m:], " Msg") {
 			continue
 		}
 		e := &it.ev
@@ -652,7 +653,7 @@ func (p *reader) describedTargets(s []byte, it *item) (from, to, before, rest []
 }
 
 func targetByte(c byte) bool {
-	return digit(c) || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'
+	return ascii.IsDigit(c) || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'
 }
 
 // target reads a message's end: an id in hexadecimal, None, or a storage thread.
@@ -680,10 +681,10 @@ func (p *reader) describedFields(s []byte, it *item) (rest []byte, ok bool) {
 	}
 	s = s[n+1:]
 	number := func(key string) (uint64, bool) {
-		if !has(s, key) {
+		if !ascii.HasPrefix(s, key) {
 			return 0, false
 		}
-		v, w := uintAt(s[len(key):])
+		v, w := ascii.ReadUint(s[len(key):])
 		if w == 0 {
 			return 0, false
 		}
@@ -705,14 +706,14 @@ func (p *reader) describedFields(s []byte, it *item) (rest []byte, ok bool) {
 			break
 		}
 	}
-	if has(s, " Rejected") && !e.Reject {
+	if ascii.HasPrefix(s, " Rejected") && !e.Reject {
 		e.Reject, s = true, s[len(" Rejected"):]
 	}
 	if commit, ok := number(" Commit:"); ok {
 		e.Commit = raftdiag.Index(commit)
 	}
 	number(" Vote:")
-	if has(s, " Entries:[") {
+	if ascii.HasPrefix(s, " Entries:[") {
 		s = s[len(" Entries:["):]
 		if len(bytes.TrimSpace(s)) == 0 {
 			it.row |= entriesOpen
@@ -720,14 +721,14 @@ func (p *reader) describedFields(s []byte, it *item) (rest []byte, ok bool) {
 		}
 		s = p.listedEntries(s, e, it.row&(toThread|fromThread) != 0)
 	}
-	if has(s, " Snapshot: Index:") {
+	if ascii.HasPrefix(s, " Snapshot: Index:") {
 		var x item
 		if p.describedSnapshot(s[1:], &x) == raft {
 			e.Snapshot, e.Set = x.ev.Index, e.Set|raftdiag.HasSnapshot
 		}
 		s = nil
 	}
-	if has(s, " Responses:[") {
+	if ascii.HasPrefix(s, " Responses:[") {
 		it.row |= responsesOpen
 		s = nil
 	}
@@ -750,11 +751,11 @@ func (p *reader) listedEntries(s []byte, e *raftdiag.Event, within bool) []byte 
 		e.Entries++
 		e.EntryTerm, e.Set = term, e.Set|raftdiag.HasEntryTerm
 		rest = afterData(rest)
-		if has(rest, ", ") {
+		if ascii.HasPrefix(rest, ", ") {
 			s = rest[2:]
 			continue
 		}
-		if has(rest, "]") {
+		if ascii.HasPrefix(rest, "]") {
 			return rest[1:]
 		}
 		return nil // cut: there may be more
@@ -764,7 +765,7 @@ func (p *reader) listedEntries(s []byte, e *raftdiag.Event, within bool) []byte 
 // afterData skips an entry's data, as it is printed: a quoted text, or whatever
 // a formatter made of it, up to the next entry or the end of the list.
 func afterData(s []byte) []byte {
-	if has(s, ` "`) {
+	if ascii.HasPrefix(s, ` "`) {
 		for i := 2; i < len(s); i++ {
 			switch s[i] {
 			case '\\':
@@ -777,27 +778,27 @@ func afterData(s []byte) []byte {
 	}
 	for i := 0; i < len(s); i++ {
 		switch {
-		case s[i] == ',' && i+2 < len(s) && digit(s[i+2]):
+		case s[i] == ',' && i+2 < len(s) && ascii.IsDigit(s[i+2]):
 			if _, _, _, _, ok := entryAt(s[i+2:]); ok {
 				return s[i:]
 			}
-		case s[i] == ']' && (i+1 == len(s) || has(s[i+1:], " Snapshot: ") || has(s[i+1:], " Responses:[") || s[i+1] == ':' || s[i+1] == ' '):
+		case s[i] == ']' && (i+1 == len(s) || ascii.HasPrefix(s[i+1:], " Snapshot: ") || ascii.HasPrefix(s[i+1:], " Responses:[") || s[i+1] == ':' || s[i+1] == ' '):
 			return s[i:]
 		}
 	}
 	return nil
 }
 
-type wayOf uint8
+type direction uint8
 
 const (
-	noWay wayOf = iota
+	noDirection direction = iota
 	outward
 	inward
 )
 
-// wayWords say which way a message goes.
-var wayWords = map[string]wayOf{
+// directionWords say which way a message goes.
+var directionWords = map[string]direction{
 	"send": outward, "sends": outward, "sent": outward, "sending": outward, "resend": outward, "resent": outward, "resending": outward,
 	"outgoing": outward, "outbound": outward, "tx": outward, "transmit": outward, "transmitting": outward, "transmitted": outward,
 	"recv": inward, "recvd": inward, "rcv": inward, "rcvd": inward, "receive": inward, "receives": inward, "received": inward, "receiving": inward,
@@ -812,15 +813,15 @@ var failWords = map[string]bool{
 	"timeout": true, "refused": true,
 }
 
-// directionOf reads the words in front of a message. The nearest one decides.
-func directionOf(before []byte) (way wayOf, failed bool, by string) {
+// directionOf reads the words before a message. The nearest one decides.
+func directionOf(before []byte) (way direction, failed bool, by string) {
 	before = before[max(0, len(before)-256):]
 	end := len(before)
 	nearest := true
 	for end > 0 {
 		c := before[end-1]
-		if !letter(c) {
-			if way == noWay && end > 1 && (c == '>' && before[end-2] == '-' || c == '-' && before[end-2] == '<') {
+		if !ascii.IsLetter(c) {
+			if way == noDirection && end > 1 && (c == '>' && before[end-2] == '-' || c == '-' && before[end-2] == '<') {
 				way = outward
 				by = "->"
 				if c == '-' {
@@ -831,20 +832,20 @@ func directionOf(before []byte) (way wayOf, failed bool, by string) {
 			continue
 		}
 		start := end
-		for start > 0 && letter(before[start-1]) {
+		for start > 0 && ascii.IsLetter(before[start-1]) {
 			// sendMsg is two words.
-			if lower(before[start-1]) && start < end && !lower(before[start]) {
+			if ascii.IsLower(before[start-1]) && start < end && !ascii.IsLower(before[start]) {
 				break
 			}
 			start--
 		}
 		word := strings.ToLower(string(before[start:end]))
 		switch {
-		case way == noWay && wayWords[word] != noWay:
-			way, by = wayWords[word], word
-		case way == noWay && nearest && word == "out":
+		case way == noDirection && directionWords[word] != noDirection:
+			way, by = directionWords[word], word
+		case way == noDirection && nearest && word == "out":
 			way, by = outward, word
-		case way == noWay && nearest && word == "in":
+		case way == noDirection && nearest && word == "in":
 			way, by = inward, word
 		}
 		failed = failed || failWords[word]
@@ -853,9 +854,6 @@ func directionOf(before []byte) (way wayOf, failed bool, by string) {
 	}
 	return way, failed, by
 }
-
-func letter(c byte) bool { return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' }
-func lower(c byte) bool  { return c >= 'a' && c <= 'z' }
 
 // printedMessage reads a message as Go or protobuf prints the struct, where ids
 // are decimal:
@@ -888,7 +886,7 @@ func (p *reader) printedMessage(s []byte, it *item) (before, after []byte, ok bo
 			break
 		}
 		n := 0
-		for n < len(rest) && letter(rest[n]) {
+		for n < len(rest) && ascii.IsLetter(rest[n]) {
 			n++
 		}
 		if n == 0 || n >= len(rest) || rest[n] != ':' {
@@ -912,12 +910,12 @@ func (p *reader) printedMessage(s []byte, it *item) (before, after []byte, ok bo
 		return nil, nil, false
 	}
 	it.row = 0
-	threads(it)
+	markThreads(it)
 	return before, rest, true
 }
 
-// threads marks the storage threads among a message's ends by their numbers.
-func threads(it *item) {
+// markThreads marks the storage threads among a message's ends by their numbers.
+func markThreads(it *item) {
 	const appendThread, applyThread = 1<<64 - 1, 1<<64 - 2
 	e := &it.ev
 	if e.From >= applyThread {
@@ -929,7 +927,7 @@ func threads(it *item) {
 }
 
 func (p *reader) printedField(e *raftdiag.Event, key string, val []byte, braced bool) {
-	n, isNumber := whole(val)
+	n, isNumber := ascii.ParseUint(val)
 	switch key {
 	case "type":
 		if t, ok := raftdiag.MessageTypeByName(string(val)); ok {
@@ -975,7 +973,7 @@ func (p *reader) printedField(e *raftdiag.Event, key string, val []byte, braced 
 		}
 	case "snapshot":
 		if at := bytes.LastIndex(bytes.ToLower(val), []byte("index:")); at >= 0 && e.Type == raftdiag.MsgSnap {
-			if n, w := uintAt(val[at+len("index:"):]); w > 0 && n > 0 {
+			if n, w := ascii.ReadUint(val[at+len("index:"):]); w > 0 && n > 0 {
 				e.Snapshot, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasSnapshot
 			}
 		}
@@ -985,7 +983,7 @@ func (p *reader) printedField(e *raftdiag.Event, key string, val []byte, braced 
 // valueEnd is the length of a printed value, with what its brackets hold;
 // false if it is cut.
 func valueEnd(s []byte) (int, bool) {
-	if has(s, "<nil>") {
+	if ascii.HasPrefix(s, "<nil>") {
 		return len("<nil>"), true
 	}
 	depth := 0
@@ -1055,7 +1053,7 @@ func (p *reader) messageJSON(s []byte, it *item) (before, after []byte, ok bool)
 		e.Snapshot, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasSnapshot
 	}
 	it.row = 0
-	threads(it)
+	markThreads(it)
 	return s[:at], s[at+len(v.Raw):], true
 }
 

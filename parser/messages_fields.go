@@ -3,10 +3,10 @@ package parser
 import (
 	"bytes"
 	"encoding/binary"
-	"math/bits"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // kindFields are the fields that each kind may set.
@@ -18,42 +18,15 @@ var kindFields = func() [64]raftdiag.Field {
 	return f
 }()
 
-// uintAt reads the decimal number that s begins with.
-func uintAt(s []byte) (v uint64, n int) {
-	for n < len(s) && digit(s[n]) {
-		d := uint64(s[n] - '0')
-		if v > (1<<64-1-d)/10 {
-			return 0, 0
-		}
-		v = v*10 + d
-		n++
-	}
-	return v, n
-}
-
-// whole reads s, all of it, as a number.
-func whole(s []byte) (uint64, bool) {
-	v, n := uintAt(s)
-	return v, n > 0 && n == len(s)
-}
-
-func has(s []byte, prefix string) bool {
-	return len(s) >= len(prefix) && string(s[:len(prefix)]) == prefix
-}
-
-func hasEnd(s []byte, end string) bool {
-	return len(s) >= len(end) && string(s[len(s)-len(end):]) == end
-}
-
 // bareValue takes Some( ) and quotes off a value.
 func bareValue(v []byte) []byte {
 	for len(v) > 1 {
 		switch {
-		case has(v, "Some(") && v[len(v)-1] == ')':
+		case ascii.HasPrefix(v, "Some(") && v[len(v)-1] == ')':
 			v = v[5 : len(v)-1]
 		case (v[0] == '"' || v[0] == '\'' || v[0] == '`') && v[len(v)-1] == v[0]:
 			v = v[1 : len(v)-1]
-		case has(v, `\"`) && hasEnd(v, `\"`) && len(v) >= 4:
+		case ascii.HasPrefix(v, `\"`) && ascii.HasSuffix(v, `\"`) && len(v) >= 4:
 			v = v[2 : len(v)-2]
 		default:
 			return v
@@ -62,9 +35,9 @@ func bareValue(v []byte) []byte {
 	return v
 }
 
-// unsaid reports whether a value stands for nothing: the log was shortened by
+// isPlaceholder reports whether a value stands for nothing: the log was shortened by
 // hand, or the value is a placeholder.
-func unsaid(v []byte) bool {
+func isPlaceholder(v []byte) bool {
 	switch string(v) {
 	case "", "...", "…", "None", "nil", "null", "<nil>", "?", "-", "_", "N", "{}", "N/A":
 		return true
@@ -72,41 +45,33 @@ func unsaid(v []byte) bool {
 	return v[0] == '.' || v[0] == '{' || v[0] == '<'
 }
 
-// pair takes the next key=value of s. A key is the word before the sign; a
+// cutPair takes the next key=value of s. A key is the word before the =; a
 // value ends at a comma or a space outside of brackets and quotes. A remark
-// behind an arrow ends the list.
-func pair(s []byte) (key, val, rest []byte) {
+// after an arrow ends the list.
+func cutPair(s []byte) (key, val, rest []byte) {
 	// Nearly all are ", word=word".
 	i := 0
 	for i < len(s) && (s[i] == ' ' || s[i] == ',') {
 		i++
 	}
 	k := i
-	for k < len(s) && simple[s[k]] {
+	for k < len(s) && ascii.InIdentifier[s[k]] {
 		k++
 	}
 	if k > i && k < len(s) && s[k] == '=' {
 		v := k + 1
-		for v < len(s) && simple[s[v]] {
+		for v < len(s) && ascii.InIdentifier[s[v]] {
 			v++
 		}
 		if v == len(s) || v > k+1 && (s[v] == ',' || s[v] == ' ') {
 			return s[i:k], s[k+1 : v], s[v:]
 		}
 	}
-	return anyPair(s)
+	return cutAnyPair(s)
 }
 
-// simple are the bytes of simple words.
-var simple = func() (t [256]bool) {
-	for c := range t {
-		t[c] = c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '_'
-	}
-	return t
-}()
-
-// anyPair is pair for all other spellings.
-func anyPair(s []byte) (key, val, rest []byte) {
+// cutAnyPair is cutPair for all other spellings.
+func cutAnyPair(s []byte) (key, val, rest []byte) {
 	for {
 		eq := bytes.IndexByte(s, '=')
 		if eq < 0 {
@@ -116,7 +81,7 @@ func anyPair(s []byte) (key, val, rest []byte) {
 		for k > 0 && s[k-1] != ' ' && s[k-1] != ',' && (s[k-1] != '(' || s[k] == ')') && s[k-1] != '{' && s[k-1] != '\t' && s[k-1] != '"' && s[k-1] != '[' {
 			k--
 		}
-		if k > 1 && remark(s[:k]) {
+		if k > 1 && hasArrow(s[:k]) {
 			return nil, nil, nil
 		}
 		key = s[k:eq]
@@ -160,23 +125,23 @@ func anyPair(s []byte) (key, val, rest []byte) {
 	}
 }
 
-// remark reports whether somebody's arrow stands in s.
-func remark(s []byte) bool {
+// hasArrow reports whether somebody's arrow is in s.
+func hasArrow(s []byte) bool {
 	if len(s) < 3 {
 		return false
 	}
 	for i, c := range s {
 		switch c {
 		case 0xe2:
-			if has(s[i:], "→") || has(s[i:], "←") || has(s[i:], "⇐") || has(s[i:], "⟵") {
+			if ascii.HasPrefix(s[i:], "→") || ascii.HasPrefix(s[i:], "←") || ascii.HasPrefix(s[i:], "⇐") || ascii.HasPrefix(s[i:], "⟵") {
 				return true
 			}
 		case '<':
-			if has(s[i:], "<-") || has(s[i:], "<=") {
+			if ascii.HasPrefix(s[i:], "<-") || ascii.HasPrefix(s[i:], "<=") {
 				return true
 			}
 		case '-':
-			if has(s[i:], "->") || has(s[i:], "-->") {
+			if ascii.HasPrefix(s[i:], "->") || ascii.HasPrefix(s[i:], "-->") {
 				return true
 			}
 		}
@@ -184,7 +149,7 @@ func remark(s []byte) bool {
 	return false
 }
 
-// withoutRemark cuts a remark behind an arrow off a text.
+// withoutRemark cuts a remark after an arrow off a text.
 func withoutRemark(s []byte) []byte {
 	for _, arrow := range [...]string{" ←", " <-", " →", " ⟵"} {
 		if i := bytes.Index(s, []byte(arrow)); i >= 0 {
@@ -198,8 +163,8 @@ func withoutRemark(s []byte) []byte {
 	return s
 }
 
-func number[T ~uint64](e *raftdiag.Event, bit raftdiag.Field, at *T, v []byte) bool {
-	n, ok := whole(v)
+func setNumber[T ~uint64](e *raftdiag.Event, bit raftdiag.Field, at *T, v []byte) bool {
+	n, ok := ascii.ParseUint(v)
 	if ok {
 		*at = T(n)
 		e.Set |= bit
@@ -207,37 +172,37 @@ func number[T ~uint64](e *raftdiag.Event, bit raftdiag.Field, at *T, v []byte) b
 	return ok
 }
 
-// sentence is what one text gave beside the event: the parts of a group's name
+// lineExtras is what one text gave beside the event: the parts of a group's name
 // and of the error.
-type sentence struct {
+type lineExtras struct {
 	topic, partition, group []byte
 	text                    []byte
 	node                    raftdiag.NodeID
 }
 
-// fields reads the key=value pairs of s into the event. It reports false if a
+// readFields reads the key=value pairs of s into the event. It reports false if a
 // field that the kind has cannot be read. atEnd says that the line was cut
 // off: a value that touches the end of s may be a part of one.
-func (p *reader) fields(s []byte, e *raftdiag.Event, x *sentence) bool {
+func (p *reader) readFields(s []byte, e *raftdiag.Event, x *lineExtras) bool {
 	at := &p.ways[e.Kind&63].begin
 	for len(s) > 0 {
 		if !p.cut {
-			if s, at = follow(s, e, at); len(s) == 0 {
+			if s, at = followSteps(s, e, at); len(s) == 0 {
 				return true
 			}
 		}
-		key, val, rest := pair(s)
+		key, val, rest := cutPair(s)
 		if key == nil {
 			return true
 		}
-		if p.cut && len(rest) == 0 && !lastKey(e.Kind, key) {
+		if p.cut && len(rest) == 0 && !isLastKey(e.Kind, key) {
 			return true
 		}
-		if !p.field(key, val, e, x) {
+		if !p.readField(key, val, e, x) {
 			return false
 		}
 		if !p.cut && cap(s) >= stepRoom {
-			at = p.learn(at, e.Kind, s, key, val, len(s)-len(rest))
+			at = p.learnStep(at, e.Kind, s, key, val, len(s)-len(rest))
 		}
 		s = rest
 	}
@@ -256,23 +221,8 @@ func masked(s string) (mask, word [3]uint64) {
 	return mask, word
 }
 
-// eightDigits reads the number at the begin of eight bytes, and answers how many
-// of them are its digits.
-func eightDigits(x uint64) (num uint64, n int) {
-	const ones, tops = 0x0101010101010101, 0x8080808080808080
-	x ^= '0' * ones // a digit is its number
-	n = bits.TrailingZeros64(((x+0x76*ones)|x)&tops|1<<63) / 8
-	if x>>63 == 0 && (x+0x76*ones)>>63 == 0 && n == 7 {
-		n = 8
-	}
-	x <<= uint(8-n) * 8 % 64 // noughts before it
-	x = x * 2561 >> 8 & 0x00ff00ff00ff00ff
-	x = x * 6553601 >> 16 & 0x0000ffff0000ffff
-	return x * 42949672960001 >> 32, n
-}
-
 // hardStateAt reads HardState { term: 2, vote: 2, commit: 908 }), as
-// raft-rs prints it, at place i, and answers the place behind it, or 0.
+// raft-rs prints it, at place i, and returns the place after it, or 0.
 func hardStateAt(s []byte, i int, e *raftdiag.Event) int {
 	var n [3]uint64
 	for k := range n {
@@ -280,23 +230,23 @@ func hardStateAt(s []byte, i int, e *raftdiag.Event) int {
 		switch { // constants are compared without a call
 		case i > len(s):
 			return 0
-		case k == 0 && has(s[i:], term):
+		case k == 0 && ascii.HasPrefix(s[i:], term):
 			i += len(term)
-		case k == 1 && has(s[i:], vote):
+		case k == 1 && ascii.HasPrefix(s[i:], vote):
 			i += len(vote)
-		case k == 2 && has(s[i:], commit):
+		case k == 2 && ascii.HasPrefix(s[i:], commit):
 			i += len(commit)
 		default:
 			return 0
 		}
-		num, w := uintAt(s[i:])
+		num, w := ascii.ReadUint(s[i:])
 		if w == 0 {
 			return 0
 		}
 		n[k], i = num, i+w
 	}
 	const end = " })"
-	if !has(s[i:], end) {
+	if !ascii.HasPrefix(s[i:], end) {
 		return 0
 	}
 	if i += len(end); i < len(s) && s[i] != ',' && s[i] != ' ' {
@@ -307,9 +257,9 @@ func hardStateAt(s []byte, i int, e *raftdiag.Event) int {
 	return i
 }
 
-// lastKey reports whether a line of the kind ends with this key, so that the
+// isLastKey reports whether a line of the kind ends with this key, so that the
 // value is whole even if the line has no newline.
-func lastKey(k raftdiag.Kind, key []byte) bool {
+func isLastKey(k raftdiag.Kind, key []byte) bool {
 	switch string(key) {
 	case "leader":
 		return k == raftdiag.State
@@ -325,13 +275,13 @@ func lastKey(k raftdiag.Kind, key []byte) bool {
 	return false
 }
 
-func (p *reader) field(key, val []byte, e *raftdiag.Event, x *sentence) bool {
+func (p *reader) readField(key, val []byte, e *raftdiag.Event, x *lineExtras) bool {
 	v := val
-	if len(v) > 0 && !digit(v[0]) {
+	if len(v) > 0 && !ascii.IsDigit(v[0]) {
 		v = bareValue(v)
 	}
 	may := kindFields[e.Kind&63]
-	if unsaid(v) {
+	if isPlaceholder(v) {
 		switch string(key) {
 		case "leader", "leader_id", "lead":
 			if string(v) == "None" && may.Has(raftdiag.HasLead) {
@@ -352,43 +302,43 @@ func (p *reader) field(key, val []byte, e *raftdiag.Event, x *sentence) bool {
 			}
 		}
 	case "from":
-		return !may.Has(raftdiag.HasFrom) || number(e, raftdiag.HasFrom, &e.From, v)
+		return !may.Has(raftdiag.HasFrom) || setNumber(e, raftdiag.HasFrom, &e.From, v)
 	case "to":
-		return !may.Has(raftdiag.HasTo) && !may.Has(raftdiag.HasPeer) || p.to(e, may, v)
+		return !may.Has(raftdiag.HasTo) && !may.Has(raftdiag.HasPeer) || p.readReceiver(e, may, v)
 	case "term":
-		return !may.Has(raftdiag.HasTerm) || number(e, raftdiag.HasTerm, &e.Term, v)
+		return !may.Has(raftdiag.HasTerm) || setNumber(e, raftdiag.HasTerm, &e.Term, v)
 	case "log_term", "logterm":
-		return !may.Has(raftdiag.HasLogTerm) || number(e, raftdiag.HasLogTerm, &e.LogTerm, v)
+		return !may.Has(raftdiag.HasLogTerm) || setNumber(e, raftdiag.HasLogTerm, &e.LogTerm, v)
 	case "index":
-		return !may.Has(raftdiag.HasIndex) || number(e, raftdiag.HasIndex, &e.Index, v)
+		return !may.Has(raftdiag.HasIndex) || setNumber(e, raftdiag.HasIndex, &e.Index, v)
 	case "commit", "committed":
 		switch {
 		case e.Kind == raftdiag.Ready:
-			return number(e, raftdiag.HasCount, &e.Count, v)
+			return setNumber(e, raftdiag.HasCount, &e.Count, v)
 		case may.Has(raftdiag.HasCommit):
-			return number(e, raftdiag.HasCommit, &e.Commit, v)
+			return setNumber(e, raftdiag.HasCommit, &e.Commit, v)
 		}
 	case "entries":
 		switch {
 		case may.Has(raftdiag.HasEntries):
-			return number(e, raftdiag.HasEntries, &e.Entries, v)
+			return setNumber(e, raftdiag.HasEntries, &e.Entries, v)
 		case may.Has(raftdiag.HasUnstable):
-			return number(e, raftdiag.HasUnstable, &e.Unstable, v)
+			return setNumber(e, raftdiag.HasUnstable, &e.Unstable, v)
 		}
 	case "unstable_entries", "unstable":
-		return !may.Has(raftdiag.HasUnstable) || number(e, raftdiag.HasUnstable, &e.Unstable, v)
+		return !may.Has(raftdiag.HasUnstable) || setNumber(e, raftdiag.HasUnstable, &e.Unstable, v)
 	case "applied":
-		return !may.Has(raftdiag.HasApplied) || number(e, raftdiag.HasApplied, &e.Applied, v)
+		return !may.Has(raftdiag.HasApplied) || setNumber(e, raftdiag.HasApplied, &e.Applied, v)
 	case "last_index", "lastindex", "last":
-		return !may.Has(raftdiag.HasLast) || number(e, raftdiag.HasLast, &e.Last, v)
+		return !may.Has(raftdiag.HasLast) || setNumber(e, raftdiag.HasLast, &e.Last, v)
 	case "first_index", "firstindex", "first":
-		return !may.Has(raftdiag.HasFirst) || number(e, raftdiag.HasFirst, &e.First, v)
+		return !may.Has(raftdiag.HasFirst) || setNumber(e, raftdiag.HasFirst, &e.First, v)
 	case "reject":
-		return !may.Has(raftdiag.HasReject) || flag(e, raftdiag.HasReject, &e.Reject, v)
+		return !may.Has(raftdiag.HasReject) || setFlag(e, raftdiag.HasReject, &e.Reject, v)
 	case "reject_hint", "hint":
-		return !may.Has(raftdiag.HasHint) || number(e, raftdiag.HasHint, &e.Hint, v)
+		return !may.Has(raftdiag.HasHint) || setNumber(e, raftdiag.HasHint, &e.Hint, v)
 	case "snapshot", "snapshot_index":
-		if n, ok := whole(v); ok && may.Has(raftdiag.HasSnapshot) {
+		if n, ok := ascii.ParseUint(v); ok && may.Has(raftdiag.HasSnapshot) {
 			e.Snapshot, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasSnapshot
 		}
 	case "raft_state", "role", "new_role", "state":
@@ -407,39 +357,39 @@ func (p *reader) field(key, val []byte, e *raftdiag.Event, x *sentence) bool {
 			e.OldRole, e.Set = r, e.Set|raftdiag.HasOldRole
 		}
 	case "leader", "leader_id", "lead":
-		return !may.Has(raftdiag.HasLead) || number(e, raftdiag.HasLead, &e.Lead, v)
+		return !may.Has(raftdiag.HasLead) || setNumber(e, raftdiag.HasLead, &e.Lead, v)
 	case "vote":
-		return !may.Has(raftdiag.HasVote) || number(e, raftdiag.HasVote, &e.Vote, v)
+		return !may.Has(raftdiag.HasVote) || setNumber(e, raftdiag.HasVote, &e.Vote, v)
 	case "peer", "peer_id":
-		return !may.Has(raftdiag.HasPeer) || number(e, raftdiag.HasPeer, &e.Peer, v)
+		return !may.Has(raftdiag.HasPeer) || setNumber(e, raftdiag.HasPeer, &e.Peer, v)
 	case "matched", "match":
-		return !may.Has(raftdiag.HasMatch) || number(e, raftdiag.HasMatch, &e.Match, v)
+		return !may.Has(raftdiag.HasMatch) || setNumber(e, raftdiag.HasMatch, &e.Match, v)
 	case "next_idx", "next", "next_index":
-		return !may.Has(raftdiag.HasNext) || number(e, raftdiag.HasNext, &e.Next, v)
+		return !may.Has(raftdiag.HasNext) || setNumber(e, raftdiag.HasNext, &e.Next, v)
 	case "paused":
-		return !may.Has(raftdiag.HasPaused) || flag(e, raftdiag.HasPaused, &e.Paused, v)
+		return !may.Has(raftdiag.HasPaused) || setFlag(e, raftdiag.HasPaused, &e.Paused, v)
 	case "recent_active":
-		return !may.Has(raftdiag.HasRecentActive) || flag(e, raftdiag.HasRecentActive, &e.RecentActive, v)
+		return !may.Has(raftdiag.HasRecentActive) || setFlag(e, raftdiag.HasRecentActive, &e.RecentActive, v)
 	case "is_learner", "learner":
-		return !may.Has(raftdiag.HasLearner) || flag(e, raftdiag.HasLearner, &e.Learner, v)
+		return !may.Has(raftdiag.HasLearner) || setFlag(e, raftdiag.HasLearner, &e.Learner, v)
 	case "pending_snapshot":
-		return !may.Has(raftdiag.HasPendingSnapshot) || number(e, raftdiag.HasPendingSnapshot, &e.PendingSnapshot, v)
+		return !may.Has(raftdiag.HasPendingSnapshot) || setNumber(e, raftdiag.HasPendingSnapshot, &e.PendingSnapshot, v)
 	case "inflight", "inflights", "ins":
-		if n, ok := whole(v); ok && may.Has(raftdiag.HasInflight) {
+		if n, ok := ascii.ParseUint(v); ok && may.Has(raftdiag.HasInflight) {
 			e.Inflight, e.Set = n, e.Set|raftdiag.HasInflight
 		}
 	case "immediate_msgs", "msgs", "messages":
-		return !may.Has(raftdiag.HasImmediate) || number(e, raftdiag.HasImmediate, &e.Immediate, v)
+		return !may.Has(raftdiag.HasImmediate) || setNumber(e, raftdiag.HasImmediate, &e.Immediate, v)
 	case "persisted_msgs":
-		return !may.Has(raftdiag.HasPersisted) || number(e, raftdiag.HasPersisted, &e.Persisted, v)
+		return !may.Has(raftdiag.HasPersisted) || setNumber(e, raftdiag.HasPersisted, &e.Persisted, v)
 	case "count", "total":
-		return !may.Has(raftdiag.HasCount) || number(e, raftdiag.HasCount, &e.Count, v)
+		return !may.Has(raftdiag.HasCount) || setNumber(e, raftdiag.HasCount, &e.Count, v)
 	case "data_len", "data.len()", "len", "size":
-		return !may.Has(raftdiag.HasSize) || number(e, raftdiag.HasSize, &e.Size, v)
+		return !may.Has(raftdiag.HasSize) || setNumber(e, raftdiag.HasSize, &e.Size, v)
 	case "soft_state":
-		p.nested(v, e)
+		p.readNestedState(v, e)
 	case "hard_state":
-		p.nested(v, e)
+		p.readNestedState(v, e)
 	case "topic":
 		x.topic = v
 	case "partition":
@@ -447,7 +397,7 @@ func (p *reader) field(key, val []byte, e *raftdiag.Event, x *sentence) bool {
 	case "group", "group_id":
 		x.group = v
 	case "node_id":
-		if n, ok := whole(v); ok {
+		if n, ok := ascii.ParseUint(v); ok {
 			x.node = raftdiag.NodeID(n)
 		}
 	case "error", "err", "reason":
@@ -456,9 +406,9 @@ func (p *reader) field(key, val []byte, e *raftdiag.Event, x *sentence) bool {
 	return true
 }
 
-// to reads the receiver: of a message, or the peer of a transport's line.
-func (p *reader) to(e *raftdiag.Event, may raftdiag.Field, v []byte) bool {
-	n, ok := whole(v)
+// readReceiver reads the receiver: of a message, or the peer of a transport's line.
+func (p *reader) readReceiver(e *raftdiag.Event, may raftdiag.Field, v []byte) bool {
+	n, ok := ascii.ParseUint(v)
 	if !ok {
 		return false
 	}
@@ -471,7 +421,7 @@ func (p *reader) to(e *raftdiag.Event, may raftdiag.Field, v []byte) bool {
 	return true
 }
 
-func flag(e *raftdiag.Event, bit raftdiag.Field, at *bool, v []byte) bool {
+func setFlag(e *raftdiag.Event, bit raftdiag.Field, at *bool, v []byte) bool {
 	switch string(v) {
 	case "true":
 		*at = true
@@ -484,9 +434,9 @@ func flag(e *raftdiag.Event, bit raftdiag.Field, at *bool, v []byte) bool {
 	return true
 }
 
-// nested reads SoftState { leader_id: 2, raft_state: Leader } or
+// readNestedState reads SoftState { leader_id: 2, raft_state: Leader } or
 // HardState{Term:1 Vote:2 Commit:0}.
-func (p *reader) nested(v []byte, e *raftdiag.Event) {
+func (p *reader) readNestedState(v []byte, e *raftdiag.Event) {
 	open := bytes.IndexByte(v, '{')
 	if open < 0 {
 		return
@@ -507,13 +457,13 @@ func (p *reader) nested(v []byte, e *raftdiag.Event) {
 		v = v[n:]
 		switch string(key) {
 		case "term", "Term":
-			number(e, raftdiag.HasTerm, &e.Term, val)
+			setNumber(e, raftdiag.HasTerm, &e.Term, val)
 		case "vote", "Vote":
-			number(e, raftdiag.HasVote, &e.Vote, val)
+			setNumber(e, raftdiag.HasVote, &e.Vote, val)
 		case "commit", "Commit":
-			number(e, raftdiag.HasCommit, &e.Commit, val)
+			setNumber(e, raftdiag.HasCommit, &e.Commit, val)
 		case "leader_id", "Lead", "leader":
-			number(e, raftdiag.HasLead, &e.Lead, val)
+			setNumber(e, raftdiag.HasLead, &e.Lead, val)
 		case "raft_state", "RaftState":
 			if r, ok := roleNamed(val); ok {
 				e.Role, e.Set = r, e.Set|raftdiag.HasRole
@@ -535,7 +485,7 @@ func entryType(v []byte) (raftdiag.EntryType, bool) {
 }
 
 func messageType(v []byte) (raftdiag.MessageType, bool) {
-	if n, ok := whole(v); ok {
+	if n, ok := ascii.ParseUint(v); ok {
 		return raftdiag.MessageType(n), n < 256
 	}
 	switch string(v) { // the frequent ones, without a look-up
@@ -555,7 +505,7 @@ func messageType(v []byte) (raftdiag.MessageType, bool) {
 }
 
 func roleNamed(v []byte) (raftdiag.Role, bool) {
-	if has(v, "State") {
+	if ascii.HasPrefix(v, "State") {
 		v = v[5:]
 	}
 	switch string(v) {
@@ -572,7 +522,7 @@ func roleNamed(v []byte) (raftdiag.Role, bool) {
 }
 
 func progressState(v []byte) (raftdiag.ProgressState, bool) {
-	if has(v, "State") {
+	if ascii.HasPrefix(v, "State") {
 		v = v[5:]
 	}
 	switch string(v) {
@@ -592,7 +542,7 @@ func durationAt(s []byte) (time.Duration, bool) {
 	for n < len(s) && s[n] != ' ' && s[n] != ',' && s[n] != ')' && s[n] != ':' {
 		n++
 	}
-	if n == 0 || n > 24 || !digit(s[0]) {
+	if n == 0 || n > 24 || !ascii.IsDigit(s[0]) {
 		return 0, false
 	}
 	d, err := time.ParseDuration(string(s[:n]))

@@ -8,16 +8,17 @@ import (
 	"unsafe"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// A step is a pair of key and value as some line spelt it, and what came of it:
+// A step is a pair of key and value as some line spelled it, and what came of it:
 //
 //	, term=3          the text ", term=", and where its number goes
 //	, paused=false    all of that text, and what is set
 //
-// Lines of one kind are spelt alike, so a line is read by the steps of the
+// Lines of one kind are spelled alike, so a line is read by the steps of the
 // lines before it: text and number in turn, without looking a key up. A step
-// holds what pair and field made of its text, which hangs on that text and on
+// holds what cutPair and readField made of its text, which depends on that text and on
 // the event's kind alone; what no step fits, they read.
 type step struct {
 	mask, word [4]uint64 // the text, as words
@@ -26,7 +27,7 @@ type step struct {
 	value      uint8          // of a word
 	offset     uintptr        // of the event's field that is set
 	bit        raftdiag.Field // which one it is; 0 if the kind has none
-	next       *step          // what came behind it first
+	next       *step          // what came after it first
 	other      *step          // what came in its place another time
 }
 
@@ -40,28 +41,28 @@ const (
 )
 
 const (
-	longestStep = 32
-	stepRoom    = longestStep + 8 // what is looked at: the text and a number's begin
-	mostSteps   = 1 << 10
-	mostOthers  = 12
-	mostTries   = 1 << 12
+	longestStep     = 32
+	stepRoom        = longestStep + 8 // what is looked at: the text and a number's begin
+	maxSteps        = 1 << 10
+	maxAlternatives = 12
+	maxTries        = 1 << 12
 )
 
-// roomy gives a text of our own room behind it, so that steps read all of it.
-func roomy(s []byte) []byte { return slices.Grow(s, stepRoom) }
+// withSpareCapacity gives a text of our own room after it, so that steps read all of it.
+func withSpareCapacity(s []byte) []byte { return slices.Grow(s, stepRoom) }
 
-// roomyClone is a copy of s with such room.
-func roomyClone(s []byte) []byte { return append(make([]byte, 0, len(s)+stepRoom), s...) }
+// cloneWithSpareCapacity is a copy of s with such room.
+func cloneWithSpareCapacity(s []byte) []byte { return append(make([]byte, 0, len(s)+stepRoom), s...) }
 
-// fits reports whether the step's text stands at the begin of b.
+// fits reports whether the step's text is at the start of b.
 func (t *step) fits(b *[stepRoom]byte) bool {
 	return (binary.LittleEndian.Uint64(b[0:])&t.mask[0]^t.word[0])|(binary.LittleEndian.Uint64(b[8:])&t.mask[1]^t.word[1]) == 0 &&
 		(t.size <= 16 || (binary.LittleEndian.Uint64(b[16:])&t.mask[2]^t.word[2])|(binary.LittleEndian.Uint64(b[24:])&t.mask[3]^t.word[3]) == 0)
 }
 
-// follow reads the pairs of s as far as steps know them. It answers the rest and
+// followSteps reads the pairs of s as far as steps know them. It returns the rest and
 // the place for the step that was missing.
-func follow(s []byte, e *raftdiag.Event, at **step) ([]byte, **step) {
+func followSteps(s []byte, e *raftdiag.Event, at **step) ([]byte, **step) {
 	all := s[:cap(s)] // texts are compared beyond the line's end, but none ends there
 	i := 0
 	for i < len(s) && i+stepRoom <= len(all) {
@@ -78,12 +79,12 @@ func follow(s []byte, e *raftdiag.Event, at **step) ([]byte, **step) {
 		case numberStep, someStep:
 			v, n := t.size&(2*longestStep-1), 1
 			if num = uint64(b[v] - '0'); b[v+1]-'0' <= 9 {
-				num, n = eightDigits(binary.LittleEndian.Uint64(b[v:]))
+				num, n = ascii.EightDigits(binary.LittleEndian.Uint64(b[v:]))
 				if n == 8 && j < len(s) {
-					num, n = uintAt(s[j:])
+					num, n = ascii.ReadUint(s[j:])
 				}
 			}
-			if j += n; b[v]-'0' > 9 || n == 0 || n > mostDigits {
+			if j += n; b[v]-'0' > 9 || n == 0 || n > maxDigits {
 				return s[i:], at
 			}
 			if t.form == someStep {
@@ -113,14 +114,14 @@ func follow(s []byte, e *raftdiag.Event, at **step) ([]byte, **step) {
 	return s[i:], at
 }
 
-// mostDigits is how long a number is that steps read: none overflows.
-const mostDigits = 18
+// maxDigits is how long a number is that steps read: none overflows.
+const maxDigits = 18
 
-// learn remembers the pair that s begins with, which pair and field read, and
-// answers the place for what follows it. at is the place where it was missing.
-func (p *reader) learn(at **step, kind raftdiag.Kind, s, key, val []byte, n int) **step {
+// learnStep remembers the pair that s begins with, which cutPair and readField read, and
+// returns the place for what follows it. at is the place where it was missing.
+func (p *reader) learnStep(at **step, kind raftdiag.Kind, s, key, val []byte, n int) **step {
 	w := &p.ways[kind&63]
-	if w.tries++; w.tries > mostTries || p.steps == mostSteps {
+	if w.tries++; w.tries > maxTries || p.steps == maxSteps {
 		return &w.behind
 	}
 	t, ok := p.stepOf(kind, s, key, val, n)
@@ -136,7 +137,7 @@ func (p *reader) learn(at **step, kind raftdiag.Kind, s, key, val []byte, n int)
 			longer = &o.other
 		}
 	}
-	if others == mostOthers {
+	if others == maxAlternatives {
 		return &w.behind
 	}
 	p.steps++
@@ -146,8 +147,8 @@ func (p *reader) learn(at **step, kind raftdiag.Kind, s, key, val []byte, n int)
 	return &added.next
 }
 
-// ways are where the steps of a kind begin: at the begin of its fields, and
-// behind a pair that is no step.
+// ways are where the steps of a kind begin: at the start of its fields, and
+// after a pair that is no step.
 type ways struct {
 	begin, behind *step
 	tries         int // to learn one: some pairs are never steps
@@ -158,26 +159,26 @@ type ways struct {
 func (p *reader) stepOf(kind raftdiag.Kind, s, key, val []byte, n int) (t step, ok bool) {
 	sign := n - len(val) - 1
 	if n < len(s) && s[n] != ',' && s[n] != ' ' || bytes.IndexByte(s, '=') != sign {
-		return t, false // another sign may come before it in another line
+		return t, false // another = may come before it in another line
 	}
 	size, probe := sign+1, val
 	switch {
-	case string(key) == "hard_state" && has(val, "Some(HardState { "):
+	case string(key) == "hard_state" && ascii.HasPrefix(val, "Some(HardState { "):
 		t.form = stateStep
-		return t, t.spell(s[:size+len("Some(")])
+		return t, t.setText(s[:size+len("Some(")])
 	case isNumber(val):
 		t.form, probe = numberStep, someNumber
-	case has(val, "Some(") && hasEnd(val, ")") && isNumber(val[len("Some("):len(val)-1]):
+	case ascii.HasPrefix(val, "Some(") && ascii.HasSuffix(val, ")") && isNumber(val[len("Some("):len(val)-1]):
 		t.form, probe = someStep, someNumber
 		size += len("Some(")
 	}
-	e, ok := p.alone(kind, key, probe)
+	e, ok := p.eventWithField(kind, key, probe)
 	if ok && t.form == numberStep && fieldPlace(e.Set).narrow { // a number that is a word
 		t.form, size = wordStep, n
-		e, ok = p.alone(kind, key, val)
+		e, ok = p.eventWithField(kind, key, val)
 	} else if t.form == wordStep {
 		size = n
-		ok = ok && simpleWord(val) && (e.Set != 0 || unsaid(val))
+		ok = ok && isIdentifier(val) && (e.Set != 0 || isPlaceholder(val))
 	}
 	place := fieldPlace(e.Set)
 	if !ok || bits.OnesCount64(uint64(e.Set)) > 1 || e.Set != 0 && (!place.known || place.narrow != (t.form == wordStep)) {
@@ -187,23 +188,23 @@ func (p *reader) stepOf(kind raftdiag.Kind, s, key, val []byte, n int) (t step, 
 	if place.narrow {
 		t.value = *(*uint8)(unsafe.Add(unsafe.Pointer(&e), place.offset))
 	}
-	return t, t.spell(s[:size])
+	return t, t.setText(s[:size])
 }
 
 // someNumber stands for all numbers: a field that takes one takes each.
 var someNumber = []byte("1")
 
-// alone is an event with the one field, and false if the field is none of the
+// eventWithField is an event with the one field, and false if the field is none of the
 // event's own.
-func (p *reader) alone(kind raftdiag.Kind, key, val []byte) (e raftdiag.Event, ok bool) {
-	var x sentence
+func (p *reader) eventWithField(kind raftdiag.Kind, key, val []byte) (e raftdiag.Event, ok bool) {
+	var x lineExtras
 	e.Kind = kind
-	ok = p.field(key, val, &e, &x)
+	ok = p.readField(key, val, &e, &x)
 	return e, ok && len(x.topic)+len(x.partition)+len(x.group)+len(x.text) == 0 && x.node == 0
 }
 
-// spell sets the step's text, and reports false if it is too long.
-func (t *step) spell(text []byte) bool {
+// setText sets the step's text, and reports false if it is too long.
+func (t *step) setText(text []byte) bool {
 	if len(text) > longestStep {
 		return false
 	}
@@ -219,13 +220,13 @@ func (t *step) spell(text []byte) bool {
 }
 
 func isNumber(s []byte) bool {
-	_, ok := whole(s)
+	_, ok := ascii.ParseUint(s)
 	return ok
 }
 
-func simpleWord(s []byte) bool {
+func isIdentifier(s []byte) bool {
 	for _, c := range s {
-		if !simple[c] {
+		if !ascii.InIdentifier[c] {
 			return false
 		}
 	}

@@ -60,12 +60,12 @@ func (g *knownGroups) of(w nameWords) *knownGroup {
 
 // nameIn are the bytes before the first colon, comma or white space of s and
 // how many they are, or 0 if that is not within 24 bytes or if more of a name
-// may stand behind it. Names are of any length: it takes no branch on it.
+// may occur after it. Names are of any length: it takes no branch on it.
 func nameIn(s []byte) (w nameWords, n int) {
 	if cap(s) < 24 {
 		return w, 0
 	}
-	all := s[:24] // the first sign may be the end of the line
+	all := s[:24] // the first delimiter may be the end of the line
 	w.x, w.y, w.z = binary.LittleEndian.Uint64(all), binary.LittleEndian.Uint64(all[8:]), binary.LittleEndian.Uint64(all[16:])
 	n = bits.TrailingZeros32(nameEnds(w.x) | nameEnds(w.y)<<8 | nameEnds(w.z)<<16 | 1<<24)
 	if n == 24 || n > len(s) || n+1 < len(s) && s[n] == ':' && s[n+1] != ' ' {
@@ -94,7 +94,7 @@ var nameMasks = func() (masks [24][3]uint64) {
 	return masks
 }()
 
-// pastName is what stands behind a name of n bytes.
+// pastName is what is after a name of n bytes.
 func pastName(s []byte, n int) []byte {
 	if n < len(s) && s[n] == ':' {
 		n++

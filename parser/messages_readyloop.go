@@ -4,9 +4,10 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// readyloop reads a line of the text that a Ready loop prints, with its
+// readReadyLoop reads a line of the text that a Ready loop prints, with its
 // envelope taken off:
 //
 //	ready() HAS_READY for __meta-0: raft_state=Leader, term=1, commit=0, leader=2
@@ -14,154 +15,154 @@ import (
 //	  Msg[0]: type=3, from=2, to=1, term=1, log_term=0, index=0, commit=0, entries=1
 //
 // It looks for literals first and reads only what they let through.
-func (p *reader) readyloop(s []byte, it *item) outcome {
+func (p *reader) readReadyLoop(s []byte, it *item) outcome {
 	s = withoutEmoji(s)
 	if len(s) < 8 {
 		return notRaft
 	}
 	switch s[0] {
 	case 'r':
-		if has(s, "ready") {
-			return p.ready(s, it)
+		if ascii.HasPrefix(s, "ready") {
+			return p.readReady(s, it)
 		}
 	case 'R':
 		switch {
-		case has(s, "Received Raft message for "):
-			return p.message(s[len("Received Raft message for "):], it, raftdiag.Received, plain)
-		case has(s, "Raft log for "):
-			return p.inGroup(s[len("Raft log for "):], it, raftdiag.LogRow, raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasApplied|raftdiag.HasUnstable)
-		case has(s, "Received snapshot for "):
-			return p.inGroup(s[len("Received snapshot for "):], it, raftdiag.SnapshotReceived, 0)
-		case has(s, "Received SIGTERM"), has(s, "Received SIGINT"), has(s, "Received signal "):
+		case ascii.HasPrefix(s, "Received Raft message for "):
+			return p.readLoopMessage(s[len("Received Raft message for "):], it, raftdiag.Received, plain)
+		case ascii.HasPrefix(s, "Raft log for "):
+			return p.readGroupFields(s[len("Raft log for "):], it, raftdiag.LogRow, raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasApplied|raftdiag.HasUnstable)
+		case ascii.HasPrefix(s, "Received snapshot for "):
+			return p.readGroupFields(s[len("Received snapshot for "):], it, raftdiag.SnapshotReceived, 0)
+		case ascii.HasPrefix(s, "Received SIGTERM"), ascii.HasPrefix(s, "Received SIGINT"), ascii.HasPrefix(s, "Received signal "):
 			it.ev.Kind, it.role = raftdiag.Stopped, groupless
-			p.text(it, withoutRemark(s))
+			p.setText(it, withoutRemark(s))
 			return raft
-		case has(s, "REPLICA: "):
-			return p.readyloop(bytes.TrimLeft(s[len("REPLICA: "):], " "), it)
-		case has(s, "Raft state transition"):
-			return p.transition(s[len("Raft state transition"):], it)
-		case has(s, "Raft RPC succeeded"):
-			return p.structured(s[len("Raft RPC succeeded"):], it, raftdiag.HandedOver)
-		case has(s, "Raft RPC rejected by peer"), has(s, "Raft RPC failed "), has(s, "Raft RPC connection error"):
-			return p.rpcFailed(s, it)
-		case has(s, "Raft I/O took "):
-			return p.slow(s[len("Raft I/O took "):], it, "Raft I/O")
-		case has(s, "Raft tick took "):
-			return p.slow(s[len("Raft tick took "):], it, "Raft tick")
+		case ascii.HasPrefix(s, "REPLICA: "):
+			return p.readReadyLoop(bytes.TrimLeft(s[len("REPLICA: "):], " "), it)
+		case ascii.HasPrefix(s, "Raft state transition"):
+			return p.readTransition(s[len("Raft state transition"):], it)
+		case ascii.HasPrefix(s, "Raft RPC succeeded"):
+			return p.readStructured(s[len("Raft RPC succeeded"):], it, raftdiag.HandedOver)
+		case ascii.HasPrefix(s, "Raft RPC rejected by peer"), ascii.HasPrefix(s, "Raft RPC failed "), ascii.HasPrefix(s, "Raft RPC connection error"):
+			return p.readRPCFailure(s, it)
+		case ascii.HasPrefix(s, "Raft I/O took "):
+			return p.readSlow(s[len("Raft I/O took "):], it, "Raft I/O")
+		case ascii.HasPrefix(s, "Raft tick took "):
+			return p.readSlow(s[len("Raft tick took "):], it, "Raft tick")
 		}
 	case 'P':
 		switch {
-		case has(s, "Peer "):
-			return p.peer(s[len("Peer "):], it)
-		case has(s, "Progress tracker for "):
-			return p.head(s[len("Progress tracker for "):], it, raftdiag.NoKind, progressHead)
-		case has(s, "Progress for peer "):
-			return p.peer(s[len("Progress for peer "):], it)
-		case has(s, "Proposing entry of "):
-			return p.proposing(s[len("Proposing entry of "):], it)
-		case has(s, "Proposed entry at index "):
-			return p.indexed(s[len("Proposed entry at index "):], " to ", it, raftdiag.Proposed)
-		case has(s, "Persisted message "):
-			return p.persisted(s[len("Persisted message "):], it)
+		case ascii.HasPrefix(s, "Peer "):
+			return p.readPeerRow(s[len("Peer "):], it)
+		case ascii.HasPrefix(s, "Progress tracker for "):
+			return p.readHeadLine(s[len("Progress tracker for "):], it, raftdiag.NoKind, progressHead)
+		case ascii.HasPrefix(s, "Progress for peer "):
+			return p.readPeerRow(s[len("Progress for peer "):], it)
+		case ascii.HasPrefix(s, "Proposing entry of "):
+			return p.readProposing(s[len("Proposing entry of "):], it)
+		case ascii.HasPrefix(s, "Proposed entry at index "):
+			return p.readIndexed(s[len("Proposed entry at index "):], " to ", it, raftdiag.Proposed)
+		case ascii.HasPrefix(s, "Persisted message "):
+			return p.readPersistedMessage(s[len("Persisted message "):], it)
 		}
 	case 'O':
-		if has(s, "Outgoing messages from ") {
-			return p.head(s[len("Outgoing messages from "):], it, raftdiag.Outgoing, messageHead)
+		if ascii.HasPrefix(s, "Outgoing messages from ") {
+			return p.readHeadLine(s[len("Outgoing messages from "):], it, raftdiag.Outgoing, messageHead)
 		}
 	case 'M':
 		switch {
-		case has(s, "Msg["):
-			return p.row(s[len("Msg["):], ']', it, raftdiag.Sent, messageRow)
-		case has(s, "Message sender: "):
-			return p.sender(s[len("Message sender: "):], it)
-		case has(s, "Message "):
-			return p.row(s[len("Message "):], 0, it, raftdiag.Sent, messageRow)
-		case has(s, "MISMATCH: "):
+		case ascii.HasPrefix(s, "Msg["):
+			return p.readRow(s[len("Msg["):], ']', it, raftdiag.Sent, messageRow)
+		case ascii.HasPrefix(s, "Message sender: "):
+			return p.readSenderLine(s[len("Message sender: "):], it)
+		case ascii.HasPrefix(s, "Message "):
+			return p.readRow(s[len("Message "):], 0, it, raftdiag.Sent, messageRow)
+		case ascii.HasPrefix(s, "MISMATCH: "):
 			it.ev.Kind = raftdiag.Misconfigured
-			p.text(it, s)
+			p.setText(it, s)
 			return raft
 		}
 	case 'C':
 		switch {
-		case has(s, "Committed entries ready for application"):
-			return p.committed(s[len("Committed entries ready for application"):], it)
-		case has(s, "Committed entries for "):
-			return p.head(s[len("Committed entries for "):], it, raftdiag.Committed, entryHead)
-		case has(s, "Committed["):
-			return p.row(s[len("Committed["):], ']', it, raftdiag.EntryCommitted, entryRow)
-		case has(s, "Committed entry "):
-			return p.row(s[len("Committed entry "):], 0, it, raftdiag.EntryCommitted, entryRow)
-		case has(s, "Created Raft replica for "):
-			return p.created(s[len("Created Raft replica for "):], it)
-		case has(s, "Creating snapshot for "):
-			return p.inGroup(s[len("Creating snapshot for "):], it, raftdiag.SnapshotCreated, 0)
-		case has(s, "Cannot send "):
-			return p.cannotSend(s, it)
+		case ascii.HasPrefix(s, "Committed entries ready for application"):
+			return p.readCommitted(s[len("Committed entries ready for application"):], it)
+		case ascii.HasPrefix(s, "Committed entries for "):
+			return p.readHeadLine(s[len("Committed entries for "):], it, raftdiag.Committed, entryHead)
+		case ascii.HasPrefix(s, "Committed["):
+			return p.readRow(s[len("Committed["):], ']', it, raftdiag.EntryCommitted, entryRow)
+		case ascii.HasPrefix(s, "Committed entry "):
+			return p.readRow(s[len("Committed entry "):], 0, it, raftdiag.EntryCommitted, entryRow)
+		case ascii.HasPrefix(s, "Created Raft replica for "):
+			return p.readReplicaStart(s[len("Created Raft replica for "):], it)
+		case ascii.HasPrefix(s, "Creating snapshot for "):
+			return p.readGroupFields(s[len("Creating snapshot for "):], it, raftdiag.SnapshotCreated, 0)
+		case ascii.HasPrefix(s, "Cannot send "):
+			return p.readCannotSend(s, it)
 		}
 	case 'S':
 		switch {
-		case has(s, "Sending "):
-			return p.sending(s[len("Sending "):], it)
-		case has(s, "SIG"):
-			return p.panicked(s, it)
-		case has(s, "Step: failed to "):
-			return p.noReplica(s, it)
-		case has(s, "Step message for "):
-			return p.inGroup(s[len("Step message for "):], it, raftdiag.Received, 0)
-		case has(s, "StepBatch: replica "), has(s, "Step: replica "):
-			return p.noReplica(s, it)
-		case has(s, "Successfully installed snapshot for "):
-			return p.inGroup(s[len("Successfully installed snapshot for "):], it, raftdiag.SnapshotInstalled, 0)
-		case has(s, "Shutting down Raft"), has(s, "Stopping Raft"):
-			return p.stopped(s, it)
+		case ascii.HasPrefix(s, "Sending "):
+			return p.readSending(s[len("Sending "):], it)
+		case ascii.HasPrefix(s, "SIG"):
+			return p.readPanic(s, it)
+		case ascii.HasPrefix(s, "Step: failed to "):
+			return p.readStepFailure(s, it)
+		case ascii.HasPrefix(s, "Step message for "):
+			return p.readGroupFields(s[len("Step message for "):], it, raftdiag.Received, 0)
+		case ascii.HasPrefix(s, "StepBatch: replica "), ascii.HasPrefix(s, "Step: replica "):
+			return p.readStepFailure(s, it)
+		case ascii.HasPrefix(s, "Successfully installed snapshot for "):
+			return p.readGroupFields(s[len("Successfully installed snapshot for "):], it, raftdiag.SnapshotInstalled, 0)
+		case ascii.HasPrefix(s, "Shutting down Raft"), ascii.HasPrefix(s, "Stopping Raft"):
+			return p.readStop(s, it)
 		}
 	case 'F':
 		switch {
-		case has(s, "Failed to propose "):
-			return p.refused(s[len("Failed to propose "):], it)
-		case has(s, "Failed to persist "), has(s, "Failed to append entries "):
-			return p.notStored(s, it)
-		case has(s, "Failed to send "):
-			return p.failed(s, it)
-		case has(s, "Failed to apply entry "):
-			return p.indexed(s[len("Failed to apply entry "):], " for ", it, raftdiag.ApplyFailed)
+		case ascii.HasPrefix(s, "Failed to propose "):
+			return p.readRefusedProposal(s[len("Failed to propose "):], it)
+		case ascii.HasPrefix(s, "Failed to persist "), ascii.HasPrefix(s, "Failed to append entries "):
+			return p.readPersistFailure(s, it)
+		case ascii.HasPrefix(s, "Failed to send "):
+			return p.readSendFailure(s, it)
+		case ascii.HasPrefix(s, "Failed to apply entry "):
+			return p.readIndexed(s[len("Failed to apply entry "):], " for ", it, raftdiag.ApplyFailed)
 		}
 	case 'A':
-		if has(s, "Applied entry ") {
-			return p.indexed(s[len("Applied entry "):], " for ", it, raftdiag.Applied)
+		if ascii.HasPrefix(s, "Applied entry ") {
+			return p.readIndexed(s[len("Applied entry "):], " for ", it, raftdiag.Applied)
 		}
 	case 'E':
-		if has(s, "Entry ") {
-			return p.entryCommitted(s[len("Entry "):], it)
+		if ascii.HasPrefix(s, "Entry ") {
+			return p.readEntryCommitted(s[len("Entry "):], it)
 		}
 	case 'W':
-		if has(s, "Waiting for entry ") {
-			return p.indexed(s[len("Waiting for entry "):], " on ", it, raftdiag.Waiting)
+		if ascii.HasPrefix(s, "Waiting for entry ") {
+			return p.readIndexed(s[len("Waiting for entry "):], " on ", it, raftdiag.Waiting)
 		}
 	case 'T':
-		if has(s, "Timed out ") || has(s, "Timeout ") {
-			return p.gaveUp(s, it)
+		if ascii.HasPrefix(s, "Timed out ") || ascii.HasPrefix(s, "Timeout ") {
+			return p.readProposalTimeout(s, it)
 		}
 	case 'B':
-		if has(s, "Became Raft leader") {
-			return p.becameLeader(s[len("Became Raft leader"):], it)
+		if ascii.HasPrefix(s, "Became Raft leader") {
+			return p.readBecameLeader(s[len("Became Raft leader"):], it)
 		}
 	case 'L':
-		if has(s, "Leader change detected") {
-			return p.leaderChange(s[len("Leader change detected"):], it)
+		if ascii.HasPrefix(s, "Leader change detected") {
+			return p.readLeaderChange(s[len("Leader change detected"):], it)
 		}
 	case 'I':
-		if has(s, "Installing snapshot for ") {
-			return p.inGroup(s[len("Installing snapshot for "):], it, raftdiag.SnapshotReceived, 0)
+		if ascii.HasPrefix(s, "Installing snapshot for ") {
+			return p.readGroupFields(s[len("Installing snapshot for "):], it, raftdiag.SnapshotReceived, 0)
 		}
 	case 'p', 't', 'f':
-		if has(s, "propose() called for ") {
-			return p.inGroup(s[len("propose() called for "):], it, raftdiag.Proposing, 0)
+		if ascii.HasPrefix(s, "propose() called for ") {
+			return p.readGroupFields(s[len("propose() called for "):], it, raftdiag.Proposing, 0)
 		}
-		return p.panicked(s, it)
+		return p.readPanic(s, it)
 	case 'n':
-		if has(s, "newRaft") {
-			return p.booted(s[len("newRaft"):], it)
+		if ascii.HasPrefix(s, "newRaft") {
+			return p.readBoot(s[len("newRaft"):], it)
 		}
 	}
 	return notRaft
@@ -177,7 +178,7 @@ func withoutEmoji(s []byte) []byte {
 }
 
 // finish puts group and node of a line's fields into the event.
-func (p *reader) finish(it *item, x *sentence) {
+func (p *reader) finish(it *item, x *lineExtras) {
 	if x.node != 0 {
 		it.ev.Node = x.node
 	}
@@ -197,7 +198,7 @@ func (p *reader) finish(it *item, x *sentence) {
 
 const maxText = 512
 
-func (p *reader) text(it *item, s []byte) {
+func (p *reader) setText(it *item, s []byte) {
 	s = bytes.TrimRight(s, " \t")
 	if len(s) > maxText {
 		s = s[:maxText]
@@ -207,70 +208,70 @@ func (p *reader) text(it *item, s []byte) {
 	}
 }
 
-// inGroup reads "G: key=value, ..."; need says that one of these fields must
+// readGroupFields reads "G: key=value, ..."; need says that one of these fields must
 // be printed.
-func (p *reader) inGroup(s []byte, it *item, k raftdiag.Kind, need raftdiag.Field) outcome {
+func (p *reader) readGroupFields(s []byte, it *item, k raftdiag.Kind, need raftdiag.Field) outcome {
 	e := &it.ev
 	var ok bool
 	if e.Group, s, ok = p.groupName(s); !ok {
 		return unreadable
 	}
 	e.Kind = k
-	var x sentence
-	if !p.fields(s, e, &x) || need != 0 && e.Set&need == 0 {
+	var x lineExtras
+	if !p.readFields(s, e, &x) || need != 0 && e.Set&need == 0 {
 		return unreadable
 	}
 	p.finish(it, &x)
 	return raft
 }
 
-// ready reads the lines that begin with ready() or ready_non_blocking().
-func (p *reader) ready(s []byte, it *item) outcome {
+// readReady reads the lines that begin with ready() or ready_non_blocking().
+func (p *reader) readReady(s []byte, it *item) outcome {
 	switch {
-	case has(s, "ready() "):
+	case ascii.HasPrefix(s, "ready() "):
 		s = s[len("ready() "):]
-	case has(s, "ready_non_blocking() "):
+	case ascii.HasPrefix(s, "ready_non_blocking() "):
 		s = s[len("ready_non_blocking() "):]
 	default:
 		return notRaft
 	}
 	switch {
-	case has(s, "HAS_READY for "):
-		return p.inGroup(s[len("HAS_READY for "):], it, raftdiag.State, raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit|raftdiag.HasLead)
-	case has(s, "EXTRACTING for "):
-		return p.inGroup(s[len("EXTRACTING for "):], it, raftdiag.Ready, raftdiag.HasImmediate|raftdiag.HasEntries|raftdiag.HasCount|raftdiag.HasPersisted)
-	case has(s, "for "):
+	case ascii.HasPrefix(s, "HAS_READY for "):
+		return p.readGroupFields(s[len("HAS_READY for "):], it, raftdiag.State, raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit|raftdiag.HasLead)
+	case ascii.HasPrefix(s, "EXTRACTING for "):
+		return p.readGroupFields(s[len("EXTRACTING for "):], it, raftdiag.Ready, raftdiag.HasImmediate|raftdiag.HasEntries|raftdiag.HasCount|raftdiag.HasPersisted)
+	case ascii.HasPrefix(s, "for "):
 		if bytes.Contains(s, []byte("raft_state=")) {
-			return p.inGroup(s[len("for "):], it, raftdiag.State, raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit)
+			return p.readGroupFields(s[len("for "):], it, raftdiag.State, raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit)
 		}
 	}
 	return notRaft
 }
 
-func (p *reader) message(s []byte, it *item, k raftdiag.Kind, r role) outcome {
+func (p *reader) readLoopMessage(s []byte, it *item, k raftdiag.Kind, r role) outcome {
 	it.role = r
-	return p.inGroup(s, it, k, raftdiag.HasType|raftdiag.HasFrom|raftdiag.HasTo)
+	return p.readGroupFields(s, it, k, raftdiag.HasType|raftdiag.HasFrom|raftdiag.HasTo)
 }
 
-// head reads the line above rows.
-func (p *reader) head(s []byte, it *item, k raftdiag.Kind, r role) outcome {
+// readHeadLine reads the line above rows.
+func (p *reader) readHeadLine(s []byte, it *item, k raftdiag.Kind, r role) outcome {
 	it.role = r
-	return p.inGroup(s, it, k, 0)
+	return p.readGroupFields(s, it, k, 0)
 }
 
-// committed reads the head in its structured form: fields behind the text.
-func (p *reader) committed(s []byte, it *item) outcome {
+// readCommitted reads the head in its structured form: fields after the text.
+func (p *reader) readCommitted(s []byte, it *item) outcome {
 	it.role = entryHead
 	e := &it.ev
 	e.Kind = raftdiag.Committed
-	var x sentence
-	if has(s, " for ") {
+	var x lineExtras
+	if ascii.HasPrefix(s, " for ") {
 		var ok bool
 		if e.Group, s, ok = p.groupName(s[len(" for "):]); !ok {
 			return unreadable
 		}
 	}
-	if !p.fields(s, e, &x) {
+	if !p.readFields(s, e, &x) {
 		return unreadable
 	}
 	p.finish(it, &x)
@@ -280,9 +281,9 @@ func (p *reader) committed(s []byte, it *item) outcome {
 	return raft
 }
 
-// row reads "0]: type=3, ..." or "0: index=1, ...".
-func (p *reader) row(s []byte, closing byte, it *item, k raftdiag.Kind, r role) outcome {
-	n, w := uintAt(s)
+// readRow reads "0]: type=3, ..." or "0: index=1, ...".
+func (p *reader) readRow(s []byte, closing byte, it *item, k raftdiag.Kind, r role) outcome {
+	n, w := ascii.ReadUint(s)
 	if w == 0 {
 		return notRaft
 	}
@@ -299,25 +300,25 @@ func (p *reader) row(s []byte, closing byte, it *item, k raftdiag.Kind, r role) 
 	it.role, it.row = r, int64(n&(1<<31-1))
 	e := &it.ev
 	e.Kind = k
-	var x sentence
-	if !p.fields(s[1:], e, &x) || e.Set == 0 {
+	var x lineExtras
+	if !p.readFields(s[1:], e, &x) || e.Set == 0 {
 		return unreadable
 	}
 	p.finish(it, &x)
 	return raft
 }
 
-// peer reads "1: matched=0, next_idx=1, state=Replicate, ...".
-func (p *reader) peer(s []byte, it *item) outcome {
-	n, w := uintAt(s)
+// readPeerRow reads "1: matched=0, next_idx=1, state=Replicate, ...".
+func (p *reader) readPeerRow(s []byte, it *item) outcome {
+	n, w := ascii.ReadUint(s)
 	if w == 0 || w == len(s) || s[w] != ':' {
 		return notRaft
 	}
 	e := &it.ev
 	e.Kind, it.role = raftdiag.ProgressRow, progressRow
 	e.Peer, e.Set = raftdiag.NodeID(n), raftdiag.HasPeer
-	var x sentence
-	if !p.fields(s[w+1:], e, &x) {
+	var x lineExtras
+	if !p.readFields(s[w+1:], e, &x) {
 		return unreadable
 	}
 	if e.Set == raftdiag.HasPeer {
@@ -327,11 +328,11 @@ func (p *reader) peer(s []byte, it *item) outcome {
 	return raft
 }
 
-// proposing reads "123 bytes to G (with wait)".
-func (p *reader) proposing(s []byte, it *item) outcome {
+// readProposing reads "123 bytes to G (with wait)".
+func (p *reader) readProposing(s []byte, it *item) outcome {
 	e := &it.ev
-	n, w := uintAt(s)
-	if w == 0 || !has(s[w:], " bytes to ") {
+	n, w := ascii.ReadUint(s)
+	if w == 0 || !ascii.HasPrefix(s[w:], " bytes to ") {
 		return unreadable
 	}
 	var ok bool
@@ -342,10 +343,10 @@ func (p *reader) proposing(s []byte, it *item) outcome {
 	return raft
 }
 
-// indexed reads "7 ... to G", where before stands in front of the group.
-func (p *reader) indexed(s []byte, before string, it *item, k raftdiag.Kind) outcome {
+// readIndexed reads "7 ... to G", where before is before the group.
+func (p *reader) readIndexed(s []byte, before string, it *item, k raftdiag.Kind) outcome {
 	e := &it.ev
-	n, w := uintAt(s)
+	n, w := ascii.ReadUint(s)
 	if w == 0 {
 		return unreadable
 	}
@@ -366,20 +367,20 @@ func (p *reader) indexed(s []byte, before string, it *item, k raftdiag.Kind) out
 	e.Kind, e.Index, e.Set = k, raftdiag.Index(n), raftdiag.HasIndex
 	switch k {
 	case raftdiag.ApplyFailed:
-		p.text(it, withoutRemark(bytes.TrimLeft(s, ": ")))
+		p.setText(it, withoutRemark(bytes.TrimLeft(s, ": ")))
 	case raftdiag.Proposed:
-		var x sentence
-		if !p.fields(s, e, &x) {
+		var x lineExtras
+		if !p.readFields(s, e, &x) {
 			return unreadable
 		}
 	}
 	return raft
 }
 
-// entryCommitted reads "7 committed on G": the waiter of the entry woke up.
-func (p *reader) entryCommitted(s []byte, it *item) outcome {
-	n, w := uintAt(s)
-	if w == 0 || !has(s[w:], " committed on ") {
+// readEntryCommitted reads "7 committed on G": the waiter of the entry woke up.
+func (p *reader) readEntryCommitted(s []byte, it *item) outcome {
+	n, w := ascii.ReadUint(s)
+	if w == 0 || !ascii.HasPrefix(s[w:], " committed on ") {
 		return notRaft
 	}
 	e := &it.ev
@@ -391,15 +392,15 @@ func (p *reader) entryCommitted(s []byte, it *item) outcome {
 	return raft
 }
 
-// refused reads "to G: error" and "entry of 123 bytes to G: error".
-func (p *reader) refused(s []byte, it *item) outcome {
+// readRefusedProposal reads "to G: error" and "entry of 123 bytes to G: error".
+func (p *reader) readRefusedProposal(s []byte, it *item) outcome {
 	e := &it.ev
 	at := bytes.Index(s, []byte("to "))
 	if at < 0 || at > 40 || at > 0 && s[at-1] != ' ' {
 		return notRaft
 	}
-	if what := s[:at]; has(what, "entry of ") {
-		if n, w := uintAt(what[len("entry of "):]); w > 0 {
+	if what := s[:at]; ascii.HasPrefix(what, "entry of ") {
+		if n, w := ascii.ReadUint(what[len("entry of "):]); w > 0 {
 			e.Size, e.Set = n, raftdiag.HasSize
 		}
 	}
@@ -408,13 +409,13 @@ func (p *reader) refused(s []byte, it *item) outcome {
 		return unreadable
 	}
 	e.Kind = raftdiag.ProposalDropped
-	p.text(it, withoutRemark(bytes.TrimLeft(s, ": ")))
+	p.setText(it, withoutRemark(bytes.TrimLeft(s, ": ")))
 	return raft
 }
 
-// gaveUp reads "Timed out waiting for entry 7 to commit on G" and "Timed out
+// readProposalTimeout reads "Timed out waiting for entry 7 to commit on G" and "Timed out
 // after 1s waiting for entry to commit on G".
-func (p *reader) gaveUp(s []byte, it *item) outcome {
+func (p *reader) readProposalTimeout(s []byte, it *item) outcome {
 	e := &it.ev
 	at := bytes.Index(s, []byte("waiting for entry "))
 	if at < 0 || at > 40 {
@@ -426,11 +427,11 @@ func (p *reader) gaveUp(s []byte, it *item) outcome {
 		}
 	}
 	s = s[at+len("waiting for entry "):]
-	if n, w := uintAt(s); w > 0 {
+	if n, w := ascii.ReadUint(s); w > 0 {
 		e.Index, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasIndex
 		s = bytes.TrimLeft(s[w:], " ")
 	}
-	if !has(s, "to commit on ") {
+	if !ascii.HasPrefix(s, "to commit on ") {
 		return notRaft
 	}
 	var ok bool
@@ -441,8 +442,8 @@ func (p *reader) gaveUp(s []byte, it *item) outcome {
 	return raft
 }
 
-// notStored reads "Failed to persist Raft state for G: error".
-func (p *reader) notStored(s []byte, it *item) outcome {
+// readPersistFailure reads "Failed to persist Raft state for G: error".
+func (p *reader) readPersistFailure(s []byte, it *item) outcome {
 	e := &it.ev
 	at := bytes.Index(s, []byte(" for "))
 	if at < 0 || at > 60 {
@@ -454,13 +455,13 @@ func (p *reader) notStored(s []byte, it *item) outcome {
 		return unreadable
 	}
 	e.Kind = raftdiag.StorageFailed
-	p.text(it, withoutRemark(bytes.TrimLeft(rest, ": ")))
+	p.setText(it, withoutRemark(bytes.TrimLeft(rest, ": ")))
 	return raft
 }
 
-// stopped reads "Shutting down Raft node 2: reason" and "Stopping Raft replica
+// readStop reads "Shutting down Raft node 2: reason" and "Stopping Raft replica
 // for G".
-func (p *reader) stopped(s []byte, it *item) outcome {
+func (p *reader) readStop(s []byte, it *item) outcome {
 	e := &it.ev
 	e.Kind = raftdiag.Stopped
 	what, why, _ := bytes.Cut(s, []byte(": "))
@@ -471,23 +472,23 @@ func (p *reader) stopped(s []byte, it *item) outcome {
 		}
 	}
 	if at := bytes.Index(what, []byte(" node ")); at >= 0 {
-		if n, w := uintAt(what[at+len(" node "):]); w > 0 {
+		if n, w := ascii.ReadUint(what[at+len(" node "):]); w > 0 {
 			e.Node = raftdiag.NodeID(n)
 		}
 	}
-	p.text(it, withoutRemark(why))
+	p.setText(it, withoutRemark(why))
 	return raft
 }
 
-// created reads "G: node_id=2, term=1, commit=1, ..., conf_state=ConfState {
+// readReplicaStart reads "G: node_id=2, term=1, commit=1, ..., conf_state=ConfState {
 // voters: [1, 2, 3], ... }": a replica comes up.
-func (p *reader) created(s []byte, it *item) outcome {
+func (p *reader) readReplicaStart(s []byte, it *item) outcome {
 	at := bytes.Index(s, []byte("ConfState { voters: ["))
-	if got := p.inGroup(s, it, raftdiag.Booted, 0); got != raft || at < 0 {
+	if got := p.readGroupFields(s, it, raftdiag.Booted, 0); got != raft || at < 0 {
 		return got
 	}
 	c := configIn(s[at:])
-	if c == nil && has(s[at:], "ConfState { voters: []") {
+	if c == nil && ascii.HasPrefix(s[at:], "ConfState { voters: []") {
 		c = &raftdiag.Config{} // bootstrapped with nobody
 	}
 	if e := &it.ev; c != nil {
@@ -496,24 +497,24 @@ func (p *reader) created(s []byte, it *item) outcome {
 	return raft
 }
 
-// persisted reads "1/2 for G: type=4, from=2, ...": a message that leaves
+// readPersistedMessage reads "1/2 for G: type=4, from=2, ...": a message that leaves
 // after the append is stored.
-func (p *reader) persisted(s []byte, it *item) outcome {
+func (p *reader) readPersistedMessage(s []byte, it *item) outcome {
 	at := bytes.Index(s, []byte(" for "))
-	if _, w := uintAt(s); w == 0 || at < 0 || at > 24 {
+	if _, w := ascii.ReadUint(s); w == 0 || at < 0 || at > 24 {
 		return unreadable
 	}
-	return p.message(s[at+len(" for "):], it, raftdiag.Sent, plain)
+	return p.readLoopMessage(s[at+len(" for "):], it, raftdiag.Sent, plain)
 }
 
-// sending reads "2 messages to peers for G" and "Raft message via gRPC topic=..".
-func (p *reader) sending(s []byte, it *item) outcome {
+// readSending reads "2 messages to peers for G" and "Raft message via gRPC topic=..".
+func (p *reader) readSending(s []byte, it *item) outcome {
 	e := &it.ev
-	if has(s, "Raft message") {
-		return p.structured(s, it, raftdiag.HandedOver)
+	if ascii.HasPrefix(s, "Raft message") {
+		return p.readStructured(s, it, raftdiag.HandedOver)
 	}
-	n, w := uintAt(s)
-	if w == 0 || !has(s[w:], " message") {
+	n, w := ascii.ReadUint(s)
+	if w == 0 || !ascii.HasPrefix(s[w:], " message") {
 		return notRaft
 	}
 	at := bytes.Index(s[w:], forWord)
@@ -531,11 +532,11 @@ func (p *reader) sending(s []byte, it *item) outcome {
 // Words that every Ready looks for: inlined calls may allocate a conversion.
 var forWord, toPeer = []byte(" for "), []byte("to peer")
 
-// structured reads a text whose facts stand in fields behind it.
-func (p *reader) structured(s []byte, it *item, k raftdiag.Kind) outcome {
+// readStructured reads a text whose facts are in fields after it.
+func (p *reader) readStructured(s []byte, it *item, k raftdiag.Kind) outcome {
 	it.ev.Kind = k
-	var x sentence
-	if !p.fields(s, &it.ev, &x) {
+	var x lineExtras
+	if !p.readFields(s, &it.ev, &x) {
 		return unreadable
 	}
 	p.finish(it, &x)
@@ -548,22 +549,22 @@ func (p *reader) structured(s []byte, it *item, k raftdiag.Kind) outcome {
 	return raft
 }
 
-func (p *reader) rpcFailed(s []byte, it *item) outcome {
+func (p *reader) readRPCFailure(s []byte, it *item) outcome {
 	it.ev.Kind = raftdiag.SendFailed
-	var x sentence
-	if !p.fields(s, &it.ev, &x) {
+	var x lineExtras
+	if !p.readFields(s, &it.ev, &x) {
 		return unreadable
 	}
 	p.finish(it, &x)
 	if it.ev.Group == "" {
 		it.role = groupless
 	}
-	p.text(it, withoutRemark(s))
+	p.setText(it, withoutRemark(s))
 	return raft
 }
 
-// failed reads "Failed to send message to peer 2: Configuration error: ...".
-func (p *reader) failed(s []byte, it *item) outcome {
+// readSendFailure reads "Failed to send message to peer 2: Configuration error: ...".
+func (p *reader) readSendFailure(s []byte, it *item) outcome {
 	rest := s[len("Failed to send "):]
 	at := bytes.Index(rest, []byte(" to "))
 	if at < 0 || at > 40 || !bytes.Contains(rest[:at], []byte("essage")) {
@@ -571,14 +572,14 @@ func (p *reader) failed(s []byte, it *item) outcome {
 	}
 	rest = rest[at+len(" to "):]
 	switch {
-	case has(rest, "peer "):
+	case ascii.HasPrefix(rest, "peer "):
 		rest = rest[len("peer "):]
-	case has(rest, "node "):
+	case ascii.HasPrefix(rest, "node "):
 		rest = rest[len("node "):]
 	default:
 		return notRaft
 	}
-	n, w := uintAt(rest)
+	n, w := ascii.ReadUint(rest)
 	if w == 0 {
 		return unreadable
 	}
@@ -586,18 +587,18 @@ func (p *reader) failed(s []byte, it *item) outcome {
 	e.Kind, e.Peer, e.Set = raftdiag.SendFailed, raftdiag.NodeID(n), raftdiag.HasPeer
 	rest = rest[w:]
 	it.role = groupless
-	if has(rest, " for ") {
+	if ascii.HasPrefix(rest, " for ") {
 		if g, after, ok := p.groupName(rest[len(" for "):]); ok {
 			e.Group, rest, it.role = g, after, plain
 		}
 	}
-	p.text(it, withoutRemark(bytes.TrimLeft(rest, ": ")))
+	p.setText(it, withoutRemark(bytes.TrimLeft(rest, ": ")))
 	return raft
 }
 
-func (p *reader) cannotSend(s []byte, it *item) outcome {
-	n, w := uintAt(s[len("Cannot send "):])
-	if w == 0 || !has(s[len("Cannot send ")+w:], " message") {
+func (p *reader) readCannotSend(s []byte, it *item) outcome {
+	n, w := ascii.ReadUint(s[len("Cannot send "):])
+	if w == 0 || !ascii.HasPrefix(s[len("Cannot send ")+w:], " message") {
 		return notRaft
 	}
 	e := &it.ev
@@ -612,20 +613,20 @@ func (p *reader) cannotSend(s []byte, it *item) outcome {
 			e.Group, it.role = g, plain
 		}
 	}
-	p.text(it, withoutRemark(s))
+	p.setText(it, withoutRemark(s))
 	return raft
 }
 
-// sender reads "sending MsgAppend to peer 2" and "FAILED to send MsgAppend to
+// readSenderLine reads "sending MsgAppend to peer 2" and "FAILED to send MsgAppend to
 // peer 2 after 3 retries - MESSAGE LOST: error".
-func (p *reader) sender(s []byte, it *item) outcome {
+func (p *reader) readSenderLine(s []byte, it *item) outcome {
 	e := &it.ev
-	lost := has(s, "FAILED to send ")
+	lost := ascii.HasPrefix(s, "FAILED to send ")
 	switch {
 	case lost:
 		s = s[len("FAILED to send "):]
 		e.Kind = raftdiag.SendFailed
-	case has(s, "sending "):
+	case ascii.HasPrefix(s, "sending "):
 		s = s[len("sending "):]
 		e.Kind = raftdiag.HandedOver
 	default:
@@ -640,7 +641,7 @@ func (p *reader) sender(s []byte, it *item) outcome {
 		e.Type, e.Set = t, raftdiag.HasType
 	}
 	s = s[at+len(" to peer "):]
-	n, w := uintAt(s)
+	n, w := ascii.ReadUint(s)
 	if w == 0 {
 		return unreadable
 	}
@@ -650,14 +651,14 @@ func (p *reader) sender(s []byte, it *item) outcome {
 		if at := bytes.Index(s, []byte("MESSAGE LOST: ")); at >= 0 {
 			s = s[at+len("MESSAGE LOST: "):]
 		}
-		p.text(it, withoutRemark(bytes.TrimLeft(s, ": ")))
+		p.setText(it, withoutRemark(bytes.TrimLeft(s, ": ")))
 	}
 	return raft
 }
 
-// noReplica reads "StepBatch: replica not found for G: error", "Step: failed to
+// readStepFailure reads "StepBatch: replica not found for G: error", "Step: failed to
 // decode message: error" and their like; the group only where they name one.
-func (p *reader) noReplica(s []byte, it *item) outcome {
+func (p *reader) readStepFailure(s []byte, it *item) outcome {
 	it.ev.Kind, it.role = raftdiag.StepFailed, groupless
 	if at := bytes.Index(s, []byte(" for ")); at >= 0 {
 		// In "for field Type" the error speaks of something else.
@@ -665,17 +666,17 @@ func (p *reader) noReplica(s []byte, it *item) outcome {
 			it.ev.Group, it.role = g, plain
 		}
 	}
-	p.text(it, withoutRemark(s))
+	p.setText(it, withoutRemark(s))
 	return raft
 }
 
-// transition reads " node_id=1 topic=T ... old_role=A new_role=B" and
+// readTransition reads " node_id=1 topic=T ... old_role=A new_role=B" and
 // " for G: A -> B (leader=2)".
-func (p *reader) transition(s []byte, it *item) outcome {
+func (p *reader) readTransition(s []byte, it *item) outcome {
 	e := &it.ev
 	e.Kind = raftdiag.RoleChanged
-	var x sentence
-	if has(s, " for ") {
+	var x lineExtras
+	if ascii.HasPrefix(s, " for ") {
 		var ok bool
 		if e.Group, s, ok = p.groupName(s[len(" for "):]); !ok {
 			return unreadable
@@ -692,24 +693,24 @@ func (p *reader) transition(s []byte, it *item) outcome {
 		}
 		s = to
 	}
-	if !p.fields(s, e, &x) || e.Set == 0 {
+	if !p.readFields(s, e, &x) || e.Set == 0 {
 		return unreadable
 	}
 	p.finish(it, &x)
 	return raft
 }
 
-func (p *reader) becameLeader(s []byte, it *item) outcome {
+func (p *reader) readBecameLeader(s []byte, it *item) outcome {
 	e := &it.ev
 	e.Kind = raftdiag.RoleChanged
-	var x sentence
-	if has(s, " for ") {
+	var x lineExtras
+	if ascii.HasPrefix(s, " for ") {
 		var ok bool
 		if e.Group, s, ok = p.groupName(s[len(" for "):]); !ok {
 			return unreadable
 		}
 	}
-	if !p.fields(s, e, &x) {
+	if !p.readFields(s, e, &x) {
 		return unreadable
 	}
 	e.Role, e.Set = raftdiag.Leader, e.Set|raftdiag.HasRole
@@ -720,11 +721,11 @@ func (p *reader) becameLeader(s []byte, it *item) outcome {
 	return raft
 }
 
-// leaderChange reads ": 1 → 2 (term=3)".
-func (p *reader) leaderChange(s []byte, it *item) outcome {
+// readLeaderChange reads ": 1 → 2 (term=3)".
+func (p *reader) readLeaderChange(s []byte, it *item) outcome {
 	e := &it.ev
 	e.Kind = raftdiag.RoleChanged
-	if has(s, " for ") {
+	if ascii.HasPrefix(s, " for ") {
 		var ok bool
 		if e.Group, s, ok = p.groupName(s[len(" for "):]); !ok {
 			return unreadable
@@ -735,13 +736,13 @@ func (p *reader) leaderChange(s []byte, it *item) outcome {
 		return unreadable
 	}
 	w := bareValue(firstWord(to))
-	if n, ok := whole(w); ok {
+	if n, ok := ascii.ParseUint(w); ok {
 		e.Lead, e.Set = raftdiag.NodeID(n), raftdiag.HasLead
 	} else if string(w) == "None" || string(w) == "none" {
 		e.Lead, e.Set = 0, raftdiag.HasLead
 	}
-	var x sentence
-	if !p.fields(to, e, &x) || e.Set == 0 {
+	var x lineExtras
+	if !p.readFields(to, e, &x) || e.Set == 0 {
 		return unreadable
 	}
 	p.finish(it, &x)
@@ -751,7 +752,7 @@ func (p *reader) leaderChange(s []byte, it *item) outcome {
 	return raft
 }
 
-// arrow parts s at -> or →.
+// arrow splits s at -> or →.
 func arrow(s []byte) (before, after []byte, ok bool) {
 	if before, after, ok = bytes.Cut(s, []byte("->")); ok {
 		return before, after, true
@@ -777,7 +778,7 @@ func lastWord(s []byte) []byte {
 	return s[n:]
 }
 
-func (p *reader) slow(s []byte, it *item, what string) outcome {
+func (p *reader) readSlow(s []byte, it *item, what string) outcome {
 	d, ok := durationAt(s)
 	if !ok {
 		return unreadable
@@ -787,65 +788,65 @@ func (p *reader) slow(s []byte, it *item, what string) outcome {
 	return raft
 }
 
-// panicked reads the lines of a dying process:
+// readPanic reads the lines of a dying process:
 //
 //	thread 'main' panicked at src/raft_log.rs:321:13:
 //	panic: tocommit(7) is out of range [lastIndex(1)]. Was the raft log ...
-func (p *reader) panicked(s []byte, it *item) outcome {
+func (p *reader) readPanic(s []byte, it *item) outcome {
 	text := s
 	switch {
-	case has(s, "thread '"):
+	case ascii.HasPrefix(s, "thread '"):
 		if !bytes.Contains(s, []byte("' panicked at ")) && !bytes.Contains(s, []byte(") panicked at ")) {
 			return notRaft
 		}
-	case has(s, "panic: "):
+	case ascii.HasPrefix(s, "panic: "):
 		text = s[len("panic: "):]
-	case has(s, "fatal error: "), has(s, "fatal runtime error: "), has(s, "SIGBUS: "), has(s, "SIGSEGV: "), has(s, "SIGABRT: "), has(s, "SIGILL: "):
-	case has(s, "tocommit("), has(s, "to_commit "):
+	case ascii.HasPrefix(s, "fatal error: "), ascii.HasPrefix(s, "fatal runtime error: "), ascii.HasPrefix(s, "SIGBUS: "), ascii.HasPrefix(s, "SIGSEGV: "), ascii.HasPrefix(s, "SIGABRT: "), ascii.HasPrefix(s, "SIGILL: "):
+	case ascii.HasPrefix(s, "tocommit("), ascii.HasPrefix(s, "to_commit "):
 	default:
 		return notRaft
 	}
-	if at := bytes.Index(text, []byte(" stacktrace=")); at > 0 { // zap's, which stands in a field
+	if at := bytes.Index(text, []byte(" stacktrace=")); at > 0 { // zap's, which is in a field
 		text = text[:at]
 	}
 	e := &it.ev
 	e.Kind, it.role = raftdiag.Panicked, panicPart
-	p.text(it, text)
+	p.setText(it, text)
 	for _, opening := range [...]string{"tocommit(", "to_commit ", "state.commit "} {
 		at := bytes.Index(s, []byte(opening))
 		if at < 0 {
 			continue
 		}
 		rest := s[at+len(opening):]
-		n, w := uintAt(rest)
+		n, w := ascii.ReadUint(rest)
 		if w == 0 || !bytes.Contains(rest[w:], []byte("out of range")) {
 			break
 		}
 		e.Commit, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasCommit
 		for _, last := range [...]string{"lastIndex(", "last_index ", ", "} { // state.commit 9 is out of range [3, 7]
 			if at := bytes.Index(rest, []byte(last)); at >= 0 {
-				if n, w := uintAt(rest[at+len(last):]); w > 0 {
+				if n, w := ascii.ReadUint(rest[at+len(last):]); w > 0 {
 					e.Last, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasLast
 					break
 				}
 			}
 		}
 	}
-	if (has(s, "tocommit(") || has(s, "to_commit ")) && !e.Has(raftdiag.HasCommit) {
+	if (ascii.HasPrefix(s, "tocommit(") || ascii.HasPrefix(s, "to_commit ")) && !e.Has(raftdiag.HasCommit) {
 		return notRaft
 	}
 	return raft
 }
 
-// booted reads the two libraries' first line of a node:
+// readBoot reads the two libraries' first line of a node:
 //
 //	newRaft 1 [peers: [1,2,3], term: 5, commit: 7, applied: 7, lastindex: 8, lastterm: 5]
 //	newRaft, term: 5, commit: 7, last index: 8, peers: Configuration { ... }, raft_id: 1
-func (p *reader) booted(s []byte, it *item) outcome {
+func (p *reader) readBoot(s []byte, it *item) outcome {
 	e := &it.ev
 	e.Kind, it.role = raftdiag.Booted, onlyGroup
-	if has(s, " ") {
-		if n, w := hexAt(s[1:]); w > 0 && has(s[1+w:], " [") {
+	if ascii.HasPrefix(s, " ") {
+		if n, w := hexAt(s[1:]); w > 0 && ascii.HasPrefix(s[1+w:], " [") {
 			e.Node = raftdiag.NodeID(n)
 		}
 	}
@@ -860,7 +861,7 @@ func (p *reader) booted(s []byte, it *item) outcome {
 		{"raft_id: ", 0, (*uint64)(&e.Node)},
 	} {
 		if at := bytes.Index(s, []byte(f.key)); at >= 0 {
-			if n, w := uintAt(s[at+len(f.key):]); w > 0 {
+			if n, w := ascii.ReadUint(s[at+len(f.key):]); w > 0 {
 				*f.at = n
 				e.Set |= f.bit
 			}
@@ -883,7 +884,7 @@ func hexAt(s []byte) (v uint64, n int) {
 	for n < len(s) && n < 16 {
 		c := s[n]
 		switch {
-		case digit(c):
+		case ascii.IsDigit(c):
 			v = v<<4 | uint64(c-'0')
 		case c >= 'a' && c <= 'f':
 			v = v<<4 | uint64(c-'a'+10)
@@ -895,12 +896,12 @@ func hexAt(s []byte) (v uint64, n int) {
 	return v, n
 }
 
-// configured reads a line that says which configuration is now in force:
+// readConfigChange reads a line that says which configuration is now in force:
 //
 //	1 switched to configuration voters=(1 2 3)&&(1 2) learners=(4)
 //	switched to configuration, config: Configuration { voters: ... }
 //	conf state for __meta-0: ConfState { voters: [1, 2, 3], learners: [] }
-func (p *reader) configured(s []byte, it *item) outcome {
+func (p *reader) readConfigChange(s []byte, it *item) outcome {
 	e := &it.ev
 	if at := bytes.Index(s, []byte("switched to configuration")); at >= 0 {
 		var c *raftdiag.Config
@@ -944,13 +945,13 @@ func (p *reader) configured(s []byte, it *item) outcome {
 }
 
 // configIn reads the lists of voters and learners, in either library's
-// spelling. It answers nil if no voter is named.
+// spelling. It returns nil if no voter is named.
 func configIn(s []byte) *raftdiag.Config {
 	c := &raftdiag.Config{}
 	if at := bytes.Index(s, []byte("voters=(")); at >= 0 {
 		s = s[at+len("voters="):]
 		c.Voters = idList(s, false)
-		if end := bytes.IndexByte(s, ')'); end >= 0 && has(s[end+1:], "&&(") {
+		if end := bytes.IndexByte(s, ')'); end >= 0 && ascii.HasPrefix(s[end+1:], "&&(") {
 			c.VotersOutgoing = idList(s[end+3:], false)
 		}
 		c.Learners = listAfter(s, "learners=")
@@ -998,7 +999,7 @@ func idList(s []byte, hex bool) []raftdiag.NodeID {
 		case c == ' ' || c == ',':
 			i++
 		default:
-			n, w := uintAt(s[i:])
+			n, w := ascii.ReadUint(s[i:])
 			if hex {
 				n, w = hexAt(s[i:])
 			}

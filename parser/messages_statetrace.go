@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// trace reads an event of go.etcd.io/raft's state trace (build tag with_tla),
+// readStateTrace reads an event of go.etcd.io/raft's state trace (build tag with_tla),
 // bare or as the field event of a log record, where all ids are decimal:
 //
 //	{"msg":"trace","tag":"trace","event":{"name":"SendAppendEntriesRequest","nid":"1","state":{"term":3,"vote":"1","commit":8},
@@ -18,7 +18,7 @@ import (
 //
 // Every line prints the node's state; lines of messages print their header as
 // well. The state is one event and the message another.
-func (p *reader) trace(rec *record, it *item) outcome {
+func (p *reader) readStateTrace(rec *record, it *item) outcome {
 	s := rec.get("event")
 	if s == nil {
 		s = rec.msg

@@ -44,6 +44,6 @@ func TestMutated(t *testing.T) {
 		}
 		p, it := newReader(), item{}
 		p.cut = r.Intn(2) == 0
-		p.line(b, &it)
+		p.readLine(b, &it)
 	}
 }

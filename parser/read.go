@@ -56,18 +56,18 @@ type Result struct {
 	// overlap, and what to do about it.
 	Notes []string
 
-	all     []*source // in the order of the inputs
-	sources map[string]*source
-	streams map[*source]*resolver
-	spools  []*spool
-	desk    *intake.Desk
-	copies  *intake.Desk // of compressed files that are quoted often
-	holders []*holder
-	texts   sync.Mutex
-	lost    []error // why lines of sources that were read elsewhere cannot be read here
-	cursors map[string]*cursor
-	formats *Described
-	zeros   map[string]bool // stems of names whose numbers begin with 0
+	all      []*source // in the order of the inputs
+	sources  map[string]*source
+	streams  map[*source]*resolver
+	spools   []*spool
+	desk     *intake.Desk
+	copies   *intake.Desk // of compressed files that are quoted often
+	archives []*archive
+	texts    sync.Mutex
+	lost     []error // why lines of sources that were read elsewhere cannot be read here
+	cursors  map[string]*cursor
+	formats  *Described
+	zeros    map[string]bool // stems of names whose numbers begin with 0
 
 	hasExactLog bool // exact rules read the Raft lines of some source
 }
@@ -76,7 +76,7 @@ type Result struct {
 const defaultBlock = 1 << 16
 
 // Read reads the inputs and hands every event to the function that o.Open
-// returned for its source. What is wrong with one input stands in its Error
+// returned for its source. What is wrong with one input is in its Error
 // and stops no other. A cancelled ctx ends the reading early without an error:
 // what was read counts.
 func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
@@ -93,9 +93,9 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 		o.window = defaultWindow
 	}
 	res := &Result{sources: map[string]*source{}, streams: map[*source]*resolver{}, cursors: map[string]*cursor{}}
-	all := res.take(ctx, renamed(o.Rename, expand(inputs, o.Held...)), &o)
+	all := res.openArchives(ctx, applyRename(o.Rename, expand(inputs, o.Held...)), &o)
 	res.formats, res.all = o.Formats, slices.Clone(all)
-	if o.Converted != nil && slices.ContainsFunc(all, (*source).converted) {
+	if o.Converted != nil && slices.ContainsFunc(all, (*source).isConverted) {
 		o.Converted()
 	}
 	total := &progress{report: o.Progress}
@@ -109,7 +109,7 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 			total.size += s.info.Size()
 		}
 	}
-	var flows []*flow
+	var flows []*streamJob
 	for _, st := range streams(all) {
 		r := newResolver(st, int64(o.window))
 		for i, s := range st.sources {
@@ -121,15 +121,15 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 			}
 			res.streams[s] = r
 		}
-		flows = append(flows, &flow{r: r, done: map[int]*block{},
-			feed: feeder{ctx: ctx, st: st, o: &o, total: total, size: o.block, res: res}})
+		flows = append(flows, &streamJob{r: r, done: map[int]*block{},
+			feed: blockReader{ctx: ctx, st: st, o: &o, total: total, size: o.block, res: res}})
 	}
 	for _, s := range all {
 		if _, ok := res.sources[s.name]; !ok {
 			res.sources[s.name] = s
 		}
 	}
-	p := &plant{flows: flows, limit: 2*o.Workers + 2, formats: o.Formats, names: commonNames{names: map[string]string{}}}
+	p := &workerPool{flows: flows, limit: 2*o.Workers + 2, formats: o.Formats, names: commonNames{names: map[string]string{}}}
 	p.cond.L = &p.mu
 	var wg sync.WaitGroup
 	for range o.Workers {
@@ -141,12 +141,12 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 		}()
 	}
 	wg.Wait()
-	if p.broken != nil {
+	if p.panicValue != nil {
 		_ = res.Close()
-		panic(p.broken)
+		panic(p.panicValue)
 	}
 	total.flush()
-	res.conclude(all, ctx.Err() != nil)
+	res.summarize(all, ctx.Err() != nil)
 	for _, sp := range res.spools {
 		if n := sp.note(); n != "" {
 			res.Notes = append(res.Notes, n)
@@ -155,17 +155,17 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 	return res, nil
 }
 
-// A flow is a stream being read: blocks are fed in order, parsed in any order,
+// A streamJob is a stream being read: blocks are fed in order, parsed in any order,
 // and resolved in order.
-type flow struct {
+type streamJob struct {
 	r    *resolver
-	feed feeder
+	feed blockReader
 
-	// Under the plant's lock.
+	// Under the lock of the workerPool.
 	feeding, resolving bool
 	fed                bool // all blocks are out
 	over               bool
-	flying             int // blocks out
+	inFlight           int // blocks out
 	done               map[int]*block
 	next               int // the block to resolve
 
@@ -173,30 +173,30 @@ type flow struct {
 	pending []*block  // within the window
 	lines   int64     // of blocks that came in
 	open    bool      // the window is decided
-	one     [1]*block // room for what resolve answers
+	one     [1]*block // room for what resolve returns
 }
 
-// A plant is the workers and what they share.
-type plant struct {
+// A workerPool holds the workers and what they share.
+type workerPool struct {
 	mu    sync.Mutex
 	cond  sync.Cond
-	flows []*flow
+	flows []*streamJob
 	limit int
 
-	formats *Described
-	names   commonNames
-	free    []*block // to be used again
-	broken  any      // the first panic of a worker
+	formats    *Described
+	names      commonNames
+	free       []*block // to be used again
+	panicValue any      // the first panic of a worker
 }
 
-// safely does something outside of the lock. A panic ends the reading, and Read
+// runRecovering does something outside of the lock. A panic ends the reading, and Read
 // panics with it, so that its caller may recover.
-func (p *plant) safely(do func()) {
+func (p *workerPool) runRecovering(do func()) {
 	defer func() {
 		if r := recover(); r != nil {
 			p.mu.Lock()
-			if p.broken == nil {
-				p.broken = fmt.Sprintf("%v\n%s", r, debug.Stack())
+			if p.panicValue == nil {
+				p.panicValue = fmt.Sprintf("%v\n%s", r, debug.Stack())
 			}
 			p.cond.Broadcast()
 			p.mu.Unlock()
@@ -206,7 +206,7 @@ func (p *plant) safely(do func()) {
 }
 
 // work takes blocks until all flows are over.
-func (p *plant) work() {
+func (p *workerPool) work() {
 	reader := p.formats.reader()
 	reader.in.common = &p.names
 	for {
@@ -215,19 +215,19 @@ func (p *plant) work() {
 			return
 		}
 		ok := false
-		p.safely(func() { ok = f.feed.read(b) })
+		p.runRecovering(func() { ok = f.feed.read(b) })
 		p.mu.Lock()
 		f.feeding = false
 		if !ok || b.end {
 			f.fed = true
 		}
 		if !ok {
-			f.flying--
+			f.inFlight--
 			p.free = append(p.free, b)
-			if f.flying == 0 && len(f.done) == 0 && !f.resolving && !f.over {
+			if f.inFlight == 0 && len(f.done) == 0 && !f.resolving && !f.over {
 				f.resolving = true
 				p.mu.Unlock()
-				p.safely(f.finish)
+				p.runRecovering(f.finish)
 				p.mu.Lock()
 				f.resolving, f.over = false, true
 			}
@@ -237,28 +237,28 @@ func (p *plant) work() {
 		}
 		p.cond.Broadcast()
 		p.mu.Unlock()
-		p.safely(func() { b.parse(reader) })
+		p.runRecovering(func() { b.parse(reader) })
 		p.deliver(f, b)
 	}
 }
 
 // take finds a flow that can be fed, the first of them, so that few files are
 // open at a time.
-func (p *plant) take() (*flow, *block) {
+func (p *workerPool) take() (*streamJob, *block) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for p.broken == nil {
+	for p.panicValue == nil {
 		for len(p.flows) > 0 && p.flows[0].over {
 			p.flows = p.flows[1:] // there may be thousands
 		}
 		over := true
 		for _, f := range p.flows {
 			over = over && f.over
-			if f.fed || f.feeding || f.flying >= p.limit {
+			if f.fed || f.feeding || f.inFlight >= p.limit {
 				continue
 			}
 			f.feeding = true
-			f.flying++
+			f.inFlight++
 			var b *block
 			if n := len(p.free); n > 0 {
 				b, p.free = p.free[n-1], p.free[:n-1]
@@ -276,7 +276,7 @@ func (p *plant) take() (*flow, *block) {
 }
 
 // deliver resolves the block once all blocks before it are resolved.
-func (p *plant) deliver(f *flow, b *block) {
+func (p *workerPool) deliver(f *streamJob, b *block) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	f.done[b.seq] = b
@@ -286,16 +286,16 @@ func (p *plant) deliver(f *flow, b *block) {
 	f.resolving = true
 	for {
 		next := f.done[f.next]
-		if next == nil || p.broken != nil {
+		if next == nil || p.panicValue != nil {
 			break
 		}
 		delete(f.done, f.next)
 		f.next++
 		p.mu.Unlock()
 		var free []*block
-		p.safely(func() { free = f.resolve(next) })
+		p.runRecovering(func() { free = f.resolve(next) })
 		p.mu.Lock()
-		f.flying--
+		f.inFlight--
 		for _, b := range free {
 			if len(p.free) < p.limit { // those of a window are many
 				p.free = append(p.free, b)
@@ -303,9 +303,9 @@ func (p *plant) deliver(f *flow, b *block) {
 		}
 		p.cond.Broadcast()
 	}
-	if f.fed && f.flying == 0 && !f.over && p.broken == nil {
+	if f.fed && f.inFlight == 0 && !f.over && p.panicValue == nil {
 		p.mu.Unlock()
-		p.safely(f.finish)
+		p.runRecovering(f.finish)
 		p.mu.Lock()
 		f.over = true
 		p.cond.Broadcast()
@@ -313,16 +313,16 @@ func (p *plant) deliver(f *flow, b *block) {
 	f.resolving = false
 }
 
-// resolve takes the next block in order and answers the blocks that are done
+// resolve takes the next block in order and returns the blocks that are done
 // with.
-func (f *flow) resolve(b *block) []*block {
+func (f *streamJob) resolve(b *block) []*block {
 	if b.firstLine > 0 && b.src.firstLine == 0 {
 		b.src.firstLine = b.src.lines + b.firstLine
 	}
 	b.src.marks = append(b.src.marks, mark{b.src.lines, b.offset})
 	for _, o := range b.outputs {
-		if len(b.src.outputs) < mostOutputs {
-			b.src.outputs = append(b.src.outputs, stretch{b.src.lines + o.from, b.src.lines + o.to})
+		if len(b.src.outputs) < maxOutputs {
+			b.src.outputs = append(b.src.outputs, lineRange{b.src.lines + o.from, b.src.lines + o.to})
 		}
 	}
 	b.src.lines += b.lines
@@ -331,7 +331,7 @@ func (f *flow) resolve(b *block) []*block {
 	b.src.addMarkers(b.markers)
 	b.src.ofServer = b.src.ofServer || b.ofServer
 	if f.open {
-		f.r.block(b, 0)
+		f.r.addBlock(b, 0)
 		return append(f.one[:0], b)
 	}
 	b.data = nil // the items hold all that is needed
@@ -340,38 +340,38 @@ func (f *flow) resolve(b *block) []*block {
 	if f.lines < f.r.window && !b.end {
 		return nil
 	}
-	return f.decide()
+	return f.closeWindow()
 }
 
-// decide looks at the window as a whole and then begins to hand over.
-func (f *flow) decide() []*block {
+// closeWindow looks at the window as a whole and then begins to hand over.
+func (f *streamJob) closeWindow() []*block {
 	f.open = true
-	f.r.rehears = true
+	f.r.firstPass = true
 	lines := int64(0)
 	for _, b := range f.pending {
-		f.r.block(b, lines)
+		f.r.addBlock(b, lines)
 		lines += b.lines
 	}
-	f.r.rehears = false
-	f.r.ownLog.end(min(lines, f.r.window))
-	if !f.r.ownLog.speaks() {
+	f.r.firstPass = false
+	f.r.freeform.end(min(lines, f.r.window))
+	if !f.r.freeform.isRaftLog() {
 		for _, s := range f.r.st.sources {
-			s.noWords.Store(true)
-			s.understood.Store(f.r.ownLog.exact > 0)
+			s.skipsFreeform.Store(true)
+			s.hasRuleLines.Store(f.r.freeform.exact > 0)
 		}
 	}
-	f.r.forget()
+	f.r.reset()
 	for _, b := range f.pending {
-		f.r.block(b, 0)
+		f.r.addBlock(b, 0)
 	}
 	done := f.pending
 	f.pending = nil
 	return done
 }
 
-func (f *flow) finish() {
+func (f *streamJob) finish() {
 	if !f.open {
-		f.decide()
+		f.closeWindow()
 	}
 	f.r.finish()
 }
@@ -412,8 +412,8 @@ func (p *progress) tell() {
 	p.report(p.done, total)
 }
 
-// span prints a range of time for a note.
-func span(first, last raftdiag.Stamp) string {
+// formatTimeRange prints a range of time for a note.
+func formatTimeRange(first, last raftdiag.Stamp) string {
 	const layout = "2006-01-02 15:04:05"
 	a, b := first.Time(), last.Time()
 	if a.Truncate(24 * time.Hour).Equal(b.Truncate(24 * time.Hour)) {

@@ -18,12 +18,12 @@ func TestFastPathsEqualGeneralPath(t *testing.T) {
 			t.Fatal(err)
 		}
 		p := newReader()
-		p.noWords = true
+		p.skipsFreeform = true
 		for line := range bytes.SplitSeq(bytes.TrimSpace(b.Bytes()), []byte("\n")) {
 			fresh := newReader()
-			fresh.noWords = true
+			fresh.skipsFreeform = true
 			got, want := item{}, item{row: -1}
-			if is, should := p.line(roomyClone(line), &got), fresh.known(roomyClone(line), &want); is != should || is == raft && !reflect.DeepEqual(got, want) {
+			if is, should := p.readLine(cloneWithSpareCapacity(line), &got), fresh.readBuiltin(cloneWithSpareCapacity(line), &want); is != should || is == raft && !reflect.DeepEqual(got, want) {
 				t.Fatalf("%s\ngot  %+v\nwant %+v", line, got, want)
 			}
 			if got.ev.Time == raftdiag.NoStamp {
@@ -44,11 +44,11 @@ func TestShapesWhoseDigitsMatter(t *testing.T) {
 		{"2025-10-20T12:00:01.000000Z request served", "2025-10-20T11:00:01.000000Z request served"},
 	} {
 		p, fresh := newReader(), newReader()
-		p.noWords, fresh.noWords = true, true
+		p.skipsFreeform, fresh.skipsFreeform = true, true
 		var got, want item
-		p.line([]byte(head+pair[0]), &item{})
-		p.line([]byte(head+pair[1]), &got)
-		fresh.line([]byte(head+pair[1]), &want)
+		p.readLine([]byte(head+pair[0]), &item{})
+		p.readLine([]byte(head+pair[1]), &got)
+		fresh.readLine([]byte(head+pair[1]), &want)
 		if !reflect.DeepEqual(got, want) || len(p.others.known) > 0 {
 			t.Errorf("%s\ngot  %+v\nwant %+v", pair[1], got, want)
 		}

@@ -5,10 +5,9 @@ import (
 	"encoding/json"
 	"math/bits"
 	"sync"
-	"time"
 	"unicode/utf8"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
 // An interner is what reading a line remembers of the lines before it, so that
@@ -24,15 +23,14 @@ type interner struct {
 	names  []string     // sets of four
 	shift  uint         // of the hash, to the number of the set
 	misses int          // since the last growth
-	minute [2]uint64
-	base   int64   // the minute, in nanoseconds since 1970
+	clock  stamp.JSONClock
 	group  string  // the newest
 	text   []byte  // a string without its escapes
-	begin  keyStep // of our events: behind it come the keys that were read first
+	begin  keyStep // of our events: after it come the keys that were read first
 	steps  int     // that were learnt
 }
 
-// commonNames are what the interners of a run have in common: equal names stand at
+// commonNames are what the interners of a run have in common: equal names are at
 // one place in memory, whoever read them, and what goes by their place finds one
 // of each.
 type commonNames struct {
@@ -40,7 +38,7 @@ type commonNames struct {
 	names map[string]string
 }
 
-const mostCommon = 1 << 18
+const maxCommonNames = 1 << 18
 
 // string is string(b), and the same one for equal names as long as there is room.
 func (c *commonNames) string(b []byte) string {
@@ -49,7 +47,7 @@ func (c *commonNames) string(b []byte) string {
 	}
 	c.mu.RLock()
 	s, ok := c.names[string(b)]
-	full := len(c.names) >= mostCommon
+	full := len(c.names) >= maxCommonNames
 	c.mu.RUnlock()
 	if ok {
 		return s
@@ -68,14 +66,14 @@ func (c *commonNames) string(b []byte) string {
 }
 
 const (
-	fewestNames = 1 << 10
-	mostNames   = 1 << 18
+	minNames    = 1 << 10
+	maxNames    = 1 << 18
 	longestName = 256 // longer ones are hardly names
 )
 
 func newInterner() *interner {
 	in := &interner{}
-	in.resize(fewestNames)
+	in.resize(minNames)
 	return in
 }
 
@@ -123,7 +121,7 @@ func (in *interner) string(b []byte) string {
 		}
 	}
 	s := in.common.string(b)
-	if in.misses++; in.misses > len(in.names)/2 && len(in.names) < mostNames {
+	if in.misses++; in.misses > len(in.names)/2 && len(in.names) < maxNames {
 		in.resize(2 * len(in.names))
 		set = in.set(b)
 	}
@@ -155,91 +153,9 @@ func hash(b []byte) uint64 {
 	return h * k1
 }
 
-// stamp reads the time at i, a JSON string in RFC 3339, and gives the index
-// behind it, or -1 if it is not of the plain form.
-func (in *interner) stamp(b []byte, i int) (raftdiag.Stamp, int) {
-	const plain = len(`"2006-01-02T15:04:05Z"`)
-	if len(b)-i < plain || b[i] != '"' || b[i+17] != ':' {
-		return 0, -1
-	}
-	i++
-	minute := [2]uint64{binary.LittleEndian.Uint64(b[i:]), binary.LittleEndian.Uint64(b[i+8:])}
-	if minute != in.minute {
-		if !in.turn(b[i:i+16], minute) {
-			return 0, -1
-		}
-	}
-	i += 17
-	tens, ones := b[i]-'0', b[i+1]-'0'
-	if tens > 5 || ones > 9 {
-		return 0, -1
-	}
-	ns := in.base + int64(tens*10+ones)*1e9
-	i += 2
-	if b[i] == '.' {
-		i++
-		start, fraction := i, int64(0)
-		if len(b)-i >= 8 {
-			if v, w := eightDigits(binary.LittleEndian.Uint64(b[i:])); w >= 2 {
-				fraction, i = int64(v), i+w
-			}
-		}
-		for i < len(b) && b[i]-'0' <= 9 {
-			fraction = fraction*10 + int64(b[i]-'0')
-			i++
-		}
-		if i == start || i-start > 9 {
-			return 0, -1
-		}
-		ns += fraction * powers[9-(i-start)]
-	}
-	if i+1 < len(b) && b[i] == 'Z' && b[i+1] == '"' {
-		return raftdiag.Stamp(ns), i + 2
-	}
-	// An offset, as in +02:00.
-	if len(b)-i < len(`+00:00"`) || b[i] != '+' && b[i] != '-' || b[i+3] != ':' || b[i+6] != '"' {
-		return 0, -1
-	}
-	var d [4]int64
-	for j, at := range [...]int{1, 2, 4, 5} {
-		if b[i+at]-'0' > 9 {
-			return 0, -1
-		}
-		d[j] = int64(b[i+at] - '0')
-	}
-	hours, minutes := d[0]*10+d[1], d[2]*10+d[3]
-	if hours > 23 || minutes > 59 {
-		return 0, -1
-	}
-	offset := (hours*60 + minutes) * 60e9
-	if b[i] == '-' {
-		offset = -offset
-	}
-	return raftdiag.Stamp(ns - offset), i + 7
-}
-
-var powers = [...]int64{1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9}
-
-// turn makes the minute, as in 2006-01-02T15:04, the current one.
-func (in *interner) turn(text []byte, minute [2]uint64) bool {
-	for i, c := range []byte("0000-00-00T00:00") {
-		if c == '0' && text[i]-'0' > 9 || c != '0' && text[i] != c {
-			return false
-		}
-	}
-	two := func(i int) int { return int(text[i]-'0')*10 + int(text[i+1]-'0') }
-	year, month, day, hour, mins := two(0)*100+two(2), time.Month(two(5)), two(8), two(11), two(14)
-	t := time.Date(year, month, day, hour, mins, 0, 0, time.UTC)
-	if t.Month() != month || t.Day() != day || hour > 23 || mins > 59 {
-		return false
-	}
-	in.minute, in.base = minute, t.UnixNano()
-	return true
-}
-
-// escaped reads the JSON string at i, which holds escapes or bytes beyond
-// ASCII, and gives the index behind it, or -1.
-func (in *interner) escaped(b []byte, i int) (string, int) {
+// readEscaped reads the JSON string at i, which holds escapes or bytes beyond
+// ASCII, and gives the index after it, or -1.
+func (in *interner) readEscaped(b []byte, i int) (string, int) {
 	end := skipString(b, i)
 	if end < 0 {
 		return "", -1

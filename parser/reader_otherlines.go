@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // Most lines of an application are not about Raft, and each would be tried against all
@@ -18,32 +19,33 @@ type otherLines struct {
 }
 
 const (
-	mostOtherLines = 1 << 12
-	longestShape   = 512
+	maxOtherLines = 1 << 12
+	longestShape  = 512
 )
 
-// knownOrOther is known, which it skips for a line of a shape that said nothing of Raft before.
-func (p *reader) knownOrOther(s []byte, it *item) outcome {
+// readUnlessSeen is readBuiltin, which it skips for a line whose shape said nothing of Raft
+// before.
+func (p *reader) readUnlessSeen(s []byte, it *item) outcome {
 	o := &p.others
-	t, rest := p.quietHead(s)
-	if rest == nil || !p.noWords || p.cut || len(rest) > longestShape {
-		return p.known(s, it)
+	t, rest := p.cutInfoHead(s)
+	if rest == nil || !p.skipsFreeform || p.cut || len(rest) > longestShape {
+		return p.readBuiltin(s, it)
 	}
 	var timeless bool
 	if o.shape, timeless = shapeOf(o.shape[:0], rest); !timeless {
-		return p.known(s, it)
+		return p.readBuiltin(s, it)
 	}
 	if env, ok := o.known[string(o.shape)]; ok {
-		it.other(t, env)
+		it.setOtherLine(t, env)
 		return raft
 	}
 	extra := len(p.extra)
 	p.fitted = false
-	got := p.known(s, it)
+	got := p.readBuiltin(s, it)
 	plain := item{line: it.line, row: -1}
-	plain.other(t, it.env)
+	plain.setOtherLine(t, it.env)
 	if got == raft && *it == plain && len(p.extra) == extra && !p.fitted && p.rec.level <= raftdiag.Info && p.rec.level != raftdiag.UnknownLevel && !p.needsDigits(o.shape) {
-		if o.known == nil || len(o.known) == mostOtherLines {
+		if o.known == nil || len(o.known) == maxOtherLines {
 			o.known = map[string]envelope{}
 		}
 		o.known[string(o.shape)] = it.env
@@ -51,31 +53,31 @@ func (p *reader) knownOrOther(s []byte, it *item) outcome {
 	return got
 }
 
-// quietHead returns the stamp of a line that begins as tracing and slog write one below the level
+// cutInfoHead returns the stamp of a line that begins as tracing and slog write one below the level
 // of warnings, and what follows the stamp; nil for other lines.
-func (p *reader) quietHead(s []byte) (raftdiag.Stamp, []byte) {
+func (p *reader) cutInfoHead(s []byte) (raftdiag.Stamp, []byte) {
 	s, object := bytes.CutPrefix(s, []byte(`{"time":"`))
-	t, n := p.clock.stamp(s)
+	t, n := p.clock.Read(s)
 	rest := s[n:]
 	level, quoted := bytes.CutPrefix(bytes.TrimLeft(rest, " "), []byte(`","level":"`))
-	if n == 0 || object != quoted || !has(level, "INFO") && !has(level, "DEBUG") && !has(level, "TRACE") {
+	if n == 0 || object != quoted || !ascii.HasPrefix(level, "INFO") && !ascii.HasPrefix(level, "DEBUG") && !ascii.HasPrefix(level, "TRACE") {
 		return 0, nil
 	}
 	return t, rest
 }
 
-// shapeOf appends s with a 0 for each run of digits. timeless is false where a colon stands between
+// shapeOf appends s with a 0 for each run of digits. timeless is false where a colon is between
 // digits: a second stamp would win over the first.
 func shapeOf(out, s []byte) (shape []byte, timeless bool) {
 	out = slices.Grow(out, len(s))[:len(s)]
 	n := 0
 	for i := 0; i < len(s); i++ {
 		c := s[i]
-		if digit(c) {
-			for c = '0'; i+1 < len(s) && digit(s[i+1]); {
+		if ascii.IsDigit(c) {
+			for c = '0'; i+1 < len(s) && ascii.IsDigit(s[i+1]); {
 				i++
 			}
-			if i+2 < len(s) && s[i+1] == ':' && digit(s[i+2]) && i+4 < len(s) && s[i+4] == ':' {
+			if i+2 < len(s) && s[i+1] == ':' && ascii.IsDigit(s[i+2]) && i+4 < len(s) && s[i+4] == ':' {
 				return out[:n], false
 			}
 		}
@@ -94,7 +96,7 @@ func (x *ruleIndex) findDigitTexts() (list [][]byte) {
 	for _, r := range x.rules {
 		longest := ""
 		for _, part := range r.t.Parts {
-			if len(part.Text) > len(longest) && strings.ContainsAny(part.Text, numerals) {
+			if len(part.Text) > len(longest) && strings.ContainsAny(part.Text, ascii.Digits) {
 				longest = part.Text
 			}
 		}

@@ -9,11 +9,12 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// server is the fast path for lines exactly as etcd, Consul and NATS write them. It
+// readServerLine is the fast path for lines exactly as etcd, Consul and NATS write them. It
 // reports false for all others, which then take the general path.
-func (p *reader) server(s []byte, it *item) bool {
+func (p *reader) readServerLine(s []byte, it *item) bool {
 	rec := &p.rec
 	fields := rec.fields[:0]
 	*rec = record{}
@@ -21,7 +22,7 @@ func (p *reader) server(s []byte, it *item) bool {
 	text := s // in which damage would hide a rule's words
 	switch s[0] {
 	case '{':
-		if !p.zapRecord(rec) {
+		if !p.readZapRecord(rec) {
 			return false
 		}
 		text = rec.msg
@@ -29,58 +30,58 @@ func (p *reader) server(s []byte, it *item) bool {
 		if rec.env = natsLog; !readNATS(p, rec) {
 			return false
 		}
-		if rec.level <= raftdiag.Warn && rec.time != raftdiag.NoStamp && natsClient(rec.msg) {
-			return it.other(rec.time, natsLog)
+		if rec.level <= raftdiag.Warn && rec.time != raftdiag.NoStamp && isNATSClientLine(rec.msg) {
+			return it.setOtherLine(rec.time, natsLog)
 		}
 	default:
-		t, n := p.clock.stamp(s)
-		if n == 0 || !has(s[n:], " [") {
+		t, n := p.clock.Read(s)
+		if n == 0 || !ascii.HasPrefix(s[n:], " [") {
 			return false
 		}
-		if consulClient(s[n:]) {
+		if isConsulClientLine(s[n:]) {
 			rec.level = raftdiag.Debug
-			return it.other(t, hclog)
+			return it.setOtherLine(t, hclog)
 		}
 		if rec.time, rec.msg, rec.env = t, s[n+1:], hclog; !readHclog(p, rec) {
 			return false
 		}
 	}
-	if !rec.ofSystem() && !hasEnd(rec.logger, ".raft") || rec.time == raftdiag.NoStamp || rec.level == raftdiag.UnknownLevel || len(rec.msg) == 0 ||
-		rec.env != natsLog && !letter(rec.msg[0]) && rec.msg[0] != '/' || rec.msg[len(rec.msg)-1] <= ' ' || bytes.IndexByte(text, 0x1b) >= 0 {
+	if !rec.isKnownSystem() && !ascii.HasSuffix(rec.logger, ".raft") || rec.time == raftdiag.NoStamp || rec.level == raftdiag.UnknownLevel || len(rec.msg) == 0 ||
+		rec.env != natsLog && !ascii.IsLetter(rec.msg[0]) && rec.msg[0] != '/' || rec.msg[len(rec.msg)-1] <= ' ' || bytes.IndexByte(text, 0x1b) >= 0 {
 		return false
 	}
 	extra := len(p.extra)
-	if p.recorded(rec, it) == raft && it.part == noPart && (it.dialect == anyDialect && rec.ofSystem() && p.mend(text) == nil || answersFirst(it.dialect, s)) {
+	if p.recorded(rec, it) == raft && it.part == noPart && (it.dialect == anyDialect && rec.isKnownSystem() && p.repair(text) == nil || isFinal(it.dialect, s)) {
 		return true
 	}
 	*it, p.extra = item{line: it.line, row: -1}, p.extra[:extra]
 	return false
 }
 
-// other makes an item that is zero one of a line that says nothing of Raft.
-func (it *item) other(t raftdiag.Stamp, env envelope) bool {
+// setOtherLine makes a zero item that of a line that says nothing of Raft.
+func (it *item) setOtherLine(t raftdiag.Stamp, env envelope) bool {
 	it.ev.Kind, it.ev.Set, it.ev.Time, it.ev.Symptom = raftdiag.SymptomSeen, raftdiag.HasSymptom, t, &otherLine
 	it.dialect, it.env = anyDialect, env
 	return true
 }
 
-// natsClient reports whether a message is about a client's connection: "10.0.0.7:51234 - cid:5 - ...".
-func natsClient(msg []byte) bool {
+// isNATSClientLine reports whether a message is about a client's connection: "10.0.0.7:51234 - cid:5 - ...".
+func isNATSClientLine(msg []byte) bool {
 	i := spaceIn(msg, 0)
 	if i < 0 && len(msg) > 0 && msg[0] == '[' { // a long address of IPv6
 		i = bytes.IndexByte(msg, ' ')
 	}
-	return i > 0 && has(msg[i:], " - cid:")
+	return i > 0 && ascii.HasPrefix(msg[i:], " - cid:")
 }
 
-// consulClient reports whether s, behind its stamp, is a debug line about requests, services or checks.
-func consulClient(s []byte) bool {
+// isConsulClientLine reports whether s, after its stamp, is a debug line about requests, services or checks.
+func isConsulClientLine(s []byte) bool {
 	const head = " [DEBUG] agent"
-	return has(s, head) && (has(s[len(head):], ": ") || has(s[len(head):], ".http: ") || has(s[len(head):], ".dns: "))
+	return ascii.HasPrefix(s, head) && (ascii.HasPrefix(s[len(head):], ": ") || ascii.HasPrefix(s[len(head):], ".http: ") || ascii.HasPrefix(s[len(head):], ".dns: "))
 }
 
-// zapRecord reads an etcd server's object of level, ts, caller, msg and fields, without blanks.
-func (p *reader) zapRecord(r *record) bool {
+// readZapRecord reads an etcd server's object of level, ts, caller, msg and fields, without blanks.
+func (p *reader) readZapRecord(r *record) bool {
 	s, i := r.msg, 0
 	p.unescaped = p.unescaped[:0]
 	var head [4][]byte
@@ -88,13 +89,13 @@ func (p *reader) zapRecord(r *record) bool {
 		const level, stamp, caller, message = `{"level":"`, `","ts":"`, `","caller":"`, `","msg":"`
 		from := i
 		switch { // constants are compared without a call
-		case k == 0 && has(s[i:], level):
+		case k == 0 && ascii.HasPrefix(s[i:], level):
 			from += len(level)
-		case k == 1 && has(s[i:], stamp):
+		case k == 1 && ascii.HasPrefix(s[i:], stamp):
 			from += len(stamp)
-		case k == 2 && has(s[i:], caller):
+		case k == 2 && ascii.HasPrefix(s[i:], caller):
 			from += len(caller)
-		case k == 3 && has(s[i:], message):
+		case k == 3 && ascii.HasPrefix(s[i:], message):
 			from += len(message)
 		default:
 			return false
@@ -102,13 +103,13 @@ func (p *reader) zapRecord(r *record) bool {
 		i = plainEnd(s, from)
 		head[k] = s[from:i]
 	}
-	if i == len(s) || s[i] != '"' || !etcdCaller(head[2]) {
+	if i == len(s) || s[i] != '"' || !isEtcdCaller(head[2]) {
 		return false
 	}
-	for i++; has(s[i:], `,"`); {
+	for i++; ascii.HasPrefix(s[i:], `,"`); {
 		end := plainEnd(s, i+2)
 		key := s[i+2 : end]
-		if !has(s[end:], `":`) || keyPartOf(stringOf(key)) != fieldPart || len(r.fields) == mostFields {
+		if !ascii.HasPrefix(s[end:], `":`) || keyPartOf(stringOf(key)) != fieldPart || len(r.fields) == maxFields {
 			return false
 		}
 		var value []byte
@@ -118,12 +119,12 @@ func (p *reader) zapRecord(r *record) bool {
 		r.fields = append(r.fields, field{key, value})
 	}
 	r.level, _ = raftdiag.LevelByName(stringOf(head[0]))
-	r.time, _ = p.clock.stamp(head[1])
-	r.msg, r.env, r.system, r.ofRaft = head[3], jsonLog, true, r.level >= raftdiag.Warn && raftCaller(head[2])
+	r.time, _ = p.clock.Read(head[1])
+	r.msg, r.env, r.system, r.ofRaft = head[3], jsonLog, true, r.level >= raftdiag.Warn && isRaftCaller(head[2])
 	return string(s[i:]) == "}"
 }
 
-// jsonValue returns the value at i without quotes and escapes, and the index behind it, or -1.
+// jsonValue returns the value at i without quotes and escapes, and the index after it, or -1.
 // The value holds until the next line.
 func (p *reader) jsonValue(s []byte, i int) ([]byte, int) {
 	if i >= len(s) || s[i] != '"' {

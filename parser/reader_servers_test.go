@@ -29,13 +29,13 @@ func TestServerEqualsGeneralPath(t *testing.T) {
 	p, taken := newReader(), 0
 	for _, whole := range serverLines(t) {
 		for n := len(whole); n > 20; n -= 7 {
-			s := roomyClone(bytes.TrimSpace(whole[:n]))
+			s := cloneWithSpareCapacity(bytes.TrimSpace(whole[:n]))
 			fast, slow := item{row: -1}, item{row: -1}
-			if len(s) == 0 || !systemHead(s) || !p.server(s, &fast) {
+			if len(s) == 0 || !hasSystemHead(s) || !p.readServerLine(s, &fast) {
 				continue
 			}
 			taken++
-			p.known(s, &slow)
+			p.readBuiltin(s, &slow)
 			if fast.ev.String() != slow.ev.String() || fast.ev.Time != slow.ev.Time || fast.ev.Group != slow.ev.Group || fast.dialect != slow.dialect || fast.env != slow.env {
 				t.Errorf("%s\ngot  %+v\nwant %+v", s, fast, slow)
 			}

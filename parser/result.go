@@ -10,166 +10,16 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/shell"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// Node is the node that wrote the lines of a source, a writer and a group, for
-// events that carry none. It answers 0 if that cannot be told. In this order
-// it believes a label (2=app.log), what the log sends (from=, and leader= where
-// it leads), lines of the same writer that name their node, the prefix, the file name, what
-// the other groups of the same writer send, and the receiver of all that
-// arrives.
-//
-// What a node sends comes before the names that people gave to its log: those
-// say how a log was collected, that says who wrote it.
-func (r *Result) Node(source, writer, group string) raftdiag.NodeID {
-	s := r.sources[source]
-	if s == nil {
-		return 0
-	}
-	n, _ := r.node(s, writer, group)
-	return n
-}
-
-// node is Node, and the rung of the ladder that it stands on.
-func (r *Result) node(s *source, writerName, group string) (raftdiag.NodeID, string) {
-	n, how := r.told(s, writerName, group)
-	if n == 0 && how == "" {
-		if res := r.streams[s]; res != nil && res.writers[writerName] != nil {
-			if n = res.writers[writerName].list[0].guest; n != 0 {
-				how = "guest"
-			}
-		}
-	}
-	return n, how
-}
-
-// told is node, as far as labels, lines and names tell.
-func (r *Result) told(s *source, writerName, group string) (raftdiag.NodeID, string) {
-	res := r.streams[s]
-	if res == nil {
-		return 0, ""
-	}
-	if res.node != 0 {
-		return res.node, "label"
-	}
-	all := res.writers[writerName]
-	if all == nil {
-		return r.named(s, writerName)
-	}
-	if all.merged {
-		return 0, "merged"
-	}
-	if selves := all.nodes(); len(selves) > 1 {
-		return 0, "parts"
-	}
-	w := all.voice()
-	id := w.idents[group]
-	if id != nil && id.self != 0 {
-		return id.self, "sends"
-	}
-	if w.said != 0 {
-		return w.said, "line"
-	}
-	elsewhere := w.self()
-	if group == "" && elsewhere != 0 {
-		return elsewhere, "sends"
-	}
-	if n, how := r.named(s, writerName); n != 0 {
-		return n, how
-	}
-	if elsewhere != 0 {
-		return elsewhere, "sends elsewhere"
-	}
-	if id != nil && id.toAll {
-		return id.to, "receives"
-	}
-	if group == "" {
-		var all raftdiag.NodeID
-		for _, other := range w.idents {
-			if !other.toAll || all != 0 && all != other.to {
-				return 0, ""
-			}
-			all = other.to
-		}
-		return all, "receives"
-	}
-	return 0, ""
-}
-
-// voice is the part that tells who the writer is: the first that sends.
-func (p *parts) voice() *writer {
-	w := p.list[0]
-	for _, later := range p.list[1:] {
-		if w.self() == 0 {
-			w = later
-		}
-	}
-	return w
-}
-
-// nodes are the nodes that the parts of a writer send as.
-func (p *parts) nodes() []raftdiag.NodeID {
-	var out []raftdiag.NodeID
-	for _, w := range p.list {
-		if n := w.self(); n != 0 && !slices.Contains(out, n) {
-			out = append(out, n)
-		}
-	}
-	return out
-}
-
-// self is the one node that the writer's groups send as, or 0.
-func (w *writer) self() raftdiag.NodeID {
-	if !w.over {
-		return w.sole()
-	}
-	return w.sends
-}
-
-func (w *writer) sole() raftdiag.NodeID {
-	var all raftdiag.NodeID
-	for _, id := range w.idents {
-		if id.self == 0 {
-			continue
-		}
-		if all != 0 && all != id.self {
-			return 0
-		}
-		all = id.self
-	}
-	return all
-}
-
-// named is the node by the prefix, else by the file's name.
-func (r *Result) named(s *source, writer string) (raftdiag.NodeID, string) {
-	zeros := r.streams[s] != nil && r.streams[s].ownLog.zero // its program counts nodes from 0
-	if n := writerNumber(writer); n.ok {
-		if zeros {
-			return nodeNamed(n.n), "prefix"
-		}
-		if n.n != 0 && !r.zeros[n.stem] {
-			return raftdiag.NodeID(n.n), "prefix"
-		}
-		return 0, ""
-	}
-	if s.pipe {
-		return 0, ""
-	}
-	if n := fileNumber(s.name); n.ok && zeros {
-		return nodeNamed(n.n), "file name"
-	} else if n.ok && n.n != 0 && !r.zeros[n.stem] {
-		return raftdiag.NodeID(n.n), "file name"
-	}
-	return 0, ""
-}
-
-// conclude makes the inputs' rows and the notes.
-func (r *Result) conclude(all []*source, cancelled bool) {
+// summarize makes the inputs' rows and the notes.
+func (r *Result) summarize(all []*source, cancelled bool) {
 	for _, res := range r.streams {
-		r.hasExactLog = r.hasExactLog || res.ownLog.hasExactRaft && !res.ownLog.speaks()
+		r.hasExactLog = r.hasExactLog || res.freeform.hasExactRaft && !res.freeform.isRaftLog()
 		for _, parts := range res.writers {
 			for _, w := range parts.list {
-				w.over, w.sends = true, w.sole()
+				w.isComplete, w.sends = true, w.findSelf()
 			}
 		}
 	}
@@ -186,19 +36,19 @@ func (r *Result) conclude(all []*source, cancelled bool) {
 			}
 		}
 	}
-	r.host(all)
-	all = r.passOver(all, cancelled)
+	r.numberUnnamedLogs(all)
+	all = r.dropUnrelatedLogs(all, cancelled)
 	for _, s := range all {
 		r.Inputs = append(r.Inputs, r.input(s, cancelled))
 	}
 	for i, s := range all {
-		r.note(s, r.Inputs[i])
+		r.addNotes(s, r.Inputs[i])
 	}
-	r.overlaps(all)
+	r.noteDisjointTimes(all)
 }
 
 func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
-	in := raftdiag.Input{Source: s.name, Format: s.taken(), Lines: s.places(), Events: s.events, Garbled: s.garbled, Incarnation: 0, System: s.system()}
+	in := raftdiag.Input{Source: s.name, Format: s.fullFormat(), Lines: s.places(), Events: s.events, Garbled: s.garbled, Incarnation: 0, System: s.system()}
 	if s.stamped > 0 && !r.IsLeftOut(s.name) {
 		first, last := s.first.String(), s.last.String()
 		in.First, in.Last = &first, &last
@@ -244,14 +94,14 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 	err := s.err
 	if s.err == nil && !cancelled && s.events*3 < s.lines {
 		if s.restored == nil {
-			s.seen = r.survey(s)
+			s.coverage = r.survey(s)
 		}
-		if s.seen != nil {
-			in.Missed = s.seen.Missed
+		if s.coverage != nil {
+			in.Missed = s.coverage.Missed
 		}
 	}
 	if err == nil && s.events == 0 && !cancelled {
-		err = s.nothing()
+		err = s.explainNoEvents()
 	}
 	if err != nil {
 		text := err.Error()
@@ -260,8 +110,8 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 	return in
 }
 
-// nothing says why a source without events has none.
-func (s *source) nothing() error {
+// explainNoEvents says why a source without events has none.
+func (s *source) explainNoEvents() error {
 	switch {
 	case s.lines == 0:
 		return fmt.Errorf("read %s: the file is empty (hint: is it the right file, and was it flushed?)", s.name)
@@ -270,8 +120,8 @@ func (s *source) nothing() error {
 	case s.garbled > 0:
 		return fmt.Errorf("read %s:%d: no Raft line in %d lines can be read, %d begin like one", s.name, max(s.firstLine, 1), s.lines, s.garbled)
 	}
-	if s.seen != nil {
-		if err := s.unknown(); err != nil {
+	if s.coverage != nil {
+		if err := s.explainUnknownFormat(); err != nil {
 			return err
 		}
 	}
@@ -326,8 +176,8 @@ func (s *source) format() string {
 	return b.String()
 }
 
-// note says what is unclear about a source.
-func (r *Result) note(s *source, in raftdiag.Input) {
+// addNotes says what is unclear about a source.
+func (r *Result) addNotes(s *source, in raftdiag.Input) {
 	res := r.streams[s]
 	if res == nil || s.events == 0 {
 		return
@@ -337,10 +187,10 @@ func (r *Result) note(s *source, in raftdiag.Input) {
 		add("%s is left out: no format knows it, and other logs are read by exact rules (hint: analyze it alone, or describe it with raftdiag formats learn)", s.name)
 		return
 	}
-	if s.ownLines > 0 {
-		r.Notes = append(r.Notes, s.ownNote())
+	if s.freeformLines > 0 {
+		r.Notes = append(r.Notes, s.freeformNote())
 		if res.st.sources[0] == s {
-			r.Notes = append(r.Notes, r.guestNotes(res, s)...)
+			r.Notes = append(r.Notes, r.unnamedLogNotes(res, s)...)
 		}
 	}
 	for _, c := range s.copies {
@@ -382,23 +232,23 @@ func (r *Result) note(s *source, in raftdiag.Input) {
 		add("%s of %s %s neither sent nor received, and whose log it is does not show; left out (hint: label it, as in 2=%s)",
 			count(s.undirected, "message"), s.name, verb(s.undirected, "says", "say"), s.name)
 	}
-	if s.days == eitherFirst && s.stamped > 0 {
+	if s.dayOrder == stamp.AmbiguousOrder && s.stamped > 0 {
 		add("%s has dates such as 05/06/2024, and no line tells the day from the month; the month is taken to stand first", s.name)
 	}
 	if s.capped > 0 {
 		add("%s: %s longer than %d KiB; only the beginning was read", s.name, count(s.capped, "line"), maxLine>>10)
 	}
-	if res.calendar.full == raftdiag.NoStamp && s.yearless > 0 && s.stamped > 0 {
+	if res.calendar.LatestWithYear == raftdiag.NoStamp && s.yearless > 0 && s.stamped > 0 {
 		switch {
 		case s.written().IsZero():
-			add("%s prints no year; %d stands for it", s.name, yearUnknown)
+			add("%s prints no year; %d stands for it", s.name, stamp.UnknownYear)
 		default:
 			add("%s prints no year; it is taken from the file's time, %s", s.name, s.written().UTC().Format("2006-01-02"))
 		}
 	}
-	if s.seen != nil && s.seen.Missed > s.events {
-		add("%s: %s %s of Raft and %s not understood%s (hint: raftdiag formats %s lists them)", s.name, count(s.seen.Missed, "line"),
-			verb(s.seen.Missed, "speaks", "speak"), verb(s.seen.Missed, "is", "are"), s.often(), shell.Files(s.name))
+	if s.coverage != nil && s.coverage.Missed > s.events {
+		add("%s: %s %s of Raft and %s not understood%s (hint: raftdiag formats %s lists them)", s.name, count(s.coverage.Missed, "line"),
+			verb(s.coverage.Missed, "speaks", "speak"), verb(s.coverage.Missed, "is", "are"), s.quoteCommonShape(), shell.Files(s.name))
 	}
 	if s.stamped == 0 {
 		add("%s prints no time: waits are counted in rounds, and nothing is dated", s.name)
@@ -414,7 +264,7 @@ func (r *Result) note(s *source, in raftdiag.Input) {
 				continue
 			}
 			told[id.self] = true
-			by, how := r.named(s, w.name)
+			by, how := r.nodeByName(s, w.name)
 			what := s.name
 			if how == "prefix" {
 				what = "the prefix " + w.name + " of " + s.name
@@ -449,9 +299,9 @@ func sortedWriters(res *resolver) []*writer {
 	return out
 }
 
-// overlaps points out logs whose times have nothing in common with the
-// others'. The files of one stream follow one another and are no news.
-func (r *Result) overlaps(all []*source) {
+// noteDisjointTimes points out logs whose times have nothing in common with the
+// others'. The files of one stream follow one another and are not compared.
+func (r *Result) noteDisjointTimes(all []*source) {
 	type times struct {
 		name        string
 		first, last raftdiag.Stamp
@@ -471,7 +321,7 @@ func (r *Result) overlaps(all []*source) {
 		}
 		list[i].first, list[i].last = min(list[i].first, s.first), max(list[i].last, s.last)
 	}
-	// The order of the inputs is no matter.
+	// The order of the inputs does not matter.
 	slices.SortFunc(list, func(a, b times) int { return cmp.Or(cmp.Compare(a.first, b.first), strings.Compare(a.name, b.name)) })
 	told := 0
 	for i, a := range list {
@@ -495,7 +345,7 @@ func (r *Result) overlaps(all []*source) {
 			continue
 		}
 		r.Notes = append(r.Notes, fmt.Sprintf("%s (%s) and %s (%s) have no time in common: are they of one incident, and are the clocks right?",
-			a.name, span(a.first, a.last), near.name, span(near.first, near.last)))
+			a.name, formatTimeRange(a.first, a.last), near.name, formatTimeRange(near.first, near.last)))
 	}
 	if told > 5 {
 		r.Notes = append(r.Notes, fmt.Sprintf("%d more inputs have no time in common with the others", told-5))

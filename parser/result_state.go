@@ -14,6 +14,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
 // A State is what a Result knows of its inputs, in a form that can be written down and
@@ -61,7 +62,7 @@ type ArchiveState struct {
 	Error      string `json:",omitempty"`
 }
 
-// A StreamState is what a log, with its rotated pieces, gives away of its nodes.
+// A StreamState is what a log, with its rotated pieces, shows of its nodes.
 type StreamState struct {
 	Sources             []string
 	Node                uint64 `json:",omitempty"` // from a label
@@ -94,7 +95,7 @@ type TraceState struct {
 	Zero []int64 `json:",omitempty"` // events without a node, by source
 }
 
-// A Trace is what a log gives away of the node that wrote about a group.
+// A Trace is what a log shows of the node that wrote about a group.
 type Trace struct {
 	Self  uint64 `json:",omitempty"` // as which it sends
 	To    uint64 `json:",omitempty"` // the receiver of what arrives
@@ -103,14 +104,14 @@ type Trace struct {
 
 // restored is what a source that was not read here is known by.
 type restored struct {
-	places  int64 // 0 if as many as lines
-	format  string
-	system  raftdiag.System
-	alarms  []raftdiag.Alarm
-	ownNote string
-	written time.Time
-	begin   []byte
-	text    func(line int64) (string, bool)
+	places       int64 // 0 if as many as lines
+	format       string
+	system       raftdiag.System
+	alarms       []raftdiag.Alarm
+	freeformNote string
+	written      time.Time
+	begin        []byte
+	text         func(line int64) (string, bool)
 }
 
 // line is a line that was kept.
@@ -141,8 +142,8 @@ func (r *Result) Turns() []Turn {
 // State is what the result knows of its inputs.
 func (r *Result) State() *State {
 	out := &State{}
-	archives := map[*holder]int{}
-	for _, h := range r.holders {
+	archives := map[*archive]int{}
+	for _, h := range r.archives {
 		a := ArchiveState{Name: h.name, Form: h.found.Form, Passed: h.found.Passed}
 		if h.found.Err != nil {
 			a.Error = h.found.Err.Error()
@@ -152,7 +153,7 @@ func (r *Result) State() *State {
 	}
 	for _, s := range r.all {
 		x := s.state()
-		x.Archive = archives[s.of]
+		x.Archive = archives[s.archive]
 		out.Sources = append(out.Sources, x)
 	}
 	done := map[*resolver]bool{}
@@ -173,10 +174,10 @@ func (r *Result) State() *State {
 func (s *source) state() SourceState {
 	x := SourceState{
 		Name: s.name, Label: s.label, Node: uint64(s.node), Pipe: s.pipe, Copies: s.copies, Packing: uint8(s.kind), Written: s.written(),
-		Converted: s.converted(), Format: s.taken(), System: s.system(), Alarms: s.alarmList(),
+		Converted: s.isConverted(), Format: s.fullFormat(), System: s.system(), Alarms: s.alarmList(),
 		Lines: s.lines, Events: s.events, Garbled: s.garbled, LostEvents: s.lostEvents, Orphans: s.orphans, Undirected: s.undirected,
-		Capped: s.capped, Yearless: s.yearless, Stamped: s.stamped, FirstLine: s.firstLine, Binary: s.binary, Sniffed: s.sniffed, OwnLines: s.ownLines,
-		First: s.first, Last: s.last, EitherDay: s.days == eitherFirst,
+		Capped: s.capped, Yearless: s.yearless, Stamped: s.stamped, FirstLine: s.firstLine, Binary: s.binary, Sniffed: s.sniffed, OwnLines: s.freeformLines,
+		First: s.first, Last: s.last, EitherDay: s.dayOrder == stamp.AmbiguousOrder,
 	}
 	if n := s.places(); n != s.lines {
 		x.Places = n
@@ -184,8 +185,8 @@ func (s *source) state() SourceState {
 	if s.log != nil {
 		x.Turned, x.Counted = s.log.Turned, s.log.Counted
 	}
-	if s.ownLines > 0 {
-		x.OwnNote = s.ownNote()
+	if s.freeformLines > 0 {
+		x.OwnNote = s.freeformNote()
 	}
 	if s.info != nil {
 		x.Size = s.info.Size()
@@ -193,8 +194,8 @@ func (s *source) state() SourceState {
 	if s.err != nil {
 		x.Error = s.err.Error()
 	}
-	if s.seen != nil {
-		seen := *s.seen
+	if s.coverage != nil {
+		seen := *s.coverage
 		seen.Err = nil
 		x.Seen = &seen
 	}
@@ -202,7 +203,7 @@ func (s *source) state() SourceState {
 		return x
 	}
 	if abs, err := filepath.Abs(s.path); err == nil {
-		x.Path, x.Begin = abs, s.begin()
+		x.Path, x.Begin = abs, s.readHead()
 	}
 	last := mark{}
 	for _, m := range s.marks {
@@ -213,23 +214,23 @@ func (s *source) state() SourceState {
 }
 
 func (res *resolver) state() StreamState {
-	out := StreamState{Node: uint64(res.node), Zero: res.ownLog.zero, Speaks: res.ownLog.speaks(), Dated: res.calendar.full != raftdiag.NoStamp,
-		WordsOnly: res.ownLog.speaks() && !res.ownLog.hasExactLine, Exact: res.ownLog.hasExactRaft,
-		Mentioned: numbers(res.ownLog.mentioned), Speakers: numbers(res.ownLog.speakers)}
+	out := StreamState{Node: uint64(res.node), Zero: res.freeform.countsFromZero, Speaks: res.freeform.isRaftLog(), Dated: res.calendar.LatestWithYear != raftdiag.NoStamp,
+		WordsOnly: res.freeform.isRaftLog() && !res.freeform.hasExactLine, Exact: res.freeform.hasExactRaft,
+		Mentioned: numbers(res.freeform.mentioned), Speakers: numbers(res.freeform.speakers)}
 	for _, s := range res.st.sources {
 		out.Sources = append(out.Sources, s.name)
 	}
 	for _, w := range sortedWriters(res) {
 		x := WriterState{Name: w.name, Merged: w.all.merged}
 		for _, part := range w.all.list {
-			x.Parts = append(x.Parts, PartState{Said: uint64(part.said), Panics: part.panics, Traces: part.traces(len(w.all.list) == 1)})
+			x.Parts = append(x.Parts, PartState{Said: uint64(part.namedNode), Panics: part.panics, Traces: part.traces(len(w.all.list) == 1)})
 		}
 		out.Writers = append(out.Writers, x)
 	}
 	return out
 }
 
-func (id *ident) trace() Trace { return Trace{uint64(id.self), uint64(id.to), id.toAll} }
+func (id *identity) trace() Trace { return Trace{uint64(id.self), uint64(id.to), id.toAll} }
 
 // numbers are ids in order. As numbers they keep NodeZero apart from 0 in JSON.
 func numbers(ids map[raftdiag.NodeID]bool) []uint64 {
@@ -272,11 +273,11 @@ func (w *writer) traces(fold bool) []TraceState {
 	return out
 }
 
-// Trace is what a source gives away of the node behind a writer and a group; false if
+// Trace is what a source shows of the node behind a writer and a group; false if
 // it has no line of them.
 func (r *Result) Trace(source, writer, group string) (Trace, bool) {
 	if res := r.streams[r.sources[source]]; res != nil && res.writers[writer] != nil {
-		if id := res.writers[writer].voice().idents[group]; id != nil {
+		if id := res.writers[writer].firstSender().idents[group]; id != nil {
 			return id.trace(), true
 		}
 	}
@@ -286,9 +287,9 @@ func (r *Result) Trace(source, writer, group string) (Trace, bool) {
 // Follow adds a trace that Trace returned to a result that was joined from states.
 func (r *Result) Follow(source, writer, group string, t Trace) {
 	if res := r.streams[r.sources[source]]; res != nil && res.writers[writer] != nil {
-		w := res.writers[writer].voice()
+		w := res.writers[writer].firstSender()
 		if w.idents[group] == nil {
-			w.idents[group] = &ident{group: group, w: w, self: raftdiag.NodeID(t.Self), to: raftdiag.NodeID(t.To), toAll: t.ToAll}
+			w.idents[group] = &identity{group: group, w: w, self: raftdiag.NodeID(t.Self), to: raftdiag.NodeID(t.To), toAll: t.ToAll}
 		}
 	}
 }
@@ -309,15 +310,15 @@ func Join(states []*State, formats *Described, text func(source string, line int
 	var notes []string
 	known := map[string]*resolver{}
 	for _, st := range states {
-		var holders []*holder
+		var holders []*archive
 		for _, a := range st.Archives {
-			h := &holder{name: a.Name, found: &intake.Found{Form: a.Form, Passed: a.Passed, Archive: true}}
+			h := &archive{name: a.Name, found: &intake.Found{Form: a.Form, Passed: a.Passed, Archive: true}}
 			if a.Error != "" {
 				h.found.Err = errors.New(a.Error)
 			}
 			holders = append(holders, h)
 		}
-		r.holders = append(r.holders, holders...)
+		r.archives = append(r.archives, holders...)
 		for i := range st.Sources {
 			x := &st.Sources[i]
 			if r.sources[x.Name] != nil {
@@ -325,8 +326,8 @@ func Join(states []*State, formats *Described, text func(source string, line int
 			}
 			s := x.source(text)
 			if x.Archive > 0 {
-				s.of = holders[x.Archive-1]
-				s.of.logs = append(s.of.logs, s)
+				s.archive = holders[x.Archive-1]
+				s.archive.logs = append(s.archive.logs, s)
 			}
 			r.sources[s.name] = s
 			all = append(all, s)
@@ -340,7 +341,7 @@ func Join(states []*State, formats *Described, text func(source string, line int
 		notes = append(notes, st.Notes...)
 	}
 	slices.SortStableFunc(all, func(a, b *source) int { return comparePaths(a.name, b.name) })
-	slices.SortStableFunc(r.holders, func(a, b *holder) int { return comparePaths(a.name, b.name) })
+	slices.SortStableFunc(r.archives, func(a, b *archive) int { return comparePaths(a.name, b.name) })
 	for _, st := range streams(all) {
 		res := known[st.sources[0].name]
 		for _, s := range st.sources {
@@ -352,7 +353,7 @@ func Join(states []*State, formats *Described, text func(source string, line int
 			}
 		}
 	}
-	r.conclude(all, false)
+	r.summarize(all, false)
 	r.Notes = append(r.Notes, notes...)
 	return r, nil
 }
@@ -366,10 +367,10 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 	s := &source{
 		name: x.Name, path: x.Path, label: x.Label, node: raftdiag.NodeID(x.Node), pipe: x.Pipe, copies: x.Copies, kind: intake.Packing(x.Packing),
 		lines: x.Lines, events: x.Events, garbled: x.Garbled, lostEvents: x.LostEvents, orphans: x.Orphans, undirected: x.Undirected,
-		capped: x.Capped, yearless: x.Yearless, stamped: x.Stamped, firstLine: x.FirstLine, binary: x.Binary, sniffed: x.Sniffed, ownLines: x.OwnLines,
-		first: x.First, last: x.Last, seen: x.Seen,
+		capped: x.Capped, yearless: x.Yearless, stamped: x.Stamped, firstLine: x.FirstLine, binary: x.Binary, sniffed: x.Sniffed, freeformLines: x.OwnLines,
+		first: x.First, last: x.Last, coverage: x.Seen,
 	}
-	known := &restored{format: x.Format, system: x.System, alarms: x.Alarms, ownNote: x.OwnNote, written: x.Written, begin: x.Begin, places: x.Places}
+	known := &restored{format: x.Format, system: x.System, alarms: x.Alarms, freeformNote: x.OwnNote, written: x.Written, begin: x.Begin, places: x.Places}
 	if text != nil {
 		known.text = func(line int64) (string, bool) { return text(x.Name, line) }
 	}
@@ -378,7 +379,7 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 		s.log = &intake.Log{Turned: x.Turned, Counted: x.Counted}
 	}
 	if x.EitherDay {
-		s.days = eitherFirst
+		s.dayOrder = stamp.AmbiguousOrder
 	}
 	if x.Error != "" {
 		s.err = errors.New(x.Error)
@@ -392,29 +393,29 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 }
 
 func (x *StreamState) resolver() *resolver {
-	res := &resolver{node: raftdiag.NodeID(x.Node), writers: map[string]*parts{}}
-	res.ownLog.zero, res.ownLog.hasExactLine, res.ownLog.hasExactRaft = x.Zero, !x.WordsOnly, x.Exact
+	res := &resolver{node: raftdiag.NodeID(x.Node), writers: map[string]*writerParts{}}
+	res.freeform.countsFromZero, res.freeform.hasExactLine, res.freeform.hasExactRaft = x.Zero, !x.WordsOnly, x.Exact
 	if x.Speaks {
-		res.ownLog.paper, res.ownLog.lines = 1, 1
+		res.freeform.raftTerms, res.freeform.lines = 1, 1
 	}
 	if x.Dated {
-		res.calendar.full = 1
+		res.calendar.LatestWithYear = 1
 	}
-	res.ownLog.mentioned, res.ownLog.speakers = map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]bool{}
+	res.freeform.mentioned, res.freeform.speakers = map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]bool{}
 	for _, n := range x.Mentioned {
-		res.ownLog.mentioned[raftdiag.NodeID(n)] = true
+		res.freeform.mentioned[raftdiag.NodeID(n)] = true
 	}
 	for _, n := range x.Speakers {
-		res.ownLog.speakers[raftdiag.NodeID(n)] = true
+		res.freeform.speakers[raftdiag.NodeID(n)] = true
 	}
 	for _, w := range x.Writers {
-		all := &parts{merged: w.Merged}
+		all := &writerParts{merged: w.Merged}
 		res.writers[w.Name] = all
 		for _, p := range w.Parts {
 			part := newWriter(w.Name, all)
-			part.said, part.panics = raftdiag.NodeID(p.Said), p.Panics
+			part.namedNode, part.panics = raftdiag.NodeID(p.Said), p.Panics
 			for _, t := range p.Traces {
-				part.idents[t.Group] = &ident{group: t.Group, w: part, self: raftdiag.NodeID(t.Self), to: raftdiag.NodeID(t.To), toAll: t.ToAll, runs: t.Runs, zero: t.Zero}
+				part.idents[t.Group] = &identity{group: t.Group, w: part, self: raftdiag.NodeID(t.Self), to: raftdiag.NodeID(t.To), toAll: t.ToAll, runs: t.Runs, zero: t.Zero}
 			}
 		}
 	}
@@ -432,8 +433,8 @@ func (r *Result) Lost() error {
 	return r.lost[0]
 }
 
-// begin are the first bytes of a file, by which it is known again.
-func (s *source) begin() []byte {
+// readHead are the first bytes of a file, by which it is known again.
+func (s *source) readHead() []byte {
 	f, err := s.open()
 	if err != nil {
 		return nil
@@ -444,16 +445,16 @@ func (s *source) begin() []byte {
 	return head[:n]
 }
 
-// unchanged returns an error if the file of a source that was read elsewhere is not the
+// checkUnchanged returns an error if the file of a source that was read elsewhere is not the
 // one that was read.
-func (s *source) unchanged() error {
+func (s *source) checkUnchanged() error {
 	if s.restored == nil {
 		return nil
 	}
 	if _, err := os.Stat(s.path); err != nil {
 		return fmt.Errorf("read %s again: %w", s.name, unwrapPath(err))
 	}
-	if !bytes.HasPrefix(s.begin(), s.restored.begin) {
+	if !bytes.HasPrefix(s.readHead(), s.restored.begin) {
 		return fmt.Errorf("read %s again: the file is another one now", s.name)
 	}
 	return nil

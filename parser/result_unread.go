@@ -11,8 +11,8 @@ func (r *Result) Unread(source string) int64 {
 		return 0
 	}
 	lost := s.garbled
-	if s.seen != nil && s.events > 0 { // without an event, it may be the log of anything
-		lost += s.seen.Missed
+	if s.coverage != nil && s.events > 0 { // without an event, it may be the log of anything
+		lost += s.coverage.Missed
 	}
 	if lost > s.events || s.lostEvents >= few && s.lostEvents*share >= s.events {
 		return lost
@@ -29,7 +29,7 @@ func (r *Result) Incomplete() []string {
 			names = append(names, in.Source)
 		}
 	}
-	for _, h := range r.holders {
+	for _, h := range r.archives {
 		if h.found.Err != nil {
 			names = append(names, h.name)
 		}

@@ -48,9 +48,9 @@ func (r *rule) apply(l *line) bool {
 		if l.level == raftdiag.Fatal {
 			return false // a process ends with this line, whatever it says
 		}
-		l.failedDisk()
+		l.checkDiskError()
 	}
-	if s.Sign == raftdiag.Died && s.What == "" && len(s.Self) == 0 && (l.ofServer() || r.of.dialect == etcdServer && l.env == capnslog || l.level == raftdiag.Fatal && beginsWord([]string{"raft"}, l.msg)) {
+	if s.Sign == raftdiag.Died && s.What == "" && len(s.Self) == 0 && (l.isRaftServer() || r.of.dialect == etcdServer && l.env == capnslog || l.level == raftdiag.Fatal && beginsWord([]string{"raft"}, l.msg)) {
 		s.What = lastLine
 	}
 	return r.of.finish == nil || r.of.finish(l)

@@ -28,7 +28,7 @@ func TestWords(t *testing.T) {
 		for s := bufio.NewScanner(f); s.Scan(); {
 			it := item{}
 			lines++
-			if p.line(s.Bytes(), &it) == raft && (it.ev.Kind != raftdiag.SymptomSeen || it.ev.Symptom.Sign != raftdiag.OtherLine) {
+			if p.readLine(s.Bytes(), &it) == raft && (it.ev.Kind != raftdiag.SymptomSeen || it.ev.Symptom.Sign != raftdiag.OtherLine) {
 				known++
 			} else {
 				t.Logf("%s: not recognised: %s", name, s.Text())

@@ -91,7 +91,7 @@ func familiesOf(e *systems.Entry, all []systems.Entry) familySet {
 	for _, d := range e.Dialects {
 		families |= 1 << familyOf(&d)
 		if d.Family == "" { // the lines that its rules leave may be read by their words
-			families |= 1<<ownRaft | 1<<readyloop
+			families |= 1<<freeformDialect | 1<<readyloop
 		}
 	}
 	return cmp.Or(families, ^familySet(0))
@@ -115,7 +115,7 @@ func (b *block) findMarkers(p *reader) {
 	if b.offset >= markedFrom {
 		data = data[:min(len(data), markedEach)]
 	}
-	b.ofServer = p.marksServer(data)
+	b.ofServer = p.isServerText(data)
 	p.markers = p.packs.detector.index.Find(data, nil)
 }
 
@@ -159,8 +159,8 @@ func (s *source) system() raftdiag.System {
 			best, most = dialect(d), sum
 		}
 	}
-	if best == statusOutput || best == anyDialect && s.answered != raftdiag.UnknownSystem {
-		return s.answered
+	if best == statusOutput || best == anyDialect && s.statusSystem != raftdiag.UnknownSystem {
+		return s.statusSystem
 	}
 	d := s.described.packsInForce().detector
 	for _, m := range d.envelopes { // whose library a program has does not matter, where its log has a form of its own

@@ -11,6 +11,7 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -75,7 +76,7 @@ func (p *reader) described(s []byte, it *item) outcome {
 	got := notRaft
 	if len(inner) >= 8 {
 		inner = bytes.Clone(inner) // it may stand where a reader puts its own
-		got = p.known(inner, it)
+		got = p.readBuiltin(inner, it)
 	}
 	p.outer = record{}
 	if it.ev.Time == raftdiag.NoStamp {
@@ -156,7 +157,7 @@ func (e *userEnvelope) readText(p *reader, r *record) bool {
 	for _, c := range captures {
 		if c.Name == "fields" {
 			for s := c.Value; ; {
-				key, val, more := pair(s)
+				key, val, more := cutPair(s)
 				if key == nil {
 					break
 				}
@@ -176,7 +177,7 @@ func (e *userEnvelope) take(p *reader, r *record, part string, v []byte) {
 	switch part {
 	case "time":
 		t, _ := e.stamp(&p.clock, v)
-		r.stamped(t)
+		r.setTime(t)
 	case "level":
 		if l, ok := raftdiag.LevelByName(string(bytes.TrimSpace(v))); ok {
 			r.level = l
@@ -184,7 +185,7 @@ func (e *userEnvelope) take(p *reader, r *record, part string, v []byte) {
 	case "logger":
 		r.logger = v
 	case "writer":
-		r.named(p.in.string(v))
+		r.setWriter(p.in.string(v))
 	case "self":
 		r.self = v
 	case "group":
@@ -194,7 +195,7 @@ func (e *userEnvelope) take(p *reader, r *record, part string, v []byte) {
 
 // stamp reads a time: by the layout, or as a date with time, or as seconds,
 // milliseconds and so on since 1970.
-func (e *userEnvelope) stamp(c *clock, v []byte) (raftdiag.Stamp, bool) {
+func (e *userEnvelope) stamp(c *stamp.Clock, v []byte) (raftdiag.Stamp, bool) {
 	v = bytes.TrimSpace(v)
 	if e.Time != "" {
 		t, err := time.Parse(e.Time, string(v))
@@ -206,14 +207,14 @@ func (e *userEnvelope) stamp(c *clock, v []byte) (raftdiag.Stamp, bool) {
 		}
 		return raftdiag.Stamp(t.UnixNano()), true
 	}
-	if t, n := c.stamp(v); n > 0 && n == len(v) {
+	if t, n := c.Read(v); n > 0 && n == len(v) {
 		return t, true
 	}
 	if n, err := strconv.ParseFloat(string(v), 64); err == nil && n > 1e8 {
-		if t, ok := seconds(string(v)); ok {
+		if t, ok := stamp.ParseUnixSeconds(string(v)); ok {
 			return t, true
 		}
-		return epoch(n), true
+		return stamp.FromUnixFloat(n), true
 	}
 	return raftdiag.NoStamp, false
 }
@@ -222,7 +223,7 @@ func (e *userEnvelope) stamp(c *clock, v []byte) (raftdiag.Stamp, bool) {
 func (e *userEnvelope) may(hole string, v []byte) bool {
 	switch hole {
 	case "time":
-		_, ok := e.stamp(&clock{}, v)
+		_, ok := e.stamp(&stamp.Clock{}, v)
 		return ok
 	case "level":
 		_, ok := raftdiag.LevelByName(string(bytes.TrimSpace(v)))
@@ -272,7 +273,7 @@ func (e *userEnvelope) readPairs(p *reader, r *record) bool {
 	var fields []field
 	said := map[string][]byte{}
 	for s := r.msg; len(fields) < 64; {
-		key, val, rest := pair(s)
+		key, val, rest := cutPair(s)
 		if key == nil {
 			break
 		}

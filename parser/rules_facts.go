@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/freeform"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
@@ -38,7 +40,7 @@ func (r *rule) stateFact(l *line) bool {
 		if before != "" && len(v) > 0 {
 			v = append([]byte(before), v...)
 		}
-		return len(v) == 0 || unsaid(v) || p.put(e, &span, name, v, r.hexadecimal(name))
+		return len(v) == 0 || isPlaceholder(v) || p.put(e, &span, name, v, r.hexadecimal(name))
 	}
 	for _, c := range l.captures {
 		if c.Name != "-" && !put(c.Name, c.Value) {
@@ -112,15 +114,15 @@ func (p *reader) node(v []byte, hex bool) (raftdiag.NodeID, bool) {
 			return raftdiag.NodeID(n), true
 		}
 	}
-	if n, ok := whole(v); ok {
+	if n, ok := ascii.ParseUint(v); ok {
 		return raftdiag.NodeID(n), true
 	}
 	letters := 0
 	for letters < len(v) && (v[letters]|0x20 >= 'a' && v[letters]|0x20 <= 'z' || v[letters] == '-' || v[letters] == '_') {
 		letters++
 	}
-	if n, ok := whole(v[letters:]); ok && letters > 0 {
-		return nodeNamed(n), true // node0 is a node, while a bare 0 is nobody
+	if n, ok := ascii.ParseUint(v[letters:]); ok && letters > 0 {
+		return freeform.NodeID(n), true // node0 is a node, while a bare 0 is nobody
 	}
 	p.odd = append(p.odd[:0], v...)
 	return 0, false
@@ -146,7 +148,7 @@ func (p *reader) put(e *raftdiag.Event, span *carried, name string, v []byte, he
 		if e.Has(raftdiag.HasReject) || !may.Has(raftdiag.HasReject) {
 			return true
 		}
-		if !flag(e, raftdiag.HasReject, &reject, v) {
+		if !setFlag(e, raftdiag.HasReject, &reject, v) {
 			return false
 		}
 		e.Reject = !reject
@@ -161,7 +163,7 @@ func (p *reader) put(e *raftdiag.Event, span *carried, name string, v []byte, he
 		if may.Has(bit) {
 			break
 		}
-		n, ok := whole(v)
+		n, ok := ascii.ParseUint(v)
 		if ok && !span.set.Has(bit) {
 			*at, span.set = raftdiag.Index(n), span.set|bit
 		}
@@ -206,7 +208,7 @@ type statedHole struct {
 }
 
 func numberHole[T ~uint64](bit raftdiag.Field, at func(*raftdiag.Event) *T) statedHole {
-	return statedHole{bit, func(_ *reader, e *raftdiag.Event, v []byte, _ bool) bool { return number(e, bit, at(e), v) }}
+	return statedHole{bit, func(_ *reader, e *raftdiag.Event, v []byte, _ bool) bool { return setNumber(e, bit, at(e), v) }}
 }
 
 func nodeHole(bit raftdiag.Field, at func(*raftdiag.Event) *raftdiag.NodeID) statedHole {
@@ -219,7 +221,7 @@ func nodeHole(bit raftdiag.Field, at func(*raftdiag.Event) *raftdiag.NodeID) sta
 }
 
 func flagHole(bit raftdiag.Field, at func(*raftdiag.Event) *bool) statedHole {
-	return statedHole{bit, func(_ *reader, e *raftdiag.Event, v []byte, _ bool) bool { return flag(e, bit, at(e), v) }}
+	return statedHole{bit, func(_ *reader, e *raftdiag.Event, v []byte, _ bool) bool { return setFlag(e, bit, at(e), v) }}
 }
 
 func namedHole[T any](bit raftdiag.Field, at func(*raftdiag.Event) *T, read func([]byte) (T, bool)) statedHole {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // fill puts a value where a hole's name says, as if it stood in one.
@@ -143,7 +144,7 @@ func (p *reader) fill(e *raftdiag.Event, name string, value []byte) bool {
 		}
 		return ok
 	case "ms":
-		n, ok := whole(value)
+		n, ok := ascii.ParseUint(value)
 		if ok && n < 1<<40 && !e.Has(raftdiag.HasDuration) {
 			e.Duration, e.Set = time.Duration(n)*time.Millisecond, e.Set|raftdiag.HasDuration
 		}
@@ -210,7 +211,7 @@ func (p *reader) fill(e *raftdiag.Event, name string, value []byte) bool {
 
 func (p *reader) say(e *raftdiag.Event, value []byte) {
 	if !e.Has(raftdiag.HasText) && len(value) > 0 {
-		if value = value[:min(len(value), 512)]; !ascii(value) {
+		if value = value[:min(len(value), 512)]; !ascii.Valid(value) {
 			value = bytes.ToValidUTF8(value, []byte("?"))
 		}
 		e.Text = p.in.string(value)
@@ -301,7 +302,7 @@ func isListener(addr []byte) bool {
 	if i < 0 {
 		return false
 	}
-	port, w := uintAt(addr[i+1:])
+	port, w := ascii.ReadUint(addr[i+1:])
 	return w > 0 && i+1+w == len(addr) && port > 0 && port < 32768
 }
 

@@ -45,7 +45,7 @@ func (r *record) head() headKind {
 		return natsHead
 	case r.system && r.env == jsonLog:
 		return etcdHead
-	case r.system && r.env == hclog, r.ofConsulRaft():
+	case r.system && r.env == hclog, r.isConsulRaft():
 		return consulHead
 	}
 	return anyHead
@@ -118,9 +118,9 @@ func (x *ruleIndex) read(p *reader, rec *record, e *raftdiag.Event) *rule {
 	if r := x.fitting(p, rec, e, math.MaxInt); r != nil {
 		return r
 	}
-	if headless := rec.env == bare || rec.env == textLog; rec.free || headless && len(rec.logger) == 0 {
+	if headless := rec.env == bare || rec.env == textLog; rec.isHeadless || headless && len(rec.logger) == 0 {
 		least := sentenceText
-		if rec.free {
+		if rec.isHeadless {
 			least = mostlyText
 		}
 		if r := x.fitting(p, rec, e, least); r != nil {
@@ -180,7 +180,7 @@ func endsInBrackets(msg []byte) bool {
 // begin like it must mean the same, and none may need the rest of the line.
 func (x *ruleIndex) fitTruncated(p *reader, rec *record, e *raftdiag.Event) *rule {
 	msg, marked := truncated(rec.msg)
-	if !marked && !(p.mending && p.cutInText) && (rec.level < raftdiag.Warn || !endsInBrackets(msg)) {
+	if !marked && !(p.isRepairing && p.cutInText) && (rec.level < raftdiag.Warn || !endsInBrackets(msg)) {
 		return nil
 	}
 	var found *rule

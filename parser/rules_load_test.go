@@ -94,7 +94,7 @@ func TestDescribed(t *testing.T) {
 	} {
 		p, it := f.reader(), item{}
 		got := "nothing"
-		if p.line([]byte(c.line), &it) == raft && !(it.ev.Kind == raftdiag.SymptomSeen && it.ev.Symptom.Sign == raftdiag.OtherLine) {
+		if p.readLine([]byte(c.line), &it) == raft && !(it.ev.Kind == raftdiag.SymptomSeen && it.ev.Symptom.Sign == raftdiag.OtherLine) {
 			got = strings.TrimPrefix(it.ev.Line(), ":0 ")
 			check(t, &it)
 		}
@@ -114,7 +114,7 @@ func FuzzDescribed(f *testing.F) {
 		for _, cut := range []bool{false, true} {
 			it := item{}
 			p.cut = cut
-			if p.line(s, &it) == raft {
+			if p.readLine(s, &it) == raft {
 				check(t, &it)
 			}
 		}

@@ -52,7 +52,7 @@ func readLog(t *testing.T, f *Described, log string) *Result {
 
 func meaningOf(f *Described, line string) string {
 	it := item{}
-	if f.reader().line([]byte(line), &it) != raft || unrecognised(&it.ev) {
+	if f.reader().readLine([]byte(line), &it) != raft || isUnrecognised(&it.ev) {
 		return "nothing"
 	}
 	return it.ev.String()

@@ -29,7 +29,7 @@ func TestRecognised(t *testing.T) {
 			for line := range strings.SplitSeq(strings.TrimRight(string(text), "\n"), "\n") {
 				p, it := newReader(), item{}
 				all++
-				if p.line([]byte(line), &it) == raft && (it.ev.Kind != raftdiag.SymptomSeen || it.ev.Symptom.Sign != raftdiag.OtherLine) {
+				if p.readLine([]byte(line), &it) == raft && (it.ev.Kind != raftdiag.SymptomSeen || it.ev.Symptom.Sign != raftdiag.OtherLine) {
 					known++
 				} else {
 					missed = append(missed, line)
@@ -60,7 +60,7 @@ func TestMeanings(t *testing.T) {
 				t.Fatalf("%s: no tab in %q", name, row)
 			}
 			p, it, got := newReader(), item{}, "nothing"
-			if p.line([]byte(line), &it) == raft {
+			if p.readLine([]byte(line), &it) == raft {
 				got = it.ev.Kind.String()
 				if y := it.ev.Symptom; y != nil {
 					got = strings.TrimSpace(y.Sign.String() + " " + y.Trouble.String())
@@ -99,7 +99,7 @@ func TestMangledSamples(t *testing.T) {
 				}
 			}
 			var it item
-			p.line(line, &it)
+			p.readLine(line, &it)
 		}
 	}
 }

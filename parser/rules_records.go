@@ -18,7 +18,7 @@ func (p *reader) readRecord(s []byte, it *item) outcome {
 	}
 	p.waiting = p.waiting[:0]
 	rec.open(p)
-	p.linesOf(rec)
+	p.splitLines(rec)
 	got := p.recorded(rec, it)
 	if it.ev.Time == rec.time {
 		it.guess, it.zone = max(it.guess, rec.guess), rec.zone
@@ -60,15 +60,15 @@ func (p *reader) recorded(rec *record, it *item) outcome {
 		return notRaft
 	}
 	if rec.wrapped && len(rec.msg) >= 8 {
-		if got := p.peel(roomyClone(rec.msg), it, 1); got == raft {
-			it.dress(rec)
+		if got := p.readLoopLine(cloneWithSpareCapacity(rec.msg), it, 1); got == raft {
+			it.copyEnvelope(rec)
 			return raft
 		}
 		*it = item{line: it.line, row: -1}
 	}
 	// CockroachDB quotes the library's texts in lines of its own.
-	if rec.env != crdbLog && rec.env != natsLog && !rec.system && !rec.ofConsulRaft() {
-		if got := p.library(rec, it); got != notRaft {
+	if rec.env != crdbLog && rec.env != natsLog && !rec.system && !rec.isConsulRaft() {
+		if got := p.readLibraryText(rec, it); got != notRaft {
 			return got
 		}
 	}
@@ -80,7 +80,7 @@ func (p *reader) recorded(rec *record, it *item) outcome {
 		r = p.packs.rules().read(p, rec, &it.ev)
 	}
 	if r != nil {
-		if it.ev.Kind == raftdiag.SymptomSeen && r.of.Messages && signsOfMessages[it.ev.Symptom.Sign] && !rec.nested && p.saysMore(rec, it) {
+		if it.ev.Kind == raftdiag.SymptomSeen && r.of.Messages && signsOfMessages[it.ev.Symptom.Sign] && !rec.nested && p.readFullMessage(rec, it) {
 			return raft
 		}
 		it.dialect, it.env, it.role = r.of.dialect, rec.env, plain
@@ -93,32 +93,33 @@ func (p *reader) recorded(rec *record, it *item) outcome {
 		return raft
 	}
 	if rec.env == crdbLog {
-		if got := p.library(rec, it); got != notRaft {
+		if got := p.readLibraryText(rec, it); got != notRaft {
 			return got
 		}
 	}
-	if got := p.inside(rec, it); got == raft {
+	if got := p.readAfterPrefix(rec, it); got == raft {
 		return raft
 	}
-	dated := rec.time != raftdiag.NoStamp || p.dated(rec)
-	idle := p.noWords && dated && rec.level < raftdiag.Error // what its words say would be dropped
-	if !rec.nested && !rec.ofSystem() && !idle && p.ownWords(rec, it) {
+	dated := rec.time != raftdiag.NoStamp || p.findRecordStamp(rec)
+	idle := p.skipsFreeform && dated && rec.level < raftdiag.Error // what its words say would be dropped
+	if !rec.nested && !rec.isKnownSystem() && !idle && p.readFreeform(rec, it) {
 		return raft
 	}
 	if !dated {
 		return notRaft
 	}
-	if rec.level >= raftdiag.Error && p.grave(rec, it) {
+	if rec.level >= raftdiag.Error && p.readUnknownError(rec, it) {
 		return raft
 	}
 	it.ev = raftdiag.Event{}
 	it.ev.Writer = rec.writer
-	it.other(rec.time, rec.env)
+	it.setOtherLine(rec.time, rec.env)
 	return raft
 }
 
-// dress gives an event what its envelopes say and its words do not.
-func (it *item) dress(rec *record) {
+// copyEnvelope gives an event the time and the writer of its envelopes, where its message has
+// none.
+func (it *item) copyEnvelope(rec *record) {
 	e := &it.ev
 	if e.Time == raftdiag.NoStamp {
 		e.Time, it.guess, it.zone = rec.time, rec.guess, rec.zone

@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/storageerr"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
@@ -162,7 +163,7 @@ func troubleOf(text []byte) raftdiag.Trouble {
 	var space [8]int32
 	var room [256]byte
 	lower := room[:0]
-	if len(text) <= len(room) && ascii(text) {
+	if len(text) <= len(room) && ascii.Valid(text) {
 		for _, c := range text {
 			if c >= 'A' && c <= 'Z' {
 				c += 'a' - 'A'

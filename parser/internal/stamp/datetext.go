@@ -1,22 +1,23 @@
-package parser
+package stamp
 
 import (
 	"bytes"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// isDateInText reports whether a date between before and after is what its line speaks
-// of, and not the time at which the line was written. A stamp stands in a head and has a
-// message behind it. These are no stamps:
+// IsDateInText reports whether a date between before and after is what its line speaks
+// of, and not the time at which the line was written. A stamp is in a head and has a
+// message after it. These are no stamps:
 //
 //	Build Date: '2024-10-29 19:04:05 +0000 UTC'
 //	Version: 1.15.2, built 2023-11-06T11:33:28Z
 //	Active: active (running) since Mon 2024-05-06 10:11:12 UTC; 3 weeks ago
 //	Last login: Mon May  6 10:11:12 2024 from 192.0.2.7
-func isDateInText(before, after []byte) bool {
-	return endsInProse(before) || isLabel(before) && !hasMessage(after)
+func IsDateInText(before, after []byte) bool {
+	return EndsInProse(before) || isLabel(before) && !hasMessage(after)
 }
 
 // isLabel reports whether text has a word and ends as the name of a value does.
@@ -27,20 +28,20 @@ func isLabel(text []byte) bool {
 
 // hasMessage reports whether more than a zone and punctuation follows a date.
 func hasMessage(after []byte) bool {
-	_, zone := namedZone(after) // Go prints the offset, then the name
+	_, zone := readZone(after) // Go prints the offset, then the name
 	return len(bytes.Trim(after[zone:], " \t\r'\",;.)]}")) > 0
 }
 
-// endsInProse reports whether text ends in words that lead up to a date: one that
+// EndsInProse reports whether text ends in words that lead up to a date: one that
 // introduces a date, a label of several words, or three plain words in a row. A head has
 // levels, brackets and the names of a host and a program instead.
-func endsInProse(text []byte) bool {
+func EndsInProse(text []byte) bool {
 	text = bytes.TrimRight(text, "'\"")
 	if !bytes.HasSuffix(text, []byte(" ")) && !bytes.HasSuffix(text, []byte("\t")) {
 		return false // time="...", [...], raft2024/05/06
 	}
 	text, word := cutLastWord(text)
-	if isWeekday(word) {
+	if IsWeekday(bytes.TrimSuffix(word, []byte(","))) { // Find leaves it before a date
 		text, word = cutLastWord(text)
 	}
 	word, labels := bytes.CutSuffix(word, []byte(":"))
@@ -63,7 +64,7 @@ var dateWords = map[string]bool{
 	"built": true, "compiled": true, "released": true, "created": true, "modified": true, "updated": true, "started": true, "expires": true, "expired": true,
 }
 
-// cutLastWord splits text in front of its last word, which ends at blanks.
+// cutLastWord splits text before its last word, which ends at blanks.
 func cutLastWord(text []byte) (rest, word []byte) {
 	text = bytes.TrimRight(text, " \t")
 	i := bytes.LastIndexAny(text, " \t") + 1
@@ -73,17 +74,16 @@ func cutLastWord(text []byte) (rest, word []byte) {
 // isPlainWord reports whether word has only letters, small ones after the first, and is
 // no log level.
 func isPlainWord(word []byte) bool {
-	if len(word) < 2 || !letter(word[0]) || bytes.ContainsFunc(word[1:], func(r rune) bool { return r < 'a' || r > 'z' }) {
+	if len(word) < 2 || !ascii.IsLetter(word[0]) || bytes.ContainsFunc(word[1:], func(r rune) bool { return r < 'a' || r > 'z' }) {
 		return false
 	}
 	_, isLevel := raftdiag.LevelByName(string(word))
 	return !isLevel
 }
 
-// isWeekday reports whether word is the short English name of a day, which find leaves
-// in front of a date.
-func isWeekday(word []byte) bool {
-	switch string(bytes.TrimSuffix(word, []byte(","))) {
+// IsWeekday reports whether word is the short English name of a day.
+func IsWeekday(word []byte) bool {
+	switch string(word) {
 	case "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun":
 		return true
 	}

@@ -1,4 +1,4 @@
-package parser
+package stamp
 
 import (
 	"testing"
@@ -39,12 +39,11 @@ func TestFindStamp(t *testing.T) {
 		{"raft.go:12:34 x", ""},
 		{"8e9e05c52164694d [1715000000aa] id=17150000001234", ""},
 	} {
-		p := newReader()
-		p.clock.near = near
-		f, ok := p.clock.find([]byte(c.line), 0)
+		reader := Clock{Written: near}
+		f, ok := reader.Find([]byte(c.line), 0)
 		got := ""
 		if ok {
-			got = f.time.String()
+			got = f.Time.String()
 		}
 		if got != c.want {
 			t.Errorf("%s\ngot  %s\nwant %s", c.line, got, c.want)

@@ -1,31 +1,33 @@
-package parser
+package stamp
 
 import (
 	"bytes"
 	"regexp"
 	"strconv"
 	"time"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// A dayOrder is what comes first in dates such as 05/06/2024.
-type dayOrder uint8
+// A DayOrder is what comes first in dates such as 05/06/2024.
+type DayOrder uint8
 
 const (
-	noSlashes  dayOrder = iota // there are no such dates
-	monthFirst                 // as nothing tells otherwise
+	noSlashedDates DayOrder = iota // there are no such dates
+	monthFirst                     // as nothing tells otherwise
 	dayFirst
-	eitherFirst // both readings fit all dates; the month is taken to be first
+	AmbiguousOrder // both readings fit all dates; the month is taken to be first
 )
 
 var slashedDate = regexp.MustCompile(`\b(\d{1,2})/(\d{1,2})/(\d{4})[ ,T]{1,2}(\d{1,2}):(\d\d)(?::(\d\d))?`)
 
-// orderOfDays finds out by all dates of a text which part of them is the day: one above
+// FindDayOrder finds out by all dates of a text which part of them is the day: one above
 // 12 is, and of two readings the one in which the lines are in order of time, or else
 // lie close together.
-func orderOfDays(text []byte) dayOrder {
+func FindDayOrder(text []byte) DayOrder {
 	first := text[:min(len(text), 1<<13)]
 	if !hasSlashedYear(first) {
-		return noSlashes
+		return noSlashedDates
 	}
 	var last, begin [2]time.Time
 	var falls [2]int
@@ -62,7 +64,7 @@ func orderOfDays(text []byte) dayOrder {
 	case falls[1] < falls[0], day < month/10:
 		return dayFirst
 	}
-	return eitherFirst
+	return AmbiguousOrder
 }
 
 // hasSlashedYear reports whether a text has such a date. The expression alone is slow.
@@ -72,7 +74,7 @@ func hasSlashedYear(text []byte) bool {
 		if i += n; n < 0 || i+4 >= len(text) {
 			return false
 		}
-		if i > 0 && digit(text[i-1]) && allDigits(stringOf(text[i+1:i+5])) && slashedDate.Match(text[max(i-6, 0):min(i+16, len(text))]) {
+		if i > 0 && ascii.IsDigit(text[i-1]) && ascii.AllDigits(string(text[i+1:i+5])) && slashedDate.Match(text[max(i-6, 0):min(i+16, len(text))]) {
 			return true
 		}
 	}

@@ -1,4 +1,4 @@
-package parser
+package stamp
 
 import (
 	"bytes"
@@ -7,78 +7,79 @@ import (
 	"unicode/utf8"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// A foundStamp is a time that stands somewhere in a line, however it is spelt.
-type foundStamp struct {
-	from, to int // its place in the line
-	time     raftdiag.Stamp
-	guess    guess
-	zoned    bool // it says how far it is from UTC
+// A Match is a stamp that Find found within a line.
+type Match struct {
+	From, To int // its place in the line
+	Time     raftdiag.Stamp
+	Guess    Guess
+	hasZone  bool // it says how far it is from UTC
 }
 
-// find finds the first stamp of a line at or behind from:
+// Find finds the first stamp of a line at or after from:
 //
 //	2024-05-06T10:11:12.123+02:00    06/May/2024:10:11:12 +0200    May 6, 2024 10:11:12 AM
 //	24/05/06 10:11:12                6.5.2024, 10:11:12            Mo 06 Mai 2024 10:11:12 CEST
 //	1715000000.123    1.715e+09      10:11:12.123                  10:11:12 2024-05-06
 //
-// A date may stand in front of the time or behind it, its parts in any order. Of two
+// A date may occur before the time or after it, its parts in any order. Of two
 // orders that fit, the year comes first, then the month before the day where slashes
-// part them and the clock knows no better, else the day before the month.
-func (c *clock) find(s []byte, from int) (foundStamp, bool) {
+// separate them and c.DayOrder says nothing else, else the day before the month.
+func (c *Clock) Find(s []byte, from int) (Match, bool) {
 	for i := from; i < len(s); i++ {
 		switch {
-		case !digit(s[i]):
-		case i > 0 && (digit(s[i-1]) || s[i-1] == '.' && i > 1 && digit(s[i-2])):
+		case !ascii.IsDigit(s[i]):
+		case i > 0 && (ascii.IsDigit(s[i-1]) || s[i-1] == '.' && i > 1 && ascii.IsDigit(s[i-2])):
 			// within a number
 		default:
 			n := i
-			for n < len(s) && digit(s[n]) {
+			for n < len(s) && ascii.IsDigit(s[n]) {
 				n++
 			}
 			if n-i <= 2 && n+2 < len(s) && s[n] == ':' {
-				if f, ok := c.aroundTime(s, i); ok {
+				if f, ok := c.readAroundTime(s, i); ok {
 					return f, true
 				}
 			}
 			if n-i >= 10 || n-i == 1 && n < len(s) && s[n] == '.' {
-				if t, w := unixTime(s[i:]); w > 0 && (i == 0 || !wordByte(s[i-1])) {
-					return foundStamp{from: i, to: i + w, time: t, zoned: true}, true
+				if t, w := readUnixTime(s[i:]); w > 0 && (i == 0 || !ascii.IsWordByte(s[i-1])) {
+					return Match{From: i, To: i + w, Time: t, hasZone: true}, true
 				}
 			}
 			i = n - 1
 		}
 	}
-	return foundStamp{}, false
+	return Match{}, false
 }
 
-// unixTime reads seconds since 1970, or thousandths and so on of them, as a word
+// readUnixTime reads seconds since 1970, or thousandths and so on of them, as a word
 // of its own, and zap's 1.715e+09.
-func unixTime(s []byte) (raftdiag.Stamp, int) {
+func readUnixTime(s []byte) (raftdiag.Stamp, int) {
 	n := 0
-	for n < len(s) && n < 32 && (digit(s[n]) || s[n] == '.' || s[n] == 'e' && n > 2 || s[n] == '+' && s[n-1] == 'e') {
+	for n < len(s) && n < 32 && (ascii.IsDigit(s[n]) || s[n] == '.' || s[n] == 'e' && n > 2 || s[n] == '+' && s[n-1] == 'e') {
 		n++
 	}
-	if n < len(s) && wordByte(s[n]) || n < 10 {
+	if n < len(s) && ascii.IsWordByte(s[n]) || n < 10 {
 		return raftdiag.NoStamp, 0
 	}
 	text := string(s[:n])
-	t, ok := seconds(text)
+	t, ok := ParseUnixSeconds(text)
 	switch {
 	case ok:
 	case strings.Contains(text, "e+"):
-		whole, ok := shifted(text)
+		whole, ok := parseExponentSeconds(text)
 		if !ok {
 			return raftdiag.NoStamp, 0
 		}
 		t = whole
 	default:
-		v, w := uintAt(s[:n])
+		v, w := ascii.ReadUint(s[:n])
 		if w != n || n != 13 && n != 16 && n != 19 {
 			return raftdiag.NoStamp, 0
 		}
-		t = since1970(v)
+		t = FromUnix(v)
 	}
 	if year := t.Time().Year(); year < 2005 || year > 2100 {
 		return raftdiag.NoStamp, 0
@@ -86,8 +87,8 @@ func unixTime(s []byte) (raftdiag.Stamp, int) {
 	return t, n
 }
 
-// shifted reads 1.795624157131866e+09 as seconds, without loss.
-func shifted(text string) (raftdiag.Stamp, bool) {
+// parseExponentSeconds reads 1.795624157131866e+09 as seconds, without loss.
+func parseExponentSeconds(text string) (raftdiag.Stamp, bool) {
 	digits, power, _ := strings.Cut(text, "e+")
 	head, tail, _ := strings.Cut(digits, ".")
 	if power != "09" && power != "9" || len(head) != 1 || strings.Contains(tail, ".") {
@@ -96,36 +97,36 @@ func shifted(text string) (raftdiag.Stamp, bool) {
 	for len(tail) < 9 {
 		tail += "0"
 	}
-	return seconds(head + tail[:9] + "." + tail[9:])
+	return ParseUnixSeconds(head + tail[:9] + "." + tail[9:])
 }
 
-// aroundTime reads the time of day that begins at i, and the date beside it.
-func (c *clock) aroundTime(s []byte, i int) (foundStamp, bool) {
-	hour, n := uintAt(s[i:])
+// readAroundTime reads the time of day that begins at i, and the date beside it.
+func (c *Clock) readAroundTime(s []byte, i int) (Match, bool) {
+	hour, n := ascii.ReadUint(s[i:])
 	n += i
-	if hour > 24 || n+3 > len(s) || s[n] != ':' || !digit(s[n+1]) || !digit(s[n+2]) || i > 0 && s[i-1] == '.' ||
-		i > 1 && s[i-1] == ':' && digit(s[i-2]) && (i < 4 || !digit(s[i-4])) {
-		return foundStamp{}, false
+	if hour > 24 || n+3 > len(s) || s[n] != ':' || !ascii.IsDigit(s[n+1]) || !ascii.IsDigit(s[n+2]) || i > 0 && s[i-1] == '.' ||
+		i > 1 && s[i-1] == ':' && ascii.IsDigit(s[i-2]) && (i < 4 || !ascii.IsDigit(s[i-4])) {
+		return Match{}, false
 	}
-	since := time.Duration(hour)*time.Hour + time.Duration(two(s[n+1:]))*time.Minute
+	since := time.Duration(hour)*time.Hour + time.Duration(ascii.TwoDigits(s[n+1:]))*time.Minute
 	n += 3
 	exact := false
-	if n+2 < len(s) && s[n] == ':' && digit(s[n+1]) && digit(s[n+2]) {
-		since += time.Duration(two(s[n+1:])) * time.Second
+	if n+2 < len(s) && s[n] == ':' && ascii.IsDigit(s[n+1]) && ascii.IsDigit(s[n+2]) {
+		since += time.Duration(ascii.TwoDigits(s[n+1:])) * time.Second
 		n += 3
 		exact = true
-		if n+1 < len(s) && (s[n] == '.' || s[n] == ',' || s[n] == ':') && digit(s[n+1]) {
+		if n+1 < len(s) && (s[n] == '.' || s[n] == ',' || s[n] == ':') && ascii.IsDigit(s[n+1]) {
 			unit := time.Second
-			for n++; n < len(s) && digit(s[n]); n++ {
+			for n++; n < len(s) && ascii.IsDigit(s[n]); n++ {
 				unit /= 10
 				since += time.Duration(s[n]-'0') * unit
 			}
 		}
 	}
-	if n < len(s) && (digit(s[n]) || s[n] == ':') {
-		return foundStamp{}, false // an address, or a hardware's
+	if n < len(s) && (ascii.IsDigit(s[n]) || s[n] == ':') {
+		return Match{}, false // an IPv6 or MAC address
 	}
-	if half := halfDay(s[n:]); half != 0 {
+	if half := readMeridiem(s[n:]); half != 0 {
 		if hour%12 == 0 && hour != 0 {
 			since -= 12 * time.Hour
 		}
@@ -138,65 +139,65 @@ func (c *clock) aroundTime(s []byte, i int) (foundStamp, bool) {
 		}
 		exact = true
 	}
-	f := foundStamp{from: i, to: n}
-	offset, w := namedZone(s[n:])
-	f.zoned = w > 0
-	f.to += w
+	f := Match{From: i, To: n}
+	offset, w := readZone(s[n:])
+	f.hasZone = w > 0
+	f.To += w
 	d, from := dateBefore(s, i)
 	if d.month == 0 {
 		var to int
-		if d, to = dateBehind(s, f.to); d.month > 0 {
-			f.to = to
+		if d, to = dateAfter(s, f.To); d.month > 0 {
+			f.To = to
 		}
 	} else {
-		f.from = from
+		f.From = from
 		if d.year == 0 { // Mon May  6 10:11:12 UTC 2024
-			if rest := bytes.TrimLeft(s[f.to:], " "); len(rest) >= 4 && len(s)-f.to-len(rest) == 1 {
-				if y, w := uintAt(rest); w == 4 && y >= 1990 && y < 2100 && (len(rest) == 4 || !wordByte(rest[4])) {
+			if rest := bytes.TrimLeft(s[f.To:], " "); len(rest) >= 4 && len(s)-f.To-len(rest) == 1 {
+				if y, w := ascii.ReadUint(rest); w == 4 && y >= 1990 && y < 2100 && (len(rest) == 4 || !ascii.IsWordByte(rest[4])) {
 					d.year = int(y)
-					f.to += 5
+					f.To += 5
 				}
 			}
 		}
 	}
-	if d.slashed && d.day <= 12 && c.days == dayFirst {
+	if d.slashed && d.day <= 12 && c.DayOrder == dayFirst {
 		d.month, d.day = d.day, d.month
 	}
 	switch {
 	case d.month == 0 && !exact:
-		return foundStamp{}, false
+		return Match{}, false
 	case d.month == 0:
-		f.time = c.today(since)
-		f.guess = dayGuessed
+		f.Time = c.FromTimeOfDay(since)
+		f.Guess = DayGuessed
 	case d.year == 0:
-		guessed := c.guessed
-		f.time = c.dated(d.month, d.day, since)
-		c.guessed = guessed
-		f.guess = yearGuessed
+		guessed := c.Yearless
+		f.Time = c.FromMonthDay(d.month, d.day, since)
+		c.Yearless = guessed
+		f.Guess = YearGuessed
 	default:
-		f.time = raftdiag.Stamp(time.Date(d.year, time.Month(d.month), d.day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano())
+		f.Time = raftdiag.Stamp(time.Date(d.year, time.Month(d.month), d.day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano())
 	}
-	f.time -= raftdiag.Stamp(offset)
+	f.Time -= raftdiag.Stamp(offset)
 	return f, true
 }
 
-// halfDay is 'A' or 'P' for AM and PM behind a time.
-func halfDay(s []byte) byte {
+// readMeridiem returns 'A' or 'P' if s begins with AM or PM, else 0.
+func readMeridiem(s []byte) byte {
 	t := bytes.TrimPrefix(bytes.TrimPrefix(s, []byte("\u202f")), []byte(" "))
-	if len(t) < 2 || t[0]|0x20 != 'a' && t[0]|0x20 != 'p' || t[1]|0x20 != 'm' && t[1] != '.' || len(t) > 2 && letter(t[2]) && t[1] != '.' {
+	if len(t) < 2 || t[0]|0x20 != 'a' && t[0]|0x20 != 'p' || t[1]|0x20 != 'm' && t[1] != '.' || len(t) > 2 && ascii.IsLetter(t[2]) && t[1] != '.' {
 		return 0
 	}
 	return t[0] &^ 0x20
 }
 
-// zones are names of time zones, in minutes from UTC. Those that several zones have
+// zoneOffsets are names of time zones, in minutes from UTC. Those that several zones have
 // (CST is Chicago's and Shanghai's) say nothing: they are read as no zone is.
-var zones = map[string]int{"UTC": 0, "GMT": 0, "Z": 0, "WET": 0, "BST": 60, "WEST": 60, "CET": 60, "CEST": 120, "MEZ": 60, "MESZ": 120, "EET": 120, "EEST": 180, "SAST": 120, "MSK": 180,
+var zoneOffsets = map[string]int{"UTC": 0, "GMT": 0, "Z": 0, "WET": 0, "BST": 60, "WEST": 60, "CET": 60, "CEST": 120, "MEZ": 60, "MESZ": 120, "EET": 120, "EEST": 180, "SAST": 120, "MSK": 180,
 	"IST": 0, "ICT": 420, "WIB": 420, "SGT": 480, "HKT": 480, "AWST": 480, "JST": 540, "KST": 540, "AEST": 600, "AEDT": 660, "NZST": 720, "NZDT": 780, "BRT": -180, "ART": -180,
 	"EST": -300, "EDT": -240, "CST": 0, "CDT": -300, "MST": -420, "MDT": -360, "PST": -480, "PDT": -420, "AKST": -540, "AKDT": -480, "HST": -600}
 
-// namedZone reads a zone behind a time, as a number or by its name.
-func namedZone(s []byte) (offset int64, n int) {
+// readZone reads a zone after a time, as a number or by its name.
+func readZone(s []byte) (offset int64, n int) {
 	for n < len(s) && n < 1 && s[n] == ' ' {
 		n++
 	}
@@ -204,69 +205,68 @@ func namedZone(s []byte) (offset int64, n int) {
 	if open {
 		n++
 	}
-	if off, w := zoneAt(s[n:]); w > 0 && (n+w == len(s) || !simple[s[n+w]]) {
+	if off, w := ReadOffset(s[n:]); w > 0 && (n+w == len(s) || !ascii.InIdentifier[s[n+w]]) {
 		return off, n + w
 	}
 	end := n
 	for end < len(s) && end < n+5 && s[end] >= 'A' && s[end] <= 'Z' {
 		end++
 	}
-	if end == n || end < len(s) && (simple[s[end]] || s[end] == ':') || end < len(s) && s[end] == '/' {
+	if end == n || end < len(s) && (ascii.InIdentifier[s[end]] || s[end] == ':') || end < len(s) && s[end] == '/' {
 		return 0, 0
 	}
-	minutes, ok := zones[string(s[n:end])]
+	minutes, ok := zoneOffsets[string(s[n:end])]
 	if !ok {
 		return 0, 0
 	}
 	return int64(minutes) * int64(time.Minute), end
 }
 
-// A date is what stands beside a time; 0 is what it does not say.
+// A date is the date beside a time of day. A part that is not printed is 0.
 type date struct {
 	year, month, day int
-	slashed          bool // its month was taken to stand before its day
+	slashed          bool // its month was taken to come before its day
 }
 
 // A datePart is a number, or the name of a month.
 type datePart struct {
 	n, digits, month int
 	from, to         int  // its place in the line
-	behind           byte // the sign that follows
+	next             byte // the character that follows
 }
 
-// partAt reads the part of a date that begins at i; to is 0 if there is none.
-func partAt(s []byte, i int) datePart {
+// readDatePart reads the part of a date that begins at i; to is 0 if there is none.
+func readDatePart(s []byte, i int) datePart {
 	p := datePart{from: i}
-	if digit(s[i]) {
-		v, w := uintAt(s[i:])
+	if ascii.IsDigit(s[i]) {
+		v, w := ascii.ReadUint(s[i:])
 		if w == 0 || w > 8 {
 			return p
 		}
 		p.n, p.digits, p.to = int(v), w, i+w
 		switch rest := s[p.to:]; {
-		case has(rest, "月"), has(rest, "월"): // 5 and the sign for a month
+		case ascii.HasPrefix(rest, "月"), ascii.HasPrefix(rest, "월"): // 5 and the character for month
 			p.month, p.to = int(v), p.to+3
-		case has(rest, "年"), has(rest, "년"), has(rest, "日"), has(rest, "일"): // a year's, a day's
+		case ascii.HasPrefix(rest, "年"), ascii.HasPrefix(rest, "년"), ascii.HasPrefix(rest, "日"), ascii.HasPrefix(rest, "일"): // a year's, a day's
 			p.to += 3
 		}
 	} else {
-		for i < len(s) && (letter(s[i]) || s[i] >= 0x80) && i-p.from < 24 {
+		for i < len(s) && (ascii.IsLetter(s[i]) || s[i] >= 0x80) && i-p.from < 24 {
 			i++
 		}
-		if p.month = monthIn(s[p.from:i]); p.month == 0 {
+		if p.month = parseMonth(s[p.from:i]); p.month == 0 {
 			return p
 		}
 		p.to = i
 	}
 	if p.to < len(s) {
-		p.behind = s[p.to]
+		p.next = s[p.to]
 	}
 	return p
 }
 
-// between is how many signs stand at i that may part a date from its parts and from
-// the time.
-func between(s []byte, i int) int {
+// countSeparators returns how many characters at i may separate the parts of a date and the time.
+func countSeparators(s []byte, i int) int {
 	n := 0
 	for i+n < len(s) && n < 3 && strings.IndexByte(" ,:_-./", s[i+n]) >= 0 {
 		n++
@@ -274,26 +274,26 @@ func between(s []byte, i int) int {
 	return n
 }
 
-// dateBefore reads the date that ends in front of a time, and where it begins.
+// dateBefore reads the date that ends before a time, and where it begins.
 func dateBefore(s []byte, end int) (date, int) {
 	var parts [4]datePart
 	n, i := 0, max(0, end-32)
-	for i > 0 && i < end && (simple[s[i-1]] || s[i-1] >= 0x80) { // not within a word
+	for i > 0 && i < end && (ascii.InIdentifier[s[i-1]] || s[i-1] >= 0x80) { // not within a word
 		i++
 	}
 	for i < end {
-		if !simple[s[i]] && s[i] < 0x80 {
+		if !ascii.InIdentifier[s[i]] && s[i] < 0x80 {
 			i++
-			n *= gapless(s[i-1])
+			n *= separatorFactor(s[i-1])
 			continue
 		}
 		if s[i] == 'T' && i+1 == end {
 			break
 		}
-		p := partAt(s[:end], i)
+		p := readDatePart(s[:end], i)
 		if p.to == 0 {
 			n = 0
-			for i++; i < end && (letter(s[i]) || s[i] >= 0x80); i++ {
+			for i++; i < end && (ascii.IsLetter(s[i]) || s[i] >= 0x80); i++ {
 			}
 			continue
 		}
@@ -306,43 +306,43 @@ func dateBefore(s []byte, end int) (date, int) {
 		i = p.to
 	}
 	for k := min(n, 3); k > 0; k-- { // the most that are a date
-		if d, ok := dateOf(parts[n-k : n]); ok {
+		if d, ok := orderDateParts(parts[n-k : n]); ok {
 			return d, parts[n-k].from
 		}
 	}
 	return date{}, end
 }
 
-// gapless is 1 for a sign that may stand within a date, and 0 for others.
-func gapless(c byte) int {
+// separatorFactor returns 1 for a character that may occur within a date, and 0 for others.
+func separatorFactor(c byte) int {
 	if strings.IndexByte(" ,:_-./", c) >= 0 {
 		return 1
 	}
 	return 0
 }
 
-// dateBehind reads a date that follows a time.
-func dateBehind(s []byte, at int) (date, int) {
+// dateAfter reads a date that follows a time.
+func dateAfter(s []byte, at int) (date, int) {
 	var parts [3]datePart
 	i := at
 	for n := range parts {
-		w := between(s, i)
-		if w == 0 || i+w >= len(s) || !simple[s[i+w]] && s[i+w] < 0x80 {
+		w := countSeparators(s, i)
+		if w == 0 || i+w >= len(s) || !ascii.InIdentifier[s[i+w]] && s[i+w] < 0x80 {
 			return date{}, at
 		}
-		if parts[n] = partAt(s, i+w); parts[n].to == 0 {
+		if parts[n] = readDatePart(s, i+w); parts[n].to == 0 {
 			return date{}, at
 		}
 		i = parts[n].to
 	}
-	if d, ok := dateOf(parts[:]); ok && d.year > 0 && (i == len(s) || !wordByte(s[i])) {
+	if d, ok := orderDateParts(parts[:]); ok && d.year > 0 && (i == len(s) || !ascii.IsWordByte(s[i])) {
 		return d, i
 	}
 	return date{}, at
 }
 
-// dateOf puts the parts of a date in order.
-func dateOf(parts []datePart) (date, bool) {
+// orderDateParts puts the parts of a date in order.
+func orderDateParts(parts []datePart) (date, bool) {
 	var d date
 	numbers := parts[:0:0]
 	for _, p := range parts {
@@ -393,25 +393,25 @@ func dateOf(parts []datePart) (date, bool) {
 		return d, fits(d.year, d.month, d.day)
 	case 2:
 		a, b := numbers[0], numbers[1]
-		if a.behind == ' ' || a.behind == ':' || a.digits > 2 || b.digits > 2 {
+		if a.next == ' ' || a.next == ':' || a.digits > 2 || b.digits > 2 {
 			return d, false
 		}
 		d.month, d.day = a.n, b.n
-		if a.behind == '.' || a.n > 12 {
+		if a.next == '.' || a.n > 12 {
 			d.month, d.day = b.n, a.n
 		}
 		return d, fits(0, d.month, d.day)
 	case 3:
 		a, b, c := numbers[0], numbers[1], numbers[2]
-		if a.behind == ' ' || b.behind == ' ' || a.behind == ':' || a.behind != b.behind || b.digits > 2 {
+		if a.next == ' ' || b.next == ' ' || a.next == ':' || a.next != b.next || b.digits > 2 {
 			return d, false
 		}
-		orders := [...]date{{year: full(a), month: b.n, day: c.n}, {year: full(c), month: a.n, day: b.n, slashed: a.behind == '/'}, {year: full(c), month: b.n, day: a.n}}
-		if a.behind != '/' {
+		orders := [...]date{{year: full(a), month: b.n, day: c.n}, {year: full(c), month: a.n, day: b.n, slashed: a.next == '/'}, {year: full(c), month: b.n, day: a.n}}
+		if a.next != '/' {
 			orders[1], orders[2] = orders[2], orders[1]
 		}
 		for i, o := range orders {
-			if i == 0 && c.digits == 4 || i > 0 && a.digits == 4 || i == 0 && a.digits <= 2 && (a.n < 15 || a.behind == '.') {
+			if i == 0 && c.digits == 4 || i > 0 && a.digits == 4 || i == 0 && a.digits <= 2 && (a.n < 15 || a.next == '.') {
 				continue
 			}
 			if fits(o.year, o.month, o.day) && o.year >= 2005 {
@@ -439,12 +439,12 @@ var monthNames = [12][]string{
 	{"dec", "dez", "dic", "déc", "des", "gru", "дек", "гру", "joulu", "ara", "pro"},
 }
 
-// monthIn is the month that a word names, or 0.
-func monthIn(w []byte) int {
+// parseMonth is the month that a word names, or 0.
+func parseMonth(w []byte) int {
 	if len(w) < 3 || len(w) > 20 {
 		return 0
 	}
-	if n := monthNamed(w); n > 0 {
+	if n := ReadMonth(w); n > 0 {
 		return n
 	}
 	if !utf8.Valid(w) {

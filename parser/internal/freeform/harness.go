@@ -1,4 +1,4 @@
-package parser
+package freeform
 
 import (
 	"bytes"
@@ -37,9 +37,9 @@ func readHarnessLine(text []byte, e *raftdiag.Event) bool {
 			switch n, err := strconv.ParseUint(string(match[i]), 10, 64); {
 			case err != nil:
 			case field == "node":
-				e.Node = nodeNamed(n)
+				e.Node = NodeID(n)
 			case field == "peer":
-				e.Peer, e.Set = nodeNamed(n), e.Set|raftdiag.HasPeer
+				e.Peer, e.Set = NodeID(n), e.Set|raftdiag.HasPeer
 			case field == "index":
 				e.Index, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasIndex
 			case field == "term":

@@ -1,0 +1,155 @@
+package parser
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/freeform"
+)
+
+// Node returns the node that wrote the lines of a source, a writer and a group, for events that
+// carry none, or 0 if that is unknown. It uses the first of: a label (2=app.log); what the log
+// sends (from=, and leader= where it leads); lines of the same writer that name their node; the
+// prefix; the file name; what the other groups of the writer send; the receiver of all that
+// arrives. Sent messages come before the names of files, which only show how a log was collected.
+func (r *Result) Node(source, writer, group string) raftdiag.NodeID {
+	s := r.sources[source]
+	if s == nil {
+		return 0
+	}
+	n, _ := r.node(s, writer, group)
+	return n
+}
+
+// node is Node, and also returns which evidence decided.
+func (r *Result) node(s *source, writerName, group string) (raftdiag.NodeID, string) {
+	n, how := r.nodeByEvidence(s, writerName, group)
+	if n == 0 && how == "" {
+		if res := r.streams[s]; res != nil && res.writers[writerName] != nil {
+			if n = res.writers[writerName].list[0].assignedNode; n != 0 {
+				how = "guest"
+			}
+		}
+	}
+	return n, how
+}
+
+// nodeByEvidence is node without the numbers that unnamed logs were given.
+func (r *Result) nodeByEvidence(s *source, writerName, group string) (raftdiag.NodeID, string) {
+	res := r.streams[s]
+	if res == nil {
+		return 0, ""
+	}
+	if res.node != 0 {
+		return res.node, "label"
+	}
+	all := res.writers[writerName]
+	if all == nil {
+		return r.nodeByName(s, writerName)
+	}
+	if all.merged {
+		return 0, "merged"
+	}
+	if selves := all.nodes(); len(selves) > 1 {
+		return 0, "parts"
+	}
+	w := all.firstSender()
+	id := w.idents[group]
+	if id != nil && id.self != 0 {
+		return id.self, "sends"
+	}
+	if w.namedNode != 0 {
+		return w.namedNode, "line"
+	}
+	elsewhere := w.self()
+	if group == "" && elsewhere != 0 {
+		return elsewhere, "sends"
+	}
+	if n, how := r.nodeByName(s, writerName); n != 0 {
+		return n, how
+	}
+	if elsewhere != 0 {
+		return elsewhere, "sends elsewhere"
+	}
+	if id != nil && id.toAll {
+		return id.to, "receives"
+	}
+	if group == "" {
+		var all raftdiag.NodeID
+		for _, other := range w.idents {
+			if !other.toAll || all != 0 && all != other.to {
+				return 0, ""
+			}
+			all = other.to
+		}
+		return all, "receives"
+	}
+	return 0, ""
+}
+
+// firstSender returns the first part that sends a message, which identifies the writer.
+func (p *writerParts) firstSender() *writer {
+	w := p.list[0]
+	for _, later := range p.list[1:] {
+		if w.self() == 0 {
+			w = later
+		}
+	}
+	return w
+}
+
+// nodes are the nodes that the parts of a writer send as.
+func (p *writerParts) nodes() []raftdiag.NodeID {
+	var out []raftdiag.NodeID
+	for _, w := range p.list {
+		if n := w.self(); n != 0 && !slices.Contains(out, n) {
+			out = append(out, n)
+		}
+	}
+	return out
+}
+
+// self is the one node that the writer's groups send as, or 0.
+func (w *writer) self() raftdiag.NodeID {
+	if !w.isComplete {
+		return w.findSelf()
+	}
+	return w.sends
+}
+
+func (w *writer) findSelf() raftdiag.NodeID {
+	var all raftdiag.NodeID
+	for _, id := range w.idents {
+		if id.self == 0 {
+			continue
+		}
+		if all != 0 && all != id.self {
+			return 0
+		}
+		all = id.self
+	}
+	return all
+}
+
+// nodeByName is the node by the prefix, else by the file's name.
+func (r *Result) nodeByName(s *source, writer string) (raftdiag.NodeID, string) {
+	zeros := r.streams[s] != nil && r.streams[s].freeform.countsFromZero // its program counts nodes from 0
+	if n := writerNumber(writer); n.ok {
+		if zeros {
+			return freeform.NodeID(n.n), "prefix"
+		}
+		if n.n != 0 && !r.zeros[n.stem] {
+			return raftdiag.NodeID(n.n), "prefix"
+		}
+		return 0, ""
+	}
+	if s.pipe {
+		return 0, ""
+	}
+	if n := fileNumber(s.name); n.ok && zeros {
+		return freeform.NodeID(n.n), "file name"
+	} else if n.ok && n.n != 0 && !r.zeros[n.stem] {
+		return raftdiag.NodeID(n.n), "file name"
+	}
+	return 0, ""
+}

@@ -1,0 +1,296 @@
+package freeform
+
+import "bytes"
+
+// A FieldKey identifies a field of a message or a state, whatever the program calls it.
+type FieldKey uint8
+
+const (
+	noKey FieldKey = iota
+	termKey
+	prevIndexKey
+	prevTermKey
+	lastIndexKey
+	lastTermKey
+	EntriesKey
+	commitKey
+	appliedKey
+	matchKey
+	nextKey
+	successKey
+	grantedKey
+	rejectKey
+	leaderKey
+	candidateKey
+	fromKey
+	toKey
+	peerKey
+	selfKey
+	roleKey
+	voteKey
+	conflictKey
+	indexKey
+	snapshotKey
+	groupKey
+	errKey
+	numKeys
+)
+
+// keysByName are the names of fields without case and underscores.
+var keysByName = map[string]FieldKey{
+	"term": termKey, "currentterm": termKey, "curterm": termKey, "newterm": termKey, "raftterm": termKey, "myterm": termKey, "leaderterm": termKey, "candidateterm": termKey,
+	"prevlogindex": prevIndexKey, "previndex": prevIndexKey, "previouslogindex": prevIndexKey, "prevlogidx": prevIndexKey, "previdx": prevIndexKey, "pli": prevIndexKey, "prevlogid": prevIndexKey, "lastlogidsent": prevIndexKey,
+	"prevlogterm": prevTermKey, "prevterm": prevTermKey, "plt": prevTermKey, "previouslogterm": prevTermKey, "lastlogtermsent": prevTermKey,
+	"lastlogindex": lastIndexKey, "lastindex": lastIndexKey, "lastlogidx": lastIndexKey, "lastidx": lastIndexKey, "lli": lastIndexKey, "lastlogid": lastIndexKey, "lastentryindex": lastIndexKey, "loglastindex": lastIndexKey,
+	"lastlogterm": lastTermKey, "lastterm": lastTermKey, "llt": lastTermKey, "lastentryterm": lastTermKey,
+	"entries": EntriesKey, "entry": EntriesKey, "nentries": EntriesKey, "numentries": EntriesKey, "logentries": EntriesKey, "n": EntriesKey, "entrycount": EntriesKey, "entriescount": EntriesKey,
+	"leadercommit": commitKey, "commitindex": commitKey, "commit": commitKey, "committed": commitKey, "committedindex": commitKey, "leadercommitindex": commitKey, "lc": commitKey, "commitidx": commitKey, "committedlogid": commitKey, "commitlength": noKey,
+	"lastapplied": appliedKey, "applied": appliedKey, "appliedindex": appliedKey, "lastappliedindex": appliedKey,
+	"matchindex": matchKey, "match": matchKey, "matched": matchKey, "matchidx": matchKey, "matchedindex": matchKey,
+	"nextindex": nextKey, "next": nextKey, "nextidx": nextKey,
+	"success": successKey, "succeeded": successKey, "successful": successKey, "ok": successKey, "accepted": successKey, "accept": successKey,
+	"votegranted": grantedKey, "granted": grantedKey, "voted": grantedKey, "grant": grantedKey, "isgranted": grantedKey,
+	"reject": rejectKey, "rejected": rejectKey, "rejection": rejectKey, "conflict": rejectKey,
+	"leaderid": leaderKey, "leader": leaderKey, "lead": leaderKey, "currentleader": leaderKey, "leaderaddr": leaderKey,
+	"candidateid": candidateKey, "candidate": candidateKey, "cand": candidateKey, "candidateaddr": candidateKey,
+	"from": fromKey, "src": fromKey, "source": fromKey, "sender": fromKey, "fromid": fromKey, "senderid": fromKey, "frompeer": fromKey,
+	"to": toKey, "dst": toKey, "dest": toKey, "target": toKey, "toid": toKey, "receiver": toKey, "topeer": toKey, "destination": toKey,
+	"peer": peerKey, "peerid": peerKey, "follower": peerKey, "followerid": peerKey, "member": peerKey, "memberid": peerKey, "voter": peerKey, "voterid": peerKey,
+	"node": selfKey, "nodeid": selfKey, "self": selfKey, "selfid": selfKey, "me": selfKey, "server": selfKey, "serverid": selfKey, "id": selfKey, "myid": selfKey, "raftid": selfKey, "localid": selfKey, "port": selfKey,
+	"role": roleKey, "state": roleKey, "raftstate": roleKey, "newrole": roleKey, "newstate": roleKey, "raftrole": roleKey, "status": roleKey, "sync": roleKey, "mode": roleKey,
+	"votedfor": voteKey, "vote": voteKey, "votefor": voteKey, "votedforid": voteKey,
+	"conflictindex": conflictKey, "xindex": conflictKey, "rejecthint": conflictKey, "hint": conflictKey, "firstconflictindex": conflictKey, "conflictidx": conflictKey, "nextindexhint": conflictKey,
+	"index": indexKey, "idx": indexKey, "logindex": indexKey, "entryindex": indexKey, "logid": indexKey,
+	"lastincludedindex": snapshotKey, "snapshotindex": snapshotKey, "lii": snapshotKey, "snapindex": snapshotKey, "lastsnapshotindex": noKey,
+	"group": groupKey, "groupid": groupKey, "raftgroup": groupKey, "gid": groupKey, "shard": groupKey, "shardid": groupKey, "region": groupKey, "regionid": groupKey, "partition": groupKey, "partitionid": groupKey,
+	"err": errKey, "error": errKey, "reason": errKey, "cause": errKey,
+}
+
+// raftOnlyKeys are the fields that only Raft has.
+var raftOnlyKeys = map[FieldKey]bool{prevIndexKey: true, prevTermKey: true, lastIndexKey: true, lastTermKey: true, matchKey: true, nextKey: true}
+
+func (l *Line) keyOf(t *Token) FieldKey {
+	var room [24]byte
+	name := room[:0]
+	for _, c := range l.lower[t.Start:t.End] {
+		switch {
+		case c == '_' || c == '-':
+		case !isLetterOrUnderscore(c) || len(name) == cap(name):
+			return noKey
+		default:
+			name = append(name, c)
+		}
+	}
+	return keysByName[string(name)]
+}
+
+// A value is the value of a field.
+type value struct {
+	token    int // where it stands
+	num      uint64
+	isNum    bool
+	peer     uint64 // nextIndex[2]: of whom
+	hasPeer  bool
+	word     []byte // where it is no number
+	isBare   bool   // no = or : is between name and value: term 5
+	isNested bool   // it is within brackets
+	set      bool
+}
+
+// findFields finds the values of the fields that a text names, in any notation:
+// k=v, k: v, "k":v, k(v), k [v], k v, k: v => w, nextIndex[2]: 3.
+func (l *Line) findFields() {
+	l.values, l.terms = [numKeys]value{}, l.terms[:0]
+	depth := 0
+	for i := 0; i < len(l.Tokens); i++ {
+		t := &l.Tokens[i]
+		switch t.Kind {
+		case '{', '[', '(':
+			depth++
+			continue
+		case '}', ']', ')':
+			depth = max(depth-1, 0)
+			continue
+		case 'w':
+		default:
+			continue
+		}
+		if t.HasNumber && t.EndSubword == t.FirstSubword+1 && l.subword(t.FirstSubword) == "t" && t.End-t.Start < 12 { // T5
+			l.addValue(termKey, value{token: i, num: t.num, isNum: true, isBare: true, isNested: depth > 0})
+			continue
+		}
+		v, next := l.valueAt(i + 1)
+		if next == 0 {
+			continue
+		}
+		t.isKey = !v.isBare
+		if t.Key == noKey {
+			continue
+		}
+		if t.Key == termKey && v.isNum && l.isEntryTerm(i) {
+			l.entryTerm = v.num
+			continue
+		}
+		v.isNested = depth > 0
+		if t.Key == EntriesKey && v.token < len(l.Tokens) && IsOpenBracket(l.Tokens[v.token].Kind) {
+			l.addValue(EntriesKey, l.countEntries(v.token, &next))
+			i = next - 1
+			continue
+		}
+		l.addValue(t.Key, v)
+	}
+}
+
+// isEntryTerm reports whether the term at i is that of an entry, and not the logging node's:
+// "entry 7 of term 2", "entry term=2".
+func (l *Line) isEntryTerm(i int) bool {
+	for k := i - 1; k >= max(i-4, 0); k-- {
+		switch t := &l.Tokens[k]; {
+		case t.Kind == 'n':
+		case t.Kind != 'w':
+			return false
+		case l.firstSubword(k) == "entry" && t.EndSubword == t.FirstSubword+1:
+			return true
+		case !entryPrepositions[l.firstSubword(k)]:
+			return false
+		}
+	}
+	return false
+}
+
+// entryPrepositions may occur between an entry and its term.
+var entryPrepositions = map[string]bool{"of": true, "in": true, "with": true, "from": true, "has": true, "at": true}
+
+// IsOpenBracket reports whether c opens a bracket of any kind.
+func IsOpenBracket(c byte) bool { return c == '[' || c == '{' || c == '(' }
+
+// addValue keeps the first value of a field. One after = or : replaces one without.
+func (l *Line) addValue(s FieldKey, v value) {
+	v.set = true
+	if s == termKey {
+		l.terms = append(l.terms, v)
+	}
+	if old := &l.values[s]; !old.set || old.isBare && !v.isBare {
+		*old = v
+	}
+}
+
+// valueAt reads the value at i, after a field's name. next is the token after
+// it, 0 if there is none.
+func (l *Line) valueAt(i int) (v value, next int) {
+	k := func(i int) byte {
+		if i < len(l.Tokens) {
+			return l.Tokens[i].Kind
+		}
+		return 0
+	}
+	v.isBare = true
+	if c := k(i); (c == '[' || c == '(') && k(i+1) == 'n' && l.Tokens[i+1].HasNumber && (k(i+2) == ']' || k(i+2) == ')') {
+		if c := k(i + 3); c != ':' && c != '=' && c != '>' {
+			return value{token: i + 1, num: l.Tokens[i+1].num, isNum: true}, i + 3
+		}
+		v.peer, v.hasPeer = l.Tokens[i+1].num, true
+		i += 3
+	}
+	if c := k(i); c == ':' || c == '=' || c == '>' && v.hasPeer {
+		v.isBare = false
+		i++
+		if k(i) == '=' { // :=
+			i++
+		}
+	}
+	for v.isBare && k(i) == 'w' && fillers[l.firstSubword(i)] { // term is 5, commit index now at 7
+		i++
+	}
+	if k(i) == 'w' && l.firstSubword(i) == "some" && k(i+1) == '(' {
+		i += 2
+	}
+	t := Token{}
+	if i < len(l.Tokens) {
+		t = l.Tokens[i]
+	}
+	v.token = i
+	switch {
+	case t.Kind == 'n' && t.HasNumber:
+		v.num, v.isNum = t.num, true
+		if k(i+1) == '>' && k(i+2) == 'n' { // 4 => 5
+			v.num, i = l.Tokens[i+2].num, i+2
+		} else if k(i+1) == 'w' && l.firstSubword(i+1) == "to" && k(i+2) == 'n' && i > 0 && l.firstSubword(i-1) == "from" {
+			v.num, i = l.Tokens[i+2].num, i+2
+		}
+	case v.isBare:
+		return v, 0
+	case t.Kind == 'w':
+		v.word, v.num, v.isNum = l.tokenText(&t), t.num, false
+	case t.Kind == 'n':
+		v.word = l.tokenText(&t)
+	case IsOpenBracket(t.Kind):
+	case t.Kind == '-' && k(i+1) == 'n': // -1 stands for nobody
+		v.word = []byte("-1")
+		i++
+	default:
+		return v, 0
+	}
+	return v, i + 1
+}
+
+// fillers may occur between a field's name and its value.
+var fillers = map[string]bool{"is": true, "now": true, "at": true, "to": true, "from": true, "was": true, "updated": true, "advanced": true, "index": true, "up": true, "set": true, "number": true}
+
+// firstSubword is the first subword of a token.
+func (l *Line) firstSubword(i int) string {
+	if i < 0 || i >= len(l.Tokens) || l.Tokens[i].Kind != 'w' || l.Tokens[i].EndSubword == l.Tokens[i].FirstSubword {
+		return ""
+	}
+	return l.subword(l.Tokens[i].FirstSubword)
+}
+
+// countEntries counts the entries of a list that begins at i, and takes the term of the
+// last one.
+func (l *Line) countEntries(i int, next *int) value {
+	v := value{token: i, isNum: true}
+	depth, some := 0, false
+	for ; i < len(l.Tokens); i++ {
+		switch t := &l.Tokens[i]; {
+		case IsOpenBracket(t.Kind):
+			depth++
+			some = some || depth > 1
+		case t.Kind == '}' || t.Kind == ']' || t.Kind == ')':
+			if depth--; depth == 0 {
+				if some {
+					v.num++
+				}
+				*next = i + 1
+				return v
+			}
+		case t.Kind == ',' && depth == 1:
+			if some {
+				v.num++
+			}
+			some = false
+		default:
+			some = true
+			if t.Key == termKey {
+				if x, n := l.valueAt(i + 1); n > 0 && x.isNum {
+					l.entryTerm = x.num
+				}
+			}
+		}
+	}
+	*next = i
+	v.isNum = false // it is cut off
+	return v
+}
+
+// parseBool reads a value that is yes or no.
+func (v *value) parseBool() (yes, ok bool) {
+	switch {
+	case bytes.EqualFold(v.word, []byte("true")), bytes.EqualFold(v.word, []byte("yes")), bytes.EqualFold(v.word, []byte("ok")):
+		return true, true
+	case bytes.EqualFold(v.word, []byte("false")), bytes.EqualFold(v.word, []byte("no")):
+		return false, true
+	case v.isNum && !v.isBare && v.num <= 1:
+		return v.num == 1, true
+	}
+	return false, false
+}

@@ -1,0 +1,219 @@
+package freeform
+
+import "github.com/raftdiag/raftdiag"
+
+// A verb is a class of words that say what happened to a message.
+type verb uint8
+
+const (
+	noVerb    verb = iota
+	outgoing       // send, reply, broadcast
+	incoming       // receive, handle
+	granting       // grant, accept, succeed
+	refusing       // reject, deny
+	failing        // fail, could not, timed out
+	answering      // reply, response: a message's name, or what is done
+)
+
+var verbsByWord = map[string]verb{
+	"send": outgoing, "sends": outgoing, "sending": outgoing, "sent": outgoing, "snd": outgoing, "broadcast": outgoing, "broadcasts": outgoing, "broadcasting": outgoing,
+	"dispatch": outgoing, "dispatching": outgoing, "transmit": outgoing, "emit": outgoing, "issue": outgoing, "issuing": outgoing, "asks": outgoing, "asking": outgoing, "ask": outgoing,
+	"requesting": outgoing, "requests": outgoing, "requested": outgoing, "replicating": outgoing, "outgoing": outgoing, "outbound": outgoing,
+	"got": incoming, "get": incoming, "gets": incoming, "getting": incoming, "rcv": incoming, "rcvd": incoming, "handle": incoming, "handles": incoming, "handling": incoming, "handled": incoming,
+	"process": incoming, "processing": incoming, "processed": incoming, "incoming": incoming, "invoked": incoming, "inbound": incoming, "arrived": incoming, "arrives": incoming, "hear": incoming, "heard": incoming,
+	"grant": granting, "grants": granting, "granted": granting, "granting": granting, "accept": granting, "accepts": granting, "accepted": granting, "accepting": granting,
+	"success": granting, "succeeds": granting, "succeeded": granting, "succeed": granting, "successful": granting, "successfully": granting, "approve": granting, "approved": granting, "ok": granting,
+	"reject": refusing, "rejects": refusing, "rejected": refusing, "rejecting": refusing, "rejection": refusing, "refuse": refusing, "refuses": refusing, "refused": refusing, "refusing": refusing,
+	"deny": refusing, "denies": refusing, "denied": refusing, "denying": refusing, "decline": refusing, "declines": refusing, "declined": refusing, "mismatch": refusing, "conflict": refusing,
+	"fail": failing, "fails": failing, "failed": failing, "failure": failing, "failing": failing, "error": failing, "cannot": failing, "unable": failing, "unreachable": failing, "timeout": failing, "dropped": failing, "dropping": failing,
+	"reply": answering, "replies": answering, "replying": answering, "replied": answering, "response": answering, "responses": answering, "resp": answering, "respond": answering, "responds": answering,
+	"responding": answering, "responded": answering, "result": answering, "results": answering, "ack": answering, "acks": answering, "acked": answering, "acknowledged": answering, "answer": answering, "answers": answering, "answering": answering,
+}
+
+// verbOf returns the class of a subword. Misspellings such as "recieve" count as "receive".
+func verbOf(w string) verb {
+	if m := verbsByWord[w]; m != noVerb {
+		return m
+	}
+	if len(w) >= 4 && len(w) <= 10 && w[:3] == "rec" {
+		for _, c := range w[3:] {
+			if c == 'v' {
+				return incoming
+			}
+		}
+	}
+	return noVerb
+}
+
+// A verbSet holds the verbs of a line.
+type verbSet struct {
+	position [answering + 1]int // the index of the first subword of each class, from 1; 0 for none
+}
+
+// A messageName is the name of a message within a line.
+type messageName struct {
+	request    raftdiag.MessageType // the request
+	start      int                  // its first subword
+	end        int                  // after its last
+	isResponse bool                 // the name is that of the response
+	isProse    bool                 // its words are those of a sentence: vote for 2
+}
+
+// findMessageName finds the name of a message: AppendEntriesRequest, "append entries
+// reply", VoteRequest, RequestVoteArgs, heartbeat, InstallSnapshot.
+func (l *Line) findMessageName() (m messageName, ok bool) {
+	for i := 0; i < len(l.subwords); i++ {
+		if t := l.subwords[i].token; t < l.afterSelf || l.Tokens[t].isKey && !l.isFollowedByFields(t) {
+			continue // VOTE S1 ...: a topic is no message's name
+		}
+		w, next := l.subword(i), l.nextSubword(i)
+		switch w {
+		case "append", "log", "replicate", "replication", "entries":
+			switch {
+			case w == "append" && appendNouns[next]:
+				m = messageName{request: raftdiag.MsgApp, start: i, end: i + 2}
+			case w == "log" && (next == "append" || next == "replication"), w == "replicate" && appendNouns[next] && next != "log" && next != "logs",
+				w == "replication" && (next == "request" || next == "response"):
+				m = messageName{request: raftdiag.MsgApp, start: i, end: i + 2}
+			}
+		case "msg":
+			if next == "app" {
+				m = messageName{request: raftdiag.MsgApp, start: i, end: i + 2}
+			}
+		case "msgapp", "appendentries", "appendentry", "appendrequest":
+			m = messageName{request: raftdiag.MsgApp, start: i, end: i + 1}
+		case "ae":
+			if next != "" && appendNouns[next] {
+				m = messageName{request: raftdiag.MsgApp, start: i, end: i + 2}
+			}
+		case "heartbeat", "heartbeats":
+			m = messageName{request: raftdiag.MsgHeartbeat, start: i, end: i + 1}
+			if next == "timeout" || next == "interval" || next == "timer" || next == "quorum" || next == "thread" {
+				m.request = 0
+				continue
+			}
+		case "heart":
+			if next == "beat" {
+				m = messageName{request: raftdiag.MsgHeartbeat, start: i, end: i + 2}
+			}
+		case "install", "snapshot":
+			if w == "install" && next == "snapshot" || w == "snapshot" && (next == "request" || next == "response" || next == "chunk") {
+				m = messageName{request: raftdiag.MsgSnap, start: i, end: i + 2}
+			}
+		case "forward", "forwards", "forwarding", "forwarded":
+			if forwardedNouns[next] {
+				m = messageName{request: raftdiag.MsgProp, start: i, end: i + 2}
+			}
+		case "poll":
+			if next == "request" || next == "response" {
+				m = messageName{request: raftdiag.MsgPreVote, start: i, end: i + 1}
+			}
+		case "vote", "votes", "voting", "voted", "requestvote", "voterequest", "prevote":
+			m = messageName{request: raftdiag.MsgVote, start: i, end: i + 1}
+			if w == "prevote" {
+				m.request = raftdiag.MsgPreVote
+			}
+			for before := l.subword(m.start - 1); before == "pre" || before == "request" || before == "req"; before = l.subword(m.start - 1) {
+				if before == "pre" {
+					m.request = raftdiag.MsgPreVote
+				}
+				m.start--
+			}
+			switch {
+			case m.start < i, w == "requestvote", w == "voterequest", voteNouns[next]:
+			default:
+				m.isProse = true
+			}
+		}
+		if m.request != 0 {
+			break
+		}
+	}
+	if m.request == 0 {
+		return m, false
+	}
+	m.isResponse = verbOf(l.subword(m.end-1)) == answering
+	for n := m.end; n < len(l.subwords) && n < m.end+2 && !m.isResponse; n++ {
+		switch w := l.subword(n); {
+		case verbOf(w) == answering:
+			m.isResponse = true
+		case !messageTails[w]:
+			return m, true
+		}
+		m.end = n + 1
+	}
+	return m, true
+}
+
+// nextSubword returns the subword after i, if only a space, an underscore or a hyphen separates
+// them: /vote/request is a path.
+func (l *Line) nextSubword(i int) string {
+	if i+1 >= len(l.subwords) {
+		return ""
+	}
+	for _, c := range l.text[l.subwords[i].end:l.subwords[i+1].start] {
+		if c != ' ' && c != '_' && c != '-' {
+			return ""
+		}
+	}
+	return l.subword(i + 1)
+}
+
+// isFollowedByFields reports whether a record's fields are after the token: msg:
+// AppendEntries {...}.
+func (l *Line) isFollowedByFields(i int) bool {
+	if i+2 < len(l.Tokens) && (l.Tokens[i+1].Kind == ':' || l.Tokens[i+1].Kind == '=') {
+		i++
+	}
+	return i+1 < len(l.Tokens) && IsOpenBracket(l.Tokens[i+1].Kind)
+}
+
+// forwardedNouns are what a follower passes on to its leader.
+var forwardedNouns = map[string]bool{"command": true, "commands": true, "cmd": true, "proposal": true, "proposals": true, "request": true, "req": true, "write": true, "entry": true}
+
+var appendNouns = map[string]bool{"entries": true, "entry": true, "request": true, "req": true, "rpc": true, "response": true, "resp": true, "reply": true, "result": true,
+	"args": true, "log": true, "logs": true, "msg": true, "message": true, "ack": true}
+
+var voteNouns = map[string]bool{"request": true, "req": true, "requests": true, "rpc": true, "response": true, "resp": true, "reply": true, "result": true, "args": true, "ack": true, "msg": true}
+
+// messageTails may occur within a message's name, before what says that it is an
+// answer.
+var messageTails = map[string]bool{"entries": true, "entry": true, "rpc": true, "request": true, "req": true, "args": true, "log": true, "msg": true, "message": true}
+
+// findVerbs returns the verbs of the line, except those in the names of the message and of fields.
+func (l *Line) findVerbs(m messageName, named bool) (s verbSet) {
+	for i := range l.subwords {
+		if t := l.subwords[i].token; named && i >= m.start && i < m.end || l.Tokens[t].isKey && !l.isFollowedBySentence(t) {
+			continue
+		}
+		w := l.subword(i)
+		at := verbOf(w)
+		if w == "not" && (verbOf(l.subword(i+1)) == granting || l.subword(i+1) == "grant") {
+			at = refusing
+		} else if at == granting && l.subword(i-1) == "not" {
+			continue
+		} else if w == "timed" && l.subword(i+1) == "out" || w == "could" && l.subword(i+1) == "not" {
+			at = failing
+		}
+		if at != noVerb && s.position[at] == 0 {
+			s.position[at] = i + 1
+		}
+	}
+	return s
+}
+
+// isFollowedBySentence reports whether a sentence or fields, and no value, follow the colon after a token:
+// "command refused: not the leader", "started: term=1".
+func (l *Line) isFollowedBySentence(i int) bool {
+	if i+3 >= len(l.Tokens) || l.Tokens[i+1].Kind != ':' || l.Tokens[i+2].Kind != 'w' {
+		return false
+	}
+	return l.Tokens[i+2].isKey || l.Tokens[i+3].Kind == 'w' && !l.Tokens[i+3].isKey
+}
+
+func (s *verbSet) has(m verb) bool { return s.position[m] > 0 }
+
+// isBefore reports whether verb a occurs, and before any b.
+func (s *verbSet) isBefore(a, b verb) bool {
+	return s.position[a] > 0 && (s.position[b] == 0 || s.position[a] < s.position[b])
+}

@@ -1,0 +1,100 @@
+package freeform
+
+import "github.com/raftdiag/raftdiag"
+
+// assertionWords are words of which the message of a failed assertion contains one.
+var assertionWords = map[string]bool{"error": true, "panic": true, "assert": true, "assertion": true, "violation": true, "violated": true, "unexpected": true, "invariant": true,
+	"requirement": true, "illegal": true, "must": true, "should": true, "check": true, "fatal": true, "bug": true, "impossible": true, "inconsistent": true}
+
+// comparisonWords compare two numbers of a check.
+var comparisonWords = map[string]bool{"higher": true, "greater": true, "larger": true, "bigger": true, "beyond": true, "exceeds": true, "above": true, "less": true, "smaller": true, "lower": true, "below": true, "ahead": true}
+
+// inferViolation guesses from its words whether a line says that a rule of Raft is broken:
+//
+//	panic: matchIndex 382 is higher than nextIndex 381
+//
+// The event's text is the rule's name in the catalogue, marked as inferred.
+// complains says that the line is known to report a failure.
+func (l *Line) inferViolation(e *raftdiag.Event, complains bool) bool {
+	compares, match, next := false, false, false
+	for i := range l.subwords {
+		w := l.subword(i)
+		complains = complains || assertionWords[w]
+		compares = compares || comparisonWords[w]
+		match = match || w == "match" || w == "matched"
+		next = next || w == "next"
+	}
+	if l.hasWord("rollback", "truncate", "truncating", "roll", "rolling") && l.isCutBelowCommit() {
+		*e = raftdiag.Event{Kind: raftdiag.RuleBroken, Node: l.self, Text: "log-lost", Set: raftdiag.HasText | raftdiag.InferredText}
+		return true
+	}
+	if !complains {
+		return false
+	}
+	unequal := 0
+	for i := 0; i+1 < len(l.Tokens); i++ {
+		if l.Tokens[i].Kind == '!' && l.Tokens[i+1].Kind == '=' {
+			unequal = i
+		}
+		compares = compares || l.Tokens[i].Kind == '|'
+	}
+	rule := ""
+	applies := l.hasWord("apply", "applied", "applying")
+	switch {
+	case applies && l.hasWord("entry", "entries", "index", "log") && (l.hasWord("order") && l.hasWord("out") || l.hasWord("twice")):
+		rule = "applied-out-of-order"
+	case unequal > 0 && l.hasWord("entry", "entries", "index", "log") && (applies || l.hasWord("commit", "committed")):
+		rule = "committed-conflict"
+	case l.hasWord("conflict", "conflicts", "overwrite", "truncate", "overwriting", "truncating") && l.hasWord("committed"):
+		rule = "committed-conflict"
+	case match && next && compares:
+		rule = "progress-broken"
+	case l.hasWord("leaders") && l.hasWord("term") && l.hasWord("two", "multiple", "both", "has"):
+		rule = "two-leaders"
+	default:
+		return false
+	}
+	*e = raftdiag.Event{Kind: raftdiag.RuleBroken, Node: l.self, Text: rule, Set: raftdiag.HasText | raftdiag.InferredText}
+	for i := range l.Tokens { // server=1, server 4
+		if t := &l.Tokens[i]; t.Kind == 'w' && t.Key == selfKey {
+			n, behind := l.nodeAt(i + 1)
+			switch {
+			case behind == 0:
+			case e.Node == 0:
+				e.Node = n
+			case n != e.Node && !e.Has(raftdiag.HasPeer):
+				e.Peer, e.Set = n, e.Set|raftdiag.HasPeer
+			}
+		}
+	}
+	setField(e, raftdiag.HasIndex, &e.Index, &l.values[indexKey])
+	setField(e, raftdiag.HasTerm, &e.Term, &l.values[termKey])
+	if last := len(l.Tokens) - 1; rule == "applied-out-of-order" && !e.Has(raftdiag.HasIndex) && last > 0 && l.Tokens[last].Kind == 'n' {
+		e.Index, e.Set = raftdiag.Index(l.Tokens[last].num), e.Set|raftdiag.HasIndex
+	}
+	return true
+}
+
+// ReadViolation sets e to the broken invariant that the text of a panic states, and
+// returns its flags. It reports false if the text states none.
+func (l *Line) ReadViolation(text []byte, e *raftdiag.Event) (row int, ok bool) {
+	l.tokenize(text)
+	l.findFields()
+	l.self, l.afterSelf = l.findSelf()
+	if readHarnessLine(text, e) {
+		return HasRaftTerms | FromHarness, true
+	}
+	return HasRaftTerms, l.inferViolation(e, true)
+}
+
+// isCutBelowCommit reports whether a log is cut off below what is committed: "roll back
+// to 440, commitIndex 441".
+func (l *Line) isCutBelowCommit() bool {
+	commit := l.values[commitKey]
+	for i := 1; i < len(l.Tokens); i++ {
+		if t := &l.Tokens[i]; t.Kind == 'n' && t.HasNumber && l.firstSubword(i-1) == "to" {
+			return commit.set && commit.isNum && t.num < commit.num
+		}
+	}
+	return false
+}
