@@ -8,6 +8,7 @@ type Answer struct {
 	Group        string      `json:"group"`         // empty where the system names none
 	Nodes        []string    `json:"nodes"`         // the nodes that the state is about
 	Cause        *string     `json:"cause"`         // a name of the catalogue
+	CauseNodes   []string    `json:"cause_nodes"`   // the nodes to repair; if empty, those of Nodes
 	Certainty    Certainty   `json:"certainty"`     // of the cause; without one, of the state
 	FailurePoint *string     `json:"failure_point"` // the hypothesis that is confirmed
 	Unsafe       bool        `json:"unsafe"`        // the cause is a broken safety property
@@ -15,6 +16,8 @@ type Answer struct {
 	// Each of these is one or more whole sentences.
 	Headline string   `json:"headline"` // the state
 	Because  string   `json:"because"`  // the cause; empty if there is none, or the headline has it
+	Detail   string   `json:"detail"`   // figures, such as where commit stands; may be empty
+	Rule     string   `json:"rule"`     // of the Raft paper or the library, for the author of a Raft; may be empty
 	Also     []string `json:"also"`     // other trouble, which the cause does not explain
 	Unknown  []string `json:"unknown"`  // what the logs do not show
 
@@ -60,7 +63,7 @@ const (
 type AnswerStep struct {
 	Says     string   `json:"says"`     // a whole sentence
 	Run      []string `json:"run"`      // commands as typed, without remarks
-	On       *string  `json:"on"`       // the node on which to run them; nil for any
+	On       *string  `json:"on"`       // where to run them: a node, or words such as "every member"
 	When     *string  `json:"when"`     // the condition under which to take it; nil for always
-	Destroys bool     `json:"destroys"` // it moves or deletes data
+	Destroys bool     `json:"destroys"` // it moves or deletes data, or is part of a repair that does
 }

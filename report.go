@@ -106,8 +106,9 @@ type Group struct {
 	Verdict    RunVerdict  `json:"verdict"`
 	Summary    string      `json:"summary"`
 	Answer     *Answer     `json:"answer,omitempty"`
-	Alike      int         `json:"alike"`  // how many groups it stands for, itself among them, where one is told for all
-	Voters     []string    `json:"voters"` // as far as known
+	Test       string      `json:"test,omitempty"` // the Go test that failed, where these are its logs
+	Alike      int         `json:"alike"`          // how many groups it stands for, itself among them, where one is told for all
+	Voters     []string    `json:"voters"`         // as far as known
 	Nodes      []NodeState `json:"nodes"`
 	Hypotheses []Finding   `json:"hypotheses"` // over the whole log
 	Violations []Violation `json:"violations"`

@@ -3,7 +3,7 @@
 //
 //	r, err := diagnose.Files(ctx, "node1.log", "node2.log", "node3.log")
 //
-// The report's Verdict, Headline and Ongoing are the answer in short; its Groups
+// The report's Answer says whether the cluster is down, why, and what to do; its Groups
 // hold the findings with the log lines that prove them. Package report writes it
 // as text, JSON, Markdown or JUnit.
 package diagnose
@@ -19,6 +19,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -165,11 +166,12 @@ func (l *Logs) judging(o Options) hypotheses.Options {
 	}
 }
 
-// named adds the inputs and notes to a report.
+// named adds the inputs and notes to a report, and makes its verdicts fit its answers.
 func (l *Logs) named(r *raftdiag.Report) *raftdiag.Report {
 	r.Inputs = append(r.Inputs, l.Inputs...)
 	nameWriters(r)
 	r.Notes = append(r.Notes, l.Notes...)
+	answer.RaiseVerdicts(r)
 	return r
 }
 

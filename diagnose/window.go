@@ -32,6 +32,8 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 		})
 		if gone := episodes + states - len(g.Episodes) - len(g.Violations); gone > 0 {
 			lessen(g, gone)
+		} else if g.Answer != nil && outside(stamp(g.Answer.Since), stamp(g.Answer.Until)) {
+			lessen(g, 1)
 		}
 	}
 	worst := raftdiag.RunVerdict("")

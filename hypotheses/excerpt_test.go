@@ -71,7 +71,7 @@ func TestExcerpts(t *testing.T) {
 						}
 					}
 				}
-				if page := brief(t, rep); strings.Contains(page, "writes go on") || strings.Contains(page, "writes went on") {
+				if page := brief(t, rep); strings.Contains(strings.Join(strings.Fields(page), " "), "Writes committed") {
 					if !slices.ContainsFunc(rep.Groups, func(g raftdiag.Group) bool {
 						return slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.Served != nil })
 					}) {

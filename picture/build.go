@@ -5,8 +5,10 @@ import (
 	"iter"
 	"path"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/shell"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -22,11 +24,16 @@ type Input struct {
 	Sayings   []raftdiag.Saying                                  // what the logs say beside messages
 }
 
-// Worst returns the group with the worst verdict, the first of several, or nil.
+// Worst returns the group that the report's answer is about. Without an answer it is the
+// group with the worst verdict, the first of several, or nil.
 func Worst(r *raftdiag.Report) *raftdiag.Group {
 	var worst *raftdiag.Group
 	for i := range r.Groups {
-		if g := &r.Groups[i]; worst == nil || g.Verdict.Worse(worst.Verdict) {
+		g := &r.Groups[i]
+		if r.Answer != nil && g.Group == r.Answer.Group {
+			return g
+		}
+		if worst == nil || g.Verdict.Worse(worst.Verdict) {
 			worst = g
 		}
 	}
@@ -36,20 +43,19 @@ func Worst(r *raftdiag.Report) *raftdiag.Group {
 // A builder holds what the parts of the model share.
 type builder struct {
 	Input
-	m     *Model
-	main  *raftdiag.Episode // the episode that the page is about
-	names []string          // of the lanes
-	lane  map[string]int    // by every word for a node
-	start raftdiag.Stamp
+	m      *Model
+	answer *raftdiag.Answer  // nil if nothing was read
+	main   *raftdiag.Episode // the episode that the page is about
+	names  []string          // of the lanes
+	lane   map[string]int    // by every word for a node
+	start  raftdiag.Stamp
 }
 
 // Build makes the model of one group.
 func Build(in Input) *Model {
 	b := &builder{Input: in, lane: map[string]int{}, m: &Model{Version: 1, Clock: -1, Culprits: []int{}, Episodes: []Episode{}, Proof: []Proof{},
 		Troubles: []Trouble{}, Entries: []Entry{}, Stages: []Stage{}, Hypotheses: []Finding{}, Harmless: []Harmless{}, Remedies: []Remedy{}, Groups: []GroupRow{}, Nodes: []Node{}, Notes: in.Report.Notes}}
-	if b.Group == nil {
-		b.Group = Worst(in.Report)
-	}
+	b.head()
 	if v := in.Report.Verdict; v != nil {
 		b.m.Verdict = string(*v)
 	}
@@ -58,11 +64,11 @@ func Build(in Input) *Model {
 		b.m.Groups = append(b.m.Groups, GroupRow{g.Group, string(g.Verdict), g.Summary, g.Alike})
 	}
 	if b.Group == nil {
-		b.m.Headline, b.m.Summary = "No line about Raft was read", b.capital(in.Report.Summary)
+		b.m.Headline, b.m.Summary = cmp.Or(b.m.Headline, "No line about Raft was read"), b.capital(in.Report.Summary)
 		return b.m
 	}
 	b.m.Group = b.Group.Group
-	b.main = chief(b.Group.Episodes)
+	b.main = chief(b.Group)
 	b.order()
 	b.nodes()
 	b.clocks()
@@ -76,18 +82,37 @@ func Build(in Input) *Model {
 	return b.m
 }
 
-// chief is the episode that the page is about: the first with a failure point,
-// else the first.
-func chief(list []raftdiag.Episode) *raftdiag.Episode {
-	for i := range list {
-		if list[i].FailurePoint != nil {
-			return &list[i]
+// head chooses the group to draw, and fills in its answer.
+func (b *builder) head() {
+	source := answer.NewSource(b.Report)
+	a, g := source.OfReport()
+	if b.Group != nil && b.Group != g {
+		a, g = source.OfGroup(b.Group), b.Group
+	}
+	if g == nil {
+		g = Worst(b.Report)
+	}
+	b.Group, b.answer, b.m.Rows = g, a, []Row{}
+	if a == nil {
+		return
+	}
+	b.m.State, b.m.Headline = strings.ToLower(answer.Word(a)), a.Headline
+	if a.Cause != nil {
+		b.m.Cause = *a.Cause
+	}
+	for _, row := range source.Rows(a, g) {
+		if row.Quote == nil && row.Label != answer.LabelGroup {
+			b.m.Rows = append(b.m.Rows, Row{row.Label, row.Text, append([]string{}, row.Run...), row.IsStep(), row.Destroys})
 		}
 	}
-	if len(list) > 0 {
-		return &list[0]
+}
+
+// chief is the episode that the page draws: that of the answer, else the first.
+func chief(g *raftdiag.Group) *raftdiag.Episode {
+	if _, e := answer.MainFinding(g); e != nil || len(g.Episodes) == 0 {
+		return e
 	}
-	return nil
+	return &g.Episodes[max(slices.IndexFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.FailurePoint != nil }), 0)]
 }
 
 // order puts the leader of the trouble into the middle, so that its messages
@@ -204,42 +229,13 @@ func (b *builder) stuck() {
 	}
 }
 
-// mostProof is how many lines of proof the page shows.
-const mostProof = 8
-
-// proof lists the lines that prove the finding, in the order of their times.
+// proof lists the answer's lines, in the order of their times.
 func (b *builder) proof() {
-	var pools [][]raftdiag.Quote
-	for _, v := range b.Group.Violations {
-		pools = append(pools, v.Evidence)
+	if b.answer == nil {
+		return
 	}
-	if b.main != nil {
-		for _, c := range b.main.Causes {
-			pools = append(pools, c.Evidence)
-		}
-		for _, h := range b.main.Hypotheses {
-			if h.Verdict == raftdiag.Confirmed {
-				pools = append(pools, h.Evidence)
-			}
-		}
-	}
-	if b.main != nil && !slices.ContainsFunc(pools, func(list []raftdiag.Quote) bool { return len(list) > 0 }) {
-		for _, h := range b.main.Hypotheses { // what an open question rests on
-			pools = append(pools, h.Evidence)
-		}
-	}
-	seen := map[raftdiag.Position]bool{}
-	for _, pool := range pools {
-		for _, q := range pool {
-			if seen[q.Position()] || len(b.m.Proof) == mostProof {
-				continue
-			}
-			seen[q.Position()] = true
-			b.m.Proof = append(b.m.Proof, b.quote(q))
-		}
-		if len(b.m.Proof) >= 3 {
-			break
-		}
+	for _, q := range b.answer.Proof {
+		b.m.Proof = append(b.m.Proof, b.quote(q))
 	}
 	slices.SortStableFunc(b.m.Proof, func(x, y Proof) int {
 		if x.At == nil || y.At == nil {
@@ -259,7 +255,7 @@ func btoi(b bool) int {
 // words fills in what the page says in words.
 func (b *builder) words() {
 	m := b.m
-	m.Headline, m.Summary = b.capital(b.Group.Headline), b.capital(b.Group.Summary)
+	m.Summary = b.capital(b.Group.Summary)
 	files := []string{}
 	for _, in := range b.Report.Inputs {
 		if in.Events > 0 {
@@ -302,7 +298,6 @@ func (b *builder) words() {
 		m.Command += " --index " + number(*b.main.Index)
 	}
 	if len(b.main.Causes) > 0 {
-		m.Cause = b.main.Causes[0].Name
 		for _, n := range b.main.Causes[0].Nodes {
 			if i := b.of(n); i >= 0 {
 				m.Culprits = append(m.Culprits, i)
@@ -312,7 +307,11 @@ func (b *builder) words() {
 	if len(b.main.Hypotheses) > 0 {
 		m.Hypotheses = m.Hypotheses[:0]
 		for _, h := range b.main.Hypotheses {
-			m.Hypotheses = append(m.Hypotheses, Finding{h.Name, string(h.Verdict), h.Summary})
+			verdict := string(h.Verdict)
+			if answer.IsConsequence(b.Group, b.main, &h) {
+				verdict = "consequence"
+			}
+			m.Hypotheses = append(m.Hypotheses, Finding{h.Name, verdict, h.Summary})
 		}
 	}
 }

@@ -15,6 +15,9 @@ type Model struct {
 	Cause    string `json:"cause"`
 	Command  string `json:"command"` // shows more of the same logs
 
+	State string `json:"state"` // of the answer, or unsafe; empty if nothing was read
+	Rows  []Row  `json:"rows"`  // of the answer, below its headline
+
 	Decide *Question `json:"decide"` // what would decide an open verdict; null if it is decided
 
 	Nodes    []Node    `json:"nodes"`    // in the order of the lanes
@@ -33,6 +36,15 @@ type Model struct {
 	Harmless   []Harmless `json:"harmless"`
 	Groups     []GroupRow `json:"groups"`
 	Notes      []string   `json:"notes"`
+}
+
+// A Row is one labelled part of the answer.
+type Row struct {
+	Label    string   `json:"label"`
+	Text     string   `json:"text"`
+	Run      []string `json:"run"`
+	IsStep   bool     `json:"step"`
+	Destroys bool     `json:"destroys"`
 }
 
 // A Node is one lane.

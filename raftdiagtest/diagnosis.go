@@ -47,6 +47,10 @@ func (r *Recorder) diagnosis() string {
 	if err != nil && !errors.Is(err, diagnose.ErrNothingRead) { // which the report says too
 		return b.String() + report.Safe(err.Error())
 	}
+	for i := range rep.Groups {
+		rep.Groups[i].Test, rep.Groups[i].Answer = r.t.Name(), nil // the answer is for the test's author
+	}
+	report.Headlines(rep)
 	kept := r.keep(ctx, logs, rep, size)
 	_ = report.Brief(&b, rep, report.Options{Width: width}) // a builder takes all
 	return b.String() + kept
@@ -73,7 +77,7 @@ func (r *Recorder) save() (total int64, first error) {
 // keep writes the evidence to where it outlives the test, points the report to it
 // and says where it is.
 func (r *Recorder) keep(ctx context.Context, logs *diagnose.Logs, rep *raftdiag.Report, size int64) string {
-	failed := func(err error) string { return "kept       nothing: " + report.Safe(err.Error()) }
+	failed := func(err error) string { return "kept      nothing: " + report.Safe(err.Error()) }
 	dir, err := r.artifacts()
 	if err != nil {
 		return failed(err)
@@ -84,12 +88,12 @@ func (r *Recorder) keep(ctx context.Context, logs *diagnose.Logs, rep *raftdiag.
 		})
 		if err == nil {
 			cut.Relocate(rep)
-			return fmt.Sprintf("kept       %d of %d lines, which give the same verdict alone:\n           raftdiag analyze --full %s", cut.Lines, cut.Of, shell.Files(inputs(cut, dir)...))
+			return fmt.Sprintf("kept      %d of %d lines, which give the same verdict alone:\n              raftdiag analyze --full %s", cut.Lines, cut.Of, shell.Files(inputs(cut, dir)...))
 		}
 	}
 	if size > mostWhole {
 		_ = os.Remove(dir) // if it is there and empty
-		return fmt.Sprintf("kept       nothing: the logs have %d MiB (hint: also write them to files of your own)", size>>20)
+		return fmt.Sprintf("kept      nothing: the logs have %d MiB (hint: also write them to files of your own)", size>>20)
 	}
 	if err := os.RemoveAll(dir); err != nil {
 		return failed(err)
@@ -97,7 +101,7 @@ func (r *Recorder) keep(ctx context.Context, logs *diagnose.Logs, rep *raftdiag.
 	if err := os.CopyFS(dir, os.DirFS(r.dir)); err != nil {
 		return failed(err)
 	}
-	return "kept       the whole logs: raftdiag analyze --full " + shell.Files(dir)
+	return "kept      the whole logs: raftdiag analyze --full " + shell.Files(dir)
 }
 
 // inputs are the arguments by which the lines in dir are analysed.

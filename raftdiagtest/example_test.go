@@ -31,10 +31,10 @@ func Example() {
 	t.cleanup()
 	// Output:
 	// write 17 was not acknowledged
-	// FAULT, still going on
+	// DOWN
 }
 
-// failing is a testing.TB outside of go test. Of a report it prints the verdict.
+// failing is a testing.TB outside of go test. Of a report it prints the state.
 type failing struct {
 	testing.TB
 	cleanup func()
@@ -47,6 +47,6 @@ func (t *failing) Helper()           {}
 func (t *failing) Name() string      { return "TestFailover" }
 func (t *failing) Log(args ...any) {
 	_, report, _ := strings.Cut(fmt.Sprint(args...), "\n")
-	verdict, _, _ := strings.Cut(report, "   ")
-	fmt.Println(verdict)
+	state, _, _ := strings.Cut(report, " ")
+	fmt.Println(state)
 }

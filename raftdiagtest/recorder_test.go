@@ -85,7 +85,7 @@ func TestFailedIsDiagnosed(t *testing.T) {
 	if n := strings.Count(text, "\n"); n > 24 {
 		t.Errorf("%d lines", n)
 	}
-	if !strings.Contains(text, "FAULT") || !strings.Contains(text, "m1") {
+	if !strings.Contains(text, "DOWN") || !strings.Contains(text, "m1") {
 		t.Errorf("got %s", text)
 	}
 	kept, _ := filepath.Glob(filepath.Join(dir, "raftdiag-TestFailover_of_3-*"))
@@ -129,7 +129,7 @@ func TestTimeout(t *testing.T) {
 	logs.Timeout()
 	os.Stderr = stderr
 	text, err := os.ReadFile(file.Name())
-	if err != nil || !bytes.Contains(text, []byte("timeout of go test")) || !bytes.Contains(text, []byte("FAULT")) {
+	if err != nil || !bytes.Contains(text, []byte("timeout of go test")) || !bytes.Contains(text, []byte("DOWN")) {
 		t.Errorf("printed %s, %v", text, err)
 	}
 	if text := o.end(); text != "" {
@@ -155,7 +155,7 @@ func TestHandler(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if text := o.end(); !strings.Contains(text, "no-delivery") || !strings.Contains(text, "kept ") {
+	if text := o.end(); !strings.Contains(text, "H3 no delivery") || !strings.Contains(text, "kept ") {
 		t.Errorf("got %s", text)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 )
 
 // mostCauses is how many causes of an episode get remedies.
@@ -16,7 +17,8 @@ func Advise(r *raftdiag.Report, system func(source string) raftdiag.System) {
 	Advisor{}.Advise(r, system)
 }
 
-// Advise names the system of each episode and adds the remedies of its causes.
+// Advise names the system of each episode and adds the remedies of its causes, and
+// adds steps to the answers that groups have.
 // system tells which system wrote an input; nil means that nobody knows. An
 // episode whose inputs do not tell is of the report's system.
 //
@@ -35,7 +37,14 @@ func (a Advisor) Advise(r *raftdiag.Report, system func(source string) raftdiag.
 			a.addRemedies(g, e)
 			e.ToDecide = a.episodeQuestion(g, e)
 		}
-		g.ToDecide = a.groupQuestion(g, cmp.Or(whole, r.System))
+		whole = cmp.Or(whole, r.System)
+		g.ToDecide = a.groupQuestion(g, whole)
+		if answer.IsProduct(whole) {
+			a.adviseOperator(g, whole)
+		}
+		if g.Answer != nil {
+			a.addSteps(g, whole)
+		}
 	}
 }
 
@@ -87,7 +96,9 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 		if namesObservers[*e.FailurePoint] && len(absentVoters(g, nil)) == 0 {
 			e.Remedies = append(e.Remedies, a.askCluster(e.System)...) // no line tells who is missing, if anybody is
 		}
-		add(*e.FailurePoint, nil)
+		if from := len(e.Remedies); add(*e.FailurePoint, nil) && from < len(e.Remedies) && answer.IsProduct(e.System) {
+			e.Remedy = summarize(e.Remedies[from])
+		}
 	}
 	if len(e.Remedies) == 0 {
 		e.Remedies = append(e.Remedies, a.askCluster(e.System)...)

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/shell"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -17,6 +19,7 @@ import (
 //	NODE       the node that the cause concerns
 //	NODE_ID    its id in the system's own form: a hexadecimal number or a UUID
 //	NODE_ADDR  its address, with the port; PEER_HOST and PEER_PORT are its parts
+//	DATA_DIR   its data directory, in the steps of an answer that destroy nothing
 //	HEALTHY    the node that leads when the logs end, if it is not the one concerned
 //
 // Prose names all nodes that the cause concerns; MISSING are those in a loss of
@@ -27,17 +30,19 @@ type values struct {
 }
 
 var (
-	hexID   = regexp.MustCompile(`^[0-9a-f]{12,16}$`)
-	uuidID  = regexp.MustCompile(`^[0-9a-f]{8}-([0-9a-f]{4}-){3}[0-9a-f]{12}$`)
-	address = regexp.MustCompile(`^(\[[0-9a-fA-F:]+\]|[0-9A-Za-z.-]+):[0-9]{2,5}$`)
+	hexID        = regexp.MustCompile(`^[0-9a-f]{12,16}$`)
+	uuidID       = regexp.MustCompile(`^[0-9a-f]{8}-([0-9a-f]{4}-){3}[0-9a-f]{12}$`)
+	address      = regexp.MustCompile(`^(\[[0-9a-fA-F:]+\]|[0-9A-Za-z.-]+):[0-9]{2,5}$`)
+	absolutePath = regexp.MustCompile(`(?:^|[ "'=])(/[\w./-]+)`)
 	// placeholder is a word in capitals that may be filled in.
-	placeholder = regexp.MustCompile(`\b(NODE_ID|NODE_ADDR|NODE|HEALTHY|PEER_HOST|PEER_PORT)\b`)
+	placeholder = regexp.MustCompile(`\b(NODE_ID|NODE_ADDR|NODE|HEALTHY|PEER_HOST|PEER_PORT|DATA_DIR)\b`)
 )
 
 // findValues finds the values for a cause that concerns these nodes.
 func findValues(g *raftdiag.Group, nodes []string) values {
 	v := values{words: map[string]string{}}
-	if len(nodes) == 1 {
+	isFileName := len(nodes) == 1 && answer.IsNamedByFile(g, nodes[0])
+	if len(nodes) == 1 && !isFileName {
 		v.add("NODE", nodes[0])
 		for _, s := range g.Nodes {
 			if s.Node != nodes[0] {
@@ -57,20 +62,19 @@ func findValues(g *raftdiag.Group, nodes []string) values {
 		}
 	}
 	for _, s := range g.Nodes {
-		if s.Role == "Leader" && s.Logged && !slices.Contains(nodes, s.Node) {
+		if s.Role == "Leader" && s.Logged && !slices.Contains(nodes, s.Node) && !answer.IsNamedByFile(g, s.Node) {
 			v.add("HEALTHY", s.Node)
 		}
 	}
 	one, missing, healthy := "the node", "the missing members", "a healthy member"
 	switch {
+	case isFileName:
+		one, missing = "this node", "this node"
 	case len(nodes) > 5:
-		one = joinNames(nodes[:4]) + " and others"
-		missing = one
-	case len(nodes) == 1 && strings.Trim(nodes[0], "0123456789") == "":
-		one = "node " + nodes[0]
+		one = phrase.Nodes(append(nodes[:4:4], "others"))
 		missing = one
 	case len(nodes) > 0:
-		one = joinNames(nodes)
+		one = phrase.Nodes(nodes)
 		missing = one
 	}
 	if h := v.words["HEALTHY"]; h != "" {
@@ -80,12 +84,19 @@ func findValues(g *raftdiag.Group, nodes []string) values {
 	return v
 }
 
-// joinNames words a set of nodes: "a", "a and b", "a, b and c".
-func joinNames(nodes []string) string {
-	if n := len(nodes) - 1; n > 0 {
-		return strings.Join(nodes[:n], ", ") + " and " + nodes[n]
+// addDataDir takes the data directory from the first line with a path into its folder:
+//
+//	write /var/lib/etcd/member/wal/0.tmp: no space left on device
+func (v values) addDataDir(folder string, lines []raftdiag.Quote) {
+	for _, q := range lines {
+		for _, path := range absolutePath.FindAllStringSubmatch(q.Text, -1) {
+			dir, _, found := strings.Cut(path[1]+"/", "/"+folder+"/")
+			if found && folder != "" && dir != "" && len(dir) <= 128 && !strings.Contains(dir, "..") {
+				v.words["DATA_DIR"] = dir
+				return
+			}
+		}
 	}
-	return nodes[0]
 }
 
 // add keeps the first value of a placeholder that is safe in a command and is no path.
@@ -134,6 +145,9 @@ func (v values) fillCommand(s string) string {
 func (v values) fillRemedy(r raftdiag.Remedy) raftdiag.Remedy {
 	for _, s := range []*string{&r.Title, &r.Destroys, &r.NotWhen, &r.Keep} {
 		*s = v.prose.Replace(*s)
+		if dir, ok := v.words["DATA_DIR"]; ok {
+			*s = strings.ReplaceAll(*s, "DATA_DIR", dir)
+		}
 	}
 	for i := range r.Steps {
 		s := &r.Steps[i]

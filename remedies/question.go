@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // episodeQuestion is what would name the failure point of an episode: the logs that its
@@ -63,7 +65,8 @@ func unknownHypotheses(findings []raftdiag.Finding) []string {
 // addCommand adds the command that decides most of what is open.
 func (a Advisor) addCommand(q *raftdiag.Question, g *raftdiag.Group, system raftdiag.System, causes, open []string) {
 	probe := a.chooseProbe(system, causes, open)
-	if probe == nil {
+	isAuthor := len(g.Ledgers.Pairs) > 0 && !answer.IsProduct(system)
+	if probe == nil || isAuthor && strings.HasPrefix(probe.Run, "kubectl ") {
 		return
 	}
 	c := newCommand(probe)
@@ -81,7 +84,7 @@ func nameVoters(g *raftdiag.Group) string {
 	if n := countVoters(g); n < 2 || n > 5 || n != len(g.Voters) {
 		return ""
 	}
-	if text := joinNames(g.Voters); len(text) <= 60 {
+	if text := phrase.List(g.Voters); len(text) <= 60 {
 		return text
 	}
 	return ""
@@ -100,9 +103,9 @@ func askForLogs(g *raftdiag.Group, system raftdiag.System) string {
 	case len(unlogged) == 1:
 		return "Add the log that is missing (" + unlogged[0] + "), from some minutes before the trouble."
 	case len(unlogged) > 5:
-		return "Add the logs that are missing (" + joinNames(unlogged[:5]) + " and " + strconv.Itoa(len(unlogged)-5) + " more), from some minutes before the trouble."
+		return "Add the logs that are missing (" + phrase.List(unlogged[:5]) + " and " + strconv.Itoa(len(unlogged)-5) + " more), from some minutes before the trouble."
 	case len(unlogged) > 1:
-		return "Add the logs that are missing (" + joinNames(unlogged) + "), from some minutes before the trouble."
+		return "Add the logs that are missing (" + phrase.List(unlogged) + "), from some minutes before the trouble."
 	case len(g.Ledgers.Pairs) == 0 && system != raftdiag.UnknownSystem && !system.IsLibrary():
 		return "Add more of the logs: from some minutes before the trouble to the end."
 	case len(g.Ledgers.Pairs) == 0:

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -84,12 +85,23 @@ func remediesOf(p *systems.Pack, cause string) []systems.Remedy {
 
 // findRemedies is For with no placeholder filled in.
 func (a Advisor) findRemedies(cause string, c Cluster) []raftdiag.Remedy {
+	list := a.findOwnRemedies(cause, c)
+	if nearest := nearestCauses[cause]; len(list) == 0 && nearest != "" {
+		list = a.findOwnRemedies(nearest, c)
+		for i := range list {
+			list[i].Cause = cause
+		}
+	}
+	return list
+}
+
+func (a Advisor) findOwnRemedies(cause string, c Cluster) []raftdiag.Remedy {
 	lineage := a.Packs.Lineage(c.System)
 	for i, p := range append(lineage, a.Packs.Find(systems.CommonPack)) {
 		isInherited := i > 0 && i < len(lineage)
 		var list []raftdiag.Remedy
 		for _, r := range remediesOf(p, cause) {
-			fits := c.hasSize(r.Cluster)
+			fits := c.hasSize(r.Cluster) && (!r.ProductsOnly || answer.IsProduct(c.System))
 			if fits && isInherited {
 				r.Steps, fits = inheritSteps(r.Steps, p.Client, lineage[0].ClientSetup)
 			}

@@ -12,6 +12,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // A Topic is what an event is about. Topics are bits: an append that was lost is
@@ -365,7 +366,7 @@ func (p *page) cell(x *cell, clock string, at []int, column, width int, crowded 
 	}
 	said := []span{say(look.tone, text)}
 	if x.times > 1 {
-		often := count(x.times) + " times"
+		often := phrase.Count(x.times) + " times"
 		if x.until > x.time {
 			often += " to " + x.until.Time().Format("15:04:05.000")
 		}

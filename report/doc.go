@@ -2,8 +2,8 @@
 // for CI platforms as JUnit XML, SARIF and annotations, one file for each; and as text
 // the transcript of a group and the chronology of what logs say.
 //
-// The first lines of the text say the verdict, where, since when and what to
-// do. Below stand the way of the stuck entry through the gates, or, where no
+// Every form begins with the report's answer: the state, the cause, the proof and what
+// to do. Below stand the way of the stuck entry through the gates, or, where no
 // entry can be followed, who led when; then the evidence, what was ruled out,
 // what was missing. The text quotes a long line in brief; JSON has it whole.
 //

@@ -2,9 +2,11 @@ package report
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 )
 
 // A Locator knows which inputs are files of the repository that CI has checked out.
@@ -13,80 +15,71 @@ type Locator interface {
 	Path(source string) string
 }
 
-// A notable is one finding as CI platforms show them: with a level, a rule, and the
-// lines that prove it.
-type notable struct {
-	group    string
-	verdict  raftdiag.RunVerdict // that it stands for
-	rule     string              // a name that raftdiag explain knows; empty if there is none
-	title    string              // what the name means
-	headline string
-	summary  string
-	remedy   string
-	nodes    []string
-	lines    []raftdiag.Quote // best first
+// plainLines are an answer as lines without colours and without a width. A command has a line of its own.
+func (h head) plainLines() []string {
+	lines := []string{answer.Word(h.answer) + ": " + capped(h.answer.Headline)}
+	for _, row := range h.rows() {
+		if q := row.Quote; q != nil {
+			row.Text = fmt.Sprintf("%s:%d: %s", q.Source, q.Line, shorten(essence(q.Text), 200, "…"))
+		}
+		lines = append(lines, row.Label+": "+capped(row.Text))
+		for _, run := range row.Run {
+			lines = append(lines, "    "+Safe(run))
+		}
+	}
+	return lines
 }
 
-// notables are the findings of a group, the one that sums it up first. A healthy group
-// has none; any other has at least one.
-func notables(g *raftdiag.Group) []notable {
+// A notable is one finding as CI platforms show them: with a level and a rule.
+type notable struct {
+	*raftdiag.Answer
+	verdict raftdiag.RunVerdict // that it stands for
+	rule    string              // a name that raftdiag explain knows; empty if there is none
+	title   string              // what the name means
+}
+
+// notables are the findings of a group, its answer first. A healthy group has none.
+func notables(h head) []notable {
+	g := h.group
 	if g.Verdict == raftdiag.Healthy {
 		return nil
 	}
-	var out []notable
-	top := worst(g)
-	first := unsafeFirst(g, top)
-	violation := func(v *raftdiag.Violation) {
-		n := notable{group: g.Group, verdict: v.Verdict(), rule: v.Name, title: called(v.Name, v.Title), summary: v.Summary, remedy: v.Remedy, nodes: v.Nodes, lines: v.Evidence}
-		n.headline = n.title + involving(v.Nodes)
-		out = append(out, n)
-	}
-	episode := func(e *raftdiag.Episode) {
-		n := notable{group: g.Group, verdict: e.Verdict(), headline: episodeHeadline(g, e), summary: e.Summary, nodes: involved(e), lines: evidence(g, e, nil)}
-		if e.FailurePoint != nil {
-			n.rule, n.title = *e.FailurePoint, cmp.Or(pointWords[*e.FailurePoint], *e.FailurePoint)
-		}
-		if len(e.Causes) > 0 {
-			n.rule, n.title = e.Causes[0].Name, called(e.Causes[0].Name, e.Causes[0].Title)
-		}
-		if n.remedy = e.Remedy; n.verdict == raftdiag.Undecided {
-			n.remedy = cmp.Or(asked(e.ToDecide), e.Remedy)
-		} else if len(e.Remedies) > 0 {
-			n.remedy = e.Remedies[0].Title
-		}
-		if len(n.lines) == 0 && e.StartAt != nil {
-			n.lines = []raftdiag.Quote{{Source: e.StartAt.Source, Line: e.StartAt.Line, Says: "it begins here"}}
-		}
-		out = append(out, n)
-	}
-	if first != nil {
-		violation(first)
-	}
-	if top != nil {
-		episode(top)
-	}
+	out := []notable{newNotable(g, h.answer, g.Verdict)}
+	mainViolation, mainEpisode := answer.MainFinding(g)
 	for i := range g.Violations {
-		if v := &g.Violations[i]; v != first && !repeated(out, v) {
-			violation(v)
+		v := &g.Violations[i]
+		if v == mainViolation || slices.ContainsFunc(out, func(n notable) bool { return n.rule == v.Name }) {
+			continue
 		}
+		a := h.source.OfViolation(g, v)
+		out = append(out, newNotable(g, &a, v.Verdict()))
 	}
-	for i := range g.Episodes {
-		if e := &g.Episodes[i]; e != top {
-			episode(e)
+	for i := range g.Episodes[:min(len(g.Episodes), maxResults)] {
+		e := &g.Episodes[i]
+		if e == mainEpisode {
+			continue
 		}
-	}
-	if !slices.ContainsFunc(out, func(n notable) bool { return !g.Verdict.Worse(n.verdict) }) {
-		out = slices.Insert(out, 0, notable{group: g.Group, verdict: g.Verdict, headline: groupHeadline(g), summary: g.Summary, remedy: cmp.Or(asked(toDecide(g)), remedy(g))})
+		a := h.source.OfEpisode(g, e)
+		out = append(out, newNotable(g, &a, e.Verdict()))
 	}
 	return out
 }
 
-// repeated reports whether a finding is the one of an impossible state.
-func repeated(list []notable, v *raftdiag.Violation) bool {
-	for _, n := range list {
-		if n.rule == v.Name {
-			return true
+// newNotable gives an answer the rule of its cause, else that of its failure point.
+func newNotable(g *raftdiag.Group, a *raftdiag.Answer, verdict raftdiag.RunVerdict) notable {
+	n := notable{Answer: a, verdict: verdict, rule: cmp.Or(deref(a.Cause), deref(a.FailurePoint))}
+	n.title = pointWords[n.rule]
+	for _, v := range g.Violations {
+		if v.Name == n.rule {
+			n.title = v.Title
 		}
 	}
-	return false
+	for _, e := range g.Episodes {
+		if len(e.Causes) > 0 && e.Causes[0].Name == n.rule {
+			n.title = e.Causes[0].Title
+			break
+		}
+	}
+	n.title = called(n.rule, n.title)
+	return n
 }

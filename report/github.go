@@ -5,9 +5,12 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // GitHub shows at most ten annotations of one level for each step.
@@ -15,9 +18,10 @@ const (
 	maxAnnotations = 5
 	maxAnnotation  = 3000 // bytes of the text of one
 	annotatedLines = 3
+	annotatedSteps = 4
 )
 
-// GitHub writes the worst findings as workflow commands, which GitHub Actions turns
+// GitHub writes the answers of the worst groups as workflow commands, which GitHub Actions turns
 // into annotations: an error for a fault, a warning for what is undecided, a notice
 // for what cost no write. A healthy cluster gets none.
 func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
@@ -25,9 +29,13 @@ func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 	if r.Verdict == nil {
 		annotate(&b, "error", "", 0, "Raft: nothing read", "No input yielded a Raft event, so nothing is known about the cluster.")
 	}
-	dir := commonDir(r.Inputs)
+	h := headOf(r)
+	groups := ranked(r)
+	if i := slices.Index(groups, h.group); i > 0 {
+		groups = slices.Insert(slices.Delete(groups, i, i+1), 0, h.group)
+	}
 	shown, more := 0, 0
-	for _, g := range ranked(r) {
+	for _, g := range groups {
 		if r.Verdict == nil || g.Verdict == raftdiag.Healthy {
 			continue
 		}
@@ -35,37 +43,40 @@ func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 			more += max(g.Alike, 1)
 			continue
 		}
-		n := notables(g)[0]
-		title := "Raft: " + strings.ToUpper(string(n.verdict))
-		if g.Group != "" {
-			title += " in " + groupName(g.Group)
-		}
-		text := []string{n.headline}
-		if n.summary != "" && n.summary != n.headline {
-			text = append(text, n.summary)
-		}
-		if n.remedy != "" {
-			what := "Do first: "
-			if n.verdict == raftdiag.Undecided {
-				what = "To decide: "
-			}
-			text = append(text, what+n.remedy)
-		}
-		file, line := "", int64(0)
-		for i, q := range pick(n.lines, annotatedLines) {
-			path := o.path(q.Source)
-			if i == 0 {
-				file, line = path, q.Line
-			}
-			text = append(text, fmt.Sprintf("%s:%d: %s", cmp.Or(path, strings.TrimPrefix(capped(q.Source), dir)), q.Line, said(q.Text, 200, "…")))
-		}
-		annotate(&b, annotationLevel(n.verdict), file, line, title, text...)
+		annotateAnswer(&b, h.of(g), commonDir(r.Inputs), o)
 	}
 	if more > 0 {
-		annotate(&b, "warning", "", 0, "Raft: more findings", count(more)+" more groups have findings; the report lists them.")
+		annotate(&b, "warning", "", 0, "Raft: more findings", phrase.Count(more)+" more groups have findings; the report lists them.")
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+// annotateAnswer writes a group's answer with its first steps, at its first line of proof.
+// Inputs that are no files of the repository are named without dir.
+func annotateAnswer(b *strings.Builder, h head, dir string, o Options) {
+	title := "Raft: " + answer.Word(h.answer)
+	if h.group.Group != "" {
+		title += " in " + h.group.Group
+	}
+	a := *h.answer
+	a.Proof, a.Steps, a.Harmless = slices.Clone(a.Proof[:min(len(a.Proof), annotatedLines)]), a.Steps[:min(len(a.Steps), annotatedSteps)], nil
+	file, line := "", int64(0)
+	for i := range a.Proof {
+		q := &a.Proof[i]
+		path := o.path(q.Source)
+		if i == 0 {
+			file, line = path, q.Line
+		}
+		q.Source = cmp.Or(path, strings.TrimPrefix(capped(q.Source), dir))
+	}
+	left := len(h.answer.Steps) - len(a.Steps)
+	h.answer = &a
+	text := h.plainLines()
+	if left > 0 {
+		text = append(text, fmt.Sprintf("The full report has %d more %s.", left, plural(left, "step", "steps")))
+	}
+	annotate(b, annotationLevel(h.group.Verdict), file, line, title, text...)
 }
 
 func annotationLevel(v raftdiag.RunVerdict) string {
@@ -89,15 +100,14 @@ func annotate(b *strings.Builder, level, file string, line int64, title string, 
 	}
 	b.WriteString("title=" + commandProperty(cut(Safe(title), 200, "…")) + "::")
 	var lines []string
+	size := 0
 	for _, t := range text {
-		if t = strings.TrimSpace(capped(t)); t != "" {
-			lines = append(lines, t)
+		if size += len(t) + 1; size > maxAnnotation { // whole lines only: a command must not be cut
+			break
 		}
+		lines = append(lines, strings.TrimSpace(Safe(t)))
 	}
 	all := cmp.Or(strings.Join(lines, "\n"), "The report says more.") // GitHub drops a command without a text
-	if len(all) > maxAnnotation {
-		all = strings.ToValidUTF8(all[:maxAnnotation], "") + "…"
-	}
 	b.WriteString(commandData(all) + "\n")
 }
 

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"io"
+	"os"
 	"reflect"
 	"regexp"
 	"strconv"
@@ -78,66 +79,133 @@ func TestGolden(t *testing.T) {
 	}
 }
 
-// In the first five lines stand the verdict, the group, the beginning and what
-// to do, whatever the width.
+// Every output begins with the same answer, whatever the width.
 func TestHead(t *testing.T) {
 	for _, s := range samples {
-		for width := 40; width <= 200; width += 20 {
-			out := text(t, s.make(), report.Options{Width: width})
-			head, _, _ := strings.Cut(out, "\n\n")
-			lines := strings.Split(head, "\n")
-			if len(lines) > 5 {
-				t.Errorf("%s at %d: the head has %d lines:\n%s", s.name, width, len(lines), head)
+		r := s.make()
+		report.Headlines(r)
+		if r.Verdict == nil {
+			if r.Answer != nil {
+				t.Errorf("%s: nothing was read, and there is an answer", s.name)
 			}
-			want := []string{"where  ", "do     "}
-			r := s.make()
-			switch {
-			case r.Verdict == nil:
-				want = append(want, "NOTHING READ")
-			case *r.Verdict == raftdiag.Healthy:
-				want = append(want, "HEALTHY  no fault found")
-			default:
-				want = append(want, strings.ToUpper(string(*r.Verdict)), "since  ", ".log:")
+			continue
+		}
+		word := strings.ToUpper(string(r.Answer.State))
+		if r.Answer.Unsafe {
+			word = "UNSAFE"
+		}
+		for width := 40; width <= 200; width += 40 {
+			head, _, _ := strings.Cut(text(t, r, report.Options{Width: width}), "\n\n")
+			head = strings.Join(strings.Fields(head), " ")
+			if !strings.HasPrefix(head, word+" "+r.Answer.Headline) || !strings.Contains(head, "verdict "+string(*r.Verdict)) {
+				t.Errorf("%s at %d: the head is %s", s.name, width, head)
+			}
+		}
+		for name, write := range map[string]func(io.Writer) error{
+			"brief":    func(w io.Writer) error { return report.Brief(w, r, report.Options{Width: 200}) },
+			"markdown": func(w io.Writer) error { return report.Markdown(w, r) },
+			"junit":    func(w io.Writer) error { return report.JUnit(w, r) },
+			"sarif":    func(w io.Writer) error { return report.SARIF(w, r, report.Options{}) },
+			"github":   func(w io.Writer) error { return report.GitHub(w, r, report.Options{}) },
+		} {
+			var b bytes.Buffer
+			if err := write(&b); err != nil {
+				t.Fatal(err)
+			}
+			isSilent := name == "github" && *r.Verdict == raftdiag.Healthy
+			if !isSilent && !strings.Contains(strings.Join(strings.Fields(b.String()), " "), r.Answer.Headline) {
+				t.Errorf("%s: %s lacks %q", s.name, name, r.Answer.Headline)
+			}
+		}
+	}
+}
+
+func screen(t *testing.T, r *raftdiag.Report, width int) string {
+	t.Helper()
+	var b bytes.Buffer
+	if err := report.Brief(&b, r, report.Options{Width: width, Command: "raftdiag analyze"}); err != nil {
+		t.Fatal(err)
+	}
+	return b.String()
+}
+
+// The first screen has at most 24 lines, none is wider than the page, and for trouble it
+// names the first step.
+func TestBriefFits(t *testing.T) {
+	for _, s := range samples {
+		r := s.make()
+		report.Headlines(r)
+		for width := 80; width <= 200; width += 20 {
+			out := screen(t, r, width)
+			if n := strings.Count(out, "\n"); n > 24 || lipgloss.Width(out) > width {
+				t.Errorf("%s at %d: %d lines of up to %d columns:\n%s", s.name, width, n, lipgloss.Width(out), out)
+			}
+			if r.Answer == nil || r.Answer.State == raftdiag.Fine {
+				continue
+			}
+			want := []string{"\ndo first ", "--full"}
+			if r.Answer.Since != nil {
+				want = append(want, "\nsince ")
+			}
+			if len(r.Answer.Proof) > 0 {
+				want = append(want, "\nproof ", ".log:")
 			}
 			for _, w := range want {
-				if !strings.Contains(head, w) {
-					t.Errorf("%s at %d: no %q in the head:\n%s", s.name, width, w, head)
+				if !strings.Contains(out, w) {
+					t.Errorf("%s at %d: no %q in\n%s", s.name, width, w, out)
 				}
 			}
 		}
 	}
 }
 
-// The first screen has fewer than 20 lines, from 60 columns on none is wider than
-// the page but positions and commands, and it names verdict, beginning and proof.
-func TestBriefFits(t *testing.T) {
-	for _, s := range samples {
-		r := s.make()
-		report.Headlines(r)
-		for width := 80; width <= 200; width += 20 {
-			var b bytes.Buffer
-			if err := report.Brief(&b, r, report.Options{Width: width, Command: "raftdiag analyze"}); err != nil {
-				t.Fatal(err)
-			}
-			out := b.String()
-			lines := strings.Split(strings.TrimSuffix(out, "\n"), "\n")
-			if len(lines) > 19 {
-				t.Errorf("%s at %d: %d lines:\n%s", s.name, width, len(lines), out)
-			}
-			for _, l := range lines {
-				if lipgloss.Width(l) > width {
-					t.Errorf("%s at %d: a line of %d columns:\n%s", s.name, width, lipgloss.Width(l), out)
-				}
-			}
-			if r.Verdict == nil || *r.Verdict == raftdiag.Healthy {
-				continue
-			}
-			for _, w := range []string{strings.ToUpper(string(*r.Verdict)), "\nsince ", ".log:", "--full"} {
-				if !strings.Contains(out, w) {
-					t.Errorf("%s at %d: no %q in\n%s", s.name, width, w, out)
-				}
-			}
+// Of a long answer the screen keeps the reason of the quoted line, whole commands, and the
+// steps in their order. The full report has all steps.
+func TestBriefOfLongAnswer(t *testing.T) {
+	long := "etcdctl " + strings.Repeat("--flag=value ", 12) + "endpoint status"
+	a := &raftdiag.Answer{State: raftdiag.Down, Cause: ptr("disk-full"), Certainty: raftdiag.Possible, Headline: "m2 is not running.", Because: "Its disk is full.",
+		Proof: []raftdiag.Quote{quote("m2.log", 812, "", "2025-10-20 12:00:05.1 E | failed to save "+strings.Repeat("this and that, ", 30)+"no space left on device")}}
+	for i := range 12 {
+		a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: "Take step " + strconv.Itoa(i) + ".", Run: []string{long}})
+	}
+	g := group("", raftdiag.Undecided, "x")
+	g.Answer = a
+	r := run(raftdiag.Undecided, "x", g)
+	out := screen(t, r, 80)
+	rows := 0
+	for line := range strings.Lines(out) {
+		rows += (len([]rune(line))-2)/80 + 1
+	}
+	shown := strings.Count(out, "Take step")
+	if rows > 24 || shown < 2 || strings.Count(out, " "+long+"\n") != shown || strings.Contains(out, "12:00:05") {
+		t.Errorf("%d rows and %d steps:\n%s", rows, shown, out)
+	}
+	for _, w := range []string{"possible  Its disk is full.", "no space left on device\n", "Take step " + strconv.Itoa(shown-1), strconv.Itoa(12-shown) + " more steps"} {
+		if !strings.Contains(out, w) {
+			t.Errorf("no %q in\n%s", w, out)
 		}
+	}
+	if full := text(t, r, report.Options{}); strings.Count(full, long) != 12 {
+		t.Errorf("steps are missing in\n%s", full)
+	}
+}
+
+// A stored report without answers renders as one that has them.
+func TestReportWithoutAnswer(t *testing.T) {
+	data, err := os.ReadFile("testdata/dead-voters.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var stored raftdiag.Report
+	if err := json.Unmarshal(bytes.Replace(data, []byte(`"answer": null,`), nil, 1), &stored); err != nil {
+		t.Fatal(err)
+	}
+	before := screen(t, &stored, 80)
+	if stored.Answer != nil || stored.Groups[0].Answer != nil {
+		t.Error("rendering changes the report")
+	}
+	if report.Headlines(&stored); !strings.HasPrefix(before, "DOWN ") || screen(t, &stored, 80) != before {
+		t.Errorf("without an answer:\n%swith one:\n%s", before, screen(t, &stored, 80))
 	}
 }
 

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // pointWords say what a failure point means for the cluster, in a few words.
@@ -23,7 +25,11 @@ var pointWords = map[string]string{
 // Headlines fills the headline and ongoing fields of a report, its groups and
 // its episodes from their other fields. Titles of causes and violations, where
 // they are set, stand in the headlines instead of the names.
+//
+// It also sets the answers. A group keeps the answer that it has: after changing its
+// findings, set that to nil.
 func Headlines(r *raftdiag.Report) {
+	answer.Fill(r)
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		g.Ongoing = false
@@ -85,11 +91,7 @@ func noted(g *raftdiag.Group, name string) bool {
 }
 
 // SeesCommits reports whether the logs show how far the group committed.
-func SeesCommits(g *raftdiag.Group) bool {
-	return noted(g, "writes-commit") || slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
-		return n.Commit != nil && *n.Commit > 0 && (len(g.Ledgers.Pairs) > 0 || n.Applied != nil) // a commit alone may be that of the start
-	})
-}
+func SeesCommits(g *raftdiag.Group) bool { return answer.SeesCommits(g) }
 
 func episodeHeadline(g *raftdiag.Group, e *raftdiag.Episode) string {
 	cause, likely, joint := "", "not proven, but likely: ", ": "
@@ -118,9 +120,9 @@ func episodeHeadline(g *raftdiag.Group, e *raftdiag.Episode) string {
 		return "no line shows that writes were held up"
 	case e.Impact == raftdiag.NoImpact:
 		return "writes were not affected"
-	case e.Impact == raftdiag.SlowedBy && !followed(e) && cause != "" && (began(e) || e.Causes[0].Suggested):
+	case e.Impact == raftdiag.SlowedBy && !answer.FollowsEntry(e) && cause != "" && (began(e) || e.Causes[0].Suggested):
 		return likely + cause
-	case e.Impact == raftdiag.SlowedBy && !followed(e) && began(e):
+	case e.Impact == raftdiag.SlowedBy && !answer.FollowsEntry(e) && began(e):
 		return "something is wrong; the logs do not show what"
 	case e.Impact == raftdiag.SlowedBy && cause != "":
 		return "writes were delayed; " + likely + cause
@@ -131,7 +133,7 @@ func episodeHeadline(g *raftdiag.Group, e *raftdiag.Episode) string {
 	case cause != "":
 		return "writes do not commit; " + likely + cause
 	case e.Index != nil && len(behind(e)) > 0:
-		return fmt.Sprintf("entry %d does not commit: %s %s not acknowledge it", *e.Index, nodes(behind(e)), plural(len(behind(e)), "does", "do"))
+		return fmt.Sprintf("entry %d does not commit: %s %s not acknowledge it", *e.Index, phrase.Nodes(behind(e)), plural(len(behind(e)), "does", "do"))
 	default:
 		return "writes do not commit; the logs do not show where they stop"
 	}
@@ -166,7 +168,7 @@ func causeWords(g *raftdiag.Group, c *raftdiag.Cause, lasts bool) string {
 	case c.Name == "dead-voters" && n > 0 && len(g.Voters) >= n:
 		return fmt.Sprintf("%d of %d voters %s down", n, len(g.Voters), is)
 	case c.Name == "node-down" && n > 0:
-		return nodes(c.Nodes) + " " + is + " down"
+		return phrase.Nodes(c.Nodes) + " " + is + " down"
 	}
 	return called(c.Name, c.Title) + involving(c.Nodes)
 }
@@ -188,7 +190,11 @@ func involving(ids []string) string {
 	case len(ids) == 0:
 		return ""
 	case len(ids) > namedInHeadline:
-		return fmt.Sprintf(" (%s nodes)", count(len(ids)))
+		return fmt.Sprintf(" (%s nodes)", phrase.Count(len(ids)))
 	}
-	return " (" + nodes(ids) + ")"
+	return " (" + phrase.Nodes(ids) + ")"
 }
+
+// began reports whether a line shows the beginning of an incident. Without one the
+// logs only lack what would show that all is well.
+func began(e *raftdiag.Episode) bool { return e.StartAt != nil || e.Start != nil }

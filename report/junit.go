@@ -2,7 +2,6 @@ package report
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/xml"
 	"fmt"
 	"io"
@@ -11,22 +10,26 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // JUnit writes the report as JUnit XML, by the schema of Jenkins' xUnit plugin too: a
 // suite for each group, with a case for each hypothesis and each impossible state, so
 // that what was ruled out is seen to pass. Confirmed hypotheses and impossible states
-// fail, unknown ones are skipped. The case "decided" has an error where the verdict on
-// the group is undecided, for skipped cases alone would be green. A report that read
+// fail, unknown ones and consequences are skipped. The failure that the group's
+// answer is about carries that answer. The case "decided" has an error where
+// the verdict on the group is undecided, for skipped cases alone would be green. A report that read
 // nothing is one case with an error.
 func JUnit(w io.Writer, r *raftdiag.Report) error {
 	var suites []suite
 	if r.Verdict == nil {
 		suites = []suite{unread(r)}
 	}
+	h := headOf(r)
 	for i := range r.Groups {
 		if r.Verdict != nil {
-			suites = append(suites, groupSuite(&r.Groups[i]))
+			suites = append(suites, groupSuite(h.of(&r.Groups[i])))
 		}
 	}
 	x := &xmlWriter{}
@@ -98,10 +101,10 @@ func unread(r *raftdiag.Report) suite {
 	var lines []string
 	for i, in := range r.Inputs {
 		if i == maxInputs {
-			lines = append(lines, fmt.Sprintf("and %s more inputs", count(len(r.Inputs)-i)))
+			lines = append(lines, fmt.Sprintf("and %s more inputs", phrase.Count(len(r.Inputs)-i)))
 			break
 		}
-		line := fmt.Sprintf("%s: %s lines", capped(in.Source), count(in.Lines))
+		line := fmt.Sprintf("%s: %s lines", capped(in.Source), phrase.Count(in.Lines))
 		if in.Error != nil {
 			line += ": " + capped(*in.Error)
 		}
@@ -116,21 +119,26 @@ func unread(r *raftdiag.Report) suite {
 		message: "no input yielded a Raft event", body: strings.Join(lines, "\n")}}}
 }
 
-func groupSuite(g *raftdiag.Group) suite {
+func groupSuite(h head) suite {
+	g, a := h.group, h.answer
 	name := named(g.Group, "group without a name")
 	class := "raftdiag." + name
-	s := suite{name: name, properties: []string{"verdict", string(g.Verdict), "summary", g.Summary}}
+	s := suite{name: name, properties: []string{"verdict", string(g.Verdict), "summary", g.Summary, "state", string(a.State), "answer", answer.Summary(a)}}
 	decided := testcase{class: class, name: "decided", kind: string(raftdiag.Undecided)}
 	if g.Verdict == raftdiag.Undecided {
-		decided.result, decided.message, decided.body = "error", g.Summary, "what would decide: "+capped(cmp.Or(asked(toDecide(g)), remedy(g), "the logs of all nodes"))
+		decided.result, decided.message, decided.body = "error", answer.Summary(a), strings.Join(h.plainLines(), "\n")
 	}
 	s.cases = append(s.cases, decided)
 	for _, f := range g.Hypotheses {
-		c := testcase{class: class, name: named(point(f.Name), "hypothesis without a name"), kind: f.Name, message: f.Summary}
-		switch f.Verdict {
-		case raftdiag.Confirmed:
+		c := testcase{class: class, name: named(answer.WithID(f.Name), "hypothesis without a name"), kind: f.Name, message: f.Summary}
+		switch {
+		case f.Verdict == raftdiag.Confirmed && f.Name == deref(a.FailurePoint) && !a.Unsafe:
+			c.result, c.message, c.body = "failure", answer.Summary(a), strings.Join(h.plainLines(), "\n")
+		case f.Verdict == raftdiag.Confirmed:
 			c.result, c.body = "failure", failureBody(g, f)
-		case raftdiag.Unknown:
+		case answer.IsConsequence(g, worst(g), &f):
+			c.result, c.message = "skipped", "a consequence of the failure point; "+c.message
+		case f.Verdict == raftdiag.Unknown:
 			c.result = "skipped"
 			if f.Ask != "" {
 				c.message += " (" + f.Ask + ")"
@@ -155,6 +163,9 @@ func groupSuite(g *raftdiag.Group) suite {
 			}
 		}
 		c.message, c.body = strings.Join(messages, "; "), strings.Join(bodies, "\n")
+		if c.result != "" && name == deref(a.Cause) {
+			c.message, c.body = answer.Summary(a), strings.Join(append(h.plainLines(), c.body), "\n")
+		}
 		s.cases = append(s.cases, c)
 	}
 	return s
@@ -185,7 +196,7 @@ func failureBody(g *raftdiag.Group, f raftdiag.Finding) string {
 	for _, c := range e.Causes {
 		head := "cause: " + capped(c.Name)
 		if len(c.Nodes) > 0 {
-			head += " (" + capped(nodes(c.Nodes)) + ")"
+			head += " (" + capped(phrase.Nodes(c.Nodes)) + ")"
 		}
 		parts = append(parts, head+": "+capped(c.Summary), evidenceText(c.Evidence, c.Remedy))
 	}
@@ -196,7 +207,7 @@ func evidenceText(list []raftdiag.Quote, remedy string) string {
 	var lines []string
 	for i, q := range list {
 		if i == maxQuotes {
-			lines = append(lines, fmt.Sprintf("and %s more lines", count(len(list)-i)))
+			lines = append(lines, fmt.Sprintf("and %s more lines", phrase.Count(len(list)-i)))
 			break
 		}
 		lines = append(lines, fmt.Sprintf("%s:%d: %s", capped(q.Source), q.Line, strings.TrimSpace(capped(q.Text))))

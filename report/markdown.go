@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 const (
@@ -24,7 +26,7 @@ const (
 func Markdown(w io.Writer, r *raftdiag.Report) error {
 	d := &document{}
 	groups := ranked(r)
-	d.summary(r, groups)
+	d.summary(r)
 	if r.Verdict != nil {
 		kinds := classes(groups)
 		if len(groups) > 1 {
@@ -40,7 +42,7 @@ func Markdown(w io.Writer, r *raftdiag.Report) error {
 			}
 		}
 		if shown > maxKinds {
-			d.block(fmt.Sprintf("%s more kinds of findings are not shown here; the JSON report has them all.", count(shown-maxKinds)))
+			d.block(fmt.Sprintf("%s more kinds of findings are not shown here; the JSON report has them all.", phrase.Count(shown-maxKinds)))
 		}
 	}
 	d.inputs(r)
@@ -49,7 +51,7 @@ func Markdown(w io.Writer, r *raftdiag.Report) error {
 	}
 	if d.cut > 0 {
 		d.last(fmt.Sprintf("This document was cut to the %s characters that a comment may have: %s %s left out, from: %s. The JSON report has everything.",
-			count(maxMarkdown), count(d.cut), plural(d.cut, "part is", "parts are"), strings.Join(d.cutFrom, "; ")))
+			phrase.Count(maxMarkdown), phrase.Count(d.cut), plural(d.cut, "part is", "parts are"), strings.Join(d.cutFrom, "; ")))
 	}
 	_, err := io.WriteString(w, d.b.String())
 	return err
@@ -207,7 +209,7 @@ func fence(list []raftdiag.Quote, limit, columns int) string {
 	var lines []string
 	for i, q := range list {
 		if i == limit {
-			lines = append(lines, fmt.Sprintf("(%s more in the JSON report)", count(len(list)-i)))
+			lines = append(lines, fmt.Sprintf("(%s more in the JSON report)", phrase.Count(len(list)-i)))
 			break
 		}
 		line := fmt.Sprintf("%s:%d", capped(q.Source), q.Line)
@@ -250,7 +252,7 @@ func position(w *raftdiag.Where) string {
 	return code(fmt.Sprintf("%s:%d", capped(w.Source), w.Line))
 }
 
-func (d *document) summary(r *raftdiag.Report, groups []*raftdiag.Group) {
+func (d *document) summary(r *raftdiag.Report) {
 	if r.Verdict == nil {
 		d.block("# Nothing read: no input yielded a Raft event",
 			"Nothing can be said about the cluster. Give the logs of its nodes; `raftdiag explain` lists the formats that are read, and `raftdiag explain logging` shows what to add to an application.")
@@ -261,48 +263,36 @@ func (d *document) summary(r *raftdiag.Report, groups []*raftdiag.Group) {
 		}
 		return
 	}
-	if len(groups) == 0 {
-		d.block("# Incident: "+prose(string(*r.Verdict)), prose(r.Summary))
-		return
-	}
-	g := groups[0]
-	e := worst(g)
-	if *r.Verdict == raftdiag.Healthy {
-		d.block("# Healthy: no sign of a fault in what these logs carry")
-	} else {
-		d.block(fmt.Sprintf("# Incident: %s, %s", prose(string(*r.Verdict)), prose(headline(g))))
-	}
-	rows := []string{row("Verdict", "**"+prose(string(*r.Verdict))+"**")}
-	add := func(name, text string) {
-		if text != "" {
-			rows = append(rows, row(name, text))
+	h := headOf(r)
+	d.block("# " + answer.Word(h.answer) + ": " + prose(h.answer.Headline))
+	var facts []string
+	var steps []answer.Row
+	for _, x := range h.rows() {
+		if x.IsStep() {
+			steps = append(steps, x)
+		} else if x.Quote == nil {
+			facts = append(facts, row(x.Label, prose(x.Text)))
 		}
 	}
-	where := code(groupName(g.Group))
-	if len(groups) == 1 && g.Group == "" {
-		where = "" // the logs name none, and there is but one
+	if len(r.Groups) == 1 && r.Groups[0].Group != "" && r.Groups[0].Alike < 2 { // else a row names it
+		facts = append(facts, row("group", code(r.Groups[0].Group)))
 	}
-	if g.Alike > 1 {
-		where += fmt.Sprintf(" and %s more alike", count(g.Alike-1))
+	facts = append(facts, row("verdict", strings.TrimSpace("**"+prose(string(*r.Verdict))+"** "+prose(findingOf(r)))))
+	d.block(table([]string{"", ""}, facts))
+	if len(h.answer.Proof) > 0 {
+		d.block("## Proof")
+		d.evidence(h.answer.Proof, "")
 	}
-	if len(groups) > 1 {
-		where += fmt.Sprintf(", the worst of %s groups", count(sum(groups)))
+	if len(steps) > 0 {
+		d.block("## Steps")
 	}
-	add("Group", where)
-	if v := unsafeFirst(g, e); v != nil {
-		add("Nodes", prose(sequence(v.Nodes)))
-		if len(v.Evidence) > 0 {
-			add("Since", position(&raftdiag.Where{Source: v.Evidence[0].Source, Line: v.Evidence[0].Line}))
+	for i, step := range steps {
+		parts := []string{fmt.Sprintf("**%d.** %s", i+1, prose(step.Text))}
+		for _, run := range step.Run {
+			parts = append(parts, codeBlock(Safe(run)))
 		}
-	} else if e != nil {
-		add("Place", prose(entryOf(e)))
-		add("Nodes", prose(sequence(involved(e))))
-		add("Since", strings.TrimSpace(prose(clock(deref(e.Start)))+" "+position(e.StartAt)))
-		add("Until", ended(e))
-		add("Impact", prose(impact(e)))
+		d.block(parts...)
 	}
-	add("What to do", prose(firstStep(g)))
-	d.block(table([]string{"", ""}, rows), prose(g.Summary))
 }
 
 // entryOf says which entry an episode is about, and its gate.
@@ -338,7 +328,7 @@ func (d *document) overview(kinds []class, total int) {
 	var rows []string
 	for i, k := range kinds {
 		if i == 4*maxKinds {
-			rows = append(rows, row("", "and "+count(len(kinds)-i)+" more kinds", "", ""))
+			rows = append(rows, row("", "and "+phrase.Count(len(kinds)-i)+" more kinds", "", ""))
 			break
 		}
 		var names []string
@@ -349,9 +339,9 @@ func (d *document) overview(kinds []class, total int) {
 			}
 			names = append(names, code(groupName(g.Group)))
 		}
-		rows = append(rows, row(prose(string(k.verdict)), prose(k.title), count(k.size()), strings.Join(names, ", ")))
+		rows = append(rows, row(prose(string(k.verdict)), prose(k.title), phrase.Count(k.size()), strings.Join(names, ", ")))
 	}
-	d.block(fmt.Sprintf("## %s groups", count(total)), table([]string{"verdict", "finding", "groups", "names"}, rows))
+	d.block(fmt.Sprintf("## %s groups", phrase.Count(total)), table([]string{"verdict", "finding", "groups", "names"}, rows))
 }
 
 func (d *document) group(g *raftdiag.Group, k class, named bool) {
@@ -359,7 +349,7 @@ func (d *document) group(g *raftdiag.Group, k class, named bool) {
 	if named {
 		d.block(fmt.Sprintf("## Group %s: %s", code(groupName(g.Group)), prose(string(g.Verdict))))
 		if others := k.size() - 1; others > 0 {
-			d.block(fmt.Sprintf("The same in %s more %s.", count(others), plural(others, "group", "groups")))
+			d.block(fmt.Sprintf("The same in %s more %s.", phrase.Count(others), plural(others, "group", "groups")))
 		}
 		h = "###"
 	}
@@ -380,7 +370,7 @@ func (d *document) group(g *raftdiag.Group, k class, named bool) {
 		d.block(h + " Notes")
 		for i, n := range g.Notes {
 			if i == maxNotes {
-				d.block(fmt.Sprintf("And %s more.", count(len(g.Notes)-i)))
+				d.block(fmt.Sprintf("And %s more.", phrase.Count(len(g.Notes)-i)))
 				break
 			}
 			d.block(fmt.Sprintf("**%s**: %s", prose(n.Name), prose(n.Summary)))
@@ -399,7 +389,7 @@ func (d *document) evidence(list []raftdiag.Quote, remedy string) {
 		d.block(fence(open, openQuotes, openColumns))
 	}
 	if n := len(list) - openQuotes; n > 0 {
-		d.block(fmt.Sprintf("<details><summary>%s more log %s</summary>", count(n), plural(n, "line", "lines")), fence(list[openQuotes:], 12, 0), "</details>")
+		d.block(fmt.Sprintf("<details><summary>%s more log %s</summary>", phrase.Count(n), plural(n, "line", "lines")), fence(list[openQuotes:], 12, 0), "</details>")
 	}
 	if remedy != "" {
 		d.block("**What to do:** " + prose(remedy))
@@ -413,7 +403,7 @@ func (d *document) timeline(g *raftdiag.Group, h string) {
 	var rows []string
 	for i := range g.Episodes {
 		if i == 4*maxEpisodes {
-			rows = append(rows, row("", "and "+count(len(g.Episodes)-i)+" more", "", "", "", ""))
+			rows = append(rows, row("", "and "+phrase.Count(len(g.Episodes)-i)+" more", "", "", "", ""))
 			break
 		}
 		e := &g.Episodes[i]
@@ -424,10 +414,8 @@ func (d *document) timeline(g *raftdiag.Group, h string) {
 }
 
 func (d *document) episode(g *raftdiag.Group, e *raftdiag.Episode, h string) {
-	if !followed(e) {
-		if e.Summary != g.Summary {
-			d.block(h+" What happened", prose(e.Summary))
-		}
+	if !answer.FollowsEntry(e) {
+		d.block(h+" What happened", prose(e.Summary))
 	} else {
 		pic := draw(e)
 		var rows []string
@@ -445,10 +433,10 @@ func (d *document) episode(g *raftdiag.Group, e *raftdiag.Episode, h string) {
 		var list []string
 		for i, f := range sortedPlaces(e.Followers) {
 			if i == 30 {
-				list = append(list, fmt.Sprintf("- and %s more", count(len(e.Followers)-i)))
+				list = append(list, fmt.Sprintf("- and %s more", phrase.Count(len(e.Followers)-i)))
 				break
 			}
-			line := fmt.Sprintf("- %s, %s at %s", prose(node(f.Node)), prose(f.Status), prose(f.Gate))
+			line := fmt.Sprintf("- %s, %s at %s", prose(phrase.Node(f.Node)), prose(f.Status), prose(f.Gate))
 			if f.Summary != "" {
 				line += ": " + prose(f.Summary)
 			}
@@ -470,7 +458,7 @@ func (d *document) episode(g *raftdiag.Group, e *raftdiag.Episode, h string) {
 	for i, c := range e.Causes {
 		title := "**" + prose(c.Name) + "**"
 		if len(c.Nodes) > 0 {
-			title += " (" + prose(nodes(c.Nodes)) + ")"
+			title += " (" + prose(phrase.Nodes(c.Nodes)) + ")"
 		}
 		if told(g.Violations, c) {
 			d.block(title + ": the impossible state above.")
@@ -490,7 +478,7 @@ func (d *document) episode(g *raftdiag.Group, e *raftdiag.Episode, h string) {
 	if e.FailurePoint == nil && len(e.Suspects) > 0 {
 		var rows []string
 		for _, s := range e.Suspects {
-			rows = append(rows, row(prose(point(s.Name)), fmt.Sprintf("%.2f", s.Score)))
+			rows = append(rows, row(prose(answer.WithID(s.Name)), fmt.Sprintf("%.2f", s.Score)))
 		}
 		d.block(h+" Suspects, best first", table([]string{"hypothesis", "score"}, rows))
 	}
@@ -555,7 +543,7 @@ func (d *document) reigns(g *raftdiag.Group, h string) {
 	var rows []string
 	for i, t := range list {
 		if i == reignsFirst && left > 0 {
-			rows = append(rows, row("...", count(left)+" more terms", "", ""))
+			rows = append(rows, row("...", phrase.Count(left)+" more terms", "", ""))
 		}
 		rows = append(rows, row(t.term, prose(t.who), prose(t.Ended), position(t.At)))
 	}
@@ -568,7 +556,7 @@ func (d *document) hypotheses(g *raftdiag.Group, h string) {
 	}
 	var rows []string
 	for _, f := range g.Hypotheses {
-		verdict := prose(strings.ReplaceAll(string(f.Verdict), "_", " "))
+		verdict := prose(verdictWords(g, worst(g), &f))
 		if f.Verdict == raftdiag.Confirmed {
 			verdict = "**confirmed**"
 		}
@@ -598,7 +586,7 @@ func (d *document) missing(g *raftdiag.Group, h string) {
 		}
 	}
 	if len(list) > maxNotes {
-		list = append(list[:maxNotes], fmt.Sprintf("- and %s more", count(len(list)-maxNotes)))
+		list = append(list[:maxNotes], fmt.Sprintf("- and %s more", phrase.Count(len(list)-maxNotes)))
 	}
 	if len(list) > 0 {
 		d.block(h+" What was missing", strings.Join(list, "\n"))
@@ -621,7 +609,7 @@ func (d *document) nodes(g *raftdiag.Group, h string) {
 		cells := make([]string, len(head))
 		switch {
 		case i == maxInputs:
-			cells[0] = "and " + count(len(g.Nodes)-i) + " more"
+			cells[0] = "and " + phrase.Count(len(g.Nodes)-i) + " more"
 		case !n.Logged:
 			cells[0], cells[1], cells[len(head)-1] = prose(n.Node), "no log", prose(alsoCalled(n))
 		default:
@@ -647,7 +635,7 @@ func (d *document) inputs(r *raftdiag.Report) {
 		var rows []string
 		for i, in := range list {
 			if i == maxInputs {
-				rows = append(rows, row("and "+count(len(list)-i)+" more", "", "", "", "", "", "", ""))
+				rows = append(rows, row("and "+phrase.Count(len(list)-i)+" more", "", "", "", "", "", "", ""))
 				break
 			}
 			times := ""
@@ -656,16 +644,16 @@ func (d *document) inputs(r *raftdiag.Report) {
 			}
 			remarks := []string{}
 			if in.Garbled > 0 {
-				remarks = append(remarks, count(in.Garbled)+" garbled")
+				remarks = append(remarks, phrase.Count(in.Garbled)+" garbled")
 			}
 			if in.Unknown > 0 {
-				remarks = append(remarks, count(in.Unknown)+" of no known node")
+				remarks = append(remarks, phrase.Count(in.Unknown)+" of no known node")
 			}
 			if in.Error != nil {
 				remarks = append(remarks, prose("error: "+*in.Error))
 			}
-			rows = append(rows, row(code(in.Source), prose(deref(in.Node)), prose(cmp.Or(in.Format, "not recognised")), count(in.Lines), count(in.Events),
-				count(in.Incarnation), times, strings.Join(remarks, ", ")))
+			rows = append(rows, row(code(in.Source), prose(deref(in.Node)), prose(cmp.Or(in.Format, "not recognised")), phrase.Count(in.Lines), phrase.Count(in.Events),
+				phrase.Count(in.Incarnation), times, strings.Join(remarks, ", ")))
 		}
 		d.block("## Inputs", table([]string{"source", "node", "format", "lines", "events", "runs", "times", "remarks"}, rows))
 	}
@@ -675,7 +663,7 @@ func (d *document) inputs(r *raftdiag.Report) {
 	var list []string
 	for i, n := range r.Notes {
 		if i == maxNotes {
-			list = append(list, fmt.Sprintf("- and %s more", count(len(r.Notes)-i)))
+			list = append(list, fmt.Sprintf("- and %s more", phrase.Count(len(r.Notes)-i)))
 			break
 		}
 		list = append(list, "- "+prose(n))

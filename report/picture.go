@@ -7,6 +7,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // A mark is what a lane shows at a gate.
@@ -83,7 +84,7 @@ func draw(e *raftdiag.Episode) picture {
 	}
 	first := gateRank("sent")
 	for _, f := range sortedPlaces(e.Followers) {
-		l := lane{label: node(f.Node), marks: make([]mark, len(p.gates))}
+		l := lane{label: phrase.Node(f.Node), marks: make([]mark, len(p.gates))}
 		from := first
 		if f.Leader {
 			l.label, from = "leader "+f.Node, gateRank("matched")

@@ -16,14 +16,6 @@ func toDecide(g *raftdiag.Group) *raftdiag.Question {
 	return g.ToDecide
 }
 
-// firstStep is what to do about a group: what mends it, or what would decide.
-func firstStep(g *raftdiag.Group) string {
-	if q := toDecide(g); g.Verdict == raftdiag.Undecided && q != nil && q.Run != "" {
-		return "Run the command under \"What would decide it\"."
-	}
-	return remedy(g)
-}
-
 // askWords says where to run the command of a question and what to do with its
 // output.
 func askWords(q *raftdiag.Question) string {
@@ -32,46 +24,6 @@ func askWords(q *raftdiag.Question) string {
 		return text + "Give the output to raftdiag beside the logs:"
 	}
 	return text + "It shows " + q.Shows + ":"
-}
-
-// asked is a question in one sentence, with its command.
-func asked(q *raftdiag.Question) string {
-	switch {
-	case q == nil:
-		return ""
-	case q.Run == "":
-		return q.Logs
-	}
-	return askWords(q) + " " + q.Run
-}
-
-// ifWritesFail is what to do where nothing was found and not all was seen. The
-// command of the question stands below it.
-func ifWritesFail(g *raftdiag.Group) string {
-	ask := "Give the logs of all nodes."
-	if q := g.ToDecide; q != nil && q.Run != "" {
-		ask = askWords(q)
-	} else if q != nil && q.Logs != "" {
-		ask = q.Logs
-	}
-	return "No action needed if writes succeed. If they fail: " + strings.ToLower(ask[:1]) + ask[1:]
-}
-
-// ask writes the command by which the system itself answers an open question, and
-// which logs would.
-func (b *briefing) ask(q *raftdiag.Question) {
-	if q.Run == "" {
-		b.row("to decide", 3, say(normal, q.Logs))
-		return
-	}
-	b.row("to decide", 3, say(strong, askWords(q)))
-	b.command(q.Run)
-	if q.Logs != "" {
-		b.row("or", 2, say(normal, q.Logs))
-	}
-	if q.Collect != "" {
-		b.row("at once", 1, say(normal, "for a script that asks all nodes:"), together(good, q.Collect))
-	}
 }
 
 // question writes what would decide what is open, with the command whole so that it

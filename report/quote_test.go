@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // A line that is too long for its room keeps its words, its error and its time.
@@ -51,12 +52,12 @@ func TestBriefQuotes(t *testing.T) {
 
 func TestNode(t *testing.T) {
 	for in, want := range map[string]string{"2": "node 2", "98cf07a727745607": "node 98cf07a727745607", "10.0.0.1:2380": "node 10.0.0.1:2380", "m1": "m1", "db0": "db0", "node1": "node1", "?": "node ?"} {
-		if got := node(in); got != want {
+		if got := phrase.Node(in); got != want {
 			t.Errorf("%s: %s, want %s", in, got, want)
 		}
 	}
 	for want, in := range map[string][]string{"nodes 1 and 3": {"1", "3"}, "m1, m2 and m3": {"m1", "m2", "m3"}, "m1": {"m1"}, "nodes m1 and 7": {"m1", "7"}} {
-		if got := nodes(in); got != want {
+		if got := phrase.Nodes(in); got != want {
 			t.Errorf("%v: %s, want %s", in, got, want)
 		}
 	}
@@ -82,6 +83,22 @@ func TestCommonDir(t *testing.T) {
 		}
 		if got := commonDir(in); got != c.want {
 			t.Errorf("%q: %q, want %q", c.sources, got, c.want)
+		}
+	}
+}
+
+// A quoted line loses its prefix and keeps its message and its error.
+func TestEssence(t *testing.T) {
+	for line, want := range map[string]string{
+		`{"level":"warn","ts":"2025-10-20T12:00:00Z","msg":"lost the stream to a peer","id":"ab","error":"EOF"}`:     "lost the stream to a peer: EOF",
+		`{"time":"2025-10-20T12:00:00Z","msg":"raft","node":"1","kind":"sent","type":"MsgApp","to":"2"}`:             "sent type=MsgApp to=2",
+		`{"msg":"raft","node":"1","kind":"send_failed","type":"MsgApp","peer":"2","text":"connection refused"}`:      "send_failed peer=2: connection refused",
+		"raft 2026/11/22 19:07:46.470953 DEBUG: 1 became leader at term 2":                                           "1 became leader at term 2",
+		"2026-01-02T15:04:01.637271Z  INFO app::raft::replica: 3 entries are appended":                               "3 entries are appended",
+		"Oct 20 12:00:00 host etcd[7]: 2019-03-01 10:00:00.1 W | rafthttp: dial tcp 10.0.0.1:2380: no route to host": "rafthttp: dial tcp 10.0.0.1:2380: no route to host",
+	} {
+		if got := essence(line); got != want {
+			t.Errorf("%s:\n got %s\nwant %s", line, got, want)
 		}
 	}
 }

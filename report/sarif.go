@@ -12,6 +12,8 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 const (
@@ -93,10 +95,11 @@ func SARIF(w io.Writer, r *raftdiag.Report, o Options) error {
 	notify := func(level, text string) {
 		run.Invocations[0].Notifications = append(run.Invocations[0].Notifications, sarifNotification{level, sarifMessage(text)})
 	}
+	h := headOf(r)
 	if r.Verdict == nil {
 		notify("error", "No input yielded a Raft event, so nothing is known about the cluster.")
 	} else {
-		run.Properties = map[string]any{"verdict": Safe(string(*r.Verdict))}
+		run.Properties = map[string]any{"verdict": Safe(string(*r.Verdict)), "state": string(h.answer.State), "answer": capped(answer.Summary(h.answer))}
 	}
 	for i, n := range r.Notes {
 		if i < maxNotes {
@@ -108,16 +111,16 @@ func SARIF(w io.Writer, r *raftdiag.Report, o Options) error {
 		if r.Verdict == nil {
 			break
 		}
-		for _, n := range notables(g) {
+		for _, n := range notables(h.of(g)) {
 			if len(run.Results) == maxResults {
 				left++
 				continue
 			}
-			run.add(n, o)
+			run.add(g.Group, n, o)
 		}
 	}
 	if left > 0 {
-		notify("warning", count(left)+" more findings are left out; the JSON report has them.")
+		notify("warning", phrase.Count(left)+" more findings are left out; the JSON report has them.")
 	}
 	data, err := json.MarshalIndent(sarifLog{"https://json.schemastore.org/sarif-2.1.0.json", "2.1.0", []sarifRun{run}}, "", "  ")
 	if err != nil {
@@ -128,7 +131,7 @@ func SARIF(w io.Writer, r *raftdiag.Report, o Options) error {
 }
 
 // add appends a finding and, if it is new, its rule.
-func (run *sarifRun) add(n notable, o Options) {
+func (run *sarifRun) add(group string, n notable, o Options) {
 	rule, title := n.rule, n.title
 	if strings.TrimSpace(Safe(rule)) == "" {
 		rule, title = "unclear", "writes may be held up, and the logs do not show where"
@@ -140,22 +143,18 @@ func (run *sarifRun) add(n notable, o Options) {
 		index = len(*rules)
 		*rules = append(*rules, sarifRule{rule, sarifMessage(title), sarifMessage("raftdiag explain " + rule + " says what it is and what to do."), causesPage})
 	}
-	text := n.headline
-	if n.group != "" {
-		text += " (group " + groupName(n.group) + ")"
+	text := answer.Word(n.Answer)
+	if group != "" {
+		text += " in " + group
 	}
-	if n.verdict == raftdiag.Undecided {
-		text = "Undecided: " + text
+	text += ": " + answer.Summary(n.Answer)
+	if len(n.Steps) > 0 && n.Steps[0].When == nil {
+		text += " " + strings.Join(append([]string{n.Steps[0].Says}, n.Steps[0].Run...), " ")
 	}
-	for _, more := range []string{n.summary, n.remedy} {
-		if more != "" && more != n.headline {
-			text = strings.TrimSuffix(text, ".") + ". " + more
-		}
-	}
-	hash := sha256.Sum256([]byte(strings.Join(append([]string{n.group, rule}, n.nodes...), "\x00")))
+	hash := sha256.Sum256([]byte(strings.Join(append([]string{group, rule}, n.Nodes...), "\x00")))
 	result := sarifResult{RuleID: rule, RuleIndex: index, Level: sarifLevel(n.verdict), Message: sarifMessage(text),
 		Fingerprints: map[string]string{"raftdiagFinding/v1": hex.EncodeToString(hash[:16])}}
-	for i, q := range pick(n.lines, 1+maxQuotes) {
+	for i, q := range n.Proof[:min(len(n.Proof), 1+maxQuotes)] {
 		path := o.path(q.Source)
 		if path == "" {
 			if i == 0 || result.Properties == nil {

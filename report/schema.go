@@ -265,7 +265,8 @@ var docs = map[string]string{
 	"Report.ongoing":        "whether an episode is not over when the logs end",
 
 	"Report.answer": "the answer of the group that is worst off; null if no input yielded a Raft event",
-	"Group.answer":  "the answer for this group; may be absent",
+	"Group.test":    "the Go test that failed, where these are its logs; else absent",
+	"Group.answer":  "the answer for this group; absent in reports of older releases",
 
 	"Answer":               "whether the cluster is down at the end of the logs, why, and what to do",
 	"Answer.state":         "down: writes do not pass, or the node is out; impaired: it works, and trouble goes on; open: the lines do not tell; recovered: a line shows that the trouble ended; fine: no line shows a fault",
@@ -273,11 +274,14 @@ var docs = map[string]string{
 	"Answer.group":         "the Raft group; empty where the system names none",
 	"Answer.nodes":         "the nodes that the state is about",
 	"Answer.cause":         "a name of the catalogue (raftdiag explain), or null; more may join",
+	"Answer.cause_nodes":   "the nodes that the cause concerns; if empty, those of nodes",
 	"Answer.certainty":     "how far the lines bear out the cause; without a cause, the state",
 	"Answer.failure_point": "the hypothesis that is confirmed, else null",
 	"Answer.unsafe":        "whether the cause is a broken safety property; true only with the verdict unsafe",
 	"Answer.headline":      "the state, in whole sentences",
 	"Answer.because":       "the cause, in whole sentences; empty if there is none, or the headline has it",
+	"Answer.detail":        "figures, such as where the commit index stands; may be empty",
+	"Answer.rule":          "the rule of the Raft paper or of the library that is broken, for the author of a Raft; else empty",
 	"Answer.also":          "other trouble, which the cause does not explain",
 	"Answer.unknown":       "what the logs do not show",
 	"Answer.since":         "the time of the first line of the trouble, RFC 3339; null if no line tells",
@@ -291,7 +295,7 @@ var docs = map[string]string{
 	"AnswerStep.run":      "the commands as typed, without remarks",
 	"AnswerStep.on":       "where to run them; null for anywhere",
 	"AnswerStep.when":     "the condition under which to take the step; null for always",
-	"AnswerStep.destroys": "whether it moves or deletes data",
+	"AnswerStep.destroys": "whether it moves or deletes data, or is part of a repair that does",
 
 	"Input":              "one source and what was read from it",
 	"Input.source":       "file name as given or found, or - for standard input",

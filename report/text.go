@@ -9,6 +9,8 @@ import (
 	"github.com/charmbracelet/lipgloss"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 const (
@@ -19,8 +21,8 @@ const (
 	maxNotes    = 20
 )
 
-// Text writes the report for people at a terminal. The first five lines say
-// what the verdict is, where, since when and what to do.
+// Text writes the report for people at a terminal. It begins with the whole
+// answer, of which Brief shows what fits on a screen.
 func Text(w io.Writer, r *raftdiag.Report, o Options) error {
 	p := newPage(o)
 	groups := ranked(r)
@@ -29,9 +31,10 @@ func Text(w io.Writer, r *raftdiag.Report, o Options) error {
 	case r.Verdict == nil:
 		p.nothingRead(r)
 	case *r.Verdict == raftdiag.Healthy:
-		p.healthy(r, groups)
+		p.head(r)
+		p.healthy(groups)
 	default:
-		p.head(r, groups)
+		p.head(r)
 		kinds := classes(groups)
 		if len(groups) > 1 {
 			p.overview(kinds, sum(groups))
@@ -47,7 +50,7 @@ func Text(w io.Writer, r *raftdiag.Report, o Options) error {
 		}
 		if shown > maxKinds {
 			p.blank()
-			p.wrap(nil, sayf(warn, "%s more kinds of findings are not shown; see one with --group NAME, or all in the JSON report.", count(shown-maxKinds)))
+			p.wrap(nil, sayf(warn, "%s more kinds of findings are not shown; see one with --group NAME, or all in the JSON report.", phrase.Count(shown-maxKinds)))
 		}
 	}
 	p.harmless(r.Harmless)
@@ -74,31 +77,27 @@ func verdictTone(v raftdiag.RunVerdict) tone {
 	return warnStrong
 }
 
-// head writes the first five lines at most.
-func (p *page) head(r *raftdiag.Report, groups []*raftdiag.Group) {
-	v := *r.Verdict
-	word := strings.ToUpper(string(v))
-	if len(groups) == 0 {
-		p.line(say(verdictTone(v), word))
-		p.flow([]span{say(faint, "what   ")}, p.measure, 4, say(normal, r.Summary))
-		return
-	}
-	g := groups[0]
-	e := worst(g)
-	p.line(say(verdictTone(v), word), say(strong, "  "+headline(g)))
-	left := 4
-	left -= p.flow([]span{say(faint, "where  ")}, p.measure, 2, p.whereabouts(g, e, sum(groups))...)
-	since := p.since(g, e)
-	if len(since) > 1 && since[1].whole && 9+lipgloss.Width(p.show(since[0].text)+p.source(since[1].text)) > p.measure {
-		since[0], since[1] = since[1], after(2, say(normal, since[0].text)) // the position before the time: one of them is cut
-		if _, clock, ok := strings.Cut(since[1].text, " "); ok {
-			since[1].text = clock
+// head writes the answer with all its steps, and the verdict. Harmless lines have
+// a section of their own.
+func (p *page) head(r *raftdiag.Report) {
+	h := headOf(r)
+	p.headline(h.answer, 0)
+	before := ""
+	for _, row := range h.rows() {
+		if row.Label != answer.LabelHarmless || len(r.Harmless) == 0 {
+			p.row(row, row.Label != before, 0)
 		}
+		before = row.Label
 	}
-	left -= p.flow([]span{say(faint, "since  ")}, p.measure, left-1, since...)
-	if do := firstStep(g); do != "" {
-		p.flow([]span{say(faint, "do     ")}, p.measure, left, say(normal, do))
+	p.labelled("verdict", 0, say(verdictTone(*r.Verdict), string(*r.Verdict)), after(2, say(normal, findingOf(r))))
+}
+
+// findingOf names what the verdict rests on, for raftdiag explain and for searching.
+func findingOf(r *raftdiag.Report) string {
+	if g, _ := Worst(r); g != nil && g.Verdict != raftdiag.Healthy {
+		return headline(g)
 	}
+	return ""
 }
 
 // unsafeFirst is the violation that a group is headed by, if one is. An episode with the
@@ -113,52 +112,6 @@ func unsafeFirst(g *raftdiag.Group, e *raftdiag.Episode) *raftdiag.Violation {
 		return &g.Violations[0]
 	}
 	return nil
-}
-
-func (p *page) whereabouts(g *raftdiag.Group, e *raftdiag.Episode, groups int) []span {
-	var parts, who []string
-	add := func(text string) { parts = append(parts, text) }
-	if !p.alone || g.Group != "" {
-		name := groupName(g.Group)
-		if g.Alike > 1 {
-			name += " and " + count(g.Alike-1) + plural(g.Alike-1, " group", " groups") + " alike"
-		}
-		add(name)
-	}
-	if v := unsafeFirst(g, e); v != nil {
-		who = v.Nodes
-	} else if e != nil {
-		who = involved(e)
-		if lead := deref(e.Leader); !followed(e) && len(who) > 0 { // without an entry, the nodes are the place
-			if len(who) > 1 || who[0] != lead {
-				add(nodes(who))
-			}
-			who = nil
-		}
-		if e.Leader != nil {
-			add("leader " + *e.Leader)
-		}
-		if e.Term != nil {
-			add("term " + number(e.Term))
-		}
-		if e.Index != nil {
-			add("entry " + number(e.Index))
-		}
-		if e.Gate != nil {
-			add("gate " + *e.Gate)
-		}
-	}
-	if len(who) > 0 {
-		add(nodes(who))
-	}
-	if len(parts) == 0 {
-		add("the cluster")
-	}
-	text := strings.Join(parts, ", ")
-	if groups > max(g.Alike, 1) {
-		text += " (the worst of " + count(groups) + " groups)"
-	}
-	return []span{say(normal, text)}
 }
 
 // groupName names the group of a report that may be about one group only: logs
@@ -177,16 +130,8 @@ func groupName(name string) string {
 	return name
 }
 
-func (p *page) since(g *raftdiag.Group, e *raftdiag.Episode) []span {
-	if v := unsafeFirst(g, e); v != nil {
-		if len(v.Evidence) == 0 {
-			return []span{say(normal, "the log does not say when")}
-		}
-		return []span{at(v.Evidence[0].Source, v.Evidence[0].Line)}
-	}
-	if e == nil {
-		return []span{say(normal, "the log does not say when")}
-	}
+// since says when an episode began and ended.
+func since(e *raftdiag.Episode) []span {
 	var out []span
 	if e.Start != nil {
 		out = append(out, together(normal, clock(*e.Start)))
@@ -227,10 +172,10 @@ func (p *page) rule(name string, v raftdiag.RunVerdict) {
 
 // overview counts the groups by what is wrong with them.
 func (p *page) overview(kinds []class, total int) {
-	p.title(count(total) + " groups")
+	p.title(phrase.Count(total) + " groups")
 	for i, k := range kinds {
 		if i == 2*maxKinds {
-			p.line(sayf(faint, "  and %s more kinds", count(len(kinds)-i)))
+			p.line(sayf(faint, "  and %s more kinds", phrase.Count(len(kinds)-i)))
 			break
 		}
 		names := make([]string, 0, 5)
@@ -242,11 +187,11 @@ func (p *page) overview(kinds []class, total int) {
 			names = append(names, cmp.Or(g.Group, "(no name)"))
 		}
 		if k.verdict == raftdiag.Healthy {
-			p.wrap([]span{say(normal, "  "), say(good, pad("healthy", 11))}, sayf(normal, "%s %s", count(k.size()), plural(k.size(), "group", "groups")))
+			p.wrap([]span{say(normal, "  "), say(good, pad("healthy", 11))}, sayf(normal, "%s %s", phrase.Count(k.size()), plural(k.size(), "group", "groups")))
 			continue
 		}
 		p.wrap([]span{say(normal, "  "), say(verdictTone(k.verdict), pad(string(k.verdict), 11))},
-			say(normal, k.title), after(3, together(strong, count(k.size())+" "+plural(k.size(), "group", "groups"))), after(3, say(faint, strings.Join(names, ", "))))
+			say(normal, k.title), after(3, together(strong, phrase.Count(k.size())+" "+plural(k.size(), "group", "groups"))), after(3, say(faint, strings.Join(names, ", "))))
 	}
 }
 
@@ -254,7 +199,7 @@ func (p *page) overview(kinds []class, total int) {
 func (p *page) group(g *raftdiag.Group, k class) {
 	p.rule(p.groupName(g.Group), g.Verdict)
 	if others := k.size() - 1; others > 0 {
-		p.wrap([]span{say(normal, "  ")}, sayf(faint, "The same in %s more %s; see one with --group NAME.", count(others), plural(others, "group", "groups")))
+		p.wrap([]span{say(normal, "  ")}, sayf(faint, "The same in %s more %s; see one with --group NAME.", phrase.Count(others), plural(others, "group", "groups")))
 	}
 	seen := map[raftdiag.Where]bool{}
 	for _, v := range g.Violations {
@@ -278,7 +223,7 @@ func (p *page) group(g *raftdiag.Group, k class) {
 		p.section("Notes")
 		for i, n := range g.Notes {
 			if i == maxNotes {
-				p.line(sayf(faint, "    and %s more", count(len(g.Notes)-i)))
+				p.line(sayf(faint, "    and %s more", phrase.Count(len(g.Notes)-i)))
 				break
 			}
 			p.wrap([]span{say(normal, "    ")}, say(strong, n.Name), after(2, say(normal, n.Summary)))
@@ -292,7 +237,7 @@ func whom(ids []string) string {
 	if len(ids) == 0 {
 		return ""
 	}
-	return "  " + nodes(ids)
+	return "  " + phrase.Nodes(ids)
 }
 
 func (p *page) section(name string) {
@@ -311,15 +256,8 @@ func (p *page) episode(g *raftdiag.Group, e *raftdiag.Episode, seen map[raftdiag
 	if !slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Summary == e.Summary }) {
 		p.wrap([]span{say(normal, "  ")}, say(strong, e.Summary))
 	}
-	line := []span{say(faint, impact(e)+",")}
-	if span := p.since(g, e); unsafeFirst(g, e) == nil {
-		line = append(line, say(faint, "since"))
-		line = append(line, span...)
-	} else if e.StartAt != nil {
-		line = append(line, say(faint, "since"), at(e.StartAt.Source, e.StartAt.Line))
-	}
-	p.wrap([]span{say(normal, "  ")}, line...)
-	if followed(e) {
+	p.wrap([]span{say(normal, "  ")}, append([]span{say(faint, impact(e)+", since")}, since(e)...)...)
+	if answer.FollowsEntry(e) {
 		p.blank()
 		pic := draw(e)
 		p.picture(pic, 2)
@@ -415,14 +353,14 @@ func (p *page) harmless(list []raftdiag.Harmless) {
 	p.title("Alarming lines that are not the cause")
 	for i, h := range list {
 		if i == maxNotes {
-			p.line(sayf(faint, "  and %s more", count(len(list)-i)))
+			p.line(sayf(faint, "  and %s more", phrase.Count(len(list)-i)))
 			return
 		}
 		why := h.Why
 		if h.Unless != "" {
 			why += "; it counts if " + h.Unless
 		}
-		p.wrap([]span{say(faint, "  - ")}, say(strong, h.Kind), after(2, sayf(normal, "%s %s:", count(h.Times), plural(int(h.Times), "time", "times"))),
+		p.wrap([]span{say(faint, "  - ")}, say(strong, h.Kind), after(2, sayf(normal, "%s %s:", phrase.Count(h.Times), plural(int(h.Times), "time", "times"))),
 			say(normal, why), after(2, at(h.First.Source, h.First.Line)))
 	}
 }
@@ -447,7 +385,7 @@ func (p *page) suspects(e *raftdiag.Episode) {
 	p.section("Suspects, best first")
 	for _, x := range e.Suspects {
 		bar := strings.Repeat("━", int(min(max(x.Score, 0), 1)*20+0.5))
-		p.line(say(normal, "    "), sayf(normal, "%-20s", point(x.Name)), sayf(normal, "  %.2f  ", x.Score), say(warn, bar))
+		p.line(say(normal, "    "), sayf(normal, "%-20s", answer.WithID(x.Name)), sayf(normal, "  %.2f  ", x.Score), say(warn, bar))
 	}
 }
 
@@ -458,7 +396,7 @@ func (p *page) places(e *raftdiag.Episode, seen map[raftdiag.Where]bool) {
 	}
 	p.section("How far it came with each node")
 	for _, f := range sortedPlaces(e.Followers) {
-		name := node(f.Node)
+		name := phrase.Node(f.Node)
 		if f.Leader {
 			name = "leader " + f.Node
 		}
@@ -521,7 +459,7 @@ func (p *page) quotes(list []raftdiag.Quote, seen map[raftdiag.Where]bool, limit
 	for i, q := range fresh {
 		if i == limit {
 			n := len(fresh) - i
-			p.line(sayf(faint, "      and %s more %s in the JSON report", count(n), plural(n, "line", "lines")))
+			p.line(sayf(faint, "      and %s more %s in the JSON report", phrase.Count(n), plural(n, "line", "lines")))
 			return
 		}
 		p.wrap([]span{say(normal, "      ")}, at(q.Source, q.Line), after(2, say(faint, q.Says)))
@@ -580,7 +518,7 @@ func (p *page) reigns(g *raftdiag.Group) {
 	names = min(names, p.width/3)
 	for i, t := range list {
 		if i == reignsFirst && left > 0 {
-			p.line(sayf(faint, "    and %s more terms", count(left)))
+			p.line(sayf(faint, "    and %s more terms", phrase.Count(left)))
 		}
 		who := []span{say(strong, t.who)}
 		label := []span{sayf(normal, "    term %*s  ", terms, t.term)}
@@ -612,13 +550,12 @@ func (p *page) hypotheses(g *raftdiag.Group, e *raftdiag.Episode) {
 		if why != "" && f.Verdict == raftdiag.Unknown && f.Summary == why {
 			continue
 		}
-		word, t := "ruled out", faint
-		m := "·"
+		word, t, m := verdictWords(g, e, &f), faint, "·"
 		switch f.Verdict {
 		case raftdiag.Confirmed:
-			word, t, m = "confirmed", badStrong, "✗"
+			t, m = badStrong, "✗"
 		case raftdiag.Unknown:
-			word, t, m = "unknown", warn, "?"
+			t, m = warn, "?"
 		}
 		reason := f.Summary
 		if e != nil && f.Verdict == raftdiag.Confirmed && reason == e.Summary {
@@ -638,7 +575,7 @@ func (p *page) hypotheses(g *raftdiag.Group, e *raftdiag.Episode) {
 			}
 		}
 		id := deref(f.ID)
-		label := []span{say(normal, "    "), say(t, m+" "+pad(word, 11)), say(normal, pad(id, 3)), say(strong, pad(f.Name, 18))}
+		label := []span{say(normal, "    "), say(t, m+" "+pad(word, 12)), say(normal, pad(id, 3)), say(strong, pad(f.Name, 18))}
 		if f.Verdict == raftdiag.RuledOut {
 			label[3].tone = normal
 		}
@@ -650,7 +587,7 @@ func (p *page) hypotheses(g *raftdiag.Group, e *raftdiag.Episode) {
 		p.wrap(label, line...)
 	}
 	if why != "" {
-		p.wrap([]span{say(normal, "    "), say(warn, "? "+pad("unknown", 11))}, append(listed(alike, ":"), say(normal, why))...)
+		p.wrap([]span{say(normal, "    "), say(warn, "? "+pad("unknown", 12))}, append(listed(alike, ":"), say(normal, why))...)
 	}
 }
 
@@ -677,7 +614,7 @@ func (p *page) missing(findings []raftdiag.Finding) {
 	p.section("What was missing")
 	for i, w := range list {
 		if i == maxNotes {
-			p.line(sayf(faint, "    and %s more", count(len(list)-i)))
+			p.line(sayf(faint, "    and %s more", phrase.Count(len(list)-i)))
 			break
 		}
 		p.wrap([]span{say(warn, "    ? ")}, say(normal, w.text), after(2, sayf(faint, "for %s", w.forWhom())))
@@ -695,7 +632,7 @@ func (p *page) episodes(g *raftdiag.Group, shown *raftdiag.Episode) {
 	if len(g.Episodes) < 2 {
 		return
 	}
-	p.section(count(len(g.Episodes)-1) + plural(len(g.Episodes)-1, " other episode", " other episodes"))
+	p.section(phrase.Count(len(g.Episodes)-1) + plural(len(g.Episodes)-1, " other episode", " other episodes"))
 	n := 0
 	for i := range g.Episodes {
 		e := &g.Episodes[i]
@@ -703,7 +640,7 @@ func (p *page) episodes(g *raftdiag.Group, shown *raftdiag.Episode) {
 			continue
 		}
 		if n++; n > maxEpisodes {
-			p.line(sayf(faint, "    and %s more in the JSON report", count(len(g.Episodes)-1-maxEpisodes)))
+			p.line(sayf(faint, "    and %s more in the JSON report", phrase.Count(len(g.Episodes)-1-maxEpisodes)))
 			break
 		}
 		t := warn
@@ -721,7 +658,7 @@ func (p *page) episodes(g *raftdiag.Group, shown *raftdiag.Episode) {
 			line = append(line, sayf(normal, "entry %s,", number(e.Index)))
 		}
 		line = append(line, say(normal, impact(e)+", since"))
-		line = append(line, p.since(&raftdiag.Group{}, e)...)
+		line = append(line, since(e)...)
 		p.wrap([]span{say(faint, "    - ")}, line...)
 	}
 }
@@ -785,7 +722,7 @@ func (p *page) nodes(g *raftdiag.Group) {
 func (p *page) notes(list []string) {
 	for i, n := range list {
 		if i == maxNotes {
-			p.line(sayf(faint, "  and %s more", count(len(list)-i)))
+			p.line(sayf(faint, "  and %s more", phrase.Count(len(list)-i)))
 			return
 		}
 		p.wrap([]span{say(faint, "  - ")}, say(normal, n))
@@ -797,7 +734,7 @@ func (p *page) inputs(r *raftdiag.Report) {
 	if len(r.Inputs) == 0 {
 		return
 	}
-	title := count(len(r.Inputs)) + plural(len(r.Inputs), " input", " inputs")
+	title := phrase.Count(len(r.Inputs)) + plural(len(r.Inputs), " input", " inputs")
 	if p.dir == "" {
 		p.title(title)
 	} else {
@@ -816,7 +753,7 @@ func (p *page) inputs(r *raftdiag.Report) {
 	}
 	for i, in := range list {
 		if i == maxInputs {
-			p.line(sayf(faint, "  and %s more", count(len(list)-i)))
+			p.line(sayf(faint, "  and %s more", phrase.Count(len(list)-i)))
 			break
 		}
 		label := []span{say(normal, "  "), say(place, pad(p.source(in.Source), names+2))}
@@ -838,17 +775,17 @@ func facts(in raftdiag.Input) []span {
 	var line []span
 	add := func(t tone, text string) { line = append(line, after(2, say(t, text))) }
 	if in.Node != nil {
-		add(normal, node(*in.Node))
+		add(normal, phrase.Node(*in.Node))
 	}
 	if in.Format != "" {
 		add(normal, in.Format)
 	} else {
 		add(warn, "format not recognised")
 	}
-	add(normal, count(in.Lines)+plural(int(in.Lines), " line", " lines"))
-	add(normal, count(in.Events)+plural(int(in.Events), " event", " events"))
+	add(normal, phrase.Count(in.Lines)+plural(int(in.Lines), " line", " lines"))
+	add(normal, phrase.Count(in.Events)+plural(int(in.Events), " event", " events"))
 	if in.Incarnation > 1 {
-		add(normal, count(in.Incarnation)+" runs")
+		add(normal, phrase.Count(in.Incarnation)+" runs")
 	}
 	switch {
 	case in.First != nil && in.Last != nil:
@@ -857,10 +794,10 @@ func facts(in raftdiag.Input) []span {
 		add(faint, "no times")
 	}
 	if in.Garbled > 0 {
-		add(warn, count(in.Garbled)+" garbled")
+		add(warn, phrase.Count(in.Garbled)+" garbled")
 	}
 	if in.Unknown > 0 {
-		add(warn, count(in.Unknown)+" of no known node")
+		add(warn, phrase.Count(in.Unknown)+" of no known node")
 	}
 	if in.Error != nil {
 		add(bad, "error: "+*in.Error)
@@ -881,7 +818,7 @@ func (p *page) nothingRead(r *raftdiag.Report) {
 			}
 			names = append(names, in.Source)
 		}
-		where = count(n) + plural(n, " input: ", " inputs: ") + strings.Join(names, ", ")
+		where = phrase.Count(n) + plural(n, " input: ", " inputs: ") + strings.Join(names, ", ")
 	}
 	p.flow([]span{say(faint, "where  ")}, p.measure, 1, say(normal, where))
 	p.flow([]span{say(faint, "do     ")}, p.measure, 3, say(normal, "Give the logs of the cluster's nodes. raftdiag explain lists the formats that are read; raftdiag explain logging shows what to add to an application."))
@@ -891,36 +828,12 @@ func (p *page) nothingRead(r *raftdiag.Report) {
 	}
 }
 
-// healthy is the short report of a run without a sign of a fault.
-func (p *page) healthy(r *raftdiag.Report, groups []*raftdiag.Group) {
-	word, headline := "HEALTHY", "no fault found"
-	for _, g := range groups {
-		if !SeesCommits(g) {
-			word, headline = noFault, groupHeadline(g)
-			break
-		}
-	}
-	p.line(say(goodStrong, word), say(strong, "  "+headline))
-	name := "no group"
-	if len(groups) > 0 {
-		name = p.groupName(groups[0].Group)
-	}
-	if n := sum(groups); n > 1 {
-		name = count(n) + " groups"
-	}
-	p.flow([]span{say(faint, "where  ")}, p.measure, 1, say(normal, name))
-	p.flow([]span{say(faint, "seen   ")}, p.measure, 1, say(normal, r.Summary))
-	do := "No action needed."
-	for _, g := range groups {
-		if len(unshown(g)) > 0 {
-			do = ifWritesFail(g)
-			break
-		}
-	}
-	p.flow([]span{say(faint, "do     ")}, p.measure, 2, say(normal, do))
+// healthy tells what was seen in groups without a sign of a fault.
+func (p *page) healthy(groups []*raftdiag.Group) {
 	if len(groups) == 1 {
 		g := groups[0]
 		p.blank()
+		p.wrap([]span{say(normal, "  ")}, say(normal, g.Summary))
 		if l := leaders(g); l != "" {
 			p.wrap([]span{say(normal, "  ")}, say(normal, l))
 		}
@@ -938,7 +851,7 @@ func (p *page) healthy(r *raftdiag.Report, groups []*raftdiag.Group) {
 	for i, g := range groups {
 		if i == maxKinds {
 			p.blank()
-			p.wrap(nil, sayf(faint, "%s more healthy groups; see one with --group NAME.", count(len(groups)-i)))
+			p.wrap(nil, sayf(faint, "%s more healthy groups; see one with --group NAME.", phrase.Count(len(groups)-i)))
 			break
 		}
 		p.blank()
@@ -958,7 +871,7 @@ func leaders(g *raftdiag.Group) string {
 	var parts []string
 	for _, t := range g.Ledgers.Leadership {
 		if t.Leader != nil {
-			who := node(*t.Leader)
+			who := phrase.Node(*t.Leader)
 			if t.Term != 0 { // some logs print none
 				who += " in term " + number(&t.Term)
 			}

@@ -10,6 +10,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // Timeline writes transcripts: the messages of each group in order, those that
@@ -108,7 +109,7 @@ func (p *page) saying(s *raftdiag.Saying, names int, groups bool, day *string) {
 		line = append(line, after(2, together(warn, longest)))
 	}
 	if s.Times > 1 {
-		often := count(s.Times) + " times"
+		often := phrase.Count(s.Times) + " times"
 		if s.Until > s.Event.Time {
 			often += " until " + s.Until.Time().Format("15:04:05.000")
 		}
@@ -153,14 +154,14 @@ func (p *page) tally(t *raftdiag.Transcript) {
 	for i := range t.Passages {
 		n[t.Passages[i].Fate]++
 	}
-	parts := []span{say(normal, count(len(t.Passages))+plural(len(t.Passages), " message", " messages"))}
+	parts := []span{say(normal, phrase.Count(len(t.Passages))+plural(len(t.Passages), " message", " messages"))}
 	for _, f := range fates {
 		if n[f] > 0 {
 			word, _, tone := fate(f)
-			parts = append(parts, after(2, together(tone, count(n[f])+" "+strings.ToLower(word))))
+			parts = append(parts, after(2, together(tone, phrase.Count(n[f])+" "+strings.ToLower(word))))
 		}
 	}
-	parts = append(parts, after(2, together(normal, count(len(t.Proposals))+plural(len(t.Proposals), " proposal", " proposals"))))
+	parts = append(parts, after(2, together(normal, phrase.Count(len(t.Proposals))+plural(len(t.Proposals), " proposal", " proposals"))))
 	p.wrap([]span{say(normal, "  ")}, parts...)
 }
 
@@ -363,12 +364,12 @@ func (p *page) clocks(rows []raftdiag.ClockRow) {
 		case "contradictory":
 			t = bad
 		}
-		line = append(line, after(2, say(t, r.Grade)), after(2, together(faint, count(r.Pairs)+plural(r.Pairs, " pair", " pairs"))))
+		line = append(line, after(2, say(t, r.Grade)), after(2, together(faint, phrase.Count(r.Pairs)+plural(r.Pairs, " pair", " pairs"))))
 		if r.DriftPM != nil {
 			line = append(line, after(2, together(faint, fmt.Sprintf("drift %.1f ppm", *r.DriftPM))))
 		}
 		if r.Steps > 0 {
-			line = append(line, after(2, together(warn, count(r.Steps)+plural(r.Steps, " step", " steps"))))
+			line = append(line, after(2, together(warn, phrase.Count(r.Steps)+plural(r.Steps, " step", " steps"))))
 		}
 		p.wrap([]span{say(normal, "    ")}, line...)
 	}

@@ -1,9 +1,13 @@
 package report
 
-import "time"
+import (
+	"time"
+
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
 
 // Moment is a time as reports print it, to the second.
-func Moment(t time.Time) string { return moment(t) }
+func Moment(t time.Time) string { return phrase.Moment(t) }
 
 // Lasting is a duration as people say it: 240 ms, 3.2 s, 4 min, 2 h 5 min.
-func Lasting(d time.Duration) string { return lasting(d) }
+func Lasting(d time.Duration) string { return phrase.Duration(d) }

@@ -8,25 +8,18 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // The gates and hypotheses by the names that reports use, in order.
 var (
-	gateNames       = []string{"forwarded", "proposed", "sent", "received", "answered", "heard", "matched", "committed", "applied"}
+	gateNames       = answer.Gates
 	hypothesisNames = []string{"proposal-dropped", "no-leader", "no-broadcast", "no-delivery", "no-response", "no-quorum", "no-commit-advance", "apply-stalled"}
-	hypothesisIDs   = map[string]string{"no-broadcast": "H1", "no-response": "H2", "no-delivery": "H3", "no-quorum": "H4", "no-commit-advance": "H5"}
 	stateNames      = []string{"two-leaders", "committed-conflict", "double-vote", "term-regressed", "commit-regressed", "log-regressed",
 		"log-lost", "leader-unmatched", "progress-broken", "applied-ahead", "wrong-peer-address", "duplicate-id"}
 	runVerdicts = []raftdiag.RunVerdict{raftdiag.Unsafe, raftdiag.Fault, raftdiag.Undecided, raftdiag.Degraded, raftdiag.Healthy}
 )
-
-// point is a hypothesis with its number: H3 no-delivery.
-func point(name string) string {
-	if id := hypothesisIDs[name]; id != "" {
-		return id + " " + name
-	}
-	return name
-}
 
 func gateRank(name string) int { return slices.Index(gateNames, name) }
 
@@ -129,9 +122,9 @@ func episodeTitle(e *raftdiag.Episode) string {
 	}
 	switch {
 	case e.FailurePoint != nil && cause != "":
-		return point(*e.FailurePoint) + " · " + cause
+		return answer.WithID(*e.FailurePoint) + " · " + cause
 	case e.FailurePoint != nil:
-		return point(*e.FailurePoint)
+		return answer.WithID(*e.FailurePoint)
 	case e.Impact == raftdiag.NoImpact && cause != "":
 		return cause
 	case e.Impact == raftdiag.NoImpact:
@@ -150,83 +143,11 @@ func episodeTitle(e *raftdiag.Episode) string {
 	return "a stall whose place does not show"
 }
 
-// involved are the nodes that an episode is about: those that are stopped at
-// its gate, else those of its first cause.
-func involved(e *raftdiag.Episode) []string {
-	var at, stopped []string
-	for _, f := range e.Followers {
-		if f.Status == "passed" || f.Leader {
-			continue
-		}
-		stopped = append(stopped, f.Node)
-		if e.Gate != nil && f.Gate == *e.Gate {
-			at = append(at, f.Node)
-		}
-	}
-	switch {
-	case len(at) > 0:
-		return at
-	case len(e.Causes) > 0 && len(e.Causes[0].Nodes) > 0:
-		return e.Causes[0].Nodes
-	}
-	return stopped
-}
-
-// nodes words a set of nodes: "node 2", "nodes 1, 2 and 3", "etcd0 and etcd2".
-func nodes(ids []string) string {
-	switch {
-	case len(ids) == 1:
-		return node(ids[0])
-	case len(ids) > 1 && !slices.ContainsFunc(ids, bare):
-		return sequence(ids)
-	}
-	return "nodes " + sequence(ids)
-}
-
-// node words one node. A name says by itself that it is one; an id or an
-// address does not.
-func node(id string) string {
-	if bare(id) {
-		return "node " + id
-	}
-	return id
-}
-
-// bare reports whether a word is an id or an address: it begins with a digit or
-// is long, and has no letters but those of hexadecimal numbers.
-func bare(id string) bool {
-	return strings.Trim(id, "0123456789abcdefABCDEF.:-[]?") == "" && (len(id) > 7 || id == "" || id[0] < 'A')
-}
-
-func sequence(ids []string) string {
-	switch n := len(ids); n {
-	case 0:
-		return "none"
-	case 1:
-		return ids[0]
-	default:
-		return strings.Join(ids[:n-1], ", ") + " and " + ids[n-1]
-	}
-}
-
 func plural(n int, one, more string) string {
 	if n == 1 {
 		return one
 	}
 	return more
-}
-
-// count writes a number with separators: 1,204.
-func count[T ~int | ~int64](n T) string {
-	t := strconv.FormatInt(int64(n), 10)
-	sign := ""
-	if t[0] == '-' {
-		sign, t = "-", t[1:]
-	}
-	for i := len(t) - 3; i > 0; i -= 3 {
-		t = t[:i] + "," + t[i:]
-	}
-	return sign + t
 }
 
 // number is a term or an index, or a question mark.
@@ -274,7 +195,7 @@ func between(from, to *string) string {
 	if err != nil || b.Before(a) {
 		return ""
 	}
-	return short(b.Sub(a))
+	return phrase.Duration(b.Sub(a))
 }
 
 // short is a duration with three digits or so.
@@ -316,11 +237,6 @@ func impact(e *raftdiag.Episode) string {
 	return string(e.Impact)
 }
 
-// followed reports whether an episode follows an entry through the gates. The
-// symptoms of logs that print no messages show no entry, so there is nothing to
-// draw.
-func followed(e *raftdiag.Episode) bool { return len(e.Followers) > 0 || e.Index != nil }
-
 // repeats reports whether an episode's summary has told a cause.
 func repeats(e *raftdiag.Episode, c raftdiag.Cause) bool {
 	return c.Summary != "" && strings.HasSuffix(e.Summary, c.Summary)
@@ -343,7 +259,7 @@ type reign struct {
 // are left out in the middle.
 func reigns(g *raftdiag.Group) (list []reign, left int) {
 	for i := range g.Episodes {
-		if followed(&g.Episodes[i]) {
+		if answer.FollowsEntry(&g.Episodes[i]) {
 			return nil, 0
 		}
 	}
@@ -371,20 +287,20 @@ func reigns(g *raftdiag.Group) (list []reign, left int) {
 // tenure words from when to when a leader led, where the logs have times, and how
 // that ended.
 func tenure(t *raftdiag.TermRow) string {
-	from, to := instant(t.From), instant(t.To)
+	from, to := phrase.ParseTime(t.From), phrase.ParseTime(t.To)
 	switch {
 	case from.IsZero() && t.Ended == raftdiag.LogEnd:
 		return "to the end of the log"
 	case from.IsZero():
 		return t.Ended
 	case to.IsZero():
-		return "from " + moment(from) + " to the end of the log"
+		return "from " + phrase.Moment(from) + " to the end of the log"
 	}
-	end := moment(to)
+	end := phrase.Moment(to)
 	if from.Format(time.DateOnly) == to.Format(time.DateOnly) {
 		end = strings.TrimPrefix(end, to.Format(time.DateOnly)+" ")
 	}
-	return strings.TrimSuffix("from "+strings.TrimSuffix(moment(from), " UTC")+" to "+end+", "+t.Ended, ", ")
+	return strings.TrimSuffix("from "+strings.TrimSuffix(phrase.Moment(from), " UTC")+" to "+end+", "+t.Ended, ", ")
 }
 
 // A column is one of the numbers that a node's log may have stated.
@@ -431,7 +347,7 @@ func alsoCalled(n *raftdiag.NodeState) string {
 	names := n.Also[:min(len(n.Also), most)]
 	text := "also called " + strings.Join(names, ", ")
 	if more := len(n.Also) - len(names); more > 0 {
-		text += " and " + count(more) + " more"
+		text += " and " + phrase.Count(more) + " more"
 	}
 	return text
 }
@@ -455,7 +371,7 @@ func alikeUnknown(list []raftdiag.Finding) (names []string, why string) {
 		if f.Verdict != raftdiag.Unknown || f.Summary == "" || len(f.Evidence) > 0 {
 			continue
 		}
-		if by[f.Summary] = append(by[f.Summary], point(f.Name)); len(by[f.Summary]) > 3 {
+		if by[f.Summary] = append(by[f.Summary], answer.WithID(f.Name)); len(by[f.Summary]) > 3 {
 			names, why = by[f.Summary], f.Summary
 		}
 	}
@@ -506,22 +422,33 @@ func asks(findings []raftdiag.Finding) []string {
 	return out
 }
 
-const stopWrites = "Stop writes to this group, and compare the nodes' logs before anything is restarted."
-
-// remedy is what to do about a group, from what is worst in it.
-func remedy(g *raftdiag.Group) string {
-	for _, v := range g.Violations {
-		if v.Unsafe {
-			return cmp.Or(v.Remedy, stopWrites)
+// unshown is what a group's logs do not carry.
+func unshown(g *raftdiag.Group) []string {
+	var unheard, out []string
+	for _, n := range g.Nodes {
+		if !n.Logged {
+			unheard = append(unheard, n.Node)
 		}
 	}
-	if e := worst(g); e != nil && e.Remedy != "" {
-		return e.Remedy
+	if len(unheard) > 0 {
+		out = append(out, plural(len(unheard), "the log of ", "the logs of ")+phrase.Nodes(unheard[:min(len(unheard), 5)]))
 	}
-	for _, v := range g.Violations {
-		if v.Remedy != "" {
-			return v.Remedy
-		}
+	switch {
+	case len(g.Ledgers.Pairs) > 0:
+	case SeesCommits(g):
+		out = append(out, "Raft messages (not recorded at this log level)")
+	default:
+		out = append(out, "Raft messages and commits (not recorded at this log level)")
 	}
-	return ""
+	return out
 }
+
+// verdictWords words what a hypothesis came to, in the light of the episode e, which may be nil.
+func verdictWords(g *raftdiag.Group, e *raftdiag.Episode, f *raftdiag.Finding) string {
+	if answer.IsConsequence(g, e, f) {
+		return consequence
+	}
+	return strings.ReplaceAll(string(f.Verdict), "_", " ")
+}
+
+const consequence = "consequence"

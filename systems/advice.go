@@ -12,6 +12,7 @@ type Advice struct {
 	Logging     string   `yaml:"logging" doc:"How to make the system log more of its Raft, for raftdiag explain logging."`
 	Client      string   `yaml:"client" doc:"The system's command-line client. With it, a distribution inherits only the remedies that call nothing else."`
 	ClientSetup *Step    `yaml:"client_setup" doc:"For a distribution: the step before each inherited remedy that calls the client."`
+	DataFolder  string   `yaml:"data_folder" doc:"A folder in the data directory. What stands before it in a logged path fills DATA_DIR."`
 	Probes      []Probe  `yaml:"probes" doc:"Commands that only read and show where Raft stands, the most useful first."`
 	Collect     *Collect `yaml:"collect" doc:"Where the system usually runs, answers and logs, for raftdiag collect."`
 }

@@ -12,16 +12,17 @@ import (
 // A Remedy is one entry of a pack's remedies.yaml: a way to repair some causes.
 // Words in capitals are placeholders; package remedies fills in those that the logs tell.
 type Remedy struct {
-	At       Position
-	Causes   []string    `yaml:"causes,required" doc:"The causes or hypotheses that it repairs: see raftdiag explain."`
-	Cluster  ClusterSize `yaml:"cluster" doc:"The clusters that it is for: one-voter, several-voters, can-remove-voter or cannot-remove-voter. Without it, all."`
-	Title    string      `yaml:"title,required" doc:"What to do, in one sentence."`
-	Destroys string      `yaml:"destroys" doc:"What is lost if all goes well. Without it, reports say that nothing is."`
-	NotWhen  string      `yaml:"not_when" doc:"When not to do it."`
-	Keep     string      `yaml:"keep" doc:"Whose data must stay."`
-	Versions string      `yaml:"versions" doc:"The releases for which it holds, where that matters."`
-	Source   string      `yaml:"source" doc:"The address of the official page that describes it."`
-	Steps    []Step      `yaml:"steps,required" doc:"What to do, in order."`
+	At           Position
+	Causes       []string    `yaml:"causes,required" doc:"The causes or hypotheses that it repairs: see raftdiag explain."`
+	Cluster      ClusterSize `yaml:"cluster" doc:"The clusters that it is for: one-voter, several-voters, can-remove-voter or cannot-remove-voter. Without it, all."`
+	ProductsOnly bool        `yaml:"products_only" doc:"It is only for those who run a known product, not for programs on a Raft library or of an unknown system."`
+	Title        string      `yaml:"title,required" doc:"What to do, in one sentence."`
+	Destroys     string      `yaml:"destroys" doc:"What is lost if all goes well. Without it, reports say that nothing is."`
+	NotWhen      string      `yaml:"not_when" doc:"When not to do it."`
+	Keep         string      `yaml:"keep" doc:"Whose data must stay."`
+	Versions     string      `yaml:"versions" doc:"The releases for which it holds, where that matters."`
+	Source       string      `yaml:"source" doc:"The address of the official page that describes it."`
+	Steps        []Step      `yaml:"steps,required" doc:"What to do, in order."`
 }
 
 // A Step is one thing to do, or to look at.

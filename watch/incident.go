@@ -1,12 +1,11 @@
 package watch
 
 import (
-	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 )
 
 // An Incident is a time in which something was wrong with a cluster, or a state
@@ -14,10 +13,10 @@ import (
 type Incident struct {
 	Groups  []string // the Raft groups that it concerns
 	Verdict raftdiag.RunVerdict
-	What    string   // in a few words
+	What    string   // in one or two sentences
 	Cause   string   // a name of the catalogue, empty if unknown
 	Nodes   []string // whom the cause concerns
-	Do      string   // the first command of the safest remedy, empty if there is none
+	Do      string   // the first command of its steps, empty if there is none
 	Proof   raftdiag.Where
 	Quote   string    // the line at Proof, empty if it is not known
 	Start   time.Time // zero if the logs do not tell
@@ -25,9 +24,9 @@ type Incident struct {
 	Open    bool      // it lasts as far as the logs go
 	State   bool      // a state that Raft does not allow, which has no length
 
-	named bool      // What names the nodes
-	seen  time.Time // the newest line when it was found
-	early bool      // it began with the logs
+	isMain bool      // the answer of its group is about it
+	seen   time.Time // the newest line when it was found
+	early  bool      // it began with the logs
 }
 
 // incidents lists what a report says was wrong, the earliest first. What many
@@ -45,13 +44,25 @@ func incidents(r *raftdiag.Report) []Incident {
 		x.Groups = []string{group}
 		out = append(out, x)
 	}
+	source := answer.NewSource(r)
 	for i := range r.Groups {
 		g := &r.Groups[i]
+		mainViolation, mainEpisode := answer.MainFinding(g)
 		for k := range g.Violations {
-			add(g.Group, violated(&g.Violations[k]))
+			v := &g.Violations[k]
+			x := violated(v, source.OfViolation(g, v))
+			x.isMain = v == mainViolation
+			add(g.Group, x)
 		}
 		for k := range g.Episodes {
-			add(g.Group, episode(&g.Episodes[k]))
+			e := &g.Episodes[k]
+			a := source.OfEpisode(g, e)
+			if e == mainEpisode && e.Ongoing && g.Answer != nil && g.Answer.State != raftdiag.Fine {
+				a = *g.Answer
+			}
+			x := episode(e, a)
+			x.isMain = e == mainEpisode
+			add(g.Group, x)
 		}
 	}
 	first, end := oldest(r), newest(r)
@@ -68,32 +79,23 @@ func incidents(r *raftdiag.Report) []Incident {
 	return out
 }
 
-func episode(e *raftdiag.Episode) Incident {
-	x := Incident{Verdict: e.Verdict(), What: e.Headline, Start: instant(e.Start), End: instant(e.End), Open: e.Ongoing}
+// episode is the incident of an episode, in the words of its answer a.
+func episode(e *raftdiag.Episode, a raftdiag.Answer) Incident {
+	x := Incident{Verdict: e.Verdict(), What: answer.Summary(&a), Do: answer.FirstCommand(&a), Start: instant(e.Start), End: instant(e.End), Open: e.Ongoing}
 	if e.StartAt != nil {
 		x.Proof = *e.StartAt
 	}
 	if len(e.Causes) > 0 {
-		c := &e.Causes[0]
-		x.Cause, x.Nodes = c.Name, c.Nodes
-		x.named = c.Name != "dead-voters" && len(c.Nodes) <= 3
-		if len(c.Evidence) > 0 {
-			x.quotes(&c.Evidence[0])
-		}
+		x.Cause, x.Nodes = e.Causes[0].Name, e.Causes[0].Nodes
 	}
-	if len(e.Remedies) > 0 && x.Verdict != raftdiag.Undecided {
-		for _, s := range e.Remedies[0].Steps {
-			if s.Run != "" && !strings.Contains(s.Run, "\n") {
-				x.Do = s.Run
-				break
-			}
-		}
+	if len(a.Proof) > 0 {
+		x.quotes(&a.Proof[0])
 	}
 	return x
 }
 
-func violated(v *raftdiag.Violation) Incident {
-	x := Incident{Verdict: v.Verdict(), What: cmp.Or(v.Title, v.Name), Cause: v.Name, Nodes: v.Nodes, State: true}
+func violated(v *raftdiag.Violation, a raftdiag.Answer) Incident {
+	x := Incident{Verdict: v.Verdict(), What: a.Headline, Cause: v.Name, Nodes: v.Nodes, State: true}
 	if len(v.Evidence) > 0 {
 		q := &v.Evidence[0]
 		x.quotes(q)

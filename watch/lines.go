@@ -7,11 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// mostNamed is how many nodes or groups a line names.
-const mostNamed = 5
-
 // String is the change on one line: when, the verdict, what became of the incident,
-// what it is, whom it concerns, what to do first and the line that proves it.
+// what it is, what to do first and the line that proves it.
 func (c Change) String() string {
 	at := c.Start
 	if c.News == Ended && !c.End.IsZero() {
@@ -29,9 +26,6 @@ func (c Change) String() string {
 		news += " after " + report.Lasting(c.End.Sub(c.Start))
 	}
 	text := fmt.Sprintf("%s  %-9s  %s: %s%s", when, strings.ToUpper(string(c.Verdict)), news, c.where(), c.What)
-	if who := c.who(); who != "" {
-		text += " (" + who + ")"
-	}
 	if proof := c.proof(); proof != "" && (c.News != Ended || c.Proof.Source != "-") {
 		text += "  proof: " + proof
 	}
@@ -62,16 +56,4 @@ func (x *Incident) where() string {
 		return x.Groups[0] + ": "
 	}
 	return ""
-}
-
-// who names the nodes, if the description does not.
-func (x *Incident) who() string {
-	if x.named || len(x.Nodes) == 0 {
-		return ""
-	}
-	text := strings.Join(x.Nodes[:min(len(x.Nodes), mostNamed)], ", ")
-	if more := len(x.Nodes) - mostNamed; more > 0 {
-		text += fmt.Sprintf(" and %d more", more)
-	}
-	return text
 }

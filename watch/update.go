@@ -28,6 +28,9 @@ func (u Update) Healthy() bool {
 	if u.Look == nil || u.Report == nil || u.Report.Verdict == nil || !u.Settled || u.Silent != nil {
 		return false
 	}
+	if a := u.Report.Answer; a != nil && a.State == raftdiag.Down {
+		return false
+	}
 	for _, g := range u.Report.Groups {
 		if g.Verdict == raftdiag.Undecided && len(g.Episodes) == 0 {
 			return false

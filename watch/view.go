@@ -13,6 +13,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -100,9 +101,6 @@ func (v *view) found(u Update, now time.Time) {
 			over = append(over, x)
 		}
 	}
-	if u.Silent != nil {
-		open = append(open, *u.Silent)
-	}
 	slices.SortStableFunc(open, func(a, b Incident) int {
 		switch {
 		case a.Verdict.Worse(b.Verdict):
@@ -112,21 +110,15 @@ func (v *view) found(u Update, now time.Time) {
 		}
 		return 0
 	})
-	switch {
-	case len(open) > 0:
-		v.line(v.say(toneOf(open[0].Verdict), "%s", strings.ToUpper(string(open[0].Verdict))), "  ", v.say(strong, "%s%s", open[0].where(), open[0].What))
-	case u.Healthy():
-		t := good
-		if now.Sub(u.Newest) > leastSilence {
-			t = strong // it is not known how things are now
-		}
-		v.line(v.say(t, "NO OPEN INCIDENT"), "  ", v.say(normal, "%s", calm(r)))
-	case len(seeking(r)) > 0:
-		v.line(v.say(warn, "NO LEADER KNOWN"), "  ", v.say(normal, "to %s", strings.Join(seeking(r), ", ")))
-	case !u.Settled && len(over) > 0:
-		v.line(v.say(warn, "JUST OVER"), "  ", v.say(normal, "%s%s", over[len(over)-1].where(), over[len(over)-1].What))
-	default:
-		v.line(v.say(warn, "%s", strings.ToUpper(string(*r.Verdict))), "  ", v.say(normal, "%s", r.Headline))
+	source := answer.NewSource(r)
+	a, g := source.OfReport()
+	if u.Silent != nil { // the answer is of logs that have stopped
+		v.head(warn, "SILENT", u.Silent.What)
+	} else {
+		v.head(stateTone(a, now.Sub(u.Newest) > leastSilence || !u.Settled), answer.Word(a), a.Headline)
+	}
+	if nodes := seeking(r); len(nodes) > 0 && a.State != raftdiag.Down {
+		v.line(v.say(warn, "No leader is known to %s.", strings.Join(nodes, ", ")))
 	}
 	logs := 0
 	for _, in := range r.Inputs {
@@ -142,10 +134,15 @@ func (v *view) found(u Update, now time.Time) {
 		state += ", no new line for " + report.Lasting(quiet)
 	}
 	v.line(v.say(faint, "%s", state))
-	v.groups(r, open, end)
+	v.groups(r, g, end)
+	if a.State != raftdiag.Fine && v.left() > 2 {
+		v.line()
+		v.rows(source.Rows(a, g))
+	}
+	open = slices.DeleteFunc(open, func(x Incident) bool { return x.isMain && slices.Contains(x.Groups, a.Group) })
 	if len(open) > 0 && v.left() > 2 {
 		v.line()
-		v.line(v.say(strong, "Open incidents"))
+		v.line(v.say(strong, "Other open incidents"))
 		for _, x := range open {
 			v.incident(&x, end)
 		}
@@ -162,14 +159,73 @@ func (v *view) found(u Update, now time.Time) {
 	}
 }
 
-// calm says what is known of groups without trouble now.
-func calm(r *raftdiag.Report) string {
-	for _, g := range r.Groups {
-		if g.Verdict == raftdiag.Healthy {
-			return g.Headline
+// stateTone is the colour of a state. Calm that is stale or not settled is not green.
+func stateTone(a *raftdiag.Answer, isUnsure bool) tone {
+	switch {
+	case a.Unsafe || a.State == raftdiag.Down:
+		return bad
+	case a.State == raftdiag.Impaired || a.State == raftdiag.Open:
+		return warn
+	case isUnsure:
+		return strong
+	}
+	return good
+}
+
+// head writes a state and its sentence, on up to two lines.
+func (v *view) head(t tone, word, text string) {
+	for i, part := range v.wrap(text) {
+		if i > 0 {
+			word = ""
+		}
+		v.line(v.say(t, "%-10s", word), v.say(strong, "%s", part))
+	}
+}
+
+// rows writes an answer's cause and time, where its first line of proof stands, and its
+// steps up to the first command. It stops before a step that destroys something, whose
+// warning would not fit.
+func (v *view) rows(rows []answer.Row) {
+	hasProof := false
+	for _, row := range rows {
+		switch {
+		case row.Destroys:
+			v.field(row.Label, "The repair moves or deletes data; raftdiag analyze prints it.")
+			return
+		case row.Label == answer.LabelGroup, row.Label == answer.LabelHarmless:
+		case row.Quote == nil:
+			v.field(row.Label, row.Text)
+		case !hasProof:
+			var x Incident
+			x.quotes(row.Quote)
+			v.field(row.Label, x.proof())
+			hasProof = true
+		}
+		for _, run := range row.Run {
+			v.command("", run)
+		}
+		if len(row.Run) > 0 {
+			return
 		}
 	}
-	return "what was wrong is over"
+}
+
+// command writes a command if it fits on a line: one that is broken or cut must not be copied.
+func (v *view) command(name, run string) {
+	if len(run) > v.width-fieldIndent {
+		run = "(the command is too long for this screen; raftdiag analyze prints it)"
+	}
+	v.field(name, run)
+}
+
+// wrap breaks a text into at most two lines for the column of texts.
+func (v *view) wrap(text string) []string {
+	width := max(v.width-fieldIndent, 10)
+	lines := strings.SplitN(ansi.Wrap(report.Safe(text), width, ""), "\n", 3)
+	if len(lines) == 3 {
+		lines = []string{lines[0], ansi.Truncate(lines[1], width-1, "") + "…"}
+	}
+	return lines
 }
 
 // span is how long an incident that is over lasted, with a comma, or empty.
@@ -190,51 +246,32 @@ func (v *view) incident(x *Incident, end time.Time) {
 		since += ", " + report.Lasting(end.Sub(x.Start))
 	}
 	v.line(v.say(toneOf(x.Verdict), "%-9s", strings.ToUpper(string(x.Verdict))), v.say(normal, "  since %s", since))
-	what := x.where() + x.What
-	if who := x.who(); who != "" {
-		what += " (" + who + ")"
-	}
-	v.field("what", what)
-	if len(x.Do) <= v.width-fieldIndent {
-		v.field("do", x.Do)
-	} else { // a command that is broken or cut must not be copied
-		v.field("do", "the command is too long for this screen; raftdiag analyze prints it")
-	}
+	v.field("what", x.where()+x.What)
+	v.command("do", x.Do)
 	v.field("proof", x.proof())
 }
 
 // fieldIndent is the width of the column with the names of fields.
-const fieldIndent = 9
+const fieldIndent = 10
 
 // field writes a text with its name, on up to two lines.
 func (v *view) field(name, text string) {
 	if text == "" {
 		return
 	}
-	for i, part := range strings.SplitN(ansi.Wrap(report.Safe(text), max(v.width-fieldIndent, 10), ""), "\n", 3) {
-		if i == 2 || v.left() < 1 {
+	for _, part := range v.wrap(text) {
+		if v.left() < 1 {
 			return
 		}
-		v.line(v.say(faint, "  %-7s", name), v.say(normal, "%s", part))
+		v.line(v.say(faint, "%-10s", name), v.say(normal, "%s", part))
 		name = ""
 	}
 }
 
-// groups writes the nodes of the group that is worst off, and names the others.
-func (v *view) groups(r *raftdiag.Report, open []Incident, end time.Time) {
-	if len(r.Groups) == 0 || v.left() < 4 {
+// groups writes the nodes of the answer's group, and counts the others.
+func (v *view) groups(r *raftdiag.Report, g *raftdiag.Group, end time.Time) {
+	if g == nil || v.left() < 4 {
 		return
-	}
-	g := &r.Groups[0]
-	for i := range r.Groups {
-		if r.Groups[i].Verdict.Worse(g.Verdict) {
-			g = &r.Groups[i]
-		}
-	}
-	for i := range r.Groups {
-		if len(open) > 0 && slices.Contains(open[0].Groups, r.Groups[i].Group) {
-			g = &r.Groups[i]
-		}
 	}
 	v.line()
 	if g.Group != "" || len(r.Groups) > 1 {

@@ -41,11 +41,11 @@ func TestView(t *testing.T) {
 			if size[1] < 10 || u.Look == nil {
 				continue
 			}
-			want := []string{"NO OPEN INCIDENT", "Leader"}
+			want := []string{"FINE", "Leader"}
 			if u.Look == stuck.Look {
-				want = []string{"FAULT", "Leader", "down"}
+				want = []string{"DOWN", "Leader", "down"}
 				if size[1] > 16 {
-					want = append(want, "2 of 3 voters are down", "(1, 3)", "node2.log:")
+					want = append(want, "2 of 3 voters are down", "Nodes 1 and 3 are down.", "node2.log:")
 				}
 			}
 			for _, s := range want {
@@ -62,7 +62,8 @@ func TestHostileNames(t *testing.T) {
 	u := updateOn(t, "two-of-three-dead")
 	g := &u.Report.Groups[0]
 	g.Group, g.Nodes[0].Node = "x\x1b[2J\ny", "n\x1b]0;t\a\r1"
-	g.Episodes[0].Headline = "a\x1b[H\nb"
+	g.Answer.Headline, g.Answer.Because = "a\x1b[H\nb", "a\x1b[H\nb"
+	u.Report.Answer = nil
 	for _, l := range draw(u, nil, time.Now(), 80, 24, false) {
 		if strings.ContainsAny(l, "\x1b\n\r\a") {
 			t.Errorf("%q", l)

@@ -116,7 +116,7 @@ func TestAction(t *testing.T) {
 	if exit, ok := err.(*exec.ExitError); !ok || exit.ExitCode() != exitFault {
 		t.Errorf("%v\n%s", err, out)
 	}
-	if !strings.Contains(out, "\n::error ") || !strings.Contains(out, "FAULT") || strings.Count(out, "\n::") != 1 {
+	if !strings.Contains(out, "\n::error ") || !strings.Contains(out, "DOWN") || strings.Count(out, "\n::") != 1 {
 		t.Errorf("got %s", out)
 	}
 	if s := read("GITHUB_STEP_SUMMARY"); !strings.Contains(s, "no-response") || len(s) > 1<<20 {

@@ -42,9 +42,8 @@ func newAnalyze() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "analyze [INPUT...]",
 		Short: "what is wrong with a Raft cluster, from its logs: the cause, the proof and what to do",
-		Long: `analyze reads the logs of a Raft cluster and prints on one screen what is wrong,
-whether it still goes on, which nodes are concerned, what to do first and the log
-lines that prove it. --full prints everything that was found.
+		Long: `analyze reads the logs of a Raft cluster and prints on one screen whether it is
+down, why, the log lines that prove it and what to do. --full prints everything that was found.
 
 An INPUT is a file, a directory, a glob, - for the standard input, or LABEL=FILE
 to say which node wrote the file (2=app.log). Without an INPUT, analyze reads the
@@ -211,11 +210,12 @@ func runAnalyze(ctx context.Context, q question, w window, outs []output, proof 
 				r.Messages(rep)
 			}
 			if draws {
-				drawn = r.Picture(rep, q.recorder)
 				since, until, err := w.stamps(end(rep.Inputs))
 				if err != nil {
 					return err
 				}
+				library.Between(rep, since, until) // the page shows the answer that the report has
+				drawn = r.Picture(rep, q.recorder)
 				traffic = r.traffic(q.groups, since, until)
 			}
 			return nil

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/charmbracelet/x/ansi"
 	"github.com/spf13/cobra"
 
 	"github.com/raftdiag/raftdiag"
@@ -221,18 +222,22 @@ func (d *demo) diagnose(ctx context.Context, dir string) (r *raftdiag.Report, er
 
 // verdict says what was injected and whether it was found.
 func (d *demo) verdict(w io.Writer, differs []string) error {
-	fmt.Fprintf(w, "\ninjected   %s: %s\n", d.config.Faults[0], d.info.Doc)
-	fmt.Fprintf(w, "expected   %s\n", expectation(d.info))
+	row := func(label, text string) {
+		fmt.Fprintf(w, "%-10s%s\n", label, strings.ReplaceAll(ansi.Wordwrap(text, 70, ""), "\n", "\n          "))
+	}
+	fmt.Fprintln(w)
+	row("injected", fmt.Sprintf("%s: %s", d.config.Faults[0], d.info.Doc))
 	if len(differs) == 0 {
-		fmt.Fprintln(w, "result     the diagnosis equals the injected fault")
+		row("result", "the diagnosis equals the injected fault")
 	} else {
-		fmt.Fprintf(w, "result     the diagnosis differs: %s\n", strings.Join(differs, "; "))
+		row("expected", expectation(d.info))
+		fmt.Fprintf(w, "result    the diagnosis differs: %s\n", strings.Join(differs, "; "))
 	}
 	program, other := called(), "H4"
 	if d.info.Hypothesis == "no-quorum" {
 		other = "H2"
 	}
-	_, err := fmt.Fprintf(w, "\ntry next   %[1]s demo %[2]s            another failure point (H1 to H5)\n           %[1]s analyze LOG...     the logs of your own cluster\n", program, other)
+	_, err := fmt.Fprintf(w, "try next  %[1]s demo %[2]s\n          %[1]s analyze LOG...\n", program, other)
 	return err
 }
 

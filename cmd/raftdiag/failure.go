@@ -163,6 +163,7 @@ func merge(tests []string, reports []*raftdiag.Report) *raftdiag.Report {
 		}
 		for _, g := range r.Groups {
 			g.Group = strings.TrimSuffix(tests[i]+"/"+g.Group, "/")
+			g.Test, g.Answer = tests[i], nil // its answer is for the test's author
 			all.Groups = append(all.Groups, g)
 		}
 		all.Inputs = append(all.Inputs, r.Inputs...)

@@ -29,7 +29,7 @@ var formats = []struct {
 	write func(w io.Writer, r *raftdiag.Report, o report.Options) error
 }{
 	{"text", "for people: everything that was found; on the standard output only the first screen, unless --full", report.Text},
-	{"summary", "the first screen: the answer in fewer than 20 lines", report.Brief},
+	{"summary", "the first screen: the answer in at most 24 lines", report.Brief},
 	{"json", "for programs, by docs/report.schema.json", func(w io.Writer, r *raftdiag.Report, _ report.Options) error { return report.JSON(w, r) }},
 	{"markdown", "an incident document that fits into a comment on a pull request", func(w io.Writer, r *raftdiag.Report, _ report.Options) error { return report.Markdown(w, r) }},
 	{"html", "a page to look at: what happened between the nodes, with the proof; one file that works offline", func(w io.Writer, r *raftdiag.Report, _ report.Options) error {

@@ -104,7 +104,7 @@ func isTestOutput(name string) bool {
 		return true
 	}
 	n, _ = f.ReadAt(part, max(0, info.Size()-int64(len(part))))
-	return bytes.Contains(part[:n], []byte("\nFAIL\t"))
+	return bytes.Contains(part[:n], []byte("\nFAIL\t")) || bytes.Contains(part[:n], []byte("\n--- FAIL: "))
 }
 
 // pipedTests copies the standard input, up to its end or that of ctx, if it begins as

@@ -2,6 +2,7 @@ package redact
 
 import (
 	"reflect"
+	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
@@ -83,6 +84,9 @@ var rules = map[string]rule{
 	"raftdiag.ClockRow.Grade":       fixed,
 
 	"picture.Model.Verdict":    fixed,
+	"picture.Model.State":      fixed,
+	"picture.Row.Label":        fixed,
+	"picture.Row.Run":          advice,
 	"picture.Model.Command":    arguments,
 	"picture.Model.Remedy":     command,
 	"picture.Model.Cause":      command,
@@ -133,7 +137,7 @@ func (r *Redactor) LearnReport(rep *raftdiag.Report) {
 	}
 	for _, g := range rep.Groups {
 		if g.Answer != nil {
-			for _, n := range g.Answer.Nodes {
+			for _, n := range slices.Concat(g.Answer.Nodes, g.Answer.CauseNodes) {
 				r.node(n)
 			}
 		}

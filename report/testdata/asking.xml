@@ -4,9 +4,17 @@
     <properties>
       <property name="verdict" value="undecided"/>
       <property name="summary" value="etcd1 is late with its own work"/>
+      <property name="state" value="open"/>
+      <property name="answer" value="These logs show trouble, and they do not show whether writes commit."/>
     </properties>
     <testcase classname="raftdiag.group without a name" name="decided" time="0">
-      <error message="etcd1 is late with its own work" type="undecided">what would decide: Run this on every member (etcd1, etcd2 and etcd3); it takes 6 s. Give the output to raftdiag beside the logs: etcdctl --endpoints=URL1,URL2,URL3 endpoint status -w json</error>
+      <error message="These logs show trouble, and they do not show whether writes commit." type="undecided">OPEN: These logs show trouble, and they do not show whether writes commit.
+since: 2025-10-20 12:00:05 UTC, 55 s before the logs end. etcd1 is late with its own work.
+do first: Run this on every member (etcd1, etcd2 and etcd3), and give the output to raftdiag beside the logs. It only reads.
+    etcdctl --endpoints=URL1,URL2,URL3 endpoint status -w json
+then: Add more of the logs: from some minutes before the trouble to the end.
+then: This prints a script that gathers outputs and logs from all nodes.
+    raftdiag collect etcd</error>
     </testcase>
     <testcase classname="raftdiag.group without a name" name="proposal-dropped" time="0"/>
     <testcase classname="raftdiag.group without a name" name="no-leader" time="0">

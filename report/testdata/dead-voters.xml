@@ -1,9 +1,11 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <testsuites name="raftdiag" tests="21" failures="1" errors="0" time="0">
-  <testsuite name="raft/orders" tests="21" failures="1" errors="0" skipped="0" time="0" timestamp="2025-10-20T12:00:00">
+  <testsuite name="raft/orders" tests="21" failures="1" errors="0" skipped="2" time="0" timestamp="2025-10-20T12:00:00">
     <properties>
       <property name="verdict" value="fault"/>
       <property name="summary" value="entry 41 of leader 10276657743932975437 in term 7 does not commit: nodes 9372538179322589801 and 8211f1d0f64f3269 are down, so no quorum can form"/>
+      <property name="state" value="down"/>
+      <property name="answer" value="H4 no quorum: 2 of 3 voters are down. Nodes 8211f1d0f64f3269 and 9372538179322589801 are down."/>
     </properties>
     <testcase classname="raftdiag.raft/orders" name="decided" time="0"/>
     <testcase classname="raftdiag.raft/orders" name="proposal-dropped" time="0"/>
@@ -12,16 +14,20 @@
     <testcase classname="raftdiag.raft/orders" name="H3 no-delivery" time="0"/>
     <testcase classname="raftdiag.raft/orders" name="H2 no-response" time="0"/>
     <testcase classname="raftdiag.raft/orders" name="H4 no-quorum" time="0">
-      <failure message="entry 41 of leader 10276657743932975437 in term 7 does not commit: nodes 9372538179322589801 and 8211f1d0f64f3269 are down, so no quorum can form" type="no-quorum">cause: dead-voters (nodes 9372538179322589801 and 8211f1d0f64f3269): two of three voters are down
-pods/raft-1/app.log:900: panic: runtime error: 写入失败 &lt;U+1F4A5&gt; at 磁盘 /var/lib/raft
-pods/raft-0/app.log:18420: Failed to send message to peer 8211f1d0f64f3269: connection refused
-what to do: Bring voters back. Do not change membership while the quorum is lost.
-cause: node-down (node 9372538179322589801): node 9372538179322589801 died of a panic
-pods/raft-1/app.log:900: panic: runtime error: 写入失败 &lt;U+1F4A5&gt; at 磁盘 /var/lib/raft
-what to do: Restart the node, and read why it ended.</failure>
+      <failure message="H4 no quorum: 2 of 3 voters are down. Nodes 8211f1d0f64f3269 and 9372538179322589801 are down." type="no-quorum">DOWN: H4 no quorum: 2 of 3 voters are down.
+cause: Nodes 8211f1d0f64f3269 and 9372538179322589801 are down.
+since: 2025-10-20 09:14:02 +02:00, 4 h 46 min before the logs end.
+proof: pods/raft-1/app.log:900: panic: runtime error: 写入失败 &lt;U+1F4A5&gt; at 磁盘 /var/lib/raft
+proof: pods/raft-0/app.log:18420: Failed to send message to peer 8211f1d0f64f3269: connection refused
+do first: Bring voters back. Do not change membership while the quorum is lost.
+rule: An entry commits once the leader knows that a majority of the voters has stored it (Raft paper, section 5.3).</failure>
     </testcase>
-    <testcase classname="raftdiag.raft/orders" name="H5 no-commit-advance" time="0"/>
-    <testcase classname="raftdiag.raft/orders" name="apply-stalled" time="0"/>
+    <testcase classname="raftdiag.raft/orders" name="H5 no-commit-advance" time="0">
+      <skipped message="a consequence of the failure point; a later gate was passed"/>
+    </testcase>
+    <testcase classname="raftdiag.raft/orders" name="apply-stalled" time="0">
+      <skipped message="a consequence of the failure point; a later gate was passed"/>
+    </testcase>
     <testcase classname="raftdiag.raft/orders" name="impossible state two-leaders" time="0"/>
     <testcase classname="raftdiag.raft/orders" name="impossible state committed-conflict" time="0"/>
     <testcase classname="raftdiag.raft/orders" name="impossible state double-vote" time="0"/>

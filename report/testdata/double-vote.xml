@@ -4,6 +4,8 @@
     <properties>
       <property name="verdict" value="unsafe"/>
       <property name="summary" value="node 3 voted for node 1 and for node 2 in term 5"/>
+      <property name="state" value="impaired"/>
+      <property name="answer" value="Node 3 voted for two candidates in the same term."/>
     </properties>
     <testcase classname="raftdiag.shop" name="decided" time="0"/>
     <testcase classname="raftdiag.shop" name="proposal-dropped" time="0"/>
@@ -17,7 +19,12 @@
     <testcase classname="raftdiag.shop" name="impossible state two-leaders" time="0"/>
     <testcase classname="raftdiag.shop" name="impossible state committed-conflict" time="0"/>
     <testcase classname="raftdiag.shop" name="impossible state double-vote" time="0">
-      <failure message="node 3 voted for node 1 and for node 2 in term 5" type="double-vote">node3.log:10: Message 0: type=MsgRequestVoteResponse, from=3, to=1, term=5, reject=false
+      <failure message="Node 3 voted for two candidates in the same term." type="double-vote">UNSAFE: Node 3 voted for two candidates in the same term.
+seen: Node 3 voted for node 1 and for node 2 in term 5.
+proof: node3.log:10: Message 0: type=MsgRequestVoteResponse, from=3, to=1, term=5, reject=false
+proof: node3.log:44: Message 0: type=MsgRequestVoteResponse, from=3, to=2, term=5, reject=false
+do first: The vote was not on disk when it was sent, or was lost at a restart: save HardState before sending.
+node3.log:10: Message 0: type=MsgRequestVoteResponse, from=3, to=1, term=5, reject=false
 node3.log:44: Message 0: type=MsgRequestVoteResponse, from=3, to=2, term=5, reject=false
 what to do: The vote was not on disk when it was sent, or was lost at a restart: save HardState before sending.</failure>
     </testcase>

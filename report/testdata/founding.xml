@@ -1,9 +1,11 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <testsuites name="raftdiag" tests="21" failures="2" errors="0" time="0">
-  <testsuite name="__meta-0" tests="21" failures="2" errors="0" skipped="0" time="0" timestamp="2025-10-20T12:00:00">
+  <testsuite name="__meta-0" tests="21" failures="2" errors="0" skipped="1" time="0" timestamp="2025-10-20T12:00:00">
     <properties>
       <property name="verdict" value="fault"/>
       <property name="summary" value="the log of leader 2 ends at 0 while nodes 1 and 3 match 1 in term 1"/>
+      <property name="state" value="down"/>
+      <property name="answer" value="H5 no commit advance: the commit index of leader 2 does not move. The leader&#39;s log lost entries during its own term."/>
     </properties>
     <testcase classname="raftdiag.__meta-0" name="decided" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="proposal-dropped" time="0"/>
@@ -13,20 +15,35 @@
     <testcase classname="raftdiag.__meta-0" name="H2 no-response" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="H4 no-quorum" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="H5 no-commit-advance" time="0">
-      <failure message="entry 1 of leader 2 in term 1 does not commit: the log of leader 2 ends at 0 while nodes 1 and 3 match 1 in term 1" type="no-commit-advance">cause: log-regressed (node 2): the log of leader 2 ends at 0 while nodes 1 and 3 match 1 in term 1
-chronik-2.log:212: Raft log for __meta-0: last_index=0, committed=0, applied=0, unstable entries=0
-chronik-2.log:209: Peer 1: matched=1, next_idx=2, state=Replicate, paused=false, pending_snapshot=0, recent_active=true
-chronik-2.log:211: Peer 3: matched=1, next_idx=2, state=Replicate, paused=false, pending_snapshot=0, recent_active=true
-what to do: The leader&#39;s storage loses entries: append Ready&#39;s entries before Advance.</failure>
+      <failure message="H5 no commit advance: the commit index of leader 2 does not move. The leader&#39;s log lost entries during its own term." type="no-commit-advance">DOWN: H5 no commit advance: the commit index of leader 2 does not move.
+cause: The leader&#39;s log lost entries during its own term.
+since: 2025-10-20 12:00:00 UTC, 9.4 s before the log ends.
+proof: chronik-2.log:212: Raft log for __meta-0: last_index=0, committed=0, applied=0, unstable entries=0
+proof: chronik-2.log:209: Peer 1: matched=1, next_idx=2, state=Replicate, paused=false, pending_snapshot=0, recent_active=true
+proof: chronik-2.log:211: Peer 3: matched=1, next_idx=2, state=Replicate, paused=false, pending_snapshot=0, recent_active=true
+do first: The leader&#39;s storage loses entries: append Ready&#39;s entries before Advance.
+rule: A leader commits an entry of its own term once matchIndex covers it on a majority (Raft paper, figure 2, Rules for Servers).
+not known: The logs of nodes 1 and 3 are not here.</failure>
     </testcase>
-    <testcase classname="raftdiag.__meta-0" name="apply-stalled" time="0"/>
+    <testcase classname="raftdiag.__meta-0" name="apply-stalled" time="0">
+      <skipped message="a consequence of the failure point; a later gate was passed"/>
+    </testcase>
     <testcase classname="raftdiag.__meta-0" name="impossible state two-leaders" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="impossible state committed-conflict" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="impossible state double-vote" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="impossible state term-regressed" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="impossible state commit-regressed" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="impossible state log-regressed" time="0">
-      <failure message="the log of leader 2 ends at 0 while nodes 1 and 3 match 1 in term 1" type="log-regressed">chronik-2.log:212: Raft log for __meta-0: last_index=0, committed=0, applied=0, unstable entries=0
+      <failure message="H5 no commit advance: the commit index of leader 2 does not move. The leader&#39;s log lost entries during its own term." type="log-regressed">DOWN: H5 no commit advance: the commit index of leader 2 does not move.
+cause: The leader&#39;s log lost entries during its own term.
+since: 2025-10-20 12:00:00 UTC, 9.4 s before the log ends.
+proof: chronik-2.log:212: Raft log for __meta-0: last_index=0, committed=0, applied=0, unstable entries=0
+proof: chronik-2.log:209: Peer 1: matched=1, next_idx=2, state=Replicate, paused=false, pending_snapshot=0, recent_active=true
+proof: chronik-2.log:211: Peer 3: matched=1, next_idx=2, state=Replicate, paused=false, pending_snapshot=0, recent_active=true
+do first: The leader&#39;s storage loses entries: append Ready&#39;s entries before Advance.
+rule: A leader commits an entry of its own term once matchIndex covers it on a majority (Raft paper, figure 2, Rules for Servers).
+not known: The logs of nodes 1 and 3 are not here.
+chronik-2.log:212: Raft log for __meta-0: last_index=0, committed=0, applied=0, unstable entries=0
 chronik-2.log:209: Peer 1: matched=1, next_idx=2, state=Replicate, paused=false, pending_snapshot=0, recent_active=true
 chronik-2.log:211: Peer 3: matched=1, next_idx=2, state=Replicate, paused=false, pending_snapshot=0, recent_active=true
 what to do: The leader&#39;s storage loses entries: append Ready&#39;s entries before Advance.</failure>

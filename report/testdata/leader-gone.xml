@@ -4,17 +4,22 @@
     <properties>
       <property name="verdict" value="fault"/>
       <property name="summary" value="the leader was lost and another elected: etcd0 (3271337b9e069612) is gone: its log ends 28s before the others&#39;, and its peers&#39; connections break"/>
+      <property name="state" value="recovered"/>
+      <property name="answer" value="The cluster had no leader, so no write committed. It is likely that etcd0 went down."/>
     </properties>
     <testcase classname="raftdiag.group without a name" name="decided" time="0"/>
     <testcase classname="raftdiag.group without a name" name="proposal-dropped" time="0">
       <skipped message="these logs print no messages, so it cannot be told (log messages and progress: raftdiag explain logging says how)"/>
     </testcase>
     <testcase classname="raftdiag.group without a name" name="no-leader" time="0">
-      <failure message="the leader was lost and another elected: etcd0 (3271337b9e069612) is gone: its log ends 28s before the others&#39;, and its peers&#39; connections break" type="no-leader">cause: node-down (etcd0): etcd0 (3271337b9e069612) is gone: its log ends 28s before the others&#39;, and its peers&#39; connections break
-etcd0.log:97: {&#34;level&#34;:&#34;info&#34;,&#34;ts&#34;:&#34;2025-10-20T12:00:36.966399Z&#34;,&#34;caller&#34;:&#34;v3rpc/health.go:63&#34;,&#34;msg&#34;:&#34;grpc service status changed&#34;,&#34;service&#34;:&#34;&#34;,&#34;status&#34;:&#34;SERVING&#34;}
-etcd1.log:87: {&#34;level&#34;:&#34;warn&#34;,&#34;ts&#34;:&#34;2025-10-20T12:00:36.982410Z&#34;,&#34;caller&#34;:&#34;rafthttp/stream.go:420&#34;,&#34;msg&#34;:&#34;lost TCP streaming connection with remote peer&#34;,&#34;stream-reader-type&#34;:&#34;stream MsgApp v2&#34;,&#34;local-member-id&#34;:&#34;98cf07a727745607&#34;,&#34;remote-peer-id&#34;:&#34;3271337b9e069612&#34;,&#34;error&#34;:&#34;unexpected EOF&#34;}
-etcd2.log:87: {&#34;level&#34;:&#34;warn&#34;,&#34;ts&#34;:&#34;2025-10-20T12:00:36.982410Z&#34;,&#34;caller&#34;:&#34;rafthttp/stream.go:420&#34;,&#34;msg&#34;:&#34;lost TCP streaming connection with remote peer&#34;,&#34;stream-reader-type&#34;:&#34;stream MsgApp v2&#34;,&#34;local-member-id&#34;:&#34;51b492d63580727c&#34;,&#34;remote-peer-id&#34;:&#34;3271337b9e069612&#34;,&#34;error&#34;:&#34;unexpected EOF&#34;}
-what to do: Restart the node with its data; read the last lines of its log first.</failure>
+      <failure message="The cluster had no leader, so no write committed. It is likely that etcd0 went down." type="no-leader">RECOVERED: The cluster had no leader, so no write committed.
+likely: etcd0 went down.
+since: 2025-10-20 12:00:36 UTC, for 3.2 s.
+proof: etcd0.log:97: grpc service status changed
+proof: etcd1.log:87: lost TCP streaming connection with remote peer: unexpected EOF
+proof: etcd2.log:87: lost TCP streaming connection with remote peer: unexpected EOF
+do first: Nothing needs repair now. Read the lines before the quoted ones to learn why it happened.
+harmless: &#34;apply request took too long&#34; (1 time): one slow request, of which no leader was lost. It counts if it comes many times a minute, or takes over a second.</failure>
     </testcase>
     <testcase classname="raftdiag.group without a name" name="H1 no-broadcast" time="0">
       <skipped message="these logs print no messages, so it cannot be told (log messages and progress: raftdiag explain logging says how)"/>

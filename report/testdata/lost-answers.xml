@@ -1,28 +1,40 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <testsuites name="raftdiag" tests="21" failures="1" errors="0" time="0">
-  <testsuite name="__meta-0" tests="21" failures="1" errors="0" skipped="0" time="0" timestamp="2025-10-20T12:00:00">
+  <testsuite name="__meta-0" tests="21" failures="1" errors="0" skipped="3" time="0" timestamp="2025-10-20T12:00:00">
     <properties>
       <property name="verdict" value="fault"/>
       <property name="summary" value="entry 3 of leader 2 in term 1 does not commit: the answers of nodes 1 and 3 do not reach the leader"/>
+      <property name="state" value="down"/>
+      <property name="answer" value="H3 no delivery: MsgAppResp from nodes 1 and 3 does not reach leader 2. It is likely that network links of nodes 1 and 3 are cut in one direction."/>
     </properties>
     <testcase classname="raftdiag.__meta-0" name="decided" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="proposal-dropped" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="no-leader" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="H1 no-broadcast" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="H3 no-delivery" time="0">
-      <failure message="entry 3 of leader 2 in term 1 does not commit: the answers of nodes 1 and 3 do not reach the leader" type="no-delivery">cause: one-way-partition (nodes 1 and 3): 31 answers of node 1 and 30 of node 3 are lost; everything of the other direction arrives
-node2.log:141: Message 0: type=MsgAppend, from=2, to=1, term=1, log_term=1, index=2, commit=2, entries=1
-node1.log:83: Received Raft message for __meta-0: type=MsgAppend, from=2, to=1, term=1, log_term=1, index=2, commit=2, entries=1
-node1.log:88: Message 0: type=MsgAppendResponse, from=1, to=2, term=1, log_term=0, index=3, commit=2, entries=0, reject=false
-node3.log:91: Message 0: type=MsgAppendResponse, from=3, to=2, term=1, log_term=0, index=3, commit=2, entries=0, reject=false
-node2.log:160: Peer 1: matched=2, next_idx=4, state=Replicate, paused=false, pending_snapshot=0, recent_active=true
-node2.log:162: Peer 3: matched=2, next_idx=4, state=Replicate, paused=false, pending_snapshot=0, recent_active=true
-what to do: Look at what is not symmetric: a firewall rule, a half-open connection, a stream that one side believes is up.</failure>
+      <failure message="H3 no delivery: MsgAppResp from nodes 1 and 3 does not reach leader 2. It is likely that network links of nodes 1 and 3 are cut in one direction." type="no-delivery">DOWN: H3 no delivery: MsgAppResp from nodes 1 and 3 does not reach leader 2.
+likely: Network links of nodes 1 and 3 are cut in one direction.
+since: 2025-10-20 12:00:05 UTC, 55 s before the logs end. Commit stands at 2, and 1 entry waits.
+proof: node1.log:83: Received Raft message for __meta-0: type=MsgAppend, from=2, to=1, term=1, log_term=1, index=2, commit=2, entries=1
+proof: node1.log:88: Message 0: type=MsgAppendResponse, from=1, to=2, term=1, log_term=0, index=3, commit=2, entries=0, reject=false
+proof: node2.log:160: Peer 1: matched=2, next_idx=4, state=Replicate, paused=false, pending_snapshot=0, recent_active=true
+proof: node2.log:141: Message 0: type=MsgAppend, from=2, to=1, term=1, log_term=1, index=2, commit=2, entries=1
+proof: node3.log:91: Message 0: type=MsgAppendResponse, from=3, to=2, term=1, log_term=0, index=3, commit=2, entries=0, reject=false
+proof: node2.log:162: Peer 3: matched=2, next_idx=4, state=Replicate, paused=false, pending_snapshot=0, recent_active=true
+do first: Look at what is not symmetric: a firewall rule, a half-open connection, a stream that one side believes is up.
+rule: An entry commits only if appends and their responses pass between the leader and a majority (Raft paper, section 5.3).
+also: 1 other incident in these logs is over.</failure>
     </testcase>
     <testcase classname="raftdiag.__meta-0" name="H2 no-response" time="0"/>
-    <testcase classname="raftdiag.__meta-0" name="H4 no-quorum" time="0"/>
-    <testcase classname="raftdiag.__meta-0" name="H5 no-commit-advance" time="0"/>
-    <testcase classname="raftdiag.__meta-0" name="apply-stalled" time="0"/>
+    <testcase classname="raftdiag.__meta-0" name="H4 no-quorum" time="0">
+      <skipped message="a consequence of the failure point; the entry did not come so far: it stopped before heard"/>
+    </testcase>
+    <testcase classname="raftdiag.__meta-0" name="H5 no-commit-advance" time="0">
+      <skipped message="a consequence of the failure point; the entry did not come so far: it stopped before heard"/>
+    </testcase>
+    <testcase classname="raftdiag.__meta-0" name="apply-stalled" time="0">
+      <skipped message="a consequence of the failure point; the entry is not committed, so nothing waits to be applied"/>
+    </testcase>
     <testcase classname="raftdiag.__meta-0" name="impossible state two-leaders" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="impossible state committed-conflict" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="impossible state double-vote" time="0"/>

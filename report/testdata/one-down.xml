@@ -4,6 +4,8 @@
     <properties>
       <property name="verdict" value="degraded"/>
       <property name="summary" value="node 3 is down, and a quorum goes on without it"/>
+      <property name="state" value="impaired"/>
+      <property name="answer" value="There is trouble, and no line shows that it holds up writes. It is likely that node 3 is down."/>
     </properties>
     <testcase classname="raftdiag.shop" name="decided" time="0"/>
     <testcase classname="raftdiag.shop" name="proposal-dropped" time="0"/>

@@ -14,7 +14,7 @@
 - causes: [node-restart]
   title: Find out why NODE ended, unless the restart was planned
   steps:
-    - does: "on NODE: read the lines before its last start; in Kubernetes, kubectl logs --previous has them"
+    - does: "on NODE: read the lines before its last start; in a container, they are in the log of the previous run"
     - run: journalctl -k | grep -i 'killed process'
       does: "on NODE: shows whether the kernel ended it for lack of memory"
 
@@ -221,3 +221,62 @@
   steps:
     - does: look up the limit in the system's configuration, and how full it is
     - does: delete what is not needed through the system's own commands, not on the disk
+
+# The catalogue's advice on the causes below is for the author of a Raft. Those who run a product cannot change its code.
+
+- causes: [no-broadcast, progress-paused, inflight-full, snapshot-pending, ready-not-drained, dropped-before-send, leader-stalled, sender-blocked,
+    no-commit-advance, wrong-quorum, leader-unmatched, log-regressed, hardstate-unpersisted, progress-uninitialised, progress-broken]
+  products_only: true
+  title: Find out whether the leader is stuck, and move the leadership to another member if it is
+  steps:
+    - run: vmstat 1 5; iostat -x 1 5
+      does: "on the leader: shows whether it waits for its processor or its disk"
+    - does: "if it does not, keep the logs of all members and report this to the product's maintainers: it points to a defect"
+    - does: restart the leader alone, with its data, and only while all other members run
+
+- causes: [no-response, log-mismatch, wrong-state, answer-not-sent, step-error, loop-stalled, rejected, stale-answer, term-mismatch]
+  products_only: true
+  title: Find out why NODE cannot follow the leader
+  keep: the data directory of NODE
+  steps:
+    - does: "on NODE: read its log from its last start on, and check whether its data directory was replaced or emptied"
+    - run: vmstat 1 5; iostat -x 1 5
+      does: "on NODE: shows whether it waits for its processor or its disk"
+    - does: if neither explains it, keep the logs of all members and report this to the product's maintainers
+
+- causes: [apply-stalled, state-machine-blocked, slow-apply, waiter-not-notified, applied-ahead]
+  products_only: true
+  title: Find out what keeps NODE from applying entries
+  steps:
+    - does: "on NODE: read its log for an error that repeats, and for requests that take long"
+    - run: vmstat 1 5; iostat -x 1 5
+      does: "on NODE: shows whether it waits for its processor or its disk"
+
+- causes: [proposal-dropped, not-leader, forward-lost, forwarding-disabled, transfer-in-progress, uncommitted-limit]
+  products_only: true
+  title: Find out which member leads, and whether it reaches the others
+  steps:
+    - does: let the clients retry, and give them the addresses of all members
+    - does: if writes are still refused, read the leader's log for members that it cannot reach
+
+- causes: [empty-voters, not-a-voter]
+  products_only: true
+  title: Compare the list of members that each node has with the nodes that should be members
+  keep: the data directory of every node
+  steps:
+    - does: "on NODE: check its settings for joining, and whether it started with an empty data directory"
+    - does: "let it join the existing cluster. Do not bootstrap it while other members have data: it would form a cluster of its own"
+
+- causes: [disruptive-node]
+  products_only: true
+  title: Repair the link or the disk of the member that keeps starting elections
+  steps:
+    - run: ping -c 20 PEER_HOST
+      does: "from the leader to that member: shows whether packets are lost or late"
+
+- causes: [two-leaders, committed-conflict, double-vote, old-term-committed, stale-match, term-regressed, commit-regressed, applied-out-of-order]
+  products_only: true
+  title: Stop writes, and copy the data directory and the log of every member before any restart
+  steps:
+    - does: check whether a member was cloned, restored from an old copy, or has a disk that ignores syncs
+    - does: if none was, report this to the product's maintainers, with the logs

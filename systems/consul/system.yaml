@@ -4,6 +4,7 @@ title: Consul
 detect: [agent.server, 'consul[', 'consul: ', Consul agent, ':8300']
 election_timeout: 5s  # raft_multiplier 5
 logging: log_level = "debug" adds votes. No level prints messages.
+data_folder: raft
 probes:
   - run: consul info
     twice: true

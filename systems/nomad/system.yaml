@@ -5,6 +5,7 @@ detect: ['nomad[', 'nomad: ', nomad.raft, Nomad agent, ':4647']
 writes: [hashicorp/raft]  # its lines are in ../consul/lines.yaml
 election_timeout: 1s  # raft_multiplier 1
 logging: log_level = "debug" adds votes. No level prints messages.
+data_folder: server/raft
 probes:
   - run: nomad agent-info
     twice: true

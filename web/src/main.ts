@@ -40,7 +40,7 @@ async function start() {
   size();
   filters(diagram);
   sections(model, names);
-  canvas.setAttribute("aria-label", `${model.headline}. ${model.nodes.length} nodes over ${duration(model.end)}. Arrow keys move, plus and minus zoom, n and p step through the proof; the same in words stands below.`);
+  canvas.setAttribute("aria-label", `${model.headline} ${model.nodes.length} nodes over ${duration(model.end)}. Arrow keys move, plus and minus zoom, n and p step through the proof; the same in words stands below.`);
   button.onclick = () => { theme(night = !night); diagram.draw(); };
   dark.onchange = () => { theme(night = dark.matches); diagram.draw(); };
   addEventListener("resize", size);

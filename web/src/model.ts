@@ -2,8 +2,7 @@
 
 export interface Model {
   version: number; start: number; end: number;
-  verdict: string; unproven?: boolean; group: string; headline: string; summary: string; remedy: string; cause: string; command: string;
-  decide: { says: string; run: string } | null;
+  state: string; group: string; headline: string; rows: Row[]; cause: string; command: string;
   nodes: Node[]; clock: number; culprits: number[]; episodes: Episode[]; stuck: Stuck | null;
   proof: Proof[]; troubles: Trouble[]; messages: Columns; entries: Entry[]; stages: Stage[];
   hypotheses: { name: string; verdict: string; says: string }[];
@@ -12,6 +11,8 @@ export interface Model {
   groups: { name: string; verdict: string; says: string; alike: number }[];
   notes: string[] | null;
 }
+
+export interface Row { label: string; text: string; run: string[]; step: boolean; destroys: boolean }
 
 export interface Remedy { title: string; destroys: string; not_when: string; keep: string; source: string; steps: { run: string; does: string; destroys: string }[] }
 

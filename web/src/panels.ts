@@ -1,24 +1,37 @@
 // What stands around the diagram, in words.
 import { type Diagram, address } from "./diagram";
-import type { Model, Remedy } from "./model";
+import type { Model, Remedy, Row } from "./model";
 import { type Names, duration, element } from "./text";
 
 const $ = (id: string) => document.getElementById(id)!;
 
 export function header(model: Model, names: Names) {
   document.title = "raftdiag: " + model.headline;
-  $("verdict").textContent = (model.unproven ? "no fault found" : model.verdict || "nothing read").toUpperCase();
-  $("verdict").className = "badge " + (model.unproven ? "unproven" : model.verdict);
+  $("verdict").textContent = (model.state || "nothing read").toUpperCase();
+  $("verdict").className = "badge " + model.state;
   const when = model.end > 0 ? `${names.day(0)} ${names.stamp(0)} to ${names.stamp(model.end)} UTC` : "";
   $("where").textContent = [model.group, model.cause, when].filter(Boolean).join("  ·  ");
   $("headline").textContent = model.headline;
-  $("summary").textContent = model.summary ? model.summary + (/[.!?]$/.test(model.summary) ? "" : ".") : "";
-  $("summary").onclick = () => $("summary").classList.toggle("all");
-  if (model.decide) {
-    $("do").append(element("b", "To decide"), element("p", model.decide.says));
-    if (model.decide.run) $("do").append(element("b"), command(model.decide.run));
-  } else if (model.remedy) $("do").append(element("b", "Do now"), element("p", model.remedy));
-  if (model.command) $("do").append(element("b", "See more"), command(model.command));
+  const later = model.rows.filter(r => r.step).slice(FIRST_STEPS), folded = (r: Row) => later.includes(r) || r.label === "harmless" && model.state !== "fine";
+  addRows($("do"), model.rows.filter(r => !folded(r)));
+  if (later.length) {
+    const rest = element("details"), list = element("div", undefined, "do");
+    addRows(list, later);
+    rest.append(element("summary", later.length === 1 ? "1 more step" : `${later.length} more steps`), list);
+    [...$("do").querySelectorAll(".step")].pop()!.append(rest);
+  }
+  if (model.command) $("do").append(element("b", "more"), command(model.command));
+}
+
+/** How many steps stand open; the diagram should stay in sight. */
+const FIRST_STEPS = 4;
+
+function addRows(box: HTMLElement, rows: Row[]) {
+  rows.forEach((r, i) => {
+    const body = element("div", undefined, r.step ? "step" : undefined);
+    body.append(element("p", r.text, r.destroys && !r.run.length ? "risk" : r.label === "do first" ? "first" : undefined), ...r.run.map(command));
+    box.append(element("b", r.step || rows[i - 1]?.label !== r.label ? r.label : ""), body);
+  });
 }
 
 function command(text: string): HTMLElement {

@@ -1,0 +1,390 @@
+package answer
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// derive makes a group's answer from its other fields.
+func (s *Source) derive(g *raftdiag.Group) raftdiag.Answer {
+	var a raftdiag.Answer
+	v, e := MainFinding(g)
+	switch {
+	case v != nil:
+		a = s.OfViolation(g, v)
+	case e != nil:
+		a = s.OfEpisode(g, e)
+	case g.Verdict == raftdiag.Healthy:
+		a = s.deriveFine(g)
+	default:
+		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: say("commits-unknown", values{}), Detail: toSentence(g.Summary)}
+		a.Steps = askSteps(g.ToDecide)
+	}
+	s.addOtherEpisodes(&a, g, e)
+	if missing := nodesWithoutLog(g); len(missing) > 0 {
+		a.Unknown = append(a.Unknown, say("logs-missing", about(g, missing)))
+	}
+	return a
+}
+
+// deriveFine is the answer where nothing was found.
+func (s *Source) deriveFine(g *raftdiag.Group) raftdiag.Answer {
+	a := raftdiag.Answer{State: raftdiag.Fine, Scope: raftdiag.NodeScope, Certainty: raftdiag.Proven}
+	key := "fine"
+	switch {
+	case SeesCommits(g):
+		a.Scope, key = raftdiag.ClusterScope, "fine-commits"
+	case hasNote(g, "nothing-waits"):
+		key = "fine-status"
+	default:
+		a.Unknown = []string{say("commits-unknown", values{})}
+	}
+	a.Headline = say(key, values{count: s.lines})
+	if l := lastLeader(g); l != nil {
+		a.Detail = say("last-leader", about(g, []string{*l.Leader}))
+	}
+	if g.Test != "" {
+		a.State, a.Headline, a.Detail = raftdiag.Open, say("test-open", values{}), a.Headline
+	} else if len(a.Unknown)+len(nodesWithoutLog(g)) > 0 {
+		a.Steps = withCondition(askSteps(g.ToDecide), "writes fail")
+		a.Steps = a.Steps[:min(len(a.Steps), 1)]
+	}
+	return a
+}
+
+// OfViolation derives an answer from one impossible state of a group.
+func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.Answer {
+	a := raftdiag.Answer{State: raftdiag.Open, Scope: raftdiag.NodeScope, Nodes: v.Nodes, Cause: ptr(v.Name), Certainty: raftdiag.Proven, Unsafe: v.Unsafe,
+		Headline: sayCause(v.Name, v.Title, about(g, v.Nodes)), Proof: selectProof(v.Evidence)}
+	if hasOneClause(v.Summary) {
+		a.Detail = toSentence(v.Summary)
+	}
+	e := mainEpisode(g)
+	switch {
+	case e != nil && s.stateOf(g, e) == raftdiag.Down:
+		a.State = raftdiag.Down
+		if e.FailurePoint != nil {
+			a.FailurePoint, a.Also = e.FailurePoint, []string{s.headlineOf(g, e)}
+		}
+	case SeesCommits(g):
+		a.State = raftdiag.Impaired
+	}
+	if len(a.Proof) > 0 && a.Proof[0].Time != "" {
+		a.Since = ptr(a.Proof[0].Time)
+	}
+	if !IsProduct(s.report.System) {
+		a.Rule = v.Rule
+	}
+	if v.Remedy != "" {
+		a.Steps = []raftdiag.AnswerStep{{Says: toSentence(v.Remedy), Destroys: causes[v.Name].has(remedyMovesData)}}
+	} else if v.Unsafe {
+		a.Steps = []raftdiag.AnswerStep{{Says: say("stop-writes", values{})}}
+	}
+	return a
+}
+
+// OfEpisode derives an answer from one episode of a group.
+func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answer {
+	a := raftdiag.Answer{State: s.stateOf(g, e), Scope: scopeOf(g, e), Nodes: InvolvedNodes(e), Certainty: raftdiag.Proven, FailurePoint: e.FailurePoint,
+		Headline: s.headlineOf(g, e), Detail: detailOf(g, e), Since: e.Start, Until: e.End, Proof: proofOf(g, e)}
+	if len(e.Causes) > 0 {
+		c := &e.Causes[0]
+		a.Cause, a.CauseNodes, a.Certainty = ptr(c.Name), c.Nodes, certaintyOf(g, e, c)
+		if because := causeOf(g, e); because != a.Headline {
+			a.Because = because
+		}
+	}
+	if out := s.nodesNotBack(e); len(out) > 0 {
+		a.Headline += " " + say("not-back", about(g, out))
+	} else if behind := nodesBehind(g, e); a.State == raftdiag.Impaired && len(behind) > 0 {
+		a.Headline += " " + say("behind", about(g, behind))
+	}
+	switch {
+	case e.Impact == raftdiag.NoImpact && e.Served != nil:
+		a.Detail = say("served", values{})
+	case a.State == raftdiag.Open && !isOngoing(e):
+		a.Unknown = []string{say("end-unknown", values{})}
+	case e.Impact == raftdiag.NoImpact:
+		a.Unknown = []string{say("commits-unknown", values{})}
+	}
+	if s.isForAuthor(g, e) {
+		addAuthorsAdvice(&a, g, e)
+	}
+	if len(a.Steps) == 0 || e.FailurePoint == nil {
+		AddAdvice(&a, g, e.Remedies, cmp.Or(e.ToDecide, g.ToDecide))
+	}
+	if len(a.Steps)+len(e.Remedies) == 0 && e.Remedy != "" { // a report without remedies and questions
+		a.Steps = []raftdiag.AnswerStep{{Says: toSentence(e.Remedy), Destroys: causes[deref(a.Cause)].has(remedyMovesData)}}
+	}
+	return a
+}
+
+// hasMessages reports whether an episode was judged by Raft messages or indexes, and not
+// by what servers say of their troubles.
+func hasMessages(g *raftdiag.Group, e *raftdiag.Episode) bool {
+	return len(g.Ledgers.Pairs) > 0 || e.Gate != nil || FollowsEntry(e)
+}
+
+// isForAuthor reports whether the reader can change the code that wrote the logs.
+func (s *Source) isForAuthor(g *raftdiag.Group, e *raftdiag.Episode) bool {
+	return g.Test != "" || hasMessages(g, e) && !IsProduct(cmp.Or(e.System, s.report.System))
+}
+
+// stateOf is the state in which an episode leaves its group.
+func (s *Source) stateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState {
+	isDecided := e.FailurePoint != nil || e.Impact == raftdiag.NoImpact || e.Index != nil
+	switch {
+	case isOngoing(e):
+		return ongoingStateOf(g, e)
+	case !isDecided || !s.showsSuccess(g, e):
+		return raftdiag.Open
+	case len(s.nodesNotBack(e))+len(nodesBehind(g, e)) > 0:
+		return raftdiag.Impaired
+	}
+	return raftdiag.Recovered
+}
+
+func ongoingStateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState {
+	hasProvenCause := len(e.Causes) > 0 && certaintyOf(g, e, &e.Causes[0]) == raftdiag.Proven
+	switch {
+	case e.Impact == raftdiag.NoImpact:
+		return raftdiag.Impaired
+	case deref(e.Gate) == "forwarded": // the leader still commits what reaches it
+		return raftdiag.Impaired
+	case e.FailurePoint != nil && e.Impact == raftdiag.SlowedBy && FollowsEntry(e):
+		return raftdiag.Impaired
+	case e.FailurePoint != nil, e.Index != nil && e.Impact == raftdiag.Blocked:
+		return raftdiag.Down
+	case hasProvenCause && causes[e.Causes[0].Name].has(nodeIsOut|stopsNode):
+		return raftdiag.Down
+	case hasProvenCause:
+		return raftdiag.Impaired
+	}
+	return raftdiag.Open
+}
+
+// showsSuccess reports whether a line shows that what failed in an episode works again: a
+// commit of its entry, or a word from the nodes that were out.
+func (s *Source) showsSuccess(g *raftdiag.Group, e *raftdiag.Episode) bool {
+	if e.Index != nil {
+		if !slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Commit != nil }) {
+			return e.Impact == raftdiag.SlowedBy
+		}
+		return slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return deref(n.Commit) >= *e.Index })
+	}
+	if e.FailurePoint != nil || len(e.Causes) == 0 || !causes[e.Causes[0].Name].has(nodeIsOut) {
+		return true // a leader, a quorum or a write is what ended it
+	}
+	return !slices.ContainsFunc(e.Causes[0].Nodes, func(n string) bool { return s.lastLine[n].IsZero() })
+}
+
+// nodesNotBack are the nodes that went down in an episode that is over, and whose own
+// logs have no line after its end.
+func (s *Source) nodesNotBack(e *raftdiag.Episode) []string {
+	end := phrase.ParseTime(e.End)
+	if end.IsZero() || len(e.Causes) == 0 || !causes[e.Causes[0].Name].has(nodeIsOut|stopsNode) {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(e.Causes[0].Nodes), func(n string) bool {
+		last, hasLog := s.lastLine[n]
+		return !hasLog || !last.Before(end)
+	})
+}
+
+// nodesBehind are the voters whose own logs end before they commit the entry of an episode that is over.
+func nodesBehind(g *raftdiag.Group, e *raftdiag.Episode) []string {
+	var out []string
+	for _, n := range g.Nodes {
+		if !isOngoing(e) && n.Logged && n.Commit != nil && *n.Commit < deref(e.Index) && slices.Contains(g.Voters, n.Node) {
+			out = append(out, n.Node)
+		}
+	}
+	return out
+}
+
+func scopeOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Scope {
+	seesAll := len(g.Nodes) > 1 && len(nodesWithoutLog(g)) == 0
+	if FollowsEntry(e) || deref(e.FailurePoint) == "no-quorum" || seesAll && deref(e.Gate) != "forwarded" {
+		return raftdiag.ClusterScope
+	}
+	return raftdiag.NodeScope
+}
+
+// certaintyOf takes a cause for proven if a line states it. Messages prove what they
+// show, such as an append that is never sent, but not why a link loses them.
+func certaintyOf(g *raftdiag.Group, e *raftdiag.Episode, c *raftdiag.Cause) raftdiag.Certainty {
+	isDecided := e.FailurePoint != nil || e.Impact == raftdiag.NoImpact
+	switch {
+	case c.Suggested:
+		return raftdiag.Possible
+	case c.Proven, c.Name == "dead-voters" && deref(e.FailurePoint) == "no-quorum":
+		return raftdiag.Proven
+	case hasMessages(g, e) && isDecided && len(c.Evidence) > 0 && !causes[c.Name].has(isInferred):
+		return raftdiag.Proven
+	}
+	return raftdiag.Likely
+}
+
+// causeOf words the first cause of an episode.
+func causeOf(g *raftdiag.Group, e *raftdiag.Episode) string {
+	c := &e.Causes[0]
+	v := about(g, c.Nodes)
+	v.isPast = !isOngoing(e)
+	return sayCause(c.Name, c.Title, v)
+}
+
+// headlineOf words the state of an episode.
+func (s *Source) headlineOf(g *raftdiag.Group, e *raftdiag.Episode) string {
+	v := about(g, InvolvedNodes(e))
+	v.isPast, v.leader, v.index = !isOngoing(e), deref(e.Leader), deref(e.Index)
+	switch {
+	case e.FailurePoint != nil && e.Impact != raftdiag.NoImpact:
+		return s.sayFailurePoint(g, e, v)
+	case e.Index != nil && e.Impact == raftdiag.SlowedBy:
+		return say("entry-slow", v)
+	case e.Index != nil && e.Impact != raftdiag.NoImpact:
+		return say("entry-stuck", v)
+	case len(e.Causes) > 0 && certaintyOf(g, e, &e.Causes[0]) == raftdiag.Proven:
+		return causeOf(g, e)
+	case e.Impact == raftdiag.NoImpact:
+		return say("minor-trouble", v)
+	case hasBeginning(e):
+		return say("trouble-open", v)
+	}
+	return say("commits-unknown", v)
+}
+
+// sayFailurePoint words a confirmed failure point, with its hypothesis where messages show it.
+func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, v values) string {
+	key, cause := *e.FailurePoint, ""
+	if len(e.Causes) > 0 {
+		cause = e.Causes[0].Name
+	}
+	isNumbered := len(g.Ledgers.Pairs) > 0 || s.isForAuthor(g, e)
+	switch {
+	case key == "no-quorum" && cause == "dead-voters" && len(e.Causes[0].Nodes) > 0 && len(g.Voters) >= len(e.Causes[0].Nodes):
+		key, v.count, v.total = "no-quorum/dead", int64(len(e.Causes[0].Nodes)), len(g.Voters)
+	case key == "no-leader" && cause == "one-node-groups":
+		key = "no-leader/several"
+	case key == "no-leader" && scopeOf(g, e) == raftdiag.NodeScope:
+		key = "no-leader/seen"
+	case key == "no-broadcast" && len(e.Followers) > 0 && len(v.nodes) < len(e.Followers)-1:
+		key = "no-broadcast/some"
+	case key == "no-quorum" && !FollowsEntry(e):
+		key = "no-quorum/leaderless"
+	case key == "no-delivery" && e.Leader != nil && len(e.Followers) > 0 && (deref(e.Gate) == "received" || deref(e.Gate) == "heard"):
+		key += "/" + *e.Gate
+	}
+	text, isKnown := sentences[key]
+	if !isKnown {
+		return toSentence(e.Summary)
+	}
+	if !isNumbered {
+		text = cmp.Or(sentences["plain/"+key], sentences["plain/"+*e.FailurePoint], text)
+	}
+	return fill(text, v)
+}
+
+// detailOf gives the figures of an episode: its entry, or the judge's own summary.
+func detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
+	if len(e.Followers) == 0 || e.Index == nil {
+		isRepeated := deref(e.FailurePoint) == "no-leader" || deref(e.FailurePoint) == "no-quorum" || !hasMessages(g, e) && len(e.Causes) > 0
+		if isRepeated || strings.Count(e.Summary, ": ") > 1 {
+			return ""
+		}
+		return toSentence(e.Summary)
+	}
+	v := values{index: *e.Index}
+	switch {
+	case e.Impact == raftdiag.Lost:
+		return say("entry-replaced", v)
+	case e.FailurePoint == nil:
+		return ""
+	case e.Impact == raftdiag.SlowedBy:
+		return say("entry-late", v)
+	}
+	for _, n := range g.Nodes {
+		if n.Node == deref(e.Leader) && isOngoing(e) && n.Commit != nil && deref(n.Last) > *n.Commit {
+			return say("entries-wait", values{index: *n.Commit, count: int64(*n.Last - *n.Commit)})
+		}
+	}
+	return ""
+}
+
+// addOtherEpisodes tells of the episodes beside the main one. Trouble that lasts keeps
+// the state from being recovered.
+func (s *Source) addOtherEpisodes(a *raftdiag.Answer, g *raftdiag.Group, main *raftdiag.Episode) {
+	const mostAlso = 3
+	over := 0
+	for i := range g.Episodes {
+		e := &g.Episodes[i]
+		switch {
+		case e == main || !hasBeginning(e):
+		case !isOngoing(e):
+			if e.Impact != raftdiag.NoImpact {
+				over++
+			}
+		case a.State == raftdiag.Recovered:
+			a.State, a.Headline = raftdiag.Impaired, a.Headline+" "+s.headlineOf(g, e)
+		case len(a.Also) < mostAlso && !isAlike(e, main):
+			if text := s.headlineOf(g, e); text != a.Headline && !slices.Contains(a.Also, text) {
+				a.Also = append(a.Also, text)
+			}
+		}
+	}
+	if over > 0 {
+		a.Also = append(a.Also, say("other-incidents", values{count: int64(over)}))
+	}
+}
+
+// isAlike reports whether an episode adds nothing to the main one: it has the same failure
+// point, or none and no proven cause.
+func isAlike(e, main *raftdiag.Episode) bool {
+	if e.FailurePoint == nil {
+		return len(e.Causes) == 0 || !e.Causes[0].Proven && e.Impact != raftdiag.NoImpact
+	}
+	return main != nil && *e.FailurePoint == deref(main.FailurePoint)
+}
+
+// addAuthorsAdvice names the rule that is broken and the place in the code to look at.
+func addAuthorsAdvice(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode) {
+	point := deref(e.FailurePoint)
+	a.Rule = sentences["rule/"+point]
+	if len(e.Causes) > 0 {
+		a.Rule = cmp.Or(e.Causes[0].Rule, a.Rule)
+	}
+	key := "code/" + deref(a.Cause)
+	if g.Test != "" && causes[deref(a.Cause)].has(nodeStops) {
+		key = "code/test-stops-nodes"
+	}
+	if text, ok := sentences[key]; ok {
+		a.Steps = []raftdiag.AnswerStep{{Says: text}}
+	} else if a.Cause == nil && point != "" && e.Remedy != "" {
+		a.Steps = []raftdiag.AnswerStep{{Says: toSentence(e.Remedy)}}
+	}
+	if point == "" && len(e.Suspects) > 1 && len(e.Suspects) <= mostNamed {
+		var names []string
+		for _, x := range e.Suspects {
+			names = append(names, WithID(x.Name))
+		}
+		a.Unknown = append(a.Unknown, say("suspects", values{nodes: names, who: phrase.List(names)}))
+	}
+}
+
+var hypothesisIDs = []string{"no-broadcast", "no-response", "no-delivery", "no-quorum", "no-commit-advance"}
+
+// WithID is a hypothesis with its number, if it has one: H3 no-delivery.
+func WithID(name string) string {
+	if i := slices.Index(hypothesisIDs, name); i >= 0 {
+		return "H" + strconv.Itoa(i+1) + " " + name
+	}
+	return name
+}
+
+// hasOneClause reports whether a summary reads as a sentence, and not as a chain of remarks.
+func hasOneClause(summary string) bool { return !strings.Contains(summary, ": ") }

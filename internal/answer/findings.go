@@ -1,0 +1,165 @@
+package answer
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// Gates are the gates that an entry passes, in order.
+var Gates = []string{"forwarded", "proposed", "sent", "received", "answered", "heard", "matched", "committed", "applied"}
+
+// firstGates are, by hypothesis, the first gate at which it stops a write.
+var firstGates = map[string]string{"proposal-dropped": "forwarded", "no-leader": "proposed", "no-broadcast": "sent", "no-delivery": "received",
+	"no-response": "answered", "no-quorum": "matched", "no-commit-advance": "committed", "apply-stalled": "applied"}
+
+// IsConsequence reports whether a hypothesis that is not the failure point of e holds
+// only because that one does. Its verdict is ruled_out, though no line speaks against it.
+func IsConsequence(g *raftdiag.Group, e *raftdiag.Episode, f *raftdiag.Finding) bool {
+	if e == nil || e.FailurePoint == nil || e.Impact == raftdiag.NoImpact || f.Verdict != raftdiag.RuledOut {
+		return false
+	}
+	if slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Summary != "" && strings.HasSuffix(f.Summary, v.Summary) }) {
+		return true
+	}
+	if f.Name == "no-leader" && *e.FailurePoint == "no-quorum" {
+		return !FollowsEntry(e)
+	}
+	stop := firstGates[*e.FailurePoint]
+	if e.Gate != nil {
+		stop = *e.Gate
+	}
+	return slices.Index(Gates, firstGates[f.Name]) > slices.Index(Gates, stop)
+}
+
+// FollowsEntry reports whether an episode follows an entry through the gates. Logs
+// that print no messages show no entry.
+func FollowsEntry(e *raftdiag.Episode) bool { return len(e.Followers) > 0 || e.Index != nil }
+
+// SeesCommits reports whether the logs show how far the group committed.
+func SeesCommits(g *raftdiag.Group) bool {
+	return hasNote(g, "writes-commit") || slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
+		return n.Commit != nil && *n.Commit > 0 && (len(g.Ledgers.Pairs) > 0 || n.Applied != nil) // a commit alone may be that of the start
+	})
+}
+
+func hasNote(g *raftdiag.Group, name string) bool {
+	return slices.ContainsFunc(g.Notes, func(n raftdiag.Note) bool { return n.Name == name })
+}
+
+func isOngoing(e *raftdiag.Episode) bool { return e.End == nil && e.EndAt == nil }
+
+// hasBeginning reports whether a line shows trouble. Without one, the logs only lack
+// what would show that all is well.
+func hasBeginning(e *raftdiag.Episode) bool { return e.StartAt != nil || e.Start != nil }
+
+// IsProduct reports whether a system's users run it and cannot change its code.
+func IsProduct(s raftdiag.System) bool {
+	_, isKnown := raftdiag.SystemByName(string(s))
+	return isKnown && !s.IsLibrary()
+}
+
+// IsNamedByFile reports whether a node is the only one with a log, and has no name but
+// that of the file.
+func IsNamedByFile(g *raftdiag.Group, node string) bool {
+	found := false
+	for _, n := range g.Nodes {
+		if !n.Logged {
+			continue
+		}
+		if n.Node != node || len(n.Also) > 0 {
+			return false
+		}
+		found = slices.ContainsFunc(n.Sources, func(source string) bool {
+			file := path.Base(strings.ReplaceAll(source, `\`, "/"))
+			return file == node || strings.HasPrefix(file, node+".")
+		})
+	}
+	return found
+}
+
+// MainFinding returns what the derived answer of a group is about: a violation, an
+// episode, or neither. A broken safety property comes first, then what lasts.
+func MainFinding(g *raftdiag.Group) (*raftdiag.Violation, *raftdiag.Episode) {
+	if i := slices.IndexFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe }); i >= 0 {
+		return &g.Violations[i], nil
+	}
+	e := mainEpisode(g)
+	if len(g.Violations) == 0 {
+		return nil, e
+	}
+	v := &g.Violations[0]
+	if e != nil && (e.FailurePoint != nil || len(e.Causes) > 0 && e.Causes[0].Name == v.Name) {
+		return nil, e // it tells more: since when, and the commands that repair it
+	}
+	return v, nil
+}
+
+// mainEpisode is the episode that weighs most, and of equal ones the first.
+func mainEpisode(g *raftdiag.Group) *raftdiag.Episode {
+	var best *raftdiag.Episode
+	most := -1
+	for i := range g.Episodes {
+		e := &g.Episodes[i]
+		weight := 0
+		for _, counts := range []bool{
+			isOngoing(e) && hasBeginning(e) && e.Impact != raftdiag.NoImpact,
+			e.FailurePoint != nil && len(g.Ledgers.Pairs) > 0, // with messages, the failure point is the headline
+			isOngoing(e) && hasBeginning(e),
+			e.FailurePoint != nil,
+			e.Impact != raftdiag.NoImpact,
+			e.Impact == raftdiag.Blocked || e.Impact == raftdiag.Lost,
+		} {
+			if weight *= 2; counts {
+				weight++
+			}
+		}
+		if weight > most {
+			best, most = e, weight
+		}
+	}
+	return best
+}
+
+// InvolvedNodes are the nodes that an episode is about: those that are stopped at its
+// gate, else those of its first cause.
+func InvolvedNodes(e *raftdiag.Episode) []string {
+	var atGate, stopped []string
+	for _, f := range e.Followers {
+		if f.Status == "passed" || f.Leader {
+			continue
+		}
+		stopped = append(stopped, f.Node)
+		if f.Gate == deref(e.Gate) {
+			atGate = append(atGate, f.Node)
+		}
+	}
+	switch {
+	case len(atGate) > 0:
+		return atGate
+	case len(e.Causes) > 0 && len(e.Causes[0].Nodes) > 0:
+		return e.Causes[0].Nodes
+	}
+	return stopped
+}
+
+// nodesWithoutLog are the members whose own logs are not among the inputs.
+func nodesWithoutLog(g *raftdiag.Group) []string {
+	var out []string
+	for _, n := range g.Nodes {
+		if !n.Logged && !strings.Contains(n.Node, " ") { // else it has no name: "the node that was asked"
+			out = append(out, n.Node)
+		}
+	}
+	return out
+}
+
+// lastLeader is the leadership in the newest term, or nil if that term has none.
+func lastLeader(g *raftdiag.Group) *raftdiag.TermRow {
+	if list := g.Ledgers.Leadership; len(list) > 0 && list[len(list)-1].Leader != nil {
+		return &list[len(list)-1]
+	}
+	return nil
+}

@@ -1,0 +1,62 @@
+package answer
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// mostProof is how many lines an answer quotes.
+const mostProof = 6
+
+// proofOf returns the lines that prove an episode, the most telling first.
+func proofOf(g *raftdiag.Group, e *raftdiag.Episode) []raftdiag.Quote {
+	var list []raftdiag.Quote
+	if len(e.Causes) > 0 {
+		list = append(list, e.Causes[0].Evidence...)
+	}
+	for _, f := range e.Followers {
+		if f.Status == "passed" || len(f.Evidence) == 0 {
+			continue
+		}
+		if len(list) > 0 && list[0].Position() == f.Evidence[0].Position() && len(f.Evidence) > 2 && f.Status != "down" {
+			// The cause quotes the entry's whole way, of which the end shows where it stops.
+			list = append(describeGates(g, f.Node, f.Evidence[len(f.Evidence)-3:]), list...)
+		}
+		list = append(list, describeGates(g, f.Node, f.Evidence)...)
+	}
+	for _, c := range e.Causes[min(len(e.Causes), 1):] {
+		if slices.ContainsFunc(c.Nodes, func(n string) bool { return slices.Contains(e.Causes[0].Nodes, n) }) {
+			list = append(list, c.Evidence...)
+		}
+	}
+	hasLines := len(list) > 0
+	for _, f := range e.Hypotheses {
+		if f.Verdict == raftdiag.Confirmed || !hasLines && f.Verdict == raftdiag.Unknown {
+			list = append(list, f.Evidence...)
+		}
+	}
+	return selectProof(list)
+}
+
+// describeGates returns the lines of a node's way, with a clause where one only names its gate.
+func describeGates(g *raftdiag.Group, node string, list []raftdiag.Quote) []raftdiag.Quote {
+	list = slices.Clone(list)
+	for i := range list {
+		if text, ok := sentences["gate/"+list[i].Says]; ok {
+			list[i].Says = fillClause(text, about(g, []string{node}))
+		}
+	}
+	return list
+}
+
+// selectProof returns the first lines of a list, each once.
+func selectProof(list []raftdiag.Quote) []raftdiag.Quote {
+	var out []raftdiag.Quote
+	for _, q := range list {
+		if len(out) < mostProof && !slices.ContainsFunc(out, func(o raftdiag.Quote) bool { return o.Position() == q.Position() }) {
+			out = append(out, q)
+		}
+	}
+	return out
+}

@@ -1,0 +1,208 @@
+package answer
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// The labels of rows that an output may treat in a way of its own.
+const (
+	LabelGroup    = "group"
+	LabelSince    = "since"
+	LabelProof    = "proof"
+	LabelFirst    = "do first"
+	LabelThen     = "then"
+	LabelRule     = "rule"
+	LabelAlso     = "also"
+	LabelHarmless = "harmless"
+	LabelUnknown  = "not known"
+)
+
+// A Row is one labelled part of an answer, below its headline.
+type Row struct {
+	Label    string
+	Text     string          // whole sentences; empty for a line of proof
+	Quote    *raftdiag.Quote // a line of proof
+	Run      []string        // commands, which must be shown whole
+	Destroys bool
+}
+
+// IsStep reports whether the row is something to do.
+func (r Row) IsStep() bool { return r.Label == LabelFirst || r.Label == LabelThen }
+
+// Word is what stands before the headline: UNSAFE, or the state in capitals.
+func Word(a *raftdiag.Answer) string {
+	if a.Unsafe {
+		return "UNSAFE"
+	}
+	return strings.ToUpper(string(a.State))
+}
+
+// Rows lays out the answer of a group. g may be nil.
+func (s *Source) Rows(a *raftdiag.Answer, g *raftdiag.Group) []Row {
+	var rows []Row
+	add := func(label string, texts ...string) {
+		for _, text := range texts {
+			if text != "" {
+				rows = append(rows, Row{Label: label, Text: text})
+			}
+		}
+	}
+	if g != nil && g.Test != "" {
+		add("test", g.Test+" failed.")
+	}
+	add(causeLabel(a.Certainty), a.Because)
+	add(LabelGroup, s.describeGroup(a, g))
+	if when := s.describeTime(a); when != "" {
+		add(LabelSince, strings.TrimSpace(when+" "+a.Detail))
+	} else {
+		add("seen", strings.TrimSpace(s.describeExtent(a)+" "+a.Detail))
+	}
+	for i := range a.Proof {
+		rows = append(rows, Row{Label: LabelProof, Quote: &a.Proof[i]})
+	}
+	rows = append(rows, stepRows(a)...)
+	add(LabelRule, a.Rule)
+	add(LabelAlso, a.Also...)
+	for _, h := range a.Harmless {
+		add(LabelHarmless, describeHarmless(h))
+	}
+	add(LabelUnknown, a.Unknown...)
+	return rows
+}
+
+func causeLabel(c raftdiag.Certainty) string {
+	if c == raftdiag.Proven {
+		return "cause"
+	}
+	if c == raftdiag.Possible {
+		return "possible"
+	}
+	return "likely"
+}
+
+// describeTime says when the trouble began, and how long it lasted.
+func (s *Source) describeTime(a *raftdiag.Answer) string {
+	from, to := phrase.ParseTime(a.Since), phrase.ParseTime(a.Until)
+	const shortest = 10 * time.Millisecond
+	switch {
+	case from.IsZero():
+		return ""
+	case to.Sub(from) >= shortest:
+		return fmt.Sprintf("%s, for %s.", phrase.Moment(from), phrase.Duration(to.Sub(from)))
+	case !to.IsZero() || s.to.Sub(from) < shortest:
+		return phrase.Moment(from) + "."
+	case s.logs == 1:
+		return fmt.Sprintf("%s, %s before the log ends.", phrase.Moment(from), phrase.Duration(s.to.Sub(from)))
+	}
+	return fmt.Sprintf("%s, %s before the logs end.", phrase.Moment(from), phrase.Duration(s.to.Sub(from)))
+}
+
+// describeExtent says what time an all-clear covers, so that nobody takes a short log for a healthy cluster.
+func (s *Source) describeExtent(a *raftdiag.Answer) string {
+	if a.State != raftdiag.Fine || s.from.IsZero() || !s.to.After(s.from) {
+		return ""
+	}
+	logs := "The log covers"
+	if s.logs > 1 {
+		logs = phrase.Count(s.logs) + " logs cover"
+	}
+	return fmt.Sprintf("%s %s up to %s.", logs, phrase.Duration(s.to.Sub(s.from)), phrase.Moment(s.to))
+}
+
+// describeGroup names the group among the report's others.
+func (s *Source) describeGroup(a *raftdiag.Answer, g *raftdiag.Group) string {
+	if g == nil {
+		return ""
+	}
+	all, troubled := len(s.report.HealthyGroups), 0
+	for i := range s.report.Groups {
+		o := &s.report.Groups[i]
+		all += max(o.Alike, 1)
+		if o.Verdict != raftdiag.Healthy {
+			troubled += max(o.Alike, 1)
+		}
+	}
+	name := cmp.Or(g.Group, "The group without a name")
+	switch {
+	case all == 1:
+		return ""
+	case troubled == 0 || a.State == raftdiag.Fine:
+		return fmt.Sprintf("None of %s groups shows a fault.", phrase.Count(all))
+	case g.Alike > 1:
+		name += fmt.Sprintf(" and %s more like it", phrase.Count(g.Alike-1))
+	}
+	if all == max(g.Alike, 1) {
+		return name + "."
+	}
+	return name + fillClause(", the worst of {what} groups, of which {count} {has|have} findings.", values{count: int64(troubled), what: phrase.Count(all)})
+}
+
+func describeHarmless(h raftdiag.Harmless) string {
+	text := fillClause(`"{what}" ({count} {time|times}): `, values{what: h.Kind, count: h.Times}) + strings.TrimSuffix(h.Why, ".") + "."
+	if h.Unless != "" {
+		text += " It counts if " + strings.TrimSuffix(h.Unless, ".") + "."
+	}
+	return text
+}
+
+// stepRows words the steps. A condition is said once for the steps that share it.
+func stepRows(a *raftdiag.Answer) []Row {
+	var rows []Row
+	before := ""
+	for i, step := range a.Steps {
+		row := Row{Label: LabelThen, Text: step.Says, Run: step.Run, Destroys: step.Destroys}
+		if i == 0 {
+			row.Label = LabelFirst
+		}
+		if on := deref(step.On); on != "" && len(step.Run) > 0 && !strings.Contains(step.Says, on) {
+			row.Text += " " + say("run-on", values{who: on})
+		}
+		when := deref(step.When)
+		if when != "" && when != before {
+			row.Text = "If " + when + ", " + uncapitalize(row.Text, a.Nodes)
+		}
+		rows, before = append(rows, row), when
+	}
+	return rows
+}
+
+// uncapitalize lowers the first letter of a sentence that begins with a plain word.
+func uncapitalize(text string, names []string) string {
+	first, _, _ := strings.Cut(text, " ")
+	if first == "" || slices.Contains(names, first) || !isPlainWord(strings.TrimRight(first[1:], ",.")) {
+		return text
+	}
+	return strings.ToLower(text[:1]) + text[1:]
+}
+
+// FirstCommand returns the first command of an answer that stands under no condition and
+// destroys nothing, or the empty string.
+func FirstCommand(a *raftdiag.Answer) string {
+	for _, step := range a.Steps {
+		if step.Destroys || step.When != nil {
+			break
+		}
+		if len(step.Run) == 1 {
+			return step.Run[0]
+		}
+	}
+	return ""
+}
+
+// Summary is an answer's headline and its cause, in one text.
+func Summary(a *raftdiag.Answer) string {
+	switch {
+	case a.Because == "":
+		return a.Headline
+	case a.Certainty == raftdiag.Proven:
+		return a.Headline + " " + a.Because
+	}
+	return a.Headline + " It is " + causeLabel(a.Certainty) + " that " + uncapitalize(a.Because, a.Nodes)
+}

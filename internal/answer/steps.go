@@ -1,0 +1,211 @@
+package answer
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// ifConfirmed is the condition of a remedy whose cause is not proven.
+const ifConfirmed = "the cause is confirmed"
+
+// AddAdvice appends steps to those that an answer has. With a proven cause they are the
+// safest of its remedies. Otherwise a command that only reads comes first, and the remedy
+// stands under a condition. q may be nil.
+func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy, q *raftdiag.Question) {
+	if g.Test != "" { // a test has no machines to repair
+		remedies, q = slices.DeleteFunc(slices.Clone(remedies), func(m raftdiag.Remedy) bool { return len(m.Steps) > 0 }), nil
+	}
+	m := chooseRemedy(a, remedies)
+	var steps []raftdiag.AnswerStep
+	switch {
+	case m == nil:
+		steps = askSteps(q)
+	case len(m.Steps) == 0 && (isProven(a) || a.FailurePoint != nil): // the catalogue's sentence says where to look
+		steps = remedySteps(m)
+	case isProven(a) && (m.Destroys == "" || hasOtherLeader(g, CauseNodes(a)) || readsFirst(m)):
+		steps = remedySteps(m)
+		if m.Destroys != "" && !hasOtherLeader(g, CauseNodes(a)) { // no line shows that a better copy exists
+			steps[0], steps[1] = steps[1], steps[0]
+			steps[0].When = nil
+		}
+	case isProven(a):
+		steps = append(probeSteps(q), remedySteps(m)...)
+	default:
+		steps = confirmingSteps(m, q)
+	}
+	if a.State == raftdiag.Recovered && m != nil && len(m.Steps) > 0 && causes[m.Cause].has(nodeIsOut) {
+		steps = nil // they would start a node that runs again
+	}
+	own := a.Steps
+	steps = slices.DeleteFunc(steps, func(step raftdiag.AnswerStep) bool {
+		return len(step.Run) > 0 && !step.Destroys && slices.ContainsFunc(own, func(o raftdiag.AnswerStep) bool { return slices.Equal(o.Run, step.Run) })
+	})
+	a.Steps = slices.Concat(own, steps)
+}
+
+// CauseNodes are the nodes that an answer's remedy is for.
+func CauseNodes(a *raftdiag.Answer) []string {
+	if len(a.CauseNodes) > 0 {
+		return a.CauseNodes
+	}
+	return a.Nodes
+}
+
+// chooseRemedy returns the first remedy of the answer's cause, or without a cause that of
+// its failure point. The list has the safest first.
+func chooseRemedy(a *raftdiag.Answer, list []raftdiag.Remedy) *raftdiag.Remedy {
+	name := deref(a.Cause)
+	if name == "" {
+		name = deref(a.FailurePoint)
+	}
+	if i := slices.IndexFunc(list, func(m raftdiag.Remedy) bool { return m.Cause == name && name != "" }); i >= 0 {
+		return &list[i]
+	}
+	if i := slices.IndexFunc(list, func(m raftdiag.Remedy) bool { return m.Cause != "" }); i >= 0 && causes[name].has(nodeStops) {
+		return &list[i] // what keeps the node from starting
+	}
+	return nil
+}
+
+// confirmingSteps are a step that tests an unproven cause, then its remedy under a condition.
+func confirmingSteps(m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
+	first, rest := probeSteps(q), remedySteps(m)
+	if len(first) == 0 && readsFirst(m) {
+		first, rest = rest[1:2:2], slices.Concat(rest[:1], rest[2:])
+		first[0].When = nil
+	}
+	if len(first) == 0 {
+		first = askSteps(q)
+	}
+	return append(first, withCondition(rest, ifConfirmed)...)
+}
+
+// hasOtherLeader reports whether the logs end with a leader that is none of these nodes.
+func hasOtherLeader(g *raftdiag.Group, nodes []string) bool {
+	l := lastLeader(g)
+	return l != nil && l.To == nil && !slices.Contains(nodes, *l.Leader)
+}
+
+// probeSteps are the command of a question, if it has one.
+func probeSteps(q *raftdiag.Question) []raftdiag.AnswerStep {
+	if q == nil || q.Run == "" {
+		return nil
+	}
+	key := "probe"
+	if q.Read {
+		key = "probe-read"
+	}
+	return []raftdiag.AnswerStep{{Says: say(key, values{who: q.On, what: q.Shows}), Run: []string{q.Run}, On: ptr(q.On)}}
+}
+
+// askSteps are all that would decide a question: its command, and more logs.
+func askSteps(q *raftdiag.Question) []raftdiag.AnswerStep {
+	steps := probeSteps(q)
+	if q != nil && q.Logs != "" {
+		steps = append(steps, raftdiag.AnswerStep{Says: toSentence(q.Logs)})
+	}
+	if q != nil && q.Collect != "" {
+		steps = append(steps, raftdiag.AnswerStep{Says: say("collect", values{}), Run: []string{q.Collect}})
+	}
+	return steps
+}
+
+// readingStep is a step that changes nothing, for an answer that has no better one.
+func readingStep(a *raftdiag.Answer, g *raftdiag.Group) raftdiag.AnswerStep {
+	key := "read-logs"
+	switch steps := probeSteps(g.ToDecide); {
+	case g.Test != "":
+		key = "read-test"
+	case a.State == raftdiag.Recovered:
+		key = "read-recovered"
+	case len(steps) > 0:
+		return steps[0]
+	case len(a.Proof) > 0:
+		key = "read-proof"
+	}
+	return raftdiag.AnswerStep{Says: say(key, values{})}
+}
+
+var (
+	// Only if the disk of m2 is lost: put a new member in its place
+	conditionalTitle = regexp.MustCompile(`^(?:Only if|If) ([^:]+): (.+)$`)
+	// on every member: shows space and free inodes
+	placedRemark = regexp.MustCompile(`^((?:on|from|between|for) (?:[^:.]|[:.]\S)+)(?:: (.+))?$`)
+	// shows, starts, copies: the remark says what the command does, not what to do
+	thirdPerson = regexp.MustCompile(`^[a-z]+[^s\W]s\b`)
+)
+
+// remedySteps returns a remedy's title with its risks as one step, and then its own steps.
+func remedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
+	head := raftdiag.AnswerStep{Says: toSentence(m.Title), Destroys: m.Destroys != "" || len(m.Steps) == 0 && causes[m.Cause].has(remedyMovesData)}
+	if match := conditionalTitle.FindStringSubmatch(m.Title); match != nil && len(m.Steps) > 0 {
+		head.When, head.Says = ptr(match[1]), toSentence(match[2])
+	}
+	for _, risk := range [][2]string{{"destroys", m.Destroys}, {"not-when", m.NotWhen}, {"keep", m.Keep}} {
+		if risk[1] != "" {
+			head.Says += " " + say(risk[0], values{what: strings.TrimSuffix(risk[1], ".")})
+		}
+	}
+	steps := []raftdiag.AnswerStep{head}
+	for _, s := range m.Steps {
+		step := raftdiag.AnswerStep{When: head.When, Destroys: s.Destroys != "" || m.Destroys != "" && !onlyReads(s)}
+		if s.Run != "" {
+			step.Run = strings.Split(s.Run, "\n")
+		}
+		step.Says, step.On = describeStep(s)
+		if s.Destroys != "" {
+			step.Says += " " + say("destroys", values{what: s.Destroys})
+		}
+		steps = append(steps, step)
+	}
+	return steps
+}
+
+// describeStep makes a sentence of the remark on a step, and finds where it is taken.
+func describeStep(s raftdiag.RemedyStep) (says string, on *string) {
+	place, does := "", s.Does
+	if match := placedRemark.FindStringSubmatch(does); match != nil {
+		place, does = match[1], match[2]
+	}
+	if where, ok := strings.CutPrefix(place, "on "); ok {
+		where, _, _ = strings.Cut(where, ", ")
+		on = &where
+	}
+	if s.Run != "" && thirdPerson.MatchString(does) {
+		does = "this " + does
+	}
+	switch {
+	case place == "" && s.Run != "" && strings.HasPrefix(does, "on "):
+		return toSentence("run this " + does), nil
+	case place == "":
+		return toSentence(does), nil
+	case does == "" && s.Run != "":
+		return toSentence("run this " + place), on
+	case does == "":
+		return toSentence(place), on
+	}
+	return toSentence(place + ", " + does), on
+}
+
+// onlyReads reports whether a step is a command that shows something. The packs say so
+// with that verb.
+func onlyReads(s raftdiag.RemedyStep) bool {
+	return s.Run != "" && s.Destroys == "" && (strings.HasPrefix(s.Does, "shows ") || strings.Contains(s.Does, ": shows "))
+}
+
+func readsFirst(m *raftdiag.Remedy) bool { return len(m.Steps) > 0 && onlyReads(m.Steps[0]) }
+
+// withCondition puts steps under a condition, beside those that they have.
+func withCondition(steps []raftdiag.AnswerStep, when string) []raftdiag.AnswerStep {
+	for i := range steps {
+		if own := steps[i].When; own != nil {
+			steps[i].When = ptr(when + " and " + *own)
+		} else {
+			steps[i].When = ptr(when)
+		}
+	}
+	return steps
+}

@@ -1,0 +1,101 @@
+// Package phrase words nodes, numbers and times, so that all outputs word them alike.
+package phrase
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Nodes words a set of nodes: "node 2", "nodes 1, 2 and 3", "etcd0 and etcd2".
+func Nodes(ids []string) string {
+	switch {
+	case len(ids) == 1:
+		return Node(ids[0])
+	case len(ids) > 1 && !slices.ContainsFunc(ids, isBareID):
+		return List(ids)
+	}
+	return "nodes " + List(ids)
+}
+
+// Node words one node. A name says by itself that it is one; an id or an address does not.
+func Node(id string) string {
+	if isBareID(id) {
+		return "node " + id
+	}
+	return id
+}
+
+// isBareID reports whether a word is an id or an address: it begins with a digit or
+// is long, and has no letters but those of hexadecimal numbers.
+func isBareID(id string) bool {
+	return strings.Trim(id, "0123456789abcdefABCDEF.:-[]?") == "" && (len(id) > 7 || id == "" || id[0] < 'A')
+}
+
+// List joins words as a sentence does: "a, b and c".
+func List(words []string) string {
+	switch n := len(words); n {
+	case 0:
+		return "none"
+	case 1:
+		return words[0]
+	default:
+		return strings.Join(words[:n-1], ", ") + " and " + words[n-1]
+	}
+}
+
+// Count writes a number with separators: 1,204.
+func Count[T ~int | ~int64](n T) string {
+	t := strconv.FormatInt(int64(n), 10)
+	sign := ""
+	if t[0] == '-' {
+		sign, t = "-", t[1:]
+	}
+	for i := len(t) - 3; i > 0; i -= 3 {
+		t = t[:i] + "," + t[i:]
+	}
+	return sign + t
+}
+
+// ParseTime reads a time of a report. It is zero if there is none.
+func ParseTime(t *string) time.Time {
+	if t == nil {
+		return time.Time{}
+	}
+	at, err := time.Parse(time.RFC3339Nano, *t)
+	if err != nil {
+		return time.Time{}
+	}
+	return at
+}
+
+// Moment is a time to the second. Logs without a date are read as of the year 2000 or before.
+func Moment(t time.Time) string {
+	layout := time.DateTime
+	if t.Year() <= 2000 {
+		layout = time.TimeOnly
+	}
+	if _, offset := t.Zone(); offset == 0 {
+		return t.Format(layout) + " UTC"
+	}
+	return t.Format(layout + " -07:00")
+}
+
+// Duration is a duration as people say it: 240 ms, 3.2 s, 4 min, 2 h 5 min.
+func Duration(d time.Duration) string {
+	switch {
+	case d < time.Second:
+		return fmt.Sprintf("%d ms", d.Milliseconds())
+	case d < 10*time.Second:
+		return strings.TrimSuffix(fmt.Sprintf("%.1f", d.Seconds()), ".0") + " s"
+	case d < 2*time.Minute:
+		return fmt.Sprintf("%.0f s", d.Seconds())
+	case d < 2*time.Hour:
+		return fmt.Sprintf("%d min", int(d.Minutes()))
+	case d < 48*time.Hour:
+		return fmt.Sprintf("%d h %d min", int(d.Hours()), int(d.Minutes())%60)
+	}
+	return fmt.Sprintf("%d days", int(d.Hours())/24)
+}
