@@ -195,26 +195,6 @@ func replicaBefore(s []byte, words string) (node, replica uint64, n int) {
 	return 0, 0, 0
 }
 
-// readCockroachNode reads by which address a node is known:
-//
-//	node_id:1 address:<network_field:"tcp" address_field:"crdb-0:26257" > attrs:<> ...
-func readCockroachNode(l *line) bool {
-	s := []byte(l.ev.Text)
-	if at := bytes.Index(s, []byte("node_id:")); at >= 0 {
-		if n, w := ascii.ReadUint(s[at+len("node_id:"):]); w > 0 && n > 0 {
-			l.p.fill(l.ev, "self=n", strconv.AppendUint(nil, n, 10))
-		}
-	}
-	if at := bytes.Index(s, []byte(`address_field:"`)); at >= 0 {
-		word := s[at+len(`address_field:"`):]
-		if end := bytes.IndexByte(word, '"'); end > 0 {
-			l.p.fill(l.ev, "self", word[:end])
-		}
-	}
-	l.ev.Set &^= raftdiag.HasText
-	return true
-}
-
 // readBreakerPeer reads whom a breaker is for: rpc 10.0.0.1:26257->2 (old), or the
 // tags of its connection.
 func readBreakerPeer(l *line) bool {

@@ -41,23 +41,6 @@ func readDgraphReady(l *line) bool {
 	return l.fill("dur", bytes.TrimRight(slow, ". "))
 }
 
-// readDgraphSteps reads the steps of a Ready, of which the longest stands first.
-func readDgraphSteps(l *line) bool {
-	if step := string(l.get("step")); step == "disk" || step == "sync" {
-		l.ev.Symptom.Sign = raftdiag.DiskSlow
-		return l.fill("dur", l.get("longest"))
-	}
-	return l.fill("dur", l.get("slow"))
-}
-
-// readScyllaHosts takes the braces off a list of ids; the first one stands for it.
-func readScyllaHosts(l *line) bool {
-	id, _, _ := bytes.Cut(bytes.Trim(l.get("peer"), "{} "), []byte(","))
-	l.ev.Symptom.Peer = nil
-	l.fill("peer", id)
-	return true
-}
-
 // isOfDqlite takes a failed assertion only if it is in a file of dqlite's Raft library.
 func isOfDqlite(l *line) bool {
 	return beginsWord([]string{"raft", "replication", "election", "recv", "uv_", "progress", "membership"}, l.get("file"))

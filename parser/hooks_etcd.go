@@ -141,17 +141,6 @@ func readEtcdMember(l *line) bool {
 	return true
 }
 
-// readEtcdAttributes reads {Name:infra1 ClientURLs:[...]}.
-func readEtcdAttributes(l *line) bool {
-	s := l.record.get("local-member-attributes")
-	if _, rest, ok := bytes.Cut(s, []byte("Name:")); ok {
-		if name := bytes.FieldsFunc(rest, func(r rune) bool { return r == ' ' || r == '}' }); len(name) > 0 {
-			l.ev.Symptom.Self = append(l.ev.Symptom.Self, string(name[0]))
-		}
-	}
-	return true
-}
-
 // splitURLs leaves one word of a list of addresses; the others are further words.
 func splitURLs(l *line) bool {
 	for _, list := range [...]*[]string{&l.ev.Symptom.Self, &l.ev.Symptom.Peer} {

@@ -114,26 +114,6 @@ func (l *line) readServers(s []byte) {
 	}
 }
 
-var hashiCommands = [...]string{"AddVoter", "AddNonvoter", "DemoteVoter", "RemoveServer", "Promote"}
-
-// readHashicorpChange reads what a change of the configuration is.
-func readHashicorpChange(l *line) bool {
-	y := l.ev.Symptom
-	y.What = l.p.in.string(l.get("command"))
-	if n, w := ascii.ReadUint(l.get("command")); w == 1 && n < uint64(len(hashiCommands)) { // JSON
-		y.What = hashiCommands[n]
-	}
-	switch y.What {
-	case "AddVoter", "AddStaging", "AddNonvoter":
-		y.Sign = raftdiag.MemberAdded
-	case "RemoveServer":
-		y.Sign = raftdiag.MemberRemoved
-	case "Promote":
-		y.Sign = raftdiag.MemberPromoted
-	}
-	return true
-}
-
 // readOldPeers reads the addresses of all members.
 func readOldPeers(l *line) bool {
 	for w := range bytes.FieldsSeq(l.get("peers")) {

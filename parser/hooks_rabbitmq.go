@@ -2,8 +2,6 @@ package parser
 
 import (
 	"bytes"
-
-	"github.com/raftdiag/raftdiag"
 )
 
 // readRaServers reads the servers in a line: the group from the one who speaks, the
@@ -58,27 +56,6 @@ func raOther(s []byte) []byte {
 		}
 	}
 	return bytes.Trim(s, "{}' ")
-}
-
-// readRaRole reads ra's states: those beside Raft's roles are a follower's.
-func readRaRole(l *line) bool {
-	role := raftdiag.Follower
-	switch state := string(l.get("state")); state {
-	case "leader":
-		role = raftdiag.Leader
-	case "candidate":
-		role = raftdiag.Candidate
-	case "pre_vote":
-		role = raftdiag.PreCandidate
-	case "follower":
-	case "await_condition", "receive_snapshot", "recover", "recovered", "post_init", "terminating_leader", "terminating_follower", "delete_and_terminate":
-		l.ev.Symptom.Sign, l.ev.Symptom.What = raftdiag.NoiseLine, l.p.in.string([]byte(state))
-		return true
-	default:
-		return false
-	}
-	l.ev.Role, l.ev.Set = role, l.ev.Set|raftdiag.HasRole
-	return true
 }
 
 // readMnesiaPartition reads whom the database was parted from:

@@ -5,19 +5,6 @@ import (
 	"strings"
 )
 
-// trimPeerPath cuts an address at the path behind it.
-func trimPeerPath(l *line) bool {
-	for i, w := range l.ev.Symptom.Peer {
-		for at := range len(w) {
-			if w[at] == '/' {
-				l.ev.Symptom.Peer[i] = w[:at]
-				break
-			}
-		}
-	}
-	return true
-}
-
 // splitSofaNodes parts group/address.
 func splitSofaNodes(l *line) bool {
 	s := l.ev.Symptom

@@ -1,4 +1,10 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
+shared:
+  # The leader is an id, a member as Java prints it, or null.
+  last-leader: &last-leader
+    - {if: {leader: ['null', '{}{{id=null,{}']}}
+    - {if: {leader: ['{}{{id={peer:word},{}', '{peer:word}']}}
+
 dialects:
   # The words of Atomix's Raft, which Zeebe (Camunda 8) and ONOS use. RaftServer{name} in front is a partition and its server; newer
   # versions say it beside the message.
@@ -19,14 +25,14 @@ dialects:
             group: raft-partition-partition-3
       - text: 'RaftServer{{{group:name}}{} - No heartbeat from {leader} since {dur:word}'
         sign: leader_lost
-        hook: readAtomixLeader
+        cases: *last-leader
         samples:
           - line: '2025-02-11 08:14:02.551 INFO  io.atomix.raft.roles.FollowerRole - RaftServer{raft-partition-partition-3}{role=FOLLOWER} - No heartbeat from 2 since 2518ms'
             means: 'symptom Duration:2.518s Symptom:leader_lost Peer:2'
             group: raft-partition-partition-3
       - text: 'RaftServer{{{group:name}}{} - No heartbeat from {leader} in the last {dur:word}'
         sign: leader_lost
-        hook: readAtomixLeader
+        cases: *last-leader
         samples:
           - line: '2025-02-11 08:14:02.551 INFO  io.atomix.raft.roles.FollowerRole - RaftServer{part-3}{role=FOLLOWER} - No heartbeat from DefaultRaftMember{id=4, type=ACTIVE} in the last PT3.2S'
             means: 'symptom Duration:3.2s Symptom:leader_lost Peer:4'
@@ -129,14 +135,14 @@ dialects:
       - text: 'No heartbeat from {leader} since {dur:word}'
         logger: atomix
         sign: leader_lost
-        hook: readAtomixLeader
+        cases: *last-leader
         samples:
           - line: '2025-02-11 08:14:02.551 [Broker-1] [raft-server-1-2] INFO io.atomix.raft.roles.FollowerRole - No heartbeat from 2 since 2518ms'
             means: 'symptom Duration:2.518s Symptom:leader_lost Peer:2'
       - text: 'No heartbeat from {leader} in the last {dur:word}'
         logger: atomix
         sign: leader_lost
-        hook: readAtomixLeader
+        cases: *last-leader
         unverified: true
       - text: 'Heartbeat timed out in {dur:word}'
         logger: atomix

@@ -37,7 +37,10 @@ dialects:
         unverified: true
       - text: 'NodeDescriptor set to {text}'
         sign: self
-        hook: readCockroachNode
+        read:
+          - {text: '{}node_id:{self=n:int}{}'}
+          - {text: '{}address_field:"{self}"{}'}
+        cases: [{clear: text}]
         samples:
           - line: 'I240506 10:10:00.000000 60 gossip/gossip.go:372 ⋮ [n1] 8  NodeDescriptor set to ‹node_id:1 address:<network_field:"tcp" address_field:"crdb-0.crdb:26257" > attrs:<> locality:<> ServerVersion:<major_val:21>›'
             means: 'symptom Symptom:self Self:n1=crdb-0.crdb:26257'
@@ -134,9 +137,9 @@ dialects:
       - text: 'have been waiting {dur:word}s for proposing command {text}'
         sign: commit_stuck
         samples:
-          - line: 'W240506 10:11:20.000000 98 kv/kvserver/replica.go:612 ⋮ [n1,s1,r12/1:‹/Table/5{0-1}›] 415  have been waiting 1.5s for proposing command 7'
-            means: 'symptom Duration:1.5s Text:"7" Symptom:commit_stuck Self:n1=r12/1'
-            group: r12
+          - line: 'W241103 09:06:03.265061 1341 storage/replica_write.go:199  [n2,s2,r2/4:/System/NodeLiveness{-Max}] have been waiting 60.00s for proposing command RequestLease'
+            means: 'symptom Duration:1m0s Text:"RequestLease" Symptom:commit_stuck Self:n2=r2/4'
+            group: 'r2'
       - text: 'have been waiting {dur:word} for slow proposal {text}'
         sign: commit_stuck
         unverified: true
@@ -215,10 +218,7 @@ dialects:
         unverified: true
       - text: 'proposing {text}'
         sign: noise
-        samples:
-          - line: 'W240506 10:11:20.000000 98 kv/kvserver/replica.go:612 ⋮ [n1,s1,r12/1:‹/Table/5{0-1}›] 415  proposing 7'
-            means: 'symptom Text:"7" Symptom:noise Self:n1=r12/1'
-            group: r12
+        unverified: true
       - text: change replicas (
         sign: noise
         unverified: true
@@ -338,10 +338,7 @@ dialects:
         trouble: peer_mismatch
         way: in
         hook: readCockroachReplica
-        samples:
-          - line: 'W240506 10:11:20.000000 98 kv/kvserver/replica.go:612 ⋮ [n1,s1,r12/1:‹/Table/5{0-1}›] 415  unable to accept Raft message from 7: no handler registered for 7'
-            means: 'symptom Text:"7" Symptom:peer_refused peer_mismatch in Self:n1=r12/1'
-            group: r12
+        unverified: true
       - text: 'streamed {} to {text} with {} in {dur:word} @'
         sign: snapshot_sent
         hook: readCockroachReplica
@@ -525,10 +522,7 @@ dialects:
         sign: disk_slow
         what: raft log
         hook: readFirstDuration
-        samples:
-          - line: 'W240506 10:11:20.000000 98 kv/kvserver/replica.go:612 ⋮ [n1,s1,r12/1:‹/Table/5{0-1}›] 415  slow non-blocking raft commit: 7'
-            means: 'symptom Text:"7" Symptom:disk_slow Self:n1=r12/1 What:raft log'
-            group: r12
+        unverified: true
       - text: structured event disk_slowness_detected
         sign: disk_slow
         unverified: true

@@ -205,7 +205,10 @@ dialects:
         unverified: true
       - text: 'Raft.Ready took too long to process: Timer Total: {slow:name}. Breakdown: [{{{step:name} {longest:name}}'
         sign: loop_slow
-        hook: readDgraphSteps
+        # The longest step stands first.
+        cases:
+          - {if: {step: [disk, sync], longest: '{dur}'}, sign: disk_slow}
+          - {if: {slow: '{dur}'}}
         samples:
           - line: 'W0211 08:14:02.551209      14 raft.go:733] Raft.Ready took too long to process: Timer Total: 2.5s. Breakdown: [{disk 2.4s} {proposals 80ms}]. Num entries: 1. MustSync: true'
             means: 'symptom Duration:2.4s Symptom:disk_slow'
@@ -358,7 +361,9 @@ dialects:
         sign: link_down
         trouble: address_unknown
         way: out
-        hook: readScyllaHosts
+        # The first id stands for the list.
+        cases:
+          - {if: {peer: ['{{{peer},{}', '{{{peer}}', '{peer},{}']}, clear: peer}
         samples:
           - line: 'INFO  2025-02-11 08:14:02,551 [shard 0] raft_group0_upgrade - : failed to resolve IP addresses of some of the cluster members ({0b7e1c2d-3b5d-4f28-9a10-c4d87e2fb630})'
             means: 'symptom Symptom:link_down address_unknown out Peer:0b7e1c2d-3b5d-4f28-9a10-c4d87e2fb630'

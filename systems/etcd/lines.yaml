@@ -92,7 +92,7 @@ dialects:
       - text: published local member to cluster through raft
         sign: self
         keys: {local-member-attributes: text}
-        hook: readEtcdAttributes
+        read: {local-member-attributes: ['{}Name:{self:word} {}', '{}Name:{self:word}}']}
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:15:59.693493Z","caller":"etcdserver/server.go:1834","msg":"published local member to cluster through raft","local-member-id":"4b46fcf29b986c4","local-member-attributes":"{Name:e1 ClientURLs:[http://127.0.0.1:39141]}","cluster-id":"82d9cd709efdfced","publish-timeout":"7s"}'
             means: 'symptom Text:"{Name:e1 ClientURLs:[http://127.0.0.1:39141]}" Symptom:self Self:4b46fcf29b986c4=e1'
@@ -815,7 +815,9 @@ dialects:
       - text: rejected connection  # up to 3.4, of a client as well as of a peer
         sign: peer_refused
         cases: *only-certificates
-        unverified: true
+        samples:
+          - line: '{"level":"warn","ts":"2025-03-01T10:00:00Z","caller":"embed/config_logging.go:169","msg":"rejected connection","remote-addr":"10.9.0.7:5012","server-name":"","error":"EOF"}'
+            means: 'symptom Text:"EOF" Symptom:noise closed'
       - text: failed to resolve URL Host
         sign: link_down
         what: name
@@ -2756,9 +2758,7 @@ dialects:
       - text: 'failed to raft save state and entries {err}'
         sign: died
         what: wal
-        samples:
-          - line: '2024-05-06 10:11:12.104182 C | etcdserver: failed to raft save state and entries 7'
-            means: 'symptom Text:"7" Symptom:died unclear What:wal'
+        unverified: true
       - text: 'save state and entries error: {err}'
         sign: died
         what: wal

@@ -18,6 +18,15 @@ shared:
   nothing-to-snapshot: &nothing-to-snapshot
     - {if: {event.text: '{}nothing new to snapshot{}'}, sign: noise, clear: trouble}
   fallback-fields: &fallback-fields {id: peer, fallback: peer, error: text}
+  # JSON has the number of the command.
+  change: &change
+    - {if: {command: ['0', AddVoter]}, sign: member_added, what: AddVoter}
+    - {if: {command: ['1', AddNonvoter]}, sign: member_added, what: AddNonvoter}
+    - {if: {command: AddStaging}, sign: member_added, what: AddStaging}
+    - {if: {command: '2'}, what: DemoteVoter}
+    - {if: {command: ['3', RemoveServer]}, sign: member_removed, what: RemoveServer}
+    - {if: {command: ['4', Promote]}, sign: member_promoted, what: Promote}
+    - {if: {command: '{what}'}}
 
 dialects:
   # hashicorp/raft, and what Consul, Nomad, Vault and rqlite print around it. Its lines name nodes by id and by address;
@@ -133,7 +142,7 @@ dialects:
             means: 'symptom Index:1 Symptom:started Members:n1=10.0.0.1:8300 n2=10.0.0.2:8300 What:ends silently'
       - text: updating configuration
         sign: membership
-        hook: readHashicorpChange
+        cases: *change
         samples:
           - line: '2024-05-06T10:11:17.000Z [INFO]  raft: updating configuration: command=RemoveServer server-id=n3 server-addr= servers="[{Suffrage:Voter ID:n1 Address:10.0.0.1:8300} {Suffrage:Voter ID:n2 Address:10.0.0.2:8300}]"'
             means: 'symptom Symptom:member_removed Peer:n3 Members:n1=10.0.0.1:8300 n2=10.0.0.2:8300 What:RemoveServer'
@@ -143,7 +152,7 @@ dialects:
             means: 'symptom Symptom:member_added Peer:n3=10.0.0.3:8300 Members:n1=10.0.0.1:8300 What:AddVoter'
       - text: 'Updating configuration with {command:word} ({peer}, {peer2}) to {servers}'
         sign: membership
-        hook: readHashicorpChange
+        cases: *change
         samples:
           - line: '2018/05/06 10:11:12 [INFO] raft: Updating configuration with AddStaging (n3, 10.0.0.3:8300) to [{Suffrage:Voter ID:n1 Address:10.0.0.1:8300} {Suffrage:Voter ID:n3 Address:10.0.0.3:8300}]'
             means: 'symptom Symptom:member_added Peer:n3=10.0.0.3:8300 Members:n1=10.0.0.1:8300 n3=10.0.0.3:8300 What:AddStaging'
@@ -166,9 +175,6 @@ dialects:
         samples:
           - line: '2024-05-06T10:11:17.000Z [INFO]  raft: removed ourself, transitioning to follower'
             means: 'symptom Text:"transitioning to follower" Symptom:self_removed'
-      - text: 'Removed ourself, {text}'
-        sign: self_removed
-        unverified: true
       - text: added peer, starting replication
         sign: noise
         samples:

@@ -72,9 +72,7 @@ dialects:
       - text: 'Vote request {text} with epoch {term:int} is granted'
         sign: vote_granted
         hook: readKafkaCandidate
-        samples:
-          - line: '[2024-05-06 10:11:12,123] INFO [RaftManager id=1] Vote request 7 with epoch 7 is granted (org.apache.kafka.raft.KafkaRaftClient)'
-            means: 'symptom Term:7 Symptom:vote_granted Self:1'
+        unverified: true
       - text: 'Vote request {text} with epoch {term:int} is rejected'
         sign: vote_refused
         hook: readKafkaCandidate
@@ -84,9 +82,7 @@ dialects:
       - text: 'Rejecting vote request from candidate ({text}) since {err}'
         sign: vote_refused
         hook: readKafkaCandidate
-        samples:
-          - line: '[2024-05-06 10:11:12,123] INFO [RaftManager id=1] Rejecting vote request from candidate (7) since 7 (org.apache.kafka.raft.KafkaRaftClient)'
-            means: 'symptom Text:"7" Symptom:vote_refused Self:1'
+        unverified: true
       - text: Become candidate due to fetch timeout
         sign: campaign
         samples:
@@ -134,9 +130,7 @@ dialects:
             means: 'symptom Symptom:campaign Self:1'
       - text: 'Insufficient remaining votes to become leader (rejected by {text})'
         sign: vote_denied
-        samples:
-          - line: '[2024-05-06 10:11:12,123] INFO [RaftManager id=1] Insufficient remaining votes to become leader (rejected by 7). We will backoff before retrying election again (org.apache.kafka.raft.KafkaRaftClient)'
-            means: 'symptom Text:"7" Symptom:vote_denied Self:1'
+        unverified: true
       - text: 'Did not receive fetch request from the majority of the voters within {ms:int}ms. {text}'
         sign: quorum_lost
         samples:

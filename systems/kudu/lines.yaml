@@ -6,40 +6,34 @@ dialects:
       the Raft of Apache Kudu and YugabyteDB in glog: elections, leaders and refusals. T is the tablet (group), P the peer (node).
     family: Raft
     applies: {envelope: klog}
+    finish: trimKuduIDs
     rules:
       - text: 'T {group:word} P {self:word} [CANDIDATE]: Term {term:int} {what:name}: Tablet error from VoteRequest() call to peer {peer:word} {err}'
         sign: peer_refuses
-        hook: trimKuduIDs
         unverified: true
       - text: 'T {group:word} P {self:word} [CANDIDATE]: Term {term:int} {what:name}: RPC error from VoteRequest() call to peer {peer:word} {err}'
         sign: link_down
         way: out
-        hook: trimKuduIDs
         unverified: true
       - text: 'T {group:word} P {self:word} [CANDIDATE]: Term {term:int} {what:name}: Vote denied by peer {peer:word} '
         sign: vote_denied
-        hook: trimKuduIDs
         unverified: true
       - text: 'T {group:word} P {self:word} [CANDIDATE]: Term {term:int} {what:name}: Election decided'
         sign: noise
-        hook: trimKuduIDs
         unverified: true
       - text: 'T {group:word} P {self:word} [term {term:int} {role:word}]: Starting pre-election ({text})'
         sign: campaign
         set: {type: MsgPreVote}
-        hook: trimKuduIDs
         samples:
           - line: 'I0506 10:11:12.971657 31337 raft_consensus.cc:1120] T 0a1b2c3d4e5f P 5f4e3d2c1b0a [term 5 FOLLOWER]: Starting pre-election (no leader contacted us within the election timeout)'
             means: 'symptom Type:MsgPreVote Role:Follower Term:5 Text:"no leader contacted us within the election timeout" Symptom:campaign Self:5f4e3d2c1b0a'
             group: '0a1b2c3d4e5f'
       - text: 'T {group:word} P {self:word} [term {term:int} {role:word}]: Starting leader election ({text})'
         sign: campaign
-        hook: trimKuduIDs
         unverified: true
       - text: 'T {group:word} P {self:word} [term {term:int} {}]: Becoming Leader'
         sign: role
         role: Leader
-        hook: trimKuduIDs
         samples:
           - line: 'I20240506 10:11:12.971657 31337 raft_consensus.cc:1120] T 0a1b2c3d4e5f P 5f4e3d2c1b0a [term 6 LEADER]: Becoming Leader. State: Replica: 5f4e'
             means: 'symptom Role:Leader Term:6 Symptom:role Self:5f4e3d2c1b0a'
@@ -47,46 +41,36 @@ dialects:
       - text: 'T {group:word} P {self:word} [term {term:int} {}]: Becoming Follower'
         sign: role
         role: Follower
-        hook: trimKuduIDs
         unverified: true
       - text: 'T {group:word} P {self:word} [term {term:int} {}]: Leader election won for term {}'
         sign: role
         role: Leader
-        hook: trimKuduIDs
         unverified: true
       - text: 'T {group:word} P {self:word} [term {term:int} {}]: Leader pre-election won for term {}'
         sign: noise
-        hook: trimKuduIDs
         unverified: true
       - text: 'T {group:word} P {self:word} [term {term:int} {}]: Leader election lost for term {}'
         sign: vote_denied
-        hook: trimKuduIDs
         unverified: true
       - text: 'T {group:word} P {self:word} [term {term:int} {}]: Leader {}election decision: vote denied'
         sign: vote_denied
-        hook: trimKuduIDs
         unverified: true
       - text: 'T {group:word} P {self:word} [term {term:int} {}]: Leader {}election vote request: Granting yes vote for candidate {peer:word}'
         sign: vote_granted
-        hook: trimKuduIDs
         unverified: true
       - text: 'T {group:word} P {self:word} [term {term:int} {}]: Leader {}election vote request: Denying vote to candidate {peer:word}'
         sign: vote_refused
-        hook: trimKuduIDs
         samples:
           - line: 'I0506 10:11:12.971657 31337 raft_consensus.cc:1120] T 0a1b2c3d4e5f P 5f4e3d2c1b0a [term 6 FOLLOWER]: Leader election vote request: Denying vote to candidate 77aa because replica has last-logged OpId of x'
             means: 'symptom Term:6 Symptom:vote_refused Self:5f4e3d2c1b0a Peer:77aa'
             group: '0a1b2c3d4e5f'
       - text: 'T {group:word} P {self:word} [term {term:int} {}]: Advancing to term {}'
         sign: noise
-        hook: trimKuduIDs
         unverified: true
       - text: 'T {group:word} P {self:word} [term {term:int} {}]: {}'
         sign: noise
-        hook: trimKuduIDs
         unverified: true
       - text: "T {group:word} P {self:word} -> Peer {peer:word} ({peer2:word}): Couldn't send request to peer {}. Status: {err}"
         sign: link_down
         way: out
-        hook: trimKuduIDs
         unverified: true

@@ -84,10 +84,7 @@ dialects:
             group: foo
       - text: '{}new candidate: {text}'
         sign: campaign
-        samples:
-          - line: '2024-05-06T10:11:12.123456Z DEBUG RaftCore{id=1 cluster=foo}: openraft::core: 7new candidate: 7'
-            means: 'symptom Text:"7" Symptom:campaign Self:1'
-            group: foo
+        unverified: true
       - text: skip election
         sign: noise
         samples:
@@ -108,10 +105,7 @@ dialects:
             group: foo
       - text: 'reject vote-request: {text}'
         sign: vote_refused
-        samples:
-          - line: '2024-05-06T10:11:12.123456Z DEBUG RaftCore{id=1 cluster=foo}: openraft::core: reject vote-request: 7'
-            means: 'symptom Text:"7" Symptom:vote_refused Self:1'
-            group: foo
+        unverified: true
       - text: handle vote request
         sign: noise
         samples:
@@ -132,10 +126,7 @@ dialects:
             group: foo
       - text: 'received Notify::HigherVote: {text}'
         sign: higher_term
-        samples:
-          - line: '2024-05-06T10:11:12.123456Z DEBUG RaftCore{id=1 cluster=foo}: openraft::core: received Notify::HigherVote: 7'
-            means: 'symptom Text:"7" Symptom:higher_term Self:1'
-            group: foo
+        unverified: true
       - text: 'Engine::handle_vote_req'
         sign: noise
         samples:
@@ -176,10 +167,7 @@ dialects:
       - text: 'update progress error: {err}'
         sign: link_down
         way: out
-        samples:
-          - line: '2024-05-06T10:11:12.123456Z DEBUG RaftCore{id=1 cluster=foo}: openraft::core: update progress error: 7'
-            means: 'symptom Text:"7" Symptom:link_down unclear out Self:1'
-            group: foo
+        unverified: true
       - text: update progress error
         sign: link_down
         way: out
@@ -227,10 +215,7 @@ dialects:
         unverified: true
       - text: 'RAFT_event id={self:word} {}notify: StorageError: {err}'
         sign: storage_broken
-        samples:
-          - line: '2024-05-06T10:11:12.123456Z DEBUG RaftCore{id=1 cluster=foo}: openraft::core: RAFT_event id=1   notify: StorageError: 7'
-            means: 'symptom Text:"7" Symptom:storage_broken unclear Self:1'
-            group: foo
+        unverified: true
       - text: 'RAFT_event id={self:word} {}notify: replication::Progress: target={peer:word}, result: (Conflict:{text})'
         sign: append_refused
         way: in

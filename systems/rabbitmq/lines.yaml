@@ -1,4 +1,21 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
+shared:
+  # Ra has states beside the roles of Raft.
+  state: &state
+    - {if: {state: leader}, role: Leader}
+    - {if: {state: candidate}, role: Candidate}
+    - {if: {state: pre_vote}, role: PreCandidate}
+    - {if: {state: follower}, role: Follower}
+    - {if: {state: await_condition}, sign: noise, what: await_condition}
+    - {if: {state: receive_snapshot}, sign: noise, what: receive_snapshot}
+    - {if: {state: recover}, sign: noise, what: recover}
+    - {if: {state: recovered}, sign: noise, what: recovered}
+    - {if: {state: post_init}, sign: noise, what: post_init}
+    - {if: {state: terminating_leader}, sign: noise, what: terminating_leader}
+    - {if: {state: terminating_follower}, sign: noise, what: terminating_follower}
+    - {if: {state: delete_and_terminate}, sign: noise, what: delete_and_terminate}
+    - {skip: true}
+
 dialects:
   # RabbitMQ's Raft library, ra, and what RabbitMQ prints around it. A line of Raft begins with its server, mostly the queue; other
   # servers are {name,node}, of which the node says who it is.
@@ -15,7 +32,7 @@ dialects:
       # ra.
       - text: '{server}: {from:word} -> {state:word} in term: {term:int} machine version: {}, last applied {applied:int}'
         sign: role
-        hook: readRaRole
+        cases: *state
         samples:
           - line: "2024-05-06 10:11:12.123456+00:00 [notice] <0.812.0> queue 'q1' in vhost '/': candidate -> leader in term: 5 machine version: 7, last applied 120"
             means: 'symptom Role:Leader Term:5 Applied:120 Symptom:role'
@@ -25,7 +42,7 @@ dialects:
             group: v/q1
       - text: '{server}: {from:word} -> {state:word} in term: {term:int}'
         sign: role
-        hook: readRaRole
+        cases: *state
         samples:
           - line: "2026-03-02 08:00:05.000000+00:00 [info] <0.300.0> queue 'q' in vhost '/': candidate -> leader in term: 1 machine version: 2"
             means: 'symptom Role:Leader Term:1 Symptom:role'

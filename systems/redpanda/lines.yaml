@@ -108,17 +108,11 @@ dialects:
             group: kafka/orders/3
       - text: 'started raft, log offsets: {}, term: {term:int}, configuration: {text}'
         sign: noise
-        samples:
-          - line: 'INFO  2024-05-06 10:11:20,001 [shard 1:raft] raft - [group_id:42, {kafka/orders/3}] consensus.cc:436 - started raft, log offsets: 7, term: 7, configuration: 7'
-            means: 'symptom Term:7 Text:"7" Symptom:noise'
-            group: kafka/orders/3
+        unverified: true
       - text: 'Received vote request with larger term from node {text}, received {term:int}, current {}'
         sign: higher_term
         hook: readRedpandaPeer
-        samples:
-          - line: 'INFO  2024-05-06 10:11:20,001 [shard 1:raft] raft - [group_id:42, {kafka/orders/3}] consensus.cc:436 - Received vote request with larger term from node 7, received 7, current 7'
-            means: 'symptom Term:7 Symptom:higher_term Peer:7'
-            group: kafka/orders/3
+        unverified: true
       - text: 'Received vote request: '
         sign: noise
         samples:
@@ -133,53 +127,32 @@ dialects:
             group: kafka/orders/3
       - text: 'Unable to persist raft group state, vote not granted - {err}'
         sign: storage_broken
-        samples:
-          - line: 'INFO  2024-05-06 10:11:20,001 [shard 1:raft] raft - [group_id:42, {kafka/orders/3}] consensus.cc:436 - Unable to persist raft group state, vote not granted - 7'
-            means: 'symptom Text:"7" Symptom:storage_broken unclear'
-            group: kafka/orders/3
+        unverified: true
       - text: 'triggering leadership notification with term: {term:int}, new leader: {text}'
         sign: leader
         hook: readRedpandaPeer
-        samples:
-          - line: 'INFO  2024-05-06 10:11:20,001 [shard 1:raft] raft - [group_id:42, {kafka/orders/3}] consensus.cc:436 - triggering leadership notification with term: 7, new leader: 7'
-            means: 'symptom Term:7 Symptom:leader Peer:7'
-            group: kafka/orders/3
+        unverified: true
       - text: 'Starting leadership transfer from {} to {text} in term {term:int}'
         sign: transfer
         hook: readRedpandaPeer
-        samples:
-          - line: 'INFO  2024-05-06 10:11:20,001 [shard 1:raft] raft - [group_id:42, {kafka/orders/3}] consensus.cc:436 - Starting leadership transfer from 7 to 7 in term 7'
-            means: 'symptom Term:7 Symptom:transfer Peer:7'
-            group: kafka/orders/3
+        unverified: true
       - text: 'Error occurred while appending log entries - {err}'
         sign: storage_broken
-        samples:
-          - line: 'INFO  2024-05-06 10:11:20,001 [shard 1:raft] raft - [group_id:42, {kafka/orders/3}] consensus.cc:436 - Error occurred while appending log entries - 7'
-            means: 'symptom Text:"7" Symptom:storage_broken unclear'
-            group: kafka/orders/3
+        unverified: true
       - text: 'Error replicating entries, leader append failed - {err}'
         sign: storage_broken
-        samples:
-          - line: 'INFO  2024-05-06 10:11:20,001 [shard 1:raft] raft - [group_id:42, {kafka/orders/3}] consensus.cc:436 - Error replicating entries, leader append failed - 7'
-            means: 'symptom Text:"7" Symptom:storage_broken unclear'
-            group: kafka/orders/3
+        unverified: true
       - text: 'Error append entries response from {text}, {err}'
         sign: link_down
         way: out
         hook: readRedpandaPeer
-        samples:
-          - line: 'INFO  2024-05-06 10:11:20,001 [shard 1:raft] raft - [group_id:42, {kafka/orders/3}] consensus.cc:436 - Error append entries response from 7, 7'
-            means: 'symptom Text:"7" Symptom:link_down unclear out Peer:7'
-            group: kafka/orders/3
+        unverified: true
       - text: 'Append entries request timedout at node {text}'
         sign: link_down
         trouble: timed_out
         way: out
         hook: readRedpandaPeer
-        samples:
-          - line: 'INFO  2024-05-06 10:11:20,001 [shard 1:raft] raft - [group_id:42, {kafka/orders/3}] consensus.cc:436 - Append entries request timedout at node 7'
-            means: 'symptom Symptom:link_down timed_out out Peer:7'
-            group: kafka/orders/3
+        unverified: true
       - text: ignoring append entries reply, not leader
         sign: noise
         samples:

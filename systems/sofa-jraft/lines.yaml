@@ -545,7 +545,6 @@ dialects:
         sign: link_down
         way: out
         what: vote
-        hook: trimPeerPath
         samples:
           - line: '2020-05-06 10:11:12,123 ERROR NACOS-RAFT vote failed: caused: server is DOWN now, please try again later!;, url: http://10.0.0.2:8848/nacos/v1/ns/raft/vote'
             means: 'symptom Text:"caused: server is DOWN now, please try again later!;" Symptom:link_down out Peer:10.0.0.2:8848 What:vote'
@@ -749,10 +748,7 @@ dialects:
             group: orders
       - text: 'Fail to install snapshot at peer={peer:word}, error={err}, group id={group}'
         sign: snapshot_send_failed
-        samples:
-          - line: '2024-05-06 10:11:12.123  WARN 1234 --- [main] c.a.s.jraft.core.NodeImpl : Fail to install snapshot at peer=7, error=7, group id=7'
-            means: 'symptom Text:"7" Symptom:snapshot_send_failed unclear Peer:7'
-            group: '7'
+        unverified: true
       - text: 'Unable to fsync directory {} on windows'
         sign: noise
         unverified: true
