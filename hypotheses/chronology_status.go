@@ -54,11 +54,7 @@ func StatusSayings(answers []*raftdiag.Event, groups []string) []raftdiag.Saying
 		if len(words) == 0 {
 			continue
 		}
-		name := "the node that was asked"
-		if m := s.FindMember(s.Self(e)); m != nil {
-			name = m.Name
-		}
-		out = append(out, raftdiag.Saying{Node: name, Says: "status: " + strings.Join(words, ", "), Mood: mood, Times: 1, Until: e.Time, Event: e})
+		out = append(out, raftdiag.Saying{Node: s.NameOf(e), Says: "status: " + strings.Join(words, ", "), Mood: mood, Times: 1, Until: e.Time, Event: e})
 	}
 	return out
 }

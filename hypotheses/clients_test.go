@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/gates"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 )
 
@@ -19,7 +18,7 @@ func TestUnserved(t *testing.T) {
 	events := []raftdiag.Event{commit(1), commit(2), commit(3), commit(4)}
 	served := append([]raftdiag.Event{}, events...)
 	spread := append([]raftdiag.Event{}, events...)
-	for i := range gates.ManyRounds * 3 {
+	for i := range 6 {
 		spread = append(spread, raftdiag.Event{Kind: raftdiag.ProposalTimedOut, Node: raftdiag.NodeID(1 + i%2)})
 		events = append(events, refused)
 		served = append(served, refused, taken, taken)

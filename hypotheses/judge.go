@@ -10,7 +10,6 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/gates"
 	"github.com/raftdiag/raftdiag/remedies"
 	"github.com/raftdiag/raftdiag/systems"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -61,11 +60,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 	// What else may be said of a healthy group needs it whole.
 	alone := atLeast > raftdiag.MostWhole && len(t.Speakers())+len(t.Answers())+len(o.Unread) == 0
 	runParallel(names, o.Workers, func(i int) {
-		t.Visit(names[i], func(lives []*timeline.Timeline) {
-			g, activity, gaps := gates.JudgeGroup(lives, o.forChecks())
-			sumUp(&g, activity, gaps)
-			groups[i] = g
-		})
+		t.Visit(names[i], func(lives []*timeline.Timeline) { groups[i] = combineGates(lives, o.forChecks()) })
 		if alone && i > 0 {
 			shortenHealthy(&groups[i])
 		}

@@ -137,7 +137,11 @@ func brief(r *raftdiag.Report) string {
 	return b.String()
 }
 
-func TestJudge(t *testing.T) {
+func TestJudge(t *testing.T) { walkScripts(t, func(*timeline.Timelines, Options) {}) }
+
+// walkScripts checks the report of each script, and passes its input to visit. With the argument
+// "words", its logs count as read by their words.
+func walkScripts(t *testing.T, visit func(*timeline.Timelines, Options)) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
 		if strings.Contains(path, "fuzz") {
 			return // the fuzzers' own
@@ -145,7 +149,12 @@ func TestJudge(t *testing.T) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			s := newScript()
 			s.run(t, strings.Split(d.Input, "\n"))
-			return brief(Judge(s.store.Finish(nil), Options{Complete: d.HasArg("complete")}))
+			lines, o := s.store.Finish(nil), Options{Complete: d.HasArg("complete")}
+			if d.HasArg("words") {
+				o.ByWords = func(string) bool { return true }
+			}
+			visit(lines, o)
+			return brief(Judge(lines, o))
 		})
 	})
 }

@@ -78,4 +78,3 @@ func summarizeGroup(g *raftdiag.Group, activity string, blanks []check.CoverageG
 	}
 	return s
 }
-

@@ -9,9 +9,10 @@ import (
 )
 
 // SetQuestion sets what would decide an episode that stays open.
-func SetQuestion(ep *raftdiag.Episode, ask string) {
-	ep.Remedy = "to settle it, " + ask
-	ep.ToDecide = &raftdiag.Question{Logs: strings.ToUpper(ask[:1]) + ask[1:]}
+func SetQuestion(ep *raftdiag.Episode, ask string) { ep.Remedy, ep.ToDecide = newQuestion(ask) }
+
+func newQuestion(ask string) (remedy string, q *raftdiag.Question) {
+	return "to settle it, " + ask, &raftdiag.Question{Logs: strings.ToUpper(ask[:1]) + ask[1:]}
 }
 
 // AddQuotes appends quotes without repeating a line.
@@ -36,4 +37,5 @@ func NewFinding(h *catalogue.Hypothesis, v raftdiag.Verdict, summary string) raf
 // MissingMessages is what logs without messages lack for every hypothesis.
 var MissingMessages = []string{"Raft messages (MsgApp and others)"}
 
+// AskMessages asks for what MissingMessages names.
 const AskMessages = "log messages and progress: raftdiag explain logging says how"

@@ -11,29 +11,29 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findGaps are what the logs of the group's last life do not carry.
-func (j *judgement) findGaps() []check.CoverageGap {
+// FindGaps returns what the logs of the group's last life do not carry.
+func (in *Input) FindGaps() []check.CoverageGap {
 	var out []check.CoverageGap
-	if b, ok := j.findMissingLogs(); ok {
+	if b, ok := in.findMissingLogs(); ok {
 		out = append(out, b)
 	}
-	if b, ok := j.findWarningsOnly(); ok {
+	if b, ok := in.findWarningsOnly(); ok {
 		out = append(out, b)
 	}
-	return append(out, j.findMissingLines()...)
+	return append(out, in.findMissingLines()...)
 }
 
-// findMissingLines are the blanks of logs that lack lines: other nodes received what their
+// findMissingLines returns the gaps of logs that lack lines: other nodes received what their
 // nodes sent, and they do not show it.
-func (j *judgement) findMissingLines() []check.CoverageGap {
+func (in *Input) findMissingLines() []check.CoverageGap {
 	var out []check.CoverageGap
-	for _, l := range j.t.Lanes {
-		head, tail, within, shown := j.t.Lacking(l)
+	for _, l := range in.t.Lanes {
+		head, tail, within, shown := in.t.Lacking(l)
 		for _, part := range []struct {
 			n        int
 			what, is string
 		}{{head, "the beginning", "is"}, {tail, "the end", "is"}, {within, "lines in the middle", "are"}} {
-			if part.n < j.pat.Rounds || 100*part.n < shown {
+			if part.n < in.pat.Rounds || 100*part.n < shown {
 				continue
 			}
 			what := fmt.Sprintf("%s of node %s's log", part.what, l.Node)
@@ -49,15 +49,15 @@ func (j *judgement) findMissingLines() []check.CoverageGap {
 	return out
 }
 
-// findMissingLogs is the blank of the nodes that are known and whose logs are not given.
+// findMissingLogs returns the gap of the nodes that are known and whose logs are not given.
 // The log of a leader shows where its own entries stopped, whoever else is
 // missing; what a client of the missing node had to bear only that node's log
 // shows.
-func (j *judgement) findMissingLogs() (check.CoverageGap, bool) {
-	voters := j.allVoters()
+func (in *Input) findMissingLogs() (check.CoverageGap, bool) {
+	voters := in.allVoters()
 	var missing []raftdiag.NodeID
-	for _, n := range slices.Concat(voters.All(), j.t.Nodes) {
-		if n != 0 && j.t.Lane(n) == nil && !slices.Contains(missing, n) {
+	for _, n := range slices.Concat(voters.All(), in.t.Nodes) {
+		if n != 0 && in.t.Lane(n) == nil && !slices.Contains(missing, n) {
 			missing = append(missing, n)
 		}
 	}
@@ -66,7 +66,7 @@ func (j *judgement) findMissingLogs() (check.CoverageGap, bool) {
 	}
 	slices.Sort(missing)
 	open := []*catalogue.Hypothesis{catalogue.ProposalDropped, catalogue.ApplyStalled}
-	if slices.ContainsFunc(j.t.Leaders(), func(c timeline.Claim) bool { return slices.Contains(missing, c.Leader) }) || len(j.t.Tenures()) == 0 {
+	if slices.ContainsFunc(in.t.Leaders(), func(c timeline.Claim) bool { return slices.Contains(missing, c.Leader) }) || len(in.t.Tenures()) == 0 {
 		open = slices.DeleteFunc(slices.Clone(catalogue.Points), func(h *catalogue.Hypothesis) bool { return h == catalogue.NoLeader })
 	}
 	if 2*len(missing) > len(voters.All()) {
@@ -75,11 +75,11 @@ func (j *judgement) findMissingLogs() (check.CoverageGap, bool) {
 	return check.NewLogGap(phrase.Nodes(missing), open), true
 }
 
-// findWarningsOnly is the blank of logs that print only what goes wrong: their level
+// findWarningsOnly returns the gap of logs that print only what goes wrong: their level
 // is warnings and errors, and what stops without one does not show.
-func (j *judgement) findWarningsOnly() (check.CoverageGap, bool) {
+func (in *Input) findWarningsOnly() (check.CoverageGap, bool) {
 	var who []raftdiag.NodeID
-	for _, l := range j.t.Lanes {
+	for _, l := range in.t.Lanes {
 		if !printsRoutineLines(l) {
 			who = append(who, l.Node)
 		}
@@ -88,7 +88,7 @@ func (j *judgement) findWarningsOnly() (check.CoverageGap, bool) {
 		return check.CoverageGap{}, false
 	}
 	told, of := "these logs hold warnings and errors only", "the logs"
-	if len(who) < len(j.t.Lanes) {
+	if len(who) < len(in.t.Lanes) {
 		of = "the log of " + phrase.Nodes(who)
 		told = of + " holds warnings and errors only"
 	}
@@ -98,7 +98,7 @@ func (j *judgement) findWarningsOnly() (check.CoverageGap, bool) {
 		Missing: of + " at info level and below: role, term, commit and messages with every Ready",
 		Ask:     "log at info level, or at debug level, and give the logs again: raftdiag explain logging says which lines tell",
 		Open:    catalogue.Points,
-		IsTotal: len(who) == len(j.t.Lanes),
+		IsTotal: len(who) == len(in.t.Lanes),
 	}, true
 }
 

@@ -3,26 +3,23 @@ package gates
 import (
 	"fmt"
 	"slices"
+	"sort"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// describe fills in what the group is: its voters, where each node stood at the
-// end, and the ledgers.
-func (j *judgement) describe() {
-	g := j.group
-	voters := j.allVoters()
+// Describe fills in what the group is: its voters, where each node stood at the end, the
+// ledgers, and notes on members and clocks.
+func (in *Input) Describe(g *raftdiag.Group) {
+	voters := in.allVoters()
 	g.Voters = formatIDs(voters.All())
-	g.Nodes = slices.Grow(g.Nodes, len(j.t.Nodes))
-	for _, n := range j.t.Nodes {
-		g.Nodes = append(g.Nodes, j.nodeState(n))
+	g.Nodes = slices.Grow(g.Nodes, len(in.t.Nodes))
+	for _, n := range in.t.Nodes {
+		g.Nodes = append(g.Nodes, in.describeNode(n))
 	}
-	g.Ledgers = j.t.Ledgers()
-	j.noteMemberChanges()
+	g.Ledgers = in.t.Ledgers()
+	g.Notes = append(g.Notes, in.noteMemberChanges()...)
 	for _, c := range g.Ledgers.Clocks {
 		if c.Steps > 0 {
 			g.Notes = append(g.Notes, raftdiag.Note{Name: "clock-step", Summary: fmt.Sprintf("between the clocks of nodes %s and %s there are %d steps; Raft does not care, and waits are measured inside one log only", c.From, c.To, c.Steps), Evidence: []raftdiag.Quote{}})
@@ -31,9 +28,14 @@ func (j *judgement) describe() {
 }
 
 // noteMemberChanges notes who joined and who left by a change of configuration.
-func (j *judgement) noteMemberChanges() {
-	seen := map[string]bool{}
-	for _, l := range j.t.Lanes {
+func (in *Input) noteMemberChanges() (notes []raftdiag.Note) {
+	note := func(name, verb string, n raftdiag.NodeID, p timeline.Proof) {
+		summary := fmt.Sprintf("node %s %s the voters", n, verb)
+		if !slices.ContainsFunc(notes, func(o raftdiag.Note) bool { return o.Summary == summary }) {
+			notes = append(notes, raftdiag.Note{Name: name, Summary: summary, Evidence: in.quote(p, "the configuration from here on")})
+		}
+	}
+	for _, l := range in.t.Lanes {
 		if !l.Reconfigured() {
 			continue
 		}
@@ -43,36 +45,24 @@ func (j *judgement) noteMemberChanges() {
 			if before != nil && len(before.Voters) > 0 && len(now.Voters) > 0 {
 				for _, n := range now.Voters {
 					if !slices.Contains(before.Voters, n) {
-						j.noteMemberChange("member-added", n, p, seen)
+						note("member-added", "joins", n, p)
 					}
 				}
 				for _, n := range before.Voters {
 					if !slices.Contains(now.Voters, n) && !slices.Contains(now.VotersOutgoing, n) {
-						j.noteMemberChange("member-removed", n, p, seen)
+						note("member-removed", "leaves", n, p)
 					}
 				}
 			}
 			before = now
 		}
 	}
+	return notes
 }
 
-func (j *judgement) noteMemberChange(name string, n raftdiag.NodeID, p timeline.Proof, seen map[string]bool) {
-	key := name + n.String()
-	if seen[key] {
-		return
-	}
-	seen[key] = true
-	word := "joins"
-	if name == "member-removed" {
-		word = "leaves"
-	}
-	j.group.Notes = append(j.group.Notes, raftdiag.Note{Name: name, Summary: fmt.Sprintf("node %s %s the voters", n, word), Evidence: j.quote(p, "the configuration from here on")})
-}
-
-func (j *judgement) nodeState(n raftdiag.NodeID) raftdiag.NodeState {
+func (in *Input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
 	s := raftdiag.NodeState{Node: n.String(), Role: raftdiag.UnknownRole.String(), Also: []string{}, Sources: []string{}}
-	l := j.t.Lane(n)
+	l := in.t.Lane(n)
 	if l == nil {
 		s.Summary = "its log is not among the inputs"
 		return s
@@ -104,178 +94,69 @@ func (j *judgement) nodeState(n raftdiag.NodeID) raftdiag.NodeState {
 	if n := len(l.Incarnations); n > 1 {
 		s.Summary += fmt.Sprintf(", %d runs", n)
 	}
-	if by, why := j.t.DownProof(n, j.pat); by.OK() {
+	if by, why := in.t.DownProof(n, in.pat); by.OK() {
 		s.Summary += "; down: " + why
 	}
 	return s
 }
 
-// points are the hypotheses under which impossible states are filed.
-var points = map[string]*catalogue.Hypothesis{
-	"log-regressed": catalogue.NoCommitAdvance, "leader-unmatched": catalogue.NoCommitAdvance, "progress-broken": catalogue.NoQuorum,
-	"applied-ahead": catalogue.ApplyStalled, "wrong-peer-address": catalogue.NoDelivery, "duplicate-id": catalogue.NoLeader,
-}
-
-// gravest lists the states of points, those first from which the others follow.
-var gravest = []string{"log-regressed", "leader-unmatched", "progress-broken", "applied-ahead", "wrong-peer-address", "duplicate-id"}
-
-// consequences files what follows from an impossible state under it: the stall
-// of a leader whose own log or progress is impossible is that state's, whatever
-// its rows say otherwise; a state that held nothing up is an episode of its
-// own.
-func (j *judgement) consequences() {
-	states := slices.Clone(j.states)
-	slices.SortStableFunc(states, func(a, b state) int {
-		return slices.Index(gravest, a.Name) - slices.Index(gravest, b.Name)
-	})
-	for _, s := range states {
-		h := points[s.Name]
-		if h == nil {
-			continue
+// DescribeCommits says in words that proposals went through, or is empty if none
+// shows.
+func (in *Input) DescribeCommits() string {
+	var first, last raftdiag.Index
+	seen := false
+	for _, l := range in.t.Lanes {
+		if !printsRoutineLines(l) {
+			continue // the state that it boots with shows no commit
 		}
-		filed := false
-		for _, e := range j.episodes {
-			if j.follows(e, s, h) {
-				j.attribute(e, s, h)
-				filed = true
+		for _, i := range l.CommitRange() {
+			if !seen || i < first {
+				first = i
 			}
-		}
-		if !filed && !j.forced(s, h) {
-			j.alone(s, h)
+			last, seen = max(last, i), true
 		}
 	}
+	switch {
+	case !seen || last == 0:
+		return ""
+	case first == last:
+		return fmt.Sprintf("commit is %d and nothing waits beyond patience", last)
+	}
+	return fmt.Sprintf("commit rose from %d to %d, and nothing waited beyond patience", first, last)
 }
 
-// follows reports whether an episode is the state's consequence.
-func (j *judgement) follows(e *episode, s state, h *catalogue.Hypothesis) bool {
-	if e.Impact == raftdiag.NoImpact {
-		return false
-	}
-	if e.FailurePoint != nil && *e.FailurePoint == h.Name && slices.ContainsFunc(e.Causes, func(c raftdiag.Cause) bool { return c.Name == s.Name }) {
-		return true
-	}
-	switch s.Name {
-	case "log-regressed", "leader-unmatched":
-		return e.stall != nil && slices.Contains(s.Nodes, e.stall.Tenure.Leader.String()) && s.term == e.term
-	case "progress-broken":
-		if e.FailurePoint != nil && *e.FailurePoint == catalogue.NoCommitAdvance.Name && e.stall != nil && s.term == e.term {
-			e.state = true // it goes beneath the commit that does not move
-			return true
-		}
-		return e.stall != nil && s.term == e.term && (e.state || e.FailurePoint == nil || *e.FailurePoint == catalogue.NoQuorum.Name || *e.FailurePoint == catalogue.NoBroadcast.Name)
-	case "duplicate-id":
-		return e.FailurePoint != nil && *e.FailurePoint == catalogue.NoLeader.Name || e.FailurePoint == nil && e.stall == nil
-	case "wrong-peer-address":
-		// A node whose mail goes elsewhere hears no leader, and campaigns.
-		return e.FailurePoint != nil && *e.FailurePoint == catalogue.NoLeader.Name && len(e.Causes) > 0 && e.Causes[0].Name == "disruptive-node" &&
-			slices.Contains(e.Causes[0].Nodes, s.at.Event().To.String())
-	case "applied-ahead":
-		return e.FailurePoint != nil && *e.FailurePoint == catalogue.ApplyStalled.Name
-	}
-	return false
-}
+// FindCommitAfter returns the first line by which a commit index rises after r begins, or nil.
+func (in *Input) FindCommitAfter(r *Result) *raftdiag.Where { return lineOf(in.findCommitSince(r.At)) }
 
-// attribute makes the state the episode's first cause, and its point the
-// episode's.
-func (j *judgement) attribute(e *episode, s state, h *catalogue.Hypothesis) {
-	doc, _ := catalogue.Lookup(s.Name)
-	if e.state { // a graver one came first; this one follows from it
-		e.Causes = append(e.Causes, raftdiag.Cause{Name: s.Name, Nodes: s.Nodes, Summary: s.Summary, Evidence: s.Evidence, Remedy: doc.Remedy})
-		return
+// findCommitSince returns the first place at which a commit index rises after a line, in the
+// line's own log if it rises there. Other logs are compared by their times.
+func (in *Input) findCommitSince(at timeline.Proof) timeline.Proof {
+	if !at.OK() {
+		return timeline.Proof{}
 	}
-	e.state = true
-	first := raftdiag.Cause{Name: s.Name, Nodes: s.Nodes, Summary: s.Summary, Evidence: s.Evidence, Remedy: doc.Remedy}
-	rest := slices.DeleteFunc(slices.Clone(e.Causes), func(c raftdiag.Cause) bool { return c.Name == s.Name })
-	if e.FailurePoint != nil && *e.FailurePoint == h.Name {
-		e.Causes = append([]raftdiag.Cause{first}, rest...)
-	} else {
-		e.Causes = []raftdiag.Cause{first} // the others explain another point
-	}
-	if e.stall != nil {
-		e.Summary = fmt.Sprintf("entry %d of leader %s in term %d does not commit: %s", generic.Deref(e.Index), generic.Deref(e.Leader), generic.Deref(e.Term), s.Summary)
-	}
-	if e.FailurePoint == nil || *e.FailurePoint != h.Name {
-		if e.stall == nil && s.Name == "wrong-peer-address" {
-			e.Summary += ": " + s.Summary
-		}
-		e.FailurePoint, e.Gate = new(h.Name), new(h.Gates[len(h.Gates)-1].String())
-		e.Suspects = []raftdiag.Suspect{{Name: h.Name, Score: 1}}
-		for i := range e.Hypotheses {
-			f := &e.Hypotheses[i]
-			switch {
-			case f.Name == h.Name:
-				f.Verdict, f.Summary, f.Ask, f.Missing = raftdiag.Confirmed, e.Summary, "", []string{}
-			case f.Verdict == raftdiag.Confirmed, f.Verdict == raftdiag.Unknown:
-				f.Verdict, f.Ask, f.Missing = raftdiag.RuledOut, "", []string{}
-				f.Summary = "what shows of it follows from an impossible state: " + s.Summary
-			}
-		}
-	}
-	for i := range e.Hypotheses {
-		if f := &e.Hypotheses[i]; f.Name == h.Name {
-			f.Summary = e.Summary
-			f.Evidence = check.AddQuotes(slices.Clone(s.Evidence), f.Evidence...)
-		}
-	}
-	e.Remedy = doc.Remedy
-}
-
-// forced makes an episode of the entry that an impossible state of a leader
-// holds up, though patience has not run out: no patience mends it.
-func (j *judgement) forced(s state, h *catalogue.Hypothesis) bool {
-	if h != catalogue.NoCommitAdvance && h != catalogue.NoQuorum || !s.at.OK() {
-		return false
-	}
-	for _, ten := range s.at.Lane.Tenures() {
-		if s.at.I < ten.Begin || s.at.I >= ten.End {
-			continue
-		}
-		stall, ok := ten.Waiting()
-		if !ok {
-			return false
-		}
-		j.weigh(&stall)
-		j.attribute(j.episodes[len(j.episodes)-1], s, h)
-		return true
-	}
-	return false
-}
-
-// alone makes an episode of a state that no episode follows from.
-func (j *judgement) alone(s state, h *catalogue.Hypothesis) {
-	ep := j.plain(h, h.Gates[len(h.Gates)-1], s.at, s.term, s.Summary)
-	doc, _ := catalogue.Lookup(s.Name)
-	ep.Impact = raftdiag.NoImpact
-	if l := s.at.Lane; l != nil {
+	rise := func(l *timeline.Lane, from int) timeline.Proof {
 		_, hi := l.Bounds()
-		then, _ := l.CommitAt(s.at.I + 1)
-		if now, _ := l.CommitAt(hi); now <= then {
-			ep.Impact = raftdiag.Blocked
+		before, known := l.CommitAt(from)
+		if after, ok := l.CommitAt(hi); !known || !ok || after <= before {
+			return timeline.Proof{}
 		}
-		if role, ok := l.RoleAt(s.at.I + 1); ok {
-			if role.Role == raftdiag.Leader {
-				ep.Leader = new(l.Node.String())
-			} else if role.Lead != 0 {
-				ep.Leader = new(role.Lead.String())
-			}
-			if ep.Term == nil && role.Term > 0 {
-				ep.Term, ep.term = new(uint64(role.Term)), role.Term
+		return l.Proof(from + sort.Search(hi-from-1, func(i int) bool { now, _ := l.CommitAt(from + i + 1); return now > before }))
+	}
+	if p := rise(at.Lane, at.I); p.OK() {
+		return p
+	}
+	when := at.Lane.StampNear(at.I)
+	for _, l := range slices.DeleteFunc(slices.Clone(in.t.Lanes), func(l *timeline.Lane) bool { return l == at.Lane }) {
+		lo, hi := l.Bounds()
+		from := lo
+		if when != raftdiag.NoStamp {
+			from += sort.Search(hi-lo, func(i int) bool { return l.StampNear(lo+i) >= when })
+		}
+		if from < hi {
+			if p := rise(l, from); p.OK() {
+				return p
 			}
 		}
 	}
-	ep.Causes = []raftdiag.Cause{{Name: s.Name, Nodes: s.Nodes, Summary: s.Summary, Evidence: s.Evidence, Remedy: doc.Remedy}}
-	ep.Remedy = doc.Remedy
-	for i := range ep.Hypotheses {
-		if f := &ep.Hypotheses[i]; f.Name == h.Name {
-			f.Evidence = s.Evidence
-		}
-	}
-	j.episodes = append(j.episodes, ep)
-}
-
-// A state is an impossible state with what its consequences are found by.
-type state struct {
-	raftdiag.Violation
-	at   timeline.Proof
-	term raftdiag.Term
+	return timeline.Proof{}
 }

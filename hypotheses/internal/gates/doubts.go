@@ -2,12 +2,14 @@ package gates
 
 import (
 	"fmt"
+	"slices"
 
 	"go.etcd.io/raft/v3/quorum"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -15,17 +17,17 @@ import (
 // which it replicates: to the others it only probes or sends snapshots. Such a leader
 // commits nothing, and a single status printout shows it. A longer log shows whether that
 // lasts. Right after an election all followers are probed; what they match is 0 then.
-func (j *judgement) isProbingMajority() bool {
-	tenures := j.t.Tenures()
+func (in *Input) isProbingMajority() bool {
+	tenures := in.t.Tenures()
 	if len(tenures) == 0 || tenures[len(tenures)-1].Lane == nil {
 		return false
 	}
 	ten := tenures[len(tenures)-1]
 	lo, hi := ten.Lane.Bounds()
-	if ten.Lane.Rounds(lo, hi) >= j.pat.Rounds {
+	if ten.Lane.Rounds(lo, hi) >= in.pat.Rounds {
 		return false
 	}
-	voters := j.allVoters()
+	voters := in.allVoters()
 	follow := map[raftdiag.NodeID]bool{}
 	for _, n := range voters.All() {
 		follow[n] = true
@@ -37,49 +39,95 @@ func (j *judgement) isProbingMajority() bool {
 	return voters.Vote(follow) != quorum.VoteWon
 }
 
-// isAllReadByWords reports whether all that a group's logs say was told by their words: no
-// dialect knows them, and what was not understood may be what matters.
-func (j *judgement) isAllReadByWords() bool {
-	if j.o.ByWords == nil {
-		return false
+// findEarlyStall follows the entry that waits under the newest leader though patience has
+// not run out: where it stands so far is worth knowing, and decides nothing.
+func (in *Input) findEarlyStall() []*Result {
+	tenures := in.t.Tenures()
+	if len(tenures) == 0 || !in.hasRoutineLines() || in.hasCommit() && !in.isProbingMajority() {
+		return nil
 	}
-	for _, l := range j.t.Lanes {
-		if lo, hi := l.Bounds(); hi > lo && !j.o.ByWords(l.Position(lo).Source) {
-			return false
-		}
+	stall, ok := tenures[len(tenures)-1].Waiting()
+	if !ok {
+		return nil
 	}
-	return len(j.t.Lanes) > 0
+	r, ruling, lines := in.followEntry(&stall)
+	r.Says = fmt.Sprintf("entry %d of leader %s in term %d is not committed when the log ends, before patience runs out", stall.Index, stall.Tenure.Leader, stall.Tenure.Term)
+	ask := "give more of the log, or say --complete if its end is final"
+	if missing := in.votersWithoutLog(); len(missing) > 0 {
+		ask += "; give the log of " + phrase.Nodes(missing)
+	}
+	r.Ask(ask)
+	if h := ruling.point; h != nil {
+		r.Suspect(h, lines, ask, "more of the log")
+		r.Finding(h).Says = "so far the entry stops here, and patience has not run out"
+	}
+	return one(r)
 }
 
-// understood keeps a group whose logs are read by their words from passing for
+// findUncommitted looks for proposals or appends, and nothing that says whether they commit.
+func (in *Input) findUncommitted() []*Result {
+	if !in.hasRoutineLines() {
+		return nil
+	}
+	committed := in.hasCommit()
+	for _, l := range in.t.Lanes {
+		if !committed {
+			if at, what, ok := l.FirstEntry(); ok {
+				return one(in.judgeUncommitted(l, at, what, catalogue.NoLeader, catalogue.ProposalDropped, catalogue.ApplyStalled))
+			}
+		} else if at, n, ok := l.Unanswered(in.pat); ok && !in.isForwardedAndCommitted(l, at.I) {
+			return one(in.judgeUncommitted(l, at, fmt.Sprintf("%d proposals after its last commit", n), catalogue.ApplyStalled))
+		}
+	}
+	return nil
+}
+
+// judgeUncommitted returns that a log shows something that is not known to commit. All points
+// but those in ruledOut stay open.
+func (in *Input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what string, ruledOut ...*catalogue.Hypothesis) *Result {
+	role, _ := l.RoleAt(at.I + 1)
+	r := in.newResult(check.Down, at, role.Term, fmt.Sprintf("%s shows %s, and nothing in these logs shows that it commits", phrase.Node(l.Node), what))
+	r.setLeader(role.Lead)
+	ask := "log more: the commit index with every Ready, and give more of the logs"
+	if missing := in.votersWithoutLog(); len(missing) > 0 {
+		ask = "give the log of " + phrase.Nodes(missing)
+	}
+	r.Ask(ask)
+	for _, h := range catalogue.Points {
+		if slices.Contains(ruledOut, h) {
+			r.RuleOut(h, "an entry is there, and not committed")
+			continue
+		}
+		*r.Finding(h) = check.Finding{Says: "the log ends, or says too little, before patience runs out", Missing: slices.Clone(h.Lines), Ask: ask}
+		r.AddSuspect(h, 0.2)
+	}
+	return r
+}
+
+func (in *Input) hasRoutineLines() bool { return slices.ContainsFunc(in.t.Lanes, printsRoutineLines) }
+
+func (in *Input) hasCommit() bool { return slices.ContainsFunc(in.t.Lanes, (*timeline.Lane).Committed) }
+
+// findTooLittleRead keeps a group whose logs are read by their words from passing for
 // healthy where no line shows that entries commit.
-func (j *judgement) understood() {
-	if len(j.episodes) > 0 || len(j.group.Violations) > 0 || !j.isAllReadByWords() {
-		return
+func (in *Input) findTooLittleRead() []*Result {
+	if !in.isAllReadByWords() {
+		return nil
 	}
-	n, at := 0, timeline.Proof{}
-	for _, l := range j.t.Lanes {
-		lo, hi := l.Bounds()
-		n += hi - lo
-		if !at.OK() && hi > lo {
-			at = l.Proof(hi - 1)
-		}
+	n := 0
+	for _, l := range in.t.Lanes {
+		n += l.Len()
 		if r := l.CommitRange(); len(r) > 1 && r[0] < r[len(r)-1] {
-			return
+			return nil
 		}
 	}
-	summary := fmt.Sprintf("of what these logs say %s understood, by their words, and nothing in it shows that entries commit", countFacts(n))
-	ep := j.plain(catalogue.NoQuorum, timeline.Matched, at, 0, summary)
-	ep.Impact, ep.Start, ep.StartAt = raftdiag.SlowedBy, nil, nil // no line shows a write that failed, or when
-	j.settle(ep, nil)
 	const ask = "describe the log in a format file (raftdiag formats learn LOG writes a draft), or log more (raftdiag explain logging)"
-	ep.Suspects = []raftdiag.Suspect{}
-	for i := range ep.Hypotheses {
-		ep.Hypotheses[i] = check.NewFinding(catalogue.Points[i], raftdiag.Unknown, "too little of these logs was understood")
-		ep.Hypotheses[i].Ask, ep.Hypotheses[i].Missing = ask, append([]string{}, catalogue.Points[i].Lines...)
+	r := in.newResult(check.Open, timeline.Proof{}, 0, fmt.Sprintf("of what these logs say %s understood, by their words, and nothing in it shows that entries commit", countFacts(n)))
+	r.Ask(ask)
+	for _, h := range catalogue.Points {
+		*r.Finding(h) = check.Finding{Says: "too little of these logs was understood", Missing: slices.Clone(h.Lines), Ask: ask}
 	}
-	ep.FailurePoint, ep.Gate = nil, nil
-	check.SetQuestion(&ep.Episode, ask)
+	return one(r)
 }
 
 func countFacts(n int) string {
@@ -87,4 +135,33 @@ func countFacts(n int) string {
 		return "1 fact was"
 	}
 	return fmt.Sprintf("%d facts were", n)
+}
+
+// isForwardedAndCommitted reports whether all that a node forwards from a place on arrives
+// at nodes whose commit rises after it: then the group goes on, and only this
+// node does not see it.
+func (in *Input) isForwardedAndCommitted(l *timeline.Lane, from int) bool {
+	some := false
+	for _, c := range l.Channels(timeline.Out) {
+		if c.Type != raftdiag.MsgProp {
+			continue
+		}
+		p := in.t.Pair(c)
+		for k, i := range p.Sends {
+			if int(i) < from {
+				continue
+			}
+			r := p.ReceiveOf[k]
+			if r < 0 {
+				return false
+			}
+			_, hi := p.To.Bounds()
+			before, _ := p.To.CommitAt(int(p.Receives[r]))
+			if after, ok := p.To.CommitAt(hi); !ok || after <= before {
+				return false
+			}
+			some = true
+		}
+	}
+	return some
 }

@@ -5,9 +5,6 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -17,19 +14,19 @@ func broadcastCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	for _, p := range blocked {
 		who := []raftdiag.NodeID{p.Node}
 		named := func(name, summary string, args ...any) {
-			ev := c.j.quote(p.Row, "what the leader knows of node %s", p.Node)
+			ev := c.in.quote(p.Row, "what the leader knows of node %s", p.Node)
 			out = append(out, cause{name, who, fmt.Sprintf(summary, args...), ev})
 		}
 		if p.Head.OK() {
 			out = append(out, cause{"dropped-before-send", who, fmt.Sprintf("the append for node %s is made and no hand-over to the transport follows, as it does for other messages", p.Node),
-				c.j.quote(p.Head, "made, and not handed over")})
+				c.in.quote(p.Head, "made, and not handed over")})
 			continue
 		}
 		if !p.Row.OK() {
 			switch {
 			case l != nil && slices.ContainsFunc(l.Peers(), func(n raftdiag.NodeID) bool { return n != l.Node }):
 				named("not-a-voter", "the leader has no Progress row for node %s", p.Node)
-				out[len(out)-1].evidence = c.j.quote(l.AnyPeer(c.s.To), "rows of other peers, and none for node %s", p.Node)
+				out[len(out)-1].evidence = c.in.quote(l.AnyPeer(c.s.To), "rows of other peers, and none for node %s", p.Node)
 			default:
 				out = append(out, c.leaderLoopCauses(who)...)
 			}
@@ -62,10 +59,10 @@ func (c *stalledEntry) leaderLoopCauses(who []raftdiag.NodeID) []cause {
 	if l == nil {
 		return nil
 	}
-	by := c.j.quote(timeline.Proof{Lane: l, I: c.s.From}, "the entry is in the leader's log from here on")
+	by := c.in.quote(timeline.Proof{Lane: l, I: c.s.From}, "the entry is in the leader's log from here on")
 	states, readies, sent := l.Count(raftdiag.State, c.s.From, c.s.To), l.Count(raftdiag.Ready, c.s.From+1, c.s.To), l.Count(raftdiag.Sent, c.s.From, c.s.To)
 	switch {
-	case states >= c.j.pat.Rounds && readies == 0 && l.Shows(raftdiag.Ready) > 0:
+	case states >= c.in.pat.Rounds && readies == 0 && l.Shows(raftdiag.Ready) > 0:
 		return []cause{{"ready-not-drained", who, "HAS_READY shows again and again and no Ready is taken", by}}
 	case readies > 0 && sent == 0 && l.ReadyMessages(c.s.From, c.s.To) > 0:
 		return []cause{{"ready-not-drained", who, "Ready announces messages and none is sent on", by}}
@@ -80,61 +77,8 @@ func (c *stalledEntry) configCauses() []cause {
 	var out []cause
 	if l := c.s.Tenure.Lane; l != nil {
 		if p, ok := l.Last(raftdiag.Misconfigured, c.s.To); ok {
-			out = append(out, cause{"not-a-voter", nil, "the application itself says that its configuration is short of voters", c.j.cite(p, p.Event().Text)})
+			out = append(out, cause{"not-a-voter", nil, "the application itself says that its configuration is short of voters", c.in.cite(p, p.Event().Text)})
 		}
 	}
 	return out
-}
-
-// frozen looks for leaders whose loops take nothing in hand while proposals come
-// in: no append can leave. What gets stuck behind that is its consequence.
-func (j *judgement) frozen() {
-	for _, f := range j.t.Freezes(j.pat) {
-		if j.stuckBefore(f) {
-			continue
-		}
-		j.episodes = slices.DeleteFunc(j.episodes, func(e *episode) bool { return e.stall != nil && isHeldUpBy(e.stall, f) })
-		leader := f.Tenure.Leader
-		name, what := "leader-stalled", "shows nothing"
-		detail := fmt.Sprintf("node %s's loop stands still: its log goes on with %d proposals and %d receipts, and no Ready, no state and no message", leader, f.Waiting, f.Received)
-		if f.States > 1 {
-			name, what = "ready-not-drained", "processes no Ready"
-			detail = fmt.Sprintf("node %s shows %d times that something is ready, and no Ready is taken and no message leaves", leader, f.States)
-		}
-		summary := fmt.Sprintf("leader %s of term %d gets %s and its Raft loop %s after that", leader, f.Tenure.Term, countProposals(f.Waiting), what)
-		ep := j.plain(catalogue.NoBroadcast, timeline.Sent, f.First, f.Tenure.Term, summary)
-		ep.Leader, ep.froze = new(leader.String()), !f.Next.OK()
-		evidence := check.AddQuotes(j.quote(f.Last, "the last that the loop did"), j.quote(f.First, "the first proposal behind it")...)
-		if f.Next.OK() {
-			ep.Impact = raftdiag.SlowedBy
-			ep.End, ep.EndAt = phrase.Stamp(f.Next.Lane.StampNear(f.Next.I)), where(f.Next)
-			evidence = check.AddQuotes(evidence, j.quote(f.Next, "it goes on")...)
-		}
-		j.settle(ep, []cause{{name, []raftdiag.NodeID{leader}, detail, evidence}})
-	}
-}
-
-// countProposals words a number of proposals, some of which came from other nodes.
-func countProposals(n int) string {
-	switch n {
-	case 0:
-		return "proposals of other nodes"
-	case 1:
-		return "a proposal"
-	}
-	return fmt.Sprintf("%d proposals", n)
-}
-
-// stuckBefore reports whether an entry of the term got stuck before the loop
-// stood still, and not because of it.
-func (j *judgement) stuckBefore(f timeline.Freeze) bool {
-	return slices.ContainsFunc(j.episodes, func(e *episode) bool {
-		return e.isStuck() && e.term == f.Tenure.Term && (e.stall == nil || !isHeldUpBy(e.stall, f))
-	})
-}
-
-// isHeldUpBy reports whether the freeze held the stuck entry up. A leader whose rows
-// waited with the rest may show its term twice.
-func isHeldUpBy(s *timeline.Stall, f timeline.Freeze) bool {
-	return s.Tenure.Lane == f.Tenure.Lane && s.Tenure.Term == f.Tenure.Term && f.Covers(s.From)
 }

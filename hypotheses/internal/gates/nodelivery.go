@@ -23,13 +23,13 @@ func deliveryCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 
 // linkCauses explains why what goes from one node to another does not arrive.
 func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) []cause {
-	t := c.j.t
+	t := c.in.t
 	who := []raftdiag.NodeID{from, to}
 	var out []cause
 	for _, l := range t.Lanes {
 		if q, ok := l.Stray(from, to); ok {
 			out = append(out, cause{"wrong-peer-address", []raftdiag.NodeID{from}, fmt.Sprintf("node %s receives messages of node %s that are meant for node %s", l.Node, from, to),
-				c.j.quote(q, "a message to node %s arrived at node %s", to, l.Node)})
+				c.in.quote(q, "a message to node %s arrived at node %s", to, l.Node)})
 		}
 	}
 	if sender := t.Lane(from); sender != nil {
@@ -45,14 +45,14 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 				continue
 			}
 			seen[name] = true
-			out = append(out, cause{name, who, fmt.Sprintf("node %s's transport to node %s says: %s", from, to, text), c.j.cite(q, text)})
+			out = append(out, cause{name, who, fmt.Sprintf("node %s's transport to node %s says: %s", from, to, text), c.in.cite(q, text)})
 		}
 	}
 	if receiver := t.Lane(to); receiver != nil {
 		if q, ok := receiver.Last(raftdiag.StepFailed, c.laneEnd(receiver)); ok && !c.isAfterStall(q) {
 			words := map[string]string{"undecodable": "cannot decode what arrives", "cluster-id-mismatch": "refuses what arrives", "tls-failure": "refuses who connects"}
 			if name := transporterr.Cause(q.Event().Text); words[name] != "" {
-				out = append(out, cause{name, who, fmt.Sprintf("node %s %s: %s", to, words[name], q.Event().Text), c.j.cite(q, q.Event().Text)})
+				out = append(out, cause{name, who, fmt.Sprintf("node %s %s: %s", to, words[name], q.Event().Text), c.in.cite(q, q.Event().Text)})
 			}
 		}
 	}
@@ -107,7 +107,7 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 		return []cause{slow}
 	}
 	there, back := c.countTraffic(p, from, to), c.countTraffic(p, to, from)
-	switch cuts := c.j.t.LossRuns(from, to); {
+	switch cuts := c.in.t.LossRuns(from, to); {
 	case cuts >= 3 && there.late == 0:
 		return []cause{{"flapping-link", who, fmt.Sprintf("what node %s sends to node %s stops arriving %d times, and arrives again between", from, to, cuts), ev}}
 	case c.hasSlowRoundTrips(p):
@@ -143,8 +143,8 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 // the entry waited spent patience on the way, most of them, and nothing is
 // missing but what was sent last.
 func (c *stalledEntry) hasSlowRoundTrips(p *timeline.Place) bool {
-	slow, all := c.j.t.Trips(c.s, p.Node, c.j.pat)
-	return slow >= c.j.pat.Rounds && 2*slow > all
+	slow, all := c.in.t.Trips(c.s, p.Node, c.in.pat)
+	return slow >= c.in.pat.Rounds && 2*slow > all
 }
 
 // arrivesInBurstLater reports whether answers of the leader's term that arrived when its
@@ -153,7 +153,7 @@ func (c *stalledEntry) hasSlowRoundTrips(p *timeline.Place) bool {
 // were.
 func (c *stalledEntry) arrivesInBurstLater(from, to raftdiag.NodeID) bool {
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgApp, raftdiag.MsgHeartbeatResp, raftdiag.MsgHeartbeat} {
-		pr := c.j.t.Pair(timeline.Channel{From: from, To: to, Type: mt})
+		pr := c.in.t.Pair(timeline.Channel{From: from, To: to, Type: mt})
 		var sent, came []raftdiag.Stamp
 		grain := raftdiag.Stamp(0)
 		for k, i := range pr.Sends {
@@ -184,7 +184,7 @@ func (c *stalledEntry) arrivesInBurst(p *timeline.Place) bool {
 	}
 	wait, heard := lane.StampNear(p.MatchAt)-lane.StampNear(c.s.From), lane.StampNear(p.MatchAt)
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp} { // each by itself: they may not go one way
-		pr := c.j.t.Pair(timeline.Channel{From: p.Node, To: lane.Node, Type: mt})
+		pr := c.in.t.Pair(timeline.Channel{From: p.Node, To: lane.Node, Type: mt})
 		var first, last raftdiag.Stamp
 		n := 0
 		for k, i := range pr.Sends {
@@ -253,7 +253,7 @@ func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID)
 	lo, hi := begin, c.s.To
 	var pairs [len(linkTypes)]*timeline.Pairing
 	for k, mt := range linkTypes {
-		pairs[k] = c.j.t.Pair(timeline.Channel{From: from, To: to, Type: mt})
+		pairs[k] = c.in.t.Pair(timeline.Channel{From: from, To: to, Type: mt})
 	}
 	if from != lane.Node {
 		lo, hi = -1, int(^uint32(0)>>1)

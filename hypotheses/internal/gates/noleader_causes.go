@@ -17,28 +17,26 @@ import (
 // Why a group whose logs show messages has no leader.
 
 // vacancyCauses explains why nobody wins.
-func (j *judgement) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) []cause {
+func (in *Input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) []cause {
 	var out []cause
-	for _, l := range j.t.Lanes {
+	for _, l := range in.t.Lanes {
 		configs := l.Configs()
 		if len(configs) == 0 {
 			continue
 		}
 		p := configs[len(configs)-1]
 		if len(p.Event().Config.Voters) == 0 && l.Elections(l.Bounds()) == 0 {
-			out = append(out, cause{"empty-voters", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s's configuration has no voters", l.Node), j.quote(p, "the configuration")})
+			out = append(out, cause{"empty-voters", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s's configuration has no voters", l.Node), in.quote(p, "the configuration")})
 		}
 	}
-	for _, l := range j.t.Lanes {
+	for _, l := range in.t.Lanes {
 		_, hi := l.Bounds()
 		if p, ok := l.Last(raftdiag.Misconfigured, hi); ok && saysNoVoters(p.Event().Text) {
-			out = append(out, cause{"empty-voters", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s says: %s", l.Node, p.Event().Text), j.cite(p, p.Event().Text)})
+			out = append(out, cause{"empty-voters", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s says: %s", l.Node, p.Event().Text), in.cite(p, p.Event().Text)})
 		}
 	}
-	for _, v := range j.group.Violations {
-		if v.Name == "duplicate-id" {
-			out = append(out, cause{name: "duplicate-id", summary: v.Summary, evidence: v.Evidence})
-		}
+	for _, v := range in.DuplicateIDs {
+		out = append(out, cause{name: v.Name, summary: v.Summary, evidence: v.Evidence})
 	}
 	silent := map[raftdiag.NodeID]timeline.Tally{}
 	var late []timeline.Proof
@@ -48,11 +46,11 @@ func (j *judgement) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voter
 		if v.Campaigns == 0 {
 			continue
 		}
-		if j.isReadyUndrained(v) {
+		if in.isReadyUndrained(v) {
 			full = append(full, v)
 			continue
 		}
-		if j.isUnanswered(v) {
+		if in.isUnanswered(v) {
 			v = v.Unanswered()
 		}
 		t := v.Lane.Tally(v.From, v.To)
@@ -71,25 +69,25 @@ func (j *judgement) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voter
 	}
 	for _, v := range full {
 		out = append(out, cause{"ready-not-drained", []raftdiag.NodeID{v.Lane.Node}, fmt.Sprintf("node %s campaigns, %s, and no Ready is taken: its vote requests do not leave", v.Lane.Node, phrase.Times(v.Campaigns)),
-			j.quote(timeline.Proof{Lane: v.Lane, I: v.From}, "no Ready from here on")})
+			in.quote(timeline.Proof{Lane: v.Lane, I: v.From}, "no Ready from here on")})
 	}
 	if len(silent) > 0 && contested == 0 {
-		out = append(out, j.silenceCauses(vacs, voters, silent)...)
+		out = append(out, in.silenceCauses(vacs, voters, silent)...)
 	} else {
-		out = append(out, j.transportCauses(vacs, voters)...)
+		out = append(out, in.transportCauses(vacs, voters)...)
 	}
-	if split := j.countSplitTerms(); split >= 2 && contested > 0 {
-		out = append(out, cause{"split-vote", nil, fmt.Sprintf("in %d terms several candidates stood and none had a majority", split), j.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")})
+	if split := in.countSplitTerms(); split >= 2 && contested > 0 {
+		out = append(out, cause{"split-vote", nil, fmt.Sprintf("in %d terms several candidates stood and none had a majority", split), in.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")})
 	}
 	if len(late) >= 2 {
-		out = append(out, cause{"slow-network", nil, fmt.Sprintf("votes arrive after their term is over, %s", phrase.Times(len(late))), check.AddQuotes(j.quote(late[0], "a late vote"), j.quote(late[len(late)-1], "another late vote")...)})
+		out = append(out, cause{"slow-network", nil, fmt.Sprintf("votes arrive after their term is over, %s", phrase.Times(len(late))), check.AddQuotes(in.quote(late[0], "a late vote"), in.quote(late[len(late)-1], "another late vote")...)})
 	}
 	campaigns := 0
 	for _, v := range vacs {
 		campaigns += v.Campaigns
 	}
 	if campaigns > 0 {
-		storm := cause{"election-storm", nil, fmt.Sprintf("%d campaigns follow one another", campaigns), j.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")}
+		storm := cause{"election-storm", nil, fmt.Sprintf("%d campaigns follow one another", campaigns), in.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")}
 		if len(late) >= 2 || contested > 0 && len(out) == 0 {
 			out = append([]cause{storm}, out...)
 		} else {
@@ -101,16 +99,16 @@ func (j *judgement) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voter
 
 // isReadyUndrained reports whether a candidate's Raft changes its state again and again
 // while its application, which printed its Readys before, takes none.
-func (j *judgement) isReadyUndrained(v timeline.Vacancy) bool {
+func (in *Input) isReadyUndrained(v timeline.Vacancy) bool {
 	l := v.Lane
-	return l.Shows(raftdiag.Ready) > 0 && l.Shows(raftdiag.Sent) > 0 && l.Count(raftdiag.State, v.From, v.To) >= j.pat.Rounds &&
+	return l.Shows(raftdiag.Ready) > 0 && l.Shows(raftdiag.Sent) > 0 && l.Count(raftdiag.State, v.From, v.To) >= in.pat.Rounds &&
 		l.Count(raftdiag.Ready, v.From, v.To)+l.Count(raftdiag.Sent, v.From, v.To) == 0
 }
 
 // transportCauses explains candidates that are answered in the end, and whose
 // transports said before, campaign after campaign, why their requests did not
 // leave for so many voters that none could win.
-func (j *judgement) transportCauses(vacs []timeline.Vacancy, voters timeline.Voters) []cause {
+func (in *Input) transportCauses(vacs []timeline.Vacancy, voters timeline.Voters) []cause {
 	var out []cause
 	for _, v := range vacs {
 		if v.Campaigns == 0 {
@@ -128,7 +126,7 @@ func (j *judgement) transportCauses(vacs []timeline.Vacancy, voters timeline.Vot
 			p := fails[0]
 			if name := transporterr.Cause(p.Event().Text); name != "" {
 				votes[n] = false
-				found = append(found, cause{name, []raftdiag.NodeID{me, n}, fmt.Sprintf("node %s's transport to node %s says, while nobody leads: %s", me, n, p.Event().Text), j.cite(p, p.Event().Text)})
+				found = append(found, cause{name, []raftdiag.NodeID{me, n}, fmt.Sprintf("node %s's transport to node %s says, while nobody leads: %s", me, n, p.Event().Text), in.cite(p, p.Event().Text)})
 			}
 		}
 		if voters.Vote(votes) == quorum.VoteLost {
@@ -145,7 +143,7 @@ func saysNoVoters(text string) bool {
 }
 
 // silenceCauses explains candidates that too few voters answer.
-func (j *judgement) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, silent map[raftdiag.NodeID]timeline.Tally) []cause {
+func (in *Input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, silent map[raftdiag.NodeID]timeline.Tally) []cause {
 	var out, links []cause
 	var gone, ghosts []raftdiag.NodeID
 	var goneBy, ghostBy, ask []raftdiag.Quote
@@ -153,16 +151,16 @@ func (j *judgement) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voter
 	for _, n := range voters.All() {
 		alive[n] = true
 		// A proof tells how the logs end, and nothing of a vacancy before that.
-		if by, why := j.t.DownProof(n, j.pat); by.OK() && (vacs[0].Open || by.Lane.StampNear(by.I) <= vacs[0].Lane.StampNear(vacs[0].To)) {
+		if by, why := in.t.DownProof(n, in.pat); by.OK() && (vacs[0].Open || by.Lane.StampNear(by.I) <= vacs[0].Lane.StampNear(vacs[0].To)) {
 			alive[n] = false
 			gone = append(gone, n)
-			goneBy = check.AddQuotes(goneBy, j.cite(by, why)...)
-		} else if voters.From == "config" && !j.t.EverHeard(n) && j.t.Lane(n) == nil {
+			goneBy = check.AddQuotes(goneBy, in.cite(by, why)...)
+		} else if voters.From == "config" && !in.t.EverHeard(n) && in.t.Lane(n) == nil {
 			ghosts = append(ghosts, n)
-			for _, l := range j.t.Lanes {
+			for _, l := range in.t.Lanes {
 				lo, hi := l.Bounds()
 				if p, ok := l.FailuresTo(n, lo, hi); ok && len(ghostBy) < 3 {
-					ghostBy = check.AddQuotes(ghostBy, j.cite(p, p.Event().Text)...)
+					ghostBy = check.AddQuotes(ghostBy, in.cite(p, p.Event().Text)...)
 				}
 			}
 		}
@@ -176,7 +174,7 @@ func (j *judgement) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voter
 			continue
 		}
 		me := v.Lane.Node
-		ask = check.AddQuotes(ask, j.quote(t.Ask, "node %s asks for votes", me)...)
+		ask = check.AddQuotes(ask, in.quote(t.Ask, "node %s asks for votes", me)...)
 		for _, n := range t.Asked {
 			if slices.Contains(t.Granted, n) || slices.Contains(t.Refused, n) || slices.Contains(gone, n) {
 				continue
@@ -184,18 +182,18 @@ func (j *judgement) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voter
 			who := []raftdiag.NodeID{me, n}
 			if p, failed := v.Lane.FailuresTo(n, v.From, v.To); failed {
 				if name := transporterr.Cause(p.Event().Text); name != "" {
-					links = append(links, cause{name, who, fmt.Sprintf("node %s's transport to node %s says: %s", me, n, p.Event().Text), j.cite(p, p.Event().Text)})
+					links = append(links, cause{name, who, fmt.Sprintf("node %s's transport to node %s says: %s", me, n, p.Event().Text), in.cite(p, p.Event().Text)})
 					continue
 				}
 			}
-			other := j.t.Lane(n)
+			other := in.t.Lane(n)
 			if other == nil || !other.ShowsIn() || !t.HearsVotes && !v.Lane.ShowsIn() {
 				continue
 			}
 			if other.Heard(me, raftdiag.MsgVote, raftdiag.MsgPreVote) && (v.Open || mostArrive(v.Lane, other)) {
-				links = append(links, cause{"one-way-partition", who, fmt.Sprintf("node %s hears node %s's requests, and its answers do not arrive", n, me), j.quote(t.Ask, "a request that was heard")})
+				links = append(links, cause{"one-way-partition", who, fmt.Sprintf("node %s hears node %s's requests, and its answers do not arrive", n, me), in.quote(t.Ask, "a request that was heard")})
 			} else {
-				links = append(links, cause{"partition", who, fmt.Sprintf("node %s's requests do not reach node %s", me, n), j.quote(t.Ask, "a request that does not arrive")})
+				links = append(links, cause{"partition", who, fmt.Sprintf("node %s's requests do not reach node %s", me, n), in.quote(t.Ask, "a request that does not arrive")})
 			}
 		}
 	}
@@ -211,9 +209,9 @@ func (j *judgement) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voter
 			return ok && n != v.Lane.Node && slices.Contains(t.Asked, n) && !slices.Contains(t.Granted, n) && !slices.Contains(t.Refused, n)
 		})
 	})
-	if len(out) == 0 && len(ghosts) > 0 && !j.hasCommittedWith(voters, ghosts) && (alone || slices.ContainsFunc(ghosts, j.isUnknownToAll)) {
-		ghost := cause{"ghost-voters", ghosts, fmt.Sprintf("%s %s in the configuration and never heard of", phrase.Nodes(ghosts), phrase.Plural(len(ghosts), "is", "are")), check.AddQuotes(j.quote(voters.At, "the configuration"), ghostBy...)}
-		if slices.ContainsFunc(ghosts, j.isUnknownToAll) {
+	if len(out) == 0 && len(ghosts) > 0 && !in.hasCommittedWith(voters, ghosts) && (alone || slices.ContainsFunc(ghosts, in.isUnknownToAll)) {
+		ghost := cause{"ghost-voters", ghosts, fmt.Sprintf("%s %s in the configuration and never heard of", phrase.Nodes(ghosts), phrase.Plural(len(ghosts), "is", "are")), check.AddQuotes(in.quote(voters.At, "the configuration"), ghostBy...)}
+		if slices.ContainsFunc(ghosts, in.isUnknownToAll) {
 			out = append(out, ghost)
 		} else {
 			links = append(links, ghost)
@@ -238,13 +236,13 @@ func mostArrive(from, to *timeline.Lane) bool {
 
 // countSplitTerms counts the terms without a leader in which several candidates
 // stood.
-func (j *judgement) countSplitTerms() int {
+func (in *Input) countSplitTerms() int {
 	led := map[raftdiag.Term]bool{}
-	for _, c := range j.t.Leaders() {
+	for _, c := range in.t.Leaders() {
 		led[c.Term] = true
 	}
 	n := 0
-	for term, who := range j.t.Candidates() {
+	for term, who := range in.t.Candidates() {
 		if len(who) >= 2 && !led[term] {
 			n++
 		}

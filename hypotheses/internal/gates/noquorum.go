@@ -17,13 +17,13 @@ func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	if gone := c.downVoters(); c.lacksQuorumWithout(gone) {
 		var ev []raftdiag.Quote
 		for _, p := range gone {
-			ev = check.AddQuotes(ev, c.j.cite(p.Down, p.DownWhy)...)
+			ev = check.AddQuotes(ev, c.in.cite(p.Down, p.DownWhy)...)
 		}
 		out = append(out, cause{"dead-voters", nodesOf(gone), fmt.Sprintf("%s %s down, and the others are no quorum", phrase.Nodes(nodesOf(gone)), phrase.Plural(len(gone), "is", "are")), ev})
 	}
 	if ghosts := c.ghostVoters(); c.lacksQuorumWithout(ghosts) {
 		out = append(out, cause{"ghost-voters", nodesOf(ghosts), fmt.Sprintf("%s %s in the configuration and never heard of", phrase.Nodes(nodesOf(ghosts)), phrase.Plural(len(ghosts), "is", "are")),
-			c.j.quote(c.voters.At, "the configuration")})
+			c.in.quote(c.voters.At, "the configuration")})
 	}
 	if len(c.voters.Outgoing) > 0 {
 		for i, half := range [][]raftdiag.NodeID{c.voters.Incoming, c.voters.Outgoing} {
@@ -33,53 +33,53 @@ func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 				votes[p.Node] = c.answer(&p, timeline.Matched) == timeline.Yes
 			}
 			if v.Vote(votes) == quorum.VoteLost {
-				out = append(out, cause{"joint-half", half, fmt.Sprintf("the configuration is joint and its %s half has no majority", [2]string{"incoming", "outgoing"}[i]), c.j.quote(c.voters.At, "the configuration")})
+				out = append(out, cause{"joint-half", half, fmt.Sprintf("the configuration is joint and its %s half has no majority", [2]string{"incoming", "outgoing"}[i]), c.in.quote(c.voters.At, "the configuration")})
 			}
 		}
 	}
 	for _, p := range blocked {
 		who := []raftdiag.NodeID{p.Node}
 		heard := p.Marks[timeline.Heard].Proof
-		row := c.j.quote(p.Row, "what the leader knows of node %s", p.Node)
+		row := c.in.quote(p.Row, "what the leader knows of node %s", p.Node)
 		match := p.Match
 		late := p.Marks[timeline.Matched]
 		answers := heard.OK() && heard.Event().Kind == raftdiag.Received && heard.Event().Type == raftdiag.MsgAppResp
 		accepts := answers && !heard.Event().Reject && heard.Event().Index >= min(p.HeadLast, c.s.Index)
 		if late.Late && late.Proof.OK() && late.Proof.Event().Kind == raftdiag.ProgressRow {
-			row = c.j.cite(late.Proof, late.Why) // the newest row is of the time when all was well again
+			row = c.in.cite(late.Proof, late.Why) // the newest row is of the time when all was well again
 			match = late.Proof.Event().Match
 		}
 		switch {
 		case p.Down.OK():
-			out = append(out, cause{"node-down", who, fmt.Sprintf("node %s is down: %s", p.Node, p.DownWhy), c.j.cite(p.Down, p.DownWhy)})
+			out = append(out, cause{"node-down", who, fmt.Sprintf("node %s is down: %s", p.Node, p.DownWhy), c.in.cite(p.Down, p.DownWhy)})
 		case accepts && c.slowLoopCause() != "":
 			q, _ := c.s.Tenure.Lane.Last(raftdiag.Slow, c.s.To)
 			out = append(out, cause{c.slowLoopCause(), []raftdiag.NodeID{c.s.Tenure.Leader}, fmt.Sprintf("leader %s's loop is slow (%s took %s), and the accepts that arrive wait for it", c.s.Tenure.Leader, q.Event().Text, q.Event().Duration),
-				check.AddQuotes(check.AddQuotes(c.j.quote(q, "slow, not for the first time"), c.j.quote(heard, "an accept that waits")...), row...)})
+				check.AddQuotes(check.AddQuotes(c.in.quote(q, "slow, not for the first time"), c.in.quote(heard, "an accept that waits")...), row...)})
 		case accepts && late.Late:
 			out = append(out, uncountedAccept(c, p.Node, heard, match, row))
 		case len(p.Rejects) > 0:
 			first, last := p.Rejects[0], p.Rejects[len(p.Rejects)-1]
 			e := last.Event()
 			out = append(out, cause{"rejected", who, fmt.Sprintf("node %s rejects %s, the last one at index %d", p.Node, phrase.Times(len(p.Rejects)), e.Index),
-				check.AddQuotes(check.AddQuotes(c.j.quote(first, "the first rejection"), c.j.quote(last, "the last rejection")...), row...)})
+				check.AddQuotes(check.AddQuotes(c.in.quote(first, "the first rejection"), c.in.quote(last, "the last rejection")...), row...)})
 			if p.Row.OK() {
 				if r := p.Row.Event(); r.Has(raftdiag.HasMatch) && e.Has(raftdiag.HasHint) && e.Hint < r.Match {
 					out = append(out, cause{"log-lost", who, fmt.Sprintf("node %s's log ends at %d now, below its match %d: it lost entries that it had acknowledged", p.Node, e.Hint, r.Match), row})
 				}
 			}
 			if e.Has(raftdiag.HasTerm) && e.Term > c.s.Tenure.Term {
-				out = append(out, cause{"term-mismatch", who, fmt.Sprintf("node %s answers in term %d", p.Node, e.Term), c.j.quote(last, "a higher term")})
+				out = append(out, cause{"term-mismatch", who, fmt.Sprintf("node %s answers in term %d", p.Node, e.Term), c.in.quote(last, "a higher term")})
 			}
 		case accepts:
 			out = append(out, uncountedAccept(c, p.Node, heard, match, row))
 		case answers:
-			out = append(out, cause{"stale-answer", who, fmt.Sprintf("node %s's answers say index %d, which does not cover entry %d", p.Node, heard.Event().Index, c.s.Index), check.AddQuotes(c.j.quote(heard, "an answer that covers less"), row...)})
+			out = append(out, cause{"stale-answer", who, fmt.Sprintf("node %s's answers say index %d, which does not cover entry %d", p.Node, heard.Event().Index, c.s.Index), check.AddQuotes(c.in.quote(heard, "an answer that covers less"), row...)})
 		}
 	}
 	for _, p := range c.places {
 		if p.Leader && p.Marks[timeline.Matched].Answer == timeline.No {
-			out = append(out, cause{"leader-unmatched", []raftdiag.NodeID{p.Node}, p.Marks[timeline.Matched].Why, c.j.cite(p.Marks[timeline.Matched].Proof, p.Marks[timeline.Matched].Why)})
+			out = append(out, cause{"leader-unmatched", []raftdiag.NodeID{p.Node}, p.Marks[timeline.Matched].Why, c.in.cite(p.Marks[timeline.Matched].Proof, p.Marks[timeline.Matched].Why)})
 		}
 		// A voter that is stopped at an earlier gate takes its part in the loss.
 		if g := p.Stop; !p.Leader && !p.Down.OK() && g < timeline.Matched && p.Marks[g].Answer == timeline.No {
@@ -92,5 +92,5 @@ func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 // uncountedAccept is the cause of an accept that the leader hears and does not count.
 func uncountedAccept(c *stalledEntry, n raftdiag.NodeID, heard timeline.Proof, match raftdiag.Index, row []raftdiag.Quote) cause {
 	return cause{"progress-uninitialised", []raftdiag.NodeID{n}, fmt.Sprintf("node %s's accept up to %d arrives and its match stays at %d", n, heard.Event().Index, match),
-		check.AddQuotes(c.j.quote(heard, "the accept"), row...)}
+		check.AddQuotes(c.in.quote(heard, "the accept"), row...)}
 }

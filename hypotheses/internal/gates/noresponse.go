@@ -28,7 +28,7 @@ func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 		if p.Reply.OK() && p.Reply.Lane == f && p.Reply.I > from {
 			hi = max(from+1, f.Turn(p.Reply.I)) // what came with the answer is not why it was late
 		}
-		receipt := c.j.quote(p.Receipt, "node %s received the append", p.Node)
+		receipt := c.in.quote(p.Receipt, "node %s received the append", p.Node)
 		was := len(out)
 		named := func(name string, ev []raftdiag.Quote, summary string, args ...any) {
 			out = append(out, cause{name, who, fmt.Sprintf(summary, args...), check.AddQuotes(check.AddQuotes(nil, receipt...), ev...)})
@@ -38,11 +38,11 @@ func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 			if transporterr.Cause(q.Event().Text) == "undecodable" {
 				name = "undecodable"
 			}
-			named(name, c.j.cite(q, q.Event().Text), "node %s did not give it to Raft: %s", p.Node, q.Event().Text)
+			named(name, c.in.cite(q, q.Event().Text), "node %s did not give it to Raft: %s", p.Node, q.Event().Text)
 		}
 		if q, ok := f.First(raftdiag.StorageFailed, from, hi); ok {
 			name := storageCause(q.Event().Text)
-			named(name, c.j.cite(q, q.Event().Text), "node %s's storage failed: %s", p.Node, q.Event().Text)
+			named(name, c.in.cite(q, q.Event().Text), "node %s's storage failed: %s", p.Node, q.Event().Text)
 		}
 		// It was in a later term before, or the Ready that follows the receipt
 		// shows it: one that campaigns in between may not have heard the append.
@@ -52,11 +52,11 @@ func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 			ok = ok && f.Elections(from, min(from+16, hi)) == 0
 		}
 		if ok && role.Term > c.s.Tenure.Term {
-			named("term-mismatch", c.j.quote(timeline.Proof{Lane: f, I: int(role.At)}, "node %s is in term %d", p.Node, role.Term),
+			named("term-mismatch", c.in.quote(timeline.Proof{Lane: f, I: int(role.At)}, "node %s is in term %d", p.Node, role.Term),
 				"node %s is in term %d and the leader in term %d", p.Node, role.Term, c.s.Tenure.Term)
 			if n, q := c.findDisruptor(f, role); n != 0 {
 				out = append(out, cause{"disruptive-node", []raftdiag.NodeID{n}, fmt.Sprintf("node %s, which never leads, asked node %s for its vote in term %d and so took it out of the leader's term", n, p.Node, role.Term),
-					c.j.quote(q, "its request")})
+					c.in.quote(q, "its request")})
 			}
 		}
 		campaigns := f.Elections(from, hi)
@@ -67,18 +67,18 @@ func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 		switch {
 		case len(out) > was:
 		case reply.OK() && reply.Event().Kind == raftdiag.Sent && c.countTurnsAfter(reply) == 0:
-			made := c.j.quote(reply, "made, and not handed over")
+			made := c.in.quote(reply, "made, and not handed over")
 			if f.Shows(raftdiag.HandedOver) == 0 {
-				made = c.j.quote(reply, "made, and nothing of the loop behind it")
+				made = c.in.quote(reply, "made, and nothing of the loop behind it")
 			}
 			named("loop-stalled", made, "node %s makes its answer, and its Raft loop shows nothing after that: it stands still before the hand-over, where entries are written", p.Node)
 			named("slow-disk", made, "node %s's write of the entry may hang: its answer waits for that", p.Node)
 		case reply.OK() && reply.Event().Kind == raftdiag.Sent:
-			named("answer-not-sent", c.j.quote(reply, "made, and not handed over"), "node %s makes its answer and does not hand it to the transport", p.Node)
+			named("answer-not-sent", c.in.quote(reply, "made, and not handed over"), "node %s makes its answer and does not hand it to the transport", p.Node)
 		case isUnstable:
-			named("slow-disk", c.j.quote(unstable, "entries stay unstable"), "node %s's entries stay unstable: its storage does not take them", p.Node)
+			named("slow-disk", c.in.quote(unstable, "entries stay unstable"), "node %s's entries stay unstable: its storage does not take them", p.Node)
 		case grown.OK():
-			named("answer-not-sent", c.j.quote(grown, "node %s's log has grown", p.Node), "node %s stored the entry, and no answer leaves", p.Node)
+			named("answer-not-sent", c.in.quote(grown, "node %s's log has grown", p.Node), "node %s stored the entry, and no answer leaves", p.Node)
 		case campaigns > 0:
 			named("step-error", nil, "node %s receives the leader's messages and campaigns as if it did not: they do not reach its Raft", p.Node)
 			named("wrong-state", nil, "node %s is a candidate while the leader's messages arrive", p.Node)
@@ -98,7 +98,7 @@ func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 // it never led, with the request.
 func (c *stalledEntry) findDisruptor(f *timeline.Lane, role timeline.RoleStep) (raftdiag.NodeID, timeline.Proof) {
 	for _, ch := range f.Channels(timeline.In) {
-		if ch.Type != raftdiag.MsgVote || ch.From == f.Node || slices.ContainsFunc(c.j.t.Leaders(), func(l timeline.Claim) bool { return l.Leader == ch.From }) {
+		if ch.Type != raftdiag.MsgVote || ch.From == f.Node || slices.ContainsFunc(c.in.t.Leaders(), func(l timeline.Claim) bool { return l.Leader == ch.From }) {
 			continue
 		}
 		for _, i := range f.Receives(ch) {
@@ -151,5 +151,5 @@ func (c *stalledEntry) hasLogGap(p *timeline.Place) bool {
 			stepped++
 		}
 	}
-	return stepped >= c.j.pat.Rounds && 4*stepped >= 3*n
+	return stepped >= c.in.pat.Rounds && 4*stepped >= 3*n
 }

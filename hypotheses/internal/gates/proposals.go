@@ -15,23 +15,12 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// dropped looks for refused proposals and for forwarded ones that do not
-// arrive.
-func (j *judgement) dropped() {
-	for _, l := range j.t.Lanes {
-		j.refusedBy(l)
-	}
-	for _, l := range j.t.Lanes {
-		j.forwardLost(l)
-	}
-}
-
-// refusedBy judges what a node's application says of refused proposals.
-func (j *judgement) refusedBy(l *timeline.Lane) {
+// findRefusedProposals judges what a node's application says of refused proposals.
+func (in *Input) findRefusedProposals(l *timeline.Lane) (results []*Result) {
 	lo, hi := l.Bounds()
 	byCause := map[string][]timeline.Proof{}
-	for _, p := range append(l.All(raftdiag.ProposalDropped, lo, hi), j.findRefusedForwards(l)...) {
-		if name := j.classifyRefusal(l, p); name != "" {
+	for _, p := range append(l.All(raftdiag.ProposalDropped, lo, hi), in.findRefusedForwards(l)...) {
+		if name := in.classifyRefusal(l, p); name != "" {
 			byCause[name] = append(byCause[name], p)
 		}
 	}
@@ -41,26 +30,25 @@ func (j *judgement) refusedBy(l *timeline.Lane) {
 		first := list[0]
 		// A client that tries again elsewhere is served: one refusal is no fault,
 		// and neither are a few among many that are taken.
-		if taken := j.countAccepted(l, first, list[len(list)-1]); len(list) < j.pat.Rounds && !j.pat.Complete || taken > len(list) {
+		if taken := in.countAccepted(l, first, list[len(list)-1]); len(list) < in.pat.Rounds && !in.pat.Complete || taken > len(list) {
 			continue
 		}
 		role, _ := l.RoleAt(first.I + 1)
-		if name == "transfer-in-progress" && !l.Passed(j.pat, 3, first.I, list[len(list)-1].I) && slices.ContainsFunc(j.t.Leaders(), func(c timeline.Claim) bool { return c.Term > role.Term }) {
+		if name == "transfer-in-progress" && !l.Passed(in.pat, 3, first.I, list[len(list)-1].I) && slices.ContainsFunc(in.t.Leaders(), func(c timeline.Claim) bool { return c.Term > role.Term }) {
 			continue // the transfer came to its end in time
 		}
-		ep := j.plain(catalogue.ProposalDropped, timeline.Proposed, first, role.Term,
-			fmt.Sprintf("node %s refuses proposals, %s: %s", l.Node, phrase.Times(len(list)), refusalWords[name]))
-		ep.Gate = new(refusalGate(name).String())
-		if role.Lead != 0 {
-			ep.Leader = new(role.Lead.String())
-		}
-		j.settle(ep, []cause{{name, []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s: %s", l.Node, refusalWords[name]),
-			check.AddQuotes(j.quote(first, "the first refused proposal"), j.quote(list[len(list)-1], "the last refused proposal")...)}})
+		r := in.newResult(check.Down, first, role.Term, fmt.Sprintf("node %s refuses proposals, %s: %s", l.Node, phrase.Times(len(list)), refusalWords[name]),
+			cause{name, []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s: %s", l.Node, refusalWords[name]),
+				check.AddQuotes(in.quote(first, "the first refused proposal"), in.quote(list[len(list)-1], "the last refused proposal")...)})
+		r.setLeader(role.Lead)
+		in.confirm(r, catalogue.ProposalDropped).Gate = refusalGate(name)
+		results = append(results, r)
 	}
+	return results
 }
 
 // findRefusedForwards are the forwarded proposals that a leader did not take.
-func (j *judgement) findRefusedForwards(l *timeline.Lane) []timeline.Proof {
+func (in *Input) findRefusedForwards(l *timeline.Lane) []timeline.Proof {
 	lo, hi := l.Bounds()
 	return slices.DeleteFunc(l.All(raftdiag.StepFailed, lo, hi), func(p timeline.Proof) bool {
 		e := p.Event()
@@ -87,12 +75,9 @@ func refusalGate(name string) timeline.Gate {
 // classifyRefusal names why a proposal was refused: by the words of the log first, then
 // by the role of the node. It is empty where another finding covers it or where
 // it cannot be told.
-func (j *judgement) classifyRefusal(l *timeline.Lane, p timeline.Proof) string {
-	text := strings.ToLower(p.Event().Text)
+func (in *Input) classifyRefusal(l *timeline.Lane, p timeline.Proof) string {
 	role, known := l.RoleAt(p.I + 1)
-	has := func(words ...string) bool {
-		return slices.ContainsFunc(words, func(w string) bool { return strings.Contains(text, w) })
-	}
+	has := func(words ...string) bool { return mentions(p.Event().Text, words...) }
 	switch {
 	case has("quota", "nospace", "space exceeded"):
 		return "quota-exceeded"
@@ -111,7 +96,7 @@ func (j *judgement) classifyRefusal(l *timeline.Lane, p timeline.Proof) string {
 			return "transfer-in-progress"
 		}
 		switch {
-		case j.waitingAt(l, p.I):
+		case in.isDuringStall(l, p.I):
 			return "" // the stall's consequence
 		case l.Uncommitted(p.I):
 			return "uncommitted-limit"
@@ -141,99 +126,59 @@ func hearsLeader(l *timeline.Lane, lo, hi int) bool {
 	return false
 }
 
-// waitingAt reports whether entries of the leader wait for commit in a stall
+// isDuringStall reports whether entries of the leader wait for commit in a stall
 // that is known: then a refusal is the stall's consequence.
-func (j *judgement) waitingAt(l *timeline.Lane, i int) bool {
-	return slices.ContainsFunc(j.episodes, func(e *episode) bool {
-		return e.stall != nil && e.stall.Tenure.Lane == l && i >= e.stall.From && i < e.stall.To
-	})
+func (in *Input) isDuringStall(l *timeline.Lane, i int) bool {
+	return slices.ContainsFunc(in.Stalls, func(s *timeline.Stall) bool { return s.Tenure.Lane == l && i >= s.From && i < s.To })
 }
 
 // countAccepted counts the node's proposals that went through between the first and the
 // last one that were refused.
-func (j *judgement) countAccepted(l *timeline.Lane, first, last timeline.Proof) int {
+func (in *Input) countAccepted(l *timeline.Lane, first, last timeline.Proof) int {
 	return max(l.Count(raftdiag.Proposed, first.I+1, last.I), l.Count(raftdiag.Replied, first.I+1, last.I))
 }
 
-// alsoLost files forwarded proposals under an episode of the same leader: what
-// keeps its appends or their answers from arriving, or its loop from going on,
-// keeps proposals from it too.
-func (j *judgement) alsoLost(leader raftdiag.NodeID, c cause) bool {
-	for _, e := range j.episodes {
-		if e.Leader == nil || *e.Leader != leader.String() || e.Impact == raftdiag.NoImpact {
-			continue
-		}
-		more := mergeCauses([]cause{c})
-		if !slices.ContainsFunc(e.Causes, func(o raftdiag.Cause) bool { return o.Name == c.name }) {
-			e.Causes = append(e.Causes, more...)
-		}
-		return true
-	}
-	return false
-}
-
-// lostToTheDead files proposals that were forwarded to a node that had died
-// under the episode that its death began.
-func (j *judgement) lostToTheDead(n raftdiag.NodeID, c cause) bool {
-	if by, _ := j.t.DownProof(n, j.pat); !by.OK() {
-		return false
-	}
-	for _, e := range j.episodes {
-		for _, o := range e.Causes {
-			if e.Impact != raftdiag.NoImpact && (o.Name == "node-down" || o.Name == "dead-voters") && slices.Contains(o.Nodes, n.String()) {
-				e.Causes = append(e.Causes, mergeCauses([]cause{c})...)
-				return true
-			}
-		}
-	}
-	return false
-}
-
 // transportCause is the cause that a transport's error names.
-func (j *judgement) transportCause(l *timeline.Lane, to raftdiag.NodeID, p timeline.Proof) []cause {
+func (in *Input) transportCause(l *timeline.Lane, to raftdiag.NodeID, p timeline.Proof) []cause {
 	name := transporterr.Cause(p.Event().Text)
 	if name == "" {
 		return nil
 	}
-	return []cause{{name, []raftdiag.NodeID{l.Node, to}, fmt.Sprintf("node %s's transport to node %s says: %s", l.Node, to, p.Event().Text), j.cite(p, p.Event().Text)}}
+	return []cause{{name, []raftdiag.NodeID{l.Node, to}, fmt.Sprintf("node %s's transport to node %s says: %s", l.Node, to, p.Event().Text), in.cite(p, p.Event().Text)}}
 }
 
 // nearFailure is how many events before a transport's error the message stands
 // that it is about.
 const nearFailure = 16
 
-// forwardLost judges MsgProp that a node sends to a leader.
-func (j *judgement) forwardLost(l *timeline.Lane) {
+// findLostForwards judges MsgProp that a node sends to a leader.
+func (in *Input) findLostForwards(l *timeline.Lane) (results []*Result) {
 	for _, c := range l.Channels(timeline.Out) {
 		if c.Type != raftdiag.MsgProp || c.To == l.Node {
 			continue
 		}
 		var why []cause
-		lost := j.t.LostSends(c)
+		lost := in.t.LostSends(c)
 		_, hi := l.Bounds()
-		if tail := j.t.UnpairedTail(c); len(tail) > 0 {
-			if p, failed := l.FailuresTo(c.To, tail[0].I, hi); failed && j.t.GoesOn(c.To, c.From, j.pat) {
-				if to := j.t.Lane(c.To); to == nil || to.Prints(timeline.In, c.Type) == 0 {
+		if tail := in.t.UnpairedTail(c); len(tail) > 0 {
+			if p, failed := l.FailuresTo(c.To, tail[0].I, hi); failed && in.t.GoesOn(c.To, c.From, in.pat) {
+				if to := in.t.Lane(c.To); to == nil || to.Prints(timeline.In, c.Type) == 0 {
 					// What was sent before the transport complained may have arrived unseen.
 					tail = slices.DeleteFunc(tail, func(s timeline.Proof) bool { return s.I < p.I-nearFailure })
 				}
 				lost = tail // the transport says so itself
-				why = j.transportCause(l, c.To, p)
+				why = in.transportCause(l, c.To, p)
 			}
 		}
-		if len(lost) < j.pat.Rounds && !(j.pat.Complete && len(lost) > 0) {
+		if len(lost) < in.pat.Rounds && !(in.pat.Complete && len(lost) > 0) {
 			continue
 		}
-		role, _ := l.RoleAt(lost[0].I + 1)
 		first := cause{"forward-lost", []raftdiag.NodeID{l.Node, c.To}, fmt.Sprintf("node %s forwards proposals to node %s and they do not arrive", l.Node, c.To),
-			check.AddQuotes(j.quote(lost[0], "the first lost proposal"), j.quote(lost[len(lost)-1], "the last lost proposal")...)}
-		if j.alsoLost(c.To, first) || j.lostToTheDead(c.To, first) {
-			continue
-		}
-		ep := j.plain(catalogue.ProposalDropped, timeline.Forwarded, lost[0], role.Term,
-			fmt.Sprintf("%d proposals that node %s forwards to node %s do not arrive", len(lost), l.Node, c.To))
-		ep.Leader = new(c.To.String())
-		ep.Impact = raftdiag.Lost
-		j.settle(ep, append([]cause{first}, why...))
+			check.AddQuotes(in.quote(lost[0], "the first lost proposal"), in.quote(lost[len(lost)-1], "the last lost proposal")...)}
+		r := in.newResult(check.Lost, lost[0], termAt(lost[0]), fmt.Sprintf("%d proposals that node %s forwards to node %s do not arrive", len(lost), l.Node, c.To), append([]cause{first}, why...)...)
+		r.Leader, r.Receiver = new(c.To.String()), c.To
+		in.confirm(r, catalogue.ProposalDropped).Gate = timeline.Forwarded
+		results = append(results, r)
 	}
+	return results
 }

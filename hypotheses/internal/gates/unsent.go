@@ -2,63 +2,97 @@ package gates
 
 import (
 	"fmt"
-	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findUnsent files the times in which a leader takes proposals and sends no append for
-// them, in logs that show only what is sent and received.
-func (j *judgement) findUnsent() {
-	for _, ten := range j.t.Tenures() {
-		for _, u := range ten.Unsent(j.pat) {
-			j.addUnsent(&u)
+// findFrozenLoops looks for leaders whose loops do nothing while proposals come in, so that no
+// append can leave.
+func (in *Input) findFrozenLoops() (results []*Result) {
+	for _, f := range in.t.Freezes(in.pat) {
+		leader := f.Tenure.Leader
+		name, what := "leader-stalled", "shows nothing"
+		detail := fmt.Sprintf("node %s's loop stands still: its log goes on with %d proposals and %d receipts, and no Ready, no state and no message", leader, f.Waiting, f.Received)
+		if f.States > 1 {
+			name, what = "ready-not-drained", "processes no Ready"
+			detail = fmt.Sprintf("node %s shows %d times that something is ready, and no Ready is taken and no message leaves", leader, f.States)
 		}
+		evidence := check.AddQuotes(in.quote(f.Last, "the last that the loop did"), in.quote(f.First, "the first proposal behind it")...)
+		evidence = check.AddQuotes(evidence, in.quote(f.Next, "it goes on")...)
+		says := fmt.Sprintf("leader %s of term %d gets %s and its Raft loop %s after that", leader, f.Tenure.Term, countProposals(f.Waiting), what)
+		r := in.newResult(check.Down, f.First, f.Tenure.Term, says, cause{name, []raftdiag.NodeID{leader}, detail, evidence})
+		r.Leader, r.Freeze, r.IsStuck = new(leader.String()), &f, !f.Next.OK()
+		if f.Next.OK() {
+			r.State, r.To = check.Delayed, momentAt(f.Next)
+		}
+		results = append(results, in.confirm(r, catalogue.NoBroadcast))
 	}
+	return results
 }
 
-// addUnsent files one such time. Until an append shows that the proposals became
+// findUnsent looks for times in which a leader takes proposals and sends no append for
+// them, in logs that show only what is sent and received.
+func (in *Input) findUnsent() (results []*Result) {
+	for _, ten := range in.t.Tenures() {
+		for _, u := range ten.Unsent(in.pat) {
+			results = append(results, in.judgeUnsent(&u))
+		}
+	}
+	return results
+}
+
+// judgeUnsent judges one such time. Until an append shows that the proposals became
 // entries, the leader may as well have dropped them, and that stays open beside H1.
-func (j *judgement) addUnsent(u *timeline.Unsent) {
+func (in *Input) judgeUnsent(u *timeline.Unsent) *Result {
 	ten, lane := u.Tenure, u.Tenure.Lane
-	point, gate := catalogue.NoBroadcast, timeline.Sent
+	point := catalogue.NoBroadcast
 	summary := fmt.Sprintf("leader %s takes %s and sends no append, and commit stands at %d", ten.Leader, countProposals(u.Proposals), u.Commit)
 	switch {
 	case u.Appended == timeline.No:
-		point, gate = catalogue.ProposalDropped, timeline.Proposed
+		point = catalogue.ProposalDropped
 		summary = fmt.Sprintf("leader %s took %s while commit stood at %d, and most of them never became entries", ten.Leader, countProposals(u.Proposals), u.Commit)
 	case u.Next.OK():
 		summary = fmt.Sprintf("leader %s took %s and sent no append meanwhile, and commit stood at %d", ten.Leader, countProposals(u.Proposals), u.Commit)
 	}
-	ep := j.plain(point, gate, u.First, ten.Term, summary)
-	ep.Leader, ep.froze = new(ten.Leader.String()), !u.Next.OK()
+	r := in.newResult(check.Down, u.First, ten.Term, summary)
+	r.Leader, r.IsStuck = new(ten.Leader.String()), !u.Next.OK()
 	if point == catalogue.NoBroadcast {
-		ep.Remedy = fmt.Sprintf("On node %s, check that every MsgApp in Ready.Messages reaches the transport. If Ready holds none, log the leader's Progress rows: they show why Raft holds them back.", ten.Leader)
+		r.Remedy = fmt.Sprintf("On node %s, check that every MsgApp in Ready.Messages reaches the transport. If Ready holds none, log the leader's Progress rows: they show why Raft holds them back.", ten.Leader)
 	}
 	if _, hi := lane.Bounds(); u.Next.OK() {
-		ep.End, ep.EndAt = phrase.Stamp(lane.StampNear(u.Next.I)), where(u.Next)
+		r.To = momentAt(u.Next)
 	} else if ten.End < hi {
-		ep.End, ep.EndAt = phrase.Stamp(lane.StampNear(ten.End)), where(lane.Proof(ten.End))
+		r.To = momentAt(lane.Proof(ten.End))
 	}
-	evidence := j.quote(u.First, "the first proposal without an append")
-	evidence = check.AddQuotes(evidence, j.quote(u.Heartbeat, "heartbeats leave, and commit is still %d", u.Commit)...)
-	evidence = check.AddQuotes(evidence, j.quote(u.Next, "appends leave again")...)
-	evidence = check.AddQuotes(evidence, j.quote(u.Last, "the last proposal without an append")...)
-	ep.Hypotheses[slices.Index(catalogue.Points, point)].Evidence = evidence
+	evidence := in.quote(u.First, "the first proposal without an append")
+	evidence = check.AddQuotes(evidence, in.quote(u.Heartbeat, "heartbeats leave, and commit is still %d", u.Commit)...)
+	evidence = check.AddQuotes(evidence, in.quote(u.Next, "appends leave again")...)
+	evidence = check.AddQuotes(evidence, in.quote(u.Last, "the last proposal without an append")...)
+	r.ruleOutOthers(point)
+	r.Confirm(point, evidence)
 	switch u.Appended {
 	case timeline.Yes:
-		ep.Index, ep.Impact = new(uint64(u.Commit+1)), raftdiag.SlowedBy
+		r.Index, r.State = new(uint64(u.Commit+1)), check.Delayed
 	case timeline.No:
-		ep.Impact = raftdiag.Lost
+		r.State = check.Lost
 	default:
-		f := check.NewFinding(catalogue.ProposalDropped, raftdiag.Unknown, "no line shows whether the leader made entries of these proposals")
-		f.Missing, f.Ask = []string{"the leader's last index"}, "log the leader's last index, or the result of each proposal"
-		ep.Hypotheses[slices.Index(catalogue.Points, catalogue.ProposalDropped)] = f
-		ep.Suspects = append(ep.Suspects, raftdiag.Suspect{Name: catalogue.ProposalDropped.Name, Score: 0.5})
+		*r.Finding(catalogue.ProposalDropped) = check.Finding{Says: "no line shows whether the leader made entries of these proposals",
+			Missing: []string{"the leader's last index"}, Ask: "log the leader's last index, or the result of each proposal"}
+		r.AddSuspect(catalogue.ProposalDropped, 0.5)
 	}
-	j.episodes = append(j.episodes, ep)
+	return r
+}
+
+// countProposals names a number of proposals, some of which came from other nodes.
+func countProposals(n int) string {
+	switch n {
+	case 0:
+		return "proposals of other nodes"
+	case 1:
+		return "a proposal"
+	}
+	return fmt.Sprintf("%d proposals", n)
 }

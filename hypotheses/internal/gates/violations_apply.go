@@ -6,10 +6,13 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// appliedOrder looks for entries that are applied before earlier ones, in logs
+// findAppliedOutOfOrder looks for entries that are applied before earlier ones, in logs
 // that print each entry as it is applied: the log goes on with a later range, and
 // comes back to the gap.
-func (j *judgement) appliedOrder(l *timeline.Lane) {
+func (in *Input) findAppliedOutOfOrder(l *timeline.Lane) (results []*Result) {
+	if !in.isAllReadByWords() {
+		return nil
+	}
 	const gap = 3 // lines of two threads may change places without it
 	lo, hi := l.Bounds()
 	var before, ahead timeline.Proof
@@ -32,12 +35,13 @@ func (j *judgement) appliedOrder(l *timeline.Lane) {
 			}
 			if ahead.OK() && e.Index > last && e.Index < ahead.Event().Index {
 				a := ahead.Event()
-				j.violate("applied-out-of-order", true, []raftdiag.NodeID{l.Node}, ahead, 0,
-					check.AddQuotes(j.quote(before, "entry %d is applied", last), check.AddQuotes(j.quote(ahead, "then entry %d", a.Index), j.quote(p, "and only then entry %d", e.Index)...)...),
-					"node %s applied entry %d before entry %d", l.Node, a.Index, e.Index)
-				return
+				results = in.AddViolation(results, in.newViolation("applied-out-of-order", true, []raftdiag.NodeID{l.Node}, ahead, 0,
+					check.AddQuotes(in.quote(before, "entry %d is applied", last), check.AddQuotes(in.quote(ahead, "then entry %d", a.Index), in.quote(p, "and only then entry %d", e.Index)...)...),
+					"node %s applied entry %d before entry %d", l.Node, a.Index, e.Index))
+				return results
 			}
 		}
 		before = p
 	}
+	return results
 }

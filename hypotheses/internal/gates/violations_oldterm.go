@@ -8,11 +8,11 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// oldTermCommits looks for a leader that commits an entry of an older term because
+// findOldTermCommits looks for a leader that commits an entry of an older term because
 // enough nodes hold it (Raft, figure 8): the commit index rises in its term, after
 // answers of followers, to an entry that its own lines show to be older.
-func (j *judgement) oldTermCommits() {
-	for _, ten := range j.t.Tenures() {
+func (in *Input) findOldTermCommits() (results []*Result) {
+	for _, ten := range in.t.Tenures() {
 		l := ten.Lane
 		if l == nil || l.Adrift || ten.End-ten.Begin < 2 {
 			continue
@@ -30,11 +30,12 @@ func (j *judgement) oldTermCommits() {
 		now, _ := l.CommitAt(rise.I + 1)
 		if old, ok := findOlderUpTo(ten, now, rise.I); ok && isAcceptedBetween(l, shown.I, rise.I) {
 			e := old.Event()
-			j.violate("old-term-committed", false, []raftdiag.NodeID{l.Node}, rise, ten.Term,
-				check.AddQuotes(j.quote(old, "entry %d is of a term before %d", e.Index, ten.Term), j.quote(rise, "commit is %d", now)...),
-				"leader %s of term %d commits entry %d, which is of an older term, before any of its own", l.Node, ten.Term, now)
+			results = in.AddViolation(results, in.newViolation("old-term-committed", false, []raftdiag.NodeID{l.Node}, rise, ten.Term,
+				check.AddQuotes(in.quote(old, "entry %d is of a term before %d", e.Index, ten.Term), in.quote(rise, "commit is %d", now)...),
+				"leader %s of term %d commits entry %d, which is of an older term, before any of its own", l.Node, ten.Term, now))
 		}
 	}
+	return results
 }
 
 // findFirstCommit is the first line of a leadership that prints the leader's commit index.
@@ -92,11 +93,11 @@ func isAcceptedBetween(l *timeline.Lane, from, to int) bool {
 	return false
 }
 
-// staleMatch looks for a leader that raises what it knows of a follower by an answer of
+// findStaleMatch looks for a leader that raises what it knows of a follower by an answer of
 // an older term: what the follower held then may have been replaced since.
-func (j *judgement) staleMatch(l *timeline.Lane) {
+func (in *Input) findStaleMatch(l *timeline.Lane) (results []*Result) {
 	if !l.HasOldAnswer(rowsAfterAnswer) {
-		return
+		return results
 	}
 	lo, hi := l.Bounds()
 	last := map[raftdiag.NodeID]raftdiag.Index{}
@@ -110,7 +111,7 @@ func (j *judgement) staleMatch(l *timeline.Lane) {
 		if !known || e.Match <= before {
 			continue
 		}
-		answer, ok := j.findStaleAnswer(l, p)
+		answer, ok := in.findStaleAnswer(l, p)
 		if !ok {
 			continue
 		}
@@ -118,9 +119,10 @@ func (j *judgement) staleMatch(l *timeline.Lane) {
 			continue
 		}
 		role, _ := l.RoleAt(p.I + 1)
-		j.violate("stale-match", false, []raftdiag.NodeID{l.Node}, p, role.Term,
-			check.AddQuotes(j.quote(answer, "an answer of term %d", answer.Event().Term), j.quote(p, "match is %d", e.Match)...),
-			"leader %s of term %d takes match of node %s from an answer of term %d", l.Node, role.Term, e.Peer, answer.Event().Term)
-		return
+		results = in.AddViolation(results, in.newViolation("stale-match", false, []raftdiag.NodeID{l.Node}, p, role.Term,
+			check.AddQuotes(in.quote(answer, "an answer of term %d", answer.Event().Term), in.quote(p, "match is %d", e.Match)...),
+			"leader %s of term %d takes match of node %s from an answer of term %d", l.Node, role.Term, e.Peer, answer.Event().Term))
+		return results
 	}
+	return results
 }

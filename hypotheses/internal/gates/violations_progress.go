@@ -6,24 +6,25 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// nextRows looks for what a leader's nextIndex can never be: 0, since the first
+// findNextZero looks for what a leader's nextIndex can never be: 0, since the first
 // entry has index 1.
-func (j *judgement) nextRows(l *timeline.Lane) {
+func (in *Input) findNextZero(l *timeline.Lane) (results []*Result) {
 	lo, hi := l.Bounds()
 	for _, p := range l.All(raftdiag.ProgressRow, lo, hi) {
 		e := p.Event()
 		if !e.Has(raftdiag.HasNext) || e.Next != 0 || e.Peer == l.Node || e.Has(raftdiag.HasMatch) && e.Match == 0 {
 			continue // a row of zeros is one that was never set up
 		}
-		ev := j.quote(p, "next is 0")
+		ev := in.quote(p, "next is 0")
 		summary := "leader %s sets next of node %s to 0"
-		if answer, ok := j.findStaleAnswer(l, p); ok {
-			ev = check.AddQuotes(j.quote(answer, "an answer of term %d", answer.Event().Term), ev...)
+		if answer, ok := in.findStaleAnswer(l, p); ok {
+			ev = check.AddQuotes(in.quote(answer, "an answer of term %d", answer.Event().Term), ev...)
 			summary += ", by an answer of an older term"
 		}
-		j.violate("progress-broken", false, []raftdiag.NodeID{l.Node}, p, 0, ev, summary, l.Node, e.Peer)
-		return
+		results = in.AddViolation(results, in.newViolation("progress-broken", false, []raftdiag.NodeID{l.Node}, p, 0, ev, summary, l.Node, e.Peer))
+		return results
 	}
+	return results
 }
 
 // rowsAfterAnswer is how soon a leader prints the progress that an answer changed.
@@ -31,7 +32,7 @@ const rowsAfterAnswer = 4
 
 // findStaleAnswer finds the answer of the peer that the row follows, if that is of an
 // older term than the leader's.
-func (j *judgement) findStaleAnswer(l *timeline.Lane, row timeline.Proof) (timeline.Proof, bool) {
+func (in *Input) findStaleAnswer(l *timeline.Lane, row timeline.Proof) (timeline.Proof, bool) {
 	lo, _ := l.Bounds()
 	for i := row.I - 1; i >= max(lo, row.I-rowsAfterAnswer); i-- {
 		e := l.Event(i)

@@ -9,11 +9,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// unsafeRules are the rules whose breach makes state machines differ.
-var unsafeRules = map[string]bool{"committed-conflict": true, "two-leaders": true, "applied-out-of-order": true, "double-vote": true}
-
-// checked files what a program's own checks, or those of its tester, found broken.
-func (j *judgement) checked(l *timeline.Lane) {
+// findReportedViolations returns what a program's own checks, or those of its tester, found broken.
+func (in *Input) findReportedViolations(l *timeline.Lane) (results []*Result) {
 	lo, hi := l.Bounds()
 	for _, p := range l.All(raftdiag.RuleBroken, lo, hi) {
 		e := p.Event()
@@ -35,6 +32,7 @@ func (j *judgement) checked(l *timeline.Lane) {
 		case e.Has(raftdiag.HasTerm):
 			about += fmt.Sprintf(" in term %d", e.Term)
 		}
-		j.violate(e.Text, unsafeRules[e.Text], nodes, p, e.Term, j.cite(p, "the program's own check"), "the program's own check says%s: %s", about, doc.Title)
+		results = in.AddViolation(results, in.newViolation(e.Text, catalogue.HasTrait(e.Text, catalogue.BreaksSafety), nodes, p, e.Term, in.cite(p, "the program's own check"), "the program's own check says%s: %s", about, doc.Title))
 	}
+	return results
 }

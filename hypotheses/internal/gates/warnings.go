@@ -14,22 +14,25 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// troubles is for logs that hold warnings and errors only. They follow no entry,
+// findRepeatedWarnings judges logs that hold warnings and errors only. They follow no entry,
 // so they decide nothing; but proposals that are refused or given up again and
 // again, or transports that fail between so many nodes that no quorum is left,
-// are no health either. The errors name what may lie beneath.
-func (j *judgement) troubles() {
+// are not healthy either. The errors name possible causes.
+func (in *Input) findRepeatedWarnings() []*Result {
+	if in.hasRoutineLines() {
+		return nil
+	}
 	var at timeline.Proof
 	var what []string
 	total := 0
-	for _, l := range j.t.Lanes {
+	for _, l := range in.t.Lanes {
 		lo, hi := l.Bounds()
 		for _, k := range []struct {
 			kind raftdiag.Kind
 			says string
 		}{{raftdiag.ProposalDropped, "node %s refuses proposals, %s"}, {raftdiag.ProposalTimedOut, "clients of node %s give up, %s"}} {
 			list := l.All(k.kind, lo, hi)
-			if total += len(list); len(list) < j.pat.Rounds {
+			if total += len(list); len(list) < in.pat.Rounds {
 				continue
 			}
 			if !at.OK() {
@@ -39,7 +42,7 @@ func (j *judgement) troubles() {
 		}
 	}
 	suspects := []*catalogue.Hypothesis{catalogue.NoLeader, catalogue.ProposalDropped}
-	found, cut := j.findBrokenLinks()
+	found, cut := in.findBrokenLinks()
 	if cut {
 		suspects = []*catalogue.Hypothesis{catalogue.NoDelivery, catalogue.NoLeader}
 		what = append(what, "so many transports fail that no quorum is left without one")
@@ -47,37 +50,30 @@ func (j *judgement) troubles() {
 			at = found[0].at
 		}
 	}
-	if total < j.pat.Rounds && !cut || !at.OK() {
-		return
+	if total < in.pat.Rounds && !cut || !at.OK() {
+		return nil
 	}
 	told := what[0]
 	if len(what) > 1 {
 		told += fmt.Sprintf("; and %s", phrase.Plural(len(what)-1, what[1], "others say such things too"))
 	}
-	ep := j.plain(catalogue.NoLeader, timeline.Proposed, at, 0, told+": what keeps writes from committing, warnings and errors alone do not tell")
-	ep.FailurePoint, ep.Gate = nil, nil
-	b, _ := j.findWarningsOnly()
-	check.SetQuestion(&ep.Episode, b.Ask)
-	ep.Suspects, ep.Hypotheses = []raftdiag.Suspect{}, ep.Hypotheses[:0]
-	for _, h := range catalogue.Points {
-		f := check.NewFinding(h, raftdiag.Unknown, b.Why)
-		f.Missing, f.Ask = []string{b.Missing}, b.Ask
-		ep.Hypotheses = append(ep.Hypotheses, f)
+	var links []cause
+	for _, l := range found {
+		links = append(links, in.transportCause(l.at.Lane, l.to, l.at)...)
 	}
+	r := in.newResult(check.Down, at, 0, told+": what keeps writes from committing, warnings and errors alone do not tell", links...)
+	gap, _ := in.findWarningsOnly()
+	r.Ask(gap.Ask)
 	for i, h := range suspects {
-		ep.Suspects = append(ep.Suspects, raftdiag.Suspect{Name: h.Name, Score: 0.4 - 0.1*float64(i)})
+		r.AddSuspect(h, 0.4-0.1*float64(i))
 	}
 	for _, h := range catalogue.Points {
+		*r.Finding(h) = check.Finding{Says: gap.Why, Missing: []string{gap.Missing}, Ask: gap.Ask}
 		if !slices.Contains(suspects, h) {
-			ep.Suspects = append(ep.Suspects, raftdiag.Suspect{Name: h.Name, Score: 0.1})
+			r.AddSuspect(h, 0.1)
 		}
 	}
-	var under []cause
-	for _, l := range found {
-		under = append(under, j.transportCause(l.at.Lane, l.to, l.at)...)
-	}
-	ep.Causes = mergeCauses(under)
-	j.episodes = append(j.episodes, ep)
+	return one(r)
 }
 
 // A brokenLink is a way on which a transport fails over and over.
@@ -88,9 +84,9 @@ type brokenLink struct {
 
 // findBrokenLinks are the ways on which transports fail over and over, and whether
 // no node has a quorum without one of them.
-func (j *judgement) findBrokenLinks() (list []brokenLink, cut bool) {
+func (in *Input) findBrokenLinks() (list []brokenLink, cut bool) {
 	broken := map[[2]raftdiag.NodeID]bool{}
-	for _, l := range j.t.Lanes {
+	for _, l := range in.t.Lanes {
 		lo, hi := l.Bounds()
 		n, first := map[raftdiag.NodeID]int{}, map[raftdiag.NodeID]timeline.Proof{}
 		for _, p := range l.All(raftdiag.SendFailed, lo, hi) {
@@ -104,13 +100,13 @@ func (j *judgement) findBrokenLinks() (list []brokenLink, cut bool) {
 			}
 		}
 		for _, to := range generic.SortedKeys(n) {
-			if to != 0 && n[to] >= ManyRounds*j.pat.Rounds {
+			if to != 0 && n[to] >= manyRounds*in.pat.Rounds {
 				list = append(list, brokenLink{first[to], to})
 				broken[[2]raftdiag.NodeID{l.Node, to}] = true
 			}
 		}
 	}
-	voters := j.allVoters()
+	voters := in.allVoters()
 	for _, n := range voters.All() {
 		votes := map[raftdiag.NodeID]bool{}
 		for _, o := range voters.All() {

@@ -251,7 +251,7 @@ func (h *History) addChange(l *Leadership, f *Fact, x *Member) {
 	if l.Leader != x && !c.IsUnplanned && len(l.Changes) > 0 {
 		last := l.Changes[len(l.Changes)-1]
 		c.IsHasty = f.At-last.At < h.Timeouts(Missed) && !h.isStoppingAt(l.Leader, f.At) // a rolling restart may be quick
-		if !h.HasStamps { // nothing shows how soon it came, so repeated changes count, and one requested transfer does not
+		if !h.HasStamps {                                                                // nothing shows how soon it came, so repeated changes count, and one requested transfer does not
 			c.IsHasty = last.Old != nil || c.IsHasty && !h.IsPlannedHandover(l, f.At)
 		}
 	}

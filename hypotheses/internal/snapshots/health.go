@@ -11,35 +11,35 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
 )
 
-// Moves is the newest movement of a commit index: it shows that writes committed
+// findMovement returns the newest movement of a commit index: it shows that writes committed
 // between two outputs.
-func (s *Outputs) Moves() (Movement, bool) {
-	var best Movement
-	for _, m := range s.Members {
+func (s *Outputs) findMovement() (movement, bool) {
+	var best movement
+	for _, m := range s.members {
 		looks := s.snapshotsOf(m)
 		for i := 1; i < len(looks); i++ {
 			a, b := looks[i-1], looks[i]
-			if a.Commit.Ok() && b.Commit.Ok() && b.Commit.N > a.Commit.N && (best.B == nil || b.At >= best.B.At) {
-				best = Movement{a, b}
+			if a.commit.ok() && b.commit.ok() && b.commit.n > a.commit.n && (best.b == nil || b.at >= best.b.at) {
+				best = movement{a, b}
 			}
 		}
 	}
-	return best, best.B != nil
+	return best, best.b != nil
 }
 
-// Rests is the newest look at a leader that has nothing uncommitted and hears a majority
+// findIdleLeader returns the newest snapshot of a leader that has nothing uncommitted and hears a majority
 // that has what it has.
-func (s *Outputs) Rests() *Snapshot {
-	for _, l := range slices.Backward(s.Snapshots) {
-		if !l.IsLeader() || !l.Commit.Ok() {
+func (s *Outputs) findIdleLeader() *snapshot {
+	for _, l := range slices.Backward(s.snapshots) {
+		if !l.isLeader() || !l.commit.ok() {
 			continue
 		}
-		if !l.Last.Ok() || l.Last.N != l.Commit.N {
+		if !l.last.ok() || l.last.n != l.commit.n {
 			return nil
 		}
 		if t, ok := s.tallyMatches(l); !ok && s.isHeldByMajority(l) {
 			return l
-		} else if ok && t.quorum == l.Commit.N && 2*len(s.findLost(l)) < len(s.Voters) && (!l.waiting.Ok() || l.waiting.N == 0) {
+		} else if ok && t.quorum == l.commit.n && 2*len(s.findLost(l)) < len(s.voters) && (!l.waiting.ok() || l.waiting.n == 0) {
 			return l
 		}
 		return nil
@@ -49,50 +49,87 @@ func (s *Outputs) Rests() *Snapshot {
 
 // isHeldByMajority reports whether a majority of the voters answered for themselves and has what
 // is committed, and no more.
-func (s *Outputs) isHeldByMajority(l *Snapshot) bool {
+func (s *Outputs) isHeldByMajority(l *snapshot) bool {
 	have := 0
-	for _, m := range s.Voters {
-		if answered, _ := s.findLast(m); answered != nil && answered.Last.Ok() && answered.Last.N == max(l.Commit.N, answered.Commit.N) {
+	for _, m := range s.voters {
+		if answered, _ := s.findLast(m); answered != nil && answered.last.ok() && answered.last.n == max(l.commit.n, answered.commit.n) {
 			have++
 		}
 	}
-	return 2*have > len(s.Voters)
+	return 2*have > len(s.voters)
 }
 
-// Healthy are the answers of members that a quorum served just then, if they are a
+// quoteHealthy returns the answers of members that a quorum served just then, if they are a
 // majority of those that were asked.
-func (s *Outputs) Healthy() []raftdiag.Quote {
+func (s *Outputs) quoteHealthy() []raftdiag.Quote {
 	var lines []raftdiag.Quote
 	asked, well := 0, 0
-	for _, m := range s.Members {
+	for _, m := range s.members {
 		answered, silent := s.findLast(m)
 		if answered != nil || silent != nil {
 			asked++
 		}
-		if answered != nil && answered.healthy != nil && (silent == nil || silent.At <= answered.At) {
+		if answered != nil && answered.healthy != nil && (silent == nil || silent.at <= answered.at) {
 			well++
-			lines = check.AddQuotes(lines, s.Quote(answered.healthy, "%s is healthy", m.Name)...)
+			lines = check.AddQuotes(lines, s.quote(answered.healthy, "%s is healthy", m.Name)...)
 		}
 	}
-	if 2*well <= max(asked, len(s.Voters)) {
+	if 2*well <= max(asked, len(s.voters)) {
 		return nil
 	}
 	return lines
 }
 
-// Missing judges members that give no answer while others work on: that costs no write.
-func (s *Outputs) Missing() (out []StatusProof) {
-	for _, m := range s.Voters {
+// judgeSilent judges members that give no answer while others work on: that costs no write.
+func (s *Outputs) judgeSilent() (out []draft) {
+	if _, moves := s.findMovement(); !moves && s.NoteIdle() == nil {
+		return nil
+	}
+	for _, m := range s.voters {
 		answered, silent := s.findLast(m)
 		if silent == nil || answered != nil {
 			continue
 		}
-		ev := s.Quote(silent.Silent, "%s gives no answer: %s", m.Name, phrase.Shorten(silent.Silent.Status.Failed))
-		r := StatusProof{Slight: true, From: silent, Evidence: ev, Summary: fmt.Sprintf("%s gives no answer (%s), and a majority works", m.Name, phrase.Shorten(silent.Silent.Status.Failed))}
-		if silent.refused || strings.Contains(silent.Silent.Status.Failed, "nodedown") {
-			r.Causes = []blamed{{"node-down", []*history.Member{m}, m.Name + " has no process that answers", ev}}
+		ev := s.quote(silent.silent, "%s gives no answer: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))
+		r := draft{isHarmless: true, from: silent, evidence: ev, summary: fmt.Sprintf("%s gives no answer (%s), and a majority works", m.Name, phrase.Shorten(silent.silent.Status.Failed))}
+		if silent.refused || strings.Contains(silent.silent.Status.Failed, "nodedown") {
+			r.causes = []cause{{"node-down", []*history.Member{m}, m.Name + " has no process that answers", ev}}
 		}
 		out = append(out, r)
 	}
 	return out
+}
+
+// A movement is a commit index that rises between two snapshots of one member.
+type movement struct{ a, b *snapshot }
+
+// Commits says that writes committed between two outputs.
+type Commits struct {
+	Since    check.Moment // the first of the two
+	From, To uint64       // the commit index in each
+	Note     raftdiag.Note
+}
+
+// FindCommits returns the newest rise of a commit index, or nil.
+func (s *Outputs) FindCommits() *Commits {
+	m, ok := s.findMovement()
+	if !ok {
+		return nil
+	}
+	a, b := m.a.commit, m.b.commit
+	return &Commits{Since: m.a.moment(), From: a.n, To: b.n, Note: raftdiag.Note{Name: "writes-commit",
+		Summary:  fmt.Sprintf("writes commit between two outputs: the commit index of %s rises from %d to %d", m.b.by.Name, a.n, b.n),
+		Evidence: check.AddQuotes(s.quote(a.from, "commit %d", a.n), s.quote(b.from, "commit %d", b.n)...)}}
+}
+
+// NoteIdle returns a note if one output shows that the group works and nothing waits, or nil.
+func (s *Outputs) NoteIdle() *raftdiag.Note {
+	if l := s.findIdleLeader(); l != nil {
+		return &raftdiag.Note{Name: "nothing-waits", Evidence: s.quoteIndexes(l),
+			Summary: fmt.Sprintf("leader %s has committed all that it has, and a majority has it: nothing waits at that moment", l.by.Name)}
+	}
+	if lines := s.quoteHealthy(); lines != nil {
+		return &raftdiag.Note{Name: "nothing-waits", Evidence: lines, Summary: "a majority of the members is healthy: a quorum served them at that moment"}
+	}
+	return nil
 }

@@ -11,12 +11,12 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
 )
 
-// vacant judges the times in which nobody that answers knows a leader. Without times,
+// judgeVacancies judges the times in which nobody that answers knows a leader. Without times,
 // only what each member answered last counts.
-func (s *Outputs) vacant() (out []StatusProof, asks []Question) {
-	if slices.ContainsFunc(s.Snapshots, func(l *Snapshot) bool { return l.At == raftdiag.NoStamp }) {
-		var last []*Snapshot
-		for _, m := range s.Members {
+func (s *Outputs) judgeVacancies() (out []draft, asks []Question) {
+	if slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.at == raftdiag.NoStamp }) {
+		var last []*snapshot
+		for _, m := range s.members {
 			if answered, silent := s.findLast(m); answered != nil {
 				last = append(last, s.snapshotsOf(m)...)
 				if answered.hasLeader() {
@@ -26,18 +26,18 @@ func (s *Outputs) vacant() (out []StatusProof, asks []Question) {
 				last = append(last, silent)
 			}
 		}
-		return s.leaderless(last, nil)
+		return s.judgeLeaderless(last, nil)
 	}
-	for i := 0; i < len(s.Snapshots); i++ {
+	for i := 0; i < len(s.snapshots); i++ {
 		from := i
-		for i < len(s.Snapshots) && !s.Snapshots[i].hasLeader() {
+		for i < len(s.snapshots) && !s.snapshots[i].hasLeader() {
 			i++
 		}
-		var until *Snapshot
-		if i < len(s.Snapshots) {
-			until = s.Snapshots[i]
+		var until *snapshot
+		if i < len(s.snapshots) {
+			until = s.snapshots[i]
 		}
-		proofs, open := s.leaderless(s.Snapshots[from:i], until)
+		proofs, open := s.judgeLeaderless(s.snapshots[from:i], until)
 		out = append(out, proofs...)
 		if until == nil {
 			asks = open
@@ -46,84 +46,84 @@ func (s *Outputs) vacant() (out []StatusProof, asks []Question) {
 	return out, asks
 }
 
-// hasLeader reports whether a look tells of a leader.
-func (l *Snapshot) hasLeader() bool { return l.IsLeader() || l.leader != nil || l.healthy != nil }
+// hasLeader reports whether a snapshot tells of a leader.
+func (l *snapshot) hasLeader() bool { return l.isLeader() || l.leader != nil || l.healthy != nil }
 
-// leaderless judges looks of which none tells of a leader, until one that does.
-func (s *Outputs) leaderless(looks []*Snapshot, until *Snapshot) (out []StatusProof, asks []Question) {
+// judgeLeaderless judges snapshots of which none tells of a leader, until one that does.
+func (s *Outputs) judgeLeaderless(looks []*snapshot, until *snapshot) (out []draft, asks []Question) {
 	var none, gone []*history.Member
 	var lines, missing []raftdiag.Quote
 	refused := []*history.Member{}
-	var first *Snapshot
+	var first *snapshot
 	again, rising, answered := true, false, 0
-	for _, m := range s.Members {
+	for _, m := range s.members {
 		last, silent := findLastIn(looks, m)
 		switch {
 		case last != nil && last.noLeader != nil:
 			answered++
 			none = append(none, m)
 			lines = check.AddQuotes(lines, s.quoteLeader(last.noLeader, m.Name+" knows no leader")...)
-			begins := looks[slices.IndexFunc(looks, func(l *Snapshot) bool { return l.By == m && l.noLeader != nil })]
+			begins := looks[slices.IndexFunc(looks, func(l *snapshot) bool { return l.by == m && l.noLeader != nil })]
 			again = again && areApart(begins, last)
-			rising = rising || begins.Term.Ok() && last.Term.Ok() && last.Term.N > begins.Term.N
-			if first == nil || begins.At < first.At {
+			rising = rising || begins.term.ok() && last.term.ok() && last.term.n > begins.term.n
+			if first == nil || begins.at < first.at {
 				first = begins
 			}
-		case last != nil && last.Role != raftdiag.UnknownRole:
+		case last != nil && last.role != raftdiag.UnknownRole:
 			answered++
 		case silent != nil && last == nil:
 			gone = append(gone, m)
 			if silent.refused {
 				refused = append(refused, m)
 			}
-			missing = check.AddQuotes(missing, s.Quote(silent.Silent, "%s gives no answer: %s", m.Name, phrase.Shorten(silent.Silent.Status.Failed))...)
+			missing = check.AddQuotes(missing, s.quote(silent.silent, "%s gives no answer: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))...)
 		}
 	}
 	if len(none) == 0 {
 		return nil, nil
 	}
-	voters := max(len(s.Voters), answered+len(gone))
-	r := StatusProof{Point: catalogue.NoLeader, From: first, Until: until, Evidence: check.AddQuotes(lines, missing...)}
+	voters := max(len(s.voters), answered+len(gone))
+	r := draft{point: catalogue.NoLeader, from: first, until: until, evidence: check.AddQuotes(lines, missing...)}
 	switch {
-	case len(gone) > 0 && 2*(voters-len(gone)) <= voters && (until == nil || again): // what passes by the next look may be a start
-		r.Summary = fmt.Sprintf("%s %s no leader, and %d of %d voters do not answer (%s)", history.JoinNames(none), chooseVerb(none, "knows", "know"), len(gone), voters, history.JoinNames(gone))
-		r.Causes = append(r.Causes, blamed{"quorum-lost", gone, fmt.Sprintf("%d of %d voters answer, which is no majority", voters-len(gone), voters), check.AddQuotes(missing, lines...)})
+	case len(gone) > 0 && 2*(voters-len(gone)) <= voters && (until == nil || again): // what passes by the next snapshot may be a start
+		r.summary = fmt.Sprintf("%s %s no leader, and %d of %d voters do not answer (%s)", history.JoinNames(none), chooseVerb(none, "knows", "know"), len(gone), voters, history.JoinNames(gone))
+		r.causes = append(r.causes, cause{"quorum-lost", gone, fmt.Sprintf("%d of %d voters answer, which is no majority", voters-len(gone), voters), check.AddQuotes(missing, lines...)})
 		if len(refused) > 0 {
-			r.Causes = append(r.Causes, blamed{"node-down", refused, history.JoinNames(refused) + " " + chooseVerb(refused, "refuses", "refuse") + " connections: no process listens there", missing})
+			r.causes = append(r.causes, cause{"node-down", refused, history.JoinNames(refused) + " " + chooseVerb(refused, "refuses", "refuse") + " connections: no process listens there", missing})
 		}
-		return []StatusProof{r}, nil
+		return []draft{r}, nil
 	case again && 2*len(none) > voters && voters > 1:
-		r.Summary = fmt.Sprintf("%d of %d voters know no leader, in outputs some time apart", len(none), voters)
+		r.summary = fmt.Sprintf("%d of %d voters know no leader, in outputs some time apart", len(none), voters)
 		if rising {
-			r.Causes = append(r.Causes, blamed{"election-storm", none, "terms rise and nobody wins", lines})
+			r.causes = append(r.causes, cause{"election-storm", none, "terms rise and nobody wins", lines})
 		}
-		return []StatusProof{r}, nil
+		return []draft{r}, nil
 	}
 	summary := fmt.Sprintf("%s %s no leader at that moment, as in any election; the other voters were not asked, or once only", history.JoinNames(none), chooseVerb(none, "knows", "know"))
 	if words := s.describeVotes(); words != "" {
 		summary = words + "; " + summary
 	}
 	return nil, []Question{{
-		Summary:  summary,
-		Ask:      "run the same command on every voter, and again after 5 seconds (date -u; " + CommandOf(first.Answers[0].Status) + ")",
-		Evidence: lines, About: []*catalogue.Hypothesis{catalogue.NoLeader},
+		Says:  summary,
+		Ask:   "run the same command on every voter, and again after 5 seconds (date -u; " + commandOf(first.answers[0].Status) + ")",
+		Lines: lines, About: []*catalogue.Hypothesis{catalogue.NoLeader},
 	}}
 }
 
 // describeVotes says how many voters voted for a candidate, as its output tells.
 func (s *Outputs) describeVotes() string {
-	for _, l := range slices.Backward(s.Snapshots) {
-		if l.Role != raftdiag.Candidate && l.Role != raftdiag.PreCandidate || len(s.Voters) == 0 {
+	for _, l := range slices.Backward(s.snapshots) {
+		if l.role != raftdiag.Candidate && l.role != raftdiag.PreCandidate || len(s.voters) == 0 {
 			continue
 		}
 		n := 0
-		for _, m := range s.Voters {
-			if p := l.peers[m]; p != nil && s.FindMember(p.Vote) == l.By && l.By != nil {
+		for _, m := range s.voters {
+			if p := l.peers[m]; p != nil && s.findMember(p.Vote) == l.by && l.by != nil {
 				n++
 			}
 		}
 		if n > 0 {
-			return fmt.Sprintf("%d of %d voters have voted for %s", n, len(s.Voters), l.By.Name)
+			return fmt.Sprintf("%d of %d voters have voted for %s", n, len(s.voters), l.by.Name)
 		}
 	}
 	return ""

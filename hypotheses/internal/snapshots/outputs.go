@@ -18,84 +18,84 @@ import (
 type Outputs struct {
 	o         check.Options
 	system    raftdiag.System
-	Members   []*history.Member
+	members   []*history.Member
 	byAlias   map[string]*history.Member
 	whose     map[*raftdiag.Event]string // who gave the answers that name nobody
 	paired    map[*history.Member]bool   // those of which it is not known which of several addresses they have
-	Snapshots []*Snapshot                // in order
+	snapshots []*snapshot                // in order
 	// Voters are the members with a vote, as far as the outputs list them. Where
 	// learners stand among them without a mark, unmarked is set.
-	Voters   []*history.Member
+	voters   []*history.Member
 	unmarked bool
 	listed   *raftdiag.Event // what lists them
 }
 
-// A Snapshot is what one member answered at one moment, to one command or to several.
-type Snapshot struct {
-	By      *history.Member
-	At      raftdiag.Stamp
-	Answers []*raftdiag.Event
+// A snapshot is what one member answered at one moment, to one command or to several.
+type snapshot struct {
+	by      *history.Member
+	at      raftdiag.Stamp
+	answers []*raftdiag.Event
 
-	Role     raftdiag.Role
-	Term     Number
-	Last     Number
-	Commit   Number
-	Applied  Number
-	lastTerm Number // of the entry at last
-	waiting  Number
-	undone   Number
+	role     raftdiag.Role
+	term     number
+	last     number
+	commit   number
+	applied  number
+	lastTerm number // of the entry at last
+	waiting  number
+	undone   number
 	leader   *history.Member
 	noLeader *raftdiag.Event
 	peers    map[*history.Member]*raftdiag.Standing
 	rows     *raftdiag.Event // of the peers
 	contact  *raftdiag.Contact
-	Silent   *raftdiag.Event // it gave no answer
+	silent   *raftdiag.Event // it gave no answer
 	refused  bool
 	healthy  *raftdiag.Event
 	syncs    *raftdiag.Event // that says how often it synced its log
 	election time.Duration
 }
 
-// A Number is a number with the answer that holds it.
-type Number struct {
-	N    uint64
-	From *raftdiag.Event
+// A number is a number with the answer that holds it.
+type number struct {
+	n    uint64
+	from *raftdiag.Event
 }
 
-func (f Number) Ok() bool { return f.From != nil }
+func (f number) ok() bool { return f.from != nil }
 
-func (l *Snapshot) IsLeader() bool { return l.Role == raftdiag.Leader }
+func (l *snapshot) isLeader() bool { return l.role == raftdiag.Leader }
 
 // addAnswer adds what an answer says.
-func (l *Snapshot) addAnswer(s *Outputs, e *raftdiag.Event) {
+func (l *snapshot) addAnswer(s *Outputs, e *raftdiag.Event) {
 	y := e.Status
-	l.Answers = append(l.Answers, e)
-	set := func(f *Number, bit raftdiag.Field, n uint64) {
+	l.answers = append(l.answers, e)
+	set := func(f *number, bit raftdiag.Field, n uint64) {
 		if e.Has(bit) {
-			*f = Number{n, e}
+			*f = number{n, e}
 		}
 	}
-	set(&l.Term, raftdiag.HasTerm, uint64(e.Term))
-	set(&l.Last, raftdiag.HasLast, uint64(e.Last))
-	set(&l.Commit, raftdiag.HasCommit, uint64(e.Commit))
-	set(&l.Applied, raftdiag.HasApplied, uint64(e.Applied))
+	set(&l.term, raftdiag.HasTerm, uint64(e.Term))
+	set(&l.last, raftdiag.HasLast, uint64(e.Last))
+	set(&l.commit, raftdiag.HasCommit, uint64(e.Commit))
+	set(&l.applied, raftdiag.HasApplied, uint64(e.Applied))
 	if e.Has(raftdiag.HasIndex|raftdiag.HasLogTerm|raftdiag.HasLast) && e.Index == e.Last {
-		l.lastTerm = Number{uint64(e.LogTerm), e}
+		l.lastTerm = number{uint64(e.LogTerm), e}
 	}
 	if y.Waiting != nil {
-		l.waiting = Number{*y.Waiting, e}
+		l.waiting = number{*y.Waiting, e}
 	}
 	if y.Undone != nil {
-		l.undone = Number{*y.Undone, e}
+		l.undone = number{*y.Undone, e}
 	}
 	if e.Has(raftdiag.HasRole) {
-		l.Role = e.Role
+		l.role = e.Role
 	}
 	if y.NoLeader {
 		l.noLeader = e
 	}
 	if len(y.Leader) > 0 {
-		l.leader = s.FindMember(y.Leader)
+		l.leader = s.findMember(y.Leader)
 	}
 	if len(y.Peers) > 0 && (l.peers == nil || slices.ContainsFunc(y.Peers, func(p raftdiag.Standing) bool {
 		return p.Match != nil || p.Contact != nil || p.Last != nil || p.Received != nil
@@ -103,7 +103,7 @@ func (l *Snapshot) addAnswer(s *Outputs, e *raftdiag.Event) {
 		was := l.peers
 		l.peers, l.rows = map[*history.Member]*raftdiag.Standing{}, e
 		for i := range y.Peers {
-			if m := s.FindMember(y.Peers[i].Words); m != nil {
+			if m := s.findMember(y.Peers[i].Words); m != nil {
 				l.peers[m] = &y.Peers[i]
 				if old := was[m]; old != nil {
 					l.peers[m] = mergeStandings(old, &y.Peers[i])
@@ -115,7 +115,7 @@ func (l *Snapshot) addAnswer(s *Outputs, e *raftdiag.Event) {
 		l.contact = y.Contact
 	}
 	if y.Failed != "" {
-		l.Silent, l.refused = e, l.refused || y.Refused
+		l.silent, l.refused = e, l.refused || y.Refused
 	}
 	if y.Syncs != nil {
 		l.syncs = e
@@ -124,12 +124,12 @@ func (l *Snapshot) addAnswer(s *Outputs, e *raftdiag.Event) {
 		l.healthy = e
 	}
 	l.election = max(l.election, y.Election)
-	if l.At == raftdiag.NoStamp {
-		l.At = e.Time
+	if l.at == raftdiag.NoStamp {
+		l.at = e.Time
 	}
 }
 
-// mergeStandings is what two outputs of one look say of a member.
+// mergeStandings is what two outputs of one snapshot say of a member.
 func mergeStandings(a, b *raftdiag.Standing) *raftdiag.Standing {
 	x := *b
 	x.Match, x.Next, x.Last, x.Contact = cmp.Or(b.Match, a.Match), cmp.Or(b.Next, a.Next), cmp.Or(b.Last, a.Last), cmp.Or(b.Contact, a.Contact)
@@ -137,14 +137,14 @@ func mergeStandings(a, b *raftdiag.Standing) *raftdiag.Standing {
 	return &x
 }
 
-// together is how long the outputs of one look may be apart.
+// together is how long the outputs of one snapshot may be apart.
 const snapshotWithin = raftdiag.Stamp(1500 * time.Millisecond)
 
-// includes reports whether an answer belongs to the look: another command, at the same
+// includes reports whether an answer belongs to the snapshot: another command, at the same
 // moment as far as one can tell.
-func (l *Snapshot) includes(e *raftdiag.Event) bool {
-	newest := l.Answers[len(l.Answers)-1]
-	if slices.ContainsFunc(l.Answers, func(o *raftdiag.Event) bool { return o.Status.Format == e.Status.Format }) {
+func (l *snapshot) includes(e *raftdiag.Event) bool {
+	newest := l.answers[len(l.answers)-1]
+	if slices.ContainsFunc(l.answers, func(o *raftdiag.Event) bool { return o.Status.Format == e.Status.Format }) {
 		return false
 	}
 	if e.Time != raftdiag.NoStamp && newest.Time != raftdiag.NoStamp {
@@ -153,16 +153,16 @@ func (l *Snapshot) includes(e *raftdiag.Event) bool {
 	return e.Pos.Source == newest.Pos.Source
 }
 
-// TrimScheme is a word for a node without what an address may have in front.
-func TrimScheme(w string) string {
+// trimScheme is an alias of a node without what an address may have in front.
+func trimScheme(w string) string {
 	for _, scheme := range []string{"https://", "http://", "tcp:", "ssl:", "unix://"} {
 		w = strings.TrimPrefix(w, scheme)
 	}
 	return strings.TrimSuffix(w, "/")
 }
 
-// HostOf is the host of an address that others can reach, or a name; else empty.
-func HostOf(w string) string {
+// hostOf is the host of an address that others can reach, or a name; else empty.
+func hostOf(w string) string {
 	host, _, err := net.SplitHostPort(w)
 	if err != nil {
 		host = w
@@ -181,15 +181,15 @@ func Read(answers []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 	all := func(words []string) {
 		words = withoutLocalAddresses(words)
 		for i, w := range words {
-			sets.Find(TrimScheme(w))
+			sets.Find(trimScheme(w))
 			if i > 0 {
-				sets.Join(TrimScheme(words[0]), TrimScheme(w))
+				sets.Join(trimScheme(words[0]), trimScheme(w))
 			}
 		}
 	}
 	s.whose = identifyByCommand(answers)
 	for _, e := range answers {
-		all(s.Self(e))
+		all(s.self(e))
 		all(e.Status.Leader)
 		for _, p := range e.Status.Peers {
 			all(p.Words)
@@ -199,8 +199,8 @@ func Read(answers []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 	named := map[string]string{} // by host or word, as the logs call it
 	for _, n := range known {
 		for _, w := range append([]string{n.Node}, n.Also...) {
-			named[TrimScheme(w)] = n.Node
-			if host := HostOf(TrimScheme(w)); host != "" && history.KindOf(TrimScheme(w)) == history.AddressAlias {
+			named[trimScheme(w)] = n.Node
+			if host := hostOf(trimScheme(w)); host != "" && history.KindOf(trimScheme(w)) == history.AddressAlias {
 				named[host] = n.Node
 			}
 		}
@@ -213,16 +213,16 @@ func Read(answers []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 		if m == nil {
 			m = &history.Member{}
 			roots[root] = m
-			s.Members = append(s.Members, m)
+			s.members = append(s.members, m)
 		}
 		m.Aliases = append(m.Aliases, w)
 		s.byAlias[w] = m
 	}
-	for _, m := range s.Members {
+	for _, m := range s.members {
 		slices.Sort(m.Aliases)
 		m.Name = m.ChooseName()
 		for _, w := range m.Aliases {
-			if name := cmp.Or(named[w], named[inDecimal(w)], named[HostOf(w)]); name != "" {
+			if name := cmp.Or(named[w], named[inDecimal(w)], named[hostOf(w)]); name != "" {
 				m.Name = name
 				break
 			}
@@ -238,21 +238,21 @@ func Read(answers []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 			m.Name = "the node that was asked"
 		}
 	}
-	slices.SortFunc(s.Members, func(a, b *history.Member) int { return strings.Compare(a.Name, b.Name) })
-	for i, m := range s.Members {
+	slices.SortFunc(s.members, func(a, b *history.Member) int { return strings.Compare(a.Name, b.Name) })
+	for i, m := range s.members {
 		m.Index = i
 	}
-	newest := map[*history.Member]*Snapshot{}
+	newest := map[*history.Member]*snapshot{}
 	for _, e := range answers {
-		by := s.FindMember(s.Self(e))
+		by := s.findMember(s.self(e))
 		if l := newest[by]; by != nil && l != nil && l.includes(e) {
 			l.addAnswer(s, e)
 			continue
 		}
-		l := &Snapshot{By: by}
+		l := &snapshot{by: by}
 		l.addAnswer(s, e)
 		newest[by] = l
-		s.Snapshots = append(s.Snapshots, l)
+		s.snapshots = append(s.snapshots, l)
 	}
 	s.sortSnapshots()
 	s.findVoters()
@@ -260,20 +260,20 @@ func Read(answers []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 	return s
 }
 
-// deriveContacts finds by the bytes that came from each peer between two looks whom a member did
+// deriveContacts finds by the bytes that came from each peer between two snapshots whom a member did
 // not hear for so long, though it sent to it.
 func (s *Outputs) deriveContacts() {
-	for _, m := range s.Members {
-		var before *Snapshot
+	for _, m := range s.members {
+		var before *snapshot
 		for _, l := range s.snapshotsOf(m) {
-			if before != nil && before.At != raftdiag.NoStamp && l.At > before.At {
+			if before != nil && before.at != raftdiag.NoStamp && l.at > before.at {
 				for who, p := range l.peers {
 					was := before.peers[who]
 					if was == nil || was.Received == nil || was.Sent == nil || p.Received == nil || p.Sent == nil || *p.Received != *was.Received || *p.Sent <= *was.Sent {
 						continue
 					}
 					heard := *p
-					heard.Contact = &raftdiag.Contact{Ago: time.Duration(l.At - before.At)}
+					heard.Contact = &raftdiag.Contact{Ago: time.Duration(l.at - before.at)}
 					l.peers[who] = &heard
 				}
 			}
@@ -282,7 +282,7 @@ func (s *Outputs) deriveContacts() {
 	}
 }
 
-// unnamedFile begins the word for a node that only the file of its answers names.
+// unnamedFile begins the alias of a node that only the file of its answers names.
 const unnamedFile = "\x00file "
 
 // identifyByCommand finds who gave the answers that name nobody: one command of curl in one file
@@ -335,8 +335,8 @@ func inDecimal(w string) string {
 	return fmt.Sprint(n)
 }
 
-// Self are the words for the node that answered.
-func (s *Outputs) Self(e *raftdiag.Event) []string {
+// self are the aliases of the node that answered.
+func (s *Outputs) self(e *raftdiag.Event) []string {
 	if w := s.whose[e]; w != "" {
 		return []string{w}
 	}
@@ -347,9 +347,9 @@ func (s *Outputs) Self(e *raftdiag.Event) []string {
 	return words
 }
 
-// withoutLocalAddresses are words for a node without the addresses that every host has.
+// withoutLocalAddresses are aliases of a node without the addresses that every host has.
 func withoutLocalAddresses(words []string) []string {
-	return slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w != "" && w[0] != 0 && HostOf(TrimScheme(w)) == "" })
+	return slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w != "" && w[0] != 0 && hostOf(trimScheme(w)) == "" })
 }
 
 // selfOf are the words of an answer for the node that gave it. Where nothing names it, a leader is
@@ -366,14 +366,14 @@ func selfOf(e *raftdiag.Event) []string {
 	return []string{fmt.Sprintf("\x00%s:%d", e.Pos.Source, e.Pos.Line)} // it may be any
 }
 
-// unnamedLeader begins the word for a leader that no output names.
+// unnamedLeader begins the alias of a leader that no output names.
 const unnamedLeader = "\x00leader"
 
-// joinSameHost joins words for one host, unless it has several nodes.
+// joinSameHost joins aliases of one host, unless it has several nodes.
 func (s *Outputs) joinSameHost(sets *history.AliasSets) {
 	hosts := map[string][]string{}
 	for w := range sets.Parent {
-		if host := HostOf(w); host != "" && w[0] != 0 {
+		if host := hostOf(w); host != "" && w[0] != 0 {
 			hosts[host] = append(hosts[host], w)
 		}
 	}
@@ -395,44 +395,44 @@ func (s *Outputs) joinSameHost(sets *history.AliasSets) {
 	}
 }
 
-// FindMember is the one that words mean; nil without words.
-func (s *Outputs) FindMember(words []string) *history.Member {
+// findMember is the one that words mean; nil without words.
+func (s *Outputs) findMember(words []string) *history.Member {
 	for _, w := range words {
-		if m := s.byAlias[TrimScheme(w)]; m != nil {
+		if m := s.byAlias[trimScheme(w)]; m != nil {
 			return m
 		}
 	}
 	return nil
 }
 
-// sortSnapshots puts the looks into the order of time. Where an output has none, its numbers
+// sortSnapshots puts the snapshots into the order of time. Where an output has none, its numbers
 // tell: terms and indexes rise.
 func (s *Outputs) sortSnapshots() {
-	timed := !slices.ContainsFunc(s.Snapshots, func(l *Snapshot) bool { return l.At == raftdiag.NoStamp })
-	slices.SortStableFunc(s.Snapshots, func(a, b *Snapshot) int {
+	timed := !slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.at == raftdiag.NoStamp })
+	slices.SortStableFunc(s.snapshots, func(a, b *snapshot) int {
 		if timed {
-			return cmp.Compare(a.At, b.At)
+			return cmp.Compare(a.at, b.at)
 		}
-		if a.By != b.By || a.Silent != nil || b.Silent != nil {
+		if a.by != b.by || a.silent != nil || b.silent != nil {
 			return 0
 		}
-		both := func(x, y Number) int {
-			if !x.Ok() || !y.Ok() {
+		both := func(x, y number) int {
+			if !x.ok() || !y.ok() {
 				return 0
 			}
-			return cmp.Compare(x.N, y.N)
+			return cmp.Compare(x.n, y.n)
 		}
-		return cmp.Or(both(a.Term, b.Term), both(a.Applied, b.Applied), both(a.Commit, b.Commit), both(a.Last, b.Last))
+		return cmp.Or(both(a.term, b.term), both(a.applied, b.applied), both(a.commit, b.commit), both(a.last, b.last))
 	})
 }
 
 // findVoters finds the voters.
 func (s *Outputs) findVoters() {
 	learners, lists := map[*history.Member]bool{}, map[*history.Member]bool{}
-	for _, l := range s.Snapshots {
-		for _, e := range l.Answers {
+	for _, l := range s.snapshots {
+		for _, e := range l.answers {
 			for _, p := range e.Status.Peers {
-				if m := s.FindMember(p.Words); m != nil && p.Learner {
+				if m := s.findMember(p.Words); m != nil && p.Learner {
 					learners[m] = true
 				}
 			}
@@ -445,16 +445,16 @@ func (s *Outputs) findVoters() {
 			}
 			clear(lists)
 			for _, p := range e.Status.Peers {
-				if m := s.FindMember(p.Words); m != nil {
+				if m := s.findMember(p.Words); m != nil {
 					lists[m] = true
 				}
 			}
 			s.listed, s.unmarked = e, !marked
 		}
 	}
-	for _, m := range s.Members {
+	for _, m := range s.members {
 		if lists[m] && !learners[m] {
-			s.Voters = append(s.Voters, m)
+			s.voters = append(s.voters, m)
 		}
 	}
 	if len(learners) > 0 {
@@ -468,17 +468,17 @@ func (s *Outputs) findVoters() {
 // Which is which is not known, unless there is one.
 func (s *Outputs) identifySilent() {
 	seen, silent := map[*history.Member]bool{}, []*history.Member{}
-	for _, l := range s.Snapshots {
-		if l.By == nil || seen[l.By] {
+	for _, l := range s.snapshots {
+		if l.by == nil || seen[l.by] {
 			continue
 		}
-		seen[l.By] = true
-		if len(s.snapshotsOf(l.By)) == 0 && !slices.Contains(s.Voters, l.By) {
-			silent = append(silent, l.By)
+		seen[l.by] = true
+		if len(s.snapshotsOf(l.by)) == 0 && !slices.Contains(s.voters, l.by) {
+			silent = append(silent, l.by)
 		}
 	}
 	var unheard []*history.Member
-	for _, m := range s.Voters {
+	for _, m := range s.voters {
 		if !seen[m] {
 			unheard = append(unheard, m)
 		}
@@ -489,14 +489,14 @@ func (s *Outputs) identifySilent() {
 	for i, m := range unheard {
 		m.Aliases = append(m.Aliases, silent[i].Aliases...)
 		m.Name = silent[i].Name
-		for _, l := range s.Snapshots {
-			if l.By == silent[i] {
-				l.By = m
+		for _, l := range s.snapshots {
+			if l.by == silent[i] {
+				l.by = m
 			}
 		}
 		s.paired[m] = len(unheard) > 1
 	}
-	s.Members = slices.DeleteFunc(s.Members, func(m *history.Member) bool { return slices.Contains(silent, m) })
+	s.members = slices.DeleteFunc(s.members, func(m *history.Member) bool { return slices.Contains(silent, m) })
 }
 
 // marksLearners reports whether a format tells learners from voters.
@@ -504,36 +504,36 @@ func marksLearners(format string) bool {
 	return format != "etcd /debug/vars" && format != "etcd /metrics" && format != "raft status"
 }
 
-// snapshotsOf are the looks at one member in which it answered, in order.
-func (s *Outputs) snapshotsOf(m *history.Member) []*Snapshot {
-	var out []*Snapshot
-	for _, l := range s.Snapshots {
-		if l.By == m && m != nil && l.Silent == nil {
+// snapshotsOf are the snapshots of one member in which it answered, in order.
+func (s *Outputs) snapshotsOf(m *history.Member) []*snapshot {
+	var out []*snapshot
+	for _, l := range s.snapshots {
+		if l.by == m && m != nil && l.silent == nil {
 			out = append(out, l)
 		}
 	}
 	return out
 }
 
-// minDistance is how far apart two looks must be to show that something stands still.
-func (l *Snapshot) minDistance() raftdiag.Stamp {
+// minDistance is how far apart two snapshots must be to show that something stands still.
+func (l *snapshot) minDistance() raftdiag.Stamp {
 	return max(raftdiag.Stamp(2*l.election), raftdiag.Stamp(2*time.Second))
 }
 
-// areApart reports whether two looks at one member are at least two election timeouts
+// areApart reports whether two snapshots of one member are at least two election timeouts
 // apart: by their times, by how long ago somebody was heard, or because they were typed
 // one after the other.
-func areApart(a, b *Snapshot) bool {
+func areApart(a, b *snapshot) bool {
 	least := a.minDistance()
-	if a.At != raftdiag.NoStamp && b.At != raftdiag.NoStamp {
-		return b.At-a.At >= least
+	if a.at != raftdiag.NoStamp && b.at != raftdiag.NoStamp {
+		return b.at-a.at >= least
 	}
 	for m, p := range a.peers {
 		if q := b.peers[m]; q != nil && p.Contact != nil && q.Contact != nil && raftdiag.Stamp(q.Contact.Ago-p.Contact.Ago) >= least {
 			return true
 		}
 	}
-	x, y := a.Answers[0], b.Answers[0]
+	x, y := a.answers[0], b.answers[0]
 	if x.Pos.Source == y.Pos.Source {
 		return x.Status.Typed && y.Status.Typed
 	}
@@ -541,7 +541,7 @@ func areApart(a, b *Snapshot) bool {
 }
 
 // silence is how long a member of a system may not be heard before it counts as lost.
-func (s *Outputs) silence(l *Snapshot) time.Duration {
+func (s *Outputs) silence(l *snapshot) time.Duration {
 	switch {
 	case l.election > 0:
 		return 2 * l.election
@@ -551,8 +551,8 @@ func (s *Outputs) silence(l *Snapshot) time.Duration {
 	return 5 * time.Second
 }
 
-// Quote cites the line of an answer that holds its main number.
-func (s *Outputs) Quote(e *raftdiag.Event, says string, args ...any) []raftdiag.Quote {
+// quote cites the line of an answer that holds its main number.
+func (s *Outputs) quote(e *raftdiag.Event, says string, args ...any) []raftdiag.Quote {
 	if e == nil {
 		return nil
 	}

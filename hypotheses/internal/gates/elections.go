@@ -1,0 +1,183 @@
+package gates
+
+import (
+	"fmt"
+	"slices"
+
+	"go.etcd.io/raft/v3/quorum"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// findLongElections judges times without a leader that ended: lanes that are no quorum
+// without one another went through many campaigns between the same two
+// leaders. Before the first leader of all its own lane is enough: the others,
+// whose logs begin with their boot, had none either.
+func (in *Input) findLongElections() (results []*Result) {
+	closed, founding := in.sortVacancies().closed, in.sortVacancies().founding
+	if len(closed) == 0 {
+		return results
+	}
+	var terms []raftdiag.Term
+	for _, c := range in.t.Leaders() {
+		if !slices.Contains(terms, c.Term) {
+			terms = append(terms, c.Term)
+		}
+	}
+	slices.Sort(terms)
+	voters := in.allVoters()
+	before := raftdiag.Term(0)
+	for _, after := range terms {
+		var vacs []timeline.Vacancy
+		votes := map[raftdiag.NodeID]bool{}
+		for n, list := range closed {
+			for _, v := range list {
+				_, hi := v.Lane.Bounds()
+				from, _ := v.Lane.RoleAt(v.From)
+				to, _ := v.Lane.RoleAt(min(v.To+1, hi))
+				if from.Term >= before && from.Term < after && to.Term <= after && (to.Term == after || from.Term == before) && voters.Has(n) {
+					votes[n] = false
+					vacs = append(vacs, v)
+				}
+			}
+		}
+		leads := func(v timeline.Vacancy) bool {
+			role, _ := v.Lane.RoleAt(v.To + 1)
+			return role.Role == raftdiag.Leader && role.Term == after
+		}
+		if before == 0 && slices.ContainsFunc(vacs, leads) {
+			for n, v := range founding {
+				if role, _ := v.Lane.RoleAt(v.To + 1); voters.Has(n) && role.Term == after {
+					votes[n] = false
+					vacs = append(vacs, v)
+				}
+			}
+		}
+		if len(vacs) > 0 && voters.Vote(votes) == quorum.VoteLost && slices.ContainsFunc(vacs, func(v timeline.Vacancy) bool { return v.Campaigns > 0 }) {
+			slices.SortStableFunc(vacs, func(a, b timeline.Vacancy) int {
+				if a.Rounds != b.Rounds {
+					return b.Rounds - a.Rounds
+				}
+				return int(a.Lane.Node) - int(b.Lane.Node)
+			})
+			v := vacs[0]
+			at := v.Lane.Proof(v.From)
+			r := in.newResult(check.Delayed, at, termAt(at), fmt.Sprintf("nobody led before term %d: %s", after, in.describeCampaigns(vacs)), in.vacancyCauses(vacs, voters)...)
+			r.To = check.Moment{Time: phrase.Stamp(v.Lane.StampNear(v.To)), Line: lineOf(v.Lane.Proof(min(v.To, v.From+v.Lane.Len()-1)))}
+			r.LeaderTerms = []raftdiag.Term{before}
+			results = append(results, in.confirm(r, catalogue.NoLeader))
+		}
+		before = after
+	}
+	return results
+}
+
+// findDisruptiveNodes looks for a node that deposes leaders by its term, again and
+// again, and never leads.
+func (in *Input) findDisruptiveNodes() (results []*Result) {
+	type deposed struct {
+		n     int
+		first timeline.Proof
+		last  timeline.Proof
+		term  raftdiag.Term
+	}
+	by := map[raftdiag.NodeID]*deposed{}
+	leaders := map[raftdiag.NodeID]bool{}
+	for _, c := range in.t.Leaders() {
+		leaders[c.Leader] = true
+	}
+	for _, ten := range in.t.Tenures() {
+		n, p, ok := ten.Deposer()
+		if !ok || leaders[n] || in.t.Transferred(ten.Term+1) {
+			continue
+		}
+		d := by[n]
+		if d == nil {
+			d = &deposed{first: p, term: ten.Term}
+			by[n] = d
+		}
+		d.n++
+		d.last = p
+	}
+	for _, n := range generic.SortedKeys(by) {
+		d := by[n]
+		if d.n < in.pat.Rounds {
+			continue
+		}
+		r := in.newResult(check.Delayed, d.first, d.term, fmt.Sprintf("node %s deposes the leader by a higher term, %s, and never leads", n, phrase.Times(d.n)),
+			cause{"disruptive-node", []raftdiag.NodeID{n}, fmt.Sprintf("node %s brings higher terms %s and wins none", n, phrase.Times(d.n)),
+				check.AddQuotes(in.quote(d.first, "the first time"), in.quote(d.last, "the last time")...)})
+		results = append(results, in.confirm(r, catalogue.NoLeader))
+	}
+	return results
+}
+
+// findFlappingLeaders looks for leaders one after another that commit nothing.
+func (in *Input) findFlappingLeaders() (results []*Result) {
+	const leaders = 5
+	run := []*timeline.Tenure{}
+	flush := func() {
+		if len(run) >= leaders {
+			first, last := run[0], run[len(run)-1]
+			r := in.newResult(check.Down, first.Lane.Proof(first.Begin), first.Term, fmt.Sprintf("%d leaders in a row, terms %d to %d, commit nothing", len(run), first.Term, last.Term),
+				cause{"leader-flapping", nil, "each leadership ends before its first entry commits", in.quoteLeaders(first, last)})
+			for _, ten := range run {
+				r.LeaderTerms = append(r.LeaderTerms, ten.Term)
+			}
+			results = append(results, in.confirm(r, catalogue.NoLeader))
+		}
+		run = run[:0]
+	}
+	for _, ten := range in.t.Tenures() {
+		if ten.RaisedCommit() || in.t.Transferred(ten.Term) {
+			flush()
+			continue
+		}
+		run = append(run, ten)
+	}
+	flush()
+	return results
+}
+
+// findEndlessVotes looks for elections without end in a log that shows only the requests
+// for votes: term follows term, and no leader is heard of.
+func (in *Input) findEndlessVotes() (results []*Result) {
+	if !in.isAllReadByWords() {
+		return results
+	}
+	for _, l := range in.t.Lanes {
+		if l.EverLed() || l.Prints(timeline.In, raftdiag.MsgApp)+l.Prints(timeline.In, raftdiag.MsgHeartbeat)+l.Prints(timeline.Out, raftdiag.MsgApp) > 0 {
+			return results // somebody led
+		}
+	}
+	for _, l := range in.t.Lanes {
+		lo, hi := l.Bounds()
+		var first, last timeline.Proof
+		terms, by := map[raftdiag.Term]bool{}, []raftdiag.NodeID{}
+		for _, p := range l.All(raftdiag.Received, lo, hi) {
+			e := p.Event()
+			if e.Type != raftdiag.MsgVote || !e.Has(raftdiag.HasTerm) {
+				continue
+			}
+			if terms[e.Term] = true; !first.OK() {
+				first = p
+			}
+			if last = p; e.From != 0 && !slices.Contains(by, e.From) {
+				by = append(by, e.From)
+			}
+		}
+		if len(terms) < manyRounds*in.pat.Rounds {
+			continue
+		}
+		e := last.Event()
+		summary := fmt.Sprintf("%s campaign in one term after another, %d so far, and nobody leads", phrase.Nodes(by), len(terms))
+		lines := check.AddQuotes(in.quote(first, "a request for votes in term %d", first.Event().Term), in.quote(last, "and still one in term %d", e.Term)...)
+		return one(in.confirm(in.newResult(check.Down, first, e.Term, summary, cause{"election-storm", by, summary, lines}), catalogue.NoLeader))
+	}
+	return results
+}

@@ -1,0 +1,129 @@
+package gates
+
+import (
+	"fmt"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// An Input is one life of one group, as the checks see it.
+type Input struct {
+	// Two facts come from earlier checks, since they change what a later one finds.
+	// Steps of combine set them.
+	DuplicateIDs []raftdiag.Violation // proven; a cause of any time without a leader
+	Stalls       []*timeline.Stall    // what a leader refuses during one is its consequence
+
+	t   *timeline.Timeline
+	o   check.Options
+	pat timeline.Patience
+
+	voters    *timeline.Voters           // cached by allVoters
+	vacancies *vacancies                 // cached by sortVacancies
+	inferred  map[raftdiag.Position]bool // quoted lines that prove little, see restsOnInference
+	guessed   map[raftdiag.Position]bool // quoted lines that were read by their words
+}
+
+// NewInput returns the input for one life of a group.
+func NewInput(t *timeline.Timeline, o check.Options) *Input {
+	pat := timeline.DefaultPatience
+	if o.Patience > 0 {
+		pat.Rounds = o.Patience
+	}
+	pat.Complete = o.Complete
+	return &Input{t: t, o: o, pat: pat}
+}
+
+// quote returns the line of p as evidence, with a format for what it says; nil if p has no line.
+func (in *Input) quote(p timeline.Proof, says string, args ...any) []raftdiag.Quote {
+	if p.OK() && len(args) > 0 {
+		says = fmt.Sprintf(says, args...)
+	}
+	return in.cite(p, says)
+}
+
+// cite is quote with a plain text.
+func (in *Input) cite(p timeline.Proof, says string) []raftdiag.Quote {
+	if !p.OK() {
+		return nil
+	}
+	pos := p.Position()
+	if in.restsOnInference(p) {
+		if in.inferred == nil {
+			in.inferred = map[raftdiag.Position]bool{}
+		}
+		in.inferred[pos] = true
+	}
+	if in.isReadByWords(p) {
+		if in.guessed == nil {
+			in.guessed = map[raftdiag.Position]bool{}
+		}
+		in.guessed[pos] = true
+	}
+	q := raftdiag.Quote{Source: pos.Source, Line: pos.Line, Says: says}
+	if in.o.Text != nil {
+		q.Text = in.o.Text(pos)
+	}
+	return []raftdiag.Quote{q}
+}
+
+// allVoters returns the voters as any log shows them.
+func (in *Input) allVoters() timeline.Voters {
+	if in.voters == nil {
+		v := in.findVoters()
+		in.voters = &v
+	}
+	return *in.voters
+}
+
+func (in *Input) findVoters() timeline.Voters {
+	for _, l := range in.t.Lanes {
+		_, hi := l.Bounds()
+		if v := in.t.VotersOf(l, hi); v.From == "config" {
+			return v
+		}
+	}
+	if len(in.t.Lanes) > 0 {
+		l := in.t.Lanes[0]
+		_, hi := l.Bounds()
+		return in.t.VotersOf(l, hi)
+	}
+	return timeline.Voters{Incoming: in.t.Nodes, From: "seen"}
+}
+
+// votersWithoutLog returns the voters whose logs are not among the inputs.
+func (in *Input) votersWithoutLog() []raftdiag.NodeID {
+	var out []raftdiag.NodeID
+	voters := in.allVoters()
+	for _, n := range voters.All() {
+		if in.t.Lane(n) == nil {
+			out = append(out, n)
+		}
+	}
+	return out
+}
+
+// isAllReadByWords reports whether all that a group's logs say was told by their words: no
+// dialect knows them, and what was not understood may be what matters.
+func (in *Input) isAllReadByWords() bool {
+	if in.o.ByWords == nil {
+		return false
+	}
+	for _, l := range in.t.Lanes {
+		if lo, hi := l.Bounds(); hi > lo && !in.o.ByWords(l.Position(lo).Source) {
+			return false
+		}
+	}
+	return len(in.t.Lanes) > 0
+}
+
+// manyRounds is how many times the patience a time without a leader must have lasted
+// to count although a leader was found in the end.
+const manyRounds = 2
+
+// IsDown reports whether a line proves that a node is down where the logs end.
+func (in *Input) IsDown(n raftdiag.NodeID) bool {
+	by, _ := in.t.DownProof(n, in.pat)
+	return by.OK()
+}

@@ -1,0 +1,130 @@
+package snapshots
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+)
+
+// judgeReported judges what members say is wrong with themselves.
+func (s *Outputs) judgeReported() (out []draft) {
+	seen := map[string]int{}
+	for _, l := range s.snapshots {
+		for _, e := range l.answers {
+			for _, t := range e.Status.Troubles {
+				i, ok := seen[t]
+				if !ok {
+					i = len(out)
+					seen[t] = i
+					r := draft{from: l, point: catalogue.ProposalDropped, summary: "writes are refused before Raft sees them: the store is over its quota"}
+					switch t {
+					case "quota-exceeded":
+					case "overloaded", "disk-full":
+						r.summary = "writers are blocked before Raft sees their messages: " + catalogue.Title(t)
+					default:
+						r.point, r.summary = nil, "a member reports: "+catalogue.Title(t)
+					}
+					r.causes = []cause{{name: t, summary: r.summary}}
+					out = append(out, r)
+				}
+				ev := s.quote(e, "%s", catalogue.Title(t))
+				out[i].evidence, out[i].causes[0].evidence = check.AddQuotes(out[i].evidence, ev...), check.AddQuotes(out[i].causes[0].evidence, ev...)
+				if l.by != nil && !slices.Contains(out[i].causes[0].who, l.by) {
+					out[i].causes[0].who = append(out[i].causes[0].who, l.by)
+				}
+			}
+		}
+	}
+	return out
+}
+
+// refusesAt is how far an etcd server may apply behind its commit before it refuses writes.
+const refusesAt = 5000
+
+// busyQueue is how many batches may wait for a state machine that keeps up with new commits.
+const busyQueue = 16
+
+// judgeUnapplied judges a state machine that stays behind the commit.
+func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
+	looks := s.snapshotsOf(m)
+	var behind []*snapshot
+	for _, l := range looks {
+		if l.commit.ok() && l.applied.ok() && l.applied.n < l.commit.n || l.undone.ok() && l.undone.n > 0 {
+			behind = append(behind, l)
+		} else if l.commit.ok() && l.applied.ok() || l.undone.ok() {
+			behind = nil
+		}
+	}
+	if len(behind) == 0 {
+		return nil, nil
+	}
+	a, b := behind[0], behind[len(behind)-1]
+	name, words := "state-machine-blocked", ""
+	gap := func(l *snapshot) uint64 { return l.commit.n - l.applied.n }
+	switch {
+	case !b.applied.ok():
+		if a == b || !areApart(a, b) || b.undone.n == 0 || b.commit.n > a.commit.n && b.undone.n < busyQueue {
+			return nil, nil
+		}
+		words = fmt.Sprintf("committed entries wait for the state machine of %s in two outputs", m.Name)
+	case a != b && areApart(a, b) && a.applied.ok() && a.applied.n == b.applied.n:
+		words = fmt.Sprintf("%s has committed entry %d and its state machine stays at %d", m.Name, b.commit.n, b.applied.n)
+	case a != b && areApart(a, b) && a.applied.ok() && b.applied.n < a.commit.n, s.system == raftdiag.Etcd && gap(b) > refusesAt:
+		name, words = "slow-apply", fmt.Sprintf("%s applies, and stays behind: committed up to %d, applied up to %d", m.Name, b.commit.n, b.applied.n)
+		if a == b || a.applied.n == b.applied.n {
+			name, words = "state-machine-blocked", fmt.Sprintf("%s has committed up to %d and applied up to %d; that far behind, it refuses writes", m.Name, b.commit.n, b.applied.n)
+		}
+	default:
+		return nil, nil
+	}
+	ev := s.quote(b.answers[0], "%s: commit %d, applied %d", m.Name, b.commit.n, b.applied.n)
+	if !b.applied.ok() {
+		ev = s.quote(b.undone.from, "%s: %d wait for the state machine", m.Name, b.undone.n)
+	}
+	if a != b {
+		ev = check.AddQuotes(ev, s.quote(a.answers[0], "the same before")...)
+	}
+	r := draft{point: catalogue.ApplyStalled, summary: words, from: a, evidence: ev, causes: []cause{{name, []*history.Member{m}, words, ev}}, isSlow: name == "slow-apply"}
+	if b.isLeader() {
+		r.leader, r.term = m, b.term
+	} else if leader := s.findLeader(); leader != nil && leader != m {
+		r.isHarmless = true // a follower's state machine holds up no write
+	}
+	if b.applied.ok() {
+		r.index = b.applied.n + 1
+	}
+	return []draft{r}, nil
+}
+
+// findLeader is the member that leads by the newest snapshot that tells.
+func (s *Outputs) findLeader() *history.Member {
+	for _, l := range slices.Backward(s.snapshots) {
+		switch {
+		case l.isLeader():
+			return l.by
+		case l.leader != nil:
+			return l.leader
+		}
+	}
+	return nil
+}
+
+// judgeSyncs judges a member whose disk took long for more than one in a hundred syncs
+// between two snapshots.
+func (s *Outputs) judgeSyncs(m *history.Member) ([]draft, []Question) {
+	looks := slices.DeleteFunc(s.snapshotsOf(m), func(l *snapshot) bool { return l.syncs == nil })
+	if len(looks) < 2 {
+		return nil, nil
+	}
+	a, b := looks[0].syncs.Status.Syncs, looks[len(looks)-1].syncs.Status.Syncs
+	if b.Count <= a.Count || b.Slow <= a.Slow || 100*(b.Slow-a.Slow) < b.Count-a.Count {
+		return nil, nil
+	}
+	words := fmt.Sprintf("%d of %d syncs of %s's log took half a second or longer", b.Slow-a.Slow, b.Count-a.Count, m.Name)
+	ev := check.AddQuotes(s.quote(looks[len(looks)-1].syncs, "%d syncs, %d slow", b.Count, b.Slow), s.quote(looks[0].syncs, "%d syncs, %d slow", a.Count, a.Slow)...)
+	return []draft{{isHarmless: true, from: looks[0], summary: words, evidence: ev, causes: []cause{{"slow-disk", []*history.Member{m}, words, ev}}}}, nil
+}
