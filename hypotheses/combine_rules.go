@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/gates"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/trait"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -89,7 +90,7 @@ func fileUnderDeadReceiver(c *combiner, r *gates.Result) bool {
 		return true
 	}
 	isDeath := func(x raftdiag.Cause) bool {
-		return catalogue.HasTrait(x.Name, catalogue.NodeIsDown) && slices.Contains(x.Nodes, r.Receiver.String())
+		return trait.Has(x.Name, trait.NodeIsDown) && slices.Contains(x.Nodes, r.Receiver.String())
 	}
 	for _, o := range c.results {
 		if o.State != check.Impaired && slices.ContainsFunc(o.Causes, isDeath) {

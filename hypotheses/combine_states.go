@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/gates"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/trait"
 )
 
 // unlessStateIsImpossible drops a result if the group has an impossible state.
@@ -38,7 +39,7 @@ func dropStatesOfSharedIDs(c *combiner) {
 	}
 	c.states = slices.DeleteFunc(c.states, func(s *gates.Result) bool {
 		v := s.Violation
-		return !catalogue.HasTrait(v.Name, catalogue.IsOfIdentity) && len(v.Nodes) > 0 && !slices.ContainsFunc(v.Nodes, func(n string) bool { return !slices.Contains(shared, n) })
+		return !trait.Has(v.Name, trait.IsOfIdentity) && len(v.Nodes) > 0 && !slices.ContainsFunc(v.Nodes, func(n string) bool { return !slices.Contains(shared, n) })
 	})
 }
 

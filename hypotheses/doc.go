@@ -3,14 +3,15 @@
 // The work is done by the packages below internal/:
 //
 //	catalogue  failure points, causes and impossible states, with their documentation
-//	check      what all judges share
+//	check      Check and Result, which the judges share
 //	gates      logs with Raft messages: follows a stuck entry through the gates
 //	history    logs without messages: members, clocks, runs and leaderships
 //	patterns   incidents in a history, and their causes by a table of weights
 //	ending     how logs without messages end
 //	snapshots  outputs of status commands
 //
-// Where messages and symptoms tell of the same group, the messages decide.
+// The checks of gates and snapshots return results, and the combine files of this package make
+// episodes of them. Where messages and symptoms tell of one group, the messages decide.
 //
 // A verdict is confirmed only by what lines show, or by the absence of lines
 // that the log would have shown. Everything else is unknown, and says which

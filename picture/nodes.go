@@ -7,6 +7,7 @@ import (
 	"sort"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/trait"
 )
 
 // nodes draws the lanes: when each process ran, and which role it had.
@@ -194,11 +195,11 @@ func (b *builder) take(n *Node, role *Role, m mark, closeRole func(int64)) *Role
 func (b *builder) down(name string, last Run) bool {
 	for _, e := range b.Group.Episodes {
 		start, _ := parse(e.Start)
-		if end, ok := parse(e.End); !e.Ongoing && (!ok || b.at(start) < last.From || b.at(end) <= last.Last || !blames(e, name, "node-down", "dead-voters")) {
+		if end, ok := parse(e.End); !e.Ongoing && (!ok || b.at(start) < last.From || b.at(end) <= last.Last || !trait.Has(findFirstCause(e, name), trait.NodeIsDown)) {
 			continue
 		}
 		for _, c := range e.Causes {
-			if (c.Name == "node-down" || c.Name == "dead-voters") && slices.Contains(c.Nodes, name) {
+			if trait.Has(c.Name, trait.NodeIsDown) && slices.Contains(c.Nodes, name) {
 				return true
 			}
 		}
@@ -218,15 +219,19 @@ func (b *builder) end(run *Run, missed []raftdiag.Stamp, down bool) {
 	}
 }
 
-// blames reports whether the first cause of an episode that names a node is one of causes.
-func blames(e raftdiag.Episode, node string, causes ...string) bool {
-	i := slices.IndexFunc(e.Causes, func(c raftdiag.Cause) bool { return slices.Contains(c.Nodes, node) })
-	return i >= 0 && slices.Contains(causes, e.Causes[i].Name)
+// findFirstCause returns the name of the first cause of e that names a node, or "".
+func findFirstCause(e raftdiag.Episode, node string) string {
+	for _, c := range e.Causes {
+		if slices.Contains(c.Nodes, node) {
+			return c.Name
+		}
+	}
+	return ""
 }
 
 // pause is when a node stood still, if that is the cause that the report names first for it.
 func (b *builder) pause(name string, tracks []*track) *[2]int64 {
-	if !slices.ContainsFunc(b.Group.Episodes, func(e raftdiag.Episode) bool { return blames(e, name, "process-paused") }) {
+	if !slices.ContainsFunc(b.Group.Episodes, func(e raftdiag.Episode) bool { return findFirstCause(e, name) == "process-paused" }) {
 		return nil
 	}
 	var longest silence

@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/trait"
 )
 
 // mostCauses is how many causes of an episode get remedies.
@@ -51,17 +52,19 @@ func (a Advisor) Advise(r *raftdiag.Report, system func(source string) raftdiag.
 func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 	e.Remedies = []raftdiag.Remedy{}
 	c := Cluster{System: e.System, Voters: countVoters(g), Stuck: slices.ContainsFunc(e.Causes, func(c raftdiag.Cause) bool {
-		return c.Name == "dead-voters" || c.Name == "quorum-lost"
+		return trait.Has(c.Name, trait.LacksQuorum)
 	})}
 	add := func(cause string, nodes []string) (found bool) {
 		list := a.findRemedies(cause, c)
 		values := findValues(g, nodes)
-		if namesObservers[cause] {
+		if trait.Has(cause, trait.NamesObservers) {
 			values = findValues(g, absentVoters(g, nodes))
 		}
 		for _, r := range list {
 			r = values.fillRemedy(r)
-			if cause == "node-down" && slices.ContainsFunc(e.Causes, func(o raftdiag.Cause) bool { return looksLikeDown[o.Name] && containsAll(o.Nodes, nodes) }) {
+			if cause == "node-down" && slices.ContainsFunc(e.Causes, func(o raftdiag.Cause) bool {
+				return trait.Has(o.Name, trait.LooksLikeDown) && containsAll(o.Nodes, nodes)
+			}) {
 				r.Title = "If it does not run: " + strings.ToLower(r.Title[:1]) + r.Title[1:]
 			}
 			if !slices.ContainsFunc(e.Remedies, func(o raftdiag.Remedy) bool { return o.Title == r.Title }) {
@@ -73,7 +76,9 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 	top := e.Causes[:min(len(e.Causes), mostCauses)]
 	for i := range top {
 		c := &top[i]
-		if needsStart[c.Name] && slices.ContainsFunc(top, func(o raftdiag.Cause) bool { return preventsStart[o.Name] && containsAll(o.Nodes, c.Nodes) }) {
+		if trait.Has(c.Name, trait.NeedsStart) && slices.ContainsFunc(top, func(o raftdiag.Cause) bool {
+			return trait.Has(o.Name, trait.PreventsStart) && containsAll(o.Nodes, c.Nodes)
+		}) {
 			continue
 		}
 		from := len(e.Remedies)
@@ -92,8 +97,8 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 		}
 	}
 	// Where every node has a log and the system is not known, nobody is to be started.
-	if len(e.Causes) == 0 && e.FailurePoint != nil && !(namesObservers[*e.FailurePoint] && e.System == raftdiag.UnknownSystem && len(g.Nodes) > 1 && len(absentVoters(g, nil)) == 0) {
-		if namesObservers[*e.FailurePoint] && len(absentVoters(g, nil)) == 0 {
+	if len(e.Causes) == 0 && e.FailurePoint != nil && !(trait.Has(*e.FailurePoint, trait.NamesObservers) && e.System == raftdiag.UnknownSystem && len(g.Nodes) > 1 && len(absentVoters(g, nil)) == 0) {
+		if trait.Has(*e.FailurePoint, trait.NamesObservers) && len(absentVoters(g, nil)) == 0 {
 			e.Remedies = append(e.Remedies, a.askCluster(e.System)...) // no line tells who is missing, if anybody is
 		}
 		if from := len(e.Remedies); add(*e.FailurePoint, nil) && from < len(e.Remedies) && answer.IsProduct(e.System) {
@@ -106,17 +111,6 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 	sortSafestFirst(e.Remedies)
 }
 
-// needsStart are causes whose remedy is to start the node. Where a cause of preventsStart
-// concerns the same node, that one is repaired instead: the node would only end again.
-var (
-	needsStart    = map[string]bool{"node-down": true, "node-restart": true}
-	preventsStart = map[string]bool{"log-lost": true, "log-corrupt": true, "disk-full": true, "disk-failed": true, "member-removed": true,
-		"cluster-id-mismatch": true, "duplicate-id": true, "dead-voters": true, "quorum-lost": true}
-)
-
-// looksLikeDown are causes that one observer cannot tell from a node that is down.
-var looksLikeDown = map[string]bool{"partition": true, "one-way-partition": true, "packet-loss": true, "connection-refused": true, "wrong-peer-address": true, "no-address": true}
-
 // askCluster returns the command by which a system itself says who runs and who leads, for an
 // episode whose cause is not known.
 func (a Advisor) askCluster(system raftdiag.System) []raftdiag.Remedy {
@@ -128,9 +122,6 @@ func (a Advisor) askCluster(system raftdiag.System) []raftdiag.Remedy {
 	return []raftdiag.Remedy{{Title: "Ask the cluster itself which members run and who leads",
 		Steps: []raftdiag.RemedyStep{{Run: c.Run, Does: "on " + c.On + ", " + c.Takes + ": shows " + c.Shows}}}}
 }
-
-// namesObservers are causes that name the nodes that noticed them, not those to be repaired.
-var namesObservers = map[string]bool{"quorum-lost": true, "no-quorum": true, "no-leader": true}
 
 // absentVoters are the voters that have no log of their own, gave no answer to a status
 // command, and are not among those present. Where there are no logs at all, nobody is

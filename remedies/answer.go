@@ -5,6 +5,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/trait"
 )
 
 // nearestCauses say whose remedies a cause gets where no pack has one for it.
@@ -39,7 +40,7 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 		name = *known
 	}
 	nodes := answer.CauseNodes(found)
-	if namesObservers[name] {
+	if trait.Has(name, trait.NamesObservers) {
 		nodes = absentVoters(g, nodes)
 	}
 	isStuck := found.State == raftdiag.Down && found.Scope == raftdiag.ClusterScope

@@ -14,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/trait"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -381,7 +382,7 @@ func (v *view) table(r *raftdiag.Report, g *raftdiag.Group, end time.Time) {
 func down(g *raftdiag.Group) []string {
 	var out []string
 	for _, e := range g.Episodes {
-		if e.Ongoing && len(e.Causes) > 0 && (e.Causes[0].Name == "dead-voters" || e.Causes[0].Name == "node-down") {
+		if e.Ongoing && len(e.Causes) > 0 && trait.Has(e.Causes[0].Name, trait.NodeIsDown) {
 			out = append(out, e.Causes[0].Nodes...)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/trait"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -187,7 +188,7 @@ func (in *Input) findIsolatedNode(n raftdiag.NodeID) []*Result {
 			continue
 		}
 		found := in.vacancyCauses([]timeline.Vacancy{v}, in.allVoters())
-		found = slices.DeleteFunc(found, func(c cause) bool { return catalogue.HasTrait(c.name, catalogue.IsConsequence) })
+		found = slices.DeleteFunc(found, func(c cause) bool { return trait.Has(c.name, trait.IsConsequence) })
 		if len(in.t.Lanes) == 1 {
 			return one(in.judgeSingleLog(v, found))
 		}

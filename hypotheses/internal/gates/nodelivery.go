@@ -85,7 +85,7 @@ func (c *stalledEntry) isOfTenure(l *timeline.Lane, i int) bool {
 	return ok && term == c.s.Tenure.Term
 }
 
-// laneEnd is the end of the lane that the stall allows to look at.
+// laneEnd returns the end of the lane that the stall allows to look at.
 func (c *stalledEntry) laneEnd(l *timeline.Lane) int {
 	if l == c.s.Tenure.Lane {
 		return c.s.To

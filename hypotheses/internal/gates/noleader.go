@@ -250,7 +250,7 @@ func (in *Input) hasCommittedWith(voters timeline.Voters, without []raftdiag.Nod
 	return voters.At.Lane.Commits(voters.At.I) >= in.pat.Rounds
 }
 
-// findDeadVoters are the voters that are down or never were, if the others are no quorum.
+// findDeadVoters returns the voters that are down or never were, if the others are no quorum.
 func (in *Input) findDeadVoters(voters timeline.Voters) []raftdiag.NodeID {
 	ghosts := slices.DeleteFunc(voters.All(), func(n raftdiag.NodeID) bool { return !in.isUnknownToAll(n) })
 	if in.hasCommittedWith(voters, ghosts) {

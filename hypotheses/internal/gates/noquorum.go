@@ -89,7 +89,7 @@ func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	return out
 }
 
-// uncountedAccept is the cause of an accept that the leader hears and does not count.
+// uncountedAccept returns the cause of an accept that the leader hears and does not count.
 func uncountedAccept(c *stalledEntry, n raftdiag.NodeID, heard timeline.Proof, match raftdiag.Index, row []raftdiag.Quote) cause {
 	return cause{"progress-uninitialised", []raftdiag.NodeID{n}, fmt.Sprintf("node %s's accept up to %d arrives and its match stays at %d", n, heard.Event().Index, match),
 		check.AddQuotes(c.in.quote(heard, "the accept"), row...)}

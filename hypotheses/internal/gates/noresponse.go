@@ -94,7 +94,7 @@ func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	return out
 }
 
-// findDisruptor is the candidate whose request brought a voter into its term, if
+// findDisruptor returns the candidate whose request brought a voter into its term, if
 // it never led, with the request.
 func (c *stalledEntry) findDisruptor(f *timeline.Lane, role timeline.RoleStep) (raftdiag.NodeID, timeline.Proof) {
 	for _, ch := range f.Channels(timeline.In) {

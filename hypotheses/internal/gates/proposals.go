@@ -47,7 +47,7 @@ func (in *Input) findRefusedProposals(l *timeline.Lane) (results []*Result) {
 	return results
 }
 
-// findRefusedForwards are the forwarded proposals that a leader did not take.
+// findRefusedForwards returns the forwarded proposals that a leader did not take.
 func (in *Input) findRefusedForwards(l *timeline.Lane) []timeline.Proof {
 	lo, hi := l.Bounds()
 	return slices.DeleteFunc(l.All(raftdiag.StepFailed, lo, hi), func(p timeline.Proof) bool {
@@ -138,7 +138,7 @@ func (in *Input) countAccepted(l *timeline.Lane, first, last timeline.Proof) int
 	return max(l.Count(raftdiag.Proposed, first.I+1, last.I), l.Count(raftdiag.Replied, first.I+1, last.I))
 }
 
-// transportCause is the cause that a transport's error names.
+// transportCause returns the cause that a transport's error names.
 func (in *Input) transportCause(l *timeline.Lane, to raftdiag.NodeID, p timeline.Proof) []cause {
 	name := transporterr.Cause(p.Event().Text)
 	if name == "" {

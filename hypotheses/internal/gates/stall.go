@@ -114,7 +114,7 @@ func (c *stalledEntry) vote(g timeline.Gate) quorum.VoteResult {
 	return c.voters.Vote(votes)
 }
 
-// answer is the voter's mark at a gate; a voter that was stopped before it does
+// answer returns the voter's mark at a gate; a voter that was stopped before it does
 // not pass it, and one that is down passes none.
 func (c *stalledEntry) answer(p *timeline.Place, g timeline.Gate) timeline.Answer {
 	if p.Down.OK() && p.Stop != timeline.Committed {
@@ -131,7 +131,7 @@ func (c *stalledEntry) answer(p *timeline.Place, g timeline.Gate) timeline.Answe
 	return timeline.CannotSay
 }
 
-// stoppedAt are the voters whose lane ends at the gate.
+// stoppedAt returns the voters whose lane ends at the gate.
 func (c *stalledEntry) stoppedAt(g timeline.Gate) []*timeline.Place {
 	var out []*timeline.Place
 	for i := range c.places {
@@ -143,7 +143,7 @@ func (c *stalledEntry) stoppedAt(g timeline.Gate) []*timeline.Place {
 	return out
 }
 
-// downVoters are the voters that are down, with proof.
+// downVoters returns the voters that are down, with proof.
 func (c *stalledEntry) downVoters() []*timeline.Place {
 	var out []*timeline.Place
 	for i := range c.places {
@@ -329,7 +329,7 @@ func (c *stalledEntry) waitsForStorage() bool {
 	return true
 }
 
-// slowLoopCause is the cause by which the leader says, as often as patience has
+// slowLoopCause returns the cause by which the leader says, as often as patience has
 // rounds, that its loop is slow while the entry waits; empty if it does not.
 func (c *stalledEntry) slowLoopCause() string {
 	l := c.s.Tenure.Lane
@@ -353,7 +353,7 @@ func (c *stalledEntry) slowLoopCause() string {
 	return ""
 }
 
-// firstAccept is the place of the first accept of the entry that the leader
+// firstAccept returns the place of the first accept of the entry that the leader
 // heard of a voter.
 func (c *stalledEntry) firstAccept(p *timeline.Place) (int, bool) {
 	l := c.s.Tenure.Lane
@@ -376,7 +376,7 @@ func (c *stalledEntry) isCommitLate() bool {
 	return ok && c.s.Tenure.Lane.Passed(c.in.pat, 3, at, c.s.To)
 }
 
-// majorityAt is the leader's place from which on a majority is known to match.
+// majorityAt returns the leader's place from which on a majority is known to match.
 func (c *stalledEntry) majorityAt() (int, bool) {
 	var places []int
 	for _, p := range c.places {
@@ -409,7 +409,7 @@ func (c *stalledEntry) refusingVoters() []*timeline.Place {
 	return out
 }
 
-// stoppedFor are the voters that do not pass a gate, but for some.
+// stoppedFor returns the voters that do not pass a gate, but for some.
 func (c *stalledEntry) stoppedFor(g timeline.Gate, but []*timeline.Place) []*timeline.Place {
 	var out []*timeline.Place
 	for i := range c.places {

@@ -113,7 +113,7 @@ func (in *Input) findDoubleVotes() (results []*Result) {
 	return results
 }
 
-// findRestartBetween is the line with which a node's process starts anew between two lines,
+// findRestartBetween returns the line with which a node's process starts anew between two lines,
 // of its own log or of others with the same clock.
 func (in *Input) findRestartBetween(n raftdiag.NodeID, a, b timeline.Proof) (timeline.Proof, bool) {
 	l := in.t.Lane(n)

@@ -38,7 +38,7 @@ func (in *Input) findOldTermCommits() (results []*Result) {
 	return results
 }
 
-// findFirstCommit is the first line of a leadership that prints the leader's commit index.
+// findFirstCommit returns the first line of a leadership that prints the leader's commit index.
 func findFirstCommit(ten *timeline.Tenure) (timeline.Proof, bool) {
 	for i := ten.Begin; i < ten.End; i++ {
 		e := ten.Lane.Event(i)
@@ -49,7 +49,7 @@ func findFirstCommit(ten *timeline.Tenure) (timeline.Proof, bool) {
 	return timeline.Proof{}, false
 }
 
-// findOlderUpTo is a line of a leader that shows its log to be of older terms up to an index
+// findOlderUpTo returns a line of a leader that shows its log to be of older terms up to an index
 // at least: its request for votes, or an append of its first entry.
 func findOlderUpTo(ten *timeline.Tenure, index raftdiag.Index, end int) (timeline.Proof, bool) {
 	l := ten.Lane

@@ -6,6 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/trait"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -32,7 +33,7 @@ func (in *Input) findReportedViolations(l *timeline.Lane) (results []*Result) {
 		case e.Has(raftdiag.HasTerm):
 			about += fmt.Sprintf(" in term %d", e.Term)
 		}
-		results = in.AddViolation(results, in.newViolation(e.Text, catalogue.HasTrait(e.Text, catalogue.BreaksSafety), nodes, p, e.Term, in.cite(p, "the program's own check"), "the program's own check says%s: %s", about, doc.Title))
+		results = in.AddViolation(results, in.newViolation(e.Text, trait.Has(e.Text, trait.BreaksSafety), nodes, p, e.Term, in.cite(p, "the program's own check"), "the program's own check says%s: %s", about, doc.Title))
 	}
 	return results
 }

@@ -82,7 +82,7 @@ type brokenLink struct {
 	to raftdiag.NodeID
 }
 
-// findBrokenLinks are the ways on which transports fail over and over, and whether
+// findBrokenLinks returns the ways on which transports fail over and over, and whether
 // no node has a quorum without one of them.
 func (in *Input) findBrokenLinks() (list []brokenLink, cut bool) {
 	broken := map[[2]raftdiag.NodeID]bool{}

@@ -70,7 +70,7 @@ func (s *Outputs) judgeWaiting(m *history.Member) (out []draft, asks []Question)
 	return out, asks
 }
 
-// findNextCommit is the first snapshot behind another that shows a higher commit.
+// findNextCommit returns the first snapshot behind another that shows a higher commit.
 func (s *Outputs) findNextCommit(l *snapshot) *snapshot {
 	at := slices.Index(s.snapshots, l)
 	for _, o := range s.snapshots[at+1:] {
@@ -106,7 +106,7 @@ func entriesAbove(n uint64) string {
 	return fmt.Sprintf("and %d entries", n)
 }
 
-// commandOf is the command that an output came from.
+// commandOf returns the command that an output came from.
 func commandOf(y *raftdiag.Status) string {
 	if y.Command != "" && len(y.Command) < 160 {
 		return y.Command
@@ -138,7 +138,7 @@ type tally struct {
 	last   uint64
 }
 
-// majority is the highest index that more than half of the voters have.
+// majority returns the highest index that more than half of the voters have.
 func majority(voters []*history.Member, match map[*history.Member]uint64) uint64 {
 	list := make([]uint64, len(voters))
 	for i, m := range voters {
@@ -151,7 +151,7 @@ func majority(voters []*history.Member, match map[*history.Member]uint64) uint64
 	return list[(len(list)-1)/2]
 }
 
-// tallyMatches is what the leader's rows say of the voters; false if they do not say it of a
+// tallyMatches returns what the leader's rows say of the voters; false if they do not say it of a
 // majority's worth of them.
 func (s *Outputs) tallyMatches(l *snapshot) (tally, bool) {
 	t := tally{match: map[*history.Member]uint64{}, last: l.last.n}
@@ -313,7 +313,7 @@ func describeContact(c *raftdiag.Contact) string {
 	return "heard " + phrase.Duration(c.Ago) + " ago"
 }
 
-// findLost are the voters that the leader has not heard for so long that they count as
+// findLost returns the voters that the leader has not heard for so long that they count as
 // lost, or has no connection to.
 func (s *Outputs) findLost(l *snapshot) []*history.Member {
 	var out []*history.Member
@@ -329,7 +329,7 @@ func (s *Outputs) findLost(l *snapshot) []*history.Member {
 	return out
 }
 
-// findLast is what a member itself answered last, if it was asked.
+// findLast returns what a member itself answered last, if it was asked.
 func (s *Outputs) findLast(m *history.Member) (answered, silent *snapshot) {
 	return findLastIn(s.snapshots, m)
 }
@@ -392,7 +392,7 @@ func chooseVerb(list []*history.Member, one, many string) string {
 	return many
 }
 
-// places are the voters with how far they came.
+// places returns the voters with how far they came.
 func (s *Outputs) places(l *snapshot, t tally) []raftdiag.Place {
 	out := []raftdiag.Place{}
 	for _, m := range s.voters {

@@ -100,7 +100,7 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 	return []draft{r}, nil
 }
 
-// findLeader is the member that leads by the newest snapshot that tells.
+// findLeader returns the member that leads by the newest snapshot that tells.
 func (s *Outputs) findLeader() *history.Member {
 	for _, l := range slices.Backward(s.snapshots) {
 		switch {

@@ -23,7 +23,7 @@ type Outputs struct {
 	whose     map[*raftdiag.Event]string // who gave the answers that name nobody
 	paired    map[*history.Member]bool   // those of which it is not known which of several addresses they have
 	snapshots []*snapshot                // in order
-	// Voters are the members with a vote, as far as the outputs list them. Where
+	// voters are the members with a vote, as far as the outputs list them. Where
 	// learners stand among them without a mark, unmarked is set.
 	voters   []*history.Member
 	unmarked bool
@@ -129,7 +129,7 @@ func (l *snapshot) addAnswer(s *Outputs, e *raftdiag.Event) {
 	}
 }
 
-// mergeStandings is what two outputs of one snapshot say of a member.
+// mergeStandings returns what two outputs of one snapshot say of a member.
 func mergeStandings(a, b *raftdiag.Standing) *raftdiag.Standing {
 	x := *b
 	x.Match, x.Next, x.Last, x.Contact = cmp.Or(b.Match, a.Match), cmp.Or(b.Next, a.Next), cmp.Or(b.Last, a.Last), cmp.Or(b.Contact, a.Contact)
@@ -153,7 +153,7 @@ func (l *snapshot) includes(e *raftdiag.Event) bool {
 	return e.Pos.Source == newest.Pos.Source
 }
 
-// trimScheme is an alias of a node without what an address may have in front.
+// trimScheme returns an alias of a node without what an address may have in front.
 func trimScheme(w string) string {
 	for _, scheme := range []string{"https://", "http://", "tcp:", "ssl:", "unix://"} {
 		w = strings.TrimPrefix(w, scheme)
@@ -161,7 +161,7 @@ func trimScheme(w string) string {
 	return strings.TrimSuffix(w, "/")
 }
 
-// hostOf is the host of an address that others can reach, or a name; else empty.
+// hostOf returns the host of an address that others can reach, or a name; else empty.
 func hostOf(w string) string {
 	host, _, err := net.SplitHostPort(w)
 	if err != nil {
@@ -316,14 +316,14 @@ func identifyByCommand(answers []*raftdiag.Event) map[*raftdiag.Event]string {
 	return out
 }
 
-// fileName is the name of a file without its directory and its ending.
+// fileName returns the name of a file without its directory and its ending.
 func fileName(path string) string {
 	path = path[strings.LastIndexAny(path, "/\\")+1:]
 	name, _, _ := strings.Cut(path, ".")
 	return name
 }
 
-// inDecimal is an id in hexadecimal digits as Raft's library writes it in logs.
+// inDecimal returns an id in hexadecimal digits as Raft's library writes it in logs.
 func inDecimal(w string) string {
 	var n uint64
 	if len(w) < 8 || len(w) > 16 {
@@ -335,7 +335,7 @@ func inDecimal(w string) string {
 	return fmt.Sprint(n)
 }
 
-// self are the aliases of the node that answered.
+// self returns the aliases of the node that answered.
 func (s *Outputs) self(e *raftdiag.Event) []string {
 	if w := s.whose[e]; w != "" {
 		return []string{w}
@@ -352,7 +352,7 @@ func withoutLocalAddresses(words []string) []string {
 	return slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w != "" && w[0] != 0 && hostOf(trimScheme(w)) == "" })
 }
 
-// selfOf are the words of an answer for the node that gave it. Where nothing names it, a leader is
+// selfOf returns the aliases in an answer of the node that gave it. Where nothing names it, a leader is
 // known by its term, for there is one in each.
 func selfOf(e *raftdiag.Event) []string {
 	switch {
@@ -395,7 +395,7 @@ func (s *Outputs) joinSameHost(sets *history.AliasSets) {
 	}
 }
 
-// findMember is the one that words mean; nil without words.
+// findMember returns the member that has one of the aliases, or nil.
 func (s *Outputs) findMember(words []string) *history.Member {
 	for _, w := range words {
 		if m := s.byAlias[trimScheme(w)]; m != nil {
@@ -504,7 +504,7 @@ func marksLearners(format string) bool {
 	return format != "etcd /debug/vars" && format != "etcd /metrics" && format != "raft status"
 }
 
-// snapshotsOf are the snapshots of one member in which it answered, in order.
+// snapshotsOf returns the snapshots of one member in which it answered, in order.
 func (s *Outputs) snapshotsOf(m *history.Member) []*snapshot {
 	var out []*snapshot
 	for _, l := range s.snapshots {

@@ -1,0 +1,4 @@
+package trait
+
+// Table holds the traits by name.
+var Table = traits
