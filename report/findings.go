@@ -54,7 +54,7 @@ func notables(h head) []notable {
 		a := h.source.OfViolation(g, v)
 		out = append(out, newNotable(g, &a, v.Verdict()))
 	}
-	for i := range g.Episodes[:min(len(g.Episodes), maxResults)] {
+	for i := range g.Episodes {
 		e := &g.Episodes[i]
 		if e == mainEpisode {
 			continue
@@ -74,10 +74,9 @@ func newNotable(g *raftdiag.Group, a *raftdiag.Answer, verdict raftdiag.RunVerdi
 			n.title = v.Title
 		}
 	}
-	for _, e := range g.Episodes {
-		if len(e.Causes) > 0 && e.Causes[0].Name == n.rule {
-			n.title = e.Causes[0].Title
-			break
+	for i := 0; i < len(g.Episodes) && a.Cause != nil && n.title == ""; i++ {
+		if causes := g.Episodes[i].Causes; len(causes) > 0 && causes[0].Name == n.rule {
+			n.title = called(n.rule, causes[0].Title)
 		}
 	}
 	n.title = called(n.rule, n.title)

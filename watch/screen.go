@@ -115,5 +115,6 @@ func (s *Screen) draw(now time.Time) {
 		width, height = 80, 24
 	}
 	lines := draw(s.update, s.notes, now, width, height, s.color)
-	fmt.Fprint(s.tty, "\x1b[H"+strings.Join(lines, "\x1b[K\r\n")+"\x1b[K\x1b[J")
+	// A row is erased before it is written: afterwards, a full one would lose its last character.
+	fmt.Fprint(s.tty, "\x1b[H\x1b[K"+strings.Join(lines, "\r\n\x1b[K")+"\x1b[J")
 }

@@ -175,7 +175,7 @@ func stateTone(a *raftdiag.Answer, isUnsure bool) tone {
 
 // head writes a state and its sentence, on up to two lines.
 func (v *view) head(t tone, word, text string) {
-	for i, part := range v.wrap(text) {
+	for i, part := range v.wrap(text, 2) {
 		if i > 0 {
 			word = ""
 		}
@@ -188,6 +188,7 @@ func (v *view) head(t tone, word, text string) {
 // warning would not fit.
 func (v *view) rows(rows []answer.Row) {
 	hasProof := false
+	hasCommand := slices.ContainsFunc(rows, func(row answer.Row) bool { return len(row.Run) > 0 })
 	for _, row := range rows {
 		switch {
 		case row.Destroys:
@@ -205,7 +206,7 @@ func (v *view) rows(rows []answer.Row) {
 		for _, run := range row.Run {
 			v.command("", run)
 		}
-		if len(row.Run) > 0 {
+		if len(row.Run) > 0 || row.IsStep() && !hasCommand {
 			return
 		}
 	}
@@ -219,12 +220,12 @@ func (v *view) command(name, run string) {
 	v.field(name, run)
 }
 
-// wrap breaks a text into at most two lines for the column of texts.
-func (v *view) wrap(text string) []string {
+// wrap breaks a text into at most n lines for the column of texts.
+func (v *view) wrap(text string, n int) []string {
 	width := max(v.width-fieldIndent, 10)
-	lines := strings.SplitN(ansi.Wrap(report.Safe(text), width, ""), "\n", 3)
-	if len(lines) == 3 {
-		lines = []string{lines[0], ansi.Truncate(lines[1], width-1, "") + "…"}
+	lines := strings.SplitN(ansi.Wrap(report.Safe(text), width, ""), "\n", n+1)
+	if len(lines) > n {
+		lines = append(lines[:n-1], ansi.Truncate(lines[n-1], width-1, "")+"…")
 	}
 	return lines
 }
@@ -255,12 +256,12 @@ func (v *view) incident(x *Incident, end time.Time) {
 // fieldIndent is the width of the column with the names of fields.
 const fieldIndent = 10
 
-// field writes a text with its name, on up to two lines.
+// field writes a text with its name, on up to five lines.
 func (v *view) field(name, text string) {
 	if text == "" {
 		return
 	}
-	for _, part := range v.wrap(text) {
+	for _, part := range v.wrap(text, 5) {
 		if v.left() < 1 {
 			return
 		}

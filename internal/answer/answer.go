@@ -17,16 +17,23 @@ import (
 
 // A Source makes the answers of one report. It does not change the report.
 type Source struct {
-	report   *raftdiag.Report
-	lines    int64                // of the inputs that yielded events
-	logs     int                  // the number of those inputs
-	from, to time.Time            // what they span; zero without times
-	lastLine map[string]time.Time // by node, where an input is of one node
+	report           *raftdiag.Report
+	lines            int64                // of the inputs that yielded events
+	logs             int                  // the number of those inputs
+	groups, troubled int                  // all groups, and those that are not healthy
+	from, to         time.Time            // what they span; zero without times
+	lastLine         map[string]time.Time // by node, where an input is of one node
 }
 
 // NewSource prepares to answer for a report.
 func NewSource(r *raftdiag.Report) *Source {
-	s := &Source{report: r, lastLine: map[string]time.Time{}}
+	s := &Source{report: r, lastLine: map[string]time.Time{}, groups: len(r.HealthyGroups)}
+	for i := range r.Groups {
+		g := &r.Groups[i]
+		if s.groups += max(g.Alike, 1); g.Verdict != raftdiag.Healthy {
+			s.troubled += max(g.Alike, 1)
+		}
+	}
 	for _, in := range r.Inputs {
 		if in.Events == 0 {
 			continue

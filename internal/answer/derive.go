@@ -25,6 +25,11 @@ func (s *Source) derive(g *raftdiag.Group) raftdiag.Answer {
 		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: say("commits-unknown", values{}), Detail: toSentence(g.Summary)}
 		a.Steps = askSteps(g.ToDecide)
 	}
+	for i := range g.Violations {
+		if o := &g.Violations[i]; o.Name != deref(a.Cause) {
+			addAlso(&a, sayCause(o.Name, o.Title, about(g, o.Nodes)))
+		}
+	}
 	s.addOtherEpisodes(&a, g, e)
 	if missing := nodesWithoutLog(g); len(missing) > 0 {
 		a.Unknown = append(a.Unknown, say("logs-missing", about(g, missing)))
@@ -273,7 +278,7 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, v value
 		key = "no-leader/several"
 	case key == "no-leader" && scopeOf(g, e) == raftdiag.NodeScope:
 		key = "no-leader/seen"
-	case key == "no-broadcast" && len(e.Followers) > 0 && len(v.nodes) < len(e.Followers)-1:
+	case key == "no-broadcast" && slices.ContainsFunc(e.Followers, func(f raftdiag.Place) bool { return !f.Leader && !slices.Contains(v.nodes, f.Node) }):
 		key = "no-broadcast/some"
 	case key == "no-quorum" && !FollowsEntry(e):
 		key = "no-quorum/leaderless"
@@ -319,7 +324,6 @@ func detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 // addOtherEpisodes tells of the episodes beside the main one. Trouble that lasts keeps
 // the state from being recovered.
 func (s *Source) addOtherEpisodes(a *raftdiag.Answer, g *raftdiag.Group, main *raftdiag.Episode) {
-	const mostAlso = 3
 	over := 0
 	for i := range g.Episodes {
 		e := &g.Episodes[i]
@@ -332,13 +336,20 @@ func (s *Source) addOtherEpisodes(a *raftdiag.Answer, g *raftdiag.Group, main *r
 		case a.State == raftdiag.Recovered:
 			a.State, a.Headline = raftdiag.Impaired, a.Headline+" "+s.headlineOf(g, e)
 		case len(a.Also) < mostAlso && !isAlike(e, main):
-			if text := s.headlineOf(g, e); text != a.Headline && !slices.Contains(a.Also, text) {
-				a.Also = append(a.Also, text)
-			}
+			addAlso(a, s.headlineOf(g, e))
 		}
 	}
 	if over > 0 {
 		a.Also = append(a.Also, say("other-incidents", values{count: int64(over)}))
+	}
+}
+
+// mostAlso is how many other findings an answer words.
+const mostAlso = 3
+
+func addAlso(a *raftdiag.Answer, text string) {
+	if len(a.Also) < mostAlso && text != a.Headline && !slices.Contains(a.Also, text) {
+		a.Also = append(a.Also, text)
 	}
 }
 

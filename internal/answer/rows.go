@@ -121,14 +121,7 @@ func (s *Source) describeGroup(a *raftdiag.Answer, g *raftdiag.Group) string {
 	if g == nil {
 		return ""
 	}
-	all, troubled := len(s.report.HealthyGroups), 0
-	for i := range s.report.Groups {
-		o := &s.report.Groups[i]
-		all += max(o.Alike, 1)
-		if o.Verdict != raftdiag.Healthy {
-			troubled += max(o.Alike, 1)
-		}
-	}
+	all, troubled := s.groups, s.troubled
 	name := cmp.Or(g.Group, "The group without a name")
 	switch {
 	case all == 1:

@@ -17,7 +17,7 @@ var sentences = map[string]string{
 	"no-quorum/dead":       "H4 no quorum: {count} of {total} voters [{is|are}|{was|were}] down.",
 	"no-quorum/leaderless": "H4 no quorum: no majority of the voters [works|worked] together.",
 	"no-commit-advance":    "H5 no commit advance: the commit index of {leader} [does|did] not move.",
-	"apply-stalled":        "Entries [commit|committed], and {who} [{does|do}|did] not finish them[| in time].",
+	"apply-stalled":        "Entries [commit|committed], and {who} [{is|are}|{was|were}] late to apply them or to reply.",
 
 	// The same for operators, who do not ask at which step a write stops.
 	"plain/no-broadcast":      "Writes [do|did] not commit, because the leader [does|did] not replicate them.",
@@ -139,7 +139,7 @@ var causes = map[string]cause{
 	"leader-stalled":      {"The leader's Raft loop [is|was] stuck.", 0},
 
 	"no-address":          {"The sender [has|had] no address for its peer.", 0},
-	"wrong-peer-address":  {"Messages [go|went] to an address at which their receiver [is|was] not.", 0},
+	"wrong-peer-address":  {"Messages [go|went] to a wrong address.", 0},
 	"connection-refused":  {"Connections to or from {who} [are|were] refused.", isInferred},
 	"partition":           {"Network links of {who} [are|were] cut in both directions.", isInferred},
 	"one-way-partition":   {"Network links of {who} [are|were] cut in one direction.", isInferred},
@@ -154,7 +154,7 @@ var causes = map[string]cause{
 
 	"term-mismatch":   {"{who} [{is|are}|{was|were}] in another term than the leader.", 0},
 	"log-mismatch":    {"{who} [{lacks|lack}|lacked] the entry before the append, and [{sends|send}|sent] no rejection.", isInferred},
-	"wrong-state":     {"{who} [{does|do}|did] not follow when the append [arrives|arrived].", isInferred},
+	"wrong-state":     {"{who} [{is|are}|{was|were}] not in the follower state when the append [arrives|arrived].", isInferred},
 	"answer-not-sent": {"{who} [{stores|store}|stored] the entry, and the response [is|was] not handed to the transport.", 0},
 	"step-error":      {"On {who}, the append [is|was] not passed to Raft, or Step [fails|failed].", 0},
 	"loop-stalled":    {"The Raft loop of {who} [is|was] stuck.", isInferred},

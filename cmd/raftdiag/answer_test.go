@@ -1,0 +1,42 @@
+package main
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/report"
+)
+
+// On every recording with Raft messages, a stall that lasts is down, with its failure
+// point, its rule, proof and a step for the program's author, on one screen.
+func TestAnswersOfFixtures(t *testing.T) {
+	for _, f := range fixtures(t) {
+		logs, err := filepath.Glob(filepath.Join("..", "..", "fixtures", f.name, "node*.log*"))
+		if err != nil || len(logs) == 0 {
+			t.Fatalf("%s has no logs: %v", f.name, err)
+		}
+		r, err := diagnose(t.Context(), question{inputs: logs})
+		if err != nil {
+			t.Fatal(err)
+		}
+		var b strings.Builder
+		if err := report.Brief(&b, r, report.Options{Width: 80, Command: "raftdiag analyze"}); err != nil {
+			t.Fatal(err)
+		}
+		a, screen := r.Answer, b.String()
+		g, e := report.Worst(r)
+		switch {
+		case strings.Count(screen, "\n") > 24, strings.Contains(screen, "kubectl"):
+		case (a.State == raftdiag.Fine) != (*r.Verdict == raftdiag.Healthy):
+		case a.State != raftdiag.Fine && (len(a.Steps) == 0 || len(a.Proof) == 0):
+		case *r.Verdict == raftdiag.Fault && (a.FailurePoint == nil || a.Rule == "" || !slices.Contains(f.expect.Groups[g.Group].FailurePoint, *a.FailurePoint)):
+		case e != nil && e.Ongoing && e.Index != nil && e.Impact == raftdiag.Blocked && a.State != raftdiag.Down:
+		default:
+			continue
+		}
+		t.Errorf("%s, verdict %s:\n%s", f.name, *r.Verdict, screen)
+	}
+}
