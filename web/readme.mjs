@@ -14,7 +14,7 @@ execFileSync(process.env.RAFTDIAG ?? at("bin/raftdiag"), ["analyze", "-q", "--fa
   { cwd: at("cmd/raftdiag/testdata/logs/etcd") });
 const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium" });
 for (const colorScheme of ["light", "dark"]) {
-  const page = await browser.newPage({ viewport: { width: 1000, height: 900 }, deviceScaleFactor: 2, colorScheme });
+  const page = await browser.newPage({ viewport: { width: 1000, height: 884 }, deviceScaleFactor: 2, colorScheme });
   await page.goto(pathToFileURL(file).href);
   await page.waitForFunction(() => globalThis.picture);
   const image = await page.screenshot({ timeout: 120_000 });

@@ -130,10 +130,12 @@ func TestFailedTest(t *testing.T) {
 }
 
 func TestFileNameIsNoNodeName(t *testing.T) {
-	a := answerOf(t, raftdiag.Group{Verdict: raftdiag.Degraded, Episodes: []raftdiag.Episode{nodeDown("journal")},
+	e := nodeDown("journal")
+	e.Causes[0].Evidence = []raftdiag.Quote{{Source: "logs/journal.txt", Line: 1, Says: "journal's process ends"}}
+	a := answerOf(t, raftdiag.Group{Verdict: raftdiag.Degraded, Episodes: []raftdiag.Episode{e},
 		Nodes: []raftdiag.NodeState{{Node: "journal", Logged: true, Sources: []string{"logs/journal.txt"}}}})
-	if !strings.HasPrefix(a.Headline, "This node ") {
-		t.Error(a.Headline)
+	if !strings.HasPrefix(a.Headline, "This node ") || a.Proof[0].Says != "this node's process ends" {
+		t.Errorf("%+v", *a)
 	}
 }
 
@@ -148,5 +150,14 @@ func TestIsConsequence(t *testing.T) {
 	e = &raftdiag.Episode{Impact: raftdiag.Blocked, FailurePoint: ptr("no-quorum")}
 	if !IsConsequence(&raftdiag.Group{}, e, &raftdiag.Finding{Name: "no-leader", Verdict: raftdiag.RuledOut}) {
 		t.Error("without a quorum, no-leader is ruled out")
+	}
+}
+
+// After a recovery, nobody is told to destroy data now.
+func TestRecoveredRepairsOnlyIfItRecurs(t *testing.T) {
+	a := &raftdiag.Answer{State: raftdiag.Recovered, Cause: ptr("log-corrupt"), Certainty: raftdiag.Proven}
+	AddAdvice(a, &raftdiag.Group{}, []raftdiag.Remedy{{Cause: "log-corrupt", Title: "Replace it", Destroys: "its data", Steps: []raftdiag.RemedyStep{{Run: "mv a b"}}}}, nil)
+	if len(a.Steps) != 2 || a.Steps[0].When == nil || a.Steps[1].When == nil {
+		t.Errorf("%+v", a.Steps)
 	}
 }

@@ -2,6 +2,7 @@ package answer
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -36,7 +37,15 @@ func proofOf(g *raftdiag.Group, e *raftdiag.Episode) []raftdiag.Quote {
 			list = append(list, f.Evidence...)
 		}
 	}
-	return selectProof(list)
+	list = selectProof(list)
+	if nodes := InvolvedNodes(e); len(nodes) == 1 && IsNamedByFile(g, nodes[0]) {
+		for i := range list {
+			if rest, ok := strings.CutPrefix(list[i].Says, nodes[0]); ok && strings.IndexAny(rest, " '") == 0 {
+				list[i].Says = "this node" + rest
+			}
+		}
+	}
+	return list
 }
 
 // describeGates returns the lines of a node's way, with a clause where one only names its gate.

@@ -38,6 +38,8 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 	}
 	if a.State == raftdiag.Recovered && m != nil && len(m.Steps) > 0 && causes[m.Cause].has(nodeIsOut) {
 		steps = nil // they would start a node that runs again
+	} else if a.State == raftdiag.Recovered && m != nil && m.Destroys != "" {
+		steps = withCondition(remedySteps(m), "it happens again")
 	}
 	own := a.Steps
 	steps = slices.DeleteFunc(steps, func(step raftdiag.AnswerStep) bool {
