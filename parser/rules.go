@@ -2,6 +2,7 @@ package parser
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
@@ -12,12 +13,13 @@ import (
 // A ruleSet is a dialect of a pack or of a format file, ready for use.
 type ruleSet struct {
 	*systems.Dialect
-	dialect   dialect
-	applies   alternatives // nil for all records
-	hook      hook
-	finish    hook
-	rules     []rule
-	otherwise *rule
+	dialect      dialect
+	envelopes    uint64       // a bit for each envelope to which it applies whatever the line says
+	otherApplies alternatives // its other conditions
+	hook         hook
+	finish       hook
+	rules        []rule
+	otherwise    *rule
 	// marker is the number, from 1, of the systemMarker that its lines prove; 0 for none.
 	marker uint16
 	// isForAllHeads says that its rules are also tried on lines that begin as those of a known server.
@@ -73,7 +75,8 @@ type ruleCase struct {
 
 // newRuleSet compiles a dialect that has passed checkDialect.
 func newRuleSet(d *systems.Dialect, family dialect) *ruleSet {
-	set := &ruleSet{Dialect: d, dialect: family, applies: newAlternatives(d.Applies), hook: hooks[d.Hook], finish: hooks[d.Finish], rules: make([]rule, len(d.Rules))}
+	set := &ruleSet{Dialect: d, dialect: family, hook: hooks[d.Hook], finish: hooks[d.Finish], rules: make([]rule, len(d.Rules))}
+	set.envelopes, set.otherApplies = splitEnvelopes(newAlternatives(d.Applies))
 	var keys keyFilter
 	keys.add(d.Keys)
 	for i := range d.Rules {
@@ -133,9 +136,25 @@ func newEffect(spec *systems.Effect) effect {
 	return e
 }
 
+// splitEnvelopes turns the conditions that name only envelopes into bits, since they are tested for most
+// lines. Without any condition, all bits are set.
+func splitEnvelopes(all alternatives) (envelopes uint64, others alternatives) {
+	if all == nil {
+		return math.MaxUint64, nil
+	}
+	for _, c := range all {
+		if len(c) == 1 && c[0].subject == subjects["envelope"] {
+			envelopes |= c[0].members
+		} else {
+			others = append(others, c)
+		}
+	}
+	return envelopes, others
+}
+
 // appliesTo reports whether a record can be of this dialect at all, by its logger, fields or envelope.
 func (s *ruleSet) appliesTo(p *reader, rec *record) bool {
-	return s.applies == nil || s.applies.holds(p.lineOf(rec, nil, nil))
+	return s.envelopes>>rec.env&1 != 0 || s.otherApplies != nil && s.otherApplies.holds(p.lineOf(rec, nil, nil))
 }
 
 // logger is the text that the name of a record's logger must hold.

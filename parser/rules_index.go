@@ -81,7 +81,7 @@ func newRuleIndex(sets []*ruleSet) *ruleIndex {
 	order := make([]uint64, len(rules))
 	for i, r := range rules {
 		order[i] = uint64(1<<30-r.t.Weight)<<32 | uint64(i)
-		if r.of.applies == nil {
+		if len(r.of.Applies) == 0 {
 			order[i] |= 1 << 63
 		}
 	}
@@ -108,13 +108,13 @@ const mostlyText = 16
 // sentenceText is the same for a message that was copied without the head of its line.
 const sentenceText = 40
 
-// mostForeign is how much of a message is searched for a rule's text.
-const mostForeign = 4096
+// mostSearched is how much of a message is searched for a rule's text.
+const mostSearched = 4096
 
 // read finds what the record is a sign of.
 func (x *ruleIndex) read(p *reader, rec *record, e *raftdiag.Event) *rule {
 	some := x.of[rec.head()]()
-	p.found = some.Find(rec.msg[:min(len(rec.msg), mostForeign)], p.found)
+	p.found = some.Find(rec.msg[:min(len(rec.msg), mostSearched)], p.found)
 	if r := x.fitting(p, rec, e, math.MaxInt); r != nil {
 		return r
 	}

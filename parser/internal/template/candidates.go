@@ -3,6 +3,8 @@ package template
 import (
 	"encoding/binary"
 	"slices"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // Candidates finds the templates that may fit a message from its first byte on. It looks at
@@ -103,7 +105,7 @@ func (c *Candidates) Find(s []byte, found []int32) []int32 {
 // chain appends the numbers of those texts from place k on that s holds around i.
 func (c *Candidates) chain(k int32, s []byte, i int, found []int32) []int32 {
 	for ; k != 0; k = c.texts[k-1].next {
-		if t := &c.texts[k-1]; i >= t.at && i-t.at+len(t.text) <= len(s) && s[i-t.at+len(t.text)-1] == t.last && has(s[i-t.at:], t.text) {
+		if t := &c.texts[k-1]; i >= t.at && i-t.at+len(t.text) <= len(s) && s[i-t.at+len(t.text)-1] == t.last && ascii.HasPrefix(s[i-t.at:], t.text) {
 			found = append(found, t.n)
 		}
 	}

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"strings"
 	"unsafe"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // A Template is how a system words one sort of line, with holes for what
@@ -175,7 +177,7 @@ func (t *Template) fitParts(parts []Part, s []byte, captures []Capture, tries *i
 			i := end
 			if p.Sort == Any || p.Sort.Takes(next[0]) {
 				i = bytes.Index(s[from:], bytesOf(next))
-			} else if from > 0 || !has(s[end:], next) { // the text can only stand at the hole's end
+			} else if from > 0 || !ascii.HasPrefix(s[end:], next) { // the text can only stand at the hole's end
 				i = -1
 			}
 			if i < 0 || from+i > end {
@@ -217,15 +219,15 @@ var takenBy = func() (sorts [256]uint8) {
 func (k Sort) holds(c byte) bool {
 	switch k {
 	case Int:
-		return digit(c)
+		return ascii.IsDigit(c)
 	case Hex:
-		return digit(c) || c >= 'a' && c <= 'f' || c >= 'A' && c <= 'F'
+		return ascii.IsDigit(c) || c >= 'a' && c <= 'f' || c >= 'A' && c <= 'F'
 	case Number:
-		return digit(c) || c == '.'
+		return ascii.IsDigit(c) || c == '.'
 	case Word:
 		return c > ' '
 	case Name:
-		return digit(c) || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || strings.IndexByte("-_.:/@[]%", c) >= 0
+		return ascii.IsDigit(c) || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || strings.IndexByte("-_.:/@[]%", c) >= 0
 	}
 	return true
 }
@@ -238,14 +240,14 @@ func (t *Template) FitBeginning(s []byte) (captures []Capture, text int, ok bool
 			if len(s) <= len(p.Text) {
 				return captures, text + len(s), strings.HasPrefix(p.Text, string(s))
 			}
-			if !has(s, p.Text) {
+			if !ascii.HasPrefix(s, p.Text) {
 				break
 			}
 			s, text = s[len(p.Text):], text+len(p.Text)
 			continue
 		}
 		end := 0
-		for end < len(s) && p.Sort.Takes(s[end]) && !(i+1 < len(t.Parts) && t.Parts[i+1].Text != "" && has(s[end:], t.Parts[i+1].Text)) {
+		for end < len(s) && p.Sort.Takes(s[end]) && !(i+1 < len(t.Parts) && t.Parts[i+1].Text != "" && ascii.HasPrefix(s[end:], t.Parts[i+1].Text)) {
 			end++
 		}
 		if end == 0 || end == len(s) {
@@ -254,12 +256,6 @@ func (t *Template) FitBeginning(s []byte) (captures []Capture, text int, ok bool
 		captures, s = append(captures, Capture{p.Hole, s[:end]}), s[end:]
 	}
 	return nil, 0, false
-}
-
-func digit(c byte) bool { return c-'0' <= 9 }
-
-func has(s []byte, prefix string) bool {
-	return len(s) >= len(prefix) && string(s[:len(prefix)]) == prefix
 }
 
 // bytesOf returns the bytes of s without a copy. They must not be changed.
