@@ -86,6 +86,15 @@ func TestConsistent(t *testing.T) {
 	}
 }
 
+// A pod that is named after its system says nothing about whose cluster it is.
+func TestSystemNamesStay(t *testing.T) {
+	for _, s := range raftdiag.Systems() {
+		if !isOrdinary(string(s.System)) {
+			t.Errorf("%s would be redacted", s.System)
+		}
+	}
+}
+
 // The remedies, which are raftdiag's own words, stay as they are.
 func TestRemediesStay(t *testing.T) {
 	r := New("a key")

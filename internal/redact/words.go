@@ -3,6 +3,8 @@ package redact
 import (
 	"slices"
 	"strings"
+
+	"github.com/raftdiag/raftdiag"
 )
 
 // ordinary are words that say nothing about whose cluster it is: they stay where a node,
@@ -15,13 +17,23 @@ var ordinary = set(`
 	majority member members message messages meta metadata name network node nodes none null ok other others peer peers pod primary
 	process quorum raft read ready replica role root running secondary server servers service snapshot state status storage
 	store stopped stuck system term test timeout true unknown up user value vote voter voters worker write writer
-	etcd consul nomad vault nats rabbit rabbitmq tikv pd cockroach cockroachdb kafka keeper clickhouse redpanda rqlite lxd microk8s ovn ovsdb
-	ovn_northbound ovn_southbound ovnnb ovnsb ovsdb-server ovsdb-server-nb ovsdb-server-sb kubernetes kubelet k3s rke2 rancher openshift talos swarm docker containerd containers pods kube-system kube
+	rabbit cockroach ovsdb
+	ovn_northbound ovn_southbound ovnnb ovnsb ovsdb-server ovsdb-server-nb ovsdb-server-sb kubernetes kubelet rancher docker containerd containers pods kube-system kube
 	app application apps bin boot cache certs conf config.yaml dev etc go health healthz home incident incidents input inputs jetstream
 	lib library live livez logs lost+found manifests metrics mnt msgapp opt out output out previous pki pprof probing proc readyz registry
 	run sbin snap src srv ssl stderr stdin stdout stream sys syslog journal tls tmp tmpfs usr users v1 v2 v3 var version volumes wal
 	etcd.yaml ca cert server.crt server.key peer.crt peer.key tests nginx systemd kernel debug info warn warning
-	ubuntu admin administrator ec2-user core debian postgres nobody grpc http https tcp unix udp file`)
+	ubuntu admin administrator ec2-user core debian postgres nobody grpc http https tcp unix udp file` + systemWords())
+
+// systemWords returns the words in the names of all systems, each after a space. Pods and
+// commands are named after them.
+func systemWords() string {
+	var words strings.Builder
+	for _, s := range raftdiag.Systems() {
+		words.WriteString(" " + strings.ReplaceAll(string(s.System), "-", " "))
+	}
+	return words.String()
+}
 
 func set(words string) map[string]bool {
 	m := map[string]bool{}
