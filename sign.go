@@ -27,6 +27,9 @@ type Symptom struct {
 	// members does.
 	Members []Member
 	What    string // the link, file or step of which the line speaks, as it names it
+	// Condition is the condition that the line raises, or the signal that it shows, where
+	// its sign does not say enough. docs/CONDITIONS.md lists them.
+	Condition string
 	// Election and Heartbeat are settings of the node that wrote the line, where
 	// it prints them, as etcd does at its start: for how long it waits for a
 	// leader before it campaigns, and how often a leader sends. 0 is unknown.
@@ -324,12 +327,21 @@ const (
 	TooLarge                 // beyond a limit of size
 	Unavailable              // the other side says that it cannot serve now
 	UnclearTrouble           // an error of no known class
+	FileMissing              // no such file or directory
+	FileLocked               // another process holds a lock
+	TooManyFiles             // no file descriptor is left
+	OutOfMemory              // no memory is left
+	PortInUse                // another process listens there
+	AddressNotLocal          // the machine does not have the address
+	Sealed                   // the other side is sealed
+	LeaderUnknown            // the other side knows no leader
 	numTroubles
 )
 
 var troubleNames = [numTroubles]string{"", "refused", "timed_out", "reset", "closed", "no_route", "name_unknown", "tls_expired", "tls_authority",
 	"tls_host", "tls_other", "cluster_mismatch", "peer_mismatch", "peer_removed", "version_mismatch", "address_unknown", "buffer_full", "disk_full",
-	"disk_broken", "corrupted", "permission_denied", "cancelled", "too_large", "unavailable", "unclear"}
+	"disk_broken", "corrupted", "permission_denied", "cancelled", "too_large", "unavailable", "unclear",
+	"file_missing", "file_locked", "too_many_files", "out_of_memory", "port_in_use", "address_not_local", "sealed", "no_leader"}
 
 // String is the trouble's name in JSON, empty for none.
 func (t Trouble) String() string {
@@ -436,6 +448,8 @@ type wireSymptom struct {
 	Members []Member `json:"members,omitempty"`
 	What    string   `json:"what,omitempty"`
 
+	Condition string `json:"condition,omitempty"`
+
 	Election  time.Duration `json:"election_ns,omitempty"`
 	Heartbeat time.Duration `json:"heartbeat_ns,omitempty"`
 }
@@ -491,6 +505,9 @@ func appendSymptom(b []byte, e *Event) []byte {
 	if s.What != "" {
 		b = appendString(append(b, `,"what":`...), s.What)
 	}
+	if s.Condition != "" {
+		b = appendString(append(b, `,"condition":`...), s.Condition)
+	}
 	if s.Election != 0 {
 		b = strconv.AppendInt(append(b, `,"election_ns":`...), int64(s.Election), 10)
 	}
@@ -505,7 +522,7 @@ func readSymptom(e *Event, raw json.RawMessage) error {
 	if err := json.Unmarshal(raw, &w); err != nil {
 		return err
 	}
-	s := &Symptom{Self: w.Self, Peer: w.Peer, Members: w.Members, What: w.What, Election: w.Election, Heartbeat: w.Heartbeat}
+	s := &Symptom{Self: w.Self, Peer: w.Peer, Members: w.Members, What: w.What, Condition: w.Condition, Election: w.Election, Heartbeat: w.Heartbeat}
 	var ok bool
 	if s.Sign, ok = SignByName(w.Sign); !ok {
 		return fmt.Errorf("unknown sign %q", w.Sign)
@@ -557,6 +574,9 @@ func (s *Symptom) String() string {
 	}
 	if s.What != "" {
 		w.add("What:" + s.What)
+	}
+	if s.Condition != "" {
+		w.add("Condition:" + s.Condition)
 	}
 	if s.Election != 0 {
 		w.add("Election:" + s.Election.String())

@@ -11,7 +11,7 @@ import (
 func (p *reader) readUnknownError(rec *record, it *item) bool {
 	err := rec.get("error")
 	trouble := troubleOf(rec.msg)
-	if t := troubleOf(err); t > raftdiag.NoTrouble && t < raftdiag.UnclearTrouble {
+	if t := troubleOf(err); t != raftdiag.NoTrouble && t != raftdiag.UnclearTrouble {
 		trouble = t
 	}
 	var sign raftdiag.Sign

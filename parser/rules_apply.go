@@ -61,7 +61,7 @@ func (r *rule) fillSymptom(l *line) bool {
 	p, e := l.p, l.ev
 	*e = raftdiag.Event{}
 	e.Kind, e.Set, e.Time, e.Writer = raftdiag.SymptomSeen, raftdiag.HasSymptom, l.time, l.writer
-	e.Symptom = &raftdiag.Symptom{Sign: r.effect.sign, Trouble: r.effect.trouble, Way: r.effect.way, Level: l.level, What: r.What}
+	e.Symptom = &raftdiag.Symptom{Sign: r.effect.sign, Trouble: r.effect.trouble, Way: r.effect.way, Level: l.level, What: r.What, Condition: r.Raises}
 	if len(l.record.group) > 0 {
 		e.Group = p.in.string(l.record.group)
 	}
@@ -133,6 +133,7 @@ func (r *rule) applyCase(c *ruleCase, l *line) bool {
 	r.fillTested(l)
 	s, x := l.ev.Symptom, &c.effect
 	s.Sign, s.Trouble, s.Way, s.What = cmp.Or(x.sign, s.Sign), cmp.Or(x.trouble, s.Trouble), cmp.Or(x.way, s.Way), cmp.Or(x.What, s.What)
+	s.Condition = cmp.Or(x.Raises, s.Condition)
 	if x.role != raftdiag.UnknownRole {
 		l.ev.Role, l.ev.Set = x.role, l.ev.Set|raftdiag.HasRole
 	}

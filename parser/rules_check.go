@@ -15,6 +15,7 @@ import (
 // A checker finds the mistakes in what a pack or a format file says. Package systems has checked its form.
 type checker struct {
 	problems []error
+	packs    systems.Set // the one that is checked, if it is a pack
 }
 
 func (c *checker) report(at systems.Position, format string, args ...any) {
@@ -254,7 +255,7 @@ func (c *checker) checkHole(at systems.Position, hole string, kind raftdiag.Kind
 }
 
 func (c *checker) checkFact(r *systems.Rule, kind raftdiag.Kind) {
-	for _, key := range []string{"trouble", "way", "role", "what", "quote", "hook", "applies", "read", "cases", "like"} {
+	for _, key := range []string{"trouble", "way", "role", "what", "raises", "quote", "hook", "applies", "read", "cases", "like"} {
 		if r.At.Has(key) {
 			c.report(r.At.Of(key), "%s is for rules with a sign (hint: set: says what no line prints, when: what a field must be)", key)
 		}
@@ -295,6 +296,9 @@ func (c *checker) checkEffect(at systems.Position, e *systems.Effect) {
 	c.checkName(at.Of("way"), "way", e.Way, sortedKeys(waysByName))
 	if _, ok := anyRole([]byte(e.Role)); !ok && e.Role != "" {
 		c.report(at.Of("role"), "there is no role %q (there are Leader, Follower, Candidate, PreCandidate)", e.Role)
+	}
+	if e.Raises != "" && !systems.IsSignal(e.Raises) && c.packs.Condition(e.Raises) == nil {
+		c.report(at.Of("raises"), "there is no condition or signal %q (hint: a pack's own is written PACK/NAME)", e.Raises)
 	}
 	if e.Hook != "" {
 		c.checkName(at.Of("hook"), "hook", e.Hook, sortedKeys(hooks))

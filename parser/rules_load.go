@@ -84,7 +84,7 @@ func (f *Described) addPath(path string) error {
 }
 
 func (f *Described) addPack(pack *systems.Pack) error {
-	c := &checker{problems: []error{pack.Check()}}
+	c := &checker{problems: []error{pack.Check()}, packs: systems.Set{pack}}
 	c.checkSystem(&pack.System)
 	lines, err := pack.Lines()
 	if err != nil {

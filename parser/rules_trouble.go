@@ -24,11 +24,11 @@ var troubleWords = slices.Concat([]troubleWord{
 	{"unknown authority", raftdiag.TLSAuthority},
 	{"unknownissuer", raftdiag.TLSAuthority},
 	{"unable to get local issuer", raftdiag.TLSAuthority},
-	{"failed to verify certificate", raftdiag.TLSOther},
 	{"certificate is valid for", raftdiag.TLSHost},
 	{"doesn't contain any ip sans", raftdiag.TLSHost},
 	{"does not match any of dnsnames", raftdiag.TLSHost},
 	{"not valid for any names", raftdiag.TLSHost},
+	{"failed to verify certificate", raftdiag.TLSOther},
 	{"handshake timeout", raftdiag.TimedOut}, // nothing came back, so no certificate was seen
 	{"handshake timed out", raftdiag.TimedOut},
 	{"certificate", raftdiag.TLSOther},
@@ -130,6 +130,22 @@ var troubleWords = slices.Concat([]troubleWord{
 	{"not running", raftdiag.Unavailable},
 	{"index is unavailable", raftdiag.UnclearTrouble}, // of the node's own log, as etcd's library says it
 	{"unavailable", raftdiag.Unavailable},
+	{"address already in use", raftdiag.PortInUse},
+	{"only one usage of each socket address", raftdiag.PortInUse},
+	{"connect: cannot assign requested address", raftdiag.UnclearTrouble}, // no local port is left
+	{"cannot assign requested address", raftdiag.AddressNotLocal},
+	{"too many open files", raftdiag.TooManyFiles},
+	{"cannot allocate memory", raftdiag.OutOfMemory},
+	{"out of memory", raftdiag.OutOfMemory},
+	{"outofmemoryerror", raftdiag.OutOfMemory},
+	{"file already locked", raftdiag.FileLocked},
+	{"no such file or directory", raftdiag.FileMissing},
+	{"cannot find the file specified", raftdiag.FileMissing},
+	{"cannot find the path specified", raftdiag.FileMissing},
+	{"is sealed", raftdiag.Sealed},
+	{"no cluster leader", raftdiag.LeaderUnknown},
+	{"active cluster node not found", raftdiag.LeaderUnknown},
+	{"no leader", raftdiag.LeaderUnknown},
 })
 
 type troubleWord struct {

@@ -2,6 +2,7 @@ package systems
 
 import (
 	"errors"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -138,7 +139,7 @@ func hasScript(probes []Probe) bool {
 	return slices.ContainsFunc(probes, func(p Probe) bool { return p.Script != "" })
 }
 
-// CheckNames reports each name in the pack's remedies and probes that is not among the
+// CheckNames reports each name in the pack's conditions, remedies and probes that is not among the
 // causes and hypotheses, or among the readers of status outputs. The packages that know
 // those names are built on this one, so Check cannot do it.
 func (p *Pack) CheckNames(causes, readers []string) error {
@@ -160,6 +161,14 @@ func (p *Pack) CheckNames(causes, readers []string) error {
 	remedies, _ := p.Remedies() // Check reports that error
 	for _, r := range remedies {
 		check(r.At, "causes", r.Causes)
+	}
+	conditions, _ := p.Conditions()
+	for _, name := range slices.Sorted(maps.Keys(conditions)) {
+		c := conditions[name]
+		check(c.At, "cause", strings.Fields(c.Cause))
+		if c.Recurs != "" && (Set{p}).Condition(c.Recurs) == nil {
+			problems = append(problems, c.At.Errorf("recurs: there is no condition %q", c.Recurs))
+		}
 	}
 	return errors.Join(problems...)
 }

@@ -231,6 +231,7 @@ func (d *decoder) decodeStruct(n *yaml.Node, v reflect.Value) {
 			d.report(name, "%q is there twice", name.Value)
 		default:
 			seen[k] = true
+			v.FieldByIndex(keys[k].Index).SetZero()
 			d.decode(n.Content[i+1], v.FieldByIndex(keys[k].Index))
 		}
 	}

@@ -21,9 +21,10 @@ type object = map[string]any
 
 // schemaTypes are the Go types of a pack's files.
 var schemaTypes = map[string]reflect.Type{
-	SystemFile:   reflect.TypeFor[System](),
-	LinesFile:    reflect.TypeFor[FormatFile](),
-	RemediesFile: reflect.TypeFor[[]Remedy](),
+	SystemFile:     reflect.TypeFor[System](),
+	LinesFile:      reflect.TypeFor[FormatFile](),
+	ConditionsFile: reflect.TypeFor[map[string]NodeCondition](),
+	RemediesFile:   reflect.TypeFor[[]Remedy](),
 }
 
 func schemaName(file string) string { return strings.TrimSuffix(file, ".yaml") + ".schema.json" }
@@ -74,7 +75,7 @@ func schemaOf(t reflect.Type, defs object) object {
 	properties, required := object{}, []string{}
 	for _, k := range keysOf(t) {
 		property := schemaOf(k.Type, defs)
-		if values := valuesOf(k.name); values != nil {
+		if values := valuesOf(k.name); values != nil && t != reflect.TypeFor[Excuse]() {
 			property = object{"enum": values}
 		}
 		property["description"] = k.Tag.Get("doc")

@@ -3,6 +3,7 @@
 //
 //	NAME/system.yaml    name, detection, default timers, probes
 //	NAME/lines.yaml     what its log lines mean
+//	NAME/conditions.yaml  its own sentences and steps for some lines
 //	NAME/remedies.yaml  what to do about each cause
 //
 // docs/FORMATS.md is the reference. A pack is data: nothing in it is run.
@@ -67,10 +68,11 @@ func (s *System) Validate() error {
 // are read when they are asked for.
 type Pack struct {
 	System
-	Dir       string // as errors name it: systems/ovn, or the path that the user gave
-	IsBuiltin bool
-	files     fs.FS
-	remedies  remedyCache
+	Dir        string // as errors name it: systems/ovn, or the path that the user gave
+	IsBuiltin  bool
+	files      fs.FS
+	remedies   remedyCache
+	conditions conditionCache
 }
 
 // builtins holds a function for each built-in pack that reads it once.
@@ -151,10 +153,13 @@ func (p *Pack) Decode(file string, into any) (found bool, err error) {
 // Check reads all files of the pack. The error names every mistake, with its file and line.
 func (p *Pack) Check() error {
 	problems := []error{p.checkAdvice()}
+	if _, err := p.Conditions(); err != nil {
+		problems = append(problems, err)
+	}
 	if p.Runs != "" && (p.Runs == p.Name || !slices.Contains(Names(), p.Runs)) {
 		problems = append(problems, p.At.Errorf("runs: no other built-in system is called %q", p.Runs))
 	}
-	known := []string{SystemFile, LinesFile, RemediesFile}
+	known := []string{SystemFile, LinesFile, ConditionsFile, RemediesFile}
 	entries, _ := fs.ReadDir(p.files, ".")
 	for _, e := range entries {
 		if ext := path.Ext(e.Name()); (ext == ".yaml" || ext == ".yml") && !slices.Contains(known, e.Name()) {

@@ -86,7 +86,7 @@ func subjectOf(e *raftdiag.Event) subject {
 // indexes may differ.
 func (s *Sighting) repeats(e *raftdiag.Event, coarse bool) bool {
 	a, b := s.Symptom, e.Symptom
-	return a.Sign == b.Sign && a.Trouble == b.Trouble && a.Way == b.Way && a.What == b.What && s.Role == e.Role && s.Group == e.Group &&
+	return a.Sign == b.Sign && a.Trouble == b.Trouble && a.Way == b.Way && a.What == b.What && a.Condition == b.Condition && s.Role == e.Role && s.Group == e.Group &&
 		(coarse || routine[a.Sign] || s.Term == e.Term && s.Index == e.Index) && slices.Equal(a.Peer, b.Peer) && slices.Equal(a.Self, b.Self)
 }
 

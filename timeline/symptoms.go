@@ -136,7 +136,7 @@ func (s *speech) add(f *feed, e *raftdiag.Event) {
 		sp.condense()
 		clear(sp.names)
 	}
-	if y := e.Symptom; y != nil && y.Sign == raftdiag.NoiseLine && len(y.Members) == 0 && e.Node == 0 {
+	if y := e.Symptom; y != nil && y.Sign == raftdiag.NoiseLine && y.Condition == "" && len(y.Members) == 0 && e.Node == 0 {
 		key := nameKey{e.Group, strings.Join(y.Self, "\x00"), strings.Join(y.Peer, "\x00")}
 		if key == (nameKey{}) && known || sp.names[key] {
 			return

@@ -1115,7 +1115,7 @@ dialects:
         hook: readEtcdHealth
         samples:
           - line: '{"level":"error","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdhttp/health.go:400","msg":"Health check error","path":"/readyz","reason":"[+]data_corruption ok\n[-]linearizable_read failed: etcdserver: no leader\n","status-code":503}'
-            means: 'symptom Text:"[+]data_corruption ok\n[-]linearizable_read failed: etcdserver: no leader\n" Symptom:no_leader unclear What:health'
+            means: 'symptom Text:"[+]data_corruption ok\n[-]linearizable_read failed: etcdserver: no leader\n" Symptom:no_leader no_leader What:health'
       - text: Health check OK
         sign: noise
         unverified: true
@@ -2154,7 +2154,7 @@ dialects:
         what: listener
         samples:
           - line: '2025-02-11 08:14:02.551209 E | embed: creating peer listener failed: listen tcp 10.7.0.4:2380: bind: address already in use'
-            means: 'symptom Text:"listen tcp 10.7.0.4:2380: bind: address already in use" Symptom:died unclear What:listener'
+            means: 'symptom Text:"listen tcp 10.7.0.4:2380: bind: address already in use" Symptom:died port_in_use What:listener'
       - text: waiting for ReadIndex response took too long, retrying
         sign: read_slow
         what: read index
