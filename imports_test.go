@@ -24,7 +24,7 @@ var imports = map[string][]string{
 	"parser":       {".", "systems", "intake", "status", "internal/shell", "internal/storageerr"},
 	"timeline":     {".", "internal/transporterr"},
 	"remedies":     {".", "systems", "internal/shell", "internal/answer", "internal/phrase"},
-	"hypotheses":   {".", "systems", "timeline", "remedies", "internal/storageerr", "internal/transporterr"},
+	"hypotheses":   {".", "systems", "timeline", "remedies", "internal/phrase", "internal/shell", "internal/storageerr", "internal/transporterr"},
 	"report":       {".", "internal/answer", "internal/phrase"},
 	"picture":      {".", "report", "internal/answer", "internal/shell"},
 	"export":       {".", "report", "picture"},
@@ -43,11 +43,11 @@ var imports = map[string][]string{
 // judgeImports says which packages below hypotheses/internal know one another. All of them
 // may import generic, phrase and catalogue.
 var judgeImports = map[string][]string{
-	"gates":     {"check"},
-	"history":   {"check"},
-	"patterns":  {"check", "history"},
-	"ending":    {"check", "history", "patterns"},
-	"snapshots": {"check", "history"},
+	"gates":      {"check"},
+	"history":    {"check"},
+	"patterns":   {"check", "history"},
+	"conditions": {"check", "history"},
+	"snapshots":  {"check", "history"},
 }
 
 // foreign is what a package may import of others, by prefix. The standard

@@ -75,6 +75,9 @@ func preferSymptoms(g, symptoms *raftdiag.Group, keepsNotes bool) {
 		*g = *symptoms
 		return
 	}
+	if !hasOwnViolation && !g.Verdict.Worse(symptoms.Verdict) {
+		g.Answer = symptoms.Answer
+	}
 	g.Episodes = append(g.Episodes, symptoms.Episodes...)
 	g.Notes = append(g.Notes, symptoms.Notes...)
 	if symptoms.Verdict.Worse(g.Verdict) {

@@ -7,7 +7,7 @@
 //	gates      logs with Raft messages: follows a stuck entry through the gates
 //	history    logs without messages: members, clocks, runs and leaderships
 //	patterns   incidents in a history, and their causes by a table of weights
-//	ending     how logs without messages end
+//	conditions how logs without messages end: the state, its cause and the first step
 //	snapshots  outputs of status commands
 //
 // The checks of gates and snapshots return results, and the combine files of this package make

@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/ending"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/conditions"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/patterns"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
@@ -25,8 +25,7 @@ func judgeSymptoms(speakers []*timeline.Speaker, o check.Options) []raftdiag.Gro
 		return nil
 	}
 	h := history.Build(speakers, o)
-	r := &groupBuilder{History: h, incidents: patterns.Explain(h)}
-	r.atEnd = ending.New(h, r.incidents)
+	r := &groupBuilder{History: h, incidents: patterns.Explain(h), conditions: conditions.New(h, o.Packs)}
 	out := r.buildGroups()
 	if len(out) > 0 {
 		out[0].Notes = append(out[0].Notes, h.Notes...)
@@ -37,13 +36,13 @@ func judgeSymptoms(speakers []*timeline.Speaker, o check.Options) []raftdiag.Gro
 // A groupBuilder makes the report's groups from logs without messages.
 type groupBuilder struct {
 	*history.History
-	incidents []*patterns.ExplainedIncident
-	atEnd     *ending.Judge
+	incidents  []*patterns.ExplainedIncident
+	conditions *conditions.Judge
 }
 
 // buildGroups returns one group for each set of groups that have the same trouble.
 func (r *groupBuilder) buildGroups() []raftdiag.Group {
-	harm, errs := map[string]int{}, map[string]bool{}
+	harm := map[string]int{}
 	for _, f := range r.Facts {
 		if f.Group != "" {
 			n := 0
@@ -51,7 +50,6 @@ func (r *groupBuilder) buildGroups() []raftdiag.Group {
 				n = f.Times
 			}
 			harm[f.Group] += n
-			errs[f.Group] = errs[f.Group] || f.Sign == raftdiag.UnknownError
 		}
 	}
 	names := slices.Collect(maps.Keys(harm))
@@ -86,8 +84,10 @@ func (r *groupBuilder) buildGroups() []raftdiag.Group {
 		if leaderless {
 			since[n] = slices.MinFunc(stuck, func(a, b *history.Span) int { return cmp.Compare(a.From, b.From) }).From
 		}
-		unfit := len(r.incidents) > 0 && r.incidents[len(r.incidents)-1].IsLeaderUnableToWrite(n)
-		key := fmt.Sprint(leaderless, !leaderless && cmp.Or(r.atEnd.LeaderStopped(n), r.atEnd.LastLinks(n), r.atEnd.UnstableLeader(n), r.atEnd.LastElection(n), r.atEnd.LastRequest(n), r.atEnd.LastWait(n), r.atEnd.LastRefusal(n)) != nil, unfit, errs[n], touched[n])
+		key := fmt.Sprint(leaderless, touched[n])
+		if !leaderless {
+			key += r.conditions.Summarize(n)
+		}
 		if r.Options.Groups != nil {
 			key = n
 		}
@@ -156,40 +156,7 @@ func (r *groupBuilder) buildGroup(name string) raftdiag.Group {
 		}
 	}
 	r.addLeaderships(g, name)
-	end := r.atEnd.Outcome(name)
-	for _, t := range r.incidents {
-		if !t.Concerns(name) {
-			continue
-		}
-		for _, x := range t.Causes {
-			if x.Cause.Name == "log-lost" && x.IsProven {
-				c := t.DescribeCause(x)
-				g.Violations = append(g.Violations, raftdiag.Violation{Name: c.Name, Nodes: c.Nodes, Summary: c.Summary, Evidence: c.Evidence, Remedy: c.Remedy})
-			}
-		}
-		o := t.OutcomeFor(name)
-		if t.IsLast && end != nil && (o.Point == nil || !o.IsOngoing || !o.IsBlocked) {
-			o.Join(end)
-			end = nil
-		}
-		e := r.buildEpisode(t, &o, name)
-		r.atEnd.QuoteOpen(&e, name, t.From)
-		g.Episodes = append(g.Episodes, e)
-	}
-	if end == nil {
-		end = cmp.Or(r.atEnd.LastErrors(name), r.atEnd.AfterShutdown(name), r.atEnd.LastRequest(name), r.atEnd.LastWait(name), r.atEnd.LastRefusal(name), r.atEnd.LastGivenUp(), r.atEnd.LastHint())
-	}
-	if end != nil && !slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool {
-		return e.FailurePoint != nil && e.End == nil && e.EndAt == nil && e.Impact == raftdiag.Blocked
-	}) {
-		from := raftdiag.Stamp(0)
-		if end.First != nil {
-			from = end.First.At
-		}
-		e := r.newEpisode(end.First, end, end.Summary, r.atEnd.WithSuggestions(end.Causes, name, from))
-		r.atEnd.QuoteOpen(&e, name, from)
-		g.Episodes = append(g.Episodes, e)
-	}
+	r.addEpisodes(g)
 	g.Notes = append(g.Notes, r.noteTwoLeaders(name)...)
 	if len(g.Episodes) > 0 {
 		g.Notes = append(g.Notes, r.noteCampaigner(name)...)
@@ -221,8 +188,8 @@ func (r *groupBuilder) buildGroup(name string) raftdiag.Group {
 }
 
 // buildEpisode reports an incident.
-func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.Outcome, group string) raftdiag.Episode {
-	list := slices.Clone(o.Causes)
+func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.Outcome) raftdiag.Episode {
+	var list []raftdiag.Cause
 	if len(o.Dead) > 0 {
 		_, size := t.Voters("")
 		doc, _ := catalogue.Lookup("dead-voters")
@@ -281,9 +248,7 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 	if what == "" && len(list) == 0 {
 		what = "signs of trouble, and no line names a cause"
 	}
-	if t.IsLast && (o.IsOngoing || o.IsUncertain) {
-		list = r.atEnd.WithSuggestions(list, group, t.From)
-	}
+	list = withCause(list, o.Cause)
 	ep := r.newEpisode(first, o, what, list)
 	for _, s := range o.Outages {
 		from = min(from, s.From)
@@ -297,7 +262,7 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 			}
 		}
 	}
-	if !o.IsOngoing && (len(o.Outages) > 0 || !r.atEnd.IsOngoing(t)) { // a new leader ended an outage
+	if !o.IsOngoing {
 		to := t.To
 		for _, s := range o.Outages {
 			to = max(to, s.To)
@@ -312,9 +277,6 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 
 // newEpisode makes an episode of what is known of it.
 func (r *groupBuilder) newEpisode(at *history.Fact, o *patterns.Outcome, what string, causes []raftdiag.Cause) raftdiag.Episode {
-	if len(causes) == 0 {
-		causes = o.FallbackCauses
-	}
 	ep := raftdiag.Episode{Impact: raftdiag.NoImpact, Summary: what, Suspects: []raftdiag.Suspect{}, Causes: causes, Hypotheses: []raftdiag.Finding{}, Followers: []raftdiag.Place{}}
 	if causes == nil {
 		ep.Causes = []raftdiag.Cause{}

@@ -82,6 +82,6 @@ func doubt(g *raftdiag.Group, summary, ask string) {
 		f.Ask, f.Missing = ask, append([]string{}, h.Lines...)
 		ep.Hypotheses = append(ep.Hypotheses, f)
 	}
-	g.Episodes = append(g.Episodes, ep)
+	g.Episodes, g.Answer = append(g.Episodes, ep), nil
 	g.Verdict, g.Summary, g.Hypotheses = raftdiag.Undecided, ep.Summary, slices.Clone(ep.Hypotheses)
 }

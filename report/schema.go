@@ -153,6 +153,7 @@ func symptomSchema() object {
 			{"words", words},
 			{"learner", object{{"description", "it has no vote"}, {"type", "boolean"}}},
 		}}}}}},
+		{"condition", object{{"description", "the condition that the line raises, or the signal that it shows, where its sign does not say enough"}, {"type", "string"}}},
 		{"what", object{{"description", "the link, file or step of which the line speaks"}, {"type", "string"}}},
 		{"election_ns", object{{"description", "the election timeout of the node that wrote the line, where it prints it"}, {"type", "integer"}}},
 		{"heartbeat_ns", object{{"description", "the heartbeat interval of the node that wrote the line, where it prints it"}, {"type", "integer"}}},

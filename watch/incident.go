@@ -40,6 +40,10 @@ func incidents(r *raftdiag.Report) []Incident {
 				o.Groups = append(o.Groups, group)
 				return
 			}
+			if x.Open && x.Cause != "" && o.Cause == x.Cause && slices.Contains(o.Groups, group) && o.meets(&x) { // writes pass again, and the fault lasts
+				o.Open, o.End, o.What, o.Do, o.isMain = true, time.Time{}, x.What, x.Do, x.isMain
+				return
+			}
 		}
 		x.Groups = []string{group}
 		out = append(out, x)

@@ -28,6 +28,7 @@ import (
 //
 //	exit 1                       the exit code; "exit 1 | 2" allows either
 //	verdict fault                the verdict of the run; null if nothing was read
+//	answer down disk-full        the state of the answer, and its cause where one is given
 //	groups __meta-0, orders-0    the names of all groups, in any order
 //	input node1.log node 1       whose log it is; ? if that cannot be told
 //	input node1.log garbled 2    how many lines were garbled
@@ -517,6 +518,11 @@ func check(c caseFile, d diagnosis) (problems []string) {
 		case "lacks":
 			if contains(d.raw, rest(1)) {
 				bad(line, "it is there")
+			}
+			continue
+		case "answer":
+			if a := r.Answer; a == nil || words[1] != string(a.State) || len(words) > 2 && (a.Cause == nil || words[2] != *a.Cause) {
+				bad(line, "got %+v", a)
 			}
 			continue
 		case "says":

@@ -42,6 +42,9 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 		steps = withCondition(remedySteps(m), "it happens again")
 	}
 	own := a.Steps
+	if isProven(a) && m != nil && len(m.Steps) > 0 && causes[m.Cause].has(nodeIsOut) && len(own) == 1 && len(own[0].Run) == 0 {
+		own = nil // the remedy says the same in the system's words
+	}
 	steps = slices.DeleteFunc(steps, func(step raftdiag.AnswerStep) bool {
 		return len(step.Run) > 0 && !step.Destroys && slices.ContainsFunc(own, func(o raftdiag.AnswerStep) bool { return slices.Equal(o.Run, step.Run) })
 	})

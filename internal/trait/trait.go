@@ -19,13 +19,17 @@ const (
 )
 
 var traits = map[string]Trait{
+	"address-changed":      IsOfIdentity,
 	"applied-out-of-order": BreaksSafety,
+	"bad-config":           PreventsStart,
 	"cluster-id-mismatch":  PreventsStart,
 	"committed-conflict":   BreaksSafety,
 	"connection-refused":   LooksLikeDown,
+	"data-dir-missing":     PreventsStart,
 	"dead-voters":          NodeIsDown | PreventsStart | LacksQuorum,
 	"disk-failed":          PreventsStart,
 	"disk-full":            PreventsStart,
+	"dns-failure":          LooksLikeDown,
 	"double-vote":          BreaksSafety,
 	"duplicate-id":         PreventsStart | IsOfIdentity,
 	"election-storm":       IsConsequence,
@@ -40,8 +44,11 @@ var traits = map[string]Trait{
 	"one-way-partition":    LooksLikeDown,
 	"packet-loss":          LooksLikeDown,
 	"partition":            LooksLikeDown,
+	"port-in-use":          PreventsStart,
 	"quorum-lost":          PreventsStart | LacksQuorum | NamesObservers | IsConsequence,
 	"two-leaders":          BreaksSafety,
+	"unreachable":          LooksLikeDown,
+	"version-mismatch":     PreventsStart,
 	"wrong-peer-address":   LooksLikeDown | IsOfIdentity,
 }
 

@@ -5,9 +5,9 @@ shared:
     - {member: ['{{{peer} {}', '{peer} {}', '{{{peer}}', '{peer}']}
   # A failed request between servers is a broken link only if the network failed.
   failed-rpc: &failed-rpc
-    - {if: {trouble: [none, unclear, permission_denied, cancelled, too_large, unavailable], event.text: ['{}o cluster leader{}', '{}active cluster node not found{}', '{}not the leader{}']}, sign: no_leader, clear: [trouble, way, what]}
-    - {if: {trouble: [none, unclear, permission_denied, cancelled, too_large, unavailable], event.text: ['{}leadership lost while committing{}', '{}timed out enqueuing{}', '{}raft apply{}', '{}raft is already shutdown{}']}, sign: request_failed, clear: [way, what]}
-    - {if: {trouble: [none, unclear, permission_denied, cancelled, too_large, unavailable]}, skip: true}
+    - {if: {trouble: [none, unclear, no_leader, sealed, file_missing, permission_denied, cancelled, too_large, unavailable], event.text: ['{}o cluster leader{}', '{}active cluster node not found{}', '{}not the leader{}']}, sign: no_leader, clear: [trouble, way, what]}
+    - {if: {trouble: [none, unclear, no_leader, sealed, file_missing, permission_denied, cancelled, too_large, unavailable], event.text: ['{}leadership lost while committing{}', '{}timed out enqueuing{}', '{}raft apply{}', '{}raft is already shutdown{}']}, sign: request_failed, clear: [way, what]}
+    - {if: {trouble: [none, unclear, no_leader, sealed, file_missing, permission_denied, cancelled, too_large, unavailable]}, skip: true}
   peer-id: &peer-id {peer_id: peer}
   # A failed request counts if nobody led or if Raft refused it. Other errors need not be Raft's.
   no-leader: &no-leader

@@ -82,7 +82,7 @@ func GatherEvidence(speakers []*timeline.Speaker, o check.Options) *Evidence {
 				f.At, f.End = raftdiag.Stamp(s.Pos.Line)*raftdiag.Stamp(time.Second), raftdiag.Stamp(s.LastPos.Line)*raftdiag.Stamp(time.Second)
 				e.countedUntil = max(e.countedUntil, f.End)
 			}
-			if f.By == nil || f.Sign == raftdiag.NoSign || f.Sign == raftdiag.NoiseLine {
+			if f.By == nil || f.Sign == raftdiag.NoSign || f.Sign == raftdiag.NoiseLine && s.Symptom.Condition == "" {
 				continue
 			}
 			if served && f.What() == raftdiag.ClientLink || clients[sp] && !isOfClient(f.What()) {

@@ -35,6 +35,7 @@ type LeaderChange struct {
 	Group         string
 	Old, New      *Member
 	Term          raftdiag.Term
+	IsPlanned     bool           // a transfer or an orderly stop came before it
 	IsUnplanned   bool           // the old one was missed
 	IsHasty       bool           // soon after the change before, and nobody missed the old one
 	IsLearnedLate bool           // the old one did not know of it, and says later that it lost its followers

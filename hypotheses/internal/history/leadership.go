@@ -196,7 +196,7 @@ func (l *Leadership) endLeaderless(m *Member, f *Fact) {
 // addChange notes that a member leads from here on.
 func (h *History) addChange(l *Leadership, f *Fact, x *Member) {
 	h.FirstLeaderAt = min(h.FirstLeaderAt, f.At)
-	c := &LeaderChange{At: f.At, Line: f, Group: l.Group, Old: l.Leader, New: x}
+	c := &LeaderChange{At: f.At, IsPlanned: h.IsPlannedHandover(l, f.At), Line: f, Group: l.Group, Old: l.Leader, New: x}
 	if f.Has(raftdiag.HasTerm) && f.Term != 0 {
 		c.Term = f.Term
 		if old := l.LeaderOfTerm[f.Term]; old != nil && old != x {

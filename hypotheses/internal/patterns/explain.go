@@ -103,3 +103,14 @@ func (c *Incident) campaignsWhileRefused(m *history.Member) bool {
 	refused := c.Observe(keepsRunning, m)
 	return len(refused) > 0 && len(history.Between(c.Campaigns[m.Index], refused[0].At, refused[len(refused)-1].End)) > 0
 }
+
+// CertaintyOf says how far the lines bear out one of the incident's causes.
+func (t *ExplainedIncident) CertaintyOf(x *Explanation) raftdiag.Certainty {
+	switch {
+	case x.IsProven && !slices.ContainsFunc(t.Causes, func(o *Explanation) bool { return o.isAlternative }):
+		return raftdiag.Proven
+	case t.isQuestion && !x.IsProven || x.hasSingleWitness:
+		return raftdiag.Possible
+	}
+	return raftdiag.Likely
+}

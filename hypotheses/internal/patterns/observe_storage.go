@@ -17,7 +17,7 @@ var (
 	dataCorrupt   = observeOwnTrouble("its data fails a check", raftdiag.Corrupted)
 	storageFails  = &observation{"its storage fails", func(c *Incident, m *history.Member) []*history.Fact {
 		return c.OwnLines(m, func(f *history.Fact) bool {
-			return f.Sign == raftdiag.StorageBroken && f.HasTrouble(raftdiag.UnclearTrouble, raftdiag.NoTrouble)
+			return f.Sign == raftdiag.StorageBroken && f.HasTrouble(raftdiag.UnclearTrouble, raftdiag.NoTrouble, raftdiag.FileMissing, raftdiag.TooManyFiles, raftdiag.OutOfMemory)
 		})
 	}}
 	appendsWait = &observation{"appends to it time out, and its leader misses no answer to a heartbeat", seeWaitingAppends}

@@ -1,7 +1,6 @@
 package patterns
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
@@ -84,16 +83,4 @@ func (c *Incident) IsStillApart(m *history.Member) bool {
 		c.apartAtEnd[m] = apart
 	}
 	return apart
-}
-
-// IsStorageStillBroken reports whether a node's storage failed, and its log shows no recovery after that. Some
-// systems say it once and then run on without their log.
-func (t *ExplainedIncident) IsStorageStillBroken(x *Explanation) bool {
-	if !x.Cause.blocksWrites || !x.IsProven {
-		return false
-	}
-	last := slices.MaxFunc(x.Lines, func(a, b *history.Fact) int { return cmp.Compare(a.End, b.End) })
-	return !slices.ContainsFunc(history.Between(t.FactsBy[last.By.Index], last.End, t.ShutdownAt), func(f *history.Fact) bool {
-		return f.Seq > last.Seq && (history.IsRecovery[f.Sign] && f.Sign != raftdiag.LinkUp || f.Sign == raftdiag.SnapshotMade || f.View == history.Leads || f.View == history.KnowsLeader)
-	})
 }

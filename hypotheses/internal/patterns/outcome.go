@@ -21,14 +21,20 @@ type Outcome struct {
 	First       *history.Fact // where it begins, if no incident does
 	Summary     string        // what it is, if the incident's times without a leader do not say it
 
-	Causes         []raftdiag.Cause // beside those of an incident
-	FallbackCauses []raftdiag.Cause // where nothing else is found
+	Cause *raftdiag.Cause // that of the answer, where the logs end in trouble
 }
 
 // Join adds to an incident how the logs end.
 func (o *Outcome) Join(end *Outcome) {
-	o.IsOngoing, o.IsBlocked, o.IsUncertain, o.Summary = o.IsOngoing || end.IsOngoing, o.IsBlocked || end.IsBlocked, end.IsUncertain, end.Summary
-	o.Outages, o.Causes, o.FallbackCauses = append(o.Outages, end.Outages...), end.Causes, end.FallbackCauses
+	o.Cause = end.Cause
+	if o.Point != nil && o.IsOngoing && o.IsBlocked {
+		return
+	}
+	o.IsOngoing, o.IsBlocked, o.IsUncertain = o.IsOngoing || end.IsOngoing, o.IsBlocked || end.IsBlocked, o.IsUncertain || end.IsUncertain
+	if end.IsUncertain {
+		o.Summary = end.Summary
+	}
+	o.Outages = append(o.Outages, end.Outages...)
 	if o.Point == nil {
 		o.Point = end.Point
 	}
@@ -104,10 +110,6 @@ func (t *ExplainedIncident) OutcomeFor(group string) Outcome {
 		if o.Point == nil && t.AreAllRunsLeaderless(t.From) {
 			o.Point, o.IsBlocked, o.Summary = catalogue.NoLeader, true, "no leader was elected until the nodes were started anew"
 		}
-		if o.Point == nil && t.IsLeaderUnableToWrite(group) {
-			o.IsOngoing, o.IsUncertain = true, true
-			o.Summary = "the last leader that is known cannot write, and no line names another"
-		}
 		if o.Point == nil && t.hasAbandonedWrites(group) {
 			o.IsUncertain, o.Summary = true, "clients gave up their writes at a majority of the nodes"
 		}
@@ -125,7 +127,7 @@ func (t *ExplainedIncident) lacksOtherLogs() bool {
 		return false
 	}
 	x := t.Causes[0]
-	return x.Cause.isConsequence || x.reasons[0].observation == barred || t.IsLast && t.IsStorageStillBroken(x)
+	return x.Cause.isConsequence || x.reasons[0].observation == barred
 }
 
 // hasQuorumReturned reports whether enough dead voters for a quorum started again and stayed, and a
@@ -144,21 +146,6 @@ func (t *ExplainedIncident) hasQuorumReturned(group string, dead []*history.Memb
 		})
 	})
 	return size-len(dead)+len(back) >= t.Quorum(group) && !t.IsLeaderlessAtEnd(group)
-}
-
-// IsLeaderUnableToWrite reports whether a cause keeps the last known leader of a group from
-// writing, where the logs end.
-func (t *ExplainedIncident) IsLeaderUnableToWrite(group string) bool {
-	l := t.Groups[group]
-	if l == nil || l.Leader == nil || !t.IsLast {
-		return false
-	}
-	return slices.ContainsFunc(t.Causes, func(x *Explanation) bool {
-		return x.Cause.blocksWrites && x.IsProven && slices.Contains(x.Nodes, l.Leader) &&
-			!slices.ContainsFunc(history.Between(t.Facts, x.from, t.ShutdownAt), func(f *history.Fact) bool {
-				return f.Group == group && (f.View == history.Leads || f.View == history.KnowsLeader)
-			})
-	})
 }
 
 // isFollower reports whether the only node of a cause misses a leader in the incident: then

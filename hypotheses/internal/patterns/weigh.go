@@ -202,8 +202,8 @@ func (c *Incident) hasSingleWitness(x *Explanation) bool {
 	return history.CountEvents(lines, c.Timeouts(history.AtOnce)) == 1
 }
 
-// membersOf returns the members of an explanation: all with a log if it concerns the group.
-func (c *Incident) membersOf(x *Explanation) []*history.Member {
+// MembersOf returns the members of an explanation: all with a log if it concerns the group.
+func (c *Incident) MembersOf(x *Explanation) []*history.Member {
 	if !slices.Contains(x.Nodes, nil) {
 		return x.Nodes
 	}
@@ -212,7 +212,7 @@ func (c *Incident) membersOf(x *Explanation) []*history.Member {
 
 // DescribeCause returns an explanation as a cause of a report.
 func (c *Incident) DescribeCause(x *Explanation) raftdiag.Cause {
-	who := c.membersOf(x)
+	who := c.MembersOf(x)
 	doc, _ := catalogue.Lookup(x.Cause.Name)
 	out := raftdiag.Cause{Name: x.Cause.Name, Nodes: []string{}, Evidence: []raftdiag.Quote{}, Remedy: doc.Remedy, Proven: x.IsProven && !x.isAlternative}
 	// That a node has no connection at all fits a wrong address and a firewall alike.

@@ -1,0 +1,408 @@
+package conditions
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+	"github.com/raftdiag/raftdiag/internal/trait"
+	"github.com/raftdiag/raftdiag/systems"
+)
+
+const mostProofs = 4
+
+// newAnswer returns an answer about some nodes, with the sentence of that name as its headline.
+func (v *view) newAnswer(state raftdiag.AnswerState, sentence string, nodes []*history.Member) *raftdiag.Answer {
+	a := &raftdiag.Answer{State: state, Scope: raftdiag.NodeScope, Certainty: raftdiag.Proven, Nodes: []string{}, CauseNodes: []string{}, Also: []string{}, Unknown: []string{},
+		Proof: []raftdiag.Quote{}, Harmless: []raftdiag.Harmless{}, Steps: []raftdiag.AnswerStep{}}
+	for _, m := range nodes {
+		a.Nodes = append(a.Nodes, m.Name)
+	}
+	a.Headline = values{nodes: v.nameNodes(nodes)}.fill(v.States[sentence])
+	return a
+}
+
+// answerVotersDown answers that too many voters are down for a quorum.
+func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
+	a := v.newAnswer(raftdiag.Down, "voters-down", dead)
+	_, size := v.Voters(v.group)
+	a.Scope, a.Since = raftdiag.ClusterScope, v.FormatStamp(v.finding.First.At)
+	a.Headline = values{nodes: v.nameNodes(dead), count: len(dead), voters: size}.fill(v.States["voters-down"])
+	isDead := func(m *history.Member) bool { return slices.Contains(dead, m) }
+	var root *condition
+	if c := findWorst(generic.Filter(v.open, func(c *condition) bool { return isDead(c.node) && c.Effect == stopped })); c != nil {
+		root = v.findRoot(c, v.open)
+	}
+	missed := generic.Filter(v.open, func(c *condition) bool { return c.CostsVote && isDead(c.peer) })
+	if len(missed) > 0 && (root == nil || root.name == "exited" && !root.isStated()) {
+		root = v.findRoot(slices.MaxFunc(missed, compareRanks), v.open)
+	}
+	if root != nil && (root.isStated() || root.depth() < 2 || root.reason == v.reasons["name_unknown"]) {
+		v.setCause(a, root)
+	} else {
+		v.setMeaning(a, v.Findings["dead-voters"].Meaning, values{nodes: v.nameNodes(dead)})
+	}
+	slices.SortStableFunc(missed, func(a, b *condition) int { return compareRanks(b, a) })
+	isProven := true // each has logged its end, or its connections are refused or closed
+	for _, m := range dead {
+		c := cmp.Or(v.find(m, func(c *condition) bool { return c.Effect == stopped }), v.findStop(m))
+		if i := slices.IndexFunc(missed, func(c *condition) bool { return c.peer == m }); c == nil && i >= 0 {
+			c = missed[i]
+		}
+		isProven = isProven && c != nil && (c.node == m || slices.Contains([]raftdiag.Trouble{raftdiag.Refused, raftdiag.Closed}, c.best.Trouble))
+		if c != nil {
+			v.addProof(a, c.best)
+		}
+	}
+	if isProven && generic.Deref(a.Cause) == "dead-voters" {
+		a.Certainty = raftdiag.Proven
+	}
+	v.addProof(a, v.finding.First)
+	return a
+}
+
+// answerTrouble answers with the worst of the conditions that hold at the end.
+func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader bool) *raftdiag.Answer {
+	root := v.findRoot(worst, v.open)
+	if root == worst && worst.name == "no-leader" && !v.HasVoterList(v.group) { // the peer that it misses may be the one that it needs
+		root = cmp.Or(v.find(worst.node, func(c *condition) bool { return c.CostsVote && c.reason == v.reasons["name_unknown"] }), root)
+	}
+	nodes := v.listNodes(func(c *condition) bool {
+		return c.Effect == worst.Effect && slices.Contains(counted, c) && (c.isDown() || c.name == worst.name)
+	})
+	sentence := worst.Effect
+	switch {
+	case worst.isDown() && v.isRestarted(worst) && worst.Every == 0 && worst.name != "no-leader" && worst.events == 1:
+		sentence, nodes = "restarted", []*history.Member{worst.node}
+	case worst.Effect == stopped && v.isRestarted(worst):
+		sentence, nodes = "restarts", []*history.Member{worst.node}
+	case worst.Effect == stopped && v.HasStamps && worst.node.LastLineAt()-worst.last.End > v.Timeouts(history.Quiet):
+		sentence, nodes = "runs-after-crash", []*history.Member{worst.node}
+	case worst.isDown() && v.findStop(worst.node) != nil:
+		sentence, nodes = "stopped-in-trouble", generic.Filter(nodes, func(m *history.Member) bool { return v.findStop(m) != nil })
+	}
+	a := v.newAnswer(raftdiag.Down, sentence, nodes)
+	a.Since = v.FormatStamp(v.findSince(worst))
+	v.setCause(a, root)
+	if root != worst && !(worst.Effect == stopped && root.node == worst.node) && root.Effect != noEffect && !root.isStated() {
+		a.Certainty = lower(a.Certainty, raftdiag.Likely)
+	}
+	isFound := v.preferFinding(a, root)
+	v.addProof(a, worst.best, worst.first)
+	voters, size := v.Voters(v.group)
+	out := generic.Filter(v.listNodes(func(c *condition) bool { return c.isDown() && slices.Contains(counted, c) }), func(m *history.Member) bool { return slices.Contains(voters, m) })
+	switch {
+	case !worst.isDown():
+		a.State, a.Headline = raftdiag.Impaired, v.valuesOf(worst).fill(worst.Says)
+		if root == worst && !isFound {
+			a.Because = v.valuesOf(root).fill(root.reasonSays())
+		}
+	case hasLeader && worst.name != "quota" && worst.name != "commits-wait" && v.countLogs() > 1:
+		a.State, a.Headline = raftdiag.Impaired, values{nodes: v.nameNodes(nodes)}.fill(v.States["member-out"])
+	case size-len(out) < v.Quorum(v.group) && (size >= usualVoters || v.HasVoterList(v.group)) && !v.isRefusedByPeers(worst):
+		if a.Scope = raftdiag.ClusterScope; sentence == leaderless {
+			a.Headline = v.States["cluster-leaderless"]
+		}
+	case !v.CanHaveMoreVoters(v.group) || worst.Effect == stopped || len(a.Unknown) == 0:
+		a.Unknown = append(a.Unknown, v.Unknown["cluster"])
+	}
+	if hasLeader && a.State == raftdiag.Impaired {
+		a.Scope = raftdiag.ClusterScope
+	} else if a.State == raftdiag.Impaired {
+		a.Unknown = append(a.Unknown, v.Unknown["commits"])
+	}
+	v.addOtherTrouble(a, root, counted)
+	return a
+}
+
+// findSince returns when a condition began, within the last run of its process that it concerns.
+func (v *view) findSince(c *condition) raftdiag.Stamp {
+	if c.Effect == stopped {
+		return c.last.At
+	}
+	if runs := history.Between(v.Runs[c.node.Index], c.first.At+1, c.last.At); len(runs) > 0 {
+		return runs[len(runs)-1].At
+	}
+	return c.first.At
+}
+
+// answerHint answers that the logs end in trouble of which they show too little.
+func (v *view) answerHint(worst *condition) *raftdiag.Answer {
+	root := v.findRoot(worst, v.open)
+	if others := generic.Filter(v.open, func(c *condition) bool {
+		return c.node == worst.node && (c.reason != nil || c.isGuessed) && c.rank() > root.rank()
+	}); len(others) > 0 {
+		root = slices.MaxFunc(others, compareRanks)
+	}
+	a := v.newAnswer(raftdiag.Open, "leader-just-lost", []*history.Member{worst.node})
+	v.setCause(a, root)
+	isFound := v.preferFinding(a, root)
+	switch {
+	case worst.Effect == stopped:
+		a.Headline = v.valuesOf(worst).fill(v.States["restarted"])
+	case worst.name != "no-leader":
+		if a.Headline = v.valuesOf(worst).fill(worst.Says); root == worst && !isFound {
+			a.Because = v.valuesOf(root).fill(root.reasonSays())
+		}
+		a.Unknown = append(a.Unknown, v.Unknown["lasts"])
+	case root == worst && !isFound:
+		a.Because = v.States["few-votes"]
+	}
+	if a.Since = v.FormatStamp(worst.first.At); a.Cause != nil && (root.Effect != noEffect || root.isGuessed || root.Certainty != raftdiag.Proven || isFound) && worst.Effect != stopped {
+		a.Certainty = raftdiag.Possible
+	}
+	v.addProof(a, worst.best)
+	return a
+}
+
+// answerCalm answers for logs without an open condition. It returns the first line of
+// trouble that the weights take to last.
+func (v *view) answerCalm(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
+	logged := generic.Filter(v.Members, (*history.Member).HasLog)
+	past := findWorst(generic.Filter(v.past, func(c *condition) bool { return c.Effect != noEffect && (v.finding != nil || c.depth() < 3) }))
+	f := v.finding
+	if f != nil && f.Certainty == raftdiag.Possible && !f.HadOutage && !f.IsOngoing {
+		f = nil
+	}
+	if f != nil && f.Cause == "" && !f.HadOutage && past == nil && !f.IsOngoing {
+		f = nil
+	}
+	if c := v.findJustEnded(); past == nil && f == nil && c != nil {
+		a := v.newAnswer(raftdiag.Open, "just-ended", []*history.Member{c.node})
+		v.addProof(a, c.best, c.endedBy)
+		return a, nil
+	}
+	if past == nil && f == nil {
+		return v.answerFine(logged, hasLeader), nil
+	}
+	a := v.newAnswer(raftdiag.Open, "lapsed", logged)
+	var first *history.Fact
+	var last raftdiag.Stamp
+	var root *condition
+	if past != nil {
+		root = v.findRoot(past, v.past)
+		v.setCause(a, root)
+		first, last = past.first, past.last.End
+	}
+	if f != nil {
+		v.preferFinding(a, root)
+		first, last = f.First, f.To
+	}
+	v.addProof(a, first)
+	a.Since = v.FormatStamp(first.At)
+	proof := v.findRecovery(past, first, last)
+	switch {
+	case f != nil && f.IsOngoing && proof == nil:
+		a.Headline, a.Certainty = v.States["too-little"], lower(a.Certainty, raftdiag.Possible)
+		return a, first
+	case proof != nil && hasLeader && (f == nil || v.areBack(f)):
+		a.State, a.Scope, a.Headline, a.Until = raftdiag.Recovered, raftdiag.ClusterScope, v.States["recovered"], v.FormatStamp(proof.At)
+		a.Proof = check.AddQuotes(a.Proof[:min(len(a.Proof), 2)], v.Quote(proof, "it ends here"))
+	}
+	return a, nil
+}
+
+// findJustEnded returns a missing peer or leader that was found in the last moments of the logs,
+// other than during a start, or nil.
+func (v *view) findJustEnded() *condition {
+	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
+		c := v.newest[k]
+		isTelling := c.CostsVote && c.reason != nil || c.Effect == leaderless && c.events > 1 && c.last.End-c.first.At > v.Timeouts(history.AtOnce)
+		if isTelling && c.endedBy != nil && v.HasStamps && v.End-c.last.End < v.Timeouts(history.Missed) && !slices.ContainsFunc(v.Runs, func(runs []*history.Fact) bool { return len(runs) > 0 }) {
+			return c
+		}
+	}
+	return nil
+}
+
+// areBack reports whether a line shows each node at work again that a finding takes to be down or cut off.
+func (v *view) areBack(f *Finding) bool {
+	return !trait.Has(f.Cause, trait.NodeIsDown|trait.LooksLikeDown) || !slices.ContainsFunc(f.Nodes, func(m *history.Member) bool {
+		return !v.KnowsLeaderSince(m, f.First.At) && !v.IsConnectedSince(m, f.First.End)
+	})
+}
+
+// findRecovery returns the line that shows the end of the trouble from a line to a moment, or nil.
+func (v *view) findRecovery(past *condition, first *history.Fact, last raftdiag.Stamp) *history.Fact {
+	var proof *history.Fact
+	for _, c := range v.past {
+		if c.endedBy != nil && c.endedBy.At >= first.At && c.Effect != noEffect && (proof == nil || c.endedBy.At > proof.At) && c.first.At <= last {
+			proof = c.endedBy
+		}
+	}
+	if proof != nil && (past == nil || past.endedBy != nil) {
+		return proof
+	}
+	later := history.Between(v.Facts, last-v.Timeouts(history.Around), v.ShutdownAt)
+	if i := slices.IndexFunc(later, func(f *history.Fact) bool {
+		return f.Seq > first.Seq && !history.IsTrouble[f.Sign] && (f.View == history.Leads || f.View == history.KnowsLeader || history.IsRecovery[f.Sign] && f.Sign != raftdiag.StartedUp)
+	}); i >= 0 {
+		return later[i]
+	}
+	return nil
+}
+
+// answerFine answers for logs without trouble. Those that end during a start are open.
+func (v *view) answerFine(logged []*history.Member, hasLeader bool) *raftdiag.Answer {
+	a := v.newAnswer(raftdiag.Fine, "calm", logged)
+	if stops := v.listNodes(func(c *condition) bool { return c == v.findStop(c.node) }); len(stops) > 0 {
+		a = v.newAnswer(raftdiag.Fine, "stopped-calmly", stops)
+		a.Cause = new("stopped")
+		v.addProof(a, v.findStop(stops[0]).first)
+	} else if starting := generic.Filter(logged, func(m *history.Member) bool { return len(v.Runs[m.Index]) > 0 }); len(starting) > 0 && !v.HasKnownLeader(v.group) {
+		a = v.newAnswer(raftdiag.Open, "starting", starting)
+		v.addProof(a, v.Runs[starting[0].Index][len(v.Runs[starting[0].Index])-1])
+		v.setMeaning(a, systems.Meaning{}, values{})
+	}
+	if hasLeader {
+		a.Scope = raftdiag.ClusterScope
+	}
+	if a.State == raftdiag.Fine {
+		a.Unknown = append(a.Unknown, v.Unknown["commits"])
+	}
+	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
+		c := v.newest[k]
+		if c.Harmless.Why != "" && !slices.ContainsFunc(a.Harmless, func(h raftdiag.Harmless) bool { return h.Why == c.Harmless.Why }) {
+			a.Harmless = append(a.Harmless, raftdiag.Harmless{System: v.Options.System, Kind: c.Harmless.Kind, Level: c.first.Symptom.Level.String(),
+				Times: int64(c.lines), First: v.Quote(c.first, ""), Why: c.Harmless.Why, Unless: c.Harmless.Unless})
+		}
+	}
+	return a
+}
+
+// setCause gives an answer the cause, the sentences, the step and the proof of a condition.
+func (v *view) setCause(a *raftdiag.Answer, c *condition) {
+	m := c.Meaning
+	if r := c.reason; r != nil {
+		m.Says += " " + r.Says
+		if r.Rank >= c.Rank || c.Layer != "storage" && c.Layer != "identity" && c.Effect != stopped || len(c.parts) > 0 {
+			m.Cause, m.Certainty, m.Unknown = r.Cause, r.Certainty, r.Unknown
+			if c.Cause == "" { // the line itself says too little
+				m.Certainty = lower(m.Certainty, raftdiag.Likely)
+			}
+			if r.Step.Says != "" {
+				m.Step = r.Step
+			}
+		}
+		if len(c.parts) > 0 && r.Majority != "" {
+			m.Cause = r.Majority
+		}
+	}
+	v.setMeaning(a, m, v.valuesOf(c))
+	v.suspects = nil
+	for _, p := range append(slices.Clip(c.parts), c) {
+		if p.peer != nil {
+			v.suspects = append(v.suspects, p.peer)
+		}
+	}
+	if c.About != "peer" && len(c.parts) == 0 {
+		v.suspects = []*history.Member{c.node}
+	}
+	v.addProof(a, c.best)
+	for _, p := range c.parts {
+		v.addProof(a, p.best)
+	}
+}
+
+func (c *condition) reasonSays() string {
+	if c.reason == nil {
+		return ""
+	}
+	return c.reason.Says
+}
+
+// setMeaning gives an answer a cause with its sentence, its first step and what stays unknown.
+func (v *view) setMeaning(a *raftdiag.Answer, m systems.Meaning, x values) {
+	a.Cause, a.Because, a.Unknown = nil, x.fill(m.Says), []string{}
+	if m.Cause != "" {
+		a.Cause, a.Certainty = &m.Cause, cmp.Or(m.Certainty, raftdiag.Likely)
+	}
+	if m.Unknown != "" {
+		a.Unknown = append(a.Unknown, x.fill(m.Unknown))
+	}
+	step := m.Step
+	if step.Says == "" {
+		step = v.Step
+	}
+	a.Steps = []raftdiag.AnswerStep{{Says: x.fill(step.Says), Run: x.fillCommands(step.Run)}}
+	if len(a.Steps[0].Run) > 0 && len(x.nodes) == 1 && x.nodes[0] != thisNode && !x.isFromPeers {
+		a.Steps[0].On = &x.nodes[0]
+	}
+}
+
+// preferFinding puts the cause that the weights found in the place of root's, where it
+// tells more: no line states the cause, and they compared the logs or counted elections.
+// root may be nil.
+func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
+	f := v.finding
+	if f == nil {
+		return false
+	}
+	row, isKnown := v.Findings[f.Cause]
+	isAlone := v.countLogs() == 1
+	if root != nil {
+		isWeak := root.Layer == "election" && root.name != "outsider-campaigns" || root.Layer == "request" && root.reason == nil || a.Certainty == raftdiag.Possible && !row.NeedsBothEnds
+		isOlder := f.To < root.first.At-v.Timeouts(history.Quiet)
+		isStated := root.isStated() || root.depth() < 3 && root.Certainty == raftdiag.Proven && root.name != "exited" || root.reason == v.reasons["name_unknown"]
+		isSaid := root.EndsProcess || root.Effect == stopped
+		if isSaid && f.Cause == "node-down" && slices.Contains(f.Nodes, root.node) {
+			return false
+		}
+		if isOlder || isStated || isAlone && !isWeak || a.Cause != nil && f.Certainty == raftdiag.Possible && isAlone || a.Cause != nil && *a.Cause == f.Cause && isAlone {
+			return false
+		}
+	}
+	if !isKnown {
+		return false
+	}
+	row.Cause, row.Certainty = f.Cause, f.Certainty
+	if isAlone && row.NeedsBothEnds {
+		row.Certainty = raftdiag.Possible
+	} else if isAlone {
+		row.Certainty = lower(row.Certainty, raftdiag.Likely)
+	}
+	x := values{nodes: v.nameNodes(f.Nodes), isFromPeers: row.NeedsBothEnds || f.Cause == "flapping-link" || f.Cause == "disruptive-node"}
+	if len(f.Nodes) > 0 {
+		x.addresses = []string{findAddress(f.Nodes[0], nil)}
+	}
+	v.suspects = f.Nodes
+	proof := a.Proof
+	a.Proof = nil
+	v.setMeaning(a, row.Meaning, x)
+	v.addProof(a, f.Lines[:min(len(f.Lines), 2)]...)
+	a.Proof = check.AddQuotes(a.Proof, proof[:min(len(proof), 1)]...)
+	return true
+}
+
+// addOtherTrouble names the most telling condition that the root does not explain, if a line states it.
+func (v *view) addOtherTrouble(a *raftdiag.Answer, root *condition, counted []*condition) {
+	others := generic.Filter(counted, func(c *condition) bool {
+		other := v.findRoot(c, v.open)
+		return other == c && c.name != root.name && c.Cause != generic.Deref(a.Cause) && c.Effect != stopped && (c.isStated() || c.Certainty == raftdiag.Proven)
+	})
+	if len(others) > 0 {
+		c := slices.MaxFunc(others, compareRanks)
+		a.Also = append(a.Also, v.valuesOf(c).fill(c.Says+" "+c.reasonSays()))
+	}
+}
+
+func (v *view) addProof(a *raftdiag.Answer, lines ...*history.Fact) {
+	for _, f := range lines {
+		note := ""
+		if peer := namePeer(f); peer != "" && history.IsLink[f.Sign] {
+			note = "about " + peer
+		}
+		if len(a.Proof) < mostProofs {
+			a.Proof = check.AddQuotes(a.Proof, v.Quote(f, note))
+		}
+	}
+}
+
+// lower returns the lesser of two certainties.
+func lower(a, b raftdiag.Certainty) raftdiag.Certainty {
+	order := []raftdiag.Certainty{raftdiag.Proven, raftdiag.Likely, raftdiag.Possible}
+	return order[max(slices.Index(order, a), slices.Index(order, b), 0)]
+}

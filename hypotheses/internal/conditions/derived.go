@@ -1,0 +1,136 @@
+package conditions
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+)
+
+// addLostMajorities adds a condition for each node whose silent peers leave it no
+// majority. A node that follows a leader needs none, so only the last leader and nodes
+// without one are counted.
+func (v *view) addLostMajorities() {
+	voters, size := v.Voters(v.group)
+	for _, m := range v.Members {
+		var parts []*condition
+		for _, c := range v.open {
+			isVoter := c.peer == nil && !v.HasVoterList(v.group) || slices.Contains(voters, c.peer)
+			if c.node != m || !c.CostsVote || c.peerName == "" || !isVoter {
+				continue
+			}
+			if i := slices.IndexFunc(parts, func(o *condition) bool { return o.peerName == c.peerName }); i < 0 {
+				parts = append(parts, c)
+			} else if c.rank() > parts[i].rank() {
+				parts[i] = c
+			}
+		}
+		isLeaderless := v.find(m, func(c *condition) bool { return c.Effect == leaderless || c.name == "cannot-register" }) != nil
+		all := max(size, len(parts)+1)
+		if !v.HasVoterList(v.group) {
+			all = max(all, usualVoters)
+		}
+		if len(parts) == 0 || v.HasVoterList(v.group) && !slices.Contains(voters, m) || all-len(parts) > all/2 || !isLeaderless && (v.leader != m || v.isReelectedAfter(parts)) {
+			continue
+		}
+		c := v.combine("no-majority", parts)
+		if !isLeaderless { // a leader that does not step down without a quorum
+			row := *c.NodeCondition
+			row.Effect, c.NodeCondition = blocked, &row
+		}
+		c.isProven = isLeaderless || !slices.ContainsFunc(parts, func(p *condition) bool { return !p.counts() })
+		for _, o := range v.open { // a node without a majority does not get a leader by waiting
+			o.isProven = o.isProven || o.node == m && o.name == "no-leader" && c.reason != nil
+		}
+		v.open = append(v.open, c)
+	}
+}
+
+// usualVoters is the least number of voters that is assumed where no line lists them.
+const usualVoters = 3
+
+// isReelectedAfter reports whether a line names a leader after the last line of all of the conditions.
+func (v *view) isReelectedAfter(list []*condition) bool {
+	named := v.Groups[v.group].LastNamed
+	return named != nil && !slices.ContainsFunc(list, func(c *condition) bool { return c.last.End >= named.At })
+}
+
+// derive makes a condition of a node from one line.
+func (v *view) derive(name string, m *history.Member, f *history.Fact) *condition {
+	return &condition{NodeCondition: v.packs.Condition(name), key: key{scope: scope{m, v.group}, name: name}, first: f, last: f, best: f, events: 1}
+}
+
+// combine makes a condition of others of one node. It has the reason of the most telling one.
+func (v *view) combine(name string, parts []*condition) *condition {
+	best := slices.MaxFunc(parts, compareRanks)
+	c := &condition{NodeCondition: v.packs.Condition(name), key: key{scope: best.scope, name: name}, first: best.first, last: best.last, best: best.best, reason: best.reason, parts: parts}
+	for _, p := range parts {
+		if p.first.At > c.first.At { // the last of them completes it
+			c.first = p.first
+		}
+		if p.last.End > c.last.End {
+			c.last = p.last
+		}
+	}
+	return c
+}
+
+// addOwnClusters adds a condition for each of several nodes that lead a cluster whose only voter they are.
+func (v *view) addOwnClusters() {
+	var own []*condition
+	for _, m := range v.Members {
+		said := v.FactsBy[m.Index]
+		led := generic.LastIndex(said, func(f *history.Fact) bool {
+			return f.Group == v.group && f.At < v.ShutdownAt && f.View != history.NoView
+		})
+		if led < 0 || said[led].View != history.Leads {
+			continue
+		}
+		for _, f := range slices.Backward(said) {
+			if f.Group != v.group || !f.HasSign(raftdiag.StartedUp, raftdiag.Membership) {
+				continue
+			}
+			if voters, size := v.ListedVoters(f); size == 1 && slices.Contains(voters, m) {
+				own = append(own, v.derive("own-clusters", m, f))
+			} else if size == 0 {
+				continue
+			}
+			break
+		}
+	}
+	if len(own) > 1 {
+		v.open = append(v.open, own...)
+	}
+}
+
+// addLeaderDoubts adds what speaks against the last leader, although no node says that it has none.
+func (v *view) addLeaderDoubts() {
+	l, end := v.Groups[v.group], min(v.End, v.ShutdownAt)
+	if l == nil || l.IsMixed {
+		return
+	}
+	if f := l.LastYield; f != nil && end-f.At <= v.Timeouts(history.Missed) { // it may have yielded to another candidate
+		v.open = append(v.open, v.derive("election-runs", f.By, f))
+	}
+	changes := generic.Filter(l.Changes, func(c *history.LeaderChange) bool { return c.Old != nil && !c.IsPlanned })
+	changes = slices.CompactFunc(changes, func(a, b *history.LeaderChange) bool { return a.New == b.New }) // two layers log one change
+	n := len(changes)
+	if n == 0 {
+		return
+	}
+	last := changes[n-1]
+	if n >= 2 && (n >= history.Repeated || last.IsUnplanned) && end-last.At < min(last.At-changes[n-2].At, v.Timeouts(history.Missed)) {
+		c := v.derive("leader-is-new", last.Line.By, last.Line)
+		c.first, c.events = changes[max(n-history.Repeated, 0)].Line, n
+		v.open = append(v.open, c)
+	}
+	// Where followers log whom they follow, so would the old leader.
+	isTold := slices.ContainsFunc(history.Between(v.Facts, last.At, last.At+v.Timeouts(history.Around)), func(f *history.Fact) bool {
+		return f.Group == v.group && f.Sign == raftdiag.LeaderKnown && f.View == history.KnowsLeader && f.About == last.New
+	})
+	if isTold && v.HasStamps && last.Old != l.Leader && !last.IsUnplanned && l.LastViewAt[last.Old] < last.At-v.Timeouts(history.Around) &&
+		last.Old.LastLineAt() > last.At+v.Timeouts(history.Missed) {
+		v.open = append(v.open, v.derive("old-leader-unaware", last.Old, last.Line))
+	}
+}

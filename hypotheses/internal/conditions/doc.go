@@ -1,0 +1,12 @@
+// Package conditions says how logs without Raft messages end: the state, its cause and
+// the first step. It knows no system and no log text.
+//
+//	signs.yaml      which conditions a line raises, and which it ends (track.go)
+//	conditions.yaml what each condition means; in the pack systems/common
+//	reasons.yaml    what the error in a line adds to that
+//	derived.go      the conditions that only several lines show
+//	root.go         which condition explains the others
+//	judge.go        the state, and answer.go its sentences (sentences.yaml)
+//
+// docs/CONDITIONS.md is the reference of these tables.
+package conditions

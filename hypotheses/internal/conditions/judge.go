@@ -1,0 +1,278 @@
+package conditions
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+)
+
+// A Finding is what the weights across logs make of a group's last incident.
+type Finding struct {
+	Cause     string            // empty if they name none
+	Nodes     []*history.Member // that have it
+	Lines     []*history.Fact   // that speak for it
+	Certainty raftdiag.Certainty
+	First     *history.Fact
+	To        raftdiag.Stamp    // its last trouble
+	Dead      []*history.Member // voters that are down at the end, if the others are no quorum
+	HadOutage bool              // writes were held up
+	IsOngoing bool              // its lines go on to the end
+}
+
+// An End is how the logs of a group end.
+type End struct {
+	Answer      *raftdiag.Answer
+	First       *history.Fact // where the trouble begins that lasts to the end; nil if none does
+	HasLeader   bool          // a leader is known at the end, and nothing speaks against its quorum
+	IsUnsettled bool          // trouble ended too shortly before the logs do
+	IsBorne     bool          // the trouble is of a kind that a group with a leader commits in spite of
+	LacksLeader bool          // no log knows a leader, for longer than an election takes
+	LacksQuorum bool          // each voter says that it reaches no majority
+}
+
+// A view is the conditions of one group where the logs end.
+type view struct {
+	*Judge
+	group      string
+	finding    *Finding
+	open, past []*condition
+	leader     *history.Member   // the last one that is known
+	suspects   []*history.Member // who has the cause of the answer
+}
+
+// Summarize returns the names of the conditions that are open in a group's own lines.
+// Groups with equal ones end alike.
+func (j *Judge) Summarize(group string) string {
+	v, names := &view{Judge: j, group: group}, []string{}
+	v.collect(j.keys[group])
+	for _, c := range v.open {
+		if c.Effect != noEffect && c.Harmless.Why == "" || c.counts() {
+			names = append(names, c.name)
+		}
+	}
+	slices.Sort(names)
+	return strings.Join(slices.Compact(names), " ")
+}
+
+// Judge says how the logs of a group end. finding may be nil.
+func (j *Judge) Judge(group string, finding *Finding) *End {
+	v := &view{Judge: j, group: group, finding: finding}
+	if l := j.Groups[group]; l != nil {
+		v.leader = l.Leader
+	}
+	v.collect(j.keys[""])
+	if group != "" {
+		v.collect(j.keys[group])
+	}
+	v.addLostMajorities()
+	v.addOwnClusters()
+	v.addLeaderDoubts()
+	end := &End{HasLeader: v.hasLeader()}
+	counted := generic.Filter(v.open, func(c *condition) bool { return c.Effect != noEffect && v.holds(c) })
+	hints := generic.Filter(v.open, func(c *condition) bool {
+		isOver := finding != nil && !finding.IsOngoing && c.Layer == "link" && c.last.End <= finding.To
+		return c.Effect != noEffect && !c.isGuessed && !isOver && (c.Harmless.Why == "" || c.last.At >= j.ShutdownAt) && !v.holds(c)
+	})
+	switch worst := findWorst(counted); {
+	case finding != nil && len(finding.Dead) > 0:
+		end.Answer, end.First = v.answerVotersDown(finding.Dead), finding.First
+	case worst != nil:
+		end.Answer, end.First = v.answerTrouble(worst, counted, end.HasLeader), worst.first
+		if root := v.findRoot(worst, v.open); root.first.At < worst.first.At {
+			end.First = root.first
+		}
+	case len(hints) > 0:
+		worst = findWorst(hints)
+		end.Answer, end.First = v.answerHint(worst), worst.first
+	default:
+		end.Answer, end.First = v.answerCalm(end.HasLeader)
+		end.IsUnsettled = end.Answer.Headline == v.States["just-ended"]
+	}
+	end.IsBorne = !slices.ContainsFunc(slices.Concat(counted, hints), func(c *condition) bool {
+		isUnexplained := c.Cause == "" && v.findRoot(c, v.open) == c && (c.node == v.leader || len(counted) == 0)
+		return isUnexplained || c.Layer == "election" && len(counted) == 0 || c.Layer == "storage" && c.isStated() && (c.node == v.leader || v.countLogs() == 1)
+	})
+	for _, m := range v.suspects {
+		if end.Answer.Cause != nil && !slices.Contains(end.Answer.CauseNodes, m.Name) {
+			end.Answer.CauseNodes = append(end.Answer.CauseNodes, m.Name)
+		}
+	}
+	_, isStale := j.LeaderlessAtEnd(group)
+	end.LacksLeader = !isStale && j.IsLeaderlessAtEnd(group) && slices.ContainsFunc(v.open, func(c *condition) bool {
+		return c.Effect == leaderless && v.holds(c) && !v.isRefusedByPeers(c) || c.name == "lost-majority"
+	})
+	voters, size := j.Voters(group)
+	end.LacksQuorum = size > 1 && len(voters) == size && (j.HasVoterList(group) || j.ShowsAllMembers) && !end.HasLeader &&
+		!slices.ContainsFunc(voters, func(m *history.Member) bool {
+			gone, _ := j.FindLostVoters(m, group)
+			return size-len(gone) >= j.Quorum(group)
+		})
+	return end
+}
+
+// collect sorts the conditions of some keys into those that are open at the end and those that counted before.
+func (v *view) collect(keys []key) {
+	for _, k := range keys {
+		switch c := v.newest[k]; {
+		case v.isOpen(c):
+			v.open = append(v.open, c)
+		case c.counts():
+			v.past = append(v.past, c)
+		case v.counted[k] != nil:
+			v.past = append(v.past, v.counted[k])
+		}
+	}
+}
+
+// isOpen reports whether a condition lasts to the end: no line ends it, and its log does not go on without it.
+func (v *view) isOpen(c *condition) bool {
+	if c.endedBy != nil {
+		return false
+	}
+	end := min(c.node.LastLineAt(), max(v.ShutdownAt, c.last.End))
+	isLedLater := v.isLedAfter(c.last)
+	if isLedLater || v.IsAligned && v.HasKnownLeader(c.group) && !v.IsLeaderlessAtEnd(c.group) && c.node.FirstLineAt() < v.FirstLeaderAt+v.Timeouts(history.Quiet) {
+		end = min(v.End, v.ShutdownAt)
+	}
+	switch runs := v.Runs[c.node.Index]; {
+	case c.last.Sign == raftdiag.UnknownError && isLedLater && !c.isStated():
+		return false
+	case c.Layer == "request" && c.About == "" && !c.isStated() && v.isOfLeaderChange(c.last):
+		return false
+	case c.Layer == "election" && c.peer != nil && v.IsAligned && v.KnowsLeaderSince(c.peer, c.last.At-v.Timeouts(history.Around)):
+		return false
+	case c.name == "no-leader" && c.last.View == history.Leaderless:
+		l := v.Groups[c.group]
+		if l == nil || l.IsMixed || l.OpenLeaderless[c.node] == nil && c.last.At < v.ShutdownAt {
+			return false
+		}
+		if isLedLater && !c.counts() { // many followers do not log whom they follow
+			return c.last.Sign == raftdiag.NoLeaderKnown && l.LastNamed != nil && l.LastNamed.Sign == raftdiag.LeaderKnown && c.node.LastLineAt()-c.last.End <= v.Timeouts(history.Around)
+		}
+		return v.IsLeaderlessAtEnd(c.group) || !c.hasLapsed(v.History, end)
+	case c.Every == 0 && c.isDown() && v.isRestarted(c):
+		return c.node.LastLineAt()-runs[len(runs)-1].At <= v.Timeouts(history.Retried) // many followers log nothing once they work
+	case c.CostsVote && c.counts() && v.isStillOut(c):
+		return true
+	}
+	return !c.hasLapsed(v.History, end)
+}
+
+// isLedAfter reports whether a line tells of a leader after another. Within one stamp of one log, their order decides.
+func (v *view) isLedAfter(f *history.Fact) bool {
+	later := v.led[sort.Search(len(v.led), func(i int) bool { return v.led[i].At >= f.End }):]
+	return slices.ContainsFunc(later, func(x *history.Fact) bool {
+		return x.Pos.Source != f.Pos.Source && v.IsAligned || x.Pos.Source == f.Pos.Source && (x.At > f.End || x.LastPos.Line > f.LastPos.Line)
+	})
+}
+
+// isOfLeaderChange reports whether a request that a line tells of was made while its group
+// found a leader, or after its leader was stopped in order.
+func (v *view) isOfLeaderChange(f *history.Fact) bool {
+	if v.leader != nil && v.leader != f.By && v.IsAligned && slices.ContainsFunc(history.Between(v.FactsBy[v.leader.Index], f.At-v.Timeouts(history.Quiet), f.At), history.WithSign(raftdiag.ShuttingDown)) {
+		return true
+	}
+	began := f.End - raftdiag.Stamp(f.Duration) - v.Timeouts(history.Around)
+	i := sort.Search(len(v.led), func(i int) bool { return v.led[i].At >= began })
+	return v.HasStamps && !v.IsLeaderlessAtEnd(v.group) && slices.ContainsFunc(v.led[i:], func(x *history.Fact) bool {
+		return (x.By == f.By || v.IsAligned && x.By == v.leader) && x.HasSign(raftdiag.LeaderKnown, raftdiag.RoleTaken)
+	})
+}
+
+// isRestarted reports whether the condition's node began a run after its last line.
+func (v *view) isRestarted(c *condition) bool {
+	runs := v.Runs[c.node.Index]
+	return len(runs) > 0 && runs[len(runs)-1].Seq > c.last.Seq
+}
+
+// isStillOut reports whether the log of a peer that was missed ends before that, and no node reaches it later.
+func (v *view) isStillOut(c *condition) bool {
+	return c.peer != nil && c.peer.HasLog() && v.IsAligned && c.peer.LastLineAt() < c.first.At+v.Timeouts(history.Around) &&
+		c.reason == v.reasons["refused"] && !v.IsConnectedSince(c.peer, c.last.End)
+}
+
+// holds reports whether a condition that is open is enough to state its effect. Trouble
+// in the first moments of a start must repeat itself, unless a line states its cause.
+func (v *view) holds(c *condition) bool {
+	if c.isGuessed {
+		return false
+	}
+	if c.isProven && (c.Layer != "link" || !v.isStarting(c.node)) || c.Needs <= 1 && c.Layer != "request" && c.Layer != "link" {
+		return !v.isRestarted(c) || !c.isDown() || c.events > 1 || c.depth() < 2
+	}
+	end := min(c.node.LastLineAt(), v.ShutdownAt)
+	if v.isStarting(c.node) {
+		return c.events >= max(c.Needs, history.Repeated)
+	}
+	if c.name == "no-leader" && v.HasStamps && c.last.View == history.Leaderless && end-c.first.At > v.Timeouts(history.Missed) {
+		return true // an election would have ended by then
+	}
+	return c.counts()
+}
+
+// isStarting reports whether the log of a member ends soon after its start, before it knows a leader.
+func (v *view) isStarting(m *history.Member) bool {
+	runs := v.Runs[m.Index]
+	n := len(runs)
+	return n > 0 && v.HasStamps && min(m.LastLineAt(), v.ShutdownAt)-runs[n-1].At < v.Timeouts(history.Quiet) && !v.KnowsLeaderSince(m, runs[n-1].At)
+}
+
+// isRefusedByPeers reports whether the only node without a leader gets answers to its
+// vote requests, all of them refusals: its peers may have a leader.
+func (v *view) isRefusedByPeers(c *condition) bool {
+	said := history.Between(v.FactsBy[c.node.Index], c.first.At, history.Forever)
+	isOthers := func(o *condition) bool {
+		return o.node != c.node && o.Effect == leaderless || o.node == c.node && (o.CostsVote || o.name == "lost-majority")
+	}
+	return !slices.ContainsFunc(v.open, isOthers) && history.CountLines(generic.Filter(said, history.WithSign(raftdiag.VoteDenied))) > 0 &&
+		!slices.ContainsFunc(said, func(f *history.Fact) bool {
+			return f.Sign == raftdiag.VoteRefused || f.Sign == raftdiag.VoteGot && f.About != nil && f.About != f.By
+		})
+}
+
+// hasLeader reports whether a leader is known at the end that is not out itself.
+func (v *view) hasLeader() bool {
+	if !v.HasKnownLeader(v.group) || v.IsLeaderlessAtEnd(v.group) || v.finding != nil && len(v.finding.Dead) > 0 {
+		return false
+	}
+	isOut := func(c *condition) bool { return c.isDown() && c.Effect != leaderless && c.counts() }
+	if v.leader != nil && v.find(v.leader, isOut) != nil {
+		return false
+	}
+	if stop := v.findStop(v.leader); stop != nil && v.ShutdownAt > v.End && (v.countLogs() == 1 || v.End-stop.last.At > v.Timeouts(history.Missed)) {
+		return false
+	}
+	return slices.ContainsFunc(v.Members, func(m *history.Member) bool {
+		return m.HasLog() && v.find(m, func(c *condition) bool { return c.isDown() && v.holds(c) }) == nil
+	})
+}
+
+// findStop returns the orderly stop with which the log of a member ends, or nil.
+func (v *view) findStop(m *history.Member) *condition {
+	return v.find(m, func(c *condition) bool { return c.name == "stopped" && v.FinalStop[m.Index] != nil })
+}
+
+// find returns an open condition of a member for which is returns true, or nil.
+func (v *view) find(m *history.Member, is func(*condition) bool) *condition {
+	if i := slices.IndexFunc(v.open, func(c *condition) bool { return c.node == m && is(c) }); i >= 0 {
+		return v.open[i]
+	}
+	return nil
+}
+
+func (v *view) countLogs() int { return len(generic.Filter(v.Members, (*history.Member).HasLog)) }
+
+// listNodes returns the nodes of the open conditions for which is returns true, in the order of their names.
+func (v *view) listNodes(is func(*condition) bool) []*history.Member {
+	var nodes []*history.Member
+	for _, c := range generic.Filter(v.open, is) {
+		nodes = append(nodes, c.node)
+	}
+	slices.SortFunc(nodes, func(a, b *history.Member) int { return cmp.Compare(a.Index, b.Index) })
+	return slices.Compact(nodes)
+}

@@ -1,0 +1,110 @@
+# The sentences of an answer that belong to no condition.
+
+states:
+  stopped: "{Node} {is|are} not running."
+  stopped-in-trouble: "{Node} {was|were} stopped while in trouble, and {has|have} not started again."
+  restarted: "{Node} failed and {has|have} started again, and no line shows that {it works|they work}."
+  restarts: "{Node} fails each time that it is started."
+  runs-after-crash: "{Node} logged a fatal error. Its process writes on, but no line shows that it works."
+  few-votes: Too few voters may be answering it.
+  too-little: The logs end in trouble, and too soon to show whether it lasts.
+  leaderless: "{Node} {has|have} no leader, so no write passes through {it|them}."
+  blocked: "{Node} {does|do} not serve writes."
+  cluster-leaderless: The cluster has no leader, so no write passes.
+  voters-down: "The cluster has no quorum, because {count} of its {voters} voters are out."
+  member-out: "The cluster has a leader, but {node} {is|are} out."
+  leader-just-lost: "{Node} {knows|know} no leader where the log ends, and these lines do not show whether that lasts."
+  starting: "The log ends while {node} {starts|start}, before a line names a leader."
+  recovered: There was trouble, and later lines show that it ended.
+  lapsed: There was trouble. Its lines stop, but no line shows that it ended.
+  just-ended: There was trouble until just before the logs end, and they are too short to show that it is over.
+  calm: Nothing in these lines shows a fault.
+  stopped-calmly: "{Node} {was|were} stopped in order. Nothing before that shows a fault."
+
+unknown:
+  cluster: Whether the other members have a leader.
+  commits: Whether writes commit.
+  lasts: Whether this goes on.
+
+step:
+  says: Run raftdiag again with the logs of all nodes, from some minutes before the trouble until now.
+
+# What only several lines, or the logs of several nodes, show together: by cause.
+findings:
+  dead-voters:
+    cause: dead-voters
+    certainty: likely
+    says: "{Node} {is|are} down."
+    step: {says: "Read the last lines of {node}, and start {it|them} with the old data."}
+  node-down:
+    says: "{Node} {is|are} down."
+    step: {says: "Read the last lines of {node}, and start {it|them} with the old data."}
+  node-restart:
+    says: "{Node} {was|were} restarted."
+    step: {says: "If nobody meant that, find what ended the process in the kernel's log or the container's last state.", run: [dmesg -T]}
+  process-paused:
+    says: "The process of {node} was frozen."
+    step: {says: "Look on {node} for a paused machine or container, swapping or a hung disk.", run: [vmstat 1 5, dmesg -T]}
+  overloaded:
+    says: "{Node} cannot keep up."
+    step: &watch {says: "Watch the CPU and the disk on {node}.", run: [vmstat 1 5, iostat -x 1 5]}
+  slow-disk:
+    says: "The disk of {node} is slow."
+    step: *watch
+  slow-apply:
+    says: "{Node} {applies|apply} entries slowly."
+    step: *watch
+  state-machine-blocked:
+    says: "The state machine of {node} does not apply what is committed."
+    step: {says: "Take a stack dump of {node}, and look for the thread that applies entries."}
+  partition:
+    needs_both_ends: true
+    says: "The network is cut between {node} and the other members."
+    step: &ports {says: "Check the peer port in both directions, then the firewalls and routes. Restarting members does not help.", run: ["nc -vz {host} {port}"]}
+  one-way-partition:
+    needs_both_ends: true
+    says: "Messages between {node} and the other members pass in one direction only."
+    step: *ports
+  connection-refused:
+    needs_both_ends: true
+    says: "{Node} {runs|run}, and connections to {it|them} are refused."
+    step: {says: "Compare the address that the others use with the one that {node} listens on, and check the firewall.", run: [ss -ltnp]}
+  packet-loss:
+    needs_both_ends: true
+    says: "Part of the messages between {node} and the other members is lost."
+    step: &ping {says: Measure loss and round trip between the members., run: ["ping -c 100 -i 0.2 {host}"]}
+  slow-network:
+    needs_both_ends: true
+    says: "Messages between {node} and the other members arrive late."
+    step: *ping
+  flapping-link:
+    says: "The connections of {node} go down and come back."
+    step: *ping
+  wrong-peer-address:
+    needs_both_ends: true
+    says: "The address that the others have for {node} leads elsewhere."
+    step: &members {says: "List the members on a node that has a leader, and compare the entry of {node} with its real id and address."}
+  duplicate-id:
+    says: "Two processes use the id of {node}."
+    step: {says: Find out which of the two is the copy before you stop either.}
+  member-removed:
+    says: "{Node} {was|were} removed from the members."
+    step: *members
+  disruptive-node:
+    says: "{Node} {deposes|depose} the leader with a higher term."
+    step: {says: "Find why {node} {does|do} not hear the leader.", run: ["nc -vz {host} {port}"]}
+  split-vote:
+    says: The candidates campaign in the same terms and refuse each other their votes.
+    step: &voters {says: "Check that all voters run, and that their election timeouts are randomised."}
+  election-storm:
+    says: Elections follow one another, and nobody wins.
+    step: {says: Check that a majority of the voters runs and can reach each other.}
+  leader-flapping:
+    says: The leader changes again and again.
+    step: *watch
+  rejected:
+    says: "{Node} {rejects|reject} the leader's entries."
+    step: {says: "Read the log of {node} for an error of its storage."}
+  snapshot-loop:
+    says: "{Node} {gets|get} one snapshot after another."
+    step: {says: Compare the time that a snapshot takes with the time that the leader's log covers.}

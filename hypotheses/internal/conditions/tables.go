@@ -1,0 +1,114 @@
+package conditions
+
+import (
+	"embed"
+	"slices"
+	"sync"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+	"github.com/raftdiag/raftdiag/internal/storageerr"
+	"github.com/raftdiag/raftdiag/systems"
+)
+
+//go:embed *.yaml
+var files embed.FS
+
+// A signRow says what the lines of some signs raise and show.
+type signRow struct {
+	Signs    []string `yaml:"sign,required"`
+	Troubles []string `yaml:"trouble"`
+	Whats    []string `yaml:"what"`
+	When     string   `yaml:"when"` // a key of tests
+	Raises   []string `yaml:"raises"`
+	Shows    []string `yaml:"shows"`
+	Until    []string `yaml:"until"`  // what else ends the conditions that it raises
+	Lags     int      `yaml:"lags"`   // for how many election timeouts such a line may outlast its trouble
+	Proves   bool     `yaml:"proves"` // one such line shows that the trouble lasts
+}
+
+// tests are the questions about a line's numbers that a signRow can ask.
+var tests = map[string]func(*history.History, *history.Fact) bool{
+	"lacks-entries": func(_ *history.History, f *history.Fact) bool {
+		return f.Has(raftdiag.HasLast) && f.Trouble != raftdiag.Corrupted && (f.Commit > f.Last || !f.Has(raftdiag.HasCommit) && f.Index > f.Last)
+	},
+	"loses-connection": func(_ *history.History, f *history.Fact) bool { return f.IsConnectionLoss() },
+	"outlasts-election": func(h *history.History, f *history.Fact) bool {
+		return raftdiag.Stamp(f.Duration) > h.Timeouts(history.Missed)
+	},
+	"outlasts-timeout": func(h *history.History, f *history.Fact) bool { return raftdiag.Stamp(f.Duration) > h.Timeout },
+	"names-storage": func(_ *history.History, f *history.Fact) bool {
+		return (f.Trouble == raftdiag.NoTrouble || f.Trouble == raftdiag.UnclearTrouble) && storageerr.Mentions(f.Text)
+	},
+	"follows-nobody":  func(_ *history.History, f *history.Fact) bool { return f.View == history.NoView },
+	"knows-no-leader": func(_ *history.History, f *history.Fact) bool { return f.View == history.Leaderless },
+	"terms-without-leader": func(h *history.History, f *history.Fact) bool {
+		return history.ShowsLeaderlessTerms(f) || h.IsFutileCampaign(f)
+	},
+	"has-no-leader-yet": func(h *history.History, f *history.Fact) bool {
+		l := h.Groups[f.Group]
+		return f.View == history.NoView && (l == nil || f.Type == raftdiag.MsgPreVote || l.LeaderOfTerm[f.Term] == nil) &&
+			(l == nil || l.LastNamed == nil || f.Seq > l.LastNamed.Seq && f.At > l.LastNamed.End+h.Timeouts(history.AtOnce))
+	},
+}
+
+func (r *signRow) fits(h *history.History, f *history.Fact) bool {
+	return (r.Troubles == nil || slices.Contains(r.Troubles, f.Trouble.String())) &&
+		(r.Whats == nil || slices.Contains(r.Whats, f.What())) && (r.When == "" || tests[r.When](h, f))
+}
+
+// A reason is what a class of errors adds to a condition that takes its family.
+type reason struct {
+	Family          string `yaml:"family,required"`
+	Rank            int    `yaml:"rank"`
+	Proves          bool   `yaml:"proves"`   // one such error shows that a peer is not reached
+	Majority        string `yaml:"majority"` // the cause where it takes a majority of the voters away
+	systems.Meaning `yaml:",inline"`
+}
+
+// statedRank is the rank from which a reason names the fault itself, so that one line is enough.
+const statedRank = 75
+
+// A findingRow words a cause that the weights across logs found.
+type findingRow struct {
+	NeedsBothEnds   bool `yaml:"needs_both_ends"` // one node's log can only suggest it
+	systems.Meaning `yaml:",inline"`
+}
+
+// sentences are those that belong to no condition.
+type sentences struct {
+	States   map[string]string     `yaml:"states"`
+	Unknown  map[string]string     `yaml:"unknown"`
+	Step     systems.FirstStep     `yaml:"step"`
+	Findings map[string]findingRow `yaml:"findings"`
+}
+
+// tables are the files of this package.
+type tables struct {
+	signs   map[raftdiag.Sign][]*signRow
+	reasons map[string]*reason // by the name of a trouble
+	sentences
+}
+
+var loadTables = sync.OnceValue(func() *tables {
+	t := &tables{signs: map[raftdiag.Sign][]*signRow{}}
+	var rows []signRow
+	var reasons map[string]reason
+	for name, into := range map[string]any{"signs.yaml": &rows, "reasons.yaml": &reasons, "sentences.yaml": &t.sentences} {
+		content, _ := files.ReadFile(name)
+		if err := systems.Decode(name, content, into); err != nil {
+			panic(err) // a test reads the tables
+		}
+	}
+	for i := range rows {
+		for _, name := range rows[i].Signs {
+			sign, _ := raftdiag.SignByName(name)
+			t.signs[sign] = append(t.signs[sign], &rows[i])
+		}
+	}
+	t.reasons = map[string]*reason{}
+	for name, r := range reasons {
+		t.reasons[name] = &r
+	}
+	return t
+})
