@@ -20,8 +20,10 @@ var Corrupt = []string{
 	"checksum", "crc mismatch", "crc32", "corrupt", "illegal tag", "proto: ", "unmarshal",
 	// bbolt, in etcd and under hashicorp/raft
 	"invalid database", "invalid page type", "invalid freelist page", "already freed", "failed to get all reachable pages",
+	"but self identifies as", "has unexpected type/flags", "above high water mark", "invalid meta pages", "invalid page allocation", "cannot free page 0 or 1",
 	// etcd
 	"does not match with snapshot", "recovering backend from snapshot", "snapshot file doesn't exist", "max entry size limit exceeded", "irreparable wal",
+	"failed to recover v3 backend", "unexpected smaller revision", "wal: file not found", "wal: snapshot not found", "wal: slice bounds out of range",
 	// hashicorp/raft
 	"failed to load any existing snapshots",
 	// dqlite

@@ -52,6 +52,11 @@ dialects:
       - text: node connected via gossip
         sign: noise
         unverified: true
+      - text: 'node startup completed:'
+        sign: serving
+        samples:
+          - line: 'I250211 08:14:02.551209 40 cli/start.go:694  [n1] node startup completed:'
+            means: 'symptom Symptom:serving Self:n1'
       - text: serving sql connections
         sign: serving
         unverified: true
@@ -74,15 +79,18 @@ dialects:
         unverified: true
       - text: 'clock synchronization error: {text}'
         sign: clock_skew
+        cases: [{if: {level: fatal}, raises: cockroachdb/clock-offset}]
         hook: markFatalAsDeath
         samples:
           - line: 'F240506 10:10:00.000000 60 1@rpc/clock_offset.go:230 ⋮ [n1] 99  clock synchronization error: this node is more than 500ms away from at least half of the known nodes (0 of 2 are within the offset)'
-            means: 'symptom Text:"clock synchronization error: this node is more than 500ms away from at least half of the known nodes (0 of 2 are within the offset)" Symptom:died Self:n1 What:clock_skew'
+            means: 'symptom Text:"clock synchronization error: this node is more than 500ms away from at least half of the known nodes (0 of 2 are within the offset)" Symptom:died Self:n1 What:clock_skew Condition:cockroachdb/clock-offset'
       - text: 'cockroach server exited with error: {err}'
         sign: died
+        cases: [{if: {event.text: '{}is too old for running version{}'}, trouble: version_mismatch}]
         unverified: true
       - text: 'server startup failed: {err}'
         sign: died
+        cases: [{if: {event.text: '{}is too old for running version{}'}, trouble: version_mismatch}]
         unverified: true
 
       # Node liveness.

@@ -4,6 +4,11 @@ shared:
   killed: &killed
     - {if: {how: exited}, skip: true}
     - {if: {signal: [TERM, INT]}, skip: true}
+  # Why the swarm part of Docker's daemon ended.
+  swarm-ended: &swarm-ended
+    - {if: {event.text: '{}needs a valid unlock key{}'}, raises: swarm/locked}
+    - {if: {event.text: '{}could not connect to prospective new cluster member{}'}, raises: swarm/not-reached-back}
+    - {if: {trouble: cancelled}, sign: noise}
 
 dialects:
   # Lines of programs around a Raft library whose own lines are known as another dialect's, or are not printed: Docker's SwarmKit
@@ -188,6 +193,48 @@ dialects:
         sign: storage_broken
         what: wal
         unverified: true
+      - text: swarm component could not be started before timeout was reached
+        sign: request_failed
+        what: start
+        samples:
+          - line: 'time="2025-02-11T08:14:02Z" level=error msg="swarm component could not be started before timeout was reached"'
+            means: 'symptom Symptom:request_failed What:start'
+      - text: swarm component could not be started
+        sign: died
+        what: start
+        applies: {error: '{}'}
+        cases: *swarm-ended
+        samples:
+          - line: 'time="2025-02-11T08:14:02Z" level=error msg="swarm component could not be started" error="error while loading TLS certificate in /srv/swarm-node.crt: x509: certificate has expired or is not yet valid"'
+            means: 'symptom Text:"error while loading TLS certificate in /srv/swarm-node.crt: x509: certificate has expired or is not yet valid" Symptom:died tls_expired What:start'
+          - line: 'time="2025-02-11T08:14:02Z" level=error msg="swarm component could not be started" error="can''t initialize raft node: irreparable WAL error: wal: max entry size limit exceeded"'
+            means: 'symptom Text:"can''t initialize raft node: irreparable WAL error: wal: max entry size limit exceeded" Symptom:died corrupted What:start'
+      - text: 'cluster exited with error: {err}'
+        sign: died
+        applies: {event.text: ['manager stopped{}', 'error while loading TLS certificate{}', '{}needs a valid unlock key{}']}
+        cases: *swarm-ended
+        samples:
+          - line: 'time="2025-02-11T08:14:02Z" level=error msg="cluster exited with error: manager stopped: failed to listen on remote API address: listen tcp 0.0.0.0:2377: bind: address already in use"'
+            means: 'symptom Text:"manager stopped: failed to listen on remote API address: listen tcp 0.0.0.0:2377: bind: address already in use" Symptom:died port_in_use'
+      - text: '{}Swarm is encrypted and needs to be unlocked'
+        sign: request_failed
+        trouble: sealed
+        raises: swarm/locked
+        samples:
+          - line: 'Error response from daemon: Swarm is encrypted and needs to be unlocked before it can be used.'
+            means: 'symptom Symptom:request_failed sealed Condition:swarm/locked'
+      - text: '{}could not connect to prospective new cluster member using its advertised address: {err}'
+        sign: join_failed
+        raises: swarm/not-reached-back
+        samples:
+          - line: 'Error response from daemon: manager stopped: can''t initialize raft node: rpc error: code = Unknown desc = could not connect to prospective new cluster member using its advertised address: context deadline exceeded'
+            means: 'symptom Text:"context deadline exceeded" Symptom:join_failed timed_out Condition:swarm/not-reached-back'
+      - text: 'received message intended for raft_id {text:hex}'
+        sign: peer_refused
+        trouble: peer_mismatch
+        samples:
+          - line: 'time="2025-02-11T08:14:02Z" level=error msg="received message intended for raft_id 5d2a90c417be63f8" raft_id=9a31c07be2d4f658'
+            means: 'symptom Text:"5d2a90c417be63f8" Symptom:peer_refused peer_mismatch Self:9a31c07be2d4f658'
       - text: failed to process committed entries
         sign: apply_broken
         unverified: true
@@ -247,6 +294,29 @@ dialects:
         way: out
         hook: trimPeerPunctuation
         unverified: true
+      - text: 'Unable to send message to peer: 0x{peer:hex}. Error: {err}'
+        sign: link_down
+        way: out
+        samples:
+          - line: 'W0211 08:14:02.551209      14 node.go:420] Unable to send message to peer: 0x2. Error: Unhealthy connection'
+            means: 'symptom Text:"Unhealthy connection" Symptom:link_down unclear out Peer:2'
+      - text: 'I [id:0x{self:hex} group:0] have been removed'
+        sign: died
+        trouble: peer_removed
+        samples:
+          - line: 'F0211 08:14:02.551209      14 raft.go:470] I [id:0x3 group:0] have been removed. Goodbye!'
+            means: 'symptom Symptom:died peer_removed Self:3'
+      - text: '{}REUSE_RAFTID: {text}'
+        sign: id_conflict
+        cases: [{if: {event.text: '{}removed{}'}, sign: self_removed}]
+        samples:
+          - line: 'F0211 08:14:02.551209      14 raft.go:610] Error while joining cluster: rpc error: code = Unknown desc = REUSE_RAFTID: Reusing removed id: 3.'
+            means: 'symptom Text:"Reusing removed id: 3." Symptom:self_removed'
+      - text: '{}REUSE_ADDR: {text}'
+        sign: id_conflict
+        samples:
+          - line: 'F0211 08:14:02.551209      14 raft.go:610] Error while joining cluster: rpc error: code = Unknown desc = REUSE_ADDR: IP Address same as existing peer: zero-1:5080'
+            means: 'symptom Text:"IP Address same as existing peer: zero-1:5080" Symptom:id_conflict'
       - text: 'Error while connecting with group zero: {err}'
         sign: join_failed
         unverified: true
@@ -449,6 +519,19 @@ dialects:
         unverified: true
       - text: '{}ut of memory: Killed process {:int} ({program:name})'
         sign: died
+        raises: out-of-memory
         samples:
           - line: 'May 06 10:11:12 m1 kernel: Out of memory: Killed process 812 (nats-server)'
-            means: 'symptom Text:"Out of memory: Killed process 812 (nats-server)" Symptom:died What:nats-server'
+            means: 'symptom Text:"Out of memory: Killed process 812 (nats-server)" Symptom:died What:nats-server Condition:out-of-memory'
+      - text: '{}ut of memory: Kill process {:int} ({program:name})'
+        sign: died
+        raises: out-of-memory
+        samples:
+          - line: 'May 06 10:11:12 m1 kernel: Out of memory: Kill process 812 (etcd) score 900 or sacrifice child'
+            means: 'symptom Text:"Out of memory: Kill process 812 (etcd) score 900 or sacrifice child" Symptom:died What:etcd Condition:out-of-memory'
+      - text: '{program:name}.service: Failed with result ''oom-kill'''
+        sign: died
+        raises: out-of-memory
+        samples:
+          - line: 'May 06 10:11:12 m1 systemd[1]: consul.service: Failed with result ''oom-kill''.'
+            means: 'symptom Text:"consul.service: Failed with result ''oom-kill''." Symptom:died What:consul Condition:out-of-memory'

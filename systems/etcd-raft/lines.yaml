@@ -450,6 +450,7 @@ dialects:
         logger: orderer
         sign: no_leader
         what: eviction suspector
+        raises: long-without-leader
         unverified: true
       - text: 'Start accepting requests as Raft leader at block ['
         logger: etcdraft
@@ -475,6 +476,38 @@ dialects:
         logger: etcdraft
         sign: stopping
         unverified: true
+      - text: 'WAL sync took {dur:s} seconds and the network is configured to start elections'
+        logger: etcdraft
+        sign: disk_slow
+        what: sync
+        samples:
+          - line: '2025-02-11 08:14:02.551 UTC [orderer.consensus.etcdraft] run -> WARN 04a WAL sync took 7.25 seconds and the network is configured to start elections after 5 seconds. channel=trade node=2'
+            means: 'symptom Duration:7.25s Symptom:disk_slow Self:2 What:sync'
+      - text: 'No leader is present, cluster size is {:int}'
+        logger: etcdraft
+        sign: no_leader
+        samples:
+          - line: '2025-02-11 08:14:02.551 UTC [orderer.consensus.etcdraft] run -> WARN 04a No leader is present, cluster size is 2 channel=trade node=2'
+            means: 'symptom Symptom:no_leader Self:2'
+      - text: Detected our own eviction from the channel
+        logger: etcdraft
+        sign: self_removed
+        samples:
+          - line: '2025-02-11 08:14:02.551 UTC [orderer.consensus.etcdraft] confirmSuspicion -> WARN 04a Detected our own eviction from the channel in block [12] channel=trade node=2'
+            means: 'symptom Symptom:self_removed Self:2'
+      - text: This node is being removed from replica set
+        logger: etcdraft
+        sign: self_removed
+        samples:
+          - line: '2025-02-11 08:14:02.551 UTC [orderer.consensus.etcdraft] apply -> INFO 04a This node is being removed from replica set channel=trade node=2'
+            means: 'symptom Symptom:self_removed Self:2'
+      - text: 'Failed to recover from snapshot taken at Term {:int} and Index {:int}: {err}'
+        logger: etcdraft
+        sign: died
+        raises: fabric/blocks-not-pulled
+        samples:
+          - line: '2025-02-11 08:14:02.551 UTC [orderer.consensus.etcdraft] run -> PANI 04a Failed to recover from snapshot taken at Term 3 and Index 90: failed to fetch block [41] from cluster channel=trade node=2'
+            means: 'symptom Text:"failed to fetch block [41] from cluster" Symptom:died unclear Self:2 Condition:fabric/blocks-not-pulled'
       - text: 'Failed to persist etcd/raft data: {err}'
         logger: etcdraft
         sign: died

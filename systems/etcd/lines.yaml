@@ -7,9 +7,40 @@ shared:
   # The error says what kept the member from starting.
   failed-start: &failed-start
     - {if: {error: '{}has already been bootstrapped{}'}, what: bootstrapped before}
-    - {if: {error: ['{}member count is unequal{}', '{}unmatched member while checking PeerURLs{}', '{}initial-cluster{}', '{}in the initial cluster configuration{}']}, what: initial cluster, trouble: unclear}
-    - {if: {error: '{}no match found for existing member{}'}, what: initial cluster}
+    - {if: {error: ['{}member count is unequal{}', '{}unmatched member while checking PeerURLs{}']}, what: initial cluster, trouble: unclear, raises: etcd/list-differs}
+    - {if: {error: '{}to match --initial-cluster={}(failed to resolve {}'}, what: initial cluster, raises: etcd/own-name-unresolved}
+    - {if: {error: ['{}initial-cluster{}', '{}in the initial cluster configuration{}']}, what: initial cluster, trouble: unclear, raises: etcd/own-entry-wrong}
+    - {if: {error: '{}no match found for existing member{}'}, what: initial cluster, raises: etcd/list-differs}
     - {if: {error: '{}address already in use{}'}, what: address in use}
+    - {if: {error: '{}cannot fetch cluster info from peer urls{}'}, what: start, raises: etcd/no-member-answers}
+    - {if: {error: ['{}incompatible with current running cluster{}', '{}version {} is not supported{}']}, what: start, trouble: version_mismatch}
+    - {if: {error: '{}disallowed {}--v2-deprecation{}'}, what: start, raises: etcd/v2-data}
+    - {if: {error: '{}database file ({}) of the backend is missing{}'}, what: database, raises: etcd/database-behind}
+    - {if: {error: &certificate-file ['{}open {}.crt: {}', '{}open {}.pem: {}', '{}open {}.key: {}', '{}tls: private key does not match{}', '{}tls: failed to find any PEM data{}']},
+       what: flags, trouble: unclear, raises: etcd/certificate-unreadable}
+    - {if: {error: ['{}cannot listen on TLS for {}', '{}must be provided for client url{}', '{}has duplicate url{}', '{}expected IP in URL for binding{}']}, what: flags, trouble: unclear}
+  # A file that cannot be opened is not damaged for that.
+  not-damage: &not-damage
+    - {if: {event.text: '{}file already locked{}'}, trouble: file_locked}
+    - {if: {event.text: '{}permission denied{}'}, trouble: permission_denied}
+    - {if: {event.text: '{}no space left{}'}, trouble: disk_full}
+    - {if: {event.text: ['{}input/output error{}', '{}read-only file system{}']}, trouble: disk_broken}
+    - {if: {event.text: '{}too many open files{}'}, trouble: too_many_files}
+  # etcd lists these directories twice a minute, so one that is missing went away while it ran.
+  directory-gone: &directory-gone
+    - {if: {trouble: file_missing}, raises: data-dir-missing}
+  # Why k3s or RKE2 finds its etcd not ready.
+  store-test: &store-test
+    - {if: {trouble: refused}, raises: etcd/store-not-listening}
+    - {if: {event.text: '{}alarm:NOSPACE{}'}, sign: quota_exceeded}
+    - {raises: etcd/store-not-ready}
+  # Why a new server is not let in.
+  failed-join: &failed-join
+    - {if: {event.text: '{}duplicate node name found{}'}, raises: etcd/node-name-taken}
+    - {if: {event.text: '{}too many learner members{}'}, raises: etcd/other-learner}
+    - {if: {event.text: ['{}unhealthy cluster{}', '{}not enough started members{}']}, raises: etcd/join-refused}
+    - {if: {event.text: '{}Peer URLs already exists{}'}, raises: etcd/address-taken}
+    - {raises: etcd/join-failed}
   # Other components use these words too.
   only-wal: &only-wal
     - {path: ['{}.wal', '{}.wal.broken']}
@@ -25,12 +56,12 @@ shared:
   # On a listener that is not named, only errors of certificates count: anybody may probe a port.
   only-certificates: &only-certificates
     - {if: {trouble: [tls_expired, tls_authority, tls_host]}}
-    - {if: {event.text: '{}bad certificate{}'}, what: peer or client}
+    - {if: {event.text: ['{}bad certificate{}', '{}incompatible key usage{}']}, what: peer or client}
     - {sign: noise}
   # Only an alarm about space is one of the quota.
   alarm: &alarm
     - {if: {alarm: '{}NOSPACE{}'}}
-    - {if: {alarm: '{}CORRUPT{}'}, sign: storage_broken, trouble: corrupted, what: database}
+    - {if: {alarm: '{}CORRUPT{}'}, sign: storage_broken, trouble: corrupted, what: database, raises: etcd/corruption-alarm}
     - {sign: noise}
   # The line counts only if the disk is full or broken.
   only-disk: &only-disk
@@ -78,10 +109,11 @@ dialects:
             means: 'symptom Commit:123 Symptom:self Self:9ca47fa0b662404a'
       - text: forcing restart member
         sign: self
+        raises: forced-new-cluster
         keys: {commit-index: commit}
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/raft.go:7","msg":"forcing restart member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","commit-index":7}'
-            means: 'symptom Commit:7 Symptom:self Self:8e9e05c52164694d'
+            means: 'symptom Commit:7 Symptom:self Self:8e9e05c52164694d Condition:forced-new-cluster'
       - text: now serving peer/client/metrics
         sign: self
         keys: {initial-advertise-peer-urls: self2}
@@ -232,6 +264,7 @@ dialects:
         sign: died
         trouble: corrupted
         what: wal
+        cases: *not-damage
         samples:
           - line: '{"level":"fatal","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/storage.go:7","msg":"failed to open WAL","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:died corrupted What:wal'
@@ -239,6 +272,7 @@ dialects:
         sign: died
         trouble: corrupted
         what: wal
+        cases: *not-damage
         samples:
           - line: '{"level":"fatal","ts":"2024-05-06T10:02:00.000Z","caller":"etcdserver/server.go:1","msg":"failed to read WAL, cannot be repaired","error":"wal: crc mismatch"}'
             means: 'symptom Text:"wal: crc mismatch" Symptom:died corrupted What:wal'
@@ -246,6 +280,7 @@ dialects:
         sign: died
         trouble: corrupted
         what: wal
+        cases: *not-damage
         samples:
           - line: '{"level":"fatal","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/storage.go:7","msg":"failed to repair WAL","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:died corrupted What:wal'
@@ -253,9 +288,10 @@ dialects:
         sign: died
         trouble: corrupted
         what: database
+        raises: etcd/database-behind
         samples:
           - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"failed to recover v3 backend from snapshot","error":"context deadline exceeded"}'
-            means: 'symptom Text:"context deadline exceeded" Symptom:died corrupted What:database'
+            means: 'symptom Text:"context deadline exceeded" Symptom:died corrupted What:database Condition:etcd/database-behind'
       - text: failed to load corruption alarm
         sign: died
         what: database
@@ -282,10 +318,11 @@ dialects:
         sign: died
         trouble: corrupted
         what: database
+        raises: etcd/database-behind
         quote: true
         samples:
           - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"consistent_index(7) is older than snapshot index (7)"}'
-            means: 'symptom Index:7 Applied:7 Text:"consistent_index(7) is older than snapshot index (7)" Symptom:died corrupted What:database'
+            means: 'symptom Index:7 Applied:7 Text:"consistent_index(7) is older than snapshot index (7)" Symptom:died corrupted What:database Condition:etcd/database-behind'
       - text: failed to open snapshot backend
         sign: died
         what: snapshot
@@ -317,6 +354,7 @@ dialects:
             means: 'symptom Text:"context deadline exceeded" Symptom:died timed_out What:wal'
       - text: failed to start etcd
         sign: died
+        cases: *failed-start
         unverified: true
       - text: discovery failed
         sign: died
@@ -326,7 +364,7 @@ dialects:
           - line: '{"level":"fatal","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdmain/etcd.go:183","msg":"discovery failed","error":"member 603b6aa90097c0c has already been bootstrapped"}'
             means: 'symptom Text:"member 603b6aa90097c0c has already been bootstrapped" Symptom:died unclear What:bootstrapped before'
           - line: '{"level":"fatal","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdmain/etcd.go:183","msg":"discovery failed","error":"error validating peerURLs {ClusterID:1 Members:[] RemovedMemberIDs:[]}: unmatched member while checking PeerURLs (\"http://10.0.0.4:2380\" not in the list)"}'
-            means: 'symptom Text:"error validating peerURLs {ClusterID:1 Members:[] RemovedMemberIDs:[]}: unmatched member while checking PeerURLs (\"http://10.0.0.4:2380\" not in the list)" Symptom:died unclear What:initial cluster'
+            means: 'symptom Text:"error validating peerURLs {ClusterID:1 Members:[] RemovedMemberIDs:[]}: unmatched member while checking PeerURLs (\"http://10.0.0.4:2380\" not in the list)" Symptom:died unclear What:initial cluster Condition:etcd/list-differs'
       - text: listener failed
         sign: died
         what: listener
@@ -439,7 +477,7 @@ dialects:
         cases: *failed-start
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551209Z","caller":"etcdmain/etcd.go:145","msg":"failed to start","error":"error setting up initial cluster: no initial-cluster entry for db-b"}'
-            means: 'symptom Text:"error setting up initial cluster: no initial-cluster entry for db-b" Symptom:died unclear What:initial cluster'
+            means: 'symptom Text:"error setting up initial cluster: no initial-cluster entry for db-b" Symptom:died unclear What:initial cluster Condition:etcd/own-entry-wrong'
       - text: failed to verify flags
         sign: died
         what: flags
@@ -498,9 +536,11 @@ dialects:
       - text: failed to update storage version
         sign: request_failed
         what: version
+        # A new member has no storage version before its first snapshot.
+        cases: [{if: {error: '{}cannot detect storage schema version{}'}, sign: noise}]
         samples:
           - line: '{"level":"error","ts":"2026-11-25T16:18:29.877421Z","caller":"version/monitor.go:120","msg":"failed to update storage version","cluster-version":"3.6.0","error":"cannot detect storage schema version: missing term information","stacktrace":"go.etcd.io/etcd/server/v3/etcdserver/version.(*Monitor).UpdateStorageVersionIfNeeded\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/version/monitor.go:120\ngo.etcd.io/etcd/server/v3/etcdserver.(*EtcdServer).monitorStorageVersion\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/server.go:2375\ngo.etcd.io/etcd/server/v3/etcdserver.(*EtcdServer).GoAttach.func1\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/server.go:2556"}'
-            means: 'symptom Text:"cannot detect storage schema version: missing term information" Symptom:request_failed unclear What:version'
+            means: 'symptom Text:"cannot detect storage schema version: missing term information" Symptom:noise unclear What:version'
       - text: cluster version differs from storage version.
         sign: noise
         samples:
@@ -809,6 +849,9 @@ dialects:
             means: 'symptom Text:"remote error: tls: bad certificate" Symptom:peer_refused tls_other'
       - text: rejected connection on client endpoint
         sign: noise
+        cases:
+          - {if: {trouble: [tls_expired, tls_authority, tls_host]}, sign: request_failed, what: handshake, raises: etcd/client-certificate}
+          - {if: {event.text: ['{}bad certificate{}', '{}incompatible key usage{}']}, sign: request_failed, what: handshake, raises: etcd/client-certificate}
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"embed/config_logging.go:161","msg":"rejected connection on client endpoint","remote-addr":"10.0.0.9:48822","server-name":"","error":"EOF"}'
             means: 'symptom Text:"EOF" Symptom:noise closed'
@@ -821,10 +864,11 @@ dialects:
       - text: failed to resolve URL Host
         sign: link_down
         what: name
+        raises: etcd/name-unresolved
         keys: {url: peer}
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"netutil/netutil.go:121","msg":"failed to resolve URL Host","url":"http://infra9:2380","host":"infra9:2380","retry-interval":"1s","error":"lookup infra9 on 10.0.0.53:53: no such host"}'
-            means: 'symptom Text:"lookup infra9 on 10.0.0.53:53: no such host" Symptom:link_down name_unknown Peer:infra9:2380 What:name'
+            means: 'symptom Text:"lookup infra9 on 10.0.0.53:53: no such host" Symptom:link_down name_unknown Peer:infra9:2380 What:name Condition:etcd/name-unresolved'
       - text: resolved URL Host
         sign: noise
         samples:
@@ -1178,10 +1222,11 @@ dialects:
             means: 'symptom Symptom:self_removed Self:a2ab7b6697a74f25=127.0.0.1:46883'
       - text: promote member
         sign: member_promoted
+        raises: joined
         keys: {promoted-member-id: peer}
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:56.884562Z","caller":"membership/cluster.go:550","msg":"promote member","cluster-id":"f6f57d211b92bc9f","local-member-id":"72e585a422df5e20","promoted-member-id":"29a4c306d600a39f"}'
-            means: 'symptom Symptom:member_promoted Self:72e585a422df5e20 Peer:29a4c306d600a39f'
+            means: 'symptom Symptom:member_promoted Self:72e585a422df5e20 Peer:29a4c306d600a39f Condition:joined'
       - text: applied a configuration change through raft
         sign: membership
         keys: {raft-conf-change: text, raft-conf-change-node-id: peer}
@@ -1270,9 +1315,10 @@ dialects:
       - text: illegal v2store content
         sign: join_failed
         what: v2 store
+        raises: etcd/v2-data
         samples:
           - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"illegal v2store content","error":"context deadline exceeded"}'
-            means: 'symptom Text:"context deadline exceeded" Symptom:join_failed timed_out What:v2 store'
+            means: 'symptom Text:"context deadline exceeded" Symptom:join_failed timed_out What:v2 store Condition:etcd/v2-data'
       - text: 'aborting cluster version update; server is stopped'
         sign: noise
         samples:
@@ -1322,9 +1368,10 @@ dialects:
             means: 'symptom Text:"add; started member will be less than quorum" Symptom:membership_refused Self:8e9e05c52164694d'
       - text: 'rejecting promote learner: learner is not ready'
         sign: membership_refused
+        raises: etcd/learner-not-ready
         samples:
           - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"rejecting promote learner: learner is not ready","learner-ready-percent":0.7,"ready-percent-threshold":0.7}'
-            means: 'symptom Symptom:membership_refused'
+            means: 'symptom Symptom:membership_refused Condition:etcd/learner-not-ready'
       - text: Validation on configuration change failed
         sign: membership_refused
         samples:
@@ -1641,13 +1688,13 @@ dialects:
         cases: *alarm
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdserver/server.go:1000","msg":"alarm raised","alarm":"CORRUPT","from":"a2ab7b6697a74f25"}'
-            means: 'symptom Text:"CORRUPT" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database'
+            means: 'symptom Text:"CORRUPT" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database Condition:etcd/corruption-alarm'
       - text: alarm disarmed
         sign: quota_cleared
         keys: {alarm: text, from: peer}
-        # Only an alarm about space is one of the quota.
+        # etcdctl clears both alarms at once.
         cases:
-          - {if: {alarm: '{}NOSPACE{}'}}
+          - {if: {alarm: ['{}NOSPACE{}', '{}CORRUPT{}']}}
           - {sign: noise}
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdserver/server.go:1000","msg":"alarm disarmed","alarm":"NOSPACE","from":"a2ab7b6697a74f25"}'
@@ -1656,47 +1703,52 @@ dialects:
         sign: storage_broken
         trouble: corrupted
         what: database
+        raises: etcd/hashes-differ
         keys: {peer-ids: peer}
         hook: splitPeerIDs
         samples:
           - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"Detected compaction hash mismatch","leader-id":"8e9e05c52164694d","leader-revision":7,"leader-compact-revision":7,"leader-hash":7,"peer-hash":7,"peer-ids":"a2ab7b6697a74f25","quorum-exist":true}'
-            means: 'symptom Text:"Detected compaction hash mismatch" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database'
+            means: 'symptom Text:"Detected compaction hash mismatch" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database Condition:etcd/hashes-differ'
       - text: failed compaction hash check
         sign: storage_broken
         trouble: corrupted
         what: database
+        raises: etcd/hashes-differ
         keys: {follower-peer-id: peer}
         quote: true
         samples:
           - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"failed compaction hash check","revision":7,"leader-compact-revision":7,"leader-hash":7,"follower-compact-revision":7,"follower-hash":7,"follower-peer-id":"a2ab7b6697a74f25"}'
-            means: 'symptom Text:"failed compaction hash check" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database'
+            means: 'symptom Text:"failed compaction hash check" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database Condition:etcd/hashes-differ'
       - text: same compact revision then hashes must match
         sign: storage_broken
         trouble: corrupted
         what: database
+        raises: etcd/hashes-differ
         keys: {follower-peer-id: peer}
         quote: true
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"same compact revision then hashes must match","leader-compact-revision":7,"leader-hash":7,"follower-compact-revision":7,"follower-hash":7,"follower-peer-id":"a2ab7b6697a74f25"}'
-            means: 'symptom Text:"same compact revision then hashes must match" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database'
+            means: 'symptom Text:"same compact revision then hashes must match" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database Condition:etcd/hashes-differ'
       - text: revision from follower must be less than or equal to leader's
         sign: storage_broken
         trouble: corrupted
         what: database
+        raises: etcd/hashes-differ
         keys: {follower-peer-id: peer}
         quote: true
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"revision from follower must be less than or equal to leader''s","leader-revision":7,"follower-revision":7,"follower-peer-id":"a2ab7b6697a74f25"}'
-            means: 'symptom Text:"revision from follower must be less than or equal to leader''s" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database'
+            means: 'symptom Text:"revision from follower must be less than or equal to leader''s" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database Condition:etcd/hashes-differ'
       - text: compact revision from follower must be less than or equal to leader's
         sign: storage_broken
         trouble: corrupted
         what: database
+        raises: etcd/hashes-differ
         keys: {follower-peer-id: peer}
         quote: true
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"compact revision from follower must be less than or equal to leader''s","leader-compact-revision":7,"follower-compact-revision":7,"follower-peer-id":"a2ab7b6697a74f25"}'
-            means: 'symptom Text:"compact revision from follower must be less than or equal to leader''s" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database'
+            means: 'symptom Text:"compact revision from follower must be less than or equal to leader''s" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database Condition:etcd/hashes-differ'
       - text: checkInitialHashKV failed
         sign: storage_broken
         trouble: corrupted
@@ -1854,7 +1906,9 @@ dialects:
           - line: '{"level":"panic","ts":"2025-02-11T08:14:02.551209Z","caller":"wal/wal.go:560","msg":"failed to close WAL during reopen","error":"close 0000000000000007-00000000000a1b2c.wal: input/output error"}'
             means: 'symptom Text:"close 0000000000000007-00000000000a1b2c.wal: input/output error" Symptom:died disk_broken What:wal'
       - text: db file is flocked by another process, or taking too long
-        sign: noise
+        sign: request_failed
+        what: start
+        raises: etcd/database-locked
         unverified: true
       - text: Skipping defragmentation
         sign: noise
@@ -1885,15 +1939,17 @@ dialects:
       - text: found different hash values from remote peer
         sign: storage_broken
         trouble: corrupted
+        raises: etcd/hashes-differ
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"found different hash values from remote peer"}'
-            means: 'symptom Symptom:storage_broken corrupted'
+            means: 'symptom Symptom:storage_broken corrupted Condition:etcd/hashes-differ'
       - text: found hash mismatch
         sign: storage_broken
         trouble: corrupted
+        raises: etcd/hashes-differ
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"found hash mismatch","revision-1":7,"compact-revision-1":7,"hash-1":7,"revision-2":7,"compact-revision-2":7,"hash-2":7}'
-            means: 'symptom Symptom:storage_broken corrupted'
+            means: 'symptom Symptom:storage_broken corrupted Condition:etcd/hashes-differ'
       - text: 'initial corruption checking passed; no corruption'
         sign: noise
         samples:
@@ -2107,6 +2163,152 @@ dialects:
       - text: 'failed to dial {}; retrying'
         sign: noise
         unverified: true
+
+      # The database contradicts itself.
+      - text: range failed to find revision pair
+        sign: died
+        trouble: corrupted
+        what: database
+        quote: true
+        samples:
+          - line: '{"level":"fatal","ts":"2025-02-11T08:14:02.551Z","caller":"mvcc/kvstore_txn.go:160","msg":"range failed to find revision pair","revision-main":812}'
+            means: 'symptom Text:"range failed to find revision pair" Symptom:died corrupted What:database'
+      - text: failed to unmarshal mvccpb.KeyValue
+        sign: died
+        trouble: corrupted
+        what: database
+        quote: true
+        samples:
+          - line: '{"level":"fatal","ts":"2025-02-11T08:14:02.551Z","caller":"mvcc/kvstore.go:480","msg":"failed to unmarshal mvccpb.KeyValue","error":"unexpected EOF"}'
+            means: 'symptom Text:"failed to unmarshal mvccpb.KeyValue" Symptom:died corrupted What:database'
+      - text: '''put'' with an unexpected smaller revision'
+        sign: died
+        trouble: corrupted
+        what: database
+        quote: true
+        samples:
+          - line: '{"level":"panic","ts":"2025-02-11T08:14:02.551Z","caller":"mvcc/key_index.go:82","msg":"''put'' with an unexpected smaller revision","given-revision-main":40}'
+            means: 'symptom Text:"''put'' with an unexpected smaller revision" Symptom:died corrupted What:database'
+      - text: '''{:name}'' got an unexpected empty keyIndex'
+        sign: died
+        trouble: corrupted
+        what: database
+        quote: true
+        samples:
+          - line: '{"level":"panic","ts":"2025-02-11T08:14:02.551Z","caller":"mvcc/key_index.go:140","msg":"''get'' got an unexpected empty keyIndex","key":"a"}'
+            means: 'symptom Text:"''get'' got an unexpected empty keyIndex" Symptom:died corrupted What:database'
+      - text: failed to find a bucket
+        sign: died
+        trouble: corrupted
+        what: database
+        quote: true
+        samples:
+          - line: '{"level":"fatal","ts":"2025-02-11T08:14:02.551Z","caller":"backend/batch_tx.go:150","msg":"failed to find a bucket","bucket-name":"key"}'
+            means: 'symptom Text:"failed to find a bucket" Symptom:died corrupted What:database'
+      - text: 'failed to purge {:name} {}file'
+        sign: died
+        what: storage
+        applies: {level: fatal}
+        cases: *directory-gone
+        samples:
+          - line: '{"level":"fatal","ts":"2025-02-11T08:14:02.551Z","caller":"etcdserver/server.go:880","msg":"failed to purge snap db file","error":"open /data/member/snap: no such file or directory"}'
+            means: 'symptom Text:"open /data/member/snap: no such file or directory" Symptom:died file_missing What:storage Condition:data-dir-missing'
+          - line: '{"level":"fatal","ts":"2025-02-11T08:14:02.551Z","caller":"etcdserver/server.go:884","msg":"failed to purge wal file","error":"remove /data/member/wal/0.wal: read-only file system"}'
+            means: 'symptom Text:"remove /data/member/wal/0.wal: read-only file system" Symptom:died disk_broken What:storage'
+
+      # Settings and versions that end a start.
+      - text: conflicting environment variable is shadowed by corresponding command-line flag
+        sign: died
+        what: flags
+        raises: etcd/set-twice
+        samples:
+          - line: '{"level":"fatal","ts":"2025-02-11T08:14:02.551Z","caller":"flags/flag.go:85","msg":"conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag))","environment-variable":"ETCD_NAME"}'
+            means: 'symptom Symptom:died What:flags Condition:etcd/set-twice'
+      - text: 'invalid datadir; both member and proxy directories exist'
+        sign: died
+        what: flags
+        quote: true
+        samples:
+          - line: '{"level":"fatal","ts":"2025-02-11T08:14:02.551Z","caller":"etcdmain/etcd.go:440","msg":"invalid datadir; both member and proxy directories exist"}'
+            means: 'symptom Text:"invalid datadir; both member and proxy directories exist" Symptom:died What:flags'
+      - text: '{}etcd on unsupported architecture since ETCD_UNSUPPORTED_ARCH is not set'
+        sign: died
+        what: flags
+        quote: true
+        samples:
+          - line: '{"level":"error","ts":"2025-02-11T08:14:02.551Z","caller":"etcdmain/etcd.go:470","msg":"Refusing to run etcd on unsupported architecture since ETCD_UNSUPPORTED_ARCH is not set","arch":"arm"}'
+            means: 'symptom Text:"Refusing to run etcd on unsupported architecture since ETCD_UNSUPPORTED_ARCH is not set" Symptom:died What:flags'
+      - text: 'invalid downgrade; server version is not allowed to join'
+        sign: died
+        trouble: version_mismatch
+        quote: true
+        samples:
+          - line: '{"level":"fatal","ts":"2025-02-11T08:14:02.551Z","caller":"membership/downgrade.go:60","msg":"invalid downgrade; server version is not allowed to join when downgrade is enabled"}'
+            means: 'symptom Text:"invalid downgrade; server version is not allowed to join when downgrade is enabled" Symptom:died version_mismatch'
+
+      # PD, which runs etcd within its server.
+      - text: 'no etcd leader, check {}leader later'
+        sign: no_leader
+        what: PD
+        samples:
+          - line: '[2025/02/11 08:14:02.551 +00:00] [ERROR] [member.go:190] ["no etcd leader, check pd leader later"]'
+            means: 'symptom Symptom:no_leader What:PD'
+      - text: kv gets too slow
+        sign: request_slow
+        what: PD
+        keys: {cost: dur}
+        samples:
+          - line: '[2025/02/11 08:14:02.551 +00:00] [WARN] [etcdutil.go:120] ["kv gets too slow"] [request-key=/pd/7/leader] [cost=3.2s] []'
+            means: 'symptom Duration:3.2s Symptom:request_slow What:PD'
+      - text: run server failed
+        sign: died
+        applies: {envelope: TiKV log, error: '{}etcd{}'}
+        cases: *failed-start
+        samples:
+          - line: '[2025/02/11 08:14:02.551 +00:00] [FATAL] [main.go:120] ["run server failed"] [error="[PD:etcd:ErrStartEtcd]member 5d2a90c417be63f8 has already been bootstrapped"]'
+            means: 'symptom Text:"[PD:etcd:ErrStartEtcd]member 5d2a90c417be63f8 has already been bootstrapped" Symptom:died unclear What:bootstrapped before'
+
+      # Warnings that healthy servers print.
+      - text: failed to receive watch request from gRPC stream
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"v3rpc/watch.go:190","msg":"failed to receive watch request from gRPC stream","error":"rpc error: code = Canceled desc = context canceled"}'
+            means: 'symptom Text:"rpc error: code = Canceled desc = context canceled" Symptom:noise cancelled'
+      - text: 'failed to send watch {}response to gRPC stream'
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"v3rpc/watch.go:450","msg":"failed to send watch response to gRPC stream","error":"rpc error: code = Canceled desc = context canceled"}'
+            means: 'symptom Text:"rpc error: code = Canceled desc = context canceled" Symptom:noise cancelled'
+      - text: failed to receive lease keepalive request from gRPC stream
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"v3rpc/lease.go:120","msg":"failed to receive lease keepalive request from gRPC stream","error":"rpc error: code = Canceled desc = context canceled"}'
+            means: 'symptom Text:"rpc error: code = Canceled desc = context canceled" Symptom:noise cancelled'
+      - text: failed to send lease keepalive response to gRPC stream
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"v3rpc/lease.go:150","msg":"failed to send lease keepalive response to gRPC stream","error":"rpc error: code = Canceled desc = context canceled"}'
+            means: 'symptom Text:"rpc error: code = Canceled desc = context canceled" Symptom:noise cancelled'
+      - text: simple token is not cryptographically signed
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"auth/store.go:1140","msg":"simple token is not cryptographically signed"}'
+            means: 'symptom Symptom:noise'
+      - text: Running http and grpc server on single port
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"embed/config.go:680","msg":"Running http and grpc server on single port. This is not recommended for production."}'
+            means: 'symptom Symptom:noise'
+      - text: 'stop{:name} {}secure grpc server due to error'
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"embed/serve.go:240","msg":"stopped secure grpc server due to error","error":"accept tcp 10.7.0.5:2379: use of closed network connection"}'
+            means: 'symptom Text:"accept tcp 10.7.0.5:2379: use of closed network connection" Symptom:noise closed'
+      - text: Failed to detect storage schema version
+        sign: noise
+        samples:
+          - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"schema/schema.go:40","msg":"Failed to detect storage schema version. Please wait till wal snapshot before upgrading cluster."}'
+            means: 'symptom Symptom:noise'
 
   # The same, of capnslog, in etcd up to 3.4.
   - name: etcd before 3.5
@@ -2492,9 +2694,10 @@ dialects:
       - text: 'failed resolving host {peer:word} ({err}); retrying in '
         sign: link_down
         what: name
+        raises: etcd/name-unresolved
         samples:
           - line: '2026-03-02 08:00:00.100000 W | pkg/netutil: failed resolving host kv-1.kv:2380 (lookup kv-1.kv on 10.3.0.53:53: no such host); retrying in 1s'
-            means: 'symptom Text:"lookup kv-1.kv on 10.3.0.53:53: no such host" Symptom:link_down name_unknown Peer:kv-1.kv:2380 What:name'
+            means: 'symptom Text:"lookup kv-1.kv on 10.3.0.53:53: no such host" Symptom:link_down name_unknown Peer:kv-1.kv:2380 What:name Condition:etcd/name-unresolved'
       - text: 'rejected connection from '
         sign: noise
         unverified: true
@@ -2651,9 +2854,10 @@ dialects:
             means: 'symptom Commit:7 Symptom:self Self:8e9e05c52164694d'
       - text: 'forcing restart of member {self:hex} in cluster {:hex} at commit index {commit:int}'
         sign: self
+        raises: forced-new-cluster
         samples:
           - line: '2024-05-06 10:11:12.104182 I | etcdserver: forcing restart of member 8e9e05c52164694d in cluster 8e9e05c52164694d at commit index 7'
-            means: 'symptom Commit:7 Symptom:self Self:8e9e05c52164694d'
+            means: 'symptom Commit:7 Symptom:self Self:8e9e05c52164694d Condition:forced-new-cluster'
       - text: 'name = {self:name}'
         sign: started
         applies: *only-capnslog
@@ -2697,9 +2901,10 @@ dialects:
             means: 'symptom Symptom:membership Self:8e9e05c52164694d=10.0.0.2:2380 What:address'
       - text: 'promote member {peer:hex} in cluster {}'
         sign: member_promoted
+        raises: joined
         samples:
           - line: '2024-05-06 10:11:12.104182 I | etcdserver/membership: promote member 8e9e05c52164694d in cluster 8e9e05c52164694d'
-            means: 'symptom Symptom:member_promoted Peer:8e9e05c52164694d'
+            means: 'symptom Symptom:member_promoted Peer:8e9e05c52164694d Condition:joined'
       - text: 'skipped updating attributes of removed member {peer:hex}'
         sign: noise
         samples:
@@ -2753,6 +2958,7 @@ dialects:
       - text: 'error validating peerURLs {err}'
         sign: died
         what: initial cluster
+        raises: etcd/list-differs
         quote: true
         unverified: true
       - text: 'failed to raft save state and entries {err}'
@@ -2791,6 +2997,7 @@ dialects:
         sign: died
         trouble: corrupted
         what: wal
+        cases: *not-damage
         samples:
           - line: '2024-05-06 10:11:12.104182 C | etcdserver: open wal error: EOF'
             means: 'symptom Text:"EOF" Symptom:died corrupted What:wal'
@@ -2798,11 +3005,13 @@ dialects:
         sign: died
         trouble: corrupted
         what: wal
+        cases: *not-damage
         unverified: true
       - text: 'read wal error ({err}) and cannot be repaired'
         sign: died
         trouble: corrupted
         what: wal
+        cases: *not-damage
         samples:
           - line: '2024-05-06 10:11:12.104182 C | etcdserver: read wal error (EOF) and cannot be repaired'
             means: 'symptom Text:"EOF" Symptom:died corrupted What:wal'
@@ -2917,7 +3126,9 @@ dialects:
           - line: '2024-05-06 10:11:12.104182 E | wal: failed to unlock during closing wal: 8e9e05c52164694d'
             means: 'symptom Symptom:noise'
       - text: 'another etcd process is using {} and holds the file lock'
-        sign: noise
+        sign: request_failed
+        what: start
+        raises: etcd/database-locked
         unverified: true
       - text: 'starting server... [version: '
         sign: noise
@@ -3042,26 +3253,29 @@ dialects:
         sign: storage_broken
         trouble: corrupted
         what: database
+        raises: etcd/hashes-differ
         quote: true
         samples:
           - line: "2024-05-06 10:11:12.104182 E | etcdserver: 8e9e05c52164694d's hash 7 != 8e9e05c52164694d's hash 7 (revision 7, peer revision 7, compact revision 7)"
-            means: 'symptom Text:"8e9e05c52164694d''s hash 7 != 8e9e05c52164694d''s hash 7 (revision 7, peer revision 7, compact revision 7)" Symptom:storage_broken corrupted Self:8e9e05c52164694d Peer:8e9e05c52164694d What:database'
+            means: 'symptom Text:"8e9e05c52164694d''s hash 7 != 8e9e05c52164694d''s hash 7 (revision 7, peer revision 7, compact revision 7)" Symptom:storage_broken corrupted Self:8e9e05c52164694d Peer:8e9e05c52164694d What:database Condition:etcd/hashes-differ'
       - text: 'hash {:int} at revision {:int} from member {peer:hex}, expected hash '
         sign: storage_broken
         trouble: corrupted
         what: database
+        raises: etcd/hashes-differ
         quote: true
         samples:
           - line: '2024-05-06 10:11:12.104182 W | etcdserver: hash 7 at revision 7 from member a2ab7b6697a74f25, expected hash 7'
-            means: 'symptom Text:"hash 7 at revision 7 from member a2ab7b6697a74f25, expected hash 7" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database'
+            means: 'symptom Text:"hash 7 at revision 7 from member a2ab7b6697a74f25, expected hash 7" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database Condition:etcd/hashes-differ'
       - text: 'mismatched hashes {:int} and {:int} for revision '
         sign: storage_broken
         trouble: corrupted
         what: database
+        raises: etcd/hashes-differ
         quote: true
         samples:
           - line: '2024-05-06 10:11:12.104182 W | etcdserver: mismatched hashes 7 and 7 for revision 7'
-            means: 'symptom Text:"mismatched hashes 7 and 7 for revision 7" Symptom:storage_broken corrupted What:database'
+            means: 'symptom Text:"mismatched hashes 7 and 7 for revision 7" Symptom:storage_broken corrupted What:database Condition:etcd/hashes-differ'
       - text: '{self:hex} cannot check {} of peer('
         sign: noise
         samples:
@@ -3094,18 +3308,20 @@ dialects:
         sign: storage_broken
         trouble: corrupted
         what: database
+        raises: etcd/hashes-differ
         quote: true
         samples:
           - line: '2024-05-06 10:11:12.104182 W | etcdserver: revision 7 from member a2ab7b6697a74f25, expected at most 7'
-            means: 'symptom Text:"revision 7 from member a2ab7b6697a74f25, expected at most 7" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database'
+            means: 'symptom Text:"revision 7 from member a2ab7b6697a74f25, expected at most 7" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database Condition:etcd/hashes-differ'
       - text: 'compact revision {:int} from member {peer:hex}, expected at most '
         sign: storage_broken
         trouble: corrupted
         what: database
+        raises: etcd/hashes-differ
         quote: true
         samples:
           - line: '2024-05-06 10:11:12.104182 W | etcdserver: compact revision 7 from member a2ab7b6697a74f25, expected at most 7'
-            means: 'symptom Text:"compact revision 7 from member a2ab7b6697a74f25, expected at most 7" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database'
+            means: 'symptom Text:"compact revision 7 from member a2ab7b6697a74f25, expected at most 7" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database Condition:etcd/hashes-differ'
       - text: skip compaction since there is an inflight snapshot
         sign: noise
         samples:
@@ -3422,6 +3638,11 @@ dialects:
       - text: 'alarm disarmed {}NOSPACE'
         sign: quota_cleared
         unverified: true
+      - text: 'alarm disarmed {}CORRUPT'
+        sign: quota_cleared
+        samples:
+          - line: '2025-02-11 08:14:02.551209 I | etcdserver: alarm disarmed memberID:7 alarm:CORRUPT'
+            means: 'symptom Symptom:quota_cleared'
       - text: '/health error due to an alarm {}NOSPACE'
         sign: quota_exceeded
         what: health
@@ -3429,15 +3650,167 @@ dialects:
       - text: 'alarm CORRUPT raised by peer {peer:hex}'
         sign: storage_broken
         trouble: corrupted
+        raises: etcd/corruption-alarm
         unverified: true
+
+      # Why a start fails. The journal has these lines without their level.
+      - text: 'cannot fetch cluster info from peer urls: {text}'
+        sign: died
+        what: start
+        raises: etcd/no-member-answers
+        samples:
+          - line: '2025-02-11 08:14:02.551209 C | etcdmain: cannot fetch cluster info from peer urls: could not retrieve cluster information from the given urls'
+            means: 'symptom Text:"could not retrieve cluster information from the given urls" Symptom:died What:start Condition:etcd/no-member-answers'
+      - text: 'couldn''t find local name {} in the initial cluster configuration'
+        sign: died
+        what: flags
+        raises: etcd/own-entry-wrong
+        quote: true
+        samples:
+          - line: '2025-02-11 08:14:02.551209 C | etcdmain: couldn''t find local name "db-a" in the initial cluster configuration'
+            means: 'symptom Text:"couldn''t find local name \"db-a\" in the initial cluster configuration" Symptom:died What:flags Condition:etcd/own-entry-wrong'
+      - text: '--initial-{} but missing from --initial-'
+        sign: died
+        what: flags
+        raises: etcd/own-entry-wrong
+        quote: true
+        samples:
+          - line: '2025-02-11 08:14:02.551209 C | etcdmain: --initial-cluster has db-a=http://10.7.0.5:2380 but missing from --initial-advertise-peer-urls=http://10.7.0.6:2380'
+            means: 'symptom Text:"--initial-cluster has db-a=http://10.7.0.5:2380 but missing from --initial-advertise-peer-urls=http://10.7.0.6:2380" Symptom:died What:flags Condition:etcd/own-entry-wrong'
+      - text: '--initial-cluster must include {} given --initial-advertise-peer-urls'
+        sign: died
+        what: flags
+        raises: etcd/own-entry-wrong
+        quote: true
+        samples:
+          - line: '2025-02-11 08:14:02.551209 I | etcdmain: --initial-cluster must include db-a=http://10.7.0.5:2380 given --initial-advertise-peer-urls=http://10.7.0.5:2380'
+            means: 'symptom Text:"--initial-cluster must include db-a=http://10.7.0.5:2380 given --initial-advertise-peer-urls=http://10.7.0.5:2380" Symptom:died What:flags Condition:etcd/own-entry-wrong'
+      - text: 'failed to resolve {} to match --initial-cluster='
+        sign: died
+        what: flags
+        raises: etcd/own-entry-wrong
+        cases: [{if: {message: '{}(failed to resolve {}'}, raises: etcd/own-name-unresolved}]
+        quote: true
+        samples:
+          - line: '2025-02-11 08:14:02.551209 C | etcdmain: failed to resolve http://db-a:2380 to match --initial-cluster=db-a=http://db-a.db:2380 (failed to resolve "http://db-a:2380" (lookup db-a: no such host))'
+            means: 'symptom Text:"failed to resolve http://db-a:2380 to match --initial-cluster=db-a=http://db-a.db:2380 (failed to resolve \"http://db-a:2380\" (lookup db-a: no such host))" Symptom:died What:flags Condition:etcd/own-name-unresolved'
+      - text: 'conflicting environment variable "ETCD_{}" is shadowed by'
+        sign: died
+        what: flags
+        raises: etcd/set-twice
+        quote: true
+        samples:
+          - line: '2025-02-11 08:14:02.551209 C | pkg/flags: conflicting environment variable "ETCD_NAME" is shadowed by corresponding command-line flag (either unset environment variable or disable flag)'
+            means: 'symptom Text:"conflicting environment variable \"ETCD_NAME\" is shadowed by corresponding command-line flag (either unset environment variable or disable flag)" Symptom:died What:flags Condition:etcd/set-twice'
+      - text: 'cannot listen on TLS for {}: KeyFile and CertFile are not presented'
+        sign: died
+        what: flags
+        quote: true
+        samples:
+          - line: '2025-02-11 08:14:02.551209 C | etcdmain: cannot listen on TLS for 10.7.0.5:2380: KeyFile and CertFile are not presented'
+            means: 'symptom Text:"cannot listen on TLS for 10.7.0.5:2380: KeyFile and CertFile are not presented" Symptom:died What:flags'
+      - text: 'listen tcp {}:{port:int}: bind: {err}'
+        sign: died
+        what: listener
+        applies: {port: ['2379', '2380']}
+        quote: true
+        samples:
+          - line: '2025-02-11 08:14:02.551209 C | etcdmain: listen tcp 10.7.0.5:2380: bind: cannot assign requested address'
+            means: 'symptom Text:"listen tcp 10.7.0.5:2380: bind: cannot assign requested address" Symptom:died address_not_local What:listener'
+      - text: 'cannot access data directory: {err}'
+        sign: died
+        what: storage
+        samples:
+          - line: '2025-02-11 08:14:02.551209 C | etcdmain: cannot access data directory: mkdir /data/etcd: permission denied'
+            means: 'symptom Text:"mkdir /data/etcd: permission denied" Symptom:died permission_denied What:storage'
+      - text: 'cluster cannot be downgraded (current version: '
+        sign: died
+        trouble: version_mismatch
+        quote: true
+        samples:
+          - line: '2025-02-11 08:14:02.551209 C | etcdserver/membership: cluster cannot be downgraded (current version: 3.2.9 is lower than determined cluster version: 3.3).'
+            means: 'symptom Text:"cluster cannot be downgraded (current version: 3.2.9 is lower than determined cluster version: 3.3)." Symptom:died version_mismatch What:server'
+      - text: 'recovering backend from snapshot error: {err}'
+        sign: died
+        trouble: corrupted
+        what: database
+        raises: etcd/database-behind
+        samples:
+          - line: '2025-02-11 08:14:02.551209 C | etcdserver: recovering backend from snapshot error: database snapshot file path error: snap: snapshot file doesn''t exist'
+            means: 'symptom Text:"database snapshot file path error: snap: snapshot file doesn''t exist" Symptom:died corrupted What:database Condition:etcd/database-behind'
+      - text: 'database file ({}) does not match with snapshot (index '
+        sign: died
+        trouble: corrupted
+        what: database
+        quote: true
+        raises: etcd/database-behind
+        samples:
+          - line: '2025-02-11 08:14:02.551209 C | etcdmain: database file (/data/member/snap/db index 40) does not match with snapshot (index 900).'
+            means: 'symptom Text:"database file (/data/member/snap/db index 40) does not match with snapshot (index 900)." Symptom:died corrupted What:database Condition:etcd/database-behind'
+      - text: 'database file ({}) of the backend is missing'
+        sign: died
+        trouble: corrupted
+        what: database
+        quote: true
+        raises: etcd/database-behind
+        samples:
+          - line: '2025-02-11 08:14:02.551209 C | etcdmain: database file (/data/member/snap/db) of the backend is missing'
+            means: 'symptom Text:"database file (/data/member/snap/db) of the backend is missing" Symptom:died corrupted What:database Condition:etcd/database-behind'
+      - text: 'range cannot find rev ('
+        sign: died
+        trouble: corrupted
+        what: database
+        quote: true
+        samples:
+          - line: '2025-02-11 08:14:02.551209 C | mvcc: range cannot find rev (812,0)'
+            means: 'symptom Text:"range cannot find rev (812,0)" Symptom:died corrupted What:database'
+      - text: 'store.keyindex: {}unexpected '
+        sign: died
+        trouble: corrupted
+        what: database
+        quote: true
+        samples:
+          - line: '2025-02-11 08:14:02.551209 C | mvcc: store.keyindex: put with unexpected smaller revision [{40 0} / {90 0}]'
+            means: 'symptom Text:"store.keyindex: put with unexpected smaller revision [{40 0} / {90 0}]" Symptom:died corrupted What:database'
+      - text: 'failed to purge {:name} {}file {err}'
+        sign: died
+        what: storage
+        applies: {message: '{}/member/{}'}
+        cases: *directory-gone
+        samples:
+          - line: '2025-02-11 08:14:02.551209 C | etcdserver: failed to purge wal file open /data/member/wal: no such file or directory'
+            means: 'symptom Text:"open /data/member/wal: no such file or directory" Symptom:died file_missing What:storage Condition:data-dir-missing'
+
+      # Warnings that healthy servers print.
+      - text: failed to receive watch request from gRPC stream
+        sign: noise
+        samples:
+          - line: '2025-02-11 08:14:02.551209 W | etcdserver/api/v3rpc: failed to receive watch request from gRPC stream ("rpc error: code = Canceled desc = context canceled")'
+            means: 'symptom Symptom:noise'
+      - text: 'failed to send watch {}response to gRPC stream'
+        sign: noise
+        samples:
+          - line: '2025-02-11 08:14:02.551209 W | etcdserver/api/v3rpc: failed to send watch control response to gRPC stream ("rpc error: code = Canceled desc = context canceled")'
+            means: 'symptom Symptom:noise'
+      - text: failed to receive lease keepalive request from gRPC stream
+        sign: noise
+        samples:
+          - line: '2025-02-11 08:14:02.551209 W | etcdserver/api/v3rpc: failed to receive lease keepalive request from gRPC stream ("rpc error: code = Canceled desc = context canceled")'
+            means: 'symptom Symptom:noise'
+      - text: simple token is not cryptographically signed
+        sign: noise
+        samples:
+          - line: '2025-02-11 08:14:02.551209 W | auth: simple token is not cryptographically signed'
+            means: 'symptom Symptom:noise'
     # A critical line ends the process.
     otherwise:
       sign: died
       applies: {level: fatal, envelope: capnslog, logger: ['etcd{}', 'mvcc{}', wal, snap]}
+      cases: [{if: {message: *certificate-file}, what: flags, raises: etcd/certificate-unreadable}]
       hook: readLastWords
       samples:
-        - line: '2018-05-06 10:11:12.104182 C | etcdmain: database file (/var/lib/etcd/member/snap/db index 812) does not match with snapshot (index 904).'
-          means: 'symptom Text:"database file (/var/lib/etcd/member/snap/db index 812) does not match with snapshot (index 904)." Symptom:died corrupted What:server'
+        - line: '2024-05-06 10:11:12.104182 C | etcdmain: open /etc/etcd/peer.pem: no such file or directory'
+          means: 'symptom Text:"open /etc/etcd/peer.pem: no such file or directory" Symptom:died file_missing What:flags Condition:etcd/certificate-unreadable'
 
   # Lines of programs that ask etcd: Kubernetes' API server, etcdctl, Patroni. Often their log is all that is at hand while etcd is
   # down.
@@ -3479,6 +3852,56 @@ dialects:
         what: client request
         hook: readQuotedEtcdError
         unverified: true
+      - text: '{}etcdserver: too many requests'
+        sign: request_failed
+        what: client request
+        raises: etcd/too-many-requests
+        hook: readQuotedEtcdError
+        samples:
+          - line: 'Error: etcdserver: too many requests'
+            means: 'symptom Text:"etcdserver: too many requests" Symptom:request_failed What:client request Condition:etcd/too-many-requests'
+      - text: '{}etcdserver: corrupt cluster'
+        sign: storage_broken
+        trouble: corrupted
+        what: client request
+        raises: etcd/corruption-alarm
+        samples:
+          - line: 'Error: etcdserver: corrupt cluster'
+            means: 'symptom Symptom:storage_broken corrupted What:client request Condition:etcd/corruption-alarm'
+      - text: '{}etcdserver: re-configuration failed due to not enough started members'
+        sign: membership_refused
+        trouble: unavailable
+        raises: etcd/unstarted-member
+        samples:
+          - line: 'Error: etcdserver: re-configuration failed due to not enough started members'
+            means: 'symptom Symptom:membership_refused unavailable Condition:etcd/unstarted-member'
+      - text: '{}etcdserver: can only promote a learner member which is in sync with leader'
+        sign: membership_refused
+        raises: etcd/learner-not-ready
+        samples:
+          - line: 'Error: etcdserver: can only promote a learner member which is in sync with leader'
+            means: 'symptom Symptom:membership_refused Condition:etcd/learner-not-ready'
+      - text: '{}etcdserver: mvcc: required revision has been compacted'
+        sign: noise
+        samples:
+          - line: 'Error: etcdserver: mvcc: required revision has been compacted'
+            means: 'symptom Symptom:noise'
+      - text: 'flag provided but not defined: -{flag:name}'
+        sign: died
+        what: flags
+        # Any Go program prints this. These are flags that etcd once had.
+        applies: {flag: [enable-v2, experimental-enable-v2v3, experimental-initial-corrupt-check, peer-ca-file, log-package-levels]}
+        quote: true
+        samples:
+          - line: 'flag provided but not defined: -enable-v2'
+            means: 'symptom Text:"flag provided but not defined: -enable-v2" Symptom:died What:flags'
+      - text: 'etcd.service: start operation timed out'
+        sign: request_failed
+        what: start
+        raises: etcd/not-ready-in-time
+        samples:
+          - line: 'Feb 11 08:14:02 db-a systemd[1]: etcd.service: start operation timed out. Terminating.'
+            means: 'symptom Symptom:request_failed What:start Condition:etcd/not-ready-in-time'
       - text: '{}etcd cluster is unavailable or misconfigured{text}'
         sign: link_down
         way: out
@@ -3503,9 +3926,95 @@ dialects:
       - text: 'Failed to test data store connection: {err}'
         sign: request_failed
         what: data store
+        cases: *store-test
         samples:
           - line: 'INFO[0039] Failed to test data store connection: context deadline exceeded '
-            means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:data store'
+            means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:data store Condition:etcd/store-not-ready'
+      - text: '{}this server is not a member of the etcd cluster. Found [{text}], expect: {self:name}={}'
+        sign: peer_refuses
+        trouble: peer_mismatch
+        what: member address
+        samples:
+          - line: 'time="2025-02-11T08:14:02Z" level=info msg="Failed to test etcd connection: this server is not a member of the etcd cluster. Found [db-a-1f=https://10.7.0.5:2380], expect: db-a-1f=https://10.7.0.9:2380"'
+            means: 'symptom Text:"db-a-1f=https://10.7.0.5:2380" Symptom:peer_refuses peer_mismatch Self:db-a-1f What:member address'
+      - text: 'Failed to test etcd connection: {err}'
+        sign: request_failed
+        what: data store
+        cases: *store-test
+        samples:
+          - line: 'time="2025-02-11T08:14:02Z" level=info msg="Failed to test etcd connection: failed to get etcd status: context deadline exceeded"'
+            means: 'symptom Text:"failed to get etcd status: context deadline exceeded" Symptom:request_failed timed_out What:data store Condition:etcd/store-not-ready'
+          - line: 'time="2025-02-11T08:14:02Z" level=info msg="Failed to test etcd connection: dial tcp 127.0.0.1:2379: connect: connection refused"'
+            means: 'symptom Text:"dial tcp 127.0.0.1:2379: connect: connection refused" Symptom:request_failed refused What:data store Condition:etcd/store-not-listening'
+      - text: etcd data store connection OK
+        sign: serving
+        samples:
+          - line: 'time="2025-02-11T08:14:02Z" level=info msg="etcd data store connection OK"'
+            means: 'symptom Symptom:serving'
+      - text: Connection to etcd is ready
+        sign: serving
+        samples:
+          - line: 'time="2025-02-11T08:14:02Z" level=info msg="Connection to etcd is ready"'
+            means: 'symptom Symptom:serving'
+      - text: 'Waiting for other members to finish joining etcd cluster: {err}'
+        sign: join_failed
+        cases:
+          - {if: {event.text: '{}too many learner members{}'}, raises: etcd/waits-for-learner}
+          - {raises: etcd/waits-for-members}
+        samples:
+          - line: 'time="2025-02-11T08:14:02Z" level=info msg="Waiting for other members to finish joining etcd cluster: etcdserver: unhealthy cluster"'
+            means: 'symptom Text:"etcdserver: unhealthy cluster" Symptom:join_failed unclear Condition:etcd/waits-for-members'
+      - text: 'ETCD join failed: {err}'
+        sign: died
+        what: start
+        cases: *failed-join
+        samples:
+          - line: 'time="2025-02-11T08:14:02Z" level=fatal msg="ETCD join failed: duplicate node name found, please use a unique name for this node"'
+            means: 'symptom Text:"duplicate node name found, please use a unique name for this node" Symptom:died unclear What:start Condition:etcd/node-name-taken'
+      - text: 'etcd cluster join failed: {err}'
+        sign: died
+        what: start
+        cases: *failed-join
+        samples:
+          - line: 'time="2025-02-11T08:14:02Z" level=fatal msg="etcd cluster join failed: context deadline exceeded"'
+            means: 'symptom Text:"context deadline exceeded" Symptom:died timed_out What:start Condition:etcd/join-failed'
+      - text: 'Learner {peer:name} stalled at RaftAppliedIndex={:int} for {dur:word}'
+        sign: membership_refused
+        raises: etcd/learner-not-ready
+        samples:
+          - line: 'time="2025-02-11T08:14:02Z" level=warning msg="Learner db-c-7e stalled at RaftAppliedIndex=0 for 45s"'
+            means: 'symptom Duration:45s Symptom:membership_refused Peer:db-c-7e Condition:etcd/learner-not-ready'
+      - text: '{}his node has been removed from the cluster {}please restart {:name} to rejoin the cluster'
+        sign: self_removed
+        raises: etcd/server-removed
+        samples:
+          - line: 'time="2025-02-11T08:14:02Z" level=info msg="This node has been removed from the cluster - please restart k3s to rejoin the cluster"'
+            means: 'symptom Symptom:self_removed Condition:etcd/server-removed'
+      - text: '{}Managed etcd cluster membership was previously reset'
+        sign: died
+        what: flags
+        raises: etcd/reset-repeated
+        quote: true
+        samples:
+          - line: 'time="2025-02-11T08:14:02Z" level=fatal msg="starting kubernetes: Managed etcd cluster membership was previously reset, please remove the cluster-reset flag and start k3s normally."'
+            means: 'symptom Text:"starting kubernetes: Managed etcd cluster membership was previously reset, please remove the cluster-reset flag and start k3s normally." Symptom:died What:flags Condition:etcd/reset-repeated'
+      - text: '{}bootstrap data already found and encrypted with different token'
+        sign: died
+        what: flags
+        raises: etcd/other-token
+        applies: {level: [fatal, error]}
+        quote: true
+        samples:
+          - line: 'time="2025-02-11T08:14:02Z" level=fatal msg="starting kubernetes: preparing server: bootstrap data already found and encrypted with different token"'
+            means: 'symptom Text:"starting kubernetes: preparing server: bootstrap data already found and encrypted with different token" Symptom:died What:flags Condition:etcd/other-token'
+      - text: '{} newer than datastore and could cause a cluster outage'
+        sign: died
+        what: flags
+        raises: etcd/files-newer
+        quote: true
+        samples:
+          - line: 'time="2025-02-11T08:14:02Z" level=fatal msg="/srv/server/cred/passwd newer than datastore and could cause a cluster outage."'
+            means: 'symptom Text:"/srv/server/cred/passwd newer than datastore and could cause a cluster outage." Symptom:died What:flags Condition:etcd/files-newer'
       - text: 'Failed to check local etcd status for learner management: {err}'
         sign: request_failed
         what: data store
@@ -3517,11 +4026,26 @@ dialects:
       - text: 'Errors present on etcd cluster: {}alarm:CORRUPT'
         sign: storage_broken
         trouble: corrupted
+        raises: etcd/corruption-alarm
         unverified: true
       - text: Waiting for etcd server to become available
         sign: noise
         unverified: true
 
+      # kubeadm, when it adds a machine to the control plane.
+      - text: '{}error execution phase check-etcd: etcd cluster is not healthy: {err}'
+        sign: join_failed
+        raises: etcd/join-refused
+        samples:
+          - line: 'error execution phase check-etcd: etcd cluster is not healthy: failed to dial endpoint https://10.7.0.6:2379 with maintenance client: context deadline exceeded'
+            means: 'symptom Text:"failed to dial endpoint https://10.7.0.6:2379 with maintenance client: context deadline exceeded" Symptom:join_failed timed_out Condition:etcd/join-refused'
+      - text: '{}error creating local etcd static pod manifest file: {err}'
+        sign: join_failed
+        cases: *failed-join
+        samples:
+          - line: 'error execution phase control-plane-join/etcd: error creating local etcd static pod manifest file: etcdserver: Peer URLs already exists'
+            means: 'symptom Text:"etcdserver: Peer URLs already exists" Symptom:join_failed unclear Condition:etcd/address-taken'
+      # Kubernetes' API server and other clients.
       - text: Unhandled Error
         sign: request_failed
         what: client request
@@ -3603,3 +4127,27 @@ harmless:
     when: always
     why: Raft uses no wall clock
     unless: certificates or leases misbehave
+  - text: gRPC stream
+    when: always
+    why: a client went away while it watched keys or renewed a lease
+    unless: all clients lose their streams at once
+  - text: required revision has been compacted
+    when: always
+    why: a client asked for history that was compacted, and has to list the keys again
+    unless: the client does not recover
+  - text: simple token is not cryptographically signed
+    when: always
+    why: a notice about the default of --auth-token, printed at each start
+    unless: you rely on authentication in production
+  - text: Running http and grpc server on single port
+    when: always
+    why: a notice about the default listeners, printed at each start
+    unless: watches starve under heavy load
+  - text: grpc server due to error
+    when: always
+    why: a listener was closed, as at each stop
+    unless: nobody stopped the server
+  - text: Failed to detect storage schema version
+    when: always
+    why: a new member has no storage version before its first snapshot
+    unless: you are about to upgrade

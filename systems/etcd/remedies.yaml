@@ -340,3 +340,52 @@
       does: on NODE, if it ended
     - run: etcdctl endpoint status --cluster -w table
       does: "shows whether the database itself is large (DB SIZE). Then compact and defragment it: raftdiag explain quota-exceeded --system etcd"
+
+- causes: [join-incomplete, membership-mismatch]
+  title: Compare the list of members with the settings of NODE, and start it with the list that the cluster has
+  not_when: "the members that run have no leader: bring a majority back first"
+  keep: the data of the members that run
+  source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
+  steps:
+    - run: etcdctl member list -w table
+      does: "on HEALTHY: shows every member with its peer URL. One that was added and never ran is unstarted"
+    - run: etcdctl endpoint health --cluster
+      does: "on HEALTHY: shows which members answer. etcd adds no member while one of them does not"
+    - does: "on NODE, once it is on the list: start etcd with exactly those members as --initial-cluster, and with --initial-cluster-state existing"
+
+- causes: [learner-stuck]
+  title: Find out why the learner does not catch up, and promote it when it has
+  source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
+  steps:
+    - run: etcdctl endpoint status --cluster -w table
+      does: "on HEALTHY: shows whether the learner answers, and how far its RAFT INDEX is behind"
+    - does: "on the learner: check that etcd runs, and that the leader reaches its peer URL"
+    - run: etcdctl member promote LEARNER_ID
+      does: gives it a vote. etcd refuses this until the learner has caught up
+
+- causes: [version-mismatch]
+  title: Start NODE with the version that it ran before, then upgrade one minor version at a time
+  keep: the data directory of NODE
+  source: https://etcd.io/docs/v3.6/upgrades/
+  steps:
+    - run: etcdctl endpoint status --cluster -w table
+      does: "on HEALTHY: shows the version of each member that runs"
+    - does: "on NODE: install the minor version that the others run, and start it with its data"
+
+- causes: [dns-failure]
+  title: Make the names in the peer URLs resolve on every member
+  source: https://etcd.io/docs/v3.6/op-guide/clustering/
+  steps:
+    - run: getent hosts PEER_HOST
+      does: "on the member that logs the error: shows whether the name resolves there"
+    - does: "repair the DNS record or the hosts file. On Kubernetes, set publishNotReadyAddresses: true on the headless service, since no member is ready without a leader"
+
+- causes: [forced-new-cluster]
+  title: Take --force-new-cluster out of the settings of NODE, and keep the data of the old members
+  keep: the data directory of every old member, until you know that NODE has all writes
+  source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
+  steps:
+    - run: etcdctl member list -w table
+      does: "on NODE: shows who is a member now"
+    - does: "on NODE: remove the flag, since each start with it removes all other members again"
+    - does: "on the old members: leave etcd stopped and copy their data directories. They may hold writes that NODE lacks"

@@ -122,3 +122,14 @@
       does: renews its certificates from the same authority
     - run: systemctl start rke2-server
       does: on the same server; wait until it is Ready before the next one
+
+- causes: [join-incomplete, learner-stuck]
+  title: Bring back or delete the server that does not answer, then let NODE join again
+  not_when: "the servers that run have no leader: bring a majority back first"
+  keep: /var/lib/rancher/rke2/server on the servers that run
+  steps:
+    - run: kubectl get nodes -o wide
+      does: "on a server that works: shows which servers are not Ready"
+    - does: start each of those, or take one that is gone for good out with `kubectl delete node`. Check that the servers reach each other on ports 2379 and 2380
+    - run: systemctl restart rke2-server
+      does: "on NODE: tries to join again"

@@ -82,3 +82,12 @@
     - run: docker swarm leave --force
       does: on the node, if the certificate has expired; then join it again
       destroys: its membership and its running tasks
+
+- causes: [sealed]
+  title: Unlock the swarm on NODE
+  source: https://docs.docker.com/engine/swarm/swarm_manager_locking/
+  steps:
+    - run: docker swarm unlock-key
+      does: "on a manager that is not locked: shows the key"
+    - run: docker swarm unlock
+      does: "on NODE: asks for the key, and starts the manager"

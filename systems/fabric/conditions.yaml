@@ -1,0 +1,9 @@
+# yaml-language-server: $schema=../../docs/conditions.schema.json
+blocks-not-pulled:
+  like: snapshot-not-saved
+  effect: blocked
+  every: 0
+  until: [leader]
+  takes: [disk, tls]
+  says: "{Node} is behind a snapshot, and cannot pull the missing blocks from the other orderers."
+  step: {says: "Check that {node} reaches the orderer endpoints of the channel's configuration, and that they accept its certificate."}
