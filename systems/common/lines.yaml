@@ -42,6 +42,7 @@ dialects:
       - text: 'Failed connecting to global database (attempt {count:int}): {text}'
         sign: no_leader
         what: database
+        cases: [{if: {level: [warn, error]}, raises: lxd/waits-for-leader}]
         unverified: true
       - text: 'no known leader address={peer:word} attempt={count:int}'
         sign: no_leader

@@ -28,6 +28,45 @@ shared:
   gossip-member: &gossip-member
     - {if: {logger: '{}.wan'}, sign: noise}
     - {if: {member: '{peer}'}}
+  # Why a server does not start.
+  start-error: &start-error
+    - {if: {event.text: '{}refused to recover cluster with no initial state{}'}, raises: consul/recovery-without-data}
+    - {if: {event.text: ['{}failed to parse peers.json{}', '{}failed to read peers file{}']}, trouble: unclear, raises: consul/recovery-file-invalid}
+    - {if: {event.text: '{}server_rejoin_age_max{}'}, raises: consul/offline-too-long}
+    - {if: {event.text: '{}downgrading Raft is not supported{}'}, raises: wrong-version}
+    - {if: {event.text: ['{}Failed to start Raft: timeout', '{}failed to open bolt file: timeout{}']}, trouble: file_locked}
+    - {if: {event.text: ['{}failed to get last log at index{}', '{}failed to find last log{}', '{}failed to load current term{}', '{}any of the available snapshots{}']}, raises: data-unusable}
+    - {if: {event.text: ['{}bind address is not advertisable{}', '{}advertise address is not advertisable{}']}, raises: consul/no-own-address}
+    - {if: {event.text: '{}has conflicting node ID{}'}, raises: consul/same-node-id}
+  # Why an agent is turned away from gossip.
+  gossip-refused: &gossip-refused
+    - {if: {message: &key-errors ['{}o installed keys could decrypt{}', '{}state is encrypted and encryption is not configured{}', '{}but remote state is not encrypted{}']}, sign: peer_refused, what: gossip, raises: consul/gossip-key-differs, quote: true}
+    - {if: {message: '{}has conflicting node ID{}'}, sign: id_conflict, raises: consul/same-node-id, quote: true}
+  # Why a join fails. The wide-area network has no part in Raft.
+  join-error: &join-error
+    - {if: {cluster: WAN}, sign: noise, clear: trouble}
+    - {if: {event.text: *key-errors}, raises: consul/join-with-other-key}
+    - {if: {event.text: '{}has conflicting node ID{}'}, sign: id_conflict, raises: consul/same-node-id}
+    - {if: {event.text: '{}part of wrong datacenter{}'}, raises: consul/other-datacenter}
+  vault-join-error: &vault-join-error
+    - {if: {event.text: '{}waiting for unseal keys{}'}, raises: vault/join-needs-keys}
+    - {if: {event.text: '{}incompatible seal types{}'}, trouble: unclear, raises: vault/seal-differs}
+  # Why the leader cannot change the list of members.
+  change-error: &change-error
+    - &own-entry {if: {event.text: '{}removing server with duplicate{}eed at least one voter in configuration{}'}, sign: membership_refused, raises: consul/own-entry-outdated}
+    - &address-taken {if: {event.text: '{}ound duplicate address in configuration{}'}, sign: membership_refused, raises: consul/address-taken}
+    - &name-taken {if: {event.text: ['{}is reserved by node{}', '{}ound duplicate ID in configuration{}']}, sign: id_conflict}
+  # The first byte of a connection is missing if the caller hangs up, or if the TLS handshake fails.
+  first-byte: &first-byte
+    - {if: {trouble: [tls_expired, tls_authority, tls_host, tls_other]}}
+    - {if: {trouble: [closed, reset, timed_out]}, sign: noise, raises: port-check}
+    - {skip: true}
+  # Autopilot gives each server one second to answer. That says less than Raft's own calls do, so it is not weighed with them.
+  health-error: &health-error
+    - {if: {trouble: [refused, no_route, name_unknown, tls_expired, tls_authority, tls_host, tls_other]}, raises: peer-unreachable}
+    - {if: {trouble: cancelled}, skip: true}
+  not-a-new-cluster: &not-a-new-cluster
+    - {if: {event.text: '{}only works on new clusters{}'}, sign: noise, clear: trouble}
 
 dialects:
   # What programs around hashicorp/raft say of their own: Consul, Nomad, Vault, rqlite, with serf and memberlist. It ties names to
@@ -89,9 +128,10 @@ dialects:
       - text: failed to bootstrap cluster
         sign: join_failed
         what: bootstrap
+        cases: *not-a-new-cluster
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] nomad: failed to bootstrap cluster: error="bootstrap only works on new clusters"'
-            means: 'symptom Text:"bootstrap only works on new clusters" Symptom:join_failed unclear What:bootstrap'
+            means: 'symptom Text:"bootstrap only works on new clusters" Symptom:noise What:bootstrap'
       - text: disabling bootstrap mode because existing Raft peers being reported by peer
         sign: noise
         samples:
@@ -121,6 +161,8 @@ dialects:
       # Members.
       - text: failed to add raft peer
         sign: membership_refused
+        read: {message: '{}: {err}'}
+        cases: *change-error
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] nomad: failed to add raft peer: error="leadership lost while committing log"'
             means: 'symptom Text:"leadership lost while committing log" Symptom:membership_refused unclear'
@@ -152,12 +194,15 @@ dialects:
       - text: failed to start Raft
         sign: died
         what: start
+        cases: *start-error
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] nomad: failed to start Raft: error="recovery failed to parse peers.json: unexpected end of JSON input"'
-            means: 'symptom Text:"recovery failed to parse peers.json: unexpected end of JSON input" Symptom:died unclear What:start'
+            means: 'symptom Text:"recovery failed to parse peers.json: unexpected end of JSON input" Symptom:died unclear What:start Condition:consul/recovery-file-invalid'
       - text: Failed to start Raft
         sign: died
         what: start
+        read: {message: '{}: {err}'}
+        cases: *start-error
         unverified: true
       - text: failed to start RPC layer
         logger: nomad
@@ -173,18 +218,25 @@ dialects:
         logger: agent
         sign: died
         what: start
+        cases: *start-error
         unverified: true
       - text: Error starting agent
         logger: agent
         sign: died
         what: start
-        unverified: true
+        cases: *start-error
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [ERROR] agent: Error starting agent: error="Failed to start Consul server: Failed to start Raft: recovery failed: refused to recover cluster with no initial state, this is probably an operator error"'
+            means: 'symptom Text:"Failed to start Consul server: Failed to start Raft: recovery failed: refused to recover cluster with no initial state, this is probably an operator error" Symptom:died unclear What:start Condition:consul/recovery-without-data'
+          - line: '2025-02-11T08:14:02.551Z [ERROR] agent: Error starting agent: error="Failed to start Consul server: Failed to start Raft: failed to get last log at index 812: log not found"'
+            means: 'symptom Text:"Failed to start Consul server: Failed to start Raft: failed to get last log at index 812: log not found" Symptom:died unclear What:start Condition:data-unusable'
       - text: '==> Error starting agent: {err}'
         sign: died
         what: start
+        cases: *start-error
         samples:
           - line: 'Feb 11 08:14:02 n1 nomad[52]: ==> Error starting agent: server setup failed: Failed to start Raft: recovery failed to parse peers.json: json: cannot unmarshal string into Go value of type raft.configEntry'
-            means: 'symptom Text:"server setup failed: Failed to start Raft: recovery failed to parse peers.json: json: cannot unmarshal string into Go value of type raft.configEntry" Symptom:died unclear What:start'
+            means: 'symptom Text:"server setup failed: Failed to start Raft: recovery failed to parse peers.json: json: cannot unmarshal string into Go value of type raft.configEntry" Symptom:died unclear What:start Condition:consul/recovery-file-invalid'
       - text: '{}Failed to start Raft: open {err}'
         sign: died
         what: storage
@@ -199,6 +251,61 @@ dialects:
         sign: died
         what: snapshot
         unverified: true
+      - text: '{}refusing to rejoin cluster because server has been offline'
+        sign: died
+        what: start
+        raises: consul/offline-too-long
+        quote: true
+        samples:
+          - line: '==> refusing to rejoin cluster because server has been offline for more than the configured server_rejoin_age_max (168h0m0s)'
+            means: 'symptom Text:"==> refusing to rejoin cluster because server has been offline for more than the configured server_rejoin_age_max (168h0m0s)" Symptom:died What:start Condition:consul/offline-too-long'
+      - text: startup error
+        logger: agent
+        sign: died
+        what: start
+        cases: *start-error
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [ERROR] agent: startup error: error="refusing to rejoin cluster because server has been offline for more than the configured server_rejoin_age_max (168h0m0s)"'
+            means: 'symptom Text:"refusing to rejoin cluster because server has been offline for more than the configured server_rejoin_age_max (168h0m0s)" Symptom:died unclear What:start Condition:consul/offline-too-long'
+      - text: '==> Multiple {} addresses found. Please configure one with ''bind'''
+        sign: died
+        what: start
+        raises: consul/no-own-address
+        quote: true
+        samples:
+          - line: '==> Multiple private IPv4 addresses found. Please configure one with ''bind'' and/or ''advertise''.'
+            means: 'symptom Text:"==> Multiple private IPv4 addresses found. Please configure one with ''bind'' and/or ''advertise''." Symptom:died What:start Condition:consul/no-own-address'
+      - text: '==> No private IPv4 address found'
+        sign: died
+        what: start
+        raises: consul/no-own-address
+        quote: true
+        samples:
+          - line: '==> No private IPv4 address found'
+            means: 'symptom Text:"==> No private IPv4 address found" Symptom:died What:start Condition:consul/no-own-address'
+      - text: Retry join failed
+        logger: agent
+        sign: died
+        what: start
+        raises: cannot-join
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [ERROR] agent: Retry join failed: error="agent: max join LAN retry exhausted, exiting"'
+            means: 'symptom Text:"agent: max join LAN retry exhausted, exiting" Symptom:died unclear What:start Condition:cannot-join'
+      - text: max join retry exhausted, exiting
+        sign: died
+        what: start
+        raises: cannot-join
+        quote: true
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [ERROR] agent.joiner: max join retry exhausted, exiting'
+            means: 'symptom Text:"max join retry exhausted, exiting" Symptom:died What:start Condition:cannot-join'
+      - text: ignoring unknown message type, upgrade to newer version
+        sign: apply_broken
+        raises: consul/entry-skipped
+        quote: true
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [WARN]  agent.server.fsm: ignoring unknown message type, upgrade to newer version: type=45'
+            means: 'symptom Text:"ignoring unknown message type, upgrade to newer version" Symptom:apply_broken Condition:consul/entry-skipped'
       - text: shutdown complete
         logger: agent
         sign: stopping
@@ -506,6 +613,50 @@ dialects:
       - text: stepping down as Leader before shutdown
         sign: transfer
         unverified: true
+      - text: 'received signal "{}", shutting down'
+        sign: stopping
+        applies: {logger: rqlited}
+        samples:
+          - line: '[rqlited] 2025/02/11 08:14:02 received signal "terminated", shutting down'
+            means: 'symptom Symptom:stopping'
+      - text: successfully joined cluster at
+        sign: link_up
+        what: joined
+        applies: {logger: rqlited}
+        samples:
+          - line: '[rqlited] 2025/02/11 08:14:02 successfully joined cluster at 10.7.0.5:4002'
+            means: 'symptom Symptom:link_up What:joined'
+      - text: 'failed to open store: {err}'
+        sign: died
+        what: start
+        applies: [{logger: rqlited}, {event.text: 'new raft: {}'}]
+        cases: *start-error
+        samples:
+          - line: '[rqlited] 2025/02/11 08:14:02 failed to open store: failed to read peers file: unexpected end of JSON input'
+            means: 'symptom Text:"failed to read peers file: unexpected end of JSON input" Symptom:died unclear What:start Condition:consul/recovery-file-invalid'
+      - text: 'failed to listen on {:word}: {err}'
+        sign: died
+        what: start
+        applies: {logger: rqlited}
+        samples:
+          - line: '[rqlited] 2025/02/11 08:14:02 failed to listen on 10.7.0.4:4002: listen tcp 10.7.0.4:4002: bind: address already in use'
+            means: 'symptom Text:"listen tcp 10.7.0.4:4002: bind: address already in use" Symptom:died port_in_use What:start'
+      - text: 'clustering failure: {err}'
+        sign: died
+        what: start
+        applies: {logger: rqlited}
+        cases: [{if: {event.text: ['failed to join cluster{}', 'boot timeout{}']}, raises: cannot-join}]
+        samples:
+          - line: '[rqlited] 2025/02/11 08:14:02 clustering failure: failed to join cluster: failed to join cluster'
+            means: 'symptom Text:"failed to join cluster: failed to join cluster" Symptom:died unclear What:start Condition:cannot-join'
+      # orchestrator.
+      - text: '{}failed to open raft store: {err}'
+        sign: died
+        what: start
+        cases: *start-error
+        samples:
+          - line: '2025-02-11 08:14:02 ERROR failed to open raft store: local bind address is not advertisable'
+            means: 'symptom Text:"local bind address is not advertisable" Symptom:died unclear What:start Condition:consul/no-own-address'
 
       - text: 'fatal snapshot integrity error, exiting process: {err}'
         sign: died
@@ -696,9 +847,10 @@ dialects:
             means: 'symptom Symptom:started'
       - text: '==> Vault server started!'
         sign: started
+        raises: vault/not-unsealed
         samples:
           - line: '==> Vault server started! Log data will stream in below:'
-            means: 'symptom Symptom:started'
+            means: 'symptom Symptom:started Condition:vault/not-unsealed'
       - text: '==> Consul agent running!'
         sign: serving
         samples:
@@ -777,9 +929,10 @@ dialects:
             means: 'symptom Symptom:leader Peer:server1'
       - text: cluster leadership acquired
         sign: noise
+        raises: leader
         samples:
           - line: '2024-05-06T10:11:12.000Z [INFO]  agent.server: cluster leadership acquired'
-            means: 'symptom Symptom:noise'
+            means: 'symptom Symptom:noise Condition:leader'
       - text: cluster leadership lost
         sign: noise
         samples:
@@ -838,6 +991,121 @@ dialects:
         sign: membership_refused
         what: bootstrap
         unverified: true
+      - text: '{} are both in bootstrap mode. Only one node should be in bootstrap mode'
+        sign: membership_refused
+        what: bootstrap
+        samples:
+          - line: '2018/02/11 08:14:02 [ERR] consul: ''srv-a'' and ''srv-b'' are both in bootstrap mode. Only one node should be in bootstrap mode, not adding Raft peer.'
+            means: 'symptom Symptom:membership_refused What:bootstrap'
+      - text: 'Member {} has a conflicting expect value'
+        sign: membership_refused
+        what: bootstrap
+        samples:
+          - line: '2018/02/11 08:14:02 [ERR] consul: Member {srv-b 10.7.0.5 8301} has a conflicting expect value. All nodes should expect the same number.'
+            means: 'symptom Symptom:membership_refused What:bootstrap'
+      - text: 'Member {} has bootstrap mode. Expect disabled'
+        sign: membership_refused
+        what: bootstrap
+        samples:
+          - line: '2018/02/11 08:14:02 [ERR] consul: Member {srv-b 10.7.0.5 8301} has bootstrap mode. Expect disabled.'
+            means: 'symptom Symptom:membership_refused What:bootstrap'
+      # The port of the servers, which Raft shares with the requests of clients.
+      - text: failed to read byte
+        logger: rpc
+        sign: peer_refused
+        what: peer or client
+        read: {message: '{}: {err}'}
+        cases: *first-byte
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [ERROR] agent.server.rpc: failed to read byte: conn=from=10.7.0.5:40112 error="tls: failed to verify certificate: x509: certificate signed by unknown authority"'
+            means: 'symptom Text:"tls: failed to verify certificate: x509: certificate signed by unknown authority" Symptom:peer_refused tls_authority What:peer or client'
+          - line: '2018/02/11 08:14:02 [ERR] consul.rpc: failed to read byte: remote error: tls: bad certificate from=10.7.0.5:40112'
+            means: 'symptom Text:"remote error: tls: bad certificate from=10.7.0.5:40112" Symptom:peer_refused tls_other What:peer or client'
+      - text: failed to read first RPC byte
+        sign: peer_refused
+        what: peer or client
+        cases: *first-byte
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [ERROR] nomad.rpc: failed to read first RPC byte: error="read tcp 10.7.0.4:4647->10.7.0.9:40112: read: connection reset by peer"'
+            means: 'symptom Text:"read tcp 10.7.0.4:4647->10.7.0.9:40112: read: connection reset by peer" Symptom:noise reset What:peer or client Condition:port-check'
+      - text: failed TLS handshake
+        logger: nomad
+        sign: peer_refused
+        what: peer or client
+        cases: *first-byte
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [WARN]  nomad.rpc: failed TLS handshake: remote_addr=10.7.0.5:40112 error="remote error: tls: bad certificate"'
+            means: 'symptom Text:"remote error: tls: bad certificate" Symptom:peer_refused tls_other What:peer or client'
+      - text: '{}on-TLS connection attempted with {} set'
+        sign: peer_refused
+        trouble: tls_other
+        what: peer or client
+        raises: consul/tls-on-one-side
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [WARN]  nomad.rpc: non-TLS connection attempted with RequireTLS set: remote_addr=10.7.0.5:40112'
+            means: 'symptom Symptom:peer_refused tls_other What:peer or client Condition:consul/tls-on-one-side'
+      - text: TLS connection attempted, server not configured for TLS
+        sign: peer_refused
+        trouble: tls_other
+        what: peer or client
+        raises: consul/tls-on-one-side
+        samples:
+          - line: '2018/02/11 08:14:02 [WARN] consul.rpc: TLS connection attempted, server not configured for TLS from=10.7.0.5:40112'
+            means: 'symptom Symptom:peer_refused tls_other What:peer or client Condition:consul/tls-on-one-side'
+      - text: unrecognized RPC byte
+        sign: peer_refused
+        what: peer or client
+        raises: hashicorp-raft/other-protocol
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [ERROR] agent.server.rpc: unrecognized RPC byte: byte=71 conn=from=10.7.0.9:40112'
+            means: 'symptom Symptom:peer_refused What:peer or client Condition:hashicorp-raft/other-protocol'
+      - text: failed to accept RPC conn
+        sign: overload
+        raises: hashicorp-raft/no-descriptors
+        read: {message: '{}: {err}'}
+        cases: [{if: {trouble: too_many_files}}, {skip: true}]
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [ERROR] agent.server.rpc: failed to accept RPC conn: error="accept tcp 10.7.0.4:8300: accept4: too many open files"'
+            means: 'symptom Text:"accept tcp 10.7.0.4:8300: accept4: too many open files" Symptom:overload too_many_files Condition:hashicorp-raft/no-descriptors'
+      - text: error getting server health
+        sign: noise
+        raises: peer-slow
+        keys: {server: peer}
+        applies: {event.peer: '{}'}
+        cases: *health-error
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [WARN]  agent: error getting server health from server: server=srv-b error="context deadline exceeded"'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Peer:srv-b Condition:peer-slow'
+      - text: 'error getting server health from "{peer}": {err}'
+        sign: noise
+        raises: peer-slow
+        cases: *health-error
+        samples:
+          - line: '2018/02/11 08:14:02 [WARN] consul: error getting server health from "srv-b": rpc error getting client: failed to get conn: dial tcp 10.7.0.5:8300: connect: connection refused'
+            means: 'symptom Text:"rpc error getting client: failed to get conn: dial tcp 10.7.0.5:8300: connect: connection refused" Symptom:noise refused Peer:srv-b Condition:peer-unreachable'
+      - text: failed retrieving server health
+        sign: noise
+        raises: peer-slow
+        keys: {server: peer}
+        cases: *health-error
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [WARN]  nomad.stats_fetcher: failed retrieving server health: server=srv-b.global error="context deadline exceeded"'
+            means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Peer:srv-b.global Condition:peer-slow'
+      # Only a leader confirms what an agent registers.
+      - text: Synced node info
+        logger: agent
+        sign: noise
+        raises: leader
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [INFO]  agent: Synced node info'
+            means: 'symptom Symptom:noise Condition:leader'
+      - text: node registration complete
+        logger: client
+        sign: noise
+        raises: leader
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [INFO]  client: node registration complete'
+            means: 'symptom Symptom:noise Condition:leader'
       - text: 'Failed to confirm peer status for '
         sign: link_down
         way: out
@@ -905,6 +1173,24 @@ dialects:
         sign: request_failed
         cases: *no-leader
         unverified: true
+      - text: failed to reconcile member
+        sign: request_failed
+        read: {message: '{}: {err}'}
+        cases:
+          - *own-entry
+          - *address-taken
+          - *name-taken
+          - {skip: true}
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [ERROR] agent.server: failed to reconcile member: member="{srv-a 10.7.0.14 8301}" error="error removing server with duplicate ID \"6f0b\": need at least one voter in configuration: {[]}"'
+            means: 'symptom Text:"error removing server with duplicate ID \"6f0b\": need at least one voter in configuration: {[]}" Symptom:membership_refused unclear Condition:consul/own-entry-outdated'
+      - text: Syncing node info failed
+        sign: request_failed
+        read: {message: '{}. {err}'}
+        cases: [*name-taken, {skip: true}]
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [WARN]  agent: Syncing node info failed.: error="failed inserting node: Node name srv-b is reserved by node 6f0b with name srv-b (10.7.0.5)"'
+            means: 'symptom Text:"failed inserting node: Node name srv-b is reserved by node 6f0b with name srv-b (10.7.0.5)" Symptom:id_conflict unclear'
       - text: failed to wait for barrier
         sign: request_failed
         cases: *no-leader
@@ -926,18 +1212,50 @@ dialects:
         unverified: true
       - text: Join cluster failed, will retry
         sign: join_failed
+        cases: *join-error
         samples:
           - line: '2024-05-06T10:11:12.000Z [WARN]  agent: Join cluster failed, will retry: cluster=LAN retry_interval=30s error="1 error occurred: Failed to join 10.0.0.2: dial tcp 10.0.0.2:8301: connect: connection refused"'
             means: 'symptom Text:"1 error occurred: Failed to join 10.0.0.2: dial tcp 10.0.0.2:8301: connect: connection refused" Symptom:join_failed refused'
+          - line: '2025-02-11T08:14:02.551Z [WARN]  agent: Join cluster failed, will retry: cluster=WAN retry_interval=30s error="Failed to join 10.8.0.2: dial tcp 10.8.0.2:8302: i/o timeout"'
+            means: 'symptom Text:"Failed to join 10.8.0.2: dial tcp 10.8.0.2:8302: i/o timeout" Symptom:noise'
       - text: "(LAN) couldn't join"
         sign: join_failed
+        cases: *join-error
         unverified: true
       - text: 'Join failed: {err}'
         sign: join_failed
+        cases: *join-error
         unverified: true
       - text: 'join failed: {err}'
         sign: join_failed
+        cases: *join-error
         unverified: true
+      - text: join failed
+        logger: joiner
+        sign: join_failed
+        applies: {retry: '{}'}
+        cases: *join-error
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [WARN]  agent.joiner: join failed: error="Failed to join 10.7.0.5: No installed keys could decrypt the message" retry=30s'
+            means: 'symptom Text:"Failed to join 10.7.0.5: No installed keys could decrypt the message" Symptom:join_failed unclear Condition:consul/join-with-other-key'
+      - text: 'Join LAN failed: {err}'
+        sign: join_failed
+        cases: *join-error
+        samples:
+          - line: '2018/02/11 08:14:02 [WARN] agent: Join LAN failed: Failed to join 10.7.0.5: Member ''srv-b'' part of wrong datacenter ''east'', retrying in 30s'
+            means: 'symptom Text:"Failed to join 10.7.0.5: Member ''srv-b'' part of wrong datacenter ''east'', retrying in 30s" Symptom:join_failed unclear Condition:consul/other-datacenter'
+      - text: Join LAN completed
+        sign: link_up
+        what: joined
+        samples:
+          - line: '2018/02/11 08:14:02 [INFO] agent: Join LAN completed. Synced with 2 initial agents'
+            means: 'symptom Symptom:link_up What:joined'
+      - text: Join completed. Synced with
+        sign: link_up
+        what: joined
+        samples:
+          - line: '2018/02/11 08:14:02 [INFO] agent: Join completed. Synced with 2 initial agents'
+            means: 'symptom Symptom:link_up What:joined'
       - text: '(LAN) joined'
         sign: noise
         samples:
@@ -972,6 +1290,8 @@ dialects:
       - text: Failed to bootstrap cluster
         sign: join_failed
         what: bootstrap
+        read: {message: '{}: {err}'}
+        cases: *not-a-new-cluster
         unverified: true
       - text: server starting leave
         sign: stopping
@@ -1029,7 +1349,10 @@ dialects:
         unverified: true
       - text: Raft has a leader but other tracking of the node would indicate that the node is unhealthy
         sign: noise
-        unverified: true
+        raises: consul/leader-not-in-gossip
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [WARN]  agent.server: Raft has a leader but other tracking of the node would indicate that the node is unhealthy or does not exist. The network may be misconfigured.: leader=10.7.0.5:8300'
+            means: 'symptom Symptom:noise Condition:consul/leader-not-in-gossip'
 
       # Vault.
       - text: creating Raft
@@ -1064,9 +1387,12 @@ dialects:
         logger: core
         sign: stopping
         what: sealed
+        cases: [{if: {level: warn}, sign: noise, clear: what, raises: vault/sealed-again}]  # an unseal has failed
         samples:
           - line: '2026-12-26T01:29:17.642Z [INFO]  core: vault is sealed'
             means: 'symptom Symptom:stopping What:sealed'
+          - line: '2025-02-11T08:14:02.551Z [WARN]  core: vault is sealed'
+            means: 'symptom Symptom:noise Condition:vault/sealed-again'
       - text: '==> Vault shutdown triggered'
         sign: stopping
         samples:
@@ -1114,27 +1440,144 @@ dialects:
         what: peer or client
         # Every standby refuses connections for request forwarding.
         cases:
-          - {if: {ALPN: '{}raft_storage{}'}}
+          - {if: {ALPN: '{}raft_storage{}'}, raises: vault/raft-not-started}
           - {sign: noise}
         samples:
           - line: '2026-12-26T01:29:39.279Z [WARN]  core.cluster-listener: no TLS config found for ALPN: ALPN=["raft_storage_v1"]'
-            means: 'symptom Symptom:peer_refused tls_other What:peer or client'
+            means: 'symptom Symptom:peer_refused tls_other What:peer or client Condition:vault/raft-not-started'
       - text: join attempt failed
         sign: join_failed
+        cases: *vault-join-error
         unverified: true
       - text: failed to join raft cluster
         sign: join_failed
+        cases: *vault-join-error
         unverified: true
       - text: failed to retry join raft cluster
         sign: join_failed
+        cases: *vault-join-error
         samples:
           - line: '2024-05-06T10:11:12.000Z [ERROR] core: failed to retry join raft cluster: retry=2s err="failed to get raft challenge"'
             means: 'symptom Text:"failed to get raft challenge" Symptom:join_failed unclear'
+          - line: '2025-02-11T08:14:02.551Z [ERROR] core: failed to retry join raft cluster: retry=2s err="waiting for unseal keys to be supplied"'
+            means: 'symptom Text:"waiting for unseal keys to be supplied" Symptom:join_failed unclear Condition:vault/join-needs-keys'
       - text: failed to get raft challenge
         sign: join_failed
+        cases: *vault-join-error
         samples:
           - line: '2026-12-26T01:32:23.243Z [ERROR] core: failed to get raft challenge: leader_addr=http://10.75.58.11:2379'
             means: 'symptom Symptom:join_failed'
+      # An error of several lines stands under its message.
+      - text: '| error during raft bootstrap init call: {err}'
+        sign: join_failed
+        samples:
+          - line: '  | error during raft bootstrap init call: Put "https://vault-a:8200/v1/sys/storage/raft/bootstrap/challenge": dial tcp: lookup vault-a: no such host'
+            means: 'symptom Text:"Put \"https://vault-a:8200/v1/sys/storage/raft/bootstrap/challenge\": dial tcp: lookup vault-a: no such host" Symptom:join_failed name_unknown'
+      - text: '| * Vault is sealed'
+        sign: request_failed
+        raises: vault/other-is-sealed
+        samples:
+          - line: '  | * Vault is sealed'
+            means: 'symptom Symptom:request_failed Condition:vault/other-is-sealed'
+      - text: seal configuration missing, not initialized
+        logger: core
+        sign: noise
+        raises: vault/not-initialized
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [INFO]  core: seal configuration missing, not initialized'
+            means: 'symptom Symptom:noise Condition:vault/not-initialized'
+      - text: security barrier not initialized
+        logger: core
+        sign: noise
+        raises: vault/not-initialized
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [INFO]  core: security barrier not initialized'
+            means: 'symptom Symptom:noise Condition:vault/not-initialized'
+      - text: failed to unseal core
+        sign: noise
+        raises: vault/auto-unseal-fails
+        cases:
+          - {if: {event.text: '{}but none were found{}'}, raises: vault/not-initialized}
+          - {if: {event.text: '{}refused to recover cluster with no initial state{}'}, raises: consul/recovery-without-data}
+          - {if: {event.text: '{}raft recovery failed to parse{}'}, trouble: unclear, raises: consul/recovery-file-invalid}
+          - {if: {event.text: ['{}failed to get last log at index{}', '{}failed to load any existing snapshots{}']}, sign: storage_broken, raises: data-unusable}
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [WARN]  failed to unseal core: error="fetching stored unseal keys failed: the key service denies access"'
+            means: 'symptom Text:"fetching stored unseal keys failed: the key service denies access" Symptom:noise unclear Condition:vault/auto-unseal-fails'
+          - line: '2025-02-11T08:14:02.551Z [WARN]  failed to unseal core: error="stored unseal keys are supported, but none were found"'
+            means: 'symptom Text:"stored unseal keys are supported, but none were found" Symptom:noise unclear Condition:vault/not-initialized'
+      - text: unsealed with stored key
+        sign: noise
+        raises: unsealed
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [INFO]  core: unsealed with stored key'
+            means: 'symptom Symptom:noise Condition:unsealed'
+      - text: post-unseal setup complete
+        sign: noise
+        raises: ready
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [INFO]  core: post-unseal setup complete'
+            means: 'symptom Symptom:noise Condition:ready'
+      - text: post-unseal setup failed
+        sign: request_failed
+        what: leadership
+        cases:
+          - {if: {event.text: ['{}leadership lost{}', '{}not the leader{}', '{}timed out enqueuing{}', '{}context canceled{}']}}
+          - {raises: vault/activation-fails}
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [ERROR] core: post-unseal setup failed: error="failed to setup audit table"'
+            means: 'symptom Text:"failed to setup audit table" Symptom:request_failed unclear What:leadership Condition:vault/activation-fails'
+      - text: failed to acquire lock
+        logger: core
+        sign: request_failed
+        what: leadership
+        cases: *no-leader
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [ERROR] core: failed to acquire lock: error="leadership lost while committing log"'
+            means: 'symptom Text:"leadership lost while committing log" Symptom:request_failed unclear What:leadership'
+      - text: failed to store data
+        logger: raft
+        sign: storage_broken
+        what: database
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [ERROR] storage.raft.fsm: failed to store data: error="write /vault/data/vault.db: no space left on device"'
+            means: 'symptom Text:"write /vault/data/vault.db: no space left on device" Symptom:storage_broken disk_full What:database'
+      - text: skipping new raft TLS config creation, keys are pending
+        sign: noise
+        raises: vault/key-not-confirmed
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [WARN]  core.raft: skipping new raft TLS config creation, keys are pending'
+            means: 'symptom Symptom:noise Condition:vault/key-not-confirmed'
+      - text: Cluster address must be set when using raft storage
+        sign: died
+        what: start
+        raises: bad-config
+        quote: true
+        samples:
+          - line: 'Cluster address must be set when using raft storage'
+            means: 'symptom Text:"Cluster address must be set when using raft storage" Symptom:died What:start Condition:bad-config'
+      - text: 'Error initializing listener of type {:word}: {err}'
+        sign: died
+        what: start
+        samples:
+          - line: 'Error initializing listener of type tcp: listen tcp 10.7.0.4:8200: bind: address already in use'
+            means: 'symptom Text:"listen tcp 10.7.0.4:8200: bind: address already in use" Symptom:died port_in_use What:start'
+      - text: 'Error initializing core: {err}'
+        sign: died
+        what: start
+        cases: [{if: {event.text: '{}Failed to lock memory{}'}, trouble: unclear, raises: vault/no-mlock}]
+        samples:
+          - line: 'Error initializing core: Failed to lock memory: cannot allocate memory'
+            means: 'symptom Text:"Failed to lock memory: cannot allocate memory" Symptom:died unclear What:start Condition:vault/no-mlock'
+      # bbolt has only one timeout, that of its file lock.
+      - text: 'Error initializing storage of type raft: {}failed to open bolt file: timeout'
+        sign: died
+        trouble: file_locked
+        what: start
+        quote: true
+        samples:
+          - line: 'Error initializing storage of type raft: failed to create fsm: failed to open bolt file: timeout'
+            means: 'symptom Text:"Error initializing storage of type raft: failed to create fsm: failed to open bolt file: timeout" Symptom:died file_locked What:start'
       - text: error during forwarded RPC request
         sign: request_failed
         cases: *or-no-leader
@@ -1200,7 +1643,10 @@ dialects:
       - text: 'failed to add raft {} peer'
         sign: membership_refused
         keys: *server-fields
-        unverified: true
+        cases: *change-error
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [ERROR] agent.server.autopilot: failed to add raft non-voting peer: id=6f0b address=10.7.0.5:8300 error="found duplicate address in configuration: 10.7.0.5:8300"'
+            means: 'symptom Text:"found duplicate address in configuration: 10.7.0.5:8300" Symptom:membership_refused unclear Peer:6f0b=10.7.0.5:8300 Condition:consul/address-taken'
       - text: failed to demote raft peer
         sign: membership_refused
         keys: *server-fields
@@ -1217,9 +1663,12 @@ dialects:
         unverified: true
       - text: Error when computing next state
         sign: noise
+        cases: [{if: {event.text: '{}cannot detect the current leader server id from its address: {:name}'}, raises: consul/own-entry-outdated}]
         samples:
           - line: '    2026-12-26T01:24:27.052Z [ERROR] nomad.autopilot: Error when computing next state: error="context deadline exceeded"'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
+          - line: '2025-02-11T08:14:02.551Z [ERROR] storage.raft.autopilot: Error when computing next state: error="cannot detect the current leader server id from its address: 10.7.0.14:8201"'
+            means: 'symptom Text:"cannot detect the current leader server id from its address: 10.7.0.14:8201" Symptom:noise unclear Condition:consul/own-entry-outdated'
       - text: 'Ignoring {}motion of '
         sign: noise
         unverified: true
@@ -1354,14 +1803,41 @@ dialects:
       - text: 'Failed to receive: {}'
         logger: memberlist
         sign: noise
+        cases: *gossip-refused
         unverified: true
       - text: 'failed to receive: {}'
         logger: memberlist
         sign: noise
-        unverified: true
+        cases: *gossip-refused
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [ERROR] agent.server.memberlist.lan: memberlist: failed to receive: No installed keys could decrypt the message from=10.7.0.5:40112'
+            means: 'symptom Text:"failed to receive: No installed keys could decrypt the message from=10.7.0.5:40112" Symptom:peer_refused What:gossip Condition:consul/gossip-key-differs'
       - text: 'Failed push/pull merge: {}'
         sign: noise
-        unverified: true
+        cases: *gossip-refused
+        samples:
+          - line: '2025-02-11T08:14:02.551Z [ERROR] agent.server.memberlist.lan: memberlist: Failed push/pull merge: Member ''srv-b'' has conflicting node ID ''6f0b'' with this agent''s ID from=10.7.0.5:40112'
+            means: 'symptom Text:"Failed push/pull merge: Member ''srv-b'' has conflicting node ID ''6f0b'' with this agent''s ID from=10.7.0.5:40112" Symptom:id_conflict Condition:consul/same-node-id'
+      - text: 'Decrypt packet failed: {}'
+        logger: memberlist
+        sign: noise
+        cases: *gossip-refused
+        samples:
+          - line: '2018/02/11 08:14:02 [ERR] memberlist: Decrypt packet failed: No installed keys could decrypt the message from=10.7.0.5:8301'
+            means: 'symptom Text:"Decrypt packet failed: No installed keys could decrypt the message from=10.7.0.5:8301" Symptom:peer_refused What:gossip Condition:consul/gossip-key-differs'
+      - text: 'ignoring alive message for {}'
+        sign: noise
+        cases: *gossip-refused
+        samples:
+          - line: '2018/02/11 08:14:02 [WARN] memberlist: ignoring alive message for ''srv-b'': Member ''srv-b'' has conflicting node ID ''6f0b'' with member ''srv-c'''
+            means: 'symptom Text:"ignoring alive message for ''srv-b'': Member ''srv-b'' has conflicting node ID ''6f0b'' with member ''srv-c''" Symptom:id_conflict Condition:consul/same-node-id'
+      - text: minority in name conflict resolution, quiting
+        sign: id_conflict
+        raises: consul/name-lost
+        quote: true
+        samples:
+          - line: '2018/02/11 08:14:02 [WARN] serf: minority in name conflict resolution, quiting [0 / 2]'
+            means: 'symptom Text:"minority in name conflict resolution, quiting [0 / 2]" Symptom:id_conflict Condition:consul/name-lost'
       - text: 'Initiating push/pull sync with: {}'
         sign: noise
         unverified: true
@@ -1411,9 +1887,10 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: Failed to re-join any previously known node
         sign: join_failed
+        raises: consul/old-members-gone
         samples:
           - line: '    2026-12-26T01:26:42.737Z [WARN]  nomad: serf: Failed to re-join any previously known node'
-            means: 'symptom Symptom:join_failed'
+            means: 'symptom Symptom:join_failed Condition:consul/old-members-gone'
       - text: Shutdown without a Leave
         sign: noise
         samples:
@@ -1443,3 +1920,17 @@ dialects:
         means: 'symptom Symptom:leader_lost Peer:n1=10.0.0.1:4002'
       - line: '2024-05-06T10:11:12.000Z [ERROR] agent.http: Request error: method=GET url=/v1/kv/x from=10.0.0.9:41222 error="Permission denied"'
         means: nothing
+
+harmless:
+  - text: 'Refuting a {} message'
+    when: rarely
+    why: a gossip probe was missed, and this agent tells the others that it runs
+    unless: it repeats, which means lost packets or too little processor time
+  - text: over TCP but UDP probes failed
+    when: passing
+    why: gossip falls back to TCP, and Raft does not use UDP
+    unless: it goes on, which means that a firewall drops UDP on the gossip port
+  - text: Shutdown without a Leave
+    when: always
+    why: a server that stops stays a member, so that it can come back with its vote
+    unless: the server is gone for good and is still a voter

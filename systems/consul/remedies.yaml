@@ -126,3 +126,34 @@
     - run: iostat -x 1 5
       does: "on the servers: shows how busy the disk is"
     - does: "look at raft_multiplier under performance in the configuration: 1 is for fast machines, 5 is the default, 10 waits longest before an election. Raise it on all servers alike, one restart at a time"
+
+- causes: [recovery-refused]
+  title: Correct the recovery file on a server that has data, and take it off a server that has none
+  keep: DATA_DIR/raft on every server that has data
+  source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
+  steps:
+    - run: ls -l DATA_DIR/raft
+      does: "on NODE: shows whether there is old data beside the file. A server that was started empty has a small, new raft.db"
+    - does: "on a server with data: write the file again as a JSON list with id, address (port 8300) and non_voter, the same on all of them"
+    - does: "on a server without data: delete only peers.json. It joins once the others have a leader"
+    - run: systemctl restart consul
+      does: on NODE
+
+- causes: [address-changed]
+  title: Give NODE its old address back, or let a cluster that has a leader take the new one
+  keep: DATA_DIR/raft on every server
+  source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
+  steps:
+    - run: consul operator raft list-peers -stale=true
+      does: shows the addresses that Raft calls
+    - does: if the old addresses can be had again, give them back and restart the servers; nothing else is needed
+    - does: if a majority has new addresses for good, no leader can correct the list. `raftdiag explain dead-voters --system consul` shows how to write it anew
+
+- causes: [join-incomplete, empty-voters]
+  title: Let the servers find each other; they elect a leader once bootstrap_expect of them have joined
+  steps:
+    - run: consul members
+      does: "on each server: shows whom it has found. All must show the same servers"
+    - does: check that bootstrap_expect is the same on all servers and no larger than their number, and that retry_join names the gossip port (8301, TCP and UDP)
+    - run: consul join SERVER_IP
+      does: "on NODE: joins a server that runs"

@@ -14,9 +14,19 @@ shared:
   # With an error of the disk, it is storage that failed.
   disk-error: &disk-error
     - {if: {trouble: [disk_full, disk_broken, corrupted, permission_denied]}, sign: storage_broken}
-  # There was no reason for a snapshot.
+  # There was no reason for a snapshot, or it waits for a change of members.
   nothing-to-snapshot: &nothing-to-snapshot
-    - {if: {event.text: '{}nothing new to snapshot{}'}, sign: noise, clear: trouble}
+    - {if: {event.text: ['{}nothing new to snapshot{}', '{}cannot take snapshot now, wait until{}']}, sign: noise, clear: trouble}
+  # A call may fail because of the caller, or because the stored address names no other machine.
+  # Debian's hosts file gives a machine's own name the address 127.0.1.1.
+  call-error: &call-error
+    - &no-descriptors {if: {trouble: too_many_files}, sign: overload, clear: [way, peer], raises: hashicorp-raft/no-descriptors}
+    - {if: {event.text: ['dial tcp 0.0.0.0:{:int}: {}', 'dial tcp [::]:{:int}: {}', 'dial tcp 127.0.1.1:{:int}: {}']}, raises: hashicorp-raft/local-peer-address}
+  wildcard-candidate: &wildcard-candidate
+    - {if: {event.peer: ['0.0.0.0:{}', '[::]:{}']}, raises: hashicorp-raft/wildcard-candidate}
+  # The byte that begins a request names no call of Raft.
+  unknown-call: &unknown-call
+    - {if: {event.text: 'unknown rpc type{}'}, sign: peer_refused, clear: way, raises: hashicorp-raft/other-protocol}
   fallback-fields: &fallback-fields {id: peer, fallback: peer, error: text}
   # JSON has the number of the command.
   change: &change
@@ -459,6 +469,7 @@ dialects:
       - text: rejecting vote request since we have a leader
         sign: vote_ignored
         keys: *candidate-fields
+        cases: *wildcard-candidate
         samples:
           - line: '2024-05-06T10:11:17.000Z [WARN]  raft: rejecting vote request since we have a leader: from=10.0.0.3:8300 leader=10.0.0.1:8300 leader-id=n1'
             means: 'symptom Symptom:vote_ignored Peer:10.0.0.3:8300'
@@ -477,9 +488,12 @@ dialects:
       - text: 'rejecting vote request since our last {what:word} is greater'
         sign: vote_refused
         keys: *candidate-fields
+        cases: *wildcard-candidate
         samples:
           - line: '2024-05-06T10:11:17.000Z [WARN]  raft: rejecting vote request since our last index is greater: candidate=10.0.0.3:8300 last-index=120 last-candidate-index=80'
             means: 'symptom Index:80 Last:120 Symptom:vote_refused Peer:10.0.0.3:8300 What:index'
+          - line: '2025-02-11T08:14:02.551Z [WARN]  raft: rejecting vote request since our last term is greater: candidate=0.0.0.0:7000 last-term=4 last-candidate-term=3'
+            means: 'symptom LogTerm:3 Symptom:vote_refused Peer:0.0.0.0:7000 What:term Condition:hashicorp-raft/wildcard-candidate'
       - text: 'rejecting pre-vote request since our last {what:word} is greater'
         sign: vote_refused
         keys: *candidate-fields
@@ -552,6 +566,7 @@ dialects:
         sign: link_down
         way: out
         what: vote
+        cases: *call-error
         samples:
           - line: '2024-05-06T10:11:17.000Z [ERROR] raft: failed to make requestVote RPC: target="{Voter n2 10.0.0.2:8300}" error="dial tcp 10.0.0.2:8300: i/o timeout" term=3'
             means: 'symptom Term:3 Text:"dial tcp 10.0.0.2:8300: i/o timeout" Symptom:link_down timed_out out Peer:n2=10.0.0.2:8300 What:vote'
@@ -560,6 +575,7 @@ dialects:
         way: out
         what: vote
         applies: {event.peer: '{}'}
+        cases: *call-error
         samples:
           - line: '2018/05/06 10:11:12 [ERR] raft: Failed to make RequestVote RPC to {Voter n2 10.0.0.2:8300}: dial tcp 10.0.0.2:8300: i/o timeout'
             means: 'symptom Text:"dial tcp 10.0.0.2:8300: i/o timeout" Symptom:link_down timed_out out Peer:n2=10.0.0.2:8300 What:vote'
@@ -640,6 +656,7 @@ dialects:
         sign: link_down
         way: out
         what: append
+        cases: *call-error
         samples:
           - line: '2024-05-06T10:11:16.000Z [ERROR] nomad.raft: failed to appendEntries to: peer="{Voter n3 10.0.0.3:4647}" error="read tcp 10.0.0.1:53222->10.0.0.3:4647: i/o timeout"'
             means: 'symptom Text:"read tcp 10.0.0.1:53222->10.0.0.3:4647: i/o timeout" Symptom:link_down timed_out out Peer:n3=10.0.0.3:4647 What:append'
@@ -650,6 +667,7 @@ dialects:
         way: out
         what: append
         applies: {event.peer: '{}'}
+        cases: *call-error
         samples:
           - line: '2018/05/06 10:11:12 [ERR] raft: Failed to AppendEntries to {Voter n2 10.0.0.2:8300}: dial tcp 10.0.0.2:8300: connect: connection refused'
             means: 'symptom Text:"dial tcp 10.0.0.2:8300: connect: connection refused" Symptom:link_down refused out Peer:n2=10.0.0.2:8300 What:append'
@@ -657,6 +675,7 @@ dialects:
         sign: link_down
         way: out
         what: heartbeat
+        cases: *call-error
         samples:
           - line: '2024-05-06T10:11:16.000Z [ERROR] nomad.raft: failed to heartbeat to: peer=10.0.0.3:4647 backoff time=50ms error="dial tcp 10.0.0.3:4647: connect: connection refused"'
             means: 'symptom Text:"dial tcp 10.0.0.3:4647: connect: connection refused" Symptom:link_down refused out Peer:10.0.0.3:4647 What:heartbeat'
@@ -666,9 +685,12 @@ dialects:
         sign: link_down
         way: out
         what: heartbeat
+        cases: *call-error
         samples:
           - line: '2018/05/06 10:11:12 [ERR] raft: Failed to heartbeat to 10.0.0.2:8300: EOF'
             means: 'symptom Text:"EOF" Symptom:link_down closed out Peer:10.0.0.2:8300 What:heartbeat'
+          - line: '2018/02/11 08:14:02 [ERR] raft: Failed to heartbeat to 0.0.0.0:7000: dial tcp 0.0.0.0:7000: connect: connection refused'
+            means: 'symptom Text:"dial tcp 0.0.0.0:7000: connect: connection refused" Symptom:link_down refused out Peer:0.0.0.0:7000 What:heartbeat Condition:hashicorp-raft/local-peer-address'
       - text: failed to pipeline appendEntries
         sign: link_down
         way: out
@@ -1263,13 +1285,17 @@ dialects:
       - text: failed to decode incoming command
         sign: link_down
         way: in
+        cases: *unknown-call
         samples:
           - line: '2024-05-06T10:11:17.000Z [ERROR] raft-net: failed to decode incoming command: error="read tcp 10.0.0.1:8300->10.0.0.2:53412: read: connection reset by peer"'
             means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:53412: read: connection reset by peer" Symptom:link_down reset in'
       - text: 'Failed to decode incoming command: {err}'
         sign: link_down
         way: in
-        unverified: true
+        cases: *unknown-call
+        samples:
+          - line: '2018/02/11 08:14:02 [ERR] raft-net: Failed to decode incoming command: unknown rpc type 71'
+            means: 'symptom Text:"unknown rpc type 71" Symptom:peer_refused unclear Condition:hashicorp-raft/other-protocol'
       - text: failed to flush response
         sign: link_down
         way: in
@@ -1283,13 +1309,17 @@ dialects:
       - text: failed to accept connection
         sign: link_down
         way: in
+        cases: [*no-descriptors]
         samples:
           - line: '2026-12-26T01:29:17.598Z [ERROR] storage.raft.raft-net: failed to accept connection: error="Raft RPC layer closed"'
             means: 'symptom Text:"Raft RPC layer closed" Symptom:link_down cancelled in'
       - text: 'Failed to accept connection: {err}'
         sign: link_down
         way: in
-        unverified: true
+        cases: [*no-descriptors]
+        samples:
+          - line: '2018/02/11 08:14:02 [ERR] raft-net: Failed to accept connection: accept tcp 10.7.0.4:7000: accept4: too many open files'
+            means: 'symptom Text:"accept tcp 10.7.0.4:7000: accept4: too many open files" Symptom:overload too_many_files Condition:hashicorp-raft/no-descriptors'
       - text: unable to get address for sever, using fallback address
         sign: peer
         trouble: address_unknown
@@ -1326,3 +1356,15 @@ harmless:
     when: passing
     why: a restarted follower says how far its log goes
     unless: 'it goes on for minutes with the same `next`'
+  - text: failed to get previous log
+    when: passing
+    why: a follower that was away tells the leader where its log ends
+    unless: it goes on for minutes with the same last index
+  - text: clearing log suffix
+    when: passing
+    why: entries that were never committed are replaced by those of the new leader
+    unless: the leader keeps changing
+  - text: found temporary snapshot
+    when: always
+    why: a snapshot was left unfinished and is ignored
+    unless: such folders fill the disk

@@ -27,3 +27,12 @@
       destroys: the database role of all others
     - run: sudo snap start lxd
       does: then look at `lxc cluster list`
+
+- causes: [version-mismatch]
+  title: Bring all members to the same version
+  keep: the database folder of every member
+  steps:
+    - run: lxc cluster list
+      does: "on a member that answers: shows which members are blocked or offline"
+    - run: sudo snap refresh lxd --cohort="+"
+      does: on each member with an older version. The others go on by themselves after the last

@@ -118,3 +118,34 @@
       does: "on the same servers: moves their data away"
     - run: systemctl start nomad
       does: "on the same servers, after their configuration was changed: they join the one that stays, and do not bootstrap"
+
+- causes: [recovery-refused]
+  title: Correct the recovery file on a server that has data, and take it off a server that has none
+  keep: DATA_DIR/server/raft on every server that has data
+  source: https://developer.hashicorp.com/nomad/tutorials/manage-clusters/outage-recovery
+  steps:
+    - run: ls -l DATA_DIR/server/raft
+      does: "on NODE: shows whether there is old data beside the file. A server that was started empty has a small, new raft.db"
+    - does: "on a server with data: write the file again as a JSON list with id, address (port 4647) and non_voter, the same on all of them"
+    - does: "on a server without data: delete only peers.json. It joins once the others have a leader"
+    - run: systemctl restart nomad
+      does: on NODE
+
+- causes: [address-changed]
+  title: Give NODE its old address back, or let a cluster that has a leader take the new one
+  keep: DATA_DIR/server/raft on every server
+  source: https://developer.hashicorp.com/nomad/tutorials/manage-clusters/outage-recovery
+  steps:
+    - run: nomad operator raft list-peers -stale
+      does: shows the addresses that Raft calls
+    - does: if the old addresses can be had again, give them back and restart the servers; nothing else is needed
+    - does: if a majority has new addresses for good, no leader can correct the list. `raftdiag explain dead-voters --system nomad` shows how to write it anew
+
+- causes: [join-incomplete, empty-voters]
+  title: Let the servers find each other; they elect a leader once bootstrap_expect of them have joined
+  steps:
+    - run: nomad server members
+      does: "on each server: shows whom it has found. All must show the same servers"
+    - does: check that bootstrap_expect is the same on all servers and no larger than their number, and that retry_join names the gossip port (4648, TCP and UDP)
+    - run: nomad server join SERVER_IP
+      does: "on NODE: joins a server that runs"

@@ -116,3 +116,25 @@
       does: "on the same servers: moves their data away"
     - run: systemctl start rqlite
       does: "on the same servers, after their configuration was changed: they join the one that stays, and do not bootstrap"
+
+- causes: [recovery-refused]
+  title: Correct the recovery file on a server that has data, and take it off a server that has none
+  keep: DATA_DIR on every server that has data
+  source: https://rqlite.io/docs/clustering/general-guidelines/
+  steps:
+    - run: ls -l DATA_DIR DATA_DIR/raft
+      does: "on NODE: shows whether there is old data beside the file. A server that was started empty has a small, new raft.db"
+    - does: "on a server with data: write the file again as a JSON list with id, address (port 4002) and non_voter, the same on all of them"
+    - does: "on a server without data: delete only peers.json. It joins once the others have a leader"
+    - run: systemctl restart rqlite
+      does: on NODE
+
+- causes: [address-changed]
+  title: Give NODE its old address back, or let a cluster that has a leader take the new one
+  keep: DATA_DIR on every server
+  source: https://rqlite.io/docs/clustering/general-guidelines/
+  steps:
+    - run: curl 'http://localhost:4001/nodes?pretty'
+      does: shows the addresses that Raft calls
+    - does: if the old addresses can be had again, give them back and restart the servers; nothing else is needed
+    - does: if a majority has new addresses for good, no leader can correct the list. `raftdiag explain dead-voters --system rqlite` shows how to write it anew

@@ -135,3 +135,47 @@
       does: on the emptied server, unless its configuration has retry_join
     - run: vault operator unseal
       does: on the emptied server, with the keys of the cluster that it joins
+
+- causes: [recovery-refused]
+  title: Correct the recovery file on a server that has data, and take it off a server that has none
+  keep: STORAGE_PATH/raft on every server that has data
+  source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
+  steps:
+    - run: ls -l STORAGE_PATH/raft
+      does: "on NODE: shows whether there is old data beside the file. A server that was started empty has a small, new raft.db"
+    - does: "on a server with data: write the file again as a JSON list with id, address (port 8201) and non_voter, the same on all of them"
+    - does: "on a server without data: delete only peers.json. It joins once the others have a leader"
+    - run: systemctl restart vault
+      does: on NODE, and unseal it
+
+- causes: [address-changed]
+  title: Give NODE its old address back, or let a cluster that has a leader take the new one
+  keep: STORAGE_PATH/raft on every server
+  source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
+  steps:
+    - run: vault operator raft list-peers
+      does: shows the addresses that Raft calls; this needs a leader
+    - does: if the old addresses can be had again, give them back and restart the servers; nothing else is needed
+    - does: if a majority has new addresses for good, no leader can correct the list. `raftdiag explain dead-voters --system vault` shows how to write it anew
+
+- causes: [sealed]
+  title: Unseal NODE, and every other server that is sealed
+  keep: STORAGE_PATH on every server
+  steps:
+    - run: vault operator unseal
+      does: on NODE, once for each key that is needed. A server with an automatic seal needs its key service instead, and tries again by itself
+    - run: vault operator raft list-peers
+      does: "shows that it worked: there is a leader"
+
+- causes: [join-incomplete, empty-voters]
+  title: Join NODE to the active server, and unseal it with the keys of that cluster
+  not_when: "no server is initialized yet: run `vault operator init` on exactly one first"
+  steps:
+    - run: vault status
+      does: "on the server to be joined: shows that it is initialized, unsealed and active"
+    - run: vault operator raft join https://ACTIVE_HOST:8200
+      does: on NODE, unless retry_join does that
+    - run: vault operator unseal
+      does: on NODE, once for each key that is needed, unless it unseals itself
+    - run: vault operator raft list-peers
+      does: "shows that it worked: NODE is listed. The active server must reach it at its cluster_addr"

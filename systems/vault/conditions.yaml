@@ -1,0 +1,106 @@
+# yaml-language-server: $schema=../../docs/conditions.schema.json
+# The rules that raise these are in ../consul/lines.yaml.
+
+auto-unseal-fails:
+  like: sealed
+  until: [unsealed, ready, leader]
+  says: "{Node} cannot unseal itself, so it neither votes nor serves."
+  step:
+    says: Read the error in the proof line, and check that {node} reaches its key service and may use the key.
+    run: [vault status]
+sealed-again:
+  like: auto-unseal-fails
+  rank: 58
+  says: "{Node} has sealed itself, so it neither votes nor serves."
+  step:
+    says: Read the error before the proof line. Remove its cause, and unseal {node}.
+    run: [vault status]
+# Vault always starts sealed. This only explains why its peers do not reach it.
+not-unsealed:
+  like: auto-unseal-fails
+  effect: none
+  rank: 30
+  certainty: likely
+  says: "{Node} has started, and no line shows that it was unsealed. A sealed server does not vote."
+  step: &check-seal
+    says: Check whether {node} is sealed. Every server must be unsealed after each start.
+    run: [vault status]
+join-needs-keys:
+  like: auto-unseal-fails
+  rank: 79
+  until: [unsealed, ready, leader, joined]
+  says: "{Node} has reached the cluster, and waits for the unseal keys to finish its join."
+  step:
+    says: Unseal {node} with the keys of the cluster that it joins. Do not initialize it.
+    run: [vault status]
+other-is-sealed:
+  like: auto-unseal-fails
+  effect: none
+  rank: 49
+  every: 10
+  until: [unsealed, ready, leader, joined]
+  certainty: likely
+  says: "A server that {node} calls answers that it is sealed."
+  step:
+    says: Check each server. One must be initialized and unsealed before the others can join it.
+    run: [vault status]
+not-initialized:
+  layer: election
+  effect: blocked
+  rank: 28
+  needs: 3
+  every: 10
+  until: [unsealed, ready, leader, joined]
+  cause: join-incomplete
+  certainty: likely
+  says: "{Node} has no data. It was not initialized, and has not joined a cluster."
+  step:
+    says: For a new cluster, initialize exactly one server and let the others join it. If {node} had data before, check its storage path first.
+    run: [vault status]
+  unknown: Whether {node} is new or has lost its data.
+seal-differs:
+  like: cannot-join
+  rank: 78
+  needs: 1
+  takes: []
+  cause: bad-config
+  certainty: proven
+  says: "{Node} cannot join, because it has another type of seal than the cluster."
+  step:
+    says: Compare the seal settings of {node} with those of the active server.
+    run: [vault status]
+raft-not-started:
+  layer: identity
+  effect: impaired
+  rank: 44
+  needs: 2
+  every: 10
+  until: [ready, leader]
+  cause: join-incomplete
+  certainty: likely
+  says: "{Node} turns the calls of its Raft peers away, because it has not finished its join or is sealed. Its certificates are not at fault."
+  step: *check-seal
+activation-fails:
+  like: start-failed
+  every: 30
+  until: [ready]
+  ends_process: false
+  takes: [disk, host]
+  says: "{Node} fails to become the active server."
+no-mlock:
+  like: bad-config
+  says: "{Node} may not lock its memory, which Vault does to keep secrets out of swap."
+  step:
+    says: Give the process the capability IPC_LOCK, or set disable_mlock.
+key-not-confirmed:
+  layer: request
+  effect: impaired
+  rank: 15
+  needs: 99
+  every: 60
+  cause: follower-lagging
+  certainty: possible
+  says: "{Node} cannot renew the TLS key of Raft, because not all members have confirmed the last one."
+  step:
+    says: Look for a member that is down or far behind.
+    run: [vault operator raft autopilot state]
