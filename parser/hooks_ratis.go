@@ -21,7 +21,7 @@ func splitRatisMembers(l *line) bool {
 		if !to {
 			group, _, _ = strings.Cut(group, "-")
 			group = strings.TrimRight(group, ":")
-		} else if peer, _, _ = strings.Cut(peer, "-"); peer != "" {
+		} else if peer = trimRatisClass(peer); peer != "" {
 			l.p.fill(l.ev, "peer", []byte(peer))
 		}
 		if l.ev.Group == "" {
@@ -34,6 +34,16 @@ func splitRatisMembers(l *line) bool {
 		}
 	}
 	return true
+}
+
+// trimRatisClass removes the class that follows a peer's id. The id may have hyphens of its own.
+//
+//	om-2-GrpcLogAppender-LogAppenderDaemon
+func trimRatisClass(peer string) string {
+	for _, class := range [...]string{"-GrpcLogAppender", "-LogAppender", "-AppendLog", "-InstallSnapshot"} {
+		peer, _, _ = strings.Cut(peer, class)
+	}
+	return peer
 }
 
 // readRatisVote reads what a member replied to a candidate: s2<-s1#0:FAIL-t5.

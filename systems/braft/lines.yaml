@@ -232,10 +232,11 @@ dialects:
       # Storage.
       - text: 'node {self:word} got error={err}'
         sign: storage_broken
+        raises: error-state
         cases: [{if: {message: '{}StateMachineError{}'}, sign: apply_broken}]
         samples:
           - line: "W20250211 08:14:02.551209   316 node.cpp:1300] node default_group:10.7.0.4:8107:8108 got error={type=StateMachineError, error_code=10002, error_text=`StateMachine meet critical error'}"
-            means: 'symptom Text:"{type=StateMachineError, error_code=10002, error_text=`StateMachine meet critical error''}" Symptom:apply_broken unclear Self:10.7.0.4:8107:8108'
+            means: "symptom Text:\"{type=StateMachineError, error_code=10002, error_text=`StateMachine meet critical error'}\" Symptom:apply_broken unclear Self:10.7.0.4:8107:8108 Condition:error-state"
             group: default_group
       - text: 'node {self:word} append [{}, {}] failed'
         sign: storage_broken

@@ -4,7 +4,8 @@ shared:
   push-codes: &push-codes
     - {if: {code: NETWORK_ERROR}, sign: link_down, way: out, trouble: unclear}
     - {if: {code: [REPEATED_PUSH, EXPIRED_TERM, NOT_LEADER]}, sign: noise}
-    - {if: {code: [DISK_FULL, PERSISTENT_ERROR]}, trouble: disk_full}
+    - {if: {code: DISK_FULL}, trouble: disk_full, raises: dledger/follower-disk-full}
+    - {if: {code: PERSISTENT_ERROR}, trouble: disk_full}
 
 dialects:
   # The words of DLedger, the Raft of RocketMQ's brokers. Nodes are n0, n1 and so on; a line begins with the one that speaks, or

@@ -497,6 +497,7 @@ dialects:
       - text: 'deployment id does not match {text}, message dropped'
         logger: transport
         sign: peer_refused
+        raises: dragonboat/other-deployment
         trouble: cluster_mismatch
         unverified: true
       - text: 'binary compatibility version not match {text}'

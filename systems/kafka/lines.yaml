@@ -1,4 +1,8 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
+shared:
+  # These contexts belong to a broker that uses ZooKeeper, which has no Raft.
+  with-zookeeper: &with-zookeeper
+    - {if: {kafka: [KafkaServer, Controller]}, skip: true}
 dialects:
   # The words of Kafka's KRaft: an epoch is a term. Followers fetch, so a leader loses its quorum when too few do.
   - name: KRaft
@@ -192,6 +196,16 @@ dialects:
         samples:
           - line: '[2024-05-06 10:11:12,123] INFO [QuorumController id=1] Becoming the active controller at epoch 12, next write offset 91. (org.apache.kafka.controller.QuorumController)'
             means: 'symptom Role:Leader Term:12 Symptom:role Self:1'
+      - text: 'In the new epoch {term:int}, the leader is {peer:int}.'
+        sign: leader
+        samples:
+          - line: '[2024-05-06 10:11:12,123] INFO [QuorumController id=2] In the new epoch 13, the leader is 3. (org.apache.kafka.controller.QuorumController)'
+            means: 'symptom Term:13 Symptom:leader Self:2 Peer:3'
+      - text: 'In the new epoch {term:int}, the leader is (none)'
+        sign: leader_lost
+        samples:
+          - line: '[2024-05-06 10:11:12,123] INFO [QuorumController id=2] In the new epoch 12, the leader is (none). (org.apache.kafka.controller.QuorumController)'
+            means: 'symptom Term:12 Symptom:leader_lost Self:2'
       - text: 'Recorded new KRaft controller, from now on will use node {peer2:word} (id: {peer:int} '
         sign: leader
         samples:
@@ -213,6 +227,7 @@ dialects:
         unverified: true
       - text: 'Connection to node {peer:int} ({text}) could not be established'
         sign: link_down
+        cases: *with-zookeeper
         way: out
         hook: readKafkaAddress
         samples:
@@ -220,6 +235,7 @@ dialects:
             means: 'symptom Symptom:link_down out Self:1 Peer:2=kafka-2:9093'
       - text: 'Disconnecting from node {peer:int} due to socket connection setup timeout'
         sign: link_down
+        cases: *with-zookeeper
         trouble: timed_out
         way: out
         samples:
@@ -227,14 +243,82 @@ dialects:
             means: 'symptom Symptom:link_down timed_out out Self:1 Peer:7'
       - text: 'Disconnecting from node {peer:int} due to request timeout'
         sign: link_down
+        cases: *with-zookeeper
         trouble: timed_out
         way: out
         unverified: true
       - text: 'Node {peer:int} disconnected'
         sign: link_down
+        cases: *with-zookeeper
         trouble: closed
         way: out
         unverified: true
+      # The connection fails before a packet is sent. The reason is in the next line, and is nearly always the name.
+      - text: 'Error connecting to node {peer2:word} (id: {peer:int} '
+        sign: link_down
+        way: out
+        raises: kafka/cannot-dial
+        cases: *with-zookeeper
+        samples:
+          - line: '[2024-05-06 10:11:12,123] WARN [RaftManager id=1] Error connecting to node kafka-2:9093 (id: 2 rack: null) (org.apache.kafka.clients.NetworkClient)'
+            means: 'symptom Symptom:link_down out Self:1 Peer:kafka-2:9093=2 Condition:kafka/cannot-dial'
+      - text: 'Connection to node {peer:int} ({}) failed authentication due to: {err}'
+        sign: peer_refuses
+        applies: {kafka: [RaftManager, '{}ToControllerChannelManager']}
+        cases: [{if: {trouble: unclear}, raises: kafka/login-refused}]
+        samples:
+          - line: '[2024-05-06 10:11:12,123] ERROR [RaftManager id=1] Connection to node 2 (kafka-2/10.0.0.2:9093) failed authentication due to: SSL handshake failed (org.apache.kafka.clients.NetworkClient)'
+            means: 'symptom Text:"SSL handshake failed" Symptom:peer_refuses tls_other Self:1 Peer:2'
+          - line: '[2024-05-06 10:11:12,123] ERROR [RaftManager id=1] Connection to node 2 (kafka-2/10.0.0.2:9093) failed authentication due to: Authentication failed: Invalid username or password (org.apache.kafka.clients.NetworkClient)'
+            means: 'symptom Text:"Authentication failed: Invalid username or password" Symptom:peer_refuses unclear Self:1 Peer:2 Condition:kafka/login-refused'
+      # A broker registers with the active controller before it serves.
+      - text: 'Unable to register broker {:int} because the controller returned error {text:name}'
+        sign: join_failed
+        cases:
+          - {if: {text: INCONSISTENT_CLUSTER_ID}, sign: peer_refuses, trouble: cluster_mismatch}
+          - {if: {text: UNSUPPORTED_VERSION}, sign: peer_refuses, trouble: version_mismatch}
+          - {if: {text: DUPLICATE_BROKER_REGISTRATION}, raises: kafka/id-registered}
+        samples:
+          - line: '[2024-05-06 10:11:12,123] INFO [BrokerLifecycleManager id=4] Unable to register broker 4 because the controller returned error INCONSISTENT_CLUSTER_ID (kafka.server.BrokerLifecycleManager)'
+            means: 'symptom Text:"INCONSISTENT_CLUSTER_ID" Symptom:peer_refuses cluster_mismatch Self:4'
+          - line: '[2024-05-06 10:11:12,123] INFO [BrokerLifecycleManager id=4] Unable to register broker 4 because the controller returned error DUPLICATE_BROKER_REGISTRATION (kafka.server.BrokerLifecycleManager)'
+            means: 'symptom Text:"DUPLICATE_BROKER_REGISTRATION" Symptom:join_failed Self:4 Condition:kafka/id-registered'
+      - text: 'Unable to register the broker because the RPC got timed out before it could be sent'
+        sign: request_failed
+        what: registration
+        raises: kafka/no-controller
+        samples:
+          - line: '[2024-05-06 10:11:12,123] INFO [BrokerLifecycleManager id=4] Unable to register the broker because the RPC got timed out before it could be sent. (kafka.server.BrokerLifecycleManager)'
+            means: 'symptom Symptom:request_failed Self:4 What:registration Condition:kafka/no-controller'
+      - text: 'Unable to send a heartbeat because the RPC got timed out before it could be sent'
+        sign: request_failed
+        what: heartbeat
+        raises: kafka/no-controller
+        samples:
+          - line: '[2024-05-06 10:11:12,123] INFO [BrokerLifecycleManager id=4] Unable to send a heartbeat because the RPC got timed out before it could be sent. (kafka.server.BrokerLifecycleManager)'
+            means: 'symptom Symptom:request_failed Self:4 What:heartbeat Condition:kafka/no-controller'
+      - text: 'Successfully registered broker {:int} with broker epoch '
+        sign: link_up
+        what: joined
+        samples:
+          - line: '[2024-05-06 10:11:12,123] INFO [BrokerLifecycleManager id=4] Successfully registered broker 4 with broker epoch 310 (kafka.server.BrokerLifecycleManager)'
+            means: 'symptom Symptom:link_up Self:4 What:joined'
+      - text: 'Shutting down because we were unable to register with the controller quorum'
+        sign: died
+        what: server
+        raises: kafka/registration-given-up
+        quote: true
+        samples:
+          - line: '[2024-05-06 10:11:12,123] ERROR [BrokerLifecycleManager id=4] Shutting down because we were unable to register with the controller quorum. (kafka.server.BrokerLifecycleManager)'
+            means: 'symptom Text:"Shutting down because we were unable to register with the controller quorum." Symptom:died Self:4 What:server Condition:kafka/registration-given-up'
+      - text: 'Fatal error during {:name} startup. Prepare to shutdown'
+        sign: died
+        what: start
+        applies: {kafka: [BrokerServer, ControllerServer]}
+        quote: true
+        samples:
+          - line: '[2024-05-06 10:11:12,123] ERROR [BrokerServer id=4] Fatal error during broker startup. Prepare to shutdown (kafka.server.BrokerServer)'
+            means: 'symptom Text:"Fatal error during broker startup. Prepare to shutdown" Symptom:died Self:4 What:start'
       - text: Starting controller
         sign: started
         unverified: true
@@ -252,3 +336,84 @@ dialects:
       - text: 'Encountered fatal fault: {text}'
         sign: died
         unverified: true
+  # The reason for a failed start is an exception on a line of its own, without a stamp or a logger.
+  - name: KRaft exceptions
+    doc: 'the exceptions with which a Kafka node in KRaft mode refuses to start: its directories, ids and list of voters.'
+    family: KRaft
+    rules:
+      - text: '{}Exception: Configured voter set: {} is different from the voter set read from the state file'
+        sign: died
+        what: members
+        raises: kafka/voters-changed
+        quote: true
+        samples:
+          - line: 'java.lang.IllegalStateException: Configured voter set: [1, 2, 3] is different from the voter set read from the state file: [1]. Check if the quorum configuration is up to date'
+            means: 'symptom Text:"java.lang.IllegalStateException: Configured voter set: [1, 2, 3] is different from the voter set read from the state file: [1]. Check if the quorum configuration is up to date" Symptom:died What:members Condition:kafka/voters-changed'
+      - text: '{}No `meta.properties` found in {} (have you run'
+        sign: died
+        what: start
+        raises: kafka/not-formatted
+        quote: true
+        samples:
+          - line: 'org.apache.kafka.common.KafkaException: No `meta.properties` found in /srv/kafka (have you run `kafka-storage.sh` to format the directory?)'
+            means: 'symptom Text:"org.apache.kafka.common.KafkaException: No `meta.properties` found in /srv/kafka (have you run `kafka-storage.sh` to format the directory?)" Symptom:died What:start Condition:kafka/not-formatted'
+      - text: '{}Exception: No readable meta.properties files found'
+        sign: died
+        what: start
+        raises: kafka/not-formatted
+        quote: true
+        samples:
+          - line: 'java.lang.RuntimeException: No readable meta.properties files found.'
+            means: 'symptom Text:"java.lang.RuntimeException: No readable meta.properties files found." Symptom:died What:start Condition:kafka/not-formatted'
+      - text: '{}Exception: Invalid cluster.id in: {}. Expected {}, but read '
+        sign: died
+        what: start
+        raises: kafka/directory-of-other-cluster
+        quote: true
+        samples:
+          - line: 'java.lang.RuntimeException: Invalid cluster.id in: /srv/kafka/meta.properties. Expected b2xkLWNsdXN0ZXItaWQtMQ, but read bmV3LWNsdXN0ZXItaWQtMg'
+            means: 'symptom Text:"java.lang.RuntimeException: Invalid cluster.id in: /srv/kafka/meta.properties. Expected b2xkLWNsdXN0ZXItaWQtMQ, but read bmV3LWNsdXN0ZXItaWQtMg" Symptom:died What:start Condition:kafka/directory-of-other-cluster'
+      - text: "{}Exception: Stored node id {:int} doesn't match previous node id "
+        sign: died
+        what: start
+        raises: kafka/directory-of-other-node
+        quote: true
+        samples:
+          - line: "java.lang.RuntimeException: Stored node id 2 doesn't match previous node id 1 in /srv/kafka/meta.properties."
+            means: "symptom Text:\"java.lang.RuntimeException: Stored node id 2 doesn't match previous node id 1 in /srv/kafka/meta.properties.\" Symptom:died What:start Condition:kafka/directory-of-other-node"
+      - text: '{}If process.roles contains {} be included in the set of voters'
+        sign: died
+        what: flags
+        quote: true
+        samples:
+          - line: "java.lang.IllegalArgumentException: requirement failed: If process.roles contains the 'controller' role, the node id 4 must be included in the set of voters controller.quorum.voters=Set(1, 2, 3)"
+            means: "symptom Text:\"java.lang.IllegalArgumentException: requirement failed: If process.roles contains the 'controller' role, the node id 4 must be included in the set of voters controller.quorum.voters=Set(1, 2, 3)\" Symptom:died What:flags"
+      - text: '{}Exception: Inconsistent snapshot state: there must be a snapshot '
+        sign: died
+        what: snapshot
+        quote: true
+        samples:
+          - line: 'java.lang.IllegalStateException: Inconsistent snapshot state: there must be a snapshot at an offset larger then the current log start offset 900, but the latest snapshot is Optional.empty'
+            means: 'symptom Text:"java.lang.IllegalStateException: Inconsistent snapshot state: there must be a snapshot at an offset larger then the current log start offset 900, but the latest snapshot is Optional.empty" Symptom:died What:snapshot'
+      - text: '{}Exception: Encountered I/O error in metadata log directory '
+        sign: died
+        what: storage
+        raises: storage-error
+        quote: true
+        samples:
+          - line: 'java.lang.RuntimeException: Encountered I/O error in metadata log directory /srv/kafka. Cannot continue.'
+            means: 'symptom Text:"java.lang.RuntimeException: Encountered I/O error in metadata log directory /srv/kafka. Cannot continue." Symptom:died What:storage Condition:storage-error'
+      - text: '{}KafkaException: Socket server failed to bind to {:word} {err}'
+        sign: died
+        what: listener
+        samples:
+          - line: 'Caused by: org.apache.kafka.common.KafkaException: Socket server failed to bind to 0.0.0.0:9093: Address already in use.'
+            means: 'symptom Text:"Address already in use." Symptom:died port_in_use What:listener'
+      - text: '{}KafkaException: Failed to acquire lock on file .lock in '
+        sign: died
+        what: start
+        trouble: file_locked
+        quote: true
+        samples:
+          - line: 'org.apache.kafka.common.KafkaException: Failed to acquire lock on file .lock in /srv/kafka. A Kafka instance in another process or thread is using this directory.'
+            means: 'symptom Text:"org.apache.kafka.common.KafkaException: Failed to acquire lock on file .lock in /srv/kafka. A Kafka instance in another process or thread is using this directory." Symptom:died file_locked What:start'

@@ -21,7 +21,7 @@
     - run: tail -n 50 NACOS_HOME/logs/alipay-jraft.log
       does: "on each server: names the members that each group counts"
 
-- causes: [wrong-peer-address, no-address, not-a-voter, ghost-voters, member-removed]
+- causes: [wrong-peer-address, address-changed, membership-mismatch, no-address, not-a-voter, ghost-voters, member-removed]
   title: "Give the servers their old addresses back: the Raft groups remember them"
   source: https://nacos.io/en/docs/latest/guide/admin/cluster-mode-quick-start/
   steps:
@@ -41,3 +41,11 @@
       does: "on every server: moves the groups' logs away"
       destroys: what only the Raft groups held
     - does: start all servers; ephemeral instances register by themselves
+
+- causes: [node-error-state]
+  title: Remove the cause of the first error, then restart Nacos on NODE
+  keep: NACOS_HOME/data of every server
+  steps:
+    - run: grep -m 1 -B 20 'got error' NACOS_HOME/logs/alipay-jraft.log
+      does: "on NODE: shows the first error and what came before it"
+    - does: restart one server at a time. A Raft group does not leave its error state by itself

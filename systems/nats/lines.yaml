@@ -13,7 +13,7 @@ shared:
     - {if: {reason: [Slow Consumer (Pending Bytes), Slow Consumer (Write Deadline)]}, trouble: buffer_full}
     - {if: {reason: TLS Handshake Failure}, trouble: tls_other}
     - {if: {reason: [Authentication Failure, Authentication Timeout, Authentication Expired]}, trouble: permission_denied}
-    - {if: {reason: Cluster Name Conflict}, trouble: cluster_mismatch}
+    - {if: {reason: Cluster Name Conflict}, trouble: cluster_mismatch, raises: nats/other-cluster-name}
     - {if: {reason: Duplicate Server Name}, sign: id_conflict}
     - {trouble: unclear}
 
@@ -70,11 +70,12 @@ dialects:
         unverified: true
       - text: "Catchup for stream '{group}' stalled"
         sign: snapshot_send_failed
+        raises: nats/catchup-stalls
         way: in
         what: catchup
         samples:
           - line: "[7] 2024/05/06 10:12:12.123459 [WRN] Catchup for stream 'ACC > ORDERS' stalled"
-            means: 'symptom Symptom:snapshot_send_failed in What:catchup'
+            means: 'symptom Symptom:snapshot_send_failed in What:catchup Condition:nats/catchup-stalls'
             group: 'ACC > ORDERS'
       - text: "Catchup for stream '{group}' errored, {}: {err}"
         sign: snapshot_send_failed
@@ -147,23 +148,26 @@ dialects:
       # Resources.
       - text: JetStream out of Memory resources, will be DISABLED
         sign: quota_exceeded
+        raises: nats/memory-used-up
         what: memory
         samples:
           - line: '[88] 2025/02/11 08:14:02.551209 [ERR] JetStream out of Memory resources, will be DISABLED'
-            means: 'symptom Symptom:quota_exceeded What:memory'
+            means: 'symptom Symptom:quota_exceeded What:memory Condition:nats/memory-used-up'
       - text: 'JetStream out of {what:word} resources, will be DISABLED'
         sign: storage_broken
+        raises: nats/disabled
         trouble: disk_full
         samples:
           - line: '[7] 2024/05/06 10:12:12.123461 [ERR] JetStream out of File resources, will be DISABLED'
-            means: 'symptom Symptom:storage_broken disk_full What:File'
+            means: 'symptom Symptom:storage_broken disk_full What:File Condition:nats/disabled'
       - text: JetStream out of resources, will be DISABLED
         sign: storage_broken
+        raises: nats/disabled
         trouble: disk_full
         what: any write
         samples:
           - line: '[13550] 2026/11/25 17:31:53.583371 [ERR] JetStream out of resources, will be DISABLED'
-            means: 'symptom Symptom:storage_broken disk_full What:any write'
+            means: 'symptom Symptom:storage_broken disk_full What:any write Condition:nats/disabled'
       - text: 'Error writing term and vote file for {}: {err}'
         sign: storage_broken
         what: vote
@@ -184,27 +188,33 @@ dialects:
             means: 'symptom Role:Follower Symptom:role'
       - text: JetStream out of space, will be DISABLED
         sign: storage_broken
+        raises: nats/disabled
         trouble: disk_full
         samples:
           - line: '[88] 2025/02/11 08:14:02.551209 [ERR] JetStream out of space, will be DISABLED'
-            means: 'symptom Symptom:storage_broken disk_full'
+            means: 'symptom Symptom:storage_broken disk_full Condition:nats/disabled'
       - text: 'Filesystem permission denied while writing msg, disabling JetStream: {text}'
         sign: storage_broken
+        raises: nats/disabled
         trouble: permission_denied
         samples:
           - line: '[88] 2025/02/11 08:14:02.601209 [WRN] Filesystem permission denied while writing msg, disabling JetStream: open 4.blk: permission denied'
-            means: 'symptom Text:"open 4.blk: permission denied" Symptom:storage_broken permission_denied'
+            means: 'symptom Text:"open 4.blk: permission denied" Symptom:storage_broken permission_denied Condition:nats/disabled'
       - text: 'JetStream {what:word} resource limits exceeded for server'
         sign: quota_exceeded
+        raises: nats/limit-reached
         unverified: true
       - text: "JetStream account limits exceeded for '{text}'"
         sign: quota_exceeded
+        raises: nats/account-limit-reached
         unverified: true
       - text: JetStream resource limits exceeded
         sign: quota_exceeded
+        raises: nats/limit-reached
         unverified: true
       - text: File system permission denied while writing, disabling JetStream
         sign: storage_broken
+        raises: nats/disabled
         trouble: permission_denied
         unverified: true
       # Indexes that a hard stop left behind are thrown away, and made anew from the blocks.
@@ -457,6 +467,37 @@ dialects:
         what: route
         unverified: true
 
+      # A stream that cannot be loaded at the start is left out, and the server goes on.
+      - text: 'Error recreating stream "{what}": {err}'
+        sign: storage_broken
+        raises: nats/stream-not-loaded
+        cases: [{if: {err: '{}insufficient {} resources{}'}, raises: nats/stream-over-limit}]
+        samples:
+          - line: '[7] 2024/05/06 10:12:12.123458 [WRN]   Error recreating stream "ORDERS": insufficient storage resources available (10047)'
+            means: 'symptom Text:"insufficient storage resources available (10047)" Symptom:storage_broken unclear What:ORDERS Condition:nats/stream-over-limit'
+      - text: 'Stream metafile "{}": checksums do not match'
+        sign: storage_broken
+        trouble: corrupted
+        what: stream
+        quote: true
+        samples:
+          - line: '[7] 2024/05/06 10:12:12.123458 [WRN]   Stream metafile "/data/jetstream/ACC/streams/ORDERS/meta.inf": checksums do not match "1f" vs "2e"'
+            means: 'symptom Text:"Stream metafile \"/data/jetstream/ACC/streams/ORDERS/meta.inf\": checksums do not match \"1f\" vs \"2e\"" Symptom:storage_broken corrupted What:stream'
+      - text: 'Error decrypting our stream metafile: {text}'
+        sign: storage_broken
+        what: stream
+        raises: nats/wrong-key
+        samples:
+          - line: '[7] 2024/05/06 10:12:12.123458 [WRN]   Error decrypting our stream metafile: unable to recover keys'
+            means: 'symptom Text:"unable to recover keys" Symptom:storage_broken What:stream Condition:nats/wrong-key'
+      - text: "Detected unsupported stream '{}': {text}"
+        sign: storage_broken
+        trouble: version_mismatch
+        what: stream
+        raises: nats/stream-too-new
+        samples:
+          - line: "[7] 2024/05/06 10:12:12.123458 [WRN]   Detected unsupported stream 'ACC > ORDERS': unsupported - required API level: 2, current API level: 1"
+            means: 'symptom Text:"unsupported - required API level: 2, current API level: 1" Symptom:storage_broken version_mismatch What:stream Condition:nats/stream-too-new'
       # The server.
       - text: Starting nats-server
         sign: started
@@ -545,6 +586,9 @@ dialects:
         unverified: true
       - text: "Can't start JetStream: {err}"
         sign: storage_broken
+        cases:
+          - {if: {level: fatal, err: '{} requires {}'}, sign: died, what: flags}
+          - {if: {level: fatal}, sign: died, what: start}
         what: JetStream
         unverified: true
       - text: Starting JetStream
@@ -751,11 +795,12 @@ dialects:
         unverified: true
       - text: '{addr:name} - rid:{conn:int} - Rejecting connection, cluster name "{text}" does not match {}'
         sign: peer_refused
+        raises: nats/other-cluster-name
         trouble: cluster_mismatch
         what: route
         samples:
           - line: '[7] 2024/05/06 10:11:12.300006 [ERR] 10.0.0.2:44112 - rid:13 - Rejecting connection, cluster name "C2" does not match "C1"'
-            means: 'symptom Text:"C2" Symptom:peer_refused cluster_mismatch What:route'
+            means: 'symptom Text:"C2" Symptom:peer_refused cluster_mismatch What:route Condition:nats/other-cluster-name'
       - text: "{addr:name} - rid:{conn:int} - Route Error '{text}'"
         sign: peer_refuses
         what: route
@@ -858,10 +903,11 @@ dialects:
         unverified: true
       - text: Waiting for routing to be established  # Raft does not run without a route
         sign: no_leader
+        raises: nats/no-routes
         set: {group: _meta_}
         samples:
           - line: '[7] 2024/05/06 10:11:12.300003 [WRN] Waiting for routing to be established...'
-            means: 'symptom Symptom:no_leader'
+            means: 'symptom Symptom:no_leader Condition:nats/no-routes'
             group: _meta_
       - text: '{addr:name} - rid:{conn:int} - Sent local subscriptions to route'
         sign: noise
@@ -1031,10 +1077,11 @@ dialects:
       - text: 'Critical write error: {err}'
         logger: RAFT
         sign: storage_broken
+        raises: error-state
         what: append
         samples:
           - line: '[7] 2024/05/06 10:11:12.131456 [ERR] RAFT [aB3dE5gH - _meta_] Critical write error: write /data/x.blk: input/output error'
-            means: 'symptom Text:"write /data/x.blk: input/output error" Symptom:storage_broken disk_broken Self:aB3dE5gH What:append'
+            means: 'symptom Text:"write /data/x.blk: input/output error" Symptom:storage_broken disk_broken Self:aB3dE5gH What:append Condition:error-state'
             group: _meta_
       - text: 'Resource not found: {}'
         logger: RAFT
@@ -1138,6 +1185,7 @@ dialects:
       - text: 'Got an error loading {index:int} index: {err}'
         logger: RAFT
         sign: storage_broken
+        cases: [{if: {message: '{} - will reset'}, raises: nats/log-reset}]
         what: log
         unverified: true
       - text: 'Got an error applying commit for {index:int}: {text}'
@@ -1579,10 +1627,11 @@ dialects:
       - text: Catchup may be stalled, will request again
         logger: RAFT
         sign: apply_behind
+        raises: nats/catchup-stalls
         what: catchup
         samples:
           - line: '[7] 2024/05/06 10:11:12.123456 [DBG] RAFT [aB3dE5gH - S-R3F-Zx12Cv34] Catchup may be stalled, will request again'
-            means: 'symptom Symptom:apply_behind Self:aB3dE5gH What:catchup'
+            means: 'symptom Symptom:apply_behind Self:aB3dE5gH What:catchup Condition:nats/catchup-stalls'
             group: S-R3F-Zx12Cv34
       - text: 'Catchup done for "{peer}", will add into peers'
         logger: RAFT

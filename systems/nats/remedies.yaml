@@ -93,3 +93,11 @@
     - run: nats server ls --user SYSTEM_USER
       does: shows the servers and their names
     - does: stop one of the two, give it a new server_name and an empty store_dir, and start it
+
+- causes: [cluster-id-mismatch]
+  title: Give all servers of one cluster the same cluster name
+  keep: the store_dir of every server
+  steps:
+    - run: curl -s http://127.0.0.1:8222/varz
+      does: "on each server: shows the name under cluster"
+    - does: correct cluster.name on the odd server and restart it, or remove the route if it leads to another cluster

@@ -30,9 +30,10 @@ dialects:
         unverified: true
       - text: too many pre-vote rejections, probably this node is not receiving heartbeat from leader
         sign: vote_denied
+        raises: nuraft/leader-not-heard
         samples:
           - line: '2026.03.02 08:00:08.551209 [ 60 ] {} <Fatal> RaftInstance: too many pre-vote rejections, probably this node is not receiving heartbeat from leader. we should re-establish the network connection'
-            means: 'symptom Symptom:vote_denied'
+            means: 'symptom Symptom:vote_denied Condition:nuraft/leader-not-heard'
       - text: too many pre-vote failures due to busy connection
         sign: no_leader
         what: connections are busy
@@ -212,6 +213,86 @@ dialects:
         sign: stopping
         unverified: true
 
+      - text: '[PRE-VOTE DONE] this node has been removed, stepping down'
+        sign: self_removed
+        samples:
+          - line: '2025.02.11 08:14:02.551209 [ 60 ] {} <Error> RaftInstance: [PRE-VOTE DONE] this node has been removed, stepping down'
+            means: 'symptom Symptom:self_removed'
+      - text: 'this server ({self:int}) has been removed from the cluster'
+        sign: self_removed
+        samples:
+          - line: '2025.02.11 08:14:02.551209 [ 60 ] {} <Information> RaftInstance: this server (3) has been removed from the cluster, will step down itself soon. config log idx 90'
+            means: 'symptom Symptom:self_removed Self:3'
+      - text: 'empty log at idx {index:int}, must be log corruption'
+        sign: died
+        what: log
+        trouble: corrupted
+        quote: true
+        samples:
+          - line: '2025.02.11 08:14:02.551209 [ 60 ] {} <Fatal> RaftInstance: empty log at idx 90, must be log corruption'
+            means: 'symptom Index:90 Text:"empty log at idx 90, must be log corruption" Symptom:died corrupted What:log'
+      # ClickHouse Keeper. Its exceptions stand behind a prefix that varies.
+      - text: '{}ailure to load from latest snapshot with index {index:int}{err}'
+        sign: died
+        what: snapshot
+        cases: [{if: {err: '{}Unsupported snapshot version{}'}, trouble: version_mismatch}]
+        quote: true
+        samples:
+          - line: '2025.02.11 08:14:02.551209 [ 60 ] {} <Error> Application: Code: 246. DB::Exception: Failure to load from latest snapshot with index 900: Unsupported snapshot version 8.'
+            means: 'symptom Index:900 Text:"Code: 246. DB::Exception: Failure to load from latest snapshot with index 900: Unsupported snapshot version 8." Symptom:died version_mismatch What:snapshot'
+          - line: '2025.02.11 08:14:02.551209 [ 60 ] {} <Error> KeeperStateMachine: Aborting because of failure to load from latest snapshot with index 900. Problematic snapshot can be removed but it will lead to data loss'
+            means: 'symptom Index:900 Text:"Aborting because of failure to load from latest snapshot with index 900. Problematic snapshot can be removed but it will lead to data loss" Symptom:died unclear What:snapshot'
+      - text: '{}Some records were lost, last committed log index {:int}, smallest available log index on disk {:int}. Manual intervention'
+        sign: died
+        what: log
+        raises: nuraft/records-missing
+        quote: true
+        samples:
+          - line: '2025.02.11 08:14:02.551209 [ 60 ] {} <Error> Application: Code: 246. DB::Exception: Some records were lost, last committed log index 0, smallest available log index on disk 901. Manual intervention is necessary for recovery'
+            means: 'symptom Text:"Code: 246. DB::Exception: Some records were lost, last committed log index 0, smallest available log index on disk 901. Manual intervention is necessary for recovery" Symptom:died What:log Condition:nuraft/records-missing'
+      - text: '{}Exception: Our server id {:int} not found in raft_configuration'
+        sign: died
+        what: flags
+        quote: true
+        samples:
+          - line: '2025.02.11 08:14:02.551209 [ 60 ] {} <Error> Application: Code: 568. DB::Exception: Our server id 4 not found in raft_configuration section. (RAFT_ERROR)'
+            means: 'symptom Text:"Code: 568. DB::Exception: Our server id 4 not found in raft_configuration section. (RAFT_ERROR)" Symptom:died What:flags'
+      - text: '{}Exception: Raft config contains duplicate '
+        sign: died
+        what: flags
+        quote: true
+        samples:
+          - line: '2025.02.11 08:14:02.551209 [ 60 ] {} <Error> Application: Code: 568. DB::Exception: Raft config contains duplicate ids: id 2 has been already added with endpoint k2:9234'
+            means: 'symptom Text:"Code: 568. DB::Exception: Raft config contains duplicate ids: id 2 has been already added with endpoint k2:9234" Symptom:died What:flags'
+      - text: "{}Exception: Mixing 'localhost' and non-local hostnames"
+        sign: died
+        what: flags
+        quote: true
+        samples:
+          - line: "2025.02.11 08:14:02.551209 [ 60 ] {} <Error> Application: Code: 568. DB::Exception: Mixing 'localhost' and non-local hostnames ('k2') in raft_configuration is not allowed."
+            means: "symptom Text:\"Code: 568. DB::Exception: Mixing 'localhost' and non-local hostnames ('k2') in raft_configuration is not allowed.\" Symptom:died What:flags"
+      - text: '{}Exception: Failed to wait RAFT initialization'
+        sign: died
+        what: server
+        raises: nuraft/start-without-leader
+        quote: true
+        samples:
+          - line: '2025.02.11 08:14:02.551209 [ 60 ] {} <Error> Application: Code: 568. DB::Exception: Failed to wait RAFT initialization. (RAFT_ERROR)'
+            means: 'symptom Text:"Code: 568. DB::Exception: Failed to wait RAFT initialization. (RAFT_ERROR)" Symptom:died What:server Condition:nuraft/start-without-leader'
+      - text: 'This instance is in recovery mode. Until the quorum is restored'
+        sign: membership
+        what: forced
+        raises: nuraft/recovery-mode
+        samples:
+          - line: '2025.02.11 08:14:02.551209 [ 60 ] {} <Warning> KeeperServer: This instance is in recovery mode. Until the quorum is restored, no requests should be sent to any of the cluster instances.'
+            means: 'symptom Symptom:membership What:forced Condition:nuraft/recovery-mode'
+      - text: 'Config will be ignored because a server with ID {peer:int} is already present in the cluster on a different endpoint'
+        sign: membership_refused
+        raises: nuraft/endpoint-changed
+        quote: true
+        samples:
+          - line: '2025.02.11 08:14:02.551209 [ 60 ] {} <Warning> RaftConfiguration: Config will be ignored because a server with ID 2 is already present in the cluster on a different endpoint (k2:9234).'
+            means: 'symptom Text:"Config will be ignored because a server with ID 2 is already present in the cluster on a different endpoint (k2:9234)." Symptom:membership_refused Peer:2 Condition:nuraft/endpoint-changed'
       - text: '[ELECTION TIMEOUT] current role: {}, log last term {}, state term {term:int}, target p {}'
         sign: leader_lost
         samples:

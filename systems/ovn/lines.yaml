@@ -39,17 +39,21 @@ dialects:
         sign: loop_slow
         what: poll interval
         # This thread does nothing but sync the log, so its delay is one of the disk.
-        cases: [{if: {logger: '{}log_fsync{}'}, sign: disk_slow, what: fsync}]
+        cases:
+          - {if: {logger: '{}log_fsync{}'}, sign: disk_slow, what: fsync}
+          - {if: {message: '{}(0ms user{}'}}  # it did not compute, so it waited or was stopped
+          - {raises: ovn/long-poll}
         samples:
           - line: '2025-02-11T08:14:02.551Z|00001|timeval(log_fsync2)|WARN|Unreasonably long 4100ms poll interval (0ms user, 1ms system)'
             means: 'symptom Duration:4.1s Symptom:disk_slow What:fsync'
       - text: '{}entering failure mode due to I/O error{err}'
         sign: storage_broken
+        raises: error-state
         what: log
         cases: [{if: {trouble: [none, unclear]}, trouble: disk_broken}]
         samples:
           - line: '2026-12-26T01:37:56Z|00027|raft|WARN|OVN_Northbound: entering failure mode due to I/O error (I/O error: /var/lib/raft/ovn-central-1/ovnnb_db.db: write failed (No space left on device))'
-            means: 'symptom Text:" (I/O error: /var/lib/raft/ovn-central-1/ovnnb_db.db: write failed (No space left on device))" Symptom:storage_broken disk_full What:log'
+            means: 'symptom Text:" (I/O error: /var/lib/raft/ovn-central-1/ovnnb_db.db: write failed (No space left on device))" Symptom:storage_broken disk_full What:log Condition:error-state'
       - text: '{}reported I/O error{err}'
         sign: storage_broken
         what: log
@@ -298,6 +302,7 @@ dialects:
         unverified: true
       - text: '{conn:word}: syntax "{}": syntax error: Parsing raft {what:word} RPC failed: {text}'
         sign: peer_refused
+        cases: [{if: {text: 'misrouted message{}'}, raises: ovn/misrouted}]
         trouble: peer_mismatch
         unverified: true
       - text: '{conn:word}: {}Parsing raft {what:word} RPC failed: wrong cluster {text}'
@@ -319,6 +324,16 @@ dialects:
           - line: '2025-02-11T08:14:02.551Z|00047|ovsdb_idl|INFO|tcp:10.7.0.5:6641: clustered database server is not cluster leader; trying another server'
             means: 'symptom Symptom:noise'
 
+      # The server goes on without its Raft port, and tries again.
+      - text: '{:word} listen failed ({err})'
+        logger: raft
+        sign: link_down
+        way: in
+        what: listener
+        raises: ovn/cannot-listen
+        samples:
+          - line: '2025-02-11T08:14:02.551Z|00021|raft|WARN|ptcp:6643:10.0.0.9: listen failed (Cannot assign requested address)'
+            means: 'symptom Text:"Cannot assign requested address" Symptom:link_down address_not_local in What:listener Condition:ovn/cannot-listen'
       # Connections. Those of clients are noise: they come from passing ports.
       - text: '{conn:word}: connecting...'
         sign: noise
@@ -409,7 +424,41 @@ dialects:
           - {if: {trouble: [tls_expired, tls_authority, tls_host, tls_other]}}
           - {sign: noise}
         unverified: true
-
+  # These stand on standard error, without the head of a log line.
+  - name: ovsdb-server at its start
+    doc: the errors with which ovsdb-server refuses a clustered database file.
+    family: Raft
+    rules:
+      - text: '{}ovsdb error: {}indicates server has left the cluster'
+        sign: died
+        what: database
+        trouble: peer_removed
+        quote: true
+        samples:
+          - line: 'ovsdb-server: ovsdb error: record 41 indicates server has left the cluster; it cannot be added back'
+            means: 'symptom Text:"ovsdb-server: ovsdb error: record 41 indicates server has left the cluster; it cannot be added back" Symptom:died peer_removed What:database'
+      - text: '{}ovsdb error: server does not belong to cluster'
+        sign: died
+        what: database
+        trouble: peer_removed
+        quote: true
+        samples:
+          - line: 'ovsdb-server: ovsdb error: server does not belong to cluster'
+            means: 'symptom Text:"ovsdb-server: ovsdb error: server does not belong to cluster" Symptom:died peer_removed What:database'
+      - text: '{}ovsdb error: {}: cannot identify file type'
+        sign: died
+        what: database
+        quote: true
+        samples:
+          - line: 'ovsdb-server: ovsdb error: /etc/ovn/ovnsb_db.db: cannot identify file type'
+            means: 'symptom Text:"ovsdb-server: ovsdb error: /etc/ovn/ovnsb_db.db: cannot identify file type" Symptom:died What:database'
+      - text: '{}ovsdb error: {}: unexpected file format'
+        sign: died
+        what: database
+        quote: true
+        samples:
+          - line: 'ovsdb-server: ovsdb error: /etc/ovn/ovnsb_db.db: unexpected file format'
+            means: 'symptom Text:"ovsdb-server: ovsdb error: /etc/ovn/ovnsb_db.db: unexpected file format" Symptom:died What:database'
 harmless:
   - text: poll interval
     when: rarely

@@ -10,7 +10,7 @@
       does: "on each server: shows its role and term, and the servers that it counts. Look at both databases: they are two clusters"
     - does: "start the missing servers with their files; do not delete a file: the server would join under a new id, and its old one would go on counting"
 
-- causes: [node-down, log-lost, log-corrupt, disk-failed, ghost-voters]
+- causes: [node-down, log-lost, log-corrupt, disk-failed, ghost-voters, member-removed]
   cluster: can-remove-voter
   title: "If the other servers have a leader: kick the old id, then join with a new file"
   destroys: the copy of the data that this server has
@@ -92,3 +92,16 @@
       does: shows the Election timer. The log's `Unreasonably long … poll interval` shows how long the server was frozen
     - run: ovs-appctl -t CTL cluster/change-election-timer DB MILLISECONDS
       does: on the leader; at most double it each time
+
+- causes: [wrong-peer-address]
+  title: Take the former id of this address off the list of servers
+  destroys: the membership of the former server; its file cannot be used again
+  not_when: the cluster has no leader, or the former server could be started with its file
+  keep: the database file of every server
+  source: https://docs.openvswitch.org/en/latest/ref/ovsdb.7/
+  steps:
+    - run: ovs-appctl -t CTL cluster/status DB
+      does: "on the server at that address: shows its own id, and the other id with the same address"
+    - run: ovs-appctl -t CTL cluster/kick DB SERVER_ID
+      does: takes the other id off
+      destroys: the membership of that id

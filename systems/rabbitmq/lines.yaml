@@ -262,16 +262,18 @@ dialects:
         unverified: true
       - text: 'Quorum queue recovery: configured member of {server} was not found on this node. Starting member as a new one'
         sign: entries_lost
+        raises: rabbitmq/member-data-missing
         what: member
         samples:
           - line: "2024-05-06 10:11:12.123456+00:00 [warning] <0.812.0> Quorum queue recovery: configured member of queue 'q1' in vhost '/' was not found on this node. Starting member as a new one. Context: name_not_registered"
-            means: 'symptom Symptom:entries_lost What:member'
+            means: 'symptom Symptom:entries_lost What:member Condition:rabbitmq/member-data-missing'
             group: q1
           - line: "[warning] Quorum queue recovery: configured member of queue 'q1' in vhost '/' was not found on this node. Starting member as a new one. Context: undefined"
-            means: 'symptom Symptom:entries_lost What:member'
+            means: 'symptom Symptom:entries_lost What:member Condition:rabbitmq/member-data-missing'
             group: q1
       - text: 'Quorum queue recovery: configured member of {server}'  # where the line was wrapped
         sign: entries_lost
+        raises: rabbitmq/member-data-missing
         what: member
         unverified: true
       - text: 'WAL in {}: {text}'
@@ -386,14 +388,16 @@ dialects:
         unverified: true
       - text: 'Free disk space is insufficient. {text}'
         sign: quota_exceeded
+        raises: rabbitmq/disk-alarm
         trouble: disk_full
         unverified: true
       - text: 'disk resource limit alarm set on node {other}.'
         sign: quota_exceeded
+        raises: rabbitmq/disk-alarm
         trouble: disk_full
         samples:
           - line: '2024-05-06 10:11:13.123456+00:00 [warning] <0.9.0> disk resource limit alarm set on node rabbit@host1.'
-            means: 'symptom Symptom:quota_exceeded disk_full Peer:rabbit@host1'
+            means: 'symptom Symptom:quota_exceeded disk_full Peer:rabbit@host1 Condition:rabbitmq/disk-alarm'
       - text: Free disk space is sufficient
         sign: quota_cleared
         unverified: true
@@ -407,6 +411,73 @@ dialects:
       - text: 'memory resource limit alarm cleared on node {other}'
         sign: noise
         unverified: true
+      # A boot that waits or fails.
+      - text: 'Error while waiting for Mnesia tables: {{timeout_waiting_for_tables'
+        sign: join_failed
+        what: tables
+        raises: rabbitmq/waits-for-peers
+        quote: true
+        samples:
+          - line: '2024-05-06 10:11:12.123456+00:00 [error] <0.812.0> Error while waiting for Mnesia tables: {timeout_waiting_for_tables,[rabbit@mq2,rabbit@mq1],[rabbit_durable_queue]}'
+            means: 'symptom Text:"Error while waiting for Mnesia tables: {timeout_waiting_for_tables,[rabbit@mq2,rabbit@mq1],[rabbit_durable_queue]}" Symptom:join_failed What:tables Condition:rabbitmq/waits-for-peers'
+      - text: 'Timeout contacting cluster nodes'
+        sign: died
+        what: start
+        raises: rabbitmq/waits-for-peers
+        quote: true
+        samples:
+          - line: '2024-05-06 10:11:12.123456+00:00 [error] <0.812.0> Timeout contacting cluster nodes: [rabbit@mq2].'
+            means: 'symptom Text:"Timeout contacting cluster nodes: [rabbit@mq2]." Symptom:died What:start Condition:rabbitmq/waits-for-peers'
+      - text: 'Error during startup: {err}'
+        sign: died
+        what: start
+        cases:
+          - {if: {err: '{}inconsistent_cluster{}'}, what: members}
+          - {if: {err: '{}timeout_waiting_for_leader{}'}, clear: trouble, raises: long-without-leader}
+          - {if: {trouble: corrupted}, what: storage}
+        samples:
+          - line: '2024-05-06 10:11:12.123456+00:00 [error] <0.812.0> Error during startup: {error,incompatible_feature_flags}'
+            means: 'symptom Text:"{error,incompatible_feature_flags}" Symptom:died version_mismatch What:start'
+          - line: '2024-05-06 10:11:12.123456+00:00 [error] <0.812.0> Error during startup: {error,timeout_waiting_for_leader}'
+            means: 'symptom Text:"{error,timeout_waiting_for_leader}" Symptom:died What:start Condition:long-without-leader'
+      - text: "{}thinks it's clustered with node {}, but {} disagrees"
+        sign: join_failed
+        raises: rabbitmq/peer-disagrees
+        quote: true
+        samples:
+          - line: "2024-05-06 10:11:12.123456+00:00 [error] <0.812.0> Khepri: node rabbit@mq1 thinks it's clustered with node rabbit@mq2, but rabbit@mq2 disagrees"
+            means: "symptom Text:\"Khepri: node rabbit@mq1 thinks it's clustered with node rabbit@mq2, but rabbit@mq2 disagrees\" Symptom:join_failed Condition:rabbitmq/peer-disagrees"
+      - text: 'ERROR: could not bind to distribution port {:int}, it is in use by another node'
+        sign: died
+        what: listener
+        trouble: port_in_use
+        quote: true
+        samples:
+          - line: '2024-05-06 10:11:12.123456+00:00 [error] <0.812.0> ERROR: could not bind to distribution port 25672, it is in use by another node: rabbit@mq1'
+            means: 'symptom Text:"ERROR: could not bind to distribution port 25672, it is in use by another node: rabbit@mq1" Symptom:died port_in_use What:listener'
+      - text: 'ERROR: node with name {} is already running on host'
+        sign: died
+        what: start
+        quote: true
+        samples:
+          - line: '2024-05-06 10:11:12.123456+00:00 [error] <0.812.0> ERROR: node with name "rabbit" is already running on host "mq1"'
+            means: 'symptom Text:"ERROR: node with name \"rabbit\" is already running on host \"mq1\"" Symptom:died What:start'
+      - text: 'ERROR: epmd error for host {:word} {err}'
+        sign: died
+        what: start
+        samples:
+          - line: '2024-05-06 10:11:12.123456+00:00 [error] <0.812.0> ERROR: epmd error for host mq1: nxdomain (non-existing domain)'
+            means: 'symptom Text:"nxdomain (non-existing domain)" Symptom:died name_unknown What:start'
+      # The command-line tools connect as nodes, too.
+      - text: '** Connection attempt from node {other} rejected. Invalid challenge reply'
+        sign: peer_refused
+        what: distribution
+        cases:
+          - {if: {other: ['{}rabbitmqcli{}', '{}rabbit_ctl{}']}, sign: noise}
+          - {raises: rabbitmq/other-cookie}
+        samples:
+          - line: "2024-05-06 10:11:12.123456+00:00 [error] <0.812.0> ** Connection attempt from node 'rabbit@mq2' rejected. Invalid challenge reply. **"
+            means: 'symptom Symptom:peer_refused Peer:rabbit@mq2 What:distribution Condition:rabbitmq/other-cookie'
       - text: 'Feature flag {}'
         sign: noise
         samples:

@@ -56,3 +56,11 @@
     - run: rabbitmqctl delete_queue QUEUE --vhost VHOST
       does: deletes it; the application declares it again
       destroys: all messages of that queue
+
+- causes: [quota-exceeded]
+  title: End the alarm; publishers go on by themselves
+  keep: the data directory of every node
+  steps:
+    - run: rabbitmq-diagnostics status
+      does: "on the node with the alarm: shows free disk space and memory beside their limits"
+    - does: free space or grow the volume, and let consumers empty the long queues

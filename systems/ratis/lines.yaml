@@ -100,14 +100,18 @@ dialects:
         unverified: true
       - text: '{self:word}-LogAppenderDaemon failed'
         sign: link_down
+        raises: ratis/appender-failed
+        samples:
+          - line: '2024-05-06 10:11:12,123 [t] ERROR org.apache.ratis.server.leader.LogAppenderDaemon: om-3@group-1BB0->om-2-GrpcLogAppender-LogAppenderDaemon failed'
+            means: 'symptom Symptom:link_down out Self:om-3 Peer:om-2 What:appender Condition:ratis/appender-failed'
         way: out
         what: appender
-        unverified: true
       - text: 'org.apache.ratis.server.raftlog.RaftLogIOException: Log entry not found: index = {index:int}'
         sign: entries_lost
         unverified: true
       - text: '{self:word}: JVM pause detected {dur:word} longer than the close-threshold {}, shutting down'
         sign: loop_slow
+        raises: ratis/closed-after-pause
         what: JVM pause
         unverified: true
       - text: 'JvmPauseMonitor-{self:word}: Detected pause in JVM or host machine approximately {dur:word}'
@@ -221,6 +225,20 @@ dialects:
         samples:
           - line: '2024-05-06 10:11:12,123 [t] INFO org.apache.ratis.server.RaftServer$Division: JVM pause detected 7 longer than the step-down-threshold 7'
             means: 'symptom Duration:7s Symptom:loop_slow What:JVM pause'
+      - text: '{self:word}-StateMachineUpdater caught a Throwable'
+        sign: apply_broken
+        raises: ratis/closed-after-error
+        quote: true
+        samples:
+          - line: '2024-05-06 10:11:12,123 [main] ERROR org.apache.ratis.server.RaftServer: s1@group-1BB0AA22CC33-StateMachineUpdater caught a Throwable.'
+            means: 'symptom Text:"s1@group-1BB0AA22CC33-StateMachineUpdater caught a Throwable." Symptom:apply_broken Self:s1 Condition:ratis/closed-after-error'
+      - text: 'Failed to start Grpc server'
+        sign: died
+        what: listener
+        quote: true
+        samples:
+          - line: '2024-05-06 10:11:12,123 [main] ERROR org.apache.ratis.server.RaftServer: Failed to start Grpc server'
+            means: 'symptom Text:"Failed to start Grpc server" Symptom:died What:listener'
       - text: '{self:word}: start as a follower, conf={text}'
         sign: started
         unverified: true
@@ -233,3 +251,14 @@ dialects:
       - text: '{self:word}: set configuration {text}'
         sign: membership
         unverified: true
+  - name: Ratis exceptions
+    doc: the exceptions of Apache Ratis for a damaged log, which stand on lines of their own.
+    family: Raft
+    rules:
+      - text: '{}ratis.protocol.exceptions.ChecksumException: {text}'
+        sign: storage_broken
+        trouble: corrupted
+        what: log
+        samples:
+          - line: 'Caused by: org.apache.ratis.protocol.exceptions.ChecksumException: Log entry corrupted: Calculated checksum is 0A1B2C3D but read checksum is 00000000.'
+            means: 'symptom Text:"Log entry corrupted: Calculated checksum is 0A1B2C3D but read checksum is 00000000." Symptom:storage_broken corrupted What:log'

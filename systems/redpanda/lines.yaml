@@ -66,6 +66,8 @@ dialects:
         unverified: true
       - text: 'Assert failure: {text}'
         sign: died
+        cases:
+          - {if: {text: ['{}Incompatible downgrade{}', '{}upgrade from incompatible{}']}, trouble: version_mismatch}
         what: server
         samples:
           - line: "ERROR 2024-05-06 10:11:12,513 [shard 0] assert - Assert failure: (consensus.cc:10) 'ok'"
@@ -290,6 +292,58 @@ dialects:
           - line: 'INFO  2024-05-06 10:11:20,001 [shard 1:raft] raft - [group_id:42, {kafka/orders/3}] consensus.cc:436 - Follower commit index updated 7'
             means: 'symptom Commit:7 Symptom:noise'
             group: kafka/orders/3
+      - text: 'Failure during startup: {err}'
+        sign: died
+        what: start
+        cases:
+          - {if: {err: '{}Crash loop detected{}'}, raises: redpanda/crash-loop}
+          - {if: {err: "{}doesn't match stored node ID{}"}, what: flags}
+        samples:
+          - line: 'ERROR 2024-05-06 10:11:12,513 [shard 0:main] main - application.cc:480 - Failure during startup: std::system_error (error system:98, posix_listen failed for address 0.0.0.0:33145: Address already in use)'
+            means: 'symptom Text:"std::system_error (error system:98, posix_listen failed for address 0.0.0.0:33145: Address already in use)" Symptom:died port_in_use What:start'
+      - text: 'Crash loop detected. Too many consecutive crashes'
+        sign: died
+        what: start
+        raises: redpanda/crash-loop
+        quote: true
+        samples:
+          - line: 'ERROR 2024-05-06 10:11:12,513 [shard 0:main] main - application.cc:990 - Crash loop detected. Too many consecutive crashes 6, exceeded crash_loop_limit configured value 5.'
+            means: 'symptom Text:"Crash loop detected. Too many consecutive crashes 6, exceeded crash_loop_limit configured value 5." Symptom:died What:start Condition:redpanda/crash-loop'
+      - text: 'Incompatible downgrade detected!'
+        sign: storage_broken
+        trouble: version_mismatch
+        quote: true
+        samples:
+          - line: 'ERROR 2024-05-06 10:11:12,513 [shard 0:main] main - application.cc:2100 - Incompatible downgrade detected!  My version 11, feature table 12 indicates that all nodes in cluster were previously >= that version'
+            means: 'symptom Text:"Incompatible downgrade detected!  My version 11, feature table 12 indicates that all nodes in cluster were previously >= that version" Symptom:storage_broken version_mismatch'
+      - text: '{}Cluster UUID mismatch. Controller {:word} value: '
+        sign: storage_broken
+        raises: redpanda/parts-differ
+        quote: true
+        samples:
+          - line: 'ERROR 2024-05-06 10:11:12,513 [shard 0:main] cluster - bootstrap_backend.cc:120 - Cluster UUID mismatch. Controller log value: 11aa, kvstore value: 22bb.'
+            means: 'symptom Text:"Cluster UUID mismatch. Controller log value: 11aa, kvstore value: 22bb." Symptom:storage_broken Condition:redpanda/parts-differ'
+      # The same alert comes earlier with another end, while writes still pass.
+      - text: 'storage space alert: free space at {} as needed to allow writing again'
+        sign: quota_exceeded
+        trouble: disk_full
+        raises: redpanda/writes-refused
+        samples:
+          - line: 'ERROR 2024-05-06 10:11:12,513 [shard 0:main] cluster - local_monitor.cc:190 - storage space alert: free space at 0.900% on /var/lib/redpanda/data: 100.000GiB total, 0.900GiB free, min. free for alert 0.000bytes, min. free for degraded 5.000GiB. Please adjust retention policies as needed to allow writing again'
+            means: 'symptom Symptom:quota_exceeded disk_full Condition:redpanda/writes-refused'
+      - text: '{}rejecting produce request: no disk space'
+        sign: quota_exceeded
+        trouble: disk_full
+        raises: redpanda/writes-refused
+        samples:
+          - line: 'ERROR 2024-05-06 10:11:12,513 [shard 0:main] kafka - produce.cc:640 - [10.0.0.9:50112] rejecting produce request: no disk space; bytes free less than configurable threshold'
+            means: 'symptom Symptom:quota_exceeded disk_full Condition:redpanda/writes-refused'
+      - text: 'Preventing decommissioned node {peer:int} with UUID {} from joining'
+        sign: peer_refused
+        trouble: peer_removed
+        samples:
+          - line: 'ERROR 2024-05-06 10:11:12,513 [shard 0:main] cluster - members_manager.cc:1320 - Preventing decommissioned node 2 with UUID 11aa from joining the cluster'
+            means: 'symptom Symptom:peer_refused peer_removed Peer:2'
       - text: 'Successfully started Redpanda!'
         sign: serving
         unverified: true

@@ -26,3 +26,11 @@
     - run: rpk cluster partitions unsafe-recover --from-nodes BROKER_IDS
       does: "with ALL lost brokers: carries the plan out"
       destroys: records that the remaining replicas lack
+
+- causes: [quota-exceeded, disk-full]
+  title: Make room on the broker whose disk is full
+  keep: every file in the data directory
+  steps:
+    - run: df -h /var/lib/redpanda/data
+      does: "on each broker: shows the free space"
+    - does: grow the volume, or add a broker so that partitions move there

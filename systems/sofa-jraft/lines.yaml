@@ -3,6 +3,7 @@ shared:
   # The type of the error tells the state machine from storage.
   error-type: &error-type
     - {if: {message: '{}ERROR_TYPE_STATE_MACHINE{}'}, sign: apply_broken}
+    - {if: {message: '{}Corrupted entry at index{}'}, sign: storage_broken, trouble: corrupted}  # its status is EIO all the same
     - {if: {message: '{}ERROR_TYPE_{}'}, sign: storage_broken}
 
 dialects:
@@ -17,26 +18,30 @@ dialects:
       # SOFAJRaft's lines about its log, its metadata and snapshots, and about a node that stops for good.
       - text: 'Node <{self:word}> got error: {err}'
         sign: storage_broken
+        raises: error-state
         cases: *error-type
         samples:
           - line: '2025-02-11 08:14:02.551 [JRaft-Closure-Executor-3] WARN  NodeImpl:2511 - Node <stock/10.7.0.4:7848> got error: Error [type=ERROR_TYPE_LOG, status=Status[EIO<1014>: LogStorage fail to append entries]].'
-            means: 'symptom Text:"Error [type=ERROR_TYPE_LOG, status=Status[EIO<1014>: LogStorage fail to append entries]]." Symptom:storage_broken disk_broken Self:10.7.0.4:7848'
+            means: 'symptom Text:"Error [type=ERROR_TYPE_LOG, status=Status[EIO<1014>: LogStorage fail to append entries]]." Symptom:storage_broken disk_broken Self:10.7.0.4:7848 Condition:error-state'
             group: stock
       - text: 'Node {self:word} got error: {err}'
         sign: storage_broken
+        raises: error-state
         cases: *error-type
         unverified: true
       - text: 'Encountered an error={err} on StateMachine'
         sign: apply_broken
+        raises: error-state
         cases: *error-type
         samples:
           - line: "2025-02-11 08:14:02.551 [JRaft-FSMCaller-Disruptor-0] ERROR StateMachineAdapter:72 - Encountered an error=Status[ESTATEMACHINE<10002>: StateMachine meet critical error when applying one or more tasks] on StateMachine com.shop.Stock, it's highly recommended to implement this method"
-            means: 'symptom Text:"Status[ESTATEMACHINE<10002>: StateMachine meet critical error when applying one or more tasks]" Symptom:apply_broken unclear'
+            means: 'symptom Text:"Status[ESTATEMACHINE<10002>: StateMachine meet critical error when applying one or more tasks]" Symptom:apply_broken unclear Condition:error-state'
       - text: 'StateMachine threw when applying entries starting at index={index:int}'
         sign: apply_broken
+        raises: error-state
         samples:
           - line: '2025-02-11 08:14:02.551 [JRaft-FSMCaller-Disruptor-0] ERROR FSMCallerImpl:570 - StateMachine threw when applying entries starting at index=4410. Halting state machine to avoid inconsistency.'
-            means: 'symptom Index:4410 Symptom:apply_broken'
+            means: 'symptom Index:4410 Symptom:apply_broken Condition:error-state'
       - text: '**Critical error**, fail to appendEntries'
         sign: storage_broken
         what: append
@@ -157,6 +162,21 @@ dialects:
         sign: noise
         unverified: true
 
+      - text: 'Deleting snapshot {}/snapshot/'
+        sign: noise
+        samples:
+          - line: '2025-02-11 08:14:02,551 INFO Deleting snapshot /data/raft/stock/snapshot/snapshot_45.'
+            means: 'symptom Symptom:noise'
+      - text: 'Renaming {}/temp to {}/snapshot_{index:int}'
+        sign: snapshot_made
+        samples:
+          - line: '2025-02-11 08:14:02,551 INFO Renaming /data/raft/stock/snapshot/temp to /data/raft/stock/snapshot/snapshot_46.'
+            means: 'symptom Index:46 Symptom:snapshot_made'
+      - text: 'Truncated prefix logs in data path: '
+        sign: noise
+        samples:
+          - line: '2025-02-11 08:14:02,551 INFO Truncated prefix logs in data path: /data/raft/stock/log from log index 45 to 46, cost 0 ms.'
+            means: 'symptom Symptom:noise'
       - text: Snapshot uri is empty
         sign: noise
         unverified: true
@@ -251,16 +271,18 @@ dialects:
             group: stock
       - text: 'Node <{self:word}> ignore PreVoteRequest from {peer:word}, {}as it is not in conf '
         sign: vote_refused
+        raises: stranger-campaigns
         what: not a member
         set: {type: MsgPreVote}
         unverified: true
       - text: 'Node <{self:word}> ignore PreVoteRequest from {peer:word} as it is not in conf '
         sign: vote_refused
+        raises: stranger-campaigns
         what: not a member
         set: {type: MsgPreVote}
         samples:
           - line: '2025-02-11 08:14:02.551 [JRaft-RPC-Processor-2] WARN  NodeImpl:1790 - Node <stock/10.7.0.4:7848> ignore PreVoteRequest from 10.7.0.9:7848 as it is not in conf <ConfigurationEntry [id=LogId [index=2, term=2], conf=10.7.0.5:7848, oldConf=]>.'
-            means: 'symptom Type:MsgPreVote Symptom:vote_refused Self:10.7.0.4:7848 Peer:10.7.0.9:7848 What:not a member'
+            means: 'symptom Type:MsgPreVote Symptom:vote_refused Self:10.7.0.4:7848 Peer:10.7.0.9:7848 What:not a member Condition:stranger-campaigns'
             group: stock
       - text: 'Node <{self:word}> ignore PreVoteRequest from {peer:word}, term={term:int}, currTerm='
         sign: lower_term
@@ -487,6 +509,11 @@ dialects:
       - text: '{}The Raft Group [{group:name}] did not find the Leader node'
         sign: no_leader
         unverified: true
+      - text: 'create raft group : '
+        sign: noise
+        samples:
+          - line: '2025-02-11 08:14:02,551 INFO create raft group : naming_service_metadata'
+            means: 'symptom Symptom:noise'
       - text: Failed to join the cluster, retry...
         sign: join_failed
         unverified: true

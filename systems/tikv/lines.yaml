@@ -3,7 +3,7 @@ shared:
   # The disk refuses writes until its status is Normal again.
   disk-status: &disk-status
     - {if: {now: 'Normal{}'}, sign: quota_cleared}
-    - {trouble: disk_full}
+    - {trouble: disk_full, raises: tikv/disk-nearly-full}
   # With an error of the disk, it is storage that failed.
   disk-error: &disk-error
     - {if: {trouble: [disk_full, disk_broken, corrupted, permission_denied]}, sign: storage_broken, what: snapshot}
@@ -35,7 +35,7 @@ dialects:
         cases: *disk-status
         samples:
           - line: '[2025/02/11 08:14:02.551 +00:00] [WARN] [server.rs:1552] ["disk usage Normal->AlmostFull (raft engine usage: Normal, kv engine usage: AlmostFull), seperated raft"] [thread_id=0x5]'
-            means: 'symptom Symptom:quota_exceeded disk_full'
+            means: 'symptom Symptom:quota_exceeded disk_full Condition:tikv/disk-nearly-full'
       - text: 'reported disk usage changes {} -> {now:name}'
         sign: quota_exceeded
         cases: *disk-status
@@ -191,38 +191,44 @@ dialects:
         unverified: true
       - text: 'send raft msg to raft store fail: {err}'
         sign: overload
+        cases: [{if: {err: ['{}due to full{}', '{}Full{}']}, raises: tikv/queue-full}]
         what: raftstore
         unverified: true
       - text: connect pd failed
         sign: link_down
+        raises: tikv/pd-unreachable
         way: out
         what: PD
         keys: *pd-fields
         samples:
           - line: '[2025/02/11 08:14:02.551 +00:00] [ERROR] [util.rs:698] ["connect pd failed"] [endpoints=10.7.0.4:2379] [error="Grpc(RpcFailure(RpcStatus { code: 14-UNAVAILABLE, message: \"no route to host\", details: [] }))"] [thread_id=0x5]'
-            means: 'symptom Text:"10.7.0.4:2379" Symptom:link_down no_route out What:PD'
+            means: 'symptom Text:"10.7.0.4:2379" Symptom:link_down no_route out What:PD Condition:tikv/pd-unreachable'
       - text: failed to connect pd
         sign: link_down
+        raises: tikv/pd-unreachable
         way: out
         what: PD
         keys: *pd-fields
         unverified: true
       - text: failed to reconnect pd
         sign: link_down
+        raises: tikv/pd-unreachable
         way: out
         what: PD
         keys: *pd-fields
         samples:
           - line: '[2025/02/11 08:14:02.551 +00:00] [WARN] [util.rs:562] ["failed to reconnect pd"] [err="Grpc(RpcFailure(RpcStatus { code: 14-UNAVAILABLE, message: \"connection refused\", details: [] }))"] [thread_id=0x5]'
-            means: 'symptom Text:"Grpc(RpcFailure(RpcStatus { code: 14-UNAVAILABLE, message: \"connection refused\", details: [] }))" Symptom:link_down refused out What:PD'
+            means: 'symptom Text:"Grpc(RpcFailure(RpcStatus { code: 14-UNAVAILABLE, message: \"connection refused\", details: [] }))" Symptom:link_down refused out What:PD Condition:tikv/pd-unreachable'
       - text: failed to connect to PD member
         sign: link_down
+        raises: tikv/pd-unreachable
         way: out
         what: PD
         keys: *pd-fields
         unverified: true
       - text: validate PD endpoints failed
         sign: link_down
+        raises: tikv/pd-unreachable
         way: out
         what: PD
         keys: *pd-fields
@@ -247,11 +253,12 @@ dialects:
         unverified: true
       - text: store id not match
         sign: peer_refused
+        raises: tikv/other-store
         trouble: peer_mismatch
         keys: {my_store_id: self=store-, to_store_id: text}
         samples:
           - line: '[2025/02/11 08:14:02.551 +00:00] [ERROR] [service.rs:680] ["store id not match"] [to_store_id=4] [my_store_id=9]'
-            means: 'symptom Text:"4" Symptom:peer_refused peer_mismatch Self:store-9'
+            means: 'symptom Text:"4" Symptom:peer_refused peer_mismatch Self:store-9 Condition:tikv/other-store'
 
       # Members and commands.
       - text: failed to apply conf change
@@ -843,6 +850,7 @@ dialects:
         unverified: true
       - text: store not match, ignore it
         sign: peer_refused
+        raises: tikv/other-store
         trouble: peer_mismatch
         way: in
         keys: {store_id: self=store-}
@@ -1038,10 +1046,15 @@ dialects:
     otherwise:
       sign: died
       applies: {level: fatal, envelope: TiKV log}
-      cases: [{if: {message: '{}duplicated store address{}'}, sign: id_conflict}]
+      cases:
+        - {if: {message: '{}duplicated store address{}'}, sign: id_conflict, raises: tikv/address-registered}
+        - {if: {message: 'panic_mark_file {}'}, raises: tikv/panic-mark}
+        - {if: {message: '{}maybe another instance is using this directory{}'}, trouble: file_locked}
+        - {if: {message: '{}maybe another instance is binding with this address{}'}, trouble: port_in_use}
+        - {if: {message: ['invalid configuration{}', 'unknown configuration options{}', 'failed to validate {}config{}']}, raises: bad-config}
       hook: readLastWords
       samples:
         - line: '[2023/12/27 04:42:01.909 +08:00] [FATAL] [lib.rs:509] ["Failed to recover sst file: /38457359.sst, error: file still exists"] [backtrace="   0: tikv_util"] [location=components/x.rs:1] [thread_name=store]'
           means: 'symptom Text:"Failed to recover sst file: /38457359.sst, error: file still exists" Symptom:died What:server'
         - line: '[2024/05/06 10:11:12.123 +00:00] [FATAL] [server.rs:1100] ["failed to start node: Grpc(RpcFailure(RpcStatus { code: 2-UNKNOWN, message: \"duplicated store address: id:4 address:\\\"10.0.0.1:20160\\\" , already registered by id:1\", details: [] }))"]'
-          means: 'symptom Text:"failed to start node: Grpc(RpcFailure(RpcStatus { code: 2-UNKNOWN, message: \"duplicated store address: id:4 address:\\\"10.0.0.1:20160\\\" , already registered by id:1\", details: [] }))" Symptom:id_conflict'
+          means: 'symptom Text:"failed to start node: Grpc(RpcFailure(RpcStatus { code: 2-UNKNOWN, message: \"duplicated store address: id:4 address:\\\"10.0.0.1:20160\\\" , already registered by id:1\", details: [] }))" Symptom:id_conflict Condition:tikv/address-registered'

@@ -37,3 +37,11 @@
     - run: pd-ctl -u http://PD:2379 unsafe remove-failed-stores show
       does: shows the progress, until it has finished
     - does: "check each table that was affected in SQL: ADMIN CHECK TABLE"
+
+- causes: [duplicate-id, wrong-peer-address]
+  title: Give the old store its data directory back, or let the new store use another address
+  keep: the data directory of the old store, if it still exists
+  steps:
+    - run: pd-ctl -u http://PD:2379 store
+      does: shows the id, the address and the state of each store
+    - does: if the old data directory exists, mount it and start TiKV with it. Otherwise start the new store on another port

@@ -1,0 +1,14 @@
+# yaml-language-server: $schema=../../docs/conditions.schema.json
+follower-disk-full:
+  like: entries-rejected
+  layer: storage
+  rank: 80
+  needs: 1
+  every: 30
+  cause: disk-full
+  certainty: proven
+  says: "{Peer} {refuses|refuse} entries, because {its disk is|their disks are} too full."
+  step:
+    says: Free space on {peer} outside the data directory, or grow the volume.
+    run: [df -h]
+  harmless: {}

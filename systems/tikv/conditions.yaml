@@ -1,0 +1,43 @@
+# yaml-language-server: $schema=../../docs/conditions.schema.json
+disk-nearly-full:
+  like: quota
+  says: "The disk of {node} is nearly full, so TiKV refuses most writes there."
+  step:
+    says: Free space outside the data directory of {node}, or grow the volume. Check storage.reserve-space and raftstore.capacity as well.
+    run: [df -h]
+# PD has no vote in a region.
+pd-unreachable:
+  like: peer-unreachable
+  costs_vote: false
+  recurs: ""
+  until: [ready]
+  says: "{Node} cannot connect to PD."
+  step:
+    says: Check that PD runs and has a leader, and that {node} reaches its client port.
+    run: ["pd-ctl -u http://PD:2379 member"]
+other-store:
+  like: wrong-member
+  needs: 1
+  until: []
+  says: "{Node} receives messages for another store, which the sender expects at this address."
+  step: &list-stores
+    says: Look in PD's list for a store that has, or had, the address of {node}.
+    run: ["pd-ctl -u http://PD:2379 store"]
+  harmless: {}
+address-registered:
+  like: name-conflict
+  effect: stopped
+  every: 0
+  until: [ready, leader]
+  certainty: proven
+  says: "PD refuses {node}, because another store is registered at its address. Mostly that is the same machine with its former data directory."
+  step: *list-stores
+panic-mark:
+  like: data-unusable
+  says: "{Node} refuses to start, because an earlier run found an error in its data and left a panic mark file."
+  step:
+    says: Find the first fatal line of the earlier run, and copy the data directory. Do not delete the mark file.
+queue-full:
+  like: overloaded
+  needs: 1
+  says: "{Node} discards Raft messages, because the queue of its raftstore is full."
