@@ -125,7 +125,6 @@ address-taken:
   step: &old-entry {says: "List the members, and check whether that entry is left from an earlier installation of this machine."}
 node-name-taken:
   like: join-refused
-  cause: duplicate-id
   says: "{Node} is not let in, because the list of members already has a server with its node name."
   step: *old-entry
 unstarted-member:

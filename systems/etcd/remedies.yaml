@@ -389,3 +389,16 @@
       does: "on NODE: shows who is a member now"
     - does: "on NODE: remove the flag, since each start with it removes all other members again"
     - does: "on the old members: leave etcd stopped and copy their data directories. They may hold writes that NODE lacks"
+
+- causes: [bad-config, port-in-use, start-failed]
+  title: Once the error is mended, start NODE again with its old data
+  keep: the data directory of NODE
+  steps:
+    - does: "on NODE: start it, and watch its log for `ready to serve client requests`. That line comes only when a majority of the members runs"
+
+- causes: [data-dir-missing]
+  title: Bring the data directory of NODE back before you start it
+  not_when: "the directory is lost for good: then see raftdiag explain log-lost"
+  keep: the data of the other members
+  steps:
+    - does: "on NODE: mount the volume again, or move the directory back. Do not start it with an empty directory under its old name"

@@ -3,7 +3,7 @@ locked:
   like: sealed
   ends_process: true
   says: "The swarm is locked on {node}, so this manager neither votes nor serves."
-  step: {says: "Find the unlock key. With autolock, each restart of Docker on a manager needs it."}
+  step: {says: "Find the unlock key, and give it to `docker swarm unlock` on {node}. With autolock, each restart of Docker on a manager needs it."}
 not-reached-back:
   like: cannot-join
   needs: 1
