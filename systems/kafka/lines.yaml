@@ -417,3 +417,5 @@ dialects:
         samples:
           - line: 'org.apache.kafka.common.KafkaException: Failed to acquire lock on file .lock in /srv/kafka. A Kafka instance in another process or thread is using this directory.'
             means: 'symptom Text:"org.apache.kafka.common.KafkaException: Failed to acquire lock on file .lock in /srv/kafka. A Kafka instance in another process or thread is using this directory." Symptom:died file_locked What:start'
+harmless:
+  - {text: the loader is still catching up, when: passing, why: a node that starts waits for its first leader, unless: it goes on after the start}

@@ -85,3 +85,11 @@ no-routes:
     says: Check that the other servers run, and that cluster.routes of {node} names their cluster port.
     run: ["curl -s http://127.0.0.1:8222/routez"]
   unknown: Whether the other servers are down or cannot be reached.
+replica-failed:
+  like: error-state
+  effect: impaired
+  until: [started]
+  says: "A write to a stream failed on {node}, so its replica there takes no more messages and cannot lead."
+  step:
+    says: Check the free space and the kernel's log on {node}, and remove the cause before you restart it.
+    run: [df -h, dmesg -T]

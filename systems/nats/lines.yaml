@@ -129,6 +129,12 @@ dialects:
           - line: "[833] 2026/11/25 17:17:54.105666 [WRN] Failed to install snapshot for '$G > ORDERS > billing' [C-R3F-S854nLhs]: store is closed"
             means: 'symptom Text:"store is closed" Symptom:storage_broken unclear What:snapshot'
             group: '$G > ORDERS > billing'
+      - text: "JetStream stream '{group}' critical write error: {err}"
+        sign: storage_broken
+        raises: nats/replica-failed
+        samples:
+          - line: "[7] 2024/05/06 10:12:12.123458 [ERR] JetStream stream 'ACC > ORDERS' critical write error: write /data/1.blk: input/output error"
+            means: 'symptom Text:"write /data/1.blk: input/output error" Symptom:storage_broken disk_broken Condition:nats/replica-failed'
       - text: "JetStream consumer '{group}' critical write error: {err}"
         sign: storage_broken
         unverified: true
