@@ -47,7 +47,14 @@ type log struct {
 }
 
 // recordings reads the recordings whose faults kept clients from writing.
-func recordings(t *testing.T) (list []*recording) {
+func recordings(t *testing.T) []*recording {
+	return slices.DeleteFunc(allRecordings(t), func(r *recording) bool { return !r.hasBlockedWrites() })
+}
+
+// hasBlockedWrites leaves out an orderly restart of a leader, which may block writes too.
+func (r *recording) hasBlockedWrites() bool { return r.truth.Impact == "blocked" && !r.truth.Healthy }
+
+func allRecordings(t *testing.T) (list []*recording) {
 	t.Helper()
 	paths, err := filepath.Glob("../fixtures/real/*/truth.json")
 	if err != nil || len(paths) == 0 {
@@ -62,9 +69,6 @@ func recordings(t *testing.T) (list []*recording) {
 		}
 		if err := json.Unmarshal(data, &r.truth); err != nil {
 			t.Fatalf("read %s: %v", path, err)
-		}
-		if r.truth.Impact != "blocked" || r.truth.Healthy { // an orderly restart of a leader may block writes, too
-			continue
 		}
 		logs, err := filepath.Glob(filepath.Join(dir, "*.log.gz"))
 		if err != nil || len(logs) == 0 {

@@ -1,0 +1,5 @@
+//go:build long
+
+package hypotheses_test
+
+func init() { isExhaustive = true }
