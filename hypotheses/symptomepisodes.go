@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/conditions"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/patterns"
+	"github.com/raftdiag/raftdiag/internal/answer"
 )
 
 // addEpisodes gives a group its answer, and an episode for each of its incidents. The
@@ -27,6 +28,10 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) {
 	}
 	end := r.conditions.Judge(g.Group, finding)
 	g.Answer = end.Answer
+	if a := end.Answer; end.IsPast && a.Cause != nil {
+		doc, _ := catalogue.Lookup(*a.Cause)
+		a.Because = answer.SayPastCause(g, doc.Name, doc.Title, answer.CauseNodes(a))
+	}
 	last := r.findLastOutcome(g.Group, end)
 	if last != nil && n >= 0 && incidents[n].IsLast && (end.First == nil || outcomes[n].IsOngoing || !r.SeparatesIncidents(end.First.At-incidents[n].To)) &&
 		(outcomes[n].Point == nil || outcomes[n].IsOngoing || last.Point != nil || !end.HasLeader) {

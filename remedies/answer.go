@@ -14,11 +14,7 @@ var nearestCauses = map[string]string{
 	"dns-failure":         "no-address",
 	"address-changed":     "wrong-peer-address",
 	"stopped":             "node-down",
-	"port-in-use":         "node-restart", // its remedy finds out why the node ended, and starts nothing
-	"data-dir-missing":    "node-restart",
 	"out-of-memory":       "node-restart",
-	"bad-config":          "node-restart",
-	"start-failed":        "node-restart",
 	"join-incomplete":     "not-a-voter",
 	"learner-stuck":       "not-a-voter",
 	"membership-mismatch": "not-a-voter",

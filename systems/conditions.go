@@ -25,7 +25,7 @@ var Layers = []string{"storage", "identity", "process", "link", "election", "req
 var Effects = []string{"stopped", "leaderless", "blocked", "impaired", "none"}
 
 // signals are what a line can show to be well again.
-var signals = []string{"leader", "started", "ready", "joined", "unsealed", "alarm-off", "snapshot-saved", "snapshot-installed", "peer-answers", "peer-gossips", "peer-removed"}
+var signals = []string{"leader", "started", "ready", "joined", "unsealed", "alarm-off", "memory-freed", "snapshot-saved", "snapshot-installed", "peer-answers", "peer-gossips", "peer-removed"}
 
 // IsSignal reports whether a name is that of something which ends conditions.
 func IsSignal(name string) bool { return slices.Contains(signals, name) }
@@ -47,7 +47,12 @@ type NodeCondition struct {
 	Recurs      string   `yaml:"recurs" doc:"The condition that it raises when it ends and comes again."`
 	Harmless    Excuse   `yaml:"harmless" doc:"What to say while it does not count."`
 	Meaning     `yaml:",inline"`
+
+	ancestors []string // the conditions that it is like
 }
+
+// IsLike reports whether the condition has its keys from the one of that name.
+func (c *NodeCondition) IsLike(name string) bool { return slices.Contains(c.ancestors, name) }
 
 // A Meaning is what an answer says of a condition or of an error.
 type Meaning struct {
@@ -113,6 +118,7 @@ func (p *Pack) inherit(rows map[string]NodeCondition, c NodeCondition, depth int
 		return c, fmt.Errorf("like: %q is no other condition of this pack or of the pack common", c.Like)
 	}
 	(&decoder{file: c.At.File, budget: math.MaxInt}).decode(c.At.node, reflect.ValueOf(&base).Elem())
+	base.ancestors = append(slices.Clip(base.ancestors), c.Like)
 	return base, err
 }
 

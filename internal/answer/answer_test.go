@@ -60,7 +60,7 @@ func TestChecks(t *testing.T) {
 		{"recovered without times", raftdiag.Fault, nil, raftdiag.Answer{State: raftdiag.Recovered, Proof: line}, raftdiag.Recovered, 1},
 		{"recovered without an end", raftdiag.Fault, nil, raftdiag.Answer{State: raftdiag.Recovered, Since: early, Proof: line}, raftdiag.Open, 1},
 		{"recovered with a node out", raftdiag.Fault, []raftdiag.Episode{nodeDown("m2")}, raftdiag.Answer{State: raftdiag.Recovered, Since: early, Until: late}, raftdiag.Impaired, 1},
-		{"a proven cause may destroy first", raftdiag.Fault, nil, raftdiag.Answer{State: raftdiag.Down, Cause: ptr("log-lost"), Certainty: raftdiag.Proven, Steps: wipe}, raftdiag.Down, 1},
+		{"a proven cause reads first where no other node leads", raftdiag.Fault, nil, raftdiag.Answer{State: raftdiag.Down, Cause: ptr("log-lost"), Certainty: raftdiag.Proven, Steps: wipe}, raftdiag.Down, 2},
 		{"a likely cause reads first", raftdiag.Fault, nil, raftdiag.Answer{State: raftdiag.Down, Cause: ptr("log-lost"), Certainty: raftdiag.Likely, Steps: wipe}, raftdiag.Down, 2},
 	} {
 		t.Run(c.name, func(t *testing.T) {

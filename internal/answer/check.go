@@ -87,10 +87,10 @@ func checkFailedTest(a *raftdiag.Answer, g *raftdiag.Group) {
 }
 
 // checkFirstStep gives every answer but fine a first step, which moves or deletes data
-// only if the cause is proven.
+// only if the cause is proven and another node leads.
 func checkFirstStep(a *raftdiag.Answer, g *raftdiag.Group) {
 	lacks := len(a.Steps) == 0 && a.State != raftdiag.Fine
-	risks := len(a.Steps) > 0 && a.Steps[0].Destroys && !isProven(a)
+	risks := len(a.Steps) > 0 && a.Steps[0].Destroys && !(isProven(a) && hasOtherLeader(g, CauseNodes(a)))
 	if lacks || risks {
 		a.Steps = slices.Insert(slices.Clone(a.Steps), 0, readingStep(a, g))
 	}

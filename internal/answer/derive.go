@@ -78,6 +78,8 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 		}
 	case SeesCommits(g):
 		a.State = raftdiag.Impaired
+	case causes[v.Name].has(stopsNode):
+		a.State = raftdiag.Down
 	}
 	if len(a.Proof) > 0 && a.Proof[0].Time != "" {
 		a.Since = ptr(a.Proof[0].Time)
@@ -241,6 +243,13 @@ func causeOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 	v := about(g, c.Nodes)
 	v.isPast = !isOngoing(e)
 	return sayCause(c.Name, c.Title, v)
+}
+
+// SayPastCause words a cause of trouble that does not last.
+func SayPastCause(g *raftdiag.Group, name, title string, nodes []string) string {
+	v := about(g, nodes)
+	v.isPast = true
+	return sayCause(name, title, v)
 }
 
 // headlineOf words the state of an episode.

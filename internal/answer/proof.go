@@ -37,6 +37,14 @@ func proofOf(g *raftdiag.Group, e *raftdiag.Episode) []raftdiag.Quote {
 			list = append(list, f.Evidence...)
 		}
 	}
+	if len(list) == 0 { // how far the entry came
+		for _, f := range e.Followers {
+			list = append(list, describeGates(g, f.Node, f.Evidence)...)
+		}
+	}
+	if len(list) == 0 && e.StartAt != nil {
+		list = []raftdiag.Quote{{Source: e.StartAt.Source, Line: e.StartAt.Line, Says: "it begins here"}}
+	}
 	list = selectProof(list)
 	if nodes := InvolvedNodes(e); len(nodes) == 1 && IsNamedByFile(g, nodes[0]) {
 		for i := range list {

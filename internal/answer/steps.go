@@ -21,6 +21,7 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 	m := chooseRemedy(a, remedies)
 	var steps []raftdiag.AnswerStep
 	switch {
+	case m == nil && isProven(a) && len(a.Steps) > 0: // nothing is left to decide
 	case m == nil:
 		steps = askSteps(q)
 	case len(m.Steps) == 0 && (isProven(a) || a.FailurePoint != nil): // the catalogue's sentence says where to look

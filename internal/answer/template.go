@@ -38,7 +38,7 @@ func about(g *raftdiag.Group, nodes []string) values {
 	switch {
 	case len(nodes) == 0:
 		v.who = "a node"
-	case len(nodes) == 1 && IsNamedByFile(g, nodes[0]):
+	case len(nodes) == 1 && (IsNamedByFile(g, nodes[0]) || nodes[0] == raftdiag.NodeID(0).String()):
 		v.who = "this node"
 	case len(nodes) > mostNamed:
 		v.who = phrase.Nodes(append(nodes[:mostNamed-1:mostNamed-1], phrase.Count(len(nodes)-mostNamed+1)+" more"))

@@ -32,7 +32,7 @@ var Corrupt = []string{
 	"skips past expected index", "but should have hash", "but last log index is",
 }
 
-// Of is the class of an error's text, in any case; NoTrouble if it is none of storage.
+// Of is the class of an error's text, in any case; NoTrouble if it is none of storage or memory.
 func Of(text string) raftdiag.Trouble {
 	text = strings.ToLower(text)
 	has := func(w string) bool { return strings.Contains(text, w) }
@@ -43,6 +43,8 @@ func Of(text string) raftdiag.Trouble {
 		return raftdiag.DiskBroken
 	case slices.ContainsFunc(Corrupt, has):
 		return raftdiag.Corrupted
+	case has("out of memory"):
+		return raftdiag.OutOfMemory
 	}
 	return raftdiag.NoTrouble
 }

@@ -181,6 +181,11 @@ address-changed:
   cause: address-changed
   says: "{Node} has another address or name than the list of members has for it."
   unknown: ""
+address-not-listed:
+  like: address-changed
+  effect: none
+  certainty: likely
+  says: "The address of {node} is not in its own list of members, so the others call it at an old one."
 sealed:
   like: removed
   rank: 60
@@ -191,6 +196,16 @@ sealed:
   step:
     says: Unseal {node}, or repair its access to the key that unseals it.
   unknown: ""
+seals-itself:
+  like: sealed
+  layer: request
+  effect: impaired
+  needs: 99
+  until: [unsealed, leader, started]
+  certainty: possible
+  says: "{Node} was sealed, and no line shows whether its process was stopped too."
+  step:
+    says: Check whether the process of {node} runs. If it does, unseal it.
 error-state:
   like: removed
   layer: process
@@ -322,7 +337,6 @@ peer-version:
 wrong-member:
   like: other-cluster
   rank: 58
-  needs: 2
   costs_vote: false
   ends_process: false
   until: [peer-removed, peer-answers]
@@ -529,7 +543,7 @@ link-broke:
   rank: 26
   needs: 3
   certainty: possible
-  says: "The connection between {node} and {peer} was closed."
+  says: "Connections of {node} with {peer} break."
   harmless: {kind: a connection is closed, why: a connection that ends once is opened again, unless: it repeats or the peer stays away}
 peer-slow:
   like: peer-unreachable
@@ -564,7 +578,7 @@ no-address:
 gossip-lost:
   like: peer-unreachable
   rank: 20
-  every: 60
+  every: 15
   costs_vote: false
   until: [peer-gossips, peer-answers, peer-removed]
   certainty: possible
@@ -579,7 +593,7 @@ link-flaps:
   takes: []
   recurs: ""
   cause: flapping-link
-  says: "The connection between {node} and {peer} broke {count} times."
+  says: "{Node} lost contact with {peer} {count} times."
   step:
     says: See in the log of {peer} whether it restarts. If it does not, look for packet loss, or a proxy that cuts long connections.
     run: ["ping -c 100 -i 0.2 {host}"]
@@ -668,7 +682,7 @@ no-leader:
 lost-majority:
   layer: election
   effect: none
-  rank: 34
+  rank: 32
   until: [leader]
   cause: quorum-lost
   certainty: proven

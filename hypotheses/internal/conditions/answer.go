@@ -30,7 +30,11 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 	a := v.newAnswer(raftdiag.Down, "voters-down", dead)
 	_, size := v.Voters(v.group)
 	a.Scope, a.Since = raftdiag.ClusterScope, v.FormatStamp(v.finding.First.At)
-	a.Headline = values{nodes: v.nameNodes(dead), count: len(dead), voters: size}.fill(v.States["voters-down"])
+	sentence := "voters-down"
+	if !v.HasVoterList(v.group) {
+		sentence = "named-voters-down"
+	}
+	a.Headline = values{count: len(dead), voters: size}.fill(v.States[sentence])
 	isDead := func(m *history.Member) bool { return slices.Contains(dead, m) }
 	var root *condition
 	if c := findWorst(generic.Filter(v.open, func(c *condition) bool { return isDead(c.node) && c.Effect == stopped })); c != nil {
@@ -67,7 +71,7 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 // answerTrouble answers with the worst of the conditions that hold at the end.
 func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader bool) *raftdiag.Answer {
 	root := v.findRoot(worst, v.open)
-	if root == worst && worst.name == "no-leader" && !v.HasVoterList(v.group) { // the peer that it misses may be the one that it needs
+	if root == worst && worst.is("no-leader") && !v.HasVoterList(v.group) { // the peer that it misses may be the one that it needs
 		root = cmp.Or(v.find(worst.node, func(c *condition) bool { return c.CostsVote && c.reason == v.reasons["name_unknown"] }), root)
 	}
 	nodes := v.listNodes(func(c *condition) bool {
@@ -75,7 +79,7 @@ func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader b
 	})
 	sentence := worst.Effect
 	switch {
-	case worst.isDown() && v.isRestarted(worst) && worst.Every == 0 && worst.name != "no-leader" && worst.events == 1:
+	case worst.isDown() && v.isRestarted(worst) && worst.Every == 0 && !worst.is("no-leader") && worst.events == 1:
 		sentence, nodes = "restarted", []*history.Member{worst.node}
 	case worst.Effect == stopped && v.isRestarted(worst):
 		sentence, nodes = "restarts", []*history.Member{worst.node}
@@ -100,8 +104,11 @@ func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader b
 		if root == worst && !isFound {
 			a.Because = v.valuesOf(root).fill(root.reasonSays())
 		}
-	case hasLeader && worst.name != "quota" && worst.name != "commits-wait" && v.countLogs() > 1:
+	case hasLeader && !slices.Contains(worst.Until, "alarm-off") && !worst.is("commits-wait") && v.countLogs() > 1:
 		a.State, a.Headline = raftdiag.Impaired, values{nodes: v.nameNodes(nodes)}.fill(v.States["member-out"])
+		if generic.Deref(a.Cause) == "quorum-lost" { // the others have one
+			v.explainExclusion(a, worst)
+		}
 	case size-len(out) < v.Quorum(v.group) && (size >= usualVoters || v.HasVoterList(v.group)) && !v.isRefusedByPeers(worst):
 		if a.Scope = raftdiag.ClusterScope; sentence == leaderless {
 			a.Headline = v.States["cluster-leaderless"]
@@ -116,6 +123,18 @@ func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader b
 	}
 	v.addOtherTrouble(a, root, counted)
 	return a
+}
+
+// explainExclusion gives the cause of a node's missing leader while the others have one.
+func (v *view) explainExclusion(a *raftdiag.Answer, c *condition) {
+	stated := generic.Filter(slices.Concat(v.open, v.past), func(o *condition) bool { return o.isStated() && o.last.End >= c.first.At-v.Timeouts(history.Quiet) })
+	if len(stated) > 0 {
+		a.Proof = nil
+		v.setCause(a, slices.MaxFunc(stated, compareRanks))
+		v.addProof(a, c.best)
+		return
+	}
+	v.setMeaning(a, v.Excluded, v.valuesOf(c))
 }
 
 // findSince returns when a condition began, within the last run of its process that it concerns.
@@ -143,15 +162,17 @@ func (v *view) answerHint(worst *condition) *raftdiag.Answer {
 	switch {
 	case worst.Effect == stopped:
 		a.Headline = v.valuesOf(worst).fill(v.States["restarted"])
-	case worst.name != "no-leader":
+	case !worst.is("no-leader"):
 		if a.Headline = v.valuesOf(worst).fill(worst.Says); root == worst && !isFound {
 			a.Because = v.valuesOf(root).fill(root.reasonSays())
 		}
 		a.Unknown = append(a.Unknown, v.Unknown["lasts"])
+	case root == worst && !isFound && worst.first.Sign != raftdiag.NoLeaderKnown && worst.last.Sign != raftdiag.NoLeaderKnown: // any election begins so
+		a.Cause, a.Because, a.Certainty = nil, "", raftdiag.Proven
 	case root == worst && !isFound:
 		a.Because = v.States["few-votes"]
 	}
-	if a.Since = v.FormatStamp(worst.first.At); a.Cause != nil && (root.Effect != noEffect || root.isGuessed || root.Certainty != raftdiag.Proven || isFound) && worst.Effect != stopped {
+	if a.Since = v.FormatStamp(worst.first.At); a.Cause != nil && (root.Effect != noEffect || root.isGuessed || root.Certainty != raftdiag.Proven || isFound) && worst.Effect != stopped && (!isFound || v.countLogs() == 1) {
 		a.Certainty = raftdiag.Possible
 	}
 	v.addProof(a, worst.best)
@@ -198,9 +219,19 @@ func (v *view) answerCalm(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 	case f != nil && f.IsOngoing && proof == nil:
 		a.Headline, a.Certainty = v.States["too-little"], lower(a.Certainty, raftdiag.Possible)
 		return a, first
+	case hasLeader && f != nil && trait.Has(f.Cause, trait.NodeIsDown) && !v.areBack(f) && !slices.ContainsFunc(f.Nodes, func(m *history.Member) bool { return !m.HasLog() || m.LastLineAt() > f.First.At }):
+		out := v.newAnswer(raftdiag.Impaired, "member-out", f.Nodes)
+		a.State, a.Scope, a.Headline, a.Nodes = out.State, raftdiag.ClusterScope, out.Headline, out.Nodes
+		return a, first
+	case proof != nil && !hasLeader && past != nil && past.endedBy == proof && past.About == "" && !v.HasKnownLeader(v.group) && !v.IsLeaderlessAtEnd(v.group):
+		a.State, a.Headline, a.Until, a.Unknown = raftdiag.Recovered, v.States["recovered"], v.FormatStamp(proof.At), []string{v.Unknown["commits"]}
+		a.Proof = check.AddQuotes(a.Proof[:min(len(a.Proof), 2)], v.Quote(proof, "it ends here"))
 	case proof != nil && hasLeader && (f == nil || v.areBack(f)):
 		a.State, a.Scope, a.Headline, a.Until = raftdiag.Recovered, raftdiag.ClusterScope, v.States["recovered"], v.FormatStamp(proof.At)
 		a.Proof = check.AddQuotes(a.Proof[:min(len(a.Proof), 2)], v.Quote(proof, "it ends here"))
+	}
+	if v.isPast = true; a.State == raftdiag.Recovered && (trait.Has(generic.Deref(a.Cause), trait.NodeIsDown) || generic.Deref(a.Cause) == "stopped") {
+		a.Steps, a.Unknown = []raftdiag.AnswerStep{}, []string{} // they are about a node that is still down
 	}
 	return a, nil
 }
@@ -344,14 +375,14 @@ func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
 	row, isKnown := v.Findings[f.Cause]
 	isAlone := v.countLogs() == 1
 	if root != nil {
-		isWeak := root.Layer == "election" && root.name != "outsider-campaigns" || root.Layer == "request" && root.reason == nil || a.Certainty == raftdiag.Possible && !row.NeedsBothEnds
+		isWeak := root.Layer == "election" && !root.is("outsider-campaigns") && (root.name != "votes-split" || !isAlone) || root.Layer == "request" && root.reason == nil || a.Certainty == raftdiag.Possible && !row.NeedsBothEnds
 		isOlder := f.To < root.first.At-v.Timeouts(history.Quiet)
 		isStated := root.isStated() || root.depth() < 3 && root.Certainty == raftdiag.Proven && root.name != "exited" || root.reason == v.reasons["name_unknown"]
 		isSaid := root.EndsProcess || root.Effect == stopped
 		if isSaid && f.Cause == "node-down" && slices.Contains(f.Nodes, root.node) {
 			return false
 		}
-		if isOlder || isStated || isAlone && !isWeak || a.Cause != nil && f.Certainty == raftdiag.Possible && isAlone || a.Cause != nil && *a.Cause == f.Cause && isAlone {
+		if isOlder || isStated && (f.Cause != "duplicate-id" || isAlone) || isAlone && !isWeak || a.Cause != nil && f.Certainty == raftdiag.Possible && isAlone || a.Cause != nil && *a.Cause == f.Cause && isAlone {
 			return false
 		}
 	}
@@ -359,7 +390,8 @@ func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
 		return false
 	}
 	row.Cause, row.Certainty = f.Cause, f.Certainty
-	if isAlone && row.NeedsBothEnds {
+	isSilent := slices.ContainsFunc(f.Nodes, func(m *history.Member) bool { return m.LastLineAt() < f.First.At })
+	if isAlone && row.NeedsBothEnds || isSilent && f.Cause == "process-paused" { // only its own later lines tell a pause from an end
 		row.Certainty = raftdiag.Possible
 	} else if isAlone {
 		row.Certainty = lower(row.Certainty, raftdiag.Likely)

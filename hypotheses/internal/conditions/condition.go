@@ -22,14 +22,15 @@ type condition struct {
 	until       []string      // the signals that end it, beside those of its row
 	endedBy     *history.Fact
 
-	lines      int
-	events     int         // the lines of one moment are one event
-	statements []statement // of the newest event
-	eventAt    raftdiag.Stamp
-	longestGap raftdiag.Stamp // between two events
-	took       time.Duration  // the longest that a line prints
-	isGuessed  bool           // no rule knows its lines: it only suggests a cause
-	isProven   bool           // one of its lines is enough
+	lines        int
+	events       int         // the lines of one moment are one event
+	statements   []statement // of the newest event
+	eventAt      raftdiag.Stamp
+	longestGap   raftdiag.Stamp // between two events
+	took         time.Duration  // the longest that a line prints
+	isGuessed    bool           // no rule knows its lines: it only suggests a cause
+	isRecurrence bool           // it counts how often another came again
+	isProven     bool           // one of its lines is enough
 
 	parts []*condition // the conditions of which it is made
 }
@@ -56,14 +57,13 @@ type statement struct {
 // missedPeriods is for how many of its periods a log goes on without a condition before it lapses.
 const missedPeriods = 3
 
-// sameMoment is the part of an election timeout within which equal lines tell of one event,
-// as those of two streams to one peer do.
-const sameMoment = 0.02
+// sameMoment is the time within which equal lines tell of one event, as those of two streams to one peer do.
+const sameMoment = raftdiag.Stamp(20 * time.Millisecond)
 
 // add counts a line.
 func (c *condition) add(h *history.History, f *history.Fact, r *reason) {
-	s, moment := statement{f.Sign, f.What(), f.About}, raftdiag.Stamp(sameMoment*float64(h.Timeout))
-	isAgain := slices.Contains(c.statements, s) && (!h.HasStamps || f.At-c.eventAt > moment)
+	s := statement{f.Sign, f.What(), f.About}
+	isAgain := slices.Contains(c.statements, s) && (!h.HasStamps || f.At-c.eventAt > sameMoment)
 	if c.events == 0 || isAgain || h.HasStamps && f.At-c.eventAt > h.Timeouts(history.Missed) {
 		if c.events > 0 {
 			c.longestGap = max(c.longestGap, f.At-c.last.End)
@@ -74,7 +74,7 @@ func (c *condition) add(h *history.History, f *history.Fact, r *reason) {
 		c.statements = append(c.statements, s)
 	}
 	if f.Times > 1 {
-		c.events += min(int((f.End-f.At)/(moment+1)), f.Times-1)
+		c.events += min(int((f.End-f.At)/sameMoment), f.Times-1)
 		c.longestGap = max(c.longestGap, (f.End-f.At)/raftdiag.Stamp(f.Times-1))
 	}
 	if c.first == nil {
@@ -93,6 +93,9 @@ func (c *condition) add(h *history.History, f *history.Fact, r *reason) {
 	c.took = max(c.took, f.Duration)
 	c.isProven = c.isProven || c.isStated() || r != nil && r.Proves && c.CostsVote
 }
+
+// is reports whether the condition has that name, or is like the one that has.
+func (c *condition) is(name string) bool { return c.name == name || c.IsLike(name) }
 
 // isStated reports whether the error in a line of the condition names the fault itself.
 func (c *condition) isStated() bool { return c.reason != nil && c.reason.Rank >= statedRank }

@@ -1,6 +1,7 @@
 package conditions
 
 import (
+	"net/netip"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
@@ -26,7 +27,7 @@ func (v *view) addLostMajorities() {
 				parts[i] = c
 			}
 		}
-		isLeaderless := v.find(m, func(c *condition) bool { return c.Effect == leaderless || c.name == "cannot-register" }) != nil
+		isLeaderless := v.find(m, func(c *condition) bool { return c.Effect == leaderless || c.is("cannot-register") }) != nil
 		all := max(size, len(parts)+1)
 		if !v.HasVoterList(v.group) {
 			all = max(all, usualVoters)
@@ -41,7 +42,7 @@ func (v *view) addLostMajorities() {
 		}
 		c.isProven = isLeaderless || !slices.ContainsFunc(parts, func(p *condition) bool { return !p.counts() })
 		for _, o := range v.open { // a node without a majority does not get a leader by waiting
-			o.isProven = o.isProven || o.node == m && o.name == "no-leader" && c.reason != nil
+			o.isProven = o.isProven || o.node == m && o.is("no-leader") && c.reason != nil
 		}
 		v.open = append(v.open, c)
 	}
@@ -102,6 +103,40 @@ func (v *view) addOwnClusters() {
 	if len(own) > 1 {
 		v.open = append(v.open, own...)
 	}
+}
+
+// addUnlistedAddresses adds a condition for each node that campaigns from an IP address
+// which the list of members that it started with does not have.
+func (v *view) addUnlistedAddresses() {
+	for _, c := range generic.Filter(v.open, func(c *condition) bool { return c.is("no-leader") }) {
+		var listed, own []netip.AddrPort
+		var list *history.Fact
+		for _, f := range v.FactsBy[c.node.Index] {
+			switch {
+			case f.Symptom == nil || f.Group != c.group:
+			case len(f.Symptom.Members) > 0 && f.HasSign(raftdiag.StartedUp, raftdiag.Membership):
+				list, listed, own = f, nil, nil
+				for _, m := range f.Symptom.Members {
+					listed = append(listed, parseAddresses(m.Words)...)
+				}
+			case f.Sign == raftdiag.RoleTaken && f.View == history.Leaderless:
+				own = parseAddresses(f.Symptom.Self)
+			}
+		}
+		if list != nil && len(own) == 1 && len(listed) == len(list.Symptom.Members) && !slices.Contains(listed, own[0]) {
+			v.open = append(v.open, v.derive("address-not-listed", c.node, list))
+		}
+	}
+}
+
+// parseAddresses returns the words that are an IP address of one machine with a port, each once.
+func parseAddresses(words []string) (list []netip.AddrPort) {
+	for _, w := range words {
+		if a, err := netip.ParseAddrPort(w); err == nil && !a.Addr().IsUnspecified() && !slices.Contains(list, a) {
+			list = append(list, a)
+		}
+	}
+	return list
 }
 
 // addLeaderDoubts adds what speaks against the last leader, although no node says that it has none.

@@ -30,6 +30,7 @@ type End struct {
 	First       *history.Fact // where the trouble begins that lasts to the end; nil if none does
 	HasLeader   bool          // a leader is known at the end, and nothing speaks against its quorum
 	IsUnsettled bool          // trouble ended too shortly before the logs do
+	IsPast      bool          // the answer is about trouble that does not last; its cause has no sentence
 	IsBorne     bool          // the trouble is of a kind that a group with a leader commits in spite of
 	LacksLeader bool          // no log knows a leader, for longer than an election takes
 	LacksQuorum bool          // each voter says that it reaches no majority
@@ -42,6 +43,7 @@ type view struct {
 	finding    *Finding
 	open, past []*condition
 	leader     *history.Member   // the last one that is known
+	isPast     bool              // the trouble of the answer does not last
 	suspects   []*history.Member // who has the cause of the answer
 }
 
@@ -71,12 +73,13 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 	}
 	v.addLostMajorities()
 	v.addOwnClusters()
+	v.addUnlistedAddresses()
 	v.addLeaderDoubts()
 	end := &End{HasLeader: v.hasLeader()}
 	counted := generic.Filter(v.open, func(c *condition) bool { return c.Effect != noEffect && v.holds(c) })
 	hints := generic.Filter(v.open, func(c *condition) bool {
 		isOver := finding != nil && !finding.IsOngoing && c.Layer == "link" && c.last.End <= finding.To
-		return c.Effect != noEffect && !c.isGuessed && !isOver && (c.Harmless.Why == "" || c.last.At >= j.ShutdownAt) && !v.holds(c)
+		return c.Effect != noEffect && !c.isGuessed && !isOver && !c.isRecurrence && (c.Harmless.Why == "" || c.last.At >= j.ShutdownAt) && !v.holds(c)
 	})
 	switch worst := findWorst(counted); {
 	case finding != nil && len(finding.Dead) > 0:
@@ -91,6 +94,9 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 		end.Answer, end.First = v.answerHint(worst), worst.first
 	default:
 		end.Answer, end.First = v.answerCalm(end.HasLeader)
+		if end.IsPast = v.isPast; v.isPast {
+			end.Answer.Because = ""
+		}
 		end.IsUnsettled = end.Answer.Headline == v.States["just-ended"]
 	}
 	end.IsBorne = !slices.ContainsFunc(slices.Concat(counted, hints), func(c *condition) bool {
@@ -104,7 +110,7 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 	}
 	_, isStale := j.LeaderlessAtEnd(group)
 	end.LacksLeader = !isStale && j.IsLeaderlessAtEnd(group) && slices.ContainsFunc(v.open, func(c *condition) bool {
-		return c.Effect == leaderless && v.holds(c) && !v.isRefusedByPeers(c) || c.name == "lost-majority"
+		return c.Effect == leaderless && v.holds(c) && !v.isRefusedByPeers(c) || c.is("lost-majority")
 	})
 	voters, size := j.Voters(group)
 	end.LacksQuorum = size > 1 && len(voters) == size && (j.HasVoterList(group) || j.ShowsAllMembers) && !end.HasLeader &&
@@ -146,7 +152,7 @@ func (v *view) isOpen(c *condition) bool {
 		return false
 	case c.Layer == "election" && c.peer != nil && v.IsAligned && v.KnowsLeaderSince(c.peer, c.last.At-v.Timeouts(history.Around)):
 		return false
-	case c.name == "no-leader" && c.last.View == history.Leaderless:
+	case c.is("no-leader") && c.last.View == history.Leaderless:
 		l := v.Groups[c.group]
 		if l == nil || l.IsMixed || l.OpenLeaderless[c.node] == nil && c.last.At < v.ShutdownAt {
 			return false
@@ -154,7 +160,12 @@ func (v *view) isOpen(c *condition) bool {
 		if isLedLater && !c.counts() { // many followers do not log whom they follow
 			return c.last.Sign == raftdiag.NoLeaderKnown && l.LastNamed != nil && l.LastNamed.Sign == raftdiag.LeaderKnown && c.node.LastLineAt()-c.last.End <= v.Timeouts(history.Around)
 		}
-		return v.IsLeaderlessAtEnd(c.group) || !c.hasLapsed(v.History, end)
+		hasCeased := c.last.Sign != raftdiag.NoLeaderKnown && c.longestGap > 0 && v.IsAligned && end-c.last.End > missedPeriods*max(c.longestGap, v.Timeouts(history.Missed))
+		return v.IsLeaderlessAtEnd(c.group) || !hasCeased && !c.hasLapsed(v.History, end)
+	case v.isRestarted(c) && (c.EndsProcess || c.Effect == stopped) && c.Layer != "identity" && v.isBack(c.node):
+		return false
+	case c.peer != nil && c.Every > 0 && v.IsAligned && len(v.Runs[c.peer.Index]) > 0 && v.Runs[c.peer.Index][len(v.Runs[c.peer.Index])-1].At > c.last.End && v.isBack(c.peer):
+		return false
 	case c.Every == 0 && c.isDown() && v.isRestarted(c):
 		return c.node.LastLineAt()-runs[len(runs)-1].At <= v.Timeouts(history.Retried) // many followers log nothing once they work
 	case c.CostsVote && c.counts() && v.isStillOut(c):
@@ -190,6 +201,13 @@ func (v *view) isRestarted(c *condition) bool {
 	return len(runs) > 0 && runs[len(runs)-1].Seq > c.last.Seq
 }
 
+// isBack reports whether a member has known a leader since its last start, or a leader has reached it.
+func (v *view) isBack(m *history.Member) bool {
+	start := v.Runs[m.Index][len(v.Runs[m.Index])-1]
+	isDead := slices.ContainsFunc(history.Between(v.FactsBy[m.Index], start.At, history.Forever), history.WithSign(raftdiag.Died))
+	return !isDead && (v.KnowsLeaderSince(m, start.At) || v.IsAligned && v.leader != nil && v.leader != m && v.IsConnectedSince(m, start.At))
+}
+
 // isStillOut reports whether the log of a peer that was missed ends before that, and no node reaches it later.
 func (v *view) isStillOut(c *condition) bool {
 	return c.peer != nil && c.peer.HasLog() && v.IsAligned && c.peer.LastLineAt() < c.first.At+v.Timeouts(history.Around) &&
@@ -202,15 +220,20 @@ func (v *view) holds(c *condition) bool {
 	if c.isGuessed {
 		return false
 	}
-	if c.isProven && (c.Layer != "link" || !v.isStarting(c.node)) || c.Needs <= 1 && c.Layer != "request" && c.Layer != "link" {
+	if c.isProven && (c.Layer != "link" || !v.isStarting(c.node)) || c.Needs <= 1 && c.Layer != "request" && c.Layer != "link" && c.Harmless.Why == "" {
 		return !v.isRestarted(c) || !c.isDown() || c.events > 1 || c.depth() < 2
 	}
 	end := min(c.node.LastLineAt(), v.ShutdownAt)
 	if v.isStarting(c.node) {
 		return c.events >= max(c.Needs, history.Repeated)
 	}
-	if c.name == "no-leader" && v.HasStamps && c.last.View == history.Leaderless && end-c.first.At > v.Timeouts(history.Missed) {
+	if c.is("no-leader") && v.HasStamps && c.last.View == history.Leaderless && end-c.first.At > v.Timeouts(history.Missed) {
 		return true // an election would have ended by then
+	}
+	if c.is("no-leader") && c.last.View == history.Leaderless && v.find(c.node, func(o *condition) bool {
+		return o != c && o.Layer != "request" && o.Effect != leaderless && o.counts() && (o.events > 1 || o.reason != nil)
+	}) != nil {
+		return true // it is in other trouble too, so this is no ordinary election
 	}
 	return c.counts()
 }
@@ -227,7 +250,7 @@ func (v *view) isStarting(m *history.Member) bool {
 func (v *view) isRefusedByPeers(c *condition) bool {
 	said := history.Between(v.FactsBy[c.node.Index], c.first.At, history.Forever)
 	isOthers := func(o *condition) bool {
-		return o.node != c.node && o.Effect == leaderless || o.node == c.node && (o.CostsVote || o.name == "lost-majority")
+		return o.node != c.node && o.Effect == leaderless || o.node == c.node && (o.CostsVote || o.is("lost-majority"))
 	}
 	return !slices.ContainsFunc(v.open, isOthers) && history.CountLines(generic.Filter(said, history.WithSign(raftdiag.VoteDenied))) > 0 &&
 		!slices.ContainsFunc(said, func(f *history.Fact) bool {
@@ -254,7 +277,7 @@ func (v *view) hasLeader() bool {
 
 // findStop returns the orderly stop with which the log of a member ends, or nil.
 func (v *view) findStop(m *history.Member) *condition {
-	return v.find(m, func(c *condition) bool { return c.name == "stopped" && v.FinalStop[m.Index] != nil })
+	return v.find(m, func(c *condition) bool { return c.is("stopped") && v.FinalStop[m.Index] != nil })
 }
 
 // find returns an open condition of a member for which is returns true, or nil.

@@ -91,7 +91,7 @@ permission_denied:
   family: disk
   rank: 85
   certainty: likely
-  cause: disk-failed
+  cause: start-failed
   says: The process may not read or write a file. The data itself is not damaged.
   step: {says: Compare the owner of the file in the proof line with the user that the service runs as.}
 corrupted:

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -54,11 +55,17 @@ func (v *view) findRoot(c *condition, among []*condition) *condition {
 // explains reports whether one condition accounts for another. A cause lies in a deeper
 // layer than its effect, or tells more in the same layer, so no chain of them is a cycle.
 func (v *view) explains(cause, effect *condition) bool {
+	if effect.name == "exited" && cause.name != "exited" && cause.last == effect.last && cause.EndsProcess && cause.rank() >= effect.rank() {
+		return true // one line says both
+	}
+	if cause.node != effect.node && cause.first.At > effect.last.End+v.Timeouts(history.Around) && v.IsAligned {
+		return false
+	}
 	if cause.depth() > effect.depth() || cause.depth() == effect.depth() && cause.rank() <= effect.rank() || cause.Cause == "" || !cause.counts() && !cause.EndsProcess {
 		return false
 	}
 	switch {
-	case effect.isStated():
+	case effect.isStated(), cause.Layer == "link" && cause.Certainty == raftdiag.Possible && cause.reason == nil && effect.Certainty == raftdiag.Proven:
 		return false
 	case effect.Effect == stopped:
 		return cause.node == effect.node && cause.EndsProcess && effect.last.End-cause.last.End <= v.Timeouts(history.Quiet)
@@ -67,8 +74,8 @@ func (v *view) explains(cause, effect *condition) bool {
 			return p == cause && p.depth() < effect.depth() || p != cause && v.explains(cause, p)
 		})
 	case effect.peer != nil && cause.node == effect.peer:
-		return cause.counts() && (cause.isDown() || cause.name == "stopped" || cause.Layer == "identity" || effect.reason == nil && cause.depth() < effect.depth())
-	case cause.node != effect.node || !cause.counts() || cause.name == "stopped":
+		return cause.counts() && (cause.isDown() || cause.is("stopped") || cause.Layer == "identity" || effect.reason == nil && cause.depth() < effect.depth())
+	case cause.node != effect.node || !cause.counts() || cause.is("stopped"):
 		return false
 	case effect.Layer == "link":
 		return cause.Layer == "identity" && (cause.peerName == "" || cause.peerName == effect.peerName) && (cause.isDown() || cause.isStated() || cause.CostsVote)

@@ -60,6 +60,7 @@ func (v *view) nameNodes(nodes []*history.Member) []string {
 			names = append(names, m.Name)
 		}
 	}
+	slices.Sort(names)
 	return names
 }
 
@@ -122,7 +123,7 @@ func (x values) fill(sentence string) string {
 			}
 			return one
 		}
-		if first, _, _ := strings.Cut(text, " "); name[0] < 'a' && slices.Contains([]string{"a", "this", "node", "nodes"}, first) { // a name keeps its case
+		if first, _, isPhrase := strings.Cut(text, " "); isPhrase && name[0] < 'a' && slices.Contains([]string{"a", "this", "node", "nodes"}, first) { // a name keeps its case
 			return strings.ToUpper(text[:1]) + text[1:]
 		}
 		return text

@@ -6,12 +6,13 @@ states:
   restarted: "{Node} failed and {has|have} started again, and no line shows that {it works|they work}."
   restarts: "{Node} fails each time that it is started."
   runs-after-crash: "{Node} logged a fatal error. Its process writes on, but no line shows that it works."
-  few-votes: Too few voters may be answering it.
+  few-votes: Too few voters answer it.
   too-little: The logs end in trouble, and too soon to show whether it lasts.
   leaderless: "{Node} {has|have} no leader, so no write passes through {it|them}."
   blocked: "{Node} {does|do} not serve writes."
   cluster-leaderless: The cluster has no leader, so no write passes.
   voters-down: "The cluster has no quorum, because {count} of its {voters} voters are out."
+  named-voters-down: "The cluster has no quorum, because {count} of the {voters} voters that the lines name are out."
   member-out: "The cluster has a leader, but {node} {is|are} out."
   leader-just-lost: "{Node} {knows|know} no leader where the log ends, and these lines do not show whether that lasts."
   starting: "The log ends while {node} {starts|start}, before a line names a leader."
@@ -28,6 +29,13 @@ unknown:
 
 step:
   says: Run raftdiag again with the logs of all nodes, from some minutes before the trouble until now.
+
+# A node has no leader, the others have one, and no line says why.
+excluded:
+  cause: unreachable
+  certainty: possible
+  says: "{Node} does not hear the leader."
+  step: {says: "Check that {node} is in the leader's list of members, and that the two reach each other."}
 
 # What only several lines, or the logs of several nodes, show together: by cause.
 findings:

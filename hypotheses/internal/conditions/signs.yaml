@@ -16,6 +16,7 @@
 - {sign: died, what: [start, listener], raises: [start-failed, exited]}
 - {sign: died, when: names-storage, raises: [storage-suspected, exited]}
 - {sign: died, raises: [exited]}
+- {sign: stopping, what: [sealed], raises: [seals-itself, stopped]}
 - {sign: stopping, raises: [stopped]}
 - {sign: serving, shows: [ready]}
 

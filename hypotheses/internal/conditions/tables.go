@@ -80,6 +80,7 @@ type sentences struct {
 	States   map[string]string     `yaml:"states"`
 	Unknown  map[string]string     `yaml:"unknown"`
 	Step     systems.FirstStep     `yaml:"step"`
+	Excluded systems.Meaning       `yaml:"excluded"`
 	Findings map[string]findingRow `yaml:"findings"`
 }
 

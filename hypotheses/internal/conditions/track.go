@@ -105,7 +105,7 @@ func (j *Judge) take(f *history.Fact) {
 	for _, signal := range row.Shows {
 		j.show(own, signal, f)
 	}
-	if len(row.Raises) == 0 || f.Sign != raftdiag.ShuttingDown && (f.Trouble == raftdiag.Cancelled || j.IsRoutine(f) && j.endsInTime(f)) {
+	if len(row.Raises) == 0 || f.Sign != raftdiag.ShuttingDown && !f.BeginsRun && (f.Trouble == raftdiag.Cancelled || j.IsRoutine(f) && j.endsInTime(f)) {
 		return
 	}
 	for _, name := range row.Raises {
@@ -195,7 +195,7 @@ func (j *Judge) countRecurrence(name string, before, again *history.Fact) {
 		return
 	}
 	if c := j.raise(name, again, 0); c.first == again {
-		c.first, c.events = before, 2
+		c.first, c.events, c.isRecurrence = before, 2, true
 	} else {
 		c.events = max(c.events, c.lines+1)
 	}
