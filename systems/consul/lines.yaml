@@ -1479,6 +1479,12 @@ dialects:
         samples:
           - line: '  | * Vault is sealed'
             means: 'symptom Symptom:request_failed Condition:vault/other-is-sealed'
+      - text: '* Vault is sealed"'
+        sign: request_failed
+        raises: vault/other-is-sealed
+        samples:
+          - line: '* Vault is sealed"'
+            means: 'symptom Symptom:request_failed Condition:vault/other-is-sealed'
       - text: seal configuration missing, not initialized
         logger: core
         sign: noise

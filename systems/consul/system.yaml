@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/system.schema.json
 name: consul
 title: Consul
-detect: [agent.server, 'consul[', 'consul: ', Consul agent, ':8300']
+detect: [agent.server, agent.anti_entropy, 'consul[', 'consul: ', Consul agent, ':8300']
 election_timeout: 5s  # raft_multiplier 5
 logging: log_level = "debug" adds votes. No level prints messages.
 data_folder: raft

@@ -2,6 +2,7 @@
 
 local-peer-address:
   like: peer-unreachable
+  layer: identity
   rank: 56
   takes: []
   cause: wrong-peer-address

@@ -22,6 +22,7 @@ shared:
   call-error: &call-error
     - &no-descriptors {if: {trouble: too_many_files}, sign: overload, clear: [way, peer], raises: hashicorp-raft/no-descriptors}
     - {if: {event.text: ['dial tcp 0.0.0.0:{:int}: {}', 'dial tcp [::]:{:int}: {}', 'dial tcp 127.0.1.1:{:int}: {}']}, raises: hashicorp-raft/local-peer-address}
+    - {if: {logger: '{}storage.raft', event.text: 'remote error: tls: internal error'}, raises: vault/peer-without-key}
   wildcard-candidate: &wildcard-candidate
     - {if: {event.peer: ['0.0.0.0:{}', '[::]:{}']}, raises: hashicorp-raft/wildcard-candidate}
   # The byte that begins a request names no call of Raft.
@@ -363,11 +364,13 @@ dialects:
         samples:
           - line: '2024-05-06T10:11:12.000Z [WARN]  agent.server.raft: not part of stable configuration, aborting election'
             means: 'symptom Symptom:campaign_barred What:not part of stable configuration'
+      # A whole election has passed without a winner.
       - text: Election timeout reached, restarting election
         sign: campaign
+        raises: long-without-leader
         samples:
           - line: '2024-05-06T10:11:17.000Z [WARN]  nomad.raft: Election timeout reached, restarting election'
-            means: 'symptom Symptom:campaign'
+            means: 'symptom Symptom:campaign Condition:long-without-leader'
       - text: voting for self
         sign: campaign
         keys: {id: self}
@@ -681,6 +684,8 @@ dialects:
             means: 'symptom Text:"dial tcp 10.0.0.3:4647: connect: connection refused" Symptom:link_down refused out Peer:10.0.0.3:4647 What:heartbeat'
           - line: '{"@level":"error","@message":"failed to heartbeat to","@module":"raft","@timestamp":"2024-05-06T10:11:18.100000Z","backoff time":50000000,"error":"EOF","peer":"10.0.0.3:8300"}'
             means: 'symptom Text:"EOF" Symptom:link_down closed out Peer:10.0.0.3:8300 What:heartbeat'
+          - line: '2025-02-11T08:14:02.551Z [ERROR] storage.raft: failed to heartbeat to: peer=10.7.0.5:8201 error="remote error: tls: internal error"'
+            means: 'symptom Text:"remote error: tls: internal error" Symptom:link_down tls_other out Peer:10.7.0.5:8201 What:heartbeat Condition:vault/peer-without-key'
       - text: 'Failed to heartbeat to {peer:word}: {err}'
         sign: link_down
         way: out

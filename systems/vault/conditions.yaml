@@ -80,6 +80,16 @@ raft-not-started:
   certainty: likely
   says: "{Node} turns the calls of its Raft peers away, because it has not finished its join or is sealed. Its certificates are not at fault."
   step: *check-seal
+peer-without-key:
+  like: peer-unreachable
+  layer: identity
+  rank: 59
+  takes: []
+  cause: tls-failure
+  says: "{Peer} {answers|answer} {node} without the TLS key of Raft. Vault hands out that key itself, so the configured certificates are not at fault."
+  step:
+    says: Check that {peer} {has|have} finished joining, {is|are} unsealed, and {shows|show} the same cluster id as {node}.
+    run: [vault status]
 activation-fails:
   like: start-failed
   every: 30
