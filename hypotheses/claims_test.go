@@ -84,6 +84,8 @@ func hasTrouble(troubles ...raftdiag.Trouble) func(*raftdiag.Event) bool {
 	return func(e *raftdiag.Event) bool { return e.Symptom != nil && slices.Contains(troubles, e.Symptom.Trouble) }
 }
 
+func namesCondition(e *raftdiag.Event) bool { return e.Symptom != nil && e.Symptom.Condition != "" }
+
 // isLed reports whether a line shows a node with a leader.
 func isLed(e *raftdiag.Event) bool {
 	return hasSign(raftdiag.LeaderKnown)(e) || hasSign(raftdiag.RoleTaken)(e) && e.Role == raftdiag.Leader
@@ -126,17 +128,17 @@ var claims = map[string]func(*reading) (isMade, isTrue bool){
 			x.has(isEnd) || x.has(hasTrouble(raftdiag.Refused, raftdiag.Closed, raftdiag.Reset))
 	},
 	"a name does not resolve only if a look-up failed": func(x *reading) (bool, bool) {
-		return x.states("dns-failure"), x.has(hasTrouble(raftdiag.NameUnknown))
+		return x.states("dns-failure"), x.has(hasTrouble(raftdiag.NameUnknown)) || x.Certainty == raftdiag.Likely && x.has(namesCondition)
 	},
 	"a disk is full only if an error says so": func(x *reading) (bool, bool) {
 		return x.states("disk-full") && !x.hasMessages(), x.has(hasTrouble(raftdiag.DiskFull)) || x.has(func(e *raftdiag.Event) bool { return strings.Contains(e.Text, "no space left") })
 	},
-	"the network is cut only if the logs of both ends are there": func(x *reading) (bool, bool) {
-		return (x.states("partition") || x.states("one-way-partition")) && !x.hasMessages(), x.logs > 1
+	"the network is cut only if the logs of both ends are there, or a line tells of the other end": func(x *reading) (bool, bool) {
+		return (x.states("partition") || x.states("one-way-partition")) && !x.hasMessages(), x.logs > 1 || x.Certainty == raftdiag.Likely && x.has(namesCondition)
 	},
 	"it has recovered only if a later line shows success": func(x *reading) (bool, bool) {
 		return x.State == raftdiag.Recovered && !x.hasMessages(), x.has(func(e *raftdiag.Event) bool {
-			isSuccess := isLed(e) || hasSign(raftdiag.LinkUp, raftdiag.Serving, raftdiag.SnapshotApplied, raftdiag.QuotaCleared, raftdiag.RoleTaken)(e) || e.Symptom != nil && e.Symptom.Condition != ""
+			isSuccess := isLed(e) || hasSign(raftdiag.LinkUp, raftdiag.Serving, raftdiag.SnapshotApplied, raftdiag.QuotaCleared, raftdiag.RoleTaken)(e) || namesCondition(e)
 			return isSuccess && (x.Since == nil || x.logs > 1 || e.Time >= parseStamp(x.Since))
 		})
 	},

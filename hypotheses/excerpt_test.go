@@ -83,7 +83,7 @@ func TestExcerpts(t *testing.T) {
 				}
 				judged++
 				if name := fmt.Sprintf("%s, %s, the last %d lines", r.name, l.node, strings.Count(text, "\n")); is(rep, raftdiag.Healthy) {
-					t.Errorf("%s: healthy", name)
+					t.Errorf("%s: healthy\n%s", name, text)
 				}
 			}
 		}

@@ -84,7 +84,7 @@ func (r *groupBuilder) findLastOutcome(group string, end *conditions.End) *patte
 	a := end.Answer
 	if end.First == nil {
 		if end.IsUnsettled {
-			return &patterns.Outcome{IsUncertain: true, Summary: asClause(a.Headline)}
+			return &patterns.Outcome{IsUncertain: true, Summary: "the logs end too soon to show that their last trouble is over"}
 		}
 		if end.HasLeader {
 			return nil

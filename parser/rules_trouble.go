@@ -65,6 +65,8 @@ var troubleWords = slices.Concat([]troubleWord{
 	{"version compatibility check failed", raftdiag.VersionMismatch},
 	{"no address for", raftdiag.AddressUnknown},
 	{"unknown peer", raftdiag.AddressUnknown},
+	{"operation was canceled", raftdiag.Cancelled},
+	{"dial tcp: lookup ", raftdiag.NameUnknown}, // what follows tells of the name server, not of the peer
 	{"connection refused", raftdiag.Refused},
 	{"actively refused", raftdiag.Refused},
 	{"error 111", raftdiag.Refused}, // the number on Linux

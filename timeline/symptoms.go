@@ -243,7 +243,7 @@ func (t *Timelines) collectSpeakers(feeds []*feed, node func(source, writer, gro
 			// A crash line of any program counts only beside lines about Raft. That of a
 			// known system names the node, the step that failed, or what became of its log.
 			if !slices.ContainsFunc(sp.Seen, func(s Sighting) bool {
-				isAlone := s.Kind == raftdiag.Panicked && sp.told <= len(sp.Seen) && (s.Has(raftdiag.HasLast) || storageerr.Of(s.Text) != raftdiag.NoTrouble)
+				isAlone := s.Kind == raftdiag.Panicked && !f.hasOthers && (s.Has(raftdiag.HasLast) || storageerr.Of(s.Text) != raftdiag.NoTrouble)
 				return isAlone || s.Kind == raftdiag.SymptomSeen && s.Symptom.Sign != raftdiag.UnknownError && (s.Symptom.Sign != raftdiag.Died && s.Symptom.Sign != raftdiag.StorageBroken ||
 					s.Symptom.Trouble == raftdiag.Corrupted || s.Symptom.What != "" || len(s.Symptom.Self) > 0 || s.Has(raftdiag.HasCommit) || s.Has(raftdiag.HasLast))
 			}) {

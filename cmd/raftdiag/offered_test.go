@@ -107,6 +107,9 @@ func TestAllCommandsRunInShells(t *testing.T) {
 }
 
 func commandsOf(g *raftdiag.Group) (runs []string) {
+	for _, s := range g.Answer.Steps {
+		runs = append(runs, s.Run...)
+	}
 	for _, e := range g.Episodes {
 		if e.ToDecide != nil {
 			runs = append(runs, e.ToDecide.Run)

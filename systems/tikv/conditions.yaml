@@ -26,7 +26,7 @@ other-store:
   harmless: {}
 address-registered:
   like: name-conflict
-  effect: stopped
+  effect: blocked
   every: 0
   until: [ready, leader]
   certainty: proven

@@ -172,7 +172,7 @@ func (v *view) answerHint(worst *condition) *raftdiag.Answer {
 	case root == worst && !isFound:
 		a.Because = v.States["few-votes"]
 	}
-	if a.Since = v.FormatStamp(worst.first.At); a.Cause != nil && (root.Effect != noEffect || root.isGuessed || root.Certainty != raftdiag.Proven || isFound) && worst.Effect != stopped && (!isFound || v.countLogs() == 1) {
+	if a.Since = v.FormatStamp(worst.first.At); a.Cause != nil && (root.Effect != noEffect || root.isGuessed || root.Certainty != raftdiag.Proven || isFound) && worst.Effect != stopped && (!isFound || v.countLogs() == 1 || v.Findings[*a.Cause].NeedsBothEnds && a.Certainty != raftdiag.Proven) {
 		a.Certainty = raftdiag.Possible
 	}
 	v.addProof(a, worst.best)
@@ -241,7 +241,7 @@ func (v *view) answerCalm(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 func (v *view) findJustEnded() *condition {
 	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
 		c := v.newest[k]
-		isTelling := c.CostsVote && c.reason != nil || c.Effect == leaderless && c.events > 1 && c.last.End-c.first.At > v.Timeouts(history.AtOnce)
+		isTelling := c.CostsVote && c.reason != nil || c.Effect == leaderless && (c.Needs <= 1 || c.events > 1 && c.last.End-c.first.At > v.Timeouts(history.AtOnce))
 		if isTelling && c.endedBy != nil && v.HasStamps && v.End-c.last.End < v.Timeouts(history.Missed) && !slices.ContainsFunc(v.Runs, func(runs []*history.Fact) bool { return len(runs) > 0 }) {
 			return c
 		}
@@ -377,10 +377,10 @@ func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
 	if root != nil {
 		isWeak := root.Layer == "election" && !root.is("outsider-campaigns") && (root.name != "votes-split" || !isAlone) || root.Layer == "request" && root.reason == nil || a.Certainty == raftdiag.Possible && !row.NeedsBothEnds
 		isOlder := f.To < root.first.At-v.Timeouts(history.Quiet)
-		isStated := root.isStated() || root.depth() < 3 && root.Certainty == raftdiag.Proven && root.name != "exited" || root.reason == v.reasons["name_unknown"]
-		isSaid := root.EndsProcess || root.Effect == stopped
-		if isSaid && f.Cause == "node-down" && slices.Contains(f.Nodes, root.node) {
-			return false
+		isStated := root.isStated() || root.depth() < 3 && root.Certainty == raftdiag.Proven && root.name != "exited" || root.reason == v.reasons["name_unknown"] ||
+			row.NeedsBothEnds && root.reason == v.reasons["tls_other"] // a handshake that fails proves that packets pass
+		if f.Cause == "node-down" && slices.Contains(f.Nodes, root.node) && (root.EndsProcess || root.Effect == stopped || slices.Contains(v.open, root) && !root.is("stopped")) {
+			return false // its own lines say more, or show that it runs
 		}
 		if isOlder || isStated && (f.Cause != "duplicate-id" || isAlone) || isAlone && !isWeak || a.Cause != nil && f.Certainty == raftdiag.Possible && isAlone || a.Cause != nil && *a.Cause == f.Cause && isAlone {
 			return false

@@ -97,7 +97,9 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 		if end.IsPast = v.isPast; v.isPast {
 			end.Answer.Because = ""
 		}
-		end.IsUnsettled = end.Answer.Headline == v.States["just-ended"]
+		end.IsUnsettled = end.Answer.Headline == v.States["just-ended"] || end.Answer.State == raftdiag.Fine && v.countLogs() == 1 && slices.ContainsFunc(v.open, func(c *condition) bool {
+			return c.Layer == "link" && !c.CostsVote && min(v.End, v.ShutdownAt)-c.last.End <= v.Timeouts(history.Around) // harmless only if it stops
+		})
 	}
 	end.IsBorne = !slices.ContainsFunc(slices.Concat(counted, hints), func(c *condition) bool {
 		isUnexplained := c.Cause == "" && v.findRoot(c, v.open) == c && (c.node == v.leader || len(counted) == 0)

@@ -26,6 +26,9 @@ func (c *condition) depth() int { return slices.Index(systems.Layers, c.Layer) }
 
 func (c *condition) isDown() bool { return c.Effect != impaired && c.Effect != noEffect }
 
+// isOut reports whether the node is down for a reason of its own.
+func (c *condition) isOut() bool { return c.isDown() && c.counts() && c.depth() < 3 }
+
 func compareRanks(a, b *condition) int {
 	return cmp.Or(cmp.Compare(a.rank(), b.rank()), cmp.Compare(a.events, b.events))
 }
@@ -75,6 +78,11 @@ func (v *view) explains(cause, effect *condition) bool {
 		})
 	case effect.peer != nil && cause.node == effect.peer:
 		return cause.counts() && (cause.isDown() || cause.is("stopped") || cause.Layer == "identity" || effect.reason == nil && cause.depth() < effect.depth())
+	case cause.node != effect.node && cause.is("forced-new-cluster"):
+		return effect.Layer == "identity"
+	case cause.node != effect.node && effect.Effect == leaderless && cause.isOut():
+		_, size := v.Voters(v.group)
+		return size-len(v.listNodes((*condition).isOut)) < v.Quorum(v.group)
 	case cause.node != effect.node || !cause.counts() || cause.is("stopped"):
 		return false
 	case effect.Layer == "link":

@@ -109,6 +109,7 @@
 - {sign: vote_ignored, when: follows-nobody, raises: [stale-lease, no-leader], proves: true}
 - {sign: [vote_refused, vote_ignored], raises: [outsider-campaigns]}
 - {sign: [vote_granted, higher_term], when: has-no-leader-yet, raises: [election-runs]}
+- {sign: lower_term, when: shows-newer-term, raises: [election-runs]}
 
 # Requests, and errors that no rule knows.
 - {sign: request_failed, what: [publish], raises: [cannot-register]}

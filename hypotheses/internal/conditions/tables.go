@@ -45,6 +45,10 @@ var tests = map[string]func(*history.History, *history.Fact) bool{
 	"terms-without-leader": func(h *history.History, f *history.Fact) bool {
 		return history.ShowsLeaderlessTerms(f) || h.IsFutileCampaign(f)
 	},
+	"shows-newer-term": func(h *history.History, f *history.Fact) bool {
+		l := h.Groups[f.Group]
+		return l != nil && l.LastNamed != nil && l.LastNamed.Has(raftdiag.HasTerm) && f.Term > l.LastNamed.Term
+	},
 	"has-no-leader-yet": func(h *history.History, f *history.Fact) bool {
 		l := h.Groups[f.Group]
 		return f.View == history.NoView && (l == nil || f.Type == raftdiag.MsgPreVote || l.LeaderOfTerm[f.Term] == nil) &&

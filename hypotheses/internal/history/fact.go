@@ -88,6 +88,9 @@ func (f *Fact) NamesLostLeader() bool {
 
 // viewOf says what a fact shows of its node's view of the leader.
 func viewOf(f *Fact) View {
+	if f.Symptom != nil && f.Symptom.Condition == "leader" && f.About == nil { // only a leader lets such a step succeed
+		return KnowsLeader
+	}
 	switch f.Sign {
 	case raftdiag.RoleTaken:
 		switch {
