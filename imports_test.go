@@ -41,7 +41,7 @@ var imports = map[string][]string{
 }
 
 // judgeImports says which packages below hypotheses/internal know one another. All of them
-// may import generic, phrase and catalogue.
+// may import generic and catalogue.
 var judgeImports = map[string][]string{
 	"gates":      {"check"},
 	"history":    {"check"},
@@ -126,7 +126,7 @@ func TestImports(t *testing.T) {
 				}
 				_, from, isPart := strings.Cut(path.Dir(filepath.ToSlash(file)), "hypotheses/internal/")
 				to, isOtherPart := strings.CutPrefix(local, "hypotheses/internal/")
-				if isPart && isOtherPart && !slices.Contains(append(judgeImports[from], "generic", "phrase", "catalogue"), to) {
+				if isPart && isOtherPart && !slices.Contains(append(judgeImports[from], "generic", "catalogue"), to) {
 					t.Errorf("%s: %s must not import %s", file, from, to)
 				}
 			case strings.Contains(first, "."):

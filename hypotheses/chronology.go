@@ -9,7 +9,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -145,7 +145,7 @@ func fillTemplate(text string, e *raftdiag.Event, peer string) string {
 		part, instead, _ := strings.Cut(part, "|")
 		for _, f := range [...]struct{ name, value string }{
 			{"PEER", peer}, {"TERM", formatField(e, raftdiag.HasTerm, uint64(e.Term))}, {"INDEX", formatField(e, raftdiag.HasIndex, uint64(e.Index))},
-			{"LAST", formatField(e, raftdiag.HasLast, uint64(e.Last))}, {"TEXT", phrase.FirstLine(e.Text, phrase.MaxText)}, {"TROUBLE", describeTrouble(e)},
+			{"LAST", formatField(e, raftdiag.HasLast, uint64(e.Last))}, {"TEXT", phrase.Shorten(e.Text)}, {"TROUBLE", describeTrouble(e)},
 		} {
 			if strings.Contains(part, f.name) {
 				if f.value == "" {
@@ -174,7 +174,7 @@ func describeTrouble(e *raftdiag.Event) string {
 	if words, ok := troubleWords[e.Symptom.Trouble]; ok {
 		return words
 	}
-	return phrase.FirstLine(e.Text, phrase.MaxText)
+	return phrase.Shorten(e.Text)
 }
 
 var troubleWords = map[raftdiag.Trouble]string{

@@ -8,8 +8,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/snapshots"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // StatusSayings tell what nodes answered to status commands, for a chronology. Groups

@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/gates"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/trait"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -55,7 +55,7 @@ func extendStallToVacancy(c *combiner) {
 	if r.State == check.Down && !slices.ContainsFunc(c.t.Lanes, func(l *timeline.Lane) bool { _, leads := l.LeadsAtEnd(); return leads }) {
 		r.To = check.Moment{} // that its leader stepped down did not end it
 	}
-	r.Says += fmt.Sprintf("; then %s %s left without a leader", phrase.Nodes(who), phrase.Plural(len(who), "is", "are"))
+	r.Says += fmt.Sprintf("; then %s %s left without a leader", phrase.NodeIDs(who), phrase.Plural(len(who), "is", "are"))
 }
 
 // unlessLeaderWasStuck drops elections that follow from a stuck entry.

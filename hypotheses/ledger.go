@@ -7,7 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // What people ask of a log beside the fault: who led from when to when, whether two
@@ -117,5 +117,5 @@ func (r *groupBuilder) noteCampaigner(group string) []raftdiag.Note {
 		return nil
 	}
 	return []raftdiag.Note{{Name: "starts-elections", Evidence: []raftdiag.Quote{r.Quote(first, "its first")},
-		Summary: fmt.Sprintf("%s starts %d of %s", who, most, phrase.Count(all, "election"))}}
+		Summary: fmt.Sprintf("%s starts %d of %s", who, most, phrase.CountOf(all, "election"))}}
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/conditions"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/patterns"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -112,7 +112,7 @@ func (r *groupBuilder) buildGroups() []raftdiag.Group {
 		}
 		if n := len(list); n > 1 {
 			g.Alike = n
-			g.Summary = fmt.Sprintf("%s; %s are alike (--group NAME shows one)", g.Summary, phrase.Count(n, "group"))
+			g.Summary = fmt.Sprintf("%s; %s are alike (--group NAME shows one)", g.Summary, phrase.CountOf(n, "group"))
 			for _, o := range list[1:min(n, 4)] {
 				g.Notes = append(g.Notes, raftdiag.Note{Name: "alike", Summary: "group " + o + ": the same", Evidence: []raftdiag.Quote{}})
 			}
@@ -409,7 +409,7 @@ func (r *groupBuilder) describeNode(m *history.Member) raftdiag.NodeState {
 	case r.isGone(m):
 		s.Summary = "presumed dead: its log ends without a shutdown message"
 	case n > 1:
-		s.Summary = fmt.Sprintf("it runs, after %s", phrase.Count(n-1, "restart"))
+		s.Summary = fmt.Sprintf("it runs, after %s", phrase.CountOf(n-1, "restart"))
 	default:
 		s.Summary = "it runs"
 	}

@@ -7,7 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // A Unread is a log that speaks of Raft in lines that were not understood, so many
@@ -62,7 +62,7 @@ func doubtLeaderless(groups []raftdiag.Group) {
 
 // words says what was not read, and what to do.
 func (u Unread) words() (summary, ask string) {
-	summary = fmt.Sprintf("%s of %s about Raft could not be read, and what they say may be the fault", phrase.Count(int(u.Lines), "line"), u.Source)
+	summary = fmt.Sprintf("%s of %s about Raft could not be read, and what they say may be the fault", phrase.CountOf(int(u.Lines), "line"), u.Source)
 	ask = "save the log again as the program wrote it, or describe its format (raftdiag formats LOG lists the lines, raftdiag explain format-files says how)"
 	if u.Incomplete {
 		summary, ask = u.Source+" could not be read to its end, and the rest may show a fault", "copy "+u.Source+" again, or unpack it and give the logs"

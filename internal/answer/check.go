@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/trait"
 )
 
 // check returns a with every claim taken back that the report does not bear out. It
@@ -54,7 +55,7 @@ func checkRecovered(a *raftdiag.Answer, g *raftdiag.Group) {
 // nodesStillOut are the nodes that an episode finds down when the logs end.
 func nodesStillOut(g *raftdiag.Group) []string {
 	for i := range g.Episodes {
-		if e := &g.Episodes[i]; isOngoing(e) && len(e.Causes) > 0 && causes[e.Causes[0].Name].has(nodeIsOut) && !e.Causes[0].Suggested {
+		if e := &g.Episodes[i]; isOngoing(e) && len(e.Causes) > 0 && trait.Has(e.Causes[0].Name, trait.NodeIsDown) && !e.Causes[0].Suggested {
 			return e.Causes[0].Nodes
 		}
 	}
@@ -75,7 +76,7 @@ func checkAgainstVerdict(a *raftdiag.Answer, g *raftdiag.Group) {
 // checkFailedTest keeps a node that stops from being the answer for a failed test: tests
 // stop nodes on purpose, and all of them when they end.
 func checkFailedTest(a *raftdiag.Answer, g *raftdiag.Group) {
-	if g.Test == "" || a.FailurePoint != nil || !causes[deref(a.Cause)].has(nodeStops) {
+	if g.Test == "" || a.FailurePoint != nil || !trait.Has(deref(a.Cause), trait.EndsProcess) {
 		return
 	}
 	also := a.Also

@@ -8,6 +8,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/trait"
 )
 
 // derive makes a group's answer from its other fields.
@@ -78,7 +79,7 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 		}
 	case SeesCommits(g):
 		a.State = raftdiag.Impaired
-	case causes[v.Name].has(stopsNode):
+	case trait.Has(v.Name, trait.StopsNode):
 		a.State = raftdiag.Down
 	}
 	if len(a.Proof) > 0 && a.Proof[0].Time != "" {
@@ -88,7 +89,7 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 		a.Rule = v.Rule
 	}
 	if v.Remedy != "" {
-		a.Steps = []raftdiag.AnswerStep{{Says: toSentence(v.Remedy), Destroys: causes[v.Name].has(remedyMovesData)}}
+		a.Steps = []raftdiag.AnswerStep{{Says: toSentence(v.Remedy), Destroys: trait.Has(v.Name, trait.RemedyMovesData)}}
 	} else if v.Unsafe {
 		a.Steps = []raftdiag.AnswerStep{{Says: say("stop-writes", values{})}}
 	}
@@ -126,7 +127,7 @@ func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answ
 		AddAdvice(&a, g, e.Remedies, cmp.Or(e.ToDecide, g.ToDecide))
 	}
 	if len(a.Steps)+len(e.Remedies) == 0 && e.Remedy != "" { // a report without remedies and questions
-		a.Steps = []raftdiag.AnswerStep{{Says: toSentence(e.Remedy), Destroys: causes[deref(a.Cause)].has(remedyMovesData)}}
+		a.Steps = []raftdiag.AnswerStep{{Says: toSentence(e.Remedy), Destroys: trait.Has(deref(a.Cause), trait.RemedyMovesData)}}
 	}
 	return a
 }
@@ -167,7 +168,7 @@ func ongoingStateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState
 		return raftdiag.Impaired
 	case e.FailurePoint != nil, e.Index != nil && e.Impact == raftdiag.Blocked:
 		return raftdiag.Down
-	case hasProvenCause && causes[e.Causes[0].Name].has(nodeIsOut|stopsNode):
+	case hasProvenCause && trait.Has(e.Causes[0].Name, trait.NodeIsDown|trait.StopsNode):
 		return raftdiag.Down
 	case hasProvenCause:
 		return raftdiag.Impaired
@@ -184,7 +185,7 @@ func (s *Source) showsSuccess(g *raftdiag.Group, e *raftdiag.Episode) bool {
 		}
 		return slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return deref(n.Commit) >= *e.Index })
 	}
-	if e.FailurePoint != nil || len(e.Causes) == 0 || !causes[e.Causes[0].Name].has(nodeIsOut) {
+	if e.FailurePoint != nil || len(e.Causes) == 0 || !trait.Has(e.Causes[0].Name, trait.NodeIsDown) {
 		return true // a leader, a quorum or a write is what ended it
 	}
 	return !slices.ContainsFunc(e.Causes[0].Nodes, func(n string) bool { return s.lastLine[n].IsZero() })
@@ -194,7 +195,7 @@ func (s *Source) showsSuccess(g *raftdiag.Group, e *raftdiag.Episode) bool {
 // logs have no line after its end.
 func (s *Source) nodesNotBack(e *raftdiag.Episode) []string {
 	end := phrase.ParseTime(e.End)
-	if end.IsZero() || len(e.Causes) == 0 || !causes[e.Causes[0].Name].has(nodeIsOut|stopsNode) {
+	if end.IsZero() || len(e.Causes) == 0 || !trait.Has(e.Causes[0].Name, trait.NodeIsDown|trait.StopsNode) {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(e.Causes[0].Nodes), func(n string) bool {
@@ -231,7 +232,7 @@ func certaintyOf(g *raftdiag.Group, e *raftdiag.Episode, c *raftdiag.Cause) raft
 		return raftdiag.Possible
 	case c.Proven, c.Name == "dead-voters" && deref(e.FailurePoint) == "no-quorum":
 		return raftdiag.Proven
-	case hasMessages(g, e) && isDecided && len(c.Evidence) > 0 && !causes[c.Name].has(isInferred):
+	case hasMessages(g, e) && isDecided && len(c.Evidence) > 0 && !trait.Has(c.Name, trait.IsInferred):
 		return raftdiag.Proven
 	}
 	return raftdiag.Likely
@@ -379,7 +380,7 @@ func addAuthorsAdvice(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode
 		a.Rule = cmp.Or(e.Causes[0].Rule, a.Rule)
 	}
 	key := "code/" + deref(a.Cause)
-	if g.Test != "" && causes[deref(a.Cause)].has(nodeStops) {
+	if g.Test != "" && trait.Has(deref(a.Cause), trait.EndsProcess) {
 		key = "code/test-stops-nodes"
 	}
 	if text, ok := sentences[key]; ok {

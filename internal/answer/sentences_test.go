@@ -19,7 +19,7 @@ var update = flag.Bool("update", false, "rewrite the golden file")
 func TestSentences(t *testing.T) {
 	all := maps.Clone(sentences)
 	for name, c := range causes {
-		all["cause/"+name] = c.sentence
+		all["cause/"+name] = c
 	}
 	var b strings.Builder
 	for _, key := range slices.Sorted(maps.Keys(all)) {

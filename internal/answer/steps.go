@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/trait"
 )
 
 // ifConfirmed is the condition of a remedy whose cause is not proven.
@@ -37,13 +38,13 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 	default:
 		steps = confirmingSteps(m, q)
 	}
-	if a.State == raftdiag.Recovered && m != nil && len(m.Steps) > 0 && causes[m.Cause].has(nodeIsOut) {
+	if a.State == raftdiag.Recovered && m != nil && len(m.Steps) > 0 && trait.Has(m.Cause, trait.NodeIsDown) {
 		steps = nil // they would start a node that runs again
 	} else if a.State == raftdiag.Recovered && m != nil && m.Destroys != "" {
 		steps = withCondition(remedySteps(m), "it happens again")
 	}
 	own := a.Steps
-	if isProven(a) && m != nil && len(m.Steps) > 0 && causes[m.Cause].has(nodeIsOut) && len(own) == 1 && len(own[0].Run) == 0 {
+	if isProven(a) && m != nil && len(m.Steps) > 0 && trait.Has(m.Cause, trait.NodeIsDown) && len(own) == 1 && len(own[0].Run) == 0 {
 		own = nil // the remedy says the same in the system's words
 	}
 	steps = slices.DeleteFunc(steps, func(step raftdiag.AnswerStep) bool {
@@ -70,7 +71,7 @@ func chooseRemedy(a *raftdiag.Answer, list []raftdiag.Remedy) *raftdiag.Remedy {
 	if i := slices.IndexFunc(list, func(m raftdiag.Remedy) bool { return m.Cause == name && name != "" }); i >= 0 {
 		return &list[i]
 	}
-	if i := slices.IndexFunc(list, func(m raftdiag.Remedy) bool { return m.Cause != "" }); i >= 0 && causes[name].has(nodeStops) {
+	if i := slices.IndexFunc(list, func(m raftdiag.Remedy) bool { return m.Cause != "" }); i >= 0 && trait.Has(name, trait.EndsProcess) {
 		return &list[i] // what keeps the node from starting
 	}
 	return nil
@@ -146,7 +147,7 @@ var (
 
 // remedySteps returns a remedy's title with its risks as one step, and then its own steps.
 func remedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
-	head := raftdiag.AnswerStep{Says: toSentence(m.Title), Destroys: m.Destroys != "" || len(m.Steps) == 0 && causes[m.Cause].has(remedyMovesData)}
+	head := raftdiag.AnswerStep{Says: toSentence(m.Title), Destroys: m.Destroys != "" || len(m.Steps) == 0 && trait.Has(m.Cause, trait.RemedyMovesData)}
 	if match := conditionalTitle.FindStringSubmatch(m.Title); match != nil && len(m.Steps) > 0 {
 		head.When, head.Says = ptr(match[1]), toSentence(match[2])
 	}

@@ -54,7 +54,7 @@ func say(key string, v values) string { return fill(sentences[key], v) }
 // sayCause words a cause. One that the table lacks is called by its title.
 func sayCause(name, title string, v values) string {
 	if c, ok := causes[name]; ok {
-		return fill(c.sentence, v)
+		return fill(c, v)
 	}
 	return toSentence(cmp.Or(title, name))
 }

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/raftdiag/raftdiag"
 )
 
 // Nodes words a set of nodes: "node 2", "nodes 1, 2 and 3", "etcd0 and etcd2".
@@ -26,6 +28,26 @@ func Node(id string) string {
 		return "node " + id
 	}
 	return id
+}
+
+// NodeID words a node by its id. 0 stands for the writer of a log that never says who it is.
+func NodeID(id raftdiag.NodeID) string {
+	if id == 0 {
+		return "the log"
+	}
+	return "node " + id.String()
+}
+
+// NodeIDs words a set of nodes by their ids: "node 2", "nodes 2 and 3".
+func NodeIDs(ids []raftdiag.NodeID) string {
+	if len(ids) == 0 {
+		return "no node"
+	}
+	words := make([]string, len(ids))
+	for i, id := range ids {
+		words[i] = id.String()
+	}
+	return Plural(len(ids), "node ", "nodes ") + List(words)
 }
 
 // isBareID reports whether a word is an id or an address: it begins with a digit or
@@ -57,6 +79,48 @@ func Count[T ~int | ~int64](n T) string {
 		t = t[:i] + "," + t[i:]
 	}
 	return sign + t
+}
+
+// CountOf returns a number with its noun: "1 line", "3 lines".
+func CountOf(n int, noun string) string {
+	return strconv.Itoa(n) + " " + Plural(n, noun, noun+"s")
+}
+
+// Times says how often: "once", "twice", "3 times".
+func Times(n int) string {
+	switch n {
+	case 1:
+		return "once"
+	case 2:
+		return "twice"
+	}
+	return fmt.Sprintf("%d times", n)
+}
+
+// Plural returns one if n is 1, and else more.
+func Plural(n int, one, more string) string {
+	if n == 1 {
+		return one
+	}
+	return more
+}
+
+// Shorten returns the first line of a text, cut to the length that a summary allows.
+func Shorten(text string) string {
+	const most = 100 // bytes
+	text, _, _ = strings.Cut(strings.TrimSpace(text), "\n")
+	if len(text) > most {
+		text = strings.ToValidUTF8(text[:most], "") + "..."
+	}
+	return text
+}
+
+// Stamp returns a moment as a report prints it, or nil for NoStamp.
+func Stamp(s raftdiag.Stamp) *string {
+	if s == raftdiag.NoStamp {
+		return nil
+	}
+	return new(s.String())
 }
 
 // ParseTime reads a time of a report. It is zero if there is none.

@@ -7,7 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -89,7 +89,7 @@ func (in *Input) findApplyFailures(l *timeline.Lane) []*Result {
 	if applied, ok := l.Last(raftdiag.Applied, hi); ok && applied.I > first.I {
 		return nil
 	}
-	summary := fmt.Sprintf("%s cannot apply entry %d, nor any of the %d after it that it tries", phrase.Node(l.Node), first.Event().Index, len(fails)-1)
+	summary := fmt.Sprintf("%s cannot apply entry %d, nor any of the %d after it that it tries", phrase.NodeID(l.Node), first.Event().Index, len(fails)-1)
 	r := in.newResult(check.Down, first, 0, summary,
 		cause{"state-machine-blocked", []raftdiag.NodeID{l.Node}, summary, check.AddQuotes(in.cite(first, first.Event().Text), in.quote(last, "and still not")...)})
 	return one(in.suspect(r, catalogue.ApplyStalled, "give the lines before the first failure, and those of the state machine", "what the state machine logs"))

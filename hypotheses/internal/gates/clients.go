@@ -6,7 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -33,20 +33,20 @@ func (in *Input) findUnservedClients() []*Result {
 	l := first.Lane
 	role, _ := l.RoleAt(last.I + 1)
 	if roles := in.quoteIdleFollowers(); roles != nil {
-		summary := fmt.Sprintf("none of %d nodes leads or hears a leader since it started, and clients of %s are refused or time out, %s", len(in.t.Lanes), phrase.Node(l.Node), phrase.Times(n))
+		summary := fmt.Sprintf("none of %d nodes leads or hears a leader since it started, and clients of %s are refused or time out, %s", len(in.t.Lanes), phrase.NodeID(l.Node), phrase.Times(n))
 		r := in.newResult(check.Down, first, role.Term, summary)
 		r.ruleOutOthers(catalogue.NoLeader)
 		r.Confirm(catalogue.NoLeader, check.AddQuotes(in.quote(last, "a client is not served"), roles...))
 		r.Remedy = "No node campaigns: check that the election timer runs, and that each node is a voter in its own configuration."
 		return one(r)
 	}
-	summary := fmt.Sprintf("clients of %s are refused or time out, %s, and these logs do not show why", phrase.Node(l.Node), phrase.Times(n))
+	summary := fmt.Sprintf("clients of %s are refused or time out, %s, and these logs do not show why", phrase.NodeID(l.Node), phrase.Times(n))
 	ask, open := "log who leads: role, term and leader of each node when they change (fields role, term and lead), and the commit index", []*catalogue.Hypothesis{catalogue.ProposalDropped, catalogue.NoLeader, catalogue.NoBroadcast, catalogue.ApplyStalled}
 	if l.Shows(raftdiag.State) > 0 {
 		ask = "log each proposal where it is made, forwarded and appended, with its index, and the reply to its client"
 	}
 	if isCampaigning(role) && !hearsLeader(l, int(role.At), last.I) {
-		summary = fmt.Sprintf("%s campaigns, hears of no leader, and its clients are refused or time out, %s", phrase.Node(l.Node), phrase.Times(n))
+		summary = fmt.Sprintf("%s campaigns, hears of no leader, and its clients are refused or time out, %s", phrase.NodeID(l.Node), phrase.Times(n))
 		ask, open = "give the logs of all nodes, with the requests for votes and their answers", []*catalogue.Hypothesis{catalogue.NoLeader, catalogue.NoBroadcast, catalogue.NoQuorum}
 	}
 	r := in.newResult(check.Down, first, role.Term, summary)

@@ -7,7 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -38,7 +38,7 @@ func (in *Input) findMissingLines() []check.CoverageGap {
 			}
 			what := fmt.Sprintf("%s of node %s's log", part.what, l.Node)
 			out = append(out, check.CoverageGap{
-				Why:     fmt.Sprintf("these logs contain no evidence for it, and %s, which may, %s missing: others received %s that it does not show", what, part.is, phrase.Count(part.n, "message")),
+				Why:     fmt.Sprintf("these logs contain no evidence for it, and %s, which may, %s missing: others received %s that it does not show", what, part.is, phrase.CountOf(part.n, "message")),
 				Summary: what + " " + part.is + " missing",
 				Missing: what,
 				Ask:     fmt.Sprintf("give the whole log of node %s: %s %s missing", l.Node, part.what, part.is),
@@ -72,7 +72,7 @@ func (in *Input) findMissingLogs() (check.CoverageGap, bool) {
 	if 2*len(missing) > len(voters.All()) {
 		open = append(open, catalogue.NoLeader)
 	}
-	return check.NewLogGap(phrase.Nodes(missing), open), true
+	return check.NewLogGap(phrase.NodeIDs(missing), open), true
 }
 
 // findWarningsOnly returns the gap of logs that print only what goes wrong: their level
@@ -89,7 +89,7 @@ func (in *Input) findWarningsOnly() (check.CoverageGap, bool) {
 	}
 	told, of := "these logs hold warnings and errors only", "the logs"
 	if len(who) < len(in.t.Lanes) {
-		of = "the log of " + phrase.Nodes(who)
+		of = "the log of " + phrase.NodeIDs(who)
 		told = of + " holds warnings and errors only"
 	}
 	return check.CoverageGap{

@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/trait"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -146,7 +146,7 @@ func (in *Input) findQuorumDown() []*Result {
 			last = down[n]
 		}
 	}
-	summary := fmt.Sprintf("%s of %d voters are down, and the others are no quorum: no write can commit", phrase.Nodes(who), len(voters.All()))
+	summary := fmt.Sprintf("%s of %d voters are down, and the others are no quorum: no write can commit", phrase.NodeIDs(who), len(voters.All()))
 	r := in.confirm(in.newResult(check.Down, last, termAt(last), summary), catalogue.NoQuorum)
 	r.SetCauses(mergeCauses([]cause{{"dead-voters", who, summary, why}}))
 	return one(r)
@@ -206,7 +206,7 @@ func (in *Input) judgeSingleLog(v timeline.Vacancy, found []cause) *Result {
 	l, at := v.Lane, v.Lane.Proof(v.From)
 	logs := "the logs of the other nodes"
 	if missing := in.votersWithoutLog(); len(missing) > 0 {
-		logs = "the log of " + phrase.Nodes(missing)
+		logs = "the log of " + phrase.NodeIDs(missing)
 	}
 	r := in.newResult(check.Open, at, termAt(at), fmt.Sprintf("node %s knew no leader and campaigned, %s; whether the others had one their logs would show", l.Node, phrase.Times(v.Campaigns)), found...)
 	if _, hi := l.Bounds(); !v.Open {

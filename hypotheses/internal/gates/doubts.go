@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -54,7 +54,7 @@ func (in *Input) findEarlyStall() []*Result {
 	r.Says = fmt.Sprintf("entry %d of leader %s in term %d is not committed when the log ends, before patience runs out", stall.Index, stall.Tenure.Leader, stall.Tenure.Term)
 	ask := "give more of the log, or say --complete if its end is final"
 	if missing := in.votersWithoutLog(); len(missing) > 0 {
-		ask += "; give the log of " + phrase.Nodes(missing)
+		ask += "; give the log of " + phrase.NodeIDs(missing)
 	}
 	r.Ask(ask)
 	if h := ruling.point; h != nil {
@@ -86,11 +86,11 @@ func (in *Input) findUncommitted() []*Result {
 // but those in ruledOut stay open.
 func (in *Input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what string, ruledOut ...*catalogue.Hypothesis) *Result {
 	role, _ := l.RoleAt(at.I + 1)
-	r := in.newResult(check.Down, at, role.Term, fmt.Sprintf("%s shows %s, and nothing in these logs shows that it commits", phrase.Node(l.Node), what))
+	r := in.newResult(check.Down, at, role.Term, fmt.Sprintf("%s shows %s, and nothing in these logs shows that it commits", phrase.NodeID(l.Node), what))
 	r.setLeader(role.Lead)
 	ask := "log more: the commit index with every Ready, and give more of the logs"
 	if missing := in.votersWithoutLog(); len(missing) > 0 {
-		ask = "give the log of " + phrase.Nodes(missing)
+		ask = "give the log of " + phrase.NodeIDs(missing)
 	}
 	r.Ask(ask)
 	for _, h := range catalogue.Points {

@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -175,7 +175,7 @@ func (in *Input) findEndlessVotes() (results []*Result) {
 			continue
 		}
 		e := last.Event()
-		summary := fmt.Sprintf("%s campaign in one term after another, %d so far, and nobody leads", phrase.Nodes(by), len(terms))
+		summary := fmt.Sprintf("%s campaign in one term after another, %d so far, and nobody leads", phrase.NodeIDs(by), len(terms))
 		lines := check.AddQuotes(in.quote(first, "a request for votes in term %d", first.Event().Term), in.quote(last, "and still one in term %d", e.Term)...)
 		return one(in.confirm(in.newResult(check.Down, first, e.Term, summary, cause{"election-storm", by, summary, lines}), catalogue.NoLeader))
 	}

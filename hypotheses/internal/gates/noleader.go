@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/transporterr"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -147,9 +147,9 @@ func (in *Input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		return in.newResult(check.Down, at, termAt(at), fmt.Sprintf(format, args...), found...)
 	}
 	if gone := in.findDeadVoters(voters); len(gone) > 0 {
-		return in.confirm(say("%s %s down or never there, so no quorum can form and nobody can lead: %s", phrase.Nodes(gone), phrase.Plural(len(gone), "is", "are"), campaigns), catalogue.NoQuorum)
+		return in.confirm(say("%s %s down or never there, so no quorum can form and nobody can lead: %s", phrase.NodeIDs(gone), phrase.Plural(len(gone), "is", "are"), campaigns), catalogue.NoQuorum)
 	}
-	noLeader := fmt.Sprintf("%s %s no leader", phrase.Nodes(who), phrase.Plural(len(who), "knows", "know"))
+	noLeader := fmt.Sprintf("%s %s no leader", phrase.NodeIDs(who), phrase.Plural(len(who), "knows", "know"))
 	askFor := func(r *Result, missing string) *Result {
 		return in.suspect(r, catalogue.NoLeader, "give "+missing, missing)
 	}
@@ -160,8 +160,8 @@ func (in *Input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 	case leader != 0:
 		return nil // those without a leader are cut off
 	case isLost && len(unheard) > 0 && voters.Vote(isAlive) == quorum.VoteLost:
-		logs := "the log of " + phrase.Nodes(unheard)
-		r := askFor(say("%s (%s); whether %s %s down the logs of those would show", noLeader, campaigns, phrase.Nodes(unheard), phrase.Plural(len(unheard), "is", "are")), logs)
+		logs := "the log of " + phrase.NodeIDs(unheard)
+		r := askFor(say("%s (%s); whether %s %s down the logs of those would show", noLeader, campaigns, phrase.NodeIDs(unheard), phrase.Plural(len(unheard), "is", "are")), logs)
 		r.Suspects[0].Score = 0.5
 		r.AddSuspect(catalogue.NoQuorum, 0.5)
 		*r.Finding(catalogue.NoQuorum) = check.Finding{Says: "whether so many voters are down is not known", Ask: "give " + logs}
@@ -178,8 +178,8 @@ func (in *Input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 	if len(missing) == 0 || slices.ContainsFunc(voters.All(), in.knowsLeaderAtEnd) {
 		return nil
 	}
-	return askFor(say("%s (%s); whether %s one %s would show", noLeader, campaigns, phrase.Nodes(missing)+phrase.Plural(len(missing), " has", " have"), phrase.Plural(len(missing), "its log", "their logs")),
-		"the log of "+phrase.Nodes(missing))
+	return askFor(say("%s (%s); whether %s one %s would show", noLeader, campaigns, phrase.NodeIDs(missing)+phrase.Plural(len(missing), " has", " have"), phrase.Plural(len(missing), "its log", "their logs")),
+		"the log of "+phrase.NodeIDs(missing))
 }
 
 func (in *Input) knowsLeaderAtEnd(n raftdiag.NodeID) bool {
@@ -206,7 +206,7 @@ func (in *Input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voter
 		if len(refused) < in.pat.Rounds || v.Lane.EverLed() {
 			continue
 		}
-		at, others := v.Lane.Proof(v.From), phrase.Nodes(voters.All())
+		at, others := v.Lane.Proof(v.From), phrase.NodeIDs(voters.All())
 		lines := check.AddQuotes(in.quote(voters.At, "the voters"), in.quote(refused[0], "the first proposal that is refused")...)
 		r := in.newResult(check.Down, at, termAt(at),
 			fmt.Sprintf("node %s knows no leader and refuses proposals, %s; by its configuration it is no voter, and of the voters, %s, nothing shows", n, phrase.Times(len(refused)), others),

@@ -9,7 +9,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/transporterr"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -166,7 +166,7 @@ func (in *Input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 		}
 	}
 	if len(gone) > 0 && voters.Vote(alive) == quorum.VoteLost {
-		out = append(out, cause{"dead-voters", gone, fmt.Sprintf("%s %s down, and the others are no quorum", phrase.Nodes(gone), phrase.Plural(len(gone), "is", "are")), goneBy})
+		out = append(out, cause{"dead-voters", gone, fmt.Sprintf("%s %s down, and the others are no quorum", phrase.NodeIDs(gone), phrase.Plural(len(gone), "is", "are")), goneBy})
 	}
 	for _, v := range vacs {
 		t, ok := silent[v.Lane.Node]
@@ -198,7 +198,7 @@ func (in *Input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 		}
 	}
 	if len(gone) > 0 {
-		links = append(links, cause{"node-down", gone, fmt.Sprintf("%s %s down", phrase.Nodes(gone), phrase.Plural(len(gone), "is", "are")), goneBy})
+		links = append(links, cause{"node-down", gone, fmt.Sprintf("%s %s down", phrase.NodeIDs(gone), phrase.Plural(len(gone), "is", "are")), goneBy})
 	}
 	lost := cause{"quorum-lost", nil, "vote requests go out, and fewer than a majority answer", ask}
 	// Who is silent together with voters that were heard before may be behind the
@@ -210,7 +210,7 @@ func (in *Input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 		})
 	})
 	if len(out) == 0 && len(ghosts) > 0 && !in.hasCommittedWith(voters, ghosts) && (alone || slices.ContainsFunc(ghosts, in.isUnknownToAll)) {
-		ghost := cause{"ghost-voters", ghosts, fmt.Sprintf("%s %s in the configuration and never heard of", phrase.Nodes(ghosts), phrase.Plural(len(ghosts), "is", "are")), check.AddQuotes(in.quote(voters.At, "the configuration"), ghostBy...)}
+		ghost := cause{"ghost-voters", ghosts, fmt.Sprintf("%s %s in the configuration and never heard of", phrase.NodeIDs(ghosts), phrase.Plural(len(ghosts), "is", "are")), check.AddQuotes(in.quote(voters.At, "the configuration"), ghostBy...)}
 		if slices.ContainsFunc(ghosts, in.isUnknownToAll) {
 			out = append(out, ghost)
 		} else {

@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -19,10 +19,10 @@ func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 		for _, p := range gone {
 			ev = check.AddQuotes(ev, c.in.cite(p.Down, p.DownWhy)...)
 		}
-		out = append(out, cause{"dead-voters", nodesOf(gone), fmt.Sprintf("%s %s down, and the others are no quorum", phrase.Nodes(nodesOf(gone)), phrase.Plural(len(gone), "is", "are")), ev})
+		out = append(out, cause{"dead-voters", nodesOf(gone), fmt.Sprintf("%s %s down, and the others are no quorum", phrase.NodeIDs(nodesOf(gone)), phrase.Plural(len(gone), "is", "are")), ev})
 	}
 	if ghosts := c.ghostVoters(); c.lacksQuorumWithout(ghosts) {
-		out = append(out, cause{"ghost-voters", nodesOf(ghosts), fmt.Sprintf("%s %s in the configuration and never heard of", phrase.Nodes(nodesOf(ghosts)), phrase.Plural(len(ghosts), "is", "are")),
+		out = append(out, cause{"ghost-voters", nodesOf(ghosts), fmt.Sprintf("%s %s in the configuration and never heard of", phrase.NodeIDs(nodesOf(ghosts)), phrase.Plural(len(ghosts), "is", "are")),
 			c.in.quote(c.voters.At, "the configuration")})
 	}
 	if len(c.voters.Outgoing) > 0 {

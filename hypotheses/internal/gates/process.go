@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/storageerr"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -19,7 +19,7 @@ func (in *Input) findDeath(l *timeline.Lane) []*Result {
 	if !ok || len(l.Incarnations) > 0 && l.Incarnations[len(l.Incarnations)-1].Begin > p.I {
 		return nil
 	}
-	summary := fmt.Sprintf("%s died: %s", phrase.Node(l.Node), p.Event().Text)
+	summary := fmt.Sprintf("%s died: %s", phrase.NodeID(l.Node), p.Event().Text)
 	role, _ := l.RoleAt(p.I)
 	who := []raftdiag.NodeID{l.Node}
 	if l.Node == 0 {

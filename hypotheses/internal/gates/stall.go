@@ -8,7 +8,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -215,11 +215,11 @@ func (c *stalledEntry) findGate() gateRuling {
 	}
 	if gone := c.downVoters(); c.lacksQuorumWithout(gone) {
 		return gateRuling{point: catalogue.NoQuorum, gate: timeline.Matched, because: gone,
-			why: fmt.Sprintf("%s %s down, so no quorum can form", phrase.Nodes(nodesOf(gone)), phrase.Plural(len(gone), "is", "are"))}
+			why: fmt.Sprintf("%s %s down, so no quorum can form", phrase.NodeIDs(nodesOf(gone)), phrase.Plural(len(gone), "is", "are"))}
 	}
 	if ghosts := c.ghostVoters(); c.lacksQuorumWithout(ghosts) {
 		return gateRuling{point: catalogue.NoQuorum, gate: timeline.Matched, because: ghosts,
-			why: fmt.Sprintf("the configuration counts %s, which never %s", phrase.Nodes(nodesOf(ghosts)), phrase.Plural(len(ghosts), "appears", "appear"))}
+			why: fmt.Sprintf("the configuration counts %s, which never %s", phrase.NodeIDs(nodesOf(ghosts)), phrase.Plural(len(ghosts), "appears", "appear"))}
 	}
 	pending := timeline.NumGates
 	for g := timeline.Sent; g <= timeline.Matched; g++ {
@@ -235,7 +235,7 @@ func (c *stalledEntry) findGate() gateRuling {
 			}
 			if refused := c.refusingVoters(); len(refused) > 0 && g == timeline.Received && !c.lacksQuorumWithout(c.stoppedFor(g, refused)) {
 				return gateRuling{from: g, to: timeline.Matched, why: fmt.Sprintf("%s %s connections, and whether %s down or not reachable %s own log would show",
-					phrase.Nodes(nodesOf(refused)), phrase.Plural(len(refused), "refuses", "refuse"), phrase.Plural(len(refused), "it is", "they are"), phrase.Plural(len(refused), "its", "their"))}
+					phrase.NodeIDs(nodesOf(refused)), phrase.Plural(len(refused), "refuses", "refuse"), phrase.Plural(len(refused), "it is", "they are"), phrase.Plural(len(refused), "its", "their"))}
 			}
 			if g == timeline.Matched && !c.hadTimeToStep() && !c.waitsForStorage() {
 				return gateRuling{from: g, to: timeline.Committed, why: "answers arrived that cover the entry, and whether the leader's loop had time to take them does not show"}

@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -199,7 +199,7 @@ func (c *stalledEntry) describeGate(g timeline.Gate, because []*timeline.Place) 
 	for _, p := range because {
 		at = append(at, p.Node)
 	}
-	who := phrase.Nodes(at)
+	who := phrase.NodeIDs(at)
 	switch g {
 	case timeline.Sent:
 		return fmt.Sprintf("the leader sends %s no append that carries it", who)
@@ -250,7 +250,7 @@ func (c *stalledEntry) passedWhy(g timeline.Gate) string {
 	if text == "" {
 		text = "%s passed gate " + g.String()
 	}
-	return fmt.Sprintf(text, phrase.Nodes(who))
+	return fmt.Sprintf(text, phrase.NodeIDs(who))
 }
 
 func (c *stalledEntry) passedEvidence(g timeline.Gate) []raftdiag.Quote {

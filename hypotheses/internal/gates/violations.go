@@ -6,7 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -183,7 +183,7 @@ func (in *Input) findNextBelowMatch(l *timeline.Lane) (results []*Result) {
 		if at.OK() {
 			e := at.Event()
 			results = in.AddViolation(results, in.newViolation("progress-broken", false, []raftdiag.NodeID{l.Node}, at, ten.Term, ev,
-				"leader %s's progress of %s has next not above match (next %d, match %d)", l.Node, phrase.Nodes(of), e.Next, e.Match))
+				"leader %s's progress of %s has next not above match (next %d, match %d)", l.Node, phrase.NodeIDs(of), e.Next, e.Match))
 		}
 	}
 	return results

@@ -5,7 +5,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/trait"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -23,7 +23,7 @@ func (in *Input) findReportedViolations(l *timeline.Lane) (results []*Result) {
 		if e.Has(raftdiag.HasPeer) {
 			nodes = append(nodes, e.Peer)
 		}
-		about := " of " + phrase.Nodes(nodes)
+		about := " of " + phrase.NodeIDs(nodes)
 		if e.Has(raftdiag.InferredNode) {
 			nodes, about = nil, ""
 		}

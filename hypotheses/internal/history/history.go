@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -178,7 +178,7 @@ func Build(speakers []*timeline.Speaker, o check.Options) *History {
 	}
 	if dropped > 0 {
 		notes = append(notes, raftdiag.Note{Name: "too-many", Evidence: []raftdiag.Quote{},
-			Summary: fmt.Sprintf("%s beyond what is kept of one log were not judged (hint: give a shorter stretch of it)", phrase.Count(dropped, "line"))})
+			Summary: fmt.Sprintf("%s beyond what is kept of one log were not judged (hint: give a shorter stretch of it)", phrase.CountOf(dropped, "line"))})
 	}
 	h := buildHistory(e)
 	h.Notes = notes

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -47,17 +48,11 @@ func (m *Member) NextLineAt(at raftdiag.Stamp) (raftdiag.Stamp, bool) {
 
 // JoinNames lists members for a sentence: "a, b and c".
 func JoinNames(list []*Member) string {
-	s := ""
+	names := make([]string, len(list))
 	for i, m := range list {
-		switch {
-		case i > 0 && i == len(list)-1:
-			s += " and "
-		case i > 0:
-			s += ", "
-		}
-		s += m.String()
+		names[i] = m.String()
 	}
-	return s
+	return phrase.List(names)
 }
 
 // A Member is a node as logs without messages show it. It has several aliases, and either has a

@@ -12,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // An Explanation is a cause with the nodes that have it, and the lines that speak
@@ -235,7 +235,7 @@ func (c *Incident) DescribeCause(x *Explanation) raftdiag.Cause {
 		first, last := r.lines[0], r.lines[len(r.lines)-1]
 		says := r.describe()
 		if n := history.CountLines(r.lines); n > 1 {
-			says += fmt.Sprintf(" (%s", phrase.Count(n, "line"))
+			says += fmt.Sprintf(" (%s", phrase.CountOf(n, "line"))
 			if d := time.Duration(last.End - first.At); c.HasStamps && d >= 10*time.Millisecond {
 				says += " in " + phrase.Duration(d)
 			}

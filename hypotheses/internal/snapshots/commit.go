@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // findStandstills are runs of snapshots of a leader in one term in which its commit does not move.
