@@ -49,7 +49,7 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) {
 	}
 	if last != nil {
 		last.IsUncertain = true // only an incident that was weighed can show that writes went on
-		g.Episodes = append(g.Episodes, r.newEpisode(last.First, last, last.Summary, withCause(nil, last.Cause)))
+		g.Episodes = append(g.Episodes, r.describeOutcome(last.First, last, last.Summary, withCause(nil, last.Cause)))
 	}
 	if n := len(g.Episodes) - 1; n >= 0 {
 		e := &g.Episodes[n]

@@ -142,11 +142,7 @@ func (r *groupBuilder) hadOutage(group string) bool {
 
 // buildGroup returns the report of one group.
 func (r *groupBuilder) buildGroup(name string) raftdiag.Group {
-	group := raftdiag.Group{
-		Group: name, Verdict: raftdiag.Healthy, Voters: []string{}, Nodes: []raftdiag.NodeState{},
-		Hypotheses: []raftdiag.Finding{}, Violations: []raftdiag.Violation{}, Episodes: []raftdiag.Episode{}, Notes: []raftdiag.Note{},
-		Ledgers: raftdiag.Ledgers{Pairs: []raftdiag.PairRow{}, Leadership: []raftdiag.TermRow{}, Membership: []raftdiag.MemberRow{}, Clocks: []raftdiag.ClockRow{}},
-	}
+	group := newGroup(name)
 	g := &group
 	voters, _ := r.Voters(name)
 	for _, m := range r.Members {
@@ -220,12 +216,7 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 	t.MoveStorageFirst(list)
 	what := ""
 	if len(o.Outages) > 0 {
-		longest := o.Outages[0]
-		for _, s := range o.Outages {
-			if s.To-s.From > longest.To-longest.From {
-				longest = s
-			}
-		}
+		longest := slices.MaxFunc(o.Outages, func(a, b *history.Span) int { return cmp.Compare(a.To-a.From, b.To-b.From) })
 		switch {
 		case o.IsOngoing:
 			what = "no leader is known, to the end of the logs"
@@ -249,7 +240,7 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 		what = "signs of trouble, and no line names a cause"
 	}
 	list = withCause(list, o.Cause)
-	ep := r.newEpisode(first, o, what, list)
+	ep := r.describeOutcome(first, o, what, list)
 	for _, s := range o.Outages {
 		from = min(from, s.From)
 	}
@@ -275,74 +266,58 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 	return ep
 }
 
-// newEpisode makes an episode of what is known of it.
-func (r *groupBuilder) newEpisode(at *history.Fact, o *patterns.Outcome, what string, causes []raftdiag.Cause) raftdiag.Episode {
-	ep := raftdiag.Episode{Impact: raftdiag.NoImpact, Summary: what, Suspects: []raftdiag.Suspect{}, Causes: causes, Hypotheses: []raftdiag.Finding{}, Followers: []raftdiag.Place{}}
-	if causes == nil {
-		ep.Causes = []raftdiag.Cause{}
-	}
+// describeOutcome returns the episode of an outcome that begins at a line. at may be nil if the
+// outcome has no failure point.
+func (r *groupBuilder) describeOutcome(at *history.Fact, o *patterns.Outcome, what string, causes []raftdiag.Cause) raftdiag.Episode {
+	res := check.Result{State: check.Impaired, Says: what}
 	switch {
 	case o.IsBlocked:
-		ep.Impact = raftdiag.Blocked
+		res.State = check.Down
 	case o.Point != nil || len(causes) == 0 || o.IsUncertain:
-		ep.Impact = raftdiag.SlowedBy
+		res.State = check.Open
 	}
+	var proof []raftdiag.Quote
 	if at != nil {
-		ep.Start = r.FormatStamp(at.At)
-		ep.StartAt = &raftdiag.Where{Source: at.Pos.Source, Line: at.Pos.Line}
+		res.From = check.Moment{Time: r.FormatStamp(at.At), Line: &raftdiag.Where{Source: at.Pos.Source, Line: at.Pos.Line}}
+		proof = append(proof, r.Quote(at, "it begins here"))
 	}
-	for _, s := range o.Outages {
-		if s.OldLeader != nil && ep.Leader == nil {
-			ep.Leader = new(s.OldLeader.Name)
-		}
+	if i := slices.IndexFunc(o.Outages, func(s *history.Span) bool { return s.OldLeader != nil }); i >= 0 {
+		res.Leader = new(o.Outages[i].OldLeader.Name)
 	}
-	if len(causes) > 0 {
-		ep.Summary = strings.TrimPrefix(what+": "+causes[0].Summary, ": ")
-		ep.Remedy = causes[0].Remedy
+	if res.SetCauses(causes); len(causes) > 0 {
+		res.Says = strings.TrimPrefix(what+": "+causes[0].Summary, ": ")
+		proof = check.AddQuotes(proof, causes[0].Evidence...)
 	}
-	blanks := r.findGaps()
+	gaps := r.findGaps()
 	if o.Point != nil {
-		ep.FailurePoint = new(o.Point.Name)
-		if len(causes) == 0 {
-			ep.Remedy = o.Point.Remedy
-		}
-	} else if ep.Remedy == "" {
-		ep.Remedy = "to settle it, " + check.AskMessages
-		for _, b := range blanks {
-			check.SetQuestion(&ep, b.Ask)
+		res.Confirm(o.Point, proof)
+	} else if res.Remedy == "" {
+		res.Remedy = "to settle it, " + check.AskMessages
+		for _, gap := range gaps {
+			res.Ask(gap.Ask)
 		}
 	}
 	for _, h := range catalogue.Points {
-		f := check.NewFinding(h, raftdiag.Unknown, "Raft messages are not recorded at this log level")
-		f.Missing, f.Ask = check.MissingMessages, check.AskMessages
 		switch {
 		case h == o.Point:
-			f = check.NewFinding(h, raftdiag.Confirmed, ep.Summary)
-			if at != nil {
-				f.Evidence = []raftdiag.Quote{r.Quote(at, "it begins here")}
-			}
-			if len(causes) > 0 {
-				f.Evidence = check.AddQuotes(f.Evidence, causes[0].Evidence...)
-			}
-		case ep.Impact == raftdiag.NoImpact:
-			f = check.NewFinding(h, raftdiag.RuledOut, "no sign that a write was held up: a quorum went on")
+		case res.State == check.Impaired:
+			res.RuleOut(h, "no sign that a write was held up: a quorum went on")
 		case h == catalogue.NoLeader && o.Point == catalogue.NoQuorum:
-			f = check.NewFinding(h, raftdiag.RuledOut, "no leader can be elected without a quorum")
+			res.RuleOut(h, "no leader can be elected without a quorum")
 		case o.Point != nil && h != catalogue.NoLeader && (o.Point == catalogue.NoQuorum || o.IsOngoing):
-			f = check.NewFinding(h, raftdiag.RuledOut, "without a leader that a quorum follows, proposals do not come this far")
+			res.RuleOut(h, "without a leader that a quorum follows, proposals do not come this far")
 		default:
-			check.LeaveOpen(&f, h, blanks)
-		}
-		ep.Hypotheses = append(ep.Hypotheses, f)
-		if f.Verdict != raftdiag.RuledOut {
-			score := 0.1
-			if h == o.Point {
-				score = 1
-			}
-			ep.Suspects = append(ep.Suspects, raftdiag.Suspect{Name: h.Name, Score: score})
+			*res.Finding(h) = check.Finding{Says: "Raft messages are not recorded at this log level", Missing: check.MissingMessages, Ask: check.AskMessages}
+			res.AddSuspect(h, 0.1)
 		}
 	}
-	slices.SortStableFunc(ep.Suspects, func(a, b raftdiag.Suspect) int { return cmp.Compare(b.Score, a.Score) })
+	ep := newEpisode(&res)
+	ep.Gate = nil // only messages show a gate
+	for i, h := range catalogue.Points {
+		if f := &ep.Hypotheses[i]; f.Verdict == raftdiag.Unknown {
+			check.LeaveOpen(f, h, gaps)
+		}
+	}
 	return ep
 }
 

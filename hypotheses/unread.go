@@ -72,16 +72,12 @@ func (u Unread) words() (summary, ask string) {
 
 // doubt makes g undecided.
 func doubt(g *raftdiag.Group, summary, ask string) {
-	ep := raftdiag.Episode{
-		Impact: raftdiag.SlowedBy, Summary: summary,
-		Suspects: []raftdiag.Suspect{}, Causes: []raftdiag.Cause{}, Hypotheses: []raftdiag.Finding{}, Followers: []raftdiag.Place{},
-	}
-	check.SetQuestion(&ep, ask)
+	r := check.Result{Says: summary}
+	r.Ask(ask)
 	for _, h := range catalogue.Points {
-		f := check.NewFinding(h, raftdiag.Unknown, "too little of these logs was understood")
-		f.Ask, f.Missing = ask, append([]string{}, h.Lines...)
-		ep.Hypotheses = append(ep.Hypotheses, f)
+		*r.Finding(h) = check.Finding{Says: "too little of these logs was understood", Missing: slices.Clone(h.Lines), Ask: ask}
 	}
+	ep := newEpisode(&r)
 	g.Episodes, g.Answer = append(g.Episodes, ep), nil
 	g.Verdict, g.Summary, g.Hypotheses = raftdiag.Undecided, ep.Summary, slices.Clone(ep.Hypotheses)
 }

@@ -2,18 +2,10 @@ package check
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 )
-
-// SetQuestion sets what would decide an episode that stays open.
-func SetQuestion(ep *raftdiag.Episode, ask string) { ep.Remedy, ep.ToDecide = newQuestion(ask) }
-
-func newQuestion(ask string) (remedy string, q *raftdiag.Question) {
-	return "to settle it, " + ask, &raftdiag.Question{Logs: strings.ToUpper(ask[:1]) + ask[1:]}
-}
 
 // AddQuotes appends quotes without repeating a line.
 func AddQuotes(list []raftdiag.Quote, more ...raftdiag.Quote) []raftdiag.Quote {

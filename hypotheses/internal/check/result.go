@@ -3,6 +3,7 @@ package check
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
@@ -144,4 +145,6 @@ func (r *Result) RuleOutAll(why string) {
 }
 
 // Ask sets what would decide the result, such as "give the log of node 2".
-func (r *Result) Ask(ask string) { r.Remedy, r.ToDecide = newQuestion(ask) }
+func (r *Result) Ask(ask string) {
+	r.Remedy, r.ToDecide = "to settle it, "+ask, &raftdiag.Question{Logs: strings.ToUpper(ask[:1]) + ask[1:]}
+}

@@ -20,13 +20,12 @@ type Evidence struct {
 	Duplicates   []Duplicate
 	ByAlias      map[string]*Member
 	Facts        []*Fact
-	Hints        []*timeline.Sighting // errors that no rule knows; their times are their own
-	FactsBy      [][]*Fact            // by Member.Index: the lines of its own log
-	FactsAbout   [][]*Fact            // by Member.Index: what other members say of it
-	End          raftdiag.Stamp       // the last line of all logs
-	countedUntil raftdiag.Stamp       // up to here, times are numbers of lines in a log without stamps
-	HasStamps    bool                 // some line has a stamp
-	IsAligned    bool                 // stamps, or one file, give the order between the lines of different members
+	FactsBy      [][]*Fact      // by Member.Index: the lines of its own log
+	FactsAbout   [][]*Fact      // by Member.Index: what other members say of it
+	End          raftdiag.Stamp // the last line of all logs
+	countedUntil raftdiag.Stamp // up to here, times are numbers of lines in a log without stamps
+	HasStamps    bool           // some line has a stamp
+	IsAligned    bool           // stamps, or one file, give the order between the lines of different members
 
 	Resolution       raftdiag.Stamp // the least time that the stamps can tell apart
 	Timeout          raftdiag.Stamp // the election timeout
@@ -62,9 +61,6 @@ func GatherEvidence(speakers []*timeline.Speaker, o check.Options) *Evidence {
 	}
 	served := slices.ContainsFunc(speakers, func(sp *timeline.Speaker) bool { return !clients[sp] && len(sp.Seen) > 0 })
 	for _, sp := range speakers {
-		for k := range sp.Hints {
-			e.Hints = append(e.Hints, &sp.Hints[k])
-		}
 		now, reached := raftdiag.NoStamp, raftdiag.Term(0)
 		if i := slices.IndexFunc(sp.Seen, func(s timeline.Sighting) bool { return s.Time != raftdiag.NoStamp }); i >= 0 {
 			now = sp.Seen[i].Time

@@ -186,11 +186,6 @@ func IsAboutLink(f *Fact) bool {
 	return f.HasSign(raftdiag.LinkUp, raftdiag.LinkDown, raftdiag.ContactLost) && f.What() != raftdiag.Joined
 }
 
-// IsRefusedForAbsence reports whether a change of members is refused because of others that are down.
-func (f *Fact) IsRefusedForAbsence() bool {
-	return f.Sign == raftdiag.MembershipRefused && f.Trouble == raftdiag.Unavailable
-}
-
 // IsConnectionLoss reports whether a line says that a connection which lasts is lost. A peer that
 // misses one probe or heartbeat may answer the next without a line.
 func (f *Fact) IsConnectionLoss() bool {

@@ -98,12 +98,10 @@ type Leadership struct {
 	HasKnownLeader  bool  // some line tells of a leader
 	LastNamed       *Fact // the newest line that does so outright
 	LastYield       *Fact // a candidate became a follower after that, and did not say whose
-	LastHigherTerm  *Fact // the newest line with a higher term that does not come from a leader
 	IsMixed         bool  // two leaders in one term: several groups whose lines do not name them
 	voters          []*Member
-	size            int     // how many voters the newest configuration has, or who is seen as a member
-	hasVoterList    bool    // some line lists the voters
-	Votes           []*Fact // its lines about votes and transfers, in order
+	size            int  // how many voters the newest configuration has, or who is seen as a member
+	hasVoterList    bool // some line lists the voters
 
 	OutageIndex SpanIndex // of Outages, once all are found
 }
@@ -152,11 +150,6 @@ func buildHistory(e *Evidence) *History {
 	h.findLostLinks()
 	h.findLeaderships()
 	h.applied = generic.Filter(h.Facts, h.isApplied)
-	for _, f := range h.Facts {
-		if l := h.Groups[f.Group]; l != nil && f.HasSign(raftdiag.TransferBegun, raftdiag.TransferDone, raftdiag.VoteGranted, raftdiag.VoteRefused, raftdiag.VoteIgnored) {
-			l.Votes = append(l.Votes, f)
-		}
-	}
 	return h
 }
 

@@ -56,9 +56,6 @@ func (h *History) findLeaderships() {
 				l.endLeaderless(m, f) // the entries of a leader that was elected since replace its own
 			}
 		}
-		if l := h.Groups[f.Group]; l != nil && v == NoView && f.HasSign(raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored) && f.Has(raftdiag.HasTerm) {
-			l.LastHigherTerm = f
-		}
 		if v == NoView && !f.BeginsRun && f.Sign != raftdiag.TransferBegun {
 			continue
 		}

@@ -8,10 +8,7 @@ import (
 
 // findAddresses notes since when members are connected, and where they moved.
 func (h *History) findAddresses() {
-	h.FirstConnectedAt = make([]raftdiag.Stamp, len(h.Members))
-	for i := range h.FirstConnectedAt {
-		h.FirstConnectedAt[i] = Forever
-	}
+	h.FirstConnectedAt = slices.Repeat([]raftdiag.Stamp{Forever}, len(h.Members))
 	at := map[*Member]string{}
 	move := func(f *Fact, words []string) {
 		for _, w := range words[min(1, len(words)):] {

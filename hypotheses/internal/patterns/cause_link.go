@@ -7,7 +7,7 @@ var linkCauses = []*Cause{
 		Name: "partition", sentence: "no messages pass between %s and the others",
 		ofMember: []weight{
 			{see: cutOff, yes: strong}, {see: leftBehind, yes: strong + weak}, {see: unheard, yes: strong}, {see: hearsNobody, yes: weak}, {see: othersLive, yes: strong - weak}, {see: unanswered, yes: weak},
-			{see: heard, yes: against}, {see: hearsSuccessor, yes: against}, {see: answered, yes: against}, {see: OnlyRefused, yes: against}, {see: halfAnswered, yes: against}, {see: comesAndGoes, yes: against},
+			{see: heard, yes: against}, {see: hearsSuccessor, yes: against}, {see: answered, yes: against}, {see: onlyRefused, yes: against}, {see: halfAnswered, yes: against}, {see: comesAndGoes, yes: against},
 			{see: refuses, yes: against}, {see: restarts, yes: against}, {see: foundAgain, yes: against},
 			{see: keepsRunning, yes: excludes}, {see: dies, yes: excludes}, {see: resumes, yes: excludes}, {see: othersStandStill, yes: excludes},
 		},
@@ -20,7 +20,7 @@ var linkCauses = []*Cause{
 		Name: "one-way-partition", sentence: "messages between %s and the others pass in one direction only",
 		ofMember: []weight{
 			{see: cutOff, yes: strong}, {see: leftBehind, yes: strong}, {see: unheard, yes: strong}, {see: hearsNobody, yes: weak}, {see: othersLive, yes: strong - weak},
-			{see: heard, yes: weak}, {see: hearsSuccessor, yes: weak}, {see: answered, yes: strong}, {see: OnlyRefused, yes: strong}, {see: repeated(ignored), yes: strong},
+			{see: heard, yes: weak}, {see: hearsSuccessor, yes: weak}, {see: answered, yes: strong}, {see: onlyRefused, yes: strong}, {see: repeated(ignored), yes: strong},
 			{see: halfAnswered, yes: against}, {see: comesAndGoes, yes: against}, {see: refuses, yes: against}, {see: restarts, yes: against}, {see: foundAgain, yes: against},
 			{see: keepsRunning, yes: excludes}, {see: dies, yes: excludes}, {see: resumes, yes: excludes}, {see: othersStandStill, yes: excludes},
 		},

@@ -19,7 +19,7 @@ var (
 	hearsNobody    = &observation{"it hears none of several others", seeHearsNobody}
 	othersLive     = &observation{"those that it does not hear run on", seeOthersLive}
 	heard          = &observation{"others hear it, and it finds no leader", seeHeard}
-	OnlyRefused    = &observation{"others answer its vote requests and refuse, and it hears no leader", seeOnlyRefused}
+	onlyRefused    = &observation{"others answer its vote requests and refuse, and it hears no leader", seeOnlyRefused}
 	unanswered     = &observation{"its vote requests bring no answer", seeUnanswered}
 	answered       = &observation{"others hear its vote requests, and it hears no leader", seeAnswered}
 	halfAnswered   = &observation{"some of its vote requests are answered and some are not", seeHalfAnswered}

@@ -220,18 +220,14 @@ func (c *Incident) DescribeCause(x *Explanation) raftdiag.Cause {
 	for _, m := range who {
 		out.Nodes = append(out.Nodes, m.Name)
 	}
-	out.Summary = x.Cause.describe(who)
-	pros := slices.Clone(x.reasons)
-	if len(pros) > 0 {
-		out.Summary += ": " + c.describeReason(x, pros[0])
-	}
+	out.Summary = x.Cause.describe(who) + ": " + c.describeReason(x, x.reasons[0])
 	switch {
 	case x.isAlternative:
 		out.Summary = "it would look the same if " + out.Summary
 	case c.isQuestion && !x.IsProven || x.hasSingleWitness:
 		out.Summary = "perhaps " + out.Summary
 	}
-	for _, r := range pros {
+	for _, r := range x.reasons {
 		first, last := r.lines[0], r.lines[len(r.lines)-1]
 		says := r.describe()
 		if n := history.CountLines(r.lines); n > 1 {
@@ -283,16 +279,6 @@ func describeLostEntries(e *raftdiag.Event) (string, bool) {
 		return fmt.Sprintf("entry %d is missing, its log ends at %d", want, e.Last), true
 	}
 	return fmt.Sprintf("the last %d entries up to %d are missing, its log ends at %d", n, want, e.Last), true
-}
-
-// PossibleCause returns a cause that lines fit and do not prove.
-func PossibleCause(name string, who []*history.Member, lines ...raftdiag.Quote) raftdiag.Cause {
-	doc, _ := catalogue.Lookup(name)
-	c := raftdiag.Cause{Name: name, Nodes: []string{}, Evidence: lines, Remedy: doc.Remedy, Summary: "perhaps " + doc.Title}
-	for _, m := range who {
-		c.Nodes = append(c.Nodes, m.Name)
-	}
-	return c
 }
 
 // What an observation weighs for a cause. A cause weighs the sum.

@@ -135,7 +135,6 @@ func (s *Outputs) quoteIndexes(l *snapshot) []raftdiag.Quote {
 type tally struct {
 	match  map[*history.Member]uint64 // what the leader knows to be stored
 	quorum uint64                     // the highest index that a majority has
-	last   uint64
 }
 
 // majority returns the highest index that more than half of the voters have.
@@ -154,7 +153,7 @@ func majority(voters []*history.Member, match map[*history.Member]uint64) uint64
 // tallyMatches returns what the leader's rows say of the voters; false if they do not say it of a
 // majority's worth of them.
 func (s *Outputs) tallyMatches(l *snapshot) (tally, bool) {
-	t := tally{match: map[*history.Member]uint64{}, last: l.last.n}
+	t := tally{match: map[*history.Member]uint64{}}
 	if len(s.voters) == 0 || l.peers == nil {
 		return t, false
 	}
@@ -263,7 +262,7 @@ func (s *Outputs) leavePoint(r *draft, l *snapshot, has func(*history.Member) bo
 		}
 	}
 	r.point, r.among = nil, []*catalogue.Hypothesis{catalogue.NoBroadcast, catalogue.NoDelivery, catalogue.NoResponse, catalogue.NoQuorum}
-	r.summary += fmt.Sprintf("; %s %s not acknowledge it", history.JoinNames(behind), chooseVerb(behind, "does", "do"))
+	r.summary += fmt.Sprintf("; %s %s not acknowledge it", history.JoinNames(behind), phrase.Plural(len(behind), "does", "do"))
 	if r.ask = "log the messages between " + l.by.Name + " and the others: a status has none (raftdiag explain logging says how)"; len(unasked) > 0 {
 		r.ask = "run the same command on " + history.JoinNames(unasked) + " too (" + commandOf(l.answers[0].Status) + "): whether they run and know the leader tells most"
 		r.on = history.JoinNames(unasked)
@@ -380,16 +379,9 @@ func (s *Outputs) findCauses(l *snapshot, t tally, lost []*history.Member) []cau
 	case len(down) >= least:
 		return []cause{{"dead-voters", down, fmt.Sprintf("%d of %d voters do not answer (%s), so no quorum acknowledges: they are down or cut off", len(down), len(s.voters), history.JoinNames(down)), downLines}}
 	case len(cut) > 0 && len(cut)+len(down) >= least:
-		return []cause{{"partition", cut, fmt.Sprintf("%s %s, and leader %s and they do not hear one another: the network between them is cut", history.JoinNames(cut), chooseVerb(cut, "runs", "run"), l.by.Name), cutLines}}
+		return []cause{{"partition", cut, fmt.Sprintf("%s %s, and leader %s and they do not hear one another: the network between them is cut", history.JoinNames(cut), phrase.Plural(len(cut), "runs", "run"), l.by.Name), cutLines}}
 	}
 	return nil
-}
-
-func chooseVerb(list []*history.Member, one, many string) string {
-	if len(list) == 1 {
-		return one
-	}
-	return many
 }
 
 // places returns the voters with how far they came.

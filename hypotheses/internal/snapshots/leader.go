@@ -86,10 +86,10 @@ func (s *Outputs) judgeLeaderless(looks []*snapshot, until *snapshot) (out []dra
 	r := draft{point: catalogue.NoLeader, from: first, until: until, evidence: check.AddQuotes(lines, missing...)}
 	switch {
 	case len(gone) > 0 && 2*(voters-len(gone)) <= voters && (until == nil || again): // what passes by the next snapshot may be a start
-		r.summary = fmt.Sprintf("%s %s no leader, and %d of %d voters do not answer (%s)", history.JoinNames(none), chooseVerb(none, "knows", "know"), len(gone), voters, history.JoinNames(gone))
+		r.summary = fmt.Sprintf("%s %s no leader, and %d of %d voters do not answer (%s)", history.JoinNames(none), phrase.Plural(len(none), "knows", "know"), len(gone), voters, history.JoinNames(gone))
 		r.causes = append(r.causes, cause{"quorum-lost", gone, fmt.Sprintf("%d of %d voters answer, which is no majority", voters-len(gone), voters), check.AddQuotes(missing, lines...)})
 		if len(refused) > 0 {
-			r.causes = append(r.causes, cause{"node-down", refused, history.JoinNames(refused) + " " + chooseVerb(refused, "refuses", "refuse") + " connections: no process listens there", missing})
+			r.causes = append(r.causes, cause{"node-down", refused, history.JoinNames(refused) + " " + phrase.Plural(len(refused), "refuses", "refuse") + " connections: no process listens there", missing})
 		}
 		return []draft{r}, nil
 	case again && 2*len(none) > voters && voters > 1:
@@ -99,7 +99,7 @@ func (s *Outputs) judgeLeaderless(looks []*snapshot, until *snapshot) (out []dra
 		}
 		return []draft{r}, nil
 	}
-	summary := fmt.Sprintf("%s %s no leader at that moment, as in any election; the other voters were not asked, or once only", history.JoinNames(none), chooseVerb(none, "knows", "know"))
+	summary := fmt.Sprintf("%s %s no leader at that moment, as in any election; the other voters were not asked, or once only", history.JoinNames(none), phrase.Plural(len(none), "knows", "know"))
 	if words := s.describeVotes(); words != "" {
 		summary = words + "; " + summary
 	}

@@ -48,7 +48,6 @@ type snapshot struct {
 	noLeader *raftdiag.Event
 	peers    map[*history.Member]*raftdiag.Standing
 	rows     *raftdiag.Event // of the peers
-	contact  *raftdiag.Contact
 	silent   *raftdiag.Event // it gave no answer
 	refused  bool
 	healthy  *raftdiag.Event
@@ -110,9 +109,6 @@ func (l *snapshot) addAnswer(s *Outputs, e *raftdiag.Event) {
 				}
 			}
 		}
-	}
-	if y.Contact != nil {
-		l.contact = y.Contact
 	}
 	if y.Failed != "" {
 		l.silent, l.refused = e, l.refused || y.Refused
