@@ -94,6 +94,7 @@ type Input struct {
 	Unknown     int64   `json:"unattributed"` // events whose node could not be told
 	First       *string `json:"first"`        // RFC 3339
 	Last        *string `json:"last"`
+	LastLine    string  `json:"last_line,omitempty"` // where lines that say nothing of Raft follow the last event
 	Incarnation int     `json:"incarnations"`
 	Error       *string `json:"error"`
 	System      System  `json:"system" schema:"optional"`

@@ -570,6 +570,8 @@ func (r *resolver) emitSymptom(it *item) {
 		s.events++
 		s.formats[it.dialect][it.env]++
 		s.countStamp(e.Time)
+	} else if e.Time != raftdiag.NoStamp {
+		s.lastOther = max(s.lastOther, e.Time)
 	}
 	if s.emit != nil {
 		s.emit(e)

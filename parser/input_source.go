@@ -50,6 +50,7 @@ type source struct {
 	capped                 int64 // lines longer than maxLine
 	yearless               int64 // stamps without a year
 	first, last            raftdiag.Stamp
+	lastOther              raftdiag.Stamp // of the lines that say nothing of Raft
 	stamped                int64
 	firstLine              int64 // of the first line that is not empty, 0 if there is none
 	export                 bool  // journalctl's export form

@@ -52,6 +52,9 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 	if s.stamped > 0 && !r.IsLeftOut(s.name) {
 		first, last := s.first.String(), s.last.String()
 		in.First, in.Last = &first, &last
+		if s.lastOther > max(s.last, 0) {
+			in.LastLine = s.lastOther.String()
+		}
 	}
 	if s.events > 0 {
 		in.Incarnation = 1

@@ -49,10 +49,11 @@ type SourceState struct {
 	Lines, Events, Garbled, LostEvents, Orphans, Undirected, Capped, Yearless int64 `json:",omitempty"`
 	Stamped, FirstLine, Binary, Sniffed, OwnLines, Places                     int64 `json:",omitempty"`
 	First, Last                                                               raftdiag.Stamp
-	EitherDay                                                                 bool      `json:",omitempty"`
-	OwnNote                                                                   string    `json:",omitempty"`
-	Error                                                                     string    `json:",omitempty"`
-	Seen                                                                      *Coverage `json:",omitempty"`
+	LastOther                                                                 raftdiag.Stamp `json:",omitempty"`
+	EitherDay                                                                 bool           `json:",omitempty"`
+	OwnNote                                                                   string         `json:",omitempty"`
+	Error                                                                     string         `json:",omitempty"`
+	Seen                                                                      *Coverage      `json:",omitempty"`
 }
 
 // An ArchiveState is an archive that held sources.
@@ -177,7 +178,7 @@ func (s *source) state() SourceState {
 		Converted: s.isConverted(), Format: s.fullFormat(), System: s.system(), Alarms: s.alarmList(),
 		Lines: s.lines, Events: s.events, Garbled: s.garbled, LostEvents: s.lostEvents, Orphans: s.orphans, Undirected: s.undirected,
 		Capped: s.capped, Yearless: s.yearless, Stamped: s.stamped, FirstLine: s.firstLine, Binary: s.binary, Sniffed: s.sniffed, OwnLines: s.freeformLines,
-		First: s.first, Last: s.last, EitherDay: s.dayOrder == stamp.AmbiguousOrder,
+		First: s.first, Last: s.last, LastOther: s.lastOther, EitherDay: s.dayOrder == stamp.AmbiguousOrder,
 	}
 	if n := s.places(); n != s.lines {
 		x.Places = n
@@ -368,7 +369,7 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 		name: x.Name, path: x.Path, label: x.Label, node: raftdiag.NodeID(x.Node), pipe: x.Pipe, copies: x.Copies, kind: intake.Packing(x.Packing),
 		lines: x.Lines, events: x.Events, garbled: x.Garbled, lostEvents: x.LostEvents, orphans: x.Orphans, undirected: x.Undirected,
 		capped: x.Capped, yearless: x.Yearless, stamped: x.Stamped, firstLine: x.FirstLine, binary: x.Binary, sniffed: x.Sniffed, freeformLines: x.OwnLines,
-		first: x.First, last: x.Last, coverage: x.Seen,
+		first: x.First, last: x.Last, lastOther: x.LastOther, coverage: x.Seen,
 	}
 	known := &restored{format: x.Format, system: x.System, alarms: x.Alarms, freeformNote: x.OwnNote, written: x.Written, begin: x.Begin, places: x.Places}
 	if text != nil {

@@ -308,6 +308,7 @@ var docs = map[string]string{
 	"Input.unattributed": "events whose node could not be told",
 	"Input.first":        "earliest time, RFC 3339; null without times",
 	"Input.last":         "latest time",
+	"Input.last_line":    "time of the last line, where lines that say nothing of Raft follow the last event",
 	"Input.incarnations": "runs of the process",
 	"Input.error":        "why nothing, or not all, was read; null if all went well",
 	"Input.missed":       "how many of its first 8192 lines speak of Raft and were not understood; counted only where fewer than a third of all lines were, else 0",
@@ -626,7 +627,7 @@ func value(path string, t reflect.Type, defs *object, known map[string]bool) obj
 		return object{{"enum", set}}
 	}
 	switch path {
-	case "Input.first", "Input.last", "Episode.start", "Episode.end", "Quote.time", "Answer.since", "Answer.until":
+	case "Input.first", "Input.last", "Input.last_line", "Episode.start", "Episode.end", "Quote.time", "Answer.since", "Answer.until":
 		return object{{"type", "string"}, {"format", "date-time"}}
 	}
 	return object{{"type", "string"}}

@@ -40,7 +40,7 @@ func NewSource(r *raftdiag.Report) *Source {
 		}
 		s.lines += in.Lines
 		s.logs++
-		first, last := phrase.ParseTime(in.First), phrase.ParseTime(in.Last)
+		first, last := phrase.ParseTime(in.First), phrase.ParseTime(ptr(cmp.Or(in.LastLine, deref(in.Last))))
 		if !first.IsZero() && (s.from.IsZero() || first.Before(s.from)) {
 			s.from = first
 		}
