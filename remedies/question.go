@@ -100,6 +100,8 @@ func askForLogs(g *raftdiag.Group, system raftdiag.System) string {
 		}
 	}
 	switch {
+	case len(unlogged) > 0 && len(g.Nodes)-len(unlogged) == 1 && len(g.Ledgers.Pairs) == 0: // one of the names may be its own
+		return "Add the logs of the other nodes, from some minutes before the trouble."
 	case len(unlogged) == 1:
 		return "Add the log that is missing (" + unlogged[0] + "), from some minutes before the trouble."
 	case len(unlogged) > 5:

@@ -62,8 +62,8 @@ var writerHead = regexp.MustCompile(`^[^\[\]{}"]{0,80} [\w./@-]+\[[0-9]+\]: `)
 //	raft 2026/11/22 19:07:46.470953 DEBUG:
 //	2026-01-02T15:04:01.637271Z  INFO app::raft::replica:
 //	2019-03-01 10:00:00.1 W |
-var linePrefix = regexp.MustCompile(`^(?:raft ?)?(?:[\[(]?(?:[IWEFD][0-9]{4,6}|[0-9]+[-/:][-0-9/:.,+TZ]+|(?i:debug|dbg|info|inf|warn|warning|wrn|error|err|fatal|ftl|trace|trc))[\])]?:? +|[IWECND] \| )+` +
-	`(?:\w+(?:::\w+)+: |(?:[0-9]+ )?[\w/.-]+\.go:[0-9]+[\]:] )?`)
+var linePrefix = regexp.MustCompile(`^(?:raft ?|\[[0-9]+\] )?(?:[\[(]?(?:[IWEFD][0-9]{4,6}|[0-9]+[-/:][-0-9/:.,+TZ]+|[-+][0-9]{2}:[0-9]{2}|(?i:debug|dbg|info|inf|warn|warning|wrn|error|err|fatal|ftl|trace|trc))[\])]?:? +|[IWECND] \| )+` +
+	`(?:\w+(?:::\w+)+: |(?:[0-9]+ )?\[?[\w/.-]+\.(?:go|rs|cc):[0-9]+[\]:] )?`)
 
 // withoutPrefix is a log line without the heads of syslog and of its logger.
 func withoutPrefix(text string) string {
@@ -92,7 +92,7 @@ func shorten(text string, n int, ellipsis string) string {
 	if text = payload.ReplaceAllString(text, "$1"+ellipsis); fits() {
 		return text
 	}
-	start := prefix(text, n/3)
+	start := prefix(text, n*2/5)
 	if i := strings.LastIndexByte(start, ' '); i > len(start)/2 {
 		start = start[:i]
 	}

@@ -134,7 +134,7 @@ func (s *Source) describeGroup(a *raftdiag.Answer, g *raftdiag.Group) string {
 	if all == max(g.Alike, 1) {
 		return name + "."
 	}
-	return name + fillClause(", the worst of {what} groups, of which {count} {has|have} findings.", values{count: int64(troubled), what: phrase.Count(all)})
+	return name + fillClause(". Of {what} groups, {count} {shows|show} trouble or too little.", values{count: int64(troubled), what: phrase.Count(all)})
 }
 
 func describeHarmless(h raftdiag.Harmless) string {

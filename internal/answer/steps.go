@@ -20,6 +20,10 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 		remedies, q = slices.DeleteFunc(slices.Clone(remedies), func(m raftdiag.Remedy) bool { return len(m.Steps) > 0 }), nil
 	}
 	m := chooseRemedy(a, remedies)
+	if len(a.Steps) > 0 && m != nil && len(m.Steps) > 0 && !isSettled(a) {
+		a.Steps = slices.Concat(a.Steps, followOwnStep(a, m, q))
+		return
+	}
 	var steps []raftdiag.AnswerStep
 	switch {
 	case m == nil && isProven(a) && len(a.Steps) > 0: // nothing is left to decide
@@ -47,10 +51,40 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 	if isProven(a) && m != nil && len(m.Steps) > 0 && trait.Has(m.Cause, trait.NodeIsDown) && len(own) == 1 && len(own[0].Run) == 0 {
 		own = nil // the remedy says the same in the system's words
 	}
-	steps = slices.DeleteFunc(steps, func(step raftdiag.AnswerStep) bool {
-		return len(step.Run) > 0 && !step.Destroys && slices.ContainsFunc(own, func(o raftdiag.AnswerStep) bool { return slices.Equal(o.Run, step.Run) })
+	a.Steps = slices.Concat(own, withoutRepeats(steps, own))
+}
+
+// isSettled reports whether the cause is proven, and says what to repair. A lost quorum does not.
+func isSettled(a *raftdiag.Answer) bool { return isProven(a) && *a.Cause != "quorum-lost" }
+
+// followOwnStep returns what follows a judge's step that tests a cause. A remedy is given only
+// for a likely cause of trouble that lasts, under a condition. It destroys data only on a
+// node that cannot go on.
+func followOwnStep(a *raftdiag.Answer, m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
+	if a.Certainty == raftdiag.Possible || m.Destroys != "" && !causes[m.Cause].has(stopsNode) || a.State == raftdiag.Open || a.State == raftdiag.Recovered {
+		steps := askSteps(q)
+		if len(probeSteps(q)) > 0 && len(steps) > 1 { // more logs tell more than a probe
+			steps[0], steps[1] = steps[1], steps[0]
+		}
+		return steps[:min(len(steps), 2)]
+	}
+	when := "that is the cause"
+	if m.Cause == "quorum-lost" || causes[m.Cause].has(nodeIsOut) {
+		when = "a process is down"
+	}
+	return withCondition(withoutRepeats(remedySteps(m), a.Steps), when)
+}
+
+// withoutRepeats leaves out the steps whose commands all stand in earlier ones.
+func withoutRepeats(steps, earlier []raftdiag.AnswerStep) []raftdiag.AnswerStep {
+	var given []string
+	for _, step := range earlier {
+		given = append(given, step.Run...)
+	}
+	return slices.DeleteFunc(steps, func(step raftdiag.AnswerStep) bool {
+		isNew := func(command string) bool { return !slices.Contains(given, command) }
+		return len(step.Run) > 0 && !step.Destroys && !slices.ContainsFunc(strings.Split(strings.Join(step.Run, "; "), "; "), isNew)
 	})
-	a.Steps = slices.Concat(own, steps)
 }
 
 // CauseNodes are the nodes that an answer's remedy is for.

@@ -18,7 +18,7 @@ log-lost:
   like: log-corrupt
   rank: 92
   cause: log-lost
-  says: "{Node} lacks entries that it had acknowledged. Its data directory was emptied, replaced or not kept."
+  says: "{Node} lacks entries that it had acknowledged. Its data was emptied or replaced, or its last writes never reached the disk."
   step: &find-data
     says: Check whether the old data directory still exists and is mounted, and whether the other members have a leader.
     run: [lsblk, df -h]
@@ -291,7 +291,7 @@ name-conflict:
   certainty: likely
   says: "{Node} reports that two nodes claim one name, id or address."
   step:
-    says: Check whether both processes still run. A node that came back at a new address prints this too.
+    says: Check whether both processes run, since a node that came back at a new address prints this too. If they do, give each its own name and id.
 two-leaders-reported:
   layer: election
   effect: impaired
@@ -532,6 +532,13 @@ peer-unreachable:
   certainty: likely
   says: "{Node} cannot reach {peer}."
   step: *check-peer
+calls-fail:
+  like: peer-unreachable
+  rank: 35
+  certainty: possible
+  says: "Calls from {node} to {peer} fail."
+  step:
+    says: Read the error in the proof line, and the log of {peer} for the same minute.
 connection-lost:
   like: peer-unreachable
   rank: 34
@@ -620,9 +627,9 @@ snapshot-not-sent:
   recurs: ""
   cause: snapshot-failed
   certainty: proven
-  says: "{Node} fails to send a snapshot to {peer}."
+  says: "A snapshot transfer between {node} and {peer} fails."
   step:
-    says: Check the free disk space on {peer}, and whether the transfer takes longer than a timeout or a proxy allows.
+    says: Check the free disk space of the receiver, and whether the transfer takes longer than a timeout or a proxy allows.
 snapshot-repeats:
   layer: link
   effect: impaired

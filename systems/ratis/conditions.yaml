@@ -7,6 +7,9 @@ closed-after-pause:
   until: [started, leader]
   ends_process: true
   says: "{Node} closed its Raft server, because the whole process was paused[[ for {took}]]. It stays closed until it is restarted."
+  step:
+    says: "Restart {node}. Then find what paused it: a suspended machine, swapping or garbage collection."
+    run: [vmstat 1 5]
 closed-after-error:
   like: error-state
   says: "{Node} closed a Raft group, because its state machine threw an exception."

@@ -3,6 +3,7 @@ package conditions
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
@@ -29,7 +30,7 @@ func (v *view) newAnswer(state raftdiag.AnswerState, sentence string, nodes []*h
 func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 	a := v.newAnswer(raftdiag.Down, "voters-down", dead)
 	_, size := v.Voters(v.group)
-	a.Scope, a.Since = raftdiag.ClusterScope, v.FormatStamp(v.finding.First.At)
+	a.Scope = raftdiag.ClusterScope
 	sentence := "voters-down"
 	if !v.HasVoterList(v.group) {
 		sentence = "named-voters-down"
@@ -50,6 +51,13 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 		v.setMeaning(a, v.Findings["dead-voters"].Meaning, values{nodes: v.nameNodes(dead)})
 	}
 	slices.SortStableFunc(missed, func(a, b *condition) int { return compareRanks(b, a) })
+	since := v.finding.First.At
+	for _, c := range v.open {
+		if c.is("no-leader") {
+			since = min(since, v.findSince(c))
+		}
+	}
+	a.Since = v.FormatStamp(since)
 	isProven := true // each has logged its end, or its connections are refused or closed
 	for _, m := range dead {
 		c := cmp.Or(v.find(m, func(c *condition) bool { return c.Effect == stopped }), v.findStop(m))
@@ -89,7 +97,16 @@ func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader b
 		sentence, nodes = "stopped-in-trouble", generic.Filter(nodes, func(m *history.Member) bool { return v.findStop(m) != nil })
 	}
 	a := v.newAnswer(raftdiag.Down, sentence, nodes)
-	a.Since = v.FormatStamp(v.findSince(worst))
+	if sentence == leaderless && worst.group != "" {
+		a.Headline = values{nodes: v.nameNodes(nodes)}.fill(v.States["group-leaderless"])
+	}
+	since := v.findSince(worst)
+	for _, c := range counted { // what the same node has logged all along belongs to it
+		if c.node == worst.node && c.Effect != stopped && worst.Effect != stopped && (c.Effect == worst.Effect || c == root || slices.Contains(root.parts, c)) {
+			since = min(since, v.findSince(c))
+		}
+	}
+	a.Since = v.FormatStamp(since)
 	v.setCause(a, root)
 	if root != worst && !(worst.Effect == stopped && root.node == worst.node) && root.Effect != noEffect && !root.isStated() {
 		a.Certainty = lower(a.Certainty, raftdiag.Likely)
@@ -121,7 +138,7 @@ func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader b
 	} else if a.State == raftdiag.Impaired {
 		a.Unknown = append(a.Unknown, v.Unknown["commits"])
 	}
-	v.addOtherTrouble(a, root, counted)
+	v.addOtherTrouble(a, root)
 	return a
 }
 
@@ -168,7 +185,7 @@ func (v *view) answerHint(worst *condition) *raftdiag.Answer {
 		}
 		a.Unknown = append(a.Unknown, v.Unknown["lasts"])
 	case root == worst && !isFound && worst.first.Sign != raftdiag.NoLeaderKnown && worst.last.Sign != raftdiag.NoLeaderKnown: // any election begins so
-		a.Cause, a.Because, a.Certainty = nil, "", raftdiag.Proven
+		a.Cause, a.Because, a.Certainty, a.Unknown = nil, "", raftdiag.Proven, []string{}
 	case root == worst && !isFound:
 		a.Because = v.States["few-votes"]
 	}
@@ -176,6 +193,9 @@ func (v *view) answerHint(worst *condition) *raftdiag.Answer {
 		a.Certainty = raftdiag.Possible
 	}
 	v.addProof(a, worst.best)
+	if root == worst {
+		v.addOtherTrouble(a, root)
+	}
 	return a
 }
 
@@ -409,11 +429,14 @@ func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
 	return true
 }
 
-// addOtherTrouble names the most telling condition that the root does not explain, if a line states it.
-func (v *view) addOtherTrouble(a *raftdiag.Answer, root *condition, counted []*condition) {
-	others := generic.Filter(counted, func(c *condition) bool {
+// addOtherTrouble names the most telling open condition that the root does not explain, if
+// a line states it or it names a peer that is missing.
+func (v *view) addOtherTrouble(a *raftdiag.Answer, root *condition) {
+	others := generic.Filter(v.open, func(c *condition) bool {
 		other := v.findRoot(c, v.open)
-		return other == c && c.name != root.name && c.Cause != generic.Deref(a.Cause) && c.Effect != stopped && (c.isStated() || c.Certainty == raftdiag.Proven)
+		isMissed := c.CostsVote && c.peerName != "" && c.node == root.node && len(root.parts) == 0 && !root.CostsVote && !strings.Contains(a.Headline, c.peerName)
+		return other == c && c.name != root.name && c.Cause != generic.Deref(a.Cause) && c.Effect != stopped && !c.isGuessed &&
+			(c.isStated() || c.Certainty == raftdiag.Proven && c.Effect != noEffect && v.holds(c) || isMissed)
 	})
 	if len(others) > 0 {
 		c := slices.MaxFunc(others, compareRanks)
@@ -421,13 +444,19 @@ func (v *view) addOtherTrouble(a *raftdiag.Answer, root *condition, counted []*c
 	}
 }
 
+// addProof quotes lines, but for those that say the same as one that is quoted.
 func (v *view) addProof(a *raftdiag.Answer, lines ...*history.Fact) {
 	for _, f := range lines {
 		note := ""
 		if peer := namePeer(f); peer != "" && history.IsLink[f.Sign] {
 			note = "about " + peer
 		}
-		if len(a.Proof) < mostProofs {
+		isAlike := slices.ContainsFunc(v.quoted, func(o *history.Fact) bool {
+			return o.By == f.By && o.About == f.About && o.Sign == f.Sign && o.Trouble == f.Trouble && o.What() == f.What() &&
+				slices.ContainsFunc(a.Proof, func(q raftdiag.Quote) bool { return q.Position() == o.Pos })
+		})
+		if len(a.Proof) < mostProofs && !isAlike {
+			v.quoted = append(v.quoted, f)
 			a.Proof = check.AddQuotes(a.Proof, v.Quote(f, note))
 		}
 	}

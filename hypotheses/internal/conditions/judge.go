@@ -42,8 +42,9 @@ type view struct {
 	group      string
 	finding    *Finding
 	open, past []*condition
-	leader     *history.Member   // the last one that is known
-	isPast     bool              // the trouble of the answer does not last
+	leader     *history.Member // the last one that is known
+	isPast     bool            // the trouble of the answer does not last
+	quoted     []*history.Fact
 	suspects   []*history.Member // who has the cause of the answer
 }
 

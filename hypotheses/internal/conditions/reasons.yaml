@@ -99,7 +99,7 @@ corrupted:
   rank: 90
   certainty: proven
   cause: log-corrupt
-  says: A file in the data directory is damaged.
+  says: Its stored data is damaged or inconsistent.
   step: {says: "Check that the other members have a leader, and copy this data directory before you change anything."}
 
 file_missing:
@@ -166,7 +166,7 @@ refused:
   majority: dead-voters
   says: "Connections are refused, so nothing listens at {that address|those addresses}."
   step:
-    says: Check whether {peer} {runs|run}, and read {its|their} last lines. Start {it|them} with the old data and address.
+    says: Check whether {peer} {runs|run}, and read {its|their} last lines.
     run: ["nc -vz {host} {port}"]
   unknown: Whether the process is down or listens at another address.
 no_route:

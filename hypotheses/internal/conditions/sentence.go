@@ -65,7 +65,7 @@ func (v *view) nameNodes(nodes []*history.Member) []string {
 }
 
 var (
-	dialedAddress = regexp.MustCompile(`(?:lookup |dial tcp |https?://)([A-Za-z0-9][\w.-]*(?::\d+)?)`)
+	dialedAddress = regexp.MustCompile(`(?:lookup ([A-Za-z0-9][\w.-]*)(?: on |: )|(?:dial tcp |https?://)([A-Za-z0-9][\w.-]*(?::\d+)?))`)
 	plainHost     = regexp.MustCompile(`^[A-Za-z0-9][\w.:-]*$`)
 )
 
@@ -73,8 +73,8 @@ var (
 func findAddress(m *history.Member, f *history.Fact) string {
 	var words []string
 	if f != nil {
-		if found := dialedAddress.FindAllStringSubmatch(f.Text, 2); found != nil {
-			return found[0][1]
+		if found := dialedAddress.FindStringSubmatch(f.Text); found != nil {
+			return found[1] + found[2]
 		}
 	}
 	if m != nil {

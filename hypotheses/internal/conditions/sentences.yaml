@@ -7,8 +7,9 @@ states:
   restarts: "{Node} fails each time that it is started."
   runs-after-crash: "{Node} logged a fatal error. Its process writes on, but no line shows that it works."
   few-votes: Too few voters answer it.
-  too-little: The logs end in trouble, and too soon to show whether it lasts.
+  too-little: The logs end in trouble, and do not show whether it lasts.
   leaderless: "{Node} {has|have} no leader, so no write passes through {it|them}."
+  group-leaderless: "{Node} {has|have} no leader for one of {its|their} Raft groups, so no write to that group passes through {it|them}."
   blocked: "{Node} {does|do} not serve writes."
   cluster-leaderless: The cluster has no leader, so no write passes.
   voters-down: "The cluster has no quorum, because {count} of its {voters} voters are out."
@@ -17,7 +18,7 @@ states:
   leader-just-lost: "{Node} {knows|know} no leader where the log ends, and these lines do not show whether that lasts."
   starting: "The log ends while {node} {starts|start}, before a line names a leader."
   recovered: There was trouble, and later lines show that it ended.
-  lapsed: There was trouble. Its lines stop, but no line shows that it ended.
+  lapsed: There was trouble. Its lines stop, and these logs do not show that all nodes work again.
   just-ended: There was trouble until just before the logs end, and they are too short to show that it is over.
   calm: Nothing in these lines shows a fault.
   stopped-calmly: "{Node} {was|were} stopped in order. Nothing before that shows a fault."
@@ -46,7 +47,7 @@ findings:
     step: {says: "Read the last lines of {node}, and start {it|them} with the old data."}
   node-down:
     says: "{Node} {is|are} down."
-    step: {says: "Read the last lines of {node}, and start {it|them} with the old data."}
+    step: {says: "Check whether {node} {runs|run}, and read {its|their} last lines."}
   node-restart:
     says: "{Node} {was|were} restarted."
     step: {says: "If nobody meant that, find what ended the process in the kernel's log or the container's last state.", run: [dmesg -T]}

@@ -26,6 +26,7 @@
 - {sign: storage_broken, what: [snapshot, compaction], raises: [snapshot-not-saved]}
 - {sign: storage_broken, raises: [storage-error]}
 - {sign: entries_lost, when: lacks-entries, raises: [log-lost]}
+- {sign: entries_lost, when: is-fatal, raises: [data-unusable]}
 - {sign: entries_lost, raises: [log-gap]}
 - {sign: quota_exceeded, what: [memory], raises: [overloaded]}
 - {sign: quota_exceeded, raises: [quota]}
@@ -71,7 +72,7 @@
 - {sign: peer_refused, trouble: [tls_expired, tls_authority, tls_host, tls_other], raises: [handshake-fails]}
 - {sign: peer_refused, trouble: [closed, reset, timed_out, cancelled], raises: [port-check]}
 - {sign: peer_refused, raises: [message-refused]}
-- {sign: peer_refuses, raises: [peer-unreachable]}
+- {sign: peer_refuses, raises: [calls-fail]}
 
 # Links.
 - {sign: link_up, what: [gossip], shows: [peer-gossips]}
@@ -79,9 +80,11 @@
 - {sign: [link_down, contact_lost], what: [gossip], raises: [gossip-lost]}
 - {sign: link_down, what: [client], raises: [client-cannot-connect]}
 - {sign: [link_down, send_dropped], trouble: [address_unknown], raises: [no-address]}
+- {sign: link_down, what: [vote], trouble: [unclear], raises: [calls-fail], until: [leader]}
 - {sign: link_down, what: [vote], raises: [peer-unreachable], until: [leader]}
 - {sign: link_down, what: [probe], raises: [peer-unreachable], lags: 6}
 - {sign: link_down, trouble: [closed, reset], raises: [link-broke]}
+- {sign: link_down, trouble: [unclear], raises: [calls-fail]}
 - {sign: link_down, raises: [peer-unreachable]}
 - {sign: contact_lost, when: loses-connection, raises: [connection-lost]}
 - {sign: [contact_lost, link_slow], raises: [peer-slow]}

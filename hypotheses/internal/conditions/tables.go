@@ -40,6 +40,9 @@ var tests = map[string]func(*history.History, *history.Fact) bool{
 	"names-storage": func(_ *history.History, f *history.Fact) bool {
 		return (f.Trouble == raftdiag.NoTrouble || f.Trouble == raftdiag.UnclearTrouble) && storageerr.Mentions(f.Text)
 	},
+	"is-fatal": func(_ *history.History, f *history.Fact) bool {
+		return f.Symptom != nil && f.Symptom.Level == raftdiag.Fatal
+	},
 	"follows-nobody":  func(_ *history.History, f *history.Fact) bool { return f.View == history.NoView },
 	"knows-no-leader": func(_ *history.History, f *history.Fact) bool { return f.View == history.Leaderless },
 	"terms-without-leader": func(h *history.History, f *history.Fact) bool {
