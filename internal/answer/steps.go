@@ -61,7 +61,7 @@ func isSettled(a *raftdiag.Answer) bool { return isProven(a) && *a.Cause != "quo
 // for a likely cause of trouble that lasts, under a condition. It destroys data only on a
 // node that cannot go on.
 func followOwnStep(a *raftdiag.Answer, m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
-	if a.Certainty == raftdiag.Possible || m.Destroys != "" && !causes[m.Cause].has(stopsNode) || a.State == raftdiag.Open || a.State == raftdiag.Recovered {
+	if a.Certainty == raftdiag.Possible || m.Destroys != "" && !trait.Has(m.Cause, trait.StopsNode) || a.State == raftdiag.Open || a.State == raftdiag.Recovered {
 		steps := askSteps(q)
 		if len(probeSteps(q)) > 0 && len(steps) > 1 { // more logs tell more than a probe
 			steps[0], steps[1] = steps[1], steps[0]
@@ -69,7 +69,7 @@ func followOwnStep(a *raftdiag.Answer, m *raftdiag.Remedy, q *raftdiag.Question)
 		return steps[:min(len(steps), 2)]
 	}
 	when := "that is the cause"
-	if m.Cause == "quorum-lost" || causes[m.Cause].has(nodeIsOut) {
+	if m.Cause == "quorum-lost" || trait.Has(m.Cause, trait.NodeIsDown) {
 		when = "a process is down"
 	}
 	return withCondition(withoutRepeats(remedySteps(m), a.Steps), when)
