@@ -30,10 +30,6 @@ var processCauses = []*Cause{
 		Name: "overloaded", sentence: "%s cannot keep up",
 		ofMember: []weight{{see: runsLate, yes: strong, no: excludes}, {see: answersLate, yes: weak}, {see: resumes, yes: against}, {see: writesSlowly, yes: against}},
 	},
-	{
-		Name: "clock-step", sentence: "the clock of %s jumped",
-		ofMember: []weight{{see: clockSkewed, yes: proves}},
-	},
 }
 
 // areLinksShown reports whether others said before that they are connected with

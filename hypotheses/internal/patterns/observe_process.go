@@ -29,9 +29,6 @@ var (
 		return generic.Filter(c.Observe(runsLate, m), func(f *history.Fact) bool { return f.What() == raftdiag.MeasuredPause })
 	}}
 	answersLate = observeOwnSign("reads and applies take long", raftdiag.ApplySlow, raftdiag.ReadSlow)
-	clockSkewed = &observation{"it died because clocks differ", func(c *Incident, m *history.Member) []*history.Fact {
-		return c.OwnLines(m, func(f *history.Fact) bool { return f.Sign == raftdiag.Died && f.What() == "clock_skew" })
-	}}
 	sharesItsID = observeOwnSign("its id is used twice", raftdiag.IDConflict)
 	runsTwice   = &observation{"two processes run at one time under its name", seeDoubles}
 	notListed   = &observation{"others refuse it their votes, since it is not in their configuration", func(c *Incident, m *history.Member) []*history.Fact {

@@ -47,7 +47,7 @@ func (t *ExplainedIncident) OutcomeFor(group string) Outcome {
 	for _, s := range t.OutagesNear {
 		if s.IsUnplanned && (group == "" || s.Group == "" || s.Group == group) && t.isSurelyUnplanned(s) {
 			if t.IsLostAtEnd(s) {
-				o.IsOngoing, o.IsUncertain, o.First = true, true, s.First
+				o.IsOngoing, o.IsUncertain = true, true
 				o.Summary = "the leader was lost where the logs end, and they do not show whether another was elected"
 				continue
 			}
