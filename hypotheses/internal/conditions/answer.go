@@ -396,9 +396,12 @@ func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
 	isAlone := v.countLogs() == 1
 	if root != nil {
 		isWeak := root.Layer == "election" && !root.is("outsider-campaigns") && (root.name != "votes-split" || !isAlone) || root.Layer == "request" && root.reason == nil || a.Certainty == raftdiag.Possible && !row.NeedsBothEnds
+		if f.Cause == "node-restart" && root.isDown() && slices.Contains(v.open, root) && !root.EndsProcess && root.Effect != stopped {
+			return false // what lasts after a restart is not explained by it
+		}
 		isOlder := f.To < root.first.At-v.Timeouts(history.Quiet)
 		isStated := root.isStated() || root.depth() < 3 && root.Certainty == raftdiag.Proven && root.name != "exited" || root.reason == v.reasons["name_unknown"] ||
-			row.NeedsBothEnds && root.reason == v.reasons["tls_other"] // a handshake that fails proves that packets pass
+			row.NeedsBothEnds && (root.reason == v.reasons["tls_other"] || root.is("address-changed")) // the network is not what fails
 		if f.Cause == "node-down" && slices.Contains(f.Nodes, root.node) && (root.EndsProcess || root.Effect == stopped || slices.Contains(v.open, root) && !root.is("stopped")) {
 			return false // its own lines say more, or show that it runs
 		}
@@ -417,6 +420,9 @@ func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
 		row.Certainty = lower(row.Certainty, raftdiag.Likely)
 	}
 	x := values{nodes: v.nameNodes(f.Nodes), isFromPeers: row.NeedsBothEnds || f.Cause == "flapping-link" || f.Cause == "disruptive-node"}
+	if row.NeedsBothEnds && len(f.Nodes) == len(v.Members) {
+		x.nodes = []string{"each member"}
+	}
 	if len(f.Nodes) > 0 {
 		x.addresses = []string{findAddress(f.Nodes[0], nil)}
 	}

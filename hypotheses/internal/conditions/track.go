@@ -161,6 +161,8 @@ func (j *Judge) raise(name string, f *history.Fact, lags int) *condition {
 	}
 	c := j.newest[k]
 	switch {
+	case lags > 0 && f.About != nil && (c == nil || c.endedBy != nil) && j.IsConnectedSince(f.About, f.At-j.Timeouts(float64(lags))):
+		return nil
 	case c == nil:
 		j.keys[k.group] = append(j.keys[k.group], k)
 	case c.endedBy != nil && lags > 0 && f.At-c.endedBy.At < j.Timeouts(float64(lags)):
@@ -214,6 +216,9 @@ func namePeer(f *history.Fact) string {
 
 // show ends the conditions of a node, in the line's group and of its whole process, that wait for a signal.
 func (j *Judge) show(s scope, signal string, f *history.Fact) {
+	if isAboutPeer(signal) && f.About == f.By { // its own vote
+		return
+	}
 	peerName := namePeer(f)
 	for _, s := range slices.Compact([]scope{s, {node: s.node}}) {
 		if len(j.open[s]) == 0 {
