@@ -85,20 +85,21 @@ func (g *Group) Short() bool { return g.Verdict == Healthy && g.Nodes == nil && 
 
 // An Input is one source and what was read from it.
 type Input struct {
-	Source      string  `json:"source"`
-	Node        *string `json:"node"`   // nil if unknown or several
-	Format      string  `json:"format"` // empty if not recognised
-	Lines       int64   `json:"lines"`
-	Events      int64   `json:"events"`
-	Garbled     int64   `json:"garbled"`
-	Unknown     int64   `json:"unattributed"` // events whose node could not be told
-	First       *string `json:"first"`        // RFC 3339
-	Last        *string `json:"last"`
-	LastLine    string  `json:"last_line,omitempty"` // where lines that say nothing of Raft follow the last event
-	Incarnation int     `json:"incarnations"`
-	Error       *string `json:"error"`
-	System      System  `json:"system" schema:"optional"`
-	Missed      int64   `json:"missed" schema:"optional"` // of its first lines, those about Raft that were not understood; counted where few were
+	Source        string  `json:"source"`
+	Node          *string `json:"node"`   // nil if unknown or several
+	Format        string  `json:"format"` // empty if not recognised
+	Lines         int64   `json:"lines"`
+	Events        int64   `json:"events"`
+	Garbled       int64   `json:"garbled"`
+	Unknown       int64   `json:"unattributed"` // events whose node could not be told
+	First         *string `json:"first"`        // RFC 3339
+	Last          *string `json:"last"`
+	LastLine      string  `json:"last_line,omitempty"`    // where lines that say nothing of Raft follow the last event
+	IsDateGuessed bool    `json:"date_guessed,omitempty"` // its lines print no year, or no date
+	Incarnation   int     `json:"incarnations"`
+	Error         *string `json:"error"`
+	System        System  `json:"system" schema:"optional"`
+	Missed        int64   `json:"missed" schema:"optional"` // of its first lines, those about Raft that were not understood; counted where few were
 }
 
 // A Group is the findings of one Raft group.

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/shell"
@@ -47,12 +48,18 @@ func (r *Result) summarize(all []*source, cancelled bool) {
 	r.noteDisjointTimes(all)
 }
 
+// isZoneOffset reports whether two stamps that lie so far apart may be one moment in two time zones.
+func isZoneOffset(d time.Duration) bool {
+	return d > 55*time.Minute && d < 15*time.Hour && (d-d.Round(30*time.Minute)).Abs() < 2*time.Minute
+}
+
 func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 	in := raftdiag.Input{Source: s.name, Format: s.fullFormat(), Lines: s.places(), Events: s.events, Garbled: s.garbled, Incarnation: 0, System: s.system()}
 	if s.stamped > 0 && !r.IsLeftOut(s.name) {
 		first, last := s.first.String(), s.last.String()
 		in.First, in.Last = &first, &last
-		if s.lastOther > max(s.last, 0) {
+		in.IsDateGuessed = s.yearless > 0 && r.streams[s] != nil && r.streams[s].calendar.LatestWithYear == raftdiag.NoStamp
+		if s.lastOther > max(s.last, 0) && !isZoneOffset(time.Duration(s.lastOther-s.last)) {
 			in.LastLine = s.lastOther.String()
 		}
 	}
@@ -218,7 +225,7 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 		case !w.all.merged:
 			add("%s holds the logs of %d nodes one after the other%s; a new one begins where the clock falls back (hint: a log for each node leaves nothing open)", s.name, len(nodes), byWriter(w))
 		default:
-			add("%s holds the lines of several nodes%s; they are told apart by the from= and to= that they print (hint: a log for each node, or a prefix on each line, leaves nothing open)", s.name, byWriter(w))
+			add("%s holds the lines of several nodes%s; they are told apart by the senders and receivers that they name (hint: a log for each node, or a prefix on each line, leaves nothing open)", s.name, byWriter(w))
 		}
 		merged = res.node == 0
 	}
@@ -246,7 +253,7 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 		case s.written().IsZero():
 			add("%s prints no year; %d stands for it", s.name, stamp.UnknownYear)
 		default:
-			add("%s prints no year; it is taken from the file's time, %s", s.name, s.written().UTC().Format("2006-01-02"))
+			add("%s prints no whole date; what is missing is taken from the file's time, %s", s.name, s.written().UTC().Format("2006-01-02"))
 		}
 	}
 	if s.coverage != nil && s.coverage.Missed > s.events {
@@ -254,7 +261,7 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 			verb(s.coverage.Missed, "speaks", "speak"), verb(s.coverage.Missed, "is", "are"), s.quoteCommonShape(), shell.Files(s.name))
 	}
 	if s.stamped == 0 {
-		add("%s prints no time: waits are counted in rounds, and nothing is dated", s.name)
+		add("no time was read from the lines of %s, so nothing is dated", s.name)
 	}
 	if !first {
 		return

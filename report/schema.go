@@ -309,6 +309,7 @@ var docs = map[string]string{
 	"Input.first":        "earliest time, RFC 3339; null without times",
 	"Input.last":         "latest time",
 	"Input.last_line":    "time of the last line, where lines that say nothing of Raft follow the last event",
+	"Input.date_guessed": "its lines print no year, or no date",
 	"Input.incarnations": "runs of the process",
 	"Input.error":        "why nothing, or not all, was read; null if all went well",
 	"Input.missed":       "how many of its first 8192 lines speak of Raft and were not understood; counted only where fewer than a third of all lines were, else 0",

@@ -18,10 +18,11 @@ import (
 // A Source makes the answers of one report. It does not change the report.
 type Source struct {
 	report           *raftdiag.Report
-	lines            int64                // of the inputs that yielded events
-	logs             int                  // the number of those inputs
-	groups, troubled int                  // all groups, and those that are not healthy
-	from, to         time.Time            // what they span; zero without times
+	lines            int64     // of the inputs that yielded events
+	logs             int       // the number of those inputs
+	groups, troubled int       // all groups, and those that are not healthy
+	from, to         time.Time // what they span; zero without times
+	isDateGuessed    bool
 	lastLine         map[string]time.Time // by node, where an input is of one node
 }
 
@@ -30,6 +31,9 @@ func NewSource(r *raftdiag.Report) *Source {
 	s := &Source{report: r, lastLine: map[string]time.Time{}, groups: len(r.HealthyGroups)}
 	for i := range r.Groups {
 		g := &r.Groups[i]
+		if g.Group == "" && len(r.Groups) > 1 { // lines of the process, beside those of its groups
+			continue
+		}
 		if s.groups += max(g.Alike, 1); g.Verdict != raftdiag.Healthy {
 			s.troubled += max(g.Alike, 1)
 		}
@@ -40,6 +44,7 @@ func NewSource(r *raftdiag.Report) *Source {
 		}
 		s.lines += in.Lines
 		s.logs++
+		s.isDateGuessed = s.isDateGuessed || in.IsDateGuessed
 		first, last := phrase.ParseTime(in.First), phrase.ParseTime(ptr(cmp.Or(in.LastLine, deref(in.Last))))
 		if !first.IsZero() && (s.from.IsZero() || first.Before(s.from)) {
 			s.from = first

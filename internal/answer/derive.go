@@ -75,7 +75,10 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 	case e != nil && s.stateOf(g, e) == raftdiag.Down:
 		a.State = raftdiag.Down
 		if e.FailurePoint != nil {
-			a.FailurePoint, a.Also = e.FailurePoint, []string{s.headlineOf(g, e)}
+			a.FailurePoint = e.FailurePoint
+		}
+		if e.FailurePoint != nil && (FollowsEntry(e) || len(e.Causes) > 0) { // else it only restates the impossible state
+			a.Also = []string{s.headlineOf(g, e)}
 		}
 	case SeesCommits(g):
 		a.State = raftdiag.Impaired

@@ -95,13 +95,21 @@ func (s *Source) describeTime(a *raftdiag.Answer) string {
 	case from.IsZero():
 		return ""
 	case to.Sub(from) >= shortest:
-		return fmt.Sprintf("%s, for %s.", phrase.Moment(from), phrase.Duration(to.Sub(from)))
+		return fmt.Sprintf("%s, for %s.", s.moment(from), phrase.Duration(to.Sub(from)))
 	case !to.IsZero() || s.to.Sub(from) < shortest:
-		return phrase.Moment(from) + "."
+		return s.moment(from) + "."
 	case s.logs == 1:
-		return fmt.Sprintf("%s, %s before the log ends.", phrase.Moment(from), phrase.Duration(s.to.Sub(from)))
+		return fmt.Sprintf("%s, %s before the log ends.", s.moment(from), phrase.Duration(s.to.Sub(from)))
 	}
-	return fmt.Sprintf("%s, %s before the logs end.", phrase.Moment(from), phrase.Duration(s.to.Sub(from)))
+	return fmt.Sprintf("%s, %s before the logs end.", s.moment(from), phrase.Duration(s.to.Sub(from)))
+}
+
+// moment words a time, without its date if that is a guess.
+func (s *Source) moment(t time.Time) string {
+	if s.isDateGuessed {
+		return t.UTC().Format(time.TimeOnly)
+	}
+	return phrase.Moment(t)
 }
 
 // describeExtent says what time an all-clear covers, so that nobody takes a short log for a healthy cluster.
@@ -113,7 +121,7 @@ func (s *Source) describeExtent(a *raftdiag.Answer) string {
 	if s.logs > 1 {
 		logs = phrase.Count(s.logs) + " logs cover"
 	}
-	return fmt.Sprintf("%s %s up to %s.", logs, phrase.Duration(s.to.Sub(s.from)), phrase.Moment(s.to))
+	return fmt.Sprintf("%s %s up to %s.", logs, phrase.Duration(s.to.Sub(s.from)), s.moment(s.to))
 }
 
 // describeGroup names the group among the report's others.
@@ -124,7 +132,7 @@ func (s *Source) describeGroup(a *raftdiag.Answer, g *raftdiag.Group) string {
 	all, troubled := s.groups, s.troubled
 	name := cmp.Or(g.Group, "The group without a name")
 	switch {
-	case all == 1:
+	case all <= 1:
 		return ""
 	case troubled == 0 || a.State == raftdiag.Fine:
 		return fmt.Sprintf("None of %s groups shows a fault.", phrase.Count(all))
@@ -134,7 +142,7 @@ func (s *Source) describeGroup(a *raftdiag.Answer, g *raftdiag.Group) string {
 	if all == max(g.Alike, 1) {
 		return name + "."
 	}
-	return name + fillClause(". Of {what} groups, {count} {shows|show} trouble or too little.", values{count: int64(troubled), what: phrase.Count(all)})
+	return name + fillClause(". Of {what} groups, {count} {is|are} not shown to be healthy.", values{count: int64(troubled), what: phrase.Count(all)})
 }
 
 func describeHarmless(h raftdiag.Harmless) string {

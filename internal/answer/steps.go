@@ -215,7 +215,7 @@ func describeStep(s raftdiag.RemedyStep) (says string, on *string) {
 		where, _, _ = strings.Cut(where, ", ")
 		on = &where
 	}
-	if s.Run != "" && thirdPerson.MatchString(does) {
+	if s.Run != "" && thirdPerson.MatchString(does) && !strings.HasPrefix(does, "this ") {
 		does = "this " + does
 	}
 	switch {

@@ -104,7 +104,7 @@ slow-disk:
   every: 60
   cause: slow-disk
   certainty: proven
-  says: "The disk of {node} is slow[[: one write took {took}]]."
+  says: "The disk of {node} is slow[[: one write waited {took}]]."
   step: &watch-disk
     says: Watch the disk's wait time and the CPU on {node}, and find what else uses them.
     run: [iostat -x 1 5, vmstat 1 5]
@@ -685,7 +685,6 @@ no-leader:
   says: "{Node} {gets|get} no majority for an election, and {hears|hear} no leader."
   step: &check-voters
     says: Check that a majority of the voters runs and can reach each other. Do not delete data or force a new cluster before that.
-  unknown: Why votes are missing. The logs of the other voters would show that.
 lost-majority:
   layer: election
   effect: none
@@ -693,9 +692,9 @@ lost-majority:
   until: [leader]
   cause: quorum-lost
   certainty: proven
-  says: "{Node} reports that a majority of the voters did not answer in time."
+  says: "{Node} reports that it has lost its quorum."
   step: *check-voters
-  unknown: Why the others were silent. Their logs would show that.
+  unknown: Whether other voters are down, cut off or slow.
 long-without-leader:
   like: no-leader
   needs: 1
@@ -740,8 +739,8 @@ votes-denied:
   rank: 33
   needs: 1
   cause: election-storm
-  says: "Peers answer the vote requests of {node}, and refuse them."
-  unknown: Whether those peers have a leader.
+  says: "At least one peer answers the vote requests of {node}, and refuses them."
+  unknown: Whether that peer has a leader.
 outsider-campaigns:
   layer: election
   about: peer

@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/trait"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -130,7 +131,7 @@ func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader b
 		if a.Scope = raftdiag.ClusterScope; sentence == leaderless {
 			a.Headline = v.States["cluster-leaderless"]
 		}
-	case !v.CanHaveMoreVoters(v.group) || worst.Effect == stopped || len(a.Unknown) == 0:
+	case worst.Effect == stopped || len(a.Unknown) == 0:
 		a.Unknown = append(a.Unknown, v.Unknown["cluster"])
 	}
 	if hasLeader && a.State == raftdiag.Impaired {
@@ -375,7 +376,9 @@ func (v *view) setMeaning(a *raftdiag.Answer, m systems.Meaning, x values) {
 		a.Unknown = append(a.Unknown, x.fill(m.Unknown))
 	}
 	step := m.Step
-	if step.Says == "" {
+	if a.Steps = []raftdiag.AnswerStep{}; step.Says == "" && m.Certainty == raftdiag.Proven {
+		return // the system's remedy comes first
+	} else if step.Says == "" {
 		step = v.Step
 	}
 	a.Steps = []raftdiag.AnswerStep{{Says: x.fill(step.Says), Run: x.fillCommands(step.Run)}}
@@ -463,7 +466,11 @@ func (v *view) addProof(a *raftdiag.Answer, lines ...*history.Fact) {
 		})
 		if len(a.Proof) < mostProofs && !isAlike {
 			v.quoted = append(v.quoted, f)
-			a.Proof = check.AddQuotes(a.Proof, v.Quote(f, note))
+			q := v.Quote(f, note)
+			if v.reasons[f.Trouble.String()] != nil && strings.HasSuffix(q.Text, "…") && !strings.Contains(q.Text, f.Text) {
+				q.Says = phrase.Shorten(f.Text) // the quote is cut before its reason
+			}
+			a.Proof = check.AddQuotes(a.Proof, q)
 		}
 	}
 }
