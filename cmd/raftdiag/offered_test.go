@@ -107,8 +107,10 @@ func TestAllCommandsRunInShells(t *testing.T) {
 }
 
 func commandsOf(g *raftdiag.Group) (runs []string) {
-	for _, s := range g.Answer.Steps {
-		runs = append(runs, s.Run...)
+	if g.Answer != nil {
+		for _, s := range g.Answer.Steps {
+			runs = append(runs, s.Run...)
+		}
 	}
 	for _, e := range g.Episodes {
 		if e.ToDecide != nil {

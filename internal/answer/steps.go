@@ -59,7 +59,7 @@ func isSettled(a *raftdiag.Answer) bool { return isProven(a) && *a.Cause != "quo
 
 // followOwnStep returns what follows a judge's step that tests a cause. A remedy is given only
 // for a likely cause of trouble that lasts, under a condition. It destroys data only on a
-// node that cannot go on.
+// node that cannot go on, and after the probe.
 func followOwnStep(a *raftdiag.Answer, m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
 	if a.Certainty == raftdiag.Possible || m.Destroys != "" && !trait.Has(m.Cause, trait.StopsNode) || a.State == raftdiag.Open || a.State == raftdiag.Recovered {
 		steps := askSteps(q)
@@ -72,7 +72,11 @@ func followOwnStep(a *raftdiag.Answer, m *raftdiag.Remedy, q *raftdiag.Question)
 	if m.Cause == "quorum-lost" || trait.Has(m.Cause, trait.NodeIsDown) {
 		when = "a process is down"
 	}
-	return withCondition(withoutRepeats(remedySteps(m), a.Steps), when)
+	steps := withCondition(withoutRepeats(remedySteps(m), a.Steps), when)
+	if m.Destroys != "" {
+		return append(probeSteps(q), steps...)
+	}
+	return steps
 }
 
 // withoutRepeats leaves out the steps whose commands all stand in earlier ones.

@@ -83,7 +83,7 @@ no-routes:
   says: "{Node} has no route to any other server, so JetStream cannot elect a leader."
   step:
     says: Check that the other servers run, and that cluster.routes of {node} names their cluster port.
-    run: ["curl -s http://127.0.0.1:8222/routez"]
+    run: ["curl -s http://localhost:8222/routez"]
   unknown: Whether the other servers are down or cannot be reached.
 replica-failed:
   like: error-state

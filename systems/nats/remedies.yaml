@@ -98,6 +98,6 @@
   title: Give all servers of one cluster the same cluster name
   keep: the store_dir of every server
   steps:
-    - run: curl -s http://127.0.0.1:8222/varz
+    - run: curl -s http://localhost:8222/varz
       does: "on each server: shows the name under cluster"
     - does: correct cluster.name on the odd server and restart it, or remove the route if it leads to another cluster

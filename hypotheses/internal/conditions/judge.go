@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"sort"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
@@ -48,18 +47,15 @@ type view struct {
 	suspects   []*history.Member // who has the cause of the answer
 }
 
-// Summarize returns the names of the conditions that are open in a group's own lines.
-// Groups with equal ones end alike.
+// Summarize returns the name of the worst condition that is open in a group's own lines, or
+// nothing. Groups with the same one end alike.
 func (j *Judge) Summarize(group string) string {
-	v, names := &view{Judge: j, group: group}, []string{}
+	v := &view{Judge: j, group: group}
 	v.collect(j.keys[group])
-	for _, c := range v.open {
-		if c.Effect != noEffect && c.Harmless.Why == "" || c.counts() {
-			names = append(names, c.name)
-		}
+	if c := findWorst(generic.Filter(v.open, func(c *condition) bool { return c.Effect != noEffect && c.Harmless.Why == "" || c.counts() })); c != nil {
+		return c.name
 	}
-	slices.Sort(names)
-	return strings.Join(slices.Compact(names), " ")
+	return ""
 }
 
 // Judge says how the logs of a group end. finding may be nil.
