@@ -51,7 +51,6 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 	} else {
 		v.setMeaning(a, v.Findings["dead-voters"].Meaning, values{nodes: v.nameNodes(dead)})
 	}
-	slices.SortStableFunc(missed, func(a, b *condition) int { return compareRanks(b, a) })
 	since := v.finding.First.At
 	for _, c := range v.open {
 		if c.is("no-leader") {
@@ -59,22 +58,40 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 		}
 	}
 	a.Since = v.FormatStamp(since)
-	isProven := true // each has logged its end, or its connections are refused or closed
+	isProven := true
 	for _, m := range dead {
-		c := cmp.Or(v.find(m, func(c *condition) bool { return c.Effect == stopped }), v.findStop(m))
-		if i := slices.IndexFunc(missed, func(c *condition) bool { return c.peer == m }); c == nil && i >= 0 {
-			c = missed[i]
-		}
-		isProven = isProven && c != nil && (c.node == m || slices.Contains([]raftdiag.Trouble{raftdiag.Refused, raftdiag.Closed}, c.best.Trouble))
-		if c != nil {
-			v.addProof(a, c.best)
+		if f := v.findEnd(m); f != nil {
+			v.addProof(a, f)
+		} else if isProven = false; len(missed) > 0 {
+			v.addProof(a, findWorst(missed).best)
 		}
 	}
-	if isProven && generic.Deref(a.Cause) == "dead-voters" {
+	switch {
+	case generic.Deref(a.Cause) != "dead-voters":
+	case isProven:
 		a.Certainty = raftdiag.Proven
+	default:
+		a.Because = values{nodes: v.nameNodes(dead)}.fill(v.States["voters-silent"])
 	}
-	v.addProof(a, v.finding.First)
+	if len(a.Proof) < len(dead) {
+		v.addProof(a, v.finding.First)
+	}
 	return a
+}
+
+// findEnd returns the line that shows a member to be down: its own end, or a connection to it
+// that is refused or closed after its last line. It returns nil if there is none.
+func (v *view) findEnd(m *history.Member) *history.Fact {
+	if c := cmp.Or(v.find(m, func(c *condition) bool { return c.Effect == stopped }), v.findStop(m)); c != nil {
+		return c.best
+	}
+	said := history.Between(v.FactsAbout[m.Index], max(v.finding.First.At, m.LastLineAt()-v.Timeouts(history.AtOnce)), history.Forever)
+	for _, trouble := range []raftdiag.Trouble{raftdiag.Refused, raftdiag.Closed} {
+		if i := slices.IndexFunc(said, func(f *history.Fact) bool { return f.Trouble == trouble && !v.IsConnectedSince(m, f.End) }); i >= 0 {
+			return said[i]
+		}
+	}
+	return nil
 }
 
 // answerTrouble answers with the worst of the conditions that hold at the end.

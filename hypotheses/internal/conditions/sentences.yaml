@@ -14,6 +14,7 @@ states:
   cluster-leaderless: The cluster has no leader, so no write passes.
   voters-down: "The cluster has no quorum, because {count} of its {voters} voters are out."
   named-voters-down: "The cluster has no quorum, because {count} of the {voters} voters that the lines name are out."
+  voters-silent: "{Node} {does|do} not answer, so {it is|they are} down, frozen or cut off."
   member-out: "The cluster has a leader, but {node} {is|are} out."
   leader-just-lost: "{Node} {knows|know} no leader where the log ends, and these lines do not show whether that lasts."
   starting: "The log ends while {node} {starts|start}, before a line names a leader."
@@ -44,7 +45,7 @@ findings:
     cause: dead-voters
     certainty: likely
     says: "{Node} {is|are} down."
-    step: {says: "Read the last lines of {node}, and start {it|them} with the old data."}
+    step: {says: "Check whether {node} {runs|run}, and read {its|their} last lines."}
   node-down:
     says: "{Node} {is|are} down."
     step: {says: "Check whether {node} {runs|run}, and read {its|their} last lines."}
