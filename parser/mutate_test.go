@@ -9,9 +9,7 @@ import (
 // spoiled: no bytes make a reader panic.
 func TestMutated(t *testing.T) {
 	var lines []string
-	for _, sample := range packSampleLines(t) {
-		lines = append(lines, sample)
-	}
+	lines = append(lines, packSampleLines(t)...)
 	for _, list := range [][]struct{ line, want string }{hclogSamples, goLogSamples, logfmtSamples, natsSamples, capnslogSamples, erlangSamples} {
 		for _, s := range list {
 			lines = append(lines, s.line)
