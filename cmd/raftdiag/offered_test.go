@@ -137,7 +137,7 @@ func TestOfferedLines(t *testing.T) {
 	}
 	var (
 		lines, wanted []string
-		inScreen      = regexp.MustCompile(`(?m)^ +((?:etcdctl|etcdutl|journalctl|systemctl|mv|cp|for i) .*)$`)
+		inScreen      = regexp.MustCompile(`(?m)^ +((?:etcdctl|etcdutl|journalctl|systemctl|mv|cp|nc|for i) .*)$`)
 		inMarkdown    = regexp.MustCompile("(?ms)^Step [^\n]*\n\n```text\n(.*?)\n```$")
 		inPage        = regexp.MustCompile(`"(?:command|run)":("(?:[^"\\]|\\.)+")`)
 	)

@@ -71,6 +71,8 @@ func followOwnStep(a *raftdiag.Answer, m *raftdiag.Remedy, q *raftdiag.Question)
 	when := "that is the cause"
 	if m.Cause == "quorum-lost" || trait.Has(m.Cause, trait.NodeIsDown) {
 		when = "a process is down"
+	} else if m.Cause == "unreachable" {
+		when = "the peer runs"
 	}
 	steps := withCondition(withoutRepeats(remedySteps(m), a.Steps), when)
 	if m.Destroys != "" {

@@ -87,7 +87,7 @@ func (v *view) explains(cause, effect *condition) bool {
 		return false
 	case effect.Layer == "link":
 		return cause.Layer == "identity" && (cause.peerName == "" || cause.peerName == effect.peerName) && (cause.isDown() || cause.isStated() || cause.CostsVote)
-	case (effect.isDown() || effect.is("votes-split")) && cause.Effect == impaired:
+	case (effect.isDown() || effect.Layer == "election" && effect.Effect == noEffect) && cause.Effect == impaired:
 		// A minority that is out does not explain a missing leader, and neither does a warning.
 		return cause.isStated() || cause.Layer == "identity" && cause.rank() >= effect.rank()+20 || cause.Layer == "storage" || cause.Layer == "election"
 	}
