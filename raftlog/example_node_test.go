@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"slices"
 	"sync"
 	"time"
 
@@ -76,8 +77,10 @@ func (s *server) run(stop <-chan struct{}) error {
 			}
 			s.log.Stored(rd) // raftlog
 			for _, m := range rd.Messages {
+				sent := m
+				sent.Entries = slices.Clone(m.Entries) // a leader writes into the entries of a proposal
 				select {
-				case s.peers[m.To] <- m:
+				case s.peers[m.To] <- sent:
 					s.log.HandedOver(m) // raftlog
 				default:
 					s.log.SendFailed(m, errQueueFull) // raftlog
