@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"math/bits"
+	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -186,7 +187,7 @@ func (r *decoder) rest(what uint64) error {
 		for n := r.length(); n > 0 && !r.bad; n-- {
 			y.Members = append(y.Members, raftdiag.Member{Words: r.list(), Learner: r.number() != 0})
 		}
-		y.What = r.text()
+		y.What, y.Condition, _ = strings.Cut(r.text(), conditionMark)
 		y.Election, y.Heartbeat = time.Duration(r.number()), time.Duration(r.number())
 	}
 	if what>>hasStatus&1 != 0 {

@@ -238,7 +238,11 @@ func (w *encoder) rest(e *raftdiag.Event) {
 			w.list(m.Words)
 			w.number(boolBit(m.Learner))
 		}
-		w.text(y.What)
+		if y.Condition == "" {
+			w.text(y.What)
+		} else {
+			w.text(y.What + conditionMark + y.Condition)
+		}
 		w.number(uint64(y.Election))
 		w.number(uint64(y.Heartbeat))
 	}
@@ -289,3 +293,6 @@ func appendString(b []byte, s string) []byte {
 	b = binary.AppendUvarint(b, uint64(len(s)))
 	return append(b, s...)
 }
+
+// conditionMark parts a symptom's What from its Condition, for which the files have no field.
+const conditionMark = "\x00raises:"
