@@ -88,7 +88,6 @@ type feed struct {
 	lastNodeN [8]uint16
 	speech    *speech // shared by the pieces of a rotated log
 	answers   []*raftdiag.Event
-	hasOthers bool // it has an event that no speaker takes
 }
 
 // lasting is a copy of a name, since it may be part of a large buffer.
@@ -228,8 +227,6 @@ func (f *feed) add(e *raftdiag.Event) {
 		if e.Kind == raftdiag.SymptomSeen {
 			return
 		}
-	} else {
-		f.hasOthers = true
 	}
 	r := &f.row
 	if !f.pack(r, e) {

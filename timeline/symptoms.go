@@ -62,6 +62,8 @@ const (
 	// does, a speaker keeps at most this many sightings, the newest.
 	manyStarts = 1 << 10
 
+	firstLines = 3 // a panic within so many lines is all that a log has to tell
+
 	mostSpan = 1 << 16 // spans that a speaker keeps
 )
 
@@ -243,7 +245,7 @@ func (t *Timelines) collectSpeakers(feeds []*feed, node func(source, writer, gro
 			// A crash line of any program counts only beside lines about Raft. That of a
 			// known system names the node, the step that failed, or what became of its log.
 			if !slices.ContainsFunc(sp.Seen, func(s Sighting) bool {
-				isAlone := s.Kind == raftdiag.Panicked && !f.hasOthers && (s.Has(raftdiag.HasLast) || storageerr.Of(s.Text) != raftdiag.NoTrouble)
+				isAlone := s.Kind == raftdiag.Panicked && s.Pos.Line <= firstLines && (s.Has(raftdiag.HasLast) || storageerr.Of(s.Text) != raftdiag.NoTrouble)
 				return isAlone || s.Kind == raftdiag.SymptomSeen && s.Symptom.Sign != raftdiag.UnknownError && (s.Symptom.Sign != raftdiag.Died && s.Symptom.Sign != raftdiag.StorageBroken ||
 					s.Symptom.Trouble == raftdiag.Corrupted || s.Symptom.What != "" || s.Symptom.Condition != "" || len(s.Symptom.Self) > 0 || s.Has(raftdiag.HasCommit) || s.Has(raftdiag.HasLast))
 			}) {

@@ -109,7 +109,7 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 	}
 	_, isStale := j.LeaderlessAtEnd(group)
 	end.LacksLeader = !isStale && j.IsLeaderlessAtEnd(group) && slices.ContainsFunc(v.open, func(c *condition) bool {
-		return c.Effect == leaderless && v.holds(c) && !v.isRefusedByPeers(c) || c.is("lost-majority")
+		return c.Effect == leaderless && v.holds(c) && !v.isRefusedByPeers(c) && !v.followsRestart(c) || c.is("lost-majority")
 	})
 	voters, size := j.Voters(group)
 	end.LacksQuorum = size > 1 && len(voters) == size && (j.HasVoterList(group) || j.ShowsAllMembers) && !end.HasLeader &&
@@ -191,6 +191,14 @@ func (v *view) isOfLeaderChange(f *history.Fact) bool {
 	i := sort.Search(len(v.led), func(i int) bool { return v.led[i].At >= began })
 	return v.HasStamps && !v.IsLeaderlessAtEnd(v.group) && slices.ContainsFunc(v.led[i:], func(x *history.Fact) bool {
 		return (x.By == f.By || v.IsAligned && x.By == v.leader) && x.HasSign(raftdiag.LeaderKnown, raftdiag.RoleTaken)
+	})
+}
+
+// followsRestart reports whether a condition lies within the time that a group takes to get over
+// the orderly restart of another member.
+func (v *view) followsRestart(c *condition) bool {
+	return v.IsAligned && slices.ContainsFunc(history.Between(v.Facts, c.last.End-v.Timeouts(history.Quiet), c.first.At), func(f *history.Fact) bool {
+		return f.Sign == raftdiag.ShuttingDown && f.By != c.node && v.StartsAgain(f.By, f.At)
 	})
 }
 

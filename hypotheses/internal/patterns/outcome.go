@@ -158,6 +158,11 @@ func (t *ExplainedIncident) isFollower(nodes []*history.Member) bool {
 // rounds, or the log of the old leader would say that it was planned, or a cause names that
 // leader.
 func (t *ExplainedIncident) isSurelyUnplanned(s *history.Span) bool {
+	if !s.IsOpen() && s.To-s.From <= t.Timeouts(history.Around) && slices.ContainsFunc(history.Between(t.Facts, s.From-t.Timeouts(history.Around), s.To), func(f *history.Fact) bool {
+		return f.Sign == raftdiag.StartedUp && f.Group != "" && f.Group == s.Group
+	}) {
+		return false // the first election of a group, which another clock may show as won already
+	}
 	if t.IsTimeoutKnown && s.To-s.From > t.Timeouts(history.Missed) || s.OldLeader == nil || s.First.BeginsRun || t.HasRepeatedCampaigns(s) || slices.ContainsFunc(t.Causes, func(x *Explanation) bool { return x.weight > strong && slices.Contains(x.Nodes, s.OldLeader) }) {
 		return true
 	}
