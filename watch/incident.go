@@ -34,18 +34,23 @@ type Incident struct {
 func incidents(r *raftdiag.Report) []Incident {
 	var out []Incident
 	add := func(group string, x Incident) {
+		x.Groups = []string{group}
 		for i := range out {
 			o := &out[i]
 			if o.alike(&x) && !slices.Contains(o.Groups, group) && o.meets(&x) {
 				o.Groups = append(o.Groups, group)
 				return
 			}
-			if x.Open && x.Cause != "" && o.Cause == x.Cause && slices.Contains(o.Groups, group) && o.meets(&x) { // writes pass again, and the fault lasts
-				o.Open, o.End, o.What, o.Do, o.isMain = true, time.Time{}, x.What, x.Do, x.isMain
+			if o.isOneFault(&x) { // it may last in one group, or after writes pass again
+				if !slices.Contains(o.Groups, group) {
+					o.Groups = append(o.Groups, group)
+				}
+				if x.Open && !o.Open {
+					o.Open, o.End, o.What, o.Do, o.isMain = true, time.Time{}, x.What, x.Do, x.isMain
+				}
 				return
 			}
 		}
-		x.Groups = []string{group}
 		out = append(out, x)
 	}
 	source := answer.NewSource(r)
@@ -122,6 +127,12 @@ func (x *Incident) alike(o *Incident) bool {
 		return false
 	}
 	return x.What == o.What || x.Cause != "" && !slices.ContainsFunc(x.Nodes, func(n string) bool { return !slices.Contains(o.Nodes, n) })
+}
+
+// isOneFault reports whether two episodes have one cause at the same nodes and time.
+func (x *Incident) isOneFault(o *Incident) bool {
+	isOpenInSameGroup := o.Open && slices.Equal(x.Groups, o.Groups)
+	return x.Cause != "" && x.Cause == o.Cause && !x.State && !o.State && x.meets(o) && (isOpenInSameGroup || slices.Equal(x.Nodes, o.Nodes))
 }
 
 // beginning is how long a cluster takes to start, during which nodes miss one another.

@@ -89,8 +89,8 @@ func TestFaultsAreTold(t *testing.T) {
 		"etcd-leader-partitioned":   "begins partition, ended partition",
 		"etcd-3.4.15-leader-killed": "begins node-down, ended node-down",
 		"etcd-follower-partitioned": "begins partition, ended partition", // degraded
-		// The true cause is a partition. After it, snapshots fail in one group after another, and analyze names them first too.
-		"nats-leader-partitioned-reset": "begins , cause flapping-link, cause snapshot-loop, ended snapshot-loop, begins snapshot-loop, begins snapshot-loop, ended snapshot-loop",
+		// The true cause is a partition. Snapshots fail in several groups until the logs end: one incident, without an end.
+		"nats-leader-partitioned-reset": "begins , cause snapshot-loop",
 	} {
 		var got []string
 		for _, n := range replay(t, logsIn(t, filepath.Join("..", "fixtures", "real", dir))) {
