@@ -13,6 +13,7 @@ import (
 // A ruleSet is a dialect of a pack or of a format file, ready for use.
 type ruleSet struct {
 	*systems.Dialect
+	pack         raftdiag.System // empty for a format file
 	dialect      dialect
 	envelopes    uint64       // a bit for each envelope to which it applies whatever the line says
 	otherApplies alternatives // its other conditions

@@ -295,7 +295,7 @@ var statedHoles = map[string]statedHole{
 
 // symptomHoles are the holes of symptoms.
 var symptomHoles = []string{"self", "self2", "peer", "peer2", "peer3", "term", "index", "commit", "last", "applied", "logterm", "count",
-	"dur", "ms", "err", "text", "what", "group", "role", "type", "voters", "election", "heartbeat"}
+	"dur", "ms", "err", "text", "what", "group", "role", "type", "voters", "election", "heartbeat", "version"}
 
 // holesOf are the holes that a kind's rules may have.
 func holesOf(k raftdiag.Kind) []string {

@@ -50,6 +50,7 @@ func (s *packSet) dialects() (list []packDialect) {
 func (s *packSet) compile() (sets []*ruleSet) {
 	for _, d := range s.dialects() {
 		set := newRuleSet(d.Dialect, familyOf(d.Dialect))
+		set.pack = d.pack
 		if d.Family == "" {
 			set.marker, set.isForAllHeads = s.detector.markerOfRules(d.pack), true
 		}

@@ -67,6 +67,8 @@ type Rule struct {
 	Read       []Condition   `yaml:"read" doc:"Templates for values. The holes of those that fit are filled."`
 	Cases      []Case        `yaml:"cases" doc:"The first case whose condition holds changes the event."`
 	Like       string        `yaml:"like" doc:"In files of earlier releases: the text of the built-in rule whose cases and hook this one shares."`
+	Note       string        `yaml:"note" doc:"What the line means, in whole sentences, where its sign and condition do not say it. For noise: why it is harmless."`
+	Source     string        `yaml:"source" doc:"The file of the system's source that prints it, and the versions that were read."`
 	Samples    []Sample      `yaml:"samples" doc:"Real lines that reach this rule, and what they mean."`
 	Unverified bool          `yaml:"unverified" doc:"No real line for this rule is at hand."`
 }

@@ -25,6 +25,7 @@ var schemaTypes = map[string]reflect.Type{
 	LinesFile:      reflect.TypeFor[FormatFile](),
 	ConditionsFile: reflect.TypeFor[map[string]NodeCondition](),
 	RemediesFile:   reflect.TypeFor[[]Remedy](),
+	BugsFile:       reflect.TypeFor[[]Bug](),
 }
 
 func schemaName(file string) string { return strings.TrimSuffix(file, ".yaml") + ".schema.json" }

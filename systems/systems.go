@@ -5,6 +5,7 @@
 //	NAME/lines.yaml     what its log lines mean
 //	NAME/conditions.yaml  its own sentences and steps for some lines
 //	NAME/remedies.yaml  what to do about each cause
+//	NAME/bugs.yaml      documented bugs, by version
 //
 // docs/FORMATS.md is the reference. A pack is data: nothing in it is run.
 package systems
@@ -73,6 +74,7 @@ type Pack struct {
 	files      fs.FS
 	remedies   remedyCache
 	conditions conditionCache
+	bugs       bugCache
 }
 
 // builtins holds a function for each built-in pack that reads it once.
@@ -156,10 +158,13 @@ func (p *Pack) Check() error {
 	if _, err := p.Conditions(); err != nil {
 		problems = append(problems, err)
 	}
+	if _, err := p.Bugs(); err != nil {
+		problems = append(problems, err)
+	}
 	if p.Runs != "" && (p.Runs == p.Name || !slices.Contains(Names(), p.Runs)) {
 		problems = append(problems, p.At.Errorf("runs: no other built-in system is called %q", p.Runs))
 	}
-	known := []string{SystemFile, LinesFile, ConditionsFile, RemediesFile}
+	known := []string{SystemFile, LinesFile, ConditionsFile, RemediesFile, BugsFile}
 	entries, _ := fs.ReadDir(p.files, ".")
 	for _, e := range entries {
 		if ext := path.Ext(e.Name()); (ext == ".yaml" || ext == ".yml") && !slices.Contains(known, e.Name()) {

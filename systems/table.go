@@ -88,7 +88,7 @@ func dropSamples(d *Dialect) {
 		if len(r.Samples) > 0 && r.Sign != raftdiag.NoiseLine.String() && len(d.Samples) < mostListed {
 			d.Samples = append(d.Samples, Sample{Line: r.Samples[0].Line})
 		}
-		r.Samples, r.Unverified = nil, false
+		r.Samples, r.Unverified, r.Source = nil, false, ""
 	}
 	if d.Otherwise != nil {
 		d.Otherwise.Samples, d.Otherwise.Unverified = nil, false

@@ -1,0 +1,119 @@
+package systems
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+)
+
+// BugsFile lists the documented bugs of a system that its log can show.
+const BugsFile = "bugs.yaml"
+
+// A Bug is a defect that the makers of a system have documented and fixed.
+type Bug struct {
+	At        Position
+	Says      string     `yaml:"says,required" doc:"What goes wrong, in one whole sentence."`
+	Affects   []Releases `yaml:"affects,required" doc:"The releases that have it, one range for each branch."`
+	Signature []string   `yaml:"signature,required" doc:"Texts of which a line must hold one. {} stands for anything."`
+	LosesData bool       `yaml:"loses_data" doc:"It can lose or change committed data."`
+	Source    string     `yaml:"source,required" doc:"The address of the makers' changelog entry, advisory or fix."`
+}
+
+// Releases are those from one version up to the one with the fix.
+type Releases struct {
+	From  Version `yaml:"from,required" doc:"The first version that has the bug."`
+	Fixed Version `yaml:"fixed,required" doc:"The first later version that does not have it."`
+}
+
+// A Version is numbers with dots between them, such as 3.5.2.
+type Version string
+
+// numbers returns the parts of a version, or nil if it has anything else.
+func (v Version) numbers() (parts []int) {
+	for part := range strings.SplitSeq(string(v), ".") {
+		n, err := strconv.Atoi(part)
+		if err != nil || n < 0 {
+			return nil
+		}
+		parts = append(parts, n)
+	}
+	return parts
+}
+
+// Validate reports a version that cannot be compared.
+func (v *Version) Validate() error {
+	if v.numbers() == nil {
+		return fmt.Errorf("%q is not a version (hint: write numbers and dots, as 3.5.2)", *v)
+	}
+	return nil
+}
+
+// Validate reports an empty range.
+func (r *Releases) Validate() error {
+	if slices.Compare(r.From.numbers(), r.Fixed.numbers()) >= 0 {
+		return fmt.Errorf("the fix in %s is not later than %s", r.Fixed, r.From)
+	}
+	return nil
+}
+
+// leastSignature is how many characters a signature needs, so that it does not fit by chance.
+const leastSignature = 12
+
+// Validate reports a bug that could not be printed, or that any line would show.
+func (b *Bug) Validate() error {
+	if len(b.Affects) == 0 || len(b.Signature) == 0 {
+		return errors.New("a bug needs a range of releases and a signature")
+	}
+	for _, text := range b.Signature {
+		if len(strings.ReplaceAll(text, "{}", "")) < leastSignature {
+			return fmt.Errorf("the signature %q has fewer than %d characters", text, leastSignature)
+		}
+	}
+	return checkOneLine(b.Says, b.Source)
+}
+
+// FindFix returns the version that fixes the bug for users of v. It is empty if v does not have the bug.
+func (b *Bug) FindFix(v Version) Version {
+	parts := v.numbers()
+	for _, r := range b.Affects {
+		if parts != nil && slices.Compare(r.From.numbers(), parts) <= 0 && slices.Compare(parts, r.Fixed.numbers()) < 0 {
+			return r.Fixed
+		}
+	}
+	return ""
+}
+
+// IsShownBy reports whether a line holds one of the bug's signatures.
+func (b *Bug) IsShownBy(line string) bool {
+	return slices.ContainsFunc(b.Signature, func(signature string) bool {
+		rest, found := line, true
+		for part := range strings.SplitSeq(signature, "{}") {
+			if _, rest, found = strings.Cut(rest, part); !found {
+				break
+			}
+		}
+		return found
+	})
+}
+
+// bugCache holds a pack's bugs once they have been read.
+type bugCache struct {
+	once sync.Once
+	list []Bug
+	err  error
+}
+
+// Bugs reads the pack's bugs.yaml, once. The list is empty if the pack has no such
+// file or the file has mistakes. The caller must not change it.
+func (p *Pack) Bugs() ([]Bug, error) {
+	c := &p.bugs
+	c.once.Do(func() {
+		if _, c.err = p.Decode(BugsFile, &c.list); c.err != nil {
+			c.list = nil
+		}
+	})
+	return c.list, c.err
+}
