@@ -125,7 +125,7 @@ func (s *source) explainNoEvents() error {
 	switch {
 	case s.lines == 0:
 		return fmt.Errorf("read %s: the file is empty (hint: is it the right file, and was it flushed?)", s.name)
-	case s.binary*20 > min(s.sniffed, 8192):
+	case s.isBinary():
 		return fmt.Errorf("read %s:1: binary data, not a log (hint: give the text of the log, also compressed or in an archive)", s.name)
 	case s.garbled > 0:
 		return fmt.Errorf("read %s:%d: no Raft line in %d lines can be read, %d begin like one", s.name, max(s.firstLine, 1), s.lines, s.garbled)

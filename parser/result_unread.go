@@ -1,5 +1,7 @@
 package parser
 
+import "fmt"
+
 // Unread is how many lines about Raft of a source were not understood, if they are so
 // many that the rest does not show whether all is well, else 0: more lines than events
 // were read, or more than a few events of our own. Those are facts each, and a capture
@@ -36,3 +38,24 @@ func (r *Result) Incomplete() []string {
 	}
 	return names
 }
+
+// Unreadable returns the errors of the inputs that could not be read as text, or not to their end.
+func (r *Result) Unreadable() []error {
+	var errs []error
+	for _, s := range r.all {
+		if s.err != nil {
+			errs = append(errs, s.err)
+		} else if s.isBinary() {
+			errs = append(errs, s.explainNoEvents())
+		}
+	}
+	for _, h := range r.archives {
+		if h.found.Err != nil {
+			errs = append(errs, fmt.Errorf("read %s: %w", h.name, h.found.Err))
+		}
+	}
+	return errs
+}
+
+// isBinary reports whether the source is data and no text.
+func (s *source) isBinary() bool { return s.events == 0 && s.binary*20 > min(s.sniffed, 8192) }

@@ -247,8 +247,18 @@ func (p *page) more(a *raftdiag.Answer, stepsLeft int, command string) {
 		p.labelled(label, 1, say(normal, text))
 		label = ""
 	}
+	var last []span
 	if name := cmp.Or(deref(a.Cause), deref(a.FailurePoint)); name != "" {
-		p.labelled(label, 1, together(normal, "raftdiag explain "+name))
+		last = append(last, together(normal, "raftdiag explain "+name))
+	}
+	switch {
+	case a.State == raftdiag.Open && len(last) > 0:
+		last = append(last, after(3, together(normal, "raftdiag digest LOGS")))
+	case a.State == raftdiag.Open:
+		last = append(last, together(normal, "raftdiag digest LOGS"), say(normal, "folds all their lines into one page."))
+	}
+	if len(last) > 0 {
+		p.labelled(label, 1, last...)
 	}
 }
 

@@ -365,7 +365,7 @@ func (p *page) exitCodes() {
 		p.hanging(fmt.Sprintf("  %2d  ", c.code), "      ", c.doc)
 	}
 	p.line("")
-	p.text("", "raftdiag demo is different: 0 when the diagnosis equals the injected fault, 1 when not. diff: 0 when nothing differs, 1 when something does. events and timeline exit with 0, 64, 65 or 70. watch exits like analyze, and with --until as docs/WATCH.md says.")
+	p.text("", "raftdiag demo is different: 0 when the diagnosis equals the injected fault, 1 when not. diff: 0 when nothing differs, 1 when something does. digest, events and timeline exit with 0, 64, 65 or 70. watch exits like analyze, and with --until as docs/WATCH.md says.")
 }
 
 // gates is the table of the gates that a write passes.

@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/moment"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -265,38 +266,11 @@ func (w window) check() error {
 
 // stamps works the window out for a log that ends at end.
 func (w window) stamps(end time.Time) (since, until raftdiag.Stamp, err error) {
-	if since, err = moment("--since", w.since, end); err != nil {
-		return 0, 0, err
+	if since, err = moment.Parse("--since", w.since, end); err == nil {
+		until, err = moment.Parse("--until", w.until, end)
 	}
-	until, err = moment("--until", w.until, end)
-	return since, until, err
-}
-
-// moment reads one end of a window: RFC 3339, HH:MM:SS on the day on which the
-// log ends (or the day before, if that is still to come), or a duration before
-// the end.
-func moment(flag, s string, end time.Time) (raftdiag.Stamp, error) {
-	if s == "" {
-		return raftdiag.NoStamp, nil
+	if err != nil {
+		return 0, 0, coded{exitUsage, err}
 	}
-	if t, err := time.Parse(time.RFC3339Nano, s); err == nil {
-		return raftdiag.Stamp(t.UnixNano()), nil
-	}
-	clock, clockErr := time.Parse("15:04:05", s)
-	ago, agoErr := time.ParseDuration(strings.TrimPrefix(s, "-"))
-	if clockErr != nil && (agoErr != nil || ago < 0) {
-		return 0, usagef("%s %s is no time (hint: 2025-10-20T12:00:00Z, 12:00:00, or 30s for the last 30 seconds)", flag, s)
-	}
-	if end.IsZero() {
-		return 0, usagef("%s %s: the logs print no time to count from (hint: leave it out, or use --index)", flag, s)
-	}
-	if clockErr != nil {
-		return raftdiag.Stamp(end.Add(-ago).UnixNano()), nil
-	}
-	end = end.UTC()
-	t := time.Date(end.Year(), end.Month(), end.Day(), clock.Hour(), clock.Minute(), clock.Second(), clock.Nanosecond(), time.UTC)
-	if t.After(end) {
-		t = t.AddDate(0, 0, -1)
-	}
-	return raftdiag.Stamp(t.UnixNano()), nil
+	return since, until, nil
 }

@@ -18,6 +18,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/moment"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -174,17 +175,17 @@ func TestMoment(t *testing.T) {
 		{"12:00:05.25", "2025-10-20T12:00:05.25Z"},
 		{"23:59:00", "2025-10-19T23:59:00Z"},
 	} {
-		got, err := moment("--since", c.text, end)
+		got, err := moment.Parse("--since", c.text, end)
 		if err != nil || got.String() != c.want {
 			t.Errorf("%q is %s %v, want %s", c.text, got, err, c.want)
 		}
 	}
 	for _, bad := range []string{"yesterday", "--30s", "12", "25:00:00", "30"} {
-		if got, err := moment("--since", bad, end); err == nil {
+		if got, err := moment.Parse("--since", bad, end); err == nil {
 			t.Errorf("%q was taken for %s", bad, got)
 		}
 	}
-	if _, err := moment("--since", "30s", time.Time{}); err == nil || !strings.Contains(err.Error(), "no time to count from") {
+	if _, err := moment.Parse("--since", "30s", time.Time{}); err == nil || !strings.Contains(err.Error(), "no time to count from") {
 		t.Errorf("without a clock: %v", err)
 	}
 }

@@ -1,0 +1,97 @@
+// Package digest folds the logs of all nodes into one page, for a person or a language model.
+// The page holds no judgement, and the logs need not be of a known system.
+//
+// A kind of line is a message with its numbers, ids, addresses and paths masked (kind.go). For each
+// kind and node the digest keeps the count, the runs between pauses (runs.go), and the values of the
+// masked words (series.go). Memory grows with the kinds, not with the lines. The kinds are ranked
+// (rank.go), and those that fit the budget are printed in the order of time (page.go).
+package digest
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/raftdiag/raftdiag/internal/moment"
+	"github.com/raftdiag/raftdiag/parser"
+)
+
+// The sizes of a page in bytes. DefaultBudget is about 7,000 tokens of a language model.
+const (
+	DefaultBudget = 16000
+	MinBudget     = 2000
+)
+
+// Options say which lines to fold. The zero value folds all of them into DefaultBudget.
+type Options struct {
+	// Since and Until limit the lines by their time: RFC 3339, 12:00:00 on the last day of
+	// the logs, or a duration before their end, such as 5m. Empty leaves that end open.
+	Since, Until string
+	// Group keeps the lines that name this Raft group, and the known lines about Raft that name none.
+	Group string
+	// Budget is the most bytes that the page may have.
+	Budget int
+
+	Stdin    io.Reader               // is read for the input "-"
+	Held     []parser.Held           // logs of which the caller holds the text
+	Formats  *parser.Described       // log formats of your own; may be nil
+	Progress func(done, total int64) // may be nil
+}
+
+// ErrNoLines is wrapped by the error for inputs that have no line to fold.
+var ErrNoLines = errors.New("no line to fold")
+
+// An OptionError says that a value of Options is wrong, or does not fit the logs.
+type OptionError struct{ error }
+
+// Page returns the digest of the inputs, which are files, directories, archives, globs or
+// LABEL=FILE. An input that cannot be read is named on the page. Text from the logs is made safe
+// for a terminal.
+func Page(ctx context.Context, inputs []string, o Options) (string, error) {
+	if o.Budget == 0 {
+		o.Budget = DefaultBudget
+	}
+	if o.Budget < MinBudget {
+		return "", OptionError{fmt.Errorf("a budget of %d bytes is too small (hint: the least is %d)", o.Budget, MinBudget)}
+	}
+	f := newFolder(o.Group)
+	if err := f.setWindow(o, time.Unix(0, 1)); err != nil { // before the inputs are read
+		return "", err
+	}
+	logs, err := parser.Read(ctx, inputs, parser.Options{Stdin: o.Stdin, Held: o.Held, Formats: o.Formats, Progress: o.Progress})
+	if err != nil {
+		return "", err
+	}
+	defer logs.Close()
+	if err := f.setWindow(o, logs.End().Time()); err != nil {
+		return "", err
+	}
+	logs.Lines(ctx, f.addLine)
+	f.flush()
+	unread := logs.Unreadable()
+	switch {
+	case ctx.Err() != nil:
+		return "", ctx.Err()
+	case f.outsideGroup > 0 && !f.isGroupNamed:
+		return "", OptionError{fmt.Errorf("no line names the group %q (hint: a digest without a group lists the groups)", o.Group)}
+	case len(f.nodes) == 0 && f.outsideWindow > 0:
+		return "", fmt.Errorf("%w: all %d are outside of the time that was asked for", ErrNoLines, f.outsideWindow)
+	case len(f.nodes) == 0 && len(unread) > 0:
+		return "", fmt.Errorf("%w: %w", ErrNoLines, unread[0])
+	case len(f.nodes) == 0:
+		return "", fmt.Errorf("%w: the inputs are empty", ErrNoLines)
+	}
+	return newPage(f).write(o.Budget, unread), nil
+}
+
+func (f *folder) setWindow(o Options, end time.Time) (err error) {
+	if f.since, err = moment.Parse("since", o.Since, end); err == nil {
+		f.until, err = moment.Parse("until", o.Until, end)
+	}
+	if err != nil {
+		return OptionError{err}
+	}
+	return nil
+}

@@ -1,0 +1,191 @@
+package digest
+
+import (
+	"bytes"
+	"regexp"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser"
+)
+
+// Limits on what is told apart. The page counts the lines beyond them.
+const (
+	maxSeries   = 50_000
+	maxVariants = 16 // kinds that begin alike; further ones are pooled
+	maxGroups   = 8  // with series of their own
+	maxNamed    = 1 << 20
+)
+
+// otherGroups stands for the groups after the first maxGroups.
+const otherGroups = "other groups"
+
+// A node is one process, as its file or a prefix names it.
+type node struct {
+	nodeKey
+	name  string
+	runs  runs
+	known int64 // lines that a rule knows
+	last  example
+}
+
+type nodeKey struct {
+	log, writer string
+	isDated     bool
+}
+
+// A folder takes lines and keeps their kinds.
+type folder struct {
+	since, until raftdiag.Stamp
+	group        string
+	namesGroup   *regexp.Regexp
+
+	nodes    []*node
+	kinds    []*kind
+	groups   []string // the first maxGroups
+	nodeOf   map[nodeKey]*node
+	kindOf   map[string]*kind
+	variants map[string]int  // by the head of a key
+	hasOwn   map[string]bool // by group: it is one of groups
+	series   int
+
+	isGroupNamed                        bool
+	outsideWindow, outsideGroup, beyond int64 // lines
+
+	pending   parser.Line // the newest line, which the next ones may continue; its slices are not valid
+	shape     shape       // of it
+	isPending bool
+}
+
+func newFolder(group string) *folder {
+	return &folder{group: group, namesGroup: regexp.MustCompile(`(^|[^\w-])` + regexp.QuoteMeta(string(bytes.ToValidUTF8([]byte(group), nil))) + `($|[^\w-])`),
+		nodeOf: map[nodeKey]*node{}, kindOf: map[string]*kind{}, variants: map[string]int{}, hasOwn: map[string]bool{}}
+}
+
+// crash finds the first line of a panic or an exception, which has no stamp and no level.
+var crash = regexp.MustCompile(`^(?i:panic|fatal|error)\b|^thread '.*' panicked|^Exception in thread|^Traceback `)
+
+// maxContinuedBytes is up to which length a line takes the unstamped lines after it.
+const maxContinuedBytes = 500
+
+func (f *folder) addLine(l *parser.Line) {
+	isCrash := l.Level == raftdiag.UnknownLevel && crash.Match(l.Message[:min(len(l.Message), 80)])
+	if isCrash {
+		l.Level = raftdiag.Fatal
+	}
+	continues := !l.HasStamp && l.Time != raftdiag.NoStamp && !l.IsKnown && l.Level == raftdiag.UnknownLevel && l.Pos.Source == f.pending.Pos.Source && l.Writer == f.pending.Writer
+	if continues {
+		if f.isPending && len(f.shape.text) < maxContinuedBytes {
+			f.shape.addWords([]byte(" / "))
+			f.shape.addWords(bytes.TrimSpace(l.Message[:min(len(l.Message), 200)]))
+		}
+		return
+	}
+	f.flush()
+	f.pending = *l
+	if l.Time != raftdiag.NoStamp && (l.Time < f.since || f.until != raftdiag.NoStamp && l.Time > f.until) {
+		f.outsideWindow++
+		return
+	}
+	f.shape.setLine(l)
+	if f.group != "" {
+		isNamed := l.Group == f.group || l.Group == "" && f.namesGroup.Match(f.shape.text)
+		if f.isGroupNamed = f.isGroupNamed || isNamed; !isNamed && (l.Group != "" || !l.IsKnown) {
+			f.outsideGroup++
+			return
+		}
+	}
+	f.isPending = true
+}
+
+// flush counts the pending line.
+func (f *folder) flush() {
+	if !f.isPending {
+		return
+	}
+	f.isPending = false
+	l := &f.pending
+	n, at := f.findNode(nodeKey{l.Log, l.Writer, l.Time != raftdiag.NoStamp}), int64(l.Time)
+	if !n.isDated {
+		at = l.Pos.Line
+	}
+	if n.runs.add(at); l.IsKnown {
+		n.known++
+	}
+	if at >= n.last.at {
+		n.last = example{n, at, l.Pos, string(f.shape.text)}
+	}
+	k := f.findKind()
+	if k == nil {
+		f.beyond++
+		return
+	}
+	key := seriesKey{n, f.findGroup(l.Group)}
+	s := k.series[key]
+	if s == nil {
+		if f.series++; f.series > maxSeries && len(k.series) > 0 {
+			f.beyond++
+			return
+		}
+		s = &series{seriesKey: key}
+		k.series[key] = s
+	}
+	if k.example.node == nil || at < k.example.at && n.isDated == k.example.node.isDated {
+		k.example = example{n, at, l.Pos, string(f.shape.text)}
+	}
+	s.add(at, f.shape.slots[:min(len(k.labels), len(f.shape.slots))])
+}
+
+func (f *folder) findNode(key nodeKey) *node {
+	n := f.nodeOf[key]
+	if n == nil {
+		n = &node{nodeKey: key}
+		f.nodeOf[key], f.nodes = n, append(f.nodes, n)
+	}
+	return n
+}
+
+// findKind returns the kind of the pending line, or nil if there is no room for a new one.
+// Warnings and errors have room when other lines have none left.
+func (f *folder) findKind() *kind {
+	key, head := f.shape.key, f.shape.head()
+	if k := f.kindOf[string(key)]; k != nil {
+		return k
+	}
+	k := &kind{level: f.pending.Level, isKnown: f.pending.IsKnown, variant: f.variants[string(head)]}
+	if k.isPooled = k.variant >= maxVariants; k.isPooled {
+		key = append([]byte("pool "), head...)
+		if pool := f.kindOf[string(key)]; pool != nil {
+			return pool
+		}
+	}
+	if f.series >= maxSeries/2 && k.level < raftdiag.Warn || f.series >= maxSeries {
+		return nil
+	}
+	if !k.isPooled {
+		f.variants[string(head)]++
+		for _, s := range f.shape.slots {
+			k.labels = append(k.labels, string(s.label))
+		}
+	}
+	k.series = map[seriesKey]*series{}
+	f.kindOf[string(key)], f.kinds = k, append(f.kinds, k)
+	return k
+}
+
+// findGroup returns the name under which the lines of a group are counted.
+func (f *folder) findGroup(group string) string {
+	if group == "" {
+		return ""
+	}
+	hasOwn, isSeen := f.hasOwn[group]
+	if !isSeen && len(f.hasOwn) < maxNamed {
+		if hasOwn = len(f.groups) < maxGroups; hasOwn {
+			f.groups = append(f.groups, group)
+		}
+		f.hasOwn[group] = hasOwn
+	}
+	if hasOwn {
+		return group
+	}
+	return otherGroups
+}
