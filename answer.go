@@ -26,6 +26,9 @@ type Answer struct {
 	Proof    []Quote      `json:"proof"` // the most telling line first
 	Harmless []Harmless   `json:"harmless"`
 	Steps    []AnswerStep `json:"steps"` // in order; the first only reads unless the cause is proven
+
+	// Data says whose data to keep. It is nil where no node is in trouble, or nothing tells of their data.
+	Data *Data `json:"data,omitempty"`
 }
 
 // An AnswerState is how a cluster or a node is at the end of the logs.

@@ -49,6 +49,7 @@ var judgeImports = map[string][]string{
 	"patterns":   {"check", "history"},
 	"conditions": {"check", "history"},
 	"snapshots":  {"check", "history"},
+	"copies":     {"check", "history"},
 }
 
 // foreign is what a package may import of others, by prefix. The standard

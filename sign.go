@@ -80,6 +80,12 @@ const Joined = "joined"
 // not an address at which the peer listens.
 const Connection = "connection"
 
+// InCluster is the What of a NamesItself whose text is the id of the node's cluster.
+const InCluster = "cluster"
+
+// RecoveryFile is the What of a Membership with which a node takes its members from a file.
+const RecoveryFile = "recovery file"
+
 // VotedAlready is the What of a VoteRefused by a node that has voted in that term.
 const VotedAlready = "voted already"
 

@@ -35,6 +35,9 @@ type Status struct {
 	Failed   string        `json:"failed,omitempty"`      // why the node gave no answer, in the words of the one who asked
 	Refused  bool          `json:"refused,omitempty"`     // its address refuses connections
 
+	Cluster string  `json:"cluster,omitempty"` // the id of its cluster
+	Stored  *Stored `json:"stored,omitempty"`  // set if the output tells of a data directory, and not of a process
+
 	LeaderLine int64   `json:"leader_line,omitempty"` // that tells of the leader, where it is another one than the event's
 	Lines      []int64 `json:"lines,omitempty"`       // the line of its last index, where that is another one
 	Saved      Stamp   `json:"saved_ns,omitempty"`    // when the file was written, where the output has no time
@@ -57,6 +60,23 @@ type Standing struct {
 	Vote     []string `json:"vote,omitempty"`           // for whom it voted, as the output tells
 	Unknown  bool     `json:"unknown,omitempty"`        // a member that has never joined
 	Line     int64    `json:"line,omitempty"`
+}
+
+// Stored is what a data directory shows beside the figures of its event.
+type Stored struct {
+	Terms      []TermRun `json:"terms,omitempty"` // the newest terms of its log, in order
+	Damage     string    `json:"damage,omitempty"`
+	DamageLine int64     `json:"damage_line,omitempty"`
+	IsPartial  bool      `json:"partial,omitempty"` // the log may go on after the last entry that could be read
+}
+
+// A TermRun is the entries of one term in a log.
+type TermRun struct {
+	Term  Term   `json:"term"`
+	First Index  `json:"first"`
+	Last  Index  `json:"last"`
+	Sum   string `json:"sum"` // a checksum of their content
+	Line  int64  `json:"line"`
 }
 
 // Syncs are how often a node synced its log to the disk.

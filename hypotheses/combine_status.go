@@ -25,7 +25,7 @@ var statusChecks = [][]*snapshots.Check{
 // logs prove stays: an output holds for its moment only, and one that was made after the
 // end of an incident shows health.
 func combineStatuses(groups []raftdiag.Group, answers []*raftdiag.Event, o Options) []raftdiag.Group {
-	byGroup := snapshots.SortByGroup(answers)
+	byGroup := snapshots.SortByGroup(generic.Filter(answers, func(e *raftdiag.Event) bool { return e.Status.Stored == nil }))
 	for _, name := range generic.SortedKeys(byGroup) {
 		isWanted := o.Groups == nil || slices.Contains(o.Groups, name)
 		at := snapshots.FindGroup(groups, name, byGroup[name])

@@ -12,13 +12,16 @@ import (
 )
 
 // combineSymptoms adds what symptoms show to the groups that messages and states show.
-// Where those follow a group's writes, they decide: see addSymptoms.
-func combineSymptoms(groups []raftdiag.Group, speakers []*timeline.Speaker, o Options) []raftdiag.Group {
+// Where those follow a group's writes, they decide: see addSymptoms. It also returns the
+// history of each cluster.
+func combineSymptoms(groups []raftdiag.Group, speakers []*timeline.Speaker, o Options) ([]raftdiag.Group, []*history.History) {
 	hasMessages := slices.ContainsFunc(groups, func(g raftdiag.Group) bool { return len(g.Ledgers.Pairs) > 0 || canDecide(g) })
 	judged := len(groups)
 	var told []raftdiag.Group
+	var histories []*history.History
 	for _, cluster := range history.SplitClusters(speakers) {
-		told = append(told, judgeSymptoms(cluster, o.forChecks())...)
+		h := history.Build(cluster, o.forChecks())
+		told, histories = append(told, judgeSymptoms(h)...), append(histories, h)
 	}
 	for _, g := range told {
 		if hasMessages && g.Verdict == raftdiag.Healthy {
@@ -46,7 +49,7 @@ func combineSymptoms(groups []raftdiag.Group, speakers []*timeline.Speaker, o Op
 			preferSymptoms(&groups[i], &g, hasMessages)
 		}
 	}
-	return groups
+	return groups, histories
 }
 
 // canDecide reports whether the messages and states of a group show a leader, and a

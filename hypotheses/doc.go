@@ -9,6 +9,7 @@
 //	patterns   incidents in a history, and their causes by a table of weights
 //	conditions how logs without messages end: the state, its cause and the first step
 //	snapshots  outputs of status commands
+//	copies     what each node has stored, and whose data to keep
 //
 // The checks of gates and snapshots return results, and the combine files of this package make
 // episodes of them. Where messages and symptoms tell of one group, the messages decide.

@@ -72,11 +72,12 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 // status commands, and lines that were not understood. Then it sums up. Of t it needs
 // the speakers, the answers and the events that name no node.
 func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdiag.Report {
-	groups = combineSymptoms(groups, t.Speakers(), o)
+	groups, histories := combineSymptoms(groups, t.Speakers(), o)
 	groups = combineStatuses(groups, t.Answers(), o)
 	if len(groups)+len(t.Unattributed)+len(o.Groups) == 0 {
-		groups = combineSymptoms(groups, t.HintSpeakers(), o)
+		groups, _ = combineSymptoms(groups, t.HintSpeakers(), o)
 	}
+	groups = combineData(groups, histories, t.Answers(), o)
 	doubtUnread(groups, o.Unread)
 	if len(t.Speakers()) == 0 {
 		doubtLeaderless(groups)

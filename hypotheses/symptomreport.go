@@ -15,17 +15,12 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/patterns"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// judgeSymptoms judges what the speakers' symptoms add up to. Groups that suffer
+// judgeSymptoms judges what the symptoms of one cluster add up to. Groups that suffer
 // alike are one row: the first of them stands for all, with their number.
-func judgeSymptoms(speakers []*timeline.Speaker, o check.Options) []raftdiag.Group {
-	if len(speakers) == 0 {
-		return nil
-	}
-	h := history.Build(speakers, o)
-	r := &groupBuilder{History: h, incidents: patterns.Explain(h), conditions: conditions.New(h, o.Packs)}
+func judgeSymptoms(h *history.History) []raftdiag.Group {
+	r := &groupBuilder{History: h, incidents: patterns.Explain(h), conditions: conditions.New(h, h.Options.Packs)}
 	out := r.buildGroups()
 	if len(out) > 0 {
 		out[0].Notes = append(out[0].Notes, h.Notes...)

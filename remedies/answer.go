@@ -31,6 +31,9 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 	if found.State == raftdiag.Fine {
 		return
 	}
+	if found.Data != nil && found.Data.Risk != raftdiag.NoRisk {
+		return // the usual remedies take the majority's data to be right
+	}
 	var name string
 	if known := cmp.Or(found.Cause, found.FailurePoint); known != nil {
 		name = *known

@@ -83,6 +83,8 @@ func (b *block) priority() int {
 		return 7
 	case b.Label == answer.LabelProof:
 		return []int{1, 4, 6}[b.nth]
+	case b.Label == answer.LabelData, b.Label == answer.LabelKeep:
+		return 2
 	case b.nth > 0:
 		return 9
 	case b.Label == answer.LabelUnknown, b.Label == answer.LabelGroup:

@@ -212,6 +212,13 @@ func statusSchema() object {
 		{"healthy", yes("it says that a proposal committed just then")},
 		{"failed", text("why it gave no answer, in the words of the one who asked")},
 		{"refused", yes("its address refuses connections")},
+		{"cluster", text("the id of its cluster")},
+		{"stored", object{{"description", "what a data directory shows; absent where a process answered"}, {"type", "object"}, {"properties", object{
+			{"terms", object{{"description", "the newest terms of its log, each with its first and last index, a checksum of the entries and its line"}, {"type", "array"}, {"items", object{{"type", "object"}}}}},
+			{"damage", text("what cannot be read")},
+			{"damage_line", number("the line that says so")},
+			{"partial", yes("the log may go on after the last entry that could be read")},
+		}}}},
 		{"leader_line", number("the line that tells of the leader, where it is another one than the event's")},
 		{"lines", object{{"description", "the line of the last index, where it is another one than the event's"}, {"type", "array"}, {"items", object{{"type", "integer"}}}}},
 		{"saved_ns", number("when the file was written, where the output has no time; nanoseconds since 1970")},
@@ -240,6 +247,7 @@ var enums = map[string][]string{
 	"Answer.scope":          {string(raftdiag.NodeScope), string(raftdiag.ClusterScope)},
 	"Answer.certainty":      {string(raftdiag.Proven), string(raftdiag.Likely), string(raftdiag.Possible)},
 	"Answer.failure_point":  hypothesisNames,
+	"Data.risk":             {string(raftdiag.NoRisk), string(raftdiag.DataLost), string(raftdiag.DataDiverged), string(raftdiag.DataForced)},
 }
 
 func verdictNames() []string {
@@ -290,6 +298,28 @@ var docs = map[string]string{
 	"Answer.proof":         "the lines that prove it, the most telling first",
 	"Answer.harmless":      "lines that look alarming and are not the cause",
 	"Answer.steps":         "what to do, in order; the first destroys nothing unless the cause is proven",
+	"Answer.data":          "whose data to keep; absent where no node is in trouble, or nothing tells of their data",
+
+	"Data":       "what the nodes have stored, compared",
+	"Data.risk":  "lost: the nodes that serve lack committed entries that they once had; diverged: nodes hold different entries at one index, or belong to different clusters; forced: a node was forced to form a cluster, and others hold entries that it lacks",
+	"Data.keep":  "the nodes of which each has all that the compared nodes have; empty if the figures do not decide",
+	"Data.says":  "whose data to keep and why, in whole sentences",
+	"Data.nodes": "one row for each node",
+
+	"NodeData":               "what one node has stored, by its log, a status output or its data directory; null is unknown",
+	"NodeData.node":          "its name",
+	"NodeData.last_term":     "the term of its last entry",
+	"NodeData.last_index":    "the index of its last entry",
+	"NodeData.commit":        "the newest commit index that it shows",
+	"NodeData.applied":       "the newest entry that its database shows as applied",
+	"NodeData.current":       "whether last_index holds at the end; else the node may have got more entries since",
+	"NodeData.cluster_id":    "the id of its cluster; empty if unknown",
+	"NodeData.started_empty": "whether it started without data after the group had had a leader",
+	"NodeData.forced":        "whether it was forced to form a cluster, by a flag or a recovery file",
+	"NodeData.damage":        "what cannot be read or is missing; empty if nothing shows any",
+	"NodeData.out":           "whether it has ended, or the others get no answer from it",
+	"NodeData.stored":        "whether the figures were read from its data directory",
+	"NodeData.from":          "the line that gives last_index",
 
 	"AnswerStep":          "one thing to do, or to look at; text in capitals stands for what the logs do not tell",
 	"AnswerStep.says":     "what to do, in whole sentences",

@@ -20,6 +20,7 @@ func (s *Source) check(a raftdiag.Answer, g *raftdiag.Group) *raftdiag.Answer {
 	checkRecovered(&a, g)
 	checkAgainstVerdict(&a, g)
 	checkFailedTest(&a, g)
+	checkCopyFirst(&a)
 	checkFirstStep(&a, g)
 	return &a
 }

@@ -16,6 +16,8 @@ const (
 	LabelGroup    = "group"
 	LabelSince    = "since"
 	LabelProof    = "proof"
+	LabelData     = "data"
+	LabelKeep     = "keep"
 	LabelFirst    = "do first"
 	LabelThen     = "then"
 	LabelRule     = "rule"
@@ -67,7 +69,7 @@ func (s *Source) Rows(a *raftdiag.Answer, g *raftdiag.Group) []Row {
 	for i := range a.Proof {
 		rows = append(rows, Row{Label: LabelProof, Quote: &a.Proof[i]})
 	}
-	rows = append(rows, stepRows(a)...)
+	rows = append(append(rows, dataRows(a)...), stepRows(a)...)
 	add(LabelRule, a.Rule)
 	add(LabelAlso, a.Also...)
 	for _, h := range a.Harmless {

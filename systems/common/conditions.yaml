@@ -249,6 +249,18 @@ not-a-voter:
   certainty: proven
   says: "{Node} is not a voter in its own list of members, so it cannot campaign."
   step: *list-members
+never-joined:
+  layer: identity
+  about: peer
+  effect: none
+  rank: 60
+  costs_vote: true
+  cause: ghost-voters
+  certainty: proven
+  says: "{Peer} {was|were} added as a voter and {has|have} never answered. A voter counts for the majority from the moment that it is added."
+  step:
+    says: Check that the address of {peer} is right, and that a server was started there to join this cluster.
+    run: ["nc -vz {host} {port}"]
 learner-behind:
   layer: identity
   effect: impaired

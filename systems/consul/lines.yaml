@@ -146,10 +146,10 @@ dialects:
             means: 'symptom Symptom:membership_refused Peer:srv-b What:bootstrap'
       - text: found peers.json file, recovering Raft configuration
         sign: membership
-        what: peers.json
+        what: recovery file
         samples:
           - line: '2025-02-11T08:14:02.551Z [INFO]  agent.server: found peers.json file, recovering Raft configuration...'
-            means: 'symptom Symptom:membership What:peers.json'
+            means: 'symptom Symptom:membership What:recovery file'
       - text: deleted peers.json file
         sign: noise
         unverified: true

@@ -98,22 +98,27 @@ dialects:
             means: 'symptom Symptom:started Self:infra0=10.0.0.1:2380 Members:infra0=10.0.0.1:2380 infra1=10.0.0.2:2380'
       - text: starting local member
         sign: self
+        what: cluster
+        keys: {cluster-id: text}
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.107Z","caller":"etcdserver/raft.go:486","msg":"starting local member","local-member-id":"2c3d3eb84ba2b1f2","cluster-id":"b2b9f83648a19fbc"}'
-            means: 'symptom Symptom:self Self:2c3d3eb84ba2b1f2'
+            means: 'symptom Text:"b2b9f83648a19fbc" Symptom:self Self:2c3d3eb84ba2b1f2 What:cluster'
       - text: restarting local member
         sign: self
-        keys: {commit-index: commit}
+        what: cluster
+        keys: {commit-index: commit, cluster-id: text}
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:39:11.951Z","caller":"etcdserver/raft.go:536","msg":"restarting local member","cluster-id":"b2b9f83648a19fbc","local-member-id":"9ca47fa0b662404a","commit-index":123}'
-            means: 'symptom Commit:123 Symptom:self Self:9ca47fa0b662404a'
+            means: 'symptom Commit:123 Text:"b2b9f83648a19fbc" Symptom:self Self:9ca47fa0b662404a What:cluster'
       - text: forcing restart member
         sign: self
         raises: forced-new-cluster
-        keys: {commit-index: commit}
+        what: cluster
+        # commit-index includes the entries that remove the other members.
+        keys: {wal-commit-index: index, commit-index: commit, cluster-id: text}
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/raft.go:7","msg":"forcing restart member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","commit-index":7}'
-            means: 'symptom Commit:7 Symptom:self Self:8e9e05c52164694d Condition:forced-new-cluster'
+            means: 'symptom Commit:7 Text:"8e9e05c52164694d" Symptom:self Self:8e9e05c52164694d What:cluster Condition:forced-new-cluster'
       - text: now serving peer/client/metrics
         sign: self
         keys: {initial-advertise-peer-urls: self2}
@@ -1489,10 +1494,11 @@ dialects:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.932488Z","caller":"etcdserver/server.go:1139","msg":"restored cluster configuration"}'
             means: 'symptom Symptom:noise'
       - text: restore consistentIndex
-        sign: noise
+        sign: recovered
+        keys: {index: applied}
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:49:23.270548Z","caller":"etcdserver/server.go:628","msg":"restore consistentIndex","index":0}'
-            means: 'symptom Symptom:noise'
+            means: 'symptom Applied:0 Symptom:recovered'
       - text: kvstore restored
         sign: noise
         samples:
@@ -2842,22 +2848,25 @@ dialects:
         samples:
           - line: '2024-05-06 10:11:12.104182 W | etcdserver: the running cluster version(EOF) is lower than the minimal cluster version(EOF) supported'
             means: 'symptom Symptom:noise'
-      - text: 'starting member {self:hex} in cluster {}'
+      - text: 'starting member {self:hex} in cluster {text:hex}'
         sign: self
+        what: cluster
         samples:
           - line: '2015/02/11 08:14:02 etcdserver: starting member ce2a822cea30bfca in cluster 7e27652122e8b2ae'
-            means: 'symptom Symptom:self Self:ce2a822cea30bfca'
-      - text: 'restarting member {self:hex} in cluster {:hex} at commit index {commit:int}'
+            means: 'symptom Text:"7e27652122e8b2ae" Symptom:self Self:ce2a822cea30bfca What:cluster'
+      - text: 'restarting member {self:hex} in cluster {text:hex} at commit index {commit:int}'
         sign: self
+        what: cluster
         samples:
           - line: '2024-05-06 10:11:12.104182 I | etcdserver: restarting member 8e9e05c52164694d in cluster 8e9e05c52164694d at commit index 7'
-            means: 'symptom Commit:7 Symptom:self Self:8e9e05c52164694d'
-      - text: 'forcing restart of member {self:hex} in cluster {:hex} at commit index {commit:int}'
+            means: 'symptom Commit:7 Text:"8e9e05c52164694d" Symptom:self Self:8e9e05c52164694d What:cluster'
+      - text: 'forcing restart of member {self:hex} in cluster {text:hex} at commit index {commit:int}'
         sign: self
+        what: cluster
         raises: forced-new-cluster
         samples:
           - line: '2024-05-06 10:11:12.104182 I | etcdserver: forcing restart of member 8e9e05c52164694d in cluster 8e9e05c52164694d at commit index 7'
-            means: 'symptom Commit:7 Symptom:self Self:8e9e05c52164694d Condition:forced-new-cluster'
+            means: 'symptom Commit:7 Text:"8e9e05c52164694d" Symptom:self Self:8e9e05c52164694d What:cluster Condition:forced-new-cluster'
       - text: 'name = {self:name}'
         sign: started
         applies: *only-capnslog

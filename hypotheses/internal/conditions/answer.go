@@ -419,6 +419,9 @@ func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
 		if f.Cause == "node-restart" && root.isDown() && slices.Contains(v.open, root) && !root.EndsProcess && root.Effect != stopped {
 			return false // what lasts after a restart is not explained by it
 		}
+		if row.NeedsBothEnds && v.lackMajorityTogether(root) {
+			return false
+		}
 		isOlder := f.To < root.first.At-v.Timeouts(history.Quiet)
 		isStated := root.isStated() || root.depth() < 3 && root.Certainty == raftdiag.Proven && root.name != "exited" || root.reason == v.reasons["name_unknown"] ||
 			row.NeedsBothEnds && (root.reason == v.reasons["tls_other"] || root.is("address-changed")) // the network is not what fails

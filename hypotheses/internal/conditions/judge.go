@@ -69,6 +69,7 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 		v.collect(j.keys[group])
 	}
 	v.addLostMajorities()
+	v.addUnjoinedVoters()
 	v.addOwnClusters()
 	v.addUnlistedAddresses()
 	v.addLeaderDoubts()

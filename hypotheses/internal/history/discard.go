@@ -2,6 +2,7 @@ package history
 
 import (
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -77,4 +78,25 @@ func (e *Evidence) dropRefusalsBeforeWin() {
 		}
 	}
 	e.Facts = kept
+}
+
+// dropStaleProbes drops a failed probe of a peer to which the node has just connected again. A
+// prober repeats its last error until its next round.
+func (e *Evidence) dropStaleProbes() {
+	const round = raftdiag.Stamp(6 * time.Second) // etcd probes every five seconds
+	type link struct{ by, about *Member }
+	connected := map[link]raftdiag.Stamp{}
+	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
+		l := link{f.By, f.About}
+		switch at, isUp := connected[l]; {
+		case f.About == nil || !e.HasStamps:
+		case f.Sign == raftdiag.LinkUp:
+			connected[l] = f.At
+		case f.Sign == raftdiag.LinkDown && f.What() == "probe":
+			return isUp && f.End-at <= round
+		case IsLink[f.Sign] && f.Trouble != raftdiag.NoTrouble:
+			delete(connected, l)
+		}
+		return false
+	})
 }

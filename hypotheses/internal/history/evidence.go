@@ -113,6 +113,7 @@ func GatherEvidence(speakers []*timeline.Speaker, o check.Options) *Evidence {
 	e.dropRefusalsBeforeWin()
 	e.dropUnknownCallers()
 	e.dropEarlyJoins()
+	e.dropStaleProbes()
 	e.sortFacts()
 	return e
 }
