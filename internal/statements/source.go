@@ -73,6 +73,9 @@ func (c *call) Validate() (err error) {
 // testPaths are the paths of tests, in any language.
 const testPaths = `_tests?\.|(^|/)tests?[/._]|/testutils?/`
 
+// rustTests begins the module of tests with which a file of Rust ends.
+var rustTests = regexp.MustCompile(`(?m)^#\[cfg\(test\)\]\n(pub(\(crate\))? )?mod \w+ \{`)
+
 func (s *source) Validate() (err error) {
 	if s.files, err = regexp.Compile(s.Files); err == nil {
 		s.except, err = regexp.Compile(testPaths + "|" + cmp.Or(s.Except, testPaths))
@@ -107,6 +110,9 @@ func (s *source) listStatements(checkout fs.FS) (list []statement, err error) {
 			return err
 		}
 		content, err := fs.ReadFile(checkout, name)
+		if at := rustTests.FindIndex(content); at != nil {
+			content = content[:at[0]]
+		}
 		for _, c := range s.Calls {
 			for _, found := range c.findStatements(name, string(content)) {
 				if !found.hasText() || !slices.ContainsFunc(list, func(other statement) bool { return other.Text == found.Text }) {
