@@ -41,3 +41,31 @@ queue-full:
   like: overloaded
   needs: 1
   says: "{Node} discards Raft messages, because the queue of its raftstore is full."
+other-pd:
+  like: members-differ
+  rank: 86
+  cause: cluster-id-mismatch
+  says: "{Node} belongs to another cluster than the PD that it reaches. That PD was started with empty data, or the address is another cluster's."
+  step:
+    says: Compare PD's cluster id with the one in the proof line. Keep the data of {node}; a PD that lost its data is rebuilt with pd-recover.
+    run: ["pd-ctl -u http://PD:2379 cluster"]
+region-check-failed:
+  like: storage-suspected
+  rank: 50
+  says: "{Node} ended itself, because its records of a region contradict each other. That comes from a defect of TiKV, or from writes that its disk lost."
+  step:
+    says: Check that the region in the proof line has a leader on another store, and copy the data directory of {node} before you change anything.
+    run: ["pd-ctl -u http://PD:2379 region REGION_ID"]
+replica-differs:
+  like: log-corrupt
+  says: "{Node} ended itself, because the checksum of its replica differs from the leader's at the same index."
+disk-hangs:
+  like: slow-disk
+  effect: stopped
+  every: 0
+  ends_process: true
+  until: [ready, leader]
+  says: "{Node} ended itself, because its disk completed no write within the time allowed."
+  step:
+    says: Check the kernel's log and the state of the volume on {node} before you start it again.
+    run: [dmesg -T, iostat -x 1 5]
