@@ -29,6 +29,10 @@ type Answer struct {
 
 	// Data says whose data to keep. It is nil where no node is in trouble, or nothing tells of their data.
 	Data *Data `json:"data,omitempty"`
+	// These are set in the report's answer only.
+	Means        string     `json:"means,omitempty"` // the pack's note on the first line of proof
+	Bugs         []KnownBug `json:"bugs,omitzero"`
+	UnknownError *ErrorLine `json:"unknown_error,omitempty"`
 }
 
 // An AnswerState is how a cluster or a node is at the end of the logs.
@@ -69,4 +73,23 @@ type AnswerStep struct {
 	On       *string  `json:"on"`       // where to run them: a node, or words such as "every member"
 	When     *string  `json:"when"`     // the condition under which to take it; nil for always
 	Destroys bool     `json:"destroys"` // it moves or deletes data, or is part of a repair that does
+}
+
+// A KnownBug is a documented defect of the version that a log prints, of which the log has a line.
+type KnownBug struct {
+	Product   string `json:"product"`
+	Version   string `json:"version"`
+	Fixed     string `json:"fixed"` // the first version of the same branch, or of a later one, without it
+	Says      string `json:"says"`  // a whole sentence
+	LosesData bool   `json:"loses_data"`
+	Source    string `json:"source"` // the address of the makers' changelog entry, advisory or fix
+	Shown     Quote  `json:"shown"`
+}
+
+// An ErrorLine is the last line of a server's log that is an error or worse, and has no rule.
+type ErrorLine struct {
+	Lines   int64  `json:"lines"` // how many such lines that log has
+	Last    Quote  `json:"last"`
+	Message string `json:"message"` // of that line, with its error
+	Reason  string `json:"reason"`  // what an error of its class means; may be empty
 }

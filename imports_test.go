@@ -30,7 +30,7 @@ var imports = map[string][]string{
 	"export":       {".", "report", "picture"},
 	"diff":         {"."},
 	"digest":       {".", "parser", "report", "internal/moment", "internal/phrase"},
-	"diagnose":     {".", "parser", "timeline", "hypotheses", "report", "picture", "internal/answer"},
+	"diagnose":     {".", "systems", "parser", "timeline", "hypotheses", "report", "picture", "internal/answer"},
 	"steps":        {".", "parser", "timeline", "picture", "diagnose"},
 	"watch":        {".", "intake", "parser", "diagnose", "report", "picture", "internal/answer"},
 	"raftlog":      {"."},

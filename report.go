@@ -100,6 +100,16 @@ type Input struct {
 	Error         *string `json:"error"`
 	System        System  `json:"system" schema:"optional"`
 	Missed        int64   `json:"missed" schema:"optional"` // of its first lines, those about Raft that were not understood; counted where few were
+
+	// WithoutRaft is set if nothing was read, and the log is of a known program that has no Raft.
+	WithoutRaft *WithoutRaft `json:"without_raft,omitempty"`
+}
+
+// WithoutRaft describes a program that elects a leader in another way, such as ZooKeeper.
+type WithoutRaft struct {
+	Program string `json:"program"`
+	Says    string `json:"says"` // whole sentences
+	Hint    string `json:"hint"` // where to look instead
 }
 
 // A Group is the findings of one Raft group.

@@ -282,6 +282,7 @@ func (l *Logs) explain(r *raftdiag.Report, formats *parser.Described) {
 	}
 	place(quotes, r.Inputs, formats)
 	report.Headlines(r)
+	l.annotate(r, quotes, formats)
 }
 
 // place gives quotes their times and writers, as far as the lines and the inputs

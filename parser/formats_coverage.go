@@ -10,18 +10,20 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 	"github.com/raftdiag/raftdiag/status"
+	"github.com/raftdiag/raftdiag/systems"
 )
 
 // A Coverage is how much of a source is read, by format.
 type Coverage struct {
 	Source  string
 	Lines   int64
-	Formats []Share // most lines first
-	Garbled int64   // lines that begin like a Raft line and cannot be read
-	Other   int64   // lines of other matters
-	Leases  int64   // of these, lines about a lease of Kubernetes, by which one of several controllers is chosen without Raft
-	Missed  int64   // lines that speak of Raft by their words, and are not recognised
-	Shapes  []Shape // of the missed lines, the most frequent first
+	Formats []Share          // most lines first
+	Garbled int64            // lines that begin like a Raft line and cannot be read
+	Other   int64            // lines of other matters
+	Leases  int64            // of these, lines about a lease of Kubernetes, by which one of several controllers is chosen without Raft
+	Missed  int64            // lines that speak of Raft by their words, and are not recognised
+	Shapes  []Shape          // of the missed lines, the most frequent first
+	Program *systems.Program `json:",omitempty"` // that wrote it, if it is one without Raft and nothing was read
 	Err     error
 }
 

@@ -41,6 +41,9 @@ type block struct {
 	markers  []int32     // the numbers of the systemMarkers that it holds
 	ofServer bool        // it holds one of serverMarks
 	outputs  []lineRange // of status commands
+
+	versions     versions
+	errorTallies []errorTally
 }
 
 // A blockReader reads the sources of a stream in order, cut into blocks at the ends
@@ -270,7 +273,8 @@ func (c *countingReader) Read(b []byte) (int, error) {
 // parse makes items of the block's lines.
 func (b *block) parse(p *reader) {
 	p.clock.Written, p.clock.Yearless, p.clock.DayOrder = b.src.written(), 0, b.dayOrder
-	defer func() { b.yearless, b.markers = p.clock.Yearless, p.markers }()
+	p.versions, b.errorTallies = nil, nil
+	defer func() { b.yearless, b.markers, b.versions = p.clock.Yearless, p.markers, p.versions }()
 	b.findMarkers(p)
 	p.skipsFreeform = b.src != nil && b.src.skipsFreeform.Load()
 	p.hasRuleLines = b.src != nil && b.src.hasRuleLines.Load()
@@ -316,8 +320,11 @@ func (b *block) parse(p *reader) {
 				p.cut = b.cut
 			}
 		}
-		p.rec.msg = nil
+		p.rec.msg, p.hit = nil, nil
 		got := p.readLine(line, it)
+		if p.isUnknownError(got, it) {
+			b.errorTallies = addTally(b.errorTallies, errorTally{p.rec.env, 1, it.line + 1})
+		}
 		if p.rec.msg != nil && (got == notRaft || it.ev.Symptom == &otherLine || it.dialect == freeformDialect) {
 			p.addFailure()
 		}

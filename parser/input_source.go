@@ -59,6 +59,8 @@ type source struct {
 	sniffed                int64
 	formats                [numDialects][numEnvelopes]int64
 	alarms                 map[uint16]*alarmCount
+	versions               versions
+	errorTallies           []errorTally
 	ofServer               bool            // it holds one of serverMarks
 	markers                []int32         // the numbers of the systemMarkers that it holds, in order
 	described              *Described      // the formats by which it is read

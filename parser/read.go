@@ -325,6 +325,11 @@ func (f *streamJob) resolve(b *block) []*block {
 			b.src.outputs = append(b.src.outputs, lineRange{b.src.lines + o.from, b.src.lines + o.to})
 		}
 	}
+	for _, t := range b.errorTallies {
+		t.place += b.src.lines
+		b.src.errorTallies = addTally(b.src.errorTallies, t)
+	}
+	b.src.versions.addAll(b.versions)
 	b.src.lines += b.lines
 	b.src.capped += b.capped
 	b.src.yearless += b.yearless

@@ -45,6 +45,7 @@ type reader struct {
 	captures      []template.Capture // of the holes of a rule
 	tested        []template.Capture // of the holes of a condition
 	markers       []int32            // the numbers of the systemMarkers of the block
+	versions      versions           // that the block prints
 	unescaped     []byte             // values of the newest line of a server
 	others        otherLines
 	fitted        bool        // a rule's text fitted the line, whatever became of it

@@ -108,6 +108,9 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 		}
 		if s.coverage != nil {
 			in.Missed = s.coverage.Missed
+			if p := s.coverage.Program; p != nil {
+				in.WithoutRaft = &raftdiag.WithoutRaft{Program: p.Name, Says: p.Says, Hint: p.Hint}
+			}
 		}
 	}
 	if err == nil && s.events == 0 && !cancelled {

@@ -15,6 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
+	"github.com/raftdiag/raftdiag/systems"
 )
 
 // A State is what a Result knows of its inputs, in a form that can be written down and
@@ -44,7 +45,9 @@ type SourceState struct {
 	Converted, Turned, Counted bool   `json:",omitempty"`
 	Format                     string `json:",omitempty"`
 	System                     raftdiag.System
-	Alarms                     []raftdiag.Alarm `json:",omitempty"`
+	Alarms                     []raftdiag.Alarm                    `json:",omitempty"`
+	UnknownErrors              UnknownErrors                       `json:",omitzero"`
+	Versions                   map[raftdiag.System]systems.Version `json:",omitempty"`
 
 	Lines, Events, Garbled, LostEvents, Orphans, Undirected, Capped, Yearless int64 `json:",omitempty"`
 	Stamped, FirstLine, Binary, Sniffed, OwnLines, Places                     int64 `json:",omitempty"`
@@ -105,14 +108,15 @@ type Trace struct {
 
 // restored is what a source that was not read here is known by.
 type restored struct {
-	places       int64 // 0 if as many as lines
-	format       string
-	system       raftdiag.System
-	alarms       []raftdiag.Alarm
-	freeformNote string
-	written      time.Time
-	begin        []byte
-	text         func(line int64) (string, bool)
+	places        int64 // 0 if as many as lines
+	format        string
+	system        raftdiag.System
+	alarms        []raftdiag.Alarm
+	unknownErrors UnknownErrors
+	freeformNote  string
+	written       time.Time
+	begin         []byte
+	text          func(line int64) (string, bool)
 }
 
 // line is a line that was kept.
@@ -175,7 +179,7 @@ func (r *Result) State() *State {
 func (s *source) state() SourceState {
 	x := SourceState{
 		Name: s.name, Label: s.label, Node: uint64(s.node), Pipe: s.pipe, Copies: s.copies, Packing: uint8(s.kind), Written: s.written(),
-		Converted: s.isConverted(), Format: s.fullFormat(), System: s.system(), Alarms: s.alarmList(),
+		Converted: s.isConverted(), Format: s.fullFormat(), System: s.system(), Alarms: s.alarmList(), UnknownErrors: s.findUnknownErrors(), Versions: s.versions,
 		Lines: s.lines, Events: s.events, Garbled: s.garbled, LostEvents: s.lostEvents, Orphans: s.orphans, Undirected: s.undirected,
 		Capped: s.capped, Yearless: s.yearless, Stamped: s.stamped, FirstLine: s.firstLine, Binary: s.binary, Sniffed: s.sniffed, OwnLines: s.freeformLines,
 		First: s.first, Last: s.last, LastOther: s.lastOther, EitherDay: s.dayOrder == stamp.AmbiguousOrder,
@@ -369,9 +373,9 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 		name: x.Name, path: x.Path, label: x.Label, node: raftdiag.NodeID(x.Node), pipe: x.Pipe, copies: x.Copies, kind: intake.Packing(x.Packing),
 		lines: x.Lines, events: x.Events, garbled: x.Garbled, lostEvents: x.LostEvents, orphans: x.Orphans, undirected: x.Undirected,
 		capped: x.Capped, yearless: x.Yearless, stamped: x.Stamped, firstLine: x.FirstLine, binary: x.Binary, sniffed: x.Sniffed, freeformLines: x.OwnLines,
-		first: x.First, last: x.Last, lastOther: x.LastOther, coverage: x.Seen,
+		first: x.First, last: x.Last, lastOther: x.LastOther, coverage: x.Seen, versions: x.Versions,
 	}
-	known := &restored{format: x.Format, system: x.System, alarms: x.Alarms, freeformNote: x.OwnNote, written: x.Written, begin: x.Begin, places: x.Places}
+	known := &restored{format: x.Format, system: x.System, alarms: x.Alarms, unknownErrors: x.UnknownErrors, freeformNote: x.OwnNote, written: x.Written, begin: x.Begin, places: x.Places}
 	if text != nil {
 		known.text = func(line int64) (string, bool) { return text(x.Name, line) }
 	}

@@ -3,19 +3,28 @@ package parser
 import (
 	"bytes"
 	"fmt"
+	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/shell"
+	"github.com/raftdiag/raftdiag/systems"
 )
 
 // maxSurveyLines is how many lines of a source are looked at again where few of them were
 // understood.
 const maxSurveyLines = 1 << 13
 
+// maxHeadBytes is how much of a source without events is searched for the marks of other programs.
+const maxHeadBytes = 1 << 17
+
 // survey counts what the first lines of a source speak of.
 func (r *Result) survey(s *source) *Coverage {
 	p, c := r.formats.reader(), newCoverageCounter(s)
 	p.clock.Written, p.clock.DayOrder = s.written(), s.dayOrder
+	var head strings.Builder
 	err := r.Raw(s.name, func(line int64, raw []byte) bool {
+		if s.events == 0 && head.Len() < maxHeadBytes {
+			head.Write(raw)
+		}
 		if s.isStatusLine(line) {
 			c.c.Lines++
 			return line < maxSurveyLines
@@ -27,6 +36,9 @@ func (r *Result) survey(s *source) *Coverage {
 		return nil // it is gone meanwhile
 	}
 	seen := c.result(3)
+	if head.Len() > 0 {
+		seen.Program = systems.FindProgram(head.String())
+	}
 	return &seen
 }
 
@@ -35,12 +47,11 @@ func (r *Result) survey(s *source) *Coverage {
 func (s *source) explainUnknownFormat() error {
 	seen, at := s.coverage, max(s.firstLine, 1)
 	switch {
+	case seen.Program != nil:
+		return fmt.Errorf("read %s:%d: the log is of %s, which has no Raft", s.name, at, seen.Program.Name)
 	case seen.Missed > 0:
 		return fmt.Errorf("read %s:%d: %d of %s %s of Raft, in a format that is not known%s (hint: raftdiag formats %s lists them; raftdiag explain format-files says how to describe a format)",
 			s.name, at, seen.Missed, count(seen.Lines, "line"), verb(seen.Missed, "speaks", "speak"), s.quoteCommonShape(), shell.Files(s.name))
-	case seen.Leases > 0:
-		return fmt.Errorf("read %s:%d: %d of %s %s about a lease in Kubernetes, by which one of several controllers is chosen, and none about Raft "+
-			"(hint: the API server keeps leases in etcd, so give etcd's log: kubectl -n kube-system logs etcd-NODE)", s.name, at, seen.Leases, count(seen.Lines, "line"), verb(seen.Leases, "is", "are"))
 	}
 	return nil
 }

@@ -41,6 +41,7 @@ type ruleSet struct {
 //	role type            a role, a message type
 //	voters               a list of ids, for Config, where they are numbers
 //	election heartbeat   the node's election timeout and heartbeat interval
+//	version              the release of the program
 //
 // A word for a node, a group or a text may get a prefix: {peer=n:int} makes n3 of 3.
 // See rules_facts.go for the holes of rules with a kind.
@@ -55,6 +56,8 @@ type rule struct {
 	cases    []ruleCase
 	mayKey   keyFilter // of its keys and its dialect's
 	harmless uint16    // the number, from 1, of its harmlessKind; 0 for none
+
+	isHarmlessByNote bool // only its warnings that stay noise are of that kind
 }
 
 // An effect is a systems.Effect with its names looked up. Zero values change nothing.

@@ -1,6 +1,10 @@
 package parser
 
 import (
+	"bytes"
+	"slices"
+	"strings"
+
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -9,8 +13,9 @@ import (
 type Reading struct {
 	Event raftdiag.Event
 	// Pack and Rule are the rule that read the line. Rule is nil where code did.
-	Pack raftdiag.System
-	Rule *systems.Rule
+	Pack    raftdiag.System
+	Dialect string // of the rule, or the format that the code reads
+	Rule    *systems.Rule
 }
 
 // ReadLine reads one line without the lines around it. It reports false for a line that is
@@ -21,7 +26,47 @@ func (f *Described) ReadLine(line string) (Reading, bool) {
 		return Reading{}, false
 	}
 	if p.hit != nil && p.hit.of.dialect == it.dialect {
-		return Reading{it.ev, p.hit.of.pack, p.hit.Rule}, true
+		return Reading{it.ev, p.hit.of.pack, p.hit.of.Name, p.hit.Rule}, true
 	}
-	return Reading{Event: it.ev}, it.dialect != otherRaft
+	return Reading{Event: it.ev, Dialect: dialectNames[it.dialect]}, it.dialect != otherRaft
+}
+
+// ReadMessage returns a line's message without its envelopes, and the error in its fields behind it.
+func (f *Described) ReadMessage(line string) string {
+	rec := f.reader().openRecord([]byte(line))
+	message := string(rec.msg)
+	for _, key := range []string{"error", "err"} {
+		if value := rec.get(key); len(value) > 0 && !bytes.Contains(rec.msg, value) {
+			message += ": " + string(value)
+		}
+	}
+	return message
+}
+
+// DescribeTemplate returns the text of a rule with "..." for each hole.
+func DescribeTemplate(text string) string {
+	if text == "" {
+		return ""
+	}
+	var b strings.Builder
+	for _, part := range mustParse(text).Parts {
+		if part.Hole == "" {
+			b.WriteString(part.Text)
+		} else if !strings.HasSuffix(b.String(), "...") {
+			b.WriteString("...")
+		}
+	}
+	return b.String()
+}
+
+// Families lists the formats under which the lines of a pack are counted.
+func (f *Described) Families(pack raftdiag.System) (families []string) {
+	for _, e := range f.packsInForce().entries {
+		for i := range e.Dialects {
+			if family := e.Dialects[i].Family; e.Name == pack && !slices.Contains(families, family) {
+				families = append(families, family)
+			}
+		}
+	}
+	return families
 }

@@ -2,6 +2,8 @@ package parser
 
 import (
 	"cmp"
+	"maps"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -52,6 +54,26 @@ func markHarmless(set *ruleSet, pack raftdiag.System, kinds []harmlessKind) {
 			}
 		}
 	}
+}
+
+// markNoise makes a kind of each rule for noise that says why it is harmless, and returns all kinds.
+func markNoise(set *ruleSet, kinds []harmlessKind) []harmlessKind {
+	for i := range set.rules {
+		if r := &set.rules[i]; r.harmless == 0 && r.Note != "" && r.effect.sign == raftdiag.NoiseLine && len(kinds) < math.MaxUint16 {
+			line := &systems.HarmlessLine{Text: strings.Trim(r.t.Anchor, " :;,.=([\"'"), When: "always", Why: r.Note}
+			kinds = append(kinds, harmlessKind{line, set.pack})
+			r.harmless, r.isHarmlessByNote = uint16(len(kinds)), true
+		}
+	}
+	return kinds
+}
+
+// findHarmless returns the number of the kind of a line that the rule has read, or 0.
+func (r *rule) findHarmless(e *raftdiag.Event) uint16 {
+	if r.isHarmlessByNote && (e.Symptom == nil || e.Symptom.Sign != raftdiag.NoiseLine || e.Symptom.Level < raftdiag.Warn) {
+		return 0
+	}
+	return r.harmless
 }
 
 // An alarmCount is how often a source has lines of one kind, and when.
@@ -110,9 +132,9 @@ func (s *source) alarmList() []raftdiag.Alarm {
 		return s.restored.alarms
 	}
 	var out []raftdiag.Alarm
-	for i, k := range s.described.packsInForce().harmless {
-		w := s.alarms[uint16(i+1)]
-		if w == nil || w.other {
+	for _, n := range slices.Sorted(maps.Keys(s.alarms)) {
+		w, k := s.alarms[n], s.described.packsInForce().harmless[n-1]
+		if w.other {
 			continue
 		}
 		out = append(out, raftdiag.Alarm{

@@ -43,6 +43,9 @@ func (r *rule) hasFields(rec *record) bool {
 
 // fill is the reader's, with the dialect's own words. A node then goes by both.
 func (r *rule) fill(p *reader, e *raftdiag.Event, hole string, value []byte) bool {
+	if hole == "version" {
+		p.versions.add(r.of.pack, value)
+	}
 	if r.of.Words == nil {
 		return p.fill(e, hole, value)
 	}

@@ -14,7 +14,7 @@ import (
 // them or in their place. A user's pack works as it would if it were built in.
 type packSet struct {
 	entries  []systems.Entry
-	harmless []harmlessKind
+	harmless []harmlessKind // complete once rules has been called
 	detector *detector
 	rules    func() *ruleIndex // made when the first line needs it
 }
@@ -56,6 +56,9 @@ func (s *packSet) compile() (sets []*ruleSet) {
 		}
 		markHarmless(set, d.pack, s.harmless)
 		sets = append(sets, set)
+	}
+	for _, set := range sets {
+		s.harmless = markNoise(set, s.harmless)
 	}
 	return sets
 }

@@ -87,7 +87,7 @@ func (p *reader) recorded(rec *record, it *item) outcome {
 		if r.kind != raftdiag.NoKind && it.ev.Group == "" {
 			it.role = ungrouped(r.kind)
 		}
-		it.harmless = r.harmless
+		it.harmless = r.findHarmless(&it.ev)
 		p.noteMarker(r.of)
 		p.hit = r
 		return raft

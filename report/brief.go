@@ -43,10 +43,11 @@ type head struct {
 	source *answer.Source
 	answer *raftdiag.Answer // nil if nothing was read
 	group  *raftdiag.Group  // nil if the report has none
+	system raftdiag.System
 }
 
 func headOf(r *raftdiag.Report) head {
-	h := head{source: answer.NewSource(r)}
+	h := head{source: answer.NewSource(r), system: r.System}
 	h.answer, h.group = h.source.OfReport()
 	return h
 }
@@ -56,7 +57,7 @@ func (h head) of(g *raftdiag.Group) head {
 	if g == h.group {
 		return h
 	}
-	return head{h.source, h.source.OfGroup(g), g}
+	return head{h.source, h.source.OfGroup(g), g, h.system}
 }
 
 func (h head) rows() []answer.Row { return h.source.Rows(h.answer, h.group) }
@@ -89,7 +90,7 @@ func (b *block) priority() int {
 		return 9
 	case b.Label == answer.LabelUnknown, b.Label == answer.LabelGroup:
 		return 2
-	case b.Label == answer.LabelRule, b.Label == answer.LabelAlso:
+	case b.Label == answer.LabelRule, b.Label == answer.LabelAlso, b.Label == answer.LabelMeans, b.Label == answer.LabelNoRule:
 		return 5
 	case b.Label == answer.LabelHarmless, b.Label == labelNote:
 		return 8
@@ -122,7 +123,7 @@ func (p *page) firstScreen(h head, notes []string, command string) {
 			p.b.WriteString(b.text)
 		}
 	}
-	p.more(h.answer, len(h.answer.Steps)-shown[answer.LabelThen], command)
+	p.more(h, len(h.answer.Steps)-shown[answer.LabelThen], command)
 }
 
 func kindOf(row answer.Row) string {
@@ -143,7 +144,7 @@ func (p *page) layOut(rows []answer.Row) []*block {
 		}
 		own := &page{width: p.width, measure: p.measure, ascii: p.ascii, dir: p.dir, styles: p.styles, links: p.links}
 		limit := 4
-		if row.IsStep() {
+		if row.IsStep() || row.IsWhole {
 			limit = 0 // its last sentence may be a warning
 		}
 		own.row(row, b.nth == 0, limit)
@@ -182,7 +183,7 @@ func (p *page) row(row answer.Row, isFirst bool, limit int) {
 	t := normal
 	switch {
 	case row.Quote != nil:
-		p.proofRow(label, row.Quote)
+		p.proofRow(label, row.Quote, row.IsWhole)
 		return
 	case row.Destroys && len(row.Run) == 0:
 		t = warn
@@ -210,7 +211,7 @@ func (p *page) command(run string) {
 }
 
 // proofRow writes where a line stands, what it shows, and its telling part.
-func (p *page) proofRow(label string, q *raftdiag.Quote) {
+func (p *page) proofRow(label string, q *raftdiag.Quote, isWhole bool) {
 	width := p.measure - labelWidth - 2
 	text := p.show(essence(q.Text))
 	position := at(q.Source, q.Line)
@@ -219,7 +220,10 @@ func (p *page) proofRow(label string, q *raftdiag.Quote) {
 	} else {
 		p.labelled(label, 1, position)
 	}
-	const most = 2
+	most := 2
+	if isWhole {
+		most = 8
+	}
 	lines := p.lay(width, []span{say(normal, shorten(text, most*width, p.ellipsis()))})
 	for room := most*width - 4; len(lines) > most && room > 8; room -= 4 { // words end before the edge
 		lines = p.lay(width, []span{say(normal, shorten(text, room, p.ellipsis()))})
@@ -234,7 +238,8 @@ func (p *page) proofRow(label string, q *raftdiag.Quote) {
 }
 
 // more says where the rest is.
-func (p *page) more(a *raftdiag.Answer, stepsLeft int, command string) {
+func (p *page) more(h head, stepsLeft int, command string) {
+	a := h.answer
 	label, steps := "more", fmt.Sprintf("%d more %s", stepsLeft, plural(stepsLeft, "step", "steps"))
 	text := ""
 	switch {
@@ -251,6 +256,9 @@ func (p *page) more(a *raftdiag.Answer, stepsLeft int, command string) {
 	}
 	var last []span
 	if name := cmp.Or(deref(a.Cause), deref(a.FailurePoint)); name != "" {
+		if isBuiltin := slices.Contains(raftdiag.Systems(), h.system.Info()); a.Cause != nil && a.State != raftdiag.Open && isBuiltin && !h.system.IsLibrary() {
+			name += " --system " + string(h.system)
+		}
 		last = append(last, together(normal, "raftdiag explain "+name))
 	}
 	switch {
@@ -266,6 +274,11 @@ func (p *page) more(a *raftdiag.Answer, stepsLeft int, command string) {
 
 // unread is the answer where no line of Raft was found.
 func (p *page) unread(r *raftdiag.Report) {
+	if i := slices.IndexFunc(r.Inputs, func(in raftdiag.Input) bool { return in.WithoutRaft != nil }); i >= 0 && isOfOneProgram(r.Inputs, r.Inputs[i].WithoutRaft) {
+		p.flow([]span{say(warnStrong, pad("NO RAFT", labelWidth))}, p.measure, 0, say(strong, r.Inputs[i].WithoutRaft.Says))
+		p.labelled("instead", 0, say(normal, r.Inputs[i].WithoutRaft.Hint))
+		return
+	}
 	p.flow([]span{say(badStrong, "NOTHING READ"), say(normal, "   ")}, p.measure, 2, say(strong, "these inputs have no line about Raft that is understood"))
 	for i, in := range r.Inputs {
 		if i == 4 && len(r.Inputs) > 5 {
@@ -285,4 +298,11 @@ func (p *page) unread(r *raftdiag.Report) {
 	p.labelled("do", 2, say(normal, "Give the logs of the cluster's nodes, at level info or more detailed."))
 	p.labelled("own", 2, say(normal, "For a program of your own:"), together(normal, "raftdiag formats learn FILE"), say(normal, "drafts a description of its log."))
 	p.labelled("more", 2, together(normal, "raftdiag explain"), say(normal, "(the formats)"), after(3, together(normal, "raftdiag explain logging")), after(3, together(normal, "raftdiag formats FILE")))
+}
+
+// isOfOneProgram reports whether that program is all that the inputs show: none is empty, unreadable, about Raft or of another.
+func isOfOneProgram(inputs []raftdiag.Input, program *raftdiag.WithoutRaft) bool {
+	return !slices.ContainsFunc(inputs, func(in raftdiag.Input) bool {
+		return in.WithoutRaft == nil && (in.Lines == 0 || in.Missed > 0) || in.WithoutRaft != nil && *in.WithoutRaft != *program
+	})
 }

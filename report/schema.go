@@ -297,6 +297,26 @@ var docs = map[string]string{
 	"Answer.until":         "the time of the line that shows its end; null while it lasts, and without times",
 	"Answer.proof":         "the lines that prove it, the most telling first",
 	"Answer.harmless":      "lines that look alarming and are not the cause",
+	"Answer.means":         "what the first line of proof means, if its rule has a note; in the report's answer only",
+	"Answer.bugs":          "documented bugs of the version that a log prints, of which the report quotes a line; in the report's answer only",
+	"Answer.unknown_error": "the last error of a server's log that no rule knows; in the report's answer only",
+	"KnownBug":             "a documented defect of a release",
+	"KnownBug.product":     "the system that has it",
+	"KnownBug.version":     "the version that the log prints",
+	"KnownBug.fixed":       "the first later version without it",
+	"KnownBug.says":        "what goes wrong",
+	"KnownBug.loses_data":  "it can lose or change committed data",
+	"KnownBug.source":      "the address of the makers' changelog entry, advisory or fix",
+	"KnownBug.shown":       "the line that has its signature",
+	"ErrorLine":            "a line at the level of errors or worse that no rule knows",
+	"ErrorLine.lines":      "how many such lines its log has",
+	"ErrorLine.last":       "the last of them",
+	"ErrorLine.message":    "its message, with its error",
+	"ErrorLine.reason":     "what an error of its class means; may be empty",
+	"WithoutRaft":          "a program that elects a leader without Raft",
+	"WithoutRaft.program":  "its name",
+	"WithoutRaft.says":     "what it does in place of Raft",
+	"WithoutRaft.hint":     "where to look instead",
 	"Answer.steps":         "what to do, in order; the first destroys nothing unless the cause is proven",
 	"Answer.data":          "whose data to keep; absent where no node is in trouble, or nothing tells of their data",
 
@@ -342,6 +362,7 @@ var docs = map[string]string{
 	"Input.date_guessed": "its lines print no year, or no date",
 	"Input.incarnations": "runs of the process",
 	"Input.error":        "why nothing, or not all, was read; null if all went well",
+	"Input.without_raft": "set if nothing was read, and the log is of a known program without Raft",
 	"Input.missed":       "how many of its first 8192 lines speak of Raft and were not understood; counted only where fewer than a third of all lines were, else 0",
 	"Input.system":       "the system that wrote it, or the distribution that runs it (raftdiag explain systems); empty if unknown; more may join",
 
@@ -613,7 +634,7 @@ func describe(t reflect.Type, defs *object, known map[string]bool) object {
 	for i := range t.NumField() {
 		f := t.Field(i)
 		key, opts, _ := strings.Cut(f.Tag.Get("json"), ",")
-		if opts != "omitempty" && f.Tag.Get("schema") != "optional" {
+		if opts != "omitempty" && opts != "omitzero" && f.Tag.Get("schema") != "optional" {
 			required = append(required, key)
 		}
 		v := object{{"description", docs[t.Name()+"."+key]}}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/lookup"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/raftlog"
 	"github.com/raftdiag/raftdiag/remedies"
@@ -19,10 +21,14 @@ func newExplain() *cobra.Command {
 	var system string
 	var files []string
 	cmd := &cobra.Command{
-		Use:   "explain [NAME | logging LANGUAGE | commands SYSTEM]",
-		Short: "explain a name in a report: meaning, evidence and remedy",
-		Long: `explain says what a name means: a hypothesis (H3, no-delivery), a cause, an
-impossible state, a note or a log format. Without a NAME it lists them all.
+		Use:   "explain [\"LOG LINE\" | NAME | logging LANGUAGE | commands SYSTEM]",
+		Short: "explain a log line, or a name in a report",
+		Long: `explain says what a log line means, whether it matters and what to do. Give the
+whole line, a part of it or an error's text. From a pipe, or with -, it explains
+each kind of line once.
+
+It also says what a name means: a hypothesis (H3, no-delivery), a cause, an impossible
+state, a note or a log format. Without an argument it lists them all.
 
 These names are pages of their own:
 
@@ -37,19 +43,17 @@ These names are pages of their own:
 
 With --system, the page of a cause has the commands that repair it in that system, what
 they destroy and when not to run them.`,
-		Example: `  raftdiag explain
+		Example: `  raftdiag explain "apply request took too long"
+  raftdiag explain NOSPACE
+  grep -i error node1.log | raftdiag explain
+  raftdiag explain
   raftdiag explain H3
   raftdiag explain one-way-partition
   raftdiag explain dead-voters --system etcd
   raftdiag explain logging
   raftdiag explain logging python
   raftdiag explain commands consul`,
-		Args: func(cmd *cobra.Command, args []string) error {
-			if len(args) == 2 && (strings.EqualFold(args[0], "logging") || strings.EqualFold(args[0], "commands")) {
-				return nil
-			}
-			return oneArg(cmd, args)
-		},
+		Args: cobra.ArbitraryArgs,
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 			if len(args) == 1 && args[0] == "logging" {
 				return helperLanguages(), cobra.ShellCompDirectiveNoFileComp
@@ -70,10 +74,11 @@ they destroy and when not to run them.`,
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			out := cmd.OutOrStdout()
-			packs, err := userPacks(files)
+			formats, err := formatFiles(files)
 			if err != nil {
 				return err
 			}
+			packs := formats.Packs()
 			p := page{width: pageWidth(out), advice: remedies.Advisor{Packs: packs}}
 			if system != "" {
 				s, err := systemNamed(system, packs)
@@ -82,20 +87,7 @@ they destroy and when not to run them.`,
 				}
 				p.system = s
 			}
-			if len(args) == 0 {
-				p.list(explainable())
-			} else if len(args) == 2 && strings.EqualFold(args[0], "commands") {
-				s, err := systemNamed(args[1], packs)
-				if err != nil {
-					return err
-				}
-				p.system = s
-				p.commands()
-			} else if len(args) == 2 {
-				if err := p.loggingIn(args[1]); err != nil {
-					return err
-				}
-			} else if err := explain(&p, args[0]); err != nil {
+			if err := p.explain(args, formats, cmd.InOrStdin()); err != nil {
 				return err
 			}
 			return p.print(out)
@@ -159,10 +151,52 @@ func title(d hypotheses.Doc) string {
 	return d.Title
 }
 
-// explain writes all that there is under a name; a name can be both an
-// impossible state and a cause.
-func explain(p *page, name string) error {
+// explain writes the page for the command's arguments.
+func (p *page) explain(args []string, formats *parser.Described, stdin io.Reader) (err error) {
+	text := strings.Join(args, " ")
+	switch {
+	case len(args) == 0:
+		if stdin = findPiped(stdin); stdin == nil {
+			p.list(explainable())
+			return nil
+		}
+	case len(args) == 2 && strings.EqualFold(args[0], "commands"):
+		if p.system, err = systemNamed(args[1], p.advice.Packs); err == nil {
+			p.commands()
+		}
+		return err
+	case len(args) == 2 && strings.EqualFold(args[0], "logging"):
+		return p.loggingIn(args[1])
+	case p.explainName(text):
+		return nil
+	case strings.Contains(text, "\n"):
+		stdin = strings.NewReader(text)
+	case text != "-":
+		stdin = nil
+	}
+	index, err := lookup.NewIndex(formats)
+	switch {
+	case err != nil:
+		return err
+	case stdin != nil:
+		return p.explainPiped(index, stdin)
+	case p.explainText(index, text):
+		return nil
+	case strings.Contains(text, " "):
+		return usagef("no name and no known log line fits %q (hint: try a shorter part without its values, or give the whole log to raftdiag analyze)", text)
+	}
 	var names []string
+	for _, s := range explainable() {
+		for _, t := range s.topics {
+			names = append(names, t.name)
+		}
+	}
+	return usagef("nothing is called %q%s", text, cmp.Or(didYouMean(text, names), " (hint: raftdiag explain lists the names)"))
+}
+
+// explainName writes all that there is under a name, and reports whether there is anything.
+// A name can be both an impossible state and a cause.
+func (p *page) explainName(name string) bool {
 	found := false
 	show := func(t topic) {
 		if found {
@@ -176,20 +210,12 @@ func explain(p *page, name string) error {
 	}
 	for _, s := range explainable() {
 		for _, t := range s.topics {
-			names = append(names, t.name)
 			if strings.EqualFold(t.name, name) {
 				show(t)
 			}
 		}
 	}
-	if !found {
-		hint := didYouMean(name, names)
-		if hint == "" {
-			hint = " (hint: raftdiag explain lists the names)"
-		}
-		return usagef("nothing is called %q%s", name, hint)
-	}
-	return nil
+	return found
 }
 
 // A page is text in the making, wrapped to its width.
@@ -286,7 +312,7 @@ func (p *page) list(sections []section) {
 		}
 	}
 	p.line("")
-	p.line("raftdiag explain NAME says more.")
+	p.line(`raftdiag explain NAME says more, and raftdiag explain "LOG LINE" what a line means.`)
 }
 
 var classTitles = map[string]string{

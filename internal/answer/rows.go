@@ -18,6 +18,9 @@ const (
 	LabelProof    = "proof"
 	LabelData     = "data"
 	LabelKeep     = "keep"
+	LabelMeans    = "means"
+	LabelBug      = "known bug"
+	LabelNoRule   = "no rule"
 	LabelFirst    = "do first"
 	LabelThen     = "then"
 	LabelRule     = "rule"
@@ -33,6 +36,7 @@ type Row struct {
 	Quote    *raftdiag.Quote // a line of proof
 	Run      []string        // commands, which must be shown whole
 	Destroys bool
+	IsWhole  bool // no part of it may be cut
 }
 
 // IsStep reports whether the row is something to do.
@@ -67,11 +71,18 @@ func (s *Source) Rows(a *raftdiag.Answer, g *raftdiag.Group) []Row {
 		add("seen", strings.TrimSpace(s.describeExtent(a)+" "+a.Detail))
 	}
 	for i := range a.Proof {
-		rows = append(rows, Row{Label: LabelProof, Quote: &a.Proof[i]})
+		rows = append(rows, Row{Label: LabelProof, Quote: &a.Proof[i], IsWhole: isUnknownError(a, a.Proof[i])})
+	}
+	add(LabelMeans, a.Means)
+	for _, bug := range a.Bugs {
+		rows = append(rows, Row{Label: LabelBug, Text: describeBug(bug), IsWhole: true})
 	}
 	rows = append(append(rows, dataRows(a)...), stepRows(a)...)
 	add(LabelRule, a.Rule)
 	add(LabelAlso, a.Also...)
+	if a.UnknownError != nil && !slices.ContainsFunc(a.Proof, func(q raftdiag.Quote) bool { return isUnknownError(a, q) }) {
+		rows = append(rows, Row{Label: LabelNoRule, Text: s.describeUnknownError(a.UnknownError), IsWhole: true})
+	}
 	for _, h := range a.Harmless {
 		add(LabelHarmless, describeHarmless(h))
 	}

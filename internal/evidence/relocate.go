@@ -38,6 +38,11 @@ func Relocate(r *raftdiag.Report, to func(raftdiag.Where) (raftdiag.Where, bool)
 			*w = &at
 		}
 	}
+	moveOne := func(q *raftdiag.Quote) {
+		if at, ok := to(raftdiag.Where{Source: q.Source, Line: q.Line}); ok {
+			q.Source, q.Line = at.Source, at.Line
+		}
+	}
 	findings := func(list []raftdiag.Finding) {
 		for i := range list {
 			move(&list[i].Evidence)
@@ -49,6 +54,14 @@ func Relocate(r *raftdiag.Report, to func(raftdiag.Where) (raftdiag.Where, bool)
 			moved := **a
 			moved.Proof = slices.Clone(moved.Proof)
 			move(&moved.Proof)
+			moved.Bugs = slices.Clone(moved.Bugs)
+			for i := range moved.Bugs {
+				moveOne(&moved.Bugs[i].Shown)
+			}
+			if moved.UnknownError != nil {
+				moved.UnknownError = new(*moved.UnknownError)
+				moveOne(&moved.UnknownError.Last)
+			}
 			*a = &moved
 		}
 	}

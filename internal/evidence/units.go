@@ -205,6 +205,14 @@ func (c *cutter) cited(rep *raftdiag.Report) (cited, pinned map[place]bool) {
 	if g.Answer != nil {
 		quotes(g.Answer.Proof)
 	}
+	if a := rep.Answer; a != nil {
+		for _, bug := range a.Bugs {
+			quotes([]raftdiag.Quote{bug.Shown})
+		}
+		if a.UnknownError != nil {
+			quotes([]raftdiag.Quote{a.UnknownError.Last})
+		}
+	}
 	findings(g.Hypotheses)
 	for _, v := range g.Violations {
 		quotes(v.Evidence)

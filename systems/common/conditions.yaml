@@ -878,5 +878,5 @@ unknown-error:
   every: 4
   until: [leader]
   takes: [disk, host, tls, net, answer]
-  says: "{Node} logs a failure for which raftdiag has no rule."
+  says: "{Node} logs an error that does not show the state of the cluster."
   step: *read-error

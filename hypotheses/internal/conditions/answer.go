@@ -344,23 +344,7 @@ func (v *view) answerFine(logged []*history.Member, hasLeader bool) *raftdiag.An
 
 // setCause gives an answer the cause, the sentences, the step and the proof of a condition.
 func (v *view) setCause(a *raftdiag.Answer, c *condition) {
-	m := c.Meaning
-	if r := c.reason; r != nil {
-		m.Says += " " + r.Says
-		if r.Rank >= c.Rank || c.Layer != "storage" && c.Layer != "identity" && c.Effect != stopped || len(c.parts) > 0 {
-			m.Cause, m.Certainty, m.Unknown = r.Cause, r.Certainty, r.Unknown
-			if c.Cause == "" { // the line itself says too little
-				m.Certainty = lower(m.Certainty, raftdiag.Likely)
-			}
-			if r.Step.Says != "" {
-				m.Step = r.Step
-			}
-		}
-		if len(c.parts) > 0 && r.Majority != "" {
-			m.Cause = r.Majority
-		}
-	}
-	v.setMeaning(a, m, v.valuesOf(c))
+	v.setMeaning(a, c.findMeaning(), v.valuesOf(c))
 	v.suspects = nil
 	for _, p := range append(slices.Clip(c.parts), c) {
 		if p.peer != nil {

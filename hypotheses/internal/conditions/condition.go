@@ -123,3 +123,24 @@ func (c *condition) rank() int {
 	}
 	return c.Rank
 }
+
+// findMeaning joins what the condition means with what its reason adds.
+func (c *condition) findMeaning() systems.Meaning {
+	m := c.Meaning
+	if r := c.reason; r != nil {
+		m.Says += " " + r.Says
+		if r.Rank >= c.Rank || c.Layer != "storage" && c.Layer != "identity" && c.Effect != stopped || len(c.parts) > 0 {
+			m.Cause, m.Certainty, m.Unknown = r.Cause, r.Certainty, r.Unknown
+			if c.Cause == "" { // the line itself says too little
+				m.Certainty = lower(m.Certainty, raftdiag.Likely)
+			}
+			if r.Step.Says != "" {
+				m.Step = r.Step
+			}
+		}
+		if len(c.parts) > 0 && r.Majority != "" {
+			m.Cause = r.Majority
+		}
+	}
+	return m
+}

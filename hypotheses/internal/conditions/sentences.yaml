@@ -29,6 +29,21 @@ unknown:
   commits: Whether writes commit.
   lasts: Whether this goes on.
 
+# Whether one line matters, for raftdiag explain: by the effect of its condition.
+matters:
+  "no": No. This line shows no fault.
+  stopped: Yes. The process ends here, or cannot start.
+  leaderless: Yes, if no later line names a leader. No write passes through this node until then.
+  blocked: Yes. This node serves no writes while it lasts.
+  impaired: Yes. The cluster may still take writes, and is impaired while this lasts.
+  none: Not by itself. It can explain other trouble in the same log.
+  repeated-leaderless: Not by itself, since any election causes such lines. If it repeats and no later line names a leader, no write passes through this node.
+  repeated-blocked: Not by itself. If it repeats until the log ends, this node serves no writes.
+  repeated-impaired: Not by itself, and not during a start or a stop. If it repeats until the log ends, the cluster is impaired.
+  unclear: This line alone does not tell. The lines around it, and the other nodes' logs, do.
+  seldom: "Often not:"
+  unless: It counts if
+
 step:
   says: Run raftdiag again with the logs of all nodes, from some minutes before the trouble until now.
 

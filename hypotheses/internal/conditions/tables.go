@@ -86,6 +86,7 @@ type findingRow struct {
 type sentences struct {
 	States   map[string]string     `yaml:"states"`
 	Unknown  map[string]string     `yaml:"unknown"`
+	Matters  map[string]string     `yaml:"matters"`
 	Step     systems.FirstStep     `yaml:"step"`
 	Excluded systems.Meaning       `yaml:"excluded"`
 	Findings map[string]findingRow `yaml:"findings"`

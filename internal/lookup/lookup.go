@@ -1,0 +1,216 @@
+// Package lookup says what a log line means, from the rules, conditions and bugs of the packs.
+// It serves raftdiag explain.
+package lookup
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/parser"
+	"github.com/raftdiag/raftdiag/systems"
+)
+
+// An Entry explains one kind of line.
+type Entry struct {
+	Text    string          // the line's words, with "..." for what varies
+	Dialect string          // who prints it; empty for a line without a rule
+	System  raftdiag.System // whose remedies fit; unknown for a library
+	Source  string          // where the system's source has it
+	Sample  string          // the line that was explained
+	hypotheses.Explanation
+	Bugs []Bug // that print it
+}
+
+// A Bug is a documented bug, and the product that has it.
+type Bug struct {
+	systems.Bug
+	Product string
+}
+
+// An Index holds the rules of all packs, with their samples.
+type Index struct {
+	formats *parser.Described
+	packs   systems.Set
+	rules   []rule
+}
+
+// A rule is a pack's rule and where it stands.
+type rule struct {
+	*systems.Rule
+	pack     *systems.Pack
+	dialect  string
+	harmless []systems.HarmlessLine // of its pack
+	words    string                 // its text in lower case, with "..." for the holes
+}
+
+// NewIndex reads the lines of the built-in packs and of the user's. formats may be nil.
+func NewIndex(formats *parser.Described) (*Index, error) {
+	x := &Index{formats: formats, packs: formats.Packs()}
+	for _, pack := range x.packs.All() {
+		lines, err := pack.Lines()
+		if err != nil {
+			return nil, err
+		}
+		for _, d := range lines.Dialects {
+			for i := range d.Rules {
+				x.rules = append(x.rules, rule{&d.Rules[i], pack, d.Name, lines.Harmless, strings.ToLower(parser.DescribeTemplate(d.Rules[i].Text))})
+			}
+		}
+	}
+	return x, nil
+}
+
+// All explains every rule that has a sign, in the order of the packs.
+func (x *Index) All() (entries []Entry) {
+	for _, r := range x.rules {
+		if r.Sign != "" {
+			entries = append(entries, x.explainRule(r, ""))
+		}
+	}
+	return entries
+}
+
+// Find explains a whole line, or else the kinds of lines of which the text is a part, the
+// closest first. A known system leaves out the lines of others.
+func (x *Index) Find(text string, system raftdiag.System) []Entry {
+	text = strings.TrimSpace(text)
+	if reading, ok := x.formats.ReadLine(text); ok {
+		if e := x.explainReading(reading, text); system == raftdiag.UnknownSystem || reading.Rule == nil || x.isPrintedBy(x.packs.Find(reading.Pack), system) {
+			return []Entry{e}
+		}
+	}
+	message := x.formats.ReadMessage(text)
+	var entries []Entry
+	for _, match := range x.search(message, system) {
+		e := x.explainRule(match, message)
+		if !slices.ContainsFunc(entries, func(o Entry) bool { return o.Dialect == e.Dialect && o.Means == e.Means && o.Matters == e.Matters }) {
+			entries = append(entries, e)
+		}
+	}
+	if reason := hypotheses.ExplainError(parser.ClassifyError(message)); reason.Means != "" && !slices.ContainsFunc(x.rules, func(r rule) bool { return r.rate(message) == fitsText }) {
+		// An error such as "connection refused" stands in many lines, and means the same in all.
+		entries = slices.Insert(entries, 0, Entry{Text: message, Explanation: reason, Bugs: x.findBugs(text)})
+	}
+	return entries
+}
+
+// FindLine explains a whole line that a rule reads.
+func (x *Index) FindLine(line string) (Entry, bool) {
+	reading, ok := x.formats.ReadLine(line)
+	if !ok {
+		return Entry{}, false
+	}
+	return x.explainReading(reading, line), true
+}
+
+// isPrintedBy reports whether a system's log may have the lines of a pack.
+func (x *Index) isPrintedBy(pack *systems.Pack, system raftdiag.System) bool {
+	if pack == nil || pack.Name == systems.CommonPack {
+		return true
+	}
+	return slices.ContainsFunc(x.packs.Lineage(system), func(p *systems.Pack) bool {
+		return p == pack || slices.ContainsFunc(x.formats.Families(pack.Name), func(family string) bool { return slices.Contains(p.Writes, family) })
+	})
+}
+
+// explainReading explains a line as the parser has read it.
+func (x *Index) explainReading(reading parser.Reading, line string) Entry {
+	i := slices.IndexFunc(x.rules, func(r rule) bool {
+		return reading.Rule != nil && r.pack.Name == reading.Pack && r.dialect == reading.Dialect && r.Text == reading.Rule.Text && r.Note == reading.Rule.Note
+	})
+	if i >= 0 {
+		return x.explainEvent(x.rules[i], &reading.Event, line)
+	}
+	own := rule{Rule: cmp.Or(reading.Rule, &systems.Rule{}), pack: x.packs.Find(raftdiag.UnknownSystem), dialect: reading.Dialect}
+	e := x.explainEvent(own, &reading.Event, line)
+	if e.Text = cmp.Or(e.Text, x.formats.ReadMessage(line)); reading.Event.Kind == raftdiag.Panicked {
+		e.Dialect = "a panic"
+	}
+	return e
+}
+
+// explainRule explains a rule by its sample that holds the text, else by its sign alone. An
+// error in the text counts; that of another sample would be made up.
+func (x *Index) explainRule(r rule, text string) Entry {
+	event := raftdiag.Event{Kind: raftdiag.SymptomSeen, Symptom: &raftdiag.Symptom{What: r.What, Condition: r.Raises}}
+	event.Symptom.Sign, _ = raftdiag.SignByName(r.Sign)
+	trouble, _ := raftdiag.TroubleByName(r.Trouble)
+	event.Symptom.Trouble = cmp.Or(trouble, parser.ClassifyError(text))
+	if r.Kind != "" {
+		event.Kind, _ = raftdiag.KindByName(r.Kind)
+	}
+	sample, shown := "", *r.Rule
+	if len(r.Samples) > 0 {
+		sample = r.Samples[0].Line
+	}
+	if line := r.findSample(text); line != "" && r.rate(text) == inSample {
+		if reading, ok := x.formats.ReadLine(line); ok && reading.Event.Symptom != nil {
+			y := *reading.Event.Symptom
+			y.Peer = nil
+			event.Symptom, sample = &y, line
+		}
+		shown.Text = strings.TrimSpace(shown.Text) + " {} " + strings.ReplaceAll(text, "{", "{{")
+	}
+	r.Rule = &shown
+	e := x.explainEvent(r, &event, text)
+	if e.Sample = sample; text == "" {
+		e.Bugs = x.findBugs(e.Text)
+	}
+	return e
+}
+
+// explainEvent joins the rule's note, its harmless row and the explanation of the event.
+func (x *Index) explainEvent(r rule, event *raftdiag.Event, line string) Entry {
+	e := Entry{Text: parser.DescribeTemplate(r.Text), Dialect: r.dialect, Source: r.Source, Sample: line, Bugs: x.findBugs(line)}
+	if isShared := strings.Contains(r.dialect, ", "); !isShared && !r.pack.Name.IsLibrary() && r.pack.Name != systems.CommonPack {
+		e.System = r.pack.Name
+	}
+	e.Explanation = hypotheses.ExplainEvent(event, x.packs)
+	if isNoise := event.Symptom != nil && event.Symptom.Sign == raftdiag.NoiseLine; isNoise == (r.Sign == raftdiag.NoiseLine.String()) {
+		e.Means = strings.TrimSpace(r.Note + " " + e.Means) // else a case has changed what the line is
+	}
+	if cause, ok := hypotheses.Lookup(e.Cause); ok && e.Step == "" {
+		e.Step = cause.Remedy
+	}
+	if e.Step = strings.ReplaceAll(e.Step, "the proof line", "this line"); e.Means == "" {
+		e.Means = describeEvent(event)
+	}
+	i := slices.IndexFunc(r.harmless, func(h systems.HarmlessLine) bool {
+		isOtherError := h.Troubles != nil && event.Symptom != nil && event.Symptom.Trouble != raftdiag.NoTrouble && event.Symptom.Trouble != raftdiag.UnclearTrouble &&
+			!slices.Contains(h.Troubles, event.Symptom.Trouble.String())
+		return strings.Contains(r.words, strings.ToLower(h.Text)) && !isOtherError
+	})
+	if i >= 0 && !e.IsStated {
+		e.Matters = hypotheses.DescribeExcuse(r.harmless[i].Why, r.harmless[i].Unless)
+	}
+	return e
+}
+
+// describeEvent is what is said of a line for which no pack has a sentence.
+func describeEvent(e *raftdiag.Event) string {
+	doc := e.Kind.Info().Doc
+	if e.Symptom != nil && e.Kind == raftdiag.SymptomSeen {
+		doc = e.Symptom.Sign.Info().Doc
+	}
+	if e.Symptom != nil && e.Symptom.Sign == raftdiag.NoiseLine || doc == "" {
+		return "This is a routine line."
+	}
+	doc, _, _ = strings.Cut(doc, ";")
+	doc, _, _ = strings.Cut(doc, ":")
+	return strings.ToUpper(doc[:1]) + doc[1:] + "."
+}
+
+func (x *Index) findBugs(line string) (found []Bug) {
+	for _, pack := range x.packs.All() {
+		bugs, _ := pack.Bugs() // checked when the pack was loaded
+		for _, b := range bugs {
+			if b.IsShownBy(line) {
+				found = append(found, Bug{b, pack.Title})
+			}
+		}
+	}
+	return found
+}

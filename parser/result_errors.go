@@ -1,0 +1,64 @@
+package parser
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// An errorTally counts the lines at the level of errors or worse that no rule knows.
+type errorTally struct {
+	env          envelope
+	lines, place int64 // how many, and the last one
+}
+
+// mixedEnvelopes are those in which a Raft server's log has the lines of other programs too.
+var mixedEnvelopes = [numEnvelopes]bool{klog: true, logfmt: true, syslog: true, journald: true, container: true, otlp: true}
+
+// isUnknownError reports whether the newest line, which gave an item, is an error without a rule.
+func (p *reader) isUnknownError(got outcome, it *item) bool {
+	if p.rec.msg == nil || p.rec.level < raftdiag.Error || p.hit != nil {
+		return false
+	}
+	return it.dialect == otherRaft || (got == notRaft || it.dialect == anyDialect) && !mixedEnvelopes[p.rec.env]
+}
+
+// addTally adds later lines to those of the same envelope.
+func addTally(list []errorTally, later errorTally) []errorTally {
+	if i := slices.IndexFunc(list, func(t errorTally) bool { return t.env == later.env }); i >= 0 {
+		later.lines += list[i].lines
+		list[i] = later
+		return list
+	}
+	return append(list, later)
+}
+
+// UnknownErrors are the lines of a server's log, at the level of errors or worse, that no rule knows.
+type UnknownErrors struct {
+	Lines int64
+	Last  int64 // the number of the last one
+}
+
+// findUnknownErrors counts those in the envelopes in which rules have read other lines.
+func (s *source) findUnknownErrors() (found UnknownErrors) {
+	if s.restored != nil {
+		return s.restored.unknownErrors
+	}
+	for _, t := range s.errorTallies {
+		if slices.ContainsFunc(s.formats[:], func(n [numEnvelopes]int64) bool { return n[t.env] > 0 }) {
+			found.Lines, found.Last = found.Lines+t.lines, max(found.Last, s.place(t.place))
+		}
+	}
+	return found
+}
+
+// UnknownErrors returns the errors without a rule in a source. A log that is read by its words has none.
+func (r *Result) UnknownErrors(source string) UnknownErrors {
+	if s := r.sources[source]; s != nil && s.freeformLines == 0 {
+		return s.findUnknownErrors()
+	}
+	return UnknownErrors{}
+}
+
+// ClassifyError returns the class of the error in a text.
+func ClassifyError(text string) raftdiag.Trouble { return troubleOf([]byte(text)) }

@@ -1,0 +1,36 @@
+package systems
+
+import (
+	_ "embed"
+	"slices"
+	"strings"
+	"sync"
+)
+
+// A Program is one that people take for a Raft server, and that is none.
+type Program struct {
+	Name   string   `yaml:"name,required"`
+	Detect []string `yaml:"detect,required"`
+	Says   string   `yaml:"says,required"`
+	Hint   string   `yaml:"hint,required"` // where to look instead
+}
+
+//go:embed without-raft.yaml
+var withoutRaftFile []byte
+
+var programs = sync.OnceValue(func() (list []Program) {
+	if err := Decode("systems/without-raft.yaml", withoutRaftFile, &list); err != nil {
+		panic(err) // a test reads the file
+	}
+	return list
+})
+
+// FindProgram returns the first program without Raft of which a text holds a mark, or nil.
+func FindProgram(text string) *Program {
+	for i, p := range programs() {
+		if slices.ContainsFunc(p.Detect, func(mark string) bool { return strings.Contains(text, mark) }) {
+			return &programs()[i]
+		}
+	}
+	return nil
+}
