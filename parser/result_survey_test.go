@@ -16,8 +16,8 @@ func TestNothingUnderstood(t *testing.T) {
 		want       string
 	}{
 		{"unknown", "2024-05-06 10:11:12 INFO zorp: quorum gadget of raft group 7 moves to leader beta", 25, "25 of 25 lines speak of Raft, in a format that is not known, most often \""},
-		{"lease", "I0506 10:11:12.123456       1 leaderelection.go:278] failed to renew lease kube-system/alpha: timed out waiting for the condition", 0, "25 of 25 lines are about a lease in Kubernetes"},
-		{"lost", "F0506 10:11:13.000000 1 server.go:1] leaderelection lost", 0, "25 of 25 lines are about a lease in Kubernetes"},
+		{"lease", "I0506 10:11:12.123456       1 leaderelection.go:278] failed to renew lease kube-system/alpha: timed out waiting for the condition", 0, "the log is of a Kubernetes controller"},
+		{"lost", "F0506 10:11:13.000000 1 server.go:1] leaderelection lost", 0, "the log is of a Kubernetes controller"},
 		{"other", "2024-05-06 10:11:12 INFO shop.Orders - order 12 was paid", 0, "no line about Raft in 25 lines"},
 	} {
 		name := filepath.Join(t.TempDir(), c.name+".log")
