@@ -12,6 +12,7 @@ dialects:
     rules:
       - text: 'newRaft {self:hex} [peers: [{text}], term: {term:int}, commit: {commit:int}, applied: {applied:int}, lastindex: {last:int}, lastterm: {logterm:int}]'
         sign: started
+        source: raft.go v3.6.0
         unverified: true
       - text: 'newRaft {self:hex} [peers: [], term: {term:int}, commit: {commit:int}, applied: {applied:int}, lastindex: {last:int}, lastterm: {logterm:int}]'
         sign: started
@@ -19,18 +20,21 @@ dialects:
       - text: '{self:hex} became follower at term {term:int}'
         sign: role
         role: Follower
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.107Z","caller":"raft/raft.go:700","msg":"2c3d3eb84ba2b1f2 became follower at term 0"}'
             means: 'symptom Role:Follower Term:0 Symptom:role Self:2c3d3eb84ba2b1f2'
       - text: '{self:hex} became pre-candidate at term {term:int}'
         sign: role
         role: PreCandidate
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:23:21.952733Z","logger":"raft","caller":"v3@v3.6.0/raft.go:930","msg":"6f4439dcc6214b2 became pre-candidate at term 1"}'
             means: 'symptom Role:PreCandidate Term:1 Symptom:role Self:6f4439dcc6214b2'
       - text: '{self:hex} became candidate at term {term:int}'
         sign: role
         role: Candidate
+        source: raft.go v3.6.0
         samples:
           - line: '2024-01-02 15:04:05.123 UTC [orderer.consensus.etcdraft] becomeCandidate -> INFO 0a3f 1 became candidate at term 2 channel=mychannel node=1'
             means: 'symptom Role:Candidate Term:2 Symptom:role Self:1'
@@ -38,6 +42,7 @@ dialects:
       - text: '{self:hex} became leader at term {term:int}'
         sign: role
         role: Leader
+        source: raft.go v3.6.0
         samples:
           - line: '2024-01-02 15:04:05.123 UTC 0a3f INFO [orderer.consensus.etcdraft] becomeLeader -> 1a became leader at term 2 channel=mychannel node=26'
             means: 'symptom Role:Leader Term:2 Symptom:role Self:1a'
@@ -46,11 +51,13 @@ dialects:
             means: 'symptom Role:Leader Term:2 Symptom:role Self:8e9e05c52164694d'
       - text: '{self:hex} is starting a new election at term {term:int}'
         sign: campaign
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:57.908Z","caller":"raft/raft.go:923","msg":"2c3d3eb84ba2b1f2 is starting a new election at term 2"}'
             means: 'symptom Term:2 Symptom:campaign Self:2c3d3eb84ba2b1f2'
       - text: '{self:hex} [logterm: {logterm:int}, index: {index:int}] sent {type:name} request to {peer:hex} at term {term:int}'
         sign: vote_asked
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.911Z","caller":"raft/raft.go:811","msg":"9ca47fa0b662404a [logterm: 1, index: 3] sent MsgVote request to 2c3d3eb84ba2b1f2 at term 2"}'
             means: 'symptom Type:MsgVote Term:2 LogTerm:1 Index:3 Symptom:vote_asked Self:9ca47fa0b662404a Peer:2c3d3eb84ba2b1f2'
@@ -61,6 +68,7 @@ dialects:
             means: 'symptom Term:7 LogTerm:7 Index:7 Symptom:vote_asked Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} received {type:name} from {peer:hex} at term {term:int}'
         sign: vote_got
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:57.908Z","caller":"raft/raft.go:824","msg":"2c3d3eb84ba2b1f2 received MsgVoteResp from 2c3d3eb84ba2b1f2 at term 3"}'
             means: 'symptom Type:MsgVoteResp Term:3 Symptom:vote_got Self:2c3d3eb84ba2b1f2 Peer:2c3d3eb84ba2b1f2'
@@ -71,6 +79,7 @@ dialects:
             means: 'symptom Term:7 Symptom:vote_got Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} received {type:name} rejection from {peer:hex} at term {term:int}'
         sign: vote_denied
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:40:13.912Z","caller":"raft/raft.go:826","msg":"3159317e5b4b69ee received MsgVoteResp rejection from d71077e785d2acf5 at term 3"}'
             means: 'symptom Type:MsgVoteResp Term:3 Symptom:vote_denied Self:3159317e5b4b69ee Peer:d71077e785d2acf5'
@@ -81,6 +90,7 @@ dialects:
             means: 'symptom Term:7 Symptom:vote_denied Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} has received {count:int} {type:name} votes and {:int} vote rejections'
         sign: noise
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:57.912Z","caller":"raft/raft.go:1302","msg":"2c3d3eb84ba2b1f2 has received 2 MsgVoteResp votes and 0 vote rejections"}'
             means: 'symptom Type:MsgVoteResp Count:2 Symptom:noise Self:2c3d3eb84ba2b1f2'
@@ -94,6 +104,7 @@ dialects:
         unverified: true
       - text: '{self:hex} [logterm: {:int}, index: {last:int}, vote: {:hex}] cast {type:name} for {peer:hex} [logterm: {logterm:int}, index: {index:int}] at term {term:int}'
         sign: vote_granted
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2024-01-02T15:04:05.123Z","msg":"8e9e05c52164694d [logterm: 2, index: 129, vote: 0] cast MsgVote for a2ab7b6697a74f25 [logterm: 2, index: 130] at term 3"}'
             means: 'symptom Type:MsgVote Term:3 LogTerm:2 Index:130 Last:129 Symptom:vote_granted Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
@@ -104,6 +115,7 @@ dialects:
             means: 'symptom Term:7 LogTerm:7 Index:7 Last:7 Symptom:vote_granted Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} [logterm: {:int}, index: {last:int}, vote: {:hex}] rejected {type:name} from {peer:hex} [logterm: {logterm:int}, index: {index:int}] at term {term:int}'
         sign: vote_refused
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:40:13.907Z","caller":"raft/raft.go:978","msg":"d71077e785d2acf5 [logterm: 2, index: 128, vote: 0] rejected MsgVote from 3159317e5b4b69ee [logterm: 2, index: 127] at term 3"}'
             means: 'symptom Type:MsgVote Term:3 LogTerm:2 Index:127 Last:128 Symptom:vote_refused Self:d71077e785d2acf5 Peer:3159317e5b4b69ee'
@@ -114,87 +126,103 @@ dialects:
             means: 'symptom Term:7 LogTerm:7 Index:7 Last:7 Symptom:vote_refused Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} [logterm: {:int}, index: {last:int}, vote: {:hex}] ignored {type:name} from {peer:hex} [logterm: {logterm:int}, index: {index:int}] at term {term:int}'
         sign: vote_ignored
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:40:34.097Z","caller":"raft/raft.go:844","msg":"3159317e5b4b69ee [logterm: 6, index: 267, vote: d71077e785d2acf5] ignored MsgVote from 90f7449674ebf272 [logterm: 2, index: 129] at term 6: lease is not expired (remaining ticks: 2)"}'
             means: 'symptom Type:MsgVote Term:6 LogTerm:2 Index:129 Last:267 Symptom:vote_ignored Self:3159317e5b4b69ee Peer:90f7449674ebf272'
       - text: '{self:hex} [term: {:int}] received a {type:name} message with higher term from {peer:hex} [term: {term:int}]'
         sign: higher_term
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.912Z","caller":"raft/raft.go:859","msg":"2c3d3eb84ba2b1f2 [term: 1] received a MsgVote message with higher term from 9ca47fa0b662404a [term: 2]"}'
             means: 'symptom Type:MsgVote Term:2 Symptom:higher_term Self:2c3d3eb84ba2b1f2 Peer:9ca47fa0b662404a'
       - text: '{self:hex} [term: {:int}] ignored a {type:name} message with lower term from {peer:hex} [term: {term:int}]'
         sign: lower_term
         hook: ignoreOwnAnswer
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:40:34.996Z","caller":"raft/raft.go:901","msg":"d71077e785d2acf5 [term: 15] ignored a MsgVote message with lower term from 3159317e5b4b69ee [term: 7]"}'
             means: 'symptom Type:MsgVote Term:7 Symptom:lower_term Self:d71077e785d2acf5 Peer:3159317e5b4b69ee'
       - text: '{self:hex} [term: {:int}] ignored entry appends from a {:name} message with lower term [term: {term:int}]'
         sign: noise
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:01:24.197638Z","logger":"raft","caller":"v3@v3.6.0/raft.go:1164","msg":"eaa8252abd9fd379 [term: 3] ignored entry appends from a MsgStorageAppendResp message with lower term [term: 2]"}'
             means: 'symptom Term:2 Symptom:noise Self:eaa8252abd9fd379'
       - text: '{self:hex} no leader at term {term:int}; dropping proposal'
         sign: no_leader
         what: proposal
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 INFO: 8e9e05c52164694d no leader at term 7; dropping proposal'
             means: 'symptom Term:7 Symptom:no_leader Self:8e9e05c52164694d What:proposal'
       - text: '{self:hex} no leader at term {term:int}; dropping index reading msg'
         sign: no_leader
         what: read
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-04-27T11:44:05.827Z","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"4e1f6a7b8c9d0e21 no leader at term 49; dropping index reading msg"}'
             means: 'symptom Term:49 Symptom:no_leader Self:4e1f6a7b8c9d0e21 What:read'
       - text: '{self:hex} no leader at term {term:int}; dropping leader transfer msg'
         sign: no_leader
         what: transfer
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 INFO: 8e9e05c52164694d no leader at term 7; dropping leader transfer msg'
             means: 'symptom Term:7 Symptom:no_leader Self:8e9e05c52164694d What:transfer'
       - text: '{self:hex} not forwarding to leader {peer:hex} at term {term:int}; dropping proposal'
         sign: request_failed
         what: forwarding is off
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 INFO: 8e9e05c52164694d not forwarding to leader 8e9e05c52164694d at term 7; dropping proposal'
             means: 'symptom Term:7 Symptom:request_failed Self:8e9e05c52164694d Peer:8e9e05c52164694d What:forwarding is off'
       - text: '{self:hex} forgetting leader {peer:hex} at term {term:int}'
         sign: leader_lost
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 INFO: 8e9e05c52164694d forgetting leader 8e9e05c52164694d at term 7'
             means: 'symptom Term:7 Symptom:leader_lost Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} [term {term:int}] starts to transfer leadership to {peer:hex}'
         sign: transfer
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:23:31.973857Z","logger":"raft","caller":"v3@v3.6.0/raft.go:1652","msg":"6f4439dcc6214b2 [term 2] starts to transfer leadership to 88d8cfd115507874"}'
             means: 'symptom Term:2 Symptom:transfer Self:6f4439dcc6214b2 Peer:88d8cfd115507874'
       - text: '{self:hex} [term {term:int}] abort previous transferring leadership to {peer:hex}'
         sign: transfer_failed
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 INFO: 8e9e05c52164694d [term 7] abort previous transferring leadership to 8e9e05c52164694d'
             means: 'symptom Term:7 Symptom:transfer_failed Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} [term {term:int}] transfer leadership to {peer:hex} is in progress, ignores request to same node'
         sign: noise
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 INFO: 8e9e05c52164694d [term 7] transfer leadership to 8e9e05c52164694d is in progress, ignores request to same node 8e9e05c52164694d'
             means: 'symptom Term:7 Symptom:noise Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} [term {term:int}] transfer leadership to {peer:hex} is in progress; dropping proposal'
         sign: request_failed
         what: leadership transfer
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: 8e9e05c52164694d [term 7] transfer leadership to 8e9e05c52164694d is in progress; dropping proposal'
             means: 'symptom Term:7 Symptom:request_failed Self:8e9e05c52164694d Peer:8e9e05c52164694d What:leadership transfer'
       - text: '{self:hex} sends MsgTimeoutNow to {peer:hex} immediately'
         sign: transfer
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:23:31.973915Z","logger":"raft","caller":"v3@v3.6.0/raft.go:1658","msg":"6f4439dcc6214b2 sends MsgTimeoutNow to 88d8cfd115507874 immediately as 88d8cfd115507874 already has up-to-date log"}'
             means: 'symptom Symptom:transfer Self:6f4439dcc6214b2 Peer:88d8cfd115507874'
       - text: '{self:hex} sent MsgTimeoutNow to {peer:hex} after received MsgAppResp'
         sign: transfer
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 INFO: 8e9e05c52164694d sent MsgTimeoutNow to 8e9e05c52164694d after received MsgAppResp'
             means: 'symptom Symptom:transfer Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} [term {term:int}] received MsgTimeoutNow from {peer:hex} and starts an election to get leadership'
         sign: transfer
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:23:31.974014Z","logger":"raft","caller":"v3@v3.6.0/raft.go:1754","msg":"88d8cfd115507874 [term 2] received MsgTimeoutNow from 6f4439dcc6214b2 and starts an election to get leadership."}'
             means: 'symptom Term:2 Symptom:transfer Self:88d8cfd115507874 Peer:6f4439dcc6214b2'
@@ -205,16 +233,19 @@ dialects:
             means: 'symptom Symptom:transfer_failed Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} [commit: {commit:int}] restored snapshot [index: {index:int}, term: {logterm:int}]'
         sign: snapshot_applied
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.926632Z","logger":"raft","caller":"v3@v3.6.0/raft.go:1844","msg":"29a4c306d600a39f [commit: 148] restored snapshot [index: 148, term: 2]"}'
             means: 'symptom LogTerm:2 Index:148 Commit:148 Symptom:snapshot_applied Self:29a4c306d600a39f'
       - text: '{self:hex} [commit: {commit:int}] ignored snapshot [index: {index:int}, term: {logterm:int}]'
         sign: noise
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 INFO: 8e9e05c52164694d [commit: 7] ignored snapshot [index: 7, term: 7]'
             means: 'symptom LogTerm:7 Index:7 Commit:7 Symptom:noise Self:8e9e05c52164694d'
       - text: '{self:hex} [commit: {commit:int}, lastindex: {last:int}, lastterm: {:int}] restored snapshot [index: {index:int}, term: {logterm:int}]'
         sign: snapshot_applied
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.926623Z","logger":"raft","caller":"v3@v3.6.0/raft.go:1935","msg":"29a4c306d600a39f [commit: 148, lastindex: 148, lastterm: 2] restored snapshot [index: 148, term: 2]"}'
             means: 'symptom LogTerm:2 Index:148 Last:148 Commit:148 Symptom:snapshot_applied Self:29a4c306d600a39f'
@@ -225,6 +256,7 @@ dialects:
             means: 'symptom LogTerm:7 Index:7 Last:7 Commit:7 Symptom:snapshot_arrived Self:8e9e05c52164694d'
       - text: '{self:hex} [commit: {commit:int}, lastindex: {last:int}, lastterm: {:int}] fast-forwarded commit to snapshot [index: {index:int}, term: {logterm:int}]'
         sign: noise
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 INFO: 8e9e05c52164694d [commit: 7, lastindex: 7, lastterm: 7] fast-forwarded commit to snapshot [index: 7, term: 7]'
             means: 'symptom LogTerm:7 Index:7 Last:7 Commit:7 Symptom:noise Self:8e9e05c52164694d'
@@ -241,11 +273,13 @@ dialects:
       - text: '{self:hex} switched to configuration {text}'
         sign: membership
         hook: readEtcdConfig
+        source: raft.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.107Z","caller":"raft/raft.go:1530","msg":"2c3d3eb84ba2b1f2 switched to configuration voters=()"}'
             means: 'symptom Config:voters=() Text:"voters=()" Symptom:membership Self:2c3d3eb84ba2b1f2'
       - text: '{self:hex} ignoring conf change {text}'
         sign: membership_refused
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 INFO: 8e9e05c52164694d ignoring conf change 7 at config 8e9e05c52164694d: 8e9e05c52164694d'
             means: 'symptom Text:"7 at config 8e9e05c52164694d: 8e9e05c52164694d" Symptom:membership_refused Self:8e9e05c52164694d'
@@ -256,26 +290,31 @@ dialects:
             means: 'symptom Text:"8e9e05c52164694d" Symptom:membership_refused'
       - text: 'initiating automatic transition out of joint configuration {text}'
         sign: noise
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 INFO: initiating automatic transition out of joint configuration voters=(7 8 9)'
             means: 'symptom Text:"voters=(7 8 9)" Symptom:noise'
       - text: 'not initiating automatic transition out of joint configuration {text}'
         sign: membership_refused
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: not initiating automatic transition out of joint configuration voters=(7 8 9): EOF'
             means: 'symptom Text:"voters=(7 8 9): EOF" Symptom:membership_refused'
       - text: 'found conflict at index {index:int} [existing term: {:int}, conflicting term: {logterm:int}]'
         sign: log_conflict
+        source: log.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:40:35.296Z","caller":"raft/log.go:132","msg":"found conflict at index 129 [existing term: 2, conflicting term: 6]"}'
             means: 'symptom LogTerm:6 Index:129 Symptom:log_conflict'
       - text: 'replace the unstable entries from index {index:int}'
         sign: noise
+        source: log_unstable.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:40:35.296Z","caller":"raft/log_unstable.go:129","msg":"replace the unstable entries from index 129"}'
             means: 'symptom Index:129 Symptom:noise'
       - text: 'truncate the unstable entries before index {index:int}'
         sign: noise
+        source: log_unstable.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:03:03.291920Z","logger":"raft","caller":"v3@v3.6.0/log_unstable.go:211","msg":"truncate the unstable entries before index 138"}'
             means: 'symptom Index:138 Symptom:noise'
@@ -296,49 +335,60 @@ dialects:
             means: 'symptom Count:7 Symptom:noise Self:8e9e05c52164694d'
       - text: 'entry at index {index:int} missing from unstable log; ignoring'
         sign: noise
+        source: log_unstable.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 INFO: entry at index 7 missing from unstable log; ignoring'
             means: 'symptom Index:7 Symptom:noise'
       - text: 'entry at index {index:int} matched unstable snapshot; ignoring'
         sign: noise
+        source: log_unstable.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 INFO: entry at index 7 matched unstable snapshot; ignoring'
             means: 'symptom Index:7 Symptom:noise'
       - text: 'entry at (index,term)=({index:int},{logterm:int}) mismatched with entry at '
         sign: noise
+        source: log_unstable.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 INFO: entry at (index,term)=(7,7) mismatched with entry at (7,7) in unstable log; ignoring'
             means: 'symptom LogTerm:7 Index:7 Symptom:noise'
       - text: 'raft.node: {self:hex} elected leader {peer:hex} at term {term:int}'
         sign: leader
+        source: node.go v3.6.0
         samples:
           - line: 'time="2024-01-02T15:04:05.123456789Z" level=info msg="raft.node: 7a2b3c4d5e6f7081 elected leader 91ab3c4d5e6f7082 at term 2" module=raft node.id=b1x3x0x5z7x9x2x4y6x8z0x2x'
             means: 'symptom Term:2 Symptom:leader Self:7a2b3c4d5e6f7081=b1x3x0x5z7x9x2x4y6x8z0x2x Peer:91ab3c4d5e6f7082'
       - text: 'raft.node: {self:hex} changed leader from {:hex} to {peer:hex} at term {term:int}'
         sign: leader
+        source: node.go v3.6.0
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:01:24.196444Z","logger":"raft","caller":"v3@v3.6.0/node.go:372","msg":"raft.node: eaa8252abd9fd379 changed leader from eaa8252abd9fd379 to 907c4551dcbd29bb at term 3"}'
             means: 'symptom Term:3 Symptom:leader Self:eaa8252abd9fd379 Peer:907c4551dcbd29bb'
       - text: 'raft.node: {self:hex} lost leader {peer:hex} at term {term:int}'
         sign: leader_lost
+        source: node.go v3.6.0
+        note: 'This node has no leader now: it stopped hearing the old one, or saw a higher term. A single such line is a normal election.'
         samples:
           - line: "\u001b[34m2024-01-02 15:04:05.123 UTC 0a3f INFO\u001b[0m [orderer.consensus.etcdraft] \u001b[1mrun\u001b[0m -> raft.node: 1 lost leader 2 at term 2 channel=mychannel node=1"
             means: 'symptom Term:2 Symptom:leader_lost Self:1 Peer:2'
             group: mychannel
       - text: '{self:hex} stepped down to follower since quorum is not active'
         sign: quorum_lost
+        source: raft.go v3.6.0
+        note: The leader heard from no majority for one election timeout. The other voters are down, cut off or slow, or this node is.
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T17:40:14.296Z","caller":"raft/raft.go:1011","msg":"90f7449674ebf272 stepped down to follower since quorum is not active"}'
             means: 'symptom Symptom:quorum_lost Self:90f7449674ebf272'
       - text: '{self:hex} is unpromotable and can not campaign'
         sign: campaign_barred
         what: not promotable
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 WARN: 8e9e05c52164694d is unpromotable and can not campaign'
             means: 'symptom Symptom:campaign_barred Self:8e9e05c52164694d What:not promotable'
       - text: '{self:hex} is unpromotable; campaign() should have been called'
         sign: campaign_barred
         what: not promotable
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 WARN: 8e9e05c52164694d is unpromotable; campaign() should have been called'
             means: 'symptom Symptom:campaign_barred Self:8e9e05c52164694d What:not promotable'
@@ -350,12 +400,14 @@ dialects:
       - text: '{self:hex} appending new entries to log would exceed uncommitted entry size limit; dropping proposal'
         sign: request_failed
         what: uncommitted entry size limit
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: 8e9e05c52164694d appending new entries to log would exceed uncommitted entry size limit; dropping proposal'
             means: 'symptom Symptom:request_failed Self:8e9e05c52164694d What:uncommitted entry size limit'
       - text: '{self:hex} A tick missed to fire. Node blocks too long!'
         sign: loop_slow
         what: tick
+        source: node.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 WARN: 8e9e05c52164694d A tick missed to fire. Node blocks too long!'
             means: 'symptom Symptom:loop_slow Self:8e9e05c52164694d What:tick'
@@ -378,22 +430,31 @@ dialects:
             means: 'symptom Text:"as leader" Symptom:storage_broken Self:8e9e05c52164694d'
       - text: 'error occurred during starting a new node: {err}'
         sign: noise
+        source: node.go v3.6.0
+        note: The node was asked to bootstrap although its storage has a log, or with no peers. It starts from what it has.
         samples:
           - line: 'raft2024/05/06 10:11:12 WARN: error occurred during starting a new node: EOF'
             means: 'symptom Text:"EOF" Symptom:noise closed'
       - text: '{self:hex} invalid format of MsgReadIndexResp from {peer:hex}'
         sign: noise
+        source: raft.go v3.6.0
+        note: One answer to a read was not usable. The read is repeated or times out.
         samples:
           - line: 'raft2024/05/06 10:11:12 ERROR: 8e9e05c52164694d invalid format of MsgReadIndexResp from 8e9e05c52164694d, entries count: 7'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: ignoring MsgForgetLeader due to ReadOnlyLeaseBased
         sign: noise
+        source: raft.go v3.6.0
+        note: With lease-based reads a follower may not forget its leader, so the request is ignored.
         samples:
           - line: 'raft2024/05/06 10:11:12 ERROR: ignoring MsgForgetLeader due to ReadOnlyLeaseBased'
             means: 'symptom Symptom:noise'
       - text: pending MsgReadIndex should be released only after first commit in current term
         sign: noise
-        unverified: true
+        source: raft.go v3.6.0
+        note: One answer to a read was not usable. The read is repeated or times out.
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","logger":"raft","caller":"v3@v3.6.0/raft.go:2130","msg":"pending MsgReadIndex should be released only after first commit in current term"}', means: 'symptom Symptom:noise'}
 
       - text: "{self:hex} can't become learner when restores snapshot "
         sign: storage_broken
@@ -408,6 +469,7 @@ dialects:
             means: 'symptom Symptom:membership_refused Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: 'index({index:int}) is out of range [0, lastIndex({last:int})] in findConflictByTerm'
         sign: noise
+        note: A peer's hint for finding the end of the common log lies beyond this log. The search goes on.
         samples:
           - line: 'raft2024/05/06 10:11:12 WARN: index(7) is out of range [0, lastIndex(7)] in findConflictByTerm'
             means: 'symptom Index:7 Last:7 Symptom:noise'
@@ -522,6 +584,7 @@ dialects:
       # Debug.
       - text: '{self:hex} received MsgAppResp(rejected, hint: (index {}, term {:int})) from {peer:hex} for index {index:int}'
         sign: append_refused
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: 8e9e05c52164694d received MsgAppResp(rejected, hint: (index 7, term 7)) from 8e9e05c52164694d for index 7'
             means: 'symptom Index:7 Symptom:append_refused Self:8e9e05c52164694d Peer:8e9e05c52164694d'
@@ -538,6 +601,7 @@ dialects:
       - text: '{self:hex} [logterm: {:int}, index: {index:int}] rejected MsgApp [logterm: {logterm:int}, index: {:int}] from {peer:hex}'
         sign: append_refused
         way: out
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: 8e9e05c52164694d [logterm: 7, index: 7] rejected MsgApp [logterm: 7, index: 7] from 8e9e05c52164694d'
             means: 'symptom LogTerm:7 Index:7 Symptom:append_refused out Self:8e9e05c52164694d Peer:8e9e05c52164694d'
@@ -549,36 +613,43 @@ dialects:
             means: 'symptom LogTerm:7 Index:7 Symptom:append_refused out Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} decreased progress of {peer:hex} to [{text}]'
         sign: noise
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: 8e9e05c52164694d decreased progress of 8e9e05c52164694d to [StateProbe match=7 next=8]'
             means: 'symptom Text:"StateProbe match=7 next=8" Symptom:noise Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} paused sending replication messages to {peer:hex} [{text}]'
         sign: noise
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: 8e9e05c52164694d paused sending replication messages to 8e9e05c52164694d [StateProbe match=7 next=8]'
             means: 'symptom Text:"StateProbe match=7 next=8" Symptom:noise Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} [firstindex: {:int}, commit: {commit:int}] sent snapshot[index: {index:int}, term: {logterm:int}] to {peer:hex} [{text}]'
         sign: snapshot_sent
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: 8e9e05c52164694d [firstindex: 7, commit: 7] sent snapshot[index: 7, term: 7] to 8e9e05c52164694d [StateProbe match=7 next=8]'
             means: 'symptom LogTerm:7 Index:7 Commit:7 Text:"StateProbe match=7 next=8" Symptom:snapshot_sent Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} failed to send snapshot to {peer:hex} because snapshot is temporarily unavailable'
         sign: snapshot_send_failed
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: 8e9e05c52164694d failed to send snapshot to 8e9e05c52164694d because snapshot is temporarily unavailable'
             means: 'symptom Symptom:snapshot_send_failed Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: 'ignore sending snapshot to {peer:hex} since it is not recently active'
         sign: noise
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: ignore sending snapshot to 8e9e05c52164694d since it is not recently active'
             means: 'symptom Symptom:noise Peer:8e9e05c52164694d'
       - text: '{self:hex} snapshot succeeded, resumed sending replication messages to {peer:hex} [{text}]'
         sign: noise
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: 8e9e05c52164694d snapshot succeeded, resumed sending replication messages to 8e9e05c52164694d [StateProbe match=7 next=8]'
             means: 'symptom Text:"StateProbe match=7 next=8" Symptom:noise Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} snapshot failed, resumed sending replication messages to {peer:hex} [{text}]'
         sign: snapshot_send_failed
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: 8e9e05c52164694d snapshot failed, resumed sending replication messages to 8e9e05c52164694d [StateProbe match=7 next=8]'
             means: 'symptom Text:"StateProbe match=7 next=8" Symptom:snapshot_send_failed Self:8e9e05c52164694d Peer:8e9e05c52164694d'
@@ -589,46 +660,55 @@ dialects:
             means: 'symptom Text:"StateProbe match=7 next=8" Symptom:noise Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} recovered from needing snapshot, resumed sending replication messages to {peer:hex} [{text}]'
         sign: noise
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: 8e9e05c52164694d recovered from needing snapshot, resumed sending replication messages to 8e9e05c52164694d [StateProbe match=7 next=8]'
             means: 'symptom Text:"StateProbe match=7 next=8" Symptom:noise Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} failed to send message to {peer:hex} because it is unreachable'
         sign: contact_lost
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: 8e9e05c52164694d failed to send message to 8e9e05c52164694d because it is unreachable [StateProbe match=7 next=8]'
             means: 'symptom Symptom:contact_lost Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} no progress available for {peer:hex}'
         sign: noise
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: 8e9e05c52164694d no progress available for 8e9e05c52164694d'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} ignoring MsgHup because already leader'
         sign: noise
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: 8e9e05c52164694d ignoring MsgHup because already leader'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: '{self:hex} [term {term:int} state {}] ignored MsgTimeoutNow from {peer:hex}'
         sign: noise
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: 8e9e05c52164694d [term 7 state 7] ignored MsgTimeoutNow from 8e9e05c52164694d'
             means: 'symptom Term:7 Symptom:noise Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: '{self:hex} is learner. Ignored transferring leadership'
         sign: noise
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: 8e9e05c52164694d is learner. Ignored transferring leadership'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: '{self:hex} is already leader. Ignored transferring leadership to self'
         sign: noise
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: 8e9e05c52164694d is already leader. Ignored transferring leadership to self'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: 'error occurred during election: {text}'
         sign: noise
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: error occurred during election: EOF'
             means: 'symptom Text:"EOF" Symptom:noise'
       - text: 'error occurred during checking sending heartbeat: {text}'
         sign: noise
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 DEBUG: error occurred during checking sending heartbeat: EOF'
             means: 'symptom Text:"EOF" Symptom:noise'
@@ -638,6 +718,8 @@ dialects:
         sign: died
         what: log
         quote: true
+        source: log.go v3.6.0
+        note: The leader says that this member had acknowledged entries that its log lacks. Its data was emptied or replaced, or its disk lost synced writes.
         samples:
           - line: 'raft2024/05/06 10:11:12 tocommit(7) is out of range [lastIndex(7)]. Was the raft log corrupted, truncated, or lost?'
             means: 'symptom Last:7 Commit:7 Text:"tocommit(7) is out of range [lastIndex(7)]. Was the raft log corrupted, truncated, or lost?" Symptom:died What:log'
@@ -645,6 +727,7 @@ dialects:
         sign: died
         what: log
         quote: true
+        source: log.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 applied(7) is out of range [prevApplied(7), committed(7)]'
             means: 'symptom Index:7 Last:7 Text:"applied(7) is out of range [prevApplied(7), committed(7)]" Symptom:died What:log'
@@ -652,6 +735,7 @@ dialects:
         sign: died
         what: log
         quote: true
+        source: log.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 applying(7) is out of range [prevApplying(7), committed(7)]'
             means: 'symptom Index:7 Last:7 Text:"applying(7) is out of range [prevApplying(7), committed(7)]" Symptom:died What:log'
@@ -660,6 +744,7 @@ dialects:
         trouble: corrupted
         what: log
         quote: true
+        source: log.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 entry 7 conflict with committed entry [committed(7)]'
             means: 'symptom Index:7 Commit:7 Text:"entry 7 conflict with committed entry [committed(7)]" Symptom:died corrupted What:log'
@@ -668,6 +753,7 @@ dialects:
         trouble: corrupted
         what: log
         quote: true
+        source: log.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 after(7) is out of range [committed(7)]'
             means: 'symptom Index:7 Commit:7 Text:"after(7) is out of range [committed(7)]" Symptom:died corrupted What:log'
@@ -675,6 +761,8 @@ dialects:
         sign: died
         what: log
         hook: classifyLostEntries
+        source: raft.go v3.6.0
+        note: The stored commit index lies outside the stored log, so the log and the state beside it do not belong together.
         samples:
           - line: 'raft2024/03/02 12:49:06 1 state.commit 9 is out of range [3, 7]'
             means: 'symptom Last:7 Commit:9 Text:"1 state.commit 9 is out of range [3, 7]" Symptom:died Self:1 What:log'
@@ -682,6 +770,7 @@ dialects:
         sign: died
         what: log
         hook: classifyIndexBeyondEnd
+        source: log.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 slice[7,7) out of bound [7,7]'
             means: 'symptom Index:6 Last:7 Text:"slice[7,7) out of bound [7,7]" Symptom:died corrupted What:log'
@@ -689,6 +778,7 @@ dialects:
         sign: died
         what: log
         hook: classifyIndexBeyondUnstable
+        source: log_unstable.go v3.6.0
         samples:
           - line: 'raft2024/03/02 12:49:06 unstable.slice[7,9) out of bound [3,7]'
             means: 'symptom Index:8 Last:6 Text:"unstable.slice[7,9) out of bound [3,7]" Symptom:died What:log'
@@ -696,6 +786,7 @@ dialects:
         sign: died
         what: log
         hook: classifyIndexBeyondEnd
+        source: storage.go v3.6.0
         samples:
           - line: "raft2024/05/06 10:11:12 entries' hi(7) is out of bound lastindex(7)"
             means: 'symptom Index:6 Last:7 Text:"entries'' hi(7) is out of bound lastindex(7)" Symptom:died corrupted What:log'
@@ -703,6 +794,7 @@ dialects:
         sign: died
         what: log
         hook: classifyLostEntries
+        source: storage.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 compact 7 is out of bound lastindex(7)'
             means: 'symptom Index:7 Last:7 Text:"compact 7 is out of bound lastindex(7)" Symptom:died corrupted What:log'
@@ -710,6 +802,7 @@ dialects:
         sign: died
         what: log
         hook: classifyLostEntries
+        source: storage.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 snapshot 7 is out of bound lastindex(7)'
             means: 'symptom Index:7 Last:7 Text:"snapshot 7 is out of bound lastindex(7)" Symptom:died corrupted What:log'
@@ -718,6 +811,7 @@ dialects:
         trouble: corrupted
         what: log
         quote: true
+        source: log.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 entries[7:7) is unavailable from storage'
             means: 'symptom Text:"entries[7:7) is unavailable from storage" Symptom:died corrupted What:log'
@@ -731,6 +825,7 @@ dialects:
         sign: died
         what: log
         hook: classifyIndexBeyondEnd
+        source: storage.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 missing log entry [last: 7, append at: 7]'
             means: 'symptom Index:6 Last:7 Text:"missing log entry [last: 7, append at: 7]" Symptom:died corrupted What:log'
@@ -739,6 +834,7 @@ dialects:
         trouble: corrupted
         what: log
         quote: true
+        source: log.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 unexpected error when getting the last term (EOF)'
             means: 'symptom Text:"unexpected error when getting the last term (EOF)" Symptom:died corrupted What:log'
@@ -747,6 +843,7 @@ dialects:
         trouble: corrupted
         what: log
         quote: true
+        source: log.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 unexpected error when getting unapplied entries (EOF)'
             means: 'symptom Text:"unexpected error when getting unapplied entries (EOF)" Symptom:died corrupted What:log'
@@ -762,6 +859,7 @@ dialects:
         sign: died
         what: log
         quote: true
+        source: log.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 invalid slice 7 > 7'
             means: 'symptom Text:"invalid slice 7 > 7" Symptom:died What:log'
@@ -769,6 +867,7 @@ dialects:
         sign: died
         what: log
         quote: true
+        source: log_unstable.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 invalid unstable.slice 7 > 7'
             means: 'symptom Text:"invalid unstable.slice 7 > 7" Symptom:died What:log'
@@ -785,6 +884,7 @@ dialects:
         trouble: corrupted
         what: log
         quote: true
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 error scanning unapplied entries [7, 7): EOF'
             means: 'symptom Text:"error scanning unapplied entries [7, 7): EOF" Symptom:died corrupted What:log'
@@ -798,6 +898,7 @@ dialects:
         sign: died
         what: log
         quote: true
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 empty entry was dropped'
             means: 'symptom Text:"empty entry was dropped" Symptom:died What:log'
@@ -805,6 +906,7 @@ dialects:
         sign: died
         what: proposal
         quote: true
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 8e9e05c52164694d stepped empty MsgProp'
             means: 'symptom Text:"8e9e05c52164694d stepped empty MsgProp" Symptom:died Self:8e9e05c52164694d What:proposal'
@@ -819,6 +921,7 @@ dialects:
         sign: died
         what: message
         quote: true
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 term should be set when sending MsgVote'
             means: 'symptom Type:MsgVote Text:"term should be set when sending MsgVote" Symptom:died What:message'
@@ -826,6 +929,7 @@ dialects:
         sign: died
         what: message
         quote: true
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 term should not be set when sending MsgVote (was 7)'
             means: 'symptom Type:MsgVote Text:"term should not be set when sending MsgVote (was 7)" Symptom:died What:message'
@@ -833,6 +937,7 @@ dialects:
         sign: died
         what: message
         quote: true
+        source: raft.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 message should not be self-addressed when sending MsgVote'
             means: 'symptom Type:MsgVote Text:"message should not be self-addressed when sending MsgVote" Symptom:died What:message'
@@ -840,6 +945,7 @@ dialects:
         sign: died
         what: ready
         quote: true
+        source: rawnode.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 two accepted Ready structs without call to Advance'
             means: 'symptom Text:"two accepted Ready structs without call to Advance" Symptom:died What:ready'
@@ -854,6 +960,7 @@ dialects:
         sign: died
         what: ready
         quote: true
+        source: rawnode.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 Advance must not be called when using AsyncStorageWrites'
             means: 'symptom Text:"Advance must not be called when using AsyncStorageWrites" Symptom:died What:ready'
@@ -861,6 +968,7 @@ dialects:
         sign: died
         what: ready
         quote: true
+        source: log.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 applying entry size (7-7)=7 not positive'
             means: 'symptom Text:"applying entry size (7-7)=7 not positive" Symptom:died What:ready'
@@ -868,6 +976,7 @@ dialects:
         sign: died
         what: log
         hook: classifyLostEntries
+        source: log.go v3.6.0
         samples:
           - line: 'raft2024/05/06 10:11:12 index, 7, is out of range [7]'
             means: 'symptom Index:7 Last:7 Text:"index, 7, is out of range [7]" Symptom:died corrupted What:log'

@@ -11,6 +11,7 @@ shared:
     - {if: {error: '{}to match --initial-cluster={}(failed to resolve {}'}, what: initial cluster, raises: etcd/own-name-unresolved}
     - {if: {error: ['{}initial-cluster{}', '{}in the initial cluster configuration{}']}, what: initial cluster, trouble: unclear, raises: etcd/own-entry-wrong}
     - {if: {error: '{}no match found for existing member{}'}, what: initial cluster, raises: etcd/list-differs}
+    - {if: {error: '{}too many learner members in cluster{}'}, what: members, raises: etcd/too-many-learners}
     - {if: {error: '{}address already in use{}'}, what: address in use}
     - {if: {error: '{}cannot fetch cluster info from peer urls{}'}, what: start, raises: etcd/no-member-answers}
     - {if: {error: ['{}incompatible with current running cluster{}', '{}version {} is not supported{}']}, what: start, trouble: version_mismatch}
@@ -34,6 +35,12 @@ shared:
     - {if: {trouble: refused}, raises: etcd/store-not-listening}
     - {if: {event.text: '{}alarm:NOSPACE{}'}, sign: quota_exceeded}
     - {raises: etcd/store-not-ready}
+  # What etcd answered to a client.
+  client-error: &client-error
+    - {if: {trouble: no_leader}, sign: no_leader, clear: trouble}
+    - {if: {event.text: '{}database space exceeded{}'}, sign: quota_exceeded}
+    - {if: {event.text: '{}revision has been compacted{}'}, sign: noise}
+    - {if: {trouble: cancelled}, sign: noise}
   # Why a new server is not let in.
   failed-join: &failed-join
     - {if: {event.text: '{}duplicate node name found{}'}, raises: etcd/node-name-taken}
@@ -67,6 +74,8 @@ shared:
   only-disk: &only-disk
     - {if: {trouble: [disk_full, disk_broken, corrupted]}}
     - {sign: noise}
+  # etcd ends after these words only where it logs them as fatal or as a panic.
+  at-fatal: &at-fatal {level: fatal}
   # Other programs may use these words too.
   only-capnslog: &only-capnslog
     - {envelope: capnslog}
@@ -86,13 +95,16 @@ dialects:
       # Who is who.
       - text: starting etcd server
         sign: self
+        keys: {local-server-version: version}
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.147Z","caller":"etcdserver/server.go:803","msg":"starting etcd server","local-member-id":"2c3d3eb84ba2b1f2","local-server-version":"3.4.15","cluster-version":"to_be_decided"}'
             means: 'symptom Symptom:self Self:2c3d3eb84ba2b1f2'
       - text: starting an etcd server
         sign: started
-        keys: {name: self, initial-advertise-peer-urls: self2, election-timeout: election, heartbeat-interval: heartbeat}
+        keys: {name: self, initial-advertise-peer-urls: self2, election-timeout: election, heartbeat-interval: heartbeat, etcd-version: version}
         hook: readEtcdStart
+        source: server/embed/etcd.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-01-02T15:04:05.123456Z","caller":"embed/etcd.go:323","msg":"starting an etcd server","etcd-version":"3.6.0","member-initialized":false,"name":"infra0","initial-advertise-peer-urls":["http://10.0.0.1:2380"],"initial-cluster":"infra0=http://10.0.0.1:2380,infra1=http://10.0.0.2:2380","initial-cluster-state":"new"}'
             means: 'symptom Symptom:started Self:infra0=10.0.0.1:2380 Members:infra0=10.0.0.1:2380 infra1=10.0.0.2:2380'
@@ -100,6 +112,7 @@ dialects:
         sign: self
         what: cluster
         keys: {cluster-id: text}
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.107Z","caller":"etcdserver/raft.go:486","msg":"starting local member","local-member-id":"2c3d3eb84ba2b1f2","cluster-id":"b2b9f83648a19fbc"}'
             means: 'symptom Text:"b2b9f83648a19fbc" Symptom:self Self:2c3d3eb84ba2b1f2 What:cluster'
@@ -107,6 +120,7 @@ dialects:
         sign: self
         what: cluster
         keys: {commit-index: commit, cluster-id: text}
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:39:11.951Z","caller":"etcdserver/raft.go:536","msg":"restarting local member","cluster-id":"b2b9f83648a19fbc","local-member-id":"9ca47fa0b662404a","commit-index":123}'
             means: 'symptom Commit:123 Text:"b2b9f83648a19fbc" Symptom:self Self:9ca47fa0b662404a What:cluster'
@@ -116,6 +130,7 @@ dialects:
         what: cluster
         # commit-index includes the entries that remove the other members.
         keys: {wal-commit-index: index, commit-index: commit, cluster-id: text}
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/raft.go:7","msg":"forcing restart member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","commit-index":7}'
             means: 'symptom Commit:7 Text:"8e9e05c52164694d" Symptom:self Self:8e9e05c52164694d What:cluster Condition:forced-new-cluster'
@@ -123,6 +138,7 @@ dialects:
         sign: self
         keys: {initial-advertise-peer-urls: self2}
         hook: readEtcdOwnURLs
+        source: server/embed/etcd.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.150Z","caller":"embed/etcd.go:244","msg":"now serving peer/client/metrics","local-member-id":"2c3d3eb84ba2b1f2","initial-advertise-peer-urls":["http://127.0.0.1:39431"],"listen-peer-urls":["http://127.0.0.1:39431"],"advertise-client-urls":["http://127.0.0.1:33837"],"listen-client-urls":["http://127.0.0.1:33837"],"listen-metrics-urls":[]}'
             means: 'symptom Symptom:self Self:2c3d3eb84ba2b1f2=127.0.0.1:39431'
@@ -130,6 +146,7 @@ dialects:
         sign: self
         keys: {local-member-attributes: text}
         read: {local-member-attributes: ['{}Name:{self:word} {}', '{}Name:{self:word}}']}
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:15:59.693493Z","caller":"etcdserver/server.go:1834","msg":"published local member to cluster through raft","local-member-id":"4b46fcf29b986c4","local-member-attributes":"{Name:e1 ClientURLs:[http://127.0.0.1:39141]}","cluster-id":"82d9cd709efdfced","publish-timeout":"7s"}'
             means: 'symptom Text:"{Name:e1 ClientURLs:[http://127.0.0.1:39141]}" Symptom:self Self:4b46fcf29b986c4=e1'
@@ -137,6 +154,7 @@ dialects:
         sign: peer
         keys: {added-peer-id: peer, added-peer-peer-urls: urls}
         hook: readEtcdMember
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-01-02T15:04:05.123456Z","msg":"added member","cluster-id":"4d1f407773c4bc3a","local-member-id":"fcd8a8582a723779","added-peer-id":"a2ab7b6697a74f25","added-peer-peer-urls":["http://127.0.0.1:46883"],"added-peer-is-learner":false}'
             means: 'symptom Symptom:peer Self:fcd8a8582a723779 Peer:a2ab7b6697a74f25=127.0.0.1:46883'
@@ -146,6 +164,7 @@ dialects:
         sign: peer
         keys: {recovered-remote-peer-id: peer, recovered-remote-peer-urls: urls}
         hook: readEtcdMember
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:17:18.931915Z","caller":"membership/cluster.go:297","msg":"recovered/added member from store","cluster-id":"3d2acc4ef53a7465","local-member-id":"78929185fd500f11","recovered-remote-peer-id":"17e6645637db75d8","recovered-remote-peer-urls":["http://127.0.0.1:45857"],"recovered-remote-peer-is-learner":false}'
             means: 'symptom Symptom:peer Self:78929185fd500f11 Peer:17e6645637db75d8=127.0.0.1:45857'
@@ -153,6 +172,7 @@ dialects:
         sign: peer
         keys: {remote-peer-urls: urls}
         hook: readEtcdMember
+        source: server/etcdserver/api/rafthttp/transport.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.141Z","caller":"rafthttp/transport.go:327","msg":"added remote peer","local-member-id":"2c3d3eb84ba2b1f2","remote-peer-id":"78dcf5746c00dd4b","remote-peer-urls":["http://127.0.0.1:43341"]}'
             means: 'symptom Symptom:peer Self:2c3d3eb84ba2b1f2 Peer:78dcf5746c00dd4b=127.0.0.1:43341'
@@ -160,6 +180,7 @@ dialects:
         sign: peer
         keys: {remote-peer-urls: urls}
         hook: readEtcdMember
+        source: server/etcdserver/api/rafthttp/transport.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:39:12.004Z","caller":"rafthttp/transport.go:294","msg":"added new remote peer","local-member-id":"9ca47fa0b662404a","remote-peer-id":"2c3d3eb84ba2b1f2","remote-peer-urls":["http://127.0.0.1:39431"]}'
             means: 'symptom Symptom:peer Self:9ca47fa0b662404a Peer:2c3d3eb84ba2b1f2=127.0.0.1:39431'
@@ -168,16 +189,20 @@ dialects:
         what: address
         keys: {updated-remote-peer-id: peer, updated-remote-peer-urls: urls}
         hook: readEtcdMember
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:02:29.436497Z","caller":"membership/cluster.go:648","msg":"updated member","cluster-id":"e13218e8cf9206b3","local-member-id":"3f0e27cb4580a136","updated-remote-peer-id":"17e90af7e23bfb9a","updated-remote-peer-urls":["http://127.0.0.1:1"],"updated-remote-peer-is-learner":false}'
             means: 'symptom Symptom:membership Self:3f0e27cb4580a136 Peer:17e90af7e23bfb9a=127.0.0.1:1 What:address'
       - text: ignore already added member
         sign: noise
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:17:18.941718Z","caller":"membership/cluster.go:433","msg":"ignore already added member","cluster-id":"3d2acc4ef53a7465","local-member-id":"78929185fd500f11","added-peer-id":"17e6645637db75d8","added-peer-peer-urls":["http://127.0.0.1:45857"],"added-peer-is-learner":false}'
             means: 'symptom Symptom:noise Self:78929185fd500f11'
       - text: Detected member only in v3store but missing in v2store
         sign: noise
+        note: 'The two stores of the member list differ: this member is only in the newer one. 3.6 uses that one, so compare it with the real members before an upgrade.'
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:20:03.189145Z","caller":"membership/cluster.go:605","msg":"Detected member only in v3store but missing in v2store","member":"{ID:a646bf2f730ff163 RaftAttributes:{PeerURLs:[http://127.0.0.1:41477] IsLearner:false} Attributes:{Name:w2 ClientURLs:[http://127.0.0.1:37089]}}"}'
             means: 'symptom Symptom:noise'
@@ -185,6 +210,7 @@ dialects:
         sign: peer
         keys: {id: peer}
         hook: readEtcdMember
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"snapshot storing member","id":"8e9e05c52164694d","peer-urls":["http://10.0.0.2:2380"],"is-learner":true}'
             means: 'symptom Symptom:peer Peer:8e9e05c52164694d=10.0.0.2:2380 What:learner'
@@ -192,18 +218,21 @@ dialects:
       # Lives.
       - text: ready to serve client requests
         sign: serving
+        source: server/embed/serve.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:49:23.805449Z","caller":"embed/serve.go:125","msg":"ready to serve client requests"}'
             means: 'symptom Symptom:serving'
       - text: closing etcd server
         sign: stopping
         keys: {name: self}
+        source: server/embed/etcd.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:07:04.866339Z","caller":"embed/etcd.go:426","msg":"closing etcd server","name":"s0","data-dir":"/var/lib/raft/s0","advertise-peer-urls":["http://127.0.0.1:46685"],"advertise-client-urls":["http://127.0.0.1:36257"]}'
             means: 'symptom Symptom:stopping Self:s0'
       - text: closed etcd server
         sign: stopping
         keys: {name: self}
+        source: server/embed/etcd.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:07:05.872998Z","caller":"embed/etcd.go:428","msg":"closed etcd server","name":"s0","data-dir":"/var/lib/raft/s0","advertise-peer-urls":["http://127.0.0.1:46685"],"advertise-client-urls":["http://127.0.0.1:36257"]}'
             means: 'symptom Symptom:stopping Self:s0'
@@ -223,6 +252,8 @@ dialects:
         what: publish
         keys: {publish-timeout: dur}
         cases: *only-timeouts
+        note: The first write of a starting member did not commit in time. It repeats until a majority runs and has a leader.
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdserver/server.go:1700","msg":"failed to publish local member to cluster through raft","local-member-id":"8e9e05c52164694d","local-member-attributes":"{Name:n1 ClientURLs:[http://10.0.0.1:2379]}","publish-timeout":"7s","error":"etcdserver: request timed out, possibly due to connection lost"}'
             means: 'symptom Duration:7s Text:"etcdserver: request timed out, possibly due to connection lost" Symptom:request_failed timed_out Self:8e9e05c52164694d What:publish'
@@ -230,46 +261,57 @@ dialects:
             means: 'symptom Duration:7s Text:"etcdserver: server stopped" Symptom:noise unclear Self:8e9e05c52164694d What:publish'
       - text: stopped publish because server is stop
         sign: noise
+        note: The member was stopped before this write was committed.
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T16:18:15.780408Z","caller":"etcdserver/server.go:1817","msg":"stopped publish because server is stopping","local-member-id":"15031d926d0ff086","local-member-attributes":"{Name:etcd0 ClientURLs:[http://127.0.0.1:46301]}","publish-timeout":"7s"}'
             means: 'symptom Symptom:noise Self:15031d926d0ff086'
       - text: notifying init daemon
         sign: noise
+        source: server/etcdmain/main.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:49:23.805687Z","caller":"etcdmain/main.go:44","msg":"notifying init daemon"}'
             means: 'symptom Symptom:noise'
       - text: 'server has stopped; {}'
         sign: noise
+        note: The member is stopping, and starts no more background work.
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:18:04.151054Z","caller":"etcdserver/server.go:2372","msg":"server has stopped; stopping storage version''s monitor"}'
             means: 'symptom Symptom:noise'
       - text: failed to save Raft hard state and entries
         sign: died
         what: wal
+        source: server/etcdserver/raft.go v3.6.14
         samples:
           - line: '{"level":"fatal","ts":"2026-11-25T17:18:38.120259Z","caller":"etcdserver/raft.go:255","msg":"failed to save Raft hard state and entries","error":"input/output error","stacktrace":"go.etcd.io/etcd/server/v3/etcdserver.(*raftNode).start.func1\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/raft.go:255"}'
             means: 'symptom Text:"input/output error" Symptom:died disk_broken What:wal'
       - text: failed to save Raft snapshot
         sign: died
         what: wal
+        source: server/etcdserver/raft.go v3.6.14
         samples:
           - line: '{"level":"fatal","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/raft.go:7","msg":"failed to save Raft snapshot","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:died timed_out What:wal'
       - text: failed to sync Raft snapshot
         sign: died
         what: wal
+        source: server/etcdserver/raft.go v3.6.14
         samples:
           - line: '{"level":"fatal","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/raft.go:7","msg":"failed to sync Raft snapshot","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:died timed_out What:wal'
       - text: failed to release Raft wal
         sign: died
         what: wal
-        unverified: true
+        source: server/etcdserver/raft.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/raft.go:280","msg":"failed to release Raft wal","error":"input/output error"}', means: 'symptom Text:"input/output error" Symptom:died disk_broken What:wal'}
       - text: failed to open WAL
         sign: died
         trouble: corrupted
         what: wal
         cases: *not-damage
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"fatal","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/storage.go:7","msg":"failed to open WAL","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:died corrupted What:wal'
@@ -278,6 +320,7 @@ dialects:
         trouble: corrupted
         what: wal
         cases: *not-damage
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"fatal","ts":"2024-05-06T10:02:00.000Z","caller":"etcdserver/server.go:1","msg":"failed to read WAL, cannot be repaired","error":"wal: crc mismatch"}'
             means: 'symptom Text:"wal: crc mismatch" Symptom:died corrupted What:wal'
@@ -286,6 +329,7 @@ dialects:
         trouble: corrupted
         what: wal
         cases: *not-damage
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"fatal","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/storage.go:7","msg":"failed to repair WAL","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:died corrupted What:wal'
@@ -294,6 +338,8 @@ dialects:
         trouble: corrupted
         what: database
         raises: etcd/database-behind
+        note: The database is older than the last Raft snapshot, and the snapshot's own database file is gone. This member cannot start from its data.
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"failed to recover v3 backend from snapshot","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:died corrupted What:database Condition:etcd/database-behind'
@@ -307,6 +353,7 @@ dialects:
         what: log
         keys: {current-applied-index: applied, first-committed-entry-index: index}
         quote: true
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"unexpected committed entry index","current-applied-index":7,"first-committed-entry-index":7}'
             means: 'symptom Index:7 Applied:7 Text:"unexpected committed entry index" Symptom:died corrupted What:log'
@@ -316,6 +363,7 @@ dialects:
         what: snapshot
         keys: {current-applied-index: applied, incoming-leader-snapshot-index: index}
         quote: true
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"unexpected leader snapshot from outdated index","current-snapshot-index":7,"current-applied-index":7,"incoming-leader-snapshot-index":7,"incoming-leader-snapshot-term":7}'
             means: 'symptom Index:7 Applied:7 Text:"unexpected leader snapshot from outdated index" Symptom:died corrupted What:snapshot'
@@ -325,18 +373,21 @@ dialects:
         what: database
         raises: etcd/database-behind
         quote: true
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"consistent_index(7) is older than snapshot index (7)"}'
             means: 'symptom Index:7 Applied:7 Text:"consistent_index(7) is older than snapshot index (7)" Symptom:died corrupted What:database Condition:etcd/database-behind'
       - text: failed to open snapshot backend
         sign: died
         what: snapshot
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"failed to open snapshot backend","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:died timed_out What:snapshot'
       - text: 'failed to restore {what} store'
         sign: died
         trouble: corrupted
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"failed to restore v2 store","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:died corrupted What:v2'
@@ -344,27 +395,35 @@ dialects:
         sign: died
         trouble: corrupted
         what: snapshot
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"failed to recover from snapshot"}'
             means: 'symptom Symptom:died corrupted What:snapshot'
       - text: failed to open database
         sign: died
         what: database
-        unverified: true
+        source: server/storage/backend/backend.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"backend/backend.go:205","msg":"failed to open database","error":"invalid database"}', means: 'symptom Text:"invalid database" Symptom:died corrupted What:database'}
       - text: failed to create WAL
         sign: died
         what: wal
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/raft.go:7","msg":"failed to create WAL","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:died timed_out What:wal'
       - text: failed to start etcd
         sign: died
         cases: *failed-start
-        unverified: true
+        source: server/etcdmain/etcd.go v3.5.33
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:146","msg":"failed to start etcd","error":"cannot access data directory: permission denied"}', means: 'symptom Text:"cannot access data directory: permission denied" Symptom:died permission_denied What:server'}
       - text: discovery failed
         sign: died
         applies: {error: '{}'}
         cases: *failed-start
+        note: The last line of any failed start, whether or not discovery is used. The error is the reason.
+        source: server/etcdmain/etcd.go v3.6.14
         samples:
           - line: '{"level":"fatal","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdmain/etcd.go:183","msg":"discovery failed","error":"member 603b6aa90097c0c has already been bootstrapped"}'
             means: 'symptom Text:"member 603b6aa90097c0c has already been bootstrapped" Symptom:died unclear What:bootstrapped before'
@@ -373,12 +432,15 @@ dialects:
       - text: listener failed
         sign: died
         what: listener
-        unverified: true
+        source: server/etcdmain/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:198","msg":"listener failed","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:died timed_out What:listener'}
       - text: failed to find local ID in cluster members
         sign: died
         trouble: peer_removed
         what: members
         quote: true
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"api/membership/cluster.go:7","msg":"failed to find local ID in cluster members","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d"}'
             means: 'symptom Text:"failed to find local ID in cluster members" Symptom:died peer_removed Self:8e9e05c52164694d What:members'
@@ -386,6 +448,7 @@ dialects:
         sign: died
         what: members
         quote: true
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"api/membership/cluster.go:7","msg":"two member with same name found","name":"8e9e05c52164694d"}'
             means: 'symptom Text:"two member with same name found" Symptom:died What:members'
@@ -393,7 +456,9 @@ dialects:
         sign: died
         trouble: version_mismatch
         quote: true
-        unverified: true
+        source: server/etcdserver/version/downgrade.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"version/downgrade.go:49","msg":"invalid downgrade; server version is lower than determined cluster version"}', means: 'symptom Text:"invalid downgrade; server version is lower than determined cluster version" Symptom:died version_mismatch'}
       - text: bootstrap failed
         sign: join_failed
         # The error says what kept the member from starting.
@@ -404,88 +469,131 @@ dialects:
           - {if: {error: '{}no match found for existing member{}'}, what: initial cluster}
           - {if: {error: '{}address already in use{}'}, what: address in use}
           - {if: {event.what: ''}, sign: noise}
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"error","ts":"2026-11-25T17:19:35.313735Z","caller":"etcdserver/server.go:309","msg":"bootstrap failed","error":"member 69445bf66a762c2b has already been bootstrapped","stacktrace":"go.etcd.io/etcd/server/v3/etcdserver.NewServer\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/server.go:309\ngo.etcd.io/etcd/server/v3/embed.StartEtcd\n\tgo.etcd.io/etcd/server/v3@v3.6.16/embed/etcd.go:262\ngo.etcd.io/etcd/server/v3/etcdmain.startEtcd\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdmain/etcd.go:207\ngo.etcd.io/etcd/server/v3/etcdmain.startEtcdOrProxyV2\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdmain/etcd.go:129\ngo.etcd.io/etcd/server/v3/etcdmain.Main\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdmain/main.go:40\nmain.main\n\tgo.etcd.io/etcd/server/v3@v3.6.16/main.go:31\nruntime.main\n\truntime/proc.go:290"}'
             means: 'symptom Text:"member 69445bf66a762c2b has already been bootstrapped" Symptom:join_failed unclear What:bootstrapped before'
       - text: 'failed to bootstrap; discovery token was already used'
         sign: join_failed
         what: discovery
-        unverified: true
+        source: server/etcdmain/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:160","msg":"failed to bootstrap; discovery token was already used","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:join_failed timed_out What:discovery'}
       - text: member with duplicated name has already been registered
         sign: join_failed
         what: discovery
-        unverified: true
+        source: server/etcdmain/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:151","msg":"member with duplicated name has already been registered","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:join_failed timed_out What:discovery'}
       - text: member has been registered with discovery service
         sign: join_failed
         what: discovery
-        unverified: true
+        source: server/etcdmain/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:137","msg":"member has been registered with discovery service","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:join_failed timed_out What:discovery'}
       - text: failed to get from discovery server
         sign: join_failed
         what: discovery
-        unverified: true
+        source: server/etcdserver/api/v2discovery/discovery.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v2discovery/discovery.go:237","msg":"failed to get from discovery server","discovery-url":"http://10.0.0.2:2380","error":"context deadline exceeded","err-detail":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:join_failed timed_out What:discovery'}
       - text: failed to get cluster members from discovery service
         sign: join_failed
         what: discovery
-        unverified: true
+        source: server/etcdserver/api/v3discovery/discovery.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v3discovery/discovery.go:264","msg":"failed to get cluster members from discovery service","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:join_failed timed_out What:discovery'}
       - text: failed to get cluster size from discovery service
         sign: join_failed
         what: discovery
-        unverified: true
+        source: server/etcdserver/api/v3discovery/discovery.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v3discovery/discovery.go:237","msg":"failed to get cluster size from discovery service","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:join_failed timed_out What:discovery'}
       - text: failed to register members itself to the discovery service
         sign: join_failed
         what: discovery
-        unverified: true
+        source: server/etcdserver/api/v3discovery/discovery.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v3discovery/discovery.go:349","msg":"failed to register members itself to the discovery service","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:join_failed timed_out What:discovery'}
       - text: retry connecting to discovery service
         sign: join_failed
         what: discovery
         keys: {reason: err}
-        unverified: true
+        source: server/etcdserver/api/v2discovery/discovery.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"v2discovery/discovery.go:301","msg":"retry connecting to discovery service","url":"http://10.0.0.2:2380","reason":"[-]serializable_read failed: context deadline exceeded","backoff":"2s"}', means: 'symptom Text:"[-]serializable_read failed: context deadline exceeded" Symptom:join_failed timed_out What:discovery'}
       - text: discovery got cluster successfully
         sign: noise
-        unverified: true
+        source: server/etcdserver/api/v3discovery/discovery.go v3.6.14
+        samples:
+          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"v3discovery/discovery.go:113","msg":"discovery got cluster successfully"}', means: 'symptom Symptom:noise'}
       - text: discovery joined cluster successfully
         sign: noise
-        unverified: true
+        source: server/etcdserver/api/v3discovery/discovery.go v3.6.14
+        samples:
+          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"v3discovery/discovery.go:145","msg":"discovery joined cluster successfully"}', means: 'symptom Symptom:noise'}
       - text: found all needed peers from discovery service
         sign: noise
-        unverified: true
+        source: server/etcdserver/api/v3discovery/discovery.go v3.6.14
+        samples:
+          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"v3discovery/discovery.go:404","msg":"found all needed peers from discovery service"}', means: 'symptom Symptom:noise'}
       - text: found all needed peers from discovery server
         sign: noise
-        unverified: true
+        source: server/etcdserver/api/v2discovery/discovery.go v3.6.14
+        samples:
+          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"v2discovery/discovery.go:383","msg":"found all needed peers from discovery server","discovery-url":"http://10.0.0.2:2380"}', means: 'symptom Symptom:noise'}
       - text: 'found peers from discovery server; waiting for more'
         sign: noise
-        unverified: true
+        source: server/etcdserver/api/v2discovery/discovery.go v3.6.14
+        samples:
+          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"v2discovery/discovery.go:356","msg":"found peers from discovery server; waiting for more","discovery-url":"http://10.0.0.2:2380"}', means: 'symptom Symptom:noise'}
       - text: waiting for peers from discovery service
         sign: noise
-        unverified: true
+        source: server/etcdserver/api/v3discovery/discovery.go v3.6.14
+        samples:
+          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"v3discovery/discovery.go:372","msg":"waiting for peers from discovery service"}', means: 'symptom Symptom:noise'}
       - text: failed to get cluster response
         sign: link_down
         what: members
         keys: {address: peer}
+        source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to get cluster response","address":"8e9e05c52164694d","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:link_down timed_out Peer:8e9e05c52164694d What:members'
       - text: failed to get cluster from remote peers
         sign: noise
-        unverified: true
+        note: No member gave this one the list of members. The lines before it have the errors.
+        source: server/etcdmain/etcd.go v3.5.33
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:342","msg":"failed to get cluster from remote peers","peer-urls":"http://10.0.0.2:2380","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'}
       - text: creating peer listener failed
-        sign: noise
-        unverified: true
+        sign: request_failed
+        what: start
+        raises: start-failed
+        note: 'The peer port could not be opened, and the start ends.'
+        source: server/embed/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:586","msg":"creating peer listener failed","error":"listen tcp 10.0.0.1:2380: bind: address already in use"}', means: 'symptom Text:"listen tcp 10.0.0.1:2380: bind: address already in use" Symptom:request_failed port_in_use What:start Condition:start-failed'}
       - text: closing peer listener
         sign: noise
-        unverified: true
+        note: A start failed, and the listeners that were already open are closed.
+        source: server/embed/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:558","msg":"closing peer listener","address":"10.0.0.1:2379","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'}
       # The last words of a process that does not start: it exits without a fatal line.
       - text: failed to start
         sign: died
         what: start
         applies: {error: '{}'}
         cases: *failed-start
+        source: server/etcdmain/etcd.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551209Z","caller":"etcdmain/etcd.go:145","msg":"failed to start","error":"error setting up initial cluster: no initial-cluster entry for db-b"}'
             means: 'symptom Text:"error setting up initial cluster: no initial-cluster entry for db-b" Symptom:died unclear What:initial cluster Condition:etcd/own-entry-wrong'
       - text: failed to verify flags
         sign: died
         what: flags
+        source: server/etcdmain/etcd.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551209Z","caller":"etcdmain/etcd.go:75","msg":"failed to verify flags","error":"invalid value for ETCD_LISTEN_PEER_URLS: URL address does not have the form \"host:port\""}'
             means: 'symptom Text:"invalid value for ETCD_LISTEN_PEER_URLS: URL address does not have the form \"host:port\"" Symptom:died unclear What:flags'
@@ -494,65 +602,90 @@ dialects:
         what: listener
         # A server that is being stopped says this of its listeners.
         cases: [{if: {trouble: [closed, cancelled]}, sign: noise}]
+        source: server/embed/etcd.go v3.6.14
         samples:
           - line: '{"level":"error","ts":"2026-11-25T16:18:15.780354Z","caller":"embed/etcd.go:912","msg":"setting up serving from embedded etcd failed.","error":"server is stopping","stacktrace":"go.etcd.io/etcd/server/v3/embed.(*Etcd).errHandler\n\tgo.etcd.io/etcd/server/v3@v3.6.16/embed/etcd.go:912\ngo.etcd.io/etcd/server/v3/embed.(*Etcd).startHandler.func1\n\tgo.etcd.io/etcd/server/v3@v3.6.16/embed/etcd.go:906"}'
             means: 'symptom Text:"server is stopping" Symptom:died unclear What:listener'
       - text: 'forgot to set --initial-cluster?'
-        sign: noise
-        unverified: true
+        sign: unknown_error
+        quote: true
+        note: 'A hint after a failed start: this flag has its default value, which does not fit the other settings.'
+        source: server/etcdmain/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:173","msg":"forgot to set --initial-cluster?"}', means: 'symptom Text:"forgot to set --initial-cluster?" Symptom:unknown_error'}
       - text: 'forgot to set --initial-advertise-peer-urls?'
-        sign: noise
-        unverified: true
+        sign: unknown_error
+        quote: true
+        note: 'A hint after a failed start: this flag has its default value, which does not fit the other settings.'
+        source: server/etcdmain/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:176","msg":"forgot to set --initial-advertise-peer-urls?"}', means: 'symptom Text:"forgot to set --initial-advertise-peer-urls?" Symptom:unknown_error'}
       - text: Initialize and start etcd server
         sign: noise
+        source: server/etcdmain/etcd.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:15:56.984562Z","caller":"etcdmain/etcd.go:124","msg":"Initialize and start etcd server","data-dir":"/var/lib/raft/e0","dir-type":"empty"}'
             means: 'symptom Symptom:noise'
       - text: Removing zombie member from v3store
         sign: membership
         what: zombie
+        source: server/etcdserver/api/membership/cluster.go v3.5.33
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551209Z","caller":"membership/cluster.go:811","msg":"Removing zombie member from v3store","member":"9a31c07be2d4f658"}'
             means: 'symptom Symptom:membership What:zombie'
       - text: 'checking and cleaning up zombie members '
         sign: noise
+        source: server/etcdserver/api/membership/cluster.go v3.5.33
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:49:23.805014Z","caller":"membership/cluster.go:508","msg":"checking and cleaning up zombie members after attribute update"}'
             means: 'symptom Symptom:noise'
       - text: failed to delete zombie member from backend
         sign: storage_broken
         what: members
-        unverified: true
+        source: server/etcdserver/api/membership/cluster.go v3.5.33
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"membership/cluster.go:813","msg":"failed to delete zombie member from backend","member-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:storage_broken timed_out What:members'}
       - text: Failed to sync learner promotion for v3store
         sign: storage_broken
         what: members
-        unverified: true
+        source: server/etcdserver/server.go v3.5.33
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:1371","msg":"Failed to sync learner promotion for v3store","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:storage_broken timed_out What:members'}
       - text: 'failed to encode member{} '
         sign: noise
-        unverified: true
+        note: A member's entry could not be encoded for an HTTP answer. The list itself is unchanged.
+        source: server/etcdserver/api/etcdhttp/peer.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/peer.go:121","msg":"failed to encode membership members","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'}
       - text: retrying WAL snapshot scan after transient file removal
         sign: noise
+        note: A WAL file was purged while it was being listed, and the listing is repeated.
         unverified: true
       - text: 'Cannot downgrade from {} to {}'
         sign: request_failed
         trouble: version_mismatch
         what: downgrade
-        unverified: true
+        source: server/etcdserver/version/monitor.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"version/monitor.go:85","msg":"Cannot downgrade from cluster-version to downgrade-target"}', means: 'symptom Symptom:request_failed version_mismatch What:downgrade'}
       - text: failed to update storage version
         sign: request_failed
         what: version
         # A new member has no storage version before its first snapshot.
         cases: [{if: {error: '{}cannot detect storage schema version{}'}, sign: noise}]
+        source: server/etcdserver/version/monitor.go v3.6.14
         samples:
           - line: '{"level":"error","ts":"2026-11-25T16:18:29.877421Z","caller":"version/monitor.go:120","msg":"failed to update storage version","cluster-version":"3.6.0","error":"cannot detect storage schema version: missing term information","stacktrace":"go.etcd.io/etcd/server/v3/etcdserver/version.(*Monitor).UpdateStorageVersionIfNeeded\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/version/monitor.go:120\ngo.etcd.io/etcd/server/v3/etcdserver.(*EtcdServer).monitorStorageVersion\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/server.go:2375\ngo.etcd.io/etcd/server/v3/etcdserver.(*EtcdServer).GoAttach.func1\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/server.go:2556"}'
             means: 'symptom Text:"cannot detect storage schema version: missing term information" Symptom:noise unclear What:version'
       - text: cluster version differs from storage version.
         sign: noise
+        source: server/etcdserver/version/monitor.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:10:48.661418Z","caller":"version/monitor.go:116","msg":"cluster version differs from storage version.","cluster-version":"3.6.0","storage-version":"3.5.0"}'
             means: 'symptom Symptom:noise'
       - text: server error
         sign: died
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T16:17:47.620876Z","caller":"etcdserver/server.go:860","msg":"server error","error":"the member has been permanently removed from the cluster"}'
             means: 'symptom Text:"the member has been permanently removed from the cluster" Symptom:died peer_removed What:server'
@@ -561,18 +694,21 @@ dialects:
         unverified: true
       - text: repaired WAL
         sign: recovered
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:20:03.187043Z","caller":"etcdserver/bootstrap.go:636","msg":"repaired WAL","error":"unexpected EOF"}'
             means: 'symptom Text:"unexpected EOF" Symptom:recovered closed'
       - text: repairing
         sign: noise
         applies: *only-wal
+        source: server/storage/wal/repair.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:20:03.186682Z","caller":"wal/repair.go:42","msg":"repairing","path":"/var/lib/raft/w0/member/wal/0000000000000000-0000000000000000.wal"}'
             means: 'symptom Symptom:noise'
       - text: repaired
         sign: recovered
         applies: *only-wal
+        source: server/storage/wal/repair.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:20:03.187023Z","caller":"wal/repair.go:99","msg":"repaired","path":"/var/lib/raft/w0/member/wal/0000000000000000-0000000000000000.wal","error":"unexpected EOF"}'
             means: 'symptom Text:"unexpected EOF" Symptom:recovered closed'
@@ -581,11 +717,14 @@ dialects:
         trouble: corrupted
         what: wal
         applies: *only-wal
+        source: server/storage/wal/repair.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/repair.go:7","msg":"failed to repair","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:storage_broken corrupted What:wal'
       - text: data-dir used by this member must be removed
         sign: self_removed
+        note: The cluster has removed this member. It can only come back as a new member, with an empty data directory.
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T16:17:47.620899Z","caller":"etcdserver/server.go:861","msg":"data-dir used by this member must be removed"}'
             means: 'symptom Symptom:self_removed'
@@ -593,12 +732,15 @@ dialects:
       # Links.
       - text: peer became active
         sign: link_up
+        source: server/etcdserver/api/rafthttp/peer_status.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.153Z","caller":"rafthttp/peer_status.go:51","msg":"peer became active","peer-id":"9ca47fa0b662404a"}'
             means: 'symptom Symptom:link_up Peer:9ca47fa0b662404a'
       - text: peer became inactive (message send to peer failed)
         sign: link_down
         cases: *way-by-error
+        note: The first failed message to a peer that worked before. It is printed once, until the peer is active again.
+        source: server/etcdserver/api/rafthttp/peer_status.go v3.6.14
         samples:
           - line: "2026-11-25T16:29:17.131866Z\twarn\trafthttp/peer_status.go:66\tpeer became inactive (message send to peer failed)\t{\"peer-id\": \"a2ab7b6697a74f25\", \"error\": \"failed to dial a2ab7b6697a74f25 on stream Message (dial tcp 10.0.0.2:2380: i/o timeout)\"}"
             means: 'symptom Text:"failed to dial a2ab7b6697a74f25 on stream Message (dial tcp 10.0.0.2:2380: i/o timeout)" Symptom:link_down timed_out in Peer:a2ab7b6697a74f25'
@@ -607,59 +749,78 @@ dialects:
       - text: peer deactivated again
         sign: link_down
         cases: *way-by-error
+        source: server/etcdserver/api/rafthttp/peer_status.go v3.6.14
         samples:
           - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/peer_status.go:7","msg":"peer deactivated again","peer-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:link_down timed_out Peer:a2ab7b6697a74f25'
       - text: established TCP streaming connection with remote peer
         sign: link_up
         cases: *way-of-stream
+        source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T17:38:46.154Z","caller":"rafthttp/stream.go:277","msg":"established TCP streaming connection with remote peer","stream-writer-type":"stream Message","local-member-id":"2c3d3eb84ba2b1f2","remote-peer-id":"9ca47fa0b662404a"}'
             means: 'symptom Symptom:link_up out Self:2c3d3eb84ba2b1f2 Peer:9ca47fa0b662404a What:stream Message'
       - text: lost TCP streaming connection with remote peer
         sign: link_down
         cases: *way-of-stream
+        note: 'One of the long connections to a peer ended. It is normal when the peer restarts, and is followed by "established".'
+        source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"rafthttp/stream.go:421","msg":"lost TCP streaming connection with remote peer","stream-reader-type":"stream MsgApp v2","local-member-id":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","error":"unexpected EOF"}'
             means: 'symptom Text:"unexpected EOF" Symptom:link_down closed in Self:8e9e05c52164694d Peer:a2ab7b6697a74f25 What:stream MsgApp v2'
       - text: closed TCP streaming connection with remote peer
         sign: noise
+        note: A connection to a peer was closed, because it was replaced or one side stops.
+        source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T16:17:47.621004Z","caller":"rafthttp/stream.go:285","msg":"closed TCP streaming connection with remote peer","stream-writer-type":"stream Message","remote-peer-id":"15cc56b1a4efdd2"}'
             means: 'symptom Symptom:noise Peer:15cc56b1a4efdd2 What:stream Message'
       - text: stopped TCP streaming connection with remote peer
         sign: noise
+        note: A connection to a peer was closed, because it was replaced or one side stops.
+        source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:17:47.621009Z","caller":"rafthttp/stream.go:293","msg":"stopped TCP streaming connection with remote peer","stream-writer-type":"stream Message","remote-peer-id":"15cc56b1a4efdd2"}'
             means: 'symptom Symptom:noise Peer:15cc56b1a4efdd2 What:stream Message'
       - text: failed to close connection with remote peer
         sign: noise
+        note: A connection to a peer was closed, because it was replaced or one side stops.
+        source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/stream.go:7","msg":"failed to close connection with remote peer","remote-peer-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Peer:a2ab7b6697a74f25'
       - text: failed to close remote peer connection
         sign: noise
+        note: A connection to a peer was closed, because it was replaced or one side stops.
+        source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/stream.go:7","msg":"failed to close remote peer connection","local-member-id":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
       - text: dial stream reader
         sign: noise
+        source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/stream.go:7","msg":"dial stream reader","from":"8e9e05c52164694d","to":"8e9e05c52164694d","address":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise'
       - text: failed to add peer into prober
         sign: noise
+        note: A change of members was applied a second time, as when the log is replayed at a start. Nothing changes.
+        source: server/etcdserver/api/rafthttp/probing_status.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/probing_status.go:7","msg":"failed to add peer into prober","remote-peer-id":"a2ab7b6697a74f25"}'
             means: 'symptom Symptom:noise Peer:a2ab7b6697a74f25'
       - text: skipped removing already removed peer
         sign: noise
+        note: A change of members was applied a second time, as when the log is replayed at a start. Nothing changes.
+        source: server/etcdserver/api/rafthttp/transport.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/rafthttp/transport.go:7","msg":"skipped removing already removed peer","local-member-id":"8e9e05c52164694d","removed-remote-peer-id":"a2ab7b6697a74f25"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: prober detected unhealthy status
         sign: link_down
         what: probe
+        note: A health probe to this peer failed. The error says whether the peer is down, cut off or refuses TLS.
+        source: server/etcdserver/api/rafthttp/probing_status.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T16:15:14.150473Z","caller":"rafthttp/probing_status.go:68","msg":"prober detected unhealthy status","round-tripper-name":"ROUND_TRIPPER_SNAPSHOT","remote-peer-id":"39d5c060c6e51a69","rtt":"0s"}'
             means: 'symptom Symptom:link_down Peer:39d5c060c6e51a69 What:probe'
@@ -667,6 +828,8 @@ dialects:
         sign: clock_skew
         keys: {clock-drift: dur}
         hook: readEtcdClockDrift
+        note: The clocks of two members differ by more than a second, or the probe was slow. Raft does not use the clock; leases and certificates do.
+        source: server/etcdserver/api/rafthttp/probing_status.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T16:13:57.178908Z","caller":"rafthttp/probing_status.go:82","msg":"prober found high clock drift","round-tripper-name":"ROUND_TRIPPER_RAFT_MESSAGE","remote-peer-id":"7ac22f3d52ceb12c","clock-drift":"1.171922194s","rtt":"353.598913ms"}'
             means: 'symptom Duration:1.171922194s Symptom:clock_skew Peer:7ac22f3d52ceb12c'
@@ -674,11 +837,15 @@ dialects:
         sign: link_down
         what: version
         keys: {address: url}
+        note: A member asks its peers for their versions every few seconds, and this one did not answer.
+        source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T17:40:18.903Z","caller":"etcdserver/cluster_util.go:315","msg":"failed to reach the peer URL","address":"http://10.69.167.13:2380/version","remote-member-id":"90f7449674ebf272","error":"Get \"http://10.69.167.13:2380/version\": dial tcp 10.69.167.13:2380: i/o timeout"}'
             means: 'symptom Text:"Get \"http://10.69.167.13:2380/version\": dial tcp 10.69.167.13:2380: i/o timeout" Symptom:link_down timed_out Peer:90f7449674ebf272 What:version'
       - text: failed to get version
         sign: noise
+        note: The second line of a failed request for a peer's version. The line before it has the address.
+        source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T17:40:18.903Z","caller":"etcdserver/cluster_util.go:168","msg":"failed to get version","remote-member-id":"90f7449674ebf272","error":"Get \"http://10.69.167.13:2380/version\": dial tcp 10.69.167.13:2380: i/o timeout"}'
             means: 'symptom Text:"Get \"http://10.69.167.13:2380/version\": dial tcp 10.69.167.13:2380: i/o timeout" Symptom:noise timed_out Peer:90f7449674ebf272'
@@ -689,6 +856,8 @@ dialects:
         sign: send_dropped
         trouble: buffer_full
         keys: {message-type: type}
+        note: The queue of messages to this peer is full, mostly because the peer is down or slow. Raft sends the messages again.
+        source: server/etcdserver/api/rafthttp/peer.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/peer.go:7","msg":"dropped internal Raft message since sending buffer is full (overloaded network)","message-type":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","from":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","remote-peer-active":true}'
             means: 'symptom Symptom:send_dropped buffer_full Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
@@ -696,6 +865,8 @@ dialects:
         sign: send_dropped
         trouble: buffer_full
         keys: {message-type: type}
+        note: The queue of messages to this peer is full, mostly because the peer is down or slow. Raft sends the messages again.
+        source: server/etcdserver/api/rafthttp/remote.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/remote.go:7","msg":"dropped Raft message since sending buffer is full (overloaded network)","message-type":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","from":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","remote-peer-active":true}'
             means: 'symptom Symptom:send_dropped buffer_full Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
@@ -704,6 +875,7 @@ dialects:
         trouble: buffer_full
         way: in
         keys: {message-type: type, remote-peer-id: self, from: peer}
+        source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"rafthttp/stream.go:500","msg":"dropped internal Raft message since receiving buffer is full (overloaded network)","message-type":"MsgApp","local-member-id":"8e9e05c52164694d","from":"a2ab7b6697a74f25","remote-peer-id":"8e9e05c52164694d","remote-peer-active":true}'
             means: 'symptom Type:MsgApp Symptom:overload buffer_full in Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
@@ -712,6 +884,7 @@ dialects:
         trouble: buffer_full
         way: in
         keys: {message-type: type, remote-peer-id: self, from: peer}
+        source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/stream.go:7","msg":"dropped Raft message since receiving buffer is full (overloaded network)","message-type":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","from":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","remote-peer-active":true}'
             means: 'symptom Symptom:overload buffer_full in Self:8e9e05c52164694d=a2ab7b6697a74f25 Peer:8e9e05c52164694d'
@@ -719,6 +892,7 @@ dialects:
         sign: send_dropped
         trouble: address_unknown
         keys: {unknown-target-peer-id: peer}
+        source: server/etcdserver/api/rafthttp/transport.go v3.6.14
         samples:
           - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/transport.go:7","msg":"ignored message send request; unknown remote peer target","type":"8e9e05c52164694d","unknown-target-peer-id":"a2ab7b6697a74f25"}'
             means: 'symptom Symptom:send_dropped address_unknown Peer:a2ab7b6697a74f25'
@@ -726,6 +900,7 @@ dialects:
         sign: peer_refused
         trouble: peer_removed
         keys: {removed-member-id: peer}
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T16:17:47.622083Z","caller":"etcdserver/server.go:718","msg":"rejected Raft message from removed member","local-member-id":"15cc56b1a4efdd2","removed-member-id":"d950cecd5f6a23c7"}'
             means: 'symptom Symptom:peer_refused peer_removed Self:15cc56b1a4efdd2 Peer:d950cecd5f6a23c7'
@@ -733,6 +908,7 @@ dialects:
         sign: peer_refused
         trouble: peer_mismatch
         keys: {mismatch-member-id: peer}
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"rejected Raft message to mismatch member","local-member-id":"8e9e05c52164694d","mismatch-member-id":"8e9e05c52164694d"}'
             means: 'symptom Symptom:peer_refused peer_mismatch Self:8e9e05c52164694d Peer:8e9e05c52164694d'
@@ -740,6 +916,7 @@ dialects:
         sign: peer_refused
         trouble: peer_removed
         keys: {remote-peer-id-from: peer, remote-peer-id-stream-handler: self}
+        source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T16:17:47.620741Z","caller":"rafthttp/http.go:405","msg":"rejected stream from remote peer because it was removed","local-member-id":"7b491f3f9085a72","remote-peer-id-stream-handler":"7b491f3f9085a72","remote-peer-id-from":"d950cecd5f6a23c7"}'
             means: 'symptom Symptom:peer_refused peer_removed Self:7b491f3f9085a72 Peer:d950cecd5f6a23c7'
@@ -747,6 +924,8 @@ dialects:
         sign: peer_refused
         trouble: peer_mismatch
         keys: {remote-peer-id-from: peer, remote-peer-id-stream-handler: self}
+        note: A peer called that is not in this member's list. That is normal for a moment after a member is added.
+        source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T17:39:12.004Z","caller":"rafthttp/http.go:448","msg":"failed to find remote peer in cluster","local-member-id":"9ca47fa0b662404a","remote-peer-id-stream-handler":"9ca47fa0b662404a","remote-peer-id-from":"2c3d3eb84ba2b1f2","cluster-id":"b2b9f83648a19fbc"}'
             means: 'symptom Symptom:peer_refused peer_mismatch Self:9ca47fa0b662404a Peer:2c3d3eb84ba2b1f2'
@@ -754,6 +933,7 @@ dialects:
         sign: peer_refused
         trouble: peer_mismatch
         keys: {remote-peer-id-from: peer, remote-peer-id-stream-handler: self, remote-peer-id-header: text}
+        source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/http.go:7","msg":"ignored streaming request; ID mismatch","local-member-id":"8e9e05c52164694d","remote-peer-id-stream-handler":"a2ab7b6697a74f25","remote-peer-id-header":"a2ab7b6697a74f25","remote-peer-id-from":"a2ab7b6697a74f25","cluster-id":"8e9e05c52164694d"}'
             means: 'symptom Text:"a2ab7b6697a74f25" Symptom:peer_refused peer_mismatch Self:8e9e05c52164694d=a2ab7b6697a74f25 Peer:a2ab7b6697a74f25'
@@ -762,12 +942,15 @@ dialects:
         trouble: cluster_mismatch
         keys: {remote-peer-server-name: peer, remote-peer-id-from: peer}
         hook: readEtcdClusterIDs
+        note: The caller belongs to another cluster. One of the two was started with empty or restored data.
+        source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"rafthttp/http.go:511","msg":"request cluster ID mismatch","local-member-id":"8e9e05c52164694d","local-member-cluster-id":"4d50848464344ebc","local-member-server-version":"3.6.16","local-member-server-minimum-cluster-version":"3.0.0","remote-peer-server-name":"a2ab7b6697a74f25","remote-peer-server-version":"3.6.16","remote-peer-server-minimum-cluster-version":"3.0.0","remote-peer-cluster-id":"82d9cd709efdfced"}'
             means: 'symptom Text:"its cluster is 82d9cd709efdfced, ours is 4d50848464344ebc" Symptom:peer_refused cluster_mismatch Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
       - text: cluster ID mismatch
         sign: peer_refuses
         trouble: cluster_mismatch
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"cluster ID mismatch","local-member-id":"8e9e05c52164694d","local-member-revision":7,"local-member-compact-revision":7,"local-member-hash":7,"remote-peer-id":"a2ab7b6697a74f25","remote-peer-endpoints":["http://10.0.0.2:2380"],"error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:peer_refuses cluster_mismatch Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
@@ -775,6 +958,7 @@ dialects:
         sign: peer_refuses
         trouble: cluster_mismatch
         hook: readEtcdClusterIDs
+        source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T16:16:10.010085Z","caller":"rafthttp/stream.go:652","msg":"request sent was ignored by remote peer due to cluster ID mismatch","remote-peer-id":"4b46fcf29b986c4","remote-peer-cluster-id":"4d50848464344ebc","local-member-id":"159b144380e78ce6","local-member-cluster-id":"82d9cd709efdfced","error":"cluster ID mismatch"}'
             means: 'symptom Text:"cluster ID mismatch" Symptom:peer_refuses cluster_mismatch Self:159b144380e78ce6 Peer:4b46fcf29b986c4'
@@ -782,18 +966,21 @@ dialects:
         sign: peer_refuses
         trouble: cluster_mismatch
         hook: readEtcdClusterIDs
+        source: server/etcdserver/api/rafthttp/util.go v3.6.14
         samples:
           - line: '{"level":"error","ts":"2026-11-25T16:16:10.291443Z","caller":"rafthttp/util.go:99","msg":"request sent was ignored due to cluster ID mismatch","remote-peer-id":"4b46fcf29b986c4","remote-peer-cluster-id":"4d50848464344ebc","local-member-cluster-id":"82d9cd709efdfced","stacktrace":"go.etcd.io/etcd/server/v3/etcdserver/api/rafthttp.checkPostResponse\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/api/rafthttp/util.go:99\ngo.etcd.io/etcd/server/v3/etcdserver/api/rafthttp.(*pipeline).post\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/api/rafthttp/pipeline.go:163\ngo.etcd.io/etcd/server/v3/etcdserver/api/rafthttp.(*pipeline).handle\n\tgo.etcd.io/etcd/server/v3@v3.6.16/etcdserver/api/rafthttp/pipeline.go:100"}'
             means: 'symptom Text:"its cluster is 4d50848464344ebc, ours is 82d9cd709efdfced" Symptom:peer_refuses cluster_mismatch Peer:4b46fcf29b986c4'
       - text: request sent was ignored by peer
         sign: peer_refuses
         trouble: version_mismatch
+        source: server/etcdserver/api/rafthttp/util.go v3.6.14
         samples:
           - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/rafthttp/util.go:7","msg":"request sent was ignored by peer","remote-peer-id":"a2ab7b6697a74f25"}'
             means: 'symptom Symptom:peer_refuses version_mismatch Peer:a2ab7b6697a74f25'
       - text: request sent was ignored by remote peer due to server version incompatibility
         sign: peer_refuses
         trouble: version_mismatch
+        source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/stream.go:7","msg":"request sent was ignored by remote peer due to server version incompatibility","local-member-id":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:peer_refuses version_mismatch Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
@@ -801,6 +988,7 @@ dialects:
         sign: peer_refused
         trouble: version_mismatch
         keys: {remote-peer-server-name: peer}
+        source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/rafthttp/http.go:7","msg":"failed version compatibility check","local-member-id":"8e9e05c52164694d","local-member-cluster-id":"8e9e05c52164694d","local-member-server-version":"8e9e05c52164694d","local-member-server-minimum-cluster-version":"8e9e05c52164694d","remote-peer-server-name":"a2ab7b6697a74f25","remote-peer-server-version":"a2ab7b6697a74f25","remote-peer-server-minimum-cluster-version":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:peer_refused version_mismatch Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
@@ -808,47 +996,62 @@ dialects:
         sign: peer_refused
         trouble: version_mismatch
         keys: {remote-peer-server-name: peer}
+        source: server/etcdserver/api/rafthttp/http.go v3.5.33
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/http.go:7","msg":"failed to check version compatibility","local-member-id":"8e9e05c52164694d","local-member-cluster-id":"8e9e05c52164694d","local-member-server-version":"8e9e05c52164694d","local-member-server-minimum-cluster-version":"8e9e05c52164694d","remote-peer-server-name":"a2ab7b6697a74f25","remote-peer-server-version":"a2ab7b6697a74f25","remote-peer-server-minimum-cluster-version":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:peer_refused version_mismatch Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
       - text: 'cluster version of remote member is not compatible; too {}'
         sign: peer_refused
         trouble: version_mismatch
+        source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"cluster version of remote member is not compatible; too low","remote-member-id":"a2ab7b6697a74f25","remote-member-cluster-version":"a2ab7b6697a74f25","minimum-cluster-version-supported":"8e9e05c52164694d"}'
             means: 'symptom Symptom:peer_refused version_mismatch Peer:a2ab7b6697a74f25'
       - text: leader found higher-versioned member
         sign: noise
+        note: The members run different versions, as during a rolling upgrade. The cluster keeps the lowest.
+        source: server/etcdserver/version/monitor.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"leader found higher-versioned member","local-member-version":"8e9e05c52164694d","remote-member-id":"a2ab7b6697a74f25","remote-member-version":"a2ab7b6697a74f25"}'
             means: 'symptom Symptom:noise Peer:a2ab7b6697a74f25'
       - text: remotes server has mismatching etcd version
         sign: noise
+        note: The members run different versions, as during a rolling upgrade. The cluster keeps the lowest.
+        source: server/etcdserver/version/monitor.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"remotes server has mismatching etcd version","remote-member-id":"a2ab7b6697a74f25","current-server-version":"8e9e05c52164694d","target-version":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise Peer:a2ab7b6697a74f25'
       - text: 'failed to parse {:name} version of remote member'
         sign: noise
+        note: One answer of a peer could not be read. The request is repeated.
+        source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to parse server version of remote member","remote-member-id":"a2ab7b6697a74f25","remote-member-version":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Peer:a2ab7b6697a74f25'
       - text: failed to parse cluster ID
         sign: noise
+        note: One answer of a peer could not be read. The request is repeated.
+        source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to parse cluster ID","address":"8e9e05c52164694d","header":"8e9e05c52164694d","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: 'failed to read body of {}response'
         sign: noise
+        note: One answer of a peer could not be read. The request is repeated.
+        source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to read body of cluster response","address":"8e9e05c52164694d","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: failed to unmarshal cluster response
         sign: noise
+        note: One answer of a peer could not be read. The request is repeated.
+        source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to unmarshal cluster response","address":"8e9e05c52164694d","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: rejected connection on peer endpoint
         sign: peer_refused
+        note: A TLS handshake on the peer port failed. With EOF it is a port check; with a certificate error the caller cannot take part.
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"embed/config_logging.go:187","msg":"rejected connection on peer endpoint","remote-addr":"10.0.0.9:48822","server-name":"","error":"remote error: tls: bad certificate"}'
             means: 'symptom Text:"remote error: tls: bad certificate" Symptom:peer_refused tls_other'
@@ -857,6 +1060,7 @@ dialects:
         cases:
           - {if: {trouble: [tls_expired, tls_authority, tls_host]}, sign: request_failed, what: handshake, raises: etcd/client-certificate}
           - {if: {event.text: ['{}bad certificate{}', '{}incompatible key usage{}']}, sign: request_failed, what: handshake, raises: etcd/client-certificate}
+        note: A TLS handshake on the client port failed. With EOF it is a port check; with a certificate error that client is locked out.
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"embed/config_logging.go:161","msg":"rejected connection on client endpoint","remote-addr":"10.0.0.9:48822","server-name":"","error":"EOF"}'
             means: 'symptom Text:"EOF" Symptom:noise closed'
@@ -871,160 +1075,202 @@ dialects:
         what: name
         raises: etcd/name-unresolved
         keys: {url: peer}
+        source: pkg/netutil/netutil.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"netutil/netutil.go:121","msg":"failed to resolve URL Host","url":"http://infra9:2380","host":"infra9:2380","retry-interval":"1s","error":"lookup infra9 on 10.0.0.53:53: no such host"}'
             means: 'symptom Text:"lookup infra9 on 10.0.0.53:53: no such host" Symptom:link_down name_unknown Peer:infra9:2380 What:name Condition:etcd/name-unresolved'
       - text: resolved URL Host
         sign: noise
+        source: pkg/netutil/netutil.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.895014Z","caller":"netutil/netutil.go:113","msg":"resolved URL Host","url":"http://127.0.0.1:42333","host":"127.0.0.1:42333","resolved-addr":"127.0.0.1:42333"}'
             means: 'symptom Symptom:noise'
       - text: failed to get downgrade enabled status
         sign: noise
-        unverified: true
+        note: One answer of a peer could not be read. The request is repeated.
+        source: server/etcdserver/cluster_util.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/cluster_util.go:377","msg":"failed to get downgrade enabled status","remote-member-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Peer:a2ab7b6697a74f25'}
       - text: failed to unmarshal response
         sign: noise
+        note: One answer of a peer could not be read. The request is repeated.
+        source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to unmarshal response","address":"8e9e05c52164694d","remote-member-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Peer:a2ab7b6697a74f25'
       - text: failed to convert response
         sign: noise
+        note: One answer of a peer could not be read. The request is repeated.
+        source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to convert response","address":"8e9e05c52164694d","remote-member-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Peer:a2ab7b6697a74f25'
       - text: ignored unexpected streaming request path
         sign: noise
+        note: A request on the peer port was not a valid Raft request, and was refused.
+        source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/http.go:7","msg":"ignored unexpected streaming request path","local-member-id":"8e9e05c52164694d","remote-peer-id-stream-handler":"a2ab7b6697a74f25","path":"/var/lib/etcd/member/wal/7.wal"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: rate limit on stream reader with remote peer
         sign: noise
+        note: Dialling this peer again was delayed or given up, as when the member stops.
+        source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/stream.go:7","msg":"rate limit on stream reader with remote peer","stream-reader-type":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Self:8e9e05c52164694d Peer:a2ab7b6697a74f25 What:8e9e05c52164694d'
       - text: failed to read Raft message
         sign: noise
+        note: A peer's request ended before its message was complete. The sender tries again.
+        source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/http.go:7","msg":"failed to read Raft message","local-member-id":"8e9e05c52164694d","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Self:8e9e05c52164694d'
       - text: failed to unmarshal Raft message
         sign: peer_refused
         trouble: corrupted
+        source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/http.go:7","msg":"failed to unmarshal Raft message","local-member-id":"8e9e05c52164694d","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:peer_refused corrupted Self:8e9e05c52164694d'
       - text: failed to process Raft message
         sign: overload
         cases: *only-timeouts
+        source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T16:17:47.622140Z","caller":"rafthttp/peer.go:180","msg":"failed to process Raft message","error":"cannot process message from removed member"}'
             means: 'symptom Text:"cannot process message from removed member" Symptom:noise unclear'
       - text: failed to decode Raft message
         sign: unknown_error
-        unverified: true
+        source: server/etcdserver/api/rafthttp/http.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"rafthttp/http.go:235","msg":"failed to decode Raft message","local-member-id":"8e9e05c52164694d","remote-snapshot-sender-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out Self:8e9e05c52164694d'}
       - text: unexpected Raft message type
         sign: noise
+        note: A request on the peer port was not a valid Raft request, and was refused.
+        source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/http.go:7","msg":"unexpected Raft message type","local-member-id":"8e9e05c52164694d","remote-snapshot-sender-id":"a2ab7b6697a74f25","message-type":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: failed to parse path into ID
         sign: noise
+        note: A request on the peer port was not a valid Raft request, and was refused.
+        source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/http.go:7","msg":"failed to parse path into ID","local-member-id":"8e9e05c52164694d","remote-peer-id-stream-handler":"a2ab7b6697a74f25","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Self:8e9e05c52164694d'
       - text: 'started stream {}'
         sign: noise
+        source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.138Z","caller":"rafthttp/stream.go:166","msg":"started stream writer with remote peer","local-member-id":"2c3d3eb84ba2b1f2","remote-peer-id":"78dcf5746c00dd4b"}'
             means: 'symptom Symptom:noise Self:2c3d3eb84ba2b1f2 Peer:78dcf5746c00dd4b'
       - text: 'stopped stream {}'
         sign: noise
+        source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:17:47.621104Z","caller":"rafthttp/stream.go:441","msg":"stopped stream reader with remote peer","stream-reader-type":"stream Message","local-member-id":"d950cecd5f6a23c7","remote-peer-id":"15cc56b1a4efdd2"}'
             means: 'symptom Symptom:noise Self:d950cecd5f6a23c7 Peer:15cc56b1a4efdd2 What:stream Message'
       - text: started HTTP pipelining with remote peer
         sign: noise
+        source: server/etcdserver/api/rafthttp/pipeline.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.119Z","caller":"rafthttp/pipeline.go:71","msg":"started HTTP pipelining with remote peer","local-member-id":"2c3d3eb84ba2b1f2","remote-peer-id":"78dcf5746c00dd4b"}'
             means: 'symptom Symptom:noise Self:2c3d3eb84ba2b1f2 Peer:78dcf5746c00dd4b'
       - text: stopped HTTP pipelining with remote peer
         sign: noise
+        source: server/etcdserver/api/rafthttp/pipeline.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:17:47.621051Z","caller":"rafthttp/pipeline.go:85","msg":"stopped HTTP pipelining with remote peer","local-member-id":"d950cecd5f6a23c7","remote-peer-id":"15cc56b1a4efdd2"}'
             means: 'symptom Symptom:noise Self:d950cecd5f6a23c7 Peer:15cc56b1a4efdd2'
       - text: removing old peers from network
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.932492Z","caller":"etcdserver/server.go:1140","msg":"removing old peers from network"}'
             means: 'symptom Symptom:noise'
       - text: removed old peers from network
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.933411Z","caller":"etcdserver/server.go:1145","msg":"removed old peers from network"}'
             means: 'symptom Symptom:noise'
       - text: adding peers from new cluster configuration
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.933415Z","caller":"etcdserver/server.go:1146","msg":"adding peers from new cluster configuration"}'
             means: 'symptom Symptom:noise'
       - text: added peers from new cluster configuration
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.948898Z","caller":"etcdserver/server.go:1155","msg":"added peers from new cluster configuration"}'
             means: 'symptom Symptom:noise'
       - text: starting remote peer
         sign: noise
+        source: server/etcdserver/api/rafthttp/peer.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.119Z","caller":"rafthttp/peer.go:128","msg":"starting remote peer","remote-peer-id":"78dcf5746c00dd4b"}'
             means: 'symptom Symptom:noise Peer:78dcf5746c00dd4b'
       - text: started remote peer
         sign: noise
+        source: server/etcdserver/api/rafthttp/peer.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.141Z","caller":"rafthttp/peer.go:134","msg":"started remote peer","remote-peer-id":"78dcf5746c00dd4b"}'
             means: 'symptom Symptom:noise Peer:78dcf5746c00dd4b'
       - text: stopping remote peer
         sign: noise
+        source: server/etcdserver/api/rafthttp/peer.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:17:47.620948Z","caller":"rafthttp/peer.go:316","msg":"stopping remote peer","remote-peer-id":"15cc56b1a4efdd2"}'
             means: 'symptom Symptom:noise Peer:15cc56b1a4efdd2'
       - text: stopped remote peer
         sign: noise
+        source: server/etcdserver/api/rafthttp/peer.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:17:47.621115Z","caller":"rafthttp/peer.go:321","msg":"stopped remote peer","remote-peer-id":"15cc56b1a4efdd2"}'
             means: 'symptom Symptom:noise Peer:15cc56b1a4efdd2'
       - text: removed remote peer
         sign: noise
         keys: {removed-remote-peer-id: peer}
+        source: server/etcdserver/api/rafthttp/transport.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:17:47.620353Z","caller":"rafthttp/transport.go:354","msg":"removed remote peer","local-member-id":"7b491f3f9085a72","removed-remote-peer-id":"d950cecd5f6a23c7"}'
             means: 'symptom Symptom:noise Self:7b491f3f9085a72 Peer:d950cecd5f6a23c7'
       - text: updated remote peer
         sign: noise
+        source: server/etcdserver/api/rafthttp/transport.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:02:29.436513Z","caller":"rafthttp/transport.go:390","msg":"updated remote peer","local-member-id":"3f0e27cb4580a136","updated-remote-peer-id":"17e90af7e23bfb9a","updated-remote-peer-urls":["http://127.0.0.1:1"]}'
             means: 'symptom Symptom:noise Self:3f0e27cb4580a136'
       - text: set message encoder
         sign: noise
+        source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.154Z","caller":"rafthttp/stream.go:250","msg":"set message encoder","from":"2c3d3eb84ba2b1f2","to":"2c3d3eb84ba2b1f2","stream-type":"stream Message"}'
             means: 'symptom Symptom:noise'
       - text: 'initialized peer connections; fast-forwarding election ticks'
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.199Z","caller":"etcdserver/server.go:716","msg":"initialized peer connections; fast-forwarding election ticks","local-member-id":"2c3d3eb84ba2b1f2","forward-ticks":8,"forward-duration":"800ms","election-ticks":10,"election-timeout":"1s","active-remote-members":2}'
             means: 'symptom Symptom:noise Self:2c3d3eb84ba2b1f2'
       - text: starting initial election tick advance
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.148Z","caller":"etcdserver/server.go:691","msg":"starting initial election tick advance","election-ticks":10}'
             means: 'symptom Symptom:noise'
       - text: skipping initial election tick advance
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"skipping initial election tick advance","election-ticks":7}'
             means: 'symptom Symptom:noise'
       - text: 'started as single-node; fast-forwarding election ticks'
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:16:09.924136Z","caller":"etcdserver/server.go:483","msg":"started as single-node; fast-forwarding election ticks","local-member-id":"7d17927068b0de9b","forward-ticks":9,"forward-duration":"900ms","election-ticks":10,"election-timeout":"1s"}'
             means: 'symptom Symptom:noise Self:7d17927068b0de9b'
@@ -1033,12 +1279,16 @@ dialects:
       - text: 'leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk'
         sign: heartbeat_late
         keys: {to: '', exceeded-duration: dur, heartbeat-interval: heartbeat}
+        note: The leader sent two heartbeats more than twice the interval apart. It waited for its disk or had no CPU; one such line does no harm.
+        source: server/etcdserver/raft.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T17:21:19.631020Z","caller":"etcdserver/raft.go:387","msg":"leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk","to":"335f836de61cb01a","heartbeat-interval":"100ms","expected-duration":"200ms","exceeded-duration":"99.2µs"}'
             means: 'symptom Duration:99.2µs Symptom:heartbeat_late Heartbeat:100ms'
       - text: slow fdatasync
         sign: disk_slow
         what: fdatasync
+        note: A sync of the WAL took over a second. Every write waits for it, and a leader that waits this long can be replaced.
+        source: server/storage/wal/wal.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"wal/wal.go:816","msg":"slow fdatasync","took":"1.50128s","expected-duration":"1s"}'
             means: 'symptom Duration:1.50128s Symptom:disk_slow What:fdatasync'
@@ -1049,6 +1299,8 @@ dialects:
         cases:
           - {if: {prefix: 'read-only{}', trouble: timed_out}, sign: request_failed}
           - {if: {prefix: 'read-only{}'}, sign: read_slow}
+        note: A request took longer than the limit, by default 100 ms. A slow disk, too little CPU or a read of many keys causes it; a few do no harm.
+        source: server/etcdserver/txn/util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"txn/util.go:93","msg":"apply request took too long","took":"7.000123s","expected-duration":"100ms","prefix":"read-only range ","request":"key:\"a\" ","response":"","error":"etcdserver: request timed out"}'
             means: 'symptom Duration:7.000123s Text:"etcdserver: request timed out" Symptom:request_failed timed_out What:read-only range'
@@ -1060,6 +1312,8 @@ dialects:
       - text: failed to apply request
         sign: noise
         cases: [{if: {error: '{}no space{}'}, sign: quota_exceeded}]
+        note: 'A committed request returned an error to its client, such as an unknown lease. Only "no space" concerns the cluster.'
+        source: server/etcdserver/txn/util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T16:22:18.613133Z","caller":"txn/util.go:46","msg":"failed to apply request","took":"280ns","request":"header:<ID:14109674362272901476 > put:<key:\"key-3-97\" value_size:20000 >","response":"","error":"etcdserver: no space"}'
             means: 'symptom Duration:280ns Text:"etcdserver: no space" Symptom:quota_exceeded unclear'
@@ -1070,6 +1324,8 @@ dialects:
         cases:
           - {if: {level: debug}, sign: noise}
           - {if: {event.what: ['{}/Lock', '{}/Campaign', '{}/Defragment', '{}/Hash', '{}/HashKV', '{}/Compact', '{}/Authenticate']}, sign: noise}
+        note: The timing of one slow request. It matters if there are many, or if they take seconds.
+        source: server/etcdserver/api/v3rpc/interceptor.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"v3rpc/interceptor.go:202","msg":"request stats","start time":"2024-01-02T15:04:00Z","time spent":"5.1s","remote":"10.0.0.9:5","response type":"/etcdserverpb.Maintenance/Defragment"}'
             means: 'symptom Duration:5.1s Symptom:noise What:/etcdserverpb.Maintenance/Defragment'
@@ -1077,6 +1333,7 @@ dialects:
         sign: request_slow
         keys: {duration: dur}
         hook: readEtcdTrace
+        note: The timing of one slow request. It matters if there are many, or if they take seconds.
         samples:
           - line: '{"level":"info","ts":"2024-01-02T15:04:05.123456Z","caller":"traceutil/trace.go:172","msg":"trace[1321729034] put","detail":"{key:a; req_size:76; response_revision:123; }","duration":"1.203567256s","start":"2024-01-02T15:04:04Z","end":"2024-01-02T15:04:05.1Z","steps":["trace[1321729034] ''process raft request''  (duration: 1.203500707s)"],"step_count":1}'
             means: 'symptom Duration:1.203567256s Symptom:request_slow What:put'
@@ -1086,6 +1343,7 @@ dialects:
         sign: request_failed
         what: client
         hook: readEtcdOwnClient
+        note: A request of etcd's client library failed and may be tried again. The error is the server's answer, or says that none came.
         samples:
           - line: '{"level":"warn","ts":"2024-05-13T10:11:12.104Z","logger":"etcd-client","caller":"v3@v3.5.13-k3s1/retry_interceptor.go:62","msg":"retrying of unary invoker failed","target":"etcd-endpoints://0xc000d1c000/127.0.0.1:2379","attempt":0,"error":"rpc error: code = Unavailable desc = etcdserver: request timed out"}'
             means: 'symptom Text:"rpc error: code = Unavailable desc = etcdserver: request timed out" Symptom:request_failed timed_out What:client'
@@ -1095,10 +1353,13 @@ dialects:
         sign: noise
         # Clients of etcd use this library too. Kubernetes' API server logs in klog's text, and etcd does not.
         cases: [{if: {envelope: klog}, skip: true}]
+        note: A gRPC client could not connect. etcd's own client does that while the server starts or stops.
         unverified: true
       - text: waiting for ReadIndex response took too long, retrying
         sign: read_slow
         keys: {retry-timeout: dur}
+        note: The leader has not confirmed a read within half a second. The leader is slow, missing, or cannot reach a majority.
+        source: server/etcdserver/v3_server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-04-27T11:44:05.827Z","caller":"etcdserver/v3_server.go:840","msg":"waiting for ReadIndex response took too long, retrying","sent-request-id":9013322111,"retry-timeout":"500ms"}'
             means: 'symptom Duration:500ms Symptom:read_slow'
@@ -1106,113 +1367,154 @@ dialects:
         sign: request_failed
         what: read index
         keys: {timeout: dur}
+        note: A read failed, because no leader confirmed it in time. Look for an election or a lost majority at the same time.
+        source: server/etcdserver/v3_server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/v3_server.go:7","msg":"timed out waiting for read index response (local node might have slow network)","timeout":"1.5s"}'
             means: 'symptom Duration:1.5s Symptom:request_failed What:read index'
       - text: ignored out-of-date read index response
         sign: noise
+        note: The answer to a read came after that read had timed out.
+        source: server/etcdserver/v3_server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/v3_server.go:7","msg":"ignored out-of-date read index response; local node read indexes queueing up and waiting to be in sync with leader","sent-request-id":7,"received-request-id":7}'
             means: 'symptom Symptom:noise'
       - text: failed to get read index from Raft
         sign: request_failed
         what: read index
+        source: server/etcdserver/v3_server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/v3_server.go:7","msg":"failed to get read index from Raft","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:read index'
       - text: 'first commit in current term: resending ReadIndex request'
         sign: noise
+        source: server/etcdserver/v3_server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/v3_server.go:7","msg":"first commit in current term: resending ReadIndex request"}'
             means: 'symptom Symptom:noise'
       - text: timed out sending read state
         sign: loop_slow
         keys: {timeout: dur}
+        source: server/etcdserver/raft.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/raft.go:7","msg":"timed out sending read state","timeout":"1.5s"}'
             means: 'symptom Duration:1.5s Symptom:loop_slow'
       - text: 'serving /health false; no leader'
         sign: no_leader
         what: health
-        unverified: true
+        source: server/etcdserver/api/etcdhttp/health.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/health.go:214","msg":"serving /health false; no leader"}', means: 'symptom Symptom:no_leader What:health'}
       - text: serving /health false due to an alarm
         sign: quota_exceeded
         keys: {alarm: text}
         cases: *alarm
-        unverified: true
+        source: server/etcdserver/api/etcdhttp/health.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/health.go:202","msg":"serving /health false due to an alarm","alarm":"NOSPACE"}', means: 'symptom Text:"NOSPACE" Symptom:quota_exceeded'}
       - text: 'serving /health false; {}'
         sign: request_failed
         what: health
         cases: *only-timeouts
+        source: server/etcdserver/api/etcdhttp/health.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdhttp/health.go:233","msg":"serving /health false; Range fails","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:health'
       - text: serving /health true
         sign: noise
-        unverified: true
+        source: server/etcdserver/api/etcdhttp/health.go v3.6.14
+        samples:
+          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/health.go:232","msg":"serving /health true"}', means: 'symptom Symptom:noise'}
       - text: '/health error'
-        sign: noise
+        sign: request_failed
         keys: {output: err}
         hook: readEtcdHealth
-        unverified: true
+        what: health
+        note: 'The answer to /health was "false". The line before it says why.'
+        source: server/etcdserver/api/etcdhttp/health.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/health.go:81","msg":"/health error"}', means: 'symptom Symptom:request_failed What:health'}
       - text: '/health OK'
         sign: noise
-        unverified: true
+        source: server/etcdserver/api/etcdhttp/health.go v3.6.14
+        samples:
+          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/health.go:106","msg":"/health OK"}', means: 'symptom Symptom:noise'}
       - text: Health check error
-        sign: noise
-        keys: {reason: err}
+        sign: request_failed
+        keys: {reason: text}
         hook: readEtcdHealth
+        what: health
+        note: 'A check of /readyz or /livez failed, and the reason names it. Kubernetes restarts a member whose /livez keeps failing.'
+        source: server/etcdserver/api/etcdhttp/health.go v3.6.14
         samples:
           - line: '{"level":"error","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdhttp/health.go:400","msg":"Health check error","path":"/readyz","reason":"[+]data_corruption ok\n[-]linearizable_read failed: etcdserver: no leader\n","status-code":503}'
             means: 'symptom Text:"[+]data_corruption ok\n[-]linearizable_read failed: etcdserver: no leader\n" Symptom:no_leader no_leader What:health'
       - text: Health check OK
         sign: noise
-        unverified: true
+        source: server/etcdserver/api/etcdhttp/health.go v3.6.14
+        samples:
+          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/health.go:355","msg":"Health check OK","reason":"[-]serializable_read failed: context deadline exceeded"}', means: 'symptom Symptom:noise'}
       - text: Health request error
         sign: noise
-        unverified: true
+        note: A health request used another HTTP method than GET.
+        source: server/etcdserver/api/etcdhttp/health.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/health.go:338","msg":"Health request error"}', means: 'symptom Symptom:noise'}
       - text: '/health excluded alarm'
         sign: noise
-        unverified: true
+        source: server/etcdserver/api/etcdhttp/health.go v3.6.14
+        samples:
+          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/health.go:189","msg":"/health excluded alarm","alarm":"NONE"}', means: 'symptom Symptom:noise'}
       - text: '80% of file descriptors are used'
         sign: overload
         what: file descriptors
-        unverified: true
+        source: server/etcdserver/metrics.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/metrics.go:216","msg":"80% of file descriptors are used"}', means: 'symptom Symptom:overload What:file descriptors'}
       - text: failed to revoke lease
         sign: request_failed
         cases: *only-timeouts
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-03-02T08:04:00.300Z","caller":"etcdserver/server.go:1","msg":"failed to revoke lease","error":"etcdserver: request timed out"}'
             means: 'symptom Text:"etcdserver: request timed out" Symptom:request_failed timed_out'
       - text: snapshotting taking too long to transfer
         sign: noise
-        unverified: true
+        note: A snapshot or backup has been in transfer for a long time. The database file cannot reuse freed pages until it ends.
+        source: server/storage/backend/backend.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"backend/backend.go:376","msg":"snapshotting taking too long to transfer"}', means: 'symptom Symptom:noise'}
 
       # Leadership.
       - text: leadership transfer starting
         sign: transfer
         keys: {transferee-member-id: peer}
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:23:31.973809Z","caller":"etcdserver/server.go:1257","msg":"leadership transfer starting","local-member-id":"6f4439dcc6214b2","current-leader-member-id":"6f4439dcc6214b2","transferee-member-id":"88d8cfd115507874"}'
             means: 'symptom Symptom:transfer Self:6f4439dcc6214b2 Peer:88d8cfd115507874'
       - text: leadership transfer finished
         sign: transferred
         keys: {new-leader-member-id: peer}
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:23:32.074727Z","caller":"etcdserver/server.go:1274","msg":"leadership transfer finished","local-member-id":"6f4439dcc6214b2","old-leader-member-id":"6f4439dcc6214b2","new-leader-member-id":"88d8cfd115507874","took":"100.916013ms"}'
             means: 'symptom Duration:100.916013ms Symptom:transferred Self:6f4439dcc6214b2 Peer:88d8cfd115507874'
       - text: leadership transfer failed
         sign: transfer_failed
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T16:24:42.631039Z","caller":"etcdserver/server.go:1336","msg":"leadership transfer failed","local-member-id":"c3cd719c930321f5","error":"etcdserver: unhealthy cluster"}'
             means: 'symptom Text:"etcdserver: unhealthy cluster" Symptom:transfer_failed unclear Self:c3cd719c930321f5'
       - text: 'skipped leadership transfer; local server is not leader'
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:26:20.901439Z","caller":"etcdserver/server.go:1288","msg":"skipped leadership transfer; local server is not leader","local-member-id":"629e419efe555280","current-leader-member-id":"0"}'
             means: 'symptom Symptom:noise Self:629e419efe555280'
       - text: skipped leadership transfer for single voting member cluster
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"skipped leadership transfer for single voting member cluster","local-member-id":"8e9e05c52164694d","current-leader-member-id":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
@@ -1222,6 +1524,7 @@ dialects:
         sign: member_removed
         keys: {removed-remote-peer-id: peer}
         hook: readEtcdRemoval
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-01-02T15:04:05.123456Z","msg":"removed member","cluster-id":"4d1f407773c4bc3a","local-member-id":"a2ab7b6697a74f25","removed-remote-peer-id":"a2ab7b6697a74f25","removed-remote-peer-urls":["http://127.0.0.1:46883"],"removed-remote-peer-is-learner":false}'
             means: 'symptom Symptom:self_removed Self:a2ab7b6697a74f25=127.0.0.1:46883'
@@ -1229,91 +1532,119 @@ dialects:
         sign: member_promoted
         raises: joined
         keys: {promoted-member-id: peer}
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:56.884562Z","caller":"membership/cluster.go:550","msg":"promote member","cluster-id":"f6f57d211b92bc9f","local-member-id":"72e585a422df5e20","promoted-member-id":"29a4c306d600a39f"}'
             means: 'symptom Symptom:member_promoted Self:72e585a422df5e20 Peer:29a4c306d600a39f Condition:joined'
       - text: applied a configuration change through raft
         sign: membership
         keys: {raft-conf-change: text, raft-conf-change-node-id: peer}
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:07:42.007560Z","caller":"etcdserver/server.go:1782","msg":"applied a configuration change through raft","local-member-id":"9b32e49980abe1c5","raft-conf-change":"ConfChangeAddNode","raft-conf-change-node-id":"64d5e271a13215fd"}'
             means: 'symptom Text:"ConfChangeAddNode" Symptom:membership Self:9b32e49980abe1c5 Peer:64d5e271a13215fd'
       - text: ignore already removed member
         sign: noise
+        note: A change of members was applied a second time, as when the log is replayed at a start. Nothing changes.
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"ignore already removed member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","removed-remote-peer-id":"a2ab7b6697a74f25"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: skipped removing already removed member
         sign: noise
+        note: A change of members was applied a second time, as when the log is replayed at a start. Nothing changes.
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/membership/cluster.go:7","msg":"skipped removing already removed member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","removed-remote-peer-id":"a2ab7b6697a74f25"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: skipped attributes update of removed member
         sign: noise
+        note: A change of members was applied a second time, as when the log is replayed at a start. Nothing changes.
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/membership/cluster.go:7","msg":"skipped attributes update of removed member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","updated-peer-id":"a2ab7b6697a74f25"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: ignored already updated member
         sign: noise
+        note: A change of members was applied a second time, as when the log is replayed at a start. Nothing changes.
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"ignored already updated member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","updated-remote-peer-id":"a2ab7b6697a74f25","updated-remote-peer-urls":["http://10.0.0.2:2380"],"updated-remote-peer-is-learner":true}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: ignore already promoted member
         sign: noise
+        note: A change of members was applied a second time, as when the log is replayed at a start. Nothing changes.
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"ignore already promoted member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: ignore promoting non-existent member
         sign: noise
+        note: A change of members was applied a second time, as when the log is replayed at a start. Nothing changes.
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"ignore promoting non-existent member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","promoted-member-id":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: 'Skipped {} non-existent member in '
         sign: noise
+        note: A change of members was applied a second time, as when the log is replayed at a start. Nothing changes.
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"Skipped promoting non-existent member in v2store","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","promoted-member-id":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: Forcibly apply member promotion request in v3store
         sign: noise
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"Forcibly apply member promotion request in v3store","member":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise'
       - text: failed to promote a member
         sign: membership_refused
         keys: {member-id: peer}
-        unverified: true
+        source: server/etcdserver/api/etcdhttp/peer.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/peer.go:161","msg":"failed to promote a member","member-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:membership_refused timed_out Peer:a2ab7b6697a74f25'}
       - text: 'number of started member is 1; can accept add member request'
         sign: noise
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"api/membership/cluster.go:7","msg":"number of started member is 1; can accept add member request"}'
             means: 'symptom Symptom:noise'
       - text: Failed to monitor cluster version
         sign: noise
+        note: The leader could not commit the cluster's version, and tries again in a few seconds.
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"Failed to monitor cluster version","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: Syncing member in v3store
         sign: noise
+        note: The older store of the member list is copied to the newer one, which repairs a promotion that was not stored.
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"Syncing member in v3store","member":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise'
       - text: 'Removed {:name} from the backend'
         sign: noise
+        source: server/storage/schema/membership.go v3.6.14
         samples:
           - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/store.go:7","msg":"Removed member from the backend","member":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise'
       - text: Trimming membership information from the backend
         sign: noise
+        source: server/storage/schema/membership.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/store.go:7","msg":"Trimming membership information from the backend..."}'
             means: 'symptom Symptom:noise'
       - text: Bootstrapping cluster using v3 discovery
         sign: noise
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/bootstrap.go:7","msg":"Bootstrapping cluster using v3 discovery."}'
             means: 'symptom Symptom:noise'
       - text: V2 discovery is deprecated
         sign: noise
+        note: A deprecated way to find the first members. It is used only at the very first start.
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/bootstrap.go:7","msg":"V2 discovery is deprecated!"}'
             means: 'symptom Symptom:noise'
@@ -1321,64 +1652,78 @@ dialects:
         sign: join_failed
         what: v2 store
         raises: etcd/v2-data
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"illegal v2store content","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:join_failed timed_out What:v2 store Condition:etcd/v2-data'
       - text: 'aborting cluster version update; server is stopped'
         sign: noise
+        note: The member was stopped before this write was committed.
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"aborting cluster version update; server is stopped","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: failed to update cluster version
         sign: noise
+        note: The leader could not commit the cluster's version, and tries again in a few seconds.
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"failed to update cluster version","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: setting up initial cluster version
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.915Z","caller":"etcdserver/server.go:2528","msg":"setting up initial cluster version","cluster-version":"3.4"}'
             means: 'symptom Symptom:noise'
       - text: updating cluster version
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:26:19.961233Z","caller":"etcdserver/server.go:2439","msg":"updating cluster version using v3 API","from":"3.0","to":"3.6"}'
             means: 'symptom Symptom:noise'
       - text: cluster version is updated
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.921Z","caller":"etcdserver/server.go:2560","msg":"cluster version is updated","cluster-version":"3.4"}'
             means: 'symptom Symptom:noise'
       - text: enabled capabilities for version
         sign: noise
+        source: server/etcdserver/api/capability.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.921Z","caller":"api/capability.go:76","msg":"enabled capabilities for version","cluster-version":"3.4"}'
             means: 'symptom Symptom:noise'
       - text: 'rejecting member {} request; not enough healthy members'
         sign: membership_refused
         trouble: unavailable
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-03-02T08:09:01.000Z","caller":"etcdserver/server.go:1700","msg":"rejecting member add request; not enough healthy members","error":"etcdserver: re-configuration failed due to not enough started members"}'
             means: 'symptom Text:"etcdserver: re-configuration failed due to not enough started members" Symptom:membership_refused unavailable'
       - text: 'rejecting member {} request; local member has not been connected to {text}'
         sign: membership_refused
         trouble: unavailable
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"rejecting member add request; local member has not been connected to all peers, reconfigure breaks active quorum","local-member-id":"8e9e05c52164694d","requested-member-add":"8e9e05c52164694d","error":"context deadline exceeded"}'
             means: 'symptom Text:"all peers, reconfigure breaks active quorum" Symptom:membership_refused unavailable Self:8e9e05c52164694d'
       - text: 'rejecting member {text}'
         sign: membership_refused
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/membership/cluster.go:7","msg":"rejecting member add; started member will be less than quorum","number-of-started-member":7,"quorum":7,"cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d"}'
             means: 'symptom Text:"add; started member will be less than quorum" Symptom:membership_refused Self:8e9e05c52164694d'
       - text: 'rejecting promote learner: learner is not ready'
         sign: membership_refused
         raises: etcd/learner-not-ready
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"rejecting promote learner: learner is not ready","learner-ready-percent":0.7,"ready-percent-threshold":0.7}'
             means: 'symptom Symptom:membership_refused Condition:etcd/learner-not-ready'
       - text: Validation on configuration change failed
         sign: membership_refused
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"Validation on configuration change failed","shouldApplyV3":true,"error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:membership_refused timed_out'
@@ -1387,55 +1732,65 @@ dialects:
       - text: triggering snapshot
         sign: snapshot_made
         keys: {local-member-applied-index: index}
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:35:34.998056Z","caller":"etcdserver/server.go:2215","msg":"triggering snapshot","local-member-id":"fd392a9f7d074ab7","local-member-applied-index":41,"local-member-snapshot-index":0,"local-member-snapshot-count":40,"snapshot-forced":false}'
             means: 'symptom Index:41 Symptom:snapshot_made Self:fd392a9f7d074ab7'
       - text: saved snapshot
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:35:35.001770Z","caller":"etcdserver/server.go:2260","msg":"saved snapshot to disk","snapshot-index":41}'
             means: 'symptom Symptom:noise'
       - text: compacted Raft logs
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"compacted Raft logs","compact-index":7}'
             means: 'symptom Symptom:noise'
       - text: sending merged snapshot
         sign: snapshot_sent
         keys: {from: self, to: peer}
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.922045Z","caller":"etcdserver/server.go:1868","msg":"sending merged snapshot","from":"72e585a422df5e20","to":"29a4c306d600a39f","bytes":62860,"size":"63 kB"}'
             means: 'symptom Symptom:snapshot_sent Self:72e585a422df5e20 Peer:29a4c306d600a39f'
       - text: sent merged snapshot
         sign: noise
         keys: {from: self, to: peer}
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:35:57.746123Z","caller":"etcdserver/server.go:1886","msg":"sent merged snapshot","from":"cfea5d64f11058f0","to":"fd392a9f7d074ab7","bytes":13218622,"size":"13 MB","took":"3.920641785s"}'
             means: 'symptom Duration:3.920641785s Symptom:noise Self:cfea5d64f11058f0 Peer:fd392a9f7d074ab7'
       - text: sending database snapshot
         sign: noise
+        source: server/etcdserver/api/rafthttp/snapshot_sender.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.922192Z","caller":"rafthttp/snapshot_sender.go:82","msg":"sending database snapshot","snapshot-index":148,"remote-peer-id":"29a4c306d600a39f","bytes":62860,"size":"63 kB"}'
             means: 'symptom Symptom:noise Peer:29a4c306d600a39f'
       - text: sent database snapshot
         sign: noise
+        source: server/etcdserver/api/rafthttp/snapshot_sender.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.923650Z","caller":"rafthttp/snapshot_sender.go:131","msg":"sent database snapshot","snapshot-index":148,"remote-peer-id":"29a4c306d600a39f","bytes":62860,"size":"63 kB"}'
             means: 'symptom Symptom:noise Peer:29a4c306d600a39f'
       - text: failed to send database snapshot
         sign: snapshot_send_failed
         keys: {snapshot-index: index}
+        source: server/etcdserver/api/rafthttp/snapshot_sender.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T17:35:57.746066Z","caller":"rafthttp/snapshot_sender.go:100","msg":"failed to send database snapshot","snapshot-index":2014,"remote-peer-id":"fd392a9f7d074ab7","bytes":13218622,"size":"13 MB","error":"read tcp 127.0.0.1:43880->127.0.0.1:42275: read: connection reset by peer"}'
             means: 'symptom Index:2014 Text:"read tcp 127.0.0.1:43880->127.0.0.1:42275: read: connection reset by peer" Symptom:snapshot_send_failed reset Peer:fd392a9f7d074ab7'
       - text: receiving database snapshot
         sign: snapshot_arrived
         keys: {remote-snapshot-sender-id: peer, incoming-snapshot-index: index}
+        source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.922531Z","caller":"rafthttp/http.go:267","msg":"receiving database snapshot","local-member-id":"29a4c306d600a39f","remote-snapshot-sender-id":"72e585a422df5e20","incoming-snapshot-index":148,"incoming-snapshot-message-size-bytes":9612,"incoming-snapshot-message-size":"9.6 kB"}'
             means: 'symptom Index:148 Symptom:snapshot_arrived Self:29a4c306d600a39f Peer:72e585a422df5e20'
       - text: received and saved database snapshot
         sign: noise
+        source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.923524Z","caller":"rafthttp/http.go:296","msg":"received and saved database snapshot","local-member-id":"29a4c306d600a39f","remote-snapshot-sender-id":"72e585a422df5e20","incoming-snapshot-index":148,"incoming-snapshot-size-bytes":53248,"incoming-snapshot-size":"53 kB","download-took":"1.225288ms"}'
             means: 'symptom Symptom:noise Self:29a4c306d600a39f'
@@ -1446,40 +1801,49 @@ dialects:
         cases:
           - {if: {trouble: [disk_full, disk_broken]}, clear: peer}
           - {sign: link_down, way: in}
+        source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"rafthttp/http.go:300","msg":"failed to save incoming database snapshot","local-member-id":"8e9e05c52164694d","remote-snapshot-sender-id":"a2ab7b6697a74f25","incoming-snapshot-index":7,"error":"unexpected EOF"}'
             means: 'symptom Index:7 Text:"unexpected EOF" Symptom:link_down closed in Self:8e9e05c52164694d Peer:a2ab7b6697a74f25 What:snapshot'
       - text: failed to receive database snapshot
         sign: noise
+        note: A snapshot transfer broke off. The sender logs the failure with the peer, and tries again.
         unverified: true
       - text: failed to send database snapshot to writer
         sign: noise
+        note: A snapshot transfer broke off. The sender logs the failure with the peer, and tries again.
+        source: server/etcdserver/snapshot_merge.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T17:36:21.760082Z","caller":"etcdserver/snapshot_merge.go:70","msg":"failed to send database snapshot to writer","size":"22 MB","error":"io: read/write on closed pipe"}'
             means: 'symptom Text:"io: read/write on closed pipe" Symptom:noise unclear'
       - text: sent database snapshot to writer
         sign: noise
+        source: server/etcdserver/snapshot_merge.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.922742Z","caller":"etcdserver/snapshot_merge.go:64","msg":"sent database snapshot to writer","bytes":53248,"size":"53 kB"}'
             means: 'symptom Symptom:noise'
       - text: applied incoming Raft snapshot
         sign: snapshot_applied
         keys: {snapshot-index: index}
+        source: server/etcdserver/raft.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.927384Z","caller":"etcdserver/raft.go:276","msg":"applied incoming Raft snapshot","snapshot-index":148}'
             means: 'symptom Index:148 Symptom:snapshot_applied'
       - text: applying snapshot
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.926725Z","caller":"etcdserver/server.go:1013","msg":"applying snapshot","current-snapshot-index":0,"current-applied-index":0,"incoming-leader-snapshot-index":148,"incoming-leader-snapshot-term":2}'
             means: 'symptom Symptom:noise'
       - text: applied snapshot
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.948911Z","caller":"etcdserver/server.go:1021","msg":"applied snapshot","current-snapshot-index":148,"current-applied-index":148,"incoming-leader-snapshot-index":148,"incoming-leader-snapshot-term":2}'
             means: 'symptom Symptom:noise'
       - text: 'applySnapshot: opened snapshot backend'
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.930255Z","caller":"etcdserver/server.go:1057","msg":"applySnapshot: opened snapshot backend"}'
             means: 'symptom Symptom:noise'
@@ -1490,30 +1854,37 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: restored cluster configuration
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.932488Z","caller":"etcdserver/server.go:1139","msg":"restored cluster configuration"}'
             means: 'symptom Symptom:noise'
       - text: restore consistentIndex
         sign: recovered
         keys: {index: applied}
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:49:23.270548Z","caller":"etcdserver/server.go:628","msg":"restore consistentIndex","index":0}'
             means: 'symptom Applied:0 Symptom:recovered'
       - text: kvstore restored
         sign: noise
+        source: server/storage/mvcc/kvstore.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:49:23.270530Z","caller":"mvcc/kvstore.go:435","msg":"kvstore restored","current-rev":1}'
             means: 'symptom Symptom:noise'
       - text: Recovering from snapshot backend
         sign: noise
-        unverified: true
+        source: server/storage/backend.go v3.6.14
+        samples:
+          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"storage/backend.go:111","msg":"Recovering from snapshot backend"}', means: 'symptom Symptom:noise'}
       - text: Skipping snapshot backend
         sign: noise
+        source: server/storage/backend.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:25:58.362159Z","caller":"storage/backend.go:108","msg":"Skipping snapshot backend","consistent-index":907,"snapshot-index":808}'
             means: 'symptom Symptom:noise'
       - text: recovered v3 backend
         sign: noise
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:17:18.930129Z","caller":"etcdserver/bootstrap.go:232","msg":"recovered v3 backend","backend-size-bytes":45056,"backend-size":"45 kB","backend-size-in-use-bytes":32768,"backend-size-in-use":"33 kB"}'
             means: 'symptom Symptom:noise'
@@ -1529,6 +1900,8 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: consistent index was never saved
         sign: noise
+        note: Normal for a member that is new or has not made a snapshot yet.
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"consistent index was never saved","snapshot-index":7}'
             means: 'symptom Symptom:noise'
@@ -1539,22 +1912,26 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: Applying entries
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"Applying entries","num-entries":7}'
             means: 'symptom Symptom:noise'
       - text: Applying entry
         sign: noise
         keys: {consistent-index: applied, entry-index: commit, index: commit, entry-term: logterm, term: logterm}
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"debug","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdserver/server.go:1933","msg":"Applying entry","consistent-index":1203,"entry-index":1204,"entry-term":3,"entry-type":"EntryNormal"}'
             means: 'symptom LogTerm:3 Commit:1204 Applied:1203 Symptom:noise'
       - text: applyEntryNormal
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"applyEntryNormal","V2request":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise'
       - text: apply entry normal
         sign: noise
+        source: server/etcdserver/server.go v3.5.33
         samples:
           - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"apply entry normal","consistent-index":7,"entry-index":7,"should-applyV3":true}'
             means: 'symptom Symptom:noise'
@@ -1567,6 +1944,7 @@ dialects:
         trouble: corrupted
         what: snapshot
         quote: true
+        source: server/etcdserver/api/snap/snapshotter.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"snap file is corrupt","path":"/var/lib/etcd/member/wal/7.wal","prev-crc":7,"new-crc":7}'
             means: 'symptom Text:"snap file is corrupt" Symptom:storage_broken corrupted What:snapshot'
@@ -1574,6 +1952,7 @@ dialects:
         sign: storage_broken
         trouble: corrupted
         what: snapshot
+        source: server/etcdserver/api/snap/snapshotter.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"failed to unmarshal snappb.Snapshot","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:storage_broken corrupted What:snapshot'
@@ -1581,6 +1960,7 @@ dialects:
         sign: storage_broken
         trouble: corrupted
         what: snapshot
+        source: server/etcdserver/api/snap/snapshotter.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"failed to unmarshal raftpb.Snapshot","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:storage_broken corrupted What:snapshot'
@@ -1589,6 +1969,7 @@ dialects:
         trouble: corrupted
         what: snapshot
         quote: true
+        source: server/etcdserver/api/snap/snapshotter.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"failed to read empty snapshot data","path":"/var/lib/etcd/member/wal/7.wal"}'
             means: 'symptom Text:"failed to read empty snapshot data" Symptom:storage_broken corrupted What:snapshot'
@@ -1596,6 +1977,7 @@ dialects:
         sign: storage_broken
         what: snapshot
         cases: *only-disk
+        source: server/etcdserver/api/snap/snapshotter.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"failed to read a snap file","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:snapshot'
@@ -1603,66 +1985,89 @@ dialects:
         sign: storage_broken
         what: snapshot
         cases: *only-disk
+        source: server/etcdserver/api/snap/snapshotter.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"failed to write a snap file","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:snapshot'
       - text: renamed to a broken snap file
         sign: noise
+        note: A snapshot file that could not be read is set aside, and an older one is tried. The line before it has the reason.
+        source: server/etcdserver/api/snap/snapshotter.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"renamed to a broken snap file","path":"/var/lib/etcd/member/wal/7.wal","broken-path":"/var/lib/etcd/member/wal/7.wal"}'
             means: 'symptom Symptom:noise'
       - text: failed to rename a broken snap file
         sign: noise
+        note: A snapshot file that could not be read is set aside, and an older one is tried. The line before it has the reason.
+        source: server/etcdserver/api/snap/snapshotter.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-03-02T08:09:01.000Z","caller":"snap/snapshotter.go:104","msg":"failed to rename a broken snap file","error":"rename a b: no space left on device"}'
             means: 'symptom Text:"rename a b: no space left on device" Symptom:storage_broken disk_full'
       - text: failed to remove a broken snap file
         sign: noise
+        note: A snapshot file that could not be read is set aside, and an older one is tried. The line before it has the reason.
+        source: server/etcdserver/api/snap/snapshotter.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"failed to remove a broken snap file","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: 'found unexpected non-snap file; skipping'
         sign: noise
+        note: A file that etcd did not write lies among its data, and is ignored.
+        source: server/etcdserver/api/snap/snapshotter.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"found unexpected non-snap file; skipping","path":"/var/lib/etcd/member/wal/7.wal"}'
             means: 'symptom Symptom:noise'
       - text: failed to parse index from filename
         sign: noise
+        note: A file that etcd did not write lies among its data, and is ignored.
+        source: server/etcdserver/api/snap/snapshotter.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"failed to parse index from filename","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: failed to remove orphaned .snap.db file
         sign: noise
+        note: A temporary file was left by an interrupted snapshot or defragmentation. It only takes up space.
+        source: server/etcdserver/api/snap/snapshotter.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"failed to remove orphaned .snap.db file","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: failed to remove temp file(s) in snapshot directory
         sign: noise
+        note: A temporary file was left by an interrupted snapshot or defragmentation. It only takes up space.
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"failed to remove temp file(s) in snapshot directory","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: 'updating snapshot{}count to default'
         sign: noise
+        note: A setting of zero is replaced by its default.
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"updating snapshot-count to default","given-snapshot-count":7,"updated-snapshot-count":7}'
             means: 'symptom Symptom:noise'
       - text: updating snapshot catch-up entries to default
         sign: noise
+        note: A setting of zero is replaced by its default.
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"updating snapshot catch-up entries to default","given-snapshot-catchup-entries":7,"updated-snapshot-catchup-entries":7}'
             means: 'symptom Symptom:noise'
       - text: closing old backend file
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.931337Z","caller":"etcdserver/server.go:1097","msg":"closing old backend file"}'
             means: 'symptom Symptom:noise'
       - text: closed old backend file
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.932030Z","caller":"etcdserver/server.go:1099","msg":"closed old backend file"}'
             means: 'symptom Symptom:noise'
       - text: 'found orphaned {} file; deleting'
         sign: noise
+        note: A temporary file was left by an interrupted snapshot or defragmentation. It only takes up space.
+        source: server/etcdserver/api/snap/snapshotter.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"found orphaned .snap.db file; deleting","path":"/var/lib/etcd/member/wal/7.wal"}'
             means: 'symptom Symptom:noise'
@@ -1671,6 +2076,7 @@ dialects:
         trouble: corrupted
         what: snapshot
         keys: {snapshot-index: index}
+        source: server/etcdserver/api/snap/db.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/db.go:7","msg":"failed to find [SNAPSHOT-INDEX].snap.db","snapshot-index":7,"snapshot-file-path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Index:7 Text:"context deadline exceeded" Symptom:storage_broken corrupted What:snapshot'
@@ -1685,6 +2091,8 @@ dialects:
       # Space and corruption.
       - text: 'message exceeded backend quota; raising alarm'
         sign: quota_exceeded
+        note: With NOSPACE the database has reached --quota-backend-bytes, which is not a full disk. All members refuse writes until it is compacted and defragmented and the alarm is disarmed.
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"message exceeded backend quota; raising alarm","quota-size-bytes":7,"quota-size":"8e9e05c52164694d","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:quota_exceeded timed_out'
@@ -1692,6 +2100,8 @@ dialects:
         sign: quota_exceeded
         keys: {alarm: text, from: peer}
         cases: *alarm
+        note: With NOSPACE the database has reached --quota-backend-bytes, which is not a full disk. All members refuse writes until it is compacted and defragmented and the alarm is disarmed.
+        source: server/etcdserver/apply.go v3.5.33
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdserver/server.go:1000","msg":"alarm raised","alarm":"CORRUPT","from":"a2ab7b6697a74f25"}'
             means: 'symptom Text:"CORRUPT" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database Condition:etcd/corruption-alarm'
@@ -1702,6 +2112,7 @@ dialects:
         cases:
           - {if: {alarm: ['{}NOSPACE{}', '{}CORRUPT{}']}}
           - {sign: noise}
+        source: server/etcdserver/apply.go v3.5.33
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdserver/server.go:1000","msg":"alarm disarmed","alarm":"NOSPACE","from":"a2ab7b6697a74f25"}'
             means: 'symptom Text:"NOSPACE" Symptom:quota_cleared Peer:a2ab7b6697a74f25'
@@ -1712,6 +2123,7 @@ dialects:
         raises: etcd/hashes-differ
         keys: {peer-ids: peer}
         hook: splitPeerIDs
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"Detected compaction hash mismatch","leader-id":"8e9e05c52164694d","leader-revision":7,"leader-compact-revision":7,"leader-hash":7,"peer-hash":7,"peer-ids":"a2ab7b6697a74f25","quorum-exist":true}'
             means: 'symptom Text:"Detected compaction hash mismatch" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database Condition:etcd/hashes-differ'
@@ -1722,6 +2134,7 @@ dialects:
         raises: etcd/hashes-differ
         keys: {follower-peer-id: peer}
         quote: true
+        source: server/etcdserver/corrupt.go v3.5.33
         samples:
           - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"failed compaction hash check","revision":7,"leader-compact-revision":7,"leader-hash":7,"follower-compact-revision":7,"follower-hash":7,"follower-peer-id":"a2ab7b6697a74f25"}'
             means: 'symptom Text:"failed compaction hash check" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database Condition:etcd/hashes-differ'
@@ -1732,6 +2145,7 @@ dialects:
         raises: etcd/hashes-differ
         keys: {follower-peer-id: peer}
         quote: true
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"same compact revision then hashes must match","leader-compact-revision":7,"leader-hash":7,"follower-compact-revision":7,"follower-hash":7,"follower-peer-id":"a2ab7b6697a74f25"}'
             means: 'symptom Text:"same compact revision then hashes must match" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database Condition:etcd/hashes-differ'
@@ -1742,6 +2156,7 @@ dialects:
         raises: etcd/hashes-differ
         keys: {follower-peer-id: peer}
         quote: true
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"revision from follower must be less than or equal to leader''s","leader-revision":7,"follower-revision":7,"follower-peer-id":"a2ab7b6697a74f25"}'
             means: 'symptom Text:"revision from follower must be less than or equal to leader''s" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database Condition:etcd/hashes-differ'
@@ -1752,6 +2167,7 @@ dialects:
         raises: etcd/hashes-differ
         keys: {follower-peer-id: peer}
         quote: true
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"compact revision from follower must be less than or equal to leader''s","leader-compact-revision":7,"follower-compact-revision":7,"follower-peer-id":"a2ab7b6697a74f25"}'
             means: 'symptom Text:"compact revision from follower must be less than or equal to leader''s" Symptom:storage_broken corrupted Peer:a2ab7b6697a74f25 What:database Condition:etcd/hashes-differ'
@@ -1763,69 +2179,93 @@ dialects:
         cases:
           - {if: {error: '{}inconsisten{}'}}
           - {sign: noise}
-        unverified: true
+        source: server/embed/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:276","msg":"checkInitialHashKV failed","error":"8e9e05c52164694d found data inconsistency with peers"}', means: 'symptom Text:"8e9e05c52164694d found data inconsistency with peers" Symptom:storage_broken corrupted What:database'}
       - text: found different compact revision values from remote peer
         sign: noise
+        note: One comparison of hashes between members was skipped, because a peer was away, behind or compacted at another revision. That shows no damage.
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"found different compact revision values from remote peer"}'
             means: 'symptom Symptom:noise'
       - text: failed to check hash KV
         sign: noise
+        note: One comparison of hashes between members was skipped, because a peer was away, behind or compacted at another revision. That shows no damage.
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"failed to check hash KV","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: failed to get hashKV
         sign: noise
+        note: One comparison of hashes between members was skipped, because a peer was away, behind or compacted at another revision. That shows no damage.
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"failed to get hashKV","requested-revision":7,"error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: failed hash kv request
         sign: noise
+        note: One comparison of hashes between members was skipped, because a peer was away, behind or compacted at another revision. That shows no damage.
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"failed hash kv request","local-member-id":"8e9e05c52164694d","requested-revision":7,"remote-peer-endpoint":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Self:8e9e05c52164694d'
       - text: 'cannot fetch hash from {}'
         sign: noise
+        note: One comparison of hashes between members was skipped, because a peer was away, behind or compacted at another revision. That shows no damage.
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"cannot fetch hash from slow remote peer","local-member-id":"8e9e05c52164694d","local-member-revision":7,"local-member-compact-revision":7,"local-member-hash":7,"remote-peer-id":"a2ab7b6697a74f25","remote-peer-endpoints":["http://10.0.0.2:2380"],"error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Self:8e9e05c52164694d Peer:a2ab7b6697a74f25'
       - text: enabled corruption checking
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"enabled corruption checking","local-member-id":"8e9e05c52164694d","interval":"1.5s"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: starting initial corruption check
         sign: noise
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"starting initial corruption check","local-member-id":"8e9e05c52164694d","timeout":"1.5s"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: 'successfully checked hash on {}'
         sign: noise
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"successfully checked hash on follower","revision":7,"peer-id":"a2ab7b6697a74f25"}'
             means: 'symptom Symptom:noise Peer:a2ab7b6697a74f25'
       - text: skipped revision in compaction hash check
         sign: noise
+        note: One comparison of hashes between members was skipped, because a peer was away, behind or compacted at another revision. That shows no damage.
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"skipped revision in compaction hash check; was not able to check all peers","number-of-peers-checked":7,"number-of-peers":7,"revision":7}'
             means: 'symptom Symptom:noise'
       - text: Skipped peer's hash
         sign: noise
+        note: One comparison of hashes between members was skipped, because a peer was away, behind or compacted at another revision. That shows no damage.
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"Skipped peer''s hash","number-of-peers":7,"leader-id":"8e9e05c52164694d","peer-id":"a2ab7b6697a74f25","reason":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise Peer:a2ab7b6697a74f25'
       - text: verification of persisted state
         sign: noise
-        unverified: true
+        source: server/verify/verify.go v3.6.14
+        samples:
+          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"verify/verify.go:62","msg":"verification of persisted state","data-dir":"/var/lib/etcd"}', means: 'symptom Symptom:noise'}
       - text: verification of persisted state failed
         sign: storage_broken
         trouble: corrupted
         what: wal
-        unverified: true
+        source: server/verify/verify.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"verify/verify.go:65","msg":"verification of persisted state failed","data-dir":"/var/lib/etcd","error":"backend.ConsistentIndex (9) must be <= WAL[HardState.commit] (7)"}', means: 'symptom Text:"backend.ConsistentIndex (9) must be <= WAL[HardState.commit] (7)" Symptom:storage_broken corrupted What:wal'}
       - text: failed to preallocate space when creating a new WAL
         sign: storage_broken
         what: wal
         cases: *only-disk
+        source: server/storage/wal/file_pipeline.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/file_pipeline.go:7","msg":"failed to preallocate space when creating a new WAL","size":7,"error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:wal'
@@ -1833,6 +2273,7 @@ dialects:
         sign: storage_broken
         what: wal
         cases: *only-disk
+        source: server/storage/wal/wal.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/wal.go:7","msg":"failed to preallocate an initial WAL file","path":"/var/lib/etcd/member/wal/7.wal","segment-bytes":7,"error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:wal'
@@ -1840,6 +2281,7 @@ dialects:
         sign: storage_broken
         what: wal
         cases: *only-disk
+        source: server/storage/wal/wal.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/wal.go:7","msg":"failed to create a temporary WAL directory","tmp-dir-path":"/var/lib/etcd/member/wal/7.wal","dir-path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:wal'
@@ -1847,6 +2289,7 @@ dialects:
         sign: storage_broken
         what: wal
         cases: *only-disk
+        source: server/storage/wal/wal.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/wal.go:7","msg":"failed to flock an initial WAL file","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:wal'
@@ -1854,6 +2297,7 @@ dialects:
         sign: storage_broken
         what: wal
         cases: *only-disk
+        source: server/storage/wal/wal.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/wal.go:7","msg":"failed to seek an initial WAL file","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:wal'
@@ -1861,6 +2305,7 @@ dialects:
         sign: storage_broken
         what: wal
         cases: *only-disk
+        source: server/storage/wal/wal.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/wal.go:7","msg":"failed to rename the temporary WAL directory","tmp-dir-path":"/var/lib/etcd/member/wal/7.wal","dir-path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:wal'
@@ -1868,6 +2313,7 @@ dialects:
         sign: storage_broken
         what: wal
         cases: *only-disk
+        source: server/storage/wal/wal.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/wal.go:7","msg":"failed to open the parent data directory","parent-dir-path":"/var/lib/etcd/member/wal/7.wal","dir-path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:wal'
@@ -1880,6 +2326,7 @@ dialects:
         sign: storage_broken
         what: wal
         applies: *only-wal
+        source: server/storage/wal/repair.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/repair.go:7","msg":"failed to create backup file","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:storage_broken timed_out What:wal'
@@ -1887,6 +2334,7 @@ dialects:
         sign: storage_broken
         what: wal
         applies: *only-wal
+        source: server/storage/wal/repair.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/repair.go:7","msg":"failed to truncate","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:storage_broken timed_out What:wal'
@@ -1894,6 +2342,7 @@ dialects:
         sign: storage_broken
         what: wal
         applies: *only-wal
+        source: server/storage/wal/repair.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/repair.go:7","msg":"failed to fsync","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:storage_broken timed_out What:wal'
@@ -1901,6 +2350,7 @@ dialects:
         sign: storage_broken
         what: wal
         applies: *only-wal
+        source: server/storage/wal/repair.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/repair.go:7","msg":"failed to read file","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:storage_broken timed_out What:wal'
@@ -1908,6 +2358,7 @@ dialects:
         sign: storage_broken
         what: wal
         cases: *only-disk
+        source: server/storage/wal/wal.go v3.6.14
         samples:
           - line: '{"level":"panic","ts":"2025-02-11T08:14:02.551209Z","caller":"wal/wal.go:560","msg":"failed to close WAL during reopen","error":"close 0000000000000007-00000000000a1b2c.wal: input/output error"}'
             means: 'symptom Text:"close 0000000000000007-00000000000a1b2c.wal: input/output error" Symptom:died disk_broken What:wal'
@@ -1915,19 +2366,24 @@ dialects:
         sign: request_failed
         what: start
         raises: etcd/database-locked
-        unverified: true
+        source: server/storage/backend.go v3.6.14
+        samples:
+          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"storage/backend.go:88","msg":"db file is flocked by another process, or taking too long","took":"2s"}', means: 'symptom Duration:2s Symptom:request_failed What:start Condition:etcd/database-locked'}
       - text: Skipping defragmentation
         sign: noise
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"Skipping defragmentation","current-db-size-bytes":7,"current-db-size":"8e9e05c52164694d","current-db-size-in-use-bytes":7,"current-db-size-in-use":"8e9e05c52164694d","experimental-bootstrap-defrag-threshold-bytes":7,"experimental-bootstrap-defrag-threshold":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise'
       - text: starting defragment
         sign: noise
+        source: server/etcdserver/api/v3rpc/maintenance.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:25:26.079396Z","caller":"v3rpc/maintenance.go:117","msg":"starting defragment"}'
             means: 'symptom Symptom:noise'
       - text: finished defragment
         sign: noise
+        source: server/etcdserver/api/v3rpc/maintenance.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:25:26.104748Z","caller":"v3rpc/maintenance.go:125","msg":"finished defragment"}'
             means: 'symptom Symptom:noise'
@@ -1936,16 +2392,20 @@ dialects:
         unverified: true
       - text: enabled backend quota
         sign: noise
+        source: server/storage/quota.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:22:08.734899Z","caller":"storage/quota.go:116","msg":"enabled backend quota","quota-name":"v3-applier","quota-size-bytes":6000000,"quota-size":"6.0 MB"}'
             means: 'symptom Symptom:noise'
       - text: disabled backend quota
         sign: noise
-        unverified: true
+        source: server/storage/quota.go v3.6.14
+        samples:
+          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"storage/quota.go:80","msg":"disabled backend quota"}', means: 'symptom Symptom:noise'}
       - text: found different hash values from remote peer
         sign: storage_broken
         trouble: corrupted
         raises: etcd/hashes-differ
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"found different hash values from remote peer"}'
             means: 'symptom Symptom:storage_broken corrupted Condition:etcd/hashes-differ'
@@ -1953,31 +2413,37 @@ dialects:
         sign: storage_broken
         trouble: corrupted
         raises: etcd/hashes-differ
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"found hash mismatch","revision-1":7,"compact-revision-1":7,"hash-1":7,"revision-2":7,"compact-revision-2":7,"hash-2":7}'
             means: 'symptom Symptom:storage_broken corrupted Condition:etcd/hashes-differ'
       - text: 'initial corruption checking passed; no corruption'
         sign: noise
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"initial corruption checking passed; no corruption","local-member-id":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: created a new WAL segment
         sign: noise
+        source: server/storage/wal/wal.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/wal.go:7","msg":"created a new WAL segment","path":"/var/lib/etcd/member/wal/7.wal"}'
             means: 'symptom Symptom:noise'
       - text: configuring peer listeners
         sign: noise
+        source: server/embed/etcd.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:44.095Z","caller":"embed/etcd.go:117","msg":"configuring peer listeners","listen-peer-urls":["http://127.0.0.1:39431"]}'
             means: 'symptom Symptom:noise'
       - text: configuring client listeners
         sign: noise
+        source: server/embed/etcd.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:39:59.579Z","caller":"embed/etcd.go:127","msg":"configuring client listeners","listen-client-urls":["http://127.0.0.1:2379"]}'
             means: 'symptom Symptom:noise'
       - text: starting with peer TLS
         sign: noise
+        source: server/embed/etcd.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:17:01.449063Z","caller":"embed/etcd.go:544","msg":"starting with peer TLS","tls-info":"cert = /var/lib/raft/t0.pem, key = /var/lib/raft/t0.key, client-cert=, client-key=, trusted-ca = /var/lib/raft/ca.pem, client-cert-auth = true, crl-file = ","cipher-suites":[]}'
             means: 'symptom Symptom:noise'
@@ -1993,76 +2459,93 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: bootstrapping raft
         sign: noise
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:10:48.248703Z","caller":"etcdserver/bootstrap.go:109","msg":"bootstrapping raft"}'
             means: 'symptom Symptom:noise'
       - text: bootstrapping cluster
         sign: noise
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:10:46.244713Z","caller":"etcdserver/bootstrap.go:94","msg":"bootstrapping cluster"}'
             means: 'symptom Symptom:noise'
       - text: bootstrapping storage
         sign: noise
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:10:48.246502Z","caller":"etcdserver/bootstrap.go:101","msg":"bootstrapping storage"}'
             means: 'symptom Symptom:noise'
       - text: bootstrap successfully
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:10:48.248799Z","caller":"etcdserver/server.go:312","msg":"bootstrap successfully"}'
             means: 'symptom Symptom:noise'
       - text: serving peer traffic
         sign: noise
+        source: server/embed/etcd.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.153Z","caller":"embed/etcd.go:579","msg":"serving peer traffic","address":"127.0.0.1:39431"}'
             means: 'symptom Symptom:noise'
       - text: stopping serving peer traffic
         sign: noise
+        source: server/embed/etcd.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:18:04.171274Z","caller":"embed/etcd.go:621","msg":"stopping serving peer traffic","address":"127.0.0.1:39147"}'
             means: 'symptom Symptom:noise'
       - text: stopped serving peer traffic
         sign: noise
+        source: server/embed/etcd.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:18:05.171969Z","caller":"embed/etcd.go:626","msg":"stopped serving peer traffic","address":"127.0.0.1:39147"}'
             means: 'symptom Symptom:noise'
       - text: 'No snapshot found. Recovering WAL from scratch!'
         sign: noise
+        note: Normal for a member that is new or has not made a snapshot yet.
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:49:35.141811Z","caller":"etcdserver/server.go:534","msg":"No snapshot found. Recovering WAL from scratch!"}'
             means: 'symptom Symptom:noise'
       - text: Bootstrapping WAL from snapshot
         sign: noise
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:17:18.930298Z","caller":"etcdserver/bootstrap.go:90","msg":"Bootstrapping WAL from snapshot"}'
             means: 'symptom Symptom:noise'
       - text: ignored file in WAL directory
         sign: noise
+        note: A file that etcd did not write lies among its data, and is ignored.
+        source: server/storage/wal/util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T17:49:35.182221Z","caller":"wal/util.go:90","msg":"ignored file in WAL directory","path":"0000000000000000-0000000000000000.wal.broken"}'
             means: 'symptom Symptom:noise'
       - text: opened backend db
         sign: noise
+        source: server/storage/backend.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:25:08.949452Z","caller":"storage/backend.go:80","msg":"opened backend db","path":"/var/lib/raft/b1/member/snap/db","took":"964.66µs"}'
             means: 'symptom Duration:964.66µs Symptom:noise'
       - text: started to purge file
         sign: noise
+        source: client/pkg/fileutil/purge.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:46:29.802166Z","caller":"fileutil/purge.go:50","msg":"started to purge file","dir":"/var/lib/raft/z0/member/wal","suffix":"wal","max":5,"interval":"30s"}'
             means: 'symptom Symptom:noise'
       - text: set initial cluster version
         sign: noise
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.921Z","caller":"membership/cluster.go:558","msg":"set initial cluster version","cluster-id":"b2b9f83648a19fbc","local-member-id":"2c3d3eb84ba2b1f2","cluster-version":"3.4"}'
             means: 'symptom Symptom:noise Self:2c3d3eb84ba2b1f2'
       - text: set cluster version from store
         sign: noise
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:17:18.931930Z","caller":"membership/cluster.go:307","msg":"set cluster version from store","cluster-version":"3.6"}'
             means: 'symptom Symptom:noise'
       - text: updated cluster version
         sign: noise
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:17:18.941979Z","caller":"membership/cluster.go:681","msg":"updated cluster version","cluster-id":"3d2acc4ef53a7465","local-member-id":"78929185fd500f11","from":"3.6","to":"3.6"}'
             means: 'symptom Symptom:noise Self:78929185fd500f11'
@@ -2071,66 +2554,81 @@ dialects:
         unverified: true
       - text: recovered v3 backend from snapshot
         sign: noise
+        source: server/etcdserver/server.go v3.5.33
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"recovered v3 backend from snapshot","backend-size-bytes":7,"backend-size":"8e9e05c52164694d","backend-size-in-use-bytes":7,"backend-size-in-use":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise'
       - text: recovered v2 store from snapshot
         sign: noise
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:25:58.362140Z","caller":"etcdserver/bootstrap.go:413","msg":"recovered v2 store from snapshot","snapshot-index":808,"snapshot-size":"9.0 kB"}'
             means: 'symptom Symptom:noise'
       - text: discarding uncommitted WAL entries
         sign: noise
+        source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/raft.go:7","msg":"discarding uncommitted WAL entries","entry-index":7,"commit-index-from-wal":7,"number-of-discarded-entries":7}'
             means: 'symptom Symptom:noise'
       - text: grpc service status changed
         sign: noise
+        note: The gRPC health service changed its state, as at a start and around a defragmentation.
+        source: server/etcdserver/api/v3rpc/health.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:49:23.276082Z","caller":"v3rpc/health.go:61","msg":"grpc service status changed","service":"","status":"SERVING"}'
             means: 'symptom Symptom:noise'
       - text: skip compaction since there is an inflight snapshot
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:55.674038Z","caller":"etcdserver/server.go:2276","msg":"skip compaction since there is an inflight snapshot"}'
             means: 'symptom Symptom:noise'
       - text: 'canceled sending merged snapshot; server stopping'
         sign: noise
+        note: The member stopped while it sent a snapshot.
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"canceled sending merged snapshot; server stopping"}'
             means: 'symptom Symptom:noise'
       - text: saved database snapshot to disk
         sign: noise
+        source: server/etcdserver/api/snap/db.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:24:50.923502Z","caller":"snap/db.go:85","msg":"saved database snapshot to disk","path":"/var/lib/raft/node4/member/snap/0000000000000094.snap.db","bytes":53248,"size":"53 kB"}'
             means: 'symptom Symptom:noise'
       - text: 'restoring {}'
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"@level":"info","@message":"restoring leases","@module":"core","@timestamp":"2026-12-26T01:30:54.246566Z"}'
             means: 'symptom Symptom:noise'
       - text: defragmenting
         sign: noise
+        source: server/storage/backend/backend.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:25:26.082632Z","caller":"backend/backend.go:522","msg":"defragmenting","path":"/var/lib/raft/node1/member/snap/db","current-db-size-bytes":3153920,"current-db-size":"3.2 MB","current-db-size-in-use-bytes":2936832,"current-db-size-in-use":"2.9 MB"}'
             means: 'symptom Symptom:noise'
       - text: finished defragmenting directory
         sign: noise
+        source: server/storage/backend/backend.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:25:26.104734Z","caller":"backend/backend.go:592","msg":"finished defragmenting directory","path":"/var/lib/raft/node1/member/snap/db","current-db-size-bytes-diff":-221184,"current-db-size-bytes":2932736,"current-db-size":"2.9 MB","current-db-size-in-use-bytes-diff":-12288,"current-db-size-in-use-bytes":2924544,"current-db-size-in-use":"2.9 MB","took":"25.296475ms"}'
             means: 'symptom Duration:25.296475ms Symptom:noise'
       - text: finished compaction hash check
         sign: noise
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"finished compaction hash check","number-of-hashes-checked":7}'
             means: 'symptom Symptom:noise'
       - text: starting compact hash check
         sign: noise
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"starting compact hash check","local-member-id":"8e9e05c52164694d","timeout":"1.5s"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: finished peer corruption check
         sign: noise
+        source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"finished peer corruption check","number-of-peers-checked":7}'
             means: 'symptom Symptom:noise'
@@ -2138,36 +2636,48 @@ dialects:
         sign: leader
         keys: {new-lead: peer}
         hook: convertDecimalIDs
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdserver/server.go:946","msg":"Current member isn''t a leader","local-member-id":10276657743932975437,"new-lead":11720206943217897253}'
             means: 'symptom Symptom:leader Self:8e9e05c52164694d Peer:a2a68a1e5891cf25'
       - text: The member is active, skip checking leadership
         sign: noise
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"The member is active, skip checking leadership","latestTickTs":"8e9e05c52164694d","now":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise'
       - text: Failed to check current member's leadership
         sign: noise
+        note: Only the leader expires leases, and this member could not confirm that it still leads. The next leader does it.
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"Failed to check current member''s leadership","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: Ignore the lease revoking request because current member isn't a leader
         sign: noise
         hook: convertDecimalIDs
-        unverified: true
+        note: Only the leader expires leases, and this member could not confirm that it still leads. The next leader does it.
+        source: server/etcdserver/server.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:879","msg":"Ignore the lease revoking request because current member isn''t a leader","local-member-id":"8e9e05c52164694d"}', means: 'symptom Symptom:noise Self:8e9e05c52164694d'}
       - text: Ignore the checkpoint request because current member isn't a leader
         sign: noise
         hook: convertDecimalIDs
+        note: Only the leader expires leases, and this member could not confirm that it still leads. The next leader does it.
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"Ignore the checkpoint request because current member isn''t a leader","local-member-id":7}'
             means: 'symptom Symptom:noise Self:7'
       - text: failed to detect default host
         sign: noise
+        note: etcd could not find the machine's default address. It is needed only if no URLs are set.
+        source: server/etcdmain/etcd.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:39:59.578Z","caller":"etcdmain/etcd.go:110","msg":"failed to detect default host","error":"could not find default route"}'
             means: 'symptom Text:"could not find default route" Symptom:noise unclear'
       - text: 'failed to dial {}; retrying'
         sign: noise
+        note: A gRPC client could not connect. etcd's own client does that while the server starts or stops.
         unverified: true
 
       # The database contradicts itself.
@@ -2176,6 +2686,7 @@ dialects:
         trouble: corrupted
         what: database
         quote: true
+        source: server/storage/mvcc/kvstore_txn.go v3.6.14
         samples:
           - line: '{"level":"fatal","ts":"2025-02-11T08:14:02.551Z","caller":"mvcc/kvstore_txn.go:160","msg":"range failed to find revision pair","revision-main":812}'
             means: 'symptom Text:"range failed to find revision pair" Symptom:died corrupted What:database'
@@ -2184,6 +2695,7 @@ dialects:
         trouble: corrupted
         what: database
         quote: true
+        source: server/storage/mvcc/kvstore.go v3.6.14
         samples:
           - line: '{"level":"fatal","ts":"2025-02-11T08:14:02.551Z","caller":"mvcc/kvstore.go:480","msg":"failed to unmarshal mvccpb.KeyValue","error":"unexpected EOF"}'
             means: 'symptom Text:"failed to unmarshal mvccpb.KeyValue" Symptom:died corrupted What:database'
@@ -2192,6 +2704,7 @@ dialects:
         trouble: corrupted
         what: database
         quote: true
+        source: server/storage/mvcc/key_index.go v3.6.14
         samples:
           - line: '{"level":"panic","ts":"2025-02-11T08:14:02.551Z","caller":"mvcc/key_index.go:82","msg":"''put'' with an unexpected smaller revision","given-revision-main":40}'
             means: 'symptom Text:"''put'' with an unexpected smaller revision" Symptom:died corrupted What:database'
@@ -2200,6 +2713,7 @@ dialects:
         trouble: corrupted
         what: database
         quote: true
+        source: server/storage/mvcc/key_index.go v3.6.14
         samples:
           - line: '{"level":"panic","ts":"2025-02-11T08:14:02.551Z","caller":"mvcc/key_index.go:140","msg":"''get'' got an unexpected empty keyIndex","key":"a"}'
             means: 'symptom Text:"''get'' got an unexpected empty keyIndex" Symptom:died corrupted What:database'
@@ -2208,6 +2722,7 @@ dialects:
         trouble: corrupted
         what: database
         quote: true
+        source: server/storage/backend/batch_tx.go v3.6.14
         samples:
           - line: '{"level":"fatal","ts":"2025-02-11T08:14:02.551Z","caller":"backend/batch_tx.go:150","msg":"failed to find a bucket","bucket-name":"key"}'
             means: 'symptom Text:"failed to find a bucket" Symptom:died corrupted What:database'
@@ -2216,6 +2731,7 @@ dialects:
         what: storage
         applies: {level: fatal}
         cases: *directory-gone
+        source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"fatal","ts":"2025-02-11T08:14:02.551Z","caller":"etcdserver/server.go:880","msg":"failed to purge snap db file","error":"open /data/member/snap: no such file or directory"}'
             means: 'symptom Text:"open /data/member/snap: no such file or directory" Symptom:died file_missing What:storage Condition:data-dir-missing'
@@ -2234,6 +2750,7 @@ dialects:
         sign: died
         what: flags
         quote: true
+        source: server/etcdmain/etcd.go v3.6.14
         samples:
           - line: '{"level":"fatal","ts":"2025-02-11T08:14:02.551Z","caller":"etcdmain/etcd.go:440","msg":"invalid datadir; both member and proxy directories exist"}'
             means: 'symptom Text:"invalid datadir; both member and proxy directories exist" Symptom:died What:flags'
@@ -2241,6 +2758,7 @@ dialects:
         sign: died
         what: flags
         quote: true
+        source: server/etcdmain/etcd.go v3.6.14
         samples:
           - line: '{"level":"error","ts":"2025-02-11T08:14:02.551Z","caller":"etcdmain/etcd.go:470","msg":"Refusing to run etcd on unsupported architecture since ETCD_UNSUPPORTED_ARCH is not set","arch":"arm"}'
             means: 'symptom Text:"Refusing to run etcd on unsupported architecture since ETCD_UNSUPPORTED_ARCH is not set" Symptom:died What:flags'
@@ -2248,6 +2766,7 @@ dialects:
         sign: died
         trouble: version_mismatch
         quote: true
+        source: server/etcdserver/api/membership/downgrade.go v3.5.33
         samples:
           - line: '{"level":"fatal","ts":"2025-02-11T08:14:02.551Z","caller":"membership/downgrade.go:60","msg":"invalid downgrade; server version is not allowed to join when downgrade is enabled"}'
             means: 'symptom Text:"invalid downgrade; server version is not allowed to join when downgrade is enabled" Symptom:died version_mismatch'
@@ -2277,44 +2796,1524 @@ dialects:
       # Warnings that healthy servers print.
       - text: failed to receive watch request from gRPC stream
         sign: noise
+        note: A client went away while it watched keys or renewed a lease.
+        source: server/etcdserver/api/v3rpc/watch.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"v3rpc/watch.go:190","msg":"failed to receive watch request from gRPC stream","error":"rpc error: code = Canceled desc = context canceled"}'
             means: 'symptom Text:"rpc error: code = Canceled desc = context canceled" Symptom:noise cancelled'
       - text: 'failed to send watch {}response to gRPC stream'
         sign: noise
+        note: A client went away while it watched keys or renewed a lease.
+        source: server/etcdserver/api/v3rpc/watch.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"v3rpc/watch.go:450","msg":"failed to send watch response to gRPC stream","error":"rpc error: code = Canceled desc = context canceled"}'
             means: 'symptom Text:"rpc error: code = Canceled desc = context canceled" Symptom:noise cancelled'
       - text: failed to receive lease keepalive request from gRPC stream
         sign: noise
+        note: A client went away while it watched keys or renewed a lease.
+        source: server/etcdserver/api/v3rpc/lease.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"v3rpc/lease.go:120","msg":"failed to receive lease keepalive request from gRPC stream","error":"rpc error: code = Canceled desc = context canceled"}'
             means: 'symptom Text:"rpc error: code = Canceled desc = context canceled" Symptom:noise cancelled'
       - text: failed to send lease keepalive response to gRPC stream
         sign: noise
+        note: A client went away while it watched keys or renewed a lease.
+        source: server/etcdserver/api/v3rpc/lease.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"v3rpc/lease.go:150","msg":"failed to send lease keepalive response to gRPC stream","error":"rpc error: code = Canceled desc = context canceled"}'
             means: 'symptom Text:"rpc error: code = Canceled desc = context canceled" Symptom:noise cancelled'
       - text: simple token is not cryptographically signed
         sign: noise
+        note: A notice about the default of --auth-token, printed at each start.
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"auth/store.go:1140","msg":"simple token is not cryptographically signed"}'
             means: 'symptom Symptom:noise'
       - text: Running http and grpc server on single port
         sign: noise
+        note: A notice about the default listeners, printed at each start.
+        source: server/embed/config.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"embed/config.go:680","msg":"Running http and grpc server on single port. This is not recommended for production."}'
             means: 'symptom Symptom:noise'
       - text: 'stop{:name} {}secure grpc server due to error'
         sign: noise
+        note: A listener was closed, as at each stop.
+        source: server/embed/serve.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"embed/serve.go:240","msg":"stopped secure grpc server due to error","error":"accept tcp 10.7.0.5:2379: use of closed network connection"}'
             means: 'symptom Text:"accept tcp 10.7.0.5:2379: use of closed network connection" Symptom:noise closed'
       - text: Failed to detect storage schema version
         sign: noise
+        note: A new member has no storage version before its first snapshot.
+        source: server/storage/schema/schema.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"schema/schema.go:40","msg":"Failed to detect storage schema version. Please wait till wal snapshot before upgrading cluster."}'
             means: 'symptom Symptom:noise'
+
+      # Files and directories.
+      - text: check file permission
+        sign: noise
+        note: The data directory may be read by other users than its owner. etcd runs all the same; chmod 700 ends the warning.
+        source: client/pkg/fileutil/fileutil.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"fileutil/fileutil.go:56","msg":"check file permission","error":"directory \"/var/lib/etcd\" exist, but the permission is \"drwxr-xr-x\""}', means: 'symptom Text:"directory \"/var/lib/etcd\" exist, but the permission is \"drwxr-xr-x\"" Symptom:noise unclear'}
+      - text: remove file failed
+        sign: unknown_error
+        logger: fileutil/fileutil.go
+        note: A temporary file in the snapshot directory could not be deleted. The start goes on, and the file takes up space.
+        source: client/pkg/fileutil/fileutil.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"fileutil/fileutil.go:160","msg":"remove file failed","error":"remove /var/lib/etcd/member/snap/tmp1: permission denied"}', means: 'symptom Text:"remove /var/lib/etcd/member/snap/tmp1: permission denied" Symptom:unknown_error permission_denied'}
+      - text: failed to lock file
+        sign: noise
+        logger: fileutil/purge.go
+        note: An old WAL file is still in use, so it is deleted in a later round. Healthy members print this.
+        source: client/pkg/fileutil/purge.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"fileutil/purge.go:72","msg":"failed to lock file","path":"/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal","error":"fileutil: file already locked"}', means: 'symptom Text:"fileutil: file already locked" Symptom:noise file_locked'}
+      - text: failed to remove file
+        applies: &purged-file {path: ['{}.wal', '{}.snap', '{}.snap.db']}
+        sign: storage_broken
+        what: wal
+        logger: fileutil/purge.go
+        note: An old WAL or snapshot file could not be deleted or closed. etcd treats that as fatal, and ends next.
+        source: client/pkg/fileutil/purge.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"fileutil/purge.go:77","msg":"failed to remove file","path":"/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal","error":"remove /var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal: read-only file system"}', means: 'symptom Text:"remove /var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal: read-only file system" Symptom:storage_broken disk_broken What:wal'}
+      - text: failed to unlock/close
+        applies: *purged-file
+        sign: storage_broken
+        what: wal
+        logger: fileutil/purge.go
+        note: An old WAL or snapshot file could not be deleted or closed. etcd treats that as fatal, and ends next.
+        source: client/pkg/fileutil/purge.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"fileutil/purge.go:83","msg":"failed to unlock/close","path":"/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal","error":"remove /var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal: read-only file system"}', means: 'symptom Text:"remove /var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal: read-only file system" Symptom:storage_broken disk_broken What:wal'}
+      - text: failed to list data directory
+        sign: died
+        what: start
+        applies: *at-fatal
+        note: The start ends here. Check the owner and the mount of the directory; the data in it was not read.
+        source: server/etcdmain/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:227","msg":"failed to list data directory","dir":"/var/lib/etcd","error":"mkdir /var/lib/etcd/member: permission denied"}', means: 'symptom Text:"mkdir /var/lib/etcd/member: permission denied" Symptom:died permission_denied What:start'}
+      - text: failed to create snapshot directory
+        sign: died
+        what: start
+        applies: *at-fatal
+        note: The start ends here. Check the owner and the mount of the directory; the data in it was not read.
+        source: server/etcdserver/bootstrap.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/bootstrap.go:183","msg":"failed to create snapshot directory","error":"mkdir /var/lib/etcd/member: permission denied"}', means: 'symptom Text:"mkdir /var/lib/etcd/member: permission denied" Symptom:died permission_denied What:start'}
+      - text: found invalid file under data directory
+        sign: noise
+        note: 'The data directory holds something beside the folder "member", often lost+found. etcd ignores it.'
+        source: server/etcdmain/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:238","msg":"found invalid file under data directory","data-dir":"/var/lib/etcd"}', means: 'symptom Symptom:noise'}
+      - text: '''data-dir'' was empty; using default'
+        sign: noise
+        note: No --data-dir was given, so the data goes to NAME.etcd in the working directory. A start from another directory will not find it.
+        source: server/etcdmain/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:96","msg":"''data-dir'' was empty; using default","data-dir":"/var/lib/etcd"}', means: 'symptom Symptom:noise'}
+      - text: v2 http proxy has already been deprecated in 3.6
+        sign: died
+        what: flags
+        note: The data directory belongs to a v2 proxy, which this version cannot run.
+        quote: true
+        source: server/etcdmain/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:116","msg":"v2 http proxy has already been deprecated in 3.6"}', means: 'symptom Text:"v2 http proxy has already been deprecated in 3.6" Symptom:died What:flags'}
+      - text: unknown directory type
+        sign: died
+        applies: *at-fatal
+        logger: etcdmain/etcd.go
+        quote: true
+        source: server/etcdmain/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:118","msg":"unknown directory type"}', means: 'symptom Text:"unknown directory type" Symptom:died What:server'}
+      - text: failed to copy
+        sign: storage_broken
+        what: wal
+        applies: {from: ['{}.wal']}
+        logger: wal/repair.go
+        note: The backup of a torn WAL file could not be written, so the repair was given up. The WAL itself is unchanged.
+        source: server/storage/wal/repair.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"wal/repair.go:83","msg":"failed to copy","from":"/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal","to":"/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal","error":"remove /var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal: read-only file system"}', means: 'symptom Text:"remove /var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal: read-only file system" Symptom:storage_broken disk_broken What:wal'}
+      - text: failed to parse WAL file name
+        sign: died
+        what: wal
+        applies: *at-fatal
+        note: A file in the WAL directory does not have the name of a WAL segment.
+        source: server/storage/wal/util.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"wal/util.go:46","msg":"failed to parse WAL file name","path":"/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal","error":"bad wal name"}', means: 'symptom Text:"bad wal name" Symptom:died unclear What:wal'}
+      - text: failed to parse WAL name
+        sign: died
+        what: wal
+        applies: *at-fatal
+        note: A file in the WAL directory does not have the name of a WAL segment.
+        source: server/storage/wal/wal.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"wal/wal.go:1032","msg":"failed to parse WAL name","error":"bad wal name"}', means: 'symptom Text:"bad wal name" Symptom:died unclear What:wal'}
+      - text: failed to close WAL during cleanup
+        sign: died
+        what: database
+        raises: etcd/write-failed
+        applies: *at-fatal
+        note: A new WAL could not be completed, and its remains could not be set aside.
+        source: server/storage/wal/wal.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"wal/wal.go:276","msg":"failed to close WAL during cleanup","error":"write /var/lib/etcd/member/snap/db: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db: no space left on device" Symptom:died disk_full What:database Condition:etcd/write-failed'}
+      - text: failed to rename WAL during cleanup
+        sign: died
+        what: database
+        raises: etcd/write-failed
+        applies: *at-fatal
+        note: A new WAL could not be completed, and its remains could not be set aside.
+        source: server/storage/wal/wal.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"wal/wal.go:280","msg":"failed to rename WAL during cleanup","error":"write /var/lib/etcd/member/snap/db: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db: no space left on device" Symptom:died disk_full What:database Condition:etcd/write-failed'}
+      - text: failed to save hard state and entries
+        sign: died
+        what: database
+        raises: etcd/write-failed
+        applies: *at-fatal
+        source: server/etcdserver/bootstrap.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/bootstrap.go:728","msg":"failed to save hard state and entries","error":"write /var/lib/etcd/member/snap/db: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db: no space left on device" Symptom:died disk_full What:database Condition:etcd/write-failed'}
+      - text: failed to close Raft storage
+        sign: died
+        what: database
+        raises: etcd/write-failed
+        applies: *at-fatal
+        source: server/etcdserver/raft.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/raft.go:422","msg":"failed to close Raft storage","error":"write /var/lib/etcd/member/snap/db: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db: no space left on device" Symptom:died disk_full What:database Condition:etcd/write-failed'}
+      - text: failed to save snapshot
+        sign: died
+        what: database
+        raises: etcd/write-failed
+        applies: *at-fatal
+        source: server/etcdserver/server.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:2253","msg":"failed to save snapshot","error":"write /var/lib/etcd/member/snap/db: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db: no space left on device" Symptom:died disk_full What:database Condition:etcd/write-failed'}
+      - text: failed to release wal
+        sign: died
+        what: database
+        raises: etcd/write-failed
+        applies: *at-fatal
+        source: server/etcdserver/server.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:2257","msg":"failed to release wal","error":"write /var/lib/etcd/member/snap/db: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db: no space left on device" Symptom:died disk_full What:database Condition:etcd/write-failed'}
+
+      # Certificates.
+      - text: cannot generate random number
+        applies: {message: cannot generate random number, level: warn}
+        sign: request_failed
+        what: start
+        raises: etcd/certificate-not-made
+        source: client/pkg/transport/listener.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"transport/listener.go:264","msg":"cannot generate random number","error":"crypto/rand: read failed"}', means: 'symptom Text:"crypto/rand: read failed" Symptom:request_failed unclear What:start Condition:etcd/certificate-not-made'}
+      - text: cannot generate ECDSA key
+        sign: request_failed
+        what: start
+        raises: etcd/certificate-not-made
+        source: client/pkg/transport/listener.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"transport/listener.go:299","msg":"cannot generate ECDSA key","error":"crypto/rand: read failed"}', means: 'symptom Text:"crypto/rand: read failed" Symptom:request_failed unclear What:start Condition:etcd/certificate-not-made'}
+      - text: cannot generate x509 certificate
+        sign: request_failed
+        what: start
+        raises: etcd/certificate-not-made
+        source: client/pkg/transport/listener.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"transport/listener.go:308","msg":"cannot generate x509 certificate","error":"crypto/rand: read failed"}', means: 'symptom Text:"crypto/rand: read failed" Symptom:request_failed unclear What:start Condition:etcd/certificate-not-made'}
+      - text: cannot generate cert
+        applies: {message: cannot generate cert}
+        sign: request_failed
+        what: start
+        raises: etcd/certificate-not-made
+        source: client/pkg/transport/listener.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"transport/listener.go:227","msg":"cannot generate cert","error":"selfSignedCertValidity is invalid,it should be greater than 0"}', means: 'symptom Text:"selfSignedCertValidity is invalid,it should be greater than 0" Symptom:request_failed unclear What:start Condition:etcd/certificate-not-made'}
+      - text: cannot create cert directory
+        sign: request_failed
+        what: start
+        raises: etcd/certificate-not-made
+        source: client/pkg/transport/listener.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"transport/listener.go:235","msg":"cannot create cert directory","error":"mkdir /var/lib/etcd/fixtures: permission denied"}', means: 'symptom Text:"mkdir /var/lib/etcd/fixtures: permission denied" Symptom:request_failed permission_denied What:start Condition:etcd/certificate-not-made'}
+      - text: cannot cert file
+        sign: request_failed
+        what: start
+        raises: etcd/certificate-not-made
+        source: client/pkg/transport/listener.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"transport/listener.go:317","msg":"cannot cert file","error":"mkdir /var/lib/etcd/fixtures: permission denied"}', means: 'symptom Text:"mkdir /var/lib/etcd/fixtures: permission denied" Symptom:request_failed permission_denied What:start Condition:etcd/certificate-not-made'}
+      - text: cannot key file
+        sign: request_failed
+        what: start
+        raises: etcd/certificate-not-made
+        source: client/pkg/transport/listener.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"transport/listener.go:335","msg":"cannot key file","error":"mkdir /var/lib/etcd/fixtures: permission denied"}', means: 'symptom Text:"mkdir /var/lib/etcd/fixtures: permission denied" Symptom:request_failed permission_denied What:start Condition:etcd/certificate-not-made'}
+      - text: failed to get peer self-signed certs
+        sign: died
+        what: start
+        raises: etcd/certificate-not-made
+        source: server/embed/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:540","msg":"failed to get peer self-signed certs","error":"mkdir /var/lib/etcd/fixtures: permission denied"}', means: 'symptom Text:"mkdir /var/lib/etcd/fixtures: permission denied" Symptom:died permission_denied What:start Condition:etcd/certificate-not-made'}
+      - text: failed to get client self-signed certs
+        sign: died
+        what: start
+        raises: etcd/certificate-not-made
+        source: server/embed/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:654","msg":"failed to get client self-signed certs","error":"mkdir /var/lib/etcd/fixtures: permission denied"}', means: 'symptom Text:"mkdir /var/lib/etcd/fixtures: permission denied" Symptom:died permission_denied What:start Condition:etcd/certificate-not-made'}
+      - text: failed to get self-signed certs for peer
+        sign: died
+        what: start
+        raises: etcd/certificate-not-made
+        source: server/etcdmain/etcd.go v3.5.33
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:266","msg":"failed to get self-signed certs for peer","error":"mkdir /var/lib/etcd/fixtures: permission denied"}', means: 'symptom Text:"mkdir /var/lib/etcd/fixtures: permission denied" Symptom:died permission_denied What:start Condition:etcd/certificate-not-made'}
+      - text: failed to initialize self-signed client cert
+        sign: died
+        what: start
+        raises: etcd/certificate-not-made
+        source: server/etcdmain/etcd.go v3.5.33
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:404","msg":"failed to initialize self-signed client cert","error":"mkdir /var/lib/etcd/fixtures: permission denied"}', means: 'symptom Text:"mkdir /var/lib/etcd/fixtures: permission denied" Symptom:died permission_denied What:start Condition:etcd/certificate-not-made'}
+      - text: automatically generate certificates
+        sign: noise
+        note: '--auto-tls or --peer-auto-tls made a self-signed certificate. It is not renewed when the printed date has passed.'
+        source: client/pkg/transport/listener.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"transport/listener.go:283","msg":"automatically generate certificates"}', means: 'symptom Symptom:noise'}
+      - text: AllowedCN is deprecated, use AllowedCNs instead
+        sign: noise
+        note: A deprecated setting for the names in certificates. It still works.
+        source: client/pkg/transport/listener.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"transport/listener.go:428","msg":"AllowedCN is deprecated, use AllowedCNs instead"}', means: 'symptom Symptom:noise'}
+      - text: AllowedHostname is deprecated, use AllowedHostnames instead
+        sign: noise
+        note: A deprecated setting for the names in certificates. It still works.
+        source: client/pkg/transport/listener.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"transport/listener.go:434","msg":"AllowedHostname is deprecated, use AllowedHostnames instead"}', means: 'symptom Symptom:noise'}
+      - text: failed to find peer cert files
+        sign: request_failed
+        what: certificate
+        raises: etcd/certificate-gone
+        source: client/pkg/transport/listener.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"transport/listener.go:477","msg":"failed to find peer cert files","error":"open /etc/etcd/pki/peer.crt: no such file or directory"}', means: 'symptom Text:"open /etc/etcd/pki/peer.crt: no such file or directory" Symptom:request_failed file_missing What:certificate Condition:etcd/certificate-gone'}
+      - text: failed to find client cert files
+        sign: request_failed
+        what: certificate
+        raises: etcd/certificate-gone
+        source: client/pkg/transport/listener.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"transport/listener.go:500","msg":"failed to find client cert files","error":"open /etc/etcd/pki/peer.crt: no such file or directory"}', means: 'symptom Text:"open /etc/etcd/pki/peer.crt: no such file or directory" Symptom:request_failed file_missing What:certificate Condition:etcd/certificate-gone'}
+      - text: failed to create peer certificate
+        sign: request_failed
+        what: certificate
+        raises: etcd/certificate-gone
+        source: client/pkg/transport/listener.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"transport/listener.go:484","msg":"failed to create peer certificate","error":"tls: private key does not match public key"}', means: 'symptom Text:"tls: private key does not match public key" Symptom:request_failed tls_other What:certificate Condition:etcd/certificate-gone'}
+      - text: failed to create client certificate
+        sign: request_failed
+        what: certificate
+        raises: etcd/certificate-gone
+        source: client/pkg/transport/listener.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"transport/listener.go:507","msg":"failed to create client certificate","error":"tls: private key does not match public key"}', means: 'symptom Text:"tls: private key does not match public key" Symptom:request_failed tls_other What:certificate Condition:etcd/certificate-gone'}
+      - text: ignoring client auto TLS since certs given
+        sign: noise
+        note: Both automatic TLS and certificate files are set. The files are used.
+        source: server/embed/config.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/config.go:1519","msg":"ignoring client auto TLS since certs given"}', means: 'symptom Symptom:noise'}
+      - text: ignoring peer auto TLS since certs given
+        sign: noise
+        note: Both automatic TLS and certificate files are set. The files are used.
+        source: server/embed/config.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/config.go:1541","msg":"ignoring peer auto TLS since certs given"}', means: 'symptom Symptom:noise'}
+      - text: scheme is HTTP while key and cert files are present; ignoring key and cert files
+        sign: noise
+        note: This URL has no TLS although certificates are set, so its traffic is neither encrypted nor authenticated. A caller that uses https on it fails.
+        source: server/embed/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:573","msg":"scheme is HTTP while key and cert files are present; ignoring key and cert files","peer-url":"http://10.0.0.2:2380"}', means: 'symptom Symptom:noise'}
+      - text: scheme is HTTP while --peer-client-cert-auth is enabled
+        sign: noise
+        note: This URL has no TLS although certificates are set, so its traffic is neither encrypted nor authenticated. A caller that uses https on it fails.
+        source: server/embed/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:576","msg":"scheme is HTTP while --peer-client-cert-auth is enabled; ignoring client cert auth for this URL","peer-url":"http://10.0.0.2:2380"}', means: 'symptom Symptom:noise'}
+      - text: scheme is http or unix while key and cert files are present; ignoring key and cert files
+        sign: noise
+        note: This URL has no TLS although certificates are set, so its traffic is neither encrypted nor authenticated. A caller that uses https on it fails.
+        source: server/embed/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:665","msg":"scheme is http or unix while key and cert files are present; ignoring key and cert files","client-url":"http://10.0.0.2:2380"}', means: 'symptom Symptom:noise'}
+      - text: scheme is http or unix while --client-cert-auth is enabled
+        sign: noise
+        note: This URL has no TLS although certificates are set, so its traffic is neither encrypted nor authenticated. A caller that uses https on it fails.
+        source: server/embed/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:668","msg":"scheme is http or unix while --client-cert-auth is enabled; ignoring client cert auth for this URL","client-url":"http://10.0.0.2:2380"}', means: 'symptom Symptom:noise'}
+
+      # Settings.
+      - text: failed to parse URL Host while resolving URL
+        sign: unknown_error
+        note: 'A peer URL has no host:port, so it cannot be compared with the list of members.'
+        source: pkg/netutil/netutil.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"netutil/netutil.go:99","msg":"failed to parse URL Host while resolving URL","url":"http://10.0.0.2:2380","error":"address db-a: missing port in address"}', means: 'symptom Text:"address db-a: missing port in address" Symptom:unknown_error unclear'}
+      - text: Detected that checkpointing is enabled without persistence
+        sign: noise
+        note: Checkpoints of leases are not stored, so a restart can prolong a lease. Raft is not affected.
+        source: server/embed/config.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/config.go:1298","msg":"Detected that checkpointing is enabled without persistence. Consider enabling feature gate LeaseCheckpointPersist"}', means: 'symptom Symptom:noise'}
+      - text: it isn't recommended to use default name
+        sign: noise
+        note: 'The member is called "default". That matters only if another member has the same name.'
+        source: server/embed/config.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/config.go:1318","msg":"it isn''t recommended to use default name, please set a value for --name. Note that etcd might run into issue when multiple members have the same default name","name":"default"}', means: 'symptom Symptom:noise'}
+      - text: failed to resolve during SRV discovery
+        sign: unknown_error
+        note: The DNS SRV records that list the members could not be read. A new member cannot start without them.
+        source: server/embed/config.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/config.go:1368","msg":"failed to resolve during SRV discovery","error":"lookup _etcd-server._tcp.example.com: no such host"}', means: 'symptom Text:"lookup _etcd-server._tcp.example.com: no such host" Symptom:unknown_error name_unknown'}
+      - text: failed to validate discovered endpoints
+        sign: unknown_error
+        note: Some endpoints from DNS SRV records failed the TLS check, and are not used.
+        source: server/etcdmain/util.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/util.go:61","msg":"failed to validate discovered endpoints","endpoints":"http://10.0.0.2:2380","error":"x509: certificate signed by unknown authority"}', means: 'symptom Text:"x509: certificate signed by unknown authority" Symptom:unknown_error tls_authority'}
+      - text: unable to set a member local address due to lack of suitable local addresses
+        sign: noise
+        note: No peer URL has an IP address to bind outgoing connections to, so the system chooses the source address.
+        source: server/embed/config.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/config.go:1489","msg":"unable to set a member local address due to lack of suitable local addresses","advertise-peer-urls":"http://10.0.0.2:2380"}', means: 'symptom Symptom:noise'}
+      - text: file descriptor limit of etcd process is too low; please set higher
+        sign: died
+        what: flags
+        note: The limit of open files leaves none for clients. Raise it, as with LimitNOFILE under systemd.
+        quote: true
+        source: server/embed/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:719","msg":"file descriptor limit of etcd process is too low; please set higher"}', means: 'symptom Text:"file descriptor limit of etcd process is too low; please set higher" Symptom:died What:flags'}
+      - text: closing client listener
+        sign: unknown_error
+        note: The start has failed, and the listeners that were already open are closed. The error is the reason.
+        source: server/embed/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:733","msg":"closing client listener","address":"10.0.0.1:2379","error":"listen tcp 10.0.0.1:2379: bind: address already in use"}', means: 'symptom Text:"listen tcp 10.0.0.1:2379: bind: address already in use" Symptom:unknown_error port_in_use'}
+      - text: grpc gateway failed to dial
+        sign: unknown_error
+        note: The HTTP side of a client port could not be set up, so that port does not serve. Raft uses the peer port.
+        source: server/embed/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:841","msg":"grpc gateway failed to dial","addr":"10.0.0.1:2379","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out'}
+      - text: failed to setup grpc-gateway client
+        sign: unknown_error
+        note: The HTTP side of a client port could not be set up, so that port does not serve. Raft uses the peer port.
+        source: server/embed/etcd.go v3.7.1
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:837","msg":"failed to setup grpc-gateway client","addr":"10.0.0.1:2379","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out'}
+      - text: registerGateway failed
+        sign: unknown_error
+        logger: embed/serve.go
+        note: The HTTP side of a client port could not be set up, so that port does not serve. Raft uses the peer port.
+        source: server/embed/serve.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"embed/serve.go:157","msg":"registerGateway failed","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out'}
+      - text: Configure http server failed
+        sign: unknown_error
+        logger: embed/serve.go
+        note: The HTTP side of a client port could not be set up, so that port does not serve. Raft uses the peer port.
+        source: server/embed/serve.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"embed/serve.go:182","msg":"Configure http server failed","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out'}
+      - text: Configure https server failed
+        sign: unknown_error
+        logger: embed/serve.go
+        note: The HTTP side of a client port could not be set up, so that port does not serve. Raft uses the peer port.
+        source: server/embed/serve.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"embed/serve.go:274","msg":"Configure https server failed","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out'}
+      - text: path is already registered by user handler
+        sign: noise
+        logger: embed/serve.go
+        note: A program that embeds etcd has its own handler for this path, and that one is used.
+        source: server/embed/serve.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/serve.go:546","msg":"path is already registered by user handler"}', means: 'symptom Symptom:noise'}
+      - text: cannot set special environment variable
+        sign: noise
+        note: The variable ETCD_VERSION is set, as some images do. etcd ignores it.
+        source: server/etcdmain/config.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/config.go:291","msg":"cannot set special environment variable"}', means: 'symptom Symptom:noise'}
+      - text: '--experimental-warning-unary-request-duration is deprecated'
+        sign: noise
+        note: A deprecated flag. It works in this version, and a later one refuses to start with it.
+        source: server/etcdmain/config.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/config.go:400","msg":"--experimental-warning-unary-request-duration is deprecated, and will be decommissioned in v3.7. Use --warning-unary-request-duration instead."}', means: 'symptom Symptom:noise'}
+      - text: 'Flag `enable-v2` is deprecated and will get removed in etcd 3.6.'
+        sign: noise
+        note: A deprecated flag. It works in this version, and a later one refuses to start with it.
+        source: server/embed/etcd.go v3.5.33
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:775","msg":"Flag `enable-v2` is deprecated and will get removed in etcd 3.6."}', means: 'symptom Symptom:noise'}
+      - text: 'Flag `experimental-enable-v2v3` is deprecated and will get removed in etcd 3.6.'
+        sign: noise
+        note: A deprecated flag. It works in this version, and a later one refuses to start with it.
+        source: server/embed/etcd.go v3.5.33
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:777","msg":"Flag `experimental-enable-v2v3` is deprecated and will get removed in etcd 3.6."}', means: 'symptom Symptom:noise'}
+      - text: advertise client URLs are not set
+        sign: request_failed
+        what: start
+        raises: bad-config
+        note: '--listen-client-urls is set without --advertise-client-urls, and etcd ends.'
+        source: server/etcdmain/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:69","msg":"advertise client URLs are not set","error":"--advertise-client-urls is required"}', means: 'symptom Text:"--advertise-client-urls is required" Symptom:request_failed unclear What:start Condition:bad-config'}
+      - text: but could not find valid cluster configuration
+        sign: unknown_error
+        quote: true
+        note: The discovery service already knows this member, and its data directory is empty. etcd ends; look for the old data first.
+        source: server/etcdmain/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:143","msg":"but could not find valid cluster configuration","data-dir":"/var/lib/etcd"}', means: 'symptom Text:"but could not find valid cluster configuration" Symptom:unknown_error'}
+      - text: check data dir if previous bootstrap succeeded
+        sign: unknown_error
+        quote: true
+        note: The discovery service already knows this member, and its data directory is empty. etcd ends; look for the old data first.
+        source: server/etcdmain/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:147","msg":"check data dir if previous bootstrap succeeded"}', means: 'symptom Text:"check data dir if previous bootstrap succeeded" Symptom:unknown_error'}
+      - text: or use a new discovery token if previous bootstrap failed
+        sign: unknown_error
+        quote: true
+        note: The discovery service already knows this member, and its data directory is empty. etcd ends; look for the old data first.
+        source: server/etcdmain/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:148","msg":"or use a new discovery token if previous bootstrap failed"}', means: 'symptom Text:"or use a new discovery token if previous bootstrap failed" Symptom:unknown_error'}
+      - text: cURL the discovery token URL for details
+        sign: unknown_error
+        quote: true
+        note: Another member has registered with the discovery service under this name. etcd ends.
+        source: server/etcdmain/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:156","msg":"cURL the discovery token URL for details"}', means: 'symptom Text:"cURL the discovery token URL for details" Symptom:unknown_error'}
+      - text: do not reuse discovery token; generate a new one to bootstrap a cluster
+        sign: unknown_error
+        quote: true
+        note: Another member has registered with the discovery service under this name. etcd ends.
+        source: server/etcdmain/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:157","msg":"do not reuse discovery token; generate a new one to bootstrap a cluster"}', means: 'symptom Text:"do not reuse discovery token; generate a new one to bootstrap a cluster" Symptom:unknown_error'}
+      - text: V2 discovery settings (i.e., --discovery) or v3 discovery settings (i.e., --discovery-token
+        sign: unknown_error
+        quote: true
+        note: 'A hint after a failed start: neither --initial-cluster nor a discovery service names the members.'
+        source: server/etcdmain/etcd.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:179","msg":"V2 discovery settings (i.e., --discovery) or v3 discovery settings (i.e., --discovery-token, --discovery-endpoints) are not set"}', means: 'symptom Text:"V2 discovery settings (i.e., --discovery) or v3 discovery settings (i.e., --discovery-token, --discovery-endpoints) are not set" Symptom:unknown_error'}
+      - text: '--discovery flag is not set'
+        sign: unknown_error
+        quote: true
+        note: 'A hint after a failed start: neither --initial-cluster nor a discovery service names the members.'
+        source: server/etcdmain/etcd.go v3.5.33
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:200","msg":"--discovery flag is not set"}', means: 'symptom Text:"--discovery flag is not set" Symptom:unknown_error'}
+      - text: V3 discovery settings (i.e., --discovery-token, --discovery-endpoints) are not set
+        sign: unknown_error
+        quote: true
+        note: 'A hint after a failed start: neither --initial-cluster nor a discovery service names the members.'
+        source: server/etcdmain/etcd.go v3.7.1
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:153","msg":"V3 discovery settings (i.e., --discovery-token, --discovery-endpoints) are not set"}', means: 'symptom Text:"V3 discovery settings (i.e., --discovery-token, --discovery-endpoints) are not set" Symptom:unknown_error'}
+      - text: failed to notify systemd for readiness
+        sign: unknown_error
+        note: systemd was not told that etcd is ready. With Type=notify it stops the service when its start times out.
+        source: server/etcdmain/main.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/main.go:47","msg":"failed to notify systemd for readiness","error":"dial unixgram /run/systemd/notify: connect: permission denied"}', means: 'symptom Text:"dial unixgram /run/systemd/notify: connect: permission denied" Symptom:unknown_error permission_denied'}
+      - text: error while waiting for peers
+        sign: unknown_error
+        note: The discovery service failed while this new member waited for the others. It tries again.
+        source: server/etcdserver/api/v2discovery/discovery.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v2discovery/discovery.go:366","msg":"error while waiting for peers","discovery-url":"http://10.0.0.2:2380","error":"client: etcd cluster is unavailable","err-detail":"client: etcd cluster is unavailable"}', means: 'symptom Text:"client: etcd cluster is unavailable" Symptom:unknown_error unavailable'}
+      - text: adjusting watch progress notify interval to minimum period
+        sign: noise
+        note: The interval for progress notifications of watches was set too short, and the minimum is used.
+        source: server/etcdserver/api/v3rpc/watch.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v3rpc/watch.go:72","msg":"adjusting watch progress notify interval to minimum period"}', means: 'symptom Symptom:noise'}
+      - text: exceeded recommended request limit
+        sign: noise
+        note: '--max-request-bytes is above 10 MiB. Requests of that size can delay heartbeats.'
+        source: server/etcdserver/bootstrap.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/bootstrap.go:56","msg":"exceeded recommended request limit"}', means: 'symptom Symptom:noise'}
+      - text: discovery token is ignored since cluster already initialized; valid logs are found
+        sign: noise
+        note: The member has data, so the discovery settings are not needed and not used.
+        source: server/etcdserver/bootstrap.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/bootstrap.go:371","msg":"discovery token is ignored since cluster already initialized; valid logs are found"}', means: 'symptom Symptom:noise'}
+      - text: failed to create token provider
+        sign: request_failed
+        what: start
+        raises: start-failed
+        logger: etcdserver/server.go
+        note: The value of --auth-token or its key files cannot be used, and the start ends.
+        source: server/etcdserver/server.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:371","msg":"failed to create token provider","error":"open /etc/etcd/jwt.key: no such file or directory"}', means: 'symptom Text:"open /etc/etcd/jwt.key: no such file or directory" Symptom:request_failed file_missing What:start Condition:start-failed'}
+      - text: quota exceeds the maximum value
+        sign: noise
+        note: '--quota-backend-bytes is above the suggested 8 GiB. The value is used; snapshots and defragmentation take longer.'
+        source: server/storage/quota.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"storage/quota.go:107","msg":"quota exceeds the maximum value"}', means: 'symptom Symptom:noise'}
+      - text: 'WARNING: --v2-deprecation=write-only-skip-check is enabled'
+        sign: noise
+        note: The member still has keys of the v2 API. It runs, but 3.6 and later cannot serve them and by default refuse to start with them.
+        source: server/storage/util.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"storage/util.go:43","msg":"WARNING: --v2-deprecation=write-only-skip-check is enabled; v2 content detected, but validation check is being bypassed"}', means: 'symptom Symptom:noise'}
+      - text: detected custom v2store content
+        sign: noise
+        note: The member still has keys of the v2 API. It runs, but 3.6 and later cannot serve them and by default refuse to start with them.
+        source: server/storage/util.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"storage/util.go:49","msg":"detected custom v2store content. Etcd v3.5 is the last version allowing to access it using API v2. Please remove the content."}', means: 'symptom Symptom:noise'}
+      - text: running etcd on unsupported architecture since ETCD_UNSUPPORTED_ARCH is set
+        sign: noise
+        note: etcd was told to run on a processor architecture that its makers do not test.
+        source: server/etcdmain/etcd.go v3.5.33
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:486","msg":"running etcd on unsupported architecture since ETCD_UNSUPPORTED_ARCH is set"}', means: 'symptom Symptom:noise'}
+      - text: discovery cluster is full, falling back to proxy
+        sign: unknown_error
+        quote: true
+        note: The discovery service already has all its members, so this process becomes a v2 proxy and no member.
+        source: server/etcdmain/etcd.go v3.5.33
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:138","msg":"discovery cluster is full, falling back to proxy","error":"unexpected end of JSON input"}', means: 'symptom Text:"discovery cluster is full, falling back to proxy" Symptom:unknown_error unclear'}
+      - text: discovery token ignored since the proxy has already been initialized
+        sign: noise
+        note: A v2 proxy uses its stored list of members in place of discovery. It is not a member.
+        source: server/etcdmain/etcd.go v3.5.33
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:291","msg":"discovery token ignored since the proxy has already been initialized; valid cluster file found"}', means: 'symptom Symptom:noise'}
+      - text: DNS SRV discovery ignored since the proxy has already been initialized
+        sign: noise
+        note: A v2 proxy uses its stored list of members in place of discovery. It is not a member.
+        source: server/etcdmain/etcd.go v3.5.33
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:297","msg":"DNS SRV discovery ignored since the proxy has already been initialized; valid cluster file found"}', means: 'symptom Symptom:noise'}
+      - text: proxy failed to marshal peer URLs
+        sign: unknown_error
+        note: A v2 proxy could not store its list of members, and keeps the old one. It is not a member.
+        source: server/etcdmain/etcd.go v3.5.33
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:354","msg":"proxy failed to marshal peer URLs","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:unknown_error unclear'}
+      - text: proxy failed to write cluster file
+        sign: unknown_error
+        note: A v2 proxy could not store its list of members, and keeps the old one. It is not a member.
+        source: server/etcdmain/etcd.go v3.5.33
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:360","msg":"proxy failed to write cluster file","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:unknown_error unclear'}
+      - text: proxy failed to rename cluster file
+        sign: unknown_error
+        note: A v2 proxy could not store its list of members, and keeps the old one. It is not a member.
+        source: server/etcdmain/etcd.go v3.5.33
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:365","msg":"proxy failed to rename cluster file","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:unknown_error unclear'}
+
+      # The list of members.
+      - text: failed to unmarshal confChangeContext
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/cluster.go:334","msg":"failed to unmarshal confChangeContext","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:died unclear What:members Condition:etcd/members-unusable'}
+      - text: failed to unmarshal member
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        logger: membership/cluster.go
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/cluster.go:390","msg":"failed to unmarshal member","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:died unclear What:members Condition:etcd/members-unusable'}
+      - text: failed to get members from store
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/cluster.go:821","msg":"failed to get members from store","path":"/0/members","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:died unclear What:members Condition:etcd/members-unusable'}
+      - text: failed to nodeToMember
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/cluster.go:827","msg":"failed to nodeToMember","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:died unclear What:members Condition:etcd/members-unusable'}
+      - text: failed to get removed members from store
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/cluster.go:837","msg":"failed to get removed members from store","path":"/0/members","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:died unclear What:members Condition:etcd/members-unusable'}
+      - text: failed to parse member id from key
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        source: server/etcdserver/api/membership/store.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/store.go:55","msg":"failed to parse member id from key","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:died unclear What:members Condition:etcd/members-unusable'}
+      - text: failed to get cluster version from store
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        source: server/etcdserver/api/membership/storev2.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/storev2.go:251","msg":"failed to get cluster version from store","path":"/0/members","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:died unclear What:members Condition:etcd/members-unusable'}
+      - text: couldn't read members from backend
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        source: server/storage/schema/membership.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"schema/membership.go:99","msg":"couldn''t read members from backend","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:died unclear What:members Condition:etcd/members-unusable'}
+      - text: failed to save member to store
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        source: server/etcdserver/api/membership/storev2.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/storev2.go:131","msg":"failed to save member to store","path":"/0/members","error":"105: Key already exists (/0/members/8e9e05c52164694d) [4]"}', means: 'symptom Text:"105: Key already exists (/0/members/8e9e05c52164694d) [4]" Symptom:died unclear What:members Condition:etcd/members-unusable'}
+      - text: failed to delete member from store
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        source: server/etcdserver/api/membership/storev2.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/storev2.go:141","msg":"failed to delete member from store","path":"/0/members","error":"105: Key already exists (/0/members/8e9e05c52164694d) [4]"}', means: 'symptom Text:"105: Key already exists (/0/members/8e9e05c52164694d) [4]" Symptom:died unclear What:members Condition:etcd/members-unusable'}
+      - text: failed to create removedMember
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        source: server/etcdserver/api/membership/storev2.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/storev2.go:153","msg":"failed to create removedMember","path":"/0/members","error":"105: Key already exists (/0/members/8e9e05c52164694d) [4]"}', means: 'symptom Text:"105: Key already exists (/0/members/8e9e05c52164694d) [4]" Symptom:died unclear What:members Condition:etcd/members-unusable'}
+      - text: failed to update raftAttributes
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        source: server/etcdserver/api/membership/storev2.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/storev2.go:168","msg":"failed to update raftAttributes","path":"/0/members","error":"105: Key already exists (/0/members/8e9e05c52164694d) [4]"}', means: 'symptom Text:"105: Key already exists (/0/members/8e9e05c52164694d) [4]" Symptom:died unclear What:members Condition:etcd/members-unusable'}
+      - text: failed to update attributes
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        source: server/etcdserver/api/membership/storev2.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/storev2.go:183","msg":"failed to update attributes","path":"/0/members","error":"105: Key already exists (/0/members/8e9e05c52164694d) [4]"}', means: 'symptom Text:"105: Key already exists (/0/members/8e9e05c52164694d) [4]" Symptom:died unclear What:members Condition:etcd/members-unusable'}
+      - text: failed to save cluster version to store
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        source: server/etcdserver/api/membership/storev2.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/storev2.go:193","msg":"failed to save cluster version to store","path":"/0/members","error":"105: Key already exists (/0/members/8e9e05c52164694d) [4]"}', means: 'symptom Text:"105: Key already exists (/0/members/8e9e05c52164694d) [4]" Symptom:died unclear What:members Condition:etcd/members-unusable'}
+      - text: failed to save member to backend
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        source: server/etcdserver/api/membership/cluster.go v3.5.33
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/cluster.go:403","msg":"failed to save member to backend","member-id":"a2ab7b6697a74f25","error":"105: Key already exists (/0/members/8e9e05c52164694d) [4]"}', means: 'symptom Text:"105: Key already exists (/0/members/8e9e05c52164694d) [4]" Symptom:died unclear What:members Condition:etcd/members-unusable'}
+      - text: failed to delete member from backend
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        source: server/etcdserver/api/membership/cluster.go v3.5.33
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/cluster.go:452","msg":"failed to delete member from backend","member-id":"a2ab7b6697a74f25","error":"105: Key already exists (/0/members/8e9e05c52164694d) [4]"}', means: 'symptom Text:"105: Key already exists (/0/members/8e9e05c52164694d) [4]" Symptom:died unclear What:members Condition:etcd/members-unusable'}
+      - text: failed to update; member unknown
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        note: A member published its name and client URLs, and this member's list has never had it. The lists differ, as after a restore or a forced new cluster.
+        quote: true
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/cluster.go:503","msg":"failed to update; member unknown","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","unknown-remote-peer-id":"a2ab7b6697a74f25"}', means: 'symptom Text:"failed to update; member unknown" Symptom:died Self:8e9e05c52164694d What:members Condition:etcd/members-unusable'}
+      - text: got different member ID
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        note: A change of members names two different ids.
+        quote: true
+        source: server/etcdserver/server.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:2126","msg":"got different member ID"}', means: 'symptom Text:"got different member ID" Symptom:died What:members Condition:etcd/members-unusable'}
+      - text: unexpected removal of unknown remote peer
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        note: The log removes a member that this member has no connection for. 3.6 ignores that.
+        quote: true
+        source: server/etcdserver/api/rafthttp/transport.go v3.5.33
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"rafthttp/transport.go:346","msg":"unexpected removal of unknown remote peer","remote-peer-id":"a2ab7b6697a74f25"}', means: 'symptom Text:"unexpected removal of unknown remote peer" Symptom:died Peer:a2ab7b6697a74f25 What:members Condition:etcd/members-unusable'}
+      - text: failed NewURLs
+        sign: died
+        what: members
+        raises: etcd/members-unusable
+        applies: *at-fatal
+        note: A stored peer URL of a member is not a valid URL.
+        source: server/etcdserver/api/rafthttp/transport.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"rafthttp/transport.go:280","msg":"failed NewURLs","urls":"http://10.0.0.2:2380","error":"URL address does not have the form \"host:port\""}', means: 'symptom Text:"URL address does not have the form \"host:port\"" Symptom:died unclear What:members Condition:etcd/members-unusable'}
+      - text: unknown ConfChange type
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/etcdserver/api/membership/cluster.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/cluster.go:399","msg":"unknown ConfChange type"}', means: 'symptom Text:"unknown ConfChange type" Symptom:died Condition:etcd/check-failed'}
+      - text: unknown ConfChange Type
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/storage/util.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"storage/util.go:158","msg":"unknown ConfChange Type"}', means: 'symptom Text:"unknown ConfChange Type" Symptom:died Condition:etcd/check-failed'}
+      - text: store has membership info
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/etcdserver/api/membership/storev2.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/storev2.go:120","msg":"store has membership info"}', means: 'symptom Text:"store has membership info" Symptom:died Condition:etcd/check-failed'}
+      - text: failed to marshal raftAttributes
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        source: server/etcdserver/api/membership/storev2.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/storev2.go:127","msg":"failed to marshal raftAttributes","error":"unsupported value"}', means: 'symptom Text:"unsupported value" Symptom:died unclear What:server Condition:etcd/check-failed'}
+      - text: failed to marshal attributes
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        source: server/etcdserver/api/membership/storev2.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"membership/storev2.go:179","msg":"failed to marshal attributes","error":"unsupported value"}', means: 'symptom Text:"unsupported value" Symptom:died unclear Condition:etcd/check-failed'}
+      - text: failed to marshal member
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        source: server/etcdserver/bootstrap.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/bootstrap.go:495","msg":"failed to marshal member","error":"unsupported value"}', means: 'symptom Text:"unsupported value" Symptom:died unclear What:server Condition:etcd/check-failed'}
+      - text: failed to save v2 store
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        source: server/etcdserver/cluster_util.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/cluster_util.go:455","msg":"failed to save v2 store","error":"unsupported value"}', means: 'symptom Text:"unsupported value" Symptom:died unclear What:server Condition:etcd/check-failed'}
+      - text: failed to save v2 store data
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        source: server/etcdserver/snapshot_merge.go v3.5.33
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/snapshot_merge.go:37","msg":"failed to save v2 store data","error":"unsupported value"}', means: 'symptom Text:"unsupported value" Symptom:died unclear What:server Condition:etcd/check-failed'}
+      - text: unknown stream type
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/etcdserver/api/rafthttp/peer.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"rafthttp/peer.go:285","msg":"unknown stream type"}', means: 'symptom Text:"unknown stream type" Symptom:died What:server Condition:etcd/check-failed'}
+      - text: failed to encode message
+        sign: died
+        applies: *at-fatal
+        logger: rafthttp/snapshot_sender.go
+        source: server/etcdserver/api/rafthttp/snapshot_sender.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"rafthttp/snapshot_sender.go:191","msg":"failed to encode message","error":"unsupported value"}', means: 'symptom Text:"unsupported value" Symptom:died unclear What:server'}
+      - text: unhandled stream type
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/etcdserver/api/rafthttp/stream.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"rafthttp/stream.go:76","msg":"unhandled stream type"}', means: 'symptom Text:"unhandled stream type" Symptom:died What:server Condition:etcd/check-failed'}
+      - text: unexpected new request error
+        sign: died
+        applies: *at-fatal
+        logger: rafthttp/util.go
+        source: server/etcdserver/api/rafthttp/util.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"rafthttp/util.go:70","msg":"unexpected new request error","error":"unsupported value"}', means: 'symptom Text:"unsupported value" Symptom:died unclear What:server'}
+      - text: unsupported bootstrap config
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/etcdserver/bootstrap.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/bootstrap.go:483","msg":"unsupported bootstrap config"}', means: 'symptom Text:"unsupported bootstrap config" Symptom:died What:server Condition:etcd/check-failed'}
+      - text: failed to get snapshot from Raft storage
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        source: server/etcdserver/server.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:772","msg":"failed to get snapshot from Raft storage","error":"unsupported value"}', means: 'symptom Text:"unsupported value" Symptom:died unclear What:server Condition:etcd/check-failed'}
+      - text: failed to configure
+        sign: died
+        applies: *at-fatal
+        logger: etcdserver/server.go
+        quote: true
+        source: server/etcdserver/server.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:1774","msg":"failed to configure"}', means: 'symptom Text:"failed to configure" Symptom:died What:server'}
+      - text: unknown entry type; must be either EntryNormal or EntryConfChange
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/etcdserver/server.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:1940","msg":"unknown entry type; must be either EntryNormal or EntryConfChange"}', means: 'symptom Text:"unknown entry type; must be either EntryNormal or EntryConfChange" Symptom:died What:server Condition:etcd/check-failed'}
+      - text: applyEntryNormal, could not find a header
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/etcdserver/server.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:1995","msg":"applyEntryNormal, could not find a header"}', means: 'symptom Text:"applyEntryNormal, could not find a header" Symptom:died What:server Condition:etcd/check-failed'}
+      - text: Apply, could not find a header
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/etcdserver/apply/apply.go v3.7.1
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"apply/apply.go:35","msg":"Apply, could not find a header"}', means: 'symptom Text:"Apply, could not find a header" Symptom:died Condition:etcd/check-failed'}
+      - text: failed to create snapshot
+        sign: died
+        applies: *at-fatal
+        logger: etcdserver/server.go
+        source: server/etcdserver/server.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:2244","msg":"failed to create snapshot","error":"unsupported value"}', means: 'symptom Text:"unsupported value" Symptom:died unclear What:server'}
+      - text: failed to compact
+        sign: died
+        applies: *at-fatal
+        logger: etcdserver/server.go
+        source: server/etcdserver/server.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:2292","msg":"failed to compact","error":"unsupported value"}', means: 'symptom Text:"unsupported value" Symptom:died unclear What:server'}
+      - text: not implemented apply
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/etcdserver/apply/uber_applier.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"apply/uber_applier.go:215","msg":"not implemented apply"}', means: 'symptom Text:"not implemented apply" Symptom:died Condition:etcd/check-failed'}
+      - text: unexpected sort target
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/etcdserver/txn/txn.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"txn/txn.go:223","msg":"unexpected sort target"}', means: 'symptom Text:"unexpected sort target" Symptom:died Condition:etcd/check-failed'}
+      - text: 'Called outside of APPLY!'
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/storage/backend/verify.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"backend/verify.go:37","msg":"Called outside of APPLY!"}', means: 'symptom Text:"Called outside of APPLY!" Symptom:died Condition:etcd/check-failed'}
+      - text: 'Called inside of APPLY!'
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/storage/backend/verify.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"backend/verify.go:46","msg":"Called inside of APPLY!"}', means: 'symptom Text:"Called inside of APPLY!" Symptom:died Condition:etcd/check-failed'}
+      - text: 'Lock called outside of unit test!'
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/storage/backend/verify.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"backend/verify.go:55","msg":"Lock called outside of unit test!"}', means: 'symptom Text:"Lock called outside of unit test!" Symptom:died Condition:etcd/check-failed'}
+      - text: failed to delete during compaction
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/storage/mvcc/index.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/index.go:207","msg":"failed to delete during compaction"}', means: 'symptom Text:"failed to delete during compaction" Symptom:died What:server Condition:etcd/check-failed'}
+      - text: '''restore'' got an unexpected non-empty generations'
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/storage/mvcc/key_index.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/key_index.go:107","msg":"''restore'' got an unexpected non-empty generations"}', means: 'symptom Text:"''restore'' got an unexpected non-empty generations" Symptom:died What:server Condition:etcd/check-failed'}
+      - text: failed to marshal mvccpb.KeyValue
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        source: server/storage/mvcc/kvstore_txn.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/kvstore_txn.go:225","msg":"failed to marshal mvccpb.KeyValue","error":"unsupported value"}', means: 'symptom Text:"unsupported value" Symptom:died unclear What:server Condition:etcd/check-failed'}
+      - text: unexpected multiple revisions in watch notification
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/storage/mvcc/watchable_store.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/watchable_store.go:472","msg":"unexpected multiple revisions in watch notification"}', means: 'symptom Text:"unexpected multiple revisions in watch notification" Symptom:died What:server Condition:etcd/check-failed'}
+      - text: Cannot recover from revert error
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        source: server/storage/schema/actions.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"schema/actions.go:90","msg":"Cannot recover from revert error","error":"unsupported value"}', means: 'symptom Text:"unsupported value" Symptom:died unclear Condition:etcd/check-failed'}
+      - text: failed to marshal alarm member
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        source: server/storage/schema/alarm.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"schema/alarm.go:61","msg":"failed to marshal alarm member","error":"unsupported value"}', means: 'symptom Text:"unsupported value" Symptom:died unclear Condition:etcd/check-failed'}
+      - text: failed to marshal 'authpb.Role'
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        source: server/storage/schema/auth_roles.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"schema/auth_roles.go:53","msg":"failed to marshal ''authpb.Role''","error":"unsupported value"}', means: 'symptom Text:"unsupported value" Symptom:died unclear Condition:etcd/check-failed'}
+      - text: Cannot marshal raftpb.ConfState
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        source: server/storage/schema/confstate.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"schema/confstate.go:32","msg":"Cannot marshal raftpb.ConfState","error":"unsupported value"}', means: 'symptom Text:"unsupported value" Symptom:died unclear What:server Condition:etcd/check-failed'}
+      - text: failed to marshal downgrade information
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        source: server/storage/schema/membership.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"schema/membership.go:176","msg":"failed to marshal downgrade information","error":"unsupported value"}', means: 'symptom Text:"unsupported value" Symptom:died unclear Condition:etcd/check-failed'}
+      - text: unimplemented alarm activation
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/etcdserver/apply.go v3.5.33
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/apply.go:760","msg":"unimplemented alarm activation","alarm":"NONE"}', means: 'symptom Text:"unimplemented alarm activation" Symptom:died What:server Condition:etcd/check-failed'}
+      - text: failed to marshal JSON
+        sign: died
+        applies: *at-fatal
+        logger: etcdserver/server.go
+        source: server/etcdserver/server.go v3.5.33
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:2161","msg":"failed to marshal JSON","error":"unsupported value"}', means: 'symptom Text:"unsupported value" Symptom:died unclear What:server'}
+      - text: cannot append tombstone mark to non-normal revision bytes
+        sign: died
+        raises: etcd/check-failed
+        applies: *at-fatal
+        quote: true
+        source: server/mvcc/kvstore.go v3.5.33
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/kvstore.go:560","msg":"cannot append tombstone mark to non-normal revision bytes"}', means: 'symptom Text:"cannot append tombstone mark to non-normal revision bytes" Symptom:died What:server Condition:etcd/check-failed'}
+      - text: detected disallowed v2 WAL for stage --v2-deprecation=write-only
+        sign: died
+        what: wal
+        raises: etcd/v2-data
+        quote: true
+        source: server/etcdserver/apply_v2.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/apply_v2.go:31","msg":"detected disallowed v2 WAL for stage --v2-deprecation=write-only"}', means: 'symptom Text:"detected disallowed v2 WAL for stage --v2-deprecation=write-only" Symptom:died What:wal Condition:etcd/v2-data'}
+
+      # The database.
+      - text: failed to create a bucket
+        sign: died
+        what: database
+        raises: etcd/write-failed
+        applies: *at-fatal
+        source: server/storage/backend/batch_tx.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"backend/batch_tx.go:118","msg":"failed to create a bucket","bucket-name":"key","error":"write /var/lib/etcd/member/snap/db: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db: no space left on device" Symptom:died disk_full What:database Condition:etcd/write-failed'}
+      - text: failed to delete a bucket
+        sign: died
+        what: database
+        raises: etcd/write-failed
+        applies: *at-fatal
+        source: server/storage/backend/batch_tx.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"backend/batch_tx.go:130","msg":"failed to delete a bucket","bucket-name":"key","error":"write /var/lib/etcd/member/snap/db: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db: no space left on device" Symptom:died disk_full What:database Condition:etcd/write-failed'}
+      - text: failed to write to a bucket
+        sign: died
+        what: database
+        raises: etcd/write-failed
+        applies: *at-fatal
+        source: server/storage/backend/batch_tx.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"backend/batch_tx.go:164","msg":"failed to write to a bucket","bucket-name":"key","error":"write /var/lib/etcd/member/snap/db: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db: no space left on device" Symptom:died disk_full What:database Condition:etcd/write-failed'}
+      - text: failed to delete a key
+        sign: died
+        what: database
+        raises: etcd/write-failed
+        applies: *at-fatal
+        source: server/storage/backend/batch_tx.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"backend/batch_tx.go:220","msg":"failed to delete a key","bucket-name":"key","error":"write /var/lib/etcd/member/snap/db: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db: no space left on device" Symptom:died disk_full What:database Condition:etcd/write-failed'}
+      - text: failed to commit tx
+        sign: died
+        what: database
+        raises: etcd/write-failed
+        applies: *at-fatal
+        source: server/storage/backend/batch_tx.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"backend/batch_tx.go:282","msg":"failed to commit tx","error":"write /var/lib/etcd/member/snap/db: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db: no space left on device" Symptom:died disk_full What:database Condition:etcd/write-failed'}
+      - text: failed to close database
+        sign: died
+        what: database
+        raises: etcd/write-failed
+        applies: *at-fatal
+        logger: backend/backend.go
+        source: server/storage/backend/backend.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"backend/backend.go:562","msg":"failed to close database","error":"write /var/lib/etcd/member/snap/db: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db: no space left on device" Symptom:died disk_full What:database Condition:etcd/write-failed'}
+      - text: failed to close tmp database
+        sign: died
+        what: database
+        raises: etcd/write-failed
+        applies: *at-fatal
+        source: server/storage/backend/backend.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"backend/backend.go:566","msg":"failed to close tmp database","error":"write /var/lib/etcd/member/snap/db: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db: no space left on device" Symptom:died disk_full What:database Condition:etcd/write-failed'}
+      - text: failed to rename tmp database
+        sign: died
+        what: database
+        raises: etcd/write-failed
+        applies: *at-fatal
+        source: server/storage/backend/backend.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"backend/backend.go:571","msg":"failed to rename tmp database","error":"write /var/lib/etcd/member/snap/db: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db: no space left on device" Symptom:died disk_full What:database Condition:etcd/write-failed'}
+      - text: failed to close old backend
+        sign: died
+        what: database
+        raises: etcd/write-failed
+        applies: *at-fatal
+        source: server/etcdserver/server.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:1102","msg":"failed to close old backend","error":"write /var/lib/etcd/member/snap/db: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db: no space left on device" Symptom:died disk_full What:database Condition:etcd/write-failed'}
+      - text: failed to close database snapshot
+        sign: died
+        what: database
+        raises: etcd/write-failed
+        applies: *at-fatal
+        source: server/etcdserver/snapshot_merge.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/snapshot_merge.go:79","msg":"failed to close database snapshot","error":"write /var/lib/etcd/member/snap/db: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db: no space left on device" Symptom:died disk_full What:database Condition:etcd/write-failed'}
+      - text: failed to begin tx
+        sign: died
+        what: database
+        applies: *at-fatal
+        logger: backend/backend.go
+        note: A read transaction on the database file could not be opened or closed.
+        source: server/storage/backend/backend.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"backend/backend.go:356","msg":"failed to begin tx","error":"database not open"}', means: 'symptom Text:"database not open" Symptom:died unclear What:database'}
+      - text: failed to rollback tx
+        sign: died
+        what: database
+        applies: *at-fatal
+        logger: backend/batch_tx.go
+        note: A read transaction on the database file could not be opened or closed.
+        source: server/storage/backend/batch_tx.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"backend/batch_tx.go:374","msg":"failed to rollback tx","error":"database not open"}', means: 'symptom Text:"database not open" Symptom:died unclear What:database'}
+      - text: unexpected panic during defrag
+        sign: died
+        what: database
+        keys: {panic: err}
+        note: Defragmentation reads every page, and so finds damage that normal work did not.
+        source: server/storage/backend/backend.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"backend/backend.go:537","msg":"unexpected panic during defrag","panic":"page 12 already freed"}', means: 'symptom Text:"page 12 already freed" Symptom:died corrupted What:database'}
+      - text: failed to tombstone an existing key
+        sign: died
+        trouble: corrupted
+        what: database
+        applies: *at-fatal
+        source: server/storage/mvcc/kvstore_txn.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/kvstore_txn.go:299","msg":"failed to tombstone an existing key","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:died corrupted What:database'}
+      - text: failed to unmarshal 'authpb.Role'
+        sign: died
+        trouble: corrupted
+        what: database
+        applies: *at-fatal
+        source: server/storage/schema/auth_roles.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"schema/auth_roles.go:80","msg":"failed to unmarshal ''authpb.Role''","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:died corrupted What:database'}
+      - text: failed to unmarshal 'authpb.User'
+        sign: died
+        trouble: corrupted
+        what: database
+        applies: *at-fatal
+        source: server/storage/schema/auth_users.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"schema/auth_users.go:42","msg":"failed to unmarshal ''authpb.User''","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:died corrupted What:database'}
+      - text: failed to get users
+        sign: died
+        trouble: corrupted
+        what: database
+        applies: *at-fatal
+        logger: schema/auth_users.go
+        source: server/storage/schema/auth_users.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"schema/auth_users.go:91","msg":"failed to get users","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:died corrupted What:database'}
+      - text: unexpected number of keys when getting cluster version from backend
+        sign: died
+        trouble: corrupted
+        what: database
+        applies: *at-fatal
+        quote: true
+        source: server/storage/schema/membership.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"schema/membership.go:213","msg":"unexpected number of keys when getting cluster version from backend"}', means: 'symptom Text:"unexpected number of keys when getting cluster version from backend" Symptom:died corrupted What:database'}
+      - text: failed to unmarshal downgrade information
+        sign: died
+        trouble: corrupted
+        what: database
+        applies: *at-fatal
+        source: server/storage/schema/membership.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"schema/membership.go:241","msg":"failed to unmarshal downgrade information","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:died corrupted What:database'}
+      - text: unexpected version format of the downgrade target version from backend
+        sign: died
+        trouble: corrupted
+        what: database
+        applies: *at-fatal
+        quote: true
+        source: server/storage/schema/membership.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"schema/membership.go:247","msg":"unexpected version format of the downgrade target version from backend"}', means: 'symptom Text:"unexpected version format of the downgrade target version from backend" Symptom:died corrupted What:database'}
+      - text: 'unexpected number of key: {} when getting cluster version from backend'
+        sign: died
+        trouble: corrupted
+        what: database
+        applies: *at-fatal
+        quote: true
+        source: server/storage/schema/confstate.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"schema/confstate.go:47","msg":"unexpected number of key: n2 when getting cluster version from backend"}', means: 'symptom Text:"unexpected number of key: n2 when getting cluster version from backend" Symptom:died corrupted What:database'}
+      - text: unexpected error during txn with writes
+        sign: died
+        raises: etcd/check-failed
+        note: A transaction failed after part of it was written. etcd ends so that its data does not differ from the others'.
+        source: server/etcdserver/txn/txn.go v3.6.14
+        samples:
+          - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"txn/txn.go:314","msg":"unexpected error during txn with writes","error":"mvcc: required revision has been compacted"}', means: 'symptom Text:"mvcc: required revision has been compacted" Symptom:died unclear Condition:etcd/check-failed'}
+      - text: unexpected error during readonly txn
+        sign: noise
+        note: A transaction that only reads failed, mostly because its client gave up or its revision was compacted. No data is changed.
+        source: server/etcdserver/txn/txn.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"txn/txn.go:316","msg":"unexpected error during readonly txn","error":"context canceled"}', means: 'symptom Text:"context canceled" Symptom:noise cancelled'}
+      - text: failed to defragment
+        sign: storage_broken
+        raises: etcd/defragmentation-failed
+        cases: [{if: {trouble: cancelled}, sign: noise}]
+        note: Defragmentation failed, and the old database file stays in use. It needs free space for a second copy.
+        source: server/etcdserver/api/v3rpc/maintenance.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v3rpc/maintenance.go:122","msg":"failed to defragment","error":"write /var/lib/etcd/member/snap/db.tmp.1: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db.tmp.1: no space left on device" Symptom:storage_broken disk_full Condition:etcd/defragmentation-failed'}
+      - text: failed to remove temporary file
+        sign: unknown_error
+        logger: backend/backend.go
+        note: The copy from a failed defragmentation could not be deleted. It takes up space until the next start.
+        source: server/storage/backend/backend.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"backend/backend.go:510","msg":"failed to remove temporary file","error":"remove db.tmp.1: permission denied"}', means: 'symptom Text:"remove db.tmp.1: permission denied" Symptom:unknown_error permission_denied'}
+      - text: failed to remove db.tmp after defragmentation completed
+        sign: unknown_error
+        note: The copy from a failed defragmentation could not be deleted. It takes up space until the next start.
+        source: server/storage/backend/backend.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"backend/backend.go:550","msg":"failed to remove db.tmp after defragmentation completed","error":"remove db.tmp.1: permission denied"}', means: 'symptom Text:"remove db.tmp.1: permission denied" Symptom:unknown_error permission_denied'}
+      - text: failed to close snapshot
+        sign: unknown_error
+        logger: v3rpc/maintenance.go
+        note: The read transaction of a backup could not be closed. Check the backup with etcdutl snapshot status.
+        source: server/etcdserver/api/v3rpc/maintenance.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v3rpc/maintenance.go:146","msg":"failed to close snapshot","error":"tx closed"}', means: 'symptom Text:"tx closed" Symptom:unknown_error unclear'}
+      - text: failed auto periodic compaction
+        sign: unknown_error
+        note: The leader could not commit an automatic compaction, and tries again. If this goes on, the database grows to its quota.
+        source: server/etcdserver/api/v3compactor/periodic.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v3compactor/periodic.go:153","msg":"failed auto periodic compaction","compact-period":"2s","retry-interval":"2s","error":"etcdserver: request timed out"}', means: 'symptom Text:"etcdserver: request timed out" Symptom:unknown_error timed_out'}
+      - text: failed auto revision compaction
+        sign: unknown_error
+        note: The leader could not commit an automatic compaction, and tries again. If this goes on, the database grows to its quota.
+        source: server/etcdserver/api/v3compactor/revision.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v3compactor/revision.go:102","msg":"failed auto revision compaction","retry-interval":"2s","error":"etcdserver: request timed out"}', means: 'symptom Text:"etcdserver: request timed out" Symptom:unknown_error timed_out'}
+      - text: Failed compaction
+        sign: unknown_error
+        cases: [{if: {error: '{}stop signal{}'}, sign: noise}]
+        logger: mvcc/kvstore.go
+        note: A compaction did not finish. After a stop that is normal, and it goes on at the next start.
+        source: server/storage/mvcc/kvstore.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/kvstore.go:242","msg":"Failed compaction","error":"interrupted due to stop signal"}', means: 'symptom Text:"interrupted due to stop signal" Symptom:noise unclear'}
+      - text: compaction encountered error
+        sign: unknown_error
+        note: The compaction that the last stop interrupted could not be resumed. Compare this member's hash with the others'.
+        source: server/storage/mvcc/kvstore.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/kvstore.go:412","msg":"compaction encountered error","error":"mvcc: required revision is a future revision"}', means: 'symptom Text:"mvcc: required revision is a future revision" Symptom:unknown_error unclear'}
+      - text: failed to attach a lease
+        sign: unknown_error
+        note: A key and its lease do not fit each other in this member's database, so the key may not expire. Compare its hash with the others'.
+        source: server/storage/mvcc/kvstore.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/kvstore.go:399","msg":"failed to attach a lease","lease-id":"a2ab7b6697a74f25","error":"lease not found"}', means: 'symptom Text:"lease not found" Symptom:unknown_error unclear'}
+      - text: failed to detach old lease from a key
+        sign: unknown_error
+        note: A key and its lease do not fit each other in this member's database, so the key may not expire. Compare its hash with the others'.
+        source: server/storage/mvcc/kvstore_txn.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/kvstore_txn.go:248","msg":"failed to detach old lease from a key","error":"lease not found"}', means: 'symptom Text:"lease not found" Symptom:unknown_error unclear'}
+      - text: tombstone encountered error
+        sign: unknown_error
+        note: A deletion in the database has no key to delete. Compare this member's hash with the others'.
+        source: server/storage/mvcc/kvstore.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/kvstore.go:472","msg":"tombstone encountered error","error":"mvcc: revision not found"}', means: 'symptom Text:"mvcc: revision not found" Symptom:unknown_error unclear'}
+      - text: Unexpected negative revision range start
+        sign: noise
+        note: A watch asked for a negative revision, and is served from the first one.
+        source: server/storage/mvcc/watchable_store.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/watchable_store.go:419","msg":"Unexpected negative revision range start"}', means: 'symptom Symptom:noise'}
+      - text: Failed to validate schema
+        sign: unknown_error
+        cases: [{if: {error: '{}is not supported{}'}, sign: storage_broken, trouble: version_mismatch}]
+        note: The database is not in a format that this version can use, and the start ends. A newer version may have written it.
+        source: server/etcdserver/bootstrap.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/bootstrap.go:240","msg":"Failed to validate schema","error":"cannot create migration plan: version \"3.7.0\" is not supported"}', means: 'symptom Text:"cannot create migration plan: version \"3.7.0\" is not supported" Symptom:storage_broken version_mismatch'}
+      - text: Changing major storage version is not supported
+        sign: storage_broken
+        trouble: version_mismatch
+        source: server/storage/schema/migration.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"schema/migration.go:33","msg":"Changing major storage version is not supported"}', means: 'symptom Symptom:storage_broken version_mismatch'}
+      - text: Failed to detect schema version
+        sign: noise
+        note: The database has no storage version yet, as on a new member before its first snapshot.
+        source: server/etcdserver/server.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:2334","msg":"Failed to detect schema version","error":"missing term information"}', means: 'symptom Text:"missing term information" Symptom:noise unclear'}
+      - text: Verification failed
+        sign: died
+        what: database
+        applies: {level: fatal, data-dir: '{}'}
+        logger: verify/verify.go
+        note: ETCD_VERIFY is set, and the database does not fit the WAL.
+        source: server/verify/verify.go v3.6.14
+        samples:
+          - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"verify/verify.go:105","msg":"Verification failed","data-dir":"/var/lib/etcd","error":"backend.ConsistentIndex (9) must be <= WAL[HardState.commit] (7)"}', means: 'symptom Text:"backend.ConsistentIndex (9) must be <= WAL[HardState.commit] (7)" Symptom:died unclear What:database'}
+      - text: unimplemented alarm deactivation
+        sign: noise
+        note: An alarm of a kind that this version does not know was cleared.
+        source: server/etcdserver/apply.go v3.5.33
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/apply.go:779","msg":"unimplemented alarm deactivation","alarm":"NONE"}', means: 'symptom Symptom:noise'}
+
+      # Clients and metrics.
+      - text: rejecting HTTP request to prevent DNS rebinding attacks
+        sign: noise
+        note: A client's Host header is not in --host-whitelist, and its request was refused.
+        source: server/embed/serve.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/serve.go:459","msg":"rejecting HTTP request to prevent DNS rebinding attacks"}', means: 'symptom Symptom:noise'}
+      - text: some health checks cannot be excluded
+        sign: noise
+        note: A health request excludes a check that does not exist. The other checks run.
+        source: server/etcdserver/api/etcdhttp/health.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/health.go:370","msg":"some health checks cannot be excluded"}', means: 'symptom Symptom:noise'}
+      - text: v2 response error
+        sign: request_failed
+        what: client request
+        keys: {internal-server-error: err}
+        note: An HTTP request failed, on the v2 API or on the peer port. The error says why.
+        source: server/etcdserver/api/etcdhttp/utils.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/utils.go:70","msg":"v2 response error","remote-addr":"10.0.0.1:2379","internal-server-error":"etcdserver: request timed out"}', means: 'symptom Text:"etcdserver: request timed out" Symptom:request_failed timed_out What:client request'}
+      - text: unexpected v2 response error
+        sign: request_failed
+        what: client request
+        keys: {internal-server-error: err}
+        note: An HTTP request failed, on the v2 API or on the peer port. The error says why.
+        source: server/etcdserver/api/etcdhttp/utils.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/utils.go:79","msg":"unexpected v2 response error","remote-addr":"10.0.0.1:2379","internal-server-error":"etcdserver: request timed out"}', means: 'symptom Text:"etcdserver: request timed out" Symptom:request_failed timed_out What:client request'}
+      - text: failed to marshal leader stats
+        sign: noise
+        note: Statistics or metrics could not be made. The member works without them.
+        source: server/etcdserver/api/v2stats/leader.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"v2stats/leader.go:62","msg":"failed to marshal leader stats","error":"duplicate metrics collector registration attempted"}', means: 'symptom Text:"duplicate metrics collector registration attempted" Symptom:noise unclear'}
+      - text: 'etcdserver: failed to register grpc metrics'
+        sign: noise
+        note: Statistics or metrics could not be made. The member works without them.
+        source: server/etcdserver/api/v3rpc/grpc.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v3rpc/grpc.go:109","msg":"etcdserver: failed to register grpc metrics","error":"duplicate metrics collector registration attempted"}', means: 'symptom Text:"duplicate metrics collector registration attempted" Symptom:noise unclear'}
+      - text: failed to get file descriptor usage
+        sign: noise
+        note: etcd cannot count its open files on this system, and stops reporting that metric.
+        source: server/etcdserver/metrics.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/metrics.go:205","msg":"failed to get file descriptor usage","error":"cannot get FDUsage on darwin"}', means: 'symptom Text:"cannot get FDUsage on darwin" Symptom:noise unclear'}
+      - text: failed to get file descriptor limit
+        sign: noise
+        note: etcd cannot count its open files on this system, and stops reporting that metric.
+        source: server/etcdserver/metrics.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/metrics.go:211","msg":"failed to get file descriptor limit","error":"cannot get FDUsage on darwin"}', means: 'symptom Text:"cannot get FDUsage on darwin" Symptom:noise unclear'}
+      - text: unexpected error code
+        sign: noise
+        logger: v3rpc/watch.go
+        note: A client's watch was refused in the check of its permissions.
+        source: server/etcdserver/api/v3rpc/watch.go v3.6.14
+        samples:
+          - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"v3rpc/watch.go:292","msg":"unexpected error code","error":"auth: revision in header is old"}', means: 'symptom Text:"auth: revision in header is old" Symptom:noise unclear'}
+      - text: failed to send pending watch response to gRPC stream
+        sign: noise
+        note: A client went away while it watched keys.
+        source: server/etcdserver/api/v3rpc/watch.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v3rpc/watch.go:528","msg":"failed to send pending watch response to gRPC stream","error":"transport is closing"}', means: 'symptom Text:"transport is closing" Symptom:noise closed'}
+      - text: failed to unmarshal request
+        sign: noise
+        logger: etcdserver/corrupt.go
+        note: One comparison of hashes between members was skipped, because a message was not valid.
+        source: server/etcdserver/corrupt.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/corrupt.go:546","msg":"failed to unmarshal request","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:noise unclear'}
+      - text: failed to marshal hashKV response
+        sign: noise
+        note: One comparison of hashes between members was skipped, because a message was not valid.
+        source: server/etcdserver/corrupt.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/corrupt.go:568","msg":"failed to marshal hashKV response","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:noise unclear'}
+      - text: invalid authentication was requested
+        sign: noise
+        note: A client gave a wrong user name or password.
+        source: server/etcdserver/v3_server.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/v3_server.go:630","msg":"invalid authentication was requested","error":"auth: authentication failed, invalid user ID or password"}', means: 'symptom Text:"auth: authentication failed, invalid user ID or password" Symptom:noise unclear'}
+      - text: reject downgrade request
+        sign: noise
+        note: A request to begin or cancel a downgrade was refused, and nothing changed.
+        source: server/etcdserver/v3_server.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/v3_server.go:1142","msg":"reject downgrade request","error":"etcdserver: no inflight downgrade job"}', means: 'symptom Text:"etcdserver: no inflight downgrade job" Symptom:noise unclear'}
+      - text: failed to cancel downgrade
+        sign: noise
+        note: A request to begin or cancel a downgrade was refused, and nothing changed.
+        source: server/etcdserver/v3_server.go v3.6.14
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/v3_server.go:1157","msg":"failed to cancel downgrade","error":"etcdserver: no inflight downgrade job"}', means: 'symptom Text:"etcdserver: no inflight downgrade job" Symptom:noise unclear'}
+      - text: Unexpected lease renew context error
+        sign: noise
+        note: A client's request to renew a lease ended early.
+        source: server/etcdserver/v3_server.go v3.7.1
+        samples:
+          - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/v3_server.go:569","msg":"Unexpected lease renew context error","error":"context canceled"}', means: 'symptom Text:"context canceled" Symptom:noise cancelled'}
 
   # The same, of capnslog, in etcd up to 3.4.
   - name: etcd before 3.5
@@ -3144,7 +5143,9 @@ dialects:
         unverified: true
       - text: 'etcd Version: '
         sign: noise
-        unverified: true
+        read: {message: 'etcd Version: {version:word}'}
+        samples:
+          - {line: '2020-05-26 14:00:14.680835 I | etcdmain: etcd Version: 3.4.2', means: 'symptom Symptom:noise'}
       - text: 'initial cluster = {urls}'
         sign: peer
         hook: readEtcdInitialCluster
@@ -4070,6 +6071,596 @@ dialects:
         samples:
           - line: 'W0211 08:14:02.551209       1 logging.go:59] [core] [Channel #1 SubChannel #2] grpc: addrConn.createTransport failed to connect to {Addr: "127.0.0.1:2379", ServerName: "127.0.0.1", }. Err: connection error: desc = "transport: Error while dialing: dial tcp 127.0.0.1:2379: connect: connection refused"'
             means: 'symptom Text:"connect: connection refused\"" Symptom:link_down refused out Peer:127.0.0.1:2379 What:client'
+
+      # Kubernetes' API server, as it reads and writes through etcd.
+      - text: 'etcd: endpoint ({}) compact failed: {err}'
+        sign: request_failed
+        what: client request
+        cases: *client-error
+        note: The API server compacts etcd every five minutes, and this round failed. If that goes on, the database grows to its quota.
+        source: pkg/storage/etcd3/compact.go v0.36.3
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 compact.go:7] etcd: endpoint ([https://etcd:2379]) compact failed: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:client request'}
+      - text: 'etcd: endpoint ({}): {err}'
+        sign: request_failed
+        what: client request
+        cases: *client-error
+        note: The API server could not read from etcd, and tries again.
+        source: pkg/storage/etcd3/compact.go v0.36.3
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 compact.go:7] etcd: endpoint ([https://etcd:2379]): context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:client request'}
+      - text: 'watch chan error: {err}'
+        sign: request_failed
+        what: client request
+        cases: *client-error
+        note: etcd ended a watch of the API server, which starts it again. After a compaction that is normal.
+        source: pkg/storage/etcd3/watcher.go v0.36.3
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 watcher.go:7] watch chan error: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:client request'}
+      - text: 'failed to sync with latest state: {err}'
+        sign: request_failed
+        what: client request
+        cases: *client-error
+        logger: watcher.go
+        note: The API server could not list the keys that a watch begins with.
+        source: pkg/storage/etcd3/watcher.go v0.36.3
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 watcher.go:7] failed to sync with latest state: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:client request'}
+      - text: 'failed to prepare current and previous objects: {err}'
+        sign: unknown_error
+        note: etcd answered, and the API server could not decode or decrypt an object. Check its encryption configuration.
+        source: pkg/storage/etcd3/watcher.go v0.36.3
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 watcher.go:7] failed to prepare current and previous objects: no matching prefix found', means: 'symptom Text:"no matching prefix found" Symptom:unknown_error unclear'}
+      - text: 'failed to propagate object version: {err}'
+        sign: noise
+        note: A fault in the API server's handling of one object. etcd answered.
+        source: pkg/storage/etcd3/watcher.go v0.36.3
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 watcher.go:7] failed to propagate object version: object does not implement the Object interfaces', means: 'symptom Text:"object does not implement the Object interfaces" Symptom:noise unclear'}
+      - text: Failed to create metric
+        sign: noise
+        applies: {storage_cluster_id: '{}'}
+        note: The API server could not report the size of etcd's database. etcd answered.
+        source: pkg/storage/etcd3/metrics/metrics.go v0.36.3
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 metrics.go:7] "Failed to create metric" err="inconsistent label cardinality" storage_cluster_id="etcd-0"', means: 'symptom Symptom:noise'}
+      - text: 'failed to update object version: {err}'
+        sign: noise
+        note: A fault in the API server's handling of one object. etcd answered.
+        source: pkg/storage/etcd3/decoder.go v0.36.3
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 decoder.go:7] failed to update object version: object does not implement the Object interfaces', means: 'symptom Text:"object does not implement the Object interfaces" Symptom:noise unclear'}
+      - text: 'Error creating leases: error creating storage factory: {err}'
+        sign: request_failed
+        what: client request
+        raises: etcd/api-server-ended
+        source: pkg/controlplane/instance.go v1.36.3
+        samples:
+          - {line: 'F1020 12:00:00.250000       1 instance.go:7] Error creating leases: error creating storage factory: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:client request Condition:etcd/api-server-ended'}
+
+      # kubeadm, when it takes a machine away or waits for a new member.
+      - text: '[reset] Failed to remove etcd member: {err}, please manually remove'
+        sign: membership_refused
+        raises: etcd/member-left-behind
+        source: cmd/kubeadm/app/cmd/phases/reset/removeetcdmember.go v1.36.3
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 removeetcdmember.go:7] [reset] Failed to remove etcd member: context deadline exceeded, please manually remove', means: 'symptom Text:"context deadline exceeded" Symptom:membership_refused timed_out Condition:etcd/member-left-behind'}
+      - text: '[reset] Failed to delete contents of the etcd directory: {}, error: {err}'
+        sign: unknown_error
+        note: The member was removed and its data is still there. A later join from this machine needs the directory empty.
+        source: cmd/kubeadm/app/cmd/phases/reset/removeetcdmember.go v1.36.3
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 removeetcdmember.go:7] [reset] Failed to delete contents of the etcd directory: /var/lib/etcd, error: device or resource busy', means: 'symptom Text:"device or resource busy" Symptom:unknown_error unclear'}
+      - text: '{}timeout waiting for etcd cluster to be available'
+        sign: join_failed
+        raises: etcd/new-member-silent
+        quote: true
+        source: cmd/kubeadm/app/util/etcd/etcd.go v1.36.3
+        samples:
+          - {line: 'error execution phase etcd-join: timeout waiting for etcd cluster to be available', means: 'symptom Text:"error execution phase etcd-join: timeout waiting for etcd cluster to be available" Symptom:join_failed Condition:etcd/new-member-silent'}
+
+      # OpenShift's etcd operator. It asks the members as a client, and one member is away in each rolling update.
+      - text: 'health check for member ({}) failed: err({err})'
+        sign: request_failed
+        what: health
+        raises: etcd/member-unhealthy
+        note: The operator's test read on this member failed. Each member does that for a minute or two in a rolling update.
+        source: pkg/etcdcli/health.go b4786ae33ca2
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 health.go:7] health check for member (db-b) failed: err(context deadline exceeded)', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:health Condition:etcd/member-unhealthy'}
+      - text: 'Unhealthy etcd member found: {}, took={}, err={err}'
+        sign: request_failed
+        what: health
+        raises: etcd/member-unhealthy
+        source: pkg/operator/etcdmemberscontroller/etcdmemberscontroller.go b4786ae33ca2
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 etcdmemberscontroller.go:7] Unhealthy etcd member found: db-b, took=30s, err=context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:health Condition:etcd/member-unhealthy'}
+      - text: 'UnhealthyEtcdMember found: {text}'
+        sign: request_failed
+        what: health
+        raises: etcd/member-unhealthy
+        source: pkg/etcdcli/etcdcli.go b4786ae33ca2
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 etcdcli.go:7] UnhealthyEtcdMember found: [db-b]', means: 'symptom Text:"[db-b]" Symptom:request_failed What:health Condition:etcd/member-unhealthy'}
+      - text: 'error getting etcd member {} status: {err}'
+        sign: request_failed
+        what: health
+        raises: etcd/member-unhealthy
+        source: pkg/etcdcli/etcdcli.go b4786ae33ca2
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 etcdcli.go:7] error getting etcd member db-b status: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:health Condition:etcd/member-unhealthy'}
+      - text: 'etcd cluster has quorum of {:int} and {:int} healthy members which is not fault tolerant'
+        sign: request_failed
+        what: health
+        raises: etcd/member-unhealthy
+        quote: true
+        note: No further member may fail, so the operator holds back updates. With fewer healthy members than the quorum, etcd is down.
+        source: pkg/etcdcli/health.go b4786ae33ca2
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 health.go:7] etcd cluster has quorum of 2 and 2 healthy members which is not fault tolerant', means: 'symptom Text:"etcd cluster has quorum of 2 and 2 healthy members which is not fault tolerant" Symptom:request_failed What:health Condition:etcd/member-unhealthy'}
+      - text: 'cluster is unhealthy: {text}'
+        sign: request_failed
+        what: health
+        raises: etcd/member-unhealthy
+        logger: defragcontroller.go
+        note: Defragmentation is put off until all members are healthy.
+        source: pkg/operator/defragcontroller/defragcontroller.go b4786ae33ca2
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 defragcontroller.go:7] cluster is unhealthy: 2 of 3 members are available, db-b is unhealthy', means: 'symptom Text:"2 of 3 members are available, db-b is unhealthy" Symptom:request_failed What:health Condition:etcd/member-unhealthy'}
+      - text: 'etcd cluster has quorum of {:int} which is not fault tolerant'
+        sign: noise
+        note: The cluster has fewer than three members, as during its installation.
+        source: pkg/etcdcli/health.go b4786ae33ca2
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 health.go:7] etcd cluster has quorum of 2 which is not fault tolerant', means: 'symptom Symptom:noise'}
+      - text: etcd cluster could not determine minimum quorum required
+        sign: unknown_error
+        quote: true
+        note: The operator has an empty list of members.
+        source: pkg/etcdcli/health.go b4786ae33ca2
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 health.go:7] etcd cluster could not determine minimum quorum required', means: 'symptom Text:"etcd cluster could not determine minimum quorum required" Symptom:unknown_error'}
+      - text: 'UnstartedEtcdMember found: {text}'
+        sign: membership_refused
+        raises: learner-behind
+        note: A member was added and has not started yet.
+        source: pkg/etcdcli/etcdcli.go b4786ae33ca2
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 etcdcli.go:7] UnstartedEtcdMember found: [NAME-PENDING-10.0.0.2]', means: 'symptom Text:"[NAME-PENDING-10.0.0.2]" Symptom:membership_refused Condition:learner-behind'}
+      - text: 'unstarted member has invalid peerURL: {err}'
+        sign: unknown_error
+        note: A member was added with a peer URL that cannot be parsed, so it can never be reached.
+        source: pkg/etcdcli/etcdcli.go b4786ae33ca2
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 etcdcli.go:7] unstarted member has invalid peerURL: invalid port', means: 'symptom Text:"invalid port" Symptom:unknown_error unclear'}
+      - text: 'error getting etcd client: {err}'
+        sign: request_failed
+        what: client request
+        cases: *client-error
+        logger: etcdcli.go
+        source: pkg/etcdcli/etcdcli.go b4786ae33ca2
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 etcdcli.go:7] error getting etcd client: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:client request'}
+      - text: 'could not create a new cached client after {:int} tries, trying again. Err: {err}'
+        sign: request_failed
+        what: client request
+        cases: *client-error
+        source: pkg/etcdcli/etcdcli_pool.go b4786ae33ca2
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 etcdcli_pool.go:7] could not create a new cached client after 0 tries, trying again. Err: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:client request'}
+      - text: 'cached client considered unhealthy after {:int} tries, trying again. Err: {err}'
+        sign: request_failed
+        what: client request
+        cases: *client-error
+        source: pkg/etcdcli/etcdcli_pool.go b4786ae33ca2
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 etcdcli_pool.go:7] cached client considered unhealthy after 0 tries, trying again. Err: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:client request'}
+      - text: 'failed checking member health: {err}'
+        sign: request_failed
+        what: client request
+        cases: *client-error
+        logger: defragcontroller.go
+        source: pkg/operator/defragcontroller/defragcontroller.go b4786ae33ca2
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 defragcontroller.go:7] failed checking member health: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:client request'}
+      - text: 'EtcdEndpointsController: MemberList failed ({err}), falling back'
+        sign: request_failed
+        what: client request
+        cases: *client-error
+        source: pkg/operator/etcdendpointscontroller/etcdendpointscontroller.go b4786ae33ca2
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 etcdendpointscontroller.go:7] EtcdEndpointsController: MemberList failed (context deadline exceeded), falling back', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:client request'}
+      - text: cached client detected change in endpoints
+        sign: noise
+        note: The addresses of the members changed, and the operator's client follows.
+        source: pkg/etcdcli/etcdcli_pool.go b4786ae33ca2
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 etcdcli_pool.go:7] cached client detected change in endpoints', means: 'symptom Symptom:noise'}
+      - text: 'could not close unhealthy cache client: {err}'
+        sign: noise
+        note: The operator could not close one of its own connections.
+        source: pkg/etcdcli/etcdcli_pool.go b4786ae33ca2
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 etcdcli_pool.go:7] could not close unhealthy cache client: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'}
+      - text: failed to close extra etcd client which is not being re-added
+        sign: noise
+        note: The operator could not close one of its own connections.
+        source: pkg/etcdcli/etcdcli_pool.go b4786ae33ca2
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 etcdcli_pool.go:7] failed to close extra etcd client which is not being re-added', means: 'symptom Symptom:noise'}
+      - text: 'error closing etcd client for defrag: {err}'
+        sign: noise
+        note: The operator could not close one of its own connections.
+        source: pkg/etcdcli/etcdcli.go b4786ae33ca2
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 etcdcli.go:7] error closing etcd client for defrag: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'}
+      - text: 'failed to list endpoints from {}, falling back to listing nodes:'
+        sign: noise
+        logger: etcdcli.go
+        note: The operator takes the addresses of the members from the nodes, as before its ConfigMap exists.
+        source: pkg/etcdcli/etcdcli.go b4786ae33ca2
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 etcdcli.go:7] failed to list endpoints from openshift-etcd/etcd-endpoints, falling back to listing nodes:', means: 'symptom Symptom:noise'}
+      - text: 'required configmap {} will be created because it was missing:'
+        sign: noise
+        logger: etcdendpointscontroller.go
+        note: The operator writes the list of the members' addresses anew.
+        source: pkg/operator/etcdendpointscontroller/etcdendpointscontroller.go b4786ae33ca2
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 etcdendpointscontroller.go:7] required configmap openshift-etcd/etcd-endpoints will be created because it was missing:', means: 'symptom Symptom:noise'}
+      - text: 'EtcdEndpointsController: could not get internal IP for node {}: {err}'
+        sign: unknown_error
+        note: This node is left out of the addresses that the API servers get.
+        source: pkg/operator/etcdendpointscontroller/etcdendpointscontroller.go b4786ae33ca2
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 etcdendpointscontroller.go:7] EtcdEndpointsController: could not get internal IP for node db-b: no matches found', means: 'symptom Text:"no matches found" Symptom:unknown_error unclear'}
+      - text: found errors even though all members have been successfully defragmented
+        sign: noise
+        note: A defragmentation succeeded after a failed try.
+        source: pkg/operator/defragcontroller/defragcontroller.go b4786ae33ca2
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 defragcontroller.go:7] found errors even though all members have been successfully defragmented', means: 'symptom Symptom:noise'}
+      - text: 'endpoint status validation failed:'
+        sign: noise
+        logger: defragcontroller.go
+        note: A member gave no status, and is not defragmented in this round.
+        source: pkg/operator/defragcontroller/defragcontroller.go b4786ae33ca2
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 defragcontroller.go:7] endpoint status validation failed:', means: 'symptom Symptom:noise'}
+      - text: 'Removing bootstrap member [{}]'
+        sign: noise
+        note: The installation has ended, and its temporary member is removed.
+        source: pkg/operator/bootstrapteardown/bootstrap_teardown_controller.go b4786ae33ca2
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 bootstrap_teardown_controller.go:7] Removing bootstrap member [a2ab7b6697a74f25]', means: 'symptom Symptom:noise'}
+      - text: error while updating BootstrapTeardownDegraded status
+        sign: noise
+        note: The operator could not store its own status in the API, and tries again.
+        source: pkg/operator/bootstrapteardown/bootstrap_teardown_controller.go b4786ae33ca2
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 bootstrap_teardown_controller.go:7] error while updating BootstrapTeardownDegraded status', means: 'symptom Symptom:noise'}
+      - text: 'error getting operator client config: {err}'
+        sign: unknown_error
+        logger: waitforceo.go
+        note: The installer cannot ask the API whether etcd has all its members.
+        source: pkg/operator/bootstrapteardown/waitforceo.go b4786ae33ca2
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 waitforceo.go:7] error getting operator client config: invalid configuration', means: 'symptom Text:"invalid configuration" Symptom:unknown_error unclear'}
+      - text: 'error watching etcd: {err}'
+        sign: unknown_error
+        logger: waitforceo.go
+        note: The installer stopped waiting for etcd to have all its members.
+        source: pkg/operator/bootstrapteardown/waitforceo.go b4786ae33ca2
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 waitforceo.go:7] error watching etcd: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out'}
+      - text: 'error waiting for etcd CR: {err}'
+        sign: unknown_error
+        note: The installer stopped waiting for etcd to have all its members.
+        source: pkg/operator/bootstrapteardown/waitforceo.go b4786ae33ca2
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 waitforceo.go:7] error waiting for etcd CR: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out'}
+      - text: Expected an Etcd object but got a
+        sign: noise
+        note: The installer skips an event of the API that it did not expect.
+        source: pkg/operator/bootstrapteardown/waitforceo.go b4786ae33ca2
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 waitforceo.go:7] Expected an Etcd object but got a', means: 'symptom Symptom:noise'}
+      - text: operatorClient does not implement StaticPodOperatorClient
+        sign: noise
+        note: It concerns only clusters of two nodes whose etcd is run by Pacemaker.
+        source: pkg/operator/clustermembercontroller/clustermembercontroller.go b4786ae33ca2
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 clustermembercontroller.go:7] operatorClient does not implement StaticPodOperatorClient', means: 'symptom Symptom:noise'}
+      - text: Unable to determine if external etcd transition has completed
+        sign: noise
+        note: It concerns only clusters of two nodes whose etcd is run by Pacemaker.
+        source: pkg/operator/etcdmemberscontroller/etcdmemberscontroller.go b4786ae33ca2
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 etcdmemberscontroller.go:7] Unable to determine if external etcd transition has completed', means: 'symptom Symptom:noise'}
+      - text: 'No pod label found in metric:'
+        sign: noise
+        logger: fsync_controller.go
+        note: One series of the disk's sync times is skipped.
+        source: pkg/operator/metriccontroller/fsync_controller.go b4786ae33ca2
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 fsync_controller.go:7] No pod label found in metric:', means: 'symptom Symptom:noise'}
+      - text: 'Error while shutting down readyz server:'
+        sign: noise
+        note: The helper for the readiness probe did not stop cleanly. etcd is another process.
+        source: pkg/cmd/readyz/readyz.go b4786ae33ca2
+        samples:
+          - {line: 'E1020 12:00:00.250000       1 readyz.go:7] Error while shutting down readyz server:', means: 'symptom Symptom:noise'}
+      - text: 'failed to set SO_REUSEADDR on socket:'
+        sign: noise
+        logger: readyz.go
+        note: The helper for the readiness probe may have to wait for its port after a restart.
+        source: pkg/cmd/readyz/readyz.go b4786ae33ca2
+        samples:
+          - {line: 'W1020 12:00:00.250000       1 readyz.go:7] failed to set SO_REUSEADDR on socket:', means: 'symptom Symptom:noise'}
+
+      # Talos Linux, whose machined runs etcd as a service.
+      - text: '{}service[etcd](Running): Health check successful'
+        sign: serving
+        source: internal/app/machined/pkg/system/service_runner.go v1.13.9
+        samples:
+          - {line: '10.0.0.1: user: warning: [2025-10-20T12:00:00.250000000Z]: [talos] service[etcd](Running): Health check successful', means: 'symptom Symptom:serving'}
+      - text: '{}service[etcd](Running): Health check failed: {err}'
+        sign: request_failed
+        what: health
+        raises: etcd/health-check-fails
+        note: 'Talos prints this once, when the result changes. At a start it is followed by "Health check successful".'
+        source: internal/app/machined/pkg/system/service_runner.go v1.13.9
+        samples:
+          - {line: '10.0.0.1: user: warning: [2025-10-20T12:00:00.250000000Z]: [talos] service[etcd](Running): Health check failed: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:health Condition:etcd/health-check-fails'}
+      - text: '{}service[etcd](Failed): {err}'
+        sign: died
+        what: start
+        source: internal/app/machined/pkg/system/service_runner.go v1.13.9
+        samples:
+          - {line: '10.0.0.1: user: warning: [2025-10-20T12:00:00.250000000Z]: [talos] service[etcd](Failed): Failed to run pre stage: failed to pull image', means: 'symptom Text:"Failed to run pre stage: failed to pull image" Symptom:died unclear What:start'}
+      - text: '{}service[etcd](Failed): Failed to run pre stage: failed to build initial etcd cluster: {err}'
+        sign: died
+        what: start
+        cases: *failed-join
+        source: internal/app/machined/pkg/system/services/etcd.go v1.13.9
+        samples:
+          - {line: '10.0.0.1: user: warning: [2025-10-20T12:00:00.250000000Z]: [talos] service[etcd](Failed): Failed to run pre stage: failed to build initial etcd cluster: error adding member: etcdserver: unhealthy cluster', means: 'symptom Text:"error adding member: etcdserver: unhealthy cluster" Symptom:died unclear What:start Condition:etcd/join-refused'}
+      - text: '{}service[etcd](Waiting): Error running {}, going to restart forever: {err}'
+        sign: died
+        note: 'etcd ended and Talos starts it again. The reason is in "talosctl logs etcd".'
+        source: internal/app/machined/pkg/system/runner/restart/restart.go v1.13.9
+        samples:
+          - {line: '10.0.0.1: user: warning: [2025-10-20T12:00:00.250000000Z]: [talos] service[etcd](Waiting): Error running Containerd(etcd), going to restart forever: task "etcd" failed: exit code 2', means: 'symptom Text:"task \"etcd\" failed: exit code 2" Symptom:died unclear'}
+      - text: '{}etcd is waiting to join the cluster, if this node is the first node in the cluster'
+        sign: join_failed
+        raises: etcd/waits-for-bootstrap
+        source: internal/app/machined/pkg/system/services/etcd.go v1.13.9
+        samples:
+          - {line: '10.0.0.1: user: warning: [2025-10-20T12:00:00.250000000Z]: [talos] etcd is waiting to join the cluster, if this node is the first node in the cluster', means: 'symptom Symptom:join_failed Condition:etcd/waits-for-bootstrap'}
+      - text: '{}[talos] failed promoting member: {err}'
+        sign: membership_refused
+        raises: etcd/not-promoted
+        source: internal/app/machined/pkg/system/services/etcd.go v1.13.9
+        samples:
+          - {line: '10.0.0.1: user: warning: [2025-10-20T12:00:00.250000000Z]: [talos] failed promoting member: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:membership_refused timed_out Condition:etcd/not-promoted'}
+      - text: '{}successfully promoted etcd member'
+        sign: link_up
+        what: joined
+        source: internal/app/machined/pkg/system/services/etcd.go v1.13.9
+        samples:
+          - {line: '10.0.0.1: user: warning: [2025-10-20T12:00:00.250000000Z]: [talos] successfully promoted etcd member', means: 'symptom Symptom:link_up What:joined'}
+      - text: '{}recovering etcd from snapshot: hash {}, revision {:int}'
+        sign: recovered
+        note: The cluster is founded anew from a backup. Writes after that revision are not in it.
+        source: internal/app/machined/pkg/system/services/etcd.go v1.13.9
+        samples:
+          - {line: '10.0.0.1: user: warning: [2025-10-20T12:00:00.250000000Z]: [talos] recovering etcd from snapshot: hash c25fd181, revision 4193', means: 'symptom Symptom:recovered'}
+      - text: '{}[talos] error getting node addresses: {err}'
+        sign: noise
+        note: 'Talos could not list the addresses for its hint about "talosctl bootstrap".'
+        source: internal/app/machined/pkg/system/services/etcd.go v1.13.9
+        samples:
+          - {line: '10.0.0.1: user: warning: [2025-10-20T12:00:00.250000000Z]: [talos] error getting node addresses: resource doesn''t exist', means: 'symptom Text:"resource doesn''t exist" Symptom:noise unclear'}
+      - text: '{}[talos] moving leadership from "{}" to "{}"'
+        sign: noise
+        note: Talos hands the leadership on before this node leaves or is upgraded.
+        source: internal/pkg/etcd/etcd.go v1.13.9
+        samples:
+          - {line: '10.0.0.1: user: warning: [2025-10-20T12:00:00.250000000Z]: [talos] moving leadership from "db-a" to "db-b"', means: 'symptom Symptom:noise'}
+
+      # More of k3s and RKE2: new members, alarms and resets.
+      - text: Failed to get member list from etcd cluster. Will assume this member is already added
+        sign: join_failed
+        quote: true
+        note: The servers that it joins did not answer on port 2379. It starts etcd although it may not have been added.
+        source: pkg/etcd/etcd.go of k3s, 2022
+        samples:
+          - {line: 'time="2025-10-20T12:00:00Z" level=error msg="Failed to get member list from etcd cluster. Will assume this member is already added"', means: 'symptom Text:"Failed to get member list from etcd cluster. Will assume this member is already added" Symptom:join_failed'}
+      - text: 'Failed to get recorded learner progress from etcd: {err}'
+        sign: request_failed
+        what: data store
+        source: pkg/etcd/etcd.go of k3s, 2022
+        samples:
+          - {line: 'time="2025-10-20T12:00:00Z" level=error msg="Failed to get recorded learner progress from etcd: context deadline exceeded"', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:data store'}
+      - text: 'Failed to get etcd members for learner management: {err}'
+        sign: request_failed
+        what: data store
+        source: pkg/etcd/etcd.go of k3s, 2022
+        samples:
+          - {line: 'time="2025-10-20T12:00:00Z" level=error msg="Failed to get etcd members for learner management: context deadline exceeded"', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:data store'}
+      - text: 'Failed to track learner progress towards promotion: {err}'
+        sign: request_failed
+        what: data store
+        source: pkg/etcd/etcd.go of k3s, 2022
+        samples:
+          - {line: 'time="2025-10-20T12:00:00Z" level=error msg="Failed to track learner progress towards promotion: context deadline exceeded"', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:data store'}
+      - text: 'Removed learner {} from etcd cluster'
+        sign: membership_refused
+        raises: etcd/learner-evicted
+        quote: true
+        source: pkg/etcd/etcd.go of k3s, 2022
+        samples:
+          - {line: 'time="2025-10-20T12:00:00Z" level=warning msg="Removed learner db-b from etcd cluster"', means: 'symptom Text:"Removed learner db-b from etcd cluster" Symptom:membership_refused Condition:etcd/learner-evicted'}
+      - text: 'Alarm on etcd member {:int}: {alarm:name}'
+        sign: quota_exceeded
+        cases: *alarm
+        note: The server finds an alarm at its start, and tries to clear it.
+        source: pkg/etcd/etcd.go of k3s, 2022
+        samples:
+          - {line: 'time="2025-10-20T12:00:00Z" level=warning msg="Alarm on etcd member 7: NOSPACE"', means: 'symptom Symptom:quota_exceeded'}
+      - text: Alarms disarmed on etcd server
+        sign: quota_cleared
+        source: pkg/etcd/etcd.go of k3s, 2022
+        samples:
+          - {line: 'time="2025-10-20T12:00:00Z" level=info msg="Alarms disarmed on etcd server"', means: 'symptom Symptom:quota_cleared'}
+      - text: Defragmenting etcd database
+        sign: noise
+        note: Done at each start of the server. Requests wait for it.
+        source: pkg/etcd/etcd.go of k3s, 2022
+        samples:
+          - {line: 'time="2025-10-20T12:00:00Z" level=info msg="Defragmenting etcd database"', means: 'symptom Symptom:noise'}
+      - text: tombstone file has been detected, removing data dir to rejoin the cluster
+        sign: noise
+        note: This server was removed from etcd. Its old data is renamed, and it joins as a new member.
+        source: pkg/etcd/etcd.go of k3s, 2022
+        samples:
+          - {line: 'time="2025-10-20T12:00:00Z" level=info msg="tombstone file has been detected, removing data dir to rejoin the cluster"', means: 'symptom Symptom:noise'}
+      - text: '{}restart without --cluster-reset flag now'
+        sign: stopping
+        note: The reset is done, and this server is the only member. The other servers must join again with empty data.
+        source: pkg/etcd/etcd.go of k3s, 2022
+        samples:
+          - {line: 'time="2025-10-20T12:00:00Z" level=info msg="Etcd is running, restart without --cluster-reset flag now"', means: 'symptom Symptom:stopping'}
+      - text: 'failed to reset api addresses key in etcd: {err}'
+        sign: request_failed
+        what: data store
+        note: A reset waits for its etcd to take writes.
+        source: pkg/etcd/etcd.go of k3s, 2022
+        samples:
+          - {line: 'time="2025-10-20T12:00:00Z" level=warning msg="failed to reset api addresses key in etcd: context deadline exceeded"', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:data store'}
+      - text: 'failed to update peer url: etcd still has more than one member'
+        sign: unknown_error
+        quote: true
+        note: A reset waits until the other members are dropped.
+        source: pkg/etcd/etcd.go of k3s, 2022
+        samples:
+          - {line: 'time="2025-10-20T12:00:00Z" level=warning msg="failed to update peer url: etcd still has more than one member"', means: 'symptom Text:"failed to update peer url: etcd still has more than one member" Symptom:unknown_error'}
+      - text: 'Failed to remove etcd name file {}: {err}'
+        sign: unknown_error
+        note: The server keeps its old member name after a refused join.
+        source: pkg/etcd/etcd.go of k3s, 2022
+        samples:
+          - {line: 'time="2025-10-20T12:00:00Z" level=error msg="Failed to remove etcd name file db/etcd/name: permission denied"', means: 'symptom Text:"permission denied" Symptom:unknown_error permission_denied'}
+      - text: 'Failed to remove etcd temp dir: {err}'
+        sign: noise
+        note: The copy of the data that the server reads at its start is left behind. It takes up space until the next start.
+        source: pkg/etcd/etcd.go of k3s, 2022
+        samples:
+          - {line: 'time="2025-10-20T12:00:00Z" level=warning msg="Failed to remove etcd temp dir: device or resource busy"', means: 'symptom Text:"device or resource busy" Symptom:noise unclear'}
+      - text: 'Failed to stop etcd: {err}'
+        sign: unknown_error
+        note: RKE2 could not stop etcd's pod after a reset. Check that it does not still run.
+        source: pkg/executor/staticpod/staticpod.go v1.36.3+rke2r1
+        samples:
+          - {line: 'time="2025-10-20T12:00:00Z" level=error msg="Failed to stop etcd: context deadline exceeded"', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out'}
+      - text: Local Node deleted or removed from etcd cluster, cleaning up server static pods
+        sign: self_removed
+        raises: etcd/server-removed
+        source: pkg/rke2/spc.go v1.36.3+rke2r1
+        samples:
+          - {line: 'time="2025-10-20T12:00:00Z" level=info msg="Local Node deleted or removed from etcd cluster, cleaning up server static pods"', means: 'symptom Symptom:self_removed Condition:etcd/server-removed'}
+
+      # The start script of Bitnami's image.
+      - text: '{}==> Initializing etcd'
+        sign: noise
+        note: The image's script runs before etcd itself starts.
+        source: libetcd.sh of bitnami/containers, etcd 3.5 and 3.7
+        samples:
+          - {line: 'etcd 12:00:00.25 INFO  ==> Initializing etcd', means: 'symptom Symptom:noise'}
+      - text: '{}==> Cluster not responding!'
+        sign: request_failed
+        what: health
+        raises: etcd/others-not-healthy
+        note: Too few of the other members passed a health check. That is normal when all pods start at once.
+        source: libetcd.sh of bitnami/containers, etcd 3.5 and 3.7
+        samples:
+          - {line: 'etcd 12:00:00.25 WARN  ==> Cluster not responding!', means: 'symptom Symptom:request_failed What:health Condition:etcd/others-not-healthy'}
+      - text: '{}==> Disaster recovery is disabled, the cluster will try to recover'
+        sign: noise
+        note: The member starts with its own data, and restores no backup.
+        source: libetcd.sh of bitnami/containers, etcd 3.5 and 3.7
+        samples:
+          - {line: 'etcd 12:00:00.25 WARN  ==> Disaster recovery is disabled, the cluster will try to recover', means: 'symptom Symptom:noise'}
+      - text: '{}==> Cluster not healthy, not adding self to cluster for now'
+        sign: join_failed
+        raises: etcd/waits-for-healthy-cluster
+        source: libetcd.sh of bitnami/containers, etcd 3.5 and 3.7
+        samples:
+          - {line: 'etcd 12:00:00.25 WARN  ==> Cluster not healthy, not adding self to cluster for now', means: 'symptom Symptom:join_failed Condition:etcd/waits-for-healthy-cluster'}
+      - text: '{}==> Headless service domain does not have an IP per initial member'
+        sign: died
+        what: start
+        raises: etcd/pods-not-in-dns
+        quote: true
+        source: libetcd.sh of bitnami/containers, etcd 3.5 and 3.7
+        samples:
+          - {line: 'etcd 12:00:00.25 ERROR ==> Headless service domain does not have an IP per initial member', means: 'symptom Text:"etcd 12:00:00.25 ERROR ==> Headless service domain does not have an IP per initial member" Symptom:died What:start Condition:etcd/pods-not-in-dns'}
+      - text: '{}==> There was no snapshot to restore!'
+        sign: died
+        what: flags
+        raises: etcd/no-backup-found
+        quote: true
+        source: libetcd.sh of bitnami/containers, etcd 3.5 and 3.7
+        samples:
+          - {line: 'etcd 12:00:00.25 ERROR ==> There was no snapshot to restore!', means: 'symptom Text:"etcd 12:00:00.25 ERROR ==> There was no snapshot to restore!" Symptom:died What:flags Condition:etcd/no-backup-found'}
+      - text: '{}==> Restoring etcd cluster from snapshot'
+        sign: recovered
+        raises: etcd/restored-by-script
+        quote: true
+        source: libetcd.sh of bitnami/containers, etcd 3.5 and 3.7
+        samples:
+          - {line: 'etcd 12:00:00.25 INFO  ==> Restoring etcd cluster from snapshot', means: 'symptom Text:"etcd 12:00:00.25 INFO  ==> Restoring etcd cluster from snapshot" Symptom:recovered Condition:etcd/restored-by-script'}
+      - text: '{}==> Updating member in existing cluster'
+        sign: noise
+        note: The pod has data, and the script tells the cluster its peer URL.
+        source: libetcd.sh of bitnami/containers, etcd 3.5 and 3.7
+        samples:
+          - {line: 'etcd 12:00:00.25 INFO  ==> Updating member in existing cluster', means: 'symptom Symptom:noise'}
+      - text: '{}==> Member ID wasn''t properly stored'
+        sign: unknown_error
+        quote: true
+        note: The script found no id for this member, and starts etcd with its data all the same.
+        source: libetcd.sh of bitnami/containers, etcd 3.5 and 3.7
+        samples:
+          - {line: 'etcd 12:00:00.25 INFO  ==> Member ID wasn''t properly stored', means: 'symptom Text:"etcd 12:00:00.25 INFO  ==> Member ID wasn''t properly stored" Symptom:unknown_error'}
+      - text: '{}==> The remote member ID is different from the local member ID'
+        sign: self_removed
+        quote: true
+        note: In a trial start the cluster did not know this member.
+        source: libetcd.sh of bitnami/containers, etcd 3.5 and 3.7
+        samples:
+          - {line: 'etcd 12:00:00.25 INFO  ==> The remote member ID is different from the local member ID', means: 'symptom Text:"etcd 12:00:00.25 INFO  ==> The remote member ID is different from the local member ID" Symptom:self_removed'}
+      - text: '{}==> The remote cluster ID is different from the local cluster ID'
+        sign: peer_refuses
+        trouble: cluster_mismatch
+        source: libetcd.sh of bitnami/containers, etcd 3.5 and 3.7
+        samples:
+          - {line: 'etcd 12:00:00.25 INFO  ==> The remote cluster ID is different from the local cluster ID', means: 'symptom Symptom:peer_refuses cluster_mismatch'}
+      - text: '{}==> etcd exited with a fatal error, treating node as not a member'
+        sign: unknown_error
+        quote: true
+        note: A trial start of etcd failed. The script shows its output only with BITNAMI_DEBUG=true.
+        source: libetcd.sh of bitnami/containers, etcd 3.5 and 3.7
+        samples:
+          - {line: 'etcd 12:00:00.25 INFO  ==> etcd exited with a fatal error, treating node as not a member', means: 'symptom Text:"etcd 12:00:00.25 INFO  ==> etcd exited with a fatal error, treating node as not a member" Symptom:unknown_error'}
+      - text: 'Error: bad member ID arg (strconv.ParseUint: parsing ""'
+        sign: join_failed
+        raises: etcd/no-member-id
+        quote: true
+        source: etcdctl/ctlv3/command/member_command.go v3.6.14
+        samples:
+          - {line: 'Error: bad member ID arg (strconv.ParseUint: parsing "": invalid syntax), expecting ID in Hex', means: 'symptom Text:"Error: bad member ID arg (strconv.ParseUint: parsing \"\": invalid syntax), expecting ID in Hex" Symptom:join_failed Condition:etcd/no-member-id'}
     # Any line with an error of etcd beside its message.
     otherwise:
       sign: request_failed

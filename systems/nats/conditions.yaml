@@ -93,3 +93,28 @@ replica-failed:
   step:
     says: Check the free space and the kernel's log on {node}, and remove the cause before you restart it.
     run: [df -h, dmesg -T]
+consumer-not-loaded:
+  like: stream-not-loaded
+  rank: 60
+  says: "{Node} could not load a consumer at its start, and runs without it."
+  step:
+    says: Read the error in the proof line. Keep the consumer's folder as it is.
+consumer-too-new:
+  like: stream-too-new
+  says: "{Node} keeps a consumer offline, because the consumer needs a newer version of the server."
+stream-behind-consumer:
+  like: data-damaged
+  rank: 70
+  cause: log-lost
+  certainty: likely
+  says: "A consumer on {node} has seen messages that its stream no longer has. The stream's last writes were lost, or it was made anew."
+  step:
+    says: Compare the stream's last sequence on all replicas, and check whether {node} lost power. By default the store is synced every two minutes.
+    run: [nats stream report]
+too-many-groups:
+  like: limit-reached
+  effect: impaired
+  says: "A server has as many Raft groups as max_ha_assets allows, so no further replicated stream or consumer is placed on it."
+  step:
+    says: Compare the number of replicated streams and consumers on each server with max_ha_assets.
+    run: [nats server report jetstream]
