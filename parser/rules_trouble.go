@@ -144,6 +144,13 @@ var troubleWords = slices.Concat([]troubleWord{
 	{"no such file or directory", raftdiag.FileMissing},
 	{"cannot find the file specified", raftdiag.FileMissing},
 	{"cannot find the path specified", raftdiag.FileMissing},
+	{",eacces}", raftdiag.PermissionDenied}, // Erlang prints the names of the system's errors
+	{",emfile}", raftdiag.TooManyFiles},
+	{",enomem}", raftdiag.OutOfMemory},
+	{",enoent}", raftdiag.FileMissing},
+	{"eaddrinuse", raftdiag.PortInUse},
+	{"eaddrnotavail", raftdiag.AddressNotLocal},
+	{"ehostunreach", raftdiag.NoRoute},
 	{"is sealed", raftdiag.Sealed},
 	{"no cluster leader", raftdiag.LeaderUnknown},
 	{"active cluster node not found", raftdiag.LeaderUnknown},

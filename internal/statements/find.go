@@ -58,7 +58,11 @@ func (c *call) findStatements(path, code string) (list []statement) {
 		}
 		level := strings.ToLower(string(c.begins.ExpandString(nil, "$level", code, at)))
 		s := statement{Path: path, Line: 1 + strings.Count(code[:at[0]], "\n"), Level: nameLevel(level), call: c}
-		s.readArguments(code[at[1]:])
+		arguments := code[at[1]:]
+		if strings.Count(code[at[0]:at[1]], `"`)%2 == 1 { // the level stands in the message: Printf("[WARN] text")
+			arguments = `"` + arguments
+		}
+		s.readArguments(arguments)
 		list = append(list, s)
 	}
 	return list

@@ -12,7 +12,7 @@ import (
 // Parts of the errors of a disk that is full, and of one that fails, in lower case.
 var (
 	Full   = []string{"no space left", "disk full", "disk quota", "outofdiskspace", "enospc"}
-	Broken = []string{"input/output error", "read-only file system", "stale file handle", "eio<", "{error,eio}"} // the last two are SOFAJRaft's and Erlang's
+	Broken = []string{"input/output error", "read-only file system", "stale file handle", "eio<", ",eio}", ",erofs}"} // the last three are SOFAJRaft's and Erlang's
 )
 
 // Corrupt are parts of the errors that mean corrupt data, in lower case.

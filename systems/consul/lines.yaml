@@ -67,6 +67,20 @@ shared:
     - {if: {trouble: cancelled}, skip: true}
   not-a-new-cluster: &not-a-new-cluster
     - {if: {event.text: '{}only works on new clusters{}'}, sign: noise, clear: trouble}
+  # A line that says nothing of Raft, unless its error does.
+  harmless-error: &harmless
+    - &leaderless {if: {event.text: ['{}o cluster leader{}', '{}active cluster node not found{}']}, sign: no_leader, clear: trouble}
+    - &write-refused {if: {event.text: ['{}leadership lost while committing{}', '{}not the leader{}', '{}timed out enqueuing{}']}, sign: request_failed}
+  # The error may come from a token, a key service or a client, so only that of a disk names a fault of the node.
+  other-error: &other-error
+    - *leaderless
+    - *write-refused
+    - {if: {trouble: cancelled}, sign: noise}
+    - {if: {trouble: [disk_full, disk_broken]}}
+    - {trouble: unclear}
+  # The error is that of another cluster or service.
+  elsewhere: &elsewhere
+    - {trouble: unclear}
 
 dialects:
   # What programs around hashicorp/raft say of their own: Consul, Nomad, Vault, rqlite, with serf and memberlist. It ties names to
@@ -86,6 +100,7 @@ dialects:
         sign: membership_refused
         what: bootstrap
         read: *serf-member
+        source: agent/consul/server_serf.go v1.22.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] agent.server: Member has bootstrap mode. Expect disabled.: member="{srv-b 10.7.0.5 8301 map[dc:west] alive 1 5 2 2 5 4}"'
             means: 'symptom Symptom:membership_refused Peer:srv-b What:bootstrap'
@@ -93,6 +108,7 @@ dialects:
         sign: membership_refused
         what: datacenter
         read: *serf-member
+        source: agent/consul/server_serf.go v1.22.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [WARN]  agent.server: Member has a conflicting datacenter, ignoring: member="{srv-b 10.7.0.5 8301 map[dc:east] alive 1 5 2 2 5 4}"'
             means: 'symptom Symptom:membership_refused Peer:srv-b What:datacenter'
@@ -100,6 +116,7 @@ dialects:
         sign: membership_refused
         what: bootstrap
         read: *serf-member
+        source: nomad/serf.go Nomad v2.0.5
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] nomad: peer has a conflicting expect value. All nodes should expect the same number: member="{srv-b.global 10.7.0.5}"'
             means: 'symptom Symptom:membership_refused Peer:srv-b.global What:bootstrap'
@@ -107,7 +124,8 @@ dialects:
         sign: membership_refused
         what: bootstrap
         read: *serf-member
-        unverified: true
+        source: nomad/serf.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: peer has bootstrap mode. Expect disabled: member=n2', means: 'symptom Symptom:membership_refused Peer:n2 What:bootstrap'}]
       - text: failed to confirm peer status
         sign: link_down
         way: out
@@ -115,6 +133,7 @@ dialects:
         keys: {peer: peer}
         read: {server: '{peer:word}'}
         cases: *failed-rpc
+        source: nomad/serf.go Nomad v2.0.5
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] nomad: failed to confirm peer status: peer=srv-b error="rpc error getting client: failed to get conn: dial tcp 10.7.0.5:4647: connect: no route to host" retry=1s'
             means: 'symptom Text:"rpc error getting client: failed to get conn: dial tcp 10.7.0.5:4647: connect: no route to host" Symptom:link_down no_route out Peer:srv-b What:rpc'
@@ -122,6 +141,7 @@ dialects:
         sign: membership
         keys: {peers: text}
         hook: readExpectedPeers
+        source: nomad/serf.go Nomad v2.0.5
         samples:
           - line: '    2026-12-26T01:25:29.951Z [INFO]  nomad: found expected number of peers, attempting to bootstrap cluster...: peers="10.84.62.13:2380,10.84.62.12:2380,10.84.62.11:2380"'
             means: 'symptom Text:"10.84.62.13:2380,10.84.62.12:2380,10.84.62.11:2380" Symptom:membership Members:10.84.62.13:2380 10.84.62.12:2380 10.84.62.11:2380'
@@ -129,11 +149,13 @@ dialects:
         sign: join_failed
         what: bootstrap
         cases: *not-a-new-cluster
+        source: nomad/serf.go Nomad v2.0.5
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] nomad: failed to bootstrap cluster: error="bootstrap only works on new clusters"'
             means: 'symptom Text:"bootstrap only works on new clusters" Symptom:noise What:bootstrap'
       - text: disabling bootstrap mode because existing Raft peers being reported by peer
         sign: noise
+        source: nomad/serf.go Nomad v2.0.5
         samples:
           - line: '    2026-12-26T01:23:44.472Z [INFO]  nomad: disabling bootstrap mode because existing Raft peers being reported by peer: peer_name=server-0.global peer_address=10.74.59.11:2380'
             means: 'symptom Symptom:noise'
@@ -141,60 +163,74 @@ dialects:
         sign: membership_refused
         what: bootstrap
         keys: {joining_peer: peer}
+        source: nomad/leader.go Nomad v2.0.5
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] nomad: skipping adding Raft peer because an existing peer is in bootstrap mode and only one server should be in bootstrap mode: existing_peer=srv-a joining_peer=srv-b'
             means: 'symptom Symptom:membership_refused Peer:srv-b What:bootstrap'
       - text: found peers.json file, recovering Raft configuration
         sign: membership
         what: recovery file
+        source: agent/consul/server.go v1.22.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [INFO]  agent.server: found peers.json file, recovering Raft configuration...'
             means: 'symptom Symptom:membership What:recovery file'
       - text: deleted peers.json file
         sign: noise
-        unverified: true
+        source: agent/consul/server.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  agent.server: deleted peers.json file (see peers.info for details)', means: 'symptom Symptom:noise'}]
       - text: unsupported minimum common raft protocol version
         sign: membership_refused
         trouble: version_mismatch
-        unverified: true
+        source: nomad/operator_endpoint.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad: unsupported minimum common raft protocol version: required=x1 3=x1 current=x1', means: 'symptom Symptom:membership_refused version_mismatch'}]
 
       # Members.
       - text: failed to add raft peer
         sign: membership_refused
         read: {message: '{}: {err}'}
         cases: *change-error
+        source: nomad/leader.go Nomad v2.0.5
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] nomad: failed to add raft peer: error="leadership lost while committing log"'
             means: 'symptom Text:"leadership lost while committing log" Symptom:membership_refused unclear'
       - text: failed to remove raft peer
         sign: membership_refused
         keys: {id: peer}
+        source: nomad/leader.go Nomad v2.0.5
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] nomad: failed to remove raft peer: id=6f0b error="node is not the leader"'
             means: 'symptom Text:"node is not the leader" Symptom:membership_refused unclear Peer:6f0b'
       - text: failed to remove Raft peer
         sign: membership_refused
         keys: *peer-id
-        unverified: true
+        source: nomad/operator_endpoint.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad: failed to remove Raft peer: peer_id=n2 error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:membership_refused unclear Peer:n2'}]
       - text: removed Raft peer
         sign: member_removed
         keys: *peer-id
-        unverified: true
+        source: nomad/operator_endpoint.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad: removed Raft peer: peer_id=n2', means: 'symptom Symptom:member_removed Peer:n2'}]
       - text: removing server by address
         sign: noise
-        unverified: true
+        source: nomad/leader.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  nomad: removing server by address: address=10.0.0.2:8300', means: 'symptom Symptom:noise'}]
       - text: failed to check raft peers during leave
         sign: noise
-        unverified: true
+        note: A leaving server could not read the list of members. Check that it does not stay there as a dead voter.
+        source: nomad/server.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed to check raft peers during leave: error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:noise unclear'}]
       - text: failed to remove ourself as raft peer
         sign: noise
-        unverified: true
+        note: A leaving leader could not take itself out of the list of members. Check that it does not stay there as a dead voter.
+        source: agent/consul/server.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: failed to remove ourself as raft peer: error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:noise unclear'}]
 
       # The process.
       - text: failed to start Raft
         sign: died
         what: start
         cases: *start-error
+        source: nomad/server.go Nomad v2.0.5
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] nomad: failed to start Raft: error="recovery failed to parse peers.json: unexpected end of JSON input"'
             means: 'symptom Text:"recovery failed to parse peers.json: unexpected end of JSON input" Symptom:died unclear What:start Condition:consul/recovery-file-invalid'
@@ -208,23 +244,27 @@ dialects:
         logger: nomad
         sign: died
         what: start
-        unverified: true
+        source: nomad/server.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed to start RPC layer: error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:died timed_out What:start'}]
       - text: failed to start serf
         logger: nomad
         sign: died
         what: start
-        unverified: true
+        source: nomad/server.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed to start serf WAN: error="internal error"', means: 'symptom Text:"internal error" Symptom:died unclear What:start'}]
       - text: error starting agent
         logger: agent
         sign: died
         what: start
         cases: *start-error
-        unverified: true
+        source: command/agent/command.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent: error starting agent: error="internal error"', means: 'symptom Text:"internal error" Symptom:died unclear What:start'}]
       - text: Error starting agent
         logger: agent
         sign: died
         what: start
         cases: *start-error
+        source: command/agent/agent.go v1.22.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] agent: Error starting agent: error="Failed to start Consul server: Failed to start Raft: recovery failed: refused to recover cluster with no initial state, this is probably an operator error"'
             means: 'symptom Text:"Failed to start Consul server: Failed to start Raft: recovery failed: refused to recover cluster with no initial state, this is probably an operator error" Symptom:died unclear What:start Condition:consul/recovery-without-data'
@@ -288,6 +328,7 @@ dialects:
         sign: died
         what: start
         raises: cannot-join
+        source: command/agent/agent.go v1.22.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] agent: Retry join failed: error="agent: max join LAN retry exhausted, exiting"'
             means: 'symptom Text:"agent: max join LAN retry exhausted, exiting" Symptom:died unclear What:start Condition:cannot-join'
@@ -296,6 +337,7 @@ dialects:
         what: start
         raises: cannot-join
         quote: true
+        source: command/agent/retry_join.go Nomad v2.0.5
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] agent.joiner: max join retry exhausted, exiting'
             means: 'symptom Text:"max join retry exhausted, exiting" Symptom:died What:start Condition:cannot-join'
@@ -303,6 +345,7 @@ dialects:
         sign: apply_broken
         raises: consul/entry-skipped
         quote: true
+        source: agent/consul/fsm/fsm.go v1.22.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [WARN]  agent.server.fsm: ignoring unknown message type, upgrade to newer version: type=45'
             means: 'symptom Text:"ignoring unknown message type, upgrade to newer version" Symptom:apply_broken Condition:consul/entry-skipped'
@@ -317,25 +360,33 @@ dialects:
       - text: cluster leadership gained and lost leadership immediately
         sign: leader_lost
         what: gained and lost at once
+        source: nomad/leader.go Nomad v2.0.5
         samples:
           - line: '2025-02-11T08:14:02.551Z [WARN]  agent.server: cluster leadership gained and lost leadership immediately.  Could indicate network issues, memory paging, or high CPU load.'
             means: 'symptom Symptom:leader_lost What:gained and lost at once'
       - text: failed transferring leadership
         sign: transfer_failed
-        unverified: true
+        source: nomad/operator_endpoint.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed transferring leadership: error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:transfer_failed unclear'}]
       - text: transferred leadership
         sign: transferred
-        unverified: true
+        source: nomad/operator_endpoint.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  nomad: transferred leadership', means: 'symptom Symptom:transferred'}]
       - text: attempted to start the leader loop while running
         sign: noise
-        unverified: true
+        note: The server was told twice of the same change of leadership, and ignores the second time.
+        source: agent/consul/leader.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: attempted to start the leader loop while running', means: 'symptom Symptom:noise'}]
       - text: attempted to stop the leader loop while not running
         sign: noise
-        unverified: true
+        note: The server was told twice of the same change of leadership, and ignores the second time.
+        source: agent/consul/leader.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: attempted to stop the leader loop while not running', means: 'symptom Symptom:noise'}]
       - text: failed to revoke leadership
         sign: request_failed
         what: leadership
-        unverified: true
+        source: nomad/leader.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed to revoke leadership: error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:request_failed unclear What:leadership'}]
       - text: failed to establish leadership
         logger: nomad
         sign: request_failed
@@ -343,14 +394,19 @@ dialects:
         unverified: true
       - text: failed to broadcast new leader event
         sign: noise
-        unverified: true
+        note: The agents were not told of the new leader by gossip. They find it with their next request.
+        source: agent/consul/leader.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: failed to broadcast new leader event: error="internal error"', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
       - text: heartbeat timer setup failed
         sign: request_failed
         what: leadership
-        unverified: true
+        source: nomad/leader.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: heartbeat timer setup failed: error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:request_failed timed_out What:leadership'}]
       - text: clearing heartbeat timers failed
         sign: noise
-        unverified: true
+        note: A server that lost the leadership could not stop watching its clients.
+        source: nomad/leader.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: clearing heartbeat timers failed: error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:noise timed_out'}]
       - text: heartbeat reset failed
         sign: request_failed
         cases: *no-leader
@@ -404,16 +460,20 @@ dialects:
       - text: leader advertisement setup failed
         sign: request_failed
         what: leadership
-        unverified: true
+        source: vault/ha.go Vault v1.21.4
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: leader advertisement setup failed: error="internal error"', means: 'symptom Text:"internal error" Symptom:request_failed unclear What:leadership'}]
       - text: setting up raft cluster
         sign: noise
-        unverified: true
+        source: physical/raft/raft.go Vault v1.21.4
+        samples: [{line: '2025-10-20T12:00:00.250Z [TRACE] storage.raft: setting up raft cluster', means: 'symptom Symptom:noise'}]
       - text: applying raft config
         sign: noise
-        unverified: true
+        source: physical/raft/raft.go Vault v1.21.4
+        samples: [{line: '2025-10-20T12:00:00.250Z [TRACE] storage.raft: applying raft config: inputs=x1', means: 'symptom Symptom:noise'}]
       - text: lost contact with Nomad quorum
         sign: no_leader
-        unverified: true
+        source: nomad/server.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [DEBUG] nomad: lost contact with Nomad quorum, falling back to Consul for server list', means: 'symptom Symptom:no_leader'}]
       - text: 'Register failed: {err}'
         sign: request_failed
         cases: *no-leader
@@ -433,11 +493,13 @@ dialects:
         sign: overload
         trouble: too_large
         what: entry
-        unverified: true
+        source: nomad/rpc.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad.rpc: attempting to apply large raft entry: raft_type=x1 bytes=7', means: 'symptom Symptom:overload too_large What:entry'}]
       - text: Attempting to apply large raft entry
         sign: overload
         trouble: too_large
         what: entry
+        source: agent/consul/rpc.go v1.22.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [WARN]  agent.server.rpc: Attempting to apply large raft entry: size_in_bytes=2411080'
             means: 'symptom Symptom:overload too_large What:entry'
@@ -463,16 +525,21 @@ dialects:
         unverified: true
       - text: 'raft logstore verifier: {}'
         sign: noise
-        unverified: true
+        note: A periodic check reads the first and last index of the Raft log. It changes nothing.
+        source: nomad/server.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: raft logstore verifier: failed to get first index: error="input/output error"', means: 'symptom Text:"input/output error" Symptom:storage_broken disk_broken'}]
       - text: starting raft logstore verifier
         sign: noise
-        unverified: true
+        source: nomad/server.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  nomad: starting raft logstore verifier: interval=10s', means: 'symptom Symptom:noise'}]
       - text: failed to read last raft index
         sign: storage_broken
-        unverified: true
+        source: nomad/serf.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed to read last raft index: error="input/output error"', means: 'symptom Text:"input/output error" Symptom:storage_broken disk_broken'}]
       - text: Failed to read last raft index
         sign: storage_broken
-        unverified: true
+        source: agent/consul/server_serf.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: Failed to read last raft index: error="input/output error"', means: 'symptom Text:"input/output error" Symptom:storage_broken disk_broken'}]
       - text: failed to snapshot state
         logger: nomad
         sign: storage_broken
@@ -482,41 +549,56 @@ dialects:
         logger: nomad
         sign: storage_broken
         what: snapshot
-        unverified: true
+        source: helper/raftutil/fsm.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad.fsm: failed to open a snapshot: snapshot_id=n2 error="input/output error"', means: 'symptom Text:"input/output error" Symptom:storage_broken disk_broken What:snapshot'}]
       - text: failed to restore a snapshot
         logger: nomad
         sign: storage_broken
         what: snapshot
-        unverified: true
+        source: helper/raftutil/fsm.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad.fsm: failed to restore a snapshot: snapshot_id=n2 error="input/output error"', means: 'symptom Text:"input/output error" Symptom:storage_broken disk_broken What:snapshot'}]
       - text: failed to update snapshot state
         sign: noise
         unverified: true
       - text: 'setting up raft {} store'
         sign: noise
+        source: nomad/server.go Nomad v2.0.5
         samples:
           - line: '    2026-12-26T01:26:36.550Z [INFO]  nomad: setting up raft bolt store: no_freelist_sync=false'
             means: 'symptom Symptom:noise'
       - text: error shutting down raft
         sign: noise
-        unverified: true
+        note: Raft reported an error while the server was stopping.
+        source: agent/consul/server.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: error shutting down raft: error="internal error"', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
       - text: failed to close Raft store
         sign: noise
-        unverified: true
+        note: The log store could not be closed after a failed start. The error of the start follows.
+        source: agent/consul/server.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: failed to close Raft store: error="file already closed"', means: 'symptom Text:"file already closed" Symptom:noise unclear'}]
       - text: Unable to read snapshot index from statestore
         sign: noise
-        unverified: true
+        note: One metric is left out.
+        source: nomad/server.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad: Unable to read snapshot index from statestore, metric will not be emitted: error="input/output error"', means: 'symptom Text:"input/output error" Symptom:storage_broken disk_broken'}]
       - text: failed to read server raft versions
         sign: noise
-        unverified: true
+        note: The server could not tell which Raft protocol the others speak, so it does not bootstrap yet.
+        source: nomad/serf.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed to read server raft versions: error="internal error"', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
       - text: Failed to read server raft versions
         sign: noise
         unverified: true
       - text: unable to read Raft version file
         sign: noise
-        unverified: true
+        note: The server cannot check whether its Raft protocol was downgraded, and starts all the same.
+        source: nomad/server.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad: unable to read Raft version file, x1: error="internal error"', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
       - text: invalid Raft protocol version in Raft version file
         sign: noise
-        unverified: true
+        note: The server cannot check whether its Raft protocol was downgraded, and starts all the same.
+        source: nomad/server.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad: invalid Raft protocol version in Raft version file, x1: error="internal error"', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
 
       # What rqlite prints around hashicorp/raft.
       - text: 'this node (ID={self:word}, addr={self2}) is now Leader'
@@ -863,7 +945,8 @@ dialects:
             means: 'symptom Symptom:serving'
       - text: 'Consul agent running!'
         sign: serving
-        unverified: true
+        source: command/agent/agent.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  agent: Consul agent running!', means: 'symptom Symptom:serving'}]
       - text: "Node ID: '{self}'"
         sign: self
         samples:
@@ -882,6 +965,7 @@ dialects:
       - text: Adding LAN server
         sign: peer
         hook: readConsulServer
+        source: agent/consul/server_serf.go v1.22.0
         samples:
           - line: '    2020-04-10T19:18:02.702Z [INFO]  agent.server: Adding LAN server: server="node3 (Addr: tcp/172.28.128.3:8300) (DC: envoy-lab)"'
             means: 'symptom Symptom:peer Peer:node3=172.28.128.3:8300'
@@ -890,18 +974,21 @@ dialects:
       - text: Updating LAN server
         sign: peer
         hook: readConsulServer
+        source: agent/consul/server_serf.go v1.22.0
         samples:
           - line: '    2026-12-26T01:21:31.938Z [INFO]  agent.server: Updating LAN server: server="consul-1 (Addr: tcp/10.115.58.11:2380) (DC: dc1)"'
             means: 'symptom Symptom:peer Peer:consul-1=10.115.58.11:2380'
       - text: Removing LAN server
         sign: noise
         hook: readConsulServer
+        source: agent/consul/server_serf.go v1.22.0
         samples:
           - line: '    2026-12-26T02:01:44.159Z [INFO]  agent.server: Removing LAN server: server="consul-1 (Addr: tcp/10.70.10.11:2380) (DC: dc1)"'
             means: 'symptom Symptom:noise Peer:consul-1=10.70.10.11:2380'
       - text: adding server
         sign: peer
         hook: readConsulServer
+        source: agent/consul/client_serf.go v1.22.0
         samples:
           - line: '2024-05-06T10:11:12.000Z [INFO]  nomad: adding server: name=n1.global addr=10.45.0.1:4647 dc=dc1'
             means: 'symptom Symptom:peer Peer:n1.global=10.45.0.1:4647'
@@ -910,6 +997,7 @@ dialects:
       - text: removing server
         sign: noise
         hook: readConsulServer
+        source: agent/consul/client_serf.go v1.22.0
         samples:
           - line: '{"@level":"info","@message":"removing server","@module":"nomad","@timestamp":"2026-12-26T01:29:15.431747Z","addr":{"IP":"10.83.240.12","Port":2380,"Zone":""},"dc":"dc1","name":"server-1.global"}'
             means: 'symptom Symptom:noise Peer:server-1.global={"IP":"10.83.240.12","Port":2380,"Zone":""}'
@@ -918,6 +1006,7 @@ dialects:
         sign: leader
         keys: {payload: peer}
         applies: {event.peer: '{}'}
+        source: agent/consul/client_serf.go v1.22.0
         samples:
           - line: '2024-05-06T10:11:12.000Z [INFO]  agent.server: New leader elected: payload=server1'
             means: 'symptom Symptom:leader Peer:server1'
@@ -930,11 +1019,13 @@ dialects:
       - text: cluster leadership acquired
         sign: noise
         raises: leader
+        source: agent/consul/leader.go v1.22.0
         samples:
           - line: '2024-05-06T10:11:12.000Z [INFO]  agent.server: cluster leadership acquired'
             means: 'symptom Symptom:noise Condition:leader'
       - text: cluster leadership lost
         sign: noise
+        source: agent/consul/leader.go v1.22.0
         samples:
           - line: '    2026-12-26T01:26:11.880Z [INFO]  nomad: cluster leadership lost'
             means: 'symptom Symptom:noise'
@@ -948,11 +1039,13 @@ dialects:
         unverified: true
       - text: member joined, marking health alive
         sign: noise
+        source: agent/consul/leader_registrator_v1.go v1.22.0
         samples:
           - line: '    2026-12-26T01:21:19.511Z [INFO]  agent.server: member joined, marking health alive: member=consul-2'
             means: 'symptom Symptom:noise'
       - text: member failed, marking health critical
         sign: noise
+        source: agent/consul/leader_registrator_v1.go v1.22.0
         samples:
           - line: '    2026-12-26T01:21:31.765Z [INFO]  agent.server: member failed, marking health critical: member=consul-2'
             means: 'symptom Symptom:noise'
@@ -966,16 +1059,19 @@ dialects:
         sign: membership
         keys: {peers: text}
         hook: readExpectedPeers
+        source: agent/consul/server_serf.go v1.22.0
         samples:
           - line: '2024-05-06T10:11:12.000Z [INFO]  agent.server: Found expected number of peers, attempting bootstrap: peers=10.0.0.1:8300,10.0.0.2:8300,10.0.0.3:8300'
             means: 'symptom Text:"10.0.0.1:8300,10.0.0.2:8300,10.0.0.3:8300" Symptom:membership Members:10.0.0.1:8300 10.0.0.2:8300 10.0.0.3:8300'
       - text: Existing Raft peers reported by
         sign: noise
+        source: agent/consul/server_serf.go v1.22.0
         samples:
           - line: '    2026-12-26T01:21:14.431Z [INFO]  agent.server: Existing Raft peers reported by server, disabling bootstrap mode: server=consul-2'
             means: 'symptom Symptom:noise'
       - text: Raft data found, disabling bootstrap mode
         sign: noise
+        source: agent/consul/server_serf.go v1.22.0
         samples:
           - line: '    2026-12-26T01:21:31.929Z [INFO]  agent.server: Raft data found, disabling bootstrap mode'
             means: 'symptom Symptom:noise'
@@ -986,11 +1082,13 @@ dialects:
       - text: Two nodes are in bootstrap mode
         sign: membership_refused
         what: bootstrap
-        unverified: true
+        source: agent/consul/leader.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: Two nodes are in bootstrap mode. Only one node should be in bootstrap mode, not adding Raft peer.: node_to_add=n2 other=x1', means: 'symptom Symptom:membership_refused What:bootstrap'}]
       - text: Member has a conflicting expect value
         sign: membership_refused
         what: bootstrap
-        unverified: true
+        source: agent/consul/server_serf.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: Member has a conflicting expect value. All nodes should expect the same number.: member=n2', means: 'symptom Symptom:membership_refused What:bootstrap'}]
       - text: '{} are both in bootstrap mode. Only one node should be in bootstrap mode'
         sign: membership_refused
         what: bootstrap
@@ -1016,6 +1114,7 @@ dialects:
         what: peer or client
         read: {message: '{}: {err}'}
         cases: *first-byte
+        source: agent/consul/rpc.go v1.22.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] agent.server.rpc: failed to read byte: conn=from=10.7.0.5:40112 error="tls: failed to verify certificate: x509: certificate signed by unknown authority"'
             means: 'symptom Text:"tls: failed to verify certificate: x509: certificate signed by unknown authority" Symptom:peer_refused tls_authority What:peer or client'
@@ -1025,6 +1124,7 @@ dialects:
         sign: peer_refused
         what: peer or client
         cases: *first-byte
+        source: nomad/rpc.go Nomad v2.0.5
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] nomad.rpc: failed to read first RPC byte: error="read tcp 10.7.0.4:4647->10.7.0.9:40112: read: connection reset by peer"'
             means: 'symptom Text:"read tcp 10.7.0.4:4647->10.7.0.9:40112: read: connection reset by peer" Symptom:noise reset What:peer or client Condition:port-check'
@@ -1033,6 +1133,7 @@ dialects:
         sign: peer_refused
         what: peer or client
         cases: *first-byte
+        source: nomad/rpc.go Nomad v2.0.5
         samples:
           - line: '2025-02-11T08:14:02.551Z [WARN]  nomad.rpc: failed TLS handshake: remote_addr=10.7.0.5:40112 error="remote error: tls: bad certificate"'
             means: 'symptom Text:"remote error: tls: bad certificate" Symptom:peer_refused tls_other What:peer or client'
@@ -1041,6 +1142,7 @@ dialects:
         trouble: tls_other
         what: peer or client
         raises: consul/tls-on-one-side
+        source: agent/consul/rpc.go v1.22.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [WARN]  nomad.rpc: non-TLS connection attempted with RequireTLS set: remote_addr=10.7.0.5:40112'
             means: 'symptom Symptom:peer_refused tls_other What:peer or client Condition:consul/tls-on-one-side'
@@ -1049,6 +1151,7 @@ dialects:
         trouble: tls_other
         what: peer or client
         raises: consul/tls-on-one-side
+        source: nomad/rpc.go Nomad v2.0.5
         samples:
           - line: '2018/02/11 08:14:02 [WARN] consul.rpc: TLS connection attempted, server not configured for TLS from=10.7.0.5:40112'
             means: 'symptom Symptom:peer_refused tls_other What:peer or client Condition:consul/tls-on-one-side'
@@ -1056,6 +1159,7 @@ dialects:
         sign: peer_refused
         what: peer or client
         raises: hashicorp-raft/other-protocol
+        source: agent/consul/rpc.go v1.22.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] agent.server.rpc: unrecognized RPC byte: byte=71 conn=from=10.7.0.9:40112'
             means: 'symptom Symptom:peer_refused What:peer or client Condition:hashicorp-raft/other-protocol'
@@ -1064,6 +1168,7 @@ dialects:
         raises: hashicorp-raft/no-descriptors
         read: {message: '{}: {err}'}
         cases: [{if: {trouble: too_many_files}}, {skip: true}]
+        source: agent/consul/rpc.go v1.22.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] agent.server.rpc: failed to accept RPC conn: error="accept tcp 10.7.0.4:8300: accept4: too many open files"'
             means: 'symptom Text:"accept tcp 10.7.0.4:8300: accept4: too many open files" Symptom:overload too_many_files Condition:hashicorp-raft/no-descriptors'
@@ -1073,6 +1178,8 @@ dialects:
         keys: {server: peer}
         applies: {event.peer: '{}'}
         cases: *health-error
+        note: Autopilot got no answer from this server within about a second. It counts if it repeats.
+        source: agent/consul/stats_fetcher.go v1.22.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [WARN]  agent: error getting server health from server: server=srv-b error="context deadline exceeded"'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Peer:srv-b Condition:peer-slow'
@@ -1080,6 +1187,7 @@ dialects:
         sign: noise
         raises: peer-slow
         cases: *health-error
+        note: Autopilot got no answer from this server within about a second. It counts if it repeats.
         samples:
           - line: '2018/02/11 08:14:02 [WARN] consul: error getting server health from "srv-b": rpc error getting client: failed to get conn: dial tcp 10.7.0.5:8300: connect: connection refused'
             means: 'symptom Text:"rpc error getting client: failed to get conn: dial tcp 10.7.0.5:8300: connect: connection refused" Symptom:noise refused Peer:srv-b Condition:peer-unreachable'
@@ -1088,6 +1196,8 @@ dialects:
         raises: peer-slow
         keys: {server: peer}
         cases: *health-error
+        note: Autopilot got no answer from this server within about a second. It counts if it repeats.
+        source: nomad/stats_fetcher.go Nomad v2.0.5
         samples:
           - line: '2025-02-11T08:14:02.551Z [WARN]  nomad.stats_fetcher: failed retrieving server health: server=srv-b.global error="context deadline exceeded"'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Peer:srv-b.global Condition:peer-slow'
@@ -1112,6 +1222,7 @@ dialects:
         what: rpc
         read: {server: '{peer:word}'}
         cases: *failed-rpc
+        source: agent/consul/server_serf.go v1.22.0
         samples:
           - line: '2024-05-06T10:11:12.000Z [ERROR] agent.server: Failed to confirm peer status for server (will retry).: server=server2 nextRetryInterval=1s error="rpc error getting client: failed to get conn: dial tcp 10.0.0.1:0->10.0.0.2:8300: connect: connection refused"'
             means: 'symptom Text:"rpc error getting client: failed to get conn: dial tcp 10.0.0.1:0->10.0.0.2:8300: connect: connection refused" Symptom:link_down refused out Peer:server2 What:rpc'
@@ -1121,7 +1232,8 @@ dialects:
         what: rpc
         read: {server: '{peer:word}'}
         cases: *failed-rpc
-        unverified: true
+        source: agent/consul/rpc.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: RPC failed to server in DC: server=n2 datacenter=dc2 method=x1 error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:link_down timed_out out Peer:n2 What:rpc'}]
       - text: failed to sync remote state
         sign: request_failed
         cases: *no-leader
@@ -1172,7 +1284,8 @@ dialects:
       - text: failed to reconcile
         sign: request_failed
         cases: *no-leader
-        unverified: true
+        source: agent/consul/leader.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: failed to reconcile: error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:request_failed unclear'}]
       - text: failed to reconcile member
         sign: request_failed
         read: {message: '{}: {err}'}
@@ -1181,6 +1294,7 @@ dialects:
           - *address-taken
           - *name-taken
           - {skip: true}
+        source: agent/consul/leader.go v1.22.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] agent.server: failed to reconcile member: member="{srv-a 10.7.0.14 8301}" error="error removing server with duplicate ID \"6f0b\": need at least one voter in configuration: {[]}"'
             means: 'symptom Text:"error removing server with duplicate ID \"6f0b\": need at least one voter in configuration: {[]}" Symptom:membership_refused unclear Condition:consul/own-entry-outdated'
@@ -1194,25 +1308,31 @@ dialects:
       - text: failed to wait for barrier
         sign: request_failed
         cases: *no-leader
+        source: agent/consul/leader.go v1.22.0
         samples:
           - line: '    2026-12-26T01:26:05.131Z [ERROR] nomad: failed to wait for barrier: error="leadership lost while committing log"'
             means: 'symptom Text:"leadership lost while committing log" Symptom:request_failed unclear'
       - text: failed to establish leadership
         sign: request_failed
-        cases: *no-leader
+        what: leadership
+        cases: *or-no-leader
         unverified: true
       - text: failed to transfer leadership
         sign: transfer_failed
-        unverified: true
+        source: agent/consul/leader.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: failed to transfer leadership: error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:transfer_failed unclear'}]
       - text: failed to transfer leadership attempt, will retry
         sign: transfer_failed
-        unverified: true
+        source: agent/consul/leader.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: failed to transfer leadership attempt, will retry: attempt=x1 retry_limit=7 error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:transfer_failed unclear'}]
       - text: successfully transferred leadership
         sign: transferred
-        unverified: true
+        source: agent/consul/leader.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  agent.server: successfully transferred leadership: attempt=x1 retry_limit=7', means: 'symptom Symptom:transferred'}]
       - text: Join cluster failed, will retry
         sign: join_failed
         cases: *join-error
+        source: agent/retry_join.go v1.22.0
         samples:
           - line: '2024-05-06T10:11:12.000Z [WARN]  agent: Join cluster failed, will retry: cluster=LAN retry_interval=30s error="1 error occurred: Failed to join 10.0.0.2: dial tcp 10.0.0.2:8301: connect: connection refused"'
             means: 'symptom Text:"1 error occurred: Failed to join 10.0.0.2: dial tcp 10.0.0.2:8301: connect: connection refused" Symptom:join_failed refused'
@@ -1235,6 +1355,7 @@ dialects:
         sign: join_failed
         applies: {retry: '{}'}
         cases: *join-error
+        source: command/agent/retry_join.go Nomad v2.0.5
         samples:
           - line: '2025-02-11T08:14:02.551Z [WARN]  agent.joiner: join failed: error="Failed to join 10.7.0.5: No installed keys could decrypt the message" retry=30s'
             means: 'symptom Text:"Failed to join 10.7.0.5: No installed keys could decrypt the message" Symptom:join_failed unclear Condition:consul/join-with-other-key'
@@ -1272,18 +1393,21 @@ dialects:
         unverified: true
       - text: Joining cluster...
         sign: noise
+        source: agent/retry_join.go v1.22.0
         samples:
           - line: '    2026-12-26T01:21:14.345Z [INFO]  agent: Joining cluster...: cluster=LAN'
             means: 'symptom Symptom:noise'
       - text: Join cluster completed
         sign: link_up
         what: joined
+        source: agent/retry_join.go v1.22.0
         samples:
           - line: '    2026-12-26T01:21:14.347Z [INFO]  agent: Join cluster completed. Synced with initial agents: cluster=LAN num_agents=1'
             means: 'symptom Symptom:link_up What:joined'
       - text: retry join completed
         sign: link_up
         what: joined
+        source: command/agent/retry_join.go Nomad v2.0.5
         samples:
           - line: '2024-05-06T10:11:12.000Z [INFO]  agent.joiner: retry join completed: agent_mode=server initial_servers=3'
             means: 'symptom Symptom:link_up What:joined'
@@ -1292,13 +1416,16 @@ dialects:
         what: bootstrap
         read: {message: '{}: {err}'}
         cases: *not-a-new-cluster
-        unverified: true
+        source: agent/consul/server_serf.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: Failed to bootstrap cluster: error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:join_failed unclear What:bootstrap'}]
       - text: server starting leave
         sign: stopping
-        unverified: true
+        source: agent/consul/server.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  agent.server: server starting leave', means: 'symptom Symptom:stopping'}]
       - text: Gracefully shutting down agent
         sign: stopping
-        unverified: true
+        source: command/agent/agent.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  agent: Gracefully shutting down agent...', means: 'symptom Symptom:stopping'}]
       - text: Requesting shutdown
         sign: stopping
         samples:
@@ -1314,6 +1441,7 @@ dialects:
         unverified: true
       - text: shutting down server
         sign: stopping
+        source: agent/consul/server.go v1.22.0
         samples:
           - line: '    2026-12-26T01:23:57.687Z [INFO]  nomad: shutting down server'
             means: 'symptom Symptom:stopping'
@@ -1346,10 +1474,14 @@ dialects:
             means: 'symptom Symptom:stopping'
       - text: failed to leave raft configuration gracefully
         sign: noise
-        unverified: true
+        note: The server stops without having seen its own removal. Check that it does not stay in the list of members as a dead voter.
+        source: agent/consul/server.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: failed to leave raft configuration gracefully, timeout', means: 'symptom Symptom:noise'}]
       - text: Raft has a leader but other tracking of the node would indicate that the node is unhealthy
         sign: noise
         raises: consul/leader-not-in-gossip
+        note: Raft knows a leader, and gossip does not list it as a live server. That is normal for some seconds after a leader fails.
+        source: agent/consul/rpc.go v1.22.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [WARN]  agent.server: Raft has a leader but other tracking of the node would indicate that the node is unhealthy or does not exist. The network may be misconfigured.: leader=10.7.0.5:8300'
             means: 'symptom Symptom:noise Condition:consul/leader-not-in-gossip'
@@ -1358,6 +1490,7 @@ dialects:
       - text: creating Raft
         sign: self
         hook: readVaultConfig
+        source: physical/raft/raft.go Vault v1.21.4
         samples:
           - line: '2024-05-06T10:11:12.000Z [INFO]  storage.raft: creating Raft: config="&raft.Config{HeartbeatTimeout:15000000000, LeaderLeaseTimeout:2500000000, LocalID:\"v1\"}"'
             means: 'symptom Symptom:self Self:v1 Election:5s'
@@ -1366,6 +1499,7 @@ dialects:
       - text: vault is unsealed
         logger: core
         sign: serving
+        source: vault/core.go Vault v1.21.4
         samples:
           - line: '2024-05-06T10:11:12.000Z [INFO]  core: vault is unsealed'
             means: 'symptom Symptom:serving'
@@ -1373,6 +1507,7 @@ dialects:
         logger: core
         sign: stopping
         what: sealed
+        source: vault/core.go Vault v1.21.4
         samples:
           - line: '2026-12-26T01:29:17.041Z [INFO]  core: marked as sealed'
             means: 'symptom Symptom:stopping What:sealed'
@@ -1380,6 +1515,7 @@ dialects:
         logger: core
         sign: stopping
         what: sealed
+        source: vault/init.go Vault v1.21.4
         samples:
           - line: '2026-12-26T01:32:31.552Z [INFO]  core: security barrier initialized: stored=1 shares=1 threshold=1'
             means: 'symptom Symptom:stopping What:sealed'
@@ -1388,6 +1524,7 @@ dialects:
         sign: stopping
         what: sealed
         cases: [{if: {level: warn}, sign: noise, clear: what, raises: vault/sealed-again}]  # an unseal has failed
+        source: vault/core.go Vault v1.21.4
         samples:
           - line: '2026-12-26T01:29:17.642Z [INFO]  core: vault is sealed'
             means: 'symptom Symptom:stopping What:sealed'
@@ -1401,12 +1538,14 @@ dialects:
       - text: entering standby mode
         logger: core
         sign: noise
+        source: vault/ha.go Vault v1.21.4
         samples:
           - line: '2024-05-06T10:11:12.000Z [INFO]  core: entering standby mode'
             means: 'symptom Symptom:noise'
       - text: acquired lock, enabling active operation
         logger: core
         sign: noise
+        source: vault/ha.go Vault v1.21.4
         samples:
           - line: '2026-12-26T01:32:31.703Z [INFO]  core: acquired lock, enabling active operation'
             means: 'symptom Symptom:noise'
@@ -1417,6 +1556,8 @@ dialects:
       - text: leadership lost, stopping active operation
         logger: core
         sign: noise
+        note: This server no longer leads, and becomes a standby. The lines of Raft before this one say why.
+        source: vault/ha.go Vault v1.21.4
         samples:
           - line: '2026-12-26T01:30:00.339Z [WARN]  core: leadership lost, stopping active operation'
             means: 'symptom Symptom:noise'
@@ -1425,12 +1566,14 @@ dialects:
         unverified: true
       - text: attempting to join possible raft leader node
         sign: noise
+        source: vault/raft.go Vault v1.21.4
         samples:
           - line: '2026-12-26T01:32:23.241Z [INFO]  core: attempting to join possible raft leader node: leader_addr=http://10.75.58.11:2379'
             means: 'symptom Symptom:noise'
       - text: successfully joined the raft cluster
         sign: link_up
         what: joined
+        source: vault/raft.go Vault v1.21.4
         samples:
           - line: '2026-12-26T01:32:35.679Z [INFO]  core: successfully joined the raft cluster: leader_addr=http://10.75.58.11:2379'
             means: 'symptom Symptom:link_up What:joined'
@@ -1442,6 +1585,7 @@ dialects:
         cases:
           - {if: {ALPN: '{}raft_storage{}'}, raises: vault/raft-not-started}
           - {sign: noise}
+        source: vault/cluster/cluster.go Vault v1.21.4
         samples:
           - line: '2026-12-26T01:29:39.279Z [WARN]  core.cluster-listener: no TLS config found for ALPN: ALPN=["raft_storage_v1"]'
             means: 'symptom Symptom:peer_refused tls_other What:peer or client Condition:vault/raft-not-started'
@@ -1452,10 +1596,12 @@ dialects:
       - text: failed to join raft cluster
         sign: join_failed
         cases: *vault-join-error
-        unverified: true
+        source: vault/raft.go Vault v1.21.4
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: failed to join raft cluster: error="internal error"', means: 'symptom Text:"internal error" Symptom:join_failed unclear'}]
       - text: failed to retry join raft cluster
         sign: join_failed
         cases: *vault-join-error
+        source: vault/raft.go Vault v1.21.4
         samples:
           - line: '2024-05-06T10:11:12.000Z [ERROR] core: failed to retry join raft cluster: retry=2s err="failed to get raft challenge"'
             means: 'symptom Text:"failed to get raft challenge" Symptom:join_failed unclear'
@@ -1464,6 +1610,7 @@ dialects:
       - text: failed to get raft challenge
         sign: join_failed
         cases: *vault-join-error
+        source: vault/raft.go Vault v1.21.4
         samples:
           - line: '2026-12-26T01:32:23.243Z [ERROR] core: failed to get raft challenge: leader_addr=http://10.75.58.11:2379'
             means: 'symptom Symptom:join_failed'
@@ -1489,6 +1636,7 @@ dialects:
         logger: core
         sign: noise
         raises: vault/not-initialized
+        source: vault/seal_autoseal.go Vault v1.21.4
         samples:
           - line: '2025-02-11T08:14:02.551Z [INFO]  core: seal configuration missing, not initialized'
             means: 'symptom Symptom:noise Condition:vault/not-initialized'
@@ -1496,6 +1644,7 @@ dialects:
         logger: core
         sign: noise
         raises: vault/not-initialized
+        source: vault/init.go Vault v1.21.4
         samples:
           - line: '2025-02-11T08:14:02.551Z [INFO]  core: security barrier not initialized'
             means: 'symptom Symptom:noise Condition:vault/not-initialized'
@@ -1507,6 +1656,7 @@ dialects:
           - {if: {event.text: '{}refused to recover cluster with no initial state{}'}, raises: consul/recovery-without-data}
           - {if: {event.text: '{}raft recovery failed to parse{}'}, trouble: unclear, raises: consul/recovery-file-invalid}
           - {if: {event.text: ['{}failed to get last log at index{}', '{}failed to load any existing snapshots{}']}, sign: storage_broken, raises: data-unusable}
+        source: command/server.go Vault v1.21.4
         samples:
           - line: '2025-02-11T08:14:02.551Z [WARN]  failed to unseal core: error="fetching stored unseal keys failed: the key service denies access"'
             means: 'symptom Text:"fetching stored unseal keys failed: the key service denies access" Symptom:noise unclear Condition:vault/auto-unseal-fails'
@@ -1515,12 +1665,14 @@ dialects:
       - text: unsealed with stored key
         sign: noise
         raises: unsealed
+        source: vault/init.go Vault v1.21.4
         samples:
           - line: '2025-02-11T08:14:02.551Z [INFO]  core: unsealed with stored key'
             means: 'symptom Symptom:noise Condition:unsealed'
       - text: post-unseal setup complete
         sign: noise
         raises: ready
+        source: vault/core.go Vault v1.21.4
         samples:
           - line: '2025-02-11T08:14:02.551Z [INFO]  core: post-unseal setup complete'
             means: 'symptom Symptom:noise Condition:ready'
@@ -1530,6 +1682,7 @@ dialects:
         cases:
           - {if: {event.text: ['{}leadership lost{}', '{}not the leader{}', '{}timed out enqueuing{}', '{}context canceled{}']}}
           - {raises: vault/activation-fails}
+        source: vault/core.go Vault v1.21.4
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] core: post-unseal setup failed: error="failed to setup audit table"'
             means: 'symptom Text:"failed to setup audit table" Symptom:request_failed unclear What:leadership Condition:vault/activation-fails'
@@ -1538,6 +1691,7 @@ dialects:
         sign: request_failed
         what: leadership
         cases: *no-leader
+        source: vault/ha.go Vault v1.21.4
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] core: failed to acquire lock: error="leadership lost while committing log"'
             means: 'symptom Text:"leadership lost while committing log" Symptom:request_failed unclear What:leadership'
@@ -1545,12 +1699,14 @@ dialects:
         logger: raft
         sign: storage_broken
         what: database
+        source: physical/raft/fsm.go Vault v1.21.4
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] storage.raft.fsm: failed to store data: error="write /vault/data/vault.db: no space left on device"'
             means: 'symptom Text:"write /vault/data/vault.db: no space left on device" Symptom:storage_broken disk_full What:database'
       - text: skipping new raft TLS config creation, keys are pending
         sign: noise
         raises: vault/key-not-confirmed
+        source: vault/raft.go Vault v1.21.4
         samples:
           - line: '2025-02-11T08:14:02.551Z [WARN]  core.raft: skipping new raft TLS config creation, keys are pending'
             means: 'symptom Symptom:noise Condition:vault/key-not-confirmed'
@@ -1587,6 +1743,7 @@ dialects:
       - text: error during forwarded RPC request
         sign: request_failed
         cases: *or-no-leader
+        source: vault/request_forwarding.go Vault v1.21.4
         samples:
           - line: '2024-05-06T10:11:12.000Z [ERROR] core: error during forwarded RPC request: error="local node not active but active cluster node not found"'
             means: 'symptom Text:"local node not active but active cluster node not found" Symptom:no_leader'
@@ -1602,15 +1759,18 @@ dialects:
         unverified: true
       - text: installing snapshot to FSM
         sign: noise
-        unverified: true
+        source: physical/raft/fsm.go Vault v1.21.4
+        samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  storage.raft: installing snapshot to FSM', means: 'symptom Symptom:noise'}]
       - text: snapshot installed
         sign: noise
-        unverified: true
+        source: physical/raft/fsm.go Vault v1.21.4
+        samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  storage.raft: snapshot installed', means: 'symptom Symptom:noise'}]
 
       # Autopilot.
       - text: Promoting server
         sign: member_promoted
         keys: *server-fields
+        source: reconcile.go raft-autopilot v0.3.0
         samples:
           - line: '2024-05-06T10:11:12.000Z [INFO]  agent.server.autopilot: Promoting server: id=c1f6fcb5-b2f4-a2c1-a2a5-3d0a2a5a8f70 address=10.0.0.3:8300 name=server3'
             means: 'symptom Symptom:member_promoted Peer:c1f6fcb5-b2f4-a2c1-a2a5-3d0a2a5a8f70=10.0.0.3:8300=server3'
@@ -1618,7 +1778,8 @@ dialects:
         sign: membership
         what: demotion
         keys: *server-fields
-        unverified: true
+        source: reconcile.go raft-autopilot v0.3.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  agent.server.autopilot: Demoting server: id=n2 address=10.0.0.2:8300 name=n2', means: 'symptom Symptom:membership Peer:n2=10.0.0.2:8300 What:demotion'}]
       - text: Attempting removal of failed server node
         sign: noise
         keys: *server-fields
@@ -1628,6 +1789,7 @@ dialects:
       - text: removing server by ID
         sign: noise
         keys: *server-fields
+        source: nomad/leader.go Nomad v2.0.5
         samples:
           - line: '    2026-12-26T01:21:36.597Z [INFO]  agent.server: removing server by ID: id=add47989-9625-62e2-269a-924acb89d8d6'
             means: 'symptom Symptom:noise Peer:add47989-9625-62e2-269a-924acb89d8d6'
@@ -1635,41 +1797,53 @@ dialects:
         sign: member_removed
         keys: *server-fields
         applies: {event.peer: '{}'}
+        source: nomad/leader.go Nomad v2.0.5
         samples:
           - line: '2024-05-06T10:11:12.000Z [INFO]  agent.server.autopilot: removed server: id=c1f6fcb5-b2f4-a2c1-a2a5-3d0a2a5a8f70'
             means: 'symptom Symptom:member_removed Peer:c1f6fcb5-b2f4-a2c1-a2a5-3d0a2a5a8f70'
       - text: removed server with duplicate address
         sign: member_removed
         keys: *server-fields
-        unverified: true
+        source: nomad/leader.go Nomad v2.0.5
+        samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  nomad: removed server with duplicate address: address=10.0.0.2:8300', means: 'symptom Symptom:member_removed Peer:10.0.0.2:8300'}]
       - text: failed to remove raft server
         sign: membership_refused
         keys: *server-fields
-        unverified: true
+        source: raft.go raft-autopilot v0.3.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.autopilot: failed to remove raft server: id=n2 error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:membership_refused unclear Peer:n2'}]
       - text: 'failed to add raft {} peer'
         sign: membership_refused
         keys: *server-fields
         cases: *change-error
+        source: raft.go raft-autopilot v0.3.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] agent.server.autopilot: failed to add raft non-voting peer: id=6f0b address=10.7.0.5:8300 error="found duplicate address in configuration: 10.7.0.5:8300"'
             means: 'symptom Text:"found duplicate address in configuration: 10.7.0.5:8300" Symptom:membership_refused unclear Peer:6f0b=10.7.0.5:8300 Condition:consul/address-taken'
       - text: failed to demote raft peer
         sign: membership_refused
         keys: *server-fields
-        unverified: true
+        source: raft.go raft-autopilot v0.3.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.autopilot: failed to demote raft peer: id=n2 error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:membership_refused unclear Peer:n2'}]
       - text: Transferring leadership to new server
         sign: transfer
         keys: *server-fields
-        unverified: true
+        source: raft.go raft-autopilot v0.3.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  agent.server.autopilot: Transferring leadership to new server: id=n2 address=10.0.0.2:8300', means: 'symptom Symptom:transfer Peer:n2=10.0.0.2:8300'}]
       - text: Failed to reconcile current state with the desired state
         sign: noise
-        unverified: true
+        note: Autopilot could not promote or demote a server, and tries again. A line before this one gives the server.
+        source: run.go raft-autopilot v0.3.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.autopilot: Failed to reconcile current state with the desired state: error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:noise unclear'}]
       - text: Failed to prune dead servers
         sign: noise
-        unverified: true
+        note: Autopilot could not remove a dead server, and tries again.
+        source: run.go raft-autopilot v0.3.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.autopilot: Failed to prune dead servers: error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:noise unclear'}]
       - text: Error when computing next state
         sign: noise
         cases: [{if: {event.text: '{}cannot detect the current leader server id from its address: {:name}'}, raises: consul/own-entry-outdated}]
+        note: Autopilot could not judge the servers this time, as happens while no leader is known.
+        source: state.go raft-autopilot v0.3.0
         samples:
           - line: '    2026-12-26T01:24:27.052Z [ERROR] nomad.autopilot: Error when computing next state: error="context deadline exceeded"'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
@@ -1677,28 +1851,35 @@ dialects:
             means: 'symptom Text:"cannot detect the current leader server id from its address: 10.7.0.14:8201" Symptom:noise unclear Condition:consul/own-entry-outdated'
       - text: 'Ignoring {}motion of '
         sign: noise
-        unverified: true
+        source: reconcile.go raft-autopilot v0.3.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [DEBUG] agent.server.autopilot: Ignoring promotion of server as it is not in the autopilot state: id=n2', means: 'symptom Symptom:noise'}]
       - text: Not promoting server
         sign: noise
-        unverified: true
+        source: reconcile.go raft-autopilot v0.3.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [DEBUG] agent.server.autopilot: Not promoting server that already has voting rights: id=n2', means: 'symptom Symptom:noise'}]
       - text: will not remove server
         sign: noise
-        unverified: true
+        source: reconcile.go raft-autopilot v0.3.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [DEBUG] agent.server.autopilot: will not remove server node as it would leave less voters than the minimum number allowed: id=n2 min=x1', means: 'symptom Symptom:noise'}]
       - text: 'reconciliation now {}abled'
         sign: noise
-        unverified: true
+        source: autopilot.go raft-autopilot v0.3.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  agent.server.autopilot: reconciliation now enabled', means: 'symptom Symptom:noise'}]
       - text: 'autopilot is now {}'
         sign: noise
-        unverified: true
+        source: run.go raft-autopilot v0.3.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [DEBUG] agent.server.autopilot: autopilot is now running', means: 'symptom Symptom:noise'}]
       - text: 'state update routine is now {}'
         sign: noise
-        unverified: true
+        source: run.go raft-autopilot v0.3.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [DEBUG] agent.server.autopilot: state update routine is now running', means: 'symptom Symptom:noise'}]
 
       # serf and memberlist.
       - text: 'EventMemberJoin: {member:word}'
         sign: link_up
         what: gossip
         cases: *gossip-member
+        source: serf/serf.go serf v0.10.2
         samples:
           - line: '    2020-04-10T19:18:02.697Z [INFO]  agent.server.serf.wan: serf: EventMemberJoin: node3.envoy-lab 172.28.128.3'
             means: 'symptom Symptom:noise What:gossip'
@@ -1722,14 +1903,17 @@ dialects:
       - text: 'EventMemberLeave (forced): {member:word}'
         sign: noise
         cases: *gossip-member
+        source: serf/serf.go serf v0.10.2
         samples:
           - line: '    2026-12-26T01:20:47.295Z [INFO]  agent.server.serf.lan: serf: EventMemberLeave (forced): consul-0 10.112.29.11'
             means: 'symptom Symptom:noise Peer:consul-0'
       - text: EventMemberReap
         sign: noise
-        unverified: true
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  agent.server.serf.lan: serf: EventMemberReap (forced): n2 10.0.0.2:8300', means: 'symptom Symptom:noise'}]
       - text: EventMemberUpdate
         sign: noise
+        source: serf/serf.go serf v0.10.2
         samples:
           - line: '    2026-12-26T01:26:50.391Z [INFO]  nomad: serf: EventMemberUpdate: server-1.global'
             means: 'symptom Symptom:noise'
@@ -1737,6 +1921,7 @@ dialects:
         sign: contact_lost
         what: gossip
         cases: *gossip-member
+        source: state.go memberlist v0.6.0
         samples:
           - line: '{"@level":"info","@message":"memberlist: Suspect n2.global has failed, no acks received","@module":"nomad","@timestamp":"2024-05-06T10:11:12.000000Z"}'
             means: 'symptom Symptom:contact_lost Peer:n2.global What:gossip'
@@ -1746,6 +1931,7 @@ dialects:
         sign: contact_lost
         what: gossip
         cases: *gossip-member
+        source: state.go memberlist v0.6.0
         samples:
           - line: '2024-05-06T10:11:12.000Z [INFO]  agent.server.memberlist.lan: memberlist: Marking server2 as failed, suspect timeout reached (2 peer confirmations)'
             means: 'symptom Symptom:contact_lost Peer:server2 What:gossip'
@@ -1753,6 +1939,7 @@ dialects:
         sign: contact_lost
         what: gossip
         cases: *gossip-member
+        source: state.go memberlist v0.6.0
         samples:
           - line: '2024-05-06T10:11:12.000Z [DEBUG] agent.server.memberlist.lan: memberlist: Failed UDP ping: server2 (timeout reached)'
             means: 'symptom Symptom:contact_lost Peer:server2 What:gossip'
@@ -1766,12 +1953,15 @@ dialects:
         way: out
         what: gossip
         cases: *gossip-member
+        source: state.go memberlist v0.6.0
         samples:
           - line: '2024-05-06T10:11:12.000Z [ERROR] agent.server.memberlist.lan: memberlist: Push/Pull with server2 failed: dial tcp 10.0.0.2:8301: i/o timeout'
             means: 'symptom Text:"dial tcp 10.0.0.2:8301: i/o timeout" Symptom:link_down timed_out out Peer:server2 What:gossip'
       - text: 'Was able to connect to {member:word} over TCP but UDP probes failed'
         sign: noise
         cases: *gossip-member
+        note: UDP to this agent is lost and TCP works. Gossip goes on, and Raft uses only TCP.
+        source: state.go memberlist v0.6.0
         samples:
           - line: '    2026-12-26T01:26:46.058Z [WARN]  nomad: memberlist: Was able to connect to server-2.global over TCP but UDP probes failed, network may be misconfigured'
             means: 'symptom Symptom:noise Peer:server-2.global'
@@ -1781,46 +1971,64 @@ dialects:
         unverified: true
       - text: 'Refuting a {} message (from: {})'
         sign: noise
+        note: Another agent missed a probe of this one, and this one answers that it runs.
+        source: state.go memberlist v0.6.0
         samples:
           - line: '2024-05-06T10:11:12.000Z [WARN]  agent.server.memberlist.lan: memberlist: Refuting a suspect message (from: server2)'
             means: 'symptom Symptom:noise'
       - text: 'Failed fallback {}ping: {}'
         sign: noise
+        note: A gossip probe failed over UDP and over TCP. If the agent is really gone, it is marked as failed soon after.
+        source: state.go memberlist v0.6.0
         samples:
           - line: '    2026-12-26T01:27:53.235Z [ERROR] nomad: memberlist: Failed fallback TCP ping: timeout 5s: read tcp 10.66.222.11:58696->10.66.222.12:4648: i/o timeout'
             means: 'symptom Symptom:noise'
       - text: 'Failed to send gossip to {}'
         sign: noise
+        note: One gossip packet was not sent, and gossip repeats its messages. Raft does not use them.
+        source: state.go memberlist v0.6.0
         samples:
           - line: '2024-05-06T10:11:12.000Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to send gossip to 10.0.0.2:8301: write udp 10.0.0.1:8301->10.0.0.2:8301: sendto: network is unreachable'
             means: 'symptom Symptom:noise'
       - text: 'Failed to send UDP {}'
         sign: noise
-        unverified: true
+        note: One gossip packet was not sent, and gossip repeats its messages. Raft does not use them.
+        source: state.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to send UDP ping: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout', means: 'symptom Symptom:noise'}]
       - text: 'Failed to send ping: {}'
         sign: noise
+        note: One gossip packet was not sent, and gossip repeats its messages. Raft does not use them.
         unverified: true
       - text: 'Failed to send indirect {}'
         sign: noise
-        unverified: true
+        note: One gossip packet was not sent, and gossip repeats its messages. Raft does not use them.
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to send indirect ping: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301', means: 'symptom Symptom:noise'}]
       - text: 'Failed to send ack: {}'
         sign: noise
-        unverified: true
+        note: One gossip packet was not sent, and gossip repeats its messages. Raft does not use them.
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to send ack: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301', means: 'symptom Symptom:noise'}]
       - text: 'Failed to receive: {}'
         logger: memberlist
         sign: noise
         cases: *gossip-refused
+        note: One gossip connection broke before its message was read, as a port check causes. It counts if the error names the encryption.
         unverified: true
       - text: 'failed to receive: {}'
         logger: memberlist
         sign: noise
         cases: *gossip-refused
+        note: One gossip connection broke before its message was read, as a port check causes. It counts if the error names the encryption.
+        source: net.go memberlist v0.6.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] agent.server.memberlist.lan: memberlist: failed to receive: No installed keys could decrypt the message from=10.7.0.5:40112'
             means: 'symptom Text:"failed to receive: No installed keys could decrypt the message from=10.7.0.5:40112" Symptom:peer_refused What:gossip Condition:consul/gossip-key-differs'
       - text: 'Failed push/pull merge: {}'
         sign: noise
         cases: *gossip-refused
+        note: The member list of another agent was refused. The error says why, and counts if it names a key or a node id.
+        source: net.go memberlist v0.6.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] agent.server.memberlist.lan: memberlist: Failed push/pull merge: Member ''srv-b'' has conflicting node ID ''6f0b'' with this agent''s ID from=10.7.0.5:40112'
             means: 'symptom Text:"Failed push/pull merge: Member ''srv-b'' has conflicting node ID ''6f0b'' with this agent''s ID from=10.7.0.5:40112" Symptom:id_conflict Condition:consul/same-node-id'
@@ -1828,12 +2036,16 @@ dialects:
         logger: memberlist
         sign: noise
         cases: *gossip-refused
+        note: A gossip packet could not be decrypted. It counts if no installed key fits, since the sender then has another key.
+        source: net.go memberlist v0.6.0
         samples:
           - line: '2018/02/11 08:14:02 [ERR] memberlist: Decrypt packet failed: No installed keys could decrypt the message from=10.7.0.5:8301'
             means: 'symptom Text:"Decrypt packet failed: No installed keys could decrypt the message from=10.7.0.5:8301" Symptom:peer_refused What:gossip Condition:consul/gossip-key-differs'
       - text: 'ignoring alive message for {}'
         sign: noise
         cases: *gossip-refused
+        note: An agent is not taken into gossip, for the reason that the line gives. It counts if that names a node id.
+        source: state.go memberlist v0.6.0
         samples:
           - line: '2018/02/11 08:14:02 [WARN] memberlist: ignoring alive message for ''srv-b'': Member ''srv-b'' has conflicting node ID ''6f0b'' with member ''srv-c'''
             means: 'symptom Text:"ignoring alive message for ''srv-b'': Member ''srv-b'' has conflicting node ID ''6f0b'' with member ''srv-c''" Symptom:id_conflict Condition:consul/same-node-id'
@@ -1841,12 +2053,14 @@ dialects:
         sign: id_conflict
         raises: consul/name-lost
         quote: true
+        source: serf/serf.go serf v0.10.2
         samples:
           - line: '2018/02/11 08:14:02 [WARN] serf: minority in name conflict resolution, quiting [0 / 2]'
             means: 'symptom Text:"minority in name conflict resolution, quiting [0 / 2]" Symptom:id_conflict Condition:consul/name-lost'
       - text: 'Initiating push/pull sync with: {}'
         sign: noise
-        unverified: true
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [DEBUG] agent.server.memberlist.lan: memberlist: Initiating push/pull sync with: n2 10.0.0.2:8300', means: 'symptom Symptom:noise'}]
       - text: 'Stream connection from={}'
         sign: noise
         unverified: true
@@ -1854,51 +2068,62 @@ dialects:
         sign: peer_refused
         trouble: peer_mismatch
         what: gossip
-        unverified: true
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.memberlist.lan: memberlist: Got ping for unexpected node n2 from=10.0.0.2:8301', means: 'symptom Symptom:peer_refused peer_mismatch What:gossip'}]
       - text: 'Conflicting address for {member:word}. {text}'
         sign: id_conflict
         cases: *gossip-member
+        source: state.go memberlist v0.6.0
         samples:
           - line: '2024-05-06T10:11:12.000Z [ERROR] agent.server.memberlist.lan: memberlist: Conflicting address for server2. Mine: 10.0.0.2:8301 Theirs: 10.0.0.4:8301 Old state: 0'
             means: 'symptom Text:"Mine: 10.0.0.2:8301 Theirs: 10.0.0.4:8301 Old state: 0" Symptom:id_conflict Peer:server2'
       - text: "Name conflict for '{member}' {text}"
         sign: id_conflict
         cases: *gossip-member
-        unverified: true
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: "2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: Name conflict for 'n2' both 10.0.0.2:8300:8301 and 10.0.0.2:8300:8301 are claiming", means: 'symptom Text:"both 10.0.0.2:8300:8301 and 10.0.0.2:8300:8301 are claiming" Symptom:id_conflict Peer:n2'}]
       - text: 'Node name conflicts with another node at {text}. Names must be unique!'
         sign: id_conflict
-        unverified: true
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Node name conflicts with another node at 10.0.0.2:8300:8301. Names must be unique! (Resolution enabled: n2)', means: 'symptom Text:"10.0.0.2:8300:8301" Symptom:id_conflict'}]
       - text: handler queue full, dropping message
         sign: overload
         what: gossip
-        unverified: true
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.memberlist.lan: memberlist: handler queue full, dropping message (7) from=10.0.0.2:8301', means: 'symptom Symptom:overload What:gossip'}]
       - text: '{} queue depth ({}) exceeds limit ({}), dropping messages!'
         sign: overload
         what: gossip
         unverified: true
       - text: 'attempting reconnect to {}'
         sign: noise
+        source: serf/serf.go serf v0.10.2
         samples:
           - line: '    2026-12-26T02:01:51.165Z [INFO]  agent.server.serf.lan: serf: attempting reconnect to consul-2 10.70.10.12:8301'
             means: 'symptom Symptom:noise'
       - text: 'Attempting re-join to previously known node: {}'
         sign: noise
+        source: serf/serf.go serf v0.10.2
         samples:
           - line: '    2026-12-26T01:27:14.260Z [INFO]  nomad: serf: Attempting re-join to previously known node: server-2.global: 10.89.23.13:4648'
             means: 'symptom Symptom:noise'
       - text: 'Re-joined to previously known node: {}'
         sign: noise
+        source: serf/serf.go serf v0.10.2
         samples:
           - line: '    2026-12-26T01:27:14.262Z [INFO]  nomad: serf: Re-joined to previously known node: server-2.global: 10.89.23.13:4648'
             means: 'symptom Symptom:noise'
       - text: Failed to re-join any previously known node
         sign: join_failed
         raises: consul/old-members-gone
+        source: serf/serf.go serf v0.10.2
         samples:
           - line: '    2026-12-26T01:26:42.737Z [WARN]  nomad: serf: Failed to re-join any previously known node'
             means: 'symptom Symptom:join_failed Condition:consul/old-members-gone'
       - text: Shutdown without a Leave
         sign: noise
+        note: A server that stops stays a member, so that it can come back with its vote.
+        source: serf/serf.go serf v0.10.2
         samples:
           - line: '    2026-12-26T01:23:57.688Z [WARN]  nomad: serf: Shutdown without a Leave'
             means: 'symptom Symptom:noise'
@@ -1926,6 +2151,926 @@ dialects:
         means: 'symptom Symptom:leader_lost Peer:n1=10.0.0.1:4002'
       - line: '2024-05-06T10:11:12.000Z [ERROR] agent.http: Request error: method=GET url=/v1/kv/x from=10.0.0.9:41222 error="Permission denied"'
         means: nothing
+
+  - name: Consul server
+    doc: the other warnings and errors of Consul's servers about members, their port, start and stop.
+    family: hashicorp/raft
+    applies:
+      - {logger: [agent, 'agent.server{}', agent.client, agent.fsm, agent.leader, '{}autopilot']}
+    keys: {error: err, err: err}
+    rules:
+      # Members.
+      - text: failed to remove server
+        sign: unknown_error
+        cases: *other-error
+        note: Autopilot could not force a failed server out of gossip, so that server may stay in the list of members.
+        source: agent/consul/autopilot.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: failed to remove server: name=n2 id=n2 error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:request_failed unclear'}]
+      - text: Error parsing server info
+        sign: unknown_error
+        cases: *other-error
+        note: The gossip tags of a server cannot be read, so autopilot leaves that server out.
+        source: agent/consul/autopilot.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: Error parsing server info: name=n2 error="invalid data"', means: 'symptom Text:"invalid data" Symptom:unknown_error unclear'}]
+      - text: failed to get config
+        sign: unknown_error
+        cases: *other-error
+        note: &get-config The leader could not read or store the settings of autopilot. Until it can, dead servers may not be removed and new ones not promoted.
+        source: agent/consul/autopilot.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: failed to get config: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      - text: failed to initialize config
+        sign: unknown_error
+        cases: *other-error
+        note: *get-config
+        source: agent/consul/leader.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: failed to initialize config: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      - text: failed to get raft configuration
+        sign: unknown_error
+        cases: *other-error
+        note: The list of members could not be read from Raft, so a change of members is not made.
+        source: raft.go raft-autopilot v0.3.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.autopilot: failed to get raft configuration: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      - text: 'server has joined the wrong cluster: wrong datacenter'
+        sign: unknown_error
+        quote: true
+        note: 'A server of another datacenter is in this gossip pool. This client does not use it; check the join addresses of both.'
+        source: agent/consul/client_serf.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: server has joined the wrong cluster: wrong datacenter: server=n2 datacenter=dc2', means: 'symptom Text:"server has joined the wrong cluster: wrong datacenter" Symptom:unknown_error'}]
+      - text: Unable to look up node with name
+        sign: unknown_error
+        cases: *other-error
+        note: The leader could not look up a node that has left gossip, and tries again at its next pass.
+        source: agent/consul/leader.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: Unable to look up node with name: name=n2 error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      - text: skipping reconcile of node
+        sign: noise
+        note: The leader leaves a gossip member of another datacenter or partition out of its catalog.
+        source: agent/consul/leader.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: skipping reconcile of node: member=n2 partition=x1', means: 'symptom Symptom:noise'}]
+      - text: deregistering self should be done by follower
+        sign: noise
+        note: The leader is leaving. The next leader takes it out of the catalog.
+        source: agent/consul/leader_registrator_v1.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: deregistering self should be done by follower: name=n2 partition=x1', means: 'symptom Symptom:noise'}]
+      - text: Failed to remove Raft server
+        sign: membership_refused
+        keys: {address: peer}
+        source: agent/consul/operator_raft_endpoint.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: Failed to remove Raft server: address=10.0.0.2:8300 error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:membership_refused unclear Peer:10.0.0.2:8300'}]
+      - text: Failed to remove Raft peer with id
+        sign: membership_refused
+        keys: *peer-id
+        source: agent/consul/operator_raft_endpoint.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: Failed to remove Raft peer with id: peer_id=n2 error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:membership_refused unclear Peer:n2'}]
+      - text: Removed Raft server
+        sign: member_removed
+        keys: {address: peer}
+        note: &removed-raft-server An operator removed this server from the list of members.
+        source: agent/consul/operator_raft_endpoint.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: Removed Raft server: address=10.0.0.2:8300', means: 'symptom Symptom:member_removed Peer:10.0.0.2:8300'}]
+      - text: Removed Raft peer with id
+        sign: member_removed
+        keys: *peer-id
+        note: *removed-raft-server
+        source: agent/consul/operator_raft_endpoint.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: Removed Raft peer with id: peer_id=n2', means: 'symptom Symptom:member_removed Peer:n2'}]
+      - text: error resolving TCP address for server
+        sign: unknown_error
+        cases: *other-error
+        note: Autopilot cannot resolve the address of a server, so it counts that server as unhealthy.
+        source: agent/consul/stats_fetcher.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: error resolving TCP address for server: address=10.0.0.2:8300 error="lookup n2: no such host"', means: 'symptom Text:"lookup n2: no such host" Symptom:unknown_error unclear'}]
+      - text: Cannot discover address
+        sign: unknown_error
+        cases: *elsewhere
+        note: A join address could not be looked up at the cloud provider. The agent tries the others, and then all again.
+        source: agent/retry_join.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent: Cannot discover address: address=10.0.0.2:8300 error="context deadline exceeded"', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error unclear'}]
+      - text: "(WAN) couldn't join: Err: Must be a server to join WAN cluster"
+        sign: unknown_error
+        quote: true
+        note: &wan-couldn-t This is about the link to other datacenters, which has no part in the Raft group of this one.
+        source: agent/retry_join.go v1.22.0
+        samples: [{line: "2025-10-20T12:00:00.250Z [WARN]  agent: (WAN) couldn't join: Err: Must be a server to join WAN cluster", means: 'symptom Text:"(WAN) couldn''t join: Err: Must be a server to join WAN cluster" Symptom:unknown_error'}]
+      - text: Refreshing mesh gateways failed, will retry
+        sign: unknown_error
+        cases: *elsewhere
+        note: *wan-couldn-t
+        source: agent/retry_join.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent: Refreshing mesh gateways failed, will retry: retry_interval=10s error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      # Gossip events.
+      - text: number of queued serf events above warning threshold
+        sign: noise
+        note: This client handles gossip events more slowly than they come, as after many agents join at once.
+        source: agent/consul/client_serf.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: number of queued serf events above warning threshold: queued_events=7 warning_threshold=7', means: 'symptom Symptom:noise'}]
+      - text: unhandled LAN Serf Event
+        sign: noise
+        note: &unhandled-lan-serf A gossip event of a kind that this version does not use is ignored.
+        source: agent/consul/client_serf.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: unhandled LAN Serf Event: event=x1', means: 'symptom Symptom:noise'}]
+      - text: Unhandled local event
+        sign: noise
+        note: *unhandled-lan-serf
+        source: agent/consul/client_serf.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: Unhandled local event: event=x1', means: 'symptom Symptom:noise'}]
+      - text: Unhandled LAN Serf Event
+        sign: noise
+        note: *unhandled-lan-serf
+        source: agent/consul/server_serf.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: Unhandled LAN Serf Event: event=x1', means: 'symptom Symptom:noise'}]
+      # The leader's own work.
+      - text: ignoring enterprise message as part of downgrade to CE
+        sign: noise
+        note: An entry of the Enterprise edition is skipped, because the operator asked for the downgrade.
+        source: agent/consul/fsm/fsm.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.fsm: ignoring enterprise message as part of downgrade to CE: type=7', means: 'symptom Symptom:noise'}]
+      - text: Configuring a non-UUID management token is deprecated
+        sign: noise
+        note: The form of a token in the settings is outdated. It still works.
+        source: agent/consul/leader.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: Configuring a non-UUID management token is deprecated', means: 'symptom Symptom:noise'}]
+      - text: ACL replication error (will retry if still leader)
+        sign: unknown_error
+        cases: *elsewhere
+        note: Copying ACLs from the primary datacenter failed, and is tried again. The error may be that datacenter's.
+        source: agent/consul/leader.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: ACL replication error (will retry if still leader): error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      - text: failed to reap tombstones up to index
+        sign: unknown_error
+        cases: *other-error
+        note: The leader could not clear the markers of deleted keys. A later pass clears them.
+        source: agent/consul/leader.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: failed to reap tombstones up to index: index=7 error="input/output error"', means: 'symptom Text:"input/output error" Symptom:unknown_error disk_broken'}]
+      - text: sending verification checkpoint failed
+        sign: unknown_error
+        cases: *other-error
+        note: The leader could not append the entry that starts a check of the Raft log. No damage was found.
+        source: agent/consul/leader_log_verification.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: sending verification checkpoint failed: err="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:unknown_error unclear'}]
+      - text: verification skipped range, consider decreasing validation interval if this is frequent
+        sign: noise
+        note: The check of the Raft log could not keep up, and left out some entries. It found no damage.
+        source: agent/consul/server_log_verification.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: verification skipped range, consider decreasing validation interval if this is frequent: rangeStart=7 rangeEnd=7', means: 'symptom Symptom:noise'}]
+      - text: Failed to watch AutoEncrypt CARoot
+        sign: unknown_error
+        cases: *other-error
+        note: &watch-autoencrypt-caroot The server could not load the CA certificates with which it checks clients under auto_encrypt.
+        source: agent/consul/server.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: Failed to watch AutoEncrypt CARoot: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      - text: Failed to update AutoEncrypt CAPems
+        sign: unknown_error
+        cases: *other-error
+        note: *watch-autoencrypt-caroot
+        source: agent/consul/server.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: Failed to update AutoEncrypt CAPems: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      # The server port.
+      - text: rejecting RPC conn from because rpc_max_conns_per_client exceeded
+        sign: unknown_error
+        quote: true
+        note: One address has more connections open than the limit allows. The limit also applies to other servers, and to all callers behind one proxy.
+        source: agent/consul/rpc.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: rejecting RPC conn from because rpc_max_conns_per_client exceeded: conn=from=10.0.0.2:50112', means: 'symptom Text:"rejecting RPC conn from because rpc_max_conns_per_client exceeded" Symptom:unknown_error'}]
+      - text: failed to read first byte
+        sign: peer_refused
+        what: peer or client
+        cases: *first-byte
+        source: agent/consul/rpc.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: failed to read first byte: conn=from=10.0.0.2:50112 error="read: connection reset by peer"', means: 'symptom Text:"read: connection reset by peer" Symptom:noise reset What:peer or client Condition:port-check'}]
+      - text: TLS handshake failed
+        sign: peer_refused
+        what: peer or client
+        cases: *first-byte
+        source: agent/consul/rpc.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: TLS handshake failed: conn=from=10.0.0.2:50112 error="tls: bad certificate"', means: 'symptom Text:"tls: bad certificate" Symptom:peer_refused tls_other What:peer or client'}]
+      - text: TLS connection attempting to establish inner TLS connection
+        sign: unknown_error
+        quote: true
+        note: A caller starts TLS inside TLS, which no agent does by itself. A proxy in between may add TLS.
+        source: agent/consul/rpc.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: TLS connection attempting to establish inner TLS connection: conn=from=10.0.0.2:50112', means: 'symptom Text:"TLS connection attempting to establish inner TLS connection" Symptom:unknown_error'}]
+      - text: failed to ingest RPC
+        sign: unknown_error
+        cases: *elsewhere
+        note: &ingest-rpc A connection that came through a mesh gateway could not be served. That concerns the link to other datacenters.
+        source: agent/consul/rpc.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: failed to ingest RPC: sni=x1 protocol=x1 conn=from=10.0.0.2:50112 error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:unknown_error unclear'}]
+      - text: discarding RPC for unknown negotiated protocol
+        sign: unknown_error
+        quote: true
+        note: *ingest-rpc
+        source: agent/consul/rpc.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: discarding RPC for unknown negotiated protocol: protocol=x1 conn=from=10.0.0.2:50112', means: 'symptom Text:"discarding RPC for unknown negotiated protocol" Symptom:unknown_error'}]
+      - text: multiplex conn accept failed
+        sign: noise
+        note: &multiplex-conn-accept A shared connection from an agent or server broke, as it does when the caller stops. The caller opens a new one.
+        source: agent/consul/rpc.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: multiplex conn accept failed: conn=from=10.0.0.2:50112 error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:noise timed_out'}]
+      - text: Problem peeking connection
+        sign: noise
+        note: *multiplex-conn-accept
+        source: agent/consul/rpc.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: Problem peeking connection: conn=from=10.0.0.2:50112 err="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:noise timed_out'}]
+      - text: RPC error
+        sign: unknown_error
+        cases: *other-error
+        note: &rpc 'A request on the server port could not be read or answered, and its connection is closed. The caller tries again; Raft has connections of its own.'
+        source: agent/consul/rpc.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: RPC error: conn=from=10.0.0.2:50112 error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:unknown_error unclear'}]
+      - text: INSECURERPC error
+        sign: unknown_error
+        cases: *other-error
+        note: *rpc
+        source: agent/consul/rpc.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: INSECURERPC error: conn=from=10.0.0.2:50112 error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:unknown_error unclear'}]
+      - text: Snapshot RPC error
+        sign: unknown_error
+        cases: *other-error
+        note: A request to save or restore a backup failed. The snapshots that Raft takes by itself do not use this path.
+        source: agent/consul/rpc.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: Snapshot RPC error: conn=from=10.0.0.2:50112 error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:unknown_error unclear'}]
+      - text: RPC request to DC is currently failing as no server can be reached
+        sign: unknown_error
+        quote: true
+        note: &rpc-request-dc A request for another datacenter finds no server there. The Raft group of this datacenter is not affected.
+        source: agent/consul/rpc.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.rpc: RPC request to DC is currently failing as no server can be reached: datacenter=dc2', means: 'symptom Text:"RPC request to DC is currently failing as no server can be reached" Symptom:unknown_error'}]
+      - text: RPC request for DC is currently failing as no path was found
+        sign: unknown_error
+        quote: true
+        note: *rpc-request-dc
+        source: agent/consul/rpc.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.rpc: RPC request for DC is currently failing as no path was found: datacenter=dc2 method=x1', means: 'symptom Text:"RPC request for DC is currently failing as no path was found" Symptom:unknown_error'}]
+      - text: Failed to resolve identity from token
+        sign: noise
+        cases: *harmless
+        note: The token of a request could not be looked up, so its answer does not say whether ACLs filtered it.
+        source: agent/consul/rpc.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: Failed to resolve identity from token: err="lookup n2: no such host"', means: 'symptom Text:"lookup n2: no such host" Symptom:noise name_unknown'}]
+      - text: gRPC server failed
+        sign: unknown_error
+        cases: *other-error
+        note: The internal gRPC service has ended, so streaming and peering requests fail. Raft does not use it.
+        source: agent/consul/server.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: gRPC server failed: error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:unknown_error unclear'}]
+      # Start, reload and stop.
+      - text: "BoltDB file raft.db found, IGNORING raft_logstore.backend which is set to 'wal'"
+        sign: noise
+        note: The server keeps its existing BoltDB log. The WAL backend is used only by a server that starts without one.
+        source: agent/consul/server.go v1.22.0
+        samples: [{line: "2025-10-20T12:00:00.250Z [WARN]  agent.server: BoltDB file raft.db found, IGNORING raft_logstore.backend which is set to 'wal'", means: 'symptom Symptom:noise'}]
+      - text: error removing WAN area
+        sign: noise
+        note: &removing-wan-area Something could not be closed after its use. No data is affected.
+        source: agent/consul/server.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: error removing WAN area: error="internal error"', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
+      - text: failed to stop gRPC server
+        sign: noise
+        note: *removing-wan-area
+        source: agent/consul/server.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: failed to stop gRPC server: error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:noise timed_out'}]
+      - text: Failed to close snapshot
+        sign: noise
+        note: *removing-wan-area
+        source: agent/consul/server.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: Failed to close snapshot: error="file already closed"', means: 'symptom Text:"file already closed" Symptom:noise unclear'}]
+      - text: failed to check raft peers
+        sign: unknown_error
+        cases: *other-error
+        note: &check-raft-peers The server is leaving, and could not announce it. The others may list it as failed, and it may stay a voter.
+        source: agent/consul/server.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: failed to check raft peers: error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:request_failed unclear'}]
+      - text: failed to leave WAN Serf cluster
+        sign: unknown_error
+        cases: *other-error
+        note: *check-raft-peers
+        source: agent/consul/server.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: failed to leave WAN Serf cluster: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      - text: failed to leave LAN Serf cluster
+        sign: unknown_error
+        cases: *other-error
+        note: *check-raft-peers
+        source: agent/consul/server.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: failed to leave LAN Serf cluster: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      - text: Error on leave
+        sign: unknown_error
+        cases: *other-error
+        note: *check-raft-peers
+        source: command/agent/agent.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent: Error on leave: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      - text: 'endpoint injected; this should only be used for testing'
+        sign: noise
+        note: A test has replaced an endpoint.
+        source: agent/consul/server.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: endpoint injected; this should only be used for testing', means: 'symptom Symptom:noise'}]
+      - text: Failed to check for updates
+        sign: noise
+        note: &check-updates This comes from the check for new releases, which has no part in the cluster.
+        source: command/agent/agent.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent: Failed to check for updates: error="context deadline exceeded"', means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'}]
+      - text: Bulletin
+        sign: noise
+        note: *check-updates
+        source: command/agent/agent.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent: Bulletin: alert_level=x1 alert_message=x1 alert_URL=x1', means: 'symptom Symptom:noise'}]
+      - text: Reload config failed
+        sign: unknown_error
+        cases: *elsewhere
+        note: The new settings were refused, and the agent runs on with the old ones. It may refuse to start with them.
+        source: command/agent/agent.go v1.22.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent: Reload config failed: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+
+  - name: serf and memberlist
+    doc: the other warnings and errors of the gossip libraries.
+    family: hashicorp/raft
+    applies:
+      - {logger: ['{}memberlist{}', '{}serf{}', nomad]}
+    rules:
+      # Messages that cannot be read.
+      - text: 'failed to receive and remove the stream label header: {err}'
+        sign: noise
+        note: &receive-and-remove A gossip message cannot be read, and is dropped. Port scanners cause this, and Raft does not use gossip. It counts if the sender is a member and it repeats.
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: failed to receive and remove the stream label header: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301" Symptom:noise timed_out'}]
+      - text: 'Failed to decode ping: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to decode ping: invalid data from=10.0.0.2:8301', means: 'symptom Text:"invalid data from=10.0.0.2:8301" Symptom:noise unclear'}]
+      - text: 'Received invalid msgType ({})'
+        sign: noise
+        note: *receive-and-remove
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Received invalid msgType (7) from=10.0.0.2:8301', means: 'symptom Symptom:noise'}]
+      - text: 'Got invalid checksum for UDP packet: {},'
+        sign: noise
+        note: *receive-and-remove
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.memberlist.lan: memberlist: Got invalid checksum for UDP packet: 7, 7', means: 'symptom Symptom:noise'}]
+      - text: missing message type byte
+        sign: noise
+        note: *receive-and-remove
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: missing message type byte from=10.0.0.2:8301', means: 'symptom Symptom:noise'}]
+      - text: 'msg type ({}) not supported'
+        sign: noise
+        note: *receive-and-remove
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: msg type (7) not supported from=10.0.0.2:8301', means: 'symptom Symptom:noise'}]
+      - text: 'Message type ({}) not supported {} (packet handler)'
+        sign: noise
+        note: *receive-and-remove
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Message type (7) not supported from=10.0.0.2:8301 (packet handler)', means: 'symptom Symptom:noise'}]
+      - text: 'Failed to decode compound request: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to decode compound request: invalid data from=10.0.0.2:8301', means: 'symptom Text:"invalid data from=10.0.0.2:8301" Symptom:noise unclear'}]
+      - text: 'Compound request had {} truncated messages'
+        sign: noise
+        note: *receive-and-remove
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.memberlist.lan: memberlist: Compound request had 7 truncated messages from=10.0.0.2:8301', means: 'symptom Symptom:noise'}]
+      - text: 'Failed to decode ping request: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to decode ping request: invalid data from=10.0.0.2:8301', means: 'symptom Text:"invalid data from=10.0.0.2:8301" Symptom:noise unclear'}]
+      - text: 'Failed to decode indirect ping request: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to decode indirect ping request: invalid data from=10.0.0.2:8301', means: 'symptom Text:"invalid data from=10.0.0.2:8301" Symptom:noise unclear'}]
+      - text: 'Failed to decode ack response: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to decode ack response: invalid data from=10.0.0.2:8301', means: 'symptom Text:"invalid data from=10.0.0.2:8301" Symptom:noise unclear'}]
+      - text: 'Failed to decode nack response: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to decode nack response: invalid data from=10.0.0.2:8301', means: 'symptom Text:"invalid data from=10.0.0.2:8301" Symptom:noise unclear'}]
+      - text: 'Failed to decode suspect message: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to decode suspect message: invalid data from=10.0.0.2:8301', means: 'symptom Text:"invalid data from=10.0.0.2:8301" Symptom:noise unclear'}]
+      - text: 'Failed to decode alive message: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to decode alive message: invalid data from=10.0.0.2:8301', means: 'symptom Text:"invalid data from=10.0.0.2:8301" Symptom:noise unclear'}]
+      - text: 'Failed to decode dead message: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to decode dead message: invalid data from=10.0.0.2:8301', means: 'symptom Text:"invalid data from=10.0.0.2:8301" Symptom:noise unclear'}]
+      - text: 'Failed to decompress payload: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to decompress payload: invalid data from=10.0.0.2:8301', means: 'symptom Text:"invalid data from=10.0.0.2:8301" Symptom:noise unclear'}]
+      - text: 'UDP packet too short ({} bytes)'
+        sign: noise
+        note: *receive-and-remove
+        source: net_transport.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: UDP packet too short (7 bytes) from=10.0.0.2:8301', means: 'symptom Symptom:noise'}]
+      - text: 'Error decoding leave message: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: serf/delegate.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Error decoding leave message: invalid data', means: 'symptom Text:"invalid data" Symptom:noise unclear'}]
+      - text: 'Error decoding join message: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: serf/delegate.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Error decoding join message: invalid data', means: 'symptom Text:"invalid data" Symptom:noise unclear'}]
+      - text: 'Error decoding user event message: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: serf/delegate.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Error decoding user event message: invalid data', means: 'symptom Text:"invalid data" Symptom:noise unclear'}]
+      - text: 'Error decoding query message: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: serf/delegate.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Error decoding query message: invalid data', means: 'symptom Text:"invalid data" Symptom:noise unclear'}]
+      - text: 'Error decoding query response message: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: serf/delegate.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Error decoding query response message: invalid data', means: 'symptom Text:"invalid data" Symptom:noise unclear'}]
+      - text: 'Error decoding relay header: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: serf/delegate.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Error decoding relay header: invalid data', means: 'symptom Text:"invalid data" Symptom:noise unclear'}]
+      - text: Received message of unknown type
+        sign: noise
+        note: *receive-and-remove
+        source: serf/delegate.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: Received message of unknown type: 7', means: 'symptom Symptom:noise'}]
+      - text: Remote state is zero bytes
+        sign: noise
+        note: *receive-and-remove
+        source: serf/delegate.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Remote state is zero bytes', means: 'symptom Symptom:noise'}]
+      - text: Remote state has bad type prefix
+        sign: noise
+        note: *receive-and-remove
+        source: serf/delegate.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Remote state has bad type prefix: x1', means: 'symptom Symptom:noise'}]
+      - text: 'Failed to decode remote state: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: serf/delegate.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to decode remote state: invalid data', means: 'symptom Text:"invalid data" Symptom:noise unclear'}]
+      - text: 'Failed to decode key request: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: serf/internal_query.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to decode key request: invalid data', means: 'symptom Text:"invalid data" Symptom:noise unclear'}]
+      - text: Unsupported ping version
+        sign: noise
+        note: *receive-and-remove
+        source: serf/ping_delegate.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Unsupported ping version: x1', means: 'symptom Symptom:noise'}]
+      - text: 'Failed to decode coordinate from ping: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: serf/ping_delegate.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to decode coordinate from ping: invalid data', means: 'symptom Text:"invalid data" Symptom:noise unclear'}]
+      - text: 'failed to decode filterNodeType: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: serf/query.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: failed to decode filterNodeType: invalid data', means: 'symptom Text:"invalid data" Symptom:noise unclear'}]
+      - text: 'failed to decode filterTagType: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: serf/query.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: failed to decode filterTagType: invalid data', means: 'symptom Text:"invalid data" Symptom:noise unclear'}]
+      - text: query has unrecognized filter type
+        sign: noise
+        note: *receive-and-remove
+        source: serf/query.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: query has unrecognized filter type: 7', means: 'symptom Symptom:noise'}]
+      - text: Invalid conflict query response type
+        sign: noise
+        note: *receive-and-remove
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Invalid conflict query response type: [1 5 2]', means: 'symptom Symptom:noise'}]
+      - text: 'Failed to decode conflict query response: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to decode conflict query response: invalid data', means: 'symptom Text:"invalid data" Symptom:noise unclear'}]
+      - text: 'Failed to decode tags: {err}'
+        sign: noise
+        note: *receive-and-remove
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to decode tags: invalid data', means: 'symptom Text:"invalid data" Symptom:noise unclear'}]
+      - text: unexpected double stream label header
+        sign: unknown_error
+        quote: true
+        note: &unexpected-double-stream A gossip message has the label of another pool, and is dropped. If the sender is meant to be a member, it calls the wrong pool.
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: unexpected double stream label header: from=10.0.0.2:8301', means: 'symptom Text:"unexpected double stream label header" Symptom:unknown_error'}]
+      - text: 'discarding stream with unacceptable label {}'
+        sign: unknown_error
+        quote: true
+        note: *unexpected-double-stream
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: discarding stream with unacceptable label "dc1": from=10.0.0.2:8301', means: 'symptom Text:"discarding stream with unacceptable label \"dc1\"" Symptom:unknown_error'}]
+      - text: unexpected double packet label header
+        sign: unknown_error
+        quote: true
+        note: *unexpected-double-stream
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: unexpected double packet label header: from=10.0.0.2:8301', means: 'symptom Text:"unexpected double packet label header" Symptom:unknown_error'}]
+      - text: 'discarding packet with unacceptable label {}'
+        sign: unknown_error
+        quote: true
+        note: *unexpected-double-stream
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: discarding packet with unacceptable label "dc1": from=10.0.0.2:8301', means: 'symptom Text:"discarding packet with unacceptable label \"dc1\"" Symptom:unknown_error'}]
+      - text: "Ignoring an alive message for '{}' ({}:{}) because protocol version(s) are wrong: {} <= {} <= {} should be >0"
+        sign: noise
+        note: An agent announces protocol versions that make no sense, and is not taken into gossip.
+        source: state.go memberlist v0.6.0
+        samples: [{line: "2025-10-20T12:00:00.250Z [WARN]  agent.server.memberlist.lan: memberlist: Ignoring an alive message for 'n2' (10.0.0.2:8301) because protocol version(s) are wrong: 7 <= 7 <= 7 should be >0", means: 'symptom Symptom:noise'}]
+      - text: 'Rejected node {} ({}): {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: &rejected-node The address of an agent is outside the networks that this gossip pool allows, so that agent cannot join.
+        source: state.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.memberlist.lan: memberlist: Rejected node n2 (10.0.0.2): internal error', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      - text: 'Rejected IP update from {} to {} for node {}: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *rejected-node
+        source: state.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.memberlist.lan: memberlist: Rejected IP update from n2 to 10.0.0.2 for node 10.0.0.2: internal error', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      # Messages that cannot be written or sent.
+      - text: 'Failed to encode message for broadcast: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: &encode-message-broadcast 'This agent could not build a gossip message, and did not send it. A sound agent does not print this; Raft does not use gossip.'
+        source: broadcast.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to encode message for broadcast: invalid data', means: 'symptom Text:"invalid data" Symptom:unknown_error unclear'}]
+      - text: 'Failed to encode error response: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *encode-message-broadcast
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to encode error response: invalid data', means: 'symptom Text:"invalid data" Symptom:unknown_error unclear'}]
+      - text: 'Failed to encode ack: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *encode-message-broadcast
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to encode ack: invalid data', means: 'symptom Text:"invalid data" Symptom:unknown_error unclear'}]
+      - text: 'Failed to parse address {}: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *encode-message-broadcast
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to parse address "10.0.0.2:8300": invalid data', means: 'symptom Text:"invalid data" Symptom:unknown_error unclear'}]
+      - text: 'Encryption of message failed: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *encode-message-broadcast
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Encryption of message failed: internal error', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      - text: 'Failed to encrypt local state: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *encode-message-broadcast
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to encrypt local state: internal error', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      - text: 'Failed to encode UDP ping message: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *encode-message-broadcast
+        source: state.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to encode UDP ping message: invalid data', means: 'symptom Text:"invalid data" Symptom:unknown_error unclear'}]
+      - text: 'Failed to encode suspect message: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *encode-message-broadcast
+        source: state.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to encode suspect message: invalid data', means: 'symptom Text:"invalid data" Symptom:unknown_error unclear'}]
+      - text: 'Failed to encode local state: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *encode-message-broadcast
+        source: serf/delegate.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to encode local state: invalid data', means: 'symptom Text:"invalid data" Symptom:unknown_error unclear'}]
+      - text: 'Failed to encode conflict query response: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *encode-message-broadcast
+        source: serf/internal_query.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to encode conflict query response: invalid data', means: 'symptom Text:"invalid data" Symptom:unknown_error unclear'}]
+      - text: 'Failed to encode key response: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *encode-message-broadcast
+        source: serf/internal_query.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to encode key response: invalid data', means: 'symptom Text:"invalid data" Symptom:unknown_error unclear'}]
+      - text: 'Failed to encode coordinate: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *encode-message-broadcast
+        source: serf/ping_delegate.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to encode coordinate: invalid data', means: 'symptom Text:"invalid data" Symptom:unknown_error unclear'}]
+      - text: 'failed to format ack: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *encode-message-broadcast
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: failed to format ack: invalid data', means: 'symptom Text:"invalid data" Symptom:unknown_error unclear'}]
+      - text: 'Failed to compress payload: {err}'
+        sign: noise
+        note: The gossip message is sent uncompressed.
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.memberlist.lan: memberlist: Failed to compress payload: internal error', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
+      - text: 'Failed to send error: {err}'
+        sign: noise
+        note: &send One gossip exchange failed, and gossip repeats its messages. If the other agent is really gone, lines about its failed probes follow.
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to send error: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301" Symptom:noise timed_out'}]
+      - text: 'Failed to receive user message: {err}'
+        sign: noise
+        note: *send
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to receive user message: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301" Symptom:noise timed_out'}]
+      - text: 'Failed to read remote state: {err}'
+        sign: noise
+        note: *send
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to read remote state: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301" Symptom:noise timed_out'}]
+      - text: 'Failed to push local state: {err}'
+        sign: noise
+        note: *send
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to push local state: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301" Symptom:noise timed_out'}]
+      - text: 'Failed to forward ack: {err}'
+        sign: noise
+        note: *send
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to forward ack: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301" Symptom:noise timed_out'}]
+      - text: 'Failed to send nack: {err}'
+        sign: noise
+        note: *send
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to send nack: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301" Symptom:noise timed_out'}]
+      - text: 'Error reading UDP packet: {err}'
+        sign: noise
+        note: *send
+        source: net_transport.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Error reading UDP packet: internal error', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
+      - text: 'Error forwarding message to {}: {err}'
+        sign: noise
+        note: *send
+        source: serf/delegate.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Error forwarding message to 10.0.0.2:8300: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:noise timed_out'}]
+      - text: 'Failed to respond to conflict query: {err}'
+        sign: noise
+        note: *send
+        source: serf/internal_query.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to respond to conflict query: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:noise timed_out'}]
+      - text: 'Failed to respond to key query: {err}'
+        sign: noise
+        note: *send
+        source: serf/internal_query.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to respond to key query: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:noise timed_out'}]
+      - text: 'Failed to broadcast join intent: {err}'
+        sign: noise
+        note: *send
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: Failed to broadcast join intent: internal error', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
+      - text: 'failed to send ack: {err}'
+        sign: noise
+        note: *send
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: failed to send ack: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:noise timed_out'}]
+      - text: 'failed to relay ack: {err}'
+        sign: noise
+        note: *send
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: failed to relay ack: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:noise timed_out'}]
+      - text: 'Error accepting TCP connection: {err}'
+        sign: unknown_error
+        cases: [{if: {trouble: too_many_files}, sign: overload, raises: hashicorp-raft/no-descriptors}]
+        note: The gossip port could not take a connection, and tries again.
+        source: net_transport.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Error accepting TCP connection: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:unknown_error timed_out'}]
+      - text: Too many pending push/pull requests
+        sign: overload
+        what: gossip
+        note: Too many agents exchange their member lists with this one at once, so it turns one away.
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Too many pending push/pull requests', means: 'symptom Symptom:overload What:gossip'}]
+      - text: 'Remote node state size is ({}) limit is ({})'
+        sign: noise
+        note: The member list of another agent nears the size that gossip accepts. It is still accepted.
+        source: net.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.memberlist.lan: memberlist: Remote node state size is (7) limit is (7)', means: 'symptom Symptom:noise'}]
+      - text: 'Binding to public address without encryption!'
+        sign: noise
+        note: Gossip is not encrypted, on an address that may be public. That is a matter of security, and no fault of the cluster.
+        source: memberlist.go memberlist v0.6.0
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.memberlist.lan: memberlist: Binding to public address without encryption!', means: 'symptom Symptom:noise'}]
+      - text: "Refuting an alive message for '{}' ({}:{}) meta:({} VS {}), vsn:({} VS {})"
+        sign: noise
+        note: Other agents still spread what this agent announced before a restart or a change of its tags, and it corrects them.
+        source: state.go memberlist v0.6.0
+        samples: [{line: "2025-10-20T12:00:00.250Z [WARN]  agent.server.memberlist.lan: memberlist: Refuting an alive message for 'n2' (10.0.0.2:8301) meta:([1 5 2] VS [1 5 2]), vsn:([1 5 2] VS [1 5 2])", means: 'symptom Symptom:noise'}]
+      - text: '{} queue depth'
+        sign: noise
+        note: Gossip messages queue up. None is dropped yet.
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: Event queue depth: 7', means: 'symptom Symptom:noise'}]
+      # Leaving, and names.
+      - text: Leave but we're not in the node map.
+        sign: noise
+        note: &leave-but-we A leave was not confirmed in gossip. The other agents may list that agent as failed instead of left.
+        source: memberlist.go memberlist v0.6.0
+        samples: [{line: "2025-10-20T12:00:00.250Z [WARN]  agent.server.memberlist.lan: memberlist: Leave but we're not in the node map.", means: 'symptom Symptom:noise'}]
+      - text: timeout while waiting for graceful leave
+        sign: noise
+        note: *leave-but-we
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: timeout while waiting for graceful leave', means: 'symptom Symptom:noise'}]
+      - text: 'timeout waiting for leave broadcast: {err}'
+        sign: noise
+        note: *leave-but-we
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: timeout waiting for leave broadcast: internal error', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
+      - text: Bad state when leave
+        sign: noise
+        note: *leave-but-we
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: Bad state when leave: 7', means: 'symptom Symptom:noise'}]
+      - text: 'Failed to start name resolution query: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: &start-name-resolution Two agents claim one name, and this one could not settle the conflict.
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to start name resolution query: internal error', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      - text: 'Failed to shutdown: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *start-name-resolution
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to shutdown: internal error', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      # Events and queries.
+      - text: "Unhandled internal query '{}'"
+        sign: noise
+        note: &unhandled-internal-query A gossip event or query is late or not understood, and is ignored. Raft does not use them.
+        source: serf/internal_query.go serf v0.10.2
+        samples: [{line: "2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: Unhandled internal query 'n2'", means: 'symptom Symptom:noise'}]
+      - text: 'failed to compile filter regex ({}): {err}'
+        sign: noise
+        note: *unhandled-internal-query
+        source: serf/query.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: failed to compile filter regex (x1): internal error', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
+      - text: 'received old event {} from time {} (current: {})'
+        sign: noise
+        note: *unhandled-internal-query
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: received old event n2 from time 10s (current: 7)', means: 'symptom Symptom:noise'}]
+      - text: 'received old query {} from time {} (current: {})'
+        sign: noise
+        note: *unhandled-internal-query
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: received old query n2 from time 10s (current: 7)', means: 'symptom Symptom:noise'}]
+      - text: 'reply for non-running query (LTime: {}, ID: {}) From'
+        sign: noise
+        note: *unhandled-internal-query
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: reply for non-running query (LTime: 10s, ID: 7) From: n2', means: 'symptom Symptom:noise'}]
+      - text: 'query reply ID mismatch (Local: {}, Response: {})'
+        sign: noise
+        note: *unhandled-internal-query
+        source: serf/serf.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: query reply ID mismatch (Local: 7, Response: 7)', means: 'symptom Symptom:noise'}]
+      - text: Unknown event to snapshot
+        sign: noise
+        note: *unhandled-internal-query
+        source: serf/snapshot.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Unknown event to snapshot: x1', means: 'symptom Symptom:noise'}]
+      - text: No keyring to modify (encryption not enabled)
+        sign: unknown_error
+        quote: true
+        note: &no-keyring-modify A command on the gossip keyring failed on this agent. List the keys of all agents before you remove the old one.
+        source: serf/internal_query.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: No keyring to modify (encryption not enabled)', means: 'symptom Text:"No keyring to modify (encryption not enabled)" Symptom:unknown_error'}]
+      - text: 'Failed to install key: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *no-keyring-modify
+        source: serf/internal_query.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to install key: internal error', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      - text: 'Failed to write keyring file: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *no-keyring-modify
+        source: serf/internal_query.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to write keyring file: permission denied', means: 'symptom Text:"permission denied" Symptom:unknown_error unclear'}]
+      - text: 'Failed to change primary key: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *no-keyring-modify
+        source: serf/internal_query.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to change primary key: internal error', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      - text: 'Failed to remove key: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *no-keyring-modify
+        source: serf/internal_query.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to remove key: internal error', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
+      - text: Keyring is empty (encryption not enabled)
+        sign: unknown_error
+        quote: true
+        note: *no-keyring-modify
+        source: serf/internal_query.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Keyring is empty (encryption not enabled)', means: 'symptom Text:"Keyring is empty (encryption not enabled)" Symptom:unknown_error'}]
+      # serf's snapshot is a list of known agents, and no snapshot of Raft.
+      - text: 'failed to flush leave to snapshot: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: &flush-leave-snapshot The file in which gossip remembers the other agents could not be written. It is no Raft snapshot, but it is usually on the same disk.
+        source: serf/snapshot.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: failed to flush leave to snapshot: input/output error', means: 'symptom Text:"input/output error" Symptom:unknown_error disk_broken'}]
+      - text: 'failed to sync leave to snapshot: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *flush-leave-snapshot
+        source: serf/snapshot.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: failed to sync leave to snapshot: input/output error', means: 'symptom Text:"input/output error" Symptom:unknown_error disk_broken'}]
+      - text: 'failed to flush snapshot: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *flush-leave-snapshot
+        source: serf/snapshot.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: failed to flush snapshot: input/output error', means: 'symptom Text:"input/output error" Symptom:unknown_error disk_broken'}]
+      - text: 'failed to sync snapshot: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *flush-leave-snapshot
+        source: serf/snapshot.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: failed to sync snapshot: input/output error', means: 'symptom Text:"input/output error" Symptom:unknown_error disk_broken'}]
+      - text: 'Failed to update snapshot: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *flush-leave-snapshot
+        source: serf/snapshot.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to update snapshot: input/output error', means: 'symptom Text:"input/output error" Symptom:unknown_error disk_broken'}]
+      - text: 'Compaction failed, will reattempt after {}: {err}'
+        sign: unknown_error
+        cases: *other-error
+        note: *flush-leave-snapshot
+        source: serf/snapshot.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Compaction failed, will reattempt after 10s: input/output error', means: 'symptom Text:"input/output error" Symptom:unknown_error disk_broken'}]
+      - text: Failed to parse address
+        sign: noise
+        note: &parse-address A line of the file in which gossip remembers the other agents is skipped. At worst this agent needs its join addresses to find them.
+        source: serf/snapshot.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: Failed to parse address: x1', means: 'symptom Symptom:noise'}]
+      - text: 'Failed to convert clock time: {err}'
+        sign: noise
+        note: *parse-address
+        source: serf/snapshot.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: Failed to convert clock time: invalid data', means: 'symptom Text:"invalid data" Symptom:noise unclear'}]
+      - text: 'Failed to convert event clock time: {err}'
+        sign: noise
+        note: *parse-address
+        source: serf/snapshot.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: Failed to convert event clock time: invalid data', means: 'symptom Text:"invalid data" Symptom:noise unclear'}]
+      - text: 'Failed to convert query clock time: {err}'
+        sign: noise
+        note: *parse-address
+        source: serf/snapshot.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: Failed to convert query clock time: invalid data', means: 'symptom Text:"invalid data" Symptom:noise unclear'}]
+      - text: Unrecognized snapshot line
+        sign: noise
+        note: *parse-address
+        source: serf/snapshot.go serf v0.10.2
+        samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: Unrecognized snapshot line: x1', means: 'symptom Symptom:noise'}]
+
+  - name: Consul banner
+    doc: the version that Consul prints at its start.
+    family: hashicorp/raft
+    rules:
+      - text: "Version: '{version}'"
+        sign: settings
+        source: command/agent/agent.go v1.22.0
+        samples: [{line: "           Version: '1.22.0'", means: 'symptom Symptom:settings'}]
 
 harmless:
   - text: 'Refuting a {} message'

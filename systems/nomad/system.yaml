@@ -2,7 +2,7 @@
 name: nomad
 title: Nomad
 detect: ['nomad[', 'nomad: ', nomad.raft, Nomad agent, ':4647']
-writes: [hashicorp/raft]  # its lines are in ../consul/lines.yaml
+writes: [hashicorp/raft]
 election_timeout: 1s  # raft_multiplier 1
 logging: log_level = "debug" adds votes. No level prints messages.
 data_folder: server/raft

@@ -40,3 +40,65 @@ other-cookie:
     says: Compare the hashes of the cookies, which each node logs at its start.
     run: [rabbitmq-diagnostics erlang_cookie_sources]
   unknown: ""
+memory-alarm:
+  like: quota
+  rank: 80
+  until: [memory-freed, started]
+  cause: overloaded
+  says: "A node uses more memory than vm_memory_high_watermark allows, so RabbitMQ blocks all publishers."
+  step:
+    says: See what uses the memory on the node that the alarm names, and let consumers empty its queues. The alarm ends by itself.
+    run: [rabbitmq-diagnostics alarms, rabbitmq-diagnostics memory_breakdown]
+wal-unusable:
+  like: data-unusable
+  until: [leader, ready]
+  says: "{Node} cannot open or recover the WAL that its Raft members share."
+wal-damaged:
+  like: log-corrupt
+  until: [leader, ready]
+  says: "The WAL that the Raft members of {node} share is damaged, and a restart will not help."
+member-not-started:
+  layer: process
+  effect: impaired
+  rank: 40
+  needs: 99
+  every: 60
+  takes: [disk, host]
+  cause: start-failed
+  certainty: possible
+  says: "{Node} could not start its member of a queue or of another Raft group."
+  step:
+    says: List the queues that have no member to spare, and read the error in the proof line.
+    run: [rabbitmq-queues check_if_node_is_quorum_critical]
+leaders-do-not-answer:
+  layer: request
+  effect: impaired
+  rank: 28
+  every: 60
+  cause: quorum-lost
+  certainty: possible
+  says: "A health check on {node} found quorum queues whose leader does not answer."
+  step:
+    says: Check that the nodes which hold the queues in the proof line run.
+    run: [rabbitmq-diagnostics cluster_status]
+forced-shrink:
+  like: forced-new-cluster
+  says: "A Raft group was forced down to its member on {node}, so it drops the other members and whatever only they had."
+  step:
+    says: Check which members the queue has now. It has no second copy until you add members again.
+started-alone:
+  layer: identity
+  effect: impaired
+  rank: 60
+  until: [joined, peer-answers]
+  cause: join-incomplete
+  certainty: likely
+  says: "{Node} found no node to join, and goes on as a cluster of its own."
+  step:
+    says: Compare the lists of members on all nodes before clients write to {node}. A join discards what it has stored.
+    run: [rabbitmq-diagnostics cluster_status]
+old-erlang:
+  like: wrong-version
+  says: "{Node} does not start, because its Erlang is too old for its RabbitMQ."
+  step:
+    says: Install the Erlang version that the proof line asks for. The data is not the problem.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../docs/conditions.schema.json
-# The rules that raise these are in ../consul/lines.yaml.
+# The rules that raise these are in lines.yaml and ../consul/lines.yaml.
 
 auto-unseal-fails:
   like: sealed
@@ -114,3 +114,51 @@ key-not-confirmed:
   step:
     says: Look for a member that is down or far behind.
     run: [vault operator raft autopilot state]
+core-stopped:
+  like: auto-unseal-fails
+  rank: 70
+  until: [unsealed, ready, started]
+  takes: [disk]
+  cause: node-error-state
+  says: "{Node} has shut itself down after an error. Its process may still run, but it neither votes nor serves."
+  step:
+    says: Read the error in the proof line. Remove its cause, and then restart and unseal {node}.
+    run: [vault status]
+seal-migration:
+  like: auto-unseal-fails
+  says: "{Node} waits for a seal migration, and does not unseal itself."
+  step:
+    says: If the migration is intended, unseal {node} with the option -migrate. If not, compare its seal block with the one that it had before.
+    run: [vault status]
+seal-type-differs:
+  like: auto-unseal-fails
+  rank: 80
+  cause: bad-config
+  says: "{Node} is set up for another type of seal than the one that protects its data."
+  step: &compare-seal
+    says: Compare the seal block of {node} with that of the server that was last active. Its data is not the problem.
+seal-outdated:
+  like: activation-fails
+  rank: 80
+  cause: bad-config
+  says: "{Node} cannot become active, because its seal settings are older than those of the cluster."
+  step: *compare-seal
+seal-unusable:
+  like: start-failed
+  rank: 80
+  takes: []
+  says: "{Node} does not start, because it cannot use the key service of its seal."
+  step:
+    says: Read the error in the proof line, and check that {node} reaches its key service and may use the key.
+cluster-port-closed:
+  layer: process
+  effect: impaired
+  rank: 60
+  until: [started]
+  takes: [host]
+  cause: start-failed
+  certainty: proven
+  says: "{Node} runs, but could not open its cluster port, so other servers cannot call it there."
+  step:
+    says: Compare cluster_address in the listener of {node} with the addresses and open ports of its machine.
+    run: [ip addr, ss -ltnp]

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../docs/system.schema.json
 name: vault
 title: Vault
-detect: ['vault[', storage.raft, Vault server, raft_storage, security barrier, raft challenge, join raft cluster, unseal core, 'core: vault is ', ':8201']
-writes: [hashicorp/raft]  # its lines are in ../consul/lines.yaml
+detect: ['vault[', storage.raft, Vault server, OpenBao server, raft_storage, security barrier, raft challenge, join raft cluster, unseal core, 'core: vault is ', ':8201']
+writes: [hashicorp/raft]
 election_timeout: 5s  # performance_multiplier 5
 logging: log_level = "debug" adds votes. No level prints messages.
 probes:
