@@ -3089,7 +3089,7 @@ var builtinTable = systems.Table{Order: systems.Order{Systems: []raftdiag.System
 			{Text: "Node: {self}", Effect: systems.Effect{Sign: "self"}},
 			{Text: "ID: {id}", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "Cluster: {what}", Effect: systems.Effect{Sign: "noise"}},
-			{Text: "Version: {what}", Effect: systems.Effect{Sign: "noise"}, Read: []systems.Pairs[[]string]{{{Key: "what", Value: []string{"{version:word}"}}}}},
+			{Text: "Version: {what}", Effect: systems.Effect{Sign: "noise"}, Read: []systems.Pairs[[]string]{{{Key: "what", Value: []string{"{version}"}}}}},
 			{Text: "Cluster name is {what}", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "Cluster name updated to {what}", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "Listening for route connections on {self}", Effect: systems.Effect{Sign: "self"}},

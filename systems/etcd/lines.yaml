@@ -6474,88 +6474,88 @@ dialects:
         sign: join_failed
         quote: true
         note: The servers that it joins did not answer on port 2379. It starts etcd although it may not have been added.
-        source: pkg/etcd/etcd.go of k3s, 2022
+        source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=error msg="Failed to get member list from etcd cluster. Will assume this member is already added"', means: 'symptom Text:"Failed to get member list from etcd cluster. Will assume this member is already added" Symptom:join_failed'}
       - text: 'Failed to get recorded learner progress from etcd: {err}'
         sign: request_failed
         what: data store
-        source: pkg/etcd/etcd.go of k3s, 2022
+        source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=error msg="Failed to get recorded learner progress from etcd: context deadline exceeded"', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:data store'}
       - text: 'Failed to get etcd members for learner management: {err}'
         sign: request_failed
         what: data store
-        source: pkg/etcd/etcd.go of k3s, 2022
+        source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=error msg="Failed to get etcd members for learner management: context deadline exceeded"', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:data store'}
       - text: 'Failed to track learner progress towards promotion: {err}'
         sign: request_failed
         what: data store
-        source: pkg/etcd/etcd.go of k3s, 2022
+        source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=error msg="Failed to track learner progress towards promotion: context deadline exceeded"', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:data store'}
       - text: 'Removed learner {} from etcd cluster'
         sign: membership_refused
         raises: etcd/learner-evicted
         quote: true
-        source: pkg/etcd/etcd.go of k3s, 2022
+        source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=warning msg="Removed learner db-b from etcd cluster"', means: 'symptom Text:"Removed learner db-b from etcd cluster" Symptom:membership_refused Condition:etcd/learner-evicted'}
       - text: 'Alarm on etcd member {:int}: {alarm:name}'
         sign: quota_exceeded
         cases: *alarm
         note: The server finds an alarm at its start, and tries to clear it.
-        source: pkg/etcd/etcd.go of k3s, 2022
+        source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=warning msg="Alarm on etcd member 7: NOSPACE"', means: 'symptom Symptom:quota_exceeded'}
       - text: Alarms disarmed on etcd server
         sign: quota_cleared
-        source: pkg/etcd/etcd.go of k3s, 2022
+        source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=info msg="Alarms disarmed on etcd server"', means: 'symptom Symptom:quota_cleared'}
       - text: Defragmenting etcd database
         sign: noise
         note: Done at each start of the server. Requests wait for it.
-        source: pkg/etcd/etcd.go of k3s, 2022
+        source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=info msg="Defragmenting etcd database"', means: 'symptom Symptom:noise'}
       - text: tombstone file has been detected, removing data dir to rejoin the cluster
         sign: noise
         note: This server was removed from etcd. Its old data is renamed, and it joins as a new member.
-        source: pkg/etcd/etcd.go of k3s, 2022
+        source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=info msg="tombstone file has been detected, removing data dir to rejoin the cluster"', means: 'symptom Symptom:noise'}
       - text: '{}restart without --cluster-reset flag now'
         sign: stopping
         note: The reset is done, and this server is the only member. The other servers must join again with empty data.
-        source: pkg/etcd/etcd.go of k3s, 2022
+        source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=info msg="Etcd is running, restart without --cluster-reset flag now"', means: 'symptom Symptom:stopping'}
       - text: 'failed to reset api addresses key in etcd: {err}'
         sign: request_failed
         what: data store
         note: A reset waits for its etcd to take writes.
-        source: pkg/etcd/etcd.go of k3s, 2022
+        source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=warning msg="failed to reset api addresses key in etcd: context deadline exceeded"', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:data store'}
       - text: 'failed to update peer url: etcd still has more than one member'
         sign: unknown_error
         quote: true
         note: A reset waits until the other members are dropped.
-        source: pkg/etcd/etcd.go of k3s, 2022
+        source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=warning msg="failed to update peer url: etcd still has more than one member"', means: 'symptom Text:"failed to update peer url: etcd still has more than one member" Symptom:unknown_error'}
       - text: 'Failed to remove etcd name file {}: {err}'
         sign: unknown_error
         note: The server keeps its old member name after a refused join.
-        source: pkg/etcd/etcd.go of k3s, 2022
+        source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=error msg="Failed to remove etcd name file db/etcd/name: permission denied"', means: 'symptom Text:"permission denied" Symptom:unknown_error permission_denied'}
       - text: 'Failed to remove etcd temp dir: {err}'
         sign: noise
         note: The copy of the data that the server reads at its start is left behind. It takes up space until the next start.
-        source: pkg/etcd/etcd.go of k3s, 2022
+        source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=warning msg="Failed to remove etcd temp dir: device or resource busy"', means: 'symptom Text:"device or resource busy" Symptom:noise unclear'}
       - text: 'Failed to stop etcd: {err}'

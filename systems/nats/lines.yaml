@@ -667,7 +667,7 @@ dialects:
             means: 'symptom Symptom:noise What:C1'
       - text: 'Version: {what}'
         sign: noise
-        read: {what: '{version:word}'}
+        read: {what: '{version}'}
         source: server/server.go v2.14.5
         samples:
           - line: '[7] 2024/05/06 10:11:12.100001 [INF]   Version:  2.10.14'
