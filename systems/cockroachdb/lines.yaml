@@ -1,5 +1,14 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
 shared:
+  cancelled: &cancelled
+    - {if: {trouble: cancelled}, sign: noise}
+  # CockroachDB forbids gRPC to dial a connection again, so this error only says that one ended.
+  redial: &redial
+    - {if: {message: '{}cannot reuse client connection{}'}, trouble: closed}
+  failed-start: &failed-start
+    - {if: {event.text: '{}is too old for running version{}'}, trouble: version_mismatch}
+    - {if: {event.text: '{}startup forbidden by prior critical alert{}'}, raises: cockroachdb/critical-alert}
+    - {if: {event.text: '{}: out of disk space{}'}, trouble: disk_full}
   link-tags: &link-tags {rnode: peer=n, raddr: peer}
 
 dialects:
@@ -86,17 +95,19 @@ dialects:
             means: 'symptom Text:"clock synchronization error: this node is more than 500ms away from at least half of the known nodes (0 of 2 are within the offset)" Symptom:died Self:n1 What:clock_skew Condition:cockroachdb/clock-offset'
       - text: 'cockroach server exited with error: {err}'
         sign: died
-        cases: [{if: {event.text: '{}is too old for running version{}'}, trouble: version_mismatch}]
+        cases: *failed-start
         unverified: true
       - text: 'server startup failed: {err}'
         sign: died
-        cases: [{if: {event.text: '{}is too old for running version{}'}, trouble: version_mismatch}]
+        cases: *failed-start
         unverified: true
 
       # Node liveness.
       - text: 'failed node liveness heartbeat: {err}'
         sign: request_failed
         what: node liveness heartbeat
+        note: The node could not renew its liveness record. If that goes on it loses leases; the cause is its own disk or CPU, or the range that holds the record.
+        source: pkg/kv/kvserver/node_liveness.go v20.1.17
         samples:
           - line: 'W180213 20:38:20.093309 286 storage/node_liveness.go:342  [n5,hb] failed node liveness heartbeat: failed to send RPC: sending to all 3 replicas failed; last error: {<nil> rpc error: code = Unavailable desc = grpc: the connection is unavailable}'
             means: 'symptom Text:"failed to send RPC: sending to all 3 replicas failed; last error: {<nil> rpc error: code = Unavailable desc = grpc: the connection is unavailable}" Symptom:request_failed unavailable Self:n5 What:node liveness heartbeat'
@@ -107,6 +118,7 @@ dialects:
       - text: 'slow heartbeat took {dur:word}; err={err}'
         sign: request_slow
         what: node liveness heartbeat
+        note: The write of the liveness record took over a second. It needs this node's disk and a majority of the liveness range.
         samples:
           - line: 'W240506 10:12:21.000000 60 kv/kvserver/liveness/liveness.go:690 ⋮ [n1,liveness-hb] 421  slow heartbeat took 4.5s; err=context deadline exceeded'
             means: 'symptom Duration:4.5s Text:"context deadline exceeded" Symptom:request_slow timed_out Self:n1 What:node liveness heartbeat'
@@ -127,7 +139,9 @@ dialects:
         unverified: true
       - text: health alerts detected
         sign: noise
-        unverified: true
+        note: A metric has passed a threshold. The line names it, and decides nothing by itself.
+        source: pkg/server/node.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 server/node.go:830 ⋮ [T1,Vsystem,n1] 9  health alerts detected: 7', means: 'symptom Symptom:noise Self:n1'}]
       - text: drain remaining
         sign: noise
         unverified: true
@@ -154,7 +168,8 @@ dialects:
       - text: 'have been waiting {dur:word} attempting to acquire lease'
         sign: request_slow
         what: lease
-        unverified: true
+        source: pkg/kv/kvserver/replica_range_lease.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_range_lease.go:1034 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  have been waiting 1.2s attempting to acquire lease', means: 'symptom Duration:1.2s Symptom:request_slow Self:n1=r12/1 What:lease'}]
       - text: 'have been waiting {dur:word} to acquire {what}'
         sign: request_slow
         unverified: true
@@ -247,6 +262,7 @@ dialects:
       - text: 'handle raft ready: {dur:word} [applied={}'
         sign: loop_slow
         quote: true
+        source: pkg/kv/kvserver/store_raft.go v20.1.17
         samples:
           - line: 'W240506 10:10:00.000000 60 kv/kvserver/store_raft.go:500 ⋮ [n1,s1,r12/1:‹/Table/5{0-1}›,raft] 98  handle raft ready: 1.2s [applied=4, batches=1, state_assertions=0]; node might be overloaded'
             means: 'symptom Duration:1.2s Text:"handle raft ready: 1.2s [applied=4, batches=1, state_assertions=0]; node might be overloaded" Symptom:loop_slow Self:n1=r12/1'
@@ -338,6 +354,7 @@ dialects:
       - text: 'while processing outgoing Raft queue to node {peer=n:int}: {err}'
         sign: link_down
         way: out
+        source: pkg/kv/kvserver/raft_transport.go v20.1.17
         samples:
           - line: 'W240506 10:10:00.000000 60 kv/kvserver/raft_transport.go:500 ⋮ [n1] 98  while processing outgoing Raft queue to node 3: ‹rpc error: code = Unavailable desc = error reading from server: EOF›:'
             means: 'symptom Text:"rpc error: code = Unavailable desc = error reading from server: EOF:" Symptom:link_down closed out Self:n1 Peer:n3'
@@ -346,6 +363,8 @@ dialects:
         trouble: peer_mismatch
         way: in
         hook: readCockroachReplica
+        note: The message names a store that this node does not run. That is brief at a start; if it lasts, a store is missing or the node has another's address.
+        source: pkg/kv/kvserver/raft_transport.go v20.1.17
         unverified: true
       - text: 'streamed {} to {text} with {} in {dur:word} @'
         sign: snapshot_sent
@@ -456,11 +475,13 @@ dialects:
         sign: link_down
         way: out
         what: gossip
-        unverified: true
+        source: pkg/gossip/client.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 gossip/client.go:118 ⋮ [T1,Vsystem,n1] 9  failed to start gossip client to 10.0.0.2:26257: connection refused', means: 'symptom Text:"connection refused" Symptom:link_down refused out Self:n1 Peer:10.0.0.2:26257 What:gossip'}]
       - text: no incoming or outgoing connections
         sign: contact_lost
         what: gossip
-        unverified: true
+        source: pkg/gossip/gossip.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 gossip/gossip.go:1513 ⋮ [T1,Vsystem,n1] 9  no incoming or outgoing connections', means: 'symptom Symptom:contact_lost Self:n1 What:gossip'}]
       - text: 'latency jump (prev avg {}, current {dur:word})'
         sign: link_slow
         keys: *link-tags
@@ -469,18 +490,21 @@ dialects:
         sign: link_down
         way: out
         what: grpc
+        cases: *redial
         hook: readGRPCAddress
         unverified: true
       - text: 'grpc: addrConn.{} failed to create client transport: {err}; Reconnecting to {text}'
         sign: link_down
         way: out
         what: grpc
+        cases: *redial
         hook: readGRPCAddress
         unverified: true
       - text: '[core]{} failed to connect to {text}. Err: {err}'
         sign: link_down
         way: out
         what: grpc
+        cases: *redial
         hook: readGRPCAddress
         samples:
           - line: 'W240506 10:10:00.000000 60 vendor/google.golang.org/grpc/grpclog/component.go:41 ⋮ [-] 98  ‹[core]›‹[Channel #9 SubChannel #10] grpc: addrConn.createTransport failed to connect to {Addr: "10.0.0.2:26257", ServerName: "10.0.0.2:26257", }. Err: connection error: desc = "transport: Error while dialing: dial tcp 10.0.0.2:26257: connect: connection refused"›'
@@ -491,7 +515,8 @@ dialects:
         sign: clock_skew
         what: own clock
         quote: true
-        unverified: true
+        source: pkg/util/hlc/hlc.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 util/hlc/hlc.go:304 ⋮ [T1,Vsystem,n1] 9  backward time jump detected (1.200000 seconds)', means: 'symptom Duration:1.2s Text:"backward time jump detected (1.200000 seconds)" Symptom:clock_skew Self:n1 What:own clock'}]
       - text: backward time jump detected
         sign: clock_skew
         what: own clock
@@ -548,6 +573,1367 @@ dialects:
       - text: 'background error: {err}'
         sign: storage_broken
         unverified: true
+
+      # The start, and joining.
+      - text: 'CockroachDB CCL v{version:word} ('
+        sign: settings
+        source: pkg/cli/start.go v25.4.0
+        samples: [{line: 'I251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  CockroachDB CCL v25.4.0 (x86_64-pc-linux-gnu, built 2025/10/28 18:45:30, go1.23.12)', means: 'symptom Symptom:settings Self:n1'}]
+      - text: 'CockroachDB OSS v{version:word} ('
+        sign: settings
+        source: pkg/cli/start.go v25.4.0
+        samples: [{line: 'I251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  CockroachDB OSS v22.1.22 (x86_64-pc-linux-gnu, built 2023/08/14 14:43:28, go1.17.11)', means: 'symptom Symptom:settings Self:n1'}]
+      - text: 'awaiting `cockroach init` or join with an already initialized node'
+        sign: noise
+        note: The store is empty, so the node waits until it is let into a cluster or one is founded. That is right at its first start only.
+        source: pkg/server/init.go
+        samples: [{line: 'I251020 12:00:00.250000 60 server/init.go:120 ⋮ [n?] 9  awaiting `cockroach init` or join with an already initialized node', means: 'symptom Symptom:noise'}]
+      - text: '{} is itself waiting for init, will retry'
+        sign: join_failed
+        raises: cockroachdb/awaits-init
+        source: pkg/server/init.go
+        samples: [{line: 'I251020 12:00:00.250000 60 server/init.go:120 ⋮ [n?] 9  ‹crdb-1:26257› is itself waiting for init, will retry', means: 'symptom Symptom:join_failed Condition:cockroachdb/awaits-init'}]
+      - text: 'outgoing join rpc to {} unsuccessful: {err}'
+        sign: join_failed
+        raises: cockroachdb/not-joined
+        source: pkg/server/init.go
+        samples: [{line: 'W251020 12:00:00.250000 60 server/init.go:120 ⋮ [n?] 9  outgoing join rpc to ‹10.0.0.2:26257› unsuccessful: ‹dial tcp 10.0.0.2:26257: connect: connection refused›', means: 'symptom Text:"dial tcp 10.0.0.2:26257: connect: connection refused" Symptom:join_failed refused Condition:cockroachdb/not-joined'}]
+      - text: The server appears to be unable to contact the other nodes in the cluster
+        sign: join_failed
+        raises: cockroachdb/start-waits
+        source: pkg/cli/start.go
+        samples: [{line: 'W251020 12:00:00.250000 60 cli/start.go:120 ⋮ [n?] 9  The server appears to be unable to contact the other nodes in the cluster', means: 'symptom Symptom:join_failed Condition:cockroachdb/start-waits'}]
+      - text: ALL SECURITY CONTROLS HAVE BEEN DISABLED
+        sign: noise
+        note: This is advice on the flags or on an optional feature, given at each start. It does not concern replication.
+        source: pkg/cli/start.go v25.4.0
+        samples: [{line: 'W251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  ALL SECURITY CONTROLS HAVE BEEN DISABLED', means: 'symptom Symptom:noise Self:n1'}]
+      - text: Using the default setting for --cache
+        sign: noise
+        note: This is advice on the flags or on an optional feature, given at each start. It does not concern replication.
+        source: pkg/cli/start.go v25.4.0
+        samples: [{line: 'W251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  Using the default setting for --cache', means: 'symptom Symptom:noise Self:n1'}]
+      - text: RUNNING IN INSECURE MODE
+        sign: noise
+        note: This is advice on the flags or on an optional feature, given at each start. It does not concern replication.
+        source: pkg/cli/start.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  RUNNING IN INSECURE MODE', means: 'symptom Symptom:noise Self:n1'}]
+      - text: Using the default setting for --max-sql-memory
+        sign: noise
+        note: This is advice on the flags or on an optional feature, given at each start. It does not concern replication.
+        source: pkg/cli/start.go v19.2
+        samples: [{line: 'W251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  Using the default setting for --max-sql-memory', means: 'symptom Symptom:noise Self:n1'}]
+      - text: could not initialize GEOS
+        sign: noise
+        note: This is advice on the flags or on an optional feature, given at each start. It does not concern replication.
+        source: pkg/cli/start.go v25.4.0
+        samples: [{line: 'W251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  could not initialize GEOS', means: 'symptom Symptom:noise Self:n1'}]
+      - text: Running a server without --sql-addr
+        sign: noise
+        note: This is advice on the flags or on an optional feature, given at each start. It does not concern replication.
+        source: pkg/cli/start.go v25.4.0
+        samples: [{line: 'W251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  Running a server without --sql-addr', means: 'symptom Symptom:noise Self:n1'}]
+      - text: neither --listen-addr nor --advertise-addr was specified
+        sign: noise
+        note: The node advertises its host name. That works if the other nodes can resolve it.
+        source: pkg/cli/start.go v25.4.0
+        samples: [{line: 'W251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  neither --listen-addr nor --advertise-addr was specified', means: 'symptom Symptom:noise Self:n1'}]
+      - text: no addresses found; use --join to specify a connected node
+        sign: noise
+        note: The node has no other node to call, which is right for a cluster of one.
+        source: pkg/gossip/gossip.go v25.4.0
+        samples: [{line: 'W251020 12:00:00.250000 60 gossip/gossip.go:120 ⋮ [T1,Vsystem,n1] 9  no addresses found; use --join to specify a connected node', means: 'symptom Symptom:noise Self:n1'}]
+      - text: no resolvers found; use --join to specify a connected node
+        sign: noise
+        note: The node has no other node to call, which is right for a cluster of one.
+        source: pkg/gossip/gossip.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 gossip/gossip.go:1510 ⋮ [T1,Vsystem,n1] 9  no resolvers found; use --join to specify a connected node', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'received signal ''{}'' during shutdown, initiating hard shutdown'
+        sign: stopping
+        quote: true
+        note: A second signal ended the drain early. Leases of this node have to run out before others take them.
+        source: pkg/cli/start.go v25.4.0
+        samples: [{line: 'E251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  received signal ''interrupt'' during shutdown, initiating hard shutdown - node may take longer to restart', means: 'symptom Text:"received signal ''interrupt'' during shutdown, initiating hard shutdown - node may take longer to restart" Symptom:stopping Self:n1'}]
+      - text: 'failed writing the PID: {err}'
+        sign: unknown_error
+        note: The node runs, but a script or a service manager that waits for this sign of its start does not get it.
+        source: pkg/cli/start.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 cli/start.go:454 ⋮ [T1,Vsystem,n1] 9  failed writing the PID: permission denied', means: 'symptom Text:"permission denied" Symptom:unknown_error permission_denied Self:n1'}]
+      - text: 'failed computing the URL: {err}'
+        sign: unknown_error
+        note: The node runs, but a script or a service manager that waits for this sign of its start does not get it.
+        source: pkg/cli/start.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 cli/start.go:474 ⋮ [T1,Vsystem,n1] 9  failed computing the URL: permission denied', means: 'symptom Text:"permission denied" Symptom:unknown_error permission_denied Self:n1'}]
+      - text: 'failed writing the URL: {err}'
+        sign: unknown_error
+        note: The node runs, but a script or a service manager that waits for this sign of its start does not get it.
+        source: pkg/cli/start.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 cli/start.go:479 ⋮ [T1,Vsystem,n1] 9  failed writing the URL: permission denied', means: 'symptom Text:"permission denied" Symptom:unknown_error permission_denied Self:n1'}]
+      - text: 'failed to signal readiness using systemd protocol: {err}'
+        sign: unknown_error
+        note: The node runs, but a script or a service manager that waits for this sign of its start does not get it.
+        source: pkg/cli/start.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 cli/start.go:499 ⋮ [T1,Vsystem,n1] 9  failed to signal readiness using systemd protocol: permission denied', means: 'symptom Text:"permission denied" Symptom:unknown_error permission_denied Self:n1'}]
+      - text: 'could not disable replication: '
+        sign: unknown_error
+        quote: true
+        note: A step of the start failed.
+        source: pkg/cli/start.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 cli/start.go:615 ⋮ [T1,Vsystem,n1] 9  could not disable replication: 7', means: 'symptom Text:"could not disable replication: 7" Symptom:unknown_error Self:n1'}]
+      - text: 'timeutil.LoadLocation: '
+        sign: unknown_error
+        quote: true
+        note: A step of the start failed.
+        source: pkg/cli/start.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 cli/start.go:920 ⋮ [T1,Vsystem,n1] 9  timeutil.LoadLocation: 7', means: 'symptom Text:"timeutil.LoadLocation: 7" Symptom:unknown_error Self:n1'}]
+      - text: 'invalid store configuration: '
+        sign: died
+        what: flags
+        hook: readLastWords
+        applies: {level: fatal}
+        source: pkg/kv/kvserver/store.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store.go:807 ⋮ [T1,Vsystem,n1] 9  invalid store configuration: 7', means: 'symptom Text:"invalid store configuration: 7" Symptom:died Self:n1 What:flags'}]
+      - text: attempting to add a store without a version
+        sign: died
+        what: start
+        hook: readLastWords
+        source: pkg/server/node.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 server/node.go:557 ⋮ [T1,Vsystem,n1] 9  attempting to add a store without a version', means: 'symptom Text:"attempting to add a store without a version" Symptom:died Self:n1 What:start'}]
+      - text: Cluster ID failed to be determined during node startup.
+        sign: died
+        what: start
+        hook: readLastWords
+        source: pkg/server/server.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 server/server.go:1620 ⋮ [T1,Vsystem,n1] 9  Cluster ID failed to be determined during node startup.', means: 'symptom Text:"Cluster ID failed to be determined during node startup." Symptom:died Self:n1 What:start'}]
+      - text: 'raw gossip callback registered on {}, consider using RegisterSystemConfigChannel'
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/gossip/gossip.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 gossip/gossip.go:1136 ⋮ [T1,Vsystem,n1] 9  raw gossip callback registered on 7, consider using RegisterSystemConfigChannel', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'unable to extract trace data from raft command: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/kv/kvserver/replica_application_decoder.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_application_decoder.go:150 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unable to extract trace data from raft command: 7', means: 'symptom Symptom:noise Self:n1=r12/1'}]
+      - text: 'failed to inject sp context ({}) as trace data: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:891 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to inject sp context (7) as trace data: unexpected EOF', means: 'symptom Symptom:noise Self:n1=r12/1'}]
+      - text: 'failed to clear snapshot storage: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/kv/kvserver/store.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store.go:892 ⋮ [T1,Vsystem,n1] 9  failed to clear snapshot storage: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'error closing kvBatchSnapshotStrategy: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/kv/kvserver/store_snapshot.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store_snapshot.go:494 ⋮ [T1,Vsystem,n1] 9  error closing kvBatchSnapshotStrategy: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'failed to close snapshot stream: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/kv/kvserver/raft_transport.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/raft_transport.go:679 ⋮ [T1,Vsystem,n1] 9  failed to close snapshot stream: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'failed to close client connection: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/rpc/context.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 rpc/context.go:640 ⋮ [T1,Vsystem,n1] 9  failed to close client connection: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'unable to record stats ({}); remote addr not found in context'
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/rpc/stats_handler.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 rpc/stats_handler.go:130 ⋮ [T1,Vsystem,n1] 9  unable to record stats (7); remote addr not found in context', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'error doing initial gossiping: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/server/node.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 server/node.go:628 ⋮ [T1,Vsystem,n1] 9  error doing initial gossiping: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'error writing node summary after store bootstrap: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/server/node.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 server/node.go:638 ⋮ [T1,Vsystem,n1] 9  error writing node summary after store bootstrap: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'couldn''t gossip descriptor for node {}: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/server/node.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 server/node.go:704 ⋮ [T1,Vsystem,n1] 9  couldn''t gossip descriptor for node 7: 8', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'failed computing periodic metrics: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/server/node.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 server/node.go:735 ⋮ [T1,Vsystem,n1] 9  failed computing periodic metrics: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
+      - text: '{}: unable to compute metrics: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/server/node.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 server/node.go:749 ⋮ [T1,Vsystem,n1] 9  7: unable to compute metrics: 8', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'error recording initial status summaries: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/server/node.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 server/node.go:786 ⋮ [T1,Vsystem,n1] 9  error recording initial status summaries: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'error recording status summaries: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/server/node.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 server/node.go:801 ⋮ [T1,Vsystem,n1] 9  error recording status summaries: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'unable to gossip health alerts: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/server/node.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 server/node.go:835 ⋮ [T1,Vsystem,n1] 9  unable to gossip health alerts: 7', means: 'symptom Symptom:noise Self:n1'}]
+      - text: '{}: unable to log {} event: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/server/node.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 server/node.go:886 ⋮ [T1,Vsystem,n1] 9  7: unable to log 8 event: 9', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'could not remove temporary store directory: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/server/server.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 server/server.go:459 ⋮ [T1,Vsystem,n1] 9  could not remove temporary store directory: /data/raft', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'serving SQL client conn: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/server/server.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 server/server.go:2084 ⋮ [T1,Vsystem,n1] 9  serving SQL client conn: 7', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'unable to record {} event for node {}: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/server/server.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 server/server.go:2173 ⋮ [T1,Vsystem,n1] 9  unable to record 7 event for node 8: 9', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'cannot create goroutine dump dir -- goroutine dumps will be disabled: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/server/server.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 server/server.go:2198 ⋮ [T1,Vsystem,n1] 9  cannot create goroutine dump dir -- goroutine dumps will be disabled: 7', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'cannot create memory dump dir -- memory profile dumps will be disabled: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/server/server.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 server/server.go:2223 ⋮ [T1,Vsystem,n1] 9  cannot create memory dump dir -- memory profile dumps will be disabled: 7', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'error closing gzip response writer: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/server/server.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 server/server.go:2337 ⋮ [T1,Vsystem,n1] 9  error closing gzip response writer: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'failed to enable TCP keep-alive for pgwire: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/server/server.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 server/server.go:2435 ⋮ [T1,Vsystem,n1] 9  failed to enable TCP keep-alive for pgwire: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'failed to set TCP keep-alive duration for pgwire: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/server/server.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 server/server.go:2442 ⋮ [T1,Vsystem,n1] 9  failed to set TCP keep-alive duration for pgwire: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'while removing sideloaded files during log truncation: '
+        sign: noise
+        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        source: pkg/kv/kvserver/replica_application_result.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_application_result.go:282 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  while removing sideloaded files during log truncation: 7', means: 'symptom Symptom:noise Self:n1=r12/1'}]
+      - text: 'graceful drain failed: {err}'
+        sign: unknown_error
+        note: The node stops without having handed over all its leases, so some ranges pause until those run out.
+        source: pkg/cli/start.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 cli/start.go:796 ⋮ [T1,Vsystem,n1] 9  graceful drain failed: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out Self:n1'}]
+      - text: 'did not transfer lease {} for replica {} when draining: '
+        sign: unknown_error
+        quote: true
+        note: The node stops without having handed over all its leases, so some ranges pause until those run out.
+        source: pkg/kv/kvserver/store.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/store.go:1128 ⋮ [T1,Vsystem,n1] 9  did not transfer lease 7 for replica 8 when draining: 9', means: 'symptom Text:"did not transfer lease 7 for replica 8 when draining: 9" Symptom:unknown_error Self:n1'}]
+      - text: 'error running draining task: {err}'
+        sign: unknown_error
+        note: The node stops without having handed over all its leases, so some ranges pause until those run out.
+        source: pkg/kv/kvserver/store.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/store.go:1151 ⋮ [T1,Vsystem,n1] 9  error running draining task: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out Self:n1'}]
+      - text: 'unable to drain cleanly within {}, service might briefly deteriorate: '
+        sign: unknown_error
+        quote: true
+        note: The node stops without having handed over all its leases, so some ranges pause until those run out.
+        source: pkg/kv/kvserver/store.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store.go:1214 ⋮ [T1,Vsystem,n1] 9  unable to drain cleanly within 7, service might briefly deteriorate: 8', means: 'symptom Text:"unable to drain cleanly within 7, service might briefly deteriorate: 8" Symptom:unknown_error Self:n1'}]
+
+      # Connections and gossip.
+      - text: 'failed connection attempt ({}): {err}'
+        sign: link_down
+        way: out
+        keys: *link-tags
+        note: Repeated about once a minute while the connection stays down.
+        source: pkg/rpc/peer.go 01aacf1
+        samples: [{line: 'E251020 12:00:00.250000 60 rpc/peer.go:120 ⋮ [T1,Vsystem,n1,rnode=2,raddr=‹10.0.0.2:26257›,class=system,rpc] 9  failed connection attempt (last connected 3.2s ago): ‹dial tcp 10.0.0.2:26257: connect: connection refused›', means: 'symptom Text:"dial tcp 10.0.0.2:26257: connect: connection refused" Symptom:link_down refused out Self:n1 Peer:n2=10.0.0.2:26257'}]
+      - text: 'removing connection to {peer:word} due to error: {err}'
+        sign: link_down
+        way: out
+        cases: *cancelled
+        source: pkg/rpc/context.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 rpc/context.go:1002 ⋮ [T1,Vsystem,n1] 9  removing connection to 10.0.0.2:26257 due to error: connection refused', means: 'symptom Text:"connection refused" Symptom:link_down refused out Self:n1 Peer:10.0.0.2:26257'}]
+      - text: 'creating batch client for node {peer=n:int} failed: {err}'
+        sign: link_down
+        way: out
+        cases: *cancelled
+        source: pkg/kv/kvserver/raft_transport.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/raft_transport.go:632 ⋮ [T1,Vsystem,n1] 9  creating batch client for node 2 failed: connection refused', means: 'symptom Text:"connection refused" Symptom:link_down refused out Self:n1 Peer:n2'}]
+      - text: 'processing outgoing queue to node {peer=n:int} failed: {err}'
+        sign: link_down
+        way: out
+        cases: *cancelled
+        source: pkg/kv/kvserver/storeliveness/transport.go 1007715
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/storeliveness/transport.go:120 ⋮ [T1,Vsystem,n1] 9  processing outgoing queue to node 2 failed: connection refused', means: 'symptom Text:"connection refused" Symptom:link_down refused out Self:n1 Peer:n2'}]
+      - text: 'grpc: addrConn.{} failed to connect to {text}. Err :{err}'
+        sign: link_down
+        way: out
+        what: grpc
+        cases: *redial
+        hook: readGRPCAddress
+        source: vendor/google.golang.org/grpc/clientconn.go v19.2
+        samples: [{line: 'W251020 12:00:00.250000 60 vendor/google.golang.org/grpc/clientconn.go:120 ⋮ [T1,Vsystem,n1] 9  grpc: addrConn.createTransport failed to connect to {10.0.0.2:26257 0  <nil>}. Err :connection error: desc = "transport: Error while dialing cannot reuse client connection". Reconnecting...', means: 'symptom Text:"connection error: desc = \"transport: Error while dialing cannot reuse client connection\". Reconnecting..." Symptom:link_down closed out Self:n1 Peer:10.0.0.2:26257 What:grpc'}]
+      - text: 'failed to send closed timestamp message '
+        sign: noise
+        note: A closed time stamp did not reach a node. It is sent again; the lines about that node's connection say more.
+        source: pkg/kv/kvserver/closedts/sidetransport/sender.go
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/closedts/sidetransport/sender.go:120 ⋮ [T1,Vsystem,n1] 9  failed to send closed timestamp message 7 to n2: EOF', means: 'symptom Symptom:noise Self:n1'}]
+      - text: first range unavailable; resolvers exhausted
+        sign: no_leader
+        what: first range
+        raises: cockroachdb/first-range-silent
+        source: pkg/gossip/gossip.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 gossip/gossip.go:1516 ⋮ [T1,Vsystem,n1] 9  first range unavailable; resolvers exhausted', means: 'symptom Symptom:no_leader Self:n1 What:first range Condition:cockroachdb/first-range-silent'}]
+      - text: first range unavailable; trying remaining resolvers
+        sign: no_leader
+        what: first range
+        raises: cockroachdb/first-range-silent
+        source: pkg/gossip/gossip.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 gossip/gossip.go:1518 ⋮ [T1,Vsystem,n1] 9  first range unavailable; trying remaining resolvers', means: 'symptom Symptom:no_leader Self:n1 What:first range Condition:cockroachdb/first-range-silent'}]
+      - text: 'failed to fully combine delta from n{}: {err}'
+        sign: unknown_error
+        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        source: pkg/gossip/client.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 gossip/client.go:232 ⋮ [T1,Vsystem,n1] 9  failed to fully combine delta from n7: unexpected EOF', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed Self:n1'}]
+      - text: 'failed to read gossip bootstrap info: {err}'
+        sign: unknown_error
+        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        source: pkg/gossip/gossip.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 gossip/gossip.go:443 ⋮ [T1,Vsystem,n1] 9  failed to read gossip bootstrap info: unexpected EOF', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed Self:n1'}]
+      - text: 'unable to retrieve gossip value for {}: '
+        sign: unknown_error
+        quote: true
+        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        source: pkg/gossip/gossip.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 gossip/gossip.go:614 ⋮ [T1,Vsystem,n1] 9  unable to retrieve gossip value for 7: 8', means: 'symptom Text:"unable to retrieve gossip value for 7: 8" Symptom:unknown_error Self:n1'}]
+      - text: 'unable to parse node ID: '
+        sign: unknown_error
+        quote: true
+        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        source: pkg/gossip/gossip.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 gossip/gossip.go:625 ⋮ [T1,Vsystem,n1] 9  unable to parse node ID: 7', means: 'symptom Text:"unable to parse node ID: 7" Symptom:unknown_error Self:n1'}]
+      - text: 'bad address {}: '
+        sign: unknown_error
+        quote: true
+        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        source: pkg/gossip/gossip.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 gossip/gossip.go:689 ⋮ [T1,Vsystem,n1] 9  bad address 7: 8', means: 'symptom Text:"bad address 7: 8" Symptom:unknown_error Self:n1'}]
+      - text: 'unable to update node address for removed node: '
+        sign: unknown_error
+        quote: true
+        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        source: pkg/gossip/gossip.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 gossip/gossip.go:815 ⋮ [T1,Vsystem,n1] 9  unable to update node address for removed node: 7', means: 'symptom Text:"unable to update node address for removed node: 7" Symptom:unknown_error Self:n1'}]
+      - text: 'could not unmarshal system config on callback: '
+        sign: unknown_error
+        quote: true
+        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        source: pkg/gossip/gossip.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 gossip/gossip.go:1191 ⋮ [T1,Vsystem,n1] 9  could not unmarshal system config on callback: 7', means: 'symptom Text:"could not unmarshal system config on callback: 7" Symptom:unknown_error Self:n1'}]
+      - text: 'unable to get address for n{}: '
+        sign: unknown_error
+        quote: true
+        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        source: pkg/gossip/gossip.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 gossip/gossip.go:1273 ⋮ [T1,Vsystem,n1] 9  unable to get address for n7: 8', means: 'symptom Text:"unable to get address for n7: 8" Symptom:unknown_error Self:n1'}]
+      - text: 'invalid bootstrap address: {}, '
+        sign: unknown_error
+        quote: true
+        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        source: pkg/gossip/gossip.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 gossip/gossip.go:1296 ⋮ [T1,Vsystem,n1] 9  invalid bootstrap address: 7, 8', means: 'symptom Text:"invalid bootstrap address: 7, 8" Symptom:unknown_error Self:n1'}]
+      - text: 'failed to fully combine gossip delta from n{}: {err}'
+        sign: unknown_error
+        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        source: pkg/gossip/server.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 gossip/server.go:310 ⋮ [T1,Vsystem,n1] 9  failed to fully combine gossip delta from n7: unexpected EOF', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed Self:n1'}]
+      - text: 'failed to update bootstrap info on newly added store: {err}'
+        sign: unknown_error
+        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        source: pkg/kv/kvserver/stores.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/stores.go:123 ⋮ [T1,Vsystem,n1] 9  failed to update bootstrap info on newly added store: unexpected EOF', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed Self:n1'}]
+      - text: 'could not gossip {}: '
+        sign: noise
+        note: The store could not spread a piece of gossip, mostly because it has no lease yet. It tries again.
+        source: pkg/kv/kvserver/store.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store.go:1643 ⋮ [T1,Vsystem,n1] 9  could not gossip 7: 8', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'error gossiping on {}: '
+        sign: noise
+        note: The store could not spread a piece of gossip, mostly because it has no lease yet. It tries again.
+        source: pkg/kv/kvserver/store.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store.go:1829 ⋮ [T1,Vsystem,n1] 9  error gossiping on 7: context deadline exceeded', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'unable to gossip on {}: '
+        sign: noise
+        note: The store could not spread a piece of gossip, mostly because it has no lease yet. It tries again.
+        source: pkg/kv/kvserver/store.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store.go:1832 ⋮ [T1,Vsystem,n1] 9  unable to gossip on 7: 8', means: 'symptom Symptom:noise Self:n1'}]
+      - text: no system config available, cannot determine range MaxBytes
+        sign: noise
+        note: The store could not spread a piece of gossip, mostly because it has no lease yet. It tries again.
+        source: pkg/kv/kvserver/replica_raftstorage.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_raftstorage.go:663 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  no system config available, cannot determine range MaxBytes', means: 'symptom Symptom:noise Self:n1=r12/1'}]
+
+      # Liveness and leases. A leader keeps its role by the heartbeats between stores.
+      - text: 'failed to write requester meta: {err}'
+        sign: storage_broken
+        what: store liveness
+        note: The store cannot record its heartbeats, so its replicas lose their leadership.
+        source: pkg/kv/kvserver/storeliveness/support_manager.go 02cc96c
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/storeliveness/support_manager.go:120 ⋮ [T1,Vsystem,n1] 9  failed to write requester meta: no space left on device', means: 'symptom Text:"no space left on device" Symptom:storage_broken disk_full Self:n1 What:store liveness'}]
+      - text: 'failed to write supporter meta{}: {err}'
+        sign: storage_broken
+        what: store liveness
+        note: The store cannot record its heartbeats, so its replicas lose their leadership.
+        source: pkg/kv/kvserver/storeliveness/support_manager.go 02cc96c
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/storeliveness/support_manager.go:120 ⋮ [T1,Vsystem,n1] 9  failed to write supporter meta and state: no space left on device', means: 'symptom Text:"no space left on device" Symptom:storage_broken disk_full Self:n1 What:store liveness'}]
+      - text: 'failed to commit supporter meta and state: {err}'
+        sign: storage_broken
+        what: store liveness
+        note: The store cannot record its heartbeats, so its replicas lose their leadership.
+        source: pkg/kv/kvserver/storeliveness/support_manager.go 02cc96c
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/storeliveness/support_manager.go:120 ⋮ [T1,Vsystem,n1] 9  failed to commit supporter meta and state: no space left on device', means: 'symptom Text:"no space left on device" Symptom:storage_broken disk_full Self:n1 What:store liveness'}]
+      - text: 'failed to sync supporter and requester state: {err}'
+        sign: storage_broken
+        what: store liveness
+        note: The store cannot record its heartbeats, so its replicas lose their leadership.
+        source: pkg/kv/kvserver/storeliveness/support_manager.go 02cc96c
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/storeliveness/support_manager.go:120 ⋮ [T1,Vsystem,n1] 9  failed to sync supporter and requester state: no space left on device', means: 'symptom Text:"no space left on device" Symptom:storage_broken disk_full Self:n1 What:store liveness'}]
+      - text: 'sending heartbeat to store {{NodeID:{peer=n:int} StoreID:{} failed'
+        sign: link_down
+        way: out
+        what: store liveness
+        note: The heartbeat was dropped, because the connection to that node is down or its queue is full.
+        source: pkg/kv/kvserver/storeliveness/support_manager.go 02cc96c
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/storeliveness/support_manager.go:120 ⋮ [T1,Vsystem,n1] 9  sending heartbeat to store {NodeID:2 StoreID:2} failed', means: 'symptom Symptom:link_down out Self:n1 Peer:n2 What:store liveness'}]
+      - text: 'store liveness send queue to n{peer=n:int} is full'
+        sign: send_dropped
+        trouble: buffer_full
+        way: out
+        source: pkg/kv/kvserver/storeliveness/transport.go 1007715
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/storeliveness/transport.go:120 ⋮ [T1,Vsystem,n1] 9  store liveness send queue to n2 is full', means: 'symptom Symptom:send_dropped buffer_full out Self:n1 Peer:n2'}]
+      - text: 'error handling message to store {}: store liveness receive queue is full'
+        sign: overload
+        trouble: buffer_full
+        what: store liveness
+        note: The store does not keep up with the heartbeats of others, mostly because its disk stalls.
+        source: pkg/kv/kvserver/storeliveness/transport.go 1007715
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/storeliveness/transport.go:120 ⋮ [T1,Vsystem,n1] 9  error handling message to store {NodeID:1 StoreID:1}: store liveness receive queue is full', means: 'symptom Symptom:overload buffer_full Self:n1 What:store liveness'}]
+      - text: 'no handler found for store {} in response '
+        sign: unknown_error
+        quote: true
+        note: A message names a store that this node does not run. That is brief at a start; if it lasts, a store is missing or the node has another's address.
+        source: pkg/kv/kvserver/raft_transport.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/raft_transport.go:466 ⋮ [T1,Vsystem,n1] 9  no handler found for store 7 in response 8', means: 'symptom Text:"no handler found for store 7 in response 8" Symptom:unknown_error Self:n1'}]
+      - text: 'raft error: node {} claims to not contain store {} for replica {}: {err}'
+        sign: unknown_error
+        note: A message names a store that this node does not run. That is brief at a start; if it lasts, a store is missing or the node has another's address.
+        source: pkg/kv/kvserver/store_raft.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store_raft.go:414 ⋮ [T1,Vsystem,n1] 9  raft error: node 7 claims to not contain store 8 for replica 9: unexpected EOF', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed Self:n1'}]
+      - text: 'unable to accept message {}: no handler registered for '
+        sign: unknown_error
+        quote: true
+        note: A message names a store that this node does not run. That is brief at a start; if it lasts, a store is missing or the node has another's address.
+        source: pkg/kv/kvserver/storeliveness/transport.go 1007715
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/storeliveness/transport.go:120 ⋮ [T1,Vsystem,n1] 9  unable to accept message {Type:MsgHeartbeat} from {NodeID:2 StoreID:2}: no handler registered for {NodeID:1 StoreID:4}', means: 'symptom Text:"unable to accept message {Type:MsgHeartbeat} from {NodeID:2 StoreID:2}: no handler registered for {NodeID:1 StoreID:4}" Symptom:unknown_error Self:n1'}]
+      - text: 'unexpected error getting liveness: {err}'
+        sign: unknown_error
+        note: The node lacks a liveness record that it needs, as while the range that holds them is unavailable.
+        source: pkg/kv/kvserver/node_liveness.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/node_liveness.go:239 ⋮ [T1,Vsystem,n1] 9  unexpected error getting liveness: node not in the liveness table', means: 'symptom Text:"node not in the liveness table" Symptom:unknown_error unclear Self:n1'}]
+      - text: 'looking up own liveness: '
+        sign: unknown_error
+        quote: true
+        note: The node lacks a liveness record that it needs, as while the range that holds them is unavailable.
+        source: pkg/kv/kvserver/node_liveness.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/node_liveness.go:990 ⋮ [T1,Vsystem,n1] 9  looking up own liveness: 7', means: 'symptom Text:"looking up own liveness: 7" Symptom:unknown_error Self:n1'}]
+      - text: 'can''t determine lease status due to node liveness error: {err}'
+        sign: unknown_error
+        note: The node lacks a liveness record that it needs, as while the range that holds them is unavailable.
+        source: pkg/kv/kvserver/replica_range_lease.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_range_lease.go:554 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  can''t determine lease status due to node liveness error: node not in the liveness table', means: 'symptom Text:"node not in the liveness table" Symptom:unknown_error unclear Self:n1=r12/1'}]
+      - text: 'failed to proactively renew lease: {err}'
+        sign: request_failed
+        what: lease
+        source: pkg/kv/kvserver/store.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store.go:1694 ⋮ [T1,Vsystem,n1] 9  failed to proactively renew lease: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out Self:n1 What:lease'}]
+      - text: 'lease {} owned by replica {} that no longer exists'
+        sign: unknown_error
+        quote: true
+        note: A lease names a replica that has left the range.
+        source: pkg/kv/kvserver/replica_range_lease.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_range_lease.go:909 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  lease 7 owned by replica 8 that no longer exists', means: 'symptom Text:"lease 7 owned by replica 8 that no longer exists" Symptom:unknown_error Self:n1=r12/1'}]
+
+      # Replicas.
+      - text: 'failed to look up sender replica {} in r{} while sending '
+        sign: noise
+        note: The replica is no longer in the range's descriptor, as after it was moved, so the message is dropped.
+        source: pkg/kv/kvserver/replica_raft.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_raft.go:1170 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to look up sender replica 7 in r8 while sending 9: replica 3 not present', means: 'symptom Symptom:noise Self:n1=r12/1'}]
+      - text: 'failed to look up recipient replica {} in r{} while sending '
+        sign: noise
+        note: The replica is no longer in the range's descriptor, as after it was moved, so the message is dropped.
+        source: pkg/kv/kvserver/replica_raft.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_raft.go:1175 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to look up recipient replica 7 in r8 while sending 9: replica 3 not present', means: 'symptom Symptom:noise Self:n1=r12/1'}]
+      - text: 'got error from r{}, replica {}: {err}'
+        sign: unknown_error
+        note: Another replica answered a Raft message with an error or with something unknown.
+        source: pkg/kv/kvserver/store_raft.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store_raft.go:418 ⋮ [T1,Vsystem,n1] 9  got error from r7, replica 8: unexpected EOF', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed Self:n1'}]
+      - text: 'got unknown raft response type {} from replica '
+        sign: unknown_error
+        quote: true
+        note: Another replica answered a Raft message with an error or with something unknown.
+        source: pkg/kv/kvserver/store_raft.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store_raft.go:422 ⋮ [T1,Vsystem,n1] 9  got unknown raft response type 7 from replica 8: 9', means: 'symptom Text:"got unknown raft response type 7 from replica 8: 9" Symptom:unknown_error Self:n1'}]
+      - text: 'failed to repropose with new lease index: '
+        sign: noise
+        note: A write lost its place in the log and could not be proposed again. Its client gets an error and retries.
+        source: pkg/kv/kvserver/replica_application_result.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_application_result.go:146 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to repropose with new lease index: unexpected EOF', means: 'symptom Symptom:noise Self:n1=r12/1'}]
+      - text: 'error processing replica: '
+        sign: noise
+        applies: {message: '{}0 of 1 live stores are able to take a new replica{}'}
+        note: The cluster has one store, so the range has fewer replicas than its zone asks for. That is usual until more nodes join.
+        source: pkg/kv/kvserver/queue.go v25.4.0
+        samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/queue.go:120 ⋮ [T1,Vsystem,n1] 9  error processing replica: 0 of 1 live stores are able to take a new replica for the range (1 already has a voter, 0 already have a non-voter); likely not enough nodes in cluster', means: 'symptom Symptom:noise Self:n1'}]
+      - text: 'error generating snapshot: {err}'
+        sign: snapshot_send_failed
+        way: out
+        note: The snapshot for another replica could not be made.
+        source: pkg/kv/kvserver/replica_raftstorage.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_raftstorage.go:434 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  error generating snapshot: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:snapshot_send_failed timed_out out Self:n1=r12/1'}]
+      - text: 'missing log entries in snapshot ({}): got {} entries, expected '
+        sign: unknown_error
+        cases: [{if: {level: fatal}, sign: died, what: snapshot}]
+        quote: true
+        note: A snapshot does not have the entries that its header announces, and is given up.
+        source: pkg/kv/kvserver/store_snapshot.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store_snapshot.go:297 ⋮ [T1,Vsystem,n1] 9  missing log entries in snapshot (7): got 8 entries, expected 9', means: 'symptom Text:"missing log entries in snapshot (7): got 8 entries, expected 9" Symptom:unknown_error Self:n1'}]
+      - text: 'unable to read header of committed WriteBatch: '
+        sign: unknown_error
+        quote: true
+        note: An entry or a snapshot was not as expected. The replica goes on.
+        source: pkg/kv/kvserver/replica_application_state_machine.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_application_state_machine.go:519 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unable to read header of committed WriteBatch: 7', means: 'symptom Text:"unable to read header of committed WriteBatch: 7" Symptom:unknown_error Self:n1=r12/1'}]
+      - text: 'UUID collision at {} for {} (index {})'
+        sign: unknown_error
+        quote: true
+        note: An entry or a snapshot was not as expected. The replica goes on.
+        source: pkg/kv/kvserver/replica_raft.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_raft.go:1278 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  UUID collision at 7 for 8 (index 9)', means: 'symptom Text:"UUID collision at 7 for 8 (index 9)" Symptom:unknown_error Self:n1=r12/1'}]
+      - text: encountered sideloaded Raft command without inlined payload
+        sign: unknown_error
+        quote: true
+        note: An entry or a snapshot was not as expected. The replica goes on.
+        source: pkg/kv/kvserver/replica_sideload.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_sideload.go:104 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  encountered sideloaded Raft command without inlined payload', means: 'symptom Text:"encountered sideloaded Raft command without inlined payload" Symptom:unknown_error Self:n1=r12/1'}]
+      - text: 'SSTable at index {} term {} may have already been ingested (link count '
+        sign: unknown_error
+        quote: true
+        note: An entry or a snapshot was not as expected. The replica goes on.
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:530 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  SSTable at index 7 term 8 may have already been ingested (link count 9) -- falling back to ingesting a copy', means: 'symptom Text:"SSTable at index 7 term 8 may have already been ingested (link count 9) -- falling back to ingesting a copy" Symptom:unknown_error Self:n1=r12/1'}]
+      - text: '{:hex} received an invalid MsgApp: {err}'
+        sign: unknown_error
+        note: The Raft library drops a message that contradicts itself.
+        source: pkg/raft/raft.go
+        samples: [{line: 'E251020 12:00:00.250000 60 raft/raft.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  1 received an invalid MsgApp: entry 7 has a lower term than the one before it', means: 'symptom Text:"entry 7 has a lower term than the one before it" Symptom:unknown_error unclear Self:n1=r12/1'}]
+      - text: '{:hex} received an invalid MsgSnap: {err}'
+        sign: unknown_error
+        note: The Raft library drops a message that contradicts itself.
+        source: pkg/raft/raft.go
+        samples: [{line: 'E251020 12:00:00.250000 60 raft/raft.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  1 received an invalid MsgSnap: snapshot has a higher term than its sender', means: 'symptom Text:"snapshot has a higher term than its sender" Symptom:unknown_error unclear Self:n1=r12/1'}]
+      - text: '{:hex} leader could not append to its log'
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The leader's own entries do not fit its log, which is a defect of the Raft library.
+        source: pkg/raft/raft.go
+        samples: [{line: 'F251020 12:00:00.250000 60 raft/raft.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  1 leader could not append to its log', means: 'symptom Text:"1 leader could not append to its log" Symptom:died Self:n1=r12/1'}]
+      - text: 'match({index:int}) is out of range [lastIndex({last:int})]'
+        sign: died
+        raises: log-lost
+        quote: true
+        applies: {level: fatal}
+        source: pkg/raft/raft.go
+        samples: [{line: 'F251020 12:00:00.250000 60 raft/raft.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  match(90) is out of range [lastIndex(80)]. Was the raft log corrupted, truncated, or lost?', means: 'symptom Index:90 Last:80 Text:"match(90) is out of range [lastIndex(80)]. Was the raft log corrupted, truncated, or lost?" Symptom:died Self:n1=r12/1 Condition:log-lost'}]
+
+      # Damage, and replicas that differ.
+      - text: consistency check failed
+        sign: storage_broken
+        raises: cockroachdb/replicas-differ
+        source: pkg/kv/kvserver/replica_consistency.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_consistency.go:263 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  consistency check failed', means: 'symptom Symptom:storage_broken Self:n1=r12/1 Condition:cockroachdb/replicas-differ'}]
+      - text: 'consistency check failed; fetching details and shutting down minority '
+        sign: storage_broken
+        raises: cockroachdb/replicas-differ
+        source: pkg/kv/kvserver/replica_consistency.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_consistency.go:275 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  consistency check failed; fetching details and shutting down minority 7', means: 'symptom Symptom:storage_broken Self:n1=r12/1 Condition:cockroachdb/replicas-differ'}]
+      - text: 'replica inconsistency detected; could not obtain actual diff: '
+        sign: storage_broken
+        raises: cockroachdb/replicas-differ
+        source: pkg/kv/kvserver/replica_consistency.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_consistency.go:288 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  replica inconsistency detected; could not obtain actual diff: 7', means: 'symptom Symptom:storage_broken Self:n1=r12/1 Condition:cockroachdb/replicas-differ'}]
+      - text: 'ATTENTION:'
+        sign: died
+        raises: cockroachdb/replica-inconsistent
+        applies: {level: fatal, message: ['ATTENTION:', '{}replica inconsistency{}']}
+        quote: true
+        source: pkg/kv/kvserver/replica_consistency.go
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_consistency.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  ATTENTION:', means: 'symptom Text:"ATTENTION:" Symptom:died Self:n1=r12/1 Condition:cockroachdb/replica-inconsistent'}]
+      - text: 'created checkpoint '
+        sign: unknown_error
+        quote: true
+        note: A copy of the store is kept for the study of a failed consistency check. It takes more space as the data changes.
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:227 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  created checkpoint 7', means: 'symptom Text:"created checkpoint 7" Symptom:unknown_error Self:n1=r12/1'}]
+      - text: 'unable to create checkpoint {}: '
+        sign: unknown_error
+        quote: true
+        note: A copy of the store is kept for the study of a failed consistency check. It takes more space as the data changes.
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:225 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unable to create checkpoint 7: 8', means: 'symptom Text:"unable to create checkpoint 7: 8" Symptom:unknown_error Self:n1=r12/1'}]
+      - text: unable to load applied index, continuing anyway
+        sign: unknown_error
+        quote: true
+        note: A copy of the store is kept for the study of a failed consistency check. It takes more space as the data changes.
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:220 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unable to load applied index, continuing anyway', means: 'symptom Text:"unable to load applied index, continuing anyway" Symptom:unknown_error Self:n1=r12/1'}]
+      - text: 'creating checkpoint {} with spans '
+        sign: unknown_error
+        quote: true
+        note: A copy of the store is kept for the study of a failed consistency check. It takes more space as the data changes.
+        source: pkg/kv/kvserver/replica_consistency.go
+        samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_consistency.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  creating checkpoint r12_at_90 with spans [/Table/5]', means: 'symptom Text:"creating checkpoint r12_at_90 with spans [/Table/5]" Symptom:unknown_error Self:n1=r12/1'}]
+      - text: 'no map entry for checksum (ID = {})'
+        sign: noise
+        note: One round of the periodic comparison of replicas was not finished. It is repeated later.
+        source: pkg/kv/kvserver/replica_consistency.go v20.1.17
+        samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_consistency.go:536 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  no map entry for checksum (ID = 7)', means: 'symptom Symptom:noise Self:n1=r12/1'}]
+      - text: 'checksum collection did not join: {err}'
+        sign: noise
+        note: One round of the periodic comparison of replicas was not finished. It is repeated later.
+        source: pkg/kv/kvserver/replica_consistency.go
+        samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_consistency.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  checksum collection did not join: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Self:n1=r12/1'}]
+      - text: 'checksum computation failed: {err}'
+        sign: unknown_error
+        note: The checksum of a replica could not be computed, so it was not compared with the others.
+        source: pkg/kv/kvserver/replica_consistency.go
+        samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_consistency.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  checksum computation failed: context canceled', means: 'symptom Text:"context canceled" Symptom:unknown_error cancelled Self:n1=r12/1'}]
+      - text: 'local corruption detected: '
+        sign: died
+        trouble: corrupted
+        what: storage
+        quote: true
+        applies: {level: fatal}
+        note: The node also leaves a file that keeps it from starting again.
+        source: pkg/storage/pebble.go
+        samples: [{line: 'F251020 12:00:00.250000 60 storage/pebble.go:120 ⋮ [T1,Vsystem,n1] 9  local corruption detected: pebble/table: invalid table 004786 (checksum mismatch at 937483/2360)', means: 'symptom Text:"local corruption detected: pebble/table: invalid table 004786 (checksum mismatch at 937483/2360)" Symptom:died corrupted Self:n1 What:storage'}]
+      - text: 'replica is corrupted: '
+        sign: died
+        trouble: corrupted
+        what: storage
+        quote: true
+        applies: {level: fatal}
+        note: The node also leaves a file that keeps it from starting again.
+        source: pkg/kv/kvserver/replica_corruption.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_corruption.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  replica is corrupted: replica corruption (processed=true): could not read from AbortSpan', means: 'symptom Text:"replica is corrupted: replica corruption (processed=true): could not read from AbortSpan" Symptom:died corrupted Self:n1=r12/1 What:storage'}]
+      - text: 'checksum for AddSSTable at index term {}, index '
+        sign: died
+        trouble: corrupted
+        what: log
+        quote: true
+        note: A file that belongs to an entry of the Raft log is damaged or missing.
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:488 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  checksum for AddSSTable at index term 7, index 8 does not match; at proposal time 9 (10), now 11 (12)', means: 'symptom Text:"checksum for AddSSTable at index term 7, index 8 does not match; at proposal time 9 (10), now 11 (12)" Symptom:died corrupted Self:n1=r12/1 What:log'}]
+      - text: 'sideloaded SSTable at term {}, index {} is missing'
+        sign: died
+        trouble: corrupted
+        what: log
+        quote: true
+        note: A file that belongs to an entry of the Raft log is damaged or missing.
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:497 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  sideloaded SSTable at term 7, index 8 is missing', means: 'symptom Text:"sideloaded SSTable at term 7, index 8 is missing" Symptom:died corrupted Self:n1=r12/1 What:log'}]
+      - text: 'failed to move ingest sst: '
+        sign: died
+        raises: storage-error
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node ends when it cannot store what it has to apply.
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:547 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to move ingest sst: no space left on device', means: 'symptom Text:"failed to move ingest sst: no space left on device" Symptom:died disk_full Self:n1=r12/1 Condition:storage-error'}]
+      - text: 'while ingesting {}: '
+        sign: died
+        raises: storage-error
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node ends when it cannot store what it has to apply.
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:561 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  while ingesting 7: 8', means: 'symptom Text:"while ingesting 7: 8" Symptom:died Self:n1=r12/1 Condition:storage-error'}]
+      - text: 'while removing existing file during ingestion of '
+        sign: died
+        raises: storage-error
+        hook: readLastWords
+        note: The node ends when it cannot store what it has to apply.
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:581 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  while removing existing file during ingestion of 7: 8', means: 'symptom Text:"while removing existing file during ingestion of 7: 8" Symptom:died Self:n1=r12/1 Condition:storage-error'}]
+      - text: 'failed to run Replica postDestroy: '
+        sign: died
+        raises: storage-error
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node ends when it cannot store what it has to apply.
+        source: pkg/kv/kvserver/replica_application_result.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_result.go:335 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to run Replica postDestroy: no space left on device', means: 'symptom Text:"failed to run Replica postDestroy: no space left on device" Symptom:died disk_full Self:n1=r12/1 Condition:storage-error'}]
+      - text: 'failed to remove replica: '
+        sign: died
+        raises: storage-error
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node ends when it cannot store what it has to apply.
+        source: pkg/kv/kvserver/replica_application_result.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_result.go:346 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to remove replica: no space left on device', means: 'symptom Text:"failed to remove replica: no space left on device" Symptom:died disk_full Self:n1=r12/1 Condition:storage-error'}]
+      - text: 'failed to remove uninitialized replica {}: '
+        sign: died
+        raises: storage-error
+        hook: readLastWords
+        note: The node ends when it cannot store what it has to apply.
+        source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:219 ⋮ [T1,Vsystem,n1] 9  failed to remove uninitialized replica 7: no space left on device', means: 'symptom Text:"failed to remove uninitialized replica 7: no space left on device" Symptom:died disk_full Self:n1 Condition:storage-error'}]
+      - text: 'error persisting HLC upper bound: '
+        sign: died
+        raises: storage-error
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node ends when it cannot store what it has to apply.
+        source: pkg/server/server.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 server/server.go:1165 ⋮ [T1,Vsystem,n1] 9  error persisting HLC upper bound: no space left on device', means: 'symptom Text:"error persisting HLC upper bound: no space left on device" Symptom:died disk_full Self:n1 Condition:storage-error'}]
+      - text: 'error resetting hlc upper bound: '
+        sign: died
+        raises: storage-error
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node ends when it cannot store what it has to apply.
+        source: pkg/server/server.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 server/server.go:1187 ⋮ [T1,Vsystem,n1] 9  error resetting hlc upper bound: no space left on device', means: 'symptom Text:"error resetting hlc upper bound: no space left on device" Symptom:died disk_full Self:n1 Condition:storage-error'}]
+
+      # Clocks.
+      - text: 'detected forward time jump of {} seconds is not allowed with tolerance of '
+        sign: died
+        raises: cockroachdb/clock-jumped
+        hook: readLastWords
+        source: pkg/util/hlc/hlc.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 util/hlc/hlc.go:310 ⋮ [T1,Vsystem,n1] 9  detected forward time jump of 7 seconds is not allowed with tolerance of 8 seconds', means: 'symptom Text:"detected forward time jump of 7 seconds is not allowed with tolerance of 8 seconds" Symptom:died Self:n1 Condition:cockroachdb/clock-jumped'}]
+      - text: 'wall time {} is not allowed to be greater than upper bound of '
+        sign: died
+        raises: cockroachdb/clock-jumped
+        hook: readLastWords
+        source: pkg/util/hlc/hlc.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 util/hlc/hlc.go:347 ⋮ [T1,Vsystem,n1] 9  wall time 7 is not allowed to be greater than upper bound of 8.', means: 'symptom Text:"wall time 7 is not allowed to be greater than upper bound of 8." Symptom:died Self:n1 Condition:cockroachdb/clock-jumped'}]
+
+      # Checks that end the process.
+      - text: 'failed to update store after merging range: '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_application_result.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_result.go:251 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to update store after merging range: unexpected EOF', means: 'symptom Text:"failed to update store after merging range: unexpected EOF" Symptom:died closed Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'found a delta of '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        applies: {level: fatal}
+        source: pkg/kv/kvserver/replica_consistency.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_consistency.go:237 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  found a delta of 7', means: 'symptom Text:"found a delta of 7" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'r{}: cannot reinitialize an initialized replica'
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_init.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_init.go:139 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  r7: cannot reinitialize an initialized replica', means: 'symptom Text:"r7: cannot reinitialize an initialized replica" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'r{}: cannot initialize replica without a replicaID'
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_init.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_init.go:142 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  r7: cannot initialize replica without a replicaID', means: 'symptom Text:"r7: cannot initialize replica without a replicaID" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'r{}: cannot initialize replica which is not in descriptor '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_init.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_init.go:166 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  r7: cannot initialize replica which is not in descriptor 8', means: 'symptom Text:"r7: cannot initialize replica which is not in descriptor 8" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'attempting to initialize a replica which has ID '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_init.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_init.go:169 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  attempting to initialize a replica which has ID 7 with ID 8', means: 'symptom Text:"attempting to initialize a replica which has ID 7 with ID 8" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'range descriptor ID ({}) does not match replica''s range ID ('
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_init.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_init.go:269 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  range descriptor ID (7) does not match replica''s range ID (8)', means: 'symptom Text:"range descriptor ID (7) does not match replica''s range ID (8)" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'cannot replace initialized descriptor with uninitialized one: '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_init.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_init.go:274 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  cannot replace initialized descriptor with uninitialized one: 7 -> 8', means: 'symptom Text:"cannot replace initialized descriptor with uninitialized one: 7 -> 8" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'attempted to change replica''s start key from '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_init.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_init.go:279 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  attempted to change replica''s start key from 7 to 8', means: 'symptom Text:"attempted to change replica''s start key from 7 to 8" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'attempted to change replica''s ID from {} to '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_init.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_init.go:296 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  attempted to change replica''s ID from 7 to 8', means: 'symptom Text:"attempted to change replica''s ID from 7 to 8" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'failed checking for in-progress merge while installing new lease '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:344 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed checking for in-progress merge while installing new lease 7: unexpected EOF', means: 'symptom Text:"failed checking for in-progress merge while installing new lease 7: unexpected EOF" Symptom:died closed Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'lease sequence inversion, prevLease={}, newLease='
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:377 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  lease sequence inversion, prevLease=7, newLease=8', means: 'symptom Text:"lease sequence inversion, prevLease=7, newLease=8" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'sequence identical for different leases, prevLease='
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:385 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  sequence identical for different leases, prevLease=7, newLease=8', means: 'symptom Text:"sequence identical for different leases, prevLease=7, newLease=8" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'lease sequence jump, prevLease={}, newLease='
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:391 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  lease sequence jump, prevLease=7, newLease=8', means: 'symptom Text:"lease sequence jump, prevLease=7, newLease=8" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'setting non-zero HardState.Commit on uninitialized replica '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_raft.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raft.go:668 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  setting non-zero HardState.Commit on uninitialized replica 7. HS=8', means: 'symptom Text:"setting non-zero HardState.Commit on uninitialized replica 7. HS=8" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'index gap in outgoing MsgApp: idx {} followed by '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_raft.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raft.go:1094 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  index gap in outgoing MsgApp: idx 7 followed by 8', means: 'symptom Text:"index gap in outgoing MsgApp: idx 7 followed by 8" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'term regression in outgoing MsgApp: idx {} at term='
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_raft.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raft.go:1101 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  term regression in outgoing MsgApp: idx 7 at term=8 appended with logterm=9', means: 'symptom Text:"term regression in outgoing MsgApp: idx 7 at term=8 appended with logterm=9" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'snapshot widens existing replica, but no replica exists for subsumed key '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_raft.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raft.go:1574 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  snapshot widens existing replica, but no replica exists for subsumed key 7', means: 'symptom Text:"snapshot widens existing replica, but no replica exists for subsumed key 7" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'unexpected range ID '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        applies: {level: fatal}
+        source: pkg/kv/kvserver/replica_raftstorage.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raftstorage.go:738 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unexpected range ID 7', means: 'symptom Text:"unexpected range ID 7" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'found empty HardState for non-empty Snapshot '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_raftstorage.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raftstorage.go:771 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  found empty HardState for non-empty Snapshot 7', means: 'symptom Text:"found empty HardState for non-empty Snapshot 7" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'snapshot RaftAppliedIndex {} doesn''t match its metadata index '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_raftstorage.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raftstorage.go:870 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  snapshot RaftAppliedIndex 7 doesn''t match its metadata index 8', means: 'symptom Text:"snapshot RaftAppliedIndex 7 doesn''t match its metadata index 8" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'failed to clear in-memory data of subsumed replicas while applying snapshot: '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_raftstorage.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raftstorage.go:922 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to clear in-memory data of subsumed replicas while applying snapshot: unexpected EOF', means: 'symptom Text:"failed to clear in-memory data of subsumed replicas while applying snapshot: unexpected EOF" Symptom:died closed Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'unable to mark replica initialized while applying snapshot: '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_raftstorage.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raftstorage.go:933 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unable to mark replica initialized while applying snapshot: 7', means: 'symptom Text:"unable to mark replica initialized while applying snapshot: 7" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'unable to update range info while applying snapshot: '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_raftstorage.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raftstorage.go:982 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unable to update range info while applying snapshot: 7', means: 'symptom Text:"unable to update range info while applying snapshot: 7" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'subsuming replica to our left; key range: {}; total key range '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/replica_raftstorage.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raftstorage.go:1096 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  subsuming replica to our left; key range: 7; total key range 8', means: 'symptom Text:"subsuming replica to our left; key range: 7; total key range 8" Symptom:died Self:n1=r12/1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'intended replica id {} unexpectedly does not match the current replica '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/store_create_replica.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_create_replica.go:132 ⋮ [T1,Vsystem,n1] 9  intended replica id 7 unexpectedly does not match the current replica 8', means: 'symptom Text:"intended replica id 7 unexpectedly does not match the current replica 8" Symptom:died Self:n1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'found non-zero HardState.Commit on uninitialized replica '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/store_create_replica.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_create_replica.go:225 ⋮ [T1,Vsystem,n1] 9  found non-zero HardState.Commit on uninitialized replica 7. HS=8', means: 'symptom Text:"found non-zero HardState.Commit on uninitialized replica 7. HS=8" Symptom:died Self:n1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'could not add vetted placeholder {}: '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        applies: {level: fatal}
+        source: pkg/kv/kvserver/store_raft.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_raft.go:306 ⋮ [T1,Vsystem,n1] 9  could not add vetted placeholder 7: 8', means: 'symptom Text:"could not add vetted placeholder 7: 8" Symptom:died Self:n1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'replica descriptor''s ID has changed ({} >= {})'
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:93 ⋮ [T1,Vsystem,n1] 9  replica descriptor''s ID has changed (7 >= 8)', means: 'symptom Text:"replica descriptor''s ID has changed (7 >= 8)" Symptom:died Self:n1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'replica {} unexpectedly overlapped by '
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        applies: {level: fatal}
+        source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:135 ⋮ [T1,Vsystem,n1] 9  replica 7 unexpectedly overlapped by 8', means: 'symptom Text:"replica 7 unexpectedly overlapped by 8" Symptom:died Self:n1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'corrupted replicasByKey map: {} and {} overlapped'
+        sign: died
+        raises: cockroachdb/range-check-failed
+        hook: readLastWords
+        source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:169 ⋮ [T1,Vsystem,n1] 9  corrupted replicasByKey map: 7 and 8 overlapped', means: 'symptom Text:"corrupted replicasByKey map: 7 and 8 overlapped" Symptom:died corrupted Self:n1 Condition:cockroachdb/range-check-failed'}]
+      - text: 'n{} address is empty'
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/gossip/gossip.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 gossip/gossip.go:397 ⋮ [T1,Vsystem,n1] 9  n7 address is empty', means: 'symptom Text:"n7 address is empty" Symptom:died Self:n1'}]
+      - text: 'n{} has an empty address'
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/gossip/gossip.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 gossip/gossip.go:930 ⋮ [T1,Vsystem,n1] 9  n7 has an empty address', means: 'symptom Text:"n7 has an empty address" Symptom:died Self:n1'}]
+      - text: 'wrong key received on SystemConfig callback: '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/gossip/gossip.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 gossip/gossip.go:1187 ⋮ [T1,Vsystem,n1] 9  wrong key received on SystemConfig callback: 7', means: 'symptom Text:"wrong key received on SystemConfig callback: 7" Symptom:died Self:n1'}]
+      - text: 'nodeSet.placeholders should never be less than 0; gossip logic is broken '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/gossip/node_set.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 gossip/node_set.go:127 ⋮ [T1,Vsystem,n1] 9  nodeSet.placeholders should never be less than 0; gossip logic is broken 7', means: 'symptom Text:"nodeSet.placeholders should never be less than 0; gossip logic is broken 7" Symptom:died Self:n1'}]
+      - text: 'queue for n{} does not exist'
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/raft_transport.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/raft_transport.go:617 ⋮ [T1,Vsystem,n1] 9  queue for n7 does not exist', means: 'symptom Text:"queue for n7 does not exist" Symptom:died Self:n1'}]
+      - text: 'proposal unexpectedly local: '
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_application_cmd.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_cmd.go:179 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  proposal unexpectedly local: 7', means: 'symptom Text:"proposal unexpectedly local: 7" Symptom:died Self:n1=r12/1'}]
+      - text: 'unexpected Raft entry: '
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_application_cmd.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_cmd.go:203 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unexpected Raft entry: 7', means: 'symptom Text:"unexpected Raft entry: 7" Symptom:died Self:n1=r12/1'}]
+      - text: 'proposal with nontrivial retry behavior, but no error: '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_application_result.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_result.go:131 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  proposal with nontrivial retry behavior, but no error: unexpected EOF', means: 'symptom Text:"proposal with nontrivial retry behavior, but no error: unexpected EOF" Symptom:died closed Self:n1=r12/1'}]
+      - text: 'proposal must return either a reply or an error: '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_application_result.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_result.go:161 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  proposal must return either a reply or an error: unexpected EOF', means: 'symptom Text:"proposal must return either a reply or an error: unexpected EOF" Symptom:died closed Self:n1=r12/1'}]
+      - text: 'shouldn''t have a local result if command processing failed. pErr: '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_application_result.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_result.go:168 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  shouldn''t have a local result if command processing failed. pErr: unexpected EOF', means: 'symptom Text:"shouldn''t have a local result if command processing failed. pErr: unexpected EOF" Symptom:died closed Self:n1=r12/1'}]
+      - text: 'stats delta not empty but deprecated delta provided: '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_application_state_machine.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_state_machine.go:504 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  stats delta not empty but deprecated delta provided: 7', means: 'symptom Text:"stats delta not empty but deprecated delta provided: 7" Symptom:died Self:n1=r12/1'}]
+      - text: 'non-nil logical op log with nil write batch: '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_application_state_machine.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_state_machine.go:726 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  non-nil logical op log with nil write batch: 7', means: 'symptom Text:"non-nil logical op log with nil write batch: 7" Symptom:died Self:n1=r12/1'}]
+      - text: 'failed to handle all side-effects of ReplicatedEvalResult: '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_application_state_machine.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_state_machine.go:1022 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to handle all side-effects of ReplicatedEvalResult: unexpected EOF', means: 'symptom Text:"failed to handle all side-effects of ReplicatedEvalResult: unexpected EOF" Symptom:died closed Self:n1=r12/1'}]
+      - text: finishing proposal with outstanding reproposal at a higher max lease index
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_application_state_machine.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_state_machine.go:1043 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  finishing proposal with outstanding reproposal at a higher max lease index', means: 'symptom Text:"finishing proposal with outstanding reproposal at a higher max lease index" Symptom:died Self:n1=r12/1'}]
+      - text: 'command already applied: {}; unexpected successful result'
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_application_state_machine.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_state_machine.go:1051 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  command already applied: 7; unexpected successful result', means: 'symptom Text:"command already applied: 7; unexpected successful result" Symptom:died Self:n1=r12/1'}]
+      - text: zero-value ReplicatedEvalResult passed to handleNonTrivialReplicatedEvalResult
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_application_state_machine.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_state_machine.go:1078 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  zero-value ReplicatedEvalResult passed to handleNonTrivialReplicatedEvalResult', means: 'symptom Text:"zero-value ReplicatedEvalResult passed to handleNonTrivialReplicatedEvalResult" Symptom:died Self:n1=r12/1'}]
+      - text: 'unhandled field in ReplicatedEvalResult: '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_application_state_machine.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_state_machine.go:1157 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unhandled field in ReplicatedEvalResult: 7', means: 'symptom Text:"unhandled field in ReplicatedEvalResult: 7" Symptom:died Self:n1=r12/1'}]
+      - text: 'unexpected replication change from command '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_application_state_machine.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_state_machine.go:1166 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unexpected replication change from command 7', means: 'symptom Text:"unexpected replication change from command 7" Symptom:died Self:n1=r12/1'}]
+      - text: 'cannot construct a replica for range {} with a 0 replica ID'
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_init.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_init.go:67 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  cannot construct a replica for range 7 with a 0 replica ID', means: 'symptom Text:"cannot construct a replica for range 7 with a 0 replica ID" Symptom:died Self:n1=r12/1'}]
+      - text: 'attempted to apply ComputeChecksum command with duplicated checksum ID '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:195 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  attempted to apply ComputeChecksum command with duplicated checksum ID 7', means: 'symptom Text:"attempted to apply ComputeChecksum command with duplicated checksum ID 7" Symptom:died corrupted Self:n1=r12/1'}]
+      - text: 'LocalEvalResult.EncounteredIntents should be nil: '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:608 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  LocalEvalResult.EncounteredIntents should be nil: 7', means: 'symptom Text:"LocalEvalResult.EncounteredIntents should be nil: 7" Symptom:died Self:n1=r12/1'}]
+      - text: 'LocalEvalResult.EndTxns should be nil: '
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:611 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  LocalEvalResult.EndTxns should be nil: 7', means: 'symptom Text:"LocalEvalResult.EndTxns should be nil: 7" Symptom:died Self:n1=r12/1'}]
+      - text: LocalEvalResult.MaybeWatchForMerge should be false
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:614 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  LocalEvalResult.MaybeWatchForMerge should be false', means: 'symptom Text:"LocalEvalResult.MaybeWatchForMerge should be false" Symptom:died Self:n1=r12/1'}]
+      - text: 'unhandled field in LocalEvalResult: '
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:687 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unhandled field in LocalEvalResult: 7', means: 'symptom Text:"unhandled field in LocalEvalResult: 7" Symptom:died Self:n1=r12/1'}]
+      - text: 'error had a txn but batch is non-transactional. Err txn: '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:749 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  error had a txn but batch is non-transactional. Err txn: unexpected EOF', means: 'symptom Text:"error had a txn but batch is non-transactional. Err txn: unexpected EOF" Symptom:died closed Self:n1=r12/1'}]
+      - text: 'cannot propose negative ContainsEstimates without VersionContainsEstimatesCounter in '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_proposal.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:809 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  cannot propose negative ContainsEstimates without VersionContainsEstimatesCounter in 7', means: 'symptom Text:"cannot propose negative ContainsEstimates without VersionContainsEstimatesCounter in 7" Symptom:died Self:n1=r12/1'}]
+      - text: proposalQuota was not nil before becoming the leader
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_proposal_quota.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal_quota.go:97 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  proposalQuota was not nil before becoming the leader', means: 'symptom Text:"proposalQuota was not nil before becoming the leader" Symptom:died Self:n1=r12/1'}]
+      - text: 'len(r.mu.quotaReleaseQueue) = {}, expected 0'
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_proposal_quota.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal_quota.go:100 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  len(r.mu.quotaReleaseQueue) = 7, expected 0', means: 'symptom Text:"len(r.mu.quotaReleaseQueue) = 7, expected 0" Symptom:died Self:n1=r12/1'}]
+      - text: leader has uninitialized proposalQuota pool
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_proposal_quota.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal_quota.go:124 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  leader has uninitialized proposalQuota pool', means: 'symptom Text:"leader has uninitialized proposalQuota pool" Symptom:died Self:n1=r12/1'}]
+      - text: 'proposalQuotaBaseIndex ({}) + quotaReleaseQueueLen ('
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_proposal_quota.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal_quota.go:229 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  proposalQuotaBaseIndex (7) + quotaReleaseQueueLen (8) = 9 must equal the applied index (10)', means: 'symptom Text:"proposalQuotaBaseIndex (7) + quotaReleaseQueueLen (8) = 9 must equal the applied index (10)" Symptom:died Self:n1=r12/1'}]
+      - text: 'programming error: a snapshot application was attempted outside of the streaming snapshot codepath'
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_raft.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raft.go:510 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  programming error: a snapshot application was attempted outside of the streaming snapshot codepath', means: 'symptom Text:"programming error: a snapshot application was attempted outside of the streaming snapshot codepath" Symptom:died Self:n1=r12/1'}]
+      - text: 'incoming snapshot id doesn''t match raft snapshot id: '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_raft.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raft.go:513 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  incoming snapshot id doesn''t match raft snapshot id: 7 != 8', means: 'symptom Text:"incoming snapshot id doesn''t match raft snapshot id: 7 != 8" Symptom:died Self:n1=r12/1'}]
+      - text: 'refreshAtDelta specified for reason {} != reasonTicks'
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_raft.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raft.go:956 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  refreshAtDelta specified for reason 7 != reasonTicks', means: 'symptom Text:"refreshAtDelta specified for reason 7 != reasonTicks" Symptom:died Self:n1=r12/1'}]
+      - text: 'failed to coalesce known heartbeat: '
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_raft_quiesce.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raft_quiesce.go:359 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to coalesce known heartbeat: unexpected EOF', means: 'symptom Text:"failed to coalesce known heartbeat: unexpected EOF" Symptom:died closed Self:n1=r12/1'}]
+      - text: 'found thin sideloaded raft command: '
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_sideload.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_sideload.go:222 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  found thin sideloaded raft command: 7', means: 'symptom Text:"found thin sideloaded raft command: 7" Symptom:died Self:n1=r12/1'}]
+      - text: 'assertion failed: transaction updated by timestamp cache, but transaction returned in response; updated timestamp would have been lost (recovered): '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_write.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_write.go:103 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  assertion failed: transaction updated by timestamp cache, but transaction returned in response; updated timestamp would have been lost (recovered): 7 in batch 8', means: 'symptom Text:"assertion failed: transaction updated by timestamp cache, but transaction returned in response; updated timestamp would have been lost (recovered): 7 in batch 8" Symptom:died Self:n1=r12/1'}]
+      - text: 'unexpected max lease index {} assigned to failed proposal: '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_write.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_write.go:147 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unexpected max lease index 7 assigned to failed proposal: 8, error unexpected EOF', means: 'symptom Text:"unexpected max lease index 7 assigned to failed proposal: 8, error unexpected EOF" Symptom:died closed Self:n1=r12/1'}]
+      - text: 'unexpected 1PC execution with diverged timestamp. '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_write.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_write.go:298 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unexpected 1PC execution with diverged timestamp. 7 != 8', means: 'symptom Text:"unexpected 1PC execution with diverged timestamp. 7 != 8" Symptom:died Self:n1=r12/1'}]
+      - text: '1PC failed but no err. ba: '
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/replica_write.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_write.go:353 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  1PC failed but no err. ba: unexpected EOF', means: 'symptom Text:"1PC failed but no err. ba: unexpected EOF" Symptom:died closed Self:n1=r12/1'}]
+      - text: 'cannot construct a Replica for range {} with 0 id'
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/store_create_replica.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_create_replica.go:41 ⋮ [T1,Vsystem,n1] 9  cannot construct a Replica for range 7 with 0 id', means: 'symptom Text:"cannot construct a Replica for range 7 with 0 id" Symptom:died Self:n1'}]
+      - text: coalesced heartbeats must have rangeID == 0
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/store_raft.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_raft.go:130 ⋮ [T1,Vsystem,n1] 9  coalesced heartbeats must have rangeID == 0', means: 'symptom Text:"coalesced heartbeats must have rangeID == 0" Symptom:died Self:n1'}]
+      - text: HandleRaftUncoalescedRequest cannot be given coalesced heartbeats or heartbeat responses
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/store_raft.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_raft.go:150 ⋮ [T1,Vsystem,n1] 9  HandleRaftUncoalescedRequest cannot be given coalesced heartbeats or heartbeat responses, received 7', means: 'symptom Text:"HandleRaftUncoalescedRequest cannot be given coalesced heartbeats or heartbeat responses, received 7" Symptom:died Self:n1'}]
+      - text: 'unexpected snapshot: '
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/store_raft.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_raft.go:215 ⋮ [T1,Vsystem,n1] 9  unexpected snapshot: 7', means: 'symptom Text:"unexpected snapshot: 7" Symptom:died Self:n1'}]
+      - text: 'unexpected quiesce: '
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/store_raft.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_raft.go:220 ⋮ [T1,Vsystem,n1] 9  unexpected quiesce: 7', means: 'symptom Text:"unexpected quiesce: 7" Symptom:died Self:n1'}]
+      - text: 'expected snapshot: '
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/store_raft.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_raft.go:279 ⋮ [T1,Vsystem,n1] 9  expected snapshot: 7', means: 'symptom Text:"expected snapshot: 7" Symptom:died Self:n1'}]
+      - text: cannot coalesce both heartbeats and responses
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/store_raft.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_raft.go:671 ⋮ [T1,Vsystem,n1] 9  cannot coalesce both heartbeats and responses', means: 'symptom Text:"cannot coalesce both heartbeats and responses" Symptom:died Self:n1'}]
+      - text: 'uninitialized replica cannot be removed with removeInitializedReplica: '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:102 ⋮ [T1,Vsystem,n1] 9  uninitialized replica cannot be removed with removeInitializedReplica: 7', means: 'symptom Text:"uninitialized replica cannot be removed with removeInitializedReplica: 7" Symptom:died Self:n1'}]
+      - text: 'cannot remove replica which does not exist: '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:119 ⋮ [T1,Vsystem,n1] 9  cannot remove replica which does not exist: 7', means: 'symptom Text:"cannot remove replica which does not exist: 7" Symptom:died Self:n1'}]
+      - text: 'replica {} replaced by {} before being removed'
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:121 ⋮ [T1,Vsystem,n1] 9  replica 7 replaced by 8 before being removed', means: 'symptom Text:"replica 7 replaced by 8 before being removed" Symptom:died Self:n1'}]
+      - text: uninitialized replica unexpectedly already removed
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:198 ⋮ [T1,Vsystem,n1] 9  uninitialized replica unexpectedly already removed', means: 'symptom Text:"uninitialized replica unexpectedly already removed" Symptom:died Self:n1'}]
+      - text: 'cannot remove initialized replica in removeUninitializedReplica: '
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:204 ⋮ [T1,Vsystem,n1] 9  cannot remove initialized replica in removeUninitializedReplica: 7', means: 'symptom Text:"cannot remove initialized replica in removeUninitializedReplica: 7" Symptom:died Self:n1'}]
+      - text: uninitialized replica was removed in the meantime
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:228 ⋮ [T1,Vsystem,n1] 9  uninitialized replica was removed in the meantime', means: 'symptom Text:"uninitialized replica was removed in the meantime" Symptom:died Self:n1'}]
+      - text: 'uninitialized replica {} was unexpectedly replaced'
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:234 ⋮ [T1,Vsystem,n1] 9  uninitialized replica 7 was unexpectedly replaced', means: 'symptom Text:"uninitialized replica 7 was unexpectedly replaced" Symptom:died Self:n1'}]
+      - text: 'r{}: placeholder not found'
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:288 ⋮ [T1,Vsystem,n1] 9  r7: placeholder not found', means: 'symptom Text:"r7: placeholder not found" Symptom:died Self:n1'}]
+      - text: 'r{}: expected placeholder, got '
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:290 ⋮ [T1,Vsystem,n1] 9  r7: expected placeholder, got 8', means: 'symptom Text:"r7: expected placeholder, got 8" Symptom:died Self:n1'}]
+      - text: 'expected strategy {}, found strategy '
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/store_snapshot.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_snapshot.go:87 ⋮ [T1,Vsystem,n1] 9  expected strategy 7, found strategy 8', means: 'symptom Text:"expected strategy 7, found strategy 8" Symptom:died Self:n1'}]
+      - text: 'unknown snapshot strategy: '
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/store_snapshot.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_snapshot.go:973 ⋮ [T1,Vsystem,n1] 9  unknown snapshot strategy: 7', means: 'symptom Text:"unknown snapshot strategy: 7" Symptom:died Self:n1'}]
+      - text: 'invalid batch ({}): '
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/stores.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/stores.go:180 ⋮ [T1,Vsystem,n1] 9  invalid batch (7): 8', means: 'symptom Text:"invalid batch (7): 8" Symptom:died Self:n1'}]
+      - text: rangefeed request missing range ID
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/stores.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/stores.go:212 ⋮ [T1,Vsystem,n1] 9  rangefeed request missing range ID', means: 'symptom Text:"rangefeed request missing range ID" Symptom:died Self:n1'}]
+      - text: rangefeed request missing store ID
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/kv/kvserver/stores.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/stores.go:214 ⋮ [T1,Vsystem,n1] 9  rangefeed request missing store ID', means: 'symptom Text:"rangefeed request missing store ID" Symptom:died Self:n1'}]
+      - text: invalid node ID 0 in GRPCDialNode()
+        sign: died
+        hook: readLastWords
+        applies: {level: fatal}
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/rpc/context.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 rpc/context.go:954 ⋮ [T1,Vsystem,n1] 9  invalid node ID 0 in GRPCDialNode()', means: 'symptom Text:"invalid node ID 0 in GRPCDialNode()" Symptom:died Self:n1'}]
+      - text: 'attempting to return both a plain error ({}) and roachpb.Error ('
+        sign: died
+        hook: readLastWords
+        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        source: pkg/server/node.go v20.1.17
+        samples: [{line: 'F251020 12:00:00.250000 60 server/node.go:965 ⋮ [T1,Vsystem,n1] 9  attempting to return both a plain error (7) and roachpb.Error (8)', means: 'symptom Text:"attempting to return both a plain error (7) and roachpb.Error (8)" Symptom:died Self:n1'}]
     # A fatal line ends the process.
     otherwise:
       sign: died

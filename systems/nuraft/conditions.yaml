@@ -76,3 +76,9 @@ memory-limit:
   step:
     says: Compare the number of znodes and the size of the data with the memory of {node}. Raise the limit, or remove znodes that are not needed.
     run: ["echo mntr | nc -w 3 127.0.0.1 9181", free -h]
+refuses-clients:
+  like: no-leader
+  rank: 28
+  recurs: ""
+  certainty: possible
+  says: "{Node} {refuses|refuse} clients, for lack of a leader or before catching up with one."

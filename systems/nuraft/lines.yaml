@@ -1638,9 +1638,9 @@ dialects:
       - text: Ignoring user request, because the server is not active yet
         sign: no_leader
         what: client refused
-        note: Keeper takes no clients until it has a leader and has caught up with it.
+        raises: nuraft/refuses-clients
         source: src/Server/KeeperTCPHandler.cpp ClickHouse
-        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> KeeperTCPHandler: Ignoring user request, because the server is not active yet', means: 'symptom Symptom:no_leader What:client refused'}]
+        samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> KeeperTCPHandler: Ignoring user request, because the server is not active yet', means: 'symptom Symptom:no_leader What:client refused Condition:nuraft/refuses-clients'}]
       - text: 'Cannot receive session id {err}'
         sign: request_failed
         what: session
