@@ -102,3 +102,14 @@ old-erlang:
   says: "{Node} does not start, because its Erlang is too old for its RabbitMQ."
   step:
     says: Install the Erlang version that the proof line asks for. The data is not the problem.
+# A timeout in these reports is that of a call between processes, and says nothing of the network.
+boot-fails:
+  like: start-failed
+  until: [leader, ready]
+  takes: [disk, host]
+ra-crashed:
+  like: unknown-error
+  rank: 20
+  every: 30
+  takes: [disk, host]
+  says: "A Raft process of {node} crashed."

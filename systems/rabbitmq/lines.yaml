@@ -900,7 +900,26 @@ dialects:
         note: *handle-leader-err
         source: src/ra_server_proc.erl Ra v3.1.10
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> queue 'q1' in vhost '/': worker exited with {error,timeout}", means: 'symptom Text:"{error,timeout}" Symptom:unknown_error timed_out'}]
+      # The reports of a crash name the process first. parser/attribute_trace_erlang.go adds the reason that follows.
+      - text: 'initial call: ra_'
+        sign: unknown_error
+        raises: rabbitmq/ra-crashed
+        quote: true
+        samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0>     initial call: ra_log_wal:init/1', means: 'symptom Text:"initial call: ra_log_wal:init/1" Symptom:unknown_error Condition:rabbitmq/ra-crashed'}]
+      - text: '** Generic server ra_{:name} terminating'
+        sign: unknown_error
+        raises: rabbitmq/ra-crashed
+        quote: true
+        samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> ** Generic server ra_log_segment_writer terminating', means: 'symptom Text:"** Generic server ra_log_segment_writer terminating" Symptom:unknown_error Condition:rabbitmq/ra-crashed'}]
       # Khepri, the metadata store.
+      - text: 'exit:timeout_waiting_for_leader'
+        sign: died
+        what: start
+        raises: long-without-leader
+        quote: true
+        note: The node gave up its boot, because the metadata store got no leader. A majority of the nodes must start at about the same time.
+        source: deps/rabbit/src/rabbit_khepri.erl v4.3.5
+        samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> exit:timeout_waiting_for_leader', means: 'symptom Text:"exit:timeout_waiting_for_leader" Symptom:died What:start Condition:long-without-leader'}]
       - text: 'Invalid timeout set in `default_timeout` application environment'
         sign: died
         what: start
@@ -1686,10 +1705,11 @@ dialects:
       - text: Exception during startup
         sign: died
         what: start
+        raises: rabbitmq/boot-fails
         quote: true
         note: The reason is in the lines that follow.
         source: deps/rabbitmq_prelaunch/src/rabbit_prelaunch_errors.erl v4.3.5
-        samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> Exception during startup:', means: 'symptom Text:"Exception during startup:" Symptom:died What:start'}]
+        samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> Exception during startup:', means: 'symptom Text:"Exception during startup:" Symptom:died What:start Condition:rabbitmq/boot-fails'}]
       - text: 'ERROR: could not bind to distribution port {:int} on host'
         sign: died
         what: listener

@@ -400,6 +400,12 @@ dialects:
         note: *stopping-storage-cluster
         source: vault/raft.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: failed to stop raft server: error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:request_failed unclear'}]
+      - text: raft recovery initiated
+        sign: membership
+        what: recovery file
+        note: The server has found a peers.json, and replaces its list of members with the one in that file.
+        source: physical/raft/raft.go v1.21.4
+        samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  storage.raft: raft recovery initiated: recovery_file=peers.json', means: 'symptom Symptom:membership What:recovery file'}]
       # Autopilot.
       - text: failed to persist autopilot state
         sign: unknown_error
