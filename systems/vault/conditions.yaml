@@ -154,7 +154,7 @@ cluster-port-closed:
   layer: process
   effect: impaired
   rank: 60
-  until: [started]
+  until: [leader]
   takes: [host]
   cause: start-failed
   certainty: proven
