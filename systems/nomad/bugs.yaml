@@ -1,9 +1,4 @@
 # yaml-language-server: $schema=../../docs/bugs.schema.json
-- says: A server loads only a part of a snapshot that an earlier version wrote, so after the upgrade it lacks jobs and makes a new keyring. A new cluster prints this line too, and is not affected.
-  affects: [{from: 1.9.2, fixed: 1.9.3}]
-  signature: [initialized keyring]
-  loses_data: true
-  source: https://github.com/hashicorp/nomad/pull/24412
 - says: A server cannot apply the drain of a node if the token that asked for it has expired, as when it replays its log at a restart.
   affects: [{from: 1.1.0, fixed: 1.5.17}, {from: 1.6.0, fixed: 1.6.10}, {from: 1.7.0, fixed: 1.7.7}]
   signature: [token did not exist during node drain update, error looking up ACL token from drain update]

@@ -571,6 +571,12 @@ dialects:
         source: nomad/server.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad: unexpected node port collision, refer to https://developer.hashicorp.com/nomad/s/port-plan-failure for more information: node_id=n2 reason=x1 event=x1', means: 'symptom Text:"unexpected node port collision, refer to https://developer.hashicorp.com/nomad/s/port-plan-failure for more information" Symptom:unknown_error'}]
       # The state machine.
+      - text: token did not exist during node drain update
+        sign: unknown_error
+        quote: true
+        note: The drain of a node was not applied on this server, so its state may differ from that of the others.
+        source: nomad/fsm.go v1.7.6
+        samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad.fsm: token did not exist during node drain update', means: 'symptom Text:"token did not exist during node drain update" Symptom:unknown_error'}]
       - text: ClusterSetMetadata failed
         sign: unknown_error
         cases: *other-error

@@ -911,6 +911,13 @@ dialects:
         raises: rabbitmq/ra-crashed
         quote: true
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> ** Generic server ra_log_segment_writer terminating', means: 'symptom Text:"** Generic server ra_log_segment_writer terminating" Symptom:unknown_error Condition:rabbitmq/ra-crashed'}]
+      - text: '{}{{badkey,previous_cluster}'
+        sign: unknown_error
+        raises: rabbitmq/ra-crashed
+        quote: true
+        note: A follower could not take back a change of members that a new leader has overwritten.
+        source: src/ra_server.erl Ra v2.17.3
+        samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0>     reason: {{badkey,previous_cluster},', means: 'symptom Text:"reason: {{badkey,previous_cluster}," Symptom:unknown_error Condition:rabbitmq/ra-crashed'}]
       # Khepri, the metadata store.
       - text: 'exit:timeout_waiting_for_leader'
         sign: died
