@@ -263,7 +263,7 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 		add("%s: %s %s of Raft and %s not understood%s (hint: raftdiag formats %s lists them)", s.name, count(s.coverage.Missed, "line"),
 			verb(s.coverage.Missed, "speaks", "speak"), verb(s.coverage.Missed, "is", "are"), s.quoteCommonShape(), shell.Files(s.name))
 	}
-	if s.stamped == 0 {
+	if s.stamped == 0 && (s.held == nil || len(s.outputs) == 0) { // a data directory has no time
 		add("no time was read from the lines of %s, so nothing is dated", s.name)
 	}
 	if !first {

@@ -31,7 +31,7 @@ var formats = []*format{
 	&infoBlocks, &peerColumns, &noClusterLeader, &autopilotState, &vaultStatus, &gossipMembers,
 	&noMetaLeader, &clusterStatus, &rabbitStatus, &rabbitAlarms, &kafkaStatus, &kafkaReplication,
 	&keeperLog, &keeperMonitor, &keeperIdle, &redisRaft, &dockerNodes, &dockerError, &kubectlPods, &kubectlPod,
-	&jsonOutput,
+	&dataDirectory, &jsonOutput,
 }
 
 // Readers lists the names of the outputs that are read, in alphabetical order.

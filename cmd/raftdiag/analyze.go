@@ -47,7 +47,7 @@ down, why, the log lines that prove it and what to do. --full prints everything 
 
 An INPUT is a file, a directory, a glob, - for the standard input, or LABEL=FILE
 to say which node wrote the file (2=app.log). Without an INPUT, analyze reads the
-standard input. Archives and exports are read too. Pass the logs of all
+standard input. Archives, exports and data directories are read too. Pass the logs of all
 nodes if you have them; one is enough to begin with. The prefixes that log
 collectors add are understood; a stream of several nodes needs them (kubectl logs
 --prefix).

@@ -40,6 +40,11 @@ func TestScripts(t *testing.T) {
 				e.Setenv(name, "")
 			}
 			e.Setenv("TERM", "xterm-256color")
+			directories, err := filepath.Abs("../../internal/datadir/testdata")
+			if err != nil {
+				return err
+			}
+			e.Setenv("DIRECTORIES", directories)
 			// healthy/ and stuck/: three nodes each; in stuck, followers receive
 			// the appends of __meta-0 and stop answering, and orders-7 is well.
 			return os.CopyFS(e.WorkDir, os.DirFS("testdata/logs"))

@@ -64,10 +64,17 @@ type reading struct {
 // read takes the inputs in. When ctx ends, it stops reading and what was read
 // counts. The reading must be closed.
 func read(ctx context.Context, q question) (*reading, error) {
-	l, err := library.Open(ctx, q.inputs, q.options())
+	logs, held, notes := readDirectories(ctx, q.inputs)
+	o := q.options()
+	o.Held = held
+	if len(logs)+len(held) == 0 && len(notes) > 0 {
+		return nil, coded{exitNoEvent, errors.New(notes[0])}
+	}
+	l, err := library.Open(ctx, logs, o)
 	if err != nil {
 		return nil, err
 	}
+	l.Notes = append(l.Notes, notes...)
 	return &reading{l, l.Timelines}, nil
 }
 

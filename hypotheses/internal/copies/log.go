@@ -36,7 +36,7 @@ func (s *Set) readLog(n *node) {
 			break
 		}
 	}
-	n.IsCurrent = r.figure != nil && !s.mayHaveAppended(n.member, r.figure)
+	n.IsCurrent = r.figure != nil && s.isFinal(n.member, r.figure)
 	if !n.IsCurrent && generic.Deref(n.LastIndex) == 0 {
 		n.LastIndex, n.Commit, n.Applied, n.From = nil, nil, nil, nil // it has got all its entries since
 	}
@@ -53,8 +53,8 @@ func (r *logReader) read(f *history.Fact) {
 		r.applied = f
 	case f.Sign == raftdiag.StartedUp && f.Has(raftdiag.HasTerm|raftdiag.HasLast):
 		r.readStart(f)
-	case f.Sign == raftdiag.StartedUp && f.Has(raftdiag.HasIndex) && f.Index == 0 && f.Symptom != nil && len(f.Symptom.Members) == 0:
-		r.noteEmptyStart(f) // no entry holds a list of members
+	case isUnconfigured(f):
+		r.noteEmptyStart(f)
 		r.setLast(f, 0, nil)
 	case f.Sign == raftdiag.Membership && f.What() == raftdiag.RecoveryFile:
 		r.file = f
@@ -173,22 +173,31 @@ func (s *Set) hasKnownLeaderBetween(m *history.Member, after *history.Fact, unti
 	})
 }
 
-// mayHaveAppended reports whether a member may have got entries after a line. Many followers do
-// not log whom they follow, so any leader counts unless the member ends or campaigns on.
-func (s *Set) mayHaveAppended(m *history.Member, after *history.Fact) bool {
+// isFinal reports whether a member has got no entry after a line. Many followers do not log whom
+// they follow, so silence shows nothing: the line must be among the member's last.
+func (s *Set) isFinal(m *history.Member, f *history.Fact) bool {
 	h := s.h
-	if s.hasKnownLeaderBetween(m, after, len(h.Facts)) {
-		return true
-	}
-	said := h.FactsBy[m.Index]
-	if m.HasLog() && (h.End-m.LastLineAt() <= h.Timeouts(history.Missed) || h.FindDeath(m) != nil) && m.LastLineAt()-after.End <= h.Timeouts(history.Missed) {
+	soon := h.Timeouts(history.Missed)
+	later := generic.Filter(history.Between(h.FactsBy[m.Index], f.At, history.Forever), func(x *history.Fact) bool { return x.Seq > f.Seq && (x.Group == s.group || x.Group == "") })
+	hasEnded := slices.ContainsFunc(later, history.WithSign(raftdiag.Died, raftdiag.ShuttingDown))
+	isLeaderless := h.IsAligned && !h.HasLeaderSince(f.End+1)
+	switch {
+	case slices.ContainsFunc(later, func(x *history.Fact) bool { return x.Group == s.group && knowsLeader(x) }):
 		return false
+	case isUnconfigured(f): // it stays so while it says that it has no members
+		return isLeaderless && slices.ContainsFunc(later, history.WithSign(raftdiag.CampaignBarred, raftdiag.Died)) && (hasEnded || h.IsLeaderlessAtEnd(s.group)) &&
+			!slices.ContainsFunc(later, func(x *history.Fact) bool {
+				return x.HasSign(raftdiag.CampaignBegun, raftdiag.LeaderLost, raftdiag.VoteGranted, raftdiag.AppendRefused, raftdiag.SnapshotApplied) || x.Sign == raftdiag.StartedUp && x.Has(raftdiag.HasIndex) && !isUnconfigured(x)
+			})
+	case !m.HasLog():
+		return isLeaderless && h.End-f.End <= soon
 	}
-	if i := generic.LastIndex(said, func(f *history.Fact) bool { return f.Group == s.group && f.View != history.NoView }); m.HasLog() && h.FindDeath(m) == nil && h.FinalStop[m.Index] == nil &&
-		(i < 0 || said[i].View != history.Leaderless) {
-		return true
-	}
-	return !h.IsAligned || h.HasLeaderSince(after.End+1) || !h.IsLeaderlessAtEnd(s.group)
+	return m.LastLineAt()-f.End <= soon && (hasEnded || isLeaderless || h.End-m.LastLineAt() <= soon)
+}
+
+// isUnconfigured reports whether a node starts without an entry that lists members.
+func isUnconfigured(f *history.Fact) bool {
+	return f.Sign == raftdiag.StartedUp && f.Has(raftdiag.HasIndex) && f.Index == 0 && f.Symptom != nil && len(f.Symptom.Members) == 0
 }
 
 // isOut reports whether a member has ended, or the others have missed it since its last sign of life.

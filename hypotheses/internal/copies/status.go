@@ -15,6 +15,9 @@ func (s *Set) AddStatus(nodeName string, e *raftdiag.Event) {
 	if i < 0 && y.Stored == nil && (y.Failed != "" || y.Cluster == "" && e.Set&(raftdiag.HasLast|raftdiag.HasCommit) == 0) {
 		return
 	}
+	if i >= 0 && y.Stored != nil && s.nodes[i].IsStored { // a second directory of one node, such as a copy
+		i, nodeName = -1, nodeName+" in "+e.Pos.Source
+	}
 	if i < 0 {
 		i, s.nodes = len(s.nodes), append(s.nodes, &node{NodeData: raftdiag.NodeData{Node: nodeName}, isVoter: true})
 	}

@@ -1,0 +1,222 @@
+package datadir
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"go.etcd.io/raft/v3/raftpb"
+)
+
+// The types of the records of etcd's write-ahead log.
+const (
+	metadataRecord = iota + 1
+	entryRecord
+	stateRecord
+	checksumRecord
+	snapshotRecord
+)
+
+const largestRecord = 1 << 28
+
+// A walReader reads the files of a write-ahead log in order. One checksum runs through all.
+type walReader struct {
+	*Directory
+	sum       uint32
+	snapshots []Entry
+	changes   []change
+}
+
+// A change is an entry that changes the members.
+type change struct {
+	index uint64
+	raftpb.ConfChange
+}
+
+// readWAL reads the log up to its end or its first damage.
+func readWAL(ctx context.Context, d *Directory) error {
+	r := &walReader{Directory: d}
+	names := listFiles(d.Path, "wal", ".wal")
+	d.IsPartial = len(names) == 0 // --wal-dir may put it elsewhere
+	var next uint64
+	for i, name := range names {
+		var number uint64
+		if _, err := fmt.Sscanf(name, "wal/%16x-", &number); err != nil {
+			continue
+		}
+		if next > 0 && number != next {
+			d.Damage, d.IsPartial = append(d.Damage, "the file before "+name+" is missing"), true
+			break
+		}
+		next = number + 1
+		if err := r.readFile(ctx, name, i == len(names)-1); err != nil {
+			if d.IsPartial = true; d.note(name, err) != nil {
+				return err
+			}
+			break
+		}
+	}
+	for _, s := range r.snapshots {
+		if d.Commit != nil && s.Index <= *d.Commit { // etcd notes a snapshot before the state that makes it valid
+			d.Snapshot = s
+		}
+	}
+	if len(d.Log) > 0 && d.Log[0].Index == 1 {
+		r.replayChanges()
+	}
+	return nil
+}
+
+// readFile reads records until the zeros with which etcd fills a new file. The last file may end
+// with a record that a crash has torn; that is no damage, since nobody was told that it is stored.
+func (r *walReader) readFile(ctx context.Context, name string, isLast bool) error {
+	f, err := os.Open(filepath.Join(r.Path, name))
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	in := bufio.NewReaderSize(f, 1<<16)
+	var frame bytes.Buffer
+	for at := uint64(0); ctx.Err() == nil; {
+		var head [8]byte
+		if _, err := io.ReadFull(in, head[:]); errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
+			return r.checkEnd(at, at > 0)
+		} else if err != nil {
+			return err
+		}
+		size, padding := le.Uint64(head[:])&(1<<56-1), uint64(0)
+		if head[7]&0x80 != 0 {
+			padding = uint64(head[7] & 7)
+		}
+		if size > largestRecord {
+			return r.checkEnd(at, false)
+		}
+		frame.Reset()
+		if _, err := io.CopyN(&frame, in, int64(size+padding)); errors.Is(err, io.EOF) {
+			return r.checkEnd(at, isLast && !hasLongZeros(frame.Bytes()))
+		} else if err != nil {
+			return err
+		}
+		if size == 0 || !r.readRecord(frame.Bytes()[:size]) {
+			isBlank, err := hasOnlyZeros(in)
+			if err != nil {
+				return err
+			}
+			return r.checkEnd(at, isBlank && at > 0 && (size == 0 || isLast && isTorn(frame.Bytes(), at+8)))
+		}
+		at += 8 + size + padding
+	}
+	return ctx.Err()
+}
+
+// checkEnd returns the damage at an offset, unless the file may end there.
+func (r *walReader) checkEnd(at uint64, isSound bool) error {
+	if isSound {
+		return nil
+	}
+	return damagef("from byte %d on, after entry %d", at, r.Last().Index)
+}
+
+const sector = 512
+
+// isTorn reports whether the part of a record in one sector of the disk was never written. at is
+// its offset in the file.
+func isTorn(record []byte, at uint64) bool {
+	for len(record) > 0 {
+		n := min(int(sector-at%sector), len(record))
+		if isZero(record[:n]) {
+			return true
+		}
+		record, at = record[n:], at+uint64(n)
+	}
+	return false
+}
+
+// hasLongZeros reports whether a record that the file cuts off reaches into the zeros after the
+// log. Then its length is wrong.
+func hasLongZeros(b []byte) bool { return len(b) > 1<<16 && isZero(b[len(b)-1<<16:]) }
+
+func isZero(b []byte) bool { return bytes.Count(b, []byte{0}) == len(b) }
+
+func hasOnlyZeros(in io.Reader) (bool, error) {
+	for buffer := make([]byte, 1<<16); ; {
+		n, err := in.Read(buffer)
+		switch {
+		case !isZero(buffer[:n]):
+			return false, nil
+		case errors.Is(err, io.EOF):
+			return true, nil
+		case err != nil:
+			return false, err
+		}
+	}
+}
+
+// readRecord takes a record: its type, the checksum so far, and its data. It reports whether it is sound.
+func (r *walReader) readRecord(record []byte) bool {
+	m, ok := parseMessage(record)
+	kind, sum, data := m.numbers[1], uint32(m.numbers[2]), m.bytes[3]
+	if ok && kind == checksumRecord && r.sum == 0 { // the first file that is left says where the checksum stands
+		r.sum = sum
+	}
+	if r.sum = crc32.Update(r.sum, castagnoli, data); !ok || r.sum != sum {
+		return false
+	}
+	if kind == entryRecord {
+		return r.readEntry(data)
+	}
+	m, ok = parseMessage(data)
+	switch kind {
+	case metadataRecord:
+		r.Self, r.Cluster = formatID(m.numbers[1]), formatID(m.numbers[2])
+	case stateRecord:
+		if r.Term, r.Vote, r.Commit = new(m.numbers[1]), "", new(m.numbers[3]); m.numbers[2] != 0 {
+			r.Vote = formatID(m.numbers[2])
+		}
+	case snapshotRecord:
+		r.snapshots = append(r.snapshots, Entry{Index: m.numbers[1], Term: m.numbers[2]})
+	default:
+		return kind == checksumRecord
+	}
+	return ok
+}
+
+func (r *walReader) readEntry(data []byte) bool {
+	var e raftpb.Entry
+	if e.Unmarshal(data) != nil {
+		return false
+	}
+	r.Log.add(Entry{e.Index, e.Term, crc32.Checksum(e.Data, castagnoli)})
+	for n := len(r.changes); n > 0 && r.changes[n-1].index >= e.Index; n-- {
+		r.changes = r.changes[:n-1]
+	}
+	if c := (change{index: e.Index}); e.Type == raftpb.EntryConfChange && c.Unmarshal(e.Data) == nil {
+		r.changes = append(r.changes, c)
+	}
+	return true
+}
+
+// replayChanges finds the members in a log that is whole, for a directory whose database cannot be read.
+func (r *walReader) replayChanges() {
+	for _, c := range r.changes {
+		if r.Commit == nil || c.index > *r.Commit {
+			break
+		}
+		i := slices.IndexFunc(r.Members, func(m Member) bool { return m.ID == formatID(c.NodeID) })
+		switch {
+		case i < 0 && (c.Type == raftpb.ConfChangeAddNode || c.Type == raftpb.ConfChangeAddLearnerNode):
+			r.Members = append(r.Members, parseEtcdMember(c.Context)...)
+		case i >= 0 && c.Type == raftpb.ConfChangeAddNode:
+			r.Members[i].IsLearner = false
+		case i >= 0 && c.Type == raftpb.ConfChangeRemoveNode:
+			r.Members = slices.Delete(r.Members, i, i+1)
+		}
+	}
+}

@@ -1,0 +1,82 @@
+package status
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// dataDirectory is what raftdiag data prints of a data directory. Its event stands at the line
+// of the last entry.
+var dataDirectory = format{
+	name:  "raftdiag data",
+	heads: []string{"raftdiag data directory: "},
+	read: func(p *page) []*answer {
+		p.next()
+		a := p.answer(1)
+		a.Stored = &raftdiag.Stored{}
+		for {
+			line, _ := p.peek()
+			key, value, _ := strings.Cut(line, ": ")
+			if !a.readStored(key, value, int64(p.lines+1)) {
+				break
+			}
+			p.next()
+		}
+		if len(a.Self) == 0 {
+			return nil
+		}
+		return []*answer{a}
+	},
+	samples: []sample{{`raftdiag data directory: m1/member
+system: etcd
+self: 7c1d09e2b4a86f35 m1
+cluster: 5d20b7f19ce84a36
+term: 2
+commit: 257
+last entry: index 258, term 2
+entries: 4 to 258, term 2, checksum 0badcafe
+voter: 7c1d09e2b4a86f35 m1 http://10.0.0.11:2380
+`, "7 status Term:2 LogTerm:2 Index:258 Last:258 Commit:257 Status:raftdiag data 7c1d09e2b4a86f35 m1 Peer:7c1d09e2b4a86f35"}},
+}
+
+// readStored takes one line about a data directory, and reports whether it is one.
+func (a *answer) readStored(key, value string, line int64) bool {
+	figures := map[string]func(uint64){"term": a.term, "commit": a.commit, "applied": a.applied}
+	switch key {
+	case "system":
+		a.System = raftdiag.System(value)
+	case "self":
+		a.Self = strings.Fields(value)
+	case "cluster":
+		a.Cluster = value
+	case "term", "commit", "applied":
+		if n := indexOf(value); n != nil {
+			figures[key](uint64(*n))
+		}
+	case "last entry", "last entry read":
+		var index, term uint64
+		if _, err := fmt.Sscanf(value, "index %d, term %d", &index, &term); err == nil {
+			a.last(index)
+			a.entry(index, term)
+			a.Pos.Line, a.Stored.IsPartial = line, key != "last entry"
+		}
+	case "entries":
+		run := raftdiag.TermRun{Line: line}
+		if _, err := fmt.Sscanf(value, "%d to %d, term %d, checksum %s", &run.First, &run.Last, &run.Term, &run.Sum); err == nil {
+			a.Stored.Terms = append(a.Stored.Terms, run)
+		}
+	case "voter", "learner":
+		if words := strings.Fields(value); len(words) > 0 {
+			a.Peers, a.Complete = append(a.Peers, raftdiag.Standing{Words: words, Learner: key == "learner", Line: line}), true
+		}
+	case "damage":
+		a.Stored.Damage, a.Stored.DamageLine = cmp.Or(a.Stored.Damage, value), cmp.Or(a.Stored.DamageLine, line)
+	case "vote", "snapshot", "in use":
+	default:
+		return false
+	}
+	return true
+}
