@@ -18,7 +18,8 @@ import (
 // mostCompared is in how many groups the nodes' data is compared. Each takes a pass over all lines.
 const mostCompared = 16
 
-// combineData adds to the answers whose data to keep. Lost, diverged or forced data becomes the headline.
+// combineData adds to the answers whose data to keep, and corrects them by status outputs.
+// Lost, diverged or forced data becomes the headline.
 func combineData(groups []raftdiag.Group, histories []*history.History, statuses []*raftdiag.Event, o Options) []raftdiag.Group {
 	isStored := func(e *raftdiag.Event) bool { return e.Status.Stored != nil }
 	byIndex := map[int][]*raftdiag.Event{}
@@ -45,9 +46,25 @@ func combineData(groups []raftdiag.Group, histories []*history.History, statuses
 		for _, e := range own {
 			set.AddStatus(outputs.NameOf(e), e)
 		}
+		if asked := generic.Filter(own, func(e *raftdiag.Event) bool { return !isStored(e) }); len(asked) > 0 {
+			correctAnswer(g, snapshots.Read(asked, g.Nodes, o.forChecks()).ListStandings(), findLastTrouble(h))
+		}
 		addData(g, set, slices.ContainsFunc(own, isStored))
 	}
 	return groups
+}
+
+// findLastTrouble returns when the logs last show trouble, a start or a stop. h may be nil.
+func findLastTrouble(h *history.History) (at raftdiag.Stamp) {
+	if h == nil || !h.HasStamps {
+		return raftdiag.NoStamp
+	}
+	for _, f := range h.Facts {
+		if history.IsTrouble[f.Sign] || f.BeginsRun || f.Sign == raftdiag.ShuttingDown {
+			at = max(at, f.End)
+		}
+	}
+	return at
 }
 
 // newGroupOfDirectories returns the group for data directories without logs.
@@ -81,7 +98,7 @@ func addData(g *raftdiag.Group, set *copies.Set, hasDirectories bool) {
 		g.Answer, a.Steps = a, []raftdiag.AnswerStep{}
 	}
 	if forced, proof := set.FindForced(); len(forced) > 0 && isTrouble(a) && generic.Deref(a.Cause) == "member-removed" {
-		setCause(g, "forced-new-cluster", forced, phrase.Nodes(forced)+" was forced to form a new cluster, which removed the other members.", proof)
+		setCause(g, "forced-new-cluster", forced, phrase.Subject(forced)+" was forced to form a new cluster, which removed the other members.", proof)
 		a.Steps = []raftdiag.AnswerStep{{Says: answer.CopyFirst, Run: []string{}}}
 	}
 	addDamage(g, set)

@@ -42,11 +42,11 @@ var endpointTable = boxed{
 }
 
 // An endpointRow is what one endpoint says, as it is printed.
-type endpointRow struct{ endpoint, id, leads, learns, term, commit, applied, errors string }
+type endpointRow struct{ endpoint, id, leads, learns, term, commit, applied, errors, cluster string }
 
 func (p *page) endpoint(line int, r endpointRow) *answer {
 	a := p.answer(line)
-	a.System = raftdiag.Etcd
+	a.System, a.Cluster = raftdiag.Etcd, r.cluster
 	for _, w := range []string{r.id, r.endpoint} {
 		if w != "" {
 			a.Self = append(a.Self, w)
@@ -135,7 +135,7 @@ var endpointFields = format{
 				return out
 			}
 			r := endpointRow{endpoint: fields["Endpoint"], id: hex(fields["MemberID"]), learns: fields["IsLearner"], term: fields["RaftTerm"],
-				commit: fields["RaftIndex"], applied: fields["RaftAppliedIndex"], errors: fields["Errors"]}
+				commit: fields["RaftIndex"], applied: fields["RaftAppliedIndex"], errors: fields["Errors"], cluster: hex(fields["ClusterID"])}
 			out = append(out, p.endpoint(line, r).follows(fields["MemberID"], fields["Leader"]))
 			for {
 				if line, ok := p.peek(); !ok || strings.TrimSpace(line) != "" {
@@ -207,7 +207,8 @@ var endpointJSON = document{
 				errors += e.text() + ", "
 			}
 			id, endpoint := s.of("header", "member_id").text(), x.of("Endpoint").text()
-			r := endpointRow{endpoint: endpoint, id: hex(id), commit: s.of("raftIndex").text(), applied: s.of("raftAppliedIndex").text(), term: s.of("raftTerm").text(), errors: errors}
+			r := endpointRow{endpoint: endpoint, id: hex(id), commit: s.of("raftIndex").text(), applied: s.of("raftAppliedIndex").text(), term: s.of("raftTerm").text(), errors: errors,
+				cluster: hex(s.of("header", "cluster_id").text())}
 			if s.of("isLearner").yes() {
 				r.learns = "true"
 			}

@@ -342,6 +342,7 @@ var vaultStatus = format{
 		}
 		if values["Sealed"] == "true" {
 			a.Failed, a.Pos.Line = "it is sealed", int64(lines["Sealed"])
+			a.Troubles = listSealed(values["Initialized"] == "true")
 		}
 		return []*answer{a}
 	},
@@ -356,6 +357,14 @@ Active Node Address     https://10.0.0.31:8200
 Raft Committed Index    512
 Raft Applied Index      510
 `, "9 status Role:Follower Commit:512 Applied:510 Status:vault status Leader:https://10.0.0.31:8200"}},
+}
+
+// listSealed returns the troubles of a server that says that it is sealed. One without data says so too, and no key helps it.
+func listSealed(isInitialized bool) []string {
+	if !isInitialized {
+		return nil
+	}
+	return []string{"sealed"}
 }
 
 // vaultJSON is vault status -format=json.
@@ -377,7 +386,7 @@ var vaultJSON = document{
 		}
 		switch leader := v.of("leader_address").text(); {
 		case v.of("sealed").yes():
-			a.Failed = "it is sealed"
+			a.Failed, a.Troubles, a.Pos.Line = "it is sealed", listSealed(v.of("initialized").yes()), int64(p.lineWith(`"sealed"`))
 		case v.of("is_self").yes():
 			a.role("leader")
 			a.leader(leader)

@@ -228,7 +228,7 @@ func TestWords(t *testing.T) {
 }
 
 // The script asks where each system answers, with its files of keys whole, and lists
-// an HTTP error as no answer. A port for peers that refuses is not held against a node.
+// an HTTP error as no answer. A port for peers that refuses is listed too.
 func TestRequests(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("needs programs that are scripts")
@@ -278,8 +278,8 @@ esac`,
 			}
 		}
 		out := string(said)
-		if c.system != raftdiag.CockroachDB && (!strings.Contains(out, "/metrics: HTTP status 415") || strings.Contains(out, "/health") || strings.Contains(out, "/members")) {
-			t.Errorf("%s: only /metrics gave no answer:\n%s", c.system, out)
+		if c.system != raftdiag.CockroachDB && (!strings.Contains(out, "/metrics: HTTP status 415") || strings.Contains(out, "/health") || !strings.Contains(out, "/members: curl: (60)")) {
+			t.Errorf("%s: only /metrics and /members gave no answer:\n%s", c.system, out)
 		}
 	}
 }

@@ -28,13 +28,12 @@ ask() { answer p "$*" within "$patience" run "$@"; }
 get() { answer "${2:-p}" "curl $1" within "$patience" fetch "$1"; }
 
 # get_peer PATH: the same at the port for peers, on the address at which it listens. A
-# failure is left out: that port may want other certificates, so it proves nothing.
+# failure is listed, and is no evidence: that port may want other certificates.
 get_peer() (
 	port=${peers##*:}
 	within 5 run ss -Hltn "sport = :$port" >"$work/$folder.part" 2>/dev/null
 	host=$(awk '{ sub(/:[0-9]+$/, "", $4) } $4 ~ /^[0-9[]/ && $4 != "0.0.0.0" && $4 != "[::]" { print $4; exit }' "$work/$folder.part")
 	cacert=$peer_cacert cert=$peer_cert key=$peer_key
-	missed() { :; }
 	output=$(answer p "curl $peers$1" within "$patience" fetch "${peers%%:*}://${host:-127.0.0.1}:$port$1") && printf '%s\n\n' "$output"
 )
 
@@ -54,6 +53,7 @@ answer() {
 	'' | 000 | 2?? | 503) ;; # with 503 a node answers that it is not healthy
 	*) code=22 why="HTTP status $http $why" ;;
 	esac
+	[ "$code" != 2 ] || ! grep -q '"sealed": *true' "$part" || code=0 # that is an answer
 	[ "$code" = 0 ] || missed "$typed: $why"
 	rm -f "$part"
 	echo
@@ -66,10 +66,13 @@ log() {
 	shift
 	mkdir -p "${file%/*}"
 	within 60 "$@" >"$file.part" 2>"$file.err"
+	code=$?
 	clean <"$file.part" >"$file"
 	if [ ! -s "$file" ]; then
 		rm -f "$file"
 		[ "${file##*/}" = previous.log ] || missed "no log: $* $(tail -n 1 "$file.err")" # most containers ran once
+	elif [ "$code" != 0 ]; then
+		missed "the log may be cut (exit code $code): $* $(tail -n 1 "$file.err")"
 	fi
 	rm -f "$file.part" "$file.err"
 }

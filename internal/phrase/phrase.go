@@ -22,6 +22,15 @@ func Nodes(ids []string) string {
 	return "nodes " + List(ids)
 }
 
+// Subject is Nodes for the beginning of a sentence. A name keeps its case.
+func Subject(ids []string) string {
+	text := Nodes(ids)
+	if first, _, isPhrase := strings.Cut(text, " "); isPhrase && (first == "node" || first == "nodes" || first == "the") {
+		return strings.ToUpper(text[:1]) + text[1:]
+	}
+	return text
+}
+
 // Node words one node. A name says by itself that it is one; an id or an address does not.
 func Node(id string) string {
 	if isBareID(id) {

@@ -15,7 +15,7 @@ probes:
     hints: [apply-stalled, no-commit-advance]
     heed: "the output does not name its server: keep one file for each"
     status: consul info
-    script: ask consul info
+    script: ask consul info ${url:+"-http-addr=$url"} ${cacert:+"-ca-file=$cacert"} ${cert:+"-client-cert=$cert"} ${key:+"-client-key=$key"}
   - run: consul operator raft list-peers -stale=true
     shows: the voters
     where: any server
@@ -23,7 +23,7 @@ probes:
     decides: [ghost-voters, not-a-voter, wrong-peer-address]
     heed: the column Commit Index is each server's last index, not its commit
     status: consul operator raft list-peers
-    script: ask consul operator raft list-peers -stale=true
+    script: ask consul operator raft list-peers -stale=true ${url:+"-http-addr=$url"} ${cacert:+"-ca-file=$cacert"} ${cert:+"-client-cert=$cert"} ${key:+"-client-key=$key"}
   - run: for i in 1 2; do date -u +%FT%TZ; curl -sm3 http://127.0.0.1:8500/v1/agent/metrics; sleep 10; done
     shows: appends and heartbeats to each peer, as counts
     where: the leader

@@ -16,7 +16,7 @@ probes:
     hints: [apply-stalled, no-commit-advance]
     heed: "the output does not name its server: keep one file for each"
     status: consul info
-    script: ask nomad agent-info
+    script: ask nomad agent-info ${url:+"-address=$url"} ${cacert:+"-ca-cert=$cacert"} ${cert:+"-client-cert=$cert"} ${key:+"-client-key=$key"}
   - run: nomad operator raft list-peers -stale=true
     shows: the voters
     where: any server
@@ -24,7 +24,7 @@ probes:
     decides: [ghost-voters, not-a-voter, wrong-peer-address]
     heed: the column Commit Index is each server's last index, not its commit
     status: consul operator raft list-peers
-    script: ask nomad operator raft list-peers -stale=true
+    script: ask nomad operator raft list-peers -stale=true ${url:+"-address=$url"} ${cacert:+"-ca-cert=$cacert"} ${cert:+"-client-cert=$cert"} ${key:+"-client-key=$key"}
 collect:
   via: ssh
   unit: nomad

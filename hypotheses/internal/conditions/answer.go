@@ -352,7 +352,10 @@ func (v *view) setCause(a *raftdiag.Answer, c *condition) {
 		}
 	}
 	if c.About != "peer" && len(c.parts) == 0 {
-		v.suspects = []*history.Member{c.node}
+		v.suspects = v.listAlike(c)
+		if others := v.suspects[1:]; len(others) > 0 && strings.Contains(strings.ToLower(c.Says), "{node}") {
+			a.Because += " " + values{nodes: v.nameNodes(others)}.fill(v.States["same-elsewhere"])
+		}
 	}
 	v.addProof(a, c.best)
 	for _, p := range c.parts {
@@ -400,16 +403,16 @@ func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
 	isAlone := v.countLogs() == 1
 	if root != nil {
 		isWeak := root.Layer == "election" && !root.is("outsider-campaigns") && (root.name != "votes-split" || !isAlone) || root.Layer == "request" && root.reason == nil || a.Certainty == raftdiag.Possible && !row.NeedsBothEnds
-		if f.Cause == "node-restart" && root.isDown() && slices.Contains(v.open, root) && !root.EndsProcess && root.Effect != stopped {
+		if f.Cause == "node-restart" && (root.isDown() || len(root.parts) > 0 && !root.waitsFor(f.Nodes)) && slices.Contains(v.open, root) && !root.EndsProcess && root.Effect != stopped {
 			return false // what lasts after a restart is not explained by it
 		}
-		if row.NeedsBothEnds && v.lackMajorityTogether(root) {
+		if row.NeedsBothEnds && (v.lackMajorityTogether(root) || v.areNewAndConnected(f.Nodes)) {
 			return false
 		}
 		isOlder := f.To < root.first.At-v.Timeouts(history.Quiet)
 		isStated := root.isStated() || root.depth() < 3 && root.Certainty == raftdiag.Proven && root.name != "exited" || root.reason == v.reasons["name_unknown"] ||
 			row.NeedsBothEnds && (root.reason == v.reasons["tls_other"] || root.is("address-changed")) // the network is not what fails
-		if f.Cause == "node-down" && slices.Contains(f.Nodes, root.node) && (root.EndsProcess || root.Effect == stopped || slices.Contains(v.open, root) && !root.is("stopped")) {
+		if f.Cause == "node-down" && slices.ContainsFunc(v.listAlike(root), func(m *history.Member) bool { return slices.Contains(f.Nodes, m) }) && (root.EndsProcess || root.Effect == stopped || slices.Contains(v.open, root) && !root.is("stopped")) {
 			return false // its own lines say more, or show that it runs
 		}
 		if isOlder || isStated && (f.Cause != "duplicate-id" || isAlone) || isAlone && !isWeak || a.Cause != nil && f.Certainty == raftdiag.Possible && isAlone || a.Cause != nil && *a.Cause == f.Cause && isAlone {
@@ -448,8 +451,9 @@ func (v *view) addOtherTrouble(a *raftdiag.Answer, root *condition) {
 	others := generic.Filter(v.open, func(c *condition) bool {
 		other := v.findRoot(c, v.open)
 		isMissed := c.CostsVote && c.peerName != "" && c.node == root.node && len(root.parts) == 0 && !root.CostsVote && !strings.Contains(a.Headline, c.peerName)
-		return other == c && c.name != root.name && c.Cause != generic.Deref(a.Cause) && c.Effect != stopped && !c.isGuessed &&
-			(c.isStated() || c.Certainty == raftdiag.Proven && c.Effect != noEffect && v.holds(c) || isMissed)
+		isSameCause := c.Cause == generic.Deref(a.Cause) || c.isStated() && c.reason.Cause == generic.Deref(a.Cause)
+		return other == c && c.name != root.name && !isSameCause && c.Effect != stopped && !c.isGuessed &&
+			(v.isSecondLinkFault(c, root) || c.isStated() || c.Certainty == raftdiag.Proven && c.Effect != noEffect && v.holds(c) || isMissed)
 	})
 	if len(others) > 0 {
 		c := slices.MaxFunc(others, compareRanks)

@@ -169,11 +169,3 @@ func (v *view) addLeaderDoubts() {
 		v.open = append(v.open, v.derive("old-leader-unaware", last.Old, last.Line))
 	}
 }
-
-// lackMajorityTogether reports whether a node lacks a majority although it reaches every other
-// node that has a log. Then the links between those logs are not what fails.
-func (v *view) lackMajorityTogether(c *condition) bool {
-	return len(c.parts) > 0 && v.countLogs() > 1 && !slices.ContainsFunc(v.open, func(o *condition) bool {
-		return o.CostsVote && o.counts() && (o.peer == nil || o.peer.HasLog())
-	})
-}

@@ -148,6 +148,8 @@ func (v *view) isOpen(c *condition) bool {
 	switch runs := v.Runs[c.node.Index]; {
 	case c.last.Sign == raftdiag.UnknownError && isLedLater && !c.isStated():
 		return false
+	case v.isOfFormerMember(c), v.isForceOver(c):
+		return false
 	case c.Layer == "request" && c.About == "" && !c.isStated() && v.isOfLeaderChange(c.last):
 		return false
 	case c.Layer == "election" && c.peer != nil && v.IsAligned && v.KnowsLeaderSince(c.peer, c.last.At-v.Timeouts(history.Around)):

@@ -6,6 +6,7 @@ states:
   restarted: "{Node} failed and {has|have} started again, and no line shows that {it works|they work}."
   restarts: "{Node} fails each time that it is started."
   runs-after-crash: "{Node} logged a fatal error. Its process writes on, but no line shows that it works."
+  same-elsewhere: "The same holds for {node}."
   few-votes: Too few voters answer it.
   too-little: The logs end in trouble, and do not show whether it lasts.
   leaderless: "{Node} {has|have} no leader, so no write passes through {it|them}."

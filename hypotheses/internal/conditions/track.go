@@ -119,7 +119,7 @@ func (j *Judge) take(f *history.Fact) {
 // endsInTime reports whether the trouble of a line that looks routine came to an end.
 // A node that is left without a leader is in trouble, whatever began it.
 func (j *Judge) endsInTime(f *history.Fact) bool {
-	return f.View != history.Leaderless || j.Groups[f.Group] == nil || j.Groups[f.Group].OpenLeaderless[f.By] == nil || j.KnowsLeaderSince(f.By, f.At)
+	return f.View != history.Leaderless && f.What() != "not part of stable configuration" || j.Groups[f.Group] == nil || j.Groups[f.Group].OpenLeaderless[f.By] == nil || j.KnowsLeaderSince(f.By, f.At)
 }
 
 // findRow returns what a line raises and shows: what its rule names, else the first row of its sign that fits.

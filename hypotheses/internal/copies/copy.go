@@ -118,14 +118,8 @@ func listNames(nodes []*node) []string {
 // name words some nodes for a sentence.
 func name(nodes ...*node) string { return phrase.Nodes(listNames(nodes)) }
 
-// subject words some nodes for the beginning of a sentence. A name keeps its case.
-func subject(nodes ...*node) string {
-	text := name(nodes...)
-	if strings.HasPrefix(text, "node ") || strings.HasPrefix(text, "nodes ") {
-		return "N" + text[1:]
-	}
-	return text
-}
+// subject words some nodes for the beginning of a sentence.
+func subject(nodes ...*node) string { return phrase.Subject(listNames(nodes)) }
 
 // verb returns the form that fits the number of nodes.
 func verb(nodes []*node, one, several string) string { return phrase.Plural(len(nodes), one, several) }

@@ -102,7 +102,7 @@ func (r *logReader) readIdentity(f *history.Fact) {
 	if f.Text != "" && f.Text != r.ClusterID {
 		r.formerCluster, r.ClusterID, r.clusterLine, r.led, r.reset = r.ClusterID, f.Text, locate(f.Pos), nil, nil
 	}
-	if f.Symptom.Condition != "forced-new-cluster" {
+	if !f.IsForcedStart() {
 		return
 	}
 	if r.force != nil && r.force.commit > 0 {

@@ -207,3 +207,8 @@ func ShowsLeaderlessTerms(f *Fact) bool {
 func (f *Fact) IsAbandonedWrite() bool {
 	return f.Sign == raftdiag.RequestSlow && f.What() == raftdiag.Unconfirmed
 }
+
+// IsForcedStart reports whether a node takes its members from a flag or a file, and not from its log.
+func (f *Fact) IsForcedStart() bool {
+	return f.Symptom != nil && (f.Symptom.Condition == "forced-new-cluster" || f.Sign == raftdiag.Membership && f.What() == raftdiag.RecoveryFile)
+}

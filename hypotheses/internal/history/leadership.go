@@ -40,15 +40,17 @@ func (h *History) ensureGroup(name string) *Leadership {
 // and those in which a node knows none.
 func (h *History) findLeaderships() {
 	young := map[*Member]bool{}
-	alone := map[*Member]bool{} // its own lines list it as the only voter
+	alone := map[*Member]bool{}  // its own lines list it as the only voter
+	forced := map[*Member]bool{} // it has dropped the other members, and the group goes on with it
 	for _, f := range h.Facts {
 		if f.At >= h.ShutdownAt {
 			break
 		}
 		m, v := f.By, f.View
+		forced[m] = forced[m] || f.IsForcedStart()
 		if f.HasSign(raftdiag.StartedUp, raftdiag.Membership) {
 			if list, size := h.ListedVoters(f); size > 0 {
-				alone[m] = size == 1 && !slices.ContainsFunc(list, func(n *Member) bool { return n != m && len(m.Aliases) > 0 })
+				alone[m] = size == 1 && !forced[m] && !slices.ContainsFunc(list, func(n *Member) bool { return n != m && len(m.Aliases) > 0 })
 			}
 		}
 		if l := h.Groups[f.Group]; f.Sign == raftdiag.LogConflict && f.What() == "" && l != nil && l.Leader != nil && l.OpenOutage == nil {

@@ -13,6 +13,7 @@ import (
 func (h *History) countVoters() {
 	seen := map[*Member]bool{}
 	var later []*Member // who is spoken of as a member after the newest configuration
+	var asked []*Fact   // the vote requests after it
 	learners := map[string]bool{}
 	for _, f := range h.Facts {
 		seen[f.By] = true
@@ -20,6 +21,9 @@ func (h *History) countVoters() {
 			f.Sign == raftdiag.LinkDown && f.Way() != raftdiag.Inbound && f.Trouble != raftdiag.Closed) && f.What() != "gossip" {
 			seen[f.About] = true
 			later = append(later, f.About)
+		}
+		if f.About != nil && f.Group == "" && (f.Sign == raftdiag.VoteAsked || f.Sign == raftdiag.LinkDown && f.What() == "vote") {
+			asked = append(asked, f)
 		}
 		if f.Symptom != nil {
 			for _, x := range f.Symptom.Members {
@@ -31,20 +35,47 @@ func (h *History) countVoters() {
 		list, size := h.ListedVoters(f)
 		if size > 0 {
 			l := h.ensureGroup(f.Group)
-			l.voters, l.size, l.hasVoterList, later = list, size, true, nil
+			l.voters, l.size, l.hasVoterList, later, asked = list, size, true, nil, nil
 		}
 	}
 	all := h.ensureGroup("")
 	all.addLaterVoters(later, learners)
+	if all.isOutdatedBy(asked) {
+		all.voters, all.size, all.hasVoterList = nil, 0, false
+	}
 	if all.size == 0 {
 		shadows := h.findPossibleAliases()
 		for _, m := range h.Members {
-			if seen[m] && !shadows[m] {
+			if seen[m] && !shadows[m] && !h.waitsToBeAdded(m) {
 				all.voters = append(all.voters, m)
 			}
 		}
 		all.size = len(all.voters)
 	}
+}
+
+// isOutdatedBy reports whether a node that the list lacks asks another such node for its vote. A
+// follower of hashicorp/raft logs no change of the members.
+func (l *Leadership) isOutdatedBy(asked []*Fact) bool {
+	return l.size > 0 && len(l.voters) == l.size && slices.ContainsFunc(asked, func(f *Fact) bool {
+		return f.By != f.About && !slices.Contains(l.voters, f.By) && !slices.Contains(l.voters, f.About)
+	})
+}
+
+// waitsToBeAdded reports whether a member says to the end that it has no list of members, while
+// another campaigns and so has one.
+func (h *History) waitsToBeAdded(m *Member) bool {
+	said := h.FactsBy[m.Index]
+	i := slices.IndexFunc(said, func(f *Fact) bool { return f.Sign == raftdiag.CampaignBarred && f.What() == "no known peers" })
+	return i >= 0 && !slices.ContainsFunc(said[i:], func(f *Fact) bool {
+		return f.View == Leads || f.View == KnowsLeader || f.HasSign(raftdiag.CampaignBegun, raftdiag.LeaderLost)
+	}) &&
+		!slices.ContainsFunc(h.FactsAbout[m.Index], func(f *Fact) bool { return f.What() == "vote" || f.HasSign(raftdiag.VoteAsked, raftdiag.VoteGot) }) &&
+		!h.isLedSince(said[i].At) && slices.ContainsFunc(Between(h.Facts, said[i].At, Forever), func(f *Fact) bool { return f.By != m && f.Sign == raftdiag.CampaignBegun })
+}
+
+func (h *History) isLedSince(at raftdiag.Stamp) bool {
+	return slices.ContainsFunc(h.KnewLeaderAt, func(list []raftdiag.Stamp) bool { return len(list) > 0 && list[len(list)-1] >= at })
 }
 
 // addLaterVoters adds the members that came after the configuration was printed: all that it
