@@ -37,6 +37,7 @@ var holeForms = map[string]*regexp.Regexp{
 	"printf": printfVerb,
 	"braces": regexp.MustCompile(`\{\{|\}\}|\{[^{} ]*\}`),
 	"erlang": regexp.MustCompile(`~[-\d.*]*[tlk]*[a-zA-Z]`),
+	"scala":  regexp.MustCompile(`\$\{[^}]*\}|\$\w+`),
 	"shell":  regexp.MustCompile(`\$\{[^}]*\}|\$\([^)]*\)|\$\w+`),
 }
 
@@ -46,6 +47,7 @@ var (
 	formatCall    = regexp.MustCompile(`^(fmt\.Sprintf|fmt\.Errorf|String\.format)\(`)
 	fieldKey      = regexp.MustCompile(`^(?:[\w.]+\()?"([^"]+)"`)
 	inttypesMacro = regexp.MustCompile(`"\s*PRI[a-zA-Z]\d+(\s*")?`)
+	interpolation = regexp.MustCompile(`(^|\+\s*)s"`)
 	lineContinued = regexp.MustCompile(`\\\n\s*`)
 	unescaper     = strings.NewReplacer(`\"`, `"`, `\\`, `\`, `\'`, `'`, `\t`, "\t", `\n`, "\n", "~n", "\n")
 )
@@ -86,6 +88,8 @@ func (s *statement) readArguments(code string) {
 	switch s.call.Holes {
 	case "stream":
 		args = []string{strings.Join(splitOutside(code, "<", ";"), "+")}
+	case "scala":
+		args = []string{interpolation.ReplaceAllString(splitOutside(code, ",", ")")[0], `$1"`)}
 	case "shell":
 		args = []string{stringLiteral.FindString(code)}
 	default:

@@ -37,7 +37,7 @@ type call struct {
 	// Begins is an expression that ends before the arguments. Its group "level" names the level.
 	Begins string `yaml:"begins,required"`
 	// Holes is how values enter the message: none (they are fields), printf, braces, erlang,
-	// stream (<<) or shell.
+	// stream (<<), scala or shell.
 	Holes string `yaml:"holes,required"`
 	// Prints is a text/template of a sample, which gives the line that the system prints.
 	Prints string `yaml:"prints,required"`
