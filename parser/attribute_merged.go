@@ -190,7 +190,7 @@ func (r *resolver) emitInOrder(it *item, id *identity, b *readyBlock) {
 
 func (r *resolver) emitItem(it *item, id *identity) {
 	if id == nil {
-		r.emitSymptom(it)
+		r.emitOrHoldFailure(it)
 		return
 	}
 	r.emitOrHoldPanic(it, id)

@@ -43,6 +43,8 @@ type resolver struct {
 	}
 	panic     *item // a panic whose next line may say more
 	panicAt   int64
+	kafka     map[string]kafkaMode // by writer; what the first pass found stays
+	failure   heldFailure
 	node      raftdiag.NodeID // the label's
 	named     map[string]bool // groups
 	only      string          // the group, if there is one
@@ -146,7 +148,7 @@ type identity struct {
 type messageEnds struct{ from, to raftdiag.NodeID }
 
 func newResolver(st *stream, window int64) *resolver {
-	r := &resolver{st: st, window: window, named: map[string]bool{}}
+	r := &resolver{st: st, window: window, kafka: map[string]kafkaMode{}, named: map[string]bool{}}
 	r.freeform.printedResponses, r.freeform.mentioned, r.freeform.speakers = map[raftdiag.MessageType]bool{}, map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]bool{}
 	r.reset()
 	for _, s := range st.sources {
@@ -369,6 +371,9 @@ func (r *resolver) addItem(it *item, at int64) {
 	if e.Kind == raftdiag.StatusSeen {
 		r.addStatusOutput(it, at)
 		return
+	}
+	if it.dialect == kafkaRaft || len(r.kafka) > 0 {
+		r.checkKafkaMode(it)
 	}
 	if it.dialect == freeformDialect {
 		r.freeform.applyCounter(it, r.firstPass)
@@ -757,6 +762,9 @@ func (r *resolver) flushPanic() {
 
 // emit gives the event to the caller.
 func (r *resolver) emit(it *item, id *identity) {
+	if r.failure.isHeld {
+		r.flushFailure()
+	}
 	e := &it.ev
 	s := r.src
 	s.events++
@@ -791,5 +799,6 @@ func (r *resolver) finish() {
 		}
 	}
 	r.closeAll()
+	r.flushFailure()
 	r.flushPanic()
 }

@@ -14,7 +14,7 @@ func readKafkaRecord(p *reader, r *record) bool {
 	s := r.msg
 	found := false
 	if s[len(s)-1] == ')' && len(r.logger) == 0 {
-		if open := bytes.LastIndex(s, []byte(" (")); open > 0 && bytes.Contains(s[open:], []byte("kafka.")) && bytes.IndexByte(s[open+2:], ' ') < 0 {
+		if open := bytes.LastIndex(s, []byte(" (")); open > 0 && (bytes.Contains(s[open:], []byte("kafka.")) || isKafkaClass(s[open+2:])) && bytes.IndexByte(s[open+2:], ' ') < 0 {
 			r.logger, s = s[open+2:len(s)-1], s[:open]
 			found = true
 		}

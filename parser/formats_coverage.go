@@ -130,10 +130,10 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 	case got == unreadable:
 		c.c.Garbled++
 		return
-	case got == raft && it.role == fileHead:
+	case got == raft && (it.role == fileHead || it.role == traceLine && e.Text == "" && isUnrecognised(&it)):
 		c.c.Other++
 		return
-	case got == raft && !isUnrecognised(e) && (it.dialect != anyDialect || !isAboutLease(p.openRecord(line))):
+	case got == raft && !isUnrecognised(&it) && (it.dialect != anyDialect || !isAboutLease(p.openRecord(line))):
 		name := cmp.Or(dialectNames[it.dialect], "fatal and storage errors")
 		if (it.dialect == customDialect || it.dialect == otherRaft) && p.hit != nil {
 			name = p.hit.of.Name

@@ -65,9 +65,12 @@ func beginsWord(words []string, texts ...[]byte) bool {
 	return false
 }
 
-// isUnrecognised reports whether e stands for a line that no format reads.
-func isUnrecognised(e *raftdiag.Event) bool {
-	return e.Kind == raftdiag.SymptomSeen && (e.Symptom.Sign == raftdiag.OtherLine || e.Symptom.Sign == raftdiag.UnknownError)
+// isUnrecognised reports whether an item stands for a line that no format reads. A rule may
+// give an unknown error too; its item has the rule's dialect.
+func isUnrecognised(it *item) bool {
+	e := &it.ev
+	return e.Kind == raftdiag.SymptomSeen && (e.Symptom.Sign == raftdiag.OtherLine ||
+		e.Symptom.Sign == raftdiag.UnknownError && (it.dialect == anyDialect || it.dialect == freeformDialect))
 }
 
 // checkDiskError takes a warning that is harmless with other errors for what its error proves,

@@ -328,7 +328,7 @@ func (b *block) parse(p *reader) {
 		if p.rec.msg != nil && (got == notRaft || it.ev.Symptom == &otherLine || it.dialect == freeformDialect) {
 			p.addFailure()
 		}
-		if p.rec.msg != nil && (got == notRaft || isUnrecognised(&it.ev) && p.hit == nil || it.dialect == freeformDialect || it.dialect == anyDialect) && (p.rec.level >= raftdiag.Warn || b.offset < markedFrom) {
+		if p.rec.msg != nil && (got == notRaft || isUnrecognised(it) && p.hit == nil || it.dialect == freeformDialect || it.dialect == anyDialect) && (p.rec.level >= raftdiag.Warn || b.offset < markedFrom) {
 			p.addHint()
 		}
 		b.keepItems(p, got, line, it, n)

@@ -19,6 +19,7 @@ const (
 	onlyGroup         // names no group and concerns one: a boot line, a configuration
 	fileHead          // ==> node1.log <==
 	panicPart         // one of the lines of a panic
+	traceLine         // one of the lines of a Java stack trace; see attribute_trace.go
 	groupless         // names no group, and belongs to the work around it: a failed send
 	ownFailure        // an application's own words for a failure; see guess_failure.go
 	peerFailure       // the same for a message to or from a peer; see guess_peerfailure.go
@@ -36,7 +37,8 @@ type item struct {
 	role     role
 	env      envelope
 	dialect  dialect
-	part     textPart    // what it is within a describer's text
+	part     textPart // what it is within a describer's text
+	kafka    kafkaMode
 	zone     stamp.Zone  // between its two stamps
 	guess    stamp.Guess // of its time
 	row      int64       // the number that a row prints, or -1

@@ -52,7 +52,7 @@ func readLog(t *testing.T, f *Described, log string) *Result {
 
 func meaningOf(f *Described, line string) string {
 	it := item{}
-	if f.reader().readLine([]byte(line), &it) != raft || isUnrecognised(&it.ev) {
+	if f.reader().readLine([]byte(line), &it) != raft || isUnrecognised(&it) {
 		return "nothing"
 	}
 	return it.ev.String()

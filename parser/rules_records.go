@@ -59,6 +59,10 @@ func (p *reader) recorded(rec *record, it *item) outcome {
 	if len(rec.msg) == 0 {
 		return notRaft
 	}
+	if c := rec.msg[0]; (c == 'a' || c == '.' || c == 'S') && isStackFrame(rec.msg) {
+		rec.msg = nil // the names of methods are no words to guess from
+		return p.setTraceLine(rec, it, nil)
+	}
 	if rec.wrapped && len(rec.msg) >= 8 {
 		if got := p.readLoopLine(cloneWithSpareCapacity(rec.msg), it, 1); got == raft {
 			it.copyEnvelope(rec)
@@ -87,6 +91,12 @@ func (p *reader) recorded(rec *record, it *item) outcome {
 		if r.kind != raftdiag.NoKind && it.ev.Group == "" {
 			it.role = ungrouped(r.kind)
 		}
+		if r.kind == raftdiag.NoKind && findException(rec) != nil {
+			it.role = traceLine
+		}
+		if it.dialect == kafkaRaft {
+			it.kafka = p.findKafkaMode(rec)
+		}
 		it.harmless = r.findHarmless(&it.ev)
 		p.noteMarker(r.of)
 		p.hit = r
@@ -98,7 +108,13 @@ func (p *reader) recorded(rec *record, it *item) outcome {
 		}
 	}
 	if got := p.readAfterPrefix(rec, it); got == raft {
-		return raft
+		if it.dialect == kafkaRaft || !isKafkaClass(rec.logger) {
+			return raft
+		}
+		*it, p.hit = item{line: it.line, row: -1}, nil // another system's words stood in it by chance
+	}
+	if exception := findException(rec); exception != nil {
+		return p.setTraceLine(rec, it, exception)
 	}
 	dated := rec.time != raftdiag.NoStamp || p.findRecordStamp(rec)
 	idle := p.skipsFreeform && dated && rec.level < raftdiag.Error // what its words say would be dropped
