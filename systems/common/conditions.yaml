@@ -451,6 +451,7 @@ paused:
   effect: impaired
   rank: 55
   every: 60
+  until: [leader]
   cause: process-paused
   certainty: proven
   says: "The whole process of {node} was paused[[ for {took}]]."

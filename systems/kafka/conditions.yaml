@@ -70,3 +70,61 @@ registration-given-up:
   says: "{Node} could not register with the controllers in time, and shut down."
   step: *describe-quorum
   unknown: Whether the controllers have no leader, or cannot be reached from here.
+commit-unknown:
+  like: no-leader
+  until: [leader, ready]
+  recurs: ""
+  says: "{Node} {has|have} started, and no leader has said what is committed."
+  step: *describe-quorum
+registration-replaced:
+  like: id-registered
+  needs: 2
+  says: "The controller no longer has the registration of {node}. It was unregistered, or another process has taken its id."
+  step:
+    says: Look for a second broker with this node.id. If there is none, restart {node}, so that it registers again.
+controller-refuses-login:
+  like: requests-fail
+  layer: identity
+  rank: 58
+  needs: 2
+  every: 15
+  until: [joined]
+  takes: [tls]
+  cause: bad-config
+  certainty: likely
+  says: "{Node} reaches a controller, and fails to authenticate."
+  step:
+    says: Compare the TLS and SASL settings of the controller listener on both sides.
+  unknown: ""
+versions-differ:
+  like: controller-refuses-login
+  needs: 3
+  until: [leader, joined]
+  takes: []
+  cause: version-mismatch
+  says: "{Node} and a controller do not support the same requests or features."
+  step:
+    says: Compare the versions of all nodes with the finalized features.
+    run: ["kafka-features.sh --bootstrap-controller CONTROLLER:9093 describe"]
+directory-id-changed:
+  like: members-differ
+  effect: impaired
+  needs: 2
+  every: 15
+  ends_process: false
+  until: []
+  certainty: likely
+  says: "The list of voters has another directory id or node id for {node}, so it cannot vote. Its metadata directory may have been formatted anew."
+  step:
+    says: Compare directory.id and node.id in its meta.properties with the list of voters.
+    run: ["kafka-metadata-quorum.sh --bootstrap-controller CONTROLLER:9093 describe --status"]
+metadata-not-applied:
+  like: apply-fails
+  every: 0
+  until: [started]
+  says: "{Node} cannot apply a record of the metadata log or of a snapshot."
+  step:
+    says: Read the exception after the proof line, and check whether other nodes fail at the same offset. Copy the metadata directory before any repair.
+quorum-state-unreadable:
+  like: data-unusable
+  says: "{Node} cannot read its quorum-state file, which holds its epoch and its vote."
