@@ -58,7 +58,7 @@ func rulesOf(d *systems.Dialect) (rules []*systems.Rule) {
 func (f *Described) tryLine(d *systems.Dialect, r *systems.Rule, s systems.Sample) Trial {
 	t := Trial{At: s.At.String(), Format: d.Name, Line: s.Line, Got: "nothing"}
 	p, it := f.reader(), item{}
-	if p.readLine([]byte(s.Line), &it) != raft || isUnrecognised(&it) {
+	if p.readLine([]byte(s.Line), &it) != raft || isUnrecognised(&it) && (r == nil || p.hit == nil) { // a rule may give the sign other
 		p.hit = nil
 	} else {
 		t.Got = it.ev.String()
