@@ -186,6 +186,7 @@ const (
 	CommitStuck
 	RequestFailed
 	UnknownError
+	Maintenance
 	numSigns
 )
 
@@ -273,6 +274,8 @@ var signTable = [numSigns]SignInfo{
 	CommitStuck:   {CommitStuck, "commit_stuck", "entries wait for their commit, for duration where it is printed"},
 	RequestFailed: {RequestFailed, "request_failed", "a client's request failed or timed out"},
 	UnknownError:  {UnknownError, "unknown_error", "an error that may concern Raft and that no rule knows, in text"},
+
+	Maintenance: {Maintenance, "maintenance", "routine work that an operator asked for has ended, after duration; what is backup, defragmentation or upgrade"},
 }
 
 var signByName = func() map[string]Sign {

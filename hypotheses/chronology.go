@@ -144,7 +144,7 @@ func fillTemplate(text string, e *raftdiag.Event, peer string) string {
 		text = behind
 		part, instead, _ := strings.Cut(part, "|")
 		for _, f := range [...]struct{ name, value string }{
-			{"PEER", peer}, {"TERM", formatField(e, raftdiag.HasTerm, uint64(e.Term))}, {"INDEX", formatField(e, raftdiag.HasIndex, uint64(e.Index))},
+			{"PEER", peer}, {"WHAT", describeWork(e)}, {"TERM", formatField(e, raftdiag.HasTerm, uint64(e.Term))}, {"INDEX", formatField(e, raftdiag.HasIndex, uint64(e.Index))},
 			{"LAST", formatField(e, raftdiag.HasLast, uint64(e.Last))}, {"TEXT", phrase.Shorten(e.Text)}, {"TROUBLE", describeTrouble(e)},
 		} {
 			if strings.Contains(part, f.name) {
@@ -165,6 +165,13 @@ func formatField(e *raftdiag.Event, bit raftdiag.Field, n uint64) string {
 		return ""
 	}
 	return strconv.FormatUint(n, 10)
+}
+
+func describeWork(e *raftdiag.Event) string {
+	if e.Symptom == nil || e.Symptom.What == "" {
+		return ""
+	}
+	return "the " + e.Symptom.What
 }
 
 func describeTrouble(e *raftdiag.Event) string {
@@ -284,4 +291,5 @@ var signTemplates = map[raftdiag.Sign]signTemplate{
 	raftdiag.CommitStuck:   {raftdiag.Ailing, "waits for a commit"},
 	raftdiag.RequestFailed: {raftdiag.Ailing, "fails a client's request[: TROUBLE]"},
 	raftdiag.UnknownError:  {raftdiag.Ailing, "logs an error[: TEXT]"},
+	raftdiag.Maintenance:   {raftdiag.Routine, "has finished [WHAT|routine work]"},
 }

@@ -23,6 +23,11 @@ func combineSymptoms(groups []raftdiag.Group, speakers []*timeline.Speaker, o Op
 		h := history.Build(cluster, o.forChecks())
 		told, histories = append(told, judgeSymptoms(h)...), append(histories, h)
 	}
+	if len(told) > 0 && !hasMessages && !slices.ContainsFunc(told, func(g raftdiag.Group) bool { return g.Group == "" }) {
+		// The starts that a library logs without a group were judged with the symptoms of the named groups.
+		groups = slices.DeleteFunc(groups, func(g raftdiag.Group) bool { return g.Group == "" && len(g.Violations) == 0 })
+		judged = len(groups)
+	}
 	for _, g := range told {
 		if hasMessages && g.Verdict == raftdiag.Healthy {
 			continue // the messages say more
@@ -78,7 +83,8 @@ func preferSymptoms(g, symptoms *raftdiag.Group, keepsNotes bool) {
 		*g = *symptoms
 		return
 	}
-	if !hasOwnViolation && !g.Verdict.Worse(symptoms.Verdict) {
+	hasCause := slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return len(e.Causes) > 0 && e.End == nil && e.EndAt == nil })
+	if !hasOwnViolation && !g.Verdict.Worse(symptoms.Verdict) && !(hasCause && symptoms.Answer.State == raftdiag.Fine) {
 		g.Answer = symptoms.Answer
 	}
 	g.Episodes = append(g.Episodes, symptoms.Episodes...)

@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/conditions"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/patterns"
 	"github.com/raftdiag/raftdiag/internal/answer"
 )
@@ -27,6 +28,9 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) {
 		finding = newFinding(incidents[n], &outcomes[n])
 	}
 	end := r.conditions.Judge(g.Group, finding)
+	if i := generic.LastIndex(outcomes, func(o patterns.Outcome) bool { return o.Point != nil }); i >= 0 && i < n && end.Answer.State == raftdiag.Fine {
+		end = r.conditions.Judge(g.Group, newFinding(incidents[i], &outcomes[i])) // the last outage says more than slowness after it
+	}
 	g.Answer = end.Answer
 	if a := end.Answer; end.IsPast && a.Cause != nil {
 		doc, _ := catalogue.Lookup(*a.Cause)

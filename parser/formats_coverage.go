@@ -25,6 +25,8 @@ type Coverage struct {
 	Shapes  []Shape          // of the missed lines, the most frequent first
 	Program *systems.Program `json:",omitempty"` // that wrote it, if it is one without Raft and nothing was read
 	Err     error
+
+	calm int64 // of the missed lines, those below the level of a warning, and indented ones that go on with another
 }
 
 // A Share is how many lines one format read.
@@ -155,6 +157,9 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 		return
 	}
 	c.c.Missed++
+	if rec.level != raftdiag.UnknownLevel && rec.level < raftdiag.Warn || rec.level == raftdiag.UnknownLevel && (bytes.HasPrefix(line, []byte("\t")) || bytes.Contains(line, []byte(" \t"))) {
+		c.c.calm++
+	}
 	c.buf = appendShape(c.buf[:0], rec.msg)
 	s := c.shapes[string(c.buf)]
 	if s == nil {

@@ -259,7 +259,7 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 			add("%s prints no whole date; what is missing is taken from the file's time, %s", s.name, s.written().UTC().Format("2006-01-02"))
 		}
 	}
-	if s.coverage != nil && s.coverage.Missed > s.events {
+	if s.coverage != nil && s.coverage.countDoubtful(s.system()) > s.events {
 		add("%s: %s %s of Raft and %s not understood%s (hint: raftdiag formats %s lists them)", s.name, count(s.coverage.Missed, "line"),
 			verb(s.coverage.Missed, "speaks", "speak"), verb(s.coverage.Missed, "is", "are"), s.quoteCommonShape(), shell.Files(s.name))
 	}

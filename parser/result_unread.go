@@ -1,5 +1,7 @@
 package parser
 
+import "github.com/raftdiag/raftdiag"
+
 import "fmt"
 
 // Unread is how many lines about Raft of a source were not understood, if they are so
@@ -14,12 +16,21 @@ func (r *Result) Unread(source string) int64 {
 	}
 	lost := s.garbled
 	if s.coverage != nil && s.events > 0 { // without an event, it may be the log of anything
-		lost += s.coverage.Missed
+		lost += s.coverage.countDoubtful(s.system())
 	}
 	if lost > s.events || s.lostEvents >= few && s.lostEvents*share >= s.events {
 		return lost
 	}
 	return 0
+}
+
+// countDoubtful returns how many of the missed lines may tell of a fault. A system
+// that has a pack logs its faults as warnings or errors, or in lines that the pack knows.
+func (c *Coverage) countDoubtful(system raftdiag.System) int64 {
+	if system == raftdiag.UnknownSystem {
+		return c.Missed
+	}
+	return c.Missed - c.calm
 }
 
 // Incomplete returns the logs about Raft, and the archives, that could not be read to

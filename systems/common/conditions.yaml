@@ -802,6 +802,10 @@ leader-changes:
   step:
     says: Check the disk, the CPU and the round trip on the members that led. Raise the timeouts only after that.
     run: [iostat -x 1 5]
+leader-flaps:
+  like: leader-changes
+  rank: 46
+  says: "The cluster elected a new leader {count} times up to the end of the logs, and writes stop at each election."
 
 # Requests.
 

@@ -1683,11 +1683,12 @@ dialects:
           - line: '{"level":"info","ts":"2026-11-25T16:26:19.961233Z","caller":"etcdserver/server.go:2439","msg":"updating cluster version using v3 API","from":"3.0","to":"3.6"}'
             means: 'symptom Symptom:noise'
       - text: cluster version is updated
-        sign: noise
+        sign: maintenance
+        what: upgrade
         source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.921Z","caller":"etcdserver/server.go:2560","msg":"cluster version is updated","cluster-version":"3.4"}'
-            means: 'symptom Symptom:noise'
+            means: 'symptom Symptom:maintenance What:upgrade'
       - text: enabled capabilities for version
         sign: noise
         source: server/etcdserver/api/capability.go v3.6.14
@@ -2375,6 +2376,11 @@ dialects:
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"Skipping defragmentation","current-db-size-bytes":7,"current-db-size":"8e9e05c52164694d","current-db-size-in-use-bytes":7,"current-db-size-in-use":"8e9e05c52164694d","experimental-bootstrap-defrag-threshold-bytes":7,"experimental-bootstrap-defrag-threshold":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise'
+      - text: successfully sent database snapshot to client
+        sign: maintenance
+        what: backup
+        source: server/etcdserver/api/v3rpc/maintenance.go v3.6.14
+        unverified: true
       - text: starting defragment
         sign: noise
         source: server/etcdserver/api/v3rpc/maintenance.go v3.6.14
@@ -2609,11 +2615,12 @@ dialects:
           - line: '{"level":"info","ts":"2026-11-25T16:25:26.082632Z","caller":"backend/backend.go:522","msg":"defragmenting","path":"/var/lib/raft/node1/member/snap/db","current-db-size-bytes":3153920,"current-db-size":"3.2 MB","current-db-size-in-use-bytes":2936832,"current-db-size-in-use":"2.9 MB"}'
             means: 'symptom Symptom:noise'
       - text: finished defragmenting directory
-        sign: noise
+        sign: maintenance
+        what: defragmentation
         source: server/storage/backend/backend.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:25:26.104734Z","caller":"backend/backend.go:592","msg":"finished defragmenting directory","path":"/var/lib/raft/node1/member/snap/db","current-db-size-bytes-diff":-221184,"current-db-size-bytes":2932736,"current-db-size":"2.9 MB","current-db-size-in-use-bytes-diff":-12288,"current-db-size-in-use-bytes":2924544,"current-db-size-in-use":"2.9 MB","took":"25.296475ms"}'
-            means: 'symptom Duration:25.296475ms Symptom:noise'
+            means: 'symptom Duration:25.296475ms Symptom:maintenance What:defragmentation'
       - text: finished compaction hash check
         sign: noise
         source: server/etcdserver/corrupt.go v3.6.14
@@ -5436,7 +5443,8 @@ dialects:
         sign: noise
         unverified: true
       - text: finished defragmenting the storage backend
-        sign: noise
+        sign: maintenance
+        what: defragmentation
         unverified: true
       - text: 'purged file {} successfully'
         sign: noise

@@ -74,12 +74,12 @@ dialects:
             means: 'symptom Text:"I/O error: write failed (No space left on device)" Symptom:storage_broken disk_full What:snapshot'
 
       # Elections.
-      - text: 'term {term:int}: {} ms timeout expired, starting election{kind}'
+      - text: 'term {term:int}: {dur:ms} ms timeout expired, starting election{kind}'
         sign: campaign
         cases: [{if: {kind: '{}pre-vote{}'}, set: {type: MsgPreVote}}]
         samples:
           - line: '2025-02-11T08:14:02.551Z|00015|raft|INFO|term 9: 1833 ms timeout expired, starting election'
-            means: 'symptom Term:9 Symptom:campaign'
+            means: 'symptom Term:9 Duration:1.833s Symptom:campaign'
       - text: 'term {term:int}: starting election{kind}'
         sign: campaign
         cases: [{if: {kind: '{}pre-vote{}'}, set: {type: MsgPreVote}}]

@@ -624,10 +624,11 @@ dialects:
             means: 'symptom Symptom:self Self:store-7'
       - text: start store
         sign: started
+        what: store
         keys: {store_id: self=store-}
         samples:
           - line: '[2020/08/14 11:08:20.056 +08:00] [INFO] [store.rs:942] ["start store"] [takes=109.632µs] [merge_count=0] [applying_count=0] [tombstone_count=0] [region_count=0] [store_id=7]'
-            means: 'symptom Symptom:started Self:store-7'
+            means: 'symptom Symptom:started Self:store-7 What:store'
       - text: put store to PD
         sign: self
         hook: readTiKVStore

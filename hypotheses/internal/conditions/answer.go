@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
@@ -221,8 +222,10 @@ func (v *view) answerHint(worst *condition) *raftdiag.Answer {
 // trouble that the weights take to last.
 func (v *view) answerCalm(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 	logged := generic.Filter(v.Members, (*history.Member).HasLog)
-	past := findWorst(generic.Filter(v.past, func(c *condition) bool { return c.Effect != noEffect && (v.finding != nil || c.depth() < 3) }))
 	f := v.finding
+	past := findWorst(generic.Filter(v.past, func(c *condition) bool {
+		return c.Effect != noEffect && (f == nil && c.depth() < 3 || f != nil && f.First.At-c.last.End <= v.Timeouts(history.LongCalm))
+	}))
 	if f != nil && f.Certainty == raftdiag.Possible && !f.HadOutage && !f.IsOngoing {
 		f = nil
 	}
@@ -235,7 +238,7 @@ func (v *view) answerCalm(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 		return a, nil
 	}
 	if past == nil && f == nil {
-		return v.answerFine(logged, hasLeader), nil
+		return v.answerFine(logged, hasLeader, 0), nil
 	}
 	a := v.newAnswer(raftdiag.Open, "lapsed", logged)
 	var first *history.Fact
@@ -253,6 +256,9 @@ func (v *view) answerCalm(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 	v.addProof(a, first)
 	a.Since = v.FormatStamp(first.At)
 	proof := v.findRecovery(past, first, last)
+	if v.isBygone(past, f, last, proof != nil && hasLeader) {
+		return v.answerFine(logged, hasLeader, last), nil
+	}
 	switch {
 	case f != nil && f.IsOngoing && proof == nil:
 		a.Headline, a.Certainty = v.States["too-little"], lower(a.Certainty, raftdiag.Possible)
@@ -274,6 +280,21 @@ func (v *view) answerCalm(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 	return a, nil
 }
 
+// isBygone reports whether the last trouble belongs to the history alone: it stopped no node
+// and no write, and the logs go on for long after its last line. Trouble that is more than
+// slowness, and whose end a line shows, is recovered instead. past or f may be nil.
+func (v *view) isBygone(past *condition, f *Finding, last raftdiag.Stamp, hasRecovered bool) bool {
+	if f != nil && (f.HadOutage || f.IsOngoing || !v.areBack(f)) || v.IsLeaderlessAtEnd(v.group) ||
+		past != nil && (past.isDown() || past.isStated() || past.CostsVote && past.endedBy == nil) {
+		return false
+	}
+	if past != nil && v.isOneBurst(past) && (f == nil || f.To-past.last.End <= v.Timeouts(history.Quiet)) {
+		return v.isLongAgo(past.last.End, missedPeriods*history.Quiet)
+	}
+	isTelling := past != nil && past.Harmless.Why == "" || f != nil && (f.Certainty == raftdiag.Proven || trait.Has(f.Cause, trait.NodeIsDown|trait.LooksLikeDown))
+	return !(hasRecovered && isTelling) && v.isLongAgo(last, history.LongCalm)
+}
+
 // findJustEnded returns a missing peer or leader that was found in the last moments of the logs,
 // other than during a start, or nil.
 func (v *view) findJustEnded() *condition {
@@ -290,7 +311,7 @@ func (v *view) findJustEnded() *condition {
 // areBack reports whether a line shows each node at work again that a finding takes to be down or cut off.
 func (v *view) areBack(f *Finding) bool {
 	return !trait.Has(f.Cause, trait.NodeIsDown|trait.LooksLikeDown) || !slices.ContainsFunc(f.Nodes, func(m *history.Member) bool {
-		return !v.KnowsLeaderSince(m, f.First.At) && !v.IsConnectedSince(m, f.First.End)
+		return !v.KnowsLeaderSince(m, f.First.At) && !v.IsConnectedSince(m, f.First.End) && !v.IsRetired(m, history.Forever)
 	})
 }
 
@@ -314,14 +335,22 @@ func (v *view) findRecovery(past *condition, first *history.Fact, last raftdiag.
 	return nil
 }
 
-// answerFine answers for logs without trouble. Those that end during a start are open.
-func (v *view) answerFine(logged []*history.Member, hasLeader bool) *raftdiag.Answer {
-	a := v.newAnswer(raftdiag.Fine, "calm", logged)
+// answerFine answers for logs without trouble since a moment, which is 0 if they have none at
+// all. Those that end during a start are open.
+func (v *view) answerFine(logged []*history.Member, hasLeader bool, since raftdiag.Stamp) *raftdiag.Answer {
+	x, calm, stopped := values{}, "calm", "stopped-calmly"
+	if since > 0 {
+		x.took, calm, stopped = time.Duration(min(v.End, v.ShutdownAt)-since), "calm-since", "stopped-after-calm"
+	}
+	a := v.newAnswer(raftdiag.Fine, calm, logged)
+	a.Headline = x.fill(v.States[calm])
 	if stops := v.listNodes(func(c *condition) bool { return c == v.findStop(c.node) }); len(stops) > 0 {
-		a = v.newAnswer(raftdiag.Fine, "stopped-calmly", stops)
+		a = v.newAnswer(raftdiag.Fine, stopped, stops)
+		x.nodes = v.nameNodes(stops)
+		a.Headline = x.fill(v.States[stopped])
 		a.Cause = new("stopped")
 		v.addProof(a, v.findStop(stops[0]).first)
-	} else if starting := generic.Filter(logged, func(m *history.Member) bool { return len(v.Runs[m.Index]) > 0 }); len(starting) > 0 && !v.HasKnownLeader(v.group) {
+	} else if starting := generic.Filter(logged, func(m *history.Member) bool { return len(v.Runs[m.Index]) > 0 && !v.servesLong(m) }); len(starting) > 0 && !v.HasKnownLeader(v.group) {
 		a = v.newAnswer(raftdiag.Open, "starting", starting)
 		v.addProof(a, v.Runs[starting[0].Index][len(v.Runs[starting[0].Index])-1])
 		v.setMeaning(a, systems.Meaning{}, values{})
@@ -340,6 +369,15 @@ func (v *view) answerFine(logged []*history.Member, hasLeader bool) *raftdiag.An
 		}
 	}
 	return a
+}
+
+// servesLong reports whether a member has served clients since its last start, and logs on
+// for long without missing a leader.
+func (v *view) servesLong(m *history.Member) bool {
+	runs := v.Runs[m.Index]
+	said := history.Between(v.FactsBy[m.Index], runs[len(runs)-1].At, history.Forever)
+	i := slices.IndexFunc(said, history.WithSign(raftdiag.Serving))
+	return i >= 0 && v.HasStamps && m.LastLineAt()-said[i].At > v.Timeouts(history.Retried) && !v.IsLeaderlessAtEnd(v.group)
 }
 
 // setCause gives an answer the cause, the sentences, the step and the proof of a condition.
@@ -409,8 +447,8 @@ func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
 		if row.NeedsBothEnds && (v.lackMajorityTogether(root) || v.areNewAndConnected(f.Nodes)) {
 			return false
 		}
-		isOlder := f.To < root.first.At-v.Timeouts(history.Quiet)
-		isStated := root.isStated() || root.depth() < 3 && root.Certainty == raftdiag.Proven && root.name != "exited" || root.reason == v.reasons["name_unknown"] ||
+		isOlder := f.To < root.first.At-v.Timeouts(history.Quiet) || root.is("leader-flaps") && root.first.At < f.First.At-v.Timeouts(history.Quiet) // it explains a part only
+		isStated := root.isStated() || isAlone && root.is("leader-flaps") || root.depth() < 3 && root.Certainty == raftdiag.Proven && root.name != "exited" || root.reason == v.reasons["name_unknown"] ||
 			row.NeedsBothEnds && (root.reason == v.reasons["tls_other"] || root.is("address-changed")) // the network is not what fails
 		if f.Cause == "node-down" && slices.ContainsFunc(v.listAlike(root), func(m *history.Member) bool { return slices.Contains(f.Nodes, m) }) && (root.EndsProcess || root.Effect == stopped || slices.Contains(v.open, root) && !root.is("stopped")) {
 			return false // its own lines say more, or show that it runs

@@ -139,6 +139,23 @@ func parseAddresses(words []string) (list []netip.AddrPort) {
 	return list
 }
 
+// flappingElections is more elections than a rolling restart of five nodes brings as a rule.
+const flappingElections = 5
+
+// findRecentElections returns the elections that follow one another without a long calm up
+// to the end, if the logs end before the next one is overdue.
+func (v *view) findRecentElections(list []*history.Fact, end raftdiag.Stamp) []*history.Fact {
+	n := len(list)
+	i := n - 1
+	for i > 0 && list[i].At-list[i-1].At <= v.Timeouts(history.LongCalm) {
+		i--
+	}
+	if i >= n-1 || !v.HasStamps || end-list[n-1].At > missedPeriods*(list[n-1].At-list[i].At)/raftdiag.Stamp(n-1-i) {
+		return nil
+	}
+	return list[i:]
+}
+
 // addLeaderDoubts adds what speaks against the last leader, although no node says that it has none.
 func (v *view) addLeaderDoubts() {
 	l, end := v.Groups[v.group], min(v.End, v.ShutdownAt)
@@ -147,6 +164,11 @@ func (v *view) addLeaderDoubts() {
 	}
 	if f := l.LastYield; f != nil && end-f.At <= v.Timeouts(history.Missed) { // it may have yielded to another candidate
 		v.open = append(v.open, v.derive("election-runs", f.By, f))
+	}
+	if list := v.findRecentElections(l.Elections, end); len(list) >= flappingElections {
+		c := v.derive("leader-flaps", list[len(list)-1].By, list[len(list)-1])
+		c.first, c.events = list[0], len(list)
+		v.open = append(v.open, c)
 	}
 	changes := generic.Filter(l.Changes, func(c *history.LeaderChange) bool { return c.Old != nil && !c.IsPlanned })
 	changes = slices.CompactFunc(changes, func(a, b *history.LeaderChange) bool { return a.New == b.New }) // two layers log one change

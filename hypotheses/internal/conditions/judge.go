@@ -74,7 +74,14 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 	v.addUnlistedAddresses()
 	v.addLeaderDoubts()
 	end := &End{HasLeader: v.hasLeader()}
-	counted := generic.Filter(v.open, func(c *condition) bool { return c.Effect != noEffect && v.holds(c) })
+	var skew *condition // Raft does not depend on clocks, so an outage says more
+	counted := generic.Filter(v.open, func(c *condition) bool {
+		if c.is("clocks-differ") && finding != nil && finding.HadOutage {
+			skew = c
+			return false
+		}
+		return c.Effect != noEffect && v.holds(c)
+	})
 	hints := generic.Filter(v.open, func(c *condition) bool {
 		isOver := finding != nil && !finding.IsOngoing && c.Layer == "link" && c.last.End <= finding.To
 		return c.Effect != noEffect && !c.isGuessed && !isOver && !c.isRecurrence && (c.Harmless.Why == "" || c.last.At >= j.ShutdownAt) && !v.holds(c)
@@ -99,9 +106,12 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 			return c.Layer == "link" && !c.CostsVote && min(v.End, v.ShutdownAt)-c.last.End <= v.Timeouts(history.Around) // harmless only if it stops
 		})
 	}
+	if skew != nil && len(end.Answer.Also) == 0 {
+		end.Answer.Also = append(end.Answer.Also, v.valuesOf(skew).fill(skew.Says))
+	}
 	end.IsBorne = !slices.ContainsFunc(slices.Concat(counted, hints), func(c *condition) bool {
 		isUnexplained := c.Cause == "" && v.findRoot(c, v.open) == c && (c.node == v.leader || len(counted) == 0)
-		return isUnexplained || c.Layer == "election" && len(counted) == 0 || c.Layer == "storage" && c.isStated() && (c.node == v.leader || v.countLogs() == 1)
+		return isUnexplained || c.is("leader-flaps") || c.Layer == "election" && len(counted) == 0 || c.Layer == "storage" && c.isStated() && (c.node == v.leader || v.countLogs() == 1)
 	})
 	for _, m := range v.suspects {
 		if end.Answer.Cause != nil && !slices.Contains(end.Answer.CauseNodes, m.Name) {
@@ -173,7 +183,20 @@ func (v *view) isOpen(c *condition) bool {
 	case c.CostsVote && c.counts() && v.isStillOut(c):
 		return true
 	}
-	return !c.hasLapsed(v.History, end)
+	return !c.hasLapsed(v.History, end) && !(v.isOneBurst(c) && v.isLongAgo(c.last.End, missedPeriods*history.Quiet))
+}
+
+// isOneBurst reports whether a condition is of one short run of waits, which were over when their
+// lines were written, and its node had none shortly before.
+func (v *view) isOneBurst(c *condition) bool {
+	before := v.counted[c.key]
+	isFirst := before == nil || before == c || c.first.At-before.last.End > v.Timeouts(history.LongCalm) || v.StartsAgain(c.node, before.last.End)
+	return isFirst && c.took > 0 && c.Every > 0 && c.Effect == impaired && c.About == "" && c.last.End-c.first.At <= v.Timeouts(history.Quiet)
+}
+
+// isLongAgo reports whether the logs go on for more than some election timeouts after a moment.
+func (v *view) isLongAgo(at raftdiag.Stamp, timeouts float64) bool {
+	return v.HasStamps && min(v.End, v.ShutdownAt)-at > v.Timeouts(timeouts)
 }
 
 // isLedAfter reports whether a line tells of a leader after another. Within one stamp of one log, their order decides.
@@ -241,7 +264,7 @@ func (v *view) holds(c *condition) bool {
 		return true // an election would have ended by then
 	}
 	if c.is("no-leader") && c.last.View == history.Leaderless && v.find(c.node, func(o *condition) bool {
-		return o != c && o.Layer != "request" && o.Effect != leaderless && o.counts() && (o.events > 1 || o.reason != nil)
+		return o != c && o.Layer != "request" && o.Effect != leaderless && !o.is("leader-flaps") && !(o.isRecurrence && o.Layer == "election") && o.counts() && (o.events > 1 || o.reason != nil)
 	}) != nil {
 		return true // it is in other trouble too, so this is no ordinary election
 	}

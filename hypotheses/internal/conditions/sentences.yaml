@@ -23,6 +23,8 @@ states:
   lapsed: There was trouble. Its lines stop, and these logs do not show that all nodes work again.
   just-ended: There was trouble until just before the logs end, and they are too short to show that it is over.
   calm: Nothing in these lines shows a fault.
+  calm-since: Nothing in the last {took} of these lines shows a fault.
+  stopped-after-calm: "{Node} {was|were} stopped in order. Nothing in the {took} before that shows a fault."
   stopped-calmly: "{Node} {was|were} stopped in order. Nothing before that shows a fault."
 
 unknown:

@@ -46,7 +46,7 @@ func New(h *history.History, packs systems.Set) *Judge {
 		}
 	}
 	for _, f := range withHints(h) {
-		if j.isPartOfStop(f) {
+		if j.IsPartOfStop(f) {
 			continue
 		}
 		for _, s := range found[f] {
@@ -74,17 +74,6 @@ func withHints(h *history.History) []*history.Fact {
 	}
 	slices.SortStableFunc(facts, func(a, b *history.Fact) int { return cmp.Compare(a.At, b.At) })
 	return facts
-}
-
-// isPartOfStop reports whether a line comes with the last orderly stop of its process,
-// or with that of the whole cluster.
-func (j *Judge) isPartOfStop(f *history.Fact) bool {
-	stop := j.FinalStop[f.By.Index]
-	if stop == nil || f == stop || j.StartsAgain(f.By, stop.At) {
-		return false
-	}
-	return f.At >= stop.At && (f.Sign != raftdiag.Died || f.Trouble == raftdiag.UnclearTrouble) && (f.Seq > stop.Seq || f.What() == raftdiag.Hint) ||
-		f.At >= j.ShutdownAt && !history.IsFatal[f.Sign] && j.IsAligned && f.By.FirstLineAt() <= j.ShutdownAt
 }
 
 // take ends and raises conditions by one line.
@@ -184,7 +173,7 @@ func (j *Judge) raise(name string, f *history.Fact, lags int) *condition {
 	if c.peer != nil && slices.Contains(row.Until, answersSignal) {
 		j.about[c.peer] = append(slices.DeleteFunc(j.about[c.peer], func(o *condition) bool { return o == before }), c)
 	}
-	if before != nil && before.endedBy != nil && row.Recurs != "" && !j.IsRoutine(f) && f.At-before.first.At > j.Timeouts(history.Around) {
+	if before != nil && before.endedBy != nil && before.endedBy.View != history.Yields && row.Recurs != "" && !j.IsRoutine(f) && f.At-before.first.At > j.Timeouts(history.Around) {
 		j.countRecurrence(row.Recurs, before.first, f)
 	}
 	return c

@@ -16,6 +16,7 @@ type refusal struct {
 	follower, leader raftdiag.NodeID
 	index            raftdiag.Index
 	times            int
+	isCommitted      bool // the follower has committed that index
 	first, last      timeline.Proof
 }
 
@@ -50,10 +51,14 @@ func (in *Input) findEndlessRejections() (results []*Result) {
 // findRejections looks at the answers after the last one that accepts.
 func (in *Input) findRejections(l *timeline.Lane, places []int32) (r refusal, ok bool) {
 	count := map[raftdiag.Index]int{}
+	isCommitted := true // all are at an entry that the follower has committed, which no leader may lack
 	for _, i := range slices.Backward(places) {
 		p := l.Proof(int(i))
 		e := p.Event()
-		if !e.Reject {
+		isCommitted = isCommitted && e.Has(raftdiag.HasIndex|raftdiag.HasCommit) && e.Index > 0 && e.Index == e.Commit
+		if !e.Reject && isCommitted {
+			continue // it answers an older append with its commit index, and takes nothing
+		} else if !e.Reject {
 			break
 		}
 		if !r.last.OK() {
@@ -62,11 +67,11 @@ func (in *Input) findRejections(l *timeline.Lane, places []int32) (r refusal, ok
 		r.first = p
 		if e.Has(raftdiag.HasIndex) {
 			if count[e.Index]++; count[e.Index] > r.times {
-				r.times, r.index = count[e.Index], e.Index
+				r.times, r.index, r.isCommitted = count[e.Index], e.Index, isCommitted
 			}
 		}
 	}
-	return r, r.times > in.pat.Rounds && !l.RestartBetween(r.first.I, r.last.I)
+	return r, (r.times > in.pat.Rounds || r.isCommitted && r.times > 1) && !l.RestartBetween(r.first.I, r.last.I)
 }
 
 // judgeRejections judges a refusal: a fault of one follower where others let the leader
@@ -77,6 +82,9 @@ func (in *Input) judgeRejections(r refusal) *Result {
 		leader = "leader " + r.leader.String()
 	}
 	summary := fmt.Sprintf("node %s rejects the appends of %s at entry %d, %s, and never accepts one", r.follower, leader, r.index, phrase.Times(r.times))
+	if r.isCommitted {
+		summary = fmt.Sprintf("node %s rejects the appends of %s at entry %d, %s, although it has committed that entry", r.follower, leader, r.index, phrase.Times(r.times))
+	}
 	found := []cause{{"rejected", []raftdiag.NodeID{r.follower}, summary, check.AddQuotes(in.quote(r.first, "it rejects entry %d", r.index), in.quote(r.last, "and still does")...)}}
 	if in.hasCommitAfter(r) {
 		return in.newDegraded(r.first, found, summary)

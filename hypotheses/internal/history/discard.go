@@ -25,7 +25,8 @@ func (e *Evidence) dropLossWithoutReason() {
 }
 
 // dropEarlyJoins drops failed attempts to join after which the node joins: a node that
-// starts before the others tries until they are there.
+// starts before the others tries until they are there. It drops later ones of that run too, if
+// the node works with other members: they are of an address that is left over in its settings.
 func (e *Evidence) dropEarlyJoins() {
 	joined := map[*Member]raftdiag.Stamp{}
 	for _, f := range e.Facts {
@@ -33,8 +34,12 @@ func (e *Evidence) dropEarlyJoins() {
 			joined[f.By] = max(joined[f.By], f.At)
 		}
 	}
+	isMember := map[*Member]bool{}
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
-		return f.Sign == raftdiag.JoinFailed && f.What() == "" && !IsIdentity[f.Trouble] && f.End < joined[f.By]
+		if f.Sign == raftdiag.StartedUp || f.View == Leaderless || f.ShowsLeader() && f.About != nil && f.About != f.By {
+			isMember[f.By] = f.ShowsLeader()
+		}
+		return f.Sign == raftdiag.JoinFailed && f.What() == "" && !IsIdentity[f.Trouble] && (f.End < joined[f.By] || isMember[f.By])
 	})
 }
 

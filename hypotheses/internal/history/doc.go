@@ -4,7 +4,7 @@
 //	identify.go    which names, ids and addresses are one member
 //	evidence.go    the lines of all logs as facts, in one order (fact.go, clocks.go, discard.go)
 //	timeout.go     the election timeout, which is the unit of all times
-//	runs.go        the runs of each process and its planned stops (shutdown.go)
+//	runs.go        the runs of each process and its planned stops (shutdown.go, retired.go)
 //	links.go       connections and addresses
 //	voters.go      who has a vote
 //	leadership.go  leader changes and times without a leader (handover.go)

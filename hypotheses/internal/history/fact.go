@@ -86,6 +86,9 @@ func (f *Fact) NamesLostLeader() bool {
 	return f.Sign == raftdiag.LeaderLost && f.About != nil && f.About != f.By
 }
 
+// ShowsLeader reports whether a node leads, or knows a leader.
+func (f *Fact) ShowsLeader() bool { return f.View == Leads || f.View == KnowsLeader }
+
 // viewOf says what a fact shows of its node's view of the leader.
 func viewOf(f *Fact) View {
 	if f.Symptom != nil && f.Symptom.Condition == "leader" && f.About == nil { // only a leader lets such a step succeed

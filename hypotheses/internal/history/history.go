@@ -52,6 +52,8 @@ type History struct {
 	Runs            [][]*Fact          // by member: the lines with which runs of its process begin
 	PlannedStops    [][]Span           // by member: from an orderly stop until it is back and knows a leader
 	FinalStop       []*Fact            // by member: the orderly stop after which it did not come back
+	Additions       []*Fact            // the lines that add a member to the running cluster
+	Retirements     []*Span            // by member: the time in which it is out of the cluster on purpose; nil if there is none
 	KnewLeaderAt    [][]raftdiag.Stamp // by member: the moments at which it knew a leader
 	Campaigns       [][]*Fact          // by member: the first line of each of its campaigns
 	StorageFailures [][]*Fact          // by member: the lines in which its storage fails
@@ -59,6 +61,8 @@ type History struct {
 	Disconnects     [][]*Fact          // by member: the lines in which another loses a lasting connection to it
 	Reached         [][]*Fact          // by member: the lines in which another is connected with it or follows it
 	Roles           [][]*Fact          // by member: the lines in which it takes a role
+	maintenance     []*Fact            // the lines that tell of a backup, a defragmentation or an upgrade
+	firstServedAt   []raftdiag.Stamp   // by member: when its first run began to serve; 0 if no line says so
 	applied         []*Fact            // the lines that only a commit brings
 	ShutdownAt      raftdiag.Stamp     // when the orderly stop of the whole cluster begins; after End if there is none
 	ShowsVotes      bool               // some log shows votes
@@ -95,6 +99,8 @@ type Leadership struct {
 	transferAt      raftdiag.Stamp             // when a transfer was asked for
 	LeaderOfTerm    map[raftdiag.Term]*Member
 	Changes         []*LeaderChange
+	Elections       []*Fact // the lines of unplanned changes, and the campaigns before which terms imply a leader
+	lastCampaign    *Fact
 	HasKnownLeader  bool  // some line tells of a leader
 	LastNamed       *Fact // the newest line that does so outright
 	LastYield       *Fact // a candidate became a follower after that, and did not say whose
@@ -144,6 +150,7 @@ func buildHistory(e *Evidence) *History {
 			return f.HasSign(raftdiag.StorageBroken, raftdiag.Died) && f.HasTrouble(raftdiag.DiskFull, raftdiag.DiskBroken, raftdiag.Corrupted)
 		}))
 	}
+	h.maintenance = generic.Filter(h.Facts, WithSign(raftdiag.Maintenance))
 	h.findRuns()
 	h.findAddresses()
 	h.countVoters()

@@ -70,7 +70,7 @@ func (h *History) findLeaderships() {
 		}
 		if f.BeginsRun {
 			for _, x := range h.Groups {
-				x.endLeaderless(m, f)
+				h.endSpansAtRestart(x, f)
 			}
 			// A new run knows nothing yet. ovsdb-server prints its start after its first election.
 			young[m] = l.LastNamed == nil || l.LastNamed.By != m || l.LastNamed.View != Leads || l.LastNamed.At != f.At
@@ -123,12 +123,14 @@ func (h *History) findLeaderships() {
 				h.addChange(l, f, x)
 			}
 		case Leaderless:
+			h.noteImpliedLeader(l, f)
 			h.beginLeaderless(l, f)
 		}
 	}
 	for _, name := range h.GroupNames {
 		l := h.Groups[name]
 		h.markOrdinaryChanges(l)
+		l.listElections()
 		l.OutageIndex = indexSpans(l.Outages)
 	}
 	h.Outages = slices.DeleteFunc(h.Outages, func(s *Span) bool { return h.Groups[s.Group].IsMixed })
@@ -176,6 +178,54 @@ func (h *History) beginLeaderless(l *Leadership, f *Fact) {
 		}
 		h.Outages = append(h.Outages, l.OpenOutage)
 		l.Outages = append(l.Outages, l.OpenOutage)
+	}
+}
+
+// endSpansAtRestart ends the time without a leader of a node that starts anew. After a long gap in its
+// log, that time ended with its last line, and so did the group's if no other node goes on without one.
+func (h *History) endSpansAtRestart(l *Leadership, start *Fact) {
+	s := l.OpenLeaderless[start.By]
+	if s == nil {
+		return
+	}
+	l.endLeaderless(start.By, start)
+	if last := l.LeaderlessUntil[start.By]; start.At-last > h.Timeouts(LongCalm) && h.HasStamps {
+		s.To = last
+		for m := range l.OpenLeaderless {
+			last = max(last, l.LeaderlessUntil[m])
+		}
+		if o := l.OpenOutage; o != nil && start.At-last > h.Timeouts(LongCalm) {
+			o.To, o.Last, l.OpenOutage = last, start, nil
+		}
+	}
+}
+
+// noteImpliedLeader ends the times without a leader before a campaign that prints how long it waited, if the
+// terms since the last one are far too few for the time between them: without a leader, each wait brings a term.
+func (h *History) noteImpliedLeader(l *Leadership, f *Fact) {
+	if f.Sign != raftdiag.CampaignBegun || !f.Has(raftdiag.HasTerm) {
+		return
+	}
+	before, wait := l.lastCampaign, raftdiag.Stamp(f.Duration)
+	l.lastCampaign = f
+	if before == nil || wait == 0 || l.HasKnownLeader || !h.HasStamps || f.Term <= before.Term || h.StartsAgain(f.By, before.At) ||
+		float64(f.At-before.End) <= Missed*float64(wait)*float64(f.Term-before.Term) {
+		return
+	}
+	l.Elections = append(l.Elections, f)
+	for m := range l.OpenLeaderless {
+		l.endLeaderless(m, f)
+	}
+}
+
+// listElections adds the changes of leader that nobody asked for to the elections that terms imply.
+func (l *Leadership) listElections() {
+	var last *LeaderChange
+	for _, c := range l.Changes {
+		if c.Old != nil && c.Old != c.New && !c.IsPlanned && !l.IsMixed && (last == nil || c.New != last.New) { // two layers log one change
+			l.Elections = append(l.Elections, c.Line)
+		}
+		last = c
 	}
 }
 
@@ -352,10 +402,11 @@ func (h *History) IsPlannedHandover(l *Leadership, at raftdiag.Stamp) bool {
 	if stop := h.FinalStop[l.Leader.Index]; stop != nil && max(at-stop.At, stop.At-at) < h.Timeouts(Around) {
 		return true
 	}
-	// A leader that is restarted may be back as a follower before the others miss it.
+	// A leader that is restarted may be back as a follower before the others miss it, and all may wait
+	// for the first election after they were restarted together.
 	list := h.PlannedStops[l.Leader.Index]
 	i := sort.Search(len(list), func(i int) bool { return list[i].From > at }) - 1
-	return i >= 0 && at-list[i].From <= h.Timeouts(Missed) &&
+	return i >= 0 && (at-list[i].From <= h.Timeouts(Missed) || at-list[i].To <= h.Timeouts(Quiet) && !l.isNamedSince(list[i].From+h.Timeouts(Missed))) &&
 		!slices.ContainsFunc(Between(h.FactsBy[l.Leader.Index], list[i].To, at), func(f *Fact) bool { return f.View == Leads })
 }
 

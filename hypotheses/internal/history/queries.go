@@ -27,7 +27,7 @@ func (h *History) FindDeath(m *Member) *Fact {
 		return nil
 	}
 	f := said[i]
-	if slices.ContainsFunc(Between(h.Facts, f.At, Forever), func(x *Fact) bool { return x.Seq > f.Seq && (x.View == Leads || x.View == KnowsLeader) }) {
+	if slices.ContainsFunc(Between(h.Facts, f.At, Forever), func(x *Fact) bool { return x.Seq > f.Seq && x.ShowsLeader() }) {
 		return nil
 	}
 	return f

@@ -18,8 +18,11 @@ func (h *History) IsUnplannedRestart(f *Fact) bool {
 	return i >= 0 && said[i].At+h.Timeouts(AtOnce) < f.At && (h.HasStamps || said[i].View != Yields || said[i+1] != f)
 }
 
-// IsRoutine reports whether this trouble comes with any start, stop or hand-over.
+// IsRoutine reports whether this trouble comes with any start, stop, hand-over, replacement of a member or maintenance.
 func (h *History) IsRoutine(f *Fact) bool {
+	if h.IsPartOfStop(f) || h.IsRetired(f.About, f.At) || h.isOfMaintenance(f) {
+		return true
+	}
 	if f.Trouble == raftdiag.TLSOther && (h.isStoppingAt(f.By, f.At) || h.isStoppingAt(f.About, f.At) || h.isRefusedNext(f)) {
 		return true // a listener that shuts down breaks off handshakes
 	}
@@ -58,23 +61,36 @@ func (h *History) isBeforeFirstLink(f *Fact) bool {
 		return false
 	}
 	first := h.FirstConnectedAt[f.About.Index]
-	return f.End <= first && first-f.At <= h.Timeouts(Quiet) &&
-		slices.ContainsFunc(Between(h.FactsAbout[f.About.Index], first-h.Timeouts(Quiet), f.At), WithSign(raftdiag.MemberAdded))
+	if f.End > first || first >= Forever {
+		return false
+	}
+	return slices.ContainsFunc(Between(h.FactsAbout[f.About.Index], first-h.Timeouts(Quiet), f.At), WithSign(raftdiag.MemberAdded)) ||
+		slices.ContainsFunc(Between(h.Additions, first-h.Timeouts(LongCalm), f.At), func(x *Fact) bool { return x.About == f.About })
+}
+
+// isOfMaintenance reports whether a line tells of a wait that overlaps with routine work of any node.
+func (h *History) isOfMaintenance(f *Fact) bool {
+	if !f.HasSign(raftdiag.RequestSlow, raftdiag.ReadSlow, raftdiag.ApplySlow, raftdiag.HeartbeatLate, raftdiag.DiskSlow) {
+		return false
+	}
+	later := Between(h.maintenance, f.End-raftdiag.Stamp(f.Duration)-h.Timeouts(Around), Forever)
+	return len(later) > 0 && later[0].Duration > 0 && later[0].At-raftdiag.Stamp(later[0].Duration) <= f.At && f.Duration <= 2*later[0].Duration
 }
 
 // IsStarting reports whether a member has not begun yet, or is starting: until it
 // knows a leader, if that is soon.
 func (h *History) IsStarting(m *Member, at raftdiag.Stamp) bool {
-	if !m.HasLog() || h.FirstLeaderAt >= Forever {
-		return false
-	}
 	runs := h.Runs[m.Index]
 	i := sort.Search(len(runs), func(i int) bool { return runs[i].At > at })
-	if at < m.FirstLineAt() {
-		return true
-	}
-	if i == 0 {
+	switch {
+	case !m.HasLog():
 		return false
+	case h.FirstLeaderAt >= Forever: // where no line tells of elections, a process has started once it serves
+		return len(h.Leaderless[m.Index]) == 0 && h.IsAligned && at <= h.firstServedAt[m.Index]
+	case at < m.FirstLineAt():
+		return true
+	case i == 0:
+		return len(runs) > 0 && h.beginsWhileAway(m)
 	}
 	start := runs[i-1].At
 	until := max(h.FirstLeaderAt, start) + h.Timeouts(Missed)
@@ -85,5 +101,13 @@ func (h *History) IsStarting(m *Member, at raftdiag.Stamp) bool {
 	if h.isLeaderlessRun(m, at) {
 		return false
 	}
-	return at <= until+h.Timeouts(AtOnce)
+	return at <= until+h.Timeouts(AtOnce) || i == 1 && at <= h.firstServedAt[m.Index] && h.firstServedAt[m.Index] <= until+h.Timeouts(Missed)
+}
+
+// beginsWhileAway reports whether the others missed a member before its log begins, and its first line
+// about Raft is its start. The lines before that are of a container's script or of a sidecar.
+func (h *History) beginsWhileAway(m *Member) bool {
+	start := h.Runs[m.Index][0]
+	said := Between(h.FactsBy[m.Index], -Forever, start.At-h.Timeouts(Around))
+	return len(said) == 0 && h.findMissedSince(m, start) < m.FirstLineAt()
 }

@@ -12,25 +12,29 @@ import (
 
 // findRuns finds the runs of each process, its planned absences, and when all are stopped.
 func (h *History) findRuns() {
-	var last []raftdiag.Stamp
-	logged := 0
 	for _, m := range h.Members {
-		if len(h.FactsBy[m.Index]) == 0 {
-			continue
-		}
-		logged++
 		p := newProcess(h, m)
 		for _, f := range h.FactsBy[m.Index] {
 			p.read(f)
 		}
 		p.endBriefStop(Forever)
 		p.endStopAtServing()
+		p.endStopInCalmRun(m.LastLineAt())
 		h.FinalStop[m.Index] = p.stop
-		if runs := h.Runs[m.Index]; p.stop != nil && (len(runs) == 0 || runs[len(runs)-1].At <= p.stop.At) {
-			last = append(last, p.stop.At)
-		}
+		h.firstServedAt = append(h.firstServedAt, p.findFirstServing())
 	}
 	h.ShutdownAt = h.End + 1
+	h.findRetirements()
+	var last []raftdiag.Stamp
+	logged := 0
+	for _, m := range h.Members {
+		if len(h.FactsBy[m.Index]) > 0 && !h.IsRetired(m, Forever) {
+			logged++
+		}
+		if stop := h.FinalStop[m.Index]; stop != nil && len(Between(h.Runs[m.Index], stop.At+1, Forever)) == 0 {
+			last = append(last, stop.At)
+		}
+	}
 	if len(last) > 1 && 2*len(last) > logged {
 		h.ShutdownAt = h.findShutdown(last)
 	}
@@ -48,6 +52,8 @@ type process struct {
 
 	groups      map[string]bool // those that its run has started
 	hasView     bool            // its run has said whether it knows a leader
+	isCalm      bool            // its run has not missed a leader, and has not failed
+	ledAt       raftdiag.Stamp  // when it last knew a leader
 	stop        *Fact           // the orderly stop from which it is not back
 	serving     *Fact           // it serves after that stop, and has missed no leader
 	briefStopAt raftdiag.Stamp  // since when it was away, if it logs no stop and came back so soon that it may have been planned
@@ -77,6 +83,8 @@ func (p *process) read(f *Fact) {
 	case p.stop == nil:
 	case p.serving != nil && (f.At-p.serving.At > p.Timeouts(Missed) || f.Sign == raftdiag.ShuttingDown || starts):
 		p.endStopAtServing()
+	case f.View != NoView && f.View != Yields && f.At-p.stop.At > p.Timeouts(Retried) && !p.StartsAgain(p.m, p.stop.At-1) && p.HasStamps && !p.startsSoon(f):
+		p.endStop(f.At) // it runs, although the line of its start is missing
 	case f.View == Leaderless || IsFatal[f.Sign]:
 		p.serving = nil
 	case f.Sign == raftdiag.Serving && p.StartsAgain(p.m, p.stop.At-1):
@@ -88,7 +96,7 @@ func (p *process) read(f *Fact) {
 		f.BeginsRun, p.hasView = true, false
 		p.Runs[p.m.Index] = append(runs, f)
 	case f.Sign == raftdiag.ShuttingDown && !IsNear(p.fatal, f.At, p.Timeouts(2*Around)):
-		if p.stop == nil {
+		if p.endStopInCalmRun(f.At); p.stop == nil {
 			p.stop = f
 		}
 	case starts && (len(p.groups) == 0 || (p.hasProcessStarts && f.Group == "" || !p.hasProcessStarts && p.groups[f.Group]) && (p.hasView || p.printsStarts)):
@@ -101,6 +109,33 @@ func (p *process) read(f *Fact) {
 		p.groups[f.Group] = true
 	}
 	p.hasView = p.hasView || led || f.View == Leaderless
+	p.isCalm = p.isCalm && f.View != Leaderless && !IsFatal[f.Sign]
+	if led {
+		p.ledAt = f.At
+	}
+}
+
+// findFirstServing returns when the first run began to serve, or 0.
+func (p *process) findFirstServing() raftdiag.Stamp {
+	said, runs := p.FactsBy[p.m.Index], p.Runs[p.m.Index]
+	if i := slices.IndexFunc(said, WithSign(raftdiag.Serving)); i >= 0 && len(runs) > 0 && len(Between(runs, -Forever, said[i].At)) == 1 {
+		return said[i].At
+	}
+	return 0
+}
+
+// startsSoon reports whether the line of a start follows another line at once.
+func (p *process) startsSoon(f *Fact) bool {
+	return slices.ContainsFunc(Between(p.FactsBy[p.m.Index], f.At, f.At+p.Timeouts(AtOnce)), p.isStart)
+}
+
+// endStopInCalmRun ends an absence at the next start, if that run goes on until a moment
+// for long and without missing a leader.
+func (p *process) endStopInCalmRun(until raftdiag.Stamp) {
+	runs := p.Runs[p.m.Index]
+	if n := len(runs); p.stop != nil && p.isCalm && runs[n-1].Seq > p.stop.Seq && until-runs[n-1].At > p.Timeouts(Retried) {
+		p.endStop(runs[n-1].At + p.Timeouts(Missed))
+	}
 }
 
 // beginRun begins a run.
@@ -112,7 +147,10 @@ func (p *process) beginRun(f *Fact) {
 	}
 	f.BeginsRun = true
 	p.Runs[p.m.Index] = append(p.Runs[p.m.Index], f)
-	p.groups, p.hasView = map[string]bool{f.Group: true}, false
+	p.groups, p.hasView, p.isCalm = map[string]bool{f.Group: true}, false, true
+	if p.stop != nil && p.ledAt > p.stop.At && f.At-p.ledAt <= p.Timeouts(AtOnce)/10 {
+		p.endStop(f.At) // ovsdb-server prints its start after its first election
+	}
 }
 
 // endStop ends the absence that began with an orderly stop.
@@ -149,7 +187,8 @@ func (h *History) isSameStart(f *Fact) bool {
 	}
 	since := generic.Filter(Between(h.FactsBy[f.By.Index], first.At, f.At), func(x *Fact) bool { return first.Seq < x.Seq && x.Seq < f.Seq })
 	shows := func(list ...raftdiag.Sign) bool { return slices.ContainsFunc(since, WithSign(list...)) }
-	return !shows(raftdiag.ShuttingDown, raftdiag.Died) && (f.At-first.At <= h.Timeouts(AtOnce) || shows(raftdiag.RoleTaken) && !shows(raftdiag.Serving))
+	return !shows(raftdiag.ShuttingDown, raftdiag.Died) && (f.At-first.At <= h.Timeouts(AtOnce) ||
+		(shows(raftdiag.RoleTaken) || f.At-first.At <= h.Timeouts(Quiet)) && !shows(raftdiag.Serving))
 }
 
 // isDownSince reports whether the next line of a member after a moment is a start, no later than another moment.
@@ -210,14 +249,14 @@ func IsNear(list []raftdiag.Stamp, at, by raftdiag.Stamp) bool {
 	return i < len(list) && list[i] < at+by
 }
 
-// IsPlannedStop reports whether a member was stopped on purpose at a moment, and came back.
+// IsPlannedStop reports whether a member was stopped on purpose at a moment, and came back or was retired.
 func (h *History) IsPlannedStop(m *Member, at raftdiag.Stamp) bool {
 	if m == nil {
 		return false
 	}
 	list := h.PlannedStops[m.Index]
 	i := sort.Search(len(list), func(i int) bool { return list[i].To+h.Timeouts(Around) >= at })
-	return i < len(list) && list[i].From-h.Timeouts(Around) <= at
+	return i < len(list) && list[i].From-h.Timeouts(Around) <= at || h.IsRetired(m, at)
 }
 
 // addRestartOutage notes that a group had no leader until a line tells of one, since its leader started

@@ -60,3 +60,14 @@ func (h *History) IsBeforeStop(f *Fact) bool {
 	stop := h.FinalStop[f.By.Index]
 	return stop == nil || f.At < stop.At-h.Timeouts(Missed)
 }
+
+// IsPartOfStop reports whether a line comes with the last orderly stop of its process, with that
+// of the whole cluster, or after its node was retired.
+func (h *History) IsPartOfStop(f *Fact) bool {
+	stop := h.FinalStop[f.By.Index]
+	if stop == nil || f == stop || h.StartsAgain(f.By, stop.At) {
+		return h.IsRetired(f.By, f.At) && !f.BeginsRun && !f.ShowsLeader()
+	}
+	return f.At >= stop.At && (f.Sign != raftdiag.Died || f.Trouble == raftdiag.UnclearTrouble) && (f.Seq > stop.Seq || f.What() == raftdiag.Hint) ||
+		f.At >= h.ShutdownAt && !IsFatal[f.Sign] && h.IsAligned && f.By.FirstLineAt() <= h.ShutdownAt
+}

@@ -11,7 +11,7 @@ const (
 	Missed = 3    // a node that misses its leader this long has campaigned
 	Quiet  = 12   // after this long without trouble, the next trouble is another incident
 
-	longCalm = 600 // the same where the timeout is only a default
+	LongCalm = 600 // the same where the timeout is only a default
 	Retried  = 60  // a client that gave up a write has tried again by then
 
 	Repeated         = 3   // what happens this often repeats itself

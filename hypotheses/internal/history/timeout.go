@@ -100,6 +100,8 @@ func (e *Evidence) measureTimeout() {
 		case f.Sign == raftdiag.CampaignBegun:
 			if old, ok := last[k]; ok && f.At > old && (!e.HasStamps || f.At-old <= longestWait) {
 				switch {
+				case f.Duration > 0 && f.At-old > Missed*raftdiag.Stamp(f.Duration): // it heard a leader in between
+					early = append(early, raftdiag.Stamp(f.Duration))
 				case !young[f.By]:
 					gaps = append(gaps, f.At-old)
 				case again[k]:
@@ -136,5 +138,5 @@ func (h *History) SeparatesIncidents(calm raftdiag.Stamp) bool {
 	if h.IsTimeoutKnown {
 		return calm > h.Timeouts(Quiet)
 	}
-	return h.HasStamps && calm > h.Timeouts(longCalm)
+	return h.HasStamps && calm > h.Timeouts(LongCalm)
 }

@@ -6,14 +6,14 @@ var linkCauses = []*Cause{
 	{
 		Name: "partition", sentence: "no messages pass between %s and the others",
 		ofMember: []weight{
-			{see: cutOff, yes: strong}, {see: leftBehind, yes: strong + weak}, {see: unheard, yes: strong}, {see: hearsNobody, yes: weak}, {see: othersLive, yes: strong - weak}, {see: unanswered, yes: weak},
+			{see: splits, yes: 2 * proves}, {see: cutOff, yes: strong}, {see: leftBehind, yes: strong + weak}, {see: unheard, yes: strong}, {see: hearsNobody, yes: weak}, {see: othersLive, yes: strong - weak}, {see: unanswered, yes: weak},
 			{see: heard, yes: against}, {see: hearsSuccessor, yes: against}, {see: answered, yes: against}, {see: onlyRefused, yes: against}, {see: halfAnswered, yes: against}, {see: comesAndGoes, yes: against},
 			{see: refuses, yes: against}, {see: restarts, yes: against}, {see: foundAgain, yes: against},
 			{see: keepsRunning, yes: excludes}, {see: dies, yes: excludes}, {see: resumes, yes: excludes}, {see: othersStandStill, yes: excludes},
 		},
 		ofGroup: []weight{
 			{see: allCampaign, yes: proves, no: excludes}, {see: unanswered, yes: strong, no: against, canShow: areVotesShown}, {see: timesOut, yes: strong},
-			{see: lateAnswers, yes: against}, {see: winsInVain, yes: against},
+			{see: lateAnswers, yes: against}, {see: winsInVain, yes: against}, {see: splits, yes: excludes}, // then it is of the smaller part
 		},
 	},
 	{
@@ -33,13 +33,13 @@ var linkCauses = []*Cause{
 		},
 		ofGroup: []weight{
 			{see: allCampaign, yes: proves, no: excludes, canShow: hasWorkingLink}, {see: allLinksWeak, yes: proves - weak}, {see: halfAnswered, yes: strong},
-			{see: timesOut, yes: weak}, {see: lateAnswers, yes: against},
+			{see: timesOut, yes: weak}, {see: lateAnswers, yes: against}, {see: splits, yes: excludes},
 		},
 	},
 	{
 		Name: "slow-network", sentence: "messages between %s and the others arrive late",
 		ofMember: []weight{{see: lateAnswers, yes: strong, no: excludes}, {see: unheard, yes: weak}},
-		ofGroup:  []weight{{see: allCampaign, yes: proves, no: excludes, canShow: hasWorkingLink}, {see: allLinksWeak, yes: proves - weak}, {see: lateAnswers, yes: 2 * strong}, {see: winsInVain, yes: strong}},
+		ofGroup:  []weight{{see: allCampaign, yes: proves, no: excludes, canShow: hasWorkingLink}, {see: allLinksWeak, yes: proves - weak}, {see: lateAnswers, yes: 2 * strong}, {see: winsInVain, yes: strong}, {see: splits, yes: excludes}},
 	},
 	{
 		Name: "flapping-link", sentence: "the links of %s go up and down",

@@ -88,7 +88,7 @@ func seeNoLeader(c *Incident, m *history.Member) []*history.Fact {
 // says that there is none: a quorum answers.
 func (c *Incident) isLeaderFoundSoon(f *history.Fact) bool {
 	return slices.ContainsFunc(history.Between(c.Facts, f.At, f.End+c.Timeouts(history.Around)), func(x *history.Fact) bool {
-		return x.Seq > f.Seq && x.Group == f.Group && (x.View == history.Leads || x.View == history.KnowsLeader)
+		return x.Seq > f.Seq && x.Group == f.Group && x.ShowsLeader()
 	})
 }
 

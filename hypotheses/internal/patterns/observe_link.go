@@ -30,6 +30,7 @@ var (
 	leftBehind     = &observation{"the others elected another, and it learned of that late", func(c *Incident, m *history.Member) []*history.Fact {
 		return c.OwnLines(m, func(f *history.Fact) bool { return m != nil && c.LateLosses[f] })
 	}}
+	splits          = &observation{"all links between two parts of the cluster are lost together, and those within each part hold", seeSplit}
 	timesOut        = &observation{"connections time out", seeTimeouts}
 	allLinksWeak    = &observation{"every node misses the others at times, and still there is a leader", seeAllLinksWeak}
 	comesAndGoes    = &observation{"its connections fail and recover, and it has a leader in between", seeComingAndGoing}
@@ -282,7 +283,9 @@ func seeIgnored(c *Incident, m *history.Member) []*history.Fact {
 }
 
 func seeLateAnswers(c *Incident, m *history.Member) []*history.Fact {
-	late := c.OwnLines(m, history.WithSign(raftdiag.LowerTermIgnored))
+	late := c.OwnLines(m, func(f *history.Fact) bool { // a request of an old term is what any node sends that was away
+		return f.Sign == raftdiag.LowerTermIgnored && f.Type != raftdiag.MsgVote && f.Type != raftdiag.MsgPreVote
+	})
 	yes, no := c.splitCampaigns(m)
 	if n := history.CountEvents(late, c.Timeouts(history.AtOnce)); n >= history.Repeated && float64(n) >= history.ChanceShare*float64(len(yes)+len(no)) {
 		return late
@@ -346,6 +349,56 @@ func seeAllLinksWeak(c *Incident, _ *history.Member) []*history.Fact {
 		return nil
 	}
 	return list
+}
+
+// A split is a moment at which all links between two parts of the voters are lost, in
+// both directions, and none within a part.
+type split struct {
+	minority []*history.Member
+	lines    []*history.Fact
+}
+
+// findSplits returns the splits of the incident.
+func (c *Incident) findSplits() (list []split) {
+	voters, size := c.Voters("")
+	if size < history.Repeated || len(voters) < size {
+		return nil
+	}
+	lost := generic.Filter(c.Troubles, func(f *history.Fact) bool {
+		return f.Sign == raftdiag.LinkDown && f.About != nil && f.HasTrouble(raftdiag.NoTrouble, raftdiag.TimedOut, raftdiag.NoRoute)
+	})
+	for _, first := range history.FirstOfEach(lost, c.Timeouts(history.Missed)) {
+		lines := history.Between(lost, first.At, first.At+c.Timeouts(history.Missed))
+		isCut := map[[2]*history.Member]bool{}
+		for _, f := range lines {
+			isCut[[2]*history.Member{f.By, f.About}] = true
+		}
+		isFar := func(m *history.Member) bool { return isCut[[2]*history.Member{first.By, m}] }
+		isClean := slices.ContainsFunc(voters, isFar)
+		for _, a := range voters {
+			for _, b := range voters {
+				isClean = isClean && isCut[[2]*history.Member{a, b}] == (isFar(a) != isFar(b))
+			}
+		}
+		if isClean {
+			isFarSmaller := 2*len(generic.Filter(voters, isFar)) <= size
+			list = append(list, split{generic.Filter(voters, func(m *history.Member) bool { return isFar(m) == isFarSmaller }), lines})
+		}
+	}
+	return list
+}
+
+// seeSplit finds the splits that leave a member in the minority, or all for nil. One node's
+// links also fail together for other reasons, so that counts only where it befalls several in turn.
+func seeSplit(c *Incident, m *history.Member) (out []*history.Fact) {
+	list := c.findSplits()
+	isInTurn := len(list) >= history.Repeated && slices.ContainsFunc(list, func(s split) bool { return s.minority[0] != list[0].minority[0] })
+	for _, s := range list {
+		if (len(s.minority) > 1 || isInTurn) && (m == nil || slices.Contains(s.minority, m)) {
+			out = append(out, generic.Filter(s.lines, func(f *history.Fact) bool { return m == nil || f.By == m })...)
+		}
+	}
+	return out
 }
 
 func seeComingAndGoing(c *Incident, m *history.Member) []*history.Fact {

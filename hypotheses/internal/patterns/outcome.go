@@ -142,7 +142,7 @@ func (t *ExplainedIncident) hasQuorumReturned(group string, dead []*history.Memb
 		start := runs[len(runs)-1].At
 		stays := !slices.ContainsFunc(t.LinesMissing(m), func(f *history.Fact) bool { return f.End > start+t.Timeouts(history.Missed) })
 		return start > t.From && stays && slices.ContainsFunc(history.Between(t.Facts, start, t.ShutdownAt), func(f *history.Fact) bool {
-			return f.Group == group && (f.View == history.Leads || f.View == history.KnowsLeader)
+			return f.Group == group && f.ShowsLeader()
 		})
 	})
 	return size-len(dead)+len(back) >= t.Quorum(group) && !t.IsLeaderlessAtEnd(group)

@@ -1,0 +1,84 @@
+package history
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+)
+
+// findRetirements finds the members that were taken out on purpose, from their orderly stop or
+// their removal on. The removal of a member that is then left running, with no other in its place,
+// may be a mistake and stays trouble.
+func (h *History) findRetirements() {
+	h.Retirements = make([]*Span, len(h.Members))
+	h.Additions = generic.Filter(h.Facts, h.isAddition)
+	for _, m := range h.Members {
+		about := h.FactsAbout[m.Index]
+		i := slices.IndexFunc(about, WithSign(raftdiag.MemberRemoved))
+		if i < 0 || !h.IsAligned {
+			continue
+		}
+		removal := about[i]
+		s := &Span{From: removal.At, To: Forever, First: removal}
+		successors := Between(h.Additions, removal.At-h.Timeouts(LongCalm), Forever)
+		if k := slices.IndexFunc(successors, func(f *Fact) bool { return f.About == m && f.Seq > removal.Seq }); k >= 0 {
+			s.To = successors[k].At + h.Timeouts(Missed) // its successor has its name
+			if runs := Between(h.Runs[m.Index], successors[k].At, Forever); len(runs) > 0 {
+				s.To = runs[0].At + h.Timeouts(Missed)
+			}
+		} else if h.StartsAgain(m, removal.At) {
+			continue // somebody wants it to be a member
+		}
+		stop := h.FinalStop[m.Index]
+		isStopped := stop != nil && stop.At < removal.At-h.Timeouts(Around)
+		isReplaced := slices.ContainsFunc(successors, func(f *Fact) bool { return f.About != m })
+		isMissed := slices.ContainsFunc(Between(about, removal.At-h.Timeouts(Quiet), removal.At-h.Timeouts(Around)), func(f *Fact) bool { return IsLink[f.Sign] })
+		isLetGo := !isMissed && (!s.IsOpen() || !m.HasLog() && h.HasLeaderSince(removal.At))
+		if !isReplaced && !isStopped && !isLetGo {
+			continue
+		}
+		if isStopped {
+			s.From = stop.At
+		}
+		if h.Retirements[m.Index] = s; s.IsOpen() {
+			h.FinalStop[m.Index] = nil
+		}
+		for _, f := range Between(h.FactsBy[m.Index], removal.At, s.To-h.Timeouts(Missed)) {
+			f.View = NoView // a former member has no say in who leads
+		}
+	}
+}
+
+// isAddition reports whether a line tells of a new member of a running cluster: it says so, or it
+// is the first to name that node and comes with a new configuration.
+func (h *History) isAddition(f *Fact) bool {
+	if f.About == nil || f.About == f.By {
+		return false
+	}
+	isNew := f.Sign == raftdiag.NamesPeer && h.FactsAbout[f.About.Index][0].At == f.At &&
+		slices.ContainsFunc(Between(h.FactsBy[f.By.Index], f.At-h.Timeouts(AtOnce), f.At), func(x *Fact) bool { return x.Sign == raftdiag.Membership && x.Has(raftdiag.HasConfig) })
+	return (isNew || f.Sign == raftdiag.MemberAdded) && !h.IsOfStart(f)
+}
+
+// IsRetired reports whether a member is out on purpose at a moment. m may be nil.
+func (h *History) IsRetired(m *Member, at raftdiag.Stamp) bool {
+	if m == nil || h.Retirements[m.Index] == nil {
+		return false
+	}
+	s := h.Retirements[m.Index]
+	return s.From-h.Timeouts(Around) <= at && at <= s.To
+}
+
+// IsOfStart reports whether a line comes before its process has known a leader for a while. The
+// changes of members that it prints then are read from its stored log, or found the cluster.
+func (h *History) IsOfStart(f *Fact) bool {
+	runs := Between(h.Runs[f.By.Index], -Forever, f.At)
+	if len(runs) == 0 {
+		return false
+	}
+	start := runs[len(runs)-1].At
+	knows := h.KnewLeaderAt[f.By.Index]
+	i, _ := slices.BinarySearch(knows, start)
+	return f.At <= start+h.Timeouts(Quiet) && (i == len(knows) || f.At <= knows[i]+h.Timeouts(Missed))
+}
