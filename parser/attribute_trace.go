@@ -70,11 +70,11 @@ type heldFailure struct {
 // between them, and an exception's message may have several lines.
 const maxTraceGap = 6
 
-// canHaveTrace reports whether an item is a failure that a Java program may have logged.
+// canHaveTrace reports whether an item is a failure that a Java or Erlang program may have logged.
 func (it *item) canHaveTrace() bool {
 	s := it.ev.Symptom
 	return s != nil && s.Sign != raftdiag.OtherLine && (s.Level >= raftdiag.Warn || it.role == traceLine) &&
-		(it.dialect == kafkaRaft || it.dialect == otherRaft || it.dialect == customDialect || it.dialect == anyDialect)
+		(it.dialect == kafkaRaft || it.dialect == rabbitRa || it.dialect == otherRaft || it.dialect == customDialect || it.dialect == anyDialect)
 }
 
 // emitOrHoldFailure passes a symptom on, but keeps a failure until its trace is seen.

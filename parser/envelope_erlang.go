@@ -36,6 +36,7 @@ func readErlang(p *reader, r *record) bool {
 			return false
 		}
 		r.level, r.msg = level, s[end+pid+1:]
+		r.isIndented = ascii.HasPrefix(r.msg, "  ")
 		return true
 	}
 	for _, name := range erlangLevels {

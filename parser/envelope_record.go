@@ -31,6 +31,7 @@ type record struct {
 	ofRaft     bool // the line of code that wrote it is of etcd's transport or log
 	nested     bool // it was found within another one
 	isHeadless bool // its words were found without any known head
+	isIndented bool // it continues the message of an Erlang process
 
 	guess stamp.Guess // of its time
 	zone  stamp.Zone

@@ -107,6 +107,9 @@ func (p *reader) recorded(rec *record, it *item) outcome {
 			return got
 		}
 	}
+	if isErlangDetail(rec) {
+		return p.readErlangDetail(rec, it)
+	}
 	if got := p.readAfterPrefix(rec, it); got == raft {
 		if it.dialect == kafkaRaft || !isKafkaClass(rec.logger) {
 			return raft

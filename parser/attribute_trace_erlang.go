@@ -1,0 +1,62 @@
+package parser
+
+import (
+	"bytes"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
+
+// Erlang reports a crash over many lines, each of which RabbitMQ prints with the same head:
+//
+//	[error] <0.240.0>   crasher:
+//	[error] <0.240.0>     initial call: ra_log_wal:init/1
+//	[error] <0.240.0>     exception exit: {{badmatch,
+//	[error] <0.240.0>                          {error,emfile}},
+//	[error] <0.240.0>                      [{ra_log_wal,validate_checksum,4,[]}]}
+//	[error] <0.240.0>     messages: [{timeout,flush}]
+//
+// A rule reads the line that says what failed. The others are read as the lines of a trace
+// (attribute_trace.go), so that the names in a stack, a mailbox or a state are not taken for errors.
+
+// erlangReasonHeads begin the reason in the report of a process, of its supervisor, of a
+// server that terminates, and of a failed boot.
+var erlangReasonHeads = []string{"exception exit: ", "exception error: ", "exception throw: ", "reason: ", "** {", "error:", "exit:", "throw:"}
+
+// isErlangDetail reports whether a record is a further line of an Erlang report.
+func isErlangDetail(rec *record) bool {
+	return rec.env == erlang && rec.level >= raftdiag.Warn && (rec.isIndented || hasErlangReasonHead(rec.msg))
+}
+
+func hasErlangReasonHead(msg []byte) bool {
+	return slices.ContainsFunc(erlangReasonHeads, func(head string) bool { return ascii.HasPrefix(msg, head) })
+}
+
+// findErlangReason returns the reason in a line of a report, or nil. A long reason is wrapped,
+// and of its further lines only an error of the operating system counts.
+func findErlangReason(msg []byte) []byte {
+	if hasErlangReasonHead(msg) {
+		return msg
+	}
+	if bytes.Contains(msg, []byte(",e")) {
+		switch troubleOf(msg) {
+		case raftdiag.DiskFull, raftdiag.DiskBroken, raftdiag.PermissionDenied, raftdiag.TooManyFiles,
+			raftdiag.OutOfMemory, raftdiag.PortInUse, raftdiag.AddressNotLocal:
+			return msg
+		}
+	}
+	return nil
+}
+
+// readErlangDetail makes an item of a report's line that no rule reads. A full or broken
+// disk counts whichever process has met it.
+func (p *reader) readErlangDetail(rec *record, it *item) outcome {
+	reason := findErlangReason(rec.msg)
+	if t := troubleOf(reason); (t == raftdiag.DiskFull || t == raftdiag.DiskBroken) && p.readUnknownError(rec, it) {
+		it.role = traceLine
+		return raft
+	}
+	rec.msg = nil // its words are not guessed at
+	return p.setTraceLine(rec, it, reason)
+}
