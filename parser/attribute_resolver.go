@@ -575,6 +575,9 @@ func (r *resolver) emitSymptom(it *item) {
 		s.events++
 		s.formats[it.dialect][it.env]++
 		s.countStamp(e.Time)
+		if y := e.Symptom; y != nil && y.Sign == raftdiag.UnknownError && y.Condition == "" && it.dialect != freeformDialect {
+			y.Condition = "unknown-error" // a rule knows whose line it is, so it is judged even alone
+		}
 	} else if e.Time != raftdiag.NoStamp {
 		s.lastOther = max(s.lastOther, e.Time)
 	}

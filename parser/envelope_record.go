@@ -20,6 +20,7 @@ type record struct {
 	writer     string // what a collector calls the process
 	level      raftdiag.Level
 	logger     []byte // the component that logs: etcdserver, raft, agent.server.raft
+	caller     []byte // the file and line in a JSON record of zap
 	msg        []byte
 	fields     []field // what stands beside the message, in order
 	self       []byte  // the node, where the envelope names it
@@ -287,7 +288,7 @@ func readJSONRecord(p *reader, r *record) bool {
 		if k == "caller" {
 			coded = true
 			r.system = r.system || isEtcdCaller(textOf(v))
-			r.ofRaft = isRaftCaller(textOf(v))
+			r.ofRaft, r.caller = isRaftCaller(textOf(v)), textOf(v)
 		} else if coded && k == "host" {
 			part = fieldPart
 		}

@@ -2,6 +2,7 @@ package parser
 
 import (
 	"bytes"
+	"strings"
 
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
@@ -75,3 +76,12 @@ func hasSystemHead(s []byte) bool {
 }
 
 var levelStart = [256]bool{'T': true, 'D': true, 'I': true, 'W': true, 'E': true}
+
+// mayBeOfFile reports whether a rule's logger fits a record by its caller. A logger that
+// is no file of Go fits any record that names none.
+func (r *record) mayBeOfFile(logger string) bool {
+	if !strings.HasSuffix(logger, ".go") {
+		return len(r.logger) == 0
+	}
+	return bytes.Contains(r.caller, bytesOf(logger))
+}

@@ -120,6 +120,7 @@ func (p *reader) readZapRecord(r *record) bool {
 	}
 	r.level, _ = raftdiag.LevelByName(stringOf(head[0]))
 	r.time, _ = p.clock.Read(head[1])
+	r.caller = head[2]
 	r.msg, r.env, r.system, r.ofRaft = head[3], jsonLog, true, r.level >= raftdiag.Warn && isRaftCaller(head[2])
 	return string(s[i:]) == "}"
 }

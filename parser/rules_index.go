@@ -146,7 +146,7 @@ func (x *ruleIndex) fitting(p *reader, rec *record, e *raftdiag.Event, least int
 		if !r.hasFields(rec) {
 			continue
 		}
-		if logger := r.logger(); logger != "" && len(rec.logger) > 0 && !bytes.Contains(rec.logger, bytesOf(logger)) {
+		if logger := r.logger(); logger != "" && len(rec.logger)+len(rec.caller) > 0 && !bytes.Contains(rec.logger, bytesOf(logger)) && !rec.mayBeOfFile(logger) {
 			continue
 		}
 		captures, ok := r.t.Fit(rec.msg, p.captures[:0])

@@ -246,7 +246,7 @@ func (t *Timelines) collectSpeakers(feeds []*feed, node func(source, writer, gro
 			// known system names the node, the step that failed, or what became of its log.
 			if !slices.ContainsFunc(sp.Seen, func(s Sighting) bool {
 				isAlone := s.Kind == raftdiag.Panicked && s.Pos.Line <= firstLines && (s.Has(raftdiag.HasLast) || storageerr.Of(s.Text) != raftdiag.NoTrouble)
-				return isAlone || s.Kind == raftdiag.SymptomSeen && s.Symptom.Sign != raftdiag.UnknownError && (s.Symptom.Sign != raftdiag.Died && s.Symptom.Sign != raftdiag.StorageBroken ||
+				return isAlone || s.Kind == raftdiag.SymptomSeen && (s.Symptom.Sign != raftdiag.UnknownError || s.Symptom.Condition != "") && (s.Symptom.Sign != raftdiag.Died && s.Symptom.Sign != raftdiag.StorageBroken ||
 					s.Symptom.Trouble == raftdiag.Corrupted || s.Symptom.What != "" || s.Symptom.Condition != "" || len(s.Symptom.Self) > 0 || s.Has(raftdiag.HasCommit) || s.Has(raftdiag.HasLast))
 			}) {
 				if only := sp.hinting(); only != nil {
