@@ -516,7 +516,7 @@ func (v *view) addProof(a *raftdiag.Answer, lines ...*history.Fact) {
 			if v.reasons[f.Trouble.String()] != nil && strings.HasSuffix(q.Text, "…") && !strings.Contains(q.Text, f.Text) {
 				q.Says = phrase.Shorten(f.Text) // the quote is cut before its reason
 			}
-			a.Proof = check.AddQuotes(a.Proof, q)
+			a.Proof = check.AddQuotes(check.AddQuotes(a.Proof, q), v.quoteException(f, q)...)
 		}
 	}
 }
