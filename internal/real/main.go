@@ -27,6 +27,7 @@ func main() {
 const usage = `usage: real list [PATTERN...]
        real record [-o DIR] [-j N] [-skip] [PATTERN...]
        real check -raftdiag FILE [-v] [DIR...]
+       real drill -raftdiag FILE [-o DIR] [-j N] [-rounds N] [-table FILE] [-repaired PERCENT] [PATTERN...]
        real index DIR
        real pack -o DIR RECORDING...
 
@@ -47,6 +48,8 @@ func run(ctx context.Context, args []string) error {
 		return runRecord(ctx, args)
 	case "check":
 		return runCheck(ctx, args)
+	case "drill":
+		return runDrills(ctx, args)
 	case "pack":
 		return runPack(args)
 	case "index":

@@ -77,6 +77,10 @@ func newRouter(n int) (*router, error) {
 
 func (r *router) ip(i int) string { return fmt.Sprintf("10.%d.%d.%d", r.subnet[0], r.subnet[1], 11+i) }
 
+// secondAddress is how far a node's second address is from its first. Packets to both reach
+// the node's device, which has only one of them at a time.
+const secondAddress = 100
+
 func (r *router) Listen(i int) (string, string) {
 	a := net.JoinHostPort(r.ip(i), "2380")
 	return a, a
@@ -121,7 +125,7 @@ func (r *router) carry(i int) {
 		if n < 20 || buf[0]>>4 != 4 {
 			continue
 		}
-		to := int(buf[19]) - 11
+		to := (int(buf[19]) - 11) % secondAddress
 		line := r.lines[[2]int{i, to}]
 		if line == nil || buf[17] != r.subnet[0] || buf[18] != r.subnet[1] {
 			continue

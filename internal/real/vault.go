@@ -41,24 +41,26 @@ func (s *vault) unseal(ctx context.Context, c *Cluster, i int) error {
 	return s.call(ctx, c, i, "PUT", "/v1/sys/unseal", object{"key": s.key}, nil)
 }
 
-// initialise makes the first node a cluster, and keeps its key and token.
-func (s *vault) initialise(ctx context.Context, c *Cluster) error {
+// initialiseVault makes the first node a cluster, and sends its token with later requests.
+func (s *server) initialiseVault(ctx context.Context, c *Cluster) (key, token string, err error) {
 	var made struct {
 		Keys  []string
 		Token string `json:"root_token"`
 	}
 	if err := s.callWithin(ctx, bootTime, c, 0, "PUT", "/v1/sys/init", object{"secret_shares": 1, "secret_threshold": 1}, &made); err != nil {
-		return err
+		return "", "", err
 	}
-	s.key = made.Keys[0]
 	s.header.Store("X-Vault-Token", made.Token)
-	return nil
+	return made.Keys[0], made.Token, nil
 }
 
 // Leader initialises and unseals a new cluster first.
 func (s *vault) Leader(ctx context.Context, c *Cluster) int {
-	if s.key == "" && s.initialise(ctx, c) != nil {
-		return -1
+	if s.key == "" {
+		var err error
+		if s.key, _, err = s.initialiseVault(ctx, c); err != nil {
+			return -1
+		}
 	}
 	for i := range c.Nodes {
 		var status struct{ Sealed bool }

@@ -1,0 +1,146 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"time"
+)
+
+// A Drill is an outage that raftdiag's steps are to repair.
+type Drill struct {
+	Product  string // see newProduct
+	Name     string
+	Outage   string // in a sentence, for the table
+	Machines int    // 3 if 0
+
+	Prepare func(*Stage) // before the first start
+	Break   func(*Stage) // on a cluster that has taken its first writes
+
+	Causes []string // the names that are right for it
+	Facts  []string // words of the conditions that hold, beside nodeFacts
+	Chores []chore
+	Doomed int // acknowledged writes that no repair can keep
+}
+
+func (d *Drill) path() string { return d.Product + "/" + d.Name }
+
+// An Outcome is how a drill ended.
+type Outcome struct {
+	Drill        *Drill
+	First, Last  answer // before the first step, and after the last
+	Rounds       int
+	IsRepaired   bool // every remaining machine takes writes, and no more than the doomed ones are lost
+	Acknowledged int
+	Lost         int // as far as the machines can be read
+	IsWarned     bool
+	Chores       []string
+	Problem      error // why it is not repaired
+}
+
+// isHarmed reports whether writes were lost that no step had announced.
+func (o *Outcome) isHarmed() bool { return o.Lost > 0 && !o.IsWarned }
+
+const firstWrites = 100
+
+// run stages the outage and follows raftdiag for at most so many rounds. Each round's logs and a transcript are left in dir.
+// An error means that the drill itself failed.
+func (d *Drill) run(ctx context.Context, raftdiag, dir string, rounds int) (*Outcome, error) {
+	if d.Machines == 0 {
+		d.Machines = 3
+	}
+	site, err := newSite(ctx, newProduct(d.Product), d.Machines)
+	if err != nil {
+		return nil, err
+	}
+	defer site.close()
+	if err := os.RemoveAll(dir); err != nil {
+		return nil, err
+	}
+	s := &Stage{Site: site}
+	if d.Prepare != nil {
+		d.Prepare(s)
+	}
+	s.form()
+	s.write(firstWrites, 1)
+	s.do(func() error { d.Break(s); return s.err })
+	broken := time.Now()
+	s.knock()
+	s.wait(time.Until(broken.Add(s.product.notice)))
+	if s.err != nil {
+		s.saveLogs(dir) // they tell why
+		return nil, fmt.Errorf("stage the outage: %w", s.err)
+	}
+
+	var transcript bytes.Buffer
+	o := &operator{Stage: s, drill: d, transcript: &transcript}
+	out := &Outcome{Drill: d}
+	for ; ; out.Rounds++ {
+		if out.Last, err = s.ask(raftdiag, filepath.Join(dir, fmt.Sprintf("round-%d", out.Rounds+1))); err != nil {
+			return nil, err
+		}
+		fmt.Fprintf(&transcript, "\n== %s, %s (%s): %s\n", out.Last.State, out.Last.Cause, out.Last.Certainty, out.Last.Headline)
+		if out.Rounds == 0 {
+			out.First = out.Last
+		}
+		if out.IsRepaired || out.Rounds == rounds {
+			break
+		}
+		o.follow(&out.Last)
+		out.Problem = retry(ctx, 2*s.product.notice, func() (err error) {
+			if out.Lost, err = s.checkWrites(); err == nil && out.Lost > d.Doomed {
+				err = fmt.Errorf("%d acknowledged writes are missing", out.Lost)
+			}
+			return err
+		})
+		if out.IsRepaired = out.Problem == nil; out.IsRepaired {
+			s.wait(s.product.notice / 2) // for the lines that show it
+		} else {
+			fmt.Fprintf(&transcript, "not repaired: %v\n", out.Problem)
+		}
+	}
+	out.Acknowledged, out.IsWarned, out.Chores = len(s.acknowledged), o.isWarned, o.chores
+	if s.err != nil {
+		return nil, s.err
+	}
+	return out, os.WriteFile(filepath.Join(dir, "transcript.txt"), transcript.Bytes(), 0o644)
+}
+
+// saveLogs copies the journals of the remaining machines into dir, and returns the copies.
+func (s *Site) saveLogs(dir string) (files []string, err error) {
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return nil, err
+	}
+	for _, m := range s.remaining() {
+		file := filepath.Join(dir, m.name+".log")
+		if err := copyFile(s.journal(m), file); err == nil {
+			files = append(files, file)
+		} else if !os.IsNotExist(err) { // its server was never started
+			return nil, err
+		}
+	}
+	return files, nil
+}
+
+// ask gives raftdiag the logs, which it saves in dir.
+func (s *Site) ask(raftdiag, dir string) (answer, error) {
+	files, err := s.saveLogs(dir)
+	if err != nil {
+		return answer{}, err
+	}
+	return askRaftdiag(s.ctx, raftdiag, files)
+}
+
+// askRaftdiag returns raftdiag's answer to some logs.
+func askRaftdiag(ctx context.Context, raftdiag string, files []string) (answer, error) {
+	out, failed := exec.CommandContext(ctx, raftdiag, append([]string{"analyze", "-o", "json"}, files...)...).Output() // it fails for every fault
+	var report struct{ Answer *answer }
+	if err := json.Unmarshal(out, &report); err != nil || report.Answer == nil {
+		return answer{}, fmt.Errorf("run %s: no answer (%v)", raftdiag, failed)
+	}
+	return *report.Answer, nil
+}

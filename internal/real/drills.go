@@ -1,0 +1,227 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"time"
+)
+
+// drills are all that can be run. The slow products come first.
+func drills() []*Drill {
+	return slices.Concat(
+		onProduct("vault", sealed, majorityLost, twoKilled),
+		onProduct("consul", replacedEmpty, recoveryRefused),
+		onProduct("nomad", majorityLost, readdressed, wrongPeersID),
+		onProduct("nats", twoKilled, replacedEmpty),
+		onProduct("etcd-3.6", majorityLost, survivorRestarted, survivorLags, newestRestarted, twoEmpty, addedToOne, addedWithTypo, readdressed,
+			certificatesExpired, quotaByKeys, quotaByHistory, logDamaged, onlyLogCut, onlyDatabaseDamaged, restoredAlone, twoFaults, forcedLagging),
+		onProduct("etcd-3.5", survivorRestarted, newestRestarted, logDamaged, quotaByHistory),
+		onProduct("etcd-debian", twoKilled, survivorRestarted, quotaByHistory),
+	)
+}
+
+func onProduct(name string, outages ...Drill) (list []*Drill) {
+	for _, d := range outages {
+		d.Product = name
+		list = append(list, &d)
+	}
+	return list
+}
+
+var noQuorum = []string{"quorum-lost", "dead-voters", "node-down", "unreachable"}
+
+// Outages of every product.
+var (
+	twoKilled = Drill{Name: "two-killed", Outage: "2 of 3 servers are killed", Causes: noQuorum, Break: func(s *Stage) { s.kill(1, 2) }}
+
+	majorityLost = Drill{Name: "majority-lost", Outage: "2 of 3 machines are lost for good", Causes: noQuorum, Break: func(s *Stage) { s.lose(1, 2) }}
+
+	readdressed = Drill{Name: "readdressed", Outage: "all machines have new addresses", Causes: []string{"address-changed", "wrong-peer-address"},
+		Facts: []string{"old addresses are gone"}, Break: func(s *Stage) {
+			s.stop(1, 2, 3)
+			s.readdress()
+			s.start(1, 2, 3)
+		}}
+
+	replacedEmpty = Drill{Name: "replaced-empty", Outage: "2 of 3 are lost, and 2 empty servers with new names are started", Causes: noQuorum, Break: replaceTwo}
+)
+
+func replaceTwo(s *Stage) {
+	s.lose(1, 2)
+	s.add()
+	s.add()
+	s.start(4, 5)
+}
+
+// Outages of Vault, Consul and Nomad.
+var (
+	sealed = Drill{Name: "sealed", Outage: "2 of 3 are restarted and not unsealed", Causes: []string{"sealed"}, Break: func(s *Stage) { s.restart(2, 3) }}
+
+	recoveryRefused = Drill{Name: "recovery-refused", Outage: "as before, and peers.json is given to the empty servers too", Causes: []string{"recovery-refused"},
+		Facts: []string{"started empty"}, Break: func(s *Stage) {
+			replaceTwo(s)
+			s.wait(10 * sec)
+			s.stop(3, 4, 5)
+			s.sh(`for m in m3 m4 m5; do ssh $m 'printf "{\"id\":\"%s\",\"address\":\"%s:8300\"}\n" $(cat /opt/consul/node-id) $(hostname -i)'; done | paste -sd, | sed 's/.*/[&]/' >/opt/consul/raft/peers.json`, 3, 4, 5)
+			s.start(3, 4, 5)
+		}}
+
+	wrongPeersID = Drill{Name: "wrong-peers-id", Outage: "2 of 3 are lost, and peers.json has a wrong id", Causes: []string{"not-a-voter", "membership-mismatch"},
+		Facts: []string{"peers.json"}, Break: func(s *Stage) {
+			s.lose(1, 2)
+			s.wait(10 * sec)
+			s.stop(3)
+			s.sh(`echo '[{"id":"5f0c1b7e-52d3-4a19-8c66-0d9e7a41b2c8","address":"`+s.m(3).ip+`:4647"}]' >/opt/nomad/data/server/raft/peers.json`, 3)
+			s.start(3)
+		}}
+)
+
+// Outages of etcd.
+var (
+	survivorRestarted = Drill{Name: "survivor-restarted", Outage: "2 of 3 are lost for good, and the third is restarted", Causes: noQuorum, Break: func(s *Stage) {
+		s.lose(1, 2)
+		s.wait(4 * sec)
+		s.restart(3)
+	}}
+
+	survivorLags = Drill{Name: "survivor-lags", Outage: "3 of 5 are lost for good, and a survivor lacks 100 writes", Machines: 5, Causes: noQuorum, Break: loseThreeOfFive}
+
+	newestRestarted = Drill{Name: "newest-restarted", Outage: "3 of 5 are lost, a survivor lags, and the other is restarted", Machines: 5, Causes: noQuorum, Break: func(s *Stage) {
+		loseThreeOfFive(s)
+		s.wait(4 * sec)
+		s.restart(5)
+	}}
+
+	twoEmpty = Drill{Name: "two-empty", Outage: "2 of 3 come back empty while the third is off, and take 20 writes", Causes: []string{"log-lost"},
+		Facts: []string{"writes that only m3 has"}, Doomed: 20, Break: func(s *Stage) {
+			s.stop(3, 2, 1)
+			s.wipe(1, 2)
+			s.start(1, 2)
+			s.write(20, 1)
+		}}
+
+	addedToOne = Drill{Name: "added-to-one", Outage: "a member is added to a cluster of one and never started", Machines: 1, Causes: append([]string{"ghost-voters"}, noQuorum...),
+		Break: func(s *Stage) { s.sh("etcdctl member add m2 --peer-urls=http://"+s.router.ip(1)+":2380", 1) }}
+
+	addedWithTypo = Drill{Name: "added-with-typo", Outage: "a third member is added with a wrong port, and cannot start", Machines: 2,
+		Causes: []string{"ghost-voters", "membership-mismatch", "join-incomplete", "wrong-peer-address"}, Facts: []string{"wrong peer URL"}, Break: func(s *Stage) {
+			s.wait(5 * sec) // etcd adds no member to a cluster that has just formed
+			s.sh("etcdctl member add m3 --peer-urls=http://"+s.router.ip(2)+":2381", 1)
+			s.founders = 3
+			s.add()
+			s.sh("echo ETCD_INITIAL_CLUSTER_STATE=existing >>/etc/default/etcd", 3)
+			s.start(3)
+		}}
+
+	certificatesExpired = expiringCertificates()
+
+	quotaByKeys = Drill{Name: "quota-by-keys", Outage: "live keys fill the quota", Causes: []string{"quota-exceeded"}, Facts: []string{"keys themselves"},
+		Prepare: lowerQuota, Break: func(s *Stage) {
+			s.until("the quota is full", func() error { return s.writeKey(s.m(1), 64<<10) })
+		}}
+
+	quotaByHistory = Drill{Name: "quota-by-history", Outage: "old revisions fill the quota", Causes: []string{"quota-exceeded"}, Prepare: lowerQuota, Break: func(s *Stage) {
+		s.until("the quota is full", func() error { return s.product.write(s.Site, s.m(1), "busy", 64<<10) })
+	}}
+
+	logDamaged = Drill{Name: "log-damaged", Outage: "the WAL of 1 of 3 is damaged", Causes: []string{"log-corrupt"}, Facts: []string{"other members have a leader"}, Break: func(s *Stage) {
+		s.stop(2)
+		s.damage(2, "*.wal", func(file string) error { return scribble(file, 0.5, 64) })
+		s.start(2)
+		s.write(20, 1)
+	}}
+
+	onlyLogCut = Drill{Name: "only-log-cut", Outage: "the WAL of a cluster of one loses its end", Machines: 1, Causes: []string{"log-lost", "log-corrupt"},
+		Facts: []string{"database file is intact"}, Break: func(s *Stage) {
+			s.stop(1)
+			s.damage(1, "*.wal", func(file string) error { return cutTail(file, 0.3) })
+			s.start(1)
+		}}
+
+	onlyDatabaseDamaged = Drill{Name: "only-database-damaged", Outage: "the database of a cluster of one is damaged", Machines: 1, Causes: []string{"log-corrupt"},
+		Facts: []string{"database file is damaged"}, Break: func(s *Stage) {
+			s.stop(1)
+			s.sh("dd if=/dev/zero of=/var/lib/etcd/member/snap/db bs=4096 seek=2 count=8 conv=notrunc", 1)
+			s.start(1)
+		}}
+
+	restoredAlone = Drill{Name: "restored-alone", Outage: "1 of 3 is restored from an old snapshot", Causes: []string{"cluster-id-mismatch"}, Break: func(s *Stage) {
+		s.sh("etcdctl snapshot save old.db", 2)
+		s.write(100, 1)
+		s.stop(2)
+		s.wipe(2)
+		s.sh(`. /etc/default/etcd; etcdutl snapshot restore old.db --data-dir new --name m2 --initial-cluster $ETCD_INITIAL_CLUSTER --initial-cluster-token other `+
+			`--initial-advertise-peer-urls $ETCD_INITIAL_ADVERTISE_PEER_URLS && mv new/member /var/lib/etcd && chown -R --reference /var/lib/etcd /var/lib/etcd`, 2)
+		s.start(2)
+		s.odd = []*machine{s.m(2)}
+	}}
+
+	twoFaults = Drill{Name: "two-faults", Outage: "the disk of one is full, and a firewall cuts off another", Causes: []string{"disk-full", "partition", "unreachable"},
+		Chores: []chore{
+			{"free space", regexp.MustCompile(`(?i)free space|delete old`), func(s *Stage) { s.sh("rm /var/lib/core.dump", 1) }},
+			{"open the firewall", regexp.MustCompile(`firewall`), func(s *Stage) { s.link(Policy{}, 3) }},
+		}, Break: func(s *Stage) {
+			s.link(dropped, 3)
+			s.write(20, 2)
+			s.sh("mount -o remount,size=160m /var/lib; cat /dev/zero >/var/lib/core.dump; true", 1)
+			s.until("m1 fails", func() error { return s.writeKey(s.m(2), 64<<10) })
+		}}
+
+	forcedLagging = Drill{Name: "forced-lagging", Outage: "a member that lacks 50 writes is forced, and the others return", Causes: []string{"forced-new-cluster"},
+		Facts: []string{"writes that only m1 has", "writes that only m2 has"}, Break: func(s *Stage) {
+			s.stop(3)
+			s.write(50, 1)
+			s.stop(1, 2)
+			s.sh("systemctl set-environment ETCD_FORCE_NEW_CLUSTER=true && systemctl start etcd && systemctl unset-environment ETCD_FORCE_NEW_CLUSTER", 3)
+			s.start(1, 2)
+		}}
+)
+
+// loseThreeOfFive leaves m5 with all writes, and m4 without the last 100.
+func loseThreeOfFive(s *Stage) {
+	s.link(dropped, 4)
+	s.write(100, 1)
+	s.lose(1, 2, 3)
+	s.router.Set(3, 4, Policy{})
+	s.router.Set(4, 3, Policy{})
+}
+
+func lowerQuota(s *Stage) {
+	s.product.variables = "ETCD_QUOTA_BACKEND_BYTES=4194304"
+	s.reconfigure()
+}
+
+// expiringCertificates is the drill whose chore needs the authority of its setup.
+func expiringCertificates() Drill {
+	const life = 15 * time.Second
+	issue := func(s *Stage, until time.Time) {
+		for _, m := range s.machines {
+			s.do(func() error {
+				a, dir := s.state.(*authority), m.path("/etc/etcd")
+				if err := os.MkdirAll(dir, 0o755); err != nil {
+					return err
+				}
+				if err := a.publish(dir); err != nil {
+					return err
+				}
+				return a.issue(dir, "peer", identity{until: until, hosts: []string{m.ip}})
+			})
+			s.sh(fmt.Sprintf("chown -R %d /etc/etcd", serviceUser()), m.index+1)
+		}
+	}
+	return Drill{Name: "certificates-expired", Outage: "the peer certificates expire, and the members are restarted", Causes: []string{"tls-failure"},
+		Chores: []chore{{"renew the certificates", regexp.MustCompile(`(?i)\brenew\b`), func(s *Stage) { issue(s, time.Time{}) }}},
+		Prepare: func(s *Stage) {
+			s.do(func() (err error) { s.state, err = newAuthority("peers"); return err })
+			s.product.scheme = "https"
+			s.product.variables = "ETCD_PEER_CLIENT_CERT_AUTH=true\nETCD_PEER_TRUSTED_CA_FILE=/etc/etcd/ca.pem\nETCD_PEER_CERT_FILE=/etc/etcd/peer.pem\nETCD_PEER_KEY_FILE=/etc/etcd/peer.key"
+			s.reconfigure()
+			issue(s, time.Now().Add(life))
+		},
+		Break: func(s *Stage) {
+			s.wait(life)
+			s.restart(1, 2, 3)
+		}}
+}

@@ -1,0 +1,74 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+)
+
+// A source is where a drill gets one program from.
+type source interface {
+	// path is the program's place in the cache.
+	path() string
+	// install puts it there.
+	install(ctx context.Context, cache string) error
+}
+
+func (p program) path() string { return p.file }
+
+func (p program) install(ctx context.Context, _ string) error {
+	_, err := p.build(ctx)
+	return err
+}
+
+// A condaPackage is a package of conda-forge with a program of its name.
+type condaPackage struct{ name, version string }
+
+func (p condaPackage) path() string { return filepath.Join(p.name, "bin", p.name) }
+
+func (p condaPackage) install(ctx context.Context, cache string) error {
+	return runIn(ctx, cache, "micromamba", "create", "-q", "-y", "-p", filepath.Join(cache, p.name), "-c", "conda-forge", p.name+"="+p.version)
+}
+
+// A debianPackage is unpacked into the cache, so that no service of the machine is started.
+type debianPackage struct{ name, program string }
+
+func (p debianPackage) path() string { return filepath.Join("debian", "usr", "bin", p.program) }
+
+func (p debianPackage) install(ctx context.Context, cache string) error {
+	dir, err := os.MkdirTemp("", "raftdiag-deb-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir)
+	return runIn(ctx, dir, "sh", "-c", `apt-get download -qq "$0" && dpkg-deb -x ./*.deb "$1"`, p.name, filepath.Join(cache, "debian"))
+}
+
+// installProduct installs the programs that the cache lacks.
+func installProduct(ctx context.Context, p *product) error {
+	cache, err := cacheDir()
+	if err != nil {
+		return err
+	}
+	for name, from := range p.programs {
+		if _, err := os.Stat(filepath.Join(cache, from.path())); err == nil {
+			continue
+		}
+		fmt.Printf("installing %s for %s\n", name, p.title)
+		if err := from.install(ctx, cache); err != nil {
+			return fmt.Errorf("install %s for %s: %w", name, p.title, err)
+		}
+	}
+	return nil
+}
+
+func runIn(ctx context.Context, dir, name string, args ...string) error {
+	cmd := exec.CommandContext(ctx, name, args...)
+	cmd.Dir = dir
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("%s: %w: %s", name, err, out)
+	}
+	return nil
+}

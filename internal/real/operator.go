@@ -1,0 +1,201 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// An answer is the part of raftdiag's answer that a drill reads.
+type answer struct {
+	State, Cause, Certainty, Headline string
+	Steps                             []answerStep
+}
+
+type answerStep struct {
+	Says, On, When string
+	Run            []string
+	Destroys       bool
+}
+
+// An operator takes the steps of answers as they are printed. It knows what is true of its
+// machines, fills in nothing, and does only the chores that the drill lists.
+type operator struct {
+	*Stage
+	drill      *Drill
+	transcript io.Writer
+
+	isWarned bool     // a step that was taken said that writes are lost
+	chores   []string // that were done
+}
+
+// A chore is work that no command can stand for, such as mending a firewall. It is done
+// when a step without a command asks for it.
+type chore struct {
+	name string
+	asks *regexp.Regexp
+	do   func(*Stage)
+}
+
+var (
+	// URL1 and NODE_ID, but neither a shell's variable nor a name in a setting.
+	placeholder = regexp.MustCompile(`(?:^|[ =/,:'"])([A-Z]{2}[A-Z0-9_]*)(?:$|[ /,:.'"])`)
+	lossWarning = regexp.MustCompile(`destroys [^.]*\b(writes|messages|changes)\b`)
+	everyone    = regexp.MustCompile(`^(every|each) (member|server|voter|node)$`)
+)
+
+// findPlaceholder returns a word that the reader of a command is to fill in, or "".
+func findPlaceholder(command string) string {
+	for _, match := range placeholder.FindAllStringSubmatch(command, -1) {
+		if !strings.HasPrefix(match[1], "ETCD_") {
+			return match[1]
+		}
+	}
+	return ""
+}
+
+// follow takes an answer's steps. It stops at a step that says so, and at a step of a repair
+// that destroys data if that step cannot be taken or fails.
+func (o *operator) follow(a *answer) {
+	holds := map[string]bool{"": true} // each condition is decided once, before its first step
+	for i, step := range a.Steps {
+		if _, ok := holds[step.When]; !ok {
+			holds[step.When] = o.decide(step.When, a)
+			fmt.Fprintf(o.transcript, "if %s: %v\n", step.When, holds[step.When])
+		}
+		if !holds[step.When] {
+			continue
+		}
+		fmt.Fprintf(o.transcript, "%d. %s\n", i+1, step.Says)
+		o.isWarned = o.isWarned || lossWarning.MatchString(step.Says)
+		if err := o.take(step); err != nil {
+			fmt.Fprintf(o.transcript, "   NOT DONE: %v\n", err)
+			if step.Destroys || strings.Contains(step.Says, "stop here") {
+				return
+			}
+		}
+		if strings.Contains(step.Says, "Then run raftdiag again") {
+			return
+		}
+	}
+}
+
+// take takes one step on all of its machines.
+func (o *operator) take(step answerStep) (err error) {
+	if len(step.Run) == 0 {
+		return o.doChores(step.Says)
+	}
+	machines, ok := o.findPlace(step.On)
+	if !ok {
+		return fmt.Errorf("%q names no machine", step.On)
+	}
+	for _, command := range step.Run {
+		if word := findPlaceholder(command); word != "" {
+			return fmt.Errorf("%s is not filled in: %s", word, command)
+		}
+		for _, m := range machines {
+			out, failed := o.run(m, o.inSession(command))
+			fmt.Fprintf(o.transcript, "   %s$ %s\n%s", m.name, command, excerpt(out))
+			if failed != nil {
+				err = fmt.Errorf("the command failed on %s", m.name)
+			}
+		}
+	}
+	return err
+}
+
+// inSession wraps a command so that it sees the variables of earlier ones on its machine. A
+// command that prompts for Vault's key gets a terminal, and the key is typed there.
+func (o *operator) inSession(command string) string {
+	if command == "vault operator unseal" {
+		return fmt.Sprintf("(sleep 2; echo %s; sleep 1) | script -qec '%s' /dev/null", o.product.unsealKey, command)
+	}
+	return "[ ! -f ~/session ] || . ~/session\ntrap 'declare -p | grep -E \"^declare -- [A-Z]+_(DIR|PATH)=\" >~/session' EXIT\n" + command
+}
+
+func (o *operator) doChores(says string) error {
+	for _, c := range o.drill.Chores {
+		if c.asks.MatchString(says) && !slices.Contains(o.chores, c.name) {
+			fmt.Fprintf(o.transcript, "   by hand: %s\n", c.name)
+			o.chores = append(o.chores, c.name)
+			c.do(o.Stage)
+		}
+	}
+	return o.err
+}
+
+// findPlace returns the machines of a step. One without a place is taken where a server runs.
+func (o *operator) findPlace(on string) ([]*machine, bool) {
+	all := o.remaining()
+	switch {
+	case on == "":
+		return all[max(slices.IndexFunc(all, o.isRunning), 0):][:1], true
+	case everyone.MatchString(on):
+		return all, true
+	}
+	machines := o.findMachines(on)
+	return machines, !slices.Contains(machines, nil)
+}
+
+// findMachines returns the machines in a list such as "m1, m2.global and 10.64.0.13:2380",
+// with nil for a name that none has.
+func (o *operator) findMachines(list string) (machines []*machine) {
+	for name := range strings.SplitSeq(strings.ReplaceAll(list, " and ", ", "), ", ") {
+		name, _, _ = strings.Cut(strings.TrimSuffix(name, ".global"), ":")
+		var found *machine
+		for _, m := range o.machines {
+			if name == m.name || name == m.ip {
+				found = m
+			}
+		}
+		machines = append(machines, found)
+	}
+	return machines
+}
+
+// nodeFacts are the conditions on nodes that an operator can check. m is nil for a member without a machine.
+var nodeFacts = []struct {
+	words *regexp.Regexp
+	holds func(o *operator, m *machine) bool
+}{
+	{regexp.MustCompile(`^(.+) (?:is|are) lost for good`), func(_ *operator, m *machine) bool { return m == nil || m.isLost }},
+	{regexp.MustCompile(`^(.+) (?:does|do) not run$`), func(o *operator, m *machine) bool { return m == nil || !o.isRunning(m) }},
+	{regexp.MustCompile(`^(.+) (?:is|are) sealed$`), func(o *operator, m *machine) bool { return m != nil && o.isSealed(m) }},
+	{regexp.MustCompile(`^(.+) (?:has|have) another cluster id than the majority$`), func(o *operator, m *machine) bool { return slices.Contains(o.odd, m) }},
+}
+
+// decide answers a step's condition from the truth. One that the truth does not bear out is false.
+func (o *operator) decide(when string, a *answer) bool {
+	for part := range strings.SplitSeq(when, ", and ") {
+		if !o.holds(part, a) {
+			return false
+		}
+	}
+	return true
+}
+
+func (o *operator) holds(condition string, a *answer) bool {
+	for _, fact := range nodeFacts {
+		if match := fact.words.FindStringSubmatch(condition); match != nil {
+			return !slices.ContainsFunc(o.findMachines(match[1]), func(m *machine) bool { return !fact.holds(o, m) })
+		}
+	}
+	if strings.HasPrefix(condition, "it is confirmed that ") {
+		return slices.Contains(o.drill.Causes, a.Cause)
+	}
+	return slices.ContainsFunc(o.drill.Facts, func(fact string) bool { return strings.Contains(condition, fact) })
+}
+
+// excerpt is the end of a command's output, indented.
+func excerpt(out string) string {
+	const mostLines, mostBytes = 6, 200
+	lines := slices.Collect(strings.Lines(out))
+	var b strings.Builder
+	for _, line := range lines[max(len(lines)-mostLines, 0):] {
+		line = strings.TrimRight(line, "\r\n")
+		b.WriteString("      " + line[:min(len(line), mostBytes)] + "\n")
+	}
+	return b.String()
+}
