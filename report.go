@@ -151,6 +151,11 @@ type NodeState struct {
 
 	Also    []string `json:"also"`    // other words for it: ids, addresses
 	Sources []string `json:"sources"` // the inputs that it wrote, where their words told
+
+	// For the commands of remedies; a stored report does not have them.
+	OwnWords   []string `json:"-"` // those by which it called itself, the latest last
+	DataDir    string   `json:"-"` // with which it started last; empty if no line tells
+	PeerScheme string   `json:"-"` // of its peer URL, http or https; likewise
 }
 
 // A Quote is a line of an input.
@@ -292,6 +297,20 @@ type Remedy struct {
 	Steps    []RemedyStep `json:"steps"`
 	Versions string       `json:"versions"` // of the system, where it matters
 	Source   string       `json:"source"`   // address of the page that describes it; empty if no official one does
+
+	If    string `json:"if,omitempty"`    // what must be true for it, where its cause is not proven
+	Tried string `json:"tried,omitempty"` // the servers on which a drill has run it; empty if none has
+}
+
+// Origin says whether a drill has run the remedy, as a clause.
+func (r *Remedy) Origin() string {
+	switch {
+	case r.Tried != "":
+		return "tried on " + r.Tried
+	case r.Source != "":
+		return "from the documentation, not tried in a drill"
+	}
+	return "not tried in a drill"
 }
 
 // A RemedyStep is one thing to do, or to look at.

@@ -361,6 +361,7 @@ func (r *groupBuilder) describeNode(m *history.Member) raftdiag.NodeState {
 		if f.Has(raftdiag.HasCommit) && f.Symptom != nil && !f.HasSign(raftdiag.Died, raftdiag.EntriesLost) {
 			s.Commit = new(uint64(f.Commit))
 		}
+		noteOwnWords(&s, f)
 		switch {
 		case f.Sign == raftdiag.Died:
 			died = f
@@ -395,6 +396,23 @@ func (r *groupBuilder) describeNode(m *history.Member) raftdiag.NodeState {
 		}
 	}
 	return s
+}
+
+// noteOwnWords keeps what a node's own line says of its id, its address and its data directory.
+func noteOwnWords(s *raftdiag.NodeState, f *history.Fact) {
+	if f.Symptom == nil {
+		return
+	}
+	if what := strings.TrimLeft(f.What(), `["`); f.HasSign(raftdiag.StartedUp, raftdiag.TellsSettings) && strings.HasPrefix(what, "/") {
+		s.DataDir = what
+	} else if scheme, _, isURL := strings.Cut(what, "://"); isURL && f.Sign == raftdiag.NamesItself {
+		s.PeerScheme = scheme
+	}
+	for _, word := range f.Symptom.Self {
+		if n := len(s.OwnWords); (n == 0 || s.OwnWords[n-1] != word) && history.KindOf(word) != history.WildcardAlias {
+			s.OwnWords = append(slices.DeleteFunc(s.OwnWords, func(w string) bool { return w == word }), word)
+		}
+	}
 }
 
 // isGone reports whether a member was found down at the end of the logs.

@@ -55,13 +55,8 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 		return trait.Has(c.Name, trait.LacksQuorum)
 	})}
 	add := func(cause string, nodes []string) (found bool) {
-		list := a.findRemedies(cause, c)
-		values := findValues(g, nodes)
-		if trait.Has(cause, trait.NamesObservers) {
-			values = findValues(g, absentVoters(g, nodes))
-		}
+		list := a.fillRemedies(a.newScene(g, e.System, cause, findConcerned(g, cause, nodes)), c)
 		for _, r := range list {
-			r = values.fillRemedy(r)
 			if cause == "node-down" && slices.ContainsFunc(e.Causes, func(o raftdiag.Cause) bool {
 				return trait.Has(o.Name, trait.LooksLikeDown) && containsAll(o.Nodes, nodes)
 			}) {
@@ -121,6 +116,16 @@ func (a Advisor) askCluster(system raftdiag.System) []raftdiag.Remedy {
 	c := newCommand(probe)
 	return []raftdiag.Remedy{{Title: "Ask the cluster itself which members run and who leads",
 		Steps: []raftdiag.RemedyStep{{Run: c.Run, Does: "on " + c.On + ", " + c.Takes + ": shows " + c.Shows}}}}
+}
+
+// findConcerned returns the nodes to repair. For a cause that may name those who noticed
+// it, they are the named nodes if none of them has a log, and else the absent voters.
+func findConcerned(g *raftdiag.Group, cause string, nodes []string) []string {
+	hasLog := slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Logged && slices.Contains(nodes, n.Node) })
+	if trait.Has(cause, trait.NamesObservers) && (hasLog || len(nodes) == 0) {
+		return absentVoters(g, nodes)
+	}
+	return nodes
 }
 
 // absentVoters are the voters that have no log of their own, gave no answer to a status

@@ -2,6 +2,7 @@ package remedies
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
@@ -31,25 +32,27 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 	if found.State == raftdiag.Fine {
 		return
 	}
-	if found.Data != nil && found.Data.Risk != raftdiag.NoRisk {
-		return // the usual remedies take the majority's data to be right
-	}
 	var name string
 	if known := cmp.Or(found.Cause, found.FailurePoint); known != nil {
 		name = *known
 	}
 	nodes := answer.CauseNodes(found)
-	if trait.Has(name, trait.NamesObservers) {
-		nodes = absentVoters(g, nodes)
+	if name == "node-down" && found.State == raftdiag.Down && found.Scope == raftdiag.ClusterScope && len(nodes) > 1 {
+		name = "dead-voters" // its remedies include the way out if they are lost
 	}
-	isStuck := found.State == raftdiag.Down && found.Scope == raftdiag.ClusterScope
-	list := a.findRemedies(name, Cluster{System: system, Voters: countVoters(g), Stuck: isStuck})
+	s := a.newScene(g, system, name, findConcerned(g, name, nodes))
+	list := a.fillRemedies(s, Cluster{System: system, Voters: countVoters(g), Stuck: isStuck(g, s)})
 	for i := range list {
-		values := findValues(g, nodes)
-		if list[i].Destroys == "" { // a path from a log never goes into a command that moves data
-			values.addDataDir(a.dataFolder(system), found.Proof)
+		list[i].Cause = *cmp.Or(found.Cause, found.FailurePoint, &name)
+		s.fillDataDir(&list[i], found.Proof)
+	}
+	if d := found.Data; d != nil && d.Risk != raftdiag.NoRisk {
+		// Most remedies take the majority's data to be right. Those that drills have run name the side that they keep.
+		isKept := len(g.Voters) > 1 && slices.ContainsFunc(nodes, func(n string) bool { return slices.Contains(d.Keep, n) })
+		list = slices.DeleteFunc(list, func(r raftdiag.Remedy) bool { return r.Tried == "" || r.Destroys == "" && len(g.Voters) > 1 })
+		if isKept || len(list) == 0 || len(d.Keep) == 0 && d.Risk != raftdiag.DataForced {
+			return
 		}
-		list[i] = values.fillRemedy(list[i])
 	}
 	var q *raftdiag.Question
 	if found.State != raftdiag.Recovered { // what is over, the nodes do not show
@@ -59,14 +62,18 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 	answer.AddAdvice(found, g, list, q)
 }
 
-// dataFolder is the folder by which a path shows the system's data directory, or empty.
-func (a Advisor) dataFolder(system raftdiag.System) string {
-	for _, p := range a.Packs.Lineage(system) {
-		if p.DataFolder != "" {
-			return p.DataFolder
-		}
+// isStuck reports whether no majority of the voters is known to be sound at the end of the logs.
+func isStuck(g *raftdiag.Group, s *scene) bool {
+	found, voters := g.Answer, cmp.Or(countVoters(g), len(g.Voters))
+	switch {
+	case voters > 1 && trait.Has(s.cause, trait.StopsNode) && 2*len(s.roles[concerned]) >= voters:
+		return true
+	case s.cause == "forced-new-cluster": // the old members are no longer voters
+		return len(s.roles[others]) > 0 || len(s.roles[remaining]) > 2
+	case found.State != raftdiag.Down || s.cause == "quota-exceeded": // the leader itself refuses the writes
+		return false
 	}
-	return ""
+	return found.Scope == raftdiag.ClusterScope || trait.Has(s.cause, trait.LacksQuorum)
 }
 
 // adviseOperator gives the users of a product the packs' advice on impossible states, in
@@ -74,8 +81,8 @@ func (a Advisor) dataFolder(system raftdiag.System) string {
 func (a Advisor) adviseOperator(g *raftdiag.Group, system raftdiag.System) {
 	for i := range g.Violations {
 		v := &g.Violations[i]
-		if list := a.findRemedies(v.Name, Cluster{System: system, Voters: countVoters(g)}); len(list) > 0 {
-			v.Remedy = summarize(findValues(g, v.Nodes).fillRemedy(list[0]))
+		if list := a.fillRemedies(a.newScene(g, system, v.Name, v.Nodes), Cluster{System: system, Voters: countVoters(g)}); len(list) > 0 {
+			v.Remedy = summarize(list[0])
 		}
 	}
 }

@@ -26,7 +26,7 @@ func findStep(steps []raftdiag.AnswerStep, run string) int {
 // A proven cause gets the command that repairs it, with the node and the directory of the logs.
 func TestStepsOfProvenCause(t *testing.T) {
 	steps := advisedSteps(raftdiag.Etcd, "disk-full", raftdiag.Proven)
-	start := findStep(steps, "systemctl start etcd")
+	start := findStep(steps, "systemctl start --no-block etcd")
 	if steps[0].Says != "Own." || findStep(steps, "df -h /srv/etcd; df -i /srv/etcd") < 0 || start < 0 {
 		t.Fatalf("%+v", steps)
 	}
@@ -41,7 +41,7 @@ func TestStepsOfLikelyCause(t *testing.T) {
 	if probe := steps[1]; len(probe.Run) != 1 || probe.When != nil || probe.Destroys {
 		t.Errorf("%+v", probe)
 	}
-	move := findStep(steps, "mv DATA_DIR DATA_DIR.bad") // a path from a log is not filled in here
+	move := findStep(steps, `systemctl stop etcd && mv "${DATA_DIR:?}"/member "${DATA_DIR:?}".bad-$(date +%s)`) // a path from an error is not filled in here
 	if move < 0 || !steps[move].Destroys || slices.ContainsFunc(steps[2:], func(s raftdiag.AnswerStep) bool { return s.When == nil }) {
 		t.Errorf("%+v", steps)
 	}

@@ -7,103 +7,183 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/answer"
-	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/shell"
 	"github.com/raftdiag/raftdiag/systems"
 )
-
-// values are what an incident's logs put in the place of placeholders. In commands, a
-// placeholder for which there is no single word stays:
-//
-//	NODE       the node that the cause concerns
-//	NODE_ID    its id in the system's own form: a hexadecimal number or a UUID
-//	NODE_ADDR  its address, with the port; PEER_HOST and PEER_PORT are its parts
-//	DATA_DIR   its data directory, in the steps of an answer that destroy nothing
-//	HEALTHY    the node that leads when the logs end, if it is not the one concerned
-//
-// Prose names all nodes that the cause concerns; MISSING are those in a loss of
-// the quorum.
-type values struct {
-	words map[string]string // for commands
-	prose *strings.Replacer
-}
 
 var (
 	hexID        = regexp.MustCompile(`^[0-9a-f]{12,16}$`)
 	uuidID       = regexp.MustCompile(`^[0-9a-f]{8}-([0-9a-f]{4}-){3}[0-9a-f]{12}$`)
 	address      = regexp.MustCompile(`^(\[[0-9a-fA-F:]+\]|[0-9A-Za-z.-]+):[0-9]{2,5}$`)
 	absolutePath = regexp.MustCompile(`(?:^|[ "'=])(/[\w./-]+)`)
-	// placeholder is a word in capitals that may be filled in.
-	placeholder = regexp.MustCompile(`\b(NODE_ID|NODE_ADDR|NODE|HEALTHY|PEER_HOST|PEER_PORT|DATA_DIR)\b`)
+	// placeholder is a word of a command that may be filled in. docs/FORMATS.md says what each stands for.
+	placeholder = regexp.MustCompile(`\b(NODE_ID|NODE_ADDR|NODE|HEALTHY|PEER_HOST|PEER_PORT|PEER_URL|MEMBERS|JOINED|PEERS)\b`)
+	// dataDirWord is what the packs call a data directory.
+	dataDirWord = regexp.MustCompile(`\b(DATA_DIR|STORAGE_PATH|STORE_DIR)\b`)
 )
 
-// findValues finds the values for a cause that concerns these nodes.
-func findValues(g *raftdiag.Group, nodes []string) values {
-	v := values{words: map[string]string{}}
-	isFileName := len(nodes) == 1 && answer.IsNamedByFile(g, nodes[0])
-	if len(nodes) == 1 && !isFileName {
-		v.add("NODE", nodes[0])
-		for _, s := range g.Nodes {
-			if s.Node != nodes[0] {
-				continue
-			}
-			for _, word := range append([]string{s.Node}, s.Also...) {
-				switch {
-				case hexID.MatchString(word) || uuidID.MatchString(word):
-					v.add("NODE_ID", word)
-				case address.MatchString(word):
-					v.add("NODE_ADDR", word)
-					host, port, _ := net.SplitHostPort(word)
-					v.add("PEER_HOST", host)
-					v.add("PEER_PORT", port)
-				}
-			}
+// fillRemedy returns a remedy with the scene's nodes and values in the place of its placeholders.
+func (s *scene) fillRemedy(r systems.Remedy) raftdiag.Remedy {
+	fill := func(text string) string { return s.fillProse(text, s.roles[concerned]) }
+	out := raftdiag.Remedy{Cause: s.cause, Title: fill(r.Title), If: fill(r.If), Destroys: fill(r.Destroys), NotWhen: fill(r.NotWhen), Keep: fill(r.Keep),
+		Versions: r.Versions, Source: r.Source, Tried: strings.Join(r.Tried, ", "), Steps: []raftdiag.RemedyStep{}}
+	steps := slices.DeleteFunc(slices.Clone(r.Steps), func(step systems.Step) bool { return step.Unless != "" && s.roles[role(step.Unless)] != nil })
+	for len(steps) > 0 {
+		n := 1
+		for n < len(steps) && steps[n].Each == steps[0].Each {
+			n++
 		}
+		out.Steps, steps = append(out.Steps, s.fillBlock(steps[:n])...), steps[n:]
 	}
-	for _, s := range g.Nodes {
-		if s.Role == "Leader" && s.Logged && !slices.Contains(nodes, s.Node) && !answer.IsNamedByFile(g, s.Node) {
-			v.add("HEALTHY", s.Node)
-		}
-	}
-	one, missing, healthy := "the node", "the missing members", "a healthy member"
-	switch {
-	case isFileName:
-		one, missing = "this node", "this node"
-	case len(nodes) > 5:
-		one = phrase.Nodes(append(nodes[:4:4], "others"))
-		missing = one
-	case len(nodes) > 0:
-		one = phrase.Nodes(nodes)
-		missing = one
-	}
-	if h := v.words["HEALTHY"]; h != "" {
-		healthy = h
-	}
-	v.prose = strings.NewReplacer("NODE", one, "MISSING", missing, "HEALTHY", healthy)
-	return v
+	return out
 }
 
-// addDataDir takes the data directory from the first line with a path into its folder:
+// fillBlock fills steps that have the same Each. They are repeated for each node of that role.
+func (s *scene) fillBlock(block []systems.Step) (out []raftdiag.RemedyStep) {
+	each := role(block[0].Each)
+	nodes := s.roles[each]
+	if each == "" || nodes == nil {
+		subject := s.roles[concerned]
+		if each != "" {
+			subject = nil
+		}
+		for _, step := range block {
+			if each != "" && each != concerned {
+				step.Does = nodeWord.ReplaceAllString(step.Does, string(each))
+			}
+			out = append(out, s.fillStep(step, subject, nil))
+		}
+		return out
+	}
+	for i := range nodes {
+		for _, step := range block {
+			out = append(out, s.fillStep(step, nodes[i:i+1], nodes[:i+1]))
+		}
+	}
+	return out
+}
+
+var nodeWord = regexp.MustCompile(`\bNODE\b`)
+
+// fillStep fills a step in which NODE stands for subject. done are the nodes of its block so far.
+func (s *scene) fillStep(step systems.Step, subject, done []string) raftdiag.RemedyStep {
+	run := placeholder.ReplaceAllStringFunc(step.Run, func(word string) string {
+		if value := s.findValue(word, subject, done); value != "" {
+			return value
+		}
+		return word
+	})
+	return raftdiag.RemedyStep{Run: run, Does: s.fillProse(step.Does, subject), Destroys: s.fillProse(step.Destroys, subject)}
+}
+
+// findValue returns what a placeholder of a command stands for, or "" if the logs do not tell.
+func (s *scene) findValue(word string, subject, done []string) string {
+	switch word {
+	case "HEALTHY":
+		return s.findValue("NODE", s.roles[healthy], nil)
+	case "MEMBERS":
+		return s.joinValues(s.voters, s.formatMember)
+	case "JOINED":
+		if s.roles[newest] == nil || done == nil {
+			return ""
+		}
+		return s.joinValues(slices.Concat(s.roles[newest], done), s.formatMember)
+	case "PEERS":
+		return s.joinValues(s.roles[remaining], s.formatPeer)
+	}
+	if len(subject) != 1 {
+		return ""
+	}
+	node := subject[0]
+	host, port, _ := net.SplitHostPort(s.findAlias(node, address)) // both are empty without an address
+	switch word {
+	case "NODE":
+		return s.findName(node)
+	case "NODE_ID":
+		return s.findAlias(node, hexID, uuidID)
+	case "NODE_ADDR":
+		return s.findAlias(node, address)
+	case "PEER_HOST":
+		return host
+	case "PEER_PORT":
+		return port
+	}
+	return s.findPeerURL(node)
+}
+
+// joinValues is a list with a value for each node, or "" if one is missing.
+func (s *scene) joinValues(nodes []string, value func(node string) string) string {
+	var list []string
+	for _, node := range nodes {
+		list = append(list, value(node))
+	}
+	if slices.Contains(list, "") {
+		return ""
+	}
+	return strings.Join(list, ",")
+}
+
+// formatMember is an entry of etcd's --initial-cluster.
+func (s *scene) formatMember(node string) string {
+	if name, url := s.findName(node), s.findPeerURL(node); name != "" && url != "" {
+		return name + "=" + url
+	}
+	return ""
+}
+
+// formatPeer is an entry of hashicorp/raft's peers.json, for a command that has it within single quotes.
+func (s *scene) formatPeer(node string) string {
+	id, at := s.findAlias(node, uuidID), s.findAlias(node, address)
+	switch {
+	case s.settings.IDFile == "":
+		id = s.findName(node)
+	case len(s.roles[remaining]) == 1: // the logs may name an id that an earlier peers.json got wrong
+		id = `'"$(cat ` + s.settings.IDFile + `)"'`
+	}
+	if id == "" || at == "" {
+		return ""
+	}
+	return `{"id":"` + id + `","address":"` + at + `","non_voter":false}`
+}
+
+// fillDataDir puts the data directory into a remedy: the one that the logs give for all members
+// at hand, else a variable of the shell, with a step before its first use that sets it.
+func (s *scene) fillDataDir(r *raftdiag.Remedy, proof []raftdiag.Quote) {
+	first := slices.IndexFunc(r.Steps, func(step raftdiag.RemedyStep) bool { return dataDirWord.MatchString(step.Run) })
+	dir := s.findDataDir()
+	if dir == "" && r.Destroys == "" { // a path from an error never goes into a command that moves data
+		dir = findDirInPaths(s.dataFolder, proof)
+	}
+	if dir != "" {
+		texts := []*string{&r.Title, &r.Destroys, &r.NotWhen, &r.Keep}
+		for i := range r.Steps {
+			texts = append(texts, &r.Steps[i].Run, &r.Steps[i].Does)
+		}
+		for _, text := range texts {
+			*text = dataDirWord.ReplaceAllLiteralString(*text, dir)
+		}
+	} else if first >= 0 && s.settings.FindDataDir != "" {
+		word := dataDirWord.FindString(r.Steps[first].Run)
+		for i := range r.Steps {
+			r.Steps[i].Run = dataDirWord.ReplaceAllString(r.Steps[i].Run, `"$${$1:?}"`)
+		}
+		r.Steps = slices.Insert(r.Steps, first, raftdiag.RemedyStep{Run: word + "=$(" + s.settings.FindDataDir + `); echo "$` + word + `"`,
+			Does: s.fillProse("on REMAINING: shows the data directory, and keeps it in this shell. If it is wrong or empty, set "+word+" yourself", nil)})
+	}
+}
+
+// findDirInPaths takes the data directory from the first line with a path into its folder:
 //
 //	write /var/lib/etcd/member/wal/0.tmp: no space left on device
-func (v values) addDataDir(folder string, lines []raftdiag.Quote) {
+func findDirInPaths(folder string, lines []raftdiag.Quote) string {
 	for _, q := range lines {
 		for _, path := range absolutePath.FindAllStringSubmatch(q.Text, -1) {
-			dir, _, found := strings.Cut(path[1]+"/", "/"+folder+"/")
-			if found && folder != "" && dir != "" && len(dir) <= 128 && !strings.Contains(dir, "..") {
-				v.words["DATA_DIR"] = dir
-				return
+			if dir, _, found := strings.Cut(path[1]+"/", "/"+folder+"/"); found && folder != "" && isSafeDir(dir) {
+				return dir
 			}
 		}
 	}
-}
-
-// add keeps the first value of a placeholder that is safe in a command and is no path.
-func (v values) add(key, word string) {
-	if _, ok := v.words[key]; !ok && isSafeArgument(word) && !strings.Contains(word, "/") {
-		v.words[key] = word
-	}
+	return ""
 }
 
 // isSafeArgument reports whether a word from a log may replace a placeholder. A word that
@@ -111,6 +191,11 @@ func (v values) add(key, word string) {
 // looks like a flag or a relative path.
 func isSafeArgument(word string) bool {
 	return len(word) <= 128 && shell.IsPlain(word) && word[0] != '-' && word[0] != '.'
+}
+
+// isSafeDir reports whether a path from a log is absolute, below the root, and a safe argument.
+func isSafeDir(dir string) bool {
+	return isSafeArgument(dir) && dir[0] == '/' && strings.Trim(dir, "/.") != "" && !strings.Contains(dir, "..")
 }
 
 // fillGroup puts the name of a Raft group into a command, as far as the probe says how.
@@ -129,29 +214,4 @@ func fillGroup(command string, how *systems.GroupName, group string) string {
 		}
 	}
 	return strings.NewReplacer(pairs...).Replace(command)
-}
-
-// fillCommand puts the values into a command.
-func (v values) fillCommand(s string) string {
-	return placeholder.ReplaceAllStringFunc(s, func(key string) string {
-		if word, ok := v.words[key]; ok {
-			return word
-		}
-		return key
-	})
-}
-
-// fillRemedy puts the values into a remedy.
-func (v values) fillRemedy(r raftdiag.Remedy) raftdiag.Remedy {
-	for _, s := range []*string{&r.Title, &r.Destroys, &r.NotWhen, &r.Keep} {
-		*s = v.prose.Replace(*s)
-		if dir, ok := v.words["DATA_DIR"]; ok {
-			*s = strings.ReplaceAll(*s, "DATA_DIR", dir)
-		}
-	}
-	for i := range r.Steps {
-		s := &r.Steps[i]
-		s.Run, s.Does, s.Destroys = v.fillCommand(s.Run), v.prose.Replace(s.Does), v.prose.Replace(s.Destroys)
-	}
-	return r
 }

@@ -2,11 +2,11 @@ package remedies
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
@@ -65,8 +65,7 @@ func unknownHypotheses(findings []raftdiag.Finding) []string {
 // addCommand adds the command that decides most of what is open.
 func (a Advisor) addCommand(q *raftdiag.Question, g *raftdiag.Group, system raftdiag.System, causes, open []string) {
 	probe := a.chooseProbe(system, causes, open)
-	isAuthor := len(g.Ledgers.Pairs) > 0 && !answer.IsProduct(system)
-	if probe == nil || isAuthor && strings.HasPrefix(probe.Run, "kubectl ") {
+	if probe == nil || strings.HasPrefix(probe.Run, "kubectl ") && !runsOnKubernetes(g) {
 		return
 	}
 	c := newCommand(probe)
@@ -75,6 +74,16 @@ func (a Advisor) addCommand(q *raftdiag.Question, g *raftdiag.Group, system raft
 	if who := nameVoters(g); who != "" {
 		q.On = everyNode.ReplaceAllString(q.On, "$0 ("+strings.ReplaceAll(who, "$", "$$")+")")
 	}
+}
+
+// kubernetesWord matches a service's address, a pod's log, and the name of a StatefulSet's first pod.
+var kubernetesWord = regexp.MustCompile(`\.svc\b|\.cluster\.local|\b(pods?|namespaces)/|^[a-z][a-z0-9-]*-0(\.|$)`)
+
+// runsOnKubernetes reports whether a name, an address or the path of a log shows Kubernetes.
+func runsOnKubernetes(g *raftdiag.Group) bool {
+	return slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
+		return slices.ContainsFunc(slices.Concat([]string{n.Node}, n.Also, n.Sources), kubernetesWord.MatchString)
+	})
 }
 
 var everyNode = regexp.MustCompile(`^every [a-z]+`)

@@ -39,6 +39,8 @@ func (c Cluster) hasSize(size systems.ClusterSize) bool {
 		return canRemove
 	case systems.CannotRemoveVoter:
 		return c.Voters != 1 && !canRemove
+	case systems.WithQuorum:
+		return !c.Stuck
 	}
 	return true
 }
@@ -50,11 +52,19 @@ func For(cause string, c Cluster) []raftdiag.Remedy { return Advisor{}.For(cause
 // has none of its own, they are those of the system that it runs, as far as they work
 // there, and then those for any system. The list is empty for a cause that no pack has.
 func (a Advisor) For(cause string, c Cluster) []raftdiag.Remedy {
-	list := a.findRemedies(cause, c)
-	values := findValues(&raftdiag.Group{}, nil)
-	for i := range list {
-		list[i] = values.fillRemedy(list[i])
+	return a.fillRemedies(a.newScene(&raftdiag.Group{}, c.System, cause, nil), c)
+}
+
+// fillRemedies returns the remedies of a scene's cause, with its nodes and values.
+func (a Advisor) fillRemedies(s *scene, c Cluster) (list []raftdiag.Remedy) {
+	found := a.findRemedies(s.cause, c)
+	if nearest := nearestCauses[s.cause]; len(found) == 0 && nearest != "" {
+		found = a.findRemedies(nearest, c)
 	}
+	for _, r := range found {
+		list = append(list, s.fillRemedy(r))
+	}
+	sortSafestFirst(list)
 	return list
 }
 
@@ -83,34 +93,22 @@ func remediesOf(p *systems.Pack, cause string) []systems.Remedy {
 	return list
 }
 
-// findRemedies is For with no placeholder filled in.
-func (a Advisor) findRemedies(cause string, c Cluster) []raftdiag.Remedy {
-	list := a.findOwnRemedies(cause, c)
-	if nearest := nearestCauses[cause]; len(list) == 0 && nearest != "" {
-		list = a.findOwnRemedies(nearest, c)
-		for i := range list {
-			list[i].Cause = cause
-		}
-	}
-	return list
-}
-
-func (a Advisor) findOwnRemedies(cause string, c Cluster) []raftdiag.Remedy {
+// findRemedies returns the fitting remedies of the first pack that has any.
+func (a Advisor) findRemedies(cause string, c Cluster) []systems.Remedy {
 	lineage := a.Packs.Lineage(c.System)
 	for i, p := range append(lineage, a.Packs.Find(systems.CommonPack)) {
 		isInherited := i > 0 && i < len(lineage)
-		var list []raftdiag.Remedy
+		var list []systems.Remedy
 		for _, r := range remediesOf(p, cause) {
 			fits := c.hasSize(r.Cluster) && (!r.ProductsOnly || answer.IsProduct(c.System))
 			if fits && isInherited {
 				r.Steps, fits = inheritSteps(r.Steps, p.Client, lineage[0].ClientSetup)
 			}
 			if fits {
-				list = append(list, newRemedy(cause, r))
+				list = append(list, r)
 			}
 		}
 		if len(list) > 0 {
-			sortSafestFirst(list)
 			return list
 		}
 	}
@@ -132,14 +130,6 @@ func inheritSteps(steps []systems.Step, client string, setup *systems.Step) ([]s
 		steps = append([]systems.Step{*setup}, steps...)
 	}
 	return steps, true
-}
-
-func newRemedy(cause string, r systems.Remedy) raftdiag.Remedy {
-	steps := make([]raftdiag.RemedyStep, len(r.Steps))
-	for i, s := range r.Steps {
-		steps[i] = raftdiag.RemedyStep(s)
-	}
-	return raftdiag.Remedy{Cause: cause, Title: r.Title, Destroys: r.Destroys, NotWhen: r.NotWhen, Keep: r.Keep, Steps: steps, Versions: r.Versions, Source: r.Source}
 }
 
 // sortSafestFirst moves the remedies that destroy something after the others.

@@ -112,7 +112,7 @@ func TestAdviseNamesTheNodes(t *testing.T) {
 	for _, s := range e.Remedies[0].Steps {
 		runs = append(runs, s.Run)
 	}
-	for _, want := range []string{"etcdctl member remove 7c1d09e2b4a86f35", "etcdctl member add red --peer-urls=PEER_URL"} {
+	for _, want := range []string{"etcdctl member remove 7c1d09e2b4a86f35", "sleep 6; etcdctl member add red --peer-urls=PEER_URL"} {
 		if !slices.Contains(runs, want) {
 			t.Errorf("no step runs %q: %q", want, runs)
 		}
@@ -160,7 +160,7 @@ func TestAdviseCountsVoters(t *testing.T) {
 		}
 		remedies.Advise(r, nil)
 		list := g.Episodes[0].Remedies
-		if len(list) != 1 || !strings.HasPrefix(list[0].Title, c.want) {
+		if len(list) == 0 || !strings.HasPrefix(list[0].Title, c.want) || slices.ContainsFunc(list, func(r raftdiag.Remedy) bool { return r.Cause != "log-lost" }) {
 			t.Errorf("configuration %v: %+v", c.config, list)
 		}
 	}
@@ -171,7 +171,7 @@ func TestAdviseStartsTheMissing(t *testing.T) {
 	r := incident(raftdiag.Cause{Name: "quorum-lost", Nodes: []string{"red"}}, []string{"red", "green", "blue"},
 		raftdiag.NodeState{Node: "red", Logged: true}, raftdiag.NodeState{Node: "green"}, raftdiag.NodeState{Node: "blue"})
 	remedies.Advise(r, nil)
-	if got := r.Groups[0].Episodes[0].Remedies[0].Title; !strings.Contains(got, "green and blue") || strings.Contains(got, "red") {
+	if got := r.Groups[0].Episodes[0].Remedies[0].Title; !strings.Contains(got, "blue and green") || strings.Contains(got, "red") {
 		t.Errorf("advice: %s", got)
 	}
 
@@ -209,9 +209,10 @@ func TestRemediesHaveNeededSteps(t *testing.T) {
 		{raftdiag.Rqlite, "dead-voters", stuck, `cp -a DATA_DIR DATA_DIR.copy.*DATA_DIR/raft/peers.json.*attempting node recovery using`},
 		{raftdiag.Consul, "dead-voters", stuck, `peers.json.*started empty must not get the file`},
 		{raftdiag.Etcd, "dead-voters", stuck, `grep newRaft.*member/snap/db.*snapshot restore.*chown -R.*systemctl start`},
-		{raftdiag.Etcd, "ghost-voters", remedies.Cluster{Voters: 2}, `cp -a.*--force-new-cluster.*take --force-new-cluster out`},
-		{raftdiag.Etcd, "log-corrupt", single, `snapshot status.*snapshot restore.*--bump-revision.*chown -R.*systemctl start`},
-		{raftdiag.Etcd, "log-corrupt", single, `cp -a.*mv DATA_DIR/member/snap/db`},
+		{raftdiag.Etcd, "ghost-voters", remedies.Cluster{Voters: 2}, `cp -a.*ETCD_FORCE_NEW_CLUSTER=true.*unset-environment ETCD_FORCE_NEW_CLUSTER`},
+		{raftdiag.Etcd, "log-corrupt", single, `cp -a.*snapshot status`},
+		{raftdiag.Etcd, "log-corrupt", single, `snapshot restore.*--bump-revision.*chown -R.*systemctl start`},
+		{raftdiag.Etcd, "log-corrupt", single, `\.snap.*stop here.*mv DATA_DIR/member/snap/db`},
 		{raftdiag.Kubeadm, "log-corrupt", single, `snapshot status.*snapshot restore.*--bump-revision 1000000000 --mark-compacted`},
 		{raftdiag.Etcd, "snapshot-loop", spare, `--snapshot-catchup-entries`},
 	} {

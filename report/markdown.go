@@ -493,7 +493,7 @@ func (d *document) remedies(list []raftdiag.Remedy, h string) {
 	d.block(h + " How to repair it, the safest first")
 	for i, m := range list {
 		text := fmt.Sprintf("**%d. %s**", i+1, prose(m.Title))
-		for _, x := range [][2]string{{"destroys", m.Destroys}, {"not when", m.NotWhen}, {"keep", m.Keep}, {"versions", m.Versions}, {"see", m.Source}} {
+		for _, x := range [][2]string{{"destroys", m.Destroys}, {"not when", m.NotWhen}, {"keep", m.Keep}, {"versions", m.Versions}, {"origin", originOf(&m)}, {"see", m.Source}} {
 			if x[1] != "" {
 				text += "\n- " + x[0] + ": " + prose(x[1])
 			}

@@ -542,6 +542,8 @@ var docs = map[string]string{
 	"Remedy.keep":     "whose data must stay",
 	"Remedy.steps":    "what to do, in order",
 	"Remedy.versions": "the versions of the system that it is for; empty if all",
+	"Remedy.if":       "what must be true for it, where its cause is not proven",
+	"Remedy.tried":    "the servers on which a drill has run it; absent if none has",
 	"Remedy.source":   "address of the page that describes it; empty if no official page does",
 
 	"RemedyStep":          "one thing to do, or to look at",

@@ -320,7 +320,7 @@ func (p *page) remedies(list []raftdiag.Remedy) {
 		for _, x := range []struct {
 			name, text string
 			tone       tone
-		}{{"destroys", m.Destroys, bad}, {"not when", m.NotWhen, warn}, {"keep", m.Keep, normal}, {"versions", m.Versions, normal}} {
+		}{{"destroys", m.Destroys, bad}, {"not when", m.NotWhen, warn}, {"keep", m.Keep, normal}, {"versions", m.Versions, normal}, {"origin", originOf(&m), faint}} {
 			if x.text != "" {
 				p.wrap([]span{say(x.tone, "       "+pad(x.name, 10))}, say(normal, x.text))
 			}
@@ -917,4 +917,12 @@ func unstated(g *raftdiag.Group) []string {
 		}
 	}
 	return out
+}
+
+// originOf says whether a drill has run a remedy. Advice that is no procedure has no origin.
+func originOf(m *raftdiag.Remedy) string {
+	if m.Tried == "" && m.Source == "" && m.Destroys == "" {
+		return ""
+	}
+	return m.Origin()
 }

@@ -10,13 +10,23 @@ import (
 
 // Advice is the part of system.yaml that says how to ask a running system for its state.
 type Advice struct {
-	Logging     string   `yaml:"logging" doc:"How to make the system log more of its Raft, for raftdiag explain logging."`
-	Client      string   `yaml:"client" doc:"The system's command-line client. With it, a distribution inherits only the remedies that call nothing else."`
-	ClientSetup *Step    `yaml:"client_setup" doc:"For a distribution: the step before each inherited remedy that calls the client."`
-	DataFolder  string   `yaml:"data_folder" doc:"A folder in the data directory. What stands before it in a logged path fills DATA_DIR."`
-	Probes      []Probe  `yaml:"probes" doc:"Commands that only read and show where Raft stands, the most useful first."`
-	Collect     *Collect `yaml:"collect" doc:"Where the system usually runs, answers and logs, for raftdiag collect."`
+	Logging     string    `yaml:"logging" doc:"How to make the system log more of its Raft, for raftdiag explain logging."`
+	Client      string    `yaml:"client" doc:"The system's command-line client. With it, a distribution inherits only the remedies that call nothing else."`
+	ClientSetup *Step     `yaml:"client_setup" doc:"For a distribution: the step before each inherited remedy that calls the client."`
+	DataFolder  string    `yaml:"data_folder" doc:"A folder in the data directory. What stands before it in a logged path fills DATA_DIR."`
+	Settings    *Settings `yaml:"settings" doc:"Where the commands of remedies get a node's data directory and id from, beside the logs."`
+	Probes      []Probe   `yaml:"probes" doc:"Commands that only read and show where Raft stands, the most useful first."`
+	Collect     *Collect  `yaml:"collect" doc:"Where the system usually runs, answers and logs, for raftdiag collect."`
 }
+
+// Settings say where the values of a node stand that the commands of remedies need.
+type Settings struct {
+	FindDataDir string `yaml:"find_data_dir" doc:"A command that prints the data directory on a node, for logs that do not tell it."`
+	IDFile      string `yaml:"id_file" doc:"The file with a server's Raft id, for PEERS. Without it, the id is the server's name."`
+}
+
+// Validate reports a command that could not be printed as it is.
+func (s *Settings) Validate() error { return checkOneLine(s.FindDataDir, s.IDFile) }
 
 // A Probe is a command that shows where the Raft of a system stands. It only reads.
 type Probe struct {

@@ -14,9 +14,11 @@ import (
 type Remedy struct {
 	At           Position
 	Causes       []string    `yaml:"causes,required" doc:"The causes or hypotheses that it repairs: see raftdiag explain."`
-	Cluster      ClusterSize `yaml:"cluster" doc:"The clusters that it is for: one-voter, several-voters, can-remove-voter or cannot-remove-voter. Without it, all."`
+	Cluster      ClusterSize `yaml:"cluster" doc:"The clusters that it is for: one-voter, several-voters, can-remove-voter, cannot-remove-voter or with-quorum. Without it, all."`
 	ProductsOnly bool        `yaml:"products_only" doc:"It is only for those who run a known product, not for programs on a Raft library or of an unknown system."`
 	Title        string      `yaml:"title,required" doc:"What to do, in one sentence."`
+	If           string      `yaml:"if" doc:"What the reader can check to be true, such as: NODE does not run. The steps stand under it where the cause is not proven."`
+	Tried        []string    `yaml:"tried" doc:"The servers on which a drill has run it, such as etcd 3.6."`
 	Destroys     string      `yaml:"destroys" doc:"What is lost if all goes well. Without it, reports say that nothing is."`
 	NotWhen      string      `yaml:"not_when" doc:"When not to do it."`
 	Keep         string      `yaml:"keep" doc:"Whose data must stay."`
@@ -30,6 +32,8 @@ type Step struct {
 	Run      string `yaml:"run" doc:"The command as it is typed, without a remark. raftdiag prints it and never runs it."`
 	Does     string `yaml:"does,required" doc:"Where to run it, and what it does."`
 	Destroys string `yaml:"destroys" doc:"What this step destroys."`
+	Each     string `yaml:"each" doc:"NODE, NEWEST or OTHERS. Steps in a row that have the same are repeated for each of those nodes, which NODE then stands for."`
+	Unless   string `yaml:"unless" doc:"NEWEST: the step is left out where the logs tell that node."`
 }
 
 // A ClusterSize says for which clusters a remedy is, by their voters.
@@ -42,11 +46,12 @@ const (
 	SeveralVoters     ClusterSize = "several-voters"      // two or more
 	CanRemoveVoter    ClusterSize = "can-remove-voter"    // three or more, of which a majority runs
 	CannotRemoveVoter ClusterSize = "cannot-remove-voter" // two, or more without a majority
+	WithQuorum        ClusterSize = "with-quorum"         // any number, of which a majority runs
 )
 
 // Validate reports a size that does not exist.
 func (s *ClusterSize) Validate() error {
-	return checkOneOf(string(*s), string(OneVoter), string(SeveralVoters), string(CanRemoveVoter), string(CannotRemoveVoter))
+	return checkOneOf(string(*s), string(OneVoter), string(SeveralVoters), string(CanRemoveVoter), string(CannotRemoveVoter), string(WithQuorum))
 }
 
 // Validate reports a remedy that could not be printed, or that hides what it destroys.
@@ -59,11 +64,19 @@ func (r *Remedy) Validate() error {
 	case r.Destroys != "" && (r.NotWhen == "" || r.Keep == ""):
 		return errors.New("a remedy that destroys something needs not_when and keep")
 	}
-	return checkOneLine(r.Title, r.Destroys, r.NotWhen, r.Keep, r.Versions, r.Source)
+	return checkOneLine(r.Title, r.If, strings.Join(r.Tried, ""), r.Destroys, r.NotWhen, r.Keep, r.Versions, r.Source)
 }
 
 // Validate reports a step that could not be printed as it is.
-func (s *Step) Validate() error { return checkOneLine(s.Run, s.Does, s.Destroys) }
+func (s *Step) Validate() error {
+	switch {
+	case !slices.Contains([]string{"", "NODE", "NEWEST", "OTHERS"}, s.Each):
+		return fmt.Errorf("each is %q, and not one of NODE, NEWEST, OTHERS", s.Each)
+	case s.Unless != "" && s.Unless != "NEWEST":
+		return fmt.Errorf("unless is %q, and not NEWEST", s.Unless)
+	}
+	return checkOneLine(s.Run, s.Does, s.Destroys)
+}
 
 func checkOneOf(value string, allowed ...string) error {
 	if !slices.Contains(allowed, value) {

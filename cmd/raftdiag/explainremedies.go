@@ -64,7 +64,7 @@ func (p *page) remedy(n int, r raftdiag.Remedy) {
 	p.line("")
 	p.hanging(fmt.Sprintf("  %d. ", n), "     ", r.Title)
 	for _, f := range [...]struct{ name, text string }{
-		{"Loses", r.Destroys}, {"Not when", r.NotWhen}, {"Keep", r.Keep}, {"Versions", r.Versions}, {"Source", r.Source},
+		{"Loses", r.Destroys}, {"Not when", r.NotWhen}, {"Keep", r.Keep}, {"Versions", r.Versions}, {"Origin", r.Origin()}, {"Source", r.Source},
 	} {
 		if f.text != "" {
 			p.hanging("     "+f.name+": ", "       ", f.text)

@@ -9,47 +9,37 @@ import (
 	"github.com/raftdiag/raftdiag/internal/trait"
 )
 
-// ifConfirmed is the condition of a remedy whose cause is not proven.
-const ifConfirmed = "the cause is confirmed"
-
 // AddAdvice appends steps to those that an answer has. With a proven cause they are the
 // safest of its remedies. Otherwise a command that only reads comes first, and the remedy
-// stands under a condition. q may be nil.
+// stands under a condition. The remedies for worse cases follow, each under its own. q may be nil.
 func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy, q *raftdiag.Question) {
 	if g.Test != "" { // a test has no machines to repair
 		remedies, q = slices.DeleteFunc(slices.Clone(remedies), func(m raftdiag.Remedy) bool { return len(m.Steps) > 0 }), nil
 	}
-	m := chooseRemedy(a, remedies)
-	if len(a.Steps) > 0 && m != nil && len(m.Steps) > 0 && !isSettled(a) {
-		a.Steps = slices.Concat(a.Steps, followOwnStep(a, m, q))
-		return
-	}
+	own, m := a.Steps, chooseRemedy(a, remedies)
 	var steps []raftdiag.AnswerStep
 	switch {
-	case m == nil && isProven(a) && len(a.Steps) > 0: // nothing is left to decide
+	case m == nil && isProven(a) && len(own) > 0: // nothing is left to decide
 	case m == nil:
 		steps = askSteps(q)
 	case len(m.Steps) == 0 && (isProven(a) || a.FailurePoint != nil): // the catalogue's sentence says where to look
 		steps = remedySteps(m)
-	case isProven(a) && (m.Destroys == "" || hasOtherLeader(g, CauseNodes(a)) || readsFirst(m)):
-		steps = remedySteps(m)
-		if m.Destroys != "" && !hasOtherLeader(g, CauseNodes(a)) { // no line shows that a better copy exists
+	case len(own) > 0 && len(m.Steps) > 0 && !isSettled(a) && !isWorthOffering(a, m):
+		steps = askSteps(q)
+		if len(probeSteps(q)) > 0 && len(steps) > 1 { // more logs tell more than a probe
 			steps[0], steps[1] = steps[1], steps[0]
-			steps[0].When = nil
 		}
-	case isProven(a):
-		steps = append(probeSteps(q), remedySteps(m)...)
-	default:
-		steps = confirmingSteps(m, q)
-	}
-	if a.State == raftdiag.Recovered && m != nil && len(m.Steps) > 0 && trait.Has(m.Cause, trait.NodeIsDown) {
-		steps = nil // they would start a node that runs again
-	} else if a.State == raftdiag.Recovered && m != nil && m.Destroys != "" {
+		steps = steps[:min(len(steps), 2)]
+	case a.State == raftdiag.Recovered && len(m.Steps) > 0 && trait.Has(m.Cause, trait.NodeIsDown): // they would start a node that runs again
+	case a.State == raftdiag.Recovered && m.Destroys != "":
 		steps = withCondition(remedySteps(m), "it happens again")
-	}
-	own := a.Steps
-	if isProven(a) && m != nil && len(m.Steps) > 0 && trait.Has(m.Cause, trait.NodeIsDown) && len(own) == 1 && len(own[0].Run) == 0 {
-		own = nil // the remedy says the same in the system's words
+	case isSettled(a) || isProven(a) && len(own) == 0:
+		steps = append(provenSteps(a, g, m, q), alternativeSteps(a, g, m, remedies)...)
+		if len(own) == 1 && len(own[0].Run) == 0 && trait.Has(m.Cause, trait.NodeIsDown) {
+			own = nil // the remedy says the same in the system's words
+		}
+	default:
+		steps = append(confirmingSteps(a, g, m, q), alternativeSteps(a, g, m, remedies)...)
 	}
 	a.Steps = slices.Concat(own, withoutRepeats(steps, own))
 }
@@ -57,28 +47,84 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 // isSettled reports whether the cause is proven, and says what to repair. A lost quorum does not.
 func isSettled(a *raftdiag.Answer) bool { return isProven(a) && *a.Cause != "quorum-lost" }
 
-// followOwnStep returns what follows a judge's step that tests a cause. A remedy is given only
-// for a likely cause of trouble that lasts, under a condition. It destroys data only on a
-// node that cannot go on, and after the probe.
-func followOwnStep(a *raftdiag.Answer, m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
-	if a.Certainty == raftdiag.Possible || m.Destroys != "" && !trait.Has(m.Cause, trait.StopsNode) || a.State == raftdiag.Open || a.State == raftdiag.Recovered {
-		steps := askSteps(q)
-		if len(probeSteps(q)) > 0 && len(steps) > 1 { // more logs tell more than a probe
-			steps[0], steps[1] = steps[1], steps[0]
+// isWorthOffering reports whether the remedy of an unproven cause may follow the step that tests
+// it: for a likely cause of trouble that lasts. It may destroy data only on a node that cannot go on.
+func isWorthOffering(a *raftdiag.Answer, m *raftdiag.Remedy) bool {
+	return a.Certainty != raftdiag.Possible && isLasting(a) && (m.Destroys == "" || trait.Has(m.Cause, trait.StopsNode))
+}
+
+func isLasting(a *raftdiag.Answer) bool {
+	return a.State == raftdiag.Down || a.State == raftdiag.Impaired
+}
+
+// provenSteps are the remedy of a proven cause. If it destroys data and no line shows that a
+// better copy exists, a step that reads comes first.
+func provenSteps(a *raftdiag.Answer, g *raftdiag.Group, m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
+	if m.Destroys == "" || hasOtherLeader(g, CauseNodes(a)) {
+		return remedySteps(m)
+	}
+	first, rest := splitReading(m, q)
+	return append(first, rest...)
+}
+
+// confirmingSteps are a step that tests an unproven cause, unless the answer has its own, and
+// then its remedy under a condition.
+func confirmingSteps(a *raftdiag.Answer, g *raftdiag.Group, m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
+	first, rest := splitReading(m, q)
+	if len(a.Steps) > 0 && m.Destroys == "" {
+		first, rest = nil, remedySteps(m)
+	} else if len(a.Steps)+len(first) == 0 {
+		first = askSteps(q)
+	}
+	return append(first, withCondition(rest, conditionOf(a, g, m))...)
+}
+
+// splitReading returns the reading step with which a remedy begins, or else the probe, and the remedy's other steps.
+func splitReading(m *raftdiag.Remedy, q *raftdiag.Question) (first, rest []raftdiag.AnswerStep) {
+	steps := remedySteps(m)
+	if len(m.Steps) == 0 || !onlyReads(m.Steps[0]) {
+		return probeSteps(q), steps
+	}
+	steps[1].When = nil
+	return steps[1:2:2], slices.Concat(steps[:1], steps[2:])
+}
+
+// alternativeSteps are the remedies of the cause that follow m and have a condition of their
+// own, and the first without one if m is only for a special case.
+func alternativeSteps(a *raftdiag.Answer, g *raftdiag.Group, m *raftdiag.Remedy, list []raftdiag.Remedy) (steps []raftdiag.AnswerStep) {
+	if !isLasting(a) || a.Certainty == raftdiag.Possible {
+		return nil
+	}
+	lacksUsual := strings.HasPrefix(m.Title, "Only if ")
+	for i := range list {
+		other := &list[i]
+		isConditional := conditionalTitle.MatchString(other.Title)
+		if other == m || other.Cause != m.Cause || len(other.Steps) == 0 || !isConditional && !lacksUsual {
+			continue
 		}
-		return steps[:min(len(steps), 2)]
-	}
-	when := "that is the cause"
-	if m.Cause == "quorum-lost" || trait.Has(m.Cause, trait.NodeIsDown) {
-		when = "a process is down"
-	} else if m.Cause == "unreachable" {
-		when = "the peer runs"
-	}
-	steps := withCondition(withoutRepeats(remedySteps(m), a.Steps), when)
-	if m.Destroys != "" {
-		return append(probeSteps(q), steps...)
+		lacksUsual = lacksUsual && isConditional
+		more := remedySteps(other)
+		if !isProven(a) && !trait.Has(m.Cause, trait.LacksQuorum|trait.NodeIsDown) { // who is lost for good, the reader knows
+			more = withCondition(more, conditionOf(a, g, other))
+		}
+		steps = append(steps, more...)
 	}
 	return steps
+}
+
+// conditionOf says what must be true for the remedy of a cause that is not proven.
+func conditionOf(a *raftdiag.Answer, g *raftdiag.Group, m *raftdiag.Remedy) string {
+	if m.If != "" {
+		return m.If
+	}
+	cause := a.Because
+	if _, ok := causes[m.Cause]; ok || cause == "" {
+		cause = sayCause(m.Cause, "the cause is "+m.Cause, about(g, CauseNodes(a)))
+	}
+	for _, end := range []string{". ", ", so ", ": "} {
+		cause, _, _ = strings.Cut(cause, end)
+	}
+	return "it is confirmed that " + uncapitalize(strings.TrimSuffix(cause, "."), CauseNodes(a))
 }
 
 // withoutRepeats leaves out the steps whose commands all stand in earlier ones.
@@ -117,28 +163,18 @@ func chooseRemedy(a *raftdiag.Answer, list []raftdiag.Remedy) *raftdiag.Remedy {
 	return nil
 }
 
-// confirmingSteps are a step that tests an unproven cause, then its remedy under a condition.
-func confirmingSteps(m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
-	first, rest := probeSteps(q), remedySteps(m)
-	if len(first) == 0 && readsFirst(m) {
-		first, rest = rest[1:2:2], slices.Concat(rest[:1], rest[2:])
-		first[0].When = nil
-	}
-	if len(first) == 0 {
-		first = askSteps(q)
-	}
-	return append(first, withCondition(rest, ifConfirmed)...)
-}
-
 // hasOtherLeader reports whether the logs end with a leader that is none of these nodes.
 func hasOtherLeader(g *raftdiag.Group, nodes []string) bool {
 	l := lastLeader(g)
 	return l != nil && l.To == nil && !slices.Contains(nodes, *l.Leader)
 }
 
-// probeSteps are the command of a question, if it has one.
+// isUnwieldy matches a probe that is a loop, or has words to be filled in.
+var isUnwieldy = regexp.MustCompile(`^for |URL|_IP\b|ACCOUNT`).MatchString
+
+// probeSteps are the command of a question, if it has one. The script of collect takes the place of an unwieldy one.
 func probeSteps(q *raftdiag.Question) []raftdiag.AnswerStep {
-	if q == nil || q.Run == "" {
+	if q == nil || q.Run == "" || q.Collect != "" && isUnwieldy(q.Run) {
 		return nil
 	}
 	key := "probe"
@@ -181,6 +217,8 @@ var (
 	conditionalTitle = regexp.MustCompile(`^(?:Only if|If) ([^:]+): (.+)$`)
 	// on every member: shows space and free inodes
 	placedRemark = regexp.MustCompile(`^((?:on|from|between|for) (?:[^:.]|[:.]\S)+)(?:: (.+))?$`)
+	// on m1, m2 and m3, after they were stopped: the comma that is not part of a list of nodes
+	remarkAfterPlace = regexp.MustCompile(`, (?:after|if|unless|once|one|for|from|with|when|while|before|since|the|as|and|then|not|but|where|until|at|in)\b`)
 	// shows, starts, copies: the remark says what the command does, not what to do
 	thirdPerson = regexp.MustCompile(`^[a-z]+[^s\W]s\b`)
 )
@@ -196,6 +234,9 @@ func remedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
 			head.Says += " " + say(risk[0], values{what: strings.TrimSuffix(risk[1], ".")})
 		}
 	}
+	if m.Tried != "" || m.Source != "" || m.Destroys != "" {
+		head.Says += " (" + toSentence(m.Origin()) + ")"
+	}
 	steps := []raftdiag.AnswerStep{head}
 	for _, s := range m.Steps {
 		step := raftdiag.AnswerStep{When: head.When, Destroys: s.Destroys != "" || m.Destroys != "" && !onlyReads(s)}
@@ -203,6 +244,9 @@ func remedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
 			step.Run = strings.Split(s.Run, "\n")
 		}
 		step.Says, step.On = describeStep(s)
+		if strings.Contains(s.Does, "shows that it worked") && !strings.Contains(s.Does, " If ") {
+			step.Says += " " + say("if-not", values{})
+		}
 		if s.Destroys != "" {
 			step.Says += " " + say("destroys", values{what: s.Destroys})
 		}
@@ -218,7 +262,9 @@ func describeStep(s raftdiag.RemedyStep) (says string, on *string) {
 		place, does = match[1], match[2]
 	}
 	if where, ok := strings.CutPrefix(place, "on "); ok {
-		where, _, _ = strings.Cut(where, ", ")
+		if i := remarkAfterPlace.FindStringIndex(where); i != nil {
+			where = where[:i[0]]
+		}
 		on = &where
 	}
 	if s.Run != "" && thirdPerson.MatchString(does) && !strings.HasPrefix(does, "this ") {
@@ -243,13 +289,11 @@ func onlyReads(s raftdiag.RemedyStep) bool {
 	return s.Run != "" && s.Destroys == "" && (strings.HasPrefix(s.Does, "shows ") || strings.Contains(s.Does, ": shows "))
 }
 
-func readsFirst(m *raftdiag.Remedy) bool { return len(m.Steps) > 0 && onlyReads(m.Steps[0]) }
-
 // withCondition puts steps under a condition, beside those that they have.
 func withCondition(steps []raftdiag.AnswerStep, when string) []raftdiag.AnswerStep {
 	for i := range steps {
 		if own := steps[i].When; own != nil {
-			steps[i].When = ptr(when + " and " + *own)
+			steps[i].When = ptr(*own + ", and " + when)
 		} else {
 			steps[i].When = ptr(when)
 		}

@@ -69,7 +69,7 @@ var (
 		}}
 
 	wrongPeersID = Drill{Name: "wrong-peers-id", Outage: "2 of 3 are lost, and peers.json has a wrong id", Causes: []string{"not-a-voter", "membership-mismatch"},
-		Facts: []string{"peers.json"}, Break: func(s *Stage) {
+		Facts: []string{"recovery with peers.json"}, Break: func(s *Stage) {
 			s.lose(1, 2)
 			s.wait(10 * sec)
 			s.stop(3)

@@ -168,22 +168,20 @@ var nodeFacts = []struct {
 
 // decide answers a step's condition from the truth. One that the truth does not bear out is false.
 func (o *operator) decide(when string, a *answer) bool {
+	when, _, restsOnCause := strings.Cut(when, "it is confirmed that ")
 	for part := range strings.SplitSeq(when, ", and ") {
-		if !o.holds(part, a) {
+		if part != "" && !o.holds(part) {
 			return false
 		}
 	}
-	return true
+	return !restsOnCause || slices.Contains(o.drill.Causes, a.Cause)
 }
 
-func (o *operator) holds(condition string, a *answer) bool {
+func (o *operator) holds(condition string) bool {
 	for _, fact := range nodeFacts {
 		if match := fact.words.FindStringSubmatch(condition); match != nil {
 			return !slices.ContainsFunc(o.findMachines(match[1]), func(m *machine) bool { return !fact.holds(o, m) })
 		}
-	}
-	if strings.HasPrefix(condition, "it is confirmed that ") {
-		return slices.Contains(o.drill.Causes, a.Cause)
 	}
 	return slices.ContainsFunc(o.drill.Facts, func(fact string) bool { return strings.Contains(condition, fact) })
 }

@@ -42,7 +42,7 @@ func newProduct(name string) *product {
 	case "etcd-3.5":
 		return newEtcdProduct("etcd 3.5", etcdModules("3.5.35"))
 	case "etcd-debian":
-		return newEtcdProduct("Debian's etcd", map[string]source{"etcd": debianPackage{"etcd-server", "etcd"}, "etcdctl": debianPackage{"etcd-client", "etcdctl"}})
+		return newEtcdProduct("etcd 3.4", map[string]source{"etcd": debianPackage{"etcd-server", "etcd"}, "etcdctl": debianPackage{"etcd-client", "etcdctl"}})
 	case "vault":
 		return newVaultProduct()
 	case "consul":

@@ -74,6 +74,7 @@ var rules = map[string]rule{
 	"raftdiag.Question.*":           command,
 	"raftdiag.Remedy.Cause":         fixed,
 	"raftdiag.Remedy.Source":        fixed,
+	"raftdiag.Remedy.Tried":         fixed,
 	"raftdiag.Remedy.Versions":      fixed,
 	"raftdiag.Remedy.*":             command,
 	"raftdiag.RemedyStep.*":         command,

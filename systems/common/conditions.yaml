@@ -20,7 +20,7 @@ log-lost:
   cause: log-lost
   says: "{Node} lacks entries that it had acknowledged. Its data was emptied or replaced, or its last writes never reached the disk."
   step: &find-data
-    says: Check whether the old data directory still exists and is mounted, and whether the other members have a leader.
+    says: Check whether the old data directory is only not mounted. If it is in place, its data is lost.
     run: [lsblk, df -h]
 started-empty:
   like: log-corrupt
@@ -75,7 +75,7 @@ storage-error:
   certainty: possible
   says: "{Node} gets an error from its storage."
   step: &check-disk
-    says: Check the free space, the mount and the kernel's log on {node}.
+    says: Check the free space, the mount and the kernel's log on {node}. If they are in order, check the owner of the files.
     run: [df -h, df -i, dmesg -T]
 snapshot-not-saved:
   layer: storage
@@ -106,7 +106,7 @@ slow-disk:
   certainty: proven
   says: "The disk of {node} is slow[[: one write waited {took}]]."
   step: &watch-disk
-    says: Watch the disk's wait time and the CPU on {node}, and find what else uses them.
+    says: Watch the disk's wait time and the CPU on {node}, and find what else uses them. If both are idle now, look for jobs that ran at the time of the proof.
     run: [iostat -x 1 5, vmstat 1 5]
 
 # Identity and membership.
@@ -121,7 +121,7 @@ removed:
   cause: member-removed
   says: "{Node} was removed from the cluster, and cannot rejoin with its old data."
   step: &list-members
-    says: List the members on a node that has a leader, and compare ids and addresses with those of {node}.
+    says: Compare the id and the address of {node} with the list of members, which a node without a leader logs at its start.
   unknown: Who removed it. The leader's log has the time.
 told-removed:
   like: removed
@@ -382,7 +382,7 @@ handshake-fails:
   certainty: likely
   says: "{Node} turns connections away in the TLS handshake."
   step: &check-certificates
-    says: Check the dates, the names and the authority of the certificates on both sides.
+    says: Check the dates, the names and the authority of the certificates on both sides. If they are right, check that both sides use TLS.
     run: ["openssl s_client -connect {address} -showcerts"]
   unknown: Whether the caller is a member or a client.
 message-refused:
@@ -456,7 +456,7 @@ paused:
   certainty: proven
   says: "The whole process of {node} was paused[[ for {took}]]."
   step:
-    says: Check garbage collection, swapping and CPU limits on {node}.
+    says: Check garbage collection, swapping and CPU limits on {node}. If none shows, look for a paused or migrated virtual machine.
     run: [vmstat 1 5]
 late-heartbeat:
   layer: process
@@ -527,7 +527,7 @@ no-majority:
   certainty: likely
   says: "{Node} gets no answer from {peer}, which leaves it without a majority."
   step: &check-peer
-    says: Check whether {peer} {runs|run}, and whether {node} can reach {it|them}.
+    says: Check whether {node} can reach {peer}. If the port answers, read {its log|their logs} for the same minute.
     run: ["nc -vz {host} {port}"]
   unknown: "Why {peer} {does|do} not answer. {Its log|Their logs} would show that."
 peer-unreachable:
@@ -627,7 +627,7 @@ clocks-differ:
   certainty: proven
   says: "The clocks of {node} and {peer} differ[[ by {took}]]. Raft does not depend on them, but leases and certificates do."
   step:
-    says: Check the time synchronisation on both.
+    says: Check the time synchronisation on both. If the clocks agree, the link between them is slow.
     run: [date -u, timedatectl]
 snapshot-not-sent:
   like: peer-unreachable
@@ -766,7 +766,7 @@ outsider-campaigns:
   certainty: possible
   says: "{Peer} {asks|ask} {node} for votes, so {it does|they do} not hear a leader."
   step:
-    says: Check that {peer} is in the list of members, and that the leader can reach it.
+    says: Check that {peer} is in the list of members, and that the leader can reach it. If both hold, look at its disk and CPU.
     run: ["nc -vz {host} {port}"]
 stranger-campaigns:
   layer: identity

@@ -3,6 +3,7 @@
 
 - causes: [node-down]
   title: Start NODE again, with the old data directory and address
+  if: NODE {does|do} not run
   not_when: "it ended because its disk is full or its log is damaged: repair that first"
   keep: the data directory of NODE
   steps:
@@ -20,6 +21,7 @@
 
 - causes: [dead-voters, quorum-lost, no-quorum, no-leader]
   title: Start MISSING again, with the old data; a majority of the voters is enough
+  if: MISSING {does|do} not run
   keep: the data directory of every voter
   steps:
     - does: "count the voters of the configuration, not the machines: of 3 voters 2 must run, of 5 voters 3"
@@ -50,7 +52,7 @@
   title: Repair the network between the nodes, in both directions
   steps:
     - run: nc -vz PEER_HOST PEER_PORT
-      does: "from each node to each other: shows which direction fails. Refused means that nothing listens there, no answer means that packets are dropped"
+      does: "on HEALTHY: shows whether the port is refused (nothing listens) or packets are dropped (no answer). If it connects, try the other direction, then large packets with `ping -s 1472`"
     - does: "look at what lies between: firewall rules, security groups, network policies, routes, the MTU, the address that the peer listens on"
     - does: "leave the members running: a restart costs an election and repairs no network"
 
@@ -110,8 +112,8 @@
   title: Compare the certificates of both sides, and renew them from the same authority
   keep: the old authority in the trust list, until every node has a new certificate
   steps:
-    - run: openssl x509 -in CERT_FILE -noout -dates -subject -issuer -ext subjectAltName
-      does: "on both sides: shows validity, authority and host names"
+    - run: openssl s_client -connect NODE_ADDR </dev/null 2>/dev/null | openssl x509 -noout -dates -subject -issuer -ext subjectAltName
+      does: shows validity, authority and host names. If they are right, look at the certificate of the other side, and at both clocks
     - does: renew with the authority that all nodes trust. A new authority goes into every trust list first, then the certificates are changed, then the old authority is taken out
     - does: do not create a new authority on one node, and do not turn the verification off
 

@@ -2,50 +2,55 @@
 
 - causes: [node-down]
   title: Start Consul on NODE again, with the old data directory and address
+  if: NODE {does|do} not run
   not_when: "its log ends with a full disk or a damaged file: repair that first"
-  keep: DATA_DIR/raft on NODE
+  keep: the data directory of NODE
   source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
   steps:
     - run: journalctl -u consul -n 50
-      does: "on NODE: shows why it ended"
-    - run: systemctl start consul
+      does: "on NODE: shows why it ended. If it shows no error, it was killed or the machine went down"
+    - run: systemctl start --no-block consul
       does: "on NODE: starts it with its data"
-    - run: consul operator raft list-peers -stale=true
+    - &has-leader
+      run: sleep 15; consul operator raft list-peers
       does: "shows that it worked: there is a leader"
 
 - causes: [dead-voters, quorum-lost, no-quorum, no-leader]
   title: Start Consul on MISSING again, with the old data; a majority of the servers is enough
-  keep: DATA_DIR/raft on every server
+  if: MISSING {does|do} not run
+  keep: the data directory of every server
   source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
   steps:
-    - run: consul operator raft list-peers -stale=true
-      does: shows the servers of the configuration; each must exist
-    - run: journalctl -u consul -n 50
-      does: "on NODE: shows why it ended"
-    - run: systemctl start consul
-      does: "on NODE: starts it with its data"
-    - run: consul operator raft list-peers -stale=true
-      does: "shows that it worked: there is a leader"
+    - run: systemctl start --no-block consul
+      does: "on MISSING: starts it. If it ends again, `journalctl -u consul -n 50` shows why"
+    - *has-leader
 
 - causes: [dead-voters, quorum-lost, ghost-voters]
   cluster: cannot-remove-voter
-  title: "Only if a majority of the servers is lost for good: name those that still have their data in peers.json"
+  title: "Only if MISSING {is|are} lost for good: name the servers that still have their data in peers.json"
   destroys: the last writes that only the lost servers had. Writes that clients were told had failed may be there afterwards
   not_when: a lost server can be started with its data, or could come back by itself
-  keep: a copy of DATA_DIR/raft of every server that has data
+  keep: the copies, until the cluster has been checked
   source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
-  steps:
-    - run: systemctl stop consul
-      does: on ALL servers that run
-    - run: cp -a DATA_DIR/raft DATA_DIR/raft.copy
-      does: "on every server, after it was stopped: copies its data"
-    - run: echo '[{"id":"SERVER_ID","address":"SERVER_IP:8300","non_voter":false}]' > DATA_DIR/raft/peers.json
-      does: "on EACH server that still has its old data the same file, with one object for each of them. A server that was started empty must not get the file or stand in it: it refuses to recover. The id is in the file DATA_DIR/node-id; a wrong one leaves the cluster without a voter"
-      destroys: the membership of the lost servers
-    - run: systemctl start consul
-      does: on the servers that got the file. The log says `found peers.json file, recovering Raft configuration`, and the file is gone
-    - run: consul operator raft list-peers -stale=true
-      does: "shows that it worked: a leader, and only servers that exist. Then join the empty and new ones, one at a time"
+  tried: [Consul 1.7]
+  steps: &recover
+    - run: systemctl stop consul && cp -a DATA_DIR/raft DATA_DIR/raft.copy-$(date +%s)
+      does: "on REMAINING: stops it and copies its data. If this fails, stop here"
+    - run: echo '[PEERS]' > DATA_DIR/raft/peers.json && chown --reference=DATA_DIR/raft DATA_DIR/raft/peers.json
+      does: "on REMAINING: writes the new list of servers, with id, address (port 8300) and non_voter of each. A server that was started empty must not get the file or stand in it. Each id is in the file DATA_DIR/node-id"
+    - run: systemctl start --no-block consul
+      does: "on REMAINING: starts it. It logs `found peers.json file`, and deletes the file"
+    - run: sleep 15; consul operator raft list-peers
+      does: "on REMAINING: shows that it worked: a leader, and only servers that exist. Then join empty and new servers, one at a time"
+
+- causes: [not-a-voter]
+  cluster: cannot-remove-voter
+  title: "If no server leads since a recovery with peers.json: write that file again, with the right ids"
+  destroys: the last writes that only servers outside the list had
+  not_when: "another server has a leader: then this one only has to join it"
+  keep: the copies, until the cluster has been checked
+  source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
+  steps: *recover
 
 - causes: [ghost-voters]
   cluster: can-remove-voter
@@ -53,8 +58,8 @@
   not_when: the server is only restarting
   source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
   steps:
-    - run: consul operator raft list-peers -stale=true
-      does: shows the servers of the configuration; each must exist
+    - run: consul operator raft list-peers
+      does: "on HEALTHY: shows the servers and their leader. If there is none, stop here"
     - run: consul force-leave NODE
       does: "on HEALTHY: marks the server as gone for good; if it stays in the list, remove it by its id"
     - run: consul operator raft remove-peer -id=NODE_ID
@@ -68,8 +73,8 @@
   keep: the data of the servers that have a leader
   source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
   steps:
-    - run: consul operator raft list-peers -stale=true
-      does: shows the servers of the configuration; each must exist
+    - run: consul operator raft list-peers
+      does: "on HEALTHY: shows the servers and their leader. If there is none, stop here"
     - run: systemctl stop consul
       does: on NODE
     - run: consul force-leave NODE
@@ -128,26 +133,38 @@
     - does: "look at raft_multiplier under performance in the configuration: 1 is for fast machines, 5 is the default, 10 waits longest before an election. Raise it on all servers alike, one restart at a time"
 
 - causes: [recovery-refused]
-  title: Correct the recovery file on a server that has data, and take it off a server that has none
-  keep: DATA_DIR/raft on every server that has data
+  title: Take the recovery file off a server that has no data, and correct it on one that has
+  keep: the data directory of every server that has data
   source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
   steps:
     - run: ls -l DATA_DIR/raft
-      does: "on NODE: shows whether there is old data beside the file. A server that was started empty has a small, new raft.db"
-    - does: "on a server with data: write the file again as a JSON list with id, address (port 8300) and non_voter, the same on all of them"
-    - does: "on a server without data: delete only peers.json. It joins once the others have a leader"
-    - run: systemctl restart consul
-      does: on NODE
+      does: "on NODE: shows a small, new raft.db if the server was started empty. If it has old data, write the file again as a JSON list with id, address (port 8300) and non_voter, and start the server"
+
+- causes: [recovery-refused]
+  title: "Only if NODE {was|were} started empty: start without the file; the server then gets its data from the others"
+  source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
+  tried: [Consul 1.7]
+  steps:
+    - run: mv DATA_DIR/raft/peers.json DATA_DIR/raft/peers.refused && systemctl restart --no-block consul
+      does: "on NODE: starts it without the file"
+    - *has-leader
 
 - causes: [address-changed]
-  title: Give NODE its old address back, or let a cluster that has a leader take the new one
-  keep: DATA_DIR/raft on every server
+  title: Give the servers their old addresses back; only a leader can enter a new one
+  keep: the data directory of every server
   source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
   steps:
-    - run: consul operator raft list-peers -stale=true
-      does: shows the addresses that Raft calls
-    - does: if the old addresses can be had again, give them back and restart the servers; nothing else is needed
-    - does: if a majority has new addresses for good, no leader can correct the list. `raftdiag explain dead-voters --system consul` shows how to write it anew
+    - run: ip -brief address
+      does: "on every server: shows its address. If it is the one that the others call, check the address that the server advertises"
+
+- causes: [address-changed]
+  cluster: cannot-remove-voter
+  title: "Only if the old addresses are gone: name all servers with their new addresses in peers.json"
+  destroys: no acknowledged write. Writes that clients were told had failed may be there afterwards
+  not_when: a majority can have its old addresses back
+  keep: the copies, until the cluster has been checked
+  source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
+  steps: *recover
 
 - causes: [join-incomplete, empty-voters]
   title: Let the servers find each other; they elect a leader once bootstrap_expect of them have joined

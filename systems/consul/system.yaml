@@ -5,6 +5,9 @@ detect: [agent.server, agent.anti_entropy, 'consul[', 'consul: ', Consul agent, 
 election_timeout: 5s  # raft_multiplier 5
 logging: log_level = "debug" adds votes. No level prints messages.
 data_folder: raft
+settings:
+  find_data_dir: grep -rhoP '^\s*"?data_dir\W+?"\K/[^"]+' /etc/consul.d | tail -n 1
+  id_file: DATA_DIR/node-id
 probes:
   - run: consul info
     twice: true

@@ -102,7 +102,7 @@ dialects:
             means: 'symptom Symptom:self Self:2c3d3eb84ba2b1f2'
       - text: starting an etcd server
         sign: started
-        keys: {name: self, initial-advertise-peer-urls: self2, election-timeout: election, heartbeat-interval: heartbeat, etcd-version: version}
+        keys: {name: self, data-dir: what, initial-advertise-peer-urls: self2, election-timeout: election, heartbeat-interval: heartbeat, etcd-version: version}
         hook: readEtcdStart
         source: server/embed/etcd.go v3.6.14
         samples:
@@ -136,7 +136,7 @@ dialects:
             means: 'symptom Commit:7 Text:"8e9e05c52164694d" Symptom:self Self:8e9e05c52164694d What:cluster Condition:forced-new-cluster'
       - text: now serving peer/client/metrics
         sign: self
-        keys: {initial-advertise-peer-urls: self2}
+        keys: {initial-advertise-peer-urls: self2, listen-peer-urls: what}
         hook: readEtcdOwnURLs
         source: server/embed/etcd.go v3.6.14
         samples:
@@ -5175,9 +5175,11 @@ dialects:
       - text: 'snapshot count = '
         sign: noise
         unverified: true
-      - text: 'data dir = '
-        sign: noise
-        unverified: true
+      - text: 'data dir = {what}'
+        sign: settings
+        samples:
+          - line: '2026-12-26 11:52:39.325070 I | embed: data dir = /var/lib/etcd'
+            means: 'symptom Symptom:settings What:/var/lib/etcd'
       - text: 'member dir = '
         sign: noise
         unverified: true

@@ -8,6 +8,8 @@ election_timeout: 1s  # --election-timeout
 logging: '--log-level=debug adds rejected appends, progress and snapshots. No level prints messages. With journalctl -o json, add --all: without it, long lines become null.'
 client: etcdctl
 data_folder: member
+settings:
+  find_data_dir: journalctl -u etcd | grep -oP '("data-dir":"|data dir = )\K/[^"]+' | tail -n 1
 probes:
   - run: for i in 1 2 3 4 5; do date -u +%FT%TZ; curl -sSm3 http://127.0.0.1:2379/debug/vars http://127.0.0.1:2379/metrics | grep -E 'raft.status|^etcd_server_(id|is_l|has_l|prop)'; sleep 1; done
     shows: role, term, committed and applied index of the member; on the leader, how far each other one is

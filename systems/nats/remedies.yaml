@@ -2,14 +2,31 @@
 
 - causes: [node-down, dead-voters, quorum-lost, no-quorum, no-leader]
   title: Start nats-server on MISSING again, with the old store_dir and server_name; a majority of the servers is enough
+  if: MISSING {does|do} not run
+  not_when: "its store_dir is empty while the others are off: it could win the election"
   keep: the store_dir of every server
   source: https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration
+  tried: [NATS 2.15]
   steps:
-    - run: nats server report jetstream --user SYSTEM_USER
-      does: "as a user of the system account: shows the expected servers, those that answer, and the meta leader"
-    - does: "read the last lines of the missing servers' logs, then start them. An emptied server may not start under its old name while the others are off: it could win the election"
-    - run: nats stream report
+    - run: systemctl start nats-server
+      does: "on MISSING: starts it. If it ends again, `journalctl -u nats-server -n 50` shows why"
+    - &has-leaders
+      run: sleep 15; nats stream report
       does: "shows that it worked: every stream has a leader"
+
+- causes: [dead-voters, quorum-lost]
+  cluster: cannot-remove-voter
+  title: "Only if MISSING {is|are} lost for good: add as many new servers, and move the streams to them"
+  destroys: the last messages, and the streams whose only replicas were on the lost servers
+  not_when: a lost server can be started with its data
+  keep: the remaining servers running, and a copy of their store_dir
+  tried: [NATS 2.15]
+  steps:
+    - does: start the new servers with new names, an empty store_dir, and the same cluster name and routes. Wait until a log names a new metadata leader
+    - each: NODE
+      run: for stream in $(nats stream ls --names); do nats stream cluster peer-remove --force $stream NODE; done
+      does: "in each account: takes NODE off every stream"
+    - *has-leaders
 
 - causes: [node-down, disk-failed]
   cluster: can-remove-voter
@@ -19,9 +36,9 @@
   keep: the store_dir of the other servers
   source: https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration
   steps:
-    - run: nats server report jetstream --user SYSTEM_USER
-      does: shows that there is a meta leader. Without one, stop here
-    - run: nats server cluster peer-remove NODE --user SYSTEM_USER
+    - run: nats server report jetstream
+      does: shows, to a user of the system account, that there is a meta leader. Without one, stop here
+    - run: nats server cluster peer-remove NODE
       does: removes it; a new server joins under a NEW server_name
       destroys: its replicas
 
@@ -33,8 +50,8 @@
   keep: the moved store_dir, until all streams are current
   source: https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration
   steps:
-    - run: nats server report jetstream --user SYSTEM_USER
-      does: shows that there is a meta leader. Without one, stop here
+    - run: nats server report jetstream
+      does: shows, to a user of the system account, that there is a meta leader. Without one, stop here
     - run: mv STORE_DIR STORE_DIR.bad
       does: on NODE, after the server was stopped
     - does: "start it with its old server_name. Do not run peer-remove for it: a removed server may not come back under its name"
@@ -76,7 +93,7 @@
   steps:
     - run: df -h STORE_DIR
       does: "on each server: shows the free space"
-    - run: nats server report jetstream --user SYSTEM_USER
+    - run: nats server report jetstream
       does: shows how much each server and account uses
     - run: nats stream purge STREAM --keep NUMBER
       does: deletes all but the newest messages of one stream
@@ -90,7 +107,7 @@
   keep: the server that had the name first
   source: https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration
   steps:
-    - run: nats server ls --user SYSTEM_USER
+    - run: nats server ls
       does: shows the servers and their names
     - does: stop one of the two, give it a new server_name and an empty store_dir, and start it
 

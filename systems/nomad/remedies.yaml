@@ -2,50 +2,56 @@
 
 - causes: [node-down]
   title: Start Nomad on NODE again, with the old data directory and address
+  if: NODE {does|do} not run
   not_when: "its log ends with a full disk or a damaged file: repair that first"
-  keep: DATA_DIR/server/raft on NODE
+  keep: the data directory of NODE
   source: https://developer.hashicorp.com/nomad/tutorials/manage-clusters/outage-recovery
   steps:
     - run: journalctl -u nomad -n 50
-      does: "on NODE: shows why it ended"
-    - run: systemctl start nomad
+      does: "on NODE: shows why it ended. If it shows no error, it was killed or the machine went down"
+    - run: systemctl start --no-block nomad
       does: "on NODE: starts it with its data"
-    - run: nomad operator raft list-peers -stale
+    - &has-leader
+      run: sleep 15; nomad operator raft list-peers
       does: "shows that it worked: there is a leader"
 
 - causes: [dead-voters, quorum-lost, no-quorum, no-leader]
   title: Start Nomad on MISSING again, with the old data; a majority of the servers is enough
-  keep: DATA_DIR/server/raft on every server
+  if: MISSING {does|do} not run
+  keep: the data directory of every server
   source: https://developer.hashicorp.com/nomad/tutorials/manage-clusters/outage-recovery
   steps:
-    - run: nomad operator raft list-peers -stale
-      does: shows the servers of the configuration; each must exist
-    - run: journalctl -u nomad -n 50
-      does: "on NODE: shows why it ended"
-    - run: systemctl start nomad
-      does: "on NODE: starts it with its data"
-    - run: nomad operator raft list-peers -stale
-      does: "shows that it worked: there is a leader"
+    - run: systemctl start --no-block nomad
+      does: "on MISSING: starts it. If it ends again, `journalctl -u nomad -n 50` shows why"
+    - *has-leader
 
 - causes: [dead-voters, quorum-lost, ghost-voters]
   cluster: cannot-remove-voter
-  title: "Only if a majority of the servers is lost for good: name those that still have their data in peers.json"
+  title: "Only if MISSING {is|are} lost for good: name the servers that still have their data in peers.json"
   destroys: the last writes that only the lost servers had. Writes that clients were told had failed may be there afterwards
   not_when: a lost server can be started with its data, or could come back by itself
-  keep: a copy of DATA_DIR/server/raft of every server that has data
+  keep: the copies, until the cluster has been checked
   source: https://developer.hashicorp.com/nomad/tutorials/manage-clusters/outage-recovery
-  steps:
-    - run: systemctl stop nomad
-      does: on ALL servers that run
-    - run: cp -a DATA_DIR/server/raft DATA_DIR/server/raft.copy
-      does: "on every server, after it was stopped: copies its data"
-    - run: echo '[{"id":"SERVER_ID","address":"SERVER_IP:4647","non_voter":false}]' > DATA_DIR/server/raft/peers.json
-      does: "on EACH server that still has its old data the same file, with one object for each of them. A server that was started empty must not get the file or stand in it: it refuses to recover. The id is in the file DATA_DIR/server/node-id; a wrong one leaves the cluster without a voter"
-      destroys: the membership of the lost servers
-    - run: systemctl start nomad
-      does: on the servers that got the file. The log says `found peers.json file, recovering Raft configuration`, and the file is gone
-    - run: nomad operator raft list-peers -stale
-      does: "shows that it worked: a leader, and only servers that exist. Then join the empty and new ones, one at a time"
+  tried: [Nomad 1.11]
+  steps: &recover
+    - run: systemctl stop nomad && cp -a DATA_DIR/server/raft DATA_DIR/server/raft.copy-$(date +%s)
+      does: "on REMAINING: stops it and copies its data. If this fails, stop here"
+    - run: echo '[PEERS]' > DATA_DIR/server/raft/peers.json && chown --reference=DATA_DIR/server/raft DATA_DIR/server/raft/peers.json
+      does: "on REMAINING: writes the new list of servers, with id, address (port 4647) and non_voter of each. A server that was started empty must not get the file or stand in it. Each id is in the file DATA_DIR/server/node-id"
+    - run: systemctl start --no-block nomad
+      does: "on REMAINING: starts it. It logs `found peers.json file`, and deletes the file"
+    - run: sleep 15; nomad operator raft list-peers
+      does: "on REMAINING: shows that it worked: a leader, and only servers that exist. Then join empty and new servers, one at a time"
+
+- causes: [not-a-voter]
+  cluster: cannot-remove-voter
+  title: "If no server leads since a recovery with peers.json: write that file again, with the right ids"
+  destroys: the last writes that only servers outside the list had
+  not_when: "another server has a leader: then this one only has to join it"
+  keep: the copies, until the cluster has been checked
+  source: https://developer.hashicorp.com/nomad/tutorials/manage-clusters/outage-recovery
+  tried: [Nomad 1.11]
+  steps: *recover
 
 - causes: [ghost-voters]
   cluster: can-remove-voter
@@ -53,8 +59,8 @@
   not_when: the server is only restarting
   source: https://developer.hashicorp.com/nomad/tutorials/manage-clusters/outage-recovery
   steps:
-    - run: nomad operator raft list-peers -stale
-      does: shows the servers of the configuration; each must exist
+    - run: nomad operator raft list-peers
+      does: "on HEALTHY: shows the servers and their leader. If there is none, stop here"
     - run: nomad server force-leave NODE
       does: "on HEALTHY: marks the server as gone for good; if it stays in the list, remove it by its id"
     - run: nomad operator raft remove-peer -peer-id=NODE_ID
@@ -68,8 +74,8 @@
   keep: the data of the servers that have a leader
   source: https://developer.hashicorp.com/nomad/tutorials/manage-clusters/outage-recovery
   steps:
-    - run: nomad operator raft list-peers -stale
-      does: shows the servers of the configuration; each must exist
+    - run: nomad operator raft list-peers
+      does: "on HEALTHY: shows the servers and their leader. If there is none, stop here"
     - run: systemctl stop nomad
       does: on NODE
     - run: nomad server force-leave NODE
@@ -120,26 +126,38 @@
       does: "on the same servers, after their configuration was changed: they join the one that stays, and do not bootstrap"
 
 - causes: [recovery-refused]
-  title: Correct the recovery file on a server that has data, and take it off a server that has none
-  keep: DATA_DIR/server/raft on every server that has data
+  title: Take the recovery file off a server that has no data, and correct it on one that has
+  keep: the data directory of every server that has data
   source: https://developer.hashicorp.com/nomad/tutorials/manage-clusters/outage-recovery
   steps:
     - run: ls -l DATA_DIR/server/raft
-      does: "on NODE: shows whether there is old data beside the file. A server that was started empty has a small, new raft.db"
-    - does: "on a server with data: write the file again as a JSON list with id, address (port 4647) and non_voter, the same on all of them"
-    - does: "on a server without data: delete only peers.json. It joins once the others have a leader"
-    - run: systemctl restart nomad
-      does: on NODE
+      does: "on NODE: shows a small, new raft.db if the server was started empty. If it has old data, write the file again as a JSON list with id, address (port 4647) and non_voter, and start the server"
 
-- causes: [address-changed]
-  title: Give NODE its old address back, or let a cluster that has a leader take the new one
-  keep: DATA_DIR/server/raft on every server
+- causes: [recovery-refused]
+  title: "Only if NODE {was|were} started empty: start without the file; the server then gets its data from the others"
   source: https://developer.hashicorp.com/nomad/tutorials/manage-clusters/outage-recovery
   steps:
-    - run: nomad operator raft list-peers -stale
-      does: shows the addresses that Raft calls
-    - does: if the old addresses can be had again, give them back and restart the servers; nothing else is needed
-    - does: if a majority has new addresses for good, no leader can correct the list. `raftdiag explain dead-voters --system nomad` shows how to write it anew
+    - run: mv DATA_DIR/server/raft/peers.json DATA_DIR/server/raft/peers.refused && systemctl restart --no-block nomad
+      does: "on NODE: starts it without the file"
+    - *has-leader
+
+- causes: [address-changed]
+  title: Give the servers their old addresses back; only a leader can enter a new one
+  keep: the data directory of every server
+  source: https://developer.hashicorp.com/nomad/tutorials/manage-clusters/outage-recovery
+  steps:
+    - run: ip -brief address
+      does: "on every server: shows its address. If it is the one that the others call, check the address that the server advertises"
+
+- causes: [address-changed]
+  cluster: cannot-remove-voter
+  title: "Only if the old addresses are gone: name all servers with their new addresses in peers.json"
+  destroys: no acknowledged write. Writes that clients were told had failed may be there afterwards
+  not_when: a majority can have its old addresses back
+  keep: the copies, until the cluster has been checked
+  source: https://developer.hashicorp.com/nomad/tutorials/manage-clusters/outage-recovery
+  tried: [Nomad 1.11]
+  steps: *recover
 
 - causes: [join-incomplete, empty-voters]
   title: Let the servers find each other; they elect a leader once bootstrap_expect of them have joined

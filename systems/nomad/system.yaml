@@ -6,6 +6,9 @@ writes: [hashicorp/raft]
 election_timeout: 1s  # raft_multiplier 1
 logging: log_level = "debug" adds votes. No level prints messages.
 data_folder: server/raft
+settings:
+  find_data_dir: grep -rhoP '^\s*"?data_dir\W+?"\K/[^"]+' /etc/nomad.d | tail -n 1
+  id_file: DATA_DIR/server/node-id
 probes:
   - run: nomad agent-info
     twice: true

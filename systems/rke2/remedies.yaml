@@ -2,12 +2,13 @@
 
 - causes: [node-down]
   title: Start RKE2 on NODE again, with the old data
+  if: NODE {does|do} not run
   not_when: "its log ends with a full disk or a damaged file: repair that first"
   keep: /var/lib/rancher/rke2/server on NODE
   source: https://docs.rke2.io/datastore/backup_restore
   steps:
     - run: journalctl -u rke2-server -n 50
-      does: "on NODE: shows why it ended"
+      does: "on NODE: shows why it ended. If it shows no error, it was killed or the machine went down"
     - run: systemctl start rke2-server
       does: "on NODE: starts it with its data"
     - run: kubectl get nodes
@@ -15,37 +16,40 @@
 
 - causes: [dead-voters, quorum-lost, no-quorum, no-leader]
   title: Start RKE2 on MISSING again, with the old data; a majority of the servers is enough
+  if: MISSING {does|do} not run
   keep: /var/lib/rancher/rke2/server on every server
   source: https://docs.rke2.io/datastore/backup_restore
   steps:
     - run: journalctl -u rke2-server -n 50
-      does: "on each server: shows which of them run, and why the others ended"
-    - run: systemctl start rke2-server
-      does: "on the missing servers: 2 of 3 are enough"
+      does: "on MISSING: shows why it ended. If it runs and waits for the others, check ports 2379 and 2380 between the servers"
+    - run: systemctl start --no-block rke2-server
+      does: "on MISSING: starts it; it serves once a majority runs"
     - run: kubectl get nodes
       does: shows that it worked
 
-- causes: [dead-voters, quorum-lost]
-  cluster: several-voters
-  title: "Only if the disks of a majority are lost for good: reset the cluster to the server with the newest data, then join the others again"
+- causes: [dead-voters, quorum-lost, ghost-voters]
+  cluster: cannot-remove-voter
+  title: "Only if MISSING {is|are} lost for good or never ran: reset the cluster to NEWEST, then join the others again"
   destroys: the last changes in Kubernetes that only the lost servers had
   not_when: a majority of the servers can still be started with its data
   keep: "the copies of /var/lib/rancher/rke2/server, with the token: snapshots are useless without it"
   source: https://docs.rke2.io/datastore/backup_restore
-  steps:
+  steps: &reset
     - run: systemctl stop rke2-server
-      does: "on EVERY server: none may run during the reset"
+      does: "on REMAINING: none may run during the reset"
     - run: cp -a /var/lib/rancher/rke2/server ~/rke2-server.copy
       does: "on every server: copies the database, the token and the certificates"
     - run: rke2 server --cluster-reset
-      does: "on the server with the newest data: makes it the only member, and ends by itself. First take the line `server:` out of /etc/rancher/rke2/config.yaml"
+      does: "on NEWEST: makes it the only member, and ends by itself. First take the line `server:` out of /etc/rancher/rke2/config.yaml"
       destroys: the membership of all other servers, and what only they had
     - run: systemctl start rke2-server
-      does: on that server; wait until `kubectl get nodes` answers
-    - run: mv /var/lib/rancher/rke2/server/db /var/lib/rancher/rke2/server/db.old
-      does: "on each other server, one after the other: its old data may not come back"
-    - run: systemctl start rke2-server
-      does: "on the same server. Its config.yaml must name the first one (`server: https://FIRST:9345`) and have no cluster-init: else it founds a cluster of its own"
+      does: "on NEWEST: starts it. Wait until `kubectl get nodes` answers"
+    - each: OTHERS
+      run: mv /var/lib/rancher/rke2/server/db /var/lib/rancher/rke2/server/db.old
+      does: "on NODE: moves its old data away, which may not come back"
+    - each: OTHERS
+      run: systemctl start rke2-server
+      does: "on NODE: joins it. Its config.yaml must name NEWEST (`server: https://HOST:9345`) and have no cluster-init: else it founds a cluster of its own"
 
 - causes: [log-lost, log-corrupt, cluster-id-mismatch]
   cluster: can-remove-voter
@@ -62,9 +66,9 @@
     - run: kubectl delete node ODD
       does: "on another server: takes it off the members too"
     - run: mv /var/lib/rancher/rke2/server/db /var/lib/rancher/rke2/server/db.old
-      does: "on each other server, one after the other: its old data may not come back"
+      does: "on the odd server only: moves its data away"
     - run: systemctl start rke2-server
-      does: "on the same server. Its config.yaml must name the first one (`server: https://FIRST:9345`) and have no cluster-init: else it founds a cluster of its own"
+      does: "on the odd server: joins it. Its config.yaml must name another server (`server: https://HOST:9345`) and have no cluster-init: else it founds a cluster of its own"
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: one-voter
@@ -133,3 +137,20 @@
     - does: start each of those, or take one that is gone for good out with `kubectl delete node`. Check that the servers reach each other on ports 2379 and 2380
     - run: systemctl restart rke2-server
       does: "on NODE: tries to join again"
+
+- causes: [wrong-peer-address]
+  cluster: cannot-remove-voter
+  title: "Only if the old addresses are gone: reset the cluster to NEWEST, then join the others again"
+  destroys: the last changes in Kubernetes, if NEWEST lacks them
+  not_when: a majority can have its old addresses back
+  keep: the copies of /var/lib/rancher/rke2/server, with the token
+  source: https://docs.rke2.io/datastore/backup_restore
+  steps: *reset
+
+- causes: [ghost-voters]
+  title: Start the server that was added, or delete it while a majority runs
+  source: https://docs.rke2.io/datastore/backup_restore
+  steps:
+    - run: kubectl get nodes
+      does: "on REMAINING: shows the servers that are not Ready. If it does not answer, there is no quorum, and none can be deleted"
+    - does: start the missing server, or take it out with `kubectl delete node`

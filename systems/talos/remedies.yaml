@@ -2,34 +2,38 @@
 
 - causes: [node-down, dead-voters, quorum-lost, no-quorum, no-leader]
   title: Start MISSING again, with the old disks; a majority of the control-plane nodes is enough
+  if: MISSING {does|do} not run
   keep: the EPHEMERAL partition of every control-plane node
   source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
   steps:
-    - run: talosctl -n IP1,IP2,IP3 etcd status
-      does: shows which members answer and how far each is. A member that was restarted after the quorum was lost runs, but does not answer
-    - run: talosctl -n IP service etcd
-      does: "on a node that does not answer there: shows what its etcd does"
+    - each: NODE
+      run: talosctl -n PEER_HOST service etcd
+      does: shows what etcd does on NODE. If it runs, check port 2380 between the nodes
     - does: "start the missing machines with their disks: 2 of 3 are enough"
 
-- causes: [dead-voters, quorum-lost]
-  cluster: several-voters
-  title: "Only if the disks of a majority are lost for good: recover from a snapshot of the newest remaining node"
+- causes: [dead-voters, quorum-lost, ghost-voters]
+  cluster: cannot-remove-voter
+  title: "Only if MISSING {is|are} lost for good or never ran: recover from a snapshot of NEWEST"
   destroys: the last changes in Kubernetes; on every control-plane node also images, logs and local volumes
   not_when: no snapshot is on your own machine yet, or a majority can still be started
   keep: the snapshot file
   source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
-  steps:
-    - run: talosctl -n IP logs etcd | grep newRaft | tail -n 1
+  steps: &recover
+    - unless: NEWEST
+      run: talosctl -n IP logs etcd | grep newRaft | tail -n 1
       does: "for each node whose etcd runs and does not answer `talosctl etcd status`: shows its commit. The node with the highest commit or RAFT INDEX is the newest"
-    - run: talosctl -n IP etcd snapshot db.snapshot
-      does: saves the data of the newest node to your machine
-    - run: talosctl -n IP cp /var/lib/etcd/member/snap/db .
+    - each: NEWEST
+      run: talosctl -n PEER_HOST etcd snapshot db.snapshot
+      does: saves the data of NODE to your machine
+    - each: NEWEST
+      run: talosctl -n PEER_HOST cp /var/lib/etcd/member/snap/db .
       does: "only if the snapshot fails or hangs: copies the database file"
     - run: talosctl -n IP reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL
       does: on EACH control-plane node
       destroys: the etcd data, images, logs and local volumes of that node
-    - run: talosctl -n IP bootstrap --recover-from=./db.snapshot
-      does: "on one node, when all show that etcd is preparing. For a copied database file add --recover-skip-hash-check. Never bootstrap without --recover-from: that founds an empty cluster"
+    - each: NEWEST
+      run: talosctl -n PEER_HOST bootstrap --recover-from=./db.snapshot
+      does: "restores it, once all nodes show that etcd is preparing. For a copied database file add --recover-skip-hash-check. Never bootstrap without --recover-from: that founds an empty cluster"
 
 - causes: [log-lost, log-corrupt, disk-failed, member-removed]
   cluster: can-remove-voter
@@ -43,7 +47,7 @@
       does: shows the members, and that the others have a leader. If it fails, stop here
     - run: talosctl -n HEALTHY_IP etcd remove-member NODE_ID
       does: takes it off the members, if it is still listed
-    - run: talosctl -n NODE_IP reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL
+    - run: talosctl -n PEER_HOST reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL
       does: on NODE
       destroys: the etcd copy, images, logs and local volumes of NODE
 
@@ -78,3 +82,33 @@
       does: "on one node at a time: it serves nothing meanwhile"
     - run: talosctl -n IP etcd alarm disarm
       does: allows writes again
+
+- causes: [ghost-voters]
+  title: Boot the control-plane node that was added, or remove its member while a majority runs
+  source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
+  steps:
+    - run: talosctl etcd members
+      does: shows the members. If it fails, there is no quorum, and none can be removed. Else `talosctl etcd remove-member` takes the id
+
+- causes: [wrong-peer-address]
+  title: Give NODE {its|their} old address back in the machine configuration
+  source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
+  steps:
+    - run: talosctl get addresses
+      does: shows the addresses of a node. If the old one is among them, check cluster.etcd.advertisedSubnets
+
+- causes: [wrong-peer-address]
+  cluster: cannot-remove-voter
+  title: "Only if the old addresses are gone: recover from a snapshot of NEWEST"
+  destroys: the last changes in Kubernetes, if NEWEST lacks them
+  not_when: a majority can have its old addresses back
+  keep: the snapshot file
+  source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
+  steps: *recover
+
+- causes: [tls-failure]
+  title: Correct the clock and reboot one node at a time; Talos issues etcd's certificates when the node boots
+  steps:
+    - run: talosctl time
+      does: shows the time of a node beside that of its time server. If they agree, compare cluster.etcd.ca in the machine configurations
+    - does: reboot one control-plane node with `talosctl reboot`, and wait until `talosctl etcd status` answers before the next

@@ -3,54 +3,64 @@
 
 - causes: [node-down]
   title: Start Vault on NODE again, with the old data directory and address, and unseal it
+  if: NODE {does|do} not run
   not_when: "its log ends with a full disk or a damaged file: repair that first"
-  keep: STORAGE_PATH on NODE
+  keep: the data directory of NODE
   source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
   steps:
     - run: journalctl -u vault -n 50
-      does: "on NODE: shows why it ended"
+      does: "on NODE: shows why it ended. If it shows no error, it was killed or the machine went down"
     - run: systemctl start vault
       does: "on NODE: starts it with its data"
     - run: vault operator unseal
-      does: "on NODE, once for each key that is needed, unless it unseals itself: a sealed server takes no part"
-    - run: vault operator raft list-peers
+      does: "on NODE, once for each key that is needed, unless it unseals itself: lets it take part"
+    - &has-leader
+      run: sleep 15; vault operator raft list-peers
       does: "shows that it worked: there is a leader"
 
 - causes: [dead-voters, quorum-lost, no-quorum, no-leader]
   title: Start Vault on MISSING again, with the old data, and unseal it; a majority of the servers is enough
-  keep: STORAGE_PATH on every server
+  if: MISSING {does|do} not run
+  keep: the data directory of every server
   source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
+  tried: [Vault 2.0]
   steps:
     - run: vault status
-      does: "on every server: shows whether it runs, and whether it is sealed"
+      does: "on MISSING: shows whether it runs, and whether it is sealed. If it runs unsealed, check that the others reach its port 8201"
     - run: systemctl start vault
-      does: on the servers that do not run. If one ends again, `journalctl -u vault -n 50` shows why
+      does: "on MISSING: starts it. If it ends again, `journalctl -u vault -n 50` shows why"
     - run: vault operator unseal
-      does: "on every sealed server, once for each key that is needed, unless it unseals itself: a sealed server takes no part"
-    - run: vault operator raft list-peers
-      does: "shows that it worked: there is a leader"
+      does: "on MISSING, once for each key that is needed, unless it unseals itself: lets it take part"
+    - *has-leader
 
 - causes: [dead-voters, quorum-lost, ghost-voters]
   cluster: cannot-remove-voter
-  title: "Only if a majority of the servers is lost for good: name those that still have their data in peers.json"
+  title: "Only if MISSING {is|are} lost for good: name the servers that still have their data in peers.json"
   destroys: the last writes that only the lost servers had. Writes that clients were told had failed may be there afterwards
   not_when: a lost server can be started with its data, or could come back by itself
-  keep: a copy of STORAGE_PATH of every server that has data
+  keep: the copies, until the cluster has been checked
   source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
-  steps:
-    - run: systemctl stop vault
-      does: on ALL servers that run
-    - run: cp -a STORAGE_PATH STORAGE_PATH.copy
-      does: "on every server, after it was stopped: copies its data"
-    - run: echo '[{"id":"SERVER_ID","address":"SERVER_IP:8201","non_voter":false}]' > STORAGE_PATH/raft/peers.json
-      does: 'on EACH server that still has its old data the same file, with one object for each of them. A server that was started empty must not get the file or stand in it: it refuses to recover. The id is in the configuration, as node_id of storage "raft", or else in the file STORAGE_PATH/node-id; a wrong one leaves the cluster without a voter'
-      destroys: the membership of the lost servers
+  tried: [Vault 2.0]
+  steps: &recover
+    - run: systemctl stop vault && cp -a STORAGE_PATH STORAGE_PATH.copy-$(date +%s)
+      does: "on REMAINING: stops it and copies its data. If this fails, stop here"
+    - run: echo '[PEERS]' > STORAGE_PATH/raft/peers.json && chown --reference=STORAGE_PATH/raft STORAGE_PATH/raft/peers.json
+      does: "on REMAINING: writes the new list of servers, with id, address (port 8201) and non_voter of each. A server that was started empty must not get the file or stand in it. The id is node_id of storage \"raft\""
     - run: systemctl start vault
-      does: on the servers that got the file. Vault reads it only when it is unsealed
+      does: "on REMAINING: starts it. It reads the file only when it is unsealed"
     - run: vault operator unseal
-      does: on the same servers, once for each key that is needed, unless they unseal themselves. The log then says `raft recovery initiated`, and the file is gone
-    - run: vault operator raft list-peers
-      does: "shows that it worked: a leader, and only servers that exist. Then join the empty and new ones, one at a time"
+      does: "on REMAINING, once for each key that is needed, unless it unseals itself: makes it log `raft recovery initiated` and delete the file"
+    - run: sleep 15; vault operator raft list-peers
+      does: "on REMAINING: shows that it worked: a leader, and only servers that exist. Then join empty and new servers, one at a time"
+
+- causes: [not-a-voter]
+  cluster: cannot-remove-voter
+  title: "If no server leads since a recovery with peers.json: write that file again, with the right ids"
+  destroys: the last writes that only servers outside the list had
+  not_when: "another server has a leader: then this one only has to join it"
+  keep: the copies, until the cluster has been checked
+  source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
+  steps: *recover
 
 - causes: [ghost-voters]
   cluster: can-remove-voter
@@ -59,7 +69,7 @@
   source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
   steps:
     - run: vault operator raft list-peers
-      does: shows the servers of the configuration; each must exist
+      does: "on HEALTHY: shows the servers and their leader. If there is none, stop here"
     - run: vault operator raft remove-peer NODE
       does: "on HEALTHY: takes it off the voters. This needs a leader"
 
@@ -72,7 +82,7 @@
   source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
   steps:
     - run: vault operator raft list-peers
-      does: shows the servers of the configuration; each must exist
+      does: "on HEALTHY: shows the servers and their leader. If there is none, stop here"
     - run: systemctl stop vault
       does: on NODE
     - run: vault operator raft remove-peer NODE
@@ -137,35 +147,50 @@
       does: on the emptied server, with the keys of the cluster that it joins
 
 - causes: [recovery-refused]
-  title: Correct the recovery file on a server that has data, and take it off a server that has none
-  keep: STORAGE_PATH/raft on every server that has data
+  title: Take the recovery file off a server that has no data, and correct it on one that has
+  keep: the data directory of every server that has data
   source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
   steps:
     - run: ls -l STORAGE_PATH/raft
-      does: "on NODE: shows whether there is old data beside the file. A server that was started empty has a small, new raft.db"
-    - does: "on a server with data: write the file again as a JSON list with id, address (port 8201) and non_voter, the same on all of them"
-    - does: "on a server without data: delete only peers.json. It joins once the others have a leader"
-    - run: systemctl restart vault
-      does: on NODE, and unseal it
+      does: "on NODE: shows a small, new raft.db if the server was started empty. If it has old data, write the file again as a JSON list with id, address (port 8201) and non_voter, and start the server"
 
-- causes: [address-changed]
-  title: Give NODE its old address back, or let a cluster that has a leader take the new one
-  keep: STORAGE_PATH/raft on every server
+- causes: [recovery-refused]
+  title: "Only if NODE {was|were} started empty: start without the file; the server then gets its data from the others"
   source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
   steps:
-    - run: vault operator raft list-peers
-      does: shows the addresses that Raft calls; this needs a leader
-    - does: if the old addresses can be had again, give them back and restart the servers; nothing else is needed
-    - does: if a majority has new addresses for good, no leader can correct the list. `raftdiag explain dead-voters --system vault` shows how to write it anew
+    - run: mv STORAGE_PATH/raft/peers.json STORAGE_PATH/raft/peers.refused && systemctl restart vault
+      does: "on NODE: starts it without the file"
+    - run: vault operator unseal
+      does: "on NODE, once for each key that is needed, unless it unseals itself: lets it take part"
+    - *has-leader
+
+- causes: [address-changed]
+  title: Give the servers their old addresses back
+  keep: the data directory of every server
+  source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
+  steps:
+    - run: ip -brief address
+      does: "on every server: shows its address. If it is the one that the others call, check the address that the server advertises"
+
+- causes: [address-changed]
+  cluster: cannot-remove-voter
+  title: "Only if the old addresses are gone: name all servers with their new addresses in peers.json"
+  destroys: no acknowledged write. Writes that clients were told had failed may be there afterwards
+  not_when: a majority can have its old addresses back
+  keep: the copies, until the cluster has been checked
+  source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
+  steps: *recover
 
 - causes: [sealed]
   title: Unseal NODE, and every other server that is sealed
-  keep: STORAGE_PATH on every server
+  if: NODE {is|are} sealed
+  keep: the data directory of every server
+  source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
+  tried: [Vault 2.0]
   steps:
     - run: vault operator unseal
-      does: on NODE, once for each key that is needed. A server with an automatic seal needs its key service instead, and tries again by itself
-    - run: vault operator raft list-peers
-      does: "shows that it worked: there is a leader"
+      does: "on every server, once for each key that is needed: unseals it, or changes nothing. A server with an automatic seal needs its key service instead, and tries again by itself"
+    - *has-leader
 
 - causes: [join-incomplete, empty-voters]
   title: Join NODE to the active server, and unseal it with the keys of that cluster

@@ -5,6 +5,8 @@ detect: ['vault[', storage.raft, Vault server, OpenBao server, raft_storage, sec
 writes: [hashicorp/raft]
 election_timeout: 5s  # performance_multiplier 5
 logging: log_level = "debug" adds votes. No level prints messages.
+settings:
+  find_data_dir: sed -n '/^storage "raft"/,/^}/s/^ *path *= *"\(.*\)".*/\1/p' /etc/vault.d/*.hcl
 probes:
   - run: vault status -format=json
     twice: true

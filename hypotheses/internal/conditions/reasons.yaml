@@ -166,7 +166,7 @@ refused:
   majority: dead-voters
   says: "Connections are refused, so nothing listens at {that address|those addresses}."
   step:
-    says: Check whether {peer} {runs|run}, and read {its|their} last lines.
+    says: Check whether {peer} {runs|run}, and read {its|their} last lines. If the port answers, {it is|they are} back.
     run: ["nc -vz {host} {port}"]
   unknown: Whether the process is down or listens at another address.
 no_route:
@@ -178,8 +178,8 @@ no_route:
   majority: quorum-lost
   says: "There is no route to {that host|those hosts}."
   step:
-    says: Check that a machine still has that address, and that no firewall rejects the port.
-    run: ["ping -c 3 {host}", "nc -vz {host} {port}"]
+    says: Check that a machine still has that address, and that no firewall rejects the port. If it answers, the route is back.
+    run: ["nc -vz {host} {port}"]
   unknown: Whether the host is gone or a firewall rejects the connection.
 timed_out:
   family: net

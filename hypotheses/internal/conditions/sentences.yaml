@@ -75,7 +75,7 @@ findings:
     step: {says: "Look on {node} for a paused machine or container, swapping or a hung disk.", run: [vmstat 1 5, dmesg -T]}
   overloaded:
     says: "{Node} cannot keep up."
-    step: &watch {says: "Watch the CPU and the disk on {node}.", run: [vmstat 1 5, iostat -x 1 5]}
+    step: &watch {says: "Watch the CPU and the disk on {node}. If both are idle now, look for jobs that ran at the time of the proof.", run: [vmstat 1 5, iostat -x 1 5]}
   slow-disk:
     says: "The disk of {node} is slow."
     step: *watch
@@ -88,7 +88,7 @@ findings:
   partition:
     needs_both_ends: true
     says: "The network is cut between {node} and the other members."
-    step: &ports {says: "Check the peer port in both directions, then the firewalls and routes. Restarting members does not help.", run: ["nc -vz {host} {port}"]}
+    step: &ports {says: "Check the peer port in both directions, then the firewalls and routes. If it answers, try large packets. Restarting members does not help.", run: ["nc -vz {host} {port}"]}
   one-way-partition:
     needs_both_ends: true
     says: "Messages between {node} and the other members pass in one direction only."
@@ -100,7 +100,7 @@ findings:
   packet-loss:
     needs_both_ends: true
     says: "Part of the messages between {node} and the other members is lost."
-    step: &ping {says: Measure loss and round trip between the members., run: ["ping -c 100 -i 0.2 {host}"]}
+    step: &ping {says: "Measure loss and round trip between the members. If both are low, look at their disks and CPU.", run: ["ping -c 100 -i 0.2 {host}"]}
   slow-network:
     needs_both_ends: true
     says: "Messages between {node} and the other members arrive late."
@@ -111,7 +111,7 @@ findings:
   wrong-peer-address:
     needs_both_ends: true
     says: "The address that the others have for {node} leads elsewhere."
-    step: &members {says: "List the members on a node that has a leader, and compare the entry of {node} with its real id and address."}
+    step: &members {says: "Compare the real id and address of {node} with the list of members, which a node without a leader logs at its start."}
   duplicate-id:
     says: "Two processes use the id of {node}."
     step: {says: Find out which of the two is the copy before you stop either.}

@@ -1,0 +1,205 @@
+package remedies
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/trait"
+	"github.com/raftdiag/raftdiag/systems"
+)
+
+// A role is a part that nodes have in a repair, by its placeholder.
+type role string
+
+const (
+	concerned role = "NODE"      // the nodes to repair; MISSING is the same
+	healthy   role = "HEALTHY"   // one that is not concerned, the leader if there is one
+	remaining role = "REMAINING" // the members whose machines are at hand
+	newest    role = "NEWEST"    // the remaining one whose data to keep
+	others    role = "OTHERS"    // the remaining ones but the newest
+)
+
+// roleWords stand for nodes that the logs do not name.
+var roleWords = map[string]string{"NODE": "the node", "MISSING": "the missing members", "HEALTHY": "a healthy member",
+	"REMAINING": "every remaining member", "NEWEST": "the member with the newest data", "OTHERS": "each other member in turn"}
+
+// A scene is what the logs tell of one cause: who has which role, and the nodes' ids, addresses and directories.
+type scene struct {
+	cause  string
+	group  *raftdiag.Group
+	voters []string
+	roles  map[role][]string // nil where the logs do not tell; empty where nobody has the role
+
+	settings   systems.Settings
+	dataFolder string
+}
+
+// newScene finds the roles for a cause that concerns these nodes.
+func (a Advisor) newScene(g *raftdiag.Group, system raftdiag.System, cause string, nodes []string) *scene {
+	s := &scene{cause: cause, group: g, voters: g.Voters, roles: map[role][]string{}}
+	for i, p := range slices.Backward(a.Packs.Lineage(system)) {
+		if p.DataFolder != "" {
+			s.dataFolder = p.DataFolder
+		}
+		if p.Settings != nil && i == 0 { // a distribution keeps its data where it likes
+			s.settings = *p.Settings
+		}
+	}
+	if len(nodes) == 0 {
+		return s
+	}
+	s.roles[concerned] = slices.Sorted(slices.Values(nodes))
+	isConcerned := func(node string) bool { return slices.Contains(nodes, node) }
+	if node := s.findHealthy(isConcerned); node != "" {
+		s.roles[healthy] = []string{node}
+	}
+	isDamaged := trait.Has(cause, trait.RemedyMovesData) || cause == "forced-new-cluster"
+	members := slices.Clone(g.Voters)
+	for _, n := range g.Nodes {
+		// The configuration may be unknown, or that of the wrong cluster.
+		if n.Logged && !slices.Contains(members, n.Node) && (isDamaged || countVoters(g) == 0 && strings.HasSuffix(n.Role, "Candidate")) {
+			members = append(members, n.Node)
+		}
+	}
+	if trait.Has(cause, trait.LacksQuorum|trait.NamesObservers) || cause == "ghost-voters" {
+		members = slices.DeleteFunc(members, func(node string) bool { return isConcerned(node) || isEmpty(g, node) })
+	}
+	if len(members) == 0 {
+		return s
+	}
+	slices.Sort(members)
+	s.roles[remaining] = members
+	candidates := members
+	if isDamaged {
+		candidates = slices.DeleteFunc(slices.Clone(members), isConcerned)
+	}
+	if node := findNewest(g, candidates); node != "" {
+		s.roles[newest] = []string{node}
+		s.roles[others] = slices.DeleteFunc(slices.Clone(members), func(n string) bool { return n == node })
+	}
+	return s
+}
+
+// findHealthy returns the node that led last, else a voter with a log, of those that are not concerned.
+func (s *scene) findHealthy(isConcerned func(string) bool) (node string) {
+	var term uint64
+	for _, n := range s.group.Nodes {
+		switch {
+		case !n.Logged || isConcerned(n.Node) || answer.IsNamedByFile(s.group, n.Node):
+		case n.Role == "Leader" && (n.Term == nil && term == 0 || n.Term != nil && *n.Term > term):
+			if node = n.Node; n.Term != nil {
+				term = *n.Term
+			}
+		case node == "" && slices.Contains(s.voters, n.Node):
+			node = n.Node
+		}
+	}
+	return node
+}
+
+// isEmpty reports whether a node is known to have no entry.
+func isEmpty(g *raftdiag.Group, node string) bool {
+	return g.Answer != nil && g.Answer.Data != nil && slices.ContainsFunc(g.Answer.Data.Nodes, func(n raftdiag.NodeData) bool { return n.Node == node && n.IsEmpty() })
+}
+
+// findNewest returns the candidate whose data to keep, or "". Where the nodes differ, the
+// reader chooses a side, and the candidates are that side.
+func findNewest(g *raftdiag.Group, candidates []string) string {
+	switch {
+	case len(candidates) == 1:
+		return candidates[0]
+	case g.Answer == nil || g.Answer.Data == nil:
+		return ""
+	}
+	if node := g.Answer.Data.FindNewest(candidates); node != "" {
+		return node
+	}
+	return (&raftdiag.Data{Risk: raftdiag.NoRisk, Nodes: g.Answer.Data.Nodes}).FindNewest(candidates)
+}
+
+var (
+	roleWord = regexp.MustCompile(`\b(NODE|MISSING|HEALTHY|REMAINING|NEWEST|OTHERS)\b`)
+	// {is|are}: by the number of the nodes concerned
+	numberHole = regexp.MustCompile(`\{([a-z ]+)\|([a-z ]+)\}`)
+)
+
+// fillProse names the nodes of each role in a text in which NODE stands for subject.
+func (s *scene) fillProse(text string, subject []string) string {
+	number := "$1"
+	if len(subject) > 1 || len(subject) == 0 && strings.Contains(text, "MISSING") {
+		number = "$2"
+	}
+	return roleWord.ReplaceAllStringFunc(numberHole.ReplaceAllString(text, number), func(word string) string {
+		nodes := s.roles[role(word)]
+		if word == "NODE" || word == "MISSING" {
+			nodes = subject
+		}
+		switch {
+		case len(nodes) == 0:
+			return roleWords[word]
+		case len(nodes) == 1 && answer.IsNamedByFile(s.group, nodes[0]):
+			return "this node"
+		case len(nodes) > 5:
+			return phrase.Nodes(append(nodes[:4:4], "others"))
+		}
+		return phrase.Nodes(nodes)
+	})
+}
+
+func (s *scene) findNode(name string) *raftdiag.NodeState {
+	if i := slices.IndexFunc(s.group.Nodes, func(n raftdiag.NodeState) bool { return n.Node == name }); i >= 0 {
+		return &s.group.Nodes[i]
+	}
+	return &raftdiag.NodeState{Node: name}
+}
+
+// findName returns a node's name if a command may have it.
+func (s *scene) findName(node string) string {
+	if !isSafeArgument(node) || strings.Contains(node, "/") || answer.IsNamedByFile(s.group, node) {
+		return ""
+	}
+	return node
+}
+
+// findAlias returns the word of some form by which a node called itself last, else the only
+// one that it has. A node that was replaced or moved has several.
+func (s *scene) findAlias(node string, forms ...*regexp.Regexp) string {
+	isOther := func(word string) bool {
+		return !slices.ContainsFunc(forms, func(form *regexp.Regexp) bool { return form.MatchString(word) }) || !isSafeArgument(word)
+	}
+	n := s.findNode(node)
+	if own := slices.DeleteFunc(slices.Clone(n.OwnWords), isOther); len(own) > 0 {
+		return own[len(own)-1]
+	}
+	if all := slices.DeleteFunc(append([]string{node}, n.Also...), isOther); len(all) == 1 {
+		return all[0]
+	}
+	return ""
+}
+
+// findPeerURL returns a node's address with the scheme that it, or else another member, started with.
+func (s *scene) findPeerURL(node string) string {
+	at := s.findAlias(node, address)
+	for _, n := range append([]raftdiag.NodeState{*s.findNode(node)}, s.group.Nodes...) {
+		if scheme := n.PeerScheme; at != "" && (scheme == "http" || scheme == "https") {
+			return scheme + "://" + at
+		}
+	}
+	return ""
+}
+
+// findDataDir returns the data directory if all members at hand started with the same.
+func (s *scene) findDataDir() (dir string) {
+	for i, node := range s.roles[remaining] {
+		own := strings.TrimSuffix(s.findNode(node).DataDir, "/")
+		if !isSafeDir(own) || i > 0 && own != dir {
+			return ""
+		}
+		dir = own
+	}
+	return dir
+}
