@@ -6,7 +6,7 @@ CHECKS      ?= 200
 STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 VERSION     ?= $(shell git describe --tags --always --dirty 2>/dev/null)
 
-.PHONY: build test race lint golden fixtures fuzz promises same api bench profile picture accuracy long real web screenshots release ci clean
+.PHONY: build test race lint golden fixtures fuzz promises same api bench profile picture accuracy long real drills web screenshots release ci clean
 
 build: ## bin/raftdiag
 	$(GO) build -trimpath -ldflags "-X main.version=$(VERSION)" -o bin/raftdiag ./cmd/raftdiag
@@ -59,6 +59,10 @@ real: ## record real systems with faults in bin/real, and grade raftdiag on them
 	$(GO) build -o bin/raftdiag ./cmd/raftdiag
 	$(GO) -C internal/real run . record -skip -o ../../bin/real
 	$(GO) -C internal/real run . check -raftdiag ../../bin/raftdiag ../../bin/real
+
+drills: ## stage outages on real servers and take raftdiag's steps; writes the table of docs/DRILLS.md, unless ARGS names drills
+	$(GO) build -o bin/raftdiag ./cmd/raftdiag
+	set -f; $(GO) -C internal/real run . drill -raftdiag ../../bin/raftdiag -o ../../bin/drills $(or $(ARGS),-repaired 85 -table ../../docs/DRILLS.md)
 
 picture: ## the parts of the README that come from the program
 	$(GO) test -count=1 -run TestREADME . -update

@@ -152,10 +152,10 @@ type NodeState struct {
 	Also    []string `json:"also"`    // other words for it: ids, addresses
 	Sources []string `json:"sources"` // the inputs that it wrote, where their words told
 
-	// For the commands of remedies; a stored report does not have them.
-	OwnWords   []string `json:"-"` // those by which it called itself, the latest last
-	DataDir    string   `json:"-"` // with which it started last; empty if no line tells
-	PeerScheme string   `json:"-"` // of its peer URL, http or https; likewise
+	// For the commands of remedies.
+	OwnWords   []string `json:"own_words,omitempty"`   // those by which it called itself, the latest last
+	DataDir    string   `json:"data_dir,omitempty"`    // with which it started last; empty if no line tells
+	PeerScheme string   `json:"peer_scheme,omitempty"` // of its peer URL, http or https; likewise
 }
 
 // A Quote is a line of an input.

@@ -1526,11 +1526,11 @@ var builtinTable = systems.Table{Order: systems.Order{Systems: []raftdiag.System
 	{Name: "etcd", Detection: systems.Detection{Detect: []string{"etcdserver", "rafthttp", "etcd[", "zap_raft.go", "embed/etcd.go", "raft/raft.go:", " | raft: "}, Writes: []string{"etcd", "etcd raft"}, AssumedFor: []string{"etcd"}}, Dialects: []systems.Dialect{
 		{Name: "etcd", Doc: "the lines of an etcd server: streams and probes between peers, slow disks, applies and requests, members, snapshots, quotas, certificates, starts and ends.", Family: "etcd", Applies: []systems.Pairs[[]string]{{{Key: "envelope", Value: []string{"JSON", "zap console", "TiKV log"}}}}, Keys: systems.Pairs[string]{{Key: "local-member-id", Value: "self"}, {Key: "remote-peer-id", Value: "peer"}, {Key: "peer-id", Value: "peer"}, {Key: "remote-member-id", Value: "peer"}, {Key: "error", Value: "err"}, {Key: "took", Value: "dur"}, {Key: "remote-peer-name", Value: "what"}, {Key: "stream-reader-type", Value: "what"}, {Key: "stream-writer-type", Value: "what"}}, Finish: "markFatalStorageAsDeath", Rules: []systems.Rule{
 			{Text: "starting etcd server", Effect: systems.Effect{Sign: "self"}, Keys: systems.Pairs[string]{{Key: "local-server-version", Value: "version"}}},
-			{Text: "starting an etcd server", Effect: systems.Effect{Sign: "started", Hook: "readEtcdStart"}, Keys: systems.Pairs[string]{{Key: "name", Value: "self"}, {Key: "initial-advertise-peer-urls", Value: "self2"}, {Key: "election-timeout", Value: "election"}, {Key: "heartbeat-interval", Value: "heartbeat"}, {Key: "etcd-version", Value: "version"}}},
+			{Text: "starting an etcd server", Effect: systems.Effect{Sign: "started", Hook: "readEtcdStart"}, Keys: systems.Pairs[string]{{Key: "name", Value: "self"}, {Key: "data-dir", Value: "what"}, {Key: "initial-advertise-peer-urls", Value: "self2"}, {Key: "election-timeout", Value: "election"}, {Key: "heartbeat-interval", Value: "heartbeat"}, {Key: "etcd-version", Value: "version"}}},
 			{Text: "starting local member", Effect: systems.Effect{Sign: "self", What: "cluster"}, Keys: systems.Pairs[string]{{Key: "cluster-id", Value: "text"}}},
 			{Text: "restarting local member", Effect: systems.Effect{Sign: "self", What: "cluster"}, Keys: systems.Pairs[string]{{Key: "commit-index", Value: "commit"}, {Key: "cluster-id", Value: "text"}}},
 			{Text: "forcing restart member", Effect: systems.Effect{Sign: "self", What: "cluster", Raises: "forced-new-cluster"}, Keys: systems.Pairs[string]{{Key: "wal-commit-index", Value: "index"}, {Key: "commit-index", Value: "commit"}, {Key: "cluster-id", Value: "text"}}},
-			{Text: "now serving peer/client/metrics", Effect: systems.Effect{Sign: "self", Hook: "readEtcdOwnURLs"}, Keys: systems.Pairs[string]{{Key: "initial-advertise-peer-urls", Value: "self2"}}},
+			{Text: "now serving peer/client/metrics", Effect: systems.Effect{Sign: "self", Hook: "readEtcdOwnURLs"}, Keys: systems.Pairs[string]{{Key: "initial-advertise-peer-urls", Value: "self2"}, {Key: "listen-peer-urls", Value: "what"}}},
 			{Text: "published local member to cluster through raft", Effect: systems.Effect{Sign: "self"}, Keys: systems.Pairs[string]{{Key: "local-member-attributes", Value: "text"}}, Read: []systems.Pairs[[]string]{{{Key: "local-member-attributes", Value: []string{"{}Name:{self:word} {}", "{}Name:{self:word}}"}}}}},
 			{Text: "added member", Effect: systems.Effect{Sign: "peer", Hook: "readEtcdMember"}, Keys: systems.Pairs[string]{{Key: "added-peer-id", Value: "peer"}, {Key: "added-peer-peer-urls", Value: "urls"}}},
 			{Text: "recovered/added member from store", Effect: systems.Effect{Sign: "peer", Hook: "readEtcdMember"}, Keys: systems.Pairs[string]{{Key: "recovered-remote-peer-id", Value: "peer"}, {Key: "recovered-remote-peer-urls", Value: "urls"}}},
@@ -2300,7 +2300,7 @@ var builtinTable = systems.Table{Order: systems.Order{Systems: []raftdiag.System
 			{Text: "election = {election:word}", Effect: systems.Effect{Sign: "settings"}},
 			{Text: "heartbeat = {heartbeat:word}", Effect: systems.Effect{Sign: "settings"}},
 			{Text: "snapshot count = ", Effect: systems.Effect{Sign: "noise"}},
-			{Text: "data dir = ", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "data dir = {what}", Effect: systems.Effect{Sign: "settings"}},
 			{Text: "member dir = ", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "ready to serve client requests", Effect: systems.Effect{Sign: "serving"}},
 			{Text: "listening for peers on ", Effect: systems.Effect{Sign: "noise"}},

@@ -48,8 +48,8 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 	}
 	if d := found.Data; d != nil && d.Risk != raftdiag.NoRisk {
 		// Most remedies take the majority's data to be right. Those that drills have run name the side that they keep.
-		isKept := len(g.Voters) > 1 && slices.ContainsFunc(nodes, func(n string) bool { return slices.Contains(d.Keep, n) })
-		list = slices.DeleteFunc(list, func(r raftdiag.Remedy) bool { return r.Tried == "" || r.Destroys == "" && len(g.Voters) > 1 })
+		isKept := len(s.voters) > 1 && slices.ContainsFunc(nodes, func(n string) bool { return slices.Contains(d.Keep, n) })
+		list = slices.DeleteFunc(list, func(r raftdiag.Remedy) bool { return r.Tried == "" || r.Destroys == "" && len(s.voters) > 1 })
 		if isKept || len(list) == 0 || len(d.Keep) == 0 && d.Risk != raftdiag.DataForced {
 			return
 		}

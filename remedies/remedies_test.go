@@ -112,7 +112,7 @@ func TestAdviseNamesTheNodes(t *testing.T) {
 	for _, s := range e.Remedies[0].Steps {
 		runs = append(runs, s.Run)
 	}
-	for _, want := range []string{"etcdctl member remove 7c1d09e2b4a86f35", "sleep 6; etcdctl member add red --peer-urls=PEER_URL"} {
+	for _, want := range []string{"etcdctl member remove $(etcdctl member list | grep -wF 10.4.0.1:2380 | cut -d, -f1)", "sleep 6; etcdctl member add red --peer-urls=PEER_URL"} {
 		if !slices.Contains(runs, want) {
 			t.Errorf("no step runs %q: %q", want, runs)
 		}

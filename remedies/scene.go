@@ -68,6 +68,9 @@ func (a Advisor) newScene(g *raftdiag.Group, system raftdiag.System, cause strin
 	if trait.Has(cause, trait.LacksQuorum|trait.NamesObservers) || cause == "ghost-voters" {
 		members = slices.DeleteFunc(members, func(node string) bool { return isConcerned(node) || isEmpty(g, node) })
 	}
+	if isDamaged {
+		s.voters = members
+	}
 	if len(members) == 0 {
 		return s
 	}

@@ -5,6 +5,7 @@
 //	go run . record -o DIR [PATTERN...]      record
 //	go run . check -raftdiag FILE DIR        hold raftdiag's verdicts against the truth
 //	go run . check -status -raftdiag FILE DIR  the same with the status outputs of the recordings
+//	go run . drill -raftdiag FILE [PATTERN...]  stage outages and take raftdiag's steps
 //	go run . index DIR                       what each log says that healthy ones do not
 //	go run . pack -o DIR RECORDING...        make fixtures of recordings
 //
@@ -27,4 +28,8 @@
 // router of our own between network namespaces, which loses single packets as
 // a real one does (needs root). Disks are directories, a small tmpfs, or a
 // FUSE file system of our own that is slow or fails on demand.
+//
+// A [Drill] goes further (docs/DRILLS.md). A [Site] is machines with a [product] installed, a
+// [Stage] breaks it and counts its acknowledged writes, and an [operator] takes the steps of
+// raftdiag's answers until an [Outcome] is known.
 package main

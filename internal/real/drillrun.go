@@ -132,7 +132,9 @@ func (o *Outcome) cells() []string {
 		result += ", by hand: " + strings.Join(o.Chores, ", ")
 	}
 	lost := fmt.Sprintf("%d of %d", o.Lost, o.Acknowledged)
-	if o.isHarmed() {
+	if !o.IsRepaired && o.Lost == 0 {
+		lost = "not known"
+	} else if o.isHarmed() {
 		lost += ", **without a warning**"
 	} else if o.Lost > 0 {
 		lost += ", announced"

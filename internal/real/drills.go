@@ -161,7 +161,7 @@ var (
 	twoFaults = Drill{Name: "two-faults", Outage: "the disk of one is full, and a firewall cuts off another", Causes: []string{"disk-full", "partition", "unreachable"},
 		Chores: []chore{
 			{"free space", regexp.MustCompile(`(?i)free space|delete old`), func(s *Stage) { s.sh("rm /var/lib/core.dump", 1) }},
-			{"open the firewall", regexp.MustCompile(`firewall`), func(s *Stage) { s.link(Policy{}, 3) }},
+			{"open the firewall", regexp.MustCompile(`(check|look at|then) [^.]*firewall`), func(s *Stage) { s.link(Policy{}, 3) }},
 		}, Break: func(s *Stage) {
 			s.link(dropped, 3)
 			s.write(20, 2)

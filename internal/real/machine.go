@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"embed"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -188,7 +189,9 @@ func (s *Site) run(m *machine, command string) (string, error) {
 	cmd := exec.CommandContext(ctx, s.shared("bin", "ssh"), m.name, command)
 	cmd.WaitDelay = time.Second
 	out, err := cmd.CombinedOutput()
-	if err != nil {
+	if errors.Is(err, exec.ErrWaitDelay) { // a server that it started has not closed the pipe yet
+		err = nil
+	} else if err != nil {
 		err = fmt.Errorf("run %q on %s: %w: %s", command, m.name, err, strings.TrimSpace(string(out)))
 	}
 	return string(out), err

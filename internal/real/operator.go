@@ -32,7 +32,7 @@ type operator struct {
 }
 
 // A chore is work that no command can stand for, such as mending a firewall. It is done
-// when a step without a command asks for it.
+// when a step asks for it.
 type chore struct {
 	name string
 	asks *regexp.Regexp
@@ -84,8 +84,9 @@ func (o *operator) follow(a *answer) {
 
 // take takes one step on all of its machines.
 func (o *operator) take(step answerStep) (err error) {
+	defer o.doChores(step.Says)
 	if len(step.Run) == 0 {
-		return o.doChores(step.Says)
+		return nil
 	}
 	machines, ok := o.findPlace(step.On)
 	if !ok {
@@ -115,7 +116,7 @@ func (o *operator) inSession(command string) string {
 	return "[ ! -f ~/session ] || . ~/session\ntrap 'declare -p | grep -E \"^declare -- [A-Z]+_(DIR|PATH)=\" >~/session' EXIT\n" + command
 }
 
-func (o *operator) doChores(says string) error {
+func (o *operator) doChores(says string) {
 	for _, c := range o.drill.Chores {
 		if c.asks.MatchString(says) && !slices.Contains(o.chores, c.name) {
 			fmt.Fprintf(o.transcript, "   by hand: %s\n", c.name)
@@ -123,7 +124,6 @@ func (o *operator) doChores(says string) error {
 			c.do(o.Stage)
 		}
 	}
-	return o.err
 }
 
 // findPlace returns the machines of a step. One without a place is taken where a server runs.

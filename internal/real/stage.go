@@ -150,12 +150,13 @@ func (s *Stage) knock() {
 }
 
 // checkWrites returns an error unless every remaining machine takes a write, and the
-// number of acknowledged writes that one of them lacks.
+// number of acknowledged writes that one lacks although it takes writes.
 func (s *Stage) checkWrites() (lost int, err error) {
 	missing := map[string]bool{}
 	for _, m := range s.remaining() {
 		if failed := s.product.write(s.Site, m, "check", 16); failed != nil {
 			err = errors.Join(err, fmt.Errorf("write through %s: %w", m.name, failed))
+			continue // its copy may only be behind
 		}
 		keys, failed := s.product.keys(s.Site, m)
 		if failed != nil {

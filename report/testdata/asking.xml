@@ -11,9 +11,7 @@
       <error message="These logs show trouble, and they do not show whether writes commit." type="undecided">OPEN: These logs show trouble, and they do not show whether writes commit.
 since: 2025-10-20 12:00:05 UTC, 55 s before the logs end. etcd1 is late with its own work.
 proof: node1.log:77: 
-do first: Run this on every member (etcd1, etcd2 and etcd3), and give the output to raftdiag beside the logs. It only reads.
-    etcdctl --endpoints=URL1,URL2,URL3 endpoint status -w json
-then: Add more of the logs: from some minutes before the trouble to the end.
+do first: Add more of the logs: from some minutes before the trouble to the end.
 then: This prints a script that gathers outputs and logs from all nodes.
     raftdiag collect etcd</error>
     </testcase>

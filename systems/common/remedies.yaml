@@ -85,7 +85,7 @@
   keep: "everything in the data directory: old log and snapshot files are still needed"
   steps:
     - run: df -h; df -i
-      does: "on every node, not only on the one that complains: shows space and free inodes"
+      does: "on every node, not only on the one that complains: shows space and free inodes. If there is room, look for a disk quota of the service's user"
     - does: delete old system logs, images and core dumps, or enlarge the volume
     - does: start the node, if it ended
 

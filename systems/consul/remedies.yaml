@@ -170,7 +170,7 @@
   title: Let the servers find each other; they elect a leader once bootstrap_expect of them have joined
   steps:
     - run: consul members
-      does: "on each server: shows whom it has found. All must show the same servers"
+      does: "on each server: shows whom it has found. If all show the same servers, check their Raft port"
     - does: check that bootstrap_expect is the same on all servers and no larger than their number, and that retry_join names the gossip port (8301, TCP and UDP)
     - run: consul join SERVER_IP
       does: "on NODE: joins a server that runs"

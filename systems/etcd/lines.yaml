@@ -141,7 +141,7 @@ dialects:
         source: server/embed/etcd.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.150Z","caller":"embed/etcd.go:244","msg":"now serving peer/client/metrics","local-member-id":"2c3d3eb84ba2b1f2","initial-advertise-peer-urls":["http://127.0.0.1:39431"],"listen-peer-urls":["http://127.0.0.1:39431"],"advertise-client-urls":["http://127.0.0.1:33837"],"listen-client-urls":["http://127.0.0.1:33837"],"listen-metrics-urls":[]}'
-            means: 'symptom Symptom:self Self:2c3d3eb84ba2b1f2=127.0.0.1:39431'
+            means: 'symptom Symptom:self Self:2c3d3eb84ba2b1f2=127.0.0.1:39431 What:["http://127.0.0.1:39431"]'
       - text: published local member to cluster through raft
         sign: self
         keys: {local-member-attributes: text}

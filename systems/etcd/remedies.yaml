@@ -27,8 +27,7 @@
     - &has-leader
       run: etcdctl endpoint health
       does: "on HEALTHY: shows that the others commit writes. If they do not, stop here"
-    - &remove
-      each: NODE
+    - each: NODE
       run: etcdctl member remove NODE_ID
       does: "on HEALTHY: takes NODE off the members"
     - does: add a new machine with `etcdctl member add`, and start it with the settings that this prints. Until then no member can be spared
@@ -137,7 +136,9 @@
     - each: NODE
       run: systemctl stop etcd && mv DATA_DIR/member DATA_DIR.bad-$(date +%s)
       does: "on NODE: moves its data away. If its disk has failed, replace that now"
-    - *remove
+    - each: NODE
+      run: etcdctl member remove $(etcdctl member list | grep -wF NODE_ADDR | cut -d, -f1)
+      does: "on HEALTHY: takes NODE off the members"
     - each: NODE
       run: sleep 6; etcdctl member add NODE --peer-urls=PEER_URL
       does: "on HEALTHY: adds it as a new member"
@@ -355,7 +356,7 @@
   title: Take other load off etcd's disk, or give the log a disk of its own
   source: https://etcd.io/docs/v3.6/faq/
   steps:
-    - run: curl -s http://127.0.0.1:2379/metrics | grep -E 'wal_fsync_duration|backend_commit_duration'
+    - run: curl -s http://localhost:2379/metrics | grep -E 'wal_fsync_duration|backend_commit_duration'
       does: "on NODE: 99 % of the syncs should take less than 10 ms, of the commits less than 25 ms"
     - run: iostat -x 1 5
       does: "on NODE: shows how busy the disk is; look for backups, defragmentation and other programs on it"
@@ -365,7 +366,7 @@
   title: Measure disk and network first; raise the election timeout only when both are in order
   source: https://etcd.io/docs/v3.6/tuning/
   steps:
-    - run: curl -s http://127.0.0.1:2379/metrics | grep -E 'wal_fsync_duration|peer_round_trip_time|leader_changes_seen'
+    - run: curl -s http://localhost:2379/metrics | grep -E 'wal_fsync_duration|peer_round_trip_time|leader_changes_seen'
       does: "on every member: shows slow syncs, slow links and the number of leader changes"
     - does: set --heartbeat-interval to about the round trip and --election-timeout to ten times that, in milliseconds, equal on all members; restart one at a time
 

@@ -85,7 +85,7 @@
     - run: cp -a /var/lib/rancher/k3s/server ~/k3s-server.copy
       does: "on every server: copies the database, the token and the certificates"
     - run: ls -l /var/lib/rancher/k3s/server/db/snapshots
-      does: shows the snapshots; one is made every 12 hours unless that was turned off
+      does: shows the snapshots; one is made every 12 hours unless that was turned off. If there is none, stop here
     - run: k3s server --cluster-reset --cluster-reset-restore-path=SNAPSHOT
       does: restores it, and ends by itself
       destroys: everything younger than the snapshot
@@ -97,7 +97,7 @@
   source: https://docs.k3s.io/cli/etcd-snapshot
   steps:
     - run: ip -brief address
-      does: "on NODE: shows its addresses. The log says which one the cluster expects"
+      does: "on NODE: shows its addresses. The log says which one the cluster expects. If it has that one, name it as node-ip"
     - does: give the machine its old address, or name it as node-ip in /etc/rancher/k3s/config.yaml, and restart the server
 
 - causes: [wrong-peer-address]
@@ -136,7 +136,7 @@
   keep: /var/lib/rancher/k3s/server on the servers that run
   steps:
     - run: kubectl get nodes -o wide
-      does: "on a server that works: shows which servers are not Ready"
+      does: "on a server that works: shows which servers are not Ready. If all are, check the token and the ports"
     - does: start each of those, or take one that is gone for good out with `kubectl delete node`. Check that the servers reach each other on ports 2379 and 2380
     - run: systemctl restart k3s
       does: "on NODE: tries to join again"

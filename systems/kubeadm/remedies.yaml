@@ -9,9 +9,9 @@
   source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
   steps:
     - run: crictl ps -a --name etcd
-      does: "on NODE: shows whether the container runs, and its id"
+      does: "on NODE: shows whether the container runs. If it does, check port 2380 between the nodes"
     - run: crictl logs --tail 50 $(crictl ps -a --name etcd -q | head -n 1)
-      does: "on NODE: shows why it ended"
+      does: "on NODE: shows why it ended. If it shows no error, it was killed or the machine went down"
     - run: systemctl restart kubelet
       does: on NODE, if no container is there; /etc/kubernetes/manifests/etcd.yaml must exist
 
@@ -122,7 +122,7 @@
     - run: alias etcdctl='crictl exec $(crictl ps --name etcd -q) etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key'
       does: "as root on a control-plane node whose etcd runs: calls etcdctl inside its container, also while the API server is down"
     - run: etcdctl member list -w table
-      does: "shows the members: one for each control-plane node that ever joined without being reset"
+      does: "shows the members: one for each control-plane node that ever joined without being reset. If each has its machine, start the one that is off"
     - run: etcdctl member remove NODE_ID
       does: takes off the one whose machine is gone. It needs a majority that counts it
     - run: kubectl delete node OLD_NODE

@@ -92,9 +92,9 @@
   source: https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration
   steps:
     - run: df -h STORE_DIR
-      does: "on each server: shows the free space"
+      does: "on each server: shows the free space. If there is room, a limit of JetStream is reached"
     - run: nats server report jetstream
-      does: shows how much each server and account uses
+      does: shows how much each server and account uses. If all are below their limits, look at the limits of the stream
     - run: nats stream purge STREAM --keep NUMBER
       does: deletes all but the newest messages of one stream
       destroys: the purged messages
@@ -116,5 +116,5 @@
   keep: the store_dir of every server
   steps:
     - run: curl -s http://localhost:8222/varz
-      does: "on each server: shows the name under cluster"
+      does: "on each server: shows the name under cluster. If all agree, a route leads to another cluster"
     - does: correct cluster.name on the odd server and restart it, or remove the route if it leads to another cluster

@@ -83,7 +83,7 @@
     - run: cp -a /var/lib/rancher/rke2/server ~/rke2-server.copy
       does: "on every server: copies the database, the token and the certificates"
     - run: ls -l /var/lib/rancher/rke2/server/db/snapshots
-      does: shows the snapshots; one is made every 12 hours unless that was turned off
+      does: shows the snapshots; one is made every 12 hours unless that was turned off. If there is none, stop here
     - run: rke2 server --cluster-reset --cluster-reset-restore-path=SNAPSHOT
       does: restores it, and ends by itself
       destroys: everything younger than the snapshot
@@ -95,7 +95,7 @@
   source: https://docs.rke2.io/datastore/backup_restore
   steps:
     - run: ip -brief address
-      does: "on NODE: shows its addresses. The log says which one the cluster expects"
+      does: "on NODE: shows its addresses. The log says which one the cluster expects. If it has that one, name it as node-ip"
     - does: give the machine its old address, or name it as node-ip in /etc/rancher/rke2/config.yaml, and restart the server
 
 - causes: [wrong-peer-address]
@@ -133,7 +133,7 @@
   keep: /var/lib/rancher/rke2/server on the servers that run
   steps:
     - run: kubectl get nodes -o wide
-      does: "on a server that works: shows which servers are not Ready"
+      does: "on a server that works: shows which servers are not Ready. If all are, check the token and the ports"
     - does: start each of those, or take one that is gone for good out with `kubectl delete node`. Check that the servers reach each other on ports 2379 and 2380
     - run: systemctl restart rke2-server
       does: "on NODE: tries to join again"

@@ -21,7 +21,7 @@
   steps: &recover
     - unless: NEWEST
       run: talosctl -n IP logs etcd | grep newRaft | tail -n 1
-      does: "for each node whose etcd runs and does not answer `talosctl etcd status`: shows its commit. The node with the highest commit or RAFT INDEX is the newest"
+      does: "for each node whose etcd runs and does not answer `talosctl etcd status`: shows its commit. The node with the highest commit or RAFT INDEX is the newest. If they are equal, take any"
     - each: NEWEST
       run: talosctl -n PEER_HOST etcd snapshot db.snapshot
       does: saves the data of NODE to your machine
@@ -77,7 +77,7 @@
   source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/etcd-maintenance
   steps:
     - run: talosctl -n IP etcd alarm list
-      does: shows which node raised it
+      does: shows which node raised it. If none has, writes pass again
     - run: talosctl -n IP etcd defrag
       does: "on one node at a time: it serves nothing meanwhile"
     - run: talosctl -n IP etcd alarm disarm

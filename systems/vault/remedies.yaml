@@ -197,7 +197,7 @@
   not_when: "no server is initialized yet: run `vault operator init` on exactly one first"
   steps:
     - run: vault status
-      does: "on the server to be joined: shows that it is initialized, unsealed and active"
+      does: "on the server to be joined: shows that it is initialized, unsealed and active. If it is not, mend that first"
     - run: vault operator raft join https://ACTIVE_HOST:8200
       does: on NODE, unless retry_join does that
     - run: vault operator unseal

@@ -63,10 +63,10 @@ findings:
     cause: dead-voters
     certainty: likely
     says: "{Node} {is|are} down."
-    step: {says: "Check whether {node} {runs|run}, and read {its|their} last lines."}
+    step: {says: "Check whether {node} {runs|run}, and read {its|their} last lines. If {it runs|they run}, check the firewall in front of the peer port."}
   node-down:
     says: "{Node} {is|are} down."
-    step: {says: "Check whether {node} {runs|run}, and read {its|their} last lines."}
+    step: {says: "Check whether {node} {runs|run}, and read {its|their} last lines. If {it runs|they run}, check the firewall in front of the peer port."}
   node-restart:
     says: "{Node} {was|were} restarted."
     step: {says: "If nobody meant that, find what ended the process in the kernel's log or the container's last state.", run: [dmesg -T]}
