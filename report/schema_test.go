@@ -154,7 +154,8 @@ func TestReportsFitTheSchema(t *testing.T) {
 
 // optional are the keys that a report may lack.
 var optional = map[string]bool{"proven": true, "says": true, "system": true, "remedies": true, "harmless": true,
-	"headline": true, "ongoing": true, "title": true, "missed": true, "lanes": true, "messages": true, "to_decide": true, "served": true, "answer": true}
+	"headline": true, "ongoing": true, "title": true, "missed": true, "lanes": true, "messages": true, "to_decide": true, "served": true, "answer": true,
+	"own_words": true, "data_dir": true, "peer_scheme": true, "if": true, "tried": true}
 
 // spoil changes one key at a time, tells, and puts it back.
 func spoil(t *testing.T, v any, tell func(how string)) {
