@@ -842,7 +842,8 @@ dialects:
       - text: '{server} command {} NOT appended to log. Reason'
         sign: request_failed
         what: append
-        note: The leader refused a command, such as a change of members while another one is under way.
+        cases: [{if: {message: ['{}Reason cluster_change_not_permitted{}', '{}Reason not_member{}', '{}Reason already_member{}']}, sign: noise, clear: what}]
+        note: The leader refused a command. Changes of members are refused while another is under way or if they change nothing, as in every join.
         source: src/ra_server.erl Ra v3.1.10
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> queue 'q1' in vhost '/' command x1 NOT appended to log. Reason x1", means: 'symptom Symptom:request_failed What:append'}]
       - text: '{server}: saw install_snapshot_rpc from unknown leader {other}'
@@ -875,9 +876,10 @@ dialects:
         source: src/ra_server_proc.erl Ra v3.1.10
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> queue 'q1' in vhost '/': receive_snapshot leader cast - leader not known. Command is dropped.", means: 'symptom Symptom:no_leader'}]
       - text: '{server}: await_condition - Leader node {peer:word} might be down'
-        sign: leader_lost
+        sign: noise
+        note: A member that waits for missing entries has no news of its leader yet, as just after its own start. If the leader is really gone, an election follows.
         source: src/ra_server_proc.erl Ra v3.1.10
-        samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> queue 'q1' in vhost '/': await_condition - Leader node rabbit@host2 might be down. Re-entering follower state.", means: 'symptom Symptom:leader_lost Peer:rabbit@host2'}]
+        samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> queue 'q1' in vhost '/': await_condition - Leader node rabbit@host2 might be down. Re-entering follower state.", means: 'symptom Symptom:noise Peer:rabbit@host2'}]
       - text: '{server}: apply_with: unhandled command'
         sign: unknown_error
         quote: true
@@ -1074,10 +1076,10 @@ dialects:
         source: deps/rabbit/src/rabbit_khepri.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [info] <0.812.0> Khepri clustering: Failed to add node rabbit@host2 to cluster "rabbitmq_metadata" through rabbit@host1: {error,timeout}', means: 'symptom Text:"{error,timeout}" Symptom:join_failed timed_out'}]
       - text: 'Khepri clustering: Node {} successfully added to cluster'
-        sign: link_up
-        what: joined
+        sign: noise
+        raises: joined
         source: deps/rabbit/src/rabbit_khepri.erl v4.3.5
-        samples: [{line: '2025-10-20 12:00:00.250000+00:00 [info] <0.812.0> Khepri clustering: Node rabbit@host2 successfully added to cluster "rabbitmq_metadata" through node rabbit@host1', means: 'symptom Symptom:link_up What:joined'}]
+        samples: [{line: '2025-10-20 12:00:00.250000+00:00 [info] <0.812.0> Khepri clustering: Node rabbit@host2 successfully added to cluster "rabbitmq_metadata" through node rabbit@host1', means: 'symptom Symptom:noise Condition:joined'}]
       # Quorum queues.
       - text: 'force shrinking {} to a single member on node {} ...'
         sign: membership
