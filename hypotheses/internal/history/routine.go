@@ -26,6 +26,9 @@ func (h *History) IsRoutine(f *Fact) bool {
 	if f.Trouble == raftdiag.TLSOther && (h.isStoppingAt(f.By, f.At) || h.isStoppingAt(f.About, f.At) || h.isRefusedNext(f)) {
 		return true // a listener that shuts down breaks off handshakes
 	}
+	if f.Sign == raftdiag.LinkDown && f.About == nil && f.HasTrouble(raftdiag.PortInUse, raftdiag.AddressNotLocal) {
+		return false // no sound start fails to listen
+	}
 	if h.isBeforeFirstLink(f) {
 		return true
 	}
