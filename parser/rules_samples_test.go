@@ -15,7 +15,7 @@ import (
 )
 
 // mostUnverified is how many built-in rules have no sample. It may only fall.
-const mostUnverified = 1516
+const mostUnverified = 878
 
 // allPacks reads the built-in packs as it would a user's, with their samples and positions.
 var allPacks = sync.OnceValues(func() (*Described, error) {
