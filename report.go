@@ -153,9 +153,13 @@ type NodeState struct {
 	Sources []string `json:"sources"` // the inputs that it wrote, where their words told
 
 	// For the commands of remedies.
-	OwnWords   []string `json:"own_words,omitzero"`   // those by which it called itself, the latest last
+	OwnWords   []string `json:"own_words,omitzero"`    // those by which it called itself, the latest last
 	DataDir    string   `json:"data_dir,omitempty"`    // with which it started last; empty if no line tells
 	PeerScheme string   `json:"peer_scheme,omitempty"` // of its peer URL, http or https; likewise
+
+	// ZoneSeconds is how far its log's stamps are ahead of the others', through a time zone or a
+	// guessed year. The report's times are without it.
+	ZoneSeconds int64 `json:"zone_seconds,omitempty"`
 }
 
 // A Quote is a line of an input.

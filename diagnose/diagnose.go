@@ -124,6 +124,7 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 		return nil, err
 	}
 	store.Discard(result.IsLeftOut)
+	store.DiscardSpeakers(result.IsBystander)
 	return &Logs{result, store.Finish(result.Node)}, nil
 }
 
@@ -171,6 +172,7 @@ func (l *Logs) named(r *raftdiag.Report) *raftdiag.Report {
 	r.Inputs = append(r.Inputs, l.Inputs...)
 	nameWriters(r)
 	r.Notes = append(r.Notes, l.Notes...)
+	removeZones(r)
 	answer.RaiseVerdicts(r)
 	return r
 }
@@ -182,7 +184,9 @@ func unread(r *parser.Result) []hypotheses.Unread {
 		out = append(out, hypotheses.Unread{Source: name, Incomplete: true})
 	}
 	for _, in := range r.Inputs {
-		if n := r.Unread(in.Source); n > 0 && !r.IsLeftOut(in.Source) {
+		if d := r.Damage(in.Source); d != parser.NoDamage && !r.IsLeftOut(in.Source) {
+			out = append(out, hypotheses.Unread{Source: in.Source, CutEnds: d == parser.CutEnds, CutStarts: d == parser.CutStarts})
+		} else if n := r.Unread(in.Source); n > 0 && !r.IsLeftOut(in.Source) {
 			out = append(out, hypotheses.Unread{Source: in.Source, Lines: n, Read: in.Events})
 		}
 	}
@@ -202,7 +206,10 @@ func (l *Logs) Groups() []string {
 // known looks for a wanted group that no line names. Without any group there is
 // nothing to choose from, and the report says so.
 func (l *Logs) known(wanted []string) error {
-	groups := l.Groups()
+	if len(wanted) == 0 {
+		return nil
+	}
+	groups := append(l.Groups(), hypotheses.ClusterGroups(l.Timelines.Speakers(), l.judging(Options{}))...)
 	if len(groups) == 0 {
 		return nil
 	}

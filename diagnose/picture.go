@@ -27,7 +27,7 @@ func (l *Logs) draw(r *raftdiag.Report, rec *picture.Recorder, messages bool) *p
 		return picture.Build(in)
 	}
 	name := in.Group.Group
-	in.Sayings = hypotheses.Chronology(l.Timelines.Speakers(), []string{name})
+	in.Sayings = hypotheses.GroupChronology(l.Timelines.Speakers(), name, l.judging(Options{}))
 	if !messages {
 		return picture.Build(in)
 	}

@@ -38,11 +38,8 @@ func combineData(groups []raftdiag.Group, histories []*history.History, statuses
 			continue
 		}
 		compared++
-		var h *history.History
-		if k := slices.IndexFunc(histories, func(h *history.History) bool { return h.Groups[g.Group] != nil }); k >= 0 {
-			h = histories[k]
-		}
-		set, outputs := copies.New(h, g.Group, o.forChecks()), snapshots.Read(own, g.Nodes, o.forChecks())
+		h, name := findHistory(histories, g.Group)
+		set, outputs := copies.New(h, name, o.forChecks()), snapshots.Read(own, g.Nodes, o.forChecks())
 		for _, e := range own {
 			set.AddStatus(outputs.NameOf(e), e)
 		}

@@ -16,18 +16,12 @@ import (
 // history of each cluster.
 func combineSymptoms(groups []raftdiag.Group, speakers []*timeline.Speaker, o Options) ([]raftdiag.Group, []*history.History) {
 	hasMessages := slices.ContainsFunc(groups, func(g raftdiag.Group) bool { return len(g.Ledgers.Pairs) > 0 || canDecide(g) })
-	judged := len(groups)
-	var told []raftdiag.Group
-	var histories []*history.History
-	for _, cluster := range history.SplitClusters(speakers) {
-		h := history.Build(cluster, o.forChecks())
-		told, histories = append(told, judgeSymptoms(h)...), append(histories, h)
-	}
+	told, histories := judgeClusters(speakers, o.forChecks())
 	if len(told) > 0 && !hasMessages && !slices.ContainsFunc(told, func(g raftdiag.Group) bool { return g.Group == "" }) {
 		// The starts that a library logs without a group were judged with the symptoms of the named groups.
 		groups = slices.DeleteFunc(groups, func(g raftdiag.Group) bool { return g.Group == "" && len(g.Violations) == 0 })
-		judged = len(groups)
 	}
+	judged := len(groups)
 	for _, g := range told {
 		if hasMessages && g.Verdict == raftdiag.Healthy {
 			continue // the messages say more

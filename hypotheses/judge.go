@@ -35,7 +35,7 @@ type Options struct {
 
 // forChecks returns the options that the judges need.
 func (o Options) forChecks() check.Options {
-	return check.Options{Patience: o.Patience, Complete: o.Complete, Text: o.Text, Groups: o.Groups, System: o.System, Packs: o.Packs, ByWords: o.ByWords}
+	return check.Options{Patience: o.Patience, Complete: o.Complete, Text: o.Text, Groups: o.Groups, System: o.System, SystemOf: o.SystemOf, Packs: o.Packs, ByWords: o.ByWords}
 }
 
 // Judge weighs every group and sums up. It leaves the report's inputs and notes

@@ -350,6 +350,7 @@ func (r *groupBuilder) describeLeaders(group string) string {
 
 func (r *groupBuilder) describeNode(m *history.Member) raftdiag.NodeState {
 	s := raftdiag.NodeState{Node: m.Name, Logged: m.HasLog(), Role: raftdiag.UnknownRole.String(), Also: []string{}, Sources: []string{}}
+	s.ZoneSeconds = int64(r.Zones[m.Name] / 1e9)
 	var died *history.Fact
 	for _, f := range r.FactsBy[m.Index] {
 		if f.Has(raftdiag.HasTerm) && (s.Term == nil || uint64(f.Term) > *s.Term) {

@@ -18,6 +18,8 @@ type Unread struct {
 	Read   int64 // events that were
 
 	Incomplete bool // its end could not be read; Lines and Read are not set
+
+	CutEnds, CutStarts bool // many lines have lost that part; Lines and Read are not set
 }
 
 // doubtUnread keeps a group from passing for healthy where a log of its nodes is mostly
@@ -42,7 +44,22 @@ func doubtUnread(groups []raftdiag.Group, unread []Unread) {
 		if at >= 0 && g.Verdict == raftdiag.Healthy {
 			summary, ask := unread[at].words()
 			doubt(g, summary, ask)
+		} else if at >= 0 && (unread[at].CutEnds || unread[at].CutStarts) && g.Answer != nil {
+			doubtCause(g.Answer, unread[at])
 		}
+	}
+}
+
+// doubtCause says that lines were cut. A cause that no line states may rest on an error text
+// being absent, which is only lost.
+func doubtCause(a *raftdiag.Answer, u Unread) {
+	lost := "What the cut ends of the lines said: the text of an error stands there."
+	if u.CutStarts {
+		lost = "What the cut starts of the lines said: the time and the level stand there."
+	}
+	a.Unknown = slices.Insert(slices.Clone(a.Unknown), 0, lost)
+	if a.Cause != nil && a.Certainty == raftdiag.Likely {
+		a.Certainty = raftdiag.Possible
 	}
 }
 
@@ -66,6 +83,9 @@ func (u Unread) words() (summary, ask string) {
 	ask = "save the log again as the program wrote it, or describe its format (raftdiag formats LOG lists the lines, raftdiag explain format-files says how)"
 	if u.Incomplete {
 		summary, ask = u.Source+" could not be read to its end, and the rest may show a fault", "copy "+u.Source+" again, or unpack it and give the logs"
+	}
+	if u.CutEnds || u.CutStarts {
+		summary, ask = "lines of "+u.Source+" are cut, and what is missing may show a fault", "save the log again with whole lines, by redirecting it into a file"
 	}
 	return summary, ask
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"strings"
 	"unsafe"
 
@@ -37,8 +38,15 @@ func oneALine(s []byte) bool {
 	return whole && len(s) < headSize/2 // a longer text may go on behind its head
 }
 
+// clusterDump matches the output of kubectl cluster-info dump, in which the logs of all pods
+// follow the objects as plain text.
+var clusterDump = regexp.MustCompile(`^\{\s+(?:"apiVersion": "v1",\s+)?"kind": "NodeList"`)
+
 // documentOf tells by the beginning of a text whether it is one.
 func documentOf(head []byte) *document {
+	if clusterDump.Match(head) {
+		return nil
+	}
 	for titles := 0; titles < 6; titles++ {
 		if s := bytes.TrimLeft(head, " \t\r"); len(s) > 0 && (s[0] == '{' || s[0] == '[') {
 			d := jsonOf(s)

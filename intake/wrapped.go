@@ -13,6 +13,7 @@ import (
 // number of columns, so that a record goes on in the next line.
 type wrap struct {
 	columns int
+	atWords bool    // between words; see wordwrap.go
 	start   [8]byte // how records begin, see startOf
 }
 
@@ -37,6 +38,9 @@ func startOf(line []byte) (s [8]byte) {
 // and not the rest of the line above.
 var stampFirst = regexp.MustCompile(`^\D{0,8}[\d/-]{4,10}[T ]\d\d:\d\d:\d\d`)
 
+// recordHead matches the stamps with which records begin, also after the number of a process.
+var recordHead = regexp.MustCompile(`^ {0,4}(?:\[\d+\] )?[\[A-Z]?(?:[\d/-]{4,10}[T ]|[A-Z][a-z]{2} [ \d]\d )\d\d:\d\d:\d\d`)
+
 // Widths at which terminals break lines.
 const (
 	leastColumns = 40
@@ -47,7 +51,7 @@ const (
 // than those that are followed by the middle of a record, while behind a shorter one a
 // new record begins. It answers nil for other texts.
 func wrapOf(head []byte) *wrap {
-	w, lines := &wrap{}, bytes.Split(bytes.TrimRight(head, "\r\n"), []byte{'\n'})
+	lines := bytes.Split(bytes.TrimRight(head, "\r\n"), []byte{'\n'})
 	if len(lines) < 5 {
 		return nil
 	}
@@ -56,14 +60,20 @@ func wrapOf(head []byte) *wrap {
 		if len(line) > 4*mostColumns {
 			return nil
 		}
-		w.columns = max(w.columns, utf8.RuneCount(lines[i]))
+	}
+	if w := wordWrapOf(lines); w != nil {
+		return w
+	}
+	w := &wrap{}
+	for _, line := range lines {
+		w.columns = max(w.columns, utf8.RuneCount(line))
 	}
 	if w.columns < leastColumns || w.columns > mostColumns {
 		return nil
 	}
 	starts, short, full := map[[8]byte]int{}, 0, 0
 	for i, line := range lines[1:] {
-		if w.full(lines[i]) {
+		if w.full(lines[i]) || isBanner(line) {
 			continue
 		}
 		short++
@@ -97,6 +107,11 @@ func wrapOf(head []byte) *wrap {
 	return w
 }
 
+// isBanner reports whether a line is like those that programs print before their log begins.
+func isBanner(line []byte) bool {
+	return len(line) == 0 || bytes.HasPrefix(line, []byte("==> ")) || bytes.HasPrefix(line, []byte("     "))
+}
+
 // full reports whether a line reaches to the last column. One in which somebody replaced
 // names afterwards may be a tenth shorter, if it ends within quotes.
 func (w *wrap) full(line []byte) bool {
@@ -110,6 +125,10 @@ func (w *wrap) full(line []byte) bool {
 // goesOn reports whether a line is the rest of the one above, and whether a blank was lost
 // between them: terminals drop those at the end of a line.
 func (w *wrap) goesOn(above, line []byte) (more, blank bool) {
+	if w.atWords {
+		more = w.continuesWords(above, line)
+		return more, more && !bytes.HasSuffix(above, []byte(" "))
+	}
 	if startOf(line) == w.start {
 		return false, false
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/internal/logpath"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -170,7 +171,7 @@ func writerNumber(writer string) nameNumber {
 			return n
 		}
 	}
-	if i := strings.IndexByte(writer, '/'); i >= 0 && strings.HasPrefix(writer, "pod/") {
+	if namespace, _ := logpath.Container("", writer); namespace != "" || strings.HasPrefix(writer, "pod/") {
 		parts := strings.Split(writer, "/")
 		if n := numberOf(parts[1], true); n.ok {
 			return n

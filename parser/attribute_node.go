@@ -47,6 +47,9 @@ func (r *Result) nodeByEvidence(s *source, writerName, group string) (raftdiag.N
 	if all == nil {
 		return r.nodeByName(s, writerName)
 	}
+	if all.isBystander {
+		return 0, "bystander"
+	}
 	if all.merged {
 		return 0, "merged"
 	}

@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 	"unsafe"
 
 	"github.com/raftdiag/raftdiag"
@@ -23,7 +24,8 @@ type resolver struct {
 	line          int64 // before the current block, in its source
 	src           *source
 	srcNo         int
-	tail          string // the newest ==> name <==
+	tail          string // what the newest heading names
+	isBelowPrompt bool   // that heading is a prompt
 	folder        string // what a directory calls the process, see folderName
 	db            string // of OVN, which the source is named after
 	writers       map[string]*writerParts
@@ -55,13 +57,16 @@ type resolver struct {
 // writerParts are the writers of one name. There is one, unless logs were put one
 // behind the other: then the clock falls back where the next one begins.
 type writerParts struct {
-	list      []*writer
-	merged    bool              // lines of several nodes mix
-	namedNode raftdiag.NodeID   // what prefix, file name or label calls it, or 0
-	selves    []raftdiag.NodeID // what each part sends as, as far as the window shows
-	symptoms  bool              // a rule has read a symptom of it
-	hasEnds   bool
-	ends      []raftdiag.NodeID // the nodes that every message of a describer is from or to, as far as the window shows
+	list        []*writer
+	merged      bool              // lines of several nodes mix
+	namedNode   raftdiag.NodeID   // what prefix, file name or label calls it, or 0
+	selves      []raftdiag.NodeID // what each part sends as, as far as the window shows
+	symptoms    bool              // a rule has read a symptom of it
+	isServer    bool              // see provesServer
+	isDated     bool              // some event has a time
+	isBystander bool              // it is another program in a bundle
+	hasEnds     bool
+	ends        []raftdiag.NodeID // the nodes that every message of a describer is from or to, as far as the window shows
 }
 
 // maxParts is how many logs may follow one another in a source.
@@ -356,10 +361,12 @@ func (r *resolver) addItem(it *item, at int64) {
 	r.at = r.before + at
 	e.Time = r.calendar.Complete(e.Time, it.guess, it.zone, e.Symptom == &otherLine)
 	if it.role == fileHead {
-		r.tail = e.Writer
+		if it.row != belowPrompt || r.src.label == "" {
+			r.tail, r.isBelowPrompt = e.Writer, it.row == belowPrompt
+		}
 		return
 	}
-	if r.tail != "" && e.Writer == "" {
+	if r.tail != "" && e.Writer == "" && !(r.isBelowPrompt && e.Kind == raftdiag.StatusSeen) { // a status command may ask any node
 		e.Writer = r.tail
 	}
 	if r.src.label != "" && r.src.node == 0 && e.Writer == "" {
@@ -369,6 +376,7 @@ func (r *resolver) addItem(it *item, at int64) {
 		e.Writer = r.src.writerName
 	}
 	if e.Kind == raftdiag.StatusSeen {
+		r.writer(e.Writer).all.isServer = true
 		r.addStatusOutput(it, at)
 		return
 	}
@@ -390,7 +398,12 @@ func (r *resolver) addItem(it *item, at int64) {
 	if it.role == ownFailure && (r.writers[e.Writer] == nil || !r.acceptsFailures(r.writer(e.Writer))) {
 		return
 	}
-	w := r.advanceWriter(r.writer(e.Writer), e.Time)
+	w := r.writer(e.Writer)
+	if e.Symptom == &otherLine && it.env == bare && e.Time != raftdiag.NoStamp && w.latest-e.Time > raftdiag.Stamp(24*time.Hour) {
+		return // a date in a banner, such as that of the build
+	}
+	w = r.advanceWriter(w, e.Time)
+	w.all.isServer, w.all.isDated = w.all.isServer || provesServer(it), w.all.isDated || e.Time != raftdiag.NoStamp && e.Symptom != &otherLine
 	// Some loggers print whole seconds among the lines of others that print more:
 	// such a line is no older than the one before it.
 	const whole = raftdiag.Stamp(1e9)

@@ -74,9 +74,9 @@ func (r *Result) ByWords(source string) bool {
 	return s != nil && s.freeformLines > 0
 }
 
-// IsLeftOut reports whether a source must not be judged: all that is known of it comes from its words,
+// IsLeftOut reports whether a source must not be judged: it is another program's in a bundle, or all that is known of it comes from its words,
 // and exact rules read the Raft lines of another source. Pass it to timeline's Store.Discard.
 func (r *Result) IsLeftOut(source string) bool {
 	res := r.streams[r.sources[source]]
-	return r.hasExactLog && res != nil && res.freeform.isRaftLog() && !res.freeform.hasExactLine
+	return res != nil && (res.hasOnlyBystanders() || r.hasExactLog && res.freeform.isRaftLog() && !res.freeform.hasExactLine)
 }

@@ -8,10 +8,8 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 )
 
@@ -132,41 +130,6 @@ func (s *source) lineAt(place int64) int64 {
 		return place
 	}
 	return s.log.Line(place)
-}
-
-// dropUnrelatedLogs drops the logs of archives that hold nothing of Raft, and says what
-// each archive was taken for. Of an archive without any it leaves one row.
-func (r *Result) dropUnrelatedLogs(all []*source, cancelled bool) []*source {
-	for _, h := range r.archives {
-		idle := 0
-		lines := int64(0)
-		for _, s := range h.logs {
-			if s.events == 0 {
-				idle++
-				lines += s.places()
-			}
-		}
-		all = slices.DeleteFunc(all, func(s *source) bool { return s.archive == h && s.events == 0 })
-		n := int64(len(h.logs) - idle)
-		passed := int64(idle + h.found.Passed)
-		if h.found.Err != nil {
-			r.Notes = append(r.Notes, fmt.Sprintf("%s was not read in full: %v", h.name, h.found.Err))
-		}
-		if n > 0 {
-			r.Notes = append(r.Notes, fmt.Sprintf("%s: %s, %s, %s passed over", h.name, h.found.Form, count(n, "log"), count(passed, "other file")))
-			continue
-		}
-		in := raftdiag.Input{Source: h.name, Format: h.found.Form, Lines: lines}
-		if !cancelled {
-			text := fmt.Sprintf("read %s: no Raft line in the %s that this archive holds (hint: is it the archive with the logs of the nodes?)", h.name, count(passed, "file"))
-			if h.found.Err != nil {
-				text = fmt.Sprintf("read %s: %v", h.name, h.found.Err)
-			}
-			in.Error = &text
-		}
-		r.Inputs = append(r.Inputs, in)
-	}
-	return all
 }
 
 // fullFormat is the format of a source with what it was taken for.

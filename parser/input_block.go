@@ -160,7 +160,7 @@ func (f *blockReader) fill(b *block, src *source) {
 	}
 	b.data, b.export = data, src.export
 	if b.offset == 0 {
-		src.dayOrder = stamp.FindDayOrder(data)
+		src.dayOrder, src.damage = stamp.FindDayOrder(data), findDamage(data)
 	}
 	b.dayOrder = src.dayOrder
 	if err != nil {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"html"
 	"strconv"
+	"strings"
 
 	"github.com/tidwall/gjson"
 
@@ -12,15 +13,19 @@ import (
 )
 
 // repair undoes damage that copying did to a line: a web page escapes it, an office program
-// changes its spaces and quotes, a pager cuts it, a wrapper quotes it. It returns nil for a line
+// changes its spaces and quotes, a pager cuts it, a wrapper quotes it, Jira escapes it. It returns nil for a line
 // without such damage.
 func (p *reader) repair(s []byte) []byte {
 	brace := bytes.IndexByte(s, '{') >= 0 || s[len(s)-1] == '}'
-	if !brace && bytes.IndexByte(s, '&') < 0 && ascii.Valid(s) {
+	escaped := hasWikiEscapes(s)
+	if !brace && !escaped && bytes.IndexByte(s, '&') < 0 && ascii.Valid(s) {
 		return nil
 	}
 	out := s
 	p.cutInText = false
+	if escaped {
+		out = removeWikiEscapes(out)
+	}
 	if bytes.IndexByte(s, '&') >= 0 && (bytes.Contains(s, []byte("&quot;")) || bytes.Contains(s, []byte("&#")) || bytes.Contains(s, []byte("&gt;")) || bytes.Contains(s, []byte("&amp;"))) {
 		out = []byte(html.UnescapeString(string(out)))
 	}
@@ -53,6 +58,29 @@ func (p *reader) repair(s []byte) []byte {
 	}
 	p.repaired = withSpareCapacity(append(p.repaired[:0], out...))
 	return p.repaired
+}
+
+// hasWikiEscapes reports whether the first bracket or brace of a text has a backslash before it, as
+// Jira and Markdown editors put it.
+func hasWikiEscapes(s []byte) bool {
+	i := bytes.IndexByte(s, '\\')
+	return i >= 0 && i+1 < len(s) && (s[i+1] == '{' || s[i+1] == '[') && !bytes.ContainsAny(s[:i], "{")
+}
+
+func removeWikiEscapes(s []byte) []byte {
+	out := make([]byte, 0, len(s))
+	for i := 0; i < len(s); i++ {
+		switch {
+		case s[i] != '\\' || i+1 == len(s):
+		case strings.IndexByte("{}[]|*_-!#<>", s[i+1]) >= 0:
+			i++
+		default: // the text's own escape, which may be that of a backslash
+			out = append(out, s[i])
+			i++
+		}
+		out = append(out, s[i])
+	}
+	return out
 }
 
 // repairObject is an object without what makes it no JSON although nothing is missing: a
@@ -207,12 +235,13 @@ func closeObject(s []byte) []byte {
 // restoreObjectStart gives an object whose first bytes are missing a head: what is in front
 // of its first whole member is dropped. It returns nil for all else.
 func restoreObjectStart(s []byte) []byte {
-	if len(s) < 20 || s[0] == '{' || s[len(s)-1] != '}' || bytes.Contains(s, []byte(`{"`)) || !bytes.Contains(s, []byte(`"msg":"`)) {
+	msg := bytes.Index(s, []byte(`"msg":"`))
+	if len(s) < 20 || s[0] == '{' || s[len(s)-1] != '}' || msg < 0 || bytes.Contains(s[:msg], []byte(`{"`)) {
 		return nil
 	}
-	i := bytes.Index(s, []byte(`,"`))
+	i := bytes.Index(s[:msg+1], []byte(`,"`))
 	if i < 0 {
-		return nil
+		i = msg - 1
 	}
 	return append([]byte{'{'}, s[i+1:]...)
 }

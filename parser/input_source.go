@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -68,6 +69,9 @@ type source struct {
 	outputs                []lineRange     // where they stand
 	err                    error
 	coverage               *Coverage // of its first lines, where few were understood
+
+	damage        Damage
+	hasBystanders bool // other programs write in it too; see markBystanders
 
 	restored *restored // of a source that was read elsewhere, see Join
 
@@ -330,27 +334,37 @@ type rotation struct {
 // rotationOf takes a name apart: node1.log.2.gz, node1.log-20251020,
 // app-2025-10-20T00-00-00.000.log, node1.log.2025-10-20.
 func rotationOf(path string) rotation {
-	if stem, n, ok := intake.Run(path); ok {
-		return rotation{stem: stem, rotated: true, age: 1<<24 - n}
-	}
 	dir, base := filepath.Split(path)
-	for _, end := range []string{".gz", ".zst", ".zstd"} {
+	for _, end := range []string{".gz", ".zst", ".zstd", ".xz", ".bz2"} {
 		base = strings.TrimSuffix(base, end)
 	}
-	if i := strings.LastIndexByte(base, '.'); i > 0 && ascii.AllDigits(base[i+1:]) && len(base)-i-1 <= 4 {
+	at, end := dateIn(base)
+	run, piece := base, "~" // the kubelet's 0.log.20251020-120000 comes before 0.log
+	if at > 0 && end == len(base) {
+		run, piece = base[:at-1], "-"+base[at:]
+	}
+	if stem, n, ok := intake.Run(dir + run); ok {
+		return rotation{stem: stem, rotated: true, date: strconv.Itoa(n) + piece}
+	}
+	if i := strings.LastIndexByte(base, '.'); i > 0 && ascii.AllDigits(base[i+1:]) && len(base)-i-1 <= 4 && (end < len(base) || !isIndexedDate(base[at:])) {
 		n := 0
 		for _, c := range base[i+1:] {
 			n = n*10 + int(c-'0')
 		}
 		return rotation{stem: dir + base[:i], rotated: true, age: n}
 	}
-	if at, end := dateIn(base); at >= 0 {
+	if at >= 0 {
 		stem := strings.TrimRight(base[:at], ".-_") + base[end:]
 		if stem != "" && stem[0] != '.' {
 			return rotation{stem: dir + stem, rotated: true, date: base[at:end]}
 		}
 	}
 	return rotation{stem: dir + base}
+}
+
+// isIndexedDate reports whether s is like 2025-10-20.3, as logback numbers the files of a day upwards.
+func isIndexedDate(s string) bool {
+	return strings.IndexByte(s, '.') == len(time.DateOnly) && s[4] == '-'
 }
 
 // dateIn finds a date, with or without a time, that begins after a separator.
@@ -414,7 +428,7 @@ func streams(all []*source) []*stream {
 				}
 				return 1
 			case ra.date != rb.date:
-				return cmp.Compare(ra.date, rb.date)
+				return compareNatural(ra.date, rb.date)
 			}
 			return cmp.Or(cmp.Compare(rb.age, ra.age), cmp.Compare(a.name, b.name))
 		})

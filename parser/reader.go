@@ -96,6 +96,9 @@ func (p *reader) readLine(s []byte, it *item) outcome {
 		}
 		return notRaft
 	}
+	if !ascii.IsDigit(s[0]) && s[0] != '{' && p.readHeading(s, it) {
+		return raft
+	}
 	got := notRaft
 	if p.custom != nil {
 		got = p.described(s, it)
@@ -132,12 +135,20 @@ func (p *reader) readBuiltin(s []byte, it *item) outcome {
 	p.isRepairing = true
 	again := p.readAsWritten(mended, &other)
 	p.isRepairing = false
-	if again != raft || other.dialect == anyDialect || other.dialect == freeformDialect && got == raft && it.dialect == freeformDialect {
+	saysMore := got == notRaft || it.ev.Symptom == &otherLine && other.ev.Symptom != &otherLine
+	if again != raft || other.dialect == anyDialect && !saysMore || other.dialect == freeformDialect && got == raft && it.dialect == freeformDialect {
 		p.extra = p.extra[:extra]
 		return got
 	}
 	p.extra = append(p.extra[:before], p.extra[extra:]...)
-	*it = other
+	if *it = other; it.ev.Time == raftdiag.NoStamp && s[0] != '{' && mended[0] == '{' { // what is left of its stamp was dropped
+		head, _, _ := bytes.Cut(s, []byte(`,"`))
+		if at := bytes.IndexByte(head, ':') - 2; at >= 0 {
+			if since, n := stamp.ReadTimeOfDay(head[at:]); n > 0 {
+				it.ev.Time, it.guess = p.clock.FromTimeOfDay(since), stamp.DayGuessed
+			}
+		}
+	}
 	return raft
 }
 

@@ -38,7 +38,7 @@ func (r *Result) summarize(all []*source, cancelled bool) {
 		}
 	}
 	r.numberUnnamedLogs(all)
-	all = r.dropUnrelatedLogs(all, cancelled)
+	all = r.passOver(all, cancelled)
 	for _, s := range all {
 		r.Inputs = append(r.Inputs, r.input(s, cancelled))
 	}
@@ -71,6 +71,9 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 		no := slices.Index(res.st.sources, s)
 		nodes := map[raftdiag.NodeID]bool{}
 		for _, all := range res.writers {
+			if all.isBystander {
+				continue
+			}
 			for _, n := range all.nodes() {
 				nodes[n] = true
 			}
@@ -102,8 +105,8 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 		}
 	}
 	err := s.err
-	if s.err == nil && !cancelled && s.events*3 < s.lines {
-		if s.restored == nil {
+	if s.err == nil && !cancelled && s.events*3 < s.lines && !s.hasBystanders {
+		if s.restored == nil && s.coverage == nil {
 			s.coverage = r.survey(s)
 		}
 		if s.coverage != nil {
@@ -113,7 +116,10 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 			}
 		}
 	}
-	if err == nil && s.events == 0 && !cancelled {
+	if err == nil && s.hasBystanders && r.streams[s].hasOnlyBystanders() {
+		err = fmt.Errorf("read %s: none of the containers in it is a Raft server (hint: pass the logs of the servers, such as etcd's; they may run outside of the cluster)", s.name)
+	}
+	if err == nil && s.events == 0 && !cancelled && (s.isBinary() || !r.hasEvents(s)) {
 		err = s.explainNoEvents()
 	}
 	if err != nil {
@@ -130,6 +136,8 @@ func (s *source) explainNoEvents() error {
 		return fmt.Errorf("read %s: the file is empty (hint: is it the right file, and was it flushed?)", s.name)
 	case s.isBinary():
 		return fmt.Errorf("read %s:1: binary data, not a log (hint: give the text of the log, also compressed or in an archive)", s.name)
+	case s.damage == CutEnds && s.coverage != nil && s.coverage.Missed > 0:
+		return fmt.Errorf("read %s: its lines are cut at their end, and what is left is not understood (hint: %s)", s.name, wholeLinesHint)
 	case s.garbled > 0:
 		return fmt.Errorf("read %s:%d: no Raft line in %d lines can be read, %d begin like one", s.name, max(s.firstLine, 1), s.lines, s.garbled)
 	}
@@ -196,6 +204,9 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 		return
 	}
 	add := func(format string, args ...any) { r.Notes = append(r.Notes, fmt.Sprintf(format, args...)) }
+	if res.hasOnlyBystanders() {
+		return
+	}
 	if r.IsLeftOut(s.name) {
 		add("%s is left out: no format knows it, and other logs are read by exact rules (hint: analyze it alone, or describe it with raftdiag formats learn)", s.name)
 		return
@@ -247,6 +258,12 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 	}
 	if s.dayOrder == stamp.AmbiguousOrder && s.stamped > 0 {
 		add("%s has dates such as 05/06/2024, and no line tells the day from the month; the month is taken to stand first", s.name)
+	}
+	switch s.damage {
+	case CutEnds:
+		add("lines of %s are cut at their end (hint: %s)", s.name, wholeLinesHint)
+	case CutStarts:
+		add("lines of %s are cut at their start (hint: %s)", s.name, wholeLinesHint)
 	}
 	if s.capped > 0 {
 		add("%s: %s longer than %d KiB; only the beginning was read", s.name, count(s.capped, "line"), maxLine>>10)

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/logpath"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
@@ -43,6 +44,7 @@ func (r *Result) End() raftdiag.Stamp {
 
 // Lines reads the logs again and calls each for every line that is not empty: log after log,
 // rotated files oldest first. The line is valid until each returns. It ends early with ctx.
+// Containers that are bystanders are left out.
 func (r *Result) Lines(ctx context.Context, each func(*Line)) {
 	for _, st := range streams(slices.DeleteFunc(slices.Clone(r.all), (*source).isBinary)) {
 		for _, s := range st.sources {
@@ -51,10 +53,15 @@ func (r *Result) Lines(ctx context.Context, each func(*Line)) {
 				s.in = &spooled{bufio.NewReader(in), in}
 			}
 		}
-		l := lineReader{p: r.formats.reader(), line: Line{Log: st.name}, each: each}
+		l := lineReader{p: r.formats.reader(), line: Line{Log: st.name}, each: each, bystanders: map[string]bool{}}
 		if res := r.streams[st.sources[0]]; res != nil {
 			l.calendar = res.calendar
 			l.calendar.Rewind()
+			for name, w := range res.writers {
+				if _, container := logpath.Container(st.name, name); w.isBystander && container != "" {
+					l.bystanders[name] = true
+				}
+			}
 		}
 		feed := &blockReader{ctx: ctx, st: st, o: &Options{}, total: &progress{}, size: defaultBlock, res: r}
 		for b := (&block{}); feed.read(b); {
@@ -65,13 +72,14 @@ func (r *Result) Lines(ctx context.Context, each func(*Line)) {
 
 // A lineReader makes the Lines of one stream.
 type lineReader struct {
-	p        *reader
-	each     func(*Line)
-	calendar stamp.Calendar
-	line     Line
-	src      *source
-	number   int64  // of the newest line in src
-	heading  string // the node that the newest heading names
+	p          *reader
+	each       func(*Line)
+	calendar   stamp.Calendar
+	line       Line
+	src        *source
+	bystanders map[string]bool // by writer
+	number     int64           // of the newest line in src
+	heading    string          // the node that the newest heading names
 }
 
 func (l *lineReader) readBlock(b *block) {
@@ -130,6 +138,9 @@ func (l *lineReader) readLine(text []byte, number int64) {
 	out.Pos = raftdiag.Position{Source: l.src.name, Line: l.src.place(number)}
 	if named := cmp.Or(e.Writer, rec.writer); named != "" || out.HasStamp || out.Time == raftdiag.NoStamp || number == 1 {
 		out.Writer = cmp.Or(named, l.heading, l.src.label, l.src.writerName)
+	}
+	if l.bystanders[out.Writer] {
+		return
 	}
 	if isRow := it.role == progressRow || it.role == messageRow || it.role == entryRow; !isRow || e.Group != "" {
 		out.Group = cmp.Or(e.Group, string(rec.group))

@@ -54,6 +54,7 @@ type SourceState struct {
 	First, Last                                                               raftdiag.Stamp
 	LastOther                                                                 raftdiag.Stamp `json:",omitempty"`
 	EitherDay                                                                 bool           `json:",omitempty"`
+	Damage                                                                    Damage         `json:",omitempty"`
 	OwnNote                                                                   string         `json:",omitempty"`
 	Error                                                                     string         `json:",omitempty"`
 	Seen                                                                      *Coverage      `json:",omitempty"`
@@ -80,6 +81,8 @@ type StreamState struct {
 type WriterState struct {
 	Name   string
 	Merged bool `json:",omitempty"`
+	Dated  bool `json:",omitempty"`
+	Server bool `json:",omitempty"` // a line proves that it is a Raft server
 	Parts  []PartState
 }
 
@@ -182,7 +185,7 @@ func (s *source) state() SourceState {
 		Converted: s.isConverted(), Format: s.fullFormat(), System: s.system(), Alarms: s.alarmList(), UnknownErrors: s.findUnknownErrors(), Versions: s.versions,
 		Lines: s.lines, Events: s.events, Garbled: s.garbled, LostEvents: s.lostEvents, Orphans: s.orphans, Undirected: s.undirected,
 		Capped: s.capped, Yearless: s.yearless, Stamped: s.stamped, FirstLine: s.firstLine, Binary: s.binary, Sniffed: s.sniffed, OwnLines: s.freeformLines,
-		First: s.first, Last: s.last, LastOther: s.lastOther, EitherDay: s.dayOrder == stamp.AmbiguousOrder,
+		First: s.first, Last: s.last, LastOther: s.lastOther, Damage: s.damage, EitherDay: s.dayOrder == stamp.AmbiguousOrder,
 	}
 	if n := s.places(); n != s.lines {
 		x.Places = n
@@ -226,7 +229,7 @@ func (res *resolver) state() StreamState {
 		out.Sources = append(out.Sources, s.name)
 	}
 	for _, w := range sortedWriters(res) {
-		x := WriterState{Name: w.name, Merged: w.all.merged}
+		x := WriterState{Name: w.name, Merged: w.all.merged, Server: w.all.isServer, Dated: w.all.isDated}
 		for _, part := range w.all.list {
 			x.Parts = append(x.Parts, PartState{Said: uint64(part.namedNode), Panics: part.panics, Traces: part.traces(len(w.all.list) == 1)})
 		}
@@ -373,7 +376,7 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 		name: x.Name, path: x.Path, label: x.Label, node: raftdiag.NodeID(x.Node), pipe: x.Pipe, copies: x.Copies, kind: intake.Packing(x.Packing),
 		lines: x.Lines, events: x.Events, garbled: x.Garbled, lostEvents: x.LostEvents, orphans: x.Orphans, undirected: x.Undirected,
 		capped: x.Capped, yearless: x.Yearless, stamped: x.Stamped, firstLine: x.FirstLine, binary: x.Binary, sniffed: x.Sniffed, freeformLines: x.OwnLines,
-		first: x.First, last: x.Last, lastOther: x.LastOther, coverage: x.Seen, versions: x.Versions,
+		first: x.First, last: x.Last, lastOther: x.LastOther, damage: x.Damage, coverage: x.Seen, versions: x.Versions,
 	}
 	known := &restored{format: x.Format, system: x.System, alarms: x.Alarms, unknownErrors: x.UnknownErrors, freeformNote: x.OwnNote, written: x.Written, begin: x.Begin, places: x.Places}
 	if text != nil {
@@ -414,7 +417,7 @@ func (x *StreamState) resolver() *resolver {
 		res.freeform.speakers[raftdiag.NodeID(n)] = true
 	}
 	for _, w := range x.Writers {
-		all := &writerParts{merged: w.Merged}
+		all := &writerParts{merged: w.Merged, isServer: w.Server, isDated: w.Dated}
 		res.writers[w.Name] = all
 		for _, p := range w.Parts {
 			part := newWriter(w.Name, all)

@@ -84,6 +84,7 @@ func Judge(ctx context.Context, scans []fs.FS, part int, out io.Writer, o JudgeO
 		return err
 	}
 	store.Discard(l.result.IsLeftOut)
+	store.DiscardSpeakers(l.result.IsBystander)
 	logs := &diagnose.Logs{Result: l.result, Timelines: store.Finish(l.result.Node)}
 	atLeast := 0
 	for _, s := range l.logs {

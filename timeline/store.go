@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"slices"
 	"strings"
 	"sync"
 	"unsafe"
@@ -143,6 +144,13 @@ func (s *Store) Discard(unwanted func(source string) bool) {
 			clear(f.strips)
 			f.speech = &speech{}
 		}
+	}
+}
+
+// DiscardSpeakers drops the symptoms of the unwanted writers. Call it before Finish.
+func (s *Store) DiscardSpeakers(unwanted func(source, writer string) bool) {
+	for _, f := range s.feeds {
+		f.speech.list = slices.DeleteFunc(f.speech.list, func(sp *Speaker) bool { return unwanted(sp.Source, sp.Writer) })
 	}
 }
 

@@ -12,6 +12,7 @@ type Options struct {
 	Text     func(raftdiag.Position) string // the line at a position, for quotes; may be nil
 	Groups   []string                       // only these; nil means all
 	System   raftdiag.System
-	Packs    systems.Set              // a user's packs; nil for the built-in ones alone
-	ByWords  func(source string) bool // whether a source was read by its words; may be nil
+	SystemOf func(source string) raftdiag.System // may be nil
+	Packs    systems.Set                         // a user's packs; nil for the built-in ones alone
+	ByWords  func(source string) bool            // whether a source was read by its words; may be nil
 }

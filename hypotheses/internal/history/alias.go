@@ -62,14 +62,8 @@ const (
 // KindOf tells ids, names and addresses apart.
 func KindOf(w string) AliasKind {
 	if host, port, err := net.SplitHostPort(w); err == nil && port != "" && strings.Trim(port, "0123456789") == "" {
-		if host == "" || host == "localhost" {
+		if host == "" || net.ParseIP(host).IsUnspecified() {
 			return WildcardAlias
-		}
-		if ip := net.ParseIP(host); ip != nil && (ip.IsUnspecified() || ip.IsLoopback()) {
-			if ip.IsUnspecified() {
-				return WildcardAlias
-			}
-			return AddressAlias
 		}
 		return AddressAlias
 	}

@@ -224,8 +224,9 @@ func (e *Evidence) shiftClocks(speakers []*timeline.Speaker, offsets map[*Member
 	return out
 }
 
-// noteClockOffsets returns a note for each clock that was corrected.
-func (e *Evidence) noteClockOffsets(offsets map[*Member]raftdiag.Stamp) []raftdiag.Note {
+// noteClockOffsets returns a note for each clock that was corrected. format takes the member, the
+// offset and its direction.
+func (e *Evidence) noteClockOffsets(offsets map[*Member]raftdiag.Stamp, format string) []raftdiag.Note {
 	var list []raftdiag.Note
 	for _, m := range e.Members {
 		d, way := offsets[m], "ahead"
@@ -234,7 +235,7 @@ func (e *Evidence) noteClockOffsets(offsets map[*Member]raftdiag.Stamp) []raftdi
 		}
 		if d != 0 && m.HasLog() {
 			list = append(list, raftdiag.Note{Name: "clock-offset", Evidence: []raftdiag.Quote{},
-				Summary: fmt.Sprintf("by its elections, the clock of %s is %s %s; its lines were compared with that in mind", m, phrase.Duration(time.Duration(d)), way)})
+				Summary: fmt.Sprintf(format+"; its lines were compared with that in mind", m, phrase.Duration(time.Duration(d)), way)})
 		}
 	}
 	return list

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -12,10 +13,10 @@ func TestClusters(t *testing.T) {
 	speaks := func(source, group string) *timeline.Speaker {
 		return &timeline.Speaker{Source: source, Seen: []timeline.Sighting{{Event: raftdiag.Event{Group: group}}}}
 	}
-	if got := SplitClusters([]*timeline.Speaker{speaks("a", "OVN_Northbound"), speaks("b", "OVN_Southbound"), speaks("c", "OVN_Northbound")}); len(got) != 2 || len(got[0]) != 2 {
+	if got := SplitClusters([]*timeline.Speaker{speaks("a", "OVN_Northbound"), speaks("b", "OVN_Southbound"), speaks("c", "OVN_Northbound")}, check.Options{}); len(got) != 2 || len(got[0].Speakers) != 2 {
 		t.Errorf("%d clusters of OVN", len(got))
 	}
-	if got := SplitClusters([]*timeline.Speaker{speaks("a", "12"), speaks("b", "13"), speaks("c", "")}); len(got) != 1 {
+	if got := SplitClusters([]*timeline.Speaker{speaks("a", "12"), speaks("b", "13"), speaks("c", "")}, check.Options{}); len(got) != 1 {
 		t.Errorf("%d clusters of groups that share their nodes", len(got))
 	}
 }

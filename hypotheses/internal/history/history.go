@@ -47,7 +47,9 @@ type LeaderChange struct {
 // returns. Lists by member are indexed by Member.Index.
 type History struct {
 	*Evidence
-	Notes []raftdiag.Note // corrected clocks, and lines that were not judged
+	Zones   map[string]raftdiag.Stamp // by a member's name: how far its stamps were set back, for a time zone or a year
+	Cluster string                    // see Cluster.Name
+	Notes   []raftdiag.Note           // corrected clocks, and lines that were not judged
 
 	Runs            [][]*Fact          // by member: the lines with which runs of its process begin
 	PlannedStops    [][]Span           // by member: from an orderly stop until it is back and knows a leader
@@ -168,8 +170,17 @@ func Build(speakers []*timeline.Speaker, o check.Options) *History {
 	})
 	e := GatherEvidence(speakers, o)
 	var notes []raftdiag.Note
+	zones := map[string]raftdiag.Stamp{}
+	if offsets := e.findZoneOffsets(); len(offsets) > 0 {
+		for m, d := range offsets {
+			zones[m.Name] = d
+		}
+		notes = e.noteClockOffsets(offsets, "by the events that it shares with others, the clock of %s is %s %s, as in another time zone or year")
+		speakers = e.shiftClocks(speakers, offsets)
+		e = GatherEvidence(speakers, o)
+	}
 	if offsets := e.FindClockOffsets(); len(offsets) > 0 {
-		notes = e.noteClockOffsets(offsets)
+		notes = append(notes, e.noteClockOffsets(offsets, "by its elections, the clock of %s is %s %s")...)
 		e = GatherEvidence(e.shiftClocks(speakers, offsets), o)
 	}
 	dropped := 0
@@ -181,6 +192,6 @@ func Build(speakers []*timeline.Speaker, o check.Options) *History {
 			Summary: fmt.Sprintf("%s beyond what is kept of one log were not judged (hint: give a shorter stretch of it)", phrase.CountOf(dropped, "line"))})
 	}
 	h := buildHistory(e)
-	h.Notes = notes
+	h.Notes, h.Zones = notes, zones
 	return h
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/logpath"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -115,6 +116,7 @@ func IdentifyMembers(speakers []*timeline.Speaker) (list []*Member, doubles []Du
 			}
 		}
 	}
+	joinSideFiles(sets, speakers, several, owner)
 	identifyByElimination(sets, speakers, several, owner, join)
 	by := map[string]*Member{}
 	of := func(word string) *Member {
@@ -156,7 +158,7 @@ func IdentifyMembers(speakers []*timeline.Speaker) (list []*Member, doubles []Du
 		slices.Sort(m.Aliases)
 		if len(m.Speakers) > 1 {
 			slices.SortStableFunc(m.Lines, func(a, b *timeline.Sighting) int { return cmp.Compare(a.Time, b.Time) })
-			slices.SortStableFunc(m.Spans, func(a, b timeline.Span) int { return cmp.Compare(a.From, b.From) })
+			m.Spans = mergeSpans(m.Spans)
 		}
 		m.Name = m.ChooseName()
 	}
@@ -376,6 +378,9 @@ func hasSeveralWriters(sp *timeline.Speaker) bool {
 func speakerNames(sp *timeline.Speaker) []string {
 	if sp.Writer != "" {
 		names := []string{strings.ToLower(sp.Writer)}
+		if namespace, _ := logpath.Container("", sp.Writer); namespace != "" {
+			names[0] = strings.Split(sp.Writer, "/")[1] // the pod
+		}
 		for part := range strings.SplitSeq(sp.Writer, "/") { // pod/raft-0/app
 			names = append(names, strings.ToLower(part))
 		}

@@ -32,6 +32,18 @@ func (h *History) countVoters() {
 				}
 			}
 		}
+		if f.Has(raftdiag.HasConfig) && f.Config != nil {
+			for _, id := range f.Config.Learners {
+				if m := h.findByID(id); m != nil {
+					learners[m.Aliases[0]] = true
+				}
+			}
+		}
+		if f.Sign == raftdiag.MemberPromoted && f.About != nil {
+			for _, w := range f.About.Aliases {
+				delete(learners, w)
+			}
+		}
 		list, size := h.ListedVoters(f)
 		if size > 0 {
 			l := h.ensureGroup(f.Group)
@@ -46,7 +58,7 @@ func (h *History) countVoters() {
 	if all.size == 0 {
 		shadows := h.findPossibleAliases()
 		for _, m := range h.Members {
-			if seen[m] && !shadows[m] && !h.waitsToBeAdded(m) {
+			if seen[m] && !shadows[m] && !h.waitsToBeAdded(m) && !slices.ContainsFunc(m.Aliases, func(w string) bool { return learners[w] }) {
 				all.voters = append(all.voters, m)
 			}
 		}

@@ -1,0 +1,36 @@
+package diagnose
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// removeZones puts the times of the inputs on the clock that the findings have, and drops the
+// notes which doubt that these inputs are of one time.
+func removeZones(r *raftdiag.Report) {
+	zones := map[string]time.Duration{}
+	for _, g := range r.Groups {
+		for _, n := range g.Nodes {
+			if n.ZoneSeconds != 0 {
+				zones[n.Node] = time.Duration(n.ZoneSeconds) * time.Second
+			}
+		}
+	}
+	for i := range r.Inputs {
+		in := &r.Inputs[i]
+		if in.Node == nil || zones[*in.Node] == 0 || in.First == nil {
+			continue
+		}
+		setBack := func(t string) string { return (stamp(&t) - raftdiag.Stamp(zones[*in.Node])).String() }
+		in.First, in.Last = new(setBack(*in.First)), new(setBack(*in.Last))
+		if in.LastLine != "" {
+			in.LastLine = setBack(in.LastLine)
+		}
+		r.Notes = slices.DeleteFunc(r.Notes, func(note string) bool {
+			return strings.Contains(note, in.Source+" (") && strings.Contains(note, "have no time in common")
+		})
+	}
+}

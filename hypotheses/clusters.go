@@ -1,0 +1,75 @@
+package hypotheses
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// judgeClusters judges each cluster among the speakers by its own logs.
+func judgeClusters(speakers []*timeline.Speaker, o check.Options) (groups []raftdiag.Group, histories []*history.History) {
+	for _, c := range history.SplitClusters(speakers, o) {
+		own := o
+		own.System = cmp.Or(c.System, o.System)
+		own.Groups = slices.Clone(o.Groups)
+		for i, name := range own.Groups {
+			own.Groups[i] = strings.TrimPrefix(name, c.Name+"/")
+		}
+		h := history.Build(c.Speakers, own)
+		h.Cluster, histories = c.Name, append(histories, h)
+		for _, g := range judgeSymptoms(h) {
+			if g.Group = c.GroupName(g.Group); g.Answer != nil && c.Name != "" {
+				g.Answer.Group = g.Group
+			}
+			groups = append(groups, g)
+		}
+	}
+	return groups, histories
+}
+
+// findHistory returns the history of a report's group, or nil, and what its lines call the group.
+func findHistory(histories []*history.History, group string) (*history.History, string) {
+	for _, h := range histories {
+		own, isOf := strings.CutPrefix(group, h.Cluster+"/")
+		switch {
+		case h.Cluster == "":
+			own, isOf = group, true
+		case h.Cluster == group:
+			own, isOf = "", true
+		}
+		if isOf && h.Groups[own] != nil {
+			return h, own
+		}
+	}
+	return nil, group
+}
+
+// ClusterGroups returns the names that groups get where the logs are of several clusters.
+func ClusterGroups(speakers []*timeline.Speaker, o Options) (names []string) {
+	for _, c := range history.SplitClusters(speakers, o.forChecks()) {
+		if c.Name != "" {
+			for group := range c.ListGroups() {
+				names = append(names, c.GroupName(group))
+			}
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// GroupChronology is the Chronology of a group of a report, without the logs of other clusters.
+func GroupChronology(speakers []*timeline.Speaker, group string, o Options) []raftdiag.Saying {
+	for _, c := range history.SplitClusters(speakers, o.forChecks()) {
+		for own := range c.ListGroups() {
+			if c.GroupName(own) == group {
+				return Chronology(c.Speakers, []string{own})
+			}
+		}
+	}
+	return Chronology(speakers, []string{group})
+}

@@ -1,0 +1,118 @@
+package history
+
+import (
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A log in local time is hours from the others, and one whose year was guessed may be years from
+// them. Two nodes log a new leader, or a connection between them, at nearly the same moment. If
+// such lines never meet as they are stamped, and do meet at the distance of a zone, that is the offset.
+
+// A sharedEvent is a line of which another member logs its own side.
+type sharedEvent struct {
+	at    raftdiag.Stamp
+	group string
+	term  raftdiag.Term
+	a, b  *Member // the leader and nil, or the ends of a connection in the order of the members
+}
+
+const (
+	sameMoment      = 2 * time.Second
+	maxSharedEvents = 100 // of a member, the newest
+)
+
+func (e *Evidence) listSharedEvents(m *Member) (events []sharedEvent) {
+	facts := e.FactsBy[m.Index]
+	for i := len(facts) - 1; i >= 0 && len(events) < maxSharedEvents; i-- {
+		f := facts[i]
+		x := sharedEvent{at: f.Time, group: f.Group}
+		switch {
+		case f.Time == raftdiag.NoStamp:
+			continue
+		case f.Sign == raftdiag.RoleTaken && f.Role == raftdiag.Leader:
+			x.a, x.term = m, f.Term
+		case f.Sign == raftdiag.LeaderKnown && f.About != nil:
+			x.a, x.term = f.About, f.Term
+		case f.Sign == raftdiag.LinkUp && f.About != nil && f.About != m:
+			x.a, x.b = e.Members[min(m.Index, f.About.Index)], e.Members[max(m.Index, f.About.Index)]
+		default:
+			continue
+		}
+		if !slices.ContainsFunc(events, func(o sharedEvent) bool { return o.isLike(x) && time.Duration(o.at-x.at) < sameMoment }) {
+			events = append(events, x)
+		}
+	}
+	return events
+}
+
+func (x sharedEvent) isLike(o sharedEvent) bool {
+	return x.a == o.a && x.b == o.b && x.group == o.group && (x.term == o.term || x.term == 0 || o.term == 0)
+}
+
+// measureZone returns by how much the stamps of b are ahead of those of a, if their events show it.
+func measureZone(a, b []sharedEvent) (ahead raftdiag.Stamp, ok bool) {
+	const year = 365 * 24 * time.Hour
+	votes, pairs := map[raftdiag.Stamp]int{}, 0
+	for _, x := range a {
+		for _, y := range b {
+			if !x.isLike(y) {
+				continue
+			}
+			pairs++
+			inYear := y.at.Time().AddDate(-int(time.Duration(y.at-x.at).Round(year)/year), 0, 0)
+			d := inYear.Sub(x.at.Time())
+			if zone := d.Round(time.Duration(zoneStep)); (d-zone).Abs() < sameMoment && zone.Abs() <= 14*time.Hour {
+				votes[raftdiag.Stamp(y.at.Time().Sub(inYear)+zone)]++
+			}
+		}
+	}
+	if votes[0] > 0 {
+		return 0, true
+	}
+	most := pairs / 50 // so many may meet by chance
+	for offset, n := range votes {
+		if n >= most {
+			ahead, ok, most = offset, n > most, n
+		}
+	}
+	return ahead, ok
+}
+
+// findZoneOffsets returns by how much the stamps of members are ahead of most others', where that
+// is a time zone or whole years.
+func (e *Evidence) findZoneOffsets() map[*Member]raftdiag.Stamp {
+	if len(e.Members) > mostClocks {
+		return nil
+	}
+	events := map[*Member][]sharedEvent{}
+	var placed []*Member
+	for _, m := range e.Members {
+		if events[m] = e.listSharedEvents(m); len(placed) == 0 || len(events[m]) > len(events[placed[0]]) {
+			placed = []*Member{m}
+		}
+	}
+	offsets := map[*Member]raftdiag.Stamp{}
+	sorted := []raftdiag.Stamp{0}
+	for i := 0; i < len(placed); i++ {
+		for _, m := range e.Members {
+			if slices.Contains(placed, m) {
+				continue
+			}
+			if d, ok := measureZone(events[placed[i]], events[m]); ok {
+				offsets[m] = offsets[placed[i]] + d
+				placed, sorted = append(placed, m), append(sorted, offsets[m])
+			}
+		}
+	}
+	slices.Sort(sorted)
+	usual := sorted[(len(sorted)-1)/2]
+	for _, m := range placed {
+		if offsets[m] -= usual; offsets[m] == 0 {
+			delete(offsets, m)
+		}
+	}
+	return offsets
+}

@@ -1,0 +1,227 @@
+package parser
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/logpath"
+)
+
+// A bundle holds the logs of many programs. Rules misread some of their lines: any program
+// shuts down, panics or fails to connect. Where some log is that of a Raft server, those of the
+// other programs are passed over and counted.
+
+// provesServer reports whether only a Raft server, or the kernel about one, writes the line.
+func provesServer(it *item) bool {
+	e := &it.ev
+	y := e.Symptom
+	switch {
+	case it.part != noPart:
+		return it.part == messagePart || it.part == tracePart
+	case it.dialect == freeformDialect, e.Kind == raftdiag.Garbled, e.Kind == raftdiag.Stopped:
+		return false
+	case e.Kind == raftdiag.Panicked:
+		return e.Has(raftdiag.HasLast)
+	case e.Kind != raftdiag.SymptomSeen:
+		return true
+	case y.What == raftdiag.ClientLink || y.What == raftdiag.ClientRequest || y.What == raftdiag.Hint:
+		return false
+	}
+	switch y.Sign {
+	case raftdiag.OtherLine, raftdiag.UnknownError:
+		return false
+	case raftdiag.Died, raftdiag.StorageBroken:
+		return y.What != "" || y.Condition != "" || len(y.Self) > 0 || y.Trouble == raftdiag.Corrupted
+	case raftdiag.NoiseLine, raftdiag.Serving, raftdiag.ShuttingDown, raftdiag.LinkUp, raftdiag.LinkDown, raftdiag.RequestFailed, raftdiag.RequestSlow:
+		return len(y.Self) > 0 || y.Condition != ""
+	}
+	return true
+}
+
+// servers says where the logs are that prove to be a server's.
+type servers struct{ containers, programs, processes, dirs map[string]bool }
+
+func (s servers) exist() bool { return len(s.containers)+len(s.dirs) > 0 }
+
+func (r *Result) findServers(all []*source) servers {
+	found := servers{map[string]bool{}, map[string]bool{}, map[string]bool{}, map[string]bool{}}
+	for _, s := range all {
+		res := r.streams[s]
+		if res == nil || res.st.sources[0] != s {
+			continue
+		}
+		for name, w := range res.writers {
+			if !w.isServer && !res.freeform.isRaftLog() {
+				continue
+			}
+			if _, container := logpath.Container(s.name, name); container != "" {
+				found.containers[container] = true
+			} else {
+				found.programs[logpath.Program(s.name)], found.dirs[logpath.Dir(s.name)] = true, true
+				found.processes[logpath.Process(s.name)] = true
+			}
+		}
+	}
+	return found
+}
+
+// markBystanders finds the writers that are other programs. A server that fails before it starts
+// Raft proves nothing, so a log stays if it is of the same container or program as a server's, or lies
+// beside one. Without any server the lines of clients count, but in a dump of a cluster only those
+// with times: the others may be months old.
+func (r *Result) markBystanders(all []*source, known servers) {
+	for _, s := range all {
+		res := r.streams[s]
+		if res == nil || res.st.sources[0] != s || res.freeform.isRaftLog() {
+			continue
+		}
+		hasContainers, isDump := false, false
+		for name := range res.writers {
+			namespace, container := logpath.Container("", name)
+			hasContainers, isDump = hasContainers || container != "", isDump || namespace != ""
+		}
+		for name, w := range res.writers {
+			switch _, container := logpath.Container(s.name, name); {
+			case w.isServer:
+			case !known.exist():
+				w.isBystander = isDump && !w.isDated
+			case container != "":
+				w.isBystander = len(known.containers) > 0 && !known.containers[container]
+			case hasContainers:
+				w.isBystander = len(known.containers) > 0
+			case r.isInBundle(s):
+				w.isBystander = !known.programs[logpath.Program(s.name)] && !known.dirs[logpath.Dir(s.name)]
+			}
+		}
+	}
+}
+
+// bundleSize is from how many logs on they were hardly chosen one by one.
+const bundleSize = 6
+
+func (r *Result) isInBundle(s *source) bool { return s.archive != nil || len(r.sources) >= bundleSize }
+
+// IsBystander reports whether a writer of a source is another program than a Raft server, whose
+// lines must not be judged. Pass it to timeline's Store.DiscardSpeakers.
+func (r *Result) IsBystander(source, writer string) bool {
+	res := r.streams[r.sources[source]]
+	return res != nil && res.writers[writer] != nil && res.writers[writer].isBystander
+}
+
+// hasOnlyBystanders reports whether the stream has writers, and all are other programs.
+func (res *resolver) hasOnlyBystanders() bool {
+	for _, w := range res.writers {
+		if !w.isBystander {
+			return false
+		}
+	}
+	return len(res.writers) > 0
+}
+
+// hasEvents reports whether any piece of the source's log has an event.
+func (r *Result) hasEvents(s *source) bool {
+	res := r.streams[s]
+	return res != nil && slices.ContainsFunc(res.st.sources, func(piece *source) bool { return piece.events > 0 })
+}
+
+// isPassedOver reports whether a source gets no row in the report. A log without events keeps its
+// row, with the reason, if it is named like a server's or speaks of Raft: a node's log may be missing.
+func (r *Result) isPassedOver(s *source, known servers) bool {
+	switch res := r.streams[s]; {
+	case s.archive != nil:
+		return !r.hasEvents(s) || res.hasOnlyBystanders()
+	case res == nil || s.err != nil || !known.exist():
+		return false
+	case r.hasEvents(s):
+		return res.hasOnlyBystanders()
+	case !r.isInBundle(s):
+		return false
+	}
+	if _, container := logpath.Container(s.name, ""); container != "" {
+		return !known.containers[container] || s.lines == 0
+	}
+	if known.processes[logpath.Process(s.name)] || r.streams[s].hasOnlyBystanders() {
+		return true
+	}
+	if s.restored == nil {
+		s.coverage = r.survey(s)
+	}
+	const mostly = 4 // of so many lines, one speaks of Raft
+	return !known.programs[logpath.Program(s.name)] && (s.coverage == nil || s.coverage.Missed*mostly <= s.coverage.Lines)
+}
+
+// passOver returns the sources without those of other programs, and counts these in notes. An
+// archive without any Raft line leaves one row.
+func (r *Result) passOver(all []*source, cancelled bool) []*source {
+	known := r.findServers(all)
+	r.markBystanders(all, known)
+	var kept []*source
+	logs, passed, lines := map[*archive]int64{}, map[*archive]int64{}, map[*archive]int64{} // nil: of no archive
+	for _, s := range all {
+		if r.isPassedOver(s, known) {
+			passed[s.archive]++
+			lines[s.archive] += s.places()
+			continue
+		}
+		logs[s.archive]++
+		kept = append(kept, s)
+		r.noteBystanders(s)
+	}
+	if passed[nil] > 0 {
+		r.Notes = append(r.Notes, fmt.Sprintf("%s read, %s passed over", count(logs[nil], "log"), count(passed[nil], "other file")))
+	}
+	for _, h := range r.archives {
+		others := passed[h] + int64(h.found.Passed)
+		if h.found.Err != nil {
+			r.Notes = append(r.Notes, fmt.Sprintf("%s was not read in full: %v", h.name, h.found.Err))
+		}
+		if n := logs[h]; n > 0 {
+			r.Notes = append(r.Notes, fmt.Sprintf("%s: %s, %s, %s passed over", h.name, h.found.Form, count(n, "log"), count(others, "other file")))
+			continue
+		}
+		in := raftdiag.Input{Source: h.name, Format: h.found.Form, Lines: lines[h]}
+		if !cancelled {
+			text := fmt.Sprintf("read %s: no Raft line in the %s that this archive holds (hint: is it the archive with the logs of the nodes?)", h.name, count(others, "file"))
+			if h.found.Err != nil {
+				text = fmt.Sprintf("read %s: %v", h.name, h.found.Err)
+			}
+			in.Error = &text
+		}
+		r.Inputs = append(r.Inputs, in)
+	}
+	return kept
+}
+
+// noteBystanders counts the other programs within a source, and limits its times to those of the rest.
+func (r *Result) noteBystanders(s *source) {
+	res := r.streams[s]
+	if res == nil || res.st.sources[0] != s {
+		return
+	}
+	var others int64
+	var first, last raftdiag.Stamp
+	for name, all := range res.writers {
+		if all.isBystander {
+			if s.hasBystanders = true; name != "" {
+				others++
+			}
+			continue
+		}
+		for _, w := range all.list {
+			if last = max(last, w.latest); w.begin != raftdiag.NoStamp && (first == raftdiag.NoStamp || w.begin < first) {
+				first = w.begin
+			}
+		}
+	}
+	if others == 0 {
+		return
+	}
+	if res.hasOnlyBystanders() {
+		return // its row says so
+	}
+	r.Notes = append(r.Notes, fmt.Sprintf("%s: the lines of %s were passed over", s.name, count(others, "other program")))
+	if first != raftdiag.NoStamp && len(res.st.sources) == 1 {
+		s.first, s.last, s.lastOther = max(s.first, first), min(s.last, last), min(s.lastOther, last)
+	}
+}
