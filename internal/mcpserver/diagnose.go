@@ -1,0 +1,129 @@
+package mcpserver
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/redact"
+	"github.com/raftdiag/raftdiag/report"
+)
+
+// diagnose replies with the answer's fields, the first screen of raftdiag analyze, the logs and the incidents.
+func (s *Server) diagnose(ctx context.Context, in Selection) (string, error) {
+	r, err := s.read(ctx, in)
+	if err != nil {
+		return "", err
+	}
+	defer r.Close()
+	shown := r.report
+	if s.options.Redactor != nil {
+		shown = redact.Copy(s.options.Redactor, shown)
+	}
+	var b strings.Builder
+	if a := shown.Answer; a != nil {
+		b.WriteString(report.Safe(describeFields(a, shown.System)) + "\n\n")
+	}
+	var screen strings.Builder
+	if err := report.Brief(&screen, shown, report.Options{Width: 100}); err != nil {
+		return "", err
+	}
+	b.WriteString(screen.String())
+	if shown.Answer == nil {
+		return b.String(), nil
+	}
+	const least = 300 // bytes for each list, however long the screen is
+	b.WriteString("\nLogs:\n" + fitRows(listInputs(r, shown), least+100, "digest lists the logs"))
+	if incidents := listIncidents(r, shown); len(incidents) > 0 {
+		fmt.Fprintf(&b, "Incidents (%d, times in UTC):\n", len(incidents))
+		b.WriteString(fitRows(incidents, max(diagnoseBudget-b.Len(), least), "narrow since, until or group"))
+	}
+	return b.String(), nil
+}
+
+func describeFields(a *raftdiag.Answer, system raftdiag.System) string {
+	text := fmt.Sprintf("state=%s scope=%s", a.State, a.Scope)
+	add := func(key string, values ...string) {
+		const most = 9
+		if len(values) > most {
+			values = append(slices.Clone(values[:most]), "...")
+		}
+		if value := strings.Join(values, ","); value != "" {
+			text += " " + key + "=" + value
+		}
+	}
+	add("nodes", a.Nodes...)
+	if a.Cause != nil {
+		add("cause", *a.Cause)
+		add("certainty", string(a.Certainty))
+		add("cause_nodes", answer.CauseNodes(a)...)
+	}
+	if a.FailurePoint != nil {
+		add("failure_point", *a.FailurePoint)
+	}
+	if a.Unsafe {
+		add("unsafe", "true")
+	}
+	add("group", a.Group)
+	add("system", string(system))
+	return text
+}
+
+// listInputs returns a row for each log with Raft lines, and one that counts the others.
+func listInputs(r *reading, shown *raftdiag.Report) (rows []string) {
+	for _, in := range shown.Inputs {
+		if in.Events == 0 {
+			continue
+		}
+		row := fmt.Sprintf("%s, %d lines, %s to %s", in.Source, in.Lines, r.formatTime(parseTime(in.First)), r.formatTime(parseTime(in.Last)))
+		if in.Node != nil {
+			row += ", node " + *in.Node
+		}
+		if in.Error != nil {
+			row += ", not read in full"
+		}
+		rows = append(rows, report.Safe(row))
+	}
+	if others := len(shown.Inputs) - len(rows); others > 0 {
+		rows = append(rows, fmt.Sprintf("Files without a Raft line that could be read: %d", others))
+	}
+	return rows
+}
+
+// listIncidents returns a row for each impossible state, and then for each episode in the order of time.
+func listIncidents(r *reading, shown *raftdiag.Report) (rows []string) {
+	type incident struct {
+		start raftdiag.Stamp
+		row   string
+	}
+	var incidents []incident
+	for _, g := range shown.Groups {
+		group := ""
+		if len(shown.Groups) > 1 {
+			group = " group=" + g.Group
+		}
+		for _, v := range g.Violations {
+			rows = append(rows, report.Safe(fmt.Sprintf("impossible state %s(%s)%s", v.Name, strings.Join(v.Nodes, ","), group)))
+		}
+		for _, e := range g.Episodes {
+			end := r.formatTime(parseTime(e.End))
+			if e.Ongoing {
+				end = "the end"
+			}
+			row := fmt.Sprintf("%s to %s%s: %s", r.formatTime(parseTime(e.Start)), end, group, cmp.Or(e.Headline, e.Summary))
+			if len(e.Causes) > 0 && !e.Causes[0].Suggested {
+				row += fmt.Sprintf(" [%s]", strings.TrimSpace(e.Causes[0].Name+" "+strings.Join(e.Causes[0].Nodes, ",")))
+			}
+			incidents = append(incidents, incident{parseTime(e.Start), report.Safe(row)})
+		}
+	}
+	slices.SortStableFunc(incidents, func(a, b incident) int { return cmp.Compare(a.start, b.start) })
+	for _, i := range incidents {
+		rows = append(rows, i.row)
+	}
+	return rows
+}

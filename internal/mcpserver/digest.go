@@ -1,0 +1,29 @@
+package mcpserver
+
+import (
+	"context"
+
+	"github.com/raftdiag/raftdiag/digest"
+)
+
+// digest replies with the page of raftdiag digest. A server that redacts folds rewritten
+// lines, since the page lists values apart from the keys by which the redactor knows them.
+func (s *Server) digest(ctx context.Context, in Selection) (page string, err error) {
+	o := digest.Options{Since: in.Since, Until: in.Until, Group: in.Group, Budget: linesBudget, Formats: s.options.Formats}
+	if s.options.Redactor == nil {
+		if o.Held, err = s.findLogs(in); err != nil {
+			return "", err
+		}
+		return digest.Page(ctx, nil, o)
+	}
+	r, err := s.read(ctx, Selection{Paths: in.Paths})
+	if err != nil {
+		return "", err
+	}
+	defer r.Close()
+	if o.Held, err = s.rewriteLogs(ctx, r); err != nil {
+		return "", err
+	}
+	o.Group = s.hide(s.reveal(in.Group))
+	return digest.Page(ctx, nil, o)
+}

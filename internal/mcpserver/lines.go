@@ -1,0 +1,185 @@
+package mcpserver
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser"
+	"github.com/raftdiag/raftdiag/report"
+)
+
+type linesArguments struct {
+	Selection
+	Place   string `json:"place,omitempty" jsonschema:"FILE:LINE for that line and three on each side, FILE:FROM-TO, or FILE"`
+	Pattern string `json:"pattern,omitempty" jsonschema:"a regular expression (RE2); (?i) ignores case"`
+}
+
+const (
+	contextLines = 3
+	maxLineBytes = 700 // of a line among others
+	maxFiles     = 8   // whose lines are shown
+)
+
+// A place is a range of lines in the files whose names end with file.
+type place struct {
+	file     string
+	from, to int64
+}
+
+var placeSyntax = regexp.MustCompile(`^(.+):([0-9]{1,15})(?:-([0-9]{1,15}))?$`)
+
+func parsePlace(text string) (place, error) {
+	m := placeSyntax.FindStringSubmatch(text)
+	if m == nil {
+		return place{text, 1, math.MaxInt64}, nil
+	}
+	from, _ := strconv.ParseInt(m[2], 10, 64)
+	if m[3] == "" {
+		return place{m[1], from - contextLines, from + contextLines}, nil
+	}
+	to, _ := strconv.ParseInt(m[3], 10, 64)
+	if to < from {
+		return place{}, fmt.Errorf("the place %q ends before it begins", text)
+	}
+	return place{m[1], from, to}, nil
+}
+
+// matches are the matching lines of one file.
+type matches struct {
+	file string
+	rowList
+}
+
+// lines replies with the lines that fit all arguments. If the server redacts, the pattern is
+// matched against the rewritten line, so that it cannot test for a real name.
+func (s *Server) lines(ctx context.Context, in linesArguments) (string, error) {
+	if in.Place == "" && in.Pattern == "" && in.Since == "" && in.Until == "" {
+		return "", errors.New("no lines are chosen (hint: give place, pattern, since or until)")
+	}
+	pattern, err := regexp.Compile(in.Pattern)
+	if err != nil {
+		return "", fmt.Errorf("pattern: %w", err)
+	}
+	at, err := parsePlace(in.Place)
+	if err != nil {
+		return "", err
+	}
+	r, err := s.read(ctx, in.Selection)
+	if err != nil {
+		return "", err
+	}
+	defer r.Close()
+	if s.options.Redactor != nil && at.to-at.from > 1000 {
+		if err := s.learnLines(ctx, r); err != nil {
+			return "", err
+		}
+	}
+	sources := s.findSources(r, at.file)
+	if len(sources) == 0 {
+		return "", fmt.Errorf("no log is called %q (hint: diagnose lists the logs)", at.file)
+	}
+	limit := maxLineBytes
+	if at.from == at.to {
+		limit = linesBudget / 2 / len(sources)
+	}
+	isSelected := r.selectLines(ctx)
+	var found []*matches
+	var failures []string
+	for _, source := range sources {
+		m := &matches{file: s.hideFile(source)}
+		err := r.Raw(source, func(number int64, raw []byte) bool {
+			if number >= at.from && number <= at.to && isSelected(source, number) {
+				if line := s.hide(strings.TrimRight(string(raw), "\r\n")); pattern.MatchString(line) {
+					m.add(fmt.Sprintf("%d: %s", number, report.Safe(cutMiddle(line, limit))))
+				}
+			}
+			return number < at.to && ctx.Err() == nil
+		})
+		if err != nil {
+			failures = append(failures, report.Safe(s.hide(err.Error())))
+		}
+		if m.count > 0 {
+			found = append(found, m)
+		}
+	}
+	unread := fitRows(failures, 500, "more files could not be read")
+	return unread + writeMatches(found, linesBudget-len(unread)), nil
+}
+
+// findSources returns the logs with that name, or else those whose paths end with it. An empty name means all.
+func (s *Server) findSources(r *reading, name string) (sources []string) {
+	for _, in := range r.report.Inputs {
+		shown := s.hideFile(in.Source)
+		if shown == name || in.Source == name {
+			return []string{in.Source}
+		}
+		if name == "" || strings.HasSuffix(shown, "/"+name) {
+			sources = append(sources, in.Source)
+		}
+	}
+	return sources
+}
+
+// selectLines returns a function that reports whether a line is in the window and may be about the group.
+func (r *reading) selectLines(ctx context.Context) func(source string, number int64) bool {
+	if r.since == raftdiag.NoStamp && r.until == raftdiag.NoStamp && r.group == "" {
+		return func(string, int64) bool { return true }
+	}
+	type change struct {
+		number     int64
+		isSelected bool
+	}
+	changes := map[string][]change{}
+	r.Lines(ctx, func(l *parser.Line) {
+		list, isSelected := changes[l.Pos.Source], !r.isOutside(l.Time, l.Time) && (r.group == "" || l.Group == "" || l.Group == r.group)
+		if len(list) == 0 || list[len(list)-1].isSelected != isSelected {
+			changes[l.Pos.Source] = append(list, change{l.Pos.Line, isSelected})
+		} else if last := &list[len(list)-1]; l.Pos.Line < last.number { // an export may have its newest line first
+			last.number = l.Pos.Line
+		}
+	})
+	for _, list := range changes {
+		slices.SortFunc(list, func(a, b change) int { return cmp.Compare(a.number, b.number) })
+	}
+	return func(source string, number int64) bool {
+		list := changes[source]
+		i, _ := slices.BinarySearchFunc(list, number+1, func(c change, n int64) int { return cmp.Compare(c.number, n) })
+		return i > 0 && list[i-1].isSelected
+	}
+}
+
+// writeMatches shares the budget among the files.
+func writeMatches(found []*matches, budget int) string {
+	if len(found) == 0 {
+		return "No line matches."
+	}
+	var others []string
+	for _, m := range found[min(len(found), maxFiles):] {
+		others = append(others, report.Safe(fmt.Sprintf("%s, matching lines: %d (not shown)", m.file, m.count)))
+	}
+	found = found[:min(len(found), maxFiles)]
+	var b strings.Builder
+	rest := fitRows(others, 500, "name fewer paths")
+	for i, m := range found {
+		share := (budget - len(rest) - b.Len()) / (len(found) - i)
+		head := report.Safe(fmt.Sprintf("%s, matching lines: %d", m.file, m.count)) + "\n"
+		b.WriteString(head + m.fit(share-len(head), "narrow the place, pattern or time"))
+	}
+	return b.String() + rest
+}
+
+// cutMiddle shortens a line to about limit bytes. Its end stays, since the error stands there.
+func cutMiddle(line string, limit int) string {
+	if len(line) <= limit {
+		return line
+	}
+	return strings.ToValidUTF8(line[:limit/2], "") + " [...] " + strings.ToValidUTF8(line[len(line)-limit/2:], "")
+}

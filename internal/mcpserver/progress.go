@@ -1,0 +1,233 @@
+package mcpserver
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser"
+	"github.com/raftdiag/raftdiag/picture"
+	"github.com/raftdiag/raftdiag/report"
+)
+
+// periods is into how many parts the time is divided. Of the changes of indexes, each part keeps the last.
+const periods = 8
+
+// A nodeState is what a node has last logged of itself. Its indexes are those logged in this role and term.
+type nodeState struct {
+	role                        string
+	term, commit, last, applied *uint64
+	match                       map[raftdiag.NodeID]raftdiag.Index
+}
+
+// A track is the states of one node in one log.
+type track struct {
+	node  string
+	order int
+	state nodeState
+	rowList
+
+	changed  raftdiag.Event // the time and place of a change that has no row yet; its Kind is NoKind if there is none
+	period   int64          // of that change
+	lastSeen raftdiag.Event
+}
+
+// progress replies with the states of the nodes of one group over time. It reads the logs a
+// second time, when the group, the window and the names of the nodes are known.
+func (s *Server) progress(ctx context.Context, in Selection) (string, error) {
+	r, err := s.read(ctx, in)
+	if err != nil {
+		return "", err
+	}
+	defer r.Close()
+	g, text, err := r.chooseGroup()
+	if err != nil {
+		return "", err
+	}
+	t := &tracker{reading: r, group: g.Group, names: picture.Names(g)}
+	again, err := parser.Read(ctx, nil, parser.Options{Held: r.held, Formats: s.options.Formats, Open: t.openSource})
+	if err != nil {
+		return "", err
+	}
+	defer again.Close()
+	var tracks []*track
+	for _, k := range t.tracks {
+		if t.flush(k); k.count > 0 {
+			tracks = append(tracks, k)
+		}
+	}
+	if len(tracks) == 0 {
+		return s.hide(text + "The logs print no role, term or index in this time."), nil
+	}
+	slices.SortFunc(tracks, func(a, b *track) int { return cmp.Or(cmp.Compare(a.node, b.node), cmp.Compare(a.order, b.order)) })
+	text = s.hide(text) + "A row has the time (UTC), the line, and the values that the node last logged. Most systems log indexes only at their start.\n"
+	const most = 12
+	for i, k := range tracks[:min(len(tracks), most)] {
+		head := report.Safe(fmt.Sprintf("%s in %s, last Raft line at %s", s.hide(k.node), s.hideFile(k.lastSeen.Pos.Source), r.formatTime(k.lastSeen.Time))) + "\n"
+		share := (tableBudget - len(text)) / (min(len(tracks), most) - i)
+		text += head + s.hide(k.fit(share-len(head), "narrow since or until"))
+	}
+	if len(tracks) > most {
+		text += fmt.Sprintf("... %d more logs; name fewer paths\n", len(tracks)-most)
+	}
+	return text, nil
+}
+
+// A tracker makes the tracks of one group from events.
+type tracker struct {
+	*reading
+	group string
+	names map[string]string
+
+	mu     sync.Mutex
+	tracks []*track
+}
+
+func (t *tracker) openSource(source string, order int) func(*raftdiag.Event) {
+	i := slices.IndexFunc(t.report.Inputs, func(in raftdiag.Input) bool { return in.Source == source })
+	if i < 0 || t.IsLeftOut(source) {
+		return func(*raftdiag.Event) {}
+	}
+	in, tracks := t.report.Inputs[i], map[string]*track{}
+	from, to := max(parseTime(in.First), t.since), parseTime(in.Last)
+	if t.until != raftdiag.NoStamp {
+		to = min(to, t.until)
+	}
+	return func(e *raftdiag.Event) {
+		if e.Group != t.group && e.Group != "" || e.Kind == raftdiag.Garbled || t.until != raftdiag.NoStamp && e.Time > t.until {
+			return
+		}
+		node := t.findWriter(e, &in)
+		if tracks[node] == nil {
+			tracks[node] = &track{node: node, order: order}
+			t.mu.Lock()
+			t.tracks = append(t.tracks, tracks[node])
+			t.mu.Unlock()
+		}
+		period := e.Pos.Line * periods / (in.Lines + 1)
+		if e.Time != raftdiag.NoStamp {
+			period = int64(e.Time-from) / (max(int64(to-from), 0)/periods + 1)
+		}
+		t.add(tracks[node], e, period)
+	}
+}
+
+func (t *tracker) findWriter(e *raftdiag.Event, in *raftdiag.Input) string {
+	if in.Node != nil && e.Kind != raftdiag.StatusSeen {
+		return *in.Node
+	}
+	var words []string
+	if e.Symptom != nil {
+		words = slices.Clone(e.Symptom.Self)
+	} else if e.Status != nil {
+		words = slices.Clone(e.Status.Self)
+	}
+	if id := cmp.Or(e.Node, t.Node(in.Source, e.Writer, e.Group)); id != 0 {
+		words = append(words, id.String())
+	}
+	words = append(words, e.Writer)
+	return cmp.Or(nameNode(t.names, words...), cmp.Or(words...), "an unnamed node")
+}
+
+// add applies an event to its track. Each start and each change of role or term gets a row.
+func (t *tracker) add(k *track, e *raftdiag.Event, period int64) {
+	isInside := !t.isOutside(e.Time, e.Time)
+	if isInside && k.lastSeen.Kind != raftdiag.NoKind && t.isOutside(k.lastSeen.Time, k.lastSeen.Time) && k.state.describe(t.names) != "" {
+		k.changed = k.lastSeen // the window begins with the state from before it
+		k.changed.Time = raftdiag.NoStamp
+		t.flush(k)
+	}
+	k.lastSeen = raftdiag.Event{Kind: e.Kind, Time: e.Time, Pos: e.Pos}
+	next, isChanged := k.state.apply(e)
+	isTurn := next.role != k.state.role || !isEqual(next.term, k.state.term) || e.Kind == raftdiag.Booted
+	if isChanged && isInside {
+		if isTurn || period != k.period {
+			t.flush(k)
+		}
+		k.changed, k.period = k.lastSeen, period
+	}
+	if k.state = next; isTurn {
+		t.flush(k)
+	}
+}
+
+// flush writes the row of the newest change, if it has none yet.
+func (t *tracker) flush(k *track) {
+	if state := k.state.describe(t.names); k.changed.Kind != raftdiag.NoKind && state != "" {
+		when := t.formatTime(k.changed.Time)
+		if k.changed.Time == raftdiag.NoStamp && k.lastSeen.Time != raftdiag.NoStamp {
+			when = "before"
+		}
+		k.add(report.Safe(fmt.Sprintf("  %s :%d%s", when, k.changed.Pos.Line, state)))
+	}
+	k.changed.Kind = raftdiag.NoKind
+}
+
+// apply returns the state after an event, and whether it differs.
+func (s nodeState) apply(e *raftdiag.Event) (_ nodeState, isChanged bool) {
+	if e.Kind == raftdiag.Booted || e.Symptom != nil && e.Symptom.Sign == raftdiag.StartedUp {
+		s, isChanged = nodeState{}, true
+	}
+	if e.Kind == raftdiag.ProgressRow && e.Has(raftdiag.HasPeer|raftdiag.HasMatch) {
+		if old, ok := s.match[e.Peer]; !ok || old != e.Match {
+			match := map[raftdiag.NodeID]raftdiag.Index{}
+			maps.Copy(match, s.match)
+			match[e.Peer], s.match, isChanged = e.Match, match, true
+		}
+	}
+	if !isAboutWriter(e) {
+		return s, isChanged
+	}
+	isNewRole := e.Has(raftdiag.HasRole) && e.Role.String() != s.role
+	if isNewRole || e.Has(raftdiag.HasTerm) && !isEqual(s.term, new(uint64(e.Term))) {
+		// Most systems log indexes only at their start, and those would look current in a later row.
+		s, isChanged = nodeState{role: s.role, term: s.term}, true
+	}
+	if isNewRole {
+		s.role = e.Role.String()
+	}
+	set := func(to **uint64, field raftdiag.Field, value uint64) {
+		if e.Has(field) && !isEqual(*to, &value) {
+			*to, isChanged = new(value), true
+		}
+	}
+	set(&s.term, raftdiag.HasTerm, uint64(e.Term))
+	set(&s.commit, raftdiag.HasCommit, uint64(e.Commit))
+	set(&s.last, raftdiag.HasLast, uint64(e.Last))
+	set(&s.applied, raftdiag.HasApplied, uint64(e.Applied))
+	return s, isChanged
+}
+
+// isAboutWriter reports whether an event's role, term and indexes are those of the node that
+// logged it, and not those of a peer, a message or an entry.
+func isAboutWriter(e *raftdiag.Event) bool {
+	switch e.Kind {
+	case raftdiag.Booted, raftdiag.State, raftdiag.RoleChanged, raftdiag.HardStateSaved, raftdiag.LogRow, raftdiag.Committed, raftdiag.StatusSeen:
+		return true
+	case raftdiag.SymptomSeen:
+		return e.Symptom != nil && (e.Symptom.Sign == raftdiag.RoleTaken || e.Symptom.Sign == raftdiag.LeaderKnown)
+	}
+	return false
+}
+
+func isEqual(a, b *uint64) bool { return a == b || a != nil && b != nil && *a == *b }
+
+// describe returns the known values, each after a space.
+func (s nodeState) describe(names map[string]string) (text string) {
+	if s.role != "" {
+		text = " " + s.role
+	}
+	for i, value := range []*uint64{s.term, s.commit, s.last, s.applied} {
+		if value != nil {
+			text += fmt.Sprintf(" %s=%d", []string{"term", "commit", "last", "applied"}[i], *value)
+		}
+	}
+	for _, peer := range slices.Sorted(maps.Keys(s.match)) {
+		text += fmt.Sprintf(" match[%s]=%d", nameID(names, peer), s.match[peer])
+	}
+	return text
+}
