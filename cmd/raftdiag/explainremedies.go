@@ -2,11 +2,9 @@ package main
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/remedies"
 )
 
 // remedies prints what to do about a cause: the commands of one system, or what
@@ -15,7 +13,7 @@ func (p *page) remedies(cause string) {
 	if p.system != raftdiag.UnknownSystem {
 		p.line("")
 		p.line("In " + p.advice.Packs.Info(p.system).Title)
-		list := allRemedies(p.advice, cause, p.system)
+		list := p.advice.All(cause, p.system)
 		if len(list) == 0 {
 			p.text("  ", "No command of its own: see above.")
 		}
@@ -31,24 +29,10 @@ func (p *page) remedies(cause string) {
 	p.line("")
 	p.line("What to do in each system")
 	for _, s := range systems {
-		p.hanging(fmt.Sprintf("  %-20s  ", s), strings.Repeat(" ", 24), summary(allRemedies(p.advice, cause, s)))
+		p.hanging(fmt.Sprintf("  %-20s  ", s), strings.Repeat(" ", 24), summary(p.advice.All(cause, s)))
 	}
 	p.line("")
 	p.text("  ", "The commands, what they destroy and when not to run them: raftdiag explain "+cause+" --system NAME")
-}
-
-// allRemedies are those for clusters of every sort, each once.
-func allRemedies(advice remedies.Advisor, cause string, system raftdiag.System) []raftdiag.Remedy {
-	var list []raftdiag.Remedy
-	for _, c := range []remedies.Cluster{{}, {Stuck: true}, {Voters: 1}} {
-		c.System = system
-		for _, r := range advice.For(cause, c) {
-			if !slices.ContainsFunc(list, func(o raftdiag.Remedy) bool { return o.Title == r.Title }) {
-				list = append(list, r)
-			}
-		}
-	}
-	return list
 }
 
 // summary says remedies by their titles.

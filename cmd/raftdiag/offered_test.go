@@ -86,7 +86,7 @@ func TestAllCommandsRunInShells(t *testing.T) {
 			lines = append(lines, c.Run)
 		}
 		for _, d := range hypotheses.Catalogue() {
-			for _, r := range allRemedies(remedies.Advisor{}, d.Name, s.System) {
+			for _, r := range (remedies.Advisor{}).All(d.Name, s.System) {
 				for _, step := range r.Steps {
 					lines = append(lines, step.Run)
 				}
