@@ -63,7 +63,7 @@ func correctAnswer(g *raftdiag.Group, standings []snapshots.Standing, troubledUn
 // isAboutAbsence reports whether all that an answer knows is that nodes or a leader are missing.
 func isAboutAbsence(a *raftdiag.Answer) bool {
 	cause := generic.Deref(a.Cause)
-	return cause == "" && !isTrouble(a) || cause == "sealed" || trait.Has(cause, trait.EndsProcess|trait.LacksQuorum|trait.LooksLikeDown) && cause != "packet-loss"
+	return cause == "" && !isTrouble(a) || cause == "sealed" || cause == "quota-exceeded" && !isTrouble(a) || trait.Has(cause, trait.EndsProcess|trait.LacksQuorum|trait.LooksLikeDown) && cause != "packet-loss"
 }
 
 func isSuspect(a *raftdiag.Answer, node string) bool {

@@ -29,7 +29,7 @@ var nearestCauses = map[string]string{
 // addSteps adds the system's steps to the answer that a judge has set, after the judge's own.
 func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 	found := g.Answer
-	if found.State == raftdiag.Fine {
+	if found.State == raftdiag.Fine || found.State == raftdiag.Recovered {
 		return
 	}
 	var name string

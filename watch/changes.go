@@ -1,6 +1,7 @@
 package watch
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -83,6 +84,7 @@ func (l *ledger) look(found []Incident, end, now time.Time) {
 		}
 		e := rest[i]
 		rest = slices.Delete(rest, i, i+1)
+		x.keepCause(&e.Incident)
 		if e.Open != x.Open || e.Cause != x.Cause || e.Verdict != x.Verdict || e.What != x.What || !x.Open && x.End.Sub(e.End) > near {
 			e.since = now
 		}
@@ -108,7 +110,7 @@ func (l *ledger) news(now time.Time, final bool) []Change {
 	l.entries = slices.DeleteFunc(l.entries, func(e *entry) bool {
 		needs := settle
 		switch {
-		case e.vague():
+		case e.vague(), e.told == nil && e.Cause == "stopped" && e.Verdict == raftdiag.Degraded: // most are planned restarts
 			needs = settleVague
 		case e.told == nil && (e.early || e.Verdict == raftdiag.Undecided):
 			needs = settleEarly
@@ -127,7 +129,10 @@ func (l *ledger) news(now time.Time, final bool) []Change {
 			out = append(out, Change{Explained, e.Incident})
 		}
 		told := e.Incident
-		if over && (e.told == nil || e.told.Open || e.End.Sub(e.told.End) > settleEnd) {
+		if e.told != nil {
+			told.also = cmp.Or(told.also, e.told.also)
+		}
+		if over && (e.told == nil || e.told.Open) {
 			out = append(out, Change{Ended, e.Incident})
 		} else if !e.State && (e.told == nil || e.told.Open) {
 			told.Open = true // as far as was told
@@ -140,13 +145,13 @@ func (l *ledger) news(now time.Time, final bool) []Change {
 	return out
 }
 
-// clearer reports whether the cause became known, or is another one. Of an incident
+// clearer reports whether the cause became known or is another one, or a second fault has joined it. Of an incident
 // that was over when it was told, only the first counts.
 func (e *entry) clearer() bool {
 	if !e.told.Open && !e.State && e.told.Verdict != raftdiag.Undecided {
 		return false
 	}
-	return e.told.Cause != e.Cause || e.told.Verdict != e.Verdict
+	return e.told.Cause != e.Cause || e.told.Verdict != e.Verdict && (e.Cause == "" || e.Verdict.Worse(e.told.Verdict)) || e.told.also == "" && e.also != ""
 }
 
 // waits reports whether there is something to be told later.

@@ -24,6 +24,8 @@ func TestNews(t *testing.T) {
 		{"one that begins and ends between looks is told", "; a:1-3; a:1-3; a:1-3", "3 begins a, 3 ended a"},
 		{"what is not found any more is taken back", "; a:1-; a:1-; a:1-; ; ; ; ", "3 begins a, 6 withdrawn a"},
 		{"two incidents one after the other", "; a:1-2; a:1-2 b:9-; a:1-2 b:9-; a:1-2 b:9-", "3 begins a, 4 ended a, 4 begins b"},
+		{"an end that moves is told once", "; a:1-; a:1-; a:1-" + strings.Repeat("; a:1-4", 12) + strings.Repeat("; a:1-16", 12), "3 begins a, 14 ended a"},
+		{"a stated cause is not traded for a symptom", "; disk-full:1-; disk-full:1-; disk-full:1-; node-down:1-; node-down:1-; quorum-lost:1-; quorum-lost:1-; quorum-lost:1-8", "3 begins disk-full, 8 ended disk-full"},
 		{"the end of the input tells all", "; a:1-", "1 begins a"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -81,6 +83,9 @@ func parse(t *testing.T, look string, start time.Time) []Incident {
 		cause, span, _ := strings.Cut(word, ":")
 		from, to, _ := strings.Cut(span, "-")
 		x := Incident{Groups: []string{"g"}, Cause: cause, What: cause, Verdict: raftdiag.Fault, Open: to == "", Start: after(t, start, from)}
+		if cause == "disk-full" {
+			x.stated = "The disk was full."
+		}
 		if to != "" {
 			x.End = after(t, start, to)
 		}

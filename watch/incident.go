@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/trait"
 )
 
 // An Incident is a time in which something was wrong with a cluster, or a state
@@ -24,6 +25,8 @@ type Incident struct {
 	Open    bool      // it lasts as far as the logs go
 	State   bool      // a state that Raft does not allow, which has no length
 
+	stated string    // its cause as a past one, if a line proves it and it is more than a missing node or quorum
+	also   string    // a second fault beside it
 	isMain bool      // the answer of its group is about it
 	seen   time.Time // the newest line when it was found
 	early  bool      // it began with the logs
@@ -66,10 +69,13 @@ func incidents(r *raftdiag.Report) []Incident {
 		for k := range g.Episodes {
 			e := &g.Episodes[k]
 			a := source.OfEpisode(g, e)
-			if e == mainEpisode && e.Ongoing && g.Answer != nil && g.Answer.State != raftdiag.Fine {
+			if isAnswered := e == mainEpisode && g.Answer != nil && g.Answer.State != raftdiag.Fine; isAnswered && e.Ongoing {
 				a = *g.Answer
+			} else if isAnswered && g.Answer.State == raftdiag.Recovered && g.Answer.Because != "" && k == len(g.Episodes)-1 {
+				a.Cause, a.CauseNodes, a.Certainty, a.Because = g.Answer.Cause, g.Answer.CauseNodes, g.Answer.Certainty, g.Answer.Because
 			}
 			x := episode(e, a)
+			x.takeCause(g, &a)
 			x.isMain = e == mainEpisode
 			add(g.Group, x)
 		}
@@ -94,9 +100,6 @@ func episode(e *raftdiag.Episode, a raftdiag.Answer) Incident {
 	if e.StartAt != nil {
 		x.Proof = *e.StartAt
 	}
-	if len(e.Causes) > 0 {
-		x.Cause, x.Nodes = e.Causes[0].Name, e.Causes[0].Nodes
-	}
 	if len(a.Proof) > 0 {
 		x.quotes(&a.Proof[0])
 	}
@@ -116,6 +119,34 @@ func violated(v *raftdiag.Violation, a raftdiag.Answer) Incident {
 
 func (x *Incident) quotes(q *raftdiag.Quote) {
 	x.Proof, x.Quote = raftdiag.Where{Source: q.Source, Line: q.Line}, q.Text
+}
+
+// takeCause gives an incident the cause of its answer.
+func (x *Incident) takeCause(g *raftdiag.Group, a *raftdiag.Answer) {
+	if a.Cause == nil {
+		return
+	}
+	x.Cause, x.Nodes = *a.Cause, answer.CauseNodes(a)
+	if a.Certainty != raftdiag.Proven || trait.Has(x.Cause, trait.EndsProcess|trait.IsConsequence|trait.LooksLikeDown|trait.IsInferred) {
+		return
+	}
+	x.stated = answer.SayPastCause(g, x.Cause, x.Cause, x.Nodes)
+	if x.Open && len(a.Also) > 0 {
+		x.also, x.What = a.Also[0], x.What+" "+a.Also[0]
+	}
+}
+
+// keepCause gives an incident the stated cause that it had, where the newer lines show only what follows from that.
+func (x *Incident) keepCause(before *Incident) {
+	isSymptom := x.Cause == "" || trait.Has(x.Cause, trait.IsConsequence) ||
+		trait.Has(x.Cause, trait.EndsProcess|trait.LooksLikeDown) && !slices.ContainsFunc(x.Nodes, func(n string) bool { return !slices.Contains(before.Nodes, n) })
+	if before.stated == "" || x.stated != "" || !isSymptom {
+		return
+	}
+	x.Cause, x.Nodes, x.Proof, x.Quote, x.stated = before.Cause, before.Nodes, before.Proof, before.Quote, before.stated
+	if x.What = x.stated; x.Open {
+		x.What, x.Do, x.also = before.What, before.Do, before.also
+	}
 }
 
 // vague reports whether no line shows the incident: too little was understood.

@@ -90,7 +90,7 @@ func TestFaultsAreTold(t *testing.T) {
 		"etcd-3.4.15-leader-killed": "begins node-down, ended node-down",
 		"etcd-follower-partitioned": "begins partition, ended partition", // degraded
 		// The true cause is a partition. Snapshots fail in several groups until the logs end: one incident, without an end.
-		"nats-leader-partitioned-reset": "begins , cause snapshot-loop",
+		"nats-leader-partitioned-reset": "begins unreachable, cause snapshot-loop",
 	} {
 		var got []string
 		for _, n := range replay(t, logsIn(t, filepath.Join("..", "fixtures", "real", dir))) {

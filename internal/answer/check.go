@@ -88,10 +88,10 @@ func checkFailedTest(a *raftdiag.Answer, g *raftdiag.Group) {
 		Headline: say("test-open", values{}), Also: also, Proof: a.Proof, Harmless: a.Harmless}
 }
 
-// checkFirstStep gives every answer but fine a first step, which moves or deletes data
+// checkFirstStep gives every answer but fine and recovered a first step, which moves or deletes data
 // only if the cause is proven and another node leads.
 func checkFirstStep(a *raftdiag.Answer, g *raftdiag.Group) {
-	lacks := len(a.Steps) == 0 && a.State != raftdiag.Fine
+	lacks := len(a.Steps) == 0 && a.State != raftdiag.Fine && a.State != raftdiag.Recovered
 	risks := len(a.Steps) > 0 && a.Steps[0].Destroys && !(isProven(a) && hasOtherLeader(g, CauseNodes(a)))
 	if lacks || risks {
 		a.Steps = slices.Insert(slices.Clone(a.Steps), 0, readingStep(a, g))

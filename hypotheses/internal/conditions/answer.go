@@ -163,11 +163,21 @@ func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader b
 
 // explainExclusion gives the cause of a node's missing leader while the others have one.
 func (v *view) explainExclusion(a *raftdiag.Answer, c *condition) {
-	stated := generic.Filter(slices.Concat(v.open, v.past), func(o *condition) bool { return o.isStated() && o.last.End >= c.first.At-v.Timeouts(history.Quiet) })
+	stated := generic.Filter(slices.Concat(v.open, v.past), func(o *condition) bool {
+		return o.isStated() && o.last.End >= c.first.At-v.Timeouts(history.Quiet) && (o.node == c.node || o.peer == c.node || o.Layer != "storage" && o.Layer != "process")
+	})
 	if len(stated) > 0 {
 		a.Proof = nil
 		v.setCause(a, slices.MaxFunc(stated, compareRanks))
 		v.addProof(a, c.best)
+		return
+	}
+	v.suspects = []*history.Member{c.node}
+	if from, to := v.findCutLink(c.node); from != nil {
+		row := v.Findings["partition"].Meaning
+		row.Cause, a.Proof = "partition", nil
+		v.setMeaning(a, row, values{nodes: v.nameNodes(v.suspects), addresses: []string{findAddress(c.node, to.best)}, isFromPeers: true})
+		v.addProof(a, from.best, to.best)
 		return
 	}
 	v.setMeaning(a, v.Excluded, v.valuesOf(c))
@@ -198,6 +208,8 @@ func (v *view) answerHint(worst *condition) *raftdiag.Answer {
 	switch {
 	case worst.Effect == stopped:
 		a.Headline = v.valuesOf(worst).fill(v.States["restarted"])
+	case v.isQuotaUnsettled(worst):
+		a.Headline, a.Because = v.States["quota-unsettled"], ""
 	case !worst.is("no-leader"):
 		if a.Headline = v.valuesOf(worst).fill(worst.Says); root == worst && !isFound {
 			a.Because = v.valuesOf(root).fill(root.reasonSays())
@@ -274,8 +286,11 @@ func (v *view) answerCalm(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 		a.State, a.Scope, a.Headline, a.Until = raftdiag.Recovered, raftdiag.ClusterScope, v.States["recovered"], v.FormatStamp(proof.At)
 		a.Proof = check.AddQuotes(a.Proof[:min(len(a.Proof), 2)], v.Quote(proof, "it ends here"))
 	}
-	if v.isPast = true; a.State == raftdiag.Recovered && (trait.Has(generic.Deref(a.Cause), trait.NodeIsDown) || generic.Deref(a.Cause) == "stopped") {
-		a.Steps, a.Unknown = []raftdiag.AnswerStep{}, []string{} // they are about a node that is still down
+	if v.isPast = true; a.State == raftdiag.Recovered {
+		a.Steps = []raftdiag.AnswerStep{}
+		if a.Scope == raftdiag.ClusterScope {
+			a.Unknown = []string{} // it is about a cause that lasts
+		}
 	}
 	return a, nil
 }
@@ -311,7 +326,7 @@ func (v *view) findJustEnded() *condition {
 // areBack reports whether a line shows each node at work again that a finding takes to be down or cut off.
 func (v *view) areBack(f *Finding) bool {
 	return !trait.Has(f.Cause, trait.NodeIsDown|trait.LooksLikeDown) || !slices.ContainsFunc(f.Nodes, func(m *history.Member) bool {
-		return !v.KnowsLeaderSince(m, f.First.At) && !v.IsConnectedSince(m, f.First.End) && !v.IsRetired(m, history.Forever)
+		return !v.KnowsLeaderSince(m, f.First.At) && !v.IsConnectedSince(m, f.First.End) && !v.IsRetired(m, history.Forever) && !v.isDropped(m)
 	})
 }
 
@@ -444,7 +459,10 @@ func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
 		if f.Cause == "node-restart" && (root.isDown() || len(root.parts) > 0 && !root.waitsFor(f.Nodes)) && slices.Contains(v.open, root) && !root.EndsProcess && root.Effect != stopped {
 			return false // what lasts after a restart is not explained by it
 		}
-		if row.NeedsBothEnds && (v.lackMajorityTogether(root) || v.areNewAndConnected(f.Nodes)) {
+		if f.Cause == "node-down" && f.IsOngoing && slices.Contains(v.open, root) && v.haveStartedAgain(f.Nodes) {
+			return false // what goes on is another fault
+		}
+		if row.NeedsBothEnds && (v.lackMajorityTogether(root) || v.areNewAndConnected(f.Nodes) || v.wasForcedSince(f.First)) {
 			return false
 		}
 		isOlder := f.To < root.first.At-v.Timeouts(history.Quiet) || root.is("leader-flaps") && root.first.At < f.First.At-v.Timeouts(history.Quiet) // it explains a part only

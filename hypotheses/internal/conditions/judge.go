@@ -158,7 +158,7 @@ func (v *view) isOpen(c *condition) bool {
 	switch runs := v.Runs[c.node.Index]; {
 	case c.last.Sign == raftdiag.UnknownError && isLedLater && !c.isStated():
 		return false
-	case v.isOfFormerMember(c), v.isForceOver(c):
+	case v.isOfFormerMember(c), v.isForceOver(c), v.isHandshakeMended(c), c.is("slow-requests") && v.isDefragmentedAfter(c):
 		return false
 	case c.Layer == "request" && c.About == "" && !c.isStated() && v.isOfLeaderChange(c.last):
 		return false
@@ -174,7 +174,7 @@ func (v *view) isOpen(c *condition) bool {
 		}
 		hasCeased := c.last.Sign != raftdiag.NoLeaderKnown && c.longestGap > 0 && v.IsAligned && end-c.last.End > missedPeriods*max(c.longestGap, v.Timeouts(history.Missed))
 		return v.IsLeaderlessAtEnd(c.group) || !hasCeased && !c.hasLapsed(v.History, end)
-	case v.isRestarted(c) && (c.EndsProcess || c.Effect == stopped) && c.Layer != "identity" && v.isBack(c.node):
+	case v.isRestarted(c) && (c.EndsProcess || c.Effect == stopped || c.Layer == "request" && c.About == "") && c.Layer != "identity" && v.isBack(c.node):
 		return false
 	case c.peer != nil && c.Every > 0 && v.IsAligned && len(v.Runs[c.peer.Index]) > 0 && v.Runs[c.peer.Index][len(v.Runs[c.peer.Index])-1].At > c.last.End && v.isBack(c.peer):
 		return false
@@ -250,7 +250,7 @@ func (v *view) isStillOut(c *condition) bool {
 // holds reports whether a condition that is open is enough to state its effect. Trouble
 // in the first moments of a start must repeat itself, unless a line states its cause.
 func (v *view) holds(c *condition) bool {
-	if c.isGuessed {
+	if c.isGuessed || v.isQuotaUnsettled(c) {
 		return false
 	}
 	if c.isProven && (c.Layer != "link" || !v.isStarting(c.node)) || c.Needs <= 1 && c.Layer != "request" && c.Layer != "link" && c.Harmless.Why == "" {

@@ -7,6 +7,7 @@ states:
   restarts: "{Node} fails each time that it is started."
   runs-after-crash: "{Node} logged a fatal error. Its process writes on, but no line shows that it works."
   same-elsewhere: "The same holds for {node}."
+  quota-unsettled: Writes were refused for a size limit. None has been refused since the repair, and no line shows whether the alarm is still on.
   few-votes: Too few voters answer it.
   too-little: The logs end in trouble, and do not show whether it lasts.
   leaderless: "{Node} {has|have} no leader, so no write passes through {it|them}."

@@ -46,8 +46,56 @@ func (v *view) areNewAndConnected(nodes []*history.Member) bool {
 
 // isOfFormerMember reports whether a condition is about a peer that its node has dropped from the members at a later start.
 func (v *view) isOfFormerMember(c *condition) bool {
-	voters, _ := v.Voters(c.group)
-	return c.peer != nil && c.Layer == "link" && v.isRestarted(c) && v.HasVoterList(c.group) && !slices.Contains(voters, c.peer)
+	return c.peer != nil && c.Layer == "link" && v.isRestarted(c) && v.isDropped(c.peer)
+}
+
+// isDropped reports whether the newest list of voters lacks a member, and a voter has started since that member's last line without missing it.
+func (v *view) isDropped(m *history.Member) bool {
+	voters, size := v.Voters(v.group)
+	return v.HasVoterList(v.group) && len(voters) == size && !slices.Contains(voters, m) && slices.ContainsFunc(voters, func(n *history.Member) bool {
+		runs := v.Runs[n.Index]
+		return len(runs) > 0 && runs[len(runs)-1].At > m.LastLineAt() && !slices.ContainsFunc(history.Between(v.FactsAbout[m.Index], runs[len(runs)-1].At+v.Timeouts(history.Quiet), history.Forever), history.IsUnreachable)
+	})
+}
+
+// haveStartedAgain reports whether each of the nodes has been restarted and works.
+func (v *view) haveStartedAgain(nodes []*history.Member) bool {
+	return len(nodes) > 0 && !slices.ContainsFunc(nodes, func(m *history.Member) bool {
+		return len(v.Runs[m.Index]) < 2 || !v.isBack(m) || v.End-m.LastLineAt() > v.Timeouts(history.Quiet)
+	})
+}
+
+// findCutLink returns the conditions in which the connections of a node to a peer time out, and those of that peer to it.
+func (v *view) findCutLink(m *history.Member) (from, to *condition) {
+	timesOut := func(c *condition) bool {
+		return c.CostsVote && c.peer != nil && c.reason == v.reasons["timed_out"] && c.counts()
+	}
+	for _, c := range generic.Filter(v.open, func(c *condition) bool { return c.node == m && timesOut(c) }) {
+		if back := v.find(c.peer, func(o *condition) bool { return o.peer == m && timesOut(o) }); back != nil {
+			return c, back
+		}
+	}
+	return nil, nil
+}
+
+// isHandshakeMended reports whether failed handshakes ceased when a peer connected. A peer that is turned away tries again at once.
+func (v *view) isHandshakeMended(c *condition) bool {
+	return c.is("handshake-fails") && v.HasStamps && v.End-c.best.End > v.Timeouts(2*history.Around) && len(v.LostLinks[c.node.Index]) == 0 &&
+		slices.ContainsFunc(history.Between(v.FactsBy[c.node.Index], max(c.first.At, c.best.End-v.Timeouts(history.Missed)), history.Forever), history.WithSign(raftdiag.LinkUp))
+}
+
+// isQuotaUnsettled reports whether only refused requests tell of a quota, and the node was restarted or
+// defragmented after the last. etcd 3.6 logs neither that it raises its alarm nor that it clears it.
+func (v *view) isQuotaUnsettled(c *condition) bool {
+	said := v.FactsBy[c.node.Index]
+	return c.is("quota") && slices.Contains(c.Until, "alarm-off") && !slices.ContainsFunc(said, func(f *history.Fact) bool { return f.Sign == raftdiag.QuotaExceeded && f.Text == "" }) &&
+		(v.isRestarted(c) || v.isDefragmentedAfter(c))
+}
+
+func (v *view) isDefragmentedAfter(c *condition) bool {
+	return slices.ContainsFunc(history.Between(v.FactsBy[c.node.Index], c.last.End+v.Timeouts(history.Around), history.Forever), func(f *history.Fact) bool {
+		return f.Sign == raftdiag.Maintenance && f.What() == "defragmentation"
+	})
 }
 
 // isForceOver reports whether a forced start was the way out of an outage, and a leader has followed it.
@@ -67,4 +115,10 @@ func (v *view) lackMajorityTogether(c *condition) bool {
 	return len(c.parts) > 0 && v.countLogs() > 1 && !slices.ContainsFunc(v.open, func(o *condition) bool {
 		return o.CostsVote && o.counts() && (o.peer == nil || o.peer.HasLog())
 	})
+}
+
+// wasForcedSince reports whether a node was forced to form a cluster after a line, and leads it. The
+// voters that it dropped were gone, so the links between the others were not what failed.
+func (v *view) wasForcedSince(f *history.Fact) bool {
+	return v.leader != nil && slices.ContainsFunc(history.Between(v.FactsBy[v.leader.Index], f.At, history.Forever), (*history.Fact).IsForcedStart)
 }

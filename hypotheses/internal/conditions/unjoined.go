@@ -9,21 +9,24 @@ import (
 )
 
 // addUnjoinedVoters adds a condition for each missing peer that was made a voter of a running
-// group and has never answered.
+// group and has never answered. If other voters are missing too, they are the ones to start.
 func (v *view) addUnjoinedVoters() {
-	for _, c := range generic.Filter(v.open, func(c *condition) bool {
-		return c.CostsVote && c.Layer == "link" && c.peer != nil && !c.isStated() && c.counts()
-	}) {
-		hasAnswered := v.FirstConnectedAt[c.peer.Index] < history.Forever || len(v.KnewLeaderAt[c.peer.Index]) > 0 ||
+	var unjoined []*condition
+	for _, c := range generic.Filter(v.open, func(c *condition) bool { return c.CostsVote && c.Layer == "link" && c.peer != nil }) {
+		hasAnswered := c.isStated() || v.FirstConnectedAt[c.peer.Index] < history.Forever || len(v.KnewLeaderAt[c.peer.Index]) > 0 ||
 			slices.ContainsFunc(v.FactsAbout[c.peer.Index], history.WithSign(raftdiag.VoteGot, raftdiag.VoteDenied, raftdiag.VoteGranted, raftdiag.LeaderKnown))
-		if added := v.findAddition(c.node, c.peer); added != nil && !hasAnswered {
+		if hasAnswered {
+			return
+		}
+		if added := v.findAddition(c.node, c.peer); added != nil && c.counts() {
 			d := v.derive("never-joined", c.node, added)
 			d.peer, d.peerName, d.last = c.peer, c.peerName, c.last
-			if !slices.ContainsFunc(v.open, func(o *condition) bool { return o.key == d.key }) {
-				v.open = append(v.open, d)
+			if !slices.ContainsFunc(unjoined, func(o *condition) bool { return o.key == d.key }) {
+				unjoined = append(unjoined, d)
 			}
 		}
 	}
+	v.open = append(v.open, unjoined...)
 }
 
 // findAddition returns the line in which a node first lists a peer as a voter, if it knew a leader

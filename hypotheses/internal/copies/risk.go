@@ -47,8 +47,11 @@ func (s *Set) findReset() *Risk {
 		return s.h.IsConnectedSince(n.member, x.start.At) || s.h.KnowsLeaderSince(n.member, x.start.At)
 	}
 	holders := s.filter(func(n *node) bool {
-		if n.member == nil || !n.isVoter || n.reset != nil || n.emptyStart != nil && n.emptyStart.At > x.before.At || n.formerCluster != "" && n.ClusterID != first.ClusterID {
+		if n.member == nil || !n.isVoter || n.reset != nil || n.formerCluster != "" && n.ClusterID != first.ClusterID {
 			return false
+		}
+		if n.emptyStart != nil && n.emptyStart.At > x.before.At && !s.hasKnownLeaderBetween(n.member, n.emptyStart, x.start.Seq) {
+			return false // it has had no part in the old cluster since it was empty
 		}
 		return n.member.FirstLineAt() < x.start.At || !hasRejoined(n) // a log that begins later does not show what it started with
 	})
@@ -212,7 +215,7 @@ func (s *Set) findOtherCluster(isMismatch bool) *Risk {
 // other voters, a leader would send the entries again.
 func (s *Set) findCutLog() *Risk {
 	cut := s.filter(func(n *node) bool { return n.isCutShort && !n.Forced })
-	if len(cut) != 1 || !s.hasOneVoter() {
+	if len(cut) != 1 || !s.hasOneVoter() || len(s.filter(func(n *node) bool { return n.LastIndex != nil || n.ClusterID != "" })) > 1 {
 		return nil
 	}
 	n := cut[0]

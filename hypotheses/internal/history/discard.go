@@ -105,3 +105,22 @@ func (e *Evidence) dropStaleProbes() {
 		return false
 	})
 }
+
+// dropEarlyPublishes drops a first write that times out when its node already knows a leader, if the
+// node serves right after it. The write was sent before there was a leader.
+func (e *Evidence) dropEarlyPublishes() {
+	isLed, failed, early := map[*Member]bool{}, map[*Member]*Fact{}, map[*Fact]bool{}
+	for _, f := range e.Facts {
+		switch {
+		case f.Sign == raftdiag.RequestFailed && f.What() == "publish":
+			if failed[f.By] = nil; isLed[f.By] && f.Times == 1 {
+				failed[f.By] = f
+			}
+		case f.Sign == raftdiag.Serving:
+			early[failed[f.By]] = true
+		case f.Sign == raftdiag.StartedUp || f.View != NoView:
+			isLed[f.By], failed[f.By] = f.View == Leads || f.View == KnowsLeader, nil
+		}
+	}
+	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool { return early[f] })
+}

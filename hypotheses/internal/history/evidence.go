@@ -71,6 +71,9 @@ func GatherEvidence(speakers []*timeline.Speaker, o check.Options) *Evidence {
 			switch {
 			case s.Time != raftdiag.NoStamp:
 				now = s.Until
+			case now != raftdiag.NoStamp && k > 0 && sp.Seen[k-1].Pos.Source == s.Pos.Source && sp.Seen[k-1].Pos.Line > s.Pos.Line:
+				f.At = findTimeAbove(sp.Seen[:k], s.Pos, now)
+				f.End = f.At
 			case now != raftdiag.NoStamp:
 				f.At = bannerTime(sp.Seen[k:], now)
 				f.End, now = f.At, f.At
@@ -114,8 +117,20 @@ func GatherEvidence(speakers []*timeline.Speaker, o check.Options) *Evidence {
 	e.dropUnknownCallers()
 	e.dropEarlyJoins()
 	e.dropStaleProbes()
+	e.dropEarlyPublishes()
 	e.sortFacts()
 	return e
+}
+
+// findTimeAbove returns the time of the last line above a position, or else a default. The parser
+// reports a panic only once it knows whose it is, which may be after the next start.
+func findTimeAbove(seen []timeline.Sighting, at raftdiag.Position, otherwise raftdiag.Stamp) raftdiag.Stamp {
+	for i := len(seen) - 1; i >= 0; i-- {
+		if s := &seen[i]; s.Time != raftdiag.NoStamp && (s.Pos.Source != at.Source || s.Pos.Line < at.Line) {
+			return s.Time
+		}
+	}
+	return otherwise
 }
 
 // bannerTime returns the time of the first of some lines, which has no stamp. A process prints that it

@@ -45,7 +45,7 @@ func (h *History) countVoters() {
 			}
 		}
 		list, size := h.ListedVoters(f)
-		if size > 0 {
+		if l := h.Groups[f.Group]; size > 0 && (l == nil || size >= l.size || !h.isUnfinishedReplay(f)) {
 			l := h.ensureGroup(f.Group)
 			l.voters, l.size, l.hasVoterList, later, asked = list, size, true, nil, nil
 		}
@@ -64,6 +64,17 @@ func (h *History) countVoters() {
 		}
 		all.size = len(all.voters)
 	}
+}
+
+// isUnfinishedReplay reports whether a list of members comes from a start after which its node never
+// knows a leader. A node replays its old lists first, and a damaged log ends before the newest.
+func (h *History) isUnfinishedReplay(f *Fact) bool {
+	runs := Between(h.Runs[f.By.Index], -Forever, f.At)
+	if len(runs) == 0 || !f.Has(raftdiag.HasConfig) {
+		return false
+	}
+	start := runs[len(runs)-1].At
+	return !h.KnowsLeaderSince(f.By, start) && !slices.ContainsFunc(Between(h.FactsBy[f.By.Index], start, f.At), (*Fact).IsForcedStart)
 }
 
 // isOutdatedBy reports whether a node that the list lacks asks another such node for its vote. A
