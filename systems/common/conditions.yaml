@@ -819,6 +819,15 @@ cannot-register:
   certainty: possible
   says: "{Node} has started and cannot commit its first write, so it serves no client."
   step: *check-voters
+start-waits:
+  layer: request
+  effect: blocked
+  rank: 8
+  needs: 10
+  every: 30
+  until: [leader, ready, started]
+  says: "The start of {node} waits for its Raft server or for other members."
+  step: {says: "Read the lines of the Raft server on {node}, and check that a majority of the members has been started."}
 commits-wait:
   layer: request
   effect: blocked

@@ -543,15 +543,17 @@ dialects:
         samples:
           - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"v2discovery/discovery.go:383","msg":"found all needed peers from discovery server","discovery-url":"http://10.0.0.2:2380"}', means: 'symptom Symptom:noise'}
       - text: 'found peers from discovery server; waiting for more'
-        sign: noise
+        sign: request_failed
+        raises: start-waits
         source: server/etcdserver/api/v2discovery/discovery.go v3.6.14
         samples:
-          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"v2discovery/discovery.go:356","msg":"found peers from discovery server; waiting for more","discovery-url":"http://10.0.0.2:2380"}', means: 'symptom Symptom:noise'}
+          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"v2discovery/discovery.go:356","msg":"found peers from discovery server; waiting for more","discovery-url":"http://10.0.0.2:2380"}', means: 'symptom Symptom:request_failed Condition:start-waits'}
       - text: waiting for peers from discovery service
-        sign: noise
+        sign: request_failed
+        raises: start-waits
         source: server/etcdserver/api/v3discovery/discovery.go v3.6.14
         samples:
-          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"v3discovery/discovery.go:372","msg":"waiting for peers from discovery service"}', means: 'symptom Symptom:noise'}
+          - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"v3discovery/discovery.go:372","msg":"waiting for peers from discovery service"}', means: 'symptom Symptom:request_failed Condition:start-waits'}
       - text: failed to get cluster response
         sign: link_down
         what: members
@@ -6049,7 +6051,8 @@ dialects:
         raises: etcd/corruption-alarm
         unverified: true
       - text: Waiting for etcd server to become available
-        sign: noise
+        sign: request_failed
+        raises: start-waits
         unverified: true
 
       # kubeadm, when it adds a machine to the control plane.

@@ -590,10 +590,11 @@ dialects:
           - line: '2026-12-26 01:27:06.601950+00:00 [info] <0.318.0> Waiting for Mnesia tables for 30000 ms, 9 retries left'
             means: 'symptom Symptom:noise'
       - text: 'Error while waiting for Mnesia tables: {}'
-        sign: noise
+        sign: request_failed
+        raises: start-waits
         note: The node could not load its tables yet, and tries again. If it gives up, its boot fails.
         source: deps/rabbit/src/rabbit_mnesia.erl v4.3.5
-        samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Error while waiting for Mnesia tables: {error,timeout}', means: 'symptom Symptom:noise'}]
+        samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Error while waiting for Mnesia tables: {error,timeout}', means: 'symptom Symptom:request_failed Condition:start-waits'}]
       # Ra: the log on disk. All quorum queues of a node share one WAL and one segment writer.
       - text: '{server}: ra_log:init/1 cannot complete as wal process is down.'
         sign: storage_broken
