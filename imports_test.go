@@ -29,7 +29,7 @@ var imports = map[string][]string{
 	"picture":      {".", "report", "internal/answer", "internal/shell"},
 	"export":       {".", "report", "picture"},
 	"diff":         {"."},
-	"digest":       {".", "parser", "report", "internal/moment", "internal/phrase"},
+	"digest":       {".", "parser", "report", "internal/logpath", "internal/moment", "internal/phrase"},
 	"diagnose":     {".", "systems", "parser", "timeline", "hypotheses", "report", "picture", "internal/answer"},
 	"steps":        {".", "parser", "timeline", "picture", "diagnose"},
 	"watch":        {".", "intake", "parser", "diagnose", "report", "picture", "internal/answer"},

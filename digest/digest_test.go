@@ -72,6 +72,9 @@ func TestPage(t *testing.T) {
 		"errors with other words are other kinds": {files: map[string]string{"a.log": logOf(func(i int) string {
 			return fmt.Sprintf(`{"level":"warn","msg":"call failed","user":"%c","error":"%s"}`, 'a'+i%26, []string{"reset", "refused"}[i%2])
 		})}, want: []string{"error=reset", "error=refused", "Shown: 2 of 2 kinds"}},
+		"a dump of a cluster shows its servers": {files: map[string]string{"dump.txt": "==== START logs for container app of pod shop/web-1 ====\n" + ticks +
+			"==== START logs for container vault of pod db/vault-0 ====\nbanner\n2025-03-04T10:00:00.000Z [INFO]  storage.raft: entering candidate state: term=2\n==== END logs for container vault of pod db/vault-0 ====\n"},
+			want: []string{"vault-0: 2 lines"}, not: []string{"tick", "END"}},
 		"no times": {files: map[string]string{"a.log": "opened file 1\nopened file 2\n"}, want: []string{"without times", "2x line 1-2"}},
 		"a window": {files: map[string]string{"a.log": ticks}, options: digest.Options{Since: "1m", Until: "10:09:29"},
 			want: []string{"a 31x 10:08:59.0-10:09:29.0", "569 lines outside of the time"}},

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/raftdiag/raftdiag/internal/logpath"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -56,11 +57,14 @@ func (p *page) nameNodes() {
 		if n.name = cmp.Or(n.writer, file); n.name == "-" {
 			n.name = "stdin"
 		}
+		if namespace, _ := logpath.Container("", n.writer); namespace != "" {
+			n.name = strings.Split(n.writer, "/")[1] // the pod
+		}
 		uses[n.name]++
 	}
 	for _, n := range p.nodes {
 		if uses[n.name] > 1 && n.writer != "" {
-			n.name += ":" + strings.TrimPrefix(n.log, p.dir)
+			n.name = n.writer + ":" + strings.TrimPrefix(n.log, p.dir)
 		}
 		n.name = shorten(n.name, 2*maxValueShown)
 	}

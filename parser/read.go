@@ -69,6 +69,7 @@ type Result struct {
 	formats  *Described
 	zeros    map[string]bool // stems of names whose numbers begin with 0
 
+	hasServer   bool // some log proves to be that of a Raft server
 	hasExactLog bool // exact rules read the Raft lines of some source
 }
 

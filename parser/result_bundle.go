@@ -155,6 +155,7 @@ func (r *Result) isPassedOver(s *source, known servers) bool {
 // archive without any Raft line leaves one row.
 func (r *Result) passOver(all []*source, cancelled bool) []*source {
 	known := r.findServers(all)
+	r.hasServer = known.exist()
 	r.markBystanders(all, known)
 	var kept []*source
 	logs, passed, lines := map[*archive]int64{}, map[*archive]int64{}, map[*archive]int64{} // nil: of no archive

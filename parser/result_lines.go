@@ -9,6 +9,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/logpath"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
@@ -44,7 +45,7 @@ func (r *Result) End() raftdiag.Stamp {
 
 // Lines reads the logs again and calls each for every line that is not empty: log after log,
 // rotated files oldest first. The line is valid until each returns. It ends early with ctx.
-// Containers that are bystanders are left out.
+// Beside a server, other containers are left out.
 func (r *Result) Lines(ctx context.Context, each func(*Line)) {
 	for _, st := range streams(slices.DeleteFunc(slices.Clone(r.all), (*source).isBinary)) {
 		for _, s := range st.sources {
@@ -53,14 +54,13 @@ func (r *Result) Lines(ctx context.Context, each func(*Line)) {
 				s.in = &spooled{bufio.NewReader(in), in}
 			}
 		}
-		l := lineReader{p: r.formats.reader(), line: Line{Log: st.name}, each: each, bystanders: map[string]bool{}}
+		l := lineReader{p: r.formats.reader(), line: Line{Log: st.name}, each: each, bystanders: map[string]bool{}, hasServer: r.hasServer}
 		if res := r.streams[st.sources[0]]; res != nil {
 			l.calendar = res.calendar
 			l.calendar.Rewind()
 			for name, w := range res.writers {
-				if _, container := logpath.Container(st.name, name); w.isBystander && container != "" {
-					l.bystanders[name] = true
-				}
+				_, container := logpath.Container(st.name, name)
+				l.bystanders[name] = r.hasServer && w.isBystander && (container != "" || !res.hasOnlyBystanders())
 			}
 		}
 		feed := &blockReader{ctx: ctx, st: st, o: &Options{}, total: &progress{}, size: defaultBlock, res: r}
@@ -77,6 +77,7 @@ type lineReader struct {
 	calendar   stamp.Calendar
 	line       Line
 	src        *source
+	hasServer  bool
 	bystanders map[string]bool // by writer
 	number     int64           // of the newest line in src
 	heading    string          // the node that the newest heading names
@@ -123,7 +124,10 @@ func (l *lineReader) readLine(text []byte, number int64) {
 	got, e := p.readLine(text, &it), &it.ev
 	p.extra = p.extra[:0]
 	if it.role == fileHead {
-		l.heading = e.Writer
+		l.heading, out.Writer = e.Writer, e.Writer
+		return
+	}
+	if ascii.HasPrefix(text, "==== END logs for container ") {
 		return
 	}
 	rec := p.openRecord(text)
@@ -139,7 +143,7 @@ func (l *lineReader) readLine(text []byte, number int64) {
 	if named := cmp.Or(e.Writer, rec.writer); named != "" || out.HasStamp || out.Time == raftdiag.NoStamp || number == 1 {
 		out.Writer = cmp.Or(named, l.heading, l.src.label, l.src.writerName)
 	}
-	if l.bystanders[out.Writer] {
+	if isBystander, isKnown := l.bystanders[out.Writer]; isBystander || !isKnown && l.src.hasBystanders && l.hasServer {
 		return
 	}
 	if isRow := it.role == progressRow || it.role == messageRow || it.role == entryRow; !isRow || e.Group != "" {

@@ -83,7 +83,7 @@ func (p *process) read(f *Fact) {
 	case p.stop == nil:
 	case p.serving != nil && (f.At-p.serving.At > p.Timeouts(Missed) || f.Sign == raftdiag.ShuttingDown || starts):
 		p.endStopAtServing()
-	case f.View != NoView && f.View != Yields && f.At-p.stop.At > p.Timeouts(Retried) && !p.StartsAgain(p.m, p.stop.At-1) && p.HasStamps && !p.startsSoon(f):
+	case p.showsRunning(f) && f.At-p.stop.At > p.Timeouts(Retried) && !p.StartsAgain(p.m, p.stop.At-1) && p.HasStamps && !p.startsSoon(f):
 		p.endStop(f.At) // it runs, although the line of its start is missing
 	case f.View == Leaderless || IsFatal[f.Sign]:
 		p.serving = nil
@@ -113,6 +113,12 @@ func (p *process) read(f *Fact) {
 	if led {
 		p.ledAt = f.At
 	}
+}
+
+// showsRunning reports whether a line after a stop is that of a process at work. One that stops may
+// finish its requests for a while.
+func (p *process) showsRunning(f *Fact) bool {
+	return f.View != NoView && f.View != Yields || f.HasSign(raftdiag.RequestSlow, raftdiag.ReadSlow) && f.At-p.stop.At > p.Timeouts(10*Retried)
 }
 
 // findFirstServing returns when the first run began to serve, or 0.
