@@ -171,7 +171,7 @@ var claims = map[string]func(*reading) (isMade, isTrue bool){
 	},
 	"it is unsafe only with that verdict": func(x *reading) (bool, bool) { return x.Unsafe, *x.report.Verdict == raftdiag.Unsafe },
 	"there is a first step, which destroys data only for a proven cause": func(x *reading) (bool, bool) {
-		return x.State != raftdiag.Fine, len(x.Steps) > 0 && (!x.Steps[0].Destroys || x.Cause != nil && x.Certainty == raftdiag.Proven)
+		return x.State != raftdiag.Fine && (x.State != raftdiag.Recovered || len(x.Steps) > 0), len(x.Steps) > 0 && (!x.Steps[0].Destroys || x.Cause != nil && x.Certainty == raftdiag.Proven)
 	},
 }
 

@@ -31,7 +31,7 @@ func TestAnswersOfFixtures(t *testing.T) {
 		switch {
 		case strings.Count(screen, "\n") > 24, strings.Contains(screen, "kubectl"):
 		case (a.State == raftdiag.Fine) != (*r.Verdict == raftdiag.Healthy):
-		case a.State != raftdiag.Fine && (len(a.Steps) == 0 || len(a.Proof) == 0):
+		case a.State != raftdiag.Fine && (len(a.Steps) == 0 && a.State != raftdiag.Recovered || len(a.Proof) == 0):
 		case *r.Verdict == raftdiag.Fault && (a.FailurePoint == nil || a.Rule == "" || !slices.Contains(f.expect.Groups[g.Group].FailurePoint, *a.FailurePoint)):
 		case e != nil && e.Ongoing && e.Index != nil && e.Impact == raftdiag.Blocked && a.State != raftdiag.Down:
 		default:

@@ -47,7 +47,7 @@ answer() {
 	code=$?
 	sed -n -E -e '/^http_code=/d' -e "$lines" "$part"
 	[ "$code" != 143 ] || echo "no answer within $limit s" | tee -a "$part"
-	why=$(sed -e '/^http_code=/d' -e '/^$/d' "$part" | tail -n 1 | cut -c 1-200)
+	why=$(sed -e '/^http_code=/d' -e '/^$/d' -e '/^null$/d' "$part" | tail -n 1 | cut -c 1-200)
 	http=$(sed -n 's/^http_code=//p' "$part")
 	case $http in
 	'' | 000 | 2?? | 503) ;; # with 503 a node answers that it is not healthy

@@ -65,7 +65,9 @@ func New(h *history.History, group string, o check.Options) *Set {
 			if l := h.Groups[group]; l == nil || !l.IsMixed || namesCluster(h.FactsBy[m.Index]) { // else the lines may be of several groups
 				s.readLog(n)
 			}
-			s.nodes = append(s.nodes, n)
+			if isVoter || n.From != nil || n.ClusterID != "" || len(m.Aliases) > 0 { // else it may be a client
+				s.nodes = append(s.nodes, n)
+			}
 		}
 	}
 	return s

@@ -41,6 +41,7 @@ func (e *Evidence) Timeouts(n float64) raftdiag.Stamp {
 // GatherEvidence puts the lines of all logs into one order.
 func GatherEvidence(speakers []*timeline.Speaker, o check.Options) *Evidence {
 	e := &Evidence{Options: o, ByAlias: map[string]*Member{}}
+	speakers = dropFailedClients(speakers)
 	e.Members, e.Duplicates = IdentifyMembers(speakers)
 	whose := map[*timeline.Sighting]*Member{}
 	for _, m := range e.Members {
@@ -168,6 +169,17 @@ func isClient(sp *timeline.Speaker) bool {
 		}
 	}
 	return asks
+}
+
+// dropFailedClients leaves out the clients that only say that they cannot connect, if a server's log is
+// there. Such lines of etcdctl stand among status outputs, and are no node's.
+func dropFailedClients(speakers []*timeline.Speaker) []*timeline.Speaker {
+	if !slices.ContainsFunc(speakers, func(sp *timeline.Speaker) bool { return len(sp.Seen) > 0 && !isClient(sp) }) {
+		return speakers
+	}
+	return slices.DeleteFunc(slices.Clone(speakers), func(sp *timeline.Speaker) bool {
+		return isClient(sp) && !slices.ContainsFunc(sp.Seen, func(s timeline.Sighting) bool { return s.Symptom != nil && s.Symptom.What == raftdiag.ClientRequest })
+	})
 }
 
 func isOfClient(what string) bool {
