@@ -54,11 +54,8 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 			return
 		}
 	}
-	var q *raftdiag.Question
-	if found.State != raftdiag.Recovered { // what is over, the nodes do not show
-		q = &raftdiag.Question{Logs: askForLogs(g, system)}
-		a.addCommand(q, g, system, []string{name, nearestCauses[name]}, []string{"no-leader", "no-quorum"})
-	}
+	q := &raftdiag.Question{Logs: askForLogs(g, system)}
+	a.addCommand(q, g, system, []string{name, nearestCauses[name]}, []string{"no-leader", "no-quorum"})
 	answer.AddAdvice(found, g, list, q)
 }
 

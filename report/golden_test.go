@@ -143,7 +143,10 @@ func TestBriefFits(t *testing.T) {
 			if r.Answer == nil || r.Answer.State == raftdiag.Fine {
 				continue
 			}
-			want := []string{"\ndo first ", "--full"}
+			want := []string{"--full"}
+			if r.Answer.State != raftdiag.Recovered {
+				want = append(want, "\ndo first ")
+			}
 			if r.Answer.Since != nil {
 				want = append(want, "\nsince ")
 			}

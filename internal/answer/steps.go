@@ -202,8 +202,6 @@ func readingStep(a *raftdiag.Answer, g *raftdiag.Group) raftdiag.AnswerStep {
 	switch steps := probeSteps(g.ToDecide); {
 	case g.Test != "":
 		key = "read-test"
-	case a.State == raftdiag.Recovered:
-		key = "read-recovered"
 	case len(steps) > 0:
 		return steps[0]
 	case len(a.Proof) > 0:

@@ -18,7 +18,6 @@ since: 2025-10-20 12:00:36 UTC, for 3.2 s.
 proof: etcd0.log:97: grpc service status changed
 proof: etcd1.log:87: lost TCP streaming connection with remote peer: unexpected EOF
 proof: etcd2.log:87: lost TCP streaming connection with remote peer: unexpected EOF
-do first: Nothing needs repair now. Read the lines before the quoted ones to learn why it happened.
 harmless: &#34;apply request took too long&#34; (1 time): one slow request, of which no leader was lost. It counts if it comes many times a minute, or takes over a second.</failure>
     </testcase>
     <testcase classname="raftdiag.group without a name" name="H1 no-broadcast" time="0">

@@ -67,7 +67,7 @@ func (r *logReader) read(f *history.Fact) {
 	case f.HasSign(raftdiag.VoteGranted, raftdiag.VoteRefused) && f.Has(raftdiag.HasLast) && f.Last > 0:
 		r.setLast(f, f.Last, nil)
 	}
-	if !knowsLeader(f) || !f.Has(raftdiag.HasTerm) {
+	if !knowsLeader(f) || !f.Has(raftdiag.HasTerm) || !f.HasSign(raftdiag.LeaderKnown, raftdiag.RoleTaken) {
 		return
 	}
 	if x := r.reset; x != nil && x.reusedTerm == nil && f.Term <= x.before.Term {

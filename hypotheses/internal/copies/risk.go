@@ -35,14 +35,11 @@ func (s *Set) FindRisk(isMismatch bool) *Risk {
 // another voter may still have the old data.
 func (s *Set) findReset() *Risk {
 	reset := s.filter(func(n *node) bool { return n.reset != nil && n.reset.reusedTerm != nil && n.isVoter })
-	if len(reset) == 0 || !s.h.IsAligned {
+	if !slices.ContainsFunc(reset, func(n *node) bool { return n.reset.isOtherElection() }) || !s.h.IsAligned {
 		return nil
 	}
 	first := slices.MinFunc(reset, func(a, b *node) int { return cmp.Compare(a.reset.start.Seq, b.reset.start.Seq) })
 	x := first.reset
-	if x.reusedTerm.Term == x.before.Term && len(reset) == 1 && x.reusedTerm.About == x.before.About && x.before.About != first.member {
-		return nil // it follows its old leader again
-	}
 	hasRejoined := func(n *node) bool {
 		return s.h.IsConnectedSince(n.member, x.start.At) || s.h.KnowsLeaderSince(n.member, x.start.At)
 	}
@@ -81,6 +78,13 @@ func (s *Set) findReset() *Risk {
 	r.Then = []string{fmt.Sprintf("Do not start %s beside %s: the members would differ for good. Stop %[2]s, and check whether %s old data is only not mounted. If it is gone, rebuild the cluster from %[1]s.",
 		name(holders...), name(reset...), verb(reset, "its", "their"))}
 	return r
+}
+
+// isOtherElection reports whether the leader after the start was elected anew. A node that only
+// follows its old leader again has lost nothing that the others lack.
+func (x *reset) isOtherElection() bool {
+	now, before := x.reusedTerm, x.before
+	return now.Term < before.Term || now.View == history.Leads || before.View == history.Leads || now.About != before.About
 }
 
 // findForce finds a node that was forced to form a cluster while others held more.

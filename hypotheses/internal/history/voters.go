@@ -24,6 +24,9 @@ func (h *History) countVoters() {
 		}
 		if f.About != nil && f.Group == "" && (f.Sign == raftdiag.VoteAsked || f.Sign == raftdiag.LinkDown && f.What() == "vote") {
 			asked = append(asked, f)
+			for _, w := range slices.Concat(f.By.Aliases, f.About.Aliases) {
+				delete(learners, w) // only voters ask and are asked
+			}
 		}
 		if f.Symptom != nil {
 			for _, x := range f.Symptom.Members {
