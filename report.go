@@ -101,6 +101,9 @@ type Input struct {
 	System        System  `json:"system" schema:"optional"`
 	Missed        int64   `json:"missed" schema:"optional"` // of its first lines, those about Raft that were not understood; counted where few were
 
+	// IsPassedOver says that it is a file of another program, beside the logs of servers. Such rows come last.
+	IsPassedOver bool `json:"passed_over,omitempty"`
+
 	// WithoutRaft is set if nothing was read, and the log is of a known program that has no Raft.
 	WithoutRaft *WithoutRaft `json:"without_raft,omitempty"`
 }

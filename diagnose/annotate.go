@@ -34,7 +34,7 @@ func (l *Logs) findUnknownError(inputs []raftdiag.Input, formats *parser.Describ
 	var found *raftdiag.ErrorLine
 	for _, in := range inputs {
 		errors := l.UnknownErrors(in.Source)
-		if errors.Lines == 0 {
+		if errors.Lines == 0 || in.IsPassedOver {
 			continue
 		}
 		last := raftdiag.Quote{Source: in.Source, Line: errors.Last}

@@ -169,7 +169,7 @@ func (l *Logs) judging(o Options) hypotheses.Options {
 
 // named adds the inputs and notes to a report, and makes its verdicts fit its answers.
 func (l *Logs) named(r *raftdiag.Report) *raftdiag.Report {
-	r.Inputs = append(r.Inputs, l.Inputs...)
+	r.Inputs = append(append(r.Inputs, l.Inputs...), l.PassedOver...)
 	nameWriters(r)
 	r.Notes = append(r.Notes, l.Notes...)
 	removeZones(r)

@@ -52,6 +52,8 @@ type Options struct {
 // A Result is what was read, beside the events.
 type Result struct {
 	Inputs []raftdiag.Input
+	// PassedOver are the files of other programs beside the logs of servers, but for those within archives.
+	PassedOver []raftdiag.Input
 	// Notes say what could not be attributed, which ranges of time do not
 	// overlap, and what to do about it.
 	Notes []string

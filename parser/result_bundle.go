@@ -125,8 +125,8 @@ func (r *Result) hasEvents(s *source) bool {
 	return res != nil && slices.ContainsFunc(res.st.sources, func(piece *source) bool { return piece.events > 0 })
 }
 
-// isPassedOver reports whether a source gets no row in the report. A log without events keeps its
-// row, with the reason, if it is named like a server's or speaks of Raft: a node's log may be missing.
+// isPassedOver reports whether a source is of another program. A log without events is listed
+// with the reason instead, if it is named like a server's or speaks of Raft: a node's log may be missing.
 func (r *Result) isPassedOver(s *source, known servers) bool {
 	switch res := r.streams[s]; {
 	case s.archive != nil:
@@ -163,6 +163,10 @@ func (r *Result) passOver(all []*source, cancelled bool) []*source {
 		if r.isPassedOver(s, known) {
 			passed[s.archive]++
 			lines[s.archive] += s.places()
+			if s.archive == nil {
+				why := fmt.Sprintf("read %s: passed over, since it is not the log of a Raft server", s.name)
+				r.PassedOver = append(r.PassedOver, raftdiag.Input{Source: s.name, Lines: s.places(), Error: &why, IsPassedOver: true})
+			}
 			continue
 		}
 		logs[s.archive]++

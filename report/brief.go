@@ -28,7 +28,7 @@ func Brief(w io.Writer, r *raftdiag.Report, o Options) error {
 	p := newPage(o)
 	p.width = max(p.width, 60) // narrower rows would take more lines than a screen has
 	p.measure = min(p.width, maxMeasure)
-	p.dir = commonDir(r.Inputs)
+	p.dir = commonDir(listLogs(r))
 	if h := headOf(r); h.answer == nil {
 		p.unread(r)
 	} else {

@@ -43,7 +43,7 @@ func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 			more += max(g.Alike, 1)
 			continue
 		}
-		annotateAnswer(&b, h.of(g), commonDir(r.Inputs), o)
+		annotateAnswer(&b, h.of(g), commonDir(listLogs(r)), o)
 	}
 	if more > 0 {
 		annotate(&b, "warning", "", 0, "Raft: more findings", phrase.Count(more)+" more groups have findings; the report lists them.")

@@ -627,8 +627,7 @@ func (d *document) nodes(g *raftdiag.Group, h string) {
 }
 
 func (d *document) inputs(r *raftdiag.Report) {
-	if len(r.Inputs) > 0 {
-		list := slices.Clone(r.Inputs)
+	if list := listLogs(r); len(list) > 0 {
 		if len(list) > maxInputs {
 			slices.SortStableFunc(list, func(a, b raftdiag.Input) int { return cmp.Compare(trouble(b), trouble(a)) })
 		}

@@ -362,6 +362,7 @@ var docs = map[string]string{
 	"Input.date_guessed": "its lines print no year, or no date",
 	"Input.incarnations": "runs of the process",
 	"Input.error":        "why nothing, or not all, was read; null if all went well",
+	"Input.passed_over":  "it is a file of another program beside the logs of servers, and is not judged",
 	"Input.without_raft": "set if nothing was read, and the log is of a known program without Raft",
 	"Input.missed":       "how many of its first 8192 lines speak of Raft and were not understood; counted only where fewer than a third of all lines were, else 0",
 	"Input.system":       "the system that wrote it, or the distribution that runs it (raftdiag explain systems); empty if unknown; more may join",

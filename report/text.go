@@ -26,7 +26,7 @@ const (
 func Text(w io.Writer, r *raftdiag.Report, o Options) error {
 	p := newPage(o)
 	groups := ranked(r)
-	p.alone, p.dir = len(groups) == 1, commonDir(r.Inputs)
+	p.alone, p.dir = len(groups) == 1, commonDir(listLogs(r))
 	switch {
 	case r.Verdict == nil:
 		p.nothingRead(r)
@@ -729,19 +729,24 @@ func (p *page) notes(list []string) {
 	}
 }
 
+// listLogs returns the inputs without the files of other programs, which a note counts.
+func listLogs(r *raftdiag.Report) []raftdiag.Input {
+	return slices.DeleteFunc(slices.Clone(r.Inputs), func(in raftdiag.Input) bool { return in.IsPassedOver })
+}
+
 // inputs writes what was read, those with errors first.
 func (p *page) inputs(r *raftdiag.Report) {
-	if len(r.Inputs) == 0 {
+	list := listLogs(r)
+	if len(list) == 0 {
 		return
 	}
-	title := phrase.Count(len(r.Inputs)) + plural(len(r.Inputs), " input", " inputs")
+	title := phrase.Count(len(list)) + plural(len(list), " input", " inputs")
 	if p.dir == "" {
 		p.title(title)
 	} else {
 		p.blank()
 		p.emit([]span{say(strong, title), say(normal, " in "), say(place, p.show(p.dir))}) // whole, to be copied
 	}
-	list := slices.Clone(r.Inputs)
 	if len(list) > maxInputs {
 		slices.SortStableFunc(list, func(a, b raftdiag.Input) int { return cmp.Compare(trouble(b), trouble(a)) })
 	}

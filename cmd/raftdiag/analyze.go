@@ -306,7 +306,7 @@ func warn(w io.Writer, inputs []raftdiag.Input, notes []string) {
 	const most = 3
 	bad := 0
 	for _, in := range inputs {
-		if in.Error == nil {
+		if in.Error == nil || in.IsPassedOver {
 			continue
 		}
 		if bad++; bad <= most {
