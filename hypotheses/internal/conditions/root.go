@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -46,7 +47,8 @@ func (v *view) findRoot(c *condition, among []*condition) *condition {
 	var causes []*condition
 	for _, o := range among {
 		if v.explains(o, c) {
-			causes = append(causes, v.findRoot(o, among))
+			// Two conditions of one line can explain each other, so the chain must not come back to c.
+			causes = append(causes, v.findRoot(o, generic.Filter(among, func(x *condition) bool { return x != c })))
 		}
 	}
 	if len(causes) == 0 {
@@ -56,7 +58,7 @@ func (v *view) findRoot(c *condition, among []*condition) *condition {
 }
 
 // explains reports whether one condition accounts for another. A cause lies in a deeper
-// layer than its effect, or tells more in the same layer, so no chain of them is a cycle.
+// layer than its effect, or tells more in the same layer.
 func (v *view) explains(cause, effect *condition) bool {
 	if effect.name == "exited" && cause.name != "exited" && cause.last == effect.last && cause.EndsProcess && cause.rank() >= effect.rank() {
 		return true // one line says both

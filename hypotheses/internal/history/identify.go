@@ -162,7 +162,9 @@ func IdentifyMembers(speakers []*timeline.Speaker) (list []*Member, doubles []Du
 		}
 		m.Name = m.ChooseName()
 	}
-	slices.SortFunc(list, func(a, b *Member) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortStableFunc(list, func(a, b *Member) int {
+		return cmp.Or(strings.Compare(a.Name, b.Name), slices.Compare(a.Aliases, b.Aliases))
+	})
 	for i, m := range list {
 		m.Index = i
 	}
