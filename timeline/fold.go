@@ -2,7 +2,6 @@ package timeline
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -10,18 +9,23 @@ import (
 
 // condense makes room for further sightings without losing what was seen: it
 // folds repeats that are further and further apart, until half of the sightings
-// are gone. Only neighbours are folded, that is, sightings between which the log
-// says nothing else of the same subject: a link that comes and goes keeps its
-// changes, and so does a node that finds a leader and loses it. If a log repeats
-// little, more sightings are kept, up to mostSeen; beyond that terms and indexes
-// are no longer told apart, and at last the oldest quarter is given up.
+// are gone. A run ends where the log tells of a change in its subject: a link that
+// comes and goes keeps its changes, and so does a node that finds a leader and loses
+// it. If that is not enough, campaigns without a winner are folded whatever their terms,
+// except for the newest. If a log repeats little, more sightings are kept, up to mostSeen;
+// beyond that no terms and indexes are told apart, and at last the oldest quarter is given up.
 func (sp *openSpeaker) condense() {
 	const day = raftdiag.Stamp(24 * 3600e9)
 	sp.folded = true
-	sp.foldRepeats(sp.fold, false)
+	sp.foldRepeats(sp.fold, nil)
 	for len(sp.Seen) > sp.full/2 && sp.fold < day {
-		sp.fold *= 16
-		sp.foldRepeats(sp.fold, false)
+		if sp.fold > runGap && sp.full >= manySeen {
+			sp.foldRepeats(sp.fold, isOngoing)
+		}
+		if len(sp.Seen) > sp.full/2 {
+			sp.fold *= 16
+			sp.foldRepeats(sp.fold, nil)
+		}
 	}
 	if len(sp.Seen) <= sp.full*3/4 {
 		return
@@ -30,7 +34,7 @@ func (sp *openSpeaker) condense() {
 		sp.full *= 2
 		return
 	}
-	sp.foldRepeats(day, true)
+	sp.foldRepeats(day, func(*raftdiag.Event) bool { return true })
 	if n := len(sp.Seen); n > mostSeen*3/4 {
 		sp.Dropped += n / 4
 		sp.Seen = slices.Delete(sp.Seen, 0, n/4)
@@ -38,29 +42,78 @@ func (sp *openSpeaker) condense() {
 	}
 }
 
-// foldRepeats joins neighbours that say the same and are at most gap apart. With
-// coarse, terms and indexes may differ.
-func (sp *openSpeaker) foldRepeats(gap raftdiag.Stamp, coarse bool) {
-	newest := sp.runs // in kept
-	clear(newest)
+// foldRepeats joins sightings that say the same and are at most gap apart. Terms and indexes
+// may differ in those for which isCoarse, if there is one, is true, except for the newest.
+func (sp *openSpeaker) foldRepeats(gap raftdiag.Stamp, isCoarse func(*raftdiag.Event) bool) {
+	clear(sp.runs)
 	kept := sp.Seen[:0]
 	for i := range sp.Seen {
 		s := &sp.Seen[i]
 		if s.Symptom == nil {
-			clear(newest) // a start, an end or a change of members
-			kept = append(kept, *s)
+			clear(sp.runs) // a start, an end or a change of members
+		} else if run := sp.runs.find(kept, &s.Event, isCoarse != nil && i < len(sp.Seen)-exactSeen && isCoarse(&s.Event)); run != nil && run.near(s, gap) {
+			run.extend(s.Until, s.LastPos, s.Times, s.Duration)
 			continue
+		} else {
+			sp.runs.begin(kept, &s.Event)
 		}
-		about := subjectOf(&s.Event)
-		if at, ok := newest[about]; ok && kept[at].repeats(&s.Event, coarse) && kept[at].near(s, gap) {
-			kept[at].extend(s.Until, s.LastPos, s.Times, s.Duration)
-			continue
-		}
-		newest[about] = len(kept)
 		kept = append(kept, *s)
 	}
 	clear(sp.Seen[len(kept):])
 	sp.Seen = kept
+}
+
+// openRuns are, by subject, the places of the sightings that a repeat may extend. A lasting
+// fault has several: a server complains of a dead peer in a few sentences, in turn.
+type openRuns map[subject][]int
+
+// mostRuns is how many runs of one subject are open.
+const mostRuns = 32
+
+// find returns the open run among seen that e repeats, or nil.
+func (r openRuns) find(seen []Sighting, e *raftdiag.Event, coarse bool) *Sighting {
+	for _, at := range r[subjectOf(e)] {
+		if seen[at].repeats(e, coarse) {
+			return &seen[at]
+		}
+	}
+	return nil
+}
+
+// begin opens a run for e, which the caller appends to seen. It ends the runs of the subject,
+// unless they and e are different sentences about trouble that goes on.
+func (r openRuns) begin(seen []Sighting, e *raftdiag.Event) {
+	about := subjectOf(e)
+	open := slices.DeleteFunc(r[about], func(at int) bool {
+		return !isOngoing(e) || !isOngoing(&seen[at].Event) || seen[at].isSameSentence(e)
+	})
+	if len(open) == mostRuns {
+		open = slices.Delete(open, 0, 1)
+	}
+	r[about] = append(open, len(seen))
+}
+
+// ongoingSigns are the signs that a node repeats for as long as a fault lasts. None of them ends another.
+var ongoingSigns = [256]bool{
+	raftdiag.NamesPeer: true, raftdiag.NamesItself: true, raftdiag.UnknownError: true, raftdiag.RequestFailed: true,
+	raftdiag.LinkDown: true, raftdiag.ContactLost: true, raftdiag.SendDropped: true, raftdiag.PeerRefuses: true, raftdiag.PeerRefused: true,
+	raftdiag.LinkSlow: true, raftdiag.ClockSkew: true, raftdiag.HeartbeatLate: true, raftdiag.SnapshotSendFailed: true, raftdiag.AppendRefused: true,
+	raftdiag.DiskSlow: true, raftdiag.LoopSlow: true, raftdiag.Overload: true, raftdiag.StorageBroken: true, raftdiag.QuotaExceeded: true,
+	raftdiag.ApplyBehind: true, raftdiag.CommitStuck: true, raftdiag.JoinFailed: true, raftdiag.MembershipRefused: true,
+	raftdiag.CampaignBegun: true, raftdiag.CampaignBarred: true, raftdiag.NoLeaderKnown: true, raftdiag.VoteAsked: true,
+	raftdiag.VoteGranted: true, raftdiag.VoteRefused: true, raftdiag.VoteGot: true, raftdiag.VoteDenied: true, raftdiag.LowerTermIgnored: true,
+}
+
+// isOngoing reports whether a symptom tells of no change for the better in its subject.
+func isOngoing(e *raftdiag.Event) bool {
+	switch y := e.Symptom; y.Sign {
+	case raftdiag.RoleTaken:
+		return e.Role == raftdiag.Candidate || e.Role == raftdiag.PreCandidate
+	case raftdiag.NoiseLine:
+		return y.Condition == "" || y.Level >= raftdiag.Warn
+	default:
+		return ongoingSigns[y.Sign]
+	}
 }
 
 // A subject is what a symptom speaks of: a peer, or the node itself. Each routine
@@ -73,21 +126,27 @@ type subject struct {
 // subjectOf is the subject of e. Elections and leaders concern the node itself,
 // whichever peer the line names.
 func subjectOf(e *raftdiag.Event) subject {
-	if sign := e.Symptom.Sign; sign >= raftdiag.CampaignBegun && sign <= raftdiag.NoLeaderKnown {
-		return subject{group: e.Group}
-	}
-	if y := e.Symptom; routine[y.Sign] {
+	switch y := e.Symptom; {
+	case routine[y.Sign]:
 		return subject{e.Group, y.What, y.Sign}
+	case len(y.Peer) == 0 || y.Sign >= raftdiag.CampaignBegun && y.Sign <= raftdiag.NoLeaderKnown:
+		return subject{group: e.Group}
+	default:
+		return subject{group: e.Group, peer: y.Peer[0]}
 	}
-	return subject{group: e.Group, peer: strings.Join(e.Symptom.Peer, "\x00")}
+}
+
+// isSameSentence reports whether the symptom of e is that of s, apart from its error and its numbers.
+func (s *Sighting) isSameSentence(e *raftdiag.Event) bool {
+	a, b := s.Symptom, e.Symptom
+	return a.Sign == b.Sign && a.Way == b.Way && a.What == b.What && a.Condition == b.Condition && s.Role == e.Role && s.Group == e.Group &&
+		slices.Equal(a.Peer, b.Peer) && slices.Equal(a.Self, b.Self)
 }
 
 // repeats reports whether the symptom of e says what s says. With coarse, terms and
 // indexes may differ.
 func (s *Sighting) repeats(e *raftdiag.Event, coarse bool) bool {
-	a, b := s.Symptom, e.Symptom
-	return a.Sign == b.Sign && a.Trouble == b.Trouble && a.Way == b.Way && a.What == b.What && a.Condition == b.Condition && s.Role == e.Role && s.Group == e.Group &&
-		(coarse || routine[a.Sign] || s.Term == e.Term && s.Index == e.Index) && slices.Equal(a.Peer, b.Peer) && slices.Equal(a.Self, b.Self)
+	return s.Symptom.Trouble == e.Symptom.Trouble && (coarse || routine[s.Symptom.Sign] || s.Term == e.Term && s.Index == e.Index) && s.isSameSentence(e)
 }
 
 // near reports whether next is at most gap later.
@@ -111,19 +170,17 @@ func (sp *openSpeaker) extendsRun(e *raftdiag.Event) bool {
 	if !sp.folded && (len(sp.Seen) < someSeen || !routine[e.Symptom.Sign]) {
 		return false
 	}
-	about := subjectOf(e)
-	if at, ok := sp.runs[about]; ok && e.Time != raftdiag.NoStamp {
-		s := &sp.Seen[at]
+	if s := sp.runs.find(sp.Seen, e, false); s != nil && e.Time != raftdiag.NoStamp {
 		since := s.Time
 		if sp.folded {
 			since = s.Until
 		}
-		if e.Time >= s.Until && e.Time-since <= sp.fold && s.repeats(e, false) {
+		if e.Time >= s.Until && e.Time-since <= sp.fold {
 			s.extend(e.Time, e.Pos, 1, e.Duration)
 			return true
 		}
 	}
-	sp.runs[about] = len(sp.Seen)
+	sp.runs.begin(sp.Seen, e)
 	return false
 }
 

@@ -47,3 +47,31 @@ func TestLongLogKeepsChanges(t *testing.T) {
 		t.Errorf("%d runs, the first ones: %+v", len(seen), seen[:min(len(seen), 3)])
 	}
 }
+
+// A node without a quorum says the same few sentences in turn, with or without rising terms.
+func TestLastingFaultStaysSmall(t *testing.T) {
+	const rounds = 30_000
+	for _, step := range []int{0, 1} {
+		l := newLongLog()
+		for i := range rounds {
+			term := raftdiag.Message{Term: raftdiag.Term(2 + i*step)}
+			for _, e := range []raftdiag.Event{
+				{Message: term, Symptom: &raftdiag.Symptom{Sign: raftdiag.CampaignBegun}},
+				{Message: term, Role: raftdiag.Candidate, Symptom: &raftdiag.Symptom{Sign: raftdiag.RoleTaken}},
+				{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Peer: []string{"b"}, What: "stream"}},
+				{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Peer: []string{"b"}, What: "probe"}},
+			} {
+				l.write(float64(i)*1.5, e)
+			}
+		}
+		sp, campaigns, newest := l.speaker(t), 0, raftdiag.Term(0)
+		for _, s := range sp.Seen {
+			if s.Symptom.Sign == raftdiag.CampaignBegun {
+				campaigns, newest = campaigns+s.Times, s.Term
+			}
+		}
+		if n, last := sp.times("b"); len(sp.Seen) > manySeen || n != 2*rounds || last != 4*rounds || campaigns != rounds || int(newest) != 2+(rounds-1)*step {
+			t.Errorf("terms rise by %d: %d sightings, %d lines about b up to line %d, %d campaigns up to term %d", step, len(sp.Seen), n, last, campaigns, newest)
+		}
+	}
+}

@@ -49,11 +49,12 @@ type Span struct {
 }
 
 const (
-	pause    = raftdiag.Stamp(5e8) // a shorter silence is none
-	runGap   = raftdiag.Stamp(2e9) // repeats this near are folded first, where a log is long
-	someSeen = 1 << 12             // sightings after which a speaker folds routine symptoms
-	manySeen = 1 << 14             // sightings after which a speaker folds repeats
-	mostSeen = 1 << 18             // sightings that a speaker keeps
+	pause     = raftdiag.Stamp(5e8) // a shorter silence is none
+	runGap    = raftdiag.Stamp(2e9) // repeats this near are folded first, where a log is long
+	exactSeen = 1 << 10             // the newest sightings, which keep their terms and indexes
+	someSeen  = 1 << 12             // sightings after which a speaker folds routine symptoms
+	manySeen  = 1 << 14             // sightings after which a speaker folds repeats
+	mostSeen  = 1 << 18             // sightings that a speaker keeps
 
 	fewLogs = 8  // after each so many logs, speakers fold repeats twice as soon,
 	fewSeen = 64 // down to this many sightings
@@ -81,7 +82,7 @@ type openSpeaker struct {
 	*Speaker
 	feed  *feed
 	names map[nameKey]bool // what harmless lines have told
-	runs  map[subject]int  // the newest sighting of each subject that is folded
+	runs  openRuns
 
 	folded bool // it was condensed
 }
@@ -103,7 +104,7 @@ func (s *speech) speaker(f *feed, e *raftdiag.Event) *openSpeaker {
 		if s.by == nil {
 			s.by = map[string]*openSpeaker{}
 		}
-		sp = &openSpeaker{&Speaker{Source: f.name, Writer: strings.Clone(e.Writer), fold: runGap, full: s.full}, f, map[nameKey]bool{}, map[subject]int{}, false}
+		sp = &openSpeaker{&Speaker{Source: f.name, Writer: strings.Clone(e.Writer), fold: runGap, full: s.full}, f, map[nameKey]bool{}, openRuns{}, false}
 		s.by[sp.Writer] = sp
 		s.list = append(s.list, sp.Speaker)
 	}
