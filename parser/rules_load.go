@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/builtin"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -165,7 +166,7 @@ func entryOf(file *systems.FormatFile) (entry systems.Entry, isOfPack bool) {
 	for _, d := range file.Dialects {
 		isOfPack = isOfPack || d.Family != ""
 		if model, ok := builtinDialect(d.Name); ok && d.Family != "" {
-			entry = builtinTable.Entries[slices.IndexFunc(builtinTable.Entries, func(e systems.Entry) bool { return e.Name == model.pack })]
+			entry = builtin.Table.Entries[slices.IndexFunc(builtin.Table.Entries, func(e systems.Entry) bool { return e.Name == model.pack })]
 		}
 	}
 	entry.Dialects, entry.Harmless = file.Dialects, file.Harmless
@@ -224,7 +225,7 @@ func (f *Described) index() {
 		f.copiesIndex = newRuleIndex(f.copies)
 	}
 	if len(f.entries) > 0 {
-		kept := slices.DeleteFunc(slices.Clone(builtinTable.Entries), func(e systems.Entry) bool { return f.hasEntry(e.Name) })
+		kept := slices.DeleteFunc(slices.Clone(builtin.Table.Entries), func(e systems.Entry) bool { return f.hasEntry(e.Name) })
 		f.packSet = newPackSet(slices.Concat(f.entries, kept))
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/builtin"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -19,10 +20,10 @@ type packSet struct {
 	rules    func() *ruleIndex // made when the first line needs it
 }
 
-var builtinPacks = sync.OnceValue(func() *packSet { return newPackSet(builtinTable.Entries) })
+var builtinPacks = sync.OnceValue(func() *packSet { return newPackSet(builtin.Table.Entries) })
 
 func newPackSet(entries []systems.Entry) *packSet {
-	s := &packSet{entries: entries, harmless: newHarmlessKinds(entries), detector: newDetector(entries, builtinTable.Order.Detection)}
+	s := &packSet{entries: entries, harmless: newHarmlessKinds(entries), detector: newDetector(entries, builtin.Table.Order.Detection)}
 	s.rules = sync.OnceValue(func() *ruleIndex { return newRuleIndex(s.compile()) })
 	return s
 }
@@ -40,7 +41,7 @@ func (s *packSet) dialects() (list []packDialect) {
 			list = append(list, packDialect{&e.Dialects[i], e.Name})
 		}
 	}
-	order := builtinTable.Order.Dialects
+	order := builtin.Table.Order.Dialects
 	slices.SortStableFunc(list, func(a, b packDialect) int {
 		return cmp.Compare(slices.Index(order, a.Name), slices.Index(order, b.Name))
 	})

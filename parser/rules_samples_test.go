@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/internal/packgen"
+	"github.com/raftdiag/raftdiag/parser/internal/builtin"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -119,7 +120,7 @@ func TestPacksAreGenerated(t *testing.T) {
 
 // Every name in order.yaml exists, since one that does not would order nothing.
 func TestPackOrder(t *testing.T) {
-	order := builtinTable.Order
+	order := builtin.Table.Order
 	for _, name := range order.Dialects {
 		if !slices.Contains(Shown(), name) {
 			t.Errorf("no dialect is called %q", name)
@@ -127,7 +128,7 @@ func TestPackOrder(t *testing.T) {
 	}
 	for _, row := range order.Detection {
 		name, text, _ := strings.Cut(row, " ")
-		if !slices.ContainsFunc(builtinTable.Entries, func(e systems.Entry) bool {
+		if !slices.ContainsFunc(builtin.Table.Entries, func(e systems.Entry) bool {
 			return string(e.Name) == name && (text == "" || slices.Contains(e.Detect, text))
 		}) {
 			t.Errorf("detection: no pack has %q", row)

@@ -21,7 +21,7 @@ func Files() (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return map[string][]byte{"parser/rules_gen.go": rulesFile(table), "system_gen.go": systemsFile(table)}, nil
+	return map[string][]byte{"parser/internal/builtin/table_gen.go": rulesFile(table), "system_gen.go": systemsFile(table)}, nil
 }
 
 func systemsFile(table *systems.Table) []byte {
@@ -45,14 +45,15 @@ func systemsFile(table *systems.Table) []byte {
 
 // rulesFile has one rule a line and no line numbers, so that changes to different rules merge.
 func rulesFile(table *systems.Table) []byte {
-	b := bytes.NewBufferString(header + `package parser
+	b := bytes.NewBufferString(header + `package builtin
 
 import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-var builtinTable = systems.Table`)
+// Table is all packs of package systems.
+var Table = systems.Table`)
 	writeValue(b, reflect.ValueOf(*table), 0)
 	b.WriteString("\n")
 	return b.Bytes()
