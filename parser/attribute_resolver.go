@@ -359,7 +359,7 @@ func (r *resolver) addBlock(b *block, total int64) {
 func (r *resolver) addItem(it *item, at int64) {
 	e := &it.ev
 	r.at = r.before + at
-	e.Time = r.calendar.Complete(e.Time, it.guess, it.zone, e.Symptom == &otherLine)
+	e.Time = r.calendar.Complete(e.Time, it.guess, it.zone, e.Symptom == &otherLine || it.role == hint)
 	if it.role == fileHead {
 		if it.row != belowPrompt || r.src.label == "" {
 			r.tail, r.isBelowPrompt = e.Writer, it.row == belowPrompt

@@ -20,9 +20,11 @@
 //	attribute_  gives each event its group and its node
 //
 // read.go runs the stages, and reader.go chooses among them for one line; the reader_ files are
-// its fast paths and caches. The result and formats files hold what callers ask afterwards.
+// its fast paths and caches, and the filter that skips lines whose like it has parsed before.
+// The result and formats files hold what callers ask afterwards.
 // The packages in internal know nothing of the stages: stamp reads times, template matches the
-// text of a rule, freeform reads one line of unknown wording, and ascii classifies bytes.
+// text of a rule, freeform reads one line of unknown wording, shape compares lines apart from
+// their numbers, ascii classifies bytes, and builtin holds the packs.
 //
 // The work has two halves. A [reader] makes an item of one line, so the blocks of one file are
 // parsed concurrently. It remembers how earlier lines were spelled, which makes it fast and

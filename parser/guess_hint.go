@@ -42,15 +42,6 @@ func (p *reader) addHint() {
 		return
 	}
 	text := rec.msg[:min(len(rec.msg), 2*maxFailureBytes)]
-	plain := p.hasRuleLines && rec.get("error") == nil && rec.get("err") == nil
-	if plain {
-		p.shape, plain = shapeOf(p.shape[:0], text)
-	}
-	if plain {
-		if p.shape = append(p.shape, rec.logger...); p.noHints[string(p.shape)] {
-			return
-		}
-	}
 	classes := classesIn(text)
 	thrown := rec.level == raftdiag.UnknownLevel && bytes.Contains(text, []byte("Exception"))
 	if rec.level < raftdiag.Warn && !thrown && (classes&(failureWord|slowWord) == 0 || classes&benignWord != 0) || isAboutLease(rec) || ascii.HasPrefix(text, "at ") {
@@ -94,11 +85,7 @@ func (p *reader) addHint() {
 		it.role = moduleHint
 	case classes&raftWord != 0 || y.Sign == raftdiag.Overload || onDisk(y.Trouble) || beginsWord([]string{"raft", "vote", "join"}, rec.logger, text):
 		it.role = raftHint
-	case plain: // acceptsHint would drop it, and such lines repeat
-		if p.noHints == nil || len(p.noHints) == maxOtherLines {
-			p.noHints = map[string]bool{}
-		}
-		p.noHints[string(p.shape)] = true
+	case p.hasRuleLines: // acceptsHint would drop it, and without its text the filter can skip such lines
 		return
 	}
 	it.ev = raftdiag.Event{Kind: raftdiag.SymptomSeen, Set: raftdiag.HasSymptom, Time: rec.time, Writer: rec.writer, Symptom: y}

@@ -276,8 +276,10 @@ func (b *block) parse(p *reader) {
 	p.versions, b.errorTallies = nil, nil
 	defer func() { b.yearless, b.markers, b.versions = p.clock.Yearless, p.markers, p.versions }()
 	b.findMarkers(p)
-	p.skipsFreeform = b.src != nil && b.src.skipsFreeform.Load()
-	p.hasRuleLines = b.src != nil && b.src.hasRuleLines.Load()
+	p.setting = setting{src: b.src, isAtStart: b.offset < markedFrom}
+	if b.src != nil {
+		p.skipsFreeform, p.hasRuleLines = b.src.skipsFreeform.Load(), b.src.hasRuleLines.Load()
+	}
 	p.outputs = status.Finder{}
 	rest := b.data
 	for len(rest) > 0 {
@@ -320,18 +322,15 @@ func (b *block) parse(p *reader) {
 				p.cut = b.cut
 			}
 		}
-		p.rec.msg, p.hit = nil, nil
-		got := p.readLine(line, it)
-		if p.isUnknownError(got, it) {
-			b.errorTallies = addTally(b.errorTallies, errorTally{p.rec.env, 1, it.line + 1})
+		if s := p.trimLine(line); p.readMessageLine(s, it) {
+			b.keepItems(p, raft, line, it, n)
+		} else {
+			v := p.readFiltered(s, it)
+			if v.isUnknownError {
+				b.errorTallies = addTally(b.errorTallies, errorTally{v.env, 1, it.line + 1})
+			}
+			b.keepItems(p, v.outcome, line, it, n)
 		}
-		if p.rec.msg != nil && (got == notRaft || it.ev.Symptom == &otherLine || it.dialect == freeformDialect) {
-			p.addFailure()
-		}
-		if p.rec.msg != nil && (got == notRaft || isUnrecognised(it) && p.hit == nil || it.dialect == freeformDialect || it.dialect == anyDialect) && (p.rec.level >= raftdiag.Warn || b.offset < markedFrom) {
-			p.addHint()
-		}
-		b.keepItems(p, got, line, it, n)
 		p.cut = false
 		if len(p.strayLines) > 0 {
 			for _, a := range p.strayLines {

@@ -45,8 +45,9 @@ type Options struct {
 	// 0 if it is unknown. It may be nil.
 	Progress func(done, total int64)
 
-	block  int // bytes that are read at a time; for tests
-	window int // lines that are seen before the first event; for tests
+	block     int  // bytes that are read at a time; for tests
+	window    int  // lines that are seen before the first event; for tests
+	parsesAll bool // no line is skipped by the filter; for tests
 }
 
 // A Result is what was read, beside the events.
@@ -132,7 +133,7 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 			res.sources[s.name] = s
 		}
 	}
-	p := &workerPool{flows: flows, limit: 2*o.Workers + 2, formats: o.Formats, names: commonNames{names: map[string]string{}}}
+	p := &workerPool{flows: flows, limit: 2*o.Workers + 2, formats: o.Formats, parsesAll: o.parsesAll, names: commonNames{names: map[string]string{}}}
 	p.cond.L = &p.mu
 	var wg sync.WaitGroup
 	for range o.Workers {
@@ -187,6 +188,7 @@ type workerPool struct {
 	limit int
 
 	formats    *Described
+	parsesAll  bool
 	names      commonNames
 	free       []*block // to be used again
 	panicValue any      // the first panic of a worker
@@ -212,6 +214,9 @@ func (p *workerPool) runRecovering(do func()) {
 func (p *workerPool) work() {
 	reader := p.formats.reader()
 	reader.in.common = &p.names
+	if !p.parsesAll {
+		reader.filter = newFilter()
+	}
 	for {
 		f, b := p.take()
 		if f == nil {

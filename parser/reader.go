@@ -16,48 +16,45 @@ import (
 // A reader turns lines into items, one line at a time. It remembers only what
 // makes it fast: nothing of one line changes what the next one means.
 type reader struct {
-	in            *interner
-	clock         stamp.Clock
-	plain         []byte          // a line without its colours
-	join          []byte          // a group's name being put together
-	words         []byte          // the fields of a JSON log line
-	inner         [4][]byte       // its text, for each depth
-	cut           bool            // the line's end is missing
-	skipsFreeform bool            // the source is known to say nothing of Raft in words of its own
-	hasRuleLines  bool            // rules know lines of the source
-	noHints       map[string]bool // shapes of failures that do not speak of Raft
-	shape         []byte          // of the newest failure
-	target        []byte          // what stood between level and message
-	before        []byte          // what stood between stamp and message: blanks, level, target
-	groups        knownGroups     // their names
-	ways          [64]ways        // by kind, how fields were spelled
-	steps         int             // how many
-	rec           record          // a line of another system
-	deeper        record          // one that was found within it
-	members       []member        // of the newest JSON object
-	cutInText     bool            // the line that repair completed may have been cut within a string
-	walked        []byte          // that object, if it is the line's own
-	value         gjson.Result    // of a member that gjson reads: it would be allocated
-	found         []int32
-	ruled         line               // the record that a rule reads
-	scratch       item               // for readers of prefixes
-	asked         item               // what the rules of systems made of a line before others were asked
-	captures      []template.Capture // of the holes of a rule
-	tested        []template.Capture // of the holes of a condition
-	markers       []int32            // the numbers of the systemMarkers of the block
-	versions      versions           // that the block prints
-	unescaped     []byte             // values of the newest line of a server
-	others        otherLines
-	fitted        bool        // a rule's text fitted the line, whatever became of it
-	around        loopPrefix  // of the newest Ready-loop line in no known envelope
-	wordsAt       []byte      // where seekLoopText found the words of the line
-	sought        bool        // the words stood after a head that was only searched
-	joined        []byte      // a line put together
-	strayLines    []strayLine // lines that stood between the parts of the newest one
-	repaired      []byte      // a line without its damage
-	isRepairing   bool        // it is being read
-	waiting       []record    // of a line that holds several
-	extra         []item      // what the line gave beside its first item
+	in    *interner
+	clock stamp.Clock
+	plain []byte    // a line without its colours
+	join  []byte    // a group's name being put together
+	words []byte    // the fields of a JSON log line
+	inner [4][]byte // its text, for each depth
+	cut   bool      // the line's end is missing
+	setting
+	filter      *filter      // nil if all lines are parsed
+	target      []byte       // what stood between level and message
+	before      []byte       // what stood between stamp and message: blanks, level, target
+	groups      knownGroups  // their names
+	ways        [64]ways     // by kind, how fields were spelled
+	steps       int          // how many
+	rec         record       // a line of another system
+	deeper      record       // one that was found within it
+	members     []member     // of the newest JSON object
+	cutInText   bool         // the line that repair completed may have been cut within a string
+	walked      []byte       // that object, if it is the line's own
+	value       gjson.Result // of a member that gjson reads: it would be allocated
+	found       []int32
+	ruled       line               // the record that a rule reads
+	scratch     item               // for readers of prefixes
+	asked       item               // what the rules of systems made of a line before others were asked
+	captures    []template.Capture // of the holes of a rule
+	tested      []template.Capture // of the holes of a condition
+	markers     []int32            // the numbers of the systemMarkers of the block
+	versions    versions           // that the block prints
+	unescaped   []byte             // values of the newest line of a server
+	fitted      bool               // a rule's text fitted the line, whatever became of it
+	around      loopPrefix         // of the newest Ready-loop line in no known envelope
+	wordsAt     []byte             // where seekLoopText found the words of the line
+	sought      bool               // the words stood after a head that was only searched
+	joined      []byte             // a line put together
+	strayLines  []strayLine        // lines that stood between the parts of the newest one
+	repaired    []byte             // a line without its damage
+	isRepairing bool               // it is being read
+	waiting     []record           // of a line that holds several
+	extra       []item             // what the line gave beside its first item
 
 	packs  *packSet
 	custom *Described // the envelopes and format files of the user; nil for none
@@ -72,6 +69,14 @@ type reader struct {
 	outputs status.Finder // of status commands, in the block
 }
 
+// A setting is what the reader knows of the block that it reads.
+type setting struct {
+	src           *source
+	isAtStart     bool // of its source: hints are taken from lines of any level
+	skipsFreeform bool // the source is known to say nothing of Raft in words of its own
+	hasRuleLines  bool // rules know lines of the source
+}
+
 func newReader() *reader {
 	return &reader{in: newInterner(), packs: builtinPacks(), freeform: freeform.Line{Classify: troubleOf}}
 }
@@ -79,14 +84,50 @@ func newReader() *reader {
 // readLine reads one line, without its newline, into an item that is zero but for
 // its place.
 func (p *reader) readLine(s []byte, it *item) outcome {
-	it.row = -1
-	p.walked = nil
+	if s = p.trimLine(s); p.readMessageLine(s, it) {
+		return raft
+	}
+	return p.readAnyLine(s, it)
+}
+
+// trimLine takes blanks and the frame of a table off a line.
+func (p *reader) trimLine(s []byte) []byte {
 	for n := len(s); n > 0 && (s[n-1] == '\r' || s[n-1] == ' ' || s[n-1] == 0); n-- {
 		s = s[:n-1]
 	}
 	if len(s) > 0 && (frameEnds[s[len(s)-1]] || s[0] == '>') && p.custom == nil {
 		s = trimFrame(s)
 	}
+	return s
+}
+
+// A verdict is what a line was, beside its items.
+type verdict struct {
+	outcome        outcome
+	isUnknownError bool
+	env            envelope // of such an error
+}
+
+// readAndGuess is readAnyLine. From a line that no rule knows, it also guesses failures and hints.
+func (p *reader) readAndGuess(s []byte, it *item) verdict {
+	p.rec.msg, p.hit = nil, nil
+	got := p.readAnyLine(s, it)
+	v := verdict{outcome: got}
+	if p.isUnknownError(got, it) {
+		v.isUnknownError, v.env = true, p.rec.env
+	}
+	if p.rec.msg != nil && (got == notRaft || it.ev.Symptom == &otherLine || it.dialect == freeformDialect) {
+		p.addFailure()
+	}
+	if p.rec.msg != nil && (got == notRaft || isUnrecognised(it) && p.hit == nil || it.dialect == freeformDialect || it.dialect == anyDialect) && (p.rec.level >= raftdiag.Warn || p.isAtStart) {
+		p.addHint()
+	}
+	return v
+}
+
+// readAnyLine reads a line that trimLine has returned and readMessageLine has left.
+func (p *reader) readAnyLine(s []byte, it *item) outcome {
+	p.walked = nil
 	if len(s) < 8 {
 		if len(s) > 0 && (s[len(s)-1] == ']' || s[len(s)-1] == '-') {
 			return p.readShortPart(s, it)
@@ -102,10 +143,10 @@ func (p *reader) readLine(s []byte, it *item) outcome {
 	got := notRaft
 	if p.custom != nil {
 		got = p.described(s, it)
-	} else if p.readOwnEvent(s, it) || p.readSameHead(s, it) || p.readSamePrefix(s, it) || !p.cut && hasSystemHead(s) && p.readServerLine(s, it) {
+	} else if !p.cut && hasSystemHead(s) && p.readServerLine(s, it) {
 		got = raft
 	} else {
-		got = p.readUnlessSeen(s, it)
+		got = p.readBuiltin(s, it)
 	}
 	if got == raft && it.ev.Kind == raftdiag.Panicked {
 		p.addPanicViolation(it)

@@ -8,6 +8,18 @@ import (
 // The fast paths read the most frequent lines of programs that log their messages; that of
 // servers is in reader_servers.go. Each reports false for other lines, which take the general path.
 
+// readMessageLine tries them on a line that trimLine has returned.
+func (p *reader) readMessageLine(s []byte, it *item) bool {
+	it.row = -1
+	if len(s) < 8 || p.custom != nil || !p.readOwnEvent(s, it) && !p.readSameHead(s, it) && !p.readSamePrefix(s, it) {
+		return false
+	}
+	if it.ev.Kind == raftdiag.Panicked {
+		p.addPanicViolation(it)
+	}
+	return true
+}
+
 // readOwnEvent reads an event as package raftlog writes it, with the time first.
 func (p *reader) readOwnEvent(s []byte, it *item) bool {
 	if !ascii.HasPrefix(s, `{"time":`) {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/shell"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -16,7 +17,8 @@ const maxSurveyLines = 1 << 13
 // maxHeadBytes is how much of a source without events is searched for the marks of other programs.
 const maxHeadBytes = 1 << 17
 
-// survey counts what the first lines of a source speak of.
+// survey counts what the first lines of a source speak of. It leaves the lines of other matters
+// out of all counts but Lines.
 func (r *Result) survey(s *source) *Coverage {
 	p, c := r.formats.reader(), newCoverageCounter(s)
 	p.clock.Written, p.clock.DayOrder = s.written(), s.dayOrder
@@ -25,7 +27,7 @@ func (r *Result) survey(s *source) *Coverage {
 		if s.events == 0 && head.Len() < maxHeadBytes {
 			head.Write(raw)
 		}
-		if s.isStatusLine(line) {
+		if s.isStatusLine(line) || !p.mayBeAboutRaft(raw) {
 			c.c.Lines++
 			return line < maxSurveyLines
 		}
@@ -40,6 +42,13 @@ func (r *Result) survey(s *source) *Coverage {
 		seen.Program = systems.FindProgram(head.String())
 	}
 	return &seen
+}
+
+// mayBeAboutRaft reports whether a line has, anywhere, a word that isAboutRaft or isAboutLease looks for.
+func (p *reader) mayBeAboutRaft(line []byte) bool {
+	p.lowered = ascii.AppendLower(p.lowered[:0], line)
+	p.found = leaseWords.Find(p.lowered, raftWords.Find(p.lowered, p.found[:0]))
+	return len(p.found) > 0
 }
 
 // explainUnknownFormat says what a source speaks of in which nothing was understood; nil if it

@@ -12,10 +12,9 @@ import (
 
 // A ruleIndex finds the rule for a line.
 type ruleIndex struct {
-	rules []*rule
-	index *template.Index
-	// digitTexts are, for each rule with digits in its text, the shape of its longest such text.
-	digitTexts func() [][]byte
+	rules      []*rule
+	index      *template.Index
+	digitTexts func() []digitText
 	of         [numHeads]func() *selection
 }
 
@@ -94,7 +93,7 @@ func newRuleIndex(sets []*ruleSet) *ruleIndex {
 		texts[i] = r.t.Anchor
 	}
 	x.index = template.NewIndex(texts)
-	x.digitTexts = sync.OnceValue(x.findDigitTexts)
+	x.digitTexts = sync.OnceValue(func() []digitText { return x.findDigitTexts(rests) })
 	for h := range numHeads {
 		x.of[h] = sync.OnceValue(func() *selection { return x.selected(h, rests) })
 	}
@@ -144,6 +143,7 @@ func (x *ruleIndex) fitting(p *reader, rec *record, e *raftdiag.Event, least int
 			continue
 		}
 		if !r.hasFields(rec) {
+			p.fitted = true // with another value it might
 			continue
 		}
 		if logger := r.logger(); logger != "" && len(rec.logger)+len(rec.caller) > 0 && !bytes.Contains(rec.logger, bytesOf(logger)) && !rec.mayBeOfFile(logger) {

@@ -1,0 +1,90 @@
+package parser
+
+import (
+	"hash/maphash"
+	"unsafe"
+
+	"github.com/raftdiag/raftdiag/parser/internal/shape"
+)
+
+// A long log has few statements. Most of its lines are of other matters and differ only in
+// numbers and ids, and those of a lasting fault differ only in their stamps. The filter knows
+// such lines by their shape, and gives their items without parsing them.
+//
+// It learns from the reader itself (reader_model.go), so it needs no list of envelopes, and
+// no line means anything else with it than without; TestFilterChangesNothing checks that.
+
+// A filter holds the models of the shapes that a reader has met often.
+type filter struct {
+	shapes map[uint64]*knownShape // by a hash of the shape and the source
+	seed   maphash.Seed
+	room   [maxModelBytes]byte
+	size   int   // bytes that the shapes and their models take
+	debt   int   // what learning has cost and reading has not yet paid for, in parsed lines
+	hits   int64 // lines that were not parsed
+}
+
+// A knownShape has the models of lines with one shape, such as one for each peer.
+type knownShape struct {
+	models   []*model // the newest first
+	misses   int      // lines that no model matched, since the last attempt to learn
+	patience int      // the misses before the next attempt; it doubles while models do not help
+}
+
+const (
+	maxModelBytes  = 2048    // of a line
+	maxFilterBytes = 8 << 20 // beyond it, the filter begins anew
+	maxModels      = 16      // of one shape
+	leastPatience  = 3
+
+	// Learning a model takes as long as parsing six lines. It is charged ten times that, so a log
+	// without repeats pays a tenth more at most.
+	modelCost = 60
+	hitGain   = 8
+	maxDebt   = 256 * modelCost
+)
+
+// readFiltered is readAndGuess, which it skips for a line that matches a model.
+func (p *reader) readFiltered(s []byte, it *item) verdict {
+	f := p.filter
+	if f == nil || len(s) > maxModelBytes || p.cut {
+		return p.readAndGuess(s, it)
+	}
+	known := f.find(s, p.setting.src)
+	for _, m := range known.models {
+		if m.setting == p.setting && shape.Matches(s, m.line, m.mask) && m.repeat(p, s, it) {
+			f.hits++
+			f.debt, known.patience = max(f.debt-hitGain, 0), max(known.patience-1, leastPatience)
+			return m.verdict
+		}
+	}
+	f.debt = max(f.debt-1, 0)
+	if known.misses++; known.misses >= known.patience && f.debt < maxDebt {
+		known.misses, known.patience, f.debt = 0, 2*known.patience, f.debt+modelCost
+		if m := p.learnModel(s); m != nil {
+			known.models = append([]*model{m}, known.models[:min(len(known.models), maxModels-1)]...)
+			f.size += 2*len(s) + len(m.items)*int(unsafe.Sizeof(item{})) + int(unsafe.Sizeof(*m))
+		}
+	}
+	return p.readAndGuess(s, it)
+}
+
+func newFilter() *filter {
+	return &filter{shapes: map[uint64]*knownShape{}, seed: maphash.MakeSeed()}
+}
+
+// find returns what is known of the shape of a line.
+func (f *filter) find(s []byte, src *source) *knownShape {
+	key := maphash.Bytes(f.seed, shape.Write(f.room[:], s)) + uint64(src.order)
+	known := f.shapes[key]
+	if known == nil {
+		const bytesOfShape = 128 // with its place in the map
+		if f.size += bytesOfShape; f.size > maxFilterBytes {
+			clear(f.shapes)
+			f.size = 0
+		}
+		known = &knownShape{patience: leastPatience}
+		f.shapes[key] = known
+	}
+	return known
+}

@@ -1,0 +1,331 @@
+package parser
+
+import (
+	"bytes"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/shape"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
+	"github.com/raftdiag/raftdiag/parser/internal/template"
+)
+
+// A model is a line that was parsed, with its result. A line that matches it has the same
+// result at another time.
+//
+// The times of day may always differ. The other numbers and ids may differ if no rule's text fits
+// the line, except for dates, the writer's name and digits that a rule asks for. Before a model is
+// used, two lines with other digits in all these places are parsed, and it must predict both.
+type model struct {
+	line, mask []byte // a line matches if it has the same shape, and the same bits under the mask
+	setting    setting
+	parsed
+
+	stamps   []int          // where the times of day begin
+	clock    int            // which of them gives the items their time; -1 if they have none
+	midnight raftdiag.Stamp // what is added to it
+	hasZone  bool           // the first stamp is syslog's, and shows its zone
+}
+
+// A parsed is all that comes of parsing one line.
+type parsed struct {
+	verdict  verdict
+	items    []item // the line's own, and those beside it
+	hit      *rule
+	yearless int64
+}
+
+// The values in the mask of a model.
+const (
+	sameByte = 0xff
+	anyDigit = 0xf0
+	anyHex   = 0
+)
+
+// maxStamps is how many times of day a model may have.
+const maxStamps = 4
+
+// repeat gives the model's result to a line that matches it. It reports false if a stamp is not valid.
+func (m *model) repeat(p *reader, s []byte, it *item) bool {
+	at, zone, ok := m.readTime(s)
+	if !ok {
+		return false
+	}
+	line := it.line
+	m.copyItem(it, 0, at, zone)
+	it.line = line
+	for i := 1; i < len(m.items); i++ {
+		p.extra = append(p.extra, item{})
+		m.copyItem(&p.extra[len(p.extra)-1], i, at, zone)
+	}
+	if p.clock.Yearless += m.yearless; m.hit != nil {
+		p.noteMarker(m.hit.of)
+	}
+	return true
+}
+
+// readTime returns the time of a line that matches the model, and the zone between its stamps.
+func (m *model) readTime(s []byte) (at raftdiag.Stamp, zone stamp.Zone, ok bool) {
+	for _, i := range m.stamps {
+		if !isValidTimeOfDay(s[i:]) {
+			return 0, 0, false
+		}
+	}
+	if m.clock >= 0 {
+		at = m.midnight + readTimeOfDay(s[m.stamps[m.clock]:])
+	}
+	if m.hasZone {
+		zone = stamp.ZoneBetween(readTimeOfDay(s[m.stamps[0]:]), at)
+	}
+	return at, zone, true
+}
+
+// copyItem makes a copy of an item of the model, at another time.
+func (m *model) copyItem(to *item, i int, at raftdiag.Stamp, zone stamp.Zone) {
+	if *to = m.items[i]; to.ev.Time != raftdiag.NoStamp {
+		to.ev.Time, to.zone = at, zone
+	}
+	if y := to.ev.Symptom; y != nil && y != &otherLine {
+		to.ev.Symptom = new(*y)
+	}
+}
+
+func readTimeOfDay(s []byte) raftdiag.Stamp {
+	since, _ := stamp.ReadTimeOfDay(s)
+	return raftdiag.Stamp(since)
+}
+
+// isValidTimeOfDay reports whether the digits of 10:11:12 are within their ranges.
+func isValidTimeOfDay(s []byte) bool { return ascii.TwoDigits(s) < 24 && s[3] < '6' && s[6] < '6' }
+
+// learnModel returns a model of a line, or nil if its result cannot be repeated.
+func (p *reader) learnModel(s []byte) *model {
+	m := &model{line: cloneWithSpareCapacity(s), setting: p.setting, stamps: findTimesOfDay(s)}
+	var ok bool
+	if m.parsed, ok = p.parseAside(m.line); !ok || len(m.stamps) > maxStamps {
+		return nil
+	}
+	if !p.fitted && p.custom == nil { // a user's envelope may depend on any digit
+		m.mask = maskNumbers(s)
+		keepWhereFound(m.mask, s, bytesOf(m.items[0].ev.Writer))
+		m.keepAskedDigits(p.packs.rules().digitTexts())
+		if m.maskStamps(); m.findClock(p) {
+			return m
+		}
+	}
+	m.mask = bytes.Repeat([]byte{sameByte}, len(s))
+	if m.maskStamps(); m.findClock(p) {
+		return m
+	}
+	return nil
+}
+
+// parseAside parses a line and leaves nothing of it in the reader. It reports false if the result
+// is more than symptoms.
+func (p *reader) parseAside(s []byte) (r parsed, ok bool) {
+	extra, yearless, markers, versions := p.extra, p.clock.Yearless, p.markers, p.versions
+	p.extra, p.markers, p.versions, p.fitted = nil, nil, nil, false
+	it := item{row: -1}
+	if r.verdict = p.readAndGuess(s, &it); r.verdict.outcome == notRaft {
+		it = item{row: -1}
+	}
+	r.items, r.hit, r.yearless = append([]item{it}, p.extra...), p.hit, p.clock.Yearless-yearless
+	ok = r.verdict.outcome != unreadable && p.versions == nil && (len(p.markers) == 0 || len(p.markers) == 1 && r.hit != nil && p.markers[0] == int32(r.hit.of.marker)-1)
+	for i := range r.items {
+		x := &r.items[i]
+		ok = ok && (x.ev.Kind == raftdiag.SymptomSeen && x.part == noPart || i == 0 && r.verdict.outcome == notRaft)
+	}
+	p.extra, p.clock.Yearless, p.markers, p.versions = extra, yearless, markers, versions
+	return r, ok
+}
+
+// findTimesOfDay returns where a line has a valid time such as 10:11:12.
+func findTimesOfDay(s []byte) (places []int) {
+	for i := 0; i+8 <= len(s); i++ {
+		if s[i+2] != ':' {
+			continue
+		}
+		if _, n := stamp.ReadTimeOfDay(s[i:]); n > 0 && isValidTimeOfDay(s[i:]) && !isYearEnd(s, i) {
+			places = append(places, i)
+			i += n - 1
+		}
+	}
+	return places
+}
+
+// isYearEnd reports whether the two digits at i end a longer number, as in 06/May/2024:10:11:12.
+func isYearEnd(s []byte, i int) bool { return i > 0 && ascii.IsDigit(s[i-1]) }
+
+// maskNumbers returns a mask that lets the digits of a line differ, and the letters of its ids.
+func maskNumbers(s []byte) []byte {
+	const shortestID = 4
+	mask := bytes.Repeat([]byte{sameByte}, len(s))
+	for from := 0; from < len(s); from++ {
+		end, digits := from, 0
+		for ; end < len(s) && shape.IsHex(s[end]); end++ {
+			if ascii.IsDigit(s[end]) {
+				mask[end] = anyDigit
+				digits++
+			}
+		}
+		if n := end - from; n >= shortestID && digits > 0 && digits < n {
+			fillBytes(mask[from:end], anyHex)
+		}
+		from = end
+	}
+	return mask
+}
+
+func fillBytes(s []byte, c byte) {
+	for i := range s {
+		s[i] = c
+	}
+}
+
+// maskStamps lets the times of day differ. The date and the zone around them must stay.
+func (m *model) maskStamps() {
+	const dateBytes = len("2006-01-02, ")
+	for _, at := range m.stamps {
+		_, n := stamp.ReadTimeOfDay(m.line[at:])
+		zone := bytes.TrimPrefix(m.line[at+n:], []byte(" "))
+		_, zoneBytes := stamp.ReadOffset(zone)
+		fillBytes(m.mask[max(at-dateBytes, 0):len(m.line)-len(zone)+zoneBytes], sameByte)
+	}
+	for _, at := range m.stamps {
+		_, n := stamp.ReadTimeOfDay(m.line[at:])
+		for i := at; i < at+n; i++ {
+			if ascii.IsDigit(m.line[i]) {
+				m.mask[i] = anyDigit
+			}
+		}
+	}
+}
+
+// keepWhereFound lets nothing differ where s has a text.
+func keepWhereFound(mask, s, text []byte) {
+	for from := 0; len(text) > 0; from++ {
+		i := bytes.Index(s[from:], text)
+		if i < 0 {
+			return
+		}
+		from += i
+		fillBytes(mask[from:from+len(text)], sameByte)
+	}
+}
+
+// keepAskedDigits lets nothing differ where other digits could make a rule or a class of errors fit, or a stamp.
+func (m *model) keepAskedDigits(texts []digitText) {
+	s := foldShape(m.line)
+	keepWhereFound(m.mask, s, []byte("00:00:00"))
+	for _, t := range texts {
+		if !slices.ContainsFunc(t.parts, func(part []byte) bool { return !bytes.Contains(s, part) }) {
+			for _, part := range t.withDigits {
+				keepWhereFound(m.mask, s, part)
+			}
+		}
+	}
+}
+
+// foldShape returns the shape of a text in lower case.
+func foldShape(s []byte) []byte {
+	return shape.Write(make([]byte, len(s)), ascii.AppendLower(nil, s))
+}
+
+// findClock finds the stamp from which the items have their time. It reports whether the model then
+// predicts its own line and two that differ from it wherever they may.
+func (m *model) findClock(p *reader) bool {
+	lines, results := [][]byte{m.line}, []parsed{m.parsed}
+	for _, digit := range []byte("01") { // ten ones are a valid Unix time
+		line := m.vary(digit)
+		r, ok := p.parseAside(line)
+		if !ok {
+			return false
+		}
+		lines, results = append(lines, line), append(results, r)
+	}
+	at := raftdiag.NoStamp
+	if i := slices.IndexFunc(m.items, func(it item) bool { return it.ev.Time != raftdiag.NoStamp }); i >= 0 {
+		at = m.items[i].ev.Time
+	}
+	for m.clock = len(m.stamps) - 1; m.clock >= -1; m.clock-- {
+		if m.clock >= 0 {
+			m.midnight = at - readTimeOfDay(m.line[m.stamps[m.clock]:])
+		}
+		for _, m.hasZone = range []bool{false, m.clock > 0} {
+			if slices.EqualFunc(lines, results, m.predicts) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// vary returns the model's line with one digit in all places that may differ. Its stamps are a few
+// seconds apart, by another amount for each digit.
+func (m *model) vary(digit byte) []byte {
+	line := cloneWithSpareCapacity(m.line)
+	for i, bits := range m.mask {
+		if bits != sameByte {
+			line[i] = digit
+		}
+	}
+	for i, at := range m.stamps {
+		copy(line[at:], []byte{'1', digit, ':', '3', digit, ':', '0' + byte(i)*(digit&1), '1' + byte(i)})
+	}
+	return line
+}
+
+// predicts reports whether the model gives a line the result that parsing gave.
+func (m *model) predicts(line []byte, r parsed) bool {
+	at, zone, _ := m.readTime(line)
+	repeated := m.parsed
+	repeated.items = make([]item, len(m.items))
+	for i := range m.items {
+		m.copyItem(&repeated.items[i], i, at, zone)
+	}
+	return repeated.verdict == r.verdict && repeated.hit == r.hit && repeated.yearless == r.yearless && reflect.DeepEqual(repeated.items, r.items)
+}
+
+// A digitText is a template with digits in its text, such as a port. Its parts are folded shapes.
+type digitText struct{ parts, withDigits [][]byte }
+
+// findDigitTexts lists the templates with digits that decide whether a rule fits, and the like words for errors.
+func (x *ruleIndex) findDigitTexts(rests []*rule) (list []digitText) {
+	add := func(parts ...template.Part) {
+		if !slices.ContainsFunc(parts, func(p template.Part) bool { return strings.ContainsAny(p.Text, ascii.Digits) }) {
+			return
+		}
+		var t digitText
+		for _, part := range parts {
+			folded := foldShape(bytesOf(part.Text))
+			if t.parts = append(t.parts, folded); strings.ContainsAny(part.Text, ascii.Digits) {
+				t.withDigits = append(t.withDigits, folded)
+			}
+		}
+		list = append(list, t)
+	}
+	var conditions alternatives
+	sets := map[*ruleSet]bool{}
+	for _, r := range slices.Concat(x.rules, rests) {
+		if r.t != nil {
+			add(r.t.Parts...)
+		} else {
+			conditions = append(conditions, r.applies...)
+		}
+		if !sets[r.of] {
+			sets[r.of], conditions = true, append(conditions, r.of.otherApplies...)
+		}
+	}
+	for _, test := range slices.Concat(conditions...) {
+		for _, t := range test.templates {
+			add(t.Parts...)
+		}
+	}
+	for _, w := range troubleWords {
+		add(template.Part{Text: w.words})
+	}
+	return list
+}
