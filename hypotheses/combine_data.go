@@ -44,20 +44,20 @@ func combineData(groups []raftdiag.Group, histories []*history.History, statuses
 			set.AddStatus(outputs.NameOf(e), e)
 		}
 		if asked := generic.Filter(own, func(e *raftdiag.Event) bool { return !isStored(e) }); len(asked) > 0 {
-			correctAnswer(g, snapshots.Read(asked, g.Nodes, o.forChecks()).ListStandings(), findLastTrouble(h))
+			correctAnswer(g, snapshots.Read(asked, g.Nodes, o.forChecks()).ListStandings(), findLastChange(h))
 		}
 		addData(g, set, slices.ContainsFunc(own, isStored))
 	}
 	return groups
 }
 
-// findLastTrouble returns when the logs last show trouble, a start or a stop. h may be nil.
-func findLastTrouble(h *history.History) (at raftdiag.Stamp) {
+// findLastChange returns when the logs last show trouble, a start, a stop or a leader. h may be nil.
+func findLastChange(h *history.History) (at raftdiag.Stamp) {
 	if h == nil || !h.HasStamps {
 		return raftdiag.NoStamp
 	}
 	for _, f := range h.Facts {
-		if history.IsTrouble[f.Sign] || f.BeginsRun || f.Sign == raftdiag.ShuttingDown {
+		if history.IsTrouble[f.Sign] || f.BeginsRun || f.Sign == raftdiag.ShuttingDown || f.View == history.Leads || f.View == history.KnowsLeader {
 			at = max(at, f.End)
 		}
 	}

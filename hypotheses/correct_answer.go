@@ -13,8 +13,8 @@ import (
 )
 
 // correctAnswer puts what the nodes said when they were asked in the place of what the logs only
-// suggest. troubledUntil is the last line of trouble in the logs.
-func correctAnswer(g *raftdiag.Group, standings []snapshots.Standing, troubledUntil raftdiag.Stamp) {
+// suggest. changedAt is the last line of the logs that shows trouble, a start, a stop or a leader.
+func correctAnswer(g *raftdiag.Group, standings []snapshots.Standing, changedAt raftdiag.Stamp) {
 	a := g.Answer
 	since := raftdiag.NoStamp
 	if a != nil && a.Since != nil {
@@ -28,11 +28,14 @@ func correctAnswer(g *raftdiag.Group, standings []snapshots.Standing, troubledUn
 		return nodes, proof[:min(len(proof), 3)]
 	}
 	isRecent := func(x snapshots.Standing) bool {
-		return x.At == raftdiag.NoStamp && !isCalm || x.At >= since && (!isCalm || x.At >= troubledUntil)
+		return x.At == raftdiag.NoStamp && !isCalm || x.At >= since && (!isCalm || x.At >= changedAt)
 	}
 	if sealed, proof := pick(func(x snapshots.Standing) bool { return x.IsSealed && isRecent(x) }); len(sealed) > 0 {
 		correctSealed(g, sealed, proof, max(len(g.Voters), len(standings)))
 		return
+	}
+	if isCalm {
+		correctCalm(g, generic.Filter(standings, func(x snapshots.Standing) bool { return x.LacksLeader != nil && isRecent(x) }))
 	}
 	if a == nil || isCalm || !isAboutAbsence(a) {
 		return
@@ -44,7 +47,7 @@ func correctAnswer(g *raftdiag.Group, standings []snapshots.Standing, troubledUn
 		return
 	}
 	well, proof := pick(func(x snapshots.Standing) bool {
-		return x.HasLeader && x.At > troubledUntil && troubledUntil != raftdiag.NoStamp
+		return x.HasLeader && x.At > changedAt && changedAt != raftdiag.NoStamp
 	})
 	if a.Since != nil && len(well) == len(standings) && len(well) >= max(len(g.Voters), 1) {
 		confirmRecovery(g, standings, proof)
@@ -52,12 +55,29 @@ func correctAnswer(g *raftdiag.Group, standings []snapshots.Standing, troubledUn
 	}
 	down := answer.CauseNodes(a)
 	running, proof := pick(func(x snapshots.Standing) bool {
-		return x.Answers && x.At != raftdiag.NoStamp && x.At >= since && troubledUntil >= x.At && slices.Contains(down, x.Node)
+		return x.Answers && x.At != raftdiag.NoStamp && x.At >= since && changedAt >= x.At && slices.Contains(down, x.Node)
 	})
 	if cause := generic.Deref(a.Cause); len(running) == len(down) && len(down) > 0 && isTrouble(a) && trait.Has(cause, trait.NodeIsDown) && a.Certainty != raftdiag.Proven {
 		setCause(g, "unreachable", running, "The others do not reach "+phrase.Nodes(running)+", which "+phrase.Plural(len(running), "runs and answers", "run and answer")+" a status command.", proof)
 		a.Steps = []raftdiag.AnswerStep{}
 	}
+}
+
+// correctCalm takes back an all-clear where members say later that they have no leader.
+func correctCalm(g *raftdiag.Group, leaderless []snapshots.Standing) {
+	if len(leaderless) == 0 {
+		return
+	}
+	a := newAnswer(raftdiag.Open, "")
+	for _, x := range leaderless {
+		a.Nodes, a.Proof = append(a.Nodes, x.Node), append(a.Proof, x.LacksLeader...)
+	}
+	a.Headline = phrase.Subject(a.Nodes) + phrase.Plural(len(a.Nodes), " says that it has", " say that they have") + " no leader, and the logs do not show why."
+	a.Since, a.Unknown = phrase.Stamp(leaderless[0].At), []string{"Whether this lasts, or was an election."}
+	if i := slices.IndexFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.FailurePoint != nil && e.End == nil && e.EndAt == nil }); i >= 0 {
+		a.State, a.FailurePoint, a.Unknown = raftdiag.Down, g.Episodes[i].FailurePoint, []string{}
+	}
+	g.Answer = a
 }
 
 // isAboutAbsence reports whether all that an answer knows is that nodes or a leader are missing.

@@ -13,6 +13,7 @@ type Standing struct {
 	Answers     bool             // its process answered the last time that it was asked
 	HasLeader   bool             // it names a leader then, and reports no trouble
 	Proof       []raftdiag.Quote // that answer
+	LacksLeader []raftdiag.Quote // it says then that it knows none
 	IsSealed    bool
 	NeverJoined []raftdiag.Quote // the newest list of members has it as a voter that never started
 }
@@ -34,6 +35,9 @@ func (s *Outputs) ListStandings() (list []Standing) {
 					x.Answers, x.IsSealed, x.Proof = true, isSealed, s.quote(e, "%s answers", m.Name)
 				}
 				hasTrouble = hasTrouble || len(e.Status.Troubles) > 0
+			}
+			if l.noLeader != nil {
+				x.LacksLeader = s.quoteLeader(l.noLeader, m.Name+" knows no leader")
 			}
 			x.HasLeader = !hasTrouble && (l.leader != nil || l.isLeader() || l.healthy != nil)
 		}
