@@ -37,13 +37,14 @@ const keep = "5m"
 
 // A snapshot is a point in time: a view of the indices that does not change.
 type snapshot struct {
-	id   string
-	open bool // opened with OpenSearch's request
+	id     string
+	open   bool  // opened with OpenSearch's request
+	failed int64 // shards that it leaves out
 }
 
 // Fetch asks for one page after the other, the oldest lines first.
 func (e Elastic) Fetch(ctx context.Context, r Range, to Sink) (err error) {
-	c, err := newClient(e.Address, transport{e.CA, e.Cert, e.Key, e.SkipVerify})
+	c, err := newClient(e.Address, transport{CA: e.CA, Cert: e.Cert, Key: e.Key, SkipVerify: e.SkipVerify})
 	if err != nil {
 		return err
 	}
@@ -72,19 +73,23 @@ func (e Elastic) Fetch(ctx context.Context, r Range, to Sink) (err error) {
 		defer cancel()
 		e.release(ctx, c, at)
 	}()
+	if at.failed > 0 {
+		return fmt.Errorf("open a point in time on %s: %d shards did not answer, so lines would be missing", e.Index, at.failed)
+	}
 
 	size := e.Page
 	if size <= 0 {
 		size = 2000
 	}
 	// _shard_doc tells documents of the same time apart. OpenSearch knows it since 3.3;
-	// before, _id does.
-	last := "_shard_doc"
+	// before, _doc keeps the order within a shard. It repeats in other shards, so a page
+	// that ends between two of them would lose a line without _id.
+	ties := []string{"_shard_doc"}
 	var after json.RawMessage
 	for {
-		page, err := e.page(ctx, c, r, &at, size, last, after)
-		if refused := (*statusError)(nil); errors.As(err, &refused) && refused.status == 400 && last == "_shard_doc" && after == nil && strings.Contains(refused.text, last) {
-			last = "_id"
+		page, err := e.page(ctx, c, r, &at, size, ties, after)
+		if refused := (*statusError)(nil); errors.As(err, &refused) && refused.status == 400 && ties[0] == "_shard_doc" && after == nil && strings.Contains(refused.text, ties[0]) {
+			ties = []string{"_doc", "_id"}
 			continue
 		}
 		if err != nil {
@@ -116,25 +121,31 @@ func (e Elastic) freeze(ctx context.Context, c *client) (snapshot, error) {
 	body, err := c.do(ctx, "POST", e.Index+"/_pit", url.Values{"keep_alive": {keep}}, nil)
 	if err == nil {
 		if id := gjson.GetBytes(body, "id").String(); id != "" {
-			return snapshot{id: id}, nil
+			return snapshot{id: id, failed: gjson.GetBytes(body, "_shards.failed").Int()}, nil
 		}
 		return snapshot{}, errors.New("the answer is not Elasticsearch's: it has no id")
 	}
-	refused := (*statusError)(nil)
-	if !errors.As(err, &refused) || refused.status != 400 && refused.status != 404 && refused.status != 405 || strings.Contains(refused.text, "index_not_found") {
+	if !isUnknownRequest(err) {
 		return snapshot{}, err
 	}
-	body, errOpen := c.do(ctx, "POST", e.Index+"/_search/point_in_time", url.Values{"keep_alive": {keep}}, nil)
+	// By default OpenSearch leaves out the shards that are down, and no search misses them later.
+	body, errOpen := c.do(ctx, "POST", e.Index+"/_search/point_in_time", url.Values{"keep_alive": {keep}, "allow_partial_pit_creation": {"false"}}, nil)
 	if errOpen != nil {
-		if strings.Contains(errOpen.Error(), "index_not_found") {
+		if !isUnknownRequest(errOpen) {
 			err = errOpen
 		}
 		return snapshot{}, err
 	}
 	if id := gjson.GetBytes(body, "pit_id").String(); id != "" {
-		return snapshot{id: id, open: true}, nil
+		return snapshot{id: id, open: true, failed: gjson.GetBytes(body, "_shards.failed").Int()}, nil
 	}
 	return snapshot{}, errors.New("the answer is not OpenSearch's: it has no pit_id")
+}
+
+// isUnknownRequest reports whether the server may be of the other make.
+func isUnknownRequest(err error) bool {
+	refused := (*statusError)(nil)
+	return errors.As(err, &refused) && (refused.status == 400 || refused.status == 404 || refused.status == 405) && !strings.Contains(refused.text, "index_not_found")
 }
 
 func (e Elastic) release(ctx context.Context, c *client, at snapshot) {
@@ -147,24 +158,28 @@ func (e Elastic) release(ctx context.Context, c *client, at snapshot) {
 	_, _ = c.do(ctx, "DELETE", "_pit", nil, body)
 }
 
-// page returns the documents after those that sort up to after.
-func (e Elastic) page(ctx context.Context, c *client, r Range, at *snapshot, size int, last string, after json.RawMessage) ([]gjson.Result, error) {
+// page returns the documents after those that sort up to after. The fields of ties
+// order the documents of one time.
+func (e Elastic) page(ctx context.Context, c *client, r Range, at *snapshot, size int, ties []string, after json.RawMessage) ([]gjson.Result, error) {
 	type object = map[string]any
 	filter := []any{object{"range": object{e.time(): object{"gte": r.Since.UnixMilli(), "lt": r.Until.UnixMilli(), "format": "epoch_millis"}}}}
 	if e.Query != "" {
 		filter = append(filter, object{"query_string": object{"query": e.Query}})
 	}
+	order := []any{
+		object{e.time(): object{"order": "asc", "numeric_type": "date_nanos"}},
+		// Filebeat's stamps have milliseconds; the place in the file orders what
+		// they do not.
+		object{"log.offset": object{"order": "asc", "unmapped_type": "long"}},
+	}
+	for _, field := range ties {
+		order = append(order, object{field: object{"order": "asc"}})
+	}
 	search := object{
-		"size":  size,
-		"query": object{"bool": object{"filter": filter}},
-		"pit":   object{"id": at.id, "keep_alive": keep},
-		"sort": []any{
-			object{e.time(): object{"order": "asc", "numeric_type": "date_nanos"}},
-			// Filebeat's stamps have milliseconds; the place in the file orders what
-			// they do not.
-			object{"log.offset": object{"order": "asc", "unmapped_type": "long"}},
-			object{last: object{"order": "asc"}},
-		},
+		"size":             size,
+		"query":            object{"bool": object{"filter": filter}},
+		"pit":              object{"id": at.id, "keep_alive": keep},
+		"sort":             order,
 		"track_total_hits": false,
 	}
 	if after != nil {

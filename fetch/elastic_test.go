@@ -104,3 +104,33 @@ func TestDocuments(t *testing.T) {
 		}
 	}
 }
+
+// A shard that is down is an error, whether the server refuses or only counts it.
+func TestOpenSearchShardDown(t *testing.T) {
+	for lenient, want := range map[bool]string{false: "missing shards", true: "1 shards did not answer"} {
+		f := &fakeElastic{open: true, down: 1, lenient: lenient, documents: []string{`{"@timestamp":"2026-12-01T10:00:00Z","message":"x"}`}}
+		err := fetch.Elastic{Address: f.start(t), Index: "logs-*"}.Fetch(t.Context(), fetch.Range{Since: begin, Until: begin.Add(time.Minute)}, &lines{})
+		if err == nil || !strings.Contains(err.Error(), want) || f.opened.Load() != 0 {
+			t.Errorf("error %v, want %q; %d points in time are open", err, want, f.opened.Load())
+		}
+	}
+}
+
+// Lines of one millisecond without log.offset keep the order of their shard, and none is
+// lost where a page ends.
+func TestOpenSearchOrderWithinShard(t *testing.T) {
+	f := &fakeElastic{open: true, old: true}
+	want := map[string][]string{}
+	for i := range 20 {
+		host := fmt.Sprintf("m%d", i%2) // one for each shard
+		f.documents = append(f.documents, fmt.Sprintf(`{"@timestamp":"2026-12-01T10:00:00Z","host":%q,"message":"%d"}`, host, i))
+		want[host] = append(want[host], fmt.Sprint(i))
+	}
+	var got lines
+	if err := (fetch.Elastic{Address: f.start(t), Index: "logs-*", Page: 3}).Fetch(t.Context(), fetch.Range{Since: begin, Until: begin.Add(time.Minute)}, &got); err != nil {
+		t.Fatal(err)
+	}
+	for host := range want {
+		sameLines(t, host, got.of(host), want[host])
+	}
+}

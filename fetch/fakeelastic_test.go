@@ -24,6 +24,8 @@ type fakeElastic struct {
 	documents []string // _source
 	open      bool     // speaks as OpenSearch
 	old       bool     // and as one before 3.3, without _shard_doc
+	down      int      // shards that do not answer
+	lenient   bool     // it opens a point in time without them, whatever it is asked
 	trouble   int32
 	check     func(*http.Request) int
 
@@ -58,8 +60,13 @@ func (f *fakeElastic) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			http.Error(w, `{"error":"keep_alive is required"}`, http.StatusBadRequest)
 			return
 		}
+		if f.down > 0 && !f.lenient && r.URL.Query().Get("allow_partial_pit_creation") == "false" {
+			w.Header().Set("Retry-After", "0")
+			http.Error(w, `{"error":"Search rejected due to missing shards"}`, http.StatusServiceUnavailable)
+			return
+		}
 		f.opened.Add(1)
-		fmt.Fprintf(w, `{%q:"view-0"}`, id)
+		fmt.Fprintf(w, `{%q:"view-0","_shards":{"failed":%d}}`, id, f.down)
 	case release:
 		if strings.Contains(body.Raw, `"view-`) {
 			f.opened.Add(-1)
@@ -95,11 +102,11 @@ func (f *fakeElastic) search(w http.ResponseWriter, r *http.Request, body gjson.
 		http.Error(w, `{"error":"parse_exception"}`, http.StatusBadRequest)
 		return
 	}
-	last := "_shard_doc"
-	if !body.Get("sort.2._shard_doc").Exists() {
-		last = "_id"
+	var ties []string
+	for _, by := range body.Get("sort").Array()[2:] {
+		ties = append(ties, by.Get("@keys.0").Str)
 	}
-	if f.old && last == "_shard_doc" {
+	if f.old && slices.Contains(ties, "_shard_doc") {
 		http.Error(w, `{"error":"No mapping found for [_shard_doc] in order to sort on"}`, http.StatusBadRequest)
 		return
 	}
@@ -115,17 +122,22 @@ func (f *fakeElastic) search(w http.ResponseWriter, r *http.Request, body gjson.
 		if v := doc.Get("log.offset"); v.Exists() {
 			offset = v.Int()
 		}
-		h := hit{Index: "logs-1", ID: fmt.Sprintf("%05d", i), Source: json.RawMessage(text), Sort: []any{at.UnixNano(), offset, int64(i)}}
-		if last == "_id" {
-			h.Sort[2] = h.ID
+		// Ids are in no order. Two shards take documents in turn, and each counts its own.
+		h := hit{Index: "logs-1", ID: fmt.Sprintf("%05d", i*7919%10007), Source: json.RawMessage(text), Sort: []any{at.UnixNano(), offset}}
+		for _, field := range ties {
+			h.Sort = append(h.Sort, map[string]any{"_shard_doc": int64(i%2)<<32 | int64(i/2), "_doc": int64(i / 2), "_id": h.ID}[field])
 		}
 		hits = append(hits, h)
 	}
 	slices.SortFunc(hits, func(a, b hit) int { return compare(a.Sort, b.Sort) })
 	if after := body.Get("search_after"); after.Exists() {
-		from := []any{after.Get("0").Int(), after.Get("1").Int(), after.Get("2").Value()}
-		if last == "_shard_doc" {
-			from[2] = after.Get("2").Int()
+		var from []any
+		for _, v := range after.Array() {
+			if v.Type == gjson.String {
+				from = append(from, v.Str)
+			} else {
+				from = append(from, v.Int())
+			}
 		}
 		hits = slices.DeleteFunc(hits, func(h hit) bool { return compare(h.Sort, from) <= 0 })
 	}

@@ -39,6 +39,7 @@ type client struct {
 type transport struct {
 	CA, Cert, Key string // files in PEM
 	SkipVerify    bool
+	Proxy         string // its URL; empty: as the environment says
 }
 
 func (t transport) config() (*tls.Config, error) {
@@ -82,6 +83,13 @@ func newClient(address string, t transport) (*client, error) {
 	}
 	wire := http.DefaultTransport.(*http.Transport).Clone()
 	wire.TLSClientConfig = config
+	if t.Proxy != "" {
+		proxy, err := url.Parse(t.Proxy)
+		if err != nil || proxy.Host == "" {
+			return nil, errors.New("the proxy's address is not a URL such as http://proxy.example.com:3128")
+		}
+		wire.Proxy = http.ProxyURL(proxy)
+	}
 	reached := false
 	c.http = &retryablehttp.Client{
 		HTTPClient:   &http.Client{Transport: wire, Timeout: answerTimeout},
@@ -123,6 +131,26 @@ func (c *client) basicAuth(user, password string) {
 func (c *client) authorize(scheme, token string) {
 	c.header.Set("Authorization", scheme+" "+token)
 	c.secret.add(token)
+}
+
+// moveLogin sends the credentials in another header than Authorization. Like that one,
+// it does not follow a redirect to another host.
+func (c *client) moveLogin(header string) {
+	login := c.header.Get("Authorization")
+	if login == "" {
+		return
+	}
+	c.header.Del("Authorization")
+	c.header.Set(header, login)
+	c.http.HTTPClient.CheckRedirect = func(next *http.Request, via []*http.Request) error {
+		if len(via) >= 10 {
+			return errors.New("stopped after 10 redirects")
+		}
+		if next.URL.Host != c.base.Host {
+			next.Header.Del(header)
+		}
+		return nil
+	}
 }
 
 // A statusError is an answer of a server that refuses a request.

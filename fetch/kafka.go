@@ -26,13 +26,8 @@ type Kafka struct {
 	Config map[string]string
 }
 
-const (
-	// Records of one partition are not in the order of their times: a node that was cut
-	// off sends late. Reading ends at the first record from this much after the range.
-	disorder = time.Hour
-	// silence is how long nothing may come while a partition is not at its end.
-	silence = time.Minute
-)
+// silence is how long nothing may come while a partition is not at its end.
+const silence = time.Minute
 
 // A Partition is the records of one partition that may be in a time range.
 type Partition struct {
@@ -58,7 +53,7 @@ func (k Kafka) Fetch(ctx context.Context, r Range, to Sink) error {
 	return k.consume(ctx, r, parts, dir, func(s *spool) error { return s.give(to) })
 }
 
-// Partitions returns those that have records in the range, in order. With ReadPartition
+// Partitions returns those that may have records in the range, in order. With ReadPartition
 // and MergeRuns, it divides the work of Fetch among machines.
 func (k Kafka) Partitions(ctx context.Context, r Range) (parts []Partition, err error) {
 	err = k.withOptions(func(options []kgo.Opt) error {
@@ -123,7 +118,8 @@ func (k Kafka) consume(ctx context.Context, r Range, parts []Partition, dir stri
 	return then(wait)
 }
 
-// partitions returns those that have records in the range.
+// partitions returns those that may have records in the range. Each is to be read to its
+// end: producers set the times, so no record's time says anything about those after it.
 func (k Kafka) partitions(ctx context.Context, r Range, options []kgo.Opt) ([]Partition, error) {
 	cl, err := kgo.NewClient(options...)
 	if err != nil {
@@ -158,21 +154,11 @@ func (k Kafka) partitions(ctx context.Context, r Range, options []kgo.Opt) ([]Pa
 	if err != nil {
 		return nil, err
 	}
-	after, err := list(func() (kadm.ListedOffsets, error) {
-		return admin.ListOffsetsAfterMilli(ctx, r.Until.Add(disorder).UnixMilli(), k.Topics...)
-	})
-	if err != nil {
-		return nil, err
-	}
 	var parts []Partition
 	ends.Each(func(end kadm.ListedOffset) {
 		begin, _ := begins.Lookup(end.Topic, end.Partition)
-		last := end.Offset
-		if a, ok := after.Lookup(end.Topic, end.Partition); ok {
-			last = min(last, a.Offset)
-		}
-		if begin.Offset < last {
-			parts = append(parts, Partition{Topic: end.Topic, Number: end.Partition, Next: begin.Offset, End: last})
+		if begin.Offset < end.Offset {
+			parts = append(parts, Partition{Topic: end.Topic, Number: end.Partition, Next: begin.Offset, End: end.Offset})
 		}
 	})
 	slices.SortFunc(parts, func(a, b Partition) int {

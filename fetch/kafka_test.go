@@ -130,3 +130,25 @@ func TestKafkaNoTopic(t *testing.T) {
 		t.Errorf("error %v", err)
 	}
 }
+
+// A record from a host whose clock is ahead ends nothing, before the range or in it.
+func TestKafkaRecordFromTheFuture(t *testing.T) {
+	brokers := startKafka(t, 2)
+	var records []*kgo.Record
+	for i := range 20 {
+		for partition, place := range []int{0, 10} {
+			if i == place {
+				records = append(records, &kgo.Record{Value: []byte("ahead"), Timestamp: begin.Add(3 * time.Hour), Partition: int32(partition)})
+			}
+			records = append(records, &kgo.Record{Value: fmt.Append(nil, i), Timestamp: begin.Add(time.Duration(i) * time.Second), Partition: int32(partition)})
+		}
+	}
+	produce(t, brokers, records...)
+	var got lines
+	if err := (fetch.Kafka{Brokers: brokers, Topics: []string{"logs"}}).Fetch(t.Context(), fetch.Range{Since: begin, Until: begin.Add(time.Minute)}, &got); err != nil {
+		t.Fatal(err)
+	}
+	if a, b := got.of("logs-0"), got.of("logs-1"); len(a) != 20 || len(b) != 20 {
+		t.Errorf("got %v and %v, want 20 lines of each partition", a, b)
+	}
+}

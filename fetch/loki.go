@@ -23,6 +23,8 @@ type Loki struct {
 	Username, Password string
 	BearerToken        string
 	Tenant             string // of a server with several
+	AuthHeader         string // the header for the password or token; empty: Authorization
+	Proxy              string // the URL of an HTTP proxy; empty: that of HTTPS_PROXY or HTTP_PROXY
 
 	CA, Cert, Key string // files in PEM
 	SkipVerify    bool
@@ -51,7 +53,7 @@ type entry struct {
 
 // Fetch asks for one page after the other, the oldest lines first.
 func (l Loki) Fetch(ctx context.Context, r Range, to Sink) error {
-	c, err := newClient(l.Address, transport{l.CA, l.Cert, l.Key, l.SkipVerify})
+	c, err := newClient(l.Address, transport{CA: l.CA, Cert: l.Cert, Key: l.Key, SkipVerify: l.SkipVerify, Proxy: l.Proxy})
 	if err != nil {
 		return err
 	}
@@ -62,6 +64,9 @@ func (l Loki) Fetch(ctx context.Context, r Range, to Sink) error {
 		c.authorize("Bearer", l.BearerToken)
 	case l.Username != "" || l.Password != "":
 		c.basicAuth(l.Username, l.Password)
+	}
+	if l.AuthHeader != "" {
+		c.moveLogin(l.AuthHeader)
 	}
 	if l.Tenant != "" {
 		c.header.Set("X-Scope-OrgID", l.Tenant)

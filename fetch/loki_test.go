@@ -108,6 +108,9 @@ func TestLokiLogin(t *testing.T) {
 			return user == "reader" && password == "quite-secret"
 		}},
 		{"token", fetch.Loki{BearerToken: "quite-secret"}, func(r *http.Request) bool { return r.Header.Get("Authorization") == "Bearer quite-secret" }},
+		{"another header", fetch.Loki{BearerToken: "quite-secret", AuthHeader: "X-Login"}, func(r *http.Request) bool {
+			return r.Header.Get("X-Login") == "Bearer quite-secret" && r.Header.Get("Authorization") == ""
+		}},
 		{"tenant", fetch.Loki{Tenant: "team-a"}, func(r *http.Request) bool { return r.Header.Get("X-Scope-OrgID") == "team-a" }},
 	} {
 		t.Run(x.name, func(t *testing.T) {
@@ -147,5 +150,32 @@ func TestLokiLongWait(t *testing.T) {
 	err := fetch.Loki{Address: address, Query: "{}"}.Fetch(t.Context(), fetch.Range{Since: begin, Until: begin.Add(time.Minute)}, &lines{})
 	if err == nil || !strings.Contains(err.Error(), "quota of today used up (it asks to wait: 86400)") {
 		t.Errorf("error %v", err)
+	}
+}
+
+func TestLokiProxy(t *testing.T) {
+	f := &fakeLoki{query: "{}", most: 5000, entries: []lokiEntry{{begin, map[string]string{"pod": "a"}, "line"}}}
+	var got lines
+	err := fetch.Loki{Address: serve(t, http.NotFound), Proxy: f.start(t), Query: "{}"}.Fetch(t.Context(), fetch.Range{Since: begin, Until: begin.Add(time.Minute)}, &got)
+	if err != nil || len(got.all) != 1 {
+		t.Errorf("%d lines, error %v", len(got.all), err)
+	}
+}
+
+// Credentials in a header of the user's choice do not follow a redirect to another server.
+func TestLokiRedirect(t *testing.T) {
+	f := &fakeLoki{query: "{}", most: 5000, check: func(r *http.Request) int {
+		if r.Header.Get("X-Login") != "" {
+			return http.StatusBadRequest
+		}
+		return 0
+	}}
+	other := f.start(t)
+	address := serve(t, func(w http.ResponseWriter, r *http.Request) {
+		http.Redirect(w, r, other+r.URL.String(), http.StatusFound)
+	})
+	err := fetch.Loki{Address: address, BearerToken: "quite-secret", AuthHeader: "X-Login", Query: "{}"}.Fetch(t.Context(), fetch.Range{Since: begin, Until: begin.Add(time.Minute)}, &lines{})
+	if err != nil || f.asked.Load() != 1 {
+		t.Errorf("the other server was asked %d times; error %v", f.asked.Load(), err)
 	}
 }

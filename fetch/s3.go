@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"os"
 	"strings"
 	"time"
 
@@ -24,8 +25,9 @@ type S3 struct {
 	Endpoint string // the server's URL; empty: Amazon's
 	Region   string // empty: the server is asked
 
-	// Delay is how long after its last line an object may be uploaded. Objects that
-	// were written between the range's begin and its end plus Delay are taken.
+	// Delay is how far the date of an object may be from the times of its lines. Objects
+	// are taken from this long before the range to this long after it: an upload follows
+	// its lines, but one in parts has the date at which it began.
 	Delay time.Duration
 }
 
@@ -44,28 +46,53 @@ func (s S3) Fetch(ctx context.Context, r Range, to Sink) error {
 	if err != nil || endpoint.Host == "" || endpoint.User != nil || endpoint.Scheme != "http" && endpoint.Scheme != "https" {
 		return errors.New("the endpoint is not a URL such as https://minio.example.com:9000")
 	}
-	login := credentials.NewChainCredentials([]credentials.Provider{&credentials.EnvAWS{}, &credentials.FileAWSCredentials{}})
+	var secret secrets
+	login, errLogin := findAWSLogin(&secret)
+	if profile := os.Getenv("AWS_PROFILE"); errLogin != nil && profile != "" {
+		return fmt.Errorf("log in with the profile %s: %w (hint: %s)", profile, errLogin, exportHint)
+	}
 	cl, err := minio.New(endpoint.Host, &minio.Options{Creds: login, Secure: endpoint.Scheme == "https", Region: s.Region, MaxRetries: attempts})
 	if err != nil {
 		return fmt.Errorf("connect to %s: %w", endpoint.Host, err)
 	}
-	var secret secrets
-	if v, err := login.GetWithContext(cl.CredContext()); err == nil {
-		secret.add(v.SecretAccessKey, v.SessionToken, v.AccessKeyID)
+	err = s.copy(ctx, cl, bucket, prefix, r, to)
+	if refusal := (minio.ErrorResponse{}); errLogin != nil && errors.As(err, &refusal) && refusal.StatusCode == http.StatusForbidden {
+		err = fmt.Errorf("%w\nThe request was not signed. The environment has no keys, and the default profile gave none: %w (hint: %s)", err, errLogin, exportHint)
 	}
-	return secret.hide(s.copy(ctx, cl, bucket, prefix, r, to))
+	return secret.hide(err)
+}
+
+const exportHint = `log in, then run eval "$(aws configure export-credentials --format env)"`
+
+// findAWSLogin returns the credentials of the environment or else of the profile, and adds
+// them to secret. If there are none, it says why; a public bucket can still be read.
+func findAWSLogin(secret *secrets) (*credentials.Credentials, error) {
+	var why error
+	for _, from := range []credentials.Provider{&credentials.EnvAWS{}, &credentials.FileAWSCredentials{}} {
+		login := credentials.New(from)
+		v, err := login.GetWithContext(&credentials.CredContext{Client: http.DefaultClient})
+		if err == nil && v.AccessKeyID != "" && v.SecretAccessKey != "" {
+			secret.add(v.SecretAccessKey, v.SessionToken, v.AccessKeyID)
+			return login, nil
+		}
+		why = err
+	}
+	if why == nil {
+		why = errors.New("it has no keys, and a role_arn is not assumed")
+	}
+	return credentials.NewStatic("", "", "", credentials.SignatureAnonymous), why
 }
 
 func (s S3) copy(ctx context.Context, cl *minio.Client, bucket, prefix string, r Range, to Sink) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // ends the listing
-	latest := r.Until.Add(s.Delay)
+	earliest, latest := r.Since.Add(-s.Delay), r.Until.Add(s.Delay)
 	folder := prefix[:strings.LastIndexByte(prefix, '/')+1]
 	for o := range cl.ListObjects(ctx, bucket, minio.ListObjectsOptions{Prefix: prefix, Recursive: true}) {
 		if o.Err != nil {
 			return fmt.Errorf("list s3://%s/%s: %w", bucket, prefix, o.Err)
 		}
-		if strings.HasSuffix(o.Key, "/") || o.Size == 0 || o.LastModified.Before(r.Since) || o.LastModified.After(latest) {
+		if strings.HasSuffix(o.Key, "/") || o.Size == 0 || o.LastModified.Before(earliest) || o.LastModified.After(latest) {
 			continue
 		}
 		content := &object{ctx: ctx, cl: cl, bucket: bucket, info: o}

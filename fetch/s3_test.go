@@ -144,7 +144,7 @@ func filesIn(t *testing.T, dir string) []string {
 	return files
 }
 
-// Objects that were written before or long after the range are left out.
+// Objects that were dated long before or after the range are left out.
 func TestS3Range(t *testing.T) {
 	address := startS3(t, map[string][]byte{"a.log": []byte("x")}, nil)
 	hour := time.Hour
@@ -155,7 +155,8 @@ func TestS3Range(t *testing.T) {
 		{time.Now().Add(-hour), time.Now().Add(hour), 1},
 		{time.Now().Add(hour), time.Now().Add(2 * hour), 0},
 		{time.Now().Add(-3 * hour), time.Now().Add(-2 * hour), 0},
-		{time.Now().Add(-3 * hour), time.Now().Add(-hour / 2), 1}, // uploaded within the delay
+		{time.Now().Add(-3 * hour), time.Now().Add(-hour / 2), 1},  // uploaded within the delay
+		{time.Now().Add(5 * time.Minute), time.Now().Add(hour), 1}, // an upload in parts began before the range
 	} {
 		var out bytes.Buffer
 		to := fetch.NewStream(&out)
@@ -164,6 +165,51 @@ func TestS3Range(t *testing.T) {
 		}
 		if n, _ := to.Counts(); n != x.want {
 			t.Errorf("from %v to %v: %d lines, want %d", x.since, x.until, n, x.want)
+		}
+	}
+}
+
+// Requests are signed with a profile's keys. Where it has none, the error says so.
+func TestS3Profiles(t *testing.T) {
+	address := startS3(t, map[string][]byte{"a.log": []byte("x")}, func(next http.Handler) http.Handler {
+		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if r.Header.Get("Authorization") == "" {
+				w.WriteHeader(http.StatusForbidden)
+				return
+			}
+			next.ServeHTTP(w, r)
+		})
+	})
+	home := t.TempDir()
+	config := filepath.Join(home, "config")
+	profiles := `[profile keys]
+aws_access_key_id = a-key-for-the-test
+aws_secret_access_key = quite-secret
+[profile role]
+role_arn = arn:aws:iam::123456789012:role/reader
+source_profile = keys
+[profile half]
+aws_access_key_id = a-key-for-the-test
+`
+	if err := os.WriteFile(config, []byte(profiles), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range []string{"AWS_ACCESS_KEY_ID", "AWS_ACCESS_KEY", "AWS_SECRET_ACCESS_KEY", "AWS_SECRET_KEY"} {
+		t.Setenv(name, "")
+	}
+	t.Setenv("AWS_CONFIG_FILE", config)
+	t.Setenv("AWS_SHARED_CREDENTIALS_FILE", filepath.Join(home, "credentials"))
+	for profile, want := range map[string]string{
+		"keys": "",
+		"role": "log in with the profile role: it has no keys, and a role_arn is not assumed",
+		"half": "aws_secret_access_key must both be set",
+		"typo": "log in with the profile typo",
+		"":     "The request was not signed",
+	} {
+		t.Setenv("AWS_PROFILE", profile)
+		err := fetch.S3{URL: "s3://logs", Endpoint: address, Region: "us-east-1"}.Fetch(t.Context(), now(), fetch.NewStream(io.Discard))
+		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
+			t.Errorf("profile %q: error %v, want %q", profile, err, want)
 		}
 	}
 }

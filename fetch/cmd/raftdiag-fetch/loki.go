@@ -19,9 +19,10 @@ func newLoki() *cobra.Command {
 		Short: "From Grafana Loki, by a log query",
 		Long: `Bring the lines that a LogQL query selects from Grafana Loki.
 
-The environment is that of logcli: LOKI_ADDR, LOKI_USERNAME and LOKI_PASSWORD,
+These variables of logcli are read: LOKI_ADDR, LOKI_USERNAME and LOKI_PASSWORD,
 LOKI_BEARER_TOKEN or LOKI_BEARER_TOKEN_FILE, LOKI_ORG_ID, LOKI_CA_CERT_PATH,
-LOKI_CLIENT_CERT_PATH and LOKI_CLIENT_KEY_PATH, LOKI_TLS_SKIP_VERIFY.`,
+LOKI_CLIENT_CERT_PATH and LOKI_CLIENT_KEY_PATH, LOKI_TLS_SKIP_VERIFY, LOKI_AUTH_HEADER,
+LOKI_HTTP_PROXY_URL.`,
 		Example: `  export LOKI_ADDR=https://loki.example.com
   raftdiag-fetch loki --since 1h '{app="etcd"}' -o logs/ && raftdiag analyze logs/`,
 		Args: oneArgument("a query, as in '{app=\"etcd\"}'"),
@@ -40,6 +41,7 @@ LOKI_CLIENT_CERT_PATH and LOKI_CLIENT_KEY_PATH, LOKI_TLS_SKIP_VERIFY.`,
 				source.BearerToken = strings.TrimSpace(string(b))
 			}
 			source.CA, source.Cert, source.Key = os.Getenv("LOKI_CA_CERT_PATH"), os.Getenv("LOKI_CLIENT_CERT_PATH"), os.Getenv("LOKI_CLIENT_KEY_PATH")
+			source.AuthHeader, source.Proxy = os.Getenv("LOKI_AUTH_HEADER"), os.Getenv("LOKI_HTTP_PROXY_URL")
 			source.SkipVerify = truth(os.Getenv("LOKI_TLS_SKIP_VERIFY"))
 			return j.run(cmd.Context(), cmd.ErrOrStderr(), cmd.OutOrStdout(), source)
 		},

@@ -15,12 +15,12 @@ func newS3() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "s3 s3://BUCKET/PREFIX",
 		Short: "From Amazon S3 or a store with its interface, by prefix",
-		Long: `Copy the objects below a prefix that were written in the time range. Compressed objects
-stay so; raftdiag reads them.
+		Long: `Copy the objects below a prefix that are dated in the time range, or within --upload-delay
+of it. Compressed objects stay so; raftdiag reads them.
 
 Credentials come from AWS's environment (AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY,
 AWS_SESSION_TOKEN) or its shared files with AWS_PROFILE. The machine's metadata service
-is not asked: for the role of a machine or pod, run first
+is not asked, and a profile's role_arn is not assumed. For a role, run first
 eval "$(aws configure export-credentials --format env)".
 Also read are AWS_REGION and AWS_ENDPOINT_URL_S3 or AWS_ENDPOINT_URL.`,
 		Example: `  raftdiag-fetch s3 --since 2h s3://my-logs/prod/etcd/ -o logs/
@@ -35,6 +35,6 @@ Also read are AWS_REGION and AWS_ENDPOINT_URL_S3 or AWS_ENDPOINT_URL.`,
 	}
 	j.flags(cmd)
 	cmd.Flags().StringVar(&endpoint, "endpoint-url", "", "the server's `URL`, if it is not Amazon's")
-	cmd.Flags().DurationVar(&source.Delay, "upload-delay", time.Hour, "how long after its last line an object may have been uploaded")
+	cmd.Flags().DurationVar(&source.Delay, "upload-delay", time.Hour, "take objects that are dated up to this long before or after the range")
 	return cmd
 }
