@@ -10,8 +10,8 @@ inputs:
     description: Files, directories or globs with the logs of the nodes, one a line. Empty only installs raftdiag.
     default: ""
   version:
-    description: The release to install, such as 1.2.3; latest for the newest one, none for the raftdiag in the PATH.
-    default: latest
+    description: The release to install, such as 1.2.3; latest for the newest one, none for the raftdiag in the PATH. By default the release whose tag the action is used at, else the newest.
+    default: ""
   fail-on:
     description: "The mildest verdict that fails the step: degraded, undecided, fault, unsafe, or never."
     default: undecided
@@ -19,7 +19,7 @@ inputs:
     description: More arguments for raftdiag analyze, one a line, such as --complete.
     default: ""
   artifact:
-    description: Name of the artifact with the reports and the few log lines that prove the finding. Empty uploads none.
+    description: Name of the artifact with the reports and the few log lines that prove the finding. Empty uploads none. In a matrix, the default becomes raftdiag-JOB-INDEX.
     default: raftdiag
   releases:
     description: Where releases are, for mirrors.
@@ -32,6 +32,9 @@ outputs:
   report:
     description: Directory with the reports
     value: ${{ steps.analyze.outputs.report }}
+  artifact:
+    description: Name of the artifact
+    value: ${{ steps.analyze.outputs.artifact }}
 
 runs:
   using: composite
@@ -42,6 +45,7 @@ runs:
       env:
         VERSION: ${{ inputs.version }}
         RELEASES: ${{ inputs.releases }}
+        ACTION_REF: ${{ github.action_ref }}
       run: |
         set -euo pipefail
         case "$RUNNER_OS" in
@@ -56,7 +60,8 @@ runs:
           *) echo "::error title=raftdiag::There is no release for $RUNNER_ARCH."; exit 1 ;;
         esac
         fetch() { curl --fail --silent --show-error --location --retry 3 "$@"; }
-        if [ "$VERSION" = latest ]; then
+        if [ -z "$VERSION" ] && [[ "$ACTION_REF" =~ ^v[0-9]+\.[0-9]+\.[0-9]+ ]]; then VERSION=$ACTION_REF; fi
+        if [ "${VERSION:-latest}" = latest ]; then
           VERSION=$(fetch --output /dev/null --write-out '%{url_effective}' "$RELEASES/latest")
           VERSION=${VERSION##*/}
         fi
@@ -87,6 +92,9 @@ runs:
         LOGS: ${{ inputs.logs }}
         ARGS: ${{ inputs.args }}
         FAIL_ON: ${{ inputs.fail-on }}
+        ARTIFACT: ${{ inputs.artifact }}
+        JOB_INDEX: ${{ strategy.job-index }}
+        JOB_TOTAL: ${{ strategy.job-total }}
       run: |
         set -uo pipefail
         words=()
@@ -101,6 +109,9 @@ runs:
         done <<< "$LOGS"
         out=$(mktemp -d "$RUNNER_TEMP/raftdiag-report-XXXXXX")
         echo "report=$out" >> "$GITHUB_OUTPUT"
+        # A run takes each name of an artifact once.
+        if [ "$ARTIFACT" = raftdiag ] && [ "${JOB_TOTAL:-1}" -gt 1 ]; then ARTIFACT=raftdiag-$GITHUB_JOB-$JOB_INDEX; fi
+        echo "artifact=$ARTIFACT" >> "$GITHUB_OUTPUT"
         code=0
         raftdiag analyze --fail-on "$FAIL_ON" --evidence-out "$out/evidence" \
           -o summary -o github="$out/annotations.txt" -o markdown="$out/incident.md" \
@@ -118,6 +129,6 @@ runs:
       if: always() && inputs.artifact != '' && steps.analyze.outputs.report != ''
       uses: actions/upload-artifact@v4
       with:
-        name: ${{ inputs.artifact }}
+        name: ${{ steps.analyze.outputs.artifact }}
         path: ${{ steps.analyze.outputs.report }}
         if-no-files-found: ignore

@@ -22,7 +22,8 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-go@v5
         with:
-          go-version-file: go.mod
+          go-version: 1.26.x # go.mod names the first patch, which lacks the later fixes
+          check-latest: true
       - run: make release VERSION="$TAG"
       - name: the program runs
         run: |
@@ -38,5 +39,8 @@ jobs:
         run: |
           gh release create "$TAG" --verify-tag --title "$TAG" --notes-file docs/RELEASE-NOTES.md \
             $([[ $TAG != *-* ]] || echo --prerelease) dist/raftdiag* dist/SHA256SUMS
-      - name: tag of the module for raft v3.7
-        run: git push origin "$TAG^{}:refs/tags/raftlog/raft37/$TAG"
+      - name: tags of the modules
+        run: |
+          for file in $(git ls-files '*/go.mod' ':!internal/' ':!*/testdata/*'); do
+            git push origin "$TAG^{}:refs/tags/${file%/go.mod}/$TAG"
+          done

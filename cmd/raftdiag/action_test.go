@@ -132,6 +132,27 @@ func TestAction(t *testing.T) {
 		t.Errorf("healthy: %v\n%s", err, out)
 	}
 
+	// The jobs of a matrix name their artifacts apart, unless the user does.
+	if !strings.Contains(outputs, "artifact=raftdiag\n") {
+		t.Errorf("outside a matrix: outputs %s", outputs)
+	}
+	env["GITHUB_JOB"], env["JOB_INDEX"], env["JOB_TOTAL"] = "e2e", "1", "3"
+	for given, want := range map[string]string{"raftdiag": "raftdiag-e2e-1", "mine": "mine"} {
+		out, err := a.step(t, "Diagnose the cluster", map[string]string{"logs": "testdata/logs/healthy", "artifact": given}, env)
+		if err != nil || !strings.Contains(read("GITHUB_OUTPUT"), "artifact="+want+"\n") {
+			t.Errorf("want the artifact %s: %v\n%s%s", want, err, out, read("GITHUB_OUTPUT"))
+		}
+	}
+
+	// At a tag, the action installs that release. This mirror names no latest one.
+	releases.HandleFunc("GET /tagged/download/", func(w http.ResponseWriter, r *http.Request) {
+		http.Redirect(w, r, strings.Replace(r.URL.Path, "/tagged/", "/releases/", 1), http.StatusFound)
+	})
+	env["ACTION_REF"] = "v1.2.3"
+	if out, err := a.step(t, "Install raftdiag", map[string]string{"releases": server.URL + "/tagged"}, env); err != nil {
+		t.Errorf("at a tag: %v\n%s", err, out)
+	}
+
 	archive = append(archive, 0)
 	sums := sha256.Sum256(archive[:len(archive)-1])
 	releases.HandleFunc("GET /old/download/v1.2.3/"+name, func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(archive) })

@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 )
 
@@ -25,16 +26,18 @@ func (e *entry) mode() os.FileMode {
 	return 0o644
 }
 
-// archive packs the program with the documents, and returns the archive's name.
-func (r *release) archive(p platform, program string) (string, error) {
+// archive packs the program with the documents, and returns the archive's name, which
+// begins with the program's.
+func (r *release) archive(p platform, program string, documents []entry) (string, error) {
 	data, err := os.ReadFile(program)
 	if err != nil {
 		return "", err
 	}
-	entries := append([]entry{{name: filepath.Base(program), data: data, executable: true}}, r.shared...)
-	name, pack := fmt.Sprintf("raftdiag_%s_%s.tar.gz", r.Number(), p), writeTar
+	entries := append([]entry{{name: filepath.Base(program), data: data, executable: true}}, documents...)
+	command := strings.TrimSuffix(filepath.Base(program), ".exe")
+	name, pack := fmt.Sprintf("%s_%s_%s.tar.gz", command, r.Number(), p), writeTar
 	if p.OS == "windows" {
-		name, pack = fmt.Sprintf("raftdiag_%s_%s.zip", r.Number(), p), writeZip
+		name, pack = fmt.Sprintf("%s_%s_%s.zip", command, r.Number(), p), writeZip
 	}
 	f, err := os.Create(r.publish(name))
 	if err != nil {

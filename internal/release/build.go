@@ -73,14 +73,14 @@ func empty(dir string) error {
 	return os.MkdirAll(filepath.Join(dir, programsDir), 0o755)
 }
 
-// checkModules compares the version with what modules in folders require of the main
-// one: they are tagged on the same commit, and nobody could install them otherwise.
+// taggedModules are the folders of the public modules beside the main one.
+var taggedModules = []string{"fetch", "raftlog/raft37", "scale"}
+
+// checkModules compares the version with what those modules require of one another and of
+// the main one: they are tagged on the same commit, and nobody could install them otherwise.
 func checkModules(root, version string) error {
-	files, err := filepath.Glob(filepath.Join(root, "raftlog", "*", "go.mod"))
-	if err != nil {
-		return err
-	}
-	for _, file := range files {
+	for _, dir := range taggedModules {
+		file := filepath.Join(root, dir, "go.mod")
 		data, err := os.ReadFile(file)
 		if err != nil {
 			return err
@@ -90,8 +90,8 @@ func checkModules(root, version string) error {
 			return err
 		}
 		for _, need := range mod.Require {
-			if need.Mod.Path == module && semver.Compare(need.Mod.Version, version) > 0 {
-				return fmt.Errorf("%s requires %s %s, and this release is %s", file, module, need.Mod.Version, version)
+			if strings.HasPrefix(need.Mod.Path+"/", module+"/") && semver.Compare(need.Mod.Version, version) > 0 {
+				return fmt.Errorf("%s requires %s %s, and this release is %s", file, need.Mod.Path, need.Mod.Version, version)
 			}
 		}
 	}
@@ -103,17 +103,17 @@ const (
 	programsDir = "build"
 )
 
-// build compiles the program and returns its path.
-func (r *release) build(p platform) (string, error) {
-	name := filepath.Join(r.out, programsDir, p.String(), "raftdiag")
+// build compiles a command of the module in dir, and returns the program's path.
+func (r *release) build(p platform, dir, command string) (string, error) {
+	name := filepath.Join(r.out, programsDir, p.String(), command)
 	if p.OS == "windows" {
 		name += ".exe"
 	}
-	cmd := exec.Command("go", "build", "-trimpath", "-buildvcs=false", "-ldflags", "-s -w -buildid= -X main.version="+r.version, "-o", name, "./cmd/raftdiag")
-	cmd.Dir = r.root
+	cmd := exec.Command("go", "build", "-trimpath", "-buildvcs=false", "-ldflags", "-s -w -buildid= -X main.version="+r.version, "-o", name, "./cmd/"+command)
+	cmd.Dir = filepath.Join(r.root, dir)
 	cmd.Env = append(os.Environ(), "GOOS="+p.OS, "GOARCH="+p.Arch, "CGO_ENABLED=0", "GOFLAGS=", "GOWORK=off", "GOAMD64=v1", "GOARM64=v8.0")
 	if out, err := cmd.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("build for %s: %w\n%s", p, err, out)
+		return "", fmt.Errorf("build %s for %s: %w\n%s", command, p, err, out)
 	}
 	return name, nil
 }

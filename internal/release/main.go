@@ -6,6 +6,7 @@
 package main
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -66,13 +67,13 @@ func run(version, out, only string) error {
 	programs := map[platform]string{}
 	for _, p := range chosen {
 		fmt.Printf("build %s\n", p)
-		if programs[p], err = r.build(p); err != nil {
+		if programs[p], err = r.build(p, ".", "raftdiag"); err != nil {
 			return err
 		}
 	}
 	host := platform{runtime.GOOS, runtime.GOARCH}
 	if programs[host] == "" {
-		if programs[host], err = r.build(host); err != nil {
+		if programs[host], err = r.build(host, ".", "raftdiag"); err != nil {
 			return err
 		}
 	}
@@ -81,7 +82,7 @@ func run(version, out, only string) error {
 	}
 	archives := map[platform]string{}
 	for _, p := range chosen {
-		if archives[p], err = r.archive(p, programs[p]); err != nil {
+		if archives[p], err = r.archive(p, programs[p], r.shared); err != nil {
 			return err
 		}
 		if p.OS == "linux" {
@@ -90,7 +91,11 @@ func run(version, out, only string) error {
 			}
 		}
 	}
-	if err := r.sbom(chosen, programs); err != nil {
+	fetchers, err := r.archiveFetch(chosen)
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(r.sbom("raftdiag", module, chosen, programs), r.sbom("raftdiag-fetch", module+"/fetch", chosen, fetchers)); err != nil {
 		return err
 	}
 	if len(chosen) == len(platforms) { // a manifest names the archives of all
@@ -103,6 +108,25 @@ func run(version, out, only string) error {
 	}
 	fmt.Printf("%s: %d files in %s\n", r.version, len(r.made), r.out)
 	return nil
+}
+
+// archiveFetch builds raftdiag-fetch and returns its programs. It gets archives of its own,
+// since it connects to servers and raftdiag does not.
+func (r *release) archiveFetch(chosen []platform) (map[platform]string, error) {
+	license := slices.DeleteFunc(slices.Clone(r.shared), func(e entry) bool { return e.name != "LICENSE" })
+	programs := map[platform]string{}
+	for _, p := range chosen {
+		fmt.Printf("build raftdiag-fetch %s\n", p)
+		program, err := r.build(p, "fetch", "raftdiag-fetch")
+		if err != nil {
+			return nil, err
+		}
+		if _, err := r.archive(p, program, license); err != nil {
+			return nil, err
+		}
+		programs[p] = program
+	}
+	return programs, nil
 }
 
 // choose returns the platforms that the list names, or all.

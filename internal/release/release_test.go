@@ -42,7 +42,7 @@ func makeRelease(t *testing.T) *release {
 	archives, programs := map[platform]string{}, map[platform]string{}
 	for _, p := range platforms {
 		programs[p] = program
-		if archives[p], err = r.archive(p, small); err != nil {
+		if archives[p], err = r.archive(p, small, r.shared); err != nil {
 			t.Fatal(err)
 		}
 		if p.OS == "linux" {
@@ -51,7 +51,7 @@ func makeRelease(t *testing.T) *release {
 			}
 		}
 	}
-	if err := errors.Join(r.sbom(platforms, programs), r.manifests(archives), r.checksums()); err != nil {
+	if err := errors.Join(r.sbom("raftdiag", module, platforms, programs), r.manifests(archives), r.checksums()); err != nil {
 		t.Fatal(err)
 	}
 	return r

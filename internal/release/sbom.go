@@ -26,7 +26,7 @@ func goComponent(kind, path, version string) component {
 
 // sbom writes the modules that are linked into the programs, as the programs state
 // them, in CycloneDX. A scanner finds known flaws with it.
-func (r *release) sbom(chosen []platform, programs map[platform]string) error {
+func (r *release) sbom(command, ofModule string, chosen []platform, programs map[platform]string) error {
 	linked := map[string]component{}
 	for _, p := range chosen {
 		info, err := buildinfo.ReadFile(programs[p])
@@ -56,7 +56,7 @@ func (r *release) sbom(chosen []platform, programs map[platform]string) error {
 	for i, ref := range refs {
 		components[i] = linked[ref]
 	}
-	self := goComponent("application", module, r.version)
+	self := goComponent("application", ofModule, r.version)
 	data, err := json.MarshalIndent(struct {
 		Format       string       `json:"bomFormat"`
 		Spec         string       `json:"specVersion"`
@@ -70,5 +70,5 @@ func (r *release) sbom(chosen []platform, programs map[platform]string) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(r.publish(fmt.Sprintf("raftdiag_%s.cdx.json", r.Number())), append(data, '\n'), 0o644)
+	return os.WriteFile(r.publish(fmt.Sprintf("%s_%s.cdx.json", command, r.Number())), append(data, '\n'), 0o644)
 }
