@@ -23,7 +23,9 @@ type Screen struct {
 	update Update
 	closed bool
 	done   chan struct{}
-	reset  func() // how typed text is treated
+	quit   chan struct{}
+	keys   sync.Once // begins to read them
+	reset  func()    // how typed text is treated
 }
 
 const (
@@ -39,7 +41,7 @@ func OpenScreen(out io.Writer, color bool, notes ...string) *Screen {
 	if !ok || !term.IsTerminal(int(tty.Fd())) || os.Getenv("TERM") == "dumb" || !foreground(tty) {
 		return nil
 	}
-	s := &Screen{tty: tty, color: color, notes: notes, done: make(chan struct{})}
+	s := &Screen{tty: tty, color: color, notes: notes, done: make(chan struct{}), quit: make(chan struct{})}
 	s.reset = mute(tty)
 	fmt.Fprint(tty, enter)
 	s.draw(time.Now())
@@ -51,6 +53,9 @@ func OpenScreen(out io.Writer, color bool, notes ...string) *Screen {
 func (s *Screen) Show(u Update) {
 	s.mu.Lock()
 	s.update = u
+	if canReadKeys(u) && !s.closed {
+		s.keys.Do(func() { go s.readKeys() })
+	}
 	s.mu.Unlock()
 	s.draw(time.Now())
 }

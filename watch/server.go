@@ -24,8 +24,8 @@ import (
 //go:embed page
 var pages embed.FS
 
-// A Server shows the newest report to browsers. It answers GET and HEAD alone, and
-// nothing that another site asks for.
+// A Server shows the newest report to browsers, and its answer to Prometheus. It
+// answers GET and HEAD alone, and nothing that another site asks for.
 type Server struct {
 	address net.Addr
 	names   []string // by which it may be asked for, beside addresses
@@ -34,6 +34,8 @@ type Server struct {
 
 	mu      sync.Mutex
 	update  Update
+	alert   *Alert // the newest
+	alerts  int64  // how many there were
 	version int
 	drawn   int // the version that page is
 	page    []byte
@@ -107,6 +109,10 @@ func (s *Server) Show(u Update) {
 	if u.Look != nil && u.Picture != nil && (s.update.Look == nil || u.Look != s.update.Look) {
 		s.version++
 	}
+	if u.Alert != nil {
+		s.alert = u.Alert
+		s.alerts++
+	}
 	s.update = u
 }
 
@@ -174,8 +180,10 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		fmt.Fprint(w, s.state())
 	case "/report":
 		s.report(w)
+	case "/metrics":
+		s.writeMetrics(w)
 	default:
-		http.Error(w, "there is / alone", http.StatusNotFound)
+		http.Error(w, "there are / and /metrics", http.StatusNotFound)
 	}
 }
 

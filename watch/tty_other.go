@@ -4,6 +4,9 @@ package watch
 
 import "os"
 
+// keyboardPath is empty: single keys are not read here.
+const keyboardPath = ""
+
 func foreground(*os.File) bool { return true }
 
 func mute(*os.File) (reset func()) { return func() {} }

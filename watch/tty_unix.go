@@ -10,6 +10,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
+// keyboardPath names the terminal of the process.
+const keyboardPath = "/dev/tty"
+
 // foreground reports whether the process may change its terminal.
 func foreground(tty *os.File) bool {
 	group, err := unix.IoctlGetInt(int(tty.Fd()), unix.TIOCGPGRP)
@@ -26,6 +29,7 @@ func mute(tty *os.File) (reset func()) {
 	}
 	quiet := *old
 	quiet.Lflag &^= unix.ECHO | unix.ICANON
+	quiet.Cc[unix.VMIN], quiet.Cc[unix.VTIME] = 1, 0 // a read returns with each key
 	_ = unix.IoctlSetTermios(fd, setTermios, &quiet)
 	return func() { _ = unix.IoctlSetTermios(fd, setTermios, old) }
 }

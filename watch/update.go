@@ -13,6 +13,7 @@ import (
 type Update struct {
 	*Look
 	News    []Change
+	Alert   *Alert           // nil unless the answer has changed
 	Past    int              // incidents that were over before the watching began
 	Errors  map[string]error // of inputs that cannot be read
 	Settled bool             // nothing that was found is still to be told

@@ -87,7 +87,11 @@ func draw(u Update, notes []string, now time.Time, width, height int, color bool
 		}
 	}
 	v.lines = v.lines[:min(len(v.lines), v.height-1)]
-	v.line(v.say(faint, "Ctrl-C ends"))
+	keys := "Ctrl-C"
+	if canReadKeys(u) {
+		keys = "q or Ctrl-C"
+	}
+	v.line(v.say(faint, "%s ends", keys))
 	return v.lines[:min(len(v.lines), v.height)]
 }
 

@@ -53,6 +53,7 @@ type watcher struct {
 	Options
 	files  *files
 	ledger ledger
+	alerts alerter
 	look   *Look
 	dirty  bool      // lines came since the newest look
 	next   time.Time // when a look may be made
@@ -123,7 +124,7 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 			}
 			if w.look != nil {
 				news := append(w.ledger.news(now, false), w.silence(now)...)
-				if (len(news) > 0 || !w.calm && w.isCalm(now)) && !show(w.update(news, false)) {
+				if (len(news) > 0 || w.alerts.isDue(now) || !w.calm && w.isCalm(now)) && !show(w.update(news, false)) {
 					return w.last(false)
 				}
 			}
@@ -157,6 +158,10 @@ func (w *watcher) last(judge bool) Update {
 func (w *watcher) update(news []Change, final bool) Update {
 	now := time.Now()
 	u := Update{Look: w.look, News: news, Past: w.ledger.past, Errors: w.files.failed(), Settled: !w.ledger.waits(), Newest: w.pulse.last, Silent: w.pulse.silent, Final: final}
+	if w.look != nil && w.look.Report != nil && w.look.Report.Verdict != nil && w.look.Report.Answer != nil {
+		w.alerts.observe(w.look.Report.Answer, u.Silent, now)
+		u.Alert = w.alerts.take(now, final)
+	}
 	switch {
 	case !u.Healthy():
 		w.well = time.Time{}

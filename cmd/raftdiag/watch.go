@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -12,20 +13,24 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/watch"
 )
 
 func newWatch() *cobra.Command {
 	var (
-		o       watch.Options
-		formats []string
-		keep    int
-		until   string
-		quiet   bool
-		plain   bool
-		color   string
-		serve   string
+		o           watch.Options
+		formats     []string
+		keep        int
+		until       string
+		quiet       bool
+		plain       bool
+		color       string
+		serve       string
+		format      string
+		program     string
+		programArgs []string
 	)
 	cmd := &cobra.Command{
 		Use:   "watch [INPUT...]",
@@ -36,8 +41,13 @@ verdict, what is wrong and with which nodes, the first command of the remedy and
 log line that proves it.
 
 In a terminal, watch shows the nodes with their roles, terms, commits and lag, and the
-open incidents, redrawn in place; the lines follow when it ends. --plain prints the
+open incidents, redrawn in place; q ends it, and the lines follow. --plain prints the
 lines there too.
+
+For alerts, -o json prints a line for each change of the answer, the first answer
+included. --exec runs a program for each, with that line on its standard input. No
+shell reads the command: give each argument with --exec-arg. --serve also offers
+/metrics for Prometheus.
 
 An INPUT is what analyze takes: files, directories, globs in quotes, LABEL=FILE, or -
 for the standard input, which is also read without an INPUT. Files may grow and be
@@ -62,11 +72,20 @@ code is that of analyze ("raftdiag explain exit-codes").`,
   journalctl -f -u etcd -o json | raftdiag watch
   raftdiag watch --until fault logs/ || echo "the cluster is in trouble"
   timeout 5m raftdiag watch --until healthy logs/
-  raftdiag watch --serve 127.0.0.1:8080 logs/`,
+  raftdiag watch --serve 127.0.0.1:8080 logs/
+  raftdiag watch -o json logs/ | jq -r .summary
+  raftdiag watch --exec ./page-oncall --exec-arg storage logs/`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var err error
 			if until != "" && !slices.Contains(untilNames, until) {
 				return usagef("--until %s: there is no such verdict (hint: %s)", until, strings.Join(untilNames, ", "))
+			}
+			if !slices.Contains(watchFormats, format) {
+				return usagef("-o %s: watch has no such format (hint: %s)", format, strings.Join(watchFormats, ", "))
+			}
+			hasProgram := cmd.Flags().Changed("exec")
+			if len(programArgs) > 0 && !hasProgram {
+				return usagef("--exec-arg needs --exec")
 			}
 			if o.Inputs, err = inputsOr(cmd, args); err != nil {
 				return err
@@ -85,28 +104,46 @@ code is that of analyze ("raftdiag explain exit-codes").`,
 			if quiet {
 				s.warn = io.Discard
 			}
+			s.isJSON = format == "json"
+			if hasProgram {
+				if s.notifier, err = startNotifier(program, programArgs, notifierLimit, cmd.ErrOrStderr()); err != nil {
+					return err
+				}
+				defer s.notifier.finish()
+			}
+			ctx, quit := context.WithCancel(cmd.Context())
+			defer quit()
 			var notes []string
 			if cmd.Flags().Changed("serve") {
-				if s.server, err = watch.Serve(cmd.Context(), serve); err != nil {
+				if s.server, err = watch.Serve(ctx, serve); err != nil {
 					return usagef("--serve: %w", err)
 				}
 				o.Picture, notes = true, []string{s.server.Exposes()}
 			}
-			if !plain {
+			if !plain && !s.isJSON && !hasProgram { // a screen would hide what the program prints
 				s.screen = watch.OpenScreen(s.out, colored(color, true), notes...)
 			}
 			if s.screen == nil {
 				for _, n := range notes {
 					fmt.Fprintf(s.warn, "raftdiag: %s\n", n)
 				}
+			} else {
+				go func() {
+					defer abort.ExitOnPanic()
+					select {
+					case <-s.screen.Quit():
+						quit()
+					case <-ctx.Done():
+					}
+				}()
 			}
 			defer s.close()
-			defer context.AfterFunc(cmd.Context(), s.close)() // a second interrupt kills
-			last := watch.Run(cmd.Context(), o, s.show)
-			if s.server != nil && until == "" && cmd.Context().Err() == nil { // the page stays
+			defer context.AfterFunc(ctx, s.close)() // a second interrupt kills
+			last := watch.Run(ctx, o, s.show)
+			if s.server != nil && until == "" && ctx.Err() == nil { // the page stays
 				s.show(last)
-				last.News = nil
-				<-cmd.Context().Done()
+				last.News, last.Alert = nil, nil
+				<-ctx.Done()
 			}
 			return s.result(last)
 		},
@@ -118,12 +155,18 @@ code is that of analyze ("raftdiag explain exit-codes").`,
 	flags.IntVar(&keep, "keep", watch.DefaultHold>>20, "`MB` of log text that are kept and judged")
 	flags.StringVar(&until, "until", "", "end when an incident of this `VERDICT` begins, or when none is open: "+strings.Join(untilNames, ", "))
 	complete(cmd, "until", untilNames)
+	flags.StringVarP(&format, "output", "o", "text", "`FORMAT`: text, or json for a line for each change of the answer")
+	complete(cmd, "output", watchFormats)
+	flags.StringVar(&program, "exec", "", "run `PROGRAM` for each change of the answer, with its JSON on the standard input; implies --plain")
+	flags.StringArrayVar(&programArgs, "exec-arg", nil, "an `ARGUMENT` for that program (repeatable)")
 	flags.BoolVar(&plain, "plain", false, "print lines in a terminal too")
-	flags.StringVar(&serve, "serve", "", "show the report live to browsers at `ADDRESS`, as 127.0.0.1:8080; a port alone is on the loopback address")
+	flags.StringVar(&serve, "serve", "", "serve the live report and /metrics at `ADDRESS`, as 127.0.0.1:8080; a port alone is on the loopback address")
 	flags.BoolVarP(&quiet, "quiet", "q", false, "no warnings on stderr")
 	colorFlags(cmd, &color)
 	return cmd
 }
+
+var watchFormats = []string{"text", "json"}
 
 // untilNames are the values of --until, worst first.
 var untilNames = []string{string(raftdiag.Unsafe), string(raftdiag.Fault), string(raftdiag.Undecided), string(raftdiag.Degraded), string(raftdiag.Healthy)}
@@ -137,9 +180,11 @@ type sentry struct {
 	told      map[string]bool     // warnings
 	reached   bool                // what --until waits for
 
-	server *watch.Server  // nil without --serve
-	screen *watch.Screen  // nil where lines are printed
-	later  []watch.Change // for when the screen is closed
+	isJSON   bool           // alerts are printed in place of lines
+	notifier *notifier      // nil without --exec
+	server   *watch.Server  // nil without --serve
+	screen   *watch.Screen  // nil where lines are printed
+	later    []watch.Change // for when the screen is closed
 }
 
 // close gives the terminal back.
@@ -157,7 +202,13 @@ func (s *sentry) show(u watch.Update) bool {
 	if s.server != nil {
 		s.server.Show(u)
 	}
+	if u.Alert != nil && !s.alert(u.Alert) {
+		return false
+	}
 	news := u.News
+	if s.isJSON {
+		news = nil
+	}
 	if s.screen != nil {
 		s.later = append(s.later, news...)
 		s.later, news = s.later[max(0, len(s.later)-mostLater):], nil
@@ -184,6 +235,22 @@ func (s *sentry) show(u watch.Update) bool {
 		s.reached = s.worst != "" && !raftdiag.RunVerdict(s.until).Worse(s.worst)
 	}
 	return !s.reached
+}
+
+// alert passes an alert on and reports whether to go on.
+func (s *sentry) alert(a *watch.Alert) bool {
+	line, err := json.Marshal(a)
+	if err != nil { // its types always have a form in JSON
+		panic(err)
+	}
+	line = append(line, '\n')
+	if s.notifier != nil {
+		s.notifier.send(line)
+	}
+	if s.isJSON {
+		_, err = s.out.Write(line) // fails when the reader went away
+	}
+	return err == nil
 }
 
 // state says once what is watched, and what cannot be read.

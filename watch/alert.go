@@ -1,0 +1,93 @@
+package watch
+
+import (
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+)
+
+// StateSilent is the state of an alert when all logs have stopped. It takes the place of
+// every state but down, since old lines do not tell that a cluster still works.
+const StateSilent raftdiag.AnswerState = "silent"
+
+// An Alert tells that the answer has changed: its state, cause, certainty, group or nodes.
+type Alert struct {
+	Time     time.Time            `json:"time"`     // when it was told, by this machine's clock
+	State    raftdiag.AnswerState `json:"state"`    // that of Answer, or StateSilent
+	Previous raftdiag.AnswerState `json:"previous"` // the state of the alert before; empty in the first
+	Summary  string               `json:"summary"`  // one or two sentences
+	Answer   *raftdiag.Answer     `json:"answer"`
+}
+
+// isChangeFrom reports whether the alert says something else than an earlier one, or than nil.
+func (a *Alert) isChangeFrom(earlier *Alert) bool {
+	if earlier == nil || a.State != earlier.State {
+		return true
+	}
+	now, before := a.Answer, earlier.Answer
+	if a.State == raftdiag.Recovered && before.Until != nil && instant(now.Until).Sub(instant(before.Until)) > settleEnd {
+		return true // more trouble came and went
+	}
+	return now.Scope != before.Scope || now.Group != before.Group || causeOf(now) != causeOf(before) || now.Certainty != before.Certainty ||
+		!slices.Equal(now.Nodes, before.Nodes) || !slices.Equal(now.CauseNodes, before.CauseNodes)
+}
+
+func causeOf(a *raftdiag.Answer) string {
+	if a.Cause == nil {
+		return ""
+	}
+	return *a.Cause
+}
+
+// An alerter decides when an answer has held for long enough to be told.
+type alerter struct {
+	told    *Alert
+	pending *Alert    // the newest answer, if it is a change
+	changed time.Time // since when every answer has been a change
+	entered time.Time // since when they have had the state of pending
+}
+
+// observe takes in the newest answer, and the silence of the logs or nil.
+func (t *alerter) observe(a *raftdiag.Answer, silence *Incident, now time.Time) {
+	next := &Alert{State: a.State, Summary: answer.Summary(a), Answer: a}
+	if silence != nil && a.State != raftdiag.Down {
+		next.State, next.Summary = StateSilent, silence.What
+	}
+	switch {
+	case !next.isChangeFrom(t.told):
+		next = nil
+	case t.pending == nil:
+		t.changed, t.entered = now, now
+	case t.pending.State != next.State:
+		t.entered = now
+	}
+	t.pending = next
+}
+
+// isDue reports whether a change has held. Trouble is told soon, even while its cause
+// wavers. An all-clear waits longer, since trouble often comes back within seconds.
+func (t *alerter) isDue(now time.Time) bool {
+	switch {
+	case t.pending == nil:
+		return false
+	case t.pending.State == raftdiag.Down || t.pending.State == raftdiag.Impaired || t.pending.State == StateSilent:
+		return now.Sub(t.changed) >= settle
+	}
+	return now.Sub(t.entered) >= settleEnd
+}
+
+// take returns the alert that is due, or nil. When no update follows, a change is due at once.
+func (t *alerter) take(now time.Time, final bool) *Alert {
+	if t.pending == nil || !final && !t.isDue(now) {
+		return nil
+	}
+	a := t.pending
+	a.Time = now.UTC().Truncate(time.Second)
+	if t.told != nil {
+		a.Previous = t.told.State
+	}
+	t.told, t.pending = a, nil
+	return a
+}

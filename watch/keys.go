@@ -1,0 +1,33 @@
+package watch
+
+import (
+	"bufio"
+	"os"
+
+	"github.com/raftdiag/raftdiag/internal/abort"
+)
+
+// canReadKeys reports whether a screen that shows u reads the keyboard. Until lines have
+// come, the program before a pipe may be asking for a password there.
+func canReadKeys(u Update) bool { return keyboardPath != "" && u.Look != nil && u.Held > 0 }
+
+// Quit is closed when the user presses q.
+func (s *Screen) Quit() <-chan struct{} { return s.quit }
+
+// readKeys waits for q until the screen is closed. It opens the terminal itself, since the
+// standard input may bring the logs.
+func (s *Screen) readKeys() {
+	defer abort.ExitOnPanic()
+	keyboard, err := os.Open(keyboardPath)
+	if err != nil {
+		return // Ctrl-C still ends the view
+	}
+	go func() {
+		defer abort.ExitOnPanic()
+		if _, err := bufio.NewReader(keyboard).ReadString('q'); err == nil {
+			close(s.quit)
+		}
+	}()
+	<-s.done
+	keyboard.Close()
+}

@@ -1,0 +1,80 @@
+package watch
+
+import (
+	"bytes"
+	"fmt"
+	"net/http"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// writeMetrics answers in Prometheus' text format, version 0.0.4. The state is that of
+// the newest alert, so that all ways to be alerted agree.
+func (s *Server) writeMetrics(w http.ResponseWriter) {
+	s.mu.Lock()
+	u, alert, alerts := s.update, s.alert, s.alerts
+	s.mu.Unlock()
+
+	var m metrics
+	var state raftdiag.AnswerState
+	if alert != nil {
+		state = alert.State
+	}
+	if u.Final && state != raftdiag.Down { // the server outlasts a pipe that has ended
+		state = StateSilent
+	}
+	m.begin("raftdiag_state", "gauge", "1 for the state of the answer; all are 0 until there is one.")
+	for _, each := range []raftdiag.AnswerState{raftdiag.Down, raftdiag.Impaired, StateSilent, raftdiag.Open, raftdiag.Recovered, raftdiag.Fine} {
+		value := int64(0)
+		if each == state {
+			value = 1
+		}
+		m.add(value, "state", string(each))
+	}
+	if alert != nil {
+		a := alert.Answer
+		nodes := a.CauseNodes
+		if len(nodes) == 0 {
+			nodes = a.Nodes
+		}
+		m.begin("raftdiag_answer_info", "gauge", "What the answer names.")
+		m.add(1, "cause", causeOf(a), "certainty", string(a.Certainty), "scope", string(a.Scope), "group", a.Group, "nodes", strings.Join(nodes, ","))
+	}
+	m.begin("raftdiag_answer_changes_total", "counter", "How often the answer has changed, the first one included.")
+	m.add(alerts)
+	m.begin("raftdiag_unreadable_inputs", "gauge", "Inputs that cannot be read.")
+	m.add(int64(len(u.Errors)))
+	if !u.Newest.IsZero() {
+		m.begin("raftdiag_last_line_timestamp_seconds", "gauge", "When the newest line had come at the last judgement.")
+		m.add(u.Newest.Unix())
+	}
+	w.Header().Set("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
+	_, _ = m.text.WriteTo(w) // who went away needs no answer
+}
+
+// metrics is a page of metrics that is being written.
+type metrics struct {
+	text bytes.Buffer
+	name string // of the metric that was begun last
+}
+
+func (m *metrics) begin(name, kind, help string) {
+	m.name = name
+	fmt.Fprintf(&m.text, "# HELP %s %s\n# TYPE %[1]s %[3]s\n", name, help, kind)
+}
+
+var labelEscaper = strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`)
+
+// add writes a sample. labels are names and values in turn.
+func (m *metrics) add(value int64, labels ...string) {
+	var pairs []string
+	for i := 0; i < len(labels); i += 2 {
+		pairs = append(pairs, labels[i]+`="`+labelEscaper.Replace(strings.ToValidUTF8(labels[i+1], "\uFFFD"))+`"`)
+	}
+	m.text.WriteString(m.name)
+	if len(pairs) > 0 {
+		m.text.WriteString("{" + strings.Join(pairs, ",") + "}")
+	}
+	fmt.Fprintf(&m.text, " %d\n", value)
+}
