@@ -73,6 +73,7 @@ type Collect struct {
 	Selector     string `yaml:"selector" doc:"The labels of its pods."`
 	Container    string `yaml:"container" doc:"The container that is asked, or a part of the names of Docker's containers."`
 	LogContainer string `yaml:"log_container" doc:"The container that has the log."`
+	OnlyByName   bool   `yaml:"only_by_name" doc:"Pods of other systems have these labels too: kube looks for it only if it is named."`
 }
 
 // A LogFile is a log on a node.

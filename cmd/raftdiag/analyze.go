@@ -71,7 +71,7 @@ interrupt, analyze reports on what it has read; a second interrupt kills it.`,
 		Example: `  raftdiag analyze node1.log node2.log node3.log
   raftdiag analyze logs/ -o text -o json=report.json -o junit=raftdiag.xml
   raftdiag analyze 1=a/app.log 2=b/app.log.gz --group orders-7
-  kubectl logs -l app=etcd --prefix --tail=-1 | raftdiag analyze
+  kubectl logs -n kube-system -l component=etcd --prefix --tail=-1 | raftdiag analyze
   journalctl -u etcd -o json | raftdiag analyze
   raftdiag analyze --complete node*.log -o markdown=post-mortem.md
   raftdiag analyze --evidence-out few/ logs/

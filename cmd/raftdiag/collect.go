@@ -99,18 +99,24 @@ raftdiag explain commands SYSTEM says what the outputs decide.`,
 	formatFileFlag(cmd, &files)
 	f := cmd.Flags()
 	f.StringVar(&way, "by", "", "reach the nodes by `WAY`: ssh, local, docker or kubectl (default as the system mostly runs)")
-	f.IntVar(&o.Minutes, "minutes", 60, "copy the logs of the last `N` minutes, where the log can be cut by time")
-	f.StringVar(&o.Group, "group", "", "ask for this Raft `GROUP`: a queue, range, region or account")
-	f.StringVar(&o.URL, "url", "", "`URL` at which a node answers on its own machine")
-	f.StringVar(&o.TLS.CACert, "cacert", "", "`FILE` on the nodes with the certificate of the authority")
-	f.StringVar(&o.TLS.Cert, "cert", "", "`FILE` on the nodes with the client's certificate")
-	f.StringVar(&o.TLS.Key, "key", "", "`FILE` on the nodes with the client's key; it is used and not copied")
+	addRequestFlags(cmd, &o)
 	f.StringVar(&o.Unit, "unit", "", "systemd `UNIT` that has the log")
 	f.StringVarP(&o.Namespace, "namespace", "n", "", "`NAMESPACE` of the pods")
 	f.StringVarP(&o.Selector, "selector", "l", "", "`LABELS` of the pods")
 	f.StringVarP(&o.Container, "container", "c", "", "`CONTAINER` in the pods, or part of the names of Docker's containers")
 	_ = cmd.RegisterFlagCompletionFunc("by", cobra.FixedCompletions(collect.Ways(), cobra.ShellCompDirectiveNoFileComp))
 	return cmd
+}
+
+// addRequestFlags adds the flags that say what the nodes are asked.
+func addRequestFlags(cmd *cobra.Command, o *collect.Options) {
+	f := cmd.Flags()
+	f.IntVar(&o.Minutes, "minutes", 60, "copy the logs of the last `N` minutes, where the log can be cut by time")
+	f.StringVar(&o.Group, "group", "", "ask for this Raft `GROUP`: a queue, range, region or account")
+	f.StringVar(&o.URL, "url", "", "`URL` at which a node answers on its own machine")
+	f.StringVar(&o.TLS.CACert, "cacert", "", "`FILE` on the nodes with the certificate of the authority")
+	f.StringVar(&o.TLS.Cert, "cert", "", "`FILE` on the nodes with the client's certificate")
+	f.StringVar(&o.TLS.Key, "key", "", "`FILE` on the nodes with the client's key; it is used and not copied")
 }
 
 // withoutUser is an address without a user and password: the script is for others to

@@ -22,7 +22,7 @@ lines prove it and what to do first. It reads etcd, Consul, NATS, TiKV and other
 they are ("raftdiag explain limits" says what their logs cannot show), and programs
 that log their Raft messages in more detail ("raftdiag explain logging").`,
 		Example: `  raftdiag analyze node1.log node2.log node3.log
-  kubectl logs -l app=etcd --prefix --tail=-1 | raftdiag analyze
+  kubectl logs -n kube-system -l component=etcd --prefix --tail=-1 | raftdiag analyze
   raftdiag demo no-response
   raftdiag formats node1.log
   raftdiag explain H3`,
@@ -47,6 +47,7 @@ that log their Raft messages in more detail ("raftdiag explain logging").`,
 		newFormats(),
 		newExplain(),
 		newCollect(),
+		newKube(),
 		newData(),
 		newMCP(),
 		newScan(),
@@ -70,6 +71,9 @@ func run(ctx context.Context, args []string, in io.Reader, out, errOut io.Writer
 		}
 	}()
 	root := newRoot()
+	if isPlugin() {
+		args = addPluginCommand(root, args)
+	}
 	root.SetArgs(args)
 	root.SetIn(in)
 	root.SetOut(out)

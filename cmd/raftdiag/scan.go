@@ -38,7 +38,7 @@ leaves nothing half, and one that is repeated writes the same bytes.
 docs/SCALE.md shows the steps on several machines, and what they cost.`,
 		Example: `  raftdiag scan /var/log/etcd.log --under $(hostname) -o /shared/scan
   raftdiag scan logs/ -o scan --keep-lines
-  kubectl logs -l app=etcd --prefix --tail=-1 | raftdiag scan -o scan`,
+  kubectl logs -n kube-system -l component=etcd --prefix --tail=-1 | raftdiag scan -o scan`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			inputs, err := inputsOr(cmd, args)
 			if err != nil {

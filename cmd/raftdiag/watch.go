@@ -68,7 +68,7 @@ with "healthy" when none has been open for 10 seconds. What was over before watc
 does not count. Without it, watch ends with the standard input or at an interrupt, and the exit
 code is that of analyze ("raftdiag explain exit-codes").`,
 		Example: `  raftdiag watch /var/log/etcd/
-  kubectl logs -f -l app=etcd --prefix --tail=-1 | raftdiag watch
+  kubectl logs -f -n kube-system -l component=etcd --prefix --tail=-1 | raftdiag watch
   journalctl -f -u etcd -o json | raftdiag watch
   raftdiag watch --until fault logs/ || echo "the cluster is in trouble"
   timeout 5m raftdiag watch --until healthy logs/

@@ -45,6 +45,9 @@ type Options struct {
 	Namespace string
 	Selector  string
 	Container string
+
+	KubectlFlags []string // for each call of kubectl, such as --context and its value
+	Folder       string   // a new folder that gets all, in place of an archive
 }
 
 // TLS names the files on a node with which a client connects.
@@ -64,6 +67,9 @@ var (
 )
 
 var ways = map[Way]string{SSH: sshPart, Local: localPart, Docker: dockerPart, Kubectl: kubectlPart}
+
+// mainBegins is the line of main.sh at which its functions end.
+const mainBegins = "\nonly=\n"
 
 // ErrNoScript is returned for a system that no script can ask.
 var ErrNoScript = errors.New("no script gathers its state")
@@ -140,6 +146,7 @@ func Script(system raftdiag.System, o Options) (string, error) {
 	line("minutes=%d # of logs", o.Minutes)
 	line("apart=5 # seconds between the two looks at the state")
 	line("patience=15 # seconds that a node has for an answer")
+	line("into=%s # a new folder to write in place of an archive", shell.Quote(o.Folder))
 	body := stateLines(c, probes)
 	if body == "" {
 		return "", ErrNoScript
@@ -162,6 +169,7 @@ func Script(system raftdiag.System, o Options) (string, error) {
 	}
 	if way == Kubectl {
 		line("namespace=%s\nselector=%s\ncontainer=%s\nlogged=%s # the container with the log", shell.Quote(c.Namespace), shell.Quote(c.Selector), shell.Quote(c.Container), shell.Quote(c.LogContainer))
+		line(`kubectl() { exec %s "$@"; }`, quoteAll(append([]string{"kubectl"}, o.KubectlFlags...)))
 	}
 	if way == Docker {
 		line("name=%s # part of the containers' names", shell.Quote(cmp.Or(c.Container, string(system))))
@@ -183,14 +191,19 @@ func Script(system raftdiag.System, o Options) (string, error) {
 	}
 	b.WriteString(part)
 	if len(o.Nodes) > 0 {
-		names := make([]string, len(o.Nodes))
-		for i, n := range o.Nodes {
-			names[i] = shell.Quote(n)
-		}
-		line("\nnodes() { echo %s; }", strings.Join(names, " "))
+		line("\nnodes() { echo %s; }", quoteAll(o.Nodes))
 	}
 	b.WriteString("\n" + secrets.ShellFunction() + "\n" + main)
 	return b.String(), nil
+}
+
+// quoteAll returns words as a shell reads them.
+func quoteAll(words []string) string {
+	quoted := make([]string, len(words))
+	for i, word := range words {
+		quoted[i] = shell.Quote(word)
+	}
+	return strings.Join(quoted, " ")
 }
 
 // removeFunction returns a script without the paragraph of a function.

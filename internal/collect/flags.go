@@ -21,8 +21,8 @@ func ListUnusedFlags(system raftdiag.System, o Options) (unused []string) {
 		o.Unit = "the-given-unit"
 	}
 	script, _ := Script(system, o)
-	// What follows "only=" is the same in all scripts, and only names the minutes.
-	requests, _, _ := strings.Cut(script, "\nonly=\n")
+	// What follows mainBegins is the same in all scripts, and only names the minutes.
+	requests, _, _ := strings.Cut(script, mainBegins)
 	for flag, variables := range flagVariables {
 		if !slices.ContainsFunc(variables, func(v string) bool {
 			return strings.Contains(requests, "\n"+v+"=") && regexp.MustCompile(`\$\{?`+v+`\b`).MatchString(requests)

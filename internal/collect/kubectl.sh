@@ -1,10 +1,10 @@
 # run COMMAND...: runs it in the pod $node.
-run() { exec kubectl -n "$namespace" exec "$node" ${container:+-c "$container"} -- "$@"; }
+run() { kubectl -n "$namespace" exec "$node" ${container:+-c "$container"} -- "$@"; }
 
 # fetch URL: what the pod serves there, through the API server; images often lack curl.
 fetch() {
 	rest=${1#*://*:}
-	exec kubectl get --raw "/api/v1/namespaces/$namespace/pods/$node:${rest%%/*}/proxy/${rest#*/}"
+	kubectl get --raw "/api/v1/namespaces/$namespace/pods/$node:${rest%%/*}/proxy/${rest#*/}"
 }
 
 nodes() { kubectl -n "$namespace" --request-timeout=10s get pods -l "$selector" -o name | sed 's#^pod/##'; }

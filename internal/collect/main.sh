@@ -86,16 +86,16 @@ if [ $# = 0 ]; then
 	set -- $(nodes)
 	[ $# != 0 ] || { echo "No node of $system was found; name them: sh $0 NODE..." >&2; exit 1; }
 fi
-work=raftdiag-$system-$(date -u +%Y%m%dT%H%M%SZ)
+work=${into:-raftdiag-$system-$(date -u +%Y%m%dT%H%M%SZ)}
 cat >&2 <<END
 This asks for the state of $system twice, $apart s apart, and copies the logs of the last
 $minutes minutes. It only reads. Passwords, tokens and keys are left out.
   nodes   $*
-  writes  $work.tar.gz
+  writes  ${into:-$work.tar.gz}
 END
 [ -z "$only" ] || exit 0
 mkdir "$work" || exit 1
-trap 'rm -rf "$work"' EXIT
+[ -n "$into" ] || trap 'rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 
 folder=$here
@@ -120,6 +120,7 @@ for node; do
 	) &
 done
 wait
-tar -czf "$work.tar.gz" "$work" || exit 1
 [ ! -s "$work/missed.md" ] || { echo "Without an answer:"; sort -u "$work/missed.md"; } >&2
+[ -z "$into" ] || exit 0
+tar -czf "$work.tar.gz" "$work" || exit 1
 echo "Now: raftdiag analyze $work.tar.gz" >&2

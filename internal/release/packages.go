@@ -55,6 +55,7 @@ func (r *release) packages(p platform, program string) error {
 // info describes the package; dir keeps the files that go into it.
 func (r *release) info(p platform, program, dir, kind string) (*nfpm.Info, error) {
 	contents := files.Contents{{Source: program, Destination: "/usr/bin/raftdiag", FileInfo: &files.ContentFileInfo{Mode: 0o755, MTime: r.time}}}
+	contents = append(contents, &files.Content{Type: files.TypeSymlink, Source: "raftdiag", Destination: "/usr/bin/kubectl-raftdiag", FileInfo: &files.ContentFileInfo{MTime: r.time}})
 	for i, e := range r.shared {
 		to, ok := installed[e.name]
 		if !ok {

@@ -104,17 +104,20 @@ func TestArchives(t *testing.T) {
 	}
 }
 
-// tarNames lists the files of an archive; the first must be executable.
+// tarNames lists the files of an archive, then its links; the first must be executable.
 func tarNames(t *testing.T, r io.Reader) string {
 	t.Helper()
-	var names []string
+	var names, links []string
 	for files := tar.NewReader(r); ; {
 		h, err := files.Next()
 		if errors.Is(err, io.EOF) {
-			return strings.Join(names, " ")
+			return strings.Join(append(names, links...), " ")
 		}
 		if err != nil {
 			t.Fatal(err)
+		}
+		if h.Typeflag == tar.TypeSymlink {
+			links = append(links, h.Name+"->"+h.Linkname)
 		}
 		if h.Typeflag != tar.TypeReg {
 			continue
@@ -141,7 +144,7 @@ func TestDeb(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		want := "./usr/bin/raftdiag ./usr/share/doc/raftdiag/copyright ./usr/share/man/man1/raftdiag.1.gz ./usr/share/zsh/vendor-completions/_raftdiag"
+		want := "./usr/bin/raftdiag ./usr/share/doc/raftdiag/copyright ./usr/share/man/man1/raftdiag.1.gz ./usr/share/zsh/vendor-completions/_raftdiag ./usr/bin/kubectl-raftdiag->raftdiag"
 		if got := tarNames(t, x); got != want {
 			t.Errorf("deb holds %s", got)
 		}

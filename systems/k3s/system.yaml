@@ -73,5 +73,6 @@ collect:
   client_in_container: true
   namespace: kube-system
   selector: component=etcd
+  only_by_name: true  # its etcd runs in the process of k3s
   container: etcd
   log_container: etcd

@@ -18,5 +18,6 @@ collect:
   unit: redis
   namespace: default
   selector: app.kubernetes.io/name=redis
+  only_by_name: true  # most Redis pods run no Raft
   container: redis
   log_container: redis

@@ -63,8 +63,8 @@ collect:
   peer_url: https://127.0.0.1:2380
   tls:
     cacert: /var/lib/rancher/rke2/server/tls/etcd/server-ca.crt
-    cert: /var/lib/rancher/rke2/server/tls/etcd/client.crt
-    key: /var/lib/rancher/rke2/server/tls/etcd/client.key
+    cert: /var/lib/rancher/rke2/server/tls/etcd/server-client.crt  # client.crt is not mounted into the pod
+    key: /var/lib/rancher/rke2/server/tls/etcd/server-client.key
   peer_tls:
     cacert: /var/lib/rancher/rke2/server/tls/etcd/peer-ca.crt
     cert: /var/lib/rancher/rke2/server/tls/etcd/peer-server-client.crt

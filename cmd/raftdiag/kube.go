@@ -1,0 +1,260 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/collect"
+	"github.com/raftdiag/raftdiag/internal/shell"
+)
+
+// isPlugin reports whether the program was started under its name as a plugin of kubectl.
+func isPlugin() bool {
+	return strings.TrimSuffix(filepath.Base(os.Args[0]), ".exe") == "kubectl-raftdiag"
+}
+
+// addPluginCommand makes kube the command of a plugin's command line that names no other.
+func addPluginCommand(root *cobra.Command, args []string) []string {
+	builtin := []string{"help", "completion", "--version", cobra.ShellCompRequestCmd, cobra.ShellCompNoDescRequestCmd}
+	if len(args) > 0 && (slices.Contains(builtin, args[0]) || slices.ContainsFunc(root.Commands(), func(c *cobra.Command) bool { return c.Name() == args[0] || c.HasAlias(args[0]) })) {
+		return args
+	}
+	return append([]string{"kube"}, args...)
+}
+
+// A kubeRun is one run of the command kube.
+type kubeRun struct {
+	options  collect.Options
+	system   raftdiag.System // empty for all
+	isDryRun bool
+	dir      string
+	color    string
+
+	program     string // how the user calls raftdiag
+	kubectl     kubectl
+	out, errOut io.Writer
+}
+
+func newKube() *cobra.Command {
+	k := kubeRun{program: "raftdiag", options: collect.Options{Way: collect.Kubectl}}
+	if isPlugin() {
+		k.program = "kubectl raftdiag"
+	}
+	cmd := &cobra.Command{
+		Use:   "kube [SYSTEM]",
+		Short: "find the Raft clusters on Kubernetes, gather their logs and states, and answer",
+		Long: `kube finds the pods of known systems in all namespaces, by their usual labels. For each
+cluster it runs the script of "raftdiag collect --by kubectl", which takes the current and
+previous logs and the status outputs, and prints the answer of analyze. It only reads,
+through the kubectl in the PATH, and needs sh. What it gathered stays in a new folder.
+
+Under the name kubectl-raftdiag, as krew and the packages install it, the program is a
+plugin of kubectl, and "kubectl raftdiag" is this command.
+
+With a SYSTEM, only that one is looked for; --selector then names pods with other labels.
+--dry-run lists the pods, and prints the other commands without running them.
+The exit code is that of analyze for the cluster that is worst off.`,
+		Example: `  kubectl raftdiag
+  kubectl raftdiag --dry-run
+  kubectl raftdiag vault -n secrets --context prod
+  raftdiag kube etcd -l app=my-etcd --minutes 180`,
+		Args:              oneArg,
+		ValidArgsFunction: cobra.FixedCompletions(collect.Systems(), cobra.ShellCompDirectiveNoFileComp),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := k.configure(cmd, args); err != nil {
+				return err
+			}
+			clusters, err := k.findClusters(cmd.Context())
+			switch {
+			case errors.Is(err, errAPIDown):
+				return coded{exitNoEvent, fmt.Errorf("%w.\n%s", err, fmt.Sprintf(adviceWithoutAPI, k.program))}
+			case err != nil:
+				return coded{exitNoEvent, err}
+			case k.isDryRun:
+				return k.printPlans(cmd.Context(), clusters)
+			}
+			return k.answerAll(cmd.Context(), clusters)
+		},
+	}
+	f := cmd.Flags()
+	f.BoolVar(&k.isDryRun, "dry-run", false, "list the pods, and print the other commands without running them")
+	f.StringVarP(&k.options.Namespace, "namespace", "n", "", "look only in this `NAMESPACE` (default all)")
+	f.StringVarP(&k.options.Selector, "selector", "l", "", "`LABELS` of the pods of SYSTEM")
+	f.StringVarP(&k.options.Container, "container", "c", "", "`CONTAINER` that runs SYSTEM")
+	f.String("context", "", "kubectl's `CONTEXT`")
+	f.String("kubeconfig", "", "kubectl's `FILE` of settings")
+	f.StringVar(&k.dir, "dir", "", "new `FOLDER` for what is gathered (default raftdiag-TIME)")
+	addRequestFlags(cmd, &k.options)
+	colorFlags(cmd, &k.color)
+	return cmd
+}
+
+// configure checks the command line, and that the programs are there.
+func (k *kubeRun) configure(cmd *cobra.Command, args []string) (err error) {
+	k.out, k.errOut = cmd.OutOrStdout(), cmd.ErrOrStderr()
+	if len(args) > 0 {
+		if k.system, err = systemNamed(args[0], nil); err != nil {
+			return err
+		}
+		if !slices.Contains(collect.Systems(), string(k.system)) {
+			return usagef("no script gathers the state of %s (hint: kubectl logs -l LABELS --prefix --tail=-1 | %s analyze)", k.system, k.program)
+		}
+	}
+	for _, flag := range []string{"selector", "container", "group", "url", "cacert", "cert", "key"} {
+		switch {
+		case !cmd.Flags().Changed(flag):
+		case k.system == "":
+			return usagef("--%s is about one system (hint: name it, as in %s etcd --%[1]s ...)", flag, k.formatName())
+		case slices.Contains(collect.ListUnusedFlags(k.system, k.options), flag):
+			return usagef("--%s has no effect on what %s is asked (hint: leave it out)", flag, k.system)
+		}
+	}
+	if k.options.Minutes <= 0 {
+		return usagef("--minutes counts from 1")
+	}
+	if k.options.URL, err = withoutUser(k.options.URL); err != nil {
+		return err
+	}
+	for _, flag := range []string{"context", "kubeconfig"} {
+		if f := cmd.Flags().Lookup(flag); f.Changed {
+			k.options.KubectlFlags = append(k.options.KubectlFlags, "--"+flag, f.Value.String())
+		}
+	}
+	k.kubectl = kubectl{flags: k.options.KubectlFlags, in: cmd.InOrStdin(), errOut: k.errOut}
+	for _, program := range []string{"kubectl", "sh"} {
+		if _, err := exec.LookPath(program); err != nil {
+			return usagef("%s needs %s in the PATH", k.formatName(), program)
+		}
+	}
+	if k.dir == "" {
+		k.dir = "raftdiag-" + time.Now().UTC().Format("20060102T150405Z")
+	}
+	if _, err := os.Lstat(k.dir); err == nil {
+		return usagef("%s is there already (hint: name a new folder with --dir)", k.dir)
+	}
+	return nil
+}
+
+// formatName returns this command as the user types it.
+func (k *kubeRun) formatName() string {
+	if isPlugin() {
+		return k.program
+	}
+	return k.program + " kube"
+}
+
+// findClusters lists the pods. A user who may not list all namespaces gets that of the context.
+func (k *kubeRun) findClusters(ctx context.Context) ([]collect.Cluster, error) {
+	list := func(where ...string) ([]collect.Pod, error) {
+		args := slices.Concat([]string{"get", "pods"}, where, []string{"-o", "json"})
+		if k.options.Selector != "" {
+			args = append(args, "-l", k.options.Selector)
+		}
+		if k.isDryRun {
+			fmt.Fprintf(k.out, "# This was run, to find the pods:\n%s\n", k.kubectl.formatCommand(args))
+		}
+		return k.kubectl.listPods(ctx, args)
+	}
+	where := []string{"--all-namespaces"}
+	if k.options.Namespace != "" {
+		where = []string{"-n", k.options.Namespace}
+	}
+	pods, err := list(where...)
+	if errors.Is(err, errForbidden) && k.options.Namespace == "" {
+		fmt.Fprintln(k.errOut, "raftdiag: warning: this user may not list all namespaces; looking only in that of the context")
+		pods, err = list()
+	}
+	if err != nil {
+		return nil, err
+	}
+	clusters := collect.FindClusters(pods, k.system, k.options)
+	if len(clusters) == 0 {
+		return nil, fmt.Errorf("no cluster was found; pods looked at: %d (hint: name the system and the labels of its pods, as in %s etcd -l app=my-etcd; k3s, Talos and hosted control planes run etcd in no pod)", len(pods), k.formatName())
+	}
+	return clusters, nil
+}
+
+// describeCluster names a cluster and its pods.
+func describeCluster(c collect.Cluster) string {
+	return fmt.Sprintf("%s in the namespace %s: %s", c.Packs.Info(c.System).Title, c.Namespace, strings.Join(c.Nodes, ", "))
+}
+
+// printPlans prints the calls of kubectl that the scripts would make.
+func (k *kubeRun) printPlans(ctx context.Context, clusters []collect.Cluster) error {
+	scratch, err := abort.MkdirTemp("raftdiag-plan")
+	if err != nil {
+		return err
+	}
+	defer abort.RemoveAll(scratch)
+	fmt.Fprintln(k.out, "# The rest was not run. The state of each pod would be asked for twice.")
+	for _, c := range clusters {
+		c.Folder = scratch
+		script, err := c.PlanScript()
+		if err != nil {
+			return fmt.Errorf("%s: %w", describeCluster(c), err)
+		}
+		calls, err := exec.CommandContext(ctx, "sh", "-c", script).Output()
+		if err != nil {
+			return fmt.Errorf("list the commands for %s: %w", describeCluster(c), err)
+		}
+		fmt.Fprintf(k.out, "\n# %s\n", describeCluster(c))
+		for call := range strings.Lines(string(calls)) {
+			fmt.Fprintln(k.out, k.kubectl.formatCommand(strings.Split(strings.TrimSuffix(call, "\t\n"), "\t")))
+		}
+	}
+	return nil
+}
+
+// answerAll judges each cluster by itself, since pods of two clusters may have one name.
+// A cluster without an answer does not keep the others from theirs.
+func (k *kubeRun) answerAll(ctx context.Context, clusters []collect.Cluster) error {
+	if err := os.MkdirAll(k.dir, 0o700); err != nil {
+		return usagef("%w (hint: name another folder with --dir)", err)
+	}
+	mildestFirst := []int{exitHealthy, exitNoEvent, exitUsage, exitInternal, exitUndecided, exitFault, exitUnsafe}
+	worst := 0
+	named := map[string]int{}
+	for i, c := range clusters {
+		name := c.Namespace + "_" + string(c.System)
+		if named[name]++; named[name] > 1 {
+			name += fmt.Sprintf("_%d", named[name])
+		}
+		c.Folder = filepath.Join(k.dir, name)
+		if i > 0 {
+			fmt.Fprintln(k.out)
+		}
+		fmt.Fprintf(k.out, "== %s\n", describeCluster(c))
+		worst = max(worst, slices.Index(mildestFirst, exitCode(k.answer(ctx, c), k.errOut)))
+		if ctx.Err() != nil {
+			return coded{mildestFirst[max(worst, 1)], errors.New("interrupted")}
+		}
+	}
+	return exit(mildestFirst[worst])
+}
+
+// answer runs a cluster's script and analyzes its folder.
+func (k *kubeRun) answer(ctx context.Context, c collect.Cluster) error {
+	script, err := collect.Script(c.System, c.Options)
+	if err != nil {
+		return err
+	}
+	cmd := exec.CommandContext(ctx, "sh", "-c", script)
+	cmd.Stderr, cmd.WaitDelay = k.errOut, time.Second
+	if err := cmd.Run(); err != nil { // logs that end early would look like dead nodes
+		return coded{exitNoEvent, fmt.Errorf("gather into %s, which is incomplete: %w", shell.Files(c.Folder), err)}
+	}
+	const quiet = true // the script has listed what gave no answer
+	return runAnalyze(ctx, question{inputs: []string{c.Folder}}, window{}, []output{{format: "summary"}}, "", raftdiag.Undecided, k.out, k.errOut, quiet, k.color)
+}

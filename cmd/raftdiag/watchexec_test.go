@@ -1,0 +1,35 @@
+package main
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+)
+
+// A program that hangs is killed, and the next alert still gets its run.
+func TestNotifierKills(t *testing.T) {
+	var said strings.Builder
+	n, err := startNotifier("sleep", []string{"600"}, 10*time.Millisecond, &said)
+	if err != nil {
+		t.Skip(err)
+	}
+	n.send(nil)
+	n.send(nil)
+	n.finish()
+	if want := strings.Repeat("raftdiag: --exec sleep: killed after 10ms\n", 2); said.String() != want {
+		t.Errorf("got %q, want %q", said.String(), want)
+	}
+}
+
+// When the program does not keep up, the newest alerts are kept, and the loss is told.
+func TestNotifierDropsOldest(t *testing.T) {
+	var said strings.Builder
+	n := &notifier{errOut: &said, waiting: make(chan []byte, 2)}
+	for i := range 3 {
+		n.send(fmt.Append(nil, i))
+	}
+	if got := string(<-n.waiting) + string(<-n.waiting); got != "12" || strings.Count(said.String(), "dropped") != 1 {
+		t.Errorf("%s wait, and it says %q", got, said.String())
+	}
+}

@@ -1,0 +1,12 @@
+# In place of gathering, print each call of kubectl: a line, with a tab after each word.
+exec 3>&1 >/dev/null
+kubectl() { printf '%s\t' "$@" >&3 && echo >&3; }
+within() { shift && "$@"; }
+answer() { shift 2 && "$@"; }
+log() { shift && "$@"; }
+work=$into folder=plan
+around
+for node in $(nodes); do
+	state
+	logs
+done

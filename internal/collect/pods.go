@@ -1,0 +1,127 @@
+package collect
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/systems"
+)
+
+// A Pod holds the fields of Kubernetes' object that tell which cluster it belongs to.
+type Pod struct {
+	Metadata struct {
+		Name, Namespace string
+		Labels          map[string]string
+		OwnerReferences []struct{ Kind string }
+	}
+	Spec struct{ Containers []container }
+}
+
+type container struct {
+	Name         string
+	VolumeMounts []struct{ MountPath string }
+}
+
+// ReadPods reads the output of kubectl get pods -o json.
+func ReadPods(r io.Reader) ([]Pod, error) {
+	var list struct{ Items []Pod }
+	if err := json.NewDecoder(r).Decode(&list); err != nil {
+		return nil, fmt.Errorf("read kubectl's list of pods: %w", err)
+	}
+	return list.Items, nil
+}
+
+// A Cluster is the pods of one installation of a system, as the options of its script.
+type Cluster struct {
+	System raftdiag.System
+	Options
+}
+
+// installationLabels tell the installations in one namespace apart.
+var installationLabels = []string{"app.kubernetes.io/instance", "app.kubernetes.io/name", "release", "strimzi.io/cluster"}
+
+// FindClusters sorts pods into the clusters of built-in systems, each with the options o.
+// If a system is named, only its pods are looked for; if o has a selector too, all pods are
+// taken for that system's.
+func FindClusters(pods []Pod, named raftdiag.System, o Options) []Cluster {
+	var clusters []Cluster
+	for _, pod := range pods {
+		if slices.ContainsFunc(pod.Metadata.OwnerReferences, func(o struct{ Kind string }) bool { return o.Kind == "Job" }) {
+			continue // a chart's backups and hooks have the labels of its servers
+		}
+		c, ok := pod.findSystem(named, o)
+		if !ok {
+			continue
+		}
+		c.Way, c.Namespace = Kubectl, pod.Metadata.Namespace
+		for _, label := range installationLabels {
+			if value, ok := pod.Metadata.Labels[label]; ok && !slices.Contains(strings.Split(c.Selector, ","), label+"="+value) {
+				c.Selector += "," + label + "=" + value
+			}
+		}
+		i := slices.IndexFunc(clusters, func(other Cluster) bool {
+			return other.System == c.System && other.Namespace == c.Namespace && other.Selector == c.Selector
+		})
+		if i < 0 {
+			i, clusters = len(clusters), append(clusters, c)
+		}
+		clusters[i].Nodes = append(clusters[i].Nodes, pod.Metadata.Name)
+	}
+	return clusters
+}
+
+// findSystem returns the system that the pod runs, with its selector and container.
+// Distributions of etcd have the same labels; the one whose certificates are mounted wins.
+func (p *Pod) findSystem(named raftdiag.System, o Options) (found Cluster, ok bool) {
+	for _, name := range Systems() {
+		c := Cluster{raftdiag.System(name), o}
+		usual, _ := o.Packs.Collect(c.System)
+		if c.System != named && (named != "" || usual.OnlyByName) {
+			continue
+		}
+		settings := withOptions(*usual, o)
+		hasContainers := p.hasContainer(settings.Container) && p.hasContainer(settings.LogContainer)
+		switch {
+		case o.Selector == "" && !(p.hasLabels(usual.Selector) && hasContainers):
+			continue
+		case !hasContainers && o.Container == "" && len(p.Spec.Containers) > 0:
+			c.Container = p.Spec.Containers[0].Name
+		}
+		c.Selector = settings.Selector
+		if !ok || p.hasMounted(usual.TLS) {
+			found, ok = c, true
+		}
+	}
+	return found, ok
+}
+
+// hasLabels reports whether the pod has all labels of a selector such as a=b,c=d.
+func (p *Pod) hasLabels(selector string) bool {
+	for pair := range strings.SplitSeq(selector, ",") {
+		name, want, _ := strings.Cut(pair, "=")
+		if value, ok := p.Metadata.Labels[name]; !ok || value != want {
+			return false
+		}
+	}
+	return true
+}
+
+// hasContainer is true for the empty name, which stands for the pod's default container.
+func (p *Pod) hasContainer(name string) bool {
+	return name == "" || slices.ContainsFunc(p.Spec.Containers, func(c container) bool { return c.Name == name })
+}
+
+func (p *Pod) hasMounted(files systems.TLS) bool {
+	for _, c := range p.Spec.Containers {
+		for _, m := range c.VolumeMounts {
+			if strings.HasPrefix(files.CACert+"/", strings.TrimSuffix(m.MountPath, "/")+"/") {
+				return true
+			}
+		}
+	}
+	return false
+}
