@@ -159,10 +159,15 @@ func (s *source) system() raftdiag.System {
 			best, most = dialect(d), sum
 		}
 	}
+	d := s.described.packsInForce().detector
 	if best == statusOutput || best == anyDialect && s.statusSystem != raftdiag.UnknownSystem {
+		for _, n := range s.markers { // the paths in a typed command show the distribution
+			if m := &d.markers[n]; s.statusSystem == raftdiag.Etcd && m.system.Info().Runs == s.statusSystem {
+				return m.system
+			}
+		}
 		return s.statusSystem
 	}
-	d := s.described.packsInForce().detector
 	for _, m := range d.envelopes { // whose library a program has does not matter, where its log has a form of its own
 		if best != anyDialect && in[m.env] >= most && m.families.has(best) {
 			return m.system
@@ -197,5 +202,14 @@ func (r *Result) System() raftdiag.System {
 		all[i] = r.Inputs[i].System
 	}
 	s, _ := systems.Set(r.formats.Packs()).CommonSystem(all)
-	return s
+	if s != raftdiag.Etcd {
+		return s
+	}
+	for _, src := range r.sources { // a command that got no answer is no input, and still has the paths
+		if src.statusSystem == s {
+			all = append(all, src.system())
+		}
+	}
+	distribution, _ := systems.Set(r.formats.Packs()).CommonSystem(all)
+	return cmp.Or(distribution, s)
 }
