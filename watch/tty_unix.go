@@ -42,4 +42,12 @@ func stops() (<-chan os.Signal, func()) {
 }
 
 // halt stops the process until it is told to go on.
-func halt() { _ = syscall.Kill(syscall.Getpid(), syscall.SIGSTOP) }
+// Kill may return before the process has stopped, so halt waits for the signal to go on.
+func halt() {
+	resumed := make(chan os.Signal, 1)
+	signal.Notify(resumed, syscall.SIGCONT)
+	defer signal.Stop(resumed)
+	if syscall.Kill(syscall.Getpid(), syscall.SIGSTOP) == nil {
+		<-resumed
+	}
+}
