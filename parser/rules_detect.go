@@ -2,6 +2,7 @@ package parser
 
 import (
 	"cmp"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -205,8 +206,10 @@ func (r *Result) System() raftdiag.System {
 	if s != raftdiag.Etcd {
 		return s
 	}
-	for _, src := range r.sources { // a command that got no answer is no input, and still has the paths
-		if src.statusSystem == s {
+	// These files of raftdiag collect are no inputs if no command in them got an answer about
+	// Raft. Their commands still have the paths and the namespace of the distribution.
+	for name, src := range r.sources {
+		if base := filepath.Base(name); base == "status.txt" || base == "around.txt" {
 			all = append(all, src.system())
 		}
 	}
