@@ -3,10 +3,11 @@
 GO          ?= go
 FUZZTIME    ?= 120s
 CHECKS      ?= 200
+PORT        ?= 8080
 STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 VERSION     ?= $(shell git describe --tags --always --dirty 2>/dev/null)
 
-.PHONY: build test race lint golden fixtures fuzz promises same api bench profile picture accuracy long real drills web screenshots release ci clean
+.PHONY: build test race lint golden fixtures fuzz promises same api bench profile picture accuracy long real drills web site site-serve screenshots release ci clean
 
 build: ## bin/raftdiag
 	$(GO) build -trimpath -ldflags "-X main.version=$(VERSION)" -o bin/raftdiag ./cmd/raftdiag
@@ -70,6 +71,13 @@ picture: ## the parts of the README that come from the program
 web: ## build the page of -o html from web/, and open every fixture in a browser; needs npm
 	cd web && npm ci --ignore-scripts && npm run build
 	FIXTURES=all .ci/web
+
+site: ## the paste page and the pages of lines and causes in bin/site; needs npm; SITE_URL adds a sitemap
+	rm -rf bin/site
+	cd web && npm ci --ignore-scripts && GO="$(GO)" node site/build.mjs ../bin/site
+
+site-serve: site ## show the site at http://127.0.0.1:PORT
+	node web/site/serve.mjs bin/site $(PORT)
 
 screenshots: build ## the pictures at the top of the README; needs npm, Chromium and pngquant
 	cd web && npm ci --ignore-scripts && node readme.mjs

@@ -1,0 +1,138 @@
+// Package paste is raftdiag analyze for the paste page: it diagnoses files that are in memory.
+package paste
+
+import (
+	"archive/zip"
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/internal/redact"
+	"github.com/raftdiag/raftdiag/parser"
+	"github.com/raftdiag/raftdiag/picture"
+	"github.com/raftdiag/raftdiag/report"
+)
+
+// MaxMegabytes is the size of all files together, unpacked, that the page takes. A browser has no
+// temporary files, so everything stays in memory.
+const MaxMegabytes = 100
+
+// ErrTooLarge is returned for files beyond MaxMegabytes.
+var ErrTooLarge = fmt.Errorf("the logs unpack to more than %d MB", MaxMegabytes)
+
+// A File is a log, an archive or pasted text. A name with a slash is of a file in a dropped folder.
+type File struct {
+	Name    string
+	Written time.Time
+	Data    []byte
+}
+
+// A Result is the outputs of raftdiag analyze for the files.
+type Result struct {
+	Page     string // of -o html
+	Screen   string // the first screen, 80 columns wide
+	Redacted string // the same with --redact
+
+	// Unread says why no line about Raft was found. If it is not empty, the outputs are.
+	Unread []string
+}
+
+// Analyze diagnoses files. progress is told the bytes read and their total.
+func Analyze(ctx context.Context, files []File, progress func(done, total int64)) (*Result, error) {
+	files = slices.DeleteFunc(slices.Clone(files), isLeftOutOfFolder)
+	if len(files) == 0 {
+		return nil, errors.New("the folder has no logs")
+	}
+	recorder, redactor := &picture.Recorder{}, redact.New("")
+	o := diagnose.Options{Progress: progress, Tap: func(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
+		return redactor.Tap(recorder.Tap(source, order, next))
+	}}
+	room := int64(MaxMegabytes * 1e6)
+	for _, f := range files {
+		if room -= measureUnpacked(f.Data, room); room < 0 {
+			return nil, ErrTooLarge
+		}
+		o.Held = append(o.Held, parser.Held{Name: f.Name, Written: f.Written, Size: int64(len(f.Data)),
+			Open: func() io.ReadSeekCloser { return unclosed{bytes.NewReader(f.Data)} }})
+	}
+	logs, err := diagnose.Open(ctx, nil, o)
+	if err != nil {
+		return nil, err
+	}
+	defer logs.Close()
+	r, err := logs.Report(o)
+	if errors.Is(err, diagnose.ErrNothingRead) {
+		return &Result{Unread: explainUnread(r.Inputs)}, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	var page, screen, redacted strings.Builder
+	if err := picture.Write(&page, logs.Picture(r, recorder)); err != nil {
+		return nil, err
+	}
+	redactor.LearnReport(r)
+	look := report.Options{Width: 80, Command: "raftdiag analyze"}
+	err = errors.Join(report.Brief(&screen, r, look), report.Brief(&redacted, redact.Copy(redactor, r), look))
+	return &Result{Page: page.String(), Screen: screen.String(), Redacted: redacted.String()}, err
+}
+
+// explainUnread returns the reasons of the first few inputs, without the hints that are about the command.
+func explainUnread(inputs []raftdiag.Input) (reasons []string) {
+	const most = 5
+	for _, in := range inputs[:min(len(inputs), most)] {
+		reason := in.Source + " has no line about Raft."
+		if in.WithoutRaft != nil {
+			reason = in.Source + ": " + in.WithoutRaft.Says + " " + in.WithoutRaft.Hint
+		} else if in.Error != nil {
+			reason, _, _ = strings.Cut(strings.TrimPrefix(*in.Error, "read "), " (hint: ")
+		}
+		reasons = append(reasons, report.Safe(reason))
+	}
+	if len(inputs) > most {
+		reasons = append(reasons, fmt.Sprintf("%d more files", len(inputs)-most))
+	}
+	return reasons
+}
+
+// isLeftOutOfFolder reports whether raftdiag analyze would skip a file when it reads the folder.
+func isLeftOutOfFolder(f File) bool {
+	return strings.Contains(f.Name, "/.") || strings.Contains(f.Name, "/") && intake.NoLog(path.Ext(f.Name))
+}
+
+// measureUnpacked returns the size of a file without its compression, or any size above limit if it is larger.
+func measureUnpacked(data []byte, limit int64) (size int64) {
+	if archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data))); err == nil {
+		for _, f := range archive.File {
+			if part, err := f.Open(); err == nil && size <= limit {
+				packed, _ := io.ReadAll(io.LimitReader(part, limit-size+1))
+				size += measureStream(packed, limit-size)
+			}
+		}
+		return max(size, int64(len(data)))
+	}
+	return measureStream(data, limit)
+}
+
+func measureStream(data []byte, limit int64) (size int64) {
+	if packing := intake.PackingOf(data); packing != intake.Unpacked {
+		if text, err := intake.Unpack(bytes.NewReader(data), packing); err == nil {
+			defer text.Close()
+			size, _ = io.CopyN(io.Discard, text, limit+1) // the parser reports a damaged file
+		}
+	}
+	return max(size, int64(len(data)))
+}
+
+type unclosed struct{ *bytes.Reader }
+
+func (unclosed) Close() error { return nil }

@@ -1,0 +1,58 @@
+// Shows a result: the page of -o html in a frame, and the buttons that copy the first screen.
+import { element } from "../src/text";
+import type { Result } from "./protocol";
+
+export const find = <T extends HTMLElement>(selector: string) => document.querySelector<T>(selector)!;
+
+let shown: Result | undefined;
+
+export function hideResult() {
+  shown = undefined;
+  find("#result").hidden = find("#copied").hidden = find("#unread").hidden = true;
+  find("#answer").replaceChildren();
+}
+
+export function showUnread(reasons: string) {
+  find("#unread .reasons").textContent = reasons;
+  find("#unread").hidden = false;
+  find("#unread").scrollIntoView({ block: "nearest" });
+}
+
+/** Fits the page of -o html into this one, which has its own margins and theme, and no address for a view. */
+const FRAMED_STYLE = `main { padding: 4px } #theme, #filters > button:has(+ .hint) { display: none }
+  #proof li:first-child code { display: block }
+  @media (max-width: 600px) { .do > b { margin-top: 8px } }`;
+
+export function showResult(result: Result) {
+  shown = result;
+  find("#result").hidden = false;
+  const frame = element("iframe");
+  frame.title = "The answer and the diagram";
+  frame.srcdoc = result.page;
+  frame.addEventListener("load", () => {
+    const { body } = frame.contentDocument!;
+    const sheet = new (frame.contentWindow as typeof window).CSSStyleSheet();
+    sheet.replaceSync(FRAMED_STYLE);
+    body.ownerDocument.adoptedStyleSheets = [sheet];
+    new ResizeObserver(() => { frame.style.height = body.offsetHeight + 16 + "px"; }).observe(body);
+    find("#result").scrollIntoView();
+  });
+  find("#answer").replaceChildren(frame);
+}
+
+/** Copies a text and shows it, so that it can be read before it is posted. */
+async function copy(text: string, advice: string) {
+  let outcome = "Copied.";
+  try {
+    await navigator.clipboard.writeText(text);
+  } catch {
+    outcome = "The browser did not allow copying. Select the text below.";
+  }
+  find("#copied p").textContent = `${outcome} ${advice}`;
+  find("#copied pre").textContent = text;
+  find("#copied").hidden = false;
+}
+
+find("#copy").addEventListener("click", () => shown && copy(shown.screen, "It has the real names and addresses."));
+find("#copy-redacted").addEventListener("click", () => shown && copy(shown.redacted,
+  "Names, addresses, ids and keys are replaced. What an application logs in its own words is not, so read it before you post it."));

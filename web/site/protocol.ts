@@ -1,0 +1,13 @@
+// What the page, the worker and internal/site/wasm send to one another.
+
+/** A file, or pasted text. `written` is in milliseconds since 1970. */
+export interface Log { name: string; written: number; data: Uint8Array<ArrayBuffer> }
+
+export interface Result { kind: "result"; page: string; screen: string; redacted: string }
+
+export type Outcome = Result | { kind: "too-large" } | { kind: "error" | "unread"; text: string };
+
+export type Reply = Outcome | { kind: "progress"; done: number; total: number };
+
+/** The worker gets the program first, and then lists of logs. */
+export type Request = WebAssembly.Module | Log[];
