@@ -134,6 +134,9 @@ type Group struct {
 	Ongoing    bool        `json:"ongoing" schema:"optional"` // an episode is not over when the logs end
 	Lanes      []Lane      `json:"lanes" schema:"optional"`   // of the group that is worst off, where analyze writes JSON
 
+	// History folds the incidents and events of logs without messages by kind, the newest first.
+	History []HistoryRow `json:"history,omitempty"`
+
 	// Messages are those around the beginning of the incident, where Lanes are.
 	Messages []MessageRow `json:"messages" schema:"optional"`
 

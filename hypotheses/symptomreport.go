@@ -148,6 +148,7 @@ func (r *groupBuilder) buildGroup(name string) raftdiag.Group {
 	}
 	r.addLeaderships(g, name)
 	r.addEpisodes(g)
+	g.History = r.listHistory(g)
 	g.Notes = append(g.Notes, r.noteTwoLeaders(name)...)
 	if len(g.Episodes) > 0 {
 		g.Notes = append(g.Notes, r.noteCampaigner(name)...)

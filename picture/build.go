@@ -53,7 +53,7 @@ type builder struct {
 
 // Build makes the model of one group.
 func Build(in Input) *Model {
-	b := &builder{Input: in, lane: map[string]int{}, m: &Model{Version: 1, Clock: -1, Culprits: []int{}, Episodes: []Episode{}, Proof: []Proof{},
+	b := &builder{Input: in, lane: map[string]int{}, m: &Model{Version: 1, Clock: -1, Culprits: []int{}, Episodes: []Episode{}, History: []HistoryRow{}, Proof: []Proof{},
 		Troubles: []Trouble{}, Entries: []Entry{}, Stages: []Stage{}, Hypotheses: []Finding{}, Harmless: []Harmless{}, Remedies: []Remedy{}, Groups: []GroupRow{}, Nodes: []Node{}, Notes: in.Report.Notes}}
 	b.head()
 	if v := in.Report.Verdict; v != nil {
@@ -68,11 +68,12 @@ func Build(in Input) *Model {
 		return b.m
 	}
 	b.m.Group = b.Group.Group
-	b.main = chief(b.Group)
+	b.main = chief(b.Group, b.answer)
 	b.order()
 	b.nodes()
 	b.clocks()
 	b.episodes()
+	b.history()
 	b.stuck()
 	b.messages()
 	b.entries()
@@ -108,7 +109,10 @@ func (b *builder) head() {
 }
 
 // chief is the episode that the page draws: that of the answer, else the first.
-func chief(g *raftdiag.Group) *raftdiag.Episode {
+func chief(g *raftdiag.Group, a *raftdiag.Answer) *raftdiag.Episode {
+	if a != nil && len(g.History) > 0 { // logs without messages: the answer is about their end
+		return answer.FindIncident(a, g)
+	}
 	if _, e := answer.MainFinding(g); e != nil || len(g.Episodes) == 0 {
 		return e
 	}
@@ -190,12 +194,12 @@ func (b *builder) at(t raftdiag.Stamp) int64 { return int64(t-b.start) / 1000 }
 
 // episodes lists when something was wrong.
 func (b *builder) episodes() {
-	for _, e := range b.Group.Episodes {
+	for i, e := range b.Group.Episodes {
 		start, ok := parse(e.Start)
 		if !ok {
 			continue
 		}
-		x := Episode{From: b.at(start), To: b.m.End, Open: true, Impact: string(e.Impact), Says: e.Summary}
+		x := Episode{From: b.at(start), To: b.m.End, Open: true, IsMain: b.main == &b.Group.Episodes[i], Impact: string(e.Impact), Says: e.Summary}
 		if end, ok := parse(e.End); ok {
 			x.To, x.Open = b.at(end), false
 		}
@@ -203,6 +207,15 @@ func (b *builder) episodes() {
 			x.Point = *e.FailurePoint
 		}
 		b.m.Episodes = append(b.m.Episodes, x)
+	}
+}
+
+// history lists what happened by kind.
+func (b *builder) history() {
+	for _, row := range b.Group.History {
+		if last, ok := parse(row.Last); ok {
+			b.m.History = append(b.m.History, HistoryRow{answer.NameHistoryRow(&row), row.Says, row.IsRoutine, row.Count, b.at(last), row.Days, answer.CountByNode(&row, 5)})
+		}
 	}
 }
 

@@ -1,5 +1,7 @@
 package picture
 
+import "github.com/raftdiag/raftdiag"
+
 // A Model is what the page draws. Times are microseconds after Start, as the logs
 // print them; nodes stand for their places in Nodes, and -1 for none.
 type Model struct {
@@ -20,16 +22,17 @@ type Model struct {
 
 	Decide *Question `json:"decide"` // what would decide an open verdict; null if it is decided
 
-	Nodes    []Node    `json:"nodes"`    // in the order of the lanes
-	Clock    int       `json:"clock"`    // the node onto whose clock others were moved, or -1
-	Culprits []int     `json:"culprits"` // of the first cause
-	Episodes []Episode `json:"episodes"`
-	Stuck    *Stuck    `json:"stuck"` // the entry that did not commit, if one is known
-	Proof    []Proof   `json:"proof"`
-	Troubles []Trouble `json:"troubles"`
-	Messages Messages  `json:"messages"`
-	Entries  []Entry   `json:"entries"`
-	Stages   []Stage   `json:"stages"`
+	Nodes    []Node       `json:"nodes"`    // in the order of the lanes
+	Clock    int          `json:"clock"`    // the node onto whose clock others were moved, or -1
+	Culprits []int        `json:"culprits"` // of the first cause
+	Episodes []Episode    `json:"episodes"`
+	History  []HistoryRow `json:"history"` // the newest first
+	Stuck    *Stuck       `json:"stuck"`   // the entry that did not commit, if one is known
+	Proof    []Proof      `json:"proof"`
+	Troubles []Trouble    `json:"troubles"`
+	Messages Messages     `json:"messages"`
+	Entries  []Entry      `json:"entries"`
+	Stages   []Stage      `json:"stages"`
 
 	Remedies   []Remedy   `json:"remedies"` // of the system that the logs are of, the safest first
 	Hypotheses []Finding  `json:"hypotheses"`
@@ -80,10 +83,22 @@ type Role struct {
 type Episode struct {
 	From   int64  `json:"from"`
 	To     int64  `json:"to"`
+	IsMain bool   `json:"main"` // the answer is about it
 	Open   bool   `json:"open"` // it lasts when the logs end
 	Impact string `json:"impact"`
 	Point  string `json:"point"`
 	Says   string `json:"says"`
+}
+
+// A HistoryRow counts the incidents or events of one kind.
+type HistoryRow struct {
+	Name      string              `json:"name"`
+	Says      string              `json:"says"` // of incidents
+	IsRoutine bool                `json:"routine"`
+	Count     int                 `json:"count"`
+	Last      int64               `json:"last"` // when the newest began
+	Days      []raftdiag.DayCount `json:"days"`
+	Nodes     string              `json:"nodes"` // with their counts
 }
 
 // Stuck is how far one entry came.

@@ -92,6 +92,9 @@ func (b *builder) missed(tracks [][]*track) [][]raftdiag.Stamp {
 	return out
 }
 
+// longestGap is the most time, in microseconds, between two lines of one candidacy or of one trouble with a link.
+const longestGap = 600e6
+
 // lives cuts what a node says into process runs and roles.
 func (b *builder) lives(n *Node, tracks []*track, missed []raftdiag.Stamp) {
 	var marks []mark
@@ -111,8 +114,13 @@ func (b *builder) lives(n *Node, tracks []*track, missed []raftdiag.Stamp) {
 			role = nil
 		}
 	}
+	before := int64(0)
 	for _, m := range marks {
 		at := b.at(m.at)
+		if role != nil && role.Role == "candidate" && at-before > longestGap {
+			closeRole(before)
+		}
+		before = at
 		switch m.what {
 		case began:
 			if said[m.word] || run.End != "runs" {
@@ -231,13 +239,19 @@ func findFirstCause(e raftdiag.Episode, node string) string {
 
 // pause is when a node stood still, if that is the cause that the report names first for it.
 func (b *builder) pause(name string, tracks []*track) *[2]int64 {
-	if !slices.ContainsFunc(b.Group.Episodes, func(e raftdiag.Episode) bool { return findFirstCause(e, name) == "process-paused" }) {
-		return nil
+	var from, to raftdiag.Stamp // of the last such episode
+	for _, e := range b.Group.Episodes {
+		if findFirstCause(e, name) == "process-paused" {
+			from, _ = parse(e.Start)
+			if to = math.MaxInt64; e.End != nil {
+				to, _ = parse(e.End)
+			}
+		}
 	}
 	var longest silence
 	for _, t := range tracks {
 		for _, s := range t.voice.silences {
-			if s.to-s.from > longest.to-longest.from {
+			if s.to >= from && s.from < to && s.to-s.from > longest.to-longest.from {
 				longest = s
 			}
 		}

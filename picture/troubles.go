@@ -145,6 +145,9 @@ func (b *builder) unreached(pair [2]int, c *complaints) []Trouble {
 			finish(x.from)
 			continue
 		}
+		if now != nil && x.from-now.To > longestGap {
+			finish(now.To)
+		}
 		if now == nil {
 			now = &Trouble{Node: pair[0], Peers: []int{pair[1]}, From: x.from, Kind: "link"}
 		}

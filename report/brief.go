@@ -15,11 +15,12 @@ import (
 )
 
 const (
-	screenLines  = 24 // of the first screen
-	screenProofs = 3
-	firstSteps   = 5  // whose commands count more than a second line of proof
-	labelWidth   = 10 // columns of the row names
-	commandInset = 4  // columns by which a command stands to the right of the text
+	screenLines   = 24 // of the first screen
+	screenProofs  = 3
+	screenEarlier = 3  // kinds of earlier trouble that count more than harmless lines
+	firstSteps    = 5  // whose commands count more than a second line of proof
+	labelWidth    = 10 // columns of the row names
+	commandInset  = 4  // columns by which a command stands to the right of the text
 )
 
 // Brief writes the first screen of a report, in at most 24 lines: whether the cluster is
@@ -86,13 +87,15 @@ func (b *block) priority() int {
 		return []int{1, 4, 6}[b.nth]
 	case b.Label == answer.LabelData, b.Label == answer.LabelKeep:
 		return 2
+	case b.Label == answer.LabelEarlier && b.nth < screenEarlier:
+		return 4 + 2*b.nth
 	case b.nth > 0:
 		return 9
 	case b.Label == answer.LabelUnknown, b.Label == answer.LabelGroup:
 		return 2
 	case b.Label == answer.LabelRule, b.Label == answer.LabelAlso, b.Label == answer.LabelMeans, b.Label == answer.LabelNoRule:
 		return 5
-	case b.Label == answer.LabelHarmless, b.Label == labelNote:
+	case b.Label == answer.LabelHarmless, b.Label == answer.LabelRoutine, b.Label == labelNote:
 		return 8
 	}
 	return 1

@@ -401,11 +401,11 @@ func (d *document) timeline(g *raftdiag.Group, h string) {
 		return
 	}
 	var rows []string
-	for i := range g.Episodes {
-		if i == 4*maxEpisodes {
-			rows = append(rows, row("", "and "+phrase.Count(len(g.Episodes)-i)+" more", "", "", "", ""))
-			break
-		}
+	older := max(len(g.Episodes)-4*maxEpisodes, 0)
+	if older > 0 {
+		rows = append(rows, row("", phrase.Count(older)+" earlier ones", "", "", "", ""))
+	}
+	for i := older; i < len(g.Episodes); i++ {
 		e := &g.Episodes[i]
 		rows = append(rows, row(fmt.Sprint(i+1), strings.TrimSpace(prose(clock(deref(e.Start)))+" "+position(e.StartAt)), ended(e),
 			prose(episodeTitle(e)), prose(entryOf(e)), prose(impact(e))))

@@ -53,6 +53,9 @@ func Text(w io.Writer, r *raftdiag.Report, o Options) error {
 			p.wrap(nil, sayf(warn, "%s more kinds of findings are not shown; see one with --group NAME, or all in the JSON report.", phrase.Count(shown-maxKinds)))
 		}
 	}
+	if g := headOf(r).group; g != nil {
+		p.history(g.History)
+	}
 	p.harmless(r.Harmless)
 	p.inputs(r)
 	if len(r.Notes) > 0 && r.Verdict != nil {
@@ -627,14 +630,14 @@ func (p *page) missing(findings []raftdiag.Finding) {
 	}
 }
 
-// episodes writes the other episodes in brief.
+// episodes writes the other episodes in brief, the newest first.
 func (p *page) episodes(g *raftdiag.Group, shown *raftdiag.Episode) {
 	if len(g.Episodes) < 2 {
 		return
 	}
 	p.section(phrase.Count(len(g.Episodes)-1) + plural(len(g.Episodes)-1, " other episode", " other episodes"))
 	n := 0
-	for i := range g.Episodes {
+	for i := range slices.Backward(g.Episodes) {
 		e := &g.Episodes[i]
 		if e == shown {
 			continue

@@ -25,6 +25,8 @@ const (
 	LabelThen     = "then"
 	LabelRule     = "rule"
 	LabelAlso     = "also"
+	LabelEarlier  = "earlier"
+	LabelRoutine  = "routine"
 	LabelHarmless = "harmless"
 	LabelUnknown  = "not known"
 )
@@ -80,6 +82,10 @@ func (s *Source) Rows(a *raftdiag.Answer, g *raftdiag.Group) []Row {
 	rows = append(append(rows, dataRows(a)...), stepRows(a)...)
 	add(LabelRule, a.Rule)
 	add(LabelAlso, a.Also...)
+	if g != nil {
+		add(LabelEarlier, s.describeEarlier(a, g)...)
+		add(LabelRoutine, s.describeRoutine(g))
+	}
 	if a.UnknownError != nil && !slices.ContainsFunc(a.Proof, func(q raftdiag.Quote) bool { return isUnknownError(a, q) }) {
 		rows = append(rows, Row{Label: LabelNoRule, Text: s.describeUnknownError(a.UnknownError), IsWhole: true})
 	}

@@ -9,6 +9,9 @@ const FATES: Record<string, string> = {
   in_flight: "under way when the logs end", duplicated: "arrived more than once", reordered: "arrived after a later one",
 };
 
+/** The time, in microseconds, that is shown before and after a moment of a long log. */
+export const LEAST_ROOM = 3e7;
+
 export class Diagram {
   private frame = 0;
   private pinned = false;
@@ -49,23 +52,23 @@ export class Diagram {
 
   /** A short trouble in a long log opens with some room about it. */
   private opening(): [number, number] {
-    const s = this.scene, e = s.model.episodes.find(x => x.impact !== "none");
+    const s = this.scene, e = s.model.episodes.find(x => x.main && (x.impact !== "none" || s.model.history.length));
     if (!e) return s.whole;
     const times = s.model.proof.flatMap(p => p.at ?? []).concat(e.from, e.to), from = Math.min(...times), to = Math.max(...times);
-    const room = Math.max((to - from) * .6, s.model.end * .02);
+    const room = Math.max((to - from) * .6, Math.min(s.model.end * .02, LEAST_ROOM));
     return to - from > s.model.end * .12 ? s.whole : [from - room, to + room];
   }
 
-  /** Goes to the stuck entry's own messages, or to the first episode that cost something. */
+  /** Goes to the stuck entry's own messages, or to the episode of the answer. */
   private trouble() {
-    const s = this.scene, e = s.model.episodes.find(x => x.impact !== "none") ?? s.model.episodes[0];
+    const s = this.scene, e = s.model.episodes.find(x => x.main) ?? s.model.episodes.at(-1);
     if (!e) return;
     const entry = s.messages.count ? s.model.entries.find(x => x.index === s.model.stuck?.index) : undefined, times = entry?.steps.map(x => x.at) ?? [];
     if (times.length > 1) {
       const from = Math.min(...times), span = clamp(Math.max(...times) - from, s.usual, s.usual * 12 + 1e3) * 2.4;
       return this.view(from - span * .2, from + span * .8);
     }
-    const room = Math.max((e.to - e.from) * .25, s.model.end * .01);
+    const room = Math.max((e.to - e.from) * .25, Math.min(s.model.end * .01, LEAST_ROOM));
     this.view(e.from - room, e.to + room);
   }
 
@@ -78,7 +81,7 @@ export class Diagram {
     [...document.getElementById("proof")!.children].forEach((li, i) => li.classList.toggle("on", i === s.picked));
     document.getElementById("live")!.textContent = `${s.picked + 1} of ${proof.length}: ${p.says}, ${p.place}`;
     if (!go || p.at === null) return this.draw();
-    const span = s.messages.count ? Math.max(s.usual * 8, 4e4) : s.model.end / 6, at = s.at(p.node, p.at);
+    const span = s.messages.count ? Math.max(s.usual * 8, 4e4) : Math.min(s.model.end / 6, 4 * LEAST_ROOM), at = s.at(p.node, p.at);
     this.view(at - span * .35, at + span * .65);
   }
 
@@ -117,7 +120,7 @@ export class Diagram {
     if (this.cursor.hidden) return;
     this.cursor.style.left = x + "px";
     this.cursor.style.height = s.height - 40 + "px";
-    this.cursor.firstElementChild!.textContent = s.names.stamp(s.time(x!), s.to - s.from > 6e7 ? 0 : s.to - s.from > 1e5 ? 3 : 6);
+    this.cursor.firstElementChild!.textContent = s.names.moment(s.time(x!), s.to - s.from > 6e7 ? 0 : s.to - s.from > 1e5 ? 3 : 6);
   }
 
   private pointer() {
@@ -173,11 +176,11 @@ export class Diagram {
   }
 }
 
-/** The stretch of time that the page's address asks for, as in #12:00:00.5/12:00:03, in UTC. */
+/** The stretch of time that the page's address asks for, as in #12:00:00.5/12:00:03, in UTC. A date may come before each time, with a T. */
 export function fromAddress(s: Scene): [number, number] | null {
   const parts = decodeURIComponent(location.hash.slice(1)).split("/");
   const moment = (text: string) => {
-    const at = Date.parse(`${s.names.day(0)}T${text}Z`) * 1000 - s.model.start;
+    const at = Date.parse(text.includes("T") ? text + "Z" : `${s.names.day(0)}T${text}Z`) * 1000 - s.model.start;
     return at < -1e6 ? at + 864e8 : at;
   };
   const [from, to] = parts.map(moment);
@@ -185,4 +188,4 @@ export function fromAddress(s: Scene): [number, number] | null {
 }
 
 /** The address of a view, for a link that opens it. */
-export const address = (s: Scene) => `#${s.names.stamp(s.from, 6)}/${s.names.stamp(s.to, 6)}`;
+export const address = (s: Scene) => "#" + [s.from, s.to].map(at => s.names.moment(at, 6).replace(" ", "T")).join("/");

@@ -1,4 +1,5 @@
 import { Diagram } from "./diagram";
+import { drawHistory } from "./history";
 import { load } from "./model";
 import { filters, header, proof, sections } from "./panels";
 import { drawReach } from "./reach";
@@ -37,6 +38,7 @@ async function start() {
   const diagram = new Diagram(scene, at => reach?.(at), () => filters(diagram));
   const size = () => { if (!drawWay(model, names)) reach = drawReach(model, names); diagram.resize(); };
   proof(model, names, diagram);
+  drawHistory(model, names, diagram);
   size();
   filters(diagram);
   sections(model, names);

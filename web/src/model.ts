@@ -3,7 +3,7 @@
 export interface Model {
   version: number; start: number; end: number;
   state: string; group: string; headline: string; rows: Row[]; cause: string; command: string;
-  nodes: Node[]; clock: number; culprits: number[]; episodes: Episode[]; stuck: Stuck | null;
+  nodes: Node[]; clock: number; culprits: number[]; episodes: Episode[]; history: HistoryRow[]; stuck: Stuck | null;
   proof: Proof[]; troubles: Trouble[]; messages: Columns; entries: Entry[]; stages: Stage[];
   hypotheses: { name: string; verdict: string; says: string }[];
   remedies: Remedy[];
@@ -23,7 +23,8 @@ export interface Node {
   pause: [number, number] | null;
 }
 
-export interface Episode { from: number; to: number; open: boolean; impact: string; point: string; says: string }
+export interface Episode { from: number; to: number; main: boolean; open: boolean; impact: string; point: string; says: string }
+export interface HistoryRow { name: string; says: string; routine: boolean; count: number; last: number; days: { day: string; count: number }[]; nodes: string }
 export interface Follower { node: number; gate: string; status: string; passed: string[]; says: string }
 export interface Stuck { index: number; leader: number; gate: string; followers: Follower[] }
 export interface Proof { at: number | null; node: number; says: string; text: string; place: string }

@@ -1,7 +1,7 @@
 import type { Episode } from "./model";
 import type { Scene } from "./scene";
 import { captions, drawMessages, followEntry, lossWords } from "./lines";
-import { clamp, duration } from "./text";
+import { DAY, clamp, duration } from "./text";
 
 /** Draws the diagram once. */
 export function paint(s: Scene) {
@@ -13,6 +13,7 @@ export function paint(s: Scene) {
   g.fillRect(0, 0, s.width, s.height);
   s.spots = [];
   s.texts = [];
+  s.restack();
   axis(s);
   episodes(s);
   g.save();
@@ -33,7 +34,6 @@ export function paint(s: Scene) {
 }
 
 const STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500].flatMap(a => [a, a * 1e3]).concat([1e6, 2e6, 5e6, 1e7, 15e6, 3e7, 6e7, 12e7, 3e8, 6e8, 9e8, 18e8, 36e8, 72e8, 216e8, 864e8]).sort((a, b) => a - b);
-const DAY = 864e8;
 
 function axis(s: Scene) {
   const { g } = s, room = s.width < 600 ? 86 : 120, least = (s.to - s.from) / (s.width - s.gutter) * room;
@@ -41,7 +41,7 @@ function axis(s: Scene) {
   let free = 0; // where the next words may begin
   s.font(12);
   for (let t = Math.ceil((s.model.start + s.from) / step) * step - s.model.start; t < s.to; t += step) {
-    const x = Math.round(s.x(t)) + .5, text = step >= DAY ? s.names.day(t) : s.names.stamp(t, digits), width = s.measure(text);
+    const x = Math.round(s.x(t)) + .5, text = step >= DAY ? s.names.day(t) : free ? s.names.stamp(t, digits) : s.names.moment(t, digits), width = s.measure(text);
     if (x < s.gutter) continue;
     g.strokeStyle = s.colour.hair;
     g.lineWidth = 1;
@@ -64,12 +64,13 @@ function episodes(s: Scene) {
     g.fillRect(from, 24, width, costs(e) ? 3 : 1);
   }
   s.font(12, 600);
-  for (const e of [...seen.filter(costs), ...seen.filter(e => !costs(e))]) { // what cost writes is said first
-    const { from, width } = edges(e), what = !costs(e) ? "degraded for " : !e.point ? "trouble for " : e.point === "apply-stalled" ? "nothing is applied for " : e.point === "proposal-dropped" ? "proposals fail for "
+  const weight = (e: Episode) => 2 * +e.main + +costs(e);
+  for (const e of seen.sort((a, b) => weight(b) - weight(a) || b.from - a.from)) { // that of the answer is said first, then what cost writes
+    const { from, width } = edges(e), what = !costs(e) ? "degraded for " : !e.point || !s.messages.count && e.to - e.from > 6e8 ? "trouble for " : e.point === "apply-stalled" ? "nothing is applied for " : e.point === "proposal-dropped" ? "proposals fail for "
       : e.impact === "slow" ? (e.point === "no-leader" ? "trouble for " : "writes waited ") : "no write commits for ";
     const brief = e.to - e.from < 1e3 && e.open ? "trouble where the logs end" : what + duration(e.to - e.from), whole = e.open && !brief.endsWith("end") ? brief + ", to the end of the logs" : brief;
     let said = 8;
-    for (const text of [whole, brief]) {
+    for (const text of e.main || width > 6 || seen.length < 4 ? [whole, brief] : []) { // words beside one of many thin marks fit any of them
       const long = s.measure(text), x = clamp(from + 4, s.gutter, Math.max(s.gutter, s.width - long - 4));
       if (text === whole && whole !== brief && long > s.width - s.gutter - 8 || taken.some(([a, b]) => x < b + 10 && a < x + long + 10)) continue;
       s.write(text, x, 37, "bad");
@@ -77,12 +78,13 @@ function episodes(s: Scene) {
       said = long;
       break;
     }
-    s.spots.push({ x: from, y: 22, width: Math.max(width, said), height: 22, text: e.says, more: s.names.stamp(e.from, 3) + (e.open ? " to the end" : " to " + s.names.stamp(e.to, 3)) });
+    s.spots.push({ x: from, y: 22, width: Math.max(width, said), height: 22, text: e.says, more: s.names.moment(e.from, 3) + (e.open ? " to the end" : " to " + s.names.stamp(e.to, 3)) });
   }
 }
 
 function stroke(s: Scene, x1: number, y1: number, x2: number, y2: number) {
-  s.g.beginPath(); s.g.moveTo(x1, y1); s.g.lineTo(x2, y2); s.g.stroke();
+  const near = (x: number) => clamp(x, -20, s.width + 20); // dashes over weeks outside of the view would take minutes
+  s.g.beginPath(); s.g.moveTo(near(x1), y1); s.g.lineTo(near(x2), y2); s.g.stroke();
 }
 
 function runs(s: Scene) {
@@ -132,7 +134,7 @@ function roles(s: Scene) {
       s.font(12, 600);
       const text = [whole, leads ? "leads" : "asks for votes", leads && r.term ? String(r.term) : ""].find(t => t && s.measure(t) < width - 14);
       if (text) s.write(text, x + 8, y + height / 2 + 1, leads ? "onlead" : "ink", leads ? undefined : "paper");
-      s.spots.push({ x, y, width, height, text: name + (leads ? " leads" : " asks for votes" + (r.times > 1 ? `, ${r.times} times` : "")) + term, more: `${s.names.stamp(r.from, 3)} to ${s.names.stamp(r.to, 3)}, ${duration(r.to - r.from)}` });
+      s.spots.push({ x, y, width, height, text: name + (leads ? " leads" : " asks for votes" + (r.times > 1 ? `, ${r.times} times` : "")) + term, more: `${s.names.moment(r.from, 3)} to ${s.names.stamp(r.to, 3)}, ${duration(r.to - r.from)}` });
     }
     if (n.pause) {
       const x = s.x(s.at(i, n.pause[0])), width = s.x(s.at(i, n.pause[1])) - x, text = "paused for " + duration(n.pause[1] - n.pause[0]);
@@ -158,18 +160,18 @@ function hatch(s: Scene, x: number, y: number, width: number, height: number) {
 }
 
 function troubles(s: Scene) {
-  const { g } = s, written: [number, number, number][] = [], since = s.model.episodes[0]?.from ?? Infinity;
+  const { g } = s, written: [number, number, number][] = [];
   s.font(12);
   for (const t of s.model.troubles) {
     const row = s.rows.get(t) ?? -1;
     if (t.kind === "lost" || row < 0 || !s.lanes[t.node] || s.at(t.node, t.until) < s.from || s.at(t.node, t.from) > s.to) continue;
-    const p = s.place(t), y = s.lanes[t.node]!.y + 22 + row * 20, width = p.to - p.from, serious = t.kind !== "request_slow" && t.until >= since - 2e6;
+    const p = s.place(t), y = s.lanes[t.node]!.y + 22 + row * 20, width = p.to - p.from, serious = s.serious.has(t);
     g.fillStyle = serious ? s.colour.bad : s.colour.quiet;
     g.globalAlpha = .13; g.fillRect(p.from, y, width, 17);
     g.globalAlpha = 1; g.fillRect(p.from, y, 3, 17);
     const until = s.x(s.at(t.node, t.until)), rest = Math.max(p.to, p.x + p.width + 5);
     if (until > rest) g.fillRect(rest, y + 8, until - rest, 1); // nothing says that it ended before
-    s.spots.push({ x: Math.min(p.from, p.x), y, width: Math.max(width, p.width + 10), height: 17, text: `${s.names.node(t.node)} ${t.says}${t.times > 1 ? `, ${t.times} times` : ""}`, more: s.names.stamp(t.from, 3) + (t.to > t.from ? " to " + s.names.stamp(t.to, 3) : "") });
+    s.spots.push({ x: Math.min(p.from, p.x), y, width: Math.max(width, p.width + 10), height: 17, text: `${s.names.node(t.node)} ${t.says}${t.times > 1 ? `, ${t.times} times` : ""}`, more: s.names.moment(t.from, 3) + (t.to > t.from ? " to " + s.names.stamp(t.to, 3) : "") });
     if (written.some(w => w[0] === y && p.x < w[2] + 8 && p.x + p.width > w[1] - 8)) continue;
     written.push([y, p.x, p.x + p.width]);
     s.write(p.text, p.x, y + 9, serious ? "bad" : "dim");
@@ -196,7 +198,7 @@ function pins(s: Scene) {
     g.beginPath(); g.roundRect(x - width / 2, d.y - 10, width, 17, 8.5); g.stroke(); g.fill();
     s.write(text, x - s.measure(text) / 2, d.y - 1, "paper");
     const p = model.proof[d.lines[0]];
-    s.spots.push({ x: x - width / 2, y: d.y - 10, width, height: 17, proof: d.lines[0], text: p.says, more: `${s.names.stamp(p.at!, 6)}  ${p.place}` });
+    s.spots.push({ x: x - width / 2, y: d.y - 10, width, height: 17, proof: d.lines[0], text: p.says, more: `${s.names.moment(p.at!, 6)}  ${p.place}` });
   }
 }
 

@@ -1,5 +1,6 @@
 // What stands around the diagram, in words.
 import { type Diagram, address } from "./diagram";
+import { hasHistory } from "./history";
 import type { Model, Remedy, Row } from "./model";
 import { type Names, duration, element } from "./text";
 
@@ -9,10 +10,10 @@ export function header(model: Model, names: Names) {
   document.title = "raftdiag: " + model.headline;
   $("verdict").textContent = (model.state || "nothing read").toUpperCase();
   $("verdict").className = "badge " + model.state;
-  const when = model.end > 0 ? `${names.day(0)} ${names.stamp(0)} to ${names.stamp(model.end)} UTC` : "";
+  const when = model.end > 0 ? `${names.day(0)} ${names.stamp(0)} to ${names.moment(model.end)} UTC` : "";
   $("where").textContent = [model.group, model.cause, when].filter(Boolean).join("  ·  ");
   $("headline").textContent = model.headline;
-  const later = model.rows.filter(r => r.step).slice(FIRST_STEPS), folded = (r: Row) => later.includes(r) || r.label === "harmless" && model.state !== "fine";
+  const earlier = model.rows.filter(r => r.label === "earlier"), later = model.rows.filter(r => r.step).slice(FIRST_STEPS), folded = (r: Row) => later.includes(r) || r.label === "harmless" && model.state !== "fine" || hasHistory(model) && earlier.indexOf(r) > 0;
   addRows($("do"), model.rows.filter(r => !folded(r)));
   if (later.length) {
     const rest = element("details"), list = element("div", undefined, "do");
@@ -55,7 +56,7 @@ function copyText(text: string, button: HTMLElement) {
 /** The lines that prove it. Without times there is no diagram to show them in. */
 export function proof(model: Model, names: Names, diagram: Diagram | null) {
   model.proof.forEach((p, k) => {
-    const item = element("li"), button = element("button"), time = p.at === null ? "" : names.stamp(p.at, 3);
+    const item = element("li"), button = element("button"), time = p.at === null ? "" : names.moment(p.at, 3);
     button.append(element("span", String(k + 1), "n"), element("span", p.says), element("small", [time, p.place].filter(Boolean).join("  ")), element("code", p.text));
     if (diagram) {
       button.onclick = () => diagram.pick(k, true);
@@ -187,5 +188,5 @@ function chronicle(model: Model, names: Names): Cell[][] {
     if (n.pause) rows.push([n.pause[0], i, "is paused for " + duration(n.pause[1] - n.pause[0])]);
   });
   for (const t of model.troubles) rows.push([t.from, t.node, (t.kind === "lost" ? `${t.times} ` : "") + t.says + (t.kind !== "lost" && t.times > 1 ? `, ${t.times} times` : "") + (t.to > t.from ? ", until " + names.stamp(t.to, 3) : "")]);
-  return rows.sort((a, b) => a[0] - b[0] || a[1] - b[1]).slice(0, 400).map(([at, node, says]) => [names.stamp(at, 3), names.node(node), says]);
+  return rows.sort((a, b) => a[0] - b[0] || a[1] - b[1]).slice(-400).map(([at, node, says]) => [names.moment(at, 3), names.node(node), says]);
 }

@@ -25,12 +25,14 @@ export function drawReach(model: Model, names: Names): ((at: number | null) => v
 
 /** The moment at which most links are known to be broken. */
 function worstMoment(model: Model, links: Trouble[]): number {
-  const episode = model.episodes.find(e => e.to - e.from > model.end / 100);
+  const main = model.history.length ? model.episodes.find(e => e.main) : undefined; // of a history, only the incident of the answer counts
+  const episode = main ?? model.episodes.find(e => e.to - e.from > model.end / 100);
+  if (model.history.length && !main && model.episodes.length) return model.end;
   let best = episode ? (episode.from + episode.to) / 2 : Math.min(...model.nodes.map(n => n.runs.at(-1)?.to ?? model.end)), most = 0;
   if (!model.episodes.length) return best; // links fail at every start
   for (const t of links) {
-    const at = (t.from + t.until) / 2;
-    if (episode && t.until < episode.from) continue;
+    const at = ((main ? Math.max(t.from, main.from) : t.from) + t.until) / 2;
+    if (episode && t.until < episode.from || main && t.from > main.to) continue;
     const broken = links.filter(o => during(o.from, o.until, at)).reduce((n, o) => n + o.peers.length, 0) + (t.until - t.from) / model.end;
     if (broken > most) { most = broken; best = at; }
   }
@@ -82,6 +84,6 @@ function ring(model: Model, names: Names, links: Trouble[], at: number, worst: b
   let says = leader < 0 ? "No leader" : names.node(leader) + " leads";
   if (lost.length) says += speaker === leader ? " and cannot reach " + list(lost) : "; " + names.node(speaker) + " cannot reach " + list(lost);
   else if (down.length) says += "; " + list(down.map(i => names.node(i))) + (down.length > 1 ? " are" : " is") + " down";
-  caption.replaceChildren(element("b", says), " at " + names.stamp(at, model.end < 2e7 ? 1 : 0));
+  caption.replaceChildren(element("b", says), " at " + names.moment(at, model.end < 2e7 ? 1 : 0));
   svg.setAttribute("aria-label", caption.textContent + " (log of " + duration(model.end) + ")");
 }

@@ -15,6 +15,12 @@ const FONT = 'system-ui, -apple-system, "Segoe UI", Roboto, "Liberation Sans", "
 /** Lanes that are shown unless all are asked for. */
 const FEW_LANES = 9;
 
+/** The longest view, in microseconds, that shows the troubles outside of episodes. */
+const CLOSE_VIEW = 6e8;
+
+/** How many troubles of a node are tried in one view. */
+const MOST_TROUBLES = 200;
+
 /** The state of the diagram: what is in view, and how it is laid out. Times are microseconds of the model. */
 export class Scene {
   readonly g: CanvasRenderingContext2D;
@@ -26,6 +32,7 @@ export class Scene {
   folded: number[] = [];
   unfold = false;
   rows = new Map<Trouble, number>();
+  readonly serious: Set<Trouble>; // those of an episode; the others come with starts and stops
   spots: Spot[] = [];
   texts: { x: number; y: number; width: number; text: string }[] = []; // of one drawing, for the test that none overlap
   colour = {} as Record<Colour, string>;
@@ -43,6 +50,7 @@ export class Scene {
     [this.from, this.to] = this.whole;
     this.entry = model.stuck?.index ?? 0;
     this.shown = model.messages.types.map((_, i) => i !== 2 && i !== 3); // heartbeats that arrive say nothing
+    this.serious = new Set(model.troubles.filter(t => t.kind !== "request_slow" && model.episodes.some(e => t.until >= e.from - 2e6 && t.from <= e.to + 2e6)));
     this.clocks(false);
   }
 
@@ -126,7 +134,8 @@ export class Scene {
     let y = 40 + (model.episodes.length ? 20 : 0), last = y;
     this.lanes = model.nodes.map((_, i) => {
       if (this.folded.includes(i)) return null;
-      const rows = this.stack(i, crowded ? 1 : 3), lane = { y, height: 18, rows, bottom: y + 18 + rows * 20 + (rows ? 4 : 0) };
+      const most = crowded ? 1 : 3, isLong = model.end > CLOSE_VIEW; // a closer view then has other troubles than the whole
+      const rows = isLong ? Math.min(most, model.troubles.filter(t => t.node === i).length) : this.stack(i, most), lane = { y, height: 18, rows, bottom: y + 18 + rows * 20 + (rows ? 4 : 0) };
       last = lane.bottom;
       y = last + (this.messages.count ? crowded ? 26 : 58 : crowded ? 8 : 26);
       return lane;
@@ -138,6 +147,21 @@ export class Scene {
     for (const lane of this.lanes) if (lane) { lane.y += spare * k; lane.bottom += spare * k++; }
     this.height += spare * (open.length - 1);
     [this.from, this.to] = view;
+  }
+
+  /** Places the troubles of a long log anew, for the stretch that is in view. */
+  restack() {
+    if (this.model.end <= CLOSE_VIEW) return;
+    this.rows.clear();
+    this.lanes.forEach((lane, i) => lane && this.stack(i, lane.rows));
+  }
+
+  /** The troubles of a node that are in view, those that get the room first: in a long log the serious and the new. */
+  private troublesInView(node: number): Trouble[] {
+    const own = this.model.troubles.filter(t => t.node === node && t.kind !== "lost");
+    if (this.model.end <= CLOSE_VIEW) return own;
+    const isClose = this.to - this.from <= CLOSE_VIEW, seen = own.filter(t => t.until >= this.from && t.from <= this.to && (isClose || this.serious.has(t)));
+    return seen.sort((a, b) => +this.serious.has(b) - +this.serious.has(a) || b.to - a.to).slice(0, MOST_TROUBLES);
   }
 
   /** Folds the lanes that say least away, where there are many. */
@@ -156,8 +180,7 @@ export class Scene {
   private stack(node: number, most: number): number {
     const rows: [number, number][][] = [];
     this.font(12);
-    for (const t of this.model.troubles) {
-      if (t.node !== node || t.kind === "lost") continue;
+    for (const t of this.troublesInView(node)) {
       const p = this.place(t), from = Math.min(p.from, p.x) - 6, to = Math.max(p.to, p.x + p.width) + 6;
       let row = rows.findIndex(taken => taken.every(q => to < q[0] || from > q[1]));
       if (row < 0) row = rows.length;

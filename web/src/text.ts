@@ -1,5 +1,8 @@
 import type { Model } from "./model";
 
+/** A day in microseconds. */
+export const DAY = 864e8;
+
 export const clamp = (x: number, low: number, high: number) => Math.max(low, Math.min(high, x));
 
 /** Joins words as a sentence does. */
@@ -8,6 +11,7 @@ export const list = (words: string[]) => words.length < 2 ? words.join("") : wor
 /** A duration in microseconds, for people. */
 export function duration(us: number): string {
   const short = (x: number) => x.toFixed(1).replace(/\.0$/, "");
+  if (us >= 2 * DAY) return short(us / DAY) + " days";
   if (us >= 3.6e9) return short(us / 3.6e9) + " h";
   if (us >= 6e7) return short(us / 6e7) + " min";
   if (us >= 995e3) return short(us / 1e6) + " s";
@@ -50,6 +54,9 @@ export class Names {
     const us = this.model.start + at, part = String(((us % 1e6) + 1e6) % 1e6 | 0).padStart(6, "0");
     return new Date(Math.floor(us / 1000)).toISOString().slice(11, 19) + (digits ? "." + part.slice(0, digits) : "");
   }
+
+  /** The same, with its date where the logs last for longer than a day. */
+  moment(at: number, digits = 0): string { return (this.model.end > DAY ? this.day(at) + " " : "") + this.stamp(at, digits); }
 
   day(at: number): string { return new Date((this.model.start + at) / 1000).toISOString().slice(0, 10); }
 }

@@ -378,7 +378,7 @@ func (v *view) answerFine(logged []*history.Member, hasLeader bool, since raftdi
 	}
 	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
 		c := v.newest[k]
-		if c.Harmless.Why != "" && !slices.ContainsFunc(a.Harmless, func(h raftdiag.Harmless) bool { return h.Why == c.Harmless.Why }) {
+		if c.Harmless.Why != "" && !c.counts() && v.counted[k] == nil && !slices.ContainsFunc(a.Harmless, func(h raftdiag.Harmless) bool { return h.Why == c.Harmless.Why }) {
 			a.Harmless = append(a.Harmless, raftdiag.Harmless{System: v.Options.System, Kind: c.Harmless.Kind, Level: c.first.Symptom.Level.String(),
 				Times: int64(c.lines), First: v.Quote(c.first, ""), Why: c.Harmless.Why, Unless: c.Harmless.Unless})
 		}

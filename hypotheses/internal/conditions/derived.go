@@ -169,6 +169,7 @@ func (v *view) addLeaderDoubts() {
 		c := v.derive("leader-flaps", list[len(list)-1].By, list[len(list)-1])
 		c.first, c.events = list[0], len(list)
 		v.open = append(v.open, c)
+		return
 	}
 	changes := generic.Filter(l.Changes, func(c *history.LeaderChange) bool { return c.Old != nil && !c.IsPlanned })
 	changes = slices.CompactFunc(changes, func(a, b *history.LeaderChange) bool { return a.New == b.New }) // two layers log one change
@@ -179,7 +180,7 @@ func (v *view) addLeaderDoubts() {
 	last := changes[n-1]
 	if n >= 2 && (n >= history.Repeated || last.IsUnplanned) && end-last.At < min(last.At-changes[n-2].At, v.Timeouts(history.Missed)) {
 		c := v.derive("leader-is-new", last.Line.By, last.Line)
-		c.first, c.events = changes[max(n-history.Repeated, 0)].Line, n
+		c.first, c.events = changes[max(n-history.Repeated, 0)].Line, min(n, c.Needs-1) // it stays a doubt
 		v.open = append(v.open, c)
 	}
 	// Where followers log whom they follow, so would the old leader.

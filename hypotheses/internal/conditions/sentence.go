@@ -27,7 +27,7 @@ const thisNode = "this node"
 
 // valuesOf returns the values of a condition, with the peers of which its node says the same.
 func (v *view) valuesOf(c *condition) values {
-	x := values{nodes: v.nameNodes([]*history.Member{c.node}), count: c.events, took: c.took}
+	x := values{nodes: v.nameNodes([]*history.Member{c.node}), count: c.events, took: c.took, isFromPeers: c.is("leader-flaps")}
 	parts := c.parts
 	if len(parts) == 0 {
 		parts = []*condition{c}

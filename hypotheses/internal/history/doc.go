@@ -9,5 +9,5 @@
 //	voters.go      who has a vote
 //	leadership.go  leader changes and times without a leader (handover.go)
 //
-// queries.go and routine.go answer questions about the result.
+// queries.go, routine.go and events.go answer questions about the result.
 package history

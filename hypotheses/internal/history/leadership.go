@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 )
 
 // retractOwnFounding takes back that a node leads in its first terms if it follows another in term 1
@@ -65,12 +66,14 @@ func (h *History) findLeaderships() {
 		if alone[m] && l.Leader != nil && l.Leader != m {
 			continue // it is a group of its own
 		}
+		h.endSpansAtGap(l, f)
 		if f.Sign == raftdiag.TransferBegun {
 			l.transferAt = f.At
 		}
 		if f.BeginsRun {
 			for _, x := range h.Groups {
-				h.endSpansAtRestart(x, f)
+				h.endSpansAtGap(x, f)
+				x.endLeaderless(m, f)
 			}
 			// A new run knows nothing yet. ovsdb-server prints its start after its first election.
 			young[m] = l.LastNamed == nil || l.LastNamed.By != m || l.LastNamed.View != Leads || l.LastNamed.At != f.At
@@ -130,7 +133,11 @@ func (h *History) findLeaderships() {
 	for _, name := range h.GroupNames {
 		l := h.Groups[name]
 		h.markOrdinaryChanges(l)
-		l.listElections()
+		for _, c := range l.ListSuccessions() {
+			if !c.IsPlanned {
+				l.Elections = append(l.Elections, c.Line)
+			}
+		}
 		l.OutageIndex = indexSpans(l.Outages)
 	}
 	h.Outages = slices.DeleteFunc(h.Outages, func(s *Span) bool { return h.Groups[s.Group].IsMixed })
@@ -181,22 +188,26 @@ func (h *History) beginLeaderless(l *Leadership, f *Fact) {
 	}
 }
 
-// endSpansAtRestart ends the time without a leader of a node that starts anew. After a long gap in its
-// log, that time ended with its last line, and so did the group's if no other node goes on without one.
-func (h *History) endSpansAtRestart(l *Leadership, start *Fact) {
-	s := l.OpenLeaderless[start.By]
-	if s == nil {
+// endSpansAtGap ends the times without a leader at their last line, if the next comes long after
+// it and the nodes did not run in between: one stops or starts, or its campaigns cease.
+func (h *History) endSpansAtGap(l *Leadership, next *Fact) {
+	if len(l.OpenLeaderless) == 0 || !h.HasStamps {
 		return
 	}
-	l.endLeaderless(start.By, start)
-	if last := l.LeaderlessUntil[start.By]; start.At-last > h.Timeouts(LongCalm) && h.HasStamps {
-		s.To = last
-		for m := range l.OpenLeaderless {
-			last = max(last, l.LeaderlessUntil[m])
-		}
-		if o := l.OpenOutage; o != nil && start.At-last > h.Timeouts(LongCalm) {
-			o.To, o.Last, l.OpenOutage = last, start, nil
-		}
+	from, last := Forever, -Forever
+	for m, s := range l.OpenLeaderless {
+		from, last = min(from, s.From), max(last, l.LeaderlessUntil[m])
+	}
+	if next.At-last <= h.Timeouts(LongCalm) || !(next.BeginsRun && l.OpenLeaderless[next.By] != nil) && (!l.HasKnownLeader || !h.HasRepeatedCampaigns(&Span{From: from, To: last})) &&
+		!slices.ContainsFunc(Between(h.Facts, last-h.Timeouts(Quiet), last+h.Timeouts(Quiet)), WithSign(raftdiag.ShuttingDown, raftdiag.Died)) {
+		return
+	}
+	for m, s := range l.OpenLeaderless {
+		l.endLeaderless(m, next)
+		s.To = l.LeaderlessUntil[m]
+	}
+	if o := l.OpenOutage; o != nil {
+		o.To, o.Last, l.OpenOutage = max(last, o.From), next, nil
 	}
 }
 
@@ -218,15 +229,9 @@ func (h *History) noteImpliedLeader(l *Leadership, f *Fact) {
 	}
 }
 
-// listElections adds the changes of leader that nobody asked for to the elections that terms imply.
-func (l *Leadership) listElections() {
-	var last *LeaderChange
-	for _, c := range l.Changes {
-		if c.Old != nil && c.Old != c.New && !c.IsPlanned && !l.IsMixed && (last == nil || c.New != last.New) { // two layers log one change
-			l.Elections = append(l.Elections, c.Line)
-		}
-		last = c
-	}
+// ListSuccessions returns the changes in which one leader replaces another.
+func (l *Leadership) ListSuccessions() []*LeaderChange {
+	return generic.Filter(l.Changes, func(c *LeaderChange) bool { return c.Old != nil && c.Old != c.New })
 }
 
 // isNamedSince reports whether a line has told of a leader outright since a moment.
@@ -406,7 +411,7 @@ func (h *History) IsPlannedHandover(l *Leadership, at raftdiag.Stamp) bool {
 	// for the first election after they were restarted together.
 	list := h.PlannedStops[l.Leader.Index]
 	i := sort.Search(len(list), func(i int) bool { return list[i].From > at }) - 1
-	return i >= 0 && (at-list[i].From <= h.Timeouts(Missed) || at-list[i].To <= h.Timeouts(Quiet) && !l.isNamedSince(list[i].From+h.Timeouts(Missed))) &&
+	return i >= 0 && (at-list[i].From <= h.Timeouts(Missed) || at-list[i].To <= h.Timeouts(Quiet) && (len(l.Changes) == 0 || l.Changes[len(l.Changes)-1].At < list[i].From+h.Timeouts(Missed))) &&
 		!slices.ContainsFunc(Between(h.FactsBy[l.Leader.Index], list[i].To, at), func(f *Fact) bool { return f.View == Leads })
 }
 

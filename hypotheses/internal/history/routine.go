@@ -104,7 +104,8 @@ func (h *History) IsStarting(m *Member, at raftdiag.Stamp) bool {
 	if h.isLeaderlessRun(m, at) {
 		return false
 	}
-	return at <= until+h.Timeouts(AtOnce) || i == 1 && at <= h.firstServedAt[m.Index] && h.firstServedAt[m.Index] <= until+h.Timeouts(Missed)
+	served := h.firstServedAt[m.Index] // a first start goes on until the process serves
+	return at <= until+h.Timeouts(AtOnce) || i == 1 && at <= served+h.Timeouts(Around) && served <= start+h.Timeouts(Quiet)
 }
 
 // beginsWhileAway reports whether the others missed a member before its log begins, and its first line

@@ -54,7 +54,7 @@ func findIncidents(h *history.History) []*Incident {
 		if !odd[f] && (f.Trouble == raftdiag.Cancelled || !history.IsTrouble[f.Sign] || h.IsRoutine(f)) && !h.IsUnplannedRestart(f) {
 			continue
 		}
-		for next < len(h.Outages) && h.Outages[next].From < f.At {
+		for next < len(h.Outages) && h.Outages[next].From < min(f.At, until+h.Timeouts(history.Quiet)) { // a later one does not span the calm
 			covered = max(covered, h.Outages[next].To)
 			next++
 		}

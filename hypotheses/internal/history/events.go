@@ -1,0 +1,55 @@
+package history
+
+import "github.com/raftdiag/raftdiag"
+
+// EachRoutineEvent calls visit for each start, orderly stop, change of members and maintenance, in the
+// order of time. kind is that of a [raftdiag.HistoryRow], and m the member that the event concerns.
+func (h *History) EachRoutineEvent(visit func(kind string, f *Fact, m *Member)) {
+	type subject struct {
+		kind string
+		m    *Member
+	}
+	isStopped, isAdded, last := map[*Member]bool{}, map[*Member]bool{}, map[subject]*Fact{}
+	additions := h.Additions
+	for _, f := range h.Facts {
+		switch {
+		case f.BeginsRun && h.hasRunBefore(f):
+			if isStopped[f.By] = false; !h.IsUnplannedRestart(f) { // else it is an incident
+				visit(raftdiag.KindRestart, f, f.By)
+			}
+		case f.BeginsRun:
+			visit(raftdiag.KindStart, f, f.By)
+		case f.Sign == raftdiag.ShuttingDown && !isStopped[f.By] && (f == h.FinalStop[f.By.Index] || h.IsPlannedStop(f.By, f.At)):
+			isStopped[f.By] = true
+			visit(raftdiag.KindStop, f, f.By)
+		case len(additions) > 0 && f == additions[0]:
+			if additions = additions[1:]; !isAdded[f.About] { // each member logs it
+				isAdded[f.About] = true
+				visit(raftdiag.KindMemberAdded, f, f.About)
+			}
+		case f.About != nil && h.Retirements[f.About.Index] != nil && h.Retirements[f.About.Index].First == f && !h.IsOfStart(f):
+			isAdded[f.About] = false
+			visit(raftdiag.KindMemberRetired, f, f.About)
+		case f.Sign == raftdiag.Maintenance && f.What() != "" && !h.IsOfStart(f):
+			s := subject{f.What(), f.By}
+			if before := last[s]; before == nil || f.At-before.End > h.Timeouts(Around) { // several layers log its end
+				visit(s.kind, f, f.By)
+			}
+			last[s] = f
+		}
+	}
+}
+
+// hasRunBefore reports whether the logs show a process at work before the line with which a run of it begins.
+func (h *History) hasRunBefore(start *Fact) bool {
+	m := start.By
+	if h.Runs[m.Index][0] != start || h.IsPlannedStop(m, start.At) || h.IsUnplannedRestart(start) {
+		return true
+	}
+	for _, f := range Between(h.FactsAbout[m.Index], -Forever, start.At-h.Timeouts(Around)) {
+		if h.IsAligned && (f.HasSign(raftdiag.LinkUp, raftdiag.LeaderKnown) || IsLink[f.Sign] && f.Trouble == raftdiag.Closed) {
+			return true
+		}
+	}
+	return false
+}
