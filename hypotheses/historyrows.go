@@ -46,10 +46,13 @@ func (t *tally) add(kind string, isRoutine bool, at *string, line raftdiag.Where
 func (r *groupBuilder) listHistory(g *raftdiag.Group) []raftdiag.HistoryRow {
 	var t tally
 	t.addIncidents(g)
+	l := r.Groups[g.Group]
+	// Not all systems log a transfer, so a few changes are routine unless a node missed the old leader.
+	hasOddChanges := l != nil && (len(l.Elections) >= history.Repeated || slices.ContainsFunc(l.Changes, func(c *history.LeaderChange) bool { return c.IsUnplanned }))
 	add := func(kind string, f *history.Fact, m *history.Member) {
-		t.add(kind, kind != raftdiag.KindLeaderChange, r.FormatStamp(f.At), raftdiag.Where{Source: f.Pos.Source, Line: f.Pos.Line}, m.Name)
+		t.add(kind, kind != raftdiag.KindLeaderChange || !hasOddChanges, r.FormatStamp(f.At), raftdiag.Where{Source: f.Pos.Source, Line: f.Pos.Line}, m.Name)
 	}
-	if l := r.Groups[g.Group]; l != nil && !l.IsMixed {
+	if l != nil && !l.IsMixed {
 		for _, c := range l.ListSuccessions() {
 			if c.IsPlanned {
 				add(raftdiag.KindHandover, c.Line, c.Old)

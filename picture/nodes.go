@@ -239,19 +239,17 @@ func findFirstCause(e raftdiag.Episode, node string) string {
 
 // pause is when a node stood still, if that is the cause that the report names first for it.
 func (b *builder) pause(name string, tracks []*track) *[2]int64 {
-	var from, to raftdiag.Stamp // of the last such episode
-	for _, e := range b.Group.Episodes {
-		if findFirstCause(e, name) == "process-paused" {
-			from, _ = parse(e.Start)
-			if to = math.MaxInt64; e.End != nil {
-				to, _ = parse(e.End)
-			}
-		}
+	isOfPause := func(s silence) bool {
+		return slices.ContainsFunc(b.Group.Episodes, func(e raftdiag.Episode) bool {
+			from, _ := parse(e.Start)
+			to, hasEnd := parse(e.End)
+			return s.to >= from && (!hasEnd || s.from < to) && findFirstCause(e, name) == "process-paused"
+		})
 	}
 	var longest silence
 	for _, t := range tracks {
 		for _, s := range t.voice.silences {
-			if s.to >= from && s.from < to && s.to-s.from > longest.to-longest.from {
+			if s.to-s.from > longest.to-longest.from && isOfPause(s) {
 				longest = s
 			}
 		}

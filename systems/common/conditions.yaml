@@ -483,6 +483,11 @@ slow-requests:
   needs: 3
   says: "Requests on {node} are slow[[: one took {took}]]."
   harmless: {kind: a slow request, why: a few slow requests do no harm, unless: they are many or take seconds}
+brief-waits:
+  layer: request
+  effect: none
+  needs: 1000000
+  harmless: {kind: a short wait, why: waits below a quarter of the election timeout cost no leader, unless: clients need faster answers or the waits grow}
 overloaded:
   like: late-heartbeat
   rank: 43

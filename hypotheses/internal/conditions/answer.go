@@ -343,7 +343,8 @@ func (v *view) findRecovery(past *condition, first *history.Fact, last raftdiag.
 	}
 	later := history.Between(v.Facts, last-v.Timeouts(history.Around), v.ShutdownAt)
 	if i := slices.IndexFunc(later, func(f *history.Fact) bool {
-		return f.Seq > first.Seq && !history.IsTrouble[f.Sign] && (f.View == history.Leads || f.View == history.KnowsLeader || history.IsRecovery[f.Sign] && f.Sign != raftdiag.StartedUp)
+		isLedLater := v.finding != nil && v.finding.HadOutage && v.isLedAfter(f) // an outage ends with its leader
+		return f.Seq > first.Seq && !history.IsTrouble[f.Sign] && (f.ShowsLeader() || history.IsRecovery[f.Sign] && f.Sign != raftdiag.StartedUp && !isLedLater)
 	}); i >= 0 {
 		return later[i]
 	}

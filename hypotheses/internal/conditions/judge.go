@@ -253,7 +253,7 @@ func (v *view) holds(c *condition) bool {
 	if c.isGuessed || v.isQuotaUnsettled(c) {
 		return false
 	}
-	if c.isProven && (c.Layer != "link" || !v.isStarting(c.node)) || c.Needs <= 1 && c.Layer != "request" && c.Layer != "link" && c.Harmless.Why == "" {
+	if c.isProven && (c.Layer != "link" || c.isStated() || !v.isStarting(c.node)) || c.Needs <= 1 && c.Layer != "request" && c.Layer != "link" && c.Harmless.Why == "" {
 		return !v.isRestarted(c) || !c.isDown() || c.events > 1 || c.depth() < 2
 	}
 	end := min(c.node.LastLineAt(), v.ShutdownAt)

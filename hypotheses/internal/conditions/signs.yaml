@@ -33,6 +33,7 @@
 - {sign: quota_cleared, shows: [alarm-off]}
 - {sign: snapshot_made, shows: [snapshot-saved]}
 - {sign: disk_slow, raises: [slow-disk]}
+- {sign: [heartbeat_late, apply_slow, request_slow, read_slow], when: is-brief, raises: [brief-waits]}
 - {sign: heartbeat_late, raises: [late-heartbeat]}
 - {sign: loop_slow, what: [JVM pause], raises: [paused]}
 - {sign: loop_slow, raises: [loop-slow]}

@@ -36,6 +36,7 @@ var tests = map[string]func(*history.History, *history.Fact) bool{
 	"outlasts-election": func(h *history.History, f *history.Fact) bool {
 		return raftdiag.Stamp(f.Duration) > h.Timeouts(history.Missed)
 	},
+	"is-brief":         (*history.History).IsBriefWait,
 	"outlasts-timeout": func(h *history.History, f *history.Fact) bool { return raftdiag.Stamp(f.Duration) > h.Timeout },
 	"names-storage": func(_ *history.History, f *history.Fact) bool {
 		return (f.Trouble == raftdiag.NoTrouble || f.Trouble == raftdiag.UnclearTrouble) && storageerr.Mentions(f.Text)

@@ -37,6 +37,9 @@ func (in *Input) sortVacancies() *vacancies {
 		need = 1
 	}
 	for _, l := range in.t.Lanes {
+		if lo, hi := l.Bounds(); len(l.All(raftdiag.State, lo, hi))+len(l.Channels(timeline.In))+len(l.Channels(timeline.Out)) == 0 {
+			continue // starts alone: it would not have printed a leader
+		}
 		for _, v := range l.Vacancies() {
 			switch {
 			case v.Ignored > 0:

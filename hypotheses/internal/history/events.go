@@ -30,7 +30,7 @@ func (h *History) EachRoutineEvent(visit func(kind string, f *Fact, m *Member)) 
 		case f.About != nil && h.Retirements[f.About.Index] != nil && h.Retirements[f.About.Index].First == f && !h.IsOfStart(f):
 			isAdded[f.About] = false
 			visit(raftdiag.KindMemberRetired, f, f.About)
-		case f.Sign == raftdiag.Maintenance && f.What() != "" && !h.IsOfStart(f):
+		case f.Sign == raftdiag.Maintenance && f.What() != "" && !h.isOfFirstStart(f):
 			s := subject{f.What(), f.By}
 			if before := last[s]; before == nil || f.At-before.End > h.Timeouts(Around) { // several layers log its end
 				visit(s.kind, f, f.By)
@@ -38,6 +38,13 @@ func (h *History) EachRoutineEvent(visit func(kind string, f *Fact, m *Member)) 
 			last[s] = f
 		}
 	}
+}
+
+// isOfFirstStart reports whether a line comes soon after the first start of its process. A new
+// cluster raises its version then, as in an upgrade.
+func (h *History) isOfFirstStart(f *Fact) bool {
+	runs := h.Runs[f.By.Index]
+	return len(runs) > 0 && f.At >= runs[0].At && f.At-runs[0].At <= h.Timeouts(Quiet) && !h.hasRunBefore(runs[0])
 }
 
 // hasRunBefore reports whether the logs show a process at work before the line with which a run of it begins.

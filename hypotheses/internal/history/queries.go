@@ -19,6 +19,13 @@ func (h *History) IsFutileCampaign(f *Fact) bool {
 	return last > 0 && f.Term > last+Repeated
 }
 
+// IsBriefWait reports whether a line tells of a request or a heartbeat that was late by a small part
+// of the election timeout. Every busy server logs some.
+func (h *History) IsBriefWait(f *Fact) bool {
+	return f.HasSign(raftdiag.HeartbeatLate, raftdiag.ApplySlow, raftdiag.RequestSlow, raftdiag.ReadSlow) && f.Trouble == raftdiag.NoTrouble && !f.IsAbandonedWrite() &&
+		f.Duration > 0 && raftdiag.Stamp(f.Duration) < h.Timeout/4 && h.IsTimeoutPrinted
+}
+
 // FindDeath returns the line with which a member's last run dies, if no line tells of a leader after it.
 func (h *History) FindDeath(m *Member) *Fact {
 	said := h.FactsBy[m.Index]

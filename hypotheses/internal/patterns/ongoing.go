@@ -20,6 +20,7 @@ func (c *Incident) IsOngoing() bool {
 // a slow write counts if it took longer than an election timeout, or the logs end with it, and so
 // does one that its client gave up.
 func (c *Incident) isSignificant(troubles []*history.Fact) bool {
+	troubles = generic.Filter(troubles, func(f *history.Fact) bool { return !c.IsBriefWait(f) })
 	slow := c.Timeouts(history.Around)
 	if min(c.End, c.ShutdownAt)-c.To <= c.Timeouts(history.Around) {
 		slow = c.Timeouts(history.AtOnce)
