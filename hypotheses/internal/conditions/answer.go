@@ -306,6 +306,9 @@ func (v *view) isBygone(past *condition, f *Finding, last raftdiag.Stamp, hasRec
 	if past != nil && v.isOneBurst(past) && (f == nil || f.To-past.last.End <= v.Timeouts(history.Quiet)) {
 		return v.isLongAgo(past.last.End, missedPeriods*history.Quiet)
 	}
+	if past == nil && f.First.Duration > 0 && f.To-f.First.At <= v.Timeouts(history.Quiet) {
+		return v.isLongAgo(f.To, missedPeriods*history.Quiet)
+	}
 	isTelling := past != nil && past.Harmless.Why == "" || f != nil && (f.Certainty == raftdiag.Proven || trait.Has(f.Cause, trait.NodeIsDown|trait.LooksLikeDown))
 	return !(hasRecovered && isTelling) && v.isLongAgo(last, history.LongCalm)
 }

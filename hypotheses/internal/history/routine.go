@@ -33,7 +33,7 @@ func (h *History) IsRoutine(f *Fact) bool {
 		return true
 	}
 	if f.Sign == raftdiag.JoinFailed && f.What() == "" && !IsIdentity[f.Trouble] {
-		return h.IsTimeoutKnown && h.IsStarting(f.By, f.At) && h.FindDeath(f.By) == nil // it tries again
+		return (h.IsTimeoutKnown || f.At < h.firstServedAt[f.By.Index]) && h.IsStarting(f.By, f.At) && h.FindDeath(f.By) == nil // it tries again
 	}
 	if IsFatal[f.Sign] || IsIdentity[f.Trouble] {
 		return f.Sign == raftdiag.StorageBroken && (h.IsPlannedStop(f.By, f.At) || f.HasTrouble(raftdiag.UnclearTrouble) && h.isDuringStop(f))

@@ -83,8 +83,8 @@ func (p *process) read(f *Fact) {
 	case p.stop == nil:
 	case p.serving != nil && (f.At-p.serving.At > p.Timeouts(Missed) || f.Sign == raftdiag.ShuttingDown || starts):
 		p.endStopAtServing()
-	case p.showsRunning(f) && f.At-p.stop.At > p.Timeouts(Retried) && !p.StartsAgain(p.m, p.stop.At-1) && p.HasStamps && !p.startsSoon(f):
-		p.endStop(f.At) // it runs, although the line of its start is missing
+	case p.worksAfterStop(f):
+		p.endStop(f.At)
 	case f.View == Leaderless || IsFatal[f.Sign]:
 		p.serving = nil
 	case f.Sign == raftdiag.Serving && p.StartsAgain(p.m, p.stop.At-1):
@@ -115,12 +115,6 @@ func (p *process) read(f *Fact) {
 	}
 }
 
-// showsRunning reports whether a line after a stop is that of a process at work. One that stops may
-// finish its requests for a while.
-func (p *process) showsRunning(f *Fact) bool {
-	return f.View != NoView && f.View != Yields || f.HasSign(raftdiag.RequestSlow, raftdiag.ReadSlow) && f.At-p.stop.At > p.Timeouts(10*Retried)
-}
-
 // findFirstServing returns when the first run began to serve, or 0.
 func (p *process) findFirstServing() raftdiag.Stamp {
 	said, runs := p.FactsBy[p.m.Index], p.Runs[p.m.Index]
@@ -130,9 +124,12 @@ func (p *process) findFirstServing() raftdiag.Stamp {
 	return 0
 }
 
-// startsSoon reports whether the line of a start follows another line at once.
-func (p *process) startsSoon(f *Fact) bool {
-	return slices.ContainsFunc(Between(p.FactsBy[p.m.Index], f.At, f.At+p.Timeouts(AtOnce)), p.isStart)
+// worksAfterStop reports whether a line shows the process at work long after its stop, although
+// the line of its next start is missing.
+func (p *process) worksAfterStop(f *Fact) bool {
+	isAtWork := f.View != NoView && f.View != Yields || IsPassing[f.Sign] || IsOfSelf[f.Sign] || f.HasSign(raftdiag.DiskSlow, raftdiag.LinkUp, raftdiag.SnapshotMade, raftdiag.Serving)
+	return isAtWork && p.HasStamps && f.At-p.stop.At > p.Timeouts(Retried) && !p.StartsAgain(p.m, p.stop.At-1) &&
+		!slices.ContainsFunc(Between(p.FactsBy[p.m.Index], f.At, f.At+p.Timeouts(AtOnce)), p.isStart)
 }
 
 // endStopInCalmRun ends an absence at the next start, if that run goes on until a moment
