@@ -32,6 +32,9 @@ func (a Advisor) Advise(r *raftdiag.Report, system func(source string) raftdiag.
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		whole := a.systemOfGroup(g, system)
+		if whole == raftdiag.Etcd && r.System.Info().Runs == whole { // only a status output shows the distribution
+			whole = r.System
+		}
 		for k := range g.Episodes {
 			e := &g.Episodes[k]
 			e.System = cmp.Or(whole, a.systemOfEpisode(e, system), r.System)
