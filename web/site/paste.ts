@@ -32,8 +32,8 @@ function showProblem(problem: string) {
 }
 
 function refuseSize(size: string) {
-  showProblem(`These logs are too large for the browser: ${size}, and the limit is ${settings.megabytes} MB. `
-    + "Give only the minutes around the incident, or run raftdiag analyze, which has no limit.");
+  showProblem(`${size}, and this page takes at most ${settings.megabytes} MB. `
+    + "Give only the minutes around the incident, or use the command below, which reads gigabytes.");
 }
 
 const engine = Engine.load(
@@ -73,7 +73,7 @@ async function diagnose() {
   if (text.value.trim()) inputs.push(new File([text.value], files.has("pasted.log") ? "typed.log" : "pasted.log"));
   const size = inputs.reduce((sum, file) => sum + file.size, 0);
   if (!inputs.length) return showProblem("Paste some log lines, add a file, or choose an example.");
-  if (size > maxBytes) return refuseSize("they have " + formatSize(size));
+  if (size > maxBytes) return refuseSize("These logs have " + formatSize(size));
   const ready = await engine.catch(showLoadFailure);
   if (!ready || run !== runs) return;
   showProgress("Reading the logs");
@@ -85,7 +85,7 @@ async function diagnose() {
     showProgress("");
     if (outcome.kind === "result") showResult(outcome);
     else if (outcome.kind === "unread") showUnread(outcome.text);
-    else if (outcome.kind === "too-large") refuseSize("they unpack to more");
+    else if (outcome.kind === "too-large") refuseSize("These logs are too large once they are unpacked");
     else showProblem(`raftdiag could not diagnose these logs: ${outcome.text}.`);
   } catch (error) {
     if (run === runs) showProblem(`A file could not be read. Remove it and add it again. (${error})`);

@@ -156,10 +156,10 @@ describe("site", { skip }, () => {
     writeFileSync(large, "");
     truncateSync(large, 101e6);
     writeFileSync(large + ".gz", Buffer.concat(Array(101).fill(gzipSync(Buffer.alloc(1e6, "a line\n")))));
-    for (const [file, reason] of [[large, "they have 101 MB"], [large + ".gz", "they unpack to more"]]) {
+    for (const [file, reason] of [[large, "have 101 MB"], [large + ".gz", "once they are unpacked"]]) {
       await page.click("#clear");
       await page.setInputFiles("#chooser", file);
-      await page.getByRole("alert").filter({ hasText: `${reason}, and the limit is 100 MB` }).waitFor();
+      await page.getByRole("alert").filter({ hasText: `${reason}, and this page takes at most 100 MB` }).waitFor();
     }
     await checkLayout(page, "refused");
   });
