@@ -32,7 +32,7 @@ func TestExplainRemedies(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"In Consul", "Loses: ", "Not when: ", "  consul operator raft list-peers -stale=true\n"} {
+	for _, want := range []string{"In Consul", "Loses: ", "Not when: ", "  systemctl start --no-block consul\n"} {
 		if !strings.Contains(one, want) {
 			t.Errorf("explain dead-voters --system Consul does not have %q:\n%s", want, one)
 		}

@@ -24,6 +24,9 @@ var shellNames = []string{"a`pwned`", "a$(pwned)", "a;pwned", "a!b", "a*", "a b 
 // programs finds the first word of each simple command of a line.
 var programs = regexp.MustCompile(`(?:^|; |\| |&& |\$\()(?:do )?([a-z][\w.-]*)`)
 
+// redirections finds the output that a line sends to a file outside of the working folder.
+var redirections = regexp.MustCompile(`(>) ?/(?:[\w.-]+/)*([\w.-]+)`)
+
 // runInShells has each installed shell run the lines in an empty folder. Every program
 // is a stand-in that notes its arguments; check gets those notes, one call a line.
 func runInShells(t *testing.T, lines []string, check func(shell string, calls []string)) {
@@ -33,6 +36,7 @@ func runInShells(t *testing.T, lines []string, check func(shell string, calls []
 	}
 	slices.Sort(lines)
 	script := strings.Join(slices.Compact(lines), "\n") + "\n"
+	script = redirections.ReplaceAllString(script, "$1 $2") // the shell itself would write these files
 	bin := t.TempDir()
 	standIn := filepath.Join(bin, "pwned")
 	if err := os.WriteFile(standIn, []byte("#!/bin/sh\nIFS='|'\nprintf '%s\\n' \"${0##*/}|$*\" >>\"$HOME/calls\"\n"), 0o700); err != nil {
@@ -51,7 +55,7 @@ func runInShells(t *testing.T, lines []string, check func(shell string, calls []
 			continue
 		}
 		home := t.TempDir()
-		for _, dir := range []string{"DATA_DIR/raft", "DATA_DIR/server/raft", "STORAGE_PATH/raft", "aside/etcd.yaml", "abc"} {
+		for _, dir := range []string{"DATA_DIR/raft", "DATA_DIR/member/snap/1.snap", "DATA_DIR/server/raft", "STORAGE_PATH/raft", "aside/etcd.yaml", "abc"} {
 			if err := os.MkdirAll(filepath.Join(home, dir), 0o700); err != nil {
 				t.Fatal(err)
 			}
