@@ -6,6 +6,7 @@
 //	go run . check -raftdiag FILE DIR        hold raftdiag's verdicts against the truth
 //	go run . check -status -raftdiag FILE DIR  the same with the status outputs of the recordings
 //	go run . drill -raftdiag FILE [PATTERN...]  stage outages and take raftdiag's steps
+//	go run . rolling -raftdiag FILE          20 rolling restarts of etcd, which must all be quiet
 //	go run . index DIR                       what each log says that healthy ones do not
 //	go run . pack -o DIR RECORDING...        make fixtures of recordings
 //

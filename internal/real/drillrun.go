@@ -93,7 +93,7 @@ func runIsolated(ctx context.Context) error {
 	cmd.Env = append(os.Environ(), isolatedVariable+"="+strconv.Itoa(os.Geteuid()), "PATH="+os.Getenv("PATH")+":/usr/sbin:/sbin")
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
 	if err := cmd.Run(); err != nil {
-		return fmt.Errorf("run the drills in namespaces: %w", err)
+		return fmt.Errorf("run in namespaces: %w", err)
 	}
 	return nil
 }

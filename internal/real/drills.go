@@ -11,11 +11,11 @@ import (
 // drills are all that can be run. The slow products come first.
 func drills() []*Drill {
 	return slices.Concat(
-		onProduct("vault", sealed, majorityLost, twoKilled),
-		onProduct("consul", replacedEmpty, recoveryRefused),
-		onProduct("nomad", majorityLost, readdressed, wrongPeersID),
+		onProduct("vault", sealed, majorityLost, twoKilled, storeDamaged),
+		onProduct("consul", replacedEmpty, recoveryRefused, storeDamaged),
+		onProduct("nomad", majorityLost, readdressed, wrongPeersID, storeDamaged),
 		onProduct("nats", twoKilled, replacedEmpty),
-		onProduct("etcd-3.6", majorityLost, survivorRestarted, survivorLags, newestRestarted, twoEmpty, addedToOne, addedWithTypo, readdressed,
+		onProduct("etcd-3.6", twoKilled, oneKilled, majorityLost, survivorRestarted, survivorLags, newestRestarted, twoEmpty, addedToOne, addedWithTypo, readdressed,
 			certificatesExpired, quotaByKeys, quotaByHistory, logDamaged, onlyLogCut, onlyDatabaseDamaged, restoredAlone, twoFaults, forcedLagging),
 		onProduct("etcd-3.5", survivorRestarted, newestRestarted, logDamaged, quotaByHistory),
 		onProduct("etcd-debian", twoKilled, survivorRestarted, quotaByHistory),
@@ -35,6 +35,8 @@ var noQuorum = []string{"quorum-lost", "dead-voters", "node-down", "unreachable"
 // Outages of every product.
 var (
 	twoKilled = Drill{Name: "two-killed", Outage: "2 of 3 servers are killed", Causes: noQuorum, Break: func(s *Stage) { s.kill(1, 2) }}
+
+	oneKilled = Drill{Name: "one-killed", Outage: "1 of 3 servers is killed", Causes: noQuorum, Break: func(s *Stage) { s.kill(2) }}
 
 	majorityLost = Drill{Name: "majority-lost", Outage: "2 of 3 machines are lost for good", Causes: noQuorum, Break: func(s *Stage) { s.lose(1, 2) }}
 
@@ -59,7 +61,14 @@ func replaceTwo(s *Stage) {
 var (
 	sealed = Drill{Name: "sealed", Outage: "2 of 3 are restarted and not unsealed", Causes: []string{"sealed"}, Break: func(s *Stage) { s.restart(2, 3) }}
 
-	recoveryRefused = Drill{Name: "recovery-refused", Outage: "as before, and peers.json is given to the empty servers too", Causes: []string{"recovery-refused"},
+	storeDamaged = Drill{Name: "store-damaged", Outage: "raft.db of 1 of 3 is damaged", Causes: []string{"log-corrupt"}, Facts: []string{"other servers have a leader"}, Break: func(s *Stage) {
+		s.kill(2)
+		s.damage(2, "raft.db", func(file string) error { return scribble(file, 0, 8192) })
+		s.start(2)
+		s.write(20, 1)
+	}}
+
+	recoveryRefused = Drill{Name: "recovery-refused", Outage: "2 of 3 are replaced by empty servers, which get peers.json too", Causes: []string{"recovery-refused"},
 		Facts: []string{"started empty"}, Break: func(s *Stage) {
 			replaceTwo(s)
 			s.wait(10 * sec)

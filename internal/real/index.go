@@ -100,7 +100,7 @@ func readRecordings(dir string) (list []recording, err error) {
 		if r.name, err = filepath.Rel(dir, filepath.Dir(path)); err != nil {
 			return err
 		}
-		r.logs, err = filepath.Glob(filepath.Join(filepath.Dir(path), "*.log"))
+		r.logs, err = filepath.Glob(filepath.Join(filepath.Dir(path), "*.log*"))
 		list = append(list, r)
 		return err
 	})

@@ -28,6 +28,7 @@ const usage = `usage: real list [PATTERN...]
        real record [-o DIR] [-j N] [-skip] [PATTERN...]
        real check -raftdiag FILE [-v] [DIR...]
        real drill -raftdiag FILE [-o DIR] [-j N] [-rounds N] [-table FILE] [-repaired PERCENT] [PATTERN...]
+       real rolling -raftdiag FILE [-o DIR] [-n N]
        real index DIR
        real pack -o DIR RECORDING...
 
@@ -50,6 +51,8 @@ func run(ctx context.Context, args []string) error {
 		return runCheck(ctx, args)
 	case "drill":
 		return runDrills(ctx, args)
+	case "rolling":
+		return runRolling(ctx, args)
 	case "pack":
 		return runPack(args)
 	case "index":

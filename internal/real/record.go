@@ -27,6 +27,8 @@ type Scenario struct {
 
 	Warm, Hold, Tail time.Duration // before the fault, with it, after it was taken back
 
+	Routine []step // before the fault, with calm between them; the logs are then rotated
+
 	Before func(*Run) error // before the first start
 	Break  func(*Run) error
 	Heal   func(*Run) error // nil: the fault stays
@@ -130,7 +132,7 @@ func record(ctx context.Context, s *Scenario, out string) (*Truth, error) {
 	if err := system.Build(ctx); err != nil {
 		return nil, fmt.Errorf("build %s %s: %w", s.System, s.Version, err)
 	}
-	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute+time.Duration(len(s.Routine))*2*calm)
 	defer cancel()
 	c, err := newCluster(system, s.Options.withDefaults())
 	if err != nil {
@@ -164,6 +166,9 @@ func record(ctx context.Context, s *Scenario, out string) (*Truth, error) {
 	r.load = startLoad(c)
 	loaded := time.Now()
 	r.sleep(s.Warm)
+	if err := r.runRoutine(s.Routine); err != nil {
+		return nil, fmt.Errorf("routine: %w", err)
+	}
 	if r.Leading, err = c.leader(first); err != nil {
 		short, stop := context.WithTimeout(ctx, 3*time.Second)
 		r.Leading, _ = c.leader(short)
@@ -238,7 +243,11 @@ func record(ctx context.Context, s *Scenario, out string) (*Truth, error) {
 			if _, missing := os.Stat(n.Log); missing != nil {
 				continue // it was never started
 			}
-			if err = copyFile(n.Log, filepath.Join(dir, filepath.Base(n.Log))); err != nil {
+			file := filepath.Join(dir, filepath.Base(n.Log))
+			if err = copyFile(n.Log, file); err == nil && s.Routine != nil {
+				err = rotate(file)
+			}
+			if err != nil {
 				break
 			}
 		}

@@ -306,15 +306,7 @@ func etcdScenarios(version string) (list []*Scenario) {
 
 	// Nothing wrong.
 	add(&Scenario{Fault: "healthy", Variant: "rolling-restart", Healthy: true, Also: []string{"node-restart", "node-down"}, Options: Options{Names: "etcd-%d"}, Hold: 5 * sec, Graceful: true,
-		Break: func(r *Run) error {
-			for i := range r.Nodes {
-				if err := r.restart(i, syscall.SIGTERM, time.Second); err != nil {
-					return err
-				}
-				r.sleep(6 * sec)
-			}
-			return nil
-		}})
+		Break: rollingRestart(6 * sec)})
 	add(&Scenario{Fault: "healthy", Variant: "transfer", Healthy: true, Options: Options{Names: "n%d"}, Hold: 12 * sec,
 		Break: func(r *Run) error {
 			if err := r.System.(*etcd).transfer(r, r.follower(0)); err != nil {

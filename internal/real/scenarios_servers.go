@@ -19,15 +19,7 @@ func serverScenarios(system, version, names string) []*Scenario {
 	noQuorum := []string{"dead-voters", "quorum-lost"}
 	list := []*Scenario{
 		{Fault: "healthy", Variant: "plain", Healthy: true, Hold: 15 * sec},
-		{Fault: "healthy", Variant: "rolling-restart", Healthy: true, Also: []string{"node-restart", "node-down"}, Hold: 10 * sec, Break: func(r *Run) error {
-			for i := range r.Nodes {
-				if err := r.restart(i, syscall.SIGTERM, sec); err != nil {
-					return err
-				}
-				r.sleep(20 * sec)
-			}
-			return nil
-		}},
+		{Fault: "healthy", Variant: "rolling-restart", Healthy: true, Also: []string{"node-restart", "node-down"}, Hold: 10 * sec, Break: rollingRestart(20 * sec)},
 		{Fault: "follower-killed", Cause: "node-down", Break: each(follower, kill)},
 		{Fault: "leader-killed", Variant: "for-good", Cause: "node-down", Break: each(leader, kill)},
 		{Fault: "two-killed", Cause: "node-down", Also: noQuorum, Break: each(bothOthers, kill)},

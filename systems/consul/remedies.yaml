@@ -72,21 +72,19 @@
   not_when: the others have no leader
   keep: the data of the servers that have a leader
   source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
+  tried: [Consul 1.7]
   steps:
     - run: consul operator raft list-peers
       does: "on HEALTHY: shows the servers and their leader. If there is none, stop here"
     - run: systemctl stop consul
-      does: on NODE
-    - run: consul force-leave NODE
-      does: "on HEALTHY: marks the server as gone for good; if it stays in the list, remove it by its id"
-    - run: consul operator raft remove-peer -id=NODE_ID
-      does: "on HEALTHY: takes it off the voters. This needs a leader"
-    - run: mv DATA_DIR/raft DATA_DIR/raft.bad
-      does: "on NODE: moves its data away; do not delete it yet"
-    - run: systemctl start consul
-      does: "on NODE: it joins by itself if its configuration names the others"
-    - run: consul operator raft list-peers -stale=true
-      does: "shows that it worked: it is a voter again"
+      does: "on NODE: stops it"
+    - each: NODE
+      run: consul force-leave NODE
+      does: "on HEALTHY: marks it as gone, so that the leader takes it off the voters"
+    - run: mv DATA_DIR/raft DATA_DIR/raft.bad-$(date +%s) && systemctl start --no-block consul
+      does: "on NODE: moves its data away and starts it; it joins by itself if retry_join names the others"
+    - run: sleep 20; consul operator raft list-peers
+      does: "on HEALTHY: shows that it worked: NODE is a voter again"
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: one-voter

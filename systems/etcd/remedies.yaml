@@ -7,6 +7,7 @@
   not_when: "its log ends with a full disk or a damaged file: repair that first"
   keep: the data directory of NODE
   source: https://etcd.io/docs/v3.6/op-guide/failures/
+  tried: [etcd 3.6]
   steps:
     - run: journalctl -u etcd -n 50
       does: "on NODE: shows why it ended. If it shows no error, it was killed or the machine went down"
@@ -37,7 +38,7 @@
   if: MISSING {does|do} not run
   keep: the data directory of every member
   source: https://etcd.io/docs/v3.6/op-guide/failures/
-  tried: [etcd 3.4]
+  tried: [etcd 3.4, etcd 3.6]
   steps:
     - run: systemctl start --no-block etcd
       does: "on MISSING: starts it. If it ends again, `journalctl -u etcd -n 50` shows why"

@@ -73,21 +73,19 @@
   not_when: the others have no leader
   keep: the data of the servers that have a leader
   source: https://developer.hashicorp.com/nomad/tutorials/manage-clusters/outage-recovery
+  tried: [Nomad 1.11]
   steps:
     - run: nomad operator raft list-peers
       does: "on HEALTHY: shows the servers and their leader. If there is none, stop here"
     - run: systemctl stop nomad
-      does: on NODE
-    - run: nomad server force-leave NODE
-      does: "on HEALTHY: marks the server as gone for good; if it stays in the list, remove it by its id"
-    - run: nomad operator raft remove-peer -peer-id=NODE_ID
-      does: "on HEALTHY: takes it off the voters. This needs a leader"
-    - run: mv DATA_DIR/server/raft DATA_DIR/server/raft.bad
-      does: "on NODE: moves its data away; do not delete it yet"
-    - run: systemctl start nomad
-      does: "on NODE: it joins by itself if its configuration names the others"
-    - run: nomad operator raft list-peers -stale
-      does: "shows that it worked: it is a voter again"
+      does: "on NODE: stops it"
+    - each: NODE
+      run: nomad server force-leave NODE
+      does: "on HEALTHY: marks it as gone, so that the leader takes it off the voters"
+    - run: mv DATA_DIR/server/raft DATA_DIR/server/raft.bad-$(date +%s) && systemctl start --no-block nomad
+      does: "on NODE: moves its data away and starts it; it joins by itself if retry_join names the others"
+    - run: sleep 20; nomad operator raft list-peers
+      does: "on HEALTHY: shows that it worked: NODE is a voter again"
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: one-voter

@@ -80,23 +80,21 @@
   not_when: the others have no leader
   keep: the data of the servers that have a leader
   source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
+  tried: [Vault 2.0]
   steps:
     - run: vault operator raft list-peers
       does: "on HEALTHY: shows the servers and their leader. If there is none, stop here"
     - run: systemctl stop vault
-      does: on NODE
-    - run: vault operator raft remove-peer NODE
-      does: "on HEALTHY: takes it off the voters. This needs a leader"
-    - run: mkdir STORAGE_PATH.bad && mv STORAGE_PATH/* STORAGE_PATH.bad/
-      does: "on NODE: moves its data away; do not delete it yet"
-    - run: systemctl start vault
-      does: "on NODE: it joins by itself if its configuration names the others"
-    - run: vault operator raft join https://LEADER_HOST:8200
-      does: on the emptied server, unless its configuration has retry_join
+      does: "on NODE: stops it"
+    - each: NODE
+      run: vault operator raft remove-peer NODE
+      does: "on HEALTHY: takes it off the voters"
+    - run: mkdir STORAGE_PATH.bad && mv STORAGE_PATH/* STORAGE_PATH.bad/ && systemctl start vault && sleep 5
+      does: "on NODE: moves its data away and starts it. Without retry_join in its configuration, run `vault operator raft join` with the leader's address next"
     - run: vault operator unseal
-      does: on the emptied server, with the keys of the cluster that it joins
-    - run: vault operator raft list-peers
-      does: "shows that it worked: it is a voter again"
+      does: "on NODE, once for each key that is needed, unless it unseals itself: lets it join"
+    - run: sleep 20; vault operator raft list-peers
+      does: "on HEALTHY: shows that it worked: NODE is a voter again"
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: one-voter
