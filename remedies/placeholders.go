@@ -164,12 +164,27 @@ func (s *scene) fillDataDir(r *raftdiag.Remedy, proof []raftdiag.Quote) {
 		}
 	} else if first >= 0 && s.settings.FindDataDir != "" {
 		word := dataDirWord.FindString(r.Steps[first].Run)
+		place := s.findPlaceOfDataDir(r.Steps)
 		for i := range r.Steps {
 			r.Steps[i].Run = dataDirWord.ReplaceAllString(r.Steps[i].Run, `"$${$1:?}"`)
 		}
 		r.Steps = slices.Insert(r.Steps, first, raftdiag.RemedyStep{Run: word + "=$(" + s.settings.FindDataDir + `); echo "$` + word + `"`,
-			Does: s.fillProse("on REMAINING: shows the data directory, and keeps it in this shell. If it is wrong or empty, set "+word+" yourself", nil)})
+			Does: place + ": shows the data directory, and keeps it in this shell. If it is wrong or empty, set " + word + " yourself"})
 	}
+}
+
+// findPlaceOfDataDir returns where the steps need the data directory: "on m2" if all say that, else on all members at hand.
+func (s *scene) findPlaceOfDataDir(steps []raftdiag.RemedyStep) string {
+	var places []string
+	for _, step := range steps {
+		if place, _, _ := strings.Cut(step.Does, ": "); dataDirWord.MatchString(step.Run) {
+			places = append(places, place)
+		}
+	}
+	if places = slices.Compact(places); len(places) == 1 && strings.HasPrefix(places[0], "on ") {
+		return places[0]
+	}
+	return s.fillProse("on REMAINING", nil)
 }
 
 // findDirInPaths takes the data directory from the first line with a path into its folder:

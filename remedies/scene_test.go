@@ -126,6 +126,14 @@ func TestReadingStepsSayWhatFollows(t *testing.T) {
 	}
 }
 
+// A name with a colon does not end the condition of a remedy.
+func TestNodesNamedByAddress(t *testing.T) {
+	steps := adviseOutage(raftdiag.NATS, "dead-voters", []string{"10.0.0.9:6222"}, nil)
+	if last := steps[len(steps)-1]; last.When == nil || !strings.HasSuffix(*last.When, "10.0.0.9:6222 is lost for good") {
+		t.Errorf("%+v", steps)
+	}
+}
+
 func TestKubectlNeedsASignOfKubernetes(t *testing.T) {
 	for source, want := range map[string]bool{"n1.log": false, "pods/store/0.log": true} {
 		steps := adviseOutage(raftdiag.UnknownSystem, "node-restart", []string{"a"}, func(g *raftdiag.Group) {

@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -127,14 +128,20 @@ func conditionOf(a *raftdiag.Answer, g *raftdiag.Group, m *raftdiag.Remedy) stri
 	return "it is confirmed that " + uncapitalize(strings.TrimSuffix(cause, "."), CauseNodes(a))
 }
 
+// generalTool matches the programs that show the same, whatever their arguments.
+var generalTool = regexp.MustCompile(`^(df|iostat|vmstat|nc|ping|openssl|dmesg|getent) `)
+
 // withoutRepeats leaves out the steps whose commands all stand in earlier ones.
 func withoutRepeats(steps, earlier []raftdiag.AnswerStep) []raftdiag.AnswerStep {
-	var given []string
+	keyOf := func(command string) string { return cmp.Or(generalTool.FindString(command), command) }
+	given := map[string]bool{}
 	for _, step := range earlier {
-		given = append(given, step.Run...)
+		for _, command := range step.Run {
+			given[keyOf(command)] = true
+		}
 	}
 	return slices.DeleteFunc(steps, func(step raftdiag.AnswerStep) bool {
-		isNew := func(command string) bool { return !slices.Contains(given, command) }
+		isNew := func(command string) bool { return !given[keyOf(command)] }
 		return len(step.Run) > 0 && !step.Destroys && !slices.ContainsFunc(strings.Split(strings.Join(step.Run, "; "), "; "), isNew)
 	})
 }
@@ -212,7 +219,7 @@ func readingStep(a *raftdiag.Answer, g *raftdiag.Group) raftdiag.AnswerStep {
 
 var (
 	// Only if the disk of m2 is lost: put a new member in its place
-	conditionalTitle = regexp.MustCompile(`^(?:Only if|If) ([^:]+): (.+)$`)
+	conditionalTitle = regexp.MustCompile(`^(?:Only if|If) (.+?): (.+)$`)
 	// on every member: shows space and free inodes
 	placedRemark = regexp.MustCompile(`^((?:on|from|between|for) (?:[^:.]|[:.]\S)+)(?:: (.+))?$`)
 	// on m1, m2 and m3, after they were stopped: the comma that is not part of a list of nodes

@@ -39,6 +39,7 @@ type (
 	reportJSON struct {
 		Verdict *string     `json:"verdict"`
 		Groups  []groupJSON `json:"groups"`
+		Answer  *answer     `json:"answer"`
 	}
 	groupJSON struct {
 		Group      string        `json:"group"`

@@ -163,7 +163,7 @@ func (s *Site) configure(m *machine) error {
 	p := s.product
 	files := p.settings(s, m)
 	files["/etc/hosts"] = "127.0.0.1 localhost\n" + m.ip + " " + m.name + "\n"
-	files["/etc/profile"] = "export PATH=/mnt/bin:/usr/sbin:/usr/bin:/sbin:/bin\n[ ! -f /mnt/profile ] || . /mnt/profile\n"
+	files["/etc/profile"] = "export XDG_CONFIG_HOME=$HOME/.config PATH=/mnt/bin:/usr/sbin:/usr/bin:/sbin:/bin\n[ ! -f /mnt/profile ] || . /mnt/profile\n"
 	files["/etc/systemd/system/"+p.unit+".service"] = fmt.Sprintf("[Service]\nUser=%d\nEnvironmentFile=-/etc/default/%s\nExecStart=%s\nX-Ready=%s\n", serviceUser(), p.unit, p.command, p.ready)
 	for name, text := range files {
 		if err := os.MkdirAll(filepath.Dir(m.path(name)), 0o755); err != nil {

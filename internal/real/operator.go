@@ -41,7 +41,7 @@ type chore struct {
 
 var (
 	// URL1 and NODE_ID, but neither a shell's variable nor a name in a setting.
-	placeholder = regexp.MustCompile(`(?:^|[ =/,:'"])([A-Z]{2}[A-Z0-9_]*)(?:$|[ /,:.'"])`)
+	placeholder = regexp.MustCompile(`(?:^|[ =/,:'"\[])([A-Z]{2}[A-Z0-9_]*)(?:$|[ /,:.'"\]])`)
 	lossWarning = regexp.MustCompile(`destroys [^.]*\b(writes|messages|changes)\b`)
 	everyone    = regexp.MustCompile(`^(every|each) (member|server|voter|node)$`)
 )
@@ -143,7 +143,7 @@ func (o *operator) findPlace(on string) ([]*machine, bool) {
 // with nil for a name that none has.
 func (o *operator) findMachines(list string) (machines []*machine) {
 	for name := range strings.SplitSeq(strings.ReplaceAll(list, " and ", ", "), ", ") {
-		name, _, _ = strings.Cut(strings.TrimSuffix(name, ".global"), ":")
+		name, _, _ = strings.Cut(strings.TrimSuffix(strings.TrimPrefix(name, "node "), ".global"), ":")
 		var found *machine
 		for _, m := range o.machines {
 			if name == m.name || name == m.ip {

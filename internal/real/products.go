@@ -257,8 +257,9 @@ func newNATSProduct() *product {
 			"nats":        program{module: "github.com/nats-io/natscli", version: "v0.5.1", pkg: "nats", file: "nats-0.5.1"},
 		}}
 	p.settings = func(s *Site, m *machine) map[string]string {
-		return map[string]string{"/etc/nats-server.conf": fmt.Sprintf(`server_name: %s
+		return map[string]string{"/var/home/.config/nats/context/sys.json": `{"user":"sys","password":"drill"}`, "/etc/nats-server.conf": fmt.Sprintf(`server_name: %s
 http: 8222
+accounts { $SYS { users: [{user: sys, password: drill}] } }
 jetstream { store_dir: "/var/lib/nats" }
 cluster {
   name: nats

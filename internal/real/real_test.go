@@ -73,6 +73,23 @@ func TestFixtures(t *testing.T) {
 	gradeAll(t, dir, known)
 }
 
+// The recordings with age are fine, or name the fault near their end, whatever came before.
+func TestAgedFixtures(t *testing.T) {
+	results, err := checkAll(t.Context(), builtProgram(t), []string{"../../fixtures/real/aged"}, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, r := range results {
+		switch a := r.report.Answer; {
+		case a == nil:
+			t.Errorf("%s: %s", r.name, r.why)
+		case r.truth.Healthy && (a.State == "down" || a.State == "impaired"),
+			!r.truth.Healthy && (a.State != "down" && a.State != "impaired" || a.Cause != r.truth.Cause && !slices.Contains(r.truth.Also, a.Cause)):
+			t.Errorf("%s: %s, %s: %s", r.name, a.State, a.Cause, a.Headline)
+		}
+	}
+}
+
 // TestReal records a few runs of real systems, in short, and grades them. It
 // needs no privileges. Without the module proxy there is nothing to run. To compile
 // etcd takes minutes: it runs where it was built before, as by make real.

@@ -13,7 +13,7 @@ log-corrupt:
   cause: log-corrupt
   says: "{Node} cannot read its Raft log or database, and a restart will not help."
   step: &copy-first
-    says: Check that the other members have a leader, and copy this data directory before you change anything.
+    says: Copy the data directory of {node} before you change anything; each further start can damage it more.
 log-lost:
   like: log-corrupt
   rank: 92
@@ -383,7 +383,7 @@ handshake-fails:
   says: "{Node} turns connections away in the TLS handshake."
   step: &check-certificates
     says: Check the dates, the names and the authority of the certificates on both sides. If they are right, check that both sides use TLS.
-    run: ["openssl s_client -connect {address} -showcerts"]
+    run: ["openssl s_client -connect {address} </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName"]
   unknown: Whether the caller is a member or a client.
 message-refused:
   layer: link

@@ -134,6 +134,8 @@
   tried: [etcd 3.5, etcd 3.6]
   steps: &replace-member
     - *has-leader
+    - run: etcdctl endpoint hashkv --cluster
+      does: "on HEALTHY: shows a hash for each member that runs. If NODE {is|are} among those that agree, replace the one that differs instead"
     - each: NODE
       run: systemctl stop etcd && mv DATA_DIR/member DATA_DIR.bad-$(date +%s)
       does: "on NODE: moves its data away. If its disk has failed, replace that now"
@@ -177,7 +179,7 @@
   tried: [etcd 3.6]
   steps:
     - run: systemctl stop etcd; cp -a DATA_DIR/member DATA_DIR.copy-$(date +%s)
-      does: copies its data; each further start can damage it more
+      does: stops it and copies its data
     - run: etcdutl snapshot status DATA_DIR/member/snap/db
       does: "shows a hash if the database file is intact. If it fails or panics, or etcd's log names bbolt or a page, that file is damaged. On 3.4 the program is etcdctl"
 
@@ -191,9 +193,7 @@
   source: https://etcd.io/docs/v3.6/op-guide/recovery/
   tried: [etcd 3.6]
   steps:
-    - run: systemctl stop etcd
-      does: stops it
-    - run: etcdutl snapshot restore DATA_DIR/member/snap/db --skip-hash-check --data-dir DATA_DIR.new --name NODE --initial-cluster NODE=PEER_URL --initial-advertise-peer-urls PEER_URL --bump-revision 1000000000 --mark-compacted
+    - run: systemctl stop etcd; etcdutl snapshot restore DATA_DIR/member/snap/db --skip-hash-check --data-dir DATA_DIR.new --name NODE --initial-cluster NODE=PEER_URL --initial-advertise-peer-urls PEER_URL --bump-revision 1000000000 --mark-compacted
       does: makes a new data directory. Before 3.4.27 and 3.5.10, leave out the last two flags
     - run: chown -R --reference=DATA_DIR/member DATA_DIR.new && mv DATA_DIR/member DATA_DIR.bad-$(date +%s) && mv DATA_DIR.new/member DATA_DIR/ && systemctl start etcd
       does: puts it in the place of the old one, and starts etcd

@@ -22,10 +22,12 @@
   keep: the remaining servers running, and a copy of their store_dir
   tried: [NATS 2.15]
   steps:
-    - does: start the new servers with new names, an empty store_dir, and the same cluster name and routes. Wait until a log names a new metadata leader
+    - does: start the new servers with new names, an empty store_dir, and the same cluster name and routes
+    - run: nats --context sys request '$JS.API.META.RESCUE' '{"quorum_needed":1}' && sleep 20
+      does: "lowers the quorum of the metadata for some minutes; sys is your context for the system account. Before 2.15 leave this out, and wait until a log names a new metadata leader"
     - each: NODE
-      run: for stream in $(nats stream ls --names); do nats stream cluster peer-remove --force $stream NODE; done
-      does: "in each account: takes NODE off every stream"
+      run: nats --context sys server cluster peer-remove --force NODE && sleep 5
+      does: takes NODE off the cluster, and gives its replicas to the new servers
     - *has-leaders
 
 - causes: [node-down, disk-failed]

@@ -10,7 +10,7 @@ tls_expired:
   says: A certificate has expired or is not valid yet.
   step:
     says: Compare the clock with the dates of the certificates on both sides. Renew them from the same authority.
-    run: [date -u, "openssl s_client -connect {address} -showcerts"]
+    run: [date -u, "openssl s_client -connect {address} </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName"]
 tls_authority:
   family: tls
   rank: 78
@@ -19,7 +19,7 @@ tls_authority:
   says: A certificate is signed by an authority that the other side does not trust.
   step:
     says: Compare the CA files of both sides, and issue the odd certificate from the cluster's CA. Do not turn verification off.
-    run: ["openssl s_client -connect {address} -showcerts"]
+    run: ["openssl s_client -connect {address} </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName"]
 tls_host:
   family: tls
   rank: 78
@@ -28,7 +28,7 @@ tls_host:
   says: A certificate does not list the name or address that is used.
   step:
     says: Issue the certificate again from the same authority, with the name or address of the proof line.
-    run: ["openssl s_client -connect {address} -showcerts"]
+    run: ["openssl s_client -connect {address} </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName"]
 tls_other:
   family: tls
   rank: 59
@@ -37,7 +37,7 @@ tls_other:
   says: The TLS handshake fails, so the other side runs and is reachable.
   step:
     says: Read the exact reason in the other side's log, and check that both sides use TLS with the same authority.
-    run: ["openssl s_client -connect {address} -showcerts"]
+    run: ["openssl s_client -connect {address} </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName"]
 
 # The peer answered with an error, so it runs.
 cluster_mismatch:
@@ -100,7 +100,7 @@ corrupted:
   certainty: proven
   cause: log-corrupt
   says: Its stored data is damaged or inconsistent.
-  step: {says: "Check that the other members have a leader, and copy this data directory before you change anything."}
+  step: {says: "Copy the data directory of {node} before you change anything; each further start can damage it more."}
 
 file_missing:
   family: host
