@@ -2,6 +2,7 @@ package diagnose
 
 import (
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
@@ -28,6 +29,9 @@ func (l *Logs) annotate(r *raftdiag.Report, quotes []*raftdiag.Quote, formats *p
 	r.Answer = &a
 }
 
+// oldestError is how long before the end of its log an error without a rule is still shown.
+const oldestError = 24 * time.Hour
+
 // findUnknownError returns the last error without a rule, or nil. Of several logs it takes
 // the first in which that error has a known reason.
 func (l *Logs) findUnknownError(inputs []raftdiag.Input, formats *parser.Described) *raftdiag.ErrorLine {
@@ -39,6 +43,10 @@ func (l *Logs) findUnknownError(inputs []raftdiag.Input, formats *parser.Describ
 		}
 		last := raftdiag.Quote{Source: in.Source, Line: errors.Last}
 		last.Text = l.Text(last.Position())
+		place([]*raftdiag.Quote{&last}, inputs, formats)
+		if at := stamp(&last.Time); at != raftdiag.NoStamp && time.Duration(stamp(in.Last)-at) > oldestError {
+			continue
+		}
 		message := formats.ReadMessage(last.Text)
 		reason := hypotheses.ExplainError(parser.ClassifyError(message)).Means
 		if message != "" && (found == nil || reason != "") {
@@ -47,9 +55,6 @@ func (l *Logs) findUnknownError(inputs []raftdiag.Input, formats *parser.Describ
 		if reason != "" {
 			break
 		}
-	}
-	if found != nil {
-		place([]*raftdiag.Quote{&found.Last}, inputs, formats)
 	}
 	return found
 }

@@ -3,6 +3,8 @@ package intake
 import (
 	"bytes"
 	"unicode/utf8"
+
+	"github.com/tidwall/gjson"
 )
 
 // Mail programs and editors break a line before the word that would not fit any more.
@@ -48,6 +50,9 @@ func beginsRecord(line []byte) bool {
 // continuesWords reports whether a line is the rest of the one above.
 func (w *wrap) continuesWords(above, line []byte) bool {
 	if len(above) == 0 || len(line) == 0 || line[0] <= ' ' || beginsRecord(line) {
+		return false
+	}
+	if above[0] == '{' && gjson.ValidBytes(above) { // a whole object has no rest
 		return false
 	}
 	word, _, _ := bytes.Cut(line, []byte(" "))

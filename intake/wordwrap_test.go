@@ -35,3 +35,14 @@ func TestWordWrap(t *testing.T) {
 		t.Error("exceptions were taken for the rest of their lines")
 	}
 }
+
+// Commands of one length, each above its output in JSON, are not a text that was broken at that length.
+func TestOutputsAreNotWrapped(t *testing.T) {
+	var text strings.Builder
+	for n := range 6 {
+		text.WriteString("$ curl --silent --max-time 2 http://node1:8222/raftz\n{\"state\":\"" + strings.Repeat("x", 70+n) + "\"}\n")
+	}
+	if w := wrapOf([]byte(text.String())); w != nil {
+		t.Errorf("taken to be broken at %d columns", w.columns)
+	}
+}

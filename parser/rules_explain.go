@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/tidwall/gjson"
+
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -33,6 +35,14 @@ func (f *Described) ReadLine(line string) (Reading, bool) {
 
 // ReadMessage returns a line's message without its envelopes, and the error in its fields behind it.
 func (f *Described) ReadMessage(line string) string {
+	if cut, isCut := strings.CutSuffix(line, "…"); isCut && strings.Contains(cut, `{"`) { // a quote that ends within its JSON
+		for _, end := range []string{`…"}`, `":""}`, `""}`, `}`} {
+			if whole := strings.TrimRight(cut, `\,`) + end; gjson.Valid(whole[strings.Index(whole, `{"`):]) {
+				line = whole
+				break
+			}
+		}
+	}
 	rec := f.reader().openRecord([]byte(line))
 	message := string(rec.msg)
 	for _, key := range []string{"error", "err"} {

@@ -55,7 +55,7 @@ func (f field) value() string {
 }
 
 // writerHead is the head that syslog and journald put before a program's line.
-var writerHead = regexp.MustCompile(`^[^\[\]{}"]{0,80} [\w./@-]+\[[0-9]+\]: `)
+var writerHead = regexp.MustCompile(`^(?:[^\[\]{}"]{0,80} [\w./@-]+\[[0-9]+\]|[A-Z][a-z]{2} [ 0-9]{2} [0-9:]{8} \S+ [\w./@-]+): `)
 
 // linePrefix is what loggers put before a message: times, a level, and the module or the caller.
 //
