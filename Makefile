@@ -53,8 +53,8 @@ same: ## that the working tree writes what BASE (the merge base with main) write
 api: ## that the exported names of both releases still work
 	.ci/api
 
-accuracy: ## grade at length and write the tables of docs/ACCURACY.md; an hour on two cores
-	.ci/accuracy
+accuracy: ## grade at length and print the lab's full tables; an hour on two cores
+	$(GO) run ./cmd/raftdiag grade --full -o markdown
 
 real: ## record real systems with faults in bin/real, and grade raftdiag on them; takes hours, best as root
 	$(GO) build -o bin/raftdiag ./cmd/raftdiag

@@ -108,7 +108,7 @@ Damages: ` + damageNames() + `.`,
 	flags.StringVar(&seeds, "seeds", "1-10", "`FIRST-LAST` of the seeds")
 	flags.StringSliceVar(&names, "faults", nil, "only these `FAULTS` of the cluster; all: with those held out; harmless: what must not be blamed (default all but those held out)")
 	flags.StringSliceVar(&damages, "damage", []string{"none"}, "the `DAMAGES` that each run's logs suffer, or all")
-	flags.BoolVar(&full, "full", false, "the whole matrix of docs/ACCURACY.md, which takes an hour on two cores")
+	flags.BoolVar(&full, "full", false, "the whole matrix of cases, seeds and damages, which takes an hour on two cores")
 	cmd.MarkFlagsMutuallyExclusive("full", "faults")
 	cmd.MarkFlagsMutuallyExclusive("full", "seeds")
 	cmd.MarkFlagsMutuallyExclusive("full", "damage")
@@ -202,7 +202,7 @@ type part struct {
 // runs is how many runs the part stages.
 func (p *part) runs() int { return len(p.cases) * int(p.last-p.first+1) }
 
-// fullExam is what docs/ACCURACY.md reports: 50 seeds of all cases, the first
+// fullExam is what make accuracy prints: 50 seeds of all cases, the first
 // of them under all damages, so many seeds of what is harmless that there are
 // more than 2,000 calm runs, and the seeds that are held out.
 func fullExam() []part {

@@ -36,7 +36,7 @@ export function paint(s: Scene) {
 const STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500].flatMap(a => [a, a * 1e3]).concat([1e6, 2e6, 5e6, 1e7, 15e6, 3e7, 6e7, 12e7, 3e8, 6e8, 9e8, 18e8, 36e8, 72e8, 216e8, 864e8]).sort((a, b) => a - b);
 
 function axis(s: Scene) {
-  const { g } = s, room = s.width < 600 ? 86 : 120, least = (s.to - s.from) / (s.width - s.gutter) * room;
+  const { g } = s, room = s.width < 600 ? 86 : 120, least = (s.to - s.from) / Math.max(s.width - s.gutter, 1) * room;
   const step = STEPS.find(x => x >= least) ?? DAY * Math.ceil(least / DAY), digits = step >= 1e6 ? 0 : step >= 1e3 ? 3 : 6;
   let free = 0; // where the next words may begin
   s.font(12);
