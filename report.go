@@ -135,7 +135,7 @@ type Group struct {
 	Lanes      []Lane      `json:"lanes" schema:"optional"`   // of the group that is worst off, where analyze writes JSON
 
 	// History folds the incidents and events of logs without messages by kind, the newest first.
-	History []HistoryRow `json:"history,omitempty"`
+	History []HistoryRow `json:"history,omitzero"`
 
 	// Messages are those around the beginning of the incident, where Lanes are.
 	Messages []MessageRow `json:"messages" schema:"optional"`

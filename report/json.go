@@ -8,6 +8,7 @@ import (
 	"io"
 	"reflect"
 	"slices"
+	"strings"
 	"unicode/utf8"
 
 	"github.com/raftdiag/raftdiag"
@@ -148,7 +149,7 @@ func stringEnd(b []byte, i int) int {
 	return i + 1
 }
 
-// filled is v, or a copy of it in which every nil slice is an empty one.
+// filled is v, or a copy of it in which every nil slice is an empty one, unless its key is left out then.
 func filled(v reflect.Value) reflect.Value {
 	if !hollow(v) {
 		return v
@@ -161,7 +162,9 @@ func filled(v reflect.Value) reflect.Value {
 	case reflect.Struct:
 		s := reflect.New(v.Type()).Elem()
 		for i := range v.NumField() {
-			s.Field(i).Set(filled(v.Field(i)))
+			if field := v.Field(i); !field.IsZero() || !strings.HasSuffix(v.Type().Field(i).Tag.Get("json"), ",omitzero") {
+				s.Field(i).Set(filled(field))
+			}
 		}
 		return s
 	case reflect.Slice:

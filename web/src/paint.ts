@@ -95,7 +95,7 @@ function runs(s: Scene) {
     if (!n.runs.length) {
       g.strokeStyle = s.colour.quiet; g.lineWidth = 1.5; g.setLineDash([2, 6]); stroke(s, s.gutter, y, s.width, y); g.setLineDash([]);
       s.font(12);
-      s.write(n.logged ? "its log shows nothing of its own" : "its log was not given", s.gutter + 11, y + 1, "dim", "paper");
+      s.write(n.logged ? "its starts and roles are not known" : "its log was not given", s.gutter + 11, y + 1, "dim", "paper");
     }
     n.runs.forEach((r, k) => {
       const from = s.x(s.at(i, r.from)), to = s.x(s.at(i, r.to)), next = n.runs[k + 1];
