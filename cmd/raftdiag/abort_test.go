@@ -10,12 +10,13 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
 // stuckMain holds a temporary folder and never ends by itself. It prints a line whenever it
-// waits for an interrupt. With STUCK=panic a goroutine panics.
+// waits for an interrupt. With STUCK=panic a goroutine panics; with STUCK=judging the reading is over.
 func stuckMain() {
 	ctx := prepareProcess()
 	if _, err := abort.MkdirTemp("stuck-*"); err != nil {
@@ -25,6 +26,12 @@ func stuckMain() {
 		defer abort.ExitOnPanic()
 		if os.Getenv("STUCK") == "panic" {
 			panic("in a goroutine")
+		}
+		if os.Getenv("STUCK") == "judging" {
+			killOnInterrupt(ctx)
+			time.Sleep(300 * time.Millisecond)
+			fmt.Println("only")
+			return
 		}
 		fmt.Println("first")
 		<-ctx.Done()
@@ -37,7 +44,7 @@ func TestAbortLeavesNoFolder(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("needs signals")
 	}
-	for how, want := range map[string]string{"panic": "exit status 70", "interrupt": "signal: terminated"} {
+	for how, want := range map[string]string{"panic": "exit status 70", "interrupt": "signal: terminated", "judging": "signal: terminated"} {
 		t.Run(how, func(t *testing.T) {
 			tmp := t.TempDir()
 			cmd := exec.CommandContext(t.Context(), "raftdiag-stuck")
@@ -47,7 +54,7 @@ func TestAbortLeavesNoFolder(t *testing.T) {
 			if err := errors.Join(err, cmd.Start()); err != nil {
 				t.Fatal(err)
 			}
-			for lines := bufio.NewScanner(out); how == "interrupt" && lines.Scan(); {
+			for lines := bufio.NewScanner(out); how != "panic" && lines.Scan(); {
 				if err := cmd.Process.Signal(syscall.SIGTERM); err != nil {
 					t.Fatal(err)
 				}

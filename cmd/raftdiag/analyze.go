@@ -67,7 +67,8 @@ the application logs in its own words. Read the result before you publish it.
 
 The exit code follows the verdict, whatever the format ("raftdiag explain
 exit-codes"); --fail-on changes from which verdict on it is not 0. After an
-interrupt, analyze reports on what it has read; a second interrupt kills it.`,
+interrupt, analyze reports on what it has read. An interrupt while it judges
+kills it.`,
 		Example: `  raftdiag analyze node1.log node2.log node3.log
   raftdiag analyze logs/ -o text -o json=report.json -o junit=raftdiag.xml
   raftdiag analyze 1=a/app.log 2=b/app.log.gz --group orders-7

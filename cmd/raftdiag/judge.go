@@ -48,6 +48,7 @@ it cannot, scan needs --keep-lines.`,
 				return err
 			}
 			o.Scans = paths
+			defer killOnInterrupt(cmd.Context())()
 			write := func(w io.Writer) error { return steps.Judge(cmd.Context(), scans, part, w, o) }
 			if out == "-" {
 				return buffered(cmd.OutOrStdout(), write)

@@ -46,11 +46,10 @@ func interruptible() (ctx context.Context, stop func()) {
 	if !signal.Ignored(syscall.SIGHUP) {
 		signal.Notify(signals, syscall.SIGHUP)
 	}
-	ctx, cancel := context.WithCancel(context.Background())
+	ctx, cancel := context.WithCancelCause(context.Background())
 	go func() {
 		defer abort.ExitOnPanic()
-		<-signals
-		cancel()
+		cancel(interruption{<-signals, time.Now()})
 		for s := range signals {
 			if signalOwner.Load() == owner {
 				abort.RemoveTemporary()
@@ -62,6 +61,28 @@ func interruptible() (ctx context.Context, stop func()) {
 		signal.Stop(signals)
 		close(signals)
 	}
+}
+
+// An interruption is the cause with which a signal ends a context.
+type interruption struct {
+	signal os.Signal // nil if nobody listens for signals any more
+	at     time.Time
+}
+
+func (interruption) Error() string { return context.Canceled.Error() }
+func (interruption) Unwrap() error { return context.Canceled }
+
+// killOnInterrupt lets the first interrupt end the process, until stop is called. It is for
+// the time after the reading, in which there is no half result to report.
+func killOnInterrupt(ctx context.Context) (stop func() bool) {
+	// A terminal interrupts a whole pipeline, and the input may end before the signal is seen.
+	notBefore := time.Now().Add(250 * time.Millisecond)
+	return context.AfterFunc(ctx, func() {
+		if i, ok := context.Cause(ctx).(interruption); ok && i.signal != nil && i.at.After(notBefore) {
+			abort.RemoveTemporary()
+			dieBy(i.signal)
+		}
+	})
 }
 
 // dieBy ends the process by the signal, so that a shell leaves its loop too. Where the

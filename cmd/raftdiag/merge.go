@@ -148,6 +148,7 @@ func mergeParts(ctx context.Context, dirs []string, partials []*steps.Partial, o
 	if err != nil {
 		return nil, nil, err
 	}
+	defer killOnInterrupt(ctx)()
 	m, err := steps.Merge(ctx, scans, partials, o)
 	if err != nil && !errors.Is(err, library.ErrNothingRead) { // which the report says too
 		return nil, nil, err

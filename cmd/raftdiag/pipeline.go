@@ -93,6 +93,7 @@ func diagnoseThen(ctx context.Context, q question, then func(*reading, *raftdiag
 		return nil, err
 	}
 	defer r.Close()
+	defer killOnInterrupt(ctx)()
 	rep, err := r.Report(q.options())
 	unknown := (*library.GroupError)(nil)
 	switch {

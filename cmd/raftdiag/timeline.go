@@ -151,6 +151,7 @@ func transcripts(ctx context.Context, q question, f timeline.Filter, w window, m
 		return nil, nil, err
 	}
 	defer r.Close()
+	defer killOnInterrupt(ctx)()
 	warn(stderr, r.Inputs, r.Notes)
 	groups, speakers, answers := r.timelines.Groups(), r.timelines.Speakers(), r.timelines.Answers()
 	if len(groups) == 0 && len(speakers) == 0 && len(answers) == 0 {

@@ -1,4 +1,4 @@
-// Package abort ends the program where deferred calls do not run: at a second interrupt,
+// Package abort ends the program where deferred calls do not run: at an interrupt that kills,
 // and at a panic in a goroutine. It removes the temporary files first, since they hold
 // lines of the user's logs.
 //
