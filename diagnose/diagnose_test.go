@@ -3,6 +3,7 @@ package diagnose_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -125,5 +126,20 @@ func TestConsumer(t *testing.T) {
 	}
 	if want := "fault fault\n"; string(out) != want {
 		t.Errorf("got %q, want %q", out, want)
+	}
+}
+
+// A group of more nodes than any cluster has would take hours.
+func TestTooManyNodes(t *testing.T) {
+	var log strings.Builder
+	for node := 1; node <= 501; node++ {
+		fmt.Fprintf(&log, `{"time":"2025-01-01T00:00:00Z","node":%d,"kind":"sent","type":"MsgApp","from":%[1]d,"to":1,"term":2}`+"\n", node)
+	}
+	r, err := diagnose.Read(t.Context(), []string{"-"}, diagnose.Options{Stdin: strings.NewReader(log.String())})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if *r.Verdict != raftdiag.Undecided || !strings.Contains(r.Summary, "501 nodes") {
+		t.Errorf("%s: %s", *r.Verdict, r.Summary)
 	}
 }

@@ -44,6 +44,9 @@ func Judge(t *timeline.Timelines, o Options) *raftdiag.Report {
 	return Conclude(t, Alone(t, o, len(t.Groups())), o)
 }
 
+// mostNodes is the largest group that is judged by its messages. The cost grows with the cube of its nodes.
+const mostNodes = 500
+
 // Alone weighs each group by the messages and states that its lanes show: the part of
 // Judge that needs no other group. The cluster has at least so many groups as atLeast
 // says; of very many, healthy ones may be short.
@@ -60,6 +63,12 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 	// What else may be said of a healthy group needs it whole.
 	alone := atLeast > raftdiag.MostWhole && len(t.Speakers())+len(t.Answers())+len(o.Unread) == 0
 	runParallel(names, o.Workers, func(i int) {
+		if n := t.CountNodes(names[i]); n > mostNodes {
+			groups[i] = newGroup(names[i])
+			doubt(&groups[i], fmt.Sprintf("%d nodes write lines of this group, and a group of more than %d is not judged", n, mostNodes),
+				"give the logs of one cluster, and check which field of the lines is read as the node (raftdiag events LOG shows it)")
+			return
+		}
 		t.Visit(names[i], func(lives []*timeline.Timeline) { groups[i] = combineGates(lives, o.forChecks()) })
 		if alone && i > 0 {
 			shortenHealthy(&groups[i])

@@ -259,6 +259,9 @@ const (
 // called for several groups at once.
 func (t *Timelines) Build(group string) []*Timeline { return t.build(group, nil) }
 
+// CountNodes returns how many nodes have a lane in a group.
+func (t *Timelines) CountNodes(group string) int { return len(t.groups[group]) }
+
 // Visit makes a group's timelines as Build does, and takes their memory back
 // when see returns: they, their lanes and proofs must not be used after it.
 func (t *Timelines) Visit(group string, see func([]*Timeline)) {
