@@ -101,7 +101,7 @@ func (p *reader) guessJSONPart(x *guessedRecord, key string, v []byte) {
 		}
 		return
 	}
-	p.found = p.packs.rules().index.Find(v[:min(len(v), mostSearched)], p.found[:0])
+	p.found = p.packs.rules().index().Find(v[:min(len(v), mostSearched)], p.found[:0])
 	if known := len(p.found) > 0; x.message == nil || known && !x.known || known == x.known && len(v) > len(x.message) {
 		x.message, x.known = v, known
 	}

@@ -28,7 +28,7 @@ func (p *reader) readAfterPrefix(outer *record, it *item) outcome {
 	if len(s) < 12 || outer.nested || outer.level != raftdiag.UnknownLevel && endsAtMessage[outer.env] {
 		return notRaft
 	}
-	p.found = p.packs.rules().index.Find(s[:min(len(s), mostSearched)], p.found[:0])
+	p.found = p.packs.rules().index().Find(s[:min(len(s), mostSearched)], p.found[:0])
 	places, n := p.packs.rules().within(s, p.found)
 	if n == 0 {
 		return notRaft

@@ -13,7 +13,7 @@ import (
 // A ruleIndex finds the rule for a line.
 type ruleIndex struct {
 	rules      []*rule
-	index      *template.Index
+	index      func() *template.Index // of their anchors
 	digitTexts func() []digitText
 	of         [numHeads]func() *selection
 }
@@ -88,11 +88,13 @@ func newRuleIndex(sets []*ruleSet) *ruleIndex {
 	for _, k := range order {
 		x.rules = append(x.rules, rules[uint32(k)])
 	}
-	texts := make([]string, len(x.rules))
-	for i, r := range x.rules {
-		texts[i] = r.t.Anchor
-	}
-	x.index = template.NewIndex(texts)
+	x.index = sync.OnceValue(func() *template.Index {
+		texts := make([]string, len(x.rules))
+		for i, r := range x.rules {
+			texts[i] = r.t.Anchor
+		}
+		return template.NewIndex(texts)
+	})
 	x.digitTexts = sync.OnceValue(func() []digitText { return x.findDigitTexts(rests) })
 	for h := range numHeads {
 		x.of[h] = sync.OnceValue(func() *selection { return x.selected(h, rests) })

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 	"unicode"
 
@@ -250,7 +251,13 @@ type key struct {
 	isRequired bool
 }
 
+// knownKeys are the answers of keysOf, by type.
+var knownKeys sync.Map
+
 func keysOf(t reflect.Type) (keys []key) {
+	if known, ok := knownKeys.Load(t); ok {
+		return known.([]key)
+	}
 	for i := range t.NumField() {
 		field := t.Field(i)
 		switch name, option, _ := strings.Cut(field.Tag.Get("yaml"), ","); {
@@ -263,6 +270,7 @@ func keysOf(t reflect.Type) (keys []key) {
 			keys = append(keys, key{field, name, option == "required"})
 		}
 	}
+	knownKeys.Store(t, keys)
 	return keys
 }
 

@@ -2,6 +2,7 @@ package template
 
 import (
 	"encoding/binary"
+	"math"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
@@ -37,18 +38,20 @@ func innerHash(s []byte) uint32 { return binary.LittleEndian.Uint32(s) * 0x9e377
 
 // NewCandidates indexes the templates that are not nil. Each has its place in the list as its number.
 func NewCandidates(templates []*Template) *Candidates {
-	c := &Candidates{}
+	c := &Candidates{texts: make([]candidate, 0, len(templates))}
 	add := func(t anchorText) int32 {
 		c.texts = append(c.texts, candidate{t, t.text[len(t.text)-1]})
 		return int32(len(c.texts))
 	}
-	var shared [len(c.inner)]int32
+	var shared [len(c.inner)]uint8
 	for _, t := range templates {
 		if t == nil {
 			continue
 		}
 		for a := bytesOf(t.Anchor); len(a) >= 4; a = a[1:] {
-			shared[innerHash(a)]++
+			if n := &shared[innerHash(a)]; *n < math.MaxUint8 {
+				*n++
+			}
 		}
 	}
 	const window = 7 // bytes that hold four bytes at each alignment

@@ -71,7 +71,7 @@ func ParseAnchored(s string) (*Template, error) {
 
 // Parse reads a template.
 func Parse(s string) (*Template, error) {
-	t := &Template{}
+	t := &Template{Parts: make([]Part, 0, countParts(s))}
 	text := ""
 	flush := func() {
 		if text == "" {
@@ -128,6 +128,15 @@ func Parse(s string) (*Template, error) {
 	}
 	flush()
 	return t, nil
+}
+
+// countParts returns how many parts a template has, or a few more.
+func countParts(s string) int {
+	n := 2*strings.Count(s, "{") + 1
+	if strings.HasSuffix(s, "}") {
+		n--
+	}
+	return n
 }
 
 // A Capture is what a hole took.
