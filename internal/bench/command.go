@@ -64,6 +64,24 @@ func (c *command) run(ctx context.Context) (s sampleOf, err error) {
 	return s, nil
 }
 
+// runInTurn runs the commands one after the other, so many times. Their files were just written, and are in memory.
+func runInTurn(ctx context.Context, runs int, commands ...*command) error {
+	for range runs {
+		for _, c := range commands {
+			s, err := c.run(ctx)
+			if err != nil {
+				return err
+			}
+			c.samples = append(c.samples, s)
+		}
+	}
+	return nil
+}
+
+func (c *command) medianPeak() int64 {
+	return int64(c.median(func(s sampleOf) float64 { return float64(s.peak) }))
+}
+
 // median gives the median of what a command's runs show.
 func (c *command) median(of func(s sampleOf) float64) float64 {
 	list := make([]float64, len(c.samples))

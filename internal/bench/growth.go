@@ -23,17 +23,18 @@ type growth struct {
 
 // A load is an input of which a tenth can be written too.
 type load struct {
-	form                loggen.Form
+	name                string
+	logs                writer
 	size                int64
 	groups, filesOfNode int // 0 where they do not grow
 }
 
 func (l load) tenth() load {
-	return load{l.form, l.size / 10, (l.groups + 9) / 10, (l.filesOfNode + 9) / 10}
+	return load{l.name, l.logs, l.size / 10, (l.groups + 9) / 10, (l.filesOfNode + 9) / 10}
 }
 
 func (l load) String() string {
-	s := fmt.Sprintf("%s MB of %v", thousands(l.size/1e6), l.form)
+	s := fmt.Sprintf("%s MB of %s", thousands(l.size/1e6), l.name)
 	if l.groups > 0 {
 		s += ", " + thousands(int64(l.groups)) + " groups"
 	}
@@ -43,13 +44,15 @@ func (l load) String() string {
 	return s
 }
 
-// loads grow in lines, in groups and in files: at 2 GB to 100,000 groups and 10,000 files.
+// loads grow in lines, elections, incidents, groups and files: at 2 GB to 100,000 groups and 10,000 files.
 func loads(size int64) []load {
 	return []load{
-		{form: loggen.Events, size: size},
-		{form: loggen.EtcdPeerDown, size: size},
-		{form: loggen.Events, size: size, groups: int(max(1, size/20e3))},
-		{form: loggen.EtcdInfo, size: size / 10, filesOfNode: int(size/600e3) + 1},
+		{name: "etcd, a dead peer", logs: recorded("etcd-follower-killed", nil), size: size},
+		{name: "etcd, elections without a quorum", logs: recorded("etcd-two-killed", nil), size: size},
+		{name: "etcd, a link that comes and goes", logs: recorded("etcd-flapping-link", nil), size: size / 10},
+		{name: "events", logs: generated(loggen.Events), size: size},
+		{name: "events", logs: generated(loggen.Events), size: size, groups: int(max(1, size/20e3))},
+		{name: "etcd at info", logs: generated(loggen.EtcdInfo), size: size / 10, filesOfNode: int(size/600e3) + 1},
 	}
 }
 
@@ -57,7 +60,7 @@ func (l load) write(o options, dir string) error {
 	if o.size = l.size; l.groups > 0 {
 		o.groups = l.groups
 	}
-	files, _, err := generate(o, l.form, dir)
+	files, _, err := l.logs(o, dir)
 	for _, name := range files {
 		if err == nil && l.filesOfNode > 0 {
 			err = rotate(name, l.filesOfNode)
@@ -93,17 +96,10 @@ func measureGrowth(ctx context.Context, o options, dir string, stderr io.Writer)
 			pair[i] = &command{name: "raftdiag analyze, " + l.String(), bytes: o.size, ok: verdict,
 				args: []string{o.bins[0], "analyze", "--quiet", "-o", "json=" + filepath.Join(dir, "report.json"), logs}}
 		}
-		for range o.runs {
-			for _, c := range pair {
-				s, err := c.run(ctx)
-				if err != nil {
-					return nil, err
-				}
-				c.samples = append(c.samples, s)
-			}
+		if err := runInTurn(ctx, o.runs, pair[:]...); err != nil {
+			return nil, err
 		}
-		peak := pair[1].median(func(s sampleOf) float64 { return float64(s.peak) })
-		list = append(list, growth{l.String(), relative(pair[0], pair[1]), int64(peak)})
+		list = append(list, growth{l.String(), relative(pair[0], pair[1]), pair[1].medianPeak()})
 		if err := os.RemoveAll(dir); err != nil {
 			return nil, err
 		}
@@ -116,7 +112,7 @@ func growths(b *bytes.Buffer, list []growth) {
 	if len(list) == 0 {
 		return
 	}
-	b.WriteString("\n## What ten times the input costs\n\nWanted: at most 13 times the CPU, in 1,024 MiB.\n\n")
+	b.WriteString("\n## What ten times the input costs\n\nWanted: at most 13 times the CPU, in 1,024 MiB; in 300 MiB for one lasting fault.\n\n")
 	b.WriteString("| input | CPU relative to a tenth of it | peak MiB |\n| --- | ---: | ---: |\n")
 	for _, g := range list {
 		fmt.Fprintf(b, "| %s | %.1f | %s |\n", g.Input, g.Cost, thousands(g.Peak>>20))

@@ -8,9 +8,9 @@
 // and whether the bars are met. It reports and does not judge: the exit code
 // is 0 unless something could not be run.
 //
-// Then it compares what a byte of other logs costs: what etcd, Consul and NATS print,
-// and lines behind a prefix that is not known. With several -bin the builds take turns.
-// At last it runs ripgrep, jq, DuckDB and lnav on etcd's logs, where they are installed.
+// Then it takes the logs that people have: recordings of real clusters that go on for days, a
+// node's journal and a Kafka server's log. It prints the CPU time relative to that of DuckDB, ripgrep
+// and wc -l, where they are installed, and to further builds that are given with -bin.
 //
 // The figure that travels between machines is MB per CPU-second (user and
 // system time, of all threads) relative to what wc -l reaches just before;
@@ -59,6 +59,8 @@ type options struct {
 	json   bool
 	forms  bool
 	growth bool
+
+	recordings string // the folder
 }
 
 func bench(ctx context.Context, args []string, stdout, stderr io.Writer) error {
@@ -76,8 +78,9 @@ func bench(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		o.bins = append(o.bins, s)
 		return nil
 	})
-	flags.BoolVar(&o.forms, "forms", false, "only compare the forms of logs, and other tools")
-	flags.BoolVar(&o.growth, "growth", false, "only compare the cost of -size with that of a tenth of the lines, groups and files")
+	flags.BoolVar(&o.forms, "forms", false, "only compare with other tools, on a fifth of -size of each kind of logs")
+	flags.StringVar(&o.recordings, "recordings", "fixtures/real", "the `folder` of the recorded clusters")
+	flags.BoolVar(&o.growth, "growth", false, "only compare the cost of -size with that of a tenth of the lines, elections, incidents, groups and files")
 	flags.BoolVar(&o.json, "json", false, "print JSON instead of Markdown")
 	if err := flags.Parse(args); err != nil {
 		return err
@@ -134,11 +137,16 @@ func (r *result) measureSpeed(ctx context.Context, o options, dir string, stderr
 		}
 		r.Forms = append(r.Forms, m)
 	}
-	if r.Compared, err = compareForms(ctx, o, dir, stderr); err != nil {
-		return err
+	o.size /= 5
+	for _, in := range inputs {
+		c, err := compareInput(ctx, o, in, filepath.Join(dir, "compared"), stderr)
+		if err != nil {
+			return err
+		}
+		r.Compared = append(r.Compared, c)
 	}
-	r.Tools, r.Missing, err = compareTools(ctx, o, dir, stderr)
-	return err
+	r.Missing = findMissingTools()
+	return nil
 }
 
 // parseSize reads 500MB, 2GB, 64MiB or a number of bytes.

@@ -70,7 +70,7 @@ func TestBench(t *testing.T) {
 	temp := t.TempDir()
 	t.Setenv("TMPDIR", temp)
 	var stdout, stderr bytes.Buffer
-	err := bench(context.Background(), []string{"-size", "3MB", "-runs", "2", "-groups", "20", "-bin", os.Args[0], "-json"}, &stdout, &stderr)
+	err := bench(context.Background(), []string{"-size", "3MB", "-runs", "2", "-groups", "20", "-bin", os.Args[0], "-recordings", "../../fixtures/real", "-json"}, &stdout, &stderr)
 	if err != nil {
 		t.Fatalf("%v\n%s", err, &stderr)
 	}
@@ -78,7 +78,7 @@ func TestBench(t *testing.T) {
 	if err := json.Unmarshal(stdout.Bytes(), &r); err != nil {
 		t.Fatalf("%v\n%s", err, &stdout)
 	}
-	if len(r.Forms) != 2 || r.Runs != 2 || len(r.Compared) != len(compared) {
+	if len(r.Forms) != 2 || r.Runs != 2 || len(r.Compared) != len(inputs) {
 		t.Fatalf("%s", &stdout)
 	}
 	for _, m := range r.Forms {

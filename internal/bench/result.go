@@ -17,8 +17,7 @@ type result struct {
 	Runs       int          `json:"runs"`
 	Groups     int          `json:"groups"`
 	Forms      []formResult `json:"forms"`
-	Compared   []formSpeed  `json:"compared"`
-	Tools      []toolSpeed  `json:"tools"`
+	Compared   []comparison `json:"compared"`
 	Growth     []growth     `json:"growth,omitempty"`
 	Missing    []string     `json:"missing_tools,omitempty"`
 }
@@ -76,7 +75,7 @@ func (m *formResult) sum(turns []*command, one, two *command) {
 			Ratio: c.median(func(s sampleOf) float64 { return s.ratio }),
 			CPU:   c.median(func(s sampleOf) float64 { return s.cpu.Seconds() }),
 			Wall:  c.median(func(s sampleOf) float64 { return s.wall.Seconds() }),
-			Peak:  int64(c.median(func(s sampleOf) float64 { return float64(s.peak) })),
+			Peak:  c.medianPeak(),
 		}
 		r.WallSpeed = float64(c.bytes) / 1e6 / r.Wall
 		m.Commands = append(m.Commands, r)
@@ -155,8 +154,7 @@ func (r *result) markdown(w io.Writer) error {
 		}
 	}
 	growths(&b, r.Growth)
-	speeds(&b, r.Compared)
-	beside(&b, r.Tools, r.Missing)
+	writeComparisons(&b, r.Compared, r.Missing)
 	_, err := w.Write(b.Bytes())
 	return err
 }
