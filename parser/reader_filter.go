@@ -2,6 +2,7 @@ package parser
 
 import (
 	"hash/maphash"
+	"slices"
 	"unsafe"
 
 	"github.com/raftdiag/raftdiag/parser/internal/shape"
@@ -19,16 +20,17 @@ type filter struct {
 	shapes map[uint64]*knownShape // by a hash of the shape and the source
 	seed   maphash.Seed
 	room   [maxModelBytes]byte
-	size   int   // bytes that the shapes and their models take
-	debt   int   // what learning has cost and reading has not yet paid for, in parsed lines
-	hits   int64 // lines that were not parsed
+	size   int // bytes that the shapes and their models take
+	debt   int // what learning has cost and reading has not yet paid for, in parsed lines
+	hits   int // lines of the current trial that were not parsed
+	tried  int // lines of the current trial; negative during a pause
 }
 
 // A knownShape has the models of lines with one shape, such as one for each peer.
 type knownShape struct {
 	models   []*model // the newest first
 	misses   int      // lines that no model matched, since the last attempt to learn
-	patience int      // the misses before the next attempt; it doubles while models do not help
+	patience int      // the misses before the next attempt; it grows while models do not help
 }
 
 const (
@@ -37,36 +39,53 @@ const (
 	maxModels      = 16      // of one shape
 	leastPatience  = 3
 
-	// Learning a model takes as long as parsing six lines. It is charged ten times that, so a log
-	// without repeats pays a tenth more at most.
-	modelCost = 60
-	hitGain   = 8
+	// Learning a model takes as long as parsing twenty lines. It is charged twenty times that, so a
+	// log without repeats pays a twentieth more at most.
+	modelCost = 400
+	hitGain   = 4
 	maxDebt   = 256 * modelCost
+
+	// After a trial in which too few lines were skipped to pay for the search, the filter pauses.
+	trialLines = 1 << 11
+	leastHits  = trialLines / 6
+	pauseLines = 8 * trialLines
 )
 
 // readFiltered is readAndGuess, which it skips for a line that matches a model.
 func (p *reader) readFiltered(s []byte, it *item) verdict {
 	f := p.filter
-	if f == nil || len(s) > maxModelBytes || p.cut {
+	if f == nil || len(s) > maxModelBytes || p.cut || f.isPaused() {
 		return p.readAndGuess(s, it)
 	}
 	known := f.find(s, p.setting.src)
 	for _, m := range known.models {
 		if m.setting == p.setting && shape.Matches(s, m.line, m.mask) && m.repeat(p, s, it) {
-			f.hits++
+			f.hits, m.wasUsed = f.hits+1, true
 			f.debt, known.patience = max(f.debt-hitGain, 0), max(known.patience-1, leastPatience)
 			return m.verdict
 		}
 	}
 	f.debt = max(f.debt-1, 0)
 	if known.misses++; known.misses >= known.patience && f.debt < maxDebt {
-		known.misses, known.patience, f.debt = 0, 2*known.patience, f.debt+modelCost
+		known.misses, known.patience, f.debt = 0, 3*known.patience, f.debt+modelCost
 		if m := p.learnModel(s); m != nil {
-			known.models = append([]*model{m}, known.models[:min(len(known.models), maxModels-1)]...)
+			used := slices.DeleteFunc(known.models, func(old *model) bool { return !old.wasUsed })
+			known.models = slices.Insert(used[:min(len(used), maxModels-1)], 0, m)
 			f.size += 2*len(s) + len(m.items)*int(unsafe.Sizeof(item{})) + int(unsafe.Sizeof(*m))
 		}
 	}
 	return p.readAndGuess(s, it)
+}
+
+// isPaused counts a line, and reports whether it comes during a pause.
+func (f *filter) isPaused() bool {
+	if f.tried++; f.tried == trialLines {
+		if f.tried = 0; f.hits < leastHits {
+			f.tried = -pauseLines
+		}
+		f.hits = 0
+	}
+	return f.tried < 0
 }
 
 func newFilter() *filter {

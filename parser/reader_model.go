@@ -22,6 +22,7 @@ import (
 type model struct {
 	line, mask []byte // a line matches if it has the same shape, and the same bits under the mask
 	setting    setting
+	wasUsed    bool
 	parsed
 
 	stamps   []int          // where the times of day begin
