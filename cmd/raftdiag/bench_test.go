@@ -44,3 +44,25 @@ func BenchmarkAnalyze(b *testing.B) {
 		})
 	}
 }
+
+// BenchmarkAnalyzeRecorded is the same for logs whose lines repeat.
+func BenchmarkAnalyzeRecorded(b *testing.B) {
+	etcd, err := loggen.ReadRecording("../../fixtures/real/etcd-two-killed")
+	if err != nil {
+		b.Fatal(err)
+	}
+	for name, r := range map[string]loggen.Recording{"etcd": etcd, "journal": etcd.InJournal(), "Kafka": loggen.KafkaServers()} {
+		b.Run(name, func(b *testing.B) {
+			files, size, err := r.Prolong(b.TempDir(), 128<<20)
+			if err != nil {
+				b.Fatal(err)
+			}
+			b.SetBytes(size)
+			for b.Loop() {
+				if code := run(b.Context(), append([]string{"analyze", "--quiet"}, files...), strings.NewReader(""), io.Discard, os.Stderr); code < 0 || code > 3 {
+					b.Fatalf("exit code %d", code)
+				}
+			}
+		})
+	}
+}
