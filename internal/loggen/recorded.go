@@ -84,7 +84,7 @@ func (r Recording) Prolong(dir string, size int64) (files []string, written int6
 		heads[name], tails[name] = strings.Join(lines[:cut], ""), strings.Join(lines[cut:], "")
 		round += len(tails[name])
 	}
-	if round == 0 {
+	if end.IsZero() {
 		return nil, 0, errors.New("prolong a recording: it has no stamps")
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
