@@ -281,6 +281,7 @@ waits-for-bootstrap:
   step: {says: "Check whether another control plane node runs etcd. Bootstrap only a cluster that never ran, and on one node only.", run: [talosctl etcd members]}
 pods-not-in-dns:
   like: own-name-unresolved
+  certainty: likely
   says: "{Node} gave up its start, because the headless service does not resolve to one address for each member."
   step: {says: "Check that all pods have an address, and that the service publishes pods that are not ready. Compare the cluster domain in the peer URLs with the real one."}
 no-backup-found:
