@@ -28,7 +28,7 @@ Read it, then run it where the nodes can be reached; raftdiag itself connects to
 --by says how the script reaches the nodes: ssh (without a NODE: only this machine),
 local, docker or kubectl. The default is how the system mostly runs. NODE is a machine, a
 container or a pod; docker and kubectl find them by name and label. They can also be given
-to the script. A flag that would have no effect on the script is refused. The script
+to the script. A flag that has no effect on the script gets a warning. The script
 lists each request that failed, on its standard error and in the archive's missed.md.
 
 raftdiag explain commands SYSTEM says what the outputs decide.`,
@@ -84,7 +84,7 @@ raftdiag explain commands SYSTEM says what the outputs decide.`,
 			}
 			for _, flag := range collect.ListUnusedFlags(system, o) {
 				if cmd.Flags().Changed(flag) {
-					return usagef("--%s has no effect on this script for %s (hint: leave it out, or choose another way with --by)", flag, packs.Info(system).Title)
+					fmt.Fprintf(cmd.ErrOrStderr(), "raftdiag: warning: --%s has no effect on this script for %s (hint: leave it out, or choose another way with --by)\n", flag, packs.Info(system).Title)
 				}
 			}
 			if origin := collect.Origin(system, packs); origin != "" {
