@@ -48,7 +48,8 @@ func (s *Source) describeEarlier(a *raftdiag.Answer, g *raftdiag.Group) (texts [
 	}
 	for i := range g.History {
 		row := &g.History[i]
-		if !row.IsRoutine && (a.State == raftdiag.Fine || row.First != nil && phrase.ParseTime(row.First).Before(now)) {
+		isAtEnd := row.First != nil && !phrase.ParseTime(row.First).Before(s.to)
+		if !row.IsRoutine && !isAtEnd && (a.State == raftdiag.Fine || row.First != nil && phrase.ParseTime(row.First).Before(now)) {
 			texts = append(texts, s.describeHistoryRow(row))
 		}
 	}

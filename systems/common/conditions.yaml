@@ -380,7 +380,7 @@ handshake-fails:
   takes: [tls]
   cause: tls-failure
   certainty: likely
-  says: "{Node} turns connections away in the TLS handshake."
+  says: "Connections to {node} end in the TLS handshake."
   step: &check-certificates
     says: Check the dates, the names and the authority of the certificates on both sides. If they are right, check that both sides use TLS.
     run: ["openssl s_client -connect {address} </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName"]

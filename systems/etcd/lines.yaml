@@ -1680,17 +1680,21 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: updating cluster version
         sign: noise
+        cases:
+          - {if: {from: '3.0'}}  # a new cluster begins there
+          - {if: {from: '{}'}, sign: maintenance, what: upgrade}
         source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:26:19.961233Z","caller":"etcdserver/server.go:2439","msg":"updating cluster version using v3 API","from":"3.0","to":"3.6"}'
             means: 'symptom Symptom:noise'
+          - line: '{"level":"info","ts":"2026-11-25T16:26:19.961233Z","caller":"etcdserver/server.go:2439","msg":"updating cluster version using v3 API","from":"3.5","to":"3.6"}'
+            means: 'symptom Symptom:maintenance What:upgrade'
       - text: cluster version is updated
-        sign: maintenance
-        what: upgrade
+        sign: noise
         source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:38:46.921Z","caller":"etcdserver/server.go:2560","msg":"cluster version is updated","cluster-version":"3.4"}'
-            means: 'symptom Symptom:maintenance What:upgrade'
+            means: 'symptom Symptom:noise'
       - text: enabled capabilities for version
         sign: noise
         source: server/etcdserver/api/capability.go v3.6.14
