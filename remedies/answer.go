@@ -37,8 +37,8 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 		name = *known
 	}
 	nodes := answer.CauseNodes(found)
-	if name == "node-down" && found.State == raftdiag.Down && found.Scope == raftdiag.ClusterScope && len(nodes) > 1 {
-		name = "dead-voters" // its remedies include the way out if they are lost
+	if out := findVotersOut(g, nodes); name == "node-down" && found.State == raftdiag.Down && len(out) > 1 && 2*len(out) >= len(g.Voters) {
+		name, nodes = "dead-voters", out // its remedies include the way out if they are lost
 	}
 	s := a.newScene(g, system, name, findConcerned(g, name, nodes))
 	list := a.fillRemedies(s, Cluster{System: system, Voters: countVoters(g), Stuck: isStuck(g, s)})
@@ -57,6 +57,19 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 	q := &raftdiag.Question{Logs: askForLogs(g, system)}
 	a.addCommand(q, g, system, []string{name, nearestCauses[name]}, []string{"no-leader", "no-quorum"})
 	answer.AddAdvice(found, g, list, q)
+}
+
+// findVotersOut returns these nodes, and the other voters that have ended or do not answer.
+func findVotersOut(g *raftdiag.Group, nodes []string) []string {
+	out := slices.Clone(nodes)
+	if d := g.Answer.Data; d != nil {
+		for _, n := range d.Nodes {
+			if n.IsOut && slices.Contains(g.Voters, n.Node) && !slices.Contains(out, n.Node) {
+				out = append(out, n.Node)
+			}
+		}
+	}
+	return out
 }
 
 // isStuck reports whether no majority of the voters is known to be sound at the end of the logs.

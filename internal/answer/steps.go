@@ -36,7 +36,7 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 		steps = withCondition(remedySteps(m), "it happens again")
 	case isSettled(a) || isProven(a) && len(own) == 0:
 		steps = append(provenSteps(a, g, m, q), alternativeSteps(a, g, m, remedies)...)
-		if len(own) == 1 && len(own[0].Run) == 0 && trait.Has(m.Cause, trait.NodeIsDown) {
+		if len(own) == 1 && len(own[0].Run) == 0 && (trait.Has(m.Cause, trait.NodeIsDown) || len(g.Voters) == 1 && m.Tried != "") {
 			own = nil // the remedy says the same in the system's words
 		}
 	default:

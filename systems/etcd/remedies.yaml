@@ -193,8 +193,8 @@
   source: https://etcd.io/docs/v3.6/op-guide/recovery/
   tried: [etcd 3.6]
   steps:
-    - run: systemctl stop etcd; etcdutl snapshot restore DATA_DIR/member/snap/db --skip-hash-check --data-dir DATA_DIR.new --name NODE --initial-cluster NODE=PEER_URL --initial-advertise-peer-urls PEER_URL --bump-revision 1000000000 --mark-compacted
-      does: makes a new data directory. Before 3.4.27 and 3.5.10, leave out the last two flags
+    - run: etcdutl snapshot restore DATA_DIR/member/snap/db --skip-hash-check --data-dir DATA_DIR.new --name NODE --initial-cluster NODE=PEER_URL --initial-advertise-peer-urls PEER_URL --bump-revision 1000000000 --mark-compacted
+      does: makes a new data directory, while etcd is stopped. Before 3.4.27 and 3.5.10, leave out the last two flags
     - run: chown -R --reference=DATA_DIR/member DATA_DIR.new && mv DATA_DIR/member DATA_DIR.bad-$(date +%s) && mv DATA_DIR.new/member DATA_DIR/ && systemctl start etcd
       does: puts it in the place of the old one, and starts etcd
     - &count-keys
@@ -211,8 +211,8 @@
   steps:
     - run: '! ls DATA_DIR/member/snap/*.snap'
       does: "shows no such file if the log reaches back to the first write. If it lists one, stop here"
-    - run: systemctl stop etcd; mv DATA_DIR/member/snap/db DATA_DIR.db-$(date +%s) && systemctl start etcd
-      does: moves the database away; etcd applies its whole log to a new one
+    - run: mv DATA_DIR/member/snap/db DATA_DIR.db-$(date +%s) && systemctl start etcd
+      does: moves the database of the stopped etcd away, and starts it; it applies its whole log to a new one
     - *count-keys
 
 - causes: [ghost-voters, not-a-voter]

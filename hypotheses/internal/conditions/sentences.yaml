@@ -101,7 +101,7 @@ findings:
   packet-loss:
     needs_both_ends: true
     says: "Part of the messages between {node} and the other members is lost."
-    step: &ping {says: "Measure loss and round trip between the members. If both are low, look at their disks and CPU.", run: ["ping -c 100 -i 0.2 {host}"]}
+    step: &ping {says: "Measure loss and round trip between the members. If nothing arrives, check the firewall. If both are low, look at their disks and CPU.", run: ["ping -c 100 -i 0.2 {host}"]}
   slow-network:
     needs_both_ends: true
     says: "Messages between {node} and the other members arrive late."
