@@ -25,8 +25,9 @@
     - does: start the new servers with new names, an empty store_dir, and the same cluster name and routes
     - run: nats --context sys request '$JS.API.META.RESCUE' '{"quorum_needed":1}' && sleep 20
       does: "lowers the quorum of the metadata for some minutes; sys is your context for the system account. Before 2.15 leave this out, and wait until a log names a new metadata leader"
-    - run: for peer in $(nats --context sys server request jetstream --leader | jq -r '.data.meta_cluster.replicas[] | select(.offline) | .peer'); do nats --context sys server cluster peer-remove --force $peer && sleep 5; done
-      does: takes every server that is offline off the cluster, and gives its replicas to the new ones. Start those that are not lost before this
+    - each: NODE
+      run: nats --context sys server cluster peer-remove --force NODE && sleep 5
+      does: takes NODE off the cluster, and gives its replicas to the new servers
     - *has-leaders
 
 - causes: [node-down, disk-failed]
