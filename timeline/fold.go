@@ -1,6 +1,8 @@
 package timeline
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -11,8 +13,9 @@ import (
 // folds repeats that are further and further apart, until half of the sightings
 // are gone. A run ends where the log tells of a change in its subject: a link that
 // comes and goes keeps its changes, and so does a node that finds a leader and loses
-// it. If that is not enough, campaigns without a winner are folded whatever their terms,
-// except for the newest. If a log repeats little, more sightings are kept, up to mostSeen;
+// it. If that is not enough, campaigns without a winner are folded whatever their terms, and
+// errors although they alternate, except for the newest.
+// If a log repeats little, more sightings are kept, up to mostSeen;
 // beyond that no terms and indexes are told apart, and at last the oldest quarter is given up.
 func (sp *openSpeaker) condense() {
 	const day = raftdiag.Stamp(24 * 3600e9)
@@ -49,13 +52,14 @@ func (sp *openSpeaker) foldRepeats(gap raftdiag.Stamp, isCoarse func(*raftdiag.E
 	kept := sp.Seen[:0]
 	for i := range sp.Seen {
 		s := &sp.Seen[i]
+		coarse := s.Symptom != nil && isCoarse != nil && i < len(sp.Seen)-exactSeen && isCoarse(&s.Event)
 		if s.Symptom == nil {
 			clear(sp.runs) // a start, an end or a change of members
-		} else if run := sp.runs.find(kept, &s.Event, isCoarse != nil && i < len(sp.Seen)-exactSeen && isCoarse(&s.Event)); run != nil && run.near(s, gap) {
+		} else if run := sp.runs.find(kept, &s.Event, coarse); run != nil && run.near(s, gap) {
 			run.extend(s.Until, s.LastPos, s.Times, s.Duration)
 			continue
 		} else {
-			sp.runs.begin(kept, &s.Event)
+			sp.runs.begin(kept, &s.Event, coarse)
 		}
 		kept = append(kept, *s)
 	}
@@ -81,11 +85,13 @@ func (r openRuns) find(seen []Sighting, e *raftdiag.Event, coarse bool) *Sightin
 }
 
 // begin opens a run for e, which the caller appends to seen. It ends the runs of the subject,
-// unless they and e are different sentences about trouble that goes on.
-func (r openRuns) begin(seen []Sighting, e *raftdiag.Event) {
+// unless they and e are different sentences about trouble that goes on. With coarse, another
+// error makes another sentence.
+func (r openRuns) begin(seen []Sighting, e *raftdiag.Event, coarse bool) {
 	about := subjectOf(e)
 	open := slices.DeleteFunc(r[about], func(at int) bool {
-		return !isOngoing(e) || !isOngoing(&seen[at].Event) || seen[at].isSameSentence(e)
+		return !isOngoing(e) || !isOngoing(&seen[at].Event) ||
+			seen[at].isSameSentence(e) && (!coarse || seen[at].Symptom.Trouble == e.Symptom.Trouble)
 	})
 	if len(open) == mostRuns {
 		open = slices.Delete(open, 0, 1)
@@ -180,7 +186,7 @@ func (sp *openSpeaker) extendsRun(e *raftdiag.Event) bool {
 			return true
 		}
 	}
-	sp.runs.begin(sp.Seen, e)
+	sp.runs.begin(sp.Seen, e, false)
 	return false
 }
 
@@ -188,4 +194,33 @@ func (sp *openSpeaker) extendsRun(e *raftdiag.Event) bool {
 func (s *Sighting) extend(until raftdiag.Stamp, last raftdiag.Position, times int, d time.Duration) {
 	s.Until, s.LastPos, s.Duration = until, last, max(s.Duration, d)
 	s.Times += times
+}
+
+// endRuns gives the last line of each open run of a condensed log a sighting of its own. The
+// judge asks what was said at the end, and a run stands where it began.
+func (sp *openSpeaker) endRuns() {
+	if !sp.folded {
+		return
+	}
+	var last []Sighting
+	for _, at := range slices.Sorted(slices.Values(slices.Concat(slices.Collect(maps.Values(sp.runs))...))) {
+		if run := &sp.Seen[at]; run.Times > 1 && run.Until != raftdiag.NoStamp {
+			line := *run
+			line.Time, line.Pos, line.Times = run.Until, run.LastPos, 1
+			last = append(last, line)
+			run.Times--
+		}
+	}
+	clear(sp.runs)
+	slices.SortStableFunc(last, func(a, b Sighting) int { return cmp.Compare(a.Time, b.Time) })
+	// Both lists are merged from their ends, in place.
+	old := len(sp.Seen)
+	sp.Seen = append(sp.Seen, last...)
+	for n := len(last); n > 0; {
+		if old > 0 && sp.Seen[old-1].Time > last[n-1].Time {
+			sp.Seen[old+n-1], old = sp.Seen[old-1], old-1
+		} else {
+			sp.Seen[old+n-1], n = last[n-1], n-1
+		}
+	}
 }

@@ -29,7 +29,7 @@ func TestRoutineSymptomsDisplaceNothing(t *testing.T) {
 }
 
 // Once a log is long, repeats are counted as they come. A link that recovers in between
-// begins a new run.
+// begins a new run, and the last line stands alone.
 func TestLongLogKeepsChanges(t *testing.T) {
 	s := New()
 	add, at := s.Open("etcd.log", 0), raftdiag.Stamp(0)
@@ -43,7 +43,7 @@ func TestLongLogKeepsChanges(t *testing.T) {
 	say(raftdiag.LinkUp, 1)
 	say(raftdiag.LinkDown, 7)
 	seen := s.Finish(nil).Speakers()[0].Seen
-	if len(seen) != 3 || seen[0].Times != 3*manySeen || seen[1].Symptom.Sign != raftdiag.LinkUp || seen[2].Times != 7 || seen[2].Until != at {
+	if len(seen) != 4 || seen[0].Times != 3*manySeen || seen[1].Symptom.Sign != raftdiag.LinkUp || seen[2].Times != 6 || seen[3].Times != 1 || seen[3].Time != at {
 		t.Errorf("%d runs, the first ones: %+v", len(seen), seen[:min(len(seen), 3)])
 	}
 }
@@ -59,7 +59,7 @@ func TestLastingFaultStaysSmall(t *testing.T) {
 				{Message: term, Symptom: &raftdiag.Symptom{Sign: raftdiag.CampaignBegun}},
 				{Message: term, Role: raftdiag.Candidate, Symptom: &raftdiag.Symptom{Sign: raftdiag.RoleTaken}},
 				{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Peer: []string{"b"}, What: "stream"}},
-				{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Peer: []string{"b"}, What: "probe"}},
+				{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Peer: []string{"b"}, What: "probe", Trouble: []raftdiag.Trouble{raftdiag.Refused, raftdiag.Closed}[i%2]}},
 			} {
 				l.write(float64(i)*1.5, e)
 			}
@@ -69,6 +69,9 @@ func TestLastingFaultStaysSmall(t *testing.T) {
 			if s.Symptom.Sign == raftdiag.CampaignBegun {
 				campaigns, newest = campaigns+s.Times, s.Term
 			}
+		}
+		if end := sp.Seen[len(sp.Seen)-1]; end.Times != 1 || end.Pos.Line <= 4*(rounds-1) {
+			t.Errorf("terms rise by %d: the last sighting is %d lines from line %d on", step, end.Times, end.Pos.Line)
 		}
 		if n, last := sp.times("b"); len(sp.Seen) > manySeen || n != 2*rounds || last != 4*rounds || campaigns != rounds || int(newest) != 2+(rounds-1)*step {
 			t.Errorf("terms rise by %d: %d sightings, %d lines about b up to line %d, %d campaigns up to term %d", step, len(sp.Seen), n, last, campaigns, newest)

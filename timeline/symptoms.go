@@ -242,6 +242,9 @@ func (t *Timelines) collectSpeakers(feeds []*feed, node func(source, writer, gro
 		if i > 0 && f.speech == feeds[i-1].speech {
 			continue
 		}
+		for _, sp := range f.speech.by {
+			sp.endRuns()
+		}
 		for _, sp := range f.speech.list {
 			// A crash line of any program counts only beside lines about Raft. That of a
 			// known system names the node, the step that failed, or what became of its log.
