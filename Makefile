@@ -41,7 +41,7 @@ fuzz: ## every fuzz target for FUZZTIME, one after the other: half an hour and m
 promises: ## every promise on CHECKS drawn runs of the lab, one after the other: hours; what fails is for testdata/promises.jsonl
 	$(GO) test -tags long ./cmd/raftdiag -run '^TestPromiseLab$$' -timeout 0 -v -rapid.nofailfile -rapid.checks=$(CHECKS)
 
-bench: ## the whole program's speed and memory beside wc, grep and jq
+bench: ## the whole program's speed and memory beside DuckDB, ripgrep and wc
 	$(GO) run ./internal/bench
 
 profile: ## what the compiler is told of where time goes; after changes of speed
