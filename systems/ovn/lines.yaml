@@ -74,8 +74,9 @@ dialects:
             means: 'symptom Text:"I/O error: write failed (No space left on device)" Symptom:storage_broken disk_full What:snapshot'
 
       # Elections.
-      - text: 'term {term:int}: {dur:ms} ms timeout expired, starting election{kind}'
+      - text: 'term {term:int}: {} ms timeout expired, starting election{kind}'
         sign: campaign
+        read: [message: 'term {:int}: {dur:ms} ms {}']
         cases: [{if: {kind: '{}pre-vote{}'}, set: {type: MsgPreVote}}]
         samples:
           - line: '2025-02-11T08:14:02.551Z|00015|raft|INFO|term 9: 1833 ms timeout expired, starting election'

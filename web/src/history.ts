@@ -16,7 +16,7 @@ export function drawHistory(model: Model, names: Names, diagram: Diagram) {
 
   /** The days of a row, each as dark as its share of the worst day. */
   const strip = (row: HistoryRow) => {
-    const counts = new Array<number>(Math.ceil(days * DAY / step)).fill(0), box = element("div", undefined, "days");
+    const counts = Array.from({ length: Math.ceil(days * DAY / step) }, () => 0), box = element("div", undefined, "days");
     for (const d of row.days) {
       const k = Math.floor((Date.parse(d.day) * 1000 - model.start - first) / step);
       if (k in counts) counts[k] += d.count;
