@@ -22,6 +22,7 @@ const maxLine = 1 << 18
 // A block is some whole lines of one source, and the items that they gave.
 type block struct {
 	src   *source
+	log   int // the order of the first source of its stream
 	seq   int
 	data  []byte
 	lines int64
@@ -81,7 +82,7 @@ func (f *blockReader) read(b *block) bool {
 	}
 	src := f.st.sources[f.next]
 	f.fill(b, src)
-	b.src, b.seq = src, f.seq
+	b.src, b.log, b.seq = src, f.st.sources[0].order, f.seq
 	f.seq++
 	if b.last {
 		f.closeSource()
@@ -276,7 +277,7 @@ func (b *block) parse(p *reader) {
 	p.versions, b.errorTallies = nil, nil
 	defer func() { b.yearless, b.markers, b.versions = p.clock.Yearless, p.markers, p.versions }()
 	b.findMarkers(p)
-	p.setting = setting{src: b.src, isAtStart: b.offset < markedFrom}
+	p.setting = setting{log: b.log, dayOrder: b.dayOrder, isAtStart: b.offset < markedFrom}
 	if b.src != nil {
 		p.skipsFreeform, p.hasRuleLines = b.src.skipsFreeform.Load(), b.src.hasRuleLines.Load()
 	}

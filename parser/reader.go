@@ -71,7 +71,8 @@ type reader struct {
 
 // A setting is what the reader knows of the block that it reads.
 type setting struct {
-	src           *source
+	log           int // the order of the first piece of its log
+	dayOrder      stamp.DayOrder
 	isAtStart     bool // of its source: hints are taken from lines of any level
 	skipsFreeform bool // the source is known to say nothing of Raft in words of its own
 	hasRuleLines  bool // rules know lines of the source

@@ -17,13 +17,15 @@ import (
 
 // A filter holds the models of the shapes that a reader has met often.
 type filter struct {
-	shapes map[uint64]*knownShape // by a hash of the shape and the source
+	shapes map[uint64]*knownShape // by a hash of the shape and the log
 	seed   maphash.Seed
 	room   [maxModelBytes]byte
 	size   int // bytes that the shapes and their models take
 	debt   int // what learning has cost and reading has not yet paid for, in parsed lines
 	hits   int // lines of the current trial that were not parsed
 	tried  int // lines of the current trial; negative during a pause
+
+	isAfterWindow bool
 }
 
 // A knownShape has the models of lines with one shape, such as one for each peer.
@@ -54,12 +56,12 @@ const (
 // readFiltered is readAndGuess, which it skips for a line that matches a model.
 func (p *reader) readFiltered(s []byte, it *item) verdict {
 	f := p.filter
-	if f == nil || len(s) > maxModelBytes || p.cut || f.isPaused() {
+	if f == nil || len(s) > maxModelBytes || p.cut || f.isPaused(p.skipsFreeform) {
 		return p.readAndGuess(s, it)
 	}
-	known := f.find(s, p.setting.src)
+	known := f.find(s, p.log)
 	for _, m := range known.models {
-		if m.setting == p.setting && shape.Matches(s, m.line, m.mask) && m.repeat(p, s, it) {
+		if m.isFor(p) && shape.Matches(s, m.line, m.mask) && m.repeat(p, s, it) {
 			f.hits, m.wasUsed = f.hits+1, true
 			f.debt, known.patience = max(f.debt-hitGain, 0), max(known.patience-1, leastPatience)
 			return m.verdict
@@ -77,8 +79,12 @@ func (p *reader) readFiltered(s []byte, it *item) verdict {
 	return p.readAndGuess(s, it)
 }
 
-// isPaused counts a line, and reports whether it comes during a pause.
-func (f *filter) isPaused() bool {
+// isPaused counts a line, and reports whether it comes during a pause. A new trial begins after
+// the window of a log, in which lines are read by their words and few can be skipped.
+func (f *filter) isPaused(isAfterWindow bool) bool {
+	if f.isAfterWindow != isAfterWindow {
+		f.isAfterWindow, f.tried, f.hits = isAfterWindow, 0, 0
+	}
 	if f.tried++; f.tried == trialLines {
 		if f.tried = 0; f.hits < leastHits {
 			f.tried = -pauseLines
@@ -93,8 +99,8 @@ func newFilter() *filter {
 }
 
 // find returns what is known of the shape of a line.
-func (f *filter) find(s []byte, src *source) *knownShape {
-	key := maphash.Bytes(f.seed, shape.Write(f.room[:], s)) + uint64(src.order)
+func (f *filter) find(s []byte, log int) *knownShape {
+	key := maphash.Bytes(f.seed, shape.Write(f.room[:], s)) + uint64(log)
 	known := f.shapes[key]
 	if known == nil {
 		const bytesOfShape = 128 // with its place in the map

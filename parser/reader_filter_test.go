@@ -4,11 +4,12 @@ import (
 	"fmt"
 	"reflect"
 	"testing"
+	"time"
 )
 
 func newFilteringReader() *reader {
 	p := newReader()
-	p.filter, p.setting = newFilter(), setting{src: &source{}, skipsFreeform: true, hasRuleLines: true}
+	p.filter, p.setting = newFilter(), setting{skipsFreeform: true, hasRuleLines: true}
 	return p
 }
 
@@ -41,10 +42,28 @@ func TestFilterSkipsRepeats(t *testing.T) {
 	}
 }
 
+// The pieces of a rotated log may have been written in different years.
+func TestFilterKeepsYearsApart(t *testing.T) {
+	p := newFilteringReader()
+	for year := 2023; year <= 2024; year++ {
+		p.clock.Written = time.Date(year, 6, 1, 0, 0, 0, 0, time.UTC)
+		for range 20 {
+			it := item{row: -1}
+			p.readFiltered(cloneWithSpareCapacity([]byte("May  6 10:11:12 node1 systemd[1]: Finished the daily work.")), &it)
+			if got := it.ev.Time.Time().Year(); got != year {
+				t.Fatalf("a line of %d is read as of %d", year, got)
+			}
+		}
+	}
+	if p.filter.hits == 0 {
+		t.Error("no line was skipped")
+	}
+}
+
 func TestFilterIsBounded(t *testing.T) {
-	f, src := newFilter(), &source{}
+	f := newFilter()
 	for i := range 200_000 {
-		f.find([]byte{'g' + byte(i%20), 'g' + byte(i/20%20), 'g' + byte(i/400%20), 'g' + byte(i/8000)}, src)
+		f.find([]byte{'g' + byte(i%20), 'g' + byte(i/20%20), 'g' + byte(i/400%20), 'g' + byte(i/8000)}, 0)
 	}
 	if n := len(f.shapes); n > 1<<16 {
 		t.Errorf("the filter holds %d shapes", n)

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
@@ -22,13 +23,15 @@ import (
 type model struct {
 	line, mask []byte // a line matches if it has the same shape, and the same bits under the mask
 	setting    setting
+	written    time.Time // of its source
 	wasUsed    bool
 	parsed
 
-	stamps   []int          // where the times of day begin
-	clock    int            // which of them gives the items their time; -1 if they have none
-	midnight raftdiag.Stamp // what is added to it
-	hasZone  bool           // the first stamp is syslog's, and shows its zone
+	stamps    []int          // where the times of day begin
+	clock     int            // which of them gives the items their time; -1 if they have none
+	midnight  raftdiag.Stamp // what is added to it
+	isGuessed bool           // a stamp lacks its year or day
+	hasZone   bool           // the first stamp is syslog's, and shows its zone
 }
 
 // A parsed is all that comes of parsing one line.
@@ -48,6 +51,12 @@ const (
 
 // maxStamps is how many times of day a model may have.
 const maxStamps = 4
+
+// isFor reports whether the model holds for the reader's block. The pieces of a rotated log share
+// their models, unless a year or a day is guessed from when the piece was written.
+func (m *model) isFor(p *reader) bool {
+	return m.setting == p.setting && (!m.isGuessed || m.written.Equal(p.clock.Written))
+}
 
 // repeat gives the model's result to a line that matches it. It reports false if a stamp is not valid.
 func (m *model) repeat(p *reader, s []byte, it *item) bool {
@@ -104,11 +113,12 @@ func isValidTimeOfDay(s []byte) bool { return ascii.TwoDigits(s) < 24 && s[3] < 
 
 // learnModel returns a model of a line, or nil if its result cannot be repeated.
 func (p *reader) learnModel(s []byte) *model {
-	m := &model{line: cloneWithSpareCapacity(s), setting: p.setting, stamps: findTimesOfDay(s)}
+	m := &model{line: cloneWithSpareCapacity(s), setting: p.setting, written: p.clock.Written, stamps: findTimesOfDay(s)}
 	var ok bool
 	if m.parsed, ok = p.parseAside(m.line); !ok || len(m.stamps) > maxStamps {
 		return nil
 	}
+	m.isGuessed = m.yearless > 0 || slices.ContainsFunc(m.items, func(it item) bool { return it.guess != stamp.Exact })
 	if !p.fitted && p.custom == nil { // a user's envelope may depend on any digit
 		m.mask = maskNumbers(s)
 		keepWhereFound(m.mask, s, bytesOf(m.items[0].ev.Writer))
