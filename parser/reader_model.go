@@ -279,8 +279,12 @@ func (m *model) findClock(p *reader) bool {
 func (m *model) vary(digit byte) []byte {
 	line := cloneWithSpareCapacity(m.line)
 	for i, bits := range m.mask {
-		if bits != sameByte {
-			line[i] = digit
+		if bits == sameByte {
+			continue
+		}
+		line[i] = digit
+		if (i == 0 || m.mask[i-1] == sameByte) && i+1 < len(line) && m.mask[i+1] != sameByte {
+			line[i] = '1' // JSON has no leading zeros
 		}
 	}
 	for i, at := range m.stamps {
