@@ -122,6 +122,9 @@ func (r *logReader) readStart(f *history.Fact) {
 	if r.started == f || r.started != nil && r.started.Pos == f.Pos {
 		return
 	}
+	if p := r.started; p != nil && p.At == f.At && p.Term == f.Term && p.Last == f.Last {
+		return // a collector wrote the line twice
+	}
 	hasGoneBack := r.started != nil && f.Last < r.started.Last || r.led != nil && f.Term < r.led.Term
 	if r.force != nil && r.started != nil && r.started.Seq > r.force.line.Seq && hasGoneBack {
 		r.Forced, r.force, r.led = false, nil, nil // it had forced a temporary copy, as k3s does at each start, or was restored since

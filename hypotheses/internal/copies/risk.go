@@ -107,12 +107,23 @@ func (s *Set) findForce() *Risk {
 		} else {
 			continue
 		}
+		if !s.hasRunForced(n) { // it may be a temporary copy, as k3s makes at each start
+			r.Violation, r.Certainty = "", raftdiag.Likely
+		}
 		r.Data = s.newData(raftdiag.DataForced, nil, fmt.Sprintf("Keep both sides. The old writes after entry %d are only on %s, and any writes since the forced start only on %s.", x.commit, name(ahead...), name(n)))
 		r.Then = []string{fmt.Sprintf("Do not delete the data of %s, even if %s for that. Take the flag that forces a new cluster off %s. Then choose the side to go on with, and write what it lacks again from a copy of the other.",
 			name(ahead...), verb(ahead, "its log asks", "their logs ask"), name(n))}
 		return r
 	}
 	return nil
+}
+
+// hasRunForced reports whether a forced node's log goes on for some time, or another node is told that it was removed.
+func (s *Set) hasRunForced(n *node) bool {
+	at := n.force.line.At
+	return n.member.LastLineAt()-at >= s.h.Timeouts(history.Missed) || slices.ContainsFunc(history.Between(s.h.Facts, at, history.Forever), func(f *history.Fact) bool {
+		return f.By != n.member && (f.Sign == raftdiag.SelfRemoved || f.Trouble == raftdiag.PeerRemoved)
+	})
 }
 
 // isLeftBehind reports whether the figures of o are of the cluster that a forced node has left.
