@@ -176,6 +176,8 @@ describe("site", { skip }, () => {
 
   test("the policy stops requests of the page, its frame and its worker", async () => {
     const request = url => fetch(url, { mode: "no-cors" }).then(() => "sent", () => "stopped");
+    // A worker that was cancelled takes a moment to end.
+    for (let tries = 0; tries < 300 && page.workers().length !== 1; tries++) await page.waitForTimeout(100);
     assert.equal(page.workers().length, 1);
     for (const place of [...page.frames(), ...page.workers()]) assert.equal(await place.evaluate(request, address + "site.css"), "stopped");
     assert.deepEqual(requests, []);
