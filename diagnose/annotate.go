@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -26,6 +27,9 @@ func (l *Logs) annotate(r *raftdiag.Report, quotes []*raftdiag.Quote, formats *p
 		quotes = append(quotes, &a.UnknownError.Last)
 	}
 	a.Bugs = l.findBugs(quotes, formats.Packs())
+	if len(a.Bugs) > 0 && a.Bugs[0].LosesData {
+		answer.PutCopyFirst(&a)
+	}
 	r.Answer = &a
 }
 

@@ -28,9 +28,6 @@ func (s *Source) describeUnknownError(e *raftdiag.ErrorLine) string {
 
 func describeBug(b raftdiag.KnownBug) string {
 	text := fmt.Sprintf("%s %s has a bug that prints the line at %s. %s", b.Product, b.Version, describePlace(b.Shown), b.Says)
-	if b.LosesData {
-		text += " Copy the data directories before you change anything."
-	}
 	return text + " It is fixed in " + b.Fixed + ": " + b.Source
 }
 

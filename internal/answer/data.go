@@ -18,6 +18,11 @@ func checkCopyFirst(a *raftdiag.Answer) {
 	if a.Data == nil || len(a.Data.Keep) > 0 || a.State != raftdiag.Down || !destroysData(a) {
 		return
 	}
+	PutCopyFirst(a)
+}
+
+// PutCopyFirst makes the copy the first step, unless a step has it already.
+func PutCopyFirst(a *raftdiag.Answer) {
 	if !slices.ContainsFunc(a.Steps, func(s raftdiag.AnswerStep) bool { return strings.HasPrefix(s.Says, CopyFirst) }) {
 		a.Steps = slices.Insert(slices.Clone(a.Steps), 0, raftdiag.AnswerStep{Says: CopyFirst, Run: []string{}})
 	}

@@ -6,6 +6,7 @@ shared:
     - {sign: noise}
   # The error says what kept the member from starting.
   failed-start: &failed-start
+    - {if: {error: '{}found data inconsistency with peers'}, raises: etcd/hashes-differ}
     - {if: {error: '{}has already been bootstrapped{}'}, what: bootstrapped before}
     - {if: {error: ['{}member count is unequal{}', '{}unmatched member while checking PeerURLs{}']}, what: initial cluster, trouble: unclear, raises: etcd/list-differs}
     - {if: {error: '{}to match --initial-cluster={}(failed to resolve {}'}, what: initial cluster, raises: etcd/own-name-unresolved}
