@@ -26,8 +26,11 @@ var erlangReasonHeads = []string{"exception exit: ", "exception error: ", "excep
 
 // isErlangDetail reports whether a record is a further line of an Erlang report.
 func isErlangDetail(rec *record) bool {
-	return rec.env == erlang && rec.level >= raftdiag.Warn && (rec.isIndented || hasErlangReasonHead(rec.msg))
+	return rec.env == erlang && rec.level >= raftdiag.Warn && (rec.isIndented || hasErlangReasonHead(rec.msg) || isErlangTerm(rec.msg))
 }
+
+// isErlangTerm reports whether a line is a tuple or a list of them, such as a stack, and no sentence.
+func isErlangTerm(msg []byte) bool { return ascii.HasPrefix(msg, "{") || ascii.HasPrefix(msg, "[{") }
 
 func hasErlangReasonHead(msg []byte) bool {
 	return slices.ContainsFunc(erlangReasonHeads, func(head string) bool { return ascii.HasPrefix(msg, head) })

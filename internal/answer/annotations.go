@@ -17,7 +17,7 @@ func isUnknownError(a *raftdiag.Answer, q raftdiag.Quote) bool {
 func (s *Source) describeUnknownError(e *raftdiag.ErrorLine) string {
 	text := "The error"
 	if e.Lines > 1 {
-		text = "The last of " + phrase.Count(e.Lines) + " errors"
+		text = "The last of " + phrase.Count(e.Lines) + " error lines"
 	}
 	text += " at " + describePlace(e.Last)
 	if at := phrase.ParseTime(&e.Last.Time); !at.IsZero() && s.to.Sub(at).Minutes() >= 1 {
