@@ -176,12 +176,12 @@ func hasOtherLeader(g *raftdiag.Group, nodes []string) bool {
 	return l != nil && l.To == nil && !slices.Contains(nodes, *l.Leader)
 }
 
-// isUnwieldy matches a probe that is a loop, or has words to be filled in.
-var isUnwieldy = regexp.MustCompile(`^for |URL|_IP\b|ACCOUNT`).MatchString
+// lacksValues matches a probe that has words to be filled in.
+var lacksValues = regexp.MustCompile(`URL|_IP\b|ACCOUNT`).MatchString
 
-// probeSteps are the command of a question, if it has one. The script of collect takes the place of an unwieldy one.
+// probeSteps are the command of a question, if it has one. The script of collect takes the place of one that lacks values.
 func probeSteps(q *raftdiag.Question) []raftdiag.AnswerStep {
-	if q == nil || q.Run == "" || q.Collect != "" && isUnwieldy(q.Run) {
+	if q == nil || q.Run == "" || q.Collect != "" && lacksValues(q.Run) {
 		return nil
 	}
 	key := "probe"

@@ -111,7 +111,7 @@ test("what prints no time has its proof and no diagram", { skip }, async () => {
   await page.locator("#proof li").first().waitFor();
   assert.equal(await page.locator("canvas").isVisible(), false);
   assert.match(await page.locator("#way h2").textContent(), /entry 52/);
-  assert.match(await page.locator("#do").textContent(), /^do firstAdd the logs that are missing .*raftdiag collect etcd/s);
+  assert.match(await page.locator("#do").textContent(), /^do firstRun this on /);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "sideways scroll");
   assert.deepEqual(wrong, []);
   await page.close();
