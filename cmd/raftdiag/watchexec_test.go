@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"os/exec"
 	"strings"
 	"testing"
 	"time"
@@ -9,10 +10,13 @@ import (
 
 // A program that hangs is killed, and the next alert still gets its run.
 func TestNotifierKills(t *testing.T) {
+	if _, err := exec.LookPath("sleep"); err != nil {
+		t.Skip(err)
+	}
 	var said strings.Builder
 	n, err := startNotifier("sleep", []string{"600"}, 10*time.Millisecond, &said)
 	if err != nil {
-		t.Skip(err)
+		t.Fatal(err)
 	}
 	n.send(nil)
 	n.send(nil)
