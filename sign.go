@@ -28,7 +28,7 @@ type Symptom struct {
 	Members []Member
 	What    string // the link, file or step of which the line speaks, as it names it
 	// Condition is the condition that the line raises, or the signal that it shows, where
-	// its sign does not say enough. docs/CONDITIONS.md lists them.
+	// its sign does not say enough. docs/FORMATS.md lists them.
 	Condition string
 	// Election and Heartbeat are settings of the node that wrote the line, where
 	// it prints them, as etcd does at its start: for how long it waits for a

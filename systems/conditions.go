@@ -15,7 +15,7 @@ import (
 )
 
 // ConditionsFile holds a pack's conditions by name. Those of CommonPack hold for any
-// system; another pack's are called PACK/NAME. docs/CONDITIONS.md is the reference.
+// system; another pack's are called PACK/NAME. docs/FORMATS.md is the reference.
 const ConditionsFile = "conditions.yaml"
 
 // Layers are the layers of conditions. A condition explains those in later layers.

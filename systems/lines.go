@@ -80,7 +80,7 @@ type Effect struct {
 	Way     string        `yaml:"way" doc:"The direction of a link: in or out."`
 	Role    string        `yaml:"role" doc:"The role that the node has."`
 	What    string        `yaml:"what" doc:"What the line is about, in a word or two."`
-	Raises  string        `yaml:"raises" doc:"The condition that the line raises in place of its sign's, or the signal that it shows: see docs/CONDITIONS.md."`
+	Raises  string        `yaml:"raises" doc:"The condition that the line raises in place of its sign's, or the signal that it shows: see docs/FORMATS.md."`
 	Set     Pairs[string] `yaml:"set" doc:"Values for holes that the line does not print."`
 	Quote   bool          `yaml:"quote" doc:"The message itself is the text of the event."`
 	Hook    string        `yaml:"hook" doc:"A built-in function that finishes the event."`

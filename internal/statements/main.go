@@ -3,7 +3,7 @@
 //
 //	go run ./internal/statements etcd DIR        the statements without a rule; DIR is a checkout
 //	go run ./internal/statements -json etcd DIR  all statements, with a sample line for each
-//	go run ./internal/statements -table DIR      the table of docs/COVERAGE.md; DIR/NAME are checkouts
+//	go run ./internal/statements -table DIR      the table of docs/ACCURACY.md; DIR/NAME are checkouts
 //
 // The files in sources/ say which version and which files are searched, and how the system
 // prints a line.

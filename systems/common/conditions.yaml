@@ -1,4 +1,4 @@
-# What can be wrong with a Raft node, in any system. docs/CONDITIONS.md explains the keys.
+# What can be wrong with a Raft node, in any system. docs/FORMATS.md explains the keys.
 # Times are multiples of the election timeout.
 
 # Storage.

@@ -1,5 +1,5 @@
 # The classes of errors, for all systems: the words that identify each, and what it means.
-# docs/CONDITIONS.md explains the keys and how words match. Run go generate ./systems after a change.
+# docs/FORMATS.md explains the keys and how words match. Run go generate ./systems after a change.
 
 # Of the classes whose words a text has, the first one wins.
 classes:

@@ -9,5 +9,5 @@
 //	prefer.go       when a pattern across logs names the cause instead
 //	result.go       the result, which claims all that
 //
-// docs/CONDITIONS.md is the reference of these tables.
+// docs/FORMATS.md is the reference of these tables.
 package conditions

@@ -1,6 +1,6 @@
 # Which conditions a line raises, and what it shows to be well again. The first row that
 # fits a line decides. A rule that names a condition needs no row here.
-# docs/CONDITIONS.md explains the keys.
+# docs/FORMATS.md explains the keys.
 
 # The process.
 - {sign: died, when: lacks-entries, raises: [log-lost, exited]}
