@@ -38,7 +38,8 @@ var imports = map[string][]string{
 	"raftdiagtest": {".", "diagnose", "report", "internal/gotest", "internal/shell"},
 	"cluster":      {".", "raftlog"},
 	"fixtures":     {"."},
-	"examples":     {".", "raftlog"},
+	"examples":     {".", "raftlog", "rafttrace", "rafttrace/etcdtrace", "rafttrace/hashicorptrace"},
+	"rafttrace":    nil, // a module without dependencies
 	"fetch":        nil, // a module of its own, which go install takes without the others
 	"scale":        {".", "parser", "steps", "diagnose", "report", "picture", "fetch"},
 }

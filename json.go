@@ -254,6 +254,9 @@ func readConfig(e *Event, raw json.RawMessage) error {
 			if err := readID(id, &n); err != nil {
 				return err
 			}
+			if n == 0 { // a list of members has no place for "none"
+				n = NodeZero
+			}
 			*to = append(*to, n)
 		}
 	}

@@ -7,6 +7,7 @@ require (
 	github.com/hashicorp/raft-boltdb/v2 v2.3.1
 	github.com/klauspost/compress v1.20.4
 	github.com/raftdiag/raftdiag v1.0.0
+	github.com/raftdiag/raftdiag/rafttrace v1.0.0
 	go.etcd.io/raft/v3 v3.6.0
 )
 
@@ -45,4 +46,7 @@ require (
 	google.golang.org/protobuf v1.36.12 // indirect
 )
 
-replace github.com/raftdiag/raftdiag => ../
+replace (
+	github.com/raftdiag/raftdiag => ../
+	github.com/raftdiag/raftdiag/rafttrace => ../rafttrace
+)

@@ -404,7 +404,7 @@ func plainConfig(b []byte, i int) (*raftdiag.Config, int) {
 				quoted = 1
 			}
 			n, next := digits(b, i+quoted)
-			if next < 0 || next+quoted >= len(b) || quoted == 1 && b[next] != '"' {
+			if next < 0 || n == 0 || next+quoted >= len(b) || quoted == 1 && b[next] != '"' {
 				return nil, -1
 			}
 			if *list == nil {

@@ -2,10 +2,10 @@ package main
 
 import "github.com/raftdiag/raftdiag"
 
-// ownInHandler runs a statement between the arrival of a request m and its handling.
+// ownInHandler runs a statement between the arrival of a request and its handling. m is its header if it is an append, else zero.
 func ownInHandler(statement string) []edit {
-	const received = `r.events.Message("received", m, nil)`
-	return replace("rpc.go", received, received+"\n"+statement)
+	const received = "r.trace.Received(int(from), args.header())"
+	return replace("rpc.go", received, received+"\nm, _ := args.header().(rafttrace.AppendEntries)\n"+statement)
 }
 
 var ownBugs = []run{
@@ -48,7 +48,7 @@ var ownBugs = []run{
 		edits: ownInHandler("if m.Entries > 0 { r.mu.Lock(); r.resetElectionTimer(); r.mu.Unlock(); select {} }"),
 		shows: stuckAtBoot, truth: down("no-response", "followers")},
 	{name: "own-handler-blocks-late", why: "After index 12 the handler blocks on requests that have entries.", scenario: long,
-		edits: ownInHandler("if m.Entries > 0 && m.Index >= 12 { r.mu.Lock(); r.resetElectionTimer(); r.mu.Unlock(); select {} }"),
+		edits: ownInHandler("if m.Entries > 0 && m.PrevLogIndex >= 12 { r.mu.Lock(); r.resetElectionTimer(); r.mu.Unlock(); select {} }"),
 		shows: stuckLater, truth: down("no-response", "followers")},
 	{name: "own-deadlock-on-one", why: "Node 3 takes its lock a second time in AppendEntries.",
 		edits: before("replication.go", "r.resetElectionTimer()", "if r.id == 3 { r.mu.Lock() }"),
@@ -59,10 +59,10 @@ var ownBugs = []run{
 		edits: replace("replication.go", `"Raft.AppendEntries"`, `"Raft.AppendEntry"`),
 		shows: []check{manyElections, neverWrites}, truth: down("no-delivery", "all")},
 	{name: "own-append-lost-late", why: "After index 12 the transport silently discards AppendEntries.", scenario: long,
-		edits: before("rpc.go", "var reply Reply", `if m.Type == "MsgApp" && m.Index >= 12 { return }`),
+		edits: before("rpc.go", "var reply Reply", "if a, ok := args.(AppendArgs); ok && a.PrevIndex >= 12 { return }"),
 		shows: []check{stopsWriting}, truth: down("no-delivery", "all")},
 	{name: "own-reply-lost", why: "The transport silently discards the responses to AppendEntries.",
-		edits: before("rpc.go", `r.events.Message("received", m.Response(`, `if m.Type == "MsgApp" { return }`),
+		edits: before("rpc.go", "r.trace.Received(int(to),", "if _, ok := args.(AppendArgs); ok { return }"),
 		shows: stuckAtBoot, truth: down("no-delivery", "all")},
 
 	// H4.

@@ -19,7 +19,7 @@ func (r *Raft) applyLoop() {
 			must(r.store.Apply(e.Command))
 		}
 		r.applied = e.Index
-		r.events.Fact("applied", r.Term, e.Index, nil) // raftdiag
+		r.trace.Applied(int(e.Index)) // raftdiag
 		if done := r.waiters[e.Index]; done != nil {
 			done <- e
 			delete(r.waiters, e.Index)
@@ -57,17 +57,15 @@ func (r *Raft) changeMembers(ctx context.Context, change func(map[uint64]string)
 func (r *Raft) propose(ctx context.Context, build func() (Entry, error)) error {
 	r.mu.Lock()
 	term, index, done := r.Term, r.last().Index+1, make(chan Entry, 1)
-	r.events.Fact("proposing", term, 0, nil) // raftdiag
 	e, err := Entry{}, kv.ErrNotLeader
 	if r.leading {
 		e, err = build()
 	}
+	r.trace.Proposed(int(index), int(term), err) // raftdiag
 	if err != nil {
-		r.events.Fact("proposal_dropped", term, 0, err) // raftdiag
 		r.mu.Unlock()
 		return err
 	}
-	r.events.Fact("proposed", term, index, nil) // raftdiag
 	r.waiters[index] = done
 	r.appendEntry(e)
 	r.mu.Unlock()
@@ -79,7 +77,7 @@ func (r *Raft) propose(ctx context.Context, build func() (Entry, error)) error {
 		}
 		return nil
 	case <-ctx.Done():
-		r.events.Fact("proposal_timeout", term, index, ctx.Err()) // raftdiag
+		r.trace.Proposed(int(index), int(term), ctx.Err()) // raftdiag
 		return ctx.Err()
 	}
 }

@@ -1,12 +1,6 @@
 package main
 
-import "github.com/raftdiag/raftdiag/examples/internal/events"
-
 type VoteArgs struct{ From, Term, LastIndex, LastTerm uint64 }
-
-func (a VoteArgs) header(to uint64) events.Message { // raftdiag
-	return events.Message{Type: "MsgVote", From: a.From, To: to, Term: a.Term, Index: a.LastIndex}
-}
 
 func (r *Raft) campaign() {
 	r.Term, r.VotedFor = r.Term+1, r.id

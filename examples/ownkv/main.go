@@ -1,5 +1,5 @@
 // Ownkv is a key-value server with its own Raft, after the paper: elections, replication, snapshots and single-server membership changes.
-// The lines marked "raftdiag" are its instrumentation.
+// Its instrumentation is trace.go and the lines marked "raftdiag".
 package main
 
 import (
@@ -7,13 +7,13 @@ import (
 	"path/filepath"
 	"sync"
 
-	"github.com/raftdiag/raftdiag/examples/internal/events"
 	"github.com/raftdiag/raftdiag/examples/internal/kv"
+	"github.com/raftdiag/raftdiag/rafttrace"
 )
 
 func main() {
 	cfg := kv.ParseFlags()
-	r := &Raft{id: cfg.ID, path: filepath.Join(cfg.Dir, "raft.json"), snapshotEvery: cfg.SnapshotEvery, events: events.Log(cfg.ID)}
+	r := &Raft{id: cfg.ID, path: filepath.Join(cfg.Dir, "raft.json"), snapshotEvery: cfg.SnapshotEvery}
 	r.committed, r.waiters = sync.NewCond(&r.mu), map[uint64]chan Entry{}
 
 	restarted, err := kv.LoadFile(r.path, &r.durable)
@@ -26,7 +26,7 @@ func main() {
 	}
 	r.store.Restore(r.Snapshot)
 	r.commit, r.applied = r.Log[0].Index, r.Log[0].Index
-	r.events.Fact("boot", r.Term, 0, nil) // raftdiag
+	r.trace = rafttrace.Start(rafttrace.Config{ID: int(r.id), State: r.state()}) // raftdiag
 	r.updateMembers()
 	r.resetElectionTimer()
 
@@ -36,7 +36,7 @@ func main() {
 	kv.Serve(cfg.HTTP, r, &r.store)
 
 	r.mu.Lock()
-	r.events.Fact("stop", r.Term, 0, nil) // raftdiag
+	r.trace.Stop() // raftdiag
 }
 
 func must(err error) {

@@ -3,12 +3,11 @@ package main
 import (
 	"maps"
 	"math/rand/v2"
-	"slices"
 	"sync"
 	"time"
 
-	"github.com/raftdiag/raftdiag/examples/internal/events"
 	"github.com/raftdiag/raftdiag/examples/internal/kv"
+	"github.com/raftdiag/raftdiag/rafttrace"
 )
 
 const (
@@ -35,7 +34,7 @@ type Raft struct {
 	id            uint64
 	path          string
 	snapshotEvery uint64
-	events        events.Log
+	trace         *rafttrace.Node
 	store         kv.Store
 
 	mu sync.Mutex
@@ -52,7 +51,11 @@ type Raft struct {
 func (r *Raft) entry(index uint64) Entry { return r.Log[index-r.Log[0].Index] }
 func (r *Raft) last() Entry              { return r.Log[len(r.Log)-1] }
 func (r *Raft) quorum() int              { return len(r.members)/2 + 1 }
-func (r *Raft) persist()                 { must(kv.SaveFile(r.path, r.durable)) }
+
+func (r *Raft) persist() {
+	must(kv.SaveFile(r.path, r.durable))
+	r.trace.Persisted(r.state()) // raftdiag
+}
 
 // membersAt returns the configuration in force at index.
 func (r *Raft) membersAt(index uint64) map[uint64]string {
@@ -65,14 +68,13 @@ func (r *Raft) membersAt(index uint64) map[uint64]string {
 func (r *Raft) updateMembers() {
 	if members := r.membersAt(r.last().Index); !maps.Equal(members, r.members) {
 		r.members = members
-		r.events.Config(r.Term, slices.Sorted(maps.Keys(members))) // raftdiag
+		r.trace.Reconfigured(r.voters()) // raftdiag
 	}
 }
 
 // saveLog follows every change to the end of the log.
 func (r *Raft) saveLog() {
 	r.persist()
-	r.events.Fact("appended", r.last().Term, r.last().Index, nil) // raftdiag
 	r.updateMembers()
 }
 

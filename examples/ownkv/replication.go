@@ -1,18 +1,10 @@
 package main
 
-import (
-	"slices"
-
-	"github.com/raftdiag/raftdiag/examples/internal/events"
-)
+import "slices"
 
 type AppendArgs struct {
 	From, Term, PrevIndex, PrevTerm, Commit uint64
 	Entries                                 []Entry
-}
-
-func (a AppendArgs) header(to uint64) events.Message { // raftdiag
-	return events.Message{Type: "MsgApp", From: a.From, To: to, Term: a.Term, Index: a.PrevIndex, Entries: len(a.Entries), Commit: &a.Commit}
 }
 
 // appendEntry adds e to the leader's log.
@@ -78,7 +70,7 @@ func (r *Raft) advanceCommit() {
 func (r *Raft) commitTo(index uint64) {
 	for r.commit < index {
 		r.commit++
-		r.events.Fact("entry", r.entry(r.commit).Term, r.commit, nil) // raftdiag
+		r.trace.Committed(int(r.commit), int(r.entry(r.commit).Term)) // raftdiag
 	}
 	r.committed.Signal()
 }

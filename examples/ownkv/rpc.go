@@ -5,15 +5,20 @@ import (
 	"net/rpc"
 	"time"
 
-	"github.com/raftdiag/raftdiag/examples/internal/events"
+	"github.com/raftdiag/raftdiag/rafttrace"
 )
 
 const rpcTimeout = time.Second
 
 // A request is the arguments of one of the three RPCs.
 type request interface {
-	header(to uint64) events.Message
+	origin() (from, term uint64)
+	header() rafttrace.Request // raftdiag
 }
+
+func (a VoteArgs) origin() (from, term uint64)     { return a.From, a.Term }
+func (a AppendArgs) origin() (from, term uint64)   { return a.From, a.Term }
+func (a SnapshotArgs) origin() (from, term uint64) { return a.From, a.Term }
 
 // Reply is the response to all three RPCs.
 type Reply struct {
@@ -36,18 +41,18 @@ func serveRPC(addr string, r *Raft) error {
 
 // call sends a request in the background. onReply runs with mu held, unless the request fails or its term is over.
 func (r *Raft) call(to uint64, method string, args request, onReply func(Reply)) {
-	m, addr := args.header(to), r.members[to]
-	r.events.Message("sent", m, nil) // raftdiag
+	term, addr := r.Term, r.members[to]
+	r.trace.Sent(int(to), args.header()) // raftdiag
 	go func() {
 		var reply Reply
 		if err := roundTrip(addr, method, args, &reply); err != nil {
-			r.events.Message("send_failed", m, err) // raftdiag
+			r.trace.SendFailed(int(to), args.header(), err) // raftdiag
 			return
 		}
-		r.events.Message("received", m.Response(reply.Term, reply.OK), nil) // raftdiag
+		r.trace.Received(int(to), args.header().Reply(int(reply.Term), reply.OK)) // raftdiag
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		if r.observe(reply.Term); r.Term == m.Term {
+		if r.observe(reply.Term); r.Term == term {
 			onReply(reply)
 		}
 	}()
@@ -68,13 +73,13 @@ func roundTrip(addr, method string, args request, reply *Reply) error {
 
 // handle takes mu, and rejects a request of an old term or lets accept decide.
 func (r *Raft) handle(args request, reply *Reply, accept func() bool) error {
-	m := args.header(r.id)
-	r.events.Message("received", m, nil) // raftdiag
+	from, term := args.origin()
+	r.trace.Received(int(from), args.header()) // raftdiag
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.observe(m.Term)
-	reply.OK = m.Term == r.Term && accept()
+	r.observe(term)
+	reply.OK = term == r.Term && accept()
 	reply.Term, reply.LastIndex = r.Term, r.last().Index
-	r.events.Message("sent", m.Response(reply.Term, reply.OK), nil) // raftdiag
+	r.trace.Sent(int(from), args.header().Reply(int(reply.Term), reply.OK)) // raftdiag
 	return nil
 }

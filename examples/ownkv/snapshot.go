@@ -1,15 +1,9 @@
 package main
 
-import "github.com/raftdiag/raftdiag/examples/internal/events"
-
 type SnapshotArgs struct {
 	From, Term uint64
 	Last       Entry // the index, term and members of the snapshot
 	Values     map[string]string
-}
-
-func (a SnapshotArgs) header(to uint64) events.Message { // raftdiag
-	return events.Message{Type: "MsgSnap", From: a.From, To: to, Term: a.Term, Index: a.Last.Index}
 }
 
 // maybeSnapshot replaces the applied entries with a copy of the store.
@@ -43,7 +37,7 @@ func (r *Raft) InstallSnapshot(args SnapshotArgs, reply *Reply) error {
 		r.saveLog()
 		r.store.Restore(args.Values)
 		r.commit, r.applied = index, index
-		r.events.Fact("applied", r.Term, index, nil) // raftdiag
+		r.trace.Applied(int(index)) // raftdiag
 		return true
 	})
 }

@@ -1,0 +1,3 @@
+module github.com/raftdiag/raftdiag/rafttrace
+
+go 1.22

@@ -1,0 +1,55 @@
+package sink
+
+// A Message is the header of a Raft message, in the terms of etcd's raft.
+type Message struct {
+	Type     string // MsgApp, MsgAppResp, MsgVote and so on
+	From, To uint64
+	Term     uint64
+	Index    uint64 // MsgApp: the previous index; MsgAppResp: the match, or the rejected previous index; MsgVote, MsgSnap: the last index
+	LogTerm  uint64 // of the entry at Index
+	Entries  uint64
+	Commit   uint64
+	NoCommit bool // this MsgApp has no commit index
+	Reject   bool
+}
+
+// Message adds an event with the fields that are meaningful for the type of m.
+func (b *Batch) Message(kind string, m Message) *Batch {
+	b.Event(kind).Word("type", m.Type).ID("from", m.From).ID("to", m.To).Num("term", m.Term)
+	switch m.Type {
+	case "MsgApp":
+		b.Num("log_term", m.LogTerm).Num("index", m.Index).Num("entries", m.Entries)
+		if !m.NoCommit {
+			b.Num("commit", m.Commit)
+		}
+	case "MsgAppResp":
+		b.Num("index", m.Index).Flag("reject", m.Reject)
+	case "MsgVote", "MsgPreVote":
+		b.Num("log_term", m.LogTerm).Num("index", m.Index)
+	case "MsgVoteResp", "MsgPreVoteResp":
+		b.Flag("reject", m.Reject)
+	case "MsgSnap":
+		b.Num("snapshot", m.Index)
+	case "MsgHeartbeat":
+		b.Num("commit", m.Commit)
+	case "MsgProp":
+		b.Num("entries", m.Entries)
+	}
+	return b
+}
+
+// Response returns the response to the request m. A snapshot is acknowledged like an append.
+func (m Message) Response(term uint64, accepted bool) Message {
+	r := Message{From: m.To, To: m.From, Term: term, Reject: !accepted}
+	switch m.Type {
+	case "MsgVote":
+		r.Type = "MsgVoteResp"
+	case "MsgPreVote":
+		r.Type = "MsgPreVoteResp"
+	default:
+		if r.Type, r.Index = "MsgAppResp", m.Index; accepted {
+			r.Index += m.Entries
+		}
+	}
+	return r
+}
