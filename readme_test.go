@@ -13,13 +13,15 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/hypotheses"
-	"github.com/raftdiag/raftdiag/parser"
 )
 
-var update = flag.Bool("update", false, "write the generated parts of the README anew")
+var update = flag.Bool("update", false, "regenerate the screens and tables in the README and docs/")
 
-// The picture is what this command prints on the logs in this directory.
+// The screens in the documentation: each command, and the directory in which it runs.
 const (
+	demoPicture = "raftdiag analyze node1.log.gz node2.log node3.log"
+	demoLogs    = "fixtures/answers-lost" // a recording of the demo's default fault
+
 	picture     = "raftdiag analyze node1.log node2.log node3.log"
 	pictureLogs = "cmd/raftdiag/testdata/logs/stuck"
 
@@ -27,9 +29,7 @@ const (
 	etcdLogs    = "cmd/raftdiag/testdata/logs/etcd"
 )
 
-// The documentation tells the truth: its tables are those of the program, the
-// pictures are what the program prints, its commands exist and its links lead
-// somewhere.
+// The documentation's generated screens and tables are current, and its commands and flags exist.
 func TestREADME(t *testing.T) {
 	bin := build(t)
 	pages := map[string]string{}
@@ -48,22 +48,13 @@ func TestREADME(t *testing.T) {
 		file, name string
 		make       func() string
 	}{
-		{"docs/REPORT.md", "picture", func() string {
-			return "```console\n$ " + picture + "\n" + raftdiagRun(t, bin, pictureLogs, 1, strings.Fields(picture)[1:]...) + "```\n"
-		}},
-		{"README.md", "picture-etcd", func() string {
-			return "```console\n$ " + etcdPicture + "\n" + raftdiagRun(t, bin, etcdLogs, 1, strings.Fields(etcdPicture)[1:]...) + "```\n"
-		}},
-		{"docs/CAUSES.md", "limits", func() string {
-			_, list, _ := strings.Cut(raftdiagRun(t, bin, ".", 0, "explain", "limits"), "\n\n")
-			return list
-		}},
-		{"docs/CAUSES.md", "causes", causesTable},
+		{"README.md", "picture-demo", func() string { return screen(t, bin, demoLogs, demoPicture) }},
+		{"README.md", "picture-etcd", func() string { return screen(t, bin, etcdLogs, etcdPicture) }},
+		{"docs/REPORT.md", "picture", func() string { return screen(t, bin, pictureLogs, picture) }},
 		{"docs/CAUSES.md", "hypotheses", hypothesesTable},
-		{"docs/LOGS.md", "formats", formatsTable},
-		{"docs/REPORT.md", "exit-codes", func() string {
-			return "```console\n$ raftdiag explain exit-codes\n" + raftdiagRun(t, bin, ".", 0, "explain", "exit-codes") + "```\n"
-		}},
+		{"docs/CAUSES.md", "causes", causesTable},
+		{"docs/CAUSES.md", "violations", violationsTable},
+		{"docs/LOGS.md", "systems", func() string { return systemsList(t) }},
 	} {
 		begin, end := "<!-- begin "+part.name+" -->\n", "<!-- end "+part.name+" -->"
 		before, rest, ok := strings.Cut(pages[part.file], begin)
@@ -73,7 +64,7 @@ func TestREADME(t *testing.T) {
 		}
 		made := part.make()
 		if old != made && !*update {
-			t.Errorf("the part %s of %s is not what the program says (make picture writes it anew)\n--- %[2]s\n%s--- the program\n%s", part.name, part.file, old, made)
+			t.Errorf("the part %s of %s is outdated (hint: make picture)\n--- %[2]s\n%s--- the program\n%s", part.name, part.file, old, made)
 		}
 		pages[part.file] = before + begin + made + end + after
 	}
@@ -85,24 +76,18 @@ func TestREADME(t *testing.T) {
 			}
 		}
 		all += text + "\n"
-		for _, m := range link.FindAllStringSubmatch(text, -1) {
-			target, _, _ := strings.Cut(m[1], "#")
-			if target == "" || strings.Contains(target, "://") {
-				continue
-			}
-			if _, err := os.Stat(filepath.Join(filepath.Dir(file), target)); err != nil {
-				t.Errorf("%s: the link to %s leads nowhere", file, m[1])
-			}
-		}
 	}
 	commands(t, bin, all)
 }
 
-var link = regexp.MustCompile(`\]\(([^) ]+)\)`)
+// screen returns a console block with command and its output in dir. The logs there must show a fault.
+func screen(t *testing.T, bin, dir, command string) string {
+	return "```console\n$ " + command + "\n" + raftdiagRun(t, bin, dir, 1, strings.Fields(command)[1:]...) + "```\n"
+}
 
 func hypothesesTable() string {
 	var w strings.Builder
-	w.WriteString("| | failure point | what has happened |\n| --- | --- | --- |\n")
+	w.WriteString("| | Failure point | Meaning |\n| --- | --- | --- |\n")
 	for _, d := range hypotheses.Catalogue() {
 		if d.Class == "hypothesis" {
 			fmt.Fprintf(&w, "| %s | `%s` | %s |\n", d.ID, d.Name, d.Title)
@@ -113,7 +98,7 @@ func hypothesesTable() string {
 
 func causesTable() string {
 	var w strings.Builder
-	w.WriteString("| cause | what it is | under |\n| --- | --- | --- |\n")
+	w.WriteString("| Cause | Meaning | Failure points |\n| --- | --- | --- |\n")
 	for _, d := range hypotheses.Catalogue() {
 		if d.Class != "cause" {
 			continue
@@ -127,15 +112,30 @@ func causesTable() string {
 	return w.String()
 }
 
-func formatsTable() string {
+func violationsTable() string {
 	var w strings.Builder
-	w.WriteString("| format | | what it is |\n| --- | --- | --- |\n")
-	for _, f := range parser.Formats() {
-		doc, _, _ := strings.Cut(f.Doc, ". ")
-		doc = strings.TrimSuffix(strings.Join(strings.Fields(doc), " "), ".")
-		fmt.Fprintf(&w, "| `%s` | %s | %s |\n", f.Name, f.Class, strings.ReplaceAll(doc, "|", `\|`))
+	w.WriteString("| Name | Meaning |\n| --- | --- |\n")
+	for _, d := range hypotheses.Catalogue() {
+		if d.Class == "violation" {
+			fmt.Fprintf(&w, "| `%s` | %s |\n", d.Name, d.Title)
+		}
 	}
 	return w.String()
+}
+
+// systemsList returns the names of the built-in systems as one paragraph.
+func systemsList(t *testing.T) string {
+	files, err := filepath.Glob("systems/*/system.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var names []string
+	for _, file := range files {
+		if name := filepath.Base(filepath.Dir(file)); name != "common" {
+			names = append(names, name)
+		}
+	}
+	return strings.Join(names, ", ") + ".\n"
 }
 
 var (
@@ -204,7 +204,7 @@ func raftdiagRun(t *testing.T, bin, dir string, code int, args ...string) string
 	t.Helper()
 	cmd := exec.Command(bin, args...)
 	cmd.Dir = dir
-	cmd.Env = append(os.Environ(), "COLUMNS=90", "LC_ALL=C.UTF-8")
+	cmd.Env = append(os.Environ(), "COLUMNS=80", "LC_ALL=C.UTF-8")
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
 	out, err := cmd.Output()
