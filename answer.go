@@ -83,6 +83,23 @@ type AnswerStep struct {
 	On       *string  `json:"on"`       // where to run them: a node, or words such as "every member"
 	When     *string  `json:"when"`     // the condition under which to take it; nil for always
 	Destroys bool     `json:"destroys"` // it moves or deletes data, or is part of a repair that does
+
+	// Heading is set on the step that introduces a procedure. Says has the same facts as sentences.
+	Heading *Heading `json:"heading,omitempty"`
+	// IsPart says that the step belongs to the procedure of the last heading before it.
+	IsPart   bool `json:"in_procedure,omitempty"`
+	ReadOnly bool `json:"read_only,omitempty"` // its commands are known to change nothing
+}
+
+// A Heading says what a procedure does, and what it risks.
+type Heading struct {
+	Title    string `json:"title"`              // an imperative sentence, without its condition
+	Destroys string `json:"destroys,omitempty"` // what is lost if all goes well
+	NotWhen  string `json:"not_when,omitempty"` // when not to do it
+	Keep     string `json:"keep,omitempty"`     // whose data must stay
+	Versions string `json:"versions,omitempty"` // of the system, where it matters
+	Origin   string `json:"origin,omitempty"`   // whether it was tested, and on what
+	Source   string `json:"source,omitempty"`   // address of the page that describes it
 }
 
 // A KnownBug is a documented defect of the version that a log prints, of which the log has a line.

@@ -253,6 +253,23 @@ type Place struct {
 	Summary  string   `json:"summary"`
 	Passed   []string `json:"passed"` // gates passed, in order
 	Evidence []Quote  `json:"evidence"`
+
+	// Traffic is nil for the leader, without the leader's log, and in reports of older releases.
+	Traffic *Traffic `json:"traffic,omitempty"`
+}
+
+// Traffic counts the messages between the leader and one follower while an entry waited.
+// A count is nil if the log that would show it is missing, or does not log that message type.
+type Traffic struct {
+	AppendsSent        *int    `json:"appends_sent"` // MsgApp, with those that were held
+	AppendsHeld        int     `json:"appends_held"` // created, but never passed to the transport
+	AppendsReceived    *int    `json:"appends_received"`
+	ResponsesSent      *int    `json:"responses_sent"` // MsgAppResp, with those that were held
+	ResponsesHeld      int     `json:"responses_held"`
+	ResponsesReceived  *int    `json:"responses_received"`
+	Rejections         int     `json:"rejections"`          // among the responses received
+	HeartbeatResponses int     `json:"heartbeat_responses"` // received by the leader
+	Match              *uint64 `json:"match"`               // the follower's match index on the leader, at the end
 }
 
 // Where is a line without its text.

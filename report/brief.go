@@ -11,6 +11,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/logtext"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
@@ -216,7 +217,7 @@ func (p *page) command(run string) {
 // proofRow writes where a line stands, what it shows, and its telling part.
 func (p *page) proofRow(label string, q *raftdiag.Quote, isWhole bool) {
 	width := p.measure - labelWidth - 2
-	text := p.show(essence(q.Text))
+	text := p.show(logtext.Essence(q.Text))
 	position := at(q.Source, q.Line)
 	if q.Says != "" && !strings.Contains(text, q.Says) && lipgloss.Width(q.Says) <= width {
 		p.labelled(label, 2, position, after(2, say(normal, q.Says)))
@@ -227,9 +228,9 @@ func (p *page) proofRow(label string, q *raftdiag.Quote, isWhole bool) {
 	if isWhole {
 		most = 8
 	}
-	lines := p.lay(width, []span{say(normal, shorten(text, most*width, p.ellipsis()))})
+	lines := p.lay(width, []span{say(normal, logtext.Shorten(text, most*width, p.ellipsis()))})
 	for room := most*width - 4; len(lines) > most && room > 8; room -= 4 { // words end before the edge
-		lines = p.lay(width, []span{say(normal, shorten(text, room, p.ellipsis()))})
+		lines = p.lay(width, []span{say(normal, logtext.Shorten(text, room, p.ellipsis()))})
 	}
 	for _, l := range lines {
 		words := make([]string, len(l))

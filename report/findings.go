@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/logtext"
 )
 
 // A Locator knows which inputs are files of the repository that CI has checked out.
@@ -20,7 +21,7 @@ func (h head) plainLines() []string {
 	lines := []string{answer.Word(h.answer) + ": " + capped(h.answer.Headline)}
 	for _, row := range h.rows() {
 		if q := row.Quote; q != nil {
-			row.Text = fmt.Sprintf("%s:%d: %s", q.Source, q.Line, shorten(essence(q.Text), 200, "…"))
+			row.Text = fmt.Sprintf("%s:%d: %s", q.Source, q.Line, logtext.Shorten(logtext.Essence(q.Text), 200, "…"))
 		}
 		lines = append(lines, row.Label+": "+capped(row.Text))
 		for _, run := range row.Run {

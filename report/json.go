@@ -12,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/logtext"
 )
 
 // JSON writes the report as docs/report.schema.json describes it. Lists are
@@ -208,7 +209,7 @@ func hollow(v reflect.Value) bool {
 // runner finds no command: what could be one is written as an escape, and reads
 // back as it was.
 func Harmless(json []byte) []byte {
-	if !bytes.Contains(json, []byte("##")) && !bytes.ContainsFunc(json, func(r rune) bool { return r != '\n' && hidden(r) }) {
+	if !bytes.Contains(json, []byte("##")) && !bytes.ContainsFunc(json, func(r rune) bool { return r != '\n' && logtext.IsHidden(r) }) {
 		return json
 	}
 	out := make([]byte, 0, len(json)+16)
@@ -248,7 +249,7 @@ func harmless(out, b []byte) []byte {
 		}
 		r, n := utf8.DecodeRune(b[i:])
 		switch {
-		case !hidden(r):
+		case !logtext.IsHidden(r):
 			out = append(out, b[i:i+n]...)
 		case r > 0xFFFF:
 			r -= 0x10000

@@ -11,6 +11,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/logtext"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
@@ -247,7 +248,7 @@ func flat(text string) string {
 		}
 		b.WriteRune(r)
 	}
-	return defuse(b.String())
+	return logtext.Defuse(b.String())
 }
 
 type xmlWriter struct {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/logtext"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
@@ -97,7 +98,7 @@ func (d *document) last(text string) {
 		d.b.WriteByte('\n')
 	}
 	for _, line := range strings.Split(strings.ReplaceAll(text, bar, "|"), "\n") {
-		d.b.WriteString(defuse(line))
+		d.b.WriteString(logtext.Defuse(line))
 		d.b.WriteByte('\n')
 	}
 }
@@ -218,7 +219,7 @@ func fence(list []raftdiag.Quote, limit, columns int) string {
 		}
 		if text := strings.TrimSpace(capped(q.Text)); text != "" {
 			if columns > 0 && len(text) > columns {
-				text = cut(brief(text, columns), columns, "…")
+				text = cut(logtext.Abridge(text, columns), columns, "…")
 			}
 			line += "\n    " + text
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/muesli/termenv"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/logtext"
 )
 
 // Options are how text is drawn.
@@ -214,7 +215,7 @@ func (p *page) emit(runs []span) {
 	for _, r := range runs {
 		bare.WriteString(r.text)
 	}
-	command := defuse(bare.String()) != bare.String()
+	command := logtext.Defuse(bare.String()) != bare.String()
 	for _, r := range runs {
 		if k := strings.IndexByte(r.text, ':'); command && k >= 0 {
 			r.text = r.text[:k+1] + " " + r.text[k+1:]

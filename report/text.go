@@ -10,6 +10,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/logtext"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
@@ -483,7 +484,7 @@ func (p *page) quoted(text string) {
 	width := p.width - lipgloss.Width(gutter)
 	if whole := text; len(whole) > width {
 		for room := most * width; room > width/2; room -= max(width/8, 1) { // words end before the edge
-			if text = brief(whole, room); len(text) > 4*most*width || len(p.lay(width, []span{say(normal, text)})) <= most {
+			if text = logtext.Abridge(whole, room); len(text) > 4*most*width || len(p.lay(width, []span{say(normal, text)})) <= most {
 				break
 			}
 		}

@@ -17,7 +17,7 @@ func CodeStep(cause, point string) string { return causes.Get(cmp.Or(cause, poin
 
 // IsForAuthor reports whether an episode was found in logs whose reader can change the code that wrote them.
 func IsForAuthor(g *raftdiag.Group, e *raftdiag.Episode, system raftdiag.System) bool {
-	return g.IsOfTest() || g.IsInstrumented || hasMessages(g, e) && !IsProduct(system)
+	return g.IsOfTest() || g.IsInstrumented || HasMessages(g, e) && !IsProduct(system)
 }
 
 func (s *Source) isForAuthor(g *raftdiag.Group, e *raftdiag.Episode) bool {

@@ -19,7 +19,8 @@ func PutCopyFirst(a *raftdiag.Answer) {
 	}
 }
 
-func destroysData(a *raftdiag.Answer) bool {
+// DestroysData reports whether any step of an answer moves or deletes data.
+func DestroysData(a *raftdiag.Answer) bool {
 	return slices.ContainsFunc(a.Steps, func(s raftdiag.AnswerStep) bool { return s.Destroys })
 }
 
@@ -42,7 +43,7 @@ func dataRows(a *raftdiag.Answer) []Row {
 		}
 	}
 	isChoice := len(rows) > 1 && (a.Cause == nil || trait.Has(*a.Cause, trait.LacksQuorum|trait.RemedyMovesData))
-	if d.Risk == raftdiag.NoRisk && !isChoice && !destroysData(a) && !slices.ContainsFunc(d.Nodes, func(n raftdiag.NodeData) bool { return n.IsStored }) {
+	if d.Risk == raftdiag.NoRisk && !isChoice && !DestroysData(a) && !slices.ContainsFunc(d.Nodes, func(n raftdiag.NodeData) bool { return n.IsStored }) {
 		return nil
 	}
 	return append(rows, Row{Label: LabelKeep, Text: d.Says})

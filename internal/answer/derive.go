@@ -167,9 +167,9 @@ func isLeadersFault(a *raftdiag.Answer) bool {
 	return trait.Has(cause, trait.IsOfLeader) && point != "no-leader" || cause == "" && (point == "no-broadcast" || point == "no-commit-advance")
 }
 
-// hasMessages reports whether an episode was judged by Raft messages or indexes, and not
+// HasMessages reports whether an episode was judged by Raft messages or indexes, and not
 // by what servers say of their troubles.
-func hasMessages(g *raftdiag.Group, e *raftdiag.Episode) bool {
+func HasMessages(g *raftdiag.Group, e *raftdiag.Episode) bool {
 	return len(g.Ledgers.Pairs) > 0 || e.Gate != nil || FollowsEntry(e)
 }
 
@@ -278,7 +278,7 @@ func certaintyOf(g *raftdiag.Group, e *raftdiag.Episode, c *raftdiag.Cause) raft
 		return raftdiag.Likely
 	case c.Proven, c.Name == "dead-voters" && deref(e.FailurePoint) == "no-quorum":
 		return raftdiag.Proven
-	case hasMessages(g, e) && isDecided && len(c.Evidence) > 0 && !trait.Has(c.Name, trait.IsInferred):
+	case HasMessages(g, e) && isDecided && len(c.Evidence) > 0 && !trait.Has(c.Name, trait.IsInferred):
 		return raftdiag.Proven
 	}
 	return raftdiag.Likely
@@ -377,7 +377,7 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 // detailOf gives the figures of an episode: its entry, or the judge's own summary.
 func detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 	if len(e.Followers) == 0 || e.Index == nil {
-		isRepeated := deref(e.FailurePoint) == "no-leader" || deref(e.FailurePoint) == "no-quorum" || !hasMessages(g, e) && len(e.Causes) > 0
+		isRepeated := deref(e.FailurePoint) == "no-leader" || deref(e.FailurePoint) == "no-quorum" || !HasMessages(g, e) && len(e.Causes) > 0
 		if isRepeated || strings.Count(e.Summary, ": ") > 1 {
 			return ""
 		}

@@ -29,10 +29,11 @@ func NameHistoryRow(row *raftdiag.HistoryRow) string {
 	case row.Says != "":
 		return row.Kind
 	}
-	return nameEvents(row.Kind, 2)
+	return NameEvents(row.Kind, 2)
 }
 
-func nameEvents(kind string, n int) string {
+// NameEvents returns the noun for n events of a kind.
+func NameEvents(kind string, n int) string {
 	nouns, ok := eventNouns[kind]
 	if !ok {
 		nouns = [2]string{kind, kind + "s"}
@@ -72,11 +73,11 @@ func FindIncident(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
 
 // describeHistoryRow words a row, as in "431 changes of leader in 51 days, 12 on the last day, the last at …".
 func (s *Source) describeHistoryRow(row *raftdiag.HistoryRow) string {
-	text := phrase.Count(row.Count) + " " + nameEvents(row.Kind, row.Count)
+	text := phrase.Count(row.Count) + " " + NameEvents(row.Kind, row.Count)
 	if row.Says != "" {
 		text = strings.TrimSuffix(row.Says, ".")
 		if row.Certainty != raftdiag.Proven {
-			text = "It is likely that " + uncapitalize(text, nil)
+			text = "It is likely that " + Uncapitalize(text, nil)
 		}
 		if row.Count > 1 {
 			text += ", " + phrase.Times(row.Count)
@@ -122,7 +123,7 @@ func (s *Source) describeRoutine(g *raftdiag.Group) string {
 	hasMore := false
 	for _, row := range g.History {
 		if row.IsRoutine && row.Kind != raftdiag.KindStart {
-			parts = append(parts, phrase.Count(row.Count)+" "+nameEvents(row.Kind, row.Count))
+			parts = append(parts, phrase.Count(row.Count)+" "+NameEvents(row.Kind, row.Count))
 			hasMore = hasMore || row.Kind != raftdiag.KindStop
 			if at := phrase.ParseTime(row.Last); at.After(last) {
 				last = at

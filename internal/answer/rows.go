@@ -191,15 +191,15 @@ func stepRows(a *raftdiag.Answer) []Row {
 		}
 		when := deref(step.When)
 		if when != "" && when != before {
-			row.Text = "If " + when + ", " + uncapitalize(row.Text, a.Nodes)
+			row.Text = "If " + when + ", " + Uncapitalize(row.Text, a.Nodes)
 		}
 		rows, before = append(rows, row), when
 	}
 	return rows
 }
 
-// uncapitalize lowers the first letter of a sentence that begins with a plain word.
-func uncapitalize(text string, names []string) string {
+// Uncapitalize lowers the first letter of a sentence that begins with a plain word.
+func Uncapitalize(text string, names []string) string {
 	first, _, _ := strings.Cut(text, " ")
 	if first == "" || slices.Contains(names, first) || !isPlainWord(strings.TrimRight(first[1:], ",.")) {
 		return text
@@ -229,5 +229,5 @@ func Summary(a *raftdiag.Answer) string {
 	case a.Certainty == raftdiag.Proven:
 		return a.Headline + " " + a.Because
 	}
-	return a.Headline + " It is " + causeLabel(a.Certainty) + " that " + uncapitalize(a.Because, a.Nodes)
+	return a.Headline + " It is " + causeLabel(a.Certainty) + " that " + Uncapitalize(a.Because, a.Nodes)
 }

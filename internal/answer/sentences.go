@@ -1,5 +1,8 @@
 package answer
 
+// CommitsUnknown is true of most logs without messages, so only the full report has it.
+const CommitsUnknown = "These logs do not show whether writes commit."
+
 // sentences are all that derived answers say, but for the causes. phrase.Values explains the holes.
 var sentences = map[string]string{
 	// Failure points, where Raft messages show them.

@@ -59,7 +59,7 @@ func guardUnjustifiedLosses(a *raftdiag.Answer, g *raftdiag.Group) {
 // addFirstStep gives every answer but fine and recovered a first step that destroys nothing, unless the cause is proven and a
 // better copy exists. Where the cluster is down and the figures do not say whose data to keep, it is to copy all data.
 func addFirstStep(a *raftdiag.Answer, g *raftdiag.Group) {
-	if a.Data != nil && len(a.Data.Keep) == 0 && a.State == raftdiag.Down && destroysData(a) {
+	if a.Data != nil && len(a.Data.Keep) == 0 && a.State == raftdiag.Down && DestroysData(a) {
 		PutCopyFirst(a)
 	}
 	lacks := len(a.Steps) == 0 && !IsCalm(a)
@@ -108,7 +108,7 @@ func splitReading(m *raftdiag.Remedy, q *raftdiag.Question) (first, rest []raftd
 	if len(m.Steps) == 0 || !onlyReads(m.Steps[0]) {
 		return probeSteps(q), steps
 	}
-	steps[1].When = nil
+	steps[1].When, steps[1].IsPart = nil, false
 	return steps[1:2:2], slices.Concat(steps[:1], steps[2:])
 }
 
@@ -147,7 +147,7 @@ func conditionOf(a *raftdiag.Answer, g *raftdiag.Group, m *raftdiag.Remedy) stri
 	for _, end := range []string{". ", ", so ", ": "} {
 		cause, _, _ = strings.Cut(cause, end)
 	}
-	return "it is confirmed that " + uncapitalize(strings.TrimSuffix(cause, "."), CauseNodes(a))
+	return "it is confirmed that " + Uncapitalize(strings.TrimSuffix(cause, "."), CauseNodes(a))
 }
 
 // generalTool matches the programs that show the same, whatever their arguments.
@@ -204,7 +204,7 @@ func probeSteps(q *raftdiag.Question) []raftdiag.AnswerStep {
 	if q.Read {
 		key = "probe-read"
 	}
-	return []raftdiag.AnswerStep{{Says: say(key, values{who: q.On, what: q.Shows}), Run: []string{q.Run}, On: ptr(q.On)}}
+	return []raftdiag.AnswerStep{{Says: say(key, values{who: q.On, what: q.Shows}), Run: []string{q.Run}, On: ptr(q.On), ReadOnly: true}}
 }
 
 // askSteps are all that would decide a question: its command, and more logs.
@@ -250,6 +250,12 @@ func remedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
 	if match := conditionalTitle.FindStringSubmatch(m.Title); match != nil && len(m.Steps) > 0 {
 		head.When, head.Says = ptr(match[1]), toSentence(match[2])
 	}
+	if len(m.Steps) > 0 {
+		head.Heading = &raftdiag.Heading{Title: head.Says, Destroys: m.Destroys, NotWhen: m.NotWhen, Keep: m.Keep, Versions: m.Versions, Source: m.Source}
+		if m.Tried != "" || m.Source != "" || m.Destroys != "" {
+			head.Heading.Origin = m.Origin()
+		}
+	}
 	for _, risk := range [][2]string{{"destroys", m.Destroys}, {"not-when", m.NotWhen}, {"keep", m.Keep}} {
 		if risk[1] != "" {
 			head.Says += " " + say(risk[0], values{what: strings.TrimSuffix(risk[1], ".")})
@@ -260,7 +266,7 @@ func remedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
 	}
 	steps := []raftdiag.AnswerStep{head}
 	for _, s := range m.Steps {
-		step := raftdiag.AnswerStep{When: head.When, Destroys: s.Destroys != "" || m.Destroys != "" && !onlyReads(s)}
+		step := raftdiag.AnswerStep{When: head.When, Destroys: s.Destroys != "" || m.Destroys != "" && !onlyReads(s), IsPart: true, ReadOnly: onlyReads(s)}
 		if s.Run != "" {
 			step.Run = strings.Split(s.Run, "\n")
 		}

@@ -162,6 +162,7 @@ func (c *stalledEntry) place(p *timeline.Place) *raftdiag.Place {
 func (c *stalledEntry) describePlace(p *timeline.Place) raftdiag.Place {
 	out := raftdiag.Place{Node: p.Node.String(), Leader: p.Leader, Voter: c.voters.Has(p.Node), Logged: p.Lane != nil,
 		Passed: make([]string, 0, timeline.NumGates), Evidence: make([]raftdiag.Quote, 0, timeline.NumGates)}
+	out.Traffic = c.in.t.Traffic(c.s, p, c.in.pat)
 	for g := timeline.Sent; g < p.Stop && g <= timeline.Matched; g++ {
 		out.Passed = append(out.Passed, g.String())
 	}

@@ -1,4 +1,4 @@
-package report
+package logtext
 
 import (
 	"cmp"
@@ -6,13 +6,12 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/charmbracelet/lipgloss"
+	"unicode/utf8"
 )
 
-// essence is the part of a log line that tells most: the message and the error of a line
+// Essence is the part of a log line that tells most: the message and the error of a line
 // in JSON, else what follows the time and the level.
-func essence(text string) string {
+func Essence(text string) string {
 	text = strings.TrimSpace(Safe(text))
 	open := strings.IndexByte(text, '{')
 	if open < 0 || len(text) > mostBrief {
@@ -20,7 +19,9 @@ func essence(text string) string {
 	}
 	fields, _ := objectFields(text[open:])
 	slices.SortStableFunc(fields, func(a, b field) int { return cmp.Compare(a.weight(), b.weight()) })
-	if len(fields) < 2 || fields[0].weight() > 1 { // it has no words, as the output of a status command
+	if i := slices.IndexFunc(fields, func(f field) bool { return f.key == "kind" }); i >= 0 && fields[0].weight() > 0 {
+		fields = slices.Concat(fields[i:i+1], fields[:i], fields[i+1:]) // an event without a message
+	} else if len(fields) < 2 || fields[0].weight() > 1 { // it has no words, as the output of a status command
 		return withoutPrefix(text)
 	}
 	const telling = 12 // a shorter message says less than the other fields
@@ -36,12 +37,35 @@ func essence(text string) string {
 			rest = append(rest, f)
 		}
 	}
+	if fields[0].value() == "raft" || fields[0].key == "kind" {
+		return describeEvent(message, rest) + reason
+	}
 	for _, f := range rest {
 		if len(fields[0].value()) < telling && reason == "" || f.key == "peer" {
 			message += " " + f.key + "=" + f.value()
 		}
 	}
 	return message + reason
+}
+
+// describeEvent writes one of raftdiag's own events as in "sent MsgAppResp 2->1 term=2 index=55", without the flags that are not set.
+func describeEvent(kind string, fields []field) string {
+	values, rest := map[string]string{}, ""
+	for _, f := range fields {
+		values[f.key] = f.value()
+	}
+	isMessage := values["type"] != "" && values["from"] != "" && values["to"] != ""
+	if isMessage {
+		kind += " " + values["type"] + " " + values["from"] + "->" + values["to"]
+	}
+	for _, f := range fields {
+		pair := f.key + "=" + f.value()
+		isUnset := slices.Contains([]string{"reject=false", "paused=false", "learner=false", "pending_snapshot=0"}, pair)
+		if !isUnset && !(isMessage && slices.Contains([]string{"type", "from", "to"}, f.key)) {
+			rest += " " + pair
+		}
+	}
+	return kind + rest
 }
 
 // value is the field's value, a string without its quotes.
@@ -79,10 +103,10 @@ var (
 	payload     = regexp.MustCompile(`([!-~]{24})[!-~]{76,}`)
 )
 
-// shorten leaves out the middle of shown text that is wider than n columns. Most of the
-// room goes to its end, where the reason stands, or to the end of an error in quotes.
-func shorten(text string, n int, ellipsis string) string {
-	fits := func() bool { return len(text) <= n || len(text) <= 8*n && lipgloss.Width(text) <= n }
+// Shorten cuts text that has more than n characters. It drops the fields after a quoted error, then the bulk of
+// encoded payloads, and then the beginning: the reason and the figures are at the end.
+func Shorten(text string, n int, ellipsis string) string {
+	fits := func() bool { return utf8.RuneCountInString(text) <= n }
 	if fits() {
 		return text
 	}
@@ -92,15 +116,10 @@ func shorten(text string, n int, ellipsis string) string {
 	if text = payload.ReplaceAllString(text, "$1"+ellipsis); fits() {
 		return text
 	}
-	start := prefix(text, n*2/5)
-	if i := strings.LastIndexByte(start, ' '); i > len(start)/2 {
-		start = start[:i]
-	}
-	start += " " + ellipsis + " "
-	room := max(n-lipgloss.Width(start), 1)
-	end := strings.ToValidUTF8(text[max(len(text)-room, 0):], "") // no rune is wider than its bytes
-	if i := strings.IndexByte(end, ' '); i >= 0 && i < len(end)/2 {
+	runes := []rune(text)
+	end := string(runes[len(runes)-max(n-utf8.RuneCountInString(ellipsis)-1, 1):])
+	if i := strings.IndexByte(end, ' '); i >= 0 && i < len(end)/3 {
 		end = end[i+1:]
 	}
-	return start + end
+	return ellipsis + " " + end
 }

@@ -1,15 +1,12 @@
-package report
+package logtext
 
 import (
 	"strings"
 	"testing"
-
-	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // A line that is too long for its room keeps its words, its error and its time.
-func TestBrief(t *testing.T) {
+func TestAbridge(t *testing.T) {
 	etcd := `{"level":"warn","ts":"2025-10-20T12:00:00Z","caller":"rafthttp/peer.go:1","msg":"lost it, \"all\" of it","remote-peer-id":"ab","error":"EOF"}`
 	journal := `{"__CURSOR":"s=1;i=2","_PID":"7","MESSAGE":"became leader","_COMM":"etcd","__REALTIME_TIMESTAMP":"1"}`
 	for _, c := range []struct {
@@ -29,17 +26,17 @@ func TestBrief(t *testing.T) {
 		{`{"msg":"two"} {"msg":"objects"}`, 9, `{"msg":"two"} {"msg":"objects"}`},
 		{`{a:1,b:2,c:3}`, 9, `{a:1,b:2,c:3}`},
 	} {
-		if got := brief(c.text, c.room); got != c.want {
+		if got := Abridge(c.text, c.room); got != c.want {
 			t.Errorf("%s in %d columns:\n got %s\nwant %s", c.text, c.room, got, c.want)
 		}
 	}
 }
 
 // What is kept stands in the line; nothing is made up.
-func TestBriefQuotes(t *testing.T) {
+func TestAbridgeQuotes(t *testing.T) {
 	line := `{"a":{"b":[1,2,{"c":"},{"}]},"time":"now","d":null,"message":"x","e":"\\","f":"` + strings.Repeat("y", 300) + `"}`
 	for room := range 120 {
-		got := brief(line, room)
+		got := Abridge(line, room)
 		for piece := range strings.SplitSeq(strings.Trim(got, "{}"), "…") {
 			for f := range strings.SplitSeq(strings.Trim(piece, ", "), `, "`) {
 				if !strings.Contains(line, f) {
@@ -50,54 +47,18 @@ func TestBriefQuotes(t *testing.T) {
 	}
 }
 
-func TestNode(t *testing.T) {
-	for in, want := range map[string]string{"2": "node 2", "98cf07a727745607": "node 98cf07a727745607", "10.0.0.1:2380": "node 10.0.0.1:2380", "m1": "m1", "db0": "db0", "node1": "node1", "?": "node ?"} {
-		if got := phrase.Node(in); got != want {
-			t.Errorf("%s: %s, want %s", in, got, want)
-		}
-	}
-	for want, in := range map[string][]string{"nodes 1 and 3": {"1", "3"}, "m1, m2 and m3": {"m1", "m2", "m3"}, "m1": {"m1"}, "nodes m1 and 7": {"m1", "7"}} {
-		if got := phrase.Nodes(in); got != want {
-			t.Errorf("%v: %s, want %s", in, got, want)
-		}
-	}
-}
-
-func TestCommonDir(t *testing.T) {
-	const long = "/var/log/incidents/2025-10-20/cluster/"
-	for _, c := range []struct {
-		sources []string
-		want    string
-	}{
-		{[]string{long + "a.log", long + "b.log"}, long},
-		{[]string{long + "a/x.log", long + "ab/x.log"}, long},
-		{[]string{long + "a.log"}, long},
-		{[]string{long + "a.log", "-"}, ""},
-		{[]string{"logs/a.log", "logs/b.log"}, ""},
-		{[]string{"/a.log", long + "b.log"}, ""},
-		{nil, ""},
-	} {
-		var in []raftdiag.Input
-		for _, s := range c.sources {
-			in = append(in, raftdiag.Input{Source: s})
-		}
-		if got := commonDir(in); got != c.want {
-			t.Errorf("%q: %q, want %q", c.sources, got, c.want)
-		}
-	}
-}
-
 // A quoted line loses its prefix and keeps its message and its error.
 func TestEssence(t *testing.T) {
 	for line, want := range map[string]string{
 		`{"level":"warn","ts":"2025-10-20T12:00:00Z","msg":"lost the stream to a peer","id":"ab","error":"EOF"}`:     "lost the stream to a peer: EOF",
 		`{"time":"2025-10-20T12:00:00Z","msg":"raft","node":"1","kind":"sent","type":"MsgApp","to":"2"}`:             "sent type=MsgApp to=2",
-		`{"msg":"raft","node":"1","kind":"send_failed","type":"MsgApp","peer":"2","text":"connection refused"}`:      "send_failed peer=2: connection refused",
+		`{"msg":"raft","node":"1","kind":"send_failed","type":"MsgApp","peer":"2","text":"connection refused"}`:      "send_failed type=MsgApp peer=2: connection refused",
+		`{"node":"2","kind":"sent","type":"MsgAppResp","from":"2","to":"1","index":55,"reject":false}`:               "sent MsgAppResp 2->1 index=55",
 		"raft 2026/11/22 19:07:46.470953 DEBUG: 1 became leader at term 2":                                           "1 became leader at term 2",
 		"2026-01-02T15:04:01.637271Z  INFO app::raft::replica: 3 entries are appended":                               "3 entries are appended",
 		"Oct 20 12:00:00 host etcd[7]: 2019-03-01 10:00:00.1 W | rafthttp: dial tcp 10.0.0.1:2380: no route to host": "rafthttp: dial tcp 10.0.0.1:2380: no route to host",
 	} {
-		if got := essence(line); got != want {
+		if got := Essence(line); got != want {
 			t.Errorf("%s:\n got %s\nwant %s", line, got, want)
 		}
 	}

@@ -1,4 +1,4 @@
-package report
+package logtext
 
 import (
 	"slices"
@@ -8,7 +8,7 @@ import (
 // mostBrief is the length of a line that is looked into, in bytes.
 const mostBrief = 16 << 10
 
-// brief is a log line that may take a room of some columns. A JSON object gets
+// Abridge is a log line that may take a room of some columns. A JSON object gets
 // spaces at which it can be broken. Where it is longer than the room, the fields
 // that say most stay, as they stand and in their order, and dots mark where
 // others were:
@@ -16,7 +16,7 @@ const mostBrief = 16 << 10
 //	{"ts":"2026-11-25T16:07:36Z", … "msg":"lost TCP streaming connection", … "error":"EOF"}
 //
 // The text is safe; other lines come back as they are.
-func brief(text string, room int) string {
+func Abridge(text string, room int) string {
 	open := strings.IndexByte(text, '{')
 	if len(text) > mostBrief || open < 0 {
 		return text

@@ -1,0 +1,273 @@
+package screen
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// An entry is the log entry that an episode follows to each follower. Its counts cover the time for which it waited.
+type entry struct {
+	group     *raftdiag.Group
+	episode   *raftdiag.Episode
+	followers followers
+	leader    string // "leader 1"
+	name      string // "entry 11"
+}
+
+func newEntry(g *raftdiag.Group, e *raftdiag.Episode) *entry {
+	x := &entry{group: g, episode: e, leader: "the leader", name: "the new entries"}
+	x.followers = followers(e.Followers).where(func(f *raftdiag.Place) bool { return !f.Leader })
+	if e.Leader != nil {
+		x.leader = "leader " + *e.Leader
+	}
+	if e.Index != nil {
+		x.name = fmt.Sprintf("entry %d", *e.Index)
+	}
+	return x
+}
+
+// weigh decides a stage by the gates that the followers passed. point is the confirmed failure point, or empty.
+func (x *entry) weigh(st stage, point string) (Mark, string) {
+	stopped := x.followers.where(func(f *raftdiag.Place) bool { return f.Status != "passed" && f.Status != "unknown" })
+	down := stopped.where(func(f *raftdiag.Place) bool { return f.Status == "down" })
+	if st.point == point {
+		return Failed, x.describeFailure(st, stopped, down)
+	}
+	isRuledOut := slices.ContainsFunc(x.episode.Hypotheses, func(f raftdiag.Finding) bool {
+		return f.Name == st.point && f.Verdict == raftdiag.RuledOut
+	})
+	if st.id == "H4" || st.id == "H5" {
+		return x.weighQuorum(st, point, isRuledOut)
+	}
+	passed := x.followers.thatPassed(st.gate)
+	rank := slices.Index(answer.Gates, st.gate)
+	before := stopped.where(func(f *raftdiag.Place) bool { return f.Status == "down" || slices.Index(answer.Gates, f.Gate) < rank })
+	switch isCutOff := len(before) > 0 && (len(passed) == 0 || point != "no-quorum" && slices.Index(answer.Gates, x.stopGate()) < rank); {
+	case isCutOff && len(down) == len(before):
+		return NotReached, "not reached: " + down.say("{node} {is|are} down")
+	case isCutOff:
+		return NotReached, string(NotReached)
+	case len(passed) == 0:
+		return NotLogged, x.describeMissing()
+	case !isRuledOut && point == "":
+		return NotLogged, "undecided: " + x.describeSuccess(st, passed)
+	}
+	return Passed, x.describeSuccess(st, passed)
+}
+
+// stopGate is the gate at which the entry is known to stop, or the last one.
+func (x *entry) stopGate() string {
+	if x.episode.MemberPoint != "" && len(x.followers) > 0 {
+		return x.followers[0].Gate
+	}
+	return cmp.Or(deref(x.episode.Gate), "applied")
+}
+
+func (x *entry) weighQuorum(st stage, point string, isRuledOut bool) (Mark, string) {
+	matched, voters := x.countMatched()
+	switch {
+	case x.episode.MemberPoint != "" && st.id == "H4":
+		return Passed, "the other voters form a quorum"
+	case x.episode.MemberPoint != "":
+		return Passed, cmp.Or(describeLedgers(x.group, st), "commit advances")
+	case st.id == "H4" && (point == "no-commit-advance" || point == "" && 2*matched > voters):
+		return Passed, fmt.Sprintf("%d of %d voters stored %s", matched, voters, x.name)
+	case point == "" && !isRuledOut:
+		return NotLogged, string(NotLogged)
+	case st.id == "H4" && x.describeMatch(x.followers) != "":
+		return NotReached, "not reached: " + x.describeMatch(x.followers)
+	}
+	return NotReached, string(NotReached)
+}
+
+func (x *entry) countMatched() (matched, voters int) {
+	for _, f := range x.episode.Followers {
+		if f.Voter {
+			if voters++; f.Status == "passed" {
+				matched++
+			}
+		}
+	}
+	return matched, voters
+}
+
+// describeMatch gives the match indexes of followers that still lack the entry, or the empty string.
+func (x *entry) describeMatch(list followers) string {
+	list = list.where(func(f *raftdiag.Place) bool { return f.Status != "passed" })
+	var matches []string
+	for _, f := range list {
+		if f.Traffic == nil || f.Traffic.Match == nil || !x.episode.IsOngoing() {
+			return ""
+		}
+		matches = append(matches, strconv.FormatUint(*f.Traffic.Match, 10))
+	}
+	if len(list) == 0 || len(list) > phrase.MostNamed {
+		return ""
+	}
+	if len(slices.Compact(slices.Clone(matches))) == 1 {
+		matches = matches[:1]
+	}
+	return list.say("{node} {is|are} matched at ") + phrase.List(matches)
+}
+
+func (x *entry) describeMissing() string {
+	if missing := x.followers.where(func(f *raftdiag.Place) bool { return !f.Logged }); len(missing) > 0 {
+		return "not logged: no log of " + missing.names()
+	}
+	return string(NotLogged)
+}
+
+func (x *entry) describeSuccess(st stage, passed followers) string {
+	switch st.id {
+	case "H1":
+		if n := passed.count(appendsSent); n.total > 0 {
+			return fmt.Sprintf("%s sent %s to %s", x.leader, n.of("MsgApp"), passed.names())
+		}
+		return fmt.Sprintf("%s sent %s to %s", x.leader, x.name, passed.names())
+	case "H2":
+		if n := passed.count(responsesSent); n.total > 0 {
+			return passed.names() + " sent " + n.of("MsgAppResp")
+		}
+		return passed.names() + " responded to " + x.name
+	}
+	if heard := passed.thatPassed("heard"); len(heard) > 0 && slices.Index(answer.Gates, x.stopGate()) > slices.Index(answer.Gates, "heard") {
+		if n := heard.count(responsesReceived); n.total > 0 {
+			return x.leader + " received " + n.outOf(heard.count(responsesSent), "MsgAppResp")
+		}
+		return x.leader + " received the responses of " + heard.names()
+	}
+	if n := passed.count(appendsReceived); n.total > 0 {
+		return passed.names() + " received " + n.outOf(passed.count(appendsSent), "MsgApp")
+	}
+	return passed.names() + " received " + x.name
+}
+
+func (x *entry) describeFailure(st stage, stopped, down followers) string {
+	matched, voters := x.countMatched()
+	gate := x.stopGate()
+	at := stopped.where(func(f *raftdiag.Place) bool { return f.Gate == gate })
+	if len(at) == 0 {
+		at = stopped
+	}
+	switch {
+	case st.id == "H5":
+		i := slices.IndexFunc(x.group.Nodes, func(n raftdiag.NodeState) bool { return n.Node == deref(x.episode.Leader) })
+		if i >= 0 && x.group.Nodes[i].Commit != nil && x.episode.IsOngoing() {
+			return fmt.Sprintf("the commit index of %s is still %d", x.leader, *x.group.Nodes[i].Commit)
+		}
+		return fmt.Sprintf("%s did not commit %s in time", x.leader, x.name)
+	case len(at) > 0 && !slices.ContainsFunc(at, func(f raftdiag.Place) bool { return f.Status != "late" }):
+		return fmt.Sprintf("%s was delayed here for %s", x.name, at.names())
+	case st.id == "H4":
+		text := fmt.Sprintf("%d of %d voters stored %s", matched, voters, x.name)
+		if x.episode.MemberPoint != "" {
+			text = cmp.Or(x.describeMatch(at), "the match index of "+at.names()+" does not advance")
+		}
+		if n := at.count(rejections); n.total > 0 {
+			return text + "; " + phrase.Count(n.total) + " MsgApp rejected"
+		} else if len(down) > 0 {
+			return text + "; " + down.say("{node} {is|are} down")
+		}
+		return text
+	case st.id == "H1":
+		if n := at.count(appendsHeld); n.total > 0 {
+			return fmt.Sprintf("%s created %s MsgApp for %s and sent none", x.leader, phrase.Count(n.total), at.names())
+		}
+		return fmt.Sprintf("%s sent 0 MsgApp with %s to %s", x.leader, x.name, at.names())
+	case st.id == "H2":
+		if n := at.count(responsesHeld); n.total > 0 {
+			return fmt.Sprintf("%s created %s and sent none", at.names(), n.of("MsgAppResp"))
+		} else if n := at.count(responsesSent); n.isKnown && n.total == 0 {
+			return at.names() + " sent 0 MsgAppResp"
+		}
+		return fmt.Sprintf("%s sent no MsgAppResp for %s", at.names(), x.name)
+	}
+	text := x.describeLoss(at.names(), at.count(appendsReceived), at.count(appendsSent), "MsgApp")
+	if gate == "heard" {
+		text = x.describeLoss(x.leader, at.count(responsesReceived), at.count(responsesSent), "MsgAppResp")
+	}
+	if at.count(heartbeatResponses).least > 1 { // one may have been on its way
+		text += "; heartbeats arrive"
+	}
+	return text
+}
+
+func (x *entry) describeLoss(receiver string, received, sent count, messageType string) string {
+	switch {
+	case !received.isKnown:
+		return fmt.Sprintf("%s received no %s for %s", receiver, messageType, x.name)
+	case received.total > 0:
+		return fmt.Sprintf("%s received %s, none for %s", receiver, received.outOf(sent, messageType), x.name)
+	}
+	return receiver + " received " + received.outOf(sent, messageType)
+}
+
+type followers []raftdiag.Place
+
+func (list followers) where(keep func(*raftdiag.Place) bool) followers {
+	return slices.DeleteFunc(slices.Clone(list), func(f raftdiag.Place) bool { return !keep(&f) })
+}
+
+func (list followers) thatPassed(gate string) followers {
+	return list.where(func(f *raftdiag.Place) bool { return f.Status == "passed" || slices.Contains(f.Passed, gate) })
+}
+
+func (list followers) names() string { return list.say("{node}") }
+
+func (list followers) say(template string) string {
+	var v phrase.Values
+	for _, f := range list {
+		v.Nodes = append(v.Nodes, f.Node)
+	}
+	return v.Fill(template)
+}
+
+// A count sums one figure over some followers. It is zero unless it is known for all of them.
+type count struct {
+	isKnown             bool
+	nodes, total, least int
+}
+
+func (list followers) count(figure func(*raftdiag.Traffic) *int) (c count) {
+	for i, f := range list {
+		if f.Traffic == nil || figure(f.Traffic) == nil {
+			return count{}
+		}
+		n := *figure(f.Traffic)
+		if c.isKnown, c.nodes, c.total = true, i+1, c.total+n; i == 0 || n < c.least {
+			c.least = n
+		}
+	}
+	return c
+}
+
+// of words the count as "46 MsgApp each" or "91 MsgApp".
+func (c count) of(messageType string) string {
+	if c.nodes > 1 && c.total == c.nodes*c.least {
+		return phrase.Count(c.least) + " " + messageType + " each"
+	}
+	return phrase.Count(c.total) + " " + messageType
+}
+
+// outOf words the count as "0 of 92 MsgAppResp".
+func (c count) outOf(all count, messageType string) string {
+	if all.total == 0 || all.total < c.total {
+		return phrase.Count(c.total) + " " + messageType
+	}
+	return phrase.Count(c.total) + " of " + phrase.Count(all.total) + " " + messageType
+}
+
+func appendsSent(t *raftdiag.Traffic) *int        { return t.AppendsSent }
+func appendsHeld(t *raftdiag.Traffic) *int        { return &t.AppendsHeld }
+func appendsReceived(t *raftdiag.Traffic) *int    { return t.AppendsReceived }
+func responsesSent(t *raftdiag.Traffic) *int      { return t.ResponsesSent }
+func responsesHeld(t *raftdiag.Traffic) *int      { return &t.ResponsesHeld }
+func responsesReceived(t *raftdiag.Traffic) *int  { return t.ResponsesReceived }
+func rejections(t *raftdiag.Traffic) *int         { return &t.Rejections }
+func heartbeatResponses(t *raftdiag.Traffic) *int { return &t.HeartbeatResponses }

@@ -1,0 +1,89 @@
+package screen
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/logtext"
+)
+
+// Evidence is a quoted log line.
+type Evidence struct {
+	Source string `json:"source"`
+	File   string `json:"file"` // Source without the directory that all inputs share
+	Line   int64  `json:"line"`
+	Text   string `json:"text"`           // the message and its error, without the timestamp and the level
+	Note   string `json:"note,omitempty"` // what it shows, if the text does not say so
+}
+
+// evidence quotes the answer's proof. Where nothing else is known, that is the last unrecognised error.
+func (b *builder) evidence() (title string, list []Evidence) {
+	a, dir := b.answer, SharedDir(b.report.Inputs)
+	title, list = "Evidence", []Evidence{}
+	for _, q := range a.Proof {
+		list = append(list, Quote(q, dir))
+		if x := &list[len(list)-1]; x.Note == "" {
+			x.Note = b.nameID(x.Text)
+		}
+	}
+	e := a.UnknownError
+	if e == nil {
+		return title, list
+	}
+	last := Quote(e.Last, dir)
+	last.Text = e.Message
+	i := slices.IndexFunc(list, func(x Evidence) bool { return x.Source == last.Source && x.Line == last.Line })
+	switch isUnexplained := a.State == raftdiag.Open && (a.Cause == nil || a.Certainty == raftdiag.Possible); {
+	case isUnexplained && (len(list) == 0 || len(list) == 1 && i == 0):
+		return "Last error (not recognised)", []Evidence{last}
+	case i >= 0:
+		list[i].Text = last.Text
+	case isUnexplained:
+		last.Note = "last unrecognised error"
+		list = slices.Insert(list, 1, last)
+	}
+	return title, list
+}
+
+// Quote returns a line as evidence. dir is the result of SharedDir.
+func Quote(q raftdiag.Quote, dir string) Evidence {
+	x := Evidence{Source: q.Source, File: strings.TrimPrefix(q.Source, dir), Line: q.Line, Text: logtext.Essence(q.Text)}
+	if !strings.Contains(x.Text, q.Says) {
+		x.Note = q.Says
+	}
+	return x
+}
+
+// SharedDir returns the directory that holds all logs with Raft events, with its separator, or the empty string.
+func SharedDir(inputs []raftdiag.Input) (dir string) {
+	parent := func(name string) string { return name[:strings.LastIndexAny(name, `/\`)+1] }
+	isFirst := true
+	for _, in := range inputs {
+		if in.IsPassedOver {
+			continue
+		}
+		if isFirst {
+			dir, isFirst = parent(in.Source), false
+		}
+		for !strings.HasPrefix(in.Source, dir) {
+			dir = parent(dir[:len(dir)-1])
+		}
+	}
+	return dir
+}
+
+// memberID matches etcd's member IDs and UUIDs.
+var memberID = regexp.MustCompile(`\b[0-9a-f]{8}(?:[0-9a-f]{6,8}|(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\b`)
+
+// nameID names the member whose ID is the first in a text, or returns the empty string.
+func (b *builder) nameID(text string) string {
+	id := memberID.FindString(text)
+	for _, n := range b.group.Nodes {
+		if id != "" && slices.Contains(n.Also, id) && !strings.Contains(text, n.Node) {
+			return id[:8] + " is " + n.Node
+		}
+	}
+	return ""
+}

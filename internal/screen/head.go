@@ -1,0 +1,196 @@
+package screen
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// shortest is the least duration that is worth stating.
+const shortest = 10 * time.Millisecond
+
+// head returns the headline and the lines below it.
+func (b *builder) head(s *Screen) (headline string, lines []string) {
+	a := b.answer
+	headline, cause, when := a.Headline, b.describeCause(s), b.describeTime()
+	switch e := b.episode; {
+	case a.State == raftdiag.Fine:
+		when = b.describeExtent()
+	case a.State == raftdiag.Recovered && (e == nil || !answer.HasMessages(b.group, e)):
+		when = b.describeLeader() // the headline has the time
+	case s.Hypotheses != nil && e != nil && e.IsOngoing() && e.Index != nil && a.Detail != "" && !a.Unsafe:
+		when = "" // the detail says for how long the commit index has been stuck
+	}
+	lines = []string{cause, strings.TrimSpace(a.Detail + " " + when), b.describeTest(), b.describeGroup()}
+	return headline, slices.DeleteFunc(lines, func(line string) bool { return line == "" })
+}
+
+// describeCause labels the cause with its certainty. It is empty if the cause repeats the headline, or is only a
+// guess beside an unknown state.
+func (b *builder) describeCause(s *Screen) string {
+	a := b.answer
+	switch {
+	case a.Because == "" || a.Because == a.Headline, s.Label == Unknown && a.Certainty == raftdiag.Possible:
+		return ""
+	case deref(a.Cause) == "dead-voters" && a.Certainty == raftdiag.Proven && s.Members != nil: // the table names them
+		return ""
+	}
+	return causeLine(a)
+}
+
+func causeLine(a *raftdiag.Answer) string {
+	label := "Likely cause: "
+	switch {
+	case a.Cause == nil: // an observation
+		return a.Because
+	case a.Certainty == raftdiag.Proven:
+		label = "Cause: "
+	case a.Certainty == raftdiag.Possible:
+		label = "Possible cause: "
+	}
+	return label + answer.Uncapitalize(a.Because, slices.Concat(a.Nodes, a.CauseNodes))
+}
+
+// Summary is an answer's headline and its cause in one text, for alerts and CI annotations.
+func Summary(a *raftdiag.Answer) string {
+	if a.Because == "" || a.Because == a.Headline {
+		return a.Headline
+	}
+	return a.Headline + " " + causeLine(a)
+}
+
+// describeTime says when the incident began, and how long it lasted.
+func (b *builder) describeTime() string {
+	end, logs := b.To, b.Logs
+	if last := b.group.TestRun.LastLine; last != "" { // the other inputs are of other runs
+		end, logs = phrase.ParseTime(&last), 1
+	}
+	from, to := phrase.ParseTime(b.answer.Since), phrase.ParseTime(b.answer.Until)
+	switch {
+	case from.IsZero():
+		return ""
+	case to.Sub(from) >= shortest:
+		return fmt.Sprintf("Lasted %s from %s.", phrase.Duration(to.Sub(from)), b.Clock(from))
+	case !to.IsZero() || end.Sub(from) < shortest:
+		return "At " + b.Clock(from) + "."
+	}
+	return fmt.Sprintf("Since %s, %s before the %s.", b.Clock(from), phrase.Duration(end.Sub(from)), phrase.Plural(logs, "log ends", "logs end"))
+}
+
+// describeExtent says what time an all-clear covers, so that nobody takes a short log for a healthy cluster.
+func (b *builder) describeExtent() string {
+	if b.From.IsZero() || b.To.Sub(b.From) < shortest {
+		return ""
+	}
+	logs := phrase.Plural(b.Logs, "The log covers", phrase.Count(b.Logs)+" logs cover")
+	return fmt.Sprintf("%s %s up to %s.", logs, phrase.Duration(b.To.Sub(b.From)), b.Moment(b.To))
+}
+
+// describeLeader names the leader whose term lasts to the end of the logs.
+func (b *builder) describeLeader() string {
+	terms := b.group.Ledgers.Leadership
+	if len(terms) == 0 {
+		return ""
+	}
+	last := terms[len(terms)-1]
+	since := phrase.ParseTime(last.From)
+	if last.Leader == nil || last.To != nil || since.IsZero() || b.group.Members.StatusOf(*last.Leader).IsAbsent() {
+		return ""
+	}
+	return fmt.Sprintf("%s has been the leader since %s.", phrase.Subject([]string{*last.Leader}), b.Clock(since))
+}
+
+// describeGroup names the group among the report's others.
+func (b *builder) describeGroup() string {
+	g := b.group
+	name := "Group " + g.Group
+	if g.Group == "" {
+		name = "The unnamed group"
+	}
+	switch {
+	case b.Groups <= 1:
+		return ""
+	case g.TestRun.Outcome != raftdiag.NoTest && len(b.testRuns()) > 1:
+		return b.describeTestRuns()
+	case b.Troubled == 0 || b.answer.State == raftdiag.Fine:
+		return fmt.Sprintf("None of %s groups shows a fault.", phrase.Count(b.Groups))
+	case g.Alike > 1:
+		name += fmt.Sprintf(" and %s more like it", phrase.Count(g.Alike-1))
+	}
+	if b.Groups == max(g.Alike, 1) {
+		return name + "."
+	}
+	verb := phrase.Plural(b.Troubled, "has", "have")
+	if b.answer.State == raftdiag.Open {
+		verb = "may have"
+	}
+	return fmt.Sprintf("%s; %s of %s groups %s a problem.", name, phrase.Count(b.Troubled), phrase.Count(b.Groups), verb)
+}
+
+// describeTest names the run of a Go test that the group's lines come from, and its outcome.
+func (b *builder) describeTest() string {
+	g := b.group
+	if !g.IsOfTest() {
+		return ""
+	}
+	run, runs := g.TestRun, b.testRuns()
+	if len(runs) > 1 && b.answer.State == raftdiag.Fine {
+		if slices.ContainsFunc(runs, func(r raftdiag.TestRun) bool { return r.Outcome != raftdiag.TestPassed }) {
+			return fmt.Sprintf("%s test runs, each analysed separately. Not all of them finished.", phrase.Count(len(runs)))
+		}
+		return fmt.Sprintf("%s test runs passed, each analysed separately.", phrase.Count(len(runs)))
+	}
+	outcome := "failed"
+	switch run.Outcome {
+	case raftdiag.TestPassed:
+		outcome = "passed"
+	case raftdiag.TestUnfinished:
+		outcome = "did not finish"
+	}
+	text := cmp.Or(g.Test, run.Name, run.Package, "The test") + " " + outcome
+	if run.Runs > 1 {
+		text += fmt.Sprintf(" in run %d of %d", run.Number, run.Runs)
+	}
+	if run.Failures > 1 {
+		text += fmt.Sprintf(" (%d of its runs failed)", run.Failures)
+	}
+	if run.Name != "" && run.Package != "" {
+		text += ", in package " + run.Package
+	}
+	return text + "."
+}
+
+// describeTestRuns says how many of the report's test runs have the same finding.
+func (b *builder) describeTestRuns() string {
+	a := b.answer
+	if a.State == raftdiag.Fine {
+		return ""
+	}
+	alike := map[raftdiag.TestRun]bool{}
+	for i := range b.report.Groups {
+		o := b.OfGroup(&b.report.Groups[i])
+		if o.State == a.State && o.Unsafe == a.Unsafe && deref(o.Cause) == deref(a.Cause) && deref(o.FailurePoint) == deref(a.FailurePoint) {
+			alike[b.report.Groups[i].TestRun] = true
+		}
+	}
+	runs := "test runs"
+	if b.group.Test != "" {
+		runs = "failed runs with Raft logs"
+	}
+	return fmt.Sprintf("Group %s. Same result in %d of %d %s.", b.group.Group, len(alike), len(b.testRuns()), runs)
+}
+
+// testRuns returns the distinct runs that the report's groups come from.
+func (b *builder) testRuns() []raftdiag.TestRun {
+	var runs []raftdiag.TestRun
+	for i := range b.report.Groups {
+		runs = append(runs, b.report.Groups[i].TestRun)
+	}
+	return slices.Compact(runs)
+}

@@ -1,0 +1,207 @@
+package screen
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// A Hypothesis is one stage of a write, with the counts that decide whether it fails there.
+type Hypothesis struct {
+	ID     string `json:"id"`   // H1 to H5; empty for a stage before or after them, which is listed only if it fails
+	Name   string `json:"name"` // the stage: broadcast, response, delivery, quorum, commit
+	Mark   Mark   `json:"mark"`
+	Counts string `json:"counts"` // a fragment
+}
+
+// A Mark is the outcome of a stage.
+type Mark string
+
+// The marks.
+const (
+	Passed     Mark = "passed" // lines show that the stage works, which rules the hypothesis out
+	Failed     Mark = "failed"
+	NotReached Mark = "not reached"
+	NotLogged  Mark = "not logged" // the logs do not decide it
+)
+
+// Glyph is the mark's symbol.
+func (m Mark) Glyph() string {
+	return map[Mark]string{Passed: "✓", Failed: "✗", NotReached: "-", NotLogged: "?"}[m]
+}
+
+// A stage is a row of the table.
+type stage struct {
+	id, name, point string
+	gate            string // the first that a follower must pass for the stage to work
+}
+
+var stages = []stage{
+	{"", "proposal", "proposal-dropped", ""},
+	{"", "election", "no-leader", ""},
+	{"H1", "broadcast", "no-broadcast", "sent"},
+	{"H2", "response", "no-response", "answered"},
+	{"H3", "delivery", "no-delivery", "received"},
+	{"H4", "quorum", "no-quorum", "matched"},
+	{"H5", "commit", "no-commit-advance", "committed"},
+	{"", "apply", "apply-stalled", ""},
+}
+
+// hypotheses returns the table, or nil where the logs have no Raft messages or the answer is not about replication.
+func (b *builder) hypotheses() []Hypothesis {
+	a, g, e := b.answer, b.group, b.episode
+	point := deref(a.FailurePoint)
+	if e != nil && point != deref(e.FailurePoint) && point != e.MemberPoint {
+		e = nil
+	}
+	isAboutWrites := e != nil && (point != "" || answer.FollowsEntry(e)) || answer.SeesCommits(g) && a.State == raftdiag.Fine ||
+		a.State == raftdiag.Open && a.Cause == nil
+	hasMessages := slices.ContainsFunc(g.Ledgers.Pairs, func(p raftdiag.PairRow) bool {
+		return p.Type == "MsgApp" || p.Type == "MsgAppResp" || point == "no-leader" && p.Type != "any" && !answer.IsProduct(b.report.System)
+	})
+	if !isAboutWrites || !hasMessages && !(g.IsInstrumented && point != "") || a.Unsafe && point == "" {
+		return nil
+	}
+	var rows []Hypothesis
+	for _, st := range stages {
+		row := Hypothesis{ID: st.id, Name: st.name}
+		switch {
+		case st.id == "" && st.point != point:
+			continue
+		case st.id == "":
+			row.Mark, row.Counts = Failed, b.describeOtherStage(e, st)
+		case e != nil && len(e.Followers) > 0:
+			row.Mark, row.Counts = newEntry(g, e).weigh(st, point)
+		default:
+			row.Mark, row.Counts = weighByLedgers(g, e, st, point)
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// MarkOf returns what the logs show of a hypothesis. e may be nil. The verdict ruled_out is also given to one that is not
+// the failure point because another is; here it passes only if lines bear on it.
+func MarkOf(g *raftdiag.Group, e *raftdiag.Episode, f *raftdiag.Finding) Mark {
+	i := slices.IndexFunc(stages, func(st stage) bool { return st.point == f.Name && st.id != "" })
+	switch {
+	case f.Verdict == raftdiag.Confirmed:
+		return Failed
+	case f.Verdict != raftdiag.RuledOut:
+		return NotLogged
+	case answer.IsConsequence(g, e, f):
+		return NotReached
+	case i < 0:
+		return Passed
+	case e != nil && len(e.Followers) > 0:
+		mark, _ := newEntry(g, e).weigh(stages[i], deref(e.FailurePoint))
+		return mark
+	case e != nil && e.FailurePoint != nil && *e.FailurePoint != "apply-stalled" && e.Impact != raftdiag.NoImpact:
+		return NotLogged
+	case answer.SeesCommits(g) || len(f.Evidence) > 0:
+		return Passed
+	}
+	return NotLogged
+}
+
+// weighByLedgers decides a stage where no entry is followed. Its counts are those of the whole logs.
+func weighByLedgers(g *raftdiag.Group, e *raftdiag.Episode, st stage, point string) (Mark, string) {
+	switch {
+	case st.point == point && point == "no-quorum":
+		if absent := g.Members.AbsentVoters(); len(absent) > 0 {
+			return Failed, fmt.Sprintf("%d of %d voters unavailable", len(absent), g.Members.CountVoters())
+		}
+		return Failed, "no majority responds"
+	case st.point == point:
+		return Failed, describeLedgers(g, st)
+	case point == "no-leader" || point == "proposal-dropped" || point == "no-quorum":
+		return NotReached, string(NotReached)
+	}
+	findings := g.Hypotheses
+	if e != nil {
+		findings = e.Hypotheses
+	}
+	mark, counts := NotLogged, describeLedgers(g, st)
+	if i := slices.IndexFunc(findings, func(f raftdiag.Finding) bool { return f.Name == st.point }); i >= 0 {
+		mark = MarkOf(g, e, &findings[i])
+	}
+	switch {
+	case mark == NotReached:
+		return mark, string(mark)
+	case counts == "" || mark == Failed: // in another episode
+		return NotLogged, string(NotLogged)
+	case mark == NotLogged:
+		return mark, "undecided: " + counts
+	}
+	return mark, counts
+}
+
+// describeLedgers gives the counts of a stage over the whole logs. It is empty if they have no line about it.
+func describeLedgers(g *raftdiag.Group, st stage) string {
+	appends, responses := sumPairs(g, "MsgApp"), sumPairs(g, "MsgAppResp")
+	var commits []uint64
+	for _, n := range g.Nodes {
+		if n.Commit != nil && *n.Commit > 0 {
+			commits = append(commits, *n.Commit)
+		}
+	}
+	slices.Sort(commits)
+	switch received := appends.Delivered + responses.Delivered; {
+	case st.id == "H1" && appends.Sent > 0:
+		return phrase.Count(appends.Sent) + " MsgApp sent"
+	case st.id == "H2" && responses.Sent > 0:
+		return phrase.Count(responses.Sent) + " MsgAppResp sent"
+	case st.id == "H3" && received > 0:
+		return fmt.Sprintf("%s MsgApp and %s MsgAppResp received", phrase.Count(appends.Delivered), phrase.Count(responses.Delivered))
+	case st.id == "H4" && len(commits) > 0:
+		return fmt.Sprintf("a majority stored entry %d", commits[len(commits)-1])
+	case st.id == "H5" && len(commits) > 1 && commits[0] == commits[len(commits)-1]:
+		return fmt.Sprintf("commit reached %d on %d nodes", commits[0], len(commits))
+	case st.id == "H5" && len(commits) > 0:
+		return fmt.Sprintf("commit reached %d", commits[len(commits)-1])
+	}
+	return ""
+}
+
+func sumPairs(g *raftdiag.Group, messageType string) (sum raftdiag.PairRow) {
+	for _, p := range g.Ledgers.Pairs {
+		if p.Type == messageType {
+			sum.Sent, sum.Delivered = sum.Sent+p.Sent, sum.Delivered+p.Delivered
+		}
+	}
+	return sum
+}
+
+// describeOtherStage gives the counts of a failure before or after the five hypotheses. e may be nil.
+func (b *builder) describeOtherStage(e *raftdiag.Episode, st stage) string {
+	g := b.group
+	switch st.point {
+	case "proposal-dropped":
+		return "proposals are rejected before they reach the log"
+	case "no-leader":
+		won := 0
+		for _, t := range g.Ledgers.Leadership {
+			if t.Leader != nil {
+				won++
+			}
+		}
+		votes, prevotes := sumPairs(g, "MsgVote").Sent, sumPairs(g, "MsgPreVote").Sent
+		leaders := phrase.CountOf(won, "leader") + " elected"
+		if votes == 0 && prevotes > 0 {
+			return fmt.Sprintf("%s MsgPreVote sent, %s", phrase.Count(prevotes), leaders)
+		} else if votes > 0 {
+			return fmt.Sprintf("%s MsgVote sent, %s", phrase.Count(votes), leaders)
+		}
+		return "no MsgVote logged, " + leaders
+	}
+	for _, n := range g.Nodes {
+		isBehind := n.Commit != nil && n.Applied != nil && *n.Applied < *n.Commit
+		if isBehind && e != nil && e.IsOngoing() && slices.Contains(b.answer.Nodes, n.Node) {
+			return fmt.Sprintf("%s applied up to %d of %d", phrase.Node(n.Node), *n.Applied, *n.Commit)
+		}
+	}
+	return "committed entries are not applied in time"
+}

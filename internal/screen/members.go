@@ -1,0 +1,105 @@
+package screen
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// A Table is the member table, without the columns of which the logs show nothing.
+type Table struct {
+	Columns []string `json:"columns"` // MEMBER and STATUS come first
+	Rows    []Member `json:"rows"`
+	Folded  string   `json:"folded,omitempty"` // counts the members that have no row
+}
+
+// A Member is one row of the table.
+type Member struct {
+	Status raftdiag.MemberStatus `json:"status"`
+	Cells  []string              `json:"cells"`
+}
+
+// mostMembers is how many rows the table has, with the one that counts the rest.
+const mostMembers = 5
+
+// members returns the table, or nil for a single node and where no member's status is known.
+func (b *builder) members() *Table {
+	list := slices.Clone(b.group.Members)
+	if len(list) < 2 || !slices.ContainsFunc(list, func(m raftdiag.MemberState) bool { return m.Status != raftdiag.MemberUnknown }) {
+		return nil
+	}
+	t := &Table{Columns: []string{"MEMBER", "STATUS", "ROLE", "LAST INDEX", "LAST LINE"}}
+	slices.SortStableFunc(list, func(m, o raftdiag.MemberState) int {
+		return cmp.Or(cmp.Compare(len(m.Name), len(o.Name)), cmp.Compare(m.Name, o.Name))
+	})
+	if len(list) > mostMembers {
+		slices.SortStableFunc(list, func(m, o raftdiag.MemberState) int { return cmp.Compare(b.interestOf(&o), b.interestOf(&m)) })
+		list, t.Folded = list[:mostMembers-1], countStatuses(list[mostMembers-1:])
+	}
+	for _, m := range list {
+		index := "?"
+		if m.LastIndex != nil {
+			index = strconv.FormatUint(*m.LastIndex, 10)
+		}
+		t.Rows = append(t.Rows, Member{m.Status, []string{m.Name, string(m.Status), cmp.Or(deref(m.Role), "-"), index, b.describeLastLine(&m)}})
+	}
+	for i := len(t.Columns) - 1; i >= 2; i-- {
+		if !slices.ContainsFunc(t.Rows, func(m Member) bool { return !slices.Contains([]string{"-", "?", noLog}, m.Cells[i]) }) {
+			t.Columns = slices.Delete(t.Columns, i, i+1)
+			for k := range t.Rows {
+				t.Rows[k].Cells = slices.Delete(t.Rows[k].Cells, i, i+1)
+			}
+		}
+	}
+	return t
+}
+
+// interestOf ranks a member for a table that cannot list them all.
+func (b *builder) interestOf(m *raftdiag.MemberState) int {
+	switch {
+	case slices.Contains(b.answer.CauseNodes, m.Name):
+		return 4
+	case m.Status.IsAbsent():
+		return 3
+	case deref(m.Role) == "leader":
+		return 2
+	case m.Status == raftdiag.MemberRunning:
+		return 1
+	}
+	return 0
+}
+
+func countStatuses(list raftdiag.Members) string {
+	counts := map[raftdiag.MemberStatus]int{}
+	var order []raftdiag.MemberStatus
+	for _, m := range list {
+		if counts[m.Status]++; counts[m.Status] == 1 {
+			order = append(order, m.Status)
+		}
+	}
+	var parts []string
+	for _, status := range order {
+		parts = append(parts, phrase.Count(counts[status])+" "+string(status))
+	}
+	return "and " + phrase.Count(len(list)) + " more: " + strings.Join(parts, ", ")
+}
+
+const noLog = "no log"
+
+func (b *builder) describeLastLine(m *raftdiag.MemberState) string {
+	if m.LastLine == nil {
+		return noLog
+	}
+	text := "line " + strconv.FormatInt(m.LastLine.Line, 10)
+	if at := phrase.ParseTime(&m.LastLine.Time); !at.IsZero() {
+		text = strings.TrimSuffix(b.Clock(at), " UTC")
+	}
+	if m.Status == raftdiag.MemberDown && m.Evidence != nil && m.Evidence.Source != m.LastLine.Source {
+		text += ", no shutdown message"
+	}
+	return text
+}

@@ -1,0 +1,155 @@
+package screen
+
+import (
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// A Note is a labelled remark.
+type Note struct {
+	Kind NoteKind `json:"kind"`
+	Text string   `json:"text"`
+}
+
+// A NoteKind is the label of a note.
+type NoteKind string
+
+// The kinds of notes.
+const (
+	DataNote     NoteKind = "Data"
+	BugNote      NoteKind = "Known bug"
+	AlsoNote     NoteKind = "Also"
+	MeaningNote  NoteKind = "Meaning"
+	RuleNote     NoteKind = "Raft rule"
+	ErrorNote    NoteKind = "Unrecognised error"
+	EarlierNote  NoteKind = "Earlier"
+	RoutineNote  NoteKind = "Routine"
+	HarmlessNote NoteKind = "Harmless"
+	CaveatNote   NoteKind = "Caveat"
+	InputNote    NoteKind = "Note"
+)
+
+// IsWarning reports whether acting without the note could lose data.
+func (n Note) IsWarning() bool { return n.Kind == DataNote || n.Kind == BugNote }
+
+// notes returns the remarks of the first screen, and those of the full report only.
+func (b *builder) notes(s *Screen) (notes, details []Note) {
+	a := b.answer
+	notes, details = []Note{}, []Note{}
+	add := func(isOnScreen bool, kind NoteKind, texts ...string) {
+		for _, text := range texts {
+			if text != "" && isOnScreen {
+				notes = append(notes, Note{kind, text})
+			} else if text != "" {
+				details = append(details, Note{kind, text})
+			}
+		}
+	}
+	if a.Because != "" && s.Label == Unknown && b.describeCause(s) == "" {
+		add(false, CaveatNote, causeLine(a))
+	}
+	if d := a.Data; d != nil {
+		isStored := slices.ContainsFunc(d.Nodes, func(n raftdiag.NodeData) bool { return n.IsStored })
+		figures := describeData(d)
+		if d.Risk != raftdiag.NoRisk || isStored || len(figures) > 0 && answer.DestroysData(a) || len(figures) > 1 && len(d.Keep) > 0 {
+			add(d.Risk != raftdiag.NoRisk || isStored, DataNote, d.Says)
+			add(false, DataNote, figures...)
+		}
+	}
+	for _, bug := range a.Bugs {
+		add(true, BugNote, describeBug(bug))
+	}
+	add(true, AlsoNote, a.Also...)
+	for _, text := range a.Unknown {
+		add(text != answer.CommitsUnknown, CaveatNote, text)
+	}
+	if e := a.UnknownError; e != nil {
+		isQuoted := slices.ContainsFunc(s.Evidence, func(x Evidence) bool { return x.Source == e.Last.Source && x.Line == e.Last.Line })
+		if !isQuoted {
+			add(true, ErrorNote, b.describeUnknownError(e))
+		}
+	}
+	add(s.Members == nil && s.Hypotheses == nil || s.Label == Unknown, MeaningNote, a.Means)
+	add(a.Unsafe, RuleNote, a.Rule)
+	add(true, EarlierNote, b.describeEarlier()...)
+	add(a.State == raftdiag.Fine, RoutineNote, b.describeRoutine())
+	for _, h := range a.Harmless {
+		add(b.isAskedAbout(h), HarmlessNote, DescribeHarmless(h))
+	}
+	add(true, InputNote, b.report.Notes...)
+	return notes, details
+}
+
+// isAskedAbout reports whether harmless lines are probably why the user brought healthy logs: they are errors, or much of the input.
+func (b *builder) isAskedAbout(h raftdiag.Harmless) bool {
+	const excerpt = 100 // lines
+	level, _ := raftdiag.LevelByName(h.Level)
+	return b.answer.State == raftdiag.Fine && (level >= raftdiag.Error || b.Lines <= excerpt || 10*h.Times >= b.Lines)
+}
+
+// DescribeHarmless says why a kind of line is harmless, and when it is not.
+func DescribeHarmless(h raftdiag.Harmless) string {
+	why := answer.Uncapitalize(strings.TrimSuffix(h.Why, "."), nil)
+	text := fmt.Sprintf(`"%s" (%s %s): %s.`, h.Kind, phrase.Count(h.Times), phrase.Plural(int(h.Times), "time", "times"), why)
+	if h.Unless != "" {
+		text += " Investigate if " + strings.TrimSuffix(h.Unless, ".") + "."
+	}
+	return text
+}
+
+// describeUnknownError quotes the error. It says how old it is, since a long log may have one from days ago.
+func (b *builder) describeUnknownError(e *raftdiag.ErrorLine) string {
+	text := position(e.Last)
+	if e.Lines > 1 {
+		text += ", the last of " + phrase.Count(e.Lines)
+	}
+	if at := phrase.ParseTime(&e.Last.Time); !at.IsZero() && b.To.Sub(at).Minutes() >= 1 {
+		text += ", " + phrase.Duration(b.To.Sub(at)) + " before the end"
+	}
+	return strings.TrimSpace(text + `: "` + e.Message + `". ` + e.Reason)
+}
+
+func describeBug(b raftdiag.KnownBug) string {
+	return fmt.Sprintf("%s %s, shown by %s. %s Fixed in %s: %s", b.Product, b.Version, position(b.Shown), b.Says, b.Fixed, b.Source)
+}
+
+func position(q raftdiag.Quote) string { return fmt.Sprintf("%s:%d", path.Base(q.Source), q.Line) }
+
+// describeData lists the figures of each node that has any.
+func describeData(d *raftdiag.Data) (texts []string) {
+	ids := map[string]bool{"": true}
+	for _, n := range d.Nodes {
+		ids[n.ClusterID] = true
+	}
+	for _, n := range d.Nodes {
+		var parts []string
+		add := func(is bool, format string, args ...any) {
+			if is {
+				parts = append(parts, fmt.Sprintf(format, args...))
+			}
+		}
+		last, term := deref(n.LastIndex), ""
+		if n.LastTerm != nil {
+			term = fmt.Sprintf(" (term %d)", *n.LastTerm)
+		}
+		add(n.LastIndex != nil && n.IsCurrent && last == 0, "no entries")
+		add(n.IsCurrent && last > 0, "last index %d%s", last, term)
+		add(!n.IsCurrent && last > 0 && (deref(n.Commit) > 0 || n.IsStored), "last index %d%s or later", last, term)
+		add(deref(n.Commit) > 0, "commit %d", deref(n.Commit))
+		add(deref(n.Applied) > max(last, deref(n.Commit)), "applied %d", deref(n.Applied))
+		add(len(ids) > 2 && n.ClusterID != "", "cluster %s", n.ClusterID)
+		add(n.StartedEmpty, "started empty")
+		add(n.Forced, "forced")
+		add(n.Damage != "", "damaged")
+		if len(parts) > 0 {
+			texts = append(texts, n.Node+": "+strings.Join(parts, ", "))
+		}
+	}
+	return texts
+}

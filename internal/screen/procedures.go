@@ -1,0 +1,135 @@
+package screen
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+)
+
+// A Procedure is one thing to do. An output shows it whole or as its pointer, and never a part of its steps.
+type Procedure struct {
+	Number int      `json:"number"` // in the full report, from 1
+	Title  string   `json:"title"`  // whole sentences, with the condition
+	Run    []string `json:"run"`    // the commands of a procedure without steps
+	Steps  []Step   `json:"steps"`
+
+	IsDestructive bool   `json:"destructive"`
+	Destroys      string `json:"destroys,omitempty"` // what is lost if all goes well; empty if the title says so
+	NotWhen       string `json:"not_when,omitempty"`
+	Keep          string `json:"keep,omitempty"`
+	Versions      string `json:"versions,omitempty"`
+	Origin        string `json:"origin,omitempty"`
+	Source        string `json:"source,omitempty"`
+
+	isConditional bool
+}
+
+// A Step is a numbered step of a procedure.
+type Step struct {
+	Text     string   `json:"text"` // says where to take it
+	Run      []string `json:"run"`
+	On       string   `json:"on,omitempty"`
+	ReadOnly bool     `json:"read_only,omitempty"`
+}
+
+// A Pointer stands for a procedure that is not shown. It has its condition and what is lost, and no command.
+type Pointer struct {
+	Procedure     int    `json:"procedure"` // its number
+	Text          string `json:"text"`
+	IsDestructive bool   `json:"destructive"`
+}
+
+// Procedures groups the steps of an answer.
+func Procedures(steps []raftdiag.AnswerStep) []Procedure {
+	list := []Procedure{}
+	hasHeadings := slices.ContainsFunc(steps, func(s raftdiag.AnswerStep) bool { return s.Heading != nil })
+	for i, s := range steps {
+		text, isPart := s.Says, s.IsPart
+		if !hasHeadings && i > 0 { // older releases mark no procedures: all that follows a destructive step stays with it
+			isPart = deref(s.When) == deref(steps[i-1].When) && (s.When != nil || list[len(list)-1].IsDestructive)
+		}
+		if on := deref(s.On); on != "" && len(s.Run) > 0 && !strings.Contains(text, on) {
+			text += " Run this on " + on + "."
+		}
+		if isPart && len(list) > 0 {
+			p := &list[len(list)-1]
+			p.Steps = append(p.Steps, Step{text, append([]string{}, s.Run...), deref(s.On), s.ReadOnly})
+			p.IsDestructive = p.IsDestructive || s.Destroys
+			continue
+		}
+		p := Procedure{Number: len(list) + 1, Title: text, Run: append([]string{}, s.Run...), Steps: []Step{}, IsDestructive: s.Destroys}
+		if h := s.Heading; h != nil {
+			p.Title, p.Destroys, p.NotWhen, p.Keep, p.Versions, p.Origin, p.Source = h.Title, h.Destroys, h.NotWhen, h.Keep, h.Versions, h.Origin, h.Source
+		}
+		if p.isConditional = s.When != nil; p.isConditional {
+			p.Title = "If " + *s.When + ", " + answer.Uncapitalize(p.Title, nil)
+		}
+		list = append(list, p)
+	}
+	return list
+}
+
+// Pointer returns the line that stands for the procedure.
+func (p *Procedure) Pointer() Pointer {
+	text := p.Title
+	if p.Destroys != "" {
+		text += " Loses " + strings.TrimSuffix(p.Destroys, ".") + "."
+	}
+	return Pointer{p.Number, text, p.IsDestructive}
+}
+
+// Reference says where the procedure is.
+func (p Pointer) Reference() string {
+	return fmt.Sprintf("See procedure %d in the full report.", p.Procedure)
+}
+
+// Caution returns what the reader must know before the first step, or the empty string.
+func (p *Procedure) Caution() string {
+	if p.NotWhen == "" {
+		return ""
+	}
+	return "Do not do this if " + strings.TrimSuffix(p.NotWhen, ".") + "."
+}
+
+// Commands returns all commands of a procedure that needs no remarks between them: one action, on the nodes that the
+// title names, and then checks. It returns nil for any other.
+func (p *Procedure) Commands() (commands []string) {
+	for i, s := range p.Steps {
+		if len(s.Run) == 0 || i > 0 && !s.ReadOnly || !strings.Contains(p.Title, s.On) || i == 0 && s.ReadOnly {
+			return nil
+		}
+		commands = append(commands, s.Run...)
+	}
+	return commands
+}
+
+// chooseNext returns the first procedure, unless it destroys data, and pointers to the next safe one and to the
+// first destructive one. An unknown state without a proven cause gets checks only, and no repair.
+func (b *builder) chooseNext(all []Procedure) (next *Procedure, pointers []Pointer) {
+	a, pointers := b.answer, []Pointer{}
+	if LabelOf(a) == Unknown && (a.Cause == nil || a.Certainty != raftdiag.Proven) {
+		if i := slices.IndexFunc(all, func(p Procedure) bool { return len(p.Steps) == 0 && !p.IsDestructive && !p.isConditional }); i >= 0 {
+			next = &all[i]
+		}
+		return next, pointers
+	}
+	if len(all) == 0 || a.State == raftdiag.Fine && all[0].isConditional {
+		return nil, pointers
+	}
+	if !all[0].IsDestructive {
+		next, all = &all[0], all[1:]
+	}
+	hasSafe, hasDestructive := next == nil, false
+	for _, p := range all {
+		switch {
+		case p.IsDestructive && !hasDestructive:
+			pointers, hasDestructive = append(pointers, p.Pointer()), true
+		case !p.IsDestructive && !hasSafe && !hasDestructive && len(p.Steps) > 0:
+			pointers, hasSafe = append(pointers, p.Pointer()), true
+		}
+	}
+	return next, pointers
+}

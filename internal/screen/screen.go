@@ -1,0 +1,131 @@
+// Package screen is the layout that every output shares: a headline, the five hypotheses or the member table,
+// quoted evidence, and one next step.
+//
+// A [Screen] is built from the typed fields of a report, and can be serialised as JSON. It holds more than 22 rows
+// can show; an output with little room drops notes and evidence, and replaces a procedure by its pointer. Its texts
+// may come from logs, so an output must sanitise and escape them.
+package screen
+
+import (
+	"fmt"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+)
+
+// A Screen is the answer for one group, in the order in which it is shown.
+type Screen struct {
+	Label    Label  `json:"label"`
+	Headline string `json:"headline"`
+	// Lines follow the headline: the cause, the time and the figures, the test or the group. Each is whole sentences.
+	Lines []string `json:"lines"`
+
+	// At most one of these is set.
+	Hypotheses []Hypothesis `json:"hypotheses,omitempty"`
+	Members    *Table       `json:"members,omitempty"`
+
+	EvidenceTitle string     `json:"evidence_title"`
+	Evidence      []Evidence `json:"evidence"` // the most telling first
+	Notes         []Note     `json:"notes"`    // the most important first
+
+	// Next is the one next step. It is nil if there is nothing to do, or if that destroys data: the first pointer then names it.
+	Next     *Procedure `json:"next"`
+	Pointers []Pointer  `json:"pointers"`
+	// More are commands that show more. The last is that of the full report.
+	More []string `json:"more"`
+
+	// These belong to the full report only.
+	Details    []Note      `json:"details"`
+	Procedures []Procedure `json:"procedures"` // all of them, with the next step
+}
+
+// A Label is the first word of a screen.
+type Label string
+
+// The labels.
+const (
+	Down      Label = "DOWN"
+	Impaired  Label = "IMPAIRED"
+	Recovered Label = "RECOVERED"
+	OK        Label = "OK"
+	Unknown   Label = "UNKNOWN"
+	Unsafe    Label = "UNSAFE"
+)
+
+// LabelOf returns the label of an answer.
+func LabelOf(a *raftdiag.Answer) Label {
+	if a.Unsafe {
+		return Unsafe
+	}
+	switch a.State {
+	case raftdiag.Down:
+		return Down
+	case raftdiag.Impaired:
+		return Impaired
+	case raftdiag.Recovered:
+		return Recovered
+	case raftdiag.Fine:
+		return OK
+	}
+	return Unknown
+}
+
+// Options say how the report was made.
+type Options struct {
+	// Arguments are the inputs as the user typed them, with the flags that select what is read, quoted for a shell.
+	// Without them a screen has no More.
+	Arguments string
+	// HasFlags says that Arguments holds flags of raftdiag analyze, which other commands may lack.
+	HasFlags bool
+}
+
+// New lays out the answer of a report. It returns nil if no input yielded a Raft event.
+func New(r *raftdiag.Report, o Options) *Screen {
+	source := answer.NewSource(r)
+	a, g := source.OfReport()
+	if a == nil {
+		return nil
+	}
+	return Of(source, r, a, g, o)
+}
+
+// Of lays out one answer of a report. source must be that of r; g may be nil.
+func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdiag.Group, o Options) *Screen {
+	if g == nil {
+		g = &raftdiag.Group{}
+	}
+	b := &builder{Source: source, Extent: source.Extent(), report: r, answer: a, group: g, episode: answer.FindIncident(a, g)}
+	s := &Screen{Label: LabelOf(a), More: []string{}}
+	if s.Hypotheses = b.hypotheses(); s.Hypotheses == nil {
+		s.Members = b.members()
+	}
+	s.Headline, s.Lines = b.head(s)
+	s.EvidenceTitle, s.Evidence = b.evidence()
+	s.Notes, s.Details = b.notes(s)
+	s.Procedures = Procedures(a.Steps)
+	s.Next, s.Pointers = b.chooseNext(s.Procedures)
+	if o.Arguments != "" {
+		if e := b.episode; s.Hypotheses != nil && e != nil && e.Index != nil && !o.HasFlags && b.Groups <= 1 {
+			s.More = append(s.More, fmt.Sprintf("raftdiag timeline --index %d %s", *e.Index, o.Arguments))
+		}
+		s.More = append(s.More, "raftdiag analyze --full "+o.Arguments)
+	}
+	return s
+}
+
+// A builder has what the parts of a screen are made from.
+type builder struct {
+	*answer.Source
+	answer.Extent
+	report  *raftdiag.Report
+	answer  *raftdiag.Answer
+	group   *raftdiag.Group
+	episode *raftdiag.Episode // that the answer is about; may be nil
+}
+
+func deref[T any](p *T) (v T) {
+	if p != nil {
+		v = *p
+	}
+	return v
+}

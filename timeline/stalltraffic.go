@@ -1,0 +1,91 @@
+package timeline
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// Traffic counts the appends and responses between the leader and one follower while the entry of a stall
+// waited. It returns nil for the leader's own place, and without the leader's log.
+//
+// The stall is an interval of the leader's log. The follower's interval begins where it receives the first of
+// those appends, and ends where it receives a later one, so no clocks are compared.
+func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
+	l, f, leader := s.Tenure.Lane, p.Lane, s.Tenure.Leader
+	if l == nil || p.Leader {
+		return nil
+	}
+	lo, hi := s.From, s.To
+	if p.Head.OK() {
+		lo = min(lo, p.Head.I)
+	}
+	count := func(l *Lane, d Direction, mt raftdiag.MessageType, n int) *int {
+		if n == 0 && l.Coverage(d, mt, pat) == NotLogged {
+			return nil
+		}
+		return &n
+	}
+	v := view{term: s.Tenure.Term}
+	appends, responses := Channel{leader, p.Node, raftdiag.MsgApp}, Channel{p.Node, leader, raftdiag.MsgAppResp}
+	out := &raftdiag.Traffic{
+		AppendsSent:        count(l, Out, raftdiag.MsgApp, len(between(l.Sends(appends), lo, hi))),
+		AppendsHeld:        len(l.HeldBack(appends, lo, hi, pat)),
+		HeartbeatResponses: len(between(l.Receives(Channel{p.Node, leader, raftdiag.MsgHeartbeatResp}), lo, hi)),
+	}
+	if p.MatchBy.OK() {
+		out.Match = new(uint64(p.Match))
+	}
+	heard := between(l.Receives(responses), lo, hi)
+	if f != nil {
+		from, to := t.Pair(appends).receivedSpan(lo, hi)
+		if from == to && p.Receipt.OK() {
+			from = p.Receipt.I
+			to = max(from+1, to)
+			if s.Open {
+				to = f.hi
+			}
+		}
+		out.AppendsReceived = count(f, In, raftdiag.MsgApp, len(v.ofTerm(f, between(f.Receives(appends), from, to))))
+		if from < to {
+			sent := between(f.Sends(responses), from, to)
+			out.ResponsesSent, out.ResponsesHeld = count(f, Out, raftdiag.MsgAppResp, len(sent)), len(f.HeldBack(responses, from, to, pat))
+			if len(sent) > 0 {
+				heard = t.Pair(responses).receivesOf(from, to, heard)
+			}
+		}
+	}
+	out.ResponsesReceived = count(l, In, raftdiag.MsgAppResp, len(heard))
+	for _, i := range heard {
+		if r := l.rec(int(i)); r.has(raftdiag.HasReject) && r.reject() {
+			out.Rejections++
+		}
+	}
+	return out
+}
+
+// receivedSpan returns the receiver's places from its first receipt of a message that was sent between two places
+// of the sender, up to its first receipt of a later one. They are equal if none arrived.
+func (p *Pairing) receivedSpan(lo, hi int) (from, to int) {
+	first, _ := slices.BinarySearch(p.Sends, int32(lo))
+	end, _ := slices.BinarySearch(p.Sends, int32(hi))
+	hasArrived := func(receive int32) bool { return receive >= 0 }
+	k := slices.IndexFunc(p.ReceiveOf[first:max(first, end)], hasArrived)
+	if k < 0 {
+		return 0, 0
+	}
+	from, to = int(p.Receives[p.ReceiveOf[first+k]]), p.To.hi
+	if k = slices.IndexFunc(p.ReceiveOf[end:], hasArrived); k >= 0 {
+		to = max(from+1, int(p.Receives[p.ReceiveOf[end+k]]))
+	}
+	return from, to
+}
+
+// receivesOf returns those of some receipts whose messages were not sent outside two places of the sender.
+func (p *Pairing) receivesOf(lo, hi int, receipts []int32) []int32 {
+	return slices.DeleteFunc(slices.Clone(receipts), func(place int32) bool {
+		j, _ := slices.BinarySearch(p.Receives, place)
+		k := p.SendOf[j]
+		return k >= 0 && (int(p.Sends[k]) < lo || int(p.Sends[k]) >= hi)
+	})
+}
