@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/raftdiag/raftdiag"
 )
 
 // Advice is the part of system.yaml that says how to ask a running system for its state.
@@ -172,6 +174,15 @@ func (p *Pack) CheckNames(causes, readers []string) error {
 	remedies, _ := p.Remedies() // Check reports that error
 	for _, r := range remedies {
 		check(r.At, "causes", r.Causes)
+	}
+	messages, _ := p.Messages()
+	for _, m := range messages {
+		check(m.At, "cause", strings.Fields(m.Cause))
+		for _, name := range m.Systems {
+			if (Set{p}).Find(raftdiag.System(name)) == nil {
+				problems = append(problems, m.At.Errorf("systems: unknown system %q (hint: raftdiag explain systems lists them)", name))
+			}
+		}
 	}
 	conditions, _ := p.Conditions()
 	for _, name := range slices.Sorted(maps.Keys(conditions)) {

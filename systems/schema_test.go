@@ -26,6 +26,7 @@ var schemaTypes = map[string]reflect.Type{
 	ConditionsFile: reflect.TypeFor[map[string]NodeCondition](),
 	RemediesFile:   reflect.TypeFor[[]Remedy](),
 	BugsFile:       reflect.TypeFor[[]Bug](),
+	MessagesFile:   reflect.TypeFor[[]Message](),
 }
 
 func schemaName(file string) string { return strings.TrimSuffix(file, ".yaml") + ".schema.json" }

@@ -6,6 +6,7 @@
 //	NAME/conditions.yaml  its own sentences and steps for some lines
 //	NAME/remedies.yaml  what to do about each cause
 //	NAME/bugs.yaml      documented bugs, by version
+//	NAME/messages.yaml  well-known error messages, for raftdiag explain
 //
 // docs/FORMATS.md is the reference. A pack is data: nothing in it is run.
 package systems
@@ -161,10 +162,13 @@ func (p *Pack) Check() error {
 	if _, err := p.Bugs(); err != nil {
 		problems = append(problems, err)
 	}
+	if _, err := p.Messages(); err != nil {
+		problems = append(problems, err)
+	}
 	if p.Runs != "" && (p.Runs == p.Name || !slices.Contains(Names(), p.Runs)) {
 		problems = append(problems, p.At.Errorf("runs: no other built-in system is called %q", p.Runs))
 	}
-	known := []string{SystemFile, LinesFile, ConditionsFile, RemediesFile, BugsFile}
+	known := []string{SystemFile, LinesFile, ConditionsFile, RemediesFile, BugsFile, MessagesFile}
 	if p.Name == CommonPack {
 		known = append(known, "causes.yaml", "errors.yaml") // compiled in by go generate
 	}

@@ -22,35 +22,27 @@ func newExplain() *cobra.Command {
 	var files []string
 	cmd := &cobra.Command{
 		Use:   "explain [\"LOG LINE\" | NAME | logging LANGUAGE | commands SYSTEM]",
-		Short: "explain a log line, or a name in a report",
-		Long: `explain says what a log line means, whether it matters and what to do. Give the
-whole line, a part of it or an error's text. From a pipe, or with -, it explains
-each kind of line once.
+		Short: "explain a log line, an error or a name in a report",
+		Long: `Explain what a log line or an error message means, what its impact is and what
+to do next. Pass the whole line or a part of it. With piped input or -, each
+distinct message is explained once.
 
-It also says what a name means: a hypothesis (H3, no-delivery), a cause, an impossible
-state, a note or a log format. Without an argument it lists them all.
+It also explains the names used in reports: states (DOWN), hypotheses (H3),
+causes, safety violations and log formats. Without arguments, it lists them.
+Add --system to print the recovery procedures for a cause.
 
-These names are pages of their own:
-
-  logging            how to make logs show more: code for Go and Rust programs, log
-                     levels of etcd, Consul, TiKV and others
-  logging LANGUAGE   the line that any Raft implementation can write, with a helper in
-                     Go, Rust, Java, C++, Python or TypeScript
-  commands [SYSTEM]  the commands that decide what logs leave open, in one system or in all
-  limits             what logs without messages can show, and which causes look alike
+Other topics:
+  logging            how to get more detail into the logs
+  logging LANGUAGE   a logging helper for your own Raft implementation
+  commands [SYSTEM]  read-only status commands that complement the logs
+  limits             what logs without Raft messages can and cannot show
   exit-codes         the exit codes
-  systems            the systems with remedies
-
-With --system, the page of a cause has the commands that repair it in that system, what
-they destroy and when not to run them.`,
-		Example: `  raftdiag explain "apply request took too long"
-  raftdiag explain NOSPACE
+  systems            the supported systems`,
+		Example: `  raftdiag explain "mvcc: database space exceeded"
   grep -i error node1.log | raftdiag explain
-  raftdiag explain
+  raftdiag explain IMPAIRED
   raftdiag explain H3
-  raftdiag explain one-way-partition
   raftdiag explain dead-voters --system etcd
-  raftdiag explain logging
   raftdiag explain logging python
   raftdiag explain commands consul`,
 		Args: cobra.ArbitraryArgs,
@@ -93,7 +85,7 @@ they destroy and when not to run them.`,
 			return p.print(out)
 		},
 	}
-	cmd.Flags().StringVar(&system, "system", "", "print the remedies in `SYSTEM`, such as etcd, k3s or consul")
+	cmd.Flags().StringVar(&system, "system", "", "show the commands for `SYSTEM`, such as etcd, k3s or consul")
 	formatFileFlag(cmd, &files)
 	_ = cmd.RegisterFlagCompletionFunc("system", cobra.FixedCompletions(systemNames(nil), cobra.ShellCompDirectiveNoFileComp))
 	return cmd
@@ -113,13 +105,17 @@ type section struct {
 // explainable lists every topic, by section.
 func explainable() []section {
 	classes := []struct{ class, title string }{
-		{"hypothesis", "Hypotheses, in the order of the gates"},
+		{"hypothesis", "Hypotheses, in the order in which a write can fail"},
 		{"cause", "Causes"},
-		{"violation", "Impossible states"},
+		{"violation", "Safety violations"},
 		{"note", "Notes"},
 	}
 	all := hypotheses.Catalogue()
-	var list []section
+	states := section{title: "States"}
+	for _, s := range lookup.States() {
+		states.topics = append(states.topics, topic{s.Label, s.Title, func(p *page) { p.cards([]lookup.Card{s.Card()}) }})
+	}
+	list := []section{states}
 	for _, c := range classes {
 		s := section{title: c.title}
 		for _, d := range all {
@@ -134,13 +130,13 @@ func explainable() []section {
 		logs.topics = append(logs.topics, topic{f.Name, firstSentence(f.Doc), func(p *page) { p.format(f) }})
 	}
 	return append(list, logs, section{"More", []topic{
-		{"commands", "the commands that decide what logs leave open, for each system", (*page).commands},
-		{"gates", "the way of a write, and which hypothesis stops it where", (*page).gates},
-		{"exit-codes", "what the exit code says", (*page).exitCodes},
-		{"format-files", "how to describe a log format of your own", (*page).formatFiles},
-		{"limits", "what the logs of etcd, Consul and others can show, and what not; the causes that no log can tell apart", (*page).limits},
-		{"logging", "what to add to an application so that its logs can be diagnosed", (*page).logging},
-		{"systems", "the systems whose remedies are known", (*page).systems},
+		{"commands", "read-only status commands for each system", (*page).commands},
+		{"gates", "the stages of a write, and the hypothesis for a failure at each", (*page).gates},
+		{"exit-codes", "what each exit code means", (*page).exitCodes},
+		{"format-files", "how to describe your own log format", (*page).formatFiles},
+		{"limits", "what logs without Raft messages can and cannot show", (*page).limits},
+		{"logging", "what to log so that a program can be diagnosed", (*page).logging},
+		{"systems", "the supported systems", (*page).systems},
 	}})
 }
 
@@ -183,7 +179,7 @@ func (p *page) explain(args []string, formats *parser.Described, stdin io.Reader
 	case p.explainText(index, text):
 		return nil
 	case strings.Contains(text, " "):
-		return usagef("no name and no known log line fits %q (hint: try a shorter part without its values, or give the whole log to raftdiag analyze)", text)
+		return usagef("no known name or log line matches %q (hint: leave out its values, or run raftdiag analyze on the whole log)", text)
 	}
 	var names []string
 	for _, s := range explainable() {
@@ -191,11 +187,11 @@ func (p *page) explain(args []string, formats *parser.Described, stdin io.Reader
 			names = append(names, t.name)
 		}
 	}
-	return usagef("nothing is called %q%s", text, cmp.Or(didYouMean(text, names), " (hint: raftdiag explain lists the names)"))
+	return usagef("unknown name %q%s", text, cmp.Or(didYouMean(text, names), " (hint: raftdiag explain lists the names)"))
 }
 
 // explainName writes all that there is under a name, and reports whether there is anything.
-// A name can be both an impossible state and a cause.
+// A name can be both a safety violation and a cause.
 func (p *page) explainName(name string) bool {
 	found := false
 	show := func(t topic) {
@@ -208,6 +204,9 @@ func (p *page) explainName(name string) bool {
 	if d, ok := hypotheses.Lookup(name); ok {
 		name = d.Name // an id stands for its hypothesis
 	}
+	if s, ok := lookup.FindState(name); ok {
+		name = s.Label
+	}
 	for _, s := range explainable() {
 		for _, t := range s.topics {
 			if strings.EqualFold(t.name, name) {
@@ -218,7 +217,7 @@ func (p *page) explainName(name string) bool {
 	return found
 }
 
-// A page is text in the making, wrapped to its width.
+// A page accumulates text, wrapped to its width.
 type page struct {
 	strings.Builder
 	width  int
@@ -235,7 +234,7 @@ func pageWidth(w io.Writer) int {
 	return 80
 }
 
-// print writes the page. That nobody reads it to its end is no error.
+// print writes the page. A closed pipe is not an error.
 func (p *page) print(w io.Writer) error {
 	if _, err := io.WriteString(w, p.String()); err != nil && !isClosed(err) {
 		return err
@@ -312,11 +311,11 @@ func (p *page) list(sections []section) {
 		}
 	}
 	p.line("")
-	p.line(`raftdiag explain NAME says more, and raftdiag explain "LOG LINE" what a line means.`)
+	p.line(`For details, run raftdiag explain NAME or raftdiag explain "LOG LINE".`)
 }
 
 var classTitles = map[string]string{
-	"hypothesis": "hypothesis", "cause": "cause", "violation": "impossible state", "note": "note, no fault",
+	"hypothesis": "hypothesis", "cause": "cause", "violation": "safety violation", "note": "note, not a fault",
 }
 
 func (p *page) doc(d hypotheses.Doc) {
@@ -326,11 +325,11 @@ func (p *page) doc(d hypotheses.Doc) {
 	}
 	p.hanging(head+" ("+classTitles[d.Class]+"): ", "  ", d.Title)
 	p.block("What it means", d.Doc)
-	p.block("The rule that it breaks", d.Rule)
-	p.block("Where it stands", under(d))
-	p.lines("Log lines that it takes", d.Needs)
+	p.block("The Raft rule involved", d.Rule)
+	p.block("Hypotheses it explains", under(d))
+	p.lines("Log lines needed", d.Needs)
 	p.block("What to do", d.Remedy)
-	p.block("What to fetch when the logs do not decide", d.Ask)
+	p.block("What to collect if the logs are inconclusive", d.Ask)
 	p.deciders(d.Name)
 	if d.Class == "cause" {
 		p.remedies(d.Name)
@@ -350,14 +349,14 @@ func (p *page) doc(d hypotheses.Doc) {
 	p.block("Causes", strings.Join(causes, ", "))
 }
 
-// alike tells of the classes of causes that the name belongs to.
+// alike lists the causes that logs cannot distinguish from this one.
 func (p *page) alike(name string) {
 	for _, c := range hypotheses.Alikes() {
 		if !slices.Contains(c.Causes, name) {
 			continue
 		}
 		others := slices.DeleteFunc(slices.Clone(c.Causes), func(s string) bool { return s == name })
-		p.block("What no log can tell from it", strings.Join(others, ", ")+". "+c.Why+" What tells: "+c.Tells+".")
+		p.block("Looks the same in logs as", strings.Join(others, ", ")+". "+c.Why+" To distinguish them: "+c.Tells+".")
 	}
 }
 
@@ -366,14 +365,14 @@ func under(d hypotheses.Doc) string {
 	case d.Class != "cause":
 		return ""
 	case len(d.Under) == 0:
-		return "Under any hypothesis."
+		return "Any."
 	}
-	return "Under " + strings.Join(d.Under, ", ") + "."
+	return strings.Join(d.Under, ", ") + "."
 }
 
 func (p *page) format(f parser.Format) {
 	p.hanging(f.Name+" ("+f.Class+"): ", "  ", f.Doc)
-	p.lines("Lines that it reads", f.Samples)
+	p.lines("Example lines", f.Samples)
 }
 
 // firstSentence is what a documentation says before it goes into detail.
@@ -385,47 +384,50 @@ func firstSentence(s string) string {
 }
 
 func (p *page) exitCodes() {
-	p.line("Exit codes of raftdiag analyze. The format of the report never changes them.")
+	p.line("Exit codes of raftdiag analyze. They do not depend on the output format.")
 	p.line("")
 	for _, c := range exitCodes {
 		p.hanging(fmt.Sprintf("  %2d  ", c.code), "      ", c.doc)
 	}
 	p.line("")
-	p.text("", "raftdiag demo is different: 0 when the diagnosis equals the injected fault, 1 when not. diff: 0 when nothing differs, 1 when something does. digest, events and timeline exit with 0, 64, 65 or 70. watch exits like analyze, and with --until as docs/WATCH.md says.")
+	p.text("", "demo exits with 0 if the diagnosis matches the injected fault, and 1 otherwise. diff exits with 0 if nothing differs, and 1 otherwise. "+
+		"digest, events and timeline exit with 0, 64, 65 or 70. watch exits like analyze, and with --until as docs/WATCH.md says.")
 }
 
 // gates is the table of the gates that a write passes.
 var gates = []struct{ name, log, passed, before string }{
-	{"forwarded", "the node that took the proposal", "MsgProp reaches the leader (only when it was proposed on a follower)", "proposal-dropped"},
+	{"forwarded", "the node that received the proposal", "MsgProp reaches the leader (only when it was proposed on a follower)", "proposal-dropped"},
 	{"proposed", "leader", "the entry has an index", "no-leader, proposal-dropped"},
-	{"sent", "leader", "a MsgApp, or a MsgSnap that includes the entry, leaves for that follower", "H1 no-broadcast"},
+	{"sent", "leader", "a MsgApp, or a MsgSnap that includes the entry, is sent to that follower", "H1 no-broadcast"},
 	{"received", "follower", "that message arrives", "H3 no-delivery of the request"},
-	{"answered", "follower", "a MsgAppResp to it leaves in the leader's term, accept or reject", "H2 no-response"},
-	{"heard", "leader", "that answer arrives", "H3 no-delivery of the response"},
-	{"matched", "leader", "match for the follower covers the entry", "H4 no-quorum"},
-	{"committed", "leader", "commit covers the index with that entry's term", "H4 while no majority matched, else H5 no-commit-advance"},
-	{"applied", "each node", "applied covers the index", "apply-stalled"},
+	{"answered", "follower", "the follower sends a MsgAppResp in the leader's term, accepting or rejecting", "H2 no-response"},
+	{"heard", "leader", "that response arrives", "H3 no-delivery of the response"},
+	{"matched", "leader", "the follower's match index reaches the entry", "H4 no-quorum"},
+	{"committed", "leader", "the commit index reaches the entry, in that entry's term", "H4 until a majority has matched, then H5 no-commit-advance"},
+	{"applied", "each node", "the applied index reaches the entry", "apply-stalled"},
 }
 
 func (p *page) gates() {
-	p.text("", "A write passes gates. The failure point is the first gate at which it lost the quorum.")
+	p.text("", "A write goes through these stages. The failure point is the first stage that it fails to complete for a majority.")
 	p.line("")
 	for _, g := range gates {
-		p.hanging(fmt.Sprintf("  %-10s ", g.name), strings.Repeat(" ", 13), "passed when "+g.passed+".")
-		p.hanging(strings.Repeat(" ", 13), strings.Repeat(" ", 13), "Shown by: "+g.log+". Stopped before it: "+g.before+".")
+		p.hanging(fmt.Sprintf("  %-10s ", g.name), strings.Repeat(" ", 13), "complete when "+g.passed+".")
+		p.hanging(strings.Repeat(" ", 13), strings.Repeat(" ", 13), "Logged by: "+g.log+". Failure: "+g.before+".")
 	}
 }
 
 // limits are what logs without messages show, and do not.
 var limits = []string{
-	"Most systems do not log Raft messages. Their logs show elections, connection errors, process starts and stops, and slow operations. raftdiag concludes from these who led when, which nodes reached one another and what failed first.",
-	"A healthy leader logs nothing about replication. Without messages, no-broadcast, no-response and no-commit-advance stay unknown.",
-	"When a process is down, its connections break and new ones are refused. When the network is cut, connections time out. When a process is frozen, neither happens, and its own log has a gap. One node's log cannot tell these apart; pass the logs of all nodes.",
-	"A network that is cut in one direction looks almost like one that is cut in both. Who campaigned first, and whose messages still arrived, tells them apart.",
-	"\"Slow disk\" can also be a lack of CPU. Only a measured write proves it, and hashicorp/raft and NATS measure none.",
+	"Most systems do not log Raft messages. They log elections, connection errors, process starts and stops, and slow operations. " +
+		"From these, raftdiag infers who was the leader, which nodes could reach each other and what failed first.",
+	"A healthy leader logs nothing about replication. Without messages, no-broadcast, no-response and no-commit-advance remain unknown.",
+	"When a process is down, new connections are refused. In a network partition, they time out. When a process is paused, its " +
+		"connections stay open and its own log has a gap. One node's log cannot distinguish these cases, so pass the logs of all nodes.",
+	"A one-way partition looks much like a full partition. The differences are which node campaigned first and whose messages still arrived.",
+	"CPU starvation can look like a slow disk. Only a measured write proves a slow disk, and hashicorp/raft and NATS log no such measurement.",
 	"One wrong address, a learner that is down or a leadership transfer often affects no write. The verdict is then degraded or healthy.",
-	"Starts and stops log errors that look alarming. Errors in the first seconds that never come back are treated as noise unless a later failure depends on them.",
-	"Without requests in the logs, the effect on clients is not known. The report shows the time without a leader, and the requests that the servers logged as slow.",
+	"Startup and shutdown produce alarming errors. Errors in the first seconds that never recur are ignored unless a later failure depends on them.",
+	"Unless requests are logged, the impact on clients is unknown. The report shows the time without a leader and the requests logged as slow.",
 }
 
 func (p *page) limits() {
@@ -435,22 +437,22 @@ func (p *page) limits() {
 		p.hanging("  - ", "    ", l)
 	}
 	p.line("")
-	p.text("", "Causes that logs cannot tell apart. If a report names one of them, check the others too:")
+	p.text("", "Causes that logs cannot distinguish. If a report identifies one of them, check the others too:")
 	for _, c := range hypotheses.Alikes() {
 		p.line("")
 		names := strings.Join(c.Causes, ", ")
 		if c.Healed {
-			names += ", once the fault has healed"
+			names += ", after recovery"
 		}
 		p.hanging("  - ", "    ", names+".")
 		p.text("    ", c.Why)
-		p.text("    ", "What would tell them apart: "+c.Tells+".")
+		p.text("    ", "To distinguish them: "+c.Tells+".")
 	}
 }
 
 func (p *page) formatFiles() {
-	p.text("", "A log that raftdiag does not know is described in a file of YAML and given along with --format-file. So is a whole system, as a folder. docs/FORMATS.md has the form, and an example. "+
-		"A dialect has rules: the words of a line, with holes for what varies, and what they state (a kind) or are a sign of.")
+	p.text("", "To read an unsupported log format, describe it in a YAML file and pass that with --format-file. Each rule has the text of "+
+		"a line, with {placeholders} for its values, and the event (kind) or symptom (sign) that it reports. docs/FORMATS.md is the reference.")
 	p.line("")
 	for _, l := range []string{
 		"dialects:",
@@ -469,12 +471,12 @@ func (p *page) formatFiles() {
 	}
 	p.line("")
 	for _, c := range []struct{ command, doc string }{
-		{"raftdiag formats kinds", "the kinds of facts, and the holes of each"},
-		{"raftdiag formats signs", "the signs"},
-		{"raftdiag formats show NAME", "a built-in dialect in this form, to copy and change"},
-		{"raftdiag formats test mine.yaml", "tries the samples"},
-		{"raftdiag formats --format-file mine.yaml LOGS", "how many lines are recognised, and which are not"},
-		{"raftdiag analyze --format-file mine.yaml LOGS", "the diagnosis"},
+		{"raftdiag formats kinds", "list the event kinds and their placeholders"},
+		{"raftdiag formats signs", "list the symptoms"},
+		{"raftdiag formats show NAME", "print built-in rules to start from"},
+		{"raftdiag formats test mine.yaml", "test the samples"},
+		{"raftdiag formats --format-file mine.yaml LOGS", "list unrecognised lines"},
+		{"raftdiag analyze --format-file mine.yaml LOGS", "diagnose the logs"},
 	} {
 		p.hanging(fmt.Sprintf("  %-46s ", c.command), strings.Repeat(" ", 49), c.doc)
 	}
@@ -484,11 +486,11 @@ func (p *page) logging() {
 	p.WriteString(strings.TrimSpace(raftlog.GoGuide))
 	p.WriteString("\n\n")
 	p.WriteString(strings.TrimSpace(raftlog.RustGuide))
-	p.WriteString("\n\n## A Raft of your own\n\n")
-	p.text("", "raftdiag explain logging LANGUAGE prints the line to write, and a helper that writes it. The languages: "+strings.Join(helperLanguages(), ", ")+".")
-	p.WriteString("\n## A system that you only run\n\n")
-	p.text("", "Such a system prints what it prints; its log level is all that you choose. Give the logs of all its nodes: what one does not say of itself, the others say. "+
-		"Each prints elections, lost connections and slow disks at its default level, unless the table says otherwise; few print messages.")
+	p.WriteString("\n\n## Your own Raft implementation\n\n")
+	p.text("", "raftdiag explain logging LANGUAGE prints the log format and a helper that writes it. Supported languages: "+strings.Join(helperLanguages(), ", ")+".")
+	p.WriteString("\n## An existing product\n\n")
+	p.text("", "With an existing product, you can only change the log level. Pass the logs of all nodes, since peers often report what "+
+		"a node does not. Unless noted below, the default level includes elections, lost connections and slow disks. Few products log Raft messages.")
 	p.line("")
 	var texts []string
 	titles := map[string][]string{} // of the systems that share a text

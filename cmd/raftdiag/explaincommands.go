@@ -20,12 +20,11 @@ func askable() []string {
 	return names
 }
 
-// commands lists the commands that show where the Raft of a system stands, or those of
-// all systems in short.
+// commands lists the commands that show a system's Raft state, or summarises those of all systems.
 func (p *page) commands() {
 	if p.system == raftdiag.UnknownSystem {
-		p.text("", "What logs leave open, a command can often decide. These only read. Give their output to raftdiag analyze beside the logs. "+
-			"raftdiag explain commands SYSTEM says what each decides, and raftdiag collect SYSTEM prints a script that runs them on all nodes.")
+		p.text("", "When logs are inconclusive, pass the output of these read-only commands to raftdiag analyze along with the logs. "+
+			"raftdiag explain commands SYSTEM describes each one, and raftdiag collect SYSTEM prints a script that runs them on all nodes.")
 		var distributions []string
 		for _, s := range append(p.advice.Packs.Systems(), raftdiag.SystemInfo{Title: "Any system"}) {
 			list := p.advice.Commands(s.System)
@@ -44,38 +43,42 @@ func (p *page) commands() {
 			}
 			for _, c := range list {
 				p.line("    " + c.Run) // as typed, to be copied: never wrapped
-				what := "decides " + strings.Join(c.Decides, ", ")
+				what := "confirms or rules out " + strings.Join(c.Decides, ", ")
 				if len(c.Decides) == 0 {
-					what = "gives a hint of " + strings.Join(c.Hints, ", ")
+					what = "may indicate " + strings.Join(c.Hints, ", ")
 				}
 				p.text("      ", "on "+c.On+": "+what)
 			}
 		}
 		p.line("")
-		p.text("", "With their own certificates and tools: "+strings.Join(distributions, ", ")+".")
+		p.text("", "These distributions have their own certificates and tools: "+strings.Join(distributions, ", ")+".")
 		return
 	}
 	title := p.advice.Packs.Info(p.system).Title
 	list := p.advice.Commands(p.system)
 	if len(list) == 0 {
-		p.text("", "No command is known that shows the Raft of "+title+". Its log does: raftdiag explain logging.")
+		p.text("", "No status command is known for "+title+". Use its logs instead: see raftdiag explain logging.")
 		return
 	}
-	p.text("", "What decides an open verdict about "+title+", without changing anything. Words in capitals are yours to fill in. Output that raftdiag reads can be given to raftdiag analyze beside the logs."+p.collectHint())
+	p.text("", "Read-only status commands for "+title+". Replace the words in capitals with your values, and pass the output to "+
+		"raftdiag analyze along with the logs.")
+	if command := p.advice.CollectCommand(p.system); command != "" {
+		p.lines("To print a script that runs them on all nodes:", []string{command})
+	}
 	for i, c := range list {
 		p.line("")
 		p.hanging(fmt.Sprintf("%d. ", i+1), "   ", upper(c.Shows))
 		p.line("       " + c.Run)
 		p.hanging("   Where: ", "     ", c.On+"; takes "+c.Takes)
 		for _, x := range [...]struct{ name, text string }{
-			{"Decides", strings.Join(c.Decides, ", ")}, {"Gives a hint of", strings.Join(c.Hints, ", ")}, {"Heed", c.Heed},
+			{"Confirms or rules out", strings.Join(c.Decides, ", ")}, {"May indicate", strings.Join(c.Hints, ", ")}, {"Note", c.Heed},
 		} {
 			if x.text != "" {
 				p.hanging("   "+x.name+": ", "     ", x.text)
 			}
 		}
 		if c.Unread {
-			p.line("   For people: raftdiag does not read this output.")
+			p.line("   Inspect it yourself: raftdiag does not read this output.")
 		}
 	}
 }
@@ -98,18 +101,10 @@ func (p *page) deciders(name string) {
 		}
 	}
 	if p.system != raftdiag.UnknownSystem {
-		p.lines("Commands that decide it, without a change", runs)
+		p.lines("Read-only commands that confirm it or rule it out", runs)
 	} else if len(systems) > 0 {
-		p.block("Where a command decides it", strings.Join(systems, ", ")+". raftdiag explain commands SYSTEM prints it.")
+		p.block("Systems with a status command that confirms it", strings.Join(systems, ", ")+". See raftdiag explain commands SYSTEM.")
 	}
-}
-
-// collectHint says how the outputs are gathered from all nodes, where a script can.
-func (p *page) collectHint() string {
-	if command := p.advice.CollectCommand(p.system); command != "" {
-		return " " + command + " prints a script that gathers it from all nodes."
-	}
-	return ""
 }
 
 func upper(s string) string { return strings.ToUpper(s[:1]) + s[1:] }

@@ -2,7 +2,6 @@ package main
 
 import (
 	"bufio"
-	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -12,39 +11,23 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/internal/lookup"
-	"github.com/raftdiag/raftdiag/report"
 )
 
-const (
-	mostEntries = 3  // that a part of a line gets in full
-	mostOthers  = 8  // that it gets by their texts
-	mostPiped   = 20 // kinds of lines that are explained from a pipe
-)
+// mostPiped is how many kinds of lines are explained from a pipe.
+const mostPiped = 20
 
-// explainText explains a log line or a part of one. It reports false if nothing fits.
+// explainText explains a log line or a part of one. It reports false if nothing matches.
 func (p *page) explainText(x *lookup.Index, text string) bool {
-	entries := x.Find(text, p.system)
-	shown := mostEntries
-	if len(entries) > 0 && entries[0].Dialect == "" {
-		shown = 1 // an error, which means the same in any line
-	}
-	for i, e := range entries[:min(len(entries), shown)] {
-		if i > 0 {
-			p.line("")
-		}
-		p.entry(e)
-	}
-	if others := entries[min(len(entries), shown):]; len(others) > 0 {
+	result := x.Explain(text, p.system)
+	p.cards(result.Cards)
+	if len(result.Others) > 0 {
 		p.line("")
-		p.line("Other lines with these words")
-		for _, e := range others[:min(len(others), mostOthers)] {
-			p.hanging("  ", "    ", report.Safe(e.Dialect+": "+e.Text))
-		}
-		if len(others) > mostOthers {
-			p.text("  ", fmt.Sprintf("and %d more. Give the whole line, or --system.", len(others)-mostOthers))
-		}
+		p.line("Other matching lines")
 	}
-	return len(entries) > 0
+	for _, other := range result.Others {
+		p.hanging("  ", "    ", other)
+	}
+	return len(result.Cards) > 0
 }
 
 // explainPiped explains each kind of line in a stream once, and counts the lines that it does not know.
@@ -59,14 +42,20 @@ func (p *page) explainPiped(x *lookup.Index, in io.Reader) error {
 		}
 		if line = strings.TrimSpace(line); line != "" {
 			lines = append(lines[:min(len(lines), 1)], line)
-			switch e, ok := x.FindLine(line); {
-			case !ok:
+			found := x.FindLine(line, raftdiag.UnknownSystem)
+			if found == nil {
+				found = x.FindMessages(line, p.system)
+			}
+			if found == nil {
 				unknown++
-			case slices.ContainsFunc(entries, func(o lookup.Entry) bool { return o.Text == e.Text && o.Cause == e.Cause }):
-			case len(entries) == mostPiped:
+			}
+			found = slices.DeleteFunc(found, func(e lookup.Entry) bool {
+				return slices.ContainsFunc(entries, func(o lookup.Entry) bool { return o.Text == e.Text && o.Cause == e.Cause })
+			})
+			if len(entries) < mostPiped {
+				entries = append(entries, found...)
+			} else if len(found) > 0 {
 				more++
-			default:
-				entries = append(entries, e)
 			}
 		}
 		if err == io.EOF {
@@ -75,56 +64,54 @@ func (p *page) explainPiped(x *lookup.Index, in io.Reader) error {
 	}
 	switch {
 	case len(lines) == 0:
-		return usagef("standard input has no line (hint: grep -i error node1.log | raftdiag explain -)")
+		return usagef("standard input is empty (hint: grep -i error node1.log | raftdiag explain -)")
 	case len(lines) == 1 && p.explainText(x, lines[0]):
 		return nil
 	case len(entries) == 0:
-		return usagef("no rule knows these lines (hint: raftdiag analyze reads a whole log, and quotes an error without a rule)")
+		return usagef("none of these lines was recognised (hint: run raftdiag analyze on the whole log)")
 	}
-	for _, e := range entries {
-		p.entry(e)
-		p.line("")
-	}
+	p.cards(x.Cards(entries, p.system))
+	p.line("")
 	if unknown > 0 {
-		p.text("", "No rule knows "+counted(unknown, "other line")+".")
+		p.text("", "Not recognised: "+counted(unknown, "other line")+".")
 	}
 	if more > 0 {
-		p.text("", fmt.Sprintf("Only the first %d kinds are explained; that leaves out %s.", mostPiped, counted(more, "line")))
+		p.text("", fmt.Sprintf("Only the first %d messages are explained; %s omitted.", len(entries), counted(more, "line")))
 	}
-	p.text("", "raftdiag analyze judges the lines together.")
+	p.text("", "To diagnose the cluster from these lines, run raftdiag analyze.")
 	return nil
 }
 
-func (p *page) entry(e lookup.Entry) {
-	p.hanging("", "  ", report.Safe(fmt.Sprintf("\"%s\" (%s)", e.Text, cmp.Or(e.Dialect, "an error in any line"))))
-	row := func(label, text string) {
-		if text != "" {
-			p.hanging(fmt.Sprintf("  %-11s", label), strings.Repeat(" ", 13), report.Safe(text))
+func (p *page) cards(cards []lookup.Card) {
+	for i, c := range cards {
+		if i > 0 {
+			p.line("")
 		}
-	}
-	row("means", e.Means)
-	row("matters", e.Matters)
-	row("to do", e.Step)
-	for _, run := range e.Run {
-		p.line(strings.Repeat(" ", 17) + report.Safe(run))
-	}
-	for _, b := range e.Bugs {
-		var ranges []string
-		for _, r := range b.Affects {
-			ranges = append(ranges, fmt.Sprintf("from %s, fixed in %s", r.From, r.Fixed))
+		p.hanging("", "  ", c.Title)
+		p.rows(c.Rows)
+		if c.Procedure != nil {
+			p.procedure("Recovery: ", *c.Procedure)
+			p.line("")
 		}
-		row("known bug", fmt.Sprintf("A bug of %s prints it too (%s). %s %s", b.Product, strings.Join(ranges, "; "), b.Says, b.Source))
-	}
-	row("source", e.Source)
-	if system := cmp.Or(p.system, e.System); e.Cause != "" && system != raftdiag.UnknownSystem {
-		row("remedy", "raftdiag explain "+e.Cause+" --system "+string(system))
-	} else if e.Cause != "" {
-		row("remedy", "raftdiag explain "+e.Cause)
+		label := "More"
+		for _, command := range c.More {
+			p.line(fmt.Sprintf("  %-11s%s", label, command))
+			label = ""
+		}
 	}
 }
 
-// pipeWait is how long explain without arguments waits for a pipe to begin. A script may
-// pass on a pipe to which nobody writes, and then wants the list of names.
+func (p *page) rows(rows []lookup.Row) {
+	for _, r := range rows {
+		p.hanging(fmt.Sprintf("  %-11s", r.Label), strings.Repeat(" ", 13), r.Text)
+		for _, command := range r.Run {
+			p.line(strings.Repeat(" ", 15) + command) // never wrapped, so that it can be copied
+		}
+	}
+}
+
+// pipeWait is how long explain without arguments waits for input on a pipe. A script may
+// inherit a pipe that nobody writes to, and then expects the list of names.
 const pipeWait = 2 * time.Second
 
 // findPiped returns what is piped in, or nil if that is a terminal, empty or silent.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/lookup"
 )
 
 // remedies prints what to do about a cause: the commands of one system, or what
@@ -12,13 +13,13 @@ import (
 func (p *page) remedies(cause string) {
 	if p.system != raftdiag.UnknownSystem {
 		p.line("")
-		p.line("In " + p.advice.Packs.Info(p.system).Title)
+		p.line("Recovery in " + p.advice.Packs.Info(p.system).Title)
 		list := p.advice.All(cause, p.system)
 		if len(list) == 0 {
-			p.text("  ", "No command of its own: see above.")
+			p.text("  ", "There is no specific procedure. Follow the advice above.")
 		}
 		for i, r := range list {
-			p.remedy(i+1, r)
+			p.procedure(fmt.Sprintf("Procedure %c: ", 'A'+i), lookup.NewProcedure(r))
 		}
 		return
 	}
@@ -27,15 +28,14 @@ func (p *page) remedies(cause string) {
 		return
 	}
 	p.line("")
-	p.line("What to do in each system")
+	p.line("Procedures by system")
 	for _, s := range systems {
 		p.hanging(fmt.Sprintf("  %-20s  ", s), strings.Repeat(" ", 24), summary(p.advice.All(cause, s)))
 	}
-	p.line("")
-	p.text("  ", "The commands, what they destroy and when not to run them: raftdiag explain "+cause+" --system NAME")
+	p.lines("To print the commands and their risks:", []string{"raftdiag explain " + cause + " --system NAME"})
 }
 
-// summary says remedies by their titles.
+// summary joins the titles of remedies.
 func summary(list []raftdiag.Remedy) string {
 	var s strings.Builder
 	for _, r := range list {
@@ -44,31 +44,22 @@ func summary(list []raftdiag.Remedy) string {
 	return s.String()
 }
 
-func (p *page) remedy(n int, r raftdiag.Remedy) {
+func (p *page) procedure(label string, r lookup.Procedure) {
 	p.line("")
-	p.hanging(fmt.Sprintf("  %d. ", n), "     ", r.Title)
-	for _, f := range [...]struct{ name, text string }{
-		{"Loses", r.Destroys}, {"Not when", r.NotWhen}, {"Keep", r.Keep}, {"Versions", r.Versions}, {"Origin", r.Origin()}, {"Source", r.Source},
-	} {
-		if f.text != "" {
-			p.hanging("     "+f.name+": ", "       ", f.text)
-		}
-	}
+	p.hanging(label, "  ", r.Title)
+	p.rows(r.Notes)
+	p.line("")
 	for i, s := range r.Steps {
-		does := s.Does
-		if s.Destroys != "" {
-			does += ". DESTROYS " + s.Destroys
-		}
-		p.hanging(fmt.Sprintf("     %c) ", 'a'+i), "        ", does)
+		p.hanging(fmt.Sprintf("  %2d. ", i+1), "      ", s.Text+" "+s.Warning)
 		if s.Run != "" {
-			p.line("          " + s.Run) // as typed, to be copied: never wrapped
+			p.line("        " + s.Run) // never wrapped, so that it can be copied
 		}
 	}
 }
 
 // systems lists the systems by name.
 func (p *page) systems() {
-	p.text("", "The systems whose remedies are known. A report names the system that its logs show; raftdiag explain CAUSE --system NAME prints the commands.")
+	p.text("", "Supported systems. To print the recovery procedures for one, run raftdiag explain CAUSE --system NAME.")
 	p.line("")
 	for _, s := range p.advice.Packs.Systems() {
 		p.hanging(fmt.Sprintf("  %-20s  ", s.System), strings.Repeat(" ", 24), s.Title)

@@ -32,13 +32,13 @@ func TestExplainRemedies(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"In Consul", "Loses: ", "Not when: ", "  systemctl start --no-block consul\n"} {
+	for _, want := range []string{"Recovery in Consul", "Procedure B: ", "  Loses  ", "  Not when  ", "   2. ", "  systemctl start --no-block consul\n"} {
 		if !strings.Contains(one, want) {
 			t.Errorf("explain dead-voters --system Consul does not have %q:\n%s", want, one)
 		}
 	}
 	if strings.Contains(one, "etcdctl") {
-		t.Errorf("Consul is mended with etcd's commands:\n%s", one)
+		t.Errorf("Consul is repaired with etcd's commands:\n%s", one)
 	}
 	if _, err := run("dead-voters", "--system", "etdc"); err == nil || !strings.Contains(err.Error(), "etcd") {
 		t.Errorf("a misspelt system: %v", err)

@@ -22,7 +22,7 @@ func TestMCP(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for text, want := range map[string]string{"": "systemctl start etcd", "H3": "no-delivery", "-": "no line", "disk-ful": "disk-full"} {
+	for text, want := range map[string]string{"": "systemctl start etcd", "H3": "no-delivery", "-": "is empty", "disk-ful": "disk-full"} {
 		result, err := session.CallTool(t.Context(), &mcp.CallToolParams{Name: "explain", Arguments: map[string]any{"text": text}})
 		if err != nil {
 			t.Fatal(err)

@@ -1,5 +1,5 @@
-// Package lookup says what a log line means, from the rules, conditions and bugs of the packs.
-// It serves raftdiag explain.
+// Package lookup says what a log line, an error message or a state label means, from the rules,
+// conditions, messages and bugs of the packs. It serves raftdiag explain, the paste page and the site.
 package lookup
 
 import (
@@ -15,11 +15,16 @@ import (
 
 // An Entry explains one kind of line.
 type Entry struct {
-	Text    string          // the line's words, with "..." for what varies
-	Dialect string          // who prints it; empty for a line without a rule
-	System  raftdiag.System // whose remedies fit; unknown for a library
-	Source  string          // where the system's source has it
-	Sample  string          // the line that was explained
+	Text    string            // the line's words, with "..." for what varies
+	Also    []string          // other spellings of a well-known message
+	Dialect string            // who prints it; empty for an error of any program
+	Pack    raftdiag.System   // the pack that explains it
+	Systems []raftdiag.System // whose remedies apply; empty for a library
+	Source  string            // where the system's source has it
+	Sample  string            // the line that was explained
+	Level   raftdiag.Level    // of its sample
+	Note    string            // the beginning of Means, if that is specific to this line
+	Excuse  string            // the text of the pack's row that calls it often harmless
 	hypotheses.Explanation
 	Bugs []Bug // that print it
 }
@@ -35,6 +40,8 @@ type Index struct {
 	formats *parser.Described
 	packs   systems.Set
 	rules   []rule
+
+	messages []message
 }
 
 // A rule is a pack's rule and where it stands.
@@ -53,6 +60,13 @@ func NewIndex(formats *parser.Described) (*Index, error) {
 		lines, err := pack.Lines()
 		if err != nil {
 			return nil, err
+		}
+		messages, err := pack.Messages()
+		if err != nil {
+			return nil, err
+		}
+		for _, m := range messages {
+			x.messages = append(x.messages, message{m, pack})
 		}
 		for _, d := range lines.Dialects {
 			for i := range d.Rules {
@@ -73,37 +87,51 @@ func (x *Index) All() (entries []Entry) {
 	return entries
 }
 
-// Find explains a whole line, or else the kinds of lines of which the text is a part, the
-// closest first. A known system leaves out the lines of others.
+// Find explains a whole line, or else the messages and kinds of lines of which the text is a
+// part, the closest first. A known system leaves out the lines of others.
 func (x *Index) Find(text string, system raftdiag.System) []Entry {
 	text = strings.TrimSpace(text)
-	if reading, ok := x.formats.ReadLine(text); ok {
-		if e := x.explainReading(reading, text); system == raftdiag.UnknownSystem || reading.Rule == nil || x.isPrintedBy(x.packs.Find(reading.Pack), system) {
-			return []Entry{e}
-		}
+	if entries := x.FindLine(text, system); entries != nil {
+		return entries
 	}
 	message := x.formats.ReadMessage(text)
+	matches := x.search(message, system)
+	isWholeMessage := len(matches) > 0 && matches[0].rate(message) == fitsText
 	var entries []Entry
-	for _, match := range x.search(message, system) {
+	for _, match := range matches {
 		e := x.explainRule(match, message)
 		if !slices.ContainsFunc(entries, func(o Entry) bool { return o.Dialect == e.Dialect && o.Means == e.Means && o.Matters == e.Matters }) {
 			entries = append(entries, e)
 		}
 	}
-	if reason := hypotheses.ExplainError(parser.ClassifyError(message)); reason.Means != "" && !slices.ContainsFunc(x.rules, func(r rule) bool { return r.rate(message) == fitsText }) {
-		// An error such as "connection refused" stands in many lines, and means the same in all.
-		entries = slices.Insert(entries, 0, Entry{Text: message, Explanation: reason, Bugs: x.findBugs(text)})
+	known := x.FindMessages(text, system)
+	if len(known) == 0 {
+		known = x.completeMessage(message, system)
+	}
+	reason := hypotheses.ExplainError(parser.ClassifyError(message))
+	switch {
+	case isWholeMessage && len(known) > 0:
+		return addMessages(entries[0], known)
+	case len(known) > 0:
+		return known
+	case !isWholeMessage && reason.Means != "":
+		// An error such as "permission denied" appears in many lines, and means the same in all.
+		return slices.Insert(entries, 0, Entry{Text: message, Explanation: reason, Bugs: x.findBugs(text)})
 	}
 	return entries
 }
 
-// FindLine explains a whole line that a rule reads.
-func (x *Index) FindLine(line string) (Entry, bool) {
+// FindLine explains a whole line that a rule reads, and the well-known errors in it. It returns nil for any other line.
+func (x *Index) FindLine(line string, system raftdiag.System) []Entry {
 	reading, ok := x.formats.ReadLine(line)
-	if !ok {
-		return Entry{}, false
+	if !ok || system != raftdiag.UnknownSystem && reading.Rule != nil && !x.isPrintedBy(x.packs.Find(reading.Pack), system) {
+		return nil
 	}
-	return x.explainReading(reading, line), true
+	e := x.explainReading(reading, line)
+	if s := reading.Event.Symptom; s != nil && s.Sign == raftdiag.NoiseLine {
+		return []Entry{e}
+	}
+	return addMessages(e, x.FindMessages(line, system))
 }
 
 // isPrintedBy reports whether a system's log may have the lines of a pack.
@@ -145,6 +173,9 @@ func (x *Index) explainRule(r rule, text string) Entry {
 	sample, shown := "", *r.Rule
 	if len(r.Samples) > 0 {
 		sample = r.Samples[0].Line
+		if reading, ok := x.formats.ReadLine(sample); ok && reading.Event.Symptom != nil {
+			event.Symptom.Level = reading.Event.Symptom.Level
+		}
 	}
 	if line := r.findSample(text); line != "" && r.rate(text) == inSample {
 		if reading, ok := x.formats.ReadLine(line); ok && reading.Event.Symptom != nil {
@@ -164,13 +195,16 @@ func (x *Index) explainRule(r rule, text string) Entry {
 
 // explainEvent joins the rule's note, its harmless row and the explanation of the event.
 func (x *Index) explainEvent(r rule, event *raftdiag.Event, line string) Entry {
-	e := Entry{Text: parser.DescribeTemplate(r.Text), Dialect: r.dialect, Source: r.Source, Sample: line, Bugs: x.findBugs(line)}
+	e := Entry{Text: parser.DescribeTemplate(r.Text), Dialect: r.dialect, Pack: r.pack.Name, Source: r.Source, Sample: line, Bugs: x.findBugs(line)}
 	if isShared := strings.Contains(r.dialect, ", "); !isShared && !r.pack.Name.IsLibrary() && r.pack.Name != systems.CommonPack {
-		e.System = r.pack.Name
+		e.Systems = []raftdiag.System{r.pack.Name}
+	}
+	if event.Symptom != nil {
+		e.Level = event.Symptom.Level
 	}
 	e.Explanation = hypotheses.ExplainEvent(event, x.packs)
 	if isNoise := event.Symptom != nil && event.Symptom.Sign == raftdiag.NoiseLine; isNoise == (r.Sign == raftdiag.NoiseLine.String()) {
-		e.Means = strings.TrimSpace(r.Note + " " + e.Means) // else a case has changed what the line is
+		e.Note, e.Means = r.Note, strings.TrimSpace(r.Note+" "+e.Means) // else a case has changed what the line is
 	}
 	if cause, ok := hypotheses.Lookup(e.Cause); ok && e.Step == "" {
 		e.Step = cause.Remedy
@@ -184,23 +218,9 @@ func (x *Index) explainEvent(r rule, event *raftdiag.Event, line string) Entry {
 		return strings.Contains(r.words, strings.ToLower(h.Text)) && !isOtherError
 	})
 	if i >= 0 && !e.IsStated {
-		e.Matters = hypotheses.DescribeExcuse(r.harmless[i].Why, r.harmless[i].Unless)
+		e.Excuse, e.Matters, e.IsProven = r.harmless[i].Text, hypotheses.DescribeExcuse(r.harmless[i].Why, r.harmless[i].Unless), false
 	}
 	return e
-}
-
-// describeEvent is what is said of a line for which no pack has a sentence.
-func describeEvent(e *raftdiag.Event) string {
-	doc := e.Kind.Info().Doc
-	if e.Symptom != nil && e.Kind == raftdiag.SymptomSeen {
-		doc = e.Symptom.Sign.Info().Doc
-	}
-	if e.Symptom != nil && e.Symptom.Sign == raftdiag.NoiseLine || doc == "" {
-		return "This is a routine line."
-	}
-	doc, _, _ = strings.Cut(doc, ";")
-	doc, _, _ = strings.Cut(doc, ":")
-	return strings.ToUpper(doc[:1]) + doc[1:] + "."
 }
 
 func (x *Index) findBugs(line string) (found []Bug) {

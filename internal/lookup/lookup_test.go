@@ -26,13 +26,20 @@ func TestFind(t *testing.T) {
 		cause   string
 		matters string // how it begins
 	}{
-		{"NOSPACE", "", "quota-exceeded", "Yes."},
-		{"apply request took too long", "", "slow-disk", "Often not"},
-		{"x509: certificate has expired", "", "tls-failure", "This line alone"},
-		{"panic: tocommit(12) is out of range [lastIndex(3)]. Was the raft log corrupted, truncated, or lost?", "", "log-lost", "Yes. The process ends"},
-		{"No cluster leader", raftdiag.Nomad, "quorum-lost", "Not by itself"},
-		{`{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/raft.go:250","msg":"failed to save Raft hard state and entries","error":"no space left on device"}`, "", "disk-full", "Yes. The process ends"},
-		{"8e9e05c52164694d became leader at term 2", "", "", "No."},
+		{"NOSPACE", "", "quota-exceeded", "Writes fail"},
+		{"database space exceeded", "", "quota-exceeded", "The whole cluster"},
+		{"Error from server: etcdserver: mvcc: database space exceeded", "k3s", "quota-exceeded", "The whole cluster"},
+		{"walpb: crc mismatch", "", "log-corrupt", "This member cannot start"},
+		{"context deadline exceeded", "", "", "The operation's outcome is unknown"},
+		{"permission denied", "", "start-failed", "Unknown from this line"},
+		{`2025-10-20T12:00:00.250Z [ERROR] agent: Coordinate update error: error="No cluster leader"`, "", "quorum-lost", "Writes and all but"},
+		{`2025-10-20T12:00:00.250Z [ERROR] nomad: failed to add raft peer: error="node is not the leader"`, "", "", "Unknown from this line"},
+		{"apply request took too long", "", "slow-disk", "Often harmless"},
+		{"x509: certificate has expired", "", "tls-failure", "New connections"},
+		{"panic: tocommit(12) is out of range [lastIndex(3)]. Was the raft log corrupted, truncated, or lost?", "", "log-lost", "The process exits"},
+		{"No cluster leader", raftdiag.Nomad, "quorum-lost", "Writes and all but"},
+		{`{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/raft.go:250","msg":"failed to save Raft hard state and entries","error":"no space left on device"}`, "", "disk-full", "The process exits"},
+		{"8e9e05c52164694d became leader at term 2", "", "", "None."},
 	} {
 		entries := loadIndex(t).Find(c.text, c.system)
 		if len(entries) == 0 {
@@ -44,7 +51,7 @@ func TestFind(t *testing.T) {
 }
 
 func TestFindNothing(t *testing.T) {
-	for text, system := range map[string]raftdiag.System{"": "", "a": "", "the cat sat on the mat": "", "apply request took too long": raftdiag.NATS} {
+	for text, system := range map[string]raftdiag.System{"": "", "a": "", "the cat sat on the mat": "", "apply request took too long": raftdiag.NATS, "mvcc: database space exceeded": raftdiag.NATS} {
 		if entries := loadIndex(t).Find(text, system); len(entries) > 0 {
 			t.Errorf("%q in %q finds %q", text, system, entries[0].Text)
 		}
@@ -53,9 +60,27 @@ func TestFindNothing(t *testing.T) {
 
 // Every rule says what it means and whether that matters, and one with a cause says what to do.
 func TestAllEntriesAreWhole(t *testing.T) {
-	for _, e := range loadIndex(t).All() {
+	for _, e := range append(loadIndex(t).All(), loadIndex(t).Messages()...) {
 		if e.Means == "" || e.Matters == "" || e.Cause != "" && e.Step == "" || strings.Contains(e.Matters+e.Step, "{node}") {
 			t.Errorf("%s: %q is explained as %+v", e.Dialect, e.Text, e.Explanation)
+		}
+	}
+}
+
+// A procedure is printed only if the line proves its cause, and it applies to clusters of any size and state.
+func TestExplainProcedure(t *testing.T) {
+	for text, want := range map[string]string{
+		"mvcc: database space exceeded": "etcdctl alarm disarm",
+		"wal: crc mismatch":             "",
+		"etcdserver: no leader":         "",
+		"apply request took too long":   "",
+	} {
+		card, got := loadIndex(t).Explain(text, "").Cards[0], ""
+		if p := card.Procedure; p != nil {
+			got = p.Steps[len(p.Steps)-1].Run
+		}
+		if got != want || len(card.More) != 1 || !strings.HasSuffix(card.More[0], "--system etcd") {
+			t.Errorf("%s: the procedure ends with %q, want %q; the pointer is %q", text, got, want, card.More)
 		}
 	}
 }

@@ -1,5 +1,5 @@
-// Command site writes the static site: the paste page with its program, and a page for each known
-// log line and each name of the catalogue. web/site/build.mjs runs it, and adds the scripts.
+// Command site writes the static site: the paste page with its program, and the pages of errors,
+// causes and states. web/site/build.mjs runs it, and adds the scripts.
 package main
 
 import (
@@ -59,7 +59,7 @@ func (p page) Root() string { return "./" + strings.Repeat("../", strings.Count(
 
 // build calls write with each file.
 func build(address string, program []byte, write func(name string, content []byte) error) error {
-	templates, err := template.New("").Funcs(template.FuncMap{"sentence": makeSentence}).ParseFS(templateFiles, "templates/*.html")
+	templates, err := template.New("").Funcs(template.FuncMap{"words": strings.Fields, "isLink": isLink}).ParseFS(templateFiles, "templates/*.html")
 	if err != nil {
 		return err
 	}
@@ -74,8 +74,14 @@ func build(address string, program []byte, write func(name string, content []byt
 	if err != nil {
 		return err
 	}
-	reference, err := makeReference()
+	reference, known, err := makeReference()
 	if err != nil {
+		return err
+	}
+	if err := write("lines/known.js", known); err != nil {
+		return err
+	}
+	if err := write("404.html", makeNotFoundPage(address)); err != nil {
 		return err
 	}
 	sitemap := struct {
@@ -102,14 +108,8 @@ func build(address string, program []byte, write func(name string, content []byt
 	return write("sitemap.xml", append([]byte(xml.Header), content...))
 }
 
+func isLink(word string) bool { return strings.HasPrefix(word, "https://") }
+
 type sitemapEntry struct {
 	Address string `xml:"loc"`
-}
-
-// makeSentence ends a clause of the packs with a full stop. It keeps the first letter, which may be of a name such as etcd.
-func makeSentence(clause string) string {
-	if clause == "" || strings.ContainsAny(clause[len(clause)-1:], ".?!") {
-		return clause
-	}
-	return clause + "."
 }

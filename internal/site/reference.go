@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -13,37 +12,33 @@ import (
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
-// A line is a known log line and the path of its page.
-type line struct {
-	lookup.Entry
-	Path  string
-	Topic *topic // of its cause; may be nil
-}
-
-// A dialect is the lines of one program or library.
-type dialect struct {
-	Name  string
-	Lines []*line
-}
-
-// A topic is all that the catalogue has under one name, which may be both a cause and an impossible state.
+// A topic is all that the catalogue has under one name, which may be both a cause and a safety violation.
 type topic struct {
 	Name, Title, Path string
 	Docs              []hypotheses.Doc
 	Advice            []advice
-	Dialects          []*dialect // the lines that point to it
+	Sections          []*section // the errors that indicate it
 }
 
-// advice is the remedies of a cause in one system.
+// advice is the procedures for a cause in one system.
 type advice struct {
-	System   raftdiag.System
-	Title    string
-	Remedies []raftdiag.Remedy
+	System     raftdiag.System
+	Title      string
+	Procedures []lookup.Procedure
 }
 
-// HasAdvice reports whether the topic's page has a section for a system.
-func (t *topic) HasAdvice(system raftdiag.System) bool {
-	return slices.ContainsFunc(t.Advice, func(a advice) bool { return a.System == system })
+// listAdvice returns the procedures for a cause in those of the systems that have any.
+func listAdvice(cause string, systems []raftdiag.System) (list []advice) {
+	for _, system := range systems {
+		a := advice{System: system, Title: system.Info().Title}
+		for _, r := range (remedies.Advisor{}).All(cause, system) {
+			a.Procedures = append(a.Procedures, lookup.NewProcedure(r))
+		}
+		if a.Procedures != nil {
+			list = append(list, a)
+		}
+	}
+	return list
 }
 
 // A class is a section of the list of topics.
@@ -52,43 +47,46 @@ type class struct {
 	Topics      []*topic
 }
 
-// makeReference returns the pages of all lines and topics, and their two lists.
-func makeReference() (pages []page, err error) {
+// makeReference returns the pages of errors, causes and states, and the script with all known lines.
+func makeReference() (pages []page, known []byte, err error) {
 	add := func(template, path, title, description string, body any) {
 		pages = append(pages, page{path, title, description, referencePolicy, body, template})
 	}
+	index, err := lookup.NewIndex(nil)
+	if err != nil {
+		return nil, nil, err
+	}
 	classes, topics := listTopics()
+	articles, lines := groupLines(index.Messages(), index.All())
+	var sections []*section
+	for _, a := range articles {
+		a.Rows, a.Topic = index.Cards([]lookup.Entry{a.Entry}, raftdiag.UnknownSystem)[0].Rows, topics[a.Cause]
+		if sections = addArticle(sections, a); a.Topic != nil {
+			a.Advice = listAdvice(a.Cause, a.Systems)
+			a.Topic.Sections = addArticle(a.Topic.Sections, a)
+		}
+		add("line.html", a.Path, fmt.Sprintf("“%s” (%s)", a.Text, a.Printer()), a.Means+" "+a.Matters, a)
+	}
 	for _, c := range classes {
 		for _, t := range c.Topics {
 			add("cause.html", t.Path, t.Name+": "+t.Title, t.Docs[0].Doc, t)
 		}
 	}
-	index, err := lookup.NewIndex(nil)
-	if err != nil {
-		return nil, err
-	}
-	var dialects []*dialect
-	taken := map[string]*line{}
-	for _, e := range index.All() {
-		l := &line{Entry: e, Topic: topics[e.Cause]}
-		if !placeLine(l, taken) {
-			continue
-		}
-		if dialects = addLine(dialects, l); l.Topic != nil {
-			l.Topic.Dialects = addLine(l.Topic.Dialects, l)
-		}
-		add("line.html", l.Path, fmt.Sprintf("“%s” (%s)", l.Text, l.Dialect), strings.TrimSpace(l.Means+" "+l.Matters), l)
-	}
-	slices.SortFunc(dialects, func(a, b *dialect) int { return cmp.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
-	add("lines.html", "lines/index.html", "Log lines of Raft systems", "What each known log line of etcd, Consul, Vault, NATS and others means, and whether it matters.", dialects)
-	add("causes.html", "causes/index.html", "Why Raft clusters fail", "The causes of a stuck Raft cluster, with the commands that repair them.", classes)
-	return pages, nil
+	slices.SortFunc(sections, func(a, b *section) int { return cmp.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
+	add("lines.html", "lines/index.html", "Errors and warnings of Raft systems",
+		"What the errors of etcd, Consul, Vault, NATS and other Raft systems mean, and how to fix them.", sections)
+	add("causes.html", "causes/index.html", "Why Raft clusters fail", "The causes of a stuck Raft cluster, with recovery procedures.", classes)
+	add("states.html", "states/index.html", "Cluster states", "What each label at the top of a raftdiag report means.", lookup.States())
+	known, err = encodeKnownLines(lines)
+	return pages, known, err
 }
 
 func listTopics() ([]*class, map[string]*topic) {
-	classes := []*class{{name: "cause", Title: "Causes"}, {name: "hypothesis", Title: "Where a write stops"}, {name: "violation", Title: "Impossible states"}, {name: "note", Title: "Findings that are no fault"}}
+	classes := []*class{
+		{name: "hypothesis", Title: "Where a write can fail"}, {name: "cause", Title: "Causes"},
+		{name: "violation", Title: "Safety violations"}, {name: "note", Title: "Findings that are not faults"},
+	}
 	topics := map[string]*topic{}
-	var advisor remedies.Advisor
 	for _, c := range classes {
 		for _, d := range hypotheses.Catalogue() {
 			if d.Class != c.name {
@@ -97,44 +95,11 @@ func listTopics() ([]*class, map[string]*topic) {
 			t := topics[d.Name]
 			if t == nil {
 				t = &topic{Name: d.Name, Title: d.Title, Path: "causes/" + d.Name + ".html"}
-				for _, system := range advisor.Systems(d.Name) {
-					t.Advice = append(t.Advice, advice{system, system.Info().Title, advisor.All(d.Name, system)})
-				}
+				t.Advice = listAdvice(d.Name, remedies.Systems(d.Name))
 				topics[d.Name], c.Topics = t, append(c.Topics, t)
 			}
 			t.Docs = append(t.Docs, d)
 		}
 	}
 	return classes, topics
-}
-
-// placeLine sets a path that is made of the line's words, so that it stays when rules are added.
-// It reports false if a page with the same text and explanation is there already.
-func placeLine(l *line, taken map[string]*line) bool {
-	base := "lines/" + makeSlug(l.Dialect) + "/" + makeSlug(l.Text)
-	l.Path = base + ".html"
-	for n := 2; taken[l.Path] != nil; n++ {
-		if other := taken[l.Path]; other.Text == l.Text && other.Means == l.Means && other.Matters == l.Matters {
-			return false
-		}
-		l.Path = fmt.Sprintf("%s-%d.html", base, n)
-	}
-	taken[l.Path] = l
-	return true
-}
-
-var separators = regexp.MustCompile(`[^a-z0-9]+`)
-
-func makeSlug(text string) string {
-	slug := strings.Trim(separators.ReplaceAllString(strings.ToLower(text), "-"), "-")
-	return cmp.Or(strings.TrimRight(slug[:min(len(slug), 80)], "-"), "line")
-}
-
-func addLine(dialects []*dialect, l *line) []*dialect {
-	i := slices.IndexFunc(dialects, func(d *dialect) bool { return d.Name == l.Dialect })
-	if i < 0 {
-		return append(dialects, &dialect{l.Dialect, []*line{l}})
-	}
-	dialects[i].Lines = append(dialects[i].Lines, l)
-	return dialects
 }

@@ -3,9 +3,11 @@ package main
 import (
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/lookup"
 )
@@ -39,7 +41,7 @@ func TestPagesLinkToOneAnother(t *testing.T) {
 		}
 	}
 	for name := range files {
-		if strings.HasSuffix(name, ".html") && !isLinked[name] {
+		if strings.HasSuffix(name, ".html") && !isLinked[name] && name != "404.html" {
 			t.Errorf("no link leads to %s", name)
 		}
 	}
@@ -48,23 +50,44 @@ func TestPagesLinkToOneAnother(t *testing.T) {
 			t.Errorf("%s has no page", d.Name)
 		}
 	}
+	for name, want := range map[string]string{
+		"lines/etcd/mvcc-database-space-exceeded.html": "etcdctl alarm disarm",
+		"lines/etcd/wal-crc-mismatch.html":             "etcdctl member add",
+		"lines/etcd/apply-request-took-too-long.html":  "100 ms",
+		"lines/consul/no-cluster-leader.html":          "nomad operator raft",
+		"states/index.html":                            `id="IMPAIRED"`,
+	} {
+		if !strings.Contains(files[name], want) {
+			t.Errorf("%s does not contain %q", name, want)
+		}
+	}
+	if len(isLinked) > 800 {
+		t.Errorf("the site has %d pages: lines with the same explanation should share one", len(isLinked))
+	}
 	if got := strings.Count(files["sitemap.xml"], "<loc>https://example.org/docs/"); got != len(isLinked) {
 		t.Errorf("the sitemap has %d of %d pages", got, len(isLinked))
 	}
 }
 
-func TestLinesWithTheSameWords(t *testing.T) {
-	taken := map[string]*line{}
-	for _, c := range []struct{ text, means, want string }{
-		{"Lost ... <peer>", "one", "lines/hashicorp-raft/lost-peer.html"},
-		{"Lost ... <peer>", "one", ""},
-		{"Lost ... <peer>", "two", "lines/hashicorp-raft/lost-peer-2.html"},
-		{"lost peer", "one", "lines/hashicorp-raft/lost-peer-3.html"},
-		{"...", "one", "lines/hashicorp-raft/line.html"},
-	} {
-		l := &line{Entry: lookup.Entry{Text: c.text, Dialect: "hashicorp/raft", Explanation: hypotheses.Explanation{Means: c.means}}}
-		if isNew := placeLine(l, taken); isNew != (c.want != "") || isNew && l.Path != c.want {
-			t.Errorf("%v: got %s, %v", c, l.Path, isNew)
-		}
+func TestGroupLines(t *testing.T) {
+	entry := func(text, condition string, level raftdiag.Level) lookup.Entry {
+		return lookup.Entry{Text: text, Dialect: "etcd", Pack: "etcd", Systems: []raftdiag.System{"etcd"}, Level: level,
+			Explanation: hypotheses.Explanation{Condition: condition, Step: "Check it."}}
+	}
+	_, lines := groupLines([]lookup.Entry{entry("wal: crc mismatch", "", 0)}, []lookup.Entry{
+		entry("open: wal: crc mismatch", "etcd/a", raftdiag.Fatal),
+		entry("lost a peer", "etcd/b", raftdiag.Info),
+		entry("Lost ... <peer>", "etcd/b", raftdiag.Warn),
+		entry("lost peer", "etcd/c", raftdiag.Error),
+		entry("an error without a diagnosis", "", raftdiag.Error),
+		entry("an informational line", "etcd/d", raftdiag.Info),
+	})
+	var paths []string
+	for _, l := range lines {
+		paths = append(paths, strings.TrimPrefix(l.path, "lines/etcd/"))
+	}
+	want := []string{"wal-crc-mismatch.html", "wal-crc-mismatch.html", "lost-peer.html", "lost-peer.html", "lost-peer-2.html", "", ""}
+	if !slices.Equal(paths, want) {
+		t.Errorf("got %q, want %q", paths, want)
 	}
 }

@@ -8,7 +8,7 @@ let shown: Result | undefined;
 
 export function hideResult() {
   shown = undefined;
-  find("#result").hidden = find("#copied").hidden = find("#unread").hidden = true;
+  find("#result").hidden = find("#copied").hidden = find("#unread").hidden = find("#explanation").hidden = true;
   find("#answer").replaceChildren();
 }
 
@@ -27,7 +27,7 @@ export function showResult(result: Result) {
   shown = result;
   find("#result").hidden = false;
   const frame = element("iframe");
-  frame.title = "The answer and the diagram";
+  frame.title = "The diagnosis and the timeline";
   frame.srcdoc = result.page;
   frame.addEventListener("load", () => {
     const { body } = frame.contentDocument!;
@@ -46,13 +46,13 @@ async function copy(text: string, advice: string) {
   try {
     await navigator.clipboard.writeText(text);
   } catch {
-    outcome = "The browser did not allow copying. Select the text below.";
+    outcome = "The browser blocked access to the clipboard. Select the text below.";
   }
   find("#copied p").textContent = `${outcome} ${advice}`;
   find("#copied pre").textContent = text;
   find("#copied").hidden = false;
 }
 
-find("#copy").addEventListener("click", () => shown && copy(shown.screen, "It has the real names and addresses."));
+find("#copy").addEventListener("click", () => shown && copy(shown.screen, "It contains real names and addresses."));
 find("#copy-redacted").addEventListener("click", () => shown && copy(shown.redacted,
-  "Names, addresses, ids and keys are replaced. What an application logs in its own words is not, so read it before you post it."));
+  "Names, addresses, IDs and keys are replaced. Free-form application messages are not, so review the text before you share it."));

@@ -8,7 +8,7 @@ const lastLines = (file, count) => gunzipSync(readFileSync(locate(file))).toStri
 const allLogs = folder => Object.fromEntries(readdirSync(locate(folder)).filter(name => name.includes(".log")).map(name => [name, readFileSync(locate(`${folder}/${name}`), "base64")]));
 
 export const examples = [
-  { title: "etcd: writes are refused", text: lastLines("real/etcd-quota-exceeded/node1.log.gz", 20), files: {} },
+  { title: "etcd: writes are rejected", text: lastLines("real/etcd-quota-exceeded/node1.log.gz", 20), files: {} },
   { title: "Consul: no leader", text: "", files: allLogs("real/consul-two-killed") },
   { title: "Your own Raft: nothing commits", text: "", files: allLogs("answers-lost") },
 ];

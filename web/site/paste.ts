@@ -2,6 +2,7 @@
 import { element } from "../src/text";
 import { find, hideResult, showResult, showUnread } from "./answer";
 import { Engine } from "./engine";
+import { showExplanation } from "./explanation";
 import { addFile, formatSize, listDropped } from "./files";
 
 /** Set by the build from recordings in fixtures/. The files are in base64. */
@@ -32,8 +33,8 @@ function showProblem(problem: string) {
 }
 
 function refuseSize(size: string) {
-  showProblem(`${size}, and this page takes at most ${settings.megabytes} MB. `
-    + "Give only the minutes around the incident, or use the command below, which reads gigabytes.");
+  showProblem(`${size}, and this page accepts at most ${settings.megabytes} MB. `
+    + "Trim them to the minutes around the incident, or use the command-line tool below.");
 }
 
 const engine = Engine.load(
@@ -48,7 +49,7 @@ engine.then(ready => {
 
 function showLoadFailure(error: unknown) {
   showProgress("");
-  showProblem(`raftdiag could not be loaded (${error}). Reload the page, or use the command.`);
+  showProblem(`raftdiag could not be loaded (${error}). Reload the page, or use the command-line tool.`);
 }
 
 /** Cancels the current run, and removes its output. */
@@ -73,7 +74,7 @@ async function diagnose() {
   if (text.value.trim()) inputs.push(new File([text.value], files.has("pasted.log") ? "typed.log" : "pasted.log"));
   const size = inputs.reduce((sum, file) => sum + file.size, 0);
   if (!inputs.length) return showProblem("Paste some log lines, add a file, or choose an example.");
-  if (size > maxBytes) return refuseSize("These logs have " + formatSize(size));
+  if (size > maxBytes) return refuseSize("These logs total " + formatSize(size));
   const ready = await engine.catch(showLoadFailure);
   if (!ready || run !== runs) return;
   showProgress("Reading the logs");
@@ -84,6 +85,7 @@ async function diagnose() {
     if (!outcome) return;
     showProgress("");
     if (outcome.kind === "result") showResult(outcome);
+    else if (outcome.kind === "explanation") showExplanation(JSON.parse(outcome.text));
     else if (outcome.kind === "unread") showUnread(outcome.text);
     else if (outcome.kind === "too-large") refuseSize("These logs are too large once they are unpacked");
     else showProblem(`raftdiag could not diagnose these logs: ${outcome.text}.`);

@@ -15,7 +15,8 @@ export function serve(folder, port) {
       const content = await readFile(join(folder, path));
       response.writeHead(200, { "Content-Type": TYPES[extname(path)] ?? "application/octet-stream" }).end(content);
     } catch {
-      response.writeHead(404).end("not found\n");
+      // Like GitHub Pages and most other hosts, respond with the site's own page.
+      response.writeHead(404, { "Content-Type": TYPES[".html"] }).end(await readFile(join(folder, "404.html")).catch(() => "not found\n"));
     }
   });
   return new Promise((resolve, reject) => server.once("error", reject).listen(port, "127.0.0.1", () => resolve(server)));

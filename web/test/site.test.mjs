@@ -111,7 +111,7 @@ describe("site", { skip }, () => {
     await checkAnswer(folder, ["logs.tar.gz"]);
     const names = /consul-[012]\b|10\.67\./;
     assert.match(await copy("Copy"), names);
-    const redacted = await copy("Copy, redacted");
+    const redacted = await copy("Copy redacted");
     assert.match(redacted, /^DOWN .*no quorum/);
     assert.doesNotMatch(redacted, names);
     await checkLayout(page, "redacted");
@@ -147,8 +147,18 @@ describe("site", { skip }, () => {
     await page.click("#clear");
     await paste("<b>hello</b>\nworld\n");
     await page.locator("#unread").waitFor();
-    assert.match(await page.textContent("#unread .reasons"), /^pasted.log.* no line about Raft/);
+    assert.match(await page.textContent("#unread .reasons"), /^pasted.log.* no (Raft-related lines|line about Raft)/);
     await checkLayout(page, "nothing");
+  });
+
+  test("a single line is explained as by raftdiag explain", async () => {
+    const line = "Error from server: etcdserver: mvcc: database space exceeded", squeeze = text => text.replace(/\s+/g, "");
+    await page.click("#clear");
+    await paste(line + "\n");
+    await page.locator("#explanation").getByText("etcdctl alarm disarm").waitFor();
+    const printed = squeeze(execFileSync(program, ["explain", line], { encoding: "utf8" }));
+    for (const text of await page.locator("#explanation :is(h2, dt, dd, li)").allTextContents()) assert.ok(printed.includes(squeeze(text)), text);
+    await checkLayout(page, "explanation");
   });
 
   test("too much text is refused, packed or not", async () => {
@@ -156,10 +166,10 @@ describe("site", { skip }, () => {
     writeFileSync(large, "");
     truncateSync(large, 101e6);
     writeFileSync(large + ".gz", Buffer.concat(Array(101).fill(gzipSync(Buffer.alloc(1e6, "a line\n")))));
-    for (const [file, reason] of [[large, "have 101 MB"], [large + ".gz", "once they are unpacked"]]) {
+    for (const [file, reason] of [[large, "total 101 MB"], [large + ".gz", "once they are unpacked"]]) {
       await page.click("#clear");
       await page.setInputFiles("#chooser", file);
-      await page.getByRole("alert").filter({ hasText: `${reason}, and this page takes at most 100 MB` }).waitFor();
+      await page.getByRole("alert").filter({ hasText: `${reason}, and this page accepts at most 100 MB` }).waitFor();
     }
     await checkLayout(page, "refused");
   });
@@ -189,14 +199,25 @@ describe("site", { skip }, () => {
     await view.goto(address + "lines/");
     await view.fill("#search", "etcd database space exceeded");
     await checkLayout(view, "lines");
-    await view.locator(".lines a:visible").first().click();
-    await view.getByRole("heading", { name: "What to do" }).waitFor();
+    await view.locator("#matches a").first().click();
+    await view.locator("#etcd").getByText("alarm disarm").first().waitFor();
     await checkLayout(view, "line");
     await view.getByRole("link", { name: /^quota-exceeded/ }).click();
-    await view.locator("#etcd").getByText("alarm disarm").first().waitFor();
+    await view.getByRole("heading", { name: "Recovery procedures" }).waitFor();
     await checkLayout(view, "cause");
+    await view.goto(address + "states/");
+    await checkLayout(view, "states");
     await view.goto(address + "causes/");
     await checkLayout(view, "causes");
     assert.deepEqual(failures, []);
+  });
+
+  test("an address of an earlier release leads to the explanation of its line", async () => {
+    const view = await context.newPage();
+    await view.goto(address + "lines/clients-of-etcd/etcdserver-mvcc-database-space-exceeded.html", { waitUntil: "commit" });
+    await view.waitForURL(address + "lines/etcd/mvcc-database-space-exceeded.html");
+    await view.goto(address + "lines/etcd/ready-to-serve-client-requests.html", { waitUntil: "commit" });
+    await view.locator("#matches").getByText("ready to serve clients").first().waitFor();
+    await checkLayout(view, "old-address");
   });
 });

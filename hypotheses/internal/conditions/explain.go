@@ -13,13 +13,15 @@ import (
 
 // An Explanation says what one line or one error means, without the lines around it.
 type Explanation struct {
-	Means   string // empty if the line shows no trouble
+	Means   string // empty if the line shows no fault
 	Matters string
 	Step    string
 	Run     []string
 	Cause   string // a name of the catalogue, or empty
 
-	IsStated bool // the line's error names the fault itself
+	Condition string // the condition that the line raises; empty if there is none, or the error is not recognised
+	IsStated  bool   // the line's error names the fault itself
+	IsProven  bool   // one such line proves the cause
 }
 
 // lineTests are the tests that need no other line.
@@ -35,6 +37,9 @@ func ExplainEvent(e *raftdiag.Event, packs systems.Set) Explanation {
 	t.signs = map[raftdiag.Sign][]*signRow{f.Sign: slices.DeleteFunc(slices.Clone(t.signs[f.Sign]), func(r *signRow) bool { return !slices.Contains(lineTests, r.When) })}
 	row := (&Judge{tables: &t, packs: packs}).findRow(f)
 	if row == nil || len(row.Raises) == 0 {
+		if f.Sign != raftdiag.NoiseLine && e.Symptom != nil && e.Symptom.Level >= raftdiag.Error {
+			return Explanation{Matters: t.Matters["unclear"]}
+		}
 		return Explanation{Matters: t.Matters["no"]}
 	}
 	c := &condition{NodeCondition: packs.Condition(row.Raises[0]), events: 1, isProven: row.Proves}
@@ -52,6 +57,10 @@ func ExplainEvent(e *raftdiag.Event, packs systems.Set) Explanation {
 		effect = stopped
 	}
 	found := Explanation{Means: x.fill(m.Says), Step: x.fill(m.Step.Says), Run: x.fillCommands(m.Step.Run), Cause: m.Cause, IsStated: c.isStated()}
+	found.IsProven = c.counts() && m.Certainty == raftdiag.Proven && effect != noEffect
+	if row.Raises[0] != unknownError {
+		found.Condition = row.Raises[0]
+	}
 	switch {
 	case row.Raises[0] == unknownError:
 		found.Means, found.Matters = x.fill(c.reasonSays()), t.Matters["unclear"]

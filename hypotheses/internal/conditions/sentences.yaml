@@ -37,18 +37,18 @@ unknown:
 
 # Whether one line matters, for raftdiag explain: by the effect of its condition.
 matters:
-  "no": No. This line shows no fault.
-  stopped: Yes. The process ends here, or cannot start.
-  leaderless: Yes, if no later line names a leader. No write passes through this node until then.
-  blocked: Yes. This node serves no writes while it lasts.
-  impaired: Yes. The cluster may still take writes, and is impaired while this lasts.
-  none: Not by itself. It can explain other trouble in the same log.
-  repeated-leaderless: Not by itself, since any election causes such lines. If it repeats and no later line names a leader, no write passes through this node.
-  repeated-blocked: Not by itself. If it repeats until the log ends, this node serves no writes.
-  repeated-impaired: Not by itself, and not during a start or a stop. If it repeats until the log ends, the cluster is impaired.
-  unclear: This line alone does not tell. The lines around it, and the other nodes' logs, do.
-  seldom: "Often not:"
-  unless: It counts if
+  "no": None. This line does not indicate a fault.
+  stopped: The process exits or fails to start.
+  leaderless: Writes through this node fail until a leader is elected.
+  blocked: Writes fail on this node, and possibly across the cluster, until this is resolved.
+  impaired: The cluster is impaired while this lasts, but may still accept writes.
+  none: None by itself, but it can explain other errors in the same log.
+  repeated-leaderless: Normal during an election. If it repeats and no leader is elected, writes through this node fail.
+  repeated-blocked: Harmless if brief. If it keeps repeating, writes through this node fail.
+  repeated-impaired: Harmless if brief, or during startup or shutdown. If it keeps repeating, the cluster is impaired.
+  unclear: Unknown from this line alone. Check the surrounding lines and the other nodes' logs.
+  seldom: "Often harmless:"
+  unless: Investigate if
 
 step:
   says: Run raftdiag again with the logs of all nodes, from some minutes before the trouble until now.

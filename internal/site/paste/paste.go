@@ -1,4 +1,4 @@
-// Package paste is raftdiag analyze for the paste page: it diagnoses files that are in memory.
+// Package paste is raftdiag analyze and raftdiag explain for the paste page: it works on files that are in memory.
 package paste
 
 import (
@@ -16,6 +16,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/internal/lookup"
 	"github.com/raftdiag/raftdiag/internal/redact"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
@@ -42,6 +43,9 @@ type Result struct {
 	Screen   string // the first screen, 80 columns wide
 	Redacted string // the same with --redact
 
+	// Explanation is the output of raftdiag explain for a single known line. If it is set, nothing else is.
+	Explanation *lookup.Result
+
 	// Unread says why no line about Raft was found. If it is not empty, the outputs are.
 	Unread []string
 }
@@ -50,7 +54,10 @@ type Result struct {
 func Analyze(ctx context.Context, files []File, progress func(done, total int64)) (*Result, error) {
 	files = slices.DeleteFunc(slices.Clone(files), isLeftOutOfFolder)
 	if len(files) == 0 {
-		return nil, errors.New("the folder has no logs")
+		return nil, errors.New("the folder contains no logs")
+	}
+	if explanation, err := explainSingleLine(files); explanation != nil || err != nil {
+		return &Result{Explanation: explanation}, err
 	}
 	recorder, redactor := &picture.Recorder{}, redact.New("")
 	o := diagnose.Options{Progress: progress, Tap: func(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
@@ -90,7 +97,7 @@ func Analyze(ctx context.Context, files []File, progress func(done, total int64)
 func explainUnread(inputs []raftdiag.Input) (reasons []string) {
 	const most = 5
 	for _, in := range inputs[:min(len(inputs), most)] {
-		reason := in.Source + " has no line about Raft."
+		reason := in.Source + " contains no Raft-related lines."
 		if in.WithoutRaft != nil {
 			reason = in.Source + ": " + in.WithoutRaft.Says + " " + in.WithoutRaft.Hint
 		} else if in.Error != nil {

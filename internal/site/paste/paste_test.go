@@ -55,3 +55,16 @@ func TestMeasureUnpacked(t *testing.T) {
 		}
 	}
 }
+
+// One known line is explained. Two lines, or a status output on one line, are analysed.
+func TestSingleLine(t *testing.T) {
+	const line = `2025-10-20T12:00:00.250Z [ERROR] agent: failed to sync changes: error="No cluster leader"` + "\n"
+	const status = `[{"Endpoint":"127.0.0.1:2379","Status":{"header":{"cluster_id":7,"member_id":9,"revision":4,"raft_term":2},` +
+		`"version":"3.5.9","dbSize":20480,"raftIndex":8,"raftTerm":2,"raftAppliedIndex":8,"errors":["etcdserver: no leader"]}}]`
+	for text, isExplained := range map[string]bool{line: true, "wal: crc mismatch": true, line + line: false, status: false} {
+		r, err := Analyze(t.Context(), []File{{Name: "pasted.log", Data: []byte(text)}}, nil)
+		if err != nil || (r.Explanation != nil) != isExplained || (r.Page == "") != isExplained {
+			t.Errorf("%s: got %+v, %v", text, r, err)
+		}
+	}
+}

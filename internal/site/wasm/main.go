@@ -5,6 +5,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"strings"
 	"syscall/js"
@@ -39,6 +40,9 @@ func analyze(logs, send js.Value) {
 		send.Invoke(map[string]any{"kind": "too-large"})
 	case err != nil:
 		send.Invoke(map[string]any{"kind": "error", "text": err.Error()})
+	case result.Explanation != nil:
+		explanation, _ := json.Marshal(result.Explanation) // it holds only strings
+		send.Invoke(map[string]any{"kind": "explanation", "text": string(explanation)})
 	case len(result.Unread) > 0:
 		send.Invoke(map[string]any{"kind": "unread", "text": strings.Join(result.Unread, "\n")})
 	default:
