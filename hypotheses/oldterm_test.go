@@ -34,11 +34,11 @@ func TestOldTerms(t *testing.T) {
 		want   string
 	}{
 		{"an older entry is committed by counting", []raftdiag.Event{asks, role(raftdiag.Leader), commit(5), accepts(7, 4), commit(7), accepts(7, 4)},
-			"leader 1 of term 4 commits entry 7, which is of an older term, before any of its own"},
+			"leader 1 of term 4 commits entry 7, which is from an earlier term, before any entry of its own term"},
 		{"an older entry is committed with one of the leader's term", []raftdiag.Event{asks, role(raftdiag.Leader), commit(5), accepts(7, 4), accepts(8, 4), commit(8), accepts(8, 4)}, ""},
-		{"match from an answer of an older term", []raftdiag.Event{role(raftdiag.Leader), commit(5), match(5), accepts(7, 3), match(7)}, "leader 1 of term 4 takes match of node 2 from an answer of term 3"},
+		{"match from an answer of an older term", []raftdiag.Event{role(raftdiag.Leader), commit(5), match(5), accepts(7, 3), match(7)}, "leader 1 of term 4 updates the match index of node 2 from a response of term 3"},
 		{"an answer of an older term is ignored", []raftdiag.Event{role(raftdiag.Leader), commit(5), match(5), accepts(7, 3), match(5), accepts(7, 4), match(7)}, ""},
-		{"a vote is forgotten over a restart", []raftdiag.Event{grant(1), boot, grant(2)}, "node 3 forgot its vote over a restart: in term 4 it voted for node 1 before and for node 2 after it"},
+		{"a vote is forgotten over a restart", []raftdiag.Event{grant(1), boot, grant(2)}, "node 3 lost its vote in a restart: in term 4 it voted for node 1 before the restart and for node 2 after it"},
 		{"a vote is repeated after a restart", []raftdiag.Event{grant(1), boot, grant(1)}, ""},
 		{"two votes in one run", []raftdiag.Event{grant(1), grant(2)}, "node 3 voted for node 1 and for node 2 in term 4"},
 	} {

@@ -73,7 +73,7 @@ func (v verdict) why(c Channel, l *Lane, lanes []*Lane) string {
 	switch v.reason {
 	case byTransport:
 		if text := l.Event(int(v.by)).Text; text != "" {
-			return "the transport said: " + text
+			return "the transport reported: " + text
 		}
 		return "the transport could not send it"
 	case byStray:
@@ -81,41 +81,41 @@ func (v verdict) why(c Channel, l *Lane, lanes []*Lane) string {
 	case strayed:
 		return "it is addressed to " + b + " and arrived at node " + lanes[v.by].Node.String()
 	case heldBackHere:
-		return "it was generated and not handed to the transport"
+		return "it was created but never handed to the transport"
 	case coveredLater:
-		return "a later answer that covers it arrived"
+		return "a later response that covers it arrived"
 	case noReceiver:
-		return "the line does not say to whom it goes"
+		return "the line does not name the recipient"
 	case noReceiverLog:
-		return b + "'s log is not among the inputs"
+		return b + "'s log was not provided"
 	case receiverPrintsNone:
 		return b + "'s log shows no received " + c.Type.String()
 	case fewerArrived:
 		return "fewer messages with this header arrived than were sent"
 	case whichOneIsOpen:
-		return "the header recurs, and which of them arrived does not show"
+		return "several messages have this header, and the logs do not show which of them arrived"
 	case mayBeginLater:
 		return b + "'s log may begin after it"
 	case laterOnesShow:
-		return b + "'s log shows later ones and not this one"
+		return b + "'s log shows later messages but not this one"
 	case laterOthersShow:
-		return b + "'s log shows later messages of " + a + " and not this one"
+		return b + "'s log shows later messages from " + a + " but not this one"
 	case senderEnds:
 		return a + "'s log ends with it"
 	case logsEnd:
 		return "the logs end before it could have arrived"
 	case receiverGoesOn:
-		return b + "'s log goes on and does not show it"
+		return b + "'s log continues without showing it"
 	case receiverEnds:
 		return b + "'s log ends too soon"
 	case cameBefore:
 		return "it was received before"
 	case cameLate:
-		return "a message that was sent later came first"
+		return "a message that was sent later arrived first"
 	case noSender:
-		return "the line does not say who sent it"
+		return "the line does not name the sender"
 	case noSenderLog:
-		return a + "'s log is not among the inputs"
+		return a + "'s log was not provided"
 	case senderPrintsNone:
 		return a + "'s log shows no sent " + c.Type.String()
 	case moreArrived:

@@ -116,7 +116,7 @@ func (t *Timeline) own(p *Place, s *Stall) {
 	l := s.Tenure.Lane
 	p.Stop, p.MatchAt = Matched, s.From
 	if l == nil {
-		p.Marks[Matched] = Mark{Answer: CannotSay, Why: "the leader's log is not among the inputs", Missing: fmt.Sprintf("node %s's log", p.Node)}
+		p.Marks[Matched] = Mark{Answer: CannotSay, Why: "the leader's log was not provided", Missing: fmt.Sprintf("node %s's log", p.Node)}
 		return
 	}
 	hi := s.To
@@ -128,10 +128,11 @@ func (t *Timeline) own(p *Place, s *Stall) {
 			if e.Has(raftdiag.HasMatch) {
 				p.Match, p.MatchBy = e.Match, row
 				if e.Match >= s.Index {
-					p.Marks[Matched] = Mark{Answer: Yes, Proof: row, Why: fmt.Sprintf("its own match is %d", e.Match)}
+					p.Marks[Matched] = Mark{Answer: Yes, Proof: row, Why: fmt.Sprintf("its own match index is %d", e.Match)}
 					p.Stop = Committed
 				} else if l.Rounds(int(rows[k]), hi) > 0 || int(rows[k]) > s.From {
-					p.Marks[Matched] = Mark{Answer: No, Proof: row, Why: fmt.Sprintf("the leader's own match is %d, below entry %d", e.Match, s.Index)}
+					p.Marks[Matched] = Mark{Answer: No, Proof: row,
+						Why: fmt.Sprintf("the leader's own match index is %d, below entry %d", e.Match, s.Index)}
 				}
 				if p.Marks[Matched].Answer != CannotSay {
 					return
@@ -151,9 +152,11 @@ func (t *Timeline) own(p *Place, s *Stall) {
 		}
 		switch {
 		case lastIndex < s.Index:
-			p.Marks[Matched] = Mark{Answer: No, Proof: Proof{l, i}, Why: fmt.Sprintf("the leader's own log ends at %d, below entry %d", lastIndex, s.Index)}
+			p.Marks[Matched] = Mark{Answer: No, Proof: Proof{l, i},
+				Why: fmt.Sprintf("the leader's own log ends at %d, below entry %d", lastIndex, s.Index)}
 		case unstable > 0 && lastIndex-min(unstable, lastIndex) < s.Index:
-			p.Marks[Matched] = Mark{Answer: CannotSay, Proof: Proof{l, i}, Why: fmt.Sprintf("the leader holds entry %d among %d unstable entries", s.Index, unstable), Missing: "the leader's own match"}
+			p.Marks[Matched] = Mark{Answer: CannotSay, Proof: Proof{l, i},
+				Why: fmt.Sprintf("the leader holds entry %d among %d unstable entries", s.Index, unstable), Missing: "the leader's own match index"}
 		default:
 			p.Marks[Matched] = Mark{Answer: Yes, Proof: Proof{l, i}, Why: fmt.Sprintf("the leader's log reaches %d", lastIndex)}
 			p.Stop = Committed
@@ -161,7 +164,7 @@ func (t *Timeline) own(p *Place, s *Stall) {
 		return
 	}
 	// Nothing speaks against it: a leader stores what it proposes.
-	p.Marks[Matched] = Mark{Answer: Yes, Why: "nothing in its log speaks against its own append"}
+	p.Marks[Matched] = Mark{Answer: Yes, Why: "nothing in its log suggests that its own append failed"}
 	p.Stop = Committed
 }
 
@@ -292,7 +295,8 @@ func (v *view) read() {
 		if other == v.f {
 			continue
 		}
-		for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap, raftdiag.MsgAppResp, raftdiag.MsgVote} {
+		for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat,
+			raftdiag.MsgSnap, raftdiag.MsgAppResp, raftdiag.MsgVote} {
 			for _, c := range other.receives.channels {
 				if places := other.receives.of(c); c.To == n && c.Type == mt && len(places) > 0 {
 					p.Strays = append(p.Strays, Proof{other, int(places[0])})
@@ -434,7 +438,7 @@ func (v *view) judge() {
 		p.Match = s.Index - 1
 	}
 	if p.MatchBy.OK() && p.Match >= s.Index {
-		why := fmt.Sprintf("the leader knows match %d", p.Match)
+		why := fmt.Sprintf("the leader has match index %d", p.Match)
 		for g := Sent; g <= Matched; g++ {
 			p.Marks[g] = Mark{Answer: Yes, Proof: p.MatchBy, Why: why}
 		}
@@ -450,7 +454,7 @@ func (v *view) judge() {
 	v.judgeHeard()
 	v.judgeAnswered()
 	if p.Marks[Answered].Answer == Yes && p.Marks[Heard].Answer == No && p.Reply.OK() && !v.answerCovered() {
-		v.dunno(Heard, fmt.Sprintf("more of node %s's log", v.leader), "node %s's log may end before the answer could arrive", v.leader)
+		v.dunno(Heard, fmt.Sprintf("more of node %s's log", v.leader), "node %s's log may end before the response could arrive", v.leader)
 	}
 	v.judgeReceived()
 	v.judgeSent()
@@ -458,7 +462,7 @@ func (v *view) judge() {
 	v.judgeEmptied()
 	for g := Matched; g > Sent; g-- {
 		if m := p.Marks[g]; m.Answer == Yes && p.Marks[g-1].Answer != Yes {
-			p.Marks[g-1] = Mark{Answer: Yes, Proof: m.Proof, Why: "a later gate shows it: " + m.Why}
+			p.Marks[g-1] = Mark{Answer: Yes, Proof: m.Proof, Why: "implied by a later stage: " + m.Why}
 		}
 	}
 }
@@ -511,13 +515,14 @@ func (v *view) judgeMatched() {
 	p, s := v.p, v.s
 	switch again, isUncounted := v.findUncountedAccept(); {
 	case isUncounted:
-		v.set(Matched, No, again, "the leader keeps sending what node %s has accepted, so its match is below entry %d", p.Node, s.Index)
+		v.set(Matched, No, again,
+			"the leader keeps resending entries that node %s has accepted, so its match index is below entry %d", p.Node, s.Index)
 	case p.MatchBy.OK():
-		v.set(Matched, No, p.MatchBy, "match is %d, below entry %d", p.Match, s.Index)
+		v.set(Matched, No, p.MatchBy, "the match index is %d, below entry %d", p.Match, s.Index)
 	case v.l == nil:
-		v.dunno(Matched, fmt.Sprintf("node %s's log", v.leader), "the leader's log is not among the inputs")
+		v.dunno(Matched, fmt.Sprintf("node %s's log", v.leader), "the leader's log was not provided")
 	default:
-		v.set(Matched, No, Proof{}, "nothing the leader heard raises its match to entry %d", s.Index)
+		v.set(Matched, No, Proof{}, "no response that the leader received raises its match index to entry %d", s.Index)
 	}
 }
 
@@ -525,14 +530,14 @@ func (v *view) judgeMatched() {
 func (v *view) judgeHeard() {
 	p := v.p
 	if v.l == nil {
-		v.dunno(Heard, fmt.Sprintf("node %s's log", v.leader), "the leader's log is not among the inputs")
+		v.dunno(Heard, fmt.Sprintf("node %s's log", v.leader), "the leader's log was not provided")
 		return
 	}
 	for k := len(v.heard) - 1; k >= 0; k-- {
 		i := int(v.heard[k])
 		r := v.l.rec(i)
 		if !r.reject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) >= p.HeadLast {
-			v.set(Heard, Yes, Proof{v.l, i}, "its accept up to %d arrived", r.b)
+			v.set(Heard, Yes, Proof{v.l, i}, "its acknowledgement of index %d arrived", r.b)
 			return
 		}
 	}
@@ -543,18 +548,19 @@ func (v *view) judgeHeard() {
 	// An answer that is no reject and brings nothing new, heard after the head
 	// went out, over and over.
 	if n := v.staleAnswers(); len(n) >= v.pat.Rounds && (!v.answersIt() || v.areAltered(n)) && v.passed(v.l, n[0].I, n[len(n)-1].I+1) {
-		v.set(Heard, Yes, n[len(n)-1], "%d answers arrived that do not cover it", len(n))
+		v.set(Heard, Yes, n[len(n)-1], "%d responses arrived, none of which covers it", len(n))
 		return
 	}
 	coverage := v.l.Coverage(In, raftdiag.MsgAppResp, v.pat)
 	switch {
 	case coverage == NotLogged:
-		v.dunno(Heard, fmt.Sprintf("lines of node %s that show received MsgAppResp", v.leader), "node %s's log shows no received MsgAppResp at all", v.leader)
+		v.dunno(Heard, fmt.Sprintf("lines of node %s that show received MsgAppResp", v.leader),
+			"node %s's log shows no received MsgAppResp at all", v.leader)
 	case !v.waited():
 		v.dunno(Heard, fmt.Sprintf("more of node %s's log", v.leader), "the leader's log ends too soon after the append")
-	case v.byChance(Heard, v.l, v.s.From, v.hi, v.unheard(), "that a lost answer may be among them"):
+	case v.byChance(Heard, v.l, v.s.From, v.hi, v.unheard(), "that the response may be among them"):
 	default:
-		v.set(Heard, No, Proof{}, "no answer of node %s to it arrived", p.Node)
+		v.set(Heard, No, Proof{}, "no response to it from node %s arrived", p.Node)
 		v.assume(Heard, coverage, AssumesMessage(In, raftdiag.MsgAppResp))
 	}
 }
@@ -565,7 +571,8 @@ func (v *view) byChance(g Gate, l *Lane, lo, hi, n int, why string) bool {
 	if n >= v.t.Chance(l, lo, hi) {
 		return false
 	}
-	v.dunno(g, fmt.Sprintf("the lines that node %s's log lacks", l.Node), "node %s's log lacks so many lines that are known, %s", l.Node, why)
+	v.dunno(g, fmt.Sprintf("the lines missing from node %s's log", l.Node),
+		"so many lines are known to be missing from node %s's log %s", l.Node, why)
 	return true
 }
 
@@ -574,7 +581,8 @@ func (v *view) byChance(g Gate, l *Lane, lo, hi, n int, why string) bool {
 func (v *view) unheard() int {
 	n := 0
 	for _, i := range v.replies {
-		if r := v.f.rec(int(i)); (len(v.receipts) == 0 || i > v.receipts[0]) && (r.reject() || !r.has(raftdiag.HasIndex) || raftdiag.Index(r.b) >= v.p.HeadLast) {
+		if r := v.f.rec(int(i)); (len(v.receipts) == 0 || i > v.receipts[0]) &&
+			(r.reject() || !r.has(raftdiag.HasIndex) || raftdiag.Index(r.b) >= v.p.HeadLast) {
 			n++
 		}
 	}
@@ -658,7 +666,8 @@ func (v *view) sentLater(place int) bool {
 // head: then those that the leader hears belong to older appends.
 func (v *view) answersIt() bool {
 	for _, i := range v.replies {
-		if r := v.f.rec(int(i)); !r.reject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) >= v.p.HeadLast && v.f.handOver(int(i), v.pat) != No {
+		if r := v.f.rec(int(i)); !r.reject() && r.has(raftdiag.HasIndex) &&
+			raftdiag.Index(r.b) >= v.p.HeadLast && v.f.handOver(int(i), v.pat) != No {
 			return true
 		}
 	}
@@ -766,7 +775,8 @@ func (v *view) aliveMeanwhile() bool {
 				p := v.t.Pair(c)
 				// In order, the last of so many receives is of no earlier send, where the
 				// lane has all sends; a few lines may be missing.
-				if n := min(len(p.Receives), len(p.Sends)) - 2*v.pat.Rounds; n > 0 && v.l.BeginsWithBoot() && !slices.Contains(p.Twice, true) && !slices.Contains(p.SendOf, -1) &&
+				if n := min(len(p.Receives), len(p.Sends)) - 2*v.pat.Rounds; n > 0 && v.l.BeginsWithBoot() &&
+					!slices.Contains(p.Twice, true) && !slices.Contains(p.SendOf, -1) &&
 					int(p.Sends[n-1]) > v.s.From && v.passed(v.l, v.s.From, int(p.Sends[n-1])) {
 					return true
 				}

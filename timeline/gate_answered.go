@@ -11,7 +11,7 @@ import (
 func (v *view) judgeAnswered() {
 	p := v.p
 	if v.f == nil {
-		v.dunno(Answered, fmt.Sprintf("node %s's log", p.Node), "node %s's log is not among the inputs", p.Node)
+		v.dunno(Answered, fmt.Sprintf("node %s's log", p.Node), "node %s's log was not provided", p.Node)
 		return
 	}
 	receipt := v.f.hi
@@ -30,7 +30,8 @@ func (v *view) judgeAnswered() {
 		}
 		if !r.has(raftdiag.HasIndex) {
 			if i > receipt {
-				v.dunno(Answered, fmt.Sprintf("the index in node %s's answers", p.Node), "node %s answered, with what index its log does not print", p.Node)
+				v.dunno(Answered, fmt.Sprintf("the index in node %s's responses", p.Node),
+					"node %s responded, but its log does not show the index", p.Node)
 				return
 			}
 			continue
@@ -45,12 +46,13 @@ func (v *view) judgeAnswered() {
 				made = Proof{v.f, i}
 				continue
 			}
-			if r0 := int(v.replies[sort.Search(k, func(n int) bool { return int(v.replies[n]) > receipt })]); receipt < i && p.Marks[Heard].Answer == No && v.passed(v.f, receipt, r0) {
+			if r0 := int(v.replies[sort.Search(k, func(n int) bool { return int(v.replies[n]) > receipt })]); receipt < i &&
+				p.Marks[Heard].Answer == No && v.passed(v.f, receipt, r0) {
 				if !v.dawdles(receipt, r0) {
-					v.dunno(Answered, "", "node %s answered late, and whether the append was late there or its loop does not show", p.Node)
+					v.dunno(Answered, "", "node %s responded late; the logs do not show whether the append or its Raft loop was delayed", p.Node)
 					return
 				}
-				v.set(Answered, No, Proof{v.f, receipt}, "node %s received it, and answered only when the leader's time was over", p.Node)
+				v.set(Answered, No, Proof{v.f, receipt}, "node %s received it, but responded only after the leader had lost leadership", p.Node)
 				p.Reply = Proof{v.f, i}
 				return
 			}
@@ -67,22 +69,24 @@ func (v *view) judgeAnswered() {
 		}
 	}
 	switch {
-	case held.OK() && v.byChance(Answered, v.f, receipt, v.f.hi, helds, "that the hand-over of its answer may be among them"):
+	case held.OK() && v.byChance(Answered, v.f, receipt, v.f.hi, helds, "that the send of its response may be among them"):
 		return
 	case held.OK():
-		v.set(Answered, No, held, "its answer was made and not handed to the transport")
+		v.set(Answered, No, held, "its response was created but never handed to the transport")
 		v.assume(Answered, v.f.HandOverCoverage(raftdiag.MsgAppResp, v.pat), AssumesHandOver(raftdiag.MsgAppResp))
 		return
 	case made.OK():
-		v.dunno(Answered, fmt.Sprintf("node %s's hand-over of MsgAppResp to the transport", p.Node), "node %s made its answer, and whether it was handed to the transport does not show", p.Node)
+		v.dunno(Answered, fmt.Sprintf("lines of node %s that show MsgAppResp being handed to the transport", p.Node),
+			"node %s created its response, but its log does not show whether it was handed to the transport", p.Node)
 		p.Reply = made
 		return
 	case short >= v.pat.Rounds:
-		v.set(Answered, Yes, Proof{v.f, int(v.replies[len(v.replies)-1])}, "node %s answers, %d times, with an index that does not cover it", p.Node, short)
+		v.set(Answered, Yes, Proof{v.f, int(v.replies[len(v.replies)-1])},
+			"node %s responds %d times with an index that does not cover it", p.Node, short)
 		return
 	}
 	if len(v.receipts) == 0 {
-		v.dunno(Answered, "", "whether node %s received it is not known", p.Node)
+		v.dunno(Answered, "", "it is unknown whether node %s received it", p.Node)
 		return
 	}
 	by := Proof{v.f, receipt}
@@ -93,16 +97,18 @@ func (v *view) judgeAnswered() {
 	defer v.assume(Answered, coverage, AssumesMessage(Out, raftdiag.MsgAppResp))
 	switch {
 	case coverage == NotLogged:
-		v.dunno(Answered, fmt.Sprintf("lines of node %s that show sent MsgAppResp", p.Node), "node %s's log shows no sent MsgAppResp at all", p.Node)
+		v.dunno(Answered, fmt.Sprintf("lines of node %s that show sent MsgAppResp", p.Node),
+			"node %s's log shows no sent MsgAppResp at all", p.Node)
 	case !v.passed(v.f, receipt, v.f.hi) && !v.pat.Complete && !(v.pat.Whole && v.l != nil && v.waited()):
-		v.dunno(Answered, fmt.Sprintf("more of node %s's log", p.Node), "node %s's log ends too soon after the receipt", p.Node)
+		v.dunno(Answered, fmt.Sprintf("more of node %s's log", p.Node), "node %s's log ends too soon after it received the append", p.Node)
 	case short > 0:
-		v.dunno(Answered, fmt.Sprintf("more of node %s's log", p.Node), "node %s's answers after the receipt cover less, and may belong to earlier appends", p.Node)
-	case v.byChance(Answered, v.f, receipt, v.f.hi, len(v.receipts), "that an answer may be among them"):
+		v.dunno(Answered, fmt.Sprintf("more of node %s's log", p.Node),
+			"node %s's later responses have a lower index and may belong to earlier appends", p.Node)
+	case v.byChance(Answered, v.f, receipt, v.f.hi, len(v.receipts), "that a response may be among them"):
 	case v.inferior(receipt):
-		v.set(Answered, No, by, "node %s is in a later term and does not answer an append of term %d", p.Node, v.term)
+		v.set(Answered, No, by, "node %s is in a later term and does not respond to an append of term %d", p.Node, v.term)
 	default:
-		v.set(Answered, No, by, "node %s received it, goes on, and sends no answer", p.Node)
+		v.set(Answered, No, by, "node %s received it and kept running, but sent no response", p.Node)
 	}
 }
 
@@ -112,9 +118,10 @@ func (v *view) judgeAnswered() {
 func (v *view) keptBack(reply, receipt int) bool {
 	if row, stays := v.unstored(receipt); row.OK() && !v.f.rec(reply).reject() {
 		if stays {
-			v.set(Answered, No, row, "node %s's storage does not take the entry, and its answer waits for that", v.p.Node)
+			v.set(Answered, No, row, "node %s's storage does not persist the entry, which blocks its response", v.p.Node)
 		} else {
-			v.dunno(Answered, fmt.Sprintf("more of node %s's log", v.p.Node), "node %s makes its answer, and its log ends before its storage has taken the entry", v.p.Node)
+			v.dunno(Answered, fmt.Sprintf("more of node %s's log", v.p.Node),
+				"node %s creates its response, but its log ends before the entry is persisted", v.p.Node)
 		}
 		return true
 	}
@@ -122,8 +129,9 @@ func (v *view) keptBack(reply, receipt int) bool {
 	if n == 0 {
 		return false
 	}
-	if !v.byChance(Answered, v.f, receipt, v.f.hi, n, "that what its loop did after its answer may be among them") {
-		v.set(Answered, No, Proof{v.f, reply}, "its answer is the last that its Raft loop shows, and %d messages of the leader arrive behind it", n)
+	if !v.byChance(Answered, v.f, receipt, v.f.hi, n, "that its Raft loop's later activity may be among them") {
+		v.set(Answered, No, Proof{v.f, reply},
+			"its Raft loop logs nothing after creating the response, while %d more messages from the leader arrive", n)
 	}
 	return true
 }
@@ -209,12 +217,12 @@ func (v *view) judgePausedProbe() {
 	}
 	v.set(Received, Yes, Proof{}, "node %s receives the leader's heartbeats", p.Node)
 	if held := v.f.HeldBack(back, int(responses[0]), v.f.hi, v.pat); len(held) > 0 {
-		v.set(Answered, No, held[0], "its responses to heartbeats are created and never handed to the transport")
+		v.set(Answered, No, held[0], "its heartbeat responses are created but never handed to the transport")
 		v.assume(Answered, v.f.HandOverCoverage(back.Type, v.pat), AssumesHandOver(back.Type))
 		return
 	}
 	p.Reply = Proof{v.f, int(responses[0])}
 	v.set(Answered, Yes, p.Reply, "node %s responds to them", p.Node)
-	v.set(Heard, No, Proof{}, "none of its %d responses to heartbeats arrived, so the leader does not repeat its probe", len(responses))
+	v.set(Heard, No, Proof{}, "none of its %d heartbeat responses arrived, so the leader does not repeat its probe", len(responses))
 	v.assume(Heard, coverage, AssumesMessage(In, back.Type))
 }

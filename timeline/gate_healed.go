@@ -14,7 +14,7 @@ import (
 func (v *view) judgeHealed() {
 	p, s := v.p, v.s
 	for g := Sent; g <= Matched; g++ {
-		p.Marks[g] = Mark{Answer: Yes, Proof: p.MatchBy, Why: "passed in the end"}
+		p.Marks[g] = Mark{Answer: Yes, Proof: p.MatchBy, Why: "passed eventually"}
 	}
 	first := -1
 	for _, i := range v.heard {
@@ -31,10 +31,10 @@ func (v *view) judgeHealed() {
 	}
 	if first >= 0 && v.l.Rounds(s.From, first) < v.pat.Rounds { // heard in time
 		if row, ok := v.ignored(first); ok {
-			late(Matched, row, "its accept arrived, and for long its match stayed below entry %d", s.Index)
+			late(Matched, row, "its acknowledgement arrived, but its match index stayed below entry %d for a long time", s.Index)
 			p.Marks[Heard].Proof = Proof{v.l, first}
 		} else if again, ok := v.findUncountedAccept(); ok {
-			late(Matched, again, "its accept arrived, and for long the leader kept sending what it had accepted")
+			late(Matched, again, "its acknowledgement arrived, but the leader kept resending the accepted entries for a long time")
 			p.Marks[Heard].Proof = Proof{v.l, first}
 		}
 		return
@@ -56,22 +56,23 @@ func (v *view) judgeHealed() {
 		}
 	}
 	if len(rejects) >= v.pat.Rounds && v.l.Rounds(s.From, rejects[len(rejects)-1].I) >= v.pat.Rounds {
-		late(Matched, rejects[0], "its answers were rejections")
+		late(Matched, rejects[0], "its responses were rejections")
 		return
 	}
 	gets := len(p.Rejects) >= v.pat.Rounds // who rejects appends over and over gets them: that one is sent late is then no reason
-	if !gets && len(sends) > 0 && v.l.Rounds(s.From, int(sends[0])) >= v.pat.Rounds && v.unsentBy(int(sends[0])) >= v.t.Chance(v.l, s.From, int(sends[0])) {
+	if !gets && len(sends) > 0 && v.l.Rounds(s.From, int(sends[0])) >= v.pat.Rounds &&
+		v.unsentBy(int(sends[0])) >= v.t.Chance(v.l, s.From, int(sends[0])) {
 		late(Sent, Proof{v.l, int(sends[0])}, "the leader sent it late")
 		return
 	}
 	if i, over := v.heldBack(sends); !gets && len(sends) > 0 && i >= 0 && v.l.Rounds(s.From, over) >= v.pat.Rounds {
 		p.Head = Proof{v.l, i}
-		late(Sent, p.Head, "it was generated and for long not handed to the transport")
+		late(Sent, p.Head, "it was created but not handed to the transport for a long time")
 		return
 	}
 	for _, fail := range p.Failures {
 		if fail.I > s.From && fail.I < end {
-			late(Received, fail, "the transport said: %s", fail.Event().Text)
+			late(Received, fail, "the transport reported: %s", fail.Event().Text)
 			return
 		}
 	}
@@ -81,7 +82,7 @@ func (v *view) judgeHealed() {
 			missing += " with the time and index of every append and response"
 		}
 		for g := Received; g <= Matched; g++ {
-			v.dunno(g, missing, "where it was late does not show")
+			v.dunno(g, missing, "the logs do not show where it was delayed")
 		}
 	}
 	if v.f == nil || len(sends) == 0 {
@@ -107,33 +108,34 @@ func (v *view) judgeHealed() {
 	lostThere, lostBack := v.lost(v.leader, p.Node, end), v.lost(p.Node, v.leader, end)
 	switch short := v.shortReplies(int(receipts[0]), int(accepts[0])); {
 	case len(short) >= v.pat.Rounds && v.passed(v.f, int(receipts[0]), int(accepts[0])):
-		late(Matched, Proof{v.f, short[0]}, "%d answers of node %s do not cover it", len(short), p.Node)
+		late(Matched, Proof{v.f, short[0]}, "%d responses from node %s do not cover it", len(short), p.Node)
 		if i := v.heardShort(); i >= 0 {
 			p.Marks[Heard].Proof = Proof{v.l, i}
 		}
 	case v.answerFails(int(accepts[0])).OK() && !v.passed(v.f, int(receipts[0]), int(accepts[0])):
 		fail := v.answerFails(int(accepts[0]))
-		late(Heard, fail, "the transport said: %s", fail.Event().Text)
+		late(Heard, fail, "the transport reported: %s", fail.Event().Text)
 	case v.woke(sends[0], receipts[0]):
 		unknown() // whether its process stood still, or a loop that prints what it takes in, does not show
 	case first >= 0 && lostThere < v.pat.Rounds && lostBack < v.pat.Rounds && v.onTheWay(sends[0], receipts[0], accepts[0], first):
 		p.OnWay = true
 		if v.overtakenBack(accepts[0], first) {
-			late(Heard, p.Reply, "node %s answered at once, and what it sent later arrived before the answer", p.Node)
+			late(Heard, p.Reply, "node %s responded immediately, but its later messages arrived before that response", p.Node)
 		} else {
-			late(Received, Proof{v.l, int(sends[0])}, "node %s answered at once when it came, by its clock, and the answer arrived: the time went on the way there or back", p.Node)
+			late(Received, Proof{v.l, int(sends[0])},
+				"by its own clock, node %s responded immediately, and the response arrived: the delay was in transit, in either direction", p.Node)
 		}
 	case accepts[0] > receipts[0] && v.dawdles(int(receipts[0]), v.firstReply(int(receipts[0]), int(accepts[0]))) &&
 		v.unanswered(int(receipts[0]), v.firstReply(int(receipts[0]), int(accepts[0]))) >= v.t.Chance(v.f, int(receipts[0]), int(accepts[0])):
-		late(Answered, p.Receipt, "node %s received it and answered late", p.Node)
+		late(Answered, p.Receipt, "node %s received it but responded late", p.Node)
 	case accepts[0] > receipts[0] && v.passed(v.f, int(receipts[0]), v.firstReply(int(receipts[0]), int(accepts[0]))):
 		unknown() // what came late comes all at once
 	case v.askedAgain(receipts, int(accepts[0])):
-		late(Heard, p.Reply, "node %s answered, and the leader sent it again and again", p.Node)
+		late(Heard, p.Reply, "node %s responded, but the leader kept resending it", p.Node)
 	case v.beatsBefore(sends[0], receipts[0]) && v.missesFirst(sends, int(receipts[0])):
-		late(Received, Proof{v.l, int(sends[0])}, "the first append that carries it did not arrive, and what the leader sent later did")
+		late(Received, Proof{v.l, int(sends[0])}, "the first append that carries it did not arrive, but the leader's later messages did")
 	case lostBack >= v.pat.Rounds && lostThere < v.pat.Rounds:
-		late(Heard, p.Reply, "%d answers of node %s did not arrive", lostBack, p.Node)
+		late(Heard, p.Reply, "%d responses from node %s did not arrive", lostBack, p.Node)
 	case lostThere >= v.pat.Rounds:
 		late(Received, Proof{v.l, int(sends[0])}, "%d messages to node %s did not arrive", lostThere, p.Node)
 	default:
@@ -158,7 +160,8 @@ func (v *view) onTheWay(send, receipt, reply int32, heard int) bool {
 	for from > v.f.lo && (v.f.rec(from-1).time == 0 || v.f.rec(from-1).time > since) {
 		from--
 	}
-	return wait >= 4*v.l.Grain(heard) && v.f.rec(int(receipt)).time != 0 && 4*(v.f.span(int(receipt), int(reply)+1)+v.f.Grain(int(receipt))) <= wait &&
+	return wait >= 4*v.l.Grain(heard) && v.f.rec(int(receipt)).time != 0 &&
+		4*(v.f.span(int(receipt), int(reply)+1)+v.f.Grain(int(receipt))) <= wait &&
 		4*v.f.longestGap(max(from-1, v.f.lo), int(reply)+1) <= 3*wait && 4*v.l.longestGap(int(send), heard+1) <= 3*wait
 }
 
@@ -316,7 +319,8 @@ func (v *view) ignored(heard int) (Proof, bool) {
 // way, and shows it as soon as it goes on.
 func (v *view) woke(send, receipt int32) bool {
 	gap, ok := v.t.Pause(v.f, v.pat)
-	if !ok || int(receipt) <= gap.Last || 4*v.f.span(gap.Last+1, int(receipt)+1) > gap.Silence || !v.passed(v.l, int(send), gap.Witness.I) || gap.Witness.Lane != v.l {
+	if !ok || int(receipt) <= gap.Last || 4*v.f.span(gap.Last+1, int(receipt)+1) > gap.Silence ||
+		!v.passed(v.l, int(send), gap.Witness.I) || gap.Witness.Lane != v.l {
 		return false
 	}
 	v.p.Asleep = Proof{v.f, gap.Last}

@@ -12,14 +12,15 @@ func (v *view) judgeReceived() {
 	p := v.p
 	if v.f == nil {
 		if !v.undeliverable() {
-			v.dunno(Received, fmt.Sprintf("node %s's log", p.Node), "node %s's log is not among the inputs", p.Node)
+			v.dunno(Received, fmt.Sprintf("node %s's log", p.Node), "node %s's log was not provided", p.Node)
 		}
 		return
 	}
 	if len(v.receipts) > 0 {
 		p.Receipt = Proof{v.f, int(v.receipts[0])}
 		if v.tooLong() {
-			v.set(Received, No, p.Head, "what the leader sent did not arrive for as long as its patience; when it arrives again node %s is in a later term", p.Node)
+			v.set(Received, No, p.Head,
+				"the leader's messages did not arrive for long enough to count as a stall; when delivery resumes, node %s is in a later term", p.Node)
 			return
 		}
 		v.set(Received, Yes, p.Receipt, "node %s received it", p.Node)
@@ -33,15 +34,17 @@ func (v *view) judgeReceived() {
 		return
 	}
 	if v.l != nil && len(v.sends) == 0 {
-		v.dunno(Received, "", "whether it was sent is not known")
+		v.dunno(Received, "", "it is unknown whether it was sent")
 		return
 	}
 	coverage := v.f.Coverage(In, raftdiag.MsgApp, v.pat)
 	switch why, ok := v.voterCovers(); {
 	case coverage == NotLogged:
-		v.dunno(Received, fmt.Sprintf("lines of node %s that show received MsgApp", p.Node), "node %s's log shows no received MsgApp at all", p.Node)
+		v.dunno(Received, fmt.Sprintf("lines of node %s that show received MsgApp", p.Node),
+			"node %s's log shows no received MsgApp at all", p.Node)
 	case v.nameless():
-		v.dunno(Received, fmt.Sprintf("the index in node %s's Received lines", p.Node), "node %s received appends whose index its log does not print", p.Node)
+		v.dunno(Received, fmt.Sprintf("the index in node %s's Received lines", p.Node),
+			"node %s received appends, but its log does not show their index", p.Node)
 	case !ok:
 		v.dunno(Received, fmt.Sprintf("more of node %s's log", p.Node), "%s", why)
 		if k := v.f.rec(v.f.hi - 1).kind; v.l != nil && v.waited() && k != raftdiag.Stopped && k != raftdiag.Panicked {
@@ -49,7 +52,7 @@ func (v *view) judgeReceived() {
 		}
 	case v.receiptByChance():
 	default:
-		v.set(Received, No, v.lastFrom(), "node %s's log goes on and shows no such append", p.Node)
+		v.set(Received, No, v.lastFrom(), "node %s's log continues without showing the append", p.Node)
 		v.assume(Received, coverage, AssumesMessage(In, raftdiag.MsgApp))
 	}
 }
@@ -91,7 +94,7 @@ func (v *view) receiptByChance() bool {
 		}
 		lost++
 	}
-	return v.byChance(Received, v.f, lo, hi, n+lost, "that the receipt may be among them")
+	return v.byChance(Received, v.f, lo, hi, n+lost, "that its arrival may be among them")
 }
 
 // nameless reports whether the voter received appends of the term without an
@@ -139,7 +142,7 @@ func (v *view) undeliverable() bool {
 	head := int(v.sends[0])
 	for _, s := range p.Strays {
 		if e := s.Event(); e.From == v.leader {
-			v.set(Received, No, s, "node %s received what was meant for node %s", s.Lane.Node, p.Node)
+			v.set(Received, No, s, "node %s received a message addressed to node %s", s.Lane.Node, p.Node)
 			return true
 		}
 	}
@@ -161,8 +164,9 @@ func (v *view) undeliverable() bool {
 		}
 	}
 	e := after[0].Event()
-	v.set(Received, No, after[0], "the transport says: %s", e.Text)
-	p.Refused = v.l.endsRefused(between(v.l.failures[p.Node], head, v.hi)) && (v.f == nil || !v.t.outlives(v.f, p.Node, v.pat) && !v.aliveMeanwhile() && !v.t.speaksLater(after[0], p.Node))
+	v.set(Received, No, after[0], "the transport reports: %s", e.Text)
+	p.Refused = v.l.endsRefused(between(v.l.failures[p.Node], head, v.hi)) &&
+		(v.f == nil || !v.t.outlives(v.f, p.Node, v.pat) && !v.aliveMeanwhile() && !v.t.speaksLater(after[0], p.Node))
 	return true
 }
 
@@ -192,7 +196,7 @@ func (v *view) lastHeard() int {
 func (v *view) voterCovers() (string, bool) {
 	n := v.p.Node
 	if v.l == nil {
-		return fmt.Sprintf("node %s's log is not among the inputs", v.leader), false
+		return fmt.Sprintf("node %s's log was not provided", v.leader), false
 	}
 	if !v.waited() {
 		return "the leader's log ends too soon after the append", false
@@ -208,7 +212,8 @@ func (v *view) voterCovers() (string, bool) {
 	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgHeartbeat, raftdiag.MsgApp} {
 		pr := v.t.Pair(v.channel(v.leader, n, mt))
 		for j, k := range pr.SendOf {
-			if k >= 0 && int(pr.Sends[k]) > int(v.sends[0]) && !pr.Twice[j] && (mt != raftdiag.MsgApp || v.acksHeartbeat(reach(v.l.rec(int(pr.Sends[k]))))) {
+			if k >= 0 && int(pr.Sends[k]) > int(v.sends[0]) && !pr.Twice[j] &&
+				(mt != raftdiag.MsgApp || v.acksHeartbeat(reach(v.l.rec(int(pr.Sends[k]))))) {
 				later++
 			}
 		}
@@ -221,7 +226,7 @@ func (v *view) voterCovers() (string, bool) {
 		from = v.voteFor()
 	}
 	if from < 0 {
-		return fmt.Sprintf("node %s's log shows nothing of the leader in term %d", n, v.term), false
+		return fmt.Sprintf("node %s's log shows no message from the leader in term %d", n, v.term), false
 	}
 	if v.passed(v.f, from, v.f.hi) && !v.f.endedIdle(from) {
 		return "", true

@@ -10,7 +10,7 @@ import (
 func (v *view) judgeSent() {
 	p, s := v.p, v.s
 	if v.l == nil {
-		v.dunno(Sent, fmt.Sprintf("node %s's log", v.leader), "the leader's log is not among the inputs")
+		v.dunno(Sent, fmt.Sprintf("node %s's log", v.leader), "the leader's log was not provided")
 		return
 	}
 	if len(v.sends) > 0 {
@@ -26,17 +26,19 @@ func (v *view) judgeSent() {
 		}
 		switch over {
 		case CannotSay:
-			v.dunno(Sent, fmt.Sprintf("node %s's hand-over of MsgApp to the transport", v.leader), "the leader made it, and whether it was handed to the transport does not show")
+			v.dunno(Sent, fmt.Sprintf("lines of node %s that show MsgApp being handed to the transport", v.leader),
+				"the leader created it, but its log does not show whether it was handed to the transport")
 			return
 		case No:
 			if len(p.Failures) > 0 {
-				v.dunno(Sent, fmt.Sprintf("node %s's hand-over of MsgApp to the transport", v.leader), "its hand-over does not show, and the transport to node %s has errors", p.Node)
+				v.dunno(Sent, fmt.Sprintf("lines of node %s that show MsgApp being handed to the transport", v.leader),
+					"no line shows it being handed to the transport, which reports errors for node %s", p.Node)
 				return
 			}
-			if v.byChance(Sent, v.l, p.Head.I, v.hi, held, "that its hand-over may be among them") {
+			if v.byChance(Sent, v.l, p.Head.I, v.hi, held, "that its send may be among them") {
 				return
 			}
-			v.set(Sent, No, p.Head, "it was generated and not handed to the transport")
+			v.set(Sent, No, p.Head, "it was created but never handed to the transport")
 			mt := v.l.rec(p.Head.I).mtype
 			v.assume(Sent, v.l.HandOverCoverage(mt, v.pat), AssumesHandOver(mt))
 			return

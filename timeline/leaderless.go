@@ -98,14 +98,16 @@ func (l *Lane) vacancy(from, to int, open bool) (Vacancy, bool) {
 	v := Vacancy{Lane: l, From: from, To: to, Open: open}
 	v.Campaigns = count(l.rounds[electionRound], from-1, to)
 	var newest raftdiag.Term
-	for k := sort.Search(len(l.roles), func(k int) bool { return int(l.roles[k].At) >= from }); k < len(l.roles) && int(l.roles[k].At) < to; k++ {
+	for k := sort.Search(len(l.roles), func(k int) bool { return int(l.roles[k].At) >= from }); k < len(l.roles) &&
+		int(l.roles[k].At) < to; k++ {
 		if r := l.roles[k]; r.Term > newest {
 			newest = r.Term
 			v.Terms++
 		}
 	}
 	v.Rounds = max(v.Campaigns, v.Terms)
-	if idle := count(l.rounds[idleRound], from, to); open && v.Campaigns > 0 && l.Count(raftdiag.Ready, from, to)+l.Count(raftdiag.Sent, from, to) == 0 {
+	if idle := count(l.rounds[idleRound], from, to); open && v.Campaigns > 0 && l.Count(raftdiag.Ready,
+		from, to)+l.Count(raftdiag.Sent, from, to) == 0 {
 		v.Rounds = max(v.Rounds, idle/timeoutFactor) // its campaigns do not show, since nothing leaves its loop
 	}
 	if v.Campaigns == 0 {
@@ -219,7 +221,7 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 	case f != nil && (t.outlives(f, n, p) || t.cutShort(failed, n) || t.speaksLater(by, n)):
 		return Proof{}, ""
 	}
-	return by, "its address refuses connections and its own log does not go on"
+	return by, "its address refuses connections, and its own log has ended"
 }
 
 // refused reports whether somebody's newest word about a node is a refusal,
@@ -737,7 +739,8 @@ func (t *Timeline) stoodStill(f *Freeze, p Patience) bool {
 		end = f.Next.I
 	}
 	for end > f.First.I+1 {
-		if k := l.rec(end - 1).kind; k == raftdiag.Proposing || k == raftdiag.Proposed || k == raftdiag.Waiting || k == raftdiag.Received || k == raftdiag.ProposalTimedOut {
+		if k := l.rec(end - 1).kind; k == raftdiag.Proposing || k == raftdiag.Proposed || k == raftdiag.Waiting ||
+			k == raftdiag.Received || k == raftdiag.ProposalTimedOut {
 			break
 		}
 		end--
@@ -775,7 +778,8 @@ func (l *Lane) handsOver(i, j int) bool {
 func (l *Lane) hearsTerm(term raftdiag.Term, i, j int) bool {
 	for k := i + 1; k < j; k++ {
 		r := l.rec(k)
-		if r.kind == raftdiag.Received && (r.mtype == raftdiag.MsgApp || r.mtype == raftdiag.MsgHeartbeat) && r.has(raftdiag.HasTerm) && raftdiag.Term(r.a>>32) >= term {
+		if r.kind == raftdiag.Received && (r.mtype == raftdiag.MsgApp || r.mtype == raftdiag.MsgHeartbeat) &&
+			r.has(raftdiag.HasTerm) && raftdiag.Term(r.a>>32) >= term {
 			return true
 		}
 	}

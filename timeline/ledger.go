@@ -262,9 +262,9 @@ func votesOf(ways []way) []string {
 func (b *termBook) ended(t *Timeline) string {
 	if len(b.tenures) == 0 {
 		if t.Lane(b.leader) == nil {
-			return fmt.Sprintf("unknown: node %s's log is not among the inputs", b.leader)
+			return fmt.Sprintf("unknown: node %s's log was not provided", b.leader)
 		}
-		return fmt.Sprintf("unknown: node %s's log does not show that it led", b.leader)
+		return fmt.Sprintf("unknown: node %s's log does not show it as leader", b.leader)
 	}
 	if len(b.tenures) > 1 && b.tenures[0].Leader != b.tenures[len(b.tenures)-1].Leader {
 		return "two nodes led"
@@ -327,7 +327,8 @@ func (l *Lane) handedTo(ten *Tenure) raftdiag.NodeID {
 // last one received in it before place i, or at it.
 func (l *Lane) raisedBy(i int, term raftdiag.Term) raftdiag.NodeID {
 	for k := min(i, l.hi-1); k >= l.lo && k > i-4*blockRows; k-- {
-		if r := l.rec(k); r.kind == raftdiag.Received && !r.wide() && r.has(raftdiag.HasTerm) && raftdiag.Term(r.a>>32) == term && r.mtype.IsNetwork() {
+		if r := l.rec(k); r.kind == raftdiag.Received && !r.wide() && r.has(raftdiag.HasTerm) &&
+			raftdiag.Term(r.a>>32) == term && r.mtype.IsNetwork() {
 			return l.store.nodes.list[r.from]
 		}
 	}

@@ -40,7 +40,7 @@ func (t *Timeline) Transcript(f Filter) raftdiag.Transcript {
 	}
 	s := t.script(Filter{})
 	if s.cycles > 0 {
-		note("the logs contradict one another about what came first, %d times: is a log labelled with the wrong node, or sorted by time?", s.cycles)
+		note("the logs disagree on the order of events %d times (hint: is a log labelled with the wrong node, or sorted by time?)", s.cycles)
 	}
 	kept := s.choose(f)
 	if n := len(kept) - f.Limit; n > 0 {
@@ -57,11 +57,11 @@ func (t *Timeline) Transcript(f Filter) raftdiag.Transcript {
 	}
 	for _, n := range t.Nodes {
 		if t.Lane(n) == nil {
-			note("node %s's log is not among the inputs", n)
+			note("node %s's log was not provided", n)
 		}
 	}
 	if t.Lives > 1 {
-		note("the cluster was created again; this is its life %d of %d", t.Life+1, t.Lives)
+		note("the cluster was bootstrapped again; this is incarnation %d of %d", t.Life+1, t.Lives)
 	}
 	return out
 }
@@ -491,7 +491,8 @@ func (c *course) peer(n raftdiag.NodeID) peerCourse {
 		return !r.has(raftdiag.HasTerm) || raftdiag.Term(r.a>>32) == term
 	}
 	appends := func(l *Lane, x *traffic, lo, hi int) (steps []Step) {
-		places := slices.Concat(between(x.of(Channel{leader, n, raftdiag.MsgApp}), lo, hi), between(x.of(Channel{leader, n, raftdiag.MsgSnap}), lo, hi))
+		places := slices.Concat(between(x.of(Channel{leader, n, raftdiag.MsgApp}), lo, hi),
+			between(x.of(Channel{leader, n, raftdiag.MsgSnap}), lo, hi))
 		slices.Sort(places)
 		for _, i := range places {
 			if r := l.rec(int(i)); mine(r) && (r.has(raftdiag.HasIndex) || r.has(raftdiag.HasSnapshot)) {

@@ -30,4 +30,4 @@ func NewFinding(h *catalogue.Hypothesis, v raftdiag.Verdict, summary string) raf
 var MissingMessages = []string{"Raft messages (MsgApp and others)"}
 
 // AskMessages asks for what MissingMessages names.
-const AskMessages = "log messages and progress: raftdiag explain logging says how"
+const AskMessages = "log messages and Progress rows (see raftdiag explain logging)"

@@ -25,10 +25,10 @@ func (b *CoverageGap) leavesOpen(h *catalogue.Hypothesis) bool { return slices.C
 // NewLogGap returns the gap that the missing logs of the nodes named in who leave.
 func NewLogGap(who string, open []*catalogue.Hypothesis) CoverageGap {
 	return CoverageGap{
-		Why:     fmt.Sprintf("these logs contain no evidence for it, and the log of %s, which may, is not among the inputs", who),
-		Summary: fmt.Sprintf("the log of %s is not among the inputs", who),
+		Why:     fmt.Sprintf("these logs contain no evidence for it, but the log of %s was not provided", who),
+		Summary: fmt.Sprintf("the log of %s was not provided", who),
 		Missing: "the log of " + who,
-		Ask:     "give the log of " + who,
+		Ask:     "add the log of " + who,
 		Open:    open,
 	}
 }

@@ -156,5 +156,5 @@ func (r *Result) RuleOutAll(why string) {
 
 // Ask sets what would decide the result, such as "give the log of node 2".
 func (r *Result) Ask(ask string) {
-	r.Remedy, r.ToDecide = "to settle it, "+ask, &raftdiag.Question{Logs: strings.ToUpper(ask[:1]) + ask[1:]}
+	r.Remedy, r.ToDecide = "to narrow this down, "+ask, &raftdiag.Question{Logs: strings.ToUpper(ask[:1]) + ask[1:]}
 }

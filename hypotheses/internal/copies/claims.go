@@ -14,7 +14,8 @@ import (
 func (s *Set) Judge(isMismatch bool) (results []*check.Result) {
 	copyFirst := []raftdiag.AnswerStep{{Says: answer.CopyFirst, Run: []string{}}}
 	if risk := s.findRisk(isMismatch); risk != nil {
-		a := raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.ClusterScope, Nodes: risk.Nodes, Headline: risk.Headline, Since: risk.Since,
+		a := raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.ClusterScope,
+			Nodes: risk.Nodes, Headline: risk.Headline, Since: risk.Since,
 			Cause: &risk.Cause, CauseNodes: risk.Nodes, Certainty: risk.Certainty, Because: risk.Because, Proof: risk.Proof,
 			Data: risk.Data, Steps: copyFirst, Unsafe: risk.Violation != ""}
 		for _, says := range risk.Then {
@@ -33,9 +34,9 @@ func (s *Set) Judge(isMismatch bool) (results []*check.Result) {
 	}
 	if nodes, says, proof := s.findDamage(); len(nodes) > 0 {
 		results = append(results, check.NewClaim(answer.Damage, raftdiag.Answer{State: raftdiag.Impaired, Nodes: nodes,
-			Headline: "The stored data of " + phrase.Nodes(nodes) + " is damaged.",
+			Headline: "The stored data of " + phrase.Nodes(nodes) + " is corrupt.",
 			Cause:    new("log-corrupt"), CauseNodes: nodes, Because: says, Proof: proof, Steps: copyFirst,
-			Unknown: []string{"Whether a server wrote to the files while they were read or copied. That can look like damage."}}))
+			Unknown: []string{"Whether a server wrote to the files while they were read or copied, which can look like corruption."}}))
 	}
 	return results
 }

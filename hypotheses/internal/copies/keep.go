@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 )
 
-const undecided = "The figures do not show whose data is the newest."
+const undecided = "The available data does not show which member is the most up to date."
 
 // Choose says whose data to keep where findRisk finds none. hasLeader tells that the group's
 // last leader still leads.
@@ -23,7 +23,7 @@ func (s *Set) choose(hasLeader bool) ([]*node, string) {
 		if leaders := s.filter(func(n *node) bool {
 			return n.member == s.h.Groups[s.group].Leader && n.member != nil && !n.IsOut && n.Damage == ""
 		}); len(leaders) == 1 {
-			return leaders, fmt.Sprintf("%s leads, so it has every committed entry.", subject(leaders...))
+			return leaders, fmt.Sprintf("%s is the leader, so it has every committed entry.", subject(leaders...))
 		}
 	}
 	// A node that is out takes part only if its figures are final.
@@ -38,7 +38,8 @@ func (s *Set) choose(hasLeader bool) ([]*node, string) {
 		}
 	}
 	if forced := generic.Filter(compared, func(n *node) bool { return n.Forced }); len(forced) > 0 && len(forced) < len(compared) {
-		return nil, fmt.Sprintf("%s %s forced to form a cluster, so a higher term or index does not show newer data.", subject(forced...), verb(forced, "was", "were"))
+		return nil, fmt.Sprintf("%s %s forced to form a new cluster, so a higher term or index does not imply newer data.",
+			subject(forced...), verb(forced, "was", "were"))
 	}
 	keep := generic.Filter(compared, func(n *node) bool {
 		return n.Damage == "" && !slices.ContainsFunc(compared, func(o *node) bool { return o != n && !n.Covers(&o.NodeData) }) &&
@@ -47,15 +48,17 @@ func (s *Set) choose(hasLeader bool) ([]*node, string) {
 	says := ""
 	switch {
 	case len(keep) == 0 && len(s.nodes) == 1 && s.nodes[0].Damage != "":
-		return nil, fmt.Sprintf("The only copy here is damaged. On %s, %s.", name(s.nodes...), s.nodes[0].Damage)
-	case len(keep) == 0, len(compared) == 1 && !keep[0].IsStored && (len(left) == 0 && len(s.filter(func(n *node) bool { return n.isVoter })) < 2 && !s.hasOneVoter() || keep[0].member != nil && !keep[0].member.HasLog()):
+		return nil, fmt.Sprintf("The only available copy is corrupt. On %s, %s.", name(s.nodes...), s.nodes[0].Damage)
+	case len(keep) == 0, len(compared) == 1 && !keep[0].IsStored &&
+		(len(left) == 0 && len(s.filter(func(n *node) bool { return n.isVoter })) < 2 && !s.hasOneVoter() ||
+			keep[0].member != nil && !keep[0].member.HasLog()):
 		return nil, undecided
 	case len(compared) == 1 && len(left) > 0 && !keep[0].IsStored:
-		says = fmt.Sprintf("Of the voters that answer, only %s has data.", name(keep...))
+		says = fmt.Sprintf("Among the reachable voters, only %s has data.", name(keep...))
 	case len(compared) == 1:
-		says = fmt.Sprintf("Only %s shows data here.", name(keep...))
+		says = fmt.Sprintf("These inputs show data only on %s.", name(keep...))
 	case len(keep) == len(compared):
-		says = fmt.Sprintf("%s have the same entries, so any of them will do.", subject(keep...))
+		says = fmt.Sprintf("%s have the same entries, so you can recover from any of them.", subject(keep...))
 	default:
 		behind := generic.Filter(compared, func(n *node) bool { return !slices.Contains(keep, n) })
 		says = fmt.Sprintf("%s %s the newest data. Do not recover from %s.", subject(keep...), verb(keep, "has", "have"), name(behind...))
@@ -63,7 +66,7 @@ func (s *Set) choose(hasLeader bool) ([]*node, string) {
 	if len(left) > 0 {
 		says += fmt.Sprintf(" %s may hold newer entries.", subject(left...))
 	} else if n := s.countUnseenVoters(); n > 0 {
-		says += " The voters that are not here may hold newer entries."
+		says += " Voters that are missing from these inputs may hold newer entries."
 	}
 	return keep, says
 }
@@ -81,7 +84,8 @@ func (n *node) isAheadOf(o *node) bool {
 
 // hasOnlyDirectories reports whether data directories give all the figures that are final.
 func (s *Set) hasOnlyDirectories() bool {
-	return len(s.filter(func(n *node) bool { return n.IsStored })) > 1 && !slices.ContainsFunc(s.nodes, func(n *node) bool { return n.IsCurrent && !n.IsStored })
+	return len(s.filter(func(n *node) bool { return n.IsStored })) > 1 && !slices.ContainsFunc(s.nodes,
+		func(n *node) bool { return n.IsCurrent && !n.IsStored })
 }
 
 // countVoters returns how many voters the newest list has, or 0 if there is none.

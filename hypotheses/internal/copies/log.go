@@ -31,7 +31,8 @@ func (s *Set) readLog(n *node) {
 		}
 	}
 	for _, f := range slices.Backward(s.h.FactsAbout[n.member.Index]) {
-		if !n.member.HasLog() && f.Group == s.group && f.HasSign(raftdiag.VoteGranted, raftdiag.VoteRefused, raftdiag.VoteIgnored) && f.Has(raftdiag.HasIndex|raftdiag.HasLogTerm) {
+		if !n.member.HasLog() && f.Group == s.group && f.HasSign(raftdiag.VoteGranted, raftdiag.VoteRefused,
+			raftdiag.VoteIgnored) && f.Has(raftdiag.HasIndex|raftdiag.HasLogTerm) {
 			r.setLast(f, f.Index, new(uint64(f.LogTerm)))
 			break
 		}
@@ -41,7 +42,7 @@ func (s *Set) readLog(n *node) {
 		n.LastIndex, n.Commit, n.Applied, n.From = nil, nil, nil, nil // it has got all its entries since
 	}
 	if f := s.h.FindDeath(n.member); f != nil && f.Trouble == raftdiag.Corrupted {
-		n.Damage, n.damageLine = "its process ended because it cannot read its data", locate(f.Pos)
+		n.Damage, n.damageLine = "the process exited because it cannot read its data", locate(f.Pos)
 	}
 }
 
@@ -159,7 +160,7 @@ func (n *node) compareWithDatabase(at *raftdiag.Where) {
 		return
 	}
 	if n.isCutShort = true; n.Damage == "" {
-		n.Damage, n.damageLine = fmt.Sprintf("its log ends at entry %d, and its database has applied entry %d", *n.LastIndex, *n.Applied), at
+		n.Damage, n.damageLine = fmt.Sprintf("the log ends at entry %d, but the database has applied entry %d", *n.LastIndex, *n.Applied), at
 	}
 }
 
@@ -181,16 +182,20 @@ func (s *Set) hasKnownLeaderBetween(m *history.Member, after *history.Fact, unti
 func (s *Set) isFinal(m *history.Member, f *history.Fact) bool {
 	h := s.h
 	soon := h.Timeouts(history.Missed)
-	later := generic.Filter(history.Between(h.FactsBy[m.Index], f.At, history.Forever), func(x *history.Fact) bool { return x.Seq > f.Seq && (x.Group == s.group || x.Group == "") })
+	later := generic.Filter(history.Between(h.FactsBy[m.Index], f.At, history.Forever), func(x *history.Fact) bool {
+		return x.Seq > f.Seq && (x.Group == s.group || x.Group == "")
+	})
 	hasEnded := slices.ContainsFunc(later, history.WithSign(raftdiag.Died, raftdiag.ShuttingDown))
 	isLeaderless := h.IsAligned && !h.HasLeaderSince(f.End+1)
 	switch {
 	case slices.ContainsFunc(later, func(x *history.Fact) bool { return x.Group == s.group && knowsLeader(x) }):
 		return false
 	case isUnconfigured(f): // it stays so while it says that it has no members
-		return isLeaderless && slices.ContainsFunc(later, history.WithSign(raftdiag.CampaignBarred, raftdiag.Died)) && (hasEnded || h.IsLeaderlessAtEnd(s.group)) &&
+		return isLeaderless && slices.ContainsFunc(later,
+			history.WithSign(raftdiag.CampaignBarred, raftdiag.Died)) && (hasEnded || h.IsLeaderlessAtEnd(s.group)) &&
 			!slices.ContainsFunc(later, func(x *history.Fact) bool {
-				return x.HasSign(raftdiag.CampaignBegun, raftdiag.LeaderLost, raftdiag.VoteGranted, raftdiag.AppendRefused, raftdiag.SnapshotApplied) || x.Sign == raftdiag.StartedUp && x.Has(raftdiag.HasIndex) && !isUnconfigured(x)
+				return x.HasSign(raftdiag.CampaignBegun, raftdiag.LeaderLost, raftdiag.VoteGranted, raftdiag.AppendRefused,
+					raftdiag.SnapshotApplied) || x.Sign == raftdiag.StartedUp && x.Has(raftdiag.HasIndex) && !isUnconfigured(x)
 			})
 	case !m.HasLog():
 		return isLeaderless && h.End-f.End <= soon

@@ -62,23 +62,30 @@ func (s *Set) findReset() *Risk {
 	if x.start.Last > 0 {
 		how = "with older data"
 	}
-	r := &Risk{Cause: "log-lost", Violation: "log-lost", Certainty: raftdiag.Proven, Nodes: listNames(reset), Since: s.h.FormatStamp(x.start.At),
-		Because: fmt.Sprintf("%s had reached term %d, and started again at term %d with last index %d.", subject(first), x.before.Term, x.start.Term, x.start.Last),
-		Proof:   slices.Concat(s.quote(locate(x.start.Pos), ""), s.quote(locate(x.before.Pos), "before that start"), s.quote(locate(x.reusedTerm.Pos), "after it"))}
+	r := &Risk{Cause: "log-lost", Violation: "log-lost", Certainty: raftdiag.Proven,
+		Nodes: listNames(reset), Since: s.h.FormatStamp(x.start.At),
+		Because: fmt.Sprintf("%s had reached term %d, then restarted at term %d with last index %d.",
+			subject(first), x.before.Term, x.start.Term, x.start.Last),
+		Proof: slices.Concat(s.quote(locate(x.start.Pos), ""), s.quote(locate(x.before.Pos), "before the restart"),
+			s.quote(locate(x.reusedTerm.Pos), "after the restart"))}
 	if joined := generic.Filter(holders, hasRejoined); len(joined) > 0 {
-		r.Headline = fmt.Sprintf("The members may hold different data. %s started %s and elected a leader, and %s then joined with the old data.", subject(reset...), how, name(joined...))
-		r.Data = s.newData(raftdiag.DataDiverged, nil, "No member is known to have all writes, and members that agree need not be right.")
-		r.Then = []string{"Stop the clients, and compare the content of the members. Rebuild the cluster from the one that has what you need, and write the rest again from the copies."}
+		r.Headline = fmt.Sprintf("The members' data may have diverged. %s started %s and elected a leader, "+
+			"and %s then joined with the old data.", subject(reset...), how, name(joined...))
+		r.Data = s.newData(raftdiag.DataDiverged, nil, "No member is known to have all writes, and members that agree may still be wrong.")
+		r.Then = []string{"Stop the clients and compare the members' data. Rebuild the cluster from the member that has what you need, " +
+			"then replay the remaining writes from the copies."}
 		return r
 	}
-	r.Headline = fmt.Sprintf("%s started %s and formed the cluster anew, so the writes from before are missing there.", subject(reset...), how)
-	says := fmt.Sprintf("Only %s can still have the old data. Writes since that start are only on %s.", name(holders...), name(reset...))
+	r.Headline = fmt.Sprintf("%s started %s and bootstrapped the cluster again, so the earlier writes are missing there.",
+		subject(reset...), how)
+	says := fmt.Sprintf("Only %s can still have the old data. Writes since that restart exist only on %s.", name(holders...), name(reset...))
 	if len(holders) > 1 {
 		r.Data = s.newData(raftdiag.DataLost, nil, says)
 	} else {
 		r.Data = s.newData(raftdiag.DataLost, holders, says)
 	}
-	r.Then = []string{fmt.Sprintf("Do not start %s beside %s: the members would differ for good. Stop %[2]s, and check whether %s old data is only not mounted. If it is gone, rebuild the cluster from %[1]s.",
+	r.Then = []string{fmt.Sprintf("Do not start %s alongside %s: their data would diverge permanently. "+
+		"Stop %[2]s and check whether %s old data is merely not mounted. If it is lost, rebuild the cluster from %[1]s.",
 		name(holders...), name(reset...), verb(reset, "its", "their"))}
 	return r
 }
@@ -88,11 +95,12 @@ func (s *Set) describeEmptyRestart(reset []*node, first *node) *Risk {
 	x := first.reset
 	return &Risk{Cause: "log-lost", Certainty: raftdiag.Likely, Nodes: listNames(reset), Since: s.h.FormatStamp(x.start.At),
 		Headline: subject(reset...) + " restarted without data and bootstrapped again, so the cluster lacks all earlier writes.",
-		Because:  fmt.Sprintf("%s had reached term %d, and restarted at term %d with an empty log.", subject(first), x.before.Term, x.start.Term),
-		Proof:    slices.Concat(s.quote(locate(x.start.Pos), ""), s.quote(locate(x.before.Pos), "before that start")),
-		Data:     s.newData(raftdiag.DataLost, nil, "Only the previous data directories, or a backup, have the earlier writes."),
-		Then: []string{"Unless the reset was intended, stop the clients, and check whether the path of the data directory changed or its " +
-			"volume is not mounted."}}
+		Because: fmt.Sprintf("%s had reached term %d, then restarted at term %d with an empty log.",
+			subject(first), x.before.Term, x.start.Term),
+		Proof: slices.Concat(s.quote(locate(x.start.Pos), ""), s.quote(locate(x.before.Pos), "before the restart")),
+		Data:  s.newData(raftdiag.DataLost, nil, "Only the previous data directories, or a backup, have the earlier writes."),
+		Then: []string{"Unless the reset was intended, " +
+			"stop the clients and check whether the data directory's path changed or its volume is not mounted."}}
 }
 
 // isOtherElection reports whether the leader after the start was elected anew. A node that only
@@ -108,16 +116,23 @@ func (s *Set) findForce() *Risk {
 		x := n.force
 		dropped := s.filter(func(o *node) bool { return o != n && s.isLeftBehind(o, n) })
 		ahead := generic.Filter(dropped, func(o *node) bool { return generic.Deref(o.Commit) > x.commit })
-		r := &Risk{Cause: "forced-new-cluster", Violation: "committed-conflict", Certainty: raftdiag.Proven, Nodes: []string{n.Node}, Since: s.h.FormatStamp(x.line.At), Proof: s.quote(locate(x.line.Pos), "")}
+		r := &Risk{Cause: "forced-new-cluster", Violation: "committed-conflict", Certainty: raftdiag.Proven,
+			Nodes: []string{n.Node}, Since: s.h.FormatStamp(x.line.At), Proof: s.quote(locate(x.line.Pos), "")}
 		if len(ahead) > 0 {
 			most := slices.MaxFunc(ahead, func(a, b *node) int { return cmp.Compare(*a.Commit, *b.Commit) })
-			r.Headline = fmt.Sprintf("%s was forced to form a new cluster, and lacks committed writes that %s %s.", subject(n), name(ahead...), verb(ahead, "holds", "hold"))
-			r.Because = fmt.Sprintf("%s was forced at commit index %d, and %s had committed up to %d.", subject(n), x.commit, name(most), *most.Commit)
+			r.Headline = fmt.Sprintf("%s was forced to form a new cluster, and lacks committed writes that %s %s.",
+				subject(n), name(ahead...), verb(ahead, "holds", "hold"))
+			r.Because = fmt.Sprintf("%s was forced at commit index %d, but %s had committed up to %d.",
+				subject(n), x.commit, name(most), *most.Commit)
 			r.Proof = append(r.Proof, s.quote(most.commitLine, "")...)
-		} else if ahead = generic.Filter(dropped, func(o *node) bool { return generic.Deref(o.LastIndex) > max(x.commit, x.last)+1 }); len(ahead) > 0 {
+		} else if ahead = generic.Filter(dropped, func(o *node) bool {
+			return generic.Deref(o.LastIndex) > max(x.commit, x.last)+1
+		}); len(ahead) > 0 {
 			r.Violation, r.Certainty = "", raftdiag.Likely
-			r.Headline = fmt.Sprintf("%s was forced to form a new cluster, and lacks entries that %s %s.", subject(n), name(ahead...), verb(ahead, "holds", "hold"))
-			r.Because = fmt.Sprintf("%s was forced at commit index %d, and the log of %s goes on to %d.", subject(n), x.commit, name(ahead[0]), *ahead[0].LastIndex)
+			r.Headline = fmt.Sprintf("%s was forced to form a new cluster, and lacks entries that %s %s.",
+				subject(n), name(ahead...), verb(ahead, "holds", "hold"))
+			r.Because = fmt.Sprintf("%s was forced at commit index %d, but the log of %s extends to %d.",
+				subject(n), x.commit, name(ahead[0]), *ahead[0].LastIndex)
 			r.Proof = append(r.Proof, s.quote(ahead[0].From, "")...)
 		} else {
 			continue
@@ -125,8 +140,12 @@ func (s *Set) findForce() *Risk {
 		if !s.hasRunForced(n) { // it may be a temporary copy, as k3s makes at each start
 			r.Violation, r.Certainty = "", raftdiag.Likely
 		}
-		r.Data = s.newData(raftdiag.DataForced, nil, fmt.Sprintf("Keep both sides. The old writes after entry %d are only on %s, and any writes since the forced start only on %s.", x.commit, name(ahead...), name(n)))
-		r.Then = []string{fmt.Sprintf("Do not delete the data of %s, even if %s for that. Take the flag that forces a new cluster off %s. Then choose the side to go on with, and write what it lacks again from a copy of the other.",
+		r.Data = s.newData(raftdiag.DataForced, nil,
+			fmt.Sprintf("Keep both sides. The old writes after entry %d exist only on %s, and any writes since the forced start only on %s.",
+				x.commit, name(ahead...), name(n)))
+		r.Then = []string{fmt.Sprintf(
+			"Do not delete the data of %s, even if %s for that. Remove the flag that forces a new cluster from %s. "+
+				"Then choose which side to keep, and replay the writes it lacks from a copy of the other.",
 			name(ahead...), verb(ahead, "its log asks", "their logs ask"), name(n))}
 		return r
 	}
@@ -136,9 +155,10 @@ func (s *Set) findForce() *Risk {
 // hasRunForced reports whether a forced node's log goes on for some time, or another node is told that it was removed.
 func (s *Set) hasRunForced(n *node) bool {
 	at := n.force.line.At
-	return n.member.LastLineAt()-at >= s.h.Timeouts(history.Missed) || slices.ContainsFunc(history.Between(s.h.Facts, at, history.Forever), func(f *history.Fact) bool {
-		return f.By != n.member && (f.Sign == raftdiag.SelfRemoved || f.Trouble == raftdiag.PeerRemoved)
-	})
+	return n.member.LastLineAt()-at >= s.h.Timeouts(history.Missed) ||
+		slices.ContainsFunc(history.Between(s.h.Facts, at, history.Forever), func(f *history.Fact) bool {
+			return f.By != n.member && (f.Sign == raftdiag.SelfRemoved || f.Trouble == raftdiag.PeerRemoved)
+		})
 }
 
 // isLeftBehind reports whether the figures of o are of the cluster that a forced node has left.
@@ -173,10 +193,12 @@ func (s *Set) findConflict() *Risk {
 			if why == "" || a.ClusterID != b.ClusterID {
 				continue
 			}
-			r := &Risk{Cause: "committed-conflict", Violation: "committed-conflict", Certainty: raftdiag.Proven, Nodes: listNames([]*node{a, b}), Because: why,
-				Headline: fmt.Sprintf("%s hold different data, and a higher term or index does not show which is right.", subject(a, b)),
-				Proof:    slices.Concat(s.quote(&raftdiag.Where{Source: a.stored.Pos.Source, Line: x.Line}, ""), s.quote(&raftdiag.Where{Source: b.stored.Pos.Source, Line: y.Line}, "")),
-				Then:     []string{"Choose the side to go on with by its content, and write what it lacks again from a copy of the other."}}
+			r := &Risk{Cause: "committed-conflict", Violation: "committed-conflict", Certainty: raftdiag.Proven,
+				Nodes: listNames([]*node{a, b}), Because: why,
+				Headline: fmt.Sprintf("%s hold different data, and a higher term or index does not show which is correct.", subject(a, b)),
+				Proof: slices.Concat(s.quote(&raftdiag.Where{Source: a.stored.Pos.Source, Line: x.Line}, ""),
+					s.quote(&raftdiag.Where{Source: b.stored.Pos.Source, Line: y.Line}, "")),
+				Then: []string{"Compare the data to choose which side to keep, and replay the writes it lacks from a copy of the other."}}
 			if a.ClusterID == "" { // they may be of two clusters that have nothing to do with each other
 				r.Violation, r.Certainty = "", raftdiag.Likely
 			}
@@ -191,7 +213,8 @@ func (s *Set) findConflict() *Risk {
 // State Machine Safety property, and a sentence that says how. Term 1 is left out, since each
 // founder writes its entries by itself.
 func findConflictingRuns(a, b *node) (x, y raftdiag.TermRun, why string) {
-	committed := raftdiag.Index(min(max(generic.Deref(a.Commit), generic.Deref(a.Applied)), max(generic.Deref(b.Commit), generic.Deref(b.Applied))))
+	committed := raftdiag.Index(min(max(generic.Deref(a.Commit), generic.Deref(a.Applied)),
+		max(generic.Deref(b.Commit), generic.Deref(b.Applied))))
 	if a.isCutShort || b.isCutShort {
 		committed = 0
 	}
@@ -199,9 +222,10 @@ func findConflictingRuns(a, b *node) (x, y raftdiag.TermRun, why string) {
 		for _, y := range b.stored.Status.Stored.Terms {
 			switch first := max(x.First, y.First); {
 			case x.Term == y.Term && x.Term > 1 && x.First == y.First && x.Last == y.Last && x.Sum != y.Sum:
-				return x, y, fmt.Sprintf("Their entries %d to %d have the same term and different content.", x.First, x.Last)
+				return x, y, fmt.Sprintf("Their entries %d to %d have the same term but different content.", x.First, x.Last)
 			case x.Term != y.Term && first <= min(x.Last, y.Last, committed):
-				return x, y, fmt.Sprintf("Both have committed entry %d. It is of term %d on %s, and of term %d on %s.", first, x.Term, name(a), y.Term, name(b))
+				return x, y, fmt.Sprintf("Both have committed entry %d, but with term %d on %s and term %d on %s.",
+					first, x.Term, name(a), y.Term, name(b))
 			}
 		}
 	}
@@ -221,23 +245,28 @@ func (s *Set) findOtherCluster(isMismatch bool) *Risk {
 	ids := generic.SortedKeys(sides)
 	slices.SortStableFunc(ids, func(a, b string) int { return len(sides[a]) - len(sides[b]) })
 	odd, most := sides[ids[0]], sides[ids[len(ids)-1]]
-	r := &Risk{Cause: "cluster-id-mismatch", Certainty: raftdiag.Proven, Proof: slices.Concat(s.quote(odd[0].clusterLine, ""), s.quote(most[0].clusterLine, ""))}
+	r := &Risk{Cause: "cluster-id-mismatch", Certainty: raftdiag.Proven,
+		Proof: slices.Concat(s.quote(odd[0].clusterLine, ""), s.quote(most[0].clusterLine, ""))}
 	var parts []string
 	for _, id := range ids {
 		parts = append(parts, fmt.Sprintf("%s %s in cluster %s.", subject(sides[id]...), verb(sides[id], "is", "are"), id))
 	}
-	r.Headline, r.Because = "The members belong to different clusters, and each side has data of its own.", strings.Join(parts, " ")
+	r.Headline, r.Because = "The members belong to different clusters, and each side has its own data.", strings.Join(parts, " ")
 	if len(odd) < len(most) {
 		r.Nodes = listNames(odd)
 	}
 	hasMoved := func(n *node) bool { return n.formerCluster != "" }
-	if len(ids) == 2 && len(odd) < len(most) && !slices.ContainsFunc(most, hasMoved) && !slices.ContainsFunc(odd, func(n *node) bool { return n.formerCluster != ids[1] }) {
-		r.Headline = fmt.Sprintf("%s %s left the cluster of %s, and started with other data.", subject(odd...), verb(odd, "has", "have"), name(most...))
-		r.Data = s.newData(raftdiag.DataDiverged, most, fmt.Sprintf("%s still have the cluster's data. Writes that %s took since then are only there.", subject(most...), name(odd...)))
+	if len(ids) == 2 && len(odd) < len(most) && !slices.ContainsFunc(most, hasMoved) && !slices.ContainsFunc(odd,
+		func(n *node) bool { return n.formerCluster != ids[1] }) {
+		r.Headline = fmt.Sprintf("%s %s left the cluster of %s and started with different data.",
+			subject(odd...), verb(odd, "has", "have"), name(most...))
+		r.Data = s.newData(raftdiag.DataDiverged, most,
+			fmt.Sprintf("%s still have the cluster's data. Writes that %s accepted since then exist only there.", subject(most...), name(odd...)))
 		return r
 	}
-	r.Data = s.newData(raftdiag.DataDiverged, nil, "The figures do not show which side is the original one, and the larger side need not be.")
-	r.Then = []string{"Compare the content of both sides, and choose the one to go on with. Then add the other nodes to it as new members."}
+	r.Data = s.newData(raftdiag.DataDiverged, nil,
+		"The available data does not show which side is the original; it need not be the larger one.")
+	r.Then = []string{"Compare the data on both sides and choose which to keep. Then add the other nodes to it as new members."}
 	return r
 }
 
@@ -250,10 +279,11 @@ func (s *Set) findCutLog() *Risk {
 	}
 	n := cut[0]
 	return &Risk{Cause: "log-corrupt", Certainty: raftdiag.Proven, Nodes: []string{n.Node}, Proof: s.quote(n.damageLine, ""),
-		Headline: fmt.Sprintf("The log of %s has lost its end, and no other member has those entries.", name(n)),
-		Because:  fmt.Sprintf("The log ends at entry %d, and the database has applied entry %d. New writes reuse the indexes between, and may not be applied.", *n.LastIndex, *n.Applied),
-		Data:     s.newData(raftdiag.DataLost, cut, fmt.Sprintf("The database of %s holds more than its log.", name(n))),
-		Then:     []string{"Stop the clients, and restore the node from its own database file."}}
+		Headline: fmt.Sprintf("The log of %s is truncated, and no other member has the lost entries.", name(n)),
+		Because: fmt.Sprintf("The log ends at entry %d, but the database has applied entry %d. "+
+			"New writes reuse the indexes in between and may never be applied.", *n.LastIndex, *n.Applied),
+		Data: s.newData(raftdiag.DataLost, cut, fmt.Sprintf("The database of %s holds more than its log.", name(n))),
+		Then: []string{"Stop the clients and restore the node from its own database file."}}
 }
 
 // findForced returns the nodes that were forced to form a cluster, with the first such line.

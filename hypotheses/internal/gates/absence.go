@@ -62,7 +62,7 @@ func (in *Input) findAbsentMember(n raftdiag.NodeID) []*Result {
 	if end.OK() {
 		verb = "did"
 	}
-	summary := fmt.Sprintf("node %s %s not respond to %s of leader %s", n, verb, phrase.CountOf(a.Requests, "request"), a.Tenure.Leader)
+	summary := fmt.Sprintf("node %s %s not respond to %s from leader %s", n, verb, phrase.CountOf(a.Requests, "request"), a.Tenure.Leader)
 	r := in.newDegraded(a.First, []cause{in.absenceCause(&a)}, summary)
 	r.To = momentAt(end)
 	if doc, _ := catalogue.Lookup(r.Causes[0].Name); len(doc.Under) > 0 {
@@ -88,7 +88,8 @@ func (in *Input) findAbsentMajority() []*Result {
 	if !lacksQuorum(absent, &voters) || !newest.First.OK() || newest.First.Lane.Commits(newest.First.I) > 0 {
 		return nil
 	}
-	r := in.newResult(check.Down, newest.First, newest.Tenure.Term, fmt.Sprintf("no majority responds to leader %s", newest.Tenure.Leader), found...)
+	r := in.newResult(check.Down, newest.First, newest.Tenure.Term,
+		fmt.Sprintf("no majority responds to leader %s", newest.Tenure.Leader), found...)
 	r.setLeader(newest.Tenure.Leader)
 	for _, h := range []*catalogue.Hypothesis{catalogue.NoDelivery, catalogue.NoResponse} {
 		if !slices.ContainsFunc(found, func(c cause) bool { doc, _ := catalogue.Lookup(c.name); return !slices.Contains(doc.Under, h.Name) }) {
@@ -131,13 +132,14 @@ func (in *Input) absenceCause(a *timeline.Absence) cause {
 	l, n, f := a.Tenure.Lane, a.Node, in.t.Lane(a.Node)
 	named := func(name string, proof []raftdiag.Quote, summary string, args ...any) cause {
 		lines := check.AddQuotes(in.quote(a.First, "the first request without a response"), proof...)
-		return cause{name, []raftdiag.NodeID{n}, fmt.Sprintf(summary, args...), check.AddQuotes(lines, in.quote(a.Back, "node %s responds again", n)...)}
+		return cause{name, []raftdiag.NodeID{n}, fmt.Sprintf(summary, args...),
+			check.AddQuotes(lines, in.quote(a.Back, "node %s responds again", n)...)}
 	}
 	if start, ok := in.findRestartDuring(a); ok {
 		if lo, _ := f.Bounds(); f.Count(raftdiag.Stopped, max(lo, start.I-nearFailure), start.I) > 0 {
-			return named("node-restart", in.quote(start, "node %s starts again", n), "node %s shut down cleanly and was started again", n)
+			return named("node-restart", in.quote(start, "node %s restarts", n), "node %s shut down cleanly and was restarted", n)
 		}
-		return named("node-down", in.quote(start, "node %s starts again", n), "node %s was down until it was started again", n)
+		return named("node-down", in.quote(start, "node %s restarts", n), "node %s was down until it was restarted", n)
 	}
 	var x timeline.Exchange
 	if f != nil {
@@ -148,28 +150,32 @@ func (in *Input) absenceCause(a *timeline.Absence) cause {
 	isRunning := a.Back.OK() || f != nil && (!isMost(x.Lost) || in.t.GoesOn(n, l.Node, in.pat))
 	switch hang, isHung := in.findHang(f); {
 	case isHung && !a.Back.OK():
-		return named("loop-stalled", in.quote(hang.Last, "the last line of its Raft loop"), "the Raft loop of node %s logs nothing more, and its process keeps running", n)
+		return named("loop-stalled", in.quote(hang.Last, "the last line from its Raft loop"),
+			"the Raft loop of node %s stopped logging while its process kept running", n)
 	case f == nil || !isRunning:
-		return named("unreachable", in.cite(failure, "the transport's error"), "node %s does not respond, and no log of its own shows whether it runs", n)
+		return named("unreachable",
+			in.cite(failure, "transport error"), "node %s does not respond, and no log from it shows whether it is running", n)
 	case isMost(x.Unanswered):
-		return named("step-error", nil, "node %s receives the leader's requests and does not respond to %d of them", n, x.Unanswered)
+		return named("step-error", nil, "node %s receives the leader's requests but does not respond to %d of them", n, x.Unanswered)
 	case !isMost(x.Unheard) && hasFailed && errclass.Of(failure.Event().Text).InTransport != "":
 		text := failure.Event().Text
-		return named(errclass.Of(text).InTransport, in.cite(failure, "the transport's error"), "node %s's transport to node %s says: %s", l.Node, n, text)
+		return named(errclass.Of(text).InTransport, in.cite(failure, "transport error"),
+			"the transport from node %s to node %s reports: %s", l.Node, n, text)
 	case isMost(x.Lost):
-		return named("partition", nil, "%d requests of leader %s do not reach node %s", x.Lost, l.Node, n)
+		return named("partition", nil, "%d requests from leader %s do not reach node %s", x.Lost, l.Node, n)
 	case !isMost(x.Unheard) && 2*f.LongestSilence() > absenceDuration(a):
-		return named("process-paused", nil, "node %s logs nothing meanwhile, and then responds to the leader's requests", n)
+		return named("process-paused", nil, "node %s logs nothing during that time, then responds to the leader's requests", n)
 	case !isMost(x.Unheard):
-		return named("partition", nil, "node %s keeps running, and its messages to and from leader %s arrive only afterwards", n, l.Node)
+		return named("partition", nil, "node %s keeps running, but its messages to and from leader %s are delayed until afterwards", n, l.Node)
 	}
 	lo, hi := f.Bounds()
 	for _, c := range f.Channels(timeline.Out) {
 		if held := f.HeldBack(c, lo, hi, in.pat); c.To == l.Node && c.Type.IsResponse() && len(held) >= in.pat.Rounds {
-			return named("answer-not-sent", in.quote(held[0], "created, and never sent"), "node %s creates its responses and does not hand them to the transport", n)
+			return named("answer-not-sent", in.quote(held[0], "created but never sent"),
+				"node %s creates responses but never hands them to the transport", n)
 		}
 	}
-	return named("one-way-partition", nil, "node %s responds, and %d of its responses do not reach leader %s", n, x.Unheard, l.Node)
+	return named("one-way-partition", nil, "node %s responds, but %d of its responses do not reach leader %s", n, x.Unheard, l.Node)
 }
 
 func (in *Input) findHang(l *timeline.Lane) (timeline.Hang, bool) {
@@ -214,13 +220,14 @@ func (in *Input) findCommitLags() []*Result {
 			if who = append(who, f.Node); len(who) == 1 {
 				first, lines = lag, in.quote(lag.Committed, "leader %s commits entry %d", ten.Leader, lag.Index)
 			}
-			lines = check.AddQuotes(lines, in.quote(lag.Receipt, "node %s still hears the leader, and has not committed it", f.Node)...)
+			lines = check.AddQuotes(lines, in.quote(lag.Receipt, "node %s still receives the leader's messages but has not committed it", f.Node)...)
 		}
 	}
 	if len(who) == 0 {
 		return nil
 	}
-	summary := fmt.Sprintf("%s stored entry %d, which leader %s has committed, and %s not commit it", phrase.NodeIDs(who), first.Index, ten.Leader, phrase.Plural(len(who), "does", "do"))
+	summary := fmt.Sprintf("%s stored entry %d, which leader %s has committed, but %s not commit it",
+		phrase.NodeIDs(who), first.Index, ten.Leader, phrase.Plural(len(who), "does", "do"))
 	if e := first.Receipt.Event(); e.Has(raftdiag.HasCommit) && e.Commit < first.Index {
 		summary += fmt.Sprintf("; the leader's messages still carry commit index %d", e.Commit)
 	}

@@ -19,21 +19,26 @@ func (in *Input) findApplyStall(l *timeline.Lane) []*Result {
 			return nil
 		}
 	}
-	name, summary := "state-machine-blocked", fmt.Sprintf("node %s has committed entry %d and its state machine stays at %d", l.Node, a.Commit, a.Applied)
+	name, summary := "state-machine-blocked",
+		fmt.Sprintf("node %s has committed entry %d, but its applied index is stuck at %d", l.Node, a.Commit, a.Applied)
 	if a.Moving {
-		name, summary = "slow-apply", fmt.Sprintf("node %s applies, and stays behind: committed up to %d, applied up to %d", l.Node, a.Commit, a.Applied)
+		name, summary = "slow-apply",
+			fmt.Sprintf("node %s applies entries but lags behind: commit index %d, applied index %d", l.Node, a.Commit, a.Applied)
 	}
 	if a.Unstored.OK() {
-		name, summary = "slow-disk", fmt.Sprintf("entry %d is committed, and node %s applies it late because its own storage takes it late", a.Commit, l.Node)
+		name, summary = "slow-disk",
+			fmt.Sprintf("entry %d is committed, but node %s applies it late because its storage is slow to persist it", a.Commit, l.Node)
 	}
-	ev := check.AddQuotes(in.quote(a.CommitBy, "commit reaches %d", a.Commit), in.quote(a.AppliedBy, "applied is %d", a.Applied)...)
+	ev := check.AddQuotes(in.quote(a.CommitBy, "commit index reaches %d", a.Commit),
+		in.quote(a.AppliedBy, "applied index is %d", a.Applied)...)
 	if again, ok := l.RepeatsReady(in.pat, a.CommitBy.I, a.To); ok && a.Unstored.OK() && a.Open {
-		name, summary = "ready-not-drained", fmt.Sprintf("every Ready of node %s offers the same entries again, so Advance is not called", l.Node)
+		name, summary = "ready-not-drained",
+			fmt.Sprintf("every Ready on node %s repeats the same entries, so Advance is not being called", l.Node)
 		ev, a.Unstored = check.AddQuotes(in.quote(again, "the same entries again"), ev...), timeline.Proof{}
 	}
 	if a.Hang.Last.OK() {
-		summary = fmt.Sprintf("node %s commits entry %d, does not apply it, and its Raft loop logs nothing more", l.Node, a.Commit)
-		ev = check.AddQuotes(ev, in.quote(a.Hang.Last, "the last line of its Raft loop")...)
+		summary = fmt.Sprintf("node %s commits entry %d but does not apply it, and its Raft loop stops logging", l.Node, a.Commit)
+		ev = check.AddQuotes(ev, in.quote(a.Hang.Last, "the last line from its Raft loop")...)
 	}
 	if a.Failed.OK() {
 		ev = check.AddQuotes(ev, in.cite(a.Failed, a.Failed.Event().Text)...)
@@ -50,7 +55,8 @@ func (in *Input) findApplyStall(l *timeline.Lane) []*Result {
 	}
 	role, _ := l.RoleAt(a.CommitBy.I + 1)
 	isNeeded := l.Node == leader || l.ClientsWait(a) || a.Open && (role.Role == raftdiag.Leader || in.Test == raftdiag.TestFailed)
-	if a.Assumes != "" && !a.Hang.Last.OK() && in.Test != raftdiag.TestFailed && l.Count(raftdiag.ProposalTimedOut, a.CommitBy.I, a.To+1) == 0 {
+	if a.Assumes != "" && !a.Hang.Last.OK() && in.Test != raftdiag.TestFailed &&
+		l.Count(raftdiag.ProposalTimedOut, a.CommitBy.I, a.To+1) == 0 {
 		isNeeded = false // no line shows that a client suffers
 	}
 	if !isNeeded || a.Unstored.OK() && (a.Moving || !a.Open) {
@@ -84,9 +90,10 @@ func (in *Input) findUntoldClients() []*Result {
 	if l.Count(raftdiag.Applied, first.I, ten.End) < l.Count(raftdiag.Proposing, first.I, ten.End)-1 {
 		return nil
 	}
-	summary := fmt.Sprintf("leader %s keeps applying entries, and its clients time out, %s", l.Node, phrase.Times(timeouts))
+	summary := fmt.Sprintf("leader %s keeps applying entries, but its clients time out (%s)", l.Node, phrase.Times(timeouts))
 	r := in.newResult(check.Down, first, ten.Term, summary,
-		cause{"waiter-not-notified", []raftdiag.NodeID{l.Node}, summary, check.AddQuotes(in.quote(first, "the first client that gives up"), in.quote(applied, "entries are applied")...)})
+		cause{"waiter-not-notified", []raftdiag.NodeID{l.Node}, summary,
+			check.AddQuotes(in.quote(first, "the first client timeout"), in.quote(applied, "entries are applied")...)})
 	r.setLeader(l.Node)
 	r.Assumes = "the clients' timeout is long enough for a commit"
 	return one(in.confirm(r, catalogue.ApplyStalled))
@@ -99,8 +106,9 @@ func (in *Input) findWaitingClient(l *timeline.Lane) []*Result {
 		return nil
 	}
 	index := w.Event().Index
-	summary := fmt.Sprintf("a client of node %s waits for entry %d, which is applied, and is not told", l.Node, index)
-	found := cause{"waiter-not-notified", []raftdiag.NodeID{l.Node}, summary, check.AddQuotes(in.quote(w, "the client waits"), in.quote(applied, "the entry is applied")...)}
+	summary := fmt.Sprintf("a client of node %s waits for entry %d, which has been applied, and is never notified", l.Node, index)
+	found := cause{"waiter-not-notified", []raftdiag.NodeID{l.Node}, summary,
+		check.AddQuotes(in.quote(w, "the client waits"), in.quote(applied, "the entry is applied")...)}
 	r := in.newResult(check.Down, w, termAt(w), summary, append(in.snapshotCauses(l, index), found)...)
 	r.Index = new(uint64(index))
 	return one(in.confirm(r, catalogue.ApplyStalled))
@@ -115,7 +123,9 @@ func (in *Input) snapshotCauses(l *timeline.Lane, i raftdiag.Index) []cause {
 	if len(installed) <= in.pat.Rounds || at < 0 {
 		return nil
 	}
-	return []cause{{"snapshot-loop", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s got %d snapshots, and entry %d in one of them: no entry was applied that would wake its client", l.Node, len(installed), i),
+	return []cause{{"snapshot-loop", []raftdiag.NodeID{l.Node},
+		fmt.Sprintf("node %s received %d snapshots, one of which contained entry %d: the entry was never applied on its own, "+
+			"so its client was not notified", l.Node, len(installed), i),
 		check.AddQuotes(in.quote(installed[0], "the first snapshot"), in.quote(installed[at], "the snapshot that covers the entry")...)}}
 }
 
@@ -131,8 +141,11 @@ func (in *Input) findApplyFailures(l *timeline.Lane) []*Result {
 	if applied, ok := l.Last(raftdiag.Applied, hi); ok && applied.I > first.I {
 		return nil
 	}
-	summary := fmt.Sprintf("%s cannot apply entry %d, nor any of the %d after it that it tries", phrase.NodeID(l.Node), first.Event().Index, len(fails)-1)
+	summary := fmt.Sprintf("%s fails to apply entry %d and the next %d that it tries",
+		phrase.NodeID(l.Node), first.Event().Index, len(fails)-1)
 	r := in.newResult(check.Down, first, 0, summary,
-		cause{"state-machine-blocked", []raftdiag.NodeID{l.Node}, summary, check.AddQuotes(in.cite(first, first.Event().Text), in.quote(last, "and still not")...)})
-	return one(in.suspect(r, catalogue.ApplyStalled, "give the lines before the first failure, and those of the state machine", "what the state machine logs"))
+		cause{"state-machine-blocked", []raftdiag.NodeID{l.Node}, summary,
+			check.AddQuotes(in.cite(first, first.Event().Text), in.quote(last, "still failing")...)})
+	return one(in.suspect(r, catalogue.ApplyStalled, "add the lines before the first failure, and the state machine's log",
+		"the state machine's log"))
 }

@@ -84,15 +84,20 @@ func (c *stalledEntry) possibleCauses(r gateRuling) []cause {
 	for i := range c.places {
 		p := &c.places[i]
 		if p.Asleep.OK() {
-			out = append(out, cause{"process-paused", []raftdiag.NodeID{p.Node}, fmt.Sprintf("node %s's log stands still and goes on without a restart; the append shows when it goes on", p.Node),
-				check.AddQuotes(c.in.quote(p.Asleep, "the last line before the silence"), c.in.quote(p.Asleep.Lane.Proof(p.Asleep.I+1), "the first line after the silence")...)})
+			out = append(out, cause{"process-paused", []raftdiag.NodeID{p.Node},
+				fmt.Sprintf("node %s's log pauses, then resumes without a restart; the append appears after the pause", p.Node),
+				check.AddQuotes(c.in.quote(p.Asleep, "the last line before the pause"),
+					c.in.quote(p.Asleep.Lane.Proof(p.Asleep.I+1), "the first line after the pause")...)})
 		}
 		if !p.Quiet.OK() || p.Down.OK() {
 			continue
 		}
-		who, ev := []raftdiag.NodeID{p.Node}, c.in.quote(p.Quiet, "the last line of node %s", p.Node)
-		out = append(out, cause{"process-paused", who, fmt.Sprintf("node %s's log ends without a word while the leader goes on: its process may stand still, if the log is not cut short", p.Node), ev},
-			cause{"node-down", who, fmt.Sprintf("node %s's log ends without a word: its process may be gone, if the log is not cut short", p.Node), ev})
+		who, ev := []raftdiag.NodeID{p.Node}, c.in.quote(p.Quiet, "the last line from node %s", p.Node)
+		out = append(out, cause{"process-paused", who,
+			fmt.Sprintf("node %s's log ends abruptly while the leader keeps logging: the process may be paused, unless the log is truncated",
+				p.Node), ev},
+			cause{"node-down", who,
+				fmt.Sprintf("node %s's log ends abruptly: the process may have exited, unless the log is truncated", p.Node), ev})
 	}
 	for _, p := range c.downVoters() {
 		out = append(out, cause{"node-down", []raftdiag.NodeID{p.Node}, p.DownWhy, c.in.cite(p.Down, p.DownWhy)})
@@ -123,11 +128,13 @@ func (c *stalledEntry) addNodeCauses(found []cause) []cause {
 		}
 		if q, ok := p.Lane.Last(raftdiag.StorageFailed, hi); ok && q.I >= lo && !has("slow-disk") && !has("disk-full") {
 			name := storageCause(q.Event().Text)
-			found = append(found, cause{name, who, fmt.Sprintf("node %s's storage failed: %s", p.Node, q.Event().Text), c.in.cite(q, q.Event().Text)})
+			found = append(found, cause{name, who, fmt.Sprintf("node %s's storage failed: %s", p.Node, q.Event().Text),
+				c.in.cite(q, q.Event().Text)})
 		}
 		if q, ok := p.Lane.Last(raftdiag.Slow, hi); ok && q.I >= lo && !has("slow-disk") {
 			if isAboutStorage(q.Event().Text) {
-				found = append(found, cause{"slow-disk", who, fmt.Sprintf("node %s says: %s took %s", p.Node, q.Event().Text, q.Event().Duration), c.in.quote(q, "slow storage")})
+				found = append(found, cause{"slow-disk", who, fmt.Sprintf("node %s reports: %s took %s", p.Node, q.Event().Text, q.Event().Duration),
+					c.in.quote(q, "slow storage")})
 			}
 		}
 	}

@@ -32,17 +32,21 @@ func (in *Input) findUnservedClients() []*Result {
 	}
 	l := first.Lane
 	role, _ := l.RoleAt(last.I + 1)
-	summary := fmt.Sprintf("clients of %s are refused or time out, %s, and these logs do not show why", phrase.NodeID(l.Node), phrase.Times(n))
-	ask, open := "log who leads: role, term and leader of each node when they change (fields role, term and lead), and the commit index", []*catalogue.Hypothesis{catalogue.ProposalDropped, catalogue.NoLeader, catalogue.NoBroadcast, catalogue.ApplyStalled}
+	summary := fmt.Sprintf("client requests to %s are rejected or time out (%s); these logs do not show why",
+		phrase.NodeID(l.Node), phrase.Times(n))
+	ask, open := "log each node's role, term and leader whenever they change (fields role, term and lead), and the commit index",
+		[]*catalogue.Hypothesis{catalogue.ProposalDropped, catalogue.NoLeader, catalogue.NoBroadcast, catalogue.ApplyStalled}
 	if l.Shows(raftdiag.State) > 0 {
-		ask = "log each proposal where it is made, forwarded and appended, with its index, and the reply to its client"
+		ask = "log each proposal with its index when it is created, forwarded and appended, and log the reply to the client"
 	}
 	if isCampaigning(role) && !hearsLeader(l, int(role.At), last.I) {
-		summary = fmt.Sprintf("%s campaigns, hears of no leader, and its clients are refused or time out, %s", phrase.NodeID(l.Node), phrase.Times(n))
-		ask, open = "give the logs of all nodes, with the requests for votes and their answers", []*catalogue.Hypothesis{catalogue.NoLeader, catalogue.NoBroadcast, catalogue.NoQuorum}
+		summary = fmt.Sprintf("%s campaigns without finding a leader, and client requests to it are rejected or time out (%s)",
+			phrase.NodeID(l.Node), phrase.Times(n))
+		ask, open = "add the logs of all nodes, including vote requests and responses",
+			[]*catalogue.Hypothesis{catalogue.NoLeader, catalogue.NoBroadcast, catalogue.NoQuorum}
 	}
 	r := in.newResult(check.Down, first, role.Term, summary)
-	r.SuspectAny(open, append(in.quote(first, "the first client that is not served"), in.quote(last, "the last such client")...), ask)
+	r.SuspectAny(open, append(in.quote(first, "the first failed client request"), in.quote(last, "the last failed client request")...), ask)
 	return one(r)
 }
 

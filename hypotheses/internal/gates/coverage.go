@@ -38,10 +38,11 @@ func (in *Input) findMissingLines() []check.CoverageGap {
 			}
 			what := fmt.Sprintf("%s of node %s's log", part.what, l.Node)
 			out = append(out, check.CoverageGap{
-				Why:     fmt.Sprintf("these logs contain no evidence for it, and %s, which may, %s missing: others received %s that it does not show", what, part.is, phrase.CountOf(part.n, "message")),
+				Why: fmt.Sprintf("these logs contain no evidence for it, but %s %s missing: other nodes received %s that the log does not show",
+					what, part.is, phrase.CountOf(part.n, "message")),
 				Summary: what + " " + part.is + " missing",
 				Missing: what,
-				Ask:     fmt.Sprintf("give the whole log of node %s: %s %s missing", l.Node, part.what, part.is),
+				Ask:     fmt.Sprintf("add the complete log of node %s: %s %s missing", l.Node, part.what, part.is),
 				Open:    catalogue.Points,
 			})
 		}
@@ -66,7 +67,9 @@ func (in *Input) findMissingLogs() (check.CoverageGap, bool) {
 	}
 	slices.Sort(missing)
 	open := []*catalogue.Hypothesis{catalogue.ProposalDropped, catalogue.ApplyStalled}
-	if slices.ContainsFunc(in.t.Leaders(), func(c timeline.Claim) bool { return slices.Contains(missing, c.Leader) }) || len(in.t.Tenures()) == 0 {
+	if slices.ContainsFunc(in.t.Leaders(), func(c timeline.Claim) bool {
+		return slices.Contains(missing, c.Leader)
+	}) || len(in.t.Tenures()) == 0 {
 		open = slices.DeleteFunc(slices.Clone(catalogue.Points), func(h *catalogue.Hypothesis) bool { return h == catalogue.NoLeader })
 	}
 	if 2*len(missing) > len(voters.All()) {
@@ -87,16 +90,16 @@ func (in *Input) findWarningsOnly() (check.CoverageGap, bool) {
 	if len(who) == 0 {
 		return check.CoverageGap{}, false
 	}
-	told, of := "these logs hold warnings and errors only", "the logs"
+	told, of := "these logs contain only warnings and errors", "the logs"
 	if len(who) < len(in.t.Lanes) {
 		of = "the log of " + phrase.NodeIDs(who)
-		told = of + " holds warnings and errors only"
+		told = of + " contains only warnings and errors"
 	}
 	return check.CoverageGap{
-		Why:     told + ", and what stops without one does not show",
+		Why:     told + ", so a silent stall would not appear",
 		Summary: told,
-		Missing: of + " at info level and below: role, term, commit and messages with every Ready",
-		Ask:     "log at info level, or at debug level, and give the logs again: raftdiag explain logging says which lines tell",
+		Missing: of + " at info or debug level: role, term, commit index and the messages of every Ready",
+		Ask:     "log at info or debug level and analyze the new logs (raftdiag explain logging lists the lines that matter)",
 		Open:    catalogue.Points,
 		IsTotal: len(who) == len(in.t.Lanes),
 	}, true
@@ -105,9 +108,12 @@ func (in *Input) findWarningsOnly() (check.CoverageGap, bool) {
 // printsRoutineLines reports whether a lane prints anything of what goes on while nothing is
 // wrong.
 func printsRoutineLines(l *timeline.Lane) bool {
-	for _, k := range []raftdiag.Kind{raftdiag.State, raftdiag.Ready, raftdiag.ProgressRow, raftdiag.LogRow, raftdiag.Outgoing, raftdiag.Sent, raftdiag.HandedOver, raftdiag.Received,
-		raftdiag.Appended, raftdiag.HardStateSaved, raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting, raftdiag.Committed, raftdiag.EntryCommitted, raftdiag.Applied,
-		raftdiag.Replied, raftdiag.RoleChanged, raftdiag.SnapshotCreated, raftdiag.SnapshotReceived, raftdiag.SnapshotInstalled, raftdiag.SymptomSeen} {
+	for _, k := range []raftdiag.Kind{raftdiag.State, raftdiag.Ready, raftdiag.ProgressRow, raftdiag.LogRow,
+		raftdiag.Outgoing, raftdiag.Sent, raftdiag.HandedOver, raftdiag.Received,
+		raftdiag.Appended, raftdiag.HardStateSaved, raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting,
+		raftdiag.Committed, raftdiag.EntryCommitted, raftdiag.Applied,
+		raftdiag.Replied, raftdiag.RoleChanged, raftdiag.SnapshotCreated, raftdiag.SnapshotReceived,
+		raftdiag.SnapshotInstalled, raftdiag.SymptomSeen} {
 		if l.Shows(k) > 0 {
 			return true
 		}

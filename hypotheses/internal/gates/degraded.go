@@ -32,7 +32,8 @@ func (in *Input) findUnknownVoter(n raftdiag.NodeID) []*Result {
 	}
 	for _, ten := range slices.Backward(in.t.Tenures()) {
 		theirs := ten.Lane.Configs()
-		if len(theirs) == 0 || ten.Leader == n || !slices.ContainsFunc(ten.Lane.Peers(), func(p raftdiag.NodeID) bool { return p != ten.Leader }) {
+		if len(theirs) == 0 || ten.Leader == n ||
+			!slices.ContainsFunc(ten.Lane.Peers(), func(p raftdiag.NodeID) bool { return p != ten.Leader }) {
 			continue
 		}
 		if slices.Contains(ten.Lane.Peers(), n) || slices.ContainsFunc(theirs, func(p timeline.Proof) bool {
@@ -42,9 +43,12 @@ func (in *Input) findUnknownVoter(n raftdiag.NodeID) []*Result {
 			return nil
 		}
 		at := own[len(own)-1]
-		found := cause{"not-a-voter", []raftdiag.NodeID{n}, fmt.Sprintf("leader %s has no Progress row for node %s, and its configuration lacks it", ten.Leader, n),
-			check.AddQuotes(in.quote(at, "what node %s takes for the configuration", n), in.quote(theirs[len(theirs)-1], "the configuration of leader %s", ten.Leader)...)}
-		return one(in.newDegraded(at, []cause{found}, fmt.Sprintf("node %s takes itself for a voter, and the leader does not know it", n)))
+		found := cause{"not-a-voter", []raftdiag.NodeID{n},
+			fmt.Sprintf("leader %s has no Progress row for node %s, and its configuration does not include that node", ten.Leader, n),
+			check.AddQuotes(in.quote(at, "the configuration according to node %s", n),
+				in.quote(theirs[len(theirs)-1], "the configuration of leader %s", ten.Leader)...)}
+		return one(in.newDegraded(at, []cause{found},
+			fmt.Sprintf("node %s considers itself a voter, but is not in the leader's configuration", n)))
 	}
 	return nil
 }
@@ -101,7 +105,8 @@ func (in *Input) findLaggingVoter(n raftdiag.NodeID) []*Result {
 	c := &stalledEntry{in: in, s: &s, voters: voters, isOfOneVoter: true}
 	c.places = []timeline.Place{in.t.Place(&s, n, in.pat)}
 	p := &c.places[0]
-	if p.Stop == timeline.Committed || p.Marks[p.Stop].Answer != timeline.No || p.Stop == timeline.Matched && isBackingOff(p.Rejects, in.pat.Rounds) {
+	if p.Stop == timeline.Committed || p.Marks[p.Stop].Answer != timeline.No ||
+		p.Stop == timeline.Matched && isBackingOff(p.Rejects, in.pat.Rounds) {
 		return nil
 	}
 	found := gateCauses(catalogue.PointAt(p.Stop), c, []*timeline.Place{p})
@@ -112,7 +117,7 @@ func (in *Input) findLaggingVoter(n raftdiag.NodeID) []*Result {
 	if p.Head.OK() {
 		at = p.Head
 	}
-	r := in.newDegraded(at, found, fmt.Sprintf("node %s stays behind, and a quorum goes on without it", n))
+	r := in.newDegraded(at, found, fmt.Sprintf("node %s lags behind while a quorum continues without it", n))
 	r.Followers, r.Assumes = []raftdiag.Place{*c.place(p)}, p.Marks[p.Stop].Assumes
 	r.stopMember(p.Stop, ten.Leader)
 	return one(r)
@@ -154,15 +159,17 @@ func (in *Input) findIgnoredNode(n raftdiag.NodeID) []*Result {
 		return nil
 	}
 	ten := tenures[len(tenures)-1]
-	summary := fmt.Sprintf("node %s has started, and no leader sends it an append or a heartbeat", n)
+	summary := fmt.Sprintf("node %s has started, but no leader sends it an append or a heartbeat", n)
 	var found []cause
 	if voters := in.t.VotersOf(ten.Lane, ten.End); len(held) > 0 {
-		found = []cause{{"dropped-before-send", []raftdiag.NodeID{n}, summary, in.quote(held[0], "created, and never sent")}}
+		found = []cause{{"dropped-before-send", []raftdiag.NodeID{n}, summary, in.quote(held[0], "created but never sent")}}
 	} else if !voters.Has(n) && !slices.Contains(voters.Learners, n) {
-		found = []cause{{"not-a-voter", []raftdiag.NodeID{n}, summary, check.AddQuotes(in.quote(boot, "node %s starts", n), in.quote(voters.At, "the leader's voters")...)}}
+		found = []cause{{"not-a-voter", []raftdiag.NodeID{n}, summary,
+			check.AddQuotes(in.quote(boot, "node %s starts", n), in.quote(voters.At, "the leader's voters")...)}}
 	}
 	r := in.newDegraded(boot, found, summary)
-	r.Followers = []raftdiag.Place{{Node: n.String(), Voter: found == nil || len(held) > 0, Logged: true, Passed: []string{}, Gate: timeline.Sent.String(), Status: "blocked",
+	r.Followers = []raftdiag.Place{{Node: n.String(), Voter: found == nil || len(held) > 0, Logged: true,
+		Passed: []string{}, Gate: timeline.Sent.String(), Status: "blocked",
 		Summary: summary, Evidence: in.quote(boot, "node %s starts", n)}}
 	r.stopMember(timeline.Sent, ten.Leader)
 	return one(r)
@@ -199,7 +206,7 @@ func (in *Input) findQuorumDown() []*Result {
 			last = down[n]
 		}
 	}
-	summary := fmt.Sprintf("%s of %d voters are down, and the others are no quorum: no write can commit", phrase.NodeIDs(who), len(voters.All()))
+	summary := fmt.Sprintf("%s of %d voters are down, which leaves no quorum: no write can commit", phrase.NodeIDs(who), len(voters.All()))
 	r := in.confirm(in.newResult(check.Down, last, termAt(last), summary), catalogue.NoQuorum)
 	r.SetCauses(mergeCauses([]cause{{"dead-voters", who, summary, why}}))
 	return one(r)
@@ -212,7 +219,7 @@ func (in *Input) findDownNode(n raftdiag.NodeID) []*Result {
 		return nil
 	}
 	found := []cause{{"node-down", []raftdiag.NodeID{n}, fmt.Sprintf("node %s is down: %s", n, why), in.cite(by, why)}}
-	return one(in.newDegraded(by, append(found, in.panicCauses(n)...), fmt.Sprintf("node %s is down, and a quorum goes on without it", n)))
+	return one(in.newDegraded(by, append(found, in.panicCauses(n)...), fmt.Sprintf("node %s is down, and a quorum continues without it", n)))
 }
 
 // isRemoved reports whether the newest leader's last configuration lacks a node that an earlier one had.
@@ -260,9 +267,11 @@ func (in *Input) findIsolatedNode(n raftdiag.NodeID) []*Result {
 			return one(in.judgeSingleLog(v, found))
 		}
 		if len(found) == 0 {
-			found = []cause{{"partition", []raftdiag.NodeID{n}, fmt.Sprintf("node %s campaigns alone while the others have a leader", n), in.quote(l.Proof(v.From), "it knows no leader from here on")}}
+			found = []cause{{"partition", []raftdiag.NodeID{n}, fmt.Sprintf("node %s campaigns alone while the others have a leader", n),
+				in.quote(l.Proof(v.From), "no leader from here on")}}
 		}
-		return one(in.newDegraded(l.Proof(v.From), found, fmt.Sprintf("node %s was cut off and campaigned, %s, while the others had a leader", n, phrase.Times(v.Campaigns))))
+		return one(in.newDegraded(l.Proof(v.From), found,
+			fmt.Sprintf("node %s was isolated and campaigned %s while the others had a leader", n, phrase.Times(v.Campaigns))))
 	}
 	return nil
 }
@@ -275,17 +284,19 @@ func (in *Input) judgeSingleLog(v timeline.Vacancy, found []cause) *Result {
 	if missing := in.votersWithoutLog(); len(missing) > 0 {
 		logs = "the log of " + phrase.NodeIDs(missing)
 	} else if len(in.t.Lanes) > 1 {
-		logs = "more of the other nodes' logs, or check that they still run"
+		logs = "more of the other nodes' logs, or check that those nodes are still running"
 	}
-	r := in.newResult(check.Open, at, termAt(at), fmt.Sprintf("node %s knew no leader and campaigned, %s; whether the others had one their logs would show", l.Node, phrase.Times(v.Campaigns)), found...)
+	r := in.newResult(check.Open, at, termAt(at),
+		fmt.Sprintf("node %s had no leader and campaigned %s; the other nodes' logs would show whether they had one",
+			l.Node, phrase.Times(v.Campaigns)), found...)
 	if _, hi := l.Bounds(); !v.Open {
 		r.To = check.Moment{Time: phrase.Stamp(l.StampNear(v.To)), Line: lineOf(l.Proof(min(v.To, hi-1)))}
 	}
-	in.suspect(r, catalogue.NoLeader, "give "+logs, logs)
+	in.suspect(r, catalogue.NoLeader, "add "+logs, logs)
 	r.Suspects[0].Score = 0.5
 	r.AddSuspect(catalogue.NoDelivery, 0.3)
 	r.AddSuspect(catalogue.NoQuorum, 0.2)
-	open := check.Finding{Says: "what the other nodes did meanwhile is not known", Missing: []string{logs}, Ask: "give " + logs}
+	open := check.Finding{Says: "the state of the other nodes during that time is unknown", Missing: []string{logs}, Ask: "add " + logs}
 	*r.Finding(catalogue.NoDelivery), *r.Finding(catalogue.NoQuorum) = open, open
 	return r
 }
@@ -304,8 +315,11 @@ func (in *Input) findSnapshotLoops() (results []*Result) {
 					continue
 				}
 				first, last := sent[0], sent[len(sent)-1]
-				r := in.newDegraded(first, []cause{{"snapshot-loop", []raftdiag.NodeID{c.To}, fmt.Sprintf("node %s gets %d snapshots, each newer than the one before", c.To, len(sent)),
-					check.AddQuotes(in.quote(first, "the first snapshot"), in.quote(last, "the last snapshot")...)}}, fmt.Sprintf("node %s gets snapshot after snapshot, and a quorum goes on without it", c.To))
+				r := in.newDegraded(first,
+					[]cause{{"snapshot-loop", []raftdiag.NodeID{c.To},
+						fmt.Sprintf("node %s receives %d snapshots, each newer than the previous one", c.To, len(sent)),
+						check.AddQuotes(in.quote(first, "the first snapshot"), in.quote(last, "the last snapshot")...)}},
+					fmt.Sprintf("node %s repeatedly receives snapshots while a quorum continues without it", c.To))
 				r.Node = c.To
 				results = append(results, r)
 			}
@@ -325,10 +339,11 @@ func (in *Input) findRepeatedSnapshot(ten *timeline.Tenure, c timeline.Channel) 
 		return e.Type != raftdiag.MsgAppResp || e.From != c.To || e.Reject
 	})
 	snapshots := l.Sends(c)
-	if last := l.Proof(int(snapshots[len(snapshots)-1])); ten.Ended == "log end" && len(accepts) > 3*in.pat.Rounds && last.I > accepts[len(accepts)-2].I {
-		summary := fmt.Sprintf("node %s accepts %d snapshots, and leader %s sends it no append after them", c.To, len(accepts), ten.Leader)
+	if last := l.Proof(int(snapshots[len(snapshots)-1])); ten.Ended == "log end" &&
+		len(accepts) > 3*in.pat.Rounds && last.I > accepts[len(accepts)-2].I {
+		summary := fmt.Sprintf("node %s accepts %d snapshots, but leader %s sends it no append afterwards", c.To, len(accepts), ten.Leader)
 		r := in.newDegraded(accepts[0], []cause{{"progress-uninitialised", []raftdiag.NodeID{c.To}, summary,
-			check.AddQuotes(in.quote(accepts[0], "the first accept"), in.quote(last, "a snapshot again")...)}}, summary)
+			check.AddQuotes(in.quote(accepts[0], "the first accepted snapshot"), in.quote(last, "another snapshot")...)}}, summary)
 		r.Node = c.To
 		r.stopMember(timeline.Matched, ten.Leader)
 		return one(r)

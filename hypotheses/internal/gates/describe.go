@@ -22,12 +22,16 @@ func (in *Input) Describe(g *raftdiag.Group) {
 	g.Members = members.ReadLanes(in.t, voters, g.Nodes, in.pat)
 	g.Ledgers = in.t.Ledgers()
 	g.IsInstrumented = slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
-		return l.IsRaftlog() || !logsSelectively(l, &in.o) && l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received)+l.Shows(raftdiag.Ready)+l.Shows(raftdiag.Proposing) > 0
+		return l.IsRaftlog() || !logsSelectively(l, &in.o) && l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received)+
+			l.Shows(raftdiag.Ready)+l.Shows(raftdiag.Proposing) > 0
 	})
 	g.Notes = append(g.Notes, in.noteMemberChanges()...)
 	for _, c := range g.Ledgers.Clocks {
 		if c.Steps > 0 {
-			g.Notes = append(g.Notes, raftdiag.Note{Name: "clock-step", Summary: fmt.Sprintf("between the clocks of nodes %s and %s there are %d steps; Raft does not care, and waits are measured inside one log only", c.From, c.To, c.Steps), Evidence: []raftdiag.Quote{}})
+			g.Notes = append(g.Notes,
+				raftdiag.Note{Name: "clock-step",
+					Summary: fmt.Sprintf("the clock offset between nodes %s and %s jumps %d times; this does not affect Raft, "+
+						"and durations are only measured within one log", c.From, c.To, c.Steps), Evidence: []raftdiag.Quote{}})
 		}
 	}
 }
@@ -69,7 +73,7 @@ func (in *Input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
 	s := raftdiag.NodeState{Node: n.String(), Role: raftdiag.UnknownRole.String(), Also: []string{}, Sources: []string{}}
 	l := in.t.Lane(n)
 	if l == nil {
-		s.Summary = "its log is not among the inputs"
+		s.Summary = "its log was not provided"
 		return s
 	}
 	s.Logged = true
@@ -125,9 +129,9 @@ func (in *Input) DescribeCommits() string {
 	case !seen || last == 0:
 		return ""
 	case first == last:
-		return fmt.Sprintf("commit is %d and nothing waits beyond patience", last)
+		return fmt.Sprintf("the commit index is %d, and no entry is stuck", last)
 	}
-	return fmt.Sprintf("commit rose from %d to %d, and nothing waited beyond patience", first, last)
+	return fmt.Sprintf("the commit index rose from %d to %d, and no entry was stuck", first, last)
 }
 
 // FindCommitAfter returns the first line by which a commit index rises after r begins, or nil.

@@ -51,15 +51,16 @@ func (in *Input) findEarlyStall() []*Result {
 		return nil // a log from the start that ends with an entry in flight shows no trouble
 	}
 	r, ruling, lines := in.followEntry(&stall)
-	r.Says = fmt.Sprintf("entry %d of leader %s in term %d is not committed when the log ends, before patience runs out", stall.Index, stall.Tenure.Leader, stall.Tenure.Term)
-	ask := "give more of the log, or say --complete if its end is final"
+	r.Says = fmt.Sprintf("entry %d of leader %s in term %d is uncommitted when the log ends, too briefly to count as stuck",
+		stall.Index, stall.Tenure.Leader, stall.Tenure.Term)
+	ask := "add more of the log, or pass --complete if nothing follows its end"
 	if missing := in.votersWithoutLog(); len(missing) > 0 {
-		ask += "; give the log of " + phrase.NodeIDs(missing)
+		ask += "; add the log of " + phrase.NodeIDs(missing)
 	}
 	r.Ask(ask)
 	if h := ruling.point; h != nil {
 		r.Suspect(h, lines, ask, "more of the log")
-		r.Finding(h).Says = "so far the entry stops here, and patience has not run out"
+		r.Finding(h).Says = "the entry has got this far, and has not waited long enough to count as stuck"
 	}
 	return one(r)
 }
@@ -86,22 +87,24 @@ func (in *Input) findUncommitted() []*Result {
 // but those in ruledOut stay open.
 func (in *Input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what string, ruledOut ...*catalogue.Hypothesis) *Result {
 	role, _ := l.RoleAt(at.I + 1)
-	r := in.newResult(check.Down, at, role.Term, fmt.Sprintf("%s shows %s, and nothing in these logs shows that it commits", phrase.NodeID(l.Node), what))
+	r := in.newResult(check.Down, at, role.Term,
+		fmt.Sprintf("%s shows %s, but nothing in these logs shows a commit", phrase.NodeID(l.Node), what))
 	r.setLeader(role.Lead)
-	ask := "give more of the logs, and log the result of each proposal"
+	ask := "add more of the logs, and log the result of each proposal"
 	if !in.hasCommit() {
 		ask = "log the leader's commit index with every append, and each entry as it commits (see raftdiag explain logging)"
 	}
 	if missing := in.votersWithoutLog(); len(missing) > 0 {
-		ask = "give the log of " + phrase.NodeIDs(missing)
+		ask = "add the log of " + phrase.NodeIDs(missing)
 	}
 	r.Ask(ask)
 	for _, h := range catalogue.Points {
 		if slices.Contains(ruledOut, h) {
-			r.RuleOut(h, "an entry is there, and not committed")
+			r.RuleOut(h, "an entry was appended but not committed")
 			continue
 		}
-		*r.Finding(h) = check.Finding{Says: "the log ends, or says too little, before patience runs out", Missing: slices.Clone(h.Lines), Ask: ask}
+		*r.Finding(h) = check.Finding{Says: "the log ends too early, or has too little detail, to show a stall",
+			Missing: slices.Clone(h.Lines), Ask: ask}
 		r.AddSuspect(h, 0.2)
 	}
 	return r
@@ -139,19 +142,20 @@ func (in *Input) findTooLittleRead() []*Result {
 		}
 	}
 	const ask = "describe the log in a format file (raftdiag formats learn LOG writes a draft), or log more (raftdiag explain logging)"
-	r := in.newResult(check.Open, timeline.Proof{}, 0, fmt.Sprintf("of what these logs say %s understood, by their words, and nothing in it shows that entries commit", countFacts(n)))
+	r := in.newResult(check.Open, timeline.Proof{}, 0,
+		fmt.Sprintf("heuristic parsing recognised %s in these logs, and nothing shows that entries commit", countFacts(n)))
 	r.Ask(ask)
 	for _, h := range catalogue.Points {
-		*r.Finding(h) = check.Finding{Says: "too little of these logs was understood", Missing: slices.Clone(h.Lines), Ask: ask}
+		*r.Finding(h) = check.Finding{Says: "too little of these logs was recognised", Missing: slices.Clone(h.Lines), Ask: ask}
 	}
 	return one(r)
 }
 
 func countFacts(n int) string {
 	if n == 1 {
-		return "1 fact was"
+		return "1 event"
 	}
-	return fmt.Sprintf("%d facts were", n)
+	return fmt.Sprintf("%d events", n)
 }
 
 // isForwardedAndCommitted reports whether all that a node forwards from a place on arrives

@@ -58,7 +58,8 @@ func (in *Input) findLongElections() (results []*Result) {
 				}
 			}
 		}
-		if len(vacs) > 0 && voters.Vote(votes) == quorum.VoteLost && slices.ContainsFunc(vacs, func(v timeline.Vacancy) bool { return v.Campaigns > 0 }) {
+		if len(vacs) > 0 && voters.Vote(votes) == quorum.VoteLost && slices.ContainsFunc(vacs,
+			func(v timeline.Vacancy) bool { return v.Campaigns > 0 }) {
 			slices.SortStableFunc(vacs, func(a, b timeline.Vacancy) int {
 				if a.Rounds != b.Rounds {
 					return b.Rounds - a.Rounds
@@ -67,7 +68,8 @@ func (in *Input) findLongElections() (results []*Result) {
 			})
 			v := vacs[0]
 			at := v.Lane.Proof(v.From)
-			r := in.newResult(check.Delayed, at, termAt(at), fmt.Sprintf("nobody led before term %d: %s", after, in.describeCampaigns(vacs)), in.vacancyCauses(vacs, voters)...)
+			r := in.newResult(check.Delayed, at, termAt(at),
+				fmt.Sprintf("there was no leader before term %d: %s", after, in.describeCampaigns(vacs)), in.vacancyCauses(vacs, voters)...)
 			r.To = check.Moment{Time: phrase.Stamp(v.Lane.StampNear(v.To)), Line: lineOf(v.Lane.Proof(min(v.To, v.From+v.Lane.Len()-1)))}
 			r.LeaderTerms = []raftdiag.Term{before}
 			results = append(results, in.confirm(r, catalogue.NoLeader))
@@ -109,9 +111,11 @@ func (in *Input) findDisruptiveNodes() (results []*Result) {
 		if d.n < in.pat.Rounds {
 			continue
 		}
-		r := in.newResult(check.Delayed, d.first, d.term, fmt.Sprintf("node %s deposes the leader by a higher term, %s, and never leads", n, phrase.Times(d.n)),
-			cause{"disruptive-node", []raftdiag.NodeID{n}, fmt.Sprintf("node %s brings higher terms %s and wins none", n, phrase.Times(d.n)),
-				check.AddQuotes(in.quote(d.first, "the first time"), in.quote(d.last, "the last time")...)})
+		r := in.newResult(check.Delayed, d.first, d.term,
+			fmt.Sprintf("node %s deposes the leader with a higher term (%s) but never becomes leader", n, phrase.Times(d.n)),
+			cause{"disruptive-node", []raftdiag.NodeID{n},
+				fmt.Sprintf("node %s raises the term %s without winning an election", n, phrase.Times(d.n)),
+				check.AddQuotes(in.quote(d.first, "first occurrence"), in.quote(d.last, "last occurrence")...)})
 		results = append(results, in.confirm(r, catalogue.NoLeader))
 	}
 	return results
@@ -169,15 +173,17 @@ func (in *Input) judgeFlapping(run []*timeline.Tenure) *Result {
 	slices.Sort(who)
 	who = slices.Compact(who)
 	point, state, what := catalogue.NoLeader, check.Down, "commit nothing"
-	found := cause{"leader-flapping", nil, "each leadership ends before its first entry commits", in.quoteLeaders(first, last)}
+	found := cause{"leader-flapping", nil, "each leader is deposed before its first entry commits", in.quoteLeaders(first, last)}
 	if slices.ContainsFunc(run, (*timeline.Tenure).RaisedCommit) {
 		what, found.summary = "each last less than "+phrase.Duration(in.pat.Clock), "each leader is deposed soon after its election"
-		if _, waits := last.Waiting(); !waits || slices.ContainsFunc(run[len(run)-min(len(run), in.pat.Rounds):], (*timeline.Tenure).RaisedCommit) {
+		if _, waits := last.Waiting(); !waits || slices.ContainsFunc(run[len(run)-min(len(run), in.pat.Rounds):],
+			(*timeline.Tenure).RaisedCommit) {
 			state = check.Delayed
 		}
 	}
 	coverage := first.Lane.Coverage(timeline.Out, raftdiag.MsgHeartbeat, in.pat)
-	isSilent := !slices.ContainsFunc(run, hasHeartbeats) && coverage != timeline.NotLogged && first.Lane.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0
+	isSilent := !slices.ContainsFunc(run, hasHeartbeats) && coverage != timeline.NotLogged &&
+		first.Lane.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0
 	if isSilent {
 		found.name, found.nodes, found.summary = "no-tick", who, "the leaders send no heartbeats, so their followers campaign"
 		in.assume(coverage.Assumption("the program logs every heartbeat that it sends"), first.Lane.Proof(first.Begin))
@@ -185,7 +191,8 @@ func (in *Input) judgeFlapping(run []*timeline.Tenure) *Result {
 	if isSilent && !slices.ContainsFunc(run, func(ten *timeline.Tenure) bool { return !ten.SentNothing() }) {
 		point, state, what = catalogue.NoBroadcast, check.Down, "send nothing"
 	}
-	r := in.newResult(state, first.Lane.Proof(first.Begin), first.Term, fmt.Sprintf("%d leaders in a row, terms %d to %d, %s", len(run), first.Term, last.Term, what), found)
+	r := in.newResult(state, first.Lane.Proof(first.Begin), first.Term,
+		fmt.Sprintf("%d consecutive leaders (terms %d to %d) %s", len(run), first.Term, last.Term, what), found)
 	r.LeaderTerms = terms
 	return in.confirm(r, point)
 }
@@ -197,7 +204,8 @@ func (in *Input) findEndlessVotes() (results []*Result) {
 		return results
 	}
 	for _, l := range in.t.Lanes {
-		if l.EverLed() || l.Prints(timeline.In, raftdiag.MsgApp)+l.Prints(timeline.In, raftdiag.MsgHeartbeat)+l.Prints(timeline.Out, raftdiag.MsgApp) > 0 {
+		if l.EverLed() || l.Prints(timeline.In, raftdiag.MsgApp)+l.Prints(timeline.In,
+			raftdiag.MsgHeartbeat)+l.Prints(timeline.Out, raftdiag.MsgApp) > 0 {
 			return results // somebody led
 		}
 	}
@@ -221,8 +229,9 @@ func (in *Input) findEndlessVotes() (results []*Result) {
 			continue
 		}
 		e := last.Event()
-		summary := fmt.Sprintf("%s campaign in one term after another, %d so far, and nobody leads", phrase.NodeIDs(by), len(terms))
-		lines := check.AddQuotes(in.quote(first, "a request for votes in term %d", first.Event().Term), in.quote(last, "and still one in term %d", e.Term)...)
+		summary := fmt.Sprintf("%s campaign in term after term (%d so far), and no leader is elected", phrase.NodeIDs(by), len(terms))
+		lines := check.AddQuotes(in.quote(first, "a vote request in term %d", first.Event().Term),
+			in.quote(last, "another vote request in term %d", e.Term)...)
 		return one(in.confirm(in.newResult(check.Down, first, e.Term, summary, cause{"election-storm", by, summary, lines}), catalogue.NoLeader))
 	}
 	return results

@@ -12,7 +12,8 @@ import (
 
 // newViolation returns the result for an impossible state. at and term say where it shows;
 // its consequences are found by them.
-func (in *Input) newViolation(name string, unsafe bool, nodes []raftdiag.NodeID, at timeline.Proof, term raftdiag.Term, evidence []raftdiag.Quote, summary string, args ...any) *Result {
+func (in *Input) newViolation(name string, unsafe bool, nodes []raftdiag.NodeID, at timeline.Proof, term raftdiag.Term,
+	evidence []raftdiag.Quote, summary string, args ...any) *Result {
 	doc, _ := catalogue.Lookup(name)
 	r := in.newResult(check.Open, at, term, "")
 	r.Violation = &raftdiag.Violation{Name: name, Nodes: formatIDs(nodes), Summary: fmt.Sprintf(summary, args...),
@@ -90,9 +91,9 @@ func (in *Input) ConfirmState(state *Result, h *catalogue.Hypothesis) *Result {
 // SuspectState returns the result for an impossible state that its lines do not prove.
 func (in *Input) SuspectState(state *Result) *Result {
 	v := state.Violation
-	condition, ask := ", if the lines mean what their words suggest", askFormat
+	condition, ask := ", if the lines were parsed correctly", askFormat
 	if slices.ContainsFunc(v.Evidence, in.IsInferred) {
-		condition, ask = ", if the lines mean what was inferred", AskExact
+		condition, ask = ", if the inferred fields are correct", AskExact
 	}
 	r := in.newResult(check.Open, state.At, 0, v.Summary+condition, cause{name: v.Name, summary: v.Summary, evidence: v.Evidence})
 	r.Term, r.Causes[0].Nodes = state.Term, v.Nodes

@@ -14,19 +14,20 @@ func broadcastCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	for _, p := range blocked {
 		who := []raftdiag.NodeID{p.Node}
 		named := func(name, summary string, args ...any) {
-			ev := c.in.quote(p.Row, "what the leader knows of node %s", p.Node)
+			ev := c.in.quote(p.Row, "the leader's Progress for node %s", p.Node)
 			out = append(out, cause{name, who, fmt.Sprintf(summary, args...), ev})
 		}
 		if p.Head.OK() {
-			out = append(out, cause{"dropped-before-send", who, fmt.Sprintf("the append for node %s is made and no hand-over to the transport follows, as it does for other messages", p.Node),
-				c.in.quote(p.Head, "made, and not handed over")})
+			out = append(out, cause{"dropped-before-send", who,
+				fmt.Sprintf("the append for node %s is created but, unlike other messages, never handed to the transport", p.Node),
+				c.in.quote(p.Head, "created but never sent")})
 			continue
 		}
 		if !p.Row.OK() {
 			switch {
 			case l != nil && slices.ContainsFunc(l.Peers(), func(n raftdiag.NodeID) bool { return n != l.Node }):
 				named("not-a-voter", "the leader has no Progress row for node %s", p.Node)
-				out[len(out)-1].evidence = c.in.quote(l.AnyPeer(c.s.To), "rows of other peers, and none for node %s", p.Node)
+				out[len(out)-1].evidence = c.in.quote(l.AnyPeer(c.s.To), "Progress rows for other peers, but none for node %s", p.Node)
 			default:
 				out = append(out, c.leaderLoopCauses(who)...)
 			}
@@ -35,18 +36,22 @@ func broadcastCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 		row := p.Row.Event()
 		switch {
 		case row.Progress.State == raftdiag.Snapshot || row.PendingSnapshot > 0:
-			named("snapshot-pending", "node %s is in Snapshot with pending snapshot %d", p.Node, row.PendingSnapshot)
+			named("snapshot-pending", "node %s is in state Snapshot, with snapshot %d pending", p.Node, row.PendingSnapshot)
 		case row.Paused && row.Progress.State == raftdiag.Replicate:
-			named("inflight-full", "node %s is in Replicate and paused: its window of unanswered appends is full, though its head append is answered", p.Node)
+			named("inflight-full",
+				"node %s is in state Replicate and paused: its inflight window is full, although the first append for the entry has a response", p.Node)
 		case row.Paused:
-			named("progress-paused", "node %s is in %s and paused at match %d with nothing outstanding", p.Node, row.Progress.State, row.Match)
+			named("progress-paused", "node %s is in state %s and paused at match index %d with nothing in flight",
+				p.Node, row.Progress.State, row.Match)
 		case row.Has(raftdiag.HasNext) && row.Next > c.s.Index:
-			named("dropped-before-send", "next for node %s is %d: Raft made the append for entry %d, and it is not among the outgoing messages", p.Node, row.Next, c.s.Index)
+			named("dropped-before-send",
+				"the next index of node %s is %d: Raft created the append for entry %d, but it is not among the outgoing messages",
+				p.Node, row.Next, c.s.Index)
 		default:
 			if loop := c.leaderLoopCauses(who); len(loop) > 0 {
 				out = append(out, loop...)
 			} else {
-				named("dropped-before-send", "node %s is in %s, not paused, and no append for it is listed", p.Node, row.Progress.State)
+				named("dropped-before-send", "node %s is in state %s and not paused, but no append for it is logged", p.Node, row.Progress.State)
 			}
 		}
 	}
@@ -60,12 +65,13 @@ func (c *stalledEntry) leaderLoopCauses(who []raftdiag.NodeID) []cause {
 		return nil
 	}
 	by := c.in.quote(timeline.Proof{Lane: l, I: c.s.From}, "the entry is in the leader's log from here on")
-	states, readies, sent := l.Count(raftdiag.State, c.s.From, c.s.To), l.Count(raftdiag.Ready, c.s.From+1, c.s.To), l.Count(raftdiag.Sent, c.s.From, c.s.To)
+	states, readies, sent := l.Count(raftdiag.State, c.s.From, c.s.To), l.Count(raftdiag.Ready, c.s.From+1, c.s.To),
+		l.Count(raftdiag.Sent, c.s.From, c.s.To)
 	switch {
 	case states >= c.in.pat.Rounds && readies == 0 && l.Shows(raftdiag.Ready) > 0:
-		return []cause{{"ready-not-drained", who, "HAS_READY shows again and again and no Ready is taken", by}}
+		return []cause{{"ready-not-drained", who, "HAS_READY is logged repeatedly, but no Ready is consumed", by}}
 	case readies > 0 && sent == 0 && l.ReadyMessages(c.s.From, c.s.To) > 0:
-		return []cause{{"ready-not-drained", who, "Ready announces messages and none is sent on", by}}
+		return []cause{{"ready-not-drained", who, "Ready contains messages, but none is sent", by}}
 	case states == 0 && readies == 0 && sent == 0:
 		return []cause{{"leader-stalled", who, "the leader's log shows no Ready and no message after the entry", by}}
 	}
@@ -77,7 +83,8 @@ func (c *stalledEntry) configCauses() []cause {
 	var out []cause
 	if l := c.s.Tenure.Lane; l != nil {
 		if p, ok := l.Last(raftdiag.Misconfigured, c.s.To); ok {
-			out = append(out, cause{"not-a-voter", nil, "the application itself says that its configuration is short of voters", c.in.cite(p, p.Event().Text)})
+			out = append(out, cause{"not-a-voter", nil, "the application reports that its configuration has too few voters",
+				c.in.cite(p, p.Event().Text)})
 		}
 	}
 	return out

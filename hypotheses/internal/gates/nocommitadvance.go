@@ -28,22 +28,27 @@ func commitCauses(c *stalledEntry) []cause {
 		}
 		switch {
 		case ok:
-			out = append(out, cause{"log-regressed", who, fmt.Sprintf("the leader's own log ends at %d while followers have acknowledged entry %d", lastIndex, c.s.Index),
+			out = append(out, cause{"log-regressed", who,
+				fmt.Sprintf("the leader's own log ends at %d, but followers have acknowledged entry %d", lastIndex, c.s.Index),
 				check.AddQuotes(c.in.quote(row, "the leader's last index is %d", lastIndex), c.quoteMatches()...)})
 		case m.Answer == timeline.No:
 			out = append(out, cause{"leader-unmatched", who, m.Why, check.AddQuotes(c.in.cite(m.Proof, m.Why), c.quoteMatches()...)})
 		case m.Answer == timeline.CannotSay && m.Proof.OK():
-			out = append(out, cause{"leader-unmatched", who, m.Why + ", and it is not known to count itself", check.AddQuotes(c.in.cite(m.Proof, m.Why), c.quoteMatches()...)})
+			out = append(out, cause{"leader-unmatched", who, m.Why + ", and nothing shows that it counts itself",
+				check.AddQuotes(c.in.cite(m.Proof, m.Why), c.quoteMatches()...)})
 		}
 	}
 	if q, ok := l.CommitFellBack(c.s.From, c.s.To, c.s.Index); ok {
-		out = append(out, cause{"hardstate-unpersisted", who, fmt.Sprintf("a Ready carries a HardState with commit %d, and the commit falls back", q.Event().Commit), c.in.quote(q, "the commit was made here")})
+		out = append(out, cause{"hardstate-unpersisted", who,
+			fmt.Sprintf("a Ready carries a HardState with commit index %d, but the commit index then reverts", q.Event().Commit),
+			c.in.quote(q, "the commit index advanced here")})
 	}
 	if q, ok := l.Last(raftdiag.Misconfigured, c.s.To); ok {
 		out = append(out, cause{"wrong-quorum", who, q.Event().Text, c.in.cite(q, q.Event().Text)})
 	}
 	if len(out) == 0 && l.Shows(raftdiag.ProgressRow)+l.Shows(raftdiag.State) > 0 { // messages alone do not show how the leader counts
-		out = append(out, cause{"wrong-quorum", who, "nothing else in the log explains it: the quorum that the leader computes is not the one that its voters are", c.quoteMatches()})
+		out = append(out, cause{"wrong-quorum", who,
+			"nothing else in the log explains the stall: the leader's quorum calculation does not match its voters", c.quoteMatches()})
 	}
 	return out
 }

@@ -14,8 +14,9 @@ func deliveryCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	var out []cause
 	for _, p := range blocked {
 		if p.Emptied.OK() {
-			out = append(out, cause{"undecodable", []raftdiag.NodeID{c.s.Tenure.Leader, p.Node}, fmt.Sprintf("node %s receives the appends without their entries", p.Node),
-				check.AddQuotes(c.in.quote(p.Head, "sent with entries"), c.in.quote(p.Emptied, "received without them")...)})
+			out = append(out, cause{"undecodable", []raftdiag.NodeID{c.s.Tenure.Leader, p.Node},
+				fmt.Sprintf("node %s receives the appends without their entries", p.Node),
+				check.AddQuotes(c.in.quote(p.Head, "sent with entries"), c.in.quote(p.Emptied, "received without entries")...)})
 		} else if p.Stop == timeline.Heard {
 			out = append(out, c.linkCauses(p, p.Node, c.s.Tenure.Leader)...)
 		} else {
@@ -32,7 +33,8 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 	var out []cause
 	for _, l := range t.Lanes {
 		if q, ok := l.Stray(from, to); ok {
-			out = append(out, cause{"wrong-peer-address", []raftdiag.NodeID{from}, fmt.Sprintf("node %s receives messages of node %s that are meant for node %s", l.Node, from, to),
+			out = append(out, cause{"wrong-peer-address", []raftdiag.NodeID{from},
+				fmt.Sprintf("node %s receives messages from node %s that are addressed to node %s", l.Node, from, to),
 				c.in.quote(q, "a message to node %s arrived at node %s", to, l.Node)})
 		}
 	}
@@ -49,12 +51,13 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 				continue
 			}
 			seen[name] = true
-			out = append(out, cause{name, who, fmt.Sprintf("node %s's transport to node %s says: %s", from, to, text), c.in.cite(q, text)})
+			out = append(out, cause{name, who, fmt.Sprintf("the transport from node %s to node %s reports: %s", from, to, text), c.in.cite(q, text)})
 		}
 	}
 	if receiver := t.Lane(to); receiver != nil {
 		if q, ok := receiver.Last(raftdiag.StepFailed, c.laneEnd(receiver)); ok && !c.isAfterStall(q) {
-			words := map[string]string{"undecodable": "cannot decode what arrives", "cluster-id-mismatch": "refuses what arrives", "tls-failure": "refuses who connects"}
+			words := map[string]string{"undecodable": "cannot decode incoming messages", "cluster-id-mismatch": "rejects incoming messages",
+				"tls-failure": "rejects incoming connections"}
 			if name := errclass.Of(q.Event().Text).InTransport; words[name] != "" {
 				out = append(out, cause{name, who, fmt.Sprintf("node %s %s: %s", to, words[name], q.Event().Text), c.in.cite(q, q.Event().Text)})
 			}
@@ -64,8 +67,9 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 		return out
 	}
 	if isPersistedUnlogged(p) && len(c.stoppedAt(timeline.Heard)) == len(c.places)-1 {
-		out = append(out, cause{"answer-not-sent", []raftdiag.NodeID{from}, fmt.Sprintf("node %s's responses are among the persisted messages of a Ready, and no line shows that those are sent", from),
-			c.in.quote(p.Reply, "created; its hand-over is not logged")})
+		out = append(out, cause{"answer-not-sent", []raftdiag.NodeID{from},
+			fmt.Sprintf("node %s's responses are among the persisted messages of a Ready, but no line shows that those are sent", from),
+			c.in.quote(p.Reply, "created; no send is logged")})
 		c.isFirstCauseGuess = true
 	}
 	return append(out, c.lossCauses(p, from, to)...)
@@ -119,43 +123,63 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 	who := []raftdiag.NodeID{from, to}
 	ev := c.place(p).Evidence
 	if p.OnWay {
-		slow := cause{"slow-network", who, fmt.Sprintf("what nodes %s and %s send to one another arrives, and takes long on the way: %s", from, to, p.Marks[p.Stop].Why), ev}
+		slow := cause{"slow-network", who,
+			fmt.Sprintf("messages between nodes %s and %s arrive with high latency: %s", from, to, p.Marks[p.Stop].Why), ev}
 		if c.arrivesInBurst(p) {
-			return []cause{{"sender-blocked", []raftdiag.NodeID{p.Node, c.s.Tenure.Leader}, fmt.Sprintf("what node %s sent over a long time arrives at once, as from a blocked queue", p.Node), ev}, slow}
+			return []cause{{"sender-blocked", []raftdiag.NodeID{p.Node, c.s.Tenure.Leader},
+				fmt.Sprintf("messages that node %s sent over a long period arrive in one burst, which suggests a blocked queue", p.Node), ev}, slow}
 		}
 		return []cause{slow}
 	}
 	there, back := c.countTraffic(p, from, to), c.countTraffic(p, to, from)
 	switch cuts := c.in.t.LossRuns(from, to); {
 	case cuts >= 3 && there.late == 0:
-		return []cause{{"flapping-link", who, fmt.Sprintf("what node %s sends to node %s stops arriving %d times, and arrives again between", from, to, cuts), ev}}
+		return []cause{{"flapping-link", who,
+			fmt.Sprintf("delivery from node %s to node %s is interrupted %d times and resumes in between", from, to, cuts), ev}}
 	case c.hasSlowRoundTrips(p):
-		return []cause{{"slow-network", who, fmt.Sprintf("what nodes %s and %s send to one another arrives, and takes long on the way; what has not arrived was sent last", from, to), ev}}
+		return []cause{{"slow-network", who,
+			fmt.Sprintf("messages between nodes %s and %s arrive with high latency; only the most recent ones are still missing", from, to), ev}}
 	case there.isCut() && (back.isCut() || back.passed == 0):
-		return []cause{{"partition", who, fmt.Sprintf("from some moment on nothing passes from node %s to node %s while the entry waits, %d messages in a row, and nothing the other way", from, to, there.lost), ev},
-			{"one-way-partition", who, fmt.Sprintf("nothing passes from node %s to node %s; whether anything passes the other way the logs do not show", from, to), ev}}
+		return []cause{{"partition", who,
+			fmt.Sprintf("delivery from node %s to node %s stops while the entry is pending (%d consecutive messages lost), "+
+				"and nothing arrives in the other direction", from, to, there.lost), ev},
+			{"one-way-partition", who,
+				fmt.Sprintf("no message from node %s reaches node %s; the logs do not show whether the other direction works", from, to), ev}}
 	case there.isCut() && back.passed > 0:
-		return []cause{{"one-way-partition", who, fmt.Sprintf("from some moment on nothing passes from node %s to node %s while the entry waits, %d messages in a row, and %d messages pass the other way", from, to, there.lost, back.passed), ev}}
+		return []cause{{"one-way-partition", who,
+			fmt.Sprintf("delivery from node %s to node %s stops while the entry is pending (%d consecutive messages lost), "+
+				"but %d messages arrive in the other direction", from, to, there.lost, back.passed), ev}}
 	case there.late > 0:
-		slow := cause{"slow-network", who, fmt.Sprintf("%d messages from node %s to node %s arrive when the leader's time is over", there.late, from, to), ev}
-		held := cause{"sender-blocked", who, fmt.Sprintf("or they waited in node %s's transport, which no log of the two tells from the network", from), ev}
+		slow := cause{"slow-network", who,
+			fmt.Sprintf("%d messages from node %s to node %s arrive after the leader has lost leadership", there.late, from, to), ev}
+		held := cause{"sender-blocked", who,
+			fmt.Sprintf("or they were queued in node %s's transport; these two logs cannot distinguish that from network delay", from), ev}
 		if c.arrivesInBurstLater(from, to) {
-			held.summary = fmt.Sprintf("%d messages from node %s to node %s arrive when the leader's time is over, and those sent first come with those sent last, as from a blocked queue", there.late, from, to)
+			held.summary = fmt.Sprintf("%d messages from node %s to node %s arrive in one burst after the leader has lost leadership, "+
+				"which suggests a blocked queue", there.late, from, to)
 			return []cause{held, slow}
 		}
 		return []cause{slow, held}
 	case there.passed > 0 && there.lost > 0:
-		return []cause{{"packet-loss", who, fmt.Sprintf("of what node %s sends to node %s while the entry waits, %d messages are lost and %d arrive: %s", from, to, there.lost, there.passed, there.describe()), ev}}
+		return []cause{{"packet-loss", who,
+			fmt.Sprintf("of the messages from node %s to node %s while the entry is pending, %d are lost and %d arrive: %s",
+				from, to, there.lost, there.passed, there.describe()), ev}}
 	case there.passed > 0 && back.passed > 0 && back.lost > 0:
 		// What is late here answers what was lost on the way there.
-		return []cause{{"packet-loss", []raftdiag.NodeID{to, from}, fmt.Sprintf("of what node %s sends to node %s while the entry waits, %d messages are lost and %d arrive: %s", to, from, back.lost, back.passed, back.describe()), ev}}
+		return []cause{{"packet-loss", []raftdiag.NodeID{to, from},
+			fmt.Sprintf("of the messages from node %s to node %s while the entry is pending, %d are lost and %d arrive: %s",
+				to, from, back.lost, back.passed, back.describe()), ev}}
 	case back.passed > 0:
-		return []cause{{"one-way-partition", who, fmt.Sprintf("nothing passes from node %s to node %s while the entry waits, and %d messages pass the other way", from, to, back.passed), ev}}
+		return []cause{{"one-way-partition", who,
+			fmt.Sprintf("no message from node %s reaches node %s while the entry is pending, but %d messages arrive in the other direction",
+				from, to, back.passed), ev}}
 	case back.lost > 0 || p.Stop == timeline.Received:
-		return []cause{{"partition", who, fmt.Sprintf("nothing passes between node %s and node %s while the entry waits", from, to), ev},
-			{"one-way-partition", who, fmt.Sprintf("nothing passes from node %s to node %s; whether anything passes the other way the logs do not show", from, to), ev}}
+		return []cause{{"partition", who,
+			fmt.Sprintf("no message is delivered between node %s and node %s while the entry is pending", from, to), ev},
+			{"one-way-partition", who,
+				fmt.Sprintf("no message from node %s reaches node %s; the logs do not show whether the other direction works", from, to), ev}}
 	}
-	return []cause{{"one-way-partition", who, fmt.Sprintf("nothing passes from node %s to node %s while the entry waits", from, to), ev}}
+	return []cause{{"one-way-partition", who, fmt.Sprintf("no message from node %s reaches node %s while the entry is pending", from, to), ev}}
 }
 
 // hasSlowRoundTrips reports whether the answers of the voter that the leader heard while
@@ -236,7 +260,8 @@ type flow struct {
 }
 
 // linkTypes are the messages by which a link is judged.
-var linkTypes = [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgAppResp, raftdiag.MsgSnap, raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp}
+var linkTypes = [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgAppResp,
+	raftdiag.MsgSnap, raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp}
 
 // isCut reports whether the link was well but for one time, in which nothing
 // passed. Loss by chance or by type lets something through between.

@@ -152,7 +152,8 @@ func (in *Input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		default:
 			// A node that is asked for its vote again and again, where none ever led, has no leader either.
 			l := in.t.Lane(n)
-			if isAlive[n] = true; len(in.t.Leaders()) == 0 && l.Prints(timeline.In, raftdiag.MsgVote)+l.Prints(timeline.In, raftdiag.MsgPreVote) >= manyRounds*in.pat.Rounds {
+			if isAlive[n] = true; len(in.t.Leaders()) == 0 && l.Prints(timeline.In, raftdiag.MsgVote)+l.Prints(timeline.In,
+				raftdiag.MsgPreVote) >= manyRounds*in.pat.Rounds {
 				canLead[n] = false
 			}
 		}
@@ -164,29 +165,34 @@ func (in *Input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 	}
 	if gone := in.findDeadVoters(voters); len(gone) > 0 {
 		found = in.putDeathsFirst(found, gone)
-		return in.confirm(say("%s %s down or never there, so no quorum can form and nobody can lead: %s", phrase.NodeIDs(gone), phrase.Plural(len(gone), "is", "are"), campaigns), catalogue.NoQuorum)
+		return in.confirm(say("%s %s down or never started, so there is no quorum to elect a leader: %s", phrase.NodeIDs(gone),
+			phrase.Plural(len(gone), "is", "are"), campaigns), catalogue.NoQuorum)
 	}
-	noLeader := fmt.Sprintf("%s %s no leader", phrase.NodeIDs(who), phrase.Plural(len(who), "knows", "know"))
+	noLeader := fmt.Sprintf("%s %s no leader", phrase.NodeIDs(who), phrase.Plural(len(who), "has", "have"))
 	askFor := func(r *Result, missing string) *Result {
-		return in.suspect(r, catalogue.NoLeader, "give "+missing, missing)
+		return in.suspect(r, catalogue.NoLeader, "add "+missing, missing)
 	}
 	isLost, leader := voters.Vote(canLead) == quorum.VoteLost, in.findLeaderAtEnd()
 	switch {
 	case leader != 0 && isLost:
-		return askFor(say("%s (%s), and node %s's log ends as a leader's: whether it still led more of its log would show", noLeader, campaigns, leader), fmt.Sprintf("more of node %s's log", leader))
+		return askFor(say("%s (%s), but node %s is the leader where its log ends; more of that log would show whether it still was",
+			noLeader, campaigns, leader), fmt.Sprintf("more of node %s's log", leader))
 	case leader != 0:
 		return nil // those without a leader are cut off
 	case isLost && len(unheard) > 0 && voters.Vote(isAlive) == quorum.VoteLost && (len(found) == 0 || found[0].name != "ghost-voters"):
 		logs := "the log of " + phrase.NodeIDs(unheard)
-		r := askFor(say("%s (%s); whether %s %s down the logs of those would show", noLeader, campaigns, phrase.NodeIDs(unheard), phrase.Plural(len(unheard), "is", "are")), logs)
+		r := askFor(say("%s (%s); the missing logs would show whether %s %s down", noLeader, campaigns, phrase.NodeIDs(unheard),
+			phrase.Plural(len(unheard), "is", "are")), logs)
 		r.Suspects[0].Score = 0.5
 		r.AddSuspect(catalogue.NoQuorum, 0.5)
-		*r.Finding(catalogue.NoQuorum) = check.Finding{Says: "whether so many voters are down is not known", Ask: "give " + logs}
+		*r.Finding(catalogue.NoQuorum) = check.Finding{Says: "it is unknown whether that many voters are down", Ask: "add " + logs}
 		return r
 	case isLost:
-		r := say("%s, and without %s none can be elected: %s", noLeader, phrase.Plural(len(who), "it", "them"), campaigns)
-		if len(found) == 0 && !slices.ContainsFunc(vacs, func(v timeline.Vacancy) bool { return v.Campaigns > 0 || v.Rounds >= bootPatience*in.pat.Rounds }) {
-			return in.suspect(r, catalogue.NoLeader, "give more of the logs: nobody has campaigned yet", "more of the logs")
+		r := say("%s, and without %s no leader can be elected: %s", noLeader, phrase.Plural(len(who), "it", "them"), campaigns)
+		if len(found) == 0 && !slices.ContainsFunc(vacs, func(v timeline.Vacancy) bool {
+			return v.Campaigns > 0 || v.Rounds >= bootPatience*in.pat.Rounds
+		}) {
+			return in.suspect(r, catalogue.NoLeader, "add more of the logs: no node has campaigned yet", "more of the logs")
 		}
 		return in.confirm(r, catalogue.NoLeader)
 	}
@@ -195,7 +201,8 @@ func (in *Input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 	if len(missing) == 0 || slices.ContainsFunc(voters.All(), in.knowsLeaderAtEnd) {
 		return nil
 	}
-	return askFor(say("%s (%s); whether %s one %s would show", noLeader, campaigns, phrase.NodeIDs(missing)+phrase.Plural(len(missing), " has", " have"), phrase.Plural(len(missing), "its log", "their logs")),
+	return askFor(say("%s (%s); to find out whether %s one, check %s", noLeader, campaigns,
+		phrase.NodeIDs(missing)+phrase.Plural(len(missing), " has", " have"), phrase.Plural(len(missing), "its log", "their logs")),
 		"the log of "+phrase.NodeIDs(missing))
 }
 
@@ -209,7 +216,8 @@ func (in *Input) putDeathsFirst(found []cause, gone []raftdiag.NodeID) (out []ca
 		out, lines = append(out, in.panicCauses(n)...), check.AddQuotes(lines, in.cite(by, why)...)
 	}
 	if len(down) == len(gone) && !slices.ContainsFunc(found, func(c cause) bool { return c.name == "dead-voters" }) {
-		out = append(out, cause{"dead-voters", down, fmt.Sprintf("%s %s down, and the others are no quorum", phrase.NodeIDs(down), phrase.Plural(len(down), "is", "are")), lines})
+		out = append(out, cause{"dead-voters", down,
+			fmt.Sprintf("%s %s down, which leaves no quorum", phrase.NodeIDs(down), phrase.Plural(len(down), "is", "are")), lines})
 	}
 	return append(out, found...)
 }
@@ -228,7 +236,9 @@ func (in *Input) knowsLeaderAtEnd(n raftdiag.NodeID) bool {
 // refuse proposals over and over, where no voter has a log here or is ever heard. A process that
 // was given another node's id waits like that for ever.
 func (in *Input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voters timeline.Voters) (results []*Result) {
-	if voters.From != "config" || slices.ContainsFunc(voters.All(), func(n raftdiag.NodeID) bool { return in.t.Lane(n) != nil || in.t.EverHeard(n) }) {
+	if voters.From != "config" || slices.ContainsFunc(voters.All(), func(n raftdiag.NodeID) bool {
+		return in.t.Lane(n) != nil || in.t.EverHeard(n)
+	}) {
 		return nil
 	}
 	for _, n := range generic.SortedKeys(open) {
@@ -239,12 +249,16 @@ func (in *Input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voter
 			continue
 		}
 		at, others := v.Lane.Proof(v.From), phrase.NodeIDs(voters.All())
-		lines := check.AddQuotes(in.quote(voters.At, "the voters"), in.quote(refused[0], "the first proposal that is refused")...)
+		lines := check.AddQuotes(in.quote(voters.At, "the voters"), in.quote(refused[0], "the first rejected proposal")...)
 		r := in.newResult(check.Down, at, termAt(at),
-			fmt.Sprintf("node %s knows no leader and refuses proposals, %s; by its configuration it is no voter, and of the voters, %s, nothing shows", n, phrase.Times(len(refused)), others),
-			cause{"duplicate-id", []raftdiag.NodeID{n}, fmt.Sprintf("the process takes itself for node %s, which its configuration does not count: its id may be another's", n), lines},
-			cause{"member-removed", []raftdiag.NodeID{n}, fmt.Sprintf("or node %s was a member and is none any more", n), lines})
-		results = append(results, in.suspect(r, catalogue.NoLeader, fmt.Sprintf("give the log of %s, and see which id each process was given", others), "the log of "+others))
+			fmt.Sprintf("node %s has no leader and rejects proposals (%s); it is not a voter in its own configuration, "+
+				"and there is no sign of the voters (%s)", n, phrase.Times(len(refused)), others),
+			cause{"duplicate-id", []raftdiag.NodeID{n},
+				fmt.Sprintf("the process runs as node %s, which is not a voter in its configuration: it may have been given another node's ID",
+					n), lines},
+			cause{"member-removed", []raftdiag.NodeID{n}, fmt.Sprintf("or node %s was removed from the cluster", n), lines})
+		results = append(results, in.suspect(r, catalogue.NoLeader,
+			fmt.Sprintf("add the log of %s, and check which ID each process was given", others), "the log of "+others))
 	}
 	return results
 }
@@ -308,9 +322,9 @@ func (in *Input) describeCampaigns(vacs []timeline.Vacancy) string {
 	}
 	switch n {
 	case 0:
-		return "and nobody campaigns"
+		return "and no node campaigns"
 	case 1:
-		return "one campaign, and nobody wins"
+		return "one campaign without a winner"
 	}
-	return fmt.Sprintf("%d campaigns, and nobody wins", n)
+	return fmt.Sprintf("%d campaigns without a winner", n)
 }

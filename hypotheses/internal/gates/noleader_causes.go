@@ -27,13 +27,15 @@ func (in *Input) emptyVoterCauses() (out []cause) {
 		p := configs[len(configs)-1]
 		_, hi := l.Bounds()
 		if len(p.Event().Config.Voters) == 0 && l.Elections(p.I, hi) == 0 {
-			out = append(out, cause{"empty-voters", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s's configuration has no voters", l.Node), in.quote(p, "the configuration")})
+			out = append(out, cause{"empty-voters", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s's configuration has no voters", l.Node),
+				in.quote(p, "the configuration")})
 		}
 	}
 	for _, l := range in.t.Lanes {
 		_, hi := l.Bounds()
 		if p, ok := l.Last(raftdiag.Misconfigured, hi); ok && saysNoVoters(p.Event().Text) {
-			out = append(out, cause{"empty-voters", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s says: %s", l.Node, p.Event().Text), in.cite(p, p.Event().Text)})
+			out = append(out, cause{"empty-voters", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s reports: %s", l.Node, p.Event().Text),
+				in.cite(p, p.Event().Text)})
 		}
 	}
 	return out
@@ -75,7 +77,8 @@ func (in *Input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 		}
 	}
 	for _, v := range full {
-		out = append(out, cause{"ready-not-drained", []raftdiag.NodeID{v.Lane.Node}, fmt.Sprintf("node %s campaigns, %s, and no Ready is taken: its vote requests do not leave", v.Lane.Node, phrase.Times(v.Campaigns)),
+		out = append(out, cause{"ready-not-drained", []raftdiag.NodeID{v.Lane.Node},
+			fmt.Sprintf("node %s campaigns %s, but no Ready is consumed: its vote requests are never sent", v.Lane.Node, phrase.Times(v.Campaigns)),
 			in.quote(timeline.Proof{Lane: v.Lane, I: v.From}, "no Ready from here on")})
 	}
 	if len(silent) > 0 && contested == 0 {
@@ -84,17 +87,20 @@ func (in *Input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 		out = append(out, in.transportCauses(vacs, voters)...)
 	}
 	if split := in.countSplitTerms(); split >= 2 && contested > 0 {
-		out = append(out, cause{"split-vote", nil, fmt.Sprintf("in %d terms several candidates stood and none had a majority", split), in.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")})
+		out = append(out, cause{"split-vote", nil, fmt.Sprintf("%d terms had several candidates, none of which won a majority", split),
+			in.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")})
 	}
 	if len(late) >= 2 {
-		out = append(out, cause{"slow-network", nil, fmt.Sprintf("votes arrive after their term is over, %s", phrase.Times(len(late))), check.AddQuotes(in.quote(late[0], "a late vote"), in.quote(late[len(late)-1], "another late vote")...)})
+		out = append(out, cause{"slow-network", nil, fmt.Sprintf("votes arrive after their term has ended (%s)", phrase.Times(len(late))),
+			check.AddQuotes(in.quote(late[0], "a late vote"), in.quote(late[len(late)-1], "another late vote")...)})
 	}
 	campaigns := 0
 	for _, v := range vacs {
 		campaigns += v.Campaigns
 	}
 	if campaigns > 0 {
-		storm := cause{"election-storm", nil, fmt.Sprintf("%d campaigns follow one another", campaigns), in.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")}
+		storm := cause{"election-storm", nil, fmt.Sprintf("%d consecutive campaigns", campaigns),
+			in.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")}
 		if len(late) >= 2 || contested > 0 && len(out) == 0 {
 			out = append([]cause{storm}, out...)
 		} else {
@@ -133,7 +139,9 @@ func (in *Input) transportCauses(vacs []timeline.Vacancy, voters timeline.Voters
 			p := fails[0]
 			if name := errclass.Of(p.Event().Text).InTransport; name != "" {
 				votes[n] = false
-				found = append(found, cause{name, []raftdiag.NodeID{me, n}, fmt.Sprintf("node %s's transport to node %s says, while nobody leads: %s", me, n, p.Event().Text), in.cite(p, p.Event().Text)})
+				found = append(found, cause{name, []raftdiag.NodeID{me, n},
+					fmt.Sprintf("while there is no leader, the transport from node %s to node %s reports: %s", me, n, p.Event().Text),
+					in.cite(p, p.Event().Text)})
 			}
 		}
 		if voters.Vote(votes) == quorum.VoteLost {
@@ -146,7 +154,8 @@ func (in *Input) transportCauses(vacs []timeline.Vacancy, voters timeline.Voters
 // saysNoVoters reports whether an application says that its configuration is empty.
 func saysNoVoters(text string) bool {
 	low := strings.ToLower(text)
-	return strings.Contains(low, " 0 voters") || strings.Contains(low, "no voters") || strings.Contains(low, "empty voter") || strings.Contains(low, "without voters")
+	return strings.Contains(low, " 0 voters") || strings.Contains(low, "no voters") ||
+		strings.Contains(low, "empty voter") || strings.Contains(low, "without voters")
 }
 
 // silenceCauses explains candidates that too few voters answer.
@@ -173,7 +182,8 @@ func (in *Input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 		}
 	}
 	if len(gone) > 0 && voters.Vote(alive) == quorum.VoteLost {
-		out = append(out, cause{"dead-voters", gone, fmt.Sprintf("%s %s down, and the others are no quorum", phrase.NodeIDs(gone), phrase.Plural(len(gone), "is", "are")), goneBy})
+		out = append(out, cause{"dead-voters", gone,
+			fmt.Sprintf("%s %s down, which leaves no quorum", phrase.NodeIDs(gone), phrase.Plural(len(gone), "is", "are")), goneBy})
 	}
 	for _, v := range vacs {
 		t, ok := silent[v.Lane.Node]
@@ -181,7 +191,7 @@ func (in *Input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 			continue
 		}
 		me := v.Lane.Node
-		ask = check.AddQuotes(ask, in.quote(t.Ask, "node %s asks for votes", me)...)
+		ask = check.AddQuotes(ask, in.quote(t.Ask, "node %s campaigns", me)...)
 		for _, n := range t.Asked {
 			if slices.Contains(t.Granted, n) || slices.Contains(t.Refused, n) || slices.Contains(gone, n) {
 				continue
@@ -193,7 +203,8 @@ func (in *Input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 					name = "unreachable" // the error has no class, and is still the best evidence
 				}
 				if name != "" {
-					links = append(links, cause{name, who, fmt.Sprintf("node %s's transport to node %s says: %s", me, n, p.Event().Text), in.cite(p, p.Event().Text)})
+					links = append(links, cause{name, who, fmt.Sprintf("the transport from node %s to node %s reports: %s", me, n, p.Event().Text),
+						in.cite(p, p.Event().Text)})
 					continue
 				}
 			}
@@ -206,9 +217,10 @@ func (in *Input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 		}
 	}
 	if len(gone) > 0 {
-		links = append(links, cause{"node-down", gone, fmt.Sprintf("%s %s down", phrase.NodeIDs(gone), phrase.Plural(len(gone), "is", "are")), goneBy})
+		links = append(links, cause{"node-down", gone,
+			fmt.Sprintf("%s %s down", phrase.NodeIDs(gone), phrase.Plural(len(gone), "is", "are")), goneBy})
 	}
-	lost := cause{"quorum-lost", nil, "vote requests go out, and fewer than a majority answer", ask}
+	lost := cause{"quorum-lost", nil, "vote requests are sent, but fewer than a majority respond", ask}
 	// Who is silent together with voters that were heard before may be behind the
 	// same cut.
 	alone := !slices.ContainsFunc(voters.All(), func(n raftdiag.NodeID) bool {
@@ -218,7 +230,8 @@ func (in *Input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 		})
 	})
 	if len(out) == 0 && len(ghosts) > 0 && !in.hasCommittedWith(voters, ghosts) && (alone || slices.ContainsFunc(ghosts, in.isUnknownToAll)) {
-		ghost := cause{"ghost-voters", ghosts, fmt.Sprintf("%s %s in the configuration and never heard of", phrase.NodeIDs(ghosts), phrase.Plural(len(ghosts), "is", "are")), check.AddQuotes(in.quote(voters.At, "the configuration"), ghostBy...)}
+		ghost := cause{"ghost-voters", ghosts, fmt.Sprintf("%s %s in the configuration but never seen", phrase.NodeIDs(ghosts),
+			phrase.Plural(len(ghosts), "is", "are")), check.AddQuotes(in.quote(voters.At, "the configuration"), ghostBy...)}
 		if slices.ContainsFunc(ghosts, in.isUnknownToAll) || len(in.t.Lanes) > 1 && in.areAllFromBoot() {
 			out = append(out, ghost)
 		} else {

@@ -38,7 +38,7 @@ func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 			if errclass.Of(q.Event().Text).InTransport == "undecodable" {
 				name = "undecodable"
 			}
-			named(name, c.in.cite(q, q.Event().Text), "node %s did not give it to Raft: %s", p.Node, q.Event().Text)
+			named(name, c.in.cite(q, q.Event().Text), "node %s did not pass it to Raft: %s", p.Node, q.Event().Text)
 		}
 		if q, ok := f.First(raftdiag.StorageFailed, from, hi); ok {
 			name := storageCause(q.Event().Text)
@@ -53,42 +53,49 @@ func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 		}
 		if ok && role.Term > c.s.Tenure.Term {
 			named("term-mismatch", c.in.quote(timeline.Proof{Lane: f, I: int(role.At)}, "node %s is in term %d", p.Node, role.Term),
-				"node %s is in term %d and the leader in term %d", p.Node, role.Term, c.s.Tenure.Term)
+				"node %s is in term %d, but the leader is in term %d", p.Node, role.Term, c.s.Tenure.Term)
 			if n, q := c.findDisruptor(f, role); n != 0 {
-				out = append(out, cause{"disruptive-node", []raftdiag.NodeID{n}, fmt.Sprintf("node %s, which never leads, asked node %s for its vote in term %d and so took it out of the leader's term", n, p.Node, role.Term),
-					c.in.quote(q, "its request")})
+				out = append(out, cause{"disruptive-node", []raftdiag.NodeID{n},
+					fmt.Sprintf("node %s, which never becomes leader, requested node %s's vote in term %d and so moved it past the leader's term",
+						n, p.Node, role.Term),
+					c.in.quote(q, "its vote request")})
 			}
 		}
 		campaigns := f.Elections(from, hi)
 		grown := f.Grew(from, hi, p.HeadLast)
 		unstable, isUnstable := f.StaysUnstable(from, hi)
-		loop := f.Count(raftdiag.State, from, hi) + f.Count(raftdiag.Ready, from, hi) + f.Count(raftdiag.LogRow, from, hi) + f.Count(raftdiag.Sent, from, hi)
+		loop := f.Count(raftdiag.State, from, hi) + f.Count(raftdiag.Ready, from, hi) + f.Count(raftdiag.LogRow,
+			from, hi) + f.Count(raftdiag.Sent, from, hi)
 		reply := p.Marks[timeline.Answered].Proof
 		switch {
 		case len(out) > was:
 		case reply.OK() && reply.Event().Kind == raftdiag.Sent && c.countTurnsAfter(reply) == 0:
-			made := c.in.quote(reply, "made, and not handed over")
+			made := c.in.quote(reply, "created but never sent")
 			if f.Shows(raftdiag.HandedOver) == 0 {
-				made = c.in.quote(reply, "made, and nothing of the loop behind it")
+				made = c.in.quote(reply, "created; the Raft loop logs nothing after this")
 			}
-			named("loop-stalled", made, "node %s makes its answer, and its Raft loop shows nothing after that: it stands still before the hand-over, where entries are written", p.Node)
-			named("slow-disk", made, "node %s's write of the entry may hang: its answer waits for that", p.Node)
+			named("loop-stalled", made,
+				"node %s creates its response, then its Raft loop stops logging: it is blocked before the send, "+
+					"at the point where entries are persisted", p.Node)
+			named("slow-disk", made, "node %s may be blocked writing the entry, which must finish before it responds", p.Node)
 		case reply.OK() && reply.Event().Kind == raftdiag.Sent:
-			named("answer-not-sent", c.in.quote(reply, "made, and not handed over"), "node %s makes its answer and does not hand it to the transport", p.Node)
+			named("answer-not-sent", c.in.quote(reply, "created but never sent"),
+				"node %s creates its response but never hands it to the transport", p.Node)
 		case isUnstable:
-			named("slow-disk", c.in.quote(unstable, "entries stay unstable"), "node %s's entries stay unstable: its storage does not take them", p.Node)
+			named("slow-disk", c.in.quote(unstable, "entries remain unstable"),
+				"node %s's entries remain unstable: its storage does not persist them", p.Node)
 		case grown.OK():
-			named("answer-not-sent", c.in.quote(grown, "node %s's log has grown", p.Node), "node %s stored the entry, and no answer leaves", p.Node)
+			named("answer-not-sent", c.in.quote(grown, "node %s's log has grown", p.Node), "node %s stored the entry but sends no response", p.Node)
 		case campaigns > 0:
-			named("step-error", nil, "node %s receives the leader's messages and campaigns as if it did not: they do not reach its Raft", p.Node)
+			named("step-error", nil, "node %s receives the leader's messages but still campaigns: they do not reach its Raft module", p.Node)
 			named("wrong-state", nil, "node %s is a candidate while the leader's messages arrive", p.Node)
 		case loop == 0 && f.Shows(raftdiag.State)+f.Shows(raftdiag.Ready)+f.Shows(raftdiag.Sent) > 0:
-			named("loop-stalled", nil, "node %s shows what it receives and no Ready any more: its Raft loop stands still", p.Node)
+			named("loop-stalled", nil, "node %s logs incoming messages but no further Ready: its Raft loop is stalled", p.Node)
 		case c.hasLogGap(p):
-			named("log-mismatch", nil, "node %s's log ends before the append's previous entry, and it sends no rejection", p.Node)
+			named("log-mismatch", nil, "node %s's log ends before the append's previous entry, but it sends no rejection", p.Node)
 		default:
-			named("step-error", nil, "node %s's loop goes on and its log does not grow: the append does not reach its Raft", p.Node)
-			named("loop-stalled", nil, "node %s's Raft loop does not take the append", p.Node)
+			named("step-error", nil, "node %s's Raft loop is running, but its log does not grow: the append does not reach its Raft module", p.Node)
+			named("loop-stalled", nil, "node %s's Raft loop does not process the append", p.Node)
 		}
 	}
 	return out
@@ -98,7 +105,8 @@ func responseCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 // it never led, with the request.
 func (c *stalledEntry) findDisruptor(f *timeline.Lane, role timeline.RoleStep) (raftdiag.NodeID, timeline.Proof) {
 	for _, ch := range f.Channels(timeline.In) {
-		if ch.Type != raftdiag.MsgVote || ch.From == f.Node || slices.ContainsFunc(c.in.t.Leaders(), func(l timeline.Claim) bool { return l.Leader == ch.From }) {
+		if ch.Type != raftdiag.MsgVote || ch.From == f.Node ||
+			slices.ContainsFunc(c.in.t.Leaders(), func(l timeline.Claim) bool { return l.Leader == ch.From }) {
 			continue
 		}
 		for _, i := range f.Receives(ch) {

@@ -19,15 +19,15 @@ func (in *Input) findDeath(l *timeline.Lane) []*Result {
 	if !ok || len(l.Incarnations) > 0 && l.Incarnations[len(l.Incarnations)-1].Begin > p.I {
 		return nil
 	}
-	summary := fmt.Sprintf("%s died: %s", phrase.NodeID(l.Node), p.Event().Text)
+	summary := fmt.Sprintf("%s crashed: %s", phrase.NodeID(l.Node), p.Event().Text)
 	role, _ := l.RoleAt(p.I)
 	who := []raftdiag.NodeID{l.Node}
 	if l.Node == 0 {
 		who = nil // the log does not say whose it is
 	}
-	line := in.cite(p, "it died here")
+	line := in.cite(p, "it crashed here")
 	r := in.newResult(check.Open, p, role.Term, summary, append(in.panicCauses(l.Node), cause{"node-down", who, summary, line})...)
-	r.SuspectAny(catalogue.Points, line, "give the logs of the other nodes: they show whether a majority goes on")
+	r.SuspectAny(catalogue.Points, line, "add the logs of the other nodes to show whether a majority is still working")
 	return one(r)
 }
 
@@ -40,8 +40,9 @@ func (in *Input) findRestartAfterPanic(l *timeline.Lane) []*Result {
 	if !ok {
 		return nil
 	}
-	found := []cause{{"node-restart", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s died and was started again", l.Node), in.quote(p, "it died here")}}
-	return one(in.newDegraded(p, append(found, in.panicCauses(l.Node)...), fmt.Sprintf("node %s panicked and was started again", l.Node)))
+	found := []cause{{"node-restart", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s crashed and was restarted", l.Node),
+		in.quote(p, "it crashed here")}}
+	return one(in.newDegraded(p, append(found, in.panicCauses(l.Node)...), fmt.Sprintf("node %s panicked and was restarted", l.Node)))
 }
 
 // findOverload returns what a node says of its own ticks and of its processor.
@@ -57,8 +58,11 @@ func (in *Input) findOverload(l *timeline.Lane) []*Result {
 		return nil
 	}
 	first, last := late[0], late[len(late)-1]
-	return one(in.newDegraded(first, []cause{{"overloaded", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s is late, %s: %s", l.Node, phrase.Times(len(late)), first.Event().Text),
-		check.AddQuotes(in.quote(first, "the first time"), in.quote(last, "the last time")...)}}, fmt.Sprintf("node %s cannot keep up", l.Node)))
+	return one(in.newDegraded(first,
+		[]cause{{"overloaded", []raftdiag.NodeID{l.Node},
+			fmt.Sprintf("node %s is running late (%s): %s", l.Node, phrase.Times(len(late)), first.Event().Text),
+			check.AddQuotes(in.quote(first, "first occurrence"), in.quote(last, "last occurrence")...)}},
+		fmt.Sprintf("node %s cannot keep up", l.Node)))
 }
 
 // findPause looks for a node that stood still and went on without a restart, while
@@ -68,12 +72,16 @@ func (in *Input) findPause(l *timeline.Lane) []*Result {
 	if !ok {
 		return nil
 	}
-	meanwhile := "a quorum went on"
+	meanwhile := "a quorum kept working"
 	if gap.Deposed {
-		meanwhile = fmt.Sprintf("leader %s stepped down meanwhile", gap.Witness.Lane.Node)
+		meanwhile = fmt.Sprintf("leader %s stepped down during the pause", gap.Witness.Lane.Node)
 	}
-	return one(in.newDegraded(l.Proof(gap.Last), []cause{{"process-paused", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s's log is silent for %s and goes on without a restart, while node %s goes on", l.Node, gap.Silence.Round(time.Millisecond), gap.Witness.Lane.Node),
-		check.AddQuotes(in.quote(l.Proof(gap.Last), "the last line before the silence"), in.quote(l.Proof(gap.Last+1), "the first line after the silence")...)}}, fmt.Sprintf("node %s was frozen for a while, and %s", l.Node, meanwhile)))
+	return one(in.newDegraded(l.Proof(gap.Last),
+		[]cause{{"process-paused", []raftdiag.NodeID{l.Node},
+			fmt.Sprintf("node %s's log pauses for %s and resumes without a restart, while node %s keeps logging", l.Node,
+				gap.Silence.Round(time.Millisecond), gap.Witness.Lane.Node),
+			check.AddQuotes(in.quote(l.Proof(gap.Last), "the last line before the pause"),
+				in.quote(l.Proof(gap.Last+1), "the first line after the pause")...)}}, fmt.Sprintf("node %s was paused, and %s", l.Node, meanwhile)))
 }
 
 // panicCauses reads what a panic says about the log.
@@ -91,8 +99,9 @@ func (in *Input) panicCauses(n raftdiag.NodeID) []cause {
 	switch {
 	case mentions(text, "tocommit(", "[committed(") && strings.Contains(text, "out of range"):
 		return []cause{{"log-lost", who, fmt.Sprintf("node %s's log is shorter than what it acknowledged", n), in.cite(p, p.Event().Text)}}
-	case errclass.OfPanic(text) == raftdiag.Corrupted, strings.Contains(text, "out of bound"), strings.Contains(text, "can't leave a non-joint config"):
-		return []cause{{"log-corrupt", who, fmt.Sprintf("node %s's storage gave it what it cannot use", n), in.cite(p, p.Event().Text)}}
+	case errclass.OfPanic(text) == raftdiag.Corrupted, strings.Contains(text, "out of bound"),
+		strings.Contains(text, "can't leave a non-joint config"):
+		return []cause{{"log-corrupt", who, fmt.Sprintf("node %s read invalid data from its storage", n), in.cite(p, p.Event().Text)}}
 	case errclass.OfPanic(text) == raftdiag.DiskFull:
 		return []cause{{"disk-full", who, fmt.Sprintf("node %s's disk is full", n), in.cite(p, p.Event().Text)}}
 	}

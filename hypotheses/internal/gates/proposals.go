@@ -38,12 +38,14 @@ func (in *Input) findRefusedProposals(l *timeline.Lane) (results []*Result) {
 			continue
 		}
 		role, _ := l.RoleAt(first.I + 1)
-		if name == "transfer-in-progress" && !l.Passed(in.pat, 3, first.I, list[len(list)-1].I) && slices.ContainsFunc(in.t.Leaders(), func(c timeline.Claim) bool { return c.Term > role.Term }) {
+		if name == "transfer-in-progress" && !l.Passed(in.pat, 3, first.I, list[len(list)-1].I) && slices.ContainsFunc(in.t.Leaders(),
+			func(c timeline.Claim) bool { return c.Term > role.Term }) {
 			continue // the transfer came to its end in time
 		}
-		r := in.newResult(check.Down, first, role.Term, fmt.Sprintf("node %s refuses proposals, %s: %s", l.Node, phrase.Times(len(list)), refusalWords[name]),
+		r := in.newResult(check.Down, first, role.Term,
+			fmt.Sprintf("node %s rejects proposals (%s): %s", l.Node, phrase.Times(len(list)), refusalWords[name]),
 			cause{name, []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s: %s", l.Node, refusalWords[name]),
-				check.AddQuotes(in.quote(first, "the first refused proposal"), in.quote(list[len(list)-1], "the last refused proposal")...)})
+				check.AddQuotes(in.quote(first, "the first rejected proposal"), in.quote(list[len(list)-1], "the last rejected proposal")...)})
 		r.setLeader(role.Lead)
 		in.confirm(r, catalogue.ProposalDropped).Gate = refusalGate(name)
 		results = append(results, r)
@@ -79,11 +81,11 @@ func (in *Input) findRefusedForwards(l *timeline.Lane) []timeline.Proof {
 }
 
 var refusalWords = map[string]string{
-	"not-leader":           "it is not the leader and does not pass them on",
-	"forwarding-disabled":  "it knows a leader and does not forward to it",
-	"transfer-in-progress": "the leader is handing over",
-	"uncommitted-limit":    "the uncommitted log is as large as it may be",
-	"quota-exceeded":       "the store is over its quota",
+	"not-leader":           "it is not the leader and does not forward them",
+	"forwarding-disabled":  "it has a leader but does not forward to it",
+	"transfer-in-progress": "a leadership transfer is in progress",
+	"uncommitted-limit":    "the uncommitted log has reached its size limit",
+	"quota-exceeded":       "the store has exceeded its quota",
 }
 
 func refusalGate(name string) timeline.Gate {
@@ -170,7 +172,8 @@ func (in *Input) transportCause(l *timeline.Lane, to raftdiag.NodeID, p timeline
 	if name == "" {
 		return nil
 	}
-	return []cause{{name, []raftdiag.NodeID{l.Node, to}, fmt.Sprintf("node %s's transport to node %s says: %s", l.Node, to, p.Event().Text), in.cite(p, p.Event().Text)}}
+	return []cause{{name, []raftdiag.NodeID{l.Node, to},
+		fmt.Sprintf("the transport from node %s to node %s reports: %s", l.Node, to, p.Event().Text), in.cite(p, p.Event().Text)}}
 }
 
 // nearFailure is how many events before a transport's error the message stands
@@ -209,9 +212,10 @@ func (in *Input) findLostForwards(l *timeline.Lane) (results []*Result) {
 		if len(lost) < in.pat.Rounds && !(in.pat.Complete && len(lost) > 0) {
 			continue
 		}
-		first := cause{"forward-lost", who, fmt.Sprintf("node %s forwards proposals to node %s and %s", l.Node, c.To, detail),
+		first := cause{"forward-lost", who, fmt.Sprintf("node %s forwards proposals to node %s, but %s", l.Node, c.To, detail),
 			check.AddQuotes(in.quote(lost[0], "the first lost proposal"), in.quote(lost[len(lost)-1], "the last lost proposal")...)}
-		r := in.newResult(check.Lost, lost[0], termAt(lost[0]), fmt.Sprintf("%d proposals that node %s forwards to node %s do not arrive", len(lost), l.Node, c.To), append([]cause{first}, why...)...)
+		r := in.newResult(check.Lost, lost[0], termAt(lost[0]),
+			fmt.Sprintf("%d proposals that node %s forwards to node %s do not arrive", len(lost), l.Node, c.To), append([]cause{first}, why...)...)
 		r.Leader, r.Receiver, r.LastAt, r.Assumes = new(c.To.String()), c.To, lost[len(lost)-1], assumes
 		in.confirm(r, catalogue.ProposalDropped).Gate = timeline.Forwarded
 		results = append(results, r)
@@ -274,8 +278,10 @@ func (in *Input) findUnappendedProposals() []*Result {
 	if !isKnown || missing < max(in.pat.Rounds, len(forwards)/4) {
 		return nil
 	}
-	summary := fmt.Sprintf("leader %s receives %d forwarded proposals, and its log grows by only %d entries", l.Node, len(forwards), after-before)
-	r := in.newResult(check.Lost, first, ten.Term, summary, cause{"step-error", []raftdiag.NodeID{l.Node}, summary, in.quote(first, "a forwarded proposal arrives")})
+	summary := fmt.Sprintf("leader %s receives %d forwarded proposals, but its log grows by only %d entries",
+		l.Node, len(forwards), after-before)
+	r := in.newResult(check.Lost, first, ten.Term, summary,
+		cause{"step-error", []raftdiag.NodeID{l.Node}, summary, in.quote(first, "a forwarded proposal arrives")})
 	r.setLeader(l.Node)
 	in.confirm(r, catalogue.ProposalDropped).Gate = timeline.Forwarded
 	return one(r)

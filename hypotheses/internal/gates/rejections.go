@@ -88,16 +88,19 @@ func (in *Input) judgeRejections(r refusal) *Result {
 	if r.leader != 0 {
 		leader = "leader " + r.leader.String()
 	}
-	summary := fmt.Sprintf("node %s rejects the appends of %s at entry %d, %s, and never accepts one", r.follower, leader, r.index, phrase.Times(r.times))
+	summary := fmt.Sprintf("node %s rejects appends from %s at entry %d (%s) and never accepts one",
+		r.follower, leader, r.index, phrase.Times(r.times))
 	if r.isCommitted {
-		summary = fmt.Sprintf("node %s rejects the appends of %s at entry %d, %s, although it has committed that entry", r.follower, leader, r.index, phrase.Times(r.times))
+		summary = fmt.Sprintf("node %s rejects appends from %s at entry %d (%s), although it has committed that entry",
+			r.follower, leader, r.index, phrase.Times(r.times))
 	}
-	found := []cause{{"rejected", []raftdiag.NodeID{r.follower}, summary, check.AddQuotes(in.quote(r.first, "it rejects entry %d", r.index), in.quote(r.last, "and still does")...)}}
+	found := []cause{{"rejected", []raftdiag.NodeID{r.follower}, summary,
+		check.AddQuotes(in.quote(r.first, "it rejects entry %d", r.index), in.quote(r.last, "it still rejects it")...)}}
 	if in.findCommitSince(r.first).OK() {
 		result := in.newDegraded(r.first, found, summary)
 		result.stopMember(timeline.Matched, r.leader)
 		return result
 	}
 	return in.suspect(in.newResult(check.Down, r.first, termAt(r.first), summary, found...), catalogue.NoQuorum,
-		"give the logs of the other nodes: they show whether a majority accepts", "the logs of the other nodes")
+		"add the logs of the other nodes to show whether a majority accepts", "the logs of the other nodes")
 }

@@ -47,7 +47,7 @@ func (in *Input) newResult(state check.State, at timeline.Proof, term raftdiag.T
 // newDegraded returns the result for trouble that cost no write.
 func (in *Input) newDegraded(at timeline.Proof, found []cause, says string) *Result {
 	r := in.newResult(check.Impaired, at, termAt(at), says, found...)
-	r.RuleOutAll("no write was held up: a quorum went on")
+	r.RuleOutAll("no write was delayed: a quorum kept working")
 	return r
 }
 
@@ -67,12 +67,12 @@ func (in *Input) suspect(r *Result, h *catalogue.Hypothesis, ask, missing string
 }
 
 func (r *Result) ruleOutOthers(h *catalogue.Hypothesis) {
-	r.RuleOutAll("proposals are stopped elsewhere: " + h.Title)
+	r.RuleOutAll("proposals fail at another point: " + h.Title)
 }
 
 // quoteResult returns the first line of r and the lines of its causes.
 func (in *Input) quoteResult(r *Result) []raftdiag.Quote {
-	lines := in.quote(r.At, "it begins here")
+	lines := in.quote(r.At, "the incident starts here")
 	for _, c := range r.Causes {
 		lines = check.AddQuotes(lines, c.Evidence...)
 	}

@@ -62,7 +62,8 @@ func (in *Input) isProvenStall(r *Result) bool {
 		return true // an entry that no majority has accepted cannot have committed
 	}
 	r.Assumes = "the program logs every entry that it commits"
-	return r.Point() != nil && l.Shows(raftdiag.Applied) == 0 && (in.Test == raftdiag.TestFailed || l.Count(raftdiag.ProposalTimedOut, s.From, s.To) > 0)
+	return r.Point() != nil && l.Shows(raftdiag.Applied) == 0 &&
+		(in.Test == raftdiag.TestFailed || l.Count(raftdiag.ProposalTimedOut, s.From, s.To) > 0)
 }
 
 // findOrphanStalls judges the stuck entries of leaders whose logs are missing.
@@ -144,9 +145,10 @@ func (c *stalledEntry) isHeldByMajority(i raftdiag.Index) bool {
 func (c *stalledEntry) noteOldTerm() *raftdiag.Note {
 	return &raftdiag.Note{
 		Name: "old-term-entries",
-		Summary: fmt.Sprintf("a majority holds entry %d, which is of an older term than leader %s's term %d; it waits, legally, for entry %d of the leader's own term",
+		Summary: fmt.Sprintf("a majority has entry %d, which is from before leader %s's term %d; "+
+			"Raft requires it to wait for entry %d of the leader's own term",
 			c.s.Index, c.s.Tenure.Leader, c.s.Tenure.Term, c.ownAt),
-		Evidence: c.in.quote(timeline.Proof{Lane: c.s.Tenure.Lane, I: c.s.From}, "the leader's log reaches past it"),
+		Evidence: c.in.quote(timeline.Proof{Lane: c.s.Tenure.Lane, I: c.s.From}, "the leader's log extends past it"),
 	}
 }
 
@@ -259,10 +261,11 @@ type gateRuling struct {
 // findGate finds the first gate at which the vote is lost.
 func (c *stalledEntry) findGate() gateRuling {
 	if c.s.Tenure.Lane == nil && !c.voters.Printed() {
-		return gateRuling{from: timeline.Received, to: timeline.Committed, why: fmt.Sprintf("node %s's log is not among the inputs, and the voters are not printed", c.s.Tenure.Leader)}
+		return gateRuling{from: timeline.Received, to: timeline.Committed,
+			why: fmt.Sprintf("node %s's log was not provided, and the voters are not logged", c.s.Tenure.Leader)}
 	}
 	if c.s.Tenure.Lane == nil && !c.s.Open {
-		return gateRuling{from: timeline.Received, to: timeline.Committed, why: fmt.Sprintf("node %s's log is not among the inputs", c.s.Tenure.Leader)}
+		return gateRuling{from: timeline.Received, to: timeline.Committed, why: fmt.Sprintf("node %s's log was not provided", c.s.Tenure.Leader)}
 	}
 	if gone := c.downVoters(); c.lacksQuorumWithout(gone) {
 		return gateRuling{point: catalogue.NoQuorum, gate: timeline.Matched, because: gone,
@@ -270,7 +273,8 @@ func (c *stalledEntry) findGate() gateRuling {
 	}
 	if ghosts := c.ghostVoters(); c.lacksQuorumWithout(ghosts) {
 		return gateRuling{point: catalogue.NoQuorum, gate: timeline.Matched, because: ghosts,
-			why: fmt.Sprintf("the configuration counts %s, which never %s", phrase.NodeIDs(nodesOf(ghosts)), phrase.Plural(len(ghosts), "appears", "appear"))}
+			why: fmt.Sprintf("the configuration includes %s, which never %s",
+				phrase.NodeIDs(nodesOf(ghosts)), phrase.Plural(len(ghosts), "appears", "appear"))}
 	}
 	pending := timeline.NumGates
 	for g := timeline.Sent; g <= timeline.Matched; g++ {
@@ -282,14 +286,17 @@ func (c *stalledEntry) findGate() gateRuling {
 			return gateRuling{from: pending, to: g, why: c.pendingWhy(pending)}
 		case v == quorum.VoteLost:
 			if g == timeline.Matched && !c.voters.Printed() && c.someFollowerMatches() {
-				return gateRuling{from: g, to: timeline.Committed, why: "the voters are not printed, and learners may hide among the Progress rows"}
+				return gateRuling{from: g, to: timeline.Committed, why: "the voters are not logged, and some Progress rows may belong to learners"}
 			}
 			if refused := c.refusingVoters(); len(refused) > 0 && g == timeline.Received && !c.lacksQuorumWithout(c.stoppedFor(g, refused)) {
-				return gateRuling{from: g, to: timeline.Matched, why: fmt.Sprintf("%s %s connections, and whether %s down or not reachable %s own log would show",
-					phrase.NodeIDs(nodesOf(refused)), phrase.Plural(len(refused), "refuses", "refuse"), phrase.Plural(len(refused), "it is", "they are"), phrase.Plural(len(refused), "its", "their"))}
+				return gateRuling{from: g, to: timeline.Matched,
+					why: fmt.Sprintf("%s %s connections; to find out whether %s down or unreachable, check %s own log",
+						phrase.NodeIDs(nodesOf(refused)), phrase.Plural(len(refused), "refuses", "refuse"),
+						phrase.Plural(len(refused), "it is", "they are"), phrase.Plural(len(refused), "its", "their"))}
 			}
 			if g == timeline.Matched && !c.hadTimeToStep() && !c.waitsForStorage() {
-				return gateRuling{from: g, to: timeline.Committed, why: "answers arrived that cover the entry, and whether the leader's loop had time to take them does not show"}
+				return gateRuling{from: g, to: timeline.Committed,
+					why: "responses that cover the entry arrived, but the log does not show whether the leader had time to process them"}
 			}
 			return gateRuling{point: catalogue.PointAt(g), gate: g, because: c.stoppedAt(g)}
 		}
@@ -299,17 +306,24 @@ func (c *stalledEntry) findGate() gateRuling {
 	}
 	// A majority matches.
 	switch {
-	case c.voters.From == "seen" && !c.s.Tenure.Lane.BeginsWithBoot(), c.voters.From != "config" && !c.everyoneMatches() && !c.areFoundingVoters():
-		return gateRuling{from: timeline.Matched, to: timeline.Committed, why: "the voters are not printed, and learners may hide among the Progress rows"}
+	case c.voters.From == "seen" && !c.s.Tenure.Lane.BeginsWithBoot(),
+		c.voters.From != "config" && !c.everyoneMatches() && !c.areFoundingVoters():
+		return gateRuling{from: timeline.Matched, to: timeline.Committed,
+			why: "the voters are not logged, and some Progress rows may belong to learners"}
 	case c.hasUnprintedConfig():
-		return gateRuling{from: timeline.Matched, to: timeline.Committed, why: "an entry that changes the configuration is committed, and no log prints to what"}
+		return gateRuling{from: timeline.Matched, to: timeline.Committed,
+			why: "a configuration change is committed, but no log shows the new configuration"}
 	case c.ownAt == 0 || c.ownAt > c.s.Last:
-		return gateRuling{from: timeline.Committed, to: timeline.Committed, why: fmt.Sprintf("whether entry %d is of the leader's own term %d does not show, and entries of an older term wait legally", c.s.Index, c.s.Tenure.Term)}
+		return gateRuling{from: timeline.Committed, to: timeline.Committed,
+			why: fmt.Sprintf("the logs do not show whether entry %d is from the leader's own term %d, "+
+				"and entries from an earlier term are expected to wait", c.s.Index, c.s.Tenure.Term)}
 	case !c.s.Open && c.isCommitLate():
 	case !c.hadTimeToCommit():
-		return gateRuling{from: timeline.Committed, to: timeline.Committed, why: "the leader's log shows no commit of its own late enough after a majority matched"}
+		return gateRuling{from: timeline.Committed, to: timeline.Committed,
+			why: "the leader's log does not show its commit index long enough after a majority acknowledged the entry"}
 	case !c.s.Open:
-		return gateRuling{from: timeline.Received, to: timeline.Committed, why: "the entry committed in the end, and where it was late does not show"}
+		return gateRuling{from: timeline.Received, to: timeline.Committed,
+			why: "the entry eventually committed, and the logs do not show where it was delayed"}
 	}
 	return gateRuling{point: catalogue.NoCommitAdvance, gate: timeline.Committed}
 }
@@ -410,7 +424,8 @@ func (c *stalledEntry) firstAccept(p *timeline.Place) (int, bool) {
 	l := c.s.Tenure.Lane
 	for _, i := range l.Receives(timeline.Channel{From: p.Node, To: c.s.Tenure.Leader, Type: raftdiag.MsgAppResp}) {
 		e := l.Event(int(i))
-		if int(i) > c.s.From && int(i) < c.s.To && !e.Reject && e.Has(raftdiag.HasIndex) && e.Index >= c.s.Index && (!e.Has(raftdiag.HasTerm) || e.Message.Term == c.s.Tenure.Term) {
+		if int(i) > c.s.From && int(i) < c.s.To && !e.Reject && e.Has(raftdiag.HasIndex) && e.Index >= c.s.Index &&
+			(!e.Has(raftdiag.HasTerm) || e.Message.Term == c.s.Tenure.Term) {
 			return int(i), true
 		}
 	}
@@ -479,7 +494,8 @@ func (c *stalledEntry) someFollowerMatches() bool {
 // which no other node appears and no learner can hide.
 func (c *stalledEntry) areFoundingVoters() bool {
 	l := c.s.Tenure.Lane
-	return c.voters.From == "campaign" && l != nil && l.BeginsWithBoot() && l.Shows(raftdiag.ProgressRow) == 0 && slices.Equal(c.voters.All(), c.in.t.Nodes)
+	return c.voters.From == "campaign" && l != nil && l.BeginsWithBoot() && l.Shows(raftdiag.ProgressRow) == 0 &&
+		slices.Equal(c.voters.All(), c.in.t.Nodes)
 }
 
 func (c *stalledEntry) everyoneMatches() bool {
@@ -492,7 +508,7 @@ func (c *stalledEntry) pendingWhy(g timeline.Gate) string {
 			return m.Why
 		}
 	}
-	return "the logs do not tell"
+	return "the logs do not show it"
 }
 
 func nodesOf(places []*timeline.Place) []raftdiag.NodeID {

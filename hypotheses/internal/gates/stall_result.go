@@ -53,11 +53,11 @@ func (c *stalledEntry) explain(r *Result, ruling gateRuling) {
 	case !c.s.Open:
 		still = "committed late"
 	case c.later.OK():
-		still = fmt.Sprintf("commits under a later leader only, node %s", c.later.Lane.Node)
+		still = fmt.Sprintf("commits only under a later leader, node %s", c.later.Lane.Node)
 	}
 	clock := ""
 	if c.s.ByClock {
-		clock = " (by the clock alone: the log shows no rounds)"
+		clock = " (based on timestamps alone: the log shows no heartbeat rounds)"
 	}
 	if ruling.point != nil {
 		found := gateCauses(ruling.point, c, ruling.because)
@@ -70,7 +70,7 @@ func (c *stalledEntry) explain(r *Result, ruling gateRuling) {
 		}
 		r.Says = fmt.Sprintf("%s %s: %s%s", what, still, cmp.Or(ruling.why, c.describeGate(ruling.gate, ruling.because)), clock)
 	} else {
-		r.Says = fmt.Sprintf("%s %s; where it stopped cannot be told: %s%s", what, still, ruling.why, clock)
+		r.Says = fmt.Sprintf("%s %s; the failure point is unknown: %s%s", what, still, ruling.why, clock)
 		r.Suspects = c.suspects(ruling)
 		r.SetCauses(mergeCauses(c.addNodeCauses(c.possibleCauses(ruling))))
 		r.Ask(c.ask(ruling))
@@ -79,11 +79,11 @@ func (c *stalledEntry) explain(r *Result, ruling gateRuling) {
 		switch h {
 		case ruling.point:
 		case catalogue.ProposalDropped:
-			r.RuleOut(h, "the entry has an index, so the proposal was taken")
+			r.RuleOut(h, "the entry has an index, so the proposal was accepted")
 		case catalogue.NoLeader:
 			r.RuleOut(h, fmt.Sprintf("node %s leads in term %d", ten.Leader, ten.Term))
 		case catalogue.ApplyStalled:
-			r.RuleOut(h, "the entry is not committed, so nothing waits to be applied")
+			r.RuleOut(h, "the entry is not committed, so there is nothing to apply")
 		default:
 			c.judgeOtherPoint(r, h, ruling)
 		}
@@ -108,7 +108,7 @@ func (c *stalledEntry) quoteProof(r *Result, ruling gateRuling) (proof []raftdia
 		proof = check.AddQuotes(proof, c.quoteCommit()...)
 	}
 	if len(proof) == 0 { // what stops the entry is a line that is missing
-		return c.in.quote(r.At, "it begins here")
+		return c.in.quote(r.At, "the incident starts here")
 	}
 	return proof[:min(len(proof), maxProof)]
 }
@@ -120,21 +120,22 @@ func (c *stalledEntry) judgeOtherPoint(r *Result, h *catalogue.Hypothesis, rulin
 	case isKnown && first < ruling.gate, !isKnown && final < ruling.from:
 		r.RuleOut(h, c.passedWhy(first), c.passedEvidence(first)...)
 	case isKnown:
-		r.RuleOut(h, fmt.Sprintf("not reached: the entry stopped at gate %s", ruling.gate))
+		r.RuleOut(h, fmt.Sprintf("not reached: the entry stopped at stage %s", ruling.gate))
 	case first > ruling.to:
-		r.RuleOut(h, fmt.Sprintf("the quorum is lost before gate %s", first))
+		r.RuleOut(h, fmt.Sprintf("the quorum is lost before stage %s", first))
 	default:
 		f := r.Finding(h)
 		f.Says, f.Ask = ruling.why, h.Ask
 		for _, p := range c.places {
 			for _, g := range h.Gates {
-				if g <= timeline.Matched && c.answer(&p, g) == timeline.CannotSay && p.Marks[g].Missing != "" && !slices.Contains(f.Missing, p.Marks[g].Missing) {
+				if g <= timeline.Matched && c.answer(&p, g) == timeline.CannotSay && p.Marks[g].Missing != "" &&
+					!slices.Contains(f.Missing, p.Marks[g].Missing) {
 					f.Missing = append(f.Missing, p.Marks[g].Missing)
 				}
 			}
 		}
 		if len(f.Missing) > 0 {
-			f.Ask = "give " + f.Missing[0]
+			f.Ask = "add " + f.Missing[0]
 		}
 	}
 }
@@ -196,7 +197,7 @@ func (c *stalledEntry) describePlace(p *timeline.Place) raftdiag.Place {
 	}
 	out.Evidence = check.AddQuotes(out.Evidence, c.in.cite(m.Proof, m.Why)...)
 	if p.Row.OK() {
-		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(p.Row, "what the leader knows of node %s", p.Node)...)
+		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(p.Row, "the leader's Progress for node %s", p.Node)...)
 	}
 	return out
 }
@@ -214,16 +215,16 @@ func (c *stalledEntry) describeGate(g timeline.Gate, because []*timeline.Place) 
 	case timeline.Received:
 		return fmt.Sprintf("the append does not reach %s", who)
 	case timeline.Answered:
-		return fmt.Sprintf("%s received the append and %s not answer", who, phrase.Plural(len(at), "does", "do"))
+		return fmt.Sprintf("%s received the append but %s not respond", who, phrase.Plural(len(at), "does", "do"))
 	case timeline.Heard:
-		return fmt.Sprintf("the answers of %s do not reach the leader", who)
+		return fmt.Sprintf("the responses from %s do not reach the leader", who)
 	case timeline.Matched:
 		if len(at) == 0 {
-			return "no majority matches it"
+			return "no majority has acknowledged it"
 		}
-		return fmt.Sprintf("the answers of %s arrive and do not match it", who)
+		return fmt.Sprintf("the responses from %s arrive but do not acknowledge it", who)
 	}
-	return "a majority matches it and the leader's commit does not move"
+	return "a majority has acknowledged it, but the leader's commit index does not advance"
 }
 
 // quoteCommit quotes the last row that shows the commit index.
@@ -233,7 +234,7 @@ func (c *stalledEntry) quoteCommit() []raftdiag.Quote {
 		return nil
 	}
 	if p, ok := l.CommitRow(c.s.From, c.s.To); ok {
-		return c.in.quote(p, "commit is still %d", c.s.Commit)
+		return c.in.quote(p, "the commit index is still %d", c.s.Commit)
 	}
 	return nil
 }
@@ -246,17 +247,17 @@ func (c *stalledEntry) passedWhy(g timeline.Gate) string {
 		}
 	}
 	if len(who) == 0 {
-		return "a later gate was passed"
+		return "the entry reached a later stage"
 	}
 	text := map[timeline.Gate]string{
 		timeline.Sent:     "the append was sent to %s",
 		timeline.Received: "%s received the append",
-		timeline.Answered: "%s answered the append",
-		timeline.Heard:    "the leader received the answers of %s",
-		timeline.Matched:  "%s matched the entry",
+		timeline.Answered: "%s responded to the append",
+		timeline.Heard:    "the leader received the responses from %s",
+		timeline.Matched:  "%s acknowledged the entry",
 	}[g]
 	if text == "" {
-		text = "%s passed gate " + g.String()
+		text = "%s passed stage " + g.String()
 	}
 	return fmt.Sprintf(text, phrase.NodeIDs(who))
 }
@@ -337,7 +338,7 @@ func (c *stalledEntry) ask(r gateRuling) string {
 	if len(missing) == 0 {
 		return "log the voters (ConfState) and the leader's Progress rows; see raftdiag explain logging"
 	}
-	s := "give " + missing[0]
+	s := "add " + missing[0]
 	for i, m := range missing[1:] {
 		if i == 2 {
 			break

@@ -33,8 +33,11 @@ func (in *Input) findStorageTrouble(l *timeline.Lane) []*Result {
 		return in.findSlowWrites(l)
 	}
 	first, last := slow[0], slow[len(slow)-1]
-	return one(in.newDegraded(first, []cause{{"slow-disk", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s's storage is slow, %s: %s took %s", l.Node, phrase.Times(len(slow)), first.Event().Text, first.Event().Duration),
-		check.AddQuotes(in.quote(first, "the first time"), in.quote(last, "the last time")...)}}, fmt.Sprintf("node %s's storage is slow", l.Node)))
+	return one(in.newDegraded(first,
+		[]cause{{"slow-disk", []raftdiag.NodeID{l.Node},
+			fmt.Sprintf("node %s's storage is slow (%s): %s took %s", l.Node, phrase.Times(len(slow)), first.Event().Text, first.Event().Duration),
+			check.AddQuotes(in.quote(first, "first occurrence"), in.quote(last, "last occurrence")...)}},
+		fmt.Sprintf("node %s's storage is slow", l.Node)))
 }
 
 // findSlowWrites looks for a node whose loop lets work wait for a heartbeat's time behind
@@ -46,9 +49,13 @@ func (in *Input) findSlowWrites(l *timeline.Lane) []*Result {
 		return nil
 	}
 	first, last := t.Slow[0], t.Slow[len(t.Slow)-1]
-	return one(in.newDegraded(first, []cause{{"slow-disk", []raftdiag.NodeID{l.Node}, fmt.Sprintf("what arrives at node %s waits for %s behind its writes, %s, and heartbeats go every %s: its disk is slow for this cluster",
-		l.Node, t.Wait.Round(time.Millisecond), phrase.Times(len(t.Slow)), t.Beat.Round(time.Millisecond)),
-		check.AddQuotes(in.quote(first, "the first slow write"), in.quote(last, "the last slow write")...)}}, fmt.Sprintf("node %s's writes are slow", l.Node)))
+	return one(in.newDegraded(first,
+		[]cause{{"slow-disk", []raftdiag.NodeID{l.Node},
+			fmt.Sprintf(
+				"incoming messages on node %s wait %s for disk writes (%s), with a heartbeat interval of %s: its disk is too slow for this cluster",
+				l.Node, t.Wait.Round(time.Millisecond), phrase.Times(len(t.Slow)), t.Beat.Round(time.Millisecond)),
+			check.AddQuotes(in.quote(first, "the first slow write"), in.quote(last, "the last slow write")...)}},
+		fmt.Sprintf("node %s's writes are slow", l.Node)))
 }
 
 // judgeStorageError judges an error of a node's storage. It cost no write only if commits follow
@@ -61,11 +68,11 @@ func (in *Input) judgeStorageError(p timeline.Proof) []*Result {
 	before, _ := l.CommitAt(p.I)
 	after, _ := l.CommitAt(hi)
 	if voters := in.allVoters(); after > before || in.canOthersCommit(l.Node, map[raftdiag.NodeID]timeline.Proof{l.Node: p}, &voters) {
-		return one(in.newDegraded(p, found, fmt.Sprintf("node %s's storage failed, and a quorum went on", l.Node)))
+		return one(in.newDegraded(p, found, fmt.Sprintf("node %s's storage failed, and a quorum kept working", l.Node)))
 	}
 	role, _ := l.RoleAt(p.I)
 	r := in.newResult(check.Open, p, role.Term, summary, found...)
-	r.SuspectAny(catalogue.Points, in.cite(p, text), "give the logs of all nodes up to a later time: they show whether a majority goes on")
+	r.SuspectAny(catalogue.Points, in.cite(p, text), "add later logs from all nodes to show whether a majority is still working")
 	return one(r)
 }
 

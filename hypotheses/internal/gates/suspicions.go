@@ -63,9 +63,10 @@ func (in *Input) findOscillatingNext(rows []timeline.Proof, _ raftdiag.Term) []*
 	if list := falls[newest]; len(list) > in.pat.Rounds {
 		first, peer := list[0], list[0].Event().Peer
 		return one(in.newSuspicion(catalogue.NoQuorum, first, cause{"rejected", []raftdiag.NodeID{peer},
-			fmt.Sprintf("next of node %s oscillates: it rises and falls back to %d, %s, and its match does not move", peer, newest, phrase.Times(len(list))),
+			fmt.Sprintf("the next index of node %s oscillates: it rises and falls back to %d (%s), and its match index does not advance",
+				peer, newest, phrase.Times(len(list))),
 			check.AddQuotes(in.quote(first, "next falls to %d", newest), in.quote(list[len(list)-1], "next falls to %d again", newest)...)},
-			"log each append and each response with term, index and success: they show what sets next back"))
+			"log the term, index and result of each append and response to show what resets the next index"))
 	}
 	return nil
 }
@@ -82,10 +83,12 @@ func (in *Input) findRejectBelowMatch(rows []timeline.Proof, term raftdiag.Term)
 	if !e.Reject || e.Term != term || !e.Has(raftdiag.HasIndex|raftdiag.HasHint) {
 		return nil
 	}
-	if i := slices.IndexFunc(rows, func(p timeline.Proof) bool { return p.I < answer.I && p.Event().Match >= max(e.Index, e.Hint+1) }); i >= 0 {
+	if i := slices.IndexFunc(rows, func(p timeline.Proof) bool {
+		return p.I < answer.I && p.Event().Match >= max(e.Index, e.Hint+1)
+	}); i >= 0 {
 		match := rows[i].Event().Match
 		return one(in.newSuspicion(catalogue.NoQuorum, answer, cause{"log-lost", []raftdiag.NodeID{peer},
-			fmt.Sprintf("node %s answers that its log ends at %d, below its match %d; or that answer is an old one", peer, e.Hint, match),
+			fmt.Sprintf("node %s reports that its log ends at %d, below its match index %d, unless that response is stale", peer, e.Hint, match),
 			check.AddQuotes(in.quote(rows[i], "match is %d", match), in.quote(answer, "entry %d is rejected", e.Index)...)},
 			fmt.Sprintf("log the accepted appends of node %s, and its last index after each", peer)))
 	}
@@ -125,5 +128,5 @@ func (in *Input) findAppliedAgain(l *timeline.Lane) []*Result {
 	}
 	return one(in.newSuspicion(catalogue.ApplyStalled, list[at], cause{"applied-out-of-order", []raftdiag.NodeID{l.Node}, summary,
 		check.AddQuotes(in.quote(list[at-1], "entry %d is applied", before), in.quote(list[at], "then entry %d is applied", now)...)},
-		"log each start of the node, and each entry once, under the lock with which it is applied"))
+		"log each start of the node, and log each entry once, while holding the lock under which it is applied"))
 }

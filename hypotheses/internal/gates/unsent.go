@@ -14,15 +14,17 @@ import (
 func (in *Input) findFrozenLoops() (results []*Result) {
 	for _, f := range in.t.Freezes(in.pat) {
 		leader := f.Tenure.Leader
-		name, what := "leader-stalled", "shows nothing"
-		detail := fmt.Sprintf("node %s's loop stands still: its log goes on with %d proposals and %d receipts, and no Ready, no state and no message", leader, f.Waiting, f.Received)
+		name, what := "leader-stalled", "logs nothing"
+		detail := fmt.Sprintf("node %s's Raft loop is stalled: its log continues with %d proposals and %d incoming messages, "+
+			"but no Ready, state or outgoing message", leader, f.Waiting, f.Received)
 		if f.States > 1 {
 			name, what = "ready-not-drained", "processes no Ready"
-			detail = fmt.Sprintf("node %s shows %d times that something is ready, and no Ready is taken and no message leaves", leader, f.States)
+			detail = fmt.Sprintf("node %s logs %d times that a Ready is available, but none is consumed and no message is sent", leader, f.States)
 		}
-		evidence := check.AddQuotes(in.quote(f.Last, "the last that the loop did"), in.quote(f.First, "the first proposal behind it")...)
-		evidence = check.AddQuotes(evidence, in.quote(f.Next, "it goes on")...)
-		says := fmt.Sprintf("leader %s of term %d gets %s and its Raft loop %s after that", leader, f.Tenure.Term, countProposals(f.Waiting), what)
+		evidence := check.AddQuotes(in.quote(f.Last, "the loop's last activity"), in.quote(f.First, "the first proposal after that")...)
+		evidence = check.AddQuotes(evidence, in.quote(f.Next, "the loop resumes")...)
+		says := fmt.Sprintf("leader %s of term %d receives %s, and its Raft loop %s after that",
+			leader, f.Tenure.Term, countProposals(f.Waiting), what)
 		r := in.newResult(check.Down, f.First, f.Tenure.Term, says, cause{name, []raftdiag.NodeID{leader}, detail, evidence})
 		r.Leader, r.Freeze, r.IsStuck = new(leader.String()), &f, !f.Next.OK()
 		if f.Next.OK() {
@@ -49,23 +51,29 @@ func (in *Input) findUnsent() (results []*Result) {
 func (in *Input) judgeUnsent(u *timeline.Unsent) *Result {
 	ten, lane := u.Tenure, u.Tenure.Lane
 	point := catalogue.NoBroadcast
-	summary := fmt.Sprintf("leader %s takes %s and sends no append, and commit stands at %d", ten.Leader, countProposals(u.Proposals), u.Commit)
+	summary := fmt.Sprintf("leader %s accepts %s but sends no append, and commit is stuck at %d", ten.Leader,
+		countProposals(u.Proposals), u.Commit)
 	switch {
 	case u.Appended == timeline.No && !u.Next.OK():
 		point = catalogue.ProposalDropped
-		summary = fmt.Sprintf("leader %s takes %s, and its log does not grow beyond entry %d", ten.Leader, countProposals(u.Proposals), u.Commit)
+		summary = fmt.Sprintf("leader %s accepts %s, but its log does not grow beyond entry %d", ten.Leader,
+			countProposals(u.Proposals), u.Commit)
 	case u.Appended == timeline.No:
 		point = catalogue.ProposalDropped
-		summary = fmt.Sprintf("leader %s took %s while commit stood at %d, and most of them never became entries", ten.Leader, countProposals(u.Proposals), u.Commit)
+		summary = fmt.Sprintf("leader %s accepted %s while commit was stuck at %d, and most of them never became entries", ten.Leader,
+			countProposals(u.Proposals), u.Commit)
 	case u.Next.OK():
-		summary = fmt.Sprintf("leader %s took %s and sent no append meanwhile, and commit stood at %d", ten.Leader, countProposals(u.Proposals), u.Commit)
+		summary = fmt.Sprintf("leader %s accepted %s without sending an append, and commit was stuck at %d", ten.Leader,
+			countProposals(u.Proposals), u.Commit)
 	}
 	r := in.newResult(check.Down, u.First, ten.Term, summary)
 	r.Leader, r.IsStuck, r.Assumes = new(ten.Leader.String()), !u.Next.OK(), u.Assumes
 	if point == catalogue.ProposalDropped {
-		r.Remedy = fmt.Sprintf("On node %s, check that each proposal is passed to Propose or Step, and log the error that they return.", ten.Leader)
+		r.Remedy = fmt.Sprintf("On node %s, check that each proposal is passed to Propose or Step, and log the error that they return.",
+			ten.Leader)
 	} else {
-		r.Remedy = fmt.Sprintf("On node %s, check that every MsgApp in Ready.Messages reaches the transport. If Ready holds none, log the leader's Progress rows: they show why Raft holds them back.", ten.Leader)
+		r.Remedy = fmt.Sprintf("On node %s, check that every MsgApp in Ready.Messages reaches the transport. "+
+			"If Ready contains none, log the leader's Progress rows to see why Raft withholds them.", ten.Leader)
 	}
 	if _, hi := lane.Bounds(); u.Next.OK() {
 		r.To = momentAt(u.Next)
@@ -73,8 +81,8 @@ func (in *Input) judgeUnsent(u *timeline.Unsent) *Result {
 		r.To = momentAt(lane.Proof(ten.End))
 	}
 	evidence := in.quote(u.First, "the first proposal without an append")
-	evidence = check.AddQuotes(evidence, in.quote(u.Heartbeat, "heartbeats leave, and commit is still %d", u.Commit)...)
-	evidence = check.AddQuotes(evidence, in.quote(u.Next, "appends leave again")...)
+	evidence = check.AddQuotes(evidence, in.quote(u.Heartbeat, "heartbeats are sent, but the commit index is still %d", u.Commit)...)
+	evidence = check.AddQuotes(evidence, in.quote(u.Next, "appends are sent again")...)
 	evidence = check.AddQuotes(evidence, in.quote(u.Last, "the last proposal without an append")...)
 	r.ruleOutOthers(point)
 	r.Confirm(point, evidence)
@@ -84,7 +92,7 @@ func (in *Input) judgeUnsent(u *timeline.Unsent) *Result {
 	case timeline.No:
 		r.State = check.Lost
 	default:
-		*r.Finding(catalogue.ProposalDropped) = check.Finding{Says: "no line shows whether the leader made entries of these proposals",
+		*r.Finding(catalogue.ProposalDropped) = check.Finding{Says: "no line shows whether the leader appended these proposals",
 			Missing: []string{"the leader's last index"}, Ask: "log the leader's last index, or the result of each proposal"}
 		r.AddSuspect(catalogue.ProposalDropped, 0.5)
 	}
@@ -95,7 +103,7 @@ func (in *Input) judgeUnsent(u *timeline.Unsent) *Result {
 func countProposals(n int) string {
 	switch n {
 	case 0:
-		return "proposals of other nodes"
+		return "proposals from other nodes"
 	case 1:
 		return "a proposal"
 	}

@@ -99,12 +99,17 @@ func (in *Input) findDoubleVotes() (results []*Result) {
 					if to != c.To {
 						if again, ok := in.findRestartBetween(c.From, was, p); ok {
 							results = in.AddViolation(results, in.newViolation("double-vote", true, []raftdiag.NodeID{c.From}, p, e.Term,
-								check.AddQuotes(in.quote(was, "a vote for node %s in term %d", to, e.Term), check.AddQuotes(in.quote(again, "it restarts"), in.quote(p, "a vote for node %s in term %d", c.To, e.Term)...)...),
-								"node %s forgot its vote over a restart: in term %d it voted for node %s before and for node %s after it", c.From, e.Term, to, c.To))
+								check.AddQuotes(in.quote(was, "a vote for node %s in term %d", to, e.Term),
+									check.AddQuotes(in.quote(again, "it restarts"), in.quote(p, "a vote for node %s in term %d", c.To, e.Term)...)...),
+								"node %s lost its vote in a restart: in term %d it voted for node %s before the restart and for node %s after it",
+								c.From, e.Term, to, c.To))
 							continue
 						}
-						results = in.AddViolation(results, in.newViolation("double-vote", true, []raftdiag.NodeID{c.From}, p, e.Term, check.AddQuotes(in.quote(was, "a vote for node %s in term %d", to, e.Term), in.quote(p, "a vote for node %s in term %d", c.To, e.Term)...),
-							"node %s voted for node %s and for node %s in term %d", c.From, to, c.To, e.Term))
+						results = in.AddViolation(results,
+							in.newViolation("double-vote", true, []raftdiag.NodeID{c.From}, p, e.Term,
+								check.AddQuotes(in.quote(was, "a vote for node %s in term %d", to, e.Term),
+									in.quote(p, "a vote for node %s in term %d", c.To, e.Term)...),
+								"node %s voted for node %s and for node %s in term %d", c.From, to, c.To, e.Term))
 					}
 				}
 			}
@@ -144,14 +149,18 @@ func (in *Input) findRegressions(l *timeline.Lane) (results []*Result) {
 		role, _ := l.RoleAt(f.At + 1)
 		before, _ := l.RoleAt(f.Before + 1)
 		switch {
-		case f.What == "last" && role.Role == raftdiag.Leader && before.Role == raftdiag.Leader && role.Term == before.Term && role.Term > 0 && !l.RestartBetween(f.Before, f.At):
-			results = in.AddViolation(results, in.newViolation("log-regressed", false, who, l.Proof(f.At), role.Term, ev, "the last index of leader %s fell from %d to %d within its term %d", l.Node, f.From, f.To, role.Term))
+		case f.What == "last" && role.Role == raftdiag.Leader && before.Role == raftdiag.Leader &&
+			role.Term == before.Term && role.Term > 0 && !l.RestartBetween(f.Before, f.At):
+			results = in.AddViolation(results, in.newViolation("log-regressed", false, who, l.Proof(f.At), role.Term, ev,
+				"the last index of leader %s decreased from %d to %d within term %d", l.Node, f.From, f.To, role.Term))
 		case f.Restart || l.RestartBetween(f.Before, f.At):
 		case f.What == "term" && commitGrows(l, f.Before, f.At): // two groups, and the lines do not name them
 		case f.What == "term":
-			results = in.AddViolation(results, in.newViolation("term-regressed", true, who, l.Proof(f.At), role.Term, ev, "the term of node %s fell from %d to %d", l.Node, f.From, f.To))
+			results = in.AddViolation(results, in.newViolation("term-regressed", true, who, l.Proof(f.At), role.Term, ev,
+				"the term of node %s decreased from %d to %d", l.Node, f.From, f.To))
 		case f.What == "commit":
-			results = in.AddViolation(results, in.newViolation("commit-regressed", true, who, l.Proof(f.At), role.Term, ev, "the commit of node %s fell from %d to %d", l.Node, f.From, f.To))
+			results = in.AddViolation(results, in.newViolation("commit-regressed", true, who, l.Proof(f.At), role.Term, ev,
+				"the commit index of node %s decreased from %d to %d", l.Node, f.From, f.To))
 		}
 	}
 	return results
@@ -183,7 +192,7 @@ func (in *Input) findNextBelowMatch(l *timeline.Lane) (results []*Result) {
 		if at.OK() {
 			e := at.Event()
 			results = in.AddViolation(results, in.newViolation("progress-broken", false, []raftdiag.NodeID{l.Node}, at, ten.Term, ev,
-				"leader %s's progress of %s has next not above match (next %d, match %d)", l.Node, phrase.NodeIDs(of), e.Next, e.Match))
+				"leader %s's Progress for %s has next at or below match (next %d, match %d)", l.Node, phrase.NodeIDs(of), e.Next, e.Match))
 		}
 	}
 	return results
@@ -197,9 +206,13 @@ func (in *Input) findBrokenLogRows(l *timeline.Lane) (results []*Result) {
 		e := p.Event()
 		switch {
 		case e.Applied > e.Commit:
-			results = in.AddViolation(results, in.newViolation("applied-ahead", false, who, p, 0, in.quote(p, "applied %d, commit %d", e.Applied, e.Commit), "node %s shows applied %d above commit %d", l.Node, e.Applied, e.Commit))
+			results = in.AddViolation(results,
+				in.newViolation("applied-ahead", false, who, p, 0, in.quote(p, "applied %d, commit %d", e.Applied, e.Commit),
+					"node %s reports applied index %d, above its commit index %d", l.Node, e.Applied, e.Commit))
 		default:
-			results = in.AddViolation(results, in.newViolation("log-lost", false, who, p, 0, in.quote(p, "commit %d, last index %d", e.Commit, e.Last), "node %s shows commit %d above its last index %d", l.Node, e.Commit, e.Last))
+			results = in.AddViolation(results,
+				in.newViolation("log-lost", false, who, p, 0, in.quote(p, "commit %d, last index %d", e.Commit, e.Last),
+					"node %s reports commit index %d, above its last index %d", l.Node, e.Commit, e.Last))
 		}
 	}
 	for _, ten := range l.Tenures() {
@@ -213,8 +226,10 @@ func (in *Input) findBrokenLogRows(l *timeline.Lane) (results []*Result) {
 			if m.Kind == raftdiag.Received {
 				peer = m.From
 			}
-			results = in.AddViolation(results, in.newViolation("log-regressed", false, who, row, ten.Term, check.AddQuotes(in.quote(match, "node %s has entries up to %d", peer, value), in.quote(row, "the leader's log ends at %d", e.Last)...),
-				"node %s acknowledged entry %d and the log of leader %s ends at %d in term %d", peer, value, l.Node, e.Last, ten.Term))
+			results = in.AddViolation(results,
+				in.newViolation("log-regressed", false, who, row, ten.Term,
+					check.AddQuotes(in.quote(match, "node %s has entries up to %d", peer, value), in.quote(row, "the leader's log ends at %d", e.Last)...),
+					"node %s acknowledged entry %d, but the log of leader %s ends at %d in term %d", peer, value, l.Node, e.Last, ten.Term))
 		}
 	}
 	return results
@@ -225,8 +240,9 @@ func (in *Input) findOwnMatchBehind(l *timeline.Lane) (results []*Result) {
 	for _, ten := range l.Tenures() {
 		from, to, match, stored, ok := l.OwnMatchBehind(ten, in.pat)
 		if ok {
-			results = in.AddViolation(results, in.newViolation("leader-unmatched", false, []raftdiag.NodeID{l.Node}, from, ten.Term, check.AddQuotes(in.quote(from, "its own match is %d", match), in.quote(to, "its storage reaches %d", stored)...),
-				"leader %s has persisted entry %d and its own match stays at %d", l.Node, stored, match))
+			results = in.AddViolation(results, in.newViolation("leader-unmatched", false, []raftdiag.NodeID{l.Node}, from, ten.Term,
+				check.AddQuotes(in.quote(from, "its own match index is %d", match), in.quote(to, "it has persisted up to %d", stored)...),
+				"leader %s has persisted entry %d, but its own match index stays at %d", l.Node, stored, match))
 		}
 	}
 	return results
@@ -243,15 +259,18 @@ func (in *Input) findStrayMessages(l *timeline.Lane) (results []*Result) {
 		switch {
 		case c.From == l.Node && c.To != l.Node && !l.EverLed():
 			// A node that never had a leader, and hears its own id: others use it.
-			results = in.AddViolation(results, in.newViolation("duplicate-id", false, []raftdiag.NodeID{l.Node}, p, 0, in.quote(p, "from its own id"), "node %s receives %s from its own id", l.Node, c.Type))
+			results = in.AddViolation(results, in.newViolation("duplicate-id", false, []raftdiag.NodeID{l.Node}, p, 0,
+				in.quote(p, "from its own ID"), "node %s receives %s from its own ID", l.Node, c.Type))
 		case c.To != l.Node && c.To != 0:
-			results = in.AddViolation(results, in.newViolation("wrong-peer-address", false, []raftdiag.NodeID{l.Node}, p, 0, in.quote(p, "from node %s to node %s, received by node %s", c.From, c.To, l.Node),
+			results = in.AddViolation(results, in.newViolation("wrong-peer-address", false, []raftdiag.NodeID{l.Node}, p, 0,
+				in.quote(p, "from node %s to node %s, received by node %s", c.From, c.To, l.Node),
 				"node %s receives messages that node %s sends to node %s", l.Node, c.From, c.To))
 		case c.From == l.Node && c.To == l.Node:
 			if c.Type.IsResponse() || slices.Contains(l.Channels(timeline.Out), c) {
 				continue // answers to oneself belong to async storage writes, and some programs broadcast to themselves
 			}
-			results = in.AddViolation(results, in.newViolation("duplicate-id", false, []raftdiag.NodeID{l.Node}, p, 0, in.quote(p, "from its own id"), "node %s receives %s from its own id", l.Node, c.Type))
+			results = in.AddViolation(results, in.newViolation("duplicate-id", false, []raftdiag.NodeID{l.Node}, p, 0,
+				in.quote(p, "from its own ID"), "node %s receives %s from its own ID", l.Node, c.Type))
 		}
 	}
 	return results
@@ -264,16 +283,19 @@ func (in *Input) findLosses(l *timeline.Lane) (results []*Result) {
 	if p, ok := l.Panic(); ok {
 		e := p.Event()
 		if e.Has(raftdiag.HasCommit|raftdiag.HasLast) && e.Commit > e.Last {
-			results = in.AddViolation(results, in.newViolation("log-lost", false, who, p, 0, in.cite(p, e.Text), "node %s's log ends at %d and the cluster committed up to %d: %d entries are missing", l.Node, e.Last, e.Commit, e.Commit-e.Last))
+			results = in.AddViolation(results, in.newViolation("log-lost", false, who, p, 0, in.cite(p, e.Text),
+				"node %s's log ends at %d, but the cluster committed up to %d: %d entries are missing", l.Node, e.Last, e.Commit, e.Commit-e.Last))
 		}
 	}
 	if ack, row, index, last, ok := in.t.LostAfterRestart(l); ok {
-		results = in.AddViolation(results, in.newViolation("log-lost", false, who, row, 0, check.AddQuotes(in.quote(ack, "it acknowledged entry %d", index), in.quote(row, "after a restart its log ends at %d", last)...),
-			"node %s acknowledged entry %d, and after a restart its log ends at %d", l.Node, index, last))
+		results = in.AddViolation(results, in.newViolation("log-lost", false, who, row, 0,
+			check.AddQuotes(in.quote(ack, "it acknowledged entry %d", index), in.quote(row, "after a restart its log ends at %d", last)...),
+			"node %s acknowledged entry %d, but after a restart its log ends at %d", l.Node, index, last))
 	}
 	if vote, row, was, now, ok := in.t.TermLostAfterRestart(l); ok {
-		results = in.AddViolation(results, in.newViolation("term-regressed", true, who, row, now, check.AddQuotes(in.quote(vote, "it voted or answered in term %d", was), in.quote(row, "after a restart its term is %d", now)...),
-			"node %s voted or answered in term %d, and after a restart its term is %d", l.Node, was, now))
+		results = in.AddViolation(results, in.newViolation("term-regressed", true, who, row, now,
+			check.AddQuotes(in.quote(vote, "it voted or responded in term %d", was), in.quote(row, "after a restart its term is %d", now)...),
+			"node %s voted or responded in term %d, but after a restart its term is %d", l.Node, was, now))
 	}
 	return results
 }
@@ -287,8 +309,9 @@ func (in *Input) findRetractedAccept(l *timeline.Lane) (results []*Result) {
 	}
 	a, r := ack.Event(), reject.Event()
 	results = in.AddViolation(results, in.newViolation("log-lost", false, []raftdiag.NodeID{a.From}, reject, a.Term,
-		check.AddQuotes(in.quote(ack, "node %s has entries up to %d", a.From, a.Index), in.quote(reject, "in the same term it rejects entry %d", r.Index)...),
-		"node %s accepted entry %d and rejects entry %d in the same term %d: its log lost entries", a.From, a.Index, r.Index, a.Term))
+		check.AddQuotes(in.quote(ack, "node %s has entries up to %d", a.From, a.Index),
+			in.quote(reject, "in the same term it rejects entry %d", r.Index)...),
+		"node %s accepted entry %d, then rejects entry %d in the same term %d: its log lost entries", a.From, a.Index, r.Index, a.Term))
 	return results
 }
 
@@ -303,7 +326,9 @@ func (in *Input) findLostHardState(l *timeline.Lane) []*Result {
 	if !ok || last <= 1 {
 		return nil
 	}
-	found := cause{"hardstate-unpersisted", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s comes back with its log, up to %d, and in term %d instead of %d: its HardState was not saved", l.Node, last, now, was),
-		check.AddQuotes(in.quote(vote, "it voted or answered in term %d", was), in.quote(row, "after a restart its term is %d", now)...)}
-	return one(in.newDegraded(row, []cause{found}, fmt.Sprintf("node %s lost its term and its vote in a restart, and kept its log", l.Node)))
+	found := cause{"hardstate-unpersisted", []raftdiag.NodeID{l.Node},
+		fmt.Sprintf("node %s restarts with its log up to %d, but in term %d instead of %d: its HardState was not persisted",
+			l.Node, last, now, was),
+		check.AddQuotes(in.quote(vote, "it voted or responded in term %d", was), in.quote(row, "after a restart its term is %d", now)...)}
+	return one(in.newDegraded(row, []cause{found}, fmt.Sprintf("node %s lost its term and vote in a restart, but kept its log", l.Node)))
 }

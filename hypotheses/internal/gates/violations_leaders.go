@@ -39,8 +39,9 @@ func (in *Input) quoteLeaders(a, b *timeline.Tenure) []raftdiag.Quote {
 func (in *Input) findTwoLeaders() (results []*Result) {
 	for _, p := range in.findLeaderPairs() {
 		if a, b := p.a, p.b; in.shareVoters(a, b) {
-			results = in.AddViolation(results, in.newViolation("two-leaders", true, []raftdiag.NodeID{a.Leader, b.Leader}, b.Lane.Proof(b.Begin), a.Term, in.quoteLeaders(a, b),
-				"nodes %s and %s both lead term %d", a.Leader, b.Leader, a.Term))
+			results = in.AddViolation(results,
+				in.newViolation("two-leaders", true, []raftdiag.NodeID{a.Leader, b.Leader}, b.Lane.Proof(b.Begin), a.Term, in.quoteLeaders(a, b),
+					"nodes %s and %s both lead term %d", a.Leader, b.Leader, a.Term))
 		}
 	}
 	return results
@@ -56,7 +57,8 @@ func (in *Input) findOneNodeGroups() []*Result {
 	}
 	for _, l := range in.t.Lanes {
 		configs := l.Configs()
-		if n := len(configs); n > 0 && !alone[l.Node].OK() && l.Shows(raftdiag.EntryCommitted)+l.Shows(raftdiag.Proposed) > 0 && l.Shows(raftdiag.Received) == 0 &&
+		if n := len(configs); n > 0 && !alone[l.Node].OK() && l.Shows(raftdiag.EntryCommitted)+l.Shows(raftdiag.Proposed) > 0 &&
+			l.Shows(raftdiag.Received) == 0 &&
 			slices.Equal(configs[n-1].Event().Config.Voters, []raftdiag.NodeID{l.Node}) {
 			alone[l.Node] = configs[n-1] // it takes entries as the only voter
 		}
@@ -74,8 +76,9 @@ func (in *Input) findOneNodeGroups() []*Result {
 		lines = check.AddQuotes(lines, in.quote(alone[n], "node %s leads alone", n)...)
 	}
 	at := alone[who[0]]
-	says := fmt.Sprintf("%s each lead, and none knows the others: every node is a cluster of its own", phrase.NodeIDs(who))
-	r := in.newResult(check.Down, at, termAt(at), says, cause{"one-node-groups", who, "each leads the group with itself as the only voter", lines})
+	says := fmt.Sprintf("%s each lead without knowing of the others: every node formed its own cluster", phrase.NodeIDs(who))
+	r := in.newResult(check.Down, at, termAt(at), says,
+		cause{"one-node-groups", who, "each leads the group with itself as the only voter", lines})
 	r.Assumes = assumes
 	return one(in.confirm(r, catalogue.NoLeader))
 }
@@ -159,9 +162,10 @@ func (in *Input) findTwoLeadersHeard() (results []*Result) {
 					continue
 				}
 				if was.leader != c.From {
-					results = in.AddViolation(results, in.newViolation("two-leaders", true, []raftdiag.NodeID{min(was.leader, c.From), max(was.leader, c.From)}, p, term,
-						check.AddQuotes(in.quote(was.at, "node %s leads term %d", was.leader, term), in.quote(p, "node %s leads term %d", c.From, term)...),
-						"nodes %s and %s both lead term %d", min(was.leader, c.From), max(was.leader, c.From), term))
+					results = in.AddViolation(results,
+						in.newViolation("two-leaders", true, []raftdiag.NodeID{min(was.leader, c.From), max(was.leader, c.From)}, p, term,
+							check.AddQuotes(in.quote(was.at, "node %s leads term %d", was.leader, term), in.quote(p, "node %s leads term %d", c.From, term)...),
+							"nodes %s and %s both lead term %d", min(was.leader, c.From), max(was.leader, c.From), term))
 					break
 				}
 			}

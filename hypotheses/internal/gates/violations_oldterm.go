@@ -34,8 +34,9 @@ func (in *Input) findOldTermCommits() (results []*Result) {
 				continue // one line for each entry: that of its own entry follows
 			}
 			results = in.AddViolation(results, in.newViolation("old-term-committed", false, []raftdiag.NodeID{l.Node}, rise, ten.Term,
-				check.AddQuotes(in.quote(old, "entry %d is of a term before %d", e.Index, ten.Term), in.quote(rise, "commit is %d", now)...),
-				"leader %s of term %d commits entry %d, which is of an older term, before any of its own", l.Node, ten.Term, now))
+				check.AddQuotes(in.quote(old, "entry %d is from a term before %d", e.Index, ten.Term),
+					in.quote(rise, "the commit index is %d", now)...),
+				"leader %s of term %d commits entry %d, which is from an earlier term, before any entry of its own term", l.Node, ten.Term, now))
 		}
 	}
 	return results
@@ -45,7 +46,8 @@ func (in *Input) findOldTermCommits() (results []*Result) {
 func findFirstCommit(ten *timeline.Tenure) (timeline.Proof, bool) {
 	for i := ten.Begin; i < ten.End; i++ {
 		e := ten.Lane.Event(i)
-		if e.Has(raftdiag.HasCommit) && (e.Kind == raftdiag.State || e.Kind == raftdiag.LogRow || e.Kind == raftdiag.Ready || e.Kind == raftdiag.Sent && e.Type == raftdiag.MsgApp) {
+		if e.Has(raftdiag.HasCommit) && (e.Kind == raftdiag.State || e.Kind == raftdiag.LogRow || e.Kind == raftdiag.Ready ||
+			e.Kind == raftdiag.Sent && e.Type == raftdiag.MsgApp) {
 			return ten.Lane.Proof(i), true // a heartbeat may carry less
 		}
 	}
@@ -123,8 +125,8 @@ func (in *Input) findStaleMatch(l *timeline.Lane) (results []*Result) {
 		}
 		role, _ := l.RoleAt(p.I + 1)
 		results = in.AddViolation(results, in.newViolation("stale-match", false, []raftdiag.NodeID{l.Node}, p, role.Term,
-			check.AddQuotes(in.quote(answer, "an answer of term %d", answer.Event().Term), in.quote(p, "match is %d", e.Match)...),
-			"leader %s of term %d takes match of node %s from an answer of term %d", l.Node, role.Term, e.Peer, answer.Event().Term))
+			check.AddQuotes(in.quote(answer, "a response from term %d", answer.Event().Term), in.quote(p, "match is %d", e.Match)...),
+			"leader %s of term %d updates the match index of node %s from a response of term %d", l.Node, role.Term, e.Peer, answer.Event().Term))
 		return results
 	}
 	return results

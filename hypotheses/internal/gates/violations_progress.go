@@ -16,12 +16,13 @@ func (in *Input) findNextZero(l *timeline.Lane) (results []*Result) {
 			continue // a row of zeros is one that was never set up
 		}
 		ev := in.quote(p, "next is 0")
-		summary := "leader %s sets next of node %s to 0"
+		summary := "leader %s sets the next index of node %s to 0"
 		if answer, ok := in.findStaleAnswer(l, p); ok {
-			ev = check.AddQuotes(in.quote(answer, "an answer of term %d", answer.Event().Term), ev...)
-			summary += ", by an answer of an older term"
+			ev = check.AddQuotes(in.quote(answer, "a response from term %d", answer.Event().Term), ev...)
+			summary += ", after a response from an earlier term"
 		}
-		results = in.AddViolation(results, in.newViolation("progress-broken", false, []raftdiag.NodeID{l.Node}, p, 0, ev, summary, l.Node, e.Peer))
+		results = in.AddViolation(results,
+			in.newViolation("progress-broken", false, []raftdiag.NodeID{l.Node}, p, 0, ev, summary, l.Node, e.Peer))
 		return results
 	}
 	return results

@@ -33,7 +33,8 @@ func (in *Input) findReportedViolations(l *timeline.Lane) (results []*Result) {
 		case e.Has(raftdiag.HasTerm):
 			about += fmt.Sprintf(" in term %d", e.Term)
 		}
-		results = in.AddViolation(results, in.newViolation(e.Text, trait.Has(e.Text, trait.BreaksSafety), nodes, p, e.Term, in.cite(p, "the program's own check"), "the program's own check says%s: %s", about, doc.Title))
+		results = in.AddViolation(results, in.newViolation(e.Text, trait.Has(e.Text, trait.BreaksSafety), nodes, p, e.Term,
+			in.cite(p, "the program's own check"), "the program's own check reports a violation%s: %s", about, doc.Title))
 	}
 	return results
 }

@@ -40,7 +40,7 @@ func (in *Input) findIdleVoters() []*Result {
 	}
 	lines := check.AddQuotes(in.quote(waited, "still no campaign"), starts...)
 	found := append(in.emptyVoterCauses(), cause{"no-tick", who, phrase.NodeIDs(who) + " never campaign", lines})
-	summary := fmt.Sprintf("none of %d nodes has campaigned or heard a leader since it started", max(len(who), len(voters.All())))
+	summary := fmt.Sprintf("none of %d nodes has campaigned or heard from a leader since it started", max(len(who), len(voters.All())))
 	r := in.confirm(in.newResult(check.Down, boot, termAt(waited), summary, found...), catalogue.NoLeader)
 	if !slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool { return l.Shows(raftdiag.State)+l.Shows(raftdiag.RoleChanged) > 0 }) {
 		r.Assumes = timeline.AssumesMessage(timeline.Out, raftdiag.MsgVote)
@@ -52,12 +52,15 @@ func (in *Input) findIdleVoters() []*Result {
 func (in *Input) findWaitForLeader(l *timeline.Lane, start int) (timeline.Proof, bool) {
 	_, hi := l.Bounds()
 	last := l.Proof(hi - 1)
-	if _, late, n := in.countUnserved(l); n >= manyRounds*in.pat.Rounds && late.I > start && (in.isSparse() || l.Overdue(in.pat, start, late.I)) {
+	if _, late, n := in.countUnserved(l); n >= manyRounds*in.pat.Rounds && late.I > start &&
+		(in.isSparse() || l.Overdue(in.pat, start, late.I)) {
 		return late, true
 	}
-	isAsked := l.Count(raftdiag.Proposing, start, hi)+l.Count(raftdiag.ProposalDropped, start, hi)+l.Count(raftdiag.ProposalTimedOut, start, hi) > 0
+	isAsked := l.Count(raftdiag.Proposing, start, hi)+l.Count(raftdiag.ProposalDropped,
+		start, hi)+l.Count(raftdiag.ProposalTimedOut, start, hi) > 0
 	showsState := l.Shows(raftdiag.State) > 0
-	return last, (isAsked || showsState) && l.Overdue(in.pat, start, last.I) || in.Test == raftdiag.TestFailed && !in.isAllReadByWords() && l.Outlasts(start, testElection)
+	return last, (isAsked || showsState) && l.Overdue(in.pat, start, last.I) ||
+		in.Test == raftdiag.TestFailed && !in.isAllReadByWords() && l.Outlasts(start, testElection)
 }
 
 // voteCause follows the vote requests from a candidate to a voter whose responses do not arrive.
@@ -67,8 +70,9 @@ func (in *Input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 	request := timeline.Channel{From: me, To: n, Type: t.Ask.Event().Type}
 	if held := l.HeldBack(request, v.From, v.To, in.pat); len(held) > 1 {
 		in.assume(l.HandOverCoverage(request.Type, in.pat).Assumption(timeline.AssumesHandOver(request.Type)), held[0])
-		return cause{"dropped-before-send", []raftdiag.NodeID{me}, fmt.Sprintf("node %s creates vote requests and does not hand them to the transport", me),
-			in.quote(held[0], "created, and never sent")}, true
+		return cause{"dropped-before-send", []raftdiag.NodeID{me},
+			fmt.Sprintf("node %s creates vote requests but never hands them to the transport", me),
+			in.quote(held[0], "created but never sent")}, true
 	}
 	other, link := in.t.Lane(n), []raftdiag.NodeID{me, n}
 	if other == nil {
@@ -83,7 +87,8 @@ func (in *Input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 		}
 	}
 	if !other.Heard(me, raftdiag.MsgVote, raftdiag.MsgPreVote) || !v.Open && !mostArrive(l, other) {
-		return cause{"partition", link, fmt.Sprintf("node %s's requests do not reach node %s", me, n), in.quote(t.Ask, "a request that does not arrive")}, true
+		return cause{"partition", link, fmt.Sprintf("node %s's requests do not reach node %s", me, n),
+			in.quote(t.Ask, "a request that does not arrive")}, true
 	}
 	lo, hi := other.Bounds()
 	response := timeline.Channel{From: n, To: me, Type: raftdiag.MsgVoteResp}
@@ -92,8 +97,9 @@ func (in *Input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 	}
 	if held := other.HeldBack(response, lo, hi, in.pat); len(held) > 1 {
 		in.assume(other.HandOverCoverage(response.Type, in.pat).Assumption(timeline.AssumesHandOver(response.Type)), held[0])
-		return cause{"answer-not-sent", []raftdiag.NodeID{n}, fmt.Sprintf("node %s creates its votes and does not hand them to the transport", n),
-			in.quote(held[0], "created, and never sent")}, true
+		return cause{"answer-not-sent", []raftdiag.NodeID{n},
+			fmt.Sprintf("node %s creates vote responses but never hands them to the transport", n),
+			in.quote(held[0], "created but never sent")}, true
 	}
 	receipts, coverage := other.Receives(request), other.Coverage(timeline.Out, response.Type, in.pat)
 	if coverage == timeline.NotLogged && in.pat.InfersTypes && !l.Heard(n, response.Type) {
@@ -102,9 +108,11 @@ func (in *Input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 	if len(receipts) > 1 && other.Prints(timeline.Out, response.Type) == 0 && coverage != timeline.NotLogged {
 		receipt := other.Proof(int(receipts[0]))
 		in.assume(coverage.Assumption(timeline.AssumesMessage(timeline.Out, response.Type)), receipt)
-		return cause{"step-error", []raftdiag.NodeID{n}, fmt.Sprintf("node %s receives vote requests and responds to none", n), in.quote(receipt, "received, and never answered")}, true
+		return cause{"step-error", []raftdiag.NodeID{n}, fmt.Sprintf("node %s receives vote requests but responds to none", n),
+			in.quote(receipt, "received; no response follows")}, true
 	}
-	return cause{"one-way-partition", link, fmt.Sprintf("node %s hears node %s's requests, and its answers do not arrive", n, me), in.quote(t.Ask, "a request that was heard")}, true
+	return cause{"one-way-partition", link, fmt.Sprintf("node %s receives node %s's requests, but its responses do not arrive", n, me),
+		in.quote(t.Ask, "a request that was received")}, true
 }
 
 // uncountedVoteCauses names the candidates that receive the votes of a majority in time, term
@@ -128,7 +136,8 @@ func (in *Input) uncountedVoteCauses(vacs []timeline.Vacancy, voters timeline.Vo
 			}
 		}
 		if won.OK() {
-			out = append(out, cause{"votes-not-counted", []raftdiag.NodeID{v.Lane.Node}, fmt.Sprintf("node %s receives the votes of a majority and does not act as the leader", v.Lane.Node),
+			out = append(out, cause{"votes-not-counted", []raftdiag.NodeID{v.Lane.Node},
+				fmt.Sprintf("node %s receives votes from a majority but does not become leader", v.Lane.Node),
 				in.quote(won, "this vote completes a majority")})
 		}
 	}

@@ -30,7 +30,7 @@ func (in *Input) findRepeatedWarnings() []*Result {
 		for _, k := range []struct {
 			kind raftdiag.Kind
 			says string
-		}{{raftdiag.ProposalDropped, "node %s refuses proposals, %s"}, {raftdiag.ProposalTimedOut, "clients of node %s give up, %s"}} {
+		}{{raftdiag.ProposalDropped, "node %s rejects proposals (%s)"}, {raftdiag.ProposalTimedOut, "clients of node %s time out (%s)"}} {
 			list := l.All(k.kind, lo, hi)
 			if total += len(list); len(list) < in.pat.Rounds {
 				continue
@@ -45,7 +45,7 @@ func (in *Input) findRepeatedWarnings() []*Result {
 	found, cut := in.findBrokenLinks()
 	if cut {
 		suspects = []*catalogue.Hypothesis{catalogue.NoDelivery, catalogue.NoLeader}
-		what = append(what, "so many transports fail that no quorum is left without one")
+		what = append(what, "so many transports report errors that every quorum includes one of them")
 		if !at.OK() && len(found) > 0 {
 			at = found[0].at
 		}
@@ -55,13 +55,13 @@ func (in *Input) findRepeatedWarnings() []*Result {
 	}
 	told := what[0]
 	if len(what) > 1 {
-		told += fmt.Sprintf("; and %s", phrase.Plural(len(what)-1, what[1], "others say such things too"))
+		told += fmt.Sprintf("; and %s", phrase.Plural(len(what)-1, what[1], "other nodes report similar errors"))
 	}
 	var links []cause
 	for _, l := range found {
 		links = append(links, in.transportCause(l.at.Lane, l.to, l.at)...)
 	}
-	r := in.newResult(check.Down, at, 0, told+": what keeps writes from committing, warnings and errors alone do not tell", links...)
+	r := in.newResult(check.Down, at, 0, told+"; warnings and errors alone do not show why writes fail to commit", links...)
 	gap, _ := in.findWarningsOnly()
 	r.Ask(gap.Ask)
 	for i, h := range suspects {

@@ -235,7 +235,7 @@ func (e *Evidence) noteClockOffsets(offsets map[*Member]raftdiag.Stamp, format s
 		}
 		if d != 0 && m.HasLog() {
 			list = append(list, raftdiag.Note{Name: "clock-offset", Evidence: []raftdiag.Quote{},
-				Summary: fmt.Sprintf(format+"; its lines were compared with that in mind", m, phrase.Duration(time.Duration(d)), way)})
+				Summary: fmt.Sprintf(format+"; its timestamps were adjusted for comparison", m, phrase.Duration(time.Duration(d)), way)})
 		}
 	}
 	return list

@@ -117,7 +117,8 @@ type Leadership struct {
 // buildHistory finds the runs, links, voters and leaderships in the evidence.
 func buildHistory(e *Evidence) *History {
 	n := len(e.Members)
-	h := &History{Evidence: e, LateLosses: map[*Fact]bool{}, AddressChanges: map[*Member][]*Fact{}, Runs: make([][]*Fact, n), PlannedStops: make([][]Span, n), FinalStop: make([]*Fact, n), KnewLeaderAt: make([][]raftdiag.Stamp, n),
+	h := &History{Evidence: e, LateLosses: map[*Fact]bool{}, AddressChanges: map[*Member][]*Fact{}, Runs: make([][]*Fact, n),
+		PlannedStops: make([][]Span, n), FinalStop: make([]*Fact, n), KnewLeaderAt: make([][]raftdiag.Stamp, n),
 		Campaigns: make([][]*Fact, n), Leaderless: make([][]*Span, n), Groups: map[string]*Leadership{}, FirstLeaderAt: Forever}
 	for _, m := range e.Members {
 		var calls []*Fact
@@ -175,12 +176,13 @@ func Build(speakers []*timeline.Speaker, o check.Options) *History {
 		for m, d := range offsets {
 			zones[m.Name] = d
 		}
-		notes = e.noteClockOffsets(offsets, "by the events that it shares with others, the clock of %s is %s %s, as in another time zone or year")
+		notes = e.noteClockOffsets(offsets,
+			"based on events shared with other nodes, the clock of %s is %s %s, which suggests a different time zone or year")
 		speakers = e.shiftClocks(speakers, offsets)
 		e = GatherEvidence(speakers, o)
 	}
 	if offsets := e.FindClockOffsets(); len(offsets) > 0 {
-		notes = append(notes, e.noteClockOffsets(offsets, "by its elections, the clock of %s is %s %s")...)
+		notes = append(notes, e.noteClockOffsets(offsets, "based on its elections, the clock of %s is %s %s")...)
 		e = GatherEvidence(e.shiftClocks(speakers, offsets), o)
 	}
 	dropped := 0
@@ -189,7 +191,8 @@ func Build(speakers []*timeline.Speaker, o check.Options) *History {
 	}
 	if dropped > 0 {
 		notes = append(notes, raftdiag.Note{Name: "too-many", Evidence: []raftdiag.Quote{},
-			Summary: fmt.Sprintf("%s beyond what is kept of one log were not judged (hint: give a shorter stretch of it)", phrase.CountOf(dropped, "line"))})
+			Summary: fmt.Sprintf("%s over the limit for one log were not analyzed (hint: pass a shorter time range)",
+				phrase.CountOf(dropped, "line"))})
 	}
 	h := buildHistory(e)
 	h.Notes, h.Zones = notes, zones

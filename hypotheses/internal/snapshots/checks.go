@@ -11,17 +11,17 @@ type Check = check.Check[*Outputs, *Result]
 // The checks.
 var (
 	WaitingEntries = &Check{Name: "waiting-entries", Run: eachMember((*Outputs).judgeWaiting),
-		Doc: "A leader has entries beyond its commit, and the commit does not move."}
+		Doc: "A leader has entries beyond its commit index, which does not advance."}
 	NoLeader = &Check{Name: "no-leader-known", Run: func(s *Outputs) []*Result { return newResults(s.judgeVacancies()) },
-		Doc: "No member that answers knows a leader."}
+		Doc: "No reachable member has a leader."}
 	ReportedTrouble = &Check{Name: "reported-trouble", Run: func(s *Outputs) []*Result { return newResults(s.judgeReported(), nil) },
 		Doc: "A member reports an alarm, such as an exceeded quota."}
 	Unapplied = &Check{Name: "unapplied", Run: eachMember((*Outputs).judgeUnapplied),
-		Doc: "A state machine stays behind the commit."}
+		Doc: "The applied index lags behind the commit index."}
 	SlowSyncs = &Check{Name: "slow-syncs", Run: eachMember((*Outputs).judgeSyncs),
-		Doc: "More than one in a hundred syncs of a member's log are slow."}
+		Doc: "More than 1% of a member's log syncs are slow."}
 	SilentVoter = &Check{Name: "silent-voter", Run: func(s *Outputs) []*Result { return newResults(s.judgeSilent(), nil) },
-		Doc: "A voter gives no answer while the others work."}
+		Doc: "A voter does not respond while the others are healthy."}
 )
 
 // eachMember makes the function of a check from one that looks at a single member.

@@ -61,7 +61,8 @@ func claimSealed(sealed []standing, voters, listed int) *check.Result {
 	nodes, proof := listNodes(sealed)
 	a := raftdiag.Answer{State: raftdiag.Impaired, Nodes: nodes, Cause: new("sealed"), CauseNodes: nodes, Proof: proof}
 	a.Headline = phrase.Subject(nodes) +
-		phrase.Plural(len(nodes), " runs and is sealed, so it neither votes nor serves.", " run and are sealed, so they neither vote nor serve.")
+		phrase.Plural(len(nodes), " is running but sealed, so it neither votes nor serves requests.",
+			" are running but sealed, so they neither vote nor serve requests.")
 	if 2*len(nodes) >= max(voters, listed) {
 		if a.State = raftdiag.Down; voters > 1 {
 			a.Scope, a.Headline, a.Because = raftdiag.ClusterScope, "The cluster has no quorum, so writes fail.", a.Headline
@@ -71,7 +72,8 @@ func claimSealed(sealed []standing, voters, listed int) *check.Result {
 }
 
 func claimNoLeader(g *raftdiag.Group, leaderless []standing) *check.Result {
-	a := raftdiag.Answer{State: raftdiag.Open, Since: phrase.Stamp(leaderless[0].At), Unknown: []string{"Whether this lasts, or was an election."}}
+	a := raftdiag.Answer{State: raftdiag.Open, Since: phrase.Stamp(leaderless[0].At),
+		Unknown: []string{"Whether this persists or was only an election."}}
 	for _, x := range leaderless {
 		a.Nodes, a.Proof = append(a.Nodes, x.Node), append(a.Proof, x.LacksLeader...)
 	}

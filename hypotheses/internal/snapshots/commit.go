@@ -57,8 +57,9 @@ func (s *Outputs) judgeWaiting(m *history.Member) (out []draft, asks []Question)
 			if i == len(runs)-1 && s.findNextCommit(last) == nil {
 				q := s.askAgain(last)
 				if twice {
-					q.Says = fmt.Sprintf("entries above commit %d wait on leader %s in two outputs, and these do not show which of the members have a vote", last.commit.n, last.by.Name)
-					q.Ask = "give the list of members too (for etcd: etcdctl member list)"
+					q.Says = fmt.Sprintf("entries above commit index %d are pending on leader %s in two outputs, "+
+						"which do not show which members are voters", last.commit.n, last.by.Name)
+					q.Ask = "add the member list (for etcd: etcdctl member list)"
 				}
 				asks = append(asks, q)
 			}
@@ -90,9 +91,9 @@ func (s *Outputs) askAgain(l *snapshot) Question {
 		n = l.waiting.n
 	}
 	return Question{
-		Says: fmt.Sprintf("%s leads with commit %d, and %d %s above it; every busy leader looks like that for a moment",
+		Says: fmt.Sprintf("leader %s has commit index %d and %d %s above it, which is briefly true of any busy leader",
 			l.by.Name, l.commit.n, n, phrase.Plural(int(n), "entry", "entries")),
-		Ask:   "run the same command again after 5 seconds, with the time above each output (date -u; " + commandOf(what) + ")",
+		Ask:   "repeat the command after 5 seconds, with the time before each output (date -u; " + commandOf(what) + ")",
 		Lines: s.quoteIndexes(l), About: []*catalogue.Hypothesis{catalogue.NoQuorum, catalogue.NoCommitAdvance},
 	}
 }
@@ -203,9 +204,11 @@ func (s *Outputs) decide(m *history.Member, first, last *snapshot, twice bool) (
 			return r, false
 		case t.quorum > last.commit.n && s.isOfOwnTerm(first, last, t):
 			r.point = catalogue.NoCommitAdvance
-			r.summary = fmt.Sprintf("a majority of the voters has entry %d, and the commit index of leader %s stays at %d", t.quorum, m.Name, last.commit.n)
+			r.summary = fmt.Sprintf("a majority of the voters has entry %d, but the commit index of leader %s is stuck at %d",
+				t.quorum, m.Name, last.commit.n)
 			if own, ok := t.match[m]; ok && own < t.quorum {
-				r.causes = append(r.causes, cause{"leader-unmatched", []*history.Member{m}, fmt.Sprintf("the own match of leader %s is %d, behind what its followers have", m.Name, own), s.quoteRow(last, m)})
+				r.causes = append(r.causes, cause{"leader-unmatched", []*history.Member{m},
+					fmt.Sprintf("leader %s's own match index is %d, behind its followers", m.Name, own), s.quoteRow(last, m)})
 			}
 			for _, v := range s.voters {
 				if t.match[v] >= t.quorum {
@@ -222,7 +225,8 @@ func (s *Outputs) decide(m *history.Member, first, last *snapshot, twice bool) (
 			return r, false
 		}
 		r.point = catalogue.NoQuorum
-		r.summary = fmt.Sprintf("entry %d of leader %s is stored on less than a majority of the %d voters %s", r.index, m.Name, len(s.voters), span)
+		r.summary = fmt.Sprintf("entry %d of leader %s is stored on less than a majority of the %d voters %s",
+			r.index, m.Name, len(s.voters), span)
 		r.causes = s.findCauses(last, t, lost)
 		r.behind = s.places(last, t)
 		if len(r.causes) == 0 {
@@ -251,8 +255,10 @@ func (s *Outputs) leavePoint(r *draft, l *snapshot, has func(*history.Member) bo
 	}
 	r.point, r.among = nil, []*catalogue.Hypothesis{catalogue.NoBroadcast, catalogue.NoDelivery, catalogue.NoResponse, catalogue.NoQuorum}
 	r.summary += fmt.Sprintf("; %s %s not acknowledge it", history.JoinNames(behind), phrase.Plural(len(behind), "does", "do"))
-	if r.ask = "log the messages between " + l.by.Name + " and the others: a status has none (raftdiag explain logging says how)"; len(unasked) > 0 {
-		r.ask = "run the same command on " + history.JoinNames(unasked) + " too (" + commandOf(l.answers[0].Status) + "): whether they run and know the leader tells most"
+	if r.ask = "log the messages between " + l.by.Name +
+		" and the other members, since status output has none (see raftdiag explain logging)"; len(unasked) > 0 {
+		r.ask = "run the same command on " + history.JoinNames(unasked) + " too (" + commandOf(l.answers[0].Status) +
+			") to see whether they are running and have a leader"
 		r.on = history.JoinNames(unasked)
 	}
 }
@@ -288,16 +294,16 @@ func (s *Outputs) quoteRow(l *snapshot, m *history.Member) []raftdiag.Quote {
 	}
 	name := m.Name
 	if s.paired[m] {
-		name = "a voter that gives no answer"
+		name = "a voter that does not respond"
 	}
 	return s.cite(l.rows.Pos.Source, p.Line, name+": "+strings.Join(says, ", "))
 }
 
 func describeContact(c *raftdiag.Contact) string {
 	if c.Never {
-		return "never heard"
+		return "no contact"
 	}
-	return "heard " + phrase.Duration(c.Ago) + " ago"
+	return "last contact " + phrase.Duration(c.Ago) + " ago"
 }
 
 // findLost returns the voters that the leader has not heard for so long that they count as
@@ -349,25 +355,31 @@ func (s *Outputs) findCauses(l *snapshot, t tally, lost []*history.Member) []cau
 		case answered != nil && answered.term.ok() && l.term.ok() && answered.term.n > l.term.n: // it ignores this leader
 		case answered != nil && answered.noLeader != nil && answered.term.ok() && l.term.ok():
 			cut = append(cut, m)
-			cutLines = check.AddQuotes(check.AddQuotes(cutLines, s.quoteRow(l, m)...), s.quoteLeader(answered.noLeader, m.Name+" runs and knows no leader")...)
+			cutLines = check.AddQuotes(check.AddQuotes(cutLines, s.quoteRow(l, m)...),
+				s.quoteLeader(answered.noLeader, m.Name+" is running but has no leader")...)
 		case answered != nil && slices.Contains(lost, m):
 			cut = append(cut, m)
-			cutLines = check.AddQuotes(check.AddQuotes(cutLines, s.quoteRow(l, m)...), s.quote(answered.answers[0], "%s runs", m.Name)...)
+			cutLines = check.AddQuotes(check.AddQuotes(cutLines, s.quoteRow(l, m)...), s.quote(answered.answers[0], "%s is running", m.Name)...)
 		case answered != nil:
 		case silent != nil || slices.Contains(lost, m):
 			down = append(down, m)
 			downLines = check.AddQuotes(downLines, s.quoteRow(l, m)...)
 			if silent != nil {
-				downLines = check.AddQuotes(downLines, s.quote(silent.silent, "%s gives no answer: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))...)
+				downLines = check.AddQuotes(downLines,
+					s.quote(silent.silent, "%s does not respond: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))...)
 			}
 		}
 	}
 	least := len(s.voters) - len(s.voters)/2 // so many are missing where no quorum is left
 	switch {
 	case len(down) >= least:
-		return []cause{{"dead-voters", down, fmt.Sprintf("%d of %d voters do not answer (%s), so no quorum acknowledges: they are down or cut off", len(down), len(s.voters), history.JoinNames(down)), downLines}}
+		return []cause{{"dead-voters", down,
+			fmt.Sprintf("%d of %d voters do not respond (%s), so no quorum can acknowledge: they are down or unreachable",
+				len(down), len(s.voters), history.JoinNames(down)), downLines}}
 	case len(cut) > 0 && len(cut)+len(down) >= least:
-		return []cause{{"partition", cut, fmt.Sprintf("%s %s, and leader %s and they do not hear one another: the network between them is cut", history.JoinNames(cut), phrase.Plural(len(cut), "runs", "run"), l.by.Name), cutLines}}
+		return []cause{{"partition", cut,
+			fmt.Sprintf("%s %s but cannot exchange messages with leader %s: there is a network partition between them", history.JoinNames(cut),
+				phrase.Plural(len(cut), "is running", "are running"), l.by.Name), cutLines}}
 	}
 	return nil
 }
@@ -376,7 +388,8 @@ func (s *Outputs) findCauses(l *snapshot, t tally, lost []*history.Member) []cau
 func (s *Outputs) places(l *snapshot, t tally) []raftdiag.Place {
 	out := []raftdiag.Place{}
 	for _, m := range s.voters {
-		p := raftdiag.Place{Node: m.Name, Leader: m == l.by, Voter: true, Gate: "matched", Status: "blocked", Passed: []string{}, Evidence: s.quoteRow(l, m)}
+		p := raftdiag.Place{Node: m.Name, Leader: m == l.by, Voter: true, Gate: "matched",
+			Status: "blocked", Passed: []string{}, Evidence: s.quoteRow(l, m)}
 		if p.Evidence == nil {
 			p.Evidence = []raftdiag.Quote{}
 		}
@@ -395,9 +408,10 @@ func (s *Outputs) decideStored(r draft, last *snapshot, twice bool, span string)
 	voters := len(s.voters)
 	if voters == 0 {
 		if twice && last.waiting.ok() { // nothing tells of the others
-			r.among = []*catalogue.Hypothesis{catalogue.NoBroadcast, catalogue.NoDelivery, catalogue.NoResponse, catalogue.NoQuorum, catalogue.NoCommitAdvance}
-			r.summary = fmt.Sprintf("proposals wait on leader %s, and its commit index stays at %d %s", r.leader.Name, last.commit.n, span)
-			r.ask, r.on = "run the command on every member that shows how far each is", "every member"
+			r.among = []*catalogue.Hypothesis{catalogue.NoBroadcast, catalogue.NoDelivery,
+				catalogue.NoResponse, catalogue.NoQuorum, catalogue.NoCommitAdvance}
+			r.summary = fmt.Sprintf("proposals are pending on leader %s, and its commit index is stuck at %d %s", r.leader.Name, last.commit.n, span)
+			r.ask, r.on = "run the command that shows each member's log position on every member", "every member"
 		}
 		return r, len(r.among) > 0
 	}
@@ -420,10 +434,11 @@ func (s *Outputs) decideStored(r draft, last *snapshot, twice bool, span string)
 			if uint64(*last.peers[m].Last) > last.commit.n {
 				stored++
 			}
-			lines = check.AddQuotes(lines, s.cite(last.rows.Pos.Source, last.peers[m].Line, fmt.Sprintf("%s: last index %d", m.Name, *last.peers[m].Last))...)
+			lines = check.AddQuotes(lines,
+				s.cite(last.rows.Pos.Source, last.peers[m].Line, fmt.Sprintf("%s: last index %d", m.Name, *last.peers[m].Last))...)
 		case silent != nil:
 			gone = append(gone, m)
-			lines = check.AddQuotes(lines, s.quote(silent.silent, "%s gives no answer: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))...)
+			lines = check.AddQuotes(lines, s.quote(silent.silent, "%s does not respond: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))...)
 		case slices.Contains(lost, m):
 			gone = append(gone, m)
 			lines = check.AddQuotes(lines, s.quoteRow(last, m)...)
@@ -439,7 +454,8 @@ func (s *Outputs) decideStored(r draft, last *snapshot, twice bool, span string)
 	r.summary = fmt.Sprintf("entry %d of leader %s is stored on %d of %d voters %s", r.index, r.leader.Name, stored, voters, span)
 	r.evidence = check.AddQuotes(r.evidence, lines...)
 	if 2*(voters-len(gone)) <= voters {
-		r.causes = append(r.causes, cause{"dead-voters", gone, fmt.Sprintf("%d of %d voters do not answer (%s)", len(gone), voters, history.JoinNames(gone)), lines})
+		r.causes = append(r.causes,
+			cause{"dead-voters", gone, fmt.Sprintf("%d of %d voters do not respond (%s)", len(gone), voters, history.JoinNames(gone)), lines})
 		return r, true
 	}
 	s.leavePoint(&r, last, func(m *history.Member) bool {

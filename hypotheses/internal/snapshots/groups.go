@@ -86,7 +86,7 @@ func (s *Outputs) Describe(g *raftdiag.Group, hasLogs bool) {
 			if l == nil && !slices.Contains(s.voters, m) && hasLogs {
 				continue
 			}
-			g.Nodes = append(g.Nodes, raftdiag.NodeState{Node: m.Name, Role: raftdiag.UnknownRole.String(), Summary: "its log is not among the inputs",
+			g.Nodes = append(g.Nodes, raftdiag.NodeState{Node: m.Name, Role: raftdiag.UnknownRole.String(), Summary: "its log was not provided",
 				Also: slices.DeleteFunc(slices.Clone(m.Aliases), func(w string) bool { return w == m.Name || w[0] == 0 }), Sources: []string{}})
 			i = len(g.Nodes) - 1
 		}

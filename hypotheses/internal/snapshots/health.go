@@ -90,10 +90,11 @@ func (s *Outputs) judgeSilent() (out []draft) {
 		if silent == nil || answered != nil {
 			continue
 		}
-		ev := s.quote(silent.silent, "%s gives no answer: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))
-		r := draft{isHarmless: true, from: silent, evidence: ev, summary: fmt.Sprintf("%s gives no answer (%s), and a majority works", m.Name, phrase.Shorten(silent.silent.Status.Failed))}
+		ev := s.quote(silent.silent, "%s does not respond: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))
+		r := draft{isHarmless: true, from: silent, evidence: ev,
+			summary: fmt.Sprintf("%s does not respond (%s), but a majority is healthy", m.Name, phrase.Shorten(silent.silent.Status.Failed))}
 		if silent.refused || strings.Contains(silent.silent.Status.Failed, "nodedown") {
-			r.causes = []cause{{"node-down", []*history.Member{m}, m.Name + " has no process that answers", ev}}
+			r.causes = []cause{{"node-down", []*history.Member{m}, m.Name + " has no responding process", ev}}
 		}
 		out = append(out, r)
 	}
@@ -126,10 +127,11 @@ func (s *Outputs) FindCommits() *Commits {
 func (s *Outputs) NoteIdle() *raftdiag.Note {
 	if l := s.findIdleLeader(); l != nil {
 		return &raftdiag.Note{Name: "nothing-waits", Evidence: s.quoteIndexes(l),
-			Summary: fmt.Sprintf("leader %s has committed all that it has, and a majority has it: nothing waits at that moment", l.by.Name)}
+			Summary: fmt.Sprintf("leader %s has committed all its entries, and a majority has them: nothing is pending at that moment", l.by.Name)}
 	}
 	if lines := s.quoteHealthy(); lines != nil {
-		return &raftdiag.Note{Name: "nothing-waits", Evidence: lines, Summary: "a majority of the members is healthy: a quorum served them at that moment"}
+		return &raftdiag.Note{Name: "nothing-waits", Evidence: lines,
+			Summary: "a majority of the members is healthy: they had a quorum at that moment"}
 	}
 	return nil
 }

@@ -62,7 +62,7 @@ func (s *Outputs) judgeLeaderless(looks []*snapshot, until *snapshot) (out []dra
 		case last != nil && last.noLeader != nil:
 			answered++
 			none = append(none, m)
-			lines = check.AddQuotes(lines, s.quoteLeader(last.noLeader, m.Name+" knows no leader")...)
+			lines = check.AddQuotes(lines, s.quoteLeader(last.noLeader, m.Name+" has no leader")...)
 			begins := looks[slices.IndexFunc(looks, func(l *snapshot) bool { return l.by == m && l.noLeader != nil })]
 			again = again && areApart(begins, last)
 			rising = rising || begins.term.ok() && last.term.ok() && last.term.n > begins.term.n
@@ -76,7 +76,8 @@ func (s *Outputs) judgeLeaderless(looks []*snapshot, until *snapshot) (out []dra
 			if silent.refused {
 				refused = append(refused, m)
 			}
-			missing = check.AddQuotes(missing, s.quote(silent.silent, "%s gives no answer: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))...)
+			missing = check.AddQuotes(missing,
+				s.quote(silent.silent, "%s does not respond: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))...)
 		}
 	}
 	if len(none) == 0 {
@@ -86,23 +87,28 @@ func (s *Outputs) judgeLeaderless(looks []*snapshot, until *snapshot) (out []dra
 	r := draft{point: catalogue.NoLeader, from: first, until: until, evidence: check.AddQuotes(lines, missing...)}
 	switch {
 	case len(gone) > 0 && 2*(voters-len(gone)) <= voters && (until == nil || again): // what passes by the next snapshot may be a start
-		r.summary = fmt.Sprintf("%s %s no leader, and %d of %d voters do not answer (%s)", history.JoinNames(none), phrase.Plural(len(none), "knows", "know"), len(gone), voters, history.JoinNames(gone))
-		r.causes = append(r.causes, cause{"quorum-lost", gone, fmt.Sprintf("%d of %d voters answer, which is no majority", voters-len(gone), voters), check.AddQuotes(missing, lines...)})
+		r.summary = fmt.Sprintf("%s %s no leader, and %d of %d voters do not respond (%s)", history.JoinNames(none),
+			phrase.Plural(len(none), "has", "have"), len(gone), voters, history.JoinNames(gone))
+		r.causes = append(r.causes, cause{"quorum-lost", gone,
+			fmt.Sprintf("only %d of %d voters respond, which is not a majority", voters-len(gone), voters), check.AddQuotes(missing, lines...)})
 		if len(refused) > 0 {
-			r.causes = append(r.causes, cause{"node-down", refused, history.JoinNames(refused) + " " + phrase.Plural(len(refused), "refuses", "refuse") + " connections: no process listens there", missing})
+			r.causes = append(r.causes,
+				cause{"node-down", refused, history.JoinNames(refused) + " " + phrase.Plural(len(refused), "refuses",
+					"refuse") + " connections: no process is listening", missing})
 		}
 		return []draft{r}, nil
 	case again && 2*len(none) > voters && voters > 1:
-		r.summary = fmt.Sprintf("%d of %d voters know no leader, in outputs some time apart", len(none), voters)
+		r.summary = fmt.Sprintf("%d of %d voters have no leader, in outputs taken at different times", len(none), voters)
 		if rising {
-			r.causes = append(r.causes, cause{"election-storm", none, "terms rise and nobody wins", lines})
+			r.causes = append(r.causes, cause{"election-storm", none, "terms rise, but no candidate wins", lines})
 		}
 		return []draft{r}, nil
 	}
-	summary := fmt.Sprintf("%s %s no leader at that moment, as in any election; the other voters were not asked, or once only", history.JoinNames(none), phrase.Plural(len(none), "knows", "know"))
+	summary := fmt.Sprintf("%s %s no leader at that moment, as during any election; the other voters were queried once or not at all",
+		history.JoinNames(none), phrase.Plural(len(none), "has", "have"))
 	return nil, []Question{{
 		Says:  summary,
-		Ask:   "run the same command on every voter, and again after 5 seconds (date -u; " + commandOf(first.answers[0].Status) + ")",
+		Ask:   "run the same command on every voter, and repeat it after 5 seconds (date -u; " + commandOf(first.answers[0].Status) + ")",
 		Lines: lines, About: []*catalogue.Hypothesis{catalogue.NoLeader},
 	}}
 }

@@ -20,11 +20,12 @@ func (s *Outputs) judgeReported() (out []draft) {
 				if !ok {
 					i = len(out)
 					seen[t] = i
-					r := draft{from: l, point: catalogue.ProposalDropped, summary: "writes are refused before Raft sees them: the store is over its quota"}
+					r := draft{from: l, point: catalogue.ProposalDropped,
+						summary: "writes are rejected before they reach Raft: the store has exceeded its quota"}
 					switch t {
 					case "quota-exceeded":
 					case "overloaded", "disk-full":
-						r.summary = "writers are blocked before Raft sees their messages: " + catalogue.Title(t)
+						r.summary = "publishers are blocked before their messages reach Raft: " + catalogue.Title(t)
 					default:
 						r.point, r.summary = nil, "a member reports: "+catalogue.Title(t)
 					}
@@ -70,25 +71,29 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 		if a == b || !areApart(a, b) || b.undone.n == 0 || b.commit.n > a.commit.n && b.undone.n < busyQueue {
 			return nil, nil
 		}
-		words = fmt.Sprintf("committed entries wait for the state machine of %s in two outputs", m.Name)
+		words = fmt.Sprintf("in two outputs, committed entries are waiting to be applied on %s", m.Name)
 	case a != b && areApart(a, b) && a.applied.ok() && a.applied.n == b.applied.n:
-		words = fmt.Sprintf("%s has committed entry %d and its state machine stays at %d", m.Name, b.commit.n, b.applied.n)
+		words = fmt.Sprintf("%s has committed entry %d, but its applied index is stuck at %d", m.Name, b.commit.n, b.applied.n)
 	case a != b && areApart(a, b) && a.applied.ok() && b.applied.n < a.commit.n, s.system == raftdiag.Etcd && gap(b) > refusesAt:
-		name, words = "slow-apply", fmt.Sprintf("%s applies, and stays behind: committed up to %d, applied up to %d", m.Name, b.commit.n, b.applied.n)
+		name, words = "slow-apply",
+			fmt.Sprintf("%s applies entries but lags behind: commit index %d, applied index %d", m.Name, b.commit.n, b.applied.n)
 		if a == b || a.applied.n == b.applied.n {
-			name, words = "state-machine-blocked", fmt.Sprintf("%s has committed up to %d and applied up to %d; that far behind, it refuses writes", m.Name, b.commit.n, b.applied.n)
+			name, words = "state-machine-blocked",
+				fmt.Sprintf("%s has commit index %d and applied index %d; it rejects writes while it is that far behind",
+					m.Name, b.commit.n, b.applied.n)
 		}
 	default:
 		return nil, nil
 	}
 	ev := s.quote(b.answers[0], "%s: commit %d, applied %d", m.Name, b.commit.n, b.applied.n)
 	if !b.applied.ok() {
-		ev = s.quote(b.undone.from, "%s: %d wait for the state machine", m.Name, b.undone.n)
+		ev = s.quote(b.undone.from, "%s: %d waiting to be applied", m.Name, b.undone.n)
 	}
 	if a != b {
-		ev = check.AddQuotes(ev, s.quote(a.answers[0], "the same before")...)
+		ev = check.AddQuotes(ev, s.quote(a.answers[0], "the earlier output")...)
 	}
-	r := draft{point: catalogue.ApplyStalled, summary: words, from: a, evidence: ev, causes: []cause{{name, []*history.Member{m}, words, ev}}, isSlow: name == "slow-apply"}
+	r := draft{point: catalogue.ApplyStalled, summary: words, from: a, evidence: ev,
+		causes: []cause{{name, []*history.Member{m}, words, ev}}, isSlow: name == "slow-apply"}
 	if b.isLeader() {
 		r.leader, r.term = m, b.term
 	} else if leader := s.findLeader(); leader != nil && leader != m {
@@ -125,6 +130,8 @@ func (s *Outputs) judgeSyncs(m *history.Member) ([]draft, []Question) {
 		return nil, nil
 	}
 	words := fmt.Sprintf("%d of %d syncs of %s's log took half a second or longer", b.Slow-a.Slow, b.Count-a.Count, m.Name)
-	ev := check.AddQuotes(s.quote(looks[len(looks)-1].syncs, "%d syncs, %d slow", b.Count, b.Slow), s.quote(looks[0].syncs, "%d syncs, %d slow", a.Count, a.Slow)...)
-	return []draft{{isHarmless: true, from: looks[0], summary: words, evidence: ev, causes: []cause{{"slow-disk", []*history.Member{m}, words, ev}}}}, nil
+	ev := check.AddQuotes(s.quote(looks[len(looks)-1].syncs, "%d syncs, %d slow", b.Count, b.Slow),
+		s.quote(looks[0].syncs, "%d syncs, %d slow", a.Count, a.Slow)...)
+	return []draft{{isHarmless: true, from: looks[0], summary: words, evidence: ev,
+		causes: []cause{{"slow-disk", []*history.Member{m}, words, ev}}}}, nil
 }

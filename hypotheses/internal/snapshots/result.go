@@ -67,7 +67,8 @@ func newResults(drafts []draft, questions []Question) (results []*Result) {
 }
 
 func (d *draft) newResult() *Result {
-	r := &Result{Result: check.Result{State: check.Down, Says: d.summary, From: d.from.moment(), To: d.until.moment(), Followers: d.behind}, About: d.point, Lines: d.evidence}
+	r := &Result{Result: check.Result{State: check.Down, Says: d.summary, From: d.from.moment(), To: d.until.moment(), Followers: d.behind},
+		About: d.point, Lines: d.evidence}
 	switch {
 	case d.isHarmless || d.point == nil && len(d.among) == 0:
 		r.State = check.Impaired
@@ -86,7 +87,8 @@ func (d *draft) newResult() *Result {
 	var causes []raftdiag.Cause
 	for _, c := range d.causes {
 		doc, _ := catalogue.Lookup(c.name)
-		x := raftdiag.Cause{Name: c.name, Nodes: []string{}, Summary: c.summary, Evidence: append([]raftdiag.Quote{}, c.evidence...), Remedy: doc.Remedy}
+		x := raftdiag.Cause{Name: c.name, Nodes: []string{}, Summary: c.summary,
+			Evidence: append([]raftdiag.Quote{}, c.evidence...), Remedy: doc.Remedy}
 		for _, m := range c.who {
 			x.Nodes = append(x.Nodes, m.Name)
 		}
@@ -94,7 +96,7 @@ func (d *draft) newResult() *Result {
 	}
 	r.SetCauses(causes)
 	if r.State == check.Impaired {
-		r.RuleOutAll("no sign that a write was held up")
+		r.RuleOutAll("no sign that a write was delayed")
 		return r
 	}
 	for _, h := range catalogue.Points {
@@ -119,25 +121,26 @@ func (d *draft) judgePoint(r *Result, h *catalogue.Hypothesis) {
 	case h == d.point:
 		r.Confirm(h, slices.Clone(d.evidence))
 	case d.point == catalogue.NoLeader:
-		r.RuleOut(h, "without a leader that a quorum follows, proposals do not come this far")
+		r.RuleOut(h, "without a leader and a quorum, proposals do not get this far")
 	case d.point == catalogue.ProposalDropped:
-		r.RuleOut(h, "writes are refused before they become entries")
+		r.RuleOut(h, "writes are rejected before they become entries")
 	case d.point == catalogue.ApplyStalled:
 		r.RuleOut(h, "the entries are committed")
 	case h == catalogue.ProposalDropped:
-		r.RuleOut(h, "the entry that waits has an index")
+		r.RuleOut(h, "the pending entry has an index")
 	case h == catalogue.NoLeader:
-		r.RuleOut(h, "a leader is there")
+		r.RuleOut(h, "there is a leader")
 	case h == catalogue.ApplyStalled:
-		r.RuleOut(h, "the entry that waits is not committed")
+		r.RuleOut(h, "the pending entry is not committed")
 	case d.point == catalogue.NoCommitAdvance:
 		r.RuleOut(h, "a majority has the entry")
 	case d.point == catalogue.NoDelivery && h == catalogue.NoQuorum:
-		r.RuleOut(h, "the voters are there, and the network keeps them apart")
+		r.RuleOut(h, "the voters are running, but a network partition separates them")
 	case h == catalogue.NoCommitAdvance:
 		r.RuleOut(h, "no majority has the entry")
 	default: // H1 to H3 beneath H4
-		*r.Finding(h) = check.Finding{Says: "a status shows no messages, so it does not tell at which gate the followers stop", Missing: check.MissingMessages, Ask: check.AskMessages}
+		*r.Finding(h) = check.Finding{Says: "status output has no messages, so it does not show where replication to the followers stops",
+			Missing: check.MissingMessages, Ask: check.AskMessages}
 	}
 }
 
@@ -152,15 +155,16 @@ func (l *snapshot) moment() check.Moment {
 
 // AskForSecondOutput returns the question for outputs that show neither trouble nor health.
 func (s *Outputs) AskForSecondOutput() *Question {
-	const ask = "run the same command again after 5 seconds, with the time above each output (date -u"
+	const ask = "repeat the command after 5 seconds, with the time before each output (date -u"
 	q := &Question{Says: "these outputs do not show whether writes commit", Ask: ask + ")", About: catalogue.Points}
 	if len(s.snapshots) > 0 {
 		first := s.snapshots[0].answers[0]
-		q.Ask, q.Lines = ask+"; "+commandOf(first.Status)+")", s.quote(first, "the first answer")
+		q.Ask, q.Lines = ask+"; "+commandOf(first.Status)+")", s.quote(first, "the first output")
 	}
 	for _, l := range slices.Backward(s.snapshots) {
 		if l.isLeader() && l.last.ok() && l.commit.ok() && l.last.n == l.commit.n {
-			q.Says = fmt.Sprintf("leader %s had committed all that it had: nothing was stuck at that moment, and one output does not show whether writes commit since", l.by.Name)
+			q.Says = fmt.Sprintf("leader %s had committed all its entries, so nothing was stuck at that moment; "+
+				"one output cannot show whether later writes commit", l.by.Name)
 			q.Lines = s.quoteIndexes(l)
 			break
 		}
@@ -170,9 +174,10 @@ func (s *Outputs) AskForSecondOutput() *Question {
 
 // Result returns the question as a result in which every failure point is unknown.
 func (q *Question) Result() *check.Result {
-	r := &check.Result{Says: q.Says, Remedy: "to settle it, " + q.Ask}
+	r := &check.Result{Says: q.Says, Remedy: "to narrow this down, " + q.Ask}
 	for _, h := range catalogue.Points {
-		*r.Finding(h) = check.Finding{Says: q.Says, Proof: slices.Clone(q.Lines), Missing: []string{"a second output, some seconds later"}, Ask: q.Ask}
+		*r.Finding(h) = check.Finding{Says: q.Says, Proof: slices.Clone(q.Lines),
+			Missing: []string{"a second output, a few seconds later"}, Ask: q.Ask}
 	}
 	return r
 }

@@ -32,12 +32,12 @@ func (s *Outputs) listStandings() (list []standing) {
 			for _, e := range l.answers {
 				isSealed := slices.Contains(e.Status.Troubles, "sealed")
 				if isSealed || e.Status.Failed == "" && !x.IsSealed && (x.Proof == nil || len(e.Status.Leader) > 0) {
-					x.Answers, x.IsSealed, x.Proof = true, isSealed, s.quote(e, "%s answers", m.Name)
+					x.Answers, x.IsSealed, x.Proof = true, isSealed, s.quote(e, "%s responds", m.Name)
 				}
 				hasTrouble = hasTrouble || len(e.Status.Troubles) > 0
 			}
 			if l.noLeader != nil {
-				x.LacksLeader = s.quoteLeader(l.noLeader, m.Name+" knows no leader")
+				x.LacksLeader = s.quoteLeader(l.noLeader, m.Name+" has no leader")
 			}
 			x.HasLeader = !hasTrouble && (l.leader != nil || l.isLeader() || l.healthy != nil)
 		}
