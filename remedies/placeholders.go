@@ -169,7 +169,7 @@ func (s *scene) fillDataDir(r *raftdiag.Remedy, proof []raftdiag.Quote) {
 			r.Steps[i].Run = dataDirWord.ReplaceAllString(r.Steps[i].Run, `"$${$1:?}"`)
 		}
 		r.Steps = slices.Insert(r.Steps, first, raftdiag.RemedyStep{Run: word + "=$(" + s.settings.FindDataDir + `); echo "$` + word + `"`,
-			Does: place + ": shows the data directory, and keeps it in this shell. If it is wrong or empty, set " + word + " yourself"})
+			Does: place + ": check the data directory, which this saves in a shell variable. If it is wrong or empty, set " + word + " yourself"})
 	}
 }
 

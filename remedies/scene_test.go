@@ -119,7 +119,7 @@ func TestReadingStepsSayWhatFollows(t *testing.T) {
 				c.System = system
 				for _, r := range remedies.For(cause, c) {
 					for _, s := range r.Steps {
-						isReading := s.Run != "" && strings.Contains(s.Does, "shows ") && !strings.Contains(s.Does, "shows that it worked")
+						isReading := s.Run != "" && (strings.HasPrefix(s.Does, "check ") || strings.Contains(s.Does, ": check ")) && !strings.Contains(s.Does, "check that ")
 						if isReading && !strings.Contains(s.Does, " If ") && !strings.Contains(s.Does, "stop here") && !seen[s.Does] {
 							seen[s.Does] = true
 							t.Errorf("%s, %s: %s", system, cause, s.Does)
@@ -134,7 +134,7 @@ func TestReadingStepsSayWhatFollows(t *testing.T) {
 // A name with a colon does not end the condition of a remedy.
 func TestNodesNamedByAddress(t *testing.T) {
 	steps := adviseOutage(raftdiag.NATS, "dead-voters", []string{"10.0.0.9:6222"}, nil)
-	if last := steps[len(steps)-1]; last.When == nil || !strings.HasSuffix(*last.When, "10.0.0.9:6222 is lost for good") {
+	if last := steps[len(steps)-1]; last.When == nil || !strings.HasSuffix(*last.When, "10.0.0.9:6222 is permanently lost") {
 		t.Errorf("%+v", steps)
 	}
 }

@@ -30,7 +30,7 @@ type Remedy struct {
 // A Step is one thing to do, or to look at.
 type Step struct {
 	Run      string `yaml:"run" doc:"The command as it is typed, without a remark. raftdiag prints it and never runs it."`
-	Does     string `yaml:"does,required" doc:"Where to run it, and what it does."`
+	Does     string `yaml:"does,required" doc:"An imperative, optionally after a place: on NODE: start etcd. Start it with check if the command is read-only."`
 	Destroys string `yaml:"destroys" doc:"What this step destroys."`
 	Each     string `yaml:"each" doc:"NODE, NEWEST or OTHERS. Steps in a row that have the same are repeated for each of those nodes, which NODE then stands for."`
 	Unless   string `yaml:"unless" doc:"NEWEST: the step is left out where the logs tell that node."`

@@ -81,7 +81,7 @@ var sentences = map[string]string{
 	"collect":          "This prints a script that gathers outputs and logs from all nodes.",
 	"run-on":           "Run this on {who}.",
 	"destroys":         "This destroys {what}.",
-	"if-not":           "If it does not, run raftdiag again with the new logs.",
+	"if-not":           "If not, run raftdiag again with the new logs.",
 	"not-when":         "Do not do this if {what}.",
 	"keep":             "Keep {what}.",
 	"stop-writes":      "Stop writes to this group, and compare the nodes' logs before any restart.",

@@ -236,10 +236,14 @@ func readingStep(a *raftdiag.Answer, g *raftdiag.Group) raftdiag.AnswerStep {
 var (
 	// Only if the disk of m2 is lost: put a new member in its place
 	conditionalTitle = regexp.MustCompile(`^(?:Only if|If) (.+?): (.+)$`)
-	// on every member: shows space and free inodes
+	// on every member: check free space and inodes
 	placedRemark = regexp.MustCompile(`^((?:on|from|between|for) (?:[^:.]|[:.]\S)+)(?:: (.+))?$`)
 	// on m1, m2 and m3, after they were stopped: the comma that is not part of a list of nodes
 	remarkAfterPlace = regexp.MustCompile(`, (?:after|if|unless|once|one|for|from|with|when|while|before|since|the|as|and|then|not|but|where|until|at|in)\b`)
+	// on m1: check the free space. Packs written for earlier releases say "shows".
+	readsOnly = regexp.MustCompile(`^(?:(?:on|from|between|for) .+?: )?(?:check|shows) `)
+	// on m1: check that writes succeed
+	checksResult = regexp.MustCompile(`(?:^|: )(?:check that|shows that it worked)`)
 	// shows, starts, copies: the remark says what the command does, not what to do
 	thirdPerson = regexp.MustCompile(`^[a-z]+[^s\W]s\b`)
 )
@@ -271,7 +275,7 @@ func remedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
 			step.Run = strings.Split(s.Run, "\n")
 		}
 		step.Says, step.On = describeStep(s)
-		if strings.Contains(s.Does, "shows that it worked") && !strings.Contains(s.Does, " If ") {
+		if s.Run != "" && checksResult.MatchString(s.Does) && !strings.Contains(s.Does, " If ") {
 			step.Says += " " + say("if-not", values{})
 		}
 		if s.Destroys != "" {
@@ -310,10 +314,9 @@ func describeStep(s raftdiag.RemedyStep) (says string, on *string) {
 	return toSentence(place + ", " + does), on
 }
 
-// onlyReads reports whether a step is a command that shows something. The packs say so
-// with that verb.
+// onlyReads reports whether a step is a read-only command. Packs mark one by starting its text with "check".
 func onlyReads(s raftdiag.RemedyStep) bool {
-	return s.Run != "" && s.Destroys == "" && (strings.HasPrefix(s.Does, "shows ") || strings.Contains(s.Does, ": shows "))
+	return s.Run != "" && s.Destroys == "" && readsOnly.MatchString(s.Does)
 }
 
 // withCondition puts steps under a condition, beside those that they have.

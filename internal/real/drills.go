@@ -41,7 +41,7 @@ var (
 	majorityLost = Drill{Name: "majority-lost", Outage: "2 of 3 machines are lost for good", Causes: noQuorum, Break: func(s *Stage) { s.lose(1, 2) }}
 
 	readdressed = Drill{Name: "readdressed", Outage: "all machines have new addresses", Causes: []string{"address-changed", "wrong-peer-address"},
-		Facts: []string{"old addresses are gone"}, Break: func(s *Stage) {
+		Facts: []string{"old addresses cannot be restored"}, Break: func(s *Stage) {
 			s.stop(1, 2, 3)
 			s.readdress()
 			s.start(1, 2, 3)
@@ -126,7 +126,7 @@ var (
 
 	certificatesExpired = expiringCertificates()
 
-	quotaByKeys = Drill{Name: "quota-by-keys", Outage: "live keys fill the quota", Causes: []string{"quota-exceeded"}, Facts: []string{"keys themselves"},
+	quotaByKeys = Drill{Name: "quota-by-keys", Outage: "live keys fill the quota", Causes: []string{"quota-exceeded"}, Facts: []string{"live keys"},
 		Prepare: lowerQuota, Break: func(s *Stage) {
 			s.until("the quota is full", func() error { return s.writeKey(s.m(1), 64<<10) })
 		}}
@@ -150,7 +150,7 @@ var (
 		}}
 
 	onlyDatabaseDamaged = Drill{Name: "only-database-damaged", Outage: "the database of a cluster of one is damaged", Machines: 1, Causes: []string{"log-corrupt"},
-		Facts: []string{"database file is damaged"}, Break: func(s *Stage) {
+		Facts: []string{"database file is corrupt"}, Break: func(s *Stage) {
 			s.stop(1)
 			s.sh("dd if=/dev/zero of=/var/lib/etcd/member/snap/db bs=4096 seek=2 count=8 conv=notrunc", 1)
 			s.start(1)

@@ -160,10 +160,10 @@ var nodeFacts = []struct {
 	words *regexp.Regexp
 	holds func(o *operator, m *machine) bool
 }{
-	{regexp.MustCompile(`^(.+) (?:is|are) lost for good`), func(_ *operator, m *machine) bool { return m == nil || m.isLost }},
-	{regexp.MustCompile(`^(.+) (?:does|do) not run$`), func(o *operator, m *machine) bool { return m == nil || !o.isRunning(m) }},
+	{regexp.MustCompile(`^(.+) (?:is|are) permanently lost`), func(_ *operator, m *machine) bool { return m == nil || m.isLost }},
+	{regexp.MustCompile(`^(.+) (?:is|are) not running$`), func(o *operator, m *machine) bool { return m == nil || !o.isRunning(m) }},
 	{regexp.MustCompile(`^(.+) (?:is|are) sealed$`), func(o *operator, m *machine) bool { return m != nil && o.isSealed(m) }},
-	{regexp.MustCompile(`^(.+) (?:has|have) another cluster id than the majority$`), func(o *operator, m *machine) bool { return slices.Contains(o.odd, m) }},
+	{regexp.MustCompile(`^(.+) (?:has|have) a different cluster ID than the majority$`), func(o *operator, m *machine) bool { return slices.Contains(o.odd, m) }},
 }
 
 // decide answers a step's condition from the truth. One that the truth does not bear out is false.

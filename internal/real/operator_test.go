@@ -26,15 +26,15 @@ func TestFindPlaceholder(t *testing.T) {
 
 func TestDecide(t *testing.T) {
 	site := &Site{machines: []*machine{{name: "m1", ip: "10.0.0.1", isLost: true}, {name: "m2", ip: "10.0.0.2", isLost: true}, {name: "m3"}}}
-	o := &operator{Stage: &Stage{Site: site}, drill: &Drill{Causes: []string{"quorum-lost"}, Facts: []string{"old addresses are gone"}}}
+	o := &operator{Stage: &Stage{Site: site}, drill: &Drill{Causes: []string{"quorum-lost"}, Facts: []string{"old addresses cannot be restored"}}}
 	for _, c := range []struct {
 		when, cause string
 		want        bool
 	}{
-		{"m1.global and 10.0.0.2:2380 are lost for good", "", true},
-		{"m1, m2 and m3 are lost for good", "", false},
-		{"the old addresses are gone, and it is confirmed that elections repeat, and nobody wins", "quorum-lost", true},
-		{"the old addresses are gone, and it is confirmed that the link is cut", "partition", false},
+		{"m1.global and 10.0.0.2:2380 are permanently lost", "", true},
+		{"m1, m2 and m3 are permanently lost", "", false},
+		{"the old addresses cannot be restored, and it is confirmed that elections repeat, and nobody wins", "quorum-lost", true},
+		{"the old addresses cannot be restored, and it is confirmed that the link is cut", "partition", false},
 		{"the removal was meant", "quorum-lost", false},
 	} {
 		if got := o.decide(c.when, &answer{Cause: c.cause}); got != c.want {

@@ -5,7 +5,7 @@
 
 - name: proposal-dropped
   class: hypothesis
-  title: the proposal is refused or lost before it gets an index
+  title: the proposal is rejected or lost before it gets an index
   doc: >-
     A node accepts a proposal that never becomes an entry of the leader's log: the node does not forward it, the forwarded MsgProp
     is lost, or the leader refuses it. Proposals refused for lack of a leader count as no-leader; those refused because the
@@ -31,7 +31,7 @@
     - the voters
   ask: log role, term and leader with every Ready, and vote messages both ways, on a majority of the voters
   traits: [names-observers]
-  remedy: Find out who campaigned, who refused and why, and who could have won.
+  remedy: Check which nodes campaigned, which rejected the vote and why, and which could have won.
   rule: A candidate leads once a majority of the voters has voted for it in one term (Raft paper, section 5.2).
 
 - name: no-broadcast
@@ -46,7 +46,7 @@
     - Progress rows with matched, next_idx, state and paused
     - EXTRACTING with immediate_msgs and entries
   ask: log the leader's outgoing messages and its Progress rows
-  remedy: Look at the leader between its log and its transport.
+  remedy: Check the path from the leader's log to its transport.
   code: >-
     Check the leader's replication code: that it runs for every member, after each proposal, and sends the entries from nextIndex
     on, or a snapshot.
@@ -66,7 +66,7 @@
     - received messages on the receiver
     - the transport's errors (Failed to send message to peer ...)
   ask: log received messages on the receiver, and the transport's errors on the sender
-  remedy: Repair the link in the direction that the report names.
+  remedy: Fix the link in the direction that the report shows.
   code: Check the transport between the sender's loop and the receiver's Step for a wrong address, a filter or an ignored error.
   rule: An entry commits only if appends and their responses pass between the leader and a majority (Raft paper, section 5.3).
 
@@ -82,7 +82,7 @@
     - the follower's outgoing messages (persisted messages too)
     - the follower's last_index
   ask: log the follower's outgoing messages, and its Ready loop
-  remedy: Look at the follower between the receipt and its own transport.
+  remedy: Check the path from the follower's receive handler to its outgoing transport.
   rule: >-
     A follower responds to every append, even one that it rejects (Raft paper, figure 2). With a library, the application must pass
     it to Step and send every message of Ready.
@@ -116,7 +116,7 @@
     - the leader's last_index and commit
     - the voters
   ask: log the voters, the leader's own Progress row, its last_index and its commit
-  remedy: "Look at what the leader counts: its own match, the size of its quorum, and what it persists."
+  remedy: "Check what the leader counts: its own match index, the quorum size, and what it has persisted."
   code: >-
     Check the leader's commit rule: it must count the leader itself, compare matchIndex with >=, and need more than half of the
     voters.
@@ -132,7 +132,7 @@
     - "applied beside commit (Raft log ...: committed=, applied=)"
     - what the state machine applied, and the reply to the client
   ask: log the applied index of the state machine, and the replies to clients
-  remedy: Look at the state machine and at what wakes the waiting client.
+  remedy: Check the state machine, and the code that notifies the waiting client.
   rule: Every server applies its committed entries, in order (Raft paper, figure 2, Rules for Servers).
 
 # Elections, proposals and bootstrap.
@@ -217,7 +217,7 @@
   title: proposals are refused during a leadership transfer
   doc: Proposals are dropped while a leadership transfer is under way.
   says: The leader [refuses|refused] proposals during a leadership transfer.
-  remedy: Retry after the transfer; if it never ends, look at the transfer's target.
+  remedy: Retry after the transfer. If it never completes, check the transfer's target.
 
 - name: uncommitted-limit
   under: [proposal-dropped]
@@ -228,22 +228,22 @@
 
 - name: duplicate-id
   under: [no-leader]
-  title: two processes use one node id
+  title: two processes use the same node ID
   doc: >-
-    Two processes log under one id at the same time, a node receives network messages from its own id, or a node campaigns and no
-    other node exists.
+    Two processes log under the same ID at the same time, a node receives network messages from its own ID, or a node campaigns and
+    no other node exists.
   traits: [prevents-start, is-of-identity, remedy-moves-data]
-  says: Two processes [use|used] the id of {node}.
+  says: Two processes [use|used] the ID of {node}.
   step:
     says: Find out which of the two is the copy before you stop either.
   remedy: >-
-    Stop the copy, keep the original: the node whose address is in the list of members. Move the copy's data away and add it with an
-    id of its own.
+    Stop the clone and keep the original, which is the node whose address is in the member list. Move the clone's data aside and add
+    it with its own ID.
   code: Check where each node gets its ID, and whether a node has its own address for a peer.
   as_violation:
-    title: a node received a message from its own id
+    title: a node received a message from its own ID
     doc: A received network message has the node itself as its sender.
-    remedy: Give every node an id of its own, and look for a sender that has its own address for a peer.
+    remedy: Give every node a unique ID, and look for a sender that has its own address configured for a peer.
 
 - name: empty-voters
   under: [no-leader]
@@ -262,7 +262,7 @@
   doc: Several nodes lead the same group in the same term, each with itself as the only voter.
   traits: [remedy-moves-data]
   says: Each node [has|had] bootstrapped its own cluster.
-  remedy: Keep the node that clients wrote to, and back up all of them. Move the others' data away and let them join it.
+  remedy: Back up all nodes, and keep the one that clients wrote to. Move the others' data aside and join them to it.
   code: >-
     If these nodes should form one cluster, check the bootstrap code: either all nodes start with the same voters, or one bootstraps
     and the others join it.
@@ -323,11 +323,11 @@
 
 - name: not-a-voter
   under: [no-broadcast]
-  title: a node is missing from the list of members
+  title: a node is missing from the member list
   doc: >-
     The leader has no Progress row for the node, or its configuration has fewer voters than it should. A node that its own
     configuration does not list may not campaign.
-  says: "{Node} [{is|are}|{was|were}] missing from the list of members."
+  says: "{Node} [{is|are}|{was|were}] missing from the member list."
   says_of_member: "{Node} {is not in its|are not in their} own member list, and cannot campaign."
   remedy: Add the node by a configuration change; compare ConfState on all nodes.
   code: Check that the node is added by a membership change, and that every node applies that change when it commits (ApplyConfChange).
@@ -335,17 +335,17 @@
 - name: snapshot-pending
   under: [no-broadcast]
   title: the leader waits for a snapshot to be reported
-  doc: The Progress row is in Snapshot with a pending snapshot that nobody reports finished or failed.
+  doc: The Progress row is in Snapshot, and the pending snapshot is never reported as finished or failed.
   traits: [is-of-leader]
   says: The leader [waits|waited] for the report on a snapshot to {node}.
-  remedy: Call ReportSnapshot when sending ends, whether it worked or not.
+  remedy: Call ReportSnapshot when the transfer ends, whether or not it succeeded.
 
 - name: ready-not-drained
   under: [no-broadcast]
   title: the application does not process all of Ready
   doc: Ready contains messages that are never sent, or HAS_READY repeats and nothing is consumed.
   says: The application on {node} [does|did] not process all of Ready.
-  remedy: "Handle every Ready to its end: entries, messages (persisted messages too in raft-rs), committed entries, then Advance."
+  remedy: "Process every Ready completely: entries, messages (including persisted messages in raft-rs), committed entries, then Advance."
   at:
     apply-stalled:
       code: Call Advance once for every Ready, after its entries are stored; in raft-rs also advance_apply().
@@ -367,7 +367,7 @@
 - name: leader-stalled
   under: [no-broadcast, no-commit-advance]
   title: the leader's Raft loop is stuck
-  doc: Proposals are taken and the leader's log shows no Ready after them.
+  doc: The leader accepts proposals, but logs no Ready after them.
   says: The leader's Raft loop [is|was] stuck.
   remedy: Take a stack dump of the leader; look for a blocked append, a lock, or an apply in the Ready loop.
 
@@ -376,7 +376,7 @@
 - name: no-address
   under: [no-delivery]
   title: the sender has no address for the peer
-  doc: The transport says that it knows no address for the peer.
+  doc: The transport reports that it has no address for the peer.
   traits: [looks-like-down]
   says: The sender [has|had] no address for its peer.
   says_of_member: No address is known for {node}.
@@ -391,17 +391,17 @@
   says: Messages [go|went] to a wrong address.
   says_of_member: The other members have a wrong address for {node}.
   step: &wrong-peer-address-step
-    says: Compare the actual id and address of {node} with the member list, which a node without a leader logs at startup.
+    says: Compare the actual ID and address of {node} with the member list, which a node without a leader logs at startup.
   remedy: Correct the peer address on the sender. The report identifies the node that received another node's messages.
   code: &wrong-peer-address-code Check the code that maps node IDs to addresses. Every node must use the same map.
   as_violation:
     title: a message arrived at another node
     doc: A received message is addressed to another node.
-    remedy: Correct the address that the sender has.
+    remedy: Correct the peer address on the sender.
 
 - name: connection-refused
   under: [no-delivery]
-  title: the peer runs, and connections to its address are refused
+  title: the peer is running, but connections to its address are refused
   doc: The transport reports refused or reset connections while the peer keeps logging.
   traits: [looks-like-down, is-inferred, is-injectable, needs-both-ends]
   says: Connections to or from {node} [are|were] refused.
@@ -411,7 +411,7 @@
     run: [ss -ltnp]
   remedy: Compare the peer's listen address with the address that the sender uses. Check the port and the firewall.
   code: &connection-refused-code >-
-    Unless the link was cut on purpose, check the transport: that each node listens on the address that its peers use, and that no
+    Unless the partition is intentional, check the transport: that each node listens on the address that its peers use, and that no
     send error is ignored.
 
 - name: partition
@@ -482,17 +482,17 @@
   doc: The transport reports TLS or certificate errors.
   says: TLS handshakes of {node} [fail|failed].
   says_of_member: TLS handshakes between {node} and the other members fail.
-  remedy: Check validity dates, authority and host names of both certificates.
+  remedy: Check the validity dates, CA and host names of both certificates.
 
 - name: cluster-id-mismatch
   under: [no-delivery]
   title: the peer belongs to another cluster
-  doc: The transport reports that cluster ids differ.
+  doc: The transport reports that cluster IDs differ.
   traits: [prevents-start, remedy-moves-data]
-  says: The nodes [do|did] not all have the same cluster id.
-  says_of_member: "{Node} {has|have} a different cluster id than {its|their} peers."
+  says: The nodes [do|did] not all have the same cluster ID.
+  says_of_member: "{Node} {has|have} a different cluster ID than {its|their} peers."
   remedy: >-
-    Compare the cluster ids of all members and find the one that differs from the majority. Move its data away, do not delete it,
+    Compare the cluster IDs of all members and find the one that differs from the majority. Move its data aside without deleting it,
     and let it rejoin.
 
 - name: undecodable
@@ -510,7 +510,7 @@
   doc: The transport drops messages because its buffer or queue is full.
   says: The transport [drops|dropped] messages because its send buffer [is|was] full.
   says_of_member: Messages to {node} are dropped because a send buffer is full.
-  remedy: Find why the receiver drains slowly; raise the buffer only after that.
+  remedy: Find out why the receiver drains slowly before you enlarge the buffer.
   code: *connection-refused-code
 
 - name: sender-blocked
@@ -519,15 +519,15 @@
   doc: Messages reach the transport and are never written to the network.
   traits: [is-inferred, is-injectable]
   says: The sender's transport [is|was] stuck.
-  remedy: "Look at the sender's transport goroutine or task: a lock, a full channel, a dead stream."
+  remedy: Check the sender's transport goroutine or task for a held lock, a full channel or a dead stream.
 
 # H2: the follower does not respond.
 
 - name: term-mismatch
   under: [no-response, no-quorum]
-  title: the follower is in another term
+  title: the follower is in a different term
   doc: The follower's term is above the leader's, and it does not respond or responds with the higher term.
-  says: "{Node} [{is|are}|{was|were}] in another term than the leader."
+  says: "{Node} [{is|are}|{was|were}] in a different term than the leader."
   remedy: Enable PreVote and CheckQuorum, so that a stale leader steps down. Find what raised the follower's term.
 
 - name: log-mismatch
@@ -544,14 +544,14 @@
   doc: The node receives appends while it is a candidate, stopped or removed.
   traits: [is-inferred]
   says: "{Node} [{is|are}|{was|were}] not in the follower state when the append [arrives|arrived]."
-  remedy: See why it does not return to follower on an append of the current term.
+  remedy: Find out why it does not become a follower on an append from the current term.
 
 - name: answer-not-sent
   under: [no-response]
   title: the node creates its response and never sends it
   doc: The follower's log grew after the receipt, and no MsgAppResp is sent.
   says: The responses of {node} [are|were] created but never sent.
-  remedy: Send all messages of Ready, those after the append too (persisted_messages in raft-rs).
+  remedy: Send all messages of Ready, including those that follow the append (persisted_messages in raft-rs).
   code: >-
     Check that the follower's loop passes every message to the transport: all of Ready.Messages, and in raft-rs also
     take_persisted_messages().
@@ -563,7 +563,7 @@
 - name: step-error
   under: [no-response]
   title: the message is not passed to Raft, or Raft rejects it
-  doc: The follower shows the receipt, nothing changes in its Raft, or Step returned an error.
+  doc: The follower logs the received message but its Raft state does not change, or Step returns an error.
   says: On {node}, received messages [do|did] not reach Raft, or Step [fails|failed].
   remedy: Log and handle the error of Step; look for filters between the transport and Step.
   at:
@@ -591,8 +591,8 @@
   step:
     says: Check the log of {node} for storage errors.
   remedy: >-
-    If the rejected index is below the match, the follower lost its log: rebuild it. Else see why the leader's next does not go back
-    to the hint.
+    If the rejected index is below the match index, the follower lost its log: rebuild it. Otherwise find out why the leader does
+    not lower its next index to the hint.
   code: >-
     Check that the leader lowers nextIndex after a rejection, and that the follower's storage returns the entries and terms that it
     was given.
@@ -605,7 +605,7 @@
   title: responses do not cover the entry
   doc: Responses carry an index below the append's last entry, or an old term.
   says: The responses of {node} [do|did] not cover the entry.
-  remedy: "See what index the follower puts into MsgAppResp: the last entry of the append, not the commit or the previous one."
+  remedy: Check the index that the follower puts in MsgAppResp. It must be the append's last entry, not the commit index or the previous entry.
   rule: >-
     Raft section 5.3; figure 2, Rules for Servers, Leaders (matchIndex comes from the request that succeeded). With a library: check
     your transport.
@@ -616,7 +616,7 @@
   doc: The response arrives, and the follower's Progress is unchanged or missing.
   traits: [is-inferred, is-of-leader]
   says: The leader [does|did] not process the responses of {node}.
-  remedy: See whether MsgAppResp reaches Step with the right `from`, and whether the node is in the configuration.
+  remedy: Check that MsgAppResp reaches Step with the correct `from`, and that the node is in the configuration.
 
 - name: dead-voters
   under: [no-quorum, no-leader]
@@ -638,7 +638,7 @@
   doc: Voters of the configuration never appear, while every node that exists has the entry.
   traits: [is-inferred]
   says: The configuration [counts|counted] {node}, which never {appears|appear} in the logs.
-  remedy: Remove the ids that were never started, or start them; configuration changes need the quorum that counts them.
+  remedy: Start the voters that never ran, or remove their IDs. A configuration change needs a quorum of the current voters, including those.
   code: *quorum-lost-code
 
 - name: joint-half
@@ -656,7 +656,7 @@
   doc: A majority of the voters has an entry of the leader's term, and the commit index does not advance.
   traits: [is-inferred]
   says: A majority [has|had] the entry, and the leader [counts|counted] other voters.
-  remedy: Compare the voters that the leader counts with, with those that exist; look at code that changes the quorum or the commit.
+  remedy: Compare the voters that the leader counts with those that exist, and check any code that changes the quorum or the commit index.
 
 - name: leader-unmatched
   under: [no-commit-advance, no-quorum]
@@ -684,7 +684,7 @@
 - name: hardstate-unpersisted
   under: [no-commit-advance]
   title: the HardState is never persisted
-  doc: A HardState with the commit is shown in Ready and the commit falls back after it.
+  doc: Ready contains a HardState with the commit index, and the commit index later goes back.
   says: The commit index [is|was] not persisted.
   remedy: Save HardState before Advance, with every Ready that has one.
 
@@ -697,7 +697,7 @@
   says: The state machine of {node} [does|did] not apply committed entries.
   step:
     says: Take a stack dump of {node}, and look for the thread that applies entries.
-  remedy: "Look at the state machine: a lock, a failing entry that is retried for ever, a full channel."
+  remedy: Check the state machine for a held lock, a failing entry that is retried forever, or a full channel.
   code: >-
     Take a stack dump, and look at the code that applies committed entries: a lock that is held twice, a channel that nobody reads,
     or a signal that is never sent.
@@ -765,7 +765,7 @@
   doc: Entries stay unstable, or the application reports slow writes.
   says: The disk of {node} [is|was] slow.
   step: *leader-flapping-step
-  remedy: Measure fsync; move the log to a disk of its own.
+  remedy: Measure fsync latency, and move the log to a dedicated disk.
   code: *slow-apply-code
 
 - name: disk-failed
@@ -774,15 +774,15 @@
   traits: [prevents-start, stops-node]
   says: The storage of {node} [returns|returned] errors.
   remedy: >-
-    Look at the disk and its controller. Replace it, and add the node again once the other voters have a leader; a single voter
-    needs a backup.
+    Check the disk and its controller. Replace the disk, and add the node back once the other voters have a leader. A single voter
+    must be restored from a backup.
 
 - name: disk-full
   title: storage is full
   doc: Writes fail for lack of space.
   traits: [prevents-start, stops-node]
   says: The disk of {node} [is|was] full.
-  remedy: Free space; then restart the node if its log stopped.
+  remedy: Free disk space, then restart the node if it has stopped logging.
 
 - name: log-lost
   title: a node lost entries that it had acknowledged
@@ -790,8 +790,8 @@
   traits: [prevents-start, stops-node, remedy-moves-data]
   says: "{Node} lost entries that {it|they} had acknowledged."
   remedy: >-
-    Do not restart it again and again. If the other voters have a leader: remove the node, move its data away, and add it as a new
-    member. A single voter has no peers: copy its data directory, then restore a backup.
+    Do not keep restarting it. If the other voters have a leader, remove the node, move its data aside, and add it as a new member.
+    For a single voter, copy its data directory, then restore a backup.
   code: &log-lost-code >-
     Check the storage code: entries must be appended and synced before they are acknowledged or Advance is called, and reloaded at
     startup.
@@ -799,10 +799,10 @@
     Raft section 5.3; figure 2, State (the log is persistent) and AppendEntries RPC, step 3 (truncate only at a conflict). With a
     library: your Ready loop must store entries before it sends.
   as_violation:
-    title: acknowledged entries are gone
+    title: acknowledged entries were lost
     doc: last_index is below what the node acknowledged, or below its commit.
     remedy: >-
-      Copy its data directory first. If the other voters have a leader: remove the node, move its data away, and add it as a new
+      Back up its data directory first. If the other voters have a leader, remove the node, move its data aside, and add it as a new
       member.
 
 - name: log-corrupt
@@ -811,13 +811,13 @@
   traits: [prevents-start, stops-node, remedy-moves-data]
   says: The stored data of {node} [is|was] corrupt.
   remedy: >-
-    Copy its data directory first. If the other voters have a leader, add the node again as a new member; a single voter, or a
-    majority, needs a backup.
+    Back up its data directory first. If the other voters have a leader, add the node back as a new member. A single voter, or a
+    majority, must be restored from a backup.
   code: *log-lost-code
 
 - name: member-removed
   title: a node was removed from the group
-  doc: A configuration without the node comes into force.
+  doc: A configuration without the node takes effect.
   traits: [prevents-start]
   says: "{Node} {was|were} removed from the cluster."
   step: *wrong-peer-address-step
@@ -825,9 +825,9 @@
 
 - name: member-added
   title: a node was added to the group
-  doc: A configuration with the node comes into force.
+  doc: A configuration with the node takes effect.
   says: "{Node} {was|were} added to the cluster."
-  remedy: "A new voter counts at once: let it catch up as a learner first."
+  remedy: A new voter counts toward the quorum immediately, so let it catch up as a learner first.
 
 - name: snapshot-loop
   title: snapshots are sent repeatedly
@@ -836,7 +836,7 @@
   says_of_member: "{Node} {receives|receive} one snapshot after another."
   step:
     says: Compare the time to transfer a snapshot with the time that the leader's log covers.
-  remedy: Keep more log behind the snapshot, so that the follower can catch up before the next compaction.
+  remedy: Retain more log entries after each snapshot, so that the follower can catch up before the next compaction.
 
 - name: clock-step
   title: a clock jumped
@@ -860,22 +860,22 @@
     Check whether the peer is running. If it is, test its peer port from the node that reports the error, and check firewalls and
     routes.
   remedies_of: partition
-  code: Check that the node runs, and that it listens on the address that its peers use. Its own log shows both.
+  code: Check that the node is running, and that it listens on the address that its peers use. Its own log shows both.
 
 - name: dns-failure
   title: the name of a peer does not resolve
-  doc: A look-up of a member's host name fails.
+  doc: The DNS lookup of a member's host name fails.
   traits: [looks-like-down]
   says: The name of {node} [does|did] not resolve.
   remedy: Resolve the name from the node that reports the error. On Kubernetes, the headless service must publish pods that are not ready.
   remedies_of: no-address
 
 - name: address-changed
-  title: a node's address is not the stored one
-  doc: A node has another address than the list of members has for it, or is told to listen on one that its machine lacks.
+  title: a node's address differs from the stored one
+  doc: A node's address differs from its entry in the member list, or it is configured to listen on an address that its machine does not have.
   traits: [is-of-identity]
-  says: The address of {node} [is|was] not the one that the cluster has stored.
-  remedy: Give the node its old address back, or change its entry in the list of members while the cluster has a leader.
+  says: The address of {node} [differs|differed] from the one in the member list.
+  remedy: Restore the node's old address, or update its entry in the member list while the cluster has a leader.
   remedies_of: wrong-peer-address
   code: *wrong-peer-address-code
 
@@ -900,33 +900,33 @@
   title: a node is running but sealed
   doc: The node, or its response to a peer, reports that it is sealed. A sealed node neither votes nor serves requests.
   says: "{Node} [{is|are}|{was|were}] sealed."
-  remedy: Unseal it, or repair its access to the key that unseals it.
+  remedy: Unseal it, or restore its access to the unseal key.
 
 - name: data-dir-missing
-  title: a node's data directory is gone or not mounted
-  doc: The node does not find its data directory, or a file in it.
+  title: a node's data directory is missing or not mounted
+  doc: The node cannot find its data directory, or a file in it.
   traits: [prevents-start, stops-node]
   says: The data directory of {node} [is|was] missing.
-  remedy: Mount or restore the directory before you start the node again. Started empty under its old id, it can lose acknowledged writes.
+  remedy: Mount or restore the directory before you start the node. Starting it empty under its old ID can lose acknowledged writes.
 
 - name: join-incomplete
   title: a node has not finished joining
   doc: The node tries to join a cluster, and no line shows that it succeeds.
   says: "{Node} [{has|have}|had] not finished joining."
-  remedy: Check that the join address leads to a member of a cluster that has a leader, and that both sides can connect.
+  remedy: Check that the join address points to a member of a cluster that has a leader, and that both sides can connect.
   remedies_of: not-a-voter
 
 - name: learner-stuck
   title: a new member is not promoted
-  doc: A member joined without a vote, and does not catch up enough to get one.
+  doc: A member joined as a learner, and does not catch up enough to be promoted.
   says: A new member [does|did] not catch up.
   remedy: Read the new member's log, and check that the leader reaches it and can send it a snapshot.
   remedies_of: not-a-voter
 
 - name: membership-mismatch
-  title: nodes disagree about who is a member
-  doc: A node's list of members is not that of the cluster, or a node that is not listed takes part.
-  says: The nodes [disagree|disagreed] on who is a member.
+  title: nodes disagree on the membership
+  doc: A node's member list differs from the cluster's, or an unlisted node takes part.
+  says: The nodes [disagree|disagreed] on the membership.
   remedy: List the members on a node that has a leader, and start the node that differs with exactly that list.
   remedies_of: not-a-voter
 
@@ -935,21 +935,21 @@
   doc: The node was started with an option that drops all other members. Writes that only they had are not in the new cluster.
   says: "{Node} {was|were} forced to form a new cluster."
   remedy: >-
-    Copy every member's data directory, and compare their last indexes before you remove any data. Take the option off before the
+    Back up every member's data directory, and compare their last indexes before you remove any data. Remove the option before the
     next start.
   remedies_of: one-node-groups
 
 - name: recovery-refused
-  title: a recovery file is not accepted
-  doc: The node cannot read its file of peers, or has no data to recover.
-  says: "{Node} refused a recovery file."
+  title: a recovery file is rejected
+  doc: The node cannot read its peers file, or has no data to recover.
+  says: "{Node} rejected a recovery file."
   remedy: Correct the file, and put it only on servers that still have their data.
 
 - name: snapshot-failed
   title: a snapshot cannot be written or transferred
   doc: A line reports that saving, sending or installing a snapshot failed.
   says: A snapshot [fails|failed].
-  remedy: Act on the error in that line. Check the free space on both sides, and timeouts and size limits on the way.
+  remedy: Fix the error in that line. Check the free space on both sides, and any timeouts and size limits between them.
   remedies_of: snapshot-loop
 
 - name: follower-lagging
@@ -967,7 +967,7 @@
   doc: A node's version is incompatible with its data or with a peer's version.
   traits: [prevents-start]
   says: The versions [are|were] incompatible.
-  remedy: Start the version that ran before, and upgrade one minor version at a time. Do not delete the data.
+  remedy: Start the previous version, and upgrade one minor version at a time. Do not delete the data.
   remedies_of: undecodable
 
 - name: clock-skew
@@ -978,17 +978,17 @@
   remedies_of: clock-step
 
 - name: stale-lease
-  title: votes are ignored for a leader that is gone
+  title: vote requests are ignored because of a stale leader lease
   doc: A node ignores vote requests because of a lease, although it knows no leader.
   says: "{Node} [{ignores|ignore}|ignored] vote requests because of a stale leader lease."
   remedy: Restart that node with its data, and look for a fix in a later version of the library.
 
 - name: node-error-state
   title: a Raft node is in an error state
-  doc: The process runs, and its Raft node refuses all work after an earlier error.
+  doc: The process is running, but its Raft node rejects all requests after an earlier error.
   traits: [stops-node]
   says: The Raft node of {node} [is|was] in an error state.
-  remedy: Remove the cause of the first error, then restart the node.
+  remedy: Fix the cause of the first error, then restart the node.
 
 - name: out-of-memory
   title: a node ran out of memory
@@ -1009,7 +1009,7 @@
   doc: The node exits at startup with an error that matches no other cause.
   traits: [stops-node]
   says: "{Node} failed to start."
-  remedy: Act on the error in its last lines, and keep the data directory as it is.
+  remedy: Fix the error in its last log lines, and leave the data directory unchanged.
 
 # Impossible states.
 
@@ -1019,8 +1019,8 @@
   doc: Two nodes lead one group in one term, and their voters overlap.
   traits: [breaks-safety]
   says: Two nodes led in the same term.
-  remedy: "Stop writes. Two nodes voted twice, or ids are shared: compare HardState and voters of all nodes before anything is restarted."
-  rule: "Raft section 5.2; figure 3, Election Safety. With a library: check your storage of HardState, and your node ids."
+  remedy: "Stop writes. Nodes voted twice or share an ID: compare the HardState and voters of all nodes before you restart any."
+  rule: "Raft section 5.2; figure 3, Election Safety. With a library: check your storage of HardState, and your node IDs."
 
 - name: committed-conflict
   class: violation
@@ -1029,8 +1029,8 @@
   traits: [breaks-safety]
   says: Different entries were committed at the same index.
   remedy: >-
-    Stop writes. State machines differ from here on; find the node that lost its log or voted twice, and rebuild from the side that
-    clients saw.
+    Stop writes. The state machines diverge from this index. Find the node that lost its log or voted twice, and rebuild from the
+    side that clients saw.
   rule: >-
     Raft section 5.4; figure 3, State Machine Safety; figure 2, RequestVote RPC, step 2. With a library: your storage must replace
     conflicting entries.
@@ -1038,7 +1038,7 @@
 - name: double-vote
   class: violation
   title: a node voted for two candidates in one term
-  doc: Grants in one term go to different candidates.
+  doc: A node grants its vote to different candidates in one term.
   traits: [breaks-safety]
   says: "{Node} voted for two candidates in the same term."
   remedy: "The vote was not on disk when it was sent, or was lost at a restart: save HardState before sending."
@@ -1052,8 +1052,8 @@
   doc: The commit index of a leader rises to an entry of an older term before any entry of its own term is committed.
   says: A leader committed an entry of an older term by counting replicas.
   remedy: >-
-    Advance commitIndex only to an entry whose term is currentTerm; older entries are committed with it. Else a later leader may
-    replace what was committed.
+    Advance commitIndex only to an entry whose term is currentTerm; older entries are committed with it. Otherwise a later leader
+    may replace what was committed.
   rule: Raft section 5.4.2; figure 2, Rules for Servers, Leaders, last rule. A library does this itself.
 
 - name: stale-match
@@ -1081,7 +1081,7 @@
   title: a node's commit index decreased without a restart
   doc: The commit index decreases between consecutive lines of one process.
   says: The commit index of {node} decreased without a restart.
-  remedy: The application or the storage puts an old HardState back. Stop the node and compare.
+  remedy: The application or its storage restores an old HardState. Stop the node and compare its stored and logged HardState.
   rule: >-
     Raft section 5.3; figure 2, AppendEntries RPC, step 5 (leaderCommit counts only if it is higher, in heartbeats too). With a
     library: check your storage of HardState.
@@ -1092,8 +1092,8 @@
   doc: A Progress row of the leader has next at or below match.
   says: The leader's next index for a follower is not above its match index.
   remedy: >-
-    Look at what moves next back, such as a stale rejection; with a library, at what writes its progress from outside: next must be
-    match + 1 at least.
+    Check what lowers the next index, such as a stale rejection, or code that modifies a library's Progress from outside. It must be
+    at least match + 1.
   rule: Raft section 5.3; figure 2, State (nextIndex and matchIndex). A library keeps both itself.
 
 - name: applied-ahead
@@ -1101,7 +1101,7 @@
   title: applied is above commit
   doc: One row shows applied above commit after the first commit of the run.
   says: The applied index of {node} is above the commit index.
-  remedy: The applied index is kept wrongly; compare it with the state machine's own.
+  remedy: The applied index is tracked incorrectly. Compare it with the state machine's own.
   rule: >-
     Raft section 5.3; figure 2, Rules for Servers, All Servers. With a library: check the applied index that you give it at the
     start.
@@ -1125,7 +1125,7 @@
   class: note
   title: entries of an older term wait for one of the leader's own
   doc: >-
-    A majority holds an entry of an earlier term and commit does not cover it. That is legal: a leader commits by counting only
-    entries of its own term (Raft, section 5.4.2). The entry commits together with the leader's own empty entry; what holds that one
-    up is the question.
-  remedy: Look at the leader's first entry of its own term.
+    A majority holds an entry of an earlier term, and the commit index does not cover it. That is legal: a leader commits by
+    counting replicas only for entries of its own term (Raft, section 5.4.2). The entry commits together with the leader's own empty
+    entry, so find out what blocks that one.
+  remedy: Check the leader's first entry of its own term.

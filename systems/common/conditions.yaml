@@ -13,20 +13,20 @@ log-corrupt:
   cause: log-corrupt
   says: "{Node} cannot read its Raft log or database, and a restart will not help."
   step: &copy-first
-    says: Copy the data directory of {node} before you change anything; each further start can damage it more.
+    says: Back up the data directory of {node} before you change anything. Each further start can damage it more.
 log-lost:
   like: log-corrupt
   rank: 92
   cause: log-lost
-  says: "{Node} lacks entries that it had acknowledged. Its data was emptied or replaced, or its last writes never reached the disk."
+  says: "{Node} is missing entries that it had acknowledged. Its data was wiped or replaced, or its last writes never reached the disk."
   step: &find-data
-    says: Check whether the old data directory is only not mounted. If it is in place, its data is lost.
+    says: Check whether the old data directory is simply not mounted. If it is mounted, the data is lost.
     run: [lsblk, df -h]
 started-empty:
   like: log-corrupt
   rank: 92
   cause: log-lost
-  says: "{Node} starts with an empty data directory, although the cluster already knows it as a member."
+  says: "{Node} started with an empty data directory, but is already a member of the cluster."
   step: *find-data
 hard-state-lost:
   layer: storage
@@ -42,7 +42,7 @@ data-dir-missing:
   like: log-corrupt
   rank: 93
   cause: data-dir-missing
-  says: "The data directory of {node} is gone or not mounted."
+  says: The data directory of {node} is missing or not mounted.
   step: *find-data
 data-unusable:
   like: log-corrupt
@@ -54,14 +54,14 @@ storage-suspected:
   like: data-unusable
   rank: 40
   certainty: possible
-  says: "The last error of {node} names its stored data."
+  says: The last error on {node} refers to its stored data.
 data-damaged:
   like: log-corrupt
   effect: impaired
   rank: 88
   until: [snapshot-installed, alarm-off]
   every: 200
-  says: "{Node} found damaged data in its storage."
+  says: "{Node} found corrupt data in its storage."
 log-gap:
   layer: storage
   effect: impaired
@@ -71,9 +71,9 @@ log-gap:
   ends_process: true
   cause: log-corrupt
   certainty: possible
-  says: "{Node} cannot find an entry that is asked of its log."
+  says: "{Node} cannot find a requested entry in its log."
   step: *copy-first
-  harmless: {kind: an entry is not found, why: a follower needs entries that are compacted and gets a snapshot instead, unless: the node does not start or the follower stays behind}
+  harmless: {kind: entry not found, why: a follower that needs compacted entries gets a snapshot instead, unless: the node does not start or the follower stays behind}
 storage-error:
   layer: storage
   effect: impaired
@@ -83,9 +83,9 @@ storage-error:
   takes: [disk, host]
   cause: disk-failed
   certainty: possible
-  says: "{Node} gets an error from its storage."
+  says: "{Node} reports a storage error."
   step: &check-disk
-    says: Check the free space, the mount and the kernel's log on {node}. If they are in order, check the owner of the files.
+    says: Check the free space, the mount and the kernel log on {node}. If they are fine, check the owner of the files.
     run: [df -h, df -i, dmesg -T]
 snapshot-not-saved:
   layer: storage
@@ -106,7 +106,7 @@ quota:
   until: [alarm-off]
   cause: quota-exceeded
   certainty: proven
-  says: "The data has reached a size limit, so writes are refused."
+  says: The data has reached a size limit, so writes are rejected.
 slow-disk:
   layer: storage
   effect: impaired
@@ -114,9 +114,9 @@ slow-disk:
   every: 60
   cause: slow-disk
   certainty: proven
-  says: "The disk of {node} is slow[[: one write waited {took}]]."
+  says: "The disk of {node} is slow[[: one write took {took}]]."
   step: &watch-disk
-    says: Watch the disk's wait time and the CPU on {node}, and find what else uses them. If both are idle now, look for jobs that ran at the time of the proof.
+    says: Check disk latency and CPU on {node}, and find what else uses them. If both are idle now, look for jobs that ran at the time of the quoted lines.
     run: [iostat -x 1 5, vmstat 1 5]
 
 # Identity and membership.
@@ -131,40 +131,40 @@ removed:
   cause: member-removed
   says: "{Node} was removed from the cluster, and cannot rejoin with its old data."
   step: &list-members
-    says: Compare the id and the address of {node} with the list of members, which a node without a leader logs at its start.
-  unknown: Who removed it. The leader's log has the time.
+    says: Compare the ID and address of {node} with the member list, which a node without a leader logs at startup.
+  unknown: Who removed it. The leader's log shows when.
 told-removed:
   like: removed
   rank: 80
   needs: 2
   every: 20
   certainty: likely
-  says: "A peer answers that {node} is not a member."
+  says: A peer reports that {node} is not a member.
   unknown: ""
 wrong-version:
   like: removed
   rank: 88
   cause: version-mismatch
-  says: "{Node} runs a version that does not fit its data or its cluster."
+  says: "{Node} runs a version that is incompatible with its data or its cluster."
   step:
-    says: Compare the version of {node} with the one that ran before, and with those of the other members. Do not delete the data.
+    says: Compare the version of {node} with its previous version and with the other members. Do not delete the data.
   unknown: ""
 bad-config:
   like: removed
   rank: 80
   takes: [disk, host, tls]
   cause: bad-config
-  says: "{Node} refuses its own settings."
+  says: "{Node} rejects its configuration as invalid."
   step:
-    says: Correct the setting that the proof line names, and start {node} again. Its data is not the problem.
+    says: Correct the setting in the quoted error, and start {node} again. Its data is not the problem.
   unknown: ""
 recovery-refused:
   like: removed
   rank: 86
   cause: recovery-refused
-  says: "{Node} does not accept its recovery file."
+  says: "{Node} rejects its recovery file."
   step:
-    says: Check the file against the error in the proof line. It belongs only on servers that still have their data.
+    says: Check the file against the quoted error. Put it only on servers that still have their data.
   unknown: ""
 forced-new-cluster:
   like: removed
@@ -174,37 +174,37 @@ forced-new-cluster:
   every: 600
   ends_process: false
   cause: forced-new-cluster
-  says: "{Node} was forced to form a new cluster, so it drops the other members and whatever only they had."
+  says: "{Node} was forced to form a new cluster, which drops the other members and any writes that only they had."
   step:
-    says: Copy the data directory of every member before you remove or restart any, and compare their last indexes.
+    says: Back up every member's data directory before you remove or restart any of them, and compare their last indexes.
   unknown: Whether the other members held newer writes.
 members-differ:
   like: removed
   rank: 82
   cause: membership-mismatch
-  says: "{Node} has another list of members than the cluster that it is to be part of."
+  says: The member list of {node} does not match the cluster's.
   unknown: ""
 address-changed:
   like: removed
   rank: 84
   until: [leader, joined]
   cause: address-changed
-  says: "{Node} has another address or name than the list of members has for it."
+  says: The address or name of {node} does not match its entry in the member list.
   unknown: ""
 address-not-listed:
   like: address-changed
   effect: none
   certainty: likely
-  says: "The address of {node} is not in its own list of members, so the others call it at an old one."
+  says: The address of {node} is not in its own member list, so its peers dial an old address.
 sealed:
   like: removed
   rank: 60
   ends_process: false
   until: [unsealed, leader]
   cause: sealed
-  says: "{Node} is sealed, so it neither votes nor serves."
+  says: "{Node} is sealed, so it neither votes nor serves requests."
   step:
-    says: Unseal {node}, or repair its access to the key that unseals it.
+    says: Unseal {node}, or restore its access to the unseal key.
   unknown: ""
 seals-itself:
   like: sealed
@@ -213,18 +213,18 @@ seals-itself:
   needs: 99
   until: [unsealed, leader, started]
   certainty: possible
-  says: "{Node} was sealed, and no line shows whether its process was stopped too."
+  says: "{Node} was sealed. The logs do not show whether its process also stopped."
   step:
-    says: Check whether the process of {node} runs. If it does, unseal it.
+    says: Check whether {node} is running. If it is, unseal it.
 error-state:
   like: removed
   layer: process
   rank: 70
   takes: [disk, host]
   cause: node-error-state
-  says: "{Node} runs, but its Raft node is in an error state and refuses all work until it is restarted."
+  says: "{Node} is running, but its Raft node is in an error state and rejects all requests until it is restarted."
   step:
-    says: Find the first error before this line in the log of {node}, and remove its cause before you restart it.
+    says: Find the first error before this line in the log of {node}, and fix its cause before you restart the node.
   unknown: ""
 cannot-join:
   layer: identity
@@ -237,9 +237,9 @@ cannot-join:
   takes: [tls, answer, net]
   cause: join-incomplete
   certainty: likely
-  says: "{Node} tries to join the cluster and fails."
+  says: "{Node} fails to join the cluster."
   step:
-    says: Check that the join address leads to a member of a cluster that has a leader.
+    says: Check that the join address points to a member of a cluster that has a leader.
 no-members:
   layer: identity
   effect: none
@@ -247,9 +247,9 @@ no-members:
   until: [leader, joined]
   cause: empty-voters
   certainty: proven
-  says: "{Node} has no list of members. It was never bootstrapped, and no leader has added it."
+  says: "{Node} has no member list. It was never bootstrapped, and no leader has added it."
   step:
-    says: For a new cluster, check that the expected number of servers see each other. For an old one, check the data directory of {node}.
+    says: For a new cluster, check that the expected number of servers can see each other. For an existing one, check the data directory of {node}.
 not-a-voter:
   layer: identity
   effect: none
@@ -257,7 +257,7 @@ not-a-voter:
   until: [leader]
   cause: not-a-voter
   certainty: proven
-  says: "{Node} is not a voter in its own list of members, so it cannot campaign."
+  says: "{Node} is not a voter in its own member list, so it cannot campaign."
   step: *list-members
 never-joined:
   layer: identity
@@ -267,9 +267,9 @@ never-joined:
   costs_vote: true
   cause: ghost-voters
   certainty: proven
-  says: "{Peer} {was|were} added as a voter and {has|have} never answered. A voter counts for the majority from the moment that it is added."
+  says: "{Peer} {was|were} added as a voter and {has|have} never responded. A voter counts toward the quorum as soon as it is added."
   step:
-    says: Check that the address of {peer} is right, and that a server was started there to join this cluster.
+    says: Check that the address of {peer} is correct, and that a server was started there to join this cluster.
     run: ["nc -vz {host} {port}"]
 learner-behind:
   layer: identity
@@ -279,10 +279,10 @@ learner-behind:
   every: 30
   cause: learner-stuck
   certainty: likely
-  says: "A new member does not catch up, so it gets no vote."
+  says: A new member is not catching up, so it is not promoted to a voter.
   step:
-    says: Read the log of the new member, and check that the leader reaches it.
-  harmless: {kind: a new member is not ready, why: a new member gets its vote only after it has caught up, unless: it goes on for minutes}
+    says: Read the new member's log, and check that the leader can reach it.
+  harmless: {kind: new member not ready, why: a new member is promoted only after it has caught up, unless: it continues for minutes}
 bootstrap-conflict:
   layer: identity
   effect: impaired
@@ -290,9 +290,9 @@ bootstrap-conflict:
   every: 60
   cause: one-node-groups
   certainty: likely
-  says: "The servers disagree about which of them founds the cluster."
+  says: The servers disagree on which of them bootstraps the cluster.
   step:
-    says: Compare the bootstrap settings of all servers, and check how many of them lead.
+    says: Compare the bootstrap settings of all servers, and check how many of them are leaders.
 own-clusters:
   layer: identity
   effect: impaired
@@ -311,9 +311,9 @@ name-conflict:
   ends_process: true
   cause: duplicate-id
   certainty: likely
-  says: "{Node} reports that two nodes claim one name, id or address."
+  says: "{Node} reports that two nodes claim the same name, ID or address."
   step:
-    says: Check whether both processes run, since a node that came back at a new address prints this too. If they do, give each its own name and id.
+    says: Check whether both processes are running, since a node that restarts at a new address also logs this. If they are, give each its own name and ID.
 two-leaders-reported:
   layer: election
   effect: impaired
@@ -321,7 +321,7 @@ two-leaders-reported:
   every: 60
   cause: duplicate-id
   certainty: possible
-  says: "{Node} reports two leaders, or two votes of one node, in one term."
+  says: "{Node} reports two leaders, or two votes by one node, in the same term."
   step: *list-members
 member-change-refused:
   layer: request
@@ -330,9 +330,9 @@ member-change-refused:
   every: 30
   cause: node-down
   certainty: possible
-  says: "A change of members is refused, because not all members answer."
+  says: A membership change was rejected because some members do not respond.
   step:
-    says: Look in the list of members for one that is down or was never started.
+    says: Check the member list for a member that is down or was never started.
 other-cluster:
   layer: identity
   about: peer
@@ -344,15 +344,15 @@ other-cluster:
   until: [peer-removed]
   cause: cluster-id-mismatch
   certainty: proven
-  says: "{Node} and {peer} belong to different clusters. One of them was founded anew, with empty or restored data."
+  says: "{Node} and {peer} belong to different clusters. One of them was bootstrapped again, with empty or restored data."
   step:
-    says: Compare the cluster ids of all members. Keep the data of the majority.
-  unknown: Which side is the odd one.
+    says: Compare the cluster IDs of all members. Keep the majority's data.
+  unknown: Which side has the wrong cluster ID.
 peer-version:
   like: other-cluster
   rank: 78
   cause: version-mismatch
-  says: "{Node} and {peer} run versions that cannot work together."
+  says: "{Node} and {peer} run incompatible versions."
   step:
     says: Compare the versions of all members.
   unknown: ""
@@ -364,10 +364,10 @@ wrong-member:
   until: [peer-removed, peer-answers]
   cause: wrong-peer-address
   certainty: likely
-  says: "{Node} receives messages that are meant for another member, or that come from one that it does not know."
+  says: "{Node} receives messages addressed to another member, or sent by an unknown member."
   step: *list-members
   unknown: ""
-  harmless: {kind: a message of an unknown member, why: a peer called before this member had read the list of members, unless: it goes on}
+  harmless: {kind: message from an unknown member, why: a peer connected before this member had loaded its member list, unless: it continues}
 removed-peer-calls:
   like: other-cluster
   rank: 52
@@ -377,10 +377,10 @@ removed-peer-calls:
   until: []
   cause: member-removed
   certainty: likely
-  says: "{Peer} {is not a member, and still contacts|are not members, and still contact} {node}."
+  says: "{Peer} {is not a member but still contacts|are not members but still contact} {node}."
   step: *list-members
   unknown: ""
-  harmless: {kind: a message of a removed member, why: a member that was just removed has not heard of it yet, unless: it goes on}
+  harmless: {kind: message from a removed member, why: a member that was just removed has not learned of its removal yet, unless: it continues}
 handshake-fails:
   layer: identity
   effect: impaired
@@ -390,11 +390,11 @@ handshake-fails:
   takes: [tls]
   cause: tls-failure
   certainty: likely
-  says: "Connections to {node} end in the TLS handshake."
+  says: Connections to {node} fail during the TLS handshake.
   step: &check-certificates
-    says: Check the dates, the names and the authority of the certificates on both sides. If they are right, check that both sides use TLS.
+    says: Check the validity dates, host names and CA of the certificates on both sides. If they are correct, check that both sides use TLS.
     run: ["openssl s_client -connect {address} </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName"]
-  unknown: Whether the caller is a member or a client.
+  unknown: Whether the connections come from a member or a client.
 message-refused:
   layer: link
   effect: impaired
@@ -402,13 +402,13 @@ message-refused:
   needs: 3
   every: 10
   takes: [answer]
-  says: "{Node} refuses messages or connections of a peer."
+  says: "{Node} rejects messages or connections from a peer."
   step:
-    says: Read the error in the proof line, and the log of the sender for the same minute.
+    says: Read the quoted error, then the sender's log for the same minute.
 port-check:
   layer: request
   effect: none
-  harmless: {kind: a connection is rejected, why: something opens the port and hangs up as a TCP health check does, unless: the remote address is a member's}
+  harmless: {kind: rejected connection, why: "something opens the port and disconnects, as a TCP health check does", unless: the remote address belongs to a member}
 
 # The process.
 
@@ -421,9 +421,9 @@ start-failed:
   takes: [disk, host, tls, net, answer]
   cause: start-failed
   certainty: proven
-  says: "{Node} fails while it starts."
+  says: "{Node} fails to start."
   step:
-    says: Read the error in the proof line. Keep the data directory as it is.
+    says: Read the quoted error. Leave the data directory unchanged.
 out-of-memory:
   layer: process
   effect: stopped
@@ -431,9 +431,9 @@ out-of-memory:
   until: [leader]
   cause: out-of-memory
   certainty: proven
-  says: "{Node} ran out of memory and was ended."
+  says: "{Node} ran out of memory and was terminated."
   step: &raise-memory
-    says: Raise the memory limit of {node}, and start it with its data.
+    says: Raise the memory limit of {node}, and start it with its existing data.
     run: [free -h]
 exited:
   layer: process
@@ -443,9 +443,9 @@ exited:
   takes: [disk, host, tls]
   cause: node-down
   certainty: proven
-  says: "The process of {node} ended with an error."
+  says: "{Node} exited with an error."
   step:
-    says: Read the last lines of {node} before its end, and copy its data directory before you change anything.
+    says: Read the last log lines of {node}, and back up its data directory before you change anything.
 stopped:
   layer: process
   effect: none
@@ -453,9 +453,9 @@ stopped:
   until: [started]
   cause: stopped
   certainty: proven
-  says: "{Node} {was|were} stopped in order, by a signal or a command."
+  says: "{Node} {was|were} shut down cleanly by a signal or a command."
   step:
-    says: "Find what stopped {node}: a liveness probe, the service manager or a person."
+    says: "Find what stopped {node}: a liveness probe, the service manager or an operator."
 paused:
   layer: process
   effect: impaired
@@ -464,9 +464,9 @@ paused:
   until: [leader]
   cause: process-paused
   certainty: proven
-  says: "The whole process of {node} was paused[[ for {took}]]."
+  says: The process on {node} was paused[[ for {took}]].
   step:
-    says: Check garbage collection, swapping and CPU limits on {node}. If none shows, look for a paused or migrated virtual machine.
+    says: Check garbage collection, swapping and CPU limits on {node}. If none explains it, look for a paused or migrated VM.
     run: [vmstat 1 5]
 late-heartbeat:
   layer: process
@@ -476,28 +476,28 @@ late-heartbeat:
   every: 60
   cause: slow-disk
   certainty: possible
-  says: "{Node} sends heartbeats late[[, by up to {took}]]. It waits for its disk, or lacks CPU."
+  says: "{Node} sends heartbeats late[[, by up to {took}]]. Its disk is slow, or it is short of CPU."
   step: *watch-disk
-  unknown: Whether the disk or the CPU is slow.
-  harmless: {kind: a late heartbeat, why: one late heartbeat does no harm, unless: it repeats or the leader changes}
+  unknown: Whether the disk or the CPU is the bottleneck.
+  harmless: {kind: late heartbeat, why: a single late heartbeat is harmless, unless: it repeats or the leader changes}
 loop-slow:
   like: late-heartbeat
   rank: 42
   needs: 3
-  says: "The Raft loop of {node} is slow[[: one step took {took}]]."
-  harmless: {kind: a slow step, why: one slow step does no harm, unless: it repeats or the leader changes}
+  says: "The Raft loop of {node} is slow[[: one iteration took {took}]]."
+  harmless: {kind: slow Raft loop, why: a single slow iteration is harmless, unless: it repeats or the leader changes}
 slow-requests:
   like: late-heartbeat
   layer: request
   rank: 31
   needs: 3
   says: "Requests on {node} are slow[[: one took {took}]]."
-  harmless: {kind: a slow request, why: a few slow requests do no harm, unless: they are many or take seconds}
+  harmless: {kind: slow request, why: a few slow requests are harmless, unless: they are frequent or take seconds}
 brief-waits:
   layer: request
   effect: none
   needs: 1000000
-  harmless: {kind: a short wait, why: waits below a quarter of the election timeout cost no leader, unless: clients need faster answers or the waits grow}
+  harmless: {kind: short delay, why: delays under a quarter of the election timeout do not trigger an election, unless: clients need lower latency or the delays grow}
 overloaded:
   like: late-heartbeat
   rank: 43
@@ -505,7 +505,7 @@ overloaded:
   every: 30
   cause: overloaded
   certainty: likely
-  says: "{Node} cannot keep up, and drops or refuses work."
+  says: "{Node} is overloaded, and drops or rejects work."
   unknown: ""
   harmless: {}
 apply-fails:
@@ -519,7 +519,7 @@ apply-fails:
   certainty: likely
   says: "{Node} cannot apply a committed entry."
   step: &read-error
-    says: Read the error in the proof line, and the lines before it in the log of {node}.
+    says: Read the quoted error and the lines before it in the log of {node}.
 apply-behind:
   layer: process
   effect: impaired
@@ -528,7 +528,7 @@ apply-behind:
   every: 30
   cause: slow-apply
   certainty: likely
-  says: "{Node} has applied far less than is committed."
+  says: The applied index of {node} is far behind its commit index.
   step: *watch-disk
 
 # Links.
@@ -540,11 +540,11 @@ no-majority:
   takes: [tls, answer, net]
   cause: quorum-lost
   certainty: likely
-  says: "{Node} gets no answer from {peer}, which leaves it without a majority."
+  says: "{Node} gets no response from {peer}, so it has no quorum."
   step: &check-peer
-    says: Check whether {node} can reach {peer}. If the port answers, read {its log|their logs} for the same minute.
+    says: Check whether {node} can reach {peer}. If the port is open, read {its log|their logs} for the same minute.
     run: ["nc -vz {host} {port}"]
-  unknown: "Why {peer} {does|do} not answer. {Its log|Their logs} would show that."
+  unknown: Why {peer} {does|do} not respond. {Its log|Their logs} would show that.
 peer-unreachable:
   layer: link
   about: peer
@@ -564,9 +564,9 @@ calls-fail:
   like: peer-unreachable
   rank: 35
   certainty: possible
-  says: "Calls from {node} to {peer} fail."
+  says: RPCs from {node} to {peer} fail.
   step:
-    says: Read the error in the proof line, and the log of {peer} for the same minute.
+    says: Read the quoted error, then the log of {peer} for the same minute.
 connection-lost:
   like: peer-unreachable
   rank: 34
@@ -578,8 +578,8 @@ link-broke:
   rank: 26
   needs: 3
   certainty: possible
-  says: "Connections of {node} with {peer} break."
-  harmless: {kind: a connection is closed, why: a connection that ends once is opened again, unless: it repeats or the peer stays away}
+  says: Connections between {node} and {peer} keep dropping.
+  harmless: {kind: closed connection, why: a dropped connection is re-established automatically, unless: it repeats or the peer does not reconnect}
 peer-slow:
   like: peer-unreachable
   rank: 25
@@ -589,12 +589,12 @@ peer-slow:
   recurs: ""
   cause: slow-network
   certainty: possible
-  says: "{Peer} {answers|answer} {node} late or not at all."
+  says: "{Peer} {responds|respond} to {node} late or not at all."
   step:
-    says: Measure the round trip to {peer}, and check the CPU and the disk there, before you raise any timeout.
+    says: Measure the round-trip time to {peer}, and check its CPU and disk, before you raise any timeout.
     run: ["ping -c 10 {host}"]
   unknown: Whether the network or the peer is slow.
-  harmless: {kind: a late answer, why: one late answer does no harm, unless: it repeats or the leader steps down}
+  harmless: {kind: late response, why: a single late response is harmless, unless: it repeats or the leader steps down}
 messages-dropped:
   like: peer-unreachable
   rank: 28
@@ -602,7 +602,7 @@ messages-dropped:
   takes: []
   recurs: ""
   cause: buffer-full
-  says: "{Node} drops messages to {peer}, because they are not taken fast enough."
+  says: "{Node} drops messages to {peer} because the send buffer does not drain fast enough."
 no-address:
   like: peer-unreachable
   rank: 38
@@ -617,8 +617,8 @@ gossip-lost:
   costs_vote: false
   until: [peer-gossips, peer-answers, peer-removed]
   certainty: possible
-  says: "Gossip gets no answer from {peer}."
-  harmless: {kind: a missed probe, why: one missed gossip probe does no harm, unless: it repeats}
+  says: Gossip probes get no response from {peer}.
+  harmless: {kind: missed probe, why: a single missed gossip probe is harmless, unless: it repeats}
 link-flaps:
   like: peer-unreachable
   rank: 40
@@ -630,7 +630,7 @@ link-flaps:
   cause: flapping-link
   says: "{Node} lost contact with {peer} {count} times."
   step:
-    says: See in the log of {peer} whether it restarts. If it does not, look for packet loss, or a proxy that cuts long connections.
+    says: Check the log of {peer} for restarts. If there are none, look for packet loss or a proxy that closes long-lived connections.
     run: ["ping -c 100 -i 0.2 {host}"]
 clocks-differ:
   layer: request
@@ -642,7 +642,7 @@ clocks-differ:
   certainty: proven
   says: "The clocks of {node} and {peer} differ[[ by {took}]]. Raft does not depend on them, but leases and certificates do."
   step:
-    says: Check the time synchronisation on both. If the clocks agree, the link between them is slow.
+    says: Check time synchronisation on both nodes. If the clocks agree, the link between them is slow.
     run: [date -u, timedatectl]
 snapshot-not-sent:
   like: peer-unreachable
@@ -657,7 +657,7 @@ snapshot-not-sent:
   certainty: proven
   says: "A snapshot transfer between {node} and {peer} fails."
   step:
-    says: Check the free disk space of the receiver, and whether the transfer takes longer than a timeout or a proxy allows.
+    says: Check the receiver's free disk space, and whether the transfer exceeds a timeout or a proxy's limit.
 snapshot-repeats:
   layer: link
   effect: impaired
@@ -666,10 +666,10 @@ snapshot-repeats:
   every: 60
   cause: snapshot-loop
   certainty: likely
-  says: "{Node} installed {count} snapshots, so it falls behind again after each."
+  says: "{Node} installed {count} snapshots, so it falls behind again after each one."
   step:
-    says: Compare the time that a snapshot takes with the time that the leader's log covers.
-  harmless: {kind: a snapshot is installed, why: a snapshot is how a new or long absent member catches up, unless: it repeats}
+    says: Compare the time to transfer a snapshot with the time that the leader's log covers.
+  harmless: {kind: snapshot installed, why: a new or long-absent member normally catches up from a snapshot, unless: it repeats}
 entries-rejected:
   layer: link
   about: peer
@@ -682,8 +682,8 @@ entries-rejected:
   certainty: likely
   says: "A follower rejects the leader's entries."
   step:
-    says: Read that follower's log for an error of its storage, and compare its last index with the leader's.
-  harmless: {kind: entries are rejected, why: the leader is finding where a follower's log ends, unless: it does not stop}
+    says: Check that follower's log for storage errors, and compare its last index with the leader's.
+  harmless: {kind: rejected entries, why: the leader is probing for the end of a follower's log, unless: it continues}
 follower-lags:
   layer: link
   about: peer
@@ -710,9 +710,9 @@ no-leader:
   recurs: leader-changes
   cause: quorum-lost
   certainty: likely
-  says: "{Node} {gets|get} no majority for an election, and {hears|hear} no leader."
+  says: "{Node} cannot win an election, and {hears|hear} from no leader."
   step: &check-voters
-    says: Check that a majority of the voters runs and can reach each other. Do not delete data or force a new cluster before that.
+    says: Check that a majority of the voters are running and can reach each other. Until then, do not delete data or force a new cluster.
 lost-majority:
   layer: election
   effect: none
@@ -722,12 +722,12 @@ lost-majority:
   certainty: proven
   says: "{Node} reports that it has lost its quorum."
   step: *check-voters
-  unknown: Whether other voters are down, cut off or slow.
+  unknown: Whether the other voters are down, partitioned or slow.
 long-without-leader:
   like: no-leader
   needs: 1
   recurs: ""
-  says: "{Node} {has|have} waited for a leader for longer than an election takes."
+  says: "{Node} {has|have} had no leader for longer than an election takes."
 election-runs:
   layer: election
   effect: leaderless
@@ -735,9 +735,9 @@ election-runs:
   needs: 99
   every: 1
   until: [leader]
-  says: "An election has begun, and no line names its winner."
+  says: An election has started, and the logs show no winner.
   step: &add-later-lines
-    says: Run raftdiag again with the later lines of these logs.
+    says: Run raftdiag again with later lines from these logs.
 no-campaign:
   like: election-runs
   rank: 31
@@ -766,14 +766,14 @@ leader-is-new:
   rank: 12
   cause: leader-flapping
   certainty: possible
-  says: "The leader changed {count} times, and the logs end too soon to show that the last one stays."
+  says: The leader changed {count} times, and the logs end too soon to show that the last one is stable.
 old-leader-unaware:
   like: election-runs
   rank: 14
   cause: partition
   certainty: possible
-  says: "{Node} was replaced as the leader, and its own log goes on without a word of that."
-  step: {says: "Check whether {node} and the other members reach each other."}
+  says: "{Node} was replaced as the leader, but keeps logging with no sign of stepping down."
+  step: {says: "Check whether {node} and the other members can reach each other."}
 votes-split:
   layer: election
   effect: none
@@ -783,14 +783,14 @@ votes-split:
   until: [leader]
   cause: split-vote
   certainty: likely
-  says: "The candidates reach each other, but campaign in the same terms and vote for themselves."
+  says: The candidates can reach each other, but campaign in the same terms and vote for themselves.
   step: *check-voters
 votes-denied:
   like: votes-split
   rank: 33
   needs: 1
   cause: election-storm
-  says: "At least one peer answers the vote requests of {node}, and refuses them."
+  says: At least one peer receives the vote requests of {node} and rejects them.
   unknown: Whether that peer has a leader.
 outsider-campaigns:
   layer: election
@@ -802,9 +802,9 @@ outsider-campaigns:
   until: [peer-answers]
   cause: disruptive-node
   certainty: possible
-  says: "{Peer} {asks|ask} {node} for votes, so {it does|they do} not hear a leader."
+  says: "{Peer} {requests|request} votes from {node}, so {it is|they are} not hearing from a leader."
   step:
-    says: Check that {peer} is in the list of members, and that the leader can reach it. If both hold, look at its disk and CPU.
+    says: Check that {peer} is in the member list and that the leader can reach it. If so, check its disk and CPU.
     run: ["nc -vz {host} {port}"]
 stranger-campaigns:
   layer: identity
@@ -815,7 +815,7 @@ stranger-campaigns:
   every: 10
   cause: membership-mismatch
   certainty: likely
-  says: "{Peer} {asks|ask} for votes, and {node} does not have {it|them} in its list of members."
+  says: "{Peer} {requests|request} votes, but {is|are} not in the member list of {node}."
   step: *list-members
 stale-lease:
   layer: election
@@ -826,7 +826,7 @@ stale-lease:
   until: [leader]
   cause: stale-lease
   certainty: likely
-  says: "{Node} ignores vote requests for the sake of a leader that it no longer has."
+  says: "{Node} ignores vote requests because of a lease for a leader that it no longer has."
   step: *check-voters
 leader-changes:
   layer: election
@@ -836,14 +836,14 @@ leader-changes:
   every: 5
   cause: leader-flapping
   certainty: likely
-  says: "{Node} lost its leader {count} times, and writes stop each time until the next is elected."
+  says: "{Node} lost its leader {count} times. Writes stop each time until a new one is elected."
   step:
-    says: Check the disk, the CPU and the round trip on the members that led. Raise the timeouts only after that.
+    says: Check disk latency, CPU and round-trip time on the former leaders before you raise any timeout.
     run: [iostat -x 1 5]
 leader-flaps:
   like: leader-changes
   rank: 46
-  says: "The cluster elected a new leader {count} times up to the end of the logs, and writes stop at each election."
+  says: The cluster elected a new leader {count} times and had not stabilised when the logs end. Writes stop during each election.
 
 # Requests.
 
@@ -855,7 +855,7 @@ cannot-register:
   until: [leader, ready]
   cause: quorum-lost
   certainty: possible
-  says: "{Node} has started and cannot commit its first write, so it serves no client."
+  says: "{Node} has started but cannot commit its first write, so it serves no clients."
   step: *check-voters
 start-waits:
   layer: request
@@ -864,8 +864,8 @@ start-waits:
   needs: 10
   every: 30
   until: [leader, ready, started]
-  says: "The start of {node} waits for its Raft server or for other members."
-  step: {says: "Read the lines of the Raft server on {node}, and check that a majority of the members has been started."}
+  says: Startup of {node} is waiting for its Raft server or for other members.
+  step: {says: "Read the Raft server's log on {node}, and check that a majority of the members have been started."}
 commits-wait:
   layer: request
   effect: blocked
@@ -874,7 +874,7 @@ commits-wait:
   every: 30
   cause: quorum-lost
   certainty: likely
-  says: "Writes on {node} wait for their commit[[, one for {took}]]."
+  says: Writes on {node} are waiting to commit[[, one for {took}]].
   step: *check-voters
 write-given-up:
   layer: request
@@ -883,7 +883,7 @@ write-given-up:
   needs: 3
   every: 30
   until: [leader]
-  says: "Clients of {node} gave up waiting for their writes."
+  says: Clients of {node} stopped waiting for their writes.
   step: *check-voters
 reads-wait:
   layer: request
@@ -897,7 +897,7 @@ reads-wait:
   says: "{Node} waits too long for the leader to confirm reads."
   step: *check-voters
   unknown: Whether the leader is slow or missing.
-  harmless: {kind: a delayed read, why: one delayed read does no harm, unless: it goes on}
+  harmless: {kind: delayed read, why: a single delayed read is harmless, unless: it continues}
 requests-fail:
   layer: request
   effect: impaired
@@ -920,8 +920,8 @@ client-cannot-connect:
   certainty: possible
   says: "A client cannot connect to the server."
   step:
-    says: Read the server's own log. It is not running, not serving yet, or not reachable.
-  unknown: How the cluster is. These are a client's lines.
+    says: Read the server's own log. The server is down, not ready yet, or unreachable.
+  unknown: The state of the cluster. These lines come from a client.
 unknown-error:
   layer: request
   effect: impaired

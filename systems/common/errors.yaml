@@ -11,9 +11,9 @@ classes:
     rank: 78
     certainty: proven
     cause: tls-failure
-    says: A certificate has expired or is not valid yet.
+    says: A certificate has expired or is not yet valid.
     step:
-      says: Compare the clock with the dates of the certificates on both sides. Renew them from the same authority.
+      says: Compare the clock with the certificates' validity dates on both sides. Renew them from the same CA.
       run: [date -u, "openssl s_client -connect {address} </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName"]
   - name: tls_authority
     label: certificate not trusted
@@ -24,9 +24,9 @@ classes:
     rank: 78
     certainty: proven
     cause: tls-failure
-    says: A certificate is signed by an authority that the other side does not trust.
+    says: A certificate is signed by a CA that the other side does not trust.
     step:
-      says: Compare the CA files of both sides, and issue the odd certificate from the cluster's CA. Do not turn verification off.
+      says: Compare the CA files on both sides, and reissue the untrusted certificate from the cluster's CA. Do not disable verification.
       run: ["openssl s_client -connect {address} </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName"]
   - name: tls_host
     label: certificate for another host
@@ -37,9 +37,9 @@ classes:
     rank: 78
     certainty: proven
     cause: tls-failure
-    says: A certificate does not list the name or address that is used.
+    says: A certificate does not cover the host name or address in use.
     step:
-      says: Issue the certificate again from the same authority, with the name or address of the proof line.
+      says: Reissue the certificate from the same CA, with the name or address in the quoted error.
       run: ["openssl s_client -connect {address} </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName"]
   - name: tls_other
     label: TLS error
@@ -50,9 +50,9 @@ classes:
     rank: 59
     certainty: likely
     cause: tls-failure
-    says: The TLS handshake fails, so the other side runs and is reachable.
+    says: The other side is running and reachable, but the TLS handshake fails.
     step:
-      says: Read the exact reason in the other side's log, and check that both sides use TLS with the same authority.
+      says: Find the exact reason in the other side's log, and check that both sides use TLS with the same CA.
       run: ["openssl s_client -connect {address} </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName"]
   - name: cluster_mismatch
     label: cluster ID mismatch
@@ -63,8 +63,8 @@ classes:
     rank: 80
     certainty: proven
     cause: cluster-id-mismatch
-    says: The other side answers, and belongs to another cluster.
-    step: {says: Compare the cluster ids of all members. Keep the data of the majority.}
+    says: The other side responds, but belongs to another cluster.
+    step: {says: Compare the cluster IDs of all members. Keep the majority's data.}
   - name: peer_removed
     label: member removed
     words: [the member has been, permanently removed from the cluster, member has been permanently removed, was decommissioned,
@@ -79,7 +79,7 @@ classes:
     rank: 76
     certainty: likely
     cause: version-mismatch
-    says: The other side answers, and runs a version that does not fit.
+    says: The other side responds, but runs an incompatible version.
     step: {says: Compare the versions of all members.}
   - name: address_unknown
     label: address unknown
@@ -116,11 +116,11 @@ classes:
     certainty: likely
     cause: node-down
     majority: dead-voters
-    says: "Connections are refused, so nothing listens at {that address|those addresses}."
+    says: Connections are refused, so nothing is listening at {that address|those addresses}.
     step:
-      says: Check whether {peer} {runs|run}, and read {its|their} last lines. If the port answers, {it is|they are} back.
+      says: Check whether {peer} {is|are} running, and read {its|their} last log lines. If the port is open, {it is|they are} back up.
       run: ["nc -vz {host} {port}"]
-    unknown: Whether the process is down or listens at another address.
+    unknown: Whether the process is down or listening on another address.
   - name: reset
     label: connection reset
     words: [connection reset, reset by peer, broken pipe, econnreset, connection aborted]
@@ -137,9 +137,9 @@ classes:
     majority: quorum-lost
     says: "There is no route to {that host|those hosts}."
     step:
-      says: Check that a machine still has that address, and that no firewall rejects the port. If it answers, the route is back.
+      says: Check that a machine still has that address, and that no firewall rejects the port. If the port is open, the route is back.
       run: ["nc -vz {host} {port}"]
-    unknown: Whether the host is gone or a firewall rejects the connection.
+    unknown: Whether the host is down or a firewall rejects the connection.
   - name: disk_full
     label: disk full
     words: [no space left, disk full, disk is full, storage full, disk quota, out of disk space, not enough space on the disk,
@@ -151,7 +151,7 @@ classes:
     cause: disk-full
     says: The disk is full.
     step:
-      says: Free space on {node} outside its data directory, or grow the volume. Delete nothing inside the data directory.
+      says: Free space on {node} outside its data directory, or expand the volume. Do not delete anything inside the data directory.
       run: [df -h, df -i]
   - name: disk_broken
     label: disk error
@@ -162,7 +162,7 @@ classes:
     cause: disk-failed
     says: The disk or its file system returns errors.
     step:
-      says: Read the kernel's log on {node} and check the mount. Copy the data directory before any repair.
+      says: Read the kernel log on {node} and check the mount. Back up the data directory before any repair.
       run: [dmesg -T, mount]
   # A configuration file or a request is malformed. The stored data is not.
   - name: bad_document
@@ -185,8 +185,8 @@ classes:
     rank: 90
     certainty: proven
     cause: log-corrupt
-    says: Its stored data is damaged or inconsistent.
-    step: {says: "Copy the data directory of {node} before you change anything; each further start can damage it more."}
+    says: Its stored data is corrupt or inconsistent.
+    step: {says: "Back up the data directory of {node} before you change anything. Each further start can damage it more."}
   - name: permission_denied
     label: permission denied
     words: [permission denied, access denied exception, access is denied, unauthorized, eacces]
@@ -194,15 +194,15 @@ classes:
     rank: 85
     certainty: likely
     cause: start-failed
-    says: The process may not read or write a file. The data itself is not damaged.
-    step: {says: Compare the owner of the file in the proof line with the user that the service runs as.}
+    says: The process lacks permission to read or write a file. The data itself is not corrupt.
+    step: {says: Compare the owner of the file in the quoted error with the user that the service runs as.}
   - name: port_in_use
     words: [address already in use, only one usage of each socket address, eaddrinuse]
     family: host
     rank: 85
     certainty: proven
     cause: port-in-use
-    says: Another process already listens on its port.
+    says: Another process is already listening on its port.
     step: {says: "Find that process, which is often an older instance of the same server. The data is not the problem.", run: [ss -ltnp]}
   - name: too_many_files
     words: [too many open files, emfile]
@@ -210,16 +210,16 @@ classes:
     rank: 80
     certainty: proven
     cause: overloaded
-    says: The process has used up its file descriptors.
-    step: {says: "Find who holds the connections, and raise the limit of open files.", run: [ss -tnp]}
+    says: The process has run out of file descriptors.
+    step: {says: "Find what holds the connections open, and raise the open file limit.", run: [ss -tnp]}
   - name: out_of_memory
     words: [cannot allocate memory, out of memory, enomem]
     family: host
     rank: 80
     certainty: proven
     cause: out-of-memory
-    says: Memory has run out.
-    step: {says: "Raise the memory limit of {node}, and start it with its data.", run: [free -h]}
+    says: The process is out of memory.
+    step: {says: "Raise the memory limit of {node}, and start it with its existing data.", run: [free -h]}
   - name: file_locked
     words: [file already locked, overlapping file lock]
     family: host
@@ -242,7 +242,7 @@ classes:
     cause: unreachable
     majority: quorum-lost
     says: Connections time out.
-    unknown: Whether the network is cut, or the peer is down or frozen.
+    unknown: Whether this is a network partition, or the peer is down or paused.
   - name: cancelled
     label: cancelled
     words: [cancelled, canceled, transport shutdown, rpc layer closed]
@@ -277,17 +277,17 @@ classes:
     rank: 85
     certainty: proven
     cause: address-changed
-    says: It is told to listen on an address that its machine does not have.
-    step: {says: "Compare the addresses of {node} with its settings, and give it the old address back if you can.", run: [ip addr]}
+    says: It is configured to listen on an address that its machine does not have.
+    step: {says: "Compare the addresses of {node} with its configuration, and restore the old address if you can.", run: [ip addr]}
   - name: file_missing
     words: [no such file, cannot find the file specified, cannot find the path specified, enoent]
     family: host
     rank: 60
     certainty: possible
     cause: data-dir-missing
-    says: A file or directory that it needs is not there.
+    says: A required file or directory is missing.
     step:
-      says: Check the path in the proof line, and the mount that should provide it.
+      says: Check the path in the quoted error, and the mount that should provide it.
       run: [df -h]
   - name: sealed
     words: [is sealed]
@@ -295,16 +295,16 @@ classes:
     rank: 60
     certainty: proven
     cause: sealed
-    says: The other side answers, and is sealed.
-    step: {says: Unseal every node. A sealed node neither votes nor lets others join.}
+    says: The other side responds, but is sealed.
+    step: {says: Unseal every node. A sealed node neither votes nor accepts joins.}
   - name: no_leader
     words: [no cluster leader, active cluster node not found, no leader]
     family: answer
     rank: 30
     certainty: likely
     cause: quorum-lost
-    says: The server that answers has no leader.
-    step: {says: Check that a majority of the voters runs and can reach each other.}
+    says: The responding server has no leader.
+    step: {says: Check that a majority of the voters are running and can reach each other.}
   # The words from here on are too general for a line of any kind. They name a cause only as the error of a send or a write.
   - name: undecodable
     trouble: unclear

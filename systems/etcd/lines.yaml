@@ -6699,7 +6699,7 @@ harmless:
     when: always
     troubles: [closed, reset]
     why: something opened the port and closed it without sending data, as load balancers and TCP health checks do
-    unless: the remote address is a member's
+    unless: the remote address belongs to a member
   - text: failed to find remote peer in cluster
     when: passing
     why: a peer connected before this member had read the list of members

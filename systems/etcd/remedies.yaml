@@ -2,340 +2,340 @@
 # no step may rely on an answer from every member that runs.
 
 - causes: [node-down]
-  title: Start etcd on NODE again, with the old data directory and address
-  if: NODE {does|do} not run
-  not_when: "its log ends with a full disk or a damaged file: repair that first"
+  title: Start etcd on NODE with its existing data directory and address
+  if: NODE {is|are} not running
+  not_when: its log ends with a full disk or a corrupt file; fix that first
   keep: the data directory of NODE
   source: https://etcd.io/docs/v3.6/op-guide/failures/
   tried: [etcd 3.6]
   steps:
     - run: journalctl -u etcd -n 50
-      does: "on NODE: shows why it ended. If it shows no error, it was killed or the machine went down"
+      does: "on NODE: check why etcd exited. If no error is logged, it was killed or the machine went down"
     - run: systemctl start --no-block etcd
-      does: "on NODE: starts it with its data"
+      does: "on NODE: start the service"
     - &healthy
       run: sleep 5; etcdctl endpoint health
-      does: "shows that it worked: a write commits"
+      does: check that writes succeed
 
 - causes: [node-down]
   cluster: can-remove-voter
-  title: "Only if NODE {is|are} lost for good: take the lost member off the list, so that a new one can be added"
-  destroys: the vote of NODE, and no data
+  title: "Only if NODE {is|are} permanently lost: remove the lost member so that you can add a replacement"
+  destroys: the vote of NODE, but no data
   not_when: it can be started again
-  keep: the data of the members that run
+  keep: the data of the running members
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   steps:
     - &has-leader
       run: etcdctl endpoint health
-      does: "on HEALTHY: shows that the others commit writes. If they do not, stop here"
+      does: "on HEALTHY: check that the other members commit writes. If not, stop here"
     - each: NODE
       run: etcdctl member remove NODE_ID
-      does: "on HEALTHY: takes NODE off the members"
-    - does: add a new machine with `etcdctl member add`, and start it with the settings that this prints. Until then no member can be spared
+      does: "on HEALTHY: remove NODE from the cluster"
+    - does: add a replacement with `etcdctl member add`, and start it with the settings that the command prints. Until then, the cluster has no spare member
 
 - causes: [dead-voters, quorum-lost, no-quorum, no-leader]
-  title: Start etcd on MISSING again, with the old data; a majority of the members is enough
-  if: MISSING {does|do} not run
+  title: Start etcd on MISSING with the existing data to restore a quorum
+  if: MISSING {is|are} not running
   keep: the data directory of every member
   source: https://etcd.io/docs/v3.6/op-guide/failures/
   tried: [etcd 3.4, etcd 3.6]
   steps:
     - run: systemctl start --no-block etcd
-      does: "on MISSING: starts it. If it ends again, `journalctl -u etcd -n 50` shows why"
+      does: "on MISSING: start etcd. If it exits again, read `journalctl -u etcd -n 50`"
     - *healthy
 
 - causes: [dead-voters, quorum-lost, ghost-voters]
   cluster: cannot-remove-voter
-  title: "Only if MISSING {is|are} lost for good or never ran: force a new cluster from NEWEST"
-  destroys: the last writes, if NEWEST lacks them or does not know them as committed
-  not_when: a majority can still be started with its old data
-  keep: the copies, until the cluster has been checked, and keep the lost members off
+  title: "Only if MISSING {is|are} permanently lost or never started: force a new cluster from NEWEST"
+  destroys: the last writes, if NEWEST lacks them or has not marked them committed
+  not_when: a majority can still be started with its existing data
+  keep: the backups until you have verified the cluster, and keep the lost members shut down
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   tried: [etcd 3.4, etcd 3.5, etcd 3.6]
   steps: &rebuild
     - &load
       unless: NEWEST
       run: systemctl restart --no-block etcd; sleep 10; journalctl -u etcd | grep newRaft | tail -n 1
-      does: "on REMAINING: prints how far its log goes. The highest lastterm, then lastindex, is the newest; `endpoint status` may miss that member. Then run raftdiag again with the new logs, to have the names filled in"
+      does: "on REMAINING: restart etcd and print its log position. The newest member has the highest lastterm, then lastindex; `endpoint status` may omit it. Then run raftdiag again with the new logs to fill in the names"
     - &stop
       run: systemctl stop etcd
-      does: "on REMAINING: stops it"
+      does: "on REMAINING: stop etcd"
     - &copy
       run: cp -a DATA_DIR/member DATA_DIR.copy-$(date +%s)
-      does: "on REMAINING: copies its data. If this fails, stop here"
+      does: "on REMAINING: back up the data. If this fails, stop here"
     - &force
       each: NEWEST
       run: systemctl set-environment ETCD_FORCE_NEW_CLUSTER=true; systemctl start etcd; systemctl unset-environment ETCD_FORCE_NEW_CLUSTER; etcdctl member list
-      does: "on NODE: starts it once as the only member, and lists that one. With --config-file, set force-new-cluster there for one start instead"
+      does: "on NODE: start etcd once as the only member, and list the members. With --config-file, set force-new-cluster in that file for one start instead"
     - &empty-other
       each: OTHERS
       run: mv DATA_DIR/member DATA_DIR.old-$(date +%s)
-      does: "on NODE: moves its data away"
+      does: "on NODE: move the data aside"
     - &add-other
       each: OTHERS
       run: sleep 6; etcdctl member add NODE --learner --peer-urls=PEER_URL
-      does: "on NEWEST: adds NODE without a vote, so that writes go on"
+      does: "on NEWEST: add NODE as a learner, so that writes continue"
     - &set-other
       each: OTHERS
       run: printf '%s\n' ETCD_INITIAL_CLUSTER=JOINED ETCD_INITIAL_CLUSTER_STATE=existing > /run/etcd-join.env
-      does: "on NODE: notes the members as `member add` printed them. If etcd gets these two settings from flags or --config-file, change them there instead"
+      does: "on NODE: save the member list that `member add` printed. If flags or --config-file supply these two settings, change them there instead"
     - &start-other
       each: OTHERS
       run: &start-joining mkdir -p /run/systemd/system/etcd.service.d && printf '[Service]\nEnvironmentFile=-/run/etcd-join.env\n' > /run/systemd/system/etcd.service.d/join.conf && systemctl daemon-reload && systemctl start etcd
-      does: "on NODE: starts it with these settings; it copies the data"
+      does: "on NODE: start etcd with these settings. It replicates the data from the leader"
     - &promote-other
       each: OTHERS
       run: sleep 2; etcdctl member promote $(etcdctl member list | grep 'true$' | cut -d, -f1)
-      does: "on NEWEST: gives NODE its vote. If it has not caught up yet, repeat this"
+      does: "on NEWEST: promote NODE to a voter. If it has not caught up yet, retry"
     - &rebuilt
       run: etcdctl endpoint health --cluster
-      does: "on NEWEST: shows that it worked: every member commits. Add new machines one at a time, with `etcdctl member add --learner`"
+      does: "on NEWEST: check that every member commits. Add new machines one at a time with `etcdctl member add --learner`"
 
 - causes: [dead-voters, quorum-lost]
   cluster: several-voters
-  title: Where lost members could return, restore the newest copy into a cluster with a new id instead of forcing one
-  destroys: the last writes before the outage; leases and watches restart
-  not_when: a majority can still be started with its old data
-  keep: the data directory of every remaining member, until the new cluster has been checked
-  versions: --bump-revision and --mark-compacted exist from 3.4.27 and from 3.5.10 on; leave them out on older releases
+  title: Restore the newest copy into a cluster with a new ID, instead of forcing one, when lost members could come back
+  destroys: the last writes before the outage, and resets leases and watches
+  not_when: a majority can still be started with its existing data
+  keep: the data directory of every surviving member until you have verified the new cluster
+  versions: --bump-revision and --mark-compacted need 3.4.27, 3.5.10 or later; omit them on older releases
   source: https://etcd.io/docs/v3.6/op-guide/recovery/
   steps:
     - run: systemctl stop etcd
-      does: on every remaining member
+      does: "on every surviving member: stop etcd"
     - run: cp -a DATA_DIR DATA_DIR.copy
-      does: "on every remaining member: copies its data"
+      does: "on every surviving member: back up the data"
     - run: systemctl start --no-block etcd
-      does: "on every remaining member: it reads its log and prints how far that goes. Wait half a minute"
+      does: "on every surviving member: start etcd so that it logs its position, and wait 30 seconds"
     - run: journalctl -u etcd | grep newRaft | tail -n 1
-      does: "on every remaining member: the one with the highest commit has the newest data. Do not choose by `endpoint status`: the newest member may be one that does not answer"
+      does: "on every surviving member: print the log position. The highest commit is the newest data. Do not rely on `endpoint status`, since the newest member may not respond"
     - run: systemctl stop etcd
-      does: on every remaining member
+      does: "on every surviving member: stop etcd"
     - run: cp DATA_DIR/member/snap/db backup.db
-      does: on the member with the newest data; then copy backup.db to every machine of the new cluster
+      does: "on the member with the newest data: copy the database, then distribute backup.db to every machine of the new cluster"
     - run: mv DATA_DIR DATA_DIR.old
-      does: "on every member: moves the old data away; do not delete it"
+      does: "on every member: move the old data aside. Do not delete it"
     - run: etcdutl snapshot restore backup.db --skip-hash-check --name NAME --data-dir DATA_DIR --initial-advertise-peer-urls PEER_URL --initial-cluster NAME1=PEER_URL1,NAME2=PEER_URL2,NAME3=PEER_URL3 --initial-cluster-token NEW_TOKEN --bump-revision 1000000000 --mark-compacted
-      does: on every member, from the same file. On 3.4 it is called etcdctl
-      destroys: writes that the saved member lacks
+      does: "on every member: restore from the same file. On 3.4, use etcdctl instead of etcdutl"
+      destroys: writes missing from the restored copy
     - run: "chown -R ETCD_USER: DATA_DIR"
-      does: "on every member: gives the new directory to the user that runs etcd (User= in `systemctl cat etcd`, mostly etcd)"
+      does: "on every member: give the new directory to etcd's user (User= in `systemctl cat etcd`, usually etcd)"
     - run: systemctl start etcd
-      does: on every member
+      does: "on every member: start etcd"
     - run: etcdctl endpoint status --cluster -w table
-      does: "shows that it worked: one leader, equal RAFT INDEX. Write a test key too"
+      does: check that there is one leader and that RAFT INDEX matches on all members. Also write a test key
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: can-remove-voter
-  title: "If the other members have a leader: put a new member in the place of NODE"
-  destroys: the copy of the data that NODE {has|have}
-  not_when: "the others have no leader, or their data differs and nobody knows which is right: then copy every data directory first"
+  title: "If the other members have a leader: replace NODE with a new member"
+  destroys: the replica on NODE
+  not_when: the others have no leader, or their data differs and you do not know which is correct. In that case, back up every data directory first
   keep: the data of the other members
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   tried: [etcd 3.5, etcd 3.6]
   steps: &replace-member
     - *has-leader
     - run: etcdctl endpoint hashkv --cluster
-      does: "on HEALTHY: shows a hash for each member that runs. If NODE {is|are} among those that agree, replace the one that differs instead"
+      does: "on HEALTHY: check the hash of each running member. If NODE {is|are} among those that agree, replace the member that differs instead"
     - each: NODE
       run: systemctl stop etcd && mv DATA_DIR/member DATA_DIR.bad-$(date +%s)
-      does: "on NODE: moves its data away. If its disk has failed, replace that now"
+      does: "on NODE: stop etcd and move its data aside. If the disk has failed, replace it now"
     - each: NODE
       run: etcdctl member remove $(etcdctl member list | grep -wF NODE_ADDR | cut -d, -f1)
-      does: "on HEALTHY: takes NODE off the members"
+      does: "on HEALTHY: remove NODE from the cluster"
     - each: NODE
       run: sleep 6; etcdctl member add NODE --peer-urls=PEER_URL
-      does: "on HEALTHY: adds it as a new member"
+      does: "on HEALTHY: add NODE as a new member"
     - each: NODE
       run: printf '%s\n' ETCD_INITIAL_CLUSTER=MEMBERS ETCD_INITIAL_CLUSTER_STATE=existing > /run/etcd-join.env
-      does: "on NODE: notes the members as `member add` printed them. If etcd gets these two settings from flags or --config-file, change them there instead"
+      does: "on NODE: save the member list that `member add` printed. If flags or --config-file supply these two settings, change them there instead"
     - each: NODE
       run: *start-joining
-      does: "on NODE: starts it with these settings; it copies the data"
+      does: "on NODE: start etcd with these settings. It replicates the data from the leader"
     - run: etcdctl endpoint health --cluster
-      does: "on HEALTHY: shows that it worked: every member commits. If `etcdctl alarm list` shows CORRUPT, run `etcdctl alarm disarm`"
+      does: "on HEALTHY: check that every member commits. If `etcdctl alarm list` shows CORRUPT, run `etcdctl alarm disarm`"
 
 - causes: [log-lost, log-corrupt, forced-new-cluster]
   cluster: cannot-remove-voter
-  title: "Copy the data of every member, and start none: NODE may lack writes that the others have"
-  keep: every copy
+  title: "Back up every member's data and do not start any member: NODE may be missing writes that the others have"
+  keep: every backup
   steps:
     - run: cp -a DATA_DIR/member DATA_DIR.copy-$(date +%s)
-      does: "on REMAINING: copies its data"
+      does: "on REMAINING: back up the data"
 
 - causes: [log-lost, log-corrupt, forced-new-cluster]
   cluster: cannot-remove-voter
-  title: "Only if the writes that only NEWEST has must be kept: force a new cluster from NEWEST"
-  destroys: the writes that only NODE {has|have}, but for those in the copies
-  not_when: "what was written since matters more: then replace the other members instead"
-  keep: the copies, until the cluster has been checked
+  title: "Only if you must keep the writes that only NEWEST has: force a new cluster from NEWEST"
+  destroys: the writes that only NODE {has|have}, which remain only in the backups
+  not_when: the writes made since then matter more. In that case, replace the other members instead
+  keep: the backups until you have verified the cluster
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   tried: [etcd 3.6]
   steps: *rebuild
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: one-voter
-  title: "This is the only member, there are no peers to copy from: keep its data, and find out which file is damaged"
-  keep: the copy, until the number of keys has been checked
+  title: "This is the only member, with no peer to recover from: back up its data and find out which file is corrupt"
+  keep: the backup until you have verified the key count
   tried: [etcd 3.6]
   steps:
     - run: systemctl stop etcd; cp -a DATA_DIR/member DATA_DIR.copy-$(date +%s)
-      does: stops it and copies its data
+      does: stop etcd and back up its data
     - run: etcdutl snapshot status DATA_DIR/member/snap/db
-      does: "shows a hash if the database file is intact. If it fails or panics, or etcd's log names bbolt or a page, that file is damaged. On 3.4 the program is etcdctl"
+      does: check the database file; an intact one has a hash. If the command fails or panics, or etcd's log mentions bbolt or a page, the file is corrupt. On 3.4, use etcdctl
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: one-voter
-  title: "Only if the database file is intact: make a new log for it"
-  destroys: the last writes before the crash, which were only in the log
-  not_when: the cluster has other members with the data
-  keep: the copy, until the number of keys has been checked
-  versions: --bump-revision and --mark-compacted exist from 3.4.27 and from 3.5.10 on; leave them out on older releases
+  title: "Only if the database file is intact: restore it with a new WAL"
+  destroys: the last writes before the crash, which were only in the WAL
+  not_when: other members of the cluster have the data
+  keep: the backup until you have verified the key count
+  versions: --bump-revision and --mark-compacted need 3.4.27, 3.5.10 or later; omit them on older releases
   source: https://etcd.io/docs/v3.6/op-guide/recovery/
   tried: [etcd 3.6]
   steps:
     - run: etcdutl snapshot restore DATA_DIR/member/snap/db --skip-hash-check --data-dir DATA_DIR.new --name NODE --initial-cluster NODE=PEER_URL --initial-advertise-peer-urls PEER_URL --bump-revision 1000000000 --mark-compacted
-      does: makes a new data directory, while etcd is stopped. Before 3.4.27 and 3.5.10, leave out the last two flags
+      does: create a new data directory while etcd is stopped. Before 3.4.27 and 3.5.10, omit the last two flags
     - run: chown -R --reference=DATA_DIR/member DATA_DIR.new && mv DATA_DIR/member DATA_DIR.bad-$(date +%s) && mv DATA_DIR.new/member DATA_DIR/ && systemctl start etcd
-      does: puts it in the place of the old one, and starts etcd
+      does: replace the old data directory with the new one, and start etcd
     - &count-keys
       run: etcdctl get "" --prefix --count-only --write-out=fields
-      does: "shows that it worked: Count is the number of keys that you expect. If it is not, restore a backup"
+      does: check that Count is the expected number of keys. If not, restore a backup
 
 - causes: [log-corrupt]
   cluster: one-voter
-  title: "Only if the database file is damaged: let etcd build it again from its log"
-  destroys: the writes after any damage in the log
-  not_when: "DATA_DIR/member/snap holds a .snap file: then only a backup helps, through `etcdutl snapshot restore`"
-  keep: the copy, until the number of keys has been checked
+  title: "Only if the database file is corrupt: let etcd rebuild it from the WAL"
+  destroys: any writes after a corrupt part of the WAL
+  not_when: DATA_DIR/member/snap contains a .snap file. In that case, restore a backup with `etcdutl snapshot restore`
+  keep: the backup until you have verified the key count
   tried: [etcd 3.6]
   steps:
     - run: '! ls DATA_DIR/member/snap/*.snap'
-      does: "shows no such file if the log reaches back to the first write. If it lists one, stop here"
+      does: check that there is no .snap file, which means that the WAL goes back to the first write. If there is one, stop here
     - run: mv DATA_DIR/member/snap/db DATA_DIR.db-$(date +%s) && systemctl start etcd
-      does: moves the database of the stopped etcd away, and starts it; it applies its whole log to a new one
+      does: with etcd stopped, move the database aside and start etcd. It replays the whole WAL into a new database
     - *count-keys
 
 - causes: [ghost-voters, not-a-voter]
   cluster: can-remove-voter
-  title: Start the member that was added and never started, or remove it from the members
-  not_when: the id belongs to a machine that still has its data
+  title: Start the member that was added but never started, or remove it
+  not_when: the ID belongs to a machine that still has its data
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   steps:
     - run: etcdctl member list
-      does: shows a member that never ran as unstarted. If there is none, the missing member has run and has data
-    - does: start it, with exactly the peer URL that was added and with --initial-cluster-state existing
+      does: check for an unstarted member. If there is none, the missing member has run before and has data
+    - does: start it with exactly the peer URL that was added, and with --initial-cluster-state existing
     - run: etcdctl member remove NODE_ID
-      does: removes it instead
+      does: alternatively, remove it
 
 - causes: [ghost-voters, not-a-voter]
   cluster: cannot-remove-voter
-  title: Start the member that was added, with exactly that peer URL; without a quorum it cannot be removed
+  title: Start the added member with exactly the peer URL that was added; it cannot be removed without a quorum
   steps:
     - does: "on its machine: start etcd with an empty data directory, all members in --initial-cluster, and --initial-cluster-state existing"
 
 - causes: [member-removed]
-  title: "If the removal was meant: stop etcd on NODE for good"
-  not_when: "nobody removed it: then another member was started with --force-new-cluster, and NODE may have newer data. Copy it first"
-  keep: the data directory of NODE, until the cluster has been checked
+  title: "If the removal was intended: disable etcd on NODE"
+  not_when: nobody removed it. In that case another member was started with --force-new-cluster and NODE may have newer data, so back it up first
+  keep: the data directory of NODE until you have verified the cluster
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   steps:
     - run: etcdctl member list
-      does: "on HEALTHY: shows the members. If NODE is among them, it was added again and must start with an empty data directory"
+      does: "on HEALTHY: check the member list. If NODE is listed, it was added again and must start with an empty data directory"
     - run: systemctl disable --now etcd
-      does: "on NODE: stops it for good; with its old data it ends itself at each start"
+      does: "on NODE: stop and disable etcd. With its old data, it exits on every start"
 
 - causes: [quota-exceeded]
-  title: Compact the history, defragment one member after the other, then clear the alarm
+  title: Compact the history, defragment one member at a time, then disarm the alarm
   destroys: old revisions of keys, not their current values
-  not_when: "the disk has less free room than the database is large: defragmenting writes a second copy"
-  keep: a snapshot, if old revisions matter to you
+  not_when: free disk space is smaller than the database, since defragmentation writes a second copy
+  keep: a snapshot if you need the old revisions
   source: https://etcd.io/docs/v3.6/op-guide/maintenance/
   tried: [etcd 3.4, etcd 3.5, etcd 3.6]
   steps:
     - run: etcdctl endpoint status --cluster -w table
-      does: shows the size of each database. If all are far below the quota, only clear the alarm
+      does: check each member's database size. If all are far below the quota, just disarm the alarm
     - run: etcdctl compact --physical $(etcdctl endpoint status -w fields | awk '/"Revision"/ {print $3}')
-      does: marks the history as free
-      destroys: the revisions before the current one
+      does: compact the history up to the current revision
+      destroys: all revisions before the current one
     - run: etcdctl defrag --cluster --command-timeout=5m
-      does: gives the room back; each member serves nothing during its turn
+      does: defragment to reclaim the space. Each member blocks requests during its turn
     - run: etcdctl alarm disarm
-      does: allows writes again
+      does: disarm the alarm to allow writes again
 
 - causes: [quota-exceeded]
-  title: "Only if the keys themselves fill the quota, so that the database stays as large: raise it to 8 GiB"
-  destroys: no data, and takes up to 8 GiB of memory and disk
-  not_when: the quota is 8 GiB already, or keys can be deleted instead
+  title: "Only if live keys fill the quota and the database does not shrink: raise the quota to 8 GiB"
+  destroys: no data, but uses up to 8 GiB of memory and disk
+  not_when: the quota is already 8 GiB, or you can delete keys instead
   keep: the data directory of every member
   source: https://etcd.io/docs/v3.6/dev-guide/limit/
   tried: [etcd 3.6]
   steps:
     - run: mkdir -p /etc/systemd/system/etcd.service.d && echo ETCD_QUOTA_BACKEND_BYTES=8589934592 > /etc/etcd-quota.env && printf '[Service]\nEnvironmentFile=/etc/etcd-quota.env\n' > /etc/systemd/system/etcd.service.d/quota.conf && systemctl daemon-reload && systemctl restart etcd
-      does: "on every member, one at a time: restarts it with the new quota. If a flag or --config-file sets the quota, change it there instead"
+      does: "on every member, one at a time: restart etcd with the new quota. If a flag or --config-file sets the quota, change it there instead"
     - run: etcdctl alarm disarm && etcdctl endpoint health --cluster
-      does: allows writes again
+      does: disarm the alarm to allow writes again
 
 - causes: [cluster-id-mismatch]
-  title: "Find the odd member first: compare the cluster id of every member"
+  title: Compare the cluster IDs of all members to find the one that differs
   keep: the data of the members that agree with the majority
   source: https://etcd.io/docs/v3.6/faq/
   steps:
     - run: journalctl -u etcd | grep -oP '("cluster-id":"|member \w+ in cluster )\K\w+' | tail -n 1
-      does: "on every member: shows its cluster id. If all agree, processes of another cluster use an old address of a member: stop those"
+      does: "on every member: check the cluster ID. If all match, processes of another cluster are using a member's old address; stop them"
 
 - causes: [cluster-id-mismatch]
   cluster: can-remove-voter
-  title: "Only if NODE {has|have} another cluster id than the majority: let it join the others as a new member"
+  title: "Only if NODE {has|have} a different cluster ID than the majority: rejoin it as a new member"
   destroys: writes that only NODE {has|have}
   not_when: the members are split evenly
-  keep: the moved directory, until you know that nothing in it is needed
+  keep: the moved directory until you are sure that nothing in it is needed
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   tried: [etcd 3.6]
   steps: *replace-member
 
 - causes: [one-node-groups]
-  title: Keep the member that clients wrote to, and let the others join it
+  title: Keep the member that clients wrote to, and join the others to it
   destroys: keys that were written only to the others
   not_when: you do not know yet which member the clients used
   keep: a snapshot of every member
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   steps:
     - run: etcdctl get "" --prefix --count-only --write-out=fields
-      does: "on every member: shows its revision and number of keys. If only one has keys, that one stays"
+      does: "on every member: check the revision and key count. If only one member has keys, keep that one"
     - run: etcdctl snapshot save backup.db
-      does: "on every member: saves its data"
+      does: "on every member: save a snapshot"
     - run: systemctl stop etcd
-      does: on the members that do not stay
+      does: "on the members that you do not keep: stop etcd"
     - run: mv DATA_DIR DATA_DIR.old
-      does: "on the same members: moves their data away"
+      does: "on the same members: move the data aside"
     - run: etcdctl member add NAME --peer-urls=PEER_URL
-      does: on the member that stays, for one of the others; start that one with --initial-cluster-state existing, wait, then add the next
+      does: "on the member that you keep: add one of the others. Start it with --initial-cluster-state existing, and wait for it before you add the next"
 
 - causes: [wrong-peer-address, no-address]
   cluster: with-quorum
-  title: Give NODE {its|their} old address back, or correct the address in the list of members
+  title: Restore the old address of NODE, or update the member list
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   steps:
     - run: etcdctl member list
-      does: "on HEALTHY: shows the peer URLs that the members use. If they are right, check that NODE listens there"
+      does: "on HEALTHY: check the peer URLs in the member list. If they are correct, check that NODE listens there"
     - each: NODE
       run: etcdctl member update NODE_ID --peer-urls=PEER_URL
-      does: "on HEALTHY: enters the URL that NODE has now. Restarting with other flags does not do that"
+      does: "on HEALTHY: set the current peer URL of NODE. Restarting with different flags does not update it"
 
 - causes: [wrong-peer-address, no-address]
   cluster: cannot-remove-voter
-  title: Give the members their old addresses back; without a quorum the list of members cannot change
+  title: Restore the members' old addresses; the member list cannot change without a quorum
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   steps:
     - run: ip -brief address
-      does: "on every member: shows its address. If it is the one that the others call, check that etcd listens there"
+      does: "on every member: check its address. If it is the one that the others dial, check that etcd listens on it"
 
 - causes: [wrong-peer-address]
   cluster: cannot-remove-voter
-  title: "Only if the old addresses are gone: force a new cluster from NEWEST, and add the others with their new addresses"
-  destroys: the last writes, if NEWEST does not know them as committed
-  not_when: a majority can have its old addresses back
-  keep: the copies, until the cluster has been checked
+  title: "Only if the old addresses cannot be restored: force a new cluster from NEWEST, and add the others with their new addresses"
+  destroys: the last writes, if NEWEST has not marked them committed
+  not_when: a majority can get its old addresses back
+  keep: the backups until you have verified the cluster
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   tried: [etcd 3.6]
   steps:
@@ -345,7 +345,7 @@
     - *force
     - each: NEWEST
       run: etcdctl member update NODE_ID --peer-urls=PEER_URL
-      does: "on NODE: enters its new address"
+      does: "on NODE: set its new peer URL"
     - *empty-other
     - *add-other
     - *set-other
@@ -354,131 +354,131 @@
     - *rebuilt
 
 - causes: [slow-disk]
-  title: Take other load off etcd's disk, or give the log a disk of its own
+  title: Reduce other I/O on etcd's disk, or move the WAL to a dedicated disk
   source: https://etcd.io/docs/v3.6/faq/
   steps:
     - run: curl -s http://localhost:2379/metrics | grep -E 'wal_fsync_duration|backend_commit_duration'
-      does: "on NODE: 99 % of the syncs should take less than 10 ms, of the commits less than 25 ms"
+      does: "on NODE: check the latencies. The 99th percentile should be under 10 ms for WAL fsync and under 25 ms for backend commits"
     - run: iostat -x 1 5
-      does: "on NODE: shows how busy the disk is; look for backups, defragmentation and other programs on it"
-    - does: "do not run `etcdctl check perf` or a disk benchmark while it serves: both write load"
+      does: "on NODE: check disk utilisation, and look for backups, defragmentation and other processes using the disk"
+    - does: do not run `etcdctl check perf` or a disk benchmark on a live cluster. Both add write load
 
 - causes: [election-storm, leader-flapping, split-vote]
-  title: Measure disk and network first; raise the election timeout only when both are in order
+  title: Measure disk and network latency first; raise the election timeout only if both are healthy
   source: https://etcd.io/docs/v3.6/tuning/
   steps:
     - run: curl -s http://localhost:2379/metrics | grep -E 'wal_fsync_duration|peer_round_trip_time|leader_changes_seen'
-      does: "on every member: shows slow syncs, slow links and the number of leader changes"
-    - does: set --heartbeat-interval to about the round trip and --election-timeout to ten times that, in milliseconds, equal on all members; restart one at a time
+      does: "on every member: check fsync latency, peer round-trip time and the number of leader changes"
+    - does: set --heartbeat-interval to about the round-trip time and --election-timeout to ten times that, in milliseconds. Use the same values on all members, with a rolling restart
 
 - causes: [disruptive-node]
-  title: Turn on pre-vote on every member, and repair the link or disk of the one that campaigns
-  versions: "3.4; from 3.5 on pre-vote is the default"
+  title: Enable pre-vote on every member, and fix the network or disk of the one that campaigns
+  versions: 3.4; pre-vote is the default since 3.5
   source: https://etcd.io/docs/v3.6/tuning/
   steps:
     - run: etcdctl endpoint status -w table
-      does: "on every member: shows its term. If none is higher than the leader's, the member is back"
-    - does: start every member with --pre-vote=true, one restart at a time
+      does: "on every member: check the term. If none is higher than the leader's, the member has rejoined"
+    - does: set --pre-vote=true on every member, with a rolling restart
 
 - causes: [snapshot-loop]
-  title: Keep more log behind each snapshot, so that the member can catch up
-  not_when: "memory is short: the entries are kept there"
+  title: Retain more log entries after each snapshot, so that the member can catch up
+  not_when: memory is tight, since the entries are kept in memory
   source: https://etcd.io/docs/v3.6/op-guide/configuration/
   steps:
-    - does: "write less until the member has caught up: that needs no restart"
-    - does: else raise --snapshot-catchup-entries (5000 by default) on the other members and restart one at a time. On 3.5 it is called --experimental-snapshot-catchup-entries. --snapshot-count keeps more log only up to 3.5
+    - does: reduce the write rate until the member has caught up. This needs no restart
+    - does: otherwise raise --snapshot-catchup-entries (default 5000) on the other members, with a rolling restart. On 3.5 the flag is --experimental-snapshot-catchup-entries. --snapshot-count retains more entries only up to 3.5
     - run: etcdctl endpoint status --cluster -w table
-      does: "shows that it worked: the RAFT INDEX of NODE follows the leader's"
+      does: check that the RAFT INDEX of NODE keeps up with the leader's
 
 - causes: [disk-full]
-  title: Make room, then start etcd again
-  keep: "everything under DATA_DIR/member: old wal and snap files too"
+  title: Free disk space, then start etcd
+  keep: everything under DATA_DIR/member, including old wal and snap files
   source: https://etcd.io/docs/v3.6/op-guide/maintenance/
   tried: [etcd 3.6]
   steps:
     - run: df -h DATA_DIR; df -i DATA_DIR
-      does: "on every member: shows space and free inodes. If there is room, look for a disk quota of etcd's user"
-    - does: "on NODE: delete old system logs, images and core dumps, or enlarge the volume"
+      does: "on every member: check free space and inodes. If there is space, look for a disk quota on etcd's user"
+    - does: "on NODE: delete old system logs, images and core dumps, or expand the volume"
     - run: systemctl start --no-block etcd
-      does: "on NODE: starts it, if it ended. If the database itself fills the disk, see `raftdiag explain quota-exceeded --system etcd`"
+      does: "on NODE: start etcd if it has exited. If the database itself fills the disk, see `raftdiag explain quota-exceeded --system etcd`"
     - *healthy
 
 - causes: [join-incomplete, membership-mismatch]
   cluster: with-quorum
-  title: Compare the list of members with the settings of NODE, and start it with the list that the cluster has
-  keep: the data of the members that run
+  title: Start NODE with the cluster's current member list
+  keep: the data of the running members
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   steps:
     - run: etcdctl member list -w table
-      does: "on HEALTHY: shows every member with its peer URL; one that was added and never ran is unstarted. If NODE is missing, add it with `etcdctl member add`"
-    - does: "on NODE: give etcd exactly those members as --initial-cluster, and --initial-cluster-state existing"
+      does: "on HEALTHY: check the members and their peer URLs; one that was added but never ran is listed as unstarted. If NODE is missing, add it with `etcdctl member add`"
+    - does: "on NODE: set --initial-cluster to exactly those members, and set --initial-cluster-state existing"
 
 - causes: [join-incomplete, membership-mismatch]
   cluster: with-quorum
-  title: "Only if NODE was added with a wrong peer URL: correct its entry, and start it"
+  title: "Only if NODE was added with a wrong peer URL: correct the URL and start it"
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   tried: [etcd 3.6]
   steps:
     - run: etcdctl member update $(etcdctl member list | grep unstarted | cut -d, -f1) --peer-urls=PEER_URL
-      does: "on HEALTHY: gives the unstarted member the URL of NODE"
+      does: "on HEALTHY: set the unstarted member's peer URL to that of NODE"
     - run: systemctl start etcd
-      does: "on NODE: starts it"
+      does: "on NODE: start etcd"
     - *healthy
 
 - causes: [join-incomplete, membership-mismatch]
   cluster: cannot-remove-voter
-  title: Bring a majority of the old members back first; without a quorum nobody can join
+  title: Bring back a majority of the existing members first; no member can join without a quorum
   keep: the data directory of every member
   steps:
-    - does: start the members that have run before, with their data. If one was added to a cluster of one, start it with exactly the peer URL that was added
+    - does: start the members that have run before, with their existing data. If a member was added to a single-member cluster, start it with exactly the peer URL that was added
 
 - causes: [learner-stuck]
-  title: Find out why the learner does not catch up, and promote it when it has
+  title: Find out why the learner is not catching up, and promote it once it has
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   steps:
     - run: etcdctl endpoint status --cluster -w table
-      does: "on HEALTHY: shows whether the learner answers, and how far its RAFT INDEX is behind"
-    - does: "on the learner: check that etcd runs, and that the leader reaches its peer URL"
+      does: "on HEALTHY: check whether the learner responds, and how far its RAFT INDEX lags"
+    - does: "on the learner: check that etcd is running and that the leader can reach its peer URL"
     - run: etcdctl member promote LEARNER_ID
-      does: gives it a vote. etcd refuses this until the learner has caught up
+      does: promote the learner. etcd rejects this until it has caught up
 
 - causes: [version-mismatch]
-  title: Start NODE with the version that it ran before, then upgrade one minor version at a time
+  title: Start NODE with its previous version, then upgrade one minor version at a time
   keep: the data directory of NODE
   source: https://etcd.io/docs/v3.6/upgrades/
   steps:
     - run: etcdctl endpoint status --cluster -w table
-      does: "on HEALTHY: shows the version of each member that runs"
-    - does: "on NODE: install the minor version that the others run, and start it with its data"
+      does: "on HEALTHY: check the version of each running member"
+    - does: "on NODE: install the minor version that the others run, and start it with its existing data"
 
 - causes: [dns-failure]
-  title: Make the names in the peer URLs resolve on every member
+  title: Make the host names in the peer URLs resolve on every member
   source: https://etcd.io/docs/v3.6/op-guide/clustering/
   steps:
     - run: getent hosts PEER_HOST
-      does: "on the member that logs the error: shows whether the name resolves there"
-    - does: "repair the DNS record or the hosts file. On Kubernetes, set publishNotReadyAddresses: true on the headless service, since no member is ready without a leader"
+      does: "on the member that logs the error: check whether the name resolves"
+    - does: "fix the DNS record or the hosts file. On Kubernetes, set publishNotReadyAddresses: true on the headless service, since no member is ready without a leader"
 
 - causes: [forced-new-cluster]
   cluster: with-quorum
-  title: Take --force-new-cluster out of the settings of NODE, and keep the data of the old members
-  keep: the data directory of every old member, until you know that NODE has all writes
+  title: Remove --force-new-cluster from the configuration of NODE, and keep the old members' data
+  keep: the data directory of every old member until you are sure that NODE has all writes
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   steps:
     - run: etcdctl member list -w table
-      does: "on NODE: shows who is a member now. If the others are listed, they have joined since"
-    - does: "on NODE: remove the flag, since each start with it removes all other members again"
-    - does: "on the old members: leave etcd stopped and copy their data directories. They may hold writes that NODE lacks"
+      does: "on NODE: check the current member list. If the others are listed, they have rejoined"
+    - does: "on NODE: remove the flag. Every start with it removes all other members again"
+    - does: "on the old members: leave etcd stopped and back up the data directories. They may hold writes that NODE lacks"
 
 - causes: [bad-config, port-in-use, start-failed]
-  title: Once the error is mended, start NODE again with its old data
+  title: Fix the error, then start NODE with its existing data
   keep: the data directory of NODE
   steps:
-    - does: "on NODE: start it, and watch its log for `ready to serve client requests`. That line comes only when a majority of the members runs"
+    - does: "on NODE: start etcd and watch its log for `ready to serve client requests`, which appears only once a majority of the members is running"
 
 - causes: [data-dir-missing]
-  title: Bring the data directory of NODE back before you start it
-  not_when: "the directory is lost for good: then see raftdiag explain log-lost"
+  title: Restore the data directory of NODE before you start it
+  not_when: the directory is permanently lost. In that case, see raftdiag explain log-lost
   keep: the data of the other members
   steps:
-    - does: "on NODE: mount the volume again, or move the directory back. Do not start it with an empty directory under its old name"
+    - does: "on NODE: remount the volume, or move the directory back. Do not start etcd with an empty directory under its old name"

@@ -2,20 +2,20 @@
 # the catalogue, which is written for such programs.
 
 - causes: [dead-voters, quorum-lost, no-quorum, no-leader]
-  title: Start MISSING again, with the old data; a majority of the servers is enough
-  keep: the Raft folder of every server
+  title: Start MISSING with the existing data to restore a quorum
+  keep: the Raft directory of every server
   steps:
-    - does: read the last 50 lines of the log of each server that does not answer; they say why it ended
-    - does: start these servers with their data and old addresses
+    - does: read the last 50 log lines of each unresponsive server to see why it exited
+    - does: start these servers with their existing data and addresses
 
 - causes: [dead-voters, quorum-lost]
   cluster: several-voters
-  title: "Only if a majority of the servers is lost for good: let the remaining ones recover with a new configuration"
-  destroys: the last writes that only the lost servers had. Writes that clients were told had failed may be there afterwards
-  not_when: a majority can still be started with its old data
-  keep: a copy of the Raft folder of every remaining server
+  title: "Only if a majority of the servers is permanently lost: recover the survivors with a new configuration"
+  destroys: the last writes that only the lost servers had. Writes reported as failed may appear afterwards
+  not_when: a majority can still be started with its existing data
+  keep: a backup of every surviving server's Raft directory
   source: https://pkg.go.dev/github.com/hashicorp/raft#RecoverCluster
   steps:
-    - does: stop ALL servers and copy their Raft folders
-    - does: on each remaining server, call RecoverCluster with the same Configuration, which names only these servers, then start them
+    - does: stop ALL servers and back up their Raft directories
+    - does: "on each surviving server: call RecoverCluster with the same Configuration, listing only these servers, then start it"
       destroys: the membership of the lost servers

@@ -2,152 +2,152 @@
 # away stops it.
 
 - causes: [node-down]
-  title: Let the kubelet start etcd on NODE again, with the old data
-  if: NODE {does|do} not run
-  not_when: "its log ends with a full disk or a damaged file: repair that first"
+  title: Let the kubelet restart etcd on NODE with its existing data
+  if: NODE {is|are} not running
+  not_when: its log ends with a full disk or a corrupt file; fix that first
   keep: /var/lib/etcd on NODE
   source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
   steps:
     - run: crictl ps -a --name etcd
-      does: "on NODE: shows whether the container runs. If it does, check port 2380 between the nodes"
+      does: "on NODE: check whether the container is running. If it is, check port 2380 between the nodes"
     - run: crictl logs --tail 50 $(crictl ps -a --name etcd -q | head -n 1)
-      does: "on NODE: shows why it ended. If it shows no error, it was killed or the machine went down"
+      does: "on NODE: check why etcd exited. If no error is logged, it was killed or the machine went down"
     - run: systemctl restart kubelet
-      does: on NODE, if no container is there; /etc/kubernetes/manifests/etcd.yaml must exist
+      does: "on NODE: restart the kubelet if there is no container. /etc/kubernetes/manifests/etcd.yaml must exist"
 
 - causes: [dead-voters, quorum-lost, no-quorum, no-leader]
-  title: Start etcd on MISSING again, with the old data; a majority of the control-plane nodes is enough
-  if: MISSING {does|do} not run
+  title: Start etcd on MISSING with the existing data to restore a quorum
+  if: MISSING {is|are} not running
   keep: /var/lib/etcd on every control-plane node
   source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
   steps:
     - run: crictl ps -a --name etcd
-      does: "on MISSING: shows whether etcd runs; kubectl does not answer without a quorum. If it runs, check port 2380 between the nodes"
+      does: "on MISSING: check whether etcd is running (kubectl does not work without a quorum). If it is, check port 2380 between the nodes"
     - run: crictl logs --tail 50 $(crictl ps -a --name etcd -q | head -n 1)
-      does: "on MISSING: shows why it ended. If there is no container, check the kubelet and /etc/kubernetes/manifests/etcd.yaml"
-    - does: "start the missing machines with their disks and old addresses: 2 of 3 are enough. Workloads go on meanwhile, there is time"
+      does: "on MISSING: check why etcd exited. If there is no container, check the kubelet and /etc/kubernetes/manifests/etcd.yaml"
+    - does: start the missing machines with their existing disks and addresses; 2 of 3 are enough. Workloads keep running, so there is no need to rush
 
 - causes: [dead-voters, quorum-lost, ghost-voters]
   cluster: cannot-remove-voter
-  title: "Only if MISSING {is|are} lost for good or never ran: restore the copy of NEWEST as a cluster of one, then join the others again"
-  destroys: the last changes in Kubernetes; volumes and load balancers made since then are unknown to it
-  not_when: a second disk can be brought back
-  keep: a copy of /var/lib/etcd of every control-plane node
-  versions: --bump-revision and --mark-compacted exist from 3.4.27 and from 3.5.10 on; leave them out on older releases
+  title: "Only if MISSING {is|are} permanently lost or never started: restore a single-member cluster from NEWEST, then rejoin the others"
+  destroys: the last changes in Kubernetes, including its records of volumes and load balancers created since then
+  not_when: a second member's disk can be recovered
+  keep: a backup of /var/lib/etcd from every control-plane node
+  versions: --bump-revision and --mark-compacted need 3.4.27, 3.5.10 or later; omit them on older releases
   source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
   steps: &restore
     - unless: NEWEST
       run: crictl stop $(crictl ps --name etcd -q)
-      does: "on every remaining control-plane node: the kubelet starts etcd again, which prints how far its log goes. Wait until it runs"
+      does: "on every surviving control-plane node: stop the container, and wait until the kubelet restarts etcd, which logs its position"
     - unless: NEWEST
       run: crictl logs $(crictl ps --name etcd -q) 2>&1 | grep newRaft
-      does: "on the same nodes: the one with the highest commit has the newest data"
+      does: "on the same nodes: print the log position. The highest commit is the newest data"
     - run: mkdir -p ~/aside && mv /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/manifests/etcd.yaml ~/aside/
-      does: "on every control-plane node: stops the API server and etcd. No API server may run during a restore"
+      does: "on every control-plane node: stop the API server and etcd. No API server may run during a restore"
     - run: crictl ps --name etcd -q
-      does: "on every control-plane node: wait until it prints nothing"
+      does: "on every control-plane node: repeat this until it prints nothing"
     - run: mv /var/lib/etcd /var/lib/etcd.old
-      does: "on every control-plane node: keeps the data"
+      does: "on every control-plane node: move the data aside"
     - each: NEWEST
       run: etcdutl snapshot restore /var/lib/etcd.old/member/snap/db --skip-hash-check --name NODE --data-dir /var/lib/etcd --initial-cluster NODE=https://NODE_ADDR --initial-advertise-peer-urls https://NODE_ADDR --bump-revision 1000000000 --mark-compacted
-      does: "on NODE only: makes a cluster of one. With a backup give that file, without --skip-hash-check. etcdutl comes with etcd's release"
-      destroys: changes that this copy lacks
+      does: "on NODE only: restore a single-member cluster. To use a backup, pass that file and omit --skip-hash-check. etcdutl ships with etcd"
+      destroys: changes missing from this copy
     - run: mv ~/aside/etcd.yaml /etc/kubernetes/manifests/
-      does: "on NEWEST: starts etcd. When it is healthy, move kube-apiserver.yaml back too"
+      does: "on NEWEST: start etcd. Once it is healthy, also move kube-apiserver.yaml back"
     - run: kubectl delete node OTHER
-      does: "for each other control-plane node; then on it: kubeadm reset, and kubeadm join with --control-plane"
+      does: "for each other control-plane node: delete the node, then run kubeadm reset and kubeadm join --control-plane on it"
       destroys: the other node's local state
 
 - causes: [log-lost, log-corrupt]
   cluster: can-remove-voter
-  title: "If the other control-plane nodes have a leader: reset NODE and join it again"
-  destroys: the etcd copy and the local certificates of NODE
+  title: "If the other control-plane nodes have a leader: reset NODE and rejoin it"
+  destroys: the etcd replica and the local certificates on NODE
   not_when: the others have no leader
-  keep: /var/lib/etcd of the other nodes
+  keep: /var/lib/etcd on the other nodes
   source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
   steps:
     - run: alias etcdctl='crictl exec $(crictl ps --name etcd -q) etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key'
-      does: "as root on a control-plane node whose etcd runs: calls etcdctl inside its container, also while the API server is down"
+      does: "on a control-plane node where etcd is running: as root, alias etcdctl to run inside the container. This works while the API server is down"
     - run: etcdctl endpoint status --cluster -w table
-      does: "on a healthy control-plane node: shows that the others have a leader. If they have none, stop here"
+      does: "on a healthy control-plane node: check that the others have a leader. If not, stop here"
     - run: mv /etc/kubernetes/manifests/etcd.yaml ~/
-      does: "on NODE: stops its etcd"
+      does: "on NODE: stop etcd"
     - run: mv /var/lib/etcd /var/lib/etcd.bad
-      does: "on NODE: moves its data away"
+      does: "on NODE: move the data aside"
     - run: etcdctl member remove NODE_ID
-      does: "on a healthy node: takes it off the members"
+      does: "on a healthy node: remove the member"
     - run: kubeadm reset
-      does: on NODE; then kubeadm join with --control-plane
+      does: "on NODE: reset the node, then run kubeadm join with --control-plane"
       destroys: the local state of NODE
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: one-voter
-  title: "This is the only etcd member, there are no peers to copy from: keep its data, then restore from a backup or, if that file is intact, from its own database file"
-  destroys: changes since the backup; from its own database file, the last ones before the crash
+  title: "This is the only etcd member, with no peer to recover from: keep its data, then restore from a backup, or from its own database file if that is intact"
+  destroys: changes since the backup, or the last changes before the crash if you restore its own database file
   not_when: other control-plane nodes have the data
-  keep: /var/lib/etcd.bad, until the cluster has been checked
-  versions: --bump-revision and --mark-compacted exist from 3.4.27 and from 3.5.10 on; leave them out on older releases
+  keep: /var/lib/etcd.bad until you have verified the cluster
+  versions: --bump-revision and --mark-compacted need 3.4.27, 3.5.10 or later; omit them on older releases
   source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
   steps:
     - run: mkdir -p ~/aside && mv /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/manifests/etcd.yaml ~/aside/
-      does: stops the API server and etcd
+      does: stop the API server and etcd
     - run: mv /var/lib/etcd /var/lib/etcd.bad
-      does: "once `crictl ps --name etcd -q` prints nothing: keeps the data as it is"
+      does: wait until `crictl ps --name etcd -q` prints nothing, then move the data aside
     - run: etcdutl snapshot status /var/lib/etcd.bad/member/snap/db
-      does: "checks the database file. If this fails or panics, or etcd's log names bbolt or a page, that file is the damaged one: restore a backup instead"
+      does: check the database file. If the command fails or panics, or etcd's log mentions bbolt or a page, the file is corrupt; restore a backup instead
     - run: etcdutl snapshot restore /var/lib/etcd.bad/member/snap/db --skip-hash-check --name NODE --data-dir /var/lib/etcd --initial-cluster NODE=https://NODE_ADDR --initial-advertise-peer-urls https://NODE_ADDR --bump-revision 1000000000 --mark-compacted
-      does: makes a new data directory from its database file; with a backup give that file, without --skip-hash-check
-      destroys: changes that were only in the log
+      does: create a new data directory from the database file. To use a backup, pass that file and omit --skip-hash-check
+      destroys: changes that were only in the WAL
     - run: mv ~/aside/*.yaml /etc/kubernetes/manifests/
-      does: starts both again
+      does: start the API server and etcd
 
 - causes: [tls-failure]
   title: Renew the certificates of this control-plane node
-  not_when: the authority itself has expired
-  versions: Kubernetes 1.20 on
+  not_when: the CA itself has expired
+  versions: Kubernetes 1.20 and later
   source: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/
   steps:
     - run: kubeadm certs check-expiration
-      does: "on each control-plane node: shows which certificates have expired. If none has, compare the clocks and the file etcd/ca.crt of the nodes"
+      does: "on each control-plane node: check which certificates have expired. If none has, compare the nodes' clocks and their etcd/ca.crt"
     - run: kubeadm certs renew all
-      does: renews them from the same authority
-    - does: "restart the static pods: move their manifests out of /etc/kubernetes/manifests, wait 20 seconds, move them back. This node has no API meanwhile"
+      does: renew them from the same CA
+    - does: restart the static pods by moving their manifests out of /etc/kubernetes/manifests for 20 seconds. This node's API server is down during that time
 
 - causes: [ghost-voters]
   cluster: can-remove-voter
   title: Remove the member of a control-plane node that no longer exists
-  not_when: the id belongs to a machine that still runs etcd
+  not_when: the ID belongs to a machine that still runs etcd
   source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
   steps:
     - run: alias etcdctl='crictl exec $(crictl ps --name etcd -q) etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key'
-      does: "as root on a control-plane node whose etcd runs: calls etcdctl inside its container, also while the API server is down"
+      does: "on a control-plane node where etcd is running: as root, alias etcdctl to run inside the container. This works while the API server is down"
     - run: etcdctl member list -w table
-      does: "shows the members: one for each control-plane node that ever joined without being reset. If each has its machine, start the one that is off"
+      does: check the member list, which has every control-plane node that joined and was never reset. If all the machines still exist, start the one that is off
     - run: etcdctl member remove NODE_ID
-      does: takes off the one whose machine is gone. It needs a majority that counts it
+      does: remove the member whose machine no longer exists. This needs a quorum of the current members
     - run: kubectl delete node OLD_NODE
-      does: removes the machine from Kubernetes too
+      does: remove the node from Kubernetes too
 
 - causes: [ghost-voters]
   cluster: cannot-remove-voter
-  title: Finish `kubeadm join` on the node that was added; without a quorum its member cannot be removed
+  title: Finish `kubeadm join` on the added node; its member cannot be removed without a quorum
   steps:
     - run: crictl ps -a --name etcd
-      does: "on the node that was added: shows whether its etcd was started. If it runs, check port 2380 between the nodes"
+      does: "on the added node: check whether etcd has started. If it is running, check port 2380 between the nodes"
 
 - causes: [wrong-peer-address]
-  title: Give NODE {its|their} old address back; the certificates and the list of members both have it
+  title: Restore the old address of NODE, which is in both the certificates and the member list
   source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
   steps:
     - run: ip -brief address
-      does: "on NODE: shows its addresses. If the old one is among them, compare it with /etc/kubernetes/manifests/etcd.yaml"
-    - does: if it is gone and the others have a leader, run `kubeadm reset` on that node and join it again
+      does: "on NODE: check its addresses. If it still has the old one, compare that with /etc/kubernetes/manifests/etcd.yaml"
+    - does: if the address cannot be restored and the others have a leader, run `kubeadm reset` on that node and rejoin it
 
 - causes: [wrong-peer-address]
   cluster: cannot-remove-voter
-  title: "Only if the old addresses are gone: issue the certificates and manifests for the new addresses, then restore the copy of NEWEST"
+  title: "Only if the old addresses cannot be restored: issue certificates and manifests for the new addresses, then restore from NEWEST"
   destroys: the last changes in Kubernetes, if NEWEST lacks them
-  not_when: a majority can have its old addresses back
-  keep: a copy of /var/lib/etcd and /etc/kubernetes of every control-plane node
+  not_when: a majority can get its old addresses back
+  keep: a backup of /var/lib/etcd and /etc/kubernetes from every control-plane node
   source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
   steps: *restore

@@ -5,7 +5,7 @@ runs: etcd
 detect: ['/etc/kubernetes/pki/etcd', '/etc/kubernetes/manifests', 'kube-system_etcd-']
 client_setup:
   run: alias etcdctl='crictl exec $(crictl ps --name etcd -q) etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key'
-  does: "as root on a control-plane node whose etcd runs: calls etcdctl inside its container, also while the API server is down"
+  does: "on a control-plane node where etcd is running: as root, alias etcdctl to run inside the container. This works while the API server is down"
 probes:
   - run: for i in 1 2 3 4 5; do date -u +%FT%TZ; curl -sSm3 --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key https://127.0.0.1:2379/debug/vars https://127.0.0.1:2379/metrics | grep -E 'raft.status|^etcd_server_(id|is_l|has_l|prop)'; sleep 1; done
     shows: role, term, committed and applied index of the member; on the leader, how far each other one is

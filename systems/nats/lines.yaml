@@ -3275,7 +3275,7 @@ harmless:
   - text: JetStream is not current with the meta leader
     when: passing
     why: the server catches up after its start
-    unless: it goes on
+    unless: it continues
   - text: JetStream cluster no metadata leader
     when: passing
     why: an election

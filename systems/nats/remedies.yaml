@@ -1,116 +1,116 @@
 # NATS has one Raft group for the cluster and one for each stream and consumer.
 
 - causes: [node-down, dead-voters, quorum-lost, no-quorum, no-leader]
-  title: Start nats-server on MISSING again, with the old store_dir and server_name; a majority of the servers is enough
-  if: MISSING {does|do} not run
-  not_when: "its store_dir is empty while the others are off: it could win the election"
+  title: Start nats-server on MISSING with the existing store_dir and server_name to restore a quorum
+  if: MISSING {is|are} not running
+  not_when: its store_dir is empty and the others are down, since it could win the election
   keep: the store_dir of every server
   source: https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration
   tried: [NATS 2.15]
   steps:
     - run: systemctl start nats-server
-      does: "on MISSING: starts it. If it ends again, `journalctl -u nats-server -n 50` shows why"
+      does: "on MISSING: start nats-server. If it exits again, read `journalctl -u nats-server -n 50`"
     - &has-leaders
       run: sleep 15; nats stream report
-      does: "shows that it worked: every stream has a leader"
+      does: check that every stream has a leader
 
 - causes: [dead-voters, quorum-lost]
   cluster: cannot-remove-voter
-  title: "Only if MISSING {is|are} lost for good: add as many new servers, and move the streams to them"
+  title: "Only if MISSING {is|are} permanently lost: add the same number of new servers, and move the streams to them"
   destroys: the last messages, and the streams whose only replicas were on the lost servers
   not_when: a lost server can be started with its data
-  keep: the remaining servers running, and a copy of their store_dir
+  keep: the surviving servers running, and a backup of their store_dir
   tried: [NATS 2.15]
   steps:
     - does: start the new servers with new names, an empty store_dir, and the same cluster name and routes
     - run: nats --context sys request '$JS.API.META.RESCUE' '{"quorum_needed":1}' && sleep 20
-      does: "lowers the quorum of the metadata for some minutes; sys is your context for the system account. Before 2.15 leave this out, and wait until a log names a new metadata leader"
+      does: lower the metadata quorum for a few minutes; sys is your context for the system account. Before 2.15, skip this and wait until a log reports a new metadata leader
     - each: NODE
       run: nats --context sys server cluster peer-remove --force NODE && sleep 5
-      does: takes NODE off the cluster, and gives its replicas to the new servers
+      does: remove NODE from the cluster, which reassigns its replicas to the new servers
     - *has-leaders
 
 - causes: [node-down, disk-failed]
   cluster: can-remove-voter
-  title: "Only if NODE is lost for good: take it off the cluster, so that its streams are copied to other servers"
+  title: "Only if NODE is permanently lost: remove it from the cluster, so that its streams are replicated to other servers"
   destroys: streams whose only replica was on that server
-  not_when: "the server is only restarting: its replicas would be moved away"
+  not_when: the server is only restarting, since its replicas would be reassigned
   keep: the store_dir of the other servers
   source: https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration
   steps:
     - run: nats server report jetstream
-      does: shows, to a user of the system account, that there is a meta leader. Without one, stop here
+      does: check that there is a meta leader, as a user of the system account. If there is none, stop here
     - run: nats server cluster peer-remove NODE
-      does: removes it; a new server joins under a NEW server_name
+      does: remove the server. Its replacement must join under a NEW server_name
       destroys: its replicas
 
 - causes: [log-lost, log-corrupt]
   cluster: can-remove-voter
-  title: "If the other servers have a meta leader: start NODE with an empty store_dir and its old name; it copies its streams from the others"
+  title: "If the other servers have a meta leader: start NODE with an empty store_dir and its old name, so that it replicates its streams from the others"
   destroys: streams whose only replica is on that server
   not_when: a second server is down, or the streams have one replica
-  keep: the moved store_dir, until all streams are current
+  keep: the moved store_dir until all streams are current
   source: https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration
   steps:
     - run: nats server report jetstream
-      does: shows, to a user of the system account, that there is a meta leader. Without one, stop here
+      does: check that there is a meta leader, as a user of the system account. If there is none, stop here
     - run: mv STORE_DIR STORE_DIR.bad
-      does: on NODE, after the server was stopped
-    - does: "start it with its old server_name. Do not run peer-remove for it: a removed server may not come back under its name"
+      does: "on NODE: stop the server, then run this to move its data aside"
+    - does: "start it with its old server_name. Do not run peer-remove for it: a removed server cannot come back under the same name"
     - run: nats stream info STREAM
-      does: "shows that it worked: all replicas are current, and the number of messages is as before"
+      does: check that all replicas are current and that the message count is unchanged
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: one-voter
   title: "This is the only server: copy its store_dir, then restore the streams from a backup"
   destroys: messages since the backup
-  not_when: its store_dir was not copied yet
+  not_when: you have not copied its store_dir yet
   keep: the copy of the store_dir
   source: https://docs.nats.io/running-a-nats-service/nats_admin/jetstream_admin/disaster_recovery
   steps:
     - run: mv STORE_DIR STORE_DIR.bad
-      does: "after the server was stopped: keeps the data as it is"
+      does: stop the server, then run this to move its data aside
     - does: start the server
     - run: nats stream restore BACKUP_FOLDER
-      does: for each stream
+      does: "for each stream: restore the backup"
       destroys: messages since the backup
 
 - causes: [leader-flapping, election-storm]
-  title: Find the stream that loses its leader, and what its servers wait for
+  title: Find the stream that keeps losing its leader, and what delays its servers
   source: https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration
   steps:
     - run: nats stream report
-      does: shows leader and replicas of each stream
+      does: check each stream's leader and replicas
     - run: nats stream cluster step-down STREAM
-      does: elects another leader for one stream
+      does: elect a new leader for one stream
     - run: iostat -x 1 5
-      does: "on the servers: shows how busy the disks are"
+      does: "on the servers: check disk utilisation"
 
 - causes: [quota-exceeded, disk-full]
-  title: "Make room for JetStream: free disk space, delete messages, or raise its limits"
-  destroys: the messages that you purge, if you do
+  title: "Free storage for JetStream: free disk space, delete messages, or raise its limits"
+  destroys: any messages that you purge
   not_when: the consumers have not read the messages yet
-  keep: streams that somebody still reads
+  keep: streams that are still being read
   source: https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration
   steps:
     - run: df -h STORE_DIR
-      does: "on each server: shows the free space. If there is room, a limit of JetStream is reached"
+      does: "on each server: check the free space. If there is space, a JetStream limit has been reached"
     - run: nats server report jetstream
-      does: shows how much each server and account uses. If all are below their limits, look at the limits of the stream
+      does: check the usage of each server and account. If all are below their limits, check the stream's limits
     - run: nats stream purge STREAM --keep NUMBER
-      does: deletes all but the newest messages of one stream
+      does: delete all but the newest messages of one stream
       destroys: the purged messages
-    - does: or raise max_file_store in the configuration, or the account's limit. Restart a server whose log says that JetStream was disabled
+    - does: alternatively, raise max_file_store in the configuration, or the account's limit. Restart any server that logs that JetStream was disabled
 
 - causes: [duplicate-id]
-  title: Give each server a server_name of its own
-  destroys: the store_dir of the renamed server, which is moved away
+  title: Give each server a unique server_name
+  destroys: the store_dir of the renamed server, which is moved aside
   not_when: you do not know which of the two has the data
   keep: the server that had the name first
   source: https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration
   steps:
     - run: nats server ls
-      does: shows the servers and their names
+      does: check the server names
     - does: stop one of the two, give it a new server_name and an empty store_dir, and start it
 
 - causes: [cluster-id-mismatch]
@@ -118,5 +118,5 @@
   keep: the store_dir of every server
   steps:
     - run: curl -s http://localhost:8222/varz
-      does: "on each server: shows the name under cluster. If all agree, a route leads to another cluster"
-    - does: correct cluster.name on the odd server and restart it, or remove the route if it leads to another cluster
+      does: "on each server: check the name under cluster. If all match, a route points to another cluster"
+    - does: correct cluster.name on the mismatched server and restart it, or remove the route if it points to another cluster

@@ -1,40 +1,40 @@
 # An operator runs etcd and replaces members by itself.
 
 - causes: [node-down, dead-voters, quorum-lost, no-quorum, no-leader]
-  title: Start MISSING again, with the old disks; a majority of the control-plane machines is enough
+  title: Start MISSING with the existing disks to restore a quorum
   keep: /var/lib/etcd on every control-plane node
   source: https://docs.okd.io/4.18/backup_and_restore/control_plane_backup_and_restore/disaster_recovery/quorum-restoration.html
   steps:
     - run: sudo crictl ps --name '^etcd$'
-      does: "over ssh on each control-plane node: shows where etcd runs"
-    - does: "start the missing machines with their disks: 2 of 3 are enough, and the operator does the rest"
+      does: "on each control-plane node: check over ssh whether etcd is running"
+    - does: start the missing machines with their existing disks; 2 of 3 are enough. The etcd operator does the rest
     - run: oc get etcd -o=jsonpath='{range .items[0].status.conditions[?(@.type=="EtcdMembersAvailable")]}{.message}{"\n"}'
-      does: shows that it worked
+      does: check that the API server responds
 
 - causes: [dead-voters, quorum-lost]
   cluster: several-voters
-  title: "Only if the disks of a majority are lost for good: restore the quorum from the newest remaining node"
+  title: "Only if the disks of a majority are permanently lost: restore the quorum from the newest surviving node"
   destroys: the last changes in the cluster that only the lost nodes had
-  not_when: "the other members could form a quorum of their own: two clusters would go on"
-  keep: a copy of /var/lib/etcd of every remaining node
-  versions: "4.18 on; before, restore a backup with cluster-restore.sh"
+  not_when: the other members could form their own quorum, which would cause a split brain
+  keep: a backup of /var/lib/etcd from every surviving node
+  versions: 4.18 and later; on older releases, restore a backup with cluster-restore.sh
   source: https://docs.okd.io/4.18/backup_and_restore/control_plane_backup_and_restore/disaster_recovery/quorum-restoration.html
   steps:
-    - does: "switch etcd off on the other control-plane nodes: on 2 of 3, on 3 of 4 or 5"
+    - does: stop etcd on the other control-plane nodes (2 of 3, or 3 of 4 or 5)
     - run: sudo -E /usr/local/bin/quorum-restore.sh
-      does: on the remaining node with the highest Raft index
-      destroys: changes that this node lacks
+      does: "on the surviving node with the highest Raft index: restore the quorum"
+      destroys: changes missing from this node
     - run: oc adm wait-for-stable-cluster
-      does: waits until all operators are available; then replace the lost machines one by one
+      does: wait until all operators are available, then replace the lost machines one at a time
 
 - causes: [log-lost, log-corrupt, disk-failed, cluster-id-mismatch]
   cluster: can-remove-voter
-  title: Replace the unhealthy etcd member, by the page of your exact version
-  destroys: the copy of the data that this member has
+  title: Replace the unhealthy etcd member, following the documentation for your exact version
+  destroys: this member's replica
   not_when: two members are unhealthy
   keep: an etcd backup, taken first
   source: https://docs.okd.io/latest/backup_and_restore/control_plane_backup_and_restore/replacing-unhealthy-etcd-member.html
   steps:
     - run: oc get pods -n openshift-etcd
-      does: shows which member is unhealthy, and that the others run
-    - does: "take a backup, then follow the page: the steps differ between versions"
+      does: check which member is unhealthy, and that the others are running
+    - does: take a backup, then follow the documentation. The steps differ between versions

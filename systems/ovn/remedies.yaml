@@ -2,106 +2,106 @@
 # such as /var/run/ovn/ovnnb_db.ctl, and DB the database, such as OVN_Northbound.
 
 - causes: [node-down, dead-voters, quorum-lost, no-quorum, no-leader]
-  title: Start ovsdb-server on MISSING again, with its database file; a majority of the servers is enough
+  title: Start ovsdb-server on MISSING with the existing database file to restore a quorum
   keep: the database file of every server
   source: https://docs.openvswitch.org/en/latest/ref/ovsdb.7/
   steps:
     - run: ovs-appctl -t CTL cluster/status DB
-      does: "on each server: shows its role and term, and the servers that it counts. Look at both databases: they are two clusters"
-    - does: "start the missing servers with their files; do not delete a file: the server would join under a new id, and its old one would go on counting"
+      does: "on each server: check its role, term and server list. Do this for both databases, which are separate clusters"
+    - does: "start the missing servers with their existing files. Do not delete a file: the server would join under a new ID while its old one still counts toward the quorum"
 
 - causes: [node-down, log-lost, log-corrupt, disk-failed, ghost-voters, member-removed]
   cluster: can-remove-voter
-  title: "If the other servers have a leader: kick the old id, then join with a new file"
-  destroys: the copy of the data that this server has
-  not_when: "the others have no leader: cluster/kick fails then"
-  keep: the moved file, until the server is a member again
+  title: "If the other servers have a leader: kick the old ID, then join with a new file"
+  destroys: this server's replica
+  not_when: the others have no leader, since cluster/kick needs one
+  keep: the moved file until the server is a member again
   source: https://docs.openvswitch.org/en/latest/ref/ovsdb.7/
   steps:
     - run: ovs-appctl -t CTL cluster/status DB
-      does: "on another server: shows the ids of the servers; two at one address mean that the file was deleted"
+      does: "on another server: check the server IDs. Two IDs at one address mean that the file was deleted"
     - run: ovs-appctl -t CTL cluster/kick DB SERVER_ID
-      does: "on another server: takes the old id off"
+      does: "on another server: remove the old ID"
     - run: mv DB_FILE DB_FILE.old
-      does: on this server, after ovsdb-server was stopped
+      does: "on this server: stop ovsdb-server, then run this to move the file aside"
     - run: ovsdb-tool join-cluster DB_FILE DB tcp:OWN_IP:PORT tcp:HEALTHY_IP:PORT
-      does: on this server; then start ovsdb-server
+      does: "on this server: join the cluster, then start ovsdb-server"
 
 - causes: [dead-voters, quorum-lost]
   cluster: several-voters
-  title: "Only if a majority of the files is lost for good: found a new cluster from the best file"
-  destroys: transactions that this file lacks, and the ids of cluster and servers
-  not_when: one more server could be started with its file
-  keep: a copy of every file
+  title: "Only if a majority of the files is permanently lost: create a new cluster from the newest file"
+  destroys: transactions missing from this file, and the cluster and server IDs
+  not_when: another server can be started with its file
+  keep: a backup of every file
   source: https://docs.openvswitch.org/en/latest/ref/ovsdb.7/
   steps:
-    - does: stop ALL ovsdb-servers of this database, also what restarts them, and copy every file
+    - does: stop ALL ovsdb-servers of this database and anything that restarts them, and back up every file
     - run: ovsdb-tool cluster-to-standalone standalone.db DB_FILE
-      does: from the file with the highest term and log index
+      does: convert the file with the highest term and log index to a standalone database
     - run: mv DB_FILE DB_FILE.old
-      does: on that server
+      does: "on that server: move the old file aside"
     - run: ovsdb-tool create-cluster DB_FILE standalone.db tcp:OWN_IP:PORT
-      does: then start ovsdb-server there, and count the rows
-      destroys: transactions that the file lacks
+      does: create the cluster, then start ovsdb-server there and check the row counts
+      destroys: transactions missing from the file
     - run: ovsdb-tool join-cluster DB_FILE DB tcp:OWN_IP:PORT tcp:FIRST_IP:PORT
-      does: on every other server, after its old file was moved away; then start it
+      does: "on every other server: move the old file aside, join the cluster, then start ovsdb-server"
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: one-voter
   title: "This is the only server: copy its file, then try to convert it into a new database"
-  destroys: transactions that the damaged part held
-  not_when: the file was not copied yet
+  destroys: transactions in the corrupt part
+  not_when: you have not copied the file yet
   keep: the copy of the file
   source: https://docs.openvswitch.org/en/latest/ref/ovsdb.7/
   steps:
     - run: cp -a DB_FILE DB_FILE.copy
-      does: after ovsdb-server was stopped
+      does: stop ovsdb-server, then run this to copy the file
     - run: ovsdb-tool check-cluster DB_FILE.copy
-      does: says what is wrong with it
+      does: check the copy for errors
     - run: ovsdb-tool cluster-to-standalone standalone.db DB_FILE.copy
-      does: writes the data that can be read
+      does: export the readable data
     - run: mv DB_FILE DB_FILE.old
-      does: makes room for the new one
+      does: move the old file aside
     - run: ovsdb-tool create-cluster DB_FILE standalone.db tcp:OWN_IP:PORT
-      does: then start ovsdb-server
+      does: create the new database, then start ovsdb-server
       destroys: transactions that could not be read
 
 - causes: [cluster-id-mismatch, one-node-groups]
   title: Find the cluster that holds the data, and join the other server to it
   destroys: rows that only the other cluster has
-  not_when: "a controller has filled both since: compare the rows first"
+  not_when: a controller has populated both since; compare the rows first
   keep: the file of the cluster with the data, and a copy of the other
   source: https://docs.openvswitch.org/en/latest/ref/ovsdb.7/
   steps:
     - run: ovs-appctl -t CTL cluster/cid DB
-      does: "on each server: shows which cluster it belongs to"
+      does: "on each server: check which cluster it belongs to"
     - run: ovsdb-client dump unix:DB_SOCKET DB
-      does: "on each server: shows its rows. A start script may have founded an empty cluster when the file was gone"
+      does: "on each server: check its rows. A startup script may have created an empty cluster when the file was missing"
     - run: mv DB_FILE DB_FILE.odd
-      does: on the server with the newer, empty cluster, after ovsdb-server was stopped
+      does: "on the server with the newer, empty cluster: stop ovsdb-server, then run this to move the file aside"
     - run: ovsdb-tool join-cluster DB_FILE DB tcp:OWN_IP:PORT tcp:HEALTHY_IP:PORT
-      does: on that server; then start it, and kick its old id on another one
+      does: "on that server: join the cluster and start ovsdb-server. Then kick its old ID from another server"
 
 - causes: [election-storm, leader-flapping]
-  title: Give the election timer more time than the longest transaction or compaction needs
-  not_when: "there is no leader: the timer can be changed only by it"
-  versions: "2.12 on"
+  title: Set the election timer above the duration of the longest transaction or compaction
+  not_when: there is no leader, since only the leader can change the timer
+  versions: 2.12 and later
   source: https://docs.openvswitch.org/en/latest/ref/ovsdb-server.1/
   steps:
     - run: ovs-appctl -t CTL cluster/status DB
-      does: shows the Election timer. The log's `Unreasonably long … poll interval` shows how long the server was frozen
+      does: check the Election timer. `Unreasonably long … poll interval` in the log shows how long the server was blocked
     - run: ovs-appctl -t CTL cluster/change-election-timer DB MILLISECONDS
-      does: on the leader; at most double it each time
+      does: "on the leader: raise the timer, at most doubling it each time"
 
 - causes: [wrong-peer-address]
-  title: Take the former id of this address off the list of servers
-  destroys: the membership of the former server; its file cannot be used again
+  title: Remove this address's former ID from the server list
+  destroys: the membership of the former server, whose file cannot be used again
   not_when: the cluster has no leader, or the former server could be started with its file
   keep: the database file of every server
   source: https://docs.openvswitch.org/en/latest/ref/ovsdb.7/
   steps:
     - run: ovs-appctl -t CTL cluster/status DB
-      does: "on the server at that address: shows its own id, and the other id with the same address"
+      does: "on the server at that address: check its own ID, and the other ID with the same address"
     - run: ovs-appctl -t CTL cluster/kick DB SERVER_ID
-      does: takes the other id off
-      destroys: the membership of that id
+      does: remove the other ID
+      destroys: the membership of that ID

@@ -3,12 +3,12 @@
 
 - causes: [log-lost]
   cluster: can-remove-voter
-  title: "If the other nodes have a leader: remove the id of NODE and add the node under a NEW id, with empty storage"
-  destroys: the copy of the data that this node has
+  title: "If the other nodes have a leader: remove the ID of NODE and add the node under a NEW ID, with empty storage"
+  destroys: this node's replica
   not_when: the others have no leader
   keep: the data of the nodes that have a leader
   source: https://docs.rs/raft/latest/raft/
   steps:
-    - does: propose a configuration change that removes the id; an id is used once and never again
-    - does: move its storage away, and add the node under a new id
-    - does: "in the program: write entries and HardState to disk, with a sync, before the messages of the same Ready leave"
+    - does: propose a configuration change that removes the ID. Never reuse an ID
+    - does: move its storage aside, and add the node under a new ID
+    - does: change the program to write and sync entries and HardState before it sends the messages of the same Ready

@@ -1,36 +1,36 @@
 # Redpanda has one Raft group for each partition, and one for the controller.
 
 - causes: [node-down, dead-voters, quorum-lost, no-quorum, no-leader]
-  title: Start Redpanda on MISSING again, with the old disk; a majority of a partition's replicas is enough
-  keep: "the data directory of every broker: an emptied one gets a new id, and the old one goes on counting"
+  title: Start Redpanda on MISSING with the existing disk; each partition needs a majority of its replicas
+  keep: the data directory of every broker, since a wiped broker gets a new ID while its old one still counts toward the quorum
   source: https://docs.redpanda.com/current/manage/cluster-maintenance/nodewise-partition-recovery/
   steps:
     - run: rpk cluster health
-      does: shows the brokers that are down and the partitions without a leader
+      does: check which brokers are down and which partitions have no leader
     - run: systemctl start redpanda
-      does: on the missing brokers
+      does: "on the missing brokers: start Redpanda"
 
 - causes: [dead-voters, quorum-lost]
   cluster: several-voters
-  title: "Only if the disks of most replicas are lost for good: recover the partitions from the remaining ones"
-  destroys: the last records; partitions without any replica come back empty
-  not_when: a lost broker could return under its id
+  title: "Only if the disks of most replicas are permanently lost: recover the partitions from the surviving replicas"
+  destroys: the last records. Partitions with no surviving replica come back empty
+  not_when: a lost broker could return under its ID
   keep: the disks of the lost brokers
-  versions: "23.3 on"
+  versions: 23.3 and later
   source: https://docs.redpanda.com/current/manage/cluster-maintenance/nodewise-partition-recovery/
   steps:
     - run: rpk cluster health
-      does: shows the ids of the lost brokers
+      does: check the IDs of the lost brokers
     - run: rpk cluster partitions unsafe-recover --from-nodes BROKER_IDS --dry
-      does: shows the plan and changes nothing
+      does: check the recovery plan. This changes nothing
     - run: rpk cluster partitions unsafe-recover --from-nodes BROKER_IDS
-      does: "with ALL lost brokers: carries the plan out"
-      destroys: records that the remaining replicas lack
+      does: run the recovery, listing ALL lost brokers
+      destroys: records missing from the surviving replicas
 
 - causes: [quota-exceeded, disk-full]
-  title: Make room on the broker whose disk is full
+  title: Free space on the broker whose disk is full
   keep: every file in the data directory
   steps:
     - run: df -h /var/lib/redpanda/data
-      does: "on each broker: shows the free space"
-    - does: grow the volume, or add a broker so that partitions move there
+      does: "on each broker: check the free space"
+    - does: expand the volume, or add a broker so that partitions move there

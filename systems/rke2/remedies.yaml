@@ -1,156 +1,156 @@
 # The server runs etcd and can reset the membership by itself. k3s has the same steps.
 
 - causes: [node-down]
-  title: Start RKE2 on NODE again, with the old data
-  if: NODE {does|do} not run
-  not_when: "its log ends with a full disk or a damaged file: repair that first"
+  title: Start RKE2 on NODE with its existing data
+  if: NODE {is|are} not running
+  not_when: its log ends with a full disk or a corrupt file; fix that first
   keep: /var/lib/rancher/rke2/server on NODE
   source: https://docs.rke2.io/datastore/backup_restore
   steps:
     - run: journalctl -u rke2-server -n 50
-      does: "on NODE: shows why it ended. If it shows no error, it was killed or the machine went down"
+      does: "on NODE: check why etcd exited. If no error is logged, it was killed or the machine went down"
     - run: systemctl start rke2-server
-      does: "on NODE: starts it with its data"
+      does: "on NODE: start the service"
     - run: kubectl get nodes
-      does: "shows that it worked: NODE is Ready"
+      does: check that NODE is Ready
 
 - causes: [dead-voters, quorum-lost, no-quorum, no-leader]
-  title: Start RKE2 on MISSING again, with the old data; a majority of the servers is enough
-  if: MISSING {does|do} not run
+  title: Start RKE2 on MISSING with the existing data to restore a quorum
+  if: MISSING {is|are} not running
   keep: /var/lib/rancher/rke2/server on every server
   source: https://docs.rke2.io/datastore/backup_restore
   steps:
     - run: journalctl -u rke2-server -n 50
-      does: "on MISSING: shows why it ended. If it runs and waits for the others, check ports 2379 and 2380 between the servers"
+      does: "on MISSING: check why it exited. If it is running and waiting for the others, check ports 2379 and 2380 between the servers"
     - run: systemctl start --no-block rke2-server
-      does: "on MISSING: starts it; it serves once a majority runs"
+      does: "on MISSING: start the service. It serves requests once a majority is running"
     - run: kubectl get nodes
-      does: shows that it worked
+      does: check that the API server responds
 
 - causes: [dead-voters, quorum-lost, ghost-voters]
   cluster: cannot-remove-voter
-  title: "Only if MISSING {is|are} lost for good or never ran: reset the cluster to NEWEST, then join the others again"
+  title: "Only if MISSING {is|are} permanently lost or never started: reset the cluster to NEWEST, then rejoin the others"
   destroys: the last changes in Kubernetes that only the lost servers had
   not_when: a majority of the servers can still be started with its data
-  keep: "the copies of /var/lib/rancher/rke2/server, with the token: snapshots are useless without it"
+  keep: the backups of /var/lib/rancher/rke2/server, including the token, which is needed to restore a snapshot
   source: https://docs.rke2.io/datastore/backup_restore
   steps: &reset
     - run: systemctl stop rke2-server
-      does: "on REMAINING: none may run during the reset"
+      does: "on REMAINING: stop the service. No server may run during the reset"
     - run: cp -a /var/lib/rancher/rke2/server ~/rke2-server.copy
-      does: "on every server: copies the database, the token and the certificates"
+      does: "on every server: back up the database, the token and the certificates"
     - run: rke2 server --cluster-reset
-      does: "on NEWEST: makes it the only member, and ends by itself. First take the line `server:` out of /etc/rancher/rke2/config.yaml"
-      destroys: the membership of all other servers, and what only they had
+      does: "on NEWEST: remove the `server:` line from /etc/rancher/rke2/config.yaml, then reset the cluster to this one member. The command exits when it is done"
+      destroys: the membership of all other servers, and any data that only they had
     - run: systemctl start rke2-server
-      does: "on NEWEST: starts it. Wait until `kubectl get nodes` answers"
+      does: "on NEWEST: start the service, and wait until `kubectl get nodes` responds"
     - each: OTHERS
       run: mv /var/lib/rancher/rke2/server/db /var/lib/rancher/rke2/server/db.old
-      does: "on NODE: moves its old data away, which may not come back"
+      does: "on NODE: move the old data aside. It must not be used again"
     - each: OTHERS
       run: systemctl start rke2-server
-      does: "on NODE: joins it. Its config.yaml must name NEWEST (`server: https://HOST:9345`) and have no cluster-init: else it founds a cluster of its own"
+      does: "on NODE: make sure that config.yaml points to NEWEST (`server: https://HOST:9345`) and has no cluster-init, then start the service. Otherwise it bootstraps a separate cluster"
 
 - causes: [log-lost, log-corrupt, cluster-id-mismatch]
   cluster: can-remove-voter
-  title: "If the other servers have a leader: move the data of the odd server away and let it join again"
-  destroys: the copy of the data that the odd server has
-  not_when: the others do not answer, or the odd server is the one that was just reset
-  keep: the data of the servers that answer
+  title: "If the other servers have a leader: move the affected server's data aside and rejoin it"
+  destroys: the replica on the affected server
+  not_when: the others do not respond, or the affected server is the one that was just reset
+  keep: the data of the servers that respond
   source: https://docs.rke2.io/datastore/backup_restore
   steps:
     - run: kubectl get nodes
-      does: "on another server: shows that the others have a leader. If it does not answer, stop here"
+      does: "on another server: check that the others have a leader. If the command does not respond, stop here"
     - run: systemctl stop rke2-server
-      does: on the odd server
+      does: "on the affected server: stop the service"
     - run: kubectl delete node ODD
-      does: "on another server: takes it off the members too"
+      does: "on another server: delete the affected node (ODD), which also removes its etcd member"
     - run: mv /var/lib/rancher/rke2/server/db /var/lib/rancher/rke2/server/db.old
-      does: "on the odd server only: moves its data away"
+      does: "on the affected server only: move the data aside"
     - run: systemctl start rke2-server
-      does: "on the odd server: joins it. Its config.yaml must name another server (`server: https://HOST:9345`) and have no cluster-init: else it founds a cluster of its own"
+      does: "on the affected server: make sure that config.yaml points to another server (`server: https://HOST:9345`) and has no cluster-init, then start the service. Otherwise it bootstraps a separate cluster"
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: one-voter
-  title: "This is the only server, there are no peers to copy from: copy its data, then restore the newest snapshot"
-  destroys: everything younger than the snapshot
+  title: "This is the only server, with no peer to recover from: copy its data, then restore the latest snapshot"
+  destroys: all changes since the snapshot
   not_when: other servers have the data
-  keep: the copy of /var/lib/rancher/rke2/server, with the token
+  keep: the backup of /var/lib/rancher/rke2/server, including the token
   source: https://docs.rke2.io/datastore/backup_restore
   steps:
     - run: systemctl stop rke2-server
-      does: stops it; each further start can damage the data more
+      does: stop the service. Each further start can damage the data more
     - run: cp -a /var/lib/rancher/rke2/server ~/rke2-server.copy
-      does: "on every server: copies the database, the token and the certificates"
+      does: "on every server: back up the database, the token and the certificates"
     - run: ls -l /var/lib/rancher/rke2/server/db/snapshots
-      does: shows the snapshots; one is made every 12 hours unless that was turned off. If there is none, stop here
+      does: check for snapshots, which are taken every 12 hours by default. If there is none, stop here
     - run: rke2 server --cluster-reset --cluster-reset-restore-path=SNAPSHOT
-      does: restores it, and ends by itself
-      destroys: everything younger than the snapshot
+      does: restore the snapshot. The command exits when it is done
+      destroys: all changes since the snapshot
     - run: systemctl start rke2-server
-      does: on that server; wait until `kubectl get nodes` answers
+      does: "on that server: start the service, and wait until `kubectl get nodes` responds"
 
 - causes: [wrong-peer-address, no-address]
-  title: Give NODE its old address back
+  title: Restore the old address of NODE
   source: https://docs.rke2.io/datastore/backup_restore
   steps:
     - run: ip -brief address
-      does: "on NODE: shows its addresses. The log says which one the cluster expects. If it has that one, name it as node-ip"
-    - does: give the machine its old address, or name it as node-ip in /etc/rancher/rke2/config.yaml, and restart the server
+      does: "on NODE: check its addresses against the one that the log says the cluster expects. If it has that address, set it as node-ip"
+    - does: restore the machine's old address, or set it as node-ip in /etc/rancher/rke2/config.yaml, and restart the server
 
 - causes: [wrong-peer-address]
   cluster: one-voter
-  title: "If the old address is gone: reset the membership of this only server"
-  destroys: the old membership, no data
+  title: "If the old address cannot be restored: reset the membership of this single server"
+  destroys: the old membership, but no data
   not_when: there are other servers
-  keep: the copy of /var/lib/rancher/rke2/server
+  keep: the backup of /var/lib/rancher/rke2/server
   source: https://docs.rke2.io/datastore/backup_restore
   steps:
     - run: systemctl stop rke2-server
-      does: stops it
+      does: stop the service
     - run: cp -a /var/lib/rancher/rke2/server ~/rke2-server.copy
-      does: "on every server: copies the database, the token and the certificates"
+      does: "on every server: back up the database, the token and the certificates"
     - run: rke2 server --cluster-reset
-      does: takes the new address, and ends by itself
+      does: reset the membership to use the new address. The command exits when it is done
     - run: systemctl start rke2-server
-      does: on that server; wait until `kubectl get nodes` answers
+      does: "on that server: start the service, and wait until `kubectl get nodes` responds"
 
 - causes: [tls-failure]
   title: Renew the certificates of RKE2, one server at a time
-  not_when: the authority itself has expired
+  not_when: the CA itself has expired
   source: https://docs.rke2.io/security/certificates
   steps:
     - run: systemctl stop rke2-server
-      does: on one server
+      does: "on one server: stop the service"
     - run: rke2 certificate rotate
-      does: renews its certificates from the same authority
+      does: renew its certificates from the same CA
     - run: systemctl start rke2-server
-      does: on the same server; wait until it is Ready before the next one
+      does: "on the same server: start the service, and wait until it is Ready before you move to the next one"
 
 - causes: [join-incomplete, learner-stuck]
-  title: Bring back or delete the server that does not answer, then let NODE join again
-  not_when: "the servers that run have no leader: bring a majority back first"
-  keep: /var/lib/rancher/rke2/server on the servers that run
+  title: Bring back or delete the unresponsive server, then retry the join of NODE
+  not_when: the running servers have no leader; restore a quorum first
+  keep: /var/lib/rancher/rke2/server on the running servers
   steps:
     - run: kubectl get nodes -o wide
-      does: "on a server that works: shows which servers are not Ready. If all are, check the token and the ports"
-    - does: start each of those, or take one that is gone for good out with `kubectl delete node`. Check that the servers reach each other on ports 2379 and 2380
+      does: "on a healthy server: check which servers are not Ready. If all are Ready, check the token and the ports"
+    - does: start each of them, or remove a permanently lost one with `kubectl delete node`. Check that the servers can reach each other on ports 2379 and 2380
     - run: systemctl restart rke2-server
-      does: "on NODE: tries to join again"
+      does: "on NODE: retry the join"
 
 - causes: [wrong-peer-address]
   cluster: cannot-remove-voter
-  title: "Only if the old addresses are gone: reset the cluster to NEWEST, then join the others again"
+  title: "Only if the old addresses cannot be restored: reset the cluster to NEWEST, then rejoin the others"
   destroys: the last changes in Kubernetes, if NEWEST lacks them
-  not_when: a majority can have its old addresses back
-  keep: the copies of /var/lib/rancher/rke2/server, with the token
+  not_when: a majority can get its old addresses back
+  keep: the backups of /var/lib/rancher/rke2/server, including the token
   source: https://docs.rke2.io/datastore/backup_restore
   steps: *reset
 
 - causes: [ghost-voters]
-  title: Start the server that was added, or delete it while a majority runs
+  title: Start the added server, or delete it while the cluster has a quorum
   source: https://docs.rke2.io/datastore/backup_restore
   steps:
     - run: kubectl get nodes
-      does: "on REMAINING: shows the servers that are not Ready. If it does not answer, there is no quorum, and none can be deleted"
-    - does: start the missing server, or take it out with `kubectl delete node`
+      does: "on REMAINING: check which servers are not Ready. If the command does not respond, there is no quorum and no server can be deleted"
+    - does: start the missing server, or remove it with `kubectl delete node`

@@ -1,140 +1,140 @@
 # The data is in DATA_DIR itself. DATA_DIR/raft holds only peers.json and peers.info.
 
 - causes: [node-down]
-  title: Start rqlite on NODE again, with the old data directory and address
-  not_when: "its log ends with a full disk or a damaged file: repair that first"
+  title: Start rqlite on NODE with its existing data directory and address
+  not_when: its log ends with a full disk or a corrupt file; fix that first
   keep: DATA_DIR on NODE
   source: https://rqlite.io/docs/clustering/general-guidelines/
   steps:
     - run: journalctl -u rqlite -n 50
-      does: "on NODE: shows why it ended"
+      does: "on NODE: check why it exited"
     - run: systemctl start rqlite
-      does: "on NODE: starts it with its data"
+      does: "on NODE: start the service"
     - run: curl 'http://localhost:4001/nodes?pretty'
-      does: "shows that it worked: there is a leader"
+      does: check that there is a leader
 
 - causes: [dead-voters, quorum-lost, no-quorum, no-leader]
-  title: Start rqlite on MISSING again, with the old data; a majority of the servers is enough
+  title: Start rqlite on MISSING with the existing data to restore a quorum
   keep: DATA_DIR on every server
   source: https://rqlite.io/docs/clustering/general-guidelines/
   steps:
     - run: curl 'http://localhost:4001/nodes?pretty'
-      does: shows the servers of the configuration; each must exist
+      does: check that every server in the configuration exists
     - run: journalctl -u rqlite -n 50
-      does: "on NODE: shows why it ended"
+      does: "on NODE: check why it exited"
     - run: systemctl start rqlite
-      does: "on NODE: starts it with its data"
+      does: "on NODE: start the service"
     - run: curl 'http://localhost:4001/nodes?pretty'
-      does: "shows that it worked: there is a leader"
+      does: check that there is a leader
 
 - causes: [dead-voters, quorum-lost, ghost-voters]
   cluster: cannot-remove-voter
-  title: "Only if a majority of the servers is lost for good: name those that still have their data in peers.json"
-  destroys: the last writes that only the lost servers had. Writes that clients were told had failed may be there afterwards
-  not_when: a lost server can be started with its data, or could come back by itself
-  keep: a copy of DATA_DIR of every server that has data
+  title: "Only if a majority of the servers is permanently lost: recover the survivors with peers.json"
+  destroys: the last writes that only the lost servers had. Writes reported as failed may appear afterwards
+  not_when: a lost server can be started with its data, or could come back on its own
+  keep: a backup of DATA_DIR from every server that has data
   source: https://rqlite.io/docs/clustering/general-guidelines/
   steps:
     - run: systemctl stop rqlite
-      does: on ALL servers that run
+      does: "on ALL running servers: stop rqlite"
     - run: cp -a DATA_DIR DATA_DIR.copy
-      does: "on every server, after it was stopped: copies its data"
+      does: "on every server: back up the data once rqlite has stopped"
     - run: mkdir -p DATA_DIR/raft && chown --reference=DATA_DIR DATA_DIR/raft
-      does: "on each server that still has its old data: makes the folder for peers.json"
+      does: "on each server that still has its old data: create the directory for peers.json"
     - run: echo '[{"id":"SERVER_ID","address":"SERVER_IP:4002","non_voter":false}]' > DATA_DIR/raft/peers.json
-      does: "on EACH server that still has its old data the same file, with one object for each of them. A server that was started empty must not get the file or stand in it: it refuses to recover. The id is in the answer of HOST:4001/nodes; a wrong one leaves the cluster without a voter"
+      does: "on EACH server that still has its old data: write the same file, with one object for each of them. A server that was started empty refuses to recover, and must not get the file or be listed in it. Take each id from HOST:4001/nodes; a wrong one leaves the cluster without a voter"
       destroys: the membership of the lost servers
     - run: systemctl start rqlite
-      does: on the servers that got the file. The log says `attempting node recovery using`, and the file is renamed to peers.info
+      does: "on the servers that got the file: start rqlite. It logs `attempting node recovery using` and renames the file to peers.info"
     - run: curl 'http://localhost:4001/nodes?pretty'
-      does: "shows that it worked: a leader, and only servers that exist. Then join the empty and new ones, one at a time"
+      does: check that there is a leader and that only existing servers are listed. Then join empty and new servers one at a time
 
 - causes: [ghost-voters]
   cluster: can-remove-voter
-  title: Remove the servers that no longer exist from the voters
+  title: Remove the voters whose servers no longer exist
   not_when: the server is only restarting
   source: https://rqlite.io/docs/clustering/general-guidelines/
   steps:
     - run: curl 'http://localhost:4001/nodes?pretty'
-      does: shows the servers of the configuration; each must exist
+      does: check that every server in the configuration exists
     - run: 'curl -XDELETE http://localhost:4001/remove -d ''{"id": "NODE_ID"}'''
-      does: "on HEALTHY: takes it off the voters. This needs a leader"
+      does: "on HEALTHY: remove the voter. This needs a leader"
 
 - causes: [log-lost, log-corrupt, disk-failed, cluster-id-mismatch]
   cluster: can-remove-voter
-  title: "If the other servers have a leader: remove NODE, move its data away, and let it join again"
-  destroys: the copy of the data that this server has
+  title: "If the other servers have a leader: remove NODE, move its data aside, and rejoin it"
+  destroys: this server's replica
   not_when: the others have no leader
   keep: the data of the servers that have a leader
   source: https://rqlite.io/docs/clustering/general-guidelines/
   steps:
     - run: curl 'http://localhost:4001/nodes?pretty'
-      does: shows the servers of the configuration; each must exist
+      does: check that every server in the configuration exists
     - run: systemctl stop rqlite
-      does: on NODE
+      does: "on NODE: wipe the EPHEMERAL partition"
     - run: 'curl -XDELETE http://localhost:4001/remove -d ''{"id": "NODE_ID"}'''
-      does: "on HEALTHY: takes it off the voters. This needs a leader"
+      does: "on HEALTHY: remove the voter. This needs a leader"
     - run: mkdir DATA_DIR.bad && mv DATA_DIR/* DATA_DIR.bad/
-      does: "on NODE: moves its data away; do not delete it yet"
+      does: "on NODE: move the data aside. Do not delete it yet"
     - run: systemctl start rqlite
-      does: "on NODE: it joins by itself if its configuration names the others"
+      does: "on NODE: start rqlite. It rejoins automatically if its configuration lists the others"
     - run: curl 'http://localhost:4001/nodes?pretty'
-      does: "shows that it worked: it is a voter again"
+      does: check that it is a voter again
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: one-voter
-  title: "This is the only server, there are no peers to copy from: copy its data directory, then restore a snapshot into a new server"
-  destroys: everything younger than the snapshot; without one, all data
-  not_when: its data was not copied yet
+  title: "This is the only server, with no peer to recover from: copy its data directory, then restore a snapshot into a new server"
+  destroys: all changes since the snapshot, or all data if there is no snapshot
+  not_when: you have not copied its data yet
   keep: the copy of the data directory
   source: https://rqlite.io/docs/clustering/general-guidelines/
   steps:
     - run: systemctl stop rqlite
-      does: stops it
+      does: stop the service
     - run: mkdir DATA_DIR.bad && mv DATA_DIR/* DATA_DIR.bad/
-      does: keeps the data as it is
+      does: move the data aside
     - run: systemctl start rqlite
-      does: starts it empty, as a cluster of one
+      does: start the service as an empty single-node cluster
     - run: curl -XPOST http://localhost:4001/boot --upload-file backup.sqlite3
-      does: restores the newest snapshot
-      destroys: everything younger than the snapshot
+      does: restore the latest snapshot
+      destroys: all changes since the snapshot
 
 - causes: [one-node-groups]
-  title: Keep the server that clients used, and let the others join it
+  title: Keep the server that clients used, and join the others to it
   destroys: data that was written only to the others
   not_when: you do not know yet which server the clients used
   keep: a snapshot of every server
   source: https://rqlite.io/docs/clustering/general-guidelines/
   steps:
     - run: curl 'http://localhost:4001/nodes?pretty'
-      does: "on each server: each shows only itself"
+      does: "on each server: check the peer list, which should contain only that server"
     - run: curl 'http://localhost:4001/db/backup?noleader' -o backup.sqlite3
-      does: "on each server: saves its data"
+      does: "on each server: save a snapshot"
     - run: systemctl stop rqlite
-      does: on the servers that do not stay
+      does: "on the servers that you do not keep: stop the service"
     - run: mkdir DATA_DIR.old && mv DATA_DIR/* DATA_DIR.old/
-      does: "on the same servers: moves their data away"
+      does: "on the same servers: move the data aside"
     - run: systemctl start rqlite
-      does: "on the same servers, after their configuration was changed: they join the one that stays, and do not bootstrap"
+      does: "on the same servers: configure them to join the server that you keep instead of bootstrapping, then start them"
 
 - causes: [recovery-refused]
-  title: Correct the recovery file on a server that has data, and take it off a server that has none
+  title: Correct the recovery file on a server with data, or remove it from a server without data
   keep: DATA_DIR on every server that has data
   source: https://rqlite.io/docs/clustering/general-guidelines/
   steps:
     - run: ls -l DATA_DIR DATA_DIR/raft
-      does: "on NODE: shows whether there is old data beside the file. A server that was started empty has a small, new raft.db"
-    - does: "on a server with data: write the file again as a JSON list with id, address (port 4002) and non_voter, the same on all of them"
+      does: "on NODE: check whether there is old data next to the file. A server that was started empty has a small, new raft.db"
+    - does: "on a server with data: rewrite the file as a JSON list with id, address (port 4002) and non_voter, identical on all such servers"
     - does: "on a server without data: delete only peers.json. It joins once the others have a leader"
     - run: systemctl restart rqlite
-      does: on NODE
+      does: "on NODE: wipe the EPHEMERAL partition"
 
 - causes: [address-changed]
-  title: Give NODE its old address back, or let a cluster that has a leader take the new one
+  title: Restore the old address of NODE, or record the new one while the cluster has a leader
   keep: DATA_DIR on every server
   source: https://rqlite.io/docs/clustering/general-guidelines/
   steps:
     - run: curl 'http://localhost:4001/nodes?pretty'
-      does: shows the addresses that Raft calls
-    - does: if the old addresses can be had again, give them back and restart the servers; nothing else is needed
-    - does: if a majority has new addresses for good, no leader can correct the list. `raftdiag explain dead-voters --system rqlite` shows how to write it anew
+      does: check the addresses that Raft dials
+    - does: if you can, restore the old addresses and restart the servers. Nothing else is needed
+    - does: if a majority has permanently changed address, no leader can update the list. See `raftdiag explain dead-voters --system rqlite` for how to rewrite it

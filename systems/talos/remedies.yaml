@@ -1,107 +1,107 @@
 # Talos has no shell: everything goes through talosctl.
 
 - causes: [node-down, dead-voters, quorum-lost, no-quorum, no-leader]
-  title: Start MISSING again, with the old disks; a majority of the control-plane nodes is enough
-  if: MISSING {does|do} not run
+  title: Start MISSING with the existing disks to restore a quorum
+  if: MISSING {is|are} not running
   keep: the EPHEMERAL partition of every control-plane node
   source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
   steps:
     - each: NODE
       run: talosctl -n PEER_HOST service etcd
-      does: shows what etcd does on NODE. If it runs, check port 2380 between the nodes
-    - does: "start the missing machines with their disks: 2 of 3 are enough"
+      does: check the state of etcd on NODE. If it is running, check port 2380 between the nodes
+    - does: start the missing machines with their existing disks; 2 of 3 are enough
 
 - causes: [dead-voters, quorum-lost, ghost-voters]
   cluster: cannot-remove-voter
-  title: "Only if MISSING {is|are} lost for good or never ran: recover from a snapshot of NEWEST"
-  destroys: the last changes in Kubernetes; on every control-plane node also images, logs and local volumes
-  not_when: no snapshot is on your own machine yet, or a majority can still be started
+  title: "Only if MISSING {is|are} permanently lost or never started: recover from a snapshot of NEWEST"
+  destroys: the last changes in Kubernetes, and the images, logs and local volumes on every control-plane node
+  not_when: you have not downloaded a snapshot yet, or a majority can still be started
   keep: the snapshot file
   source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
   steps: &recover
     - unless: NEWEST
       run: talosctl -n IP logs etcd | grep newRaft | tail -n 1
-      does: "for each node whose etcd runs and does not answer `talosctl etcd status`: shows its commit. The node with the highest commit or RAFT INDEX is the newest. If they are equal, take any"
+      does: "for each node where etcd is running but `talosctl etcd status` fails: check its commit index. The highest commit or RAFT INDEX is the newest. If they are equal, use any"
     - each: NEWEST
       run: talosctl -n PEER_HOST etcd snapshot db.snapshot
-      does: saves the data of NODE to your machine
+      does: download a snapshot of NODE to your machine
     - each: NEWEST
       run: talosctl -n PEER_HOST cp /var/lib/etcd/member/snap/db .
-      does: "only if the snapshot fails or hangs: copies the database file"
+      does: only if the snapshot fails or hangs, copy the database file instead
     - run: talosctl -n IP reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL
-      does: on EACH control-plane node
+      does: "on EACH control-plane node: wipe the EPHEMERAL partition"
       destroys: the etcd data, images, logs and local volumes of that node
     - each: NEWEST
       run: talosctl -n PEER_HOST bootstrap --recover-from=./db.snapshot
-      does: "restores it, once all nodes show that etcd is preparing. For a copied database file add --recover-skip-hash-check. Never bootstrap without --recover-from: that founds an empty cluster"
+      does: restore the snapshot once etcd is in the Preparing state on all nodes. For a copied database file, add --recover-skip-hash-check. Never bootstrap without --recover-from, which would create an empty cluster
 
 - causes: [log-lost, log-corrupt, disk-failed, member-removed]
   cluster: can-remove-voter
-  title: "If the other members have a leader: remove NODE and wipe its EPHEMERAL partition; it joins again by itself"
-  destroys: the etcd copy, images, logs and local volumes of NODE
+  title: "If the other members have a leader: remove NODE and wipe its EPHEMERAL partition; it rejoins automatically"
+  destroys: the etcd replica, images, logs and local volumes of NODE
   not_when: the others have no leader
   keep: the data of the other control-plane nodes
   source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
   steps:
     - run: talosctl -n HEALTHY_IP etcd members
-      does: shows the members, and that the others have a leader. If it fails, stop here
+      does: check the member list, and that the others have a leader. If the command fails, stop here
     - run: talosctl -n HEALTHY_IP etcd remove-member NODE_ID
-      does: takes it off the members, if it is still listed
+      does: remove the member if it is still listed
     - run: talosctl -n PEER_HOST reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL
-      does: on NODE
-      destroys: the etcd copy, images, logs and local volumes of NODE
+      does: "on NODE: wipe the EPHEMERAL partition"
+      destroys: the etcd replica, images, logs and local volumes of NODE
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: one-voter
-  title: "This is the only control-plane node, there are no peers to copy from: copy its database file, then recover from it or from a snapshot"
-  destroys: changes since the snapshot; images, logs and local volumes of the node
-  not_when: no copy is on your own machine yet
+  title: "This is the only control-plane node, with no peer to recover from: copy its database file, then recover from that or from a snapshot"
+  destroys: changes since the snapshot, and the node's images, logs and local volumes
+  not_when: you have not downloaded a copy yet
   keep: the copied files
   source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
   steps:
     - run: talosctl -n IP cp /var/lib/etcd/member/snap/db .
-      does: copies the database file to your machine
+      does: copy the database file to your machine
     - run: talosctl -n IP cp /var/lib/etcd etcd.copy
-      does: "copies the whole data directory too: if the database is damaged, the log there may still hold the data"
+      does: copy the whole data directory too. If the database is corrupt, the WAL may still hold the data
     - run: etcdutl snapshot status db
-      does: "checks the database file. If this fails or panics, it is the damaged one: go on only if you have a snapshot"
+      does: check the database file. If the command fails or panics, the file is corrupt; continue only if you have a snapshot
     - run: talosctl -n IP reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL
-      does: empties the node's data
+      does: wipe the node's data
       destroys: the etcd data, images, logs and local volumes
     - run: talosctl -n IP bootstrap --recover-from=./db --recover-skip-hash-check
-      does: restores it; a snapshot needs no --recover-skip-hash-check
+      does: restore the copy. For a snapshot, omit --recover-skip-hash-check
 
 - causes: [quota-exceeded]
-  title: Defragment one node after the other, then clear the alarm
-  not_when: "the database is as full as it is large: then raise quota-backend-bytes first"
+  title: Defragment one node at a time, then disarm the alarm
+  not_when: the database has no free space to reclaim. In that case, raise quota-backend-bytes first
   source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/etcd-maintenance
   steps:
     - run: talosctl -n IP etcd alarm list
-      does: shows which node raised it. If none has, writes pass again
+      does: check which node raised the alarm. If there is no alarm, writes succeed again
     - run: talosctl -n IP etcd defrag
-      does: "on one node at a time: it serves nothing meanwhile"
+      does: "on one node at a time: defragment. The node blocks requests until it finishes"
     - run: talosctl -n IP etcd alarm disarm
-      does: allows writes again
+      does: disarm the alarm to allow writes again
 
 - causes: [ghost-voters]
-  title: Boot the control-plane node that was added, or remove its member while a majority runs
+  title: Boot the added control-plane node, or remove its member while the cluster has a quorum
   source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
   steps:
     - run: talosctl etcd members
-      does: shows the members. If it fails, there is no quorum, and none can be removed. Else `talosctl etcd remove-member` takes the id
+      does: check the member list. If the command fails, there is no quorum and no member can be removed. Otherwise pass the ID to `talosctl etcd remove-member`
 
 - causes: [wrong-peer-address]
-  title: Give NODE {its|their} old address back in the machine configuration
+  title: Restore the old address of NODE in the machine configuration
   source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
   steps:
     - run: talosctl get addresses
-      does: shows the addresses of a node. If the old one is among them, check cluster.etcd.advertisedSubnets
+      does: check the node's addresses. If it still has the old one, check cluster.etcd.advertisedSubnets
 
 - causes: [wrong-peer-address]
   cluster: cannot-remove-voter
-  title: "Only if the old addresses are gone: recover from a snapshot of NEWEST"
+  title: "Only if the old addresses cannot be restored: recover from a snapshot of NEWEST"
   destroys: the last changes in Kubernetes, if NEWEST lacks them
-  not_when: a majority can have its old addresses back
+  not_when: a majority can get its old addresses back
   keep: the snapshot file
   source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
   steps: *recover
@@ -110,5 +110,5 @@
   title: Correct the clock and reboot one node at a time; Talos issues etcd's certificates when the node boots
   steps:
     - run: talosctl time
-      does: shows the time of a node beside that of its time server. If they agree, compare cluster.etcd.ca in the machine configurations
-    - does: reboot one control-plane node with `talosctl reboot`, and wait until `talosctl etcd status` answers before the next
+      does: check the node's clock against its time server. If they agree, compare cluster.etcd.ca in the machine configurations
+    - does: reboot one control-plane node with `talosctl reboot`, and wait until `talosctl etcd status` responds before you move to the next

@@ -2,26 +2,26 @@
 # Weaviate's Raft holds the schema and other metadata, not the objects. The commands are for the StatefulSet of the Helm chart.
 
 - causes: [node-down, dead-voters, quorum-lost, no-quorum, no-leader]
-  title: Start MISSING again, with the old volume and node name; a majority of the voters is enough
+  title: Start MISSING with the existing volume and node name to restore a quorum
   keep: the volume of every node
   source: https://docs.weaviate.io/weaviate/release-notes/known-issues
   steps:
     - run: kubectl -n NAMESPACE get pods -l app=weaviate
-      does: shows which pods do not run
+      does: check which pods are not running
     - run: kubectl -n NAMESPACE logs --previous -c weaviate POD
-      does: "for each of them: shows why it ended"
+      does: "for each of them: check why it exited"
     - does: >-
-        if it ends with `could not open cloud meta store` and a deadline while it still loads its schema: raise RAFT_BOOTSTRAP_TIMEOUT
-        (in seconds), and give the startup probe as much time
+        if it exits with `could not open cloud meta store` and a deadline error while still loading its schema, raise
+        RAFT_BOOTSTRAP_TIMEOUT (in seconds) and give the startup probe the same time
     - run: curl http://localhost:8080/v1/cluster/statistics
-      does: "on any node: shows that it worked, by a leaderId"
+      does: "on any node: check that the response has a leaderId"
 
 - causes: [election-storm, leader-flapping]
   title: Raise RAFT_TIMEOUTS_MULTIPLIER on all nodes, and look for the load that delays the heartbeats
-  not_when: a node is down or unreachable; longer timeouts only delay the next election then
+  not_when: a node is down or unreachable, since longer timeouts would only delay the next election
   source: https://docs.weaviate.io/weaviate/release-notes/known-issues
   steps:
     - run: kubectl -n NAMESPACE top pods -l app=weaviate
-      does: shows whether a node is short of processor or memory
+      does: check whether a node is short of CPU or memory
     - run: kubectl -n NAMESPACE set env statefulset/weaviate -c weaviate RAFT_TIMEOUTS_MULTIPLIER=10
-      does: makes the election timeout 10 s, and restarts the pods. Put the same under env in the Helm values
+      does: set the election timeout to 10 s, which restarts the pods. Add the same setting under env in the Helm values
