@@ -5,7 +5,7 @@ detect: [k8s-dqlite]
 writes: [Raft]  # its lines are in ../common/lines.yaml
 probes:
   - run: sudo k8s status
-    shows: whether the cluster answers, and its members
+    shows: whether the cluster responds, and its members
     where: every node
     takes: 2 s
     decides: [no-leader, quorum-lost, node-down, dead-voters]

@@ -7,11 +7,11 @@ election_timeout: 1s  # election_timeout_lower_bound_ms
 probes:
   - run: for c in lgif mntr; do echo $c | nc -w 3 127.0.0.1 9181; echo; done
     twice: true
-    shows: last, committed and applied index; on the leader, how many followers keep up
+    shows: the last, committed and applied index and, on the leader, how many followers are in sync
     where: every node
     takes: 6 s
     decides: [no-leader, no-quorum, apply-stalled, quorum-lost, state-machine-blocked]
-    heed: the words must stand in four_letter_word_allow_list; the port is often 2181
+    heed: the commands must be listed in four_letter_word_allow_list. The port is often 2181
     status: keeper lgif
     script: |-
       for word in lgif mntr srvr; do

@@ -7,28 +7,28 @@ clock-offset:
   until: [leader, ready]
   cause: clock-skew
   certainty: proven
-  says: "{Node} ended itself, because its clock is too far from those of at least half of the other nodes."
+  says: "{Node} exited because its clock is too far from those of at least half of the other nodes."
   step:
-    says: Check the time synchronisation on all nodes before you start {node} again.
+    says: Check time synchronisation on all nodes before you start {node} again.
     run: [date -u, timedatectl]
 clock-jumped:
   like: clock-offset
   cause: clock-step
-  says: "{Node} ended itself, because its own clock jumped forward."
+  says: "{Node} exited because its own clock jumped forward."
 not-joined:
   like: cannot-join
   needs: 3
   until: [ready, leader, joined]
-  says: "{Node} has an empty store, and its calls to the nodes in --join fail."
+  says: "{Node} has an empty store, and its RPCs to the nodes in --join fail."
   step:
-    says: Check that the nodes in --join run and can be reached. If {node} was a member before, check that its store is mounted.
+    says: Check that the nodes in --join are running and reachable. If {node} was a member before, check that its store is mounted.
 awaits-init:
   like: not-joined
   rank: 47
   takes: []
-  says: "{Node} has an empty store, and so has a node that it asks to join."
+  says: "{Node} has an empty store, and so does a node that it tries to join."
   step:
-    says: For a new cluster, run cockroach init once. For an old one, do not; check that the stores are mounted.
+    says: Run cockroach init once, but only for a new cluster. For an existing one, check that the stores are mounted instead.
     run: [lsblk, df -h]
 start-waits:
   like: not-joined
@@ -36,35 +36,35 @@ start-waits:
   needs: 1
   every: 0
   certainty: possible
-  says: "{Node} has not finished its start, because it has not reached a working cluster."
+  says: "{Node} has not finished starting because it has not reached a working cluster."
   step:
-    says: Check that the nodes in --join run and can be reached, and whether a new cluster still waits for cockroach init.
+    says: Check that the nodes in --join are running and reachable, and whether a new cluster still needs cockroach init.
 first-range-silent:
   like: requests-fail
   rank: 20
   until: [ready, leader]
   cause: quorum-lost
   certainty: possible
-  says: "{Node} gets no gossip from the first range, through which all others are found."
+  says: "{Node} receives no gossip from the first range, which is needed to locate all other ranges."
   step:
-    says: Check that a majority of the nodes runs, and that {node} reaches them.
-  unknown: Whether that range has lost its majority, or this node is cut off.
-  harmless: {kind: the first range is not heard, why: a node that starts has had no gossip yet, unless: it repeats or the start does not finish}
+    says: Check that a majority of the nodes are running and that {node} can reach them.
+  unknown: Whether that range has lost its quorum, or this node is partitioned.
+  harmless: {kind: no gossip from the first range, why: a starting node has not received gossip yet, unless: it repeats or startup does not finish}
 replicas-differ:
   like: data-damaged
-  says: "{Node} found that the replicas of a range hold different data. The nodes in the minority end themselves."
+  says: "{Node} found that the replicas of a range are inconsistent. The nodes in the minority will exit."
   step: &keep-all-stores
-    says: Keep the stores and their auxiliary/checkpoints folders on all nodes of the range. The majority is not always right, so replace no node yet.
+    says: "Keep the stores and their auxiliary/checkpoints directories on all nodes of the range. Do not replace any node yet: the majority is not always correct."
 replica-inconsistent:
   like: log-corrupt
-  says: "{Node} ended itself, because its replica of a range differs from the others."
+  says: "{Node} exited because its replica of a range differs from the others."
   step: *keep-all-stores
 critical-alert:
   like: data-unusable
-  says: "{Node} refuses to start, because an earlier run found an error in its data and left an alert file."
+  says: "{Node} refuses to start because an earlier run found an error in its data and left an alert file."
   step:
-    says: Read auxiliary/_CRITICAL_ALERT.txt in the store of {node}, and copy the store. Do not delete that file.
+    says: Read auxiliary/_CRITICAL_ALERT.txt in the store of {node}, and back up the store. Do not delete that file.
 range-check-failed:
   like: storage-suspected
   rank: 50
-  says: "{Node} ended itself, because its records of a range contradict each other. That comes from a defect of CockroachDB, or from writes that its disk lost."
+  says: "{Node} exited because its state for a range is inconsistent. The cause is a CockroachDB bug, or writes that its disk lost."

@@ -8,11 +8,11 @@ logging: --vmodule=raft=5 prints every Ready with its messages; raft=2 who campa
 probes:
   - run: curl -sm9 'http://127.0.0.1:8080/_status/range/RANGE_ID'
     twice: true
-    shows: everything that the replicas of one range know of one another
-    where: any node that runs
+    shows: the Raft status of every replica of one range
+    where: any running node
     takes: 6 s
     decides: [no-leader, no-quorum, no-commit-advance, apply-stalled, quorum-lost, dead-voters, progress-paused, snapshot-pending, leader-stalled]
-    heed: "a secure cluster wants a login: https:// and --cookie with what `cockroach auth-session login USER --only-cookie` prints. That cookie is a credential: do not pass it on"
+    heed: "a secure cluster requires a login: use https:// and --cookie with the output of `cockroach auth-session login USER --only-cookie`. That cookie is a credential, so do not share it"
     status: cockroach range report
     group:
       match: '^[^0-9]*([0-9]+)[^0-9]*$'

@@ -3,26 +3,26 @@
 
 recovery-without-data:
   like: recovery-refused
-  says: "{Node} has a peers.json and no Raft data. Only a server that still has its old data can recover."
+  says: "{Node} has a peers.json but no Raft data. Only a server that still has its old data can recover."
   step:
-    says: Check that the data directory of {node} is the intended one. If the server is new or was emptied, it must start without the file.
+    says: Check that {node} uses the intended data directory. If the server is new or was wiped, start it without the file.
 recovery-file-invalid:
   like: recovery-refused
   says: "{Node} cannot read its peers.json."
   step:
-    says: Compare the file with the error in the proof line. With Raft protocol 3 it is a JSON list of objects with id, address and non_voter.
+    says: Check the file against the quoted error. With Raft protocol 3, it must be a JSON list of objects with id, address and non_voter.
 offline-too-long:
   like: bad-config
   cause: start-failed
-  says: "{Node} was off for longer than server_rejoin_age_max, and refuses to start."
+  says: "{Node} was down for longer than server_rejoin_age_max, and refuses to start."
   step:
-    says: Check whether the other servers have a leader. If all were off, keep their data and raise server_rejoin_age_max.
+    says: Check whether the other servers have a leader. If all were down, keep their data and raise server_rejoin_age_max.
     run: [consul operator raft list-peers -stale=true]
 no-own-address:
   like: bad-config
-  says: "{Node} cannot tell under which address the other servers reach it."
+  says: "{Node} cannot determine which address to advertise to the other servers."
   step:
-    says: Set the address that {node} advertises to one that its machine has and that the other servers reach.
+    says: Set the advertise address of {node} to one that its machine has and that the other servers can reach.
     run: [ip addr]
 entry-skipped:
   like: wrong-version
@@ -30,15 +30,15 @@ entry-skipped:
   ends_process: false
   until: [started]
   every: 200
-  says: "{Node} skips entries of a type that its version does not know. A newer server wrote them."
+  says: "{Node} skips entries of an unknown type, which a newer server wrote."
 
 same-node-id:
   like: name-conflict
   rank: 76
   certainty: proven
-  says: "{Node} reports that two agents with different names have the same node id."
+  says: "{Node} reports that two agents with different names have the same node ID."
   step:
-    says: Compare the file node-id in the data directories of the agents that the proof line names. A cloned or renamed machine keeps the old id.
+    says: Compare the node-id file in the data directories of the agents in the quoted line. A cloned or renamed machine keeps the old ID.
 name-lost:
   like: name-conflict
   effect: blocked
@@ -46,7 +46,7 @@ name-lost:
   until: [started]
   rank: 76
   certainty: proven
-  says: "{Node} has left gossip, because the other agents know its name under another address."
+  says: "{Node} left the gossip pool because the other agents have a different address for its name."
 own-entry-outdated:
   like: address-changed
   effect: impaired
@@ -54,15 +54,15 @@ own-entry-outdated:
   every: 30
   ends_process: false
   certainty: likely
-  says: "{Node} leads, but the list of members has it under another address or id."
+  says: "{Node} is the leader, but the member list has a different address or ID for it."
   step:
-    says: Compare the address and the node id of {node} with its entry in the list of Raft peers.
+    says: Compare the address and node ID of {node} with its entry in the Raft peer list.
 address-taken:
   like: own-entry-outdated
   rank: 70
-  says: "{Node} cannot add a server, because the list of members has its address under another id."
+  says: "{Node} cannot add a server because its address is already in the member list under another ID."
   step:
-    says: List the Raft peers. A server that was emptied comes back with a new id, while its old entry stays.
+    says: List the Raft peers. A wiped server comes back with a new ID, while its old entry remains.
 
 gossip-key-differs:
   layer: identity
@@ -71,9 +71,9 @@ gossip-key-differs:
   every: 30
   cause: bad-config
   certainty: likely
-  says: "{Node} and an agent that contacts it do not have the same gossip key."
+  says: "{Node} and an agent that contacts it have different gossip keys."
   step: &compare-keys
-    says: Compare the setting encrypt on both. A keyring file in the data directory goes before that setting.
+    says: Compare the encrypt setting on both. A keyring file in the data directory overrides that setting.
   unknown: Whether that agent is one of the servers.
 join-with-other-key:
   like: cannot-join
@@ -82,21 +82,21 @@ join-with-other-key:
   takes: []
   cause: bad-config
   certainty: proven
-  says: "{Node} cannot join, because it and the agent that it calls do not have the same gossip key."
+  says: "{Node} cannot join because the agent that it contacts has a different gossip key."
   step: *compare-keys
 other-datacenter:
   like: join-with-other-key
-  says: "{Node} cannot join, because it and the agent that it calls have different datacenter names."
+  says: "{Node} cannot join because the agent that it contacts is in a different datacenter."
   step:
-    says: Compare the setting datacenter on both. Servers of different datacenters join over the WAN port.
+    says: Compare the datacenter setting on both. Servers in different datacenters join over the WAN port.
 tls-on-one-side:
   like: handshake-fails
   takes: []
   rank: 62
   certainty: proven
-  says: "{Node} turns connections away, because only one of the two sides uses TLS."
+  says: "{Node} rejects connections because only one side uses TLS."
   step:
-    says: Compare the TLS settings of {node} with those of the caller.
+    says: Compare the TLS settings of {node} with those of the connecting side.
 leader-not-in-gossip:
   layer: request
   effect: impaired
@@ -105,11 +105,11 @@ leader-not-in-gossip:
   every: 5
   cause: wrong-peer-address
   certainty: possible
-  says: "{Node} follows a leader that is no live server in gossip, so it cannot pass requests on."
+  says: "{Node} cannot forward requests because its leader is not a live server in the gossip pool."
   step:
-    says: Compare the leader's address in the list of Raft peers with its address and state in gossip.
+    says: Compare the leader's address in the Raft peer list with its address and state in the gossip pool.
     run: [consul operator raft list-peers -stale=true, consul members]
-  unknown: Whether the leader has just failed, or has another address in gossip.
+  unknown: Whether the leader has just failed, or has a different address in gossip.
 old-members-gone:
   layer: request
   effect: impaired
@@ -119,6 +119,6 @@ old-members-gone:
   until: [leader, joined, peer-gossips]
   cause: unreachable
   certainty: possible
-  says: "{Node} has started, and reaches none of the agents that it knew before."
+  says: "{Node} has started, but cannot reach any of its previously known agents."
   step:
-    says: Check whether the other servers run, and whether they still have their old addresses.
+    says: Check whether the other servers are running and still have their old addresses.

@@ -11,12 +11,12 @@ settings:
 probes:
   - run: consul info
     twice: true
-    shows: role, term, last and committed index of the server, and when it heard the leader
+    shows: the server's role, term, last and committed index, and its last contact with the leader
     where: every server
     takes: 6 s
     decides: [no-leader, no-quorum, quorum-lost, dead-voters, node-down, election-storm, state-machine-blocked]
     hints: [apply-stalled, no-commit-advance]
-    heed: "the output does not name its server: keep one file for each"
+    heed: the output does not identify its server, so save one file per server
     status: consul info
     script: ask consul info ${url:+"-http-addr=$url"} ${cacert:+"-ca-file=$cacert"} ${cert:+"-client-cert=$cert"} ${key:+"-client-key=$key"}
   - run: consul operator raft list-peers -stale=true
@@ -24,11 +24,11 @@ probes:
     where: any server
     takes: 1 s
     decides: [ghost-voters, not-a-voter, wrong-peer-address]
-    heed: the column Commit Index is each server's last index, not its commit
+    heed: the Commit Index column is each server's last index, not its commit index
     status: consul operator raft list-peers
     script: ask consul operator raft list-peers -stale=true ${url:+"-http-addr=$url"} ${cacert:+"-ca-file=$cacert"} ${cert:+"-client-cert=$cert"} ${key:+"-client-key=$key"}
   - run: for i in 1 2; do date -u +%FT%TZ; curl -sm3 http://127.0.0.1:8500/v1/agent/metrics; sleep 10; done
-    shows: appends and heartbeats to each peer, as counts
+    shows: the number of appends and heartbeats sent to each peer
     where: the leader
     takes: 20 s
     hints: [no-broadcast, no-delivery, no-response]

@@ -7,8 +7,8 @@ follower-disk-full:
   every: 30
   cause: disk-full
   certainty: proven
-  says: "{Peer} {refuses|refuse} entries, because {its disk is|their disks are} too full."
+  says: "{Peer} {rejects|reject} entries because {its disk is|their disks are} too full."
   step:
-    says: Free space on {peer} outside the data directory, or grow the volume.
+    says: Free space on {peer} outside the data directory, or expand the volume.
     run: [df -h]
   harmless: {}

@@ -13,19 +13,19 @@
   affects: [{from: 3.5.0, fixed: 3.5.5}]
   signature: ['failed to recover v3 backend from snapshot{}failed to find database snapshot file']
   source: https://github.com/etcd-io/etcd/pull/14429
-- says: A member that takes its database from a received snapshot at its start goes on using the closed one, and panics.
+- says: A member that recovers its database from a received snapshot at startup keeps using the closed database, and panics.
   affects: [{from: 3.5.0, fixed: 3.5.2}]
   signature: ['assertion failed: tx closed']
   source: https://github.com/etcd-io/etcd/pull/13501
-- says: An entry of over 10 MB is written to the WAL and cannot be read back, so the member does not start although the WAL is sound.
+- says: An entry of over 10 MB is written to the WAL and cannot be read back, so the member does not start although the WAL is intact.
   affects: [{from: 3.5.0, fixed: 3.5.5}]
   signature: ['wal: max entry size limit exceeded']
   source: https://github.com/etcd-io/etcd/pull/14127
-- says: A member does not start if its log has the promotion of a learner that was later removed.
+- says: A member does not start if its log contains the promotion of a learner that was later removed.
   affects: [{from: 3.6.0, fixed: 3.6.4}]
   signature: [failed to nodeToMember, 'discovery failed{}membership: too many learner members in cluster']
   source: https://github.com/etcd-io/etcd/pull/20387
-- says: A start with --force-new-cluster panics if a learner was ever added to the cluster.
+- says: Starting with --force-new-cluster panics if a learner was ever added to the cluster.
   affects: [{from: 3.4.0, fixed: 3.4.14}]
   signature: ['unknown ConfChange Type{}ConfChangeAddLearnerNode']
   source: https://github.com/etcd-io/etcd/pull/12288

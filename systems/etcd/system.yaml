@@ -12,53 +12,53 @@ settings:
   find_data_dir: journalctl -u etcd | grep -oP '("data-dir":"|data dir = )\K/[^"]+' | tail -n 1
 probes:
   - run: for i in 1 2 3 4 5; do date -u +%FT%TZ; curl -sSm3 http://127.0.0.1:2379/debug/vars http://127.0.0.1:2379/metrics | grep -E 'raft.status|^etcd_server_(id|is_l|has_l|prop)'; sleep 1; done
-    shows: role, term, committed and applied index of the member; on the leader, how far each other one is
+    shows: the member's role, term, committed and applied index and, on the leader, each follower's progress
     where: every member, while a write hangs
     takes: 5 s
     decides: [no-leader, no-quorum, no-commit-advance, apply-stalled, state-machine-blocked, slow-apply, leader-unmatched, progress-broken, election-storm, split-vote]
-    heed: "a member that was restarted while the quorum is lost answers nothing until there is a leader. With TLS: https://, and --cacert, --cert and --key as your etcdctl has them"
+    heed: a member that was restarted without a quorum does not respond until there is a leader. With TLS, use https:// and the same --cacert, --cert and --key as for etcdctl
     status: etcd /debug/vars
     script: 'get "$url/debug/vars" ''s/^.raft.status.: //p'''
   - run: etcdctl --endpoints=URL1,URL2,URL3 endpoint status -w json
     twice: true
-    shows: who answers, who leads, and how far each has applied
-    where: one machine that reaches all members
+    shows: which members respond, which is the leader, and each one's applied index
+    where: one machine that can reach all members
     takes: 6 s, and 5 s for each member that does not answer
     decides: [no-leader, quorum-lost, dead-voters, apply-stalled, quota-exceeded, log-corrupt]
-    heed: "name the members in --endpoints: --cluster asks the leader, and fails without one. A member that was restarted while the quorum is lost runs, but does not answer"
+    heed: list the members in --endpoints, since --cluster needs a leader. A member that was restarted without a quorum is running but does not respond
     status: etcdctl endpoint status
     script: ask etcdctl --endpoints="$url" ${cacert:+--cacert "$cacert"} ${cert:+--cert "$cert"} ${key:+--key "$key"} endpoint status -w json
   - run: etcdctl --endpoints=URL1,URL2,URL3 endpoint health
-    shows: whether a write commits now
-    where: one machine that reaches all members
+    shows: whether writes succeed now
+    where: one machine that can reach all members
     takes: 1 s, and 5 s for each member that does not answer
     decides: [proposal-dropped, quota-exceeded]
-    heed: until 3.4 it only reads, and shows no more than that there is a leader
+    heed: until 3.4 it only does a read, which shows only that there is a leader
     status: etcdctl endpoint health
     script: get "$url/health"
   - run: curl -sSm3 PEER_URL/members
-    shows: the list of members; an answer proves that the process runs, also without a quorum
+    shows: the member list; a response proves that the process is running, even without a quorum
     where: every member
     takes: 1 s
     decides: [node-down, ghost-voters, wrong-peer-address, not-a-voter]
-    heed: "PEER_URL is one of the member's --listen-peer-urls. With TLS: --cacert, --cert and --key as its --peer- flags have them"
+    heed: PEER_URL is one of the member's --listen-peer-urls. With TLS, take --cacert, --cert and --key from its --peer- flags
     status: etcdctl member list
     script: get_peer /members
   - run: for i in 1 2; do date -u +%FT%TZ; curl -sSm3 http://127.0.0.1:2379/metrics | grep -E '^etcd_(network_peer|server_(prop|heart))'; sleep 10; done
     shows: bytes sent to and received from each peer
-    where: the leader and the follower in question
+    where: the leader and the affected follower
     takes: 20 s
     hints: [no-broadcast, no-delivery, no-response, partition, one-way-partition]
-    heed: "With TLS: https://, and --cacert, --cert and --key as your etcdctl has them"
+    heed: With TLS, use https:// and the same --cacert, --cert and --key as for etcdctl
     status: etcd /metrics
     script: get "$url/metrics" '/^(etcd_(server|disk|network|mvcc)|process_start)/p'
   - run: for i in 1 2; do date -u +%FT%TZ; curl -sSm3 http://127.0.0.1:2379/metrics | grep '^etcd_disk_'; sleep 30; done
-    shows: how long the disk takes for a sync
+    shows: the disk's fsync latency
     where: every member
     takes: 60 s
     decides: [slow-disk]
     hints: [overloaded]
-    heed: a sync that hangs is not counted until it ends
+    heed: a hanging fsync is not counted until it returns
     status: etcd /metrics
 collect:
   via: ssh

@@ -6,9 +6,9 @@ local-peer-address:
   rank: 56
   takes: []
   cause: wrong-peer-address
-  says: "{Node} calls {peer} at an address that leads to its own machine."
+  says: "{Node} dials {peer} at an address that points to its own machine."
   step: &advertise
-    says: Check which address each server advertises for Raft. It must be one at which the other machines reach it.
+    says: Check the Raft address that each server advertises. The other machines must be able to reach it.
 wildcard-candidate:
   layer: identity
   effect: impaired
@@ -16,7 +16,7 @@ wildcard-candidate:
   every: 30
   cause: wrong-peer-address
   certainty: likely
-  says: "A server that asks {node} for its vote gives a wildcard as its own address."
+  says: A server that requests a vote from {node} advertises a wildcard address.
   step: *advertise
 other-protocol:
   like: message-refused
@@ -24,9 +24,9 @@ other-protocol:
   takes: []
   cause: wrong-peer-address
   certainty: possible
-  says: "Something that speaks another protocol connects to the Raft port of {node}."
+  says: A client that uses another protocol connects to the Raft port of {node}.
   step:
-    says: Check that no health check, HTTP client or gossip address points at that port, and that all servers agree about TLS.
+    says: Check that no health check, HTTP client or gossip address points at that port, and that all servers have matching TLS settings.
 no-descriptors:
   like: overloaded
   takes: [host]
@@ -34,4 +34,4 @@ no-descriptors:
 entry-missing:
   like: unknown-error
   until: [leader, snapshot-sent, snapshot-installed]
-  says: "{Node} cannot find an entry in its Raft log. That is routine only on a leader that sends a snapshot next."
+  says: "{Node} cannot find an entry in its Raft log. That is normal only on a leader that then sends a snapshot."

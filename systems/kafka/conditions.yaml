@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../../docs/conditions.schema.json
 voters-changed:
   like: members-differ
-  says: "controller.quorum.voters of {node} differs from the voters in its quorum-state file. A static quorum cannot be changed by that setting."
+  says: controller.quorum.voters on {node} differs from the voters in its quorum-state file. That setting cannot change a static quorum.
   step:
-    says: Set controller.quorum.voters back to the stored list, which the proof line shows, and start {node} again.
+    says: Set controller.quorum.voters back to the stored list in the quoted line, and start {node} again.
 not-formatted:
   like: data-dir-missing
   certainty: likely
-  says: "{Node} finds no meta.properties. Its directory was never formatted, or is not the one that it had before."
+  says: "{Node} has no meta.properties. Its directory was never formatted, or is not the one that it used before."
   step:
     says: Check log.dirs, metadata.log.dir and their mounts. Format the directory only if {node} is new.
     run: [lsblk, df -h]
@@ -15,21 +15,21 @@ directory-of-other-cluster:
   like: bad-config
   rank: 86
   cause: cluster-id-mismatch
-  says: "A directory of {node} was formatted with another cluster id than the one that it expects."
+  says: A directory of {node} was formatted with a different cluster ID than it expects.
   step:
-    says: Compare cluster.id in meta.properties on all nodes with the id that the start script passes. Keep the id of the majority.
+    says: Compare cluster.id in meta.properties on all nodes with the ID that the startup script passes. Keep the majority's ID.
 directory-of-other-node:
   like: bad-config
-  says: "node.id of {node} is not the id that its directory was formatted with."
+  says: The node.id of {node} differs from the ID that its directory was formatted with.
   step:
     says: Compare node.id with meta.properties, and check that {node} has its own volume.
 cannot-dial:
   like: peer-unreachable
   rank: 51
   cause: dns-failure
-  says: "{Node} cannot begin a connection to {peer}, which mostly means that a name does not resolve."
+  says: "{Node} cannot initiate a connection to {peer}, usually because a host name does not resolve."
   step:
-    says: Read the exception after the proof line, and resolve the name from {node}.
+    says: Read the exception after the quoted line, and resolve the name from {node}.
     run: ["getent hosts {host}"]
 login-refused:
   like: peer-unreachable
@@ -39,7 +39,7 @@ login-refused:
   takes: []
   recurs: ""
   cause: bad-config
-  says: "{Node} reaches {peer}, and fails to authenticate."
+  says: "{Node} reaches {peer} but fails to authenticate."
   step:
     says: Compare the SASL mechanism and the credentials of the controller listener on both sides.
 id-registered:
@@ -49,7 +49,7 @@ id-registered:
   every: 5
   cause: duplicate-id
   certainty: possible
-  says: "The controller holds the id of {node} for another process. After a crash, this ends when the old session expires."
+  says: The controller has the ID of {node} registered to another process. After a crash, this clears when the old session expires.
   step:
     says: If it lasts longer than broker.session.timeout.ms, look for a second broker with this node.id.
 no-controller:
@@ -57,11 +57,11 @@ no-controller:
   rank: 22
   needs: 2
   until: [leader, joined]
-  says: "{Node} reaches no active controller."
+  says: "{Node} cannot reach an active controller."
   step: &describe-quorum
-    says: Check that the controllers have a leader, and that {node} reaches their listener.
+    says: Check that the controllers have a leader, and that {node} can reach their listener.
     run: ["kafka-metadata-quorum.sh --bootstrap-controller CONTROLLER:9093 describe --status"]
-  unknown: Whether the controllers have no leader, or cannot be reached from here.
+  unknown: Whether the controllers have no leader, or are unreachable from this node.
 registration-given-up:
   like: cannot-join
   needs: 1
@@ -69,19 +69,19 @@ registration-given-up:
   certainty: proven
   says: "{Node} could not register with the controllers in time, and shut down."
   step: *describe-quorum
-  unknown: Whether the controllers have no leader, or cannot be reached from here.
+  unknown: Whether the controllers have no leader, or are unreachable from this node.
 commit-unknown:
   like: no-leader
   until: [leader, ready]
   recurs: ""
-  says: "{Node} {has|have} started, and no leader has said what is committed."
+  says: "{Node} {has|have} started, but no leader has reported the high watermark."
   step: *describe-quorum
 registration-replaced:
   like: id-registered
   needs: 2
-  says: "The controller no longer has the registration of {node}. It was unregistered, or another process has taken its id."
+  says: "{Node} is no longer registered with the controller. It was unregistered, or another process has taken its ID."
   step:
-    says: Look for a second broker with this node.id. If there is none, restart {node}, so that it registers again.
+    says: Look for a second broker with this node.id. If there is none, restart {node} so that it registers again.
 controller-refuses-login:
   like: requests-fail
   layer: identity
@@ -92,7 +92,7 @@ controller-refuses-login:
   takes: [tls]
   cause: bad-config
   certainty: likely
-  says: "{Node} reaches a controller, and fails to authenticate."
+  says: "{Node} reaches a controller but fails to authenticate."
   step:
     says: Compare the TLS and SASL settings of the controller listener on both sides.
   unknown: ""
@@ -114,17 +114,17 @@ directory-id-changed:
   ends_process: false
   until: []
   certainty: likely
-  says: "The list of voters has another directory id or node id for {node}, so it cannot vote. Its metadata directory may have been formatted anew."
+  says: "{Node} cannot vote because the voter set has a different directory ID or node ID for it. Its metadata directory may have been reformatted."
   step:
-    says: Compare directory.id and node.id in its meta.properties with the list of voters.
+    says: Compare directory.id and node.id in its meta.properties with the voter set.
     run: ["kafka-metadata-quorum.sh --bootstrap-controller CONTROLLER:9093 describe --status"]
 metadata-not-applied:
   like: apply-fails
   every: 0
   until: [started]
-  says: "{Node} cannot apply a record of the metadata log or of a snapshot."
+  says: "{Node} cannot apply a record from the metadata log or a snapshot."
   step:
-    says: Read the exception after the proof line, and check whether other nodes fail at the same offset. Copy the metadata directory before any repair.
+    says: Read the exception after the quoted line, and check whether other nodes fail at the same offset. Back up the metadata directory before any repair.
 quorum-state-unreadable:
   like: data-unusable
   says: "{Node} cannot read its quorum-state file, which holds its epoch and its vote."

@@ -6,11 +6,11 @@ election_timeout: 2s  # controller.quorum.fetch.timeout.ms
 probes:
   - run: kafka-metadata-quorum.sh --bootstrap-controller CONTROLLER:9093 describe --replication; kafka-metadata-quorum.sh --bootstrap-controller CONTROLLER:9093 describe --status
     twice: true
-    shows: how far each controller is, and when it last fetched
-    where: any machine that reaches the controllers
+    shows: each controller's log position and last fetch time
+    where: any machine that can reach the controllers
     takes: 30 s
     decides: [no-leader, no-quorum, no-response, quorum-lost, dead-voters, node-down]
-    heed: before 3.7 it is --bootstrap-server, and needs a broker that answers. A wrong address looks like a cluster without a leader
+    heed: before 3.7, use --bootstrap-server, which needs a responsive broker. A wrong address looks like a cluster without a leader
     status: kafka-metadata-quorum describe --replication
     script: |-
       ask "$bin/kafka-metadata-quorum.sh" --bootstrap-controller "$address" describe --replication

@@ -6,6 +6,6 @@ writes: [Raft]  # its lines are in ../common/lines.yaml
 probes:
   - run: sudo lxd cluster list-database; lxc cluster list
     shows: the members that hold the database, and those that are offline
-    where: any member that runs
+    where: any running member
     takes: 2 s, longer without a quorum
     decides: [no-leader, quorum-lost, node-down, dead-voters]

@@ -5,7 +5,7 @@ detect: [microk8s]
 writes: [Raft]  # its lines are in ../common/lines.yaml
 probes:
   - run: microk8s status
-    shows: whether the cluster answers, and which nodes hold its database
-    where: any node that runs
+    shows: whether the cluster responds, and which nodes hold its database
+    where: any running node
     takes: 2 s, longer without a quorum
     decides: [no-leader, quorum-lost, node-down, dead-voters]

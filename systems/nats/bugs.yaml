@@ -4,11 +4,11 @@
   signature: [indexCacheBuf corrupt record state]
   loses_data: true
   source: https://github.com/nats-io/nats-server/pull/7008
-- says: A store whose only block was cut to hold no message deletes that block at the start, and then refuses every write.
+- says: A store whose only block was truncated to zero messages deletes that block at startup, and then rejects every write.
   affects: [{from: 2.10.0, fixed: 2.11.12}, {from: 2.12.0, fixed: 2.12.4}]
   signature: ['error opening msg block file [""]']
   source: https://github.com/nats-io/nats-server/pull/7704
-- says: The key file of a block that a crash cut short keeps an encrypted store from starting.
+- says: A block key file that was truncated by a crash prevents an encrypted store from starting.
   affects: [{from: 2.14.0, fixed: 2.14.4}]
   signature: [encryption bad key size]
   source: https://github.com/nats-io/nats-server/pull/8365

@@ -6,74 +6,74 @@ disabled:
   every: 0
   until: [started]
   certainty: likely
-  says: "{Node} has turned JetStream off after a failed write. It stays off until the server is restarted."
+  says: "{Node} disabled JetStream after a failed write. It stays disabled until the server is restarted."
 memory-used-up:
   like: quota
   until: [started]
-  says: "{Node} has turned JetStream off, because its memory store is used up. It stays off until the server is restarted."
+  says: "{Node} disabled JetStream because its memory store is full. It stays disabled until the server is restarted."
   step: &report-usage
-    says: Compare what JetStream uses with max_file_store, max_memory_store and the limits of the account.
+    says: Compare JetStream's usage with max_file_store, max_memory_store and the account's limits.
     run: [nats server report jetstream]
 # No line says that there is room again, so these lapse.
 limit-reached:
   like: quota
   every: 15
-  says: "JetStream on {node} has reached the server's storage limit, and refuses new messages."
+  says: JetStream on {node} has reached the server's storage limit, and rejects new messages.
   step: *report-usage
 account-limit-reached:
   like: limit-reached
   effect: impaired
-  says: "An account has reached its JetStream limit, so {node} refuses its new messages."
+  says: An account has reached its JetStream limit, so {node} rejects its new messages.
 stream-not-loaded:
   like: storage-error
   every: 0
   until: [started]
   ends_process: false
-  says: "{Node} could not load a stream at its start, and runs without it."
+  says: "{Node} could not load a stream at startup, and is running without it."
   step:
-    says: Read the error in the proof line. Keep the stream's folder as it is.
+    says: Read the quoted error. Leave the stream's directory unchanged.
 stream-over-limit:
   like: stream-not-loaded
   cause: quota-exceeded
   certainty: proven
-  says: "{Node} did not load a stream at its start, because the stream does not fit the storage limits."
+  says: "{Node} did not load a stream at startup because it exceeds the storage limits."
   step: *report-usage
 stream-too-new:
   like: stream-not-loaded
   cause: version-mismatch
   certainty: proven
-  says: "{Node} keeps a stream offline, because the stream needs a newer version of the server."
+  says: "{Node} keeps a stream offline because it requires a newer server version."
   step:
-    says: Start {node} with the version that it ran before. Keep the stream's folder as it is.
+    says: Start {node} with its previous version. Leave the stream's directory unchanged.
 wrong-key:
   like: stream-not-loaded
   cause: bad-config
   certainty: likely
-  says: "{Node} cannot decrypt a stream, and runs without it."
+  says: "{Node} cannot decrypt a stream, and is running without it."
   step:
-    says: Compare JetStream's key and cipher with those that {node} had before. Keep the stream's folder as it is.
+    says: Compare JetStream's key and cipher with those that {node} used before. Leave the stream's directory unchanged.
 log-reset:
   like: data-damaged
   rank: 66
   every: 30
   takes: [disk, host]
   certainty: likely
-  says: "{Node} cannot read an entry of its own Raft log, and empties that log to get it from the leader again."
+  says: "{Node} cannot read an entry in its Raft log, and resets the log to fetch it from the leader again."
 catchup-stalls:
   like: follower-lags
   about: ""
   every: 5
-  says: "A replica is behind its leader, and its catch-up makes no progress."
+  says: A replica is behind its leader, and its catch-up has stalled.
   step:
     says: Compare the lag of the replicas twice, a minute apart, and look for slow consumers on the routes.
     run: [nats stream report]
-  harmless: {kind: a catch-up stalls, why: the replica asks again, unless: it repeats}
+  harmless: {kind: stalled catch-up, why: the replica retries, unless: it repeats}
 other-cluster-name:
   like: other-cluster
   until: []
-  says: "{Node} and another server have different cluster names, so they refuse the route between them."
+  says: "{Node} and another server have different cluster names, so they reject the route between them."
   step:
-    says: Compare cluster.name in the settings of all servers. Their data is not the problem.
+    says: Compare cluster.name on all servers. Their data is not the problem.
   unknown: ""
 no-routes:
   like: no-leader
@@ -82,39 +82,39 @@ no-routes:
   recurs: ""
   says: "{Node} has no route to any other server, so JetStream cannot elect a leader."
   step:
-    says: Check that the other servers run, and that cluster.routes of {node} names their cluster port.
+    says: Check that the other servers are running, and that cluster.routes on {node} points to their cluster port.
     run: ["curl -s http://localhost:8222/routez"]
-  unknown: Whether the other servers are down or cannot be reached.
+  unknown: Whether the other servers are down or unreachable.
 replica-failed:
   like: error-state
   effect: impaired
   until: [started]
-  says: "A write to a stream failed on {node}, so its replica there takes no more messages and cannot lead."
+  says: A write to a stream failed on {node}, so that replica accepts no more messages and cannot become the leader.
   step:
-    says: Check the free space and the kernel's log on {node}, and remove the cause before you restart it.
+    says: Check the free space and the kernel log on {node}, and fix the cause before you restart it.
     run: [df -h, dmesg -T]
 consumer-not-loaded:
   like: stream-not-loaded
   rank: 60
-  says: "{Node} could not load a consumer at its start, and runs without it."
+  says: "{Node} could not load a consumer at startup, and is running without it."
   step:
-    says: Read the error in the proof line. Keep the consumer's folder as it is.
+    says: Read the quoted error. Leave the consumer's directory unchanged.
 consumer-too-new:
   like: stream-too-new
-  says: "{Node} keeps a consumer offline, because the consumer needs a newer version of the server."
+  says: "{Node} keeps a consumer offline because it requires a newer server version."
 stream-behind-consumer:
   like: data-damaged
   rank: 70
   cause: log-lost
   certainty: likely
-  says: "A consumer on {node} has seen messages that its stream no longer has. The stream's last writes were lost, or it was made anew."
+  says: A consumer on {node} has seen messages that its stream no longer has. The stream's last writes were lost, or it was recreated.
   step:
     says: Compare the stream's last sequence on all replicas, and check whether {node} lost power. By default the store is synced every two minutes.
     run: [nats stream report]
 too-many-groups:
   like: limit-reached
   effect: impaired
-  says: "A server has as many Raft groups as max_ha_assets allows, so no further replicated stream or consumer is placed on it."
+  says: A server has reached its max_ha_assets limit of Raft groups, so no more replicated streams or consumers are placed on it.
   step:
     says: Compare the number of replicated streams and consumers on each server with max_ha_assets.
     run: [nats server report jetstream]

@@ -7,18 +7,18 @@ logging: 'debug: true; without it the log has warnings and errors of Raft only.'
 probes:
   - run: curl -sm3 'http://127.0.0.1:8222/raftz?acc=ACCOUNT'
     twice: true
-    shows: last and committed index of each group; on its leader, how far each replica is and when it was heard
+    shows: each group's last and committed index and, on its leader, each replica's progress and last contact
     where: every server
     takes: 6 s
     decides: [no-leader, no-quorum, no-commit-advance, apply-stalled, quorum-lost, dead-voters, node-down, leader-stalled]
-    heed: for 2.10.17 and later. Without acc=, it shows the groups of the system account only; acc=$G has those of a server without accounts
+    heed: requires 2.10.17 or later. Without acc=, it shows only the system account's groups; use acc=$G on a server without accounts
     status: NATS /raftz
     script: |-
       get "$url/raftz?acc=$group"
       get "$url/jsz?raft=true&streams=true&consumers=true&accounts=true"
       get "$url/healthz"
   - run: nats server report jetstream
-    shows: the peers of the meta group, and when each was heard
+    shows: the meta group's peers, and when each was last seen
     where: any machine, as a user of the system account
     takes: 2 to 10 s
     decides: [no-leader, node-down, quorum-lost]

@@ -12,12 +12,12 @@ settings:
 probes:
   - run: nomad agent-info
     twice: true
-    shows: role, term, last and committed index of the server, and when it heard the leader
+    shows: the server's role, term, last and committed index, and its last contact with the leader
     where: every server
     takes: 6 s
     decides: [no-leader, no-quorum, quorum-lost, dead-voters, node-down, election-storm, state-machine-blocked]
     hints: [apply-stalled, no-commit-advance]
-    heed: "the output does not name its server: keep one file for each"
+    heed: the output does not identify its server, so save one file per server
     status: consul info
     script: ask nomad agent-info ${url:+"-address=$url"} ${cacert:+"-ca-cert=$cacert"} ${cert:+"-client-cert=$cert"} ${key:+"-client-key=$key"}
   - run: nomad operator raft list-peers -stale=true
@@ -25,7 +25,7 @@ probes:
     where: any server
     takes: 1 s
     decides: [ghost-voters, not-a-voter, wrong-peer-address]
-    heed: the column Commit Index is each server's last index, not its commit
+    heed: the Commit Index column is each server's last index, not its commit index
     status: consul operator raft list-peers
     script: ask nomad operator raft list-peers -stale=true ${url:+"-address=$url"} ${cacert:+"-ca-cert=$cacert"} ${cert:+"-client-cert=$cert"} ${key:+"-client-key=$key"}
 collect:

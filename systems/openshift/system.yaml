@@ -6,11 +6,11 @@ detect: [openshift-etcd, 'etcd-serving-']
 probes:
   - run: oc exec -n openshift-etcd -c etcdctl etcd-NODE -- etcdctl endpoint status -w json
     twice: true
-    shows: who answers, who leads, and how far each has applied
+    shows: which members respond, which is the leader, and each one's applied index
     where: any machine with oc
     takes: 8 s
     decides: [no-leader, quorum-lost, apply-stalled, quota-exceeded]
-    heed: "without a quorum oc may not answer: then run it with crictl exec on a control-plane node"
+    heed: without a quorum, oc may not respond. In that case, run it with crictl exec on a control-plane node
     status: etcdctl endpoint status
     script: ask etcdctl endpoint status -w json
 collect:

@@ -2,17 +2,17 @@
 long-poll:
   like: loop-slow
   cause: overloaded
-  says: "The main loop of {node} was busy[[ for up to {took}]], and sent and read no heartbeat meanwhile."
+  says: The main loop of {node} was blocked[[ for up to {took}]], and neither sent nor read heartbeats during that time.
   step:
     says: Compare that time with the election timer, and look for large transactions, compactions and CPU limits.
     run: &status [ovs-appctl -t CTL cluster/status DB]
-  unknown: What kept the loop busy.
+  unknown: What blocked the loop.
 misrouted:
   like: wrong-member
   needs: 1
-  says: "{Node} receives messages for another server id. That server had this address before, and the sender still counts it as a member."
+  says: "{Node} receives messages for another server ID, which used to have this address and which the sender still counts as a member."
   step:
-    says: Look in the list of servers for two ids at one address.
+    says: Check the server list for two IDs at the same address.
     run: *status
   harmless: {}
 cannot-listen:
@@ -26,5 +26,5 @@ cannot-listen:
   certainty: possible
   says: "{Node} cannot listen on its Raft address, so other servers cannot connect to it."
   step:
-    says: Compare the address in the database file with those of the machine.
+    says: Compare the address in the database file with the machine's addresses.
     run: [ovsdb-tool db-local-address DB_FILE, ip addr]

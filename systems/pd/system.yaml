@@ -8,10 +8,10 @@ election_timeout: 3s  # election-interval
 probes:
   - run: pd-ctl -u http://PD:2379 region REGION_ID; pd-ctl -u http://PD:2379 store
     shows: the peers of a region that are down, and the state of each store
-    where: any machine that reaches PD
+    where: any machine that can reach PD
     takes: 1 s
     decides: [no-leader, quorum-lost, dead-voters, node-down]
-    heed: "PD knows what the last leader told it: look at the state of that leader's store first"
+    heed: PD knows only what the last leader reported, so check the state of that leader's store first
     status: pd-ctl region
     group:
       match: '^[^0-9]*([0-9]+)[^0-9]*$'

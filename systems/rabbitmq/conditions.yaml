@@ -4,7 +4,7 @@ disk-alarm:
   until: [alarm-off, started]
   says: "Free disk space has fallen below disk_free_limit, so RabbitMQ blocks all publishers."
   step:
-    says: Free space outside the data directory of the node that the alarm names, or grow its volume. The alarm ends by itself.
+    says: Free space outside the data directory on the node in the alarm, or expand its volume. The alarm clears automatically.
     run: [rabbitmq-diagnostics alarms, df -h]
 member-data-missing:
   like: started-empty
@@ -12,22 +12,22 @@ member-data-missing:
   every: 60
   ends_process: false
   certainty: likely
-  says: "{Node} is a member of a quorum queue whose data it does not have, and starts that member empty."
+  says: "{Node} has no data for a quorum queue of which it is a member, and starts that member empty."
 waits-for-peers:
   like: cannot-join
   needs: 1
   every: 120
   until: [ready, started]
   takes: []
-  says: "{Node} does not finish its boot, because it waits for the tables of a node that ran longer than it did."
+  says: "{Node} cannot finish booting because it is waiting for tables from a node that stopped after it did."
   step:
-    says: Start all other nodes without waiting for this one. On Kubernetes that needs the pod management policy Parallel. force_boot can lose changes.
+    says: Start all other nodes without waiting for this one. On Kubernetes that requires podManagementPolicy Parallel. force_boot can lose changes.
 peer-disagrees:
   like: members-differ
   until: [ready]
-  says: "{Node} counts another node as a member of its cluster, and that node does not. One of them was reset, removed or started empty."
+  says: "{Node} considers another node a member of its cluster, but that node disagrees. One of them was reset, removed or started empty."
   step:
-    says: Compare the lists of members on the nodes that run, before you reset any.
+    says: Compare the member lists on the running nodes before you reset any.
     run: [rabbitmq-diagnostics cluster_status]
 other-cookie:
   like: other-cluster
@@ -37,7 +37,7 @@ other-cookie:
   cause: bad-config
   says: "{Node} and {peer} have different Erlang cookies, so they cannot connect."
   step:
-    says: Compare the hashes of the cookies, which each node logs at its start.
+    says: Compare the cookie hashes, which each node logs at startup.
     run: [rabbitmq-diagnostics erlang_cookie_sources]
   unknown: ""
 memory-alarm:
@@ -47,7 +47,7 @@ memory-alarm:
   cause: overloaded
   says: "A node uses more memory than vm_memory_high_watermark allows, so RabbitMQ blocks all publishers."
   step:
-    says: See what uses the memory on the node that the alarm names, and let consumers empty its queues. The alarm ends by itself.
+    says: Check what uses the memory on the node in the alarm, and let consumers drain its queues. The alarm clears automatically.
     run: [rabbitmq-diagnostics alarms, rabbitmq-diagnostics memory_breakdown]
 wal-unusable:
   like: data-unusable
@@ -56,7 +56,7 @@ wal-unusable:
 wal-damaged:
   like: log-corrupt
   until: [leader, ready]
-  says: "The WAL that the Raft members of {node} share is damaged, and a restart will not help."
+  says: The WAL that the Raft members of {node} share is corrupt. A restart will not help.
 member-not-started:
   layer: process
   effect: impaired
@@ -68,7 +68,7 @@ member-not-started:
   certainty: possible
   says: "{Node} could not start its member of a queue or of another Raft group."
   step:
-    says: List the queues that have no member to spare, and read the error in the proof line.
+    says: List the quorum-critical queues, and read the quoted error.
     run: [rabbitmq-queues check_if_node_is_quorum_critical]
 leaders-do-not-answer:
   layer: request
@@ -77,15 +77,15 @@ leaders-do-not-answer:
   every: 60
   cause: quorum-lost
   certainty: possible
-  says: "A health check on {node} found quorum queues whose leader does not answer."
+  says: A health check on {node} found quorum queues whose leader does not respond.
   step:
-    says: Check that the nodes which hold the queues in the proof line run.
+    says: Check that the nodes that host the quoted queues are running.
     run: [rabbitmq-diagnostics cluster_status]
 forced-shrink:
   like: forced-new-cluster
-  says: "A Raft group was forced down to its member on {node}, so it drops the other members and whatever only they had."
+  says: A Raft group was forced to shrink to its member on {node}, which drops the other members and any data that only they had.
   step:
-    says: Check which members the queue has now. It has no second copy until you add members again.
+    says: Check the queue's current members. It has no redundancy until you add members again.
 started-alone:
   layer: identity
   effect: impaired
@@ -93,15 +93,15 @@ started-alone:
   until: [joined, peer-answers]
   cause: join-incomplete
   certainty: likely
-  says: "{Node} found no node to join, and goes on as a cluster of its own."
+  says: "{Node} found no node to join, and continues as a standalone cluster."
   step:
-    says: Compare the lists of members on all nodes before clients write to {node}. A join discards what it has stored.
+    says: Compare the member lists on all nodes before clients write to {node}. Joining a cluster discards its data.
     run: [rabbitmq-diagnostics cluster_status]
 old-erlang:
   like: wrong-version
-  says: "{Node} does not start, because its Erlang is too old for its RabbitMQ."
+  says: "{Node} does not start because its Erlang version is too old for its RabbitMQ version."
   step:
-    says: Install the Erlang version that the proof line asks for. The data is not the problem.
+    says: Install the Erlang version that the quoted error requires. The data is not the problem.
 # A timeout in these reports is that of a call between processes, and says nothing of the network.
 boot-fails:
   like: start-failed

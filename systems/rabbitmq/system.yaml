@@ -7,10 +7,10 @@ probes:
   - run: rabbitmq-queues quorum_status QUEUE --vhost VHOST --formatter=json
     twice: true
     shows: state, last and committed index of each replica of one queue
-    where: any node that runs
+    where: any running node
     takes: 10 to 20 s
     decides: [no-leader, no-quorum, quorum-lost, dead-voters, node-down, apply-stalled, state-machine-blocked]
-    heed: "the leader keeps its title without a quorum: count the replicas that answer"
+    heed: a leader is still listed as the leader without a quorum, so count the replicas that respond
     status: rabbitmq-queues quorum_status
     group: # a queue of the default virtual host
       match: '^%2F_([0-9A-Za-z][0-9A-Za-z._-]*)$'
@@ -20,8 +20,8 @@ probes:
       	ask rabbitmq-queues quorum_status "$queue" --formatter=json
       done
   - run: rabbitmq-diagnostics cluster_status
-    shows: the nodes that run, and alarms that block publishers
-    where: any node that runs
+    shows: the running nodes, and alarms that block publishers
+    where: any running node
     takes: 5 s
     decides: [proposal-dropped, overloaded, disk-full, node-down, partition]
     status: rabbitmq-diagnostics cluster_status

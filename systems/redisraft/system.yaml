@@ -10,7 +10,7 @@ probes:
     where: every node
     takes: 6 s
     decides: [no-leader, no-quorum, apply-stalled, quorum-lost, dead-voters, election-storm]
-    heed: "last_conn_secs is the age of a connection: large is good"
+    heed: last_conn_secs is the age of a connection, so a large value is good
     status: redis-cli INFO raft
     script: ask redis-cli INFO raft
 collect:

@@ -7,7 +7,7 @@ logging: rpk redpanda admin config log-level set raft -l trace
 probes:
   - run: rpk cluster health
     shows: the brokers that are down, and the partitions without a leader
-    where: any broker that runs
+    where: any running broker
     takes: 2 s
     decides: [no-leader, quorum-lost, node-down, dead-voters]
     script: ask rpk cluster health

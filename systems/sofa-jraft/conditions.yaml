@@ -3,7 +3,7 @@ group-not-started:
   like: start-failed
   says: "{Node} cannot start a Raft group."
   step:
-    says: Read the proof line and the errors just before it. Keep the data directory as it is.
+    says: Read the quoted line and the errors just before it. Leave the data directory unchanged.
 options-refused:
   like: bad-config
-  says: "{Node} cannot start a Raft group with the address or the options that the program gives it."
+  says: "{Node} cannot start a Raft group with the configured address or options."

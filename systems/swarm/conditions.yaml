@@ -2,12 +2,12 @@
 locked:
   like: sealed
   ends_process: true
-  says: "The swarm is locked on {node}, so this manager neither votes nor serves."
-  step: {says: "Find the unlock key, and give it to `docker swarm unlock` on {node}. With autolock, each restart of Docker on a manager needs it."}
+  says: The swarm is locked on {node}, so this manager neither votes nor serves requests.
+  step: {says: "Run `docker swarm unlock` on {node} and enter the unlock key. With autolock, a manager needs it after every Docker restart."}
 not-reached-back:
   like: cannot-join
   needs: 1
   takes: []
   certainty: proven
-  says: The new manager reaches the leader, but the leader cannot connect back to the address that it advertises.
-  step: {says: "Check the --advertise-addr of the new manager, and that the leader reaches its port 2377."}
+  says: The new manager can reach the leader, but the leader cannot connect back to its advertised address.
+  step: {says: "Check the --advertise-addr of the new manager, and that the leader can reach its port 2377."}

@@ -6,11 +6,11 @@ writes: [etcd raft]  # its lines are in ../common/lines.yaml
 election_timeout: 10s  # ElectionTick, 10 ticks of 1 s
 probes:
   - run: docker node ls; docker info
-    shows: which managers are reachable, and who leads
+    shows: which managers are reachable, and which is the leader
     where: every manager
     takes: 1 s, 10 s without a leader
     decides: [no-leader, quorum-lost, dead-voters, node-down]
-    heed: "it shows no index: where an entry stopped, only the log of Docker tells, with debug on"
+    heed: it shows no indexes. Only Docker's debug log shows where an entry stopped
     status: docker node ls
     script: |-
       ask docker node ls

@@ -6,7 +6,7 @@ detect: ['/system/secrets/etcd']
 probes:
   - run: talosctl -n IP1,IP2,IP3 etcd status
     twice: true
-    shows: who answers, who leads, and how far each has applied
+    shows: which members respond, which is the leader, and each one's applied index
     where: your own machine
     takes: 8 s
     decides: [no-leader, quorum-lost, apply-stalled, quota-exceeded]

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../docs/conditions.schema.json
 disk-nearly-full:
   like: quota
-  says: "The disk of {node} is nearly full, so TiKV refuses most writes there."
+  says: The disk of {node} is nearly full, so TiKV rejects most writes there.
   step:
-    says: Free space outside the data directory of {node}, or grow the volume. Check storage.reserve-space and raftstore.capacity as well.
+    says: Free space outside the data directory of {node}, or expand the volume. Check storage.reserve-space and raftstore.capacity as well.
     run: [df -h]
 # PD has no vote in a region.
 pd-unreachable:
@@ -13,7 +13,7 @@ pd-unreachable:
   until: [ready]
   says: "{Node} cannot connect to PD."
   step:
-    says: Check that PD runs and has a leader, and that {node} reaches its client port.
+    says: Check that PD is running and has a leader, and that {node} can reach its client port.
     run: ["pd-ctl -u http://PD:2379 member"]
 other-store:
   like: wrong-member
@@ -21,7 +21,7 @@ other-store:
   until: []
   says: "{Node} receives messages for another store, which the sender expects at this address."
   step: &list-stores
-    says: Look in PD's list for a store that has, or had, the address of {node}.
+    says: Check PD's store list for a store that has, or had, the address of {node}.
     run: ["pd-ctl -u http://PD:2379 store"]
   harmless: {}
 address-registered:
@@ -30,42 +30,42 @@ address-registered:
   every: 0
   until: [ready, leader]
   certainty: proven
-  says: "PD refuses {node}, because another store is registered at its address. Mostly that is the same machine with its former data directory."
+  says: PD rejects {node} because another store is registered at its address. Usually that is the same machine with its previous data directory.
   step: *list-stores
 panic-mark:
   like: data-unusable
-  says: "{Node} refuses to start, because an earlier run found an error in its data and left a panic mark file."
+  says: "{Node} refuses to start because an earlier run found an error in its data and left a panic mark file."
   step:
-    says: Find the first fatal line of the earlier run, and copy the data directory. Do not delete the mark file.
+    says: Find the first fatal line of the earlier run, and back up the data directory. Do not delete the mark file.
 queue-full:
   like: overloaded
   needs: 1
-  says: "{Node} discards Raft messages, because the queue of its raftstore is full."
+  says: "{Node} drops Raft messages because its raftstore queue is full."
 other-pd:
   like: members-differ
   rank: 86
   cause: cluster-id-mismatch
-  says: "{Node} belongs to another cluster than the PD that it reaches. That PD was started with empty data, or the address is another cluster's."
+  says: "{Node} and its PD belong to different clusters. That PD was started with empty data, or the address points to another cluster."
   step:
-    says: Compare PD's cluster id with the one in the proof line. Keep the data of {node}; a PD that lost its data is rebuilt with pd-recover.
+    says: Compare PD's cluster ID with the one in the quoted line. Keep the data of {node}. If PD lost its data, rebuild it with pd-recover.
     run: ["pd-ctl -u http://PD:2379 cluster"]
 region-check-failed:
   like: storage-suspected
   rank: 50
-  says: "{Node} ended itself, because its records of a region contradict each other. That comes from a defect of TiKV, or from writes that its disk lost."
+  says: "{Node} exited because its state for a region is inconsistent. The cause is a TiKV bug, or writes that its disk lost."
   step:
-    says: Check that the region in the proof line has a leader on another store, and copy the data directory of {node} before you change anything.
+    says: Check that the region in the quoted line has a leader on another store, and back up the data directory of {node} before you change anything.
     run: ["pd-ctl -u http://PD:2379 region REGION_ID"]
 replica-differs:
   like: log-corrupt
-  says: "{Node} ended itself, because the checksum of its replica differs from the leader's at the same index."
+  says: "{Node} exited because its replica's checksum differs from the leader's at the same index."
 disk-hangs:
   like: slow-disk
   effect: stopped
   every: 0
   ends_process: true
   until: [ready, leader]
-  says: "{Node} ended itself, because its disk completed no write within the time allowed."
+  says: "{Node} exited because its disk completed no write within the timeout."
   step:
-    says: Check the kernel's log and the state of the volume on {node} before you start it again.
+    says: Check the kernel log and the state of the volume on {node} before you start it again.
     run: [dmesg -T, iostat -x 1 5]

@@ -10,10 +10,10 @@ probes:
   - run: tikv-ctl --host STORE:20160 raft region -r REGION_ID
     twice: true
     shows: last, committed and applied index of one replica
-    where: any machine that reaches the stores; once for each store of the region
+    where: any machine that can reach the stores, once for each store of the region
     takes: 6 s
     decides: [no-quorum, apply-stalled, state-machine-blocked, joint-half]
-    heed: "it reads what is on disk: only what stands still in both outputs counts"
+    heed: it reads the on-disk state, so rely only on values that are the same in both outputs
     status: tikv-ctl raft region
     group:
       match: '^[^0-9]*([0-9]+)[^0-9]*$'
@@ -21,10 +21,10 @@ probes:
     script: '[ -z "$group" ] || ask tikv-ctl --host "$address" raft region -r "$group"'
   - run: pd-ctl -u http://PD:2379 region REGION_ID; pd-ctl -u http://PD:2379 store
     shows: the peers of a region that are down, and the state of each store
-    where: any machine that reaches PD
+    where: any machine that can reach PD
     takes: 1 s
     decides: [no-leader, quorum-lost, dead-voters, node-down]
-    heed: "PD knows what the last leader told it: look at the state of that leader's store first"
+    heed: PD knows only what the last leader reported, so check the state of that leader's store first
     status: pd-ctl region
     group:
       match: '^[^0-9]*([0-9]+)[^0-9]*$'

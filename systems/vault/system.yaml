@@ -14,15 +14,15 @@ probes:
     where: every server
     takes: 6 s
     decides: [no-leader, no-quorum, apply-stalled, quorum-lost, dead-voters]
-    heed: "a sealed server runs and takes no part: it counts as missing"
+    heed: a sealed server is running but does not participate, so count it as missing
     status: vault status
     script: ask vault status -format=json ${url:+"-address=$url"} ${cacert:+"-ca-cert=$cacert"} ${cert:+"-client-cert=$cert"} ${key:+"-client-key=$key"}
   - run: vault operator raft list-peers
-    shows: the servers of the configuration
-    where: any server that is not sealed
+    shows: the servers in the Raft configuration
+    where: any unsealed server
     takes: 1 s
     decides: [ghost-voters, not-a-voter]
-    heed: it needs a token, and a leader
+    heed: it needs a token and a leader
     status: consul operator raft list-peers
 collect:
   via: ssh

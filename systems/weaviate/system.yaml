@@ -8,11 +8,11 @@ logging: LOG_LEVEL=debug adds votes. No level prints messages.
 probes:
   - run: curl -sm3 http://127.0.0.1:8080/v1/cluster/statistics
     twice: true
-    shows: role, term, leader, and last, committed and applied index of each node that this one knows by gossip
+    shows: role, term, leader, and last, committed and applied index of each node in this node's gossip pool
     where: every node
     takes: 6 s
     decides: [no-leader, quorum-lost, apply-stalled]
-    heed: with authentication it needs an API key, as a bearer token
+    heed: with authentication enabled, pass an API key as a bearer token
     script: get "$url/v1/cluster/statistics"
 collect:  # as the Helm chart installs it
   via: kubectl

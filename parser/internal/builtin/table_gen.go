@@ -2587,7 +2587,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 		{Text: "waiting for ReadIndex response took too long", When: "passing", Why: "reads waited for an election, and went on", Unless: "it goes on for over ten seconds"},
 		{Text: "prober detected unhealthy status", When: "passing", Why: "the peer was not up yet; the lines end while the log goes on", Unless: "it goes on after the peer has started"},
 		{Text: "health check for peer", When: "passing", Why: "the peer was not up yet; the lines end while the log goes on", Unless: "it goes on after the peer has started"},
-		{Text: "rejected connection", When: "always", Troubles: []string{"closed", "reset"}, Why: "something opened the port and closed it without sending data, as load balancers and TCP health checks do", Unless: "the remote address is a member's"},
+		{Text: "rejected connection", When: "always", Troubles: []string{"closed", "reset"}, Why: "something opened the port and closed it without sending data, as load balancers and TCP health checks do", Unless: "the remote address belongs to a member"},
 		{Text: "failed to find remote peer in cluster", When: "passing", Why: "a peer connected before this member had read the list of members", Unless: "it goes on: then the peer is not in the list"},
 		{Text: "lost TCP streaming connection", When: "passing", Why: "the peer restarted or the stream was renewed", Unless: "no `established` line follows"},
 		{Text: "lost the TCP streaming connection", When: "passing", Why: "the peer restarted or the stream was renewed", Unless: "no `established` line follows"},
@@ -3945,7 +3945,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 	}, Harmless: []systems.HarmlessLine{
 		{Text: "Waiting for routing to be established", When: "passing", Why: "the servers start one after the other", Unless: "it goes on after the start"},
 		{Text: "JetStream has not established contact with a meta leader", When: "passing", Why: "the servers start one after the other", Unless: "it goes on after the start"},
-		{Text: "JetStream is not current with the meta leader", When: "passing", Why: "the server catches up after its start", Unless: "it goes on"},
+		{Text: "JetStream is not current with the meta leader", When: "passing", Why: "the server catches up after its start", Unless: "it continues"},
 		{Text: "JetStream cluster no metadata leader", When: "passing", Why: "an election", Unless: "no new leader follows"},
 		{Text: "Error trying to connect to route", When: "passing", Why: "the other server was not up yet", Unless: "the attempts go on"},
 		{Text: "has no checksum present", When: "always", Why: "an index file is rebuilt from the messages", Unless: "the replicas have different numbers of messages"},
