@@ -74,7 +74,7 @@ func TestRemediesSayWhatTheyDestroy(t *testing.T) {
 // A single voter has no peers: nobody is told to wipe it or to rebuild it from
 // them. Where none can be taken off the members, nobody is told to do so.
 func TestRemediesFitTheCluster(t *testing.T) {
-	peers := regexp.MustCompile(`member remove|remove-peer|remove-member|add it again|join again|from its peers|\bwipe it`)
+	peers := regexp.MustCompile(`member remove|remove-peer|remove-member|add it again|add it back|rejoin|join again|from its peers|\bwipe it`)
 	each(func(cause string, c remedies.Cluster, list []raftdiag.Remedy) {
 		if !slices.Contains([]string{"log-lost", "log-corrupt", "disk-failed"}, cause) {
 			return

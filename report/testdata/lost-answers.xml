@@ -21,7 +21,7 @@ proof: node2.log:160: Peer 1: matched=2, next_idx=4, state=Replicate, paused=fal
 proof: node2.log:141: Message 0: type=MsgAppend, from=2, to=1, term=1, log_term=1, index=2, commit=2, entries=1
 proof: node3.log:91: Message 0: type=MsgAppendResponse, from=3, to=2, term=1, log_term=0, index=3, commit=2, entries=0, reject=false
 proof: node2.log:162: Peer 3: matched=2, next_idx=4, state=Replicate, paused=false, pending_snapshot=0, recent_active=true
-do first: Unless the link was cut on purpose, check the transport: that each node listens on the address that its peers use, and that no send error is ignored.
+do first: Unless the partition is intentional, check the transport: that each node listens on the address that its peers use, and that no send error is ignored.
 rule: An entry commits only if appends and their responses pass between the leader and a majority (Raft paper, section 5.3).
 also: 1 other incident in these logs is over.</failure>
     </testcase>
