@@ -18,6 +18,8 @@ const (
 	ClaimFine         ClaimKind = "fine"
 	ClaimVerdict      ClaimKind = "verdict"    // the state is no worse than the verdict allows
 	ClaimSince        ClaimKind = "since"      // the problem began at Answer.Since
+	ClaimCurrent      ClaimKind = "current"    // the evidence is not from before a restart that ended the problem
+	ClaimDuration     ClaimKind = "duration"   // something took Count milliseconds
 	ClaimCount        ClaimKind = "count"      // something happened Count times
 	ClaimCrashLoop    ClaimKind = "crash-loop" // the nodes exit again after a restart
 	ClaimRepair       ClaimKind = "repair"     // the nodes are those to repair

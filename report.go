@@ -105,6 +105,9 @@ type Input struct {
 	System        System  `json:"system" schema:"optional"`
 	Missed        int64   `json:"missed" schema:"optional"` // of its first lines, those about Raft that were not understood; counted where few were
 
+	// IsHeuristic says that no exact rule recognised a line of it: all its events were parsed heuristically.
+	IsHeuristic bool `json:"heuristic,omitempty"`
+
 	// IsPassedOver says that it is a file of another program, beside the logs of servers. Such rows come last.
 	IsPassedOver bool `json:"passed_over,omitempty"`
 
@@ -205,6 +208,9 @@ type Finding struct {
 	Evidence []Quote  `json:"evidence"`
 	Missing  []string `json:"missing"`
 	Ask      string   `json:"ask"`
+
+	// IsConsequence says that the verdict is ruled_out only because what the logs show of it follows from an impossible state.
+	IsConsequence bool `json:"consequence,omitempty"`
 }
 
 // A Violation is an impossible state.
@@ -313,6 +319,9 @@ type Episode struct {
 	// Assumes is set where the episode rests on the absence of a kind of line that the logs never
 	// show, such as "the program logs every MsgApp that it sends". It is then likely, not proven.
 	Assumes string `json:"assumes,omitempty"`
+
+	// IsTentative says that the entry is not committed where the logs end, and has not been shown to wait for too long.
+	IsTentative bool `json:"tentative,omitempty"`
 
 	// ToDecide is what would name the failure point; nil if it is confirmed, or if
 	// the episode cost nothing.

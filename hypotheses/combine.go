@@ -31,8 +31,8 @@ func newEpisode(r *check.Result) raftdiag.Episode {
 	e := raftdiag.Episode{
 		Start: r.From.Time, StartAt: r.From.Line, End: r.To.Time, EndAt: r.To.Line, Leader: r.Leader, Term: r.Term, Index: r.Index,
 		Impact: r.State.Impact(), Summary: r.Says, Remedy: r.Remedy, ToDecide: r.ToDecide, Served: r.Served, Assumes: r.Assumes,
-		MemberPoint: r.MemberPoint,
-		Suspects:    orEmpty(r.Suspects), Causes: orEmpty(r.Causes), Followers: orEmpty(r.Followers),
+		MemberPoint: r.MemberPoint, IsTentative: r.IsTentative,
+		Suspects: orEmpty(r.Suspects), Causes: orEmpty(r.Causes), Followers: orEmpty(r.Followers),
 		Hypotheses: make([]raftdiag.Finding, len(catalogue.Points)),
 	}
 	for i, h := range catalogue.Points {
@@ -44,7 +44,7 @@ func newEpisode(r *check.Result) raftdiag.Episode {
 			verdict = raftdiag.RuledOut
 		}
 		row := check.NewFinding(h, verdict, f.Says)
-		row.Evidence, row.Missing, row.Ask = orEmpty(f.Proof), orEmpty(f.Missing), f.Ask
+		row.Evidence, row.Missing, row.Ask, row.IsConsequence = orEmpty(f.Proof), orEmpty(f.Missing), f.Ask, f.IsConsequence
 		e.Hypotheses[i] = row
 	}
 	return e

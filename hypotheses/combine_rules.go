@@ -80,6 +80,9 @@ func extendStallToLaterTerms(c *combiner) {
 		if !r.IsStuck || r.State != check.Down {
 			continue
 		}
+		if r.Stall != nil && c.t.CommitUnderLaterLeader(r.Stall).OK() {
+			return
+		}
 		later := generic.Filter(c.t.Tenures(), func(ten *timeline.Tenure) bool { return ten.Term > termOf(r) })
 		if len(later) > 0 && later[len(later)-1].Term == c.in.LastLeaderTerm() && !slices.ContainsFunc(later, (*timeline.Tenure).IsAccepted) &&
 			c.in.FindCommitAfter(r) == nil {

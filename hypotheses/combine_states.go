@@ -155,6 +155,7 @@ func (c *combiner) attribute(r, state *gates.Result, h *catalogue.Hypothesis) {
 	for _, other := range catalogue.Points {
 		if f := r.Finding(other); !f.IsRuledOut {
 			r.RuleOut(other, "what shows of it follows from an impossible state: "+cause.Summary, f.Proof...)
+			f.IsConsequence = true
 		}
 	}
 	r.SetCauses([]raftdiag.Cause{cause}) // the others explain another point

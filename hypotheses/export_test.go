@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/gates"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/patterns"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/snapshots"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -79,7 +80,8 @@ func ListPreferences() (names []string) {
 // FindPreferences returns the rows that decide for the groups of some logs.
 func FindPreferences(t *timeline.Timelines, o Options) (names []string) {
 	h := history.Build(t.Speakers(), o.forChecks())
-	judge, incidents := conditions.New(h, nil), patterns.Explain(h)
+	table := members.ReadLogs(h)
+	judge, incidents := conditions.New(h, table, nil), patterns.Explain(h, table)
 	for _, group := range append(t.SymptomGroups(), "") {
 		if i := generic.LastIndex(incidents, func(x *patterns.ExplainedIncident) bool { return x.Concerns(group) }); i >= 0 {
 			names = append(names, judge.Judge(group, newFinding(incidents[i], new(incidents[i].OutcomeFor(group)))).Preference)

@@ -85,7 +85,7 @@ func (t *tally) addIncidents(g *raftdiag.Group) {
 		case e.StartAt == nil:
 		case e.FailurePoint != nil && (len(e.Causes) == 0 || !e.Causes[0].Proven && !trait.Has(e.Causes[0].Name, trait.NodeIsDown)):
 			t.add(raftdiag.KindOutage, false, e.Start, *e.StartAt)
-		case len(e.Causes) == 0 || e.Causes[0].Suggested || strings.HasPrefix(e.Causes[0].Summary, "perhaps "):
+		case len(e.Causes) == 0 || e.Causes[0].Suggested:
 			t.add(raftdiag.KindIncident, false, e.Start, *e.StartAt)
 		default:
 			c := &e.Causes[0]

@@ -13,6 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/conditions"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/patterns"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
@@ -20,7 +21,8 @@ import (
 // judgeSymptoms judges what the symptoms of one cluster add up to. Groups that suffer
 // alike are one row: the first of them stands for all, with their number.
 func judgeSymptoms(h *history.History) []judgedGroup {
-	r := &groupBuilder{History: h, incidents: patterns.Explain(h), conditions: conditions.New(h, h.Options.Packs)}
+	table := members.ReadLogs(h)
+	r := &groupBuilder{History: h, incidents: patterns.Explain(h, table), conditions: conditions.New(h, table, h.Options.Packs)}
 	out := r.buildGroups()
 	if len(out) > 0 {
 		out[0].Notes = append(out[0].Notes, h.Notes...)

@@ -26,7 +26,8 @@ func (v *verifier) verify(g *raftdiag.Group) {
 	if v.lines[h] == nil {
 		v.lines = map[*history.History][]verify.Line{h: listLines(h.Evidence)}
 	}
-	answer.Verify(g.Answer, g, &verify.Events{Lines: v.lines[h], Timeout: h.Timeouts(1), IsOrdered: h.IsAligned, Group: name})
+	events := &verify.Events{Lines: v.lines[h], Timeout: h.Timeouts(1), IsOrdered: h.IsAligned, Group: name}
+	answer.Verify(verify.Input{Answer: g.Answer, Group: g, Events: events})
 }
 
 // listLines returns the events with their members and their common times, and nothing that was concluded from them.

@@ -55,6 +55,9 @@ func isZoneOffset(d time.Duration) bool {
 
 func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 	in := raftdiag.Input{Source: s.name, Format: s.fullFormat(), Lines: s.places(), Events: s.events, Garbled: s.garbled, Incarnation: 0, System: s.system()}
+	if res := r.streams[s]; res != nil {
+		in.IsHeuristic = res.freeform.isRaftLog() && !res.freeform.hasExactLine
+	}
 	if s.stamped > 0 && !r.IsLeftOut(s.name) {
 		first, last := s.first.String(), s.last.String()
 		in.First, in.Last = &first, &last

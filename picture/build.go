@@ -321,7 +321,7 @@ func (b *builder) words() {
 		m.Hypotheses = m.Hypotheses[:0]
 		for _, h := range b.main.Hypotheses {
 			verdict := string(h.Verdict)
-			if answer.IsConsequence(b.Group, b.main, &h) {
+			if answer.IsConsequence(b.main, &h) {
 				verdict = "consequence"
 			}
 			m.Hypotheses = append(m.Hypotheses, Finding{h.Name, verdict, h.Summary})

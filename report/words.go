@@ -445,7 +445,7 @@ func unshown(g *raftdiag.Group) []string {
 
 // verdictWords words what a hypothesis came to, in the light of the episode e, which may be nil.
 func verdictWords(g *raftdiag.Group, e *raftdiag.Episode, f *raftdiag.Finding) string {
-	if answer.IsConsequence(g, e, f) {
+	if answer.IsConsequence(e, f) {
 		return consequence
 	}
 	return strings.ReplaceAll(string(f.Verdict), "_", " ")

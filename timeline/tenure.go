@@ -205,6 +205,22 @@ func (t *Timeline) CommittedLater(s *Stall) (Proof, bool) {
 	return Proof{}, false
 }
 
+// CommitUnderLaterLeader finds where a later leader's commit index covers the stuck entry's index. Whether it
+// committed that entry or replaced it, writes no longer wait for it.
+func (t *Timeline) CommitUnderLaterLeader(s *Stall) Proof {
+	for _, ten := range t.Tenures() {
+		if ten.Term <= s.Tenure.Term || ten.Lane == nil {
+			continue
+		}
+		for _, c := range ten.Lane.commits {
+			if int(c.At) >= ten.Begin && int(c.At) < ten.End && c.Value >= s.Index {
+				return Proof{ten.Lane, int(c.At)}
+			}
+		}
+	}
+	return Proof{}
+}
+
 // SamplesCommit reports whether the lane prints its commit index as it is, and not only entries as they commit.
 func (l *Lane) SamplesCommit() bool { return len(l.samples) > 0 }
 

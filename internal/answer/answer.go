@@ -12,6 +12,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/verify"
 )
 
 // A Source makes the answers of one report. It does not change the report.
@@ -75,9 +76,9 @@ func Fill(r *raftdiag.Report) {
 func (s *Source) OfGroup(g *raftdiag.Group) *raftdiag.Answer {
 	if g.Answer == nil || hidesVerdict(g.Answer, g.Verdict) {
 		chosen, _ := s.Choose(g, nil)
-		return complete(chosen.Answer, g)
+		return s.complete(chosen.Answer, g)
 	}
-	return complete(*g.Answer, g)
+	return s.complete(*g.Answer, g)
 }
 
 // hidesVerdict reports whether an answer is silent on what another judge has proven.
@@ -86,14 +87,14 @@ func hidesVerdict(a *raftdiag.Answer, v raftdiag.RunVerdict) bool {
 }
 
 // complete verifies an answer and gives it its first step. A completed answer passes unchanged.
-func complete(a raftdiag.Answer, g *raftdiag.Group) *raftdiag.Answer {
+func (s *Source) complete(a raftdiag.Answer, g *raftdiag.Group) *raftdiag.Answer {
 	a.Group = g.Group
 	a.Scope, a.Certainty = cmp.Or(a.Scope, raftdiag.NodeScope), cmp.Or(a.Certainty, raftdiag.Likely)
 	if !slices.Contains(statesWorstFirst, a.State) {
 		a.State = raftdiag.Open
 	}
 	excuseStoppedNodes(&a, g)
-	Verify(&a, g, nil)
+	Verify(verify.Input{Answer: &a, Group: g, Inputs: s.report.Inputs})
 	addFirstStep(&a, g)
 	return &a
 }
@@ -107,7 +108,7 @@ func (s *Source) OfReport() (*raftdiag.Answer, *raftdiag.Group) {
 	}
 	if r.Answer != nil && !hidesVerdict(r.Answer, *r.Verdict) {
 		if i := slices.IndexFunc(r.Groups, func(g raftdiag.Group) bool { return g.Group == r.Answer.Group }); i >= 0 {
-			return complete(*r.Answer, &r.Groups[i]), &r.Groups[i]
+			return s.complete(*r.Answer, &r.Groups[i]), &r.Groups[i]
 		}
 	}
 	var worst *raftdiag.Answer

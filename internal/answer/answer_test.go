@@ -133,12 +133,12 @@ func TestFileNameIsNoNodeName(t *testing.T) {
 func TestIsConsequence(t *testing.T) {
 	e := &raftdiag.Episode{Impact: raftdiag.Blocked, FailurePoint: ptr("no-delivery"), Gate: ptr("heard"), Index: ptr[uint64](6)}
 	for name, want := range map[string]bool{"no-leader": false, "no-broadcast": false, "no-response": false, "no-quorum": true, "apply-stalled": true} {
-		if got := IsConsequence(&raftdiag.Group{}, e, &raftdiag.Finding{Name: name, Verdict: raftdiag.RuledOut}); got != want {
+		if got := IsConsequence(e, &raftdiag.Finding{Name: name, Verdict: raftdiag.RuledOut}); got != want {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
 	e = &raftdiag.Episode{Impact: raftdiag.Blocked, FailurePoint: ptr("no-quorum")}
-	if !IsConsequence(&raftdiag.Group{}, e, &raftdiag.Finding{Name: "no-leader", Verdict: raftdiag.RuledOut}) {
+	if !IsConsequence(e, &raftdiag.Finding{Name: "no-leader", Verdict: raftdiag.RuledOut}) {
 		t.Error("without a quorum, no-leader is ruled out")
 	}
 }

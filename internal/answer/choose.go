@@ -72,6 +72,9 @@ func (s *Source) Choose(g *raftdiag.Group, claims []Claim) (best Claim, deciding
 			}
 		}
 	}
+	if best.Basis != Episodes {
+		limitCause(&best.Answer, g)
+	}
 	return best, deciding
 }
 

@@ -104,3 +104,23 @@ func TestChooseWhatBlocksWrites(t *testing.T) {
 		t.Errorf("got %q, want %q", describeClaim(got), want)
 	}
 }
+
+func TestLimitCause(t *testing.T) {
+	g := &raftdiag.Group{Members: raftdiag.Members{{Name: "m1", Status: raftdiag.MemberDown}, {Name: "m2", Status: raftdiag.MemberUnreachable}}}
+	for claim, want := range map[string]string{
+		"impaired node-down likely m1":  "impaired node-down likely m1",
+		"impaired node-down likely m2":  "impaired node-down possible m2",
+		"down dead-voters likely m1 m2": "down dead-voters likely m1 m2",
+		"open node-down likely m1":      "open node-down likely m1",
+		"open node-down likely m2":      "open - proven",
+		"open partition possible m2":    "open - proven",
+		"open quorum-lost proven m2":    "open quorum-lost proven m2",
+		"open dns-failure possible m2":  "open dns-failure possible m2",
+		"down partition possible m2":    "down partition possible m2",
+	} {
+		got, _ := NewSource(&raftdiag.Report{}).Choose(g, []Claim{claimOf(LogEnd, claim)})
+		if describeClaim(got) != want {
+			t.Errorf("%s becomes %s, want %s", claim, describeClaim(got), want)
+		}
+	}
+}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/causes"
@@ -21,11 +20,6 @@ func (s *Source) derive(g *raftdiag.Group) raftdiag.Answer {
 		a = s.OfViolation(g, v)
 	case e != nil:
 		a = s.OfEpisode(g, e)
-		for i := range g.Episodes {
-			if e == &g.Episodes[i] {
-				a.Episode = &i
-			}
-		}
 	case g.Verdict == raftdiag.Healthy:
 		a = s.deriveFine(g)
 	default:
@@ -78,9 +72,7 @@ func (s *Source) deriveFine(g *raftdiag.Group) raftdiag.Answer {
 func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.Answer {
 	a := raftdiag.Answer{State: raftdiag.Open, Scope: raftdiag.NodeScope, Nodes: v.Nodes, Cause: ptr(v.Name), Certainty: raftdiag.Proven, Unsafe: v.Unsafe,
 		Headline: sayCause(v.Name, v.Title, about(g, v.Nodes)), Proof: selectProof(v.Evidence)}
-	if hasOneClause(v.Summary) {
-		a.Detail = toSentence(v.Summary)
-	}
+	a.Detail = toSentence(v.Summary)
 	e := mainEpisode(g)
 	switch {
 	case e != nil && s.stateOf(g, e) == raftdiag.Down:
@@ -114,6 +106,11 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answer {
 	a := raftdiag.Answer{State: s.stateOf(g, e), Scope: scopeOf(g, e), Nodes: InvolvedNodes(e), Certainty: raftdiag.Proven, FailurePoint: e.FailurePoint,
 		Headline: s.headlineOf(g, e), Detail: detailOf(g, e), Since: e.Start, Until: e.End, Proof: proofOf(g, e)}
+	for i := range g.Episodes {
+		if e == &g.Episodes[i] {
+			a.Episode = &i
+		}
+	}
 	if len(e.Causes) > 0 {
 		c := &e.Causes[0]
 		a.Cause, a.CauseNodes, a.Certainty = ptr(c.Name), c.Nodes, certaintyOf(g, e, c)
@@ -140,7 +137,7 @@ func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answ
 	case e.Impact == raftdiag.NoImpact:
 		a.Unknown = []string{say("commits-unknown", values{})}
 	}
-	if s.isForAuthor(g, e) {
+	if limitCause(&a, g); s.isForAuthor(g, e) {
 		addAuthorsAdvice(&a, g, e)
 	}
 	if a.Detail == a.Headline {
@@ -192,6 +189,8 @@ func ongoingStateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState
 	switch {
 	case e.Impact == raftdiag.NoImpact:
 		return raftdiag.Impaired
+	case e.IsTentative && e.FailurePoint == nil:
+		return raftdiag.Open
 	case deref(e.Gate) == "forwarded": // the leader still commits what reaches it
 		return raftdiag.Impaired
 	case deref(e.FailurePoint) == "apply-stalled" && len(e.Causes) > 0 && isOfFollowers(g, e.Causes[0].Nodes):
@@ -284,13 +283,6 @@ func certaintyOf(g *raftdiag.Group, e *raftdiag.Episode, c *raftdiag.Cause) raft
 	return raftdiag.Likely
 }
 
-// mayStillRun reports whether the member table has any of the nodes as neither down nor stopped.
-func mayStillRun(g *raftdiag.Group, nodes []string) bool {
-	return slices.ContainsFunc(g.Members, func(m raftdiag.MemberState) bool {
-		return slices.Contains(nodes, m.Name) && m.Status != raftdiag.MemberDown && m.Status != raftdiag.MemberStopped
-	})
-}
-
 // causeOf words the first cause of an episode.
 func causeOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 	c := &e.Causes[0]
@@ -318,13 +310,15 @@ func (s *Source) headlineOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 		return s.sayFailurePoint(g, e, *e.FailurePoint, v)
 	case e.MemberPoint != "" && s.isForAuthor(g, e):
 		return s.sayFailurePoint(g, e, e.MemberPoint, v)
+	case e.Index != nil && e.IsTentative:
+		return say("entry-pending", v)
 	case e.Index != nil && e.Impact == raftdiag.SlowedBy:
 		return say("entry-slow", v)
 	case e.Index != nil && e.Impact != raftdiag.NoImpact:
 		return say("entry-stuck", v)
 	case len(e.Causes) > 0 && certaintyOf(g, e, &e.Causes[0]) == raftdiag.Proven:
 		return causeOf(g, e)
-	case e.Impact == raftdiag.NoImpact && g.IsInstrumented && hasOneClause(e.Summary):
+	case e.Impact == raftdiag.NoImpact && g.IsInstrumented:
 		return toSentence(e.Summary)
 	case e.Impact == raftdiag.NoImpact:
 		return say("minor-trouble", v)
@@ -378,7 +372,7 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 func detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 	if len(e.Followers) == 0 || e.Index == nil {
 		isRepeated := deref(e.FailurePoint) == "no-leader" || deref(e.FailurePoint) == "no-quorum" || !HasMessages(g, e) && len(e.Causes) > 0
-		if isRepeated || strings.Count(e.Summary, ": ") > 1 {
+		if isRepeated {
 			return ""
 		}
 		return toSentence(e.Summary)
@@ -450,6 +444,3 @@ func WithID(name string) string {
 	}
 	return name
 }
-
-// hasOneClause reports whether a summary reads as a sentence, and not as a chain of remarks.
-func hasOneClause(summary string) bool { return !strings.Contains(summary, ": ") }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // Gates are the gates that an entry passes, in order.
@@ -17,11 +18,11 @@ var firstGates = map[string]string{"proposal-dropped": "forwarded", "no-leader":
 
 // IsConsequence reports whether a hypothesis that is not the failure point of e holds
 // only because that one does. Its verdict is ruled_out, though no line speaks against it.
-func IsConsequence(g *raftdiag.Group, e *raftdiag.Episode, f *raftdiag.Finding) bool {
+func IsConsequence(e *raftdiag.Episode, f *raftdiag.Finding) bool {
 	if e == nil || e.FailurePoint == nil || e.Impact == raftdiag.NoImpact || f.Verdict != raftdiag.RuledOut {
 		return false
 	}
-	if slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Summary != "" && strings.HasSuffix(f.Summary, v.Summary) }) {
+	if f.IsConsequence {
 		return true
 	}
 	if f.Name == "no-leader" && *e.FailurePoint == "no-quorum" {
@@ -103,11 +104,13 @@ func mainEpisode(g *raftdiag.Group) *raftdiag.Episode {
 	most := -1
 	for i := range g.Episodes {
 		e := &g.Episodes[i]
+		isRedirect := len(e.Causes) > 0 && e.Causes[0].Name == "not-leader" // any fault of a member says more
 		weight := 0
 		for _, counts := range []bool{
-			isOngoing(e) && hasBeginning(e) && e.Impact != raftdiag.NoImpact,
-			e.FailurePoint != nil && len(g.Ledgers.Pairs) > 0, // with messages, the failure point is the headline
+			isOngoing(e) && hasBeginning(e) && e.Impact != raftdiag.NoImpact && !isRedirect,
+			e.FailurePoint != nil && len(g.Ledgers.Pairs) > 0 && !isRedirect, // with messages, the failure point is the headline
 			isOngoing(e) && hasBeginning(e),
+			!isRedirect,
 			e.FailurePoint != nil,
 			e.Impact != raftdiag.NoImpact,
 			e.Impact == raftdiag.Blocked || e.Impact == raftdiag.Lost,
@@ -149,7 +152,7 @@ func InvolvedNodes(e *raftdiag.Episode) []string {
 func nodesWithoutLog(g *raftdiag.Group) []string {
 	var out []string
 	for _, n := range g.Nodes {
-		if !n.Logged && !strings.Contains(n.Node, " ") { // else it has no name: "the node that was asked"
+		if !n.Logged && n.Node != phrase.UnnamedNode {
 			out = append(out, n.Node)
 		}
 	}

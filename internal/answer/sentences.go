@@ -44,6 +44,7 @@ var sentences = map[string]string{
 
 	// Other states.
 	"entry-stuck":     "Entry {index} [does|did] not commit, and the logs do not show where it [stops|stopped].",
+	"entry-pending":   "Entry {index} is not yet committed where the logs end. They do not show whether it is stuck.",
 	"entry-slow":      "Entry {index} committed late, and the logs do not show where it waited.",
 	"minor-trouble":   "There [is|was] trouble, and no line shows that it [holds|held] up writes.",
 	"trouble-open":    "These logs show trouble, and they do not show whether writes commit.",
@@ -52,6 +53,7 @@ var sentences = map[string]string{
 	"fine-status":     "No entry waited for its commit when the status was taken.",
 	"still-absent":    "The incident has ended, but {who} {is|are} still down or unreachable.",
 	"absent":          "{who} {is|are} down or unreachable, and these logs do not show why.",
+	"not-responding":  "{who} {does|do} not respond: down, paused or partitioned.",
 	"not-back":        "{who} {is|are} still down or unreachable.",
 	"unverified":      "These logs show errors, but not whether the cluster is healthy.",
 	"one-warning":     "These logs show one warning, and not whether the operation succeeded when it was retried.",

@@ -11,10 +11,10 @@ import (
 // mostWithdrawn bounds the rounds of Verify. Each round removes the claim that failed, so it is never reached.
 const mostWithdrawn = 32
 
-// Verify weakens an answer until each of its claims holds, and lists those that did not in a.Withdrawn. events may
-// be nil. It changes nothing that a shares with other answers, and a verified answer passes unchanged.
-func Verify(a *raftdiag.Answer, g *raftdiag.Group, events *verify.Events) {
-	in := verify.Input{Answer: a, Group: g, Events: events}
+// Verify weakens an answer until each of its claims holds, and lists those that did not in Withdrawn.
+// It changes nothing that the answer shares with other answers, and a verified answer passes unchanged.
+func Verify(in verify.Input) {
+	a, g := in.Answer, in.Group
 	for range mostWithdrawn {
 		f := in.FindFailure()
 		if f == nil {
@@ -53,7 +53,7 @@ func withdraw(a *raftdiag.Answer, g *raftdiag.Group, f *verify.Failure) {
 		a.Because = sayCause("unreachable", "", about(g, f.Nodes))
 	case raftdiag.ClaimProven:
 		withdrawState(a, say("one-warning", values{}))
-	case raftdiag.ClaimFailurePoint, raftdiag.ClaimMajorityDown, raftdiag.ClaimQuorumLost:
+	case raftdiag.ClaimFailurePoint, raftdiag.ClaimMajorityDown, raftdiag.ClaimQuorumLost, raftdiag.ClaimCurrent:
 		withdrawCause(a)
 		withdrawState(a, say("unverified", values{}))
 	case raftdiag.ClaimMember:

@@ -172,3 +172,6 @@ func Duration(d time.Duration) string {
 	}
 	return fmt.Sprintf("%d days", int(d.Hours())/24)
 }
+
+// UnnamedNode is the name of a node whose status output does not identify it.
+const UnnamedNode = "the node that was asked"

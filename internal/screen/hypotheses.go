@@ -92,7 +92,7 @@ func MarkOf(g *raftdiag.Group, e *raftdiag.Episode, f *raftdiag.Finding) Mark {
 		return Failed
 	case f.Verdict != raftdiag.RuledOut:
 		return NotLogged
-	case answer.IsConsequence(g, e, f):
+	case answer.IsConsequence(e, f):
 		return NotReached
 	case i < 0:
 		return Passed

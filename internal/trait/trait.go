@@ -29,6 +29,7 @@ const (
 	IsInjectable                      // a test that stops nodes or cuts links causes it on purpose
 	IsOfLeader                        // the leader is at fault, and its nodes are the followers that it affects
 	NeedsBothEnds                     // one node's log can only suggest it
+	IsGeneric                         // it fits almost any outage, so it is no answer where the state is unknown
 )
 
 // byName has the traits as causes.yaml spells them.
@@ -49,6 +50,7 @@ var byName = map[string]Trait{
 	"is-injectable":     IsInjectable,
 	"is-of-leader":      IsOfLeader,
 	"needs-both-ends":   NeedsBothEnds,
+	"is-generic":        IsGeneric,
 }
 
 // Has reports whether name has any of the traits in t.

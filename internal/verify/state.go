@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/trait"
 )
 
-// The claims about the state of the cluster, and about the figures and the steps of an answer.
+// The claims about the state of the cluster, and about the cause and the steps of an answer.
 
 // checkQuorumLost wants more than the lines with which any start or election begins.
 func checkQuorumLost(in *Input, _ raftdiag.Claim) string {
@@ -48,27 +48,6 @@ func checkNoLeader(in *Input, c raftdiag.Claim) string {
 	missed, led := in.Events.last((*Line).lacksLeader), in.Events.last((*Line).namesLeader)
 	isLed := missed != nil && led != nil && in.Events.follows(led, missed)
 	return unless(in.Scope != raftdiag.ClusterScope || !isLed, "a later line names a leader")
-}
-
-// checkFailurePoint wants the message counts to show the steps before a hypothesis. Without messages it holds by default.
-func checkFailurePoint(in *Input, _ raftdiag.Claim) string {
-	ledgers := &in.Group.Ledgers
-	hasLeader := slices.ContainsFunc(ledgers.Leadership, func(t raftdiag.TermRow) bool { return t.Leader != nil })
-	isAppend := func(p raftdiag.PairRow) bool {
-		return slices.Contains([]string{raftdiag.MsgApp.String(), raftdiag.MsgHeartbeat.String(), raftdiag.MsgSnap.String()}, p.Type)
-	}
-	switch point := *in.FailurePoint; {
-	case len(ledgers.Pairs) == 0:
-		return ""
-	case point == "no-broadcast" || point == "no-commit-advance":
-		return unless(hasLeader, "no line shows a leader")
-	case point == "no-response":
-		return unless(slices.ContainsFunc(ledgers.Pairs, isAppend), "no line shows a message of the leader")
-	case point == "no-delivery":
-		isSent := func(p raftdiag.PairRow) bool { return p.Sent+p.Refused > 0 }
-		return unless(slices.ContainsFunc(ledgers.Pairs, isSent), "no line shows a message being sent")
-	}
-	return ""
 }
 
 func checkRecovered(in *Input, _ raftdiag.Claim) string {
@@ -114,37 +93,18 @@ func checkVerdict(in *Input, _ raftdiag.Claim) string {
 	return unless(verdict != raftdiag.Healthy && (verdict != raftdiag.Degraded || in.State != raftdiag.Down), "the verdict is better")
 }
 
-func checkUnsafe(in *Input, _ raftdiag.Claim) string {
-	return unless(in.Group.Verdict == raftdiag.Unsafe, "no check of the messages or the data found a broken safety property")
-}
-
-// checkSince wants the time to be that of a line about Raft, and to come before the end of the incident.
-func checkSince(in *Input, _ raftdiag.Claim) string {
-	since := parseStamp(in.Since)
-	if in.Until != nil && parseStamp(in.Until) < since {
-		return "the incident ends before that time"
-	}
-	if in.Events == nil || len(in.Events.findQuoted(in.Proof)) < len(in.Proof) {
-		return ""
-	}
-	return unless(slices.ContainsFunc(in.Events.Lines, func(l Line) bool { // an incident may begin in another group
-		return l.From-in.Events.Timeout <= since && since <= l.To+in.Events.Timeout
-	}), "no line about Raft has that time")
-}
-
-// checkCount wants at least so many lines of the kinds that the answer quotes, or so many elections.
-func checkCount(in *Input, c raftdiag.Claim) string {
-	if in.Events == nil {
+// checkCurrent wants a quoted line that is still in force: its node has not since restarted and found a leader.
+// Lost or diverged data stays so after a restart.
+func checkCurrent(in *Input, _ raftdiag.Claim) string {
+	if in.Events == nil || in.Data != nil && in.Data.Risk != raftdiag.NoRisk {
 		return ""
 	}
 	quoted := in.Events.findQuoted(in.Proof)
-	n, _ := in.Events.count(func(l *Line) bool {
-		return slices.ContainsFunc(quoted, func(q *Line) bool {
-			areOfElections := (q.namesLeader() || q.lacksLeader()) && (l.namesLeader() || l.lacksLeader())
-			return q.Sign == l.Sign || areOfElections || q.isFailedContact() && l.isFailedContact()
-		})
-	})
-	return unless(c.Count <= n, "fewer lines show it")
+	return unless(len(quoted) == 0 || len(quoted) < len(in.Proof) || slices.ContainsFunc(quoted, func(q *Line) bool {
+		start := in.Events.last(func(l *Line) bool { return l.By == q.By && l.Sign == raftdiag.StartedUp })
+		led := in.Events.last(func(l *Line) bool { return l.By == q.By && l.namesLeader() })
+		return start == nil || led == nil || !in.Events.follows(start, q) || !in.Events.follows(led, start)
+	}), "every quoted line is from a previous run of a node that has a leader again")
 }
 
 // checkCrashLoop wants a fatal line both before and after a start.

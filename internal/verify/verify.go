@@ -14,8 +14,9 @@ import (
 // An Input is an answer with what it is checked against.
 type Input struct {
 	*raftdiag.Answer
-	Group  *raftdiag.Group // for its member table, its message counts, its leaders and its verdict
-	Events *Events         // nil where the answer rests on Raft messages or status outputs, or the report was stored
+	Group  *raftdiag.Group  // for its member table, its message counts, its leaders and its verdict
+	Events *Events          // nil where the answer rests on Raft messages or status outputs, or the report was stored
+	Inputs []raftdiag.Input // of the report; nil while it has none
 }
 
 // checks says for each kind of claim why it does not hold, or returns the empty string.
@@ -33,6 +34,8 @@ var checks = map[raftdiag.ClaimKind]func(*Input, raftdiag.Claim) string{
 	raftdiag.ClaimFine:         checkFine,
 	raftdiag.ClaimVerdict:      checkVerdict,
 	raftdiag.ClaimSince:        checkSince,
+	raftdiag.ClaimCurrent:      checkCurrent,
+	raftdiag.ClaimDuration:     checkDuration,
 	raftdiag.ClaimCount:        checkCount,
 	raftdiag.ClaimCrashLoop:    checkCrashLoop,
 	raftdiag.ClaimRepair:       checkRepair,
@@ -94,12 +97,13 @@ func (in *Input) listClaims() (claims []raftdiag.Claim) {
 	add(in.FailurePoint != nil, raftdiag.ClaimFailurePoint)
 	add(lasts && cause == "dead-voters", raftdiag.ClaimMajorityDown, suspects...)
 	add(lasts && trait.Has(cause, trait.NodeIsDown), raftdiag.ClaimAbsent, suspects...)
-	add(lasts && trait.Has(cause, trait.NodeIsDown) && isProven, raftdiag.ClaimDown, suspects...)
+	add(lasts && trait.Has(cause, trait.NodeIsDown) && (isProven || !trait.Has(cause, trait.LacksQuorum)), raftdiag.ClaimDown, suspects...)
 	explainsExit := in.Claim != nil && (in.Claim.Kind == raftdiag.ClaimDown || in.Claim.Kind == raftdiag.ClaimCrashLoop)
 	add(lasts && !explainsExit && slices.Contains(needRunningNodes, cause), raftdiag.ClaimRunning, suspects...)
 	add(lasts && cause == "quorum-lost", raftdiag.ClaimQuorumLost)
 	add(lasts && (cause == "partition" || cause == "one-way-partition"), raftdiag.ClaimPartition, suspects...)
 	add(cause != "" && len(in.CauseNodes) > 0, raftdiag.ClaimRepair, in.CauseNodes...)
+	add(lasts && cause != "", raftdiag.ClaimCurrent)
 	add(isProven && isTrouble, raftdiag.ClaimProven)
 	add(in.Since != nil, raftdiag.ClaimSince)
 	add(slices.ContainsFunc(in.Steps, IsUnconditionalLoss), raftdiag.ClaimDestructive, suspects...)
@@ -108,10 +112,18 @@ func (in *Input) listClaims() (claims []raftdiag.Claim) {
 
 // isOver reports whether the answer is about an incident that has ended.
 func (in *Input) isOver() bool {
-	if i := in.Episode; i != nil && *i >= 0 && *i < len(in.Group.Episodes) && in.Events == nil {
-		return !in.Group.Episodes[*i].IsOngoing()
+	if e := in.findEpisode(); e != nil && in.Events == nil {
+		return !e.IsOngoing()
 	}
 	return in.Until != nil
+}
+
+// findEpisode returns the episode that the answer is about, or nil.
+func (in *Input) findEpisode() *raftdiag.Episode {
+	if i := in.Episode; i != nil && *i >= 0 && *i < len(in.Group.Episodes) {
+		return &in.Group.Episodes[*i]
+	}
+	return nil
 }
 
 // IsUnconditionalLoss reports whether a step destroys data, and stands under no condition.

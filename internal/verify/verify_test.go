@@ -93,7 +93,7 @@ func TestClaims(t *testing.T) {
 		{"down after an exit", blames("node-down", proven, "m1"), twoDown, "", ""},
 		{"down, but it keeps logging", blames("node-down", likely, "m2"), twoDown, "", "absent"},
 		{"down for certain after a timeout", blames("node-down", proven, "m1"), "m1=unreachable", "", "down"},
-		{"likely down after a timeout", blames("node-down", likely, "m1"), "m1=unreachable", "", ""},
+		{"likely down after a timeout", blames("node-down", likely, "m1"), "m1=unreachable", "", "down"},
 		{"a guess claims nothing", blames("node-down", possible, "m1"), allRun, "", ""},
 		{"not running, but it logs", states("down", node, 0, "m1"), allRun, "", "down"},
 		{"a stored report has no table", blames("dead-voters", proven, "m1", "m2"), "", "", ""},
@@ -135,6 +135,12 @@ func TestClaims(t *testing.T) {
 		{"since after its end", answer{State: raftdiag.Open, Since: stamp(5), Until: stamp(1)}, allRun, "", "since"},
 		{"twice", states("count", node, 2), allRun, "1 m1 snapshot_applied; 5 m1 snapshot_applied", ""},
 		{"three times in two lines", states("count", node, 3), allRun, "1 m1 snapshot_applied; 5 m1 snapshot_applied; 6 m1 serving", "count"},
+		{"took as long as a line says", states("duration", node, 0, "m1"), allRun, "1 m1 disk_slow", ""},
+		{"took longer than any line says", states("duration", node, 900, "m1"), allRun, "1 m1 disk_slow", "duration"},
+		{"an error of the current run", blames("disk-full", likely), allRun, "1 m1 storage_broken; 5 m1 started", ""},
+		{"an error of a previous run", blames("disk-full", likely), allRun, "1 m1 storage_broken; 5 m1 started; 7 m1 leader m2", "current"},
+		{"since a previous run", answer{State: raftdiag.Down, Scope: node, Nodes: []string{"m1"}, Since: stamp(1)}, allRun,
+			"1 m1 campaign; 5 m1 started; 7 m1 leader m2; 20 m1 campaign", "since"},
 		{"crash loop", states("crash-loop", node, 0, "m1"), twoDown, "1 m1 died; 2 m1 started; 3 m1 died", ""},
 		{"one crash", states("crash-loop", node, 0, "m1"), twoDown, "1 m1 died; 1 m1 died; 2 m1 started", "crash-loop"},
 
@@ -180,6 +186,40 @@ func TestFailurePoints(t *testing.T) {
 			g := &raftdiag.Group{Verdict: raftdiag.Fault, Ledgers: c.ledgers}
 			expect(t, verify.Input{Answer: &answer{State: raftdiag.Down, FailurePoint: &c.point}, Group: g}, c.fails)
 		})
+	}
+}
+
+func TestStuckEntry(t *testing.T) {
+	for _, c := range []struct {
+		name, point string
+		matched     int
+		commit      uint64
+		isTentative bool
+		fails       raftdiag.ClaimKind
+	}{
+		{"H4 with the leader alone", "no-quorum", 1, 6, false, ""},
+		{"H4 with a majority", "no-quorum", 2, 6, false, "failure-point"},
+		{"H5 with a majority", "no-commit-advance", 2, 6, false, ""},
+		{"H5 with the leader alone", "no-commit-advance", 1, 6, false, "failure-point"},
+		{"the entry has committed", "no-response", 1, 7, false, "failure-point"},
+		{"the entry is not overdue", "no-response", 1, 6, true, "failure-point"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			e := raftdiag.Episode{Impact: raftdiag.Blocked, FailurePoint: &c.point, Leader: new("1"), Index: new(uint64(7)), IsTentative: c.isTentative}
+			for i := range 3 {
+				e.Followers = append(e.Followers, raftdiag.Place{Voter: true, Status: map[bool]string{true: "passed", false: "blocked"}[i < c.matched]})
+			}
+			g := &raftdiag.Group{Verdict: raftdiag.Fault, Episodes: []raftdiag.Episode{e}, Nodes: []raftdiag.NodeState{{Node: "1", Commit: &c.commit}},
+				Ledgers: raftdiag.Ledgers{Leadership: []raftdiag.TermRow{{Leader: new("1")}}, Pairs: []raftdiag.PairRow{{Type: "MsgApp", Sent: 3}}}}
+			expect(t, verify.Input{Answer: &answer{State: raftdiag.Down, FailurePoint: &c.point, Episode: new(0)}, Group: g}, c.fails)
+		})
+	}
+}
+
+func TestUnsafeNeedsExactRules(t *testing.T) {
+	for isHeuristic, fails := range map[bool]raftdiag.ClaimKind{false: "", true: "unsafe"} {
+		expect(t, verify.Input{Answer: &answer{State: raftdiag.Open, Unsafe: true, Proof: firstLine}, Group: &raftdiag.Group{Verdict: raftdiag.Unsafe},
+			Inputs: []raftdiag.Input{{Source: "log", IsHeuristic: isHeuristic}}}, fails)
 	}
 }
 

@@ -141,7 +141,7 @@
   under: [no-leader]
   title: elections repeat and no candidate wins
   doc: Many terms or pre-vote rounds have candidates and no leader.
-  traits: [is-consequence, is-inferred, is-injectable]
+  traits: [is-consequence, is-inferred, is-injectable, is-generic]
   says: Elections [repeat|repeated], and no candidate [wins|won].
   step:
     says: Check that a majority of the voters are running and can reach each other.
@@ -167,7 +167,7 @@
   under: [no-leader, no-response]
   title: a node with a higher term deposes the leader
   doc: The leader steps down on seeing one node's higher term, and that node does not win the election.
-  traits: [is-inferred, is-injectable]
+  traits: [is-inferred, is-injectable, is-generic]
   says: "{Node} [{deposes|depose}|deposed] the leader with a higher term."
   step:
     says: Find out why {node} {receives|receive} no heartbeats from the leader.
@@ -181,7 +181,7 @@
   under: [no-leader]
   title: too few voters respond to elect a leader
   doc: Vote requests are sent, and fewer than a majority of the voters respond.
-  traits: [prevents-start, lacks-quorum, names-observers, is-consequence, is-inferred, is-injectable]
+  traits: [prevents-start, lacks-quorum, names-observers, is-consequence, is-inferred, is-injectable, is-generic]
   says: Too few voters [respond|responded] to elect a leader.
   remedy: Restore the missing voters; the other causes identify them. Do not change membership without a quorum.
   code: &quorum-lost-code >-
@@ -191,7 +191,7 @@
   under: [proposal-dropped]
   title: the proposal went to a node that is not the leader
   doc: The application refused the proposal because its node is not the leader.
-  says: Proposals [go|went] to {node}, which [{does|do}|did] not lead.
+  says: '{Node} [{rejects|reject}|rejected] proposals with "not leader".'
   remedy: Send proposals to the leader, or let followers forward them (DisableProposalForwarding off).
 
 - name: forward-lost
@@ -295,7 +295,7 @@
   under: [no-leader]
   title: the leader changes repeatedly
   doc: Several consecutive leaders each last only briefly.
-  traits: [is-injectable]
+  traits: [is-injectable, is-generic]
   says: The leader [changes|changed] repeatedly.
   step: &leader-flapping-step
     says: Check CPU and disk load on {node}. If both are idle now, look for jobs that ran at the time of the quoted lines.
@@ -418,7 +418,7 @@
   under: [no-delivery]
   title: a network partition separates the nodes
   doc: Messages are lost in both directions.
-  traits: [looks-like-down, is-inferred, is-injectable, needs-both-ends]
+  traits: [looks-like-down, is-inferred, is-injectable, needs-both-ends, is-generic]
   says: A network partition [affects|affected] {node}.
   says_of_member: A network partition separates {node} from the other members.
   step: &partition-step
@@ -433,7 +433,7 @@
   under: [no-delivery]
   title: a one-way network partition separates the nodes
   doc: All messages in one direction are lost, while those in the other direction arrive.
-  traits: [looks-like-down, is-inferred, is-injectable, needs-both-ends]
+  traits: [looks-like-down, is-inferred, is-injectable, needs-both-ends, is-generic]
   says: A one-way network partition [affects|affected] {node}.
   says_of_member: Messages between {node} and the other members arrive in one direction only.
   step: *partition-step
@@ -444,7 +444,7 @@
   under: [no-delivery]
   title: some messages are lost
   doc: Some messages of a channel arrive and others, or those of one type, do not.
-  traits: [looks-like-down, is-injectable, needs-both-ends]
+  traits: [looks-like-down, is-injectable, needs-both-ends, is-generic]
   says: Some messages to or from {node} [are|were] lost while others [arrive|arrived].
   says_of_member: Some messages between {node} and the other members are lost.
   step: &packet-loss-step
@@ -459,7 +459,7 @@
   under: [no-delivery, no-leader]
   title: messages arrive late
   doc: Messages are delivered many rounds after they were sent.
-  traits: [is-inferred, is-injectable, needs-both-ends]
+  traits: [is-inferred, is-injectable, needs-both-ends, is-generic]
   says: Messages to or from {node} [arrive|arrived] late.
   says_of_member: Messages between {node} and the other members arrive late.
   step: *packet-loss-step
@@ -470,7 +470,7 @@
   under: [no-delivery]
   title: connections drop and reconnect repeatedly
   doc: Delivery stops and resumes several times.
-  traits: [is-inferred, is-injectable]
+  traits: [is-inferred, is-injectable, is-generic]
   says: Connections to or from {node} [drop and reconnect|dropped and reconnected] repeatedly.
   step: *packet-loss-step
   remedy: Check the link, proxy or load balancer between the nodes.
@@ -724,7 +724,7 @@
 - name: node-down
   title: a process is down
   doc: A log ends with a panic or an exit, or the node refuses all connections and has stopped logging.
-  traits: [node-is-down, needs-start, ends-process, is-injectable]
+  traits: [node-is-down, needs-start, ends-process, is-injectable, is-generic]
   says: "{Node} [{is|are}|went] down."
   step: *dead-voters-step
   remedy: Restart the node with its data; read the last lines of its log first.
@@ -743,7 +743,7 @@
 - name: process-paused
   title: a process was paused
   doc: A node stops logging and later resumes without a restart.
-  traits: [is-inferred, is-injectable]
+  traits: [is-inferred, is-injectable, is-generic]
   says: "{Node} {was|were} paused."
   step:
     says: Check {node} for a paused VM or container, swapping or a hung disk.
@@ -854,7 +854,7 @@
 - name: unreachable
   title: a peer is unreachable
   doc: Connections to a peer time out or have no route. One side's log cannot distinguish a host that is down from a network partition.
-  traits: [looks-like-down, is-injectable]
+  traits: [looks-like-down, is-injectable, is-generic]
   says: "{Node} [{is|are}|{was|were}] unreachable."
   remedy: >-
     Check whether the peer is running. If it is, test its peer port from the node that reports the error, and check firewalls and

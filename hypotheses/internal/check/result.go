@@ -44,11 +44,12 @@ type Moment struct {
 
 // A Finding is what a result says of one failure point. Its zero value is "unknown".
 type Finding struct {
-	IsRuledOut bool
-	Says       string
-	Proof      []raftdiag.Quote
-	Missing    []string // the logs or lines that would decide
-	Ask        string   // how to get them
+	IsRuledOut    bool
+	IsConsequence bool // of an impossible state, and ruled out for that reason alone
+	Says          string
+	Proof         []raftdiag.Quote
+	Missing       []string // the logs or lines that would decide
+	Ask           string   // how to get them
 }
 
 // A Result is what a check found. In its zero value the state is open and every failure
@@ -68,6 +69,7 @@ type Result struct {
 	Served      *raftdiag.Where // a line that shows a commit after From
 	MemberPoint string          // where replication to one member stops, while a quorum commits
 	Assumes     string          // what the program must log for the result to hold; empty if the lines prove it
+	IsTentative bool            // its entry has not been shown to wait for too long
 
 	Claim  *answer.Claim       // what it states about the end of the logs; nil if that follows from its episode
 	Began  raftdiag.Stamp      // the time of the claim's Since; NoStamp if it has none

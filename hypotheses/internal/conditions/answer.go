@@ -41,6 +41,8 @@ var headlineClaims = map[string]raftdiag.ClaimKind{
 func (v *view) setHeadline(a *raftdiag.Answer, c *condition) {
 	if a.Headline, a.Claim = v.valuesOf(c).fill(c.Says), nil; strings.Contains(c.Says, "{count}") {
 		a.Claim = &raftdiag.Claim{Kind: raftdiag.ClaimCount, Count: c.events}
+	} else if strings.Contains(c.Says, "{took}") {
+		a.Claim = &raftdiag.Claim{Kind: raftdiag.ClaimDuration, Nodes: []string{c.node.Name}, Count: int(c.took.Milliseconds())}
 	}
 }
 
@@ -91,7 +93,6 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 		a.Certainty = raftdiag.Proven
 	default:
 		a.Certainty = lower(a.Certainty, raftdiag.Likely)
-		a.Because = values{nodes: v.nameNodes(dead)}.fill(v.States["voters-silent"])
 	}
 	if len(a.Proof) < len(dead) {
 		v.addProof(a, v.finding.First)
@@ -177,7 +178,7 @@ func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader b
 	} else if a.State == raftdiag.Impaired {
 		a.Unknown = append(a.Unknown, v.Unknown["commits"])
 	}
-	v.addOtherTrouble(a, root)
+	v.addOtherTrouble(a, worst, root)
 	return a
 }
 
@@ -253,7 +254,7 @@ func (v *view) answerHint(worst *condition) *raftdiag.Answer {
 	}
 	v.addProof(a, worst.best)
 	if root == worst {
-		v.addOtherTrouble(a, root)
+		v.addOtherTrouble(a, worst, root)
 	}
 	return a
 }
@@ -419,6 +420,14 @@ func (v *view) answerFine(logged []*history.Member, hasLeader bool, since raftdi
 		}
 		v.addProof(a, v.lastStart(starting[0]))
 		v.setMeaning(a, systems.Meaning{}, values{})
+	} else if alone := generic.Filter(logged, func(m *history.Member) bool { return v.findSoleLeadership(m) != nil }); len(alone) > 1 {
+		a, v.isInconclusive = v.newAnswer(raftdiag.Open, "separate-runs", alone), true
+		v.addProof(a, v.findSoleLeadership(alone[0]), v.findSoleLeadership(alone[1]))
+		v.setMeaning(a, systems.Meaning{}, values{})
+	} else if f := v.findUnfinishedElection(); f != nil {
+		a = v.newAnswer(raftdiag.Open, "leader-not-logged", []*history.Member{f.By})
+		v.addProof(a, f)
+		v.setMeaning(a, systems.Meaning{}, values{})
 	}
 	if hasLeader {
 		a.Scope = raftdiag.ClusterScope
@@ -434,6 +443,17 @@ func (v *view) answerFine(logged []*history.Member, hasLeader bool, since raftdi
 		}
 	}
 	return a
+}
+
+// findUnfinishedElection returns the last vote of a group whose logs never identify a leader, or nil.
+func (v *view) findUnfinishedElection() *history.Fact {
+	i := generic.LastIndex(v.Facts, func(f *history.Fact) bool {
+		return f.Group == v.group && f.HasSign(raftdiag.VoteGot, raftdiag.VoteDenied)
+	})
+	if i < 0 || v.HasKnownLeader(v.group) {
+		return nil
+	}
+	return v.Facts[i]
 }
 
 // findUnexcusedError returns the condition with the last error line that is not known to be harmless, and that
@@ -510,10 +530,11 @@ func (v *view) setMeaning(a *raftdiag.Answer, m systems.Meaning, x values) {
 
 // addOtherTrouble names the most telling open condition that the root does not explain, if
 // a line states it or it names a peer that is missing.
-func (v *view) addOtherTrouble(a *raftdiag.Answer, root *condition) {
+func (v *view) addOtherTrouble(a *raftdiag.Answer, worst, root *condition) {
 	others := generic.Filter(v.open, func(c *condition) bool {
 		other := v.findRoot(c, v.open)
-		isMissed := c.CostsVote && c.peerName != "" && c.node == root.node && len(root.parts) == 0 && !root.CostsVote && !strings.Contains(a.Headline, c.peerName)
+		isOtherPeer := c.peerName != "" && c.peerName != worst.peerName
+		isMissed := c.CostsVote && isOtherPeer && c.node == root.node && len(root.parts) == 0 && !root.CostsVote
 		isSameCause := c.Cause == generic.Deref(a.Cause) || c.isStated() && c.reason.Cause == generic.Deref(a.Cause)
 		return other == c && c.name != root.name && !isSameCause && c.Effect != stopped && !c.isGuessed &&
 			(v.isSecondLinkFault(c, root) || c.isStated() || c.Certainty == raftdiag.Proven && c.Effect != noEffect && v.holds(c) || isMissed)

@@ -26,17 +26,18 @@ type Finding struct {
 // A view is the conditions of one group where the logs end.
 type view struct {
 	*Judge
-	group      string
-	finding    *Finding
-	open, past []*condition
-	leader     *history.Member // the last one that is known
-	isPast     bool            // the trouble of the answer does not last
-	isAtStart  bool            // it lies in the first moments of the only run of its node
-	isTooSoon  bool            // it ended just before the logs do
-	since      raftdiag.Stamp  // when it began
-	preference string          // the one that decided between a condition and the pattern
-	quoted     []*history.Fact
-	suspects   []*history.Member // who has the cause of the answer
+	group          string
+	finding        *Finding
+	open, past     []*condition
+	leader         *history.Member // the last one that is known
+	isPast         bool            // the trouble of the answer does not last
+	isAtStart      bool            // it lies in the first moments of the only run of its node
+	isTooSoon      bool            // it ended just before the logs do
+	isInconclusive bool            // a leader is known, and that shows no healthy cluster
+	since          raftdiag.Stamp  // when it began
+	preference     string          // the one that decided between a condition and the pattern
+	quoted         []*history.Fact
+	suspects       []*history.Member // who has the cause of the answer
 }
 
 // Summarize returns the name of the worst condition that is open in a group's own lines, or
@@ -178,7 +179,7 @@ func (v *view) isOpen(c *condition) bool {
 		return false
 	case c.Every == 0 && c.isDown() && v.isRestarted(c):
 		return c.node.LastLineAt()-runs[len(runs)-1].At <= v.Timeouts(history.Retried) // many followers log nothing once they work
-	case c.CostsVote && c.counts() && v.isStillOut(c):
+	case c.CostsVote && c.counts() && v.isPeerStillDown(c):
 		return true
 	}
 	return !c.hasLapsed(v.History, end) && !(v.isOneBurst(c) && v.isLongAgo(c.last.End, missedPeriods*history.Quiet))
@@ -238,14 +239,14 @@ func (v *view) isRestarted(c *condition) bool {
 // isBack reports whether a member has known a leader since its last start, or a leader has reached it.
 func (v *view) isBack(m *history.Member) bool {
 	start := v.lastStart(m)
-	isDead := slices.ContainsFunc(history.Between(v.FactsBy[m.Index], start.At, history.Forever), history.WithSign(raftdiag.Died))
+	isDead := v.Table.StatusOf(m) == raftdiag.MemberDown && v.Table.LoggedExit(m)
 	return !isDead && (v.KnowsLeaderSince(m, start.At) || v.IsAligned && v.leader != nil && v.leader != m && v.IsConnectedSince(m, start.At))
 }
 
-// isStillOut reports whether the log of a peer that was missed ends before that, and no node reaches it later.
-func (v *view) isStillOut(c *condition) bool {
-	return c.peer != nil && c.peer.HasLog() && v.IsAligned && c.peer.LastLineAt() < c.first.At+v.Timeouts(history.Around) &&
-		c.reason == v.reasons["refused"] && !v.IsConnectedSince(c.peer, c.last.End)
+// isPeerStillDown reports whether a peer that refused connections has logged nothing since, and is down at the end.
+func (v *view) isPeerStillDown(c *condition) bool {
+	return c.peer != nil && c.peer.HasLog() && c.reason == v.reasons["refused"] && v.hasExited(c.peer) &&
+		c.peer.LastLineAt() < c.first.At+v.Timeouts(history.Around)
 }
 
 // holds reports whether a condition that is open is enough to state its effect. Trouble

@@ -31,6 +31,8 @@ func (v *view) conclude(end *End, a *raftdiag.Answer, counted, hints []*conditio
 		r.Says = "no line shows a leader where the logs end"
 		if v.isTooSoon || a.State == raftdiag.Fine && v.endsInLinkError() {
 			r.Says = "the logs end too soon to show that their last trouble is over"
+		} else if v.isInconclusive {
+			r.Says = "each log shows a single-node cluster of its own"
 		} else {
 			end.IsSettled = end.HasLeader
 		}

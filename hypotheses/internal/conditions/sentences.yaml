@@ -16,10 +16,10 @@ states:
   cluster-leaderless: The cluster has no leader, so no write passes.
   voters-down: "The cluster has no quorum, because {count} of its {voters} voters are out."
   named-voters-down: "The cluster has no quorum, because {count} of the {voters} voters that the lines name are out."
-  voters-silent: "{Node} {does|do} not answer, so {it is|they are} down, frozen or cut off."
   member-out: "The cluster has a leader, but {node} {is|are} out."
   leader-just-lost: "{Node} {knows|know} no leader where the log ends, and these lines do not show whether that lasts."
   starting: "The log ends while {node} {starts|start}, before a line names a leader."
+  separate-runs: "{Node} each led a single-node cluster, at different times by their clocks. No line shows a common cluster."
   leader-not-logged: No line identifies a leader, so these logs do not show whether the cluster works.
   recovered: There was trouble, and later lines show that it ended.
   lapsed: There was trouble. Its lines stop, and these logs do not show that all nodes work again.

@@ -36,8 +36,8 @@ type Judge struct {
 }
 
 // New raises and ends conditions by the lines of h, in their order.
-func New(h *history.History, packs systems.Set) *Judge {
-	j := &Judge{History: h, tables: loadTables(), Table: members.ReadLogs(h), packs: packs, newest: map[key]*condition{},
+func New(h *history.History, table *members.Logs, packs systems.Set) *Judge {
+	j := &Judge{History: h, tables: loadTables(), Table: table, packs: packs, newest: map[key]*condition{},
 		counted: map[key]*condition{}, keys: map[string][]key{}, open: map[scope][]*condition{}, about: map[*history.Member][]*condition{}}
 	found := map[*history.Fact][]scope{} // who finds a leader by a line, also by one that names none
 	for _, m := range h.Members {

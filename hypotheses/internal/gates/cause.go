@@ -73,6 +73,13 @@ func gateCauses(h *catalogue.Hypothesis, c *stalledEntry, blocked []*timeline.Pl
 	return nil
 }
 
+// restsOnEndOfLog reports whether the only evidence for a cause is that the logs of its nodes end early.
+func (c *stalledEntry) restsOnEndOfLog(x *raftdiag.Cause) bool {
+	return (x.Name == "process-paused" || x.Name == "node-down") && !slices.ContainsFunc(c.places, func(p timeline.Place) bool {
+		return slices.Contains(x.Nodes, p.Node.String()) && (!p.Quiet.OK() || p.Asleep.OK() || p.Down.OK())
+	})
+}
+
 // possibleCauses are causes that show although the failure point does not.
 func (c *stalledEntry) possibleCauses(r gateRuling) []cause {
 	var out []cause

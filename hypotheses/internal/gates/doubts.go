@@ -51,6 +51,7 @@ func (in *Input) findEarlyStall() []*Result {
 		return nil // a log from the start that ends with an entry in flight shows no trouble
 	}
 	r, ruling, lines := in.followEntry(&stall)
+	r.IsTentative = len(r.Causes) == 0 && !in.isProbingMajority()
 	r.Says = fmt.Sprintf("entry %d of leader %s in term %d is uncommitted when the log ends, too briefly to count as stuck",
 		stall.Index, stall.Tenure.Leader, stall.Tenure.Term)
 	ask := "add more of the log, or pass --complete if nothing follows its end"

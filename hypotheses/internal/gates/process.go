@@ -42,7 +42,11 @@ func (in *Input) findRestartAfterPanic(l *timeline.Lane) []*Result {
 	}
 	found := []cause{{"node-restart", []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s crashed and was restarted", l.Node),
 		in.quote(p, "it crashed here")}}
-	return one(in.newDegraded(p, append(found, in.panicCauses(l.Node)...), fmt.Sprintf("node %s panicked and was restarted", l.Node)))
+	r := in.newDegraded(p, append(found, in.panicCauses(l.Node)...), fmt.Sprintf("node %s panicked and was restarted", l.Node))
+	if commit := in.findCommitSince(l.Proof(l.Incarnations[len(l.Incarnations)-1].Begin)); commit.Lane == l {
+		r.To = momentAt(commit)
+	}
+	return one(r)
 }
 
 // findOverload returns what a node says of its own ticks and of its processor.

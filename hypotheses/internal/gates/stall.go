@@ -80,6 +80,9 @@ func (in *Input) judgeStall(s *timeline.Stall) *Result {
 	if ruling.point != nil {
 		r.Confirm(ruling.point, proof)
 		r.Gate = ruling.gate
+	} else if l := s.Tenure.Lane; l != nil && s.Open && !in.pat.Complete {
+		// Ready blocks follow each other at any speed: only timestamps or heartbeats measure the wait.
+		r.IsTentative = r.From.Time == nil && l.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0
 	}
 	return r
 }

@@ -31,6 +31,8 @@ func (c *stalledEntry) newResult() *Result {
 		state = check.Lost
 	} else if by, ok := c.in.t.CommittedLater(s); ok {
 		state, c.later, end = check.Delayed, by, by
+	} else if by := c.in.t.CommitUnderLaterLeader(s); by.OK() {
+		end = by
 	}
 	r := c.in.newResult(state, at, 0, "")
 	r.To, r.Stall, r.IsStuck = momentAt(end), s, s.Open
@@ -73,6 +75,9 @@ func (c *stalledEntry) explain(r *Result, ruling gateRuling) {
 		r.Says = fmt.Sprintf("%s %s; the failure point is unknown: %s%s", what, still, ruling.why, clock)
 		r.Suspects = c.suspects(ruling)
 		r.SetCauses(mergeCauses(c.addNodeCauses(c.possibleCauses(ruling))))
+		for i := range r.Causes {
+			r.Causes[i].Suggested = c.restsOnEndOfLog(&r.Causes[i])
+		}
 		r.Ask(c.ask(ruling))
 	}
 	for _, h := range catalogue.Points {

@@ -9,7 +9,6 @@ package members
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/phrase"
@@ -20,8 +19,8 @@ func Merge(table, other raftdiag.Members) raftdiag.Members {
 	hasVoters := table.CountVoters() > 0
 	for _, o := range other {
 		m := table.Find(o.Name)
-		if m == nil && len(table) > 0 && strings.Contains(o.Name, " ") {
-			continue // "the node that was asked" is one of the others
+		if m == nil && len(table) > 0 && o.Name == phrase.UnnamedNode {
+			continue // it is one of the others
 		}
 		if m == nil {
 			o.Voter = o.Voter && (!hasVoters || table.CountVoters() < other.CountVoters())

@@ -105,11 +105,12 @@ func (t *ExplainedIncident) overlapsOtherLog(m *history.Member) bool {
 	})
 }
 
-// IsGone reports whether others miss a member until after its last line.
-func (t *ExplainedIncident) IsGone(m *history.Member) bool {
-	if !m.HasLog() {
-		return true
-	}
-	lost := t.LinesMissing(m)
-	return t.IsAligned && len(lost) > 0 && lost[len(lost)-1].End > m.LastLineAt() && len(t.Observe(keepsRunning, m)) == 0
+// mayBePresent reports whether the member table leaves open that a member votes at the end.
+func (t *ExplainedIncident) mayBePresent(m *history.Member) bool {
+	return !t.table.StatusOf(m).IsAbsent()
+}
+
+// hasRunThroughout reports whether the member table has a member as running, and its log shows no restart.
+func (t *ExplainedIncident) hasRunThroughout(m *history.Member) bool {
+	return m.HasLog() && t.table.StatusOf(m) == raftdiag.MemberRunning && len(t.Runs[m.Index]) <= 1
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/members"
 )
 
 // Concerns reports whether an incident is of a group: a line of it names the
@@ -48,6 +49,7 @@ func (t *ExplainedIncident) SupportingLines() []*history.Fact {
 // An ExplainedIncident is an incident with its causes.
 type ExplainedIncident struct {
 	*Incident
+	table         *members.Logs
 	Causes        []*Explanation
 	isUnexplained bool              // its lines name no cause, and none says that it is over
 	Down          []*history.Member // voters that the causes find down
@@ -55,7 +57,7 @@ type ExplainedIncident struct {
 
 // Explain cuts the trouble in h into incidents and finds the causes of each. It leaves out
 // incidents with no cause, no outage and no open question.
-func Explain(h *history.History) []*ExplainedIncident {
+func Explain(h *history.History, table *members.Logs) []*ExplainedIncident {
 	var out []*ExplainedIncident
 	list := findIncidents(h)
 	if n := len(list); n == 0 || !slices.ContainsFunc(list[n-1].explain(), func(x *Explanation) bool { return !x.hasSingleWitness }) {
@@ -70,7 +72,7 @@ func Explain(h *history.History) []*ExplainedIncident {
 	for _, c := range list {
 		clear(seen)
 		c.observed = seen
-		t := &ExplainedIncident{Incident: c, Causes: c.explain()}
+		t := &ExplainedIncident{Incident: c, table: table, Causes: c.explain()}
 		forced := slices.ContainsFunc(c.OutagesNear, func(o *history.Span) bool { return o.IsUnplanned })
 		if len(t.Causes) == 0 && !forced && (c.IsLast && c.IsOngoing() && !c.isWonElection() || c.hasUnexplainedChange()) {
 			c.isQuestion, c.frozen, c.observed = true, nil, map[observationKey][]*history.Fact{}

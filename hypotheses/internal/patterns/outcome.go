@@ -73,7 +73,9 @@ func (t *ExplainedIncident) OutcomeFor(group string) Outcome {
 		o.Dead = nil
 	case !t.HasVoterList(group) && !t.ShowsAllMembers && !o.IsBlocked && !t.IsLeaderlessAtEnd(group):
 		o.Dead = nil // logs speak of voters that fail: those that answer may be there, too
-	case o.IsBlocked || t.IsLast && (!led || t.IsLeaderlessAtEnd(group) || !slices.ContainsFunc(o.Dead, func(m *history.Member) bool { return !t.IsGone(m) })):
+	case !o.IsBlocked && slices.ContainsFunc(o.Dead, t.hasRunThroughout):
+		o.Dead = nil
+	case o.IsBlocked || t.IsLast && (!led || t.IsLeaderlessAtEnd(group) || !slices.ContainsFunc(o.Dead, t.mayBePresent)):
 	default:
 		o.Dead = nil
 	}

@@ -225,7 +225,7 @@ func (c *Incident) DescribeCause(x *Explanation) raftdiag.Cause {
 	case x.isAlternative:
 		out.Summary = "it would look the same if " + out.Summary
 	case c.isQuestion && !x.IsProven || x.hasSingleWitness:
-		out.Summary = "perhaps " + out.Summary
+		out.Summary, out.Suggested = "perhaps "+out.Summary, true
 	}
 	for _, r := range x.reasons {
 		first, last := r.lines[0], r.lines[len(r.lines)-1]

@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // SortByGroup returns the answers by the names of their groups. A node that gives no answer names
@@ -119,5 +120,5 @@ func (s *Outputs) NameOf(e *raftdiag.Event) string {
 	if m := s.findMember(s.self(e)); m != nil {
 		return m.Name
 	}
-	return "the node that was asked"
+	return phrase.UnnamedNode
 }

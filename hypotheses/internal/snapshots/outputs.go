@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // Outputs is what status outputs say of one group.
@@ -229,9 +230,9 @@ func Read(answers []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 		case strings.HasPrefix(m.Name, unnamedFile):
 			file, _, _ := strings.Cut(m.Name[len(unnamedFile):], "\x00")
 			m.Name = strings.TrimLeft(strings.TrimPrefix(fileName(file), "status"), "-_. ")
-			m.Name = cmp.Or(named[m.Name], m.Name, "the node that was asked")
+			m.Name = cmp.Or(named[m.Name], m.Name, phrase.UnnamedNode)
 		case m.Name == "" || m.Name[0] == 0:
-			m.Name = "the node that was asked"
+			m.Name = phrase.UnnamedNode
 		}
 	}
 	slices.SortFunc(s.members, func(a, b *history.Member) int { return strings.Compare(a.Name, b.Name) })

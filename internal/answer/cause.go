@@ -1,0 +1,53 @@
+package answer
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/trait"
+)
+
+// limitCause keeps the cause of an answer to what the evidence supports. Only the member table says that a node is down,
+// and an answer that does not know the state offers no generic cause.
+func limitCause(a *raftdiag.Answer, g *raftdiag.Group) {
+	cause := deref(a.Cause)
+	if isOngoing := IsTrouble(a) && a.Until == nil; isOngoing && trait.Has(cause, trait.NodeIsDown) && mayStillRun(g, CauseNodes(a)) {
+		if !trait.Has(cause, trait.LacksQuorum) {
+			a.Certainty = raftdiag.Possible
+		}
+		if a.Certainty != raftdiag.Proven && a.Because != "" && !isAnyRunning(g, CauseNodes(a)) {
+			a.Because = say("not-responding", about(g, CauseNodes(a)))
+		}
+	}
+	if trait.Has(cause, trait.IsGeneric) && isGuess(a, g) {
+		a.Cause, a.CauseNodes, a.Because, a.Rule, a.Certainty, a.Steps = nil, nil, "", "", raftdiag.Proven, nil
+	}
+}
+
+// isGuess reports whether an answer offers a cause for a state or a stall that the logs do not explain.
+func isGuess(a *raftdiag.Answer, g *raftdiag.Group) bool {
+	var e raftdiag.Episode
+	if a.Episode != nil && *a.Episode < len(g.Episodes) {
+		e = g.Episodes[*a.Episode]
+	}
+	switch a.Certainty {
+	case raftdiag.Possible:
+		return a.State == raftdiag.Open || a.FailurePoint == nil && e.Index != nil
+	case raftdiag.Likely:
+		hasExited := trait.Has(*a.Cause, trait.NodeIsDown) && !mayStillRun(g, CauseNodes(a))
+		explainsPastOutage := e.FailurePoint != nil && !e.IsOngoing() && !trait.Has(*a.Cause, trait.IsConsequence)
+		return a.State == raftdiag.Open && !hasExited && !explainsPastOutage
+	}
+	return false
+}
+
+// mayStillRun reports whether the member table has any of the nodes as neither down nor stopped.
+func mayStillRun(g *raftdiag.Group, nodes []string) bool {
+	return slices.ContainsFunc(g.Members, func(m raftdiag.MemberState) bool {
+		return slices.Contains(nodes, m.Name) && m.Status != raftdiag.MemberDown && m.Status != raftdiag.MemberStopped
+	})
+}
+
+func isAnyRunning(g *raftdiag.Group, nodes []string) bool {
+	return slices.ContainsFunc(nodes, func(n string) bool { return g.Members.StatusOf(n) == raftdiag.MemberRunning })
+}

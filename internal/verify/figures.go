@@ -1,0 +1,53 @@
+package verify
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// The claims about times and counts.
+
+// checkSince wants the time to be that of a line about Raft, and to come before the end of the incident.
+func checkSince(in *Input, _ raftdiag.Claim) string {
+	since := parseStamp(in.Since)
+	if in.Until != nil && parseStamp(in.Until) < since {
+		return "the incident ends before that time"
+	}
+	if in.Events == nil || len(in.Events.findQuoted(in.Proof)) < len(in.Proof) {
+		return ""
+	}
+	if len(in.Nodes) == 1 && in.Scope == raftdiag.NodeScope && in.State == raftdiag.Down {
+		n := in.Nodes[0]
+		start := in.Events.last(func(l *Line) bool { return l.By == n && l.Sign == raftdiag.StartedUp })
+		if led := in.Events.last(func(l *Line) bool { return l.By == n && l.namesLeader() }); start != nil && led != nil &&
+			since < start.From-in.Events.Timeout && in.Events.follows(led, start) {
+			return "the node has restarted and found a leader since that time"
+		}
+	}
+	return unless(slices.ContainsFunc(in.Events.Lines, func(l Line) bool { // an incident may begin in another group
+		return l.From-in.Events.Timeout <= since && since <= l.To+in.Events.Timeout
+	}), "no line about Raft has that time")
+}
+
+// checkCount wants at least so many lines of the kinds that the answer quotes, or so many elections.
+func checkCount(in *Input, c raftdiag.Claim) string {
+	if in.Events == nil {
+		return ""
+	}
+	quoted := in.Events.findQuoted(in.Proof)
+	n, _ := in.Events.count(func(l *Line) bool {
+		return slices.ContainsFunc(quoted, func(q *Line) bool {
+			areOfElections := (q.namesLeader() || q.lacksLeader()) && (l.namesLeader() || l.lacksLeader())
+			return q.Sign == l.Sign || areOfElections || q.isFailedContact() && l.isFailedContact()
+		})
+	})
+	return unless(c.Count <= n, "fewer lines show it")
+}
+
+// checkDuration wants a line of one of the nodes that prints at least that duration.
+func checkDuration(in *Input, c raftdiag.Claim) string {
+	return unless(in.Events == nil || in.Events.last(func(l *Line) bool {
+		return slices.Contains(c.Nodes, l.By) && l.Duration.Milliseconds() >= int64(c.Count)
+	}) != nil, "no line of the node prints that duration")
+}

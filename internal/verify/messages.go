@@ -1,0 +1,80 @@
+package verify
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// The claims that rest on Raft messages.
+
+// checkFailurePoint wants the message counts to show the steps before a hypothesis. Without messages it holds by default.
+func checkFailurePoint(in *Input, _ raftdiag.Claim) string {
+	ledgers := &in.Group.Ledgers
+	hasLeader := slices.ContainsFunc(ledgers.Leadership, func(t raftdiag.TermRow) bool { return t.Leader != nil })
+	isAppend := func(p raftdiag.PairRow) bool {
+		return slices.Contains([]string{raftdiag.MsgApp.String(), raftdiag.MsgHeartbeat.String(), raftdiag.MsgSnap.String()}, p.Type)
+	}
+	switch point := *in.FailurePoint; {
+	case len(ledgers.Pairs) == 0:
+		return ""
+	case checkStuckEntry(in, point) != "":
+		return checkStuckEntry(in, point)
+	case point == "no-broadcast" || point == "no-commit-advance":
+		return unless(hasLeader, "no line shows a leader")
+	case point == "no-response":
+		return unless(slices.ContainsFunc(ledgers.Pairs, isAppend), "no line shows a message of the leader")
+	case point == "no-delivery":
+		isSent := func(p raftdiag.PairRow) bool { return p.Sent+p.Refused > 0 }
+		return unless(slices.ContainsFunc(ledgers.Pairs, isSent), "no line shows a message being sent")
+	}
+	return ""
+}
+
+// checkStuckEntry wants the entry of an ongoing episode to be overdue and uncommitted, and the voters that have it
+// to be a majority for H5 and none for H4.
+func checkStuckEntry(in *Input, point string) string {
+	e := in.findEpisode()
+	if e == nil || e.Index == nil || e.FailurePoint == nil || !e.IsOngoing() || e.Impact != raftdiag.Blocked || point == "apply-stalled" {
+		return ""
+	}
+	if len(in.Group.Violations) > 0 {
+		return "" // an impossible state decides at once, and the leader's own figures may be what is broken
+	}
+	if e.IsTentative {
+		return "the entry has not waited beyond the patience"
+	}
+	if slices.ContainsFunc(in.Group.Nodes, func(n raftdiag.NodeState) bool {
+		return e.Leader != nil && n.Node == *e.Leader && n.Commit != nil && *n.Commit >= *e.Index
+	}) {
+		return "the leader's commit index covers the entry"
+	}
+	voters, matched := 0, 0
+	for _, f := range e.Followers {
+		if f.Voter {
+			if voters++; f.Status == "passed" {
+				matched++
+			}
+		}
+	}
+	isJoint := slices.ContainsFunc(in.Group.Members, func(m raftdiag.MemberState) bool { return m.Joint != "" })
+	switch {
+	case voters == 0 || isJoint:
+	case point == "no-quorum" && 2*matched > voters:
+		return "a majority has the entry"
+	case point == "no-commit-advance" && 2*matched <= voters:
+		return "no majority has the entry"
+	}
+	return ""
+}
+
+// checkUnsafe wants the verdict, and evidence from a log that exact rules have read.
+func checkUnsafe(in *Input, _ raftdiag.Claim) string {
+	if in.Group.Verdict != raftdiag.Unsafe {
+		return "no check of the messages or the data found a broken safety property"
+	}
+	isExact := func(q raftdiag.Quote) bool {
+		return !slices.ContainsFunc(in.Inputs, func(log raftdiag.Input) bool { return log.Source == q.Source && log.IsHeuristic })
+	}
+	return unless(len(in.Proof) == 0 || slices.ContainsFunc(in.Proof, isExact), "the lines were parsed heuristically")
+}
