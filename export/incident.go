@@ -36,7 +36,7 @@ type step struct {
 type excerpt struct {
 	*Run
 	steps         []step
-	beats         int64 // heartbeats that arrived, which are no steps
+	beats         int64 // delivered heartbeats, which are no steps
 	before, after int64 // messages outside of the incident
 	from, to      int64
 }
@@ -64,7 +64,7 @@ func (r *Run) excerpt() *excerpt {
 		}
 		d.note(e.From, -1, "The incident begins: "+e.Says)
 		if !e.Open {
-			d.note(e.To, -1, "The incident is over")
+			d.note(e.To, -1, "The incident ends")
 		}
 	}
 	for i := range list {
@@ -113,12 +113,12 @@ func (d *excerpt) life(i int) {
 	within := func(us int64) bool { return at(us) >= d.from && at(us) <= d.to }
 	for k, run := range n.Runs {
 		if k > 0 && within(run.From) {
-			d.note(at(run.From), i, "starts again")
+			d.note(at(run.From), i, "restarts")
 		}
 		switch {
 		case run.End == "runs":
 		case within(run.To) && run.End == "stopped":
-			d.note(at(run.To), i, "is stopped")
+			d.note(at(run.To), i, "shuts down")
 		case within(run.To):
 			d.note(at(run.To), i, "dies")
 		case at(run.To) < d.from && (k+1 == len(n.Runs) || at(n.Runs[k+1].From) > d.from):
@@ -126,9 +126,9 @@ func (d *excerpt) life(i int) {
 		}
 	}
 	for _, r := range n.Roles {
-		text := "leads"
+		text := "becomes leader"
 		if r.Role == "candidate" {
-			text = "asks for votes"
+			text = "campaigns"
 		}
 		if r.Term > 0 {
 			text += fmt.Sprintf(" in term %d", r.Term)
@@ -143,19 +143,19 @@ func (d *excerpt) life(i int) {
 			d.note(d.from, i, text+", since "+d.clock(at(r.From)))
 		}
 		if r.Role == "leader" && within(r.To) && r.To < d.Model.End && !d.ends(n, r.To) {
-			d.note(at(r.To), i, "leads no more")
+			d.note(at(r.To), i, "loses leadership")
 		}
 	}
 	if p := n.Pause; p != nil && at(p[0]) <= d.to && at(p[1]) >= d.from {
-		d.note(max(at(p[0]), d.from), i, "stands still")
+		d.note(max(at(p[0]), d.from), i, "is paused")
 		if within(p[1]) {
-			d.note(at(p[1]), i, "goes on")
+			d.note(at(p[1]), i, "resumes")
 		}
 	}
 }
 
 // ends reports whether a process run or the log of a node ends at a time: then that
-// is why it leads no more.
+// is why it lost leadership.
 func (d *excerpt) ends(n *picture.Node, at int64) bool {
 	return slices.ContainsFunc(n.Runs, func(r picture.Run) bool { return r.To == at || r.Last == at }) || n.Pause != nil && n.Pause[0] == at
 }
@@ -187,14 +187,14 @@ func (d *excerpt) left(cut int) string {
 	for _, p := range []struct {
 		n    int64
 		what string
-	}{{d.beats, "heartbeats that arrived"}, {d.before, "messages before the incident"}, {d.after, "after it"}, {int64(cut), "in the middle"}, {d.Model.Messages.Left, "far from the incident"}} {
+	}{{d.beats, "delivered heartbeats"}, {d.before, "messages before the incident"}, {d.after, "after it"}, {int64(cut), "in the middle"}, {d.Model.Messages.Left, "far from the incident"}} {
 		if p.n > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", p.n, p.what))
 		}
 	}
 	switch {
 	case len(parts) > 0:
-		return "Left out: " + strings.Join(parts, ", ")
+		return "Omitted: " + strings.Join(parts, ", ")
 	case len(d.Model.Messages.Sent) == 0 && len(d.Model.Nodes) > 0:
 		return "Raft messages are not recorded at this log level"
 	}
@@ -206,9 +206,9 @@ func (s *step) says() string { return s.what() + s.came() + times(s.times) }
 // what names the message.
 func (s *step) what() string {
 	if s.index > 0 && (s.kind == "append" || s.kind == "answer") {
-		return fmt.Sprintf("%s up to %d", s.kind, s.index)
+		return fmt.Sprintf("%s up to %d", s.message.Label, s.index)
 	}
-	return s.kind
+	return s.message.Label
 }
 
 // came says what became of it, unless it arrived.

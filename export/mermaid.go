@@ -101,7 +101,7 @@ func (d *diagram) write(steps []step, cut int) string {
 	for _, s := range steps {
 		switch {
 		case s.gap:
-			fmt.Fprintf(&b, "    Note over %s:… steps are left out here …\n", over)
+			fmt.Fprintf(&b, "    Note over %s:… steps omitted …\n", over)
 		case s.note && s.from < 0:
 			fmt.Fprintf(&b, "    Note over %s:%s\n", over, label(d.clock(s.at)+" "+s.text))
 		case s.note:

@@ -34,7 +34,7 @@ func TestMermaid(t *testing.T) {
 		for at := int64(0); at < run.Model.End; at += run.Model.End / 5000 {
 			n.Roles = append(n.Roles, picture.Role{From: at, To: at + 1, Role: "leader", Term: uint64(at)})
 		}
-		if text := lawfulDiagram(t, run); !strings.Contains(text, "steps are left out here") {
+		if text := lawfulDiagram(t, run); !strings.Contains(text, "steps omitted") {
 			t.Error("the diagram does not say where steps are left out")
 		}
 	})
@@ -69,7 +69,7 @@ func lawfulDiagram(t *testing.T, run *export.Run) string {
 				times, _ := strconv.Atoi(n[1])
 				messages += times - 1
 			}
-		case strings.HasPrefix(m[2], "Left out:"):
+		case strings.HasPrefix(m[2], "Omitted:"):
 			for _, n := range leftOut.FindAllString(m[2], -1) {
 				times, _ := strconv.Atoi(n)
 				messages += times

@@ -163,7 +163,7 @@ func (t *trace) node(i int) int {
 		if k+1 < len(n.Runs) {
 			next = at(n.Runs[k+1].From)
 		}
-		runs = append(runs, slice{from: from, to: to, name: "process runs", color: "good", args: map[string]any{"ended": run.End}})
+		runs = append(runs, slice{from: from, to: to, name: "running", color: "good", args: map[string]any{"ended": run.End}})
 		if run.End != "runs" && next > to {
 			down := slice{from: to, to: next, name: "down: the process died", color: "terrible"}
 			if run.End == "stopped" {
@@ -173,7 +173,7 @@ func (t *trace) node(i int) int {
 		}
 	}
 	if !n.Logged && len(n.Runs) == 0 {
-		runs = append(runs, slice{from: 0, to: t.Model.End + 1, name: "its log is not among the inputs", color: "grey"})
+		runs = append(runs, slice{from: 0, to: t.Model.End + 1, name: "no log provided", color: "grey"})
 	}
 	for _, r := range n.Roles {
 		s := slice{from: at(r.From), to: at(r.To), name: r.Role, color: "thread_state_running", args: map[string]any{"term": r.Term}}
@@ -302,9 +302,9 @@ func (t *trace) message(m *picture.Message, e end, at int64, track int, files []
 	if m.Why != "" {
 		args["why"] = report.Safe(m.Why)
 	}
-	name := m.Type + " to " + t.call(m.To)
+	name := m.Label + " to " + t.call(m.To)
 	if e.arrives || m.SentLine == 0 {
-		name = m.Type + " from " + t.call(m.From)
+		name = m.Label + " from " + t.call(m.From)
 	}
 	if !m.Arrived || m.SentLine == 0 {
 		x := traceEvent{Name: name + ": " + cmp.Or(fateWords[m.Fate], string(m.Fate)), Cat: "message", Phase: "i", Scope: "t", At: at, PID: 1, TID: track, Args: args}
@@ -315,7 +315,7 @@ func (t *trace) message(m *picture.Message, e end, at int64, track int, files []
 		return
 	}
 	t.slice(track, "message", slice{from: at, to: at + 1, name: name, args: args})
-	flow := traceEvent{Name: m.Type, Cat: "message", Phase: "s", At: at, PID: 1, TID: track, ID: e.message + 1}
+	flow := traceEvent{Name: m.Label, Cat: "message", Phase: "s", At: at, PID: 1, TID: track, ID: e.message + 1}
 	if e.arrives {
 		flow.Phase, flow.Bind = "f", "e"
 	}

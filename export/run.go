@@ -68,9 +68,9 @@ var fateWords = map[raftdiag.Fate]string{
 	raftdiag.LostOnWay:  "lost",
 	raftdiag.NotSent:    "never sent",
 	raftdiag.CannotTell: "arrival unknown",
-	raftdiag.InFlight:   "on its way when the logs end",
-	raftdiag.Superseded: "covered by a later one",
-	raftdiag.Unsent:     "its send is not logged",
+	raftdiag.InFlight:   "in flight when the logs end",
+	raftdiag.Superseded: "superseded",
+	raftdiag.Unsent:     "send not logged",
 }
 
 // failed reports whether a message is known not to have arrived.

@@ -89,7 +89,7 @@ func (s *shiviz) step(x *step, sends map[send]*happening) {
 			host = len(s.hosts) - 1
 		}
 		if x.gap {
-			text = "steps are left out here"
+			text = "steps omitted"
 		}
 		s.add(host, &happening{at: x.at, text: text})
 		return

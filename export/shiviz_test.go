@@ -24,7 +24,7 @@ func TestShiViz(t *testing.T) {
 	})
 	// An answer that arrives knows of the append that it answers.
 	text := lawfulClocks(t, analyze(t, "answers-lost"))
-	for _, want := range []string{`(?m)^1 {"1":(\d+),"2":\d+,"3":\d+} \S+ answer up to 4 from node 3$`, `(?m)^2 \S+ \S+ answer up to 5 to node 1, lost`, `(?m)^incident \S+ \S+ Left out: \d+ heartbeats that arrived`} {
+	for _, want := range []string{`(?m)^1 {"1":(\d+),"2":\d+,"3":\d+} \S+ append response up to 4 from node 3$`, `(?m)^2 \S+ \S+ append response up to 5 to node 1, lost`, `(?m)^incident \S+ \S+ Omitted: \d+ delivered heartbeats`} {
 		if !regexp.MustCompile(want).MatchString(text) {
 			t.Errorf("no line is like %s", want)
 		}

@@ -5,10 +5,12 @@ import (
 	"iter"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/internal/shell"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -64,7 +66,7 @@ func Build(in Input) *Model {
 		b.m.Groups = append(b.m.Groups, GroupRow{g.Group, string(g.Verdict), g.Summary, g.Alike})
 	}
 	if b.Group == nil {
-		b.m.Headline, b.m.Summary = cmp.Or(b.m.Headline, "No line about Raft was read"), b.capital(in.Report.Summary)
+		b.m.Headline, b.m.Summary = cmp.Or(b.m.Headline, "No Raft-related lines were found"), b.capital(in.Report.Summary)
 		return b.m
 	}
 	b.m.Group = b.Group.Group
@@ -97,15 +99,33 @@ func (b *builder) head() {
 	if a == nil {
 		return
 	}
-	b.m.State, b.m.Headline = strings.ToLower(answer.Word(a)), a.Headline
+	b.m.Screen = screen.Of(source, b.Report, a, g, screen.Options{})
+	b.m.State, b.m.Headline, b.m.Rows = string(a.State), b.m.Screen.Headline, listRows(b.m.Screen)
+	if a.Unsafe {
+		b.m.State = "unsafe"
+	}
 	if a.Cause != nil {
 		b.m.Cause = *a.Cause
 	}
-	for _, row := range source.Rows(a, g) {
-		if row.Quote == nil && row.Label != answer.LabelGroup {
-			b.m.Rows = append(b.m.Rows, Row{row.Label, row.Text, append([]string{}, row.Run...), row.IsStep(), row.Destroys})
+}
+
+// listRows returns the sentences and the procedures of a screen as labelled rows.
+func listRows(s *screen.Screen) []Row {
+	rows := []Row{}
+	for _, line := range s.Lines {
+		rows = append(rows, Row{Text: line, Run: []string{}})
+	}
+	for _, n := range slices.Concat(s.Notes, s.Details) {
+		rows = append(rows, Row{Label: string(n.Kind), Text: n.Text, Run: []string{}})
+	}
+	for _, p := range s.Procedures {
+		label := "Procedure " + strconv.Itoa(p.Number)
+		rows = append(rows, Row{label, strings.TrimSpace(p.Pointer().Text + " " + p.Caution()), p.Run, true, p.IsDestructive})
+		for _, step := range p.Steps {
+			rows = append(rows, Row{label, step.Text, step.Run, true, p.IsDestructive})
 		}
 	}
+	return rows
 }
 
 // chief is the episode that the page draws: that of the answer, else the first.
@@ -119,7 +139,7 @@ func chief(g *raftdiag.Group, a *raftdiag.Answer) *raftdiag.Episode {
 	return &g.Episodes[max(slices.IndexFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.FailurePoint != nil }), 0)]
 }
 
-// order puts the leader of the trouble into the middle, so that its messages
+// order puts the leader during the incident into the middle, so that its messages
 // cross no other lane.
 func (b *builder) order() {
 	alias := Names(b.Group)
@@ -140,7 +160,7 @@ func (b *builder) order() {
 	}
 }
 
-// leader is the node that led in the trouble, else the last one that led.
+// leader is the node that led during the incident, else the last one that led.
 func (b *builder) leader() string {
 	if b.main != nil && b.main.Leader != nil && slices.Contains(b.names, *b.main.Leader) {
 		return *b.main.Leader
@@ -189,7 +209,7 @@ func (b *builder) writer(t *track) int {
 	return found
 }
 
-// at converts a stamp to the time of the model, in microseconds after its start.
+// at converts a timestamp to the time of the model, in microseconds after its start.
 func (b *builder) at(t raftdiag.Stamp) int64 { return int64(t-b.start) / 1000 }
 
 // episodes lists when something was wrong.
@@ -242,27 +262,22 @@ func (b *builder) stuck() {
 	}
 }
 
-// proof lists the answer's lines, in the order of their times.
+// proof places the screen's evidence on the lanes.
 func (b *builder) proof() {
 	if b.answer == nil {
 		return
 	}
-	for _, q := range b.answer.Proof {
+	quotes := slices.Clone(b.answer.Proof)
+	if e := b.answer.UnknownError; e != nil {
+		quotes = append(quotes, e.Last)
+	}
+	for _, x := range b.m.Screen.Evidence {
+		q := raftdiag.Quote{Source: x.Source, Line: x.Line, Text: x.Text, Says: x.Note}
+		if i := slices.IndexFunc(quotes, func(q raftdiag.Quote) bool { return q.Source == x.Source && q.Line == x.Line }); i >= 0 {
+			q = quotes[i]
+		}
 		b.m.Proof = append(b.m.Proof, b.quote(q))
 	}
-	slices.SortStableFunc(b.m.Proof, func(x, y Proof) int {
-		if x.At == nil || y.At == nil {
-			return cmp.Compare(btoi(x.At == nil), btoi(y.At == nil))
-		}
-		return cmp.Compare(*x.At, *y.At)
-	})
-}
-
-func btoi(b bool) int {
-	if b {
-		return 1
-	}
-	return 0
 }
 
 // words fills in what the page says in words.
@@ -295,7 +310,7 @@ func (b *builder) words() {
 		m.Decide = &Question{Says: q.Logs}
 	}
 	if asks {
-		m.Decide = &Question{"Run this on " + q.On + "; it takes " + q.Takes + " and shows " + q.Shows + ".", q.Run}
+		m.Decide = &Question{"Run this on " + q.On + ". It takes " + q.Takes + " and shows " + q.Shows + ".", q.Run}
 	}
 	for _, r := range b.main.Remedies {
 		if asks && r.Cause == "" {

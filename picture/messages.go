@@ -10,6 +10,9 @@ import (
 // The types of messages as the page names them.
 var messageTypes = []string{"append", "answer", "heartbeat", "heartbeat answer", "vote request", "vote", "proposal", "other"}
 
+// messageLabels are the names of messageTypes in diagrams.
+var messageLabels = []string{"append", "append response", "heartbeat", "heartbeat response", "vote request", "vote response", "proposal", "other"}
+
 func typeOf(t raftdiag.MessageType) int {
 	switch t {
 	case raftdiag.MsgApp, raftdiag.MsgSnap:
@@ -57,7 +60,8 @@ type row struct {
 func (b *builder) messages() {
 	m := &b.m.Messages
 	*m = Messages{Sent: []int64{}, Latency: []int64{}, From: []int{}, To: []int{}, Type: []int{}, Fate: []int{}, Term: []uint64{}, Index: []uint64{},
-		Entries: []uint64{}, SentLine: []int64{}, ReadLine: []int64{}, Why: []int{}, Types: messageTypes, Whys: []string{""}}
+		Entries: []uint64{}, SentLine: []int64{}, ReadLine: []int64{}, Why: []int{}, Types: messageTypes, Labels: messageLabels,
+		Whys: []string{""}}
 	for _, f := range messageFates {
 		m.Fates = append(m.Fates, string(f))
 	}
@@ -227,7 +231,7 @@ func (x *loss) says(to string) string {
 	what, n := "messages", 0
 	for i, k := range x.kinds {
 		if k {
-			what = messageTypes[i]
+			what = messageLabels[i]
 			n++
 		}
 	}

@@ -1,6 +1,9 @@
 package picture
 
-import "github.com/raftdiag/raftdiag"
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/screen"
+)
 
 // A Model is what the page draws. Times are microseconds after Start, as the logs
 // print them; nodes stand for their places in Nodes, and -1 for none.
@@ -18,7 +21,11 @@ type Model struct {
 	Command  string `json:"command"` // shows more of the same logs
 
 	State string `json:"state"` // of the answer, or unsafe; empty if nothing was read
-	Rows  []Row  `json:"rows"`  // of the answer, below its headline
+	Rows  []Row  `json:"rows"`  // the text below the headline; the page shows Screen instead
+
+	// Screen is the report in the layout that all outputs share; nil if nothing was read.
+	// Proof has an element for each line of its evidence, in the same order.
+	Screen *screen.Screen `json:"screen"`
 
 	Decide *Question `json:"decide"` // what would decide an open verdict; null if it is decided
 
@@ -55,11 +62,11 @@ type Node struct {
 	Name   string    `json:"name"`
 	Says   string    `json:"says"`   // where it stood when its log ended
 	Logged bool      `json:"logged"` // its own log was given
-	Shift  int64     `json:"shift"`  // added to its stamps, to bring them onto the clock of Model.Clock
+	Shift  int64     `json:"shift"`  // added to its timestamps, to bring them onto the clock of Model.Clock
 	Drift  float64   `json:"drift"`  // microseconds a second, on top of Shift, from the middle of the log on
 	Runs   []Run     `json:"runs"`
 	Roles  []Role    `json:"roles"`
-	Pause  *[2]int64 `json:"pause"` // when the process stood still
+	Pause  *[2]int64 `json:"pause"` // when the process was paused
 }
 
 // A Run is one life of a process.
@@ -157,6 +164,7 @@ type Messages struct {
 	ReadLine []int64  `json:"read_line"`
 	Why      []int    `json:"why"` // a place in Whys
 	Types    []string `json:"types"`
+	Labels   []string `json:"labels"` // what a diagram calls each of Types
 	Fates    []string `json:"fates"`
 	Whys     []string `json:"whys"`
 	Left     int64    `json:"left"` // messages outside of the incident that are not in the columns
@@ -188,7 +196,7 @@ type Stage struct {
 	Median  int64  `json:"median"` // microseconds
 	P99     int64  `json:"p99"`
 	Longest int64  `json:"longest"`
-	Decider int    `json:"decider"` // the follower whose answer most often completed the majority, or -1
+	Decider int    `json:"decider"` // the follower whose response most often completed the majority, or -1
 }
 
 // A Question is what would decide an open verdict: a command, or logs to add.
@@ -197,7 +205,7 @@ type Question struct {
 	Run  string `json:"run"` // empty where no command decides
 }
 
-// A Remedy is one way to mend the cause.
+// A Remedy is one way to fix the cause.
 type Remedy struct {
 	Title    string       `json:"title"`
 	Destroys string       `json:"destroys"`

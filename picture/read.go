@@ -14,6 +14,7 @@ type Message struct {
 	Arrived  bool
 	From, To int    // places in Model.Nodes
 	Type     string // one of Messages.Types
+	Label    string // what a diagram calls that type
 	Fate     raftdiag.Fate
 	Why      string
 	Term     uint64
@@ -29,7 +30,8 @@ func (m *Model) All() iter.Seq[Message] {
 		c, at := &m.Messages, int64(0)
 		for i := range c.Sent {
 			at += c.Sent[i]
-			x := Message{From: c.From[i], To: c.To[i], Type: c.Types[c.Type[i]], Fate: raftdiag.Fate(c.Fates[c.Fate[i]]), Why: c.Whys[c.Why[i]],
+			x := Message{From: c.From[i], To: c.To[i], Type: c.Types[c.Type[i]], Label: messageLabels[c.Type[i]],
+				Fate: raftdiag.Fate(c.Fates[c.Fate[i]]), Why: c.Whys[c.Why[i]],
 				Term: c.Term[i], Index: c.Index[i], Entries: c.Entries[i], SentLine: c.SentLine[i], ReadLine: c.ReadLine[i]}
 			x.Sent = m.Aligned(x.From, at)
 			if x.SentLine == 0 {

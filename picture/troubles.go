@@ -119,7 +119,7 @@ func (b *builder) unreached(pair [2]int, c *complaints) []Trouble {
 		runs := b.m.Nodes[pair[0]].Runs
 		for i := sort.Search(len(runs), func(i int) bool { return max(runs[i].To, runs[i].Last) >= now.To }); i < len(runs) && runs[i].From <= now.To; i++ {
 			if runs[i].End != "runs" {
-				until = min(until, runs[i].To) // who is gone misses nobody
+				until = min(until, runs[i].To) // a node that is down makes no connections
 			}
 		}
 		now.Until = max(now.To, until)

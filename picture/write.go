@@ -32,8 +32,10 @@ func Write(w io.Writer, m *Model) error {
 		return errors.New("the page has no place for a model")
 	}
 	safe(reflect.ValueOf(m).Elem())
+	shown := *m
+	shown.Rows, shown.Decide, shown.Remedies, shown.Hypotheses, shown.Harmless = nil, nil, nil, nil, nil // the page takes these from Screen
 	// Marshal escapes <, > and &: log text cannot end the element that it is in.
-	data, err := json.Marshal(m)
+	data, err := json.Marshal(&shown)
 	if err != nil {
 		return err
 	}

@@ -107,6 +107,7 @@ var rules = map[string]rule{
 	"screen.Procedure.Origin":   fixed,
 	"screen.Procedure.Source":   fixed,
 	"screen.Procedure.Versions": fixed,
+	"screen.Procedure.Run":      advice,
 	"screen.Step.*":             advice,
 
 	"picture.Model.Verdict":    fixed,
@@ -128,6 +129,7 @@ var rules = map[string]rule{
 	"picture.Proof.Place":      place,
 	"picture.Trouble.Kind":     fixed,
 	"picture.Messages.Types":   fixed,
+	"picture.Messages.Labels":  fixed,
 	"picture.Messages.Fates":   fixed,
 	"picture.Entry.Fate":       fixed,
 	"picture.Step.Gate":        fixed,

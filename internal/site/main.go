@@ -11,6 +11,7 @@ import (
 	"html/template"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 )
 
@@ -59,7 +60,7 @@ func (p page) Root() string { return "./" + strings.Repeat("../", strings.Count(
 
 // build calls write with each file.
 func build(address string, program []byte, write func(name string, content []byte) error) error {
-	templates, err := template.New("").Funcs(template.FuncMap{"words": strings.Fields, "isLink": isLink}).ParseFS(templateFiles, "templates/*.html")
+	templates, err := template.New("").Funcs(template.FuncMap{"prose": markUp}).ParseFS(templateFiles, "templates/*.html")
 	if err != nil {
 		return err
 	}
@@ -108,7 +109,16 @@ func build(address string, program []byte, write func(name string, content []byt
 	return write("sitemap.xml", append([]byte(xml.Header), content...))
 }
 
-func isLink(word string) bool { return strings.HasPrefix(word, "https://") }
+var (
+	codeSpan = regexp.MustCompile("`([^`]+)`")
+	lastLink = regexp.MustCompile(`(^| )(https://[^\s<]+)$`)
+)
+
+// markUp escapes a sentence of the packs. It renders `backticks` as code, and a final address as a link.
+func markUp(text string) template.HTML {
+	html := codeSpan.ReplaceAllString(template.HTMLEscapeString(text), "<code>$1</code>")
+	return template.HTML(lastLink.ReplaceAllString(html, `$1<a href="$2">$2</a>`))
+}
 
 type sitemapEntry struct {
 	Address string `xml:"loc"`

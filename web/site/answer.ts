@@ -19,9 +19,7 @@ export function showUnread(reasons: string) {
 }
 
 /** Fits the page of -o html into this one, which has its own margins and theme, and no address for a view. */
-const FRAMED_STYLE = `main { padding: 4px } #theme, #filters > button:has(+ .hint) { display: none }
-  #proof li:first-child code { display: block }
-  @media (max-width: 600px) { .do > b { margin-top: 8px } }`;
+const FRAMED_STYLE = `main { padding: 4px } #theme, #filters > button:has(+ .hint) { display: none }`;
 
 export function showResult(result: Result) {
   shown = result;

@@ -1,12 +1,12 @@
 // Shows what raftdiag explain prints for a single line.
-import { element } from "../src/text";
+import { element, prose } from "../src/text";
 import { find } from "./answer";
 import type { Card, Explanation, Procedure, Row } from "./protocol";
 
 function renderRows(rows: Row[]): HTMLElement {
   const list = element("dl");
   for (const { label, text, run = [] } of rows) {
-    const term = element("dt", label), value = element("dd", text);
+    const term = element("dt", label), value = prose("dd", text);
     term.dataset.label = label;
     value.append(...run.map(command => element("pre", command)));
     list.append(term, value);
@@ -17,7 +17,7 @@ function renderRows(rows: Row[]): HTMLElement {
 function renderProcedure({ title, notes, steps }: Procedure): HTMLElement[] {
   const list = element("ol");
   for (const { text, warning, run } of steps) {
-    const item = list.appendChild(element("li", text + " "));
+    const item = list.appendChild(prose("li", text + " "));
     if (warning) item.append(element("span", warning, "risk"));
     if (run) item.append(element("pre", run));
   }

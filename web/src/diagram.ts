@@ -5,8 +5,8 @@ import type { Scene, Spot } from "./scene";
 import { clamp, duration } from "./text";
 
 const FATES: Record<string, string> = {
-  lost: "never arrived", not_sent: "made, and never sent", superseded: "a later one made up for it", unseen_send: "arrived; its sending is in no log",
-  in_flight: "under way when the logs end", duplicated: "arrived more than once", reordered: "arrived after a later one",
+  lost: "never arrived", not_sent: "created but never sent", superseded: "superseded by a later message", unseen_send: "arrived, but the send was not logged",
+  in_flight: "in flight when the logs end", duplicated: "arrived more than once", reordered: "arrived out of order",
 };
 
 /** The time, in microseconds, that is shown before and after a moment of a long log. */
@@ -105,12 +105,12 @@ export class Diagram {
   }
 
   private message(i: number): { text: string; more: string } {
-    const s = this.scene, m = s.messages, c = s.model.messages, r = m.row[i], type = c.types[c.type[r]], fate = c.fates[c.fate[r]], n = c.entries[r];
+    const s = this.scene, m = s.messages, c = s.model.messages, r = m.row[i], type = c.labels[c.type[r]], fate = c.fates[c.fate[r]], n = c.entries[r];
     const what = n > 1 ? ` with ${n} entries from ${c.index[r] + 1}` : n ? ` with entry ${c.index[r] + 1}` : c.type[r] === 1 && c.index[r] ? ` up to entry ${c.index[r]}` : "";
-    const became = fate === "delivered" ? isNaN(m.received[i]) ? "arrived" : "arrived after " + duration(Math.abs(m.received[i] - m.sent[i])) : FATES[fate] ?? "the logs cannot tell whether it arrived";
+    const became = fate === "delivered" ? isNaN(m.received[i]) ? "arrived" : "arrived after " + duration(Math.abs(m.received[i] - m.sent[i])) : FATES[fate] ?? "delivery unknown";
     return {
-      text: `${type[0].toUpperCase()}${type.slice(1)} of ${s.names.node(c.from[r])} to ${s.names.node(c.to[r])}${what}: ${became}`,
-      more: [s.names.stamp(m.sent[i], 6), "term " + c.term[r], c.sent_line[r] ? "line " + c.sent_line[r] : "", c.read_line[r] ? "received in line " + c.read_line[r] : "", c.whys[c.why[r]]].filter(Boolean).join("  ·  "),
+      text: `${type[0].toUpperCase()}${type.slice(1)} from ${s.names.node(c.from[r])} to ${s.names.node(c.to[r])}${what}: ${became}`,
+      more: [s.names.stamp(m.sent[i], 6), "term " + c.term[r], c.sent_line[r] ? "sent at line " + c.sent_line[r] : "", c.read_line[r] ? "received at line " + c.read_line[r] : "", c.whys[c.why[r]]].filter(Boolean).join("  ·  "),
     };
   }
 

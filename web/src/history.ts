@@ -6,8 +6,9 @@ import { DAY, type Names, element } from "./text";
 /** The most cells of a row; each has several days where the logs have more. */
 const MOST_CELLS = 92;
 
-/** Whether the logs have more to tell than the incident of the answer. */
-export const hasHistory = (model: Model) => model.end > 0 && model.history.length > 0 && model.rows.some(r => r.label === "earlier" || r.label === "routine");
+/** Whether the logs contain more than the reported incident. */
+const hasHistory = ({ history, screen }: Model) =>
+  history.length > 0 && !!screen && [...screen.notes, ...screen.details].some(note => note.kind === "Earlier" || note.kind === "Routine");
 
 export function drawHistory(model: Model, names: Names, diagram: Diagram) {
   if (!hasHistory(model)) return;
@@ -45,7 +46,7 @@ export function drawHistory(model: Model, names: Names, diagram: Diagram) {
   };
   const ends = element("div", undefined, "days");
   ends.append(element("span", names.day(0)), element("span", names.day(model.end)));
-  addRow("th", "", "times", ends, "last", "by node");
+  addRow("th", "", "count", ends, "last", "by node");
   for (const row of [...model.history.filter(r => !r.routine), ...model.history.filter(r => r.routine)]) {
     const last = element("button", names.moment(row.last), "link");
     last.onclick = () => show(row.last - LEAST_ROOM, row.last + LEAST_ROOM);

@@ -53,7 +53,7 @@ function breakOff(s: Scene, i: number, size: number) {
 
 /** Draws counts for each pair of nodes, where there are more messages than pixels. Never sampled: one loss in a million stays visible. */
 function drawFields(s: Scene, begin: number, end: number) {
-  const { g, messages: m } = s, c = s.model.messages, nodes = s.model.nodes.length, step = 2, bins = Math.ceil((s.width - s.gutter) / step) + 1;
+  const { g, messages: m } = s, c = s.model.messages, nodes = s.model.nodes.length, step = 2, bins = Math.ceil(Math.max(s.width - s.gutter, 0) / step) + 1;
   const fine = new Uint32Array(nodes * nodes * bins), lost = new Uint32Array(nodes * nodes * bins), scale = (s.width - s.gutter) / (s.to - s.from) / step;
   let most = 1;
   for (let i = begin; i < end; i++) {
@@ -82,7 +82,7 @@ export function captions(s: Scene) {
     const r = m.row[i], from = c.from[r], to = c.to[r], a = edge(s, from, to), share = lost ? reach(s, r, from, to) : .5, arrived = isNaN(m.received[i]) ? m.sent[i] + s.usual : m.received[i];
     s.font(12, lost ? 600 : 400);
     const entry = c.type[r] === 0 && c.entries[r] ? " " + (c.index[r] + 1) : c.type[r] === 1 && c.index[r] ? " " + c.index[r] : "";
-    const text = c.types[c.type[r]] + entry + (lost ? c.fate[r] === NOT_SENT ? " not sent" : " lost" : ""), width = s.measure(text);
+    const text = c.labels[c.type[r]] + entry + (lost ? c.fate[r] === NOT_SENT ? " not sent" : " lost" : ""), width = s.measure(text);
     const x = s.x(m.sent[i] + (arrived - m.sent[i]) * share) + (lost ? 11 : 9), y = a + (edge(s, to, from) - a) * share;
     const free = x > s.gutter && x + width < s.width && !taken.some(t => x < t[0] + t[2] + 6 && x + width + 6 > t[0] && Math.abs(y - t[1]) < 15);
     if (lost) taken.push([x - 18, y, 14]);
@@ -111,7 +111,7 @@ export function lossWords(s: Scene) {
   }
 }
 
-/** Draws the followed entry's own messages thick: its append, the first answer, and the one that was heard. */
+/** Draws the followed entry's own messages thick: its append, the first response, and the one that reached the leader. */
 export function followEntry(s: Scene) {
   const { g, messages: m } = s, c = s.model.messages, e = s.model.entries.find(x => x.index === s.entry);
   if (!e || e.leader < 0 || !s.lanes[e.leader]) return;

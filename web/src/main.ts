@@ -1,8 +1,9 @@
 import { Diagram } from "./diagram";
 import { drawHistory } from "./history";
 import { load } from "./model";
-import { filters, header, proof, sections } from "./panels";
+import { filters, sections } from "./panels";
 import { drawReach } from "./reach";
+import { evidence, report } from "./report";
 import { Scene } from "./scene";
 import { Names, duration } from "./text";
 import { drawWay } from "./way";
@@ -16,16 +17,14 @@ async function start() {
   const model = await load(), names = new Names(model);
   const button = document.getElementById("theme")!, dark = matchMedia("(prefers-color-scheme: dark)");
   let night = dark.matches;
-  header(model, names);
+  report(model, names);
   if (!model.nodes.length || model.end <= 0) { // the logs print no time
     const theme = (on: boolean) => { document.documentElement.dataset.theme = on ? "dark" : "light"; button.textContent = on ? "Light" : "Dark"; };
     const size = () => { drawWay(model, names); };
     theme(night);
     button.onclick = () => theme(night = !night);
     document.getElementById("diagram")!.hidden = true;
-    proof(model, names, null);
-    document.querySelector(".grid")!.classList.add("alone");
-    document.querySelector<HTMLElement>(".grid")!.hidden = !model.proof.length;
+    evidence(model, names, null);
     size();
     addEventListener("resize", size);
     sections(model, names);
@@ -37,12 +36,12 @@ async function start() {
   let reach: ReturnType<typeof drawReach> = null;
   const diagram = new Diagram(scene, at => reach?.(at), () => filters(diagram));
   const size = () => { if (!drawWay(model, names)) reach = drawReach(model, names); diagram.resize(); };
-  proof(model, names, diagram);
+  evidence(model, names, diagram);
   drawHistory(model, names, diagram);
   size();
   filters(diagram);
   sections(model, names);
-  canvas.setAttribute("aria-label", `${model.headline} ${model.nodes.length} nodes over ${duration(model.end)}. Arrow keys move, plus and minus zoom, n and p step through the proof; the same in words stands below.`);
+  canvas.setAttribute("aria-label", `${model.headline} ${model.nodes.length} nodes over ${duration(model.end)}. Arrow keys pan, plus and minus zoom, n and p step through the evidence. The timeline is also available as a table below.`);
   button.onclick = () => { theme(night = !night); diagram.draw(); };
   dark.onchange = () => { theme(night = dark.matches); diagram.draw(); };
   addEventListener("resize", size);

@@ -2,19 +2,26 @@
 
 export interface Model {
   version: number; start: number; end: number;
-  state: string; group: string; headline: string; rows: Row[]; cause: string; command: string;
+  screen: Screen | null; group: string; headline: string; cause: string; command: string;
   nodes: Node[]; clock: number; culprits: number[]; episodes: Episode[]; history: HistoryRow[]; stuck: Stuck | null;
   proof: Proof[]; troubles: Trouble[]; messages: Columns; entries: Entry[]; stages: Stage[];
-  hypotheses: { name: string; verdict: string; says: string }[];
-  remedies: Remedy[];
-  harmless: { kind: string; times: number; why: string; place: string }[];
   groups: { name: string; verdict: string; says: string; alike: number }[];
-  notes: string[] | null;
 }
 
-export interface Row { label: string; text: string; run: string[]; step: boolean; destroys: boolean }
-
-export interface Remedy { title: string; destroys: string; not_when: string; keep: string; source: string; steps: { run: string; does: string; destroys: string }[] }
+// These are the types of internal/screen.
+export interface Screen {
+  label: string; lines: string[] | null; hypotheses?: Hypothesis[]; members?: Members;
+  evidence_title: string; evidence: { file: string; line: number; text: string; note?: string }[];
+  notes: Note[]; details: Note[];
+  next: Procedure | null; pointers: { procedure: number; text: string; destructive: boolean }[]; procedures: Procedure[];
+}
+export interface Hypothesis { id: string; name: string; mark: "passed" | "failed" | "not reached" | "not logged"; counts: string }
+export interface Members { columns: string[]; rows: { status: string; cells: string[] }[]; folded?: string }
+export interface Note { kind: string; text: string }
+export interface Procedure {
+  number: number; title: string; run: string[]; steps: { text: string; run: string[] }[];
+  destructive: boolean; destroys?: string; not_when?: string; keep?: string; versions?: string; origin?: string; source?: string;
+}
 
 export interface Node {
   name: string; says: string; logged: boolean; shift: number; drift: number;
@@ -34,7 +41,7 @@ export interface Stage { name: string; entries: number; median: number; p99: num
 
 interface Columns {
   sent: number[]; latency: number[]; from: number[]; to: number[]; type: number[]; fate: number[]; term: number[]; index: number[];
-  entries: number[]; sent_line: number[]; read_line: number[]; why: number[]; types: string[]; fates: string[]; whys: string[]; left: number;
+  entries: number[]; sent_line: number[]; read_line: number[]; why: number[]; labels: string[]; fates: string[]; whys: string[]; left: number;
 }
 
 /** Reads the model out of the page. */

@@ -66,9 +66,9 @@ function episodes(s: Scene) {
   s.font(12, 600);
   const weight = (e: Episode) => 2 * +e.main + +costs(e);
   for (const e of seen.sort((a, b) => weight(b) - weight(a) || b.from - a.from)) { // that of the answer is said first, then what cost writes
-    const { from, width } = edges(e), what = !costs(e) ? "degraded for " : !e.point || !s.messages.count && e.to - e.from > 6e8 ? "trouble for " : e.point === "apply-stalled" ? "nothing is applied for " : e.point === "proposal-dropped" ? "proposals fail for "
-      : e.impact === "slow" ? (e.point === "no-leader" ? "trouble for " : "writes waited ") : "no write commits for ";
-    const brief = e.to - e.from < 1e3 && e.open ? "trouble where the logs end" : what + duration(e.to - e.from), whole = e.open && !brief.endsWith("end") ? brief + ", to the end of the logs" : brief;
+    const { from, width } = edges(e), what = !costs(e) ? "degraded for " : !e.point || !s.messages.count && e.to - e.from > 6e8 ? "incident lasting " : e.point === "apply-stalled" ? "apply stalled for " : e.point === "proposal-dropped" ? "proposals failed for "
+      : e.impact === "slow" ? (e.point === "no-leader" ? "incident lasting " : "writes delayed by ") : "no commits for ";
+    const brief = e.to - e.from < 1e3 && e.open ? "incident as the logs end" : what + duration(e.to - e.from), whole = e.open && !brief.endsWith("end") ? brief + ", until the logs end" : brief;
     let said = 8;
     for (const text of e.main || width > 6 || seen.length < 4 ? [whole, brief] : []) { // words beside one of many thin marks fit any of them
       const long = s.measure(text), x = clamp(from + 4, s.gutter, Math.max(s.gutter, s.width - long - 4));
@@ -95,7 +95,7 @@ function runs(s: Scene) {
     if (!n.runs.length) {
       g.strokeStyle = s.colour.quiet; g.lineWidth = 1.5; g.setLineDash([2, 6]); stroke(s, s.gutter, y, s.width, y); g.setLineDash([]);
       s.font(12);
-      s.write(n.logged ? "its starts and roles are not known" : "its log was not given", s.gutter + 11, y + 1, "dim", "paper");
+      s.write(n.logged ? "restarts and roles unknown" : "no log provided", s.gutter + 11, y + 1, "dim", "paper");
     }
     n.runs.forEach((r, k) => {
       const from = s.x(s.at(i, r.from)), to = s.x(s.at(i, r.to)), next = n.runs[k + 1];
@@ -108,11 +108,11 @@ function runs(s: Scene) {
         g.strokeStyle = s.colour.bad; g.lineWidth = 3;
         stroke(s, to - 6, y - 6, to + 6, y + 6); stroke(s, to + 6, y - 6, to - 6, y + 6);
         s.font(12, 600);
-        const text = next ? "down " + away : "gone";
+        const text = next ? "down " + away : "down";
         if (back - to > s.measure(text) + 20) s.write(text, Math.max(to + 12, s.gutter + 4), y + 1, "bad");
       } else { g.fillStyle = s.colour.life; g.fillRect(to - 1, y - 7, 3, 14); }
       const name = s.names.node(i);
-      s.spots.push({ x: to - 8, y: y - 9, width: Math.max(back - to, 16), height: 18, text: died ? name + (next ? " was down for " + away : " is gone") : name + " was stopped" + (next ? " for " + away : ""), more: n.says });
+      s.spots.push({ x: to - 8, y: y - 9, width: Math.max(back - to, 16), height: 18, text: died ? name + (next ? " was down for " + away : " is down") : name + " was shut down" + (next ? " for " + away : ""), more: n.says });
     });
   });
 }
@@ -130,11 +130,11 @@ function roles(s: Scene) {
       g.fillStyle = leads ? s.colour.lead : s.colour.paper;
       g.beginPath(); g.roundRect(x, y, width, height, Math.min(3, width / 2)); g.fill();
       if (!leads) hatch(s, x, y, width, height);
-      const term = r.term ? ", term " + r.term : "", whole = leads ? "leads" + term : r.times > 2 ? `asks for votes, ${r.times} times` : "asks for votes" + term;
+      const term = r.term ? ", term " + r.term : "", whole = leads ? "leader" + term : r.times > 2 ? `candidate, ${r.times} campaigns` : "candidate" + term;
       s.font(12, 600);
-      const text = [whole, leads ? "leads" : "asks for votes", leads && r.term ? String(r.term) : ""].find(t => t && s.measure(t) < width - 14);
+      const text = [whole, leads ? "leader" : "candidate", leads && r.term ? String(r.term) : ""].find(t => t && s.measure(t) < width - 14);
       if (text) s.write(text, x + 8, y + height / 2 + 1, leads ? "onlead" : "ink", leads ? undefined : "paper");
-      s.spots.push({ x, y, width, height, text: name + (leads ? " leads" : " asks for votes" + (r.times > 1 ? `, ${r.times} times` : "")) + term, more: `${s.names.moment(r.from, 3)} to ${s.names.stamp(r.to, 3)}, ${duration(r.to - r.from)}` });
+      s.spots.push({ x, y, width, height, text: name + (leads ? " is leader" : " campaigns" + (r.times > 1 ? `, ${r.times} times` : "")) + term, more: `${s.names.moment(r.from, 3)} to ${s.names.stamp(r.to, 3)}, ${duration(r.to - r.from)}` });
     }
     if (n.pause) {
       const x = s.x(s.at(i, n.pause[0])), width = s.x(s.at(i, n.pause[1])) - x, text = "paused for " + duration(n.pause[1] - n.pause[0]);
@@ -142,7 +142,7 @@ function roles(s: Scene) {
       g.strokeStyle = s.colour.bad; g.lineWidth = 2; g.setLineDash([2, 5]); stroke(s, x, y + height / 2, x + width, y + height / 2); g.setLineDash([]);
       s.font(12, 600);
       if (s.measure(text) < width - 20) s.write(text, x + 12, y + height / 2 + 1, "bad", "paper");
-      s.spots.push({ x, y, width, height, text: name + " was " + text, more: "it wrote nothing, then went on" });
+      s.spots.push({ x, y, width, height, text: name + " was " + text, more: "it logged nothing, then resumed" });
     }
   });
 }
@@ -214,7 +214,7 @@ function labels(s: Scene) {
     }
     s.write(text, 0, s.middle(i) + 1, s.only >= 0 && s.only !== i ? "quiet" : "ink");
     if (n.shift && !s.asLogged) { s.font(11); s.write("clock " + (n.shift > 0 ? "+" : "−") + duration(Math.abs(n.shift)), 0, s.middle(i) + 16, "dim"); }
-    s.spots.push({ x: 0, y: s.middle(i) - 14, width: s.gutter - 4, height: 28, node: i, text: n.name + (n.says ? ": " + n.says : ""), more: n.shift ? (s.asLogged ? "its clock is off, and shown as logged" : "its stamps are moved onto the clock of " + s.names.node(s.model.clock)) : undefined });
+    s.spots.push({ x: 0, y: s.middle(i) - 14, width: s.gutter - 4, height: 28, node: i, text: n.name + (n.says ? ": " + n.says : ""), more: n.shift ? (s.asLogged ? "its clock is skewed, and shown uncorrected" : "its timestamps are aligned with the clock of " + s.names.node(s.model.clock)) : undefined });
   });
 }
 

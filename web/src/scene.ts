@@ -49,7 +49,7 @@ export class Scene {
     this.whole = [-margin, model.end + margin];
     [this.from, this.to] = this.whole;
     this.entry = model.stuck?.index ?? 0;
-    this.shown = model.messages.types.map((_, i) => i !== 2 && i !== 3); // heartbeats that arrive say nothing
+    this.shown = model.messages.labels.map((_, i) => i !== 2 && i !== 3); // heartbeats that arrive say nothing
     this.serious = new Set(model.troubles.filter(t => t.kind !== "request_slow" && model.episodes.some(e => t.until >= e.from - 2e6 && t.from <= e.to + 2e6)));
     this.clocks(false);
   }

@@ -26,6 +26,13 @@ export function element<K extends keyof HTMLElementTagNameMap>(tag: K, text?: st
   return e;
 }
 
+/** Makes an element with a sentence, in which `backticks` mark code. */
+export function prose<K extends keyof HTMLElementTagNameMap>(tag: K, text = "", name?: string): HTMLElementTagNameMap[K] {
+  const e = element(tag, undefined, name);
+  e.append(...text.split(/`([^`]+)`/).map((part, i) => i % 2 ? element("code", part) : part));
+  return e;
+}
+
 /** Makes SVG elements inside one picture. */
 export function pencil(svg: SVGSVGElement) {
   svg.textContent = "";

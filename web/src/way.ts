@@ -10,7 +10,7 @@ export function drawWay(model: Model, names: Names): boolean {
   box.hidden = false;
   const followers = stuck.followers.slice(0, 8), svg = box.querySelector("svg")!, width = box.clientWidth, small = width < 700;
   const blocked = followers.some(f => f.status === "blocked" || f.status === "down"), late = !blocked && followers.some(f => f.status === "late");
-  box.querySelector("h2")!.textContent = (stuck.index ? "Where entry " + stuck.index : "Where the write") + (late ? " waited" : " stops");
+  box.querySelector("h2")!.textContent = (stuck.index ? "Where entry " + stuck.index : "Where the write") + (late ? " was delayed" : " is stuck");
 
   const order = model.nodes.map((_, i) => i).filter(i => i === stuck.leader || followers.some(f => f.node === i));
   const short = (name: string) => name.length > 10 ? name.slice(0, 8) + "…" : name;
@@ -61,7 +61,7 @@ export function drawWay(model: Model, names: Names): boolean {
     dot(x(2), row, way.reached(1));
     dot(x(3), row, way.reached(2));
     say(2, row + (above ? -11 : 20), "received", way.reached(1), halted && way.stop === 1);
-    say(3, row + (above ? -11 : 20), "answered", way.reached(2), halted && way.stop === 2);
+    say(3, row + (above ? -11 : 20), "responded", way.reached(2), halted && way.stop === 2);
   }
   line(x(0), middle, x(1), middle, "ink", 3);
   const applied = stuck.gate === "applied", committed = stuck.gate === "committed";
@@ -75,7 +75,7 @@ export function drawWay(model: Model, names: Names): boolean {
   dot(x(0), middle, true);
   if (!small || !stopped.has(0)) say(0, middle + 20, "proposed", true, false);
   const refused = stopped.has(4);
-  const stations: [number, string, boolean, boolean][] = [[1, "sent", sent, stopped.has(0)], [4, refused ? "accepted" : "heard", late || heard && !refused, stopped.has(3) || refused],
+  const stations: [number, string, boolean, boolean][] = [[1, "sent", sent, stopped.has(0)], [4, refused ? "accepted" : "delivered", late || heard && !refused, stopped.has(3) || refused],
     [5, "committed", late || applied, committed], [6, "applied", late, applied]];
   for (const [k, text, reached, wrong] of stations) {
     dot(x(k), middle, reached);

@@ -87,14 +87,31 @@ test("keys, pointer and filters", { skip }, async () => {
   assert.equal(await page.locator("#proof li.on").count(), 1, "n chooses a line of proof");
   assert.match(await page.locator("#live").textContent(), /^1 of /);
   await page.keyboard.press("0");
-  const leads = await page.evaluate(() => { const s = globalThis.picture.spots.find(x => / leads/.test(x.text)), b = document.querySelector("canvas").getBoundingClientRect(); return [b.x + s.x + s.width / 2, b.y + s.y + s.height / 2]; });
+  const leads = await page.evaluate(() => { const s = globalThis.picture.spots.find(x => / is leader/.test(x.text)), b = document.querySelector("canvas").getBoundingClientRect(); return [b.x + s.x + s.width / 2, b.y + s.y + s.height / 2]; });
   await page.mouse.move(...leads);
-  assert.match(await page.locator("#tip").textContent(), /leads, term/);
+  assert.match(await page.locator("#tip").textContent(), /is leader, term/);
   const heartbeats = page.getByRole("button", { name: /^heartbeats/ });
   assert.equal(await heartbeats.getAttribute("aria-pressed"), "false");
   await heartbeats.click();
   assert.equal(await page.getByRole("button", { name: /^heartbeats/ }).getAttribute("aria-pressed"), "true");
   await page.emulateMedia({ media: "print" });
+  assert.deepEqual(wrong, []);
+  await page.close();
+});
+
+test("the five hypotheses or the members, quoted evidence, and a pointer to a whole procedure", { skip }, async () => {
+  const { page, wrong } = await open(write("answers-lost"), 1200, "light");
+  assert.deepEqual(await page.locator(".hypotheses td:nth-child(2)").allTextContents(), ["H1 broadcast", "H2 response", "H3 delivery", "H4 quorum", "H5 commit"]);
+  assert.match(await page.locator(".hypotheses [data-status=failed]").textContent(), /H3 delivery.*\d/);
+  assert.match(await page.locator("#proof").innerText(), /MsgApp/);
+
+  await page.goto(write("real/etcd-two-killed"));
+  await page.locator(".members").waitFor();
+  assert.equal(await page.locator(".members [data-status=down]").count(), 2);
+  assert.doesNotMatch(await page.locator("main").innerText(), /systemctl stop|force-new-cluster/);
+  await page.locator(".pointer.risk button").click();
+  const shown = await page.locator(".procedure:focus").innerText();
+  assert.match(shown, /Loses.*force-new-cluster.*endpoint health/s);
   assert.deepEqual(wrong, []);
   await page.close();
 });
@@ -111,7 +128,7 @@ test("what prints no time has its proof and no diagram", { skip }, async () => {
   await page.locator("#proof li").first().waitFor();
   assert.equal(await page.locator("canvas").isVisible(), false);
   assert.match(await page.locator("#way h2").textContent(), /entry 52/);
-  assert.match(await page.locator("#do").textContent(), /^do firstRun this on /);
+  assert.match(await page.locator("#next").textContent(), /^Next step.*Run this on /i);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "sideways scroll");
   assert.deepEqual(wrong, []);
   await page.close();

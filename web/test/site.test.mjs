@@ -152,7 +152,7 @@ describe("site", { skip }, () => {
   });
 
   test("a single line is explained as by raftdiag explain", async () => {
-    const line = "Error from server: etcdserver: mvcc: database space exceeded", squeeze = text => text.replace(/\s+/g, "");
+    const line = "Error from server: etcdserver: mvcc: database space exceeded", squeeze = text => text.replace(/[\s`]+/g, "");
     await page.click("#clear");
     await paste(line + "\n");
     await page.locator("#explanation").getByText("etcdctl alarm disarm").waitFor();

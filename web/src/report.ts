@@ -1,0 +1,117 @@
+// The report in the layout that all outputs share. internal/screen decides what it says.
+import type { Diagram } from "./diagram";
+import type { Hypothesis, Members, Model, Note, Procedure, Screen } from "./model";
+import { command, section, table } from "./panels";
+import { type Names, element, prose } from "./text";
+
+const $ = (id: string) => document.getElementById(id)!;
+
+/** Renders everything but the evidence. */
+export function report(model: Model, names: Names) {
+  const screen = model.screen, label = screen?.label ?? "UNKNOWN";
+  const when = model.end > 0 ? `${names.day(0)} ${names.stamp(0)} to ${names.moment(model.end)} UTC` : "";
+  document.title = `${label}: ${model.headline}`;
+  $("verdict").textContent = label;
+  $("verdict").className = "badge " + label;
+  $("where").textContent = [model.group, model.cause, when].filter(Boolean).join("  ·  ");
+  $("headline").textContent = model.headline;
+  if (!screen) return;
+  $("lines").append(...(screen.lines ?? []).map(line => element("p", line)));
+  if (screen.hypotheses) $("status").append(hypotheses(screen.hypotheses));
+  if (screen.members) $("status").append(members(screen.members));
+  $("notes").append(...notes(screen.notes));
+  nextStep(screen);
+  const others = screen.procedures.filter(p => p.number !== screen.next?.number);
+  const aboutData = others.length ? screen.details.filter(note => note.kind === "Data") : []; // to be read before any repair
+  const details = screen.details.filter(note => !aboutData.includes(note));
+  if (others.length) section(`${screen.next ? "Other procedures" : "Procedures"} (${others.length})`, ...notes(aboutData), ...others.map(numbered));
+  if (details.length) section("Details", ...notes(details));
+}
+
+const GLYPHS = { "passed": "✓", "failed": "✗", "not reached": "–", "not logged": "?" };
+
+function hypotheses(list: Hypothesis[]): HTMLElement {
+  const box = table([], list.map(h => [GLYPHS[h.mark], `${h.id} ${h.name}`, h.counts]));
+  box.className = "hypotheses";
+  list.forEach((h, i) => {
+    box.rows[i].dataset.status = h.mark;
+    box.rows[i].cells[0].title = box.rows[i].cells[0].ariaLabel = h.mark;
+  });
+  return box;
+}
+
+function members({ columns, rows, folded }: Members): HTMLElement {
+  const box = table(columns, rows.map(row => row.cells));
+  box.className = "members";
+  rows.forEach((row, i) => { box.rows[i + 1].dataset.status = row.status; });
+  if (folded) box.createCaption().textContent = folded;
+  return box;
+}
+
+/** Lists labelled texts. It leaves out those that are empty, and a label that repeats. */
+function notes(list: Partial<Note>[]): HTMLElement[] {
+  const box = element("dl"), shown = list.filter(note => note.text);
+  shown.forEach(({ kind, text }, i) => {
+    const term = element("dt", shown[i - 1]?.kind === kind ? "" : kind);
+    term.dataset.kind = kind;
+    box.append(term, prose("dd", text));
+  });
+  return shown.length ? [box] : [];
+}
+
+function nextStep({ next, pointers }: Screen) {
+  $("next").hidden = !next && !pointers.length;
+  if (next) $("next").append(...procedure(next, prose("p", next.title, "title")));
+  for (const pointer of pointers) {
+    const line = prose("p", pointer.text + " ", pointer.destructive ? "pointer risk" : "pointer");
+    const link = line.appendChild(element("button", `Show procedure ${pointer.procedure}`, "link"));
+    link.onclick = () => { // the fragment of the address holds the diagram's view, so this is not a link
+      const target = $("procedure-" + pointer.procedure);
+      target.closest("details")!.open = true;
+      target.scrollIntoView();
+      target.focus({ preventScroll: true });
+    };
+    $("next").append(line);
+  }
+}
+
+function numbered(p: Procedure): HTMLElement {
+  const box = element("div", undefined, "procedure");
+  box.id = "procedure-" + p.number;
+  box.tabIndex = -1;
+  box.append(...procedure(p, prose("h3", `Procedure ${p.number}. ${p.title}`, p.destructive ? "risk" : undefined)));
+  return box;
+}
+
+/** Renders a whole procedure. Its risks come before its commands. */
+function procedure(p: Procedure, title: HTMLElement): HTMLElement[] {
+  const steps = element("ol");
+  for (const step of p.steps) steps.appendChild(element("li")).append(prose("p", step.text), ...step.run.map(command));
+  const risks = notes([{ kind: "Loses", text: p.destroys }, { kind: "Not when", text: p.not_when }, { kind: "Keep", text: p.keep }, { kind: "Versions", text: p.versions }]);
+  return [title, ...risks, ...p.run.map(command), steps, element("small", [p.origin, p.source].filter(Boolean).join("  ·  "))];
+}
+
+/** How many lines of evidence are shown at first, so that the next step and the diagram stay in view. */
+const FIRST_LINES = 3;
+
+/** Quotes the evidence. Each line leads to its place in the diagram, if there is one. */
+export function evidence({ screen, proof }: Model, names: Names, diagram: Diagram | null) {
+  $("evidence").hidden = !screen?.evidence.length;
+  $("evidence").querySelector("h2")!.textContent = screen?.evidence_title ?? "";
+  screen?.evidence.forEach((line, k) => {
+    const { at, text } = proof[k], item = element("li"), whole = element("code", text, "whole");
+    const place = element("button", String(k + 1), "n"), about = [`${line.file}:${line.line}`, at === null ? "" : names.moment(at, 3), line.note];
+    place.ariaLabel = `Show line ${k + 1} in full` + (diagram ? " and in the timeline" : "");
+    item.append(place, element("code", line.text), element("small", about.filter(Boolean).join("  ·  ")), whole);
+    item.onclick = () => {
+      if (getSelection()?.isCollapsed === false) return; // the reader is selecting text
+      if (diagram) diagram.pick(k, true);
+      else item.classList.toggle("on");
+    };
+    item.classList.toggle("extra", k >= FIRST_LINES);
+    $("proof").append(item);
+  });
+  if (proof.length <= FIRST_LINES) return;
+  const more = $("evidence").appendChild(element("button", `Show all ${proof.length} lines`, "link"));
+  more.onclick = () => { $("proof").classList.add("all"); more.remove(); };
+}
