@@ -6,17 +6,16 @@ shared:
     - {if: {leader: ['{}{{id={peer:word},{}', '{peer:word}']}}
 
 dialects:
-  # The words of Atomix's Raft, which Zeebe (Camunda 8) and ONOS use. RaftServer{name} in front is a partition and its server; newer
-  # versions say it beside the message.
+  # Atomix's Raft, which Zeebe (Camunda 8) and ONOS use. The prefix RaftServer{name} identifies a partition and its server; newer
+  # versions log it in a separate field.
   - name: Atomix
     doc: >-
-      Atomix's Raft in Zeebe (Camunda 8) and ONOS: roles, leaders that are not heard, requests that fail, quorums lost. A
-      partition is a group.
+      Atomix's Raft in Zeebe (Camunda 8) and ONOS: roles, missed heartbeats, failed requests, quorum loss. A partition is a group.
     family: Raft
     messages: true
     finish: isOfAtomix
     rules:
-      # With the server in front.
+      # With the server as a prefix.
       - text: 'RaftServer{{{group:name}}{} - Transitioning to {role:word}'
         sign: role
         samples:
@@ -125,7 +124,7 @@ dialects:
         sign: noise
         unverified: true
 
-      # The same lines from versions that name the server beside the message.
+      # The same lines from versions that log the server in a separate field.
       - text: 'Transitioning to {role:word}'
         logger: atomix
         sign: role

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
 dialects:
-  # The words of braft, which SOFAJRaft was made after: nodes are group:ip:port:index, peers ip:port:index.
+  # braft, on which SOFAJRaft is modelled. Nodes are group:ip:port:index, and peers are ip:port:index.
   - name: braft
     doc: >-
-      braft, with what Typesense prints around it (also Vearch, Curve, BaikalDB): starts, elections, leaders, quorums lost,
-      refused appends, calls that fail, storage, members, snapshots.
+      braft, with the related lines of Typesense (also Vearch, Curve, BaikalDB): startup, elections, leaders, quorum loss, rejected
+      appends, failed RPCs, storage, membership, snapshots.
     family: Raft
     finish: splitBraftNodes
     rules:

@@ -3,8 +3,8 @@ dialects:
   # The functions of CCF's Raft trace. A view is a term.
   - name: CCF
     doc: >-
-      the Raft trace of Microsoft's CCF (CCF_RAFT_TRACING): roles, votes and refusals, with the state of the node in each line.
-      Views are terms.
+      the Raft trace of Microsoft's CCF (CCF_RAFT_TRACING): roles, votes and rejections, with the node's state in each line. Views
+      are terms.
     family: Raft
     keys: {term: term, last: last, commit: commit}
     rules:

@@ -1,4 +1,4 @@
-# Keeper answers four-letter words on its client port, 9181 or 2181.
+# Keeper serves four-letter words on its client port, 9181 or 2181.
 
 - causes: [node-down, dead-voters, quorum-lost, no-quorum, no-leader]
   title: Start Keeper on MISSING with the existing log and snapshot directories to restore a quorum

@@ -2,7 +2,7 @@
 shared:
   cancelled: &cancelled
     - {if: {trouble: cancelled}, sign: noise}
-  # CockroachDB forbids gRPC to dial a connection again, so this error only says that one ended.
+  # CockroachDB forbids gRPC to dial a connection again, so this error only says that one closed.
   redial: &redial
     - {if: {message: '{}cannot reuse client connection{}'}, trouble: closed}
   failed-start: &failed-start
@@ -12,19 +12,19 @@ shared:
   link-tags: &link-tags {rnode: peer=n, raddr: peer}
 
 dialects:
-  # CockroachDB's own words around etcd's raft library: node liveness, proposals and replicas that wait, breakers, disks,
-  # connections, clocks. The tags name node, store and replica; a range is a group. A replica is called r12/1, since each range
-  # counts its replicas from 1.
+  # CockroachDB's lines around etcd's raft library: node liveness, slow proposals and replicas, circuit breakers, disks, connections,
+  # clocks. The tags identify node, store and replica; a range is a group. A replica is named r12/1, since each range numbers its
+  # replicas from 1.
   - name: CockroachDB
     doc: >-
-      CockroachDB 2.0 and later around etcd's raft library, whose own lines it holds as well: node liveness, slow proposals,
-      replicas unavailable and their breakers, disks that stall, connections between nodes, clocks. Tags as [n1,s1,r12/1:...] name
-      node, store, range and replica.
+      CockroachDB 2.0 and later, including the lines of etcd's raft library: node liveness, slow proposals, unavailable replicas and
+      their circuit breakers, disk stalls, connections between nodes, clocks. Tags such as [n1,s1,r12/1:...] identify node, store,
+      range and replica.
     family: CockroachDB
     applies: {envelope: CockroachDB log}
     keys: {replica: self}
     rules:
-      # A process begins and ends.
+      # Startup and shutdown.
       - text: starting cockroach node
         sign: started
         unverified: true
@@ -106,7 +106,7 @@ dialects:
       - text: 'failed node liveness heartbeat: {err}'
         sign: request_failed
         what: node liveness heartbeat
-        note: The node could not renew its liveness record. If that goes on it loses leases; the cause is its own disk or CPU, or the range that holds the record.
+        note: The node could not renew its liveness record, and loses its leases if this continues. The cause is its own disk or CPU, or the range that holds the record.
         source: pkg/kv/kvserver/node_liveness.go v20.1.17
         samples:
           - line: 'W180213 20:38:20.093309 286 storage/node_liveness.go:342  [n5,hb] failed node liveness heartbeat: failed to send RPC: sending to all 3 replicas failed; last error: {<nil> rpc error: code = Unavailable desc = grpc: the connection is unavailable}'
@@ -118,7 +118,7 @@ dialects:
       - text: 'slow heartbeat took {dur:word}; err={err}'
         sign: request_slow
         what: node liveness heartbeat
-        note: The write of the liveness record took over a second. It needs this node's disk and a majority of the liveness range.
+        note: Writing the liveness record took over a second. It needs this node's disk and a majority of the liveness range.
         samples:
           - line: 'W240506 10:12:21.000000 60 kv/kvserver/liveness/liveness.go:690 ⋮ [n1,liveness-hb] 421  slow heartbeat took 4.5s; err=context deadline exceeded'
             means: 'symptom Duration:4.5s Text:"context deadline exceeded" Symptom:request_slow timed_out Self:n1 What:node liveness heartbeat'
@@ -139,7 +139,7 @@ dialects:
         unverified: true
       - text: health alerts detected
         sign: noise
-        note: A metric has passed a threshold. The line names it, and decides nothing by itself.
+        note: A metric crossed a threshold. The line identifies the metric, and is not conclusive on its own.
         source: pkg/server/node.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 server/node.go:830 ⋮ [T1,Vsystem,n1] 9  health alerts detected: 7', means: 'symptom Symptom:noise Self:n1'}]
       - text: drain remaining
@@ -363,7 +363,7 @@ dialects:
         trouble: peer_mismatch
         way: in
         hook: readCockroachReplica
-        note: The message names a store that this node does not run. That is brief at a start; if it lasts, a store is missing or the node has another's address.
+        note: The message is for a store that this node does not have. This is briefly normal at startup. If it persists, a store is missing or the node has another node's address.
         source: pkg/kv/kvserver/raft_transport.go v20.1.17
         unverified: true
       - text: 'streamed {} to {text} with {} in {dur:word} @'
@@ -462,7 +462,7 @@ dialects:
         sign: link_down
         way: out
         what: gossip
-        # Gossip closes these connections by choice.
+        # Gossip closes these connections intentionally.
         cases:
           - {if: {event.text: ['{}duplicate connection{}', '{}received forward{}', '{}stopping outgoing client{}', '{}culling{}', '{}canceled{}']}, sign: noise, clear: trouble}
         unverified: true
@@ -574,7 +574,7 @@ dialects:
         sign: storage_broken
         unverified: true
 
-      # The start, and joining.
+      # Startup and joining.
       - text: 'CockroachDB CCL v{version:word} ('
         sign: settings
         source: pkg/cli/start.go v25.4.0
@@ -585,7 +585,7 @@ dialects:
         samples: [{line: 'I251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  CockroachDB OSS v22.1.22 (x86_64-pc-linux-gnu, built 2023/08/14 14:43:28, go1.17.11)', means: 'symptom Symptom:settings Self:n1'}]
       - text: 'awaiting `cockroach init` or join with an already initialized node'
         sign: noise
-        note: The store is empty, so the node waits until it is let into a cluster or one is founded. That is right at its first start only.
+        note: The store is empty, so the node waits to join a cluster or for one to be initialised. This is expected only on its first start.
         source: pkg/server/init.go
         samples: [{line: 'I251020 12:00:00.250000 60 server/init.go:120 ⋮ [n?] 9  awaiting `cockroach init` or join with an already initialized node', means: 'symptom Symptom:noise'}]
       - text: '{} is itself waiting for init, will retry'
@@ -605,32 +605,32 @@ dialects:
         samples: [{line: 'W251020 12:00:00.250000 60 cli/start.go:120 ⋮ [n?] 9  The server appears to be unable to contact the other nodes in the cluster', means: 'symptom Symptom:join_failed Condition:cockroachdb/start-waits'}]
       - text: ALL SECURITY CONTROLS HAVE BEEN DISABLED
         sign: noise
-        note: This is advice on the flags or on an optional feature, given at each start. It does not concern replication.
+        note: A recommendation about the flags or an optional feature, logged at every startup. It does not affect replication.
         source: pkg/cli/start.go v25.4.0
         samples: [{line: 'W251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  ALL SECURITY CONTROLS HAVE BEEN DISABLED', means: 'symptom Symptom:noise Self:n1'}]
       - text: Using the default setting for --cache
         sign: noise
-        note: This is advice on the flags or on an optional feature, given at each start. It does not concern replication.
+        note: A recommendation about the flags or an optional feature, logged at every startup. It does not affect replication.
         source: pkg/cli/start.go v25.4.0
         samples: [{line: 'W251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  Using the default setting for --cache', means: 'symptom Symptom:noise Self:n1'}]
       - text: RUNNING IN INSECURE MODE
         sign: noise
-        note: This is advice on the flags or on an optional feature, given at each start. It does not concern replication.
+        note: A recommendation about the flags or an optional feature, logged at every startup. It does not affect replication.
         source: pkg/cli/start.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  RUNNING IN INSECURE MODE', means: 'symptom Symptom:noise Self:n1'}]
       - text: Using the default setting for --max-sql-memory
         sign: noise
-        note: This is advice on the flags or on an optional feature, given at each start. It does not concern replication.
+        note: A recommendation about the flags or an optional feature, logged at every startup. It does not affect replication.
         source: pkg/cli/start.go v19.2
         samples: [{line: 'W251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  Using the default setting for --max-sql-memory', means: 'symptom Symptom:noise Self:n1'}]
       - text: could not initialize GEOS
         sign: noise
-        note: This is advice on the flags or on an optional feature, given at each start. It does not concern replication.
+        note: A recommendation about the flags or an optional feature, logged at every startup. It does not affect replication.
         source: pkg/cli/start.go v25.4.0
         samples: [{line: 'W251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  could not initialize GEOS', means: 'symptom Symptom:noise Self:n1'}]
       - text: Running a server without --sql-addr
         sign: noise
-        note: This is advice on the flags or on an optional feature, given at each start. It does not concern replication.
+        note: A recommendation about the flags or an optional feature, logged at every startup. It does not affect replication.
         source: pkg/cli/start.go v25.4.0
         samples: [{line: 'W251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  Running a server without --sql-addr', means: 'symptom Symptom:noise Self:n1'}]
       - text: neither --listen-addr nor --advertise-addr was specified
@@ -640,50 +640,50 @@ dialects:
         samples: [{line: 'W251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  neither --listen-addr nor --advertise-addr was specified', means: 'symptom Symptom:noise Self:n1'}]
       - text: no addresses found; use --join to specify a connected node
         sign: noise
-        note: The node has no other node to call, which is right for a cluster of one.
+        note: The node has no other node to contact, which is expected in a single-node cluster.
         source: pkg/gossip/gossip.go v25.4.0
         samples: [{line: 'W251020 12:00:00.250000 60 gossip/gossip.go:120 ⋮ [T1,Vsystem,n1] 9  no addresses found; use --join to specify a connected node', means: 'symptom Symptom:noise Self:n1'}]
       - text: no resolvers found; use --join to specify a connected node
         sign: noise
-        note: The node has no other node to call, which is right for a cluster of one.
+        note: The node has no other node to contact, which is expected in a single-node cluster.
         source: pkg/gossip/gossip.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 gossip/gossip.go:1510 ⋮ [T1,Vsystem,n1] 9  no resolvers found; use --join to specify a connected node', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'received signal ''{}'' during shutdown, initiating hard shutdown'
         sign: stopping
         quote: true
-        note: A second signal ended the drain early. Leases of this node have to run out before others take them.
+        note: A second signal cut the drain short. This node's leases must expire before other nodes can acquire them.
         source: pkg/cli/start.go v25.4.0
         samples: [{line: 'E251020 12:00:00.250000 60 cli/start.go:120 ⋮ [T1,Vsystem,n1] 9  received signal ''interrupt'' during shutdown, initiating hard shutdown - node may take longer to restart', means: 'symptom Text:"received signal ''interrupt'' during shutdown, initiating hard shutdown - node may take longer to restart" Symptom:stopping Self:n1'}]
       - text: 'failed writing the PID: {err}'
         sign: unknown_error
-        note: The node runs, but a script or a service manager that waits for this sign of its start does not get it.
+        note: The node is running, but a script or service manager that waits for this readiness signal does not receive it.
         source: pkg/cli/start.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 cli/start.go:454 ⋮ [T1,Vsystem,n1] 9  failed writing the PID: permission denied', means: 'symptom Text:"permission denied" Symptom:unknown_error permission_denied Self:n1'}]
       - text: 'failed computing the URL: {err}'
         sign: unknown_error
-        note: The node runs, but a script or a service manager that waits for this sign of its start does not get it.
+        note: The node is running, but a script or service manager that waits for this readiness signal does not receive it.
         source: pkg/cli/start.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 cli/start.go:474 ⋮ [T1,Vsystem,n1] 9  failed computing the URL: permission denied', means: 'symptom Text:"permission denied" Symptom:unknown_error permission_denied Self:n1'}]
       - text: 'failed writing the URL: {err}'
         sign: unknown_error
-        note: The node runs, but a script or a service manager that waits for this sign of its start does not get it.
+        note: The node is running, but a script or service manager that waits for this readiness signal does not receive it.
         source: pkg/cli/start.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 cli/start.go:479 ⋮ [T1,Vsystem,n1] 9  failed writing the URL: permission denied', means: 'symptom Text:"permission denied" Symptom:unknown_error permission_denied Self:n1'}]
       - text: 'failed to signal readiness using systemd protocol: {err}'
         sign: unknown_error
-        note: The node runs, but a script or a service manager that waits for this sign of its start does not get it.
+        note: The node is running, but a script or service manager that waits for this readiness signal does not receive it.
         source: pkg/cli/start.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 cli/start.go:499 ⋮ [T1,Vsystem,n1] 9  failed to signal readiness using systemd protocol: permission denied', means: 'symptom Text:"permission denied" Symptom:unknown_error permission_denied Self:n1'}]
       - text: 'could not disable replication: '
         sign: unknown_error
         quote: true
-        note: A step of the start failed.
+        note: A startup step failed.
         source: pkg/cli/start.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 cli/start.go:615 ⋮ [T1,Vsystem,n1] 9  could not disable replication: 7', means: 'symptom Text:"could not disable replication: 7" Symptom:unknown_error Self:n1'}]
       - text: 'timeutil.LoadLocation: '
         sign: unknown_error
         quote: true
-        note: A step of the start failed.
+        note: A startup step failed.
         source: pkg/cli/start.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 cli/start.go:920 ⋮ [T1,Vsystem,n1] 9  timeutil.LoadLocation: 7', means: 'symptom Text:"timeutil.LoadLocation: 7" Symptom:unknown_error Self:n1'}]
       - text: 'invalid store configuration: '
@@ -707,154 +707,154 @@ dialects:
         samples: [{line: 'F251020 12:00:00.250000 60 server/server.go:1620 ⋮ [T1,Vsystem,n1] 9  Cluster ID failed to be determined during node startup.', means: 'symptom Text:"Cluster ID failed to be determined during node startup." Symptom:died Self:n1 What:start'}]
       - text: 'raw gossip callback registered on {}, consider using RegisterSystemConfigChannel'
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/gossip/gossip.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 gossip/gossip.go:1136 ⋮ [T1,Vsystem,n1] 9  raw gossip callback registered on 7, consider using RegisterSystemConfigChannel', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'unable to extract trace data from raft command: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/kv/kvserver/replica_application_decoder.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_application_decoder.go:150 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unable to extract trace data from raft command: 7', means: 'symptom Symptom:noise Self:n1=r12/1'}]
       - text: 'failed to inject sp context ({}) as trace data: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/kv/kvserver/replica_proposal.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:891 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to inject sp context (7) as trace data: unexpected EOF', means: 'symptom Symptom:noise Self:n1=r12/1'}]
       - text: 'failed to clear snapshot storage: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/kv/kvserver/store.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store.go:892 ⋮ [T1,Vsystem,n1] 9  failed to clear snapshot storage: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'error closing kvBatchSnapshotStrategy: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/kv/kvserver/store_snapshot.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store_snapshot.go:494 ⋮ [T1,Vsystem,n1] 9  error closing kvBatchSnapshotStrategy: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'failed to close snapshot stream: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/kv/kvserver/raft_transport.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/raft_transport.go:679 ⋮ [T1,Vsystem,n1] 9  failed to close snapshot stream: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'failed to close client connection: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/rpc/context.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 rpc/context.go:640 ⋮ [T1,Vsystem,n1] 9  failed to close client connection: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'unable to record stats ({}); remote addr not found in context'
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/rpc/stats_handler.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 rpc/stats_handler.go:130 ⋮ [T1,Vsystem,n1] 9  unable to record stats (7); remote addr not found in context', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'error doing initial gossiping: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/server/node.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 server/node.go:628 ⋮ [T1,Vsystem,n1] 9  error doing initial gossiping: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'error writing node summary after store bootstrap: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/server/node.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 server/node.go:638 ⋮ [T1,Vsystem,n1] 9  error writing node summary after store bootstrap: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'couldn''t gossip descriptor for node {}: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/server/node.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 server/node.go:704 ⋮ [T1,Vsystem,n1] 9  couldn''t gossip descriptor for node 7: 8', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'failed computing periodic metrics: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/server/node.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 server/node.go:735 ⋮ [T1,Vsystem,n1] 9  failed computing periodic metrics: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
       - text: '{}: unable to compute metrics: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/server/node.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 server/node.go:749 ⋮ [T1,Vsystem,n1] 9  7: unable to compute metrics: 8', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'error recording initial status summaries: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/server/node.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 server/node.go:786 ⋮ [T1,Vsystem,n1] 9  error recording initial status summaries: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'error recording status summaries: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/server/node.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 server/node.go:801 ⋮ [T1,Vsystem,n1] 9  error recording status summaries: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'unable to gossip health alerts: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/server/node.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 server/node.go:835 ⋮ [T1,Vsystem,n1] 9  unable to gossip health alerts: 7', means: 'symptom Symptom:noise Self:n1'}]
       - text: '{}: unable to log {} event: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/server/node.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 server/node.go:886 ⋮ [T1,Vsystem,n1] 9  7: unable to log 8 event: 9', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'could not remove temporary store directory: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/server/server.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 server/server.go:459 ⋮ [T1,Vsystem,n1] 9  could not remove temporary store directory: /data/raft', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'serving SQL client conn: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/server/server.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 server/server.go:2084 ⋮ [T1,Vsystem,n1] 9  serving SQL client conn: 7', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'unable to record {} event for node {}: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/server/server.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 server/server.go:2173 ⋮ [T1,Vsystem,n1] 9  unable to record 7 event for node 8: 9', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'cannot create goroutine dump dir -- goroutine dumps will be disabled: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/server/server.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 server/server.go:2198 ⋮ [T1,Vsystem,n1] 9  cannot create goroutine dump dir -- goroutine dumps will be disabled: 7', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'cannot create memory dump dir -- memory profile dumps will be disabled: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/server/server.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 server/server.go:2223 ⋮ [T1,Vsystem,n1] 9  cannot create memory dump dir -- memory profile dumps will be disabled: 7', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'error closing gzip response writer: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/server/server.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 server/server.go:2337 ⋮ [T1,Vsystem,n1] 9  error closing gzip response writer: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'failed to enable TCP keep-alive for pgwire: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/server/server.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 server/server.go:2435 ⋮ [T1,Vsystem,n1] 9  failed to enable TCP keep-alive for pgwire: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'failed to set TCP keep-alive duration for pgwire: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/server/server.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 server/server.go:2442 ⋮ [T1,Vsystem,n1] 9  failed to set TCP keep-alive duration for pgwire: unexpected EOF', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'while removing sideloaded files during log truncation: '
         sign: noise
-        note: A report, a diagnostic or a clean-up failed. Replication does not depend on it.
+        note: A report, a diagnostic or a cleanup failed. Replication does not depend on it.
         source: pkg/kv/kvserver/replica_application_result.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_application_result.go:282 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  while removing sideloaded files during log truncation: 7', means: 'symptom Symptom:noise Self:n1=r12/1'}]
       - text: 'graceful drain failed: {err}'
         sign: unknown_error
-        note: The node stops without having handed over all its leases, so some ranges pause until those run out.
+        note: The node is shutting down without having transferred all its leases, so some ranges are unavailable until those expire.
         source: pkg/cli/start.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 cli/start.go:796 ⋮ [T1,Vsystem,n1] 9  graceful drain failed: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out Self:n1'}]
       - text: 'did not transfer lease {} for replica {} when draining: '
         sign: unknown_error
         quote: true
-        note: The node stops without having handed over all its leases, so some ranges pause until those run out.
+        note: The node is shutting down without having transferred all its leases, so some ranges are unavailable until those expire.
         source: pkg/kv/kvserver/store.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/store.go:1128 ⋮ [T1,Vsystem,n1] 9  did not transfer lease 7 for replica 8 when draining: 9', means: 'symptom Text:"did not transfer lease 7 for replica 8 when draining: 9" Symptom:unknown_error Self:n1'}]
       - text: 'error running draining task: {err}'
         sign: unknown_error
-        note: The node stops without having handed over all its leases, so some ranges pause until those run out.
+        note: The node is shutting down without having transferred all its leases, so some ranges are unavailable until those expire.
         source: pkg/kv/kvserver/store.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/store.go:1151 ⋮ [T1,Vsystem,n1] 9  error running draining task: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out Self:n1'}]
       - text: 'unable to drain cleanly within {}, service might briefly deteriorate: '
         sign: unknown_error
         quote: true
-        note: The node stops without having handed over all its leases, so some ranges pause until those run out.
+        note: The node is shutting down without having transferred all its leases, so some ranges are unavailable until those expire.
         source: pkg/kv/kvserver/store.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store.go:1214 ⋮ [T1,Vsystem,n1] 9  unable to drain cleanly within 7, service might briefly deteriorate: 8', means: 'symptom Text:"unable to drain cleanly within 7, service might briefly deteriorate: 8" Symptom:unknown_error Self:n1'}]
 
@@ -894,7 +894,7 @@ dialects:
         samples: [{line: 'W251020 12:00:00.250000 60 vendor/google.golang.org/grpc/clientconn.go:120 ⋮ [T1,Vsystem,n1] 9  grpc: addrConn.createTransport failed to connect to {10.0.0.2:26257 0  <nil>}. Err :connection error: desc = "transport: Error while dialing cannot reuse client connection". Reconnecting...', means: 'symptom Text:"connection error: desc = \"transport: Error while dialing cannot reuse client connection\". Reconnecting..." Symptom:link_down closed out Self:n1 Peer:10.0.0.2:26257 What:grpc'}]
       - text: 'failed to send closed timestamp message '
         sign: noise
-        note: A closed time stamp did not reach a node. It is sent again; the lines about that node's connection say more.
+        note: A closed timestamp update did not reach a node, and is resent. See the lines about that node's connection.
         source: pkg/kv/kvserver/closedts/sidetransport/sender.go
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/closedts/sidetransport/sender.go:120 ⋮ [T1,Vsystem,n1] 9  failed to send closed timestamp message 7 to n2: EOF', means: 'symptom Symptom:noise Self:n1'}]
       - text: first range unavailable; resolvers exhausted
@@ -911,88 +911,88 @@ dialects:
         samples: [{line: 'W251020 12:00:00.250000 60 gossip/gossip.go:1518 ⋮ [T1,Vsystem,n1] 9  first range unavailable; trying remaining resolvers', means: 'symptom Symptom:no_leader Self:n1 What:first range Condition:cockroachdb/first-range-silent'}]
       - text: 'failed to fully combine delta from n{}: {err}'
         sign: unknown_error
-        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        note: A gossip message, or the stored addresses of other nodes, could not be used. The node continues without it.
         source: pkg/gossip/client.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 gossip/client.go:232 ⋮ [T1,Vsystem,n1] 9  failed to fully combine delta from n7: unexpected EOF', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed Self:n1'}]
       - text: 'failed to read gossip bootstrap info: {err}'
         sign: unknown_error
-        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        note: A gossip message, or the stored addresses of other nodes, could not be used. The node continues without it.
         source: pkg/gossip/gossip.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 gossip/gossip.go:443 ⋮ [T1,Vsystem,n1] 9  failed to read gossip bootstrap info: unexpected EOF', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed Self:n1'}]
       - text: 'unable to retrieve gossip value for {}: '
         sign: unknown_error
         quote: true
-        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        note: A gossip message, or the stored addresses of other nodes, could not be used. The node continues without it.
         source: pkg/gossip/gossip.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 gossip/gossip.go:614 ⋮ [T1,Vsystem,n1] 9  unable to retrieve gossip value for 7: 8', means: 'symptom Text:"unable to retrieve gossip value for 7: 8" Symptom:unknown_error Self:n1'}]
       - text: 'unable to parse node ID: '
         sign: unknown_error
         quote: true
-        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        note: A gossip message, or the stored addresses of other nodes, could not be used. The node continues without it.
         source: pkg/gossip/gossip.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 gossip/gossip.go:625 ⋮ [T1,Vsystem,n1] 9  unable to parse node ID: 7', means: 'symptom Text:"unable to parse node ID: 7" Symptom:unknown_error Self:n1'}]
       - text: 'bad address {}: '
         sign: unknown_error
         quote: true
-        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        note: A gossip message, or the stored addresses of other nodes, could not be used. The node continues without it.
         source: pkg/gossip/gossip.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 gossip/gossip.go:689 ⋮ [T1,Vsystem,n1] 9  bad address 7: 8', means: 'symptom Text:"bad address 7: 8" Symptom:unknown_error Self:n1'}]
       - text: 'unable to update node address for removed node: '
         sign: unknown_error
         quote: true
-        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        note: A gossip message, or the stored addresses of other nodes, could not be used. The node continues without it.
         source: pkg/gossip/gossip.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 gossip/gossip.go:815 ⋮ [T1,Vsystem,n1] 9  unable to update node address for removed node: 7', means: 'symptom Text:"unable to update node address for removed node: 7" Symptom:unknown_error Self:n1'}]
       - text: 'could not unmarshal system config on callback: '
         sign: unknown_error
         quote: true
-        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        note: A gossip message, or the stored addresses of other nodes, could not be used. The node continues without it.
         source: pkg/gossip/gossip.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 gossip/gossip.go:1191 ⋮ [T1,Vsystem,n1] 9  could not unmarshal system config on callback: 7', means: 'symptom Text:"could not unmarshal system config on callback: 7" Symptom:unknown_error Self:n1'}]
       - text: 'unable to get address for n{}: '
         sign: unknown_error
         quote: true
-        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        note: A gossip message, or the stored addresses of other nodes, could not be used. The node continues without it.
         source: pkg/gossip/gossip.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 gossip/gossip.go:1273 ⋮ [T1,Vsystem,n1] 9  unable to get address for n7: 8', means: 'symptom Text:"unable to get address for n7: 8" Symptom:unknown_error Self:n1'}]
       - text: 'invalid bootstrap address: {}, '
         sign: unknown_error
         quote: true
-        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        note: A gossip message, or the stored addresses of other nodes, could not be used. The node continues without it.
         source: pkg/gossip/gossip.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 gossip/gossip.go:1296 ⋮ [T1,Vsystem,n1] 9  invalid bootstrap address: 7, 8', means: 'symptom Text:"invalid bootstrap address: 7, 8" Symptom:unknown_error Self:n1'}]
       - text: 'failed to fully combine gossip delta from n{}: {err}'
         sign: unknown_error
-        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        note: A gossip message, or the stored addresses of other nodes, could not be used. The node continues without it.
         source: pkg/gossip/server.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 gossip/server.go:310 ⋮ [T1,Vsystem,n1] 9  failed to fully combine gossip delta from n7: unexpected EOF', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed Self:n1'}]
       - text: 'failed to update bootstrap info on newly added store: {err}'
         sign: unknown_error
-        note: A piece of gossip, or the stored addresses of other nodes, could not be used. The node goes on without it.
+        note: A gossip message, or the stored addresses of other nodes, could not be used. The node continues without it.
         source: pkg/kv/kvserver/stores.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/stores.go:123 ⋮ [T1,Vsystem,n1] 9  failed to update bootstrap info on newly added store: unexpected EOF', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed Self:n1'}]
       - text: 'could not gossip {}: '
         sign: noise
-        note: The store could not spread a piece of gossip, mostly because it has no lease yet. It tries again.
+        note: The store could not gossip an update, usually because it has no lease yet. It retries.
         source: pkg/kv/kvserver/store.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store.go:1643 ⋮ [T1,Vsystem,n1] 9  could not gossip 7: 8', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'error gossiping on {}: '
         sign: noise
-        note: The store could not spread a piece of gossip, mostly because it has no lease yet. It tries again.
+        note: The store could not gossip an update, usually because it has no lease yet. It retries.
         source: pkg/kv/kvserver/store.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store.go:1829 ⋮ [T1,Vsystem,n1] 9  error gossiping on 7: context deadline exceeded', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'unable to gossip on {}: '
         sign: noise
-        note: The store could not spread a piece of gossip, mostly because it has no lease yet. It tries again.
+        note: The store could not gossip an update, usually because it has no lease yet. It retries.
         source: pkg/kv/kvserver/store.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store.go:1832 ⋮ [T1,Vsystem,n1] 9  unable to gossip on 7: 8', means: 'symptom Symptom:noise Self:n1'}]
       - text: no system config available, cannot determine range MaxBytes
         sign: noise
-        note: The store could not spread a piece of gossip, mostly because it has no lease yet. It tries again.
+        note: The store could not gossip an update, usually because it has no lease yet. It retries.
         source: pkg/kv/kvserver/replica_raftstorage.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_raftstorage.go:663 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  no system config available, cannot determine range MaxBytes', means: 'symptom Symptom:noise Self:n1=r12/1'}]
 
-      # Liveness and leases. A leader keeps its role by the heartbeats between stores.
+      # Liveness and leases. A leader keeps its role through the heartbeats between stores.
       - text: 'failed to write requester meta: {err}'
         sign: storage_broken
         what: store liveness
@@ -1021,7 +1021,7 @@ dialects:
         sign: link_down
         way: out
         what: store liveness
-        note: The heartbeat was dropped, because the connection to that node is down or its queue is full.
+        note: The heartbeat was dropped because the connection to that node is down or its queue is full.
         source: pkg/kv/kvserver/storeliveness/support_manager.go 02cc96c
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/storeliveness/support_manager.go:120 ⋮ [T1,Vsystem,n1] 9  sending heartbeat to store {NodeID:2 StoreID:2} failed', means: 'symptom Symptom:link_down out Self:n1 Peer:n2 What:store liveness'}]
       - text: 'store liveness send queue to n{peer=n:int} is full'
@@ -1034,40 +1034,40 @@ dialects:
         sign: overload
         trouble: buffer_full
         what: store liveness
-        note: The store does not keep up with the heartbeats of others, mostly because its disk stalls.
+        note: The store cannot keep up with other stores' heartbeats, usually because its disk is stalling.
         source: pkg/kv/kvserver/storeliveness/transport.go 1007715
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/storeliveness/transport.go:120 ⋮ [T1,Vsystem,n1] 9  error handling message to store {NodeID:1 StoreID:1}: store liveness receive queue is full', means: 'symptom Symptom:overload buffer_full Self:n1 What:store liveness'}]
       - text: 'no handler found for store {} in response '
         sign: unknown_error
         quote: true
-        note: A message names a store that this node does not run. That is brief at a start; if it lasts, a store is missing or the node has another's address.
+        note: A message is for a store that this node does not have. This is briefly normal at startup. If it persists, a store is missing or the node has another node's address.
         source: pkg/kv/kvserver/raft_transport.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/raft_transport.go:466 ⋮ [T1,Vsystem,n1] 9  no handler found for store 7 in response 8', means: 'symptom Text:"no handler found for store 7 in response 8" Symptom:unknown_error Self:n1'}]
       - text: 'raft error: node {} claims to not contain store {} for replica {}: {err}'
         sign: unknown_error
-        note: A message names a store that this node does not run. That is brief at a start; if it lasts, a store is missing or the node has another's address.
+        note: A message is for a store that this node does not have. This is briefly normal at startup. If it persists, a store is missing or the node has another node's address.
         source: pkg/kv/kvserver/store_raft.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store_raft.go:414 ⋮ [T1,Vsystem,n1] 9  raft error: node 7 claims to not contain store 8 for replica 9: unexpected EOF', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed Self:n1'}]
       - text: 'unable to accept message {}: no handler registered for '
         sign: unknown_error
         quote: true
-        note: A message names a store that this node does not run. That is brief at a start; if it lasts, a store is missing or the node has another's address.
+        note: A message is for a store that this node does not have. This is briefly normal at startup. If it persists, a store is missing or the node has another node's address.
         source: pkg/kv/kvserver/storeliveness/transport.go 1007715
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/storeliveness/transport.go:120 ⋮ [T1,Vsystem,n1] 9  unable to accept message {Type:MsgHeartbeat} from {NodeID:2 StoreID:2}: no handler registered for {NodeID:1 StoreID:4}', means: 'symptom Text:"unable to accept message {Type:MsgHeartbeat} from {NodeID:2 StoreID:2}: no handler registered for {NodeID:1 StoreID:4}" Symptom:unknown_error Self:n1'}]
       - text: 'unexpected error getting liveness: {err}'
         sign: unknown_error
-        note: The node lacks a liveness record that it needs, as while the range that holds them is unavailable.
+        note: The node is missing a liveness record that it needs, for example while the liveness range is unavailable.
         source: pkg/kv/kvserver/node_liveness.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/node_liveness.go:239 ⋮ [T1,Vsystem,n1] 9  unexpected error getting liveness: node not in the liveness table', means: 'symptom Text:"node not in the liveness table" Symptom:unknown_error unclear Self:n1'}]
       - text: 'looking up own liveness: '
         sign: unknown_error
         quote: true
-        note: The node lacks a liveness record that it needs, as while the range that holds them is unavailable.
+        note: The node is missing a liveness record that it needs, for example while the liveness range is unavailable.
         source: pkg/kv/kvserver/node_liveness.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/node_liveness.go:990 ⋮ [T1,Vsystem,n1] 9  looking up own liveness: 7', means: 'symptom Text:"looking up own liveness: 7" Symptom:unknown_error Self:n1'}]
       - text: 'can''t determine lease status due to node liveness error: {err}'
         sign: unknown_error
-        note: The node lacks a liveness record that it needs, as while the range that holds them is unavailable.
+        note: The node is missing a liveness record that it needs, for example while the liveness range is unavailable.
         source: pkg/kv/kvserver/replica_range_lease.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_range_lease.go:554 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  can''t determine lease status due to node liveness error: node not in the liveness table', means: 'symptom Text:"node not in the liveness table" Symptom:unknown_error unclear Self:n1=r12/1'}]
       - text: 'failed to proactively renew lease: {err}'
@@ -1078,95 +1078,95 @@ dialects:
       - text: 'lease {} owned by replica {} that no longer exists'
         sign: unknown_error
         quote: true
-        note: A lease names a replica that has left the range.
+        note: A lease refers to a replica that has left the range.
         source: pkg/kv/kvserver/replica_range_lease.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_range_lease.go:909 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  lease 7 owned by replica 8 that no longer exists', means: 'symptom Text:"lease 7 owned by replica 8 that no longer exists" Symptom:unknown_error Self:n1=r12/1'}]
 
       # Replicas.
       - text: 'failed to look up sender replica {} in r{} while sending '
         sign: noise
-        note: The replica is no longer in the range's descriptor, as after it was moved, so the message is dropped.
+        note: The replica is no longer in the range's descriptor, for example because it was moved, so the message is dropped.
         source: pkg/kv/kvserver/replica_raft.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_raft.go:1170 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to look up sender replica 7 in r8 while sending 9: replica 3 not present', means: 'symptom Symptom:noise Self:n1=r12/1'}]
       - text: 'failed to look up recipient replica {} in r{} while sending '
         sign: noise
-        note: The replica is no longer in the range's descriptor, as after it was moved, so the message is dropped.
+        note: The replica is no longer in the range's descriptor, for example because it was moved, so the message is dropped.
         source: pkg/kv/kvserver/replica_raft.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_raft.go:1175 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to look up recipient replica 7 in r8 while sending 9: replica 3 not present', means: 'symptom Symptom:noise Self:n1=r12/1'}]
       - text: 'got error from r{}, replica {}: {err}'
         sign: unknown_error
-        note: Another replica answered a Raft message with an error or with something unknown.
+        note: Another replica responded to a Raft message with an error or an unknown response.
         source: pkg/kv/kvserver/store_raft.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store_raft.go:418 ⋮ [T1,Vsystem,n1] 9  got error from r7, replica 8: unexpected EOF', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed Self:n1'}]
       - text: 'got unknown raft response type {} from replica '
         sign: unknown_error
         quote: true
-        note: Another replica answered a Raft message with an error or with something unknown.
+        note: Another replica responded to a Raft message with an error or an unknown response.
         source: pkg/kv/kvserver/store_raft.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store_raft.go:422 ⋮ [T1,Vsystem,n1] 9  got unknown raft response type 7 from replica 8: 9', means: 'symptom Text:"got unknown raft response type 7 from replica 8: 9" Symptom:unknown_error Self:n1'}]
       - text: 'failed to repropose with new lease index: '
         sign: noise
-        note: A write lost its place in the log and could not be proposed again. Its client gets an error and retries.
+        note: A write lost its position in the log and could not be reproposed. Its client gets an error and retries.
         source: pkg/kv/kvserver/replica_application_result.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_application_result.go:146 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to repropose with new lease index: unexpected EOF', means: 'symptom Symptom:noise Self:n1=r12/1'}]
       - text: 'error processing replica: '
         sign: noise
         applies: {message: '{}0 of 1 live stores are able to take a new replica{}'}
-        note: The cluster has one store, so the range has fewer replicas than its zone asks for. That is usual until more nodes join.
+        note: The cluster has one store, so the range has fewer replicas than its zone requires. This is normal until more nodes join.
         source: pkg/kv/kvserver/queue.go v25.4.0
         samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/queue.go:120 ⋮ [T1,Vsystem,n1] 9  error processing replica: 0 of 1 live stores are able to take a new replica for the range (1 already has a voter, 0 already have a non-voter); likely not enough nodes in cluster', means: 'symptom Symptom:noise Self:n1'}]
       - text: 'error generating snapshot: {err}'
         sign: snapshot_send_failed
         way: out
-        note: The snapshot for another replica could not be made.
+        note: The snapshot for another replica could not be generated.
         source: pkg/kv/kvserver/replica_raftstorage.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_raftstorage.go:434 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  error generating snapshot: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:snapshot_send_failed timed_out out Self:n1=r12/1'}]
       - text: 'missing log entries in snapshot ({}): got {} entries, expected '
         sign: unknown_error
         cases: [{if: {level: fatal}, sign: died, what: snapshot}]
         quote: true
-        note: A snapshot does not have the entries that its header announces, and is given up.
+        note: A snapshot does not contain the entries that its header announces, and is discarded.
         source: pkg/kv/kvserver/store_snapshot.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/store_snapshot.go:297 ⋮ [T1,Vsystem,n1] 9  missing log entries in snapshot (7): got 8 entries, expected 9', means: 'symptom Text:"missing log entries in snapshot (7): got 8 entries, expected 9" Symptom:unknown_error Self:n1'}]
       - text: 'unable to read header of committed WriteBatch: '
         sign: unknown_error
         quote: true
-        note: An entry or a snapshot was not as expected. The replica goes on.
+        note: An entry or a snapshot was not as expected. The replica continues.
         source: pkg/kv/kvserver/replica_application_state_machine.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_application_state_machine.go:519 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unable to read header of committed WriteBatch: 7', means: 'symptom Text:"unable to read header of committed WriteBatch: 7" Symptom:unknown_error Self:n1=r12/1'}]
       - text: 'UUID collision at {} for {} (index {})'
         sign: unknown_error
         quote: true
-        note: An entry or a snapshot was not as expected. The replica goes on.
+        note: An entry or a snapshot was not as expected. The replica continues.
         source: pkg/kv/kvserver/replica_raft.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_raft.go:1278 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  UUID collision at 7 for 8 (index 9)', means: 'symptom Text:"UUID collision at 7 for 8 (index 9)" Symptom:unknown_error Self:n1=r12/1'}]
       - text: encountered sideloaded Raft command without inlined payload
         sign: unknown_error
         quote: true
-        note: An entry or a snapshot was not as expected. The replica goes on.
+        note: An entry or a snapshot was not as expected. The replica continues.
         source: pkg/kv/kvserver/replica_sideload.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_sideload.go:104 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  encountered sideloaded Raft command without inlined payload', means: 'symptom Text:"encountered sideloaded Raft command without inlined payload" Symptom:unknown_error Self:n1=r12/1'}]
       - text: 'SSTable at index {} term {} may have already been ingested (link count '
         sign: unknown_error
         quote: true
-        note: An entry or a snapshot was not as expected. The replica goes on.
+        note: An entry or a snapshot was not as expected. The replica continues.
         source: pkg/kv/kvserver/replica_proposal.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:530 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  SSTable at index 7 term 8 may have already been ingested (link count 9) -- falling back to ingesting a copy', means: 'symptom Text:"SSTable at index 7 term 8 may have already been ingested (link count 9) -- falling back to ingesting a copy" Symptom:unknown_error Self:n1=r12/1'}]
       - text: '{:hex} received an invalid MsgApp: {err}'
         sign: unknown_error
-        note: The Raft library drops a message that contradicts itself.
+        note: The Raft library drops an internally inconsistent message.
         source: pkg/raft/raft.go
         samples: [{line: 'E251020 12:00:00.250000 60 raft/raft.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  1 received an invalid MsgApp: entry 7 has a lower term than the one before it', means: 'symptom Text:"entry 7 has a lower term than the one before it" Symptom:unknown_error unclear Self:n1=r12/1'}]
       - text: '{:hex} received an invalid MsgSnap: {err}'
         sign: unknown_error
-        note: The Raft library drops a message that contradicts itself.
+        note: The Raft library drops an internally inconsistent message.
         source: pkg/raft/raft.go
         samples: [{line: 'E251020 12:00:00.250000 60 raft/raft.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  1 received an invalid MsgSnap: snapshot has a higher term than its sender', means: 'symptom Text:"snapshot has a higher term than its sender" Symptom:unknown_error unclear Self:n1=r12/1'}]
       - text: '{:hex} leader could not append to its log'
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The leader's own entries do not fit its log, which is a defect of the Raft library.
+        note: The leader's own entries are inconsistent with its log, which is a bug in the Raft library.
         source: pkg/raft/raft.go
         samples: [{line: 'F251020 12:00:00.250000 60 raft/raft.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  1 leader could not append to its log', means: 'symptom Text:"1 leader could not append to its log" Symptom:died Self:n1=r12/1'}]
       - text: 'match({index:int}) is out of range [lastIndex({last:int})]'
@@ -1177,7 +1177,7 @@ dialects:
         source: pkg/raft/raft.go
         samples: [{line: 'F251020 12:00:00.250000 60 raft/raft.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  match(90) is out of range [lastIndex(80)]. Was the raft log corrupted, truncated, or lost?', means: 'symptom Index:90 Last:80 Text:"match(90) is out of range [lastIndex(80)]. Was the raft log corrupted, truncated, or lost?" Symptom:died Self:n1=r12/1 Condition:log-lost'}]
 
-      # Damage, and replicas that differ.
+      # Corruption and inconsistent replicas.
       - text: consistency check failed
         sign: storage_broken
         raises: cockroachdb/replicas-differ
@@ -1203,35 +1203,35 @@ dialects:
       - text: 'created checkpoint '
         sign: unknown_error
         quote: true
-        note: A copy of the store is kept for the study of a failed consistency check. It takes more space as the data changes.
+        note: A checkpoint of the store is kept for investigating a failed consistency check. It takes up more space as the data changes.
         source: pkg/kv/kvserver/replica_proposal.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:227 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  created checkpoint 7', means: 'symptom Text:"created checkpoint 7" Symptom:unknown_error Self:n1=r12/1'}]
       - text: 'unable to create checkpoint {}: '
         sign: unknown_error
         quote: true
-        note: A copy of the store is kept for the study of a failed consistency check. It takes more space as the data changes.
+        note: A checkpoint of the store is kept for investigating a failed consistency check. It takes up more space as the data changes.
         source: pkg/kv/kvserver/replica_proposal.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:225 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unable to create checkpoint 7: 8', means: 'symptom Text:"unable to create checkpoint 7: 8" Symptom:unknown_error Self:n1=r12/1'}]
       - text: unable to load applied index, continuing anyway
         sign: unknown_error
         quote: true
-        note: A copy of the store is kept for the study of a failed consistency check. It takes more space as the data changes.
+        note: A checkpoint of the store is kept for investigating a failed consistency check. It takes up more space as the data changes.
         source: pkg/kv/kvserver/replica_proposal.go v20.1.17
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:220 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unable to load applied index, continuing anyway', means: 'symptom Text:"unable to load applied index, continuing anyway" Symptom:unknown_error Self:n1=r12/1'}]
       - text: 'creating checkpoint {} with spans '
         sign: unknown_error
         quote: true
-        note: A copy of the store is kept for the study of a failed consistency check. It takes more space as the data changes.
+        note: A checkpoint of the store is kept for investigating a failed consistency check. It takes up more space as the data changes.
         source: pkg/kv/kvserver/replica_consistency.go
         samples: [{line: 'W251020 12:00:00.250000 60 kv/kvserver/replica_consistency.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  creating checkpoint r12_at_90 with spans [/Table/5]', means: 'symptom Text:"creating checkpoint r12_at_90 with spans [/Table/5]" Symptom:unknown_error Self:n1=r12/1'}]
       - text: 'no map entry for checksum (ID = {})'
         sign: noise
-        note: One round of the periodic comparison of replicas was not finished. It is repeated later.
+        note: A round of the periodic replica consistency check did not finish. It is retried later.
         source: pkg/kv/kvserver/replica_consistency.go v20.1.17
         samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_consistency.go:536 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  no map entry for checksum (ID = 7)', means: 'symptom Symptom:noise Self:n1=r12/1'}]
       - text: 'checksum collection did not join: {err}'
         sign: noise
-        note: One round of the periodic comparison of replicas was not finished. It is repeated later.
+        note: A round of the periodic replica consistency check did not finish. It is retried later.
         source: pkg/kv/kvserver/replica_consistency.go
         samples: [{line: 'E251020 12:00:00.250000 60 kv/kvserver/replica_consistency.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  checksum collection did not join: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Self:n1=r12/1'}]
       - text: 'checksum computation failed: {err}'
@@ -1245,7 +1245,7 @@ dialects:
         what: storage
         quote: true
         applies: {level: fatal}
-        note: The node also leaves a file that keeps it from starting again.
+        note: The node also leaves a file that prevents it from restarting.
         source: pkg/storage/pebble.go
         samples: [{line: 'F251020 12:00:00.250000 60 storage/pebble.go:120 ⋮ [T1,Vsystem,n1] 9  local corruption detected: pebble/table: invalid table 004786 (checksum mismatch at 937483/2360)', means: 'symptom Text:"local corruption detected: pebble/table: invalid table 004786 (checksum mismatch at 937483/2360)" Symptom:died corrupted Self:n1 What:storage'}]
       - text: 'replica is corrupted: '
@@ -1254,7 +1254,7 @@ dialects:
         what: storage
         quote: true
         applies: {level: fatal}
-        note: The node also leaves a file that keeps it from starting again.
+        note: The node also leaves a file that prevents it from restarting.
         source: pkg/kv/kvserver/replica_corruption.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_corruption.go:120 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  replica is corrupted: replica corruption (processed=true): could not read from AbortSpan', means: 'symptom Text:"replica is corrupted: replica corruption (processed=true): could not read from AbortSpan" Symptom:died corrupted Self:n1=r12/1 What:storage'}]
       - text: 'checksum for AddSSTable at index term {}, index '
@@ -1262,7 +1262,7 @@ dialects:
         trouble: corrupted
         what: log
         quote: true
-        note: A file that belongs to an entry of the Raft log is damaged or missing.
+        note: A file that belongs to a Raft log entry is corrupt or missing.
         source: pkg/kv/kvserver/replica_proposal.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:488 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  checksum for AddSSTable at index term 7, index 8 does not match; at proposal time 9 (10), now 11 (12)', means: 'symptom Text:"checksum for AddSSTable at index term 7, index 8 does not match; at proposal time 9 (10), now 11 (12)" Symptom:died corrupted Self:n1=r12/1 What:log'}]
       - text: 'sideloaded SSTable at term {}, index {} is missing'
@@ -1270,7 +1270,7 @@ dialects:
         trouble: corrupted
         what: log
         quote: true
-        note: A file that belongs to an entry of the Raft log is damaged or missing.
+        note: A file that belongs to a Raft log entry is corrupt or missing.
         source: pkg/kv/kvserver/replica_proposal.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:497 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  sideloaded SSTable at term 7, index 8 is missing', means: 'symptom Text:"sideloaded SSTable at term 7, index 8 is missing" Symptom:died corrupted Self:n1=r12/1 What:log'}]
       - text: 'failed to move ingest sst: '
@@ -1278,7 +1278,7 @@ dialects:
         raises: storage-error
         hook: readLastWords
         applies: {level: fatal}
-        note: The node ends when it cannot store what it has to apply.
+        note: The node exits when it cannot persist the entries that it applies.
         source: pkg/kv/kvserver/replica_proposal.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:547 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to move ingest sst: no space left on device', means: 'symptom Text:"failed to move ingest sst: no space left on device" Symptom:died disk_full Self:n1=r12/1 Condition:storage-error'}]
       - text: 'while ingesting {}: '
@@ -1286,14 +1286,14 @@ dialects:
         raises: storage-error
         hook: readLastWords
         applies: {level: fatal}
-        note: The node ends when it cannot store what it has to apply.
+        note: The node exits when it cannot persist the entries that it applies.
         source: pkg/kv/kvserver/replica_proposal.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:561 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  while ingesting 7: 8', means: 'symptom Text:"while ingesting 7: 8" Symptom:died Self:n1=r12/1 Condition:storage-error'}]
       - text: 'while removing existing file during ingestion of '
         sign: died
         raises: storage-error
         hook: readLastWords
-        note: The node ends when it cannot store what it has to apply.
+        note: The node exits when it cannot persist the entries that it applies.
         source: pkg/kv/kvserver/replica_proposal.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:581 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  while removing existing file during ingestion of 7: 8', means: 'symptom Text:"while removing existing file during ingestion of 7: 8" Symptom:died Self:n1=r12/1 Condition:storage-error'}]
       - text: 'failed to run Replica postDestroy: '
@@ -1301,7 +1301,7 @@ dialects:
         raises: storage-error
         hook: readLastWords
         applies: {level: fatal}
-        note: The node ends when it cannot store what it has to apply.
+        note: The node exits when it cannot persist the entries that it applies.
         source: pkg/kv/kvserver/replica_application_result.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_result.go:335 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to run Replica postDestroy: no space left on device', means: 'symptom Text:"failed to run Replica postDestroy: no space left on device" Symptom:died disk_full Self:n1=r12/1 Condition:storage-error'}]
       - text: 'failed to remove replica: '
@@ -1309,14 +1309,14 @@ dialects:
         raises: storage-error
         hook: readLastWords
         applies: {level: fatal}
-        note: The node ends when it cannot store what it has to apply.
+        note: The node exits when it cannot persist the entries that it applies.
         source: pkg/kv/kvserver/replica_application_result.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_result.go:346 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to remove replica: no space left on device', means: 'symptom Text:"failed to remove replica: no space left on device" Symptom:died disk_full Self:n1=r12/1 Condition:storage-error'}]
       - text: 'failed to remove uninitialized replica {}: '
         sign: died
         raises: storage-error
         hook: readLastWords
-        note: The node ends when it cannot store what it has to apply.
+        note: The node exits when it cannot persist the entries that it applies.
         source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:219 ⋮ [T1,Vsystem,n1] 9  failed to remove uninitialized replica 7: no space left on device', means: 'symptom Text:"failed to remove uninitialized replica 7: no space left on device" Symptom:died disk_full Self:n1 Condition:storage-error'}]
       - text: 'error persisting HLC upper bound: '
@@ -1324,7 +1324,7 @@ dialects:
         raises: storage-error
         hook: readLastWords
         applies: {level: fatal}
-        note: The node ends when it cannot store what it has to apply.
+        note: The node exits when it cannot persist the entries that it applies.
         source: pkg/server/server.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 server/server.go:1165 ⋮ [T1,Vsystem,n1] 9  error persisting HLC upper bound: no space left on device', means: 'symptom Text:"error persisting HLC upper bound: no space left on device" Symptom:died disk_full Self:n1 Condition:storage-error'}]
       - text: 'error resetting hlc upper bound: '
@@ -1332,7 +1332,7 @@ dialects:
         raises: storage-error
         hook: readLastWords
         applies: {level: fatal}
-        note: The node ends when it cannot store what it has to apply.
+        note: The node exits when it cannot persist the entries that it applies.
         source: pkg/server/server.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 server/server.go:1187 ⋮ [T1,Vsystem,n1] 9  error resetting hlc upper bound: no space left on device', means: 'symptom Text:"error resetting hlc upper bound: no space left on device" Symptom:died disk_full Self:n1 Condition:storage-error'}]
 
@@ -1350,7 +1350,7 @@ dialects:
         source: pkg/util/hlc/hlc.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 util/hlc/hlc.go:347 ⋮ [T1,Vsystem,n1] 9  wall time 7 is not allowed to be greater than upper bound of 8.', means: 'symptom Text:"wall time 7 is not allowed to be greater than upper bound of 8." Symptom:died Self:n1 Condition:cockroachdb/clock-jumped'}]
 
-      # Checks that end the process.
+      # Fatal assertions.
       - text: 'failed to update store after merging range: '
         sign: died
         raises: cockroachdb/range-check-failed
@@ -1545,393 +1545,393 @@ dialects:
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/gossip/gossip.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 gossip/gossip.go:397 ⋮ [T1,Vsystem,n1] 9  n7 address is empty', means: 'symptom Text:"n7 address is empty" Symptom:died Self:n1'}]
       - text: 'n{} has an empty address'
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/gossip/gossip.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 gossip/gossip.go:930 ⋮ [T1,Vsystem,n1] 9  n7 has an empty address', means: 'symptom Text:"n7 has an empty address" Symptom:died Self:n1'}]
       - text: 'wrong key received on SystemConfig callback: '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/gossip/gossip.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 gossip/gossip.go:1187 ⋮ [T1,Vsystem,n1] 9  wrong key received on SystemConfig callback: 7', means: 'symptom Text:"wrong key received on SystemConfig callback: 7" Symptom:died Self:n1'}]
       - text: 'nodeSet.placeholders should never be less than 0; gossip logic is broken '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/gossip/node_set.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 gossip/node_set.go:127 ⋮ [T1,Vsystem,n1] 9  nodeSet.placeholders should never be less than 0; gossip logic is broken 7', means: 'symptom Text:"nodeSet.placeholders should never be less than 0; gossip logic is broken 7" Symptom:died Self:n1'}]
       - text: 'queue for n{} does not exist'
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/raft_transport.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/raft_transport.go:617 ⋮ [T1,Vsystem,n1] 9  queue for n7 does not exist', means: 'symptom Text:"queue for n7 does not exist" Symptom:died Self:n1'}]
       - text: 'proposal unexpectedly local: '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_application_cmd.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_cmd.go:179 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  proposal unexpectedly local: 7', means: 'symptom Text:"proposal unexpectedly local: 7" Symptom:died Self:n1=r12/1'}]
       - text: 'unexpected Raft entry: '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_application_cmd.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_cmd.go:203 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unexpected Raft entry: 7', means: 'symptom Text:"unexpected Raft entry: 7" Symptom:died Self:n1=r12/1'}]
       - text: 'proposal with nontrivial retry behavior, but no error: '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_application_result.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_result.go:131 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  proposal with nontrivial retry behavior, but no error: unexpected EOF', means: 'symptom Text:"proposal with nontrivial retry behavior, but no error: unexpected EOF" Symptom:died closed Self:n1=r12/1'}]
       - text: 'proposal must return either a reply or an error: '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_application_result.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_result.go:161 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  proposal must return either a reply or an error: unexpected EOF', means: 'symptom Text:"proposal must return either a reply or an error: unexpected EOF" Symptom:died closed Self:n1=r12/1'}]
       - text: 'shouldn''t have a local result if command processing failed. pErr: '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_application_result.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_result.go:168 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  shouldn''t have a local result if command processing failed. pErr: unexpected EOF', means: 'symptom Text:"shouldn''t have a local result if command processing failed. pErr: unexpected EOF" Symptom:died closed Self:n1=r12/1'}]
       - text: 'stats delta not empty but deprecated delta provided: '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_application_state_machine.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_state_machine.go:504 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  stats delta not empty but deprecated delta provided: 7', means: 'symptom Text:"stats delta not empty but deprecated delta provided: 7" Symptom:died Self:n1=r12/1'}]
       - text: 'non-nil logical op log with nil write batch: '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_application_state_machine.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_state_machine.go:726 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  non-nil logical op log with nil write batch: 7', means: 'symptom Text:"non-nil logical op log with nil write batch: 7" Symptom:died Self:n1=r12/1'}]
       - text: 'failed to handle all side-effects of ReplicatedEvalResult: '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_application_state_machine.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_state_machine.go:1022 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to handle all side-effects of ReplicatedEvalResult: unexpected EOF', means: 'symptom Text:"failed to handle all side-effects of ReplicatedEvalResult: unexpected EOF" Symptom:died closed Self:n1=r12/1'}]
       - text: finishing proposal with outstanding reproposal at a higher max lease index
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_application_state_machine.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_state_machine.go:1043 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  finishing proposal with outstanding reproposal at a higher max lease index', means: 'symptom Text:"finishing proposal with outstanding reproposal at a higher max lease index" Symptom:died Self:n1=r12/1'}]
       - text: 'command already applied: {}; unexpected successful result'
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_application_state_machine.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_state_machine.go:1051 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  command already applied: 7; unexpected successful result', means: 'symptom Text:"command already applied: 7; unexpected successful result" Symptom:died Self:n1=r12/1'}]
       - text: zero-value ReplicatedEvalResult passed to handleNonTrivialReplicatedEvalResult
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_application_state_machine.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_state_machine.go:1078 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  zero-value ReplicatedEvalResult passed to handleNonTrivialReplicatedEvalResult', means: 'symptom Text:"zero-value ReplicatedEvalResult passed to handleNonTrivialReplicatedEvalResult" Symptom:died Self:n1=r12/1'}]
       - text: 'unhandled field in ReplicatedEvalResult: '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_application_state_machine.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_state_machine.go:1157 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unhandled field in ReplicatedEvalResult: 7', means: 'symptom Text:"unhandled field in ReplicatedEvalResult: 7" Symptom:died Self:n1=r12/1'}]
       - text: 'unexpected replication change from command '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_application_state_machine.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_application_state_machine.go:1166 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unexpected replication change from command 7', means: 'symptom Text:"unexpected replication change from command 7" Symptom:died Self:n1=r12/1'}]
       - text: 'cannot construct a replica for range {} with a 0 replica ID'
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_init.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_init.go:67 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  cannot construct a replica for range 7 with a 0 replica ID', means: 'symptom Text:"cannot construct a replica for range 7 with a 0 replica ID" Symptom:died Self:n1=r12/1'}]
       - text: 'attempted to apply ComputeChecksum command with duplicated checksum ID '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_proposal.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:195 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  attempted to apply ComputeChecksum command with duplicated checksum ID 7', means: 'symptom Text:"attempted to apply ComputeChecksum command with duplicated checksum ID 7" Symptom:died corrupted Self:n1=r12/1'}]
       - text: 'LocalEvalResult.EncounteredIntents should be nil: '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_proposal.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:608 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  LocalEvalResult.EncounteredIntents should be nil: 7', means: 'symptom Text:"LocalEvalResult.EncounteredIntents should be nil: 7" Symptom:died Self:n1=r12/1'}]
       - text: 'LocalEvalResult.EndTxns should be nil: '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_proposal.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:611 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  LocalEvalResult.EndTxns should be nil: 7', means: 'symptom Text:"LocalEvalResult.EndTxns should be nil: 7" Symptom:died Self:n1=r12/1'}]
       - text: LocalEvalResult.MaybeWatchForMerge should be false
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_proposal.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:614 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  LocalEvalResult.MaybeWatchForMerge should be false', means: 'symptom Text:"LocalEvalResult.MaybeWatchForMerge should be false" Symptom:died Self:n1=r12/1'}]
       - text: 'unhandled field in LocalEvalResult: '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_proposal.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:687 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unhandled field in LocalEvalResult: 7', means: 'symptom Text:"unhandled field in LocalEvalResult: 7" Symptom:died Self:n1=r12/1'}]
       - text: 'error had a txn but batch is non-transactional. Err txn: '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_proposal.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:749 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  error had a txn but batch is non-transactional. Err txn: unexpected EOF', means: 'symptom Text:"error had a txn but batch is non-transactional. Err txn: unexpected EOF" Symptom:died closed Self:n1=r12/1'}]
       - text: 'cannot propose negative ContainsEstimates without VersionContainsEstimatesCounter in '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_proposal.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal.go:809 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  cannot propose negative ContainsEstimates without VersionContainsEstimatesCounter in 7', means: 'symptom Text:"cannot propose negative ContainsEstimates without VersionContainsEstimatesCounter in 7" Symptom:died Self:n1=r12/1'}]
       - text: proposalQuota was not nil before becoming the leader
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_proposal_quota.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal_quota.go:97 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  proposalQuota was not nil before becoming the leader', means: 'symptom Text:"proposalQuota was not nil before becoming the leader" Symptom:died Self:n1=r12/1'}]
       - text: 'len(r.mu.quotaReleaseQueue) = {}, expected 0'
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_proposal_quota.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal_quota.go:100 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  len(r.mu.quotaReleaseQueue) = 7, expected 0', means: 'symptom Text:"len(r.mu.quotaReleaseQueue) = 7, expected 0" Symptom:died Self:n1=r12/1'}]
       - text: leader has uninitialized proposalQuota pool
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_proposal_quota.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal_quota.go:124 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  leader has uninitialized proposalQuota pool', means: 'symptom Text:"leader has uninitialized proposalQuota pool" Symptom:died Self:n1=r12/1'}]
       - text: 'proposalQuotaBaseIndex ({}) + quotaReleaseQueueLen ('
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_proposal_quota.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_proposal_quota.go:229 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  proposalQuotaBaseIndex (7) + quotaReleaseQueueLen (8) = 9 must equal the applied index (10)', means: 'symptom Text:"proposalQuotaBaseIndex (7) + quotaReleaseQueueLen (8) = 9 must equal the applied index (10)" Symptom:died Self:n1=r12/1'}]
       - text: 'programming error: a snapshot application was attempted outside of the streaming snapshot codepath'
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_raft.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raft.go:510 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  programming error: a snapshot application was attempted outside of the streaming snapshot codepath', means: 'symptom Text:"programming error: a snapshot application was attempted outside of the streaming snapshot codepath" Symptom:died Self:n1=r12/1'}]
       - text: 'incoming snapshot id doesn''t match raft snapshot id: '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_raft.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raft.go:513 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  incoming snapshot id doesn''t match raft snapshot id: 7 != 8', means: 'symptom Text:"incoming snapshot id doesn''t match raft snapshot id: 7 != 8" Symptom:died Self:n1=r12/1'}]
       - text: 'refreshAtDelta specified for reason {} != reasonTicks'
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_raft.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raft.go:956 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  refreshAtDelta specified for reason 7 != reasonTicks', means: 'symptom Text:"refreshAtDelta specified for reason 7 != reasonTicks" Symptom:died Self:n1=r12/1'}]
       - text: 'failed to coalesce known heartbeat: '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_raft_quiesce.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_raft_quiesce.go:359 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  failed to coalesce known heartbeat: unexpected EOF', means: 'symptom Text:"failed to coalesce known heartbeat: unexpected EOF" Symptom:died closed Self:n1=r12/1'}]
       - text: 'found thin sideloaded raft command: '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_sideload.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_sideload.go:222 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  found thin sideloaded raft command: 7', means: 'symptom Text:"found thin sideloaded raft command: 7" Symptom:died Self:n1=r12/1'}]
       - text: 'assertion failed: transaction updated by timestamp cache, but transaction returned in response; updated timestamp would have been lost (recovered): '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_write.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_write.go:103 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  assertion failed: transaction updated by timestamp cache, but transaction returned in response; updated timestamp would have been lost (recovered): 7 in batch 8', means: 'symptom Text:"assertion failed: transaction updated by timestamp cache, but transaction returned in response; updated timestamp would have been lost (recovered): 7 in batch 8" Symptom:died Self:n1=r12/1'}]
       - text: 'unexpected max lease index {} assigned to failed proposal: '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_write.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_write.go:147 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unexpected max lease index 7 assigned to failed proposal: 8, error unexpected EOF', means: 'symptom Text:"unexpected max lease index 7 assigned to failed proposal: 8, error unexpected EOF" Symptom:died closed Self:n1=r12/1'}]
       - text: 'unexpected 1PC execution with diverged timestamp. '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_write.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_write.go:298 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  unexpected 1PC execution with diverged timestamp. 7 != 8', means: 'symptom Text:"unexpected 1PC execution with diverged timestamp. 7 != 8" Symptom:died Self:n1=r12/1'}]
       - text: '1PC failed but no err. ba: '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/replica_write.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/replica_write.go:353 ⋮ [T1,Vsystem,n1,s1,r12/1:‹/Table/5›] 9  1PC failed but no err. ba: unexpected EOF', means: 'symptom Text:"1PC failed but no err. ba: unexpected EOF" Symptom:died closed Self:n1=r12/1'}]
       - text: 'cannot construct a Replica for range {} with 0 id'
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/store_create_replica.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_create_replica.go:41 ⋮ [T1,Vsystem,n1] 9  cannot construct a Replica for range 7 with 0 id', means: 'symptom Text:"cannot construct a Replica for range 7 with 0 id" Symptom:died Self:n1'}]
       - text: coalesced heartbeats must have rangeID == 0
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/store_raft.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_raft.go:130 ⋮ [T1,Vsystem,n1] 9  coalesced heartbeats must have rangeID == 0', means: 'symptom Text:"coalesced heartbeats must have rangeID == 0" Symptom:died Self:n1'}]
       - text: HandleRaftUncoalescedRequest cannot be given coalesced heartbeats or heartbeat responses
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/store_raft.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_raft.go:150 ⋮ [T1,Vsystem,n1] 9  HandleRaftUncoalescedRequest cannot be given coalesced heartbeats or heartbeat responses, received 7', means: 'symptom Text:"HandleRaftUncoalescedRequest cannot be given coalesced heartbeats or heartbeat responses, received 7" Symptom:died Self:n1'}]
       - text: 'unexpected snapshot: '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/store_raft.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_raft.go:215 ⋮ [T1,Vsystem,n1] 9  unexpected snapshot: 7', means: 'symptom Text:"unexpected snapshot: 7" Symptom:died Self:n1'}]
       - text: 'unexpected quiesce: '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/store_raft.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_raft.go:220 ⋮ [T1,Vsystem,n1] 9  unexpected quiesce: 7', means: 'symptom Text:"unexpected quiesce: 7" Symptom:died Self:n1'}]
       - text: 'expected snapshot: '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/store_raft.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_raft.go:279 ⋮ [T1,Vsystem,n1] 9  expected snapshot: 7', means: 'symptom Text:"expected snapshot: 7" Symptom:died Self:n1'}]
       - text: cannot coalesce both heartbeats and responses
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/store_raft.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_raft.go:671 ⋮ [T1,Vsystem,n1] 9  cannot coalesce both heartbeats and responses', means: 'symptom Text:"cannot coalesce both heartbeats and responses" Symptom:died Self:n1'}]
       - text: 'uninitialized replica cannot be removed with removeInitializedReplica: '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:102 ⋮ [T1,Vsystem,n1] 9  uninitialized replica cannot be removed with removeInitializedReplica: 7', means: 'symptom Text:"uninitialized replica cannot be removed with removeInitializedReplica: 7" Symptom:died Self:n1'}]
       - text: 'cannot remove replica which does not exist: '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:119 ⋮ [T1,Vsystem,n1] 9  cannot remove replica which does not exist: 7', means: 'symptom Text:"cannot remove replica which does not exist: 7" Symptom:died Self:n1'}]
       - text: 'replica {} replaced by {} before being removed'
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:121 ⋮ [T1,Vsystem,n1] 9  replica 7 replaced by 8 before being removed', means: 'symptom Text:"replica 7 replaced by 8 before being removed" Symptom:died Self:n1'}]
       - text: uninitialized replica unexpectedly already removed
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:198 ⋮ [T1,Vsystem,n1] 9  uninitialized replica unexpectedly already removed', means: 'symptom Text:"uninitialized replica unexpectedly already removed" Symptom:died Self:n1'}]
       - text: 'cannot remove initialized replica in removeUninitializedReplica: '
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:204 ⋮ [T1,Vsystem,n1] 9  cannot remove initialized replica in removeUninitializedReplica: 7', means: 'symptom Text:"cannot remove initialized replica in removeUninitializedReplica: 7" Symptom:died Self:n1'}]
       - text: uninitialized replica was removed in the meantime
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:228 ⋮ [T1,Vsystem,n1] 9  uninitialized replica was removed in the meantime', means: 'symptom Text:"uninitialized replica was removed in the meantime" Symptom:died Self:n1'}]
       - text: 'uninitialized replica {} was unexpectedly replaced'
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:234 ⋮ [T1,Vsystem,n1] 9  uninitialized replica 7 was unexpectedly replaced', means: 'symptom Text:"uninitialized replica 7 was unexpectedly replaced" Symptom:died Self:n1'}]
       - text: 'r{}: placeholder not found'
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:288 ⋮ [T1,Vsystem,n1] 9  r7: placeholder not found', means: 'symptom Text:"r7: placeholder not found" Symptom:died Self:n1'}]
       - text: 'r{}: expected placeholder, got '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/store_remove_replica.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_remove_replica.go:290 ⋮ [T1,Vsystem,n1] 9  r7: expected placeholder, got 8', means: 'symptom Text:"r7: expected placeholder, got 8" Symptom:died Self:n1'}]
       - text: 'expected strategy {}, found strategy '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/store_snapshot.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_snapshot.go:87 ⋮ [T1,Vsystem,n1] 9  expected strategy 7, found strategy 8', means: 'symptom Text:"expected strategy 7, found strategy 8" Symptom:died Self:n1'}]
       - text: 'unknown snapshot strategy: '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/store_snapshot.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/store_snapshot.go:973 ⋮ [T1,Vsystem,n1] 9  unknown snapshot strategy: 7', means: 'symptom Text:"unknown snapshot strategy: 7" Symptom:died Self:n1'}]
       - text: 'invalid batch ({}): '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/stores.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/stores.go:180 ⋮ [T1,Vsystem,n1] 9  invalid batch (7): 8', means: 'symptom Text:"invalid batch (7): 8" Symptom:died Self:n1'}]
       - text: rangefeed request missing range ID
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/stores.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/stores.go:212 ⋮ [T1,Vsystem,n1] 9  rangefeed request missing range ID', means: 'symptom Text:"rangefeed request missing range ID" Symptom:died Self:n1'}]
       - text: rangefeed request missing store ID
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/kv/kvserver/stores.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 kv/kvserver/stores.go:214 ⋮ [T1,Vsystem,n1] 9  rangefeed request missing store ID', means: 'symptom Text:"rangefeed request missing store ID" Symptom:died Self:n1'}]
       - text: invalid node ID 0 in GRPCDialNode()
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/rpc/context.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 rpc/context.go:954 ⋮ [T1,Vsystem,n1] 9  invalid node ID 0 in GRPCDialNode()', means: 'symptom Text:"invalid node ID 0 in GRPCDialNode()" Symptom:died Self:n1'}]
       - text: 'attempting to return both a plain error ({}) and roachpb.Error ('
         sign: died
         hook: readLastWords
-        note: The node found its own state in memory to be impossible. That is a defect of CockroachDB, and says nothing about its disk or its peers.
+        note: The node's in-memory state is invalid. This is a CockroachDB bug, and says nothing about its disk or its peers.
         source: pkg/server/node.go v20.1.17
         samples: [{line: 'F251020 12:00:00.250000 60 server/node.go:965 ⋮ [T1,Vsystem,n1] 9  attempting to return both a plain error (7) and roachpb.Error (8)', means: 'symptom Text:"attempting to return both a plain error (7) and roachpb.Error (8)" Symptom:died Self:n1'}]
     # A fatal line ends the process.

@@ -4,7 +4,7 @@ title: CockroachDB
 envelope: CockroachDB log
 assumed_for: [CockroachDB]
 election_timeout: 2s  # COCKROACH_RAFT_ELECTION_TIMEOUT_TICKS, 4 ticks of 500 ms
-logging: --vmodule=raft=5 prints every Ready with its messages; raft=2 who campaigns and leads.
+logging: --vmodule=raft=5 prints every Ready with its messages; raft=2 prints campaigns and leader changes.
 probes:
   - run: curl -sm9 'http://127.0.0.1:8080/_status/range/RANGE_ID'
     twice: true
@@ -25,7 +25,7 @@ collect:
   via: ssh
   logs: log "$folder/current.log" run sh -c 'tail -c 50000000 /var/lib/cockroach/cockroach-data/logs/cockroach.log || journalctl -q -u "*cockroach*" -o short-iso --no-pager --since "$1"' - "-${minutes}min"
   url: http://127.0.0.1:8080
-  group_doc: the ids of the ranges to ask for; empty for 1 and 2, on which all others depend
+  group_doc: the IDs of the ranges to query; empty for 1 and 2, on which all others depend
   namespace: default
   selector: app.kubernetes.io/name=cockroachdb
   container: db

@@ -8,7 +8,7 @@
   title: the proposal is rejected or lost before it gets an index
   doc: >-
     A node accepts a proposal that never becomes an entry of the leader's log: the node does not forward it, the forwarded MsgProp
-    is lost, or the leader refuses it. Proposals refused for lack of a leader count as no-leader; those refused because the
+    is lost, or the leader rejects it. Proposals rejected for lack of a leader count as no-leader; those rejected because the
     uncommitted log is full count under whatever blocks the commit.
   needs:
     - the proposal where it is made (Proposing entry of N bytes, Proposed entry at index N)
@@ -190,7 +190,7 @@
 - name: not-leader
   under: [proposal-dropped]
   title: the proposal went to a node that is not the leader
-  doc: The application refused the proposal because its node is not the leader.
+  doc: The application rejected the proposal because its node is not the leader.
   says: '{Node} [{rejects|reject}|rejected] proposals with "not leader".'
   remedy: Send proposals to the leader, or let followers forward them (DisableProposalForwarding off).
 
@@ -214,9 +214,9 @@
 
 - name: transfer-in-progress
   under: [proposal-dropped]
-  title: proposals are refused during a leadership transfer
+  title: proposals are rejected during a leadership transfer
   doc: Proposals are dropped while a leadership transfer is under way.
-  says: The leader [refuses|refused] proposals during a leadership transfer.
+  says: The leader [rejects|rejected] proposals during a leadership transfer.
   remedy: Retry after the transfer. If it never completes, check the transfer's target.
 
 - name: uncommitted-limit
@@ -300,7 +300,7 @@
   step: &leader-flapping-step
     says: Check CPU and disk load on {node}. If both are idle now, look for jobs that ran at the time of the quoted lines.
     run: [vmstat 1 5, iostat -x 1 5]
-  remedy: "Find what ends each leadership: a slow disk, a lossy link, or a node that rejoins with a higher term."
+  remedy: "Find out why each leader steps down: a slow disk, a lossy link, or a node that rejoins with a higher term."
   code: *disruptive-node-code
 
 # H1: the leader does not send.
@@ -845,10 +845,10 @@
   remedy: Check time synchronisation. Raft does not depend on clocks, but leases and timestamps do.
 
 - name: quota-exceeded
-  title: the store refuses writes because of a quota
+  title: the store rejects writes because of a quota
   doc: The application reports that a quota is exceeded.
   says: The store [is|was] over its quota.
-  says_of_member: "{Node} {refuses|refuse} writes because of a quota."
+  says_of_member: "{Node} {rejects|reject} writes because of a quota."
   remedy: Find the quota that is exceeded. Free space with the system's own commands, or raise the quota.
 
 - name: unreachable

@@ -1,7 +1,7 @@
 # The classes of errors, for all systems: the words that identify each, and what it means.
 # docs/FORMATS.md explains the keys and how words match. Run go generate ./systems after a change.
 
-# Of the classes whose words a text has, the first one wins.
+# The first class whose words occur in a text wins.
 classes:
   - name: tls_expired
     label: certificate expired
@@ -86,7 +86,7 @@ classes:
     words: [no address for, no address known, unknown peer, peer not found, no such peer, unknown address, address not found,
       no route for peer, no client for]
     in_transport: no-address
-  # Go reports a dial that this side gave up as a failed lookup.
+  # Go reports a locally cancelled dial as a failed lookup.
   - name: dial_cancelled
     trouble: cancelled
     words: [operation was canceled]
@@ -305,7 +305,7 @@ classes:
     cause: quorum-lost
     says: The responding server has no leader.
     step: {says: Check that a majority of the voters are running and can reach each other.}
-  # The words from here on are too general for a line of any kind. They name a cause only as the error of a send or a write.
+  # The remaining words are too general for arbitrary lines. They identify a cause only in the error of a send or a write.
   - name: undecodable
     trouble: unclear
     words: [decod*, cannot parse, protobuf, malformed, invalid wire, can't find method, can't find service, unknown method,

@@ -4,19 +4,19 @@ shared:
   killed: &killed
     - {if: {how: exited}, skip: true}
     - {if: {signal: [TERM, INT]}, skip: true}
-  # Why the swarm part of Docker's daemon ended.
+  # Why the swarm part of Docker's daemon stopped.
   swarm-ended: &swarm-ended
     - {if: {event.text: '{}needs a valid unlock key{}'}, raises: swarm/locked}
     - {if: {event.text: '{}could not connect to prospective new cluster member{}'}, raises: swarm/not-reached-back}
     - {if: {trouble: cancelled}, sign: noise}
 
 dialects:
-  # Lines of programs around a Raft library whose own lines are known as another dialect's, or are not printed: Docker's SwarmKit
-  # and Dgraph on etcd's, Qdrant on raft-rs, LXD and MicroK8s on dqlite, ScyllaDB, X-Paxos.
+  # Lines of programs around a Raft library whose own lines belong to another dialect or are not logged: Docker's SwarmKit and Dgraph on
+  # etcd's library, Qdrant on raft-rs, LXD and MicroK8s on dqlite, ScyllaDB, X-Paxos.
   - name: programs around Raft
     doc: >-
-      what Docker's SwarmKit, Dgraph, Qdrant, LXD, MicroK8s and ScyllaDB print around their Raft library: no known leader, peers
-      that are not reached, slow disks, members.
+      what Docker's SwarmKit, Dgraph, Qdrant, LXD, MicroK8s and ScyllaDB log around their Raft library: no known leader, unreachable
+      peers, slow disks, membership.
     family: Raft
     keys: {error: err, raft_id: self, node.id: self}
     rules:
@@ -68,7 +68,7 @@ dialects:
           - line: "lxd: src/election.c:88: electionStart: Assertion `n > 0' failed."
             means: 'symptom Text:"n > 0" Symptom:died What:server'
 
-      # What clients are told where no leader is known.
+      # The errors that clients get when there is no known leader.
       - text: '{}JetStream system temporarily unavailable'
         sign: no_leader
         what: client request
@@ -78,7 +78,7 @@ dialects:
         what: request
         unverified: true
 
-      # etcd 2.0, whose lines have no head but a stamp.
+      # etcd 2.0, whose lines have only a timestamp as their prefix.
       - text: 'etcdserver: name = {self:name}'
         sign: started
         samples:
@@ -253,7 +253,7 @@ dialects:
         unverified: true
       - text: 'Raft.Ready took too long to process: Timer Total: {slow:name}. Breakdown: [{{{step:name} {longest:name}}'
         sign: loop_slow
-        # The longest step stands first.
+        # The longest step comes first.
         cases:
           - {if: {step: [disk, sync], longest: '{dur}'}, sign: disk_slow}
           - {if: {slow: '{dur}'}}
@@ -283,7 +283,7 @@ dialects:
         logger: pool.go
         sign: link_down
         way: out
-        # A peer that is starting answers with an error of no known class.
+        # A starting peer responds with an error of no known class.
         cases:
           - {if: {trouble: unclear}, sign: noise}
           - {hook: trimPeerPunctuation}
@@ -432,7 +432,7 @@ dialects:
         sign: link_down
         trouble: address_unknown
         way: out
-        # The first id stands for the list.
+        # The first ID represents the list.
         cases:
           - {if: {peer: ['{{{peer},{}', '{{{peer}}', '{peer},{}']}, clear: peer}
         samples:
@@ -443,8 +443,8 @@ dialects:
         sign: noise
         unverified: true
 
-  # What servers print when their Raft node cannot start. Most stand on standard error without a stamp or a level, and are all that
-  # a crash loop leaves.
+  # What servers print when their Raft node cannot start. Most go to standard error without a timestamp or a level, and are all that a
+  # crash loop leaves.
   - name: starts that fail
     doc: the last line of Vault, dqlite, SwarmKit, RabbitMQ, Nacos, old TiKV and ovsdb-server when the Raft log cannot be used.
     family: Raft
@@ -500,11 +500,11 @@ dialects:
         applies: {trouble: corrupted}
         unverified: true
 
-  # What others print of a server that had no time for a last line.
+  # What other programs log about a server that died without a last line.
   - name: systemd and the kernel
     doc: >-
-      that a server's process was killed, ran out of memory or dumped core, where the journal has these lines beside the server's
-      own.
+      journal lines reporting that a server's process was killed, ran out of memory or dumped core, when they are mixed with the
+      server's own log.
     family: Raft
     hook: isKilledServer
     rules:

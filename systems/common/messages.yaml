@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/messages.schema.json
 - text: context deadline exceeded
-  means: A Go program gave up waiting for an operation. The message does not say why; the server may be unreachable, overloaded or without a leader.
+  means: A Go program timed out waiting for an operation. The message does not say why; the server may be unreachable, overloaded or without a leader.
   impact: The operation's outcome is unknown, since a write that timed out may still commit.
   step: {says: "Look for a more specific error in the same line, then read the servers' logs for the same minute."}
 - text: connection refused
@@ -15,7 +15,7 @@
   cause: unreachable
 - text: no route to host
   also: [network is unreachable]
-  means: No machine answers at that address, there is no route to it, or a firewall rejects the connection.
+  means: No machine responds at that address, there is no route to it, or a firewall rejects the connection.
   impact: *link-impact
 - text: no such host
   means: The host name does not resolve. On Kubernetes, a headless service lists only ready pods unless publishNotReadyAddresses is set.

@@ -1,5 +1,4 @@
-# For systems that are not known, and for causes that are repaired in the same way everywhere.
-# No command of any system belongs here.
+# For unknown systems, and for causes that are fixed in the same way everywhere. System-specific commands do not belong here.
 
 - causes: [node-down]
   title: Start NODE with its existing data directory and address
@@ -17,7 +16,7 @@
   steps:
     - does: "on NODE: read the lines before the last startup. For a container, read the previous run's log"
     - run: journalctl -k | grep -i 'killed process'
-      does: "on NODE: check whether the kernel's OOM killer ended it"
+      does: "on NODE: check whether the kernel's OOM killer killed it"
 
 - causes: [dead-voters, quorum-lost, no-quorum, no-leader]
   title: Start MISSING with the existing data to restore a majority of the voters
@@ -224,7 +223,7 @@
     - does: look up the configured limit and the current usage
     - does: delete unneeded data with the system's own commands. Do not delete files on disk
 
-# The catalogue's advice on the causes below is for the author of a Raft. Those who run a product cannot change its code.
+# The catalogue's advice on the causes below is for authors of Raft programs. Operators of a product cannot change its code.
 
 - causes: [no-broadcast, progress-paused, inflight-full, snapshot-pending, ready-not-drained, dropped-before-send, leader-stalled, sender-blocked,
     no-commit-advance, wrong-quorum, leader-unmatched, log-regressed, hardstate-unpersisted, progress-uninitialised, progress-broken]

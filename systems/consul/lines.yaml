@@ -9,7 +9,7 @@ shared:
     - {if: {trouble: [none, unclear, no_leader, sealed, file_missing, permission_denied, cancelled, too_large, unavailable], event.text: ['{}leadership lost while committing{}', '{}timed out enqueuing{}', '{}raft apply{}', '{}raft is already shutdown{}']}, sign: request_failed, clear: [way, what]}
     - {if: {trouble: [none, unclear, no_leader, sealed, file_missing, permission_denied, cancelled, too_large, unavailable]}, skip: true}
   peer-id: &peer-id {peer_id: peer}
-  # A failed request counts if nobody led or if Raft refused it. Other errors need not be Raft's.
+  # A failed request counts if there was no leader or Raft rejected it. Other errors may not come from Raft.
   no-leader: &no-leader
     - {if: {event.text: ['{}o cluster leader{}', '{}active cluster node not found{}', '{}not the leader{}']}, sign: no_leader, clear: trouble}
     - {if: {event.text: ['{}leadership lost while committing{}', '{}timed out enqueuing{}', '{}raft apply{}', '{}raft is already shutdown{}']}}
@@ -38,11 +38,11 @@ shared:
     - {if: {event.text: ['{}failed to get last log at index{}', '{}failed to find last log{}', '{}failed to load current term{}', '{}any of the available snapshots{}']}, raises: data-unusable}
     - {if: {event.text: ['{}bind address is not advertisable{}', '{}advertise address is not advertisable{}']}, raises: consul/no-own-address}
     - {if: {event.text: '{}has conflicting node ID{}'}, raises: consul/same-node-id}
-  # Why an agent is turned away from gossip.
+  # Why an agent is rejected by the gossip pool.
   gossip-refused: &gossip-refused
     - {if: {message: &key-errors ['{}o installed keys could decrypt{}', '{}state is encrypted and encryption is not configured{}', '{}but remote state is not encrypted{}']}, sign: peer_refused, what: gossip, raises: consul/gossip-key-differs, quote: true}
     - {if: {message: '{}has conflicting node ID{}'}, sign: id_conflict, raises: consul/same-node-id, quote: true}
-  # Why a join fails. The wide-area network has no part in Raft.
+  # Why a join fails. The wide-area network does not affect Raft.
   join-error: &join-error
     - {if: {cluster: WAN}, sign: noise, clear: trouble}
     - {if: {event.text: *key-errors}, raises: consul/join-with-other-key}
@@ -51,51 +51,49 @@ shared:
   vault-join-error: &vault-join-error
     - {if: {event.text: '{}waiting for unseal keys{}'}, raises: vault/join-needs-keys}
     - {if: {event.text: '{}incompatible seal types{}'}, trouble: unclear, raises: vault/seal-differs}
-  # Why the leader cannot change the list of members.
+  # Why the leader cannot change the membership.
   change-error: &change-error
     - &own-entry {if: {event.text: '{}removing server with duplicate{}eed at least one voter in configuration{}'}, sign: membership_refused, raises: consul/own-entry-outdated}
     - &address-taken {if: {event.text: '{}ound duplicate address in configuration{}'}, sign: membership_refused, raises: consul/address-taken}
     - &name-taken {if: {event.text: ['{}is reserved by node{}', '{}ound duplicate ID in configuration{}']}, sign: id_conflict}
-  # The first byte of a connection is missing if the caller hangs up, or if the TLS handshake fails.
+  # The first byte of a connection is missing if the client disconnects, or if the TLS handshake fails.
   first-byte: &first-byte
     - {if: {trouble: [tls_expired, tls_authority, tls_host, tls_other]}}
     - {if: {trouble: [closed, reset, timed_out]}, sign: noise, raises: port-check}
     - {skip: true}
-  # Autopilot gives each server one second to answer. That says less than Raft's own calls do, so it is not weighed with them.
+  # Autopilot gives each server one second to respond. That is weaker evidence than Raft's own RPCs, so it is not weighed with them.
   health-error: &health-error
     - {if: {trouble: [refused, no_route, name_unknown, tls_expired, tls_authority, tls_host, tls_other]}, raises: peer-unreachable}
     - {if: {trouble: cancelled}, skip: true}
   not-a-new-cluster: &not-a-new-cluster
     - {if: {event.text: '{}only works on new clusters{}'}, sign: noise, clear: trouble}
-  # A line that says nothing of Raft, unless its error does.
+  # A line that says nothing about Raft, unless its error does.
   harmless-error: &harmless
     - &leaderless {if: {event.text: ['{}o cluster leader{}', '{}active cluster node not found{}']}, sign: no_leader, clear: trouble}
     - &write-refused {if: {event.text: ['{}leadership lost while committing{}', '{}not the leader{}', '{}timed out enqueuing{}']}, sign: request_failed}
-  # The error may come from a token, a key service or a client, so only that of a disk names a fault of the node.
+  # The error may come from a token, a key service or a client, so only a disk error indicates a fault of the node.
   other-error: &other-error
     - *leaderless
     - *write-refused
     - {if: {trouble: cancelled}, sign: noise}
     - {if: {trouble: [disk_full, disk_broken]}}
     - {trouble: unclear}
-  # The error is that of another cluster or service.
+  # The error comes from another cluster or service.
   elsewhere: &elsewhere
     - {trouble: unclear}
 
 dialects:
-  # What programs around hashicorp/raft say of their own: Consul, Nomad, Vault, rqlite, with serf and memberlist. It ties names to
-  # ids and addresses and shows reachability by gossip. Members of gossip need not be members of Raft, and those of a wide-area
-  # network have other names.
+  # The own lines of programs around hashicorp/raft: Consul, Nomad, Vault and rqlite, with serf and memberlist. They map names to IDs
+  # and addresses, and show reachability through gossip. Gossip members need not be Raft members, and WAN members have different names.
   - name: Consul, Nomad, Vault, rqlite
     doc: >-
-      what Consul, Nomad, Vault and rqlite print around hashicorp/raft: servers by name, id and address, joining and leaving,
-      autopilot, and the reachability that serf and memberlist see.
+      what Consul, Nomad, Vault and rqlite log around hashicorp/raft: server names, IDs and addresses, joins and leaves, autopilot,
+      and reachability as serf and memberlist see it.
     family: hashicorp/raft
     keys: {error: err, err: err}
     rules:
-      # The lines of the servers of Consul and Nomad about their own Raft group: who may found it, what the leader cannot do, and
-      # the log's checks. Nomad words the same things its own way.
-      # Founding the group.
+      # What Consul and Nomad servers log about their Raft group: bootstrap, failed leader operations and log verification. Nomad words
+      # the same events differently. Bootstrap comes first.
       - text: Member has bootstrap mode. Expect disabled
         sign: membership_refused
         what: bootstrap
@@ -216,12 +214,12 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  nomad: removing server by address: address=10.0.0.2:8300', means: 'symptom Symptom:noise'}]
       - text: failed to check raft peers during leave
         sign: unknown_error
-        note: A leaving server could not read the list of members. Check that it does not stay there as a dead voter.
+        note: A leaving server could not read the Raft configuration. Check that it does not remain there as a dead voter.
         source: nomad/server.go Nomad v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed to check raft peers during leave: error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:unknown_error unclear'}]
       - text: failed to remove ourself as raft peer
         sign: unknown_error
-        note: A leaving leader could not take itself out of the list of members. Check that it does not stay there as a dead voter.
+        note: A leaving leader could not remove itself from the Raft configuration. Check that it does not remain there as a dead voter.
         source: agent/consul/server.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: failed to remove ourself as raft peer: error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:unknown_error unclear'}]
 
@@ -374,12 +372,12 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  nomad: transferred leadership', means: 'symptom Symptom:transferred'}]
       - text: attempted to start the leader loop while running
         sign: noise
-        note: The server was told twice of the same change of leadership, and ignores the second time.
+        note: The server was notified twice of the same leadership change, and ignores the duplicate.
         source: agent/consul/leader.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: attempted to start the leader loop while running', means: 'symptom Symptom:noise'}]
       - text: attempted to stop the leader loop while not running
         sign: noise
-        note: The server was told twice of the same change of leadership, and ignores the second time.
+        note: The server was notified twice of the same leadership change, and ignores the duplicate.
         source: agent/consul/leader.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: attempted to stop the leader loop while not running', means: 'symptom Symptom:noise'}]
       - text: failed to revoke leadership
@@ -394,7 +392,7 @@ dialects:
         unverified: true
       - text: failed to broadcast new leader event
         sign: noise
-        note: The agents were not told of the new leader by gossip. They find it with their next request.
+        note: The new leader was not announced through gossip. The agents discover it on their next request.
         source: agent/consul/leader.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: failed to broadcast new leader event: error="internal error"', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
       - text: heartbeat timer setup failed
@@ -404,7 +402,7 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: heartbeat timer setup failed: error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:request_failed timed_out What:leadership'}]
       - text: clearing heartbeat timers failed
         sign: noise
-        note: A server that lost the leadership could not stop watching its clients.
+        note: A server that lost leadership could not clear its clients' heartbeat timers.
         source: nomad/leader.go Nomad v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: clearing heartbeat timers failed: error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:noise timed_out'}]
       - text: heartbeat reset failed
@@ -568,22 +566,22 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: error shutting down raft
         sign: noise
-        note: Raft reported an error while the server was stopping.
+        note: Raft reported an error while the server was shutting down.
         source: agent/consul/server.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: error shutting down raft: error="internal error"', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
       - text: failed to close Raft store
         sign: noise
-        note: The log store could not be closed after a failed start. The error of the start follows.
+        note: The log store could not be closed after a failed startup. The startup error follows.
         source: agent/consul/server.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: failed to close Raft store: error="file already closed"', means: 'symptom Text:"file already closed" Symptom:noise unclear'}]
       - text: Unable to read snapshot index from statestore
         sign: noise
-        note: One metric is left out.
+        note: One metric is omitted.
         source: nomad/server.go Nomad v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad: Unable to read snapshot index from statestore, metric will not be emitted: error="input/output error"', means: 'symptom Text:"input/output error" Symptom:storage_broken disk_broken'}]
       - text: failed to read server raft versions
         sign: noise
-        note: The server could not tell which Raft protocol the others speak, so it does not bootstrap yet.
+        note: The server could not determine the others' Raft protocol version, so it does not bootstrap yet.
         source: nomad/serf.go Nomad v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed to read server raft versions: error="internal error"', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
       - text: Failed to read server raft versions
@@ -591,12 +589,12 @@ dialects:
         unverified: true
       - text: unable to read Raft version file
         sign: noise
-        note: The server cannot check whether its Raft protocol was downgraded, and starts all the same.
+        note: The server cannot check whether its Raft protocol was downgraded, and starts anyway.
         source: nomad/server.go Nomad v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad: unable to read Raft version file, x1: error="internal error"', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
       - text: invalid Raft protocol version in Raft version file
         sign: noise
-        note: The server cannot check whether its Raft protocol was downgraded, and starts all the same.
+        note: The server cannot check whether its Raft protocol was downgraded, and starts anyway.
         source: nomad/server.go Nomad v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad: invalid Raft protocol version in Raft version file, x1: error="internal error"', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
 
@@ -1107,7 +1105,7 @@ dialects:
         samples:
           - line: '2018/02/11 08:14:02 [ERR] consul: Member {srv-b 10.7.0.5 8301} has bootstrap mode. Expect disabled.'
             means: 'symptom Symptom:membership_refused What:bootstrap'
-      # The port of the servers, which Raft shares with the requests of clients.
+      # The server port, which Raft shares with client requests.
       - text: failed to read byte
         logger: rpc
         sign: peer_refused
@@ -1178,7 +1176,7 @@ dialects:
         keys: {server: peer}
         applies: {event.peer: '{}'}
         cases: *health-error
-        note: Autopilot got no answer from this server within about a second. It counts if it repeats.
+        note: Autopilot got no response from this server within about a second. Investigate if it repeats.
         source: agent/consul/stats_fetcher.go v1.22.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [WARN]  agent: error getting server health from server: server=srv-b error="context deadline exceeded"'
@@ -1187,7 +1185,7 @@ dialects:
         sign: noise
         raises: peer-slow
         cases: *health-error
-        note: Autopilot got no answer from this server within about a second. It counts if it repeats.
+        note: Autopilot got no response from this server within about a second. Investigate if it repeats.
         samples:
           - line: '2018/02/11 08:14:02 [WARN] consul: error getting server health from "srv-b": rpc error getting client: failed to get conn: dial tcp 10.7.0.5:8300: connect: connection refused'
             means: 'symptom Text:"rpc error getting client: failed to get conn: dial tcp 10.7.0.5:8300: connect: connection refused" Symptom:noise refused Peer:srv-b Condition:peer-unreachable'
@@ -1196,7 +1194,7 @@ dialects:
         raises: peer-slow
         keys: {server: peer}
         cases: *health-error
-        note: Autopilot got no answer from this server within about a second. It counts if it repeats.
+        note: Autopilot got no response from this server within about a second. Investigate if it repeats.
         source: nomad/stats_fetcher.go Nomad v2.0.5
         samples:
           - line: '2025-02-11T08:14:02.551Z [WARN]  nomad.stats_fetcher: failed retrieving server health: server=srv-b.global error="context deadline exceeded"'
@@ -1481,13 +1479,13 @@ dialects:
             means: 'symptom Symptom:stopping'
       - text: failed to leave raft configuration gracefully
         sign: noise
-        note: The server stops without having seen its own removal. Check that it does not stay in the list of members as a dead voter.
+        note: The server is shutting down without having seen its own removal. Check that it does not remain in the Raft configuration as a dead voter.
         source: agent/consul/server.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: failed to leave raft configuration gracefully, timeout', means: 'symptom Symptom:noise'}]
       - text: Raft has a leader but other tracking of the node would indicate that the node is unhealthy
         sign: noise
         raises: consul/leader-not-in-gossip
-        note: Raft knows a leader, and gossip does not list it as a live server. That is normal for some seconds after a leader fails.
+        note: Raft has a leader, but gossip does not list it as a live server. This is normal for a few seconds after a leader fails.
         source: agent/consul/rpc.go v1.22.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [WARN]  agent.server: Raft has a leader but other tracking of the node would indicate that the node is unhealthy or does not exist. The network may be misconfigured.: leader=10.7.0.5:8300'
@@ -1563,7 +1561,7 @@ dialects:
       - text: leadership lost, stopping active operation
         logger: core
         sign: noise
-        note: This server no longer leads, and becomes a standby. The lines of Raft before this one say why.
+        note: This server lost leadership, and becomes a standby. The preceding Raft lines give the reason.
         source: vault/ha.go Vault v1.21.4
         samples:
           - line: '2026-12-26T01:30:00.339Z [WARN]  core: leadership lost, stopping active operation'
@@ -1621,7 +1619,7 @@ dialects:
         samples:
           - line: '2026-12-26T01:32:23.243Z [ERROR] core: failed to get raft challenge: leader_addr=http://10.75.58.11:2379'
             means: 'symptom Symptom:join_failed'
-      # An error of several lines stands under its message.
+      # A multi-line error follows its message.
       - text: '| error during raft bootstrap init call: {err}'
         sign: join_failed
         samples:
@@ -1839,19 +1837,19 @@ dialects:
       - text: Failed to reconcile current state with the desired state
         sign: unknown_error
         cases: &leader-changed [{if: {event.text: ['{}leadership {}', '{}not the leader{}', '{}already shutdown{}']}, sign: noise}]
-        note: Autopilot could not promote or demote a server, and tries again. A line before this one gives the server.
+        note: Autopilot could not promote or demote a server, and retries. An earlier line identifies the server.
         source: run.go raft-autopilot v0.3.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.autopilot: Failed to reconcile current state with the desired state: error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:noise unclear'}]
       - text: Failed to prune dead servers
         sign: unknown_error
         cases: *leader-changed
-        note: Autopilot could not remove a dead server, and tries again.
+        note: Autopilot could not remove a dead server, and retries.
         source: run.go raft-autopilot v0.3.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.autopilot: Failed to prune dead servers: error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:noise unclear'}]
       - text: Error when computing next state
         sign: noise
         cases: [{if: {event.text: '{}cannot detect the current leader server id from its address: {:name}'}, raises: consul/own-entry-outdated}]
-        note: Autopilot could not judge the servers this time, as happens while no leader is known.
+        note: Autopilot could not compute the servers' state this time, which is normal while there is no known leader.
         source: state.go raft-autopilot v0.3.0
         samples:
           - line: '    2026-12-26T01:24:27.052Z [ERROR] nomad.autopilot: Error when computing next state: error="context deadline exceeded"'
@@ -1969,7 +1967,7 @@ dialects:
       - text: 'Was able to connect to {member:word} over TCP but UDP probes failed'
         sign: noise
         cases: *gossip-member
-        note: UDP to this agent is lost and TCP works. Gossip goes on, and Raft uses only TCP.
+        note: UDP packets to this agent are lost, but TCP works. Gossip continues, and Raft uses only TCP.
         source: state.go memberlist v0.6.0
         samples:
           - line: '    2026-12-26T01:26:46.058Z [WARN]  nomad: memberlist: Was able to connect to server-2.global over TCP but UDP probes failed, network may be misconfigured'
@@ -1980,55 +1978,55 @@ dialects:
         unverified: true
       - text: 'Refuting a {} message (from: {})'
         sign: noise
-        note: Another agent missed a probe of this one, and this one answers that it runs.
+        note: Another agent's probe of this one failed, and this agent announces that it is alive.
         source: state.go memberlist v0.6.0
         samples:
           - line: '2024-05-06T10:11:12.000Z [WARN]  agent.server.memberlist.lan: memberlist: Refuting a suspect message (from: server2)'
             means: 'symptom Symptom:noise'
       - text: 'Failed fallback {}ping: {}'
         sign: noise
-        note: A gossip probe failed over UDP and over TCP. If the agent is really gone, it is marked as failed soon after.
+        note: A gossip probe failed over UDP and over TCP. If the agent is really down, it is marked as failed soon after.
         source: state.go memberlist v0.6.0
         samples:
           - line: '    2026-12-26T01:27:53.235Z [ERROR] nomad: memberlist: Failed fallback TCP ping: timeout 5s: read tcp 10.66.222.11:58696->10.66.222.12:4648: i/o timeout'
             means: 'symptom Symptom:noise'
       - text: 'Failed to send gossip to {}'
         sign: noise
-        note: One gossip packet was not sent, and gossip repeats its messages. Raft does not use them.
+        note: One gossip packet was not sent, and gossip retransmits its messages. Raft does not use them.
         source: state.go memberlist v0.6.0
         samples:
           - line: '2024-05-06T10:11:12.000Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to send gossip to 10.0.0.2:8301: write udp 10.0.0.1:8301->10.0.0.2:8301: sendto: network is unreachable'
             means: 'symptom Symptom:noise'
       - text: 'Failed to send UDP {}'
         sign: noise
-        note: One gossip packet was not sent, and gossip repeats its messages. Raft does not use them.
+        note: One gossip packet was not sent, and gossip retransmits its messages. Raft does not use them.
         source: state.go memberlist v0.6.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to send UDP ping: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout', means: 'symptom Symptom:noise'}]
       - text: 'Failed to send ping: {}'
         sign: noise
-        note: One gossip packet was not sent, and gossip repeats its messages. Raft does not use them.
+        note: One gossip packet was not sent, and gossip retransmits its messages. Raft does not use them.
         unverified: true
       - text: 'Failed to send indirect {}'
         sign: noise
-        note: One gossip packet was not sent, and gossip repeats its messages. Raft does not use them.
+        note: One gossip packet was not sent, and gossip retransmits its messages. Raft does not use them.
         source: net.go memberlist v0.6.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to send indirect ping: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301', means: 'symptom Symptom:noise'}]
       - text: 'Failed to send ack: {}'
         sign: noise
-        note: One gossip packet was not sent, and gossip repeats its messages. Raft does not use them.
+        note: One gossip packet was not sent, and gossip retransmits its messages. Raft does not use them.
         source: net.go memberlist v0.6.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to send ack: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301', means: 'symptom Symptom:noise'}]
       - text: 'Failed to receive: {}'
         logger: memberlist
         sign: noise
         cases: *gossip-refused
-        note: One gossip connection broke before its message was read, as a port check causes. It counts if the error names the encryption.
+        note: A gossip connection closed before its message was read, which a TCP health check can cause. Investigate if the error mentions encryption.
         unverified: true
       - text: 'failed to receive: {}'
         logger: memberlist
         sign: noise
         cases: *gossip-refused
-        note: One gossip connection broke before its message was read, as a port check causes. It counts if the error names the encryption.
+        note: A gossip connection closed before its message was read, which a TCP health check can cause. Investigate if the error mentions encryption.
         source: net.go memberlist v0.6.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] agent.server.memberlist.lan: memberlist: failed to receive: No installed keys could decrypt the message from=10.7.0.5:40112'
@@ -2036,7 +2034,7 @@ dialects:
       - text: 'Failed push/pull merge: {}'
         sign: noise
         cases: *gossip-refused
-        note: The member list of another agent was refused. The error says why, and counts if it names a key or a node id.
+        note: Another agent's member list was rejected. Investigate if the error mentions a key or a node ID.
         source: net.go memberlist v0.6.0
         samples:
           - line: '2025-02-11T08:14:02.551Z [ERROR] agent.server.memberlist.lan: memberlist: Failed push/pull merge: Member ''srv-b'' has conflicting node ID ''6f0b'' with this agent''s ID from=10.7.0.5:40112'
@@ -2045,7 +2043,7 @@ dialects:
         logger: memberlist
         sign: noise
         cases: *gossip-refused
-        note: A gossip packet could not be decrypted. It counts if no installed key fits, since the sender then has another key.
+        note: A gossip packet could not be decrypted. Investigate if no installed key matches, since the sender then has a different key.
         source: net.go memberlist v0.6.0
         samples:
           - line: '2018/02/11 08:14:02 [ERR] memberlist: Decrypt packet failed: No installed keys could decrypt the message from=10.7.0.5:8301'
@@ -2053,7 +2051,7 @@ dialects:
       - text: 'ignoring alive message for {}'
         sign: noise
         cases: *gossip-refused
-        note: An agent is not taken into gossip, for the reason that the line gives. It counts if that names a node id.
+        note: An agent is not admitted to the gossip pool, for the reason in the line. Investigate if that mentions a node ID.
         source: state.go memberlist v0.6.0
         samples:
           - line: '2018/02/11 08:14:02 [WARN] memberlist: ignoring alive message for ''srv-b'': Member ''srv-b'' has conflicting node ID ''6f0b'' with member ''srv-c'''
@@ -2131,7 +2129,7 @@ dialects:
             means: 'symptom Symptom:join_failed Condition:consul/old-members-gone'
       - text: Shutdown without a Leave
         sign: noise
-        note: A server that stops stays a member, so that it can come back with its vote.
+        note: A server that shuts down remains a member, so that it can come back as a voter.
         source: serf/serf.go serf v0.10.2
         samples:
           - line: '    2026-12-26T01:23:57.688Z [WARN]  nomad: serf: Shutdown without a Leave'
@@ -2162,7 +2160,7 @@ dialects:
         means: nothing
 
   - name: Consul server
-    doc: the other warnings and errors of Consul's servers about members, their port, start and stop.
+    doc: the other warnings and errors of Consul's servers about membership, the server port, startup and shutdown.
     family: hashicorp/raft
     applies:
       - {logger: [agent, 'agent.server{}', agent.client, agent.fsm, agent.leader, '{}autopilot']}
@@ -2172,19 +2170,19 @@ dialects:
       - text: failed to remove server
         sign: unknown_error
         cases: *other-error
-        note: Autopilot could not force a failed server out of gossip, so that server may stay in the list of members.
+        note: Autopilot could not force a failed server out of gossip, so that server may remain in the member list.
         source: agent/consul/autopilot.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: failed to remove server: name=n2 id=n2 error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:request_failed unclear'}]
       - text: Error parsing server info
         sign: unknown_error
         cases: *other-error
-        note: The gossip tags of a server cannot be read, so autopilot leaves that server out.
+        note: A server's gossip tags cannot be parsed, so autopilot ignores that server.
         source: agent/consul/autopilot.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: Error parsing server info: name=n2 error="invalid data"', means: 'symptom Text:"invalid data" Symptom:unknown_error unclear'}]
       - text: failed to get config
         sign: unknown_error
         cases: *other-error
-        note: &get-config The leader could not read or store the settings of autopilot. Until it can, dead servers may not be removed and new ones not promoted.
+        note: &get-config The leader could not read or store autopilot's configuration. Until it can, dead servers may not be removed and new ones may not be promoted.
         source: agent/consul/autopilot.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: failed to get config: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed to initialize config
@@ -2196,29 +2194,29 @@ dialects:
       - text: failed to get raft configuration
         sign: unknown_error
         cases: *other-error
-        note: The list of members could not be read from Raft, so a change of members is not made.
+        note: The Raft configuration could not be read, so a membership change is not made.
         source: raft.go raft-autopilot v0.3.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.autopilot: failed to get raft configuration: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: 'server has joined the wrong cluster: wrong datacenter'
         sign: unknown_error
         quote: true
-        note: 'A server of another datacenter is in this gossip pool. This client does not use it; check the join addresses of both.'
+        note: A server from another datacenter is in this gossip pool. This client does not use it; check the join addresses of both.
         source: agent/consul/client_serf.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: server has joined the wrong cluster: wrong datacenter: server=n2 datacenter=dc2', means: 'symptom Text:"server has joined the wrong cluster: wrong datacenter" Symptom:unknown_error'}]
       - text: Unable to look up node with name
         sign: unknown_error
         cases: *other-error
-        note: The leader could not look up a node that has left gossip, and tries again at its next pass.
+        note: The leader could not look up a node that has left gossip, and retries on its next pass.
         source: agent/consul/leader.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: Unable to look up node with name: name=n2 error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: skipping reconcile of node
         sign: noise
-        note: The leader leaves a gossip member of another datacenter or partition out of its catalog.
+        note: The leader omits a gossip member from another datacenter or partition from its catalog.
         source: agent/consul/leader.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: skipping reconcile of node: member=n2 partition=x1', means: 'symptom Symptom:noise'}]
       - text: deregistering self should be done by follower
         sign: noise
-        note: The leader is leaving. The next leader takes it out of the catalog.
+        note: The leader is leaving. The next leader removes it from the catalog.
         source: agent/consul/leader_registrator_v1.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: deregistering self should be done by follower: name=n2 partition=x1', means: 'symptom Symptom:noise'}]
       - text: Failed to remove Raft server
@@ -2234,7 +2232,7 @@ dialects:
       - text: Removed Raft server
         sign: member_removed
         keys: {address: peer}
-        note: &removed-raft-server An operator removed this server from the list of members.
+        note: &removed-raft-server An operator removed this server from the Raft configuration.
         source: agent/consul/operator_raft_endpoint.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: Removed Raft server: address=10.0.0.2:8300', means: 'symptom Symptom:member_removed Peer:10.0.0.2:8300'}]
       - text: Removed Raft peer with id
@@ -2252,13 +2250,13 @@ dialects:
       - text: Cannot discover address
         sign: unknown_error
         cases: *elsewhere
-        note: A join address could not be looked up at the cloud provider. The agent tries the others, and then all again.
+        note: A join address could not be looked up at the cloud provider. The agent tries the others, then retries all of them.
         source: agent/retry_join.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent: Cannot discover address: address=10.0.0.2:8300 error="context deadline exceeded"', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error unclear'}]
       - text: "(WAN) couldn't join: Err: Must be a server to join WAN cluster"
         sign: unknown_error
         quote: true
-        note: &wan-couldn-t This is about the link to other datacenters, which has no part in the Raft group of this one.
+        note: &wan-couldn-t This concerns the WAN link to other datacenters, which does not affect this datacenter's Raft group.
         source: agent/retry_join.go v1.22.0
         samples: [{line: "2025-10-20T12:00:00.250Z [WARN]  agent: (WAN) couldn't join: Err: Must be a server to join WAN cluster", means: 'symptom Text:"(WAN) couldn''t join: Err: Must be a server to join WAN cluster" Symptom:unknown_error'}]
       - text: Refreshing mesh gateways failed, will retry
@@ -2270,12 +2268,12 @@ dialects:
       # Gossip events.
       - text: number of queued serf events above warning threshold
         sign: noise
-        note: This client handles gossip events more slowly than they come, as after many agents join at once.
+        note: This client processes gossip events more slowly than they arrive, for example after many agents join at once.
         source: agent/consul/client_serf.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: number of queued serf events above warning threshold: queued_events=7 warning_threshold=7', means: 'symptom Symptom:noise'}]
       - text: unhandled LAN Serf Event
         sign: noise
-        note: &unhandled-lan-serf A gossip event of a kind that this version does not use is ignored.
+        note: &unhandled-lan-serf A gossip event of a type that this version does not use is ignored.
         source: agent/consul/client_serf.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: unhandled LAN Serf Event: event=x1', means: 'symptom Symptom:noise'}]
       - text: Unhandled local event
@@ -2291,41 +2289,41 @@ dialects:
       # The leader's own work.
       - text: ignoring enterprise message as part of downgrade to CE
         sign: noise
-        note: An entry of the Enterprise edition is skipped, because the operator asked for the downgrade.
+        note: An Enterprise entry is skipped because the operator requested a downgrade.
         source: agent/consul/fsm/fsm.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.fsm: ignoring enterprise message as part of downgrade to CE: type=7', means: 'symptom Symptom:noise'}]
       - text: Configuring a non-UUID management token is deprecated
         sign: noise
-        note: The form of a token in the settings is outdated. It still works.
+        note: A token in the configuration has a deprecated format. It still works.
         source: agent/consul/leader.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: Configuring a non-UUID management token is deprecated', means: 'symptom Symptom:noise'}]
       - text: ACL replication error (will retry if still leader)
         sign: unknown_error
         cases: *elsewhere
-        note: Copying ACLs from the primary datacenter failed, and is tried again. The error may be that datacenter's.
+        note: ACL replication from the primary datacenter failed, and is retried. The error may come from that datacenter.
         source: agent/consul/leader.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: ACL replication error (will retry if still leader): error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed to reap tombstones up to index
         sign: unknown_error
         cases: *other-error
-        note: The leader could not clear the markers of deleted keys. A later pass clears them.
+        note: The leader could not reap the tombstones of deleted keys. A later pass reaps them.
         source: agent/consul/leader.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: failed to reap tombstones up to index: index=7 error="input/output error"', means: 'symptom Text:"input/output error" Symptom:unknown_error disk_broken'}]
       - text: sending verification checkpoint failed
         sign: unknown_error
         cases: *other-error
-        note: The leader could not append the entry that starts a check of the Raft log. No damage was found.
+        note: The leader could not append the checkpoint entry for Raft log verification. No corruption was found.
         source: agent/consul/leader_log_verification.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: sending verification checkpoint failed: err="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:unknown_error unclear'}]
       - text: verification skipped range, consider decreasing validation interval if this is frequent
         sign: noise
-        note: The check of the Raft log could not keep up, and left out some entries. It found no damage.
+        note: Raft log verification could not keep up, and skipped some entries. It found no corruption.
         source: agent/consul/server_log_verification.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: verification skipped range, consider decreasing validation interval if this is frequent: rangeStart=7 rangeEnd=7', means: 'symptom Symptom:noise'}]
       - text: Failed to watch AutoEncrypt CARoot
         sign: unknown_error
         cases: *other-error
-        note: &watch-autoencrypt-caroot The server could not load the CA certificates with which it checks clients under auto_encrypt.
+        note: &watch-autoencrypt-caroot The server could not load the CA certificates that it uses to verify clients under auto_encrypt.
         source: agent/consul/server.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: Failed to watch AutoEncrypt CARoot: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: Failed to update AutoEncrypt CAPems
@@ -2338,7 +2336,7 @@ dialects:
       - text: rejecting RPC conn from because rpc_max_conns_per_client exceeded
         sign: unknown_error
         quote: true
-        note: One address has more connections open than the limit allows. The limit also applies to other servers, and to all callers behind one proxy.
+        note: One address has more connections open than the limit allows. The limit also applies to other servers, and to all clients behind one proxy.
         source: agent/consul/rpc.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: rejecting RPC conn from because rpc_max_conns_per_client exceeded: conn=from=10.0.0.2:50112', means: 'symptom Text:"rejecting RPC conn from because rpc_max_conns_per_client exceeded" Symptom:unknown_error'}]
       - text: failed to read first byte
@@ -2356,7 +2354,7 @@ dialects:
       - text: TLS connection attempting to establish inner TLS connection
         sign: unknown_error
         quote: true
-        note: A caller starts TLS inside TLS, which no agent does by itself. A proxy in between may add TLS.
+        note: A client started TLS inside a TLS connection, which agents never do. A proxy in between may be adding TLS.
         source: agent/consul/rpc.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: TLS connection attempting to establish inner TLS connection: conn=from=10.0.0.2:50112', means: 'symptom Text:"TLS connection attempting to establish inner TLS connection" Symptom:unknown_error'}]
       - text: failed to ingest RPC
@@ -2373,7 +2371,7 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: discarding RPC for unknown negotiated protocol: protocol=x1 conn=from=10.0.0.2:50112', means: 'symptom Text:"discarding RPC for unknown negotiated protocol" Symptom:unknown_error'}]
       - text: multiplex conn accept failed
         sign: noise
-        note: &multiplex-conn-accept A shared connection from an agent or server broke, as it does when the caller stops. The caller opens a new one.
+        note: &multiplex-conn-accept A multiplexed connection from an agent or server broke, which is normal when that side shuts down. It then reconnects.
         source: agent/consul/rpc.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: multiplex conn accept failed: conn=from=10.0.0.2:50112 error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:noise timed_out'}]
       - text: Problem peeking connection
@@ -2384,7 +2382,7 @@ dialects:
       - text: RPC error
         sign: unknown_error
         cases: *other-error
-        note: &rpc 'A request on the server port could not be read or answered, and its connection is closed. The caller tries again; Raft has connections of its own.'
+        note: &rpc A request on the server port could not be read or responded to, and its connection is closed. The client retries. Raft has its own connections.
         source: agent/consul/rpc.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: RPC error: conn=from=10.0.0.2:50112 error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:unknown_error unclear'}]
       - text: INSECURERPC error
@@ -2396,7 +2394,7 @@ dialects:
       - text: Snapshot RPC error
         sign: unknown_error
         cases: *other-error
-        note: A request to save or restore a backup failed. The snapshots that Raft takes by itself do not use this path.
+        note: A request to save or restore a backup failed. Raft's automatic snapshots do not use this path.
         source: agent/consul/rpc.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: Snapshot RPC error: conn=from=10.0.0.2:50112 error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:unknown_error unclear'}]
       - text: RPC request to DC is currently failing as no server can be reached
@@ -2414,16 +2412,16 @@ dialects:
       - text: Failed to resolve identity from token
         sign: noise
         cases: *harmless
-        note: The token of a request could not be looked up, so its answer does not say whether ACLs filtered it.
+        note: A request's token could not be resolved, so the response does not indicate whether ACLs filtered it.
         source: agent/consul/rpc.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.rpc: Failed to resolve identity from token: err="lookup n2: no such host"', means: 'symptom Text:"lookup n2: no such host" Symptom:noise name_unknown'}]
       - text: gRPC server failed
         sign: unknown_error
         cases: *other-error
-        note: The internal gRPC service has ended, so streaming and peering requests fail. Raft does not use it.
+        note: The internal gRPC service has stopped, so streaming and peering requests fail. Raft does not use it.
         source: agent/consul/server.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: gRPC server failed: error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:unknown_error unclear'}]
-      # Start, reload and stop.
+      # Startup, reload and shutdown.
       - text: "BoltDB file raft.db found, IGNORING raft_logstore.backend which is set to 'wal'"
         sign: noise
         note: The server keeps its existing BoltDB log. The WAL backend is used only by a server that starts without one.
@@ -2431,7 +2429,7 @@ dialects:
         samples: [{line: "2025-10-20T12:00:00.250Z [WARN]  agent.server: BoltDB file raft.db found, IGNORING raft_logstore.backend which is set to 'wal'", means: 'symptom Symptom:noise'}]
       - text: error removing WAN area
         sign: noise
-        note: &removing-wan-area Something could not be closed after its use. No data is affected.
+        note: &removing-wan-area A resource could not be closed after use. No data is affected.
         source: agent/consul/server.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: error removing WAN area: error="internal error"', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
       - text: failed to stop gRPC server
@@ -2447,7 +2445,7 @@ dialects:
       - text: failed to check raft peers
         sign: unknown_error
         cases: *other-error
-        note: &check-raft-peers The server is leaving, and could not announce it. The others may list it as failed, and it may stay a voter.
+        note: &check-raft-peers The server is leaving, but could not announce it. The others may list it as failed, and it may remain a voter.
         source: agent/consul/server.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server: failed to check raft peers: error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:request_failed unclear'}]
       - text: failed to leave WAN Serf cluster
@@ -2475,7 +2473,7 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server: endpoint injected; this should only be used for testing', means: 'symptom Symptom:noise'}]
       - text: Failed to check for updates
         sign: noise
-        note: &check-updates This comes from the check for new releases, which has no part in the cluster.
+        note: &check-updates This comes from the update check, which does not affect the cluster.
         source: command/agent/agent.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent: Failed to check for updates: error="context deadline exceeded"', means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'}]
       - text: Bulletin
@@ -2486,7 +2484,7 @@ dialects:
       - text: Reload config failed
         sign: unknown_error
         cases: *elsewhere
-        note: The new settings were refused, and the agent runs on with the old ones. It may refuse to start with them.
+        note: The new configuration was rejected, and the agent keeps running with the old one. It may fail to start with the new one.
         source: command/agent/agent.go v1.22.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent: Reload config failed: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
 
@@ -2499,7 +2497,7 @@ dialects:
       # Messages that cannot be read.
       - text: 'failed to receive and remove the stream label header: {err}'
         sign: noise
-        note: &receive-and-remove A gossip message cannot be read, and is dropped. Port scanners cause this, and Raft does not use gossip. It counts if the sender is a member and it repeats.
+        note: &receive-and-remove A gossip message cannot be parsed, and is dropped. Port scanners cause this, and Raft does not use gossip. Investigate if it repeats and the sender is a member.
         source: net.go memberlist v0.6.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: failed to receive and remove the stream label header: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301" Symptom:noise timed_out'}]
       - text: 'Failed to decode ping: {err}'
@@ -2685,7 +2683,7 @@ dialects:
       - text: unexpected double stream label header
         sign: unknown_error
         quote: true
-        note: &unexpected-double-stream A gossip message has the label of another pool, and is dropped. If the sender is meant to be a member, it calls the wrong pool.
+        note: &unexpected-double-stream A gossip message has the label of another pool, and is dropped. If the sender is meant to be a member, it is contacting the wrong pool.
         source: net.go memberlist v0.6.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: unexpected double stream label header: from=10.0.0.2:8301', means: 'symptom Text:"unexpected double stream label header" Symptom:unknown_error'}]
       - text: 'discarding stream with unacceptable label {}'
@@ -2708,7 +2706,7 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: discarding packet with unacceptable label "dc1": from=10.0.0.2:8301', means: 'symptom Text:"discarding packet with unacceptable label \"dc1\"" Symptom:unknown_error'}]
       - text: "Ignoring an alive message for '{}' ({}:{}) because protocol version(s) are wrong: {} <= {} <= {} should be >0"
         sign: noise
-        note: An agent announces protocol versions that make no sense, and is not taken into gossip.
+        note: An agent announces invalid protocol versions, and is not admitted to the gossip pool.
         source: state.go memberlist v0.6.0
         samples: [{line: "2025-10-20T12:00:00.250Z [WARN]  agent.server.memberlist.lan: memberlist: Ignoring an alive message for 'n2' (10.0.0.2:8301) because protocol version(s) are wrong: 7 <= 7 <= 7 should be >0", means: 'symptom Symptom:noise'}]
       - text: 'Rejected node {} ({}): {err}'
@@ -2727,7 +2725,7 @@ dialects:
       - text: 'Failed to encode message for broadcast: {err}'
         sign: unknown_error
         cases: *other-error
-        note: &encode-message-broadcast 'This agent could not build a gossip message, and did not send it. A sound agent does not print this; Raft does not use gossip.'
+        note: &encode-message-broadcast This agent could not build a gossip message, and did not send it. A healthy agent does not log this; Raft does not use gossip.
         source: broadcast.go memberlist v0.6.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to encode message for broadcast: invalid data', means: 'symptom Text:"invalid data" Symptom:unknown_error unclear'}]
       - text: 'Failed to encode error response: {err}'
@@ -2809,7 +2807,7 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.memberlist.lan: memberlist: Failed to compress payload: internal error', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
       - text: 'Failed to send error: {err}'
         sign: noise
-        note: &send One gossip exchange failed, and gossip repeats its messages. If the other agent is really gone, lines about its failed probes follow.
+        note: &send One gossip exchange failed, and gossip retransmits its messages. If the other agent is really down, lines about its failed probes follow.
         source: net.go memberlist v0.6.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Failed to send error: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout from=10.0.0.2:8301" Symptom:noise timed_out'}]
       - text: 'Failed to receive user message: {err}'
@@ -2875,33 +2873,33 @@ dialects:
       - text: 'Error accepting TCP connection: {err}'
         sign: unknown_error
         cases: [{if: {trouble: too_many_files}, sign: overload, raises: hashicorp-raft/no-descriptors}]
-        note: The gossip port could not take a connection, and tries again.
+        note: The gossip port could not accept a connection, and retries.
         source: net_transport.go memberlist v0.6.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Error accepting TCP connection: read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:unknown_error timed_out'}]
       - text: Too many pending push/pull requests
         sign: overload
         what: gossip
-        note: Too many agents exchange their member lists with this one at once, so it turns one away.
+        note: Too many agents are syncing their member lists with this one at once, so it rejects one.
         source: net.go memberlist v0.6.0
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.memberlist.lan: memberlist: Too many pending push/pull requests', means: 'symptom Symptom:overload What:gossip'}]
       - text: 'Remote node state size is ({}) limit is ({})'
         sign: noise
-        note: The member list of another agent nears the size that gossip accepts. It is still accepted.
+        note: Another agent's member list is approaching gossip's size limit. It is still accepted.
         source: net.go memberlist v0.6.0
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.memberlist.lan: memberlist: Remote node state size is (7) limit is (7)', means: 'symptom Symptom:noise'}]
       - text: 'Binding to public address without encryption!'
         sign: noise
-        note: Gossip is not encrypted, on an address that may be public. That is a matter of security, and no fault of the cluster.
+        note: Gossip is not encrypted, on an address that may be public. This is a security risk, not a cluster failure.
         source: memberlist.go memberlist v0.6.0
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.memberlist.lan: memberlist: Binding to public address without encryption!', means: 'symptom Symptom:noise'}]
       - text: "Refuting an alive message for '{}' ({}:{}) meta:({} VS {}), vsn:({} VS {})"
         sign: noise
-        note: Other agents still spread what this agent announced before a restart or a change of its tags, and it corrects them.
+        note: Other agents are still gossiping what this agent announced before a restart or a tag change, and it corrects them.
         source: state.go memberlist v0.6.0
         samples: [{line: "2025-10-20T12:00:00.250Z [WARN]  agent.server.memberlist.lan: memberlist: Refuting an alive message for 'n2' (10.0.0.2:8301) meta:([1 5 2] VS [1 5 2]), vsn:([1 5 2] VS [1 5 2])", means: 'symptom Symptom:noise'}]
       - text: '{} queue depth'
         sign: noise
-        note: Gossip messages queue up. None is dropped yet.
+        note: Gossip messages are queueing up. None has been dropped yet.
         source: serf/serf.go serf v0.10.2
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: Event queue depth: 7', means: 'symptom Symptom:noise'}]
       # Leaving, and names.
@@ -2928,7 +2926,7 @@ dialects:
       - text: 'Failed to start name resolution query: {err}'
         sign: unknown_error
         cases: *other-error
-        note: &start-name-resolution Two agents claim one name, and this one could not settle the conflict.
+        note: &start-name-resolution Two agents claim the same name, and this one could not resolve the conflict.
         source: serf/serf.go serf v0.10.2
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Failed to start name resolution query: internal error', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: 'Failed to shutdown: {err}'
@@ -2976,7 +2974,7 @@ dialects:
       - text: No keyring to modify (encryption not enabled)
         sign: unknown_error
         quote: true
-        note: &no-keyring-modify A command on the gossip keyring failed on this agent. List the keys of all agents before you remove the old one.
+        note: &no-keyring-modify A gossip keyring command failed on this agent. List the keys of all agents before you remove the old one.
         source: serf/internal_query.go serf v0.10.2
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: No keyring to modify (encryption not enabled)', means: 'symptom Text:"No keyring to modify (encryption not enabled)" Symptom:unknown_error'}]
       - text: 'Failed to install key: {err}'
@@ -3009,11 +3007,11 @@ dialects:
         note: *no-keyring-modify
         source: serf/internal_query.go serf v0.10.2
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Keyring is empty (encryption not enabled)', means: 'symptom Text:"Keyring is empty (encryption not enabled)" Symptom:unknown_error'}]
-      # serf's snapshot is a list of known agents, and no snapshot of Raft.
+      # serf's snapshot is a list of known agents, not a Raft snapshot.
       - text: 'failed to flush leave to snapshot: {err}'
         sign: unknown_error
         cases: *other-error
-        note: &flush-leave-snapshot The file in which gossip remembers the other agents could not be written. It is no Raft snapshot, but it is usually on the same disk.
+        note: &flush-leave-snapshot The gossip snapshot, which lists the other agents, could not be written. It is not a Raft snapshot, but is usually on the same disk.
         source: serf/snapshot.go serf v0.10.2
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: failed to flush leave to snapshot: input/output error', means: 'symptom Text:"input/output error" Symptom:unknown_error disk_broken'}]
       - text: 'failed to sync leave to snapshot: {err}'
@@ -3048,7 +3046,7 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent.server.serf.lan: serf: Compaction failed, will reattempt after 10s: input/output error', means: 'symptom Text:"input/output error" Symptom:unknown_error disk_broken'}]
       - text: Failed to parse address
         sign: noise
-        note: &parse-address A line of the file in which gossip remembers the other agents is skipped. At worst this agent needs its join addresses to find them.
+        note: &parse-address A line in the gossip snapshot, which lists the other agents, is skipped. At worst, this agent needs its join addresses to find them.
         source: serf/snapshot.go serf v0.10.2
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: Failed to parse address: x1', means: 'symptom Symptom:noise'}]
       - text: 'Failed to convert clock time: {err}'
@@ -3073,7 +3071,7 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent.server.serf.lan: serf: Unrecognized snapshot line: x1', means: 'symptom Symptom:noise'}]
 
   - name: Consul banner
-    doc: the version that Consul prints at its start.
+    doc: the version that Consul prints at startup.
     family: hashicorp/raft
     rules:
       - text: "Version: '{version}'"
@@ -3084,13 +3082,13 @@ dialects:
 harmless:
   - text: 'Refuting a {} message'
     when: rarely
-    why: a gossip probe was missed, and this agent tells the others that it runs
-    unless: it repeats, which means lost packets or too little processor time
+    why: a gossip probe was missed, and this agent announces that it is alive
+    unless: it repeats, which indicates packet loss or CPU starvation
   - text: over TCP but UDP probes failed
     when: passing
     why: gossip falls back to TCP, and Raft does not use UDP
-    unless: it goes on, which means that a firewall drops UDP on the gossip port
+    unless: it continues, which means that a firewall drops UDP on the gossip port
   - text: Shutdown without a Leave
     when: always
-    why: a server that stops stays a member, so that it can come back with its vote
-    unless: the server is gone for good and is still a voter
+    why: a server that shuts down remains a member, so that it can come back as a voter
+    unless: the server is permanently lost but still a voter

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
 shared:
-  # The code says why entries were not taken.
+  # The code says why entries were rejected.
   push-codes: &push-codes
     - {if: {code: NETWORK_ERROR}, sign: link_down, way: out, trouble: unclear}
     - {if: {code: [REPEATED_PUSH, EXPIRED_TERM, NOT_LEADER]}, sign: noise}
@@ -8,12 +8,12 @@ shared:
     - {if: {code: PERSISTENT_ERROR}, trouble: disk_full}
 
 dialects:
-  # The words of DLedger, the Raft of RocketMQ's brokers. Nodes are n0, n1 and so on; a line begins with the one that speaks, or
-  # with the one that entries are pushed to.
+  # DLedger, the Raft of RocketMQ's brokers. Nodes are n0, n1 and so on. A line begins with the node that logs it, or with the one that
+  # entries are pushed to.
   - name: DLedger
     doc: >-
-      DLedger, the Raft of RocketMQ's brokers: elections, votes, leaders that are not heard, entries that do not arrive,
-      truncations and damaged files.
+      DLedger, the Raft of RocketMQ's brokers: elections, votes, missed heartbeats, undelivered entries, truncations and corrupt
+      files.
     family: Raft
     rules:
       - text: '[{self:name}] [ChangeRoleToLeader] from term: {} and currTerm: {term:int}'

@@ -10,11 +10,11 @@ shared:
     - {if: {status: '{text=status }'}, sign: storage_broken, what: append}
 
 dialects:
-  # The traces of dqlite's Raft library in C. The kind of a message is told by the source file alone. What a follower answers is not
-  # traced, so the lines are symptoms, not messages.
+  # The traces of dqlite's Raft library in C. Only the source file identifies a message's type. A follower's responses are not traced,
+  # so the lines are symptoms, not messages.
   - name: dqlite
     doc: >-
-      the traces of dqlite (LIBDQLITE_TRACE) and of its Raft library: requests and results as they come in, elections, conflicts,
+      the traces of dqlite (LIBDQLITE_TRACE) and of its Raft library: incoming requests and results, elections, conflicts,
       snapshots.
     family: Raft
     applies: {logger: '{}.c'}

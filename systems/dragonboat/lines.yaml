@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
 dialects:
-  # dragonboat's lines. Each of Raft's says where the log stands. Nodes are replicas of shards there, and addresses to the
-  # transport.
+  # dragonboat's lines. Every Raft line includes the log position. Nodes are replicas of shards in those lines, and addresses in the
+  # transport's.
   - name: dragonboat
     doc: >-
-      dragonboat 3 and 4: elections, lost quorums, proposals that nobody took, snapshots, members and the transport. Every Raft
-      line has last index, commit and applied.
+      dragonboat 3 and 4: elections, quorum loss, dropped proposals, snapshots, membership and the transport. Every Raft line has
+      last index, commit and applied.
     family: dragonboat
     applies:
       - {line.self: '{}'}
@@ -566,7 +566,7 @@ dialects:
         sign: noise
         unverified: true
 
-      # Replicas that cannot go on.
+      # Replicas that fail permanently.
       - text: 'failed to connect to {replica:word}'
         sign: link_down
         way: out

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
 dialects:
-  # The lines that go.etcd.io/raft prints through its Logger, from etcd 2.3 to raft 3.7. Ids are hexadecimal, but in configurations
+  # The lines that go.etcd.io/raft prints through its Logger, from etcd 2.3 to raft 3.7. IDs are hexadecimal, except in configurations
   # before 3.7.
   - name: etcd raft
     doc: >-
-      the logger lines of go.etcd.io/raft, as etcd, CockroachDB, SwarmKit, Fabric and others print them: who campaigns, votes,
-      leads, steps down; snapshots, conflicts, configurations. Messages are not among them.
+      the logger output of go.etcd.io/raft in etcd, CockroachDB, SwarmKit, Fabric and others: campaigns, votes, leader changes,
+      snapshots, conflicts and configurations. It does not include Raft messages.
     family: etcd raft
     keys: {raft_id: self, node.id: self}
     finish: nameCockroachReplicas
@@ -366,7 +366,7 @@ dialects:
       - text: 'raft.node: {self:hex} lost leader {peer:hex} at term {term:int}'
         sign: leader_lost
         source: node.go v3.6.0
-        note: 'This node has no leader now: it stopped hearing the old one, or saw a higher term. A single such line is a normal election.'
+        note: 'This node has no leader: it stopped hearing from the old one, or saw a higher term. A single occurrence is a normal election.'
         samples:
           - line: "\u001b[34m2024-01-02 15:04:05.123 UTC 0a3f INFO\u001b[0m [orderer.consensus.etcdraft] \u001b[1mrun\u001b[0m -> raft.node: 1 lost leader 2 at term 2 channel=mychannel node=1"
             means: 'symptom Term:2 Symptom:leader_lost Self:1 Peer:2'
@@ -374,7 +374,7 @@ dialects:
       - text: '{self:hex} stepped down to follower since quorum is not active'
         sign: quorum_lost
         source: raft.go v3.6.0
-        note: The leader heard from no majority for one election timeout. The other voters are down, cut off or slow, or this node is.
+        note: The leader did not hear from a majority for one election timeout. Either the other voters or this node are down, partitioned or slow.
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T17:40:14.296Z","caller":"raft/raft.go:1011","msg":"90f7449674ebf272 stepped down to follower since quorum is not active"}'
             means: 'symptom Symptom:quorum_lost Self:90f7449674ebf272'
@@ -437,28 +437,28 @@ dialects:
       - text: 'error occurred during starting a new node: {err}'
         sign: noise
         source: node.go v3.6.0
-        note: The node was asked to bootstrap although its storage has a log, or with no peers. It starts from what it has.
+        note: The node was asked to bootstrap with a non-empty log, or with no peers. It starts from its existing state.
         samples:
           - line: 'raft2024/05/06 10:11:12 WARN: error occurred during starting a new node: EOF'
             means: 'symptom Text:"EOF" Symptom:noise closed'
       - text: '{self:hex} invalid format of MsgReadIndexResp from {peer:hex}'
         sign: noise
         source: raft.go v3.6.0
-        note: One answer to a read was not usable. The read is repeated or times out.
+        note: A response to a read was invalid. The read is retried or times out.
         samples:
           - line: 'raft2024/05/06 10:11:12 ERROR: 8e9e05c52164694d invalid format of MsgReadIndexResp from 8e9e05c52164694d, entries count: 7'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: ignoring MsgForgetLeader due to ReadOnlyLeaseBased
         sign: noise
         source: raft.go v3.6.0
-        note: With lease-based reads a follower may not forget its leader, so the request is ignored.
+        note: With lease-based reads, a follower must not forget its leader, so the request is ignored.
         samples:
           - line: 'raft2024/05/06 10:11:12 ERROR: ignoring MsgForgetLeader due to ReadOnlyLeaseBased'
             means: 'symptom Symptom:noise'
       - text: pending MsgReadIndex should be released only after first commit in current term
         sign: noise
         source: raft.go v3.6.0
-        note: One answer to a read was not usable. The read is repeated or times out.
+        note: A response to a read was invalid. The read is retried or times out.
         samples:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","logger":"raft","caller":"v3@v3.6.0/raft.go:2130","msg":"pending MsgReadIndex should be released only after first commit in current term"}', means: 'symptom Symptom:noise'}
 
@@ -475,7 +475,7 @@ dialects:
             means: 'symptom Symptom:membership_refused Self:8e9e05c52164694d Peer:8e9e05c52164694d'
       - text: 'index({index:int}) is out of range [0, lastIndex({last:int})] in findConflictByTerm'
         sign: noise
-        note: A peer's hint for finding the end of the common log lies beyond this log. The search goes on.
+        note: A peer's conflict hint is beyond the end of this log. The search for the last common entry continues.
         samples:
           - line: 'raft2024/05/06 10:11:12 WARN: index(7) is out of range [0, lastIndex(7)] in findConflictByTerm'
             means: 'symptom Index:7 Last:7 Symptom:noise'
@@ -725,7 +725,7 @@ dialects:
         what: log
         quote: true
         source: log.go v3.6.0
-        note: The leader says that this member had acknowledged entries that its log lacks. Its data was emptied or replaced, or its disk lost synced writes.
+        note: According to the leader, this member had acknowledged entries that are missing from its log. Its data was wiped or replaced, or its disk lost synced writes.
         samples:
           - line: 'raft2024/05/06 10:11:12 tocommit(7) is out of range [lastIndex(7)]. Was the raft log corrupted, truncated, or lost?'
             means: 'symptom Last:7 Commit:7 Text:"tocommit(7) is out of range [lastIndex(7)]. Was the raft log corrupted, truncated, or lost?" Symptom:died What:log'
@@ -768,7 +768,7 @@ dialects:
         what: log
         hook: classifyLostEntries
         source: raft.go v3.6.0
-        note: The stored commit index lies outside the stored log, so the log and the state beside it do not belong together.
+        note: The stored commit index is outside the range of the stored log, so the log and the HardState are inconsistent.
         samples:
           - line: 'raft2024/03/02 12:49:06 1 state.commit 9 is out of range [3, 7]'
             means: 'symptom Last:7 Commit:9 Text:"1 state.commit 9 is out of range [3, 7]" Symptom:died Self:1 What:log'
@@ -1011,5 +1011,5 @@ dialects:
 harmless:
   - text: found conflict at index
     when: always
-    why: a follower drops entries that were never committed, as Raft has it
+    why: a follower discards entries that were never committed, as Raft requires
     unless: a panic follows

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../docs/conditions.schema.json
-# The steps name no etcdctl: k3s, Talos and PD print the same lines and have other clients. The remedies have the commands.
+# The steps do not mention etcdctl: k3s, Talos and PD print the same lines and have other clients. The remedies have the commands.
 
 # Data.
 
@@ -194,7 +194,7 @@ certificate-gone:
   unknown: ""
   harmless: {kind: certificate not loaded, why: its files were being replaced, unless: it repeats}
 
-# Ends of the process.
+# Process exits.
 
 certificate-not-made:
   like: start-failed

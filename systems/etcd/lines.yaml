@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
 shared:
-  # The line counts only if something timed out, not if one side gave up.
+  # The line counts only if something timed out, not if one side cancelled.
   only-timeouts: &only-timeouts
     - {if: {trouble: timed_out}}
     - {sign: noise}
@@ -21,7 +21,7 @@ shared:
     - {if: {error: &certificate-file ['{}open {}.crt: {}', '{}open {}.pem: {}', '{}open {}.key: {}', '{}tls: private key does not match{}', '{}tls: failed to find any PEM data{}']},
        what: flags, trouble: unclear, raises: etcd/certificate-unreadable}
     - {if: {error: ['{}cannot listen on TLS for {}', '{}must be provided for client url{}', '{}has duplicate url{}', '{}expected IP in URL for binding{}']}, what: flags, trouble: unclear}
-  # etcd lists these directories twice a minute, so one that is missing went away while it ran.
+  # etcd lists these directories twice a minute, so one that is missing disappeared at run time.
   directory-gone: &directory-gone
     - {if: {trouble: file_missing}, raises: data-dir-missing}
   # Why k3s or RKE2 finds its etcd not ready.
@@ -29,13 +29,13 @@ shared:
     - {if: {trouble: refused}, raises: etcd/store-not-listening}
     - {if: {event.text: '{}alarm:NOSPACE{}'}, sign: quota_exceeded}
     - {raises: etcd/store-not-ready}
-  # What etcd answered to a client.
+  # etcd's response to a client.
   client-error: &client-error
     - {if: {trouble: no_leader}, sign: no_leader, clear: trouble}
     - {if: {event.text: '{}database space exceeded{}'}, sign: quota_exceeded}
     - {if: {event.text: '{}revision has been compacted{}'}, sign: noise}
     - {if: {trouble: cancelled}, sign: noise}
-  # Why a new server is not let in.
+  # Why a new server cannot join.
   failed-join: &failed-join
     - {if: {event.text: '{}duplicate node name found{}'}, raises: etcd/node-name-taken}
     - {if: {event.text: '{}too many learner members{}'}, raises: etcd/other-learner}
@@ -45,21 +45,21 @@ shared:
   # Other components use these words too.
   only-wal: &only-wal
     - {path: ['{}.wal', '{}.wal.broken']}
-  # Streams that are dialled and read bring messages in. "Removed" is what the peer says of this member.
+  # Streams that are dialled and read carry incoming messages. "Removed" is what the peer reports about this member.
   way-by-error: &way-by-error
     - {if: {error: '{}permanently removed{}'}, sign: self_removed, clear: peer}
     - {if: {error: ['failed to dial{}', 'failed to read{}']}, way: in}
     - {if: {error: 'failed to{}'}, way: out}
-  # A reader's stream brings messages in.
+  # A reader's stream carries incoming messages.
   way-of-stream: &way-of-stream
     - {if: {stream-reader-type: '{}'}, way: in}
     - {way: out}
-  # On a listener that is not named, only errors of certificates count: anybody may probe a port.
+  # On an unnamed listener, only certificate errors count, since anybody may probe a port.
   only-certificates: &only-certificates
     - {if: {trouble: [tls_expired, tls_authority, tls_host]}}
     - {if: {event.text: ['{}bad certificate{}', '{}incompatible key usage{}']}, what: peer or client}
     - {sign: noise}
-  # Only an alarm about space is one of the quota.
+  # Only a NOSPACE alarm concerns the quota.
   alarm: &alarm
     - {if: {alarm: '{}NOSPACE{}'}}
     - {if: {alarm: '{}CORRUPT{}'}, sign: storage_broken, trouble: corrupted, what: database, raises: etcd/corruption-alarm}
@@ -68,7 +68,7 @@ shared:
   only-disk: &only-disk
     - {if: {trouble: [disk_full, disk_broken, corrupted]}}
     - {sign: noise}
-  # etcd ends after these words only where it logs them as fatal or as a panic.
+  # etcd exits after these messages only where it logs them as fatal or as a panic.
   at-fatal: &at-fatal {level: fatal}
   # Other programs may use these words too.
   only-capnslog: &only-capnslog
@@ -76,17 +76,17 @@ shared:
     - {logger: etcdserver}
 
 dialects:
-  # The lines of etcd's server beside its Raft library's, from 3.4 (zap) to 3.8, and those of capnslog before.
+  # The etcd server's lines other than its Raft library's, from 3.4 (zap) to 3.8, and the earlier capnslog lines.
   - name: etcd
     doc: >-
-      the lines of an etcd server: streams and probes between peers, slow disks, applies and requests, members, snapshots, quotas,
-      certificates, starts and ends.
+      the etcd server's log: peer streams and probes, slow disks, applies and requests, membership, snapshots, quotas, certificates,
+      startup and shutdown.
     family: etcd
     applies: {envelope: [JSON, zap console, TiKV log]}
     keys: {local-member-id: self, remote-peer-id: peer, peer-id: peer, remote-member-id: peer, error: err, took: dur, remote-peer-name: what, stream-reader-type: what, stream-writer-type: what}
     finish: markFatalStorageAsDeath
     rules:
-      # Who is who.
+      # Identities.
       - text: starting etcd server
         sign: self
         keys: {local-server-version: version}
@@ -195,7 +195,7 @@ dialects:
             means: 'symptom Symptom:noise Self:78929185fd500f11'
       - text: Detected member only in v3store but missing in v2store
         sign: noise
-        note: 'The two stores of the member list differ: this member is only in the newer one. 3.6 uses that one, so compare it with the real members before an upgrade.'
+        note: This member is in the v3 membership store but not in the v2 store. 3.6 uses the v3 store, so compare that with the actual members before you upgrade.
         source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:20:03.189145Z","caller":"membership/cluster.go:605","msg":"Detected member only in v3store but missing in v2store","member":"{ID:a646bf2f730ff163 RaftAttributes:{PeerURLs:[http://127.0.0.1:41477] IsLearner:false} Attributes:{Name:w2 ClientURLs:[http://127.0.0.1:37089]}}"}'
@@ -209,7 +209,7 @@ dialects:
           - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"snapshot storing member","id":"8e9e05c52164694d","peer-urls":["http://10.0.0.2:2380"],"is-learner":true}'
             means: 'symptom Symptom:peer Peer:8e9e05c52164694d=10.0.0.2:2380 What:learner'
 
-      # Lives.
+      # Startup and shutdown.
       - text: ready to serve client requests
         sign: serving
         source: server/embed/serve.go v3.6.14
@@ -246,7 +246,7 @@ dialects:
         what: publish
         keys: {publish-timeout: dur}
         cases: *only-timeouts
-        note: The first write of a starting member did not commit in time. It repeats until a majority runs and has a leader.
+        note: A starting member's first write did not commit in time. This repeats until a majority is running and has a leader.
         source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdserver/server.go:1700","msg":"failed to publish local member to cluster through raft","local-member-id":"8e9e05c52164694d","local-member-attributes":"{Name:n1 ClientURLs:[http://10.0.0.1:2379]}","publish-timeout":"7s","error":"etcdserver: request timed out, possibly due to connection lost"}'
@@ -268,7 +268,7 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: 'server has stopped; {}'
         sign: noise
-        note: The member is stopping, and starts no more background work.
+        note: The member is shutting down, and starts no more background work.
         source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:18:04.151054Z","caller":"etcdserver/server.go:2372","msg":"server has stopped; stopping storage version''s monitor"}'
@@ -329,7 +329,7 @@ dialects:
         trouble: corrupted
         what: database
         raises: etcd/database-behind
-        note: The database is older than the last Raft snapshot, and the snapshot's own database file is gone. This member cannot start from its data.
+        note: The database is older than the last Raft snapshot, and the snapshot's own database file is missing. This member cannot start from its data.
         source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"panic","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"failed to recover v3 backend from snapshot","error":"context deadline exceeded"}'
@@ -413,7 +413,7 @@ dialects:
         sign: died
         applies: {error: '{}'}
         cases: *failed-start
-        note: The last line of any failed start, whether or not discovery is used. The error is the reason.
+        note: The last line of any failed startup, whether or not discovery is used. The error gives the reason.
         source: server/etcdmain/etcd.go v3.6.14
         samples:
           - line: '{"level":"fatal","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdmain/etcd.go:183","msg":"discovery failed","error":"member 603b6aa90097c0c has already been bootstrapped"}'
@@ -555,7 +555,7 @@ dialects:
             means: 'symptom Text:"context deadline exceeded" Symptom:link_down timed_out Peer:8e9e05c52164694d What:members'
       - text: failed to get cluster from remote peers
         sign: noise
-        note: No member gave this one the list of members. The lines before it have the errors.
+        note: This member could not fetch the member list from any peer. The preceding lines have the errors.
         source: server/etcdmain/etcd.go v3.5.33
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:342","msg":"failed to get cluster from remote peers","peer-urls":"http://10.0.0.2:2380","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'}
@@ -563,17 +563,17 @@ dialects:
         sign: request_failed
         what: start
         raises: start-failed
-        note: 'The peer port could not be opened, and the start ends.'
+        note: The peer port could not be opened, so startup fails.
         source: server/embed/etcd.go v3.6.14
         samples:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:586","msg":"creating peer listener failed","error":"listen tcp 10.0.0.1:2380: bind: address already in use"}', means: 'symptom Text:"listen tcp 10.0.0.1:2380: bind: address already in use" Symptom:request_failed port_in_use What:start Condition:start-failed'}
       - text: closing peer listener
         sign: noise
-        note: A start failed, and the listeners that were already open are closed.
+        note: Startup failed, so the listeners that were already open are closed.
         source: server/embed/etcd.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:558","msg":"closing peer listener","address":"10.0.0.1:2379","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'}
-      # The last words of a process that does not start: it exits without a fatal line.
+      # The last lines of a process that does not start: it exits without a fatal line.
       - text: failed to start
         sign: died
         what: start
@@ -593,7 +593,7 @@ dialects:
       - text: setting up serving from embedded etcd failed
         sign: died
         what: listener
-        # A server that is being stopped says this of its listeners.
+        # A server logs this about its listeners during shutdown.
         cases: [{if: {trouble: [closed, cancelled]}, sign: noise}]
         source: server/embed/etcd.go v3.6.14
         samples:
@@ -602,14 +602,14 @@ dialects:
       - text: 'forgot to set --initial-cluster?'
         sign: unknown_error
         quote: true
-        note: 'A hint after a failed start: this flag has its default value, which does not fit the other settings.'
+        note: 'A hint after a failed startup: this flag still has its default value, which conflicts with the other settings.'
         source: server/etcdmain/etcd.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:173","msg":"forgot to set --initial-cluster?"}', means: 'symptom Text:"forgot to set --initial-cluster?" Symptom:unknown_error'}
       - text: 'forgot to set --initial-advertise-peer-urls?'
         sign: unknown_error
         quote: true
-        note: 'A hint after a failed start: this flag has its default value, which does not fit the other settings.'
+        note: 'A hint after a failed startup: this flag still has its default value, which conflicts with the other settings.'
         source: server/etcdmain/etcd.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:176","msg":"forgot to set --initial-advertise-peer-urls?"}', means: 'symptom Text:"forgot to set --initial-advertise-peer-urls?" Symptom:unknown_error'}
@@ -646,13 +646,13 @@ dialects:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:1371","msg":"Failed to sync learner promotion for v3store","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:storage_broken timed_out What:members'}
       - text: 'failed to encode member{} '
         sign: noise
-        note: A member's entry could not be encoded for an HTTP answer. The list itself is unchanged.
+        note: A member's entry could not be encoded for an HTTP response. The member list is unchanged.
         source: server/etcdserver/api/etcdhttp/peer.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/peer.go:121","msg":"failed to encode membership members","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'}
       - text: retrying WAL snapshot scan after transient file removal
         sign: noise
-        note: A WAL file was purged while it was being listed, and the listing is repeated.
+        note: A WAL file was purged while it was being listed, and the listing is retried.
         unverified: true
       - text: 'Cannot downgrade from {} to {}'
         sign: request_failed
@@ -732,7 +732,7 @@ dialects:
       - text: peer became inactive (message send to peer failed)
         sign: link_down
         cases: *way-by-error
-        note: The first failed message to a peer that worked before. It is printed once, until the peer is active again.
+        note: The first failed message to a previously reachable peer. It is logged once, until the peer becomes active again.
         source: server/etcdserver/api/rafthttp/peer_status.go v3.6.14
         samples:
           - line: "2026-11-25T16:29:17.131866Z\twarn\trafthttp/peer_status.go:66\tpeer became inactive (message send to peer failed)\t{\"peer-id\": \"a2ab7b6697a74f25\", \"error\": \"failed to dial a2ab7b6697a74f25 on stream Message (dial tcp 10.0.0.2:2380: i/o timeout)\"}"
@@ -756,35 +756,35 @@ dialects:
       - text: lost TCP streaming connection with remote peer
         sign: link_down
         cases: *way-of-stream
-        note: 'One of the long connections to a peer ended. It is normal when the peer restarts, and is followed by "established".'
+        note: A streaming connection to a peer closed. This is normal when the peer restarts, and is then followed by "established".
         source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"rafthttp/stream.go:421","msg":"lost TCP streaming connection with remote peer","stream-reader-type":"stream MsgApp v2","local-member-id":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","error":"unexpected EOF"}'
             means: 'symptom Text:"unexpected EOF" Symptom:link_down closed in Self:8e9e05c52164694d Peer:a2ab7b6697a74f25 What:stream MsgApp v2'
       - text: closed TCP streaming connection with remote peer
         sign: noise
-        note: A connection to a peer was closed, because it was replaced or one side stops.
+        note: A connection to a peer was closed because it was replaced or one side is shutting down.
         source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T16:17:47.621004Z","caller":"rafthttp/stream.go:285","msg":"closed TCP streaming connection with remote peer","stream-writer-type":"stream Message","remote-peer-id":"15cc56b1a4efdd2"}'
             means: 'symptom Symptom:noise Peer:15cc56b1a4efdd2 What:stream Message'
       - text: stopped TCP streaming connection with remote peer
         sign: noise
-        note: A connection to a peer was closed, because it was replaced or one side stops.
+        note: A connection to a peer was closed because it was replaced or one side is shutting down.
         source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:17:47.621009Z","caller":"rafthttp/stream.go:293","msg":"stopped TCP streaming connection with remote peer","stream-writer-type":"stream Message","remote-peer-id":"15cc56b1a4efdd2"}'
             means: 'symptom Symptom:noise Peer:15cc56b1a4efdd2 What:stream Message'
       - text: failed to close connection with remote peer
         sign: noise
-        note: A connection to a peer was closed, because it was replaced or one side stops.
+        note: A connection to a peer was closed because it was replaced or one side is shutting down.
         source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/stream.go:7","msg":"failed to close connection with remote peer","remote-peer-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Peer:a2ab7b6697a74f25'
       - text: failed to close remote peer connection
         sign: noise
-        note: A connection to a peer was closed, because it was replaced or one side stops.
+        note: A connection to a peer was closed because it was replaced or one side is shutting down.
         source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/stream.go:7","msg":"failed to close remote peer connection","local-member-id":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
@@ -797,14 +797,14 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: failed to add peer into prober
         sign: noise
-        note: A change of members was applied a second time, as when the log is replayed at a start. Nothing changes.
+        note: A membership change was applied again, for example during log replay at startup. It has no effect.
         source: server/etcdserver/api/rafthttp/probing_status.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/probing_status.go:7","msg":"failed to add peer into prober","remote-peer-id":"a2ab7b6697a74f25"}'
             means: 'symptom Symptom:noise Peer:a2ab7b6697a74f25'
       - text: skipped removing already removed peer
         sign: noise
-        note: A change of members was applied a second time, as when the log is replayed at a start. Nothing changes.
+        note: A membership change was applied again, for example during log replay at startup. It has no effect.
         source: server/etcdserver/api/rafthttp/transport.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/rafthttp/transport.go:7","msg":"skipped removing already removed peer","local-member-id":"8e9e05c52164694d","removed-remote-peer-id":"a2ab7b6697a74f25"}'
@@ -812,7 +812,7 @@ dialects:
       - text: prober detected unhealthy status
         sign: link_down
         what: probe
-        note: A health probe to this peer failed. The error says whether the peer is down, cut off or refuses TLS.
+        note: A health probe to this peer failed. The error shows whether the peer is down, unreachable or rejecting TLS.
         source: server/etcdserver/api/rafthttp/probing_status.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T16:15:14.150473Z","caller":"rafthttp/probing_status.go:68","msg":"prober detected unhealthy status","round-tripper-name":"ROUND_TRIPPER_SNAPSHOT","remote-peer-id":"39d5c060c6e51a69","rtt":"0s"}'
@@ -830,14 +830,14 @@ dialects:
         sign: link_down
         what: version
         keys: {address: url}
-        note: A member asks its peers for their versions every few seconds, and this one did not answer.
+        note: A member requests its peers' versions every few seconds, and this peer did not respond.
         source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T17:40:18.903Z","caller":"etcdserver/cluster_util.go:315","msg":"failed to reach the peer URL","address":"http://10.69.167.13:2380/version","remote-member-id":"90f7449674ebf272","error":"Get \"http://10.69.167.13:2380/version\": dial tcp 10.69.167.13:2380: i/o timeout"}'
             means: 'symptom Text:"Get \"http://10.69.167.13:2380/version\": dial tcp 10.69.167.13:2380: i/o timeout" Symptom:link_down timed_out Peer:90f7449674ebf272 What:version'
       - text: failed to get version
         sign: noise
-        note: The second line of a failed request for a peer's version. The line before it has the address.
+        note: The second line of a failed request for a peer's version. The preceding line has the address.
         source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T17:40:18.903Z","caller":"etcdserver/cluster_util.go:168","msg":"failed to get version","remote-member-id":"90f7449674ebf272","error":"Get \"http://10.69.167.13:2380/version\": dial tcp 10.69.167.13:2380: i/o timeout"}'
@@ -849,7 +849,7 @@ dialects:
         sign: send_dropped
         trouble: buffer_full
         keys: {message-type: type}
-        note: The queue of messages to this peer is full, mostly because the peer is down or slow. Raft sends the messages again.
+        note: The send buffer for this peer is full, usually because the peer is down or slow. Raft resends the messages.
         source: server/etcdserver/api/rafthttp/peer.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/peer.go:7","msg":"dropped internal Raft message since sending buffer is full (overloaded network)","message-type":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","from":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","remote-peer-active":true}'
@@ -858,7 +858,7 @@ dialects:
         sign: send_dropped
         trouble: buffer_full
         keys: {message-type: type}
-        note: The queue of messages to this peer is full, mostly because the peer is down or slow. Raft sends the messages again.
+        note: The send buffer for this peer is full, usually because the peer is down or slow. Raft resends the messages.
         source: server/etcdserver/api/rafthttp/remote.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/remote.go:7","msg":"dropped Raft message since sending buffer is full (overloaded network)","message-type":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","from":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","remote-peer-active":true}'
@@ -917,7 +917,7 @@ dialects:
         sign: peer_refused
         trouble: peer_mismatch
         keys: {remote-peer-id-from: peer, remote-peer-id-stream-handler: self}
-        note: A peer called that is not in this member's list. That is normal for a moment after a member is added.
+        note: A peer that is not in this member's list connected. This is briefly normal after a member is added.
         source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T17:39:12.004Z","caller":"rafthttp/http.go:448","msg":"failed to find remote peer in cluster","local-member-id":"9ca47fa0b662404a","remote-peer-id-stream-handler":"9ca47fa0b662404a","remote-peer-id-from":"2c3d3eb84ba2b1f2","cluster-id":"b2b9f83648a19fbc"}'
@@ -935,7 +935,7 @@ dialects:
         trouble: cluster_mismatch
         keys: {remote-peer-server-name: peer, remote-peer-id-from: peer}
         hook: readEtcdClusterIDs
-        note: The caller belongs to another cluster. One of the two was started with empty or restored data.
+        note: The sender belongs to another cluster. One of the two was started with empty or restored data.
         source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"rafthttp/http.go:511","msg":"request cluster ID mismatch","local-member-id":"8e9e05c52164694d","local-member-cluster-id":"4d50848464344ebc","local-member-server-version":"3.6.16","local-member-server-minimum-cluster-version":"3.0.0","remote-peer-server-name":"a2ab7b6697a74f25","remote-peer-server-version":"3.6.16","remote-peer-server-minimum-cluster-version":"3.0.0","remote-peer-cluster-id":"82d9cd709efdfced"}'
@@ -1002,49 +1002,49 @@ dialects:
             means: 'symptom Symptom:peer_refused version_mismatch Peer:a2ab7b6697a74f25'
       - text: leader found higher-versioned member
         sign: noise
-        note: The members run different versions, as during a rolling upgrade. The cluster keeps the lowest.
+        note: The members run different versions, for example during a rolling upgrade. The cluster version stays at the lowest.
         source: server/etcdserver/version/monitor.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"leader found higher-versioned member","local-member-version":"8e9e05c52164694d","remote-member-id":"a2ab7b6697a74f25","remote-member-version":"a2ab7b6697a74f25"}'
             means: 'symptom Symptom:noise Peer:a2ab7b6697a74f25'
       - text: remotes server has mismatching etcd version
         sign: noise
-        note: The members run different versions, as during a rolling upgrade. The cluster keeps the lowest.
+        note: The members run different versions, for example during a rolling upgrade. The cluster version stays at the lowest.
         source: server/etcdserver/version/monitor.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"remotes server has mismatching etcd version","remote-member-id":"a2ab7b6697a74f25","current-server-version":"8e9e05c52164694d","target-version":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise Peer:a2ab7b6697a74f25'
       - text: 'failed to parse {:name} version of remote member'
         sign: noise
-        note: One answer of a peer could not be read. The request is repeated.
+        note: A peer's response could not be parsed. The request is retried.
         source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to parse server version of remote member","remote-member-id":"a2ab7b6697a74f25","remote-member-version":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Peer:a2ab7b6697a74f25'
       - text: failed to parse cluster ID
         sign: noise
-        note: One answer of a peer could not be read. The request is repeated.
+        note: A peer's response could not be parsed. The request is retried.
         source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to parse cluster ID","address":"8e9e05c52164694d","header":"8e9e05c52164694d","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: 'failed to read body of {}response'
         sign: noise
-        note: One answer of a peer could not be read. The request is repeated.
+        note: A peer's response could not be parsed. The request is retried.
         source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to read body of cluster response","address":"8e9e05c52164694d","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: failed to unmarshal cluster response
         sign: noise
-        note: One answer of a peer could not be read. The request is repeated.
+        note: A peer's response could not be parsed. The request is retried.
         source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to unmarshal cluster response","address":"8e9e05c52164694d","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: rejected connection on peer endpoint
         sign: peer_refused
-        note: A TLS handshake on the peer port failed. With EOF it is a port check; with a certificate error the caller cannot take part.
+        note: A TLS handshake on the peer port failed. EOF indicates a TCP health check. A certificate error means that the connecting peer cannot participate.
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"embed/config_logging.go:187","msg":"rejected connection on peer endpoint","remote-addr":"10.0.0.9:48822","server-name":"","error":"remote error: tls: bad certificate"}'
             means: 'symptom Text:"remote error: tls: bad certificate" Symptom:peer_refused tls_other'
@@ -1053,7 +1053,7 @@ dialects:
         cases:
           - {if: {trouble: [tls_expired, tls_authority, tls_host]}, sign: request_failed, what: handshake, raises: etcd/client-certificate}
           - {if: {event.text: ['{}bad certificate{}', '{}incompatible key usage{}']}, sign: request_failed, what: handshake, raises: etcd/client-certificate}
-        note: A TLS handshake on the client port failed. With EOF it is a port check; with a certificate error that client is locked out.
+        note: A TLS handshake on the client port failed. EOF indicates a TCP health check. A certificate error means that the client cannot connect.
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"embed/config_logging.go:161","msg":"rejected connection on client endpoint","remote-addr":"10.0.0.9:48822","server-name":"","error":"EOF"}'
             means: 'symptom Text:"EOF" Symptom:noise closed'
@@ -1080,41 +1080,41 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: failed to get downgrade enabled status
         sign: noise
-        note: One answer of a peer could not be read. The request is repeated.
+        note: A peer's response could not be parsed. The request is retried.
         source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/cluster_util.go:377","msg":"failed to get downgrade enabled status","remote-member-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Peer:a2ab7b6697a74f25'}
       - text: failed to unmarshal response
         sign: noise
-        note: One answer of a peer could not be read. The request is repeated.
+        note: A peer's response could not be parsed. The request is retried.
         source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to unmarshal response","address":"8e9e05c52164694d","remote-member-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Peer:a2ab7b6697a74f25'
       - text: failed to convert response
         sign: noise
-        note: One answer of a peer could not be read. The request is repeated.
+        note: A peer's response could not be parsed. The request is retried.
         source: server/etcdserver/cluster_util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/cluster_util.go:7","msg":"failed to convert response","address":"8e9e05c52164694d","remote-member-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Peer:a2ab7b6697a74f25'
       - text: ignored unexpected streaming request path
         sign: noise
-        note: A request on the peer port was not a valid Raft request, and was refused.
+        note: A request on the peer port was not a valid Raft request, and was rejected.
         source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"debug","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/http.go:7","msg":"ignored unexpected streaming request path","local-member-id":"8e9e05c52164694d","remote-peer-id-stream-handler":"a2ab7b6697a74f25","path":"/var/lib/etcd/member/wal/7.wal"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: rate limit on stream reader with remote peer
         sign: noise
-        note: Dialling this peer again was delayed or given up, as when the member stops.
+        note: Reconnecting to this peer was delayed or cancelled, for example during shutdown.
         source: server/etcdserver/api/rafthttp/stream.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/stream.go:7","msg":"rate limit on stream reader with remote peer","stream-reader-type":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","remote-peer-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Self:8e9e05c52164694d Peer:a2ab7b6697a74f25 What:8e9e05c52164694d'
       - text: failed to read Raft message
         sign: noise
-        note: A peer's request ended before its message was complete. The sender tries again.
+        note: A peer's request ended before its message was complete. The sender retries.
         source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/http.go:7","msg":"failed to read Raft message","local-member-id":"8e9e05c52164694d","error":"context deadline exceeded"}'
@@ -1140,14 +1140,14 @@ dialects:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"rafthttp/http.go:235","msg":"failed to decode Raft message","local-member-id":"8e9e05c52164694d","remote-snapshot-sender-id":"a2ab7b6697a74f25","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out Self:8e9e05c52164694d'}
       - text: unexpected Raft message type
         sign: noise
-        note: A request on the peer port was not a valid Raft request, and was refused.
+        note: A request on the peer port was not a valid Raft request, and was rejected.
         source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/http.go:7","msg":"unexpected Raft message type","local-member-id":"8e9e05c52164694d","remote-snapshot-sender-id":"a2ab7b6697a74f25","message-type":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: failed to parse path into ID
         sign: noise
-        note: A request on the peer port was not a valid Raft request, and was refused.
+        note: A request on the peer port was not a valid Raft request, and was rejected.
         source: server/etcdserver/api/rafthttp/http.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/rafthttp/http.go:7","msg":"failed to parse path into ID","local-member-id":"8e9e05c52164694d","remote-peer-id-stream-handler":"a2ab7b6697a74f25","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
@@ -1272,7 +1272,7 @@ dialects:
       - text: 'leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk'
         sign: heartbeat_late
         keys: {to: '', exceeded-duration: dur, heartbeat-interval: heartbeat}
-        note: The leader sent two heartbeats more than twice the interval apart. It waited for its disk or had no CPU; one such line does no harm.
+        note: The gap between two of the leader's heartbeats exceeded twice the interval, because of a slow disk or CPU starvation. A single occurrence is harmless.
         source: server/etcdserver/raft.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T17:21:19.631020Z","caller":"etcdserver/raft.go:387","msg":"leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk","to":"335f836de61cb01a","heartbeat-interval":"100ms","expected-duration":"200ms","exceeded-duration":"99.2µs"}'
@@ -1280,7 +1280,7 @@ dialects:
       - text: slow fdatasync
         sign: disk_slow
         what: fdatasync
-        note: A sync of the WAL took over a second. Every write waits for it, and a leader that waits this long can be replaced.
+        note: A WAL fsync took over a second. Every write waits for it, and a leader that blocks this long can lose its leadership.
         source: server/storage/wal/wal.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"wal/wal.go:816","msg":"slow fdatasync","took":"1.50128s","expected-duration":"1s"}'
@@ -1288,11 +1288,11 @@ dialects:
       - text: apply request took too long
         sign: apply_slow
         keys: {prefix: what}
-        # The time of a read is that of the whole request, with the wait for the leader.
+        # A read's duration covers the whole request, including the wait for the leader.
         cases:
           - {if: {prefix: 'read-only{}', trouble: timed_out}, sign: request_failed}
           - {if: {prefix: 'read-only{}'}, sign: read_slow}
-        note: A request took longer than the limit, by default 100 ms. A slow disk, too little CPU or a read of many keys causes it; a few do no harm.
+        note: A request exceeded the warning threshold, 100 ms by default. Causes are a slow disk, CPU starvation or a large range read. A few are harmless.
         source: server/etcdserver/txn/util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"txn/util.go:93","msg":"apply request took too long","took":"7.000123s","expected-duration":"100ms","prefix":"read-only range ","request":"key:\"a\" ","response":"","error":"etcdserver: request timed out"}'
@@ -1305,7 +1305,7 @@ dialects:
       - text: failed to apply request
         sign: noise
         cases: [{if: {error: '{}no space{}'}, sign: quota_exceeded}]
-        note: 'A committed request returned an error to its client, such as an unknown lease. Only "no space" concerns the cluster.'
+        note: A committed request returned an error to its client, such as an unknown lease. Only "no space" affects the cluster.
         source: server/etcdserver/txn/util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T16:22:18.613133Z","caller":"txn/util.go:46","msg":"failed to apply request","took":"280ns","request":"header:<ID:14109674362272901476 > put:<key:\"key-3-97\" value_size:20000 >","response":"","error":"etcdserver: no space"}'
@@ -1313,11 +1313,11 @@ dialects:
       - text: request stats
         sign: request_slow
         keys: {time spent: dur, response type: what}
-        # A debug log prints quick requests too. A lock, an election or work on the database takes long whatever Raft does.
+        # A debug log prints quick requests too. A lock, an election or work on the database is slow regardless of Raft.
         cases:
           - {if: {level: debug}, sign: noise}
           - {if: {event.what: ['{}/Lock', '{}/Campaign', '{}/Defragment', '{}/Hash', '{}/HashKV', '{}/Compact', '{}/Authenticate']}, sign: noise}
-        note: The timing of one slow request. It matters if there are many, or if they take seconds.
+        note: The timing of one slow request. Investigate if these are frequent or take seconds.
         source: server/etcdserver/api/v3rpc/interceptor.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"v3rpc/interceptor.go:202","msg":"request stats","start time":"2024-01-02T15:04:00Z","time spent":"5.1s","remote":"10.0.0.9:5","response type":"/etcdserverpb.Maintenance/Defragment"}'
@@ -1326,7 +1326,7 @@ dialects:
         sign: request_slow
         keys: {duration: dur}
         hook: readEtcdTrace
-        note: The timing of one slow request. It matters if there are many, or if they take seconds.
+        note: The timing of one slow request. Investigate if these are frequent or take seconds.
         samples:
           - line: '{"level":"info","ts":"2024-01-02T15:04:05.123456Z","caller":"traceutil/trace.go:172","msg":"trace[1321729034] put","detail":"{key:a; req_size:76; response_revision:123; }","duration":"1.203567256s","start":"2024-01-02T15:04:04Z","end":"2024-01-02T15:04:05.1Z","steps":["trace[1321729034] ''process raft request''  (duration: 1.203500707s)"],"step_count":1}'
             means: 'symptom Duration:1.203567256s Symptom:request_slow What:put'
@@ -1336,7 +1336,7 @@ dialects:
         sign: request_failed
         what: client
         hook: readEtcdOwnClient
-        note: A request of etcd's client library failed and may be tried again. The error is the server's answer, or says that none came.
+        note: A request from etcd's client library failed and may be retried. The error is the server's response, or reports that there was none.
         samples:
           - line: '{"level":"warn","ts":"2024-05-13T10:11:12.104Z","logger":"etcd-client","caller":"v3@v3.5.13-k3s1/retry_interceptor.go:62","msg":"retrying of unary invoker failed","target":"etcd-endpoints://0xc000d1c000/127.0.0.1:2379","attempt":0,"error":"rpc error: code = Unavailable desc = etcdserver: request timed out"}'
             means: 'symptom Text:"rpc error: code = Unavailable desc = etcdserver: request timed out" Symptom:request_failed timed_out What:client'
@@ -1346,12 +1346,12 @@ dialects:
         sign: noise
         # Clients of etcd use this library too. Kubernetes' API server logs in klog's text, and etcd does not.
         cases: [{if: {envelope: klog}, skip: true}]
-        note: A gRPC client could not connect. etcd's own client does that while the server starts or stops.
+        note: A gRPC client could not connect. etcd's internal client also logs this while the server starts or stops.
         unverified: true
       - text: waiting for ReadIndex response took too long, retrying
         sign: read_slow
         keys: {retry-timeout: dur}
-        note: The leader has not confirmed a read within half a second. The leader is slow, missing, or cannot reach a majority.
+        note: The leader has not confirmed a read within half a second. There is no leader, or it is slow or cannot reach a majority.
         source: server/etcdserver/v3_server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-04-27T11:44:05.827Z","caller":"etcdserver/v3_server.go:840","msg":"waiting for ReadIndex response took too long, retrying","sent-request-id":9013322111,"retry-timeout":"500ms"}'
@@ -1360,14 +1360,14 @@ dialects:
         sign: request_failed
         what: read index
         keys: {timeout: dur}
-        note: A read failed, because no leader confirmed it in time. Look for an election or a lost majority at the same time.
+        note: A read failed because no leader confirmed it in time. Look for an election or a loss of quorum at the same time.
         source: server/etcdserver/v3_server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/v3_server.go:7","msg":"timed out waiting for read index response (local node might have slow network)","timeout":"1.5s"}'
             means: 'symptom Duration:1.5s Symptom:request_failed What:read index'
       - text: ignored out-of-date read index response
         sign: noise
-        note: The answer to a read came after that read had timed out.
+        note: The response to a read arrived after the read had timed out.
         source: server/etcdserver/v3_server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/v3_server.go:7","msg":"ignored out-of-date read index response; local node read indexes queueing up and waiting to be in sync with leader","sent-request-id":7,"received-request-id":7}'
@@ -1423,7 +1423,7 @@ dialects:
         keys: {output: err}
         hook: readEtcdHealth
         what: health
-        note: 'The answer to /health was "false". The line before it says why.'
+        note: /health returned "false". The preceding line gives the reason.
         source: server/etcdserver/api/etcdhttp/health.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/health.go:81","msg":"/health error"}', means: 'symptom Symptom:request_failed What:health'}
@@ -1437,7 +1437,7 @@ dialects:
         keys: {reason: text}
         hook: readEtcdHealth
         what: health
-        note: 'A check of /readyz or /livez failed, and the reason names it. Kubernetes restarts a member whose /livez keeps failing.'
+        note: A /readyz or /livez check failed; the reason identifies which. Kubernetes restarts a member whose /livez keeps failing.
         source: server/etcdserver/api/etcdhttp/health.go v3.6.14
         samples:
           - line: '{"level":"error","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdhttp/health.go:400","msg":"Health check error","path":"/readyz","reason":"[+]data_corruption ok\n[-]linearizable_read failed: etcdserver: no leader\n","status-code":503}'
@@ -1449,7 +1449,7 @@ dialects:
           - {line: '{"level":"info","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/health.go:355","msg":"Health check OK","reason":"[-]serializable_read failed: context deadline exceeded"}', means: 'symptom Symptom:noise'}
       - text: Health request error
         sign: noise
-        note: A health request used another HTTP method than GET.
+        note: A health request used an HTTP method other than GET.
         source: server/etcdserver/api/etcdhttp/health.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/health.go:338","msg":"Health request error"}', means: 'symptom Symptom:noise'}
@@ -1473,7 +1473,7 @@ dialects:
             means: 'symptom Text:"etcdserver: request timed out" Symptom:request_failed timed_out'
       - text: snapshotting taking too long to transfer
         sign: noise
-        note: A snapshot or backup has been in transfer for a long time. The database file cannot reuse freed pages until it ends.
+        note: A snapshot or backup transfer is taking a long time. The database cannot reuse freed pages until it finishes.
         source: server/storage/backend/backend.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"backend/backend.go:376","msg":"snapshotting taking too long to transfer"}', means: 'symptom Symptom:noise'}
@@ -1538,48 +1538,48 @@ dialects:
             means: 'symptom Text:"ConfChangeAddNode" Symptom:membership Self:9b32e49980abe1c5 Peer:64d5e271a13215fd'
       - text: ignore already removed member
         sign: noise
-        note: A change of members was applied a second time, as when the log is replayed at a start. Nothing changes.
+        note: A membership change was applied again, for example during log replay at startup. It has no effect.
         source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"ignore already removed member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","removed-remote-peer-id":"a2ab7b6697a74f25"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: skipped removing already removed member
         sign: noise
-        note: A change of members was applied a second time, as when the log is replayed at a start. Nothing changes.
+        note: A membership change was applied again, for example during log replay at startup. It has no effect.
         source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/membership/cluster.go:7","msg":"skipped removing already removed member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","removed-remote-peer-id":"a2ab7b6697a74f25"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: skipped attributes update of removed member
         sign: noise
-        note: A change of members was applied a second time, as when the log is replayed at a start. Nothing changes.
+        note: A membership change was applied again, for example during log replay at startup. It has no effect.
         source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/membership/cluster.go:7","msg":"skipped attributes update of removed member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","updated-peer-id":"a2ab7b6697a74f25"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: ignored already updated member
         sign: noise
-        note: A change of members was applied a second time, as when the log is replayed at a start. Nothing changes.
+        note: A membership change was applied again, for example during log replay at startup. It has no effect.
         source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"ignored already updated member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","updated-remote-peer-id":"a2ab7b6697a74f25","updated-remote-peer-urls":["http://10.0.0.2:2380"],"updated-remote-peer-is-learner":true}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: ignore already promoted member
         sign: noise
-        note: A change of members was applied a second time, as when the log is replayed at a start. Nothing changes.
+        note: A membership change was applied again, for example during log replay at startup. It has no effect.
         source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"ignore already promoted member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: ignore promoting non-existent member
         sign: noise
-        note: A change of members was applied a second time, as when the log is replayed at a start. Nothing changes.
+        note: A membership change was applied again, for example during log replay at startup. It has no effect.
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"ignore promoting non-existent member","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","promoted-member-id":"8e9e05c52164694d"}'
             means: 'symptom Symptom:noise Self:8e9e05c52164694d'
       - text: 'Skipped {} non-existent member in '
         sign: noise
-        note: A change of members was applied a second time, as when the log is replayed at a start. Nothing changes.
+        note: A membership change was applied again, for example during log replay at startup. It has no effect.
         source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"Skipped promoting non-existent member in v2store","cluster-id":"8e9e05c52164694d","local-member-id":"8e9e05c52164694d","promoted-member-id":"8e9e05c52164694d"}'
@@ -1604,14 +1604,14 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: Failed to monitor cluster version
         sign: unknown_error
-        note: The leader could not commit the cluster's version, and tries again in a few seconds.
+        note: The leader could not commit the cluster version, and retries in a few seconds.
         source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"error","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"Failed to monitor cluster version","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out'
       - text: Syncing member in v3store
         sign: noise
-        note: The older store of the member list is copied to the newer one, which repairs a promotion that was not stored.
+        note: The v2 membership store is copied to the v3 store, which repairs a promotion that was not persisted.
         source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/api/membership/cluster.go:7","msg":"Syncing member in v3store","member":"8e9e05c52164694d"}'
@@ -1636,7 +1636,7 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: V2 discovery is deprecated
         sign: noise
-        note: A deprecated way to find the first members. It is used only at the very first start.
+        note: V2 discovery of the initial members is deprecated. It is used only on the very first start.
         source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/bootstrap.go:7","msg":"V2 discovery is deprecated!"}'
@@ -1658,7 +1658,7 @@ dialects:
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: failed to update cluster version
         sign: unknown_error
-        note: The leader could not commit the cluster's version, and tries again in a few seconds.
+        note: The leader could not commit the cluster version, and retries in a few seconds.
         source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"failed to update cluster version","error":"context deadline exceeded"}'
@@ -1805,11 +1805,11 @@ dialects:
             means: 'symptom Index:7 Text:"unexpected EOF" Symptom:link_down closed in Self:8e9e05c52164694d Peer:a2ab7b6697a74f25 What:snapshot'
       - text: failed to receive database snapshot
         sign: noise
-        note: A snapshot transfer broke off. The sender logs the failure with the peer, and tries again.
+        note: A snapshot transfer was interrupted. The sender logs the failure with the peer's ID, and retries.
         unverified: true
       - text: failed to send database snapshot to writer
         sign: noise
-        note: A snapshot transfer broke off. The sender logs the failure with the peer, and tries again.
+        note: A snapshot transfer was interrupted. The sender logs the failure with the peer's ID, and retries.
         source: server/etcdserver/snapshot_merge.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T17:36:21.760082Z","caller":"etcdserver/snapshot_merge.go:70","msg":"failed to send database snapshot to writer","size":"22 MB","error":"io: read/write on closed pipe"}'
@@ -1898,7 +1898,7 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: consistent index was never saved
         sign: noise
-        note: Normal for a member that is new or has not made a snapshot yet.
+        note: Normal for a member that is new or has not taken a snapshot yet.
         source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"consistent index was never saved","snapshot-index":7}'
@@ -1989,35 +1989,35 @@ dialects:
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out What:snapshot'
       - text: renamed to a broken snap file
         sign: noise
-        note: A snapshot file that could not be read is set aside, and an older one is tried. The line before it has the reason.
+        note: An unreadable snapshot file is renamed, and an older one is tried. The preceding line gives the reason.
         source: server/etcdserver/api/snap/snapshotter.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"renamed to a broken snap file","path":"/var/lib/etcd/member/wal/7.wal","broken-path":"/var/lib/etcd/member/wal/7.wal"}'
             means: 'symptom Symptom:noise'
       - text: failed to rename a broken snap file
         sign: noise
-        note: A snapshot file that could not be read is set aside, and an older one is tried. The line before it has the reason.
+        note: An unreadable snapshot file is renamed, and an older one is tried. The preceding line gives the reason.
         source: server/etcdserver/api/snap/snapshotter.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-03-02T08:09:01.000Z","caller":"snap/snapshotter.go:104","msg":"failed to rename a broken snap file","error":"rename a b: no space left on device"}'
             means: 'symptom Text:"rename a b: no space left on device" Symptom:storage_broken disk_full'
       - text: failed to remove a broken snap file
         sign: noise
-        note: A snapshot file that could not be read is set aside, and an older one is tried. The line before it has the reason.
+        note: An unreadable snapshot file is renamed, and an older one is tried. The preceding line gives the reason.
         source: server/etcdserver/api/snap/snapshotter.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"failed to remove a broken snap file","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: 'found unexpected non-snap file; skipping'
         sign: noise
-        note: A file that etcd did not write lies among its data, and is ignored.
+        note: The data directory contains a file that etcd did not write. It is ignored.
         source: server/etcdserver/api/snap/snapshotter.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"found unexpected non-snap file; skipping","path":"/var/lib/etcd/member/wal/7.wal"}'
             means: 'symptom Symptom:noise'
       - text: failed to parse index from filename
         sign: noise
-        note: A file that etcd did not write lies among its data, and is ignored.
+        note: The data directory contains a file that etcd did not write. It is ignored.
         source: server/etcdserver/api/snap/snapshotter.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"api/snap/snapshotter.go:7","msg":"failed to parse index from filename","path":"/var/lib/etcd/member/wal/7.wal","error":"context deadline exceeded"}'
@@ -2089,7 +2089,7 @@ dialects:
       # Space and corruption.
       - text: 'message exceeded backend quota; raising alarm'
         sign: quota_exceeded
-        note: With NOSPACE the database has reached --quota-backend-bytes, which is not a full disk. All members refuse writes until it is compacted and defragmented and the alarm is disarmed.
+        note: NOSPACE means that the database has reached --quota-backend-bytes, not that the disk is full. All members reject writes until you compact, defragment and disarm the alarm.
         source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"message exceeded backend quota; raising alarm","quota-size-bytes":7,"quota-size":"8e9e05c52164694d","error":"context deadline exceeded"}'
@@ -2098,7 +2098,7 @@ dialects:
         sign: quota_exceeded
         keys: {alarm: text, from: peer}
         cases: *alarm
-        note: With NOSPACE the database has reached --quota-backend-bytes, which is not a full disk. All members refuse writes until it is compacted and defragmented and the alarm is disarmed.
+        note: NOSPACE means that the database has reached --quota-backend-bytes, not that the disk is full. All members reject writes until you compact, defragment and disarm the alarm.
         source: server/etcdserver/apply.go v3.5.33
         samples:
           - line: '{"level":"warn","ts":"2024-01-02T15:04:05.123456Z","caller":"etcdserver/server.go:1000","msg":"alarm raised","alarm":"CORRUPT","from":"a2ab7b6697a74f25"}'
@@ -2173,7 +2173,7 @@ dialects:
         sign: storage_broken
         trouble: corrupted
         what: database
-        # Only a difference is corruption, not that nobody could be asked.
+        # Only a hash mismatch is corruption. Unreachable peers are not.
         cases:
           - {if: {error: '{}inconsisten{}'}}
           - {sign: noise}
@@ -2182,35 +2182,35 @@ dialects:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:276","msg":"checkInitialHashKV failed","error":"8e9e05c52164694d found data inconsistency with peers"}', means: 'symptom Text:"8e9e05c52164694d found data inconsistency with peers" Symptom:storage_broken corrupted What:database'}
       - text: found different compact revision values from remote peer
         sign: noise
-        note: One comparison of hashes between members was skipped, because a peer was away, behind or compacted at another revision. That shows no damage.
+        note: One hash comparison between members was skipped because a peer was unreachable, lagging or compacted at a different revision. This does not indicate corruption.
         source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"found different compact revision values from remote peer"}'
             means: 'symptom Symptom:noise'
       - text: failed to check hash KV
         sign: noise
-        note: One comparison of hashes between members was skipped, because a peer was away, behind or compacted at another revision. That shows no damage.
+        note: One hash comparison between members was skipped because a peer was unreachable, lagging or compacted at a different revision. This does not indicate corruption.
         source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"failed to check hash KV","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: failed to get hashKV
         sign: noise
-        note: One comparison of hashes between members was skipped, because a peer was away, behind or compacted at another revision. That shows no damage.
+        note: One hash comparison between members was skipped because a peer was unreachable, lagging or compacted at a different revision. This does not indicate corruption.
         source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"failed to get hashKV","requested-revision":7,"error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out'
       - text: failed hash kv request
         sign: noise
-        note: One comparison of hashes between members was skipped, because a peer was away, behind or compacted at another revision. That shows no damage.
+        note: One hash comparison between members was skipped because a peer was unreachable, lagging or compacted at a different revision. This does not indicate corruption.
         source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"failed hash kv request","local-member-id":"8e9e05c52164694d","requested-revision":7,"remote-peer-endpoint":"a2ab7b6697a74f25","error":"context deadline exceeded"}'
             means: 'symptom Text:"context deadline exceeded" Symptom:noise timed_out Self:8e9e05c52164694d'
       - text: 'cannot fetch hash from {}'
         sign: noise
-        note: One comparison of hashes between members was skipped, because a peer was away, behind or compacted at another revision. That shows no damage.
+        note: One hash comparison between members was skipped because a peer was unreachable, lagging or compacted at a different revision. This does not indicate corruption.
         source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"cannot fetch hash from slow remote peer","local-member-id":"8e9e05c52164694d","local-member-revision":7,"local-member-compact-revision":7,"local-member-hash":7,"remote-peer-id":"a2ab7b6697a74f25","remote-peer-endpoints":["http://10.0.0.2:2380"],"error":"context deadline exceeded"}'
@@ -2235,14 +2235,14 @@ dialects:
             means: 'symptom Symptom:noise Peer:a2ab7b6697a74f25'
       - text: skipped revision in compaction hash check
         sign: noise
-        note: One comparison of hashes between members was skipped, because a peer was away, behind or compacted at another revision. That shows no damage.
+        note: One hash comparison between members was skipped because a peer was unreachable, lagging or compacted at a different revision. This does not indicate corruption.
         source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"skipped revision in compaction hash check; was not able to check all peers","number-of-peers-checked":7,"number-of-peers":7,"revision":7}'
             means: 'symptom Symptom:noise'
       - text: Skipped peer's hash
         sign: noise
-        note: One comparison of hashes between members was skipped, because a peer was away, behind or compacted at another revision. That shows no damage.
+        note: One hash comparison between members was skipped because a peer was unreachable, lagging or compacted at a different revision. This does not indicate corruption.
         source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/corrupt.go:7","msg":"Skipped peer''s hash","number-of-peers":7,"leader-id":"8e9e05c52164694d","peer-id":"a2ab7b6697a74f25","reason":"8e9e05c52164694d"}'
@@ -2504,7 +2504,7 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: 'No snapshot found. Recovering WAL from scratch!'
         sign: noise
-        note: Normal for a member that is new or has not made a snapshot yet.
+        note: Normal for a member that is new or has not taken a snapshot yet.
         source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:49:35.141811Z","caller":"etcdserver/server.go:534","msg":"No snapshot found. Recovering WAL from scratch!"}'
@@ -2517,7 +2517,7 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: ignored file in WAL directory
         sign: noise
-        note: A file that etcd did not write lies among its data, and is ignored.
+        note: The data directory contains a file that etcd did not write. It is ignored.
         source: server/storage/wal/util.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2026-11-25T17:49:35.182221Z","caller":"wal/util.go:90","msg":"ignored file in WAL directory","path":"0000000000000000-0000000000000000.wal.broken"}'
@@ -2575,7 +2575,7 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: grpc service status changed
         sign: noise
-        note: The gRPC health service changed its state, as at a start and around a defragmentation.
+        note: The gRPC health service changed state, for example at startup or around a defragmentation.
         source: server/etcdserver/api/v3rpc/health.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T17:49:23.276082Z","caller":"v3rpc/health.go:61","msg":"grpc service status changed","service":"","status":"SERVING"}'
@@ -2588,7 +2588,7 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: 'canceled sending merged snapshot; server stopping'
         sign: noise
-        note: The member stopped while it sent a snapshot.
+        note: The member shut down while sending a snapshot.
         source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"canceled sending merged snapshot; server stopping"}'
@@ -2652,7 +2652,7 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: Failed to check current member's leadership
         sign: noise
-        note: Only the leader expires leases, and this member could not confirm that it still leads. The next leader does it.
+        note: Only the leader expires leases, and this member could not confirm that it is still the leader. The next leader will expire them.
         source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"Failed to check current member''s leadership","error":"context deadline exceeded"}'
@@ -2660,14 +2660,14 @@ dialects:
       - text: Ignore the lease revoking request because current member isn't a leader
         sign: noise
         hook: convertDecimalIDs
-        note: Only the leader expires leases, and this member could not confirm that it still leads. The next leader does it.
+        note: Only the leader expires leases, and this member could not confirm that it is still the leader. The next leader will expire them.
         source: server/etcdserver/server.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:879","msg":"Ignore the lease revoking request because current member isn''t a leader","local-member-id":"8e9e05c52164694d"}', means: 'symptom Symptom:noise Self:8e9e05c52164694d'}
       - text: Ignore the checkpoint request because current member isn't a leader
         sign: noise
         hook: convertDecimalIDs
-        note: Only the leader expires leases, and this member could not confirm that it still leads. The next leader does it.
+        note: Only the leader expires leases, and this member could not confirm that it is still the leader. The next leader will expire them.
         source: server/etcdserver/server.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2024-05-06T10:11:12.104182Z","caller":"etcdserver/server.go:7","msg":"Ignore the checkpoint request because current member isn''t a leader","local-member-id":7}'
@@ -2681,10 +2681,10 @@ dialects:
             means: 'symptom Text:"could not find default route" Symptom:noise unclear'
       - text: 'failed to dial {}; retrying'
         sign: noise
-        note: A gRPC client could not connect. etcd's own client does that while the server starts or stops.
+        note: A gRPC client could not connect. etcd's internal client also logs this while the server starts or stops.
         unverified: true
 
-      # The database contradicts itself.
+      # The database is inconsistent.
       - text: range failed to find revision pair
         sign: died
         trouble: corrupted
@@ -2742,7 +2742,7 @@ dialects:
           - line: '{"level":"fatal","ts":"2025-02-11T08:14:02.551Z","caller":"etcdserver/server.go:884","msg":"failed to purge wal file","error":"remove /data/member/wal/0.wal: read-only file system"}'
             means: 'symptom Text:"remove /data/member/wal/0.wal: read-only file system" Symptom:died disk_broken What:storage'
 
-      # Settings and versions that end a start.
+      # Settings and versions that make startup fail.
       - text: conflicting environment variable is shadowed by corresponding command-line flag
         sign: died
         what: flags
@@ -2800,48 +2800,48 @@ dialects:
       # Warnings that healthy servers print.
       - text: failed to receive watch request from gRPC stream
         sign: noise
-        note: A client went away while it watched keys or renewed a lease.
+        note: A client disconnected from a watch or lease keep-alive stream.
         source: server/etcdserver/api/v3rpc/watch.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"v3rpc/watch.go:190","msg":"failed to receive watch request from gRPC stream","error":"rpc error: code = Canceled desc = context canceled"}'
             means: 'symptom Text:"rpc error: code = Canceled desc = context canceled" Symptom:noise cancelled'
       - text: 'failed to send watch {}response to gRPC stream'
         sign: noise
-        note: A client went away while it watched keys or renewed a lease.
+        note: A client disconnected from a watch or lease keep-alive stream.
         source: server/etcdserver/api/v3rpc/watch.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"v3rpc/watch.go:450","msg":"failed to send watch response to gRPC stream","error":"rpc error: code = Canceled desc = context canceled"}'
             means: 'symptom Text:"rpc error: code = Canceled desc = context canceled" Symptom:noise cancelled'
       - text: failed to receive lease keepalive request from gRPC stream
         sign: noise
-        note: A client went away while it watched keys or renewed a lease.
+        note: A client disconnected from a watch or lease keep-alive stream.
         source: server/etcdserver/api/v3rpc/lease.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"v3rpc/lease.go:120","msg":"failed to receive lease keepalive request from gRPC stream","error":"rpc error: code = Canceled desc = context canceled"}'
             means: 'symptom Text:"rpc error: code = Canceled desc = context canceled" Symptom:noise cancelled'
       - text: failed to send lease keepalive response to gRPC stream
         sign: noise
-        note: A client went away while it watched keys or renewed a lease.
+        note: A client disconnected from a watch or lease keep-alive stream.
         source: server/etcdserver/api/v3rpc/lease.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"v3rpc/lease.go:150","msg":"failed to send lease keepalive response to gRPC stream","error":"rpc error: code = Canceled desc = context canceled"}'
             means: 'symptom Text:"rpc error: code = Canceled desc = context canceled" Symptom:noise cancelled'
       - text: simple token is not cryptographically signed
         sign: noise
-        note: A notice about the default of --auth-token, printed at each start.
+        note: A notice about the default --auth-token, logged at every startup.
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"auth/store.go:1140","msg":"simple token is not cryptographically signed"}'
             means: 'symptom Symptom:noise'
       - text: Running http and grpc server on single port
         sign: noise
-        note: A notice about the default listeners, printed at each start.
+        note: A notice about the default listeners, logged at every startup.
         source: server/embed/config.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"embed/config.go:680","msg":"Running http and grpc server on single port. This is not recommended for production."}'
             means: 'symptom Symptom:noise'
       - text: 'stop{:name} {}secure grpc server due to error'
         sign: noise
-        note: A listener was closed, as at each stop.
+        note: A listener was closed, which is normal at shutdown.
         source: server/embed/serve.go v3.6.14
         samples:
           - line: '{"level":"warn","ts":"2025-02-11T08:14:02.551Z","caller":"embed/serve.go:240","msg":"stopped secure grpc server due to error","error":"accept tcp 10.7.0.5:2379: use of closed network connection"}'
@@ -2857,21 +2857,21 @@ dialects:
       # Files and directories.
       - text: check file permission
         sign: noise
-        note: The data directory may be read by other users than its owner. etcd runs all the same; chmod 700 ends the warning.
+        note: Users other than its owner can read the data directory. etcd still runs; chmod 700 clears the warning.
         source: client/pkg/fileutil/fileutil.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"fileutil/fileutil.go:56","msg":"check file permission","error":"directory \"/var/lib/etcd\" exist, but the permission is \"drwxr-xr-x\""}', means: 'symptom Text:"directory \"/var/lib/etcd\" exist, but the permission is \"drwxr-xr-x\"" Symptom:noise unclear'}
       - text: remove file failed
         sign: unknown_error
         logger: fileutil/fileutil.go
-        note: A temporary file in the snapshot directory could not be deleted. The start goes on, and the file takes up space.
+        note: A temporary file in the snapshot directory could not be deleted. Startup continues, and the file takes up space.
         source: client/pkg/fileutil/fileutil.go v3.6.14
         samples:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"fileutil/fileutil.go:160","msg":"remove file failed","error":"remove /var/lib/etcd/member/snap/tmp1: permission denied"}', means: 'symptom Text:"remove /var/lib/etcd/member/snap/tmp1: permission denied" Symptom:unknown_error permission_denied'}
       - text: failed to lock file
         sign: noise
         logger: fileutil/purge.go
-        note: An old WAL file is still in use, so it is deleted in a later round. Healthy members print this.
+        note: An old WAL file is still in use, so it will be purged later. Healthy members log this too.
         source: client/pkg/fileutil/purge.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"fileutil/purge.go:72","msg":"failed to lock file","path":"/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal","error":"fileutil: file already locked"}', means: 'symptom Text:"fileutil: file already locked" Symptom:noise file_locked'}
@@ -2880,7 +2880,7 @@ dialects:
         sign: storage_broken
         what: wal
         logger: fileutil/purge.go
-        note: An old WAL or snapshot file could not be deleted or closed. etcd treats that as fatal, and ends next.
+        note: An old WAL or snapshot file could not be deleted or closed. etcd treats this as fatal, and exits.
         source: client/pkg/fileutil/purge.go v3.6.14
         samples:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"fileutil/purge.go:77","msg":"failed to remove file","path":"/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal","error":"remove /var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal: read-only file system"}', means: 'symptom Text:"remove /var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal: read-only file system" Symptom:storage_broken disk_broken What:wal'}
@@ -2889,7 +2889,7 @@ dialects:
         sign: storage_broken
         what: wal
         logger: fileutil/purge.go
-        note: An old WAL or snapshot file could not be deleted or closed. etcd treats that as fatal, and ends next.
+        note: An old WAL or snapshot file could not be deleted or closed. etcd treats this as fatal, and exits.
         source: client/pkg/fileutil/purge.go v3.6.14
         samples:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"fileutil/purge.go:83","msg":"failed to unlock/close","path":"/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal","error":"remove /var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal: read-only file system"}', means: 'symptom Text:"remove /var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal: read-only file system" Symptom:storage_broken disk_broken What:wal'}
@@ -2897,7 +2897,7 @@ dialects:
         sign: died
         what: start
         applies: *at-fatal
-        note: The start ends here. Check the owner and the mount of the directory; the data in it was not read.
+        note: Startup fails. Check the directory's owner and mount. The data in it was not read.
         source: server/etcdmain/etcd.go v3.6.14
         samples:
           - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:227","msg":"failed to list data directory","dir":"/var/lib/etcd","error":"mkdir /var/lib/etcd/member: permission denied"}', means: 'symptom Text:"mkdir /var/lib/etcd/member: permission denied" Symptom:died permission_denied What:start'}
@@ -2905,19 +2905,19 @@ dialects:
         sign: died
         what: start
         applies: *at-fatal
-        note: The start ends here. Check the owner and the mount of the directory; the data in it was not read.
+        note: Startup fails. Check the directory's owner and mount. The data in it was not read.
         source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/bootstrap.go:183","msg":"failed to create snapshot directory","error":"mkdir /var/lib/etcd/member: permission denied"}', means: 'symptom Text:"mkdir /var/lib/etcd/member: permission denied" Symptom:died permission_denied What:start'}
       - text: found invalid file under data directory
         sign: noise
-        note: 'The data directory holds something beside the folder "member", often lost+found. etcd ignores it.'
+        note: The data directory contains something other than the "member" directory, often lost+found. etcd ignores it.
         source: server/etcdmain/etcd.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:238","msg":"found invalid file under data directory","data-dir":"/var/lib/etcd"}', means: 'symptom Symptom:noise'}
       - text: '''data-dir'' was empty; using default'
         sign: noise
-        note: No --data-dir was given, so the data goes to NAME.etcd in the working directory. A start from another directory will not find it.
+        note: No --data-dir was given, so the data goes to NAME.etcd in the working directory. etcd will not find it if started from another directory.
         source: server/etcdmain/etcd.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:96","msg":"''data-dir'' was empty; using default","data-dir":"/var/lib/etcd"}', means: 'symptom Symptom:noise'}
@@ -2942,7 +2942,7 @@ dialects:
         what: wal
         applies: {from: ['{}.wal']}
         logger: wal/repair.go
-        note: The backup of a torn WAL file could not be written, so the repair was given up. The WAL itself is unchanged.
+        note: The backup of a torn WAL file could not be written, so the repair was aborted. The WAL itself is unchanged.
         source: server/storage/wal/repair.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"wal/repair.go:83","msg":"failed to copy","from":"/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal","to":"/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal","error":"remove /var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal: read-only file system"}', means: 'symptom Text:"remove /var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal: read-only file system" Symptom:storage_broken disk_broken What:wal'}
@@ -2950,7 +2950,7 @@ dialects:
         sign: died
         what: wal
         applies: *at-fatal
-        note: A file in the WAL directory does not have the name of a WAL segment.
+        note: A file in the WAL directory is not named like a WAL segment.
         source: server/storage/wal/util.go v3.6.14
         samples:
           - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"wal/util.go:46","msg":"failed to parse WAL file name","path":"/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal","error":"bad wal name"}', means: 'symptom Text:"bad wal name" Symptom:died unclear What:wal'}
@@ -2958,7 +2958,7 @@ dialects:
         sign: died
         what: wal
         applies: *at-fatal
-        note: A file in the WAL directory does not have the name of a WAL segment.
+        note: A file in the WAL directory is not named like a WAL segment.
         source: server/storage/wal/wal.go v3.6.14
         samples:
           - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"wal/wal.go:1032","msg":"failed to parse WAL name","error":"bad wal name"}', means: 'symptom Text:"bad wal name" Symptom:died unclear What:wal'}
@@ -2967,7 +2967,7 @@ dialects:
         what: database
         raises: etcd/write-failed
         applies: *at-fatal
-        note: A new WAL could not be completed, and its remains could not be set aside.
+        note: A new WAL could not be created, and the partial files could not be moved aside.
         source: server/storage/wal/wal.go v3.6.14
         samples:
           - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"wal/wal.go:276","msg":"failed to close WAL during cleanup","error":"write /var/lib/etcd/member/snap/db: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db: no space left on device" Symptom:died disk_full What:database Condition:etcd/write-failed'}
@@ -2976,7 +2976,7 @@ dialects:
         what: database
         raises: etcd/write-failed
         applies: *at-fatal
-        note: A new WAL could not be completed, and its remains could not be set aside.
+        note: A new WAL could not be created, and the partial files could not be moved aside.
         source: server/storage/wal/wal.go v3.6.14
         samples:
           - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"wal/wal.go:280","msg":"failed to rename WAL during cleanup","error":"write /var/lib/etcd/member/snap/db: no space left on device"}', means: 'symptom Text:"write /var/lib/etcd/member/snap/db: no space left on device" Symptom:died disk_full What:database Condition:etcd/write-failed'}
@@ -3095,7 +3095,7 @@ dialects:
           - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:404","msg":"failed to initialize self-signed client cert","error":"mkdir /var/lib/etcd/fixtures: permission denied"}', means: 'symptom Text:"mkdir /var/lib/etcd/fixtures: permission denied" Symptom:died permission_denied What:start Condition:etcd/certificate-not-made'}
       - text: automatically generate certificates
         sign: noise
-        note: '--auto-tls or --peer-auto-tls made a self-signed certificate. It is not renewed when the printed date has passed.'
+        note: --auto-tls or --peer-auto-tls generated a self-signed certificate. It is not renewed when it expires on the logged date.
         source: client/pkg/transport/listener.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"transport/listener.go:283","msg":"automatically generate certificates"}', means: 'symptom Symptom:noise'}
@@ -3153,25 +3153,25 @@ dialects:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/config.go:1541","msg":"ignoring peer auto TLS since certs given"}', means: 'symptom Symptom:noise'}
       - text: scheme is HTTP while key and cert files are present; ignoring key and cert files
         sign: noise
-        note: This URL has no TLS although certificates are set, so its traffic is neither encrypted nor authenticated. A caller that uses https on it fails.
+        note: This URL has no TLS although certificates are set, so its traffic is neither encrypted nor authenticated. Connections that use https fail.
         source: server/embed/etcd.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:573","msg":"scheme is HTTP while key and cert files are present; ignoring key and cert files","peer-url":"http://10.0.0.2:2380"}', means: 'symptom Symptom:noise'}
       - text: scheme is HTTP while --peer-client-cert-auth is enabled
         sign: noise
-        note: This URL has no TLS although certificates are set, so its traffic is neither encrypted nor authenticated. A caller that uses https on it fails.
+        note: This URL has no TLS although certificates are set, so its traffic is neither encrypted nor authenticated. Connections that use https fail.
         source: server/embed/etcd.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:576","msg":"scheme is HTTP while --peer-client-cert-auth is enabled; ignoring client cert auth for this URL","peer-url":"http://10.0.0.2:2380"}', means: 'symptom Symptom:noise'}
       - text: scheme is http or unix while key and cert files are present; ignoring key and cert files
         sign: noise
-        note: This URL has no TLS although certificates are set, so its traffic is neither encrypted nor authenticated. A caller that uses https on it fails.
+        note: This URL has no TLS although certificates are set, so its traffic is neither encrypted nor authenticated. Connections that use https fail.
         source: server/embed/etcd.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:665","msg":"scheme is http or unix while key and cert files are present; ignoring key and cert files","client-url":"http://10.0.0.2:2380"}', means: 'symptom Symptom:noise'}
       - text: scheme is http or unix while --client-cert-auth is enabled
         sign: noise
-        note: This URL has no TLS although certificates are set, so its traffic is neither encrypted nor authenticated. A caller that uses https on it fails.
+        note: This URL has no TLS although certificates are set, so its traffic is neither encrypted nor authenticated. Connections that use https fail.
         source: server/embed/etcd.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:668","msg":"scheme is http or unix while --client-cert-auth is enabled; ignoring client cert auth for this URL","client-url":"http://10.0.0.2:2380"}', means: 'symptom Symptom:noise'}
@@ -3179,19 +3179,19 @@ dialects:
       # Settings.
       - text: failed to parse URL Host while resolving URL
         sign: unknown_error
-        note: 'A peer URL has no host:port, so it cannot be compared with the list of members.'
+        note: A peer URL has no host:port, so it cannot be compared with the member list.
         source: pkg/netutil/netutil.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"netutil/netutil.go:99","msg":"failed to parse URL Host while resolving URL","url":"http://10.0.0.2:2380","error":"address db-a: missing port in address"}', means: 'symptom Text:"address db-a: missing port in address" Symptom:unknown_error unclear'}
       - text: Detected that checkpointing is enabled without persistence
         sign: noise
-        note: Checkpoints of leases are not stored, so a restart can prolong a lease. Raft is not affected.
+        note: Lease checkpoints are not persisted, so a restart can extend a lease. Raft is not affected.
         source: server/embed/config.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/config.go:1298","msg":"Detected that checkpointing is enabled without persistence. Consider enabling feature gate LeaseCheckpointPersist"}', means: 'symptom Symptom:noise'}
       - text: it isn't recommended to use default name
         sign: noise
-        note: 'The member is called "default". That matters only if another member has the same name.'
+        note: The member is named "default". That matters only if another member has the same name.
         source: server/embed/config.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/config.go:1318","msg":"it isn''t recommended to use default name, please set a value for --name. Note that etcd might run into issue when multiple members have the same default name","name":"default"}', means: 'symptom Symptom:noise'}
@@ -3216,47 +3216,47 @@ dialects:
       - text: file descriptor limit of etcd process is too low; please set higher
         sign: died
         what: flags
-        note: The limit of open files leaves none for clients. Raise it, as with LimitNOFILE under systemd.
+        note: The open file limit leaves no descriptors for clients. Raise it, for example with LimitNOFILE under systemd.
         quote: true
         source: server/embed/etcd.go v3.6.14
         samples:
           - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:719","msg":"file descriptor limit of etcd process is too low; please set higher"}', means: 'symptom Text:"file descriptor limit of etcd process is too low; please set higher" Symptom:died What:flags'}
       - text: closing client listener
         sign: unknown_error
-        note: The start has failed, and the listeners that were already open are closed. The error is the reason.
+        note: Startup failed, so the listeners that were already open are closed. The error gives the reason.
         source: server/embed/etcd.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:733","msg":"closing client listener","address":"10.0.0.1:2379","error":"listen tcp 10.0.0.1:2379: bind: address already in use"}', means: 'symptom Text:"listen tcp 10.0.0.1:2379: bind: address already in use" Symptom:unknown_error port_in_use'}
       - text: grpc gateway failed to dial
         sign: unknown_error
-        note: The HTTP side of a client port could not be set up, so that port does not serve. Raft uses the peer port.
+        note: The HTTP gateway of a client port could not be set up, so that port serves no requests. Raft uses the peer port.
         source: server/embed/etcd.go v3.6.14
         samples:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:841","msg":"grpc gateway failed to dial","addr":"10.0.0.1:2379","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out'}
       - text: failed to setup grpc-gateway client
         sign: unknown_error
-        note: The HTTP side of a client port could not be set up, so that port does not serve. Raft uses the peer port.
+        note: The HTTP gateway of a client port could not be set up, so that port serves no requests. Raft uses the peer port.
         source: server/embed/etcd.go v3.7.1
         samples:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:837","msg":"failed to setup grpc-gateway client","addr":"10.0.0.1:2379","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out'}
       - text: registerGateway failed
         sign: unknown_error
         logger: embed/serve.go
-        note: The HTTP side of a client port could not be set up, so that port does not serve. Raft uses the peer port.
+        note: The HTTP gateway of a client port could not be set up, so that port serves no requests. Raft uses the peer port.
         source: server/embed/serve.go v3.6.14
         samples:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"embed/serve.go:157","msg":"registerGateway failed","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out'}
       - text: Configure http server failed
         sign: unknown_error
         logger: embed/serve.go
-        note: The HTTP side of a client port could not be set up, so that port does not serve. Raft uses the peer port.
+        note: The HTTP gateway of a client port could not be set up, so that port serves no requests. Raft uses the peer port.
         source: server/embed/serve.go v3.6.14
         samples:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"embed/serve.go:182","msg":"Configure http server failed","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out'}
       - text: Configure https server failed
         sign: unknown_error
         logger: embed/serve.go
-        note: The HTTP side of a client port could not be set up, so that port does not serve. Raft uses the peer port.
+        note: The HTTP gateway of a client port could not be set up, so that port serves no requests. Raft uses the peer port.
         source: server/embed/serve.go v3.6.14
         samples:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"embed/serve.go:274","msg":"Configure https server failed","error":"context deadline exceeded"}', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out'}
@@ -3269,25 +3269,25 @@ dialects:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/serve.go:546","msg":"path is already registered by user handler"}', means: 'symptom Symptom:noise'}
       - text: cannot set special environment variable
         sign: noise
-        note: The variable ETCD_VERSION is set, as some images do. etcd ignores it.
+        note: The ETCD_VERSION environment variable is set, as it is in some images. etcd ignores it.
         source: server/etcdmain/config.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/config.go:291","msg":"cannot set special environment variable"}', means: 'symptom Symptom:noise'}
       - text: '--experimental-warning-unary-request-duration is deprecated'
         sign: noise
-        note: A deprecated flag. It works in this version, and a later one refuses to start with it.
+        note: A deprecated flag. It works in this version, but a later one will refuse to start with it.
         source: server/etcdmain/config.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/config.go:400","msg":"--experimental-warning-unary-request-duration is deprecated, and will be decommissioned in v3.7. Use --warning-unary-request-duration instead."}', means: 'symptom Symptom:noise'}
       - text: 'Flag `enable-v2` is deprecated and will get removed in etcd 3.6.'
         sign: noise
-        note: A deprecated flag. It works in this version, and a later one refuses to start with it.
+        note: A deprecated flag. It works in this version, but a later one will refuse to start with it.
         source: server/embed/etcd.go v3.5.33
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:775","msg":"Flag `enable-v2` is deprecated and will get removed in etcd 3.6."}', means: 'symptom Symptom:noise'}
       - text: 'Flag `experimental-enable-v2v3` is deprecated and will get removed in etcd 3.6.'
         sign: noise
-        note: A deprecated flag. It works in this version, and a later one refuses to start with it.
+        note: A deprecated flag. It works in this version, but a later one will refuse to start with it.
         source: server/embed/etcd.go v3.5.33
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/etcd.go:777","msg":"Flag `experimental-enable-v2v3` is deprecated and will get removed in etcd 3.6."}', means: 'symptom Symptom:noise'}
@@ -3295,81 +3295,81 @@ dialects:
         sign: request_failed
         what: start
         raises: bad-config
-        note: '--listen-client-urls is set without --advertise-client-urls, and etcd ends.'
+        note: --listen-client-urls is set without --advertise-client-urls, so etcd exits.
         source: server/etcdmain/etcd.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:69","msg":"advertise client URLs are not set","error":"--advertise-client-urls is required"}', means: 'symptom Text:"--advertise-client-urls is required" Symptom:request_failed unclear What:start Condition:bad-config'}
       - text: but could not find valid cluster configuration
         sign: unknown_error
         quote: true
-        note: The discovery service already knows this member, and its data directory is empty. etcd ends; look for the old data first.
+        note: The discovery service already knows this member, but its data directory is empty, so etcd exits. Look for the old data first.
         source: server/etcdmain/etcd.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:143","msg":"but could not find valid cluster configuration","data-dir":"/var/lib/etcd"}', means: 'symptom Text:"but could not find valid cluster configuration" Symptom:unknown_error'}
       - text: check data dir if previous bootstrap succeeded
         sign: unknown_error
         quote: true
-        note: The discovery service already knows this member, and its data directory is empty. etcd ends; look for the old data first.
+        note: The discovery service already knows this member, but its data directory is empty, so etcd exits. Look for the old data first.
         source: server/etcdmain/etcd.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:147","msg":"check data dir if previous bootstrap succeeded"}', means: 'symptom Text:"check data dir if previous bootstrap succeeded" Symptom:unknown_error'}
       - text: or use a new discovery token if previous bootstrap failed
         sign: unknown_error
         quote: true
-        note: The discovery service already knows this member, and its data directory is empty. etcd ends; look for the old data first.
+        note: The discovery service already knows this member, but its data directory is empty, so etcd exits. Look for the old data first.
         source: server/etcdmain/etcd.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:148","msg":"or use a new discovery token if previous bootstrap failed"}', means: 'symptom Text:"or use a new discovery token if previous bootstrap failed" Symptom:unknown_error'}
       - text: cURL the discovery token URL for details
         sign: unknown_error
         quote: true
-        note: Another member has registered with the discovery service under this name. etcd ends.
+        note: Another member has registered with the discovery service under this name. etcd exits.
         source: server/etcdmain/etcd.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:156","msg":"cURL the discovery token URL for details"}', means: 'symptom Text:"cURL the discovery token URL for details" Symptom:unknown_error'}
       - text: do not reuse discovery token; generate a new one to bootstrap a cluster
         sign: unknown_error
         quote: true
-        note: Another member has registered with the discovery service under this name. etcd ends.
+        note: Another member has registered with the discovery service under this name. etcd exits.
         source: server/etcdmain/etcd.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:157","msg":"do not reuse discovery token; generate a new one to bootstrap a cluster"}', means: 'symptom Text:"do not reuse discovery token; generate a new one to bootstrap a cluster" Symptom:unknown_error'}
       - text: V2 discovery settings (i.e., --discovery) or v3 discovery settings (i.e., --discovery-token
         sign: unknown_error
         quote: true
-        note: 'A hint after a failed start: neither --initial-cluster nor a discovery service names the members.'
+        note: 'A hint after a failed startup: neither --initial-cluster nor a discovery service lists the members.'
         source: server/etcdmain/etcd.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:179","msg":"V2 discovery settings (i.e., --discovery) or v3 discovery settings (i.e., --discovery-token, --discovery-endpoints) are not set"}', means: 'symptom Text:"V2 discovery settings (i.e., --discovery) or v3 discovery settings (i.e., --discovery-token, --discovery-endpoints) are not set" Symptom:unknown_error'}
       - text: '--discovery flag is not set'
         sign: unknown_error
         quote: true
-        note: 'A hint after a failed start: neither --initial-cluster nor a discovery service names the members.'
+        note: 'A hint after a failed startup: neither --initial-cluster nor a discovery service lists the members.'
         source: server/etcdmain/etcd.go v3.5.33
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:200","msg":"--discovery flag is not set"}', means: 'symptom Text:"--discovery flag is not set" Symptom:unknown_error'}
       - text: V3 discovery settings (i.e., --discovery-token, --discovery-endpoints) are not set
         sign: unknown_error
         quote: true
-        note: 'A hint after a failed start: neither --initial-cluster nor a discovery service names the members.'
+        note: 'A hint after a failed startup: neither --initial-cluster nor a discovery service lists the members.'
         source: server/etcdmain/etcd.go v3.7.1
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:153","msg":"V3 discovery settings (i.e., --discovery-token, --discovery-endpoints) are not set"}', means: 'symptom Text:"V3 discovery settings (i.e., --discovery-token, --discovery-endpoints) are not set" Symptom:unknown_error'}
       - text: failed to notify systemd for readiness
         sign: unknown_error
-        note: systemd was not told that etcd is ready. With Type=notify it stops the service when its start times out.
+        note: systemd was not notified that etcd is ready. With Type=notify, it stops the service when the start timeout expires.
         source: server/etcdmain/main.go v3.6.14
         samples:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/main.go:47","msg":"failed to notify systemd for readiness","error":"dial unixgram /run/systemd/notify: connect: permission denied"}', means: 'symptom Text:"dial unixgram /run/systemd/notify: connect: permission denied" Symptom:unknown_error permission_denied'}
       - text: error while waiting for peers
         sign: unknown_error
-        note: The discovery service failed while this new member waited for the others. It tries again.
+        note: The discovery service failed while this new member waited for the others. It retries.
         source: server/etcdserver/api/v2discovery/discovery.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v2discovery/discovery.go:366","msg":"error while waiting for peers","discovery-url":"http://10.0.0.2:2380","error":"client: etcd cluster is unavailable","err-detail":"client: etcd cluster is unavailable"}', means: 'symptom Text:"client: etcd cluster is unavailable" Symptom:unknown_error unavailable'}
       - text: adjusting watch progress notify interval to minimum period
         sign: noise
-        note: The interval for progress notifications of watches was set too short, and the minimum is used.
+        note: The watch progress notification interval was set too short, so the minimum is used.
         source: server/etcdserver/api/v3rpc/watch.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v3rpc/watch.go:72","msg":"adjusting watch progress notify interval to minimum period"}', means: 'symptom Symptom:noise'}
@@ -3381,7 +3381,7 @@ dialects:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/bootstrap.go:56","msg":"exceeded recommended request limit"}', means: 'symptom Symptom:noise'}
       - text: discovery token is ignored since cluster already initialized; valid logs are found
         sign: noise
-        note: The member has data, so the discovery settings are not needed and not used.
+        note: The member has data, so the discovery settings are ignored.
         source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/bootstrap.go:371","msg":"discovery token is ignored since cluster already initialized; valid logs are found"}', means: 'symptom Symptom:noise'}
@@ -3390,7 +3390,7 @@ dialects:
         what: start
         raises: start-failed
         logger: etcdserver/server.go
-        note: The value of --auth-token or its key files cannot be used, and the start ends.
+        note: The value of --auth-token or its key files cannot be used, so startup fails.
         source: server/etcdserver/server.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:371","msg":"failed to create token provider","error":"open /etc/etcd/jwt.key: no such file or directory"}', means: 'symptom Text:"open /etc/etcd/jwt.key: no such file or directory" Symptom:request_failed file_missing What:start Condition:start-failed'}
@@ -3402,61 +3402,61 @@ dialects:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"storage/quota.go:107","msg":"quota exceeds the maximum value"}', means: 'symptom Symptom:noise'}
       - text: 'WARNING: --v2-deprecation=write-only-skip-check is enabled'
         sign: noise
-        note: The member still has keys of the v2 API. It runs, but 3.6 and later cannot serve them and by default refuse to start with them.
+        note: The member still has v2 API keys. It runs, but 3.6 and later cannot serve them and by default refuse to start with them.
         source: server/storage/util.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"storage/util.go:43","msg":"WARNING: --v2-deprecation=write-only-skip-check is enabled; v2 content detected, but validation check is being bypassed"}', means: 'symptom Symptom:noise'}
       - text: detected custom v2store content
         sign: noise
-        note: The member still has keys of the v2 API. It runs, but 3.6 and later cannot serve them and by default refuse to start with them.
+        note: The member still has v2 API keys. It runs, but 3.6 and later cannot serve them and by default refuse to start with them.
         source: server/storage/util.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"storage/util.go:49","msg":"detected custom v2store content. Etcd v3.5 is the last version allowing to access it using API v2. Please remove the content."}', means: 'symptom Symptom:noise'}
       - text: running etcd on unsupported architecture since ETCD_UNSUPPORTED_ARCH is set
         sign: noise
-        note: etcd was told to run on a processor architecture that its makers do not test.
+        note: etcd was forced to run on an unsupported CPU architecture.
         source: server/etcdmain/etcd.go v3.5.33
         samples:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:486","msg":"running etcd on unsupported architecture since ETCD_UNSUPPORTED_ARCH is set"}', means: 'symptom Symptom:noise'}
       - text: discovery cluster is full, falling back to proxy
         sign: unknown_error
         quote: true
-        note: The discovery service already has all its members, so this process becomes a v2 proxy and no member.
+        note: The discovery service already has all its members, so this process becomes a v2 proxy instead of a member.
         source: server/etcdmain/etcd.go v3.5.33
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:138","msg":"discovery cluster is full, falling back to proxy","error":"unexpected end of JSON input"}', means: 'symptom Text:"discovery cluster is full, falling back to proxy" Symptom:unknown_error unclear'}
       - text: discovery token ignored since the proxy has already been initialized
         sign: noise
-        note: A v2 proxy uses its stored list of members in place of discovery. It is not a member.
+        note: A v2 proxy uses its stored member list instead of discovery. It is not a member.
         source: server/etcdmain/etcd.go v3.5.33
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:291","msg":"discovery token ignored since the proxy has already been initialized; valid cluster file found"}', means: 'symptom Symptom:noise'}
       - text: DNS SRV discovery ignored since the proxy has already been initialized
         sign: noise
-        note: A v2 proxy uses its stored list of members in place of discovery. It is not a member.
+        note: A v2 proxy uses its stored member list instead of discovery. It is not a member.
         source: server/etcdmain/etcd.go v3.5.33
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:297","msg":"DNS SRV discovery ignored since the proxy has already been initialized; valid cluster file found"}', means: 'symptom Symptom:noise'}
       - text: proxy failed to marshal peer URLs
         sign: unknown_error
-        note: A v2 proxy could not store its list of members, and keeps the old one. It is not a member.
+        note: A v2 proxy could not store its member list, and keeps the old one. It is not a member.
         source: server/etcdmain/etcd.go v3.5.33
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:354","msg":"proxy failed to marshal peer URLs","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:unknown_error unclear'}
       - text: proxy failed to write cluster file
         sign: unknown_error
-        note: A v2 proxy could not store its list of members, and keeps the old one. It is not a member.
+        note: A v2 proxy could not store its member list, and keeps the old one. It is not a member.
         source: server/etcdmain/etcd.go v3.5.33
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:360","msg":"proxy failed to write cluster file","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:unknown_error unclear'}
       - text: proxy failed to rename cluster file
         sign: unknown_error
-        note: A v2 proxy could not store its list of members, and keeps the old one. It is not a member.
+        note: A v2 proxy could not store its member list, and keeps the old one. It is not a member.
         source: server/etcdmain/etcd.go v3.5.33
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdmain/etcd.go:365","msg":"proxy failed to rename cluster file","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:unknown_error unclear'}
 
-      # The list of members.
+      # Membership.
       - text: failed to unmarshal confChangeContext
         sign: died
         what: members
@@ -3591,7 +3591,7 @@ dialects:
         what: members
         raises: etcd/members-unusable
         applies: *at-fatal
-        note: A member published its name and client URLs, and this member's list has never had it. The lists differ, as after a restore or a forced new cluster.
+        note: A member that has never been in this member's list published its name and client URLs. The member lists differ, for example after a restore or a forced new cluster.
         quote: true
         source: server/etcdserver/api/membership/cluster.go v3.6.14
         samples:
@@ -3601,7 +3601,7 @@ dialects:
         what: members
         raises: etcd/members-unusable
         applies: *at-fatal
-        note: A change of members names two different ids.
+        note: A membership change contains two different IDs.
         quote: true
         source: server/etcdserver/server.go v3.6.14
         samples:
@@ -3611,7 +3611,7 @@ dialects:
         what: members
         raises: etcd/members-unusable
         applies: *at-fatal
-        note: The log removes a member that this member has no connection for. 3.6 ignores that.
+        note: The log removes a member to which this member has no connection. 3.6 ignores this.
         quote: true
         source: server/etcdserver/api/rafthttp/transport.go v3.5.33
         samples:
@@ -4017,7 +4017,7 @@ dialects:
         sign: died
         what: database
         keys: {panic: err}
-        note: Defragmentation reads every page, and so finds damage that normal work did not.
+        note: Defragmentation reads every page, so it can find corruption that normal operation did not.
         source: server/storage/backend/backend.go v3.6.14
         samples:
           - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"backend/backend.go:537","msg":"unexpected panic during defrag","panic":"page 12 already freed"}', means: 'symptom Text:"page 12 already freed" Symptom:died corrupted What:database'}
@@ -4092,13 +4092,13 @@ dialects:
       - text: unexpected error during txn with writes
         sign: died
         raises: etcd/check-failed
-        note: A transaction failed after part of it was written. etcd ends so that its data does not differ from the others'.
+        note: A transaction failed after part of it was written. etcd exits so that its data does not diverge from the others'.
         source: server/etcdserver/txn/txn.go v3.6.14
         samples:
           - {line: '{"level":"panic","ts":"2025-10-20T12:00:00.250Z","caller":"txn/txn.go:314","msg":"unexpected error during txn with writes","error":"mvcc: required revision has been compacted"}', means: 'symptom Text:"mvcc: required revision has been compacted" Symptom:died unclear Condition:etcd/check-failed'}
       - text: unexpected error during readonly txn
         sign: noise
-        note: A transaction that only reads failed, mostly because its client gave up or its revision was compacted. No data is changed.
+        note: A read-only transaction failed, usually because the client cancelled it or its revision was compacted. No data is changed.
         source: server/etcdserver/txn/txn.go v3.6.14
         samples:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"txn/txn.go:316","msg":"unexpected error during readonly txn","error":"context canceled"}', means: 'symptom Text:"context canceled" Symptom:noise cancelled'}
@@ -4126,19 +4126,19 @@ dialects:
       - text: failed to close snapshot
         sign: unknown_error
         logger: v3rpc/maintenance.go
-        note: The read transaction of a backup could not be closed. Check the backup with etcdutl snapshot status.
+        note: The read transaction of a backup could not be closed. Verify the backup with etcdutl snapshot status.
         source: server/etcdserver/api/v3rpc/maintenance.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v3rpc/maintenance.go:146","msg":"failed to close snapshot","error":"tx closed"}', means: 'symptom Text:"tx closed" Symptom:unknown_error unclear'}
       - text: failed auto periodic compaction
         sign: unknown_error
-        note: The leader could not commit an automatic compaction, and tries again. If this goes on, the database grows to its quota.
+        note: The leader could not commit an automatic compaction, and retries. If this continues, the database grows to its quota.
         source: server/etcdserver/api/v3compactor/periodic.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v3compactor/periodic.go:153","msg":"failed auto periodic compaction","compact-period":"2s","retry-interval":"2s","error":"etcdserver: request timed out"}', means: 'symptom Text:"etcdserver: request timed out" Symptom:unknown_error timed_out'}
       - text: failed auto revision compaction
         sign: unknown_error
-        note: The leader could not commit an automatic compaction, and tries again. If this goes on, the database grows to its quota.
+        note: The leader could not commit an automatic compaction, and retries. If this continues, the database grows to its quota.
         source: server/etcdserver/api/v3compactor/revision.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v3compactor/revision.go:102","msg":"failed auto revision compaction","retry-interval":"2s","error":"etcdserver: request timed out"}', means: 'symptom Text:"etcdserver: request timed out" Symptom:unknown_error timed_out'}
@@ -4146,25 +4146,25 @@ dialects:
         sign: unknown_error
         cases: [{if: {error: '{}stop signal{}'}, sign: noise}]
         logger: mvcc/kvstore.go
-        note: A compaction did not finish. After a stop that is normal, and it goes on at the next start.
+        note: A compaction did not finish. This is normal at shutdown, and it resumes on the next start.
         source: server/storage/mvcc/kvstore.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/kvstore.go:242","msg":"Failed compaction","error":"interrupted due to stop signal"}', means: 'symptom Text:"interrupted due to stop signal" Symptom:noise unclear'}
       - text: compaction encountered error
         sign: unknown_error
-        note: The compaction that the last stop interrupted could not be resumed. Compare this member's hash with the others'.
+        note: The compaction that the last shutdown interrupted could not be resumed. Compare this member's hash with the others'.
         source: server/storage/mvcc/kvstore.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/kvstore.go:412","msg":"compaction encountered error","error":"mvcc: required revision is a future revision"}', means: 'symptom Text:"mvcc: required revision is a future revision" Symptom:unknown_error unclear'}
       - text: failed to attach a lease
         sign: unknown_error
-        note: A key and its lease do not fit each other in this member's database, so the key may not expire. Compare its hash with the others'.
+        note: A key and its lease are inconsistent in this member's database, so the key may not expire. Compare its hash with the others'.
         source: server/storage/mvcc/kvstore.go v3.6.14
         samples:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/kvstore.go:399","msg":"failed to attach a lease","lease-id":"a2ab7b6697a74f25","error":"lease not found"}', means: 'symptom Text:"lease not found" Symptom:unknown_error unclear'}
       - text: failed to detach old lease from a key
         sign: unknown_error
-        note: A key and its lease do not fit each other in this member's database, so the key may not expire. Compare its hash with the others'.
+        note: A key and its lease are inconsistent in this member's database, so the key may not expire. Compare its hash with the others'.
         source: server/storage/mvcc/kvstore_txn.go v3.6.14
         samples:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/kvstore_txn.go:248","msg":"failed to detach old lease from a key","error":"lease not found"}', means: 'symptom Text:"lease not found" Symptom:unknown_error unclear'}
@@ -4176,14 +4176,14 @@ dialects:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/kvstore.go:472","msg":"tombstone encountered error","error":"mvcc: revision not found"}', means: 'symptom Text:"mvcc: revision not found" Symptom:unknown_error unclear'}
       - text: Unexpected negative revision range start
         sign: noise
-        note: A watch asked for a negative revision, and is served from the first one.
+        note: A watch requested a negative revision, and is served from the first revision.
         source: server/storage/mvcc/watchable_store.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"mvcc/watchable_store.go:419","msg":"Unexpected negative revision range start"}', means: 'symptom Symptom:noise'}
       - text: Failed to validate schema
         sign: unknown_error
         cases: [{if: {error: '{}is not supported{}'}, sign: storage_broken, trouble: version_mismatch}]
-        note: The database is not in a format that this version can use, and the start ends. A newer version may have written it.
+        note: The database is not in a format that this version can use, so startup fails. A newer version may have written it.
         source: server/etcdserver/bootstrap.go v3.6.14
         samples:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/bootstrap.go:240","msg":"Failed to validate schema","error":"cannot create migration plan: version \"3.7.0\" is not supported"}', means: 'symptom Text:"cannot create migration plan: version \"3.7.0\" is not supported" Symptom:storage_broken version_mismatch'}
@@ -4195,7 +4195,7 @@ dialects:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"schema/migration.go:33","msg":"Changing major storage version is not supported"}', means: 'symptom Symptom:storage_broken version_mismatch'}
       - text: Failed to detect schema version
         sign: noise
-        note: The database has no storage version yet, as on a new member before its first snapshot.
+        note: The database has no storage version yet, for example on a new member before its first snapshot.
         source: server/etcdserver/server.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/server.go:2334","msg":"Failed to detect schema version","error":"missing term information"}', means: 'symptom Text:"missing term information" Symptom:noise unclear'}
@@ -4204,13 +4204,13 @@ dialects:
         what: database
         applies: {level: fatal, data-dir: '{}'}
         logger: verify/verify.go
-        note: ETCD_VERIFY is set, and the database does not fit the WAL.
+        note: ETCD_VERIFY is set, and the database is inconsistent with the WAL.
         source: server/verify/verify.go v3.6.14
         samples:
           - {line: '{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"verify/verify.go:105","msg":"Verification failed","data-dir":"/var/lib/etcd","error":"backend.ConsistentIndex (9) must be <= WAL[HardState.commit] (7)"}', means: 'symptom Text:"backend.ConsistentIndex (9) must be <= WAL[HardState.commit] (7)" Symptom:died unclear What:database'}
       - text: unimplemented alarm deactivation
         sign: noise
-        note: An alarm of a kind that this version does not know was cleared.
+        note: An alarm of a type unknown to this version was disarmed.
         source: server/etcdserver/apply.go v3.5.33
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/apply.go:779","msg":"unimplemented alarm deactivation","alarm":"NONE"}', means: 'symptom Symptom:noise'}
@@ -4218,7 +4218,7 @@ dialects:
       # Clients and metrics.
       - text: rejecting HTTP request to prevent DNS rebinding attacks
         sign: noise
-        note: A client's Host header is not in --host-whitelist, and its request was refused.
+        note: A client's Host header is not in --host-whitelist, so its request was rejected.
         source: server/embed/serve.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"embed/serve.go:459","msg":"rejecting HTTP request to prevent DNS rebinding attacks"}', means: 'symptom Symptom:noise'}
@@ -4232,7 +4232,7 @@ dialects:
         sign: request_failed
         what: client request
         keys: {internal-server-error: err}
-        note: An HTTP request failed, on the v2 API or on the peer port. The error says why.
+        note: An HTTP request failed, on the v2 API or on the peer port. The error gives the reason.
         source: server/etcdserver/api/etcdhttp/utils.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/utils.go:70","msg":"v2 response error","remote-addr":"10.0.0.1:2379","internal-server-error":"etcdserver: request timed out"}', means: 'symptom Text:"etcdserver: request timed out" Symptom:request_failed timed_out What:client request'}
@@ -4240,19 +4240,19 @@ dialects:
         sign: request_failed
         what: client request
         keys: {internal-server-error: err}
-        note: An HTTP request failed, on the v2 API or on the peer port. The error says why.
+        note: An HTTP request failed, on the v2 API or on the peer port. The error gives the reason.
         source: server/etcdserver/api/etcdhttp/utils.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdhttp/utils.go:79","msg":"unexpected v2 response error","remote-addr":"10.0.0.1:2379","internal-server-error":"etcdserver: request timed out"}', means: 'symptom Text:"etcdserver: request timed out" Symptom:request_failed timed_out What:client request'}
       - text: failed to marshal leader stats
         sign: noise
-        note: Statistics or metrics could not be made. The member works without them.
+        note: Statistics or metrics could not be generated. The member works without them.
         source: server/etcdserver/api/v2stats/leader.go v3.6.14
         samples:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"v2stats/leader.go:62","msg":"failed to marshal leader stats","error":"duplicate metrics collector registration attempted"}', means: 'symptom Text:"duplicate metrics collector registration attempted" Symptom:noise unclear'}
       - text: 'etcdserver: failed to register grpc metrics'
         sign: noise
-        note: Statistics or metrics could not be made. The member works without them.
+        note: Statistics or metrics could not be generated. The member works without them.
         source: server/etcdserver/api/v3rpc/grpc.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v3rpc/grpc.go:109","msg":"etcdserver: failed to register grpc metrics","error":"duplicate metrics collector registration attempted"}', means: 'symptom Text:"duplicate metrics collector registration attempted" Symptom:noise unclear'}
@@ -4271,57 +4271,57 @@ dialects:
       - text: unexpected error code
         sign: noise
         logger: v3rpc/watch.go
-        note: A client's watch was refused in the check of its permissions.
+        note: A client's watch was rejected by the permission check.
         source: server/etcdserver/api/v3rpc/watch.go v3.6.14
         samples:
           - {line: '{"level":"error","ts":"2025-10-20T12:00:00.250Z","caller":"v3rpc/watch.go:292","msg":"unexpected error code","error":"auth: revision in header is old"}', means: 'symptom Text:"auth: revision in header is old" Symptom:noise unclear'}
       - text: failed to send pending watch response to gRPC stream
         sign: noise
-        note: A client went away while it watched keys.
+        note: A client disconnected from a watch stream.
         source: server/etcdserver/api/v3rpc/watch.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"v3rpc/watch.go:528","msg":"failed to send pending watch response to gRPC stream","error":"transport is closing"}', means: 'symptom Text:"transport is closing" Symptom:noise closed'}
       - text: failed to unmarshal request
         sign: noise
         logger: etcdserver/corrupt.go
-        note: One comparison of hashes between members was skipped, because a message was not valid.
+        note: One hash comparison between members was skipped because of an invalid message.
         source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/corrupt.go:546","msg":"failed to unmarshal request","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:noise unclear'}
       - text: failed to marshal hashKV response
         sign: noise
-        note: One comparison of hashes between members was skipped, because a message was not valid.
+        note: One hash comparison between members was skipped because of an invalid message.
         source: server/etcdserver/corrupt.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/corrupt.go:568","msg":"failed to marshal hashKV response","error":"unexpected end of JSON input"}', means: 'symptom Text:"unexpected end of JSON input" Symptom:noise unclear'}
       - text: invalid authentication was requested
         sign: noise
-        note: A client gave a wrong user name or password.
+        note: A client sent a wrong user name or password.
         source: server/etcdserver/v3_server.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/v3_server.go:630","msg":"invalid authentication was requested","error":"auth: authentication failed, invalid user ID or password"}', means: 'symptom Text:"auth: authentication failed, invalid user ID or password" Symptom:noise unclear'}
       - text: reject downgrade request
         sign: noise
-        note: A request to begin or cancel a downgrade was refused, and nothing changed.
+        note: A request to start or cancel a downgrade was rejected. Nothing changed.
         source: server/etcdserver/v3_server.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/v3_server.go:1142","msg":"reject downgrade request","error":"etcdserver: no inflight downgrade job"}', means: 'symptom Text:"etcdserver: no inflight downgrade job" Symptom:noise unclear'}
       - text: failed to cancel downgrade
         sign: noise
-        note: A request to begin or cancel a downgrade was refused, and nothing changed.
+        note: A request to start or cancel a downgrade was rejected. Nothing changed.
         source: server/etcdserver/v3_server.go v3.6.14
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/v3_server.go:1157","msg":"failed to cancel downgrade","error":"etcdserver: no inflight downgrade job"}', means: 'symptom Text:"etcdserver: no inflight downgrade job" Symptom:noise unclear'}
       - text: Unexpected lease renew context error
         sign: noise
-        note: A client's request to renew a lease ended early.
+        note: A client's lease renewal request ended early.
         source: server/etcdserver/v3_server.go v3.7.1
         samples:
           - {line: '{"level":"warn","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/v3_server.go:569","msg":"Unexpected lease renew context error","error":"context canceled"}', means: 'symptom Text:"context canceled" Symptom:noise cancelled'}
 
-  # The same, of capnslog, in etcd up to 3.4.
+  # The same lines in capnslog's format, in etcd up to 3.4.
   - name: etcd before 3.5
-    doc: the lines of an etcd server up to 3.4 in capnslog's text
+    doc: the etcd server's log up to 3.4, in capnslog's text format
     family: etcd
     applies:
       - {envelope: [capnslog, syslog, journald]}
@@ -5667,7 +5667,7 @@ dialects:
         raises: etcd/corruption-alarm
         unverified: true
 
-      # Why a start fails. The journal has these lines without their level.
+      # Why startup fails. The journal has these lines without their level.
       - text: 'cannot fetch cluster info from peer urls: {text}'
         sign: died
         what: start
@@ -5826,12 +5826,9 @@ dialects:
         - line: '2024-05-06 10:11:12.104182 C | etcdmain: open /etc/etcd/peer.pem: no such file or directory'
           means: 'symptom Text:"open /etc/etcd/peer.pem: no such file or directory" Symptom:died file_missing What:flags Condition:etcd/certificate-unreadable'
 
-  # Lines of programs that ask etcd: Kubernetes' API server, etcdctl, Patroni. Often their log is all that is at hand while etcd is
-  # down.
+  # Lines of etcd's clients: the Kubernetes API server, etcdctl, Patroni. Their log is often the only one available while etcd is down.
   - name: clients of etcd
-    doc: >-
-      what Kubernetes' API server, etcdctl and other clients print when etcd has no leader, does not answer in time or cannot be
-      reached.
+    doc: what the Kubernetes API server, etcdctl and other clients log when etcd has no leader, times out or is unreachable.
     family: etcd
     rules:
       - text: '{}etcdserver: no leader'
@@ -6082,7 +6079,7 @@ dialects:
         sign: request_failed
         what: client request
         cases: *client-error
-        note: The API server compacts etcd every five minutes, and this round failed. If that goes on, the database grows to its quota.
+        note: The API server compacts etcd every five minutes, and this round failed. If this continues, the database grows to its quota.
         source: pkg/storage/etcd3/compact.go v0.36.3
         samples:
           - {line: 'E1020 12:00:00.250000       1 compact.go:7] etcd: endpoint ([https://etcd:2379]) compact failed: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:client request'}
@@ -6090,7 +6087,7 @@ dialects:
         sign: request_failed
         what: client request
         cases: *client-error
-        note: The API server could not read from etcd, and tries again.
+        note: The API server could not read from etcd, and retries.
         source: pkg/storage/etcd3/compact.go v0.36.3
         samples:
           - {line: 'E1020 12:00:00.250000       1 compact.go:7] etcd: endpoint ([https://etcd:2379]): context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:client request'}
@@ -6098,7 +6095,7 @@ dialects:
         sign: request_failed
         what: client request
         cases: *client-error
-        note: etcd ended a watch of the API server, which starts it again. After a compaction that is normal.
+        note: etcd closed a watch of the API server, which restarts it. This is normal after a compaction.
         source: pkg/storage/etcd3/watcher.go v0.36.3
         samples:
           - {line: 'E1020 12:00:00.250000       1 watcher.go:7] watch chan error: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:client request'}
@@ -6107,32 +6104,32 @@ dialects:
         what: client request
         cases: *client-error
         logger: watcher.go
-        note: The API server could not list the keys that a watch begins with.
+        note: The API server could not list the initial keys of a watch.
         source: pkg/storage/etcd3/watcher.go v0.36.3
         samples:
           - {line: 'E1020 12:00:00.250000       1 watcher.go:7] failed to sync with latest state: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:client request'}
       - text: 'failed to prepare current and previous objects: {err}'
         sign: unknown_error
-        note: etcd answered, and the API server could not decode or decrypt an object. Check its encryption configuration.
+        note: etcd responded, but the API server could not decode or decrypt an object. Check its encryption configuration.
         source: pkg/storage/etcd3/watcher.go v0.36.3
         samples:
           - {line: 'E1020 12:00:00.250000       1 watcher.go:7] failed to prepare current and previous objects: no matching prefix found', means: 'symptom Text:"no matching prefix found" Symptom:unknown_error unclear'}
       - text: 'failed to propagate object version: {err}'
         sign: noise
-        note: A fault in the API server's handling of one object. etcd answered.
+        note: The API server failed to process one object. etcd responded.
         source: pkg/storage/etcd3/watcher.go v0.36.3
         samples:
           - {line: 'E1020 12:00:00.250000       1 watcher.go:7] failed to propagate object version: object does not implement the Object interfaces', means: 'symptom Text:"object does not implement the Object interfaces" Symptom:noise unclear'}
       - text: Failed to create metric
         sign: noise
         applies: {storage_cluster_id: '{}'}
-        note: The API server could not report the size of etcd's database. etcd answered.
+        note: The API server could not report the size of etcd's database. etcd responded.
         source: pkg/storage/etcd3/metrics/metrics.go v0.36.3
         samples:
           - {line: 'E1020 12:00:00.250000       1 metrics.go:7] "Failed to create metric" err="inconsistent label cardinality" storage_cluster_id="etcd-0"', means: 'symptom Symptom:noise'}
       - text: 'failed to update object version: {err}'
         sign: noise
-        note: A fault in the API server's handling of one object. etcd answered.
+        note: The API server failed to process one object. etcd responded.
         source: pkg/storage/etcd3/decoder.go v0.36.3
         samples:
           - {line: 'E1020 12:00:00.250000       1 decoder.go:7] failed to update object version: object does not implement the Object interfaces', means: 'symptom Text:"object does not implement the Object interfaces" Symptom:noise unclear'}
@@ -6144,7 +6141,7 @@ dialects:
         samples:
           - {line: 'F1020 12:00:00.250000       1 instance.go:7] Error creating leases: error creating storage factory: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:client request Condition:etcd/api-server-ended'}
 
-      # kubeadm, when it takes a machine away or waits for a new member.
+      # kubeadm, when it removes a machine or waits for a new member.
       - text: '[reset] Failed to remove etcd member: {err}, please manually remove'
         sign: membership_refused
         raises: etcd/member-left-behind
@@ -6153,7 +6150,7 @@ dialects:
           - {line: 'W1020 12:00:00.250000       1 removeetcdmember.go:7] [reset] Failed to remove etcd member: context deadline exceeded, please manually remove', means: 'symptom Text:"context deadline exceeded" Symptom:membership_refused timed_out Condition:etcd/member-left-behind'}
       - text: '[reset] Failed to delete contents of the etcd directory: {}, error: {err}'
         sign: unknown_error
-        note: The member was removed and its data is still there. A later join from this machine needs the directory empty.
+        note: The member was removed, but its data remains. The directory must be empty before this machine joins again.
         source: cmd/kubeadm/app/cmd/phases/reset/removeetcdmember.go v1.36.3
         samples:
           - {line: 'W1020 12:00:00.250000       1 removeetcdmember.go:7] [reset] Failed to delete contents of the etcd directory: /var/lib/etcd, error: device or resource busy', means: 'symptom Text:"device or resource busy" Symptom:unknown_error unclear'}
@@ -6165,12 +6162,12 @@ dialects:
         samples:
           - {line: 'error execution phase etcd-join: timeout waiting for etcd cluster to be available', means: 'symptom Text:"error execution phase etcd-join: timeout waiting for etcd cluster to be available" Symptom:join_failed Condition:etcd/new-member-silent'}
 
-      # OpenShift's etcd operator. It asks the members as a client, and one member is away in each rolling update.
+      # OpenShift's etcd operator. It queries the members as a client, and one member is down during each rolling update.
       - text: 'health check for member ({}) failed: err({err})'
         sign: request_failed
         what: health
         raises: etcd/member-unhealthy
-        note: The operator's test read on this member failed. Each member does that for a minute or two in a rolling update.
+        note: The operator's test read on this member failed. This happens to each member for a minute or two during a rolling update.
         source: pkg/etcdcli/health.go b4786ae33ca2
         samples:
           - {line: 'E1020 12:00:00.250000       1 health.go:7] health check for member (db-b) failed: err(context deadline exceeded)', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:health Condition:etcd/member-unhealthy'}
@@ -6200,7 +6197,7 @@ dialects:
         what: health
         raises: etcd/member-unhealthy
         quote: true
-        note: No further member may fail, so the operator holds back updates. With fewer healthy members than the quorum, etcd is down.
+        note: The cluster cannot tolerate another failure, so the operator pauses updates. If fewer members than the quorum are healthy, etcd is down.
         source: pkg/etcdcli/health.go b4786ae33ca2
         samples:
           - {line: 'E1020 12:00:00.250000       1 health.go:7] etcd cluster has quorum of 2 and 2 healthy members which is not fault tolerant', means: 'symptom Text:"etcd cluster has quorum of 2 and 2 healthy members which is not fault tolerant" Symptom:request_failed What:health Condition:etcd/member-unhealthy'}
@@ -6209,20 +6206,20 @@ dialects:
         what: health
         raises: etcd/member-unhealthy
         logger: defragcontroller.go
-        note: Defragmentation is put off until all members are healthy.
+        note: Defragmentation is postponed until all members are healthy.
         source: pkg/operator/defragcontroller/defragcontroller.go b4786ae33ca2
         samples:
           - {line: 'W1020 12:00:00.250000       1 defragcontroller.go:7] cluster is unhealthy: 2 of 3 members are available, db-b is unhealthy', means: 'symptom Text:"2 of 3 members are available, db-b is unhealthy" Symptom:request_failed What:health Condition:etcd/member-unhealthy'}
       - text: 'etcd cluster has quorum of {:int} which is not fault tolerant'
         sign: noise
-        note: The cluster has fewer than three members, as during its installation.
+        note: The cluster has fewer than three members, for example during installation.
         source: pkg/etcdcli/health.go b4786ae33ca2
         samples:
           - {line: 'E1020 12:00:00.250000       1 health.go:7] etcd cluster has quorum of 2 which is not fault tolerant', means: 'symptom Symptom:noise'}
       - text: etcd cluster could not determine minimum quorum required
         sign: unknown_error
         quote: true
-        note: The operator has an empty list of members.
+        note: The operator's member list is empty.
         source: pkg/etcdcli/health.go b4786ae33ca2
         samples:
           - {line: 'E1020 12:00:00.250000       1 health.go:7] etcd cluster could not determine minimum quorum required', means: 'symptom Text:"etcd cluster could not determine minimum quorum required" Symptom:unknown_error'}
@@ -6278,7 +6275,7 @@ dialects:
           - {line: 'W1020 12:00:00.250000       1 etcdendpointscontroller.go:7] EtcdEndpointsController: MemberList failed (context deadline exceeded), falling back', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:client request'}
       - text: cached client detected change in endpoints
         sign: noise
-        note: The addresses of the members changed, and the operator's client follows.
+        note: The members' addresses changed, and the operator's client now uses the new ones.
         source: pkg/etcdcli/etcdcli_pool.go b4786ae33ca2
         samples:
           - {line: 'W1020 12:00:00.250000       1 etcdcli_pool.go:7] cached client detected change in endpoints', means: 'symptom Symptom:noise'}
@@ -6303,52 +6300,52 @@ dialects:
       - text: 'failed to list endpoints from {}, falling back to listing nodes:'
         sign: noise
         logger: etcdcli.go
-        note: The operator takes the addresses of the members from the nodes, as before its ConfigMap exists.
+        note: The operator falls back to the nodes' addresses for the members, for example before its ConfigMap exists.
         source: pkg/etcdcli/etcdcli.go b4786ae33ca2
         samples:
           - {line: 'E1020 12:00:00.250000       1 etcdcli.go:7] failed to list endpoints from openshift-etcd/etcd-endpoints, falling back to listing nodes:', means: 'symptom Symptom:noise'}
       - text: 'required configmap {} will be created because it was missing:'
         sign: noise
         logger: etcdendpointscontroller.go
-        note: The operator writes the list of the members' addresses anew.
+        note: The operator recreates the list of member endpoints.
         source: pkg/operator/etcdendpointscontroller/etcdendpointscontroller.go b4786ae33ca2
         samples:
           - {line: 'W1020 12:00:00.250000       1 etcdendpointscontroller.go:7] required configmap openshift-etcd/etcd-endpoints will be created because it was missing:', means: 'symptom Symptom:noise'}
       - text: 'EtcdEndpointsController: could not get internal IP for node {}: {err}'
         sign: unknown_error
-        note: This node is left out of the addresses that the API servers get.
+        note: This node is omitted from the endpoints that the API servers use.
         source: pkg/operator/etcdendpointscontroller/etcdendpointscontroller.go b4786ae33ca2
         samples:
           - {line: 'W1020 12:00:00.250000       1 etcdendpointscontroller.go:7] EtcdEndpointsController: could not get internal IP for node db-b: no matches found', means: 'symptom Text:"no matches found" Symptom:unknown_error unclear'}
       - text: found errors even though all members have been successfully defragmented
         sign: noise
-        note: A defragmentation succeeded after a failed try.
+        note: A defragmentation succeeded after a failed attempt.
         source: pkg/operator/defragcontroller/defragcontroller.go b4786ae33ca2
         samples:
           - {line: 'W1020 12:00:00.250000       1 defragcontroller.go:7] found errors even though all members have been successfully defragmented', means: 'symptom Symptom:noise'}
       - text: 'endpoint status validation failed:'
         sign: unknown_error
         logger: defragcontroller.go
-        note: A member gave no status, and is not defragmented in this round.
+        note: A member reported no status, and is not defragmented in this round.
         source: pkg/operator/defragcontroller/defragcontroller.go b4786ae33ca2
         samples:
           - {line: 'E1020 12:00:00.250000       1 defragcontroller.go:7] endpoint status validation failed:', means: 'symptom Symptom:unknown_error'}
       - text: 'Removing bootstrap member [{}]'
         sign: noise
-        note: The installation has ended, and its temporary member is removed.
+        note: Installation has finished, and the temporary bootstrap member is removed.
         source: pkg/operator/bootstrapteardown/bootstrap_teardown_controller.go b4786ae33ca2
         samples:
           - {line: 'W1020 12:00:00.250000       1 bootstrap_teardown_controller.go:7] Removing bootstrap member [a2ab7b6697a74f25]', means: 'symptom Symptom:noise'}
       - text: error while updating BootstrapTeardownDegraded status
         sign: noise
-        note: The operator could not store its own status in the API, and tries again.
+        note: The operator could not store its own status in the API, and retries.
         source: pkg/operator/bootstrapteardown/bootstrap_teardown_controller.go b4786ae33ca2
         samples:
           - {line: 'E1020 12:00:00.250000       1 bootstrap_teardown_controller.go:7] error while updating BootstrapTeardownDegraded status', means: 'symptom Symptom:noise'}
       - text: 'error getting operator client config: {err}'
         sign: unknown_error
         logger: waitforceo.go
-        note: The installer cannot ask the API whether etcd has all its members.
+        note: The installer cannot query the API for whether etcd has all its members.
         source: pkg/operator/bootstrapteardown/waitforceo.go b4786ae33ca2
         samples:
           - {line: 'E1020 12:00:00.250000       1 waitforceo.go:7] error getting operator client config: invalid configuration', means: 'symptom Text:"invalid configuration" Symptom:unknown_error unclear'}
@@ -6367,39 +6364,39 @@ dialects:
           - {line: 'E1020 12:00:00.250000       1 waitforceo.go:7] error waiting for etcd CR: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out'}
       - text: Expected an Etcd object but got a
         sign: noise
-        note: The installer skips an event of the API that it did not expect.
+        note: The installer skips an unexpected API event.
         source: pkg/operator/bootstrapteardown/waitforceo.go b4786ae33ca2
         samples:
           - {line: 'W1020 12:00:00.250000       1 waitforceo.go:7] Expected an Etcd object but got a', means: 'symptom Symptom:noise'}
       - text: operatorClient does not implement StaticPodOperatorClient
         sign: noise
-        note: It concerns only clusters of two nodes whose etcd is run by Pacemaker.
+        note: This affects only two-node clusters in which Pacemaker runs etcd.
         source: pkg/operator/clustermembercontroller/clustermembercontroller.go b4786ae33ca2
         samples:
           - {line: 'W1020 12:00:00.250000       1 clustermembercontroller.go:7] operatorClient does not implement StaticPodOperatorClient', means: 'symptom Symptom:noise'}
       - text: Unable to determine if external etcd transition has completed
         sign: noise
-        note: It concerns only clusters of two nodes whose etcd is run by Pacemaker.
+        note: This affects only two-node clusters in which Pacemaker runs etcd.
         source: pkg/operator/etcdmemberscontroller/etcdmemberscontroller.go b4786ae33ca2
         samples:
           - {line: 'W1020 12:00:00.250000       1 etcdmemberscontroller.go:7] Unable to determine if external etcd transition has completed', means: 'symptom Symptom:noise'}
       - text: 'No pod label found in metric:'
         sign: noise
         logger: fsync_controller.go
-        note: One series of the disk's sync times is skipped.
+        note: One time series of disk fsync latency is skipped.
         source: pkg/operator/metriccontroller/fsync_controller.go b4786ae33ca2
         samples:
           - {line: 'W1020 12:00:00.250000       1 fsync_controller.go:7] No pod label found in metric:', means: 'symptom Symptom:noise'}
       - text: 'Error while shutting down readyz server:'
         sign: noise
-        note: The helper for the readiness probe did not stop cleanly. etcd is another process.
+        note: The readiness probe helper did not shut down cleanly. etcd runs as a separate process.
         source: pkg/cmd/readyz/readyz.go b4786ae33ca2
         samples:
           - {line: 'E1020 12:00:00.250000       1 readyz.go:7] Error while shutting down readyz server:', means: 'symptom Symptom:noise'}
       - text: 'failed to set SO_REUSEADDR on socket:'
         sign: noise
         logger: readyz.go
-        note: The helper for the readiness probe may have to wait for its port after a restart.
+        note: The readiness probe helper may have to wait for its port after a restart.
         source: pkg/cmd/readyz/readyz.go b4786ae33ca2
         samples:
           - {line: 'W1020 12:00:00.250000       1 readyz.go:7] failed to set SO_REUSEADDR on socket:', means: 'symptom Symptom:noise'}
@@ -6414,7 +6411,7 @@ dialects:
         sign: request_failed
         what: health
         raises: etcd/health-check-fails
-        note: 'Talos prints this once, when the result changes. At a start it is followed by "Health check successful".'
+        note: Talos logs this once, when the result changes. At startup it is followed by "Health check successful".
         source: internal/app/machined/pkg/system/service_runner.go v1.13.9
         samples:
           - {line: '10.0.0.1: user: warning: [2025-10-20T12:00:00.250000000Z]: [talos] service[etcd](Running): Health check failed: context deadline exceeded', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:health Condition:etcd/health-check-fails'}
@@ -6433,7 +6430,7 @@ dialects:
           - {line: '10.0.0.1: user: warning: [2025-10-20T12:00:00.250000000Z]: [talos] service[etcd](Failed): Failed to run pre stage: failed to build initial etcd cluster: error adding member: etcdserver: unhealthy cluster', means: 'symptom Text:"error adding member: etcdserver: unhealthy cluster" Symptom:died unclear What:start Condition:etcd/join-refused'}
       - text: '{}service[etcd](Waiting): Error running {}, going to restart forever: {err}'
         sign: died
-        note: 'etcd ended and Talos starts it again. The reason is in "talosctl logs etcd".'
+        note: etcd exited, and Talos restarts it. The reason is in "talosctl logs etcd".
         source: internal/app/machined/pkg/system/runner/restart/restart.go v1.13.9
         samples:
           - {line: '10.0.0.1: user: warning: [2025-10-20T12:00:00.250000000Z]: [talos] service[etcd](Waiting): Error running Containerd(etcd), going to restart forever: task "etcd" failed: exit code 2', means: 'symptom Text:"task \"etcd\" failed: exit code 2" Symptom:died unclear'}
@@ -6457,7 +6454,7 @@ dialects:
           - {line: '10.0.0.1: user: warning: [2025-10-20T12:00:00.250000000Z]: [talos] successfully promoted etcd member', means: 'symptom Symptom:link_up What:joined'}
       - text: '{}recovering etcd from snapshot: hash {}, revision {:int}'
         sign: recovered
-        note: The cluster is founded anew from a backup. Writes after that revision are not in it.
+        note: The cluster is bootstrapped again from a backup, which lacks any writes after that revision.
         source: internal/app/machined/pkg/system/services/etcd.go v1.13.9
         samples:
           - {line: '10.0.0.1: user: warning: [2025-10-20T12:00:00.250000000Z]: [talos] recovering etcd from snapshot: hash c25fd181, revision 4193', means: 'symptom Symptom:recovered'}
@@ -6469,7 +6466,7 @@ dialects:
           - {line: '10.0.0.1: user: warning: [2025-10-20T12:00:00.250000000Z]: [talos] error getting node addresses: resource doesn''t exist', means: 'symptom Text:"resource doesn''t exist" Symptom:noise unclear'}
       - text: '{}[talos] moving leadership from "{}" to "{}"'
         sign: noise
-        note: Talos hands the leadership on before this node leaves or is upgraded.
+        note: Talos transfers leadership before this node leaves or is upgraded.
         source: internal/pkg/etcd/etcd.go v1.13.9
         samples:
           - {line: '10.0.0.1: user: warning: [2025-10-20T12:00:00.250000000Z]: [talos] moving leadership from "db-a" to "db-b"', means: 'symptom Symptom:noise'}
@@ -6478,7 +6475,7 @@ dialects:
       - text: Failed to get member list from etcd cluster. Will assume this member is already added
         sign: join_failed
         quote: true
-        note: The servers that it joins did not answer on port 2379. It starts etcd although it may not have been added.
+        note: The servers that this one joins did not respond on port 2379. It starts etcd anyway, although it may not have been added.
         source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=error msg="Failed to get member list from etcd cluster. Will assume this member is already added"', means: 'symptom Text:"Failed to get member list from etcd cluster. Will assume this member is already added" Symptom:join_failed'}
@@ -6510,7 +6507,7 @@ dialects:
       - text: 'Alarm on etcd member {:int}: {alarm:name}'
         sign: quota_exceeded
         cases: *alarm
-        note: The server finds an alarm at its start, and tries to clear it.
+        note: The server found an alarm at startup, and tries to disarm it.
         source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=warning msg="Alarm on etcd member 7: NOSPACE"', means: 'symptom Symptom:quota_exceeded'}
@@ -6521,7 +6518,7 @@ dialects:
           - {line: 'time="2025-10-20T12:00:00Z" level=info msg="Alarms disarmed on etcd server"', means: 'symptom Symptom:quota_cleared'}
       - text: Defragmenting etcd database
         sign: noise
-        note: Done at each start of the server. Requests wait for it.
+        note: This runs at every server startup. Requests block until it finishes.
         source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=info msg="Defragmenting etcd database"', means: 'symptom Symptom:noise'}
@@ -6533,39 +6530,39 @@ dialects:
           - {line: 'time="2025-10-20T12:00:00Z" level=info msg="tombstone file has been detected, removing data dir to rejoin the cluster"', means: 'symptom Symptom:noise'}
       - text: '{}restart without --cluster-reset flag now'
         sign: stopping
-        note: The reset is done, and this server is the only member. The other servers must join again with empty data.
+        note: The reset has completed, and this server is the only member. The other servers must rejoin with empty data.
         source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=info msg="Etcd is running, restart without --cluster-reset flag now"', means: 'symptom Symptom:stopping'}
       - text: 'failed to reset api addresses key in etcd: {err}'
         sign: request_failed
         what: data store
-        note: A reset waits for its etcd to take writes.
+        note: A reset is waiting for etcd to accept writes.
         source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=warning msg="failed to reset api addresses key in etcd: context deadline exceeded"', means: 'symptom Text:"context deadline exceeded" Symptom:request_failed timed_out What:data store'}
       - text: 'failed to update peer url: etcd still has more than one member'
         sign: unknown_error
         quote: true
-        note: A reset waits until the other members are dropped.
+        note: A reset is waiting for the other members to be removed.
         source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=warning msg="failed to update peer url: etcd still has more than one member"', means: 'symptom Text:"failed to update peer url: etcd still has more than one member" Symptom:unknown_error'}
       - text: 'Failed to remove etcd name file {}: {err}'
         sign: unknown_error
-        note: The server keeps its old member name after a refused join.
+        note: The server keeps its old member name after a rejected join.
         source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=error msg="Failed to remove etcd name file db/etcd/name: permission denied"', means: 'symptom Text:"permission denied" Symptom:unknown_error permission_denied'}
       - text: 'Failed to remove etcd temp dir: {err}'
         sign: noise
-        note: The copy of the data that the server reads at its start is left behind. It takes up space until the next start.
+        note: The temporary copy of the data that the server reads at startup was not deleted. It takes up space until the next start.
         source: pkg/etcd/etcd.go of k3s, untagged
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=warning msg="Failed to remove etcd temp dir: device or resource busy"', means: 'symptom Text:"device or resource busy" Symptom:noise unclear'}
       - text: 'Failed to stop etcd: {err}'
         sign: unknown_error
-        note: RKE2 could not stop etcd's pod after a reset. Check that it does not still run.
+        note: RKE2 could not stop etcd's pod after a reset. Check that it is no longer running.
         source: pkg/executor/staticpod/staticpod.go v1.36.3+rke2r1
         samples:
           - {line: 'time="2025-10-20T12:00:00Z" level=error msg="Failed to stop etcd: context deadline exceeded"', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error timed_out'}
@@ -6593,7 +6590,7 @@ dialects:
           - {line: 'etcd 12:00:00.25 WARN  ==> Cluster not responding!', means: 'symptom Symptom:request_failed What:health Condition:etcd/others-not-healthy'}
       - text: '{}==> Disaster recovery is disabled, the cluster will try to recover'
         sign: noise
-        note: The member starts with its own data, and restores no backup.
+        note: The member starts with its existing data, and does not restore a backup.
         source: libetcd.sh of bitnami/containers, etcd 3.5 and 3.7
         samples:
           - {line: 'etcd 12:00:00.25 WARN  ==> Disaster recovery is disabled, the cluster will try to recover', means: 'symptom Symptom:noise'}
@@ -6628,21 +6625,21 @@ dialects:
           - {line: 'etcd 12:00:00.25 INFO  ==> Restoring etcd cluster from snapshot', means: 'symptom Text:"etcd 12:00:00.25 INFO  ==> Restoring etcd cluster from snapshot" Symptom:recovered Condition:etcd/restored-by-script'}
       - text: '{}==> Updating member in existing cluster'
         sign: noise
-        note: The pod has data, and the script tells the cluster its peer URL.
+        note: The pod has data, and the script updates its peer URL in the cluster.
         source: libetcd.sh of bitnami/containers, etcd 3.5 and 3.7
         samples:
           - {line: 'etcd 12:00:00.25 INFO  ==> Updating member in existing cluster', means: 'symptom Symptom:noise'}
       - text: '{}==> Member ID wasn''t properly stored'
         sign: unknown_error
         quote: true
-        note: The script found no id for this member, and starts etcd with its data all the same.
+        note: The script found no ID for this member, and starts etcd with its existing data anyway.
         source: libetcd.sh of bitnami/containers, etcd 3.5 and 3.7
         samples:
           - {line: 'etcd 12:00:00.25 INFO  ==> Member ID wasn''t properly stored', means: 'symptom Text:"etcd 12:00:00.25 INFO  ==> Member ID wasn''t properly stored" Symptom:unknown_error'}
       - text: '{}==> The remote member ID is different from the local member ID'
         sign: self_removed
         quote: true
-        note: In a trial start the cluster did not know this member.
+        note: During a trial start, the cluster did not recognise this member.
         source: libetcd.sh of bitnami/containers, etcd 3.5 and 3.7
         samples:
           - {line: 'etcd 12:00:00.25 INFO  ==> The remote member ID is different from the local member ID', means: 'symptom Text:"etcd 12:00:00.25 INFO  ==> The remote member ID is different from the local member ID" Symptom:self_removed'}
@@ -6666,7 +6663,7 @@ dialects:
         source: etcdctl/ctlv3/command/member_command.go v3.6.14
         samples:
           - {line: 'Error: bad member ID arg (strconv.ParseUint: parsing "": invalid syntax), expecting ID in Hex', means: 'symptom Text:"Error: bad member ID arg (strconv.ParseUint: parsing \"\": invalid syntax), expecting ID in Hex" Symptom:join_failed Condition:etcd/no-member-id'}
-    # Any line with an error of etcd beside its message.
+    # Any line with an etcd error in a separate field.
     otherwise:
       sign: request_failed
       what: client request
@@ -6677,24 +6674,24 @@ dialects:
 harmless:
   - text: apply request took too long
     when: rarely
-    why: 'a few slow requests; a read of many keys is slow too'
-    unless: it comes many times a minute, or a request takes over a second
+    why: a few slow requests are normal, and large range reads are slow too
+    unless: it occurs many times a minute or a request takes over a second
   - text: failed to send out heartbeat on time
     when: rarely
-    why: a few late writes to the disk, after which the leader went on
+    why: a few disk writes were late, and the leader kept its leadership
     unless: elections follow
   - text: waiting for ReadIndex response took too long
     when: passing
-    why: reads waited for an election, and went on
-    unless: it goes on for over ten seconds
+    why: reads waited for an election and then completed
+    unless: it continues for more than ten seconds
   - text: prober detected unhealthy status
     when: passing
-    why: 'the peer was not up yet; the lines end while the log goes on'
-    unless: it goes on after the peer has started
+    why: the peer was not up yet, and the errors stop while the log continues
+    unless: it continues after the peer has started
   - text: health check for peer
     when: passing
-    why: 'the peer was not up yet; the lines end while the log goes on'
-    unless: it goes on after the peer has started
+    why: the peer was not up yet, and the errors stop while the log continues
+    unless: it continues after the peer has started
   - text: rejected connection
     when: always
     troubles: [closed, reset]
@@ -6702,55 +6699,55 @@ harmless:
     unless: the remote address belongs to a member
   - text: failed to find remote peer in cluster
     when: passing
-    why: a peer connected before this member had read the list of members
-    unless: 'it goes on: then the peer is not in the list'
+    why: a peer connected before this member had loaded its member list
+    unless: it continues, which means that the peer is not in the member list
   - text: lost TCP streaming connection
     when: passing
-    why: the peer restarted or the stream was renewed
+    why: the peer restarted or the stream was re-established
     unless: 'no `established` line follows'
   - text: lost the TCP streaming connection
     when: passing
-    why: the peer restarted or the stream was renewed
+    why: the peer restarted or the stream was re-established
     unless: 'no `established` line follows'
   - text: dropped internal Raft message since sending buffer is full
     when: passing
-    why: 'messages for a peer that was down; Raft sends them again'
+    why: the messages were for a peer that was down, and Raft resends them
     unless: the peer is up
   - text: failed to publish local member to cluster through raft
     when: passing
-    why: the member waited for a leader, and got one
-    unless: 'it goes on: then there is no quorum'
+    why: the member was waiting for a leader, and one was elected
+    unless: it continues, which means that there is no quorum
   - text: 'grpc: addrConn.createTransport failed to connect'
     when: passing
-    why: etcd's own client connected before its server listened
-    unless: it goes on after the start
+    why: etcd's internal client connected before the server was listening
+    unless: it continues after startup
   - text: prober found high clock drift
     when: always
-    why: Raft uses no wall clock
+    why: Raft does not use the wall clock
     unless: certificates or leases misbehave
   - text: the clock difference against peer
     when: always
-    why: Raft uses no wall clock
+    why: Raft does not use the wall clock
     unless: certificates or leases misbehave
   - text: gRPC stream
     when: always
-    why: a client went away while it watched keys or renewed a lease
+    why: a client disconnected from a watch or lease keep-alive stream
     unless: all clients lose their streams at once
   - text: required revision has been compacted
     when: always
-    why: a client asked for history that was compacted, and has to list the keys again
+    why: a client requested compacted history, and has to list the keys again
     unless: the client does not recover
   - text: simple token is not cryptographically signed
     when: always
-    why: a notice about the default of --auth-token, printed at each start
+    why: a notice about the default --auth-token, logged at every startup
     unless: you rely on authentication in production
   - text: Running http and grpc server on single port
     when: always
-    why: a notice about the default listeners, printed at each start
+    why: a notice about the default listeners, logged at every startup
     unless: watches starve under heavy load
   - text: grpc server due to error
     when: always
-    why: a listener was closed, as at each stop
+    why: a listener was closed, which is normal at shutdown
     unless: nobody stopped the server
   - text: Failed to detect storage schema version
     when: always

@@ -1,5 +1,5 @@
-# A member serves clients only after it has had a leader once since its start. So without a quorum,
-# no step may rely on an answer from every member that runs.
+# A member serves clients only after it has had a leader once since its start. So without a quorum, no step may rely on a response from
+# every member that runs.
 
 - causes: [node-down]
   title: Start etcd on NODE with its existing data directory and address

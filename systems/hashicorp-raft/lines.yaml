@@ -1,31 +1,31 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
 shared:
   candidate-fields: &candidate-fields {from: peer, candidate: peer, last-candidate-term: logterm, last-candidate-index: index, last-index: last}
-  # The index falls with each refusal, unless the follower is stuck.
+  # The index decreases with each rejection, unless the follower is stuck.
   next-index: &next-index
     - {next: '{text=next }'}
     - {next: '{index}'}
-  # An entry that is not found has mostly been compacted.
+  # An entry that is not found has usually been compacted.
   entry-compacted: &entry-compacted
     - {if: {event.text: '{}log not found{}'}, sign: noise, clear: trouble, raises: hashicorp-raft/entry-missing}
-  # With an error of the disk, it is storage that failed and not the link.
+  # With a disk error, storage failed and not the link.
   disk-or-link: &disk-or-link
     - {if: {trouble: [disk_full, disk_broken, corrupted, permission_denied]}, sign: storage_broken, clear: way}
-  # With an error of the disk, it is storage that failed.
+  # With a disk error, storage failed.
   disk-error: &disk-error
     - {if: {trouble: [disk_full, disk_broken, corrupted, permission_denied]}, sign: storage_broken}
-  # There was no reason for a snapshot, or it waits for a change of members.
+  # There was no reason for a snapshot, or it waits for a membership change.
   nothing-to-snapshot: &nothing-to-snapshot
     - {if: {event.text: ['{}nothing new to snapshot{}', '{}cannot take snapshot now, wait until{}']}, sign: noise, clear: trouble}
-  # A call may fail because of the caller, or because the stored address names no other machine.
-  # Debian's hosts file gives a machine's own name the address 127.0.1.1.
+  # An RPC may fail because of the sender, or because the stored address points to the local machine. Debian's hosts file maps a
+  # machine's own name to 127.0.1.1.
   call-error: &call-error
     - &no-descriptors {if: {trouble: too_many_files}, sign: overload, clear: [way, peer], raises: hashicorp-raft/no-descriptors}
     - {if: {event.text: ['dial tcp 0.0.0.0:{:int}: {}', 'dial tcp [::]:{:int}: {}', 'dial tcp 127.0.1.1:{:int}: {}']}, raises: hashicorp-raft/local-peer-address}
     - {if: {logger: '{}storage.raft', event.text: 'remote error: tls: internal error'}, raises: vault/peer-without-key}
   wildcard-candidate: &wildcard-candidate
     - {if: {event.peer: ['0.0.0.0:{}', '[::]:{}']}, raises: hashicorp-raft/wildcard-candidate}
-  # The byte that begins a request names no call of Raft.
+  # The first byte of the request is not a Raft RPC type.
   unknown-call: &unknown-call
     - {if: {event.text: 'unknown rpc type{}'}, sign: peer_refused, clear: way, raises: hashicorp-raft/other-protocol}
   fallback-fields: &fallback-fields {id: peer, fallback: peer, error: text}
@@ -40,12 +40,12 @@ shared:
     - {if: {command: '{what}'}}
 
 dialects:
-  # hashicorp/raft, and what Consul, Nomad, Vault and rqlite print around it. Its lines name nodes by id and by address;
-  # configurations and peers hold both. In JSON the node that speaks is lost. There are no lines for appends and commits.
+  # hashicorp/raft, and what Consul, Nomad, Vault and rqlite print around it. Its lines identify nodes by ID and by address;
+  # configurations and peers hold both. In JSON the logging node is omitted. There are no lines for appends and commits.
   - name: hashicorp/raft
     doc: >-
-      hashicorp/raft 1.0 to 1.7 in hclog's text and JSON and in Go's log, with what Consul, Nomad, Vault and rqlite print around
-      it: elections, peers that do not answer, storage, snapshots, members, serf's and memberlist's view of the network.
+      hashicorp/raft 1.0 to 1.7 in hclog text, hclog JSON and Go's log format, with the related lines of Consul, Nomad, Vault and
+      rqlite: elections, unresponsive peers, storage, snapshots, membership, and reachability as serf and memberlist see it.
     family: hashicorp/raft
     keys: {term: term, error: err, err: err, index: index}
     hook: readHashicorpNodes
@@ -139,7 +139,7 @@ dialects:
         sign: noise
         unverified: true
 
-      # Start and members.
+      # Startup and membership.
       - text: initial configuration
         sign: started
         what: ends silently
@@ -223,7 +223,7 @@ dialects:
         unverified: true
       - text: pre-vote is disabled because it is not supported by the Transport
         sign: noise
-        note: Elections work without a pre-vote. A server that was cut off may then disturb the leader when it returns.
+        note: Elections run without pre-vote, so a partitioned server may disrupt the leader when it rejoins.
         source: api.go v1.7.3
         samples:
           - line: '2024-05-06T10:11:12.000Z [WARN]  agent.server.raft: pre-vote is disabled because it is not supported by the Transport'
@@ -235,7 +235,7 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: 'could not get configuration for '
         sign: noise
-        note: Raft was asked for its statistics while it was stopping.
+        note: Raft's statistics were requested during shutdown.
         source: api.go v1.7.3
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  raft: could not get configuration for stats: error="internal error"', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
 
@@ -517,7 +517,7 @@ dialects:
             means: 'symptom Type:MsgPreVote Symptom:vote_granted'
       - text: target does not support pre-vote RPC, treating as granted
         sign: noise
-        note: The peer runs an older version. Its pre-vote is assumed, and the real election decides.
+        note: The peer runs an older version. Its pre-vote is treated as granted, and the real election decides.
         source: raft.go v1.7.3
         samples:
           - line: '2024-05-06T10:11:12.000Z [ERROR]  agent.server.raft: target does not support pre-vote RPC, treating as granted: target="{Voter n2 10.0.0.2:8300}" error="unexpected command" term=3'
@@ -526,7 +526,7 @@ dialects:
         sign: vote_ignored
         keys: *candidate-fields
         cases: *wildcard-candidate
-        note: This server still hears its leader, so the trouble is with the candidate or with its link to the leader.
+        note: This server still hears from its leader, so the problem is the candidate or the candidate's link to the leader.
         source: raft.go v1.7.3
         samples:
           - line: '2024-05-06T10:11:17.000Z [WARN]  raft: rejecting vote request since we have a leader: from=10.0.0.3:8300 leader=10.0.0.1:8300 leader-id=n1'
@@ -707,24 +707,24 @@ dialects:
         samples:
           - line: '2018/05/06 10:11:12 [INFO] raft: pipelining replication to peer {Voter n2 10.0.0.2:8300}'
             means: 'symptom Symptom:link_up out Peer:n2=10.0.0.2:8300 What:replication'
-      # Every end of replication prints this, that of a leader's term too.
+      # Logged whenever replication stops, including at the end of a leader's term.
       - text: aborting pipeline replication
         sign: noise
-        note: 'The leader ends its fast replication to one follower. Every change of leader prints this; if the follower is gone, other lines say so.'
+        note: The leader stops pipelined replication to one follower. Every leader change logs this. If the follower is down, other lines report that.
         source: replication.go v1.7.3
         samples:
           - line: '2024-05-06T10:11:14.104Z [INFO]  agent.server.raft: aborting pipeline replication: peer="{Voter n2 10.0.0.2:8300}"'
             means: 'symptom Symptom:noise Peer:n2=10.0.0.2:8300'
       - text: 'aborting pipeline replication to peer {server}'
         sign: noise
-        note: 'The leader ends its fast replication to one follower. Every change of leader prints this; if the follower is gone, other lines say so.'
+        note: The leader stops pipelined replication to one follower. Every leader change logs this. If the follower is down, other lines report that.
         source: replication.go v1.0.0
         samples: [{line: '2018/05/06 10:11:12 [INFO] raft: aborting pipeline replication to peer x1', means: 'symptom Symptom:noise Peer:x1'}]
       - text: failed to contact
         sign: contact_lost
         # JSON has nanoseconds.
         read: {time: ['{dur:ns}', '{dur}']}
-        note: The leader has had no answer from this follower for longer than its lease. It steps down only if that holds for a majority.
+        note: This follower has not responded for longer than the leader's lease. The leader steps down only if it loses contact with a majority.
         source: raft.go v1.7.3
         samples:
           - line: '2024-05-06T10:11:16.500Z [WARN]  nomad.raft: failed to contact: server-id=n3 time=2.500435289s'
@@ -815,7 +815,7 @@ dialects:
       - text: appendEntries rejected, sending older logs
         sign: append_refused
         read: *next-index
-        note: The leader looks for the last entry that it shares with this follower. That is normal after a restart or an election.
+        note: The leader is searching for the last entry that it shares with this follower. This is normal after a restart or an election.
         source: replication.go v1.7.3
         samples:
           - line: '2024-05-06T10:11:15.500Z [WARN]  agent.server.raft: appendEntries rejected, sending older logs: peer="{Voter n3 10.0.0.3:8300}" next=11'
@@ -831,7 +831,7 @@ dialects:
         sign: append_refused
         way: out
         keys: {previous-index: index, last-index: last, error: text}
-        note: This follower lacks the entry before those that the leader sent. The leader goes back, or sends a snapshot.
+        note: This follower lacks the entry that precedes the ones sent. The leader retries with earlier entries, or sends a snapshot.
         source: raft.go v1.7.3
         samples:
           - line: '2024-05-06T10:11:17.000Z [WARN]  raft: failed to get previous log: previous-index=120 last-index=80 error="log not found"'
@@ -872,7 +872,7 @@ dialects:
         samples: [{line: '2018/05/06 10:11:12 [WARN] raft: Clearing log suffix from 7 to 7', means: 'symptom Index:7 Last:7 Symptom:log_conflict'}]
       - text: skipping application of old log
         sign: noise
-        note: The state machine has this entry already, and does not apply it twice.
+        note: The state machine has already applied this entry, and skips it.
         source: raft.go v1.7.3
         samples:
           - line: '2026-11-25T17:32:45.088Z [WARN]  raft: skipping application of old log: index=2505'
@@ -883,7 +883,7 @@ dialects:
         samples: [{line: '2018/05/06 10:11:12 [WARN] raft: Skipping application of old log: 7', means: 'symptom Index:7 Symptom:noise'}]
       - text: got unexpected command
         sign: unknown_error
-        note: A peer sent a call that this version does not know, and gets an error back.
+        note: A peer sent an RPC that this version does not know, and receives an error.
         source: raft.go v1.7.3
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] raft: got unexpected command: command=x1', means: 'symptom Symptom:unknown_error'}]
       - text: 'Got unexpected command: {}'
@@ -892,7 +892,7 @@ dialects:
         samples: [{line: '2018/05/06 10:11:12 [ERR] raft: Got unexpected command: x1', means: 'symptom Symptom:unknown_error'}]
       - text: expected heartbeat, got
         sign: noise
-        note: A call that is no heartbeat came on the path for heartbeats, and gets an error back.
+        note: An RPC other than a heartbeat arrived on the heartbeat fast path, and is rejected with an error.
         source: raft.go v1.7.3
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] raft: expected heartbeat, got: command=x1', means: 'symptom Symptom:noise'}]
       - text: 'Expected heartbeat, got command: {}'
@@ -903,12 +903,12 @@ dialects:
         sign: noise
         unverified: true
 
-      # Storage. A log that is not found was mostly compacted, and a snapshot goes instead. Where a hole in the log ends the
-      # process, a panic follows.
+      # Storage. A missing entry has usually been compacted, and a snapshot is sent instead. If a gap in the log is fatal, a panic
+      # follows.
       - text: failed to get log
         sign: storage_broken
         cases: *entry-compacted
-        note: 'On a leader, "log not found" means that the entry is compacted and the follower gets a snapshot. Any other error is one of storage.'
+        note: On a leader, "log not found" means that the entry was compacted and the follower gets a snapshot. Any other error comes from storage.
         source: api.go v1.7.3
         samples:
           - line: '2024-05-06T10:11:17.000Z [ERROR] raft: failed to get log: index=12 error="log not found"'
@@ -1108,7 +1108,7 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: found temporary snapshot
         sign: noise
-        note: A snapshot was left unfinished, as by a stop or a crash, and is ignored. It only takes space.
+        note: An incomplete snapshot, left by a shutdown or a crash, is ignored. It only takes up space.
         source: file_snapshot.go v1.7.3
         samples:
           - line: '2026-11-25T17:32:48.189Z [WARN]  raft: found temporary snapshot: name=3-3736-1795627968187.tmp'
@@ -1554,7 +1554,7 @@ dialects:
         sign: peer
         trouble: address_unknown
         keys: *fallback-fields
-        note: Gossip does not know this member, so Raft calls the address in its own list. That is normal just after a start, and otherwise points to a member that is gone.
+        note: Gossip does not know this member, so Raft dials the address in its own configuration. This is normal just after startup. Otherwise the member is probably down or no longer exists.
         source: net_transport.go v1.7.3
         samples:
           - line: '2024-05-06T10:11:17.000Z [WARN]  raft: unable to get address for server, using fallback address: id=n2 fallback=10.0.0.2:8300 error="Could not find address for server id n2"'
@@ -1565,7 +1565,7 @@ dialects:
         unverified: true
 
   - name: hashicorp/raft-wal
-    doc: the log store that Consul, Nomad and Vault can use in place of BoltDB.
+    doc: the log store that Consul, Nomad and Vault can use instead of BoltDB.
     family: hashicorp/raft
     applies:
       - {logger: ['{}wal', 'agent.server{}', 'storage.raft{}', 'nomad{}']}
@@ -1574,46 +1574,46 @@ dialects:
       - text: rotate error
         sign: storage_broken
         what: append
-        note: The next file of the Raft log could not be created, so appends may fail.
+        note: The next segment of the Raft log could not be created, so appends may fail.
         source: wal.go raft-wal v0.4.2
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] wal: rotate error: err="input/output error"', means: 'symptom Text:"input/output error" Symptom:storage_broken disk_broken What:append'}]
       - text: failed to delete old segment
         sign: unknown_error
-        note: A file of compacted entries stays on the disk. It only takes space.
+        note: A segment of compacted entries could not be deleted. It only takes up space.
         source: wal.go raft-wal v0.4.2
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] wal: failed to delete old segment: baseIndex=7 id=n2 err="input/output error"', means: 'symptom Text:"input/output error" Symptom:unknown_error disk_broken'}]
       - text: error closing old segment file
         sign: noise
-        note: A file of entries that are no longer needed could not be closed.
+        note: A segment that is no longer needed could not be closed.
         source: wal.go raft-wal v0.4.2
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] wal: error closing old segment file: err="file already closed"', means: 'symptom Text:"file already closed" Symptom:noise unclear'}]
 
 harmless:
   - text: no known peers, aborting election
     when: passing
-    why: a new server waited to be joined
+    why: a new server was waiting to join
     unless: the server had data before
   - text: not part of stable configuration, aborting election
     when: passing
     why: the server was not a voter yet
-    unless: the list of peers names it as a voter
+    unless: the peer list shows it as a voter
   - text: heartbeat timeout reached, starting election
     when: passing
-    why: one election is normal after a start, or after a leader stopped
-    unless: it comes again and again
+    why: one election is normal after startup or after a leader stops
+    unless: it keeps repeating
   - text: rejected, sending older logs
     when: passing
-    why: a restarted follower says how far its log goes
-    unless: 'it goes on for minutes with the same `next`'
+    why: a restarted follower reports where its log ends
+    unless: it continues for minutes with the same `next`
   - text: failed to get previous log
     when: passing
-    why: a follower that was away tells the leader where its log ends
-    unless: it goes on for minutes with the same last index
+    why: a follower that was offline reports where its log ends
+    unless: it continues for minutes with the same last index
   - text: clearing log suffix
     when: passing
     why: entries that were never committed are replaced by those of the new leader
     unless: the leader keeps changing
   - text: found temporary snapshot
     when: always
-    why: a snapshot was left unfinished and is ignored
-    unless: such folders fill the disk
+    why: an incomplete snapshot is ignored
+    unless: such directories fill the disk

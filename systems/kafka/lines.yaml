@@ -9,11 +9,11 @@ shared:
   fatal-fault: &fatal-fault
     - {if: {kind: fatal}, sign: died, what: server}
 dialects:
-  # The words of Kafka's KRaft: an epoch is a term. Followers fetch, so a leader loses its quorum when too few do.
+  # Kafka's KRaft. An epoch is a term. Followers fetch, so a leader loses its quorum when too few do.
   - name: KRaft
     doc: >-
-      Kafka's KRaft quorum (3.0 and later): transitions of its state, votes, quorums that do not fetch, controllers, connections
-      between them. Epochs are terms.
+      Kafka's KRaft quorum (3.0 and later): state transitions, votes, missing fetches, controllers and the connections between them.
+      Epochs are terms.
     family: KRaft
     applies:
       - {logger: '{}kafka{}'}
@@ -77,7 +77,7 @@ dialects:
       - text: "initializeNewPublishers: the loader is still catching up because we still don't know the high water mark yet"
         sign: request_failed
         raises: kafka/commit-unknown
-        note: A node prints this ten times a second from its start until a leader has told it what is committed.
+        note: A node logs this ten times a second from startup until a leader reports the high watermark.
         samples:
           - line: "[2024-05-06 10:11:12,123] INFO [MetadataLoader id=1] initializeNewPublishers: the loader is still catching up because we still don't know the high water mark yet. (org.apache.kafka.image.loader.MetadataLoader)"
             means: 'symptom Symptom:request_failed Self:1 Condition:kafka/commit-unknown'
@@ -157,7 +157,7 @@ dialects:
           - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Insufficient remaining votes to become leader (rejected by x). We will backoff before retrying election again (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Text:"x" Symptom:vote_denied Self:1'}
       - text: 'Did not receive fetch request from the majority of the voters within {ms:int}ms. {text}'
         sign: quorum_lost
-        note: The leader resigns, because a majority has not fetched from it in time.
+        note: The leader resigns because a majority has not fetched from it in time.
         source: raft/src/main/java/org/apache/kafka/raft/LeaderState.java 4.3.1
         samples:
           - line: '[2024-05-06 10:11:40,123] INFO [RaftManager id=1] Did not receive fetch request from the majority of the voters within 3000ms. Current fetched voters are [], and voters are [ReplicaKey(id=1, …), ReplicaKey(id=2, …)] (org.apache.kafka.raft.LeaderState)'
@@ -244,23 +244,23 @@ dialects:
       - text: 'Unexpected error INCONSISTENT_CLUSTER_ID in {what:name} response: {}source{}={peer:int}'
         sign: peer_refuses
         trouble: cluster_mismatch
-        note: The two nodes were formatted with different cluster ids.
+        note: The two nodes were formatted with different cluster IDs.
         unverified: true
       - text: 'Unexpected error INCONSISTENT_CLUSTER_ID in {what:name} response'
         sign: peer_refuses
         trouble: cluster_mismatch
-        note: The two nodes were formatted with different cluster ids.
+        note: The two nodes were formatted with different cluster IDs.
         unverified: true
       - text: 'Unexpected error {text:name} in {what:name} response'
         sign: request_failed
-        note: A peer answered a Raft request with an error. The request is sent again.
+        note: A peer responded to a Raft request with an error. The request is retried.
         unverified: true
       - text: 'Connection to node {peer:int} ({text}) could not be established'
         sign: link_down
         cases: *with-zookeeper
         way: out
         hook: readKafkaAddress
-        note: The connection failed before any request. That is expected while the peer starts or restarts.
+        note: The connection failed before any request was sent. This is expected while the peer starts or restarts.
         source: clients/src/main/java/org/apache/kafka/clients/NetworkClient.java 4.3.1
         samples:
           - line: '[2024-05-06 10:11:12,123] WARN [RaftManager id=1] Connection to node 2 (kafka-2/10.0.0.2:9093) could not be established. Node may not be available. (org.apache.kafka.clients.NetworkClient)'
@@ -287,7 +287,7 @@ dialects:
         cases: *with-zookeeper
         trouble: closed
         way: out
-        note: A connection ended or could not be made. Idle connections end this way too.
+        note: A connection closed or could not be established. Idle connections also close this way.
         unverified: true
       # The connection fails before a packet is sent. The reason is in the next line, and is nearly always the name.
       - text: 'Error connecting to node {peer2:word} (id: {peer:int} '
@@ -385,7 +385,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: The network code caught an exception and goes on. Requests on that connection may be lost.
+        note: The network layer caught an exception and continues. Requests on that connection may be lost.
         source: clients/src/main/java/org/apache/kafka/clients/NetworkClient.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [RaftManager id=1] Unexpected error during I/O (org.apache.kafka.clients.NetworkClient)', means: 'symptom Text:"Unexpected error during I/O" Symptom:unknown_error Self:1'}
@@ -393,7 +393,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: The network code caught an exception and goes on. Requests on that connection may be lost.
+        note: The network layer caught an exception and continues. Requests on that connection may be lost.
         source: clients/src/main/java/org/apache/kafka/clients/NetworkClient.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [RaftManager id=1] Uncaught error in request completion: (org.apache.kafka.clients.NetworkClient)', means: 'symptom Text:"Uncaught error in request completion:" Symptom:unknown_error Self:1'}
@@ -401,7 +401,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: The network code caught an exception and goes on. Requests on that connection may be lost.
+        note: The network layer caught an exception and continues. Requests on that connection may be lost.
         source: clients/src/main/java/org/apache/kafka/common/network/Selector.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [SocketServer listenerType=CONTROLLER, nodeId=1] Unexpected exception during send, closing connection x and rethrowing exception. (org.apache.kafka.common.network.Selector)', means: 'symptom Text:"[SocketServer listenerType=CONTROLLER, nodeId=1] Unexpected exception during send, closing connection x and rethrowing exception." Symptom:unknown_error'}
@@ -409,63 +409,63 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: The network code caught an exception and goes on. Requests on that connection may be lost.
+        note: The network layer caught an exception and continues. Requests on that connection may be lost.
         source: core/src/main/scala/kafka/network/SocketServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Processor 2 poll failed (kafka.network.SocketServer)', means: 'symptom Text:"Processor 2 poll failed" Symptom:unknown_error'}
       - text: 'Attempting to close NetworkClient that has already been closed'
         sign: noise
         applies: *in-kafka
-        note: Something could not be closed during a shutdown. No data depends on it.
+        note: A resource could not be closed during shutdown. No data depends on it.
         source: clients/src/main/java/org/apache/kafka/clients/NetworkClient.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [RaftManager id=1] Attempting to close NetworkClient that has already been closed. (org.apache.kafka.clients.NetworkClient)', means: 'symptom Symptom:noise Self:1'}
       - text: 'Failed to close client telemetry sender'
         sign: noise
         applies: *in-kafka
-        note: Something could not be closed during a shutdown. No data depends on it.
+        note: A resource could not be closed during shutdown. No data depends on it.
         source: clients/src/main/java/org/apache/kafka/clients/NetworkClient.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [RaftManager id=1] Failed to close client telemetry sender (org.apache.kafka.clients.NetworkClient)', means: 'symptom Symptom:noise Self:1'}
       - text: '{}Exception handling close on authentication failure node'
         sign: noise
         applies: *in-kafka
-        note: Something could not be closed during a shutdown. No data depends on it.
+        note: A resource could not be closed during shutdown. No data depends on it.
         source: clients/src/main/java/org/apache/kafka/common/network/Selector.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [SocketServer listenerType=CONTROLLER, nodeId=1] Exception handling close on authentication failure node 2 (org.apache.kafka.common.network.Selector)', means: 'symptom Symptom:noise'}
       - text: '{}Exception closing connection to node'
         sign: noise
         applies: *in-kafka
-        note: Something could not be closed during a shutdown. No data depends on it.
+        note: A resource could not be closed during shutdown. No data depends on it.
         source: clients/src/main/java/org/apache/kafka/common/network/Selector.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [SocketServer listenerType=CONTROLLER, nodeId=1] Exception closing connection to node 2: (org.apache.kafka.common.network.Selector)', means: 'symptom Symptom:noise'}
       - text: 'ControllerRegistrationManager.stop error'
         sign: noise
         applies: *in-kafka
-        note: Something could not be closed during a shutdown. No data depends on it.
+        note: A resource could not be closed during shutdown. No data depends on it.
         source: core/src/main/scala/kafka/server/ControllerRegistrationManager.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [ControllerRegistrationManager id=1] ControllerRegistrationManager.stop error (kafka.server.ControllerRegistrationManager)', means: 'symptom Symptom:noise Self:1'}
       - text: 'Error closing fileRecords'
         sign: noise
         applies: *in-kafka
-        note: Something could not be closed during a shutdown. No data depends on it.
+        note: A resource could not be closed during shutdown. No data depends on it.
         source: metadata/src/main/java/org/apache/kafka/metadata/util/BatchFileReader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Error closing fileRecords (org.apache.kafka.metadata.util.BatchFileReader)', means: 'symptom Symptom:noise'}
       - text: 'shutdown error'
         sign: noise
         applies: *in-kafka
-        note: Something could not be closed during a shutdown. No data depends on it.
+        note: A resource could not be closed during shutdown. No data depends on it.
         source: metadata/src/main/java/org/apache/kafka/metadata/util/SnapshotFileReader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR shutdown error (org.apache.kafka.metadata.util.SnapshotFileReader)', means: 'symptom Symptom:noise'}
       - text: 'Had an error while disconnecting from NetworkClient'
         sign: noise
         applies: *in-kafka
-        note: Something could not be closed during a shutdown. No data depends on it.
+        note: A resource could not be closed during shutdown. No data depends on it.
         source: server/src/main/java/org/apache/kafka/server/NodeToControllerRequestThread.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Had an error while disconnecting from NetworkClient. (org.apache.kafka.server.NodeToControllerRequestThread)', means: 'symptom Symptom:noise'}
@@ -484,14 +484,14 @@ dialects:
         way: out
         applies: {kafka: RaftManager}
         hook: readKafkaAddress
-        note: A negative id stands for an address of controller.quorum.bootstrap.servers.
+        note: A negative ID represents an address from controller.quorum.bootstrap.servers.
         source: clients/src/main/java/org/apache/kafka/clients/NetworkClient.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [RaftManager id=1] Connection to node -2 (kafka-2/10.0.0.2:9093) could not be established. Node may not be available. (org.apache.kafka.clients.NetworkClient)', means: 'symptom Symptom:link_down out Self:1 Peer:kafka-2:9093'}
       - text: 'Node -{:int} disconnected'
         sign: noise
         applies: {kafka: RaftManager}
-        note: A connection to a bootstrap address ended. If it could not be made, a warning follows.
+        note: A connection to a bootstrap address closed. If it could not be established, a warning follows.
         source: clients/src/main/java/org/apache/kafka/clients/NetworkClient.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Node -2 disconnected. (org.apache.kafka.clients.NetworkClient)', means: 'symptom Symptom:noise Self:1'}
@@ -505,21 +505,21 @@ dialects:
       - text: 'Bootstrap broker {} disconnected'
         sign: noise
         applies: *in-kafka
-        note: A client within the process lacks the metadata of a topic, or a broker to ask. The controller quorum does not use that.
+        note: An internal client has no metadata for a topic, or no broker to ask for it. The controller quorum does not use that metadata.
         source: clients/src/main/java/org/apache/kafka/clients/NetworkClient.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [RaftManager id=1] Bootstrap broker kafka-2:9093 (id: 2 rack: null) disconnected (org.apache.kafka.clients.NetworkClient)', means: 'symptom Symptom:noise Self:1'}
       - text: '{} partitions have leader brokers without a matching listener, including'
         sign: noise
         applies: *in-kafka
-        note: A client within the process lacks the metadata of a topic, or a broker to ask. The controller quorum does not use that.
+        note: An internal client has no metadata for a topic, or no broker to ask for it. The controller quorum does not use that metadata.
         source: clients/src/main/java/org/apache/kafka/clients/NetworkClient.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [RaftManager id=1] 7 partitions have leader brokers without a matching listener, including 7 (org.apache.kafka.clients.NetworkClient)', means: 'symptom Symptom:noise Self:1'}
       - text: 'The metadata response from the cluster reported a recoverable issue with correlation id'
         sign: noise
         applies: *in-kafka
-        note: A client within the process lacks the metadata of a topic, or a broker to ask. The controller quorum does not use that.
+        note: An internal client has no metadata for a topic, or no broker to ask for it. The controller quorum does not use that metadata.
         source: clients/src/main/java/org/apache/kafka/clients/NetworkClient.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [RaftManager id=1] The metadata response from the cluster reported a recoverable issue with correlation id x : x (org.apache.kafka.clients.NetworkClient)', means: 'symptom Symptom:noise Self:1'}
@@ -533,7 +533,7 @@ dialects:
       - text: '{}Unexpected error from {}; closing connection'
         sign: noise
         applies: *in-kafka
-        note: One incoming connection was closed, mostly because a port scan or a client of another protocol sent something that is not Kafka's.
+        note: An incoming connection was closed, usually because a port scanner or another client sent data that is not the Kafka protocol.
         source: clients/src/main/java/org/apache/kafka/common/network/Selector.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [SocketServer listenerType=CONTROLLER, nodeId=1] Unexpected error from /10.0.0.7; closing connection (org.apache.kafka.common.network.Selector)', means: 'symptom Symptom:noise'}
@@ -542,7 +542,7 @@ dialects:
         what: start
         quote: true
         applies: *in-kafka
-        note: The listener cannot be opened. The exception says why; mostly the port is taken.
+        note: The listener cannot be opened, usually because the port is in use. The exception gives the reason.
         source: core/src/main/scala/kafka/network/SocketServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Unable to start acceptor for ListenerName(CONTROLLER) (kafka.network.SocketServer)', means: 'symptom Text:"Unable to start acceptor for ListenerName(CONTROLLER)" Symptom:died What:start'}
@@ -550,7 +550,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: The listener failed to take a connection and goes on. It matters if it repeats, as when file descriptors run out.
+        note: The listener failed to accept a connection, and continues. Investigate if it repeats, as it does when file descriptors run out.
         source: core/src/main/scala/kafka/network/SocketServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Error occurred (kafka.network.SocketServer)', means: 'symptom Text:"Error occurred" Symptom:unknown_error'}
@@ -558,7 +558,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: The listener failed to take a connection and goes on. It matters if it repeats, as when file descriptors run out.
+        note: The listener failed to accept a connection, and continues. Investigate if it repeats, as it does when file descriptors run out.
         source: core/src/main/scala/kafka/network/SocketServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Error while accepting connection (kafka.network.SocketServer)', means: 'symptom Text:"Error while accepting connection" Symptom:unknown_error'}
@@ -566,35 +566,35 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: The listener failed to take a connection and goes on. It matters if it repeats, as when file descriptors run out.
+        note: The listener failed to accept a connection, and continues. Investigate if it repeats, as it does when file descriptors run out.
         source: core/src/main/scala/kafka/network/SocketServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered an error while configuring the connection, closing it. (kafka.network.SocketServer)', means: 'symptom Text:"Encountered an error while configuring the connection, closing it." Symptom:unknown_error'}
       - text: 'Closing socket for {} because of error'
         sign: noise
         applies: *in-kafka
-        note: One client's connection ended, or its request could not be read. Other connections go on.
+        note: A client's connection closed, or its request could not be read. Other connections are not affected.
         source: core/src/main/scala/kafka/network/SocketServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Closing socket for x because of error (kafka.network.SocketServer)', means: 'symptom Symptom:noise'}
       - text: 'Attempting to send response via channel for which there is no open connection, connection id'
         sign: noise
         applies: *in-kafka
-        note: One client's connection ended, or its request could not be read. Other connections go on.
+        note: A client's connection closed, or its request could not be read. Other connections are not affected.
         source: core/src/main/scala/kafka/network/SocketServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN Attempting to send response via channel for which there is no open connection, connection id x (kafka.network.SocketServer)', means: 'symptom Symptom:noise'}
       - text: 'Attempted to decrease total connection count for broker with no connections'
         sign: noise
         applies: *in-kafka
-        note: The count of connections for quotas is off. Replication does not use it.
+        note: The connection count used for quotas is inaccurate. Replication does not use it.
         source: core/src/main/scala/kafka/network/SocketServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Attempted to decrease total connection count for broker with no connections (kafka.network.SocketServer)', means: 'symptom Symptom:noise'}
       - text: 'Attempted to decrease connection count for listener {} with no connections'
         sign: noise
         applies: *in-kafka
-        note: The count of connections for quotas is off. Replication does not use it.
+        note: The connection count used for quotas is inaccurate. Replication does not use it.
         source: core/src/main/scala/kafka/network/SocketServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Attempted to decrease connection count for listener x with no connections (kafka.network.SocketServer)', means: 'symptom Symptom:noise'}
@@ -670,7 +670,7 @@ dialects:
       - text: 'RegistrationResponseHandler: controller returned error {text:name}'
         sign: noise
         cases: [{if: {text: INCONSISTENT_CLUSTER_ID}, sign: peer_refuses, trouble: cluster_mismatch}]
-        note: A controller announces its features to the active one, and tries again. Its vote does not depend on that.
+        note: A controller is registering its features with the active controller, and retries. Its vote does not depend on that.
         source: core/src/main/scala/kafka/server/ControllerRegistrationManager.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] INFO [ControllerRegistrationManager id=1] RegistrationResponseHandler: controller returned error NOT_CONTROLLER (null) (kafka.server.ControllerRegistrationManager)', means: 'symptom Text:"NOT_CONTROLLER" Symptom:noise Self:1'}
@@ -686,7 +686,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: The controller's answer was empty or of an unexpected kind. The node tries again.
+        note: The controller's response was empty or of an unexpected type. The node retries.
         source: core/src/main/scala/kafka/server/ControllerRegistrationManager.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [ControllerRegistrationManager id=1] RegistrationResponseHandler: unknown error (kafka.server.ControllerRegistrationManager)', means: 'symptom Text:"RegistrationResponseHandler: unknown error" Symptom:unknown_error Self:1'}
@@ -694,21 +694,21 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: The controller's answer was empty or of an unexpected kind. The node tries again.
+        note: The controller's response was empty or of an unexpected type. The node retries.
         source: core/src/main/scala/kafka/server/ControllerRegistrationManager.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [ControllerRegistrationManager id=1] RegistrationResponseHandler: invalid response type error (kafka.server.ControllerRegistrationManager)', means: 'symptom Text:"RegistrationResponseHandler: invalid response type error" Symptom:unknown_error Self:1'}
       - text: 'Unable to register broker {} because the controller returned an invalid response type'
         sign: unknown_error
         quote: true
-        note: The controller's answer was empty or of an unexpected kind. The node tries again.
+        note: The controller's response was empty or of an unexpected type. The node retries.
         source: server/src/main/java/org/apache/kafka/server/BrokerLifecycleManager.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [BrokerLifecycleManager id=1] Unable to register broker 2 because the controller returned an invalid response type. (org.apache.kafka.server.BrokerLifecycleManager)', means: 'symptom Text:"Unable to register broker 2 because the controller returned an invalid response type." Symptom:unknown_error Self:1'}
       - text: 'Unable to send broker heartbeat for {} because the controller returned an invalid response type'
         sign: unknown_error
         quote: true
-        note: The controller's answer was empty or of an unexpected kind. The node tries again.
+        note: The controller's response was empty or of an unexpected type. The node retries.
         source: server/src/main/java/org/apache/kafka/server/BrokerLifecycleManager.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [BrokerLifecycleManager id=1] Unable to send broker heartbeat for 2 because the controller returned an invalid response type. (org.apache.kafka.server.BrokerLifecycleManager)', means: 'symptom Text:"Unable to send broker heartbeat for 2 because the controller returned an invalid response type." Symptom:unknown_error Self:1'}
@@ -716,7 +716,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: The controller's answer was empty or of an unexpected kind. The node tries again.
+        note: The controller's response was empty or of an unexpected type. The node retries.
         source: server/src/main/java/org/apache/kafka/server/BrokerLifecycleManager.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [BrokerLifecycleManager id=1] Unexpected broker state x (org.apache.kafka.server.BrokerLifecycleManager)', means: 'symptom Text:"Unexpected broker state x" Symptom:unknown_error Self:1'}
@@ -744,7 +744,7 @@ dialects:
         source: server/src/main/java/org/apache/kafka/server/BrokerLifecycleManager.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [BrokerLifecycleManager id=1] Broker 2 sent a heartbeat request but received error REQUEST_TIMED_OUT. (org.apache.kafka.server.BrokerLifecycleManager)', means: 'symptom Text:"REQUEST_TIMED_OUT." Symptom:request_failed Self:1 What:heartbeat Condition:kafka/no-controller'}
-      # The start and the end of a process.
+      # Startup and shutdown.
       - text: 'Failed to register optional signal handler that logs a message when the process is terminated by a signal'
         sign: noise
         applies: *in-kafka
@@ -757,7 +757,7 @@ dialects:
         what: start
         quote: true
         applies: *in-kafka
-        note: The exception below it is the reason.
+        note: The exception below gives the reason.
         source: core/src/main/scala/kafka/Kafka.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Exiting Kafka due to fatal exception during startup. (kafka.Kafka)', means: 'symptom Text:"Exiting Kafka due to fatal exception during startup." Symptom:died What:start'}
@@ -766,7 +766,7 @@ dialects:
         what: start
         quote: true
         applies: *in-kafka
-        note: The exception below it is the reason.
+        note: The exception below gives the reason.
         source: core/src/main/scala/kafka/server/SharedServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [SharedServer id=1] Got exception while starting SharedServer (kafka.server.SharedServer)', means: 'symptom Text:"Got exception while starting SharedServer" Symptom:died Self:1 What:start'}
@@ -775,7 +775,7 @@ dialects:
         what: start
         quote: true
         applies: *in-kafka
-        note: It failed before the server began to start, mostly over its settings or its directories. The exception below it is the reason.
+        note: Startup failed before the server was initialised, usually because of its configuration or directories. The exception below gives the reason.
         source: core/src/main/scala/kafka/Kafka.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Exiting Kafka due to fatal exception (kafka.Kafka)', means: 'symptom Text:"Exiting Kafka due to fatal exception" Symptom:died What:start'}
@@ -783,7 +783,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: [{if: {kind: fatal}, sign: died, what: start}]
-        note: A part of the server could not be started. The exception below it is the reason.
+        note: A server component could not be started. The exception below gives the reason.
         source: core/src/main/scala/kafka/server/ControllerServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: caught exception (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: caught exception" Symptom:died What:start'}
@@ -792,7 +792,7 @@ dialects:
         quote: true
         cases: [{if: {kind: fatal}, sign: died, what: start}]
         applies: *in-kafka
-        note: A part of the server could not be started. The exception below it is the reason.
+        note: A server component could not be started. The exception below gives the reason.
         source: core/src/main/scala/kafka/server/SharedServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [SharedServer id=1] Unable to install metadata publishers (kafka.server.SharedServer)', means: 'symptom Text:"Unable to install metadata publishers" Symptom:unknown_error Self:1'}
@@ -800,7 +800,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: [{if: {kind: fatal}, sign: died, what: start}]
-        note: A part of the server could not be started. The exception below it is the reason.
+        note: A server component could not be started. The exception below gives the reason.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: Error starting LogManager (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: Error starting LogManager" Symptom:died What:start'}
@@ -808,7 +808,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: [{if: {kind: fatal}, sign: died, what: start}]
-        note: A part of the server could not be started. The exception below it is the reason.
+        note: A server component could not be started. The exception below gives the reason.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: Error starting ReplicaManager (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: Error starting ReplicaManager" Symptom:died What:start'}
@@ -816,7 +816,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: [{if: {kind: fatal}, sign: died, what: start}]
-        note: A part of the server could not be started. The exception below it is the reason.
+        note: A server component could not be started. The exception below gives the reason.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: Error starting GroupCoordinator (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: Error starting GroupCoordinator" Symptom:died What:start'}
@@ -824,7 +824,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: [{if: {kind: fatal}, sign: died, what: start}]
-        note: A part of the server could not be started. The exception below it is the reason.
+        note: A server component could not be started. The exception below gives the reason.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: Error starting TransactionCoordinator (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: Error starting TransactionCoordinator" Symptom:died What:start'}
@@ -832,7 +832,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: [{if: {kind: fatal}, sign: died, what: start}]
-        note: A part of the server could not be started. The exception below it is the reason.
+        note: A server component could not be started. The exception below gives the reason.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: Error starting Share coordinator (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: Error starting Share coordinator" Symptom:died What:start'}
@@ -840,7 +840,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: [{if: {kind: fatal}, sign: died, what: start}]
-        note: A part of the server could not be started. The exception below it is the reason.
+        note: A server component could not be started. The exception below gives the reason.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: Error starting high watermark checkpoint thread during startup (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: Error starting high watermark checkpoint thread during startup" Symptom:died What:start'}
@@ -850,7 +850,7 @@ dialects:
         quote: true
         raises: bad-config
         applies: *in-kafka
-        note: The class named for the persister of share groups is not one that Kafka has.
+        note: The configured share group persister class is unknown to Kafka.
         source: core/src/main/scala/kafka/server/BrokerServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [BrokerServer id=1] Unknown persister specified. Persister is only factory-pluggable! (kafka.server.BrokerServer)', means: 'symptom Text:"Unknown persister specified. Persister is only factory-pluggable!" Symptom:died Self:1 What:start Condition:bad-config'}
@@ -858,7 +858,7 @@ dialects:
         sign: stopping
         quote: true
         applies: *in-kafka
-        note: The shutdown failed halfway, so the next start will check the logs as after a crash.
+        note: The shutdown failed partway, so the next start runs log recovery as it would after a crash.
         source: core/src/main/scala/kafka/Kafka.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Halting Kafka. (kafka.Kafka)', means: 'symptom Text:"Halting Kafka." Symptom:stopping'}
@@ -866,7 +866,7 @@ dialects:
         sign: stopping
         quote: true
         applies: *in-kafka
-        note: The shutdown failed halfway, so the next start will check the logs as after a crash.
+        note: The shutdown failed partway, so the next start runs log recovery as it would after a crash.
         source: core/src/main/scala/kafka/server/BrokerServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [BrokerServer id=1] Fatal error during broker shutdown. (kafka.server.BrokerServer)', means: 'symptom Text:"Fatal error during broker shutdown." Symptom:stopping Self:1'}
@@ -874,21 +874,21 @@ dialects:
         sign: stopping
         quote: true
         applies: *in-kafka
-        note: The shutdown failed halfway, so the next start will check the logs as after a crash.
+        note: The shutdown failed partway, so the next start runs log recovery as it would after a crash.
         source: core/src/main/scala/kafka/server/ControllerServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [ControllerServer id=1] Fatal error during controller shutdown. (kafka.server.ControllerServer)', means: 'symptom Text:"Fatal error during controller shutdown." Symptom:stopping Self:1'}
       - text: 'Timed out waiting for the controller to approve controlled shutdown'
         sign: noise
         applies: *in-kafka
-        note: The broker stops without having handed over its partitions. That is expected if the controllers were stopped first.
+        note: The broker is shutting down without having transferred its partitions' leadership. This is expected if the controllers were stopped first.
         source: core/src/main/scala/kafka/server/BrokerServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [BrokerServer id=1] Timed out waiting for the controller to approve controlled shutdown (kafka.server.BrokerServer)', means: 'symptom Symptom:noise Self:1'}
       - text: 'Got unexpected exception waiting for controlled shutdown future'
         sign: noise
         applies: *in-kafka
-        note: The broker stops without having handed over its partitions. That is expected if the controllers were stopped first.
+        note: The broker is shutting down without having transferred its partitions' leadership. This is expected if the controllers were stopped first.
         source: core/src/main/scala/kafka/server/BrokerServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [BrokerServer id=1] Got unexpected exception waiting for controlled shutdown future (kafka.server.BrokerServer)', means: 'symptom Symptom:noise Self:1'}
@@ -896,7 +896,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: A step of the start or of the registration threw an exception. The process goes on without it.
+        note: A startup or registration step threw an exception. The process continues without it.
         source: core/src/main/scala/kafka/server/BrokerServer.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [BrokerServer id=1] Error executing broker ready callback: x (kafka.server.BrokerServer)', means: 'symptom Text:"Error executing broker ready callback: x" Symptom:unknown_error Self:1'}
@@ -904,7 +904,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: A step of the start or of the registration threw an exception. The process goes on without it.
+        note: A startup or registration step threw an exception. The process continues without it.
         source: core/src/main/scala/kafka/server/ControllerRegistrationManager.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [ControllerRegistrationManager id=1] start error (kafka.server.ControllerRegistrationManager)', means: 'symptom Text:"start error" Symptom:unknown_error Self:1'}
@@ -912,7 +912,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: A step of the start or of the registration threw an exception. The process goes on without it.
+        note: A startup or registration step threw an exception. The process continues without it.
         source: core/src/main/scala/kafka/server/ControllerRegistrationManager.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [ControllerRegistrationManager id=1] onMetadataUpdate error (kafka.server.ControllerRegistrationManager)', means: 'symptom Text:"onMetadataUpdate error" Symptom:unknown_error Self:1'}
@@ -921,14 +921,14 @@ dialects:
         what: server
         quote: true
         raises: storage-error
-        note: A log directory failed, and the controllers did not confirm that in time, so the broker shuts down.
+        note: A log directory failed, and the controllers did not acknowledge that in time, so the broker shuts down.
         source: server/src/main/java/org/apache/kafka/server/BrokerLifecycleManager.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [BrokerLifecycleManager id=1] Shutting down because couldn''t communicate offline log dir /srv/kafka/__cluster_metadata-0 with controllers (org.apache.kafka.server.BrokerLifecycleManager)', means: 'symptom Text:"Shutting down because couldn''t communicate offline log dir /srv/kafka/__cluster_metadata-0 with controllers" Symptom:died Self:1 What:server Condition:storage-error'}
       - text: '{}Endpoint {} will never become ready because we encountered an {} exception'
         sign: noise
         applies: *in-kafka
-        note: A listener is given up because the start failed or was stopped. Another line has the reason.
+        note: A listener is abandoned because startup failed or was interrupted. Another line gives the reason.
         source: server-common/src/main/java/org/apache/kafka/server/network/EndpointReadyFutures.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [SocketServer listenerType=CONTROLLER, nodeId=1] Endpoint x will never become ready because we encountered an x exception (org.apache.kafka.server.network.EndpointReadyFutures)', means: 'symptom Symptom:noise'}
@@ -937,7 +937,7 @@ dialects:
         what: start
         quote: true
         applies: *in-kafka
-        note: A step of the start took longer than server.max.startup.time.ms.
+        note: A startup step took longer than server.max.startup.time.ms.
         source: server-common/src/main/java/org/apache/kafka/server/util/FutureUtils.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [BrokerServer id=1] Timed out while waiting for the controller to acknowledge that we are caught up (org.apache.kafka.server.util.FutureUtils)', means: 'symptom Text:"Timed out while waiting for the controller to acknowledge that we are caught up" Symptom:died Self:1 What:start'}
@@ -946,7 +946,7 @@ dialects:
         what: start
         quote: true
         applies: *in-kafka
-        note: A step of the start failed, or was cancelled by a shutdown. An earlier error mostly has the reason.
+        note: A startup step failed, or was cancelled by a shutdown. An earlier error usually gives the reason.
         source: server-common/src/main/java/org/apache/kafka/server/util/FutureUtils.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [BrokerServer id=1] Received a fatal error while waiting for the controller to acknowledge that we are caught up (org.apache.kafka.server.util.FutureUtils)', means: 'symptom Text:"Received a fatal error while waiting for the controller to acknowledge that we are caught up" Symptom:died Self:1 What:start'}
@@ -955,7 +955,7 @@ dialects:
         what: server
         quote: true
         applies: *in-kafka
-        note: A thread ended with an error that stops the whole process.
+        note: A thread terminated with an error that stops the whole process.
         source: server-common/src/main/java/org/apache/kafka/server/util/InterBrokerSendThread.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR unhandled exception caught in InterBrokerSendThread (org.apache.kafka.server.util.InterBrokerSendThread)', means: 'symptom Text:"unhandled exception caught in InterBrokerSendThread" Symptom:died What:server'}
@@ -964,7 +964,7 @@ dialects:
         what: server
         quote: true
         applies: *in-kafka
-        note: A thread ended with an error that stops the whole process.
+        note: A thread terminated with an error that stops the whole process.
         source: server-common/src/main/java/org/apache/kafka/server/util/ShutdownableThread.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Stopped due to fatal error with exit code 7 (org.apache.kafka.server.util.ShutdownableThread)', means: 'symptom Text:"Stopped due to fatal error with exit code 7" Symptom:died What:server'}
@@ -972,21 +972,21 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: A background thread ended with an exception, and is not started again.
+        note: A background thread terminated with an exception, and is not restarted.
         source: server-common/src/main/java/org/apache/kafka/server/util/ShutdownableThread.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Error due to (org.apache.kafka.server.util.ShutdownableThread)', means: 'symptom Text:"Error due to" Symptom:unknown_error'}
       - text: 'Interrupted while running event. Shutting down event queue'
         sign: noise
         applies: *in-kafka
-        note: The thread of an event queue was interrupted, as happens when the process stops.
+        note: An event queue thread was interrupted, which is normal at shutdown.
         source: server-common/src/main/java/org/apache/kafka/queue/KafkaEventQueue.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [QuorumController id=1] Interrupted while running event. Shutting down event queue (org.apache.kafka.queue.KafkaEventQueue)', means: 'symptom Symptom:noise Self:1'}
       - text: 'Interrupted while waiting for a {} event'
         sign: noise
         applies: *in-kafka
-        note: The thread of an event queue was interrupted, as happens when the process stops.
+        note: An event queue thread was interrupted, which is normal at shutdown.
         source: server-common/src/main/java/org/apache/kafka/queue/KafkaEventQueue.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [QuorumController id=1] Interrupted while waiting for a x event. Shutting down event queue (org.apache.kafka.queue.KafkaEventQueue)', means: 'symptom Symptom:noise Self:1'}
@@ -994,7 +994,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: An internal check failed, which points to a bug in Kafka. The exception or the lines around it say more.
+        note: An internal assertion failed, which indicates a bug in Kafka. See the exception or the surrounding lines.
         source: server-common/src/main/java/org/apache/kafka/queue/KafkaEventQueue.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [QuorumController id=1] Unexpected exception in handleException (org.apache.kafka.queue.KafkaEventQueue)', means: 'symptom Text:"Unexpected exception in handleException" Symptom:unknown_error Self:1'}
@@ -1002,7 +1002,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: An internal check failed, which points to a bug in Kafka. The exception or the lines around it say more.
+        note: An internal assertion failed, which indicates a bug in Kafka. See the exception or the surrounding lines.
         source: server-common/src/main/java/org/apache/kafka/queue/KafkaEventQueue.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [QuorumController id=1] event handler thread exiting with exception (org.apache.kafka.queue.KafkaEventQueue)', means: 'symptom Text:"event handler thread exiting with exception" Symptom:unknown_error Self:1'}
@@ -1010,7 +1010,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: An internal check failed, which points to a bug in Kafka. The exception or the lines around it say more.
+        note: An internal assertion failed, which indicates a bug in Kafka. See the exception or the surrounding lines.
         source: server-common/src/main/java/org/apache/kafka/queue/KafkaEventQueue.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [QuorumController id=1] cleanup event threw exception (org.apache.kafka.queue.KafkaEventQueue)', means: 'symptom Text:"cleanup event threw exception" Symptom:unknown_error Self:1'}
@@ -1018,35 +1018,35 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: An internal check failed, which points to a bug in Kafka. The exception or the lines around it say more.
+        note: An internal assertion failed, which indicates a bug in Kafka. See the exception or the surrounding lines.
         source: server-common/src/main/java/org/apache/kafka/timeline/SnapshotRegistry.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [QuorumController id=1] Error reverting x (org.apache.kafka.timeline.SnapshotRegistry)', means: 'symptom Text:"Error reverting x" Symptom:unknown_error Self:1'}
       - text: 'Attempting to add a listener that already exists'
         sign: unknown_error
         quote: true
-        note: An internal check failed, which points to a bug in Kafka. The exception or the lines around it say more.
+        note: An internal assertion failed, which indicates a bug in Kafka. See the exception or the surrounding lines.
         source: raft/src/main/java/org/apache/kafka/raft/KafkaRaftClient.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [RaftManager id=1] Attempting to add a listener that already exists: x (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Text:"Attempting to add a listener that already exists: x" Symptom:unknown_error Self:1'}
       - text: 'Attempting to remove a listener that doesn''t exists'
         sign: unknown_error
         quote: true
-        note: An internal check failed, which points to a bug in Kafka. The exception or the lines around it say more.
+        note: An internal assertion failed, which indicates a bug in Kafka. See the exception or the surrounding lines.
         source: raft/src/main/java/org/apache/kafka/raft/KafkaRaftClient.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [RaftManager id=1] Attempting to remove a listener that doesn''t exists: x (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Text:"Attempting to remove a listener that doesn''t exists: x" Symptom:unknown_error Self:1'}
       - text: 'Graceful shutdown timed out after {}ms'
         sign: noise
         applies: *in-kafka
-        note: While it stopped, the node saw no other leader take over within 5 s. That is expected when all nodes are stopped together.
+        note: During shutdown, the node saw no other leader take over within 5 s. This is expected when all nodes are stopped together.
         source: raft/src/main/java/org/apache/kafka/raft/KafkaRaftClient.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [RaftManager id=1] Graceful shutdown timed out after 7ms (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Symptom:noise Self:1'}
       - text: 'Graceful shutdown of RaftClient failed'
         sign: noise
         applies: *in-kafka
-        note: While it stopped, the node saw no other leader take over within 5 s. That is expected when all nodes are stopped together.
+        note: During shutdown, the node saw no other leader take over within 5 s. This is expected when all nodes are stopped together.
         source: raft/src/main/java/org/apache/kafka/raft/KafkaRaftClientDriver.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [RaftManager id=1] Graceful shutdown of RaftClient failed (org.apache.kafka.raft.KafkaRaftClientDriver)', means: 'symptom Symptom:noise Self:1'}
@@ -1055,7 +1055,7 @@ dialects:
         what: server
         quote: true
         raises: storage-error
-        note: An earlier error of the disk is the reason.
+        note: The cause is an earlier disk error.
         source: storage/src/main/java/org/apache/kafka/storage/internals/log/LogManager.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Shutdown broker because all log dirs in /srv/kafka have failed (org.apache.kafka.storage.internals.log.LogManager)', means: 'symptom Text:"Shutdown broker because all log dirs in /srv/kafka have failed" Symptom:died What:server Condition:storage-error'}
@@ -1072,7 +1072,7 @@ dialects:
         what: server
         quote: true
         raises: storage-error
-        note: An earlier error of the disk is the reason.
+        note: The cause is an earlier disk error.
         source: core/src/main/scala/kafka/server/ReplicaManager.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [ReplicaManager broker=1] Shutdown broker because the metadata log dir /srv/kafka has failed (kafka.server.ReplicaManager)', means: 'symptom Text:"[ReplicaManager broker=1] Shutdown broker because the metadata log dir /srv/kafka has failed" Symptom:died What:server Condition:storage-error'}
@@ -1102,7 +1102,7 @@ dialects:
           - {line: '[2025-10-20 12:00:00,250] INFO [MetadataLoader id=1] maybePublishMetadata(LOG_DELTA): The loader finished catching up to the current high water mark of 121 (org.apache.kafka.image.loader.MetadataLoader)', means: 'symptom Symptom:recovered Self:1 Condition:ready'}
       - text: '{}: The loader is still catching up because we have '
         sign: noise
-        note: The node knows what is committed, and is reading it.
+        note: The node knows the high watermark, and is loading the metadata up to it.
         source: metadata/src/main/java/org/apache/kafka/image/loader/MetadataLoader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] INFO [MetadataLoader id=1] initializeNewPublishers: The loader is still catching up because we have loaded up to offset 7, but the high water mark is 121 (org.apache.kafka.image.loader.MetadataLoader)', means: 'symptom Symptom:noise Self:1'}
@@ -1117,27 +1117,27 @@ dialects:
         sign: noise
         cases: [{if: {message: '{}apiKey=CONTROLLER_REGISTRATION{}'}}, {sign: unknown_error, quote: true}]
         applies: *in-kafka
-        note: One request failed with the exception below. A controller's registration does so while no controller is active, and is sent again.
+        note: A request failed with the exception below. Controller registration fails this way while no controller is active, and is retried.
         source: core/src/main/scala/kafka/server/ControllerApis.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Unexpected error handling request x with context x (kafka.server.ControllerApis)', means: 'symptom Text:"Unexpected error handling request x with context x" Symptom:unknown_error'}
       - text: 'Unknown server error validating Alter Configs'
         sign: noise
-        note: A change of settings was refused, and its caller got the error.
+        note: A configuration change was rejected, and the caller received the error.
         source: metadata/src/main/java/org/apache/kafka/controller/ConfigurationControlManager.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [QuorumController id=1] Unknown server error validating Alter Configs (org.apache.kafka.controller.ConfigurationControlManager)', means: 'symptom Symptom:noise Self:1'}
       - text: 'Downgrading metadata.version from {} to'
         sign: noise
         applies: *in-kafka
-        note: An operator has changed the version of the metadata.
+        note: An operator changed the metadata version.
         source: metadata/src/main/java/org/apache/kafka/controller/FeatureControlManager.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [QuorumController id=1] Downgrading metadata.version from 4.0-IV3 to 4.0-IV3. (org.apache.kafka.controller.FeatureControlManager)', means: 'symptom Symptom:noise Self:1'}
       - text: 'Upgrading metadata.version from {} to'
         sign: noise
         applies: *in-kafka
-        note: An operator has changed the version of the metadata.
+        note: An operator changed the metadata version.
         source: metadata/src/main/java/org/apache/kafka/controller/FeatureControlManager.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [QuorumController id=1] Upgrading metadata.version from 4.0-IV3 to 4.0-IV3. (org.apache.kafka.controller.FeatureControlManager)', means: 'symptom Symptom:noise Self:1'}
@@ -1150,13 +1150,13 @@ dialects:
       - text: 'Renouncing the leadership due to a metadata log event. We were the leader at epoch {}, but in the new epoch {term:int}, the leader is {leader}. Reverting'
         sign: leader
         cases: [{if: {leader: (none)}, sign: leader_lost}, {if: {leader: '{peer}'}}]
-        note: This controller is no longer the active one. Writes that were not committed fail, and their callers try again.
+        note: This controller is no longer active. Uncommitted writes fail, and their callers retry.
         source: metadata/src/main/java/org/apache/kafka/controller/QuorumController.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [QuorumController id=1] Renouncing the leadership due to a metadata log event. We were the leader at epoch 7, but in the new epoch 8, the leader is 2. Reverting to last stable offset 7. (org.apache.kafka.controller.QuorumController)', means: 'symptom Term:8 Symptom:leader Self:1 Peer:2'}
       - text: 'Performing controller activation'
         sign: noise
-        note: Every controller prints this warning when it becomes the active one.
+        note: Every controller logs this warning when it becomes active.
         source: metadata/src/main/java/org/apache/kafka/controller/ActivationRecordsGenerator.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [QuorumController id=1] Performing controller activation. Loaded ZK migration state of NONE. (org.apache.kafka.controller.ActivationRecordsGenerator)', means: 'symptom Symptom:noise Self:1'}
@@ -1174,7 +1174,7 @@ dialects:
           - {line: '[2025-10-20 12:00:00,250] ERROR [QuorumController id=1] Exceptionally slow controller event createTopics took 5240 ms. (org.apache.kafka.controller.EventPerformanceMonitor)', means: 'symptom Duration:5.24s Symptom:loop_slow Self:1'}
       - text: 'Encountered quorum controller fault: {err}'
         sign: unknown_error
-        note: An operation threw an unexpected exception. The active controller then resigns, and the process goes on.
+        note: An operation threw an unexpected exception. The active controller then resigns, and the process keeps running.
         source: server-common/src/main/java/org/apache/kafka/server/fault/LoggingFaultHandler.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered quorum controller fault: createTopics: event failed with IllegalStateException (treated as UnknownServerException) at epoch 7 in 210 microseconds. (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"createTopics: event failed with IllegalStateException (treated as UnknownServerException) at epoch 7 in 210 microseconds." Symptom:unknown_error unclear'}
@@ -1190,7 +1190,7 @@ dialects:
         sign: died
         what: server
         quote: true
-        note: The controller failed while it changed between active and standby, and ends the process. The exception below it is the reason.
+        note: The controller failed during a transition between active and standby, so the process exits. The exception below gives the reason.
         source: metadata/src/main/java/org/apache/kafka/controller/QuorumController.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: Asked to load snapshot snapshot 00000000000000000120-0000000007, but we are the active controller at epoch 7 (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: Asked to load snapshot snapshot 00000000000000000120-0000000007, but we are the active controller at epoch 7" Symptom:died What:server'}
@@ -1198,7 +1198,7 @@ dialects:
         sign: died
         what: server
         quote: true
-        note: The controller failed while it changed between active and standby, and ends the process. The exception below it is the reason.
+        note: The controller failed during a transition between active and standby, so the process exits. The exception below gives the reason.
         source: metadata/src/main/java/org/apache/kafka/controller/QuorumController.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: exception while claiming leadership (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: exception while claiming leadership" Symptom:died What:server'}
@@ -1206,7 +1206,7 @@ dialects:
         sign: died
         what: server
         quote: true
-        note: The controller failed while it changed between active and standby, and ends the process. The exception below it is the reason.
+        note: The controller failed during a transition between active and standby, so the process exits. The exception below gives the reason.
         source: metadata/src/main/java/org/apache/kafka/controller/QuorumController.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: exception while completing controller activation (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: exception while completing controller activation" Symptom:died What:server'}
@@ -1214,7 +1214,7 @@ dialects:
         sign: died
         what: server
         quote: true
-        note: The controller failed while it changed between active and standby, and ends the process. The exception below it is the reason.
+        note: The controller failed during a transition between active and standby, so the process exits. The exception below gives the reason.
         source: metadata/src/main/java/org/apache/kafka/controller/QuorumController.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: exception while renouncing leadership (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: exception while renouncing leadership" Symptom:died What:server'}
@@ -1230,11 +1230,11 @@ dialects:
         sign: died
         what: server
         quote: true
-        note: The Raft thread failed, which ends the process. The exception below it is the reason.
+        note: The Raft thread failed, so the process exits. The exception below gives the reason.
         source: raft/src/main/java/org/apache/kafka/raft/KafkaRaftClientDriver.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered fatal fault: Unexpected error in raft IO thread (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)', means: 'symptom Text:"Encountered fatal fault: Unexpected error in raft IO thread" Symptom:died What:server'}
-      # Loading and publishing metadata. A fault ends a controller's process; a broker that has started goes on.
+      # Loading and publishing metadata. A fault ends a controller's process; a broker that has started keeps running.
       - text: 'Encountered {kind} fault: Error loading metadata log record from offset'
         sign: apply_broken
         raises: kafka/metadata-not-applied
@@ -1279,7 +1279,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: The metadata is committed, but one part of this node failed to take it over, and may act on old metadata until a restart.
+        note: The metadata is committed, but one component of this node failed to apply it, and may use stale metadata until a restart.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata publishing fault: Error applying topics delta in MetadataDelta up to 120 (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata publishing fault: Error applying topics delta in MetadataDelta up to 120" Symptom:unknown_error'}
@@ -1287,7 +1287,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: The metadata is committed, but one part of this node failed to take it over, and may act on old metadata until a restart.
+        note: The metadata is committed, but one component of this node failed to apply it, and may use stale metadata until a restart.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata publishing fault: Error updating group coordinator with local changes in MetadataDelta up to 120 (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata publishing fault: Error updating group coordinator with local changes in MetadataDelta up to 120" Symptom:unknown_error'}
@@ -1295,7 +1295,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: The metadata is committed, but one part of this node failed to take it over, and may act on old metadata until a restart.
+        note: The metadata is committed, but one component of this node failed to apply it, and may use stale metadata until a restart.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata publishing fault: Error updating txn coordinator with local changes in MetadataDelta up to 120 (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata publishing fault: Error updating txn coordinator with local changes in MetadataDelta up to 120" Symptom:unknown_error'}
@@ -1303,7 +1303,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: The metadata is committed, but one part of this node failed to take it over, and may act on old metadata until a restart.
+        note: The metadata is committed, but one component of this node failed to apply it, and may use stale metadata until a restart.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata publishing fault: Error updating share coordinator with local changes in MetadataDelta up to 120 (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata publishing fault: Error updating share coordinator with local changes in MetadataDelta up to 120" Symptom:unknown_error'}
@@ -1311,7 +1311,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: The metadata is committed, but one part of this node failed to take it over, and may act on old metadata until a restart.
+        note: The metadata is committed, but one component of this node failed to apply it, and may use stale metadata until a restart.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata publishing fault: Error updating share partition manager  with share version feature change in MetadataDelta up to 120 (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata publishing fault: Error updating share partition manager  with share version feature change in MetadataDelta up to 120" Symptom:unknown_error'}
@@ -1319,7 +1319,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: The metadata is committed, but one part of this node failed to take it over, and may act on old metadata until a restart.
+        note: The metadata is committed, but one component of this node failed to apply it, and may use stale metadata until a restart.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata publishing fault: Uncaught exception while publishing broker metadata from MetadataDelta up to 120 (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata publishing fault: Uncaught exception while publishing broker metadata from MetadataDelta up to 120" Symptom:unknown_error'}
@@ -1327,7 +1327,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: The metadata is committed, but one part of this node failed to take it over, and may act on old metadata until a restart.
+        note: The metadata is committed, but one component of this node failed to apply it, and may use stale metadata until a restart.
         source: metadata/src/main/java/org/apache/kafka/image/loader/MetadataLoader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata loading fault: Unhandled error initializing new publishers (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata loading fault: Unhandled error initializing new publishers" Symptom:unknown_error'}
@@ -1335,7 +1335,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: The metadata is committed, but one part of this node failed to take it over, and may act on old metadata until a restart.
+        note: The metadata is committed, but one component of this node failed to apply it, and may use stale metadata until a restart.
         source: metadata/src/main/java/org/apache/kafka/image/loader/MetadataLoader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata loading fault: Unhandled error initializing SnapshotGenerator with a snapshot at offset 7 (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata loading fault: Unhandled error initializing SnapshotGenerator with a snapshot at offset 7" Symptom:unknown_error'}
@@ -1343,7 +1343,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: The metadata is committed, but one part of this node failed to take it over, and may act on old metadata until a restart.
+        note: The metadata is committed, but one component of this node failed to apply it, and may use stale metadata until a restart.
         source: metadata/src/main/java/org/apache/kafka/image/loader/MetadataLoader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata loading fault: Unhandled error publishing the new metadata image ending at 7 with publisher SnapshotGenerator (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata loading fault: Unhandled error publishing the new metadata image ending at 7 with publisher SnapshotGenerator" Symptom:unknown_error'}
@@ -1351,7 +1351,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: The metadata is committed, but one part of this node failed to take it over, and may act on old metadata until a restart.
+        note: The metadata is committed, but one component of this node failed to apply it, and may use stale metadata until a restart.
         source: metadata/src/main/java/org/apache/kafka/image/loader/MetadataLoader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata loading fault: Unhandled error publishing the new leader change to 7 with publisher SnapshotGenerator (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata loading fault: Unhandled error publishing the new leader change to 7 with publisher SnapshotGenerator" Symptom:unknown_error'}
@@ -1359,7 +1359,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: The metadata is committed, but one part of this node failed to take it over, and may act on old metadata until a restart.
+        note: The metadata is committed, but one component of this node failed to apply it, and may use stale metadata until a restart.
         source: metadata/src/main/java/org/apache/kafka/metadata/publisher/FeaturesPublisher.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata publishing fault: Uncaught exception while publishing SCRAM changes from MetadataDelta up to 7 (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata publishing fault: Uncaught exception while publishing SCRAM changes from MetadataDelta up to 7" Symptom:unknown_error'}
@@ -1367,7 +1367,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: An internal check failed, which points to a bug in Kafka. The exception or the lines around it say more.
+        note: An internal assertion failed, which indicates a bug in Kafka. See the exception or the surrounding lines.
         source: metadata/src/main/java/org/apache/kafka/image/loader/MetadataLoader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata loading fault: Attempted to install publisher SnapshotGenerator, which is already installed. (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata loading fault: Attempted to install publisher SnapshotGenerator, which is already installed." Symptom:unknown_error'}
@@ -1375,7 +1375,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: An internal check failed, which points to a bug in Kafka. The exception or the lines around it say more.
+        note: An internal assertion failed, which indicates a bug in Kafka. See the exception or the surrounding lines.
         source: metadata/src/main/java/org/apache/kafka/image/loader/MetadataLoader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata loading fault: Attempted to install a new publisher named SnapshotGenerator, but there is already a publisher with that name. (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata loading fault: Attempted to install a new publisher named SnapshotGenerator, but there is already a publisher with that name." Symptom:unknown_error'}
@@ -1383,7 +1383,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: An internal check failed, which points to a bug in Kafka. The exception or the lines around it say more.
+        note: An internal assertion failed, which indicates a bug in Kafka. See the exception or the surrounding lines.
         source: metadata/src/main/java/org/apache/kafka/image/loader/MetadataLoader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata loading fault: Unhandled fault in MetadataLoader#installPublishers (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata loading fault: Unhandled fault in MetadataLoader#installPublishers" Symptom:unknown_error'}
@@ -1391,7 +1391,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: An internal check failed, which points to a bug in Kafka. The exception or the lines around it say more.
+        note: An internal assertion failed, which indicates a bug in Kafka. See the exception or the surrounding lines.
         source: metadata/src/main/java/org/apache/kafka/image/loader/MetadataLoader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata loading fault: Attempted to remove publisher SnapshotGenerator, which is not installed. (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata loading fault: Attempted to remove publisher SnapshotGenerator, which is not installed." Symptom:unknown_error'}
@@ -1409,7 +1409,7 @@ dialects:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata publishing fault: Failed to publish controller metrics from snapshot 00000000000000000120-0000000007 (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Symptom:noise'}
       - text: 'Encountered {} fault: Got unexpected exception while closing publisher'
         sign: noise
-        note: Something could not be closed during a shutdown. No data depends on it.
+        note: A resource could not be closed during shutdown. No data depends on it.
         source: metadata/src/main/java/org/apache/kafka/image/loader/MetadataLoader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata loading fault: Got unexpected exception while closing publisher SnapshotGenerator (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Symptom:noise'}
@@ -1440,28 +1440,28 @@ dialects:
       - text: 'Caught unexpected error in fetch completion of request'
         sign: unknown_error
         quote: true
-        note: The leader answered one fetch with an error. The follower fetches again.
+        note: The leader responded to a fetch with an error. The follower retries.
         source: raft/src/main/java/org/apache/kafka/raft/KafkaRaftClient.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [RaftManager id=1] Caught unexpected error in fetch completion of request x (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Text:"Caught unexpected error in fetch completion of request x" Symptom:unknown_error Self:1'}
       - text: 'The leader sent a snapshot id with a valid end offset {} but with an invalid epoch'
         sign: unknown_error
         quote: true
-        note: The follower ignores the answer and fetches again. It does not catch up while this repeats.
+        note: The follower ignores the response and fetches again. It does not catch up while this repeats.
         source: raft/src/main/java/org/apache/kafka/raft/KafkaRaftClient.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [RaftManager id=1] The leader sent a snapshot id with a valid end offset 7 but with an invalid epoch 7 (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Text:"The leader sent a snapshot id with a valid end offset 7 but with an invalid epoch 7" Symptom:unknown_error Self:1'}
       - text: 'The leader sent a snapshot id with a valid epoch {} but with an invalid end offset'
         sign: unknown_error
         quote: true
-        note: The follower ignores the answer and fetches again. It does not catch up while this repeats.
+        note: The follower ignores the response and fetches again. It does not catch up while this repeats.
         source: raft/src/main/java/org/apache/kafka/raft/KafkaRaftClient.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [RaftManager id=1] The leader sent a snapshot id with a valid epoch 7 but with an invalid end offset 7 (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Text:"The leader sent a snapshot id with a valid epoch 7 but with an invalid end offset 7" Symptom:unknown_error Self:1'}
       - text: 'Detected non-monotonic update of fetch offset from nodeId {}: {} ->'
         sign: unknown_error
         quote: true
-        note: A follower asks for an earlier offset than before. Once is expected after its disk was replaced; if it repeats, two processes may share one node.id.
+        note: A follower fetches from an earlier offset than before. This is expected once after its disk is replaced. If it repeats, two processes may share one node.id.
         source: raft/src/main/java/org/apache/kafka/raft/LeaderState.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [RaftManager id=1] Detected non-monotonic update of fetch offset from nodeId ReplicaKey(id=2, directoryId=<undefined>): 120 -> 7 (org.apache.kafka.raft.LeaderState)', means: 'symptom Text:"Detected non-monotonic update of fetch offset from nodeId ReplicaKey(id=2, directoryId=<undefined>): 120 -> 7" Symptom:unknown_error Self:1'}
@@ -1474,7 +1474,7 @@ dialects:
           - {line: '[2025-10-20 12:00:00,250] WARN [RaftManager id=1] Epoch from quorum store file (/srv/kafka/__cluster_metadata-0/quorum-state) is 0, which is smaller than last written epoch 7 in the log (org.apache.kafka.raft.QuorumState)', means: 'symptom Text:"Epoch from quorum store file (/srv/kafka/__cluster_metadata-0/quorum-state) is 0, which is smaller than last written epoch 7 in the log" Symptom:unknown_error Self:1'}
       - text: 'Not generating {} because it already exists'
         sign: noise
-        note: The snapshot for this offset is already there.
+        note: A snapshot for this offset already exists.
         source: metadata/src/main/java/org/apache/kafka/image/publisher/SnapshotEmitter.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [SnapshotEmitter id=1] Not generating snapshot 00000000000000000120-0000000007 because it already exists. (org.apache.kafka.image.publisher.SnapshotEmitter)', means: 'symptom Symptom:noise Self:1'}
@@ -1496,7 +1496,7 @@ dialects:
       - text: 'Not emitting {} despite the fact that {} because snapshots are disabled;'
         sign: unknown_error
         quote: true
-        note: After a fault in loading metadata the node writes no snapshots until it is restarted, so its log grows.
+        note: After a metadata loading fault, the node writes no snapshots until it is restarted, so its log grows.
         source: metadata/src/main/java/org/apache/kafka/image/publisher/SnapshotGenerator.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [SnapshotGenerator id=1] Not emitting snapshot 00000000000000000120-0000000007 despite the fact that x because snapshots are disabled; x (org.apache.kafka.image.publisher.SnapshotGenerator)', means: 'symptom Text:"Not emitting snapshot 00000000000000000120-0000000007 despite the fact that x because snapshots are disabled; x" Symptom:unknown_error Self:1'}
@@ -1504,7 +1504,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: Old segments or snapshots were not deleted. Raft goes on, and the directory grows if it repeats.
+        note: Old segments or snapshots were not deleted. Raft is not affected, but the directory grows if this repeats.
         source: raft/src/main/java/org/apache/kafka/raft/KafkaRaftClient.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [RaftManager id=1] Had an error during log cleaning (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Text:"Had an error during log cleaning" Symptom:unknown_error Self:1'}
@@ -1512,20 +1512,20 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: Old segments or snapshots were not deleted. Raft goes on, and the directory grows if it repeats.
+        note: Old segments or snapshots were not deleted. Raft is not affected, but the directory grows if this repeats.
         source: raft/src/main/java/org/apache/kafka/snapshot/Snapshots.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Error deleting snapshot files /srv/kafka/__cluster_metadata-0 and /srv/kafka/__cluster_metadata-0 (org.apache.kafka.snapshot.Snapshots)', means: 'symptom Text:"Error deleting snapshot files /srv/kafka/__cluster_metadata-0 and /srv/kafka/__cluster_metadata-0" Symptom:unknown_error'}
       - text: '[{}Log partition=__cluster_metadata-0, {}] Log''s high watermark ({}) is different from the local replica''s high watermark ({})'
         sign: noise
-        note: Two counters of the same commit offset differ for a moment.
+        note: Two counters of the same commit offset differ briefly.
         source: raft/src/main/java/org/apache/kafka/raft/internals/KafkaRaftLog.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [RaftLog partition=__cluster_metadata-0, nodeId=1] Log''s high watermark (x) is different from the local replica''s high watermark (7) (org.apache.kafka.raft.internals.KafkaRaftLog)', means: 'symptom Symptom:noise'}
       - text: '[{}Log partition=__cluster_metadata-0, {}] Couldn''t read {}; expected to find snapshot file'
         sign: unknown_error
         quote: true
-        note: A snapshot's file was deleted by something else. The node drops it from its list.
+        note: A snapshot file was deleted externally. The node drops it from its list.
         source: raft/src/main/java/org/apache/kafka/raft/internals/KafkaRaftLog.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [RaftLog partition=__cluster_metadata-0, nodeId=1] Couldn''t read snapshot 00000000000000000120-0000000007; expected to find snapshot file /srv/kafka/__cluster_metadata-0 (org.apache.kafka.raft.internals.KafkaRaftLog)', means: 'symptom Text:"[RaftLog partition=__cluster_metadata-0, nodeId=1] Couldn''t read snapshot 00000000000000000120-0000000007; expected to find snapshot file /srv/kafka/__cluster_metadata-0" Symptom:unknown_error'}
@@ -1550,47 +1550,47 @@ dialects:
           - {line: '[2025-10-20 12:00:00,250] ERROR Error while writing meta.properties to /srv/kafka/__cluster_metadata-0 (org.apache.kafka.metadata.properties.MetaPropertiesEnsemble)', means: 'symptom Text:"Error while writing meta.properties to /srv/kafka/__cluster_metadata-0" Symptom:storage_broken'}
       - text: 'Unexpected error while handling a batch of events'
         sign: noise
-        note: A reader of snapshot files for tools, such as the metadata shell, skipped something. A running quorum does not use it.
+        note: A snapshot file reader for tools, such as the metadata shell, skipped some data. A running quorum does not use it.
         source: metadata/src/main/java/org/apache/kafka/metadata/util/SnapshotFileReader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Unexpected error while handling a batch of events (org.apache.kafka.metadata.util.SnapshotFileReader)', means: 'symptom Symptom:noise'}
       - text: 'Ignoring control record with type {} at offset'
         sign: noise
-        note: A reader of snapshot files for tools, such as the metadata shell, skipped something. A running quorum does not use it.
+        note: A snapshot file reader for tools, such as the metadata shell, skipped some data. A running quorum does not use it.
         source: metadata/src/main/java/org/apache/kafka/metadata/util/SnapshotFileReader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Ignoring control record with type x at offset 7 (org.apache.kafka.metadata.util.SnapshotFileReader)', means: 'symptom Symptom:noise'}
       - text: 'unable to read control record at offset'
         sign: unknown_error
         applies: *in-kafka
-        note: A reader of snapshot files for tools, such as the metadata shell, skipped something. A running quorum does not use it.
+        note: A snapshot file reader for tools, such as the metadata shell, skipped some data. A running quorum does not use it.
         source: metadata/src/main/java/org/apache/kafka/metadata/util/SnapshotFileReader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR unable to read control record at offset 7 (org.apache.kafka.metadata.util.SnapshotFileReader)', means: 'symptom Symptom:unknown_error'}
       - text: 'unable to read metadata record at offset'
         sign: unknown_error
-        note: A reader of snapshot files for tools, such as the metadata shell, skipped something. A running quorum does not use it.
+        note: A snapshot file reader for tools, such as the metadata shell, skipped some data. A running quorum does not use it.
         source: metadata/src/main/java/org/apache/kafka/metadata/util/SnapshotFileReader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR unable to read metadata record at offset 7 (org.apache.kafka.metadata.util.SnapshotFileReader)', means: 'symptom Symptom:unknown_error'}
       - text: '[LocalLog partition=__cluster_metadata-0, {}] Trying to roll a new log segment with start offset {}=max(provided offset = {}, LEO = {}) while it already exists and is active with size 0. Size of time index: {}, size of offset index'
         sign: noise
         applies: *in-kafka
-        note: A file that was left over or empty is replaced. No record is lost.
+        note: A leftover or empty file is replaced. No record is lost.
         source: storage/src/main/java/org/apache/kafka/storage/internals/log/LocalLog.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [LocalLog partition=__cluster_metadata-0, dir=/srv/kafka] Trying to roll a new log segment with start offset 7=max(provided offset = 7, LEO = 7) while it already exists and is active with size 0. Size of time index: 7, size of offset index: 7. (org.apache.kafka.storage.internals.log.LocalLog)', means: 'symptom Symptom:noise'}
       - text: '[LocalLog partition=__cluster_metadata-0, {}] Newly rolled segment file {} already exists; deleting it first'
         sign: noise
         applies: *in-kafka
-        note: A file that was left over or empty is replaced. No record is lost.
+        note: A leftover or empty file is replaced. No record is lost.
         source: storage/src/main/java/org/apache/kafka/storage/internals/log/LocalLog.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [LocalLog partition=__cluster_metadata-0, dir=/srv/kafka] Newly rolled segment file /srv/kafka/__cluster_metadata-0 already exists; deleting it first (org.apache.kafka.storage.internals.log.LocalLog)', means: 'symptom Symptom:noise'}
       - text: '[LogLoader partition=__cluster_metadata-0, {}] Found an orphaned index file {}, with no corresponding log file'
         sign: noise
         applies: *in-kafka
-        note: A file that was left over or empty is replaced. No record is lost.
+        note: A leftover or empty file is replaced. No record is lost.
         source: storage/src/main/java/org/apache/kafka/storage/internals/log/LogLoader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [LogLoader partition=__cluster_metadata-0, dir=/srv/kafka] Found an orphaned index file /srv/kafka/__cluster_metadata-0, with no corresponding log file. (org.apache.kafka.storage.internals.log.LogLoader)', means: 'symptom Symptom:noise'}
@@ -1612,7 +1612,7 @@ dialects:
         sign: recovered
         what: cut to what can be read
         applies: *in-kafka
-        note: After a crash, the end of the metadata log could not be read and is dropped. The node fetches it again if another voter has it.
+        note: After a crash, the end of the metadata log could not be read and is truncated. The node fetches it again if another voter has it.
         source: storage/src/main/java/org/apache/kafka/storage/internals/log/LogLoader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [LogLoader partition=__cluster_metadata-0, dir=/srv/kafka] Found invalid offset during recovery. Deleting the corrupt segment and creating an empty one with starting offset 7 (org.apache.kafka.storage.internals.log.LogLoader)', means: 'symptom Symptom:recovered What:cut to what can be read'}
@@ -1620,7 +1620,7 @@ dialects:
         sign: recovered
         what: cut to what can be read
         applies: *in-kafka
-        note: After a crash, the end of the metadata log could not be read and is dropped. The node fetches it again if another voter has it.
+        note: After a crash, the end of the metadata log could not be read and is truncated. The node fetches it again if another voter has it.
         source: storage/src/main/java/org/apache/kafka/storage/internals/log/LogLoader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [LogLoader partition=__cluster_metadata-0, dir=/srv/kafka] Corruption found in segment 7, truncating to offset 7 (org.apache.kafka.storage.internals.log.LogLoader)', means: 'symptom Symptom:recovered What:cut to what can be read'}
@@ -1628,7 +1628,7 @@ dialects:
         sign: recovered
         what: cut to what can be read
         applies: *in-kafka
-        note: The segment is cut at the first batch that cannot be read.
+        note: The segment is truncated at the first unreadable batch.
         source: storage/src/main/java/org/apache/kafka/storage/internals/log/LogSegment.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN Found invalid messages in log segment /srv/kafka/__cluster_metadata-0/00000000000000000000.log at byte offset 7. (org.apache.kafka.storage.internals.log.LogSegment)', means: 'symptom Symptom:recovered What:cut to what can be read'}
@@ -1636,7 +1636,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-kafka
-        note: Segments of the metadata log are missing, so the node drops the rest. It needs a snapshot, or another voter's log.
+        note: Segments of the metadata log are missing, so the node discards the rest. It needs a snapshot, or another voter's log.
         source: storage/src/main/java/org/apache/kafka/storage/internals/log/LogLoader.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [LogLoader partition=__cluster_metadata-0, dir=/srv/kafka] Deleting all segments because logEndOffset (7) is smaller than logStartOffset 7. This could happen if segment files were deleted from the file system. (org.apache.kafka.storage.internals.log.LogLoader)', means: 'symptom Text:"[LogLoader partition=__cluster_metadata-0, dir=/srv/kafka] Deleting all segments because logEndOffset (7) is smaller than logStartOffset 7. This could happen if segment files were deleted from the file system." Symptom:unknown_error'}
@@ -1654,7 +1654,7 @@ dialects:
           - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Election was not granted, transitioning to prospective (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Symptom:no_leader Self:1 What:election'}
       - text: 'Insufficient remaining votes to become {:word} '
         sign: vote_denied
-        note: So many voters refused that this round cannot be won. They may still hear a leader, or have newer logs.
+        note: Too many voters rejected the candidate for it to win this round. They may still hear from a leader, or have newer logs.
         source: raft/src/main/java/org/apache/kafka/raft/KafkaRaftClient.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] INFO [RaftManager id=1] Insufficient remaining votes to become candidate. Current epoch election state is EpochElection(voterStates={}). (org.apache.kafka.raft.KafkaRaftClient)', means: 'symptom Symptom:vote_denied Self:1'}
@@ -1690,7 +1690,7 @@ dialects:
           - {line: '[2025-10-20 12:00:00,250] INFO [SnapshotEmitter id=1] Successfully wrote snapshot 00000000000000000120-0000000007 (org.apache.kafka.image.publisher.SnapshotEmitter)', means: 'symptom Symptom:snapshot_made Self:1'}
       - text: 'Creating new KRaft snapshot file '
         sign: noise
-        note: Every node writes a snapshot of the metadata from time to time.
+        note: Every node periodically writes a metadata snapshot.
         source: metadata/src/main/java/org/apache/kafka/image/publisher/SnapshotGenerator.java 4.3.1
         samples:
           - {line: '[2025-10-20 12:00:00,250] INFO [SnapshotGenerator id=1] Creating new KRaft snapshot file snapshot 00000000000000000120-0000000007 because we have waited at least 60 minute(s). (org.apache.kafka.image.publisher.SnapshotGenerator)', means: 'symptom Symptom:noise Self:1'}
@@ -1699,26 +1699,26 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: The metadata is committed, but the group coordinator failed to take it over.
+        note: The metadata is committed, but the group coordinator failed to apply it.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 3.9.0
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata publishing fault: Error updating group coordinator with deleted partitions in MetadataDelta up to 120 (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata publishing fault: Error updating group coordinator with deleted partitions in MetadataDelta up to 120" Symptom:unknown_error'}
       - text: 'Starting ZK Migration without metadata transactions enabled'
         sign: noise
-        note: It concerns a migration from ZooKeeper, which must start again if the active controller changes meanwhile.
+        note: This concerns a ZooKeeper migration, which must restart if the active controller changes during it.
         source: metadata/src/main/java/org/apache/kafka/controller/QuorumController.java 3.9.0
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [QuorumController id=1] Starting ZK Migration without metadata transactions enabled. This is not safe since a controller failover or processing error may lead to partially migrated metadata. (org.apache.kafka.controller.QuorumController)', means: 'symptom Symptom:noise Self:1'}
       - text: 'Cancelling deferred write event {} because the event queue is now closed'
         sign: noise
-        note: A periodic task is dropped because the controller stops.
+        note: A periodic task is dropped because the controller is shutting down.
         source: metadata/src/main/java/org/apache/kafka/controller/QuorumController.java 3.9.0
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [QuorumController id=1] Cancelling deferred write event x because the event queue is now closed. (org.apache.kafka.controller.QuorumController)', means: 'symptom Symptom:noise Self:1'}
       - text: 'Unexpected exception while executing deferred write event {}. Rescheduling for a minute from now'
         sign: unknown_error
         quote: true
-        note: A periodic task of the controller failed. It is tried again after a minute.
+        note: A periodic task of the controller failed. It is retried after a minute.
         source: metadata/src/main/java/org/apache/kafka/controller/QuorumController.java 3.9.0
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [QuorumController id=1] Unexpected exception while executing deferred write event x. Rescheduling for a minute from now. (org.apache.kafka.controller.QuorumController)', means: 'symptom Text:"Unexpected exception while executing deferred write event x. Rescheduling for a minute from now." Symptom:unknown_error Self:1'}
@@ -1726,32 +1726,32 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: The migration from ZooKeeper was given up, and its records are not applied.
+        note: The migration from ZooKeeper was aborted, and its records are not applied.
         source: metadata/src/main/java/org/apache/kafka/controller/QuorumController.java 3.9.0
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata loading fault: Aborting the ZK migration (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata loading fault: Aborting the ZK migration" Symptom:unknown_error'}
       - text: 'Connecting to zookeeper on '
         sign: noise
-        note: This broker uses ZooKeeper, and has no Raft.
+        note: This broker uses ZooKeeper, not Raft.
         source: core/src/main/scala/kafka/server/KafkaServer.scala 3.9.0
         samples:
           - {line: '[2025-10-20 12:00:00,250] INFO Connecting to zookeeper on zk-1:2181 (kafka.server.KafkaServer)', means: 'symptom Symptom:noise'}
       - text: 'Fatal error during KafkaServer {:word}'
         sign: noise
-        note: This broker uses ZooKeeper, and has no Raft. The exception below it says why it ends.
+        note: This broker uses ZooKeeper, not Raft. The exception below shows why it exits.
         source: core/src/main/scala/kafka/server/KafkaServer.scala 3.9.0
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Fatal error during KafkaServer startup. Prepare to shutdown (kafka.server.KafkaServer)', means: 'symptom Symptom:noise'}
       - text: 'Recorded new ZK controller'
         sign: noise
-        note: This broker uses ZooKeeper, and has no Raft.
+        note: This broker uses ZooKeeper, not Raft.
         source: server/src/main/java/org/apache/kafka/server/NodeToControllerChannelManager.java 3.9.0
         samples:
           - {line: '[2025-10-20 12:00:00,250] INFO Recorded new ZK controller, from now on will use node kafka-1:9092 (id: 1 rack: null) (org.apache.kafka.server.NodeToControllerChannelManager)', means: 'symptom Symptom:noise'}
       - text: 'Error while fetching metadata with correlation id'
         sign: noise
         applies: *in-kafka
-        note: A client within the process lacks the metadata of a topic. The controller quorum does not use that.
+        note: An internal client has no metadata for a topic. The controller quorum does not use that metadata.
         source: clients/src/main/java/org/apache/kafka/clients/NetworkClient.java 3.5.2
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [RaftManager id=1] Error while fetching metadata with correlation id x : x (org.apache.kafka.clients.NetworkClient)', means: 'symptom Symptom:noise Self:1'}
@@ -1767,7 +1767,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: The metadata is committed, but one part of this node failed to take it over, and may act on old metadata until a restart.
+        note: The metadata is committed, but one component of this node failed to apply it, and may use stale metadata until a restart.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 3.5.2
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata publishing fault: Error loading authorizer snapshot in MetadataDelta up to 120 (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata publishing fault: Error loading authorizer snapshot in MetadataDelta up to 120" Symptom:unknown_error'}
@@ -1775,7 +1775,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: The metadata is committed, but one part of this node failed to take it over, and may act on old metadata until a restart.
+        note: The metadata is committed, but one component of this node failed to apply it, and may use stale metadata until a restart.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 3.5.2
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata publishing fault: Error loading authorizer changes in MetadataDelta up to 120 (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata publishing fault: Error loading authorizer changes in MetadataDelta up to 120" Symptom:unknown_error'}
@@ -1783,7 +1783,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: The metadata is committed, but one part of this node failed to take it over, and may act on old metadata until a restart.
+        note: The metadata is committed, but one component of this node failed to apply it, and may use stale metadata until a restart.
         source: core/src/main/scala/kafka/server/metadata/BrokerMetadataPublisher.scala 3.5.2
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata publishing fault: Error deleting stray partitions during startup (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata publishing fault: Error deleting stray partitions during startup" Symptom:unknown_error'}
@@ -1791,7 +1791,7 @@ dialects:
         sign: unknown_error
         quote: true
         cases: *fatal-fault
-        note: The metadata is committed, but one part of this node failed to take it over, and may act on old metadata until a restart.
+        note: The metadata is committed, but one component of this node failed to apply it, and may use stale metadata until a restart.
         source: metadata/src/main/java/org/apache/kafka/image/loader/MetadataLoader.java 3.5.2
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata loading fault: Unhandled error publishing the new metadata image from snapshot at offset 7 with publisher SnapshotGenerator (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata loading fault: Unhandled error publishing the new metadata image from snapshot at offset 7 with publisher SnapshotGenerator" Symptom:unknown_error'}
@@ -1813,47 +1813,47 @@ dialects:
           - {line: '[2025-10-20 12:00:00,250] ERROR Encountered metadata loading fault: Unhandled fault in MetadataLoader#handleSnapshot. Snapshot offset was 7 (org.apache.kafka.server.fault.LoggingFaultHandler)', means: 'symptom Text:"Encountered metadata loading fault: Unhandled fault in MetadataLoader#handleSnapshot. Snapshot offset was 7" Symptom:apply_broken Condition:kafka/metadata-not-applied'}
       - text: 'Broker {} registered with feature {} that is unknown to the controller'
         sign: noise
-        note: The broker is newer than the controller, as during an upgrade.
+        note: The broker is newer than the controller, for example during an upgrade.
         source: metadata/src/main/java/org/apache/kafka/controller/ClusterControlManager.java 3.5.2
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [QuorumController id=1] Broker 2 registered with feature x that is unknown to the controller (org.apache.kafka.controller.ClusterControlManager)', means: 'symptom Symptom:noise Self:1'}
       - text: '{}: unable to start processing because of {}. Reason'
         sign: unknown_error
         quote: true
-        note: An operation of the controller threw an unexpected exception. An active controller then resigns.
+        note: A controller operation threw an unexpected exception. An active controller then resigns.
         source: metadata/src/main/java/org/apache/kafka/controller/QuorumController.java 3.5.2
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [QuorumController id=1] x: unable to start processing because of x. Reason: x (org.apache.kafka.controller.QuorumController)', means: 'symptom Text:"x: unable to start processing because of x. Reason: x" Symptom:unknown_error Self:1'}
       - text: '{}: failed with unknown server exception {} at epoch {} in {} us'
         sign: unknown_error
         quote: true
-        note: An operation of the controller threw an unexpected exception. An active controller then resigns.
+        note: A controller operation threw an unexpected exception. An active controller then resigns.
         source: metadata/src/main/java/org/apache/kafka/controller/QuorumController.java 3.5.2
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [QuorumController id=1] x: failed with unknown server exception x at epoch 7 in x us.  Renouncing leadership and reverting to the last committed offset 7. (org.apache.kafka.controller.QuorumController)', means: 'symptom Text:"x: failed with unknown server exception x at epoch 7 in x us.  Renouncing leadership and reverting to the last committed offset 7." Symptom:unknown_error Self:1'}
       - text: '{}: failed with unknown server exception {} in {} us'
         sign: unknown_error
         quote: true
-        note: An operation of the controller threw an unexpected exception. An active controller then resigns.
+        note: A controller operation threw an unexpected exception. An active controller then resigns.
         source: metadata/src/main/java/org/apache/kafka/controller/QuorumController.java 3.5.2
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [QuorumController id=1] x: failed with unknown server exception x in x us.  The controller is already in standby mode. (org.apache.kafka.controller.QuorumController)', means: 'symptom Text:"x: failed with unknown server exception x in x us.  The controller is already in standby mode." Symptom:unknown_error Self:1'}
       - text: 'Activating pre-migration controller without empty log'
         sign: noise
-        note: It reports the state of a migration from ZooKeeper.
+        note: This reports the state of a ZooKeeper migration.
         source: metadata/src/main/java/org/apache/kafka/controller/QuorumController.java 3.5.2
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [QuorumController id=1] Activating pre-migration controller without empty log. There may be a partial migration (org.apache.kafka.controller.QuorumController)', means: 'symptom Symptom:noise Self:1'}
       - text: 'Completing the ZK migration since this controller was configured with ''zookeeper.metadata.migration.enable'' set to ''false'''
         sign: noise
-        note: It reports the state of a migration from ZooKeeper.
+        note: This reports the state of a ZooKeeper migration.
         source: metadata/src/main/java/org/apache/kafka/controller/QuorumController.java 3.5.2
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN [QuorumController id=1] Completing the ZK migration since this controller was configured with ''zookeeper.metadata.migration.enable'' set to ''false''. (org.apache.kafka.controller.QuorumController)', means: 'symptom Symptom:noise Self:1'}
       - text: 'The latest computed high watermark {} is smaller than the current value'
         sign: unknown_error
         quote: true
-        note: A voter reports less than it had acknowledged, so it has probably lost data. In newer versions a change of voters can also cause it.
+        note: A voter reports a lower offset than it had acknowledged, so it has probably lost data. In newer versions, a voter change can also cause this.
         source: raft/src/main/java/org/apache/kafka/raft/LeaderState.java 3.5.2
         samples:
           - {line: '[2025-10-20 12:00:00,250] ERROR [RaftManager id=1] The latest computed high watermark 7 is smaller than the current value 7, which suggests that one of the voters has lost committed data. Full voter replication state: x (org.apache.kafka.raft.LeaderState)', means: 'symptom Text:"The latest computed high watermark 7 is smaller than the current value 7, which suggests that one of the voters has lost committed data. Full voter replication state: x" Symptom:unknown_error Self:1'}
@@ -1874,19 +1874,19 @@ dialects:
       - text: '[{}Log partition=__cluster_metadata-0, {}] Deleting segment {} due to retention '
         sign: unknown_error
         quote: true
-        note: Only a snapshot should let segments of the metadata log be deleted. Versions before 3.3 also did it by age or size.
+        note: Metadata log segments should be deleted only after a snapshot covers them. Versions before 3.3 also deleted them by age or size.
         source: core/src/main/scala/kafka/log/UnifiedLog.scala 3.5.2
         samples:
           - {line: '[2025-10-20 12:00:00,250] INFO [UnifiedLog partition=__cluster_metadata-0, dir=/srv/kafka] Deleting segment LogSegment(baseOffset=0, size=7) due to retention time 604800000ms breach based on the largest record timestamp in the segment (kafka.log.UnifiedLog)', means: 'symptom Text:"[UnifiedLog partition=__cluster_metadata-0, dir=/srv/kafka] Deleting segment LogSegment(baseOffset=0, size=7) due to retention time 604800000ms breach based on the largest record timestamp in the segment" Symptom:unknown_error'}
       - text: 'No meta.properties file under dir '
         sign: noise
-        note: The directory is not formatted. If a KRaft node needs it, an exception follows and ends the start.
+        note: The directory is not formatted. If a KRaft node needs it, an exception follows and startup fails.
         source: core/src/main/scala/kafka/server/BrokerMetadataCheckpoint.scala 3.5.2
         samples:
           - {line: '[2025-10-20 12:00:00,250] WARN No meta.properties file under dir /srv/kafka/meta.properties (kafka.server.BrokerMetadataCheckpoint)', means: 'symptom Symptom:noise'}
-  # The reason for a failed start is an exception on a line of its own, without a stamp or a logger.
+  # The reason for a failed startup is an exception on its own line, without a timestamp or a logger.
   - name: KRaft exceptions
-    doc: 'the exceptions with which a Kafka node in KRaft mode refuses to start: its directories, ids and list of voters.'
+    doc: 'the exceptions that stop a Kafka node in KRaft mode from starting: its directories, IDs and voter set.'
     family: KRaft
     rules:
       - text: '{}Exception: Configured voter set: {} is different from the voter set read from the state file'
@@ -1975,7 +1975,7 @@ dialects:
       - text: '{}BufferAllocationException: Append failed because we failed to allocate memory'
         sign: unknown_error
         quote: true
-        note: The pool of buffers for records or for a snapshot is used up. The heap need not be full.
+        note: The buffer pool for records or for a snapshot is exhausted. The heap is not necessarily full.
         source: raft/src/main/java/org/apache/kafka/raft/internals/BatchAccumulator.java 4.3.1
         samples:
           - {line: 'org.apache.kafka.raft.errors.BufferAllocationException: Append failed because we failed to allocate memory to write the batch', means: 'symptom Text:"org.apache.kafka.raft.errors.BufferAllocationException: Append failed because we failed to allocate memory to write the batch" Symptom:unknown_error'}
@@ -2039,4 +2039,4 @@ dialects:
         samples:
           - {line: 'org.apache.kafka.common.KafkaException: Found unexpected metadata location in data directory `/srv/a/__cluster_metadata-0` (the configured metadata directory is /srv/b).', means: 'symptom Text:"org.apache.kafka.common.KafkaException: Found unexpected metadata location in data directory `/srv/a/__cluster_metadata-0` (the configured metadata directory is /srv/b)." Symptom:died What:start Condition:bad-config'}
 harmless:
-  - {text: the loader is still catching up, when: passing, why: a node that starts waits for its first leader, unless: it goes on after the start}
+  - {text: the loader is still catching up, when: passing, why: a starting node is waiting for its first leader, unless: it continues after startup}

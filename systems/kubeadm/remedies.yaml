@@ -1,5 +1,4 @@
-# etcd is a static pod of each control-plane node: the kubelet starts it, and moving its manifest
-# away stops it.
+# etcd is a static pod of each control-plane node: the kubelet starts it, and moving its manifest aside stops it.
 
 - causes: [node-down]
   title: Let the kubelet restart etcd on NODE with its existing data

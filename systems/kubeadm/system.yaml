@@ -19,7 +19,7 @@ probes:
     twice: true
     shows: which members respond, which is the leader, and each one's applied index
     where: one machine that can reach all members
-    takes: 6 s, and 5 s for each member that does not answer
+    takes: 6 s, and 5 s for each unresponsive member
     decides: [no-leader, quorum-lost, dead-voters, apply-stalled, quota-exceeded, log-corrupt]
     heed: list the members in --endpoints, since --cluster needs a leader. A member that was restarted without a quorum is running but does not respond
     status: etcdctl endpoint status
@@ -27,7 +27,7 @@ probes:
   - run: etcdctl --endpoints=URL1,URL2,URL3 --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key endpoint health
     shows: whether writes succeed now
     where: one machine that can reach all members
-    takes: 1 s, and 5 s for each member that does not answer
+    takes: 1 s, and 5 s for each unresponsive member
     decides: [proposal-dropped, quota-exceeded]
     heed: until 3.4 it only does a read, which shows only that there is a leader
     status: etcdctl endpoint health

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
 dialects:
-  # The words of the Raft of Kudu and YugabyteDB, in glog: T names the tablet, P the peer, and every line samples term and role.
+  # The Raft of Kudu and YugabyteDB, in glog. T is the tablet and P the peer, and every line includes the term and role.
   - name: Kudu
     doc: >-
-      the Raft of Apache Kudu and YugabyteDB in glog: elections, leaders and refusals. T is the tablet (group), P the peer (node).
+      the Raft of Apache Kudu and YugabyteDB in glog: elections, leaders and rejections. T is the tablet (group), P the peer (node).
     family: Raft
     applies: {envelope: klog}
     finish: trimKuduIDs

@@ -14,7 +14,7 @@ shared:
 dialects:
   # The lines of dqlite's Go client, which LXD and MicroK8s pass on, are in ../common/lines.yaml.
   - name: LXD
-    doc: what LXD, and other programs on dqlite's Go package, print about their database and about the other members.
+    doc: what LXD, and other programs on dqlite's Go package, log about their database and about the other members.
     family: Raft
     keys: {err: err, error: err}
     rules:

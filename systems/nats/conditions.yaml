@@ -14,7 +14,7 @@ memory-used-up:
   step: &report-usage
     says: Compare JetStream's usage with max_file_store, max_memory_store and the account's limits.
     run: [nats server report jetstream]
-# No line says that there is room again, so these lapse.
+# No line reports that space was freed, so these conditions expire.
 limit-reached:
   like: quota
   every: 15

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
 shared:
-  # With an error of the disk, it is storage that failed.
+  # With a disk error, storage failed.
   disk-error: &disk-error
     - {if: {trouble: [disk_full, disk_broken, corrupted, permission_denied]}, sign: storage_broken}
-  # Two servers make several routes to one another, and both close those that are too many.
+  # Two servers open several routes to each other, and both close the duplicates.
   route-closed: &route-closed
     - {if: {reason: [Duplicate Route, Route Removed, Server Shutdown]}, sign: noise}
     - {if: {reason: Client Closed, name: '{}'}, trouble: closed}
@@ -18,13 +18,13 @@ shared:
     - {trouble: unclear}
 
 dialects:
-  # nats-server with JetStream. Raft's lines name nodes by ids of eight characters, which are hashes of the servers' names, so that
-  # a name tells the id; a stream's and a consumer's lines outside of Raft name their group by account, stream and consumer. Of a
-  # route the log often has only its address: one that came in has a passing port, which names nobody.
+  # nats-server with JetStream. Raft lines identify nodes by eight-character IDs, which are hashes of the server names, so a name
+  # determines the ID. Stream and consumer lines outside Raft identify their group by account, stream and consumer. The log often has
+  # only a route's address, and an inbound route has an ephemeral port that identifies no server.
   - name: NATS
     doc: >-
-      nats-server with JetStream, info and debug: the server's life, routes, Raft groups of the metadata, of streams and
-      consumers, catching up, storage. Roles and votes need debug.
+      nats-server with JetStream, at info and debug level: startup and shutdown, routes, the Raft groups of the metadata, streams
+      and consumers, catch-up and storage. Roles and votes need debug level.
     family: NATS
     applies: {envelope: NATS log}
     hook: nameNATSServers
@@ -50,7 +50,7 @@ dialects:
             group: '$G > ORDERS > billing'
       - text: "JetStream cluster stream '{group}' has NO quorum, stalled"
         sign: quorum_lost
-        note: This replica has had no leader, or as leader no majority, for some seconds. Other streams may be unaffected.
+        note: For several seconds, this replica has had no leader, or is a leader without a quorum. Other streams may be unaffected.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - line: "[7] 2024/05/06 10:12:12.123456 [WRN] JetStream cluster stream 'ACC > ORDERS' has NO quorum, stalled"
@@ -58,7 +58,7 @@ dialects:
             group: 'ACC > ORDERS'
       - text: "JetStream cluster consumer '{group}' has NO quorum, stalled"
         sign: quorum_lost
-        note: This replica has had no leader, or as leader no majority, for some seconds. Other streams may be unaffected.
+        note: For several seconds, this replica has had no leader, or is a leader without a quorum. Other streams may be unaffected.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - line: "[7] 2024/05/06 10:12:12.123457 [WRN] JetStream cluster consumer 'ACC > ORDERS > C' has NO quorum, stalled."
@@ -67,14 +67,14 @@ dialects:
       - text: "JetStream stream '{group}' has high message lag"
         sign: commit_stuck
         what: backlog
-        note: Over 10,000 published messages wait to be committed or applied. Publishers are faster than the replicas.
+        note: Over 10,000 published messages are waiting to be committed or applied. Publishers are faster than the replicas.
         samples:
           - line: "[7] 2026/03/02 09:10:11.100000 [WRN] JetStream stream '$G > ORDERS' has high message lag"
             means: 'symptom Symptom:commit_stuck What:backlog'
             group: '$G > ORDERS'
       - text: "Catchup for stream '{group}' complete"
         sign: noise
-        note: A replica has received the messages that it lacked.
+        note: A replica has received the messages that it was missing.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Catchup for stream ''ACC > ORDERS'' completed (took 1m2s), but requested sequence 7 was larger than current state: n2', means: 'symptom Symptom:noise'}
@@ -118,7 +118,7 @@ dialects:
       - text: "Resetting stream cluster state for '{group}'"
         sign: log_conflict
         what: reset
-        note: This replica did not fit the leader's state. It drops its Raft state and catches up again.
+        note: This replica's state did not match the leader's. It discards its Raft state and catches up again.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - line: "[7] 2024/05/06 10:12:12.123460 [WRN] Resetting stream cluster state for 'ACC > ORDERS'"
@@ -127,19 +127,19 @@ dialects:
       - text: "Detected bad stream state, resetting '{group}'"
         sign: log_conflict
         what: reset
-        note: This replica did not fit the leader's state. It drops its Raft state and catches up again.
+        note: This replica's state did not match the leader's. It discards its Raft state and catches up again.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Detected bad stream state, resetting ''ACC > ORDERS''', means: 'symptom Symptom:log_conflict What:reset'}
       - text: "Detected stream cluster node skew '{group}'"
         sign: unknown_error
-        note: The replica runs in another Raft group than the metadata assigns. From 2.12 on, the server does not repair this.
+        note: The replica runs in a different Raft group than the metadata assigns. Since 2.12, the server does not repair this.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Detected stream cluster node skew ''ACC > ORDERS''', means: 'symptom Symptom:unknown_error'}
       - text: "Detected consumer cluster node skew '{group}'"
         sign: unknown_error
-        note: The replica runs in another Raft group than the metadata assigns. From 2.12 on, the server does not repair this.
+        note: The replica runs in a different Raft group than the metadata assigns. Since 2.12, the server does not repair this.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Detected consumer cluster node skew ''ACC > ORDERS > C1''', means: 'symptom Symptom:unknown_error'}
@@ -275,23 +275,23 @@ dialects:
         source: server/jetstream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] File system permission denied while writing, disabling JetStream', means: 'symptom Symptom:storage_broken permission_denied Condition:nats/disabled'}
-      # Indexes that a hard stop left behind are thrown away, and made anew from the blocks.
+      # Indexes left by an unclean shutdown are discarded, and rebuilt from the blocks.
       - text: 'Filestore [{what}] Stream state {}'
         sign: noise
-        note: The index of a stream is not usable, and is built again from the message blocks. That is normal after a crash, and makes the start longer.
+        note: A stream's index is unusable, and is rebuilt from the message blocks. This is normal after a crash, and slows startup.
         samples:
           - line: '[3142] 2026/11/25 17:21:23.140832 [WRN] Filestore [_meta_] Stream state outdated, last block has additional entries, will rebuild'
             means: 'symptom Symptom:noise What:_meta_'
       - text: 'Filestore [{what}] Recovering stream state from index errored: {}'
         sign: noise
-        note: The index of a stream is not usable, and is built again from the message blocks. That is normal after a crash, and makes the start longer.
+        note: A stream's index is unusable, and is rebuilt from the message blocks. This is normal after a crash, and slows startup.
         source: server/filestore.go v2.14.5
         samples:
           - line: '[3142] 2026/11/25 17:21:23.140834 [WRN] Filestore [_meta_] Recovering stream state from index errored: prior state file'
             means: 'symptom Symptom:noise What:_meta_'
       - text: 'Filestore [{what}] {} has no checksum present'
         sign: noise
-        note: The index file is from an older version and has no checksum. It is built again.
+        note: The index file is from an older version and has no checksum. It is rebuilt.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Stream state has no checksum present', means: 'symptom Symptom:noise What:ORDERS'}
@@ -406,7 +406,7 @@ dialects:
             means: 'symptom Text:"maximum subscriptions exceeded" Symptom:apply_behind unclear What:catchup'
       - text: "Catchup for stream '{group}' resetting first sequence: {}"
         sign: noise
-        note: The leader no longer has the first messages that this replica asked for, so the replica starts at the leader's first.
+        note: The leader no longer has the first messages that this replica requested, so the replica starts at the leader's first message.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Catchup for stream ''ACC > ORDERS'' resetting first sequence: 7 on catchup request', means: 'symptom Symptom:noise'}
@@ -454,20 +454,20 @@ dialects:
         unverified: true
       - text: 'Peer selection: discard {name}@{} ({}) {text}'
         sign: noise
-        note: One server was passed over for a new replica, for the reason given. It matters only if the placement fails.
+        note: One server was skipped for a new replica, for the reason given. It matters only if the placement fails.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Peer selection: discard n2@n2 (Max Bytes: 7) exceeds available n2 storage of 7 bytes', means: 'symptom Text:"exceeds available n2 storage of 7 bytes" Symptom:noise Peer:44jzkV9D=n2'}
       - text: '{} MUST match replication ({}) of stream with interest'
         sign: unknown_error
-        note: A consumer of an interest or work queue stream has another number of replicas than its stream.
+        note: A consumer of an interest or work queue stream has a different replica count than its stream.
         source: server/stream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] consumer ''ACC > ORDERS > C1'' MUST match replication (7 vs 7) of stream with interest policy', means: 'symptom Symptom:unknown_error'}
       - text: "Stream assignment corrupt for stream '{group}'"  # it is given a new subject at once
         sign: unknown_error
         quote: true
-        note: 'The metadata of this stream has no settings, so it is not started.'
+        note: The metadata of this stream has no configuration, so it is not started.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Stream assignment corrupt for stream ''ACC > ORDERS''', means: 'symptom Text:"Stream assignment corrupt for stream ''ACC > ORDERS''" Symptom:unknown_error'}
@@ -479,19 +479,19 @@ dialects:
           - {line: '[7] 2025/10/20 12:00:00.250000 [INF] Scaling down ''ACC > ORDERS'' to S1Nunr6R', means: 'symptom Symptom:membership What:scale'}
       - text: "JetStream cluster detected stream remapping for '{group}' from {}"
         sign: noise
-        note: The stream or consumer moves to another Raft group, as when its replicas change.
+        note: The stream or consumer moves to another Raft group, for example when its replicas change.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] JetStream cluster detected stream remapping for ''ACC > ORDERS'' from "n2" to "n2"', means: 'symptom Symptom:noise'}
       - text: "JetStream cluster detected consumer remapping for '{group}' from {}"
         sign: noise
-        note: The stream or consumer moves to another Raft group, as when its replicas change.
+        note: The stream or consumer moves to another Raft group, for example when its replicas change.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] JetStream cluster detected consumer remapping for ''ACC > ORDERS'' from "n2" to "n2"', means: 'symptom Symptom:noise'}
       - text: 'JetStream cluster detected duplicate assignment for stream {}'
         sign: noise
-        note: The same assignment was applied twice, as during a replay. The second is skipped.
+        note: The same assignment was applied twice, for example during a replay. The duplicate is skipped.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] JetStream cluster detected duplicate assignment for stream "ORDERS" for account "ACC"', means: 'symptom Symptom:noise'}
@@ -515,7 +515,7 @@ dialects:
             means: 'symptom Symptom:transfer Peer:1GMihXEa=js-b'
             group: 'SHOP > INVOICES > mailer'
 
-      # The metadata's own snapshots, for which its leader stands still.
+      # Metadata snapshots, during which the metadata leader is blocked.
       - text: 'Metalayer snapshot took {took:word} ('
         sign: loop_slow
         what: snapshot
@@ -554,7 +554,7 @@ dialects:
             group: _meta_
       - text: JetStream cluster metalayer log size has exceeded async threshold
         sign: noise
-        note: Many changes of metadata have come since the last snapshot, so one is made at once.
+        note: Many metadata changes have accumulated since the last snapshot, so one is taken immediately.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] JetStream cluster metalayer log size has exceeded async threshold (8.00 MB), will fall back to blocking snapshot', means: 'symptom Symptom:noise'}
@@ -588,7 +588,7 @@ dialects:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Temporary storage directory used, data could be lost on system reboot', means: 'symptom Symptom:noise'}
       - text: Did not receive signal for successful shutdown of cluster routine
         sign: noise
-        note: The server did not wait any longer for JetStream to stop.
+        note: The server timed out waiting for JetStream to shut down.
         source: server/jetstream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Did not receive signal for successful shutdown of cluster routine', means: 'symptom Symptom:noise'}
@@ -602,7 +602,7 @@ dialects:
         what: route
         unverified: true
 
-      # A stream that cannot be loaded at the start is left out, and the server goes on.
+      # A stream that cannot be loaded at startup is skipped, and the server keeps running.
       - text: 'Error recreating stream "{what}": {err}'
         sign: storage_broken
         raises: nats/stream-not-loaded
@@ -794,7 +794,7 @@ dialects:
         samples:
           - line: '[7661] 2026/11/25 17:21:38.454514 [DBG] JetStream cluster checking for stable cluster name and peers'
             means: 'symptom Symptom:noise'
-      # The peers that are known so far, of more.
+      # The peers known so far, which may be incomplete.
       - text: 'JetStream cluster initial peers: {text}'
         sign: noise
         source: server/jetstream_cluster.go v2.14.5
@@ -836,7 +836,7 @@ dialects:
           - {line: '[7] 2025/10/20 12:00:00.250000 [DBG] Exiting metadata monitor', means: 'symptom Symptom:noise'}
       - text: Metalayer blocking snapshot
         sign: noise
-        note: The metadata is written to a snapshot, and changes to streams wait for it.
+        note: A metadata snapshot is being written, and stream changes wait for it.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - line: '[965] 2026/11/25 17:17:54.121394 [WRN] Metalayer blocking snapshot starting'
@@ -927,7 +927,7 @@ dialects:
             means: 'symptom Symptom:noise'
             group: '$G > ORDERS'
 
-      # Routes. The address of one that came in has a passing port.
+      # Routes. An inbound route's address has an ephemeral port.
       - text: '{addr:name} - rid:{conn:int} - Route connection created'
         sign: link_up
         what: route
@@ -1116,7 +1116,7 @@ dialects:
         sign: no_leader
         raises: nats/no-routes
         set: {group: _meta_}
-        note: JetStream waits for a first route to another server. For some seconds after a start that is normal.
+        note: JetStream is waiting for its first route to another server. This is normal for a few seconds after startup.
         source: server/raft.go v2.14.5
         samples:
           - line: '[7] 2024/05/06 10:11:12.300003 [WRN] Waiting for routing to be established...'
@@ -1217,7 +1217,7 @@ dialects:
       - text: JetStream has not established contact with a meta leader
         sign: no_leader
         set: {group: _meta_}
-        note: '/healthz fails until this server has heard the metadata leader and has caught up. For some seconds after a start that is normal.'
+        note: /healthz fails until this server has heard from the metadata leader and caught up. This is normal for a few seconds after startup.
         samples:
           - line: '[7] 2024/05/06 10:11:13.000003 [WRN] JetStream has not established contact with a meta leader'
             means: 'symptom Symptom:no_leader'
@@ -1225,14 +1225,14 @@ dialects:
       - text: JetStream is not current with the meta leader
         sign: apply_behind
         set: {group: _meta_}
-        note: '/healthz fails until this server has heard the metadata leader and has caught up. For some seconds after a start that is normal.'
+        note: /healthz fails until this server has heard from the metadata leader and caught up. This is normal for a few seconds after startup.
         samples:
           - line: '[7] 2026/05/06 10:11:13.000004 [WRN] JetStream is not current with the meta leader'
             means: 'symptom Symptom:apply_behind'
             group: _meta_
       - text: JetStream is still recovering meta layer
         sign: noise
-        note: The server is still replaying its metadata after a start.
+        note: The server is still replaying its metadata after startup.
         unverified: true
       - text: 'JetStream meta layer {what:word} error: {err}'
         sign: storage_broken
@@ -1331,7 +1331,7 @@ dialects:
       - text: 'Resource not found: {}'
         logger: RAFT
         sign: noise
-        note: A file of this group was gone, as when its stream has just been deleted.
+        note: A file of this group is missing, for example because its stream has just been deleted.
         samples:
           - line: '[88] 2025/02/11 08:14:08.551209 [WRN] RAFT [Qm3xWz8a - S-R3F-k2LmQx9a] Resource not found: no message found'
             means: 'symptom Symptom:noise Self:Qm3xWz8a'
@@ -1404,12 +1404,12 @@ dialects:
         trouble: corrupted
         what: commit
         unverified: true
-      # At a start: what cannot be read is cut off, and comes again from the leader.
+      # At startup, an unreadable tail is truncated and fetched from the leader again.
       - text: Corrupt WAL, will truncate
         logger: RAFT
         sign: recovered
         what: cut to what can be read
-        note: The end of a group's log could not be read and is cut off, as after a crash. A replica gets those entries from its leader again.
+        note: The end of a group's log is unreadable, typically after a crash, and is truncated. The replica fetches those entries from its leader again.
         source: server/raft.go v2.14.5
         samples:
           - line: '[7] 2024/05/06 10:11:12.123456 [DBG] RAFT [aB3dE5gH - S-R3F-Zx12Cv34] Corrupt WAL, will truncate'
@@ -1419,7 +1419,7 @@ dialects:
         logger: RAFT
         sign: recovered
         what: cut to what can be read
-        note: The end of a group's log could not be read and is cut off, as after a crash. A replica gets those entries from its leader again.
+        note: The end of a group's log is unreadable, typically after a crash, and is truncated. The replica fetches those entries from its leader again.
         source: server/raft.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] RAFT [yrzKKRBu - S-R3F-41Ynrujz] Misaligned WAL, will truncate', means: 'symptom Symptom:recovered Self:yrzKKRBu What:cut to what can be read'}
@@ -1431,17 +1431,17 @@ dialects:
       - text: Log contains uncommitted membership change
         logger: RAFT
         sign: noise
-        note: A change of members in the log was not committed. The next leader keeps or drops it.
+        note: A membership change in the log was not committed. The next leader either commits or discards it.
         unverified: true
       - text: 'Skipping reverted membership change {}'
         logger: RAFT
         sign: noise
-        note: A change of members in the log was not committed. The next leader keeps or drops it.
+        note: A membership change in the log was not committed. The next leader either commits or discards it.
         unverified: true
       - text: Clearing WAL
         logger: RAFT
         sign: noise
-        note: The log is emptied, and the replica gets the state from its leader.
+        note: The log is reset, and the replica gets the state from its leader.
         unverified: true
       - text: 'Could not load {index:int} from WAL [{}]: {err}'
         logger: RAFT
@@ -1482,7 +1482,7 @@ dialects:
         logger: RAFT
         sign: log_conflict
         what: reset
-        note: The group's log on this server is emptied, and it gets the state from the leader again.
+        note: The group's log on this server is reset, and it gets the state from the leader again.
         samples:
           - line: '[7] 2024/05/06 10:11:12.131456 [WRN] RAFT [aB3dE5gH - _meta_] Resetting WAL state'
             means: 'symptom Symptom:log_conflict Self:aB3dE5gH What:reset'
@@ -1537,7 +1537,7 @@ dialects:
       - text: 'Canceling catchup for "{peer}"'
         logger: RAFT
         sign: noise
-        note: The leader stops sending entries to a follower that was catching up. The follower asks again.
+        note: The leader stops sending entries to a follower that was catching up. The follower retries.
         source: server/raft.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [DBG] RAFT [yrzKKRBu - S-R3F-41Ynrujz] Canceling catchup for "S1Nunr6R", not leader anymore', means: 'symptom Symptom:noise Self:yrzKKRBu Peer:S1Nunr6R'}
@@ -1576,13 +1576,13 @@ dialects:
       - text: Could not load leader snapshot installed while not a member
         logger: RAFT
         sign: noise
-        note: A snapshot came while this server was not yet a member of the group.
+        note: A snapshot arrived before this server was a member of the group.
         unverified: true
       - text: Could not parse snapshot peerstate correctly
         logger: RAFT
         sign: unknown_error
         quote: true
-        note: 'A Raft message could not be read or passed on. If it repeats, this replica falls behind.'
+        note: A Raft message could not be read or forwarded. If it repeats, this replica falls behind.
         source: server/raft.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] RAFT [yrzKKRBu - S-R3F-41Ynrujz] Could not parse snapshot peerstate correctly', means: 'symptom Text:"Could not parse snapshot peerstate correctly" Symptom:unknown_error Self:yrzKKRBu'}
@@ -1590,7 +1590,7 @@ dialects:
         logger: RAFT
         sign: unknown_error
         quote: true
-        note: 'A Raft message could not be read or passed on. If it repeats, this replica falls behind.'
+        note: A Raft message could not be read or forwarded. If it repeats, this replica falls behind.
         source: server/raft.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] RAFT [yrzKKRBu - S-R3F-41Ynrujz] AppendEntry failed to be placed on internal channel: corrupt entry', means: 'symptom Text:"AppendEntry failed to be placed on internal channel: corrupt entry" Symptom:unknown_error Self:yrzKKRBu'}
@@ -1598,7 +1598,7 @@ dialects:
         logger: RAFT
         sign: unknown_error
         quote: true
-        note: 'A Raft message could not be read or passed on. If it repeats, this replica falls behind.'
+        note: A Raft message could not be read or forwarded. If it repeats, this replica falls behind.
         source: server/raft.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] RAFT [yrzKKRBu - S-R3F-41Ynrujz] Error subscribing to forwarded proposals: raft: could not load entry', means: 'symptom Text:"Error subscribing to forwarded proposals: raft: could not load entry" Symptom:unknown_error Self:yrzKKRBu'}
@@ -1606,7 +1606,7 @@ dialects:
         logger: RAFT
         sign: unknown_error
         quote: true
-        note: 'A Raft message could not be read or passed on. If it repeats, this replica falls behind.'
+        note: A Raft message could not be read or forwarded. If it repeats, this replica falls behind.
         source: server/raft.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] RAFT [yrzKKRBu - S-R3F-41Ynrujz] Got an error re-encoding append entry: raft: could not load entry', means: 'symptom Text:"Got an error re-encoding append entry: raft: could not load entry" Symptom:unknown_error Self:yrzKKRBu'}
@@ -1619,28 +1619,28 @@ dialects:
       - text: Node closed during health check
         logger: RAFT
         sign: noise
-        note: The group was stopped while its health was checked.
+        note: The group was stopped during its health check.
         source: server/raft.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [DBG] RAFT [yrzKKRBu - S-R3F-41Ynrujz] Node closed during health check, returning not current', means: 'symptom Symptom:noise Self:yrzKKRBu'}
       - text: 'Received invalid peer name for remove proposal: {}'
         logger: RAFT
         sign: noise
-        note: A request to remove a peer had no valid id, and is ignored.
+        note: A request to remove a peer had no valid ID, and is ignored.
         source: server/raft.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] RAFT [yrzKKRBu - S-R3F-41Ynrujz] Received invalid peer name for remove proposal: "n2"', means: 'symptom Symptom:noise Self:yrzKKRBu'}
       - text: "Removing snapshot, can't parse name: {}"
         logger: RAFT
         sign: noise
-        note: A file that is no snapshot lay among the snapshots, and is deleted.
+        note: The snapshot directory contained a file that is not a snapshot. It is deleted.
         source: server/raft.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [DBG] RAFT [yrzKKRBu - S-R3F-41Ynrujz] Removing snapshot, can''t parse name: "n2"', means: 'symptom Symptom:noise Self:yrzKKRBu'}
       - text: Will start in observer mode due to lame duck status
         logger: RAFT
         sign: noise
-        note: The server is stopping, so this group does not campaign here.
+        note: The server is shutting down, so this group does not campaign here.
         source: server/raft.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [DBG] RAFT [yrzKKRBu - S-R3F-41Ynrujz] Will start in observer mode due to lame duck status', means: 'symptom Symptom:noise Self:yrzKKRBu'}
@@ -2241,123 +2241,123 @@ dialects:
       - text: 'Filestore [{what}] Stream state detected prior state, could not locate msg block'
         sign: unknown_error
         quote: true
-        note: The index names a block of messages whose file is gone. The messages in it are lost on this replica, unless they had been deleted.
+        note: The index refers to a message block whose file is missing. Its messages are lost on this replica, unless they had been deleted.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Stream state detected prior state, could not locate msg block 7', means: 'symptom Text:"Filestore [ORDERS] Stream state detected prior state, could not locate msg block 7" Symptom:unknown_error What:ORDERS'}
       - text: 'Filestore [{what}] Could not read stream state file:'
         sign: noise
-        note: The index of a stream is not usable, and is built again from the message blocks. That is normal after a crash, and makes the start longer.
+        note: A stream's index is unusable, and is rebuilt from the message blocks. This is normal after a crash, and slows startup.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Could not read stream state file: stream not found', means: 'symptom Symptom:noise What:ORDERS'}
       - text: 'Filestore [{what}] Stream state too short ({} bytes)'
         sign: noise
-        note: The index of a stream is not usable, and is built again from the message blocks. That is normal after a crash, and makes the start longer.
+        note: A stream's index is unusable, and is rebuilt from the message blocks. This is normal after a crash, and slows startup.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Stream state too short (7 bytes)', means: 'symptom Symptom:noise What:ORDERS'}
       - text: 'Filestore [{what}] Stream state checksum did not match'
         sign: noise
-        note: The index of a stream is not usable, and is built again from the message blocks. That is normal after a crash, and makes the start longer.
+        note: A stream's index is unusable, and is rebuilt from the message blocks. This is normal after a crash, and slows startup.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Stream state checksum did not match', means: 'symptom Symptom:noise What:ORDERS'}
       - text: 'Filestore [{what}] Stream state error reading encryption key:'
         sign: noise
-        note: The index of a stream is not usable, and is built again from the message blocks. That is normal after a crash, and makes the start longer.
+        note: A stream's index is unusable, and is rebuilt from the message blocks. This is normal after a crash, and slows startup.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Stream state error reading encryption key: stream not found', means: 'symptom Symptom:noise What:ORDERS'}
       - text: 'Filestore [{what}] Stream state magic and version mismatch'
         sign: noise
-        note: The index of a stream is not usable, and is built again from the message blocks. That is normal after a crash, and makes the start longer.
+        note: A stream's index is unusable, and is rebuilt from the message blocks. This is normal after a crash, and slows startup.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Stream state magic and version mismatch', means: 'symptom Symptom:noise What:ORDERS'}
       - text: 'Filestore [{what}] Stream state bad subject len ({})'
         sign: noise
-        note: The index of a stream is not usable, and is built again from the message blocks. That is normal after a crash, and makes the start longer.
+        note: A stream's index is unusable, and is rebuilt from the message blocks. This is normal after a crash, and slows startup.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Stream state bad subject len (7)', means: 'symptom Symptom:noise What:ORDERS'}
       - text: 'Filestore [{what}] Stream state corrupt subject detected'
         sign: noise
-        note: The index of a stream is not usable, and is built again from the message blocks. That is normal after a crash, and makes the start longer.
+        note: A stream's index is unusable, and is rebuilt from the message blocks. This is normal after a crash, and slows startup.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Stream state corrupt subject detected', means: 'symptom Symptom:noise What:ORDERS'}
       - text: 'Filestore [{what}] Stream state error decoding avl dmap:'
         sign: noise
-        note: The index of a stream is not usable, and is built again from the message blocks. That is normal after a crash, and makes the start longer.
+        note: A stream's index is unusable, and is rebuilt from the message blocks. This is normal after a crash, and slows startup.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Stream state error decoding avl dmap: unexpected end of JSON input', means: 'symptom Symptom:noise What:ORDERS'}
       - text: 'Filestore [{what}] Stream state block does not exist or index mismatch'
         sign: noise
-        note: The index of a stream is not usable, and is built again from the message blocks. That is normal after a crash, and makes the start longer.
+        note: A stream's index is unusable, and is rebuilt from the message blocks. This is normal after a crash, and slows startup.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Stream state block does not exist or index mismatch', means: 'symptom Symptom:noise What:ORDERS'}
       - text: 'Filestore [{what}] Stream state encountered internal inconsistency on recover'
         sign: noise
-        note: The index of a stream is not usable, and is built again from the message blocks. That is normal after a crash, and makes the start longer.
+        note: A stream's index is unusable, and is rebuilt from the message blocks. This is normal after a crash, and slows startup.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Stream state encountered internal inconsistency on recover', means: 'symptom Symptom:noise What:ORDERS'}
       - text: 'Filestore [{what}] Stream state outdated, found extra blocks, will rebuild'
         sign: noise
-        note: The server was not stopped cleanly, so the index of a stream is built again from the message blocks.
+        note: The server was not shut down cleanly, so a stream's index is rebuilt from the message blocks.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Stream state outdated, found extra blocks, will rebuild', means: 'symptom Symptom:noise What:ORDERS'}
       - text: 'Filestore [{what}] Stream state encountered internal inconsistency on write'
         sign: noise
-        note: The counts of a stream in memory did not fit its blocks, and are built again from them.
+        note: A stream's in-memory counts did not match its blocks, and are rebuilt from them.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Stream state encountered internal inconsistency on write', means: 'symptom Symptom:noise What:ORDERS'}
       - text: 'Filestore [{what}] Detected skew in subject-based total ({}) vs raw total ({}), rebuilding'
         sign: noise
-        note: The counts by subject did not fit the stream's total, and are built again.
+        note: The per-subject counts did not match the stream's total, and are rebuilt.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Detected skew in subject-based total (7) vs raw total (7), rebuilding', means: 'symptom Symptom:noise What:ORDERS'}
       - text: 'Filestore [{what}] Recovering TTL state from index errored: {err}'
         sign: unknown_error
         cases: *disk-error
-        note: The times at which messages expire or are due could not be restored. The stream runs without them.
+        note: Message TTLs or schedules could not be restored. The stream runs without them.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Recovering TTL state from index errored: no message found', means: 'symptom Text:"no message found" Symptom:unknown_error unclear What:ORDERS'}
       - text: 'Filestore [{what}] Recovering message scheduling state from index errored: {err}'
         sign: unknown_error
         cases: *disk-error
-        note: The times at which messages expire or are due could not be restored. The stream runs without them.
+        note: Message TTLs or schedules could not be restored. The stream runs without them.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Recovering message scheduling state from index errored: no message found', means: 'symptom Text:"no message found" Symptom:unknown_error unclear What:ORDERS'}
       - text: 'Filestore [{what}] Error decoding TTL state:'
         sign: noise
-        note: The file with the times at which messages expire or are due is stale or unreadable, and is built again from the messages.
+        note: The file of message TTLs or schedules is stale or unreadable, and is rebuilt from the messages.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Error decoding TTL state: unexpected end of JSON input', means: 'symptom Symptom:noise What:ORDERS'}
       - text: 'Filestore [{what}] TTL state is outdated; attempting to recover using linear scan (seq {} to {})'
         sign: noise
-        note: The file with the times at which messages expire or are due is stale or unreadable, and is built again from the messages.
+        note: The file of message TTLs or schedules is stale or unreadable, and is rebuilt from the messages.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] TTL state is outdated; attempting to recover using linear scan (seq 7 to 7)', means: 'symptom Symptom:noise What:ORDERS'}
       - text: 'Filestore [{what}] Error decoding message scheduling state:'
         sign: noise
-        note: The file with the times at which messages expire or are due is stale or unreadable, and is built again from the messages.
+        note: The file of message TTLs or schedules is stale or unreadable, and is rebuilt from the messages.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Error decoding message scheduling state: unexpected end of JSON input', means: 'symptom Symptom:noise What:ORDERS'}
       - text: 'Filestore [{what}] Message scheduling state is outdated; attempting to recover using linear scan (seq {} to {})'
         sign: noise
-        note: The file with the times at which messages expire or are due is stale or unreadable, and is built again from the messages.
+        note: The file of message TTLs or schedules is stale or unreadable, and is rebuilt from the messages.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Message scheduling state is outdated; attempting to recover using linear scan (seq 7 to 7)', means: 'symptom Symptom:noise What:ORDERS'}
@@ -2365,14 +2365,14 @@ dialects:
         sign: unknown_error
         cases: *disk-error
         quote: true
-        note: One message could not be read while those times were built again, so it may not expire or be sent on time.
+        note: A message could not be read while TTLs or schedules were rebuilt, so it may not expire or be sent on time.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Error loading msg block with seq 7 for recovering TTL', means: 'symptom Text:"Filestore [ORDERS] Error loading msg block with seq 7 for recovering TTL" Symptom:unknown_error What:ORDERS'}
       - text: 'Filestore [{what}] Error loading msg seq {} for recovering TTL: {err}'
         sign: unknown_error
         cases: *disk-error
-        note: One message could not be read while those times were built again, so it may not expire or be sent on time.
+        note: A message could not be read while TTLs or schedules were rebuilt, so it may not expire or be sent on time.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Error loading msg seq 7 for recovering TTL: no message found', means: 'symptom Text:"no message found" Symptom:unknown_error unclear What:ORDERS'}
@@ -2380,81 +2380,81 @@ dialects:
         sign: unknown_error
         cases: *disk-error
         quote: true
-        note: One message could not be read while those times were built again, so it may not expire or be sent on time.
+        note: A message could not be read while TTLs or schedules were rebuilt, so it may not expire or be sent on time.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Error loading msg block with seq 7 for recovering message schedules', means: 'symptom Text:"Filestore [ORDERS] Error loading msg block with seq 7 for recovering message schedules" Symptom:unknown_error What:ORDERS'}
       - text: 'Filestore [{what}] Error loading msg seq {} for recovering message schedules: {err}'
         sign: unknown_error
         cases: *disk-error
-        note: One message could not be read while those times were built again, so it may not expire or be sent on time.
+        note: A message could not be read while TTLs or schedules were rebuilt, so it may not expire or be sent on time.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Error loading msg seq 7 for recovering message schedules: no message found', means: 'symptom Text:"no message found" Symptom:unknown_error unclear What:ORDERS'}
       - text: 'Filestore [{what}] UpdateConfig took {dur:word}'
         sign: loop_slow
-        note: Work on a stream's store took over a minute, as with millions of subjects. The stream waits meanwhile.
+        note: An operation on a stream's store took over a minute, as it can with millions of subjects. The stream is blocked during that time.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] UpdateConfig took 1m2s', means: 'symptom Duration:1m2s Symptom:loop_slow What:ORDERS'}
       - text: 'Filestore [{what}] enforceMsgPerSubjectLimit took {dur:word}'
         sign: loop_slow
-        note: Work on a stream's store took over a minute, as with millions of subjects. The stream waits meanwhile.
+        note: An operation on a stream's store took over a minute, as it can with millions of subjects. The stream is blocked during that time.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] enforceMsgPerSubjectLimit took 1m2s', means: 'symptom Duration:1m2s Symptom:loop_slow What:ORDERS'}
       - text: 'Filestore [{what}] WriteFullState took {dur:word} ({} bytes)'
         sign: loop_slow
-        note: Work on a stream's store took over a minute, as with millions of subjects. The stream waits meanwhile.
+        note: An operation on a stream's store took over a minute, as it can with millions of subjects. The stream is blocked during that time.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] WriteFullState took 1m2s (7 bytes)', means: 'symptom Duration:1m2s Symptom:loop_slow What:ORDERS'}
       - text: 'Filestore [{what}] Partial cache: offset slot index {} is less zero'
         sign: unknown_error
         quote: true
-        note: A message was not in the cache of its block where it should have been, and the read failed. If it repeats, compare the replicas.
+        note: A message was missing from its block's cache, and the read failed. If this repeats, compare the replicas.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Partial cache: offset slot index 7 is less zero', means: 'symptom Text:"Filestore [ORDERS] Partial cache: offset slot index 7 is less zero" Symptom:unknown_error What:ORDERS'}
       - text: 'Filestore [{what}] Partial cache: offset slot index {} is greater than index len'
         sign: unknown_error
         quote: true
-        note: A message was not in the cache of its block where it should have been, and the read failed. If it repeats, compare the replicas.
+        note: A message was missing from its block's cache, and the read failed. If this repeats, compare the replicas.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Partial cache: offset slot index 7 is greater than index len 7', means: 'symptom Text:"Filestore [ORDERS] Partial cache: offset slot index 7 is greater than index len 7" Symptom:unknown_error What:ORDERS'}
       - text: 'Filestore [{what}] Cache lookup for sequence {} in block {} detected no cache:'
         sign: unknown_error
         quote: true
-        note: A message was not in the cache of its block where it should have been, and the read failed. If it repeats, compare the replicas.
+        note: A message was missing from its block's cache, and the read failed. If this repeats, compare the replicas.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Cache lookup for sequence 7 in block 7 detected no cache: cache expired', means: 'symptom Text:"Filestore [ORDERS] Cache lookup for sequence 7 in block 7 detected no cache: cache expired" Symptom:unknown_error What:ORDERS'}
       - text: 'Filestore [{what}] Partial cache: seq {} is less than cache fseq'
         sign: unknown_error
         quote: true
-        note: A message was not in the cache of its block where it should have been, and the read failed. If it repeats, compare the replicas.
+        note: A message was missing from its block's cache, and the read failed. If this repeats, compare the replicas.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Partial cache: seq 7 is less than cache fseq 7', means: 'symptom Text:"Filestore [ORDERS] Partial cache: seq 7 is less than cache fseq 7" Symptom:unknown_error What:ORDERS'}
       - text: 'Filestore [{what}] Partial cache: slot index {} is less than cache buffer len'
         sign: unknown_error
         quote: true
-        note: A message was not in the cache of its block where it should have been, and the read failed. If it repeats, compare the replicas.
+        note: A message was missing from its block's cache, and the read failed. If this repeats, compare the replicas.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Partial cache: slot index 7 is less than cache buffer len 7', means: 'symptom Text:"Filestore [ORDERS] Partial cache: slot index 7 is less than cache buffer len 7" Symptom:unknown_error What:ORDERS'}
       - text: 'Filestore [{what}] checkMsgs: {err}'
         sign: unknown_error
         cases: *disk-error
-        note: A block of messages could not be read. If its file is missing, its messages are gone from this replica.
+        note: A message block could not be read. If its file is missing, its messages are lost on this replica.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] checkMsgs: no message found', means: 'symptom Text:"no message found" Symptom:unknown_error unclear What:ORDERS'}
       - text: 'Filestore [{what}] loadBlock error: {err}'
         sign: unknown_error
         cases: *disk-error
-        note: A block of messages could not be read. If its file is missing, its messages are gone from this replica.
+        note: A message block could not be read. If its file is missing, its messages are lost on this replica.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] loadBlock error: no message found', means: 'symptom Text:"no message found" Symptom:unknown_error unclear What:ORDERS'}
@@ -2462,7 +2462,7 @@ dialects:
         sign: storage_broken
         trouble: corrupted
         quote: true
-        note: A block of messages does not have the form of one. The file is damaged, or it is read with the wrong key.
+        note: A message block is malformed. The file is corrupt, or is being read with the wrong key.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] indexCacheBuf corrupt state in /data/jetstream/ACC/streams/ORDERS/msgs/2.blk: mb.first 7 mb.last 7', means: 'symptom Text:"Filestore [ORDERS] indexCacheBuf corrupt state in /data/jetstream/ACC/streams/ORDERS/msgs/2.blk: mb.first 7 mb.last 7" Symptom:storage_broken corrupted What:ORDERS'}
@@ -2470,7 +2470,7 @@ dialects:
         sign: storage_broken
         trouble: corrupted
         quote: true
-        note: A block of messages does not have the form of one. The file is damaged, or it is read with the wrong key.
+        note: A message block is malformed. The file is corrupt, or is being read with the wrong key.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] indexCacheBuf corrupt record state in /data/jetstream/ACC/streams/ORDERS/msgs/2.blk: dlen 7 slen 7 index 7 rl 7 lbuf 7', means: 'symptom Text:"Filestore [ORDERS] indexCacheBuf corrupt record state in /data/jetstream/ACC/streams/ORDERS/msgs/2.blk: dlen 7 slen 7 index 7 rl 7 lbuf 7" Symptom:storage_broken corrupted What:ORDERS'}
@@ -2484,26 +2484,26 @@ dialects:
       - text: 'Error creating filestore: {err}'
         sign: storage_broken
         what: log
-        note: The store for a Raft group's log could not be opened, so this server takes no part in that group.
+        note: The store for a Raft group's log could not be opened, so this server does not participate in that group.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] Error creating filestore: write /data/jetstream/ACC/streams/ORDERS/msgs/2.blk: no space left on device', means: 'symptom Text:"write /data/jetstream/ACC/streams/ORDERS/msgs/2.blk: no space left on device" Symptom:storage_broken disk_full What:log'}
       - text: 'Error creating filestore WAL: {err}'
         sign: storage_broken
         what: log
-        note: The store for a Raft group's log could not be opened, so this server takes no part in that group.
+        note: The store for a Raft group's log could not be opened, so this server does not participate in that group.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] Error creating filestore WAL: write /data/jetstream/ACC/streams/ORDERS/msgs/2.blk: no space left on device', means: 'symptom Text:"write /data/jetstream/ACC/streams/ORDERS/msgs/2.blk: no space left on device" Symptom:storage_broken disk_full What:log'}
       - text: 'Error creating memstore WAL: {err}'
         sign: storage_broken
         what: log
-        note: The store for a Raft group's log could not be opened, so this server takes no part in that group.
+        note: The store for a Raft group's log could not be opened, so this server does not participate in that group.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] Error creating memstore WAL: write /data/jetstream/ACC/streams/ORDERS/msgs/2.blk: no space left on device', means: 'symptom Text:"write /data/jetstream/ACC/streams/ORDERS/msgs/2.blk: no space left on device" Symptom:storage_broken disk_full What:log'}
 
-      # Streams and consumers that are read at the start.
+      # Streams and consumers that are loaded at startup.
       - text: Missing stream metafile for
         sign: storage_broken
         raises: nats/stream-not-loaded
@@ -2546,7 +2546,7 @@ dialects:
       - text: 'Error replacing meta keyfile for stream {}: {err}'
         sign: unknown_error
         cases: *disk-error
-        note: The key file could not be put back after a failed change of cipher. Copy the stream's folder before the next start.
+        note: The key file could not be restored after a failed cipher change. Back up the stream's directory before the next start.
         source: server/jetstream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN]   Error replacing meta keyfile for stream "ORDERS": no message found', means: 'symptom Text:"no message found" Symptom:unknown_error unclear'}
@@ -2606,26 +2606,26 @@ dialects:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN]   Stopping unsupported stream ''ACC > ORDERS''', means: 'symptom Text:"Stopping unsupported stream ''ACC > ORDERS''" Symptom:storage_broken version_mismatch Condition:nats/stream-too-new'}
       - text: 'Detected bad subject {} while adding stream {}, will attempt to repair'
         sign: noise
-        note: An old version stored a setting that is not valid, and it is corrected as the stream is loaded.
+        note: An older version stored an invalid setting, which is corrected when the stream is loaded.
         source: server/jetstream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN]   Detected bad subject "orders.new" while adding stream "ORDERS", will attempt to repair', means: 'symptom Symptom:noise'}
       - text: 'Bad subject {} repaired to'
         sign: noise
-        note: An old version stored a setting that is not valid, and it is corrected as the stream is loaded.
+        note: An older version stored an invalid setting, which is corrected when the stream is loaded.
         source: server/jetstream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN]   Bad subject "orders.new" repaired to "orders.new"', means: 'symptom Symptom:noise'}
       - text: 'Detected subjects on a mirrored stream {}, will remove'
         sign: noise
-        note: An old version stored a setting that is not valid, and it is corrected as the stream is loaded.
+        note: An older version stored an invalid setting, which is corrected when the stream is loaded.
         source: server/jetstream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN]   Detected subjects on a mirrored stream "ORDERS", will remove', means: 'symptom Symptom:noise'}
       - text: 'Failed restoring partial batch write for stream ''{}'' at sequence {}: {err}'
         sign: unknown_error
         cases: *disk-error
-        note: An atomic batch was cut off by a crash and could not be completed, so the stream may hold a part of it.
+        note: An atomic batch was interrupted by a crash and could not be completed, so the stream may hold only part of it.
         source: server/jetstream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR]   Failed restoring partial batch write for stream ''ACC > ORDERS'' at sequence 7: no message found', means: 'symptom Text:"no message found" Symptom:unknown_error unclear'}
@@ -2633,7 +2633,7 @@ dialects:
         sign: unknown_error
         cases: *disk-error
         quote: true
-        note: An atomic batch was cut off by a crash and could not be completed, so the stream may hold a part of it.
+        note: An atomic batch was interrupted by a crash and could not be completed, so the stream may hold only part of it.
         source: server/jetstream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR]   Failed restoring partial batch write for stream ''ACC > ORDERS'' at sequence 7: last msg not found 7', means: 'symptom Text:"Failed restoring partial batch write for stream ''ACC > ORDERS'' at sequence 7: last msg not found 7" Symptom:unknown_error'}
@@ -2697,13 +2697,13 @@ dialects:
       # The assignment of streams and consumers to servers.
       - text: 'Detected orphaned stream ''{}'', will cleanup'
         sign: unknown_error
-        note: The cluster's metadata does not have it, so this server deletes its copy. That is right if it was deleted while this server was away.
+        note: The cluster's metadata no longer lists this stream or consumer, so this server deletes its copy. This is correct if it was deleted while the server was offline.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Detected orphaned stream ''ACC > ORDERS'', will cleanup', means: 'symptom Symptom:unknown_error'}
       - text: 'Detected orphaned durable consumer ''{}'', will cleanup'
         sign: noise
-        note: The cluster's metadata does not have it, so this server deletes its copy. That is right if it was deleted while this server was away.
+        note: The cluster's metadata no longer lists this stream or consumer, so this server deletes its copy. This is correct if it was deleted while the server was offline.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Detected orphaned durable consumer ''ACC > ORDERS > C1'', will cleanup', means: 'symptom Symptom:noise'}
@@ -2731,20 +2731,20 @@ dialects:
       - text: Consumer assignment has not been assigned, retrying
         sign: unknown_error
         quote: true
-        note: A consumer from a restored stream has no place in the cluster yet.
+        note: A consumer from a restored stream has not been assigned in the cluster yet.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Consumer assignment has not been assigned, retrying', means: 'symptom Text:"Consumer assignment has not been assigned, retrying" Symptom:unknown_error'}
       - text: 'Could not create group for consumer ''{}'': {err}'
         sign: unknown_error
-        note: A consumer from a restored stream has no place in the cluster yet.
+        note: A consumer from a restored stream has not been assigned in the cluster yet.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Could not create group for consumer ''ACC > ORDERS > C1'': stream not found', means: 'symptom Text:"stream not found" Symptom:unknown_error unclear'}
       - text: 'All consumers not online for ''{}'': expected {} but only have'
         sign: unknown_error
         quote: true
-        note: A stream went on before all its consumers were running on this server. Those may still start.
+        note: A stream continued before all its consumers were running on this server. Those may still start.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] All consumers not online for ''ACC > ORDERS'': expected 9 but only have 7', means: 'symptom Text:"All consumers not online for ''ACC > ORDERS'': expected 9 but only have 7" Symptom:unknown_error'}
@@ -2786,7 +2786,7 @@ dialects:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] JetStream failed to lookup account while removing stream ''ACC > ORDERS'' from this server', means: 'symptom Text:"JetStream failed to lookup account while removing stream ''ACC > ORDERS'' from this server" Symptom:unknown_error'}
       - text: 'JetStream failed to lookup running stream while removing stream ''{}'' from this server'
         sign: noise
-        note: A stream is deleted that was not running on this server.
+        note: A stream that was not running on this server is deleted.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] JetStream failed to lookup running stream while removing stream ''ACC > ORDERS'' from this server', means: 'symptom Symptom:noise'}
@@ -2800,7 +2800,7 @@ dialects:
         sign: quota_exceeded
         raises: nats/limit-reached
         quote: true
-        note: A replica needs to be fetched anew, and there is no room for it.
+        note: A replica must be resynchronised, but there is not enough storage for it.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Will not reset stream ''ACC > ORDERS'', server resources exceeded', means: 'symptom Text:"Will not reset stream ''ACC > ORDERS'', server resources exceeded" Symptom:quota_exceeded Condition:nats/limit-reached'}
@@ -2828,81 +2828,81 @@ dialects:
       - text: 'Consumer create failed, could not locate stream ''{}'''
         sign: request_failed
         quote: true
-        note: A consumer could not be made on this server, and the client gets the error.
+        note: A consumer could not be created on this server, and the client gets the error.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Consumer create failed, could not locate stream ''ACC > ORDERS > C1''', means: 'symptom Text:"Consumer create failed, could not locate stream ''ACC > ORDERS > C1''" Symptom:request_failed'}
       - text: 'Consumer create failed during update for ''{}'': {err}'
         sign: request_failed
-        note: A consumer could not be made on this server, and the client gets the error.
+        note: A consumer could not be created on this server, and the client gets the error.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Consumer create failed during update for ''ACC > ORDERS > C1'': stream not found', means: 'symptom Text:"stream not found" Symptom:request_failed unclear'}
       - text: 'Did not receive stream info results for ''{}'' due to: {err}'
         sign: request_failed
-        note: A leader of a stream or consumer did not answer the server that serves a client's request. Its group may have no leader.
+        note: The leader of a stream or consumer did not respond to the server handling a client's request. Its group may have no leader.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Did not receive stream info results for ''ACC > ORDERS'' due to: request timed out', means: 'symptom Text:"request timed out" Symptom:request_failed timed_out'}
       - text: 'Did not receive consumer info results for ''{}'' due to: {err}'
         sign: request_failed
-        note: A leader of a stream or consumer did not answer the server that serves a client's request. Its group may have no leader.
+        note: The leader of a stream or consumer did not respond to the server handling a client's request. Its group may have no leader.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Did not receive consumer info results for ''ACC > ORDERS > C1'' due to: request timed out', means: 'symptom Text:"request timed out" Symptom:request_failed timed_out'}
       - text: Did not receive all stream info results for
         sign: request_failed
         quote: true
-        note: A leader of a stream or consumer did not answer the server that serves a client's request. Its group may have no leader.
+        note: The leader of a stream or consumer did not respond to the server handling a client's request. Its group may have no leader.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Did not receive all stream info results for "ACC"', means: 'symptom Text:"Did not receive all stream info results for \"ACC\"" Symptom:request_failed'}
       - text: 'Did not receive all consumer info results for ''{}'''
         sign: request_failed
         quote: true
-        note: A leader of a stream or consumer did not answer the server that serves a client's request. Its group may have no leader.
+        note: The leader of a stream or consumer did not respond to the server handling a client's request. Its group may have no leader.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Did not receive all consumer info results for ''ACC > ORDERS''', means: 'symptom Text:"Did not receive all consumer info results for ''ACC > ORDERS''" Symptom:request_failed'}
       - text: 'Error unmarshalling response for request ''{}'':{err}'
         sign: unknown_error
-        note: A server's answer to a request for information could not be decoded.
+        note: A server's response to an info request could not be decoded.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Error unmarshalling response for request ''orders.new'':unexpected end of JSON input', means: 'symptom Text:"unexpected end of JSON input" Symptom:unknown_error unclear'}
       - text: 'Error unmarshalling clustered stream info response:{err}'
         sign: unknown_error
-        note: A server's answer to a request for information could not be decoded.
+        note: A server's response to an info request could not be decoded.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Error unmarshalling clustered stream info response:unexpected end of JSON input', means: 'symptom Text:"unexpected end of JSON input" Symptom:unknown_error unclear'}
       - text: 'Error unmarshaling clustered consumer info response:{err}'
         sign: unknown_error
-        note: A server's answer to a request for information could not be decoded.
+        note: A server's response to an info request could not be decoded.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Error unmarshaling clustered consumer info response:unexpected end of JSON input', means: 'symptom Text:"unexpected end of JSON input" Symptom:unknown_error unclear'}
       - text: Failed placing request response on internal channel
         sign: noise
-        note: An answer to a request for information came twice or too late, and is dropped.
+        note: A duplicate or late response to an info request is dropped.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Failed placing request response on internal channel', means: 'symptom Symptom:noise'}
       - text: Failed placing remote stream info result on internal channel
         sign: noise
-        note: An answer to a request for information came twice or too late, and is dropped.
+        note: A duplicate or late response to an info request is dropped.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Failed placing remote stream info result on internal channel', means: 'symptom Symptom:noise'}
       - text: Failed placing consumer info result on internal chan
         sign: noise
-        note: An answer to a request for information came twice or too late, and is dropped.
+        note: A duplicate or late response to an info request is dropped.
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Failed placing consumer info result on internal chan', means: 'symptom Symptom:noise'}
       - text: 'Dropping messages due to excessive stream ingest rate on ''{}'' > ''{}'': {err}'
         sign: overload
-        note: Publishers are faster than the stream can store, and get the status 429.
+        note: Publishers send faster than the stream can store, and receive status 429.
         source: server/stream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Dropping messages due to excessive stream ingest rate on ''ACC'' > ''ORDERS'': stream not found', means: 'symptom Text:"stream not found" Symptom:overload unclear'}
@@ -2914,13 +2914,13 @@ dialects:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] Stream restore failed due to stream not found', means: 'symptom Text:"stream not found" Symptom:request_failed unclear What:restore'}
       - text: 'JetStream consumer ''{}'' bad NAK delay value:'
         sign: noise
-        note: A client's negative acknowledgement has a delay that cannot be read. The message is delivered again at once.
+        note: A client's negative acknowledgement has an invalid delay. The message is redelivered immediately.
         source: server/consumer.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] JetStream consumer ''ACC > ORDERS > C1'' bad NAK delay value: "n2"', means: 'symptom Symptom:noise'}
       - text: 'Stream ''{}'' suppressing republish with invalid subject'
         sign: noise
-        note: A message is stored and not republished, because its new subject would not be valid.
+        note: A message is stored but not republished, because its new subject would be invalid.
         source: server/stream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Stream ''ACC > ORDERS'' suppressing republish with invalid subject "orders.new"', means: 'symptom Symptom:noise'}
@@ -2962,19 +2962,19 @@ dialects:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] FileStore usage drift of 8.00 MB vs 8.00 MB detected for account "ACC"', means: 'symptom Symptom:noise'}
       - text: 'Error setting up jetstream service exports: {err}'
         sign: unknown_error
-        note: A part of JetStream's API could not be set up, so clients may get no answer from it.
+        note: Part of the JetStream API could not be set up, so clients may get no response from it.
         source: server/jetstream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Error setting up jetstream service exports: invalid subject', means: 'symptom Text:"invalid subject" Symptom:unknown_error unclear'}
       - text: 'Error adding JetStream domain mapping: {err}'
         sign: unknown_error
-        note: A part of JetStream's API could not be set up, so clients may get no answer from it.
+        note: Part of the JetStream API could not be set up, so clients may get no response from it.
         source: server/jetstream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] Error adding JetStream domain mapping: invalid subject', means: 'symptom Text:"invalid subject" Symptom:unknown_error unclear'}
       - text: 'Error adding JetStream default domain mapping: {err}'
         sign: unknown_error
-        note: A part of JetStream's API could not be set up, so clients may get no answer from it.
+        note: Part of the JetStream API could not be set up, so clients may get no response from it.
         source: server/server.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] Error adding JetStream default domain mapping: invalid subject', means: 'symptom Text:"invalid subject" Symptom:unknown_error unclear'}
@@ -2982,39 +2982,39 @@ dialects:
       # Mirrors and sources, which copy between streams and not through Raft.
       - text: 'Error processing inbound mirror message for ''{}'' > ''{}'': {err}'
         sign: unknown_error
-        note: A mirror or source cannot copy from its origin, and tries again. Check that the origin exists and has a leader.
+        note: A mirror or source cannot replicate from its origin, and retries. Check that the origin exists and has a leader.
         source: server/stream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Error processing inbound mirror message for ''ACC'' > ''ORDERS'': stream not found', means: 'symptom Text:"stream not found" Symptom:unknown_error unclear'}
       - text: 'JetStream bad mirror consumer create response:'
         sign: unknown_error
         quote: true
-        note: A mirror or source cannot copy from its origin, and tries again. Check that the origin exists and has a leader.
+        note: A mirror or source cannot replicate from its origin, and retries. Check that the origin exists and has a leader.
         source: server/stream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] JetStream bad mirror consumer create response: "n2"', means: 'symptom Text:"JetStream bad mirror consumer create response: \"n2\"" Symptom:unknown_error'}
       - text: 'JetStream error response for create mirror consumer: {err}'
         sign: unknown_error
-        note: A mirror or source cannot copy from its origin, and tries again. Check that the origin exists and has a leader.
+        note: A mirror or source cannot replicate from its origin, and retries. Check that the origin exists and has a leader.
         source: server/stream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] JetStream error response for create mirror consumer: stream not found', means: 'symptom Text:"stream not found" Symptom:unknown_error unclear'}
       - text: 'JetStream bad source consumer create response:'
         sign: unknown_error
         quote: true
-        note: A mirror or source cannot copy from its origin, and tries again. Check that the origin exists and has a leader.
+        note: A mirror or source cannot replicate from its origin, and retries. Check that the origin exists and has a leader.
         source: server/stream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] JetStream bad source consumer create response: "n2"', means: 'symptom Text:"JetStream bad source consumer create response: \"n2\"" Symptom:unknown_error'}
       - text: 'JetStream error response for stream {} create source consumer {}: {err}'
         sign: unknown_error
-        note: A mirror or source cannot copy from its origin, and tries again. Check that the origin exists and has a leader.
+        note: A mirror or source cannot replicate from its origin, and retries. Check that the origin exists and has a leader.
         source: server/stream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] JetStream error response for stream ORDERS create source consumer n2: stream not found', means: 'symptom Text:"stream not found" Symptom:unknown_error unclear'}
       - text: 'Error processing inbound source {} for ''{}'' > ''{}'': {err}'
         sign: unknown_error
-        note: A mirror or source cannot copy from its origin, and tries again. Check that the origin exists and has a leader.
+        note: A mirror or source cannot replicate from its origin, and retries. Check that the origin exists and has a leader.
         source: server/stream.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Error processing inbound source "n2" for ''ACC'' > ''ORDERS'': stream not found', means: 'symptom Text:"stream not found" Symptom:unknown_error unclear'}
@@ -3040,20 +3040,20 @@ dialects:
       # Routes.
       - text: Cluster name was dynamically generated, consider setting one
         sign: noise
-        note: cluster.name is not set. The servers agree on a name, and JetStream needs a fixed one.
+        note: cluster.name is not set. The servers negotiate a name, but JetStream needs a fixed one.
         source: server/route.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Cluster name was dynamically generated, consider setting one', means: 'symptom Symptom:noise'}
       - text: 'Error looking up account {}: {err}'
         sign: unknown_error
-        note: Another server routes an account that this one does not have. Compare the accounts in their settings.
+        note: Another server routes an account that this one does not have. Compare the accounts in their configurations.
         source: server/route.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] Error looking up account "ACC": account missing', means: 'symptom Text:"account missing" Symptom:unknown_error unclear'}
       - text: '{addr:name} - rid:{conn:int} - Unknown account {} for remote subject'
         sign: unknown_error
         quote: true
-        note: Another server routes an account that this one does not have. Compare the accounts in their settings.
+        note: Another server routes an account that this one does not have. Compare the accounts in their configurations.
         source: server/route.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] 10.0.0.2:6222 - rid:9 - Unknown account "ACC" for remote subject "orders.new"', means: 'symptom Text:"10.0.0.2:6222 - rid:9 - Unknown account \"ACC\" for remote subject \"orders.new\"" Symptom:unknown_error Peer:10.0.0.2:6222'}
@@ -3066,13 +3066,13 @@ dialects:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] Received information about gateway "n2" from n2, but gateway is not configured', means: 'symptom Text:"Received information about gateway \"n2\" from n2, but gateway is not configured" Symptom:unknown_error'}
       - text: '{addr:name} - rid:{conn:int} - Error parsing URL from INFO: {err}'
         sign: unknown_error
-        note: Another server announced an address that is not valid, and the route is closed.
+        note: Another server announced an invalid address, so the route is closed.
         source: server/route.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] 10.0.0.2:6222 - rid:9 - Error parsing URL from INFO: unexpected end of JSON input', means: 'symptom Text:"unexpected end of JSON input" Symptom:unknown_error unclear Peer:10.0.0.2:6222'}
       - text: '{addr:name} - rid:{conn:int} - Could not insert subscription: {err}'
         sign: unknown_error
-        note: A subscription of another server was refused, so its messages are not routed.
+        note: A subscription from another server was rejected, so its messages are not routed.
         source: server/route.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] 10.0.0.2:6222 - rid:9 - Could not insert subscription: invalid subject', means: 'symptom Text:"invalid subject" Symptom:unknown_error unclear Peer:10.0.0.2:6222'}
@@ -3084,7 +3084,7 @@ dialects:
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] 10.0.0.2:6222 - rid:9 - TLS handshake timeout', means: 'symptom Symptom:link_down timed_out Peer:10.0.0.2:6222 What:route'}
 
-      # The start, and listeners.
+      # Startup and listeners.
       - text: 'Error setting route INFO with Cluster.Advertise value of {}, err={err}'
         sign: died
         what: flags
@@ -3151,13 +3151,13 @@ dialects:
           - {line: '[7] 2025/10/20 12:00:00.250000 [FTL] Error starting monitor on "10.0.0.2:6222": listen tcp 0.0.0.0:8222: bind: address already in use', means: 'symptom Text:"listen tcp 0.0.0.0:8222: bind: address already in use" Symptom:died port_in_use What:start'}
       - text: 'Temporary {} Accept Error({err}), sleeping {}ms'
         sign: unknown_error
-        note: A listener could not take a connection. Without free file descriptors, routes and stores fail too.
+        note: A listener could not accept a connection. Without free file descriptors, routes and stores fail too.
         source: server/server.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] Temporary ACC Accept Error(accept tcp [::]:4222: too many open files), sleeping 7ms', means: 'symptom Text:"accept tcp [::]:4222: too many open files" Symptom:unknown_error too_many_files'}
       - text: '{} Accept error: {err}'
         sign: unknown_error
-        note: A listener could not take a connection. Without free file descriptors, routes and stores fail too.
+        note: A listener could not accept a connection. Without free file descriptors, routes and stores fail too.
         source: server/server.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] ACC Accept error: accept tcp [::]:4222: too many open files', means: 'symptom Text:"accept tcp [::]:4222: too many open files" Symptom:unknown_error too_many_files'}
@@ -3175,7 +3175,7 @@ dialects:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Error reading PROXY protocol header from 10.0.0.2:6222: stream not found', means: 'symptom Symptom:noise'}
       - text: 'Account fetch failed:'
         sign: noise
-        note: The resolver did not find an account, as when a client gives an unknown one. Streams of that account cannot be loaded meanwhile.
+        note: The resolver did not find an account, for example because a client supplied an unknown one. That account's streams cannot be loaded until it does.
         source: server/server.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Account fetch failed: account missing', means: 'symptom Symptom:noise'}
@@ -3195,43 +3195,43 @@ dialects:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Account [ACC] has validation issues:', means: 'symptom Text:"Account [ACC] has validation issues:" Symptom:unknown_error'}
       - text: 'Account [{}] fetch took'
         sign: noise
-        note: The account resolver took over a second to answer.
+        note: The account resolver took over a second to respond.
         source: server/server.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Account [n2] fetch took 1m2s', means: 'symptom Symptom:noise'}
       - text: 'Skipping Default Domain {}, set for JetStream enabled account'
         sign: noise
-        note: A notice about the settings, printed at each start. Raft is not affected.
+        note: A configuration notice, logged at every startup. Raft is not affected.
         source: server/server.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Skipping Default Domain "n2", set for JetStream enabled account "ACC"', means: 'symptom Symptom:noise'}
       - text: Trusted Operators should utilize a System Account
         sign: noise
-        note: A notice about the settings, printed at each start. Raft is not affected.
+        note: A configuration notice, logged at every startup. Raft is not affected.
         source: server/server.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Trusted Operators should utilize a System Account', means: 'symptom Symptom:noise'}
       - text: 'Maximum payloads over {} are generally discouraged and could lead to poor performance'
         sign: noise
-        note: A notice about the settings, printed at each start. Raft is not affected.
+        note: A configuration notice, logged at every startup. Raft is not affected.
         source: server/server.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Maximum payloads over 8.00 MB are generally discouraged and could lead to poor performance', means: 'symptom Symptom:noise'}
       - text: 'The option `default_js_domain` is a temporary backwards compatibility measure and will be removed'
         sign: noise
-        note: A notice about the settings, printed at each start. Raft is not affected.
+        note: A configuration notice, logged at every startup. Raft is not affected.
         source: server/server.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] The option `default_js_domain` is a temporary backwards compatibility measure and will be removed', means: 'symptom Symptom:noise'}
       - text: 'Clients that are not using "TLS Handshake First" option will fail to connect'
         sign: noise
-        note: A notice about the settings, printed at each start. Raft is not affected.
+        note: A configuration notice, logged at every startup. Raft is not affected.
         source: server/server.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Clients that are not using "TLS Handshake First" option will fail to connect', means: 'symptom Symptom:noise'}
       - text: 'Block profiling is enabled (rate {}), this may have a performance impact'
         sign: noise
-        note: A notice about the settings, printed at each start. Raft is not affected.
+        note: A configuration notice, logged at every startup. Raft is not affected.
         source: server/server.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Block profiling is enabled (rate 7), this may have a performance impact', means: 'symptom Symptom:noise'}
@@ -3266,25 +3266,25 @@ dialects:
 harmless:
   - text: Waiting for routing to be established
     when: passing
-    why: the servers start one after the other
-    unless: it goes on after the start
+    why: the servers do not all start at the same time
+    unless: it continues after startup
   - text: JetStream has not established contact with a meta leader
     when: passing
-    why: the servers start one after the other
-    unless: it goes on after the start
+    why: the servers do not all start at the same time
+    unless: it continues after startup
   - text: JetStream is not current with the meta leader
     when: passing
-    why: the server catches up after its start
+    why: the server is catching up after startup
     unless: it continues
   - text: JetStream cluster no metadata leader
     when: passing
-    why: an election
+    why: an election was in progress
     unless: no new leader follows
   - text: Error trying to connect to route
     when: passing
     why: the other server was not up yet
-    unless: the attempts go on
+    unless: the attempts continue
   - text: has no checksum present
     when: always
     why: an index file is rebuilt from the messages
-    unless: the replicas have different numbers of messages
+    unless: the replicas have different message counts

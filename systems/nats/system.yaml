@@ -3,7 +3,7 @@ name: nats
 title: NATS JetStream
 assumed_for: [NATS]
 election_timeout: 4s  # fixed, 4 to 9 s
-logging: 'debug: true; without it the log has warnings and errors of Raft only.'
+logging: 'debug: true; without it Raft logs only warnings and errors.'
 probes:
   - run: curl -sm3 'http://127.0.0.1:8222/raftz?acc=ACCOUNT'
     twice: true
@@ -28,7 +28,7 @@ collect:
   unit: nats-server
   url: http://127.0.0.1:8222
   group: "$G"
-  group_doc: the account whose groups to ask for
+  group_doc: the account whose groups to query
   namespace: default
   selector: app.kubernetes.io/name=nats
   container: nats

@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
 dialects:
-  # The words of NebulaGraph's Raft: each line begins with the port, the space and the part, which are a group. Few lines name a
-  # node.
+  # NebulaGraph's Raft. Each line begins with the port, the space and the part, which identify a group. Few lines identify a node.
   - name: NebulaGraph
     doc: >-
       the Raft of NebulaGraph's storage and meta services in glog, with --v=1 for most of it: elections, votes, leaders,

@@ -1,39 +1,39 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
 # The lines that Nomad shares with Consul are in ../consul/lines.yaml.
 shared:
-  # A line that says nothing of Raft, unless its error does.
+  # A line that says nothing about Raft, unless its error does.
   harmless: &harmless
     - &leaderless {if: {event.text: ['{}o cluster leader{}', '{}active cluster node not found{}']}, sign: no_leader, clear: trouble}
     - &write-refused {if: {event.text: ['{}leadership lost while committing{}', '{}not the leader{}', '{}timed out enqueuing{}']}, sign: request_failed}
-  # The error may come from a token, a key service or a client, so only that of a disk names a fault of the node.
+  # The error may come from a token, a key service or a client, so only a disk error indicates a fault of the node.
   other-error: &other-error
     - *leaderless
     - *write-refused
     - {if: {trouble: cancelled}, sign: noise}
     - {if: {trouble: [disk_full, disk_broken]}}
     - {trouble: unclear}
-  # The error is that of another cluster or service.
+  # The error comes from another cluster or service.
   elsewhere: &elsewhere
     - {trouble: unclear}
 
 dialects:
   - name: Nomad server
-    doc: the warnings and errors of Nomad's servers about members, their port, their state machine, start and stop.
+    doc: the warnings and errors of Nomad's servers about membership, the RPC port, the state machine, startup and shutdown.
     family: hashicorp/raft
     applies:
       - {logger: [nomad, 'nomad.{}', agent, agent.joiner]}
     keys: {error: err, err: err}
     rules:
-      # Start, reload and stop.
+      # Startup, reload and shutdown.
       - text: using deprecated retry_join fields. Upgrade configuration to use server_join
         sign: noise
-        note: The join settings have an outdated form. They still work.
+        note: The join settings use a deprecated format. They still work.
         source: command/agent/command.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  agent: using deprecated retry_join fields. Upgrade configuration to use server_join', means: 'symptom Symptom:noise'}]
       - text: failed to reload the config
         sign: unknown_error
         cases: *elsewhere
-        note: &reload-config A reload failed, so some or all of the old settings stay in force. Correct them before the next restart.
+        note: &reload-config A reload failed, so some or all of the old settings remain in effect. Correct them before the next restart.
         source: command/agent/command.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent: failed to reload the config: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed to convert server config
@@ -142,19 +142,19 @@ dialects:
       - text: failed to leave Serf cluster
         sign: unknown_error
         cases: *other-error
-        note: The server is leaving, and could not announce it. The others may list it as failed, and it may stay a voter.
+        note: The server is leaving, but could not announce it. The others may list it as failed, and it may remain a voter.
         source: nomad/server.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed to leave Serf cluster: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: no enabled schedulers
         sign: noise
-        note: This server is set to run no schedulers. It still votes and can lead.
+        note: This server is configured to run no schedulers. It still votes and can be the leader.
         source: nomad/server.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad: no enabled schedulers', means: 'symptom Symptom:noise'}]
       # Members.
       - text: discovering join addresses failed
         sign: unknown_error
         cases: *elsewhere
-        note: &discovering-join-addresses "Other servers could not be looked up in Consul or at the cloud provider, and the lookup is repeated. It matters only for a server that has not joined; the error is that service's."
+        note: &discovering-join-addresses Other servers could not be looked up in Consul or at the cloud provider, and the lookup is retried. The error comes from that service, and matters only for a server that has not joined yet.
         source: command/agent/retry_join.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] agent: discovering join addresses failed: join_config=x1 error="context deadline exceeded"', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error unclear'}]
       - text: failed to query Nomad service in Consul datacenter
@@ -172,25 +172,25 @@ dialects:
       - text: could not remove failed server
         sign: unknown_error
         cases: *other-error
-        note: Autopilot could not force a failed server out of gossip, so that server may stay in the list of members.
+        note: Autopilot could not force a failed server out of gossip, so that server may remain in the member list.
         source: nomad/autopilot.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: could not remove failed server: server=n2 error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: Error parsing autopilot state
         sign: unknown_error
         cases: *other-error
-        note: A request for the health of the servers could not be answered.
+        note: A request for the servers' health could not be served.
         source: nomad/autopilot.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: Error parsing autopilot state: error="invalid data"', means: 'symptom Text:"invalid data" Symptom:unknown_error unclear'}]
       - text: failed to get raft configuration
         sign: unknown_error
         cases: *other-error
-        note: The list of members could not be read from Raft, so a change of members is not made.
+        note: The Raft configuration could not be read, so a membership change is not made.
         source: nomad/leader.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed to get raft configuration: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed to get autopilot config
         sign: unknown_error
         cases: *other-error
-        note: &get-autopilot-config The leader could not read or store the settings of autopilot. Until it can, dead servers may not be removed and new ones not promoted.
+        note: &get-autopilot-config The leader could not read or store autopilot's configuration. Until it can, dead servers may not be removed and new ones may not be promoted.
         source: nomad/leader.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed to get autopilot config: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed to initialize config
@@ -207,7 +207,7 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed applying AutoPilot configuration: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: can't initialize until all servers are above minimum version
         sign: noise
-        note: &can-t-initialize A feature waits until all servers run a version that has it. That is normal during an upgrade.
+        note: &can-t-initialize A feature waits until all servers run a version that supports it. That is normal during an upgrade.
         source: nomad/leader.go v2.0.5
         samples: [{line: "2025-10-20T12:00:00.250Z [WARN]  nomad: can't initialize until all servers are above minimum version: min_version=1.9.0", means: 'symptom Symptom:noise'}]
       - text: can't initialize scheduler config until all servers are above minimum version
@@ -227,7 +227,7 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad: cannot initialize cluster ID until all servers are above minimum version: min_version=1.9.0', means: 'symptom Symptom:noise'}]
       - text: unhandled serf event
         sign: noise
-        note: &unhandled-serf-event A gossip event or member that is not a Nomad server's is ignored.
+        note: &unhandled-serf-event A gossip event or member that does not belong to a Nomad server is ignored.
         source: nomad/serf.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad: unhandled serf event: event=x1', means: 'symptom Symptom:noise'}]
       - text: non-server in gossip pool
@@ -245,7 +245,7 @@ dialects:
       - text: rejecting client for exceeding maximum RPC connections
         sign: unknown_error
         quote: true
-        note: &rejecting-client-exceeding One address has more connections open than the limit allows. The limit also applies to other servers, and to all callers behind one proxy.
+        note: &rejecting-client-exceeding One address has more connections open than the limit allows. The limit also applies to other servers, and to all clients behind one proxy.
         source: nomad/rpc.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad.rpc: rejecting client for exceeding maximum RPC connections: remote_addr=10.0.0.2:8300 limit=7', means: 'symptom Text:"rejecting client for exceeding maximum RPC connections" Symptom:unknown_error'}]
       - text: rejecting client for exceeding maximum streaming RPC connections
@@ -257,7 +257,7 @@ dialects:
       - text: TLS connection attempting to establish inner TLS connection
         sign: unknown_error
         quote: true
-        note: A caller starts TLS inside TLS, which no agent does by itself. A proxy in between may add TLS.
+        note: A client started TLS inside a TLS connection, which agents never do. A proxy in between may be adding TLS.
         source: nomad/rpc.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad.rpc: TLS connection attempting to establish inner TLS connection: remote_addr=10.0.0.2:8300', means: 'symptom Text:"TLS connection attempting to establish inner TLS connection" Symptom:unknown_error'}]
       - text: expected TLS connection
@@ -286,7 +286,7 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad.rpc: multiplex_v2 unrecognized first RPC byte: byte=7', means: 'symptom Text:"multiplex_v2 unrecognized first RPC byte" Symptom:unknown_error'}]
       - text: multiplex conn accept failed
         sign: noise
-        note: &multiplex-conn-accept A shared connection from an agent or server broke, as it does when the caller stops. The caller opens a new one.
+        note: &multiplex-conn-accept A multiplexed connection from an agent or server broke, which is normal when that side shuts down. It then reconnects.
         source: nomad/rpc.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad.rpc: multiplex conn accept failed: error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout"', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:noise timed_out'}]
       - text: multiplex_v2 conn accept failed
@@ -302,7 +302,7 @@ dialects:
       - text: RPC error
         sign: unknown_error
         cases: *other-error
-        note: &rpc 'A request on the server port could not be read or answered, and its connection is closed. The caller tries again; Raft has connections of its own.'
+        note: &rpc A request on the server port could not be read or responded to, and its connection is closed. The client retries. Raft has its own connections.
         source: nomad/rpc.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad.rpc: RPC error: error="read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" connection=x1', means: 'symptom Text:"read tcp 10.0.0.1:8300->10.0.0.2:50112: i/o timeout" Symptom:unknown_error unclear'}]
       - text: streaming RPC error
@@ -314,14 +314,14 @@ dialects:
       - text: no path found to region
         sign: unknown_error
         quote: true
-        note: A request names a region of which this server knows no server. Check the region in the request, and the federation.
+        note: A request is for a region in which this server knows no servers. Check the region in the request, and the federation.
         source: nomad/rpc.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad.rpc: no path found to region: region=eu', means: 'symptom Text:"no path found to region" Symptom:unknown_error'}]
       # The leader's own work.
       - text: failed to fetch namespaces from authoritative region
         sign: unknown_error
         cases: *elsewhere
-        note: &fetch-namespaces-from "Copying from the authoritative region failed, and is tried again. The error may be that region's; Raft in this one does not depend on it."
+        note: &fetch-namespaces-from Replication from the authoritative region failed, and is retried. The error may come from that region. Raft in this region does not depend on it.
         source: nomad/leader.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed to fetch namespaces from authoritative region: error="context deadline exceeded"', means: 'symptom Text:"context deadline exceeded" Symptom:unknown_error unclear'}]
       - text: failed to fetch node pools from authoritative region
@@ -363,7 +363,7 @@ dialects:
       - text: failed to delete namespaces
         sign: unknown_error
         cases: *other-error
-        note: &delete-namespaces The leader could not store what it copied from the authoritative region, and tries again.
+        note: &delete-namespaces The leader could not store what it replicated from the authoritative region, and retries.
         source: nomad/leader.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed to delete namespaces: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed to update namespaces
@@ -447,7 +447,7 @@ dialects:
       - text: failed to add job to periodic dispatcher
         sign: unknown_error
         cases: *other-error
-        note: &add-job-periodic A periodic job could not be scheduled after a change of leader.
+        note: &add-job-periodic A periodic job could not be scheduled after a leader change.
         source: nomad/leader.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed to add job to periodic dispatcher: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed to determine next periodic launch for job
@@ -465,13 +465,13 @@ dialects:
       - text: eval reached delivery limit, marking as failed
         sign: unknown_error
         quote: true
-        note: The schedulers did not finish an evaluation in several tries, and a later one replaces it. That concerns one job.
+        note: The schedulers did not finish an evaluation in several attempts, and a later one replaces it. This affects one job.
         source: nomad/leader.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad: eval reached delivery limit, marking as failed: eval=x1', means: 'symptom Text:"eval reached delivery limit, marking as failed" Symptom:unknown_error'}]
       - text: failed to update failed eval and create a follow-up
         sign: unknown_error
         cases: *other-error
-        note: &update-eval-and The leader could not clean up failed or needless evaluations.
+        note: &update-eval-and The leader could not clean up failed or redundant evaluations.
         source: nomad/leader.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed to update failed eval and create a follow-up: eval=x1 error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed to read job for eval
@@ -495,7 +495,7 @@ dialects:
       - text: failed to determine state store's index
         sign: unknown_error
         cases: *other-error
-        note: &determine-state-store The server could not read its state in memory. A sound server does not print this.
+        note: &determine-state-store The server could not read its in-memory state. A healthy server does not log this.
         source: nomad/leader.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed to determine state store''s index: error="input/output error"', means: 'symptom Text:"input/output error" Symptom:unknown_error disk_broken'}]
       - text: failed to get state
@@ -555,7 +555,7 @@ dialects:
       - text: failed to create cluster ID
         sign: unknown_error
         cases: *other-error
-        note: &create-cluster-id The leader could not store a setting of the cluster.
+        note: &create-cluster-id The leader could not store a cluster setting.
         source: nomad/leader.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad: failed to create cluster ID: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed applying Scheduler configuration
@@ -567,20 +567,20 @@ dialects:
       - text: 'unexpected node port collision, refer to https://developer.hashicorp.com/nomad/s/port-plan-failure'
         sign: unknown_error
         quote: true
-        note: The scheduler found one port given out twice on a client, and may place nothing there. Raft is not affected.
+        note: The scheduler found a port allocated twice on a client, and may place nothing there. Raft is not affected.
         source: nomad/server.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad: unexpected node port collision, refer to https://developer.hashicorp.com/nomad/s/port-plan-failure for more information: node_id=n2 reason=x1 event=x1', means: 'symptom Text:"unexpected node port collision, refer to https://developer.hashicorp.com/nomad/s/port-plan-failure for more information" Symptom:unknown_error'}]
       # The state machine.
       - text: token did not exist during node drain update
         sign: unknown_error
         quote: true
-        note: The drain of a node was not applied on this server, so its state may differ from that of the others.
+        note: A node drain was not applied on this server, so its state may differ from that of the others.
         source: nomad/fsm.go v1.7.6
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad.fsm: token did not exist during node drain update', means: 'symptom Text:"token did not exist during node drain update" Symptom:unknown_error'}]
       - text: ClusterSetMetadata failed
         sign: unknown_error
         cases: *other-error
-        note: &clustersetmetadata The state machine refused a committed request, and the caller gets the error. Raft goes on. It counts if only some of the servers print it.
+        note: &clustersetmetadata The state machine rejected a committed request, and the caller receives the error. Raft is not affected. Investigate if only some of the servers log it.
         source: nomad/fsm.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] nomad.fsm: ClusterSetMetadata failed: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: UpsertNode failed
@@ -982,12 +982,12 @@ dialects:
       - text: 'failed to apply log; loading Enterprise data-dir in OSS binary?'
         sign: unknown_error
         quote: true
-        note: A tool that reads a data directory met an entry that its edition does not know.
+        note: A tool that reads a data directory found an entry that its edition does not know.
         source: helper/raftutil/fsm.go v2.0.5
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  nomad.fsm: failed to apply log; loading Enterprise data-dir in OSS binary?: index=7', means: 'symptom Text:"failed to apply log; loading Enterprise data-dir in OSS binary?" Symptom:unknown_error'}]
 
   - name: Nomad banner
-    doc: the version that Nomad prints at its start. Other programs print the same words, so the line shows no Raft.
+    doc: the version that Nomad prints at startup. Other programs print the same words, so the line is not evidence of Raft.
     family: hashicorp/raft
     applies:
       - {message: ['Version: {:int}.{:int}.{:int}', 'Version: {:int}.{:int}.{:int}+ent']}

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../docs/conditions.schema.json
-# A peer rejects a pre-vote only while it hears a leader.
+# A peer rejects a pre-vote only while it hears from a leader.
 leader-not-heard:
   like: no-leader
   layer: process  # NuRaft ends the process if it lasts

@@ -1,16 +1,16 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
 dialects:
-  # The words of eBay's NuRaft, also of ClickHouse Keeper.
+  # eBay's NuRaft, which ClickHouse Keeper also uses.
   - name: NuRaft
     doc: >-
-      NuRaft, and ClickHouse Keeper around it: elections with and without pre-vote, who leads, peers that are not heard or too far
-      behind, members, snapshots. Its ids are small numbers; the address of one stands only in configurations.
+      NuRaft, and ClickHouse Keeper around it: elections with and without pre-vote, leaders, unresponsive or lagging peers,
+      membership, snapshots. Its IDs are small numbers, and their addresses appear only in configurations.
     family: NuRaft
     rules:
       # NuRaft's lines at info and above, as ClickHouse Keeper and RaftKeeper print them.
       - text: Election timeout, initiate leader election
         sign: campaign
-        note: The node heard no leader for an election timeout. Once is usual at a start and when a leader stops.
+        note: The node did not hear from a leader for an election timeout. This is normal once at startup and when a leader stops.
         source: src/handle_timeout.cxx b053451
         samples:
           - line: '2025.02.11 08:14:02.551209 [ 60 ] {} <Warning> RaftInstance: Election timeout, initiate leader election'
@@ -26,7 +26,7 @@ dialects:
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Information> RaftInstance: Election completed, will ignore the voting result from this server', means: 'symptom Symptom:noise'}]
       - text: 'cannot find leader!'
         sign: no_leader
-        note: The peers have a leader that this node neither hears nor knows. NuRaft asks the program to end.
+        note: The peers have a leader that this node neither knows nor hears from. NuRaft asks the program to exit.
         source: src/raft_server.cxx b053451
         samples:
           - line: 'Feb 11 08:14:02 keeper-1 clickhouse-keeper[2023]: cannot find leader!'
@@ -202,14 +202,14 @@ dialects:
         sign: died
         raises: storage-error
         quote: true
-        note: The log could not be written to the disk, so the process ends.
+        note: The log could not be written to disk, so the process exits.
         source: src/handle_append_entries.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Fatal> RaftInstance: log appending failed, stop this server', means: 'symptom Text:"log appending failed, stop this server" Symptom:died Condition:storage-error'}]
       - text: log store flush failed
         sign: died
         raises: storage-error
         quote: true
-        note: The log could not be written to the disk, so the process ends.
+        note: The log could not be written to disk, so the process exits.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Fatal> RaftInstance: log store flush failed', means: 'symptom Text:"log store flush failed" Symptom:died Condition:storage-error'}]
       - text: log entry CRC mismatch
@@ -236,7 +236,7 @@ dialects:
         sign: died
         what: snapshot
         quote: true
-        note: The snapshot that a follower needs is empty, so the leader ends its process.
+        note: The snapshot that a follower needs is empty, so the leader exits.
         source: src/handle_snapshot_sync.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: invalid snapshot, this usually means a bug from state machine implementation, stop the system to prevent further errors', means: 'symptom Text:"invalid snapshot, this usually means a bug from state machine implementation, stop the system to prevent further errors" Symptom:died What:snapshot'}]
       - text: 'system is running into fatal errors, failed to find a snapshot for peer {peer:int}'
@@ -290,7 +290,7 @@ dialects:
         samples:
           - line: '2025.02.11 08:14:02.551209 [ 60 ] {} <Fatal> RaftInstance: empty log at idx 90, must be log corruption'
             means: 'symptom Index:90 Text:"empty log at idx 90, must be log corruption" Symptom:died corrupted What:log'
-      # ClickHouse Keeper. Its exceptions stand behind a prefix that varies.
+      # ClickHouse Keeper. Its exceptions follow a prefix that varies.
       - text: '{}ailure to load from latest snapshot with index {index:int}{err}'
         sign: died
         what: snapshot
@@ -428,7 +428,7 @@ dialects:
             means: 'symptom Role:Follower Term:7 Symptom:role'
       - text: 'skipped sending msg to {peer:int} too long time'
         sign: contact_lost
-        note: The leader sends one request at a time, and this peer has not answered the last.
+        note: The leader sends one request at a time, and this peer has not responded to the last one.
         source: src/handle_append_entries.cxx b053451
         samples:
           - line: '2024.05.06 10:11:14.638046 [ 31337 ] {} <Warning> RaftInstance: skipped sending msg to 2 too long time, last streamed idx: 0, next log idx: 93, in-flight: 0 bytes'
@@ -461,7 +461,7 @@ dialects:
             means: 'symptom Symptom:quorum_lost'
       - text: 'appending entries from peer {peer:int} took long time ({ms:int} ms)'
         sign: append_slow
-        note: The follower needed longer than a heartbeat to store entries. Mostly its disk is slow.
+        note: The follower took longer than a heartbeat interval to store entries, usually because its disk is slow.
         source: src/handle_append_entries.cxx b053451
         samples:
           - line: '2024.05.06 10:11:14.638046 [ 31337 ] {} <Warning> RaftInstance: appending entries from peer 2 took long time (1203 ms)#012req type: 3'
@@ -622,7 +622,7 @@ dialects:
       - text: 'session {} failed to read rpc header from socket {} due to error {err}'
         sign: link_down
         way: in
-        note: A connection to the Raft port ended. A peer that restarts causes this, and so does a TCP health check.
+        note: A connection to the Raft port closed. A peer restart or a TCP health check causes this.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: session 7 failed to read rpc header from socket 8 due to error End of file, 9, ref count 10', means: 'symptom Text:"End of file, 9, ref count 10" Symptom:link_down unclear in'}]
 
@@ -632,75 +632,75 @@ dialects:
         way: in
         cases: [{if: {trouble: unclear}, trouble: tls_other}]
         applies: {logger: RaftInstance}
-        note: A caller of the Raft port did not complete the handshake. A port check does that too.
+        note: A client of the Raft port did not complete the handshake. A TCP health check also causes this.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: session 7 handshake with 10.0.0.2:9234 failed: error 8, certificate verify failed', means: 'symptom Text:"certificate verify failed" Symptom:peer_refused tls_other in'}]
       - text: 'session {} error happend during async wait: {}, '
         sign: noise
-        note: A timer or a socket of a connection that had already ended was cleaned up.
+        note: A timer or a socket of a connection that had already closed was cleaned up.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: session 7 error happend during async wait: 8, 9', means: 'symptom Symptom:noise'}]
       - text: 'client {} to {}:{} is already stale (SSL {})'
         sign: noise
         applies: {logger: RaftInstance}
-        note: A timer or a socket of a connection that had already ended was cleaned up.
+        note: A timer or a socket of a connection that had already closed was cleaned up.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: client 7 to 10.0.0.2:9234 is already stale (SSL 8)', means: 'symptom Symptom:noise'}]
       - text: 'race: socket to {}:{} is already closed'
         sign: noise
         applies: {logger: RaftInstance}
-        note: A timer or a socket of a connection that had already ended was cleaned up.
+        note: A timer or a socket of a connection that had already closed was cleaned up.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: race: socket to 10.0.0.2:9234 is already closed', means: 'symptom Symptom:noise'}]
       - text: 'CRC mismatch: local calculation {}, from header '
         sign: unknown_error
         quote: true
-        note: A message on the Raft port was not valid, and its connection was closed. A client or a scanner on that port causes this; from a member, it points to different TLS settings or damage on the way.
+        note: A message on the Raft port was invalid, and its connection was closed. A client or a port scanner causes this. From a member, it indicates mismatched TLS settings or corruption in transit.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: CRC mismatch: local calculation 7, from header 8, message: 9, message in bytes: 10: received from socket 10.0.0.2:9234', means: 'symptom Text:"CRC mismatch: local calculation 7, from header 8, message: 9, message in bytes: 10: received from socket 10.0.0.2:9234" Symptom:unknown_error'}]
       - text: 'Wrong packet: expected REQ, got '
         sign: unknown_error
         quote: true
         applies: {logger: RaftInstance}
-        note: A message on the Raft port was not valid, and its connection was closed. A client or a scanner on that port causes this; from a member, it points to different TLS settings or damage on the way.
+        note: A message on the Raft port was invalid, and its connection was closed. A client or a port scanner causes this. From a member, it indicates mismatched TLS settings or corruption in transit.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: Wrong packet: expected REQ, got 7', means: 'symptom Text:"Wrong packet: expected REQ, got 7" Symptom:unknown_error'}]
       - text: 'Wrong message type: got '
         sign: unknown_error
         quote: true
         applies: {logger: RaftInstance}
-        note: A message on the Raft port was not valid, and its connection was closed. A client or a scanner on that port causes this; from a member, it points to different TLS settings or damage on the way.
+        note: A message on the Raft port was invalid, and its connection was closed. A client or a port scanner causes this. From a member, it indicates mismatched TLS settings or corruption in transit.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: Wrong message type: got 7', means: 'symptom Text:"Wrong message type: got 7" Symptom:unknown_error'}]
       - text: 'bad log data size in the header {}, stop this session to protect further corruption'
         sign: unknown_error
         quote: true
-        note: A message on the Raft port was not valid, and its connection was closed. A client or a scanner on that port causes this; from a member, it points to different TLS settings or damage on the way.
+        note: A message on the Raft port was invalid, and its connection was closed. A client or a port scanner causes this. From a member, it indicates mismatched TLS settings or corruption in transit.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: bad log data size in the header 7, stop this session to protect further corruption', means: 'symptom Text:"bad log data size in the header 7, stop this session to protect further corruption" Symptom:unknown_error'}]
       - text: 'request CRC mismatch: local calculation {}, from message '
         sign: unknown_error
         quote: true
-        note: A message on the Raft port was not valid, and its connection was closed. A client or a scanner on that port causes this; from a member, it points to different TLS settings or damage on the way.
+        note: A message on the Raft port was invalid, and its connection was closed. A client or a port scanner causes this. From a member, it indicates mismatched TLS settings or corruption in transit.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: request CRC mismatch: local calculation 7, from message 8', means: 'symptom Text:"request CRC mismatch: local calculation 7, from message 8" Symptom:unknown_error'}]
       - text: 'wrong log ctx size {} pos {}, stop this session'
         sign: unknown_error
         quote: true
-        note: A message on the Raft port was not valid, and its connection was closed. A client or a scanner on that port causes this; from a member, it points to different TLS settings or damage on the way.
+        note: A message on the Raft port was invalid, and its connection was closed. A client or a port scanner causes this. From a member, it indicates mismatched TLS settings or corruption in transit.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: wrong log ctx size 7 pos 8, stop this session', means: 'symptom Text:"wrong log ctx size 7 pos 8, stop this session" Symptom:unknown_error'}]
       - text: 'wrong value size {} log ctx {} {}, stop this session'
         sign: unknown_error
         quote: true
-        note: A message on the Raft port was not valid, and its connection was closed. A client or a scanner on that port causes this; from a member, it points to different TLS settings or damage on the way.
+        note: A message on the Raft port was invalid, and its connection was closed. A client or a port scanner causes this. From a member, it indicates mismatched TLS settings or corruption in transit.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: wrong value size 7 log ctx 8 9, stop this session', means: 'symptom Text:"wrong value size 7 log ctx 8 9, stop this session" Symptom:unknown_error'}]
       - text: 'large data size in the header '
         sign: unknown_error
         quote: true
         applies: {logger: RaftInstance}
-        note: A peer sends a message of more than 1 GB, mostly a snapshot. It is accepted, but may outlast the timeouts.
+        note: A peer sends a message of more than 1 GB, usually a snapshot. It is accepted, but may exceed the timeouts.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: large data size in the header 7', means: 'symptom Text:"large data size in the header 7" Symptom:unknown_error'}]
       - text: 'session {} failed to read rpc log data from socket due to error {}, {err}'
@@ -719,39 +719,39 @@ dialects:
         sign: link_down
         way: in
         trouble: closed
-        note: A connection from a peer broke before the answer was sent.
+        note: A connection from a peer broke before the response was sent.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: session 7 failed to send pipelined response to peer due to error unexpected EOF', means: 'symptom Symptom:link_down closed in'}]
       - text: no response is returned from raft message handler
         sign: noise
-        note: The node left a request unanswered and closed its connection, as it does while it starts or stops. The sender tries again.
+        note: The node closed a connection without responding to a request, as it does during startup or shutdown. The sender retries.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: no response is returned from raft message handler', means: 'symptom Symptom:noise'}]
       - text: by callback, return null
         sign: noise
         applies: {logger: RaftInstance}
-        note: The node left a request unanswered and closed its connection, as it does while it starts or stops. The sender tries again.
+        note: The node closed a connection without responding to a request, as it does during startup or shutdown. The sender retries.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: by callback, return null', means: 'symptom Symptom:noise'}]
       - text: stopping, return null
         sign: noise
         applies: {logger: RaftInstance}
-        note: The node left a request unanswered and closed its connection, as it does while it starts or stops. The sender tries again.
+        note: The node closed a connection without responding to a request, as it does during startup or shutdown. The sender retries.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: stopping, return null', means: 'symptom Symptom:noise'}]
       - text: 'session {} failed to process request message due to error: {err}'
         sign: unknown_error
-        note: An exception ended the handling of a peer's message, and its connection was closed.
+        note: An exception aborted the handling of a peer's message, and its connection was closed.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: session 7 failed to process request message due to error: std::bad_alloc', means: 'symptom Text:"std::bad_alloc" Symptom:unknown_error unclear'}]
       - text: 'session {} failed to send pipelined response due to error: {err}'
         sign: unknown_error
-        note: An exception ended the handling of a peer's message, and its connection was closed.
+        note: An exception aborted the handling of a peer's message, and its connection was closed.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: session 7 failed to send pipelined response due to error: std::bad_alloc', means: 'symptom Text:"std::bad_alloc" Symptom:unknown_error unclear'}]
       - text: 'asio worker thread got exception: {err}, current number of workers: '
         sign: unknown_error
-        note: An exception ended the handling of a peer's message, and its connection was closed.
+        note: An exception aborted the handling of a peer's message, and its connection was closed.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: asio worker thread got exception: std::bad_alloc, current number of workers: 7, exception count (in 1-min window): 8, stopping status 9', means: 'symptom Text:"std::bad_alloc" Symptom:unknown_error unclear'}]
       - text: 'failed to accept a rpc connection due to error {}, {err}'
@@ -762,14 +762,14 @@ dialects:
       - text: 'socket {} {} side is already {}, race happened on connection to '
         sign: unknown_error
         quote: true
-        note: Two threads used one connection at once, which is a defect of the library.
+        note: Two threads used one connection at once, which is a bug in the library.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Fatal> RaftInstance: socket 7 8 side is already 9, race happened on connection to 10.0.0.2:9234', means: 'symptom Text:"socket 7 8 side is already 9, race happened on connection to 10.0.0.2:9234" Symptom:unknown_error'}]
       - text: 'cancelling operations due to socket ({peer:word}) timeout'
         sign: link_down
         way: out
         trouble: timed_out
-        note: A request to a peer got no answer in time, so the connection is closed.
+        note: A request to a peer timed out, so the connection is closed.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: cancelling operations due to socket (keeper-2:9234) timeout', means: 'symptom Symptom:link_down timed_out out Peer:keeper-2:9234'}]
       - text: 'too many exceptions ({}) in 1-min time window.'
@@ -782,19 +782,19 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: RaftInstance}
-        note: 'The address of a member is not of the form host:port, so it cannot be called.'
+        note: A member's address is not in host:port form, so it cannot be contacted.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: invalid endpoint: keeper-2', means: 'symptom Text:"invalid endpoint: keeper-2" Symptom:unknown_error'}]
       - text: 'got exception on {}:{}: {err}'
         sign: unknown_error
         applies: {logger: RaftInstance}
-        note: The Raft port could not be opened on this address. Keeper ends if it can open it on none.
+        note: The Raft port could not be opened on this address. Keeper exits if it cannot open the port on any address.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: got exception on 10.0.0.2:9234: bind: Address already in use', means: 'symptom Text:"bind: Address already in use" Symptom:unknown_error port_in_use'}]
       - text: 'got exception: {err} on port '
         sign: unknown_error
         applies: {logger: RaftInstance}
-        note: The Raft port could not be opened on this address. Keeper ends if it can open it on none.
+        note: The Raft port could not be opened on this address. Keeper exits if it cannot open the port on any address.
         source: src/asio_service.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: got exception: bind: Address already in use on port 7', means: 'symptom Text:"bind: Address already in use" Symptom:unknown_error port_in_use'}]
 
@@ -802,36 +802,36 @@ dialects:
       - text: by callback, abort request_append_entries
         sign: noise
         applies: {logger: RaftInstance}
-        note: The program on NuRaft put off this step, and it is tried again later.
+        note: The application deferred this step, and it is retried later.
         source: src/handle_append_entries.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: by callback, abort request_append_entries', means: 'symptom Symptom:noise'}]
       - text: 'creating a snapshot {} is rejected by user callback'
         sign: noise
-        note: The program on NuRaft put off this step, and it is tried again later.
+        note: The application deferred this step, and it is retried later.
         source: src/handle_commit.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: creating a snapshot 7 is rejected by user callback', means: 'symptom Symptom:noise'}]
       - text: by callback, return false
         sign: noise
         applies: {logger: RaftInstance}
-        note: The program on NuRaft put off this step, and it is tried again later.
+        note: The application deferred this step, and it is retried later.
         source: src/handle_snapshot_sync.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: by callback, return false', means: 'symptom Symptom:noise'}]
       - text: '2-node cluster''s follower is not responding long time, adjust quorum to 1'
         sign: unknown_error
         quote: true
-        note: With auto_adjust_quorum_for_small_cluster, one of two nodes now decides alone. If the other does the same, their logs diverge.
+        note: With auto_adjust_quorum_for_small_cluster, one of two nodes now commits alone. If the other does the same, their logs diverge.
         source: src/handle_append_entries.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: 2-node cluster''s follower is not responding long time, adjust quorum to 1', means: 'symptom Text:"2-node cluster''s follower is not responding long time, adjust quorum to 1" Symptom:unknown_error'}]
       - text: '2-node cluster''s follower is lagging behind, adjust quorum to 1'
         sign: unknown_error
         quote: true
-        note: With auto_adjust_quorum_for_small_cluster, one of two nodes now decides alone. If the other does the same, their logs diverge.
+        note: With auto_adjust_quorum_for_small_cluster, one of two nodes now commits alone. If the other does the same, their logs diverge.
         source: src/handle_append_entries.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: 2-node cluster''s follower is lagging behind, adjust quorum to 1', means: 'symptom Text:"2-node cluster''s follower is lagging behind, adjust quorum to 1" Symptom:unknown_error'}]
       - text: '2-node cluster''s pre-vote is failing long time, adjust quorum to 1'
         sign: unknown_error
         quote: true
-        note: With auto_adjust_quorum_for_small_cluster, one of two nodes now decides alone. If the other does the same, their logs diverge.
+        note: With auto_adjust_quorum_for_small_cluster, one of two nodes now commits alone. If the other does the same, their logs diverge.
         source: src/handle_vote.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: 2-node cluster''s pre-vote is failing long time, adjust quorum to 1', means: 'symptom Text:"2-node cluster''s pre-vote is failing long time, adjust quorum to 1" Symptom:unknown_error'}]
       - text: quorum size adjustment was declined by callback
@@ -858,52 +858,52 @@ dialects:
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: failed to retrieve log entries: 7 - 8', means: 'symptom Text:"failed to retrieve log entries: 7 - 8" Symptom:unknown_error'}]
       - text: callback function didn't return response, ignore this request
         sign: noise
-        note: This only says how the node answers the message that the line before it reports.
+        note: This only shows the node's response to the message in the preceding line.
         source: src/handle_append_entries.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: callback function didn''t return response, ignore this request', means: 'symptom Symptom:noise'}]
       - text: callback function returned response, send it back
         sign: noise
-        note: This only says how the node answers the message that the line before it reports.
+        note: This only shows the node's response to the message in the preceding line.
         source: src/handle_append_entries.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: callback function returned response, send it back', means: 'symptom Symptom:noise'}]
       - text: 'rollback quick commit index from {} to '
         sign: unknown_error
         quote: true
         applies: {logger: RaftInstance}
-        note: A leader overwrites entries that this node took for committed. That happens after a forced recovery, or if a majority lost data.
+        note: A leader overwrites entries that this node considered committed. This happens after a forced recovery, or if a majority lost data.
         source: src/handle_append_entries.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: rollback quick commit index from 7 to 8', means: 'symptom Text:"rollback quick commit index from 7 to 8" Symptom:unknown_error'}]
       - text: 'updating precommit_index_ failed after {}/{} attempts, last seen precommit_index_ '
         sign: unknown_error
         quote: true
-        note: Two threads changed an index at the same time. The library goes on, and tries again.
+        note: Two threads changed an index at the same time. The library retries.
         source: src/handle_append_entries.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: updating precommit_index_ failed after 7/8 attempts, last seen precommit_index_ 9, target 10', means: 'symptom Text:"updating precommit_index_ failed after 7/8 attempts, last seen precommit_index_ 9, target 10" Symptom:unknown_error'}]
       - text: 'term mismatch in async append_entries: appended entry with idx '
         sign: unknown_error
         quote: true
-        note: Two threads changed an index at the same time. The library goes on, and tries again.
+        note: Two threads changed an index at the same time. The library retries.
         source: src/handle_append_entries.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: term mismatch in async append_entries: appended entry with idx 7 term 8, durable entry has term 9', means: 'symptom Text:"term mismatch in async append_entries: appended entry with idx 7 term 8, durable entry has term 9" Symptom:unknown_error'}]
       - text: 'sm_commit_index_ has been changed from {} to {}, this thread attempted '
         sign: unknown_error
         quote: true
-        note: Two threads changed an index at the same time. The library goes on, and tries again.
+        note: Two threads changed an index at the same time. The library retries.
         source: src/handle_commit.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: sm_commit_index_ has been changed from 7 to 8, this thread attempted 9', means: 'symptom Text:"sm_commit_index_ has been changed from 7 to 8, this thread attempted 9" Symptom:unknown_error'}]
       - text: 'invalid compacted snapshot boundary from peer '
         sign: noise
-        note: The leader keeps its position for a follower that has installed a snapshot, and disregards an answer from before it.
+        note: The leader keeps its position for a follower that has installed a snapshot, and ignores a response from before the snapshot.
         source: src/handle_append_entries.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: invalid compacted snapshot boundary from peer 7: resp term 8, my term 9, resp next_idx 10, floor 11, target 12, matched idx 13, last accepted log idx 14, max next_idx 15', means: 'symptom Symptom:noise'}]
       - text: 'fast-move clamped to snapshot floor: resp next_idx '
         sign: noise
-        note: The leader keeps its position for a follower that has installed a snapshot, and disregards an answer from before it.
+        note: The leader keeps its position for a follower that has installed a snapshot, and ignores a response from before the snapshot.
         source: src/handle_append_entries.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: fast-move clamped to snapshot floor: resp next_idx 7, floor 8', means: 'symptom Symptom:noise'}]
       - text: 'skip log rewind: next_log_idx {} would go below snapshot floor '
         sign: noise
-        note: The leader keeps its position for a follower that has installed a snapshot, and disregards an answer from before it.
+        note: The leader keeps its position for a follower that has installed a snapshot, and ignores a response from before the snapshot.
         source: src/handle_append_entries.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: skip log rewind: next_log_idx 7 would go below snapshot floor 8, resp next_idx 9', means: 'symptom Symptom:noise'}]
       - text: 'unknown append response extra order from peer '
@@ -1016,14 +1016,14 @@ dialects:
       - text: 'reject client request by uncommitted log entry limit: current entries '
         sign: overload
         what: uncommitted entries
-        note: The leader refuses writes, because too many entries wait for their commit.
+        note: The leader rejects writes because too many entries are waiting to commit.
         source: src/handle_client_request.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: reject client request by uncommitted log entry limit: current entries 7, request entries 8, max entries 9', means: 'symptom Symptom:overload What:uncommitted entries'}]
       - text: 'failed to append entry: {err}'
         sign: storage_broken
         what: append
         applies: {logger: RaftInstance}
-        note: The leader could not add a client's write to its log.
+        note: The leader could not append a client's write to its log.
         source: src/handle_client_request.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: failed to append entry: No space left on device', means: 'symptom Text:"No space left on device" Symptom:storage_broken disk_full What:append'}]
       - text: '[NOT OK] commit_ret_cv {} wake up ({} us), return value '
@@ -1034,28 +1034,28 @@ dialects:
       - text: leadership is invalid
         sign: quorum_lost
         applies: {logger: RaftInstance}
-        note: A write timed out, and the leader found that a majority does not answer.
+        note: A write timed out, and the leader found that a majority does not respond.
         source: src/handle_client_request.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: leadership is invalid', means: 'symptom Symptom:quorum_lost'}]
       - text: 'cancelled state machine watcher for idx '
         sign: noise
         applies: {logger: RaftInstance}
-        note: A wait for an entry was ended, because the node stops or no longer leads.
+        note: A wait for an entry was cancelled because the node is shutting down or is no longer the leader.
         source: src/handle_client_request.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: cancelled state machine watcher for idx 7', means: 'symptom Symptom:noise'}]
       - text: 'background committing thread encounter err {err}, exiting to protect the system'
         sign: died
-        note: An exception in the thread that applies entries ends the process.
+        note: An exception in the apply thread terminates the process.
         source: src/handle_commit.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: background committing thread encounter err std::bad_alloc, exiting to protect the system', means: 'symptom Text:"std::bad_alloc" Symptom:died unclear'}]
       - text: 'current commit idx {} is smaller than log start idx '
         sign: noise
-        note: The log begins after a snapshot, so applying goes on from there.
+        note: The log begins after a snapshot, so applying continues from there.
         source: src/handle_commit.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: current commit idx 7 is smaller than log start idx 8 - 1, adjust it to 9', means: 'symptom Symptom:noise'}]
       - text: 'abort commit due to timeout ({} ms), {} ms elapsed'
         sign: noise
-        note: Applying took its share of time and goes on in the next round.
+        note: The apply loop used up its time slice, and continues in the next round.
         source: src/handle_commit.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: abort commit due to timeout (7 ms), 8 ms elapsed', means: 'symptom Symptom:noise'}]
       - text: 'failed to get log entry with idx '
@@ -1063,13 +1063,13 @@ dialects:
         what: log
         quote: true
         applies: {logger: RaftInstance}
-        note: A committed entry is not in the log store, so the process ends.
+        note: A committed entry is not in the log store, so the process exits.
         source: src/handle_commit.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Fatal> RaftInstance: failed to get log entry with idx 7', means: 'symptom Text:"failed to get log entry with idx 7" Symptom:died What:log'}]
       - text: 'pre-commit index {} is smaller than commit index '
         sign: died
         quote: true
-        note: An entry was to be applied before it was prepared. This is a defect of the library, and the process ends.
+        note: An entry was about to be applied before it was pre-committed. This is a bug in the library, and the process exits.
         source: src/handle_commit.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Fatal> RaftInstance: pre-commit index 7 is smaller than commit index 8', means: 'symptom Text:"pre-commit index 7 is smaller than commit index 8" Symptom:died'}]
       - text: Triggered election timer but server is out of log range
@@ -1089,145 +1089,145 @@ dialects:
       - text: snapshot creation is already scheduled
         sign: noise
         applies: {logger: RaftInstance}
-        note: No new snapshot is made, because one is under way or a newer one exists.
+        note: No new snapshot is taken because one is in progress or a newer one exists.
         source: src/handle_commit.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: snapshot creation is already scheduled', means: 'symptom Symptom:noise'}]
       - text: 'snapshot index inversion detected, skip snapshot creation for index '
         sign: noise
-        note: No new snapshot is made, because one is under way or a newer one exists.
+        note: No new snapshot is taken because one is in progress or a newer one exists.
         source: src/handle_commit.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: snapshot index inversion detected, skip snapshot creation for index 7, latest snapshot index 8', means: 'symptom Symptom:noise'}]
       - text: No snapshot could be found while no configuration cannot be found in current committed logs
         sign: died
         what: snapshot
         quote: true
-        note: Neither the log nor a snapshot holds the list of members, so the process ends.
+        note: Neither the log nor a snapshot contains the member list, so the process exits.
         source: src/handle_commit.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: No snapshot could be found while no configuration cannot be found in current committed logs, this is a system error, exiting', means: 'symptom Text:"No snapshot could be found while no configuration cannot be found in current committed logs, this is a system error, exiting" Symptom:died What:snapshot'}]
       - text: 'config at log idx 1 is not availabe, config log idx '
         sign: noise
-        note: The first list of members is no longer in the log, which is usual for a node that was copied from another.
+        note: The initial member list is no longer in the log, which is normal for a node that was copied from another.
         source: src/handle_commit.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: config at log idx 1 is not availabe, config log idx 7, prev log idx 8, committed idx 9', means: 'symptom Symptom:noise'}]
       - text: 'failed to compact logs at index {index:int} due to errors {err}'
         sign: storage_broken
         what: snapshot
-        note: The snapshot was not made, so the log is not compacted and keeps growing.
+        note: The snapshot was not created, so the log is not compacted and keeps growing.
         source: src/handle_commit.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: failed to compact logs at index 90 due to errors No space left on device', means: 'symptom Index:90 Text:"No space left on device" Symptom:storage_broken disk_full What:snapshot'}]
       - text: 'failed to create a snapshot due to {err}'
         sign: storage_broken
         what: snapshot
         applies: {logger: RaftInstance}
-        note: The snapshot was not made, so the log is not compacted and keeps growing.
+        note: The snapshot was not created, so the log is not compacted and keeps growing.
         source: src/handle_commit.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: failed to create a snapshot due to No space left on device', means: 'symptom Text:"No space left on device" Symptom:storage_broken disk_full What:snapshot'}]
       - text: 'peer {}''s last log idx {} is ahead of snapshot {}, clearing snapshot sync state'
         sign: noise
-        note: The follower already has what this snapshot holds, or its answer belongs to an earlier transfer. Nothing is lost.
+        note: The follower already has what this snapshot holds, or its response belongs to an earlier transfer. Nothing is lost.
         source: src/handle_snapshot_sync.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: peer 7''s last log idx 8 is ahead of snapshot 9, clearing snapshot sync state', means: 'symptom Symptom:noise'}]
       - text: 'received an install snapshot request ({}) which has lower term than this server ('
         sign: noise
-        note: The follower already has what this snapshot holds, or its answer belongs to an earlier transfer. Nothing is lost.
+        note: The follower already has what this snapshot holds, or its response belongs to an earlier transfer. Nothing is lost.
         source: src/handle_snapshot_sync.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: received an install snapshot request (7) which has lower term than this server (8), decline the request', means: 'symptom Symptom:noise'}]
       - text: 'received a snapshot ({}) that is older than current commit idx ('
         sign: noise
-        note: The follower already has what this snapshot holds, or its answer belongs to an earlier transfer. Nothing is lost.
+        note: The follower already has what this snapshot holds, or its response belongs to an earlier transfer. Nothing is lost.
         source: src/handle_snapshot_sync.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: received a snapshot (7) that is older than current commit idx (8), last log idx 9', means: 'symptom Symptom:noise'}]
       - text: 'peer {} acknowledged the install of snapshot idx '
         sign: noise
-        note: The follower already has what this snapshot holds, or its answer belongs to an earlier transfer. Nothing is lost.
+        note: The follower already has what this snapshot holds, or its response belongs to an earlier transfer. Nothing is lost.
         source: src/handle_snapshot_sync.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: peer 7 acknowledged the install of snapshot idx 8 while snapshot idx 9 is in flight, do not treat the in-flight install as done', means: 'symptom Symptom:noise'}]
       - text: 'joining peer {} acknowledged the install of snapshot idx '
         sign: noise
-        note: The follower already has what this snapshot holds, or its answer belongs to an earlier transfer. Nothing is lost.
+        note: The follower already has what this snapshot holds, or its response belongs to an earlier transfer. Nothing is lost.
         source: src/handle_snapshot_sync.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: joining peer 7 acknowledged the install of snapshot idx 8 while snapshot idx 9 is in flight, do not treat the in-flight install as done', means: 'symptom Symptom:noise'}]
       - text: 'snapshot (idx {}, term {}) is already covered by current commit idx '
         sign: noise
-        note: The follower already has what this snapshot holds, or its answer belongs to an earlier transfer. Nothing is lost.
+        note: The follower already has what this snapshot holds, or its response belongs to an earlier transfer. Nothing is lost.
         source: src/handle_snapshot_sync.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: snapshot (idx 7, term 8) is already covered by current commit idx 9, skip applying it', means: 'symptom Symptom:noise'}]
       - text: 'stale snapshot request in queue for peer {}, ignore it'
         sign: noise
-        note: The follower already has what this snapshot holds, or its answer belongs to an earlier transfer. Nothing is lost.
+        note: The follower already has what this snapshot holds, or its response belongs to an earlier transfer. Nothing is lost.
         source: src/snapshot_sync_ctx.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: stale snapshot request in queue for peer 7, ignore it', means: 'symptom Symptom:noise'}]
       - text: 'ignore the install of snapshot idx {} acknowledged by peer {}: response term {} is not the current term'
         sign: noise
-        note: The follower already has what this snapshot holds, or its answer belongs to an earlier transfer. Nothing is lost.
+        note: The follower already has what this snapshot holds, or its response belongs to an earlier transfer. Nothing is lost.
         source: src/handle_snapshot_sync.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: ignore the install of snapshot idx 7 acknowledged by peer 8: response term 9 is not the current term', means: 'symptom Symptom:noise'}]
       - text: 'ignore the install of snapshot idx {} acknowledged by joining peer {}: response term {} is not the current term'
         sign: noise
-        note: The follower already has what this snapshot holds, or its answer belongs to an earlier transfer. Nothing is lost.
+        note: The follower already has what this snapshot holds, or its response belongs to an earlier transfer. Nothing is lost.
         source: src/handle_snapshot_sync.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: ignore the install of snapshot idx 7 acknowledged by joining peer 8: response term 9 is not the current term', means: 'symptom Symptom:noise'}]
       - text: 'only {} bytes could be read from snapshot while '
         sign: died
         what: snapshot
         quote: true
-        note: A snapshot could not be read or installed, so the process ends.
+        note: A snapshot could not be read or installed, so the process exits.
         source: src/handle_snapshot_sync.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: only 7 bytes could be read from snapshot while 8 bytes are expected, must be something wrong, exit.', means: 'symptom Text:"only 7 bytes could be read from snapshot while 8 bytes are expected, must be something wrong, exit." Symptom:died What:snapshot'}]
       - text: bad server role for applying a snapshot, exit for debugging
         sign: died
         what: snapshot
         quote: true
-        note: A snapshot could not be read or installed, so the process ends.
+        note: A snapshot could not be read or installed, so the process exits.
         source: src/handle_snapshot_sync.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: bad server role for applying a snapshot, exit for debugging', means: 'symptom Text:"bad server role for applying a snapshot, exit for debugging" Symptom:died What:snapshot'}]
       - text: 'failed to handle snapshot installation due to error: {err}'
         sign: died
         what: snapshot
-        note: A snapshot could not be read or installed, so the process ends.
+        note: A snapshot could not be read or installed, so the process exits.
         source: src/handle_snapshot_sync.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: failed to handle snapshot installation due to error: No space left on device', means: 'symptom Text:"No space left on device" Symptom:died disk_full What:snapshot'}]
       - text: failed to handle snapshot installation due to system errors
         sign: died
         what: snapshot
         quote: true
-        note: A snapshot could not be read or installed, so the process ends.
+        note: A snapshot could not be read or installed, so the process exits.
         source: src/handle_snapshot_sync.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: failed to handle snapshot installation due to system errors', means: 'symptom Text:"failed to handle snapshot installation due to system errors" Symptom:died What:snapshot'}]
       - text: 'reading snapshot (idx {}, term {}, object {}) failed: '
         sign: unknown_error
         quote: true
-        note: The leader could not read its snapshot and begins the transfer again. Once is usual when a newer snapshot has replaced it.
+        note: The leader could not read its snapshot, and restarts the transfer. This is normal once when a newer snapshot has replaced it.
         source: src/handle_snapshot_sync.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: reading snapshot (idx 7, term 8, object 9) failed: 10', means: 'symptom Text:"reading snapshot (idx 7, term 8, object 9) failed: 10" Symptom:unknown_error'}]
       - text: 'reading snapshot (idx {}, term {}, object {}) for peer '
         sign: unknown_error
         quote: true
-        note: The leader could not read its snapshot and begins the transfer again. Once is usual when a newer snapshot has replaced it.
+        note: The leader could not read its snapshot, and restarts the transfer. This is normal once when a newer snapshot has replaced it.
         source: src/snapshot_sync_ctx.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: reading snapshot (idx 7, term 8, object 9) for peer 10 failed: 11', means: 'symptom Text:"reading snapshot (idx 7, term 8, object 9) for peer 10 failed: 11" Symptom:unknown_error'}]
       - text: 'peer {peer:int} declined snapshot: p->get_next_log_idx(): '
         sign: unknown_error
         quote: true
-        note: A peer did not take the snapshot. The leader goes on from the index that the peer named.
+        note: A peer did not accept the snapshot. The leader continues from the index that the peer reported.
         source: src/handle_snapshot_sync.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: peer 2 declined snapshot: p->get_next_log_idx(): 7, log_store_->next_slot(): 8', means: 'symptom Text:"peer 2 declined snapshot: p->get_next_log_idx(): 7, log_store_->next_slot(): 8" Symptom:unknown_error Peer:2'}]
       - text: 'peer doesn''t accept the snapshot installation request, next log idx '
         sign: unknown_error
         quote: true
-        note: A peer did not take the snapshot. The leader goes on from the index that the peer named.
+        note: A peer did not accept the snapshot. The leader continues from the index that the peer reported.
         source: src/handle_snapshot_sync.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: peer doesn''t accept the snapshot installation request, next log idx 7, but we can move forward', means: 'symptom Text:"peer doesn''t accept the snapshot installation request, next log idx 7, but we can move forward" Symptom:unknown_error'}]
       - text: failed to compact the log store after a snapshot is received
         sign: storage_broken
         what: snapshot
-        note: The log could not be cut back to a received snapshot, so the leader sends it again.
+        note: The log could not be compacted up to a received snapshot, so the leader sends it again.
         source: src/handle_snapshot_sync.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: failed to compact the log store after a snapshot is received, will ask the leader to retry', means: 'symptom Symptom:storage_broken What:snapshot'}]
       - text: 'sending snapshot to joining server {peer:int} failed, retry with temp heartbeat'
         sign: snapshot_send_failed
         way: out
-        note: The leader tries again with the next heartbeat.
+        note: The leader retries with the next heartbeat.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: sending snapshot to joining server 2 failed, retry with temp heartbeat', means: 'symptom Symptom:snapshot_send_failed out Peer:2'}]
       - text: 'election timeout while receiving snapshot, count '
@@ -1236,227 +1236,227 @@ dialects:
         source: src/handle_timeout.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: election timeout while receiving snapshot, count 7, ignore it.', means: 'symptom Symptom:noise'}]
 
-      # Changes of members, priorities and leaders.
+      # Membership, priority and leader changes.
       - text: 'got leadership takeover request from peer {}, I''m already a leader'
         sign: noise
-        note: The request reached a node in another role than it was meant for, as happens around a change of the leader. It changes nothing.
+        note: The request reached a node whose role had changed, which is normal around a leader change. It has no effect.
         source: src/handle_custom_notification.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: got leadership takeover request from peer 7, I''m already a leader', means: 'symptom Symptom:noise'}]
       - text: 'got resignation request from peer {}, but I''m not a leader'
         sign: noise
-        note: The request reached a node in another role than it was meant for, as happens around a change of the leader. It changes nothing.
+        note: The request reached a node whose role had changed, which is normal around a leader change. It has no effect.
         source: src/handle_custom_notification.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: got resignation request from peer 7, but I''m not a leader', means: 'symptom Symptom:noise'}]
       - text: this is not a leader, cannot handle AddServerRequest
         sign: noise
-        note: The request reached a node in another role than it was meant for, as happens around a change of the leader. It changes nothing.
+        note: The request reached a node whose role had changed, which is normal around a leader change. It has no effect.
         source: src/handle_join_leave.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: this is not a leader, cannot handle AddServerRequest', means: 'symptom Symptom:noise'}]
       - text: this is not a leader, cannot handle RemoveServerRequest
         sign: noise
-        note: The request reached a node in another role than it was meant for, as happens around a change of the leader. It changes nothing.
+        note: The request reached a node whose role had changed, which is normal around a leader change. It has no effect.
         source: src/handle_join_leave.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: this is not a leader, cannot handle RemoveServerRequest', means: 'symptom Symptom:noise'}]
       - text: not a leader, cannot handle priority change request
         sign: noise
-        note: The request reached a node in another role than it was meant for, as happens around a change of the leader. It changes nothing.
+        note: The request reached a node whose role had changed, which is normal around a leader change. It has no effect.
         source: src/handle_priority.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: not a leader, cannot handle priority change request', means: 'symptom Symptom:noise'}]
       - text: this is not a leader, cannot handle flip_learner_flag
         sign: noise
-        note: The request reached a node in another role than it was meant for, as happens around a change of the leader. It changes nothing.
+        note: The request reached a node whose role had changed, which is normal around a leader change. It has no effect.
         source: src/handle_user_cmd.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: this is not a leader, cannot handle flip_learner_flag', means: 'symptom Symptom:noise'}]
       - text: 'this node {} is leader, cannot send reconnect request'
         sign: noise
-        note: The request reached a node in another role than it was meant for, as happens around a change of the leader. It changes nothing.
+        note: The request reached a node whose role had changed, which is normal around a leader change. It has no effect.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: this node 7 is leader, cannot send reconnect request', means: 'symptom Symptom:noise'}]
       - text: 'this node is not a leader (upon re-connect req from peer '
         sign: noise
-        note: The request reached a node in another role than it was meant for, as happens around a change of the leader. It changes nothing.
+        note: The request reached a node whose role had changed, which is normal around a leader change. It has no effect.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: this node is not a leader (upon re-connect req from peer 7)', means: 'symptom Symptom:noise'}]
       - text: 'cannot update server config: this node is not a leader'
         sign: noise
-        note: The request reached a node in another role than it was meant for, as happens around a change of the leader. It changes nothing.
+        note: The request reached a node whose role had changed, which is normal around a leader change. It has no effect.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: cannot update server config: this node is not a leader', means: 'symptom Symptom:noise'}]
       - text: 'cannot set self mark down to {}: this node is a leader'
         sign: noise
-        note: The request reached a node in another role than it was meant for, as happens around a change of the leader. It changes nothing.
+        note: The request reached a node whose role had changed, which is normal around a leader change. It has no effect.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: cannot set self mark down to 7: this node is a leader', means: 'symptom Symptom:noise'}]
       - text: previous config has not committed yet
         sign: noise
         applies: {logger: RaftInstance}
-        note: Members change one at a time, so this request has to be repeated after the change that is under way.
+        note: Only one membership change can run at a time, so retry this request after the current one.
         source: src/handle_join_leave.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: previous config has not committed yet', means: 'symptom Symptom:noise'}]
       - text: 'previous adding server ({}) is in progress, last activity: '
         sign: noise
-        note: Members change one at a time, so this request has to be repeated after the change that is under way.
+        note: Only one membership change can run at a time, so retry this request after the current one.
         source: src/handle_join_leave.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: previous adding server (7) is in progress, last activity: 8 ms ago', means: 'symptom Symptom:noise'}]
       - text: 'previous to-be-removed server {} has not left yet'
         sign: noise
-        note: Members change one at a time, so this request has to be repeated after the change that is under way.
+        note: Only one membership change can run at a time, so retry this request after the current one.
         source: src/handle_join_leave.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: previous to-be-removed server 7 has not left yet', means: 'symptom Symptom:noise'}]
       - text: 'leave flag of server {} is set, but the server has not left yet'
         sign: noise
-        note: Members change one at a time, so this request has to be repeated after the change that is under way.
+        note: Only one membership change can run at a time, so retry this request after the current one.
         source: src/handle_join_leave.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: leave flag of server 7 is set, but the server has not left yet', means: 'symptom Symptom:noise'}]
       - text: 'to-be-removed server {} already exists, cannot remove server '
         sign: noise
-        note: Members change one at a time, so this request has to be repeated after the change that is under way.
+        note: Only one membership change can run at a time, so retry this request after the current one.
         source: src/handle_join_leave.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: to-be-removed server 7 already exists, cannot remove server 8 for now', means: 'symptom Symptom:noise'}]
       - text: 'the server to be added has a duplicated id with existing server '
         sign: unknown_error
         quote: true
-        note: The requested change of members was refused, and the list stays as it was.
+        note: The requested membership change was rejected, and the member list is unchanged.
         source: src/handle_join_leave.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: the server to be added has a duplicated id with existing server 7', means: 'symptom Text:"the server to be added has a duplicated id with existing server 7" Symptom:unknown_error'}]
       - text: cannot request to remove leader
         sign: unknown_error
         quote: true
         applies: {logger: RaftInstance}
-        note: The requested change of members was refused, and the list stays as it was.
+        note: The requested membership change was rejected, and the member list is unchanged.
         source: src/handle_join_leave.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: cannot request to remove leader', means: 'symptom Text:"cannot request to remove leader" Symptom:unknown_error'}]
       - text: 'server {} does not exist'
         sign: unknown_error
         quote: true
         applies: {logger: RaftInstance}
-        note: The requested change of members was refused, and the list stays as it was.
+        note: The requested membership change was rejected, and the member list is unchanged.
         source: src/handle_join_leave.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: server 7 does not exist', means: 'symptom Text:"server 7 does not exist" Symptom:unknown_error'}]
       - text: 'server {} not found'
         sign: unknown_error
         quote: true
         applies: {logger: RaftInstance}
-        note: The requested change of members was refused, and the list stays as it was.
+        note: The requested membership change was rejected, and the member list is unchanged.
         source: src/handle_user_cmd.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: server 7 not found', means: 'symptom Text:"server 7 not found" Symptom:unknown_error'}]
       - text: 'cannot update server config: server {} does not exist'
         sign: unknown_error
         quote: true
-        note: The requested change of members was refused, and the list stays as it was.
+        note: The requested membership change was rejected, and the member list is unchanged.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: cannot update server config: server 7 does not exist', means: 'symptom Text:"cannot update server config: server 7 does not exist" Symptom:unknown_error'}]
       - text: 'cannot update server config: server {} is a new joiner'
         sign: unknown_error
         quote: true
-        note: The requested change of members was refused, and the list stays as it was.
+        note: The requested membership change was rejected, and the member list is unchanged.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: cannot update server config: server 7 is a new joiner', means: 'symptom Text:"cannot update server config: server 7 is a new joiner" Symptom:unknown_error'}]
       - text: 'cannot update server config: endpoint change is not allowed, server '
         sign: unknown_error
         quote: true
-        note: The requested change of members was refused, and the list stays as it was.
+        note: The requested membership change was rejected, and the member list is unchanged.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: cannot update server config: endpoint change is not allowed, server 7 endpoint 8 -> 9', means: 'symptom Text:"cannot update server config: endpoint change is not allowed, server 7 endpoint 8 -> 9" Symptom:unknown_error'}]
       - text: 'activity timeout (last activity {} ms ago), start over'
         sign: unknown_error
         quote: true
-        note: The server that is to be added does not answer, or refuses to join. Read its log.
+        note: The server being added does not respond, or refuses to join. Read its log.
         source: src/handle_join_leave.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: activity timeout (last activity 7 ms ago), start over', means: 'symptom Text:"activity timeout (last activity 7 ms ago), start over" Symptom:unknown_error'}]
       - text: 'new server ({}) cannot accept the invitation, give up'
         sign: unknown_error
         quote: true
-        note: The server that is to be added does not answer, or refuses to join. Read its log.
+        note: The server being added does not respond, or refuses to join. Read its log.
         source: src/handle_join_leave.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: new server (7) cannot accept the invitation, give up', means: 'symptom Text:"new server (7) cannot accept the invitation, give up" Symptom:unknown_error'}]
       - text: reconnection failed, will not retry
         sign: unknown_error
         quote: true
         applies: {logger: RaftInstance}
-        note: The server that is to be added does not answer, or refuses to join. Read its log.
+        note: The server being added does not respond, or refuses to join. Read its log.
         source: src/handle_timeout.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: reconnection failed, will not retry', means: 'symptom Text:"reconnection failed, will not retry" Symptom:unknown_error'}]
       - text: 'Race condition detected: I (id {}) am adding server '
         sign: noise
-        note: Two servers invited each other at once, and the one with the higher id joins the other.
+        note: Two servers invited each other at once, and the one with the higher ID joins the other.
         source: src/handle_join_leave.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: Race condition detected: I (id 7) am adding server 8, but detected incoming join request from lower ID 9. Yielding (cancelling my operation) to join them.', means: 'symptom Symptom:noise'}]
       - text: 'this server is already in log syncing mode, but let''s do it again: sm idx '
         sign: noise
-        note: A step of a join came twice or too late, and it changes nothing.
+        note: A duplicate or late join step has no effect.
         source: src/handle_join_leave.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: this server is already in log syncing mode, but let''s do it again: sm idx 7, quick commit idx 8, will not reset commit index', means: 'symptom Symptom:noise'}]
       - text: no server to join, drop the message
         sign: noise
         applies: {logger: RaftInstance}
-        note: A step of a join came twice or too late, and it changes nothing.
+        note: A duplicate or late join step has no effect.
         source: src/handle_join_leave.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: no server to join, drop the message', means: 'symptom Symptom:noise'}]
       - text: 'This server is ready for cluster, ignore the request, my next log idx '
         sign: noise
-        note: A step of a join came twice or too late, and it changes nothing.
+        note: A duplicate or late join step has no effect.
         source: src/handle_join_leave.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: This server is ready for cluster, ignore the request, my next log idx 7', means: 'symptom Symptom:noise'}]
       - text: got log sync resp while srv_to_join is null
         sign: noise
-        note: A step of a join came twice or too late, and it changes nothing.
+        note: A duplicate or late join step has no effect.
         source: src/handle_join_leave.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: got log sync resp while srv_to_join is null', means: 'symptom Symptom:noise'}]
       - text: 'connection to peer {} is not active long time: '
         sign: noise
-        note: A member that is being removed no longer answers, so the leader drops it without waiting.
+        note: A member that is being removed no longer responds, so the leader drops it without waiting.
         source: src/handle_append_entries.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: connection to peer 7 is not active long time: 8 ms, but this peer should be removed. do nothing', means: 'symptom Symptom:noise'}]
       - text: 'srv_to_leave_ is already set to {}, will remove it from peer list'
         sign: noise
-        note: A member that is being removed no longer answers, so the leader drops it without waiting.
+        note: A member that is being removed no longer responds, so the leader drops it without waiting.
         source: src/handle_join_leave.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: srv_to_leave_ is already set to 7, will remove it from peer list', means: 'symptom Symptom:noise'}]
       - text: 'server to be removed {}, response timeout {} ms. force remove now'
         sign: noise
-        note: A member that is being removed no longer answers, so the leader drops it without waiting.
+        note: A member that is being removed no longer responds, so the leader drops it without waiting.
         source: src/handle_timeout.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: server to be removed 7, response timeout 8 ms. force remove now', means: 'symptom Symptom:noise'}]
       - text: 'force remove peer '
         sign: noise
         applies: {logger: RaftInstance}
-        note: A member that is being removed no longer answers, so the leader drops it without waiting.
+        note: A member that is being removed no longer responds, so the leader drops it without waiting.
         source: src/handle_timeout.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: force remove peer 7', means: 'symptom Symptom:noise'}]
       - text: No live leader now, broadcast priority change
         sign: noise
-        note: No leader passes the new priority on, so it is sent to each member directly.
+        note: There is no leader to propagate the new priority, so it is sent to each member directly.
         source: src/handle_priority.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: No live leader now, broadcast priority change', means: 'symptom Symptom:noise'}]
       - text: Leader is present but broadcasting priority change as requested
         sign: noise
-        note: No leader passes the new priority on, so it is sent to each member directly.
+        note: There is no leader to propagate the new priority, so it is sent to each member directly.
         source: src/handle_priority.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: Leader is present but broadcasting priority change as requested', means: 'symptom Symptom:noise'}]
       - text: 'cannot forward priority change for {}: cannot find leader peer'
         sign: unknown_error
         quote: true
-        note: A priority was not changed. It only decides who is preferred as leader.
+        note: A priority was not changed. It only decides which member is preferred as leader.
         source: src/handle_priority.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: cannot forward priority change for 7: cannot find leader peer', means: 'symptom Text:"cannot forward priority change for 7: cannot find leader peer" Symptom:unknown_error'}]
       - text: 'leader {} is currently busy, cannot send request'
         sign: unknown_error
         quote: true
-        note: A priority was not changed. It only decides who is preferred as leader.
+        note: A priority was not changed. It only decides which member is preferred as leader.
         source: src/handle_priority.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: leader 7 is currently busy, cannot send request', means: 'symptom Text:"leader 7 is currently busy, cannot send request" Symptom:unknown_error'}]
       - text: 'cannot find peer '
         sign: unknown_error
         quote: true
         applies: {logger: RaftInstance}
-        note: A priority was not changed. It only decides who is preferred as leader.
+        note: A priority was not changed. It only decides which member is preferred as leader.
         source: src/handle_priority.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: cannot find peer 7', means: 'symptom Text:"cannot find peer 7" Symptom:unknown_error'}]
       - text: cannot set my own priority to 0 as a leader
         sign: unknown_error
         quote: true
-        note: A priority was not changed. It only decides who is preferred as leader.
+        note: A priority was not changed. It only decides which member is preferred as leader.
         source: src/handle_priority.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: cannot set my own priority to 0 as a leader', means: 'symptom Text:"cannot set my own priority to 0 as a leader" Symptom:unknown_error'}]
       - text: 'heartbeat handler error: server {} not exist'
@@ -1497,34 +1497,34 @@ dialects:
       - text: 'open_client_req_stream: leader {} not in cluster config'
         sign: unknown_error
         quote: true
-        note: A request could not be passed to the leader, because this node has no usable address for it.
+        note: A request could not be forwarded to the leader because this node has no usable address for it.
         source: src/handle_user_cmd.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: open_client_req_stream: leader 7 not in cluster config', means: 'symptom Text:"open_client_req_stream: leader 7 not in cluster config" Symptom:unknown_error'}]
       - text: 'open_client_req_stream: rpc_client creation failed for '
         sign: unknown_error
         quote: true
-        note: A request could not be passed to the leader, because this node has no usable address for it.
+        note: A request could not be forwarded to the leader because this node has no usable address for it.
         source: src/handle_user_cmd.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: open_client_req_stream: rpc_client creation failed for 7', means: 'symptom Text:"open_client_req_stream: rpc_client creation failed for 7" Symptom:unknown_error'}]
       - text: 'too many busy connections: {}, num voting members: '
         sign: no_leader
         what: connections are busy
-        note: Earlier requests to a majority of the peers are still unanswered, so no pre-vote can be sent to them.
+        note: Earlier requests to a majority of the peers are still outstanding, so no pre-vote can be sent to them.
         source: src/handle_vote.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: too many busy connections: 7, num voting members: 8, quorum size: 9, no hope to get quorum, count: 10', means: 'symptom Symptom:no_leader What:connections are busy'}]
       - text: '[EDGE CASE] got stale RPC response from {}: current id '
         sign: noise
-        note: An answer or an error arrived on a connection that has since been replaced, and it is ignored.
+        note: A response or an error arrived on a connection that has since been replaced, and it is ignored.
         source: src/peer.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: [EDGE CASE] got stale RPC response from 7: current id 8, from id 9. will ignore this response. Currently, stale_resps: 10, response_limit: 11', means: 'symptom Symptom:noise'}]
       - text: '[EDGE CASE] too verbose stale RPC response from peer '
         sign: noise
-        note: An answer or an error arrived on a connection that has since been replaced, and it is ignored.
+        note: A response or an error arrived on a connection that has since been replaced, and it is ignored.
         source: src/peer.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: [EDGE CASE] too verbose stale RPC response from peer 7, will suppress it from now.Currently, stale_resps: 8, response_limit: 9', means: 'symptom Symptom:noise'}]
       - text: '[EDGE CASE] RPC for {} has been reset before returning error: current id '
         sign: noise
-        note: An answer or an error arrived on a connection that has since been replaced, and it is ignored.
+        note: A response or an error arrived on a connection that has since been replaced, and it is ignored.
         source: src/peer.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: [EDGE CASE] RPC for 7 has been reset before returning error: current id 8, from id 9. Currently, stale_resps: 10, response_limit: unexpected EOF', means: 'symptom Symptom:noise'}]
       - text: 'invalid election timeout lower bound detected, adjusted to '
@@ -1541,86 +1541,86 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: RaftInstance}
-        note: The node is not in its own list of members, as after its removal.
+        note: The node is not in its own member list, for example after its removal.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: my_srv_config is NULL', means: 'symptom Text:"my_srv_config is NULL" Symptom:unknown_error'}]
       - text: 'peer response error without request: {err}'
         sign: unknown_error
         applies: {logger: RaftInstance}
-        note: A call to a peer failed or could not be made. The lines about that peer's connection say more.
+        note: An RPC to a peer failed or could not be sent. See the lines about that peer's connection.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: peer response error without request: unexpected EOF', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed'}]
       - text: 'previous message to leader {} hasn''t been responded yet'
         sign: unknown_error
         quote: true
-        note: A call to a peer failed or could not be made. The lines about that peer's connection say more.
+        note: An RPC to a peer failed or could not be sent. See the lines about that peer's connection.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: previous message to leader 7 hasn''t been responded yet', means: 'symptom Text:"previous message to leader 7 hasn''t been responded yet" Symptom:unknown_error'}]
       - text: 'cannot find peer {} to re-connect'
         sign: unknown_error
         quote: true
         applies: {logger: RaftInstance}
-        note: A call to a peer failed or could not be made. The lines about that peer's connection say more.
+        note: An RPC to a peer failed or could not be sent. See the lines about that peer's connection.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: cannot find peer 7 to re-connect', means: 'symptom Text:"cannot find peer 7 to re-connect" Symptom:unknown_error'}]
       - text: 'can''t reconnect to peer {}: config not found'
         sign: unknown_error
         quote: true
-        note: A call to a peer failed or could not be made. The lines about that peer's connection say more.
+        note: An RPC to a peer failed or could not be sent. See the lines about that peer's connection.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: can''t reconnect to peer 7: config not found', means: 'symptom Text:"can''t reconnect to peer 7: config not found" Symptom:unknown_error'}]
       - text: 'reconnection to peer {} failed'
         sign: unknown_error
         quote: true
         applies: {logger: RaftInstance}
-        note: A call to a peer failed or could not be made. The lines about that peer's connection say more.
+        note: An RPC to a peer failed or could not be sent. See the lines about that peer's connection.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: reconnection to peer 7 failed', means: 'symptom Text:"reconnection to peer 7 failed" Symptom:unknown_error'}]
       - text: 'retry request {} failed: peer {} is busy'
         sign: unknown_error
         quote: true
         applies: {logger: RaftInstance}
-        note: A call to a peer failed or could not be made. The lines about that peer's connection say more.
+        note: An RPC to a peer failed or could not be sent. See the lines about that peer's connection.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: retry request 7 failed: peer 8 is busy', means: 'symptom Text:"retry request 7 failed: peer 8 is busy" Symptom:unknown_error'}]
       - text: we cannot yield the leadership of this small cluster
         sign: unknown_error
         quote: true
-        note: The leader lacks a majority but keeps its role, because all voters are needed for any election. Writes do not commit.
+        note: The leader has no quorum but keeps its role, because all voters are needed for any election. Writes do not commit.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: we cannot yield the leadership of this small cluster', means: 'symptom Text:"we cannot yield the leadership of this small cluster" Symptom:unknown_error'}]
       - text: this node is the only node in the cluster, will do nothing
         sign: noise
-        note: The leader was asked to resign and has no successor to name. If there are other voters, they elect one.
+        note: The leader was asked to resign and has no successor. If there are other voters, they elect one.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: this node is the only node in the cluster, will do nothing', means: 'symptom Symptom:noise'}]
       - text: 'could not find given successor '
         sign: noise
         applies: {logger: RaftInstance}
-        note: The leader was asked to resign and has no successor to name. If there are other voters, they elect one.
+        note: The leader was asked to resign and has no successor. If there are other voters, they elect one.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: could not find given successor 7', means: 'symptom Symptom:noise'}]
       - text: 'could not find candidate {} in peers'
         sign: noise
         applies: {logger: RaftInstance}
-        note: The leader was asked to resign and has no successor to name. If there are other voters, they elect one.
+        note: The leader was asked to resign and has no successor. If there are other voters, they elect one.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: could not find candidate 7 in peers', means: 'symptom Symptom:noise'}]
       - text: cannot find valid candidate for next leader, will proceed anyway
         sign: noise
-        note: The leader was asked to resign and has no successor to name. If there are other voters, they elect one.
+        note: The leader was asked to resign and has no successor. If there are other voters, they elect one.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> RaftInstance: cannot find valid candidate for next leader, will proceed anyway', means: 'symptom Symptom:noise'}]
       - text: 'cannot request leadership: cannot find leader'
         sign: unknown_error
         quote: true
-        note: The node was asked to take over the leadership, and knows no leader to ask for it.
+        note: The node was asked to take over leadership, but knows no leader to request it from.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: cannot request leadership: cannot find leader', means: 'symptom Text:"cannot request leadership: cannot find leader" Symptom:unknown_error'}]
       - text: 'cannot request leadership: cannot find peer for leader id '
         sign: unknown_error
         quote: true
-        note: The node was asked to take over the leadership, and knows no leader to ask for it.
+        note: The node was asked to take over leadership, but knows no leader to request it from.
         source: src/raft_server.cxx b053451
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> RaftInstance: cannot request leadership: cannot find peer for leader id 7', means: 'symptom Text:"cannot request leadership: cannot find peer for leader id 7" Symptom:unknown_error'}]
 
@@ -1645,7 +1645,7 @@ dialects:
         sign: request_failed
         what: session
         applies: {logger: KeeperTCPHandler}
-        note: A new session is a write, and this one was not committed in time.
+        note: Creating a session is a write, and this one was not committed in time.
         source: src/Server/KeeperTCPHandler.cpp ClickHouse
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> KeeperTCPHandler: Cannot receive session id Timeout exceeded', means: 'symptom Text:"Timeout exceeded" Symptom:request_failed timed_out What:session'}]
       - text: 'Failed to wait for RAFT initialization in {ms:int}ms, will continue in background'
@@ -1663,7 +1663,7 @@ dialects:
         sign: overload
         what: request queue
         quote: true
-        note: The queue of requests stayed full, because writes commit more slowly than they arrive, or not at all.
+        note: The request queue stayed full because writes commit more slowly than they arrive, or not at all.
         source: src/Coordination/KeeperDispatcher.cpp ClickHouse
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> KeeperTCPHandler: Code: 159. DB::Exception: Cannot push request to queue within operation timeout. (TIMEOUT_EXCEEDED)', means: 'symptom Text:"Code: 159. DB::Exception: Cannot push request to queue within operation timeout. (TIMEOUT_EXCEEDED)" Symptom:overload What:request queue'}]
       - text: election_timeout_lower_bound_ms is greater than election_timeout_upper_bound_ms
@@ -1676,7 +1676,7 @@ dialects:
         sign: died
         what: listener
         quote: true
-        note: Keeper could not open its Raft port. The line of RaftInstance before this one has the reason.
+        note: Keeper could not open its Raft port. The preceding RaftInstance line gives the reason.
         source: src/Coordination/KeeperServer.cpp ClickHouse
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> Application: Code: 568. DB::Exception: Cannot create interserver listener on port 9234. (RAFT_ERROR)', means: 'symptom Text:"Code: 568. DB::Exception: Cannot create interserver listener on port 9234. (RAFT_ERROR)" Symptom:died What:listener'}]
       - text: '{}Exception: force_sync is set to true for logs but disk '
@@ -1688,80 +1688,80 @@ dialects:
       - text: '{}Exception: Configuration change {} was not accepted by Raft after '
         sign: unknown_error
         quote: true
-        note: The leader gave up adding or removing a member that the settings name. The list of members is unchanged.
+        note: The leader stopped trying to add or remove a member as its configuration requires. The member list is unchanged.
         source: src/Coordination/KeeperServer.cpp ClickHouse
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> KeeperDispatcher: Code: 568. DB::Exception: Configuration change (Add server 4) was not accepted by Raft after 20 retries. (RAFT_ERROR)', means: 'symptom Text:"Code: 568. DB::Exception: Configuration change (Add server 4) was not accepted by Raft after 20 retries. (RAFT_ERROR)" Symptom:unknown_error'}]
       - text: 'Very small snapshot_distance {} specified in coordination settings'
         sign: noise
-        note: Snapshots are made very often with this setting, which costs speed and nothing else.
+        note: This setting makes snapshots very frequent, which affects only performance.
         source: src/Coordination/KeeperServer.cpp ClickHouse
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> KeeperServer: Very small snapshot_distance 7 specified in coordination settings', means: 'symptom Symptom:noise'}]
       - text: 'Failed to shutdown RAFT server in {} seconds'
         sign: noise
-        note: The node was stopping and did not wait longer for its network threads.
+        note: The node timed out waiting for its network threads during shutdown.
         source: src/Coordination/KeeperServer.cpp ClickHouse
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> KeeperServer: Failed to shutdown RAFT server in 7 seconds', means: 'symptom Symptom:noise'}]
       - text: Failed to schedule snapshot creation task
         sign: noise
         applies: {logger: KeeperServer}
-        note: A snapshot that was asked for was not begun, mostly because one is under way or nothing is new.
+        note: A requested snapshot was not started, usually because one is in progress or nothing has changed.
         source: src/Coordination/KeeperServer.cpp ClickHouse
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> KeeperServer: Failed to schedule snapshot creation task', means: 'symptom Symptom:noise'}]
       - text: 'Failed to push response with session id {} to the queue, probably because of shutdown'
         sign: noise
-        note: The node is stopping, so this work is dropped.
+        note: The node is shutting down, so this work is dropped.
         source: src/Coordination/KeeperStateMachine.cpp ClickHouse f5cc217
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> KeeperStateMachine: Failed to push response with session id 7 to the queue, probably because of shutdown', means: 'symptom Symptom:noise'}]
       - text: Cannot push snapshot task into queue
         sign: noise
         applies: {logger: KeeperStateMachine}
-        note: The node is stopping, so this work is dropped.
+        note: The node is shutting down, so this work is dropped.
         source: src/Coordination/KeeperStateMachine.cpp ClickHouse
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> KeeperStateMachine: Cannot push snapshot task into queue', means: 'symptom Symptom:noise'}]
       - text: 'No logs exists in {}. It''s Ok if it''s the first run of clickhouse-keeper'
         sign: noise
-        note: The node has no stored state. That is right at its first start; at a later one, its data directory was not kept.
+        note: The node has no stored state. This is expected on its first start. On a later start, it means that the data directory was not preserved.
         source: src/Coordination/Changelog.cpp ClickHouse 6258248
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> KeeperLogStore: No logs exists in /var/lib/clickhouse/coordination/log. It''s Ok if it''s the first run of clickhouse-keeper.', means: 'symptom Symptom:noise'}]
       - text: No state was read
         sign: noise
         applies: {logger: KeeperStateManager}
-        note: The node has no stored state. That is right at its first start; at a later one, its data directory was not kept.
+        note: The node has no stored state. This is expected on its first start. On a later start, it means that the data directory was not preserved.
         source: src/Coordination/KeeperStateManager.cpp ClickHouse
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> KeeperStateManager: No state was read', means: 'symptom Symptom:noise'}]
       - text: 'Invalid checksum while reading state from '
         sign: unknown_error
         quote: true
         applies: {logger: KeeperStateManager}
-        note: The file with this node's term and vote is damaged. Keeper takes the copy before it, or starts without one.
+        note: The file with this node's term and vote is corrupt. Keeper uses the previous copy, or starts without one.
         source: src/Coordination/KeeperStateManager.cpp ClickHouse
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> KeeperStateManager: Invalid checksum while reading state from /var/lib/clickhouse/state. Got 7, expected 8', means: 'symptom Text:"Invalid checksum while reading state from /var/lib/clickhouse/state. Got 7, expected 8" Symptom:unknown_error'}]
       - text: 'Failed to deserialize state from '
         sign: unknown_error
         quote: true
         applies: {logger: KeeperStateManager}
-        note: The file with this node's term and vote is damaged. Keeper takes the copy before it, or starts without one.
+        note: The file with this node's term and vote is corrupt. Keeper uses the previous copy, or starts without one.
         source: src/Coordination/KeeperStateManager.cpp ClickHouse
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> KeeperStateManager: Failed to deserialize state from /var/lib/clickhouse/state', means: 'symptom Text:"Failed to deserialize state from /var/lib/clickhouse/state" Symptom:unknown_error'}]
       - text: 'Unknown file found in log directory: '
         sign: noise
         applies: {logger: KeeperLogStore}
-        note: Keeper passes over a file in its log folder that it does not need.
+        note: Keeper skips an unneeded file in its log directory.
         source: src/Coordination/Changelog.cpp ClickHouse 6258248
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> KeeperLogStore: Unknown file found in log directory: lost+found', means: 'symptom Symptom:noise'}]
       - text: 'Found duplicate entries for {}, will use the entry from '
         sign: noise
-        note: Keeper passes over a file in its log folder that it does not need.
+        note: Keeper skips an unneeded file in its log directory.
         source: src/Coordination/Changelog.cpp ClickHouse 6258248
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> KeeperLogStore: Found duplicate entries for changelog_1_100000.bin, will use the entry from LocalLogDisk', means: 'symptom Symptom:noise'}]
       - text: Don't have required amount of reserved log records
         sign: noise
-        note: Fewer old entries are kept than reserved_log_items asks for. None is missing after the snapshot.
+        note: Fewer old entries are kept than reserved_log_items specifies. None is missing after the snapshot.
         source: src/Coordination/Changelog.cpp ClickHouse 6258248
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> KeeperLogStore: Don''t have required amount of reserved log records. Need to read from 1, smallest available log index on disk 901.', means: 'symptom Symptom:noise'}]
       - text: Could not preallocate space on disk using fallocate
         sign: noise
-        note: The file system does not reserve or release the space of a log file in advance. Keeper writes the file all the same.
+        note: The file system cannot preallocate or release space for a log file. Keeper writes the file anyway.
         source: src/Coordination/Changelog.cpp ClickHouse 6258248
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> KeeperLogStore: Could not preallocate space on disk using fallocate. Error: Operation not supported, errno: 95', means: 'symptom Symptom:noise'}]
       - text: 'Could not ftruncate file. Error: {err}'
@@ -1774,14 +1774,14 @@ dialects:
         sign: storage_broken
         trouble: disk_full
         what: log
-        note: Keeper reserves a whole log file at once, so this comes while some space is still free.
+        note: Keeper preallocates a whole log file at once, so this occurs while some space is still free.
         source: src/Coordination/Changelog.cpp ClickHouse 6258248
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Fatal> KeeperLogStore: Failed to allocate enough space on disk for logs', means: 'symptom Symptom:storage_broken disk_full What:log'}]
       - text: 'Cannot completely read changelog on path '
         sign: unknown_error
         quote: true
         applies: {logger: KeeperLogStore}
-        note: A log file ends in an incomplete or damaged entry, and Keeper drops the log from there. After a crash that is the last write, which the leader sends again.
+        note: A log file ends in an incomplete or corrupt entry, and Keeper truncates the log there. After a crash, that is the last write, which the leader resends.
         source: src/Coordination/Changelog.cpp ClickHouse 6258248
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> KeeperLogStore: Cannot completely read changelog on path changelog_1_100000.bin, error: Cannot read all data. Bytes read: 12. Bytes expected: 80.', means: 'symptom Text:"Cannot completely read changelog on path changelog_1_100000.bin, error: Cannot read all data. Bytes read: 12. Bytes expected: 80." Symptom:unknown_error'}]
       - text: 'Some records were lost, last committed log index {:int}, smallest available log index on disk {:int}. Hopefully'
@@ -1825,17 +1825,17 @@ dialects:
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Error> KeeperStateMachine: Failed to preprocess stored log at index 90, aborting to avoid inconsistent state: Code: 49. DB::Exception: Got new ZXID (7) smaller or equal to current ZXID (8).', means: 'symptom Index:90 Text:"Failed to preprocess stored log at index 90, aborting to avoid inconsistent state: Code: 49. DB::Exception: Got new ZXID (7) smaller or equal to current ZXID (8)." Symptom:died Condition:nuraft/entry-not-applied'}]
       - text: 'Snapshot receive context is missing or stale for snapshot '
         sign: noise
-        note: A piece of a snapshot came twice or out of order, so it is skipped or the transfer begins again.
+        note: A snapshot chunk arrived twice or out of order, so it is skipped or the transfer restarts.
         source: src/Coordination/KeeperStateMachine.cpp ClickHouse
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> KeeperStateMachine: Snapshot receive context is missing or stale for snapshot 900 obj_id 3 (context log_idx: 0). Resetting to obj_id=0 to restart transfer.', means: 'symptom Symptom:noise'}]
       - text: 'Snapshot {} received duplicate chunk {} (expected {}), skipping'
         sign: noise
-        note: A piece of a snapshot came twice or out of order, so it is skipped or the transfer begins again.
+        note: A snapshot chunk arrived twice or out of order, so it is skipped or the transfer restarts.
         source: src/Coordination/KeeperStateMachine.cpp ClickHouse
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> KeeperStateMachine: Snapshot 7 received duplicate chunk 8 (expected 9), skipping', means: 'symptom Symptom:noise'}]
       - text: 'Snapshot {} received out-of-order chunk {} (expected {}), restarting'
         sign: noise
-        note: A piece of a snapshot came twice or out of order, so it is skipped or the transfer begins again.
+        note: A snapshot chunk arrived twice or out of order, so it is skipped or the transfer restarts.
         source: src/Coordination/KeeperStateMachine.cpp ClickHouse
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Warning> KeeperStateMachine: Snapshot 7 received out-of-order chunk 8 (expected 9), restarting', means: 'symptom Symptom:noise'}]
       - text: 'Snapshot file {} does not exist'
@@ -1859,6 +1859,6 @@ dialects:
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Debug> KeeperStateMachine: Created persistent snapshot 90 with path snapshot_90.bin.zstd', means: 'symptom Index:90 Symptom:snapshot_made'}]
       - text: Recovery is done. You can continue using cluster normally
         sign: serving
-        note: The forced recovery has ended, and the node takes clients again.
+        note: The forced recovery has completed, and the node accepts clients again.
         source: src/Coordination/KeeperServer.cpp ClickHouse
         samples: [{line: '2025.10.20 12:00:00.250000 [ 60 ] {} <Information> KeeperServer: Recovery is done. You can continue using cluster normally', means: 'symptom Symptom:serving'}]

@@ -1,15 +1,15 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
 shared:
-  # Fields may stand at the end of the message.
+  # Fields may appear at the end of the message.
   trailing-fields: &trailing-fields
     - {if: {event.peer: '', message: ['{}target={peer} {}', '{}target={peer}']}}
 
 dialects:
-  # The words of openraft 0.9 and 0.10. Ids stand in the spans of tracing, or as id= in the text; what happens to messages is debug.
+  # openraft 0.9 and 0.10. IDs appear in tracing spans, or as id= in the text. Message handling is logged at debug level.
   - name: openraft
     doc: >-
-      openraft 0.9 and 0.10 through tracing: elections and votes, replication errors, higher votes, storage errors. The spans name
-      node (id) and group (cluster).
+      openraft 0.9 and 0.10 through tracing: elections and votes, replication errors, higher votes, storage errors. The spans
+      identify node (id) and group (cluster).
     family: openraft
     applies:
       - {logger: 'openraft{}'}

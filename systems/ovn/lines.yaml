@@ -6,12 +6,12 @@ shared:
     - {sign: noise, clear: [trouble, way]}
 
 dialects:
-  # The words of ovsdb-server with a clustered database, as OVN's northbound and southbound databases are. Servers go by the first
-  # four digits of their ids and by addresses; the module reconnect speaks of connections, to other servers and to clients alike.
+  # ovsdb-server with a clustered database, such as OVN's northbound and southbound databases. Servers are identified by the first four
+  # digits of their IDs and by addresses. The module reconnect logs connections to both servers and clients.
   - name: ovsdb-server
     doc: >-
-      ovsdb-server with a clustered database (OVN in OpenStack, OpenShift and Kube-OVN): elections, leaders, servers that join and
-      leave, refused appends, connections between servers, pauses of the process.
+      ovsdb-server with a clustered database (OVN in OpenStack, OpenShift and Kube-OVN): elections, leaders, joins and leaves,
+      rejected appends, connections between servers, process pauses.
     family: Raft
     applies: {envelope: Open vSwitch log}
     hook: readOVSAddresses
@@ -38,7 +38,7 @@ dialects:
       - text: 'Unreasonably long {ms:int}ms poll interval'
         sign: loop_slow
         what: poll interval
-        # This thread does nothing but sync the log, so its delay is one of the disk.
+        # This thread does nothing but sync the log, so any delay comes from the disk.
         cases:
           - {if: {logger: '{}log_fsync{}'}, sign: disk_slow, what: fsync}
           - {if: {message: '{}(0ms user{}'}}  # it did not compute, so it waited or was stopped
@@ -311,7 +311,7 @@ dialects:
         trouble: cluster_mismatch
         unverified: true
 
-      # A client says what the server that it asked knows.
+      # A client reports the state of the server that it queried.
       - text: '{conn:word}: clustered database server is disconnected from cluster'
         sign: no_leader
         what: database
@@ -325,7 +325,7 @@ dialects:
           - line: '2025-02-11T08:14:02.551Z|00047|ovsdb_idl|INFO|tcp:10.7.0.5:6641: clustered database server is not cluster leader; trying another server'
             means: 'symptom Symptom:noise'
 
-      # The server goes on without its Raft port, and tries again.
+      # The server keeps running without its Raft port, and retries.
       - text: '{:word} listen failed ({err})'
         logger: raft
         sign: link_down
@@ -335,7 +335,7 @@ dialects:
         samples:
           - line: '2025-02-11T08:14:02.551Z|00021|raft|WARN|ptcp:6643:10.0.0.9: listen failed (Cannot assign requested address)'
             means: 'symptom Text:"Cannot assign requested address" Symptom:link_down address_not_local in What:listener Condition:ovn/cannot-listen'
-      # Connections. Those of clients are noise: they come from passing ports.
+      # Connections. Client connections, which come from ephemeral ports, are noise.
       - text: '{conn:word}: connecting...'
         sign: noise
         samples:
@@ -420,14 +420,14 @@ dialects:
             means: 'symptom Text:"Broken pipe" Symptom:link_down reset out Peer:10.119.103.11:2380'
       - text: 'SSL_{:word}: {err}'
         sign: link_down
-        # Other errors come with any client that hangs up.
+        # Other errors occur whenever a client disconnects.
         cases:
           - {if: {trouble: [tls_expired, tls_authority, tls_host, tls_other]}}
           - {sign: noise}
         unverified: true
-  # These stand on standard error, without the head of a log line.
+  # These go to standard error, without a log prefix.
   - name: ovsdb-server at its start
-    doc: the errors with which ovsdb-server refuses a clustered database file.
+    doc: the errors with which ovsdb-server rejects a clustered database file.
     family: Raft
     rules:
       - text: '{}ovsdb error: {}indicates server has left the cluster'
@@ -463,9 +463,9 @@ dialects:
 harmless:
   - text: poll interval
     when: rarely
-    why: a large transaction or a compaction
+    why: a large transaction or a compaction caused a short pause
     unless: it takes longer than the election timer
   - text: Transferring leadership to write a snapshot
     when: rarely
-    why: the leader hands over before it compacts its log
-    unless: it comes several times a minute
+    why: the leader transfers leadership before it compacts its log
+    unless: it occurs several times a minute

@@ -24,7 +24,7 @@ collect:
   files:
     - path: /tidb-deploy/pd-*/log/pd.log
   url: http://127.0.0.1:2379
-  group_doc: the id of the region to ask for
+  group_doc: the ID of the region to query
   namespace: default
   selector: app.kubernetes.io/component=pd
   container: pd

@@ -102,7 +102,7 @@ old-erlang:
   says: "{Node} does not start because its Erlang version is too old for its RabbitMQ version."
   step:
     says: Install the Erlang version that the quoted error requires. The data is not the problem.
-# A timeout in these reports is that of a call between processes, and says nothing of the network.
+# A timeout in these reports is that of a call between processes, and says nothing about the network.
 boot-fails:
   like: start-failed
   until: [leader, ready]

@@ -15,18 +15,18 @@ shared:
     - {if: {state: terminating_follower}, sign: noise, what: terminating_follower}
     - {if: {state: delete_and_terminate}, sign: noise, what: delete_and_terminate}
     - {skip: true}
-  # A timeout or a refusal here is that of one call, so only the error of a disk names a fault of the node.
+  # A timeout or a refusal here concerns one call, so only a disk error indicates a fault of the node.
   other-error: &other-error
     - {if: {trouble: [disk_full, disk_broken]}}
     - {trouble: unclear}
 
 dialects:
   # RabbitMQ's Raft library, ra, and what RabbitMQ prints around it. A line of Raft begins with its server, mostly the queue; other
-  # servers are {name,node}, of which the node says who it is.
+  # servers are {name,node}, where the node identifies the member.
   - name: RabbitMQ
     doc: >-
-      RabbitMQ's quorum queues, streams and metadata on ra: elections, votes, followers that lack entries, snapshots; nodes that
-      went down or came back, partitions, alarms of disk and memory. Many groups: each queue is one.
+      RabbitMQ's quorum queues, streams and metadata on ra: elections, votes, lagging followers, snapshots, nodes going down and
+      coming back, partitions, and disk and memory alarms. Each queue is a separate group.
     family: RabbitMQ
     applies:
       - {envelope: Erlang logger}
@@ -592,7 +592,7 @@ dialects:
       - text: 'Error while waiting for Mnesia tables: {}'
         sign: request_failed
         raises: start-waits
-        note: The node could not load its tables yet, and tries again. If it gives up, its boot fails.
+        note: The node could not load its tables yet, and retries. If the retries run out, its boot fails.
         source: deps/rabbit/src/rabbit_mnesia.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Error while waiting for Mnesia tables: {error,timeout}', means: 'symptom Symptom:request_failed Condition:start-waits'}]
       # Ra: the log on disk. All quorum queues of a node share one WAL and one segment writer.
@@ -600,7 +600,7 @@ dialects:
         sign: storage_broken
         what: wal
         quote: true
-        note: &ra-log-init The process that writes the WAL is down, so this member cannot write. The error that ended it comes earlier in the log.
+        note: &ra-log-init The WAL writer process is down, so this member cannot write. The error that stopped it is earlier in the log.
         source: src/ra_log.erl Ra v3.1.10
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> queue 'q1' in vhost '/': ra_log:init/1 cannot complete as wal process is down.", means: 'symptom Text:"queue ''q1'' in vhost ''/'': ra_log:init/1 cannot complete as wal process is down." Symptom:storage_broken What:wal'}]
       - text: '{}: ra_log: resending from {} failed with wal_down'
@@ -613,7 +613,7 @@ dialects:
       - text: 'segment_writer: {} failures encountered during segment flush. Errors: {err}'
         sign: storage_broken
         what: segment
-        note: &segment-writer-failures Entries could not be moved from the WAL into a segment file. The writer ends, and all members on this node stop with it.
+        note: &segment-writer-failures Entries could not be moved from the WAL into a segment file. The writer exits, and all members on this node stop with it.
         source: src/ra_log_segment_writer.erl Ra v3.1.10
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> segment_writer: 7 failures encountered during segment flush. Errors: {error,eio}', means: 'symptom Text:"{error,eio}" Symptom:storage_broken disk_broken What:segment'}]
       - text: 'segment_writer: failed to open segment file {} error: {err}. Exiting'
@@ -649,7 +649,7 @@ dialects:
         sign: storage_broken
         what: segment
         quote: true
-        note: An entry that was to be written is no longer in memory, so the segment writer ends.
+        note: An entry that was to be written is no longer in memory, so the segment writer exits.
         source: src/ra_log_segment_writer.erl Ra v3.1.10
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> segment_writer: uid 2F_Q1A2B3C4D5E6 is registered, exiting...', means: 'symptom Text:"segment_writer: uid 2F_Q1A2B3C4D5E6 is registered, exiting..." Symptom:storage_broken What:segment'}]
       - text: 'segment_writer: skipping segments for {} as directory {} disappeared whilst writing'
@@ -664,12 +664,12 @@ dialects:
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> segment_writer: missing index 7 in mem table for uid 2F_Q1A2B3C4D5E6start index 7 checking to see if UId has been unregistered', means: 'symptom Symptom:noise'}]
       - text: 'segment_writer: missing header in segment file {} deleting file and retrying recovery'
         sign: noise
-        note: A segment file was left without a header, as by a crash just after it was created. It is made again.
+        note: A segment file has no header, typically after a crash just after it was created. It is recreated.
         source: src/ra_log_segment_writer.erl Ra v3.1.10
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> segment_writer: missing header in segment file /var/lib/rabbitmq/quorum deleting file and retrying recovery', means: 'symptom Symptom:noise'}]
       - text: '{server}: Major compaction failed with {err}'
         sign: unknown_error
-        note: &major-compaction-with A task in the background, such as compaction, failed. The member goes on, and may use more disk space.
+        note: &major-compaction-with A background task, such as compaction, failed. The member keeps running, and may use more disk space.
         source: src/ra_log_segments.erl Ra v3.1.10
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> queue 'q1' in vhost '/': Major compaction failed with {error,eio}", means: 'symptom Text:"{error,eio}" Symptom:unknown_error disk_broken'}]
       - text: '{server}: worker encounted error {err} of type {}, Stack'
@@ -680,12 +680,12 @@ dialects:
       - text: '{server}: read plan request did not find all requested indexes missing {} {} segrefs left to search'
         sign: unknown_error
         quote: true
-        note: Entries that were asked for are in no segment file. They may have been compacted in the meantime.
+        note: The requested entries are not in any segment file. They may have been compacted in the meantime.
         source: src/ra_log_segments.erl Ra v3.1.10
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> queue 'q1' in vhost '/': read plan request did not find all requested indexes missing 7 7 segrefs left to search x1", means: 'symptom Text:"queue ''q1'' in vhost ''/'': read plan request did not find all requested indexes missing 7 7 segrefs left to search x1" Symptom:unknown_error'}]
       - text: '{}: failed to deserialise writers snapshot {}: {err}'
         sign: noise
-        note: &deserialise-writers-snapshot A file that only shortens the next start cannot be used. The state is rebuilt from the log.
+        note: &deserialise-writers-snapshot A file that only speeds up the next start is unusable. The state is rebuilt from the log.
         source: src/ra_log_wal.erl Ra v3.1.10
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> /var/lib/rabbitmq/quorum: failed to deserialise writers snapshot /var/lib/rabbitmq/quorum: {error,eio}', means: 'symptom Text:"{error,eio}" Symptom:storage_broken disk_broken'}]
       - text: '{}: failed to read writers snapshot {}: {err}'
@@ -722,12 +722,12 @@ dialects:
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> ra_snapshot: 2F_Q1A2B3C4D5E6: failed to recover snapshot for index rebuild: {error,eio}', means: 'symptom Text:"{error,eio}" Symptom:storage_broken disk_broken What:snapshot'}]
       - text: 'ra_snapshot: {}: indexes file corrupt ({err}), recovering from snapshot'
         sign: noise
-        note: The list of live entries beside a snapshot is damaged, and is rebuilt from the snapshot.
+        note: The list of live entries stored with a snapshot is corrupt, and is rebuilt from the snapshot.
         source: src/ra_snapshot.erl Ra v3.1.10
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> ra_snapshot: 2F_Q1A2B3C4D5E6: indexes file corrupt ({error,eio}), recovering from snapshot', means: 'symptom Text:"{error,eio}" Symptom:storage_broken disk_broken'}]
       - text: 'ra_log:delete_everything/1 failed to delete directory {}. Error: {err}'
         sign: unknown_error
-        note: &ra-log-delete What a deleted member held could not be freed. It only takes space.
+        note: &ra-log-delete A deleted member's storage could not be freed. It only takes up space.
         source: src/ra_log.erl Ra v3.1.10
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> ra_log:delete_everything/1 failed to delete directory /var/lib/rabbitmq/quorum. Error: {error,eio}', means: 'symptom Text:"{error,eio}" Symptom:unknown_error disk_broken'}]
       - text: 'ra_log_ets: failed to delete {} {err}'
@@ -753,7 +753,7 @@ dialects:
       # Ra: starting members.
       - text: 'pre_init failed in system {} for UId {} with name {} This error may need manual intervention, Error {err}'
         sign: unknown_error
-        note: &pre-init-system The stored files of one member could not be read at start, so that member may not come back.
+        note: &pre-init-system One member's files could not be read at startup, so that member may not come back.
         source: src/ra_log_pre_init.erl Ra v3.1.10
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> pre_init failed in system quorum_queues for UId 2F_Q1A2B3C4D5E6 with name '%2F_q1' This error may need manual intervention, Error {error,timeout}", means: 'symptom Text:"{error,timeout}" Symptom:unknown_error timed_out'}]
       - text: "pre_init failed to read config file for UId '{}', Err {err}"
@@ -766,7 +766,7 @@ dialects:
         what: member
         raises: rabbitmq/member-data-missing
         cases: [{clear: trouble}]
-        note: The settings file of one member is damaged, so the member starts anew and without its data.
+        note: One member's config file is corrupt, so the member starts from scratch without its data.
         source: src/ra_log_pre_init.erl Ra v3.1.10
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> pre_init failed to read config file for UId '2F_Q1A2B3C4D5E6', Err {error,eio}, recovery cannot complete with a corrupt config file unregistering name to start as new member", means: 'symptom Text:"{error,eio}" Symptom:entries_lost What:member Condition:rabbitmq/member-data-missing'}]
       - text: 'ra: failed to start a server {}, error: {err}'
@@ -807,13 +807,13 @@ dialects:
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> recover: quorum queue '%2F_q1' could not be restarted {error,timeout}", means: 'symptom Text:"{error,timeout}" Symptom:unknown_error timed_out Condition:rabbitmq/member-not-started'}]
       - text: 'start_or_restart_cluster: got an error: {err}'
         sign: noise
-        note: No member could be restarted, so the group is founded anew. That is normal at its first start.
+        note: No member could be restarted, so the group is bootstrapped as a new one. This is normal on its first start.
         source: src/ra.erl Ra v3.1.10
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> start_or_restart_cluster: got an error: {error,timeout}', means: 'symptom Text:"{error,timeout}" Symptom:noise timed_out'}]
       - text: 'ra: failed to form a new cluster {}. No servers were successfully started.'
         sign: unknown_error
         quote: true
-        note: &ra-form-new A new queue or other group could not be founded, because too few of its members started. The client that declared it gets an error.
+        note: &ra-form-new A new queue or other group could not be created because too few of its members started. The client that declared it gets an error.
         source: src/ra.erl Ra v3.1.10
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> ra: failed to form a new cluster '%2F_q1'. No servers were successfully started.", means: 'symptom Text:"ra: failed to form a new cluster ''%2F_q1''. No servers were successfully started." Symptom:unknown_error'}]
       - text: 'ra: failed to form new cluster {}. Error: {err}'
@@ -830,13 +830,13 @@ dialects:
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> ra: a member of cluster '%2F_q1' failed to start within the expected time interval (7)", means: 'symptom Text:"ra: a member of cluster ''%2F_q1'' failed to start within the expected time interval (7)" Symptom:unknown_error'}]
       - text: 'ra server with name {} UId {} replaces prior UId'
         sign: noise
-        note: A member was created under the name of an earlier one, as when a queue is deleted and declared again.
+        note: A member was created under the name of an earlier one, for example when a queue is deleted and declared again.
         source: src/ra_directory.erl Ra v3.1.10
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> ra server with name {'%2F_q1',rabbit@host2} UId 2F_Q1A2B3C4D5E6 replaces prior UId 2F_Q1A2B3C4D5E6", means: 'symptom Symptom:noise'}]
       - text: 'Failed to leave the cluster: request to {} timed out'
         sign: unknown_error
         quote: true
-        note: A member could not leave its group, because the leader did not answer.
+        note: A member could not leave its group because the leader did not respond.
         source: src/ra.erl Ra v3.1.10
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> Failed to leave the cluster: request to {'%2F_q1',rabbit@host2} timed out", means: 'symptom Text:"Failed to leave the cluster: request to {''%2F_q1'',rabbit@host2} timed out" Symptom:unknown_error'}]
       # Ra: a running member.
@@ -844,7 +844,7 @@ dialects:
         sign: request_failed
         what: append
         cases: [{if: {message: ['{}Reason cluster_change_not_permitted{}', '{}Reason not_member{}', '{}Reason already_member{}']}, sign: noise, clear: what}]
-        note: The leader refused a command. Changes of members are refused while another is under way or if they change nothing, as in every join.
+        note: The leader rejected a command. A membership change is rejected while another is in progress, or if it changes nothing, which happens in every join.
         source: src/ra_server.erl Ra v3.1.10
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> queue 'q1' in vhost '/' command x1 NOT appended to log. Reason x1", means: 'symptom Symptom:request_failed What:append'}]
       - text: '{server}: saw install_snapshot_rpc from unknown leader {other}'
@@ -856,7 +856,7 @@ dialects:
         sign: id_conflict
         what: two leaders
         quote: true
-        note: &leader-saw-append A leader hears from another leader of its own term, and ends. A member may have lost its data and voted twice.
+        note: &leader-saw-append A leader received a message from another leader in the same term, and exits. A member may have lost its data and voted twice.
         source: src/ra_server.erl Ra v3.1.10
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> queue 'q1' in vhost '/': leader saw append_entries_rpc for same term 7 this should not happen!", means: 'symptom Text:"queue ''q1'' in vhost ''/'': leader saw append_entries_rpc for same term 7 this should not happen!" Symptom:id_conflict What:two leaders'}]
       - text: '{server}: leader saw heartbeat_rpc for same term {} this should not happen!'
@@ -878,13 +878,13 @@ dialects:
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> queue 'q1' in vhost '/': receive_snapshot leader cast - leader not known. Command is dropped.", means: 'symptom Symptom:no_leader'}]
       - text: '{server}: await_condition - Leader node {peer:word} might be down'
         sign: noise
-        note: A member that waits for missing entries has no news of its leader yet, as just after its own start. If the leader is really gone, an election follows.
+        note: A member that is waiting for missing entries has not heard from its leader yet, typically just after startup. If the leader is really down, an election follows.
         source: src/ra_server_proc.erl Ra v3.1.10
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> queue 'q1' in vhost '/': await_condition - Leader node rabbit@host2 might be down. Re-entering follower state.", means: 'symptom Symptom:noise Peer:rabbit@host2'}]
       - text: '{server}: apply_with: unhandled command'
         sign: unknown_error
         quote: true
-        note: &apply-with-unhandled A member got a command or event that its version does not know, and ignores it.
+        note: &apply-with-unhandled A member received a command or event that its version does not know, and ignores it.
         source: src/ra_server.erl Ra v3.1.10
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> queue 'q1' in vhost '/': apply_with: unhandled command: x1", means: 'symptom Text:"queue ''q1'' in vhost ''/'': apply_with: unhandled command: x1" Symptom:unknown_error'}]
       - text: '{server}: handle_event unknown'
@@ -895,7 +895,7 @@ dialects:
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> queue 'q1' in vhost '/': handle_event unknown x1", means: 'symptom Text:"queue ''q1'' in vhost ''/'': handle_event unknown x1" Symptom:unknown_error'}]
       - text: '{server}: handle_leader err {} {err}'
         sign: unknown_error
-        note: &handle-leader-err This member crashed, and is restarted. The other members go on if they are a majority.
+        note: &handle-leader-err This member crashed, and is restarted. The other members keep working if they are a majority.
         source: src/ra_server_proc.erl Ra v3.1.10
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> queue 'q1' in vhost '/': handle_leader err error {error,timeout}", means: 'symptom Text:"{error,timeout}" Symptom:unknown_error timed_out'}]
       - text: '{server}: worker exited with {err}'
@@ -918,7 +918,7 @@ dialects:
         sign: unknown_error
         raises: rabbitmq/ra-crashed
         quote: true
-        note: A follower could not take back a change of members that a new leader has overwritten.
+        note: A follower could not roll back a membership change that a new leader has overwritten.
         source: src/ra_server.erl Ra v2.17.3
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0>     reason: {{badkey,previous_cluster},', means: 'symptom Text:"reason: {{badkey,previous_cluster}," Symptom:unknown_error Condition:rabbitmq/ra-crashed'}]
       # Khepri, the metadata store.
@@ -927,7 +927,7 @@ dialects:
         what: start
         raises: long-without-leader
         quote: true
-        note: The node gave up its boot, because the metadata store got no leader. A majority of the nodes must start at about the same time.
+        note: The node failed to boot because the metadata store elected no leader. A majority of the nodes must start at about the same time.
         source: deps/rabbit/src/rabbit_khepri.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> exit:timeout_waiting_for_leader', means: 'symptom Text:"exit:timeout_waiting_for_leader" Symptom:died What:start Condition:long-without-leader'}]
       - text: 'Invalid timeout set in `default_timeout` application environment'
@@ -1036,7 +1036,7 @@ dialects:
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Remove node with --offline flag is not supported by Khepri. Skipping...', means: 'symptom Text:"Remove node with --offline flag is not supported by Khepri. Skipping..." Symptom:unknown_error'}]
       - text: 'Skipping leadership transfer of metadata store: no candidate (online'
         sign: noise
-        note: &skipping-leadership-transfer The leadership of the metadata store is not handed over before maintenance. An election follows when the node stops.
+        note: &skipping-leadership-transfer Leadership of the metadata store is not transferred before maintenance. An election follows when the node stops.
         source: deps/rabbit/src/rabbit_khepri.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Skipping leadership transfer of metadata store: no candidate (online, not under maintenance) nodes to transfer to!', means: 'symptom Symptom:noise'}]
       - text: 'Skipping leadership transfer of metadata store: {err}'
@@ -1063,7 +1063,7 @@ dialects:
       - text: 'Feature flag `{}`: failed to sync membership: {err}'
         sign: unknown_error
         cases: *other-error
-        note: &feature-flag-sync The move from Mnesia to Khepri failed, and the cluster stays on Mnesia.
+        note: &feature-flag-sync The migration from Mnesia to Khepri failed, and the cluster stays on Mnesia.
         source: deps/rabbit/src/rabbit_khepri.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> Feature flag `khepri_db`: failed to sync membership: {error,timeout}', means: 'symptom Text:"{error,timeout}" Symptom:unknown_error unclear'}]
       - text: 'Feature flags: `{}`: failed to migrate Mnesia tables to Khepri'
@@ -1120,7 +1120,7 @@ dialects:
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Shrinking all quorum queues matching 'x1' to a single node: rabbit@host2", means: 'symptom Symptom:membership What:forced Condition:rabbitmq/forced-shrink'}]
       - text: successfully force shrank
         sign: noise
-        note: &successfully-force-shrank A forced shrink has ended. The queue has one member until others are added.
+        note: &successfully-force-shrank A forced shrink has completed. The queue has one member until others are added.
         source: deps/rabbit/src/rabbit_queue_type_ra.erl v4.3.5
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> successfully force shrank queue 'q1' in vhost '/'", means: 'symptom Symptom:noise'}]
       - text: 'Shrinking {} finished'
@@ -1153,7 +1153,7 @@ dialects:
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> Shrinking finished with errors: {error,timeout}', means: 'symptom Text:"{error,timeout}" Symptom:unknown_error unclear'}]
       - text: 'failed to stop Ra server {}: target node was reported as down'
         sign: noise
-        note: &stop-ra-server A member that was to be stopped for maintenance is on a node that is down already.
+        note: &stop-ra-server A member that was to be stopped for maintenance is on a node that is already down.
         source: deps/rabbit/src/rabbit_queue_type_ra.erl v4.3.5
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> failed to stop Ra server {'%2F_q1',rabbit@host2}: target node was reported as down", means: 'symptom Symptom:noise'}]
       - text: 'Failed to stop Ra server {}: target node was reported as down'
@@ -1164,7 +1164,7 @@ dialects:
       - text: 'Unexpected undefined uuid from node {} for quorum {} during repair_amqqueue_nodes'
         sign: unknown_error
         quote: true
-        note: &unexpected-undefined-uuid A node did not say which member of a queue it has, so the record of that queue is not repaired yet.
+        note: &unexpected-undefined-uuid A node did not report which member of a queue it hosts, so that queue's record is not repaired yet.
         source: deps/rabbit/src/rabbit_quorum_queue.erl v4.3.5
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Unexpected undefined uuid from node rabbit@host2 for quorum queue 'q1' in vhost '/' during repair_amqqueue_nodes", means: 'symptom Text:"Unexpected undefined uuid from node rabbit@host2 for quorum queue ''q1'' in vhost ''/'' during repair_amqqueue_nodes" Symptom:unknown_error'}]
       - text: 'Call exception while retrieving uuid from node {} for quorum {} during repair_amqqueue_nodes'
@@ -1181,7 +1181,7 @@ dialects:
       - text: "Could not delete quorum '{}', not enough nodes  online to reach a quorum: {err}. Attempting force delete."
         sign: unknown_error
         cases: *other-error
-        note: The queue had no majority when it was to be deleted, so each member that answers is deleted by force.
+        note: The queue had no quorum when it was deleted, so each responsive member is force-deleted.
         source: deps/rabbit/src/rabbit_quorum_queue.erl v4.3.5
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Could not delete quorum 'queue 'q1' in vhost '/'', not enough nodes  online to reach a quorum: {error,timeout}. Attempting force delete.", means: 'symptom Text:"{error,timeout}" Symptom:unknown_error unclear'}]
       - text: 'Force delete of {} failed with: {err}This may require manual data clean up'
@@ -1193,7 +1193,7 @@ dialects:
       - text: '{server}: policy may not have been successfully applied. Error: {err}'
         sign: unknown_error
         cases: *other-error
-        note: &policy-may-have A queue did not take a command. It may have no leader.
+        note: &policy-may-have A queue did not accept a command. It may have no leader.
         source: deps/rabbit/src/rabbit_quorum_queue.erl v4.3.5
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> queue 'q1' in vhost '/': policy may not have been successfully applied. Error: {error,timeout}", means: 'symptom Text:"{error,timeout}" Symptom:unknown_error unclear'}]
       - text: '{server}: failed to force checkpoint, error: {err}'
@@ -1228,7 +1228,7 @@ dialects:
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> queue 'q1' in vhost '/': failed to add member (replica) on node rabbit@host2, error: {error,timeout}", means: 'symptom Text:"{error,timeout}" Symptom:unknown_error unclear'}]
       - text: 'Disabling dead-lettering for {} despite configured dead-letter-routing-key'
         sign: noise
-        note: &disabling-dead-lettering The arguments or the policy of a queue do not fit together, so one of them is not applied. Replication is not affected.
+        note: &disabling-dead-lettering A queue's arguments or policy conflict, so one of them is not applied. Replication is not affected.
         source: deps/rabbit/src/rabbit_quorum_queue.erl v4.3.5
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Disabling dead-lettering for queue 'q1' in vhost '/' despite configured dead-letter-routing-key 'x1' because dead-letter-exchange is not configured.", means: 'symptom Symptom:noise'}]
       - text: 'Disabling dead-lettering for {} despite configured dead-letter-strategy'
@@ -1249,7 +1249,7 @@ dialects:
       - text: Leader health check not permitted, process limit threshold will be exceeded.
         sign: unknown_error
         quote: true
-        note: The health check did not run, because it would start too many processes. It says nothing of the queues.
+        note: The health check did not run because it would start too many processes. This says nothing about the queues' health.
         source: deps/rabbit/src/rabbit_quorum_queue.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Leader health check not permitted, process limit threshold will be exceeded.', means: 'symptom Text:"Leader health check not permitted, process limit threshold will be exceeded." Symptom:unknown_error'}]
       - text: Leader health check result (unhealthy leaders detected)
@@ -1260,7 +1260,7 @@ dialects:
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Leader health check result (unhealthy leaders detected): [rabbit@host1,rabbit@host2]', means: 'symptom Text:"Leader health check result (unhealthy leaders detected): [rabbit@host1,rabbit@host2]" Symptom:unknown_error Condition:rabbitmq/leaders-do-not-answer'}]
       - text: 'Skipping leadership transfer of quorum queues: no candidate (online'
         sign: noise
-        note: No other node can take over the leaders of this one before its maintenance. Its queues will be unavailable while it is off.
+        note: No other node can take over this node's leaders before maintenance. Its queues will be unavailable while it is down.
         source: deps/rabbit/src/rabbit_quorum_queue.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Skipping leadership transfer of quorum queues: no candidate (online, not under maintenance) nodes to transfer to!', means: 'symptom Symptom:noise'}]
       - text: 'Failed to start Ra system "{}": {err}'
@@ -1271,7 +1271,7 @@ dialects:
       - text: 'Failed to stop Ra system "{}": {err}'
         sign: unknown_error
         cases: *other-error
-        note: &stop-ra-system A part of the node did not stop in order.
+        note: &stop-ra-system A component of the node did not shut down cleanly.
         source: deps/rabbit/src/rabbit_ra_systems.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> Failed to stop Ra system "quorum_queues": {error,timeout}', means: 'symptom Text:"{error,timeout}" Symptom:unknown_error unclear'}]
       - text: 'Error trying to stop {}: {}:{err}'
@@ -1284,7 +1284,7 @@ dialects:
       - text: 'Coordinator timeout on server {} when processing command'
         sign: request_failed
         what: stream coordinator
-        note: A member of the coordinator did not answer in time, and the next one is tried.
+        note: A member of the coordinator did not respond in time, and the next one is tried.
         source: deps/rabbit/src/rabbit_stream_coordinator.erl v4.3.5
         samples: [{line: "2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Coordinator timeout on server {'%2F_q1',rabbit@host2} when processing command x1", means: 'symptom Symptom:request_failed What:stream coordinator'}]
       - text: Stream coordinator could not be started on nodes
@@ -1302,7 +1302,7 @@ dialects:
       - text: '{}: Failed to add member, reason {err}deleting started server on'
         sign: unknown_error
         cases: *other-error
-        note: &add-member-reason The coordinator could not change its members, and tries again.
+        note: &add-member-reason The coordinator could not change its members, and retries.
         source: deps/rabbit/src/rabbit_stream_coordinator.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> rabbit_stream_coordinator: Failed to add member, reason {error,timeout}deleting started server on rabbit@host2', means: 'symptom Text:"{error,timeout}" Symptom:unknown_error unclear'}]
       - text: '{}: Failed to delete server on {}, reason {err}'
@@ -1320,7 +1320,7 @@ dialects:
       - text: '{}: error while executing action {} for stream queue {},  node {}, epoch {} Err: {err}'
         sign: unknown_error
         cases: *other-error
-        note: &executing-action-stream The coordinator could not act on one member of a stream, and tries again. That is expected while that member's node is down.
+        note: &executing-action-stream The coordinator could not act on one member of a stream, and retries. This is expected while that member's node is down.
         source: deps/rabbit/src/rabbit_stream_coordinator.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> rabbit_stream_coordinator: error while executing action starting for stream queue __s1_1715000000,  node rabbit@host2, epoch 7 Err: {error,timeout}', means: 'symptom Text:"{error,timeout}" Symptom:unknown_error unclear'}]
       - text: '{}: Error while starting replica for {} on node {} in {} : {err}'
@@ -1373,7 +1373,7 @@ dialects:
       - text: '{} failed to update stream'
         sign: unknown_error
         quote: true
-        note: &update-stream The coordinator got a report that does not fit the state of a stream, and ignores it.
+        note: &update-stream The coordinator received a report that is inconsistent with a stream's state, and ignores it.
         source: deps/rabbit/src/rabbit_stream_coordinator.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> rabbit_stream_coordinator failed to update stream:', means: 'symptom Text:"rabbit_stream_coordinator failed to update stream:" Symptom:unknown_error'}]
       - text: '{}: member started unexpected {}'
@@ -1394,7 +1394,7 @@ dialects:
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> disk resource limit alarm cleared across the cluster', means: 'symptom Symptom:quota_cleared'}]
       - text: '{} resource limit alarm cleared for dead node'
         sign: noise
-        note: The alarm of a node that went down no longer blocks publishers. A further line says if no alarm is left.
+        note: The alarm of a node that went down no longer blocks publishers. Another line follows if no alarms remain.
         source: deps/rabbit/src/rabbit_alarm.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> memory resource limit alarm cleared for dead node rabbit@host2', means: 'symptom Symptom:noise'}]
       - text: Free disk space monitor encountered an error
@@ -1447,7 +1447,7 @@ dialects:
       - text: 'epmd monitor failed to retrieve our port from epmd: closed'
         sign: unknown_error
         quote: true
-        note: &epmd-monitor-retrieve The node cannot ask the port mapper on its machine. Its connections stay, but other nodes may not be able to open new ones.
+        note: &epmd-monitor-retrieve The node cannot query the local port mapper. Existing connections stay up, but other nodes may not be able to open new ones.
         source: deps/rabbit/src/rabbit_epmd_monitor.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> epmd monitor failed to retrieve our port from epmd: closed', means: 'symptom Text:"epmd monitor failed to retrieve our port from epmd: closed" Symptom:unknown_error'}]
       - text: 'epmd monitor failed to retrieve our port from epmd: {err}'
@@ -1459,13 +1459,13 @@ dialects:
       - text: '{}:{}: Failed to query node {}: {err}'
         sign: unknown_error
         cases: *other-error
-        note: Another node did not say whether it runs RabbitMQ, and is taken for stopped.
+        note: Another node did not report whether it is running RabbitMQ, and is assumed to be stopped.
         source: deps/rabbit/src/rabbit_nodes.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> rabbit_nodes:filter_running: Failed to query node rabbit@host2: {error,timeout}', means: 'symptom Text:"{error,timeout}" Symptom:unknown_error unclear'}]
       - text: 'Peer discovery: backend initialisation failed: {err}.'
         sign: unknown_error
         cases: *other-error
-        note: &peer-discovery-backend The service that lists the nodes of the cluster could not be used. It matters when a new node starts, which may then form a cluster of its own.
+        note: &peer-discovery-backend The peer discovery service is unavailable. This matters when a new node starts, since it may then form a separate cluster.
         source: deps/rabbit/src/rabbit_peer_discovery.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Peer discovery: backend initialisation failed: {error,timeout}.', means: 'symptom Text:"{error,timeout}" Symptom:unknown_error unclear'}]
       - text: 'Peer discovery: backend initialisation failed: {err},'
@@ -1533,13 +1533,13 @@ dialects:
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> Peer discovery: could not discover and join another node; proceeding as a standalone node', means: 'symptom Symptom:join_failed Condition:rabbitmq/started-alone'}]
       - text: 'Classic peer discovery backend: list of nodes contains duplicates'
         sign: noise
-        note: A node is listed twice in the settings, which does no harm.
+        note: A node is listed twice in the configuration, which is harmless.
         source: deps/rabbit/src/rabbit_peer_discovery_classic_config.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Classic peer discovery backend: list of nodes contains duplicates [rabbit@host1,rabbit@host2]', means: 'symptom Symptom:noise'}]
       - text: 'Classic peer discovery backend: list of nodes does not contain the local node'
         sign: unknown_error
         quote: true
-        note: &classic-peer-discovery The settings do not list this node, or give no way to find the others. New nodes may form separate clusters.
+        note: &classic-peer-discovery The configuration does not list this node, or provides no way to discover the others. New nodes may form separate clusters.
         source: deps/rabbit/src/rabbit_peer_discovery_classic_config.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Classic peer discovery backend: list of nodes does not contain the local node [rabbit@host1,rabbit@host2]', means: 'symptom Text:"Classic peer discovery backend: list of nodes does not contain the local node [rabbit@host1,rabbit@host2]" Symptom:unknown_error'}]
       - text: 'Local node {} is not part of configured nodes {}. This might lead to incorrect cluster formation.'
@@ -1558,13 +1558,13 @@ dialects:
         sign: peer_refuses
         trouble: version_mismatch
         what: feature flags
-        note: The two nodes have feature flags that do not fit, so one cannot join the other.
+        note: The two nodes have incompatible feature flags, so one cannot join the other.
         source: deps/rabbit/src/rabbit_ff_controller.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Feature flags: nodes `rabbit@host2` and `rabbit@host2` are incompatible', means: 'symptom Symptom:peer_refuses version_mismatch Peer:rabbit@host2 What:feature flags'}]
       - text: 'Feature flags: error while querying cluster members from node `{}`'
         sign: unknown_error
         quote: true
-        note: &feature-flags-querying Feature flags cannot be compared or enabled while a node does not answer.
+        note: &feature-flags-querying Feature flags cannot be compared or enabled while a node does not respond.
         source: deps/rabbit/src/rabbit_ff_controller.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Feature flags: error while querying cluster members from node `rabbit@host2`:', means: 'symptom Text:"Feature flags: error while querying cluster members from node `rabbit@host2`:" Symptom:unknown_error'}]
       - text: 'Feature flags: error while collecting inventory from nodes {}'
@@ -1582,7 +1582,7 @@ dialects:
       - text: 'Feature flags: unsupported feature flags to skip in $RABBITMQ_FEATURE_FLAGS'
         sign: unknown_error
         quote: true
-        note: &feature-flags-unsupported A feature flag could not be set as asked. During a boot or a join, that may end it.
+        note: &feature-flags-unsupported A feature flag could not be set as requested. This may abort a boot or a join.
         source: deps/rabbit/src/rabbit_ff_controller.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> Feature flags: unsupported feature flags to skip in $RABBITMQ_FEATURE_FLAGS: x1', means: 'symptom Text:"Feature flags: unsupported feature flags to skip in $RABBITMQ_FEATURE_FLAGS: x1" Symptom:unknown_error'}]
       - text: 'Feature flags: invalid mix of `feature_flag` and `+/-feature_flag` in $RABBITMQ_FEATURE_FLAGS'
@@ -1624,7 +1624,7 @@ dialects:
       # Maintenance, and boot.
       - text: This node is being put into maintenance (drain) mode
         sign: noise
-        note: &this-node-is An operator or an upgrade drains this node. It takes no clients until it is revived or restarted.
+        note: &this-node-is An operator or an upgrade is draining this node. It accepts no clients until it is revived or restarted.
         source: deps/rabbit/src/rabbit_maintenance.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> This node is being put into maintenance (drain) mode', means: 'symptom Symptom:noise'}]
       - text: Suspended all listeners and will no longer accept client connections
@@ -1640,12 +1640,12 @@ dialects:
       - text: 'Non-fatal error while attempting to {}: {}:{err}'
         sign: unknown_error
         cases: *other-error
-        note: One step of a drain or revival failed, and the others go on.
+        note: One step of a drain or revival failed, and the others continue.
         source: deps/rabbit/src/rabbit_maintenance.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Non-fatal error while attempting to x1: error:{error,timeout}', means: 'symptom Text:"{error,timeout}" Symptom:unknown_error unclear'}]
       - text: Forcing log rotation is currently unsupported
         sign: noise
-        note: &forcing-log-rotation This is about a setting or a command, and has no bearing on replication.
+        note: &forcing-log-rotation This concerns a setting or a command, and does not affect replication.
         source: deps/rabbit/src/rabbit.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> Forcing log rotation is currently unsupported', means: 'symptom Symptom:noise'}]
       - text: Kernel poll (epoll, kqueue, etc) is disabled. Throughput and CPU utilization may worsen.
@@ -1666,7 +1666,7 @@ dialects:
       - text: 'Failed to write PID file "{}": {err}'
         sign: unknown_error
         cases: *other-error
-        note: &write-pid-file The node could not write its process id or set up its logging. Its data is not affected.
+        note: &write-pid-file The node could not write its PID file or set up its logging. Its data is not affected.
         source: deps/rabbitmq_prelaunch/src/rabbit_prelaunch.erl v4.3.5
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [warning] <0.812.0> Failed to write PID file "/var/lib/rabbitmq/quorum": permission denied', means: 'symptom Text:"permission denied" Symptom:unknown_error unclear'}]
       - text: 'Failed to create PID file "{}" directory: {err}'
@@ -1729,12 +1729,12 @@ dialects:
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [error] <0.812.0> ERROR: could not bind to distribution port 25672 on host host1. It could be in use by another process or cannot be bound to (e.g. due to a security policy)', means: 'symptom Text:"ERROR: could not bind to distribution port 25672 on host host1. It could be in use by another process or cannot be bound to (e.g. due to a security policy)" Symptom:died What:listener'}]
       - text: 'Logging: testing {:word} log level'
         sign: settings
-        note: A starting node prints such a line for each level, to try its log. It is no error.
+        note: A starting node logs one such line per level to test its logging. It is not an error.
         source: deps/rabbit/src/rabbit_prelaunch_logging.erl v4.0.0
         samples: [{line: '2025-10-20 12:00:00.250000+00:00 [critical] <0.230.0> Logging: testing critical log level', means: 'symptom Symptom:settings'}]
 
 harmless:
   - text: follower did not have entry at
     when: passing
-    why: a member catches up
-    unless: it never ends
+    why: a member is catching up
+    unless: it never finishes

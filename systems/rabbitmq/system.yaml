@@ -30,7 +30,7 @@ collect:
   via: ssh
   files:
     - path: /var/log/rabbitmq/rabbit@*.log
-  group_doc: the queues to ask for, with spaces between; empty for the first 20
+  group_doc: the queues to query, separated by spaces; empty for the first 20
   namespace: default
   selector: app.kubernetes.io/component=rabbitmq
   container: rabbitmq

@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
 dialects:
-  # The words of tikv/raft-rs since 0.6, which logs through slog: what varies stands in fields beside the message, or behind it as
-  # ", key: value".
+  # tikv/raft-rs since 0.6, which logs through slog. Variable values are in separate fields, or follow the message as ", key: value".
   - name: raft-rs
     doc: >-
       tikv/raft-rs 0.6 and later: role changes, votes, snapshots and configurations at info, messages (Sending from 1 to 2) at
@@ -264,7 +263,7 @@ dialects:
           - line: '[2024/05/06 10:11:12.123 +00:00] [INFO] [raft.rs:1120] ["[firstindex: 7, commit: 7] sent snapshot[index: 7, term: 7] to 7"] [term=6] [from=13] [vote=true] [raft_id=12] [region_id=10]'
             means: 'symptom Term:6 Index:7 Commit:7 Symptom:snapshot_sent Self:tikv-peer-12 Peer:tikv-peer-7'
             group: region-10
-      # Snapshots are made aside: this is how every one begins.
+      # Snapshots are generated asynchronously, so every one begins with this.
       - text: 'failed to send snapshot to {peer:int} because snapshot is temporarily unavailable'
         sign: noise
         source: src/raft.rs aafb07c
@@ -549,155 +548,155 @@ dialects:
         source: src/raft.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [raft.rs:2433] ["invalid format of MsgReadIndexResp from 7"] [raft_id=5] [region_id=4]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
 
-      # Checks that fail, with the fields behind the text.
+      # Failed assertions, with the fields after the text.
       - text: 'the last one of unstable.slice has different index '
         sign: died
         hook: readLastWords
-        note: The program confirmed entries or a snapshot as stored that are not the ones of the last Ready.
+        note: The program reported entries or a snapshot as persisted that do not match the last Ready.
         source: src/log_unstable.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [log_unstable.rs:103] ["the last one of unstable.slice has different index 7 and term 8, expect 9 10, raft_id: 5, region_id: 4"]', means: 'symptom Text:"the last one of unstable.slice has different index 7 and term 8, expect 9 10" Symptom:died Self:tikv-peer-5'}]
       - text: 'unstable.slice is empty, expect its last one''s index and term are '
         sign: died
         hook: readLastWords
-        note: The program confirmed entries or a snapshot as stored that are not the ones of the last Ready.
+        note: The program reported entries or a snapshot as persisted that do not match the last Ready.
         source: src/log_unstable.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [log_unstable.rs:116] ["unstable.slice is empty, expect its last one''s index and term are 7 and 8, raft_id: 5, region_id: 4"]', means: 'symptom Text:"unstable.slice is empty, expect its last one''s index and term are 7 and 8" Symptom:died Self:tikv-peer-5'}]
       - text: 'unstable.snap has different index {}, expect '
         sign: died
         hook: readLastWords
-        note: The program confirmed entries or a snapshot as stored that are not the ones of the last Ready.
+        note: The program reported entries or a snapshot as persisted that do not match the last Ready.
         source: src/log_unstable.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [log_unstable.rs:129] ["unstable.snap has different index 7, expect 8, raft_id: 5, region_id: 4"]', means: 'symptom Text:"unstable.snap has different index 7, expect 8" Symptom:died Self:tikv-peer-5'}]
       - text: 'unstable.snap is none, expect a snapshot with index '
         sign: died
         hook: readLastWords
-        note: The program confirmed entries or a snapshot as stored that are not the ones of the last Ready.
+        note: The program reported entries or a snapshot as persisted that do not match the last Ready.
         source: src/log_unstable.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [log_unstable.rs:138] ["unstable.snap is none, expect a snapshot with index 7, raft_id: 5, region_id: 4"]', means: 'symptom Text:"unstable.snap is none, expect a snapshot with index 7" Symptom:died Self:tikv-peer-5'}]
       - text: 'snapshot''s index {} > committed '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The program confirmed entries or a snapshot as stored that are not the ones of the last Ready.
+        note: The program reported entries or a snapshot as persisted that do not match the last Ready.
         source: src/raft_log.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [raft_log.rs:576] ["snapshot''s index 7 > committed 8, raft_id: 5, region_id: 4"]', means: 'symptom Text:"snapshot''s index 7 > committed 8" Symptom:died Self:tikv-peer-5'}]
       - text: 'snapshot''s index {} >= offset '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The program confirmed entries or a snapshot as stored that are not the ones of the last Ready.
+        note: The program reported entries or a snapshot as persisted that do not match the last Ready.
         source: src/raft_log.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [raft_log.rs:585] ["snapshot''s index 7 >= offset 8, raft_id: 5, region_id: 4"]', means: 'symptom Text:"snapshot''s index 7 >= offset 8" Symptom:died Self:tikv-peer-5'}]
       - text: 'invalid unstable.slice {} > '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The program confirmed entries or a snapshot as stored that are not the ones of the last Ready.
+        note: The program reported entries or a snapshot as persisted that do not match the last Ready.
         source: src/log_unstable.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [log_unstable.rs:200] ["invalid unstable.slice 7 > 8, raft_id: 5, region_id: 4"]', means: 'symptom Text:"invalid unstable.slice 7 > 8" Symptom:died Self:tikv-peer-5'}]
       - text: 'Not a vote message: '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: raft-rs found its own state or the order of its calls to be impossible. That is a defect of the library or of the program around it.
+        note: raft-rs detected an invalid internal state or call order. This is a bug in the library or in the program that uses it.
         source: src/raft.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:315] ["Not a vote message: 7, raft_id: 5, region_id: 4"]', means: 'symptom Text:"Not a vote message: 7" Symptom:died Self:tikv-peer-5'}]
       - text: 'term should be set when sending '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: raft-rs found its own state or the order of its calls to be impossible. That is a defect of the library or of the program around it.
+        note: raft-rs detected an invalid internal state or call order. This is a bug in the library or in the program that uses it.
         source: src/raft.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [raft.rs:643] ["term should be set when sending 7, raft_id: 5, region_id: 4"]', means: 'symptom Text:"term should be set when sending 7" Symptom:died Self:tikv-peer-5'}]
       - text: 'term should not be set when sending {} (was {})'
         sign: died
         hook: readLastWords
-        note: raft-rs found its own state or the order of its calls to be impossible. That is a defect of the library or of the program around it.
+        note: raft-rs detected an invalid internal state or call order. This is a bug in the library or in the program that uses it.
         source: src/raft.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [raft.rs:651] ["term should not be set when sending 7 (was 8), raft_id: 5, region_id: 4"]', means: 'symptom Text:"term should not be set when sending 7 (was 8)" Symptom:died Self:tikv-peer-5'}]
       - text: appending an empty EntryConfChangeV2 should never be dropped
         sign: died
         hook: readLastWords
-        note: raft-rs found its own state or the order of its calls to be impossible. That is a defect of the library or of the program around it.
+        note: raft-rs detected an invalid internal state or call order. This is a bug in the library or in the program that uses it.
         source: src/raft.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:1000] ["appending an empty EntryConfChangeV2 should never be dropped, raft_id: 5, region_id: 4"]', means: 'symptom Text:"appending an empty EntryConfChangeV2 should never be dropped" Symptom:died Self:tikv-peer-5'}]
       - text: appending an empty entry should never be dropped
         sign: died
         hook: readLastWords
-        note: raft-rs found its own state or the order of its calls to be impossible. That is a defect of the library or of the program around it.
+        note: raft-rs detected an invalid internal state or call order. This is a bug in the library or in the program that uses it.
         source: src/raft.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:1268] ["appending an empty entry should never be dropped, raft_id: 5, region_id: 4"]', means: 'symptom Text:"appending an empty entry should never be dropped" Symptom:died Self:tikv-peer-5'}]
       - text: stepped empty MsgProp
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: raft-rs found its own state or the order of its calls to be impossible. That is a defect of the library or of the program around it.
+        note: raft-rs detected an invalid internal state or call order. This is a bug in the library or in the program that uses it.
         source: src/raft.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [raft.rs:2065] ["stepped empty MsgProp, raft_id: 5, region_id: 4"]', means: 'symptom Text:"stepped empty MsgProp" Symptom:died Self:tikv-peer-5'}]
       - text: 'term({}) must be valid'
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: raft-rs found its own state or the order of its calls to be impossible. That is a defect of the library or of the program around it.
+        note: raft-rs detected an invalid internal state or call order. This is a bug in the library or in the program that uses it.
         source: src/raft.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [raft.rs:2544] ["term(7) must be valid, raft_id: 5, region_id: 4"]', means: 'symptom Text:"term(7) must be valid" Symptom:died Self:tikv-peer-5'}]
       - text: 'invalid slice {} > '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: raft-rs found its own state or the order of its calls to be impossible. That is a defect of the library or of the program around it.
+        note: raft-rs detected an invalid internal state or call order. This is a bug in the library or in the program that uses it.
         source: src/raft_log.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [raft_log.rs:503] ["invalid slice 7 > 8, raft_id: 5, region_id: 4"]', means: 'symptom Text:"invalid slice 7 > 8" Symptom:died Self:tikv-peer-5'}]
       - text: shouldn't call callback on non-async context
         sign: died
         hook: readLastWords
-        note: raft-rs found its own state or the order of its calls to be impossible. That is a defect of the library or of the program around it.
+        note: raft-rs detected an invalid internal state or call order. This is a bug in the library or in the program that uses it.
         source: src/raw_node.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:452] ["shouldn''t call callback on non-async context, raft_id: 5, region_id: 4"]', means: 'symptom Text:"shouldn''t call callback on non-async context" Symptom:died Self:tikv-peer-5'}]
       - text: not leader but has new msg after advance
         sign: died
         hook: readLastWords
-        note: raft-rs found its own state or the order of its calls to be impossible. That is a defect of the library or of the program around it.
+        note: raft-rs detected an invalid internal state or call order. This is a bug in the library or in the program that uses it.
         source: src/raw_node.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [raw_node.rs:683] ["not leader but has new msg after advance, raft_id: 5, region_id: 4"]', means: 'symptom Text:"not leader but has new msg after advance" Symptom:died Self:tikv-peer-5'}]
       - text: cannot find correspond read state from pending map
         sign: died
         hook: readLastWords
-        note: raft-rs found its own state or the order of its calls to be impossible. That is a defect of the library or of the program around it.
+        note: raft-rs detected an invalid internal state or call order. This is a bug in the library or in the program that uses it.
         source: src/read_only.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [read_only.rs:114] ["cannot find correspond read state from pending map, raft_id: 5, region_id: 4"]', means: 'symptom Text:"cannot find correspond read state from pending map" Symptom:died Self:tikv-peer-5'}]
       - text: cannot add into a full inflights
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: raft-rs found its own state or the order of its calls to be impossible. That is a defect of the library or of the program around it.
+        note: raft-rs detected an invalid internal state or call order. This is a bug in the library or in the program that uses it.
         source: src/tracker/inflights.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:94] ["cannot add into a full inflights, raft_id: 5, region_id: 4"]', means: 'symptom Text:"cannot add into a full inflights" Symptom:died Self:tikv-peer-5'}]
       - text: 'updating progress state in unhandled state '
         sign: died
         hook: readLastWords
-        note: raft-rs found its own state or the order of its calls to be impossible. That is a defect of the library or of the program around it.
+        note: raft-rs detected an invalid internal state or call order. This is a bug in the library or in the program that uses it.
         source: src/tracker/progress.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:236] ["updating progress state in unhandled state 7, raft_id: 5, region_id: 4"]', means: 'symptom Text:"updating progress state in unhandled state 7" Symptom:died Self:tikv-peer-5'}]
       - text: 'invalid restore: {} != '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The stored list of members cannot be restored as it is.
+        note: The stored member list cannot be restored.
         source: src/raft.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [raft.rs:373] ["invalid restore: 7 != 8, raft_id: 5, region_id: 4"]', means: 'symptom Text:"invalid restore: 7 != 8" Symptom:died Self:tikv-peer-5'}]
       - text: 'unable to restore config {}: '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The stored list of members cannot be restored as it is.
+        note: The stored member list cannot be restored.
         source: src/raft.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [raft.rs:2679] ["unable to restore config 7: 8, raft_id: 5, region_id: 4"]', means: 'symptom Text:"unable to restore config 7: 8" Symptom:died Self:tikv-peer-5'}]
       - text: need non-empty snapshot
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The storage gave an empty snapshot for a follower that needs one.
+        note: The storage returned an empty snapshot for a follower that needs one.
         source: src/raft.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [raft.rs:705] ["need non-empty snapshot, raft_id: 5, region_id: 4"]', means: 'symptom Text:"need non-empty snapshot" Symptom:died Self:tikv-peer-5'}]
       - text: 'error scanning unapplied entries [{}, {}): '
@@ -727,13 +726,13 @@ dialects:
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: An append would replace committed entries, so the node ends instead.
+        note: An append would overwrite committed entries, so the node exits instead.
         source: src/raft_log.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [raft_log.rs:389] ["after 7 is out of range [committed 8], raft_id: 5, region_id: 4"]', means: 'symptom Text:"after 7 is out of range [committed 8]" Symptom:died Self:tikv-peer-5'}]
       - text: 'index({}) is out of range [0, last_index({})] in find_conflict_by_term'
         sign: unknown_error
         quote: true
-        note: A count or an index was not as expected. raft-rs goes on without that step.
+        note: A count or an index was not as expected. raft-rs skips that step and continues.
         source: src/raft_log.rs aafb07c
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [raft_log.rs:227] ["index(7) is out of range [0, last_index(8)] in find_conflict_by_term"] [raft_id=5] [region_id=4]', means: 'symptom Text:"index(7) is out of range [0, last_index(8)] in find_conflict_by_term" Symptom:unknown_error Self:tikv-peer-5'}]
       - text: 'try to reduce uncommitted size less than 0, first index of pending ents is '
@@ -749,7 +748,7 @@ dialects:
         means: 'symptom Last:2801 Commit:2805 Text:"to_commit 2805 is out of range [last_index 2801]" Symptom:died Self:tikv-peer-7'
         group: region-4
 
-  # The words of raft-rs before 0.6, with a tag in place of the id, and those of its panics, which have no logger.
+  # raft-rs before 0.6, with a tag instead of the ID, and its panics, which have no logger.
   - name: raft-rs before 0.6
     doc: >-
       raft-rs up to 0.5 as in TiKV up to 3.0, with a tag in front ([region 20] 22 became leader at term 8), and the panics of all

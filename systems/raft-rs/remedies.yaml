@@ -1,5 +1,5 @@
-# For programs of one's own. Causes that are missing here are answered by the pack common or by
-# the catalogue, which is written for such programs.
+# For custom programs. Causes that are missing here fall back to the pack common or to the catalogue, which is written for such
+# programs.
 
 - causes: [log-lost]
   cluster: can-remove-voter

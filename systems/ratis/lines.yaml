@@ -3,11 +3,11 @@ shared:
   # For texts that another program might print.
   in-ratis: &in-ratis [{message: '{}@group-{}'}, {logger: '{}ratis{}'}]
 dialects:
-  # The words of Apache Ratis. Nearly every line begins with the member, s1@group-1BB0, which is node and group.
+  # Apache Ratis. Nearly every line begins with the member, s1@group-1BB0, which is node and group.
   - name: Ratis
     doc: >-
-      Apache Ratis (Ozone and others): roles, elections, leaders, appenders that time out, leaderships lost, snapshots. Members
-      print as s1@group-1BB0.
+      Apache Ratis (Ozone and others): roles, elections, leaders, appender timeouts, leadership loss, snapshots. Members print as
+      s1@group-1BB0.
     family: Raft
     applies:
       - {message: '{}@group-{}'}
@@ -140,7 +140,7 @@ dialects:
         unverified: true
       - text: 'Follower {}(c{:int},m{:int},n{:int}, attendVote='
         sign: noise
-        note: After it lost its majority, a leader lists each follower with the time since its last answer.
+        note: After losing its quorum, a leader lists each follower with the time since its last response.
         unverified: true
       - text: '{self:word}: Failed to appendEntries (retry={}){err}'
         sign: link_down
@@ -160,7 +160,7 @@ dialects:
             group: group-1BB0
       - text: '{self:word}: Lost leadership on term: {term:int}. Election timeout: {dur:word}. In charge for: '
         sign: quorum_lost
-        note: The leader steps down, because a majority has not answered within the election timeout.
+        note: The leader steps down because a majority has not responded within the election timeout.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/LeaderStateImpl.java 3.2.2
         samples:
           - line: '2024-05-06 10:11:12,123 [main] WARN org.apache.ratis.server.impl.LeaderStateImpl: s1@group-1BB0AA22CC33-LeaderStateImpl: Lost leadership on term: 5. Election timeout: 5000ms. In charge for: 90000ms. Conf: x'
@@ -288,28 +288,28 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-ratis
-        note: The leader could not open a new connection to this follower. It tries again with the next entries.
+        note: The leader could not open a new connection to this follower. It retries with the next entries.
         source: ratis-grpc/src/main/java/org/apache/ratis/grpc/server/GrpcLogAppender.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.grpc.server.GrpcLogAppender: s1@group-1BB0->s2-GrpcLogAppender: Failed to resetClient for s2', means: 'symptom Text:"s1@group-1BB0->s2-GrpcLogAppender: Failed to resetClient for s2" Symptom:unknown_error Self:s1 Peer:s2'}
       - text: '{self:word}: Wait interrupted by'
         sign: noise
         applies: *in-ratis
-        note: A thread was interrupted, as happens when the role changes or the server stops.
+        note: A thread was interrupted, which is normal when the role changes or the server stops.
         source: ratis-grpc/src/main/java/org/apache/ratis/grpc/server/GrpcLogAppender.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.grpc.server.GrpcLogAppender: s1@group-1BB0->s2-GrpcLogAppender: Wait interrupted by java.io.IOException: Stream closed', means: 'symptom Symptom:noise Self:s1 Peer:s2'}
       - text: '{self:word}: Interrupted to updateCommitIndex: majorityIndex={}, currentTerm={}, isLeader='
         sign: noise
         applies: *in-ratis
-        note: A thread was interrupted, as happens when the role changes or the server stops.
+        note: A thread was interrupted, which is normal when the role changes or the server stops.
         source: ratis-server/src/main/java/org/apache/ratis/server/raftlog/RaftLogBase.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.raftlog.RaftLogBase: s1@group-1BB0-SegmentedRaftLog: Interrupted to updateCommitIndex: majorityIndex=7, currentTerm=7, isLeader=x', means: 'symptom Symptom:noise Self:s1'}
       - text: 'Initialization is interrupted'
         sign: noise
         applies: {logger: ['org.apache.ratis{}', '{}SegmentedRaftLogInputStream{}']}
-        note: A thread was interrupted, as happens when the role changes or the server stops.
+        note: A thread was interrupted, which is normal when the role changes or the server stops.
         source: ratis-server/src/main/java/org/apache/ratis/server/raftlog/segmented/SegmentedRaftLogInputStream.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogInputStream: Initialization is interrupted: log_inprogress_120', means: 'symptom Symptom:noise'}
@@ -317,7 +317,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['org.apache.ratis{}', '{}GrpcLogAppender{}']}
-        note: The leader failed to handle one reply of a follower. It sends the entries again.
+        note: The leader failed to handle a follower's reply, and resends the entries.
         source: ratis-grpc/src/main/java/org/apache/ratis/grpc/server/GrpcLogAppender.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR org.apache.ratis.grpc.server.GrpcLogAppender: Failed onNext(reply), request=x, reply=x', means: 'symptom Text:"Failed onNext(reply), request=x, reply=x" Symptom:unknown_error'}
@@ -382,7 +382,7 @@ dialects:
       - text: '{self:word}: Snapshot Request Staled: chunk 0 callId is {} but'
         sign: noise
         applies: *in-ratis
-        note: A part of an earlier snapshot transfer arrived late, and is ignored.
+        note: A chunk from an earlier snapshot transfer arrived late, and is ignored.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/SnapshotInstallationHandler.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.SnapshotInstallationHandler: s1@group-1BB0: Snapshot Request Staled: chunk 0 callId is 7 but x', means: 'symptom Symptom:noise Self:s1'}
@@ -398,7 +398,7 @@ dialects:
         sign: link_down
         way: out
         applies: {logger: ['org.apache.ratis{}', '{}NettyRpcProxy{}']}
-        note: A connection ended while requests were open.
+        note: A connection closed with requests in flight.
         source: ratis-netty/src/main/java/org/apache/ratis/netty/NettyRpcProxy.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.netty.NettyRpcProxy: Still have 7 requests outstanding from s2 connection: java.io.IOException: Stream closed', means: 'symptom Text:"java.io.IOException: Stream closed" Symptom:link_down closed out Peer:s2'}
@@ -417,7 +417,7 @@ dialects:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.grpc.server.GrpcLogAppender: s1@group-1BB0->s2-InstallSnapshotResponseHandler: Failed InstallSnapshot: org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException: UNAVAILABLE: io exception', means: 'symptom Symptom:snapshot_send_failed Self:s1 Peer:s2'}
       - text: '{self:word}: {:word} onError, lastRequest: '
         sign: noise
-        note: A leader's stream to this node ended. That happens whenever the leader changes or reconnects.
+        note: A leader's stream to this node closed. This happens whenever the leader changes or reconnects.
         source: ratis-grpc/src/main/java/org/apache/ratis/grpc/server/GrpcServerProtocolService.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.grpc.server.GrpcServerProtocolService: s1: APPEND_ENTRIES onError, lastRequest: s2->s1#7-t7: org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException: CANCELLED: client cancelled', means: 'symptom Symptom:noise Self:s1'}
@@ -425,7 +425,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: '{}GrpcServerProtocolService{}'}
-        note: This node could not answer a request for its vote, mostly because it does not have that group or has not started it.
+        note: This node could not respond to a vote request, usually because it does not have that group or has not started it.
         source: ratis-grpc/src/main/java/org/apache/ratis/grpc/server/GrpcServerProtocolService.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.grpc.server.GrpcServerProtocolService: s1: Failed requestVote s2->s1#0', means: 'symptom Text:"s1: Failed requestVote s2->s1#0" Symptom:unknown_error Self:s1'}
@@ -454,7 +454,7 @@ dialects:
       - text: '{self:word}: Caught exception in sendNotLeaderResponses'
         sign: noise
         applies: *in-ratis
-        note: While the node stepped down, it could not tell all waiting clients. They time out and try again.
+        note: While stepping down, the node could not notify all waiting clients. They time out and retry.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/LeaderStateImpl.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.LeaderStateImpl: s1@group-1BB0-LeaderStateImpl: Caught exception in sendNotLeaderResponses', means: 'symptom Symptom:noise Self:s1'}
@@ -477,7 +477,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-ratis
-        note: The leader applied a request that it had already answered, which points to a bug.
+        note: The leader applied a request that it had already responded to, which indicates a bug.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerImpl.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerImpl: s1@group-1BB0 retry cache entry of leader should be pending: (t:7, i:120)', means: 'symptom Text:"s1@group-1BB0 retry cache entry of leader should be pending: (t:7, i:120)" Symptom:unknown_error Self:s1'}
@@ -509,7 +509,7 @@ dialects:
       - text: '{self:word} received duplicated replies from {}, the 2nd reply is ignored: 1st={}, 2nd='
         sign: noise
         applies: *in-ratis
-        note: A peer answered one request for votes twice. It counts once.
+        note: A peer responded twice to the same vote request. The vote counts once.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/LeaderElection.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.LeaderElection: s1@group-1BB0-LeaderElection5 received duplicated replies from s2, the 2nd reply is ignored: 1st=x, 2nd=x', means: 'symptom Symptom:noise Self:s1'}
@@ -542,21 +542,21 @@ dialects:
       - text: '{self:word} refused StartLeaderElectionRequest from {peer:word}, because role is'
         sign: transfer_failed
         applies: *in-ratis
-        note: This node cannot take over the leadership now. The old leader stays.
+        note: This node cannot take over the leadership now. The old leader remains.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerImpl.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerImpl: s1@group-1BB0 refused StartLeaderElectionRequest from s2, because role is:CANDIDATE', means: 'symptom Symptom:transfer_failed Self:s1 Peer:s2'}
       - text: '{self:word} refused StartLeaderElectionRequest from {peer:word}, because lastEntry:{} less than leaderEntry'
         sign: transfer_failed
         applies: *in-ratis
-        note: This node cannot take over the leadership now. The old leader stays.
+        note: This node cannot take over the leadership now. The old leader remains.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerImpl.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerImpl: s1@group-1BB0 refused StartLeaderElectionRequest from s2, because lastEntry:(t:7, i:120) less than leaderEntry:(t:7, i:120)', means: 'symptom Symptom:transfer_failed Self:s1 Peer:s2'}
       - text: 'Try to add/replace a majority of servers in a single setConf'
         sign: noise
         applies: {logger: ['org.apache.ratis{}', '{}RaftServer{}']}
-        note: One change adds or replaces a majority of the members, which the settings allow. The group depends on the new members at once.
+        note: One change adds or replaces a majority of the members, which the configuration allows. The group immediately depends on the new members.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerImpl.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerImpl: Try to add/replace a majority of servers in a single setConf: x', means: 'symptom Symptom:noise'}
@@ -564,7 +564,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['org.apache.ratis{}', '{}GrpcAdminProtocolService{}']}
-        note: An operator's request failed, and its caller got the exception.
+        note: An operator's request failed, and its caller received the exception.
         source: ratis-grpc/src/main/java/org/apache/ratis/grpc/server/GrpcAdminProtocolService.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.grpc.server.GrpcAdminProtocolService: Failed groupManagement: x, x', means: 'symptom Text:"Failed groupManagement: x, x" Symptom:unknown_error'}
@@ -572,7 +572,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['org.apache.ratis{}', '{}GrpcAdminProtocolService{}']}
-        note: An operator's request failed, and its caller got the exception.
+        note: An operator's request failed, and its caller received the exception.
         source: ratis-grpc/src/main/java/org/apache/ratis/grpc/server/GrpcAdminProtocolService.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.grpc.server.GrpcAdminProtocolService: Failed to setConfiguration: x', means: 'symptom Text:"Failed to setConfiguration: x" Symptom:unknown_error'}
@@ -580,7 +580,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['org.apache.ratis{}', '{}GrpcAdminProtocolService{}']}
-        note: An operator's request failed, and its caller got the exception.
+        note: An operator's request failed, and its caller received the exception.
         source: ratis-grpc/src/main/java/org/apache/ratis/grpc/server/GrpcAdminProtocolService.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.grpc.server.GrpcAdminProtocolService: Failed to transferLeadership: x', means: 'symptom Text:"Failed to transferLeadership: x" Symptom:unknown_error'}
@@ -588,7 +588,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['org.apache.ratis{}', '{}GrpcAdminProtocolService{}']}
-        note: An operator's request failed, and its caller got the exception.
+        note: An operator's request failed, and its caller received the exception.
         source: ratis-grpc/src/main/java/org/apache/ratis/grpc/server/GrpcAdminProtocolService.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.grpc.server.GrpcAdminProtocolService: Failed snapshotManagement: x, x', means: 'symptom Text:"Failed snapshotManagement: x, x" Symptom:unknown_error'}
@@ -596,28 +596,28 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['org.apache.ratis{}', '{}GrpcAdminProtocolService{}']}
-        note: An operator's request failed, and its caller got the exception.
+        note: An operator's request failed, and its caller received the exception.
         source: ratis-grpc/src/main/java/org/apache/ratis/grpc/server/GrpcAdminProtocolService.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.grpc.server.GrpcAdminProtocolService: Failed leaderElectionManagement: x, x', means: 'symptom Text:"Failed leaderElectionManagement: x, x" Symptom:unknown_error'}
       - text: 'Failed to groupList'
         sign: noise
         applies: {logger: '{}GrpcAdminProtocolService{}'}
-        note: A request named a group that this server does not have, or could not be answered. Nothing was changed.
+        note: A request was for a group that this server does not have, or could not be served. Nothing was changed.
         source: ratis-grpc/src/main/java/org/apache/ratis/grpc/server/GrpcAdminProtocolService.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.grpc.server.GrpcAdminProtocolService: Failed to groupList: x', means: 'symptom Symptom:noise'}
       - text: 'Failed to groupInfo'
         sign: noise
         applies: {logger: '{}GrpcAdminProtocolService{}'}
-        note: A request named a group that this server does not have, or could not be answered. Nothing was changed.
+        note: A request was for a group that this server does not have, or could not be served. Nothing was changed.
         source: ratis-grpc/src/main/java/org/apache/ratis/grpc/server/GrpcAdminProtocolService.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.grpc.server.GrpcAdminProtocolService: Failed to groupInfo: x', means: 'symptom Symptom:noise'}
       - text: '{self:word}: does not contain group'
         sign: noise
         applies: {logger: ['org.apache.ratis{}', '{}RaftServerProxy{}']}
-        note: A request named a group that this server does not have, or could not be answered. Nothing was changed.
+        note: A request was for a group that this server does not have, or could not be served. Nothing was changed.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerProxy.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerProxy: s1: does not contain group: group-1BB0', means: 'symptom Symptom:noise Self:s1'}
@@ -631,7 +631,7 @@ dialects:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerProxy: s1: Failed groupAdd* x', means: 'symptom Text:"s1: Failed groupAdd* x" Symptom:unknown_error Self:s1'}
       - text: '{self:word}: shutdown {}@group-'
         sign: noise
-        note: The thread of the former role ends. The node changes its role and keeps running.
+        note: The thread of the former role exits. The node changes its role and keeps running.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RoleInfo.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] INFO org.apache.ratis.server.impl.RoleInfo: s1: shutdown s1@group-1BB0-FollowerState', means: 'symptom Symptom:noise Self:s1'}
@@ -642,7 +642,7 @@ dialects:
           - {line: '2025-10-20 12:00:00,250 [main] INFO org.apache.ratis.server.impl.RaftServerImpl: s1@group-1BB0: start as a listener, conf=peers:[s2]', means: 'symptom Text:"peers:[s2]" Symptom:started Self:s1'}
       - text: 'Leader {self:word} is ready since appliedIndex == startIndex == {applied:int}'
         sign: serving
-        note: The leader has committed and applied its first entry, so a majority answers.
+        note: The leader has committed and applied its first entry, so a majority is responding.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/LeaderStateImpl.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] INFO org.apache.ratis.server.impl.LeaderStateImpl: Leader s1@group-1BB0-LeaderStateImpl is ready since appliedIndex == startIndex == 120', means: 'symptom Applied:120 Symptom:serving Self:s1'}
@@ -726,7 +726,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-ratis
-        note: Old segments were not deleted. Raft goes on, and the directory grows if it repeats.
+        note: Old segments were not deleted. Raft is not affected, but the directory grows if this repeats.
         source: ratis-server/src/main/java/org/apache/ratis/server/raftlog/RaftLogBase.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.raftlog.RaftLogBase: s1@group-1BB0-SegmentedRaftLog: Failed to purge 7', means: 'symptom Text:"s1@group-1BB0-SegmentedRaftLog: Failed to purge 7" Symptom:unknown_error Self:s1'}
@@ -760,7 +760,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['org.apache.ratis{}', '{}SegmentedRaftLogInputStream{}']}
-        note: The open segment cannot be read to its end, as after a crash during a write. Entries behind that place are lost on this node.
+        note: The open segment cannot be read to its end, typically after a crash during a write. The entries after that point are lost on this node.
         source: ratis-server/src/main/java/org/apache/ratis/server/raftlog/segmented/SegmentedRaftLogInputStream.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogInputStream: Invalid header for RaftLog segment /data/ratis/current', means: 'symptom Text:"Invalid header for RaftLog segment /data/ratis/current" Symptom:unknown_error'}
@@ -768,7 +768,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['org.apache.ratis{}', '{}SegmentedRaftLogInputStream{}']}
-        note: The open segment cannot be read to its end, as after a crash during a write. Entries behind that place are lost on this node.
+        note: The open segment cannot be read to its end, typically after a crash during a write. The entries after that point are lost on this node.
         source: ratis-server/src/main/java/org/apache/ratis/server/raftlog/segmented/SegmentedRaftLogInputStream.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogInputStream: After resync, position is 7', means: 'symptom Text:"After resync, position is 7" Symptom:unknown_error'}
@@ -776,7 +776,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['org.apache.ratis{}', '{}SegmentedRaftLogInputStream{}']}
-        note: The open segment cannot be read to its end, as after a crash during a write. Entries behind that place are lost on this node.
+        note: The open segment cannot be read to its end, typically after a crash during a write. The entries after that point are lost on this node.
         source: ratis-server/src/main/java/org/apache/ratis/server/raftlog/segmented/SegmentedRaftLogInputStream.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogInputStream: Caught exception after scanning through 7 ops from /data/ratis/current while determining its valid length. Position was 7', means: 'symptom Text:"Caught exception after scanning through 7 ops from /data/ratis/current while determining its valid length. Position was 7" Symptom:unknown_error'}
@@ -784,14 +784,14 @@ dialects:
         sign: recovered
         what: cut to what can be read
         applies: {logger: ['org.apache.ratis{}', '{}SegmentedRaftLogReader{}']}
-        note: The process ended while it wrote an entry. That entry was never acknowledged.
+        note: The process exited while writing an entry. That entry was never acknowledged.
         source: ratis-server/src/main/java/org/apache/ratis/server/raftlog/segmented/SegmentedRaftLogReader.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogReader: Ignoring the last partial written log entry in /data/ratis/current: java.io.IOException: Stream closed', means: 'symptom Symptom:recovered What:cut to what can be read'}
       - text: 'End log index {} is smaller than last index in snapshot'
         sign: noise
         applies: {logger: ['org.apache.ratis{}', '{}SegmentedRaftLog{}']}
-        note: The snapshot is newer than the log, so the log is dropped and continues after the snapshot.
+        note: The snapshot is newer than the log, so the log is discarded and continues after the snapshot.
         source: ratis-server/src/main/java/org/apache/ratis/server/raftlog/segmented/SegmentedRaftLog.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog: End log index 7 is smaller than last index in snapshot 7', means: 'symptom Symptom:noise'}
@@ -799,7 +799,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-ratis
-        note: The thread that writes the log has ended although the group runs. No more entries are stored.
+        note: The log writer thread has exited while the group is running. No more entries are stored.
         source: ratis-server/src/main/java/org/apache/ratis/server/raftlog/segmented/SegmentedRaftLogWorker.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogWorker: s1@group-1BB0-SegmentedRaftLogWorker got interrupted while still running', means: 'symptom Text:"s1@group-1BB0-SegmentedRaftLogWorker got interrupted while still running" Symptom:unknown_error Self:s1'}
@@ -838,7 +838,7 @@ dialects:
         what: snapshot
         quote: true
         applies: {logger: ['org.apache.ratis{}', '{}SnapshotManager{}']}
-        note: The received snapshot differs from the leader's. It is set aside, and the leader sends it again.
+        note: The received snapshot differs from the leader's. It is moved aside, and the leader sends it again.
         source: ratis-server/src/main/java/org/apache/ratis/server/storage/SnapshotManager.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.storage.SnapshotManager: The snapshot md5 digest 0a1b does not match expected 2c3d', means: 'symptom Text:"The snapshot md5 digest 0a1b does not match expected 2c3d" Symptom:storage_broken What:snapshot'}
@@ -873,14 +873,14 @@ dialects:
       - text: 'Failed to create directory {} since it already exists as a non-directory'
         sign: noise
         applies: {logger: 'org.apache.ratis{}'}
-        note: Something was in the way of a directory, and is deleted.
+        note: A file was in the way of a directory, and is deleted.
         source: ratis-common/src/main/java/org/apache/ratis/util/FileUtils.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.util.FileUtils: Failed to create directory /data/ratis/current since it already exists as a non-directory.  Trying to delete it ...', means: 'symptom Symptom:noise'}
       - text: 'Failed to rename state machine directory {} to a {} directory'
         sign: noise
         applies: {logger: ['org.apache.ratis{}', '{}SnapshotManager{}']}
-        note: Something was in the way of a directory, and is deleted.
+        note: A file was in the way of a directory, and is deleted.
         source: ratis-server/src/main/java/org/apache/ratis/server/storage/SnapshotManager.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.storage.SnapshotManager: Failed to rename state machine directory /data/ratis/current to a x directory.  Try deleting it directly.', means: 'symptom Symptom:noise'}
@@ -975,7 +975,7 @@ dialects:
         source: ratis-server/src/main/java/org/apache/ratis/server/storage/StorageImplUtils.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.storage.StorageImplUtils: Failed to initialize a new directory /data/ratis/current', means: 'symptom Text:"Failed to initialize a new directory /data/ratis/current" Symptom:storage_broken Condition:ratis/directory-unusable'}
-      # The start and the end.
+      # Startup and shutdown.
       - text: 'version: {version:word}'
         sign: settings
         applies: {logger: org.apache.ratis.server.RaftServer}
@@ -986,7 +986,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: *in-ratis
-        note: A part of the server has failed for good. The lines around it have the exception.
+        note: A server component has failed permanently. The surrounding lines have the exception.
         source: ratis-common/src/main/java/org/apache/ratis/util/LifeCycle.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR org.apache.ratis.util.LifeCycle: s1@group-1BB0 has failed (RUNNING -> EXCEPTION)', means: 'symptom Text:"s1@group-1BB0 has failed (RUNNING -> EXCEPTION)" Symptom:unknown_error Self:s1'}
@@ -1001,7 +1001,7 @@ dialects:
       - text: 'Failed to get InetSocketAddress from {} rpc server'
         sign: noise
         applies: {logger: ['org.apache.ratis{}', '{}RaftServerProxy{}']}
-        note: The server makes up its id without its address.
+        note: The server generates its ID without its address.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerProxy.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerProxy: Failed to get InetSocketAddress from x rpc server', means: 'symptom Symptom:noise'}
@@ -1043,187 +1043,187 @@ dialects:
       - text: 'Failed to close the previous proxy'
         sign: noise
         applies: {logger: ['org.apache.ratis{}', '{}PeerProxyMap{}']}
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-common/src/main/java/org/apache/ratis/util/PeerProxyMap.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.util.PeerProxyMap: Failed to close the previous proxy', means: 'symptom Symptom:noise'}
       - text: '{self:word}: {} exception(s)'
         sign: noise
         applies: {logger: '{}PeerProxyMap{}'}
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-common/src/main/java/org/apache/ratis/util/PeerProxyMap.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.util.PeerProxyMap: s1: 7 exception(s)', means: 'symptom Symptom:noise Self:s1'}
       - text: '{self:word}: Interrupted shutdown'
         sign: noise
         applies: {logger: ['org.apache.ratis{}', '{}GrpcServices{}']}
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-grpc/src/main/java/org/apache/ratis/grpc/server/GrpcServicesImpl.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.grpc.server.GrpcServicesImpl: s1: Interrupted shutdown x', means: 'symptom Symptom:noise Self:s1'}
       - text: '{self:word}: Failed to unregister metrics'
         sign: noise
         applies: {logger: ['org.apache.ratis{}', '{}GrpcServices{}']}
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-grpc/src/main/java/org/apache/ratis/grpc/server/GrpcServicesImpl.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.grpc.server.GrpcServicesImpl: s1: Failed to unregister metrics', means: 'symptom Symptom:noise Self:s1'}
       - text: '{self:word}: Failed to close proxies'
         sign: noise
         applies: {logger: ['org.apache.ratis{}', '{}GrpcServices{}']}
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-grpc/src/main/java/org/apache/ratis/grpc/server/GrpcServicesImpl.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.grpc.server.GrpcServicesImpl: s1: Failed to close proxies', means: 'symptom Symptom:noise Self:s1'}
       - text: 'Interrupt EventLoopGroup terminate'
         sign: noise
         applies: {logger: ['org.apache.ratis{}', '{}NettyRpcService{}']}
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-netty/src/main/java/org/apache/ratis/netty/server/NettyRpcService.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR org.apache.ratis.netty.server.NettyRpcService: Interrupt EventLoopGroup terminate', means: 'symptom Symptom:noise'}
       - text: '{self:word}: Failed to un-register RaftServer JMX bean'
         sign: noise
         applies: *in-ratis
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerImpl.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerImpl: s1@group-1BB0: Failed to un-register RaftServer JMX bean', means: 'symptom Symptom:noise Self:s1'}
       - text: '{self:word}: Failed to shutdown FollowerState'
         sign: noise
         applies: *in-ratis
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerImpl.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerImpl: s1@group-1BB0: Failed to shutdown FollowerState', means: 'symptom Symptom:noise Self:s1'}
       - text: '{self:word}: Failed to shutdown LeaderElection'
         sign: noise
         applies: *in-ratis
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerImpl.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerImpl: s1@group-1BB0: Failed to shutdown LeaderElection', means: 'symptom Symptom:noise Self:s1'}
       - text: '{self:word}: Failed to shutdown LeaderState monitor'
         sign: noise
         applies: *in-ratis
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerImpl.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerImpl: s1@group-1BB0: Failed to shutdown LeaderState monitor', means: 'symptom Symptom:noise Self:s1'}
       - text: '{self:word}: Failed to close state'
         sign: noise
         applies: *in-ratis
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerImpl.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerImpl: s1@group-1BB0: Failed to close state', means: 'symptom Symptom:noise Self:s1'}
       - text: '{self:word}: Failed to unregister metric'
         sign: noise
         applies: *in-ratis
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerImpl.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerImpl: s1@group-1BB0: Failed to unregister metric', means: 'symptom Symptom:noise Self:s1'}
       - text: '{self:word}: Failed to shutdown clientExecutor'
         sign: noise
         applies: *in-ratis
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerImpl.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerImpl: s1@group-1BB0: Failed to shutdown clientExecutor', means: 'symptom Symptom:noise Self:s1'}
       - text: '{self:word}: Failed to shutdown serverExecutor'
         sign: noise
         applies: *in-ratis
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerImpl.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerImpl: s1@group-1BB0: Failed to shutdown serverExecutor', means: 'symptom Symptom:noise Self:s1'}
       - text: '{self:word}: Failed to join the division for'
         sign: noise
         applies: {logger: ['org.apache.ratis{}', '{}RaftServerProxy{}']}
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerProxy.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerProxy: s1: Failed to join the division for group-1BB0', means: 'symptom Symptom:noise Self:s1'}
       - text: '{self:word}: Failed to close the division for'
         sign: noise
         applies: {logger: ['org.apache.ratis{}', '{}RaftServerProxy{}']}
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerProxy.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerProxy: s1: Failed to close the division for group-1BB0', means: 'symptom Symptom:noise Self:s1'}
       - text: '{self:word}: Failed to shutdown implExecutor'
         sign: noise
         applies: {logger: ['org.apache.ratis{}', '{}RaftServerProxy{}']}
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerProxy.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerProxy: s1: Failed to shutdown implExecutor', means: 'symptom Symptom:noise Self:s1'}
       - text: '{self:word}: Failed to close {} server'
         sign: noise
         applies: {logger: ['org.apache.ratis{}', '{}RaftServerProxy{}']}
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerProxy.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerProxy: s1: Failed to close x server', means: 'symptom Symptom:noise Self:s1'}
       - text: '{self:word}: Failed to shutdown executor'
         sign: noise
         applies: {logger: ['org.apache.ratis{}', '{}RaftServerProxy{}']}
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerProxy.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.RaftServerProxy: s1: Failed to shutdown executor', means: 'symptom Symptom:noise Self:s1'}
       - text: '{self:word}: Failed to join'
         sign: noise
         applies: *in-ratis
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/ServerState.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.ServerState: s1@group-1BB0: Failed to join x', means: 'symptom Symptom:noise Self:s1'}
       - text: '{self:word}: Failed to close'
         sign: noise
         applies: *in-ratis
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/StateMachineUpdater.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.StateMachineUpdater: s1@group-1BB0-StateMachineUpdater: Failed to close x x', means: 'symptom Symptom:noise Self:s1'}
       - text: 'Failed to unlock'
         sign: noise
         applies: {logger: '{}RaftStorage{}'}
-        note: Something could not be closed while the server or the group stops. No entry depends on it.
+        note: A resource could not be closed while the server or the group was shutting down. No entry depends on it.
         source: ratis-server/src/main/java/org/apache/ratis/server/storage/RaftStorageImpl.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.storage.RaftStorageImpl: Failed to unlock /data/ratis/current', means: 'symptom Symptom:noise'}
       - text: '{self:word}: Failed to close raft log'
         sign: noise
         applies: *in-ratis
-        note: The log was not closed cleanly while the group stops. The next start checks its last segment.
+        note: The log was not closed cleanly when the group shut down. The next start checks its last segment.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/ServerState.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.ServerState: s1@group-1BB0: Failed to close raft log x', means: 'symptom Symptom:noise Self:s1'}
       - text: '{self:word}: Failed to close raft storage'
         sign: noise
         applies: *in-ratis
-        note: The log was not closed cleanly while the group stops. The next start checks its last segment.
+        note: The log was not closed cleanly when the group shut down. The next start checks its last segment.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/ServerState.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.impl.ServerState: s1@group-1BB0: Failed to close raft storage x', means: 'symptom Symptom:noise Self:s1'}
       - text: 'Failed to close'
         sign: noise
         applies: *in-ratis
-        note: The log was not closed cleanly while the group stops. The next start checks its last segment.
+        note: The log was not closed cleanly when the group shut down. The next start checks its last segment.
         source: ratis-server/src/main/java/org/apache/ratis/server/raftlog/RaftLogBase.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR org.apache.ratis.server.raftlog.RaftLogBase: Failed to close s1@group-1BB0-SegmentedRaftLog', means: 'symptom Symptom:noise'}
       - text: '{self:word}: shutdown timeout in'
         sign: noise
         applies: *in-ratis
-        note: The log was not closed cleanly while the group stops. The next start checks its last segment.
+        note: The log was not closed cleanly when the group shut down. The next start checks its last segment.
         source: ratis-server/src/main/java/org/apache/ratis/server/raftlog/segmented/SegmentedRaftLogWorker.java 3.2.2
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogWorker: s1@group-1BB0-SegmentedRaftLogWorker: shutdown timeout in 2s', means: 'symptom Symptom:noise Self:s1'}
   - name: Ratis exceptions
-    doc: the exceptions of Apache Ratis for a damaged log, which stand on lines of their own.
+    doc: the exceptions of Apache Ratis for a corrupt log, which appear on their own lines.
     family: Raft
     rules:
       - text: '{}ratis.protocol.exceptions.ChecksumException: {text}'
@@ -1245,7 +1245,7 @@ dialects:
       - text: '{}Exception: Unexpected Index: previous is null but entries['
         sign: unknown_error
         quote: true
-        note: The leader sent entries without naming the one before them, and this node refuses them.
+        note: The leader sent entries without identifying the previous entry, and this node rejects them.
         source: ratis-server/src/main/java/org/apache/ratis/server/impl/RaftServerImpl.java 3.0.0
         samples:
           - {line: 'java.lang.IllegalStateException: Unexpected Index: previous is null but entries[0].getIndex()=120', means: 'symptom Text:"java.lang.IllegalStateException: Unexpected Index: previous is null but entries[0].getIndex()=120" Symptom:unknown_error'}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
 dialects:
-  # The words of RedisRaft. Its trace prints every message on both sides.
+  # RedisRaft. Its trace prints every message on both sides.
   - name: RedisRaft
     doc: >-
       RedisRaft and its Raft library: state changes at notice, every message (1 --> 2, sent appendentries_req) with raft.trace.

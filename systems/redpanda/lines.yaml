@@ -7,10 +7,9 @@ shared:
     - {if: {pre: 'true'}, set: {type: MsgPreVoteResp}}
 
 dialects:
-  # The words of Redpanda's own Raft.
+  # Redpanda's own Raft implementation.
   - name: Redpanda
-    doc: >-
-      Redpanda's Raft in Seastar's log: elections, votes, leaders, refused and failed appends, recovery. A partition is a group.
+    doc: "Redpanda's Raft in Seastar's log: elections, votes, leaders, rejected and failed appends, recovery. A partition is a group."
     family: Redpanda
     applies: {shard: '{}'}
     rules:
@@ -323,7 +322,7 @@ dialects:
         samples:
           - line: 'ERROR 2024-05-06 10:11:12,513 [shard 0:main] cluster - bootstrap_backend.cc:120 - Cluster UUID mismatch. Controller log value: 11aa, kvstore value: 22bb.'
             means: 'symptom Text:"Cluster UUID mismatch. Controller log value: 11aa, kvstore value: 22bb." Symptom:storage_broken Condition:redpanda/parts-differ'
-      # The same alert comes earlier with another end, while writes still pass.
+      # The same alert is logged earlier with a different ending, while writes still succeed.
       - text: 'storage space alert: free space at {} as needed to allow writing again'
         sign: quota_exceeded
         trouble: disk_full

@@ -3,7 +3,7 @@ name: rqlite
 title: rqlite
 detect: ['[rqlited]', '[store] ', rqlite, ':4002']
 writes: [hashicorp/raft]  # its lines are in ../consul/lines.yaml
-logging: -raft-log-level=INFO; the default, WARN, leaves out who leads.
+logging: -raft-log-level=INFO; the default, WARN, does not log the leader.
 probes:
   - run: curl -sm3 'http://127.0.0.1:4001/status?pretty'
     twice: true

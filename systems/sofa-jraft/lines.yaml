@@ -1,21 +1,21 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
 shared:
-  # The type of the error tells the state machine from storage.
+  # The error's type distinguishes the state machine from storage.
   error-type: &error-type
     - {if: {message: '{}ERROR_TYPE_STATE_MACHINE{}'}, sign: apply_broken}
     - {if: {message: '{}Corrupted entry at index{}'}, sign: storage_broken, trouble: corrupted}  # its status is EIO all the same
     - {if: {message: '{}ERROR_TYPE_{}'}, sign: storage_broken}
 
 dialects:
-  # The words of SOFAJRaft: Node <group/address> in nearly every line.
+  # SOFAJRaft. Nearly every line contains Node <group/address>.
   - name: SOFAJRaft
     doc: >-
-      SOFAJRaft, with what Nacos and Seata print around it: starts, elections, leaders, quorums lost, refused appends, calls that
-      fail, storage, members, snapshots. Node <group/address> names group and node.
+      SOFAJRaft, with the related lines of Nacos and Seata: startup, elections, leaders, quorum loss, rejected appends, failed RPCs,
+      storage, membership, snapshots. Node <group/address> identifies the group and the node.
     family: Raft
     finish: splitSofaNodes
     rules:
-      # SOFAJRaft's lines about its log, its metadata and snapshots, and about a node that stops for good.
+      # SOFAJRaft's lines about its log, its metadata and snapshots, and about a node that stops permanently.
       - text: 'Node <{self:word}> got error: {err}'
         sign: storage_broken
         raises: error-state
@@ -191,7 +191,7 @@ dialects:
           - {line: '2025-10-20 12:00:00,250 INFO Save raft meta, path=/data/raft/orders, term=7, votedFor=x, cost time=x ms', means: 'symptom Symptom:noise'}
       - text: Raft meta storage is already inited
         sign: noise
-        note: The store of term and vote was opened twice, and the second time does nothing.
+        note: The store for term and vote was opened twice. The second call has no effect.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/LocalRaftMetaStorage.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Raft meta storage is already inited.', means: 'symptom Symptom:noise'}
@@ -219,19 +219,19 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: Snapshot uri is empty
         sign: noise
-        note: The program has set no directory for snapshots.
+        note: The program has not configured a snapshot directory.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/snapshot/SnapshotExecutorImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Snapshot uri is empty.', means: 'symptom Symptom:noise'}
       - text: Do not set snapshot uri, ignore initSnapshotStorage
         sign: noise
-        note: The program has set no directory for snapshots, so the log is never compacted.
+        note: The program has not configured a snapshot directory, so the log is never compacted.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Do not set snapshot uri, ignore initSnapshotStorage.', means: 'symptom Symptom:noise'}
       - text: 'No data for snapshot reader '
         sign: noise
-        note: The group has not made a snapshot yet. That is normal for a new server.
+        note: The group has not taken a snapshot yet. This is normal for a new server.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/snapshot/local/LocalSnapshotStorage.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN No data for snapshot reader /data/raft/orders.', means: 'symptom Symptom:noise'}
@@ -254,7 +254,7 @@ dialects:
           - {line: '2025-10-20 12:00:00,250 ERROR Fail to load snapshot from /data/raft/orders, FirstSnapshotLoadDone status is Status[EIO<1014>: Fail to write].', means: 'symptom Text:"Status[EIO<1014>: Fail to write]." Symptom:storage_broken disk_broken What:snapshot'}
       - text: Wait for FirstSnapshotLoadDone run is interrupted
         sign: noise
-        note: The node was stopped while it loaded its snapshot.
+        note: The node was stopped while loading its snapshot.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/snapshot/SnapshotExecutorImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Wait for FirstSnapshotLoadDone run is interrupted.', means: 'symptom Symptom:noise'}
@@ -284,7 +284,7 @@ dialects:
           - {line: '2025-10-20 12:00:00,250 WARN Fail to call fsm onSnapshotLoad.', means: 'symptom Symptom:apply_broken What:snapshot'}
       - text: Fail to register downloading snapshot
         sign: noise
-        note: The node turns a snapshot down for now. The line before it says why.
+        note: The node rejects a snapshot for now. The preceding line gives the reason.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/snapshot/SnapshotExecutorImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Fail to register downloading snapshot.', means: 'symptom Symptom:noise'}
@@ -303,7 +303,7 @@ dialects:
           - {line: '2025-10-20 12:00:00,250 WARN Register DownloadingSnapshot failed: fail to copy file from /data/raft/orders.', means: 'symptom Symptom:link_down in What:snapshot'}
       - text: 'Register DownloadingSnapshot failed: {}'
         sign: noise
-        note: The node is busy with another snapshot, or does not need this one. The leader offers it again if need be.
+        note: The node is busy with another snapshot, or does not need this one. The leader offers it again if necessary.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/snapshot/SnapshotExecutorImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Register DownloadingSnapshot failed: node is stopped.', means: 'symptom Symptom:noise'}
@@ -383,7 +383,7 @@ dialects:
           - {line: '2025-10-20 12:00:00,250 INFO Node <orders/10.0.0.1:7848> ignore RequestVoteRequest from 10.0.0.2:7848, term=7, currTerm=7.', means: 'symptom Term:7 Symptom:lower_term Self:10.0.0.1:7848 Peer:10.0.0.2:7848'}
       - text: 'Node <{self:word}> received invalid {}Response from {peer:word}, '
         sign: noise
-        note: An answer to a request for votes came after that round had ended.
+        note: A vote response arrived after that election round had ended.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Node <orders/10.0.0.1:7848> received invalid RequestVoteResponse from 10.0.0.2:7848, state not in STATE_CANDIDATE but STATE_FOLLOWER.', means: 'symptom Symptom:noise Self:10.0.0.1:7848 Peer:10.0.0.2:7848'}
@@ -400,7 +400,7 @@ dialects:
           - {line: '2025-10-20 12:00:00,250 WARN Node <orders/10.0.0.1:7848> will never participate in election, because it''s priority=0.', means: 'symptom Symptom:campaign_barred Self:10.0.0.1:7848 What:priority'}
       - text: 'Node <{self:word}> raise term {term:int} when '
         sign: noise
-        note: The term changed meanwhile, so this round of the election is dropped.
+        note: The term changed in the meantime, so this election round is abandoned.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Node <orders/10.0.0.1:7848> raise term 7 when getLastLogId.', means: 'symptom Term:7 Symptom:noise Self:10.0.0.1:7848'}
@@ -543,7 +543,7 @@ dialects:
           - {line: '2025-10-20 12:00:00,250 WARN Node <orders/10.0.0.1:7848> caughtUp failed, status=Status[EHOSTDOWN<112>: Connection refused], peer=10.0.0.2:7848.', means: 'symptom Text:"Status[EHOSTDOWN<112>: Connection refused]" Symptom:membership_refused refused Self:10.0.0.1:7848 Peer:10.0.0.2:7848 What:catchup'}
       - text: 'Node <{self:word}> waitCaughtUp'
         sign: noise
-        note: The leader could not wait for a new member. The next lines tell whether the change failed.
+        note: The leader could not wait for a new member. The next lines show whether the change failed.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Node <orders/10.0.0.1:7848> waitCaughtUp, peer=10.0.0.2:7848.', means: 'symptom Symptom:noise Self:10.0.0.1:7848'}
@@ -620,7 +620,7 @@ dialects:
           - {line: '2025-10-20 12:00:00,250 ERROR Fail to add a replicator, peer=10.0.0.2:7848.', means: 'symptom Symptom:link_down out Peer:10.0.0.2:7848'}
       - text: 'Fail to parse peer: '
         sign: noise
-        note: An event of a connection named no usable address, and is ignored.
+        note: A connection event had no usable address, and is ignored.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/rpc/impl/core/ClientServiceConnectionEventProcessor.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Fail to parse peer: x', means: 'symptom Symptom:noise'}
@@ -640,49 +640,49 @@ dialects:
       - text: 'Replicator {} '
         logger: Replicator
         sign: noise
-        note: It reports the state of the sender for one follower.
+        note: This reports the state of the replicator for one follower.
         unverified: true
       - text: Previous wait_for_caught_up is not over
         sign: noise
-        note: A new member is already being waited for.
+        note: The leader is already waiting for a new member.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/Replicator.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Previous wait_for_caught_up is not over, peer: 10.0.0.2:7848, group id: orders', means: 'symptom Symptom:noise'}
       - text: 'Too many pending responses {count:int} for replicator'
         sign: overload
         what: responses
-        note: The leader drops what is in flight to this follower, and asks where its log ends.
+        note: The leader discards its in-flight requests to this follower, and probes for the end of its log.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/Replicator.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Too many pending responses 7 for replicator [group: orders, peer: 10.0.0.2:7848], maxReplicatorInflightMsgs=7', means: 'symptom Count:7 Symptom:overload What:responses'}
       - text: Fail to add timer for replicator
         sign: noise
-        note: The sender for this follower is being stopped.
+        note: The replicator for this follower is being stopped.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/Replicator.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Fail to add timer for replicator [group: orders, peer: 10.0.0.2:7848]', means: 'symptom Symptom:noise'}
       - text: 'Fail, response term {} dismatch, expect term {}, peer {peer:word}, group {}'
         sign: noise
-        note: The answer belongs to another term, and the leader asks again.
+        note: The response is from a different term, so the leader retries.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/Replicator.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Fail, response term 7 dismatch, expect term 7, peer 10.0.0.2:7848, group orders', means: 'symptom Symptom:noise Peer:10.0.0.2:7848'}
       - text: "Peer={peer:word} declares that log at index=0 doesn't match"
         sign: append_refused
-        note: The follower refuses even the first entry. The leader asks again.
+        note: The follower rejects even the first entry. The leader retries.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/Replicator.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Peer=10.0.0.2:7848 declares that log at index=0 doesn''t match, which is not supposed to happen, groupId=orders', means: 'symptom Symptom:append_refused Peer:10.0.0.2:7848'}
       - text: 'Node <{self:word}> received AppendEntriesRequest from {peer:word} serverId bad format'
         sign: noise
-        note: The sender's address cannot be parsed, so its request is refused.
+        note: The sender's address cannot be parsed, so its request is rejected.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Node <orders/10.0.0.1:7848> received AppendEntriesRequest from 10.0.0.2:7848 serverId bad format.', means: 'symptom Symptom:noise Self:10.0.0.1:7848 Peer:10.0.0.2:7848'}
       - text: 'Node <{self:word}> ignore {}InstallSnapshotRequest '
         sign: noise
         cases: [{if: {message: '{}STATE_ERROR{}'}, sign: storage_broken, raises: error-state, quote: true}]
-        note: The offer is of an old term, or came while the node was not running.
+        note: The snapshot offer is from an old term, or arrived while the node was not running.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Node <orders/10.0.0.1:7848> ignore InstallSnapshotRequest from 10.0.0.2:7848 bad server id.', means: 'symptom Symptom:noise Self:10.0.0.1:7848'}
@@ -714,13 +714,13 @@ dialects:
             means: 'symptom Symptom:noise'
       - text: Failed to join the cluster, retry...
         sign: join_failed
-        note: The server asks the leader to add it, and tries again each second. That fails until the group has a leader.
+        note: The server asks the leader to add it, and retries every second. This fails until the group has a leader.
         source: core/src/main/java/com/alibaba/nacos/core/distributed/raft/JRaftServer.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Failed to join the cluster, retry...', means: 'symptom Symptom:join_failed'}
       - text: 'Fail to refresh leader for group : {group:name}'
         sign: no_leader
-        note: The server could not find out who leads this group. That is expected in the first seconds of a start.
+        note: The server could not determine this group's leader. This is expected in the first seconds after startup.
         source: core/src/main/java/com/alibaba/nacos/core/distributed/raft/JRaftServer.java 3.0.3
         samples:
           - line: '2026-03-02 08:00:00,000 ERROR Fail to refresh leader for group : orders, status is : Status[UNKNOWN<-1>: Unknown leader]'
@@ -735,8 +735,7 @@ dialects:
         sign: no_leader
         unverified: true
 
-      # The lines of the Raft that Nacos 1 has of its own, in naming-raft.log: one group, whose members are known by their addresses
-      # and print themselves as JSON.
+      # Nacos 1's own Raft, in naming-raft.log: one group, whose members are identified by their addresses and logged as JSON.
       - text: 'leader timeout, start voting,leader: '
         sign: campaign
         samples:
@@ -1017,10 +1016,10 @@ dialects:
         samples:
           - {line: '2025-10-20 12:00:00,250 INFO Node <orders/10.0.0.1:7848> shutdown, currTerm=7 state=STATE_FOLLOWER.', means: 'symptom Term:7 Symptom:stopping Self:10.0.0.1:7848'}
 
-      # Starting a group. The library gives up the group, and leaves it to the program whether to end.
+      # Starting a group. The library abandons the group, and the program decides whether to exit.
       - text: 'RPC server is not started in RaftGroupService'
         sign: noise
-        note: Nacos starts one RPC server for all its groups, and each group prints this.
+        note: Nacos starts one RPC server for all its groups, and each group logs this.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/RaftGroupService.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN RPC server is not started in RaftGroupService.', means: 'symptom Symptom:noise'}
@@ -1142,7 +1141,7 @@ dialects:
         sign: unknown_error
         raises: sofa-jraft/group-not-started
         quote: true
-        note: The log and the snapshot leave a gap between them, as when one of their directories was deleted.
+        note: There is a gap between the snapshot and the log, for example because one of their directories was deleted.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Node <orders/10.0.0.1:7848> is initialized with inconsistent log, status=Status[EIO<1014>: Fail to write].', means: 'symptom Text:"Node <orders/10.0.0.1:7848> is initialized with inconsistent log, status=Status[EIO<1014>: Fail to write]." Symptom:unknown_error Self:10.0.0.1:7848 Condition:sofa-jraft/group-not-started'}
@@ -1179,7 +1178,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['{}jraft{}', '{}RouteTable{}']}
-        note: A list of members or an address cannot be used as it is written. Check it in the settings.
+        note: A member list or an address is malformed. Check it in the configuration.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/RouteTable.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alipay.sofa.jraft.RouteTable - Fail to parse confStr: 10.0.0.1:7848,10.0.0.2:7848,10.0.0.3:7848', means: 'symptom Text:"Fail to parse confStr: 10.0.0.1:7848,10.0.0.2:7848,10.0.0.3:7848" Symptom:unknown_error'}
@@ -1187,7 +1186,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['{}jraft{}', '{}RouteTable{}']}
-        note: A list of members or an address cannot be used as it is written. Check it in the settings.
+        note: A member list or an address is malformed. Check it in the configuration.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/RouteTable.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alipay.sofa.jraft.RouteTable - Fail to parse leaderStr: 10.0.0.2:7848', means: 'symptom Text:"Fail to parse leaderStr: 10.0.0.2:7848" Symptom:unknown_error'}
@@ -1195,14 +1194,14 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['{}jraft{}', '{}Configuration{}']}
-        note: A list of members or an address cannot be used as it is written. Check it in the settings.
+        note: A member list or an address is malformed. Check it in the configuration.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/conf/Configuration.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alipay.sofa.jraft.conf.Configuration - Fail to parse peer 10.0.0.2:7848 in 10.0.0.1:7848,10.0.0.2:7848,10.0.0.3:7848, ignore it.', means: 'symptom Text:"Fail to parse peer 10.0.0.2:7848 in 10.0.0.1:7848,10.0.0.2:7848,10.0.0.3:7848, ignore it." Symptom:unknown_error'}
       - text: 'Invalid conf entry {}, peers and learners have intersection'
         sign: unknown_error
         quote: true
-        note: A list of members or an address cannot be used as it is written. Check it in the settings.
+        note: A member list or an address is malformed. Check it in the configuration.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/conf/ConfigurationEntry.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Invalid conf entry x, peers and learners have intersection: x.', means: 'symptom Text:"Invalid conf entry x, peers and learners have intersection: x." Symptom:unknown_error'}
@@ -1210,26 +1209,26 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['{}jraft{}', '{}PeerId{}']}
-        note: A list of members or an address cannot be used as it is written. Check it in the settings.
+        note: A member list or an address is malformed. Check it in the configuration.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/entity/PeerId.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alipay.sofa.jraft.entity.PeerId - Parse peer from string failed: x.', means: 'symptom Text:"Parse peer from string failed: x." Symptom:unknown_error'}
       - text: 'Fail to add signal'
         sign: noise
         applies: {logger: ['{}jraft{}', '{}NodeImpl{}']}
-        note: Only the dump of the node's state on a signal is missing.
+        note: The only effect is that a signal cannot trigger a dump of the node's state.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alipay.sofa.jraft.core.NodeImpl - Fail to add signal.', means: 'symptom Symptom:noise'}
       - text: 'JRaft SET {} to be false for replicator pipeline optimistic'
         sign: noise
-        note: The library sets an option of its transport at every start.
+        note: The library sets a transport option at every startup.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/rpc/impl/BoltRaftRpcFactory.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN JRaft SET 10.0.0.1:7848,10.0.0.2:7848,10.0.0.3:7848 to be false for replicator pipeline optimistic.', means: 'symptom Symptom:noise'}
       - text: 'RocksDBLogStorage init() in {} already'
         sign: noise
-        note: The log store was opened twice, and the second time does nothing.
+        note: The log store was opened twice. The second call has no effect.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/RocksDBLogStorage.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN RocksDBLogStorage init() in /data/raft/orders already.', means: 'symptom Symptom:noise'}
@@ -1237,7 +1236,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['{}jraft{}', '{}StateMachineAdapter{}']}
-        note: The application lacks a method that the library has called. Without those for snapshots, the log is never compacted.
+        note: The application does not implement a method that the library called. Without the snapshot methods, the log is never compacted.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/StateMachineAdapter.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alipay.sofa.jraft.core.StateMachineAdapter - org.example.Counter doesn''t implement onSnapshotSave while the snapshot is saved.', means: 'symptom Text:"org.example.Counter doesn''t implement onSnapshotSave while the snapshot is saved." Symptom:unknown_error'}
@@ -1245,28 +1244,28 @@ dialects:
       - text: 'Invalid endIndex={}, firstIndex={}, closureQueueSize='
         sign: unknown_error
         quote: true
-        note: An internal check of the library failed, and the operation is given up. It points to a bug.
+        note: An internal assertion in the library failed, and the operation is aborted. This indicates a bug.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/closure/ClosureQueueImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Invalid endIndex=7, firstIndex=7, closureQueueSize=7', means: 'symptom Text:"Invalid endIndex=7, firstIndex=7, closureQueueSize=7" Symptom:unknown_error'}
       - text: 'Did you forget to call truncateSuffix before the last log index goes back'
         sign: unknown_error
         quote: true
-        note: An internal check of the library failed, and the operation is given up. It points to a bug.
+        note: An internal assertion in the library failed, and the operation is aborted. This indicates a bug.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/conf/ConfigurationManager.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Did you forget to call truncateSuffix before the last log index goes back.', means: 'symptom Text:"Did you forget to call truncateSuffix before the last log index goes back." Symptom:unknown_error'}
       - text: 'Node <{self:word}> resetPendingIndex fail, pendingIndex={}, pendingMetaQueueSize='
         sign: unknown_error
         quote: true
-        note: An internal check of the library failed, and the operation is given up. It points to a bug.
+        note: An internal assertion in the library failed, and the operation is aborted. This indicates a bug.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/BallotBox.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Node <orders/10.0.0.1:7848> resetPendingIndex fail, pendingIndex=7, pendingMetaQueueSize=7.', means: 'symptom Text:"Node <orders/10.0.0.1:7848> resetPendingIndex fail, pendingIndex=7, pendingMetaQueueSize=7." Symptom:unknown_error Self:10.0.0.1:7848'}
       - text: 'Node <{self:word}> resetPendingIndex fail, newPendingIndex={}, lastCommittedIndex='
         sign: unknown_error
         quote: true
-        note: An internal check of the library failed, and the operation is given up. It points to a bug.
+        note: An internal assertion in the library failed, and the operation is aborted. This indicates a bug.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/BallotBox.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Node <orders/10.0.0.1:7848> resetPendingIndex fail, newPendingIndex=7, lastCommittedIndex=7.', means: 'symptom Text:"Node <orders/10.0.0.1:7848> resetPendingIndex fail, newPendingIndex=7, lastCommittedIndex=7." Symptom:unknown_error Self:10.0.0.1:7848'}
@@ -1274,48 +1273,48 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['{}jraft{}', '{}BallotBox{}']}
-        note: An internal check of the library failed, and the operation is given up. It points to a bug.
+        note: An internal assertion in the library failed, and the operation is aborted. This indicates a bug.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/BallotBox.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alipay.sofa.jraft.core.BallotBox - Fail to init ballot.', means: 'symptom Text:"Fail to init ballot." Symptom:unknown_error'}
       - text: 'Node <{self:word}> fail to appendingTask, pendingIndex='
         sign: unknown_error
         quote: true
-        note: An internal check of the library failed, and the operation is given up. It points to a bug.
+        note: An internal assertion in the library failed, and the operation is aborted. This indicates a bug.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/BallotBox.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Node <orders/10.0.0.1:7848> fail to appendingTask, pendingIndex=7.', means: 'symptom Text:"Node <orders/10.0.0.1:7848> fail to appendingTask, pendingIndex=7." Symptom:unknown_error Self:10.0.0.1:7848'}
       - text: 'Empty conf entry for lastAppliedIndex='
         sign: unknown_error
         quote: true
-        note: An internal check of the library failed, and the operation is given up. It points to a bug.
+        note: An internal assertion in the library failed, and the operation is aborted. This indicates a bug.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/FSMCallerImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Empty conf entry for lastAppliedIndex=7', means: 'symptom Text:"Empty conf entry for lastAppliedIndex=7" Symptom:unknown_error'}
       - text: 'A timeout read-index response finally returned'
         sign: noise
-        note: The answer to a read came after its caller had been told of the timeout.
+        note: The response to a read arrived after the read had timed out.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/closure/ReadIndexClosure.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN A timeout read-index response finally returned: Status[ETIMEDOUT<1010>: read-index request timeout].', means: 'symptom Symptom:noise'}
       - text: 'Fail to run ReadIndexClosure with status'
         sign: unknown_error
         quote: true
-        note: A callback of the application threw an exception. The library goes on, and that caller may get no answer.
+        note: An application callback threw an exception. The library continues, and that caller may get no response.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/closure/ReadIndexClosure.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Fail to run ReadIndexClosure with status: Status[ETIMEDOUT<1010>: read-index request timeout].', means: 'symptom Text:"Fail to run ReadIndexClosure with status: Status[ETIMEDOUT<1010>: read-index request timeout]." Symptom:unknown_error'}
       - text: '[Timeout] fail to run ReadIndexClosure with status'
         sign: unknown_error
         quote: true
-        note: A callback of the application threw an exception. The library goes on, and that caller may get no answer.
+        note: An application callback threw an exception. The library continues, and that caller may get no response.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/closure/ReadIndexClosure.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR [Timeout] fail to run ReadIndexClosure with status: Status[ETIMEDOUT<1010>: read-index request timeout].', means: 'symptom Text:"[Timeout] fail to run ReadIndexClosure with status: Status[ETIMEDOUT<1010>: read-index request timeout]." Symptom:unknown_error'}
       - text: 'Fail to notify ReplicatorStatusListener, listener={}, event='
         sign: unknown_error
         quote: true
-        note: A callback of the application threw an exception. The library goes on, and that caller may get no answer.
+        note: An application callback threw an exception. The library continues, and that caller may get no response.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/Replicator.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Fail to notify ReplicatorStatusListener, listener=x, event=x.', means: 'symptom Text:"Fail to notify ReplicatorStatusListener, listener=x, event=x." Symptom:unknown_error'}
@@ -1323,21 +1322,21 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['{}jraft{}', '{}RpcUtils{}']}
-        note: A callback of the application threw an exception. The library goes on, and that caller may get no answer.
+        note: An application callback threw an exception. The library continues, and that caller may get no response.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/rpc/RpcUtils.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alipay.sofa.jraft.rpc.RpcUtils - Fail to run done closure.', means: 'symptom Text:"Fail to run done closure." Symptom:unknown_error'}
       - text: 'Fail to run RpcResponseClosure, the request is'
         sign: unknown_error
         quote: true
-        note: A callback of the application threw an exception. The library goes on, and that caller may get no answer.
+        note: An application callback threw an exception. The library continues, and that caller may get no response.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/rpc/impl/AbstractClientService.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Fail to run RpcResponseClosure, the request is x.', means: 'symptom Text:"Fail to run RpcResponseClosure, the request is x." Symptom:unknown_error'}
       - text: 'Fail to notify LastLogIndexListener, listener={}, index='
         sign: unknown_error
         quote: true
-        note: A callback of the application threw an exception. The library goes on, and that caller may get no answer.
+        note: An application callback threw an exception. The library continues, and that caller may get no response.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/LogManagerImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Fail to notify LastLogIndexListener, listener=x, index=7', means: 'symptom Text:"Fail to notify LastLogIndexListener, listener=x, index=7" Symptom:unknown_error'}
@@ -1345,13 +1344,13 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['{}jraft{}', '{}LogManagerImpl{}']}
-        note: A callback of the application threw an exception. The library goes on, and that caller may get no answer.
+        note: An application callback threw an exception. The library continues, and that caller may get no response.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/LogManagerImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alipay.sofa.jraft.storage.impl.LogManagerImpl - Fail to run closure with status: Status[EIO<1014>: Fail to write].', means: 'symptom Text:"Fail to run closure with status: Status[EIO<1014>: Fail to write]." Symptom:unknown_error disk_broken'}
       - text: 'FSMCaller is stopped, can not apply new task'
         sign: noise
-        note: The node stops, and takes no more work.
+        note: The node is shutting down, and accepts no more work.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/FSMCallerImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN FSMCaller is stopped, can not apply new task.', means: 'symptom Symptom:noise'}
@@ -1372,7 +1371,7 @@ dialects:
       - text: 'Handle {} disruptor event error, event is'
         sign: unknown_error
         quote: true
-        note: One of the node's worker threads caught an exception and dropped that piece of work. During a shutdown that does no harm.
+        note: One of the node's worker threads caught an exception and dropped that task. This is harmless during shutdown.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/util/LogExceptionHandler.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Handle JRaft-FSMCaller disruptor event error, event is x', means: 'symptom Text:"Handle JRaft-FSMCaller disruptor event error, event is x" Symptom:unknown_error'}
@@ -1384,54 +1383,54 @@ dialects:
           - {line: '2025-10-20 12:00:00,250 WARN Node <orders/10.0.0.1:7848> ReadOnlyServiceImpl readIndexQueue is overload.', means: 'symptom Symptom:overload Self:10.0.0.1:7848 What:read queue'}
       - text: 'Node <{self:word}> is not in active state, currTerm='
         sign: noise
-        note: A request arrived while the node was starting, stopping or in its error state. Other lines tell which.
+        note: A request arrived while the node was starting, stopping or in its error state. Other lines show which.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Node <orders/10.0.0.1:7848> is not in active state, currTerm=7.', means: 'symptom Symptom:noise Self:10.0.0.1:7848'}
       - text: 'Node <{self:word}> received PreVoteRequest from {} serverId bad format'
         sign: unknown_error
         quote: true
-        note: A peer's address cannot be parsed, so its request for a vote is refused.
+        note: A peer's address cannot be parsed, so its vote request is rejected.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Node <orders/10.0.0.1:7848> received PreVoteRequest from 10.0.0.2:7848 serverId bad format.', means: 'symptom Text:"Node <orders/10.0.0.1:7848> received PreVoteRequest from 10.0.0.2:7848 serverId bad format." Symptom:unknown_error Self:10.0.0.1:7848'}
       - text: 'Node <{self:word}> received RequestVoteRequest from {} serverId bad format'
         sign: unknown_error
         quote: true
-        note: A peer's address cannot be parsed, so its request for a vote is refused.
+        note: A peer's address cannot be parsed, so its vote request is rejected.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Node <orders/10.0.0.1:7848> received RequestVoteRequest from 10.0.0.2:7848 serverId bad format.', means: 'symptom Text:"Node <orders/10.0.0.1:7848> received RequestVoteRequest from 10.0.0.2:7848 serverId bad format." Symptom:unknown_error Self:10.0.0.1:7848'}
       - text: 'Fail to run ConfigurationChangeDone, status'
         sign: membership_refused
         quote: true
-        note: This node is not the leader, or another change is under way. The members stay as they are.
+        note: This node is not the leader, or another change is in progress. The membership is unchanged.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Fail to run ConfigurationChangeDone, status: Status[EIO<1014>: Fail to write].', means: 'symptom Text:"Fail to run ConfigurationChangeDone, status: Status[EIO<1014>: Fail to write]." Symptom:membership_refused'}
       - text: 'Node <{self:word}> refused configuration changing as the state='
         sign: membership_refused
         quote: true
-        note: This node is not the leader, or another change is under way. The members stay as they are.
+        note: This node is not the leader, or another change is in progress. The membership is unchanged.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Node <orders/10.0.0.1:7848> refused configuration changing as the state=STATE_FOLLOWER.', means: 'symptom Text:"Node <orders/10.0.0.1:7848> refused configuration changing as the state=STATE_FOLLOWER." Symptom:membership_refused Self:10.0.0.1:7848'}
       - text: 'Node <{self:word}> refused configuration concurrent changing'
         sign: membership_refused
         quote: true
-        note: This node is not the leader, or another change is under way. The members stay as they are.
+        note: This node is not the leader, or another change is in progress. The membership is unchanged.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Node <orders/10.0.0.1:7848> refused configuration concurrent changing.', means: 'symptom Text:"Node <orders/10.0.0.1:7848> refused configuration concurrent changing." Symptom:membership_refused Self:10.0.0.1:7848'}
       - text: 'Ignore onCaughtUp message, mismatch configuration context version, expect {}, but is'
         sign: noise
-        note: The result of a change of members came after that change had been given up.
+        note: The result of a membership change arrived after that change had been aborted.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Ignore onCaughtUp message, mismatch configuration context version, expect 7, but is 7.', means: 'symptom Symptom:noise'}
       - text: 'Node <{self:word}> process onConfigurationChangeDone at term {} while state={}, currTerm='
         sign: noise
-        note: The result of a change of members came after that change had been given up.
+        note: The result of a membership change arrived after that change had been aborted.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/NodeImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Node <orders/10.0.0.1:7848> process onConfigurationChangeDone at term 7 while state=STATE_FOLLOWER, currTerm=7.', means: 'symptom Symptom:noise Self:10.0.0.1:7848'}
@@ -1465,14 +1464,14 @@ dialects:
       - text: 'A response: {} sent repeatedly!'
         sign: noise
         applies: {logger: ['{}jraft{}', '{}RpcRequestClosure{}']}
-        note: One answer was not sent, or was offered twice. The caller asks again.
+        note: A response was not sent, or was submitted twice. The caller retries.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/rpc/RpcRequestClosure.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN com.alipay.sofa.jraft.rpc.RpcRequestClosure - A response: x sent repeatedly!', means: 'symptom Symptom:noise'}
       - text: '[GRPC] failed to send response'
         sign: noise
         applies: {logger: ['{}jraft{}', '{}GrpcServer{}']}
-        note: One answer was not sent, or was offered twice. The caller asks again.
+        note: A response was not sent, or was submitted twice. The caller retries.
         source: jraft-extension/rpc-grpc-impl/src/main/java/com/alipay/sofa/jraft/rpc/impl/GrpcServer.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN com.alipay.sofa.jraft.rpc.impl.GrpcServer - [GRPC] failed to send response.', means: 'symptom Symptom:noise'}
@@ -1480,50 +1479,50 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['{}jraft{}', '{}RpcRequestProcessor{}']}
-        note: A request from a peer or a client threw an exception, and was answered with an error.
+        note: A request from a peer or a client threw an exception, and received an error response.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/rpc/RpcRequestProcessor.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alipay.sofa.jraft.rpc.RpcRequestProcessor - handleRequest x failed', means: 'symptom Text:"handleRequest x failed" Symptom:unknown_error'}
       # Replication and connections.
       - text: 'Replicator {} fail to schedule heartbeat timer'
         sign: noise
-        note: The leader's sender for this follower is being stopped, as when the leader steps down.
+        note: The leader's replicator for this follower is being stopped, for example because the leader is stepping down.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/Replicator.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Replicator [group: orders, peer: 10.0.0.2:7848] fail to schedule heartbeat timer', means: 'symptom Symptom:noise'}
       - text: 'Replicator {} stops sending entries'
         sign: noise
-        note: The leader's sender for this follower is being stopped, as when the leader steps down.
+        note: The leader's replicator for this follower is being stopped, for example because the leader is stepping down.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/Replicator.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Replicator [group: orders, peer: 10.0.0.2:7848] stops sending entries.', means: 'symptom Symptom:noise'}
       - text: 'Replicator {} id is null when timeout, maybe it''s destroyed'
         sign: noise
-        note: The leader's sender for this follower is being stopped, as when the leader steps down.
+        note: The leader's replicator for this follower is being stopped, for example because the leader is stepping down.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/Replicator.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Replicator [group: orders, peer: 10.0.0.2:7848] id is null when timeout, maybe it''s destroyed.', means: 'symptom Symptom:noise'}
       - text: 'Replicator {} is installing snapshot, ignore the new request'
         sign: noise
-        note: A snapshot is already on its way to this follower.
+        note: A snapshot is already being sent to this follower.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/Replicator.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Replicator [group: orders, peer: 10.0.0.2:7848] is installing snapshot, ignore the new request.', means: 'symptom Symptom:noise'}
       - text: 'Replicator {} response sequence out of order, expect {}, but it is {}, reset state to try again'
         sign: noise
-        note: Answers came in an unexpected order. The leader asks the follower where its log ends, and goes on.
+        note: Responses arrived out of order. The leader probes for the end of the follower's log, and continues.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/Replicator.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Replicator [group: orders, peer: 10.0.0.2:7848] response sequence out of order, expect 7, but it is 7, reset state to try again.', means: 'symptom Symptom:noise'}
       - text: 'Replicator {} received invalid AppendEntriesResponse, in-flight startIndex={}, request prevLogIndex={}, reset the replicator state and probe again'
         sign: noise
-        note: Answers came in an unexpected order. The leader asks the follower where its log ends, and goes on.
+        note: Responses arrived out of order. The leader probes for the end of the follower's log, and continues.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/core/Replicator.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Replicator [group: orders, peer: 10.0.0.2:7848] received invalid AppendEntriesResponse, in-flight startIndex=7, request prevLogIndex=7, reset the replicator state and probe again.', means: 'symptom Symptom:noise'}
       - text: 'Received entries of which the lastLog={} is not greater than appliedIndex={}, return immediately with nothing changed'
         sign: noise
-        note: The leader sent entries again that this node has already applied.
+        note: The leader resent entries that this node has already applied.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/LogManagerImpl.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Received entries of which the lastLog=7 is not greater than appliedIndex=7, return immediately with nothing changed.', means: 'symptom Symptom:noise'}
@@ -1549,41 +1548,41 @@ dialects:
       - text: 'Channel[{peer:name}] in [INACTIVE] state {} times, it has been removed from the pool'
         sign: link_down
         way: out
-        note: After repeated failures the connection is dropped, and made anew with the next request.
+        note: After repeated failures the connection is dropped, and re-established with the next request.
         source: jraft-extension/rpc-grpc-impl/src/main/java/com/alipay/sofa/jraft/rpc/impl/GrpcClient.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Channel[10.0.0.2:7848] in [INACTIVE] state 7 times, it has been removed from the pool.', means: 'symptom Symptom:link_down out Peer:10.0.0.2:7848'}
       - text: 'This channel {} has started shutting down'
         sign: noise
-        note: A connection is closed on purpose, mostly because this node stops.
+        note: A connection is closed intentionally, usually because this node is shutting down.
         source: jraft-extension/rpc-grpc-impl/src/main/java/com/alipay/sofa/jraft/rpc/impl/GrpcClient.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN This channel 10.0.0.2:7848 has started shutting down. Any new RPCs should fail immediately.', means: 'symptom Symptom:noise'}
       - text: 'Closed connection to peer {}/{}, because of too many pending responses, queued={}, max='
         sign: overload
         what: responses
-        note: This follower answers more slowly than entries arrive, so it drops the leader's connection.
+        note: This follower responds more slowly than entries arrive, so it drops the leader's connection.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/rpc/impl/core/AppendEntriesRequestProcessor.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Closed connection to peer orders/10.0.0.2:7848, because of too many pending responses, queued=300, max=7', means: 'symptom Symptom:overload What:responses'}
       - text: 'Fail to shutdown {} disruptor'
         sign: noise
         applies: {logger: ['{}jraft{}', '{}LogExceptionHandler{}']}
-        note: Something could not be closed during a shutdown. No data depends on it.
+        note: A resource could not be closed during shutdown. No data depends on it.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/util/LogExceptionHandler.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alipay.sofa.jraft.util.LogExceptionHandler - Fail to shutdown JRaft-FSMCaller disruptor', means: 'symptom Symptom:noise'}
       - text: 'Fail to shutdown grpc server'
         sign: noise
         applies: {logger: ['{}jraft{}', '{}GrpcServerHelper{}']}
-        note: Something could not be closed during a shutdown. No data depends on it.
+        note: A resource could not be closed during shutdown. No data depends on it.
         source: jraft-extension/rpc-grpc-impl/src/main/java/com/alipay/sofa/jraft/rpc/impl/GrpcServerHelper.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN com.alipay.sofa.jraft.rpc.impl.GrpcServerHelper - Fail to shutdown grpc server: x.', means: 'symptom Symptom:noise'}
       - text: 'Fail to shutdown managed channel'
         sign: noise
         applies: {logger: ['{}jraft{}', '{}ManagedChannelHelper{}']}
-        note: Something could not be closed during a shutdown. No data depends on it.
+        note: A resource could not be closed during shutdown. No data depends on it.
         source: jraft-extension/rpc-grpc-impl/src/main/java/com/alipay/sofa/jraft/rpc/impl/ManagedChannelHelper.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN com.alipay.sofa.jraft.rpc.impl.ManagedChannelHelper - Fail to shutdown managed channel: x.', means: 'symptom Symptom:noise'}
@@ -1660,39 +1659,39 @@ dialects:
       - text: 'Unknown entry in configuration storage key={}, value='
         sign: unknown_error
         quote: true
-        note: The store of configurations has a key that this version does not know. It is skipped.
+        note: The configuration store has a key that this version does not know. It is skipped.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/RocksDBLogStorage.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Unknown entry in configuration storage key=x, value=x.', means: 'symptom Text:"Unknown entry in configuration storage key=x, value=x." Symptom:unknown_error'}
       - text: 'DB not initialized or destroyed in data path'
         sign: noise
-        note: The log store was closed or interrupted during an operation, as happens when the node stops.
+        note: The log store was closed or interrupted during an operation, which is normal at shutdown.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/RocksDBLogStorage.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN DB not initialized or destroyed in data path: /data/raft/orders.', means: 'symptom Symptom:noise'}
       - text: 'Execute batch failed with interrupt'
         sign: noise
         applies: {logger: ['{}jraft{}', '{}RocksDBLogStorage{}']}
-        note: The log store was closed or interrupted during an operation, as happens when the node stops.
+        note: The log store was closed or interrupted during an operation, which is normal at shutdown.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/RocksDBLogStorage.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage - Execute batch failed with interrupt.', means: 'symptom Symptom:noise'}
       - text: 'DB is null while truncating prefixed logs in data path: {}, the range is: [{}, {})'
         sign: noise
-        note: The log store was closed or interrupted during an operation, as happens when the node stops.
+        note: The log store was closed or interrupted during an operation, which is normal at shutdown.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/RocksDBLogStorage.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN DB is null while truncating prefixed logs in data path: /data/raft/orders, the range is: [7, 7)', means: 'symptom Symptom:noise'}
       - text: 'Fail to truncatePrefix in data path: {}, firstIndexKept='
         sign: unknown_error
         quote: true
-        note: Old entries were not deleted. Raft goes on, and the directory grows if it repeats.
+        note: Old entries were not deleted. Raft is not affected, but the directory grows if this repeats.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/RocksDBLogStorage.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Fail to truncatePrefix in data path: /data/raft/orders, firstIndexKept=7.', means: 'symptom Text:"Fail to truncatePrefix in data path: /data/raft/orders, firstIndexKept=7." Symptom:unknown_error'}
       - text: 'Entry not found for nextLogIndex {} when reset in data path'
         sign: noise
-        note: After a snapshot is installed, the log begins anew with a placeholder.
+        note: After a snapshot is installed, the log restarts with a placeholder entry.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/impl/RocksDBLogStorage.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Entry not found for nextLogIndex 7 when reset in data path: /data/raft/orders.', means: 'symptom Symptom:noise'}
@@ -1916,7 +1915,7 @@ dialects:
       - text: 'File[{}] are not allowed to be created outside of directory[{}]'
         sign: unknown_error
         quote: true
-        note: The leader's description of its snapshot cannot be used, so this transfer fails.
+        note: The leader's snapshot metadata is unusable, so this transfer fails.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/snapshot/local/LocalSnapshotCopier.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR File[/data/raft/orders] are not allowed to be created outside of directory[/data/raft/orders].', means: 'symptom Text:"File[/data/raft/orders] are not allowed to be created outside of directory[/data/raft/orders]." Symptom:unknown_error'}
@@ -1924,7 +1923,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['{}jraft{}', '{}LocalSnapshotCopier{}']}
-        note: The leader's description of its snapshot cannot be used, so this transfer fails.
+        note: The leader's snapshot metadata is unusable, so this transfer fails.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/snapshot/local/LocalSnapshotCopier.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotCopier - Bad meta_table format', means: 'symptom Text:"Bad meta_table format" Symptom:unknown_error'}
@@ -1932,7 +1931,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['{}jraft{}', '{}LocalSnapshotMetaTable{}']}
-        note: The leader's description of its snapshot cannot be used, so this transfer fails.
+        note: The leader's snapshot metadata is unusable, so this transfer fails.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/snapshot/local/LocalSnapshotMetaTable.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable - Null buf to load.', means: 'symptom Text:"Null buf to load." Symptom:unknown_error'}
@@ -1940,14 +1939,14 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['{}jraft{}', '{}LocalSnapshotMetaTable{}']}
-        note: The leader's description of its snapshot cannot be used, so this transfer fails.
+        note: The leader's snapshot metadata is unusable, so this transfer fails.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/snapshot/local/LocalSnapshotMetaTable.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable - Fail to load meta from buffer.', means: 'symptom Text:"Fail to load meta from buffer." Symptom:unknown_error'}
       - text: 'Fail to parse LocalSnapshotPbMeta from byte buffer'
         sign: unknown_error
         quote: true
-        note: The leader's description of its snapshot cannot be used, so this transfer fails.
+        note: The leader's snapshot metadata is unusable, so this transfer fails.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/snapshot/local/LocalSnapshotMetaTable.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Fail to parse LocalSnapshotPbMeta from byte buffer', means: 'symptom Text:"Fail to parse LocalSnapshotPbMeta from byte buffer" Symptom:unknown_error'}
@@ -1955,7 +1954,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['{}jraft{}', '{}RemoteFileCopier{}']}
-        note: The leader's description of its snapshot cannot be used, so this transfer fails.
+        note: The leader's snapshot metadata is unusable, so this transfer fails.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/snapshot/remote/RemoteFileCopier.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alipay.sofa.jraft.storage.snapshot.remote.RemoteFileCopier - Invalid uri /data/raft/orders.', means: 'symptom Text:"Invalid uri /data/raft/orders." Symptom:unknown_error'}
@@ -1963,7 +1962,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: ['{}jraft{}', '{}RemoteFileCopier{}']}
-        note: The leader's description of its snapshot cannot be used, so this transfer fails.
+        note: The leader's snapshot metadata is unusable, so this transfer fails.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/snapshot/remote/RemoteFileCopier.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alipay.sofa.jraft.storage.snapshot.remote.RemoteFileCopier - Fail to parse readerId or endpoint.', means: 'symptom Text:"Fail to parse readerId or endpoint." Symptom:unknown_error'}
@@ -2011,13 +2010,13 @@ dialects:
           - {line: '2025-10-20 12:00:00,250 ERROR Fail to destroy snapshot /data/raft/orders.', means: 'symptom Symptom:noise'}
       - text: 'Close snapshot writer {} with exit code'
         sign: noise
-        note: A snapshot was not kept, mostly because one with the same index exists. A failure has its own line.
+        note: A snapshot was not kept, usually because one with the same index exists. A failure has its own line.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/snapshot/local/LocalSnapshotStorage.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Close snapshot writer /data/raft/orders with exit code: 7.', means: 'symptom Symptom:noise'}
       - text: 'Join on snapshot copier was interrupted'
         sign: noise
-        note: A transfer was interrupted, as happens when the node stops or the leader changes.
+        note: A transfer was interrupted, which is normal when the node stops or the leader changes.
         source: jraft-core/src/main/java/com/alipay/sofa/jraft/storage/snapshot/local/LocalSnapshotStorage.java v1.4.0
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Join on snapshot copier was interrupted.', means: 'symptom Symptom:noise'}
@@ -2048,7 +2047,7 @@ dialects:
         sign: died
         what: start
         quote: true
-        note: The exception below it is the reason. It may have nothing to do with Raft.
+        note: The exception below gives the reason. It may be unrelated to Raft.
         source: core/src/main/java/com/alibaba/nacos/core/listener/StartingApplicationListener.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Startup errors :', means: 'symptom Text:"Startup errors :" Symptom:died What:start'}
@@ -2056,31 +2055,31 @@ dialects:
         sign: died
         what: start
         quote: true
-        note: The exception under "Startup errors" is the reason. It may have nothing to do with Raft.
+        note: The exception under "Startup errors" gives the reason. It may be unrelated to Raft.
         source: core/src/main/java/com/alibaba/nacos/core/listener/StartingApplicationListener.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Nacos failed to start, please see /data/raft/orders for more details.', means: 'symptom Text:"Nacos failed to start, please see /data/raft/orders for more details." Symptom:died What:start'}
       - text: 'ReadIndex has error : {}, go to Leader read'
         sign: noise
-        note: A read could not be confirmed here, and is sent to the leader. That happens during every election.
+        note: A read could not be confirmed here, and is forwarded to the leader. This happens during every election.
         source: core/src/main/java/com/alibaba/nacos/core/distributed/raft/JRaftServer.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR ReadIndex has error : Status[ETIMEDOUT<1010>: read-index request timeout], go to Leader read.', means: 'symptom Symptom:noise'}
       - text: 'Raft linear read failed, go to Leader read logic'
         sign: noise
-        note: A read could not be confirmed here, and is sent to the leader. That happens during every election.
+        note: A read could not be confirmed here, and is forwarded to the leader. This happens during every election.
         source: core/src/main/java/com/alibaba/nacos/core/distributed/raft/JRaftServer.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN Raft linear read failed, go to Leader read logic : java.io.IOException: Stream closed', means: 'symptom Symptom:noise'}
       - text: 'There was an error in the raft protocol shutdown, cause'
         sign: noise
-        note: Something could not be closed during a shutdown.
+        note: A resource could not be closed during shutdown.
         source: core/src/main/java/com/alibaba/nacos/core/distributed/raft/JRaftServer.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR There was an error in the raft protocol shutdown, cause:', means: 'symptom Symptom:noise'}
       - text: 'Fail to refresh raft metadata info for group : {group:name}, error is'
         sign: no_leader
-        note: The server could not find out who leads this group. That is expected in the first seconds of a start.
+        note: The server could not determine this group's leader. This is expected in the first seconds after startup.
         source: core/src/main/java/com/alibaba/nacos/core/distributed/raft/JRaftServer.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR Fail to refresh raft metadata info for group : naming_service_metadata, error is : java.io.IOException: Stream closed', means: 'symptom Symptom:no_leader'}
@@ -2088,7 +2087,7 @@ dialects:
         sign: membership_refused
         quote: true
         applies: {logger: '{}nacos{}'}
-        note: A server that left the list of members is still a voter of a Raft group.
+        note: A server that left the member list is still a voter of a Raft group.
         source: core/src/main/java/com/alibaba/nacos/core/distributed/raft/JRaftProtocol.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] WARN com.alibaba.nacos.core.distributed.raft.JRaftProtocol - peer removal failed', means: 'symptom Text:"peer removal failed" Symptom:membership_refused'}
@@ -2096,7 +2095,7 @@ dialects:
         sign: membership_refused
         quote: true
         applies: {logger: '{}nacos{}'}
-        note: A server that left the list of members is still a voter of a Raft group.
+        note: A server that left the member list is still a voter of a Raft group.
         source: core/src/main/java/com/alibaba/nacos/core/distributed/raft/JRaftServer.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alibaba.nacos.core.distributed.raft.JRaftServer - Node removal failed : x', means: 'symptom Text:"Node removal failed : x" Symptom:membership_refused'}
@@ -2152,7 +2151,7 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: '{}nacos{}'}
-        note: A request that another server forwarded threw an exception, and was answered with an error.
+        note: A request that another server forwarded threw an exception, and received an error response.
         source: core/src/main/java/com/alibaba/nacos/core/distributed/raft/processor/AbstractProcessor.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alibaba.nacos.core.distributed.raft.processor.AbstractProcessor - handleRequest has error :', means: 'symptom Text:"handleRequest has error :" Symptom:unknown_error'}
@@ -2160,11 +2159,11 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: '{}nacos{}'}
-        note: A request that another server forwarded threw an exception, and was answered with an error.
+        note: A request that another server forwarded threw an exception, and received an error response.
         source: core/src/main/java/com/alibaba/nacos/core/distributed/raft/processor/AbstractProcessor.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alibaba.nacos.core.distributed.raft.processor.AbstractProcessor - execute has error :', means: 'symptom Text:"execute has error :" Symptom:unknown_error'}
-      # Nacos: its list of members. Servers report to each other on the main port, apart from Raft.
+      # Nacos: its member list. Servers report to each other on the main port, separately from Raft.
       - text: 'failed to report new info to target node : {peer:word}, error : {err}'
         sign: link_down
         way: out
@@ -2203,14 +2202,14 @@ dialects:
       - text: '[serverlist] self ip {} not in serverlist'
         sign: unknown_error
         quote: true
-        note: The server's own address is not in cluster.conf, so it adds itself. Its list of members then differs from the others'.
+        note: The server's own address is not in cluster.conf, so it adds itself. Its member list then differs from the others'.
         source: core/src/main/java/com/alibaba/nacos/core/cluster/ServerMemberManager.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN [serverlist] self ip 10.0.0.2:7848 not in serverlist 10.0.0.1:7848,10.0.0.2:7848,10.0.0.3:7848', means: 'symptom Text:"[serverlist] self ip 10.0.0.2:7848 not in serverlist 10.0.0.1:7848,10.0.0.2:7848,10.0.0.3:7848" Symptom:unknown_error'}
       - text: 'address {} want to update Member, but not in member list!'
         sign: unknown_error
         quote: true
-        note: A server that is not in this one's list of members reports to it. Compare cluster.conf on both.
+        note: A server that is not in this one's member list reports to it. Compare cluster.conf on both.
         source: core/src/main/java/com/alibaba/nacos/core/cluster/ServerMemberManager.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN address 10.0.0.2:7848 want to update Member, but not in member list!', means: 'symptom Text:"address 10.0.0.2:7848 want to update Member, but not in member list!" Symptom:unknown_error'}
@@ -2230,42 +2229,42 @@ dialects:
       - text: 'cluster member node persistence failed'
         sign: unknown_error
         quote: true
-        note: cluster.conf cannot be written or watched, so the file and the list in memory may come to differ.
+        note: cluster.conf cannot be written or watched, so the file and the list in memory may diverge.
         source: core/src/main/java/com/alibaba/nacos/core/cluster/MemberUtil.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR cluster member node persistence failed : java.io.IOException: Stream closed', means: 'symptom Text:"cluster member node persistence failed : java.io.IOException: Stream closed" Symptom:unknown_error'}
       - text: 'An exception occurred in the launch file monitor'
         sign: unknown_error
         quote: true
-        note: cluster.conf cannot be written or watched, so the file and the list in memory may come to differ.
+        note: cluster.conf cannot be written or watched, so the file and the list in memory may diverge.
         source: core/src/main/java/com/alibaba/nacos/core/cluster/lookup/FileConfigMemberLookup.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR An exception occurred in the launch file monitor : java.io.IOException: Stream closed', means: 'symptom Text:"An exception occurred in the launch file monitor : java.io.IOException: Stream closed" Symptom:unknown_error'}
       - text: '[serverlist] exception, error'
         sign: unknown_error
         quote: true
-        note: The list of members could not be read from cluster.conf or from the address server.
+        note: The member list could not be read from cluster.conf or from the address server.
         source: core/src/main/java/com/alibaba/nacos/core/cluster/lookup/AddressServerMemberLookup.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR [serverlist] exception, error : java.io.IOException: Stream closed', means: 'symptom Text:"[serverlist] exception, error : java.io.IOException: Stream closed" Symptom:unknown_error'}
       - text: '[serverlist] exception for analyzeClusterConf, error'
         sign: unknown_error
         quote: true
-        note: The list of members could not be read from cluster.conf or from the address server.
+        note: The member list could not be read from cluster.conf or from the address server.
         source: core/src/main/java/com/alibaba/nacos/core/cluster/lookup/AddressServerMemberLookup.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR [serverlist] exception for analyzeClusterConf, error : java.io.IOException: Stream closed', means: 'symptom Text:"[serverlist] exception for analyzeClusterConf, error : java.io.IOException: Stream closed" Symptom:unknown_error'}
       - text: '[serverlist] failed to get serverlist, error code'
         sign: unknown_error
         quote: true
-        note: The list of members could not be read from cluster.conf or from the address server.
+        note: The member list could not be read from cluster.conf or from the address server.
         source: core/src/main/java/com/alibaba/nacos/core/cluster/lookup/AddressServerMemberLookup.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR [serverlist] failed to get serverlist, error code 7', means: 'symptom Text:"[serverlist] failed to get serverlist, error code 7" Symptom:unknown_error'}
       - text: 'nacos-XXXX [serverlist] failed to get serverlist from disk!, error'
         sign: unknown_error
         quote: true
-        note: The list of members could not be read from cluster.conf or from the address server.
+        note: The member list could not be read from cluster.conf or from the address server.
         source: core/src/main/java/com/alibaba/nacos/core/cluster/lookup/FileConfigMemberLookup.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 ERROR nacos-XXXX [serverlist] failed to get serverlist from disk!, error : java.io.IOException: Stream closed', means: 'symptom Text:"nacos-XXXX [serverlist] failed to get serverlist from disk!, error : java.io.IOException: Stream closed" Symptom:unknown_error'}
@@ -2273,21 +2272,21 @@ dialects:
         sign: unknown_error
         quote: true
         applies: {logger: '{}nacos{}'}
-        note: A periodic task for the members failed. It runs again.
+        note: A periodic membership task failed. It will run again.
         source: core/src/main/java/com/alibaba/nacos/core/cluster/Task.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 [main] ERROR com.alibaba.nacos.core.cluster.Task - this task execute has error : java.io.IOException: Stream closed', means: 'symptom Text:"this task execute has error : java.io.IOException: Stream closed" Symptom:unknown_error'}
       - text: '[ClusterRpcClientProxy] fail to refresh cluster rpc client'
         sign: unknown_error
         quote: true
-        note: A periodic task for the members failed. It runs again.
+        note: A periodic membership task failed. It will run again.
         source: core/src/main/java/com/alibaba/nacos/core/cluster/remote/ClusterRpcClientProxy.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN [ClusterRpcClientProxy] fail to refresh cluster rpc client,java.io.IOException: Stream closed', means: 'symptom Text:"[ClusterRpcClientProxy] fail to refresh cluster rpc client,java.io.IOException: Stream closed" Symptom:unknown_error'}
       - text: '[serverlist] fail to refresh cluster rpc client, event:{}, msg'
         sign: unknown_error
         quote: true
-        note: A periodic task for the members failed. It runs again.
+        note: A periodic membership task failed. It will run again.
         source: core/src/main/java/com/alibaba/nacos/core/cluster/remote/ClusterRpcClientProxy.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 WARN [serverlist] fail to refresh cluster rpc client, event:x, msg: java.io.IOException: Stream closed', means: 'symptom Text:"[serverlist] fail to refresh cluster rpc client, event:x, msg: java.io.IOException: Stream closed" Symptom:unknown_error'}
@@ -2298,7 +2297,7 @@ dialects:
           - {line: '2025-10-20 12:00:00,250 INFO Nacos started successfully in cluster mode with external storage in 5120 ms', means: 'symptom Symptom:serving'}
       - text: '========= The raft protocol '
         sign: noise
-        note: It marks the start or the end of the server's Raft groups, and says nothing of their health.
+        note: This marks the startup or shutdown of the server's Raft groups, and says nothing about their health.
         source: core/src/main/java/com/alibaba/nacos/core/distributed/raft/JRaftServer.java 3.0.3
         samples:
           - {line: '2025-10-20 12:00:00,250 INFO ========= The raft protocol start finished... =========', means: 'symptom Symptom:noise'}
@@ -2313,4 +2312,4 @@ harmless:
     system: nacos
     when: passing
     why: the groups had no leader yet
-    unless: it goes on after the start
+    unless: it continues after startup

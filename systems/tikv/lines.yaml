@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../../docs/lines.schema.json
 shared:
-  # The disk refuses writes until its status is Normal again.
+  # The disk rejects writes until its status is Normal again.
   disk-status: &disk-status
     - {if: {now: 'Normal{}'}, sign: quota_cleared}
     - {trouble: disk_full, raises: tikv/disk-nearly-full}
-  # With an error of the disk, it is storage that failed.
+  # With a disk error, storage failed.
   disk-error: &disk-error
     - {if: {trouble: [disk_full, disk_broken, corrupted, permission_denied]}, sign: storage_broken, what: snapshot}
-  # PD answers with an error while it changes its leader.
+  # PD responds with an error while it changes its leader.
   pd-error: &pd-error
     - {if: {event.text: '{}failed to connect to all addresses{}'}, raises: tikv/pd-unreachable}
     - {if: {trouble: [refused, timed_out, no_route, name_unknown, tls_expired, tls_authority, tls_host, tls_other]}, raises: tikv/pd-unreachable}
@@ -26,12 +26,12 @@ shared:
   snapshot-fields: &snapshot-fields {to_addr: peer, addr: peer, duration: dur}
 
 dialects:
-  # The words of TiKV around raft-rs: the raftstore, the transport between stores, snapshots and slow writes. Peers and stores have
-  # numbers from one sequence; the parser spells them tikv-peer-12 and store-4.
+  # TiKV's lines around raft-rs: the raftstore, the transport between stores, snapshots and slow writes. Peers and stores have numbers
+  # from one sequence; the parser spells them tikv-peer-12 and store-4.
   - name: TiKV
     doc: >-
-      TiKV 3.0 and later around raft-rs: starts and deaths, connections between stores, leaders that are missing, proposals that
-      do not commit, snapshots, slow writes and applies. A region is a group; a node is a store, and a peer in each region.
+      TiKV 3.0 and later around raft-rs: startup and crashes, connections between stores, missing leaders, proposals that do not
+      commit, snapshots, slow writes and applies. A region is a group. A node is a store, and has a peer in each region.
     family: TiKV
     applies:
       - {envelope: TiKV log}
@@ -42,8 +42,8 @@ dialects:
     keys: {region_id: group=region-, peer_id: self=tikv-peer-, err: err, term: term}
     finish: addTiKVStore
     rules:
-      # TiKV's lines about what its stores run out of, what is damaged, and how they come back when a majority is lost.
-      # Disks. Almost full and already full refuse writes.
+      # TiKV's lines about exhausted resources, corruption and recovery from quorum loss. Disks come first: both almost full and already
+      # full reject writes.
       - text: 'disk usage {}->{now:name}'
         sign: quota_exceeded
         cases: *disk-status
@@ -84,7 +84,7 @@ dialects:
         source: components/server/src/common.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [common.rs:1041] ["get auxiliary disk stat for 7 failed"] [err=Other(aborted)]', means: 'symptom Text:"Other(aborted)" Symptom:storage_broken unclear What:7'}]
 
-      # Damage.
+      # Corruption.
       - text: detected damaged regions overlapping damaged file ranges
         sign: storage_broken
         trouble: corrupted
@@ -180,7 +180,7 @@ dialects:
         trouble: buffer_full
         unverified: true
 
-      # A majority was lost, and an operator makes a minority go on.
+      # Unsafe recovery: a majority was lost, and an operator forces a minority to continue.
       - text: Unsafe recovery, enter pre force leader state
         sign: quorum_lost
         what: unsafe recovery
@@ -329,12 +329,12 @@ dialects:
         unverified: true
       - text: execute raft command
         sign: noise
-        note: A committed command was refused when it was applied, and its client gets the error.
+        note: A committed command was rejected when it was applied, and its client receives the error.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [apply.rs:1529] ["execute raft command"] [region_id=4] [peer_id=5] [err=EpochNotMatch]', means: 'symptom Text:"EpochNotMatch" Symptom:noise unclear Self:tikv-peer-5'}]
       - text: not leader, skip
         sign: noise
-        note: The replica or the leadership has moved since this was asked for, so it is dropped.
+        note: The replica or the leadership has moved since this was requested, so the request is dropped.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:6750] ["not leader, skip"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: '{} handle timeout {}'
@@ -343,7 +343,7 @@ dialects:
         read: {takes: ['{ms:int}', '{dur}']}
         unverified: true
 
-      # Regions and snapshots that come and go.
+      # Regions and snapshots being created and removed.
       - text: TiKV running in Snapshot Recovery Mode
         sign: noise
         source: components/server/src/server.rs v8.5.7
@@ -358,12 +358,12 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [INFO] [server.rs:1742] ["Waiting for leader eviction"] [elapsed=1.2s]', means: 'symptom Symptom:noise'}]
       - text: 'check: raftdb-path'
         sign: noise
-        note: A check of the directory gave advice at the start. TiKV runs all the same.
+        note: A startup check of the directory produced a recommendation. TiKV still runs.
         source: components/server/src/common.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [common.rs:470] ["check: raftdb-path"] [err=Other(aborted)]', means: 'symptom Text:"Other(aborted)" Symptom:noise unclear'}]
       - text: peer not found, ignore snapshot status
         sign: noise
-        note: The replica or the leadership has moved since this was asked for, so it is dropped.
+        note: The replica or the leadership has moved since this was requested, so the request is dropped.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:2168] ["peer not found, ignore snapshot status"] [region_id=4] [peer_id=5] [to_peer_id=6]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: cancel generating snapshot because it's already destroyed
@@ -420,7 +420,7 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [INFO] [entry_storage.rs:497] ["applied index is larger than recorded commit index"]', means: 'symptom Symptom:noise'}]
       - text: failed to find peer
         sign: noise
-        note: The replica or the leadership has moved since this was asked for, so it is dropped.
+        note: The replica or the leadership has moved since this was requested, so the request is dropped.
         source: components/raftstore/src/store/peer_storage.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer_storage.rs:600] ["failed to find peer"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: finish clear peer meta
@@ -457,17 +457,17 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [INFO] [peer.rs:1087] ["snapshot 7 wait apply 8"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: failed to load existent snapshot meta when try to build snapshot
         sign: noise
-        note: A snapshot file is still in use or is built again. No data is lost.
+        note: A snapshot file is still in use or is being rebuilt. No data is lost.
         source: components/raftstore/src/store/snap.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [snap.rs:535] ["failed to load existent snapshot meta when try to build snapshot"] [err=Other(aborted)]', means: 'symptom Text:"Other(aborted)" Symptom:noise unclear'}]
       - text: failed to delete snapshot
         sign: noise
-        note: A snapshot file is still in use or is built again. No data is lost.
+        note: A snapshot file is still in use or is being rebuilt. No data is lost.
         source: components/raftstore/src/store/worker/cleanup_snapshot.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [cleanup_snapshot.rs:172] ["failed to delete snapshot for key 7"]', means: 'symptom Symptom:noise'}]
       - text: failed to delete corrupted snapshot
         sign: noise
-        note: A snapshot file is still in use or is built again. No data is lost.
+        note: A snapshot file is still in use or is being rebuilt. No data is lost.
         source: components/raftstore/src/store/snap.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [snap.rs:859] ["failed to delete corrupted snapshot because it''s already registered elsewhere"] [region_id=4]', means: 'symptom Symptom:noise'}]
       - text: 'set_snapshot_meta total cf files count: {}'
@@ -476,7 +476,7 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [INFO] [snap.rs:690] ["set_snapshot_meta total cf files count: 7"]', means: 'symptom Symptom:noise'}]
       - text: stale deregister snapshot
         sign: noise
-        note: A snapshot file is still in use or is built again. No data is lost.
+        note: A snapshot file is still in use or is being rebuilt. No data is lost.
         source: components/raftstore/src/store/snap.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [snap.rs:1875] ["stale deregister snapshot"]', means: 'symptom Symptom:noise'}]
       - text: skip to delete snapshot
@@ -485,12 +485,12 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [INFO] [snap.rs:1995] ["skip to delete snapshot since it''s registered"]', means: 'symptom Symptom:noise'}]
       - text: delete snapshot failed
         sign: noise
-        note: A snapshot file is still in use or is built again. No data is lost.
+        note: A snapshot file is still in use or is being rebuilt. No data is lost.
         source: components/raftstore/src/store/snap.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [snap.rs:2423] ["delete snapshot failed"] [err=Other(aborted)]', means: 'symptom Text:"Other(aborted)" Symptom:noise unclear'}]
       - text: Election timeout ticks needs to be same across all the cluster
         sign: noise
-        note: The election timeout is not the default. That is safe only if all stores have the same.
+        note: The election timeout is not the default. That is safe only if all stores use the same value.
         source: components/raftstore/src/store/config.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [config.rs:789] ["Election timeout ticks needs to be same across all the cluster, otherwise it may lead to inconsistency."]', means: 'symptom Symptom:noise'}]
       - text: local region epoch is greater the region epoch in PD
@@ -499,7 +499,7 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [INFO] [pd.rs:1890] ["local region epoch is greater the region epoch in PD ignore validate peer"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: 'send StoreMsg::GcSnapshotFinish failed'
         sign: noise
-        note: The replica or the leadership has moved since this was asked for, so it is dropped.
+        note: The replica or the leadership has moved since this was requested, so the request is dropped.
         source: components/raftstore/src/store/worker/cleanup_snapshot.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [cleanup_snapshot.rs:151] ["send StoreMsg::GcSnapshotFinish failed, are we shutting down?"] [err=Grpc(RemoteStopped)]', means: 'symptom Text:"Grpc(RemoteStopped)" Symptom:noise unclear'}]
       - text: failed to notify snap result, leadership may have changed
@@ -548,7 +548,7 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [INFO] [peer.rs:5508] ["region changed after persisting snapshot"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: failed to request snapshot
         sign: noise
-        note: The snapshot is no longer wanted, or is asked for again.
+        note: The snapshot is no longer needed, or is requested again.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [peer.rs:6332] ["failed to request snapshot"] [region_id=4] [peer_id=5] [err=Other(aborted)]', means: 'symptom Text:"Other(aborted)" Symptom:noise unclear Self:tikv-peer-5'}]
       - text: tombstone peer receives a stale message
@@ -557,7 +557,7 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [INFO] [store.rs:2215] ["tombstone peer receives a stale message"] [region_id=4]', means: 'symptom Symptom:noise'}]
       - text: send check stale peer response message failed
         sign: noise
-        note: The replica or the leadership has moved since this was asked for, so it is dropped.
+        note: The replica or the leadership has moved since this was requested, so the request is dropped.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [store.rs:2245] ["send check stale peer response message failed"] [err=Grpc(RemoteStopped)] [region_id=4]', means: 'symptom Text:"Grpc(RemoteStopped)" Symptom:noise unclear'}]
       - text: 'ServerReadiness: Raft pending peers have caught up applying logs'
@@ -569,7 +569,7 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [INFO] [apply.rs:4945] ["target region is not found, drop proposals"] [region_id=4]', means: 'symptom Symptom:noise'}]
       - text: region is removed before taking snapshot
         sign: noise
-        note: The replica or the leadership has moved since this was asked for, so it is dropped.
+        note: The replica or the leadership has moved since this was requested, so the request is dropped.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [apply.rs:4976] ["region is removed before taking snapshot, are we shutting down?"] [region_id=4]', means: 'symptom Symptom:noise'}]
       - text: snapshot generated
@@ -607,11 +607,11 @@ dialects:
             group: region-40
       - text: raftstore.max-entry-cache-warmup-duration is too large
         sign: noise
-        note: TiKV lowers the setting and goes on.
+        note: TiKV lowers the setting and continues.
         source: components/raftstore/src/store/config.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [config.rs:906] ["raftstore.max-entry-cache-warmup-duration is too large, override to 10m."]', means: 'symptom Symptom:noise'}]
 
-      # A process begins and ends.
+      # Startup and shutdown.
       - text: Welcome to TiKV
         sign: started
         unverified: true
@@ -682,7 +682,7 @@ dialects:
       - text: 'leader missing longer than {}_leader_missing_duration'
         sign: leader_lost
         keys: {expect: dur}
-        note: This replica has heard no leader for minutes. Its region has lost its majority, or the replica was removed and not told.
+        note: This replica has not heard from a leader for minutes. Its region has lost its quorum, or the replica was removed without being notified.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples:
           - line: '[2024/05/06 10:11:13.000 +00:00] [WARN] [peer.rs:700] ["leader missing longer than abnormal_leader_missing_duration"] [expect=10m] [peer_id=12] [region_id=10]'
@@ -698,7 +698,7 @@ dialects:
         sign: commit_stuck
         keys: {progress: text}
         read: {cache_first_index: ['Some({index})', '{index}']}
-        note: The leader has entries that a majority has not stored for a long time. The field progress shows which replicas are behind.
+        note: The leader has entries that have not reached a majority for a long time. The progress field shows which replicas are behind.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples:
           - line: '[2024/05/06 10:12:13.004 +00:00] [WARN] [peer.rs:3380] ["found long uncommitted proposals"] [next_turn_threshold=20s] [cache_first_index=Some(93)] [progress="[(12, 0, 120), (13, 0, 92), (14, 0, 92)]"] [peer_id=12] [region_id=10]'
@@ -761,7 +761,7 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [INFO] [pd.rs:2007] ["try to transfer leader"] [region_id=4]', means: 'symptom Symptom:noise'}]
       - text: Removing or demoting leader
         sign: noise
-        note: The leader applied its own removal and steps down. The other replicas elect one.
+        note: The leader applied its own removal and steps down. The other replicas elect a new one.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:4461] ["Removing or demoting leader"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: leader lease is expired
@@ -1028,7 +1028,7 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:3276] ["store not match, ignore it"] [region_id=4] [to_store_id=4] [my_store_id=1]', means: 'symptom Symptom:peer_refused peer_mismatch in Condition:tikv/other-store'}]
       - text: missing epoch in raft message, ignore it
         sign: noise
-        note: The replica or the leadership has moved since this was asked for, so it is dropped.
+        note: The replica or the leadership has moved since this was requested, so the request is dropped.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:3292] ["missing epoch in raft message, ignore it"] [region_id=4]', means: 'symptom Symptom:noise'}]
       - text: raft message is stale
@@ -1037,7 +1037,7 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [INFO] [store.rs:711] ["raft message is stale, tell to gc"] [region_id=4]', means: 'symptom Symptom:noise'}]
       - text: failed to look up recipient peer
         sign: noise
-        note: The replica or the leadership has moved since this was asked for, so it is dropped.
+        note: The replica or the leadership has moved since this was requested, so the request is dropped.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:5903] ["failed to look up recipient peer"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: 'Handshake failed with fatal error {err}'
@@ -1172,7 +1172,7 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [region.rs:407] ["failed to apply snap!!!"] [region_id=4] [err=Other(aborted)]', means: 'symptom Text:"Other(aborted)" Symptom:storage_broken unclear What:snapshot'}]
       - text: applying snapshot is aborted
         sign: noise
-        note: The snapshot is no longer wanted, or is asked for again.
+        note: The snapshot is no longer needed, or is requested again.
         source: components/raftstore/src/store/worker/region.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [region.rs:395] ["applying snapshot is aborted"] [region_id=4]', means: 'symptom Symptom:noise'}]
       - text: '{} applying snapshot failed'
@@ -1181,7 +1181,7 @@ dialects:
         source: components/raftstore/src/store/peer_storage.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer_storage.rs:856] ["7 applying snapshot failed"]', means: 'symptom Symptom:storage_broken What:snapshot'}]
 
-      # What is slow, and what is broken.
+      # Slow and failed operations.
       - text: '[store {self=store-:int}] async write too slow, {text}'
         sign: disk_slow
         what: raft log
@@ -1257,102 +1257,102 @@ dialects:
       - text: 'rocksdb background error. db: {}, reason: {}, error: {err}'
         sign: died
         what: storage
-        note: RocksDB failed in the background and cannot go on. If it found damage, it also leaves a panic mark file.
+        note: RocksDB hit an unrecoverable background error. If it found corruption, it also leaves a panic mark file.
         source: components/engine_rocks/src/event_listener.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:155] ["rocksdb background error. db: kv, reason: flush, error: IO error: No space left on device"]', means: 'symptom Text:"IO error: No space left on device" Symptom:died disk_full What:storage'}]
       - text: 'rocksdb sst recovery job schedule failed, error: {err}'
         sign: storage_broken
         what: RocksDB
-        note: RocksDB found a damaged file, and the repair of its regions could not be started.
+        note: RocksDB found a corrupt file, and the repair of its regions could not be started.
         source: components/engine_rocks/src/event_listener.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [event_listener.rs:144] ["rocksdb sst recovery job schedule failed, error: Stopped"]', means: 'symptom Text:"Stopped" Symptom:storage_broken unclear What:RocksDB'}]
       - text: 'store {self=store-:int}: {} failed to write to kv engine: {err}'
         sign: died
         raises: storage-error
         applies: {level: fatal}
-        note: TiKV ends when one of its engines does not take a write.
+        note: TiKV exits when a write to one of its engines fails.
         source: components/raftstore/src/store/async_io/write.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:892] ["store 5: 7 failed to write to kv engine: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:store-5 Condition:storage-error'}]
       - text: 'store {self=store-:int}: {} failed to write to raft engine: {err}'
         sign: died
         raises: storage-error
-        note: TiKV ends when one of its engines does not take a write.
+        note: TiKV exits when a write to one of its engines fails.
         source: components/raftstore/src/store/async_io/write.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:933] ["store 5: 7 failed to write to raft engine: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:store-5 Condition:storage-error'}]
       - text: 'failed to write to engine: {err}'
         sign: died
         raises: storage-error
         applies: {level: fatal}
-        note: TiKV ends when one of its engines does not take a write.
+        note: TiKV exits when a write to one of its engines fails.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:609] ["failed to write to engine: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full What:server Condition:storage-error'}]
       - text: 'failed to sync kv_engine in raft_log_gc: {err}'
         sign: died
         raises: storage-error
-        note: TiKV ends when one of its engines does not take a write.
+        note: TiKV exits when a write to one of its engines fails.
         source: components/raftstore/src/store/worker/raftlog_gc.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:103] ["failed to sync kv_engine in raft_log_gc: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full What:server Condition:storage-error'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} failed to write ({}, {}) to cf {}: {err}'
         sign: died
         raises: storage-error
         applies: {level: fatal}
-        note: TiKV ends when one of its engines does not take a write.
+        note: TiKV exits when a write to one of its engines fails.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:1896] ["[region 4] 5 failed to write (7, 8) to cf 9: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:tikv-peer-5 Condition:storage-error'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} failed to write ({}, {}): {err}'
         sign: died
         raises: storage-error
         applies: {level: fatal}
-        note: TiKV ends when one of its engines does not take a write.
+        note: TiKV exits when a write to one of its engines fails.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:1907] ["[region 4] 5 failed to write (7, 8): Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:tikv-peer-5 Condition:storage-error'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} failed to delete {}: {err}'
         sign: died
         raises: storage-error
         applies: {level: fatal}
-        note: TiKV ends when one of its engines does not take a write.
+        note: TiKV exits when a write to one of its engines fails.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:1938] ["[region 4] 5 failed to delete 7: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:tikv-peer-5 Condition:storage-error'}]
       - text: '[store {self=store-:int}] failed to ingest ssts {}: {err}'
         sign: died
         raises: storage-error
         applies: {level: fatal}
-        note: TiKV ends when one of its engines does not take a write.
+        note: TiKV exits when a write to one of its engines fails.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:592] ["[store 5] failed to ingest ssts 7: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:store-5 Condition:storage-error'}]
       - text: '[store {self=store-:int}] cleanup ingested file {}: {err}'
         sign: died
         raises: storage-error
         applies: {level: fatal}
-        note: TiKV ends when one of its engines does not take a write.
+        note: TiKV exits when a write to one of its engines fails.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:660] ["[store 5] cleanup ingested file /data/raft: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:store-5 Condition:storage-error'}]
       - text: '{group=region-:int} failed to save apply_snap result: {err}'
         sign: died
         raises: storage-error
         applies: {level: fatal}
-        note: TiKV ends when one of its engines does not take a write.
+        note: TiKV exits when a write to one of its engines fails.
         source: components/raftstore/src/store/worker/region.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:364] ["4 failed to save apply_snap result: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full What:server Condition:storage-error'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} failed to save apply state to write batch, error: '
         sign: died
         raises: storage-error
         hook: readLastWords
-        note: TiKV ends when it cannot store or read the state of a region. The end of the line has the engine's error.
+        note: TiKV exits when it cannot store or read the state of a region. The end of the line has the engine's error.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:1240] ["[region 4] 5 failed to save apply state to write batch, error: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"[region 4] 5 failed to save apply state to write batch, error: Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:tikv-peer-5 Condition:storage-error'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} failed to update region state: '
         sign: died
         raises: storage-error
         hook: readLastWords
-        note: TiKV ends when it cannot store or read the state of a region. The end of the line has the engine's error.
+        note: TiKV exits when it cannot store or read the state of a region. The end of the line has the engine's error.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:2324] ["[region 4] 5 failed to update region state: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"[region 4] 5 failed to update region state: Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:tikv-peer-5 Condition:storage-error'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} failed to get regions state of {}: '
         sign: died
         raises: storage-error
         hook: readLastWords
-        note: TiKV ends when it cannot store or read the state of a region. The end of the line has the engine's error.
+        note: TiKV exits when it cannot store or read the state of a region. The end of the line has the engine's error.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:2750] ["[region 4] 5 failed to get regions state of 7: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"[region 4] 5 failed to get regions state of 7: Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:tikv-peer-5 Condition:storage-error'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} fails to save split region {}: '
@@ -1360,7 +1360,7 @@ dialects:
         raises: storage-error
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV ends when it cannot store or read the state of a region. The end of the line has the engine's error.
+        note: TiKV exits when it cannot store or read the state of a region. The end of the line has the engine's error.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:2787] ["[region 4] 5 fails to save split region 7: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"[region 4] 5 fails to save split region 7: Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:tikv-peer-5 Condition:storage-error'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} fails to update region {}: '
@@ -1368,21 +1368,21 @@ dialects:
         raises: storage-error
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV ends when it cannot store or read the state of a region. The end of the line has the engine's error.
+        note: TiKV exits when it cannot store or read the state of a region. The end of the line has the engine's error.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:2794] ["[region 4] 5 fails to update region 7: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"[region 4] 5 fails to update region 7: Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:tikv-peer-5 Condition:storage-error'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} failed to save merging state {} for region '
         sign: died
         raises: storage-error
         hook: readLastWords
-        note: TiKV ends when it cannot store or read the state of a region. The end of the line has the engine's error.
+        note: TiKV exits when it cannot store or read the state of a region. The end of the line has the engine's error.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:2863] ["[region 4] 5 failed to save merging state 7 for region 8: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"[region 4] 5 failed to save merging state 7 for region 8: Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:tikv-peer-5 Condition:storage-error'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} failed to save merge region {}: '
         sign: died
         raises: storage-error
         hook: readLastWords
-        note: TiKV ends when it cannot store or read the state of a region. The end of the line has the engine's error.
+        note: TiKV exits when it cannot store or read the state of a region. The end of the line has the engine's error.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:3012] ["[region 4] 5 failed to save merge region 7: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"[region 4] 5 failed to save merge region 7: Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:tikv-peer-5 Condition:storage-error'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} failed to get regions state: '
@@ -1390,7 +1390,7 @@ dialects:
         raises: storage-error
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV ends when it cannot store or read the state of a region. The end of the line has the engine's error.
+        note: TiKV exits when it cannot store or read the state of a region. The end of the line has the engine's error.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:3042] ["[region 4] 5 failed to get regions state: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"[region 4] 5 failed to get regions state: Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:tikv-peer-5 Condition:storage-error'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} failed to rollback merge {}: '
@@ -1398,14 +1398,14 @@ dialects:
         raises: storage-error
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV ends when it cannot store or read the state of a region. The end of the line has the engine's error.
+        note: TiKV exits when it cannot store or read the state of a region. The end of the line has the engine's error.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:3057] ["[region 4] 5 failed to rollback merge 7: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"[region 4] 5 failed to rollback merge 7: Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:tikv-peer-5 Condition:storage-error'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} failed to change the flashback state to '
         sign: died
         raises: storage-error
         hook: readLastWords
-        note: TiKV ends when it cannot store or read the state of a region. The end of the line has the engine's error.
+        note: TiKV exits when it cannot store or read the state of a region. The end of the line has the engine's error.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:3107] ["[region 4] 5 failed to change the flashback state to 7 for region 8: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"[region 4] 5 failed to change the flashback state to 7 for region 8: Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:tikv-peer-5 Condition:storage-error'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} destroy err '
@@ -1413,7 +1413,7 @@ dialects:
         raises: storage-error
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV ends when it cannot store or read the state of a region. The end of the line has the engine's error.
+        note: TiKV exits when it cannot store or read the state of a region. The end of the line has the engine's error.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:4250] ["[region 4] 5 destroy err Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"[region 4] 5 destroy err Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:tikv-peer-5 Condition:storage-error'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} failed to handle raft ready: '
@@ -1421,49 +1421,49 @@ dialects:
         raises: storage-error
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV ends when it cannot store or read the state of a region. The end of the line has the engine's error.
+        note: TiKV exits when it cannot store or read the state of a region. The end of the line has the engine's error.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:3025] ["[region 4] 5 failed to handle raft ready: Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"[region 4] 5 failed to handle raft ready: Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:tikv-peer-5 Condition:storage-error'}]
       - text: 'Unsafe recovery, fail to clean up stale data while creating the new region '
         sign: died
         raises: storage-error
         hook: readLastWords
-        note: TiKV ends when it cannot store or read the state of a region. The end of the line has the engine's error.
+        note: TiKV exits when it cannot store or read the state of a region. The end of the line has the engine's error.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:3437] ["Unsafe recovery, fail to clean up stale data while creating the new region 7, the error is Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Unsafe recovery, fail to clean up stale data while creating the new region 7, the error is Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full What:server Condition:storage-error'}]
       - text: 'Unsafe recovery, fail to add peer state for '
         sign: died
         raises: storage-error
         hook: readLastWords
-        note: TiKV ends when it cannot store or read the state of a region. The end of the line has the engine's error.
+        note: TiKV exits when it cannot store or read the state of a region. The end of the line has the engine's error.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:3445] ["Unsafe recovery, fail to add peer state for 7 into write batch, the error is Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Unsafe recovery, fail to add peer state for 7 into write batch, the error is Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full What:server Condition:storage-error'}]
       - text: 'Unsafe recovery, fail to write to disk while creating peer '
         sign: died
         raises: storage-error
         hook: readLastWords
-        note: TiKV ends when it cannot store or read the state of a region. The end of the line has the engine's error.
+        note: TiKV exits when it cannot store or read the state of a region. The end of the line has the engine's error.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:3453] ["Unsafe recovery, fail to write to disk while creating peer 7, the error is Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Unsafe recovery, fail to write to disk while creating peer 7, the error is Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full What:server Condition:storage-error'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} failed to delete {} in ranges ['
         sign: died
         raises: storage-error
         hook: readLastWords
-        note: TiKV ends when it cannot store or read the state of a region. The end of the line has the engine's error.
+        note: TiKV exits when it cannot store or read the state of a region. The end of the line has the engine's error.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:2007] ["[region 4] 5 failed to delete DeleteByKey in ranges [7A61, 7A62): Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"[region 4] 5 failed to delete DeleteByKey in ranges [7A61, 7A62): Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:died disk_full Self:tikv-peer-5 Condition:storage-error'}]
       - text: '[region {group=region-:int}] failed to get {} with cf {}: {err}'
         sign: died
         raises: storage-error
         applies: {level: fatal}
-        note: TiKV ends when its engine fails on a read.
+        note: TiKV exits when an engine read fails.
         source: components/raftstore/src/store/worker/read.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:80] ["[region 4] failed to get 7 with cf 8: Engine(Status { code: IoError, state: IO error: Input/output error })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: Input/output error })" Symptom:died disk_broken What:server Condition:storage-error'}]
       - text: '[region {group=region-:int}] failed to get {}: {err}'
         sign: died
         raises: storage-error
         applies: {level: fatal}
-        note: TiKV ends when its engine fails on a read.
+        note: TiKV exits when an engine read fails.
         source: components/raftstore/src/store/worker/read.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:92] ["[region 4] failed to get 7: Engine(Status { code: IoError, state: IO error: Input/output error })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: Input/output error })" Symptom:died disk_broken What:server Condition:storage-error'}]
       - text: 'failed to get value of key {} in region {}: '
@@ -1471,20 +1471,20 @@ dialects:
         raises: storage-error
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV ends when its engine fails on a read.
+        note: TiKV exits when an engine read fails.
         source: components/raftstore/src/store/region_snapshot.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:306] ["failed to get value of key 7 in region 8: Engine(Status { code: IoError, state: IO error: Input/output error })"]', means: 'symptom Text:"failed to get value of key 7 in region 8: Engine(Status { code: IoError, state: IO error: Input/output error })" Symptom:died disk_broken What:server Condition:storage-error'}]
       - text: failed to get value of key in cf
         sign: storage_broken
         what: read
         keys: {error: err}
-        note: The engine failed on a read, and the client gets an error.
+        note: An engine read failed, and the client receives an error.
         source: components/raftstore/src/store/region_snapshot.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [region_snapshot.rs:313] ["failed to get value of key in cf"] [error="IO error: Input/output error"]', means: 'symptom Text:"IO error: Input/output error" Symptom:storage_broken disk_broken What:read'}]
       - text: failed to execute get command
         sign: storage_broken
         what: read
-        note: The engine failed on a read, and the client gets an error.
+        note: An engine read failed, and the client receives an error.
         source: components/raftstore/src/store/worker/read.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [read.rs:129] ["failed to execute get command"] [region_id=4] [err="IO error: Input/output error"]', means: 'symptom Text:"IO error: Input/output error" Symptom:storage_broken disk_broken What:read'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} data is corrupted at {}: {}. hex value: '
@@ -1576,7 +1576,7 @@ dialects:
       - text: fail-fast probe failed
         sign: unknown_error
         applies: {err: '{}'}
-        note: A test write to the disk failed. If that goes on and no other write passes, TiKV ends itself.
+        note: A disk probe write failed. If this continues and no other write succeeds, TiKV exits.
         source: components/raftstore/src/store/fail_fast.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [fail_fast.rs:115] ["fail-fast probe failed"] [elapsed=1.2s] [err="Input/output error (os error 5)"]', means: 'symptom Text:"Input/output error (os error 5)" Symptom:unknown_error disk_broken'}]
       - text: fail-fast vetoed by recent sync-backed progress
@@ -1593,111 +1593,111 @@ dialects:
       - text: failed to gc
         sign: unknown_error
         applies: {err: '{}'}
-        note: Old Raft entries could not be removed, so the log takes more space until the next try succeeds.
+        note: Old Raft entries could not be removed, so the log takes more space until the next attempt succeeds.
         source: components/raftstore/src/store/worker/raftlog_gc.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [raftlog_gc.rs:135] ["failed to gc"] [err="Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:unknown_error disk_full'}]
       - text: failed to write gc task
         sign: unknown_error
         applies: {err: '{}'}
-        note: Old Raft entries could not be removed, so the log takes more space until the next try succeeds.
+        note: Old Raft entries could not be removed, so the log takes more space until the next attempt succeeds.
         source: components/raftstore/src/store/worker/raftlog_gc.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [raftlog_gc.rs:140] ["failed to write gc task"] [err="Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:unknown_error disk_full'}]
       - text: purge expired files
         sign: unknown_error
         applies: {err: '{}'}
-        note: Old Raft entries could not be removed, so the log takes more space until the next try succeeds.
+        note: Old Raft entries could not be removed, so the log takes more space until the next attempt succeeds.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [store.rs:1736] ["purge expired files"] [err="Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:unknown_error disk_full'}]
       - text: failed to compact log
         sign: unknown_error
         applies: {err: '{}'}
-        note: Old Raft entries could not be removed, so the log takes more space until the next try succeeds.
+        note: Old Raft entries could not be removed, so the log takes more space until the next attempt succeeds.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [apply.rs:4447] ["failed to compact log"] [region_id=4] [peer_id=5] [err="Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:unknown_error disk_full Self:tikv-peer-5'}]
       - text: failed to delete files in range
         sign: unknown_error
-        note: Data of a region that has left this store could not be removed. It takes space, and is not served.
+        note: Data of a region that has left this store could not be removed. It takes up space, and is not served.
         source: components/raftstore/src/store/worker/region.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [region.rs:479] ["failed to delete files in range"] [err="Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:unknown_error disk_full'}]
       - text: failed to cleanup stale range
         sign: unknown_error
-        note: Data of a region that has left this store could not be removed. It takes space, and is not served.
+        note: Data of a region that has left this store could not be removed. It takes up space, and is not served.
         source: components/raftstore/src/store/worker/region.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [region.rs:568] ["failed to cleanup stale range"] [err="Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:unknown_error disk_full'}]
       - text: failed to delete blobs in range
         sign: unknown_error
-        note: Data of a region that has left this store could not be removed. It takes space, and is not served.
+        note: Data of a region that has left this store could not be removed. It takes up space, and is not served.
         source: components/raftstore/src/store/worker/region.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [region.rs:580] ["failed to delete blobs in range"] [err="Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:unknown_error disk_full'}]
       - text: 'fail to remove encryption metadata during ''rename'''
         sign: noise
-        note: A file or a record that is no longer needed could not be removed. It only takes space.
+        note: A file or a record that is no longer needed could not be removed. It only takes up space.
         source: components/raft_log_engine/src/engine.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [engine.rs:211] ["fail to remove encryption metadata during ''rename''"] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:noise closed'}]
       - text: 'fail to remove encryption metadata during ''rename_tmp_cf_file_for_send'''
         sign: noise
-        note: A file or a record that is no longer needed could not be removed. It only takes space.
+        note: A file or a record that is no longer needed could not be removed. It only takes up space.
         source: components/raftstore/src/store/snap.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [snap.rs:2025] ["fail to remove encryption metadata during ''rename_tmp_cf_file_for_send''"] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:noise closed'}]
       - text: failed to remove fail-fast probe file
         sign: noise
-        note: A file or a record that is no longer needed could not be removed. It only takes space.
+        note: A file or a record that is no longer needed could not be removed. It only takes up space.
         source: components/raftstore/src/store/fail_fast.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [fail_fast.rs:354] ["failed to remove fail-fast probe file"] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:noise closed'}]
       - text: remove disk latency inspector file failed
         sign: noise
-        note: A file or a record that is no longer needed could not be removed. It only takes space.
+        note: A file or a record that is no longer needed could not be removed. It only takes up space.
         source: components/raftstore/src/store/worker/disk_check.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [disk_check.rs:124] ["remove disk latency inspector file failed"] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:noise closed'}]
       - text: 'failed to remove space holder on starting: '
         sign: noise
-        note: A file or a record that is no longer needed could not be removed. It only takes space.
+        note: A file or a record that is no longer needed could not be removed. It only takes up space.
         source: components/server/src/common.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [common.rs:211] ["failed to remove space holder on starting: unexpected EOF"]', means: 'symptom Symptom:noise'}]
       - text: cleanup import sst failed
         sign: noise
-        note: A file or a record that is no longer needed could not be removed. It only takes space.
+        note: A file or a record that is no longer needed could not be removed. It only takes up space.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [store.rs:3249] ["cleanup import sst failed"] [store_id=4] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:noise closed'}]
       - text: gc raft log with a large range
         sign: noise
-        note: TiKV removes old data in a larger piece than usual.
+        note: TiKV deletes old data in a larger batch than usual.
         source: components/raftstore/src/store/worker/raftlog_gc.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [raftlog_gc.rs:123] ["gc raft log with a large range"] [region_id=4]', means: 'symptom Symptom:noise'}]
       - text: found 1-week old SST file of version 1, will delete it
         sign: noise
-        note: TiKV removes old data in a larger piece than usual.
+        note: TiKV deletes old data in a larger batch than usual.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [store.rs:3157] ["found 1-week old SST file of version 1, will delete it"]', means: 'symptom Symptom:noise'}]
       - text: failed to list content of directory
         sign: unknown_error
-        note: The folder of snapshots could not be read, so old ones are not removed.
+        note: The snapshot directory could not be read, so old ones are not removed.
         source: components/raftstore/src/store/snap.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [snap.rs:1541] ["failed to list content of directory"] [err="Permission denied (os error 13)"]', means: 'symptom Text:"Permission denied (os error 13)" Symptom:unknown_error permission_denied'}]
       - text: handle gc snap failed
         sign: unknown_error
         applies: {err: '{}'}
-        note: The folder of snapshots could not be read, so old ones are not removed.
+        note: The snapshot directory could not be read, so old ones are not removed.
         source: components/raftstore/src/store/worker/cleanup_snapshot.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [cleanup_snapshot.rs:143] ["handle gc snap failed"] [store_id=4] [err="Permission denied (os error 13)"]', means: 'symptom Text:"Permission denied (os error 13)" Symptom:unknown_error permission_denied'}]
       - text: failed to parse snapkey
         sign: noise
-        note: A file's name has an unexpected form, and the file is passed over.
+        note: A file with an unexpected name is skipped.
         source: components/raftstore/src/store/snap.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [snap.rs:1572] ["failed to parse snapkey"]', means: 'symptom Symptom:noise'}]
       - text: failed to parse file number
         sign: noise
-        note: A file's name has an unexpected form, and the file is passed over.
+        note: A file with an unexpected name is skipped.
         source: components/engine_rocks/src/event_listener.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [event_listener.rs:215] ["failed to parse file number"]', means: 'symptom Symptom:noise'}]
       - text: failed to create checkpointer
         sign: unknown_error
         keys: {error: err}
-        note: The files for a snapshot could not be made, so a replica has to wait for another.
+        note: A snapshot's files could not be generated, so a replica has to wait for another snapshot.
         source: components/raftstore/src/store/async_io/read.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [read.rs:236] ["failed to create checkpointer"] [region_id=4] [error="Engine(Status { code: IoError, state: IO error: No space left on device })"]', means: 'symptom Text:"Engine(Status { code: IoError, state: IO error: No space left on device })" Symptom:unknown_error disk_full'}]
 
-      # Checks of the raftstore that end the process.
+      # Fatal raftstore assertions.
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} expect index {}, but got {}, ctx '
         sign: died
         raises: tikv/region-check-failed
@@ -1819,28 +1819,28 @@ dialects:
         sign: died
         raises: tikv/region-check-failed
         hook: readLastWords
-        note: The check that failed belongs to a merge of two regions.
+        note: The failed check is part of a region merge.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:2836] ["[region 4] 5 first index 7 > min_index 8, skip pre merge"]', means: 'symptom Text:"[region 4] 5 first index 7 > min_index 8, skip pre merge" Symptom:died Self:tikv-peer-5 Condition:tikv/region-check-failed'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} unexpected ready source region {}, expecting '
         sign: died
         raises: tikv/region-check-failed
         hook: readLastWords
-        note: The check that failed belongs to a merge of two regions.
+        note: The failed check is part of a region merge.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:2925] ["[region 4] 5 unexpected ready source region 7, expecting 8"]', means: 'symptom Text:"[region 4] 5 unexpected ready source region 7, expecting 8" Symptom:died Self:tikv-peer-5 Condition:tikv/region-check-failed'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} unexpected state of merging region '
         sign: died
         raises: tikv/region-check-failed
         hook: readLastWords
-        note: The check that failed belongs to a merge of two regions.
+        note: The failed check is part of a region merge.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:2974] ["[region 4] 5 unexpected state of merging region 7"]', means: 'symptom Text:"[region 4] 5 unexpected state of merging region 7" Symptom:died Self:tikv-peer-5 Condition:tikv/region-check-failed'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} source_region {} not match exist region '
         sign: died
         raises: tikv/region-check-failed
         hook: readLastWords
-        note: The check that failed belongs to a merge of two regions.
+        note: The failed check is part of a region merge.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:2981] ["[region 4] 5 source_region 7 not match exist region 8"]', means: 'symptom Text:"[region 4] 5 source_region 7 not match exist region 8" Symptom:died Self:tikv-peer-5 Condition:tikv/region-check-failed'}]
       - text: 'conflict merge target epoch version '
@@ -1848,7 +1848,7 @@ dialects:
         raises: tikv/region-check-failed
         hook: readLastWords
         applies: {level: fatal}
-        note: The check that failed belongs to a merge of two regions.
+        note: The failed check is part of a region merge.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:3424] ["conflict merge target epoch version 7 8"]', means: 'symptom Text:"conflict merge target epoch version 7 8" Symptom:died What:server Condition:tikv/region-check-failed'}]
       - text: '{}''s source region {} has been destroyed'
@@ -1856,35 +1856,35 @@ dialects:
         raises: tikv/region-check-failed
         hook: readLastWords
         applies: {level: fatal}
-        note: The check that failed belongs to a merge of two regions.
+        note: The failed check is part of a region merge.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:3768] ["7''s source region 8 has been destroyed"]', means: 'symptom Text:"7''s source region 8 has been destroyed" Symptom:died What:server Condition:tikv/region-check-failed'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} is applying atomic snapshot during destroying'
         sign: died
         raises: tikv/region-check-failed
         hook: readLastWords
-        note: The check that failed belongs to a merge of two regions.
+        note: The failed check is part of a region merge.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:4205] ["[region 4] 5 is applying atomic snapshot during destroying"]', means: 'symptom Text:"[region 4] 5 is applying atomic snapshot during destroying" Symptom:died Self:tikv-peer-5 Condition:tikv/region-check-failed'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} should destroy with target region atomically'
         sign: died
         raises: tikv/region-check-failed
         hook: readLastWords
-        note: The check that failed belongs to a merge of two regions.
+        note: The failed check is part of a region merge.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:4276] ["[region 4] 5 should destroy with target region atomically"]', means: 'symptom Text:"[region 4] 5 should destroy with target region atomically" Symptom:died Self:tikv-peer-5 Condition:tikv/region-check-failed'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} local target peer id {} is greater than the one in target region '
         sign: died
         raises: tikv/region-check-failed
         hook: readLastWords
-        note: The check that failed belongs to a merge of two regions.
+        note: The failed check is part of a region merge.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:4854] ["[region 4] 5 local target peer id 7 is greater than the one in target region 8, but its epoch is staler, local target region 9,"]', means: 'symptom Text:"[region 4] 5 local target peer id 7 is greater than the one in target region 8, but its epoch is staler, local target region 9," Symptom:died Self:tikv-peer-5 Condition:tikv/region-check-failed'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} get catch_up_logs from {} but has already got from '
         sign: died
         raises: tikv/region-check-failed
         hook: readLastWords
-        note: The check that failed belongs to a merge of two regions.
+        note: The failed check is part of a region merge.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:5152] ["[region 4] 5 get catch_up_logs from 7 but has already got from 8"]', means: 'symptom Text:"[region 4] 5 get catch_up_logs from 7 but has already got from 8" Symptom:died Self:tikv-peer-5 Condition:tikv/region-check-failed'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} rollbacks a wrong merge: {} != '
@@ -1892,7 +1892,7 @@ dialects:
         raises: tikv/region-check-failed
         hook: readLastWords
         applies: {level: fatal}
-        note: The check that failed belongs to a merge of two regions.
+        note: The failed check is part of a region merge.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:5307] ["[region 4] 5 rollbacks a wrong merge: 7 != 8"]', means: 'symptom Text:"[region 4] 5 rollbacks a wrong merge: 7 != 8" Symptom:died Self:tikv-peer-5 Condition:tikv/region-check-failed'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} unexpected merge result: '
@@ -1900,291 +1900,291 @@ dialects:
         raises: tikv/region-check-failed
         hook: readLastWords
         applies: {level: fatal}
-        note: The check that failed belongs to a merge of two regions.
+        note: The failed check is part of a region merge.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:5358] ["[region 4] 5 unexpected merge result: 7 8 9"]', means: 'symptom Text:"[region 4] 5 unexpected merge result: 7 8 9" Symptom:died Self:tikv-peer-5 Condition:tikv/region-check-failed'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} is applying atomic snapshot on getting merge result'
         sign: died
         raises: tikv/region-check-failed
         hook: readLastWords
-        note: The check that failed belongs to a merge of two regions.
+        note: The failed check is part of a region merge.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:5370] ["[region 4] 5 is applying atomic snapshot on getting merge result, target region id 7, target peer 8, merge result type 9"]', means: 'symptom Text:"[region 4] 5 is applying atomic snapshot on getting merge result, target region id 7, target peer 8, merge result type 9" Symptom:died Self:tikv-peer-5 Condition:tikv/region-check-failed'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} is applying snapshot on getting merge result, target region id '
         sign: died
         raises: tikv/region-check-failed
         hook: readLastWords
-        note: The check that failed belongs to a merge of two regions.
+        note: The failed check is part of a region merge.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:5377] ["[region 4] 5 is applying snapshot on getting merge result, target region id 7, target peer 8, merge result type 9"]', means: 'symptom Text:"[region 4] 5 is applying snapshot on getting merge result, target region id 7, target peer 8, merge result type 9" Symptom:died Self:tikv-peer-5 Condition:tikv/region-check-failed'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} is not initialized on getting merge result, target region id '
         sign: died
         raises: tikv/region-check-failed
         hook: readLastWords
-        note: The check that failed belongs to a merge of two regions.
+        note: The failed check is part of a region merge.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:5383] ["[region 4] 5 is not initialized on getting merge result, target region id 7, target peer 8, merge result type 9"]', means: 'symptom Text:"[region 4] 5 is not initialized on getting merge result, target region id 7, target peer 8, merge result type 9" Symptom:died Self:tikv-peer-5 Condition:tikv/region-check-failed'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} unexpected result {} for conf change '
         sign: died
         raises: tikv/region-check-failed
         hook: readLastWords
-        note: The check that failed belongs to a change of the region's members.
+        note: The failed check is part of a region's membership change.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:1370] ["[region 4] 5 unexpected result 7 for conf change 8 at 9"]', means: 'symptom Text:"[region 4] 5 unexpected result 7 for conf change 8 at 9" Symptom:died Self:tikv-peer-5 Condition:tikv/region-check-failed'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} apply admin cmd {} but epoch change is not expected'
         sign: died
         raises: tikv/region-check-failed
         hook: readLastWords
-        note: The check that failed belongs to a change of the region's members.
+        note: The failed check is part of a region's membership change.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:1651] ["[region 4] 5 apply admin cmd 7 but epoch change is not expected, epoch state 8, before 9, after 10"]', means: 'symptom Text:"[region 4] 5 apply admin cmd 7 but epoch change is not expected, epoch state 8, before 9, after 10" Symptom:died Self:tikv-peer-5 Condition:tikv/region-check-failed'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} can''t apply confchange because configuration is still in joint state'
         sign: died
         raises: tikv/region-check-failed
         hook: readLastWords
-        note: The check that failed belongs to a change of the region's members.
+        note: The failed check is part of a region's membership change.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:2411] ["[region 4] 5 can''t apply confchange because configuration is still in joint state, confchange: 7, region: 8"]', means: 'symptom Text:"[region 4] 5 can''t apply confchange because configuration is still in joint state, confchange: 7, region: 8" Symptom:died Self:tikv-peer-5 Condition:tikv/region-check-failed'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} can''t leave a non-joint config, region: '
         sign: died
         raises: tikv/region-check-failed
         hook: readLastWords
-        note: The check that failed belongs to a change of the region's members.
+        note: The failed check is part of a region's membership change.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:2564] ["[region 4] 5 can''t leave a non-joint config, region: 7"]', means: 'symptom Text:"[region 4] 5 can''t leave a non-joint config, region: 7" Symptom:died Self:tikv-peer-5 Condition:tikv/region-check-failed'}]
       - text: 'task is not valid: '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/async_io/write.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:552] ["task is not valid: 7"]', means: 'symptom Text:"task is not valid: 7" Symptom:died What:server'}]
       - text: 'task has a different peer id, region {} peer_id '
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/async_io/write.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:592] ["task has a different peer id, region 7 peer_id 8 != prev_peer_id 9"]', means: 'symptom Text:"task has a different peer id, region 7 peer_id 8 != prev_peer_id 9" Symptom:died What:server'}]
       - text: 'task has a smaller ready number, region {} peer_id '
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/async_io/write.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:599] ["task has a smaller ready number, region 7 peer_id 8 ready_number 9 <= prev_ready_number 10"]', means: 'symptom Text:"task has a smaller ready number, region 7 peer_id 8 ready_number 9 <= prev_ready_number 10" Symptom:died What:server'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} unexpected callback at term {}, found index '
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:1403] ["[region 4] 5 unexpected callback at term 7, found index 8, expected 9"]', means: 'symptom Text:"[region 4] 5 unexpected callback at term 7, found index 8, expected 9" Symptom:died Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} processing raft command needs a none zero index'
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:1425] ["[region 4] 5 processing raft command needs a none zero index"]', means: 'symptom Text:"[region 4] 5 processing raft command needs a none zero index" Symptom:died Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} status {} is not expected'
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:3750] ["[region 4] 5 status 7 is not expected"]', means: 'symptom Text:"[region 4] 5 status 7 is not expected" Symptom:died Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} a delayed destroy should not recover'
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:4099] ["[region 4] 5 a delayed destroy should not recover"]', means: 'symptom Text:"[region 4] 5 a delayed destroy should not recover" Symptom:died Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} destroy peer twice with same delay reason, original '
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:4122] ["[region 4] 5 destroy peer twice with same delay reason, original 7, now 8"]', means: 'symptom Text:"[region 4] 5 destroy peer twice with same delay reason, original 7, now 8" Symptom:died Self:tikv-peer-5'}]
       - text: '[store {}] unable to start again with meta '
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:953] ["[store 7] unable to start again with meta 8"]', means: 'symptom Text:"[store 7] unable to start again with meta 8" Symptom:died What:server'}]
       - text: 'expect Callback::read(..), got '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/msg.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:202] ["expect Callback::read(..), got 7"]', means: 'symptom Text:"expect Callback::read(..), got 7" Symptom:died What:server'}]
       - text: 'index {} can not found in proposed_admin_cmd, callback '
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:446] ["index 7 can not found in proposed_admin_cmd, callback 8"]', means: 'symptom Text:"index 7 can not found in proposed_admin_cmd, callback 8" Symptom:died What:server'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} unexpected pending states '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:1428] ["[region 4] 5 unexpected pending states 7"]', means: 'symptom Text:"[region 4] 5 unexpected pending states 7" Symptom:died Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} snapshot was not scheduled before, apply_snap_ctx '
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:2722] ["[region 4] 5 snapshot was not scheduled before, apply_snap_ctx 7"]', means: 'symptom Text:"[region 4] 5 snapshot was not scheduled before, apply_snap_ctx 7" Symptom:died Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} ready number is not monotonically increaing, '
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:3069] ["[region 4] 5 ready number is not monotonically increaing, 7 <= 8"]', means: 'symptom Text:"[region 4] 5 ready number is not monotonically increaing, 7 <= 8" Symptom:died Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} advance ready that has no io task but commit index is changed to '
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:3099] ["[region 4] 5 advance ready that has no io task but commit index is changed to 7"]', means: 'symptom Text:"[region 4] 5 advance ready that has no io task but commit index is changed to 7" Symptom:died Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} advance ready that has no io task but message is not empty '
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:3105] ["[region 4] 5 advance ready that has no io task but message is not empty 7"]', means: 'symptom Text:"[region 4] 5 advance ready that has no io task but message is not empty 7" Symptom:died Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} apply_snap_ctx {} is not valid after persisting snapshot'
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:3365] ["[region 4] 5 apply_snap_ctx 7 is not valid after persisting snapshot, persist_number 8"]', means: 'symptom Text:"[region 4] 5 apply_snap_ctx 7 is not valid after persisting snapshot, persist_number 8" Symptom:died Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} persisted number {} > last_unpersisted_number '
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:3413] ["[region 4] 5 persisted number 7 > last_unpersisted_number 8, unpersisted numbers 9"]', means: 'symptom Text:"[region 4] 5 persisted number 7 > last_unpersisted_number 8, unpersisted numbers 9" Symptom:died Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} no match of persisted number {}, unpersisted readies: '
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:3421] ["[region 4] 5 no match of persisted number 7, unpersisted readies: 8 9"]', means: 'symptom Text:"[region 4] 5 no match of persisted number 7, unpersisted readies: 8 9" Symptom:died Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} should not applying snapshot.'
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:3764] ["[region 4] 5 should not applying snapshot."]', means: 'symptom Text:"[region 4] 5 should not applying snapshot." Symptom:died Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} propose normal in force leader state '
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:4670] ["[region 4] 5 propose normal in force leader state 7"]', means: 'symptom Text:"[region 4] 5 propose normal in force leader state 7" Symptom:died Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} unexpected state: '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/peer_storage.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:551] ["[region 4] 5 unexpected state: 7"]', means: 'symptom Text:"[region 4] 5 unexpected state: 7" Symptom:died Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} unexpected uuid detected {} != {} at '
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/read_queue.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:242] ["[region 4] 5 unexpected uuid detected 7 != 8 at 9"]', means: 'symptom Text:"[region 4] 5 unexpected uuid detected 7 != 8 at 9" Symptom:died Self:tikv-peer-5'}]
       - text: 'advance_replica_reads uuid: {}, offset: {}, handled: '
         sign: died
         hook: readLastWords
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/read_queue.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:259] ["advance_replica_reads uuid: 7, offset: 8, handled: 9"]', means: 'symptom Text:"advance_replica_reads uuid: 7, offset: 8, handled: 9" Symptom:died What:server'}]
       - text: '[region {}] can not get readindex'
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/worker/read.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:163] ["[region 7] can not get readindex"]', means: 'symptom Text:"[region 7] can not get readindex" Symptom:died What:server'}]
       - text: invalid apply snapshot task
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: components/raftstore/src/store/worker/region.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:665] ["invalid apply snapshot task"]', means: 'symptom Text:"invalid apply snapshot task" Symptom:died What:server'}]
       - text: 'unexpected event '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV found its own queues or counters in a state that cannot occur. That is a defect of TiKV, and a restart builds them anew.
+        note: TiKV's internal queues or counters are in an invalid state. This is a TiKV bug, and a restart rebuilds them.
         source: src/server/raftkv/mod.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:320] ["unexpected event 7"]', means: 'symptom Text:"unexpected event 7" Symptom:died What:server'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} failed to get mailbox'
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: An internal message could not be delivered, and TiKV does not go on without it.
+        note: An internal message could not be delivered, and TiKV cannot continue without it.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:4053] ["[region 4] 5 failed to get mailbox"]', means: 'symptom Text:"[region 4] 5 failed to get mailbox" Symptom:died Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} failed to respond flush message '
         sign: died
         hook: readLastWords
-        note: An internal message could not be delivered, and TiKV does not go on without it.
+        note: An internal message could not be delivered, and TiKV cannot continue without it.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:4070] ["[region 4] 5 failed to respond flush message 7"]', means: 'symptom Text:"[region 4] 5 failed to respond flush message 7" Symptom:died Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} failed to schedule raft log task '
         sign: died
         hook: readLastWords
-        note: An internal message could not be delivered, and TiKV does not go on without it.
+        note: An internal message could not be delivered, and TiKV cannot continue without it.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:4082] ["[region 4] 5 failed to schedule raft log task 7"]', means: 'symptom Text:"[region 4] 5 failed to schedule raft log task 7" Symptom:died Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} failed to send merge result(FromTargetLog) to source region '
         sign: died
         hook: readLastWords
-        note: An internal message could not be delivered, and TiKV does not go on without it.
+        note: An internal message could not be delivered, and TiKV cannot continue without it.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:5284] ["[region 4] 5 failed to send merge result(FromTargetLog) to source region 7, err unexpected EOF"]', means: 'symptom Text:"[region 4] 5 failed to send merge result(FromTargetLog) to source region 7, err unexpected EOF" Symptom:died closed Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} failed to send merge result(FromTargetSnapshotStep2) to source region '
         sign: died
         hook: readLastWords
-        note: An internal message could not be delivered, and TiKV does not go on without it.
+        note: An internal message could not be delivered, and TiKV cannot continue without it.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:5558] ["[region 4] 5 failed to send merge result(FromTargetSnapshotStep2) to source region 7, err unexpected EOF"]', means: 'symptom Text:"[region 4] 5 failed to send merge result(FromTargetSnapshotStep2) to source region 7, err unexpected EOF" Symptom:died closed Self:tikv-peer-5'}]
       - text: '[region {group=region-:int}] {self=tikv-peer-:int} can not handle v2 command when enable_v2_compatible_learner is false'
         sign: died
         hook: readLastWords
-        note: An entry or a command has a form that this version, or its settings, do not allow.
+        note: An entry or a command has a format that this version or its configuration does not support.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:1275] ["[region 4] 5 can not handle v2 command when enable_v2_compatible_learner is false"]', means: 'symptom Text:"[region 4] 5 can not handle v2 command when enable_v2_compatible_learner is false" Symptom:died Self:tikv-peer-5'}]
       - text: 'invalid ProposalContext '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: An entry or a command has a form that this version, or its settings, do not allow.
+        note: An entry or a command has a format that this version or its configuration does not support.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:276] ["invalid ProposalContext 7"]', means: 'symptom Text:"invalid ProposalContext 7" Symptom:died What:server'}]
       - text: 'unrecognized cf '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: An entry or a command has a form that this version, or its settings, do not allow.
+        note: An entry or a command has a format that this version or its configuration does not support.
         source: components/raft_log_engine/src/engine.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:311] ["unrecognized cf 7"]', means: 'symptom Text:"unrecognized cf 7" Symptom:died What:server'}]
       - text: 'label {} not found in store '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The labels or states for replication across data centres, as PD gives them, do not fit this store.
+        note: The cross-data-centre replication labels or states from PD do not match this store.
         source: components/raftstore/src/store/replication_mode.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:67] ["label 7 not found in store 8 9"]', means: 'symptom Text:"label 7 not found in store 8 9" Symptom:died What:server'}]
       - text: 'invalid state id detected: {} <= '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The labels or states for replication across data centres, as PD gives them, do not fit this store.
+        note: The cross-data-centre replication labels or states from PD do not match this store.
         source: components/raftstore/src/store/replication_mode.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:125] ["invalid state id detected: 7 <= 8"]', means: 'symptom Text:"invalid state id detected: 7 <= 8" Symptom:died What:server'}]
 
@@ -2195,7 +2195,7 @@ dialects:
         what: PD
         cases: *pd-error
         keys: *pd-fields
-        note: A call to PD failed. A few such lines are usual while PD changes its leader.
+        note: An RPC to PD failed. A few of these are normal during a PD leader change.
         source: components/pd_client/src/client.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [client.rs:131] ["failed to update PD client"] [error="Grpc(RpcFailure(RpcStatus { code: 14-UNAVAILABLE, message: failed to connect to all addresses }))"]', means: 'symptom Text:"Grpc(RpcFailure(RpcStatus { code: 14-UNAVAILABLE, message: failed to connect to all addresses }))" Symptom:link_down unclear out What:PD Condition:tikv/pd-unreachable'}]
       - text: failed to send heartbeat
@@ -2204,7 +2204,7 @@ dialects:
         what: PD
         cases: *pd-error
         keys: *pd-fields
-        note: A call to PD failed. A few such lines are usual while PD changes its leader.
+        note: An RPC to PD failed. A few of these are normal during a PD leader change.
         source: components/pd_client/src/client.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [client.rs:655] ["failed to send heartbeat"] [err="Grpc(RpcFailure(RpcStatus { code: 14-UNAVAILABLE, message: failed to connect to all addresses }))"]', means: 'symptom Text:"Grpc(RpcFailure(RpcStatus { code: 14-UNAVAILABLE, message: failed to connect to all addresses }))" Symptom:link_down unclear out What:PD Condition:tikv/pd-unreachable'}]
       - text: store heartbeat failed
@@ -2214,7 +2214,7 @@ dialects:
         cases: *pd-error
         keys: *pd-fields
         applies: {err: '{}'}
-        note: A call to PD failed. A few such lines are usual while PD changes its leader.
+        note: An RPC to PD failed. A few of these are normal during a PD leader change.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [pd.rs:1823] ["store heartbeat failed"] [err="Grpc(RpcFailure(RpcStatus { code: 14-UNAVAILABLE, message: failed to connect to all addresses }))"]', means: 'symptom Text:"Grpc(RpcFailure(RpcStatus { code: 14-UNAVAILABLE, message: failed to connect to all addresses }))" Symptom:link_down unclear out What:PD Condition:tikv/pd-unreachable'}]
       - text: get the first region failed
@@ -2223,7 +2223,7 @@ dialects:
         what: PD
         cases: *pd-error
         keys: *pd-fields
-        note: A call to PD failed. A few such lines are usual while PD changes its leader.
+        note: An RPC to PD failed. A few of these are normal during a PD leader change.
         source: src/server/raft_server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [raft_server.rs:428] ["get the first region failed"] [err="Grpc(RpcFailure(RpcStatus { code: 14-UNAVAILABLE, message: failed to connect to all addresses }))"]', means: 'symptom Text:"Grpc(RpcFailure(RpcStatus { code: 14-UNAVAILABLE, message: failed to connect to all addresses }))" Symptom:link_down unclear out What:PD Condition:tikv/pd-unreachable'}]
       - text: check cluster bootstrapped failed
@@ -2232,7 +2232,7 @@ dialects:
         what: PD
         cases: *pd-error
         keys: *pd-fields
-        note: A call to PD failed. A few such lines are usual while PD changes its leader.
+        note: An RPC to PD failed. A few of these are normal during a PD leader change.
         source: src/server/raft_server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [raft_server.rs:445] ["check cluster bootstrapped failed"] [err="Grpc(RpcFailure(RpcStatus { code: 14-UNAVAILABLE, message: failed to connect to all addresses }))"]', means: 'symptom Text:"Grpc(RpcFailure(RpcStatus { code: 14-UNAVAILABLE, message: failed to connect to all addresses }))" Symptom:link_down unclear out What:PD Condition:tikv/pd-unreachable'}]
       - text: request failed
@@ -2242,7 +2242,7 @@ dialects:
         cases: *pd-error
         keys: *pd-fields
         applies: {err: '{}'}
-        note: A call to PD failed. A few such lines are usual while PD changes its leader.
+        note: An RPC to PD failed. A few of these are normal during a PD leader change.
         source: components/pd_client/src/util.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [util.rs:553] ["request failed"] [err="Grpc(RpcFailure(RpcStatus { code: 14-UNAVAILABLE, message: failed to connect to all addresses }))"]', means: 'symptom Text:"Grpc(RpcFailure(RpcStatus { code: 14-UNAVAILABLE, message: failed to connect to all addresses }))" Symptom:link_down unclear out What:PD Condition:tikv/pd-unreachable'}]
       - text: reconnect failed
@@ -2252,7 +2252,7 @@ dialects:
         cases: *pd-error
         keys: *pd-fields
         applies: {err: '{}'}
-        note: A call to PD failed. A few such lines are usual while PD changes its leader.
+        note: An RPC to PD failed. A few of these are normal during a PD leader change.
         source: components/pd_client/src/util.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [util.rs:562] ["reconnect failed"] [err="Grpc(RpcFailure(RpcStatus { code: 14-UNAVAILABLE, message: failed to connect to all addresses }))"]', means: 'symptom Text:"Grpc(RpcFailure(RpcStatus { code: 14-UNAVAILABLE, message: failed to connect to all addresses }))" Symptom:link_down unclear out What:PD Condition:tikv/pd-unreachable'}]
       - text: connect failed
@@ -2266,73 +2266,73 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [util.rs:721] ["connect failed"] [endpoints=10.0.0.9:2379] [error="Grpc(RpcFailure(RpcStatus { code: 4-DEADLINE_EXCEEDED, message: Deadline Exceeded }))"]', means: 'symptom Text:"10.0.0.9:2379" Symptom:link_down timed_out out What:PD Condition:tikv/pd-unreachable'}]
       - text: 'region buckets stream exited: '
         sign: noise
-        note: A report or a question to PD about sizes, splits or time stamps failed. TiKV repeats it, and Raft does not depend on it.
+        note: A report or request to PD about sizes, splits or timestamps failed. TiKV retries it, and Raft does not depend on it.
         source: components/pd_client/src/client.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [client.rs:1047] ["region buckets stream exited: 7"]', means: 'symptom Symptom:noise'}]
       - text: failed to send region buckets
         sign: noise
-        note: A report or a question to PD about sizes, splits or time stamps failed. TiKV repeats it, and Raft does not depend on it.
+        note: A report or request to PD about sizes, splits or timestamps failed. TiKV retries it, and Raft does not depend on it.
         source: components/pd_client/src/client.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [client.rs:1074] ["failed to send region buckets"] [err=Grpc(RemoteStopped)]', means: 'symptom Text:"Grpc(RemoteStopped)" Symptom:noise unclear'}]
       - text: failed to report_ru_metrics buckets
         sign: noise
-        note: A report or a question to PD about sizes, splits or time stamps failed. TiKV repeats it, and Raft does not depend on it.
+        note: A report or request to PD about sizes, splits or timestamps failed. TiKV retries it, and Raft does not depend on it.
         source: components/pd_client/src/client.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [client.rs:1122] ["failed to report_ru_metrics buckets"] [err=Grpc(RemoteStopped)]', means: 'symptom Text:"Grpc(RemoteStopped)" Symptom:noise unclear'}]
       - text: failed to ask split
         sign: noise
         applies: {err: '{}'}
-        note: A report or a question to PD about sizes, splits or time stamps failed. TiKV repeats it, and Raft does not depend on it.
+        note: A report or request to PD about sizes, splits or timestamps failed. TiKV retries it, and Raft does not depend on it.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pd.rs:1350] ["failed to ask split"] [region_id=4] [err=Grpc(RemoteStopped)]', means: 'symptom Text:"Grpc(RemoteStopped)" Symptom:noise unclear'}]
       - text: ask batch split failed
         sign: noise
         applies: {err: '{}'}
-        note: A report or a question to PD about sizes, splits or time stamps failed. TiKV repeats it, and Raft does not depend on it.
+        note: A report or request to PD about sizes, splits or timestamps failed. TiKV retries it, and Raft does not depend on it.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pd.rs:1470] ["ask batch split failed"] [region_id=4] [err=Grpc(RemoteStopped)]', means: 'symptom Text:"Grpc(RemoteStopped)" Symptom:noise unclear'}]
       - text: report split failed
         sign: noise
         applies: {err: '{}'}
-        note: A report or a question to PD about sizes, splits or time stamps failed. TiKV repeats it, and Raft does not depend on it.
+        note: A report or request to PD about sizes, splits or timestamps failed. TiKV retries it, and Raft does not depend on it.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pd.rs:1870] ["report split failed"] [err=Grpc(RemoteStopped)]', means: 'symptom Text:"Grpc(RemoteStopped)" Symptom:noise unclear'}]
       - text: get region failed
         sign: noise
         applies: {err: '{}'}
-        note: A report or a question to PD about sizes, splits or time stamps failed. TiKV repeats it, and Raft does not depend on it.
+        note: A report or request to PD about sizes, splits or timestamps failed. TiKV retries it, and Raft does not depend on it.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pd.rs:1945] ["get region failed"] [err=Grpc(RemoteStopped)]', means: 'symptom Text:"Grpc(RemoteStopped)" Symptom:noise unclear'}]
       - text: failed to update max timestamp for region
         sign: noise
-        note: A report or a question to PD about sizes, splits or time stamps failed. TiKV repeats it, and Raft does not depend on it.
+        note: A report or request to PD about sizes, splits or timestamps failed. TiKV retries it, and Raft does not depend on it.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pd.rs:2213] ["failed to update max timestamp for region"] [region_id=4] [error=Grpc(RemoteStopped)]', means: 'symptom Symptom:noise'}]
       - text: report min resolved_ts failed
         sign: noise
-        note: A report or a question to PD about sizes, splits or time stamps failed. TiKV repeats it, and Raft does not depend on it.
+        note: A report or request to PD about sizes, splits or timestamps failed. TiKV retries it, and Raft does not depend on it.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pd.rs:2301] ["report min resolved_ts failed"] [err=Grpc(RemoteStopped)]', means: 'symptom Text:"Grpc(RemoteStopped)" Symptom:noise unclear'}]
       - text: failed to get tso from pd in background, the max_ts validity check could be skipped
         sign: noise
-        note: A report or a question to PD about sizes, splits or time stamps failed. TiKV repeats it, and Raft does not depend on it.
+        note: A report or request to PD about sizes, splits or timestamps failed. TiKV retries it, and Raft does not depend on it.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [server.rs:1233] ["failed to get tso from pd in background, the max_ts validity check could be skipped"]', means: 'symptom Symptom:noise'}]
       - text: failed to get recovery mode from PD
         sign: noise
-        note: A report or a question to PD about sizes, splits or time stamps failed. TiKV repeats it, and Raft does not depend on it.
+        note: A report or request to PD about sizes, splits or timestamps failed. TiKV retries it, and Raft does not depend on it.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [server.rs:366] ["failed to get recovery mode from PD"] [error=Grpc(RemoteStopped)]', means: 'symptom Symptom:noise'}]
       - text: 'invalid cluster version: '
         sign: unknown_error
         quote: true
-        note: PD answers, but has not finished its own start or sent a value that TiKV cannot use.
+        note: PD responds, but has not finished starting or sent a value that TiKV cannot use.
         source: components/pd_client/src/client.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [client.rs:800] ["invalid cluster version: 7"]', means: 'symptom Text:"invalid cluster version: 7" Symptom:unknown_error'}]
       - text: '{} connect success, but cluster id is not ready'
         sign: unknown_error
         quote: true
-        note: PD answers, but has not finished its own start or sent a value that TiKV cannot use.
+        note: PD responds, but has not finished starting or sent a value that TiKV cannot use.
         source: components/pd_client/src/util.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [util.rs:711] ["10.0.0.9:2379 connect success, but cluster id is not ready"]', means: 'symptom Text:"10.0.0.9:2379 connect success, but cluster id is not ready" Symptom:unknown_error'}]
       - text: '{} no longer belongs to cluster {}, it is in '
@@ -2346,443 +2346,443 @@ dialects:
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV could not make a call to PD that it cannot do without.
+        note: A required RPC to PD failed.
         source: components/pd_client/src/client.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:215] ["fail to request PD 7 err Grpc(RemoteStopped)"]', means: 'symptom Text:"fail to request PD 7 err Grpc(RemoteStopped)" Symptom:died What:server'}]
       - text: 'failed to load all stores: '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV could not make a call to PD that it cannot do without.
+        note: A required RPC to PD failed.
         source: src/server/raft_server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:344] ["failed to load all stores: Grpc(RemoteStopped)"]', means: 'symptom Text:"failed to load all stores: Grpc(RemoteStopped)" Symptom:died What:server'}]
       - text: bootstrap cluster
         sign: unknown_error
         applies: {err: '{}'}
-        note: This store tried to create the first region of a new cluster, and PD did not confirm it. It tries again.
+        note: This store tried to bootstrap the first region of a new cluster, and PD did not confirm it. It retries.
         source: src/server/raft_server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [raft_server.rs:432] ["bootstrap cluster"] [err=Grpc(RemoteStopped)]', means: 'symptom Text:"Grpc(RemoteStopped)" Symptom:unknown_error unclear'}]
       - text: scheduling store_heartbeat timeout, force report store slow score to pd.
         sign: loop_slow
         what: store heartbeat
         keys: {store_id: self=store-}
-        note: The raftstore did not produce its heartbeat for PD in time, mostly because it waits for the disk. The store is reported as busy.
+        note: The raftstore did not produce its heartbeat for PD in time, usually because it is waiting for the disk. The store is reported as busy.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pd.rs:2374] ["scheduling store_heartbeat timeout, force report store slow score to pd."] [store_id=4]', means: 'symptom Symptom:loop_slow Self:store-4 What:store heartbeat'}]
 
-      # Work that is dropped and repeated.
+      # Work that is dropped and retried.
       - text: failed to send approximate region size
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/router.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [router.rs:312] ["failed to send approximate region size"] [region_id=4] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: failed to send approximate region keys
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/router.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [router.rs:327] ["failed to send approximate region keys"] [region_id=4] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: failed to send ask split
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/router.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [router.rs:354] ["failed to send ask split"] [region_id=4] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: failed to send hash compute result
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/router.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [router.rs:378] ["failed to send hash compute result"] [region_id=4] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: failed to schedule task to delete compacted snap file
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [peer.rs:1431] ["failed to schedule task to delete compacted snap file"] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: failed to schedule task to delete snap file
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [peer.rs:2875] ["failed to schedule task to delete snap file"] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: failed to notify pd
         sign: noise
         applies: {err: '{}'}
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:4232] ["failed to notify pd"] [region_id=4] [peer_id=5] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear Self:tikv-peer-5'}]
       - text: failed to schedule split check
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [peer.rs:6459] ["failed to schedule split check"] [region_id=4] [peer_id=5] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear Self:tikv-peer-5'}]
       - text: 'failed to notify pd to split: Stopped'
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:6532] ["failed to notify pd to split: Stopped"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: failed to report region buckets
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [peer.rs:7054] ["failed to report region buckets"] [region_id=4] [peer_id=5] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear Self:tikv-peer-5'}]
       - text: schedule failed
         sign: noise
         applies: {err: '{}'}
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [peer.rs:7206] ["schedule failed"] [region_id=4] [peer_id=5] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear Self:tikv-peer-5'}]
       - text: Failed to schedule disk check task
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [store.rs:912] ["Failed to schedule disk check task"] [error="channel has been closed"] [store_id=4]', means: 'symptom Symptom:noise'}]
       - text: send latency inspecting to write workers failed
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [store.rs:1204] ["send latency inspecting to write workers failed"] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: failed to schedule split check for compaction finished event
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [store.rs:2645] ["failed to schedule split check for compaction finished event"] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: failed to schedule a periodic full compaction
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [store.rs:2719] ["failed to schedule a periodic full compaction"] [store_id=4] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: failed to send min resolved ts to pd worker
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [store.rs:2785] ["failed to send min resolved ts to pd worker"] [store_id=4] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: notify pd failed
         sign: noise
         applies: {err: '{}'}
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [store.rs:2973] ["notify pd failed"] [store_id=4] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: schedule to delete ssts failed
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [store.rs:3003] ["schedule to delete ssts failed"] [store_id=4] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: schedule compact lock cf task failed
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [store.rs:3037] ["schedule compact lock cf task failed"] [store_id=4] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: failed to schedule clear data task
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [peer.rs:1499] ["failed to schedule clear data task"] [region_id=4] [peer_id=5] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear Self:tikv-peer-5'}]
       - text: failed to schedule raft log gc task
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [peer.rs:2663] ["failed to schedule raft log gc task"] [region_id=4] [peer_id=5] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear Self:tikv-peer-5'}]
       - text: failed to schedule check approximate buckets
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [peer.rs:5568] ["failed to schedule check approximate buckets"] [region_id=4] [peer_id=5] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear Self:tikv-peer-5'}]
       - text: failed to update max_ts
         sign: noise
         applies: {err: '{}'}
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [peer.rs:6065] ["failed to update max_ts"] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: 'failed to send task to disk check bg_worker: '
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/worker/disk_check.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [disk_check.rs:109] ["failed to send task to disk check bg_worker: channel has been closed"]', means: 'symptom Symptom:noise'}]
       - text: Failed to send read flow statistics
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [pd.rs:117] ["Failed to send read flow statistics"] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: Failed to send write flow statistics
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [pd.rs:123] ["Failed to send write flow statistics"] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: failed to send store infos to pd worker
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [pd.rs:609] ["failed to send store infos to pd worker"] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: failed to send split infos to pd worker
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [pd.rs:632] ["failed to send split infos to pd worker"] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: failed to send inspect raftstore latency task to pd worker
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [pd.rs:644] ["failed to send inspect raftstore latency task to pd worker"] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: fail to schedule control grpc task
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pd.rs:1788] ["fail to schedule control grpc task"] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: send halfsplit request failed
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [pd.rs:2042] ["send halfsplit request failed"] [region_id=4] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: send region info message failed
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [pd.rs:2261] ["send region info message failed"] [region_id=4] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: schedule pd task failed
         sign: noise
         applies: {err: '{}'}
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pd.rs:2461] ["schedule pd task failed"] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: pd worker send latency inspector failed
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pd.rs:2514] ["pd worker send latency inspector failed"] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: send auto half split request failed
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pd.rs:2641] ["send auto half split request failed"] [region_id=4] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: send request failed
         sign: noise
         applies: {err: '{}'}
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [pd.rs:2950] ["send request failed"] [region_id=4] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: send gc peer request failed
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [pd.rs:2976] ["send gc peer request failed"] [region_id=4] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: 'unsafe destroy range: failed sending ClearRegionSizeInRange'
         sign: noise
-        note: A task for statistics, splitting or clean-up was not queued, because its worker is busy or stopped, or its region has left. It is made again if it is still needed.
+        note: A statistics, split or cleanup task was not queued because its worker is busy or stopped, or its region has moved. It is scheduled again if it is still needed.
         source: src/server/raftkv/mod.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [mod.rs:703] ["unsafe destroy range: failed sending ClearRegionSizeInRange"] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: failed to send noop to trigger persisted ready
         sign: noise
-        note: The replica that this was meant for has been removed or replaced, or the store is stopping.
+        note: The target replica has been removed or replaced, or the store is shutting down.
         source: components/raftstore/src/store/async_io/write.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [write.rs:94] ["failed to send noop to trigger persisted ready"] [region_id=4] [peer_id=5] [error="channel has been closed"]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: 'failed to get mailbox, are we shutting down?'
         sign: noise
-        note: The replica that this was meant for has been removed or replaced, or the store is stopping.
+        note: The target replica has been removed or replaced, or the store is shutting down.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [apply.rs:4270] ["failed to get mailbox, are we shutting down?"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: 'region is removed before merged, are we shutting down?'
         sign: noise
-        note: The replica that this was meant for has been removed or replaced, or the store is stopping.
+        note: The target replica has been removed or replaced, or the store is shutting down.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [apply.rs:4983] ["region is removed before merged, are we shutting down?"] [region_id=4]', means: 'symptom Symptom:noise'}]
       - text: target region is not found
         sign: noise
-        note: The replica that this was meant for has been removed or replaced, or the store is stopping.
+        note: The target replica has been removed or replaced, or the store is shutting down.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [apply.rs:4995] ["target region is not found"] [region_id=4]', means: 'symptom Symptom:noise'}]
       - text: peer id not match
         sign: noise
-        note: The replica that this was meant for has been removed or replaced, or the store is stopping.
+        note: The target replica has been removed or replaced, or the store is shutting down.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [peer.rs:2123] ["peer id not match"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: failed to get mailbox
         sign: noise
-        note: The replica that this was meant for has been removed or replaced, or the store is stopping.
+        note: The target replica has been removed or replaced, or the store is shutting down.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:2303] ["failed to get mailbox"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: region not found in meta
         sign: noise
-        note: The replica that this was meant for has been removed or replaced, or the store is stopping.
+        note: The target replica has been removed or replaced, or the store is shutting down.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:3614] ["region not found in meta"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: handle first requset failed
         sign: noise
-        note: The replica that this was meant for has been removed or replaced, or the store is stopping.
+        note: The target replica has been removed or replaced, or the store is shutting down.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:4782] ["handle first requset failed"] [region_id=4] [error="channel has been closed"]', means: 'symptom Symptom:noise'}]
       - text: failed to send apply result
         sign: noise
-        note: The replica that this was meant for has been removed or replaced, or the store is stopping.
+        note: The target replica has been removed or replaced, or the store is shutting down.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [store.rs:385] ["failed to send apply result"] [region_id=4] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: failed to notify apply msg
         sign: noise
-        note: The replica that this was meant for has been removed or replaced, or the store is stopping.
+        note: The target replica has been removed or replaced, or the store is shutting down.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [store.rs:391] ["failed to notify apply msg"] [region_id=4] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: handle first request failed
         sign: noise
-        note: The replica that this was meant for has been removed or replaced, or the store is stopping.
+        note: The target replica has been removed or replaced, or the store is shutting down.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [store.rs:2405] ["handle first request failed"] [region_id=4] [error="channel has been closed"]', means: 'symptom Symptom:noise'}]
       - text: send awaken region message failed
         sign: noise
-        note: The replica that this was meant for has been removed or replaced, or the store is stopping.
+        note: The target replica has been removed or replaced, or the store is shutting down.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [store.rs:3087] ["send awaken region message failed"] [region_id=4] [err="channel has been closed"]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: failed to send significant msg
         sign: noise
-        note: The replica that this was meant for has been removed or replaced, or the store is stopping.
+        note: The target replica has been removed or replaced, or the store is shutting down.
         source: components/raftstore/src/store/transport.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [transport.rs:114] ["failed to send significant msg"]', means: 'symptom Symptom:noise'}]
       - text: report snapshot to peer fails
         sign: noise
-        note: The replica that this was meant for has been removed or replaced, or the store is stopping.
+        note: The target replica has been removed or replaced, or the store is shutting down.
         source: src/server/raftkv/raft_extension.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [raft_extension.rs:98] ["report snapshot to peer fails"] [err="channel has been closed"] [to_peer_id=6] [region_id=4]', means: 'symptom Text:"channel has been closed" Symptom:noise unclear'}]
       - text: async snapshot callback is dropped
         sign: noise
-        note: The replica that this was meant for has been removed or replaced, or the store is stopping.
+        note: The target replica has been removed or replaced, or the store is shutting down.
         source: src/server/raftkv/mod.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [mod.rs:257] ["async snapshot callback is dropped"]', means: 'symptom Symptom:noise'}]
       - text: send gc message failed
         sign: noise
         applies: {err: '{}'}
-        note: One message to or from another replica was not passed on. Raft and the raftstore repeat what they need.
+        note: A message to or from another replica was not delivered. Raft and the raftstore resend what they need.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [store.rs:733] ["send gc message failed"] [err=Transport(Full)] [region_id=4] [to_peer_id=6]', means: 'symptom Text:"Transport(Full)" Symptom:noise unclear'}]
       - text: failed to send extra message
         sign: noise
-        note: One message to or from another replica was not passed on. Raft and the raftstore repeat what they need.
+        note: A message to or from another replica was not delivered. Raft and the raftstore resend what they need.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:5880] ["failed to send extra message"] [err=Transport(Full)] [region_id=4] [peer_id=5]', means: 'symptom Text:"Transport(Full)" Symptom:noise unclear Self:tikv-peer-5'}]
       - text: handle raft message failed
         sign: noise
-        note: A message was refused, mostly because its region has split, merged or moved. The sender learns that and corrects itself.
+        note: A message was rejected, usually because its region has split, merged or moved. The sender is notified and corrects itself.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [store.rs:869] ["handle raft message failed"] [store_id=4] [err=RegionNotFound(4)]', means: 'symptom Text:"RegionNotFound(4)" Symptom:noise unclear'}]
       - text: failed to send raft message
         sign: unknown_error
-        note: A vote, a heartbeat or a snapshot that had arrived could not be handed to the raftstore.
+        note: A received vote, heartbeat or snapshot could not be passed to the raftstore.
         source: src/server/raftkv/raft_extension.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [raft_extension.rs:70] ["failed to send raft message"] [region_id=4] [err=Transport(Full)]', means: 'symptom Text:"Transport(Full)" Symptom:unknown_error unclear'}]
       - text: failed to propose merge
         sign: noise
         applies: {err: '{}'}
-        note: A split, merge, move or change of members was not carried out, because the region had changed or was busy. PD asks again if it still wants it.
+        note: A split, merge, move or membership change was not executed because the region had changed or was busy. PD retries if it is still needed.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:6021] ["failed to propose merge"] [region_id=4] [peer_id=5] [err=EpochNotMatch]', means: 'symptom Text:"EpochNotMatch" Symptom:noise unclear Self:tikv-peer-5'}]
       - text: failed to propose confchange
         sign: noise
-        note: A split, merge, move or change of members was not carried out, because the region had changed or was busy. PD asks again if it still wants it.
+        note: A split, merge, move or membership change was not executed because the region had changed or was busy. PD retries if it is still needed.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:5168] ["failed to propose confchange"] [error=EpochNotMatch]', means: 'symptom Symptom:noise'}]
       - text: Coprocessor rejected proposing conf change.
         sign: noise
-        note: A split, merge, move or change of members was not carried out, because the region had changed or was busy. PD asks again if it still wants it.
+        note: A split, merge, move or membership change was not executed because the region had changed or was busy. PD retries if it is still needed.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:5139] ["Coprocessor rejected proposing conf change."] [err=EpochNotMatch] [region_id=4] [peer_id=5]', means: 'symptom Text:"EpochNotMatch" Symptom:noise unclear Self:tikv-peer-5'}]
       - text: failed to execute admin command
         sign: noise
-        note: A split, merge, move or change of members was not carried out, because the region had changed or was busy. PD asks again if it still wants it.
+        note: A split, merge, move or membership change was not executed because the region had changed or was busy. PD retries if it is still needed.
         source: src/server/raftkv/mod.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [mod.rs:242] ["failed to execute admin command"] [err=EpochNotMatch] [term=6] [peer_id=5] [region_id=4]', means: 'symptom Term:6 Text:"EpochNotMatch" Symptom:noise unclear Self:tikv-peer-5'}]
       - text: receive a stale halfsplit message
         sign: noise
-        note: A split, merge, move or change of members was not carried out, because the region had changed or was busy. PD asks again if it still wants it.
+        note: A split, merge, move or membership change was not executed because the region had changed or was busy. PD retries if it is still needed.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:6761] ["receive a stale halfsplit message"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: new region from splitting already exists
         sign: noise
-        note: A split, merge, move or change of members was not carried out, because the region had changed or was busy. PD asks again if it still wants it.
+        note: A split, merge, move or membership change was not executed because the region had changed or was busy. PD retries if it is still needed.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [apply.rs:2774] ["new region from splitting already exists"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: can't add duplicated learner
         sign: unknown_error
         quote: true
-        note: The region already has a replica on that store, so the change is refused.
+        note: The region already has a replica on that store, so the change is rejected.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [apply.rs:2290] ["can''t add duplicated learner"] [region_id=4] [peer_id=5]', means: 'symptom Text:"can''t add duplicated learner" Symptom:unknown_error Self:tikv-peer-5'}]
       - text: unknown async fetch res
         sign: noise
-        note: The cache of entries could not be filled ahead of a transfer of the leadership, or a read ahead came back late. The entries are read when they are needed.
+        note: The entry cache could not be warmed up before a leadership transfer, or a read-ahead returned late. The entries are read on demand.
         source: components/raftstore/src/store/entry_storage.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [entry_storage.rs:754] ["unknown async fetch res"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: entries are fetched unexpectedly during warming up
         sign: noise
-        note: The cache of entries could not be filled ahead of a transfer of the leadership, or a read ahead came back late. The entries are read when they are needed.
+        note: The entry cache could not be warmed up before a leadership transfer, or a read-ahead returned late. The entries are read on demand.
         source: components/raftstore/src/store/entry_storage.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [entry_storage.rs:1143] ["entries are fetched unexpectedly during warming up"]', means: 'symptom Symptom:noise'}]
       - text: fetching entries met unexpected error during warming up
         sign: noise
-        note: The cache of entries could not be filled ahead of a transfer of the leadership, or a read ahead came back late. The entries are read when they are needed.
+        note: The entry cache could not be warmed up before a leadership transfer, or a read-ahead returned late. The entries are read on demand.
         source: components/raftstore/src/store/entry_storage.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [entry_storage.rs:1151] ["fetching entries met unexpected error during warming up"] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:noise closed'}]
       - text: unexpected warmup state
         sign: noise
-        note: The cache of entries could not be filled ahead of a transfer of the leadership, or a read ahead came back late. The entries are read when they are needed.
+        note: The entry cache could not be warmed up before a leadership transfer, or a read-ahead returned late. The entries are read on demand.
         source: components/raftstore/src/store/entry_storage.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [entry_storage.rs:1190] ["unexpected warmup state"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: warm up the entry cache failed
         sign: noise
-        note: The cache of entries could not be filled ahead of a transfer of the leadership, or a read ahead came back late. The entries are read when they are needed.
+        note: The entry cache could not be warmed up before a leadership transfer, or a read-ahead returned late. The entries are read on demand.
         source: components/raftstore/src/store/entry_storage.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [entry_storage.rs:1208] ["warm up the entry cache failed"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: failed to decode transfer leader context
         sign: noise
-        note: The cache of entries could not be filled ahead of a transfer of the leadership, or a read ahead came back late. The entries are read when they are needed.
+        note: The entry cache could not be warmed up before a leadership transfer, or a read-ahead returned late. The entries are read on demand.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:3917] ["failed to decode transfer leader context"] [region_id=4] [peer_id=5] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:noise closed Self:tikv-peer-5'}]
       - text: mismatch witness snapshot
         sign: noise
-        note: This snapshot is no longer wanted or is counted twice. The leader makes another if one is needed.
+        note: This snapshot is no longer needed, or is counted twice. The leader generates another if necessary.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [peer.rs:3545] ["mismatch witness snapshot"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: cancel generate snap task
         sign: noise
-        note: This snapshot is no longer wanted or is counted twice. The leader makes another if one is needed.
+        note: This snapshot is no longer needed, or is counted twice. The leader generates another if necessary.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:2823] ["cancel generate snap task"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: 'snap key is registered more than once!'
         sign: noise
-        note: This snapshot is no longer wanted or is counted twice. The leader makes another if one is needed.
+        note: This snapshot is no longer needed, or is counted twice. The leader generates another if necessary.
         source: components/raftstore/src/store/snap.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [snap.rs:1840] ["snap key is registered more than once!"]', means: 'symptom Symptom:noise'}]
       - text: 'region {} expired in the snap recv concurrency limiter'
         sign: noise
-        note: This snapshot is no longer wanted or is counted twice. The leader makes another if one is needed.
+        note: This snapshot is no longer needed, or is counted twice. The leader generates another if necessary.
         source: components/raftstore/src/store/snap.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [snap.rs:2127] ["region 7 expired in the snap recv concurrency limiter"]', means: 'symptom Symptom:noise'}]
       - text: has scheduled a new hash, skip.
         sign: noise
-        note: A round of the optional comparison of replicas is skipped.
+        note: A round of the optional replica consistency check is skipped.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:7359] ["has scheduled a new hash, skip."] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: duplicated consistency check detected, skip.
         sign: noise
-        note: A round of the optional comparison of replicas is skipped.
+        note: A round of the optional replica consistency check is skipped.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:7370] ["duplicated consistency check detected, skip."] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: hash belongs to wrong index, skip.
         sign: noise
-        note: A round of the optional comparison of replicas is skipped.
+        note: A round of the optional replica consistency check is skipped.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:7403] ["hash belongs to wrong index, skip."] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: skip compute hash without context
         sign: noise
-        note: A round of the optional comparison of replicas is skipped.
+        note: A round of the optional replica consistency check is skipped.
         source: components/raftstore/src/store/worker/consistency_check.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [consistency_check.rs:64] ["skip compute hash without context"] [region_id=4]', means: 'symptom Symptom:noise'}]
       - text: skip readonly command
         sign: noise
-        note: The request is refused or skipped, and its client tries again.
+        note: The request is rejected or skipped, and its client retries.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [apply.rs:1823] ["skip readonly command"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: read rejected by safe timestamp
         sign: noise
-        note: The request is refused or skipped, and its client tries again.
+        note: The request is rejected or skipped, and its client retries.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:5253] ["read rejected by safe timestamp"]', means: 'symptom Symptom:noise'}]
       - text: stale committed index
         sign: noise
-        note: The request is refused or skipped, and its client tries again.
+        note: The request is rejected or skipped, and its client retries.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:5659] ["stale committed index"] [region_id=4] [peer_id=5]', means: 'symptom Symptom:noise Self:tikv-peer-5'}]
       - text: 'full compaction may not run at this time, `is_busy` flag is true'
@@ -2797,37 +2797,37 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [store.rs:2762] ["full compaction may not run at this time, cpu usage is above max"]', means: 'symptom Symptom:noise'}]
       - text: failed to delay with global timer
         sign: noise
-        note: A timer or a helper thread failed, or had already ended. Raft does not depend on it.
+        note: A timer or a helper thread failed, or had already stopped. Raft does not depend on it.
         source: components/pd_client/src/client.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [client.rs:123] ["failed to delay with global timer"]', means: 'symptom Symptom:noise'}]
       - text: fail-fast probe thread panicked during shutdown
         sign: noise
-        note: A timer or a helper thread failed, or had already ended. Raft does not depend on it.
+        note: A timer or a helper thread failed, or had already stopped. Raft does not depend on it.
         source: components/raftstore/src/store/fail_fast.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [fail_fast.rs:344] ["fail-fast probe thread panicked during shutdown"] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:noise closed'}]
       - text: join stats collector failed
         sign: noise
-        note: A timer or a helper thread failed, or had already ended. Raft does not depend on it.
+        note: A timer or a helper thread failed, or had already stopped. Raft does not depend on it.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [pd.rs:885] ["join stats collector failed"] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:noise closed'}]
       - text: failed to delay in store inspection management
         sign: noise
-        note: A timer or a helper thread failed, or had already ended. Raft does not depend on it.
+        note: A timer or a helper thread failed, or had already stopped. Raft does not depend on it.
         source: src/server/raft_client.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [raft_client.rs:1384] ["failed to delay in store inspection management"] [error="unexpected EOF"]', means: 'symptom Symptom:noise'}]
       - text: failed to latency in network inspection
         sign: noise
-        note: A timer or a helper thread failed, or had already ended. Raft does not depend on it.
+        note: A timer or a helper thread failed, or had already stopped. Raft does not depend on it.
         source: src/server/raft_client.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [raft_client.rs:1463] ["failed to latency in network inspection"] [store_id=4] [error="unexpected EOF"]', means: 'symptom Symptom:noise'}]
       - text: Failed to create health check request
         sign: noise
-        note: A timer or a helper thread failed, or had already ended. Raft does not depend on it.
+        note: A timer or a helper thread failed, or had already stopped. Raft does not depend on it.
         source: src/server/raft_client.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [raft_client.rs:1557] ["Failed to create health check request"] [store_id=4] [error="unexpected EOF"]', means: 'symptom Symptom:noise'}]
       - text: Failed to send shutdown signal to inspection task for store
         sign: noise
-        note: A timer or a helper thread failed, or had already ended. Raft does not depend on it.
+        note: A timer or a helper thread failed, or had already stopped. Raft does not depend on it.
         source: src/server/raft_client.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [raft_client.rs:1614] ["Failed to send shutdown signal to inspection task for store"] [store_id=4]', means: 'symptom Symptom:noise'}]
       - text: 'raftstore configuration manager schedule scale '
@@ -2853,23 +2853,23 @@ dialects:
       - text: can't wait apply, another recovery in progress
         sign: unknown_error
         quote: true
-        note: A backup asked this replica to wait, and it could not. The backup tries again or fails.
+        note: A backup asked this replica to wait, and it could not. The backup retries or fails.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:1024] ["can''t wait apply, another recovery in progress"] [region_id=4] [peer_id=5]', means: 'symptom Text:"can''t wait apply, another recovery in progress" Symptom:unknown_error Self:tikv-peer-5'}]
       - text: epoch not match for wait apply, aborting.
         sign: unknown_error
-        note: A backup asked this replica to wait, and it could not. The backup tries again or fails.
+        note: A backup asked this replica to wait, and it could not. The backup retries or fails.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:1039] ["epoch not match for wait apply, aborting."] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed'}]
       - text: failed to send check admin response
         sign: unknown_error
-        note: A backup asked this replica to wait, and it could not. The backup tries again or fails.
+        note: A backup asked this replica to wait, and it could not. The backup retries or fails.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [peer.rs:1163] ["failed to send check admin response"] [err="unexpected EOF"] [region_id=4] [peer_id=5]', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed Self:tikv-peer-5'}]
       - text: ingest fail
         sign: unknown_error
         applies: {err: '{}'}
-        note: An imported file does not fit its region, and the import gets an error.
+        note: An imported file does not match its region, and the import gets an error.
         source: components/raftstore/src/store/fsm/apply.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [apply.rs:2051] ["ingest fail"] [region_id=4] [peer_id=5] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed Self:tikv-peer-5'}]
       - text: fail to send force leader message for recovery
@@ -2884,155 +2884,155 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [pd.rs:1744] ["fail to send update peer list message for recovery"] [err=RegionNotFound(4)]', means: 'symptom Text:"RegionNotFound(4)" Symptom:unknown_error unclear'}]
       - text: '[store {}] failed to get regions state of {}: {err}'
         sign: unknown_error
-        note: TiKV's records of a region, a merge or a read do not fit each other. It goes on without that step.
+        note: TiKV's state for a region, a merge or a read is inconsistent. It skips that step and continues.
         source: components/raftstore/src/store/fsm/life.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [life.rs:73] ["[store 7] failed to get regions state of 8: unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed'}]
       - text: failed to load region state, ignore
         sign: unknown_error
-        note: TiKV's records of a region, a merge or a read do not fit each other. It goes on without that step.
+        note: TiKV's state for a region, a merge or a read is inconsistent. It skips that step and continues.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [peer.rs:4926] ["failed to load region state, ignore"] [region_id=4] [peer_id=5] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed Self:tikv-peer-5'}]
       - text: A new peer has a merge source peer
         sign: unknown_error
         quote: true
-        note: TiKV's records of a region, a merge or a read do not fit each other. It goes on without that step.
+        note: TiKV's state for a region, a merge or a read is inconsistent. It skips that step and continues.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [store.rs:2553] ["A new peer has a merge source peer"] [region_id=4] [peer_id=5]', means: 'symptom Text:"A new peer has a merge source peer" Symptom:unknown_error Self:tikv-peer-5'}]
       - text: failed to get peer from cache
         sign: unknown_error
         quote: true
-        note: TiKV's records of a region, a merge or a read do not fit each other. It goes on without that step.
+        note: TiKV's state for a region, a merge or a read is inconsistent. It skips that step and continues.
         source: components/raftstore/src/store/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [peer.rs:2260] ["failed to get peer from cache"] [region_id=4] [peer_id=5]', means: 'symptom Text:"failed to get peer from cache" Symptom:unknown_error Self:tikv-peer-5'}]
       - text: '{} unexpected uuid detected'
         sign: unknown_error
         quote: true
-        note: TiKV's records of a region, a merge or a read do not fit each other. It goes on without that step.
+        note: TiKV's state for a region, a merge or a read is inconsistent. It skips that step and continues.
         source: components/raftstore/src/store/read_queue.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [read_queue.rs:229] ["7 unexpected uuid detected"]', means: 'symptom Text:"7 unexpected uuid detected" Symptom:unknown_error'}]
       - text: context around
         sign: unknown_error
         quote: true
-        note: TiKV's records of a region, a merge or a read do not fit each other. It goes on without that step.
+        note: TiKV's state for a region, a merge or a read is inconsistent. It skips that step and continues.
         source: components/raftstore/src/store/read_queue.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [read_queue.rs:241] ["context around"]', means: 'symptom Text:"context around" Symptom:unknown_error'}]
       - text: calculate hash
         sign: unknown_error
         applies: {err: '{}'}
-        note: TiKV's records of a region, a merge or a read do not fit each other. It goes on without that step.
+        note: TiKV's state for a region, a merge or a read is inconsistent. It skips that step and continues.
         source: components/raftstore/src/store/worker/consistency_check.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [consistency_check.rs:79] ["calculate hash"] [region_id=4] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed'}]
       - text: async write on_applied callback is dropped
         sign: unknown_error
         quote: true
-        note: TiKV's records of a region, a merge or a read do not fit each other. It goes on without that step.
+        note: TiKV's state for a region, a merge or a read is inconsistent. It skips that step and continues.
         source: src/server/raftkv/mod.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [mod.rs:271] ["async write on_applied callback is dropped"]', means: 'symptom Text:"async write on_applied callback is dropped" Symptom:unknown_error'}]
       - text: failed to update max_ts in concurrency manager
         sign: unknown_error
-        note: TiKV's records of a region, a merge or a read do not fit each other. It goes on without that step.
+        note: TiKV's state for a region, a merge or a read is inconsistent. It skips that step and continues.
         source: src/server/raftkv/mod.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [mod.rs:872] ["failed to update max_ts in concurrency manager"] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed'}]
       - text: failed to cleanup extra split data, may leave some dirty data
         sign: unknown_error
-        note: Old data of the region could not be cleared before new data came, and may remain on the disk.
+        note: Old data of the region could not be cleared before new data arrived, and may remain on the disk.
         source: components/raftstore/src/store/fsm/peer.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [peer.rs:4648] ["failed to cleanup extra split data, may leave some dirty data"] [region_id=4] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed'}]
       - text: failed to cleanup data, may leave some dirty data
         sign: unknown_error
-        note: Old data of the region could not be cleared before new data came, and may remain on the disk.
+        note: Old data of the region could not be cleared before new data arrived, and may remain on the disk.
         source: components/raftstore/src/store/peer_storage.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [peer_storage.rs:1052] ["failed to cleanup data, may leave some dirty data"] [region_id=4] [peer_id=5] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed Self:tikv-peer-5'}]
       - text: handle graceful shutdown failed
         sign: unknown_error
-        note: The service for clients could not be paused, resumed or told to stop.
+        note: The client service could not be paused, resumed or stopped.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pd.rs:2144] ["handle graceful shutdown failed"] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed'}]
       - text: failed to send service event to PAUSE grpc server
         sign: unknown_error
-        note: The service for clients could not be paused, resumed or told to stop.
+        note: The client service could not be paused, resumed or stopped.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pd.rs:2398] ["failed to send service event to PAUSE grpc server"] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed'}]
       - text: failed to send service event to RESUME grpc server
         sign: unknown_error
-        note: The service for clients could not be paused, resumed or told to stop.
+        note: The client service could not be paused, resumed or stopped.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pd.rs:2406] ["failed to send service event to RESUME grpc server"] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed'}]
       - text: failed to pause the server
         sign: unknown_error
-        note: The service for clients could not be paused, resumed or told to stop.
+        note: The client service could not be paused, resumed or stopped.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [server.rs:1686] ["failed to pause the server"] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed'}]
       - text: failed to resume the server
         sign: unknown_error
-        note: The service for clients could not be paused, resumed or told to stop.
+        note: The client service could not be paused, resumed or stopped.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [server.rs:1696] ["failed to resume the server"] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed'}]
       - text: Failed to set graceful shutdown state for PD worker
         sign: unknown_error
         keys: {error: err}
-        note: The service for clients could not be paused, resumed or told to stop.
+        note: The client service could not be paused, resumed or stopped.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [server.rs:1754] ["Failed to set graceful shutdown state for PD worker"] [error="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:unknown_error closed'}]
       - text: 'failed to notify graceful shutdown, '
         sign: unknown_error
         quote: true
-        note: The service for clients could not be paused, resumed or told to stop.
+        note: The client service could not be paused, resumed or stopped.
         source: components/server/src/signal_handler.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [signal_handler.rs:47] ["failed to notify graceful shutdown, 7"]', means: 'symptom Text:"failed to notify graceful shutdown, 7" Symptom:unknown_error'}]
       - text: 'failed to notify grpc server exit, '
         sign: unknown_error
         quote: true
-        note: The service for clients could not be paused, resumed or told to stop.
+        note: The client service could not be paused, resumed or stopped.
         source: components/server/src/signal_handler.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [signal_handler.rs:54] ["failed to notify grpc server exit, 7"]', means: 'symptom Text:"failed to notify grpc server exit, 7" Symptom:unknown_error'}]
 
-      # The start.
+      # Startup.
       - text: 'Release Version:   {version:word}'
         sign: settings
         source: src/lib.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [INFO] [lib.rs:120] ["Release Version:   8.5.7"]', means: 'symptom Symptom:settings'}]
       - text: set thread priority for raftstore failed
         sign: noise
-        note: A check of the host or an optional feature gave advice at the start. TiKV runs all the same.
+        note: A startup check of the host or of an optional feature produced a recommendation. TiKV still runs.
         source: components/raftstore/src/store/fsm/store.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [store.rs:2043] ["set thread priority for raftstore failed"] [error="unexpected EOF"]', means: 'symptom Symptom:noise'}]
       - text: 'failed to start stats collector, error = '
         sign: noise
-        note: A check of the host or an optional feature gave advice at the start. TiKV runs all the same.
+        note: A startup check of the host or of an optional feature produced a recommendation. TiKV still runs.
         source: components/raftstore/src/store/worker/pd.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [pd.rs:1237] ["failed to start stats collector, error = 7"]', means: 'symptom Symptom:noise'}]
       - text: 'failed to init I/O stats collector: '
         sign: noise
-        note: A check of the host or an optional feature gave advice at the start. TiKV runs all the same.
+        note: A startup check of the host or of an optional feature produced a recommendation. TiKV still runs.
         source: components/server/src/common.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [common.rs:282] ["failed to init I/O stats collector: unexpected EOF"]', means: 'symptom Symptom:noise'}]
       - text: 'check: rocksdb-data-dir'
         sign: noise
         applies: {err: '{}'}
-        note: A check of the host or an optional feature gave advice at the start. TiKV runs all the same.
+        note: A startup check of the host or of an optional feature produced a recommendation. TiKV still runs.
         source: components/server/src/common.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [common.rs:462] ["check: rocksdb-data-dir"] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:noise closed'}]
       - text: failed to register resource metering pubsub service
         sign: noise
-        note: A check of the host or an optional feature gave advice at the start. TiKV runs all the same.
+        note: A startup check of the host or of an optional feature produced a recommendation. TiKV still runs.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [server.rs:1389] ["failed to register resource metering pubsub service"]', means: 'symptom Symptom:noise'}]
       - text: 'check: kernel'
         sign: noise
         applies: {err: '{}'}
-        note: A check of the host or an optional feature gave advice at the start. TiKV runs all the same.
+        note: A startup check of the host or of an optional feature produced a recommendation. TiKV still runs.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [server.rs:1925] ["check: kernel"] [err="unexpected EOF"]', means: 'symptom Text:"unexpected EOF" Symptom:noise closed'}]
       - text: metrics push is not supported any more.
         sign: noise
-        note: A check of the host or an optional feature gave advice at the start. TiKV runs all the same.
+        note: A startup check of the host or of an optional feature produced a recommendation. TiKV still runs.
         source: components/server/src/setup.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [setup.rs:239] ["metrics push is not supported any more."]', means: 'symptom Symptom:noise'}]
       - text: allow_unsafe_vote_after_start need to be false, otherwise it may lead to inconsistency
         sign: unknown_error
         quote: true
-        note: With this setting a restarted store votes at once, while the old leader may still serve reads from its lease.
+        note: With this setting a restarted store votes immediately, while the old leader may still serve reads from its lease.
         source: components/raftstore/src/store/config.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [config.rs:795] ["allow_unsafe_vote_after_start need to be false, otherwise it may lead to inconsistency"]', means: 'symptom Text:"allow_unsafe_vote_after_start need to be false, otherwise it may lead to inconsistency" Symptom:unknown_error'}]
       - text: 'lock {} failed, maybe another instance is using this directory.'
@@ -3110,7 +3110,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A directory or a file that TiKV needs at its start cannot be made.
+        note: A directory or file that TiKV needs at startup cannot be created.
         source: components/server/src/common.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [common.rs:177] ["failed to create lock at /data/raft: Permission denied (os error 13)"]', means: 'symptom Text:"failed to create lock at /data/raft: Permission denied (os error 13)" Symptom:died permission_denied What:start'}]
       - text: 'Failed to reserve space for recovery: '
@@ -3118,7 +3118,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A directory or a file that TiKV needs at its start cannot be made.
+        note: A directory or file that TiKV needs at startup cannot be created.
         source: components/server/src/common.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:217] ["Failed to reserve space for recovery: Permission denied (os error 13)."]', means: 'symptom Text:"Failed to reserve space for recovery: Permission denied (os error 13)." Symptom:died permission_denied What:start'}]
       - text: 'failed to construct engine log dir {}, '
@@ -3126,7 +3126,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A directory or a file that TiKV needs at its start cannot be made.
+        note: A directory or file that TiKV needs at startup cannot be created.
         source: components/server/src/setup.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [setup.rs:63] ["failed to construct engine log dir /data/raft, 7"]', means: 'symptom Text:"failed to construct engine log dir /data/raft, 7" Symptom:died What:start'}]
       - text: 'failed to create engine log dir: '
@@ -3134,7 +3134,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A directory or a file that TiKV needs at its start cannot be made.
+        note: A directory or file that TiKV needs at startup cannot be created.
         source: components/server/src/setup.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [setup.rs:70] ["failed to create engine log dir: /data/raft"]', means: 'symptom Text:"failed to create engine log dir: /data/raft" Symptom:died What:start'}]
       - text: 'failed to canonicalize engine log dir {}: '
@@ -3142,28 +3142,28 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A directory or a file that TiKV needs at its start cannot be made.
+        note: A directory or file that TiKV needs at startup cannot be created.
         source: components/server/src/setup.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [setup.rs:73] ["failed to canonicalize engine log dir /data/raft: Permission denied (os error 13)"]', means: 'symptom Text:"failed to canonicalize engine log dir /data/raft: Permission denied (os error 13)" Symptom:died permission_denied What:start'}]
       - text: 'failed to initialize rocksdb log with file {}: '
         sign: died
         what: start
         hook: readLastWords
-        note: A directory or a file that TiKV needs at its start cannot be made.
+        note: A directory or file that TiKV needs at startup cannot be created.
         source: components/server/src/setup.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [setup.rs:101] ["failed to initialize rocksdb log with file /data/raft: Permission denied (os error 13)"]', means: 'symptom Text:"failed to initialize rocksdb log with file /data/raft: Permission denied (os error 13)" Symptom:died permission_denied What:start'}]
       - text: 'failed to initialize raftdb log with file {}: '
         sign: died
         what: start
         hook: readLastWords
-        note: A directory or a file that TiKV needs at its start cannot be made.
+        note: A directory or file that TiKV needs at startup cannot be created.
         source: components/server/src/setup.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [setup.rs:116] ["failed to initialize raftdb log with file /data/raft: Permission denied (os error 13)"]', means: 'symptom Text:"failed to initialize raftdb log with file /data/raft: Permission denied (os error 13)" Symptom:died permission_denied What:start'}]
       - text: 'failed to initialize slow-log with file {}: '
         sign: died
         what: start
         hook: readLastWords
-        note: A directory or a file that TiKV needs at its start cannot be made.
+        note: A directory or file that TiKV needs at startup cannot be created.
         source: components/server/src/setup.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [setup.rs:134] ["failed to initialize slow-log with file /data/raft: Permission denied (os error 13)"]', means: 'symptom Text:"failed to initialize slow-log with file /data/raft: Permission denied (os error 13)" Symptom:died permission_denied What:start'}]
       - text: 'failed to initialize log: '
@@ -3171,7 +3171,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A directory or a file that TiKV needs at its start cannot be made.
+        note: A directory or file that TiKV needs at startup cannot be created.
         source: components/server/src/setup.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [setup.rs:161] ["failed to initialize log: Permission denied (os error 13)"]', means: 'symptom Text:"failed to initialize log: Permission denied (os error 13)" Symptom:died permission_denied What:start'}]
       - text: 'failed to initialize log with file {}: '
@@ -3179,7 +3179,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A directory or a file that TiKV needs at its start cannot be made.
+        note: A directory or file that TiKV needs at startup cannot be created.
         source: components/server/src/setup.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [setup.rs:205] ["failed to initialize log with file /data/raft: Permission denied (os error 13)"]', means: 'symptom Text:"failed to initialize log with file /data/raft: Permission denied (os error 13)" Symptom:died permission_denied What:start'}]
       - text: 'Encryption failed to initialize: {}. code: '
@@ -3194,7 +3194,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV needs PD to start, and did not get a usable answer.
+        note: TiKV needs PD to start, and did not get a usable response.
         source: components/server/src/common.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [common.rs:316] ["failed to create rpc client: Grpc(RemoteStopped)"]', means: 'symptom Text:"failed to create rpc client: Grpc(RemoteStopped)" Symptom:died What:start'}]
       - text: 'failed to get cluster id: '
@@ -3202,7 +3202,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV needs PD to start, and did not get a usable answer.
+        note: TiKV needs PD to start, and did not get a usable response.
         source: components/server/src/common.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [common.rs:321] ["failed to get cluster id: Grpc(RemoteStopped)"]', means: 'symptom Text:"failed to get cluster id: Grpc(RemoteStopped)" Symptom:died What:start'}]
       - text: 'cluster id can''t be '
@@ -3210,14 +3210,14 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: TiKV needs PD to start, and did not get a usable answer.
+        note: TiKV needs PD to start, and did not get a usable response.
         source: components/server/src/common.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [common.rs:323] ["cluster id can''t be 7"]', means: 'symptom Text:"cluster id can''t be 7" Symptom:died What:start'}]
       - text: 'Causal timestamp provider initialize failed: '
         sign: died
         what: start
         hook: readLastWords
-        note: TiKV needs PD to start, and did not get a usable answer.
+        note: TiKV needs PD to start, and did not get a usable response.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:461] ["Causal timestamp provider initialize failed: Grpc(RemoteStopped)"]', means: 'symptom Text:"Causal timestamp provider initialize failed: Grpc(RemoteStopped)" Symptom:died What:start'}]
       - text: 'failed to create kv engine: '
@@ -3249,7 +3249,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:740] ["failed to create raft storage: Resource temporarily unavailable (os error 11)"]', means: 'symptom Text:"failed to create raft storage: Resource temporarily unavailable (os error 11)" Symptom:died unavailable What:start'}]
       - text: 'failed to create server: '
@@ -3257,7 +3257,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:929] ["failed to create server: Resource temporarily unavailable (os error 11)"]', means: 'symptom Text:"failed to create server: Resource temporarily unavailable (os error 11)" Symptom:died unavailable What:start'}]
       - text: 'failed to start gc worker: '
@@ -3265,21 +3265,21 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:1121] ["failed to start gc worker: Resource temporarily unavailable (os error 11)"]', means: 'symptom Text:"failed to start gc worker: Resource temporarily unavailable (os error 11)" Symptom:died unavailable What:start'}]
       - text: 'failed to start auto_gc on storage, error: '
         sign: died
         what: start
         hook: readLastWords
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:1123] ["failed to start auto_gc on storage, error: Resource temporarily unavailable (os error 11)"]', means: 'symptom Text:"failed to start auto_gc on storage, error: Resource temporarily unavailable (os error 11)" Symptom:died unavailable What:start'}]
       - text: 'failed to start auto_compaction on storage, error: '
         sign: died
         what: start
         hook: readLastWords
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:1131] ["failed to start auto_compaction on storage, error: Resource temporarily unavailable (os error 11)"]', means: 'symptom Text:"failed to start auto_compaction on storage, error: Resource temporarily unavailable (os error 11)" Symptom:died unavailable What:start'}]
       - text: failed to register import service
@@ -3287,7 +3287,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:1262] ["failed to register import service"]', means: 'symptom Text:"failed to register import service" Symptom:died What:start'}]
       - text: failed to register debug service
@@ -3295,7 +3295,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:1299] ["failed to register debug service"]', means: 'symptom Text:"failed to register debug service" Symptom:died What:start'}]
       - text: failed to register diagnostics service
@@ -3303,7 +3303,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:1313] ["failed to register diagnostics service"]', means: 'symptom Text:"failed to register diagnostics service" Symptom:died What:start'}]
       - text: failed to register deadlock service
@@ -3311,7 +3311,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:1322] ["failed to register deadlock service"]', means: 'symptom Text:"failed to register deadlock service" Symptom:died What:start'}]
       - text: 'failed to start lock manager: '
@@ -3319,7 +3319,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:1334] ["failed to start lock manager: Resource temporarily unavailable (os error 11)"]', means: 'symptom Text:"failed to start lock manager: Resource temporarily unavailable (os error 11)" Symptom:died unavailable What:start'}]
       - text: failed to register backup service
@@ -3327,7 +3327,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:1361] ["failed to register backup service"]', means: 'symptom Text:"failed to register backup service" Symptom:died What:start'}]
       - text: failed to register cdc service
@@ -3335,7 +3335,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:1380] ["failed to register cdc service"]', means: 'symptom Text:"failed to register cdc service" Symptom:died What:start'}]
       - text: failed to register log backup service
@@ -3343,7 +3343,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:1399] ["failed to register log backup service"]', means: 'symptom Text:"failed to register log backup service" Symptom:died What:start'}]
       - text: failed to register recovery service
@@ -3351,7 +3351,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:1413] ["failed to register recovery service"]', means: 'symptom Text:"failed to register recovery service" Symptom:died What:start'}]
       - text: 'failed to build server: '
@@ -3359,7 +3359,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:1617] ["failed to build server: Resource temporarily unavailable (os error 11)"]', means: 'symptom Text:"failed to build server: Resource temporarily unavailable (os error 11)" Symptom:died unavailable What:start'}]
       - text: 'failed to start server: '
@@ -3367,7 +3367,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:1621] ["failed to start server: Resource temporarily unavailable (os error 11)"]', means: 'symptom Text:"failed to start server: Resource temporarily unavailable (os error 11)" Symptom:died unavailable What:start'}]
       - text: 'failed to start process monitor: '
@@ -3375,7 +3375,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/setup.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [setup.rs:229] ["failed to start process monitor: Resource temporarily unavailable (os error 11)"]', means: 'symptom Text:"failed to start process monitor: Resource temporarily unavailable (os error 11)" Symptom:died unavailable What:start'}]
       - text: 'failed to start thread monitor: '
@@ -3383,7 +3383,7 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/setup.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [setup.rs:231] ["failed to start thread monitor: Resource temporarily unavailable (os error 11)"]', means: 'symptom Text:"failed to start thread monitor: Resource temporarily unavailable (os error 11)" Symptom:died unavailable What:start'}]
       - text: 'failed to monitor allocator stats: '
@@ -3391,14 +3391,14 @@ dialects:
         what: start
         hook: readLastWords
         applies: {level: fatal}
-        note: A part of the server could not be set up. The data is not concerned.
+        note: A server component could not be set up. The data is not affected.
         source: components/server/src/setup.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [setup.rs:233] ["failed to monitor allocator stats: Resource temporarily unavailable (os error 11)"]', means: 'symptom Text:"failed to monitor allocator stats: Resource temporarily unavailable (os error 11)" Symptom:died unavailable What:start'}]
       - text: 'failed to stop server: '
         sign: died
         hook: readLastWords
         applies: {level: fatal}
-        note: The server failed while it was stopping.
+        note: The server failed during shutdown.
         source: components/server/src/server.rs v8.5.7
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [server.rs:1669] ["failed to stop server: unexpected EOF"]', means: 'symptom Text:"failed to stop server: unexpected EOF" Symptom:died closed What:server'}]
 
@@ -3438,7 +3438,7 @@ dialects:
         sign: died
         raises: storage-error
         applies: {level: fatal}
-        note: A write failed, and Raft Engine could not return to the place before it.
+        note: A write failed, and Raft Engine could not roll back to the previous position.
         source: raft-engine/src/file_pipe_log/log_file.rs ef932c4
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:114] ["failed to reseek after write failure: Input/output error (os error 5)"]', means: 'symptom Text:"Input/output error (os error 5)" Symptom:died disk_broken What:server Condition:storage-error'}]
       - text: 'Failed to open log file due to broken header (queue='
@@ -3446,7 +3446,7 @@ dialects:
         trouble: corrupted
         what: log
         quote: true
-        note: A log file is damaged at a place that the recovery mode does not allow to cut off, so the store does not start.
+        note: A log file is corrupt at a position that the recovery mode does not allow to be truncated, so the store does not start.
         source: raft-engine/src/file_pipe_log/pipe_builder.rs ef932c4
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [pipe_builder.rs:422] ["Failed to open log file due to broken header (queue=Append,seq=7): Corruption: Checksum expected 7 but got 8"]', means: 'symptom Text:"Failed to open log file due to broken header (queue=Append,seq=7): Corruption: Checksum expected 7 but got 8" Symptom:died corrupted What:log'}]
       - text: 'Failed to open log file due to broken entry (queue='
@@ -3454,7 +3454,7 @@ dialects:
         trouble: corrupted
         what: log
         quote: true
-        note: A log file is damaged at a place that the recovery mode does not allow to cut off, so the store does not start.
+        note: A log file is corrupt at a position that the recovery mode does not allow to be truncated, so the store does not start.
         source: raft-engine/src/file_pipe_log/pipe_builder.rs ef932c4
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [pipe_builder.rs:451] ["Failed to open log file due to broken entry (queue=Append,seq=7,offset=8): Corruption: Checksum expected 7 but got 8"]', means: 'symptom Text:"Failed to open log file due to broken entry (queue=Append,seq=7,offset=8): Corruption: Checksum expected 7 but got 8" Symptom:died corrupted What:log'}]
       - text: 'Failed to open log file due to broken batch (queue='
@@ -3462,32 +3462,32 @@ dialects:
         trouble: corrupted
         what: log
         quote: true
-        note: A log file is damaged at a place that the recovery mode does not allow to cut off, so the store does not start.
+        note: A log file is corrupt at a position that the recovery mode does not allow to be truncated, so the store does not start.
         source: raft-engine/src/file_pipe_log/pipe_builder.rs ef932c4
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [pipe_builder.rs:484] ["Failed to open log file due to broken batch (queue=Append,seq=7,offset=8): Corruption: Checksum expected 7 but got 8"]', means: 'symptom Text:"Failed to open log file due to broken batch (queue=Append,seq=7,offset=8): Corruption: Checksum expected 7 but got 8" Symptom:died corrupted What:log'}]
       - text: 'Truncating log file due to broken header (queue='
         sign: unknown_error
         quote: true
-        note: Raft Engine cut a damaged end off a log file. After a crash that is an unfinished write; otherwise acknowledged entries may be gone.
+        note: Raft Engine truncated the corrupt tail of a log file. After a crash, that is an unfinished write. Otherwise acknowledged entries may be lost.
         source: raft-engine/src/file_pipe_log/pipe_builder.rs ef932c4
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pipe_builder.rs:414] ["Truncating log file due to broken header (queue=Append,seq=7): Corruption: Checksum expected 7 but got 8"]', means: 'symptom Text:"Truncating log file due to broken header (queue=Append,seq=7): Corruption: Checksum expected 7 but got 8" Symptom:unknown_error'}]
       - text: 'Truncating log file due to broken entries block (queue='
         sign: unknown_error
         quote: true
-        note: Raft Engine cut a damaged end off a log file. After a crash that is an unfinished write; otherwise acknowledged entries may be gone.
+        note: Raft Engine truncated the corrupt tail of a log file. After a crash, that is an unfinished write. Otherwise acknowledged entries may be lost.
         source: raft-engine/src/file_pipe_log/pipe_builder.rs ef932c4
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pipe_builder.rs:457] ["Truncating log file due to broken entries block (queue=Append,seq=7,offset=8): Corruption: Checksum expected 7 but got 8"]', means: 'symptom Text:"Truncating log file due to broken entries block (queue=Append,seq=7,offset=8): Corruption: Checksum expected 7 but got 8" Symptom:unknown_error'}]
       - text: 'Truncating log file due to broken batch (queue='
         sign: unknown_error
         quote: true
-        note: Raft Engine cut a damaged end off a log file. After a crash that is an unfinished write; otherwise acknowledged entries may be gone.
+        note: Raft Engine truncated the corrupt tail of a log file. After a crash, that is an unfinished write. Otherwise acknowledged entries may be lost.
         source: raft-engine/src/file_pipe_log/pipe_builder.rs ef932c4
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pipe_builder.rs:475] ["Truncating log file due to broken batch (queue=Append,seq=7,offset=8): Corruption: Checksum expected 7 but got 8"]', means: 'symptom Text:"Truncating log file due to broken batch (queue=Append,seq=7,offset=8): Corruption: Checksum expected 7 but got 8" Symptom:unknown_error'}]
       - text: 'attempt to overwrite compacted entries in '
         sign: died
         what: log
         hook: readLastWords
-        note: The entries of a region in Raft Engine do not follow each other.
+        note: The entries of a region in Raft Engine are not contiguous.
         source: raft-engine/src/memtable.rs ef932c4
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:600] ["attempt to overwrite compacted entries in 7"]', means: 'symptom Text:"attempt to overwrite compacted entries in 7" Symptom:died What:log'}]
       - text: 'memtable {} has a hole'
@@ -3495,41 +3495,41 @@ dialects:
         what: log
         hook: readLastWords
         applies: {level: fatal}
-        note: The entries of a region in Raft Engine do not follow each other.
+        note: The entries of a region in Raft Engine are not contiguous.
         source: raft-engine/src/memtable.rs ef932c4
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:610] ["memtable 7 has a hole"]', means: 'symptom Text:"memtable 7 has a hole" Symptom:died What:log'}]
       - text: 'Failed to recover original log file {} ({}),'
         sign: died
         what: log
         hook: readLastWords
-        note: A repair of the log failed, and the saved file could not be put back.
+        note: A log repair failed, and the backup file could not be restored.
         source: raft-engine/src/filter.rs ef932c4
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [FATAL] [lib.rs:266] ["Failed to recover original log file /data/raft (7),"]', means: 'symptom Text:"Failed to recover original log file /data/raft (7)," Symptom:died What:log'}]
       - text: 'error while closing file: {err}'
         sign: unknown_error
-        note: Raft Engine could not reserve or close a file. Writes go on, unless the disk is full or failing.
+        note: Raft Engine could not reserve or close a file. Writes continue, unless the disk is full or failing.
         source: raft-engine/src/env/log_fd/unix.rs ef932c4
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [unix.rs:182] ["error while closing file: No space left on device (os error 28)"]', means: 'symptom Text:"No space left on device (os error 28)" Symptom:unknown_error disk_full'}]
       - text: 'log file allocation failed: {err}'
         sign: unknown_error
-        note: Raft Engine could not reserve or close a file. Writes go on, unless the disk is full or failing.
+        note: Raft Engine could not reserve or close a file. Writes continue, unless the disk is full or failing.
         source: raft-engine/src/file_pipe_log/log_file.rs ef932c4
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [log_file.rs:106] ["log file allocation failed: No space left on device (os error 28)"]', means: 'symptom Text:"No space left on device (os error 28)" Symptom:unknown_error disk_full'}]
       - text: 'error while closing the active writer: {err}'
         sign: unknown_error
-        note: Raft Engine could not reserve or close a file. Writes go on, unless the disk is full or failing.
+        note: Raft Engine could not reserve or close a file. Writes continue, unless the disk is full or failing.
         source: raft-engine/src/file_pipe_log/pipe.rs ef932c4
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [pipe.rs:77] ["error while closing the active writer: No space left on device (os error 28)"]', means: 'symptom Text:"No space left on device (os error 28)" Symptom:unknown_error disk_full'}]
       - text: 'failed to build reserved file, err: {err}'
         sign: unknown_error
-        note: Raft Engine could not reserve or close a file. Writes go on, unless the disk is full or failing.
+        note: Raft Engine could not reserve or close a file. Writes continue, unless the disk is full or failing.
         source: raft-engine/src/file_pipe_log/pipe_builder.rs ef932c4
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pipe_builder.rs:555] ["failed to build reserved file, err: No space left on device (os error 28)"]', means: 'symptom Text:"No space left on device (os error 28)" Symptom:unknown_error disk_full'}]
       - text: no enough space for preparing reserved logs
         sign: storage_broken
         trouble: disk_full
         what: log
-        note: Raft Engine starts without its spare files.
+        note: Raft Engine starts without its preallocated files.
         source: raft-engine/src/file_pipe_log/pipe_builder.rs ef932c4
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [pipe_builder.rs:557] ["no enough space for preparing reserved logs"]', means: 'symptom Symptom:storage_broken disk_full What:log'}]
       - text: 'error while renaming recycled file during shutdown: '
@@ -3574,12 +3574,12 @@ dialects:
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [swappy_allocator.rs:352] ["Failed to delete swap file: /data/raft"]', means: 'symptom Symptom:noise'}]
       - text: 'discard old atomic group, status: {}, raft_group_id: '
         sign: noise
-        note: A rewrite of old entries had been interrupted, and its part is dropped. The original entries are still there.
+        note: A rewrite of old entries was interrupted, and its partial output is discarded. The original entries are intact.
         source: raft-engine/src/memtable.rs ef932c4
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [memtable.rs:1277] ["discard old atomic group, status: 7, raft_group_id: 8"]', means: 'symptom Symptom:noise'}]
       - text: 'discard new atomic group, status: {}, raft_group_id: '
         sign: noise
-        note: A rewrite of old entries had been interrupted, and its part is dropped. The original entries are still there.
+        note: A rewrite of old entries was interrupted, and its partial output is discarded. The original entries are intact.
         source: raft-engine/src/memtable.rs ef932c4
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [WARN] [memtable.rs:1286] ["discard new atomic group, status: 7, raft_group_id: 8"]', means: 'symptom Symptom:noise'}]
       - text: 'Unable to purge expired files: locked'
@@ -3615,7 +3615,7 @@ dialects:
       - text: 'querying incomplete log batch with state '
         sign: unknown_error
         quote: true
-        note: The size of an unfinished batch was asked for, which is a defect of the caller.
+        note: The size of an unfinished batch was requested, which is a bug in the caller.
         source: raft-engine/src/log_batch.rs ef932c4
         samples: [{line: '[2025/10/20 12:00:00.250 +00:00] [ERROR] [log_batch.rs:907] ["querying incomplete log batch with state 7"]', means: 'symptom Text:"querying incomplete log batch with state 7" Symptom:unknown_error'}]
     # A fatal line ends the process.

@@ -37,7 +37,7 @@ collect:
   files:
     - path: /tidb-deploy/tikv-*/log/tikv.log
   address: "127.0.0.1:20160"
-  group_doc: the id of the region to ask for
+  group_doc: the ID of the region to query
   namespace: default
   selector: app.kubernetes.io/component=tikv
   container: tikv

@@ -5,14 +5,14 @@ shared:
   leader-errors:
     - &leaderless {if: {event.text: ['{}o cluster leader{}', '{}active cluster node not found{}']}, sign: no_leader, clear: trouble}
     - &write-refused {if: {event.text: ['{}leadership lost while committing{}', '{}not the leader{}', '{}timed out enqueuing{}']}, sign: request_failed}
-  # The error may come from a token, a key service or a client, so only that of a disk names a fault of the node.
+  # The error may come from a token, a key service or a client, so only a disk error indicates a fault of the node.
   other-error: &other-error
     - *leaderless
     - *write-refused
     - {if: {trouble: cancelled}, sign: noise}
     - {if: {trouble: [disk_full, disk_broken]}}
     - {trouble: unclear}
-  # The error is that of another cluster or service.
+  # The error comes from another cluster or service.
   elsewhere: &elsewhere
     - {trouble: unclear}
 
@@ -25,17 +25,17 @@ dialects:
       - {logger: '', envelope: [hclog]}
     keys: {error: err, err: err}
     rules:
-      # Start.
+      # Startup.
       - text: storage migration check error
         sign: unknown_error
         cases: *elsewhere
-        note: Vault cannot read from its storage at start, and tries again every two seconds. It does not start before that works.
+        note: Vault cannot read its storage at startup, and retries every two seconds. It does not start until that succeeds.
         source: command/server.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  storage migration check error: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: error configuring seal
         sign: unknown_error
         cases: *elsewhere
-        note: One of several seals could not be set up. Vault goes on if another one works.
+        note: One of several seals could not be set up. Vault continues if another one works.
         source: command/server.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] error configuring seal: name=n2 err="request to the key service failed"', means: 'symptom Text:"request to the key service failed" Symptom:unknown_error unclear'}]
       - text: 'no `api_addr` value specified in config or in'
@@ -45,7 +45,7 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  no `api_addr` value specified in config or in VAULT_API_ADDR; falling back to detection if possible, but this value should be manually set', means: 'symptom Symptom:noise'}]
       - text: raft_log_verification_interval is less than the minimum allowed, using default instead
         sign: noise
-        note: &raft-log-verification A setting has a value that cannot be used, so its default holds.
+        note: &raft-log-verification A setting has an invalid value, so its default is used.
         source: physical/raft/config.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  storage.raft: raft_log_verification_interval is less than the minimum allowed, using default instead: given=10s minimum=10s default=10s', means: 'symptom Symptom:noise'}]
       - text: 'failed to parse VAULT_RAFT_MAX_BATCH_ENTRIES as an integer > 0. Using default value.'
@@ -85,12 +85,12 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  core: invalid value for BAO_POSTUNSEAL_FUNC_CURRENCY, must be a positive integer: error="internal error" value=x1', means: 'symptom Text:"internal error" Symptom:noise unclear'}]
       - text: raft FSM db file has wider permissions than needed
         sign: noise
-        note: Other users of the machine may read the database file. Vault works all the same.
+        note: Other users on the machine can read the database file. Vault still works.
         source: physical/raft/fsm.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  storage.raft: raft FSM db file has wider permissions than needed: needed=x1 existing=x1', means: 'symptom Symptom:noise'}]
       - text: the MAP_POPULATE mmap flag has not been set before opening the
         sign: noise
-        note: The database is not read into memory ahead of its use, so the start may take longer.
+        note: The database is not preloaded into memory, so startup may take longer.
         source: physical/raft/fsm.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  storage.raft: the MAP_POPULATE mmap flag has not been set before opening the FSM database. This may be due to the database file being larger than the available memory on the system, or due to the VAULT_RAFT_DISABLE_MAP_POPULATE environment variable being set. As a result, Vault may be slower to start up.', means: 'symptom Symptom:noise'}]
       - text: raft is configured to use raft-wal for storage but existing raft.db detected. raft-wal config will be ignored.
@@ -100,7 +100,7 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  storage.raft: raft is configured to use raft-wal for storage but existing raft.db detected. raft-wal config will be ignored.', means: 'symptom Symptom:noise'}]
       - text: configuration for a Vault Enterprise feature has been ignored
         sign: noise
-        note: &configuration-vault-enterprise This tells how a setting is applied. It has no bearing on Raft.
+        note: &configuration-vault-enterprise A notice about how a setting is applied. It does not affect Raft.
         source: physical/raft/raft_util_stubs_oss.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  storage.raft: configuration for a Vault Enterprise feature has been ignored: field=x1', means: 'symptom Symptom:noise'}]
       - text: development cluster setting in config does not match that of the primary
@@ -128,7 +128,7 @@ dialects:
       - text: error notifying systemd
         sign: unknown_error
         cases: *elsewhere
-        note: &notifying-systemd systemd or the service registry was not told the state of this server, so clients may be sent to the wrong one. Raft is not affected.
+        note: &notifying-systemd systemd or the service registry was not notified of this server's state, so clients may be sent to the wrong one. Raft is not affected.
         source: command/server.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] error notifying systemd: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed to notify unsealed status
@@ -170,7 +170,7 @@ dialects:
       - text: could not reload config
         sign: unknown_error
         cases: *elsewhere
-        note: &reload-config A reload failed, so some or all of the old settings stay in force. Correct them before the next restart.
+        note: &reload-config A reload failed, so some or all of the old settings remain in effect. Correct them before the next restart.
         source: command/server.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] could not reload config: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: no config found at reload time
@@ -205,7 +205,7 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: error serializing sanitized config: error="invalid data"', means: 'symptom Text:"invalid data" Symptom:unknown_error unclear'}]
       - text: Checking stacktrace path failed
         sign: noise
-        note: &checking-stacktrace-path A stack dump, profile or trace that an operator asked for was not written. The server runs on.
+        note: &checking-stacktrace-path A requested stack dump, profile or trace was not written. The server keeps running.
         source: command/server.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] Checking stacktrace path failed: error="permission denied"', means: 'symptom Text:"permission denied" Symptom:noise permission_denied'}]
       - text: Could not create temporary directory for stacktrace
@@ -298,7 +298,7 @@ dialects:
       - text: failed to close database file
         sign: storage_broken
         what: snapshot
-        note: &close-database-file A snapshot could not be put in the place of this server's database.
+        note: &close-database-file This server's database could not be replaced with a snapshot.
         source: physical/raft/fsm.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] storage.raft: failed to close database file: error="file already closed"', means: 'symptom Text:"file already closed" Symptom:storage_broken unclear What:snapshot'}]
       - text: failed to open new database file
@@ -322,30 +322,30 @@ dialects:
       - text: error applying verification checkpoint
         sign: unknown_error
         cases: *other-error
-        note: The leader could not append the entry that starts a check of the Raft log. No damage was found.
+        note: The leader could not append the checkpoint entry for Raft log verification. No corruption was found.
         source: physical/raft/raft.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] storage.raft: error applying verification checkpoint: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: verification skipped range, consider decreasing validation interval if this is frequent
         sign: noise
-        note: The check of the Raft log could not keep up, and left out some entries. It found no damage.
+        note: Raft log verification could not keep up, and skipped some entries. It found no corruption.
         source: physical/raft/raft.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  storage.raft: verification skipped range, consider decreasing validation interval if this is frequent: rangeStart=7 rangeEnd=7', means: 'symptom Symptom:noise'}]
       - text: failed to upgrade local node configuration
         sign: unknown_error
         quote: true
-        note: Raft does not start, because the server could not update its stored wish to be a voter or not.
+        note: Raft does not start because the server could not update its stored suffrage (voter or non-voter).
         source: physical/raft/raft.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] storage.raft: failed to upgrade local node configuration', means: 'symptom Text:"failed to upgrade local node configuration" Symptom:unknown_error'}]
       - text: failed to reload raft config to set lower timeouts
         sign: unknown_error
         cases: *other-error
-        note: The server keeps the longer election timeouts with which it starts, so a failover takes longer.
+        note: The server keeps its longer startup election timeouts, so a failover takes longer.
         source: physical/raft/raft.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] storage.raft: failed to reload raft config to set lower timeouts: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed to read raft configuration
         sign: unknown_error
         cases: *other-error
-        note: &read-raft-configuration The list of members could not be read from Raft, as happens while Raft stops.
+        note: &read-raft-configuration The Raft configuration could not be read, which is normal during shutdown.
         source: physical/raft/raft.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] storage.raft: failed to read raft configuration: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed to check if node is removed
@@ -374,18 +374,18 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: couldn''t read raft config: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed to remove self
         sign: self_removed
-        note: The server was removed, and could not record that on its disk.
+        note: The server was removed, but could not record that on disk.
         source: physical/raft/raft.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] storage.raft: failed to remove self: node ID=n2 error="internal error"', means: 'symptom Symptom:self_removed'}]
       - text: retrieved entry value is too large, has raft's max_entry_size
         sign: noise
-        note: A stored value is larger than the limit for writes. It is read, but cannot be written again.
+        note: A stored value exceeds the size limit for writes. It can be read, but not written again.
         source: physical/raft/raft.go v1.21.4
         samples: [{line: "2025-10-20T12:00:00.250Z [WARN]  storage.raft: retrieved entry value is too large, has raft's max_entry_size or max_mount_and_namespace_table_entry_size been reduced?: size=7 max_size=7", means: 'symptom Symptom:noise'}]
       - text: error stopping storage cluster
         sign: unknown_error
         cases: *other-error
-        note: &stopping-storage-cluster Raft could not be stopped in order. If the next unseal fails, restart the process.
+        note: &stopping-storage-cluster Raft did not shut down cleanly. If the next unseal fails, restart the process.
         source: vault/core.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: error stopping storage cluster: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed to stop raft
@@ -403,14 +403,14 @@ dialects:
       - text: raft recovery initiated
         sign: membership
         what: recovery file
-        note: The server has found a peers.json, and replaces its list of members with the one in that file.
+        note: The server found a peers.json, and replaces its member list with the one in that file.
         source: physical/raft/raft.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [INFO]  storage.raft: raft recovery initiated: recovery_file=peers.json', means: 'symptom Symptom:membership What:recovery file'}]
       # Autopilot.
       - text: failed to persist autopilot state
         sign: unknown_error
         cases: *other-error
-        note: &persist-autopilot-state The settings or the state of autopilot could not be read or stored. It goes on with what it has.
+        note: &persist-autopilot-state Autopilot's configuration or state could not be read or stored. It continues with its current values.
         source: physical/raft/raft_autopilot.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] storage.raft: failed to persist autopilot state: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed to load autopilot config from storage when setting up cluster
@@ -452,19 +452,19 @@ dialects:
       - text: failed to remove server
         sign: membership_refused
         keys: {server_id: peer}
-        note: Autopilot could not remove a dead server, which stays a member.
+        note: Autopilot could not remove a dead server, which remains a member.
         source: physical/raft/raft_autopilot.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] storage.raft: failed to remove server: server_id=n2 server_address=10.0.0.2:8300 server_name=n2 error="leadership lost while committing log"', means: 'symptom Text:"leadership lost while committing log" Symptom:membership_refused unclear Peer:n2'}]
       - text: failed to run cleanup
         sign: unknown_error
         cases: *other-error
-        note: Autopilot removed a dead server, and could not clear what it knew of it.
+        note: Autopilot removed a dead server, but could not clean up its records of it.
         source: physical/raft/raft_autopilot.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] storage.raft: failed to run cleanup: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: error getting HA members
         sign: unknown_error
         cases: *other-error
-        note: &getting-ha-members The active server could not check or record that all servers support undo logs, and tries again.
+        note: &getting-ha-members The active server could not check or record that all servers support undo logs, and retries.
         source: vault/raft.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: error getting HA members: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: error parsing node version
@@ -489,7 +489,7 @@ dialects:
       - text: node must be sealed before joining
         sign: unknown_error
         quote: true
-        note: &node-must-be 'A join was asked for in the wrong state. With Raft as its storage a server joins while sealed; with Raft only for HA, while unsealed.'
+        note: &node-must-be A join was requested in the wrong state. A server joins while sealed if Raft is its storage, and while unsealed if Raft is used only for HA.
         source: vault/raft.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: node must be sealed before joining', means: 'symptom Text:"node must be sealed before joining" Symptom:unknown_error'}]
       - text: node must be unsealed before joining
@@ -501,7 +501,7 @@ dialects:
       - text: failed to set desired suffrage for this node
         sign: unknown_error
         cases: *other-error
-        note: The server could not store whether it wants a vote, and has not joined.
+        note: The server could not store its desired suffrage, and has not joined.
         source: vault/raft.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: failed to set desired suffrage for this node: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: error in retry_join stanza, will not use it for raft join
@@ -544,7 +544,7 @@ dialects:
       - text: no TLS certs found for ALPN
         sign: unknown_error
         quote: true
-        note: &no-tls-certs This server has no certificate yet for a connection on the cluster port. Vault makes these itself, so the configured ones are not at fault.
+        note: &no-tls-certs This server has no certificate yet for a connection on the cluster port. Vault generates these itself, so the configured ones are not at fault.
         source: vault/cluster/cluster.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  core.cluster-listener: no TLS certs found for ALPN: ALPN=[req_fw_sb-act_v1]', means: 'symptom Text:"no TLS certs found for ALPN" Symptom:unknown_error'}]
       - text: no client information found
@@ -579,7 +579,7 @@ dialects:
       - text: no key params found loading local cluster TLS information
         sign: unknown_error
         quote: true
-        note: &no-key-params This standby cannot use the address or certificate that the active server has published, so it cannot forward requests. Raft has a key of its own.
+        note: &no-key-params This standby cannot use the address or certificate that the active server has published, so it cannot forward requests. Raft has its own key.
         source: vault/cluster.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: no key params found loading local cluster TLS information', means: 'symptom Text:"no key params found loading local cluster TLS information" Symptom:unknown_error'}]
       - text: failed to parse local cluster key due to missing params
@@ -691,7 +691,7 @@ dialects:
       - text: raft tls periodic upgrade check failed
         sign: unknown_error
         cases: *other-error
-        note: &raft-tls-periodic The TLS key that the Raft servers share could not be stored or renewed. It counts if it repeats, or if calls between them fail in the handshake.
+        note: &raft-tls-periodic The shared Raft TLS key could not be stored or rotated. Investigate if this repeats, or if TLS handshakes between the servers fail.
         source: vault/ha.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: raft tls periodic upgrade check failed: error="tls: bad certificate"', means: 'symptom Text:"tls: bad certificate" Symptom:unknown_error unclear'}]
       - text: error marshaling raft TLS keyring
@@ -722,7 +722,7 @@ dialects:
       - text: failed to get cluster details
         sign: unknown_error
         cases: *other-error
-        note: &get-cluster-details The server could not set up the name, id or certificate of its cluster, which it needs to become active.
+        note: &get-cluster-details The server could not set up the name, ID or certificate of its cluster, which it needs to become active.
         source: vault/cluster.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: failed to get cluster details: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed to generate cluster name
@@ -794,7 +794,7 @@ dialects:
       - text: failed to generate uuid
         sign: unknown_error
         cases: *other-error
-        note: &generate-uuid The server could not take the lock that makes it active, and tries again.
+        note: &generate-uuid The server could not acquire the HA lock that makes it active, and retries.
         source: vault/ha.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: failed to generate uuid: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed to create lock
@@ -834,7 +834,7 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  core: stepping down from active operation to standby', means: 'symptom Symptom:noise'}]
       - text: manual step-down operation already queued
         sign: noise
-        note: &manual-step-down A step is skipped, because the server is already sealing, unsealed or doing the same.
+        note: &manual-step-down A step is skipped because the server is already sealing, is already unsealed, or has the same operation in progress.
         source: vault/ha.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  core: manual step-down operation already queued', means: 'symptom Symptom:noise'}]
       - text: grabbed HA lock but already sealed, exiting
@@ -880,7 +880,7 @@ dialects:
       - text: clearing leader advertisement failed
         sign: unknown_error
         cases: [{if: {event.text: ['{}not the leader{}', '{}leadership lost{}', '{}context canceled{}', '{}already shutdown{}']}, sign: noise}, {trouble: unclear}]
-        note: &clearing-leader-advertisement The server that was active could not clear its entries. After it has lost the leadership that is expected, and the next one replaces them.
+        note: &clearing-leader-advertisement The previously active server could not clear its leader entries. This is expected after losing leadership, and the next active server replaces them.
         source: vault/ha.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: clearing leader advertisement failed: error="node is not the leader"', means: 'symptom Text:"node is not the leader" Symptom:noise unclear'}]
       - text: unlocking HA lock failed
@@ -892,7 +892,7 @@ dialects:
       - text: failed to cleanup upgrade
         sign: unknown_error
         cases: *other-error
-        note: &cleanup-upgrade Old entries of an earlier active server or key could not be cleared. They do no harm.
+        note: &cleanup-upgrade Stale entries from an earlier active server or key could not be cleaned up. They are harmless.
         source: vault/ha.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: failed to cleanup upgrade: path=/data/raft error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed to list entries in core/leader
@@ -904,7 +904,7 @@ dialects:
       - text: key rotation periodic upgrade check failed
         sign: unknown_error
         cases: *other-error
-        note: &key-rotation-periodic A standby could not look for new encryption keys, and tries again.
+        note: &key-rotation-periodic A standby could not check for new encryption keys, and retries.
         source: vault/ha.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: key rotation periodic upgrade check failed: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: root keyring rotation periodic upgrade check failed
@@ -934,7 +934,7 @@ dialects:
       - text: failed to start replication resolver server
         sign: unknown_error
         cases: *other-error
-        note: &start-replication-resolver A task above the storage failed. Raft does not depend on it.
+        note: &start-replication-resolver A task above the storage layer failed. Raft does not depend on it.
         source: vault/core.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  core: failed to start replication resolver server: error="lookup n2: no such host"', means: 'symptom Text:"lookup n2: no such host" Symptom:unknown_error unclear'}]
       - text: error resetting quota manager
@@ -977,7 +977,7 @@ dialects:
       - text: error unsealing core
         sign: noise
         raises: vault/auto-unseal-fails
-        note: The server has given up unsealing itself, and does not try again before a restart.
+        note: The server has stopped trying to auto-unseal, and does not retry until it is restarted.
         source: command/server.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] error unsealing core: error="internal error"', means: 'symptom Text:"internal error" Symptom:noise unclear Condition:vault/auto-unseal-fails'}]
       - text: vault still sealed after using stored unseal key
@@ -998,7 +998,7 @@ dialects:
       - text: encryption keys have changed out from underneath us (possibly due to replication enabling)
         sign: noise
         raises: vault/sealed-again
-        note: The cluster has other encryption keys now, as after replication was turned on.
+        note: The cluster's encryption keys have changed, for example because replication was enabled.
         source: vault/ha.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  core: encryption keys have changed out from underneath us (possibly due to replication enabling), must be unsealed again', means: 'symptom Symptom:noise Condition:vault/sealed-again'}]
       - text: 'entering seal migration mode; Vault will not automatically unseal even if using an autoseal'
@@ -1037,7 +1037,7 @@ dialects:
       - text: failed to shutdown core
         sign: unknown_error
         cases: *other-error
-        note: &shutdown-core The server could not seal itself in order. Restart the process before you unseal it.
+        note: &shutdown-core The server could not seal itself cleanly. Restart the process before you unseal it.
         source: vault/core.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: failed to shutdown core: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: pre-seal teardown failed
@@ -1085,7 +1085,7 @@ dialects:
       - text: 'vault cannot seal when in standby mode; please restart instead'
         sign: unknown_error
         quote: true
-        note: &vault-cannot-seal A request to seal or step down was refused, or its token could not be used up. The cause is in the request, and not in Raft.
+        note: &vault-cannot-seal A request to seal or step down was rejected, or its token could not be consumed. The cause is the request, not Raft.
         source: vault/core.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: vault cannot seal when in standby mode; please restart instead', means: 'symptom Text:"vault cannot seal when in standby mode; please restart instead" Symptom:unknown_error'}]
       - text: failed to audit request
@@ -1127,7 +1127,7 @@ dialects:
       - text: cannot read existing seal generation info from storage
         sign: unknown_error
         cases: *other-error
-        note: &cannot-read-existing The stored settings or keys of the seal could not be read or updated. Keep the old seal usable until this works.
+        note: &cannot-read-existing The stored seal configuration or keys could not be read or updated. Keep the old seal available until this succeeds.
         source: vault/core.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: cannot read existing seal generation info from storage: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: failed to store seal generation info
@@ -1211,7 +1211,7 @@ dialects:
       - text: sealed value not wrapped with all seals
         sign: unknown_error
         quote: true
-        note: &sealed-value-wrapped A key service of the seal does not work. Servers that are unsealed go on, but one that restarts may stay sealed.
+        note: &sealed-value-wrapped One of the seal's key services is failing. Unsealed servers keep working, but one that restarts may stay sealed.
         source: vault/logical_system_raft.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  system: sealed value not wrapped with all seals: use=x1', means: 'symptom Text:"sealed value not wrapped with all seals" Symptom:unknown_error'}]
       - text: 'WARNING: running in degraded mode, one or more seals failed to configure at'
@@ -1241,13 +1241,13 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: barrier init check failed: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: stored keys supported on init, forcing shares/threshold to 1
         sign: noise
-        note: The seal stores its one key itself, so the number of shares that was asked for does not apply.
+        note: The seal stores its single key itself, so the requested number of shares is ignored.
         source: vault/init.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [WARN]  core: stored keys supported on init, forcing shares/threshold to 1', means: 'symptom Symptom:noise'}]
       - text: invalid recovery configuration
         sign: unknown_error
         cases: *other-error
-        note: &invalid-recovery-configuration A step of the first initialization failed, and its caller gets the error. Check the status of the server before you try again.
+        note: &invalid-recovery-configuration A step of initialization failed, and the caller receives the error. Check the server's status before you retry.
         source: vault/init.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: invalid recovery configuration: error="internal error"', means: 'symptom Text:"internal error" Symptom:unknown_error unclear'}]
       - text: invalid seal configuration
@@ -1379,7 +1379,7 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] system: raft snapshot restore: failed to write snapshot: error="input/output error"', means: 'symptom Text:"input/output error" Symptom:unknown_error disk_broken'}]
       - text: 'not applying snapshot; shutting down'
         sign: noise
-        note: &applying-snapshot-shutting The server is stopping, so it does not finish the restore of a snapshot.
+        note: &applying-snapshot-shutting The server is shutting down, so it does not finish restoring the snapshot.
         source: vault/logical_system_raft.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] system: not applying snapshot; shutting down', means: 'symptom Symptom:noise'}]
       - text: 'did not apply snapshot; vault is shutting down'
@@ -1390,7 +1390,7 @@ dialects:
       - text: raft snapshot restore failed preSeal
         sign: unknown_error
         cases: *other-error
-        note: &raft-snapshot-restore The restore of a snapshot failed at this step. The server may need a restart, and the unseal keys of the cluster that made the snapshot.
+        note: &raft-snapshot-restore A snapshot restore failed at this step. The server may need a restart, and the unseal keys of the cluster that took the snapshot.
         source: vault/logical_system_raft.go v1.21.4
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] system: raft snapshot restore failed preSeal: error="input/output error"', means: 'symptom Text:"input/output error" Symptom:unknown_error disk_broken'}]
       - text: error while restoring raft snapshot
@@ -1451,7 +1451,7 @@ dialects:
         samples: [{line: '2025-10-20T12:00:00.250Z [ERROR] core: failed to close temp snapshot: error="file already closed"', means: 'symptom Text:"file already closed" Symptom:noise unclear'}]
 
   - name: Vault and OpenBao console
-    doc: what the server prints outside its log when it starts and stops.
+    doc: what the server prints outside its log at startup and shutdown.
     family: hashicorp/raft
     rules:
       - text: 'Version: Vault v{version:name}'
@@ -1494,6 +1494,6 @@ dialects:
         sign: died
         what: start
         quote: true
-        note: Another process is copying this storage, or was interrupted while it did.
+        note: Another process is migrating this storage, or a migration was interrupted.
         source: command/server.go v1.21.4
         samples: [{line: 'ERROR! Storage migration in progress (started: 2025-10-20T12:00:00Z). Server', means: 'symptom Text:"ERROR! Storage migration in progress (started: 2025-10-20T12:00:00Z). Server" Symptom:died What:start'}]

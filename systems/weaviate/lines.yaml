@@ -3,10 +3,10 @@
 dialects:
   - name: Weaviate
     doc: >-
-      what Weaviate prints around hashicorp/raft: its name and address, joining, requests without a leader, starts that fail and
+      what Weaviate logs around hashicorp/raft: its name and address, joins, requests without a leader, failed startups and
       shutdowns.
     family: hashicorp/raft
-    # Weaviate's formatter adds this field to every line. Many of the texts would fit other programs too.
+    # Weaviate's formatter adds this field to every line. Many of the texts would match other programs too.
     applies: {build_wv_version: '{}'}
     keys: {error: err}
     rules:
@@ -134,7 +134,7 @@ dialects:
             means: 'symptom Text:"leader not found" Symptom:no_leader'
       - text: 'query: failed to query leader: {err}'
         sign: request_failed
-        # Other errors are the leader's answer to the query.
+        # Other errors are the leader's response to the query.
         cases:
           - {if: {trouble: [refused, timed_out, reset, no_route, unavailable]}}
           - {sign: noise, clear: trouble}
@@ -169,4 +169,4 @@ dialects:
             means: 'symptom Text:"unknown rpc type 71" Symptom:noise unclear'
 
 harmless:
-  - {text: failed to join cluster, when: passing, why: a new node tries to join until enough voters have started, unless: it goes on after all voters have started}
+  - {text: failed to join cluster, when: passing, why: a new node tries to join until enough voters have started, unless: it continues after all voters have started}
