@@ -99,7 +99,7 @@ func describeEvent(e *raftdiag.Event, by *history.Member, called map[string]stri
 		t = roleTemplates[raftdiag.PreCandidate]
 	}
 	if y.Sign == raftdiag.AppendRefused && y.Way == raftdiag.Outbound {
-		t.text = "refuses entries that do not fit its log[ at INDEX]"
+		t.text = "rejects entries that do not match its log[ at INDEX]"
 	}
 	return fillTemplate(t.text, e, peer), t.mood
 }
@@ -107,7 +107,7 @@ func describeEvent(e *raftdiag.Event, by *history.Member, called map[string]stri
 // describeConfig lists a configuration with the names of its nodes.
 func describeConfig(c *raftdiag.Config, called map[string]string) string {
 	if c == nil {
-		return "that it does not name"
+		return "(unnamed)"
 	}
 	list := func(ids []raftdiag.NodeID) string {
 		names := make([]string, len(ids))
@@ -124,7 +124,7 @@ func describeConfig(c *raftdiag.Config, called map[string]string) string {
 	}
 	text := list(c.Voters)
 	if len(c.VotersOutgoing) > 0 {
-		text += ", until now " + list(c.VotersOutgoing)
+		text += ", previously " + list(c.VotersOutgoing)
 	}
 	if learners := slices.Concat(c.Learners, c.LearnersNext); len(learners) > 0 {
 		text += ", learners " + list(learners)
@@ -202,70 +202,70 @@ var roleTemplates = map[raftdiag.Role]signTemplate{
 var signTemplates = map[raftdiag.Sign]signTemplate{
 	raftdiag.StartedUp:    {raftdiag.Routine, "starts[ in term TERM]"},
 	raftdiag.Serving:      {raftdiag.Routine, "is ready for clients"},
-	raftdiag.ShuttingDown: {raftdiag.Routine, "stops in order[: TEXT]"},
-	raftdiag.Died:         {raftdiag.Ailing, "dies[: TEXT]"},
+	raftdiag.ShuttingDown: {raftdiag.Routine, "shuts down cleanly[: TEXT]"},
+	raftdiag.Died:         {raftdiag.Ailing, "exits[: TEXT]"},
 
 	raftdiag.CampaignBegun:    {raftdiag.Ruling, "campaigns[ in term TERM]"},
-	raftdiag.LeaderKnown:      {raftdiag.Ruling, "knows [PEER as ]the leader[ of term TERM]"},
-	raftdiag.LeaderLost:       {raftdiag.Ruling, "has lost its leader[ PEER][ in term TERM]"},
+	raftdiag.LeaderKnown:      {raftdiag.Ruling, "recognises [PEER as ]the leader[ in term TERM]"},
+	raftdiag.LeaderLost:       {raftdiag.Ruling, "loses its leader[ PEER][ in term TERM]"},
 	raftdiag.QuorumLost:       {raftdiag.Ailing, "has lost its quorum[ in term TERM]"},
-	raftdiag.VoteAsked:        {raftdiag.Ruling, "asks [PEER ]for a vote[ in term TERM]"},
+	raftdiag.VoteAsked:        {raftdiag.Ruling, "requests a vote[ from PEER][ in term TERM]"},
 	raftdiag.VoteGranted:      {raftdiag.Ruling, "votes[ for PEER][ in term TERM]"},
-	raftdiag.VoteRefused:      {raftdiag.Ruling, "refuses its vote[ to PEER][ in term TERM]"},
-	raftdiag.VoteIgnored:      {raftdiag.Ruling, "hears a leader and does not answer the request for a vote[ of PEER]"},
-	raftdiag.VoteGot:          {raftdiag.Ruling, "has the vote[ of PEER][ in term TERM]"},
-	raftdiag.VoteDenied:       {raftdiag.Ruling, "is refused a vote[ by PEER][ in term TERM]"},
-	raftdiag.HigherTermSeen:   {raftdiag.Ruling, "hears of the higher term[ TERM][ from PEER]"},
-	raftdiag.LowerTermIgnored: {raftdiag.Ruling, "ignores an old term[ of PEER]"},
-	raftdiag.TransferBegun:    {raftdiag.Ruling, "gives leadership away[ to PEER]"},
-	raftdiag.TransferDone:     {raftdiag.Ruling, "has given leadership away[ to PEER]"},
-	raftdiag.TransferFailed:   {raftdiag.Ailing, "could not give leadership away[ to PEER]"},
-	raftdiag.CampaignBarred:   {raftdiag.Ruling, "may not campaign[: TEXT]"},
-	raftdiag.NoLeaderKnown:    {raftdiag.Ailing, "can do nothing: no leader is known"},
+	raftdiag.VoteRefused:      {raftdiag.Ruling, "rejects a vote request[ from PEER][ in term TERM]"},
+	raftdiag.VoteIgnored:      {raftdiag.Ruling, "has a leader and ignores a vote request[ from PEER]"},
+	raftdiag.VoteGot:          {raftdiag.Ruling, "receives a vote[ from PEER][ in term TERM]"},
+	raftdiag.VoteDenied:       {raftdiag.Ruling, "is denied a vote[ by PEER][ in term TERM]"},
+	raftdiag.HigherTermSeen:   {raftdiag.Ruling, "sees a higher term[ TERM][ from PEER]"},
+	raftdiag.LowerTermIgnored: {raftdiag.Ruling, "ignores a stale term[ from PEER]"},
+	raftdiag.TransferBegun:    {raftdiag.Ruling, "starts a leadership transfer[ to PEER]"},
+	raftdiag.TransferDone:     {raftdiag.Ruling, "completes a leadership transfer[ to PEER]"},
+	raftdiag.TransferFailed:   {raftdiag.Ailing, "fails to transfer leadership[ to PEER]"},
+	raftdiag.CampaignBarred:   {raftdiag.Ruling, "cannot campaign[: TEXT]"},
+	raftdiag.NoLeaderKnown:    {raftdiag.Ailing, "has no known leader"},
 
-	raftdiag.LinkUp:        {raftdiag.Routine, "has a connection[ with PEER]"},
+	raftdiag.LinkUp:        {raftdiag.Routine, "is connected[ to PEER]"},
 	raftdiag.LinkDown:      {raftdiag.Ailing, "has no connection[ with PEER][: TROUBLE]"},
-	raftdiag.ContactLost:   {raftdiag.Ailing, "does not hear [PEER|its peer]"},
-	raftdiag.SendDropped:   {raftdiag.Ailing, "drops what it has to send[ to PEER][: TROUBLE]"},
-	raftdiag.PeerRefuses:   {raftdiag.Ailing, "is turned away[ by PEER][: TROUBLE]"},
-	raftdiag.PeerRefused:   {raftdiag.Ailing, "turns [PEER|a peer] away[: TROUBLE]"},
-	raftdiag.LinkSlow:      {raftdiag.Ailing, "has a slow way[ to PEER]"},
-	raftdiag.ClockSkew:     {raftdiag.Ailing, "finds another time[ at PEER]"},
-	raftdiag.HeartbeatLate: {raftdiag.Ailing, "is late with its own heartbeats"},
+	raftdiag.ContactLost:   {raftdiag.Ailing, "loses contact with [PEER|a peer]"},
+	raftdiag.SendDropped:   {raftdiag.Ailing, "drops outgoing messages[ to PEER][: TROUBLE]"},
+	raftdiag.PeerRefuses:   {raftdiag.Ailing, "is rejected[ by PEER][: TROUBLE]"},
+	raftdiag.PeerRefused:   {raftdiag.Ailing, "rejects [PEER|a peer][: TROUBLE]"},
+	raftdiag.LinkSlow:      {raftdiag.Ailing, "has high latency[ to PEER]"},
+	raftdiag.ClockSkew:     {raftdiag.Ailing, "detects clock skew[ with PEER]"},
+	raftdiag.HeartbeatLate: {raftdiag.Ailing, "sends heartbeats late"},
 
-	raftdiag.DiskSlow:      {raftdiag.Ailing, "waits for its disk"},
-	raftdiag.AppendSlow:    {raftdiag.Ailing, "waits for an append"},
+	raftdiag.DiskSlow:      {raftdiag.Ailing, "has slow disk writes"},
+	raftdiag.AppendSlow:    {raftdiag.Ailing, "has slow appends"},
 	raftdiag.ApplySlow:     {raftdiag.Ailing, "applies slowly"},
-	raftdiag.ReadSlow:      {raftdiag.Ailing, "lets a read wait"},
-	raftdiag.RequestSlow:   {raftdiag.Ailing, "serves a request slowly"},
-	raftdiag.LoopSlow:      {raftdiag.Ailing, "is slow in its Raft loop"},
+	raftdiag.ReadSlow:      {raftdiag.Ailing, "has slow reads"},
+	raftdiag.RequestSlow:   {raftdiag.Ailing, "has slow requests"},
+	raftdiag.LoopSlow:      {raftdiag.Ailing, "has a slow Raft loop"},
 	raftdiag.Overload:      {raftdiag.Ailing, "is overloaded"},
-	raftdiag.StorageBroken: {raftdiag.Ailing, "cannot use its storage[: TROUBLE]"},
-	raftdiag.EntriesLost:   {raftdiag.Ailing, "misses entries[: it has them up to LAST]"},
-	raftdiag.QuotaExceeded: {raftdiag.Ailing, "has used up its quota of space"},
-	raftdiag.QuotaCleared:  {raftdiag.Routine, "has space again"},
-	raftdiag.LogRecovered:  {raftdiag.Routine, "has read its log back[ up to LAST]"},
+	raftdiag.StorageBroken: {raftdiag.Ailing, "has a storage error[: TROUBLE]"},
+	raftdiag.EntriesLost:   {raftdiag.Ailing, "is missing entries[: its last index is LAST]"},
+	raftdiag.QuotaExceeded: {raftdiag.Ailing, "exceeds its space quota"},
+	raftdiag.QuotaCleared:  {raftdiag.Routine, "clears its space alarm"},
+	raftdiag.LogRecovered:  {raftdiag.Routine, "loads its log[ up to LAST]"},
 	raftdiag.ApplyBroken:   {raftdiag.Ailing, "cannot apply[: TEXT]"},
-	raftdiag.ApplyBehind:   {raftdiag.Ailing, "applies far behind commit"},
+	raftdiag.ApplyBehind:   {raftdiag.Ailing, "has an apply backlog"},
 
 	raftdiag.MemberAdded:       {raftdiag.Routine, "adds [PEER|a node] as a member"},
-	raftdiag.MemberRemoved:     {raftdiag.Routine, "removes [PEER|a node] from the members"},
-	raftdiag.MemberPromoted:    {raftdiag.Routine, "gives [PEER|a learner] a vote"},
-	raftdiag.SelfRemoved:       {raftdiag.Ailing, "learns that it is no member any more"},
-	raftdiag.MembershipRefused: {raftdiag.Ailing, "refuses to change the members[: TEXT]"},
-	raftdiag.JoinFailed:        {raftdiag.Ailing, "could not join[: TEXT]"},
-	raftdiag.IDConflict:        {raftdiag.Ailing, "meets an id or name twice"},
+	raftdiag.MemberRemoved:     {raftdiag.Routine, "removes [PEER|a node] from the cluster"},
+	raftdiag.MemberPromoted:    {raftdiag.Routine, "promotes [PEER|a learner] to voter"},
+	raftdiag.SelfRemoved:       {raftdiag.Ailing, "is removed from the cluster"},
+	raftdiag.MembershipRefused: {raftdiag.Ailing, "rejects a membership change[: TEXT]"},
+	raftdiag.JoinFailed:        {raftdiag.Ailing, "fails to join[: TEXT]"},
+	raftdiag.IDConflict:        {raftdiag.Ailing, "detects a duplicate ID or name"},
 
-	raftdiag.SnapshotMade:       {raftdiag.Routine, "makes a snapshot[ at INDEX]"},
+	raftdiag.SnapshotMade:       {raftdiag.Routine, "creates a snapshot[ at INDEX]"},
 	raftdiag.SnapshotSent:       {raftdiag.Routine, "sends a snapshot[ to PEER]"},
-	raftdiag.SnapshotSendFailed: {raftdiag.Ailing, "could not send a snapshot[ to PEER][: TROUBLE]"},
-	raftdiag.SnapshotArrived:    {raftdiag.Routine, "gets a snapshot[ from PEER]"},
-	raftdiag.SnapshotApplied:    {raftdiag.Routine, "has installed a snapshot[ up to INDEX]"},
+	raftdiag.SnapshotSendFailed: {raftdiag.Ailing, "fails to send a snapshot[ to PEER][: TROUBLE]"},
+	raftdiag.SnapshotArrived:    {raftdiag.Routine, "receives a snapshot[ from PEER]"},
+	raftdiag.SnapshotApplied:    {raftdiag.Routine, "installs a snapshot[ up to INDEX]"},
 
-	raftdiag.AppendRefused: {raftdiag.Ailing, "entries do not fit the log[ of PEER][ at INDEX]"},
-	raftdiag.LogConflict:   {raftdiag.Routine, "replaces entries by the leader's[ from INDEX on]"},
+	raftdiag.AppendRefused: {raftdiag.Ailing, "has a log mismatch[ with PEER][ at INDEX]"},
+	raftdiag.LogConflict:   {raftdiag.Routine, "overwrites conflicting entries[ from INDEX]"},
 	raftdiag.CommitStuck:   {raftdiag.Ailing, "waits for a commit"},
-	raftdiag.RequestFailed: {raftdiag.Ailing, "fails a client's request[: TROUBLE]"},
+	raftdiag.RequestFailed: {raftdiag.Ailing, "fails a client request[: TROUBLE]"},
 	raftdiag.UnknownError:  {raftdiag.Ailing, "logs an error[: TEXT]"},
-	raftdiag.Maintenance:   {raftdiag.Routine, "has finished [WHAT|routine work]"},
+	raftdiag.Maintenance:   {raftdiag.Routine, "finishes [WHAT|maintenance]"},
 }

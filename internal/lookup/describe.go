@@ -51,7 +51,7 @@ func describeEvent(e *raftdiag.Event) string {
 	}
 	doc, _, _ = strings.Cut(doc, ";")
 	doc, _, _ = strings.Cut(doc, ":")
-	return makeSentence(strings.ToUpper(doc[:1]) + doc[1:])
+	return makeSentence(capitalize(doc))
 }
 
 // makeSentence ends a clause with a full stop. It keeps the first letter, which may be that of a name such as etcd.

@@ -193,6 +193,9 @@ func (x *Index) explainRule(r rule, text string) Entry {
 	return e
 }
 
+// quoteWords adapts a step that is written for a report, which quotes the line, to the line by itself.
+var quoteWords = strings.NewReplacer("the quoted lines", "such lines", "the quoted ", "this ")
+
 // explainEvent joins the rule's note, its harmless row and the explanation of the event.
 func (x *Index) explainEvent(r rule, event *raftdiag.Event, line string) Entry {
 	e := Entry{Text: parser.DescribeTemplate(r.Text), Dialect: r.dialect, Pack: r.pack.Name, Source: r.Source, Sample: line, Bugs: x.findBugs(line)}
@@ -209,7 +212,7 @@ func (x *Index) explainEvent(r rule, event *raftdiag.Event, line string) Entry {
 	if cause, ok := hypotheses.Lookup(e.Cause); ok && e.Step == "" {
 		e.Step = cause.Remedy
 	}
-	if e.Step = strings.ReplaceAll(e.Step, "the proof line", "this line"); e.Means == "" {
+	if e.Step = quoteWords.Replace(e.Step); e.Means == "" {
 		e.Means = describeEvent(event)
 	}
 	i := slices.IndexFunc(r.harmless, func(h systems.HarmlessLine) bool {

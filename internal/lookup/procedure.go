@@ -2,6 +2,8 @@ package lookup
 
 import (
 	"slices"
+	"strings"
+	"unicode/utf8"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/remedies"
@@ -33,13 +35,19 @@ func NewProcedure(r raftdiag.Remedy) Procedure {
 	notes.add("Source", r.Source)
 	p := Procedure{Title: r.Title, Notes: notes.Rows}
 	for _, s := range r.Steps {
-		step := Step{Text: makeSentence(s.Does), Run: s.Run}
+		step := Step{Text: makeSentence(capitalize(s.Does)), Run: s.Run}
 		if s.Destroys != "" {
 			step.Warning = "This destroys " + makeSentence(s.Destroys)
 		}
 		p.Steps = append(p.Steps, step)
 	}
 	return p
+}
+
+// capitalize begins an imperative with a capital letter.
+func capitalize(text string) string {
+	first, size := utf8.DecodeRuneInString(text)
+	return strings.ToUpper(string(first)) + text[size:]
 }
 
 // findGeneralProcedure returns the safest procedure for a cause, or nil if the right one depends

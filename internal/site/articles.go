@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/lookup"
 	"github.com/raftdiag/raftdiag/remedies"
+	"github.com/raftdiag/raftdiag/systems"
 )
 
 // An article is the page of one error or warning, and of the other lines with the same explanation.
@@ -72,7 +73,8 @@ func groupLines(messages, lines []lookup.Entry) (articles []*article, known []kn
 		line := knownLine{Entry: e}
 		if a != nil {
 			line.path = a.Path
-			if e.Text != a.Text && !slices.ContainsFunc(a.Related, func(o lookup.Entry) bool { return o.Text == e.Text }) {
+			isRepeat := e.Text == a.Text || e.Note == "" && strings.Contains(e.Text, a.Text)
+			if !isRepeat && !slices.ContainsFunc(a.Related, func(o lookup.Entry) bool { return o.Text == e.Text }) {
 				a.Related = append(a.Related, e)
 			}
 		}
@@ -117,8 +119,8 @@ func makeSlug(text string) string {
 }
 
 func addArticle(sections []*section, a *article) []*section {
-	name := cmp.Or(strings.TrimPrefix(a.Pack.Info().Title, "a program on "), "Any system")
-	if a.Pack == "common" {
+	name := strings.TrimPrefix(a.Pack.Info().Title, "a program on ")
+	if a.Pack == systems.CommonPack {
 		name = "Any system"
 	}
 	i := slices.IndexFunc(sections, func(s *section) bool { return s.Name == name })
