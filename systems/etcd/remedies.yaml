@@ -94,7 +94,7 @@
 - causes: [dead-voters, quorum-lost]
   cluster: several-voters
   title: Restore the newest copy into a cluster with a new ID, instead of forcing one, when lost members could come back
-  destroys: the last writes before the outage, and resets leases and watches
+  destroys: the last writes before the outage. Leases and watches restart
   not_when: a majority can still be started with its existing data
   keep: the data directory of every surviving member until you have verified the new cluster
   versions: --bump-revision and --mark-compacted need 3.4.27, 3.5.10 or later; omit them on older releases

@@ -90,7 +90,7 @@
       run: vault operator raft remove-peer NODE
       does: "on HEALTHY: remove NODE from the voters"
     - run: mkdir STORAGE_PATH.bad && mv STORAGE_PATH/* STORAGE_PATH.bad/ && systemctl start vault && sleep 5
-      does: "on NODE: move the data aside and start Vault. Unless retry_join is configured, then run `vault operator raft join` with the leader's address"
+      does: "on NODE: move the data aside and start Vault. Then, unless retry_join is configured, run `vault operator raft join` with the leader's address"
     - run: vault operator unseal
       does: "on NODE: unseal Vault so that it joins, unless it uses auto-unseal. Repeat for each required key"
     - run: sleep 20; vault operator raft list-peers
