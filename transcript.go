@@ -67,7 +67,46 @@ type Transcript struct {
 	Proposals []ProposalPath `json:"proposals"`
 	Clocks    []ClockRow     `json:"clocks"`
 	Notes     []string       `json:"notes"`
+	Entry     *EntryPath     `json:"entry,omitempty"` // set if one index was asked for
 }
+
+// An EntryPath is how far the entry at one index got on each node. If a leader replaced
+// the entry, it is about the newer one.
+type EntryPath struct {
+	Index   Index           `json:"index"`
+	Leaders []ProposalPath  `json:"leaders"` // the leaders that appended or inherited it, by term
+	Nodes   []EntryProgress `json:"nodes"`
+}
+
+// An EntryProgress is when an entry first passed each step on its way to one node. A step that no line shows is nil.
+type EntryProgress struct {
+	Node         NodeID     `json:"node"`
+	Logged       bool       `json:"logged"`       // the node's log is among the inputs
+	Sent         *Milestone `json:"sent"`         // the leader sent it to the node
+	Received     *Milestone `json:"received"`     // the node received it
+	Acknowledged *Milestone `json:"acknowledged"` // the leader received the node's acknowledgment
+	Committed    *Milestone `json:"committed"`    // the node's commit index reached it
+	Applied      *Milestone `json:"applied"`
+	Stopped      EntryStop  `json:"stopped,omitempty"` // why it was not acknowledged, where the logs show that
+}
+
+// A Milestone is the line that shows a step of an entry.
+type Milestone struct {
+	At        *Event `json:"at"`
+	OrEarlier bool   `json:"or_earlier,omitempty"` // the step may precede the node's log
+}
+
+// An EntryStop is where an entry stopped between the leader and a node.
+type EntryStop string
+
+// The stops. A message that is not sent was created by Raft and never passed to the transport.
+const (
+	AppendNotSent   EntryStop = "append_not_sent"
+	AppendLost      EntryStop = "append_lost"
+	AppendRejected  EntryStop = "append_rejected"
+	ResponseNotSent EntryStop = "response_not_sent"
+	ResponseLost    EntryStop = "response_lost"
+)
 
 // A Saying is what a node's log says beside messages, at a moment or again and
 // again for a while: a line of a chronology.

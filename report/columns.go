@@ -38,7 +38,7 @@ type topicLook struct {
 
 // topics are in the order in which they decide the look of an event.
 var topics = []topicLook{
-	{Trouble, "trouble", "✗", bad},
+	{Trouble, "errors", "✗", bad},
 	{Elections, "elections", "●", warn},
 	{Commits, "commits", "=", good},
 	{Replication, "replication", "·", place},
@@ -47,11 +47,14 @@ var topics = []topicLook{
 
 // TopicNames lists the names that TopicByName knows.
 func TopicNames() []string {
-	return []string{"elections", "replication", "commits", "trouble", "nodes"}
+	return []string{"elections", "replication", "commits", "errors", "nodes"}
 }
 
 // TopicByName finds a topic by its name.
 func TopicByName(name string) (Topic, bool) {
+	if name == "trouble" { // the former name of errors
+		return Trouble, true
+	}
 	for _, t := range topics {
 		if t.name == name {
 			return t.topic, true
@@ -115,7 +118,7 @@ func (c *Columns) Add(id raftdiag.NodeID, events iter.Seq[raftdiag.Event], fate 
 	if k < 0 {
 		name := id.String()
 		if id == 0 {
-			name = "node without a name"
+			name = "unnamed node"
 		}
 		k = c.column(id, name)
 	}
@@ -239,7 +242,7 @@ func (c *Columns) Write(w io.Writer, o Options) error {
 	p := newPage(o)
 	p.line(say(strong, groupTitle(c.Group)))
 	if len(c.cells) == 0 {
-		p.line(say(warn, "No event to show."))
+		p.line(say(warn, "No events."))
 	} else if err := c.draw(w, p); err != nil {
 		return err
 	}
@@ -368,7 +371,7 @@ func (p *page) cell(x *cell, clock string, at []int, column, width int, crowded 
 	if x.times > 1 {
 		often := phrase.Count(x.times) + " times"
 		if x.until > x.time {
-			often += " to " + x.until.Time().Format("15:04:05.000")
+			often += " until " + x.until.Time().Format("15:04:05.000")
 		}
 		said = append(said, together(faint, often))
 	}
@@ -512,7 +515,7 @@ func (c *Columns) drawProgress(p *page) {
 	}
 	p.section("Match and next of each follower")
 	if fell {
-		p.wrap([]span{say(normal, "  ")}, say(bad, "✗ match fell, which no leader lets it do within its term"))
+		p.wrap([]span{say(normal, "  ")}, say(bad, "✗ match decreased, which Raft forbids within a term"))
 	}
 	many := max((p.width-clockWidth-leaders)/(width+2), 1)
 	for list := range slices.Chunk(slices.Sorted(maps.Keys(peers)), many) {

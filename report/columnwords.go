@@ -53,9 +53,9 @@ func (n *columnNode) read(e *raftdiag.Event, fate func(raftdiag.Position) raftdi
 	case raftdiag.Received:
 		out = append(out, n.message(e, "←", e.From, e.Has(raftdiag.HasFrom), ""))
 	case raftdiag.SendFailed, raftdiag.StepFailed:
-		way, peer, failed := "→", e.To, "cannot be sent"
+		way, peer, failed := "→", e.To, "send failed"
 		if e.Kind == raftdiag.StepFailed {
-			way, peer, failed = "←", e.From, "is not taken"
+			way, peer, failed = "←", e.From, "step failed"
 		} else if !e.Has(raftdiag.HasTo) {
 			peer = e.Peer
 		}
@@ -63,18 +63,18 @@ func (n *columnNode) read(e *raftdiag.Event, fate func(raftdiag.Position) raftdi
 		add(s.topics|Trouble, "%s %s%s", s.text, failed, because(e))
 	case raftdiag.Appended:
 		if last := max(e.Index, e.Last); last > 0 {
-			add(Replication, "stores up to %d", last)
+			add(Replication, "appends up to %d", last)
 		}
 	case raftdiag.Proposed:
 		if e.Has(raftdiag.HasIndex) {
 			add(Replication, "proposes %d", e.Index)
 		}
 	case raftdiag.ProposalDropped:
-		add(Replication|Trouble, "drops a write%s", because(e))
+		add(Replication|Trouble, "drops a proposal%s", because(e))
 	case raftdiag.ProposalTimedOut:
-		text := "a client gives up waiting"
+		text := "proposal times out"
 		if e.Has(raftdiag.HasIndex) {
-			text += fmt.Sprintf(" for %d", e.Index)
+			text += fmt.Sprintf(" at %d", e.Index)
 		}
 		add(Commits|Trouble, "%s%s", text, because(e))
 	case raftdiag.Committed:
@@ -87,27 +87,27 @@ func (n *columnNode) read(e *raftdiag.Event, fate func(raftdiag.Position) raftdi
 			add(Commits, "applied %d", e.Index)
 		}
 	case raftdiag.Replied:
-		add(Commits, "answers the client of %d", e.Index)
+		add(Commits, "notifies the client of %d", e.Index)
 	case raftdiag.ConfigChanged:
 		add(Nodes, "%s", e.Config)
 	case raftdiag.SnapshotCreated:
-		add(Replication, "makes snapshot %d", e.Index)
+		add(Replication, "creates snapshot %d", e.Index)
 	case raftdiag.SnapshotReceived:
-		add(Replication, "gets snapshot %d", e.Index)
+		add(Replication, "receives snapshot %d", e.Index)
 	case raftdiag.SnapshotInstalled:
 		add(Replication, "installs snapshot %d", e.Index)
 	case raftdiag.Misconfigured:
 		add(Nodes|Trouble, "is misconfigured%s", because(e))
 	case raftdiag.Slow:
-		add(Trouble, "%s slow%s", short(e.Duration), because(e))
+		add(Trouble, "slow, %s%s", short(e.Duration), because(e))
 	case raftdiag.StorageFailed:
-		add(Replication|Trouble, "cannot store%s", because(e))
+		add(Replication|Trouble, "storage error%s", because(e))
 	case raftdiag.ApplyFailed:
-		add(Commits|Trouble, "cannot apply%s", because(e))
+		add(Commits|Trouble, "apply error%s", because(e))
 	case raftdiag.Garbled:
-		add(Trouble, "a damaged line%s", because(e))
+		add(Trouble, "malformed line%s", because(e))
 	case raftdiag.RuleBroken:
-		add(Trouble, "breaks a rule%s", because(e))
+		add(Trouble, "violation%s", because(e))
 	}
 	return out
 }
@@ -175,7 +175,7 @@ func (n *columnNode) commits(to raftdiag.Index, sample bool) []statement {
 		return []statement{{topics: Commits, text: fmt.Sprintf("commit %d", to)}}
 	case to < was && sample:
 		n.commit = to
-		return []statement{{topics: Commits | Trouble, text: fmt.Sprintf("commit falls from %d to %d", was, to)}}
+		return []statement{{topics: Commits | Trouble, text: fmt.Sprintf("commit decreases from %d to %d", was, to)}}
 	}
 	return nil
 }
@@ -226,8 +226,8 @@ func (n *columnNode) message(e *raftdiag.Event, way string, peer raftdiag.NodeID
 		s.topics, term = Elections, e.Has(raftdiag.HasTerm)
 		s.text = map[raftdiag.MessageType]string{
 			raftdiag.MsgVote: "vote request", raftdiag.MsgPreVote: "pre-vote request",
-			raftdiag.MsgVoteResp:    answer("vote", "vote refused"),
-			raftdiag.MsgPreVoteResp: answer("pre-vote", "pre-vote refused"),
+			raftdiag.MsgVoteResp:    answer("vote", "vote rejected"),
+			raftdiag.MsgPreVoteResp: answer("pre-vote", "pre-vote rejected"),
 		}[e.Type]
 	case raftdiag.MsgProp:
 		s.text, term = "proposal", false

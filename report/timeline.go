@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -13,9 +14,9 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// Timeline writes transcripts: the messages of each group in order, those that
-// were lost among them, the way of each proposal through the gates, and how the
-// clocks differ. Behind them comes what the logs say beside messages.
+// Timeline writes transcripts: the table of an entry if one was asked for, the messages
+// of each group in order, the progress of each proposal, and the clock offsets. The
+// other events of the logs follow.
 func Timeline(w io.Writer, transcripts []raftdiag.Transcript, sayings []raftdiag.Saying, o Options) error {
 	p := newPage(o)
 	flush := func(min int) error {
@@ -27,11 +28,15 @@ func Timeline(w io.Writer, transcripts []raftdiag.Transcript, sayings []raftdiag
 		return err
 	}
 	if len(transcripts) == 0 && len(sayings) == 0 {
-		p.line(say(warn, "No group has a message or a proposal to show."))
+		p.line(say(warn, "These logs contain no Raft messages or proposals."))
 	}
 	for i := range transcripts {
 		t := &transcripts[i]
 		if i > 0 {
+			p.blank()
+		}
+		if t.Entry != nil {
+			p.entry(t)
 			p.blank()
 		}
 		p.line(say(strong, groupTitle(t.Group)))
@@ -68,7 +73,7 @@ func Timeline(w io.Writer, transcripts []raftdiag.Transcript, sayings []raftdiag
 		if len(transcripts) > 0 {
 			p.blank()
 		}
-		p.line(say(strong, "What the logs say"))
+		p.line(say(strong, "Events"))
 		// Nodes' names stand in a column, which leaves room for what they say.
 		names, several, day := 0, false, ""
 		for i := range sayings {
@@ -131,17 +136,17 @@ func fate(f raftdiag.Fate) (word, glyph string, t tone) {
 	case raftdiag.NotSent:
 		return "NOT SENT", "✗", badStrong
 	case raftdiag.Duplicated:
-		return "delivered twice", "◐", warn
+		return "duplicated", "◐", warn
 	case raftdiag.Reordered:
-		return "overtaken", "◐", warn
+		return "reordered", "◐", warn
 	case raftdiag.InFlight:
 		return "in flight", "·", faint
 	case raftdiag.Superseded:
 		return "superseded", "·", faint
 	case raftdiag.Unsent:
-		return "send not seen", "◐", faint
+		return "send not logged", "◐", faint
 	case raftdiag.CannotTell:
-		return "cannot tell", "?", warn
+		return "unknown", "?", warn
 	}
 	return string(f), "?", warn
 }
@@ -226,7 +231,7 @@ func (p *page) passage(x *raftdiag.Passage, messages int, day *string) {
 		gap = 2
 	}
 	if x.Ambiguous {
-		line = append(line, after(gap, together(warn, "(or another pairing)")))
+		line = append(line, after(gap, together(warn, "(ambiguous match)")))
 		gap = 2
 	}
 	if x.Why != "" {
@@ -294,20 +299,20 @@ func (p *page) proposal(x *raftdiag.ProposalPath, day *string) {
 	}
 	head := []span{say(strong, fmt.Sprintf("entry %d", x.Index))}
 	if x.Term != nil {
-		head = append(head, say(normal, "of term "+number(x.Term)))
+		head = append(head, after(2, together(normal, "term "+number(x.Term))))
 	}
 	if x.Leader != 0 {
-		head = append(head, say(normal, "at leader "+x.Leader.String()))
+		head = append(head, after(2, together(normal, "leader "+x.Leader.String())))
 	}
 	head = append(head, after(2, say(t, x.Fate)))
 	if x.ToCommit != nil {
-		head = append(head, after(2, together(faint, "commit after "+short(*x.ToCommit))))
+		head = append(head, after(2, together(faint, "committed after "+short(*x.ToCommit))))
 	}
 	if x.ToApply != nil {
 		head = append(head, after(2, together(faint, "applied after "+short(*x.ToApply))))
 	}
 	if x.Decider != 0 {
-		head = append(head, after(2, together(faint, "decided by node "+x.Decider.String())))
+		head = append(head, after(2, together(faint, "quorum completed by node "+x.Decider.String())))
 	}
 	p.wrap([]span{say(normal, "    ")}, head...)
 	names := len("leader")
@@ -323,12 +328,15 @@ func (p *page) proposal(x *raftdiag.ProposalPath, day *string) {
 	}
 }
 
-// steps writes the gates of one lane with their times.
+// stepNames are the words for the steps whose names in JSON are not the usual terms.
+var stepNames = map[string]string{"answered": "responded", "heard": "acknowledged", "replied": "client notified"}
+
+// steps writes the steps of one node with their times.
 func (p *page) steps(who string, names int, steps []raftdiag.Step) {
 	label := []span{say(normal, "      "), say(normal, pad(cut(who, names, p.ellipsis()), names)), say(normal, "  ")}
 	var line []span
 	for _, s := range steps {
-		text := s.Gate
+		text := cmp.Or(stepNames[s.Gate], s.Gate)
 		if when := strings.TrimSpace(timeOf(s.At)); when != "" {
 			text += " " + when
 		} else if s.At != nil && !s.At.Pos.IsZero() {
@@ -338,7 +346,7 @@ func (p *page) steps(who string, names int, steps []raftdiag.Step) {
 		line = append(line, after(2, together(normal, text)))
 	}
 	if len(line) == 0 {
-		line = []span{say(faint, "nothing shows")}
+		line = []span{say(faint, "not in the logs")}
 	}
 	p.flow(label, p.width, 0, line...)
 }
@@ -347,15 +355,15 @@ func (p *page) clocks(rows []raftdiag.ClockRow) {
 	if len(rows) == 0 {
 		return
 	}
-	p.section("Clocks")
+	p.section("Clock offsets")
 	rows = slices.Clone(rows)
 	for _, r := range rows {
 		line := []span{say(strong, "node "+r.To)}
 		low, high := nanos(r.Low), nanos(r.High)
 		if l := latency(low, high); l != "" {
-			line = append(line, say(normal, "is ahead of node "+r.From+" by "+l))
+			line = append(line, say(normal, "relative to node "+r.From+": "+l))
 		} else {
-			line = append(line, say(normal, "and node "+r.From+": the offset is not known"))
+			line = append(line, say(normal, "relative to node "+r.From+": unknown"))
 		}
 		t := good
 		switch r.Grade {
@@ -364,12 +372,12 @@ func (p *page) clocks(rows []raftdiag.ClockRow) {
 		case "contradictory":
 			t = bad
 		}
-		line = append(line, after(2, say(t, r.Grade)), after(2, together(faint, phrase.Count(r.Pairs)+plural(r.Pairs, " pair", " pairs"))))
+		line = append(line, after(2, say(t, r.Grade)), after(2, together(faint, phrase.Count(r.Pairs)+plural(r.Pairs, " message", " messages"))))
 		if r.DriftPM != nil {
 			line = append(line, after(2, together(faint, fmt.Sprintf("drift %.1f ppm", *r.DriftPM))))
 		}
 		if r.Steps > 0 {
-			line = append(line, after(2, together(warn, phrase.Count(r.Steps)+plural(r.Steps, " step", " steps"))))
+			line = append(line, after(2, together(warn, phrase.Count(r.Steps)+plural(r.Steps, " clock step", " clock steps"))))
 		}
 		p.wrap([]span{say(normal, "    ")}, line...)
 	}
@@ -385,7 +393,7 @@ func nanos(n *int64) *time.Duration {
 
 func groupTitle(name string) string {
 	if name == "" {
-		return "The cluster"
+		return "Cluster"
 	}
 	return "Group " + groupName(name)
 }

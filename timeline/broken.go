@@ -161,8 +161,7 @@ func (t *Timeline) left(l *Lane, i, end int) bool {
 	if l.handed.has(r.mtype) {
 		return l.handOver(i, DefaultPatience) == Yes
 	}
-	p := t.Pair(Channel{l.Node, l.store.nodes.list[r.to], r.mtype})
-	if k, ok := slices.BinarySearch(p.Sends, int32(i)); ok && p.ReceiveOf[k] >= 0 {
+	if t.isReceived(l, i) {
 		return true
 	}
 	loop := l.kinds[raftdiag.Ready]+l.kinds[raftdiag.State] > 0
@@ -175,6 +174,34 @@ func (t *Timeline) left(l *Lane, i, end int) bool {
 		}
 	}
 	return false
+}
+
+// HasLeft reports whether a response left its node before the process ended.
+func (t *Timeline) HasLeft(p Proof) bool {
+	return t.left(p.Lane, p.I, p.Lane.Incarnations[p.Lane.incarnation(p.I)].End)
+}
+
+// isReceived reports whether the receiver's log shows the message that a lane sends at place i.
+func (t *Timeline) isReceived(l *Lane, i int) bool {
+	r := l.rec(i)
+	p := t.Pair(Channel{l.Node, l.store.nodes.list[r.to], r.mtype})
+	k, ok := slices.BinarySearch(p.Sends, int32(i))
+	return ok && p.ReceiveOf[k] >= 0
+}
+
+// isHandedOver reports whether the message that a lane creates at place i is known to have reached the transport.
+func (t *Timeline) isHandedOver(l *Lane, i int) bool {
+	return t.isReceived(l, i) || l.handOver(i, DefaultPatience) == Yes
+}
+
+// CommitBetween returns the first line between two places that shows an index to be committed, or no proof.
+func (l *Lane) CommitBetween(lo, hi int, index raftdiag.Index) Proof {
+	for _, s := range within(l.commits, lo, hi) {
+		if s.Value >= index {
+			return Proof{l, int(s.At)}
+		}
+	}
+	return Proof{}
 }
 
 // LostAfterRestart finds an accept that left the lane's node in one incarnation

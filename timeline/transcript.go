@@ -42,6 +42,9 @@ func (t *Timeline) Transcript(f Filter) raftdiag.Transcript {
 	if s.cycles > 0 {
 		note("the logs disagree on the order of events %d times (hint: is a log labelled with the wrong node, or sorted by time?)", s.cycles)
 	}
+	if f.Index > 0 {
+		out.Entry = t.entry(f.Index, s.letters)
+	}
 	kept := s.choose(f)
 	if n := len(kept) - f.Limit; n > 0 {
 		note("%d earlier messages are not shown", n)
@@ -463,6 +466,9 @@ func (t *Timeline) course(ten *Tenure, later []heir) *course {
 	if commitKnown {
 		c.first = min(c.first, commit+1)
 	}
+	if r := l.rec(ten.Begin); ten.Begin > l.lo && c.own > 0 && r.kind == raftdiag.Sent && r.mtype == raftdiag.MsgApp {
+		c.first = min(c.first, max(c.own, raftdiag.Index(r.b)+1)) // the append that shows the leadership carries its first entries
+	}
 	c.last, c.commitEnd = c.lasts[len(c.lasts)-1].Value, c.commits[len(c.commits)-1].Value
 	for _, i := range l.configs {
 		if int(i) > ten.Begin && int(i) < ten.End {
@@ -503,7 +509,11 @@ func (c *course) peer(n raftdiag.NodeID) peerCourse {
 	}
 	accepts := func(l *Lane, places []int32) (steps []Step) {
 		for _, i := range places {
-			if r := l.rec(int(i)); mine(r) && !r.reject() && r.has(raftdiag.HasIndex) {
+			r := l.rec(int(i))
+			if n := len(steps); n > 0 && raftdiag.Index(r.b) <= steps[n-1].Value {
+				continue
+			}
+			if mine(r) && !r.reject() && r.has(raftdiag.HasIndex) && (r.kind != raftdiag.Sent || c.t.isHandedOver(l, int(i))) {
 				steps = climb(steps, i, raftdiag.Index(r.b))
 			}
 		}

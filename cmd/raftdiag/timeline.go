@@ -35,6 +35,7 @@ func newTimeline() *cobra.Command {
 		quiet        bool
 		color        string
 		columns      bool
+		full         bool
 		topics       []string
 	)
 	cmd := &cobra.Command{
@@ -55,12 +56,15 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
   raftdiag timeline logs/ --group orders-7 --index 1841
   raftdiag timeline logs/ --from 1 --to 2 --since 30s
   raftdiag timeline etcd-1.log etcd-2.log etcd-3.log --since 5m
-  raftdiag timeline logs/ --columns --topic elections --topic trouble
+  raftdiag timeline logs/ --columns --topic elections --topic errors
   raftdiag timeline logs/ -o json | jq '.transcripts[].messages[] | select(.fate == "lost")'`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			outs, err := parseOutputs(specs, timelineFormats)
 			if err != nil {
 				return err
+			}
+			if full && index == 0 {
+				return usagef("--full needs --index: without it every message is listed")
 			}
 			var grid *grid
 			if columns || len(topics) > 0 {
@@ -115,6 +119,9 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 				if grid != nil {
 					return grid.write(w, o)
 				}
+				if index != 0 && !full {
+					return report.Entry(w, list, o)
+				}
 				return report.Timeline(w, list, sayings, o)
 			})
 		},
@@ -124,6 +131,7 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 	flags := cmd.Flags()
 	flags.StringArrayVar(&q.groups, "group", nil, "show this `GROUP` (repeatable; default the one that is worst off)")
 	flags.Uint64Var(&index, "index", 0, "only what touches the entry at this `INDEX`")
+	flags.BoolVar(&full, "full", false, "with --index, list every message instead of grouping resends")
 	flags.Uint64Var(&from, "from", 0, "only messages from this `NODE`")
 	flags.Uint64Var(&to, "to", 0, "only messages to this `NODE`")
 	flags.StringVar(&since, "since", "", "only from this `TIME` on, or this long before the log's end")

@@ -1,0 +1,119 @@
+package timeline
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// entry follows the entry at an index to each node. letters are all messages of the group.
+func (t *Timeline) entry(index raftdiag.Index, letters []letter) *raftdiag.EntryPath {
+	f := Filter{Index: index, Limit: defaultLimit}
+	paths, _ := t.proposals(f)
+	out := &raftdiag.EntryPath{Index: index, Leaders: paths, Nodes: make([]raftdiag.EntryProgress, len(t.Nodes))}
+	since := t.findCurrentTerm(index)
+	for k, n := range t.Nodes {
+		out.Nodes[k] = t.Lane(n).progressOf(n, index)
+	}
+	row := func(n raftdiag.NodeID) *raftdiag.EntryProgress {
+		if k := slices.Index(t.Nodes, n); k >= 0 {
+			return &out.Nodes[k]
+		}
+		return new(raftdiag.EntryProgress)
+	}
+	for _, m := range (&script{letters: slices.Clone(letters)}).choose(f) {
+		r := m.rec()
+		if r.has(raftdiag.HasTerm) && raftdiag.Term(r.a>>32) < since || m.channel.From == m.channel.To {
+			continue
+		}
+		if r.mtype == raftdiag.MsgAppResp {
+			m.noteResponse(row(m.channel.From))
+		} else {
+			m.noteAppend(row(m.channel.To))
+		}
+	}
+	return out
+}
+
+// findCurrentTerm returns the term from which on the messages that cover an index are about one entry.
+// Before it, the index may have held another. It is 0 if no leader's log shows the index.
+func (t *Timeline) findCurrentTerm(index raftdiag.Index) (since raftdiag.Term) {
+	created := 0
+	for _, ten := range t.Tenures() {
+		c := t.course(ten, nil)
+		if index < c.first || index > c.last {
+			continue
+		}
+		if !c.inherited(index) {
+			created++
+		}
+		if !c.inherited(index) || created > 1 { // a leader may inherit either of two entries
+			since = ten.Term
+		}
+	}
+	return since
+}
+
+// progressOf returns what node n's own log says of an index. l is nil if that log is missing.
+func (l *Lane) progressOf(n raftdiag.NodeID, index raftdiag.Index) raftdiag.EntryProgress {
+	p := raftdiag.EntryProgress{Node: n, Logged: l != nil}
+	if l == nil {
+		return p
+	}
+	first := func(steps []Step) *raftdiag.Milestone {
+		k := slices.IndexFunc(steps, func(s Step) bool { return s.Value >= index })
+		if k < 0 {
+			return nil
+		}
+		e := l.Event(int(steps[k].At))
+		isSample := e.Kind != raftdiag.Applied && e.Kind != raftdiag.Committed && e.Kind != raftdiag.EntryCommitted
+		isFirst := k == 0 || l.incarnation(int(steps[k-1].At)) != l.incarnation(int(steps[k].At))
+		return &raftdiag.Milestone{At: &e, OrEarlier: isFirst && (isSample || steps[k].Value > index)}
+	}
+	p.Committed = first(l.commits)
+	if p.Applied = first(l.machine); p.Applied == nil && len(l.machine) == 0 {
+		p.Applied = first(l.applies)
+	}
+	return p
+}
+
+// noteAppend records the first send and the first receipt of an append that carries the entry.
+func (m *letter) noteAppend(p *raftdiag.EntryProgress) {
+	isSent := m.sent >= 0 && (m.received >= 0 || m.sender.handOver(int(m.sent), DefaultPatience) != No)
+	switch {
+	case isSent && p.Sent == nil:
+		p.Sent = m.sender.milestone(m.sent)
+	case p.Sent == nil && m.sent >= 0:
+		p.Stopped = raftdiag.AppendNotSent
+	}
+	if m.received >= 0 && p.Received == nil && m.receiver.Node == p.Node {
+		p.Received, p.Stopped = m.receiver.milestone(m.received), ""
+	}
+	if isSent && p.Received == nil && p.Stopped != raftdiag.AppendLost {
+		if p.Stopped = ""; m.verdict.fate == lost {
+			p.Stopped = raftdiag.AppendLost
+		}
+	}
+}
+
+// noteResponse records the first acknowledgment that reaches the leader, or else what became of the responses.
+func (m *letter) noteResponse(p *raftdiag.EntryProgress) {
+	switch {
+	case p.Acknowledged != nil:
+	case m.rec().reject():
+		p.Stopped = raftdiag.AppendRejected
+	case m.received >= 0 && m.receiver.Node == m.channel.To:
+		p.Acknowledged, p.Stopped = m.receiver.milestone(m.received), ""
+	case m.sent >= 0 && m.sender.handOver(int(m.sent), DefaultPatience) == No:
+		p.Stopped = raftdiag.ResponseNotSent
+	case m.verdict.fate == lost:
+		p.Stopped = raftdiag.ResponseLost
+	case p.Stopped == raftdiag.AppendRejected:
+		p.Stopped = ""
+	}
+}
+
+func (l *Lane) milestone(i int32) *raftdiag.Milestone {
+	e := l.Event(int(i))
+	return &raftdiag.Milestone{At: &e}
+}
