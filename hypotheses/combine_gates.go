@@ -14,7 +14,10 @@ import (
 // gateSteps is all that is done with one life of a group, in order. A step runs checks, with the
 // rules by which their results depend on earlier ones, or it edits the results so far.
 var gateSteps = []gateStep{
-	// Impossible states.
+	// Impossible states. Those that identify a bug come before those that follow from it.
+	run(gates.StaleLogVote),
+	run(gates.ForgottenVote),
+	run(gates.CommittedTruncation),
 	run(gates.TwoLeaders),
 	run(gates.OneNodeGroups),
 	run(gates.TwoLeadersHeard),
@@ -23,8 +26,8 @@ var gateSteps = []gateStep{
 	run(gates.OldTermCommit),
 	byNode(
 		run(gates.Regression), run(gates.NextBelowMatch), run(gates.BrokenLogRow), run(gates.OwnMatchBehind), run(gates.StrayMessage),
-		run(gates.LossAtRestart), run(gates.HardStateLost, unlessLogIsLost), run(gates.RetractedAccept), run(gates.ReportedViolation),
-		run(gates.NextZero), run(gates.StaleMatch), run(gates.AppliedOutOfOrder),
+		run(gates.LossAtRestart), run(gates.ForgottenTerm), run(gates.HardStateLost, unlessLogIsLost), run(gates.RetractedAccept),
+		run(gates.ReportedViolation), run(gates.NextZero), run(gates.StaleMatch), run(gates.AppliedOutOfOrder),
 	),
 	{edit: dropStatesOfSharedIDs},
 	{edit: setAsideUnprovenStates},
@@ -43,6 +46,7 @@ var gateSteps = []gateStep{
 	run(gates.LongElection, unlessLeaderWasStuck),
 	run(gates.DisruptiveNode),
 	run(gates.FlappingLeader, replaceUnlikeStalls, unlessLeaderWasStuck),
+	run(gates.NeedlessElection, keepAsHint),
 	{edit: passOnStalls},
 	run(gates.RefusedProposals, unlessClientsSearchLeader),
 	run(gates.LostForwards, fileUnderAbsenceOrLeader, fileUnderDeadReceiver, joinAlike),

@@ -198,6 +198,19 @@ func dropInjectedFaults(c *combiner) {
 	}
 }
 
+// keepAsHint turns needless elections into a note. If they deposed a third of an earlier result's leaders, they are its first cause.
+func keepAsHint(c *combiner, r *gates.Result) bool {
+	hint := r.Causes[0]
+	c.notes = append(c.notes, raftdiag.Note{Name: hint.Name, Summary: hint.Summary, Evidence: hint.Evidence})
+	for _, o := range c.earlier {
+		deposed := generic.Filter(o.LeaderTerms, func(t raftdiag.Term) bool { return slices.Contains(r.LeaderTerms, t) })
+		if o.Point() == catalogue.NoLeader && len(deposed) > 1 && 3*len(deposed) >= len(o.LeaderTerms) {
+			o.Causes = slices.Insert(o.Causes, 0, hint)
+		}
+	}
+	return false
+}
+
 // fileUnderAbsenceOrLeader explains lost forwards by the absence of their sender. Else it makes
 // them a cause of an earlier result of their leader: what stops its appends or its loop keeps proposals from it too.
 func fileUnderAbsenceOrLeader(c *combiner, r *gates.Result) bool {

@@ -31,6 +31,11 @@ func (s *Source) derive(g *raftdiag.Group) raftdiag.Answer {
 			addAlso(&a, sayCause(o.Name, o.Title, about(g, o.Nodes)))
 		}
 	}
+	for _, n := range g.Notes {
+		if n.Name == "needless-election" && n.Name != deref(a.Cause) {
+			addAlso(&a, "Hint: "+n.Summary+". Check that heartbeats reset the election timer.")
+		}
+	}
 	guardUnjustifiedLosses(&a, g)
 	s.addOtherEpisodes(&a, g, e)
 	if missing := nodesWithoutLog(g); len(missing) > 0 {

@@ -291,6 +291,19 @@
     Check that vote responses reach the candidate's Raft and are counted, its own vote too, and that a new leader sends its first
     heartbeat at once.
 
+- name: needless-election
+  under: [no-leader]
+  title: a follower campaigns just after a valid heartbeat
+  doc: >-
+    A follower starts an election within one heartbeat interval of responding to its leader, without a leadership transfer. This is
+    a hint and breaks no safety property.
+  says: "{Node} [{campaigns|campaign}|campaigned] just after a valid heartbeat."
+  remedy: Set the election timeout to several heartbeat intervals.
+  code: >-
+    Reset the election timer on every AppendEntries from the current leader, and keep the election timeout at several heartbeat
+    intervals.
+  rule: Raft section 5.2; figure 2, Rules for Servers, Followers.
+
 - name: leader-flapping
   under: [no-leader]
   title: the leader changes repeatedly
@@ -1045,6 +1058,39 @@
   rule: >-
     Raft section 5.2; figure 2, State (votedFor is persistent) and RequestVote RPC, step 2. With a library: your Ready loop must
     store HardState before it sends.
+
+- name: stale-log-vote
+  class: violation
+  title: a node voted for a candidate with a less up-to-date log
+  doc: A vote is granted although the candidate's last entry has a lower term than the voter's, or the same term and a lower index.
+  traits: [breaks-safety]
+  says: "{Node} voted for a candidate with a less up-to-date log."
+  remedy: >-
+    In RequestVote, grant only if the candidate's lastLogTerm is higher than the term of the last entry, or equal with a
+    lastLogIndex that is at least as high. Otherwise a new leader can overwrite committed entries.
+  rule: Raft section 5.4.1; figure 2, RequestVote RPC, step 2. A library does this itself.
+
+- name: vote-forgotten
+  class: violation
+  title: a node forgot its vote across a restart
+  doc: A node grants a vote, restarts, and comes back in the same term without a vote.
+  traits: [breaks-safety]
+  says: "{Node} forgot {its|their} vote across a restart."
+  remedy: >-
+    Persist votedFor before responding to RequestVote, and load it at startup. Otherwise the node can vote twice in one term.
+  rule: >-
+    Raft section 5.2; figure 2, State (votedFor is persistent). With a library: your Ready loop must store HardState before it sends.
+
+- name: committed-truncated
+  class: violation
+  title: a node truncated committed entries
+  doc: A running node's log gets shorter, and loses an entry that it had committed, or had acknowledged to a leader that committed it.
+  traits: [breaks-safety]
+  says: "{Node} truncated committed entries."
+  remedy: >-
+    In AppendEntries, truncate only from an entry whose term conflicts with the leader's. A delayed or repeated request must not
+    shorten the log.
+  rule: Raft section 5.3; figure 2, AppendEntries RPC, step 3. A library does this itself.
 
 - name: old-term-committed
   class: violation

@@ -18,6 +18,14 @@ var (
 		Doc: "The same index is committed with two different terms."}
 	DoubleVote = &Check{Name: "double-vote", Run: (*Input).findDoubleVotes,
 		Doc: "A node votes for two candidates in the same term."}
+	StaleLogVote = &Check{Name: "stale-log-vote", Run: eachLane((*Input).findStaleLogVotes),
+		Doc: "A node votes for a candidate whose log is less up to date than its own."}
+	ForgottenVote = &Check{Name: "forgotten-vote", Run: eachLane((*Input).findForgottenVote),
+		Doc: "A node restarts in the term in which it voted, without the vote."}
+	ForgottenTerm = &Check{Name: "forgotten-term", Run: eachLane((*Input).findForgottenTerm),
+		Doc: "After a restart a node sends messages of a lower term than before."}
+	CommittedTruncation = &Check{Name: "committed-truncation", Run: eachLane((*Input).findCommittedTruncation),
+		Doc: "A running node removes a committed entry from its log."}
 	OldTermCommit = &Check{Name: "old-term-commit", Run: (*Input).findOldTermCommits,
 		Doc: "A leader commits an entry from an earlier term by counting replicas."}
 	Regression = &Check{Name: "regression", Run: eachLane((*Input).findRegressions),
@@ -68,6 +76,8 @@ var (
 		Doc: "A node repeatedly deposes leaders but never becomes leader."}
 	FlappingLeader = &Check{Name: "flapping-leader", Run: (*Input).findFlappingLeaders,
 		Doc: "Several consecutive leaders commit nothing, or are quickly deposed."}
+	NeedlessElection = &Check{Name: "needless-election", Run: (*Input).findNeedlessElections,
+		Doc: "A follower campaigns just after a valid heartbeat."}
 	RefusedProposals = &Check{Name: "refused-proposals", Run: eachLane((*Input).findRefusedProposals),
 		Doc: "A node repeatedly rejects proposals."}
 	LostForwards = &Check{Name: "lost-forwards", Run: eachLane((*Input).findLostForwards),

@@ -25,6 +25,7 @@ type Input struct {
 	pat timeline.Patience
 
 	voters    *timeline.Voters             // cached by allVoters
+	campaigns map[campaign]timeline.Proof  // cached by findCampaign
 	vacancies *vacancies                   // cached by sortVacancies
 	inferred  map[raftdiag.Position]bool   // quoted lines that prove little, see restsOnInference
 	guessed   map[raftdiag.Position]bool   // quoted lines that were read by their words
