@@ -14,12 +14,12 @@ func (p *page) remedies(cause string) {
 	if p.system != raftdiag.UnknownSystem {
 		p.line("")
 		p.line("Recovery in " + p.advice.Packs.Info(p.system).Title)
-		list := p.advice.All(cause, p.system)
+		list := lookup.ListProcedures(p.advice, cause, p.system)
 		if len(list) == 0 {
 			p.text("  ", "There is no specific procedure. Follow the advice above.")
 		}
 		for i, r := range list {
-			p.procedure(fmt.Sprintf("Procedure %c: ", 'A'+i), lookup.NewProcedure(r))
+			p.procedure(fmt.Sprintf("Procedure %c: ", 'A'+i), r)
 		}
 		return
 	}

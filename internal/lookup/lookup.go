@@ -171,6 +171,7 @@ func (x *Index) explainRule(r rule, text string) Entry {
 		event.Kind, _ = raftdiag.KindByName(r.Kind)
 	}
 	sample, shown := "", *r.Rule
+	dependsOnError := len(r.Cases) > 0 || r.Hook != "" || r.Sign == raftdiag.Died.String() && r.Raises == ""
 	if len(r.Samples) > 0 {
 		sample = r.Samples[0].Line
 		if reading, ok := x.formats.ReadLine(sample); ok && reading.Event.Symptom != nil {
@@ -181,12 +182,13 @@ func (x *Index) explainRule(r rule, text string) Entry {
 		if reading, ok := x.formats.ReadLine(line); ok && reading.Event.Symptom != nil {
 			y := *reading.Event.Symptom
 			y.Peer = nil
-			event.Symptom, sample = &y, line
+			event.Symptom, sample, dependsOnError = &y, line, false
 		}
 		shown.Text = strings.TrimSpace(shown.Text) + " {} " + strings.ReplaceAll(text, "{", "{{")
 	}
 	r.Rule = &shown
 	e := x.explainEvent(r, &event, text)
+	e.IsProven = e.IsProven && !dependsOnError
 	if e.Sample = sample; text == "" {
 		e.Bugs = x.findBugs(e.Text)
 	}

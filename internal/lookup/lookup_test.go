@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/remedies"
 )
 
 var builtinIndex = sync.OnceValues(func() (*Index, error) { return NewIndex(nil) })
@@ -72,6 +73,7 @@ func TestExplainProcedure(t *testing.T) {
 	for text, want := range map[string]string{
 		"mvcc: database space exceeded": "etcdctl alarm disarm",
 		"wal: crc mismatch":             "",
+		"NOSPACE":                       "etcdctl alarm disarm",
 		"etcdserver: no leader":         "",
 		"apply request took too long":   "",
 	} {
@@ -82,5 +84,13 @@ func TestExplainProcedure(t *testing.T) {
 		if got != want || len(card.More) != 1 || !strings.HasSuffix(card.More[0], "--system etcd") {
 			t.Errorf("%s: the procedure ends with %q, want %q; the pointer is %q", text, got, want, card.More)
 		}
+	}
+}
+
+// Procedures for a single member, or for a cluster that still has a quorum, say so before anything else.
+func TestProceduresStateTheirScope(t *testing.T) {
+	list := ListProcedures(remedies.Advisor{}, "log-corrupt", raftdiag.Etcd)
+	if first, last := list[0].Notes[0], list[len(list)-1].Notes[0]; !strings.Contains(first.Text, "with a quorum") || last.Text != "clusters with one member." {
+		t.Errorf("the first procedure begins with %v, and the last with %v", first, last)
 	}
 }

@@ -81,7 +81,9 @@ func (e Entry) IsInstanceOf(message Entry) bool {
 // an entry that says no more. Errors of any program are left out if the line already has a cause.
 func addMessages(line Entry, messages []Entry) []Entry {
 	messages = slices.DeleteFunc(messages, func(m Entry) bool { return m.Systems == nil && line.Cause != "" })
-	replaces := func(m Entry) bool { return line.IsInstanceOf(m) || m.Cause != "" && m.Cause == line.Cause && line.Note == "" }
+	replaces := func(m Entry) bool {
+		return line.IsInstanceOf(m) || m.Cause != "" && m.Cause == line.Cause && line.Note == ""
+	}
 	if i := slices.IndexFunc(messages, replaces); i >= 0 {
 		messages[i].Bugs = line.Bugs
 		return messages

@@ -14,6 +14,8 @@ type Procedure struct {
 	Title string `json:"title"`
 	Notes []Row  `json:"notes"`
 	Steps []Step `json:"steps"`
+
+	isGeneral bool // it applies to clusters of any size and state
 }
 
 // A Step is one numbered step of a procedure.
@@ -23,9 +25,12 @@ type Step struct {
 	Run     string `json:"run,omitempty"`
 }
 
-// NewProcedure lays out a remedy.
-func NewProcedure(r raftdiag.Remedy) Procedure {
+// newProcedure lays out a remedy. scope describes the clusters that it applies to; nil means all.
+func newProcedure(r raftdiag.Remedy, scope []string) Procedure {
 	var notes Card
+	if scope != nil {
+		notes.add("Only for", "clusters "+strings.Join(scope, ", or ")+".")
+	}
 	notes.add("Only if", makeSentence(r.If))
 	notes.add("Loses", makeSentence(r.Destroys))
 	notes.add("Not when", makeSentence(r.NotWhen))
@@ -33,7 +38,7 @@ func NewProcedure(r raftdiag.Remedy) Procedure {
 	notes.add("Versions", makeSentence(r.Versions))
 	notes.add("Status", makeSentence(r.Origin()))
 	notes.add("Source", r.Source)
-	p := Procedure{Title: r.Title, Notes: notes.Rows}
+	p := Procedure{Title: r.Title, Notes: notes.Rows, isGeneral: scope == nil}
 	for _, s := range r.Steps {
 		step := Step{Text: makeSentence(capitalize(s.Does)), Run: s.Run}
 		if s.Destroys != "" {
@@ -50,20 +55,46 @@ func capitalize(text string) string {
 	return strings.ToUpper(string(first)) + text[size:]
 }
 
-// findGeneralProcedure returns the safest procedure for a cause, or nil if the right one depends
-// on the cluster's size or quorum, which a single line does not show.
-func findGeneralProcedure(a remedies.Advisor, cause string, system raftdiag.System) *Procedure {
-	var first []raftdiag.Remedy
-	for _, c := range []remedies.Cluster{{System: system}, {System: system, Stuck: true}, {System: system, Voters: 1}} {
-		list := a.For(cause, c)
-		if len(list) == 0 || len(first) > 0 && first[0].Title != list[0].Title {
-			return nil
+// shapes are the kinds of clusters for which a cause can have different procedures.
+var shapes = []struct {
+	remedies.Cluster
+	words string
+}{
+	{remedies.Cluster{}, "with a quorum and three or more members"},
+	{remedies.Cluster{Voters: 2}, "with two members"},
+	{remedies.Cluster{Stuck: true}, "without a quorum"},
+	{remedies.Cluster{Voters: 1}, "with one member"},
+}
+
+// ListProcedures returns all procedures for a cause in a system. There are no logs to choose among
+// them, so each says which clusters it applies to, unless that is all of them.
+func ListProcedures(a remedies.Advisor, cause string, system raftdiag.System) (list []Procedure) {
+	scopes := map[string][]string{} // by title
+	for _, shape := range shapes {
+		shape.System = system
+		for _, r := range a.For(cause, shape.Cluster) {
+			scopes[r.Title] = append(scopes[r.Title], shape.words)
 		}
-		first = list
 	}
-	if !slices.ContainsFunc(first[0].Steps, func(s raftdiag.RemedyStep) bool { return s.Run != "" }) {
-		return nil // the next step says as much
+	for _, r := range a.All(cause, system) {
+		scope := scopes[r.Title]
+		switch {
+		case len(scope) >= len(shapes):
+			scope = nil
+		case len(scope) == len(shapes)-1 && !slices.Contains(scope, "with one member"):
+			scope = []string{"with several members"}
+		}
+		list = append(list, newProcedure(r, scope))
 	}
-	p := NewProcedure(first[0])
-	return &p
+	return list
+}
+
+// findGeneralProcedure returns the safest procedure for a cause, or nil if it has no command or
+// depends on the cluster's size or quorum, which a single line does not show.
+func findGeneralProcedure(a remedies.Advisor, cause string, system raftdiag.System) *Procedure {
+	list := ListProcedures(a, cause, system)
+	if len(list) == 0 || !list[0].isGeneral || !slices.ContainsFunc(list[0].Steps, func(s Step) bool { return s.Run != "" }) {
+		return nil
+	}
+	return &list[0]
 }

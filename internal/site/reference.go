@@ -30,12 +30,8 @@ type advice struct {
 // listAdvice returns the procedures for a cause in those of the systems that have any.
 func listAdvice(cause string, systems []raftdiag.System) (list []advice) {
 	for _, system := range systems {
-		a := advice{System: system, Title: system.Info().Title}
-		for _, r := range (remedies.Advisor{}).All(cause, system) {
-			a.Procedures = append(a.Procedures, lookup.NewProcedure(r))
-		}
-		if a.Procedures != nil {
-			list = append(list, a)
+		if procedures := lookup.ListProcedures(remedies.Advisor{}, cause, system); procedures != nil {
+			list = append(list, advice{system, system.Info().Title, procedures})
 		}
 	}
 	return list
