@@ -33,7 +33,7 @@ var imports = map[string][]string{
 	"digest":       {".", "parser", "report", "internal/logpath", "internal/moment", "internal/phrase"},
 	"diagnose":     {".", "internal/errclass", "systems", "parser", "timeline", "hypotheses", "report", "picture", "internal/answer"},
 	"steps":        {".", "parser", "timeline", "picture", "diagnose"},
-	"watch":        {".", "intake", "parser", "diagnose", "report", "picture", "internal/answer", "internal/screen"},
+	"watch":        {".", "intake", "parser", "diagnose", "report", "picture", "internal/answer", "internal/screen", "internal/logtext", "internal/phrase"},
 	"raftlog":      {"."},
 	"raftdiagtest": {".", "diagnose", "report", "internal/gotest", "internal/shell"},
 	"cluster":      {".", "raftlog"},

@@ -359,17 +359,22 @@ type Remedy struct {
 
 	If    string `json:"if,omitempty"`    // what must be true for it, where its cause is not proven
 	Tried string `json:"tried,omitempty"` // the servers on which a drill has run it; empty if none has
+
+	// The parts of a Title that has a condition.
+	When          string `json:"when,omitempty"`
+	Action        string `json:"action,omitempty"`
+	IsSpecialCase bool   `json:"special_case,omitempty"` // another remedy is the usual one
 }
 
 // Origin says whether a drill has run the remedy, as a clause.
 func (r *Remedy) Origin() string {
 	switch {
 	case r.Tried != "":
-		return "tried on " + r.Tried
+		return "tested on " + r.Tried
 	case r.Source != "":
-		return "from the documentation, not tried in a drill"
+		return "from the documentation, untested"
 	}
-	return "not tried in a drill"
+	return "untested"
 }
 
 // A RemedyStep is one thing to do, or to look at.
@@ -377,6 +382,12 @@ type RemedyStep struct {
 	Run      string `json:"run"`      // the command as typed; empty where there is none
 	Does     string `json:"does"`     // what it does, and where to run it
 	Destroys string `json:"destroys"` // what this step destroys; empty if nothing
+
+	// The parts of a Does that names a place.
+	Place    string `json:"place,omitempty"` // as in "on m1, one at a time"
+	On       string `json:"on,omitempty"`    // the nodes of that place
+	Action   string `json:"action,omitempty"`
+	ReadOnly bool   `json:"read_only,omitempty"`
 }
 
 // Harmless is a kind of line that looks alarming and is not the cause here.

@@ -47,9 +47,9 @@ func judgeUnread(groups []raftdiag.Group, ends endings, unread []Unread) {
 		u := unread[at]
 		ends[g.Group] = append(ends[g.Group], newDoubt(u.words()))
 		if u.CutEnds || u.CutStarts {
-			lost := "What the cut ends of the lines said: the text of an error stands there."
+			lost := "The ends of the lines are truncated, which is where error messages appear."
 			if u.CutStarts {
-				lost = "What the cut starts of the lines said: the time and the level stand there."
+				lost = "The starts of the lines are truncated, which is where timestamps and levels appear."
 			}
 			ends[g.Group] = append(ends[g.Group], check.NewClaim(answer.CutLines, raftdiag.Answer{Unknown: []string{lost}}))
 		}

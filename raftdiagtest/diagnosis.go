@@ -36,12 +36,16 @@ func (r *Recorder) diagnosis() string {
 	defer stop()
 	o := r.Options
 	o.Test = raftdiag.TestRun{Outcome: raftdiag.TestFailed, Name: r.t.Name()}
+	arguments := "--test-outcome failed " + shell.Files(dir)
 	if rep, err := diagnose.Read(ctx, []string{dir}, o); err == nil || errors.Is(err, diagnose.ErrNothingRead) { // which the report says too
-		_ = report.Brief(&b, rep, report.Options{Width: width}) // a builder takes all
+		_ = report.Brief(&b, rep, report.Options{Width: width, Arguments: arguments}) // a builder takes all
+		if rep.Answer != nil {
+			return strings.TrimSuffix(b.String(), "\n")
+		}
 	} else {
 		fmt.Fprintln(&b, report.Safe(err.Error()))
 	}
-	return b.String() + "kept      the whole logs:\n              raftdiag analyze --full --test-outcome failed " + shell.Files(dir)
+	return b.String() + "More: raftdiag analyze --full " + arguments
 }
 
 // size returns the bytes in all logs, and the first error in writing one.

@@ -102,7 +102,7 @@ func TestFailedIsDiagnosed(t *testing.T) {
 	if err != nil || string(*r.Verdict) != "fault" || !strings.Contains(text, r.Headline) {
 		t.Errorf("alone: %v, %v", r.Headline, err)
 	}
-	quotes := regexp.MustCompile(`(m\d\.log):(\d+) .*\n +│ (.{30})`).FindAllStringSubmatch(text, -1)
+	quotes := regexp.MustCompile(`(m\d\.log):(\d+) +(.{30})`).FindAllStringSubmatch(text, -1)
 	if len(quotes) == 0 {
 		t.Errorf("no line is quoted in %s", text)
 	}
@@ -161,7 +161,7 @@ func TestHandler(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if text := o.end(); !strings.Contains(text, "H3 no delivery") || !strings.Contains(text, "kept ") {
+	if text := o.end(); !strings.Contains(text, "H3 no delivery") || !strings.Contains(text, "raftdiag analyze --full ") {
 		t.Errorf("got %s", text)
 	}
 }
@@ -175,7 +175,7 @@ func TestNoFault(t *testing.T) {
 	fmt.Fprint(logs.Node("../a b"), line)
 	fmt.Fprint(logs.Node("../a?b"), "x\n")
 	text := o.end()
-	if !strings.Contains(text, "whole logs") {
+	if !strings.Contains(text, "raftdiag analyze --full ") {
 		t.Errorf("got %s", text)
 	}
 	names, _ := filepath.Glob(filepath.Join(dir, "*", "*"))

@@ -97,7 +97,10 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 			if cause == "node-down" && slices.ContainsFunc(e.Causes, func(o raftdiag.Cause) bool {
 				return trait.Has(o.Name, trait.LooksLikeDown) && containsAll(o.Nodes, nodes)
 			}) {
-				r.Title = "If it does not run: " + strings.ToLower(r.Title[:1]) + r.Title[1:]
+				if r.When == "" {
+					r.When, r.Action = "it is not running", answer.Uncapitalize(r.Title, nil)
+					r.Title = "If " + r.When + ": " + r.Action
+				}
 			}
 			if !slices.ContainsFunc(e.Remedies, func(o raftdiag.Remedy) bool { return o.Title == r.Title }) {
 				e.Remedies = append(e.Remedies, r)
@@ -151,8 +154,9 @@ func (a Advisor) askCluster(system raftdiag.System) []raftdiag.Remedy {
 		return nil
 	}
 	c := newCommand(probe)
-	return []raftdiag.Remedy{{Title: "Ask the cluster itself which members run and who leads",
-		Steps: []raftdiag.RemedyStep{{Run: c.Run, Does: "on " + c.On + ", " + c.Takes + ": shows " + c.Shows}}}}
+	action := "check " + c.Shows
+	return []raftdiag.Remedy{{Title: "Query the cluster for its running members and its leader",
+		Steps: []raftdiag.RemedyStep{{Run: c.Run, Does: "on " + c.On + ": " + action, Place: "on " + c.On, On: c.On, Action: action, ReadOnly: true}}}}
 }
 
 // findConcerned returns the nodes to repair. For a cause that may name those who noticed

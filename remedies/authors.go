@@ -69,7 +69,7 @@ func askForMessages(system raftdiag.System) string {
 	case raftdiag.HashicorpRaft, raftdiag.Dragonboat:
 		return goal + "log each proposal, message and applied entry (see raftdiag explain logging go)."
 	}
-	return "Record Raft messages (raftdiag explain logging says how), or add logs from some minutes before the trouble."
+	return "Log Raft messages (see raftdiag explain logging), or add logs from a few minutes before the incident."
 }
 
 // askForEvents is the advice for a test whose debug prints decide nothing. Its output already covers every node.

@@ -27,6 +27,9 @@ func (s *scene) fillRemedy(r systems.Remedy) raftdiag.Remedy {
 	fill := func(text string) string { return s.fillProse(text, s.roles[concerned]) }
 	out := raftdiag.Remedy{Cause: s.cause, Title: fill(r.Title), If: fill(r.If), Destroys: fill(r.Destroys), NotWhen: fill(r.NotWhen), Keep: fill(r.Keep),
 		Versions: r.Versions, Source: r.Source, Tried: strings.Join(r.Tried, ", "), Steps: []raftdiag.RemedyStep{}}
+	if when, action, isSpecialCase := r.SplitTitle(); when != "" {
+		out.When, out.Action, out.IsSpecialCase = fill(when), fill(action), isSpecialCase
+	}
 	steps := slices.DeleteFunc(slices.Clone(r.Steps), func(step systems.Step) bool { return step.Unless != "" && s.roles[role(step.Unless)] != nil })
 	for len(steps) > 0 {
 		n := 1
@@ -73,7 +76,12 @@ func (s *scene) fillStep(step systems.Step, subject, done []string) raftdiag.Rem
 		}
 		return word
 	})
-	return raftdiag.RemedyStep{Run: run, Does: s.fillProse(step.Does, subject), Destroys: s.fillProse(step.Destroys, subject)}
+	fill := func(text string) string { return s.fillProse(text, subject) }
+	out := raftdiag.RemedyStep{Run: run, Does: fill(step.Does), Destroys: fill(step.Destroys), ReadOnly: step.IsReadOnly()}
+	if place, on, action := step.SplitDoes(); place != "" {
+		out.Place, out.On, out.Action = fill(place), fill(on), fill(action)
+	}
+	return out
 }
 
 // findValue returns what a placeholder of a command stands for, or "" if the logs do not tell.
@@ -155,36 +163,37 @@ func (s *scene) fillDataDir(r *raftdiag.Remedy, proof []raftdiag.Quote) {
 		dir = findDirInPaths(s.dataFolder, proof)
 	}
 	if dir != "" {
-		texts := []*string{&r.Title, &r.Destroys, &r.NotWhen, &r.Keep}
+		texts := []*string{&r.Title, &r.When, &r.Action, &r.Destroys, &r.NotWhen, &r.Keep}
 		for i := range r.Steps {
-			texts = append(texts, &r.Steps[i].Run, &r.Steps[i].Does)
+			texts = append(texts, &r.Steps[i].Run, &r.Steps[i].Does, &r.Steps[i].Action)
 		}
 		for _, text := range texts {
 			*text = dataDirWord.ReplaceAllLiteralString(*text, dir)
 		}
 	} else if first >= 0 && s.settings.FindDataDir != "" {
 		word := dataDirWord.FindString(r.Steps[first].Run)
-		place := s.findPlaceOfDataDir(r.Steps)
+		on := s.findNodesOfDataDir(r.Steps)
+		action := "find the data directory, and save it in a shell variable. If it is wrong or empty, set " + word + " yourself"
 		for i := range r.Steps {
 			r.Steps[i].Run = dataDirWord.ReplaceAllString(r.Steps[i].Run, `"$${$1:?}"`)
 		}
 		r.Steps = slices.Insert(r.Steps, first, raftdiag.RemedyStep{Run: word + "=$(" + s.settings.FindDataDir + `); echo "$` + word + `"`,
-			Does: place + ": check the data directory, which this saves in a shell variable. If it is wrong or empty, set " + word + " yourself"})
+			Does: "on " + on + ": " + action, Place: "on " + on, On: on, Action: action})
 	}
 }
 
-// findPlaceOfDataDir returns where the steps need the data directory: "on m2" if all say that, else on all members at hand.
-func (s *scene) findPlaceOfDataDir(steps []raftdiag.RemedyStep) string {
+// findNodesOfDataDir returns where the steps need the data directory: one place if all name it, else all available members.
+func (s *scene) findNodesOfDataDir(steps []raftdiag.RemedyStep) string {
 	var places []string
 	for _, step := range steps {
-		if place, _, _ := strings.Cut(step.Does, ": "); dataDirWord.MatchString(step.Run) {
-			places = append(places, place)
+		if dataDirWord.MatchString(step.Run) {
+			places = append(places, step.On)
 		}
 	}
-	if places = slices.Compact(places); len(places) == 1 && strings.HasPrefix(places[0], "on ") {
+	if places = slices.Compact(places); len(places) == 1 && places[0] != "" {
 		return places[0]
 	}
-	return s.fillProse("on REMAINING", nil)
+	return s.fillProse("REMAINING", nil)
 }
 
 // findDirInPaths takes the data directory from the first line with a path into its folder:

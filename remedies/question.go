@@ -3,7 +3,6 @@ package remedies
 import (
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
@@ -110,15 +109,13 @@ func askForLogs(g *raftdiag.Group, system raftdiag.System) string {
 	}
 	switch {
 	case len(unlogged) > 0 && len(g.Nodes)-len(unlogged) == 1 && len(g.Ledgers.Pairs) == 0: // one of the names may be its own
-		return "Add the logs of the other nodes, from some minutes before the trouble."
+		return "Add the other nodes' logs, starting a few minutes before the incident."
 	case len(unlogged) == 1:
-		return "Add the log that is missing (" + unlogged[0] + "), from some minutes before the trouble."
-	case len(unlogged) > 5:
-		return "Add the logs that are missing (" + phrase.List(unlogged[:5]) + " and " + strconv.Itoa(len(unlogged)-5) + " more), from some minutes before the trouble."
+		return "Add the log of " + phrase.Node(unlogged[0]) + ", starting a few minutes before the incident."
 	case len(unlogged) > 1:
-		return "Add the logs that are missing (" + phrase.List(unlogged) + "), from some minutes before the trouble."
+		return "Add the logs of " + phrase.SomeNodes(unlogged, "") + ", starting a few minutes before the incident."
 	case len(g.Ledgers.Pairs) == 0 && system != raftdiag.UnknownSystem && !system.IsLibrary():
-		return "Add more of the logs: from some minutes before the trouble to the end."
+		return "Add longer logs, from a few minutes before the incident until now."
 	case len(g.Ledgers.Pairs) == 0:
 		return askForMessages(system)
 	}

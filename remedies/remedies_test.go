@@ -180,7 +180,7 @@ func TestAdviseStartsTheMissing(t *testing.T) {
 	e := &r.Groups[0].Episodes[0]
 	e.Causes = append(e.Causes, raftdiag.Cause{Name: "partition", Nodes: []string{"green"}})
 	remedies.Advise(r, nil)
-	if !strings.HasPrefix(e.Remedies[0].Title, "If it does not run: start etcd on green") {
+	if !strings.HasPrefix(e.Remedies[0].Title, "If it is not running: start etcd on green") {
 		t.Errorf("advice: %s", e.Remedies[0].Title)
 	}
 

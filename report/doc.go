@@ -1,13 +1,9 @@
-// Package report draws findings: as text for a terminal, as JSON, as Markdown, and
-// for CI platforms as JUnit XML, SARIF and annotations, one file for each; and as text
-// the transcript of a group and the chronology of what logs say.
+// Package report renders findings: as text for a terminal, as JSON, as Markdown, and for CI platforms as JUnit XML,
+// SARIF and annotations. It also renders the transcript of a group and the chronology of its logs.
 //
-// Every form begins with the report's answer: the state, the cause, the proof and what
-// to do. Below stand the way of the stuck entry through the gates, or, where no
-// entry can be followed, who led when; then the evidence, what was ruled out,
-// what was missing. The text quotes a long line in brief; JSON has it whole.
+// Every form begins with the layout of package screen. brief.go fits that into 22 rows. full.go and fullgroup.go
+// lay out the full report once, for text.go and markdown.go to draw.
 //
-// Everything that a report holds may have come from a log, so nothing in it is
-// trusted: all text passes through [Safe] and then through the escaping of the
-// form that it is written in.
+// Everything that a report holds may have come from a log, so nothing in it is trusted: all text passes through
+// [Safe] and then through the escaping of its form.
 package report

@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/logtext"
+	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
 // A Locator knows which inputs are files of the repository that CI has checked out.
@@ -16,17 +18,58 @@ type Locator interface {
 	Path(source string) string
 }
 
-// plainLines are an answer as lines without colours and without a width. A command has a line of its own.
+// A head is the answer with which every output begins.
+type head struct {
+	report *raftdiag.Report
+	source *answer.Source
+	answer *raftdiag.Answer // nil if nothing was read
+	group  *raftdiag.Group  // nil if the report has none
+}
+
+func headOf(r *raftdiag.Report) head {
+	h := head{report: r, source: answer.NewSource(r)}
+	h.answer, h.group = h.source.OfReport()
+	return h
+}
+
+// of returns the head of one group of the same report.
+func (h head) of(g *raftdiag.Group) head {
+	if g != h.group {
+		h.answer, h.group = h.source.OfGroup(g), g
+	}
+	return h
+}
+
+// plainLines are the first screen without colours and without a width. The next step is one
+// element with line breaks, so that it is never cut.
 func (h head) plainLines() []string {
-	lines := []string{answer.Word(h.answer) + ": " + capped(h.answer.Headline)}
-	for _, row := range h.rows() {
-		if q := row.Quote; q != nil {
-			row.Text = fmt.Sprintf("%s:%d: %s", q.Source, q.Line, logtext.Shorten(logtext.Essence(q.Text), 200, "…"))
+	const mostProcedure = 1500 // bytes
+	s := screen.Of(h.source, h.report, h.answer, h.group, screen.Options{})
+	lines := []string{string(s.Label) + ": " + capped(s.Headline)}
+	for _, line := range s.Lines {
+		lines = append(lines, capped(line))
+	}
+	for _, x := range s.Hypotheses {
+		lines = append(lines, strings.Join(strings.Fields(x.Mark.Glyph()+" "+x.ID+" "+x.Name), " ")+": "+capped(x.Counts))
+	}
+	for _, x := range s.Evidence[:min(len(s.Evidence), screenEvidence)] {
+		lines = append(lines, fmt.Sprintf("Evidence: %s:%d: %s", capped(x.Source), x.Line, logtext.Shorten(Safe(x.Text), 200, "…")))
+	}
+	pointers := s.Pointers
+	if p := s.Next; p != nil && len(strings.Join(p.Lines(), "")) > mostProcedure {
+		pointers = slices.Insert(pointers, 0, p.Pointer())
+	} else if p != nil {
+		whole := p.Lines()
+		for i := range whole {
+			whole[i] = logtext.Defuse(Safe(whole[i]))
 		}
-		lines = append(lines, row.Label+": "+capped(row.Text))
-		for _, run := range row.Run {
-			lines = append(lines, "    "+Safe(run))
-		}
+		lines = append(lines, "Next step: "+strings.Join(whole, "\n"))
+	}
+	for _, p := range pointers {
+		lines = append(lines, logtext.Defuse(capped(p.Text))+" "+p.Reference())
+	}
+	for _, n := range s.Notes {
+		lines = append(lines, string(n.Kind)+": "+capped(n.Text))
 	}
 	return lines
 }

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
 // GitHub shows at most ten annotations of one level for each step.
@@ -18,7 +18,6 @@ const (
 	maxAnnotations = 5
 	maxAnnotation  = 3000 // bytes of the text of one
 	annotatedLines = 3
-	annotatedSteps = 4
 )
 
 // GitHub writes the answers of the worst groups as workflow commands, which GitHub Actions turns
@@ -52,15 +51,15 @@ func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 	return err
 }
 
-// annotateAnswer writes a group's answer with its first steps, at its first line of proof.
+// annotateAnswer writes a group's answer with its next step, at its first line of proof.
 // Inputs that are no files of the repository are named without dir.
 func annotateAnswer(b *strings.Builder, h head, dir string, o Options) {
-	title := "Raft: " + answer.Word(h.answer)
+	title := "Raft: " + string(screen.LabelOf(h.answer))
 	if h.group.Group != "" {
 		title += " in " + h.group.Group
 	}
 	a := *h.answer
-	a.Proof, a.Steps, a.Harmless = slices.Clone(a.Proof[:min(len(a.Proof), annotatedLines)]), a.Steps[:min(len(a.Steps), annotatedSteps)], nil
+	a.Proof, a.Harmless, a.UnknownError = slices.Clone(a.Proof[:min(len(a.Proof), annotatedLines)]), nil, nil
 	file, line := "", int64(0)
 	for i := range a.Proof {
 		q := &a.Proof[i]
@@ -70,13 +69,8 @@ func annotateAnswer(b *strings.Builder, h head, dir string, o Options) {
 		}
 		q.Source = cmp.Or(path, strings.TrimPrefix(capped(q.Source), dir))
 	}
-	left := len(h.answer.Steps) - len(a.Steps)
 	h.answer = &a
-	text := h.plainLines()
-	if left > 0 {
-		text = append(text, fmt.Sprintf("The full report has %d more %s.", left, plural(left, "step", "steps")))
-	}
-	annotate(b, annotationLevel(h.group.Verdict), file, line, title, text...)
+	annotate(b, annotationLevel(h.group.Verdict), file, line, title, h.plainLines()...)
 }
 
 func annotationLevel(v raftdiag.RunVerdict) string {
@@ -102,12 +96,14 @@ func annotate(b *strings.Builder, level, file string, line int64, title string, 
 	var lines []string
 	size := 0
 	for _, t := range text {
-		if size += len(t) + 1; size > maxAnnotation { // whole lines only: a command must not be cut
+		if size += len(t) + 1; size > maxAnnotation { // a procedure must not be cut
 			break
 		}
-		lines = append(lines, strings.TrimSpace(Safe(t)))
+		for line := range strings.SplitSeq(t, "\n") {
+			lines = append(lines, strings.TrimSpace(Safe(line)))
+		}
 	}
-	all := cmp.Or(strings.Join(lines, "\n"), "The report says more.") // GitHub drops a command without a text
+	all := cmp.Or(strings.Join(lines, "\n"), "See the full report.") // GitHub drops a command without a text
 	b.WriteString(commandData(all) + "\n")
 }
 

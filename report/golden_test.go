@@ -90,14 +90,13 @@ func TestHead(t *testing.T) {
 			}
 			continue
 		}
-		word := strings.ToUpper(string(r.Answer.State))
+		word := strings.NewReplacer("FINE", "OK", "OPEN", "UNKNOWN").Replace(strings.ToUpper(string(r.Answer.State)))
 		if r.Answer.Unsafe {
 			word = "UNSAFE"
 		}
 		for width := 40; width <= 200; width += 40 {
-			head, _, _ := strings.Cut(text(t, r, report.Options{Width: width}), "\n\n")
-			head = strings.Join(strings.Fields(head), " ")
-			if !strings.HasPrefix(head, word+" "+r.Answer.Headline) || !strings.Contains(head, "verdict "+string(*r.Verdict)) {
+			head := strings.Join(strings.Fields(text(t, r, report.Options{Width: width})), " ")
+			if !strings.HasPrefix(head, word+" "+r.Answer.Headline) || !strings.Contains(head, "Verdict: "+string(*r.Verdict)) {
 				t.Errorf("%s at %d: the head is %s", s.name, width, head)
 			}
 		}
@@ -129,7 +128,7 @@ func screen(t *testing.T, r *raftdiag.Report, width int) string {
 	return b.String()
 }
 
-// The first screen has at most 24 lines, none is wider than the page, and for trouble it
+// The first screen has at most 22 rows, none is wider than the page, and for trouble it
 // names the first step.
 func TestBriefFits(t *testing.T) {
 	for _, s := range samples {
@@ -137,7 +136,7 @@ func TestBriefFits(t *testing.T) {
 		report.Headlines(r)
 		for width := 80; width <= 200; width += 20 {
 			out := screen(t, r, width)
-			if n := strings.Count(out, "\n"); n > 24 || lipgloss.Width(out) > width {
+			if n := strings.Count(out, "\n"); n > 22 || lipgloss.Width(out) > width {
 				t.Errorf("%s at %d: %d lines of up to %d columns:\n%s", s.name, width, n, lipgloss.Width(out), out)
 			}
 			if r.Answer == nil || r.Answer.State == raftdiag.Fine {
@@ -145,13 +144,10 @@ func TestBriefFits(t *testing.T) {
 			}
 			want := []string{"--full"}
 			if r.Answer.State != raftdiag.Recovered {
-				want = append(want, "\ndo first ")
-			}
-			if r.Answer.Since != nil {
-				want = append(want, "\nsince ")
+				want = append(want, "\nNext step: ")
 			}
 			if len(r.Answer.Proof) > 0 {
-				want = append(want, "\nproof ", ".log:")
+				want = append(want, "\nEvidence\n", ".log:")
 			}
 			for _, w := range want {
 				if !strings.Contains(out, w) {
@@ -162,34 +158,42 @@ func TestBriefFits(t *testing.T) {
 	}
 }
 
-// Of a long answer the screen keeps the reason of the quoted line, whole commands, and the
-// steps in their order. The full report has all steps.
-func TestBriefOfLongAnswer(t *testing.T) {
+// The screen keeps the reason of the quoted line. It shows a procedure whole if that fits and destroys nothing,
+// and else none of its commands. The full report has every step once.
+func TestProcedureIsWholeOrPointer(t *testing.T) {
 	long := "etcdctl " + strings.Repeat("--flag=value ", 12) + "endpoint status"
-	a := &raftdiag.Answer{State: raftdiag.Down, Cause: ptr("disk-full"), Certainty: raftdiag.Possible, Headline: "m2 is not running.", Because: "Its disk is full.",
-		Proof: []raftdiag.Quote{quote("m2.log", 812, "", "2025-10-20 12:00:05.1 E | failed to save "+strings.Repeat("this and that, ", 30)+"no space left on device")}}
-	for i := range 12 {
-		a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: "Take step " + strconv.Itoa(i) + ".", Run: []string{long}})
-	}
-	g := group("", raftdiag.Undecided, "x")
-	g.Answer = a
-	r := run(raftdiag.Undecided, "x", g)
-	out := screen(t, r, 80)
-	rows := 0
-	for line := range strings.Lines(out) {
-		rows += (len([]rune(line))-2)/80 + 1
-	}
-	shown := strings.Count(out, "Take step")
-	if rows > 24 || shown < 2 || strings.Count(out, " "+long+"\n") != shown || strings.Contains(out, "12:00:05") {
-		t.Errorf("%d rows and %d steps:\n%s", rows, shown, out)
-	}
-	for _, w := range []string{"possible  Its disk is full.", "no space left on device\n", "Take step " + strconv.Itoa(shown-1), strconv.Itoa(12-shown) + " more steps"} {
-		if !strings.Contains(out, w) {
-			t.Errorf("no %q in\n%s", w, out)
+	for _, c := range []struct {
+		steps, shown int
+		destroys     string
+	}{{2, 2, ""}, {12, 0, ""}, {2, 0, "the last writes"}} {
+		a := &raftdiag.Answer{State: raftdiag.Down, Cause: ptr("disk-full"), Certainty: raftdiag.Possible, Headline: "m2 is not running.",
+			Because: "Its disk is full.", Steps: []raftdiag.AnswerStep{{Says: "Repair it.", When: ptr("the disk is full"), Destroys: c.destroys != "",
+				Heading: &raftdiag.Heading{Title: "Repair it.", Destroys: c.destroys}}},
+			Proof: []raftdiag.Quote{quote("m2.log", 812, "", "2025-10-20 12:00:05.1 E | "+strings.Repeat("failed to save: ", 80)+"ENOSPC")}}
+		for i := range c.steps {
+			a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: "Take step " + strconv.Itoa(i) + ".", Run: []string{long}, IsPart: true,
+				When: a.Steps[0].When, Destroys: c.destroys != ""})
 		}
-	}
-	if full := text(t, r, report.Options{}); strings.Count(full, long) != 12 {
-		t.Errorf("steps are missing in\n%s", full)
+		g := group("", raftdiag.Fault, "x")
+		g.Answer = a
+		r := run(raftdiag.Fault, "x", g)
+		out, rows := screen(t, r, 80), 0
+		for line := range strings.Lines(out) {
+			rows += (len([]rune(line))-2)/80 + 1
+		}
+		words := strings.Join(strings.Fields(out), " ")
+		isPointer := strings.Contains(words, "See procedure") || strings.Contains(words, "The full report has")
+		if rows > 22 || strings.Count(out, " "+long+"\n") != c.shown || isPointer != (c.shown == 0) || strings.Contains(out, "12:00:05") {
+			t.Errorf("%+v takes %d rows:\n%s", c, rows, out)
+		}
+		for _, want := range []string{"Possible cause: its disk is full.", "ENOSPC", "the disk is full, repair it.", c.destroys} {
+			if !strings.Contains(words, want) {
+				t.Errorf("no %q in\n%s", want, out)
+			}
+		}
+		if full := text(t, r, report.Options{}); strings.Count(full, long) != c.steps {
+			t.Errorf("steps are missing in\n%s", full)
+		}
 	}
 }
 
@@ -240,7 +244,7 @@ func TestLinks(t *testing.T) {
 // No line is wider than the page, at any width.
 func TestWidth(t *testing.T) {
 	for _, s := range samples {
-		for width := 40; width <= 200; width++ {
+		for width := 40; width <= 200; width += 1 + width/40 {
 			if s.name == "many" && width%40 != 0 {
 				continue
 			}

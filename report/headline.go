@@ -12,11 +12,11 @@ import (
 
 // pointWords say what a failure point means for the cluster, in a few words.
 var pointWords = map[string]string{
-	"proposal-dropped":  "proposals are refused",
+	"proposal-dropped":  "proposals are rejected",
 	"no-leader":         "no leader",
 	"no-broadcast":      "the leader does not send appends",
 	"no-delivery":       "Raft messages are lost between nodes",
-	"no-response":       "followers do not answer appends",
+	"no-response":       "followers do not respond to appends",
 	"no-quorum":         "no quorum",
 	"no-commit-advance": "the commit index does not advance",
 	"apply-stalled":     "committed entries are not applied",
@@ -80,7 +80,7 @@ func groupHeadline(g *raftdiag.Group) string {
 		return "proposals commit"
 	}
 	if noted(g, "nothing-waits") {
-		return "no entry waited for its commit when the status was taken"
+		return "no entries were uncommitted when the status was taken"
 	}
 	return "commits are not visible in these logs"
 }
@@ -117,13 +117,13 @@ func episodeHeadline(g *raftdiag.Group, e *raftdiag.Episode) string {
 	case e.Impact == raftdiag.NoImpact && e.Summary != "":
 		return e.Summary
 	case e.Impact == raftdiag.NoImpact && e.Served == nil:
-		return "no line shows that writes were held up"
+		return "no blocked write is logged"
 	case e.Impact == raftdiag.NoImpact:
 		return "writes were not affected"
 	case e.Impact == raftdiag.SlowedBy && !answer.FollowsEntry(e) && cause != "" && (began(e) || e.Causes[0].Suggested):
 		return likely + cause
 	case e.Impact == raftdiag.SlowedBy && !answer.FollowsEntry(e) && began(e):
-		return "something is wrong; the logs do not show what"
+		return "errors without a known cause"
 	case e.Impact == raftdiag.SlowedBy && cause != "":
 		return "writes were delayed; " + likely + cause
 	case e.Impact == raftdiag.SlowedBy && !began(e):
@@ -198,3 +198,16 @@ func involving(ids []string) string {
 // began reports whether a line shows the beginning of an incident. Without one the
 // logs only lack what would show that all is well.
 func began(e *raftdiag.Episode) bool { return e.StartAt != nil || e.Start != nil }
+
+// unsafeFirst is the violation that a group is headed by, if one is. An episode with the
+// same cause says more: since when, and the commands that repair it.
+func unsafeFirst(g *raftdiag.Group, e *raftdiag.Episode) *raftdiag.Violation {
+	if i := slices.IndexFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe }); i >= 0 {
+		return &g.Violations[i]
+	}
+	isFirst := func(c raftdiag.Cause) bool { return c.Name == g.Violations[0].Name }
+	if len(g.Violations) > 0 && (e == nil || e.FailurePoint == nil && !slices.ContainsFunc(e.Causes, isFirst)) {
+		return &g.Violations[0]
+	}
+	return nil
+}

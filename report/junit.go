@@ -13,6 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/logtext"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
 // JUnit writes the report as JUnit XML, by the schema of Jenkins' xUnit plugin too: a
@@ -124,17 +125,17 @@ func groupSuite(h head) suite {
 	g, a := h.group, h.answer
 	name := named(g.Group, "group without a name")
 	class := "raftdiag." + name
-	s := suite{name: name, properties: []string{"verdict", string(g.Verdict), "summary", g.Summary, "state", string(a.State), "answer", answer.Summary(a)}}
+	s := suite{name: name, properties: []string{"verdict", string(g.Verdict), "summary", g.Summary, "state", string(a.State), "answer", screen.Summary(a)}}
 	decided := testcase{class: class, name: "decided", kind: string(raftdiag.Undecided)}
 	if g.Verdict == raftdiag.Undecided {
-		decided.result, decided.message, decided.body = "error", answer.Summary(a), strings.Join(h.plainLines(), "\n")
+		decided.result, decided.message, decided.body = "error", screen.Summary(a), strings.Join(h.plainLines(), "\n")
 	}
 	s.cases = append(s.cases, decided)
 	for _, f := range g.Hypotheses {
 		c := testcase{class: class, name: named(answer.WithID(f.Name), "hypothesis without a name"), kind: f.Name, message: f.Summary}
 		switch {
 		case f.Verdict == raftdiag.Confirmed && f.Name == deref(a.FailurePoint) && !a.Unsafe:
-			c.result, c.message, c.body = "failure", answer.Summary(a), strings.Join(h.plainLines(), "\n")
+			c.result, c.message, c.body = "failure", screen.Summary(a), strings.Join(h.plainLines(), "\n")
 		case f.Verdict == raftdiag.Confirmed:
 			c.result, c.body = "failure", failureBody(g, f)
 		case answer.IsConsequence(worst(g), &f):
@@ -165,7 +166,7 @@ func groupSuite(h head) suite {
 		}
 		c.message, c.body = strings.Join(messages, "; "), strings.Join(bodies, "\n")
 		if c.result != "" && name == deref(a.Cause) {
-			c.message, c.body = answer.Summary(a), strings.Join(append(h.plainLines(), c.body), "\n")
+			c.message, c.body = screen.Summary(a), strings.Join(append(h.plainLines(), c.body), "\n")
 		}
 		s.cases = append(s.cases, c)
 	}

@@ -1,23 +1,21 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/logtext"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
 const (
 	maxMarkdown = 65536 // characters that a comment may have on GitHub; job summaries take more
 	maxField    = 2000  // bytes of one text in a document
 	openQuotes  = 3     // of a finding; more are folded
-	openColumns = 300   // of their text
 )
 
 // Markdown writes the report as the draft of a post-mortem. All text that may
@@ -26,33 +24,14 @@ const (
 // comment, and says what was cut.
 func Markdown(w io.Writer, r *raftdiag.Report) error {
 	d := &document{}
-	groups := ranked(r)
-	d.summary(r)
-	if r.Verdict != nil {
-		kinds := classes(groups)
-		if len(groups) > 1 {
-			d.overview(kinds, sum(groups))
-		}
-		shown := 0
-		for _, k := range kinds {
-			if k.verdict == raftdiag.Healthy && (len(kinds) > 1 || len(k.groups) > 1) {
-				continue
-			}
-			if shown++; shown <= maxKinds {
-				d.group(k.groups[0], k, len(groups) > 1)
-			}
-		}
-		if shown > maxKinds {
-			d.block(fmt.Sprintf("%s more kinds of findings are not shown here; the JSON report has them all.", phrase.Count(shown-maxKinds)))
-		}
-	}
-	d.inputs(r)
+	writeFull(d, r)
 	if r.Verdict != nil && *r.Verdict != raftdiag.Healthy {
-		d.block("## Still to write", "- [ ] what users saw, and from when to when\n- [ ] how it was noticed, and how long that took\n- [ ] what was changed, and what keeps it from happening again")
+		d.block("## To complete", "- [ ] impact on users, with start and end\n- [ ] how it was detected, and how long that took\n"+
+			"- [ ] the fix, and what prevents a recurrence")
 	}
 	if d.cut > 0 {
-		d.last(fmt.Sprintf("This document was cut to the %s characters that a comment may have: %s %s left out, from: %s. The JSON report has everything.",
-			phrase.Count(maxMarkdown), phrase.Count(d.cut), plural(d.cut, "part is", "parts are"), strings.Join(d.cutFrom, "; ")))
+		d.last(fmt.Sprintf("This document was cut to fit a comment (%s characters): %s omitted from: %s. The JSON report has everything.",
+			phrase.Count(maxMarkdown), countOf(d.cut, "part"), strings.Join(d.cutFrom, "; ")))
 	}
 	_, err := io.WriteString(w, d.b.String())
 	return err
@@ -89,9 +68,6 @@ func (d *document) leave() {
 		d.cutFrom = append(d.cutFrom, d.section)
 	}
 }
-
-// full reports whether no long part has room any more.
-func (d *document) full() bool { return d.b.Len() > maxMarkdown-2*room }
 
 func (d *document) last(text string) {
 	if d.b.Len() > 0 {
@@ -204,30 +180,6 @@ func longestRun(text string, c byte) int {
 	return longest
 }
 
-// fence quotes lines of evidence in a block that none of them can close, each with so
-// many columns at most, or as many as it has for 0.
-func fence(list []raftdiag.Quote, limit, columns int) string {
-	var lines []string
-	for i, q := range list {
-		if i == limit {
-			lines = append(lines, fmt.Sprintf("(%s more in the JSON report)", phrase.Count(len(list)-i)))
-			break
-		}
-		line := fmt.Sprintf("%s:%d", capped(q.Source), q.Line)
-		if q.Says != "" {
-			line += "  (" + capped(q.Says) + ")"
-		}
-		if text := strings.TrimSpace(capped(q.Text)); text != "" {
-			if columns > 0 && len(text) > columns {
-				text = cut(logtext.Abridge(text, columns), columns, "…")
-			}
-			line += "\n    " + text
-		}
-		lines = append(lines, line)
-	}
-	return codeBlock(lines...)
-}
-
 // codeBlock puts safe lines into a block that none of them can close.
 func codeBlock(lines ...string) string {
 	text := strings.Join(lines, "\n")
@@ -235,451 +187,150 @@ func codeBlock(lines ...string) string {
 	return edge + "text\n" + text + "\n" + edge
 }
 
-func row(cells ...string) string {
-	for i := range cells {
-		cells[i] = strings.ReplaceAll(cells[i], bar, `\|`)
-	}
-	return "| " + strings.Join(cells, " | ") + " |"
-}
-
-func table(head []string, rows []string) string {
-	return row(head...) + "\n|" + strings.Repeat(" --- |", len(head)) + "\n" + strings.Join(rows, "\n")
-}
-
-func position(w *raftdiag.Where) string {
-	if w == nil {
-		return ""
-	}
-	return code(fmt.Sprintf("%s:%d", capped(w.Source), w.Line))
-}
-
-func (d *document) summary(r *raftdiag.Report) {
-	if r.Verdict == nil {
-		d.block("# Nothing read: no input yielded a Raft event",
-			"Nothing can be said about the cluster. Give the logs of its nodes; `raftdiag explain` lists the formats that are read, and `raftdiag explain logging` shows what to add to an application.")
-		for i, n := range r.Notes {
-			if i < maxNotes {
-				d.block("- " + prose(n))
-			}
-		}
-		return
-	}
-	h := headOf(r)
-	d.block("# " + answer.Word(h.answer) + ": " + prose(h.answer.Headline))
-	var facts []string
-	var steps []answer.Row
-	for _, x := range h.rows() {
-		if x.IsStep() {
-			steps = append(steps, x)
-		} else if x.Quote == nil {
-			facts = append(facts, row(x.Label, prose(x.Text)))
-		}
-	}
-	if len(r.Groups) == 1 && r.Groups[0].Group != "" && r.Groups[0].Alike < 2 { // else a row names it
-		facts = append(facts, row("group", code(r.Groups[0].Group)))
-	}
-	facts = append(facts, row("verdict", strings.TrimSpace("**"+prose(string(*r.Verdict))+"** "+prose(findingOf(r)))))
-	d.block(table([]string{"", ""}, facts))
-	if len(h.answer.Proof) > 0 {
-		d.block("## Proof")
-		d.evidence(h.answer.Proof, "")
-	}
-	if len(steps) > 0 {
-		d.block("## Steps")
-	}
-	for i, step := range steps {
-		parts := []string{fmt.Sprintf("**%d.** %s", i+1, prose(step.Text))}
-		for _, run := range step.Run {
-			parts = append(parts, codeBlock(Safe(run)))
-		}
-		d.block(parts...)
-	}
-}
-
-// entryOf says which entry an episode is about, and its gate.
-func entryOf(e *raftdiag.Episode) string {
+// inline is rich text: positions are code, and strong text is bold.
+func inline(spans []span) string {
 	var parts []string
-	if e.Leader != nil {
-		parts = append(parts, "leader "+*e.Leader)
+	for _, sp := range spans {
+		switch text := prose(strings.TrimSpace(Safe(sp.text))); {
+		case text == "":
+		case sp.tone == place:
+			parts = append(parts, code(strings.ReplaceAll(sp.text, "\u00A0", " ")))
+		case sp.tone == strong || sp.tone == badStrong:
+			parts = append(parts, "**"+text+"**")
+		default:
+			parts = append(parts, text)
+		}
 	}
-	if e.Term != nil {
-		parts = append(parts, "term "+number(e.Term))
-	}
-	if e.Index != nil {
-		parts = append(parts, "entry "+number(e.Index))
-	}
-	if e.Gate != nil {
-		parts = append(parts, "gate "+*e.Gate)
-	}
-	return strings.Join(parts, ", ")
+	return strings.Join(parts, " ")
 }
 
-func ended(e *raftdiag.Episode) string {
-	if e.End == nil && e.EndAt == nil {
-		return "the end of the log"
+// The methods below make a document a medium of the full report.
+
+func (d *document) head(s *screen.Screen) {
+	d.block("# " + string(s.Label) + ": " + prose(s.Headline))
+	for _, line := range s.Lines {
+		d.paragraph(say(normal, line))
 	}
-	text := strings.TrimSpace(prose(clock(deref(e.End))) + " " + position(e.EndAt))
-	if took := between(e.Start, e.End); took != "" {
-		text += ", after " + took
+	var rows [][]span
+	for _, h := range s.Hypotheses {
+		_, t := markTones(h.Mark)
+		rows = append(rows, []span{say(t, h.Mark.Glyph()), say(t, h.ID+" "+h.Name), say(t, h.Counts)})
+	}
+	if len(rows) > 0 {
+		d.table([]string{"", "hypothesis", "counts"}, rows)
+	}
+	if t := s.Members; t != nil {
+		d.table(t.Columns, memberRows(t))
+		d.paragraph(say(normal, t.Folded))
+	}
+}
+
+func (d *document) nothingRead(*raftdiag.Report) {
+	d.block("# NOTHING READ: "+nothingReadHeadline, "**Next step:** "+nothingReadStep, codeBlock("raftdiag formats learn FILE"))
+}
+
+func (d *document) rule(group string, v raftdiag.RunVerdict) {
+	d.block("## " + prose(group) + ": " + prose(string(v)))
+}
+
+func (d *document) title(text string) { d.block("### " + prose(text)) }
+
+func (d *document) blank() {}
+
+func (d *document) paragraph(spans ...span) {
+	if text := inline(spans); text != "" {
+		d.block(text)
+	}
+}
+
+func (d *document) list(items [][]span) {
+	var lines []string
+	for _, item := range items {
+		lines = append(lines, "- "+inline(item))
+	}
+	if len(lines) > 0 {
+		d.block(strings.Join(lines, "\n"))
+	}
+}
+
+func (d *document) notes(list []screen.Note) {
+	var items [][]span
+	for _, n := range list {
+		items = append(items, []span{say(strong, string(n.Kind)+":"), say(normal, n.Text)})
+	}
+	d.list(items)
+}
+
+func (d *document) table(head []string, rows [][]span) {
+	var titles []span
+	for _, title := range head {
+		titles = append(titles, say(normal, strings.ToLower(title)))
+	}
+	lines := []string{tableRow(titles), "|" + strings.Repeat(" --- |", len(head))}
+	for _, row := range rows {
+		lines = append(lines, tableRow(row))
+	}
+	d.block(strings.Join(lines, "\n"))
+}
+
+func tableRow(cells []span) string {
+	text := "|"
+	for i := range cells {
+		text += " " + strings.ReplaceAll(inline(cells[i:i+1]), bar, `\|`) + " |"
 	}
 	return text
 }
 
-func (d *document) overview(kinds []class, total int) {
-	var rows []string
-	for i, k := range kinds {
-		if i == 4*maxKinds {
-			rows = append(rows, row("", "and "+phrase.Count(len(kinds)-i)+" more kinds", "", ""))
-			break
+// quotes writes the first lines of evidence, and folds the rest.
+func (d *document) quotes(list []screen.Evidence) {
+	var lines []string
+	for _, x := range list {
+		line := fmt.Sprintf("%s:%d  %s", capped(x.File), x.Line, capped(x.Text))
+		if x.Note != "" {
+			line += "  <- " + capped(x.Note)
 		}
-		var names []string
-		for i, g := range k.groups {
-			if i == 5 {
-				names = append(names, "...")
-				break
-			}
-			names = append(names, code(groupName(g.Group)))
-		}
-		rows = append(rows, row(prose(string(k.verdict)), prose(k.title), phrase.Count(k.size()), strings.Join(names, ", ")))
+		lines = append(lines, line)
 	}
-	d.block(fmt.Sprintf("## %s groups", phrase.Count(total)), table([]string{"verdict", "finding", "groups", "names"}, rows))
-}
-
-func (d *document) group(g *raftdiag.Group, k class, named bool) {
-	h := "##"
-	if named {
-		d.block(fmt.Sprintf("## Group %s: %s", code(groupName(g.Group)), prose(string(g.Verdict))))
-		if others := k.size() - 1; others > 0 {
-			d.block(fmt.Sprintf("The same in %s more %s.", phrase.Count(others), plural(others, "group", "groups")))
-		}
-		h = "###"
-	}
-	for _, v := range g.Violations {
-		d.block(fmt.Sprintf("%s Impossible state: %s", h, prose(v.Name)), prose(v.Summary))
-		d.evidence(v.Evidence, v.Remedy)
-	}
-	e := worst(g)
-	d.timeline(g, h)
-	if e != nil {
-		d.episode(g, e, h)
-	}
-	d.reigns(g, h)
-	d.hypotheses(g, h)
-	d.missing(g, h)
-	d.question(toDecide(g), h)
-	if len(g.Notes) > 0 {
-		d.block(h + " Notes")
-		for i, n := range g.Notes {
-			if i == maxNotes {
-				d.block(fmt.Sprintf("And %s more.", phrase.Count(len(g.Notes)-i)))
-				break
-			}
-			d.block(fmt.Sprintf("**%s**: %s", prose(n.Name), prose(n.Summary)))
-			d.evidence(n.Evidence, "")
-		}
-	}
-	d.nodes(g, h)
-}
-
-func (d *document) evidence(list []raftdiag.Quote, remedy string) {
-	if d.full() {
-		d.leave()
-		return
-	}
-	if open := list[:min(len(list), openQuotes)]; len(open) > 0 {
-		d.block(fence(open, openQuotes, openColumns))
-	}
-	if n := len(list) - openQuotes; n > 0 {
-		d.block(fmt.Sprintf("<details><summary>%s more log %s</summary>", phrase.Count(n), plural(n, "line", "lines")), fence(list[openQuotes:], 12, 0), "</details>")
-	}
-	if remedy != "" {
-		d.block("**What to do:** " + prose(remedy))
+	d.block(codeBlock(lines[:min(len(lines), openQuotes)]...))
+	if n := len(lines) - openQuotes; n > 0 {
+		d.block("<details><summary>"+countOf(n, "more log line")+"</summary>", codeBlock(lines[openQuotes:]...), "</details>")
 	}
 }
 
-func (d *document) timeline(g *raftdiag.Group, h string) {
-	if len(g.Episodes) == 0 {
-		return
+// procedure writes a procedure whole, or not at all. Each command has a block that holds nothing else: a block is copied whole.
+func (d *document) procedure(p screen.Procedure) {
+	parts := []string{fmt.Sprintf("### Procedure %d", p.Number), prose(p.Title)}
+	var risks []string
+	for _, fact := range listRisks(p) {
+		risks = append(risks, "- **"+fact[0]+"** "+prose(fact[1]))
 	}
-	var rows []string
-	older := max(len(g.Episodes)-4*maxEpisodes, 0)
-	if older > 0 {
-		rows = append(rows, row("", phrase.Count(older)+" earlier ones", "", "", "", ""))
+	if p.Source != "" {
+		risks = append(risks, "- **See:** "+code(p.Source))
 	}
-	for i := older; i < len(g.Episodes); i++ {
-		e := &g.Episodes[i]
-		rows = append(rows, row(fmt.Sprint(i+1), strings.TrimSpace(prose(clock(deref(e.Start)))+" "+position(e.StartAt)), ended(e),
-			prose(episodeTitle(e)), prose(entryOf(e)), prose(impact(e))))
+	if len(risks) > 0 {
+		parts = append(parts, strings.Join(risks, "\n"))
 	}
-	d.block(h+" Timeline", table([]string{"", "from", "to", "finding", "place", "impact"}, rows))
+	addCommands := func(commands []string) {
+		for _, command := range commands {
+			parts = append(parts, codeBlock(Safe(command)))
+		}
+	}
+	addCommands(p.Run)
+	for i, s := range p.Steps {
+		parts = append(parts, fmt.Sprintf("**%d.** %s", i+1, prose(s.Text)))
+		addCommands(s.Run)
+	}
+	d.block(parts...)
 }
 
-func (d *document) episode(g *raftdiag.Group, e *raftdiag.Episode, h string) {
-	if !answer.FollowsEntry(e) {
-		d.block(h+" What happened", prose(e.Summary))
-	} else {
-		pic := draw(e)
-		var rows []string
-		for i, l := range pic.lanes {
-			if i == 30 {
-				break
-			}
-			cells := []string{prose(l.label)}
-			for _, m := range l.marks {
-				cells = append(cells, symbol(m))
-			}
-			rows = append(rows, row(cells...))
+func (d *document) gates(pic picture) {
+	var rows [][]span
+	for _, l := range pic.lanes[:min(len(pic.lanes), maxInputs)] {
+		row := []span{say(normal, l.label)}
+		for _, m := range l.marks {
+			row = append(row, say(strongly(m), map[mark]string{passed: "✓", blocked: "✗", down: "down", late: "late", unknown: "?"}[m]))
 		}
-		d.block(h+" Where the entry stopped", prose(e.Summary), table(append([]string{""}, pic.gates...), rows))
-		var list []string
-		for i, f := range sortedPlaces(e.Followers) {
-			if i == 30 {
-				list = append(list, fmt.Sprintf("- and %s more", phrase.Count(len(e.Followers)-i)))
-				break
-			}
-			line := fmt.Sprintf("- %s, %s at %s", prose(phrase.Node(f.Node)), prose(f.Status), prose(f.Gate))
-			if f.Summary != "" {
-				line += ": " + prose(f.Summary)
-			}
-			for k, q := range f.Evidence {
-				if k == 6 {
-					break
-				}
-				line += fmt.Sprintf(" %s", position(&raftdiag.Where{Source: q.Source, Line: q.Line}))
-			}
-			list = append(list, line)
-		}
-		if len(list) > 0 {
-			d.block(strings.Join(list, "\n"))
-		}
+		rows = append(rows, row)
 	}
-	if len(e.Causes) > 0 {
-		d.block(h + " " + plural(len(e.Causes), "Cause", "Causes, best first"))
-	}
-	for i, c := range e.Causes {
-		title := "**" + prose(c.Name) + "**"
-		if len(c.Nodes) > 0 {
-			title += " (" + prose(phrase.Nodes(c.Nodes)) + ")"
-		}
-		if told(g.Violations, c) {
-			d.block(title + ": the impossible state above.")
-			continue
-		}
-		if i == 0 && repeats(e, c) {
-			d.block(title)
-		} else {
-			d.block(title + ": " + prose(c.Summary))
-		}
-		d.evidence(c.Evidence, c.Remedy)
-	}
-	if e.Remedy != "" && (len(e.Causes) == 0 || e.Causes[0].Remedy != e.Remedy) {
-		d.block(h+" What to do", prose(e.Remedy))
-	}
-	d.remedies(repairs(e), h)
-	if e.FailurePoint == nil && len(e.Suspects) > 0 {
-		var rows []string
-		for _, s := range e.Suspects {
-			rows = append(rows, row(prose(answer.WithID(s.Name)), fmt.Sprintf("%.2f", s.Score)))
-		}
-		d.block(h+" Suspects, best first", table([]string{"hypothesis", "score"}, rows))
-	}
-}
-
-// remedies writes ways to mend the causes. Each command has a block of its own, which
-// holds nothing else: a block is copied whole.
-func (d *document) remedies(list []raftdiag.Remedy, h string) {
-	if len(list) == 0 {
-		return
-	}
-	d.block(h + " How to repair it, the safest first")
-	for i, m := range list {
-		text := fmt.Sprintf("**%d. %s**", i+1, prose(m.Title))
-		for _, x := range [][2]string{{"destroys", m.Destroys}, {"not when", m.NotWhen}, {"keep", m.Keep}, {"versions", m.Versions}, {"origin", originOf(&m)}, {"see", m.Source}} {
-			if x[1] != "" {
-				text += "\n- " + x[0] + ": " + prose(x[1])
-			}
-		}
-		parts := []string{text}
-		for k, s := range m.Steps {
-			does := s.Does
-			if s.Destroys != "" {
-				does += "; destroys " + s.Destroys
-			}
-			parts = append(parts, fmt.Sprintf("Step %d: %s", k+1, prose(does)))
-			if s.Run != "" {
-				lines := strings.Split(s.Run, "\n")
-				for i := range lines {
-					lines[i] = Safe(lines[i])
-				}
-				parts = append(parts, codeBlock(lines...))
-			}
-		}
-		d.block(parts...)
-	}
-}
-
-// symbol is a mark in a table.
-func symbol(m mark) string {
-	switch m {
-	case passed:
-		return "✓"
-	case blocked:
-		return "**✗**"
-	case down:
-		return "**down**"
-	case late:
-		return "late"
-	case unknown:
-		return "?"
-	}
-	return ""
-}
-
-// reigns tells who led in which term, where no entry can be followed.
-func (d *document) reigns(g *raftdiag.Group, h string) {
-	list, left := reigns(g)
-	if len(list) == 0 || len(g.Episodes) == 0 {
-		return
-	}
-	var rows []string
-	for i, t := range list {
-		if i == reignsFirst && left > 0 {
-			rows = append(rows, row("...", phrase.Count(left)+" more terms", "", ""))
-		}
-		rows = append(rows, row(t.term, prose(t.who), prose(t.Ended), position(t.At)))
-	}
-	d.block(h+" Who led", table([]string{"term", "leader", "how it ended", ""}, rows))
-}
-
-func (d *document) hypotheses(g *raftdiag.Group, h string) {
-	if len(g.Hypotheses) == 0 {
-		return
-	}
-	var rows []string
-	for _, f := range g.Hypotheses {
-		verdict := prose(verdictWords(g, worst(g), &f))
-		if f.Verdict == raftdiag.Confirmed {
-			verdict = "**confirmed**"
-		}
-		reason := prose(f.Summary)
-		for i, q := range f.Evidence {
-			if i == 2 {
-				break
-			}
-			reason += " " + position(&raftdiag.Where{Source: q.Source, Line: q.Line})
-		}
-		rows = append(rows, row(prose(deref(f.ID)), prose(f.Name), verdict, reason))
-	}
-	d.block(h+" Hypotheses", table([]string{"", "hypothesis", "verdict", "why"}, rows))
-}
-
-func (d *document) missing(g *raftdiag.Group, h string) {
-	var list []string
-	for _, w := range wants(g.Hypotheses) {
-		list = append(list, fmt.Sprintf("- %s (for %s)", prose(w.text), prose(w.whose)))
-	}
-	for _, a := range asks(g.Hypotheses) {
-		list = append(list, "- to do: "+prose(a))
-	}
-	if g.Verdict == raftdiag.Healthy {
-		for _, what := range append(unshown(g), unstated(g)...) {
-			list = append(list, "- "+prose(what))
-		}
-	}
-	if len(list) > maxNotes {
-		list = append(list[:maxNotes], fmt.Sprintf("- and %s more", phrase.Count(len(list)-maxNotes)))
-	}
-	if len(list) > 0 {
-		d.block(h+" What was missing", strings.Join(list, "\n"))
-	}
-}
-
-func (d *document) nodes(g *raftdiag.Group, h string) {
-	if len(g.Nodes) == 0 {
-		return
-	}
-	columns := stands(g)
-	head := []string{"node", "role"}
-	for _, c := range columns {
-		head = append(head, strings.Replace(c.name, "last", "last index", 1))
-	}
-	head = append(head, "")
-	var rows []string
-	for i := range g.Nodes {
-		n := &g.Nodes[i]
-		cells := make([]string, len(head))
-		switch {
-		case i == maxInputs:
-			cells[0] = "and " + phrase.Count(len(g.Nodes)-i) + " more"
-		case !n.Logged:
-			cells[0], cells[1], cells[len(head)-1] = prose(n.Node), "no log", prose(alsoCalled(n))
-		default:
-			cells[0], cells[1], cells[len(head)-1] = prose(n.Node), prose(n.Role), prose(standing(n))
-			for k, c := range columns {
-				cells[2+k] = number(c.of(n))
-			}
-		}
-		rows = append(rows, row(cells...))
-		if i == maxInputs {
-			break
-		}
-	}
-	d.block(h+" Where each node stood at the end of its log", table(head, rows))
-}
-
-func (d *document) inputs(r *raftdiag.Report) {
-	if list := listLogs(r); len(list) > 0 {
-		if len(list) > maxInputs {
-			slices.SortStableFunc(list, func(a, b raftdiag.Input) int { return cmp.Compare(trouble(b), trouble(a)) })
-		}
-		var rows []string
-		for i, in := range list {
-			if i == maxInputs {
-				rows = append(rows, row("and "+phrase.Count(len(list)-i)+" more", "", "", "", "", "", "", ""))
-				break
-			}
-			times := ""
-			if in.First != nil && in.Last != nil {
-				times = prose(clock(*in.First)) + " to " + prose(until(*in.First, *in.Last))
-			}
-			remarks := []string{}
-			if in.Garbled > 0 {
-				remarks = append(remarks, phrase.Count(in.Garbled)+" garbled")
-			}
-			if in.Unknown > 0 {
-				remarks = append(remarks, phrase.Count(in.Unknown)+" of no known node")
-			}
-			if in.Error != nil {
-				remarks = append(remarks, prose("error: "+*in.Error))
-			}
-			rows = append(rows, row(code(in.Source), prose(deref(in.Node)), prose(cmp.Or(in.Format, "not recognised")), phrase.Count(in.Lines), phrase.Count(in.Events),
-				phrase.Count(in.Incarnation), times, strings.Join(remarks, ", ")))
-		}
-		d.block("## Inputs", table([]string{"source", "node", "format", "lines", "events", "runs", "times", "remarks"}, rows))
-	}
-	if r.Verdict == nil {
-		return
-	}
-	var list []string
-	for i, n := range r.Notes {
-		if i == maxNotes {
-			list = append(list, fmt.Sprintf("- and %s more", phrase.Count(len(r.Notes)-i)))
-			break
-		}
-		list = append(list, "- "+prose(n))
-	}
-	if len(list) > 0 {
-		d.block(strings.Join(list, "\n"))
-	}
-}
-
-// trouble is how much is wrong with an input.
-func trouble(in raftdiag.Input) int {
-	switch {
-	case in.Error != nil:
-		return 2
-	case in.Garbled > 0 || in.Unknown > 0:
-		return 1
-	}
-	return 0
+	d.table(append([]string{""}, pic.gates...), rows)
 }

@@ -20,8 +20,14 @@ type Options struct {
 	Version string // of the program, for the last line; may be empty
 
 	// Command is how the report was made, "raftdiag analyze": Brief ends with
-	// how to see and share the rest. Without it, it does not.
+	// how to see the rest. Without it and without Arguments, it does not.
 	Command string
+	// Arguments are what raftdiag analyze needs to read the same again, quoted for a shell: flags, then inputs.
+	// Brief's last row is then a command that can be copied.
+	Arguments string
+	// Rows is the height of Brief on a display that cuts long lines; 0 means 22 rows that wrap.
+	// A procedure with a command that is wider than Width is then shown as a pointer.
+	Rows int
 	// Links turns positions into links, for terminals that know them (OSC 8).
 	Links Linker
 	// Files says which inputs are files of the repository, for GitHub and SARIF.
@@ -60,11 +66,12 @@ const (
 // A span is text of one tone. Whole text is not broken to fit, so that a
 // position can be selected and opened; it alone may be longer than a line.
 type span struct {
-	text  string
-	tone  tone
-	whole bool
-	keep  bool // in one piece if it fits in a line
-	lead  int  // in prose: spaces before it, where it does not begin a line; 0 means one
+	text    string
+	tone    tone
+	whole   bool
+	literal bool // whole, and with the directory that all inputs share
+	keep    bool // in one piece if it fits in a line
+	lead    int  // in prose: spaces before it, where it does not begin a line; 0 means one
 
 	at  raftdiag.Where // what a position names
 	url string         // where it leads
@@ -124,7 +131,6 @@ type page struct {
 	measure int
 	ascii   bool
 	dir     string                    // that all inputs are in, if it is long: positions go without it
-	alone   bool                      // the report is about one group
 	styles  *[numTones]lipgloss.Style // nil without colour
 	links   Linker
 }
@@ -158,7 +164,7 @@ func newPage(o Options) *page {
 
 // Our own glyphs, and what stands for them without UTF-8.
 var asciiGlyphs = strings.NewReplacer(
-	"●", "o", "✗", "X", "☠", "D", "◐", "~", "·", ".", "─", "-", "━", "=", "│", "|", "…", "...", "→", "->", "←", "<-", "–", "-", "\u00A0", " ")
+	"●", "o", "✓", "+", "✗", "X", "☠", "D", "◐", "~", "·", ".", "─", "-", "━", "=", "│", "|", "…", "...", "→", "->", "←", "<-", "–", "-", "\u00A0", " ")
 
 // show is text as this page can show it.
 func (p *page) show(text string) string {
@@ -295,6 +301,11 @@ func (p *page) flow(label []span, width, limit int, spans ...span) int {
 		indent = min(8, len(label[0].text)+2)
 		runs = run(nil, normal, strings.Repeat(" ", indent))
 	}
+	return p.hang(runs, indent, width, limit, spans)
+}
+
+// hang is flow behind runs of shown text that take indent columns.
+func (p *page) hang(runs []span, indent, width, limit int, spans []span) int {
 	lines := p.lay(width-indent, spans)
 	cutOff := limit > 0 && len(lines) > limit
 	if cutOff {
@@ -371,7 +382,7 @@ func (p *page) lay(width int, spans []span) [][]span {
 	}
 	for _, sp := range spans {
 		text := p.show(sp.text)
-		if sp.whole {
+		if sp.whole && !sp.literal {
 			text = strings.TrimPrefix(text, p.show(p.dir))
 		}
 		words := strings.Fields(text)

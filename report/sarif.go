@@ -12,8 +12,8 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
 const (
@@ -99,7 +99,7 @@ func SARIF(w io.Writer, r *raftdiag.Report, o Options) error {
 	if r.Verdict == nil {
 		notify("error", "No input yielded a Raft event, so nothing is known about the cluster.")
 	} else {
-		run.Properties = map[string]any{"verdict": Safe(string(*r.Verdict)), "state": string(h.answer.State), "answer": capped(answer.Summary(h.answer))}
+		run.Properties = map[string]any{"verdict": Safe(string(*r.Verdict)), "state": string(h.answer.State), "answer": capped(screen.Summary(h.answer))}
 	}
 	for i, n := range r.Notes {
 		if i < maxNotes {
@@ -143,11 +143,11 @@ func (run *sarifRun) add(group string, n notable, o Options) {
 		index = len(*rules)
 		*rules = append(*rules, sarifRule{rule, sarifMessage(title), sarifMessage("raftdiag explain " + rule + " says what it is and what to do."), causesPage})
 	}
-	text := answer.Word(n.Answer)
+	text := string(screen.LabelOf(n.Answer))
 	if group != "" {
 		text += " in " + group
 	}
-	text += ": " + answer.Summary(n.Answer)
+	text += ": " + screen.Summary(n.Answer)
 	if len(n.Steps) > 0 && n.Steps[0].When == nil {
 		text += " " + strings.Join(append([]string{n.Steps[0].Says}, n.Steps[0].Run...), " ")
 	}

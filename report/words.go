@@ -128,7 +128,7 @@ func episodeTitle(e *raftdiag.Episode) string {
 	case e.Impact == raftdiag.NoImpact && cause != "":
 		return cause
 	case e.Impact == raftdiag.NoImpact:
-		return "nothing was held up"
+		return "no writes were blocked"
 	case len(e.Suspects) > 0:
 		names := make([]string, 0, 3)
 		for i, s := range e.Suspects {
@@ -138,9 +138,9 @@ func episodeTitle(e *raftdiag.Episode) string {
 			}
 			names = append(names, s.Name)
 		}
-		return "a stall · suspects: " + strings.Join(names, ", ")
+		return "stall · suspects: " + strings.Join(names, ", ")
 	}
-	return "a stall whose place does not show"
+	return "stall at an unknown stage"
 }
 
 func plural(n int, one, more string) string {
@@ -218,237 +218,28 @@ func short(d time.Duration) string {
 func impact(e *raftdiag.Episode) string {
 	switch {
 	case e.Impact == raftdiag.SlowedBy && e.Index == nil && e.FailurePoint == nil:
-		return "writes may be late"
+		return "writes may be slow"
 	case e.Impact == raftdiag.SlowedBy && e.Index == nil:
-		return "slow: writes were late"
+		return "slow writes"
 	case e.Impact == raftdiag.NoImpact && e.Served == nil:
-		return "no write is known to be held up"
+		return "no blocked write is logged"
 	}
 	switch e.Impact {
 	case raftdiag.NoImpact:
 		return "no write was affected"
 	case raftdiag.SlowedBy:
-		return "slow: committed late"
+		return "committed late"
 	case raftdiag.Blocked:
 		return "blocked"
 	case raftdiag.Lost:
-		return "lost: another leader's entry replaced it"
+		return "lost (overwritten by another leader)"
 	}
 	return string(e.Impact)
 }
 
-// repeats reports whether an episode's summary has told a cause.
-func repeats(e *raftdiag.Episode, c raftdiag.Cause) bool {
-	return c.Summary != "" && strings.HasSuffix(e.Summary, c.Summary)
+func groupName(name string) string { return cmp.Or(name, "(no name)") }
+
+// countOf is a number with its noun: 1 line, 1,204 lines.
+func countOf[T int | int64](n T, noun string) string {
+	return phrase.Count(n) + " " + plural(int(n), noun, noun+"s")
 }
-
-// Of a long list of terms the first and the last are told.
-const (
-	reignsFirst = 3
-	reignsLast  = 9
-)
-
-// A reign is a term with the words for who led in it.
-type reign struct {
-	raftdiag.TermRow
-	term string
-	who  string
-}
-
-// reigns are the terms of a group whose episodes follow no entry, and how many
-// are left out in the middle.
-func reigns(g *raftdiag.Group) (list []reign, left int) {
-	for i := range g.Episodes {
-		if answer.FollowsEntry(&g.Episodes[i]) {
-			return nil, 0
-		}
-	}
-	for _, t := range g.Ledgers.Leadership {
-		who := "nobody"
-		switch {
-		case t.Leader != nil:
-			who = *t.Leader
-		case len(t.Candidates) > 0:
-			who += "; candidates: " + strings.Join(t.Candidates, ", ")
-		}
-		t.Ended = tenure(&t)
-		term := number(&t.Term)
-		if t.Term == 0 { // no leader has it: the log prints none
-			term = "?"
-		}
-		list = append(list, reign{t, term, who})
-	}
-	if left = len(list) - reignsFirst - reignsLast; left > 1 {
-		return append(list[:reignsFirst:reignsFirst], list[reignsFirst+left:]...), left
-	}
-	return list, 0
-}
-
-// tenure words from when to when a leader led, where the logs have times, and how
-// that ended.
-func tenure(t *raftdiag.TermRow) string {
-	from, to := phrase.ParseTime(t.From), phrase.ParseTime(t.To)
-	switch {
-	case from.IsZero() && t.Ended == raftdiag.LogEnd:
-		return "to the end of the log"
-	case from.IsZero():
-		return t.Ended
-	case to.IsZero():
-		return "from " + phrase.Moment(from) + " to the end of the log"
-	}
-	end := phrase.Moment(to)
-	if from.Format(time.DateOnly) == to.Format(time.DateOnly) {
-		end = strings.TrimPrefix(end, to.Format(time.DateOnly)+" ")
-	}
-	return strings.TrimSuffix("from "+strings.TrimSuffix(phrase.Moment(from), " UTC")+" to "+end+", "+t.Ended, ", ")
-}
-
-// A column is one of the numbers that a node's log may have stated.
-type column struct {
-	name string
-	of   func(*raftdiag.NodeState) *uint64
-}
-
-// stands are the columns that some node fills.
-func stands(g *raftdiag.Group) []column {
-	all := []column{
-		{"term", func(n *raftdiag.NodeState) *uint64 { return n.Term }},
-		{"commit", func(n *raftdiag.NodeState) *uint64 { return n.Commit }},
-		{"last", func(n *raftdiag.NodeState) *uint64 { return n.Last }},
-		{"applied", func(n *raftdiag.NodeState) *uint64 { return n.Applied }},
-	}
-	return slices.DeleteFunc(all, func(c column) bool {
-		for i := range g.Nodes {
-			if c.of(&g.Nodes[i]) != nil {
-				return false
-			}
-		}
-		return true
-	})
-}
-
-// standing is what else there is to say of a node, with its other names.
-func standing(n *raftdiag.NodeState) string {
-	also := alsoCalled(n)
-	switch {
-	case n.Summary == "":
-		return also
-	case also == "":
-		return n.Summary
-	}
-	return n.Summary + "; " + also
-}
-
-func alsoCalled(n *raftdiag.NodeState) string {
-	if len(n.Also) == 0 {
-		return ""
-	}
-	const most = 4 // a store has a name in each of its regions
-	names := n.Also[:min(len(n.Also), most)]
-	text := "also called " + strings.Join(names, ", ")
-	if more := len(n.Also) - len(names); more > 0 {
-		text += " and " + phrase.Count(more) + " more"
-	}
-	return text
-}
-
-// A want is what some hypotheses lacked.
-type want struct{ text, whose string }
-
-// forWhom names the hypotheses that lacked it, unless they are nearly all.
-func (w want) forWhom() string {
-	if strings.Count(w.whose, ", ") > 3 {
-		return "all that is unknown"
-	}
-	return w.whose
-}
-
-// alikeUnknown are the hypotheses of which the logs cannot tell for one and the
-// same reason, if there are four or more. They are said in one row.
-func alikeUnknown(list []raftdiag.Finding) (names []string, why string) {
-	by := map[string][]string{}
-	for _, f := range list {
-		if f.Verdict != raftdiag.Unknown || f.Summary == "" || len(f.Evidence) > 0 {
-			continue
-		}
-		if by[f.Summary] = append(by[f.Summary], answer.WithID(f.Name)); len(by[f.Summary]) > 3 {
-			names, why = by[f.Summary], f.Summary
-		}
-	}
-	return names, why
-}
-
-// wants lists what the findings lacked, each thing once.
-func wants(findings []raftdiag.Finding) []want {
-	var out []want
-	addTo := func(text, name string) {
-		if text == "" {
-			return
-		}
-		for i := range out {
-			if out[i].text == text {
-				if !slices.Contains(strings.Split(out[i].whose, ", "), name) {
-					out[i].whose += ", " + name
-				}
-				return
-			}
-		}
-		out = append(out, want{text, name})
-	}
-	for _, f := range findings {
-		if f.Verdict != raftdiag.Unknown {
-			continue
-		}
-		for _, m := range f.Missing {
-			addTo(m, f.Name)
-		}
-	}
-	return out
-}
-
-// asks are what the user can do about it, each once. An ask that only names
-// what is missing says nothing new.
-func asks(findings []raftdiag.Finding) []string {
-	var out []string
-	for _, f := range findings {
-		if f.Verdict != raftdiag.Unknown || f.Ask == "" || slices.Contains(out, f.Ask) {
-			continue
-		}
-		if slices.ContainsFunc(f.Missing, func(m string) bool { return m != "" && strings.HasSuffix(f.Ask, m) }) {
-			continue
-		}
-		out = append(out, f.Ask)
-	}
-	return out
-}
-
-// unshown is what a group's logs do not carry.
-func unshown(g *raftdiag.Group) []string {
-	var unheard, out []string
-	for _, n := range g.Nodes {
-		if !n.Logged {
-			unheard = append(unheard, n.Node)
-		}
-	}
-	if len(unheard) > 0 {
-		out = append(out, plural(len(unheard), "the log of ", "the logs of ")+phrase.Nodes(unheard[:min(len(unheard), 5)]))
-	}
-	switch {
-	case len(g.Ledgers.Pairs) > 0:
-	case SeesCommits(g):
-		out = append(out, "Raft messages (not recorded at this log level)")
-	default:
-		out = append(out, "Raft messages and commits (not recorded at this log level)")
-	}
-	return out
-}
-
-// verdictWords words what a hypothesis came to, in the light of the episode e, which may be nil.
-func verdictWords(g *raftdiag.Group, e *raftdiag.Episode, f *raftdiag.Finding) string {
-	if answer.IsConsequence(e, f) {
-		return consequence
-	}
-	return strings.ReplaceAll(string(f.Verdict), "_", " ")
-}
-
-const consequence = "consequence"

@@ -3,6 +3,7 @@ package systems
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -34,6 +35,40 @@ type Step struct {
 	Destroys string `yaml:"destroys" doc:"What this step destroys."`
 	Each     string `yaml:"each" doc:"NODE, NEWEST or OTHERS. Steps in a row that have the same are repeated for each of those nodes, which NODE then stands for."`
 	Unless   string `yaml:"unless" doc:"NEWEST: the step is left out where the logs tell that node."`
+}
+
+// The syntax of the fields title and does. It is split before any name from a log is filled in.
+var (
+	titleSyntax = regexp.MustCompile(`^(Only if|If) (.+?): (.+)$`)
+	// on MISSING, once for each key: unseal it
+	doesSyntax = regexp.MustCompile(`^((on|from|between|for) ([^:.,]+)(?:,[^:.]+)?)(?:: (.+))?$`)
+)
+
+// SplitTitle splits a title of the form "Only if CONDITION: ACTION" or "If CONDITION: ACTION". Any other is all action.
+func (r *Remedy) SplitTitle() (when, action string, isSpecialCase bool) {
+	if m := titleSyntax.FindStringSubmatch(r.Title); m != nil {
+		return m[2], m[3], m[1] == "Only if"
+	}
+	return "", r.Title, false
+}
+
+// SplitDoes splits a text of the form "PLACE: ACTION". on are the nodes of a place that begins with "on". Each may be empty.
+func (s *Step) SplitDoes() (place, on, action string) {
+	m := doesSyntax.FindStringSubmatch(s.Does)
+	switch {
+	case m == nil:
+		return "", "", s.Does
+	case m[2] == "on":
+		return m[1], m[3], m[4]
+	}
+	return m[1], "", m[4]
+}
+
+// IsReadOnly reports whether the step is a command that changes nothing. Packs mark one by starting its action with
+// "check"; those of earlier releases use "shows".
+func (s *Step) IsReadOnly() bool {
+	_, _, action := s.SplitDoes()
+	return s.Run != "" && s.Destroys == "" && (strings.HasPrefix(action, "check ") || strings.HasPrefix(action, "shows "))
 }
 
 // A ClusterSize says for which clusters a remedy is, by their voters.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
 // StateSilent is the state of an alert when all logs have stopped. It takes the place of
@@ -51,7 +51,7 @@ type alerter struct {
 
 // observe takes in the newest answer, and the silence of the logs or nil.
 func (t *alerter) observe(a *raftdiag.Answer, silence *Incident, now time.Time) {
-	next := &Alert{State: a.State, Summary: answer.Summary(a), Answer: a}
+	next := &Alert{State: a.State, Summary: screen.Summary(a), Answer: a}
 	if silence != nil && a.State != raftdiag.Down {
 		next.State, next.Summary = StateSilent, silence.What
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/internal/trait"
 )
 
@@ -96,7 +97,7 @@ func incidents(r *raftdiag.Report) []Incident {
 
 // episode is the incident of an episode, in the words of its answer a.
 func episode(e *raftdiag.Episode, a raftdiag.Answer) Incident {
-	x := Incident{Verdict: e.Verdict(), What: answer.Summary(&a), Do: answer.FirstCommand(&a), Start: instant(e.Start), End: instant(e.End), Open: e.Ongoing}
+	x := Incident{Verdict: e.Verdict(), What: screen.Summary(&a), Do: answer.FirstCommand(&a), Start: instant(e.Start), End: instant(e.End), Open: e.Ongoing}
 	if e.StartAt != nil {
 		x.Proof = *e.StartAt
 	}

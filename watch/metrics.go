@@ -24,7 +24,7 @@ func (s *Server) writeMetrics(w http.ResponseWriter) {
 	if u.Final && state != raftdiag.Down { // the server outlasts a pipe that has ended
 		state = StateSilent
 	}
-	m.begin("raftdiag_state", "gauge", "1 for the state of the answer; all are 0 until there is one.")
+	m.begin("raftdiag_state", "gauge", "1 for the current state; all are 0 until the first diagnosis.")
 	for _, each := range []raftdiag.AnswerState{raftdiag.Down, raftdiag.Impaired, StateSilent, raftdiag.Open, raftdiag.Recovered, raftdiag.Fine} {
 		value := int64(0)
 		if each == state {
@@ -38,15 +38,15 @@ func (s *Server) writeMetrics(w http.ResponseWriter) {
 		if len(nodes) == 0 {
 			nodes = a.Nodes
 		}
-		m.begin("raftdiag_answer_info", "gauge", "What the answer names.")
+		m.begin("raftdiag_answer_info", "gauge", "The cause, scope and nodes of the current diagnosis.")
 		m.add(1, "cause", causeOf(a), "certainty", string(a.Certainty), "scope", string(a.Scope), "group", a.Group, "nodes", strings.Join(nodes, ","))
 	}
-	m.begin("raftdiag_answer_changes_total", "counter", "How often the answer has changed, the first one included.")
+	m.begin("raftdiag_answer_changes_total", "counter", "Number of times the diagnosis has changed, including the first.")
 	m.add(alerts)
 	m.begin("raftdiag_unreadable_inputs", "gauge", "Inputs that cannot be read.")
 	m.add(int64(len(u.Errors)))
 	if !u.Newest.IsZero() {
-		m.begin("raftdiag_last_line_timestamp_seconds", "gauge", "When the newest line had come at the last judgement.")
+		m.begin("raftdiag_last_line_timestamp_seconds", "gauge", "Arrival time of the newest line at the last analysis.")
 		m.add(u.Newest.Unix())
 	}
 	w.Header().Set("Content-Type", "text/plain; version=0.0.4; charset=utf-8")

@@ -25,7 +25,7 @@ import (
 var pages embed.FS
 
 // A Server shows the newest report to browsers, and its answer to Prometheus. It
-// answers GET and HEAD alone, and nothing that another site asks for.
+// answers GET and HEAD alone, and nothing that cross-site requests are not allowed for.
 type Server struct {
 	address net.Addr
 	names   []string // by which it may be asked for, beside addresses
@@ -132,18 +132,18 @@ func (s *Server) refused(r *http.Request) string {
 		known = known || strings.EqualFold(host, name)
 	}
 	if !known {
-		return "this name is not known here (hint: open " + s.URL() + ")"
+		return "unknown host name (hint: open " + s.URL() + ")"
 	}
 	if origin := r.Header.Get("Origin"); origin != "" {
 		if u, err := url.Parse(origin); err != nil || u.Host != r.Host {
-			return "another site asks"
+			return "cross-site requests are not allowed"
 		}
 	}
 	switch site := r.Header.Get("Sec-Fetch-Site"); site {
 	case "", "none", "same-origin":
 	default:
 		if r.URL.Path != "/" || r.Header.Get("Sec-Fetch-Dest") != "document" { // a link may lead here
-			return "another site asks"
+			return "cross-site requests are not allowed"
 		}
 	}
 	return ""
@@ -165,7 +165,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	if r.Method != http.MethodGet && r.Method != http.MethodHead {
 		h.Set("Allow", "GET, HEAD")
-		http.Error(w, "only GET and HEAD", http.StatusMethodNotAllowed)
+		http.Error(w, "only GET and HEAD are allowed", http.StatusMethodNotAllowed)
 		return
 	}
 	switch r.URL.Path {
@@ -183,7 +183,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case "/metrics":
 		s.writeMetrics(w)
 	default:
-		http.Error(w, "there are / and /metrics", http.StatusNotFound)
+		http.Error(w, "not found (hint: the paths are / and /metrics)", http.StatusNotFound)
 	}
 }
 
@@ -222,7 +222,7 @@ func (s *Server) report(w http.ResponseWriter) {
 	s.mu.Lock()
 	if s.version == 0 {
 		s.mu.Unlock()
-		http.Error(w, "no line about Raft so far", http.StatusNotFound)
+		http.Error(w, "no Raft log lines yet", http.StatusNotFound)
 		return
 	}
 	if s.drawn != s.version {

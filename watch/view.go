@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,6 +15,9 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/logtext"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/internal/trait"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -43,7 +47,7 @@ func toneOf(v raftdiag.RunVerdict) tone {
 // A view writes what a terminal of its size shows of an update.
 type view struct {
 	width, height int
-	color         bool
+	color, ascii  bool
 	lines         []string
 }
 
@@ -58,7 +62,14 @@ func (v *view) say(t tone, format string, args ...any) string {
 
 // line adds a line, cut to the width.
 func (v *view) line(parts ...string) {
-	v.lines = append(v.lines, ansi.Truncate(strings.Join(parts, ""), v.width, "…"))
+	v.lines = append(v.lines, ansi.Truncate(strings.Join(parts, ""), v.width, v.ellipsis()))
+}
+
+func (v *view) ellipsis() string {
+	if v.ascii {
+		return "..."
+	}
+	return "…"
 }
 
 // left is how many lines are free above the last one.
@@ -66,13 +77,13 @@ func (v *view) left() int { return v.height - 1 - len(v.lines) }
 
 // draw returns the lines of a screen: at most height.
 func draw(u Update, notes []string, now time.Time, width, height int, color bool) []string {
-	v := &view{width: max(width, 1), height: max(height, 1), color: color}
+	v := &view{width: max(width, 1), height: max(height, 1), color: color, ascii: logtext.NeedsASCII(os.Getenv)}
 	if u.Look == nil || u.Report == nil || u.Report.Verdict == nil {
 		v.line(v.say(strong, "raftdiag watch"))
 		if u.Look == nil {
 			v.line("Reading the logs")
 		} else {
-			v.line("No line about Raft so far")
+			v.line("No Raft log lines yet")
 		}
 		if u.Look != nil && u.Err != nil && !errors.Is(u.Err, diagnose.ErrNothingRead) {
 			v.line(v.say(normal, "%v", u.Err))
@@ -91,7 +102,7 @@ func draw(u Update, notes []string, now time.Time, width, height int, color bool
 	if canReadKeys(u) {
 		keys = "q or Ctrl-C"
 	}
-	v.line(v.say(faint, "%s ends", keys))
+	v.line(v.say(faint, "Press %s to quit", keys))
 	return v.lines[:min(len(v.lines), v.height)]
 }
 
@@ -115,34 +126,21 @@ func (v *view) found(u Update, now time.Time) {
 		}
 		return 0
 	})
-	source := answer.NewSource(r)
-	a, g := source.OfReport()
+	a, g := answer.NewSource(r).OfReport()
+	v.status(u, end, now)
 	if u.Silent != nil { // the answer is of logs that have stopped
-		v.head(warn, "SILENT", u.Silent.What)
-	} else {
-		v.head(stateTone(a, now.Sub(u.Newest) > leastSilence || !u.Settled), answer.Word(a), a.Headline)
+		for i, part := range v.wrap(u.Silent.What, 2) {
+			v.line(v.say(warn, "%-*s", fieldIndent, []string{"SILENT", ""}[i]), v.say(strong, "%s", part))
+		}
+		v.line(v.say(faint, "Last known state:"))
 	}
 	if nodes := seeking(r); len(nodes) > 0 && a.State != raftdiag.Down {
 		v.line(v.say(warn, "No leader is known to %s.", strings.Join(nodes, ", ")))
 	}
-	logs := 0
-	for _, in := range r.Inputs {
-		if in.Events > 0 {
-			logs++
-		}
-	}
-	state := fmt.Sprintf("logs: %d", logs)
-	if !end.IsZero() {
-		state += ", up to " + report.Moment(end)
-	}
-	if quiet := now.Sub(u.Newest); !u.Newest.IsZero() && quiet > 5*time.Second {
-		state += ", no new line for " + report.Lasting(quiet)
-	}
-	v.line(v.say(faint, "%s", state))
-	v.groups(r, g, end)
-	if a.State != raftdiag.Fine && v.left() > 2 {
-		v.line()
-		v.rows(source.Rows(a, g))
+	isStale := now.Sub(u.Newest) > leastSilence || !u.Settled
+	v.screen(r, v.color && !(isStale && answer.IsCalm(a))) // an all-clear that may be outdated is not green
+	if g != nil && (answer.SeesCommits(g) || screen.New(r, screen.Options{}).Members == nil) {
+		v.groups(r, g, end)
 	}
 	open = slices.DeleteFunc(open, func(x Incident) bool { return x.isMain && slices.Contains(x.Groups, a.Group) })
 	if len(open) > 0 && v.left() > 2 {
@@ -154,7 +152,7 @@ func (v *view) found(u Update, now time.Time) {
 	}
 	if len(over) > 0 && v.left() > 2 {
 		v.line()
-		v.line(v.say(strong, "Over"), v.say(faint, "  (the newest first)"))
+		v.line(v.say(strong, "Past incidents"), v.say(faint, "  (newest first)"))
 		for _, x := range slices.Backward(over) {
 			if v.left() < 1 {
 				return
@@ -164,62 +162,31 @@ func (v *view) found(u Update, now time.Time) {
 	}
 }
 
-// stateTone is the colour of a state. Calm that is stale or not settled is not green.
-func stateTone(a *raftdiag.Answer, isUnsure bool) tone {
-	switch {
-	case a.Unsafe || a.State == raftdiag.Down:
-		return bad
-	case a.State == raftdiag.Impaired || a.State == raftdiag.Open:
-		return warn
-	case isUnsure:
-		return strong
+// status writes how many logs are read, and how new they are.
+func (v *view) status(u Update, end, now time.Time) {
+	text := "raftdiag watch: " + phrase.CountOf(answer.NewSource(u.Report).Extent().Logs, "log")
+	if !end.IsZero() {
+		text += ", up to " + report.Moment(end)
 	}
-	return good
+	if quiet := now.Sub(u.Newest); !u.Newest.IsZero() && quiet > 5*time.Second {
+		text += ", no new line for " + report.Lasting(quiet)
+	}
+	v.line(v.say(faint, "%s", text))
 }
 
-// head writes a state and its sentence, on up to two lines.
-func (v *view) head(t tone, word, text string) {
-	for i, part := range v.wrap(text, 2) {
-		if i > 0 {
-			word = ""
-		}
-		v.line(v.say(t, "%-10s", word), v.say(strong, "%s", part))
-	}
-}
-
-// rows writes an answer's cause and time, where its first line of proof stands, and its
-// steps up to the first command. It stops before a step that destroys something, whose
-// warning would not fit.
-func (v *view) rows(rows []answer.Row) {
-	hasProof := false
-	hasCommand := slices.ContainsFunc(rows, func(row answer.Row) bool { return len(row.Run) > 0 })
-	for _, row := range rows {
-		switch {
-		case row.Destroys:
-			v.field(row.Label, "The repair moves or deletes data; raftdiag analyze prints it.")
-			return
-		case row.Label == answer.LabelGroup, row.Label == answer.LabelHarmless:
-		case row.Quote == nil:
-			v.field(row.Label, row.Text)
-		case !hasProof:
-			var x Incident
-			x.quotes(row.Quote)
-			v.field(row.Label, x.proof())
-			hasProof = true
-		}
-		for _, run := range row.Run {
-			v.command("", run)
-		}
-		if len(row.Run) > 0 || row.IsStep() && !hasCommand {
-			return
-		}
+// screen writes the first screen of raftdiag analyze into the rows that are left.
+func (v *view) screen(r *raftdiag.Report, color bool) {
+	var b strings.Builder
+	_ = report.Brief(&b, r, report.Options{Width: v.width, Rows: max(v.left(), 1), Color: color, ASCII: v.ascii}) // a builder takes all
+	for line := range strings.Lines(b.String()) {
+		v.line(strings.TrimSuffix(line, "\n"))
 	}
 }
 
 // command writes a command if it fits on a line: one that is broken or cut must not be copied.
 func (v *view) command(name, run string) {
 	if len(run) > v.width-fieldIndent {
-		run = "(the command is too long for this screen; raftdiag analyze prints it)"
+		run = "(too long for this screen; see raftdiag analyze)"
 	}
 	v.field(name, run)
 }
@@ -229,7 +196,7 @@ func (v *view) wrap(text string, n int) []string {
 	width := max(v.width-fieldIndent, 10)
 	lines := strings.SplitN(ansi.Wrap(report.Safe(text), width, ""), "\n", n+1)
 	if len(lines) > n {
-		lines = append(lines[:n-1], ansi.Truncate(lines[n-1], width-1, "")+"…")
+		lines = append(lines[:n-1], ansi.Truncate(lines[n-1], width-3, "")+v.ellipsis())
 	}
 	return lines
 }
@@ -252,9 +219,9 @@ func (v *view) incident(x *Incident, end time.Time) {
 		since += ", " + report.Lasting(end.Sub(x.Start))
 	}
 	v.line(v.say(toneOf(x.Verdict), "%-9s", strings.ToUpper(string(x.Verdict))), v.say(normal, "  since %s", since))
-	v.field("what", x.where()+x.What)
-	v.command("do", x.Do)
-	v.field("proof", x.proof())
+	v.field("finding", x.where()+x.What)
+	v.command("next step", x.Do)
+	v.field("evidence", x.proof())
 }
 
 // fieldIndent is the width of the column with the names of fields.
@@ -281,7 +248,7 @@ func (v *view) groups(r *raftdiag.Report, g *raftdiag.Group, end time.Time) {
 	}
 	v.line()
 	if g.Group != "" || len(r.Groups) > 1 {
-		title := "Group " + cmp.Or(g.Group, "without a name")
+		title := "Group " + cmp.Or(g.Group, "(no name)")
 		if n := len(r.Groups); n > 1 {
 			title += fmt.Sprintf(", of %d", n)
 		}
@@ -335,7 +302,7 @@ func (v *view) table(r *raftdiag.Report, g *raftdiag.Group, end time.Time) {
 	for i := range columns { // a long name must not cost the other columns
 		for k, s := range columns[i].cells {
 			if columns[i].cost < 6 {
-				columns[i].cells[k] = ansi.Truncate(s, 24, "…")
+				columns[i].cells[k] = ansi.Truncate(s, 24, v.ellipsis())
 			}
 		}
 	}
@@ -358,7 +325,7 @@ func (v *view) table(r *raftdiag.Report, g *raftdiag.Group, end time.Time) {
 		}
 		var cells []string
 		for i, c := range columns {
-			text, t := c.head, faint
+			text, t := strings.ToUpper(c.head), faint
 			if row >= 0 {
 				text, t = c.cells[row], normal
 				switch {
@@ -379,7 +346,7 @@ func (v *view) table(r *raftdiag.Report, g *raftdiag.Group, end time.Time) {
 				cells = append(cells, v.say(t, "%s", text)+room)
 			}
 		}
-		v.line(strings.Join(cells, "  "))
+		v.line("  ", strings.Join(cells, "  "))
 	}
 }
 
@@ -411,7 +378,7 @@ func (c column) width() int {
 }
 
 func width(columns []column) int {
-	w := -2
+	w := 0
 	for _, c := range columns {
 		w += c.width() + 2
 	}

@@ -38,15 +38,18 @@ func TestView(t *testing.T) {
 				}
 			}
 			text := ansi.Strip(strings.Join(lines, "\n"))
-			if size[1] < 10 || u.Look == nil {
+			if size[1] <= 10 || u.Look == nil {
 				continue
 			}
-			want := []string{"FINE", "Leader"}
+			want := []string{"OK"}
 			if u.Look == stuck.Look {
-				want = []string{"DOWN", "Leader", "down"}
+				want = []string{"DOWN", "node2.log:"}
 				if size[1] > 16 {
-					want = append(want, "2 of 3 voters are down", "Nodes 1 and 3 are down.", "node2.log:")
+					want = append(want, "2 of 3 voters are down", "nodes 1 and 3 are down", "H4 quorum", "Next step:")
 				}
+			}
+			if size[1] > 24 {
+				want = append(want, "Leader", "COMMIT")
 			}
 			for _, s := range want {
 				if !strings.Contains(text, s) {

@@ -263,7 +263,7 @@ func runAnalyze(ctx context.Context, q question, w window, outs []output, proof 
 		warn(stderr, r.Inputs, notes)
 	}
 	o := look(stdout, color)
-	o.Command = "raftdiag analyze"
+	o.Command, o.Arguments = "raftdiag analyze", q.arguments(w)
 	if q.redactor != nil {
 		o.Links, o.Files = nil, nil // they would lead to the logs
 	}

@@ -29,7 +29,7 @@ func TestAnswersOfFixtures(t *testing.T) {
 		a, screen := r.Answer, b.String()
 		g, e := report.Worst(r)
 		switch {
-		case strings.Count(screen, "\n") > 24, strings.Contains(screen, "kubectl"):
+		case strings.Count(screen, "\n") > 22, strings.Contains(screen, "kubectl"):
 		case (a.State == raftdiag.Fine) != (*r.Verdict == raftdiag.Healthy):
 		case a.State != raftdiag.Fine && (len(a.Steps) == 0 && a.State != raftdiag.Recovered || len(a.Proof) == 0):
 		case *r.Verdict == raftdiag.Fault && (a.FailurePoint == nil || a.Rule == "" || !slices.Contains(f.expect.Groups[g.Group].FailurePoint, *a.FailurePoint)):

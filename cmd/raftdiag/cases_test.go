@@ -203,6 +203,7 @@ func TestCases(t *testing.T) {
 				t.Errorf("%s\n  %s\ngot: %s", c.story, strings.Join(problems, "\n  "), sketch(d))
 			}
 			checkClaims(t, c.name, d.report)
+			checkScreen(t, d.report)
 			// The order of the inputs changes nothing, nor does a log given twice.
 			if len(c.args) > 1 && len(c.stdin) == 0 {
 				back := slices.Clone(c.args)

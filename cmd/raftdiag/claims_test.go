@@ -67,6 +67,7 @@ func TestClaimsOfFixtures(t *testing.T) {
 				t.Fatal(err)
 			}
 			checkClaims(t, filepath.Base(dir), r)
+			checkScreen(t, r)
 		})
 	}
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/shell"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -185,10 +186,15 @@ func (d *demo) run(ctx context.Context, stdout, stderr io.Writer) (err error) {
 	}
 	differs := difference(r, d.info)
 	err = buffered(stdout, func(w io.Writer) error {
-		if err := report.Brief(w, r, look(stdout, d.color)); err != nil {
+		o, footer := look(stdout, d.color), d.verdict(differs)
+		if o.Rows = demoRows - strings.Count(footer, "\n"); d.keep != "" {
+			o.Arguments = shell.Files(d.keep)
+		}
+		if err := report.Brief(w, r, o); err != nil {
 			return err
 		}
-		return d.verdict(w, differs)
+		_, err := io.WriteString(w, footer)
+		return err
 	})
 	if err != nil && !isClosed(err) {
 		return err
@@ -220,25 +226,21 @@ func (d *demo) diagnose(ctx context.Context, dir string) (r *raftdiag.Report, er
 	return diagnose(ctx, question{inputs: logs})
 }
 
+// demoRows is the height of the screen and the verdict together.
+const demoRows = 22
+
 // verdict says what was injected and whether it was found.
-func (d *demo) verdict(w io.Writer, differs []string) error {
-	row := func(label, text string) {
-		fmt.Fprintf(w, "%-10s%s\n", label, strings.ReplaceAll(ansi.Wordwrap(text, 70, ""), "\n", "\n          "))
+func (d *demo) verdict(differs []string) string {
+	result := "The diagnosis matches."
+	if len(differs) > 0 {
+		result = "The diagnosis differs: " + strings.Join(differs, "; ") + ". Expected: " + expectation(d.info) + "."
 	}
-	fmt.Fprintln(w)
-	row("injected", fmt.Sprintf("%s: %s", d.config.Faults[0], d.info.Doc))
-	if len(differs) == 0 {
-		row("result", "the diagnosis equals the injected fault")
-	} else {
-		row("expected", expectation(d.info))
-		fmt.Fprintf(w, "result    the diagnosis differs: %s\n", strings.Join(differs, "; "))
-	}
-	program, other := called(), "H4"
+	other := "H4"
 	if d.info.Hypothesis == "no-quorum" {
 		other = "H2"
 	}
-	_, err := fmt.Fprintf(w, "try next  %[1]s demo %[2]s\n          %[1]s analyze LOG...\n", program, other)
-	return err
+	injected := fmt.Sprintf("Injected: %s (%s). %s", d.config.Faults[0], strings.TrimSuffix(d.info.Doc, "."), result)
+	return fmt.Sprintf("\n%s\nTry next: %s demo %s\n", strings.ReplaceAll(ansi.Wordwrap(injected, 78, ""), "\n", "\n  "), called(), other)
 }
 
 // called is how this program was started: go run builds it in a directory that is

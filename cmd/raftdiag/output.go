@@ -18,6 +18,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/logtext"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -276,17 +277,6 @@ func colored(when string, terminal bool) bool {
 	return terminal && os.Getenv("TERM") != "dumb" && os.Getenv("CLICOLOR") != "0"
 }
 
-// onlyASCII reports whether the locale is C or POSIX. Where none is set, as in
-// many containers, terminals take UTF-8.
-func onlyASCII() bool {
-	for _, name := range []string{"LC_ALL", "LC_CTYPE", "LANG"} {
-		if v := os.Getenv(name); v != "" {
-			return v == "C" || v == "POSIX"
-		}
-	}
-	return false
-}
-
 // knowsLinks reports whether the terminal is known to make links of positions.
 func knowsLinks() bool {
 	if os.Getenv("TMUX") != "" {
@@ -316,7 +306,7 @@ func (l fileLinks) Link(source string, _ int64) string {
 // terminal say so, as wide as the terminal or COLUMNS say. What goes through a
 // pipe is most likely read at the terminal that warnings go to.
 func look(w io.Writer, color string) report.Options {
-	o := report.Options{Version: versionString(), Color: colored(color, false), ASCII: onlyASCII(), Files: checkedOut()}
+	o := report.Options{Version: versionString(), Color: colored(color, false), ASCII: logtext.NeedsASCII(os.Getenv), Files: checkedOut()}
 	if n, err := strconv.Atoi(os.Getenv("COLUMNS")); err == nil && n > 0 {
 		o.Width = n
 	}

@@ -160,7 +160,9 @@ func (d *runDiagnosis) write(outs []output, full bool, color string) error {
 		if full {
 			write = report.Text
 		}
-		if err := write(d.stderr, r, look(d.stderr, color)); err != nil {
+		o := look(d.stderr, color)
+		o.Command = "raftdiag run"
+		if err := write(d.stderr, r, o); err != nil {
 			return err
 		}
 		fmt.Fprint(d.stderr, d.kept)

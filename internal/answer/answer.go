@@ -1,4 +1,4 @@
-// Package answer chooses the answer of a group, checks it, and lays it out in the rows that every output shows.
+// Package answer chooses the answer of a group and checks it. Package screen lays it out.
 //
 // [Source.Choose] is the only function that decides an answer. It weighs the judges' claims by the table in
 // choose.go. Without claims it derives the answer from the group's episodes and violations, as it does for Raft
@@ -96,6 +96,7 @@ func (s *Source) complete(a raftdiag.Answer, g *raftdiag.Group) *raftdiag.Answer
 	excuseStoppedNodes(&a, g)
 	Verify(verify.Input{Answer: &a, Group: g, Inputs: s.report.Inputs})
 	addFirstStep(&a, g)
+	s.nameRecovery(&a, g)
 	return &a
 }
 

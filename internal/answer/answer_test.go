@@ -103,7 +103,7 @@ func TestAdviceFitsTheReader(t *testing.T) {
 	for system, isAuthor := range map[raftdiag.System]bool{raftdiag.RaftRs: true, raftdiag.UnknownSystem: true, raftdiag.Consul: false} {
 		a := answerOf(t, raftdiag.Group{Verdict: raftdiag.Fault, Episodes: []raftdiag.Episode{{System: system, Start: early, Leader: ptr("1"), Index: ptr[uint64](6),
 			Impact: raftdiag.Blocked, FailurePoint: ptr("no-broadcast")}}})
-		if (a.Headline == "H1 no broadcast: leader 1 takes proposals and sends no MsgApp.") != isAuthor || (a.Rule != "") != isAuthor || a.State != raftdiag.Down {
+		if (a.Headline == "H1 no broadcast: leader 1 accepts proposals but sends no MsgApp.") != isAuthor || (a.Rule != "") != isAuthor || a.State != raftdiag.Down {
 			t.Errorf("%q: %+v", system, *a)
 		}
 	}

@@ -47,11 +47,19 @@ func addAuthorsAdvice(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode
 	if point == "" && e.ToDecide != nil && e.ToDecide.Logs != "" {
 		a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: toSentence(e.ToDecide.Logs)})
 	}
-	if point == "" && len(e.Suspects) > 1 && len(e.Suspects) <= mostNamed {
-		var names []string
-		for _, x := range e.Suspects {
-			names = append(names, WithID(x.Name))
-		}
-		a.Unknown = append(a.Unknown, say("suspects", values{nodes: names, who: phrase.List(names)}))
+	if text := SaySuspects(e); point == "" && text != "" {
+		a.Unknown = append(a.Unknown, text)
 	}
+}
+
+// SaySuspects lists the failure points that are still possible. It is empty for one, for many, and if e is nil.
+func SaySuspects(e *raftdiag.Episode) string {
+	if e == nil || len(e.Suspects) < 2 || len(e.Suspects) > mostNamed {
+		return ""
+	}
+	var names []string
+	for _, x := range e.Suspects {
+		names = append(names, WithID(x.Name))
+	}
+	return say("suspects", values{nodes: names, who: phrase.List(names)})
 }

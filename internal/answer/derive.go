@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/causes"
@@ -24,7 +25,7 @@ func (s *Source) derive(g *raftdiag.Group) raftdiag.Answer {
 		a = s.deriveFine(g)
 	default:
 		a = raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: say("commits-unknown", values{}), Detail: toSentence(g.Summary)}
-		a.Steps = askSteps(g.ToDecide)
+		a.Steps = AskSteps(g.ToDecide)
 	}
 	for i := range g.Violations {
 		if o := &g.Violations[i]; o.Name != deref(a.Cause) {
@@ -67,7 +68,7 @@ func (s *Source) deriveFine(g *raftdiag.Group) raftdiag.Answer {
 	if g.Test != "" {
 		a.State, a.Headline, a.Detail = raftdiag.Open, say("test-open", values{}), a.Headline
 	} else if len(a.Unknown)+len(nodesWithoutLog(g)) > 0 {
-		a.Steps = withCondition(askSteps(g.ToDecide), "writes fail")
+		a.Steps = withCondition(AskSteps(g.ToDecide), "writes fail")
 		a.Steps = a.Steps[:min(len(a.Steps), 1)]
 	}
 	return a
@@ -110,7 +111,7 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 // OfEpisode derives an answer from one episode of a group.
 func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answer {
 	a := raftdiag.Answer{State: s.stateOf(g, e), Scope: scopeOf(g, e), Nodes: InvolvedNodes(e), Certainty: raftdiag.Proven, FailurePoint: e.FailurePoint,
-		Headline: s.headlineOf(g, e), Detail: detailOf(g, e), Since: e.Start, Until: e.End, Proof: proofOf(g, e)}
+		Headline: s.headlineOf(g, e), Detail: s.detailOf(g, e), Since: e.Start, Until: e.End, Proof: proofOf(g, e)}
 	for i := range g.Episodes {
 		if e == &g.Episodes[i] {
 			a.Episode = &i
@@ -345,6 +346,7 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 		key = "member/" + key
 	case key == "no-quorum" && cause == "dead-voters" && len(e.Causes[0].Nodes) > 0 && len(g.Voters) >= len(e.Causes[0].Nodes):
 		key, v.count, v.total = "no-quorum/dead", int64(len(e.Causes[0].Nodes)), cmp.Or(g.Members.CountVoters(), len(g.Voters))
+		v.nodes, v.who = e.Causes[0].Nodes, about(g, e.Causes[0].Nodes).who
 		if isOngoing(e) && mayStillRun(g, e.Causes[0].Nodes) {
 			key = "no-quorum/unreachable"
 		}
@@ -374,7 +376,7 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 }
 
 // detailOf gives the figures of an episode: its entry, or the judge's own summary.
-func detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
+func (s *Source) detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 	if len(e.Followers) == 0 || e.Index == nil {
 		isRepeated := deref(e.FailurePoint) == "no-leader" || deref(e.FailurePoint) == "no-quorum" || !HasMessages(g, e) && len(e.Causes) > 0
 		if isRepeated {
@@ -393,7 +395,11 @@ func detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 	}
 	for _, n := range g.Nodes {
 		if n.Node == deref(e.Leader) && isOngoing(e) && n.Commit != nil && deref(n.Last) > *n.Commit {
-			return say("entries-wait", values{index: *n.Commit, count: int64(*n.Last - *n.Commit)})
+			v = values{index: *n.Commit, count: int64(*n.Last - *n.Commit)}
+			if start := phrase.ParseTime(e.Start); !start.IsZero() && !g.IsOfTest() { // the other inputs may be of other runs
+				v.took = cmp.Or(s.lastLine[n.Node], s.to).Sub(start).Truncate(time.Millisecond)
+			}
+			return say("entries-wait", v)
 		}
 	}
 	return ""

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/phrase"
@@ -13,10 +12,10 @@ import (
 // eventNouns name one and several events of the kinds that are no causes.
 var eventNouns = map[string][2]string{
 	raftdiag.KindIncident:      {"incident without a known cause", "incidents without a known cause"},
-	raftdiag.KindOutage:        {"interruption of writes", "interruptions of writes"},
-	raftdiag.KindLeaderChange:  {"change of leader", "changes of leader"},
-	raftdiag.KindHandover:      {"planned change of leader", "planned changes of leader"},
-	raftdiag.KindStop:          {"orderly stop", "orderly stops"},
+	raftdiag.KindOutage:        {"write outage", "write outages"},
+	raftdiag.KindLeaderChange:  {"leader change", "leader changes"},
+	raftdiag.KindHandover:      {"planned leader change", "planned leader changes"},
+	raftdiag.KindStop:          {"clean shutdown", "clean shutdowns"},
 	raftdiag.KindMemberAdded:   {"member added", "members added"},
 	raftdiag.KindMemberRetired: {"member removed", "members removed"},
 }
@@ -41,22 +40,6 @@ func NameEvents(kind string, n int) string {
 	return phrase.Plural(n, nouns[0], nouns[1])
 }
 
-// describeEarlier words each kind of trouble that began before the incident of an answer, the newest first.
-func (s *Source) describeEarlier(a *raftdiag.Answer, g *raftdiag.Group) (texts []string) {
-	now := phrase.ParseTime(a.Since)
-	if e := FindIncident(a, g); e != nil && e.Start != nil && (now.IsZero() || phrase.ParseTime(e.Start).Before(now)) {
-		now = phrase.ParseTime(e.Start)
-	}
-	for i := range g.History {
-		row := &g.History[i]
-		isAtEnd := row.First != nil && !phrase.ParseTime(row.First).Before(s.to)
-		if !row.IsRoutine && !isAtEnd && (a.State == raftdiag.Fine || row.First != nil && phrase.ParseTime(row.First).Before(now)) {
-			texts = append(texts, s.describeHistoryRow(row))
-		}
-	}
-	return texts
-}
-
 // FindIncident returns the episode that an answer is about, or nil. For a stored answer that
 // names none, it is the last one with a beginning.
 func FindIncident(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
@@ -71,38 +54,6 @@ func FindIncident(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
 	return nil
 }
 
-// describeHistoryRow words a row, as in "431 changes of leader in 51 days, 12 on the last day, the last at …".
-func (s *Source) describeHistoryRow(row *raftdiag.HistoryRow) string {
-	text := phrase.Count(row.Count) + " " + NameEvents(row.Kind, row.Count)
-	if row.Says != "" {
-		text = strings.TrimSuffix(row.Says, ".")
-		if row.Certainty != raftdiag.Proven {
-			text = "It is likely that " + Uncapitalize(text, nil)
-		}
-		if row.Count > 1 {
-			text += ", " + phrase.Times(row.Count)
-		}
-	}
-	first, last := phrase.ParseTime(row.First), phrase.ParseTime(row.Last)
-	switch n := len(row.Days); {
-	case last.IsZero():
-	case row.Count == 1:
-		text += ", at " + s.moment(last)
-	case n > 1 && row.Days[n-1].Day == s.to.UTC().Format(time.DateOnly):
-		text += fmt.Sprintf(" in %s, %s on the last day, the last at %s", phrase.Duration(last.Sub(first)), phrase.Count(row.Days[n-1].Count), last.UTC().Format(time.TimeOnly))
-	default:
-		text += fmt.Sprintf(" in %s, the last at %s", phrase.Duration(last.Sub(first)), s.moment(last))
-	}
-	if row.Count > 1 && len(row.Nodes) > 1 && row.Nodes[0].Count > row.Nodes[len(row.Nodes)-1].Count {
-		lead := ". By node: "
-		if row.Kind == raftdiag.KindLeaderChange {
-			lead = ". By old leader: "
-		}
-		text += lead + CountByNode(row, 3)
-	}
-	return text + "."
-}
-
 // CountByNode lists up to most nodes of a row with their counts.
 func CountByNode(row *raftdiag.HistoryRow, most int) string {
 	var parts []string
@@ -113,28 +64,4 @@ func CountByNode(row *raftdiag.HistoryRow, most int) string {
 		parts = append(parts, phrase.Count(rest)+" more")
 	}
 	return strings.Join(parts, ", ")
-}
-
-// describeRoutine counts the routine events in one sentence. It is empty where the
-// logs have no more than a first start and a last stop.
-func (s *Source) describeRoutine(g *raftdiag.Group) string {
-	var parts []string
-	var last time.Time
-	hasMore := false
-	for _, row := range g.History {
-		if row.IsRoutine && row.Kind != raftdiag.KindStart {
-			parts = append(parts, phrase.Count(row.Count)+" "+NameEvents(row.Kind, row.Count))
-			hasMore = hasMore || row.Kind != raftdiag.KindStop
-			if at := phrase.ParseTime(row.Last); at.After(last) {
-				last = at
-			}
-		}
-	}
-	switch {
-	case !hasMore:
-		return ""
-	case last.IsZero():
-		return phrase.List(parts) + "."
-	}
-	return phrase.List(parts) + ", up to " + s.moment(last) + "."
 }

@@ -22,7 +22,7 @@ func proofOf(g *raftdiag.Group, e *raftdiag.Episode) []raftdiag.Quote {
 		}
 		if len(list) > 0 && list[0].Position() == f.Evidence[0].Position() && len(f.Evidence) > 2 && f.Status != "down" {
 			// The cause quotes the entry's whole way, of which the end shows where it stops.
-			list = append(describeGates(g, f.Node, f.Evidence[len(f.Evidence)-3:]), list...)
+			list = append(describeGates(g, f.Node, f.Evidence[len(f.Evidence)-2:]), list...)
 		}
 		list = append(list, describeGates(g, f.Node, f.Evidence)...)
 	}
@@ -43,7 +43,7 @@ func proofOf(g *raftdiag.Group, e *raftdiag.Episode) []raftdiag.Quote {
 		}
 	}
 	if len(list) == 0 && e.StartAt != nil {
-		list = []raftdiag.Quote{{Source: e.StartAt.Source, Line: e.StartAt.Line, Says: "it begins here"}}
+		list = []raftdiag.Quote{{Source: e.StartAt.Source, Line: e.StartAt.Line, Says: "start of the incident"}}
 	}
 	list = selectProof(list)
 	if nodes := InvolvedNodes(e); len(nodes) == 1 && IsNamedByFile(g, nodes[0]) {

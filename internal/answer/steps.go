@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/trait"
 	"github.com/raftdiag/raftdiag/internal/verify"
 )
@@ -20,29 +19,33 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 		remedies, q = slices.DeleteFunc(slices.Clone(remedies), func(m raftdiag.Remedy) bool { return len(m.Steps) > 0 }), nil
 	}
 	own, m := a.Steps, chooseRemedy(a, remedies)
+	if a.Claim != nil && a.Claim.Kind == raftdiag.ClaimCrashLoop && (m == nil && len(own) == 0 || m != nil && trait.Has(m.Cause, trait.NeedsStart)) {
+		a.Steps = []raftdiag.AnswerStep{{Says: say("fix-crash", about(g, a.Nodes))}} // another start would fail in the same way
+		return
+	}
 	var steps []raftdiag.AnswerStep
 	switch {
 	case m == nil && isProven(a) && len(own) > 0: // nothing is left to decide
 	case m == nil:
-		steps = askSteps(q)
+		steps = AskSteps(q)
 	case len(m.Steps) == 0 && (isProven(a) || a.FailurePoint != nil): // the catalogue's sentence says where to look
-		steps = remedySteps(m)
+		steps = RemedySteps(m)
 	case len(own) > 0 && len(m.Steps) > 0 && !isSettled(a) && !isWorthOffering(a, m):
-		steps = askSteps(q)
+		steps = AskSteps(q)
 		if len(probeSteps(q)) > 0 && len(steps) > 1 { // more logs tell more than a probe
 			steps[0], steps[1] = steps[1], steps[0]
 		}
 		steps = steps[:min(len(steps), 2)]
 	case a.State == raftdiag.Recovered && len(m.Steps) > 0 && trait.Has(m.Cause, trait.NodeIsDown): // they would start a node that runs again
 	case a.State == raftdiag.Recovered && m.Destroys != "":
-		steps = withCondition(remedySteps(m), "it happens again")
+		steps = withCondition(RemedySteps(m), "it happens again")
 	case isSettled(a) || isProven(a) && len(own) == 0:
-		steps = append(provenSteps(a, g, m, q), alternativeSteps(a, g, m, remedies)...)
+		steps = append(provenSteps(a, g, m, q), alternativeSteps(a, m, remedies)...)
 		if len(own) == 1 && len(own[0].Run) == 0 && (trait.Has(m.Cause, trait.NodeIsDown) || len(g.Voters) == 1 && m.Tried != "") {
 			own = nil // the remedy says the same in the system's words
 		}
 	default:
-		steps = append(confirmingSteps(a, g, m, q), alternativeSteps(a, g, m, remedies)...)
+		steps = append(confirmingSteps(a, m, q), alternativeSteps(a, m, remedies)...)
 	}
 	a.Steps = slices.Concat(own, withoutRepeats(steps, own))
 	guardUnjustifiedLosses(a, g)
@@ -57,10 +60,10 @@ func guardUnjustifiedLosses(a *raftdiag.Answer, g *raftdiag.Group) {
 }
 
 // addFirstStep gives every answer but fine and recovered a first step that destroys nothing, unless the cause is proven and a
-// better copy exists. Where the cluster is down and the figures do not say whose data to keep, it is to copy all data.
+// better copy exists. Where the cluster is down and the figures do not say whose data to keep, it adds a backup of all data.
 func addFirstStep(a *raftdiag.Answer, g *raftdiag.Group) {
 	if a.Data != nil && len(a.Data.Keep) == 0 && a.State == raftdiag.Down && DestroysData(a) {
-		PutCopyFirst(a)
+		addBackup(a)
 	}
 	lacks := len(a.Steps) == 0 && !IsCalm(a)
 	risks := len(a.Steps) > 0 && a.Steps[0].Destroys && !(isProven(a) && verify.HasBetterCopy(a, g, CauseNodes(a)))
@@ -84,51 +87,50 @@ func isWorthOffering(a *raftdiag.Answer, m *raftdiag.Remedy) bool {
 // better copy exists, a step that reads comes first.
 func provenSteps(a *raftdiag.Answer, g *raftdiag.Group, m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
 	if m.Destroys == "" || verify.HasBetterCopy(a, g, CauseNodes(a)) {
-		return remedySteps(m)
+		return RemedySteps(m)
 	}
-	first, rest := splitReading(m, q)
-	return append(first, rest...)
+	return append(findCheck(m, q), RemedySteps(m)...)
 }
 
 // confirmingSteps are a step that tests an unproven cause, unless the answer has its own, and
 // then its remedy under a condition.
-func confirmingSteps(a *raftdiag.Answer, g *raftdiag.Group, m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
-	first, rest := splitReading(m, q)
+func confirmingSteps(a *raftdiag.Answer, m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
+	first := findCheck(m, q)
 	if len(a.Steps) > 0 && m.Destroys == "" {
-		first, rest = nil, remedySteps(m)
+		first = nil
 	} else if len(a.Steps)+len(first) == 0 {
-		first = askSteps(q)
+		first = AskSteps(q)
 	}
-	return append(first, withCondition(rest, conditionOf(a, g, m))...)
+	return append(first, withCondition(RemedySteps(m), conditionOf(m))...)
 }
 
-// splitReading returns the reading step with which a remedy begins, or else the probe, and the remedy's other steps.
-func splitReading(m *raftdiag.Remedy, q *raftdiag.Question) (first, rest []raftdiag.AnswerStep) {
-	steps := remedySteps(m)
-	if len(m.Steps) == 0 || !onlyReads(m.Steps[0]) {
-		return probeSteps(q), steps
+// findCheck returns the read-only step with which a remedy begins, as a step of its own, or else the probe.
+func findCheck(m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
+	if len(m.Steps) == 0 || !m.Steps[0].ReadOnly {
+		return probeSteps(q)
 	}
-	steps[1].When, steps[1].IsPart = nil, false
-	return steps[1:2:2], slices.Concat(steps[:1], steps[2:])
+	check := RemedySteps(m)[1]
+	check.When, check.IsPart = nil, false
+	return []raftdiag.AnswerStep{check}
 }
 
 // alternativeSteps are the remedies of the cause that follow m and have a condition of their
 // own, and the first without one if m is only for a special case.
-func alternativeSteps(a *raftdiag.Answer, g *raftdiag.Group, m *raftdiag.Remedy, list []raftdiag.Remedy) (steps []raftdiag.AnswerStep) {
+func alternativeSteps(a *raftdiag.Answer, m *raftdiag.Remedy, list []raftdiag.Remedy) (steps []raftdiag.AnswerStep) {
 	if !IsTrouble(a) || a.Certainty == raftdiag.Possible {
 		return nil
 	}
-	lacksUsual := strings.HasPrefix(m.Title, "Only if ")
+	lacksUsual := m.IsSpecialCase
 	for i := range list {
 		other := &list[i]
-		isConditional := conditionalTitle.MatchString(other.Title)
+		isConditional := other.When != ""
 		if other == m || other.Cause != m.Cause || len(other.Steps) == 0 || !isConditional && !lacksUsual {
 			continue
 		}
 		lacksUsual = lacksUsual && isConditional
-		more := remedySteps(other)
-		if !isProven(a) && !trait.Has(m.Cause, trait.LacksQuorum|trait.NodeIsDown) { // who is lost for good, the reader knows
-			more = withCondition(more, conditionOf(a, g, other))
+		more := RemedySteps(other)
+		if !isProven(a) && !trait.Has(m.Cause, trait.LacksQuorum|trait.NodeIsDown) { // the reader knows who is permanently lost
+			more = withCondition(more, conditionOf(other))
 		}
 		steps = append(steps, more...)
 	}
@@ -136,25 +138,13 @@ func alternativeSteps(a *raftdiag.Answer, g *raftdiag.Group, m *raftdiag.Remedy,
 }
 
 // conditionOf says what must be true for the remedy of a cause that is not proven.
-func conditionOf(a *raftdiag.Answer, g *raftdiag.Group, m *raftdiag.Remedy) string {
-	if m.If != "" {
-		return m.If
-	}
-	cause := a.Because
-	if causes.Get(m.Cause).Says != "" || cause == "" {
-		cause = sayCause(m.Cause, "the cause is "+m.Cause, about(g, CauseNodes(a)))
-	}
-	for _, end := range []string{". ", ", so ", ": "} {
-		cause, _, _ = strings.Cut(cause, end)
-	}
-	return "it is confirmed that " + Uncapitalize(strings.TrimSuffix(cause, "."), CauseNodes(a))
-}
+func conditionOf(m *raftdiag.Remedy) string { return cmp.Or(m.If, "the cause is confirmed") }
 
 // generalTool matches the programs that show the same, whatever their arguments.
 var generalTool = regexp.MustCompile(`^(df|iostat|vmstat|nc|ping|openssl|dmesg|getent) `)
 
-// withoutRepeats leaves out the steps whose commands all stand in earlier ones.
-func withoutRepeats(steps, earlier []raftdiag.AnswerStep) []raftdiag.AnswerStep {
+// withoutRepeats leaves out the single steps and the whole procedures whose commands all appear in earlier steps.
+func withoutRepeats(steps, earlier []raftdiag.AnswerStep) (kept []raftdiag.AnswerStep) {
 	keyOf := func(command string) string { return cmp.Or(generalTool.FindString(command), command) }
 	given := map[string]bool{}
 	for _, step := range earlier {
@@ -162,10 +152,21 @@ func withoutRepeats(steps, earlier []raftdiag.AnswerStep) []raftdiag.AnswerStep 
 			given[keyOf(command)] = true
 		}
 	}
-	return slices.DeleteFunc(steps, func(step raftdiag.AnswerStep) bool {
-		isNew := func(command string) bool { return !given[keyOf(command)] }
-		return len(step.Run) > 0 && !step.Destroys && !slices.ContainsFunc(strings.Split(strings.Join(step.Run, "; "), "; "), isNew)
-	})
+	isNew := func(s raftdiag.AnswerStep) bool {
+		hasNewCommand := slices.ContainsFunc(strings.Split(strings.Join(s.Run, "; "), "; "), func(c string) bool { return !given[keyOf(c)] })
+		return s.Destroys || hasNewCommand && s.Heading == nil
+	}
+	for len(steps) > 0 {
+		n := 1
+		for n < len(steps) && steps[n].IsPart {
+			n++
+		}
+		if slices.ContainsFunc(steps[:n], isNew) {
+			kept = append(kept, steps[:n]...)
+		}
+		steps = steps[n:]
+	}
+	return kept
 }
 
 // CauseNodes are the nodes that an answer's remedy is for.
@@ -207,8 +208,8 @@ func probeSteps(q *raftdiag.Question) []raftdiag.AnswerStep {
 	return []raftdiag.AnswerStep{{Says: say(key, values{who: q.On, what: q.Shows}), Run: []string{q.Run}, On: ptr(q.On), ReadOnly: true}}
 }
 
-// askSteps are all that would decide a question: its command, and more logs.
-func askSteps(q *raftdiag.Question) []raftdiag.AnswerStep {
+// AskSteps are all that would decide a question: its command, and more logs.
+func AskSteps(q *raftdiag.Question) []raftdiag.AnswerStep {
 	steps := probeSteps(q)
 	if q != nil && q.Logs != "" {
 		steps = append(steps, raftdiag.AnswerStep{Says: toSentence(q.Logs)})
@@ -233,50 +234,36 @@ func readingStep(a *raftdiag.Answer, g *raftdiag.Group) raftdiag.AnswerStep {
 	return raftdiag.AnswerStep{Says: say(key, values{})}
 }
 
-var (
-	// Only if the disk of m2 is lost: put a new member in its place
-	conditionalTitle = regexp.MustCompile(`^(?:Only if|If) (.+?): (.+)$`)
-	// on every member: check free space and inodes
-	placedRemark = regexp.MustCompile(`^((?:on|from|between|for) (?:[^:.]|[:.]\S)+)(?:: (.+))?$`)
-	// on m1, m2 and m3, after they were stopped: the comma that is not part of a list of nodes
-	remarkAfterPlace = regexp.MustCompile(`, (?:after|if|unless|once|one|for|from|with|when|while|before|since|the|as|and|then|not|but|where|until|at|in)\b`)
-	// on m1: check the free space. Packs written for earlier releases say "shows".
-	readsOnly = regexp.MustCompile(`^(?:(?:on|from|between|for) .+?: )?(?:check|shows) `)
-	// on m1: check that writes succeed
-	checksResult = regexp.MustCompile(`(?:^|: )(?:check that|shows that it worked)`)
-	// shows, starts, copies: the remark says what the command does, not what to do
-	thirdPerson = regexp.MustCompile(`^[a-z]+[^s\W]s\b`)
-)
-
-// remedySteps returns a remedy's title with its risks as one step, and then its own steps.
-func remedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
-	head := raftdiag.AnswerStep{Says: toSentence(m.Title), Destroys: m.Destroys != "" || len(m.Steps) == 0 && trait.Has(m.Cause, trait.RemedyMovesData)}
-	if match := conditionalTitle.FindStringSubmatch(m.Title); match != nil && len(m.Steps) > 0 {
-		head.When, head.Says = ptr(match[1]), toSentence(match[2])
-	}
-	if len(m.Steps) > 0 {
-		head.Heading = &raftdiag.Heading{Title: head.Says, Destroys: m.Destroys, NotWhen: m.NotWhen, Keep: m.Keep, Versions: m.Versions, Source: m.Source}
-		if m.Tried != "" || m.Source != "" || m.Destroys != "" {
-			head.Heading.Origin = m.Origin()
-		}
+// RemedySteps returns a remedy's title with its risks as one step, and then its own steps.
+func RemedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
+	title := toSentence(cmp.Or(m.Action, m.Title))
+	head := raftdiag.AnswerStep{Says: title, Destroys: m.Destroys != "" || len(m.Steps) == 0 && trait.Has(m.Cause, trait.RemedyMovesData)}
+	if m.When != "" {
+		head.When = ptr(m.When)
 	}
 	for _, risk := range [][2]string{{"destroys", m.Destroys}, {"not-when", m.NotWhen}, {"keep", m.Keep}} {
 		if risk[1] != "" {
 			head.Says += " " + say(risk[0], values{what: strings.TrimSuffix(risk[1], ".")})
 		}
 	}
+	origin := ""
 	if m.Tried != "" || m.Source != "" || m.Destroys != "" {
-		head.Says += " (" + toSentence(m.Origin()) + ")"
+		origin = m.Origin()
+		head.Says += " (" + toSentence(origin) + ")"
+	}
+	if len(m.Steps) > 0 || m.Destroys != "" {
+		head.Heading = &raftdiag.Heading{Title: title, Destroys: m.Destroys, NotWhen: m.NotWhen, Keep: m.Keep, Versions: m.Versions,
+			Origin: origin, Source: m.Source}
 	}
 	steps := []raftdiag.AnswerStep{head}
 	for _, s := range m.Steps {
-		step := raftdiag.AnswerStep{When: head.When, Destroys: s.Destroys != "" || m.Destroys != "" && !onlyReads(s), IsPart: true, ReadOnly: onlyReads(s)}
+		step := raftdiag.AnswerStep{Says: describeStep(s), When: head.When, IsPart: true, ReadOnly: s.ReadOnly,
+			Destroys: s.Destroys != "" || m.Destroys != "" && !s.ReadOnly}
 		if s.Run != "" {
 			step.Run = strings.Split(s.Run, "\n")
 		}
-		step.Says, step.On = describeStep(s)
-		if s.Run != "" && checksResult.MatchString(s.Does) && !strings.Contains(s.Does, " If ") {
-			step.Says += " " + say("if-not", values{})
+		if s.On != "" {
+			step.On = ptr(s.On)
 		}
 		if s.Destroys != "" {
 			step.Says += " " + say("destroys", values{what: s.Destroys})
@@ -286,37 +273,17 @@ func remedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
 	return steps
 }
 
-// describeStep makes a sentence of the remark on a step, and finds where it is taken.
-func describeStep(s raftdiag.RemedyStep) (says string, on *string) {
-	place, does := "", s.Does
-	if match := placedRemark.FindStringSubmatch(does); match != nil {
-		place, does = match[1], match[2]
-	}
-	if where, ok := strings.CutPrefix(place, "on "); ok {
-		if i := remarkAfterPlace.FindStringIndex(where); i != nil {
-			where = where[:i[0]]
-		}
-		on = &where
-	}
-	if s.Run != "" && thirdPerson.MatchString(does) && !strings.HasPrefix(does, "this ") {
-		does = "this " + does
-	}
+// describeStep makes a sentence of a step's place and action.
+func describeStep(s raftdiag.RemedyStep) string {
 	switch {
-	case place == "" && s.Run != "" && strings.HasPrefix(does, "on "):
-		return toSentence("run this " + does), nil
-	case place == "":
-		return toSentence(does), nil
-	case does == "" && s.Run != "":
-		return toSentence("run this " + place), on
-	case does == "":
-		return toSentence(place), on
+	case s.Place == "":
+		return toSentence(s.Does)
+	case s.Action != "":
+		return toSentence(s.Place + ", " + s.Action)
+	case s.Run != "":
+		return toSentence("run this " + s.Place)
 	}
-	return toSentence(place + ", " + does), on
-}
-
-// onlyReads reports whether a step is a read-only command. Packs mark one by starting its text with "check".
-func onlyReads(s raftdiag.RemedyStep) bool {
-	return s.Run != "" && s.Destroys == "" && readsOnly.MatchString(s.Does)
+	return toSentence(s.Place)
 }
 
 // withCondition puts steps under a condition, beside those that they have.
@@ -329,4 +296,18 @@ func withCondition(steps []raftdiag.AnswerStep, when string) []raftdiag.AnswerSt
 		}
 	}
 	return steps
+}
+
+// FirstCommand returns the first command of an answer that stands under no condition and
+// destroys nothing, or the empty string.
+func FirstCommand(a *raftdiag.Answer) string {
+	for _, step := range a.Steps {
+		if step.Destroys || step.When != nil {
+			break
+		}
+		if len(step.Run) == 1 {
+			return step.Run[0]
+		}
+	}
+	return ""
 }

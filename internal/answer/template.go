@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 	"unicode/utf8"
 
@@ -20,6 +21,7 @@ type values struct {
 	count        int64
 	total        int
 	index        uint64
+	took         time.Duration
 	isPast       bool
 }
 
@@ -57,7 +59,7 @@ func fill(template string, v values) string {
 
 func fillClause(template string, v values) string {
 	return phrase.Values{Nodes: v.nodes, Who: v.who, Leader: v.leader, What: v.what, Count: v.count, Voters: v.total, Index: v.index,
-		IsPast: v.isPast}.Fill(template)
+		Took: v.took, IsPast: v.isPast}.Fill(template)
 }
 
 // toSentence gives a clause its capital and its full stop. A first word that is no plain
@@ -85,4 +87,13 @@ func capitalize(text string) string {
 		return text
 	}
 	return string(unicode.ToUpper(first)) + text[size:]
+}
+
+// Uncapitalize lowers the first letter of a sentence that begins with a plain word.
+func Uncapitalize(text string, names []string) string {
+	first, _, _ := strings.Cut(text, " ")
+	if first == "" || slices.Contains(names, first) || !isPlainWord(strings.TrimRight(first[1:], ",.")) {
+		return text
+	}
+	return strings.ToLower(text[:1]) + text[1:]
 }

@@ -21,7 +21,7 @@ func Essence(text string) string {
 	slices.SortStableFunc(fields, func(a, b field) int { return cmp.Compare(a.weight(), b.weight()) })
 	if i := slices.IndexFunc(fields, func(f field) bool { return f.key == "kind" }); i >= 0 && fields[0].weight() > 0 {
 		fields = slices.Concat(fields[i:i+1], fields[:i], fields[i+1:]) // an event without a message
-	} else if len(fields) < 2 || fields[0].weight() > 1 { // it has no words, as the output of a status command
+	} else if len(fields) == 0 || fields[0].weight() > 1 { // it has no words, as the output of a status command
 		return withoutPrefix(text)
 	}
 	const telling = 12 // a shorter message says less than the other fields
@@ -41,12 +41,19 @@ func Essence(text string) string {
 		return describeEvent(message, rest) + reason
 	}
 	for _, f := range rest {
-		if len(fields[0].value()) < telling && reason == "" || f.key == "peer" {
+		isFigure := figure.MatchString(f.value()) || strings.HasSuffix(f.key, "-index") || strings.HasSuffix(f.key, "cluster-id") || f.key == "path"
+		if len(fields[0].value()) < telling && reason == "" || f.key == "peer" || isFigure {
 			message += " " + f.key + "=" + f.value()
 		}
 	}
+	if reason != "" {
+		message = strings.TrimSuffix(message, ":")
+	}
 	return message + reason
 }
+
+// figure matches a duration or a size.
+var figure = regexp.MustCompile(`^(?:[0-9.]+(?:ns|µs|us|ms|s|m|h))+$|^[0-9.]+ ?[kKMGT]?i?B$`)
 
 // describeEvent writes one of raftdiag's own events as in "sent MsgAppResp 2->1 term=2 index=55", without the flags that are not set.
 func describeEvent(kind string, fields []field) string {
@@ -89,9 +96,13 @@ var writerHead = regexp.MustCompile(`^(?:[^\[\]{}"]{0,80} [\w./@-]+\[[0-9]+\]|[A
 var linePrefix = regexp.MustCompile(`^(?:raft ?|\[[0-9]+\] )?(?:[\[(]?(?:[IWEFD][0-9]{4,6}|[0-9]+[-/:][-0-9/:.,+TZ]+|[-+][0-9]{2}:[0-9]{2}|(?i:debug|dbg|info|inf|warn|warning|wrn|error|err|fatal|ftl|trace|trc))[\])]?:? +|[IWECND] \| )+` +
 	`(?:\w+(?:::\w+)+: |(?:[0-9]+ )?\[?[\w/.-]+\.(?:go|rs|cc):[0-9]+[\]:] )?`)
 
+// ovsPrefix is the time, sequence number, module and level of Open vSwitch.
+var ovsPrefix = regexp.MustCompile(`^[-0-9T:.]+Z\|[0-9]+\|[^|]+\|[A-Z]+\|`)
+
 // withoutPrefix is a log line without the heads of syslog and of its logger.
 func withoutPrefix(text string) string {
 	rest := text[len(writerHead.FindString(text)):]
+	rest = rest[len(ovsPrefix.FindString(rest)):]
 	if rest = rest[len(linePrefix.FindString(rest)):]; len(rest) < 8 {
 		return text
 	}

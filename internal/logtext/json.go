@@ -8,61 +8,6 @@ import (
 // mostBrief is the length of a line that is looked into, in bytes.
 const mostBrief = 16 << 10
 
-// Abridge is a log line that may take a room of some columns. A JSON object gets
-// spaces at which it can be broken. Where it is longer than the room, the fields
-// that say most stay, as they stand and in their order, and dots mark where
-// others were:
-//
-//	{"ts":"2026-11-25T16:07:36Z", … "msg":"lost TCP streaming connection", … "error":"EOF"}
-//
-// The text is safe; other lines come back as they are.
-func Abridge(text string, room int) string {
-	open := strings.IndexByte(text, '{')
-	if len(text) > mostBrief || open < 0 {
-		return text
-	}
-	fields, complete := objectFields(text[open:])
-	if len(fields) < 2 {
-		return text
-	}
-	order := make([]int, len(fields))
-	for i := range order {
-		order[i] = i
-	}
-	slices.SortStableFunc(order, func(a, b int) int { return fields[a].weight() - fields[b].weight() })
-	keep := make([]bool, len(fields))
-	left := room - open - 2
-	for n, i := range order {
-		if cost := len(fields[i].text) + 4; cost <= left || n == 0 {
-			keep[i] = true
-			left -= cost
-		}
-	}
-	var b strings.Builder
-	b.WriteString(text[:open] + "{")
-	for i, f := range fields {
-		switch {
-		case keep[i] && i == 0:
-			b.WriteString(f.text)
-		case keep[i] && keep[i-1]:
-			b.WriteString(", " + f.text)
-		case keep[i]:
-			b.WriteString(" " + f.text)
-		case i == 0:
-			b.WriteString("…")
-		case keep[i-1] && (complete || i < len(fields)-1):
-			b.WriteString(", …")
-		}
-	}
-	switch {
-	case complete:
-		b.WriteString("}")
-	case !keep[len(keep)-1] && keep[len(keep)-2]:
-		b.WriteString(" …")
-	}
-	return b.String()
-}
-
 // A field is one member of a JSON object: "key":value.
 type field struct{ key, text string }
 

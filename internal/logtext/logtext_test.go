@@ -5,48 +5,6 @@ import (
 	"testing"
 )
 
-// A line that is too long for its room keeps its words, its error and its time.
-func TestAbridge(t *testing.T) {
-	etcd := `{"level":"warn","ts":"2025-10-20T12:00:00Z","caller":"rafthttp/peer.go:1","msg":"lost it, \"all\" of it","remote-peer-id":"ab","error":"EOF"}`
-	journal := `{"__CURSOR":"s=1;i=2","_PID":"7","MESSAGE":"became leader","_COMM":"etcd","__REALTIME_TIMESTAMP":"1"}`
-	for _, c := range []struct {
-		text string
-		room int
-		want string
-	}{
-		{etcd, 200, `{"level":"warn", "ts":"2025-10-20T12:00:00Z", "caller":"rafthttp/peer.go:1", "msg":"lost it, \"all\" of it", "remote-peer-id":"ab", "error":"EOF"}`},
-		{etcd, 120, `{… "ts":"2025-10-20T12:00:00Z", … "msg":"lost it, \"all\" of it", "remote-peer-id":"ab", "error":"EOF"}`},
-		{etcd, 90, `{… "ts":"2025-10-20T12:00:00Z", … "msg":"lost it, \"all\" of it", … "error":"EOF"}`},
-		{etcd, 10, `{… "msg":"lost it, \"all\" of it", …}`},
-		{journal, 40, `{… "MESSAGE":"became leader", …}`},
-		{"app: " + journal, 40, `app: {… "MESSAGE":"became leader", …}`},
-		{`[{"a":1},{"b":2}] and so on`, 9, `[{"a":1},{"b":2}] and so on`},
-		{`{"level":"info","caller":"a/b/c.go:17","msg":"cut in the m`, 40, `{… "msg":"cut in the m`},
-		{`{"msg":"cut in the mid`, 9, `{"msg":"cut in the mid`},
-		{`{"msg":"two"} {"msg":"objects"}`, 9, `{"msg":"two"} {"msg":"objects"}`},
-		{`{a:1,b:2,c:3}`, 9, `{a:1,b:2,c:3}`},
-	} {
-		if got := Abridge(c.text, c.room); got != c.want {
-			t.Errorf("%s in %d columns:\n got %s\nwant %s", c.text, c.room, got, c.want)
-		}
-	}
-}
-
-// What is kept stands in the line; nothing is made up.
-func TestAbridgeQuotes(t *testing.T) {
-	line := `{"a":{"b":[1,2,{"c":"},{"}]},"time":"now","d":null,"message":"x","e":"\\","f":"` + strings.Repeat("y", 300) + `"}`
-	for room := range 120 {
-		got := Abridge(line, room)
-		for piece := range strings.SplitSeq(strings.Trim(got, "{}"), "…") {
-			for f := range strings.SplitSeq(strings.Trim(piece, ", "), `, "`) {
-				if !strings.Contains(line, f) {
-					t.Errorf("%d columns: %q is not in the line", room, f)
-				}
-			}
-		}
-	}
-}
-
 // A quoted line loses its prefix and keeps its message and its error.
 func TestEssence(t *testing.T) {
 	for line, want := range map[string]string{
@@ -61,5 +19,13 @@ func TestEssence(t *testing.T) {
 		if got := Essence(line); got != want {
 			t.Errorf("%s:\n got %s\nwant %s", line, got, want)
 		}
+	}
+}
+
+func TestShortenKeepsTheEnd(t *testing.T) {
+	text := strings.Repeat("failed to do this: ", 20) + "write /data/wal: no space left on device"
+	got := Shorten(text, 60, "…")
+	if tail, ok := strings.CutPrefix(got, "… "); !ok || len(tail) > 58 || len(tail) < 40 || !strings.HasSuffix(text, tail) {
+		t.Errorf("got %q", got)
 	}
 }

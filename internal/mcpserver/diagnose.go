@@ -9,13 +9,21 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/redact"
+	"github.com/raftdiag/raftdiag/internal/screen"
 	"github.com/raftdiag/raftdiag/report"
 )
 
+// DiagnoseInput is the input of the tool diagnose.
+type DiagnoseInput struct {
+	Selection
+	Procedure int `json:"procedure,omitempty" jsonschema:"the number of a procedure that an earlier reply points to; the reply is then all of its steps"`
+}
+
 // diagnose replies with the answer's fields, the first screen of raftdiag analyze, the logs and the incidents.
-func (s *Server) diagnose(ctx context.Context, in Selection) (string, error) {
-	r, err := s.read(ctx, in)
+func (s *Server) diagnose(ctx context.Context, in DiagnoseInput) (string, error) {
+	r, err := s.read(ctx, in.Selection)
 	if err != nil {
 		return "", err
 	}
@@ -24,17 +32,22 @@ func (s *Server) diagnose(ctx context.Context, in Selection) (string, error) {
 	if s.options.Redactor != nil {
 		shown = redact.Copy(s.options.Redactor, shown)
 	}
+	layout := screen.New(shown, screen.Options{})
+	if in.Procedure != 0 {
+		return describeProcedure(layout, in.Procedure)
+	}
 	var b strings.Builder
 	if a := shown.Answer; a != nil {
 		b.WriteString(report.Safe(describeFields(a, shown.System)) + "\n\n")
 	}
-	var screen strings.Builder
-	if err := report.Brief(&screen, shown, report.Options{Width: 100}); err != nil {
+	if err := report.Brief(&b, shown, report.Options{Width: 100}); err != nil {
 		return "", err
 	}
-	b.WriteString(screen.String())
 	if shown.Answer == nil {
 		return b.String(), nil
+	}
+	if n := len(layout.Procedures); n > 0 {
+		fmt.Fprintf(&b, "\nMore: the full report has %s. Call diagnose with procedure=N for all steps of one.\n", phrase.CountOf(n, "procedure"))
 	}
 	const least = 300 // bytes for each list, however long the screen is
 	b.WriteString("\nLogs:\n" + fitRows(listInputs(r, shown), least+100, "digest lists the logs"))
@@ -43,6 +56,18 @@ func (s *Server) diagnose(ctx context.Context, in Selection) (string, error) {
 		b.WriteString(fitRows(incidents, max(diagnoseBudget-b.Len(), least), "narrow since, until or group"))
 	}
 	return b.String(), nil
+}
+
+// describeProcedure returns one procedure whole. layout may be nil.
+func describeProcedure(layout *screen.Screen, number int) (string, error) {
+	if layout == nil || number < 1 || number > len(layout.Procedures) {
+		return "", fmt.Errorf("there is no procedure %d (hint: call diagnose without it to see how many there are)", number)
+	}
+	lines := layout.Procedures[number-1].Lines()
+	for i := range lines {
+		lines[i] = report.Safe(lines[i])
+	}
+	return strings.Join(lines, "\n"), nil
 }
 
 func describeFields(a *raftdiag.Answer, system raftdiag.System) string {
@@ -89,7 +114,7 @@ func listInputs(r *reading, shown *raftdiag.Report) (rows []string) {
 		rows = append(rows, report.Safe(row))
 	}
 	if others := len(shown.Inputs) - len(rows); others > 0 {
-		rows = append(rows, fmt.Sprintf("Files without a Raft line that could be read: %d", others))
+		rows = append(rows, fmt.Sprintf("Files without recognised Raft lines: %d", others))
 	}
 	return rows
 }

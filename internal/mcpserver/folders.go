@@ -37,7 +37,7 @@ func openFolders(names []string) (list folders, err error) {
 		}
 		if err != nil {
 			list.close()
-			return nil, fmt.Errorf("open the folder %s: %w", name, err)
+			return nil, fmt.Errorf("open folder %s: %w", name, err)
 		}
 		list = append(list, f)
 	}
@@ -126,7 +126,7 @@ func (list folders) find(paths []string) ([]parser.Held, error) {
 		}
 	}
 	if len(f.logs) == 0 {
-		return nil, errors.New("these directories have no logs (hint: hidden files, programs and data files are left out)")
+		return nil, errors.New("these directories have no logs (hint: hidden files, programs and data files are skipped)")
 	}
 	return f.logs, nil
 }

@@ -62,7 +62,7 @@ type matches struct {
 // matched against the rewritten line, so that it cannot test for a real name.
 func (s *Server) lines(ctx context.Context, in linesArguments) (string, error) {
 	if in.Place == "" && in.Pattern == "" && in.Since == "" && in.Until == "" {
-		return "", errors.New("no lines are chosen (hint: give place, pattern, since or until)")
+		return "", errors.New("no lines selected (hint: set place, pattern, since or until)")
 	}
 	pattern, err := regexp.Compile(in.Pattern)
 	if err != nil {
@@ -84,7 +84,7 @@ func (s *Server) lines(ctx context.Context, in linesArguments) (string, error) {
 	}
 	sources := s.findSources(r, at.file)
 	if len(sources) == 0 {
-		return "", fmt.Errorf("no log is called %q (hint: diagnose lists the logs)", at.file)
+		return "", fmt.Errorf("no log named %q (hint: diagnose lists the logs)", at.file)
 	}
 	limit := maxLineBytes
 	if at.from == at.to {

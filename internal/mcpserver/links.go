@@ -71,13 +71,13 @@ func (s *Server) links(ctx context.Context, in Selection) (string, error) {
 	const hint = "narrow since or until"
 	messages, complaints := listTraffic(r, g), listComplaints(r, g)
 	if len(messages) == 0 {
-		text += "No Raft messages can be paired in this time. Most systems do not log them.\n"
+		text += "No Raft messages could be paired in this interval. Most systems do not log them.\n"
 	} else {
-		text += "lost: proven not to arrive. dropped: never given to the transport. A delay is a range, since the clocks differ.\n" +
+		text += "lost: proven not to arrive. dropped: never passed to the transport. A delay is a range, since the clocks differ.\n" +
 			"link type sent received lost dropped median_ms max_ms last_received\n" + fitRows(messages, tableBudget*2/3, hint)
 	}
 	if len(complaints) == 0 {
-		return s.hide(text + "No log has a connection error in this time."), nil
+		return s.hide(text + "No connection errors were logged in this interval."), nil
 	}
 	text += "Connection errors, by the node that logs them:\n"
 	return s.hide(text + fitRows(complaints, tableBudget-len(text), hint)), nil

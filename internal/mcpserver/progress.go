@@ -61,10 +61,10 @@ func (s *Server) progress(ctx context.Context, in Selection) (string, error) {
 		}
 	}
 	if len(tracks) == 0 {
-		return s.hide(text + "The logs print no role, term or index in this time."), nil
+		return s.hide(text + "No role, term or index was logged in this interval."), nil
 	}
 	slices.SortFunc(tracks, func(a, b *track) int { return cmp.Or(cmp.Compare(a.node, b.node), cmp.Compare(a.order, b.order)) })
-	text = s.hide(text) + "A row has the time (UTC), the line, and the values that the node last logged. Most systems log indexes only at their start.\n"
+	text = s.hide(text) + "A row has the time (UTC), the line, and the values that the node last logged. Most systems log indexes only at startup.\n"
 	const most = 12
 	for i, k := range tracks[:min(len(tracks), most)] {
 		head := report.Safe(fmt.Sprintf("%s in %s, last Raft line at %s", s.hide(k.node), s.hideFile(k.lastSeen.Pos.Source), r.formatTime(k.lastSeen.Time))) + "\n"
@@ -184,7 +184,7 @@ func (s nodeState) apply(e *raftdiag.Event) (_ nodeState, isChanged bool) {
 	}
 	isNewRole := e.Has(raftdiag.HasRole) && e.Role.String() != s.role
 	if isNewRole || e.Has(raftdiag.HasTerm) && !isEqual(s.term, new(uint64(e.Term))) {
-		// Most systems log indexes only at their start, and those would look current in a later row.
+		// Most systems log indexes only at startup, and those would look current in a later row.
 		s, isChanged = nodeState{role: s.role, term: s.term}, true
 	}
 	if isNewRole {

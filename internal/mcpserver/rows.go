@@ -28,7 +28,7 @@ func (l rowList) fit(budget int, hint string) string {
 	if whole := joinRows(l.rows); len(whole) <= budget && l.count == len(l.rows) {
 		return whole
 	}
-	const gap = "... %d left out; %s\n"
+	const gap = "... %d omitted; %s\n"
 	room, first, last := budget-len(gap)-len(hint)-8, 0, len(l.rows)
 	for first < last {
 		isFirst, next := first < len(l.rows)-last, l.rows[last-1]

@@ -66,13 +66,13 @@ Ask the user before you run a step that moves or deletes data.`
 func (s *Server) Run(ctx context.Context, t mcp.Transport) error {
 	about := instructions + "\nNames, addresses and keys are replaced by pseudonyms; use those in arguments too."
 	if s.options.Redactor == nil {
-		about = instructions + "\nIt reads below: " + strings.Join(s.folders.names(), ", ")
+		about = instructions + "\nIt reads files under: " + strings.Join(s.folders.names(), ", ")
 	}
 	m := mcp.NewServer(&mcp.Implementation{Name: "raftdiag", Version: s.options.Version},
 		&mcp.ServerOptions{Instructions: about, Capabilities: &mcp.ServerCapabilities{}})
-	addTool(s, m, "diagnose", s.diagnose, "The state of the cluster, the cause, the nodes, the lines that prove it, the first steps, and the incidents in the logs. Call this first.")
-	addTool(s, m, "digest", s.digest, "The logs of all nodes folded into one page without a judgement: each kind of line with its count and times. Works on any log.")
-	addTool(s, m, "lines", s.lines, "Raw log lines, by place (FILE:LINE) or by regular expression.")
+	addTool(s, m, "diagnose", s.diagnose, "The state of the cluster, the cause, the nodes, the evidence, the next step, and the incidents in the logs. Call this first.")
+	addTool(s, m, "digest", s.digest, "A one-page summary of all logs, without a diagnosis: each kind of line with its count and times. Works on any log.")
+	addTool(s, m, "lines", s.lines, "Raw log lines, by position (FILE:LINE) or by regular expression.")
 	addTool(s, m, "links", s.links, "Messages sent, received and lost, and their delay, for each link and message type; and the connection errors that each node logs.")
 	addTool(s, m, "progress", s.progress, "Role, term, commit index and the leader's match indexes of each node over time, as far as the logs print them.")
 	addTool(s, m, "explain", s.explain, "What a log line, an error or a name in a diagnosis means, and the commands that repair a cause. Without text, it explains the cause that diagnose finds.")

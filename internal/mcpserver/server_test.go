@@ -156,12 +156,12 @@ func TestMessages(t *testing.T) {
 	c.want("lines", arguments{"place": "node1.log.gz:2-3"}, "matching lines: 2$")
 	c.want("lines", arguments{"pattern": "MsgVoteResp", "since": "1s"}, "^No line matches")
 	c.want("lines", arguments{"pattern": "MsgVoteResp", "until": "1s"}, "^node3.log, matching lines")
-	if text := c.want("lines", arguments{"pattern": "."}, `^node2.log, matching lines: 419\n1: `, `^419: `, `^\.\.\. 4\d\d left out`); len(text) > linesBudget {
+	if text := c.want("lines", arguments{"pattern": "."}, `^node2.log, matching lines: 419\n1: `, `^419: `, `^\.\.\. 4\d\d omitted`); len(text) > linesBudget {
 		t.Errorf("%d bytes", len(text))
 	}
-	c.wantError("lines", nil, "no lines are chosen")
+	c.wantError("lines", nil, "no lines selected")
 	c.wantError("lines", arguments{"pattern": "("}, "pattern:")
-	c.wantError("lines", arguments{"place": "node9.log:1"}, "no log is called")
+	c.wantError("lines", arguments{"place": "node9.log:1"}, "no log named")
 	c.wantError("lines", arguments{"place": "node2.log:9-1"}, "ends before")
 	for _, tool := range []string{"diagnose", "digest", "links", "progress", "explain"} {
 		c.wantError(tool, arguments{"since": "noon"}, "is no time")
@@ -180,7 +180,7 @@ func TestLogsWithoutMessages(t *testing.T) {
 
 func TestGroups(t *testing.T) {
 	c := connect(t, Options{Folders: []string{fixtures + "one-group-of-two-stuck"}})
-	c.want("progress", nil, "^Group orders-1 is worst off among 2")
+	c.want("progress", nil, "^Group orders-1 is in the worst state of 2")
 	c.want("diagnose", arguments{"group": "orders-0"}, "^state=fine .*group=orders-0")
 	c.want("lines", arguments{"group": "orders-0", "pattern": "for orders-"}, "orders-0", "!orders-1")
 }
@@ -207,7 +207,7 @@ func TestReadsOnlyBelowItsFolders(t *testing.T) {
 			c.wantError(tool, arguments{"paths": []string{path}}, "names no file below the server's folders")
 		}
 	}
-	c.wantError("lines", arguments{"place": file + ":1"}, "no log is called")
+	c.wantError("lines", arguments{"place": file + ":1"}, "no log named")
 }
 
 // A file that becomes a link to the outside after it was found is not read.

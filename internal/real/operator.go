@@ -168,7 +168,7 @@ var nodeFacts = []struct {
 
 // decide answers a step's condition from the truth. One that the truth does not bear out is false.
 func (o *operator) decide(when string, a *answer) bool {
-	when, _, restsOnCause := strings.Cut(when, "it is confirmed that ")
+	when, _, restsOnCause := strings.Cut(strings.ReplaceAll(when, "the cause is confirmed", "it is confirmed that "), "it is confirmed that ")
 	for part := range strings.SplitSeq(when, ", and ") {
 		if part != "" && !o.holds(part) {
 			return false

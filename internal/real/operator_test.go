@@ -33,8 +33,8 @@ func TestDecide(t *testing.T) {
 	}{
 		{"m1.global and 10.0.0.2:2380 are permanently lost", "", true},
 		{"m1, m2 and m3 are permanently lost", "", false},
-		{"the old addresses cannot be restored, and it is confirmed that elections repeat, and nobody wins", "quorum-lost", true},
-		{"the old addresses cannot be restored, and it is confirmed that the link is cut", "partition", false},
+		{"the old addresses cannot be restored, and the cause is confirmed", "quorum-lost", true},
+		{"the old addresses cannot be restored, and the cause is confirmed", "partition", false},
 		{"the removal was meant", "quorum-lost", false},
 	} {
 		if got := o.decide(c.when, &answer{Cause: c.cause}); got != c.want {

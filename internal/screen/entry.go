@@ -48,11 +48,14 @@ func (x *entry) weigh(st stage, point string) (Mark, string) {
 	passed := x.followers.thatPassed(st.gate)
 	rank := slices.Index(answer.Gates, st.gate)
 	before := stopped.where(func(f *raftdiag.Place) bool { return f.Status == "down" || slices.Index(answer.Gates, f.Gate) < rank })
+	here := stopped.where(func(f *raftdiag.Place) bool { return f.Gate == st.gate })
 	switch isCutOff := len(before) > 0 && (len(passed) == 0 || point != "no-quorum" && slices.Index(answer.Gates, x.stopGate()) < rank); {
 	case isCutOff && len(down) == len(before):
 		return NotReached, "not reached: " + down.say("{node} {is|are} down")
 	case isCutOff:
 		return NotReached, string(NotReached)
+	case len(passed) == 0 && len(here) > 0 && point == "":
+		return NotLogged, "undecided: " + x.name + " stops here for " + here.names() + " only"
 	case len(passed) == 0:
 		return NotLogged, x.describeMissing()
 	case !isRuledOut && point == "":
@@ -113,7 +116,7 @@ func (x *entry) describeMatch(list followers) string {
 	if len(slices.Compact(slices.Clone(matches))) == 1 {
 		matches = matches[:1]
 	}
-	return list.say("{node} {is|are} matched at ") + phrase.List(matches)
+	return list.say("{node} {is|are} matched at") + " " + phrase.List(matches)
 }
 
 func (x *entry) describeMissing() string {

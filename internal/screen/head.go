@@ -22,8 +22,10 @@ func (b *builder) head(s *Screen) (headline string, lines []string) {
 	switch e := b.episode; {
 	case a.State == raftdiag.Fine:
 		when = b.describeExtent()
-	case a.State == raftdiag.Recovered && (e == nil || !answer.HasMessages(b.group, e)):
-		when = b.describeLeader() // the headline has the time
+	case answer.HasRecoveryHeadline(a, b.group):
+		if when = b.describeLeader(); a.Certainty == raftdiag.Proven && a.Because != "" {
+			headline, cause = strings.TrimSuffix(headline, ".")+": "+answer.Uncapitalize(a.Because, a.Nodes), ""
+		}
 	case s.Hypotheses != nil && e != nil && e.IsOngoing() && e.Index != nil && a.Detail != "" && !a.Unsafe:
 		when = "" // the detail says for how long the commit index has been stuck
 	}
@@ -38,7 +40,7 @@ func (b *builder) describeCause(s *Screen) string {
 	switch {
 	case a.Because == "" || a.Because == a.Headline, s.Label == Unknown && a.Certainty == raftdiag.Possible:
 		return ""
-	case deref(a.Cause) == "dead-voters" && a.Certainty == raftdiag.Proven && s.Members != nil: // the table names them
+	case deref(a.Cause) == "dead-voters" && a.Certainty == raftdiag.Proven && (s.Members != nil || s.Hypotheses != nil): // the table names them
 		return ""
 	}
 	return causeLine(a)

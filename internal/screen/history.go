@@ -27,7 +27,7 @@ func (b *builder) describeEarlier() (texts []string) {
 	return texts
 }
 
-// describeHistoryRow words a row, as in "431 changes of leader in 51 days, 12 on the last day, the last at …".
+// describeHistoryRow words a row, as in "431 leader changes in 51 days, 12 on the last day, the last at …".
 func (b *builder) describeHistoryRow(row *raftdiag.HistoryRow) string {
 	text := phrase.Count(row.Count) + " " + answer.NameEvents(row.Kind, row.Count)
 	if row.Says != "" {

@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -62,7 +63,8 @@ func (b *builder) hypotheses() []Hypothesis {
 	hasMessages := slices.ContainsFunc(g.Ledgers.Pairs, func(p raftdiag.PairRow) bool {
 		return p.Type == "MsgApp" || p.Type == "MsgAppResp" || point == "no-leader" && p.Type != "any" && !answer.IsProduct(b.report.System)
 	})
-	if !isAboutWrites || !hasMessages && !(g.IsInstrumented && point != "") || a.Unsafe && point == "" {
+	isForAuthor := g.IsInstrumented && point != "" || e != nil && len(e.Followers) > 0 && !answer.IsProduct(cmp.Or(e.System, b.report.System))
+	if !isAboutWrites || !hasMessages && !isForAuthor || a.Unsafe && point == "" {
 		return nil
 	}
 	var rows []Hypothesis
@@ -87,6 +89,10 @@ func (b *builder) hypotheses() []Hypothesis {
 // the failure point because another is; here it passes only if lines bear on it.
 func MarkOf(g *raftdiag.Group, e *raftdiag.Episode, f *raftdiag.Finding) Mark {
 	i := slices.IndexFunc(stages, func(st stage) bool { return st.point == f.Name && st.id != "" })
+	point := ""
+	if e != nil && e.Impact != raftdiag.NoImpact {
+		point = deref(e.FailurePoint)
+	}
 	switch {
 	case f.Verdict == raftdiag.Confirmed:
 		return Failed
@@ -94,12 +100,14 @@ func MarkOf(g *raftdiag.Group, e *raftdiag.Episode, f *raftdiag.Finding) Mark {
 		return NotLogged
 	case answer.IsConsequence(e, f):
 		return NotReached
+	case i >= 0 && e != nil && len(e.Followers) > 0:
+		mark, _ := newEntry(g, e).weigh(stages[i], cmp.Or(point, e.MemberPoint))
+		return mark
+	case (point == "no-leader" || point == "no-quorum") && !answer.FollowsEntry(e):
+		return NotReached
 	case i < 0:
 		return Passed
-	case e != nil && len(e.Followers) > 0:
-		mark, _ := newEntry(g, e).weigh(stages[i], deref(e.FailurePoint))
-		return mark
-	case e != nil && e.FailurePoint != nil && *e.FailurePoint != "apply-stalled" && e.Impact != raftdiag.NoImpact:
+	case point != "" && point != "apply-stalled":
 		return NotLogged
 	case answer.SeesCommits(g) || len(f.Evidence) > 0:
 		return Passed
@@ -182,6 +190,9 @@ func (b *builder) describeOtherStage(e *raftdiag.Episode, st stage) string {
 	case "proposal-dropped":
 		return "proposals are rejected before they reach the log"
 	case "no-leader":
+		if deref(b.answer.Cause) == "one-node-groups" {
+			return "each node elected itself"
+		}
 		won := 0
 		for _, t := range g.Ledgers.Leadership {
 			if t.Leader != nil {
@@ -189,7 +200,10 @@ func (b *builder) describeOtherStage(e *raftdiag.Episode, st stage) string {
 			}
 		}
 		votes, prevotes := sumPairs(g, "MsgVote").Sent, sumPairs(g, "MsgPreVote").Sent
-		leaders := phrase.CountOf(won, "leader") + " elected"
+		leaders := "no leader elected"
+		if won > 0 {
+			leaders = fmt.Sprintf("%d of %d terms had a leader", won, len(g.Ledgers.Leadership))
+		}
 		if votes == 0 && prevotes > 0 {
 			return fmt.Sprintf("%s MsgPreVote sent, %s", phrase.Count(prevotes), leaders)
 		} else if votes > 0 {

@@ -5,6 +5,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
@@ -23,6 +24,7 @@ type NoteKind string
 // The kinds of notes.
 const (
 	DataNote     NoteKind = "Data"
+	FiguresNote  NoteKind = "Stored"
 	BugNote      NoteKind = "Known bug"
 	AlsoNote     NoteKind = "Also"
 	MeaningNote  NoteKind = "Meaning"
@@ -59,7 +61,7 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 		figures := describeData(d)
 		if d.Risk != raftdiag.NoRisk || isStored || len(figures) > 0 && answer.DestroysData(a) || len(figures) > 1 && len(d.Keep) > 0 {
 			add(d.Risk != raftdiag.NoRisk || isStored, DataNote, d.Says)
-			add(false, DataNote, figures...)
+			add(isStored && s.Members == nil, FiguresNote, strings.Join(figures, "; "))
 		}
 	}
 	for _, bug := range a.Bugs {
@@ -67,28 +69,31 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 	}
 	add(true, AlsoNote, a.Also...)
 	for _, text := range a.Unknown {
-		add(text != answer.CommitsUnknown, CaveatNote, text)
+		add(text != answer.CommitsUnknown && (s.Hypotheses == nil || text != answer.SaySuspects(b.episode)), CaveatNote, text)
 	}
 	if e := a.UnknownError; e != nil {
 		isQuoted := slices.ContainsFunc(s.Evidence, func(x Evidence) bool { return x.Source == e.Last.Source && x.Line == e.Last.Line })
 		if !isQuoted {
-			add(true, ErrorNote, b.describeUnknownError(e))
+			add(a.Until == nil || phrase.ParseTime(&e.Last.Time).After(phrase.ParseTime(a.Until)), ErrorNote, b.describeUnknownError(e))
 		}
 	}
 	add(s.Members == nil && s.Hypotheses == nil || s.Label == Unknown, MeaningNote, a.Means)
 	add(a.Unsafe, RuleNote, a.Rule)
-	add(true, EarlierNote, b.describeEarlier()...)
-	add(a.State == raftdiag.Fine, RoutineNote, b.describeRoutine())
+	isLong := b.To.Sub(b.From) > time.Hour
+	add(answer.IsCalm(a) || isLong, EarlierNote, b.describeEarlier()...)
+	add(a.State == raftdiag.Fine && isLong, RoutineNote, b.describeRoutine())
 	for _, h := range a.Harmless {
 		add(b.isAskedAbout(h), HarmlessNote, DescribeHarmless(h))
 	}
-	add(true, InputNote, b.report.Notes...)
+	for i, text := range b.report.Notes {
+		add(i == 0, InputNote, text)
+	}
 	return notes, details
 }
 
 // isAskedAbout reports whether harmless lines are probably why the user brought healthy logs: they are errors, or much of the input.
 func (b *builder) isAskedAbout(h raftdiag.Harmless) bool {
-	const excerpt = 100 // lines
+	const excerpt = 30 // lines
 	level, _ := raftdiag.LevelByName(h.Level)
 	return b.answer.State == raftdiag.Fine && (level >= raftdiag.Error || b.Lines <= excerpt || 10*h.Times >= b.Lines)
 }

@@ -24,6 +24,7 @@ type Procedure struct {
 	Origin        string `json:"origin,omitempty"`
 	Source        string `json:"source,omitempty"`
 
+	action        string // the title without its condition
 	isConditional bool
 }
 
@@ -64,7 +65,7 @@ func Procedures(steps []raftdiag.AnswerStep) []Procedure {
 		if h := s.Heading; h != nil {
 			p.Title, p.Destroys, p.NotWhen, p.Keep, p.Versions, p.Origin, p.Source = h.Title, h.Destroys, h.NotWhen, h.Keep, h.Versions, h.Origin, h.Source
 		}
-		if p.isConditional = s.When != nil; p.isConditional {
+		if p.action, p.isConditional = p.Title, s.When != nil; p.isConditional {
 			p.Title = "If " + *s.When + ", " + answer.Uncapitalize(p.Title, nil)
 		}
 		list = append(list, p)
@@ -96,11 +97,48 @@ func (p *Procedure) Caution() string {
 
 // Commands returns all commands of a procedure that needs no remarks between them: one action, on the nodes that the
 // title names, and then checks. It returns nil for any other.
-func (p *Procedure) Commands() (commands []string) {
+func (p *Procedure) Commands() []string {
+	if len(p.Steps) == 0 {
+		return nil
+	}
 	for i, s := range p.Steps {
 		if len(s.Run) == 0 || i > 0 && !s.ReadOnly || !strings.Contains(p.Title, s.On) || i == 0 && s.ReadOnly {
 			return nil
 		}
+	}
+	return p.listCommands()
+}
+
+// Lines returns the whole procedure as plain text. A command has a line of its own.
+func (p *Procedure) Lines() []string {
+	head := p.Pointer().Text + " " + p.Caution()
+	if p.Keep != "" {
+		head = strings.TrimSpace(head) + " Keep " + strings.TrimSuffix(p.Keep, ".") + "."
+	}
+	lines := []string{strings.TrimSpace(head)}
+	addCommands := func(commands []string) {
+		for _, command := range commands {
+			lines = append(lines, "    "+command)
+		}
+	}
+	addCommands(p.Run)
+	for i, s := range p.Steps {
+		lines = append(lines, fmt.Sprintf("%d. %s", i+1, s.Text))
+		addCommands(s.Run)
+	}
+	return lines
+}
+
+// IsLike reports whether two procedures are the same advice, perhaps with other nodes or another condition filled in.
+func (p *Procedure) IsLike(o Procedure) bool {
+	hasSameRisks := p.IsDestructive && o.IsDestructive && p.NotWhen != "" && p.NotWhen == o.NotWhen && p.Source == o.Source
+	mine := p.listCommands()
+	return p.action == o.action || hasSameRisks && p.Origin == o.Origin || len(mine) > 0 && slices.Equal(mine, o.listCommands())
+}
+
+func (p *Procedure) listCommands() []string {
+	commands := slices.Clone(p.Run)
+	for _, s := range p.Steps {
 		commands = append(commands, s.Run...)
 	}
 	return commands
@@ -127,8 +165,12 @@ func (b *builder) chooseNext(all []Procedure) (next *Procedure, pointers []Point
 		switch {
 		case p.IsDestructive && !hasDestructive:
 			pointers, hasDestructive = append(pointers, p.Pointer()), true
-		case !p.IsDestructive && !hasSafe && !hasDestructive && len(p.Steps) > 0:
-			pointers, hasSafe = append(pointers, p.Pointer()), true
+		case !p.IsDestructive && !hasSafe && !hasDestructive && (len(p.Steps) > 0 || next.Title == answer.CopyFirst):
+			x := p.Pointer()
+			if !p.isConditional {
+				x.Text = "Then: " + answer.Uncapitalize(x.Text, a.Nodes)
+			}
+			pointers, hasSafe = append(pointers, x), true
 		}
 	}
 	return next, pointers

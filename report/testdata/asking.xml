@@ -5,15 +5,13 @@
       <property name="verdict" value="undecided"/>
       <property name="summary" value="etcd1 is late with its own work"/>
       <property name="state" value="open"/>
-      <property name="answer" value="These logs show trouble, and they do not show whether writes commit."/>
+      <property name="answer" value="These logs show errors, but not whether writes commit."/>
     </properties>
     <testcase classname="raftdiag.group without a name" name="decided" time="0">
-      <error message="These logs show trouble, and they do not show whether writes commit." type="undecided">OPEN: These logs show trouble, and they do not show whether writes commit.
-since: 2025-10-20 12:00:05 UTC, 55 s before the logs end. etcd1 is late with its own work.
-proof: node1.log:77: 
-do first: Add more of the logs: from some minutes before the trouble to the end.
-then: This prints a script that gathers outputs and logs from all nodes.
-    raftdiag collect etcd</error>
+      <error message="These logs show errors, but not whether writes commit." type="undecided">UNKNOWN: These logs show errors, but not whether writes commit.
+etcd1 is late with its own work. Since 12:00:05 UTC, 55 s before the logs end.
+Evidence: node1.log:77: 
+Next step: Add more of the logs: from some minutes before the trouble to the end.</error>
     </testcase>
     <testcase classname="raftdiag.group without a name" name="proposal-dropped" time="0"/>
     <testcase classname="raftdiag.group without a name" name="no-leader" time="0">

@@ -5,7 +5,7 @@
       <property name="verdict" value="fault"/>
       <property name="summary" value="entry 41 of leader 10276657743932975437 in term 7 does not commit: nodes 9372538179322589801 and 8211f1d0f64f3269 are down, so no quorum can form"/>
       <property name="state" value="down"/>
-      <property name="answer" value="H4 no quorum: 2 of 3 voters are down. Nodes 8211f1d0f64f3269 and 9372538179322589801 are down."/>
+      <property name="answer" value="H4 no quorum: 2 of 3 voters are down. Cause: nodes 8211f1d0f64f3269 and 9372538179322589801 are down."/>
     </properties>
     <testcase classname="raftdiag.raft/orders" name="decided" time="0"/>
     <testcase classname="raftdiag.raft/orders" name="proposal-dropped" time="0"/>
@@ -14,13 +14,16 @@
     <testcase classname="raftdiag.raft/orders" name="H3 no-delivery" time="0"/>
     <testcase classname="raftdiag.raft/orders" name="H2 no-response" time="0"/>
     <testcase classname="raftdiag.raft/orders" name="H4 no-quorum" time="0">
-      <failure message="H4 no quorum: 2 of 3 voters are down. Nodes 8211f1d0f64f3269 and 9372538179322589801 are down." type="no-quorum">DOWN: H4 no quorum: 2 of 3 voters are down.
-cause: Nodes 8211f1d0f64f3269 and 9372538179322589801 are down.
-since: 2025-10-20 09:14:02 +02:00, 4 h 46 min before the logs end.
-proof: pods/raft-1/app.log:900: panic: runtime error: 写入失败 &lt;U+1F4A5&gt; at 磁盘 /var/lib/raft
-proof: pods/raft-0/app.log:18420: Failed to send message to peer 8211f1d0f64f3269: connection refused
-do first: Unless the stop was intended, read the node&#39;s last lines for a panic or an exit. If it is still down, start it with its data.
-rule: An entry commits once the leader knows that a majority of the voters has stored it (Raft paper, section 5.3).</failure>
+      <failure message="H4 no quorum: 2 of 3 voters are down. Cause: nodes 8211f1d0f64f3269 and 9372538179322589801 are down." type="no-quorum">DOWN: H4 no quorum: 2 of 3 voters are down.
+Since 07:14:02 UTC, 4 h 46 min before the logs end.
+✓ H1 broadcast: leader 10276657743932975437 sent entry 41 to nodes 9372538179322589801 and 8211f1d0f64f3269
+- H2 response: not reached: nodes 9372538179322589801 and 8211f1d0f64f3269 are down
+- H3 delivery: not reached: nodes 9372538179322589801 and 8211f1d0f64f3269 are down
+✗ H4 quorum: 1 of 3 voters stored entry 41; nodes 9372538179322589801 and 8211f1d0f64f3269 are down
+- H5 commit: not reached
+Evidence: pods/raft-1/app.log:900: panic: runtime error: 写入失败 &lt;U+1F4A5&gt; at 磁盘 /var/lib/raft
+Evidence: pods/raft-0/app.log:18420: Failed to send message to peer 8211f1d0f64f3269: connection refused
+Next step: Unless the stop was intended, read the node&#39;s last lines for a panic or an exit. If it is still down, start it with its data.</failure>
     </testcase>
     <testcase classname="raftdiag.raft/orders" name="H5 no-commit-advance" time="0">
       <skipped message="a consequence of the failure point; a later gate was passed"/>

@@ -20,10 +20,10 @@
     <testcase classname="raftdiag.shop" name="impossible state committed-conflict" time="0"/>
     <testcase classname="raftdiag.shop" name="impossible state double-vote" time="0">
       <failure message="Node 3 voted for two candidates in the same term." type="double-vote">UNSAFE: Node 3 voted for two candidates in the same term.
-seen: Node 3 voted for node 1 and for node 2 in term 5.
-proof: node3.log:10: Message 0: type=MsgRequestVoteResponse, from=3, to=1, term=5, reject=false
-proof: node3.log:44: Message 0: type=MsgRequestVoteResponse, from=3, to=2, term=5, reject=false
-do first: The vote was not on disk when it was sent, or was lost at a restart: save HardState before sending.
+Node 3 voted for node 1 and for node 2 in term 5.
+Evidence: node3.log:10: Message 0: type=MsgRequestVoteResponse, from=3, to=1, term=5, reject=false
+Evidence: node3.log:44: Message 0: type=MsgRequestVoteResponse, from=3, to=2, term=5, reject=false
+Next step: The vote was not on disk when it was sent, or was lost at a restart: save HardState before sending.
 node3.log:10: Message 0: type=MsgRequestVoteResponse, from=3, to=1, term=5, reject=false
 node3.log:44: Message 0: type=MsgRequestVoteResponse, from=3, to=2, term=5, reject=false
 what to do: The vote was not on disk when it was sent, or was lost at a restart: save HardState before sending.</failure>

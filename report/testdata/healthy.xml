@@ -5,7 +5,7 @@
       <property name="verdict" value="healthy"/>
       <property name="summary" value="no sign of a fault: commit rose from 1 to 345, and nothing waited beyond patience"/>
       <property name="state" value="fine"/>
-      <property name="answer" value="Writes commit, and nothing in these 3,612 lines shows a fault."/>
+      <property name="answer" value="Writes commit, and no fault was found in these 3,612 lines."/>
     </properties>
     <testcase classname="raftdiag.__meta-0" name="decided" time="0"/>
     <testcase classname="raftdiag.__meta-0" name="proposal-dropped" time="0"/>

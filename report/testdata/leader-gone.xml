@@ -5,20 +5,18 @@
       <property name="verdict" value="fault"/>
       <property name="summary" value="the leader was lost and another elected: etcd0 (3271337b9e069612) is gone: its log ends 28s before the others&#39;, and its peers&#39; connections break"/>
       <property name="state" value="recovered"/>
-      <property name="answer" value="The cluster had no leader, so no write committed. It is likely that etcd0 went down."/>
+      <property name="answer" value="Incident of 3.2 s from 12:00:36 UTC. Likely cause: etcd0 went down."/>
     </properties>
     <testcase classname="raftdiag.group without a name" name="decided" time="0"/>
     <testcase classname="raftdiag.group without a name" name="proposal-dropped" time="0">
       <skipped message="these logs print no messages, so it cannot be told (log messages and progress: raftdiag explain logging says how)"/>
     </testcase>
     <testcase classname="raftdiag.group without a name" name="no-leader" time="0">
-      <failure message="The cluster had no leader, so no write committed. It is likely that etcd0 went down." type="no-leader">RECOVERED: The cluster had no leader, so no write committed.
-likely: etcd0 went down.
-since: 2025-10-20 12:00:36 UTC, for 3.2 s.
-proof: etcd0.log:97: grpc service status changed
-proof: etcd1.log:87: lost TCP streaming connection with remote peer: unexpected EOF
-proof: etcd2.log:87: lost TCP streaming connection with remote peer: unexpected EOF
-harmless: &#34;apply request took too long&#34; (1 time): one slow request, of which no leader was lost. It counts if it comes many times a minute, or takes over a second.</failure>
+      <failure message="Incident of 3.2 s from 12:00:36 UTC. Likely cause: etcd0 went down." type="no-leader">RECOVERED: Incident of 3.2 s from 12:00:36 UTC.
+Likely cause: etcd0 went down.
+Evidence: etcd0.log:97: grpc service status changed
+Evidence: etcd1.log:87: lost TCP streaming connection with remote peer: unexpected EOF
+Evidence: etcd2.log:87: lost TCP streaming connection with remote peer: unexpected EOF</failure>
     </testcase>
     <testcase classname="raftdiag.group without a name" name="H1 no-broadcast" time="0">
       <skipped message="these logs print no messages, so it cannot be told (log messages and progress: raftdiag explain logging says how)"/>

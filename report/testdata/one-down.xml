@@ -5,7 +5,7 @@
       <property name="verdict" value="degraded"/>
       <property name="summary" value="node 3 is down, and a quorum goes on without it"/>
       <property name="state" value="impaired"/>
-      <property name="answer" value="There is trouble, and no line shows that it holds up writes. It is likely that node 3 is down."/>
+      <property name="answer" value="Errors are logged, with no sign that they block writes. Likely cause: node 3 is down."/>
     </properties>
     <testcase classname="raftdiag.shop" name="decided" time="0"/>
     <testcase classname="raftdiag.shop" name="proposal-dropped" time="0"/>

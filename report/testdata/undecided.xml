@@ -5,14 +5,18 @@
       <property name="verdict" value="undecided"/>
       <property name="summary" value="entry 9 of leader 1 in term 4 does not commit; where it stopped cannot be told: node 2&#39;s log is not among the inputs"/>
       <property name="state" value="down"/>
-      <property name="answer" value="Entry 9 does not commit, and the logs do not show where it stops."/>
+      <property name="answer" value="Entry 9 is stuck, and the logs do not show at which stage."/>
     </properties>
     <testcase classname="raftdiag.orders-7" name="decided" time="0">
-      <error message="Entry 9 does not commit, and the logs do not show where it stops." type="undecided">DOWN: Entry 9 does not commit, and the logs do not show where it stops.
-proof: node1.log:80: Message 0: type=MsgAppend, from=1, to=2, term=4, log_term=4, index=8, commit=8, entries=1
-do first: Give node 2&#39;s log, or node 3&#39;s log.
-not known: The failure point is one of H3 no-delivery and H2 no-response.
-not known: The logs of nodes 2 and 3 are not here.</error>
+      <error message="Entry 9 is stuck, and the logs do not show at which stage." type="undecided">DOWN: Entry 9 is stuck, and the logs do not show at which stage.
+✓ H1 broadcast: leader 1 sent entry 9 to nodes 2 and 3
+? H2 response: not logged: no log of nodes 2 and 3
+? H3 delivery: not logged: no log of nodes 2 and 3
+- H4 quorum: not reached
+- H5 commit: not reached
+Evidence: node1.log:80: Message 0: type=MsgAppend, from=1, to=2, term=4, log_term=4, index=8, commit=8, entries=1
+Next step: Give node 2&#39;s log, or node 3&#39;s log.
+Caveat: The logs of nodes 2 and 3 are missing.</error>
     </testcase>
     <testcase classname="raftdiag.orders-7" name="proposal-dropped" time="0"/>
     <testcase classname="raftdiag.orders-7" name="no-leader" time="0"/>

@@ -56,7 +56,7 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 		sentence = "named-voters-down"
 	}
 	a.Claim.Count = len(dead)
-	a.Headline = values{count: len(dead), voters: size}.fill(v.States[sentence])
+	a.Headline = values{nodes: v.nameNodes(dead), count: len(dead), voters: size}.fill(v.States[sentence])
 	isDead := func(m *history.Member) bool { return slices.Contains(dead, m) }
 	var root *condition
 	if c := findWorst(generic.Filter(v.open, func(c *condition) bool { return isDead(c.node) && c.Effect == stopped })); c != nil {
@@ -91,6 +91,7 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 	case generic.Deref(a.Cause) != "dead-voters":
 	case isProven:
 		a.Certainty = raftdiag.Proven
+		a.Headline = values{nodes: v.nameNodes(dead), count: len(dead), voters: size}.fill(v.States[sentence+"-proven"])
 	default:
 		a.Certainty = lower(a.Certainty, raftdiag.Likely)
 	}
@@ -314,10 +315,10 @@ func (v *view) answerCalm(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 		return a, first
 	case proof != nil && !hasLeader && past != nil && past.endedBy == proof && past.About == "" && !v.HasKnownLeader(v.group) && !v.IsLeaderlessAtEnd(v.group):
 		a.State, a.Headline, a.Until, a.Unknown = raftdiag.Recovered, v.States["recovered"], v.FormatStamp(proof.At), []string{v.Unknown["commits"]}
-		a.Proof = check.AddQuotes(a.Proof[:min(len(a.Proof), 2)], v.Quote(proof, "it ends here"))
+		a.Proof = check.AddQuotes(a.Proof[:min(len(a.Proof), 2)], v.Quote(proof, "end of the incident"))
 	case proof != nil && hasLeader && (f == nil || v.areBack(f)):
 		a.State, a.Scope, a.Headline, a.Until = raftdiag.Recovered, raftdiag.ClusterScope, v.States["recovered"], v.FormatStamp(proof.At)
-		a.Proof = check.AddQuotes(a.Proof[:min(len(a.Proof), 2)], v.Quote(proof, "it ends here"))
+		a.Proof = check.AddQuotes(a.Proof[:min(len(a.Proof), 2)], v.Quote(proof, "end of the incident"))
 	}
 	if v.isPast = true; a.State == raftdiag.Recovered {
 		a.Steps = []raftdiag.AnswerStep{}
@@ -514,7 +515,7 @@ func (v *view) setMeaning(a *raftdiag.Answer, m systems.Meaning, x values) {
 		a.Cause, a.Certainty = &m.Cause, cmp.Or(m.Certainty, raftdiag.Likely)
 	}
 	if m.Unknown != "" {
-		a.Unknown = append(a.Unknown, x.fill(m.Unknown))
+		a.Unknown = append(a.Unknown, "These logs do not show "+x.fill(strings.ToLower(m.Unknown[:1])+m.Unknown[1:]))
 	}
 	step := m.Step
 	if a.Steps = []raftdiag.AnswerStep{}; step.Says == "" && (m.Certainty == raftdiag.Proven || v.Options.System.IsLibrary()) {

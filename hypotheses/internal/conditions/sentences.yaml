@@ -2,38 +2,40 @@
 
 states:
   stopped: "{Node} {is|are} not running."
-  stopped-in-trouble: "{Node} {was|were} stopped while in trouble, and {has|have} not started again."
-  restarted: "{Node} failed and {has|have} started again, and no line shows that {it works|they work}."
-  restarts: "{Node} fails each time that it is started."
-  runs-after-crash: "{Node} logged a fatal error. Its process writes on, but no line shows that it works."
-  same-elsewhere: "The same holds for {node}."
-  quota-unsettled: Writes were refused for a size limit. None has been refused since the repair, and no line shows whether the alarm is still on.
-  few-votes: Too few voters answer it.
-  too-little: The logs end in trouble, and do not show whether it lasts.
-  leaderless: "{Node} {has|have} no leader, so no write passes through {it|them}."
-  group-leaderless: "{Node} {has|have} no leader for one of {its|their} Raft groups, so no write to that group passes through {it|them}."
-  blocked: "{Node} {does|do} not serve writes."
-  cluster-leaderless: The cluster has no leader, so no write passes.
-  voters-down: "The cluster has no quorum, because {count} of its {voters} voters are out."
-  named-voters-down: "The cluster has no quorum, because {count} of the {voters} voters that the lines name are out."
-  member-out: "The cluster has a leader, but {node} {is|are} out."
-  leader-just-lost: "{Node} {knows|know} no leader where the log ends, and these lines do not show whether that lasts."
-  starting: "The log ends while {node} {starts|start}, before a line names a leader."
+  stopped-in-trouble: "{Node} {was|were} shut down during an incident, and {has|have} not been restarted."
+  restarted: "{Node} failed and restarted, and {has|have} logged no sign of recovery since."
+  restarts: "{Node} {is|are} in a crash loop."
+  runs-after-crash: "{Node} logged a fatal error. The process kept logging, with no sign of recovery."
+  same-elsewhere: "This also affects {node}."
+  quota-unsettled: Writes were rejected because of a size quota. None has been rejected since the fix, but the alarm may still be active.
+  few-votes: Too few voters respond.
+  too-little: The logs end with errors, too early to tell whether they persist.
+  leaderless: "{Node} {has|have} no leader, so writes through {it|them} fail."
+  group-leaderless: "{Node} {has|have} no leader in one Raft group, so writes to that group through {it|them} fail."
+  blocked: "{Node} cannot serve writes."
+  cluster-leaderless: "No leader: writes cannot commit."
+  voters-down: "No quorum: {count} of {voters} voters ({node}) {is|are} unavailable."
+  named-voters-down: "No quorum: {count} of {voters} known voters ({node}) {is|are} unavailable."
+  voters-down-proven: "No quorum: {count} of {voters} voters ({node}) {is|are} down."
+  named-voters-down-proven: "No quorum: {count} of {voters} known voters ({node}) {is|are} down."
+  member-out: "The cluster has a leader, but {node} {is|are} unavailable."
+  leader-just-lost: "{Node} {has|have} no leader when the log ends, too early to tell whether that persists."
+  starting: "The log ends while {node} {is|are} starting, before a leader is known."
   separate-runs: "{Node} each led a single-node cluster, at different times by their clocks. No line shows a common cluster."
-  leader-not-logged: No line identifies a leader, so these logs do not show whether the cluster works.
-  recovered: There was trouble, and later lines show that it ended.
-  lapsed: There was trouble. Its lines stop, and these logs do not show that all nodes work again.
-  just-ended: There was trouble until just before the logs end, and they are too short to show that it is over.
+  leader-not-logged: No line identifies a leader, so these logs do not show whether the cluster is healthy.
+  recovered: An incident ended before the end of these logs.
+  lapsed: The errors stopped, but these logs do not confirm that all nodes recovered.
+  just-ended: The errors continue until just before the logs end, too late to confirm a recovery.
   unexcused: "These logs do not show whether the cluster is healthy: no sign of health follows the last error of {node}."
-  calm: Nothing in these lines shows a fault.
-  calm-since: Nothing in the last {took} of these lines shows a fault.
-  stopped-after-calm: "{Node} {was|were} stopped in order. Nothing in the {took} before that shows a fault."
-  stopped-calmly: "{Node} {was|were} stopped in order. Nothing before that shows a fault."
+  calm: No fault found in these logs.
+  calm-since: No fault found in the last {took} of these logs.
+  stopped-after-calm: "{Node} shut down cleanly. No fault found in the {took} before that."
+  stopped-calmly: "{Node} shut down cleanly. No fault found before that."
 
 unknown:
-  cluster: Whether the other members have a leader.
-  commits: Whether writes commit.
-  lasts: Whether this goes on.
+  cluster: These logs do not show whether the other members have a leader.
+  commits: These logs do not show whether writes commit.
+  lasts: These logs do not show whether this persists.
 
 # Whether one line matters, for raftdiag explain: by the effect of its condition.
 matters:
@@ -51,18 +53,18 @@ matters:
   unless: Investigate if
 
 step:
-  says: Run raftdiag again with the logs of all nodes, from some minutes before the trouble until now.
+  says: Add the logs of all nodes, from a few minutes before the incident until now.
 
 # A node has no leader, the others have one, and no line says why.
 excluded:
   cause: unreachable
   certainty: possible
-  says: "{Node} does not hear the leader."
-  step: {says: "Check that {node} is in the leader's list of members, and that the two reach each other."}
+  says: "{Node} receives nothing from the leader."
+  step: {says: "Check that {node} is in the leader's member list, and that the two can reach each other."}
 
 # Nodes that were reported missing have logged since.
 returned:
   cause: unreachable
   certainty: possible
   says: "{Node} {was|were} unreachable, but later lines show {it|them} running."
-  step: {says: "Run raftdiag again with the later lines of these logs, to see whether {node} rejoined."}
+  step: {says: "Run raftdiag again with newer logs to see whether {node} rejoined."}

@@ -36,7 +36,7 @@ func (s *Set) Judge(isMismatch bool) (results []*check.Result) {
 		results = append(results, check.NewClaim(answer.Damage, raftdiag.Answer{State: raftdiag.Impaired, Nodes: nodes,
 			Headline: "The stored data of " + phrase.Nodes(nodes) + " is corrupt.",
 			Cause:    new("log-corrupt"), CauseNodes: nodes, Because: says, Proof: proof, Steps: copyFirst,
-			Unknown: []string{"Whether a server wrote to the files while they were read or copied, which can look like corruption."}}))
+			Unknown: []string{"Files that a running server wrote to while they were read or copied can look corrupt."}}))
 	}
 	return results
 }

@@ -73,7 +73,7 @@ func claimSealed(sealed []standing, voters, listed int) *check.Result {
 
 func claimNoLeader(g *raftdiag.Group, leaderless []standing) *check.Result {
 	a := raftdiag.Answer{State: raftdiag.Open, Since: phrase.Stamp(leaderless[0].At),
-		Unknown: []string{"Whether this persists or was only an election."}}
+		Unknown: []string{"One status output does not show whether this persists or was only an election."}}
 	for _, x := range leaderless {
 		a.Nodes, a.Proof = append(a.Nodes, x.Node), append(a.Proof, x.LacksLeader...)
 	}

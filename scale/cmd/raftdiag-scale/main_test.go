@@ -31,7 +31,7 @@ func TestCommand(t *testing.T) {
 		says string
 	}{
 		{example, 1, "dead-voters"},
-		{"../fixtures/all-well --parts 2", 0, "FINE"},
+		{"../fixtures/all-well --parts 2", 0, "OK"},
 		{"../LICENSE", 65, "NOTHING READ"},
 		{"../fixtures/all-well --output go.mod/out", exitFailed, "raftdiag-scale: write go.mod/out/report.json"},
 		{"../fixtures/all-well --format-file go.mod", exitUsage, "--format-file"},

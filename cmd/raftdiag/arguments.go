@@ -1,0 +1,40 @@
+package main
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/shell"
+)
+
+// arguments returns what makes raftdiag analyze read the same again, quoted for a shell. It is
+// empty if an input cannot be read twice, or if names are redacted.
+func (q question) arguments(w window) string {
+	isStream := func(name string) bool {
+		return name == "-" || strings.HasSuffix(name, "=-") || strings.Contains(name, "/dev/") || strings.Contains(name, "/proc/self/")
+	}
+	if len(q.inputs) == 0 || q.redactor != nil || slices.ContainsFunc(q.inputs, isStream) {
+		return ""
+	}
+	var words []string
+	add := func(flag string, values ...string) {
+		for _, value := range values {
+			if value != "" {
+				words = append(words, flag, shell.Quote(value))
+			}
+		}
+	}
+	add("--format-file", q.formatFiles...)
+	add("--group", q.groups...)
+	add("--since", w.since)
+	add("--until", w.until)
+	add("--test-outcome", string(q.test.Outcome))
+	if q.patience > 0 {
+		add("--patience", strconv.Itoa(q.patience))
+	}
+	if q.complete {
+		words = append(words, "--complete")
+	}
+	return strings.Join(append(words, shell.Files(q.inputs...)), " ")
+}

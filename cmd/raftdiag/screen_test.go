@@ -1,0 +1,70 @@
+package main_test
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/report"
+)
+
+// destroys matches commands that delete or move data, or that change the membership by force.
+var destroys = regexp.MustCompile(`(?i)(^|[;&|] *|sudo )(rm|mv) |force.new.cluster|member remove|remove-peer|> *\S*peers\.json|restore |cluster-reset`)
+
+// checkScreen fails if the first screen takes more than 22 rows of 80 columns, shows a destructive command or a part of a
+// procedure, or does not end with the command for the full report. r may be nil.
+func checkScreen(t *testing.T, r *raftdiag.Report) {
+	t.Helper()
+	if r == nil {
+		return
+	}
+	var b strings.Builder
+	if err := report.Brief(&b, r, report.Options{Width: 80, Arguments: "logs/"}); err != nil {
+		t.Fatal(err)
+	}
+	out, rows := b.String(), 0
+	var lines []string
+	for line := range strings.Lines(out) {
+		rows += max(utf8.RuneCountInString(line)-2, 0)/80 + 1
+		lines = append(lines, strings.TrimSpace(line))
+	}
+	if dir := os.Getenv("RAFTDIAG_SCREENS"); dir != "" { // for reading them all
+		if err := os.WriteFile(filepath.Join(dir, filepath.Base(t.Name())+".txt"), []byte(out), 0o644); err != nil {
+			t.Error(err)
+		}
+	}
+	if rows > 22 || r.Answer != nil && !strings.HasSuffix(out, " raftdiag analyze --full logs/\n") {
+		t.Errorf("the screen has %d rows, or lacks its last:\n%s", rows, out)
+	}
+	if r.Answer == nil {
+		return
+	}
+	// Only the first procedure may be shown. Its commands may recur in later ones.
+	steps := r.Answer.Steps
+	end := 1 + slices.IndexFunc(append(slices.Clone(steps[min(len(steps), 1):]), raftdiag.AnswerStep{}), func(s raftdiag.AnswerStep) bool { return !s.IsPart })
+	var first, shown []string
+	for i, s := range steps {
+		for _, command := range s.Run {
+			if i < end {
+				first = append(first, command)
+			}
+			if !slices.Contains(lines, command) || i >= end && slices.Contains(first, command) {
+				continue
+			}
+			if s.Destroys || destroys.MatchString(command) || i >= end && s.IsPart {
+				t.Errorf("the screen shows %q:\n%s", command, out)
+			}
+			if i < end {
+				shown = append(shown, command)
+			}
+		}
+	}
+	if len(shown) > 0 && len(shown) < len(first) {
+		t.Errorf("the screen shows %d of the %d commands of a procedure:\n%s", len(shown), len(first), out)
+	}
+}

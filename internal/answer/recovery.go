@@ -1,0 +1,32 @@
+package answer
+
+import (
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// HasRecoveryHeadline reports whether an answer's headline says what ended, when it began and how long it lasted.
+// With Raft messages it names the failure point instead, and a cause without a sentence of its own stays in it.
+func HasRecoveryHeadline(a *raftdiag.Answer, g *raftdiag.Group) bool {
+	e := FindIncident(a, g)
+	return a.State == raftdiag.Recovered && (e == nil || !HasMessages(g, e)) && (a.Because != "" || a.Cause == nil) &&
+		!phrase.ParseTime(a.Since).IsZero()
+}
+
+// nameRecovery gives a past incident its headline, as in "No leader for 13 s from 16:01:47 UTC."
+func (s *Source) nameRecovery(a *raftdiag.Answer, g *raftdiag.Group) {
+	if !HasRecoveryHeadline(a, g) {
+		return
+	}
+	key, from, to := "past/incident", phrase.ParseTime(a.Since), phrase.ParseTime(a.Until)
+	if e := FindIncident(a, g); e != nil && e.Start != nil && e.End != nil && e.Impact == raftdiag.Blocked && sentences["past/"+deref(e.FailurePoint)] != "" {
+		key, from, to = "past/"+*e.FailurePoint, phrase.ParseTime(e.Start), phrase.ParseTime(e.End)
+	}
+	v := phrase.Values{What: "at " + s.Clock(from)}
+	if took := to.Sub(from); took >= 10*time.Millisecond {
+		v.What, v.Took = "from "+s.Clock(from), took
+	}
+	a.Headline = v.Fill(sentences[key])
+}

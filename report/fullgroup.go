@@ -1,0 +1,356 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/screen"
+)
+
+// group writes all about one group, which stands for its class unless that is healthy.
+func (f *full) group(g *raftdiag.Group, k class, isMain bool) {
+	name := groupName(g.Group)
+	if g.Group == "" && len(f.report.Groups) == 1 {
+		name = "Details"
+	}
+	f.rule(name, g.Verdict)
+	if others := k.size() - 1; others > 0 && g.Verdict != raftdiag.Healthy {
+		f.paragraph(sayf(faint, "Same finding in %s. Select one with --group NAME.", countOf(others, "more group")))
+	}
+	e := worst(g)
+	if e == nil && len(g.Violations) == 0 {
+		f.paragraph(say(normal, g.Summary))
+	}
+	for _, v := range g.Violations {
+		f.title("Impossible state: " + v.Name + involving(v.Nodes))
+		f.finding(v.Summary, v.Evidence, v.Rule, v.Remedy)
+	}
+	if e != nil {
+		f.episode(g, e)
+	}
+	if !isMain && g.Verdict != raftdiag.Healthy {
+		f.otherProcedures(g)
+	}
+	if g.Verdict != raftdiag.Healthy || len(f.report.Groups) == 1 {
+		f.hypotheses(g, e)
+		f.episodes(g)
+		f.leaders(g)
+		f.nodes(g)
+	}
+	f.missing(g)
+	for i, n := range g.Notes[:min(len(g.Notes), maxNotes)] {
+		if i == 0 {
+			f.title("Notes")
+		}
+		f.paragraph(say(strong, n.Name+":"), say(normal, n.Summary))
+		f.evidence(n.Evidence, 2)
+	}
+	f.leftOut(len(g.Notes) - maxNotes)
+}
+
+// finding writes a cause or a violation.
+func (f *full) finding(summary string, evidence []raftdiag.Quote, rule, remedy string) {
+	if summary != "" {
+		f.paragraph(say(normal, summary))
+	}
+	f.evidence(evidence, maxQuotes)
+	if rule != "" {
+		f.paragraph(say(strong, "Raft rule:"), say(normal, rule))
+	}
+	isWritten := func(p screen.Procedure) bool {
+		return strings.Contains(strings.ToLower(p.Title), strings.ToLower(strings.TrimSuffix(remedy, "."))) || strings.HasSuffix(remedy, p.Title)
+	}
+	if remedy != "" && !slices.ContainsFunc(f.procedures, isWritten) {
+		f.paragraph(say(strong, "Fix:"), say(normal, remedy))
+	}
+}
+
+func (f *full) episode(g *raftdiag.Group, e *raftdiag.Episode) {
+	f.title("Incident: " + episodeTitle(e))
+	if !slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Summary == e.Summary }) {
+		f.paragraph(say(normal, e.Summary))
+	}
+	f.paragraph(append([]span{say(strong, "Impact:"), say(normal, impact(e)+", from")}, describeSpan(e)...)...)
+	if len(e.Causes) == 0 && len(e.Remedies) == 0 {
+		f.finding("", nil, "", e.Remedy)
+	}
+	if answer.FollowsEntry(e) {
+		f.gates(draw(e))
+	}
+	for i, c := range e.Causes {
+		if slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Name == c.Name && v.Summary == c.Summary }) {
+			continue
+		}
+		label := "Cause: "
+		if len(e.Causes) > 1 {
+			label = fmt.Sprintf("Cause %d of %d: ", i+1, len(e.Causes))
+		}
+		f.title(label + c.Name + involving(c.Nodes))
+		if slices.ContainsFunc(e.Remedies, func(m raftdiag.Remedy) bool { return m.Cause == c.Name && len(m.Steps) > 0 }) {
+			c.Remedy = "" // a procedure has it
+		}
+		f.finding(c.Summary, c.Evidence, c.Rule, c.Remedy)
+	}
+	if e.FailurePoint == nil && len(e.Suspects) > 0 {
+		var rows [][]span
+		for _, x := range e.Suspects {
+			rows = append(rows, []span{say(normal, answer.WithID(x.Name)), sayf(normal, "%.2f", x.Score)})
+		}
+		f.title("Suspects, most likely first")
+		f.table([]string{"hypothesis", "score"}, rows)
+	}
+	f.followers(e)
+}
+
+// describeSpan says when an episode began and ended.
+func describeSpan(e *raftdiag.Episode) (out []span) {
+	if e.Start != nil {
+		out = append(out, together(normal, clock(*e.Start)))
+	}
+	if e.StartAt != nil {
+		out = append(out, at(e.StartAt.Source, e.StartAt.Line))
+	}
+	if len(out) == 0 {
+		out = append(out, say(normal, "the start of the log"))
+	}
+	switch took := between(e.Start, e.End); {
+	case e.IsOngoing():
+		return append(out, say(normal, "to the end of the log"))
+	case e.Start != nil && deref(e.End) == *e.Start:
+		return out
+	case took != "":
+		return append(out, say(normal, "for "+took))
+	case e.EndAt != nil:
+		return append(out, say(normal, "until"), at(e.EndAt.Source, e.EndAt.Line))
+	}
+	return append(out, say(normal, "until "+clock(*e.End)))
+}
+
+// followers says how far the entry got on each node.
+func (f *full) followers(e *raftdiag.Episode) {
+	for i, x := range sortedPlaces(e.Followers)[:min(len(e.Followers), maxInputs)] {
+		if i == 0 {
+			f.title("Progress of the entry on each node")
+		}
+		name := phrase.Node(x.Node)
+		if x.Leader {
+			name = "leader " + x.Node
+		}
+		t, status := bad, x.Status
+		switch x.Status {
+		case "passed":
+			t, status = good, "stored it"
+		case "blocked":
+			status = "stopped before " + x.Gate
+		case "down":
+			status = "down, stopped before " + x.Gate
+		case "late":
+			t, status = warn, "late at "+x.Gate
+		case "unknown":
+			t, status = warn, "unknown from "+x.Gate+" on"
+		}
+		line := []span{say(strong, name+":"), say(t, status+"."), say(normal, x.Summary)}
+		if !x.Logged && x.Status != "unknown" { // where it is unknown, the summary says why
+			line = append(line, say(faint, "(its log is missing)"))
+		}
+		f.paragraph(line...)
+		f.evidence(x.Evidence, 4)
+	}
+	f.leftOut(len(e.Followers) - maxInputs)
+}
+
+// hypotheses writes the verdict on each, with its reason.
+func (f *full) hypotheses(g *raftdiag.Group, e *raftdiag.Episode) {
+	var rows [][]span
+	before := ""
+	for _, h := range g.Hypotheses {
+		mark := screen.MarkOf(g, e, &h)
+		t, _ := markTones(mark)
+		verdict, reason := string(mark), h.Summary
+		switch {
+		case mark == screen.Failed:
+			verdict = "confirmed"
+		case mark == screen.Passed:
+			verdict = "ruled out"
+		case h.Verdict == raftdiag.Unknown:
+			verdict = "unknown"
+		case mark == screen.NotLogged: // its summary argues from another hypothesis
+			reason = "no line bears on it"
+		}
+		if reason == before && reason != "" {
+			reason = "same reason"
+		} else {
+			before = reason
+		}
+		rows = append(rows, []span{say(t, verdict), say(normal, answer.WithID(h.Name)), say(normal, reason)})
+	}
+	if len(rows) > 0 {
+		f.title("Hypotheses")
+		f.table([]string{"verdict", "hypothesis", "reason"}, rows)
+	}
+}
+
+// missing writes what the logs lack, and how to get it.
+func (f *full) missing(g *raftdiag.Group) {
+	var texts []string
+	for _, h := range g.Hypotheses {
+		if h.Verdict != raftdiag.Unknown {
+			continue
+		}
+		texts = append(texts, h.Missing...)
+		if !slices.ContainsFunc(h.Missing, func(m string) bool { return m != "" && strings.HasSuffix(h.Ask, m) }) {
+			texts = append(texts, h.Ask)
+		}
+	}
+	if g.Verdict == raftdiag.Healthy && !g.Short() {
+		texts = listUnlogged(g)
+	}
+	var items [][]span
+	for i, text := range texts {
+		if text != "" && !slices.Contains(texts[:i], text) {
+			items = append(items, []span{say(normal, text)})
+		}
+	}
+	f.items("Missing from these logs", items)
+}
+
+// listUnlogged returns what the logs of a healthy group do not show.
+func listUnlogged(g *raftdiag.Group) (out []string) {
+	var nodes []string
+	var hasRole, hasApplied bool
+	for _, n := range g.Nodes {
+		if !n.Logged {
+			nodes = append(nodes, n.Node)
+		}
+		hasRole = hasRole || n.Role != "" && n.Role != raftdiag.UnknownRole.String()
+		hasApplied = hasApplied || n.Applied != nil
+	}
+	add := func(is bool, text string) {
+		if is {
+			out = append(out, text)
+		}
+	}
+	add(len(nodes) > 0, plural(len(nodes), "the log of ", "the logs of ")+phrase.SomeNodes(nodes, ""))
+	add(len(g.Ledgers.Pairs) == 0, "Raft messages")
+	add(!SeesCommits(g), "commits")
+	add(len(g.Voters) == 0, "the list of voters")
+	add(!hasRole, "roles")
+	add(!hasApplied, "applied indexes")
+	return out
+}
+
+// episodes lists all incidents of a group that has several, the newest first.
+func (f *full) episodes(g *raftdiag.Group) {
+	var items [][]span
+	for i := len(g.Episodes) - 1; i >= 0 && len(items) < maxEpisodes && len(g.Episodes) > 1; i-- {
+		e := &g.Episodes[i]
+		var facts []string
+		if e.Leader != nil {
+			facts = append(facts, "leader "+*e.Leader)
+		}
+		if e.Term != nil {
+			facts = append(facts, "term "+number(e.Term))
+		}
+		if e.Index != nil {
+			facts = append(facts, "entry "+number(e.Index))
+		}
+		facts = append(facts, impact(e), "from")
+		items = append(items, append([]span{say(strong, episodeTitle(e)+":"), say(normal, strings.Join(facts, ", "))}, describeSpan(e)...))
+	}
+	if len(items) > 0 {
+		f.title(countOf(len(g.Episodes), "incident") + ", newest first")
+		f.list(items)
+		f.leftOut(len(g.Episodes) - len(items))
+	}
+}
+
+// leaders lists who led in which term. Of a long list it has the first and the last terms.
+func (f *full) leaders(g *raftdiag.Group) {
+	const first, last = 3, 9
+	terms := g.Ledgers.Leadership
+	var rows [][]span
+	for i, t := range terms {
+		if left := len(terms) - first - last; left > 1 && i >= first && i < first+left {
+			if i == first {
+				rows = append(rows, []span{say(faint, "..."), {}, say(faint, countOf(left, "more term"))})
+			}
+			continue
+		}
+		term, text := number(&t.Term), describeTenure(&t)
+		if t.Term == 0 { // the log prints none
+			term = "?"
+		}
+		if t.Leader == nil && len(t.Candidates) > 0 {
+			text = "candidates: " + strings.Join(t.Candidates, ", ")
+		}
+		rows = append(rows, []span{say(normal, term), say(normal, cmp.Or(deref(t.Leader), "none")), say(normal, text)})
+	}
+	if len(rows) > 0 {
+		f.title("Leaders")
+		f.table([]string{"term", "leader", "tenure"}, rows)
+	}
+}
+
+// describeTenure says from when to when a leader led, where the logs have timestamps, and how that ended.
+func describeTenure(t *raftdiag.TermRow) string {
+	from, to := phrase.ParseTime(t.From), phrase.ParseTime(t.To)
+	switch {
+	case from.IsZero() && t.Ended == raftdiag.LogEnd:
+		return "to the end of the log"
+	case from.IsZero():
+		return t.Ended
+	case to.IsZero():
+		return "from " + phrase.Moment(from) + " to the end of the log"
+	}
+	return strings.TrimSuffix("from "+phrase.Moment(from)+" for "+phrase.Duration(max(to.Sub(from), 0))+", "+t.Ended, ", ")
+}
+
+// nodes writes the state of each node at the end of its log, without the columns that no node fills.
+func (f *full) nodes(g *raftdiag.Group) {
+	head := []string{"node", "role", "term", "commit", "last", "applied"}
+	var rows, remarks [][]span
+	for _, n := range g.Nodes[:min(len(g.Nodes), maxInputs)] {
+		row := []span{say(normal, n.Node), say(normal, "no log")}
+		if n.Logged {
+			row[1].text = n.Role
+		}
+		for _, figure := range []*uint64{n.Term, n.Commit, n.Last, n.Applied} {
+			row = append(row, say(normal, number(figure)))
+		}
+		if rows = append(rows, row); describeNode(&n) != "" {
+			remarks = append(remarks, []span{say(strong, phrase.Node(n.Node)+":"), say(normal, describeNode(&n))})
+		}
+	}
+	for i := len(head) - 1; i >= 2; i-- {
+		if !slices.ContainsFunc(rows, func(row []span) bool { return row[i].text != "?" }) {
+			head = slices.Delete(head, i, i+1)
+			for k := range rows {
+				rows[k] = slices.Delete(rows[k], i, i+1)
+			}
+		}
+	}
+	if len(rows) > 0 {
+		f.title("Nodes at the end of their logs")
+		f.table(head, rows)
+		f.list(remarks)
+		f.leftOut(len(g.Nodes) - len(rows))
+	}
+}
+
+// describeNode returns a node's summary and its other names.
+func describeNode(n *raftdiag.NodeState) string {
+	const most = 4 // a store has a name in each of its regions
+	if len(n.Also) == 0 {
+		return n.Summary
+	}
+	also := "also known as " + strings.Join(n.Also[:min(len(n.Also), most)], ", ")
+	if more := len(n.Also) - most; more > 0 {
+		also += " and " + phrase.Count(more) + " more"
+	}
+	return strings.TrimPrefix(n.Summary+"; "+also, "; ")
+}
