@@ -16,7 +16,7 @@ test: ## all tests, as the README says
 	$(GO) test ./...
 
 long: ## the tests that take too long for every run: staged runs by the hundred
-	.ci/long
+	RAFTDIAG_ALL=1 .ci/long
 
 race: ## all tests with the race detector
 	$(GO) test -race ./...

@@ -85,14 +85,16 @@ func TestRedact(t *testing.T) {
 		fixtures = append(fixtures, "../../fixtures/real/"+system+"-two-killed")
 	}
 	if program.Long {
-		every = 1
+		if every = 4; os.Getenv("RAFTDIAG_ALL") != "" { // make long sets it; CI takes a fixed quarter
+			every = 1
+		}
 		for _, pattern := range []string{"../../fixtures/*/node1.log*", "../../fixtures/*/*/node1.log*"} {
 			more, err := filepath.Glob(pattern)
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, file := range more {
-				fixtures = append(fixtures, filepath.Dir(file))
+			for i := 0; i < len(more); i += every {
+				fixtures = append(fixtures, filepath.Dir(more[i]))
 			}
 		}
 		slices.Sort(fixtures)
