@@ -63,7 +63,7 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 		root = v.findRoot(c, v.open)
 	}
 	missed := generic.Filter(v.open, func(c *condition) bool { return c.CostsVote && isDead(c.peer) })
-	if len(missed) > 0 && (root == nil || root.name == "exited" && !root.isStated()) {
+	if len(missed) > 0 && root == nil {
 		root = v.findRoot(slices.MaxFunc(missed, compareRanks), v.open)
 	}
 	if root != nil && (root.isStated() || root.depth() < 2 || root.reason == v.reasons["name_unknown"]) {
@@ -119,8 +119,8 @@ func (v *view) findEnd(m *history.Member) *history.Fact {
 // answerTrouble answers with the worst of the conditions that hold at the end.
 func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader bool) *raftdiag.Answer {
 	root := v.findRoot(worst, v.open)
-	if root == worst && worst.is("no-leader") && !v.HasVoterList(v.group) { // the peer that it misses may be the one that it needs
-		root = cmp.Or(v.find(worst.node, func(c *condition) bool { return c.CostsVote && c.reason == v.reasons["name_unknown"] }), root)
+	if root == worst && worst.is("no-leader") { // the peer that it misses may be the one that it needs
+		root = cmp.Or(v.find(worst.node, func(c *condition) bool { return c.reason == v.reasons["name_unknown"] }), root)
 	}
 	nodes := v.listNodes(func(c *condition) bool {
 		return c.Effect == worst.Effect && slices.Contains(counted, c) && (c.isDown() || c.name == worst.name)
@@ -142,7 +142,7 @@ func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader b
 	}
 	since := v.findSince(worst)
 	for _, c := range counted { // what the same node has logged all along belongs to it
-		if c.node == worst.node && c.Effect != stopped && worst.Effect != stopped && (c.Effect == worst.Effect || c == root || slices.Contains(root.parts, c)) {
+		if c.node == worst.node && worst.Effect != stopped && (c.Effect == worst.Effect || c == root || slices.Contains(root.parts, c)) {
 			since = min(since, v.findSince(c))
 		}
 	}
@@ -238,12 +238,12 @@ func (v *view) answerHint(worst *condition) *raftdiag.Answer {
 			a.Because = v.valuesOf(root).fill(root.reasonSays())
 		}
 		a.Unknown = append(a.Unknown, v.Unknown["lasts"])
-	case root == worst && !isFound && worst.first.Sign != raftdiag.NoLeaderKnown && worst.last.Sign != raftdiag.NoLeaderKnown: // any election begins so
+	case root == worst && !isFound && worst.last.Sign != raftdiag.NoLeaderKnown: // any election begins so
 		a.Cause, a.Because, a.Certainty, a.Unknown = nil, "", raftdiag.Proven, []string{}
 	case root == worst && !isFound:
 		a.Because = v.States["few-votes"]
 	}
-	if v.setSince(a, worst.first.At); a.Cause != nil && (root.Effect != noEffect || root.isGuessed || root.Certainty != raftdiag.Proven || isFound) && worst.Effect != stopped && (!isFound || v.countLogs() == 1 || trait.Has(*a.Cause, trait.NeedsBothEnds) && a.Certainty != raftdiag.Proven) {
+	if v.setSince(a, worst.first.At); a.Cause != nil && (root.Effect != noEffect || root.Certainty != raftdiag.Proven || isFound) && worst.Effect != stopped && (!isFound || v.countLogs() == 1 || trait.Has(*a.Cause, trait.NeedsBothEnds) && a.Certainty != raftdiag.Proven) {
 		a.Certainty = raftdiag.Possible
 	}
 	if generic.Deref(a.Cause) == "quorum-lost" && (a.Certainty == raftdiag.Possible || v.isRefusedByPeers(worst)) { // it restates the symptom
@@ -313,7 +313,7 @@ func (v *view) answerCalm(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 		out := v.newAnswer(raftdiag.Impaired, "member-out", f.Nodes)
 		a.State, a.Scope, a.Headline, a.Nodes = out.State, raftdiag.ClusterScope, out.Headline, out.Nodes
 		return a, first
-	case proof != nil && !hasLeader && past != nil && past.endedBy == proof && past.About == "" && !v.HasKnownLeader(v.group) && !v.IsLeaderlessAtEnd(v.group):
+	case proof != nil && past != nil && past.endedBy == proof && past.About == "" && !v.HasKnownLeader(v.group) && !v.IsLeaderlessAtEnd(v.group):
 		a.State, a.Headline, a.Until, a.Unknown = raftdiag.Recovered, v.States["recovered"], v.FormatStamp(proof.At), []string{v.Unknown["commits"]}
 		a.Proof = check.AddQuotes(a.Proof[:min(len(a.Proof), 2)], v.Quote(proof, "end of the incident"))
 	case proof != nil && hasLeader && (f == nil || v.areBack(f)):

@@ -135,7 +135,7 @@ func (c *condition) findMeaning() systems.Meaning {
 	m := c.Meaning
 	if r := c.reason; r != nil {
 		m.Says += " " + r.Says
-		if r.Rank >= c.Rank || c.Layer != "storage" && c.Layer != "identity" && c.Effect != stopped || len(c.parts) > 0 {
+		if r.Rank >= c.Rank || len(c.parts) > 0 {
 			m.Cause, m.Certainty, m.Unknown = r.Cause, r.Certainty, r.Unknown
 			if c.Cause == "" { // the line itself says too little
 				m.Certainty = lower(m.Certainty, raftdiag.Likely)

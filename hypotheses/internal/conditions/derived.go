@@ -27,7 +27,7 @@ func (v *view) addLostMajorities() {
 				parts[i] = c
 			}
 		}
-		isLeaderless := v.find(m, func(c *condition) bool { return c.Effect == leaderless || c.is("cannot-register") }) != nil
+		isLeaderless := v.find(m, func(c *condition) bool { return c.Effect == leaderless }) != nil
 		all := max(size, len(parts)+1)
 		if !v.HasVoterList(v.group) {
 			all = max(all, usualVoters)
@@ -157,7 +157,7 @@ func (v *view) addLeaderDoubts() {
 	}
 	// Where followers log whom they follow, so would the old leader.
 	isTold := slices.ContainsFunc(history.Between(v.Facts, last.At, last.At+v.Timeouts(history.Around)), func(f *history.Fact) bool {
-		return f.Group == v.group && f.Sign == raftdiag.LeaderKnown && f.View == history.KnowsLeader && f.About == last.New
+		return f.Group == v.group && f.Sign == raftdiag.LeaderKnown && f.About == last.New
 	})
 	if isTold && v.HasStamps && last.Old != l.Leader && !last.IsUnplanned && l.LastViewAt[last.Old] < last.At-v.Timeouts(history.Around) &&
 		last.Old.LastLineAt() > last.At+v.Timeouts(history.Missed) {

@@ -173,7 +173,7 @@ func (v *view) isOpen(c *condition) bool {
 		}
 		hasCeased := c.last.Sign != raftdiag.NoLeaderKnown && c.longestGap > 0 && v.IsAligned && end-c.last.End > missedPeriods*max(c.longestGap, v.Timeouts(history.Missed))
 		return v.IsLeaderlessAtEnd(c.group) || !hasCeased && !c.hasLapsed(v.History, end)
-	case v.isRestarted(c) && (c.EndsProcess || c.Effect == stopped || c.Layer == "request" && c.About == "") && c.Layer != "identity" && v.isBack(c.node):
+	case v.isRestarted(c) && (c.EndsProcess || c.Effect == stopped) && c.Layer != "identity" && v.isBack(c.node):
 		return false
 	case c.peer != nil && c.Every > 0 && v.IsAligned && len(v.Runs[c.peer.Index]) > 0 && v.lastStart(c.peer).At > c.last.End && v.isBack(c.peer):
 		return false
@@ -189,7 +189,7 @@ func (v *view) isOpen(c *condition) bool {
 // lines were written, and its node had none shortly before.
 func (v *view) isOneBurst(c *condition) bool {
 	before := v.counted[c.key]
-	isFirst := before == nil || before == c || c.first.At-before.last.End > v.Timeouts(history.LongCalm) || v.StartsAgain(c.node, before.last.End)
+	isFirst := before == nil || before == c || c.first.At-before.last.End > v.Timeouts(history.LongCalm)
 	return isFirst && c.took > 0 && c.Every > 0 && c.Effect == impaired && c.About == "" && c.last.End-c.first.At <= v.Timeouts(history.Quiet)
 }
 
@@ -243,20 +243,19 @@ func (v *view) isBack(m *history.Member) bool {
 	return !isDead && (v.KnowsLeaderSince(m, start.At) || v.IsAligned && v.leader != nil && v.leader != m && v.IsConnectedSince(m, start.At))
 }
 
-// isPeerStillDown reports whether a peer that refused connections has logged nothing since, and is down at the end.
+// isPeerStillDown reports whether a peer that refused connections is down at the end.
 func (v *view) isPeerStillDown(c *condition) bool {
-	return c.peer != nil && c.peer.HasLog() && c.reason == v.reasons["refused"] && v.hasExited(c.peer) &&
-		c.peer.LastLineAt() < c.first.At+v.Timeouts(history.Around)
+	return c.peer != nil && c.reason == v.reasons["refused"] && v.hasExited(c.peer)
 }
 
 // holds reports whether a condition that is open is enough to state its effect. Trouble
 // in the first moments of a start must repeat itself, unless a line states its cause.
 func (v *view) holds(c *condition) bool {
-	if c.isGuessed || v.isQuotaUnsettled(c) {
+	if v.isQuotaUnsettled(c) {
 		return false
 	}
 	if c.isProven && (c.Layer != "link" || c.isStated() || !v.isStarting(c.node)) || c.Needs <= 1 && c.Layer != "request" && c.Layer != "link" && c.Harmless.Why == "" {
-		return !v.isRestarted(c) || !c.isDown() || c.events > 1 || c.depth() < 2
+		return !v.isRestarted(c) || !c.isDown() || c.events > 1
 	}
 	end := min(c.node.LastLineAt(), v.ShutdownAt)
 	if v.isStarting(c.node) {
@@ -266,7 +265,7 @@ func (v *view) holds(c *condition) bool {
 		return true // an election would have ended by then
 	}
 	if c.is("no-leader") && c.last.View == history.Leaderless && v.find(c.node, func(o *condition) bool {
-		return o != c && o.Layer != "request" && o.Effect != leaderless && !o.is("leader-flaps") && !(o.isRecurrence && o.Layer == "election") && o.counts() && (o.events > 1 || o.reason != nil)
+		return o.Layer != "request" && o.Effect != leaderless && !o.is("leader-flaps") && !(o.isRecurrence && o.Layer == "election") && o.counts() && (o.events > 1 || o.reason != nil)
 	}) != nil {
 		return true // it is in other trouble too, so this is no ordinary election
 	}

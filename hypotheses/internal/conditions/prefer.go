@@ -30,7 +30,7 @@ type Preference struct {
 // Preferences decide a contest: the first that applies counts, and the last always does.
 var Preferences = []Preference{
 	{"a restart does not explain what lasts after it", false, func(c *contest) bool {
-		lasts := c.root.isDown() || len(c.root.parts) > 0 && !c.root.waitsFor(c.pattern.Nodes)
+		lasts := c.root.isDown() || len(c.root.parts) > 0
 		return c.pattern.Cause == "node-restart" && c.isOpen && lasts && !c.root.isExit()
 	}},
 	{"the nodes that were down run again", false, func(c *contest) bool {
@@ -67,7 +67,7 @@ var Preferences = []Preference{
 	}},
 	{"the condition is only a symptom or a guess", true, func(c *contest) bool {
 		isElection := c.root.Layer == "election" && !c.root.is("outsider-campaigns") && c.root.name != "votes-split"
-		return isElection || c.root.Layer == "request" && c.root.reason == nil || c.answer.Certainty == raftdiag.Possible && !c.isNetwork
+		return isElection || c.answer.Certainty == raftdiag.Possible && !c.isNetwork
 	}},
 	{"one log shows no more than its conditions", false, func(*contest) bool { return true }},
 }
@@ -100,7 +100,7 @@ func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
 	} else if isAlone {
 		row.Certainty = lower(row.Certainty, raftdiag.Likely)
 	}
-	x := values{nodes: v.nameNodes(f.Nodes), isFromPeers: needsBothEnds || f.Cause == "flapping-link" || f.Cause == "disruptive-node"}
+	x := values{nodes: v.nameNodes(f.Nodes), isFromPeers: needsBothEnds || f.Cause == "flapping-link"}
 	if needsBothEnds && len(f.Nodes) == len(v.Members) {
 		x.nodes = []string{"each member"}
 	}

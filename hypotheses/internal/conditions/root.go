@@ -28,7 +28,7 @@ func (c *condition) depth() int { return slices.Index(systems.Layers, c.Layer) }
 func (c *condition) isDown() bool { return c.Effect != impaired && c.Effect != noEffect }
 
 // isOut reports whether the node is down for a reason of its own.
-func (c *condition) isOut() bool { return c.isDown() && c.counts() && c.depth() < 3 }
+func (c *condition) isOut() bool { return c.isDown() && c.counts() }
 
 func compareRanks(a, b *condition) int {
 	return cmp.Or(cmp.Compare(a.rank(), b.rank()), cmp.Compare(a.events, b.events))
@@ -60,7 +60,7 @@ func (v *view) findRoot(c *condition, among []*condition) *condition {
 // explains reports whether one condition accounts for another. A cause lies in a deeper
 // layer than its effect, or tells more in the same layer.
 func (v *view) explains(cause, effect *condition) bool {
-	if effect.name == "exited" && cause.name != "exited" && cause.last == effect.last && cause.EndsProcess && cause.rank() >= effect.rank() {
+	if effect.name == "exited" && cause.last == effect.last && cause.EndsProcess && cause.rank() >= effect.rank() {
 		return true // one line says both
 	}
 	if cause.node != effect.node && cause.first.At > effect.last.End+v.Timeouts(history.Around) && v.IsAligned {
@@ -79,7 +79,7 @@ func (v *view) explains(cause, effect *condition) bool {
 			return p == cause && p.depth() < effect.depth() || p != cause && v.explains(cause, p)
 		})
 	case effect.peer != nil && cause.node == effect.peer:
-		return cause.counts() && (cause.isDown() || cause.is("stopped") || cause.Layer == "identity" || effect.reason == nil && cause.depth() < effect.depth())
+		return cause.counts() && (cause.isDown() || cause.is("stopped") || cause.Layer == "identity")
 	case cause.node != effect.node && cause.is("forced-new-cluster"):
 		return effect.Layer == "identity"
 	case cause.node != effect.node && effect.Effect == leaderless && cause.isOut():
@@ -88,8 +88,8 @@ func (v *view) explains(cause, effect *condition) bool {
 	case cause.node != effect.node || !cause.counts() || cause.is("stopped"):
 		return false
 	case effect.Layer == "link":
-		return cause.Layer == "identity" && (cause.peerName == "" || cause.peerName == effect.peerName) && (cause.isDown() || cause.isStated() || cause.CostsVote)
-	case (effect.isDown() || effect.Layer == "election" && effect.Effect == noEffect) && cause.Effect == impaired:
+		return cause.Layer == "identity" && (cause.peerName == "" || cause.peerName == effect.peerName) && (cause.isDown() || cause.isStated())
+	case (effect.isDown() || effect.Effect == noEffect) && cause.Effect == impaired:
 		// A minority that is out does not explain a missing leader, and neither does a warning.
 		return cause.isStated() || cause.Layer == "identity" && cause.rank() >= effect.rank()+20 || cause.Layer == "storage" || cause.Layer == "election"
 	}

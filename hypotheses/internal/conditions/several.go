@@ -12,7 +12,7 @@ import (
 
 // listAlike returns the node of a condition, and then the others that have the same fault of their own.
 func (v *view) listAlike(c *condition) []*history.Member {
-	if c.depth() >= 3 || c.About == "peer" || !slices.Contains(v.open, c) {
+	if c.depth() >= 3 || !slices.Contains(v.open, c) {
 		return []*history.Member{c.node}
 	}
 	return append([]*history.Member{c.node}, v.listNodes(func(o *condition) bool {
@@ -27,7 +27,7 @@ func (c *condition) waitsFor(nodes []*history.Member) bool {
 
 // isSecondLinkFault reports whether two nodes do not reach each other, of which neither has the fault that is the root.
 func (v *view) isSecondLinkFault(c, root *condition) bool {
-	return root.depth() < 3 && root.About != "peer" && c.CostsVote && c.peer != nil && c.reason != nil && v.holds(c) &&
+	return root.depth() < 3 && c.CostsVote && c.peer != nil && c.reason != nil && v.holds(c) &&
 		!slices.Contains(v.suspects, c.node) && !slices.Contains(v.suspects, c.peer)
 }
 
@@ -94,7 +94,7 @@ func (v *view) isQuotaUnsettled(c *condition) bool {
 
 func (v *view) isDefragmentedAfter(c *condition) bool {
 	return slices.ContainsFunc(history.Between(v.FactsBy[c.node.Index], c.last.End+v.Timeouts(history.Around), history.Forever), func(f *history.Fact) bool {
-		return f.Sign == raftdiag.Maintenance && f.What() == "defragmentation"
+		return f.What() == "defragmentation"
 	})
 }
 
@@ -113,6 +113,6 @@ func (v *view) isForceOver(c *condition) bool {
 // node that has a log. Then the links between those logs are not what fails.
 func (v *view) lackMajorityTogether(c *condition) bool {
 	return len(c.parts) > 0 && v.countLogs() > 1 && !slices.ContainsFunc(v.open, func(o *condition) bool {
-		return o.CostsVote && o.counts() && (o.peer == nil || o.peer.HasLog())
+		return o.CostsVote && (o.peer == nil || o.peer.HasLog())
 	})
 }

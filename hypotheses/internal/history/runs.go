@@ -239,7 +239,7 @@ func (h *History) findMissedSince(m *Member, start *Fact) raftdiag.Stamp {
 		}
 	}
 	for _, f := range Between(h.FactsAbout[m.Index], last, start.At) {
-		if IsLink[f.Sign] || f.Sign == raftdiag.LeaderLost {
+		if IsLink[f.Sign] {
 			return f.At
 		}
 	}

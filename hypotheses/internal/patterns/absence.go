@@ -101,7 +101,7 @@ func (t *ExplainedIncident) overlapsOtherLog(m *history.Member) bool {
 		}
 	}
 	return slices.ContainsFunc(who, func(n *history.Member) bool {
-		return n != m && n.HasLog() && n.FirstLineAt()-m.LastLineAt() <= t.To-t.From && m.FirstLineAt() <= n.LastLineAt()
+		return n != m && n.FirstLineAt()-m.LastLineAt() <= t.To-t.From && m.FirstLineAt() <= n.LastLineAt()
 	})
 }
 
@@ -112,5 +112,5 @@ func (t *ExplainedIncident) mayBePresent(m *history.Member) bool {
 
 // hasRunThroughout reports whether the member table has a member as running, and its log shows no restart.
 func (t *ExplainedIncident) hasRunThroughout(m *history.Member) bool {
-	return m.HasLog() && t.table.StatusOf(m) == raftdiag.MemberRunning && len(t.Runs[m.Index]) <= 1
+	return t.table.StatusOf(m) == raftdiag.MemberRunning && len(t.Runs[m.Index]) <= 1
 }

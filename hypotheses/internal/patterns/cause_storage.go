@@ -5,7 +5,7 @@ import "github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 var storageCauses = []*Cause{
 	{Name: "slow-disk", stopsQuorumAt: catalogue.NoResponse, ofMember: []weight{{see: writesSlowly, yes: proves}, {see: appendsWait, yes: 2 * strong}, {see: runsLate, yes: weak}, {see: noSpace, yes: excludes}, {see: diskFails, yes: excludes}}},
 	{Name: "disk-full", stopsQuorumAt: catalogue.NoResponse, blocksWrites: true, ofMember: []weight{{see: noSpace, yes: proves}}},
-	{Name: "disk-failed", stopsQuorumAt: catalogue.NoResponse, blocksWrites: true, ofMember: []weight{{see: diskFails, yes: proves}, {see: storageFails, yes: strong}}},
+	{Name: "disk-failed", stopsQuorumAt: catalogue.NoResponse, blocksWrites: true, ofMember: []weight{{see: diskFails, yes: proves}}},
 	{
 		Name: "log-corrupt", blocksWrites: true,
 		ofMember: []weight{{see: dataCorrupt, yes: proves}, {see: losesData, yes: 2 * strong}, {see: diesAtStart, yes: strong}, {see: noMoreMember, yes: excludes}},

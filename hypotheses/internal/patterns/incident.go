@@ -163,7 +163,7 @@ func (c *Incident) isAlone(m *history.Member, s *history.Span) bool {
 	}
 	for _, n := range c.Members {
 		from, to := max(s.From, n.FirstLineAt()), min(end, n.LastLineAt()+wait)
-		if n != m && n.HasLog() && isLed(l.LeaderlessTouching(n, from, to), from, to) {
+		if n != m && isLed(l.LeaderlessTouching(n, from, to), from, to) {
 			return true
 		}
 	}
@@ -182,7 +182,7 @@ func (c *Incident) findSuspect(f *history.Fact) *history.Member {
 		return f.By
 	case c.refused[f.About] || history.IsOfPeer[f.Sign] || f.Trouble == raftdiag.NameUnknown:
 		return f.About
-	case len(c.missedBy[f.About]) == 1 && len(c.links[f.By.Index]) > 1 && c.isMissedByAnother(f.By, f.About):
+	case len(c.missedBy[f.About]) == 1 && len(c.links[f.By.Index]) > 1 && len(c.missedBy[f.By]) > 1:
 		return f.By // a follower that only this node misses has nothing to log
 	case c.hasFallenSilent(f.About) != c.hasFallenSilent(f.By):
 		if c.hasFallenSilent(f.About) {
@@ -201,12 +201,6 @@ func (c *Incident) findSuspect(f *history.Fact) *history.Member {
 		return f.By
 	}
 	return f.About
-}
-
-// isMissedByAnother reports whether a member is missed by one that is not this other.
-func (c *Incident) isMissedByAnother(m, other *history.Member) bool {
-	n := len(c.missedBy[m])
-	return n > 1 || n == 1 && !c.missedBy[m][other]
 }
 
 // hasFallenSilent reports whether a log ends when the trouble begins, though the trouble

@@ -63,7 +63,7 @@ func seeNoLeader(c *Incident, m *history.Member) []*history.Fact {
 	for _, f := range history.Between(c.Campaigns[m.Index], c.From-c.Timeouts(history.Around), c.To) {
 		gaps := c.Groups[f.Group].Leaderless[m]
 		i := sort.Search(len(gaps), func(i int) bool { return gaps[i].To > f.At })
-		wins := i < len(gaps) && !gaps[i].IsOpen() && gaps[i].Last.View == history.Leads && gaps[i].Last.By == m && gaps[i].To-f.At <= c.Timeouts(history.AtOnce) &&
+		wins := i < len(gaps) && !gaps[i].IsOpen() && gaps[i].Last.View == history.Leads && gaps[i].Last.By == m &&
 			len(history.Between(c.Campaigns[m.Index], gaps[i].From, gaps[i].To)) == 1
 		if i < len(gaps) && gaps[i].From <= f.At && !wins && (len(calls) == 0 || calls[0].Group == f.Group) {
 			calls = append(calls, f)

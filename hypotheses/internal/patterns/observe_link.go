@@ -40,19 +40,18 @@ var (
 	failsHandshakes = &observation{"TLS handshakes with it fail, of peers or of clients", func(c *Incident, m *history.Member) []*history.Fact {
 		own := c.OwnLines(m, func(f *history.Fact) bool { return f.What() == raftdiag.AnyCaller })
 		if len(own) > 0 && slices.ContainsFunc(c.Troubles, func(f *history.Fact) bool {
-			return history.IsLink[f.Sign] && f.HasTrouble(raftdiag.Refused, raftdiag.TimedOut, raftdiag.NoRoute, raftdiag.NameUnknown)
+			return f.HasTrouble(raftdiag.Refused, raftdiag.TimedOut, raftdiag.NoRoute, raftdiag.NameUnknown)
 		}) {
 			return nil // the links to peers fail before any handshake
 		}
 		return own
 	}}
-	badCluster   = observeIdentity("the ids of the clusters differ", raftdiag.ClusterMismatch)
-	noAddress    = observeIdentity("no address is known for it", raftdiag.AddressUnknown)
-	otherNode    = observeIdentity("another node answers at its address", raftdiag.PeerMismatch)
-	leadsBack    = &observation{"what is sent to it comes back to the sender", seeLeadingBack}
-	otherVersion = observeIdentity("the versions do not fit", raftdiag.VersionMismatch)
-	atLoopback   = &observation{"its address is a loopback address, and that of the node which calls it is not", seeLoopback}
-	movedBefore  = &observation{"its address was changed shortly before", seeMove}
+	badCluster  = observeIdentity("the ids of the clusters differ", raftdiag.ClusterMismatch)
+	noAddress   = observeIdentity("no address is known for it", raftdiag.AddressUnknown)
+	otherNode   = observeIdentity("another node answers at its address", raftdiag.PeerMismatch)
+	leadsBack   = &observation{"what is sent to it comes back to the sender", seeLeadingBack}
+	atLoopback  = &observation{"its address is a loopback address, and that of the node which calls it is not", seeLoopback}
+	movedBefore = &observation{"its address was changed shortly before", seeMove}
 )
 
 // observeIdentity observes trouble that only an operator can repair.
@@ -124,7 +123,7 @@ func seeNeverJoining(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 	talks := func(f *history.Fact) bool {
-		return history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.Sign == raftdiag.LinkUp || isReaction(f)
+		return history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.Sign == raftdiag.LinkUp
 	}
 	if slices.ContainsFunc(history.Between(c.FactsBy[m.Index], lost[0].At, history.Forever), talks) || slices.ContainsFunc(history.Between(c.FactsAbout[m.Index], lost[0].At, c.ShutdownAt-1), talks) {
 		return nil
@@ -153,7 +152,7 @@ func seeHearsNobody(c *Incident, m *history.Member) []*history.Fact {
 // seeOthersLive finds that a member hears none of several others, whose logs are
 // there and go on: without them, the others may as well be down.
 func seeOthersLive(c *Incident, m *history.Member) []*history.Fact {
-	return generic.Filter(c.Observe(hearsNobody, m), func(f *history.Fact) bool { return f.About.HasLog() && f.About.LastLineAt() > f.At })
+	return generic.Filter(c.Observe(hearsNobody, m), func(f *history.Fact) bool { return f.About.LastLineAt() > f.At })
 }
 
 var isMessageOfPeer = history.WithSign(raftdiag.VoteIgnored, raftdiag.VoteRefused, raftdiag.VoteGranted, raftdiag.HigherTermSeen)
@@ -318,7 +317,7 @@ func seeTimeouts(c *Incident, m *history.Member) []*history.Fact {
 func seeAllLinksWeak(c *Incident, _ *history.Member) []*history.Fact {
 	voters, size := c.Voters("")
 	list := generic.Filter(c.Troubles, func(f *history.Fact) bool {
-		return history.IsLink[f.Sign] && f.About != nil && !f.IsConnectionLoss() && f.HasTrouble(raftdiag.NoTrouble, raftdiag.TimedOut)
+		return history.IsLink[f.Sign] && f.About != nil && f.HasTrouble(raftdiag.NoTrouble, raftdiag.TimedOut)
 	})
 	links, all := map[*history.Member]map[*history.Member]bool{}, history.Forever // since when all are in trouble
 	weak := func(m *history.Member) bool { return len(links[m]) >= c.Quorum("") }

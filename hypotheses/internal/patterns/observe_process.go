@@ -25,19 +25,9 @@ var (
 	othersStandStill = &observation{"the logs of the others show no elections, though nobody leads", seeOthersStandStill}
 	resumes          = &observation{"it goes on after a long silence and finds itself late", seeResuming}
 	runsLate         = &observation{"it is late with its own work", seeLateness}
-	measuresPause    = &observation{"it measured a pause of its process or machine", func(c *Incident, m *history.Member) []*history.Fact {
-		return generic.Filter(c.Observe(runsLate, m), func(f *history.Fact) bool { return f.What() == raftdiag.MeasuredPause })
-	}}
-	answersLate = observeOwnSign("reads and applies take long", raftdiag.ApplySlow, raftdiag.ReadSlow)
-	sharesItsID = observeOwnSign("its id is used twice", raftdiag.IDConflict)
-	runsTwice   = &observation{"two processes run at one time under its name", seeDoubles}
-	notListed   = &observation{"others refuse it their votes, since it is not in their configuration", func(c *Incident, m *history.Member) []*history.Fact {
-		return c.mentions(m, func(f *history.Fact) bool {
-			return f.Sign == raftdiag.VoteRefused && f.What() == raftdiag.NotInConfiguration
-		})
-	}}
-	noMoreMember = &observation{"it is no member any more", seeRemoval}
-	removedLater = &observation{"the others removed it after they lost it", seeRemovalLater}
+	runsTwice        = &observation{"two processes run at one time under its name", seeDoubles}
+	noMoreMember     = &observation{"it is no member any more", seeRemoval}
+	removedLater     = &observation{"the others removed it after they lost it", seeRemovalLater}
 )
 
 func seeDeath(c *Incident, m *history.Member) []*history.Fact {
@@ -133,7 +123,7 @@ func seeEnd(c *Incident, m *history.Member) []*history.Fact {
 // tells of links, has nothing from then on. Some systems say that once. Then it takes several nodes
 // that say so, or one whose log goes on.
 func (c *Incident) hasDroppedOut(m *history.Member, closed []*history.Fact) bool {
-	if len(closed) == 0 || !c.IsAligned || !m.HasLog() || c.FinalStop[m.Index] != nil {
+	if len(closed) == 0 || !c.IsAligned || c.FinalStop[m.Index] != nil {
 		return false
 	}
 	first := closed[0]
@@ -232,7 +222,7 @@ func seeResuming(c *Incident, m *history.Member) []*history.Fact {
 	}
 	after := history.Between(c.FactsBy[m.Index], next, next+c.Timeouts(history.AtOnce))
 	late := slices.ContainsFunc(after, func(f *history.Fact) bool {
-		return f.HasSign(raftdiag.HeartbeatLate, raftdiag.LoopSlow, raftdiag.QuorumLost, raftdiag.LeaderLost) || history.IsLink[f.Sign] && f.HasTrouble(raftdiag.Closed, raftdiag.Reset)
+		return f.HasSign(raftdiag.HeartbeatLate, raftdiag.LoopSlow, raftdiag.QuorumLost, raftdiag.LeaderLost) || f.HasTrouble(raftdiag.Closed, raftdiag.Reset)
 	})
 	if !late || slices.ContainsFunc(after, history.WithSign(raftdiag.StartedUp)) {
 		return nil

@@ -15,14 +15,9 @@ var (
 	noSpace       = observeOwnTrouble("its disk is full", raftdiag.DiskFull)
 	diskFails     = observeOwnTrouble("its disk gives errors", raftdiag.DiskBroken, raftdiag.PermissionDenied)
 	dataCorrupt   = observeOwnTrouble("its data fails a check", raftdiag.Corrupted)
-	storageFails  = &observation{"its storage fails", func(c *Incident, m *history.Member) []*history.Fact {
-		return c.OwnLines(m, func(f *history.Fact) bool {
-			return f.Sign == raftdiag.StorageBroken && f.HasTrouble(raftdiag.UnclearTrouble, raftdiag.NoTrouble, raftdiag.FileMissing, raftdiag.TooManyFiles, raftdiag.OutOfMemory)
-		})
-	}}
-	appendsWait = &observation{"appends to it time out, and its leader misses no answer to a heartbeat", seeWaitingAppends}
-	overQuota   = observeOwnSign("the space quota is exceeded", raftdiag.QuotaExceeded)
-	losesData   = &observation{"entries that it had acknowledged are gone", seeLostData}
+	appendsWait   = &observation{"appends to it time out, and its leader misses no answer to a heartbeat", seeWaitingAppends}
+	overQuota     = observeOwnSign("the space quota is exceeded", raftdiag.QuotaExceeded)
+	losesData     = &observation{"entries that it had acknowledged are gone", seeLostData}
 )
 
 func seeLostData(c *Incident, m *history.Member) []*history.Fact {

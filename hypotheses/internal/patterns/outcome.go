@@ -67,7 +67,6 @@ func (t *ExplainedIncident) OutcomeFor(group string) Outcome {
 	}
 	voters, size := t.Voters(group)
 	o.Dead = t.findDownAtOnce(voters)
-	led := t.Groups[group] != nil && t.Groups[group].Leader != nil
 	switch {
 	case size < 3 || len(o.Dead) <= size-t.Quorum(group):
 		o.Dead = nil
@@ -75,7 +74,7 @@ func (t *ExplainedIncident) OutcomeFor(group string) Outcome {
 		o.Dead = nil // logs speak of voters that fail: those that answer may be there, too
 	case !o.IsBlocked && slices.ContainsFunc(o.Dead, t.hasRunThroughout):
 		o.Dead = nil
-	case o.IsBlocked || t.IsLast && (!led || t.IsLeaderlessAtEnd(group) || !slices.ContainsFunc(o.Dead, t.mayBePresent)):
+	case o.IsBlocked || t.IsLast && (t.IsLeaderlessAtEnd(group) || !slices.ContainsFunc(o.Dead, t.mayBePresent)):
 	default:
 		o.Dead = nil
 	}
@@ -168,11 +167,11 @@ func (t *ExplainedIncident) isSurelyUnplanned(s *history.Span) bool {
 	if slices.ContainsFunc(history.Between(t.FactsAbout[s.OldLeader.Index], s.From-t.Timeouts(history.Around), s.To+t.Timeouts(history.Around)), history.IsUnreachable) {
 		return true
 	}
-	if !s.OldLeader.HasLog() || s.OldLeader.FirstLineAt() > s.From || s.OldLeader.LastLineAt() < s.From-t.Timeouts(history.Around) {
+	if s.OldLeader.FirstLineAt() > s.From || s.OldLeader.LastLineAt() < s.From-t.Timeouts(history.Around) {
 		return false
 	}
 	// Who gives leadership away hears of the next leader at once.
-	return s.First.Sign == raftdiag.QuorumLost || !slices.ContainsFunc(history.Between(t.FactsBy[s.OldLeader.Index], s.From, s.To+t.Timeouts(history.AtOnce)), func(f *history.Fact) bool { return f.View == history.KnowsLeader || f.View == history.Yields })
+	return s.First.Sign == raftdiag.QuorumLost || !slices.ContainsFunc(history.Between(t.FactsBy[s.OldLeader.Index], s.From, s.To+t.Timeouts(history.AtOnce)), func(f *history.Fact) bool { return f.View == history.KnowsLeader })
 }
 
 // hasAbandonedWrites reports whether clients give up their writes again and again at a majority of the
@@ -189,7 +188,7 @@ func (t *ExplainedIncident) hasAbandonedWrites(group string) bool {
 // successor, no connection failed, and no log prints how long the timeout is.
 func (t *ExplainedIncident) isBriefElection(s *history.Span) bool {
 	end := min(s.To, t.End, t.ShutdownAt)
-	if s.OldLeader == nil || end-s.From-t.Resolution >= 2*t.Timeout || !s.OldLeader.HasLog() || s.OldLeader.LastLineAt() <= min(end, t.End-1) || t.IsTimeoutPrinted {
+	if s.OldLeader == nil || end-s.From-t.Resolution >= 2*t.Timeout || s.OldLeader.LastLineAt() <= min(end, t.End-1) || t.IsTimeoutPrinted {
 		return false
 	}
 	if t.IsStillApart(s.OldLeader) && len(history.Between(t.Unreached[s.OldLeader.Index], s.From, history.Forever)) > 0 {

@@ -94,7 +94,7 @@ func (c *Incident) explain() []*Explanation {
 	explained := map[*history.Fact]bool{}
 	suspects := []*history.Member{nil}
 	for _, m := range c.Members {
-		if m.HasLog() || len(c.troublesOf[m]) > 0 || len(c.Observe(notListed, m))+len(c.Observe(appendsWait, m))+len(c.Observe(deposes, m)) > 0 {
+		if m.HasLog() || len(c.troublesOf[m]) > 0 || len(c.Observe(appendsWait, m))+len(c.Observe(deposes, m)) > 0 {
 			suspects = append(suspects, m)
 		}
 	}
@@ -168,7 +168,7 @@ func (c *Incident) moveAbsentFirst(list []*Explanation) []*Explanation {
 		return list
 	}
 	at := slices.IndexFunc(list, func(x *Explanation) bool {
-		return !x.isAlternative && x.Nodes[0] != nil && (x.from < list[0].from-c.Timeouts(history.Around) || c.wasLeader(x.Nodes[0])) && slices.ContainsFunc(x.reasons, func(r reason) bool { return r.observation == refuses || r.observation == unnamed })
+		return x.Nodes[0] != nil && (x.from < list[0].from-c.Timeouts(history.Around) || c.wasLeader(x.Nodes[0])) && slices.ContainsFunc(x.reasons, func(r reason) bool { return r.observation == refuses })
 	})
 	if at < 0 {
 		return list
