@@ -146,9 +146,9 @@ func (f *full) followers(e *raftdiag.Episode) {
 		case "passed":
 			t, status = good, "stored it"
 		case "blocked":
-			status = "stopped before " + x.Gate
+			status = "stopped before " + nameStage(x.Gate)
 		case "down":
-			status = "down, stopped before " + x.Gate
+			status = "down, stopped before " + nameStage(x.Gate)
 		case "late":
 			t, status = warn, "late at "+x.Gate
 		case "unknown":

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -115,7 +116,19 @@ func draw(e *raftdiag.Episode) picture {
 		p.lanes = append(p.lanes, l)
 	}
 	p.lanes = append(p.lanes, quorum(e, p.lanes, p.gates))
+	p.gates = slices.Clone(p.gates)
+	for i, gate := range p.gates {
+		p.gates[i] = nameStage(gate)
+	}
 	return p
+}
+
+// nameStage returns a gate's name in a column heading.
+func nameStage(gate string) string {
+	if gate == "heard" {
+		return "acked" // "acknowledged" does not fit in 80 columns
+	}
+	return cmp.Or(stepNames[gate], gate)
 }
 
 // quorum is the row of what the voters' votes came to: passed where more than
@@ -239,7 +252,7 @@ func strongly(m mark) tone {
 // strip is the picture for narrow terminals.
 func (p *page) strip(pic picture, indent, labels int) {
 	blank := strings.Repeat(" ", indent)
-	p.wrap([]span{say(normal, blank)}, say(faint, "gates: "+strings.Join(pic.gates, ", ")))
+	p.wrap([]span{say(normal, blank)}, say(faint, "stages: "+strings.Join(pic.gates, ", ")))
 	for _, l := range pic.lanes {
 		row := []span{say(normal, blank), say(l.tone, pad(l.label, labels)), say(normal, " ")}
 		at := ""

@@ -112,7 +112,7 @@ describe("site", { skip }, () => {
     const names = /consul-[012]\b|10\.67\./;
     assert.match(await copy("Copy"), names);
     const redacted = await copy("Copy redacted");
-    assert.match(redacted, /^DOWN .*no quorum/);
+    assert.match(redacted, /^DOWN +No quorum/);
     assert.doesNotMatch(redacted, names);
     await checkLayout(page, "redacted");
   });
