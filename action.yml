@@ -7,22 +7,22 @@ branding:
 
 inputs:
   logs:
-    description: Files, directories or globs with the logs of the nodes, one a line. Empty only installs raftdiag.
+    description: Files, directories or globs with the logs of the nodes, one per line. If empty, the action only installs raftdiag.
     default: ""
   version:
     description: The release to install, such as 1.2.3; latest for the newest one, none for the raftdiag in the PATH. By default the release whose tag the action is used at, else the newest.
     default: ""
   fail-on:
-    description: "The mildest verdict that fails the step: degraded, undecided, fault, unsafe, or never."
+    description: "The least severe verdict that fails the step: degraded, undecided, fault, unsafe or never. Or the least severe state at the end of the logs that fails it: impaired or down."
     default: undecided
   args:
-    description: More arguments for raftdiag analyze, one a line, such as --complete.
+    description: More arguments for raftdiag analyze, one per line, such as --complete.
     default: ""
   artifact:
-    description: Name of the artifact with the reports and the few log lines that prove the finding. Empty uploads none. In a matrix, the default becomes raftdiag-JOB-INDEX.
+    description: Name of the artifact with the reports and the few log lines that prove the finding. If empty, nothing is uploaded. In a matrix, the default becomes raftdiag-JOB-INDEX.
     default: raftdiag
   releases:
-    description: Where releases are, for mirrors.
+    description: Base URL of the releases, for mirrors.
     default: https://github.com/raftdiag/raftdiag/releases
 
 outputs:
@@ -66,7 +66,7 @@ runs:
           VERSION=${VERSION##*/}
         fi
         VERSION=${VERSION#v}
-        [[ "$VERSION" =~ ^[0-9]+\.[0-9]+\.[0-9]+[0-9A-Za-z.+-]*$ ]] || { echo "::error title=raftdiag::The input version is no release number."; exit 1; }
+        [[ "$VERSION" =~ ^[0-9]+\.[0-9]+\.[0-9]+[0-9A-Za-z.+-]*$ ]] || { echo "::error title=raftdiag::The input version is not a release number."; exit 1; }
         archive=raftdiag_${VERSION}_${os}_${arch}.tar.gz
         [ "$os" != windows ] || archive=${archive%.tar.gz}.zip
         dir="$RUNNER_TEMP/raftdiag-$VERSION"
@@ -81,7 +81,7 @@ runs:
           *) tar -xzf "$archive" ;;
         esac
         program=$(find "$dir" -type f \( -name raftdiag -o -name raftdiag.exe \) | head -n 1)
-        [ -n "$program" ] || { echo "::error title=raftdiag::$archive holds no program."; exit 1; }
+        [ -n "$program" ] || { echo "::error title=raftdiag::$archive does not contain raftdiag."; exit 1; }
         dirname "$program" >> "$GITHUB_PATH"
 
     - name: Diagnose the cluster

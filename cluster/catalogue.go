@@ -20,7 +20,7 @@ import (
 
 const strikes = 1500 * time.Millisecond // after the first election, with some entries committed
 
-var paramGroup = Param{"group", "", "the group it strikes; all of them if none is named", groupName}
+var paramGroup = Param{"group", "", "the affected group; all groups by default", groupName}
 
 func on(words, doc string) Param { return Param{"on", words, doc, nodeSet} }
 
@@ -30,12 +30,12 @@ func on(words, doc string) Param { return Param{"on", words, doc, nodeSet} }
 func catalogue() []FaultInfo {
 	return []FaultInfo{
 		{
-			Name: "healthy", Doc: "nothing goes wrong",
+			Name: "healthy", Doc: "no fault",
 			Verdict: raftdiag.Healthy, Example: "healthy",
 		},
 		{
-			Name: "leader-transfer", Doc: "leadership is handed over; nothing is wrong",
-			Params: []Param{{"to", "follower", "the node that is to lead", nodeSet}, paramGroup},
+			Name: "leader-transfer", Doc: "leadership is transferred; not a fault",
+			Params: []Param{{"to", "follower", "the new leader", nodeSet}, paramGroup},
 			At:     strikes, Verdict: raftdiag.Healthy, Example: "leader-transfer:to=3",
 			perGroup: true, leader: true,
 			strike: func(s *strike) {
@@ -54,8 +54,8 @@ func catalogue() []FaultInfo {
 			build:   func(_ *Fault, o *options) { o.noForwarding = true },
 		},
 		{
-			Name: "not-leader", Doc: "the application refuses proposals on nodes that do not lead",
-			Params: []Param{on("all", "the nodes that refuse"), paramGroup},
+			Name: "not-leader", Doc: "the application rejects proposals on nodes other than the leader",
+			Params: []Param{on("all", "the nodes that reject proposals"), paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", Causes: []string{"not-leader"},
 			Example: "not-leader", perGroup: true,
 			strike: func(s *strike) {
@@ -77,17 +77,18 @@ func catalogue() []FaultInfo {
 			strike: func(s *strike) { s.loseOnWire("from", raftpb.MsgProp) },
 		},
 		{
-			Name: "uncommitted-limit", Doc: "the leader takes one uncommitted entry at a time, and appends are slow",
-			Params: []Param{{"limit", "1", "bytes of uncommitted entries that the leader takes", count},
-				{"delay", "150ms", "what each append and answer takes on the way", duration}, paramGroup},
-			At: strikes, Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", OrHypothesis: []string{"no-delivery"}, Causes: []string{"uncommitted-limit", "slow-network"},
+			Name: "uncommitted-limit", Doc: "the leader accepts one uncommitted entry at a time, and appends are slow",
+			Params: []Param{{"limit", "1", "bytes of uncommitted entries that the leader accepts", count},
+				{"delay", "150ms", "latency of each append and response", duration}, paramGroup},
+			At: strikes, Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", OrHypothesis: []string{"no-delivery"},
+			Causes:  []string{"uncommitted-limit", "slow-network"},
 			Example: "uncommitted-limit:delay=200ms", perGroup: true, leader: true,
 			build:  func(f *Fault, o *options) { o.maxUncommitted, _ = strconv.ParseUint(f.param("limit"), 10, 64) },
 			strike: func(s *strike) { s.slowAppends() },
 		},
 		{
-			Name: "transfer-in-progress", Doc: "leadership is being handed to a node that is down, over and over",
-			Params: []Param{{"to", "follower", "the node that is stopped and is to lead", nodeSet}},
+			Name: "transfer-in-progress", Doc: "leadership is repeatedly transferred to a node that is down",
+			Params: []Param{{"to", "follower", "the stopped node that is the transfer's target", nodeSet}},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", Causes: []string{"transfer-in-progress", "node-down"},
 			Example: "transfer-in-progress", leader: true,
 			strike: func(s *strike) {
@@ -106,8 +107,8 @@ func catalogue() []FaultInfo {
 
 		// no-leader
 		{
-			Name: "election-storm", Doc: "messages take longer than the election timeout, so that nobody ever wins",
-			Params:  []Param{{"delay", "600ms", "what every message takes on the way", duration}, paramGroup},
+			Name: "election-storm", Doc: "latency exceeds the election timeout, so no candidate ever wins",
+			Params:  []Param{{"delay", "600ms", "latency of each message", duration}, paramGroup},
 			Verdict: raftdiag.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"proposal-dropped", "no-delivery", "no-response"},
 			Causes:  []string{"election-storm", "slow-network", "leader-flapping", "split-vote", "disruptive-node"},
 			Example: "election-storm:delay=800ms", perGroup: true,
@@ -117,9 +118,10 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "quorum-lost", Doc: "so many nodes are killed, the leader among them, that nobody can be elected; with at=0s they never start",
-			Params: []Param{{"keep", "", "the nodes that run on; by default followers, or with at=0s the first nodes, one less than a quorum", nodeSet}},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"no-quorum", "proposal-dropped"},
+			Name: "quorum-lost", Doc: "so many nodes are killed, including the leader, that no leader can be elected; with at=0s they never start",
+			Params: []Param{{"keep", "",
+				"the surviving nodes, one less than a quorum; by default followers, or with at=0s the first nodes", nodeSet}},
+			At: strikes, Verdict: raftdiag.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"no-quorum", "proposal-dropped"},
 			Causes:  []string{"quorum-lost", "dead-voters", "node-down", "connection-refused"},
 			Example: "quorum-lost:keep=1",
 			first: func(f *Fault, c *cluster) {
@@ -155,8 +157,9 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "split-vote", Doc: "all nodes campaign at the same moments, over and over, as they would without random election timeouts, and each votes for itself",
-			Params:  []Param{{"delay", "20ms", "what a vote takes on the way, so that it finds the others candidates", duration}, paramGroup},
+			Name:    "split-vote",
+			Doc:     "all nodes repeatedly campaign at the same time, as they would without randomised election timeouts, and each votes for itself",
+			Params:  []Param{{"delay", "20ms", "latency of a vote request, long enough for the others to become candidates", duration}, paramGroup},
 			Verdict: raftdiag.Fault, Hypothesis: "no-leader", Causes: []string{"split-vote", "election-storm"},
 			Example: "split-vote:delay=40ms", perGroup: true,
 			check: withoutPreVote,
@@ -191,8 +194,8 @@ func catalogue() []FaultInfo {
 			build:   func(_ *Fault, o *options) { o.votersOf = func(id uint64) []uint64 { return []uint64{id} } },
 		},
 		{
-			Name: "ghost-bootstrap", Doc: "the nodes are bootstrapped with voters that do not exist, so many that nobody can win",
-			Params:  []Param{{"ids", "", "the voters that do not exist; as many as there are nodes, from 11 on", idList}},
+			Name: "ghost-bootstrap", Doc: "the nodes are bootstrapped with so many nonexistent voters that no candidate can win",
+			Params:  []Param{{"ids", "", "the nonexistent voters; by default as many as there are nodes, starting at 11", idList}},
 			Verdict: raftdiag.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"no-quorum", "proposal-dropped"},
 			Causes: []string{"ghost-voters", "quorum-lost"}, Example: "ghost-bootstrap:ids=11+12+13",
 			build: func(f *Fault, o *options) {
@@ -201,8 +204,8 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "duplicate-id", Doc: "every process takes itself for node 1",
-			Params:  []Param{{"id", "1", "the id that all use", count}},
+			Name: "duplicate-id", Doc: "every process runs as node 1",
+			Params:  []Param{{"id", "1", "the ID that all nodes use", count}},
 			Verdict: raftdiag.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"proposal-dropped"}, Causes: []string{"duplicate-id"},
 			Example: "duplicate-id",
 			check: func(f *Fault, o *options) error {
@@ -218,10 +221,12 @@ func catalogue() []FaultInfo {
 		},
 
 		{
-			Name: "disruptive-node", Doc: "a follower hears nobody and is heard: it campaigns in ever higher terms and deposes each leader",
-			Params: []Param{on("follower", "the nodes that hear nobody")},
-			At:     strikes, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded}, Hypothesis: "no-leader", OrHypothesis: []string{"", "no-delivery"},
-			Causes: []string{"disruptive-node", "election-storm", "leader-flapping", "one-way-partition", "partition"}, Example: "disruptive-node:on=3",
+			Name: "disruptive-node", Doc: "a follower can send but not receive: it campaigns in ever higher terms and deposes each leader",
+			Params: []Param{on("follower", "the nodes that receive nothing")},
+			At:     strikes, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			Hypothesis: "no-leader", OrHypothesis: []string{"", "no-delivery"},
+			Causes: []string{"disruptive-node", "election-storm", "leader-flapping", "one-way-partition",
+				"partition"}, Example: "disruptive-node:on=3",
 			leader: true,
 			check:  withoutPreVote,
 			strike: func(s *strike) {
@@ -231,15 +236,16 @@ func catalogue() []FaultInfo {
 
 		// H1
 		{
-			Name: "dropped-before-send", Doc: "the leader's appends get lost between Ready and the transport; heartbeats go on",
-			Params: []Param{on("leader", "the nodes that lose appends"), paramGroup},
+			Name: "dropped-before-send", Doc: "the leader's appends are dropped between Ready and the transport; heartbeats continue",
+			Params: []Param{on("leader", "the nodes that drop appends"), paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", Causes: []string{"dropped-before-send", "ready-not-drained"},
 			Example: "dropped-before-send:for=2s", perGroup: true, leader: true,
 			strike: func(s *strike) { s.loseBefore("on", raftpb.MsgApp, raftpb.MsgSnap) },
 		},
 		{
-			Name: "progress-paused", Doc: "the leader holds its followers in a paused Probe: they are reported unreachable, one append gets lost before the transport, and heartbeat answers, which would resume them, are not stepped",
-			Params: []Param{on("followers", "the followers that are held"), paramGroup},
+			Name: "progress-paused", Doc: "the leader keeps its followers paused in Probe: they are reported unreachable, " +
+				"one append is dropped before the transport, and the heartbeat responses that would resume them are not stepped",
+			Params: []Param{on("followers", "the followers that stay paused"), paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", Causes: []string{"progress-paused", "dropped-before-send"},
 			Example: "progress-paused", perGroup: true, leader: true,
 			strike: func(s *strike) {
@@ -260,8 +266,8 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "inflight-full", Doc: "the window of appends in flight is small, and the leader does not step the answers that would free it",
-			Params: []Param{{"window", "4", "appends in flight", count}, on("leader", "the nodes that do not step answers"), paramGroup},
+			Name: "inflight-full", Doc: "the inflight window is small, and the leader does not step the responses that would free it",
+			Params: []Param{{"window", "4", "appends in flight", count}, on("leader", "the nodes that do not step responses"), paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", OrHypothesis: []string{"no-quorum"},
 			Causes:  []string{"inflight-full", "progress-uninitialised", "progress-paused"},
 			Example: "inflight-full:window=2", perGroup: true, leader: true,
@@ -275,7 +281,8 @@ func catalogue() []FaultInfo {
 			strike: func(s *strike) { s.swallow("on", nil, raftpb.MsgAppResp) },
 		},
 		{
-			Name: "snapshot-pending", Doc: "a follower misses appends that are then compacted away, twice: it gets a snapshot, and the second one never leaves, and nobody reports so; the other followers are removed, so that a quorum needs this one",
+			Name: "snapshot-pending", Doc: "a follower twice misses appends that are then compacted: the first snapshot arrives, " +
+				"but the second is never sent and no failure is reported; the other followers are removed, so the quorum needs this one",
 			Params: []Param{on("follower", "the follower that needs a snapshot"), paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast",
 			Causes: []string{"snapshot-pending", "dropped-before-send"}, Example: "snapshot-pending",
@@ -283,13 +290,15 @@ func catalogue() []FaultInfo {
 			strike: pendSnapshot,
 		},
 		{
-			Name: "not-a-voter", Doc: "a node is started as a voter, and nobody made it one: the configuration of the others, which run, lacks it, and no leader sends it anything; PreVote and CheckQuorum keep it from deposing them",
-			Params: []Param{{"ids", "", "the nodes that nobody knows; by default the last one", idList}},
-			At:     strikes, Verdict: raftdiag.Degraded, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault}, Hypothesis: "no-broadcast", OrHypothesis: []string{"", "proposal-dropped", "no-leader"},
+			Name: "not-a-voter", Doc: "a node starts as a voter but was never added to the others' configuration, " +
+				"so no leader sends it anything; PreVote and CheckQuorum keep it from deposing the leader",
+			Params: []Param{{"ids", "", "the nodes missing from the configuration; by default the last one", idList}},
+			At:     strikes, Verdict: raftdiag.Degraded, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault},
+			Hypothesis: "no-broadcast", OrHypothesis: []string{"", "proposal-dropped", "no-leader"},
 			Causes: []string{"not-a-voter"}, Example: "not-a-voter:ids=3", leader: true,
 			check: func(f *Fault, o *options) error {
 				if o.Nodes < 3 || 2*len(f.ids("ids")) >= o.Nodes {
-					return errors.New("needs three nodes, of which most know one another")
+					return errors.New("needs three nodes, most of them in the same configuration")
 				}
 				return nil
 			},
@@ -319,9 +328,10 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "ready-not-drained", Doc: "no node takes its Ready any more, though ticks and messages go into Raft",
-			Params: []Param{on("all", "the nodes that do not take Ready"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", OrHypothesis: []string{"proposal-dropped", "no-leader", "apply-stalled"},
+			Name: "ready-not-drained", Doc: "the nodes stop consuming Ready, although ticks and messages still reach Raft",
+			Params: []Param{on("all", "the nodes that do not consume Ready"), paramGroup},
+			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", OrHypothesis: []string{"proposal-dropped",
+				"no-leader", "apply-stalled"},
 			Causes: []string{"ready-not-drained", "leader-stalled"}, Example: "ready-not-drained:on=leader",
 			perGroup: true, leader: true,
 			strike: func(s *strike) {
@@ -331,8 +341,8 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "leader-stalled", Doc: "the leader's Raft loop stands still and its port goes on receiving; the others elect another leader",
-			Params: []Param{on("leader", "the nodes whose loop stands still"), paramGroup},
+			Name: "leader-stalled", Doc: "the leader's Raft loop stalls while its port keeps receiving; the others elect a new leader",
+			Params: []Param{on("leader", "the nodes whose loop stalls"), paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", OrHypothesis: []string{"no-leader"},
 			Causes: []string{"leader-stalled", "ready-not-drained", "loop-stalled"}, Example: "leader-stalled:for=2s",
 			perGroup: true, leader: true,
@@ -341,23 +351,24 @@ func catalogue() []FaultInfo {
 
 		// H3
 		{
-			Name: "drop-requests", Doc: "the network loses the leader's appends; heartbeats pass",
+			Name: "drop-requests", Doc: "the network drops the leader's appends; heartbeats get through",
 			Params: []Param{{"from", "leader", "the nodes whose appends are lost", nodeSet}, paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", Causes: []string{"packet-loss", "one-way-partition", "partition"},
 			Example: "drop-requests:at=2s,for=3s", perGroup: true, leader: true,
 			strike: func(s *strike) { s.loseOnWire("from", raftpb.MsgApp, raftpb.MsgSnap) },
 		},
 		{
-			Name: "drop-responses", Doc: "the network loses the followers' answers to appends; heartbeats and their answers pass",
-			Params: []Param{{"from", "followers", "the nodes whose answers are lost", nodeSet}, paramGroup},
+			Name: "drop-responses", Doc: "the network drops the followers' append responses; heartbeats and their responses get through",
+			Params: []Param{{"from", "followers", "the nodes whose responses are lost", nodeSet}, paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", Causes: []string{"packet-loss", "one-way-partition", "partition"},
 			Example: "drop-responses:from=1+3,at=2s,for=3s", perGroup: true, leader: true,
 			strike: func(s *strike) { s.loseOnWire("from", raftpb.MsgAppResp) },
 		},
 		{
-			Name: "packet-loss", Doc: "a share of appends and of their answers is lost by chance; heartbeats pass",
-			Params: []Param{{"share", "0.95", "how many are lost", fraction}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded}, Hypothesis: "no-delivery", OrHypothesis: []string{"no-quorum"},
+			Name: "packet-loss", Doc: "a fraction of appends and their responses is dropped at random; heartbeats get through",
+			Params: []Param{{"share", "0.95", "the fraction that is dropped", fraction}, paramGroup},
+			At:     strikes, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			Hypothesis: "no-delivery", OrHypothesis: []string{"no-quorum"},
 			Causes: []string{"packet-loss", "flapping-link", "partition", "one-way-partition", "rejected"}, Example: "packet-loss:share=0.99",
 			perGroup: true, leader: true,
 			strike: func(s *strike) {
@@ -370,7 +381,8 @@ func catalogue() []FaultInfo {
 		{
 			Name: "undecodable", Doc: "the leader's appends arrive garbled",
 			Params: []Param{{"from", "leader", "the nodes whose appends are garbled", nodeSet}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"no-response"}, Causes: []string{"undecodable"},
+			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery",
+			OrHypothesis: []string{"no-response"}, Causes: []string{"undecodable"},
 			Example: "undecodable:for=2s", perGroup: true, leader: true,
 			strike: func(s *strike) {
 				s.rule(func(from, _ uint64, m raftpb.Message) passage {
@@ -379,9 +391,10 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "partition", Doc: "nothing passes between the two sets of nodes, in either direction",
+			Name: "partition", Doc: "a network partition separates two sets of nodes in both directions",
 			Params: []Param{{"a", "all", "one side", nodeSet}, {"b", "all", "the other side", nodeSet}},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped", "no-leader"}, Causes: []string{"partition", "one-way-partition"},
+			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
+				"no-leader"}, Causes: []string{"partition", "one-way-partition"},
 			Example: "partition:a=leader,b=followers", leader: true,
 			strike: func(s *strike) {
 				s.undoing(s.c.wires.cuts.add(func(from, to uint64) bool {
@@ -390,9 +403,10 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "one-way-partition", Doc: "nothing passes in one direction; the other works",
-			Params: []Param{{"from", "followers", "where messages come from", nodeSet}, {"to", "leader", "where they do not arrive", nodeSet}},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"}, Causes: []string{"one-way-partition", "partition"},
+			Name: "one-way-partition", Doc: "messages are dropped in one direction only",
+			Params: []Param{{"from", "followers", "the senders", nodeSet}, {"to", "leader", "the recipients that they cannot reach", nodeSet}},
+			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
+			Causes:  []string{"one-way-partition", "partition"},
 			Example: "one-way-partition:from=leader,to=followers", leader: true,
 			strike: func(s *strike) {
 				s.undoing(s.c.wires.cuts.add(func(from, to uint64) bool {
@@ -403,7 +417,8 @@ func catalogue() []FaultInfo {
 		{
 			Name: "no-address", Doc: "nodes lose the addresses of their peers",
 			Params: []Param{on("all", "the nodes that lose addresses"), {"peer", "all", "the peers whose addresses are lost", nodeSet}},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped", "no-leader"}, Causes: []string{"no-address"},
+			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
+				"no-leader"}, Causes: []string{"no-address"},
 			Example: "no-address:on=followers,peer=leader", leader: true,
 			strike: func(s *strike) {
 				for _, b := range s.boxes("on") {
@@ -416,13 +431,14 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "wrong-peer-address", Doc: "the followers' address of the leader is that of another follower: answers go there",
-			Params: []Param{on("followers", "the nodes with the wrong address"), {"peer", "leader", "whose address is wrong", nodeSet}},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"}, Causes: []string{"wrong-peer-address"},
+			Name: "wrong-peer-address", Doc: "the followers have another follower's address for the leader, so their responses go there",
+			Params: []Param{on("followers", "the nodes with the wrong address"), {"peer", "leader", "the peer whose address is wrong", nodeSet}},
+			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
+			Causes:  []string{"wrong-peer-address"},
 			Example: "wrong-peer-address:on=2+3,peer=1", leader: true,
 			check: func(_ *Fault, o *options) error {
 				if o.Nodes < 3 {
-					return errors.New("needs three nodes (hint: a wrong address is that of a third node)")
+					return errors.New("needs three nodes (hint: the wrong address is that of a third node)")
 				}
 				return nil
 			},
@@ -437,9 +453,10 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "connection-refused", Doc: "a node that runs has closed its port",
+			Name: "connection-refused", Doc: "a running node has closed its port",
 			Params: []Param{on("leader", "the nodes whose port is closed")},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"}, Causes: []string{"connection-refused"},
+			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
+			Causes:  []string{"connection-refused"},
 			Example: "connection-refused:on=leader,for=2s", leader: true,
 			strike: func(s *strike) {
 				for _, b := range s.boxes("on") {
@@ -458,9 +475,10 @@ func catalogue() []FaultInfo {
 		},
 
 		{
-			Name: "tls-failure", Doc: "certificates expire, and connections are made anew: the handshakes fail",
+			Name: "tls-failure", Doc: "certificates expire and connections are re-established, so the handshakes fail",
 			Params: []Param{on("all", "the nodes whose certificates expire")},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped", "no-leader"}, Causes: []string{"tls-failure"},
+			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
+				"no-leader"}, Causes: []string{"tls-failure"},
 			Example: "tls-failure:on=followers", leader: true,
 			build: func(_ *Fault, o *options) { o.tls = true },
 			strike: func(s *strike) {
@@ -476,9 +494,10 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "cluster-id-mismatch", Doc: "nodes take themselves to be of other clusters, each of one: they refuse messages, and theirs are refused",
-			Params: []Param{on("followers", "the nodes with the other cluster's id")},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped", "no-leader"}, Causes: []string{"cluster-id-mismatch"},
+			Name: "cluster-id-mismatch", Doc: "each affected node has a different cluster ID: it rejects messages, and its own are rejected",
+			Params: []Param{on("followers", "the nodes with a different cluster ID")},
+			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
+				"no-leader"}, Causes: []string{"cluster-id-mismatch"},
 			Example: "cluster-id-mismatch:on=leader", leader: true,
 			strike: func(s *strike) {
 				for _, b := range s.boxes("on") {
@@ -489,9 +508,10 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "flapping-link", Doc: "appends and their answers pass and are lost in turn, half of each period; heartbeats pass",
-			Params: []Param{{"period", "1.2s", "of loss and passage together", duration}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded}, Hypothesis: "no-delivery", OrHypothesis: []string{"", "no-quorum"},
+			Name: "flapping-link", Doc: "appends and their responses are dropped for half of each period; heartbeats get through",
+			Params: []Param{{"period", "1.2s", "length of one cycle of loss and delivery", duration}, paramGroup},
+			At:     strikes, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			Hypothesis: "no-delivery", OrHypothesis: []string{"", "no-quorum"},
 			Causes: []string{"flapping-link", "packet-loss", "partition", "one-way-partition"}, Example: "flapping-link:period=2s",
 			perGroup: true, leader: true,
 			strike: func(s *strike) {
@@ -505,9 +525,10 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "slow-network", Doc: "messages take long, though less than the election timeout: commits are late",
-			Params: []Param{{"delay", "120ms", "what every message takes on the way", duration}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Degraded, OrVerdict: []raftdiag.RunVerdict{raftdiag.Healthy, raftdiag.Fault}, Hypothesis: "no-delivery", OrHypothesis: []string{""}, Causes: []string{"slow-network"},
+			Name: "slow-network", Doc: "latency is high but below the election timeout, so commits are slow",
+			Params: []Param{{"delay", "120ms", "latency of each message", duration}, paramGroup},
+			At:     strikes, Verdict: raftdiag.Degraded, OrVerdict: []raftdiag.RunVerdict{raftdiag.Healthy, raftdiag.Fault},
+			Hypothesis: "no-delivery", OrHypothesis: []string{""}, Causes: []string{"slow-network"},
 			Example: "slow-network:delay=200ms", perGroup: true, leader: true,
 			strike: func(s *strike) {
 				d := s.f.duration("delay")
@@ -515,9 +536,10 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "sender-blocked", Doc: "the followers' transport takes messages and stands still before the network",
-			Params: []Param{on("followers", "the nodes whose transport stands still")},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"}, Causes: []string{"sender-blocked", "one-way-partition", "partition"},
+			Name: "sender-blocked", Doc: "the followers' transport accepts messages but blocks before sending them",
+			Params: []Param{on("followers", "the nodes whose transport blocks")},
+			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
+			Causes:  []string{"sender-blocked", "one-way-partition", "partition"},
 			Example: "sender-blocked:for=2s", leader: true,
 			strike: func(s *strike) {
 				for _, b := range s.boxes("on") {
@@ -526,9 +548,10 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "buffer-full", Doc: "the followers' transport stands still, and its buffer is small: it refuses messages",
-			Params: []Param{on("followers", "the nodes whose transport stands still"), {"queue", "4", "messages that the buffer of each peer holds", count}},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"}, Causes: []string{"buffer-full", "sender-blocked"},
+			Name: "buffer-full", Doc: "the followers' transport blocks, and its small buffer fills up and rejects messages",
+			Params: []Param{on("followers", "the nodes whose transport blocks"), {"queue", "4", "buffer size per peer, in messages", count}},
+			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
+			Causes:  []string{"buffer-full", "sender-blocked"},
 			Example: "buffer-full:queue=8", leader: true,
 			build: func(f *Fault, o *options) { o.queue, _ = strconv.Atoi(f.param("queue")) },
 			strike: func(s *strike) {
@@ -540,9 +563,10 @@ func catalogue() []FaultInfo {
 
 		// H2
 		{
-			Name: "step-error", Doc: "the followers receive appends and do not step them; heartbeats are stepped",
-			Params: []Param{on("followers", "the nodes that do not step appends"), {"say", "no", "yes: they log an error each time", word}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-response", Causes: []string{"step-error"},
+			Name: "step-error", Doc: "the followers receive appends but do not step them; heartbeats are stepped",
+			Params: []Param{on("followers", "the nodes that do not step appends"),
+				{"say", "no", "yes: they log an error each time", word}, paramGroup},
+			At: strikes, Verdict: raftdiag.Fault, Hypothesis: "no-response", Causes: []string{"step-error"},
 			Example: "step-error:say=yes", words: []string{"no", "yes"}, perGroup: true, leader: true,
 			strike: func(s *strike) {
 				var err error
@@ -553,21 +577,24 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "answer-not-sent", Doc: "the followers store appends, and their answers get lost before the transport; heartbeat answers go on",
-			Params: []Param{on("followers", "the nodes that do not send answers"), paramGroup},
+			Name:   "answer-not-sent",
+			Doc:    "the followers store appends, but their responses are dropped before the transport; heartbeat responses continue",
+			Params: []Param{on("followers", "the nodes that do not send responses"), paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-response", Causes: []string{"answer-not-sent"},
 			Example: "answer-not-sent", perGroup: true, leader: true,
 			strike: func(s *strike) { s.loseBefore("on", raftpb.MsgAppResp) },
 		},
 		{
-			Name: "loop-stalled", Doc: "the followers' Raft loops stand still and their ports go on receiving",
-			Params: []Param{on("followers", "the nodes whose loop stands still"), paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-response", OrHypothesis: []string{"proposal-dropped"}, Causes: []string{"loop-stalled"},
+			Name: "loop-stalled", Doc: "the followers' Raft loops stall while their ports keep receiving",
+			Params: []Param{on("followers", "the nodes whose loop stalls"), paramGroup},
+			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-response", OrHypothesis: []string{"proposal-dropped"},
+			Causes:  []string{"loop-stalled"},
 			Example: "loop-stalled:for=2s", perGroup: true, leader: true,
 			strike: func(s *strike) { s.freeze("on") },
 		},
 		{
-			Name: "term-mismatch", Doc: "the followers campaigned and their votes are lost: they ignore the leader's appends, which are of an older term, and say nothing",
+			Name:   "term-mismatch",
+			Doc:    "the followers campaign and their vote requests are lost, so they silently ignore the leader's appends from the earlier term",
 			Params: []Param{on("followers", "the nodes that campaign"), paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-response", OrHypothesis: []string{"proposal-dropped", "no-leader"},
 			Causes: []string{"term-mismatch", "wrong-state", "disruptive-node", "election-storm"}, Example: "term-mismatch",
@@ -584,8 +611,9 @@ func catalogue() []FaultInfo {
 		},
 
 		{
-			Name: "log-mismatch", Doc: "the followers' application loses one append after it arrived, so that the next ones do not fit, and throws their rejections away",
-			Params: []Param{on("followers", "the nodes whose rejections are thrown away"), paramGroup},
+			Name:   "log-mismatch",
+			Doc:    "the followers' application drops one incoming append, so the next ones do not match, and it discards their rejections",
+			Params: []Param{on("followers", "the nodes whose rejections are discarded"), paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-response", Causes: []string{"log-mismatch", "step-error"},
 			Example: "log-mismatch:for=2s", perGroup: true, leader: true,
 			strike: func(s *strike) {
@@ -605,9 +633,9 @@ func catalogue() []FaultInfo {
 
 		// H4
 		{
-			Name: "rejected", Doc: "the followers' storage reports wrong terms for the newest entries, so that they reject every append",
-			Params: []Param{on("followers", "the nodes with the wrong storage"),
-				{"delay", "40ms", "what an append and its answer take on the way: Raft resends at once, round and round", duration}, paramGroup},
+			Name: "rejected", Doc: "the followers' storage reports wrong terms for the newest entries, so they reject every append",
+			Params: []Param{on("followers", "the nodes with the faulty storage"),
+				{"delay", "40ms", "latency of an append and its response; Raft retries immediately, in a loop", duration}, paramGroup},
 			At: strikes, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"rejected", "log-corrupt", "log-lost"},
 			Example: "rejected:for=2s", perGroup: true, leader: true,
 			strike: func(s *strike) {
@@ -627,8 +655,8 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "stale-answer", Doc: "the followers answer with an index that they had long ago",
-			Params: []Param{on("followers", "the nodes with the wrong answers"), paramGroup},
+			Name: "stale-answer", Doc: "the followers respond with a stale index",
+			Params: []Param{on("followers", "the nodes that send stale responses"), paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"stale-answer"},
 			Example: "stale-answer", perGroup: true, leader: true,
 			strike: func(s *strike) {
@@ -650,23 +678,24 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "progress-uninitialised", Doc: "the leader receives answers and does not step them",
-			Params: []Param{on("leader", "the nodes that do not step answers"), paramGroup},
+			Name: "progress-uninitialised", Doc: "the leader receives responses but does not step them",
+			Params: []Param{on("leader", "the nodes that do not step responses"), paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"progress-uninitialised", "step-error"},
 			Example: "progress-uninitialised", perGroup: true, leader: true,
 			strike: func(s *strike) { s.swallow("on", nil, raftpb.MsgAppResp) },
 		},
 		{
-			Name: "dead-voters", Doc: "so many nodes are killed that no quorum is left; the leader runs on",
-			Params: []Param{on("majority", "the nodes that are killed"), {"how", "kill", "kill: without a word; stop: with a word; panic: with a panic", word}},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"proposal-dropped", "no-leader"},
+			Name: "dead-voters", Doc: "so many nodes are killed that no quorum is left; the leader keeps running",
+			Params: []Param{on("majority", "the nodes that are killed"),
+				{"how", "kill", "kill: exit without logging; stop: shut down cleanly; panic: exit with a panic", word}},
+			At: strikes, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"proposal-dropped", "no-leader"},
 			Causes: []string{"dead-voters", "node-down", "quorum-lost"}, Example: "dead-voters:on=2+3",
 			words: []string{"kill", "stop", "panic"}, leader: true,
 			strike: func(s *strike) { s.stop(s.boxes("on"), goodbye(s.f)) },
 		},
 		{
-			Name: "ghost-voters", Doc: "voters that do not exist are added, so many that the nodes that do are no quorum any more",
-			Params: []Param{{"ids", "", "the voters that do not exist; as many as there are nodes, from 11 on", idList}, paramGroup},
+			Name: "ghost-voters", Doc: "so many nonexistent voters are added that the real nodes are no longer a quorum",
+			Params: []Param{{"ids", "", "the nonexistent voters; by default as many as there are nodes, starting at 11", idList}, paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"ghost-voters", "no-address", "dead-voters"},
 			Example: "ghost-voters:ids=11+12+13", perGroup: true, leader: true,
 			strike: func(s *strike) {
@@ -678,8 +707,8 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "joint-half", Doc: "a joint configuration is entered whose new half does not exist but for the leader",
-			Params: []Param{{"ids", "11+12", "the voters that do not exist", idList}, paramGroup},
+			Name: "joint-half", Doc: "the cluster enters a joint configuration whose new voters, apart from the leader, do not exist",
+			Params: []Param{{"ids", "11+12", "the nonexistent voters", idList}, paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"joint-half", "ghost-voters", "no-address"},
 			Example: "joint-half", perGroup: true, leader: true,
 			strike: func(s *strike) {
@@ -698,9 +727,11 @@ func catalogue() []FaultInfo {
 
 		// H5
 		{
-			Name: "wrong-quorum", Doc: "the leader's application applies a configuration change that nobody agreed on: the leader counts voters that the others do not have, and that do not exist",
-			Params: []Param{{"ids", "", "the voters that do not exist; as many as there are nodes, from 11 on", idList}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-commit-advance", OrHypothesis: []string{"no-quorum"}, Causes: []string{"wrong-quorum", "ghost-voters"},
+			Name: "wrong-quorum", Doc: "the leader's application applies a configuration change that was never committed, " +
+				"so only the leader counts some nonexistent voters",
+			Params: []Param{{"ids", "", "the nonexistent voters; by default as many as there are nodes, starting at 11", idList}, paramGroup},
+			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-commit-advance", OrHypothesis: []string{"no-quorum"},
+			Causes:  []string{"wrong-quorum", "ghost-voters"},
 			Example: "wrong-quorum:ids=11+12+13", perGroup: true, leader: true,
 			check: withoutPreVote,
 			strike: func(s *strike) {
@@ -723,7 +754,7 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "log-regressed", Doc: "the leader's storage loses what is not committed after every append",
+			Name: "log-regressed", Doc: "the leader's storage loses its uncommitted entries after every append",
 			Params: []Param{on("leader", "the nodes whose storage loses entries"), paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-commit-advance", Causes: []string{"log-regressed", "leader-unmatched"},
 			Example: "log-regressed", perGroup: true, leader: true,
@@ -742,7 +773,7 @@ func catalogue() []FaultInfo {
 
 		// apply-stalled
 		{
-			Name: "state-machine-blocked", Doc: "the state machine takes nothing in any more",
+			Name: "state-machine-blocked", Doc: "the state machine stops accepting entries",
 			Params: []Param{on("leader", "the nodes whose state machine is blocked"), paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "apply-stalled", Causes: []string{"state-machine-blocked"},
 			Example: "state-machine-blocked:on=all", perGroup: true, leader: true,
@@ -751,9 +782,11 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "slow-apply", Doc: "the state machine takes longer for an entry than new ones need to come",
-			Params: []Param{on("leader", "the nodes whose state machine is slow"), {"delay", "400ms", "for each entry", duration}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded}, Hypothesis: "apply-stalled", OrHypothesis: []string{""},
+			Name: "slow-apply", Doc: "the state machine applies entries more slowly than they arrive",
+			Params: []Param{on("leader", "the nodes whose state machine is slow"),
+				{"delay", "400ms", "time to apply each entry", duration}, paramGroup},
+			At: strikes, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			Hypothesis: "apply-stalled", OrHypothesis: []string{""},
 			Causes: []string{"slow-apply", "state-machine-blocked"}, Example: "slow-apply:delay=1s",
 			perGroup: true, leader: true,
 			strike: func(s *strike) {
@@ -768,8 +801,8 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "waiter-not-notified", Doc: "entries are applied and the clients that wait for them are not told",
-			Params: []Param{on("all", "the nodes that do not tell"), paramGroup},
+			Name: "waiter-not-notified", Doc: "entries are applied, but the waiting clients are not notified",
+			Params: []Param{on("all", "the nodes that do not notify clients"), paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "apply-stalled", Causes: []string{"waiter-not-notified"},
 			Example: "waiter-not-notified", perGroup: true, leader: true,
 			strike: func(s *strike) {
@@ -781,8 +814,8 @@ func catalogue() []FaultInfo {
 
 		// anywhere
 		{
-			Name: "slow-disk", Doc: "writes take long, and commits are late",
-			Params: []Param{on("leader", "the nodes with the slow disk"), {"delay", "120ms", "of each write", duration}},
+			Name: "slow-disk", Doc: "disk writes are slow, and so are commits",
+			Params: []Param{on("leader", "the nodes with the slow disk"), {"delay", "120ms", "duration of each write", duration}},
 			// Under load the answers that arrive wait behind the leader's writes, and
 			// clients give up: then entries stop before matched.
 			At: strikes, Verdict: raftdiag.Degraded, OrHypothesis: []string{"no-quorum"}, Causes: []string{"slow-disk"},
@@ -795,9 +828,10 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "overloaded", Doc: "processes get no CPU most of the time: ticks, answers and applies are late together",
-			Params: []Param{on("follower", "the nodes that get little CPU"), {"starve", "350ms", "how long they get none at a time", duration}, {"run", "15ms", "how long they run in between", duration}},
-			At:     strikes, Verdict: raftdiag.Degraded, Causes: []string{"overloaded", "process-paused"},
+			Name: "overloaded", Doc: "processes are starved of CPU most of the time: ticks, responses and applies are all late",
+			Params: []Param{on("follower", "the starved nodes"), {"starve", "350ms", "duration of each period without CPU", duration},
+				{"run", "15ms", "how long they run in between", duration}},
+			At: strikes, Verdict: raftdiag.Degraded, Causes: []string{"overloaded", "process-paused"},
 			Example: "overloaded:on=leader,starve=200ms", leader: true,
 			build: func(_ *Fault, o *options) { o.watchTicks = true },
 			strike: func(s *strike) {
@@ -817,7 +851,7 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "disk-full", Doc: "writes fail for lack of space, and the node ends",
+			Name: "disk-full", Doc: "writes fail for lack of space, and the node exits",
 			Params: []Param{on("follower", "the nodes whose disk is full")},
 			At:     strikes, Verdict: raftdiag.Degraded, Causes: []string{"disk-full", "node-down"},
 			Example: "disk-full", leader: true,
@@ -830,9 +864,11 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "snapshot-loop", Doc: "the leader keeps no log behind its snapshots, and the way to one follower is slow: what the follower took in is compacted away before the next append is made",
-			Params: []Param{on("follower", "the nodes on the slow way"), {"delay", "250ms", "what appends and snapshots take to them", duration}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Degraded, Causes: []string{"snapshot-loop"},
+			Name: "snapshot-loop", Doc: "the leader keeps no entries behind its snapshots, and the link to one follower is slow: " +
+				"the entries it needs next are compacted before they can be sent",
+			Params: []Param{on("follower", "the nodes behind the slow link"),
+				{"delay", "250ms", "latency of appends and snapshots to them", duration}, paramGroup},
+			At: strikes, Verdict: raftdiag.Degraded, Causes: []string{"snapshot-loop"},
 			Example: "snapshot-loop:delay=400ms", perGroup: true, leader: true,
 			strike: func(s *strike) {
 				d := s.f.duration("delay")
@@ -861,9 +897,11 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "clock-step", Doc: "the clock of a node jumps; Raft does not care",
-			Params: []Param{on("follower", "the nodes whose clock jumps"), {"by", "2s", "how far", duration}, {"way", "back", "back or ahead", word}},
-			At:     2500 * time.Millisecond, Verdict: raftdiag.Healthy, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded}, Causes: []string{"clock-step"},
+			Name: "clock-step", Doc: "the clock of a node jumps, which does not affect Raft",
+			Params: []Param{on("follower", "the nodes whose clock jumps"), {"by", "2s", "size of the jump", duration},
+				{"way", "back", "back or ahead", word}},
+			At: 2500 * time.Millisecond, Verdict: raftdiag.Healthy, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			Causes:  []string{"clock-step"},
 			Example: "clock-step:by=1m0s,way=ahead", words: []string{"back", "ahead"}, leader: true,
 			strike: func(s *strike) {
 				by := int64(s.f.duration("by"))
@@ -877,8 +915,8 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "process-paused", Doc: "a process stands still, port and all, and goes on later",
-			Params: []Param{on("follower", "the nodes that stand still")},
+			Name: "process-paused", Doc: "a process is paused, including its port, and later resumes",
+			Params: []Param{on("follower", "the paused nodes")},
 			At:     strikes, For: 1500 * time.Millisecond, Verdict: raftdiag.Degraded, Causes: []string{"process-paused"},
 			Example: "process-paused:on=followers,for=2s", leader: true,
 			strike: func(s *strike) {
@@ -888,22 +926,24 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "node-down", Doc: "one follower ends; the others go on",
-			Params: []Param{on("follower", "the nodes that end"), {"how", "kill", "kill: without a word; stop: with a word; panic: with a panic", word}},
-			At:     strikes, Verdict: raftdiag.Degraded, Causes: []string{"node-down"},
+			Name: "node-down", Doc: "one follower exits; the others keep running",
+			Params: []Param{on("follower", "the nodes that exit"),
+				{"how", "kill", "kill: exit without logging; stop: shut down cleanly; panic: exit with a panic", word}},
+			At: strikes, Verdict: raftdiag.Degraded, Causes: []string{"node-down"},
 			Example: "node-down:how=stop", words: []string{"kill", "stop", "panic"}, leader: true,
 			strike: func(s *strike) { s.stop(s.boxes("on"), goodbye(s.f)) },
 		},
 		{
-			Name: "node-restart", Doc: "a follower ends and comes back with its files",
-			Params: []Param{on("follower", "the nodes that are restarted"), {"how", "stop", "kill: without a word; stop: with a word; panic: with a panic", word}},
-			At:     strikes, For: 500 * time.Millisecond, Verdict: raftdiag.Healthy, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			Name: "node-restart", Doc: "a follower exits and restarts with its data",
+			Params: []Param{on("follower", "the nodes that are restarted"),
+				{"how", "stop", "kill: exit without logging; stop: shut down cleanly; panic: exit with a panic", word}},
+			At: strikes, For: 500 * time.Millisecond, Verdict: raftdiag.Healthy, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
 			Example: "node-restart:how=kill",
 			words:   []string{"kill", "stop", "panic"}, leader: true,
 			strike: func(s *strike) { s.stop(s.boxes("on"), goodbye(s.f)) },
 		},
 		{
-			Name: "member-removed", Doc: "a follower is removed from the group and ends; it comes back as a member when the fault heals",
+			Name: "member-removed", Doc: "a follower is removed from the group and exits; it rejoins as a member when the fault ends",
 			Params: []Param{on("follower", "the node that is removed")},
 			At:     strikes, Verdict: raftdiag.Healthy, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
 			Causes: []string{"member-removed", "member-added", "node-down", "node-restart"}, Example: "member-removed:for=1s", leader: true,
@@ -926,9 +966,10 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "log-corrupt", Doc: "a follower's file is damaged while it is down, and it does not come up",
-			Params: []Param{on("follower", "the nodes whose files are damaged")},
-			At:     strikes, Verdict: raftdiag.Degraded, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault}, Causes: []string{"log-corrupt", "node-down"},
+			Name: "log-corrupt", Doc: "a follower's file is corrupted while it is down, so it fails to start",
+			Params: []Param{on("follower", "the nodes whose files are corrupted")},
+			At:     strikes, Verdict: raftdiag.Degraded, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault},
+			Causes:  []string{"log-corrupt", "node-down"},
 			Example: "log-corrupt:on=3", leader: true,
 			strike: func(s *strike) {
 				for _, b := range s.boxes("on") {
@@ -946,7 +987,7 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "log-lost", Doc: "a follower comes back without its entries; its term and vote are kept",
+			Name: "log-lost", Doc: "a follower restarts without its entries, but keeps its term and vote",
 			Params: []Param{on("follower", "the nodes that lose their entries")},
 			At:     strikes, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded}, OrHypothesis: []string{"no-quorum"},
 			Causes: []string{"log-lost", "node-down"}, Example: "log-lost:on=3", leader: true,
@@ -955,9 +996,11 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "hardstate-unpersisted", Doc: "no node ever saves its HardState, and a follower is restarted: its log is there, and its term, its vote and its commit are not",
+			Name:   "hardstate-unpersisted",
+			Doc:    "no node persists its HardState, and a follower restarts with its log but without its term, vote and commit index",
 			Params: []Param{on("follower", "the nodes that are restarted"), {"down", "300ms", "how long they are down", duration}},
-			At:     strikes, Verdict: raftdiag.Unsafe, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault, raftdiag.Degraded}, Causes: []string{"hardstate-unpersisted"},
+			At:     strikes, Verdict: raftdiag.Unsafe, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault, raftdiag.Degraded},
+			Causes:  []string{"hardstate-unpersisted"},
 			Example: "hardstate-unpersisted:on=3", leader: true,
 			first: func(_ *Fault, c *cluster) {
 				for _, b := range c.boxes {
@@ -980,10 +1023,11 @@ func catalogue() []FaultInfo {
 			},
 		},
 		{
-			Name: "disk-wiped", Doc: "a follower comes back without its files: its vote is lost with its entries",
+			Name: "disk-wiped", Doc: "a follower restarts without its files, losing both its vote and its entries",
 			Params: []Param{on("follower", "the nodes that lose their files")},
-			At:     strikes, Verdict: raftdiag.Unsafe, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault, raftdiag.Degraded}, OrHypothesis: []string{"no-quorum"},
-			Causes: []string{"log-lost", "node-down"}, Example: "disk-wiped:on=3", leader: true,
+			At:     strikes, Verdict: raftdiag.Unsafe, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault, raftdiag.Degraded},
+			OrHypothesis: []string{"no-quorum"},
+			Causes:       []string{"log-lost", "node-down"}, Example: "disk-wiped:on=3", leader: true,
 			strike: func(s *strike) {
 				s.lose(func(b *box) error { return s.c.disks.wipe(b.id) })
 			},
@@ -1011,7 +1055,7 @@ func (s *strike) lose(spoil func(b *box) error) {
 // campaigns in vain.
 func withoutPreVote(_ *Fault, o *options) error {
 	if o.PreVote || o.CheckQuorum {
-		return errors.New("needs a cluster without PreVote and CheckQuorum (hint: they are made against it)")
+		return errors.New("needs a cluster without PreVote and CheckQuorum (hint: they prevent this fault)")
 	}
 	return nil
 }

@@ -163,21 +163,22 @@ func (c Config) options() (*options, error) {
 	}
 	switch {
 	case c.Nodes < 1 || c.Nodes > 15:
-		return nil, fmt.Errorf("%d nodes (hint: 1 to 15)", c.Nodes)
+		return nil, fmt.Errorf("invalid number of nodes: %d (hint: 1 to 15)", c.Nodes)
 	case c.Groups < 1 || c.Groups > 64 && c.Virtual == nil:
-		return nil, fmt.Errorf("%d groups (hint: 1 to 64)", c.Groups)
+		return nil, fmt.Errorf("invalid number of groups: %d (hint: 1 to 64)", c.Groups)
 	case c.Rate < 0 || c.Rate > 10000:
-		return nil, fmt.Errorf("%g proposals a second (hint: up to 10000)", c.Rate)
+		return nil, fmt.Errorf("invalid rate: %g proposals per second (hint: at most 10000)", c.Rate)
 	case c.Heartbeat < 1 || c.Election <= c.Heartbeat:
-		return nil, fmt.Errorf("heartbeats every %d ticks and elections after %d (hint: elections after more ticks)", c.Heartbeat, c.Election)
+		return nil, fmt.Errorf("a heartbeat interval of %d ticks with an election timeout of %d (hint: the election timeout must be longer)",
+			c.Heartbeat, c.Election)
 	case c.Learners < 0 || c.Learners >= c.Nodes:
-		return nil, fmt.Errorf("%d learners among %d nodes (hint: some node must vote)", c.Learners, c.Nodes)
+		return nil, fmt.Errorf("%d learners among %d nodes (hint: at least one node must be a voter)", c.Learners, c.Nodes)
 	case c.IDs != nil && len(c.IDs) != c.Nodes || c.Names != nil && len(c.Names) != c.Groups:
-		return nil, fmt.Errorf("as many ids as nodes, and names as groups")
+		return nil, fmt.Errorf("there must be one ID per node and one name per group")
 	case c.Tick < time.Millisecond:
 		return nil, fmt.Errorf("tick of %v (hint: at least 1ms)", c.Tick)
 	case c.Latency < 0 || c.Timeout < 0 || c.Size < 0 || c.Virtual != nil && c.Virtual.Disk < 0:
-		return nil, fmt.Errorf("latency, timeout, size and the time of a write cannot be negative")
+		return nil, fmt.Errorf("latency, timeout, size and write duration must not be negative")
 	}
 	o := &options{
 		Config: c, ids: c.IDs, groups: c.Names, electionTick: c.Election, heartbeatTick: c.Heartbeat,

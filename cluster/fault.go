@@ -123,7 +123,7 @@ func ParseFault(s string) (Fault, error) {
 	name, rest, _ := strings.Cut(s, ":")
 	info, ok := Lookup(name)
 	if !ok {
-		return Fault{}, fmt.Errorf("no fault %q (hint: %s)", name, nearest(name))
+		return Fault{}, fmt.Errorf("unknown fault %q (hint: %s)", name, nearest(name))
 	}
 	f := Fault{Name: info.Name, At: info.At, For: info.For}
 	if rest == "" {
@@ -133,10 +133,10 @@ func ParseFault(s string) (Fault, error) {
 	for part := range strings.SplitSeq(rest, ",") {
 		key, value, ok := strings.Cut(part, "=")
 		if !ok {
-			return Fault{}, fmt.Errorf("fault %s: %q is no parameter (hint: as in %s)", name, part, info.Example)
+			return Fault{}, fmt.Errorf("fault %s: invalid parameter %q (hint: as in %s)", name, part, info.Example)
 		}
 		if seen[key] {
-			return Fault{}, fmt.Errorf("fault %s: %s is given twice", name, key)
+			return Fault{}, fmt.Errorf("fault %s: %s is set twice", name, key)
 		}
 		seen[key] = true
 		if err := f.set(&info, key, value); err != nil {
@@ -166,7 +166,7 @@ func (f *Fault) set(info *FaultInfo, key, value string) error {
 		for _, p := range info.Params {
 			names = append(names, p.Name)
 		}
-		return fmt.Errorf("no such parameter (hint: %s)", strings.Join(names, ", "))
+		return fmt.Errorf("unknown parameter (hint: %s)", strings.Join(names, ", "))
 	}
 	v, err := info.Params[i].read(value, info.words)
 	if err != nil {
@@ -185,7 +185,7 @@ func (f *Fault) set(info *FaultInfo, key, value string) error {
 func parseDuration(s string) (time.Duration, error) {
 	d, err := time.ParseDuration(s)
 	if err != nil || d < 0 {
-		return 0, fmt.Errorf("%q is no duration (hint: 300ms, 2s)", s)
+		return 0, fmt.Errorf("invalid duration %q (hint: 300ms, 2s)", s)
 	}
 	return d, nil
 }
@@ -201,11 +201,11 @@ func (p Param) read(s string, words []string) (string, error) {
 				continue
 			}
 			if n, err := strconv.ParseUint(part, 10, 32); err != nil || n == 0 || part[0] == '0' || part[0] == '+' {
-				hint := "ids joined by +"
+				hint := "IDs joined by +"
 				if p.kind == nodeSet {
 					hint += ", or " + strings.Join(nodeWords, ", ")
 				}
-				return "", fmt.Errorf("%q is no node (hint: %s)", part, hint)
+				return "", fmt.Errorf("invalid node %q (hint: %s)", part, hint)
 			}
 		}
 		return s, nil
@@ -215,23 +215,23 @@ func (p Param) read(s string, words []string) (string, error) {
 	case fraction:
 		x, err := strconv.ParseFloat(s, 64)
 		if err != nil || !(x >= 0 && x <= 1) {
-			return "", fmt.Errorf("%q is no share (hint: 0 to 1)", s)
+			return "", fmt.Errorf("invalid fraction %q (hint: 0 to 1)", s)
 		}
 		return strconv.FormatFloat(x, 'g', -1, 64), nil
 	case count:
 		n, err := strconv.ParseUint(s, 10, 32)
 		if err != nil {
-			return "", fmt.Errorf("%q is no number", s)
+			return "", fmt.Errorf("invalid number %q", s)
 		}
 		return strconv.FormatUint(n, 10), nil
 	case word:
 		if !slices.Contains(words, s) {
-			return "", fmt.Errorf("%q is unknown (hint: %s)", s, strings.Join(words, " or "))
+			return "", fmt.Errorf("unknown value %q (hint: %s)", s, strings.Join(words, " or "))
 		}
 		return s, nil
 	}
 	if s == "" || strings.ContainsAny(s, "=,: ") {
-		return "", fmt.Errorf("%q is no group", s)
+		return "", fmt.Errorf("invalid group %q", s)
 	}
 	return s, nil
 }
@@ -304,7 +304,7 @@ func (f *Fault) ids(name string) []uint64 {
 func (f *Fault) check(o *options) error {
 	info, ok := Lookup(f.Name)
 	if !ok || info.Name != f.Name {
-		return fmt.Errorf("no such fault (hint: %s)", nearest(f.Name))
+		return fmt.Errorf("unknown fault (hint: %s)", nearest(f.Name))
 	}
 	for _, p := range info.Params {
 		v := f.param(p.Name)
@@ -322,11 +322,11 @@ func (f *Fault) check(o *options) error {
 	}
 	if g := f.param("group"); g != "" {
 		if !slices.Contains(o.groups, g) {
-			return fmt.Errorf("no group %s", g)
+			return fmt.Errorf("unknown group %s", g)
 		}
 	}
 	if o.Duration > 0 && f.At >= o.Duration {
-		return fmt.Errorf("strikes at %v, and the run lasts %v (hint: a longer run, or at=)", f.At, o.Duration)
+		return fmt.Errorf("starts at %v, but the run lasts only %v (hint: use a longer run, or set at=)", f.At, o.Duration)
 	}
 	if info.check != nil {
 		return info.check(f, o)

@@ -15,7 +15,7 @@ import (
 func more() []FaultInfo {
 	return []FaultInfo{
 		{
-			Name: "late-addresses", Doc: "the nodes come up without the addresses of their peers, which are registered only some time later",
+			Name: "late-addresses", Doc: "the nodes start without their peers' addresses, which are registered later",
 			Params: []Param{{"on", "all", "the nodes without addresses", nodeSet}}, For: 3 * time.Second,
 			Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded, raftdiag.Healthy},
 			Hypothesis: "no-leader", OrHypothesis: []string{"no-delivery", "proposal-dropped", ""}, Causes: []string{"no-address", "quorum-lost"},
@@ -42,7 +42,7 @@ func more() []FaultInfo {
 			},
 		},
 		{
-			Name: "votes-lost", Doc: "the leader is killed, and the network loses all requests for votes",
+			Name: "votes-lost", Doc: "the leader is killed, and the network drops all vote requests",
 			At: strikes, Verdict: raftdiag.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"proposal-dropped", "no-quorum", "no-delivery"},
 			Causes:  []string{"packet-loss", "quorum-lost", "node-down", "election-storm", "one-way-partition", "partition"},
 			Example: "votes-lost", leader: true,
@@ -54,9 +54,10 @@ func more() []FaultInfo {
 			},
 		},
 		{
-			Name: "leader-flapping", Doc: "leadership is handed on all the time, as by an eager balancer",
+			Name: "leader-flapping", Doc: "leadership is transferred constantly, as by an overeager balancer",
 			At: strikes, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded, raftdiag.Healthy},
-			Hypothesis: "no-leader", OrHypothesis: []string{"proposal-dropped", ""}, Causes: []string{"leader-flapping", "transfer-in-progress", "not-leader"},
+			Hypothesis: "no-leader", OrHypothesis: []string{"proposal-dropped", ""},
+			Causes: []string{"leader-flapping", "transfer-in-progress", "not-leader"},
 			Params: []Param{paramGroup}, Example: "leader-flapping", perGroup: true, leader: true,
 			strike: func(s *strike) {
 				for s.sleep(3 * s.c.o.Tick) {
@@ -75,8 +76,8 @@ func more() []FaultInfo {
 			},
 		},
 		{
-			Name: "quota-exceeded", Doc: "the application refuses every proposal: its space is used up",
-			Params: []Param{on("all", "the nodes that refuse"), paramGroup},
+			Name: "quota-exceeded", Doc: "the application rejects every proposal because its quota is exceeded",
+			Params: []Param{on("all", "the nodes that reject proposals"), paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", Causes: []string{"quota-exceeded"},
 			Example: "quota-exceeded", perGroup: true,
 			strike: func(s *strike) {
@@ -91,8 +92,8 @@ func more() []FaultInfo {
 			},
 		},
 		{
-			Name: "followers-paused", Doc: "the processes of the followers stand still, ports and all",
-			Params: []Param{on("followers", "the nodes that stand still")},
+			Name: "followers-paused", Doc: "the followers' processes are paused, including their ports",
+			Params: []Param{on("followers", "the paused nodes")},
 			At:     strikes, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Undecided},
 			Hypothesis: "no-delivery", OrHypothesis: []string{"no-response", "no-quorum", "proposal-dropped"},
 			Causes:  []string{"process-paused", "sender-blocked", "partition", "one-way-partition", "loop-stalled", "slow-network"},
@@ -104,8 +105,8 @@ func more() []FaultInfo {
 			},
 		},
 		{
-			Name: "disk-hangs", Doc: "a write of each follower to its disk takes for ever",
-			Params: []Param{on("followers", "the nodes whose disk hangs"), {"delay", "30s", "how long a write takes", duration}},
+			Name: "disk-hangs", Doc: "a disk write hangs on each follower",
+			Params: []Param{on("followers", "the nodes whose disk hangs"), {"delay", "30s", "duration of each write", duration}},
 			// A follower of one group leads another; with asynchronous writes it goes
 			// on leading, and its own match stays behind: then matched is where the
 			// vote is lost, for the leader counts as one voter.
@@ -120,8 +121,9 @@ func more() []FaultInfo {
 			},
 		},
 		{
-			Name: "big-appends-lost", Doc: "the network loses appends above a size, as a wrong MTU does; the first one that is lost blocks the rest",
-			Params: []Param{{"bytes", "1", "of entries in an append that passes", count}, paramGroup},
+			Name:   "big-appends-lost",
+			Doc:    "the network drops appends above a certain size, as with a wrong MTU; the first lost append blocks the rest",
+			Params: []Param{{"bytes", "1", "most bytes of entries in an append that gets through", count}, paramGroup},
 			At:     strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", Causes: []string{"packet-loss", "partition", "one-way-partition"},
 			Example: "big-appends-lost:bytes=1000", perGroup: true, leader: true,
 			strike: func(s *strike) {
@@ -136,7 +138,7 @@ func more() []FaultInfo {
 			},
 		},
 		{
-			Name: "leader-isolated", Doc: "nothing passes between the leader and the others, who elect another leader",
+			Name: "leader-isolated", Doc: "the leader is partitioned from the others, which elect a new leader",
 			At: strikes, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped", "no-leader"},
 			Causes: []string{"partition", "one-way-partition", "forward-lost"}, Example: "leader-isolated:for=2s", leader: true,
 			strike: func(s *strike) {
@@ -144,9 +146,10 @@ func more() []FaultInfo {
 			},
 		},
 		{
-			Name: "answers-late", Doc: "the followers' answers take several heartbeats on the way",
-			Params: []Param{{"delay", "700ms", "what an answer takes", duration}, paramGroup},
-			At:     strikes, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded, raftdiag.Healthy}, Hypothesis: "no-delivery", OrHypothesis: []string{""},
+			Name: "answers-late", Doc: "the followers' responses are delayed by several heartbeat intervals",
+			Params: []Param{{"delay", "700ms", "latency of a response", duration}, paramGroup},
+			At:     strikes, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded, raftdiag.Healthy},
+			Hypothesis: "no-delivery", OrHypothesis: []string{""},
 			Causes: []string{"slow-network"}, Example: "answers-late:delay=900ms", perGroup: true, leader: true,
 			strike: func(s *strike) {
 				d := s.f.duration("delay")
@@ -159,16 +162,17 @@ func more() []FaultInfo {
 			},
 		},
 		{
-			Name: "messages-lost", Doc: "messages of one type get lost at one place; by default the application does not take appends out of Ready",
+			Name: "messages-lost", Doc: "messages of one type are dropped at one place; by default the application does not take appends from Ready",
 			Params: []Param{{"type", "MsgApp", "MsgApp, MsgAppResp or MsgSnap", word},
-				{"where", "ready", "ready: before the log shows them; wire: on the network; step: after they arrived", word},
+				{"where", "ready", "ready: before they are logged; wire: on the network; step: after they arrive", word},
 				{"from", "all", "their senders", nodeSet}, paramGroup},
-			At: strikes, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", Causes: []string{"ready-not-drained", "dropped-before-send", "inflight-full"},
+			At: strikes, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", Causes: []string{"ready-not-drained",
+				"dropped-before-send", "inflight-full"},
 			Example: "messages-lost:type=MsgAppResp,where=wire,at=0s", perGroup: true,
 			words: []string{"MsgApp", "MsgAppResp", "MsgSnap", "ready", "wire", "step"},
 			check: func(f *Fault, _ *options) error {
 				if !strings.HasPrefix(f.param("type"), "Msg") || strings.HasPrefix(f.param("where"), "Msg") {
-					return errors.New("type is MsgApp, MsgAppResp or MsgSnap, and where is ready, wire or step")
+					return errors.New("type must be MsgApp, MsgAppResp or MsgSnap, and where must be ready, wire or step")
 				}
 				return nil
 			},

@@ -129,7 +129,7 @@ func (o *Outcome) String() string {
 		b.WriteByte('\n')
 	}
 	for _, f := range o.Missed {
-		fmt.Fprintf(&b, "fault %s did not strike\n", f)
+		fmt.Fprintf(&b, "fault %s was not injected\n", f)
 	}
 	var zero time.Time
 	fmt.Fprintf(&b, "proposals %d: committed %d, dropped %d, timed out %d, waiting %d\n", len(o.Proposals),

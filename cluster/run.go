@@ -97,7 +97,8 @@ func (c *cluster) virtually(ctx context.Context, watch func(c *cluster, end func
 	}
 	c.clock, c.dice, c.disks, c.ctx = clock, newDice(v.Seed), &racks{}, newScope()
 	c.wires.latency = func() time.Duration { return c.o.Latency + c.dice.upTo(v.Jitter) }
-	net := &ether{clock: clock, wires: c.wires, ids: c.o.ids, streams: v.Streams, words: grpcWords, ports: map[string]*etherPort{}, stale: map[uint64]int{}}
+	net := &ether{clock: clock, wires: c.wires, ids: c.o.ids, streams: v.Streams, words: grpcWords,
+		ports: map[string]*etherPort{}, stale: map[uint64]int{}}
 	if v.Stray > 0 {
 		net.stray = func() time.Duration { return c.dice.upTo(v.Stray) }
 	}
@@ -227,7 +228,7 @@ func (c *cluster) prepareDir() (dir string, err error) {
 	for _, id := range c.o.ids {
 		path := files{dir: dir}.path(id)
 		if _, err := os.Stat(path); err == nil {
-			return "", fmt.Errorf("%s exists (hint: a run begins with new files)", filepath.Clean(path))
+			return "", fmt.Errorf("%s already exists (hint: a run needs new files)", filepath.Clean(path))
 		}
 	}
 	return dir, nil

@@ -312,6 +312,6 @@ func (s *strike) back(b *box) {
 		return
 	}
 	if err := s.c.restart(s.c.ctx, b); err != nil && s.c.ctx.Err() == nil {
-		s.c.fail(fmt.Errorf("boot node %d again: %w", b.id, err))
+		s.c.fail(fmt.Errorf("restart node %d: %w", b.id, err))
 	}
 }

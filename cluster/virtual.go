@@ -24,7 +24,7 @@ type virtualClock struct {
 }
 
 // errStill is a run in which everybody waits for somebody else.
-var errStill = errors.New("virtual cluster stands still: everybody waits, and no time is set")
+var errStill = errors.New("virtual cluster is deadlocked: every goroutine is waiting, and no timer is set")
 
 // A strand is a function that runs in turn with others.
 type strand struct {

@@ -45,7 +45,7 @@ func ParseVoice(s string) (Voice, error) {
 			return v, nil
 		}
 	}
-	return Events, fmt.Errorf("no voice %q (hint: events, readyloop, transport or mixed)", s)
+	return Events, fmt.Errorf("unknown voice %q (hint: events, readyloop, transport or mixed)", s)
 }
 
 // Hides returns why logs in this voice cannot show the failure point of the
@@ -57,17 +57,17 @@ func (v Voice) Hides(fault string) string {
 	}
 	switch fault {
 	case "forwarding-disabled", "not-leader", "quota-exceeded":
-		return "the proposal is refused before it becomes a message"
+		return "the proposal is rejected before it becomes a message"
 	case "empty-voters", "one-node-groups":
 		return "no node ever sends a message"
 	case "ready-not-drained":
 		return "all nodes stop sending at once, as if the logs ended"
 	case "progress-uninitialised", "leader-unmatched", "log-regressed":
-		return "a majority accepts and commit stands; only the leader's progress tells no-quorum from no-commit-advance"
+		return "a majority accepts but commit is stuck; only the leader's Progress distinguishes no-quorum from no-commit-advance"
 	case "joint-half":
 		return "a majority of the addressed nodes accepts; no message shows the joint configuration"
 	case "state-machine-blocked", "slow-apply", "waiter-not-notified":
-		return "no message says what was applied"
+		return "no message shows what was applied"
 	}
 	return ""
 }

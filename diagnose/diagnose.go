@@ -27,7 +27,7 @@ import (
 
 // ErrNothingRead is returned with a report without a verdict: no input has a
 // line about Raft that is understood. The report says why, for each input.
-var ErrNothingRead = errors.New("no input yielded a Raft event")
+var ErrNothingRead = errors.New("no Raft events found in the input")
 
 // A GroupError is returned for a wanted group that no line names.
 type GroupError struct {
@@ -35,7 +35,7 @@ type GroupError struct {
 	Groups []string // that the logs name
 }
 
-func (e *GroupError) Error() string { return fmt.Sprintf("no line names the group %q", e.Group) }
+func (e *GroupError) Error() string { return fmt.Sprintf("group %q not found in the logs", e.Group) }
 
 // An InternalError is a panic of this module. It is a bug; please report it with
 // the lines that lead to it.

@@ -66,7 +66,7 @@ func lessen(g *raftdiag.Group, gone int) {
 	case len(g.Violations) > 0:
 		g.Summary = g.Violations[0].Summary
 	default:
-		g.Summary = fmt.Sprintf("no fault in this time; findings outside of it: %d", gone)
+		g.Summary = fmt.Sprintf("no fault in this time range; findings outside it: %d", gone)
 	}
 	if first != nil && len(first.Hypotheses) == len(g.Hypotheses) {
 		g.Hypotheses = first.Hypotheses
@@ -74,7 +74,7 @@ func lessen(g *raftdiag.Group, gone int) {
 	}
 	for i := range g.Hypotheses {
 		if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Confirmed && first == nil {
-			f.Verdict, f.Summary, f.Evidence = raftdiag.Unknown, "it is confirmed only outside of this time", []raftdiag.Quote{}
+			f.Verdict, f.Summary, f.Evidence = raftdiag.Unknown, "confirmed only outside this time range", []raftdiag.Quote{}
 		}
 	}
 }

@@ -30,7 +30,7 @@ func removeZones(r *raftdiag.Report) {
 			in.LastLine = setBack(in.LastLine)
 		}
 		r.Notes = slices.DeleteFunc(r.Notes, func(note string) bool {
-			return strings.Contains(note, in.Source+" (") && strings.Contains(note, "have no time in common")
+			return strings.Contains(note, in.Source+" (") && strings.Contains(note, "do not overlap in time")
 		})
 	}
 }

@@ -69,7 +69,7 @@ func Compare(good, bad *Run, least time.Duration) *Result {
 		}
 	}
 	if !measured {
-		r.Notes = append(r.Notes, "no group has entries in the logs of both runs: the stages of a write are not compared")
+		r.Notes = append(r.Notes, "no group has entries in both runs, so the stages of a write were not compared")
 	}
 	r.Same = len(r.Groups) == 0
 	return r

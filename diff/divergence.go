@@ -45,7 +45,8 @@ func diverges(p pair, good, bad *way) *Divergence {
 	if first == nil {
 		return nil
 	}
-	d := &Divergence{Term: first.Term, Gate: first.Gate, FailurePoint: first.FailurePoint, At: first.StartAt, Bad: first.Summary, Followers: passed(first.Followers)}
+	d := &Divergence{Term: first.Term, Gate: first.Gate, FailurePoint: first.FailurePoint, At: first.StartAt,
+		Bad: first.Summary, Followers: passed(first.Followers)}
 	if first.Index != nil && *first.Index > 0 {
 		d.Index = first.Index
 		d.Good = good.entry(raftdiag.Index(*d.Index), bad.place(d.Term))
@@ -108,7 +109,7 @@ func leadership(p pair, term *uint64) string {
 		place = len(good) - 1
 	}
 	if place >= 0 && good[place].Ended == raftdiag.LogEnd {
-		return fmt.Sprintf("the leader of term %d served until the logs end", good[place].Term)
+		return fmt.Sprintf("the leader of term %d served until the end of the logs", good[place].Term)
 	}
 	return ""
 }

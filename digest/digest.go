@@ -41,7 +41,7 @@ type Options struct {
 }
 
 // ErrNoLines is wrapped by the error for inputs that have no line to fold.
-var ErrNoLines = errors.New("no line to fold")
+var ErrNoLines = errors.New("no lines to summarise")
 
 // An OptionError says that a value of Options is wrong, or does not fit the logs.
 type OptionError struct{ error }
@@ -54,7 +54,7 @@ func Page(ctx context.Context, inputs []string, o Options) (string, error) {
 		o.Budget = DefaultBudget
 	}
 	if o.Budget < MinBudget {
-		return "", OptionError{fmt.Errorf("a budget of %d bytes is too small (hint: the least is %d)", o.Budget, MinBudget)}
+		return "", OptionError{fmt.Errorf("a budget of %d bytes is too small (hint: the minimum is %d)", o.Budget, MinBudget)}
 	}
 	f := newFolder(o.Group)
 	if err := f.setWindow(o, time.Unix(0, 1)); err != nil { // before the inputs are read
@@ -75,9 +75,9 @@ func Page(ctx context.Context, inputs []string, o Options) (string, error) {
 	case ctx.Err() != nil:
 		return "", ctx.Err()
 	case f.outsideGroup > 0 && !f.isGroupNamed:
-		return "", OptionError{fmt.Errorf("no line names the group %q (hint: a digest without a group lists the groups)", o.Group)}
+		return "", OptionError{fmt.Errorf("group %q not found in the logs (hint: a digest without a group lists the groups)", o.Group)}
 	case len(f.nodes) == 0 && f.outsideWindow > 0:
-		return "", fmt.Errorf("%w: all %d are outside of the time that was asked for", ErrNoLines, f.outsideWindow)
+		return "", fmt.Errorf("%w: all %d are outside the requested time range", ErrNoLines, f.outsideWindow)
 	case len(f.nodes) == 0 && len(unread) > 0:
 		return "", fmt.Errorf("%w: %w", ErrNoLines, unread[0])
 	case len(f.nodes) == 0:

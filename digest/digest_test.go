@@ -75,9 +75,9 @@ func TestPage(t *testing.T) {
 		"a dump of a cluster shows its servers": {files: map[string]string{"dump.txt": "==== START logs for container app of pod shop/web-1 ====\n" + ticks +
 			"==== START logs for container vault of pod db/vault-0 ====\nbanner\n2025-03-04T10:00:00.000Z [INFO]  storage.raft: entering candidate state: term=2\n==== END logs for container vault of pod db/vault-0 ====\n"},
 			want: []string{"vault-0: 2 lines"}, not: []string{"tick", "END"}},
-		"no times": {files: map[string]string{"a.log": "opened file 1\nopened file 2\n"}, want: []string{"without times", "2x line 1-2"}},
+		"no times": {files: map[string]string{"a.log": "opened file 1\nopened file 2\n"}, want: []string{"no timestamps", "2x line 1-2"}},
 		"a window": {files: map[string]string{"a.log": ticks}, options: digest.Options{Since: "1m", Until: "10:09:29"},
-			want: []string{"a 31x 10:08:59.0-10:09:29.0", "569 lines outside of the time"}},
+			want: []string{"a 31x 10:08:59.0-10:09:29.0", "569 lines outside the time range"}},
 		"a group of an unknown log": {files: map[string]string{"a.log": groups}, options: digest.Options{Group: "shard-1"},
 			want: []string{"a 300x"}, not: []string{"shard-0"}},
 		"escapes are removed": {files: map[string]string{"a.log": "2025-03-04T10:00:00Z INFO a \x1b]0;title\a##[error]b\n" + ticks}, not: []string{"\x1b", "##["}},

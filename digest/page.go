@@ -95,7 +95,8 @@ func (p *page) write(budget int, unread []error) string {
 		}
 		b.WriteString(text)
 	}
-	b.WriteString("\nKINDS OF LINES, each with its first line, the values that differ (a|b, or first..last), and each node's counts and times\n")
+	b.WriteString("\nKINDS OF LINES, each with its first line, the values that differ (a|b, " +
+		"or first..last), and each node's counts and times\n")
 	rows := make([]row, len(p.kinds))
 	for i, k := range p.kinds {
 		rows[i] = p.makeRow(k)
@@ -118,7 +119,7 @@ func (p *page) writeTitle(b *strings.Builder) {
 		from, to := time.Unix(0, p.from), time.Unix(0, p.to)
 		fmt.Fprintf(b, ", from %s to %s (%s)", phrase.Moment(from), phrase.Moment(to), phrase.Duration(to.Sub(from)))
 	}
-	b.WriteString(". It holds no judgement.\n")
+	b.WriteString(". It makes no diagnosis.\n")
 	if len(p.hasOwn) > 1 {
 		fmt.Fprintf(b, "%s groups, first %s\n", phrase.Count(len(p.hasOwn)), shorten(strings.Join(p.groups, ", "), 160))
 	}
@@ -129,7 +130,7 @@ func (p *page) writeTitle(b *strings.Builder) {
 func (p *page) describeNode(n *node) string {
 	text := fmt.Sprintf("%s: %s, %s", n.name, phrase.CountOf(int(n.runs.count()), "line"), p.formatRange(n, n.runs.first(), n.runs.last()))
 	if !n.isDated {
-		return fmt.Sprintf("%s, without times\n  last: %s\n", text, shorten(n.last.text, 200))
+		return fmt.Sprintf("%s, no timestamps\n  last: %s\n", text, shorten(n.last.text, 200))
 	}
 	sc := p.scaleOf(n)
 	if early := p.to - n.runs.last(); early > sc.shortest {
@@ -140,7 +141,7 @@ func (p *page) describeNode(n *node) string {
 		silences = append(silences, run{from: all[i-1].to, to: all[i].from})
 	}
 	slices.SortStableFunc(silences, func(a, b run) int { return cmp.Compare(a.to-a.from, b.to-b.from) })
-	text += p.listLastThree(n, "silent", silences) + p.listLastThree(n, "many kinds of lines begin at", p.bursts[n])
+	text += p.listLastThree(n, "silent", silences) + p.listLastThree(n, "many new kinds of lines start at", p.bursts[n])
 	return fmt.Sprintf("%s\n  last: %s\n", text, shorten(n.last.text, 200))
 }
 
@@ -163,14 +164,14 @@ func (p *page) listLastThree(n *node, title string, all runs) string {
 func (p *page) describeRest(shown int, unread []error) string {
 	text := fmt.Sprintf("\nShown: %s of %s.", phrase.Count(shown), phrase.CountOf(len(p.kinds), "kind"))
 	if shown < len(p.kinds) {
-		text += " A larger budget or a shorter time shows more."
+		text += " Use a larger budget or a shorter time range to see more."
 	}
 	for _, left := range []struct {
 		lines int64
 		why   string
-	}{{p.outsideWindow, "outside of the time"}, {p.outsideGroup, "not of the group"}, {p.beyond, "of further kinds"}} {
+	}{{p.outsideWindow, "outside the time range"}, {p.outsideGroup, "from other groups"}, {p.beyond, "of other kinds"}} {
 		if left.lines > 0 {
-			text += fmt.Sprintf(" Left out: %s %s.", phrase.CountOf(int(left.lines), "line"), left.why)
+			text += fmt.Sprintf(" Omitted: %s %s.", phrase.CountOf(int(left.lines), "line"), left.why)
 		}
 	}
 	if len(unread) > 0 {

@@ -42,7 +42,7 @@ func (p *page) makeRow(k *kind) row {
 		return row{k, b.String(), p.score(k, false)}
 	}
 	if k.isPooled {
-		b.WriteString("  and other lines that begin alike\n")
+		b.WriteString("  and other lines with the same prefix\n")
 	} else if values := describeValues(k, all); values != "" {
 		fmt.Fprintf(&b, "  values: %s\n", values)
 	}
@@ -135,11 +135,13 @@ func (p *page) findNotes(k *kind, s *series) (notes []string) {
 			st = c.now
 		}
 		// A counter that always rises slowly does not stand.
-		if length := st.to - st.from; st.count >= steadyCount && length > max(sc.shortest, pauseFactor/2*((s.runs.last()-s.runs.first()-length)/int64(c.rises))) {
+		if length := st.to - st.from; st.count >= steadyCount && length > max(sc.shortest,
+			pauseFactor/2*((s.runs.last()-s.runs.first()-length)/int64(c.rises))) {
 			notes = append(notes, fmt.Sprintf("%s STANDS %s", labelValue(label, fmt.Sprint(st.value)), p.formatRange(n, st.from, st.to)))
 		}
 		if c.falls > 0 {
-			notes = append(notes, fmt.Sprintf("%s FALLS to %d at %s", labelValue(label, fmt.Sprint(c.fall.from)), c.fall.to, p.formatTime(n, c.fall.at)))
+			notes = append(notes, fmt.Sprintf("%s FALLS to %d at %s",
+				labelValue(label, fmt.Sprint(c.fall.from)), c.fall.to, p.formatTime(n, c.fall.at)))
 		}
 	}
 	return notes
@@ -153,7 +155,8 @@ func findInterrupted(few []valueRuns, all runs, sc scale) *valueRuns {
 		isBesideOther := slices.ContainsFunc(few, func(o valueRuns) bool {
 			return o.value != v.value && o.runs.first() < v.runs.joined(sc)[0].to
 		})
-		if isBesideOther && (v.runs.stops(sc, all.last()) || v.runs.isInterrupted(sc, all.last()) && len(all.joined(sc)) < len(v.runs.joined(sc))) {
+		if isBesideOther && (v.runs.stops(sc, all.last()) ||
+			v.runs.isInterrupted(sc, all.last()) && len(all.joined(sc)) < len(v.runs.joined(sc))) {
 			return v
 		}
 	}

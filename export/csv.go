@@ -21,7 +21,8 @@ type Traffic struct {
 }
 
 // columns are the first row of the table.
-var columns = []string{"record", "group", "node", "direction", "peer", "type", "term", "index", "entries", "start", "end", "fate", "latency_us",
+var columns = []string{"record", "group", "node", "direction", "peer", "type", "term",
+	"index", "entries", "start", "end", "fate", "latency_us",
 	"source", "line", "peer_source", "peer_line", "note"}
 
 // A tableRow is a row before it is text; names are those of columns.
@@ -87,11 +88,11 @@ func CSV(w io.Writer, r *Run) error {
 func (r *Run) silent() string {
 	switch {
 	case r.Report.Verdict == nil:
-		return "no line about Raft was read"
+		return "no Raft log lines found"
 	case r.Traffic == nil:
-		return "the messages of failed tests are not listed (hint: give the log of one test alone)"
+		return "messages of failed tests are not listed (hint: pass the log of a single test)"
 	}
-	return "there are no messages: these logs print none, or none in the time asked for (raftdiag explain logging says what to log)"
+	return "no messages: these logs contain none, or none in the requested time range (raftdiag explain logging shows what to log)"
 }
 
 // messageRow is a message as the log of its sender has it, or that of its receiver
@@ -133,7 +134,8 @@ func messageRow(group string, p *raftdiag.Passage, call func(raftdiag.NodeID) st
 // proposalRow is an entry from its proposal to its commit, in the leader's log.
 func proposalRow(group string, p *raftdiag.ProposalPath, call func(raftdiag.NodeID) string) *tableRow {
 	index := uint64(p.Index)
-	x := &tableRow{record: "proposal", group: group, node: call(p.Leader), direction: "proposed", kind: "entry", term: p.Term, index: &index, fate: p.Fate, latency: p.ToCommit}
+	x := &tableRow{record: "proposal", group: group, node: call(p.Leader), direction: "proposed", kind: "entry",
+		term: p.Term, index: &index, fate: p.Fate, latency: p.ToCommit}
 	for _, s := range p.Steps {
 		switch s.Gate {
 		case "proposed":
@@ -146,7 +148,7 @@ func proposalRow(group string, p *raftdiag.ProposalPath, call func(raftdiag.Node
 		}
 	}
 	if p.Decider != 0 {
-		x.peer, x.note = call(p.Decider), "the peer's answer completed the majority"
+		x.peer, x.note = call(p.Decider), "the peer's response completed the majority"
 	}
 	return x
 }
@@ -166,7 +168,8 @@ func (x *tableRow) cells() []string {
 	}
 	source, line := position(x.from)
 	peerSource, peerLine := position(x.to)
-	return []string{x.record, cell(x.group), cell(x.node), x.direction, cell(x.peer), cell(x.kind), count(x.term), count(x.index), count(x.entries),
+	return []string{x.record, cell(x.group), cell(x.node), x.direction, cell(x.peer),
+		cell(x.kind), count(x.term), count(x.index), count(x.entries),
 		x.start.String(), x.end.String(), cell(x.fate), latency, source, line, peerSource, peerLine, cell(x.note)}
 }
 

@@ -62,7 +62,7 @@ func (r *Run) excerpt() *excerpt {
 		if first > 0 {
 			d.from = min(d.from, list[max(0, first-leadIn)].Sent)
 		}
-		d.note(e.From, -1, "The incident begins: "+e.Says)
+		d.note(e.From, -1, "Incident starts: "+e.Says)
 		if !e.Open {
 			d.note(e.To, -1, "The incident ends")
 		}
@@ -187,7 +187,8 @@ func (d *excerpt) left(cut int) string {
 	for _, p := range []struct {
 		n    int64
 		what string
-	}{{d.beats, "delivered heartbeats"}, {d.before, "messages before the incident"}, {d.after, "after it"}, {int64(cut), "in the middle"}, {d.Model.Messages.Left, "far from the incident"}} {
+	}{{d.beats, "delivered heartbeats"}, {d.before, "messages before the incident"}, {d.after, "after it"},
+		{int64(cut), "in the middle"}, {d.Model.Messages.Left, "far from the incident"}} {
 		if p.n > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", p.n, p.what))
 		}

@@ -46,7 +46,8 @@ func Perfetto(w io.Writer, r *Run) error {
 	if r.Model.End == 0 {
 		start = ""
 	}
-	head, err := json.Marshal(map[string]any{"start": start, "verdict": r.Model.Verdict, "headline": report.Safe(r.Model.Headline), "group": report.Safe(r.Model.Group)})
+	head, err := json.Marshal(map[string]any{"start": start, "verdict": r.Model.Verdict, "headline": report.Safe(r.Model.Headline),
+		"group": report.Safe(r.Model.Group)})
 	if err != nil {
 		return err
 	}
@@ -134,15 +135,17 @@ func (t *trace) apart(name, cat string, first int, list []slice) {
 // wrong.
 func (t *trace) incidents() {
 	m, track := t.Model, t.track("incidents")
-	whole := slice{from: 0, to: m.End + 1, name: cmp.Or(m.Headline, m.Summary, "no verdict"), args: map[string]any{"verdict": m.Verdict, "summary": report.Safe(m.Summary)}}
+	whole := slice{from: 0, to: m.End + 1, name: cmp.Or(m.Headline, m.Summary, "no verdict"),
+		args: map[string]any{"verdict": m.Verdict, "summary": report.Safe(m.Summary)}}
 	if m.Remedy != "" {
-		whole.args["do first"] = report.Safe(m.Remedy)
+		whole.args["next step"] = report.Safe(m.Remedy)
 	}
 	t.slice(track, "verdict", whole)
 	var list []slice
 	for _, e := range m.Episodes {
 		from := min(max(e.From, 0), m.End)
-		s := slice{from: from, to: min(max(e.To, from+1), m.End+1), name: e.Says, color: "terrible", args: map[string]any{"writes": e.Impact, "still going on when the logs end": e.Open}}
+		s := slice{from: from, to: min(max(e.To, from+1), m.End+1), name: e.Says, color: "terrible",
+			args: map[string]any{"writes": e.Impact, "ongoing at the end of the logs": e.Open}}
 		if e.Point != "" {
 			s.args["failure point"] = e.Point
 		}
@@ -165,9 +168,9 @@ func (t *trace) node(i int) int {
 		}
 		runs = append(runs, slice{from: from, to: to, name: "running", color: "good", args: map[string]any{"ended": run.End}})
 		if run.End != "runs" && next > to {
-			down := slice{from: to, to: next, name: "down: the process died", color: "terrible"}
+			down := slice{from: to, to: next, name: "down: the process crashed", color: "terrible"}
 			if run.End == "stopped" {
-				down.name, down.color = "down: the process was stopped", "bad"
+				down.name, down.color = "down: the process shut down", "bad"
 			}
 			runs = append(runs, down)
 		}
@@ -186,7 +189,7 @@ func (t *trace) node(i int) int {
 		inside = append(inside, s)
 	}
 	if n.Pause != nil {
-		inside = append(inside, slice{from: at(n.Pause[0]), to: at(n.Pause[1]), name: "paused: the process was frozen", color: "terrible"})
+		inside = append(inside, slice{from: at(n.Pause[0]), to: at(n.Pause[1]), name: "paused", color: "terrible"})
 	}
 	runs = inTurn(runs)
 	for _, s := range runs {
@@ -198,7 +201,8 @@ func (t *trace) node(i int) int {
 	var troubles []slice
 	for _, x := range t.Model.Troubles {
 		if x.Node == i && x.Kind != "lost" { // lost messages stand on the node's own track
-			troubles = append(troubles, slice{from: at(x.From), to: max(at(x.Until), at(x.To)), name: x.Says, color: "bad", args: map[string]any{"lines": x.Times}})
+			troubles = append(troubles,
+				slice{from: at(x.From), to: max(at(x.Until), at(x.To)), name: x.Says, color: "bad", args: map[string]any{"lines": x.Times}})
 		}
 	}
 	if len(troubles) > 0 {
@@ -250,7 +254,8 @@ type end struct {
 func (t *trace) messages(tracks []int) {
 	list, left := t.Run.messages(mostTraced)
 	if left > 0 {
-		t.put(traceEvent{Name: fmt.Sprintf("%d messages are left out of this trace: heartbeats that arrived, and what is far from the incident", left),
+		t.put(traceEvent{Name: fmt.Sprintf("%d messages are omitted from this trace: delivered heartbeats, and messages far from the incident",
+			left),
 			Cat: "note", Phase: "i", Scope: "t", PID: 1, TID: 1})
 	}
 	files := t.files()
@@ -307,7 +312,8 @@ func (t *trace) message(m *picture.Message, e end, at int64, track int, files []
 		name = m.Label + " from " + t.call(m.From)
 	}
 	if !m.Arrived || m.SentLine == 0 {
-		x := traceEvent{Name: name + ": " + cmp.Or(fateWords[m.Fate], string(m.Fate)), Cat: "message", Phase: "i", Scope: "t", At: at, PID: 1, TID: track, Args: args}
+		x := traceEvent{Name: name + ": " + cmp.Or(fateWords[m.Fate], string(m.Fate)),
+			Cat: "message", Phase: "i", Scope: "t", At: at, PID: 1, TID: track, Args: args}
 		if failed(m) {
 			x.Color = "terrible"
 		}

@@ -46,7 +46,7 @@ const (
 // it is missing. It must hold no files yet.
 func NewDir(path string) (*Dir, error) {
 	if err := os.MkdirAll(path, 0o777); err != nil {
-		return nil, fmt.Errorf("make the output directory: %w", err)
+		return nil, fmt.Errorf("create the output directory: %w", err)
 	}
 	entries, err := os.ReadDir(path)
 	if err != nil {
@@ -54,12 +54,13 @@ func NewDir(path string) (*Dir, error) {
 	}
 	for _, e := range entries {
 		if !strings.HasPrefix(e.Name(), ".") {
-			return nil, fmt.Errorf("%s is not empty: it holds %s (hint: name a new directory, raftdiag analyze takes several)", path, e.Name())
+			return nil,
+				fmt.Errorf("%s is not empty: it contains %s (hint: choose a new directory; raftdiag analyze accepts several)", path, e.Name())
 		}
 	}
 	work, err := os.MkdirTemp(path, ".partial-")
 	if err != nil {
-		return nil, fmt.Errorf("make a directory for unfinished files: %w", err)
+		return nil, fmt.Errorf("create a directory for unfinished files: %w", err)
 	}
 	return &Dir{path: path, work: work, writers: map[Writer]*file{}}, nil
 }

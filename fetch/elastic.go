@@ -74,7 +74,7 @@ func (e Elastic) Fetch(ctx context.Context, r Range, to Sink) (err error) {
 		e.release(ctx, c, at)
 	}()
 	if at.failed > 0 {
-		return fmt.Errorf("open a point in time on %s: %d shards did not answer, so lines would be missing", e.Index, at.failed)
+		return fmt.Errorf("open a point in time on %s: %d shards did not respond, so lines would be missing", e.Index, at.failed)
 	}
 
 	size := e.Page
@@ -88,7 +88,8 @@ func (e Elastic) Fetch(ctx context.Context, r Range, to Sink) (err error) {
 	var after json.RawMessage
 	for {
 		page, err := e.page(ctx, c, r, &at, size, ties, after)
-		if refused := (*statusError)(nil); errors.As(err, &refused) && refused.status == 400 && ties[0] == "_shard_doc" && after == nil && strings.Contains(refused.text, ties[0]) {
+		if refused := (*statusError)(nil); errors.As(err, &refused) && refused.status == 400 && ties[0] == "_shard_doc" &&
+			after == nil && strings.Contains(refused.text, ties[0]) {
 			ties = []string{"_doc", "_id"}
 			continue
 		}
@@ -105,7 +106,7 @@ func (e Elastic) Fetch(ctx context.Context, r Range, to Sink) (err error) {
 		}
 		after = json.RawMessage(page[len(page)-1].Get("sort").Raw)
 		if len(after) == 0 {
-			return errors.New("search: the server sorts no documents, so the next page cannot be asked for")
+			return errors.New("search: the server returned no sort values, so the next page cannot be requested")
 		}
 	}
 }
@@ -123,13 +124,14 @@ func (e Elastic) freeze(ctx context.Context, c *client) (snapshot, error) {
 		if id := gjson.GetBytes(body, "id").String(); id != "" {
 			return snapshot{id: id, failed: gjson.GetBytes(body, "_shards.failed").Int()}, nil
 		}
-		return snapshot{}, errors.New("the answer is not Elasticsearch's: it has no id")
+		return snapshot{}, errors.New("not an Elasticsearch response: it has no id")
 	}
 	if !isUnknownRequest(err) {
 		return snapshot{}, err
 	}
 	// By default OpenSearch leaves out the shards that are down, and no search misses them later.
-	body, errOpen := c.do(ctx, "POST", e.Index+"/_search/point_in_time", url.Values{"keep_alive": {keep}, "allow_partial_pit_creation": {"false"}}, nil)
+	body, errOpen := c.do(ctx, "POST", e.Index+"/_search/point_in_time",
+		url.Values{"keep_alive": {keep}, "allow_partial_pit_creation": {"false"}}, nil)
 	if errOpen != nil {
 		if !isUnknownRequest(errOpen) {
 			err = errOpen
@@ -139,13 +141,14 @@ func (e Elastic) freeze(ctx context.Context, c *client) (snapshot, error) {
 	if id := gjson.GetBytes(body, "pit_id").String(); id != "" {
 		return snapshot{id: id, open: true, failed: gjson.GetBytes(body, "_shards.failed").Int()}, nil
 	}
-	return snapshot{}, errors.New("the answer is not OpenSearch's: it has no pit_id")
+	return snapshot{}, errors.New("not an OpenSearch response: it has no pit_id")
 }
 
 // isUnknownRequest reports whether the server may be of the other make.
 func isUnknownRequest(err error) bool {
 	refused := (*statusError)(nil)
-	return errors.As(err, &refused) && (refused.status == 400 || refused.status == 404 || refused.status == 405) && !strings.Contains(refused.text, "index_not_found")
+	return errors.As(err, &refused) && (refused.status == 400 || refused.status == 404 || refused.status == 405) &&
+		!strings.Contains(refused.text, "index_not_found")
 }
 
 func (e Elastic) release(ctx context.Context, c *client, at snapshot) {
@@ -160,7 +163,8 @@ func (e Elastic) release(ctx context.Context, c *client, at snapshot) {
 
 // page returns the documents after those that sort up to after. The fields of ties
 // order the documents of one time.
-func (e Elastic) page(ctx context.Context, c *client, r Range, at *snapshot, size int, ties []string, after json.RawMessage) ([]gjson.Result, error) {
+func (e Elastic) page(ctx context.Context, c *client, r Range, at *snapshot, size int,
+	ties []string, after json.RawMessage) ([]gjson.Result, error) {
 	type object = map[string]any
 	filter := []any{object{"range": object{e.time(): object{"gte": r.Since.UnixMilli(), "lt": r.Until.UnixMilli(), "format": "epoch_millis"}}}}
 	if e.Query != "" {
@@ -195,11 +199,11 @@ func (e Elastic) page(ctx context.Context, c *client, r Range, at *snapshot, siz
 		return nil, err
 	}
 	if !gjson.ValidBytes(body) || !gjson.GetBytes(body, "hits.hits").IsArray() {
-		return nil, errors.New("the answer is not Elasticsearch's: it has no hits")
+		return nil, errors.New("not an Elasticsearch response: it has no hits")
 	}
 	answer := gjson.ParseBytes(body)
 	if failed := answer.Get("_shards.failed").Int(); failed > 0 || answer.Get("timed_out").Bool() {
-		return nil, fmt.Errorf("%d shards did not answer, so lines are missing", max(failed, 1))
+		return nil, fmt.Errorf("%d shards did not respond, so lines are missing", max(failed, 1))
 	}
 	if id := answer.Get("pit_id").String(); id != "" {
 		at.id = id

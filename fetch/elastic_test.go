@@ -107,7 +107,7 @@ func TestDocuments(t *testing.T) {
 
 // A shard that is down is an error, whether the server refuses or only counts it.
 func TestOpenSearchShardDown(t *testing.T) {
-	for lenient, want := range map[bool]string{false: "missing shards", true: "1 shards did not answer"} {
+	for lenient, want := range map[bool]string{false: "missing shards", true: "1 shards did not respond"} {
 		f := &fakeElastic{open: true, down: 1, lenient: lenient, documents: []string{`{"@timestamp":"2026-12-01T10:00:00Z","message":"x"}`}}
 		err := fetch.Elastic{Address: f.start(t), Index: "logs-*"}.Fetch(t.Context(), fetch.Range{Since: begin, Until: begin.Add(time.Minute)}, &lines{})
 		if err == nil || !strings.Contains(err.Error(), want) || f.opened.Load() != 0 {

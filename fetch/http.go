@@ -47,11 +47,11 @@ func (t transport) config() (*tls.Config, error) {
 	if t.CA != "" {
 		pem, err := os.ReadFile(t.CA)
 		if err != nil {
-			return nil, fmt.Errorf("read the certificate authority: %w", err)
+			return nil, fmt.Errorf("read the CA certificate: %w", err)
 		}
 		c.RootCAs = x509.NewCertPool()
 		if !c.RootCAs.AppendCertsFromPEM(pem) {
-			return nil, fmt.Errorf("read the certificate authority: %s holds no certificate in PEM", t.CA)
+			return nil, fmt.Errorf("read the CA certificate: %s contains no PEM certificate", t.CA)
 		}
 	}
 	if t.Cert != "" || t.Key != "" {
@@ -161,12 +161,12 @@ type statusError struct {
 }
 
 func (e *statusError) Error() string {
-	s := fmt.Sprintf("the server answers %d %s", e.status, http.StatusText(e.status))
+	s := fmt.Sprintf("the server responded with %d %s", e.status, http.StatusText(e.status))
 	if e.text != "" {
 		s += ": " + e.text
 	}
 	if e.wait != "" {
-		s += " (it asks to wait: " + e.wait + ")"
+		s += " (Retry-After: " + e.wait + ")"
 	}
 	return s
 }
@@ -194,12 +194,12 @@ func (c *client) do(ctx context.Context, method, path string, query url.Values, 
 		if u := (*url.Error)(nil); errors.As(err, &u) {
 			err = u.Err // without the query, which may be long
 		}
-		return nil, c.secret.hide(fmt.Errorf("ask %s: %w", c.base.Host, err))
+		return nil, c.secret.hide(fmt.Errorf("request to %s: %w", c.base.Host, err))
 	}
 	defer resp.Body.Close()
 	answer, err := io.ReadAll(resp.Body)
 	if err != nil {
-		return nil, c.secret.hide(fmt.Errorf("read the answer of %s: %w", c.base.Host, err))
+		return nil, c.secret.hide(fmt.Errorf("read the response from %s: %w", c.base.Host, err))
 	}
 	if resp.StatusCode/100 != 2 {
 		text := strings.Join(strings.Fields(string(answer)), " ")

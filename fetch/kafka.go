@@ -78,9 +78,10 @@ func (k Kafka) withOptions(do func([]kgo.Opt) error) error {
 	}
 	brokers := append(slices.Clone(k.Brokers), config.brokers...)
 	if len(brokers) == 0 {
-		return errors.New("no broker is given")
+		return errors.New("no broker specified")
 	}
-	options := []kgo.Opt{kgo.SeedBrokers(brokers...), kgo.ClientID("raftdiag-fetch"), kgo.RequestRetries(attempts), kgo.RetryTimeout(time.Minute)}
+	options := []kgo.Opt{kgo.SeedBrokers(brokers...), kgo.ClientID("raftdiag-fetch"),
+		kgo.RequestRetries(attempts), kgo.RetryTimeout(time.Minute)}
 	return config.secret.hide(do(append(options, config.options...)))
 }
 
@@ -129,7 +130,7 @@ func (k Kafka) partitions(ctx context.Context, r Range, options []kgo.Opt) ([]Pa
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Minute)
 	defer cancel()
 	if err := cl.Ping(ctx); errors.Is(err, io.EOF) {
-		return nil, errors.New("connect to Kafka: the broker closes the connection (hint: are security.protocol, user and password right?)")
+		return nil, errors.New("connect to Kafka: the broker closed the connection (hint: check security.protocol, the user and the password)")
 	} else if err != nil {
 		return nil, fmt.Errorf("connect to Kafka: %w", err)
 	}
@@ -201,7 +202,7 @@ func (k Kafka) read(ctx context.Context, cl *kgo.Client, parts []Partition, r Ra
 			p := &parts[n]
 			if rec.Offset < p.End && !rec.Attrs.IsControl() && r.Holds(rec.Timestamp) && len(rec.Value) > 0 {
 				if err := to.add(n, k.record(rec)); err != nil {
-					return fmt.Errorf("keep the lines of %s: %w", p.Topic, err)
+					return fmt.Errorf("store the lines of %s: %w", p.Topic, err)
 				}
 			}
 			p.Next, heard = rec.Offset+1, time.Now()
@@ -214,7 +215,7 @@ func (k Kafka) read(ctx context.Context, cl *kgo.Client, parts []Partition, r Ra
 			}
 			left++
 			if time.Since(heard) > silence {
-				return fmt.Errorf("read partition %d of %s: nothing came for %s, at offset %d of %d", p.Number, p.Topic, silence, p.Next, p.End)
+				return fmt.Errorf("read partition %d of %s: no data received for %s, at offset %d of %d", p.Number, p.Topic, silence, p.Next, p.End)
 			}
 		}
 	}

@@ -101,7 +101,7 @@ func TestKafkaLogin(t *testing.T) {
 		t.Run(mechanism, func(t *testing.T) {
 			t.Parallel()
 			brokers := startKafka(t, 1, kfake.EnableSASL(), kfake.Superuser(mechanism, "reader", `quite"secret`))
-			for _, x := range []struct{ password, refused string }{{`quite\"secret`, ""}, {"another-secret", "hint: are security.protocol, user and password right"}} {
+			for _, x := range []struct{ password, refused string }{{`quite\"secret`, ""}, {"another-secret", "hint: check security.protocol, the user and the password"}} {
 				file := filepath.Join(t.TempDir(), "client.properties")
 				text := "bootstrap.servers=" + strings.Join(brokers, ",") + "\nsecurity.protocol=SASL_PLAINTEXT\nsasl.mechanism=" + mechanism +
 					"\nsasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required \\\n  username=\"reader\" password=\"" + strings.ReplaceAll(x.password, `\`, `\\`) + "\";\n"

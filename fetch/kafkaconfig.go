@@ -66,7 +66,7 @@ func readKafkaConfig(p map[string]string) (kafkaConfig, error) {
 		dialer := &tls.Dialer{NetDialer: &net.Dialer{Timeout: 10 * time.Second}, Config: config}
 		c.options = append(c.options, kgo.Dialer(dialer.DialContext))
 	default:
-		return c, fmt.Errorf("the client properties: security.protocol=%s is not known", protocol)
+		return c, fmt.Errorf("client properties: unknown security.protocol=%s", protocol)
 	}
 	if strings.HasPrefix(protocol, "SASL_") {
 		mechanism, err := c.sasl(p)
@@ -86,7 +86,7 @@ func (c *kafkaConfig) sasl(p map[string]string) (sasl.Mechanism, error) {
 	user, password := login["username"], login["password"]
 	c.secret.add(password)
 	if user == "" {
-		return nil, errors.New(`the client properties: sasl.jaas.config has no username="..."`)
+		return nil, errors.New(`client properties: sasl.jaas.config has no username="..."`)
 	}
 	switch mechanism := p["sasl.mechanism"]; mechanism {
 	case "PLAIN":
@@ -96,7 +96,8 @@ func (c *kafkaConfig) sasl(p map[string]string) (sasl.Mechanism, error) {
 	case "SCRAM-SHA-512":
 		return scram.Auth{User: user, Pass: password}.AsSha512Mechanism(), nil
 	default:
-		return nil, fmt.Errorf("the client properties: sasl.mechanism=%s is not supported: PLAIN, SCRAM-SHA-256 and SCRAM-SHA-512 are", mechanism)
+		return nil,
+			fmt.Errorf("client properties: sasl.mechanism=%s is not supported (hint: use PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512)", mechanism)
 	}
 }
 
@@ -110,7 +111,7 @@ func kafkaTLS(p map[string]string) (*tls.Config, error) {
 	if trusted != nil {
 		config.RootCAs = x509.NewCertPool()
 		if !config.RootCAs.AppendCertsFromPEM(trusted) {
-			return nil, errors.New("the client properties: the truststore holds no certificate in PEM")
+			return nil, errors.New("client properties: the truststore contains no PEM certificate")
 		}
 	}
 	chain, err := pemOf(p, "ssl.keystore", "ssl.keystore.certificate.chain")
@@ -124,7 +125,7 @@ func kafkaTLS(p map[string]string) (*tls.Config, error) {
 		}
 		pair, err := tls.X509KeyPair(chain, key)
 		if err != nil {
-			return nil, errors.New("the client properties: the keystore holds no certificate with its key in PEM, or the key is encrypted")
+			return nil, errors.New("client properties: the keystore contains no PEM certificate with its key, or the key is encrypted")
 		}
 		config.Certificates = []tls.Certificate{pair}
 	}
@@ -152,11 +153,13 @@ func pemOf(p map[string]string, store, inline string) ([]byte, error) {
 		return nil, nil
 	}
 	if kind := strings.ToUpper(p[store+".type"]); kind != "PEM" {
-		return nil, fmt.Errorf("the client properties: %s.type must be PEM (hint: keytool -importkeystore -srckeystore %s -destkeystore store.p12 -deststoretype PKCS12, then openssl pkcs12 -in store.p12 -out store.pem)", store, path)
+		return nil,
+			fmt.Errorf("client properties: %s.type must be PEM (hint: keytool -importkeystore -srckeystore %s -destkeystore "+
+				"store.p12 -deststoretype PKCS12, then openssl pkcs12 -in store.p12 -out store.pem)", store, path)
 	}
 	b, err := os.ReadFile(path)
 	if err != nil {
-		return nil, fmt.Errorf("the client properties: %w", err)
+		return nil, fmt.Errorf("client properties: %w", err)
 	}
 	return b, nil
 }

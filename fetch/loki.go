@@ -59,7 +59,7 @@ func (l Loki) Fetch(ctx context.Context, r Range, to Sink) error {
 	}
 	switch {
 	case l.BearerToken != "" && l.Username != "":
-		return errors.New("both a bearer token and a user name are given: which one does the server want?")
+		return errors.New("both a bearer token and a user name are set (hint: set only one)")
 	case l.BearerToken != "":
 		c.authorize("Bearer", l.BearerToken)
 	case l.Username != "" || l.Password != "":
@@ -129,7 +129,8 @@ func (l Loki) Fetch(ctx context.Context, r Range, to Sink) error {
 }
 
 func tooManyAt(at int64, limit int) error {
-	return fmt.Errorf("%d lines or more have the time %s, and Loki gives no more at once (hint: choose fewer streams with each query)", limit, time.Unix(0, at).UTC().Format(time.RFC3339Nano))
+	return fmt.Errorf("at least %d lines have the timestamp %s, and Loki returns no more per request (hint: "+
+		"select fewer streams per query)", limit, time.Unix(0, at).UTC().Format(time.RFC3339Nano))
 }
 
 func total(counts map[string]int) int {
@@ -156,14 +157,15 @@ func (l Loki) page(ctx context.Context, c *client, from, until int64, limit int)
 		} `json:"data"`
 	}
 	if err := json.Unmarshal(body, &answer); err != nil {
-		return nil, fmt.Errorf("the answer is not Loki's: %w", err)
+		return nil, fmt.Errorf("not a Loki response: %w", err)
 	}
 	if answer.Data.ResultType != "streams" {
-		return nil, fmt.Errorf("the query returns a %s, not log lines (hint: give a selector and filters only, as in '{app=\"etcd\"}')", answer.Data.ResultType)
+		return nil, fmt.Errorf("the query returns a %s, not log lines (hint: use only a selector and filters, as in '{app=\"etcd\"}')",
+			answer.Data.ResultType)
 	}
 	var streams []lokiStream
 	if err := json.Unmarshal(answer.Data.Result, &streams); err != nil {
-		return nil, fmt.Errorf("the answer is not Loki's: %w", err)
+		return nil, fmt.Errorf("not a Loki response: %w", err)
 	}
 	var page []entry
 	for _, s := range streams {
@@ -181,7 +183,7 @@ func (l Loki) page(ctx context.Context, c *client, from, until int64, limit int)
 				e.text, ok = v[1].(string)
 			}
 			if !ok || err != nil {
-				return nil, errors.New("the answer is not Loki's: an entry has no time or no line")
+				return nil, errors.New("not a Loki response: an entry has no time or no line")
 			}
 			page = append(page, e)
 		}

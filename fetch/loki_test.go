@@ -90,7 +90,7 @@ func TestLokiTooManyAtOnce(t *testing.T) {
 	}
 	for _, page := range []int{5, 20, 5000} {
 		err := fetch.Loki{Address: f.start(t), Query: "{}", Page: page}.Fetch(t.Context(), fetch.Range{Since: begin, Until: begin.Add(time.Hour)}, &lines{})
-		if err == nil || !strings.Contains(err.Error(), "20 lines or more have the time 2026-12-01T10:00:00Z") {
+		if err == nil || !strings.Contains(err.Error(), "at least 20 lines have the timestamp 2026-12-01T10:00:00Z") {
 			t.Errorf("pages of %d: %v", page, err)
 		}
 	}
@@ -148,7 +148,7 @@ func TestLokiLongWait(t *testing.T) {
 		http.Error(w, "quota of today used up", http.StatusTooManyRequests)
 	})
 	err := fetch.Loki{Address: address, Query: "{}"}.Fetch(t.Context(), fetch.Range{Since: begin, Until: begin.Add(time.Minute)}, &lines{})
-	if err == nil || !strings.Contains(err.Error(), "quota of today used up (it asks to wait: 86400)") {
+	if err == nil || !strings.Contains(err.Error(), "quota of today used up (Retry-After: 86400)") {
 		t.Errorf("error %v", err)
 	}
 }

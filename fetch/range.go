@@ -49,10 +49,11 @@ func readTime(text string, before time.Time) (time.Time, error) {
 	if n, err := fmt.Sscanf(text+"\n", "%dd\n", &days); n == 1 && err == nil && days >= 0 {
 		return before.AddDate(0, 0, -days), nil
 	}
-	for _, layout := range []string{time.RFC3339Nano, "2006-01-02T15:04:05", "2006-01-02 15:04:05", "2006-01-02T15:04", "2006-01-02 15:04", "2006-01-02"} {
+	for _, layout := range []string{time.RFC3339Nano, "2006-01-02T15:04:05", "2006-01-02 15:04:05",
+		"2006-01-02T15:04", "2006-01-02 15:04", "2006-01-02"} {
 		if t, err := time.Parse(layout, text); err == nil {
 			return t, nil
 		}
 	}
-	return time.Time{}, errors.New("give a time such as 2026-12-01T15:04:05Z, or a duration such as 90m or 2d")
+	return time.Time{}, errors.New("expected a time such as 2026-12-01T15:04:05Z, or a duration such as 90m or 2d")
 }

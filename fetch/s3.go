@@ -36,7 +36,7 @@ func (s S3) Fetch(ctx context.Context, r Range, to Sink) error {
 	at, ok := strings.CutPrefix(s.URL, "s3://")
 	bucket, prefix, _ := strings.Cut(at, "/")
 	if !ok || bucket == "" {
-		return errors.New("the place must be s3://BUCKET/PREFIX")
+		return errors.New("the location must be s3://BUCKET/PREFIX")
 	}
 	where := s.Endpoint
 	if where == "" {
@@ -51,13 +51,15 @@ func (s S3) Fetch(ctx context.Context, r Range, to Sink) error {
 	if profile := os.Getenv("AWS_PROFILE"); errLogin != nil && profile != "" {
 		return fmt.Errorf("log in with the profile %s: %w (hint: %s)", profile, errLogin, exportHint)
 	}
-	cl, err := minio.New(endpoint.Host, &minio.Options{Creds: login, Secure: endpoint.Scheme == "https", Region: s.Region, MaxRetries: attempts})
+	cl, err := minio.New(endpoint.Host,
+		&minio.Options{Creds: login, Secure: endpoint.Scheme == "https", Region: s.Region, MaxRetries: attempts})
 	if err != nil {
 		return fmt.Errorf("connect to %s: %w", endpoint.Host, err)
 	}
 	err = s.copy(ctx, cl, bucket, prefix, r, to)
 	if refusal := (minio.ErrorResponse{}); errLogin != nil && errors.As(err, &refusal) && refusal.StatusCode == http.StatusForbidden {
-		err = fmt.Errorf("%w\nThe request was not signed. The environment has no keys, and the default profile gave none: %w (hint: %s)", err, errLogin, exportHint)
+		err = fmt.Errorf("%w\nThe request was not signed. Neither the environment nor the default profile provided keys: %w (hint: %s)",
+			err, errLogin, exportHint)
 	}
 	return secret.hide(err)
 }
@@ -78,7 +80,7 @@ func findAWSLogin(secret *secrets) (*credentials.Credentials, error) {
 		why = err
 	}
 	if why == nil {
-		why = errors.New("it has no keys, and a role_arn is not assumed")
+		why = errors.New("it has no keys, and role_arn is not supported")
 	}
 	return credentials.NewStatic("", "", "", credentials.SignatureAnonymous), why
 }

@@ -201,7 +201,7 @@ aws_access_key_id = a-key-for-the-test
 	t.Setenv("AWS_SHARED_CREDENTIALS_FILE", filepath.Join(home, "credentials"))
 	for profile, want := range map[string]string{
 		"keys": "",
-		"role": "log in with the profile role: it has no keys, and a role_arn is not assumed",
+		"role": "log in with the profile role: it has no keys, and role_arn is not supported",
 		"half": "aws_secret_access_key must both be set",
 		"typo": "log in with the profile typo",
 		"":     "The request was not signed",

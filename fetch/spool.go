@@ -47,7 +47,7 @@ type record struct {
 func newSpool(dir string) (*spool, error) {
 	dir, err := os.MkdirTemp(dir, ".raftdiag-fetch-")
 	if err != nil {
-		return nil, fmt.Errorf("make a directory for lines that wait for others: %w", err)
+		return nil, fmt.Errorf("create a directory for buffered lines: %w", err)
 	}
 	return &spool{dir: dir, runs: map[runKey]*run{}}, nil
 }
@@ -186,11 +186,11 @@ func readRecord(in *bufio.Reader, w Writer) (record, error) {
 	when, err2 := binary.ReadVarint(in)
 	size, err3 := binary.ReadUvarint(in)
 	if err := errors.Join(err1, err2, err3); err != nil {
-		return record{}, fmt.Errorf("read the lines that waited: %v", err)
+		return record{}, fmt.Errorf("read the buffered lines: %v", err)
 	}
 	text := make([]byte, size)
 	if _, err := io.ReadFull(in, text); err != nil {
-		return record{}, fmt.Errorf("read the lines that waited: %v", err)
+		return record{}, fmt.Errorf("read the buffered lines: %v", err)
 	}
 	return record{at, offset, Line{Writer: w, Time: time.Unix(0, when), Text: string(text)}}, nil
 }

@@ -152,7 +152,8 @@ func plainStart(came []byte) bool {
 		return false
 	}
 	line, _, _ := bytes.Cut(came, []byte{'\n'})
-	if _, ok := stampIn(string(line)); !ok || bytes.IndexByte([]byte(`"[`), came[0]) >= 0 || came[0] == '{' && !bytes.HasSuffix(bytes.TrimSpace(line), []byte{'}'}) {
+	if _, ok := stampIn(string(line)); !ok || bytes.IndexByte([]byte(`"[`), came[0]) >= 0 ||
+		came[0] == '{' && !bytes.HasSuffix(bytes.TrimSpace(line), []byte{'}'}) {
 		return false
 	}
 	var o order
@@ -185,7 +186,7 @@ type part struct {
 }
 
 // errPassed says that a part of an archive is no log.
-var errPassed = errors.New("no log")
+var errPassed = errors.New("not a log")
 
 // stream takes in what in holds. For the input itself, which is no part of an
 // archive, it answers true, and takes nothing, if that is plain text.
@@ -200,7 +201,7 @@ func (d *Desk) stream(ctx context.Context, f *Found, p part, in *bufio.Reader) (
 	whole := err != nil
 	switch packing := PackingOf(head); {
 	case packing != Unpacked && p.packed >= mostPacked:
-		return false, &Refusal{fmt.Sprintf("it is packed more than %d times", mostPacked), "unpack it first"}
+		return false, &Refusal{fmt.Sprintf("it has more than %d layers of compression", mostPacked), "unpack it first"}
 	case packing != Unpacked:
 		if p.depth == 0 && p.packed == 0 {
 			// The caller reads a plain log through its packing: a look must not
@@ -273,7 +274,7 @@ func (d *Desk) plainWithin(head []byte, packing Packing) (bool, error) {
 // early gives cut data its name.
 func early(err error) error {
 	if err != nil && endsEarly(err) {
-		return &Refusal{"the packed data ends early; what could be read is used", "copy the file again"}
+		return &Refusal{"the compressed data is truncated; the readable part was used", "copy the file again"}
 	}
 	return err
 }
@@ -296,7 +297,7 @@ func (r reading) Read(b []byte) (int, error) {
 func (d *Desk) enter(f *Found, name string) error {
 	if f.files++; f.files > d.limits.Files {
 		f.Logs = nil // the first files say nothing of the nodes whose logs come later
-		return exhausted{&Refusal{fmt.Sprintf("it holds more than %d files", d.limits.Files), "unpack it, and give the directory of the logs"}}
+		return exhausted{&Refusal{fmt.Sprintf("it contains more than %d files", d.limits.Files), "unpack it and pass the log directory"}}
 	}
 	if base := path.Base(name); strings.HasPrefix(base, ".") || notLog(name) {
 		f.Passed++
@@ -330,7 +331,8 @@ func (d *Desk) isTooDeep(f *Found, name string, depth int) bool {
 	}
 	f.Passed++
 	if f.tooDeep == nil {
-		f.tooDeep = &Refusal{fmt.Sprintf("%s is not opened, since archives are read only %d deep", name, d.limits.Depth), "unpack the outer archive, and give the directory"}
+		f.tooDeep = &Refusal{fmt.Sprintf("%s was not opened, because archives are read only %d levels deep", name, d.limits.Depth),
+			"unpack the outer archive and pass the directory"}
 	}
 	return true
 }
@@ -362,7 +364,7 @@ func (d *Desk) tar(ctx context.Context, f *Found, r io.Reader, outer string, dep
 		case errors.Is(err, io.EOF):
 			return nil
 		case err != nil:
-			return fmt.Errorf("the tar archive cannot be read on: %w", early(err))
+			return fmt.Errorf("the rest of the tar archive cannot be read: %w", early(err))
 		case h.Typeflag != tar.TypeReg || h.Size == 0:
 			continue
 		}
@@ -407,7 +409,8 @@ func (d *Desk) zip(ctx context.Context, f *Found, r io.ReaderAt, length int64, o
 			continue
 		}
 		if x.CompressedSize64 > 0 && x.UncompressedSize64 > mayGrow && x.UncompressedSize64/mostGrowth > x.CompressedSize64 {
-			return &Refusal{fmt.Sprintf("%s in it unpacks to more than %d times its size", name, mostGrowth), "no log does; is it the right file?"}
+			return &Refusal{fmt.Sprintf("its file %s expands to more than %d times its size", name, mostGrowth),
+				"logs do not compress that well; check that it is the right file"}
 		}
 		in, err := x.Open()
 		if err != nil {
@@ -421,7 +424,7 @@ func (d *Desk) zip(ctx context.Context, f *Found, r io.ReaderAt, length int64, o
 		}
 	}
 	if locked > 0 && len(f.Logs) == 0 {
-		return &Refusal{"the zip archive is encrypted", "unpack it and give the directory"}
+		return &Refusal{"the zip archive is encrypted", "unpack it and pass the directory"}
 	}
 	return nil
 }

@@ -24,7 +24,7 @@ func TestExports(t *testing.T) {
 		{"semicolons, title, total", "Incident 12;;\n\nTime;Pod;Log\n04.03.2025 05:06:07;n1;entering follower state now\n04.03.2025 05:06:08;n2;entering candidate state now\n2 rows;;\n",
 			"CSV with semicolons, message in column 3 (Log)", "4 n1 entering follower state now\n5 n2 entering candidate state now\n"},
 		{"tabs", "Date\tHost\tService\tMessage\nMar 4, 2025 @ 05:06:07.100\tn1\traft\tentering follower state now\nMar 4, 2025 @ 05:06:08.100\tn1\traft\tentering candidate state now\n",
-			"table with tabs, message in column 4 (Message)", "2 n1 entering follower state now\n3 n1 entering candidate state now\n"},
+			"tab-separated table, message in column 4 (Message)", "2 n1 entering follower state now\n3 n1 entering candidate state now\n"},
 		{"labels in a cell", "Line,Time,labels\n" + csvCell(zap) + ",1741064768200," + csvCell(`{"app":"x","pod":"n3"}`) + "\n" + csvCell(zap) + ",1741064768300," + csvCell(`{"app":"x","pod":"n4"}`) + "\n",
 			"CSV, message in column 1 (Line)", "2 n3 " + zap + "\n3 n4 " + zap + "\n"},
 		{"names of another language", "Zeit,Knoten,Meldung\n2025-03-04 05:06:07,a,the node enters follower state\n2025-03-04 05:06:08,a,the node enters candidate state\n",

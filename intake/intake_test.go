@@ -222,7 +222,7 @@ func TestLimits(t *testing.T) {
 		t.Errorf("%+v", f)
 	}
 	beside := look(t, "a", zipOf(t, member{"deep.tar", string(deep)}, member{"a.log", inOrder}))
-	if wantRefusal(t, beside, "deep.tar/more.tar is not opened"); len(beside.Logs) != 1 {
+	if wantRefusal(t, beside, "deep.tar/more.tar was not opened"); len(beside.Logs) != 1 {
 		t.Errorf("%d logs beside an archive that lies too deep, want 1", len(beside.Logs))
 	}
 	z, err := Unpack(bytes.NewReader(pack(t, Zstd, make([]byte, 300<<20))), Zstd)

@@ -109,7 +109,8 @@ func (u *unpacked) Read(b []byte) (int, error) {
 	n, err := u.r.Read(b)
 	u.n += int64(n)
 	if u.n > mayGrow && u.n/mostGrowth > u.in.n {
-		return n, &Refusal{fmt.Sprintf("it unpacks to more than %d times its size", mostGrowth), "no log does; is it the right file?"}
+		return n, &Refusal{fmt.Sprintf("it expands to more than %d times its size", mostGrowth),
+			"logs do not compress that well; check that it is the right file"}
 	}
 	return n, err
 }
@@ -133,15 +134,15 @@ func (e exhausted) Unwrap() error { return e.Refusal }
 // be one.
 func Foreign(head []byte) error {
 	for _, m := range [...]struct{ magic, what, hint string }{
-		{"7z\xbc\xaf\x27\x1c", "a 7-Zip archive", "unpack it and give the directory"},
-		{"Rar!\x1a\x07", "a RAR archive", "unpack it and give the directory"},
+		{"7z\xbc\xaf\x27\x1c", "a 7-Zip archive", "unpack it and pass the directory"},
+		{"Rar!\x1a\x07", "a RAR archive", "unpack it and pass the directory"},
 		{"\x04\x22\x4d\x18", "compressed with lz4", "unpack it first, as in lz4 -dc FILE | raftdiag analyze"},
-		{"\x7fELF", "a program", "give the log that it wrote"},
-		{"SQLite format 3", "a database", "give the log, not the data"},
-		{"\x89PNG", "a picture", "give the log as text"},
-		{"\xff\xd8\xff", "a picture", "give the log as text"},
-		{"%PDF", "a PDF document", "give the log as text"},
-		{"LPKSHHRH", "a journal of systemd", "give its text, as in journalctl --file FILE -o json"},
+		{"\x7fELF", "a program", "pass the log that it wrote"},
+		{"SQLite format 3", "a database", "pass the log, not the data"},
+		{"\x89PNG", "a picture", "pass the log as text"},
+		{"\xff\xd8\xff", "a picture", "pass the log as text"},
+		{"%PDF", "a PDF document", "pass the log as text"},
+		{"LPKSHHRH", "a systemd journal", "export it as text, as in journalctl --file FILE -o json"},
 	} {
 		if has(head, m.magic) {
 			return fmt.Errorf("%s, not a log (hint: %s)", m.what, m.hint)

@@ -43,7 +43,8 @@ func (s *store) keep(from int64, piece []byte) (frame, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.total += int64(len(piece)); s.total > s.limits.Text {
-		return f, exhausted{&Refusal{fmt.Sprintf("it holds more than %s of text", size(s.limits.Text)), "unpack it, and give the logs of the time in question"}}
+		return f, exhausted{&Refusal{fmt.Sprintf("it contains more than %s of text", size(s.limits.Text)),
+			"unpack it and pass only the logs from the relevant time"}}
 	}
 	if s.memory+int64(len(packed)) <= s.limits.Memory {
 		s.memory += int64(len(packed))
@@ -51,7 +52,8 @@ func (s *store) keep(from int64, piece []byte) (frame, error) {
 		return f, nil
 	}
 	if s.end+int64(len(packed)) > s.limits.Disk {
-		return f, exhausted{&Refusal{fmt.Sprintf("its text takes more than %s of temporary space", size(s.limits.Disk)), "unpack it, and give the logs of the time in question"}}
+		return f, exhausted{&Refusal{fmt.Sprintf("its text needs more than %s of temporary space", size(s.limits.Disk)),
+			"unpack it and pass only the logs from the relevant time"}}
 	}
 	if s.file == nil {
 		file, err := os.CreateTemp("", "raftdiag-*.s2")
@@ -76,7 +78,8 @@ func temporary(err error) error {
 	if errors.As(err, &pe) {
 		err = pe.Err
 	}
-	return exhausted{&Refusal{"its text does not fit into memory, and there is no temporary space for it: " + err.Error(), "TMPDIR says where"}}
+	return exhausted{&Refusal{"its text does not fit in memory, and no temporary space is available: " + err.Error(),
+		"set TMPDIR to a directory with free space"}}
 }
 
 func (s *store) close() error {

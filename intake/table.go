@@ -21,7 +21,7 @@ type table struct {
 }
 
 func (t *table) form() string {
-	kind := map[byte]string{',': "CSV", ';': "CSV with semicolons", '\t': "table with tabs", '|': "table with bars"}[t.comma]
+	kind := map[byte]string{',': "CSV", ';': "CSV with semicolons", '\t': "tab-separated table", '|': "pipe-separated table"}[t.comma]
 	if t.column >= 0 && t.column < len(t.names) && strings.TrimSpace(t.names[t.column]) != "" {
 		return fmt.Sprintf("%s, message in column %d (%s)", kind, t.column+1, strings.TrimSpace(t.names[t.column]))
 	}
@@ -373,7 +373,8 @@ func (t *table) cells(r row) []cell {
 		out = append(out, cell{name: name, value: v})
 	}
 	for i, v := range values {
-		if i < len(t.names) && strings.HasPrefix(v, "{") && rank(messageRole, t.names[i]) == 0 && t.names[i] != "" && len(v) < 1<<14 && gjson.Valid(v) {
+		if i < len(t.names) && strings.HasPrefix(v, "{") && rank(messageRole, t.names[i]) == 0 &&
+			t.names[i] != "" && len(v) < 1<<14 && gjson.Valid(v) {
 			out = flat(out, t.names[i], t.names[i], gjson.Parse(v), v, 0)
 		}
 	}

@@ -205,7 +205,7 @@ func (d *Desk) words(ctx context.Context, f *Found, p part, in *bufio.Reader, wh
 		forms = append(forms, shape.table.form())
 	case shape.wrap != nil:
 		err = shape.wrap.joined(r, func(line []byte, n int64) error { return s.line(line, n, false) })
-		forms = append(forms, fmt.Sprintf("lines broken at %d columns", shape.wrap.columns))
+		forms = append(forms, fmt.Sprintf("lines wrapped at %d columns", shape.wrap.columns))
 	case shape.newest:
 		err = plainLines(s, r)
 	default:

@@ -79,11 +79,12 @@ func (r *Result) numberUnnamedLogs(all []*source) {
 // unnamedLogNotes returns the notes that say which numbers the unnamed logs were given.
 func (r *Result) unnamedLogNotes(res *resolver, s *source) (notes []string) {
 	for _, g := range res.freeform.unnamed {
-		why := "a number that no line names"
+		why := "an ID that appears in no line"
 		if g.isOnlyCandidate {
-			why = "the only node that has no other log"
+			why = "the only node without a log"
 		}
-		notes = append(notes, fmt.Sprintf("%s never says whose log it is; it is called node %s here, %s (hint: label it, as in 2=%s)", s.name, g.node, why, s.name))
+		notes = append(notes,
+			fmt.Sprintf("%s does not identify its node; it is treated as node %s, %s (hint: label it, as in 2=%s)", s.name, g.node, why, s.name))
 	}
 	return notes
 }

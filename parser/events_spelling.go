@@ -151,7 +151,8 @@ func wholeNumber(s string) (string, bool) {
 		if digits, ok = writtenOut(mantissa, power); !ok {
 			return "", false
 		}
-	} else if len(digits) > 4 && (strings.HasSuffix(digits, ".000") || strings.HasSuffix(digits, ",000")) && strings.Count(digits, digits[len(digits)-4:len(digits)-3]) == 1 {
+	} else if len(digits) > 4 && (strings.HasSuffix(digits, ".000") || strings.HasSuffix(digits, ",000")) &&
+		strings.Count(digits, digits[len(digits)-4:len(digits)-3]) == 1 {
 		return "", false
 	} else if plain, ok := withoutGroups(digits); ok {
 		digits = plain
@@ -237,4 +238,4 @@ func (p *reader) decodeOdd(s []byte, e *raftdiag.Event, _ *interner) (bool, erro
 	return true, nil
 }
 
-var errUnreadEvent = errors.New("an event whose values cannot be read")
+var errUnreadEvent = errors.New("an event with invalid values")

@@ -93,7 +93,7 @@ func TestOwnMemory(t *testing.T) {
 	if !slices.Equal(events, want) {
 		t.Errorf("%q\nand not\n%q", events, want)
 	}
-	if !slices.ContainsFunc(res.Notes, func(n string) bool { return strings.Contains(n, "is read by its words") }) {
+	if !slices.ContainsFunc(res.Notes, func(n string) bool { return strings.Contains(n, "was parsed heuristically") }) {
 		t.Errorf("no note tells it: %q", res.Notes)
 	}
 }

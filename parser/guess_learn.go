@@ -55,7 +55,8 @@ func Learn(ctx context.Context, name string, inputs []string, o Options) (string
 				got := p.readLine(line, &it)
 				p.extra = p.extra[:0]
 				switch {
-				case got == raft && it.dialect == freeformDialect && it.row&freeform.FieldLine == 0 && it.row&freeform.Continues == 0 && it.ev.Kind != raftdiag.SymptomSeen:
+				case got == raft && it.dialect == freeformDialect && it.row&freeform.FieldLine == 0 &&
+					it.row&freeform.Continues == 0 && it.ev.Kind != raftdiag.SymptomSeen:
 					known++
 					e := &it.ev
 					zero = zero || e.Node == raftdiag.NodeZero || e.From == raftdiag.NodeZero || e.To == raftdiag.NodeZero || e.Peer == raftdiag.NodeZero
@@ -78,7 +79,9 @@ func Learn(ctx context.Context, name string, inputs []string, o Options) (string
 		}
 	}
 	if len(lessons) == 0 {
-		return "", fmt.Errorf("none of %s speaks of Raft in words that are understood, or a known format reads them all (hint: raftdiag formats LOG tells; docs/FORMATS.md describes a format file)", count(int64(lines), "line"))
+		return "",
+			fmt.Errorf("none of %s is recognisable as a Raft log line, or a known format already covers them all (hint: "+
+				"raftdiag formats LOG shows which; docs/FORMATS.md describes a format file)", count(int64(lines), "line"))
 	}
 	list := make([]*draftRule, 0, len(lessons))
 	for _, l := range lessons {
@@ -161,7 +164,8 @@ func (p *reader) learnFrom(line string, zero bool, lessons map[string]*draftRule
 		if ok && e.Kind == base.Kind {
 			hole = fieldOf(&e, odd, taken)
 		}
-		if hole == "" && t.Kind == 'w' && !strings.ContainsAny(msg[t.Start:digits], "-_") && t.EndSubword > t.FirstSubword && !freeform.NodeNouns[string(bytes.ToLower([]byte(msg[t.Start:digits])))] {
+		if hole == "" && t.Kind == 'w' && !strings.ContainsAny(msg[t.Start:digits], "-_") && t.EndSubword > t.FirstSubword &&
+			!freeform.NodeNouns[string(bytes.ToLower([]byte(msg[t.Start:digits])))] {
 			continue // LOG1: a word
 		}
 		from := digits
@@ -206,9 +210,12 @@ func fieldOf(e *raftdiag.Event, n uint64, taken map[string]bool) string {
 		hole string
 		v    uint64
 	}{
-		{"node", uint64(e.Node)}, {"from", uint64(e.From)}, {"to", uint64(e.To)}, {"peer", uint64(e.Peer)}, {"lead", uint64(e.Lead)}, {"vote", uint64(e.Vote)},
-		{"term", uint64(e.Term)}, {"log_term", uint64(e.LogTerm)}, {"index", uint64(e.Index)}, {"commit", uint64(e.Commit)}, {"entries", e.Entries},
-		{"hint", uint64(e.Hint)}, {"snapshot", uint64(e.Snapshot)}, {"match", uint64(e.Match)}, {"next", uint64(e.Next)}, {"last", uint64(e.Last)}, {"applied", uint64(e.Applied)},
+		{"node", uint64(e.Node)}, {"from", uint64(e.From)}, {"to", uint64(e.To)}, {"peer",
+			uint64(e.Peer)}, {"lead", uint64(e.Lead)}, {"vote", uint64(e.Vote)},
+		{"term", uint64(e.Term)}, {"log_term", uint64(e.LogTerm)}, {"index", uint64(e.Index)}, {"commit",
+			uint64(e.Commit)}, {"entries", e.Entries},
+		{"hint", uint64(e.Hint)}, {"snapshot", uint64(e.Snapshot)}, {"match", uint64(e.Match)}, {"next",
+			uint64(e.Next)}, {"last", uint64(e.Last)}, {"applied", uint64(e.Applied)},
 	} {
 		if f.v == n && !taken[f.hole] && (f.hole == "node" || slices.Contains(holesOf(e.Kind), f.hole)) {
 			return f.hole
@@ -237,7 +244,7 @@ func keepValidRules(name string, list []*draftRule) ([]*draftRule, error) {
 	}
 	list = slices.DeleteFunc(list, func(l *draftRule) bool { _, err := load([]*draftRule{l}); return err != nil })
 	if len(list) == 0 {
-		return nil, fmt.Errorf("no line of these logs makes a rule (hint: docs/FORMATS.md describes a format file)")
+		return nil, fmt.Errorf("no rule can be derived from these logs (hint: docs/FORMATS.md describes a format file)")
 	}
 	f, err := load(list)
 	if err != nil {
@@ -262,7 +269,7 @@ func draft(name string, list []*draftRule, missed map[string]int, lines, known i
 		n := m.node()
 		n.HeadComment = "# " + count(int64(l.count), "line")
 		if l.list {
-			n.HeadComment += ": no hole counts the entries in a list; print their number (entries=2) to have it read"
+			n.HeadComment += ": no placeholder counts the entries in a list; log their number (entries=2) instead"
 		}
 		rules.Content = append(rules.Content, n)
 		s := &yamlMap{}
@@ -272,18 +279,18 @@ func draft(name string, list []*draftRule, missed map[string]int, lines, known i
 	}
 	d := &yamlMap{}
 	d.put("name", name)
-	d.put("doc", "drafted from a log; every rule is a guess by the words of its line")
+	d.put("doc", "drafted from a log; every rule is a heuristic guess")
 	d.add("rules", rules)
 	d.add("samples", samples)
 	top := &yamlMap{}
 	top.add("dialects", &yaml.Node{Kind: yaml.SequenceNode, Content: []*yaml.Node{d.node()}})
 	var b bytes.Buffer
 	if lines > 0 {
-		fmt.Fprintf(&b, "# Drafted from %s, of which %d are understood by their words.\n", count(int64(lines), "line"), known)
-		b.WriteString("# Read each rule: is the kind right, and does each hole hold what its name says?\n")
-		b.WriteString("#   raftdiag formats kinds             what a kind's holes may be\n")
-		b.WriteString("#   raftdiag formats test FILE         what the samples come to\n")
-		b.WriteString("#   raftdiag formats --format-file FILE LOG    how much of the log is read\n")
+		fmt.Fprintf(&b, "# Drafted from %s, of which %d were parsed heuristically.\n", count(int64(lines), "line"), known)
+		b.WriteString("# Review each rule: is the kind correct, and does each placeholder match its name?\n")
+		b.WriteString("#   raftdiag formats kinds             the placeholders of each kind\n")
+		b.WriteString("#   raftdiag formats test FILE         how the samples are parsed\n")
+		b.WriteString("#   raftdiag formats --format-file FILE LOG    how much of the log is recognised\n")
 	}
 	e := yaml.NewEncoder(&b)
 	e.SetIndent(2)
@@ -294,7 +301,8 @@ func draft(name string, list []*draftRule, missed map[string]int, lines, known i
 		return "", err
 	}
 	if len(missed) > 0 {
-		b.WriteString("\n# These speak of Raft and are not understood (# stands for a number). Where one says\n# what a message, a role, a term or an index is, it is worth a rule.\n")
+		b.WriteString("\n# These speak of Raft and are not understood (# stands for a number). Where one says\n# what a message, " +
+			"a role, a term or an index is, it is worth a rule.\n")
 		shapes := sortedKeys(missed)
 		slices.SortStableFunc(shapes, func(a, b string) int { return cmp.Compare(missed[b], missed[a]) })
 		for _, s := range shapes[:min(len(shapes), 20)] {

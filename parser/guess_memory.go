@@ -469,7 +469,7 @@ func (s *source) freeformNote() string {
 		return s.restored.freeformNote
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s is read by its words: %d of %s", s.name, s.freeformLines, count(s.lines, "line"))
+	fmt.Fprintf(&b, "%s was parsed heuristically: %d of %s", s.name, s.freeformLines, count(s.lines, "line"))
 	for i, o := range s.examples {
 		if i == 0 {
 			b.WriteString("; for example ")

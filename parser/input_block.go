@@ -75,7 +75,8 @@ func (f *blockReader) read(b *block) bool {
 			f.st.sources[f.next].err = err
 			f.next++
 			// An empty block keeps the stream's end in order.
-			*b = block{src: f.st.sources[f.next-1], seq: f.seq, data: b.data[:0], items: b.items[:0], used: b.used, last: true, end: f.next == len(f.st.sources)}
+			*b = block{src: f.st.sources[f.next-1], seq: f.seq, data: b.data[:0], items: b.items[:0],
+				used: b.used, last: true, end: f.next == len(f.st.sources)}
 			f.seq++
 			return true
 		}
@@ -186,11 +187,11 @@ func (f *blockReader) inspect(s []byte, src *source) {
 func readError(src *source, err error) error {
 	switch {
 	case errors.Is(err, io.ErrUnexpectedEOF):
-		return fmt.Errorf("read %s: the %s data ends early; what could be read is used (hint: copy the file again)", src.name, src.kind)
+		return fmt.Errorf("read %s: the %s data is truncated; the readable part was used (hint: copy the file again)", src.name, src.kind)
 	case errors.Is(err, fs.ErrNotExist):
-		return fmt.Errorf("read %s: the file is gone (hint: it was removed or rotated meanwhile)", src.name)
+		return fmt.Errorf("read %s: the file no longer exists (hint: it was removed or rotated while being read)", src.name)
 	case src.kind != intake.Unpacked:
-		return fmt.Errorf("read %s: %w; what could be read is used", src.name, err)
+		return fmt.Errorf("read %s: %w; the readable part was used", src.name, err)
 	}
 	return fmt.Errorf("read %s: %w", src.name, err)
 }
@@ -351,7 +352,8 @@ func (b *block) keepItems(p *reader, got outcome, line []byte, it *item, n int) 
 	case notRaft:
 		b.items = b.items[:n]
 	case unreadable:
-		*it = item{ev: raftdiag.Event{Kind: raftdiag.Garbled, Time: it.ev.Time, Writer: it.ev.Writer, Node: it.ev.Node}, line: it.line, env: it.env, dialect: it.dialect, row: -1}
+		*it = item{ev: raftdiag.Event{Kind: raftdiag.Garbled, Time: it.ev.Time, Writer: it.ev.Writer, Node: it.ev.Node},
+			line: it.line, env: it.env, dialect: it.dialect, row: -1}
 		p.garbledText(it, line)
 	}
 	if len(p.extra) > 0 {

@@ -130,7 +130,7 @@ func (r *Result) Text(p raftdiag.Position) string {
 		if s.path == "" {
 			r.texts.Lock()
 			defer r.texts.Unlock()
-			r.lost = append(r.lost[:0], fmt.Errorf("read %s again: it came through a pipe or out of an archive", s.name))
+			r.lost = append(r.lost[:0], fmt.Errorf("read %s again: it came from a pipe or an archive", s.name))
 			return ""
 		}
 	}

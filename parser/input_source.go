@@ -254,14 +254,14 @@ func expandOne(in, label string, add func(*source)) {
 		expandOne(in[at+1:], in[:at], add)
 		return
 	}
-	hint := "give files, directories, LABEL=FILE or - for standard input"
+	hint := "pass files, directories, LABEL=FILE, or - for standard input"
 	switch {
 	case strings.ContainsAny(in, "*?["):
 		err = errors.New("no file matches")
 	case errors.Is(err, fs.ErrNotExist):
 		err = errors.New("no such file or directory")
 	case errors.Is(err, fs.ErrPermission):
-		err, hint = errors.New("permission denied"), "read it as a user who may, or copy it"
+		err, hint = errors.New("permission denied"), "run raftdiag as a user with read access, or copy the file"
 	}
 	add(&source{name: in, label: label, err: fmt.Errorf("read %s: %w (hint: %s)", in, err, hint)})
 }
@@ -318,7 +318,9 @@ func walk(dir, label string, add func(*source)) {
 	if err := visit(dir); err != nil {
 		add(&source{name: dir, err: fmt.Errorf("read %s: %w", dir, unwrapPath(err))})
 	} else if found == 0 {
-		add(&source{name: dir, err: fmt.Errorf("read %s: no logs in this directory (hint: hidden files, programs and data files are left out; name a file to read it all the same)", dir)})
+		add(&source{name: dir,
+			err: fmt.Errorf("read %s: no logs in this directory (hint: hidden files, executables and data files are skipped; "+
+				"pass a file by name to read it anyway)", dir)})
 	}
 }
 
@@ -346,7 +348,8 @@ func rotationOf(path string) rotation {
 	if stem, n, ok := intake.Run(dir + run); ok {
 		return rotation{stem: stem, rotated: true, date: strconv.Itoa(n) + piece}
 	}
-	if i := strings.LastIndexByte(base, '.'); i > 0 && ascii.AllDigits(base[i+1:]) && len(base)-i-1 <= 4 && (end < len(base) || !isIndexedDate(base[at:])) {
+	if i := strings.LastIndexByte(base, '.'); i > 0 && ascii.AllDigits(base[i+1:]) &&
+		len(base)-i-1 <= 4 && (end < len(base) || !isIndexedDate(base[at:])) {
 		n := 0
 		for _, c := range base[i+1:] {
 			n = n*10 + int(c-'0')
@@ -377,7 +380,8 @@ func dateIn(s string) (from, to int) {
 			continue
 		}
 		j := i
-		for j < len(s) && (ascii.IsDigit(s[j]) || j+1 < len(s) && (s[j] == '-' || s[j] == '_' || s[j] == 'T' || s[j] == ':' || s[j] == '.') && ascii.IsDigit(s[j+1])) {
+		for j < len(s) && (ascii.IsDigit(s[j]) ||
+			j+1 < len(s) && (s[j] == '-' || s[j] == '_' || s[j] == 'T' || s[j] == ':' || s[j] == '.') && ascii.IsDigit(s[j+1])) {
 			j++
 		}
 		if j < len(s) && s[j] == 'Z' {
@@ -439,7 +443,8 @@ func streams(all []*source) []*stream {
 		out = append(out, &stream{name: name, sources: list})
 	}
 	slices.SortFunc(out, func(a, b *stream) int {
-		return cmp.Or(compareNatural(a.name, b.name), cmp.Compare(a.sources[0].name, b.sources[0].name), cmp.Compare(a.sources[0].label, b.sources[0].label))
+		return cmp.Or(compareNatural(a.name, b.name), cmp.Compare(a.sources[0].name, b.sources[0].name),
+			cmp.Compare(a.sources[0].label, b.sources[0].label))
 	})
 	n := 0
 	for _, st := range out {

@@ -60,7 +60,7 @@ func TestTruncatedGzip(t *testing.T) {
 			t.Fatalf("event %d: %s", i, e.Line())
 		}
 	}
-	wantError(t, res.Inputs[0], "ends early")
+	wantError(t, res.Inputs[0], "is truncated")
 }
 
 // A line may be of any length: its beginning counts, and the lines after it.
@@ -99,14 +99,14 @@ func TestVanishing(t *testing.T) {
 	if n != 1 {
 		t.Errorf("%d events", n)
 	}
-	wantError(t, res.Inputs[0], "the file is gone")
+	wantError(t, res.Inputs[0], "the file no longer exists")
 }
 
 // What is no log by its first bytes is said by name.
 func TestForeignFiles(t *testing.T) {
 	for head, part := range map[string]string{
-		"PK\x03\x04abc": "zip", "BZh91AY": "ends early", "\xfd7zXZ\x00\x00": "ends early", "\x7fELF\x02": "program",
-		"\x1f\x8b": "ends early", "\x28\xb5\x2f\xfd": "ends early", "Rar!\x1a\x07\x01": "RAR",
+		"PK\x03\x04abc": "zip", "BZh91AY": "is truncated", "\xfd7zXZ\x00\x00": "is truncated", "\x7fELF\x02": "program",
+		"\x1f\x8b": "is truncated", "\x28\xb5\x2f\xfd": "is truncated", "Rar!\x1a\x07\x01": "RAR",
 	} {
 		res, _ := collect(t, []string{write(t, "x.log", []byte(head))}, Options{})
 		wantError(t, res.Inputs[0], part)

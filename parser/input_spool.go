@@ -178,7 +178,8 @@ func (s *spool) note() string {
 	if s.lost == 0 {
 		return ""
 	}
-	return fmt.Sprintf("the end of %s was read and cannot be quoted: %v (hint: a pipe is kept in a temporary file; TMPDIR says where)", s.name, unwrapPath(s.full))
+	return fmt.Sprintf("the end of %s was read but cannot be quoted: %v (hint: piped input is stored in a temporary file under TMPDIR)",
+		s.name, unwrapPath(s.full))
 }
 
 // Close leaves the copy where it is; Result.Close removes it.

@@ -85,7 +85,7 @@ const defaultBlock = 1 << 16
 // what was read counts.
 func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 	if len(inputs)+len(o.Held) == 0 {
-		return nil, errors.New("read: no input (hint: give files, directories, LABEL=FILE or - for standard input)")
+		return nil, errors.New("read: no input (hint: pass files, directories, LABEL=FILE, or - for standard input)")
 	}
 	if o.Workers <= 0 {
 		o.Workers = runtime.GOMAXPROCS(0)
@@ -133,7 +133,8 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 			res.sources[s.name] = s
 		}
 	}
-	p := &workerPool{flows: flows, limit: 2*o.Workers + 2, formats: o.Formats, parsesAll: o.parsesAll, names: commonNames{names: map[string]string{}}}
+	p := &workerPool{flows: flows, limit: 2*o.Workers + 2, formats: o.Formats, parsesAll: o.parsesAll,
+		names: commonNames{names: map[string]string{}}}
 	p.cond.L = &p.mu
 	var wg sync.WaitGroup
 	for range o.Workers {

@@ -116,7 +116,7 @@ func TestRead(t *testing.T) {
 					}
 				}
 				for _, n := range res.Notes {
-					if !strings.Contains(n, "no time was read") {
+					if !strings.Contains(n, "no timestamps were recognised") {
 						fmt.Fprintln(&b, "note:", n)
 					}
 				}

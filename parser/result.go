@@ -54,7 +54,8 @@ func isZoneOffset(d time.Duration) bool {
 }
 
 func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
-	in := raftdiag.Input{Source: s.name, Format: s.fullFormat(), Lines: s.places(), Events: s.events, Garbled: s.garbled, Incarnation: 0, System: s.system()}
+	in := raftdiag.Input{Source: s.name, Format: s.fullFormat(), Lines: s.places(), Events: s.events,
+		Garbled: s.garbled, Incarnation: 0, System: s.system()}
 	if res := r.streams[s]; res != nil {
 		in.IsHeuristic = res.freeform.isRaftLog() && !res.freeform.hasExactLine
 	}
@@ -120,7 +121,8 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 		}
 	}
 	if err == nil && s.hasBystanders && r.streams[s].hasOnlyBystanders() {
-		err = fmt.Errorf("read %s: none of the containers in it is a Raft server (hint: pass the logs of the servers, such as etcd's; they may run outside of the cluster)", s.name)
+		err = fmt.Errorf("read %s: none of its containers is a Raft server (hint: pass the servers' logs, "+
+			"such as etcd's; they may run outside the cluster)", s.name)
 	}
 	if err == nil && s.events == 0 && !cancelled && (s.isBinary() || !r.hasEvents(s)) {
 		err = s.explainNoEvents()
@@ -136,20 +138,22 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 func (s *source) explainNoEvents() error {
 	switch {
 	case s.lines == 0:
-		return fmt.Errorf("read %s: the file is empty (hint: is it the right file, and was it flushed?)", s.name)
+		return fmt.Errorf("read %s: the file is empty (hint: check that it is the right file and that it was flushed)", s.name)
 	case s.isBinary():
-		return fmt.Errorf("read %s:1: binary data, not a log (hint: give the text of the log, also compressed or in an archive)", s.name)
+		return fmt.Errorf("read %s:1: binary data, not a log (hint: pass a text log, which may be compressed or archived)", s.name)
 	case s.damage == CutEnds && s.coverage != nil && s.coverage.Missed > 0:
-		return fmt.Errorf("read %s: its lines are cut at their end, and what is left is not understood (hint: %s)", s.name, wholeLinesHint)
+		return fmt.Errorf("read %s: its lines are truncated, and what remains is not recognised (hint: %s)", s.name, wholeLinesHint)
 	case s.garbled > 0:
-		return fmt.Errorf("read %s:%d: no Raft line in %d lines can be read, %d begin like one", s.name, max(s.firstLine, 1), s.lines, s.garbled)
+		return fmt.Errorf("read %s:%d: none of its %d lines can be parsed, although %d start like Raft log lines",
+			s.name, max(s.firstLine, 1), s.lines, s.garbled)
 	}
 	if s.coverage != nil {
 		if err := s.explainUnknownFormat(); err != nil {
 			return err
 		}
 	}
-	return fmt.Errorf("read %s:%d: no line about Raft in %s (hint: is it the log of a server that uses Raft? raftdiag explain logging says what to log)", s.name, max(s.firstLine, 1), count(s.lines, "line"))
+	return fmt.Errorf("read %s:%d: no Raft log lines in %s (hint: check that it is the log of a Raft server; "+
+		"raftdiag explain logging shows what to log)", s.name, max(s.firstLine, 1), count(s.lines, "line"))
 }
 
 func count(n int64, what string) string {
@@ -211,7 +215,8 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 		return
 	}
 	if r.IsLeftOut(s.name) {
-		add("%s is left out: no format knows it, and other logs are read by exact rules (hint: analyze it alone, or describe it with raftdiag formats learn)", s.name)
+		add("%s was skipped: its format is unknown, and the other logs have known formats (hint: "+
+			"analyze it separately, or describe it with raftdiag formats learn)", s.name)
 		return
 	}
 	if s.freeformLines > 0 {
@@ -221,13 +226,13 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 		}
 	}
 	for _, c := range s.copies {
-		add("%s has the same bytes as %s, and is read once", c, s.name)
+		add("%s is identical to %s and was read only once", c, s.name)
 	}
 	if s.log != nil && s.log.Turned {
-		add("%s stands newest first; it was read from its end", s.name)
+		add("%s is sorted newest first; it was read in reverse", s.name)
 	}
 	if s.log != nil && s.log.Counted {
-		add("%s has its records on one line: positions such as %s:2 count records", s.name, filepath.Base(s.name))
+		add("%s has all its records on one line: positions such as %s:2 count records", s.name, filepath.Base(s.name))
 	}
 	first := res.st.sources[0] == s
 	merged := false
@@ -238,35 +243,39 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 			continue
 		case !first:
 		case res.node != 0:
-			add("%s is labelled node %s, but holds lines that send as other nodes%s; the label is believed (hint: leave the label out to have them told apart)", s.name, res.node, byWriter(w))
+			add("%s is labelled node %s, but contains messages sent by other nodes%s; the label takes precedence (hint: "+
+				"omit the label to separate the nodes)", s.name, res.node, byWriter(w))
 		case !w.all.merged:
-			add("%s holds the logs of %d nodes one after the other%s; a new one begins where the clock falls back (hint: a log for each node leaves nothing open)", s.name, len(nodes), byWriter(w))
+			add("%s contains the concatenated logs of %d nodes%s; a new log is assumed wherever the clock jumps back (hint: "+
+				"pass one log per node to avoid ambiguity)", s.name, len(nodes), byWriter(w))
 		default:
-			add("%s holds the lines of several nodes%s; they are told apart by the senders and receivers that they name (hint: a log for each node, or a prefix on each line, leaves nothing open)", s.name, byWriter(w))
+			add("%s contains lines from several nodes%s; they were attributed by sender and recipient (hint: pass one log per node, "+
+				"or prefix each line, to avoid ambiguity)", s.name, byWriter(w))
 		}
 		merged = res.node == 0
 	}
 	switch {
 	case in.Unknown > 0 && merged:
-		add("%s of %s could be of any of its nodes; left out", count(in.Unknown, "event"), s.name)
+		add("%s of %s could not be attributed to a node; skipped", count(in.Unknown, "event"), s.name)
 	case in.Unknown-s.orphans > 0:
-		add("%s of %s %s no node (hint: label it, as in 2=%s)", count(in.Unknown-s.orphans, "event"), s.name, verb(in.Unknown-s.orphans, "names", "name"), s.name)
+		add("%s of %s %s no node (hint: label it, as in 2=%s)",
+			count(in.Unknown-s.orphans, "event"), s.name, verb(in.Unknown-s.orphans, "names", "name"), s.name)
 	}
 	if s.orphans > 0 && !merged {
-		add("%s of %s %s no group, and no head above tells which; left out", count(s.orphans, "line"), s.name, verb(s.orphans, "names", "name"))
+		add("%s of %s %s no group and had no group header; skipped", count(s.orphans, "line"), s.name, verb(s.orphans, "names", "name"))
 	}
 	if s.undirected > 0 {
-		add("%s of %s %s neither sent nor received, and whose log it is does not show; left out (hint: label it, as in 2=%s)",
-			count(s.undirected, "message"), s.name, verb(s.undirected, "says", "say"), s.name)
+		add("%s of %s %s not marked as sent or received, and the log does not identify its node; skipped (hint: label it, as in 2=%s)",
+			count(s.undirected, "message"), s.name, verb(s.undirected, "is", "are"), s.name)
 	}
 	if s.dayOrder == stamp.AmbiguousOrder && s.stamped > 0 {
-		add("%s has dates such as 05/06/2024, and no line tells the day from the month; the month is taken to stand first", s.name)
+		add("%s has dates such as 05/06/2024, which are ambiguous; month first was assumed", s.name)
 	}
 	switch s.damage {
 	case CutEnds:
-		add("lines of %s are cut at their end (hint: %s)", s.name, wholeLinesHint)
+		add("lines of %s are truncated at the end (hint: %s)", s.name, wholeLinesHint)
 	case CutStarts:
-		add("lines of %s are cut at their start (hint: %s)", s.name, wholeLinesHint)
+		add("lines of %s are truncated at the start (hint: %s)", s.name, wholeLinesHint)
 	}
 	if s.capped > 0 {
 		add("%s: %s longer than %d KiB; only the beginning was read", s.name, count(s.capped, "line"), maxLine>>10)
@@ -274,17 +283,17 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 	if res.calendar.LatestWithYear == raftdiag.NoStamp && s.yearless > 0 && s.stamped > 0 {
 		switch {
 		case s.written().IsZero():
-			add("%s prints no year; %d stands for it", s.name, stamp.UnknownYear)
+			add("%s has no year in its timestamps; %d was assumed", s.name, stamp.UnknownYear)
 		default:
-			add("%s prints no whole date; what is missing is taken from the file's time, %s", s.name, s.written().UTC().Format("2006-01-02"))
+			add("%s has incomplete dates; the missing part was taken from the file's time, %s", s.name, s.written().UTC().Format("2006-01-02"))
 		}
 	}
 	if s.coverage != nil && s.coverage.countDoubtful(s.system()) > s.events {
-		add("%s: %s %s of Raft and %s not understood%s (hint: raftdiag formats %s lists them)", s.name, count(s.coverage.Missed, "line"),
-			verb(s.coverage.Missed, "speaks", "speak"), verb(s.coverage.Missed, "is", "are"), s.quoteCommonShape(), shell.Files(s.name))
+		add("%s: %s about Raft %s not recognised%s (hint: raftdiag formats %s lists them)", s.name, count(s.coverage.Missed, "line"),
+			verb(s.coverage.Missed, "is", "are"), s.quoteCommonShape(), shell.Files(s.name))
 	}
 	if s.stamped == 0 && (s.held == nil || len(s.outputs) == 0) { // a data directory has no time
-		add("no time was read from the lines of %s, so nothing is dated", s.name)
+		add("no timestamps were recognised in %s, so its events are undated", s.name)
 	}
 	if !first {
 		return
@@ -307,9 +316,10 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 			}
 			if by != 0 && by != id.self {
 				if how == "label" {
-					add("%s says node %s, but its lines send as node %s; the label is believed (hint: is it on the right file?)", what, by, id.self)
+					add("%s indicates node %s, but its messages are sent as node %s; the label takes precedence "+
+						"(hint: check that it is on the right file)", what, by, id.self)
 				} else {
-					add("%s suggests node %s, but its lines send as node %s; that is believed", what, by, id.self)
+					add("%s suggests node %s, but its messages are sent as node %s; the messages take precedence", what, by, id.self)
 				}
 			}
 		}
@@ -377,10 +387,11 @@ func (r *Result) noteDisjointTimes(all []*source) {
 		if told++; told > 5 {
 			continue
 		}
-		r.Notes = append(r.Notes, fmt.Sprintf("%s (%s) and %s (%s) have no time in common: are they of one incident, and are the clocks right?",
-			a.name, formatTimeRange(a.first, a.last), near.name, formatTimeRange(near.first, near.last)))
+		r.Notes = append(r.Notes,
+			fmt.Sprintf("%s (%s) and %s (%s) do not overlap in time (hint: check that they cover the same incident and that the clocks are correct)",
+				a.name, formatTimeRange(a.first, a.last), near.name, formatTimeRange(near.first, near.last)))
 	}
 	if told > 5 {
-		r.Notes = append(r.Notes, fmt.Sprintf("%d more inputs have no time in common with the others", told-5))
+		r.Notes = append(r.Notes, fmt.Sprintf("%d more inputs do not overlap in time with the others", told-5))
 	}
 }

@@ -33,7 +33,8 @@ func provesServer(it *item) bool {
 		return false
 	case raftdiag.Died, raftdiag.StorageBroken:
 		return y.What != "" || y.Condition != "" || len(y.Self) > 0 || y.Trouble == raftdiag.Corrupted
-	case raftdiag.NoiseLine, raftdiag.Serving, raftdiag.ShuttingDown, raftdiag.LinkUp, raftdiag.LinkDown, raftdiag.RequestFailed, raftdiag.RequestSlow:
+	case raftdiag.NoiseLine, raftdiag.Serving, raftdiag.ShuttingDown, raftdiag.LinkUp,
+		raftdiag.LinkDown, raftdiag.RequestFailed, raftdiag.RequestSlow:
 		return len(y.Self) > 0 || y.Condition != ""
 	}
 	return true
@@ -164,7 +165,7 @@ func (r *Result) passOver(all []*source, cancelled bool) []*source {
 			passed[s.archive]++
 			lines[s.archive] += s.places()
 			if s.archive == nil {
-				why := fmt.Sprintf("read %s: passed over, since it is not the log of a Raft server", s.name)
+				why := fmt.Sprintf("read %s: skipped, because it is not the log of a Raft server", s.name)
 				r.PassedOver = append(r.PassedOver, raftdiag.Input{Source: s.name, Lines: s.places(), Error: &why, IsPassedOver: true})
 			}
 			continue
@@ -174,7 +175,7 @@ func (r *Result) passOver(all []*source, cancelled bool) []*source {
 		r.noteBystanders(s)
 	}
 	if passed[nil] > 0 {
-		r.Notes = append(r.Notes, fmt.Sprintf("%s read, %s passed over", count(logs[nil], "log"), count(passed[nil], "other file")))
+		r.Notes = append(r.Notes, fmt.Sprintf("%s read, %s skipped", count(logs[nil], "log"), count(passed[nil], "other file")))
 	}
 	for _, h := range r.archives {
 		others := passed[h] + int64(h.found.Passed)
@@ -182,12 +183,13 @@ func (r *Result) passOver(all []*source, cancelled bool) []*source {
 			r.Notes = append(r.Notes, fmt.Sprintf("%s was not read in full: %v", h.name, h.found.Err))
 		}
 		if n := logs[h]; n > 0 {
-			r.Notes = append(r.Notes, fmt.Sprintf("%s: %s, %s, %s passed over", h.name, h.found.Form, count(n, "log"), count(others, "other file")))
+			r.Notes = append(r.Notes, fmt.Sprintf("%s: %s, %s, %s skipped", h.name, h.found.Form, count(n, "log"), count(others, "other file")))
 			continue
 		}
 		in := raftdiag.Input{Source: h.name, Format: h.found.Form, Lines: lines[h]}
 		if !cancelled {
-			text := fmt.Sprintf("read %s: no Raft line in the %s that this archive holds (hint: is it the archive with the logs of the nodes?)", h.name, count(others, "file"))
+			text := fmt.Sprintf("read %s: no Raft log lines in the %s in this archive (hint: check that it contains the nodes' logs)",
+				h.name, count(others, "file"))
 			if h.found.Err != nil {
 				text = fmt.Sprintf("read %s: %v", h.name, h.found.Err)
 			}
@@ -225,7 +227,7 @@ func (r *Result) noteBystanders(s *source) {
 	if res.hasOnlyBystanders() {
 		return // its row says so
 	}
-	r.Notes = append(r.Notes, fmt.Sprintf("%s: the lines of %s were passed over", s.name, count(others, "other program")))
+	r.Notes = append(r.Notes, fmt.Sprintf("%s: the lines of %s were skipped", s.name, count(others, "other program")))
 	if first != raftdiag.NoStamp && len(res.st.sources) == 1 {
 		s.first, s.last, s.lastOther = max(s.first, first), min(s.last, last), min(s.lastOther, last)
 	}

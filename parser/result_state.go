@@ -182,9 +182,11 @@ func (r *Result) State() *State {
 func (s *source) state() SourceState {
 	x := SourceState{
 		Name: s.name, Label: s.label, Node: uint64(s.node), Pipe: s.pipe, Copies: s.copies, Packing: uint8(s.kind), Written: s.written(),
-		Converted: s.isConverted(), Format: s.fullFormat(), System: s.system(), Alarms: s.alarmList(), UnknownErrors: s.findUnknownErrors(), Versions: s.versions,
+		Converted: s.isConverted(), Format: s.fullFormat(), System: s.system(), Alarms: s.alarmList(),
+		UnknownErrors: s.findUnknownErrors(), Versions: s.versions,
 		Lines: s.lines, Events: s.events, Garbled: s.garbled, LostEvents: s.lostEvents, Orphans: s.orphans, Undirected: s.undirected,
-		Capped: s.capped, Yearless: s.yearless, Stamped: s.stamped, FirstLine: s.firstLine, Binary: s.binary, Sniffed: s.sniffed, OwnLines: s.freeformLines,
+		Capped: s.capped, Yearless: s.yearless, Stamped: s.stamped, FirstLine: s.firstLine,
+		Binary: s.binary, Sniffed: s.sniffed, OwnLines: s.freeformLines,
 		First: s.first, Last: s.last, LastOther: s.lastOther, Damage: s.damage, EitherDay: s.dayOrder == stamp.AmbiguousOrder,
 	}
 	if n := s.places(); n != s.lines {
@@ -222,7 +224,8 @@ func (s *source) state() SourceState {
 }
 
 func (res *resolver) state() StreamState {
-	out := StreamState{Node: uint64(res.node), Zero: res.freeform.countsFromZero, Speaks: res.freeform.isRaftLog(), Dated: res.calendar.LatestWithYear != raftdiag.NoStamp,
+	out := StreamState{Node: uint64(res.node), Zero: res.freeform.countsFromZero, Speaks: res.freeform.isRaftLog(),
+		Dated:     res.calendar.LatestWithYear != raftdiag.NoStamp,
 		WordsOnly: res.freeform.isRaftLog() && !res.freeform.hasExactLine, Exact: res.freeform.hasExactRaft,
 		Mentioned: numbers(res.freeform.mentioned), Speakers: numbers(res.freeform.speakers)}
 	for _, s := range res.st.sources {
@@ -306,7 +309,7 @@ func (r *Result) Follow(source, writer, group string, t Trace) {
 type SplitError struct{ Log, Other string }
 
 func (e *SplitError) Error() string {
-	return fmt.Sprintf("%s and %s are pieces of one log and were read apart (hint: give them to one scan)", e.Log, e.Other)
+	return fmt.Sprintf("%s and %s are parts of one log but were scanned separately (hint: pass them to the same scan)", e.Log, e.Other)
 }
 
 // Join makes one result of the states of several, as if their inputs had been read at
@@ -330,7 +333,8 @@ func Join(states []*State, formats *Described, text func(source string, line int
 		for i := range st.Sources {
 			x := &st.Sources[i]
 			if r.sources[x.Name] != nil {
-				return nil, fmt.Errorf("two logs are called %s (hint: scan each log once, and name the nodes apart, as in m1=%s)", x.Name, x.Name)
+				return nil,
+					fmt.Errorf("two logs are named %s (hint: scan each log once, and give the nodes distinct labels, as in m1=%s)", x.Name, x.Name)
 			}
 			s := x.source(text)
 			if x.Archive > 0 {
@@ -373,12 +377,15 @@ func comparePaths(a, b string) int {
 
 func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 	s := &source{
-		name: x.Name, path: x.Path, label: x.Label, node: raftdiag.NodeID(x.Node), pipe: x.Pipe, copies: x.Copies, kind: intake.Packing(x.Packing),
+		name: x.Name, path: x.Path, label: x.Label, node: raftdiag.NodeID(x.Node), pipe: x.Pipe,
+		copies: x.Copies, kind: intake.Packing(x.Packing),
 		lines: x.Lines, events: x.Events, garbled: x.Garbled, lostEvents: x.LostEvents, orphans: x.Orphans, undirected: x.Undirected,
-		capped: x.Capped, yearless: x.Yearless, stamped: x.Stamped, firstLine: x.FirstLine, binary: x.Binary, sniffed: x.Sniffed, freeformLines: x.OwnLines,
+		capped: x.Capped, yearless: x.Yearless, stamped: x.Stamped, firstLine: x.FirstLine,
+		binary: x.Binary, sniffed: x.Sniffed, freeformLines: x.OwnLines,
 		first: x.First, last: x.Last, lastOther: x.LastOther, damage: x.Damage, coverage: x.Seen, versions: x.Versions,
 	}
-	known := &restored{format: x.Format, system: x.System, alarms: x.Alarms, unknownErrors: x.UnknownErrors, freeformNote: x.OwnNote, written: x.Written, begin: x.Begin, places: x.Places}
+	known := &restored{format: x.Format, system: x.System, alarms: x.Alarms, unknownErrors: x.UnknownErrors,
+		freeformNote: x.OwnNote, written: x.Written, begin: x.Begin, places: x.Places}
 	if text != nil {
 		known.text = func(line int64) (string, bool) { return text(x.Name, line) }
 	}
@@ -423,7 +430,8 @@ func (x *StreamState) resolver() *resolver {
 			part := newWriter(w.Name, all)
 			part.namedNode, part.panics = raftdiag.NodeID(p.Said), p.Panics
 			for _, t := range p.Traces {
-				part.idents[t.Group] = &identity{group: t.Group, w: part, self: raftdiag.NodeID(t.Self), to: raftdiag.NodeID(t.To), toAll: t.ToAll, runs: t.Runs, zero: t.Zero}
+				part.idents[t.Group] = &identity{group: t.Group, w: part, self: raftdiag.NodeID(t.Self),
+					to: raftdiag.NodeID(t.To), toAll: t.ToAll, runs: t.Runs, zero: t.Zero}
 			}
 		}
 	}
@@ -463,7 +471,7 @@ func (s *source) checkUnchanged() error {
 		return fmt.Errorf("read %s again: %w", s.name, unwrapPath(err))
 	}
 	if !bytes.HasPrefix(s.readHead(), s.restored.begin) {
-		return fmt.Errorf("read %s again: the file is another one now", s.name)
+		return fmt.Errorf("read %s again: the file has been replaced", s.name)
 	}
 	return nil
 }

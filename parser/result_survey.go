@@ -57,10 +57,11 @@ func (s *source) explainUnknownFormat() error {
 	seen, at := s.coverage, max(s.firstLine, 1)
 	switch {
 	case seen.Program != nil:
-		return fmt.Errorf("read %s:%d: the log is of %s, which has no Raft (hint: %s)", s.name, at, seen.Program.Name, seen.Program.Hint)
+		return fmt.Errorf("read %s:%d: this is a log of %s, which does not use Raft (hint: %s)", s.name, at, seen.Program.Name, seen.Program.Hint)
 	case seen.Missed > 0:
-		return fmt.Errorf("read %s:%d: %d of %s %s of Raft, in a format that is not known%s (hint: raftdiag formats %s lists them; raftdiag explain format-files says how to describe a format)",
-			s.name, at, seen.Missed, count(seen.Lines, "line"), verb(seen.Missed, "speaks", "speak"), s.quoteCommonShape(), shell.Files(s.name))
+		return fmt.Errorf("read %s:%d: %d of %s %s about Raft, in an unknown format%s (hint: raftdiag formats %s lists them; "+
+			"raftdiag explain format-files says how to describe a format)",
+			s.name, at, seen.Missed, count(seen.Lines, "line"), verb(seen.Missed, "is", "are"), s.quoteCommonShape(), shell.Files(s.name))
 	}
 	return nil
 }

@@ -28,7 +28,7 @@ func (c *checker) err() error { return errors.Join(c.problems...) }
 func (c *checker) checkName(at systems.Position, noun, name string, known []string) {
 	if name != "" && !slices.Contains(known, name) {
 		known = slices.DeleteFunc(slices.Clone(known), func(s string) bool { return s == "" })
-		c.report(at, "there is no %s %q (there are %s)", noun, name, strings.Join(known, ", "))
+		c.report(at, "unknown %s %q (valid values: %s)", noun, name, strings.Join(known, ", "))
 	}
 }
 
@@ -40,7 +40,7 @@ func ruleFamilies() []string {
 func (c *checker) checkSystem(s *systems.System) {
 	for _, text := range s.Detect {
 		if len(text) < 3 {
-			c.report(s.At.Of("detect"), "%q is too short to know a system by (hint: three bytes or more)", text)
+			c.report(s.At.Of("detect"), "%q is too short to identify a system (hint: use at least three bytes)", text)
 		}
 	}
 	c.checkName(s.At.Of("envelope"), "envelope", s.Envelope, envelopeNames[:])
@@ -69,7 +69,7 @@ func (c *checker) checkLines(file *systems.FormatFile) {
 			c.checkName(h.At.Of("troubles"), "trouble", name, raftdiag.Troubles())
 		}
 		if words := strings.ToLower(h.Text); !slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, words) }) {
-			c.report(h.At, "the text of no rule in this file holds %q", h.Text)
+			c.report(h.At, "no rule in this file has a text that contains %q", h.Text)
 		}
 	}
 }
@@ -83,7 +83,7 @@ func (c *checker) checkEnvelope(e *systems.Envelope) {
 	}
 	switch {
 	case ways != 1:
-		c.report(e.At, "an envelope has one of line, json and logfmt")
+		c.report(e.At, "an envelope needs exactly one of line, json and logfmt")
 	case e.At.Has("line"):
 		c.checkEnvelopeLine(e.At.Of("line"), e.Line)
 	case e.At.Has("json"):
@@ -102,14 +102,14 @@ func (c *checker) checkEnvelopeLine(at systems.Position, text string) {
 	holes := holesIn(t)
 	for _, hole := range holes {
 		if !slices.Contains(envelopeParts, hole) {
-			c.report(at, "an envelope has no part %q (it has %s; {} takes and forgets)", hole, strings.Join(envelopeParts, ", "))
+			c.report(at, "an envelope has no part %q (valid parts: %s; {} matches and discards)", hole, strings.Join(envelopeParts, ", "))
 		}
 	}
 	if !slices.Contains(holes, "msg") {
-		c.report(at, "the template has no {msg}, where the words of a dialect stand")
+		c.report(at, "the template has no {msg} for the message text")
 	}
 	if t.Weight == 0 && !slices.Contains(holes, "time") && !slices.Contains(holes, "level") {
-		c.report(at, "nothing tells a line in this envelope from any other (hint: {time}, {level} or text)")
+		c.report(at, "this envelope would match any line (hint: add {time}, {level} or literal text)")
 	}
 }
 
@@ -117,11 +117,11 @@ func (c *checker) checkEnvelopeKeys(at systems.Position, keys systems.Pairs[stri
 	parts := envelopeParts[:len(envelopeParts)-1] // all other keys are the fields
 	for _, k := range keys {
 		if !slices.Contains(parts, k.Key) {
-			c.report(k.At, "an envelope has no part %q (it has %s)", k.Key, strings.Join(parts, ", "))
+			c.report(k.At, "an envelope has no part %q (valid parts: %s)", k.Key, strings.Join(parts, ", "))
 		}
 	}
 	if !slices.ContainsFunc(keys, func(k systems.Pair[string]) bool { return k.Key == "msg" && k.Value != "" }) {
-		c.report(at, "msg is missing: under which key do the words stand?")
+		c.report(at, "msg is missing (hint: set it to the key that contains the message)")
 	}
 }
 
@@ -173,7 +173,7 @@ func (c *checker) checkDialect(d *systems.Dialect) {
 	}
 	if r := d.Otherwise; r != nil {
 		if r.Text != "" || r.Kind != "" || r.Sign == "" || len(r.When) > 0 || r.Logger != "" || len(r.Applies)+len(d.Applies) == 0 {
-			c.report(r.At, "otherwise has a sign and applies, and no text, kind, logger or when")
+			c.report(r.At, "otherwise takes a sign and applies, but no text, kind, logger or when")
 		}
 		c.checkLineConditions(r.Applies)
 		c.checkSymptom(r)
@@ -185,7 +185,7 @@ func (c *checker) checkDialect(d *systems.Dialect) {
 func (c *checker) checkSamples(samples []systems.Sample) {
 	for _, s := range samples {
 		if s.Line == "" || s.Means == "" {
-			c.report(s.At, "a sample has a line, and what it means (means: nothing for a line that is of no interest)")
+			c.report(s.At, "a sample needs line and means (hint: use means: nothing for an irrelevant line)")
 		}
 		c.checkName(s.At.Of("as"), "family", s.As, dialectNames[:])
 	}
@@ -204,7 +204,7 @@ func (c *checker) checkRule(r *systems.Rule, d *systems.Dialect) {
 	case r.Sign != "":
 		c.report(r.At.Of("sign"), "a rule has a sign or a kind, not both")
 	case !isKnown || kind == raftdiag.Garbled:
-		c.report(r.At.Of("kind"), "there is no kind %q (hint: raftdiag formats kinds)", r.Kind)
+		c.report(r.At.Of("kind"), "unknown kind %q (hint: raftdiag formats kinds)", r.Kind)
 		return
 	default:
 		c.checkFact(r, kind)
@@ -250,20 +250,20 @@ func (c *checker) checkHole(at systems.Position, hole string, kind raftdiag.Kind
 		if kind != raftdiag.NoKind {
 			event = fmt.Sprint("an event of kind ", kind)
 		}
-		c.report(at, "%s has no %q (it has %s; {} takes and forgets)", event, holeName(hole), strings.Join(known, ", "))
+		c.report(at, "%s has no %q (valid fields: %s; {} matches and discards)", event, holeName(hole), strings.Join(known, ", "))
 	}
 }
 
 func (c *checker) checkFact(r *systems.Rule, kind raftdiag.Kind) {
 	for _, key := range []string{"trouble", "way", "role", "what", "raises", "quote", "hook", "applies", "read", "cases", "like"} {
 		if r.At.Has(key) {
-			c.report(r.At.Of(key), "%s is for rules with a sign (hint: set: says what no line prints, when: what a field must be)", key)
+			c.report(r.At.Of(key), "%s is only for rules with a sign (hint: set: supplies values that no line prints; when: restricts a field)", key)
 		}
 	}
 	for _, value := range r.Set {
 		c.checkHole(value.At, value.Key, kind)
 		if h, ok := statedHoles[value.Key]; ok && !h.put(&reader{in: newInterner()}, &raftdiag.Event{Kind: kind}, []byte(value.Value), false) {
-			c.report(value.At, "%q is no %s", value.Value, value.Key)
+			c.report(value.At, "%q is not a valid %s", value.Value, value.Key)
 		}
 	}
 }
@@ -290,15 +290,15 @@ func (c *checker) checkSymptom(r *systems.Rule) {
 
 func (c *checker) checkEffect(at systems.Position, e *systems.Effect) {
 	if _, ok := raftdiag.SignByName(e.Sign); !ok && e.Sign != "" {
-		c.report(at.Of("sign"), "there is no sign %q (hint: raftdiag formats signs)", e.Sign)
+		c.report(at.Of("sign"), "unknown sign %q (hint: raftdiag formats signs)", e.Sign)
 	}
 	c.checkName(at.Of("trouble"), "trouble", e.Trouble, raftdiag.Troubles())
 	c.checkName(at.Of("way"), "way", e.Way, sortedKeys(waysByName))
 	if _, ok := anyRole([]byte(e.Role)); !ok && e.Role != "" {
-		c.report(at.Of("role"), "there is no role %q (there are Leader, Follower, Candidate, PreCandidate)", e.Role)
+		c.report(at.Of("role"), "unknown role %q (valid values: Leader, Follower, Candidate, PreCandidate)", e.Role)
 	}
 	if e.Raises != "" && !systems.IsSignal(e.Raises) && c.packs.Condition(e.Raises) == nil {
-		c.report(at.Of("raises"), "there is no condition or signal %q (hint: a pack's own is written PACK/NAME)", e.Raises)
+		c.report(at.Of("raises"), "unknown condition or signal %q (hint: write a pack's own as PACK/NAME)", e.Raises)
 	}
 	if e.Hook != "" {
 		c.checkName(at.Of("hook"), "hook", e.Hook, sortedKeys(hooks))
@@ -314,7 +314,8 @@ func (c *checker) checkLineConditions(conditions []systems.Condition) {
 		c.checkCondition(condition, false)
 		for _, test := range condition {
 			if s := subjects[test.Key]; s != nil && s.isOfEvent {
-				c.report(test.At, "%s is known only to the rules of a dialect (here there are envelope, level, logger, message, line.self and the fields)", test.Key)
+				c.report(test.At,
+					"%s is available only in the rules of a dialect (valid here: envelope, level, logger, message, line.self and the fields)", test.Key)
 			}
 		}
 	}

@@ -74,7 +74,7 @@ func (f *Described) addPath(path string) error {
 	}
 	if base := filepath.Base(path); base == systems.SystemFile || base == systems.RemediesFile {
 		if _, err := systems.Load(filepath.Dir(path)); err == nil {
-			return fmt.Errorf("read %s: this is one file of a pack (hint: give its folder, %s)", path, filepath.Dir(path))
+			return fmt.Errorf("read %s: this file is part of a pack (hint: pass its directory, %s)", path, filepath.Dir(path))
 		}
 	}
 	content, err := os.ReadFile(path)
@@ -95,7 +95,7 @@ func (f *Described) addPack(pack *systems.Pack) error {
 	for _, d := range lines.Dialects {
 		for _, at := range append([]systems.Position{d.At}, positionsOf(d.Rules)...) {
 			if at.Has("like") {
-				c.report(at.Of("like"), "like is not for packs (hint: raftdiag formats show NAME prints the cases and hooks to copy)")
+				c.report(at.Of("like"), "like is not allowed in packs (hint: raftdiag formats show NAME prints the cases and hooks to copy)")
 			}
 		}
 	}
@@ -129,7 +129,8 @@ func (f *Described) add(name string, content []byte) error {
 		return err
 	}
 	if len(file.Envelopes)+len(file.Dialects) == 0 {
-		return fmt.Errorf("%s:1: the file describes no format (hint: give envelopes: or dialects:; raftdiag formats show NAME prints a file)", name)
+		return fmt.Errorf("%s:1: the file describes no format (hint: add envelopes: or dialects:; "+
+			"raftdiag formats show NAME prints an example)", name)
 	}
 	c := &checker{}
 	c.checkLines(file)
@@ -208,7 +209,7 @@ func (c *checker) resolveLikes(d *systems.Dialect) {
 			})
 		}
 		if k < 0 {
-			c.report(r.At.Of("like"), "%s has no rule of this text (hint: raftdiag formats show %q)", model.Name, model.Name)
+			c.report(r.At.Of("like"), "%s has no rule with this text (hint: raftdiag formats show %q)", model.Name, model.Name)
 			continue
 		}
 		m := &model.Rules[k]

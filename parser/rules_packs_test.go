@@ -91,21 +91,21 @@ func TestPackMistakes(t *testing.T) {
 	const rule = "text: 'dock {x} lost'\nsign: link_down\n"
 	for _, c := range []struct{ system, lines, want string }{
 		{"", oneRule(rule), `lines.yaml:4: a symptom has no "x"`},
-		{"", oneRule(rule + "hook: sail"), `lines.yaml:6: there is no hook "sail" (there are `},
+		{"", oneRule(rule + "hook: sail"), `lines.yaml:6: unknown hook "sail" (valid values: `},
 		{"", oneRule(rule + "read: {x: '{pear}'}"), `lines.yaml:6: a symptom has no "pear"`},
 		{"", oneRule(rule + "applies: {x: '{peer}'}"), `lines.yaml:6: applies fills no holes`},
-		{"", oneRule(rule + "cases: [{if: {x: a, trouble: late}}]"), `lines.yaml:6: there is no trouble "late"`},
+		{"", oneRule(rule + "cases: [{if: {x: a, trouble: late}}]"), `lines.yaml:6: unknown trouble "late"`},
 		{"", oneRule(rule + "cases: [{sign: noise}, {if: {x: a}}]"), `lines.yaml:6: a case without if always applies`},
-		{"", oneRule(rule + "cases: [{if: {x: a}, clear: term}]"), `lines.yaml:6: there is no value to clear "term"`},
-		{"", oneRule("text: dock lost\nkind: sent\nquote: true"), `lines.yaml:6: quote is for rules with a sign`},
-		{"", oneRule("text: dock lost\nsign: noise\nlike: x"), `lines.yaml:6: like is not for packs`},
+		{"", oneRule(rule + "cases: [{if: {x: a}, clear: term}]"), `lines.yaml:6: unknown value to clear "term"`},
+		{"", oneRule("text: dock lost\nkind: sent\nquote: true"), `lines.yaml:6: quote is only for rules with a sign`},
+		{"", oneRule("text: dock lost\nsign: noise\nlike: x"), `lines.yaml:6: like is not allowed in packs`},
 		{"", oneRule("text: dock lost\nsign: noise\nunverified: true\nsamples: [{line: a, means: b}]"), `lines.yaml:6: the rule has a sample`},
-		{"", oneRule("text: dock lost\nsign: noise") + "    applies: {trouble: closed}\n", `lines.yaml:6: trouble is known only to the rules`},
-		{"", oneRule("text: dock lost\nsign: noise") + "    family: boats\n", `lines.yaml:6: there is no family "boats"`},
-		{"", oneRule("text: dock lost\nsign: noise") + "    otherwise: {sign: died}\n", `lines.yaml:6: otherwise has a sign and applies`},
-		{"", oneRule("text: dock lost\nsign: noise") + "harmless: [{text: sunk, when: always, why: a, unless: b}]\n", `lines.yaml:6: the text of no rule in this file holds "sunk"`},
+		{"", oneRule("text: dock lost\nsign: noise") + "    applies: {trouble: closed}\n", `lines.yaml:6: trouble is available only in the rules`},
+		{"", oneRule("text: dock lost\nsign: noise") + "    family: boats\n", `lines.yaml:6: unknown family "boats"`},
+		{"", oneRule("text: dock lost\nsign: noise") + "    otherwise: {sign: died}\n", `lines.yaml:6: otherwise takes a sign and applies`},
+		{"", oneRule("text: dock lost\nsign: noise") + "harmless: [{text: sunk, when: always, why: a, unless: b}]\n", `lines.yaml:6: no rule in this file has a text that contains "sunk"`},
 		{"detect: ab\n", oneRule("text: dock lost\nsign: noise"), `system.yaml:3: "ab" is too short`},
-		{"envelope: paper\n", oneRule("text: dock lost\nsign: noise"), `system.yaml:3: there is no envelope "paper"`},
+		{"envelope: paper\n", oneRule("text: dock lost\nsign: noise"), `system.yaml:3: unknown envelope "paper"`},
 	} {
 		if _, err := loadPack(t, ferrySystem+c.system, c.lines); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s%s\ngot  %v\nwant %s", c.system, c.lines, err, c.want)
@@ -117,7 +117,7 @@ func TestPackMistakes(t *testing.T) {
 func TestSampleOfShadowedRule(t *testing.T) {
 	f := mustLoadPack(t, ferrySystem, oneRule("text: dock lost\nsign: noise\nsamples: [{line: dock lost its way, means: 'symptom Symptom:noise'}]")+
 		"      - {text: dock lost its, sign: noise}\n")
-	if trials := f.Try(); len(trials) != 1 || !strings.Contains(fmt.Sprint(trials[0].Problems), `another rule takes the line first: "dock lost its"`) {
+	if trials := f.Try(); len(trials) != 1 || !strings.Contains(fmt.Sprint(trials[0].Problems), `another rule matches the line first: "dock lost its"`) {
 		t.Errorf("%+v", trials)
 	}
 }

@@ -75,13 +75,15 @@ func (f *Described) tryLine(d *systems.Dialect, r *systems.Rule, s systems.Sampl
 			t.Hints = append(t.Hints, "a built-in dialect read the line, no rule of the file")
 		}
 		if want, got := cmp.Or(s.As, d.Family), dialectNames[it.dialect]; want != "" && got != want {
-			t.Problems = append(t.Problems, fmt.Sprintf("it is read as %q, not as %q", got, want))
+			t.Problems = append(t.Problems, fmt.Sprintf("it is parsed as %q, not as %q", got, want))
 		}
 	}
 	switch {
 	case r == nil || p.hit != nil && p.hit.Rule == r:
 	case p.hit != nil:
-		t.Problems = append(t.Problems, fmt.Sprintf("another rule takes the line first: %q of %s (hint: a rule with more text comes first, and so does a dialect with applies)", p.hit.Text, p.hit.of.Name))
+		t.Problems = append(t.Problems,
+			fmt.Sprintf("another rule matches the line first: %q of %s (hint: a rule with more text takes precedence, "+
+				"as does a dialect with applies)", p.hit.Text, p.hit.of.Name))
 	default:
 		t.Problems = append(t.Problems, "the line does not reach its rule, at "+r.At.String())
 	}
@@ -98,7 +100,7 @@ func (f *Described) tryLine(d *systems.Dialect, r *systems.Rule, s systems.Sampl
 	}
 	t.Problems = append(t.Problems, timeProblem(s.Time, e.Time)...)
 	if len(p.odd) > 0 {
-		t.Hints = append(t.Hints, fmt.Sprintf("%q names a node, and is no number (hint: words: {node: {%s: 1}})", p.odd, p.odd))
+		t.Hints = append(t.Hints, fmt.Sprintf("%q identifies a node but is not a number (hint: words: {node: {%s: 1}})", p.odd, p.odd))
 	}
 	return t
 }
@@ -155,7 +157,8 @@ func (f *Described) tryEnvelope(e *userEnvelope, s systems.EnvelopeSample) Trial
 		words = append(words, fmt.Sprintf("fields.%s=%q", x.key, x.value))
 	}
 	t.Got = strings.Join(words, " ")
-	wanted := map[string]*string{"time": s.Time, "level": s.Level, "logger": s.Logger, "writer": s.Writer, "self": s.Self, "group": s.Group, "msg": s.Msg}
+	wanted := map[string]*string{"time": s.Time, "level": s.Level, "logger": s.Logger,
+		"writer": s.Writer, "self": s.Self, "group": s.Group, "msg": s.Msg}
 	for _, part := range sortedKeys(wanted) {
 		if wanted[part] == nil {
 			continue
@@ -202,7 +205,7 @@ func (f *Described) Untried(trials []Trial) (list []string) {
 	for _, d := range f.dialects {
 		for _, r := range d.Rules {
 			if !hit[r.At.String()] && !r.Unverified {
-				list = append(list, fmt.Sprintf("%s: no sample hits the rule %q", r.At, r.Text))
+				list = append(list, fmt.Sprintf("%s: no sample matches the rule %q", r.At, r.Text))
 			}
 		}
 	}

@@ -123,7 +123,7 @@ func TestPackOrder(t *testing.T) {
 	order := builtin.Table.Order
 	for _, name := range order.Dialects {
 		if !slices.Contains(Shown(), name) {
-			t.Errorf("no dialect is called %q", name)
+			t.Errorf("unknown format %q", name)
 		}
 	}
 	for _, row := range order.Detection {

@@ -20,7 +20,7 @@ func TestFormatFileText(t *testing.T) {
 	}
 	for text, want := range map[string]string{
 		"dialects:\n\t- name: x\n":         "my.yaml:2: the line is indented with a tab",
-		"dialects:\n  - name: caf\xe9 x\n": "my.yaml:2: the line is not in UTF-8",
+		"dialects:\n  - name: caf\xe9 x\n": "my.yaml:2: the line is not valid UTF-8",
 	} {
 		if err := (&Described{}).add("my.yaml", []byte(text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q gives %v, not %s", text, err, want)

@@ -81,7 +81,7 @@ func listOne(ctx context.Context, input string, found map[string]piece) error {
 		}
 	}
 	if len(names) == 0 {
-		return errors.New("no object matches (hint: give a pattern with a * for each level, such as s3://logs/prod/*/*.log)")
+		return errors.New("no object matches (hint: use a pattern with a * for each level, such as s3://logs/prod/*/*.log)")
 	}
 	for _, name := range names {
 		p := piece{Name: name}
@@ -121,7 +121,7 @@ func settled(ctx context.Context, wait time.Duration, list func() ([]logFiles, e
 			return logs, err
 		}
 	}
-	return nil, fmt.Errorf("the files still change after %s (hint: name only the files of a past time)", mostWaits*wait)
+	return nil, fmt.Errorf("the files are still changing after %s (hint: pass only files that are no longer written)", mostWaits*wait)
 }
 
 // scanFilesFn copies the pieces of a log to its worker and scans them.

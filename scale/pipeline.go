@@ -65,7 +65,7 @@ func init() {
 // Build lists the job's logs and adds its transforms to s.
 func (j Job) Build(ctx context.Context, s beam.Scope) error {
 	if j.Parts = cmp.Or(j.Parts, steps.DefaultParts); j.Parts < 1 || j.Parts > steps.MostParts {
-		return fmt.Errorf("%d parts are not possible (hint: 1 to %d)", j.Parts, steps.MostParts)
+		return fmt.Errorf("invalid number of parts: %d (hint: 1 to %d)", j.Parts, steps.MostParts)
 	}
 	if _, err := j.formats(); err != nil {
 		return err
@@ -87,7 +87,7 @@ func (j Job) Build(ctx context.Context, s beam.Scope) error {
 		scans = append(scans, scan)
 	}
 	if len(scans) == 0 {
-		return errors.New("no input (hint: name files, or topics of Kafka)")
+		return errors.New("no input (hint: pass files or Kafka topics)")
 	}
 	j.diagnose(s, beam.Flatten(s, scans...))
 	return nil

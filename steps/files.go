@@ -235,7 +235,8 @@ type VersionError struct {
 }
 
 func (e *VersionError) Error() string {
-	return fmt.Sprintf("read %s: it is no file of version %d, but begins with %q (hint: scan and judge again with this raftdiag)", e.Name, Version, e.Head)
+	return fmt.Sprintf("read %s: not a version %d file; it starts with %q (hint: run scan and judge again with this version of raftdiag)",
+		e.Name, Version, e.Head)
 }
 
 // sections hands each section of a file to each, whose bytes it may keep if it wants
@@ -253,7 +254,7 @@ func readSections(f io.Reader, name, want string, each func(tag byte, b []byte) 
 	in := &summed{r: bufio.NewReaderSize(f, 1<<16)}
 	short := func(err error) error {
 		if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
-			return fmt.Errorf("read %s: the file is cut short (hint: copy it again, or repeat the step that wrote it)", name)
+			return fmt.Errorf("read %s: the file is truncated (hint: copy it again, or repeat the step that wrote it)", name)
 		}
 		return fmt.Errorf("read %s: %w", name, err)
 	}
@@ -277,7 +278,7 @@ func readSections(f io.Reader, name, want string, each func(tag byte, b []byte) 
 				return short(err)
 			}
 			if binary.LittleEndian.Uint32(b[:]) != sum {
-				return fmt.Errorf("read %s: the file is damaged (hint: copy it again, or repeat the step that wrote it)", name)
+				return fmt.Errorf("read %s: the file is corrupt (hint: copy it again, or repeat the step that wrote it)", name)
 			}
 			return nil
 		}

@@ -76,7 +76,7 @@ func Judge(ctx context.Context, scans []fs.FS, part int, out io.Writer, o JudgeO
 	}
 	defer l.result.Close()
 	if part < 0 || part >= l.parts {
-		return fmt.Errorf("there is no part %d (hint: the logs were scanned in %d parts, which count from 0)", part, l.parts)
+		return fmt.Errorf("part %d does not exist (hint: the logs were scanned in %d parts, numbered from 0)", part, l.parts)
 	}
 	store := timeline.New()
 	l.apart(store, part == 0)
@@ -144,7 +144,7 @@ func ReadPartial(in io.Reader, name string) (*Partial, error) {
 		return errDamaged
 	})
 	if err == nil && p.Parts == 0 {
-		return nil, fmt.Errorf("read %s: it is no partial report (hint: raftdiag judge writes them)", name)
+		return nil, fmt.Errorf("read %s: not a partial report (hint: raftdiag judge writes them)", name)
 	}
 	return p, err
 }
@@ -195,9 +195,12 @@ func (l *loading) whole(partials []*Partial) (map[int]*Partial, error) {
 		first := partials[0]
 		switch {
 		case p.Logs != sum:
-			return nil, fmt.Errorf("part %d was judged on other logs than those of the scans (hint: judge all parts again after the last scan)", p.Part)
+			return nil,
+				fmt.Errorf("part %d was analyzed from different logs than these scans (hint: run judge for all parts again after the last scan)",
+					p.Part)
 		case p.Patience != first.Patience || p.Complete != first.Complete:
-			return nil, fmt.Errorf("parts %d and %d were judged with other options (hint: give all the same)", first.Part, p.Part)
+			return nil, fmt.Errorf("parts %d and %d were analyzed with different options (hint: use the same options for all parts)",
+				first.Part, p.Part)
 		}
 		by[p.Part] = p
 	}
@@ -208,7 +211,8 @@ func (l *loading) whole(partials []*Partial) (map[int]*Partial, error) {
 		}
 	}
 	if n := len(missing); n > 0 {
-		return nil, fmt.Errorf("%d of %d parts are missing: %s (hint: judge them too)", n, l.parts, strings.Join(missing[:min(n, 20)], ", "))
+		return nil, fmt.Errorf("%d of %d parts are missing: %s (hint: run judge for them too)", n, l.parts,
+			strings.Join(missing[:min(n, 20)], ", "))
 	}
 	return by, nil
 }

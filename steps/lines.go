@@ -47,7 +47,7 @@ func (l *lines) text(source string, line int64) (string, bool) {
 		}
 		if l.newest != &b.packed[0] {
 			if err := l.read(b); err != nil {
-				l.broken = cmp.Or(l.broken, fmt.Errorf("read the lines that were kept of %s: %w", source, err))
+				l.broken = cmp.Or(l.broken, fmt.Errorf("read the stored lines of %s: %w", source, err))
 				return "", false
 			}
 		}

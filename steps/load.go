@@ -72,13 +72,14 @@ func load(ctx context.Context, scans []fs.FS, formats *parser.Described) (*loadi
 		}
 	}
 	if len(l.logs) == 0 {
-		return nil, errors.New("there is no scan of a log (hint: raftdiag scan LOG... -o DIR writes one)")
+		return nil, errors.New("no scan found (hint: raftdiag scan LOG... -o DIR writes one)")
 	}
 	l.parts = l.logs[0].Parts
 	var states []*parser.State
 	for _, s := range l.logs {
 		if s.Parts != l.parts {
-			return nil, fmt.Errorf("%s was scanned in %d parts, and %s in %d (hint: give all scans the same number)", l.logs[0].Log, l.parts, s.Log, s.Parts)
+			return nil, fmt.Errorf("%s was scanned in %d parts, but %s in %d (hint: use the same --parts for all scans)",
+				l.logs[0].Log, l.parts, s.Log, s.Parts)
 		}
 		states = append(states, s.State)
 		s.State = nil
@@ -173,7 +174,7 @@ func (l *loading) replayFile(s *scanned, part int, add map[string]func(*raftdiag
 		})
 	})
 	if errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("the scan of %s is not complete: %s is missing (hint: copy it too, or scan the log again)", s.Log, path.Base(name))
+		return fmt.Errorf("the scan of %s is incomplete: %s is missing (hint: copy that file too, or scan the log again)", s.Log, path.Base(name))
 	}
 	return err
 }

@@ -100,7 +100,7 @@ func Scan(ctx context.Context, logs []string, out Out, o ScanOptions) error {
 	}
 	o.Parts = cmp.Or(o.Parts, DefaultParts)
 	if o.Parts < 1 || o.Parts > MostParts {
-		return fmt.Errorf("scan: %d parts are not possible (hint: 1 to %d)", o.Parts, MostParts)
+		return fmt.Errorf("scan: invalid number of parts: %d (hint: 1 to %d)", o.Parts, MostParts)
 	}
 	if o.Workers <= 0 {
 		o.Workers = runtime.GOMAXPROCS(0)
@@ -459,7 +459,7 @@ func (s *scanner) finish(r *parser.Result) error {
 	}
 	b, err := json.Marshal(head)
 	if err != nil {
-		return fmt.Errorf("write the facts of %s: %w", head.Log, err)
+		return fmt.Errorf("write the events of %s: %w", head.Log, err)
 	}
 	return s.commit(factsFile, b)
 }

@@ -160,7 +160,7 @@ func (p *Pack) CheckNames(causes, readers []string) error {
 	check := func(at Position, key string, names []string) {
 		for _, name := range names {
 			if !slices.Contains(causes, name) {
-				problems = append(problems, at.Errorf("%s: no cause or hypothesis is called %q (hint: raftdiag explain lists them)", key, name))
+				problems = append(problems, at.Errorf("%s: unknown cause or hypothesis %q (hint: raftdiag explain lists them)", key, name))
 			}
 		}
 	}
@@ -189,7 +189,7 @@ func (p *Pack) CheckNames(causes, readers []string) error {
 		c := conditions[name]
 		check(c.At, "cause", strings.Fields(c.Cause))
 		if c.Recurs != "" && (Set{p}).Condition(c.Recurs) == nil {
-			problems = append(problems, c.At.Errorf("recurs: there is no condition %q", c.Recurs))
+			problems = append(problems, c.At.Errorf("recurs: unknown condition %q", c.Recurs))
 		}
 	}
 	return errors.Join(problems...)

@@ -116,7 +116,7 @@ func (p *Pack) inherit(rows map[string]NodeCondition, c NodeCondition, depth int
 	case !isOwn && p != Builtin(CommonPack) && Set(nil).Condition(c.Like) != nil:
 		base = *Set(nil).Condition(c.Like)
 	default:
-		return c, fmt.Errorf("like: %q is no other condition of this pack or of the pack common", c.Like)
+		return c, fmt.Errorf("like: %q is not another condition of this pack or of the pack common", c.Like)
 	}
 	(&decoder{file: c.At.File, budget: math.MaxInt}).decode(c.At.node, reflect.ValueOf(&base).Elem())
 	base.ancestors = append(slices.Clip(base.ancestors), c.Like)
@@ -130,7 +130,7 @@ func (c *NodeCondition) check() error {
 	case !slices.Contains(Effects, c.Effect):
 		return fmt.Errorf("effect: want one of %s", strings.Join(Effects, ", "))
 	case i >= 0:
-		return fmt.Errorf("until: %q is none of %s", c.Until[i], strings.Join(signals, ", "))
+		return fmt.Errorf("until: %q is not one of %s", c.Until[i], strings.Join(signals, ", "))
 	case !slices.Contains([]raftdiag.Certainty{"", raftdiag.Proven, raftdiag.Likely, raftdiag.Possible}, c.Certainty):
 		return errors.New("certainty: want proven, likely or possible")
 	case c.Says == "" && c.Effect != "none":

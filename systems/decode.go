@@ -141,14 +141,15 @@ func (d *decoder) decode(n *yaml.Node, v reflect.Value) {
 
 func isScalar(t reflect.Type) bool {
 	k := t.Kind()
-	return k != reflect.Struct && k != reflect.Slice && k != reflect.Map || reflect.PointerTo(t).Implements(reflect.TypeFor[encoding.TextUnmarshaler]())
+	return k != reflect.Struct && k != reflect.Slice && k != reflect.Map ||
+		reflect.PointerTo(t).Implements(reflect.TypeFor[encoding.TextUnmarshaler]())
 }
 
 func isPairs(t reflect.Type) bool { return t.Implements(reflect.TypeFor[interface{ isPairs() }]()) }
 
 func (d *decoder) decodeScalar(n *yaml.Node, v reflect.Value) {
 	if n.Kind != yaml.ScalarNode {
-		d.report(n, "this is a text (hint: put quotes around one that begins with { or [)")
+		d.report(n, "expected a string (hint: quote a string that starts with { or [)")
 		return
 	}
 	var err error
@@ -157,7 +158,7 @@ func (d *decoder) decodeScalar(n *yaml.Node, v reflect.Value) {
 		err = to.UnmarshalText([]byte(n.Value))
 	case *time.Duration:
 		if *to, err = time.ParseDuration(n.Value); err != nil || *to < 0 {
-			err = fmt.Errorf("%q is no duration (hint: 150ms, 5s)", n.Value)
+			err = fmt.Errorf("invalid duration %q (hint: 150ms, 5s)", n.Value)
 		}
 	case *bool:
 		if *to, err = strconv.ParseBool(n.Value); err != nil {
@@ -165,7 +166,7 @@ func (d *decoder) decodeScalar(n *yaml.Node, v reflect.Value) {
 		}
 	case *int:
 		if *to, err = strconv.Atoi(n.Value); err != nil {
-			err = fmt.Errorf("%q is no whole number", n.Value)
+			err = fmt.Errorf("%q is not an integer", n.Value)
 		}
 	default:
 		v.SetString(n.Value)
@@ -177,10 +178,11 @@ func (d *decoder) decodeScalar(n *yaml.Node, v reflect.Value) {
 
 func (d *decoder) decodeList(n *yaml.Node, v reflect.Value) {
 	items := n.Content
-	if item := v.Type().Elem(); n.Kind == yaml.ScalarNode && n.ShortTag() != "!!null" && isScalar(item) || n.Kind == yaml.MappingNode && isPairs(item) {
+	if item := v.Type().Elem(); n.Kind == yaml.ScalarNode && n.ShortTag() != "!!null" && isScalar(item) ||
+		n.Kind == yaml.MappingNode && isPairs(item) {
 		items = []*yaml.Node{n}
 	} else if n.Kind != yaml.SequenceNode {
-		d.report(n, "this is a list: each of it begins with -")
+		d.report(n, "expected a list, with - before each item")
 		return
 	}
 	v.Set(reflect.MakeSlice(v.Type(), len(items), len(items)))
@@ -191,7 +193,7 @@ func (d *decoder) decodeList(n *yaml.Node, v reflect.Value) {
 
 func (d *decoder) decodeMapping(n *yaml.Node, v reflect.Value) {
 	if n.Kind != yaml.MappingNode {
-		d.report(n, "this is written as key: value")
+		d.report(n, "expected a mapping (key: value)")
 		return
 	}
 	if v.Kind() == reflect.Map {
@@ -216,7 +218,7 @@ func (d *decoder) decodeMapping(n *yaml.Node, v reflect.Value) {
 func (d *decoder) decodeStruct(n *yaml.Node, v reflect.Value) {
 	keys := keysOf(v.Type())
 	if n.Kind != yaml.MappingNode {
-		d.report(n, "%s is written as key: value (it has %s)", nounOf(v.Type()), listKeys(keys))
+		d.report(n, "%s must be a mapping (valid keys: %s)", nounOf(v.Type()), listKeys(keys))
 		return
 	}
 	if at := v.FieldByName("At"); at.IsValid() && at.Type() == reflect.TypeFor[Position]() {
@@ -227,9 +229,9 @@ func (d *decoder) decodeStruct(n *yaml.Node, v reflect.Value) {
 		name := n.Content[i]
 		switch k := slices.IndexFunc(keys, func(k key) bool { return k.name == name.Value }); {
 		case k < 0:
-			d.report(name, "%s has no %q (it has %s)", nounOf(v.Type()), name.Value, listKeys(keys))
+			d.report(name, "%s has no key %q (valid keys: %s)", nounOf(v.Type()), name.Value, listKeys(keys))
 		case seen[k]:
-			d.report(name, "%q is there twice", name.Value)
+			d.report(name, "duplicate key %q", name.Value)
 		default:
 			seen[k] = true
 			v.FieldByIndex(keys[k].Index).SetZero()

@@ -86,7 +86,8 @@ const (
 
 // Validate reports a size that does not exist.
 func (s *ClusterSize) Validate() error {
-	return checkOneOf(string(*s), string(OneVoter), string(SeveralVoters), string(CanRemoveVoter), string(CannotRemoveVoter), string(WithQuorum))
+	return checkOneOf(string(*s), string(OneVoter), string(SeveralVoters), string(CanRemoveVoter),
+		string(CannotRemoveVoter), string(WithQuorum))
 }
 
 // Validate reports a remedy that could not be printed, or that hides what it destroys.
@@ -95,9 +96,9 @@ func (r *Remedy) Validate() error {
 	case len(r.Causes) == 0:
 		return errors.New("the remedy has no causes")
 	case r.Destroys == "" && slices.ContainsFunc(r.Steps, func(s Step) bool { return s.Destroys != "" }):
-		return errors.New("a step destroys something, so the remedy needs destroys too")
+		return errors.New("a step is destructive, so the remedy needs destroys too")
 	case r.Destroys != "" && (r.NotWhen == "" || r.Keep == ""):
-		return errors.New("a remedy that destroys something needs not_when and keep")
+		return errors.New("a destructive remedy needs not_when and keep")
 	}
 	return checkOneLine(r.Title, r.If, strings.Join(r.Tried, ""), r.Destroys, r.NotWhen, r.Keep, r.Versions, r.Source)
 }
@@ -106,9 +107,9 @@ func (r *Remedy) Validate() error {
 func (s *Step) Validate() error {
 	switch {
 	case !slices.Contains([]string{"", "NODE", "NEWEST", "OTHERS"}, s.Each):
-		return fmt.Errorf("each is %q, and not one of NODE, NEWEST, OTHERS", s.Each)
+		return fmt.Errorf("each is %q, but must be NODE, NEWEST or OTHERS", s.Each)
 	case s.Unless != "" && s.Unless != "NEWEST":
-		return fmt.Errorf("unless is %q, and not NEWEST", s.Unless)
+		return fmt.Errorf("unless is %q, but must be NEWEST", s.Unless)
 	}
 	return checkOneLine(s.Run, s.Does, s.Destroys)
 }

@@ -61,7 +61,7 @@ func (s *System) Validate() error {
 		return fmt.Errorf("the name %q may have only lower-case letters, digits and hyphens", s.Name)
 	}
 	if t := s.ElectionTimeout; s.At.Has("election_timeout") && (t < time.Millisecond || t > time.Hour) {
-		return fmt.Errorf("election_timeout is %s, and must be between 1ms and 1h", t)
+		return fmt.Errorf("election_timeout is %s, but must be between 1ms and 1h", t)
 	}
 	return nil
 }
@@ -175,7 +175,7 @@ func (p *Pack) Check() error {
 	entries, _ := fs.ReadDir(p.files, ".")
 	for _, e := range entries {
 		if ext := path.Ext(e.Name()); (ext == ".yaml" || ext == ".yml") && !slices.Contains(known, e.Name()) {
-			problems = append(problems, fmt.Errorf("%s: a pack has no such file (it has %s)", p.Path(e.Name()), strings.Join(known, ", ")))
+			problems = append(problems, fmt.Errorf("%s: unexpected file in a pack (valid files: %s)", p.Path(e.Name()), strings.Join(known, ", ")))
 		}
 	}
 	return errors.Join(problems...)

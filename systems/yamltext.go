@@ -19,7 +19,7 @@ func plainYAML(name string, b []byte) ([]byte, error) {
 	if !utf8.Valid(b) {
 		for i, line := range bytes.Split(b, []byte{'\n'}) {
 			if !utf8.Valid(line) {
-				return nil, fmt.Errorf("%s:%d: the line is not in UTF-8 (hint: save the file as UTF-8)", name, i+1)
+				return nil, fmt.Errorf("%s:%d: the line is not valid UTF-8 (hint: save the file as UTF-8)", name, i+1)
 			}
 		}
 	}
@@ -50,7 +50,7 @@ func yamlError(name string, b []byte, err error) error {
 	lines := bytes.Split(b, []byte{'\n'})
 	for i := max(at-2, 0); i < min(at+1, len(lines)); i++ {
 		if indent := lines[i][:len(lines[i])-len(bytes.TrimLeft(lines[i], " \t"))]; bytes.IndexByte(indent, '\t') >= 0 {
-			return fmt.Errorf("%s:%d: the line is indented with a tab, which YAML does not allow (hint: put spaces)", name, i+1)
+			return fmt.Errorf("%s:%d: the line is indented with a tab, which YAML does not allow (hint: use spaces)", name, i+1)
 		}
 	}
 	return fmt.Errorf("%s:%d: %s", name, at, text)

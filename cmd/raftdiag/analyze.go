@@ -41,44 +41,50 @@ func newAnalyze() *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "analyze [INPUT...]",
-		Short: "what is wrong with a Raft cluster, from its logs: the cause, the proof and what to do",
-		Long: `analyze reads the logs of a Raft cluster and prints on one screen whether it is
-down, why, the log lines that prove it and what to do. --full prints everything that was found.
+		Short: "Diagnose a Raft cluster from its logs (the default command)",
+		Long: `analyze reads the logs of a Raft cluster and prints one screen: the state of the
+cluster, the cause, the log lines that support it and the next step. --full
+prints every finding. The word analyze is optional: "raftdiag logs/" works too.
 
-An INPUT is a file, a directory, a glob, - for the standard input, or LABEL=FILE
-to say which node wrote the file (2=app.log). Without an INPUT, analyze reads the
-standard input. Archives, exports and data directories are read too. Pass the logs of all
-nodes if you have them; one is enough to begin with. The prefixes that log
-collectors add are understood; a stream of several nodes needs them (kubectl logs
+An INPUT is a file, directory, glob, archive, log export or data directory; - for
+standard input; or LABEL=FILE to name the node that wrote the file (2=app.log).
+Without an INPUT, analyze reads standard input. Pass the logs of all nodes if you
+have them; one is enough to start. Prefixes added by log collectors are
+recognised, and a stream that mixes several nodes needs them (kubectl logs
 --prefix).
 
---evidence-out writes a small set of lines that gives the same verdict alone, one
-file for each log, for a ticket or a test.
+-o html=FILE writes an interactive report that you can share. -o perfetto writes a
+trace for ui.perfetto.dev and chrome://tracing, and -o mermaid writes a sequence
+diagram of the incident; both cover the worst affected group. -o csv lists all
+messages and proposals.
 
--o html=FILE writes a page to explore and to pass on. For other programs, -o perfetto
-writes a trace for ui.perfetto.dev and chrome://tracing, and -o mermaid a sequence
-diagram of the incident for a Markdown page, both of the group that is worst off; -o csv
-lists all messages and proposals.
+--evidence-out writes a small subset of the lines that reproduces the verdict, one
+file per log, for a ticket or a test.
 
---redact replaces addresses, names of hosts, nodes, groups, users and files, long ids,
-keys and values by pseudonyms in everything that is written, so that it can be shown
-in public. Not replaced: times, terms, indexes, small Raft ids, ports, versions, and what
-the application logs in its own words. Read the result before you publish it.
+--redact replaces addresses, long IDs, keys, values and the names of hosts, nodes,
+groups, users and files with pseudonyms in all output. It keeps times, terms,
+indexes, small Raft IDs, ports, versions and the application's free text. Review
+the result before you publish it.
 
-The exit code follows the verdict, whatever the format ("raftdiag explain
-exit-codes"); --fail-on changes from which verdict on it is not 0. After an
-interrupt, analyze reports on what it has read. An interrupt while it judges
-kills it.`,
+The exit code reflects the verdict on the whole log, in every output format (see
+"raftdiag explain exit-codes"). --fail-on sets the least severe verdict that
+fails. --fail-on down and --fail-on impaired test the state at the end of the logs
+instead: they exit with 1 if the screen shows that state or a worse one, with 3
+for UNSAFE, and otherwise with 0, even for UNKNOWN.
+
+If you interrupt analyze while it is reading, it reports on what it has read. An
+interrupt during the analysis terminates it.`,
 		Example: `  raftdiag analyze node1.log node2.log node3.log
+  journalctl -u etcd -o json | raftdiag analyze
   raftdiag analyze logs/ -o text -o json=report.json -o junit=raftdiag.xml
   raftdiag analyze 1=a/app.log 2=b/app.log.gz --group orders-7
-  kubectl logs -n kube-system -l component=etcd --prefix --tail=-1 | raftdiag analyze
-  journalctl -u etcd -o json | raftdiag analyze
+  kubectl logs -n kube-system -l component=etcd --prefix --tail=-1 |
+    raftdiag analyze
   raftdiag analyze --complete node*.log -o markdown=post-mortem.md
-  raftdiag analyze --evidence-out few/ logs/
-  raftdiag analyze --redact --evidence-out few/ -o html=incident.html logs/
+  raftdiag analyze --evidence-out evidence/ logs/
+  raftdiag analyze --redact --evidence-out evidence/ -o html=incident.html logs/
   raftdiag analyze --full logs/ | less
-  raftdiag analyze --fail-on fault logs/
+  raftdiag analyze --fail-on down logs/
   raftdiag analyze --format-file my.yaml logs/`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			outs, err := parseOutputs(specs, analyzeFormats)
@@ -90,7 +96,7 @@ kills it.`,
 					outs[i].format = "summary"
 				}
 			}
-			least, err := failFrom(failOn)
+			least, err := parseFailLevel(failOn)
 			if err != nil {
 				return err
 			}
@@ -101,10 +107,10 @@ kills it.`,
 				return err
 			}
 			if q.patience < 0 || q.jobs < 0 {
-				return usagef("--patience and --jobs count from 1 (hint: leave them out for the default)")
+				return usagef("--patience and --jobs must be at least 1 (hint: omit them to use the defaults)")
 			}
 			if o := string(q.test.Outcome); o != "" && !slices.Contains(testOutcomes, o) {
-				return usagef("--test-outcome %s: there is no such outcome (hint: %s)", o, strings.Join(testOutcomes, ", "))
+				return usagef("--test-outcome %s: unknown outcome (hint: %s)", o, strings.Join(testOutcomes, ", "))
 			}
 			if q.formats, err = formatFiles(formats); err != nil {
 				return err
@@ -127,21 +133,23 @@ kills it.`,
 	outputFlag(cmd, &specs, analyzeFormats)
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
-	flags.StringArrayVar(&q.groups, "group", nil, "judge only this `GROUP` (repeatable)")
-	flags.IntVar(&q.patience, "patience", 0, "`ROUNDS` of heartbeats, resends or elections before a wait counts as stuck (default 3)")
-	flags.BoolVar(&q.complete, "complete", false, "the end of the input is final: what waits there is stuck")
-	flags.StringVar((*string)(&q.test.Outcome), "test-outcome", "", "the logs are of one Go test run with this `OUTCOME`: "+strings.Join(testOutcomes, ", "))
+	flags.StringArrayVar(&q.groups, "group", nil, "analyze only this `GROUP` (repeatable)")
+	flags.IntVar(&q.patience, "patience", 0, "`ROUNDS` of heartbeats, retries or elections before a wait counts as stuck (default 3)")
+	flags.BoolVar(&q.complete, "complete", false, "treat the logs as complete: anything pending at their end is stuck")
+	flags.StringVar((*string)(&q.test.Outcome), "test-outcome", "",
+		"the logs are from one Go test run with this `OUTCOME`: "+strings.Join(testOutcomes, ", "))
 	complete(cmd, "test-outcome", testOutcomes)
-	flags.StringVar(&w.since, "since", "", "leave out what was over before this `TIME` (12:00:00, RFC 3339, or 5m before the end of the logs)")
-	flags.StringVar(&w.until, "until", "", "leave out what began after this `TIME`")
-	flags.IntVar(&q.jobs, "jobs", 0, "use `N` processors (default all)")
-	flags.StringVar(&proof, "evidence-out", "", "write into `DIR` the fewest lines of the logs that give the same verdict alone")
-	flags.BoolVar(&hide, "redact", false, "replace addresses, names, ids, keys and values by pseudonyms in all that is written")
-	flags.StringVar(&key, "redact-key", "", "redact, with the same pseudonyms in all runs with this `SECRET`; $"+redactKeyVariable+" hides it from other users of the machine (default random)")
-	flags.BoolVar(&full, "full", false, "print everything that was found, not only the first screen")
-	flags.StringVar(&failOn, "fail-on", string(raftdiag.Undecided), "the mildest `VERDICT` for which the exit code is not 0: "+strings.Join(failNames, ", "))
-	complete(cmd, "fail-on", failNames)
-	flags.BoolVarP(&quiet, "quiet", "q", false, "no progress and no warnings on stderr")
+	flags.StringVar(&w.since, "since", "", "ignore incidents that ended before `TIME` (12:00:00, RFC 3339, or 5m before the end of the logs)")
+	flags.StringVar(&w.until, "until", "", "ignore incidents that began after `TIME`")
+	flags.IntVar(&q.jobs, "jobs", 0, "use `N` CPUs (default all)")
+	flags.StringVar(&proof, "evidence-out", "", "write the fewest log lines that reproduce the verdict to `DIR`")
+	flags.BoolVar(&hide, "redact", false, "replace addresses, names, IDs, keys and values with pseudonyms")
+	flags.StringVar(&key, "redact-key", "",
+		"redact with the same pseudonyms in every run that uses this `SECRET`; set $"+redactKeyVariable+
+			" instead to hide it from other local users (default random)")
+	flags.BoolVar(&full, "full", false, "print every finding, not just the first screen")
+	failOnFlag(cmd, &failOn)
+	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress and warnings")
 	colorFlags(cmd, &color)
 	return cmd
 }
@@ -153,7 +161,7 @@ const redactKeyVariable = "RAFTDIAG_REDACT_KEY"
 func newRedactor(hide, keyed bool, key string) (*redact.Redactor, error) {
 	switch {
 	case keyed && key == "":
-		return nil, usagef("--redact-key: the secret is empty (hint: is a variable empty? --redact alone draws a random one)")
+		return nil, usagef("--redact-key: the secret is empty (hint: is a variable unset? --redact alone uses a random secret)")
 	case keyed:
 		return redact.New(key), nil
 	case hide:
@@ -165,29 +173,8 @@ func newRedactor(hide, keyed bool, key string) (*redact.Redactor, error) {
 // testOutcomes are the values of --test-outcome.
 var testOutcomes = []string{string(raftdiag.TestFailed), string(raftdiag.TestPassed), string(raftdiag.TestUnfinished)}
 
-// failNames are the values of --fail-on, worst first.
-var failNames = []string{"never", string(raftdiag.Unsafe), string(raftdiag.Fault), string(raftdiag.Undecided), string(raftdiag.Degraded)}
-
-// failFrom reads --fail-on; never is the verdict that none is as bad as.
-func failFrom(name string) (raftdiag.RunVerdict, error) {
-	if !slices.Contains(failNames, name) {
-		return "", usagef("--fail-on %s: there is no such verdict (hint: %s)", name, strings.Join(failNames, ", "))
-	}
-	return raftdiag.RunVerdict(name), nil
-}
-
-// failCode is the exit code of a verdict where verdicts from least on fail.
-func failCode(v, least raftdiag.RunVerdict) int {
-	switch {
-	case least == "never" || least.Worse(v):
-		return exitHealthy
-	case v == raftdiag.Degraded:
-		return exitFault
-	}
-	return verdictCode(&v)
-}
-
-func runAnalyze(ctx context.Context, q question, w window, outs []output, proof string, least raftdiag.RunVerdict, stdout, stderr io.Writer, quiet bool, color string) error {
+func runAnalyze(ctx context.Context, q question, w window, outs []output, proof string, least failLevel,
+	stdout, stderr io.Writer, quiet bool, color string) error {
 	m := newMeter(stderr, quiet).announce(q.inputs, analysisCost)
 	q.progress = m.progress()
 	var few *evidence.Slice
@@ -289,7 +276,7 @@ func runAnalyze(ctx context.Context, q question, w window, outs []output, proof 
 	case r.Verdict == nil:
 		return noEvent()
 	}
-	return exit(failCode(*r.Verdict, least))
+	return exit(least.exitCode(r))
 }
 
 // allAbsent reports whether every input is the name of a file that is not there.
@@ -306,7 +293,9 @@ func allAbsent(inputs []string) bool {
 
 // noEvent is the error of a run that read nothing of Raft.
 func noEvent() error {
-	return coded{exitNoEvent, fmt.Errorf("no input yielded a Raft event (hint: raftdiag explain lists the formats it reads; raftdiag explain logging says what to log)")}
+	return coded{exitNoEvent,
+		fmt.Errorf("no Raft events found in the input (hint: raftdiag formats lists the supported formats; " +
+			"raftdiag explain logging shows what to log)")}
 }
 
 // warn says which inputs could not be read, the first few by name, and writes
@@ -334,7 +323,7 @@ func warn(w io.Writer, inputs []raftdiag.Input, notes []string) {
 // outputFlag adds -o with its completion.
 func outputFlag(cmd *cobra.Command, specs *[]string, names []string) {
 	cmd.Flags().StringArrayVarP(specs, "output", "o", nil,
-		"`FORMAT[=PATH]`: "+strings.Join(names, ", ")+"; repeatable, without a path to stdout (default text)")
+		"`FORMAT[=PATH]`: "+strings.Join(names, ", ")+"; repeatable; writes to stdout if there is no path (default text)")
 	complete(cmd, "output", names)
 }
 
@@ -352,7 +341,8 @@ func complete(cmd *cobra.Command, flag string, words []string) {
 func inputsOr(cmd *cobra.Command, args []string) ([]string, error) {
 	for _, arg := range args {
 		if label, file, ok := strings.Cut(arg, "="); arg == "" || ok && file == "" {
-			return nil, usagef("the input %q names no file (hint: is a variable empty? %s=FILE says that %[2]s wrote FILE)", arg, cmp.Or(label, "LABEL"))
+			return nil, usagef("the input %q has no file name (hint: is a variable unset? %s=FILE means that %[2]s wrote FILE)",
+				arg, cmp.Or(label, "LABEL"))
 		}
 	}
 	if len(args) > 0 {

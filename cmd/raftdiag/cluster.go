@@ -29,20 +29,20 @@ func newCluster() *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "cluster",
-		Short: "run a Raft cluster with faults, to get its logs",
-		Long: `cluster runs a Raft cluster on this machine: nodes that talk gRPC over loopback and
-store on disk, a client that writes, and the faults that you choose. Each node's log
-goes to nodeN.log in --out, or to the standard output with the prefix "nodeN | ". An
-interrupt stops it; only the logs remain.
+		Short: "Run a Raft cluster with injected faults and record its logs",
+		Long: `cluster runs a Raft cluster on this machine: nodes that use gRPC over loopback and
+store their data on disk, a client that writes, and the faults that you choose.
+Each node logs to nodeN.log in --out, or to standard output with the prefix
+"nodeN | ". An interrupt stops the cluster and removes everything but the logs.
 
-A fault with at=0s is in effect before the first message. "leader" then means the first
-node, which campaigns ahead of the others. A fault that needs a running leader or
-committed entries, such as log-lost, begins after the first commit instead.
+A fault with at=0s takes effect before the first message. "leader" then means the
+first node, which campaigns before the others. A fault that needs a running leader
+or committed entries, such as log-lost, starts after the first commit instead.
 
-With --virtual the same nodes run on a virtual clock, which takes milliseconds. --seed
-chooses what you do not set: the cluster, the time of the fault and the form of the
-logs. The same seed gives the same bytes. --out also gets truth.json, with the fate of
-every message and proposal.`,
+With --virtual, the same nodes run on a virtual clock, and a run takes
+milliseconds. --seed picks whatever you do not set: the cluster, the time of the
+fault and the log format. The same seed produces identical logs. --out also
+receives truth.json, which records what happened to every message and proposal.`,
 		Example: `  raftdiag cluster --for 10s | raftdiag analyze
   raftdiag cluster --fault drop-responses:at=2s --for 8s --out logs/
   raftdiag cluster --nodes 5 --groups 3 --voice readyloop --for 5s --out logs/
@@ -61,7 +61,7 @@ every message and proposal.`,
 				return lab.run(cmd, &c, faults, out)
 			}
 			if cmd.Flags().Changed("seed") || cmd.Flags().Changed("damage") {
-				return usagef("--seed and --damage belong to --virtual")
+				return usagef("--seed and --damage require --virtual")
 			}
 			if c.Voice, err = parseVoice(voice); err != nil {
 				return err
@@ -70,7 +70,7 @@ every message and proposal.`,
 				return err
 			}
 			if c.Nodes < 1 || c.Groups < 1 || c.Rate <= 0 || c.Timeout <= 0 {
-				return usagef("--nodes, --groups, --rate and --timeout must be above 0")
+				return usagef("--nodes, --groups, --rate and --timeout must be greater than 0")
 			}
 			if c.Duration <= 0 {
 				c.Duration = -1 // until interrupted
@@ -82,21 +82,21 @@ every message and proposal.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.IntVar(&c.Nodes, "nodes", 3, "how many nodes")
-	flags.IntVar(&c.Groups, "groups", 1, "how many Raft groups on each node")
+	flags.IntVar(&c.Nodes, "nodes", 3, "number of nodes")
+	flags.IntVar(&c.Groups, "groups", 1, "number of Raft groups on each node")
 	flags.StringArrayVar(&faults, "fault", nil, "`FAULT` to inject, as NAME or NAME:key=value,... (repeatable; see --list-faults)")
 	flags.DurationVar(&c.Duration, "for", 0, "how long to run (default until interrupted)")
-	flags.StringVar(&out, "out", "", "`DIR` for the logs, one file a node (default stdout)")
-	flags.StringVar(&voice, "voice", cluster.Events.String(), "how the nodes log: "+strings.Join(voiceNames(), ", "))
-	flags.BoolVar(&c.PreVote, "pre-vote", false, "campaign only when a majority would vote")
-	flags.BoolVar(&c.CheckQuorum, "check-quorum", false, "a leader steps down when it does not hear a majority")
-	flags.BoolVar(&c.AsyncWrites, "async-writes", false, "Raft goes on while its storage writes and while entries are applied")
-	flags.Float64Var(&c.Rate, "rate", 10, "proposals a second, over all groups")
-	flags.DurationVar(&c.Timeout, "timeout", time.Second, "how long the client waits for a proposal")
-	flags.StringVar(&c.Dir, "dir", "", "`DIR` for the storage (default a temporary one)")
-	flags.BoolVar(&lab.on, "virtual", false, "run on a virtual clock; --seed chooses what no flag sets")
+	flags.StringVar(&out, "out", "", "`DIR` for the logs, one file per node (default stdout)")
+	flags.StringVar(&voice, "voice", cluster.Events.String(), "logging `STYLE` of the nodes: "+strings.Join(voiceNames(), ", "))
+	flags.BoolVar(&c.PreVote, "pre-vote", false, "enable PreVote: campaign only if a majority would vote")
+	flags.BoolVar(&c.CheckQuorum, "check-quorum", false, "enable CheckQuorum: a leader steps down when it loses contact with a majority")
+	flags.BoolVar(&c.AsyncWrites, "async-writes", false, "write to storage and apply entries asynchronously")
+	flags.Float64Var(&c.Rate, "rate", 10, "proposals per second, across all groups")
+	flags.DurationVar(&c.Timeout, "timeout", time.Second, "client timeout for a proposal")
+	flags.StringVar(&c.Dir, "dir", "", "`DIR` for the nodes' data (default a temporary directory)")
+	flags.BoolVar(&lab.on, "virtual", false, "run on a virtual clock; --seed picks whatever no flag sets")
 	flags.Uint64Var(&lab.seed, "seed", 1, "`SEED` of a virtual run")
-	flags.StringVar(&lab.damage, "damage", "none", "what the logs of a virtual run suffer (see raftdiag grade --help)")
+	flags.StringVar(&lab.damage, "damage", "none", "`DAMAGE` to apply to the logs of a virtual run (see raftdiag grade --help)")
 	flags.BoolVar(&list, "list-faults", false, "list the faults and exit")
 	complete(cmd, "fault", faultNames())
 	complete(cmd, "voice", voiceNames())
@@ -153,7 +153,7 @@ func parseFault(text string) (cluster.Fault, error) {
 	if hint == "" {
 		hint = " (hint: raftdiag cluster --list-faults)"
 	}
-	return f, usagef("no fault is called %q%s", name, hint)
+	return f, usagef("unknown fault %q%s", name, hint)
 }
 
 // warnLateFaults names the faults with at=0s that cannot begin at boot.
@@ -161,7 +161,7 @@ func warnLateFaults(w io.Writer, texts []string) {
 	for _, text := range texts {
 		f, err := cluster.ParseFault(text)
 		if info, _ := cluster.Lookup(f.Name); err == nil && f.At == 0 && !info.CanBeginAtBoot() {
-			fmt.Fprintf(w, "raftdiag: warning: %s cannot begin at boot; it begins after the first commit\n", f.Name)
+			fmt.Fprintf(w, "raftdiag: warning: %s cannot start at boot; it starts after the first commit\n", f.Name)
 		}
 	}
 }
@@ -296,7 +296,7 @@ func listFaults(w io.Writer) error {
 		}
 		p.line(f.Name)
 		p.text("  ", f.Doc)
-		p.text("  ", "finds "+expectation(f))
+		p.text("  ", "expected diagnosis: "+expectation(f))
 		for _, param := range f.Params {
 			def := ""
 			if param.Default != "" {

@@ -19,29 +19,32 @@ func newCollect() *cobra.Command {
 	var files []string
 	cmd := &cobra.Command{
 		Use:   "collect SYSTEM [NODE...]",
-		Short: "print a script that gathers logs and states of all nodes",
-		Long: `collect prints a shell script that asks each node of a cluster for the state of its
-Raft, twice, copies its logs, and puts all into one archive for raftdiag analyze. The
-script only reads, and runs in any POSIX shell. Passwords, tokens and keys are left out.
-Read it, then run it where the nodes can be reached; raftdiag itself connects to nothing.
+		Short: "Print a script that collects logs and status from all nodes",
+		Long: `collect prints a shell script that queries the Raft status of each node twice,
+copies its logs, and packs everything into one archive for raftdiag analyze. The
+script is read-only, runs in any POSIX shell, and omits passwords, tokens and keys.
+Review it, then run it on a machine that can reach the nodes; raftdiag itself opens
+no connections.
 
---by says how the script reaches the nodes: ssh (without a NODE: only this machine),
-local, docker or kubectl. The default is how the system mostly runs. NODE is a machine, a
-container or a pod; docker and kubectl find them by name and label. They can also be given
-to the script. A flag that has no effect on the script gets a warning. The script
-lists each request that failed, on its standard error and in the archive's missed.md.
+--by sets how the script reaches the nodes: ssh (only this machine if there is no
+NODE), local, docker or kubectl. The default matches the system's usual deployment.
+NODE is a host, container or pod; docker and kubectl find them by name and label.
+You can also pass nodes to the script. A flag that has no effect on the script
+causes a warning. The script lists failed requests on standard error and in the
+archive's missed.md.
 
-raftdiag explain commands SYSTEM says what the outputs decide.`,
+"raftdiag explain commands SYSTEM" describes what each output shows.`,
 		Example: `  raftdiag collect etcd > collect.sh
   sh collect.sh m1 m2 m3
   raftdiag analyze raftdiag-etcd-*.tar.gz
 
   raftdiag collect nats --by kubectl --namespace messaging | sh
-  raftdiag collect etcd --url https://127.0.0.1:2379 --cacert ca.crt --cert c.crt --key c.key m1 m2 m3
+  raftdiag collect etcd --url https://127.0.0.1:2379 \
+    --cacert ca.crt --cert c.crt --key c.key m1 m2 m3
   raftdiag collect rabbitmq --group orders mq1 mq2 mq3`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return usagef("which system? (hint: raftdiag collect etcd; raftdiag explain systems lists them)")
+				return usagef("missing system (hint: raftdiag collect etcd; raftdiag explain systems lists them)")
 			}
 			return nil
 		},
@@ -61,12 +64,12 @@ raftdiag explain commands SYSTEM says what the outputs decide.`,
 				return err
 			}
 			if way != "" && !slices.Contains(collect.Ways(), way) {
-				return usagef("--by is one of %s, not %q%s", strings.Join(collect.Ways(), ", "), way, didYouMean(way, collect.Ways()))
+				return usagef("--by must be one of %s, not %q%s", strings.Join(collect.Ways(), ", "), way, didYouMean(way, collect.Ways()))
 			}
 			o.Packs, o.Way, o.Nodes = packs, collect.Way(way), args[1:]
 			for _, n := range o.Nodes {
 				if strings.HasPrefix(n, "-") || strings.ContainsAny(n, " \t\n") {
-					return usagef("%q is no name of a node", n)
+					return usagef("invalid node name %q", n)
 				}
 			}
 			if o.URL, err = withoutUser(o.URL); err != nil {
@@ -74,17 +77,20 @@ raftdiag explain commands SYSTEM says what the outputs decide.`,
 			}
 			script, err := collect.Script(system, o)
 			if errors.Is(err, collect.ErrNoScript) {
-				return usagef("no script gathers the state of %s (hint: raftdiag explain commands %s; docs/LOGS.md says how to collect logs)", packs.Info(system).Title, system)
+				return usagef("there is no collection script for %s (hint: raftdiag explain commands %s; "+
+					"docs/LOGS.md describes how to collect logs)", packs.Info(system).Title, system)
 			}
 			if err != nil {
 				return err
 			}
 			if cmd.Flags().Changed("minutes") && o.Minutes <= 0 {
-				return usagef("--minutes counts from 1")
+				return usagef("--minutes must be at least 1")
 			}
 			for _, flag := range collect.ListUnusedFlags(system, o) {
 				if cmd.Flags().Changed(flag) {
-					fmt.Fprintf(cmd.ErrOrStderr(), "raftdiag: warning: --%s has no effect on this script for %s (hint: leave it out, or choose another way with --by)\n", flag, packs.Info(system).Title)
+					fmt.Fprintf(cmd.ErrOrStderr(),
+						"raftdiag: warning: --%s has no effect on this script for %s (hint: omit it, or choose another method with --by)\n",
+						flag, packs.Info(system).Title)
 				}
 			}
 			if origin := collect.Origin(system, packs); origin != "" {
@@ -98,12 +104,12 @@ raftdiag explain commands SYSTEM says what the outputs decide.`,
 	}
 	formatFileFlag(cmd, &files)
 	f := cmd.Flags()
-	f.StringVar(&way, "by", "", "reach the nodes by `WAY`: ssh, local, docker or kubectl (default as the system mostly runs)")
+	f.StringVar(&way, "by", "", "reach the nodes by `METHOD`: ssh, local, docker or kubectl (default depends on the system)")
 	addRequestFlags(cmd, &o)
-	f.StringVar(&o.Unit, "unit", "", "systemd `UNIT` that has the log")
+	f.StringVar(&o.Unit, "unit", "", "systemd `UNIT` to read the log from")
 	f.StringVarP(&o.Namespace, "namespace", "n", "", "`NAMESPACE` of the pods")
-	f.StringVarP(&o.Selector, "selector", "l", "", "`LABELS` of the pods")
-	f.StringVarP(&o.Container, "container", "c", "", "`CONTAINER` in the pods, or part of the names of Docker's containers")
+	f.StringVarP(&o.Selector, "selector", "l", "", "label `SELECTOR` for the pods")
+	f.StringVarP(&o.Container, "container", "c", "", "`CONTAINER` in the pods, or part of the Docker containers' names")
 	_ = cmd.RegisterFlagCompletionFunc("by", cobra.FixedCompletions(collect.Ways(), cobra.ShellCompDirectiveNoFileComp))
 	return cmd
 }
@@ -111,12 +117,12 @@ raftdiag explain commands SYSTEM says what the outputs decide.`,
 // addRequestFlags adds the flags that say what the nodes are asked.
 func addRequestFlags(cmd *cobra.Command, o *collect.Options) {
 	f := cmd.Flags()
-	f.IntVar(&o.Minutes, "minutes", 60, "copy the logs of the last `N` minutes, where the log can be cut by time")
-	f.StringVar(&o.Group, "group", "", "ask for this Raft `GROUP`: a queue, range, region or account")
-	f.StringVar(&o.URL, "url", "", "`URL` at which a node answers on its own machine")
-	f.StringVar(&o.TLS.CACert, "cacert", "", "`FILE` on the nodes with the certificate of the authority")
-	f.StringVar(&o.TLS.Cert, "cert", "", "`FILE` on the nodes with the client's certificate")
-	f.StringVar(&o.TLS.Key, "key", "", "`FILE` on the nodes with the client's key; it is used and not copied")
+	f.IntVar(&o.Minutes, "minutes", 60, "collect the last `N` minutes of logs, if the source can filter by time")
+	f.StringVar(&o.Group, "group", "", "query this Raft `GROUP`: a queue, range, region or account")
+	f.StringVar(&o.URL, "url", "", "`URL` of a node, as seen from its own host")
+	f.StringVar(&o.TLS.CACert, "cacert", "", "CA certificate `FILE` on the nodes")
+	f.StringVar(&o.TLS.Cert, "cert", "", "client certificate `FILE` on the nodes")
+	f.StringVar(&o.TLS.Key, "key", "", "client key `FILE` on the nodes; used but never copied")
 }
 
 // withoutUser is an address without a user and password: the script is for others to
@@ -127,7 +133,7 @@ func withoutUser(address string) (string, error) {
 	}
 	u, err := url.Parse(address)
 	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
-		return "", usagef("--url wants an address such as http://127.0.0.1:2379")
+		return "", usagef("--url must be a URL such as http://127.0.0.1:2379")
 	}
 	u.User = nil
 	return strings.TrimSuffix(u.String(), "/"), nil

@@ -24,7 +24,7 @@ func newGrid(topics []string) (*grid, error) {
 		if !ok {
 			hint := didYouMean(name, report.TopicNames())
 			if hint == "" {
-				hint = " (hint: there are " + some(report.TopicNames()) + ")"
+				hint = " (hint: choose from " + some(report.TopicNames()) + ")"
 			}
 			return nil, usagef("unknown topic %q%s", name, hint)
 		}

@@ -18,18 +18,18 @@ import (
 func newData() *cobra.Command {
 	return &cobra.Command{
 		Use:   "data DIRECTORY...",
-		Short: "print what the data directories of etcd, Consul, Nomad or Vault show",
-		Long: `data prints the hard state, the last entry, the members and any damage of each data
-directory: etcd's member/, or the raft.db of Consul, Nomad and Vault. It opens the files
-read-only, takes no lock, and prints no key or value.
+		Short: "Inspect data directories of etcd, Consul, Nomad or Vault",
+		Long: `data prints the hard state, last entry, members and any corruption of each data
+directory: etcd's member/, or the raft.db of Consul, Nomad and Vault. It opens the
+files read-only, takes no lock, and prints no keys or values.
 
-analyze reads such directories itself, and also reads this output. So the directory
-can stay on its machine. Stop the server first if the figures are to be final.`,
+analyze reads both these directories and this output, so the data can stay on its
+host. Stop the server first if you need final figures.`,
 		Example: `  raftdiag data /var/lib/etcd > m1-data.txt
   raftdiag analyze m1-data.txt m2-data.txt logs/`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return usagef("which directory? (hint: raftdiag data /var/lib/etcd)")
+				return usagef("missing directory (hint: raftdiag data /var/lib/etcd)")
 			}
 			for _, arg := range args {
 				dirs, _ := datadir.Find(arg)
@@ -56,7 +56,7 @@ can stay on its machine. Stop the server first if the figures are to be final.`,
 }
 
 func errNoDirectory(path string) error {
-	return fmt.Errorf("%s holds no member/ of etcd and no raft.db (hint: may this user read it?)", report.Safe(path))
+	return fmt.Errorf("%s contains neither etcd's member/ nor a raft.db (hint: check its permissions)", report.Safe(path))
 }
 
 // readDirectories replaces the data directories among the inputs by what they show. It returns
@@ -92,7 +92,9 @@ func readDirectories(ctx context.Context, inputs []string) (logs []string, held 
 				d.Label = strings.TrimSuffix(prefix, "=")
 			}
 			text := d.String()
-			held = append(held, parser.Held{Name: dir, Size: int64(len(text)), Open: func() io.ReadSeekCloser { return heldText{strings.NewReader(text)} }})
+			held = append(held, parser.Held{Name: dir, Size: int64(len(text)), Open: func() io.ReadSeekCloser {
+				return heldText{strings.NewReader(text)}
+			}})
 		}
 	}
 	return logs, held, notes

@@ -31,14 +31,14 @@ func newDemo() *cobra.Command {
 	var voice string
 	cmd := &cobra.Command{
 		Use:   "demo [FAULT]",
-		Short: "start a real cluster, break it and find the fault from its logs",
+		Short: "Start a real cluster, inject a fault and diagnose it",
 		Long: `demo starts the reference cluster in a temporary directory, injects a fault, and
-diagnoses it from the logs of the nodes alone. It exits with 0 when the diagnosis
-equals what was injected, and with 1 when not.
+diagnoses it from the nodes' logs alone. It exits with 0 if the diagnosis matches
+the injected fault, and with 1 otherwise.
 
-FAULT is the name of a fault (raftdiag cluster --list-faults), with parameters if
-you like, or a hypothesis, by name or id. The default is ` + cluster.Default + `.
-With --voice transport only the verdict and the failure point are compared.`,
+FAULT is the name of a fault (see raftdiag cluster --list-faults) with optional
+parameters, or the name or ID of a hypothesis. The default is ` + cluster.Default + `.
+With --voice transport, only the verdict and the failure point are compared.`,
 		Example: `  raftdiag demo
   raftdiag demo H1
   raftdiag demo no-response --voice readyloop
@@ -69,7 +69,7 @@ With --voice transport only the verdict and the failure point are compared.`,
 				d.info.Causes = nil // messages show where an entry stopped, not why a process held it back
 			}
 			if d.config.Duration <= 0 {
-				return usagef("--for must be longer than 0 (hint: leave it out)")
+				return usagef("--for must be greater than 0 (hint: omit it to use the default)")
 			}
 			fault, err := parseFault(d.text)
 			if err != nil {
@@ -84,8 +84,8 @@ With --voice transport only the verdict and the failure point are compared.`,
 	}
 	flags := cmd.Flags()
 	flags.DurationVar(&d.config.Duration, "for", demoTime, "how long the cluster runs")
-	flags.StringVar(&d.keep, "keep", "", "`DIR` in which to keep the logs (default a temporary one, removed)")
-	flags.StringVar(&voice, "voice", cluster.Events.String(), "how the nodes log: "+strings.Join(voiceNames(), ", "))
+	flags.StringVar(&d.keep, "keep", "", "keep the logs in `DIR` (by default they are removed)")
+	flags.StringVar(&voice, "voice", cluster.Events.String(), "logging `STYLE` of the nodes: "+strings.Join(voiceNames(), ", "))
 	colorFlags(cmd, &d.color)
 	complete(cmd, "voice", voiceNames())
 	return cmd
@@ -157,13 +157,13 @@ func demoFault(arg string) (cluster.FaultInfo, string, error) {
 		if f, ok := faultFor(d.Name); ok {
 			return f, f.Name, nil
 		}
-		return cluster.FaultInfo{}, "", usagef("no fault of the reference cluster shows %s (hint: raftdiag cluster --list-faults)", d.Name)
+		return cluster.FaultInfo{}, "", usagef("the reference cluster has no fault that causes %s (hint: raftdiag cluster --list-faults)", d.Name)
 	}
 	hint := didYouMean(arg, demoNames())
 	if hint == "" {
 		hint = " (hint: raftdiag cluster --list-faults)"
 	}
-	return cluster.FaultInfo{}, "", usagef("no fault and no hypothesis is called %q%s", arg, hint)
+	return cluster.FaultInfo{}, "", usagef("unknown fault or hypothesis %q%s", arg, hint)
 }
 
 func (d *demo) run(ctx context.Context, stdout, stderr io.Writer) (err error) {
@@ -290,7 +290,7 @@ func difference(r *raftdiag.Report, want cluster.FaultInfo) []string {
 		if len(got) == 0 {
 			got = []string{"unknown"}
 		}
-		out = append(out, "the "+what+" is "+strings.Join(got, ", ")+" and not "+strings.Join(want, " or "))
+		out = append(out, "the "+what+" is "+strings.Join(got, ", ")+", expected "+strings.Join(want, " or "))
 	}
 	verdict := raftdiag.RunVerdict("none")
 	if r.Verdict != nil {
@@ -335,7 +335,9 @@ func difference(r *raftdiag.Report, want cluster.FaultInfo) []string {
 	case len(found) == 0 || slices.ContainsFunc(found, func(p string) bool { return !slices.Contains(right, p) }):
 		wrong("failure point", found, right...)
 	}
-	if len(want.Causes) > 0 && verdict != raftdiag.Healthy && !slices.ContainsFunc(causes, func(c string) bool { return slices.Contains(want.Causes, c) }) {
+	if len(want.Causes) > 0 && verdict != raftdiag.Healthy && !slices.ContainsFunc(causes, func(c string) bool {
+		return slices.Contains(want.Causes, c)
+	}) {
 		wrong("cause", causes, want.Causes...)
 	}
 	return out

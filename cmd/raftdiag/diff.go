@@ -36,21 +36,21 @@ func newDiff() *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "diff GOOD BAD",
-		Short: "compare a run with one in which all was well: where it diverged, what became slower",
+		Short: "Compare a bad run with a good one: divergence and slowdowns",
 		Long: `diff reads the logs of two runs of a cluster. It prints which verdicts and findings
-changed, where BAD first went another way than GOOD, and which stages of a write
-became slower, with both medians.
+changed, where BAD first diverged from GOOD, and which stages of a write became
+slower, with both medians.
 
-GOOD and BAD are each a file, a directory, an archive or a glob in quotes, with the
-logs of all nodes. The runs are aligned by terms in their order, by index and by role
-(leader, follower), never by time: they may be of other days, nodes and lengths.
+GOOD and BAD are each a file, directory, archive or quoted glob with the logs of all
+nodes. Runs are aligned by the order of their terms, by index and by role (leader,
+follower), never by time, so they can differ in date, nodes and length.
 
-A stage counts as slower if half of BAD's writes, or the slowest tenth of them, took
-at least twice as long there as in GOOD, and longer by --slower. Logs without Raft
-messages are compared by their verdicts and leaderships.
+A stage counts as slower if its median or 90th percentile in BAD is at least twice
+that in GOOD, and longer by at least --slower. Logs without Raft messages are
+compared by their verdicts and leader changes.
 
-diff exits with 0 when nothing differs, 1 when something does, 64 when the command
-line is wrong and 65 when one of the runs has no line about Raft.`,
+diff exits with 0 if nothing differs, 1 if something does, 64 for a usage error and
+65 if one of the runs has no Raft log lines.`,
 		Example: `  raftdiag diff yesterday/ today/
   raftdiag diff 'good/node*.log' 'bad/node*.log' --group orders-7
   raftdiag diff good/ bad/ -o json | jq '.groups[].slower'`,
@@ -60,22 +60,22 @@ line is wrong and 65 when one of the runs has no line about Raft.`,
 				return err
 			}
 			if len(args) != 2 {
-				return usagef("diff compares two runs, and was given %d (hint: raftdiag diff GOOD/ BAD/, each with the logs of all nodes)", len(args))
+				return usagef("diff needs two runs, got %d (hint: raftdiag diff GOOD/ BAD/, each with the logs of all nodes)", len(args))
 			}
 			if _, err := inputsOr(cmd, args); err != nil {
 				return err
 			}
 			if args[0] == "-" && args[1] == "-" {
-				return usagef("the standard input can be only one of the two runs")
+				return usagef("only one of the two runs can be read from standard input")
 			}
 			if err := spareInputs(outs, args); err != nil {
 				return err
 			}
 			if least < 0 {
-				return usagef("--slower is a time from 0 on")
+				return usagef("--slower must not be negative")
 			}
 			if q.jobs < 0 {
-				return usagef("--jobs counts from 1 (hint: leave it out for the default)")
+				return usagef("--jobs must be at least 1 (hint: omit it to use the default)")
 			}
 			if q.formats, err = formatFiles(formats); err != nil {
 				return err
@@ -101,9 +101,9 @@ line is wrong and 65 when one of the runs has no line about Raft.`,
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
 	flags.StringArrayVar(&q.groups, "group", nil, "compare only this `GROUP` (repeatable)")
-	flags.IntVar(&q.jobs, "jobs", 0, "use `N` processors (default all)")
-	flags.DurationVar(&least, "slower", slowerBy, "`TIME` that a stage must take longer to count as slower")
-	flags.BoolVarP(&quiet, "quiet", "q", false, "no progress and no warnings on stderr")
+	flags.IntVar(&q.jobs, "jobs", 0, "use `N` CPUs (default all)")
+	flags.DurationVar(&least, "slower", slowerBy, "minimum extra `TIME` for a stage to count as slower")
+	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress and warnings")
 	return cmd
 }
 
@@ -126,7 +126,7 @@ func compare(ctx context.Context, q question, good, bad string, least time.Durat
 			warn(stderr, r.Inputs, r.Notes)
 		}
 		if r.Verdict == nil {
-			return nil, coded{exitNoEvent, fmt.Errorf("%s: no line about Raft was read (hint: raftdiag analyze %[1]s says why)", report.Safe(input))}
+			return nil, coded{exitNoEvent, fmt.Errorf("%s: no Raft log lines found (hint: raftdiag analyze %[1]s shows why)", report.Safe(input))}
 		}
 	}
 	return diff.Compare(runs[0], runs[1], least), nil
@@ -185,7 +185,8 @@ func diffText(w io.Writer, r *diff.Result) error {
 			divergence(line, g.First)
 		}
 		for _, s := range g.Slower {
-			line("slower     %s, %s to %s: median %s, was %s; nine of ten below %s, was %s", s.Role, s.From, s.To, short(s.Bad.Median), short(s.Good.Median), short(s.Bad.Most), short(s.Good.Most))
+			line("slower     %s, %s to %s: median %s, was %s; p90 %s, was %s",
+				s.Role, s.From, s.To, short(s.Bad.Median), short(s.Good.Median), short(s.Bad.Most), short(s.Good.Most))
 		}
 	}
 	for _, n := range r.Notes {
@@ -199,7 +200,7 @@ func diffText(w io.Writer, r *diff.Result) error {
 func side(s diff.Side) string {
 	text := fmt.Sprintf("%s: %s", s.Verdict, report.Safe(s.Headline))
 	if s.Commit.Count > 0 {
-		text += fmt.Sprintf("; half of the writes commit within %s", short(s.Commit.Median))
+		text += fmt.Sprintf("; median commit latency %s", short(s.Commit.Median))
 	}
 	return text
 }
@@ -213,7 +214,7 @@ func divergence(line func(string, ...any), d *diff.Divergence) {
 		where = append(where, fmt.Sprintf("entry %d", *d.Index))
 	}
 	if d.Gate != nil {
-		where = append(where, "gate "+*d.Gate)
+		where = append(where, "stage "+*d.Gate)
 	}
 	if d.At != nil {
 		where = append(where, fmt.Sprintf("%s:%d", report.Safe(d.At.Source), d.At.Line))

@@ -110,7 +110,7 @@ func TestDiffWithoutMessages(t *testing.T) {
 		t.Errorf("two healthy clusters differ: %+v", r.Groups)
 	}
 	r := differ(t, healthy, filepath.Join(real, "etcd-two-killed"))
-	if r.Bad.Verdict != raftdiag.Fault || len(r.Groups) != 1 || r.Groups[0].First == nil || r.Groups[0].First.Good != "the leader of term 2 served until the logs end" ||
+	if r.Bad.Verdict != raftdiag.Fault || len(r.Groups) != 1 || r.Groups[0].First == nil || r.Groups[0].First.Good != "the leader of term 2 served until the end of the logs" ||
 		!slices.Contains(r.Groups[0].Verdicts, diff.Change{Name: "no-quorum", Bad: "found"}) {
 		t.Errorf("%+v", r)
 	}

@@ -19,11 +19,12 @@ func newDigest() *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "digest [INPUT...]",
-		Short: "fold the logs of all nodes into one page, without a judgement",
-		Long: `digest folds logs into one page for a person or a language model: each node's span and
-silences, and each kind of line with its first example, its count and its times on every
-node. Steady lines that stop and counters that stand are marked. It judges nothing and
-works on any log. If the kinds do not fit into --budget, errors and what changed come first.`,
+		Short: "Summarise any logs on one page, without a diagnosis",
+		Long: `digest summarises logs on one page, for a person or a language model. It shows each
+node's time range and gaps, and each kind of line with its first example, its count
+and its times on every node. It marks periodic lines that stop and counters that
+stall. It makes no diagnosis and works on any log. If the page would exceed
+--budget, errors and changes take priority.`,
 		Example: `  raftdiag digest logs/
   raftdiag digest --since 15m --budget 8000 must-gather.tar.gz
   raftdiag digest --group orders-7 node*.log`,
@@ -58,10 +59,10 @@ works on any log. If the kinds do not fit into --budget, errors and what changed
 	}
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
-	flags.IntVar(&o.Budget, "budget", digest.DefaultBudget, "the most `BYTES` that the page may have")
-	flags.StringVar(&o.Group, "group", "", "only the lines of this `GROUP`, and known lines that name none")
-	flags.StringVar(&o.Since, "since", "", "only lines from this `TIME` on (12:00:00, RFC 3339, or 5m before the end of the logs)")
-	flags.StringVar(&o.Until, "until", "", "only lines up to this `TIME`")
-	flags.BoolVarP(&quiet, "quiet", "q", false, "no progress on stderr")
+	flags.IntVar(&o.Budget, "budget", digest.DefaultBudget, "maximum size of the page in `BYTES`")
+	flags.StringVar(&o.Group, "group", "", "only lines of this `GROUP`, and recognised lines without a group")
+	flags.StringVar(&o.Since, "since", "", "only lines from `TIME` on (12:00:00, RFC 3339, or 5m before the end of the logs)")
+	flags.StringVar(&o.Until, "until", "", "only lines up to `TIME`")
+	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress")
 	return cmd
 }

@@ -28,10 +28,10 @@ func newEvents() *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "events [INPUT...]",
-		Short: "print what was understood of the logs, as JSON lines",
-		Long: `events prints each fact in the logs as one line of JSON (docs/event.schema.json), in
-the order of the inputs and their lines, with the node that logged it. raftdiag reads
-these lines as a log. The output starts when all input has been read.`,
+		Short: "Print the parsed events as JSON lines",
+		Long: `events prints each event in the logs as one line of JSON (docs/event.schema.json),
+in input order, with the node that logged it. raftdiag accepts these lines as a
+log. Output starts once all input has been read.`,
 		Example: `  raftdiag events node1.log
   raftdiag events logs/ | jq -c 'select(.kind == "role")'
   raftdiag events app.log.gz > events.jsonl && raftdiag analyze events.jsonl`,
@@ -53,8 +53,8 @@ these lines as a log. The output starts when all input has been read.`,
 		},
 	}
 	formatFileFlag(cmd, &formats)
-	cmd.Flags().IntVar(&jobs, "jobs", 0, "use `N` processors (default all)")
-	cmd.Flags().BoolVarP(&quiet, "quiet", "q", false, "no progress and no warnings on stderr")
+	cmd.Flags().IntVar(&jobs, "jobs", 0, "use `N` CPUs (default all)")
+	cmd.Flags().BoolVarP(&quiet, "quiet", "q", false, "suppress progress and warnings")
 	return cmd
 }
 

@@ -51,7 +51,7 @@ func evidenceDir(dir string) error {
 	case err != nil:
 		return usagef("--evidence-out: %w", err)
 	case len(list) > 0:
-		return usagef("--evidence-out %s: the directory is not empty (hint: name one that is not there yet)", dir)
+		return usagef("--evidence-out %s: the directory is not empty (hint: choose a new directory)", dir)
 	}
 	return nil
 }
@@ -79,7 +79,7 @@ func reproduce(s *evidence.Slice, q question, dir string) string {
 	}
 	early := ""
 	if !s.Minimal {
-		early = " (the search for fewer ended early)"
+		early = " (minimisation stopped early)"
 	}
-	return fmt.Sprintf("%d of %d lines give the same verdict alone%s: %s %s", s.Lines, s.Of, early, command, shell.Files(files...))
+	return fmt.Sprintf("%d of %d lines reproduce the verdict%s: %s %s", s.Lines, s.Of, early, command, shell.Files(files...))
 }

@@ -27,13 +27,13 @@ var exitCodes = []struct {
 	code int
 	doc  string
 }{
-	{exitHealthy, "healthy, or degraded: no write was held up"},
-	{exitFault, "fault: a failure point is confirmed, healed or not"},
-	{exitUndecided, "undecided: a stall is proven and its point is not, or nothing shows that what was proposed commits"},
-	{exitUnsafe, "unsafe: a safety property of Raft is broken"},
-	{exitUsage, "the command line is wrong"},
-	{exitNoEvent, "no input yielded a Raft event; reports are still written, with no verdict"},
-	{exitInternal, "raftdiag itself failed"},
+	{exitHealthy, "healthy, or degraded without delaying any write"},
+	{exitFault, "fault: a failure point is confirmed, even if the cluster later recovered"},
+	{exitUndecided, "undecided: there is a stall with an unknown failure point, or nothing shows that proposals commit"},
+	{exitUnsafe, "unsafe: a Raft safety property is violated"},
+	{exitUsage, "usage error"},
+	{exitNoEvent, "no Raft events found in the input; reports are still written, without a verdict"},
+	{exitInternal, "internal error"},
 }
 
 // A coded is an error with the exit code that it asks for. Without an error it
@@ -52,12 +52,12 @@ func (c coded) Error() string {
 
 func (c coded) Unwrap() error { return c.err }
 
-// usagef is a mistake of the user's.
+// usagef returns a usage error.
 func usagef(format string, args ...any) error {
 	return coded{exitUsage, fmt.Errorf(format, args...)}
 }
 
-// exit is a result with nothing more to say.
+// exit returns an error that sets the exit code and prints nothing.
 func exit(code int) error {
 	if code == 0 {
 		return nil
@@ -65,7 +65,7 @@ func exit(code int) error {
 	return coded{code: code}
 }
 
-// exitCode prints the error, if there is one to print, and answers its code.
+// exitCode prints the error, if there is one to print, and returns its exit code.
 func exitCode(err error, errOut io.Writer) int {
 	if err == nil {
 		return exitHealthy
@@ -99,18 +99,18 @@ func verdictCode(v *raftdiag.RunVerdict) int {
 // isClosed reports whether the reader of what we write went away.
 func isClosed(err error) bool { return errors.Is(err, syscall.EPIPE) }
 
-// noArgs refuses arguments as a mistake of the user's.
+// noArgs rejects any argument as a usage error.
 func noArgs(cmd *cobra.Command, args []string) error {
 	if len(args) > 0 {
-		return usagef("%s takes no argument, and was given %q (hint: %s --help)", cmd.CommandPath(), args[0], cmd.CommandPath())
+		return usagef("%s takes no arguments, got %q (hint: %s --help)", cmd.CommandPath(), args[0], cmd.CommandPath())
 	}
 	return nil
 }
 
-// oneArg lets through one argument or none.
+// oneArg accepts at most one argument.
 func oneArg(cmd *cobra.Command, args []string) error {
 	if len(args) > 1 {
-		return usagef("%s takes one argument, and was given %d (hint: %s --help)", cmd.CommandPath(), len(args), cmd.CommandPath())
+		return usagef("%s takes at most one argument, got %d (hint: %s --help)", cmd.CommandPath(), len(args), cmd.CommandPath())
 	}
 	return nil
 }

@@ -21,8 +21,8 @@ func newExplain() *cobra.Command {
 	var system string
 	var files []string
 	cmd := &cobra.Command{
-		Use:   "explain [\"LOG LINE\" | NAME | logging LANGUAGE | commands SYSTEM]",
-		Short: "explain a log line, an error or a name in a report",
+		Use:   "explain [\"LINE\" | NAME | logging LANGUAGE | commands SYSTEM]",
+		Short: "Explain a log line, an error or a name in a report",
 		Long: `Explain what a log line or an error message means, what its impact is and what
 to do next. Pass the whole line or a part of it. With piped input or -, each
 distinct message is explained once.
@@ -390,20 +390,23 @@ func (p *page) exitCodes() {
 		p.hanging(fmt.Sprintf("  %2d  ", c.code), "      ", c.doc)
 	}
 	p.line("")
-	p.text("", "demo exits with 0 if the diagnosis matches the injected fault, and 1 otherwise. diff exits with 0 if nothing differs, and 1 otherwise. "+
-		"digest, events and timeline exit with 0, 64, 65 or 70. watch exits like analyze, and with --until as docs/WATCH.md says.")
+	p.text("",
+		"demo exits with 0 if the diagnosis matches the injected fault, and 1 otherwise. diff exits with 0 if nothing differs, and 1 otherwise. "+
+			"digest, events and timeline exit with 0, 64, 65 or 70. watch exits like analyze, and with --until as docs/WATCH.md says.")
 }
 
 // gates is the table of the gates that a write passes.
 var gates = []struct{ name, log, passed, before string }{
-	{"forwarded", "the node that received the proposal", "MsgProp reaches the leader (only when it was proposed on a follower)", "proposal-dropped"},
+	{"forwarded", "the node that received the proposal",
+		"MsgProp reaches the leader (only when it was proposed on a follower)", "proposal-dropped"},
 	{"proposed", "leader", "the entry has an index", "no-leader, proposal-dropped"},
 	{"sent", "leader", "a MsgApp, or a MsgSnap that includes the entry, is sent to that follower", "H1 no-broadcast"},
 	{"received", "follower", "that message arrives", "H3 no-delivery of the request"},
 	{"answered", "follower", "the follower sends a MsgAppResp in the leader's term, accepting or rejecting", "H2 no-response"},
 	{"heard", "leader", "that response arrives", "H3 no-delivery of the response"},
 	{"matched", "leader", "the follower's match index reaches the entry", "H4 no-quorum"},
-	{"committed", "leader", "the commit index reaches the entry, in that entry's term", "H4 until a majority has matched, then H5 no-commit-advance"},
+	{"committed", "leader", "the commit index reaches the entry, in that entry's term",
+		"H4 until a majority has matched, then H5 no-commit-advance"},
 	{"applied", "each node", "the applied index reaches the entry", "apply-stalled"},
 }
 
@@ -426,8 +429,10 @@ var limits = []string{
 	"A one-way partition looks much like a full partition. The differences are which node campaigned first and whose messages still arrived.",
 	"CPU starvation can look like a slow disk. Only a measured write proves a slow disk, and hashicorp/raft and NATS log no such measurement.",
 	"One wrong address, a learner that is down or a leadership transfer often affects no write. The verdict is then degraded or healthy.",
-	"Startup and shutdown produce alarming errors. Errors in the first seconds that never recur are ignored unless a later failure depends on them.",
-	"Unless requests are logged, the impact on clients is unknown. The report shows the time without a leader and the requests logged as slow.",
+	"Startup and shutdown produce alarming errors. " +
+		"Errors in the first seconds that never recur are ignored unless a later failure depends on them.",
+	"Unless requests are logged, the impact on clients is unknown. " +
+		"The report shows the time without a leader and the requests logged as slow.",
 }
 
 func (p *page) limits() {
@@ -487,10 +492,12 @@ func (p *page) logging() {
 	p.WriteString("\n\n")
 	p.WriteString(strings.TrimSpace(raftlog.RustGuide))
 	p.WriteString("\n\n## Your own Raft implementation\n\n")
-	p.text("", "raftdiag explain logging LANGUAGE prints the log format and a helper that writes it. Supported languages: "+strings.Join(helperLanguages(), ", ")+".")
+	p.text("", "raftdiag explain logging LANGUAGE prints the log format and a helper that writes it. Supported languages: "+
+		strings.Join(helperLanguages(), ", ")+".")
 	p.WriteString("\n## An existing product\n\n")
 	p.text("", "With an existing product, you can only change the log level. Pass the logs of all nodes, since peers often report what "+
-		"a node does not. Unless noted below, the default level includes elections, lost connections and slow disks. Few products log Raft messages.")
+		"a node does not. Unless noted below, the default level includes elections, "+
+		"lost connections and slow disks. Few products log Raft messages.")
 	p.line("")
 	var texts []string
 	titles := map[string][]string{} // of the systems that share a text

@@ -20,16 +20,17 @@ func newFormats() *cobra.Command {
 	var files []string
 	cmd := &cobra.Command{
 		Use:   "formats [FILE...]",
-		Short: "the log formats that are read, and how much of a log they recognise",
-		Long: `formats lists the formats that are built in: dialects (what the words of a line
-mean) and envelopes (when, who and where a line was written).
+		Short: "List the log formats, or check how much of a log is recognised",
+		Long: `formats lists the built-in formats: message formats (what a line means) and line
+prefixes (when, by whom and where a line was written).
 
-With FILEs it counts, for each, how many lines each format recognises, and shows
-the lines about Raft that none does, the most frequent first, with # for numbers.
-This shows when a new version of a system words its lines differently.
+With FILEs, it counts the lines that each format recognises, and lists the
+unrecognised lines about Raft, most frequent first, with # in place of numbers.
+Use this to see whether a new version of a system has changed its messages.
 
-A system of your own is a folder of YAML, called a pack, and a format alone is one file
-(docs/FORMATS.md). Give either with --format-file. A pack replaces a built-in one of its name.`,
+To add a system, write a directory of YAML files, called a pack; a format alone is
+a single file (docs/FORMATS.md). Pass either with --format-file. A pack replaces the
+built-in pack of the same name.`,
 		Example: `  raftdiag formats
   raftdiag formats node1.log node2.log
   raftdiag formats show "etcd raft" > my.yaml
@@ -55,14 +56,16 @@ A system of your own is a folder of YAML, called a pack, and a format alone is o
 		},
 	}
 	formatFileFlag(cmd, &files)
-	cmd.AddCommand(newFormatsTest(), newFormatsShow(), newFormatsLearn(), newFormatsWords("signs", "what a line of a system's own log can be a sign of", (*page).signs),
-		newFormatsWords("kinds", "the kinds of events, and the holes that their rules may have", (*page).kinds))
+	cmd.AddCommand(newFormatsTest(), newFormatsShow(), newFormatsLearn(),
+		newFormatsWords("signs", "List the meanings that a rule can assign to a server's log line", (*page).signs),
+		newFormatsWords("kinds", "List the event kinds and the placeholders that their rules accept", (*page).kinds))
 	return cmd
 }
 
 // formatFileFlag adds --format-file.
 func formatFileFlag(cmd *cobra.Command, files *[]string) {
-	cmd.Flags().StringArrayVar(files, "format-file", nil, "`FILE` with a log format of your own, or the folder of a pack, see raftdiag formats --help (repeatable)")
+	cmd.Flags().StringArrayVar(files, "format-file", nil,
+		"load a custom log format or pack from `FILE` (repeatable; see raftdiag formats --help)")
 }
 
 // formatFiles reads the files of --format-file.
@@ -89,15 +92,15 @@ func safeLines(err error) string {
 func newFormatsTest() *cobra.Command {
 	return &cobra.Command{
 		Use:   "test FILE|DIR...",
-		Short: "try the sample lines of a format file or a pack",
-		Long: `test checks format files and the folders of packs, reads the sample lines in them,
-and says for each which rule took it and what came out. It exits with 0 when all
-samples mean what they should, with 1 when one does not or a file has mistakes.`,
+		Short: "Check the sample lines of a format file or pack",
+		Long: `test validates format files and pack directories, parses their sample lines, and
+prints the matching rule and the result for each. It exits with 0 if every sample
+has its expected meaning, and with 1 if one does not or a file is invalid.`,
 		Example: `  raftdiag formats test my.yaml
   raftdiag formats test ferry/`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return usagef("no file (hint: raftdiag formats test my.yaml)")
+				return usagef("missing file (hint: raftdiag formats test my.yaml)")
 			}
 			for _, name := range args {
 				if _, err := os.Stat(name); err != nil {
@@ -149,9 +152,10 @@ func (p *page) trials(f *parser.Described) (bad bool) {
 	for _, u := range f.Untried(trials) {
 		p.line("note  " + report.Safe(u))
 	}
-	p.line(fmt.Sprintf("%s, %s, %s, %s: %d wrong", counted(envelopes, "envelope"), counted(dialects, "dialect"), counted(rules, "rule"), counted(len(trials), "sample"), wrong))
+	p.line(fmt.Sprintf("%s, %s, %s, %s: %d wrong", counted(envelopes, "envelope"),
+		counted(dialects, "dialect"), counted(rules, "rule"), counted(len(trials), "sample"), wrong))
 	if !recognised {
-		p.line("FAIL  no sample is recognised by a rule (hint: give samples: with lines of the log, and what each means)")
+		p.line("FAIL  no rule matches a sample (hint: add samples: with lines from the log and the meaning of each)")
 	}
 	return wrong > 0 || !recognised
 }
@@ -167,11 +171,11 @@ func newFormatsLearn() *cobra.Command {
 	name := ""
 	cmd := &cobra.Command{
 		Use:   "learn LOG...",
-		Short: "draft a format of your own from a log",
-		Long: `learn reads logs that no known format reads, and writes a format file: a rule for
-each sort of line that is understood by its words, with holes named by what they
-hold, and a sample with what it comes to. raftdiag formats test passes it; a person
-reads it through. What speaks of Raft and is not understood stands in comments.`,
+		Short: "Draft a format file from a log",
+		Long: `learn reads logs in an unknown format and writes a format file. Each kind of line
+that can be parsed heuristically gets a rule, with named placeholders and a sample
+with its meaning. The draft passes raftdiag formats test, but you should review it.
+Unrecognised lines about Raft are included as comments.`,
 		Example: `  raftdiag formats learn node1.log > my.yaml
   raftdiag formats test my.yaml
   raftdiag analyze --format-file my.yaml logs/`,
@@ -195,10 +199,10 @@ reads it through. What speaks of Raft and is not understood stands in comments.`
 func newFormatsShow() *cobra.Command {
 	return &cobra.Command{
 		Use:   "show NAME",
-		Short: "a file of a built-in pack, to copy and change",
-		Long: `show prints the lines.yaml of a built-in pack as it is written. NAME is that of the
-pack or of one of its dialects. Given with --format-file, a changed copy replaces the
-lines of that pack. PACK/FILE prints another file of the pack.`,
+		Short: "Print a file of a built-in pack, to copy and edit",
+		Long: `show prints the lines.yaml of a built-in pack. NAME is the name of the pack or of
+one of its formats. Pass an edited copy with --format-file to replace that pack's
+rules. PACK/FILE prints another file of the pack.`,
 		Example: `  raftdiag formats show "etcd raft" > my.yaml
   raftdiag formats show ovn/system.yaml`,
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
@@ -209,7 +213,7 @@ lines of that pack. PACK/FILE prints another file of the pack.`,
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return usagef("no name (hint: raftdiag formats lists them)")
+				return usagef("missing name (hint: raftdiag formats lists them)")
 			}
 			name := strings.Join(args, " ")
 			text, ok, err := parser.ShowFormat(name)
@@ -220,9 +224,9 @@ lines of that pack. PACK/FILE prints another file of the pack.`,
 				_, err := io.WriteString(cmd.OutOrStdout(), text)
 				return err
 			case slices.ContainsFunc(parser.Formats(), func(f parser.Format) bool { return strings.EqualFold(f.Name, name) }):
-				return usagef("%s is read by code, not by rules (hint: raftdiag explain %s shows its lines)", name, name)
+				return usagef("%s is parsed by code, not by rules (hint: raftdiag explain %s shows its lines)", name, name)
 			}
-			return usagef("no dialect is called %q%s", name, didYouMean(name, parser.Shown()))
+			return usagef("unknown format %q%s", name, didYouMean(name, parser.Shown()))
 		},
 	}
 }
@@ -269,7 +273,7 @@ func (p *page) formats(list []parser.Format) {
 		if i > 0 {
 			p.line("")
 		}
-		p.line([]string{"Dialects: what the words mean", "Envelopes: when, who and where"}[i])
+		p.line([]string{"Message formats: what a line means", "Line prefixes: time, node and source"}[i])
 		for _, f := range list {
 			if f.Class == class {
 				p.hanging(fmt.Sprintf("  %-*s  ", wide, f.Name), strings.Repeat(" ", wide+4), firstSentence(f.Doc))
@@ -277,7 +281,7 @@ func (p *page) formats(list []parser.Format) {
 		}
 	}
 	p.line("")
-	p.line("raftdiag formats FILE... says how much of a log they recognise.")
+	p.line("raftdiag formats FILE... shows how much of a log they recognise.")
 }
 
 // shapesShown is how many shapes of missed lines a file's table has.
@@ -322,15 +326,15 @@ func (p *page) coverage(c parser.Coverage) {
 		row(s.Lines, report.Safe(s.Name))
 	}
 	if c.Other > 0 {
-		row(c.Other, "of other matters")
+		row(c.Other, "unrelated to Raft")
 	}
 	if c.Garbled > 0 {
-		row(c.Garbled, "begin like a Raft line and cannot be read")
+		row(c.Garbled, "start like a Raft line but cannot be parsed")
 	}
 	if c.Missed == 0 {
 		return
 	}
-	row(c.Missed, "about Raft by their words, and not recognised:")
+	row(c.Missed, "appear to be about Raft but are not recognised:")
 	for _, s := range c.Shapes {
 		p.line(fmt.Sprintf("  %9d ×  %s  %s", s.Lines, report.Safe(s.First.String()), report.Safe(s.Text)))
 	}

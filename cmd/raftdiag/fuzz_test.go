@@ -42,7 +42,7 @@ func FuzzAnalyze(f *testing.F) {
 // linesOfAny counts the lines of any text. Without LF, they end with CR. Where the report says
 // that it counts records, any number from two to one for every two bytes will do.
 func linesOfAny(r *raftdiag.Report, in raftdiag.Input, data []byte) int64 {
-	if slices.ContainsFunc(r.Notes, func(note string) bool { return strings.HasPrefix(note, in.Source+" has its records on one line") }) {
+	if slices.ContainsFunc(r.Notes, func(note string) bool { return strings.HasPrefix(note, in.Source+" has all its records on one line") }) {
 		return min(max(in.Lines, 2), int64(len(data)/2))
 	}
 	if !bytes.Contains(data, []byte("\n")) {

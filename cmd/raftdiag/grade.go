@@ -40,16 +40,15 @@ func newGrade() *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "grade",
-		Short: "measure how often the diagnosis is right, on staged faults",
-		Long: `grade runs the reference cluster on a virtual clock with known faults, and with
-what only looks like one, damages the logs, diagnoses them, and compares the
-diagnoses with the truth. A seed varies the cluster: nodes, groups, timers,
-latencies, clocks, election settings, the wording and layout of its logs. One
-seed gives the same logs each time, byte by byte.
+		Short: "Measure diagnostic accuracy on injected faults",
+		Long: `grade runs the reference cluster on a virtual clock with known faults and with
+harmless look-alikes, damages the logs, diagnoses them, and compares each diagnosis
+with the truth. The seed varies the nodes, groups, timers, latencies, clocks,
+election settings and log format. The same seed always produces identical logs.
 
-A fault without impact, by comparison with the same run without it, is graded as
-healthy. Simple baselines are graded beside raftdiag. Some cases and the seeds
-from ` + fmt.Sprint(lab.HeldOutSeeds) + ` on are held out: they are reported apart.
+A fault that has no impact, compared with the same run without it, is graded as
+healthy. Simple baselines are graded alongside raftdiag. Some cases, and the seeds
+from ` + fmt.Sprint(lab.HeldOutSeeds) + ` upwards, are held out and reported separately.
 
 Damages: ` + damageNames() + `.`,
 		Example: `  raftdiag grade
@@ -78,7 +77,7 @@ Damages: ` + damageNames() + `.`,
 			if e.fromBoot {
 				p.cases = slices.DeleteFunc(p.cases, func(c cluster.FaultInfo) bool { return !c.CanBeginAtBoot() })
 				if len(p.cases) == 0 {
-					return usagef("--from-boot: none of these faults can begin at boot")
+					return usagef("--from-boot: none of these faults can start at boot")
 				}
 			}
 			p.evidence = evidence
@@ -86,7 +85,7 @@ Damages: ` + damageNames() + `.`,
 				e.parts = fullExam()
 			}
 			if e.parallel < 1 {
-				return usagef("--parallel counts from 1")
+				return usagef("--parallel must be at least 1")
 			}
 			e.watch(cmd.ErrOrStderr(), verbose, quiet)
 			t, err := e.hold(cmd.Context())
@@ -112,22 +111,23 @@ Damages: ` + damageNames() + `.`,
 	}
 	outputFlag(cmd, &specs, gradeFormats)
 	flags := cmd.Flags()
-	flags.StringVar(&seeds, "seeds", "1-10", "`FIRST-LAST` of the seeds")
-	flags.StringSliceVar(&names, "faults", nil, "only these `FAULTS` of the cluster; all: with those held out; harmless: what must not be blamed (default all but those held out)")
-	flags.StringSliceVar(&damages, "damage", []string{"none"}, "the `DAMAGES` that each run's logs suffer, or all")
-	flags.BoolVar(&full, "full", false, "the whole matrix of cases, seeds and damages, which takes an hour on two cores")
+	flags.StringVar(&seeds, "seeds", "1-10", "range of seeds, as `FIRST-LAST`")
+	flags.StringSliceVar(&names, "faults", nil,
+		"only these `FAULTS`; all includes the held-out ones; harmless selects the look-alikes (default all except the held-out ones)")
+	flags.StringSliceVar(&damages, "damage", []string{"none"}, "`DAMAGES` to apply to each run's logs, or all")
+	flags.BoolVar(&full, "full", false, "run the whole matrix of cases, seeds and damages (an hour on two cores)")
 	cmd.MarkFlagsMutuallyExclusive("full", "faults")
 	cmd.MarkFlagsMutuallyExclusive("full", "seeds")
 	cmd.MarkFlagsMutuallyExclusive("full", "damage")
-	flags.BoolVar(&evidence, "evidence", false, "look for the fewest lines that give each undamaged run's verdict, and tell how few they are")
+	flags.BoolVar(&evidence, "evidence", false, "report the fewest lines that reproduce each undamaged run's verdict")
 	cmd.MarkFlagsMutuallyExclusive("full", "evidence")
-	flags.BoolVar(&e.fromBoot, "from-boot", false, "stage each fault as NAME:at=0s, before the first message")
+	flags.BoolVar(&e.fromBoot, "from-boot", false, "inject each fault as NAME:at=0s, before the first message")
 	cmd.MarkFlagsMutuallyExclusive("full", "from-boot")
-	flags.IntVar(&e.parallel, "parallel", runtime.NumCPU(), "how many runs at once")
-	flags.StringVar(&e.keep, "keep", "", "`DIR` for the logs and the truth of each run that was not right")
-	flags.BoolVar(&e.plain, "no-baselines", false, "grade raftdiag alone")
-	flags.BoolVarP(&verbose, "verbose", "v", false, "print each run that was diagnosed wrongly")
-	flags.BoolVarP(&quiet, "quiet", "q", false, "no progress on stderr")
+	flags.IntVar(&e.parallel, "parallel", runtime.NumCPU(), "number of concurrent runs")
+	flags.StringVar(&e.keep, "keep", "", "keep the logs and truth of each misdiagnosed run in `DIR`")
+	flags.BoolVar(&e.plain, "no-baselines", false, "grade raftdiag only")
+	flags.BoolVarP(&verbose, "verbose", "v", false, "print each misdiagnosed run")
+	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress")
 	complete(cmd, "faults", faultNames())
 	return cmd
 }
@@ -149,7 +149,7 @@ func parseSeeds(s string) (first, last uint64, err error) {
 	if n, err := fmt.Sscanf(s, "%d", &first); err == nil && n == 1 && !strings.Contains(s, "-") {
 		return first, first, nil
 	}
-	return 0, 0, usagef("--seeds %s: no range (hint: 1-50)", s)
+	return 0, 0, usagef("--seeds %s: invalid range (hint: 1-50)", s)
 }
 
 func parseCases(names []string) ([]cluster.FaultInfo, error) {
@@ -167,7 +167,7 @@ func parseCases(names []string) ([]cluster.FaultInfo, error) {
 	for _, name := range names {
 		i := slices.IndexFunc(all, func(c cluster.FaultInfo) bool { return c.Name == name })
 		if i < 0 {
-			return nil, usagef("no fault is called %q%s", name, didYouMean(name, faultNames()))
+			return nil, usagef("unknown fault %q%s", name, didYouMean(name, faultNames()))
 		}
 		list = append(list, all[i])
 	}
@@ -183,7 +183,7 @@ func parseDamages(names []string) ([]lab.Damage, error) {
 			continue
 		}
 		if !ok {
-			return nil, usagef("no damage is called %q (hint: %s, or all)", name, damageNames())
+			return nil, usagef("unknown damage %q (hint: %s, or all)", name, damageNames())
 		}
 		list = append(list, d)
 	}

@@ -17,28 +17,28 @@ func newJudge() *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "judge DIR... --part K -o PARTIAL",
-		Short: "second step: judge the Raft groups of one part of what scan wrote",
-		Long: `judge reads the events of one part from all directories that scan wrote, judges their
-Raft groups and writes a partial report for merge. Parts count from 0; all have to be
-judged, in any order, on any machine, once the last scan has ended.
+		Short: "Step 2: analyze the Raft groups in one part of a scan",
+		Long: `judge reads one part's events from all scan directories, analyzes its Raft groups,
+and writes a partial report for merge. Parts are numbered from 0. Run judge for
+every part, in any order and on any machine, after the last scan has finished.
 
-judge quotes lines of the logs. It reads them at the paths that they had for scan; where
-it cannot, scan needs --keep-lines.`,
+judge quotes log lines, which it reads from the paths that scan used. If it cannot
+reach those paths, run scan with --keep-lines.`,
 		Example: `  raftdiag judge scan --part 0 -o part-0
   seq 0 15 | parallel raftdiag judge scan --part {} -o part-{}`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			switch {
 			case len(args) == 0:
-				return usagef("judge: what? (hint: raftdiag judge DIR --part K -o PARTIAL, with the DIR that scan wrote)")
+				return usagef("judge: missing scan directory (hint: raftdiag judge DIR --part K -o PARTIAL, where DIR is the output of scan)")
 			case !cmd.Flags().Changed("part"):
-				return usagef("judge: which part? (hint: --part 0, and then the others)")
+				return usagef("judge: missing --part (hint: start with --part 0, then run the other parts)")
 			case out == "":
-				return usagef("judge: where to? (hint: -o part-%d)", part)
+				return usagef("judge: missing output file (hint: -o part-%d)", part)
 			case part < 0:
-				return usagef("--part %d: parts count from 0", part)
+				return usagef("--part %d: parts are numbered from 0", part)
 			case o.Patience < 0 || o.Workers < 0:
-				return usagef("--patience and --jobs count from 1 (hint: leave them out for the default)")
+				return usagef("--patience and --jobs must be at least 1 (hint: omit them to use the defaults)")
 			}
 			scans, paths, err := scanDirs(args)
 			if err != nil {
@@ -57,11 +57,11 @@ it cannot, scan needs --keep-lines.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.IntVar(&part, "part", 0, "judge part `K`, from 0 to one less than the --parts of scan")
-	flags.StringVarP(&out, "output", "o", "", "write the partial report to `FILE`; - is the standard output")
-	flags.IntVar(&o.Patience, "patience", 0, "`ROUNDS` of heartbeats, resends or elections before a wait counts as stuck (default 3)")
-	flags.BoolVar(&o.Complete, "complete", false, "the end of the input is final: what waits there is stuck")
-	flags.IntVar(&o.Workers, "jobs", 0, "use `N` processors (default all)")
+	flags.IntVar(&part, "part", 0, "analyze part `K`, from 0 to scan's --parts minus 1")
+	flags.StringVarP(&out, "output", "o", "", "write the partial report to `FILE`, or - for stdout")
+	flags.IntVar(&o.Patience, "patience", 0, "`ROUNDS` of heartbeats, retries or elections before a wait counts as stuck (default 3)")
+	flags.BoolVar(&o.Complete, "complete", false, "treat the logs as complete: anything pending at their end is stuck")
+	flags.IntVar(&o.Workers, "jobs", 0, "use `N` CPUs (default all)")
 	formatFileFlag(cmd, &formats)
 	return cmd
 }

@@ -28,7 +28,9 @@ func isPlugin() bool {
 // addPluginCommand makes kube the command of a plugin's command line that names no other.
 func addPluginCommand(root *cobra.Command, args []string) []string {
 	builtin := []string{"help", "completion", "--version", cobra.ShellCompRequestCmd, cobra.ShellCompNoDescRequestCmd}
-	if len(args) > 0 && (slices.Contains(builtin, args[0]) || slices.ContainsFunc(root.Commands(), func(c *cobra.Command) bool { return c.Name() == args[0] || c.HasAlias(args[0]) })) {
+	if len(args) > 0 && (slices.Contains(builtin, args[0]) || slices.ContainsFunc(root.Commands(), func(c *cobra.Command) bool {
+		return c.Name() == args[0] || c.HasAlias(args[0])
+	})) {
 		return args
 	}
 	return append([]string{"kube"}, args...)
@@ -54,18 +56,19 @@ func newKube() *cobra.Command {
 	}
 	cmd := &cobra.Command{
 		Use:   "kube [SYSTEM]",
-		Short: "find the Raft clusters on Kubernetes, gather their logs and states, and answer",
-		Long: `kube finds the pods of known systems in all namespaces, by their usual labels. For each
-cluster it runs the script of "raftdiag collect --by kubectl", which takes the current and
-previous logs and the status outputs, and prints the answer of analyze. It only reads,
-through the kubectl in the PATH, and needs sh. What it gathered stays in a new folder.
+		Short: "Find, collect and diagnose Raft clusters on Kubernetes",
+		Long: `kube finds the pods of known systems in all namespaces by their usual labels. For
+each cluster it runs the script from "raftdiag collect --by kubectl", which collects
+the current and previous logs and the status outputs, and then prints the diagnosis.
+It is read-only, and needs kubectl and sh in the PATH. The collected files are kept
+in a new directory.
 
-Under the name kubectl-raftdiag, as krew and the packages install it, the program is a
-plugin of kubectl, and "kubectl raftdiag" is this command.
+When installed as kubectl-raftdiag, as krew and the packages do, raftdiag is a
+kubectl plugin, and "kubectl raftdiag" runs this command.
 
-With a SYSTEM, only that one is looked for; --selector then names pods with other labels.
---dry-run lists the pods, and prints the other commands without running them.
-The exit code is that of analyze for the cluster that is worst off.`,
+With a SYSTEM, kube looks only for that system, and --selector can match pods with
+other labels. --dry-run lists the pods and prints the remaining commands without
+running them. The exit code is that of analyze for the worst affected cluster.`,
 		Example: `  kubectl raftdiag
   kubectl raftdiag --dry-run
   kubectl raftdiag vault -n secrets --context prod
@@ -89,13 +92,13 @@ The exit code is that of analyze for the cluster that is worst off.`,
 		},
 	}
 	f := cmd.Flags()
-	f.BoolVar(&k.isDryRun, "dry-run", false, "list the pods, and print the other commands without running them")
-	f.StringVarP(&k.options.Namespace, "namespace", "n", "", "look only in this `NAMESPACE` (default all)")
-	f.StringVarP(&k.options.Selector, "selector", "l", "", "`LABELS` of the pods of SYSTEM")
+	f.BoolVar(&k.isDryRun, "dry-run", false, "list the pods and print the remaining commands without running them")
+	f.StringVarP(&k.options.Namespace, "namespace", "n", "", "search only this `NAMESPACE` (default all)")
+	f.StringVarP(&k.options.Selector, "selector", "l", "", "label `SELECTOR` for the pods of SYSTEM")
 	f.StringVarP(&k.options.Container, "container", "c", "", "`CONTAINER` that runs SYSTEM")
-	f.String("context", "", "kubectl's `CONTEXT`")
-	f.String("kubeconfig", "", "kubectl's `FILE` of settings")
-	f.StringVar(&k.dir, "dir", "", "new `FOLDER` for what is gathered (default raftdiag-TIME)")
+	f.String("context", "", "kubeconfig `CONTEXT` to use")
+	f.String("kubeconfig", "", "kubeconfig `FILE` to use")
+	f.StringVar(&k.dir, "dir", "", "new `DIR` for the collected files (default raftdiag-TIME)")
 	addRequestFlags(cmd, &k.options)
 	colorFlags(cmd, &k.color)
 	return cmd
@@ -109,20 +112,20 @@ func (k *kubeRun) configure(cmd *cobra.Command, args []string) (err error) {
 			return err
 		}
 		if !slices.Contains(collect.Systems(), string(k.system)) {
-			return usagef("no script gathers the state of %s (hint: kubectl logs -l LABELS --prefix --tail=-1 | %s analyze)", k.system, k.program)
+			return usagef("there is no collection script for %s (hint: kubectl logs -l LABELS --prefix --tail=-1 | %s analyze)", k.system, k.program)
 		}
 	}
 	for _, flag := range []string{"selector", "container", "group", "url", "cacert", "cert", "key"} {
 		switch {
 		case !cmd.Flags().Changed(flag):
 		case k.system == "":
-			return usagef("--%s is about one system (hint: name it, as in %s etcd --%[1]s ...)", flag, k.formatName())
+			return usagef("--%s requires a system (hint: %s etcd --%[1]s ...)", flag, k.formatName())
 		case slices.Contains(collect.ListUnusedFlags(k.system, k.options), flag):
-			return usagef("--%s has no effect on what %s is asked (hint: leave it out)", flag, k.system)
+			return usagef("--%s has no effect on the queries for %s (hint: omit it)", flag, k.system)
 		}
 	}
 	if k.options.Minutes <= 0 {
-		return usagef("--minutes counts from 1")
+		return usagef("--minutes must be at least 1")
 	}
 	if k.options.URL, err = withoutUser(k.options.URL); err != nil {
 		return err
@@ -142,7 +145,7 @@ func (k *kubeRun) configure(cmd *cobra.Command, args []string) (err error) {
 		k.dir = "raftdiag-" + time.Now().UTC().Format("20060102T150405Z")
 	}
 	if _, err := os.Lstat(k.dir); err == nil {
-		return usagef("%s is there already (hint: name a new folder with --dir)", k.dir)
+		return usagef("%s already exists (hint: choose a new directory with --dir)", k.dir)
 	}
 	return nil
 }
@@ -163,7 +166,7 @@ func (k *kubeRun) findClusters(ctx context.Context) ([]collect.Cluster, error) {
 			args = append(args, "-l", k.options.Selector)
 		}
 		if k.isDryRun {
-			fmt.Fprintf(k.out, "# This was run, to find the pods:\n%s\n", k.kubectl.formatCommand(args))
+			fmt.Fprintf(k.out, "# This command was run to find the pods:\n%s\n", k.kubectl.formatCommand(args))
 		}
 		return k.kubectl.listPods(ctx, args)
 	}
@@ -173,7 +176,7 @@ func (k *kubeRun) findClusters(ctx context.Context) ([]collect.Cluster, error) {
 	}
 	pods, err := list(where...)
 	if errors.Is(err, errForbidden) && k.options.Namespace == "" {
-		fmt.Fprintln(k.errOut, "raftdiag: warning: this user may not list all namespaces; looking only in that of the context")
+		fmt.Fprintln(k.errOut, "raftdiag: warning: not allowed to list pods in all namespaces; searching only the context's namespace")
 		pods, err = list()
 	}
 	if err != nil {
@@ -181,14 +184,16 @@ func (k *kubeRun) findClusters(ctx context.Context) ([]collect.Cluster, error) {
 	}
 	clusters := collect.FindClusters(pods, k.system, k.options)
 	if len(clusters) == 0 {
-		return nil, fmt.Errorf("no cluster was found; pods looked at: %d (hint: name the system and the labels of its pods, as in %s etcd -l app=my-etcd; k3s, Talos and hosted control planes run etcd in no pod)", len(pods), k.formatName())
+		return nil,
+			fmt.Errorf("no cluster found; pods checked: %d (hint: specify the system and its pod labels, as in %s etcd -l app=my-etcd; "+
+				"k3s, Talos and hosted control planes do not run etcd in a pod)", len(pods), k.formatName())
 	}
 	return clusters, nil
 }
 
 // describeCluster names a cluster and its pods.
 func describeCluster(c collect.Cluster) string {
-	return fmt.Sprintf("%s in the namespace %s: %s", c.Packs.Info(c.System).Title, c.Namespace, strings.Join(c.Nodes, ", "))
+	return fmt.Sprintf("%s in namespace %s: %s", c.Packs.Info(c.System).Title, c.Namespace, strings.Join(c.Nodes, ", "))
 }
 
 // printPlans prints the calls of kubectl that the scripts would make.
@@ -198,7 +203,7 @@ func (k *kubeRun) printPlans(ctx context.Context, clusters []collect.Cluster) er
 		return err
 	}
 	defer abort.RemoveAll(scratch)
-	fmt.Fprintln(k.out, "# The rest was not run. The state of each pod would be asked for twice.")
+	fmt.Fprintln(k.out, "# The remaining commands were not run. Each pod's status would be queried twice.")
 	for _, c := range clusters {
 		c.Folder = scratch
 		script, err := c.PlanScript()
@@ -221,7 +226,7 @@ func (k *kubeRun) printPlans(ctx context.Context, clusters []collect.Cluster) er
 // A cluster without an answer does not keep the others from theirs.
 func (k *kubeRun) answerAll(ctx context.Context, clusters []collect.Cluster) error {
 	if err := os.MkdirAll(k.dir, 0o700); err != nil {
-		return usagef("%w (hint: name another folder with --dir)", err)
+		return usagef("%w (hint: choose another directory with --dir)", err)
 	}
 	mildestFirst := []int{exitHealthy, exitNoEvent, exitUsage, exitInternal, exitUndecided, exitFault, exitUnsafe}
 	worst := 0
@@ -253,8 +258,9 @@ func (k *kubeRun) answer(ctx context.Context, c collect.Cluster) error {
 	cmd := exec.CommandContext(ctx, "sh", "-c", script)
 	cmd.Stderr, cmd.WaitDelay = k.errOut, time.Second
 	if err := cmd.Run(); err != nil { // logs that end early would look like dead nodes
-		return coded{exitNoEvent, fmt.Errorf("gather into %s, which is incomplete: %w", shell.Files(c.Folder), err)}
+		return coded{exitNoEvent, fmt.Errorf("collect into %s, which is incomplete: %w", shell.Files(c.Folder), err)}
 	}
 	const quiet = true // the script has listed what gave no answer
-	return runAnalyze(ctx, question{inputs: []string{c.Folder}}, window{}, []output{{format: "summary"}}, "", raftdiag.Undecided, k.out, k.errOut, quiet, k.color)
+	return runAnalyze(ctx, question{inputs: []string{c.Folder}}, window{}, []output{{format: "summary"}}, "",
+		failLevel(raftdiag.Undecided), k.out, k.errOut, quiet, k.color)
 }

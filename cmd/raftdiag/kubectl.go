@@ -27,11 +27,13 @@ type kubectl struct {
 const listLimit = time.Minute
 
 var (
-	errForbidden = errors.New("this user may not list the pods (hint: name another namespace with -n)")
-	errNoConfig  = errors.New("kubectl tried localhost:8080, as it does when it knows no cluster (hint: set KUBECONFIG, or give --kubeconfig)")
-	errAPIDown   = errors.New("the API server does not answer, or cannot reach its etcd")
+	errForbidden = errors.New("not allowed to list pods (hint: choose another namespace with -n)")
+	errNoConfig  = errors.New(
+		"kubectl fell back to localhost:8080 because no cluster is configured (hint: set KUBECONFIG or pass --kubeconfig)")
+	errAPIDown = errors.New("the API server is not responding, or cannot reach its etcd")
 
-	apiDownPattern = regexp.MustCompile(`(?i)refused|timeout|timed out|deadline exceeded|no route to host|connection reset|\bEOF\b|etcdserver:|ServiceUnavailable|InternalError|unable to handle the request`)
+	apiDownPattern = regexp.MustCompile(
+		`(?i)refused|timeout|timed out|deadline exceeded|no route to host|connection reset|\bEOF\b|etcdserver:|ServiceUnavailable|InternalError|unable to handle the request`)
 )
 
 // formatCommand returns a call as the user would type it.
@@ -63,7 +65,7 @@ func (k kubectl) listPods(ctx context.Context, args []string) ([]collect.Pod, er
 		return nil, errNoConfig
 	case strings.Contains(text, "getting credentials"): // the login failed, whatever its words
 	case limited.Err() != nil:
-		return nil, fmt.Errorf("no list of pods came within %s: %w", listLimit, errAPIDown)
+		return nil, fmt.Errorf("listing the pods timed out after %s: %w", listLimit, errAPIDown)
 	case apiDownPattern.MatchString(text):
 		return nil, errAPIDown
 	}
@@ -72,16 +74,16 @@ func (k kubectl) listPods(ctx context.Context, args []string) ([]collect.Pod, er
 
 // adviceWithoutAPI says how to get the logs when kubectl cannot. %[1]s is how raftdiag is called.
 const adviceWithoutAPI = `
-If the network and the context are right, the control plane's etcd may be down. Its logs
-are still on the control-plane nodes. Gather them by ssh; in place of kubeadm, name k3s,
-rke2 or openshift if you run that:
+If the network and the context are correct, the control plane's etcd may be down. Its
+logs are still on the control-plane nodes. Collect them over ssh (replace kubeadm with
+k3s, rke2 or openshift if needed):
 
     %[1]s collect kubeadm --by ssh > collect.sh
     sh collect.sh root@NODE1 root@NODE2 root@NODE3
     %[1]s analyze raftdiag-*.tar.gz
 
-Or copy raftdiag to such a node of kubeadm or RKE2, and run there:
+Or copy raftdiag to a kubeadm or RKE2 control-plane node and run:
 
     sudo ./raftdiag analyze '/var/log/pods/kube-system_etcd-*/etcd/'
 
-If a provider runs the control plane, only the provider has these logs.`
+If a provider manages the control plane, only the provider has these logs.`

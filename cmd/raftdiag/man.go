@@ -1,19 +1,21 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )
 
-// newMan prints the manual page, for packages and for who installs with go install.
+// newMan prints the manual page, for packages and for users of go install.
 func newMan() *cobra.Command {
 	return &cobra.Command{
 		Use:     "man",
-		Short:   "print the manual page of all commands",
+		Short:   "Print the manual page for all commands",
 		Example: `  raftdiag man | man -l -`,
 		Hidden:  true,
 		Args:    noArgs,
@@ -27,35 +29,22 @@ func newMan() *cobra.Command {
 func writeMan(w io.Writer, root *cobra.Command) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, ".TH RAFTDIAG 1 \"\" \"raftdiag %s\" \"User Commands\"\n", roff(versionString()))
-	fmt.Fprintf(&b, ".SH NAME\nraftdiag \\- %s\n.SH SYNOPSIS\n", roff(root.Short))
-	var commands []*cobra.Command
-	for _, c := range root.Commands() {
-		if c.IsAvailableCommand() && c.Name() != "help" && c.Name() != "completion" {
-			if len(commands) > 0 {
-				b.WriteString(".br\n")
-			}
-			commands = append(commands, c)
-			fmt.Fprintf(&b, ".B %s\n", roff(c.UseLine()))
+	fmt.Fprintf(&b, ".SH NAME\nraftdiag \\- %s\n", roff(strings.ToLower(root.Short[:1])+root.Short[1:]))
+	fmt.Fprintf(&b, ".SH SYNOPSIS\n.B %s\n", roff(root.UseLine()))
+	groups := groupCommands(root)
+	for i := range groups {
+		g := &groups[i]
+		g.commands = slices.DeleteFunc(g.commands, func(c *cobra.Command) bool { return c.Name() == "help" || c.Name() == "completion" })
+		for _, c := range g.commands {
+			fmt.Fprintf(&b, ".br\n.B %s\n", roff(c.UseLine()))
 		}
 	}
 	b.WriteString(".SH DESCRIPTION\n")
 	roffText(&b, root.Long)
-	b.WriteString(".SH COMMANDS\n")
-	for _, c := range commands {
-		fmt.Fprintf(&b, ".SS %s\n", roff(c.UseLine()))
-		text := c.Long
-		if text == "" {
-			text = c.Short
-		}
-		roffText(&b, text)
-		c.NonInheritedFlags().VisitAll(func(f *pflag.Flag) {
-			if !f.Hidden && f.Name != "help" {
-				roffFlag(&b, f)
-			}
-		})
-		if c.Example != "" {
-			b.WriteString(".PP\nExamples:\n")
-			roffVerbatim(&b, c.Example)
+	for _, g := range groups {
+		fmt.Fprintf(&b, ".SH %s COMMANDS\n", strings.ToUpper(g.title))
+		for _, c := range g.commands {
+			roffCommand(&b, c)
 		}
 	}
 	b.WriteString(".SH EXIT STATUS\n")
@@ -64,6 +53,24 @@ func writeMan(w io.Writer, root *cobra.Command) error {
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+// roffCommand writes a section for c, and one for each of its subcommands.
+func roffCommand(b *strings.Builder, c *cobra.Command) {
+	fmt.Fprintf(b, ".SS %s\n", roff(c.UseLine()))
+	roffText(b, cmp.Or(c.Long, c.Short))
+	c.NonInheritedFlags().VisitAll(func(f *pflag.Flag) {
+		if !f.Hidden && f.Name != "help" {
+			roffFlag(b, f)
+		}
+	})
+	if c.Example != "" {
+		b.WriteString(".PP\nExamples:\n")
+		roffVerbatim(b, c.Example)
+	}
+	for _, sub := range c.Commands() {
+		roffCommand(b, sub)
+	}
 }
 
 func roffFlag(b *strings.Builder, f *pflag.Flag) {

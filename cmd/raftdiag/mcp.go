@@ -19,18 +19,19 @@ func newMCP() *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "mcp FOLDER...",
-		Short: "let an assistant diagnose the logs in some folders (Model Context Protocol)",
-		Long: `mcp is a Model Context Protocol server on standard input and output. An assistant
-starts it, and gets the tools diagnose, digest, lines, links, progress and explain.
+		Short: "Serve diagnosis tools to an assistant (Model Context Protocol)",
+		Long: `mcp is a Model Context Protocol server on standard input and output. It gives the
+assistant that starts it the tools diagnose, digest, lines, links, progress and
+explain.
 
-The server only reads, and only below the FOLDERs. A link that leads elsewhere is not
-followed. The assistant sees what the tools return; --redact replaces addresses, names,
-ids, keys and values in that by pseudonyms, as it does for analyze.`,
+The server is read-only, is confined to the FOLDERs, and does not follow links that
+lead outside them. The assistant sees whatever the tools return; --redact replaces
+addresses, names, IDs, keys and values with pseudonyms, as it does for analyze.`,
 		Example: `  raftdiag mcp /var/log/etcd
   raftdiag mcp --redact incident/ bundles/`,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			if len(args) == 0 {
-				return usagef("no folder (hint: raftdiag mcp logs/ lets an assistant read the files below logs/)")
+				return usagef("missing folder (hint: raftdiag mcp logs/ lets an assistant read the files under logs/)")
 			}
 			o := mcpserver.Options{Folders: args, Version: versionString()}
 			if o.Formats, err = formatFiles(files); err != nil {
@@ -53,7 +54,9 @@ ids, keys and values in that by pseudonyms, as it does for analyze.`,
 		},
 	}
 	formatFileFlag(cmd, &files)
-	cmd.Flags().BoolVar(&hide, "redact", false, "replace addresses, names, ids, keys and values by pseudonyms in all replies; $"+redactKeyVariable+" keeps them the same in all runs")
+	cmd.Flags().BoolVar(&hide, "redact",
+		false, "replace addresses, names, IDs, keys and values with pseudonyms in all responses; set $"+
+			redactKeyVariable+" to keep them stable across runs")
 	return cmd
 }
 

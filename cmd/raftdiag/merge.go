@@ -6,7 +6,6 @@ import (
 	"io"
 	"os"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -31,20 +30,20 @@ func newMerge() *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "merge PARTIAL...",
-		Short: "third step: make one report of the partial reports that judge wrote",
-		Long: `merge makes one report of the partial reports of all parts. It is the report that
-analyze makes of the same logs in the order of their names, in the same formats and with
-the same exit codes.
+		Short: "Step 3: combine the partial reports into one report",
+		Long: `merge combines the partial reports of all parts. The result is the report that
+analyze produces for the same logs in name order, with the same formats and exit
+codes.
 
-merge also reads the directories that scan wrote, where judge found them; --scan names
-others.`,
+merge also reads the scan directories, at the paths that judge used. Use --scan if
+they have moved.`,
 		Example: `  raftdiag merge part-*
   raftdiag merge part-* -o json=report.json -o html=incident.html
   raftdiag merge part-* --scan /mnt/scan`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return usagef("merge: what? (hint: raftdiag merge PARTIAL..., with all that judge wrote)")
+				return usagef("merge: missing partial reports (hint: raftdiag merge PARTIAL..., with every file that judge wrote)")
 			}
 			outs, err := parseOutputs(specs, formatNames())
 			if err != nil {
@@ -58,7 +57,7 @@ others.`,
 			if err := spareInputs(outs, args); err != nil {
 				return err
 			}
-			least, err := failFrom(failOn)
+			least, err := parseFailLevel(failOn)
 			if err != nil {
 				return err
 			}
@@ -66,7 +65,7 @@ others.`,
 				return err
 			}
 			if o.Workers < 0 {
-				return usagef("--jobs counts from 1 (hint: leave it out for the default)")
+				return usagef("--jobs must be at least 1 (hint: omit it to use the default)")
 			}
 			if o.Formats, err = formatFiles(formats); err != nil {
 				return err
@@ -108,20 +107,19 @@ others.`,
 			case r.Verdict == nil:
 				return noEvent()
 			}
-			return exit(failCode(*r.Verdict, least))
+			return exit(least.exitCode(r))
 		},
 	}
 	outputFlag(cmd, &specs, formatNames())
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
-	flags.StringArrayVar(&dirs, "scan", nil, "a `DIR` that scan wrote, if it is not where judge found it (repeatable, for all of them)")
-	flags.StringVar(&w.since, "since", "", "leave out what was over before this `TIME` (12:00:00, RFC 3339, or 5m before the end of the logs)")
-	flags.StringVar(&w.until, "until", "", "leave out what began after this `TIME`")
-	flags.IntVar(&o.Workers, "jobs", 0, "use `N` processors (default all)")
-	flags.BoolVar(&full, "full", false, "print everything that was found, not only the first screen")
-	flags.StringVar(&failOn, "fail-on", string(raftdiag.Undecided), "the mildest `VERDICT` for which the exit code is not 0: "+strings.Join(failNames, ", "))
-	complete(cmd, "fail-on", failNames)
-	flags.BoolVarP(&quiet, "quiet", "q", false, "no warnings on stderr")
+	flags.StringArrayVar(&dirs, "scan", nil, "a scan `DIR`, if it has moved since judge ran (repeat for every directory)")
+	flags.StringVar(&w.since, "since", "", "ignore incidents that ended before `TIME` (12:00:00, RFC 3339, or 5m before the end of the logs)")
+	flags.StringVar(&w.until, "until", "", "ignore incidents that began after `TIME`")
+	flags.IntVar(&o.Workers, "jobs", 0, "use `N` CPUs (default all)")
+	flags.BoolVar(&full, "full", false, "print every finding, not just the first screen")
+	failOnFlag(cmd, &failOn)
+	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress warnings")
 	colorFlags(cmd, &color)
 	return cmd
 }
@@ -143,7 +141,8 @@ func readPartials(names []string) ([]*steps.Partial, error) {
 }
 
 // mergeParts makes the report, with what its outputs draw.
-func mergeParts(ctx context.Context, dirs []string, partials []*steps.Partial, o steps.MergeOptions, outs []output) (r *raftdiag.Report, drawn *picture.Model, err error) {
+func mergeParts(ctx context.Context, dirs []string, partials []*steps.Partial, o steps.MergeOptions,
+	outs []output) (r *raftdiag.Report, drawn *picture.Model, err error) {
 	scans, _, err := scanDirs(dirs)
 	if err != nil {
 		return nil, nil, err

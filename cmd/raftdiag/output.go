@@ -29,16 +29,20 @@ var formats = []struct {
 	doc   string
 	write func(w io.Writer, r *raftdiag.Report, o report.Options) error
 }{
-	{"text", "for people: everything that was found; on the standard output only the first screen, unless --full", report.Text},
-	{"summary", "the first screen: the answer in at most 24 lines", report.Brief},
-	{"json", "for programs, by docs/report.schema.json", func(w io.Writer, r *raftdiag.Report, _ report.Options) error { return report.JSON(w, r) }},
-	{"markdown", "an incident document that fits into a comment on a pull request", func(w io.Writer, r *raftdiag.Report, _ report.Options) error { return report.Markdown(w, r) }},
-	{"html", "a page to look at: what happened between the nodes, with the proof; one file that works offline", func(w io.Writer, r *raftdiag.Report, _ report.Options) error {
-		return picture.Write(w, picture.Build(picture.Input{Report: r}))
-	}},
-	{"junit", "JUnit XML for CI, a case for each hypothesis and impossible state of each group", func(w io.Writer, r *raftdiag.Report, _ report.Options) error { return report.JUnit(w, r) }},
-	{"github", "annotations of a run of GitHub Actions, as workflow commands", report.GitHub},
-	{"sarif", "SARIF 2.1.0, for logs that are files of the repository", report.SARIF},
+	{"text", "every finding as text; on standard output only the first screen, unless --full is set", report.Text},
+	{"summary", "the first screen only", report.Brief},
+	{"json", "for programs; see docs/report.schema.json",
+		func(w io.Writer, r *raftdiag.Report, _ report.Options) error { return report.JSON(w, r) }},
+	{"markdown", "an incident report that fits in a pull request comment",
+		func(w io.Writer, r *raftdiag.Report, _ report.Options) error { return report.Markdown(w, r) }},
+	{"html", "an interactive view of the traffic between the nodes, with the evidence; a single file that works offline",
+		func(w io.Writer, r *raftdiag.Report, _ report.Options) error {
+			return picture.Write(w, picture.Build(picture.Input{Report: r}))
+		}},
+	{"junit", "JUnit XML for CI, with a test case for each hypothesis and violation in each group",
+		func(w io.Writer, r *raftdiag.Report, _ report.Options) error { return report.JUnit(w, r) }},
+	{"github", "GitHub Actions annotations, as workflow commands", report.GitHub},
+	{"sarif", "SARIF 2.1.0, for logs that are checked into the repository", report.SARIF},
 }
 
 func formatNames() []string {
@@ -56,7 +60,7 @@ func writeReport(name string, w io.Writer, r *raftdiag.Report, o report.Options)
 			return f.write(w, r, o)
 		}
 	}
-	return fmt.Errorf("no format %q", name)
+	return fmt.Errorf("unknown format %q", name)
 }
 
 // An output is one -o: a format and a path, which is empty for stdout.
@@ -75,9 +79,9 @@ func parseOutputs(specs, names []string) ([]output, error) {
 		if !slices.Contains(names, name) {
 			hint := didYouMean(name, names)
 			if hint == "" {
-				hint = " (hint: there are " + strings.Join(names, ", ") + ")"
+				hint = " (hint: choose from " + strings.Join(names, ", ") + ")"
 			}
-			return nil, usagef("-o %s: no such format%s", spec, hint)
+			return nil, usagef("-o %s: unknown format%s", spec, hint)
 		}
 		if hasPath && path == "" {
 			return nil, usagef("-o %s: the path is missing (hint: -o %s=FILE, or -o %s for stdout)", spec, name, name)
@@ -94,7 +98,7 @@ func parseOutputs(specs, names []string) ([]output, error) {
 			if key != "" {
 				where = path
 			}
-			return nil, usagef("-o %s and -o %s both write to %s (hint: give one a file, as in -o %s=FILE)", other, spec, where, name)
+			return nil, usagef("-o %s and -o %s both write to %s (hint: send one to a file, as in -o %s=FILE)", other, spec, where, name)
 		}
 		taken[key] = spec
 		if err := writable(spec, path); err != nil {
@@ -111,14 +115,14 @@ func writable(spec, path string) error {
 		return nil
 	}
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
-		return usagef("-o %s: %s is a directory (hint: name a file in it)", spec, path)
+		return usagef("-o %s: %s is a directory (hint: add a file name)", spec, path)
 	}
 	info, err := os.Stat(filepath.Dir(path))
 	if err != nil {
 		return usagef("-o %s: %w", spec, err)
 	}
 	if !info.IsDir() {
-		return usagef("-o %s: %s is no directory", spec, filepath.Dir(path))
+		return usagef("-o %s: %s is not a directory", spec, filepath.Dir(path))
 	}
 	return nil
 }
@@ -247,12 +251,12 @@ func colorFlags(cmd *cobra.Command, when *string) {
 	*when = colorAuto
 	flags.Func("color", "`WHEN` to use colour: auto (on a terminal), always or never (default auto)", func(s string) error {
 		if s != colorAuto && s != colorAlways && s != colorNever {
-			return errors.New("there are auto, always and never")
+			return errors.New("must be auto, always or never")
 		}
 		*when = s
 		return nil
 	})
-	flags.BoolFunc("no-color", "no colour (as with NO_COLOR)", func(s string) error {
+	flags.BoolFunc("no-color", "disable colour (same as NO_COLOR)", func(s string) error {
 		no, err := strconv.ParseBool(s)
 		if no {
 			*when = colorNever
@@ -284,7 +288,8 @@ func knowsLinks() bool {
 	}
 	vte, _ := strconv.Atoi(os.Getenv("VTE_VERSION"))
 	return vte >= 5000 || slices.Contains([]string{"iTerm.app", "WezTerm", "vscode", "ghostty", "Hyper"}, os.Getenv("TERM_PROGRAM")) ||
-		slices.ContainsFunc([]string{"KITTY_WINDOW_ID", "WT_SESSION", "KONSOLE_VERSION", "DOMTERM"}, func(name string) bool { return os.Getenv(name) != "" })
+		slices.ContainsFunc([]string{"KITTY_WINDOW_ID", "WT_SESSION", "KONSOLE_VERSION", "DOMTERM"},
+			func(name string) bool { return os.Getenv(name) != "" })
 }
 
 // fileLinks are the addresses of the files that positions name, on this host.

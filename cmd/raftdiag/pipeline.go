@@ -116,7 +116,7 @@ func knownGroups(wanted, groups []string) error {
 		return nil
 	}
 	if len(wanted) > 0 && wanted[0] != "" && slices.Equal(groups, []string{""}) {
-		return usagef("no line names the group %q, or any (hint: leave --group out)", wanted[0])
+		return usagef("group %q not found: these logs name no groups (hint: omit --group)", wanted[0])
 	}
 	known := make(map[string]bool, len(groups))
 	for _, g := range groups {
@@ -126,9 +126,9 @@ func knownGroups(wanted, groups []string) error {
 		if !known[g] {
 			hint := didYouMean(g, groups)
 			if hint == "" {
-				hint = " (hint: there are " + some(groups) + ")"
+				hint = " (hint: choose from " + some(groups) + ")"
 			}
-			return usagef("no line names the group %q%s", g, hint)
+			return usagef("group %q not found in the logs%s", g, hint)
 		}
 	}
 	return nil

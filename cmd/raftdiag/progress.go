@@ -65,7 +65,8 @@ const eventShare = 6
 
 // analysisCost says what the analysis of so many bytes takes.
 func analysisCost(total int64) string {
-	return fmt.Sprintf("%s of log text take about 1 GB of memory and up to %s in %s (TMPDIR); more memory if one group has millions of messages or thousands have findings",
+	return fmt.Sprintf("%s of logs need about 1 GB of memory and up to %s in %s (TMPDIR); "+
+		"more memory if one group has millions of messages or thousands of groups have findings",
 		gigabytes(total), gigabytes(total/eventShare), os.TempDir())
 }
 

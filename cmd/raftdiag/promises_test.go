@@ -1402,7 +1402,7 @@ func unread(t tester, inputs []string, piped []byte, reportSchema *jsonschema.Sc
 		if code := run(context.Background(), args, in, &out, &errOut); code != exitNoEvent {
 			t.Fatalf("-o %s: exit code %d\n%s%s", format, code, out.String(), errOut.String())
 		}
-		if !strings.Contains(errOut.String(), "no input yielded a Raft event") {
+		if !strings.Contains(errOut.String(), "no Raft events found in the input") {
 			t.Fatalf("-o %s does not say why: %s", format, errOut.String())
 		}
 		if format == "json" {

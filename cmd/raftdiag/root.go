@@ -1,37 +1,45 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"os"
 	"runtime/debug"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
-
-	"github.com/raftdiag/raftdiag/internal/shell"
 )
 
-// newRoot wires the commands.
+// newRoot wires the commands. groupCommands assigns them to the sections of the help.
 func newRoot() *cobra.Command {
 	root := &cobra.Command{
-		Use:   "raftdiag",
-		Short: "diagnose a stuck Raft cluster from its logs",
-		Long: `raftdiag reads the logs of a stuck Raft cluster and says what is wrong, which log
-lines prove it and what to do first. It reads etcd, Consul, NATS, TiKV and others as
-they are ("raftdiag explain limits" says what their logs cannot show), and programs
-that log their Raft messages in more detail ("raftdiag explain logging").`,
-		Example: `  raftdiag analyze node1.log node2.log node3.log
-  kubectl logs -n kube-system -l component=etcd --prefix --tail=-1 | raftdiag analyze
+		Use:   "raftdiag INPUT...",
+		Short: "Diagnose a stuck Raft cluster from its logs",
+		Long: `raftdiag reads the logs of a stuck Raft cluster and reports what is wrong, the log
+lines that show it, and the next step. For programs that log their Raft messages (see
+"raftdiag explain logging"), it finds where replication stops. It also reads the stock
+logs of etcd, Consul, NATS, TiKV and others (see "raftdiag explain limits").
+
+Without a command, raftdiag runs analyze. If an INPUT has the name of a command, write
+it as a path, such as ./data.`,
+		Example: `  raftdiag logs/
+  raftdiag run -- go test ./...
   raftdiag demo no-response
-  raftdiag formats node1.log
+  raftdiag analyze node1.log node2.log node3.log
+  kubectl logs -n kube-system -l component=etcd --prefix --tail=-1 | raftdiag -
   raftdiag explain H3`,
 		Version:       versionString(),
 		Args:          cobra.ArbitraryArgs,
 		SilenceUsage:  true,
 		SilenceErrors: true,
 		RunE:          unknownCommand,
+		// Shells offer the commands, and files if none matches.
+		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveDefault),
 	}
+	root.SetHelpFunc(printHelp)
 	root.SetVersionTemplate("raftdiag {{.Version}}\n")
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
 		return usagef("%w (hint: %s --help)", err, cmd.CommandPath())
@@ -62,7 +70,7 @@ that log their Raft messages in more detail ("raftdiag explain logging").`,
 	return root
 }
 
-// run executes one command line and answers the exit code.
+// run executes one command line and returns the exit code.
 func run(ctx context.Context, args []string, in io.Reader, out, errOut io.Writer) (code int) {
 	defer func() {
 		if p := recover(); p != nil {
@@ -74,26 +82,62 @@ func run(ctx context.Context, args []string, in io.Reader, out, errOut io.Writer
 	if isPlugin() {
 		args = addPluginCommand(root, args)
 	}
-	root.SetArgs(args)
 	root.SetIn(in)
 	root.SetOut(out)
 	root.SetErr(errOut)
+	root.SetArgs(addDefaultCommand(root, args))
 	return exitCode(root.ExecuteContext(ctx), errOut)
 }
 
-// unknownCommand answers a command line that names no command.
+// addDefaultCommand inserts analyze into a command line that has inputs or flags, but no command. If the first
+// argument is neither a command nor an input, it keeps only that, for unknownCommand to report.
+func addDefaultCommand(root *cobra.Command, args []string) []string {
+	if len(args) == 0 {
+		return args
+	}
+	if args[0] == cobra.ShellCompRequestCmd || args[0] == cobra.ShellCompNoDescRequestCmd {
+		typed := args[1:max(1, len(args)-1)] // the last word is incomplete
+		if full := addDefaultCommand(root, typed); len(full) > len(typed) && full[0] == "analyze" {
+			return slices.Concat(args[:1], full, args[len(args)-1:])
+		}
+		return args
+	}
+	root.InitDefaultHelpCmd()
+	root.InitDefaultCompletionCmd()
+	if cmd, _, _ := root.Find(args); cmd != root {
+		return args
+	}
+	analyze := newAnalyze()
+	analyze.InitDefaultHelpFlag()
+	_ = analyze.ParseFlags(args) // the command that runs reports a bad flag
+	switch words := analyze.Flags().Args(); {
+	case len(words) > 0 && isInput(words[0]):
+	case analyze.Flags().Changed("help") || slices.Contains(args, "--version") || slices.Contains(args, "-v"):
+		return args
+	case len(words) > 0:
+		return []string{"--", words[0]}
+	}
+	return slices.Concat([]string{"analyze"}, args)
+}
+
+// isInput reports whether word is meant as an input: it exists, or it has a character that no command has.
+func isInput(word string) bool {
+	_, err := os.Stat(word)
+	return err == nil || word == "-" || strings.ContainsAny(word, `/\.=*?[`)
+}
+
+// unknownCommand handles a command line that has neither a command nor an input.
 func unknownCommand(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 {
-		cmd.SetOut(cmd.ErrOrStderr())
-		_ = cmd.Help()
-		return usagef("no command (hint: raftdiag analyze INPUT...)")
-	}
-	if _, err := os.Stat(args[0]); err == nil {
-		return usagef("%q is no command (hint: raftdiag analyze %s)", args[0], shell.Files(args...))
+		writeShortHelp(cmd.ErrOrStderr(), cmd)
+		return usagef("no command or input (hint: raftdiag logs/, or raftdiag - to read standard input)")
 	}
 	var names []string
 	for _, c := range cmd.Commands() {
 		names = append(names, c.Name())
 	}
-	return usagef("%q is no command%s", args[0], didYouMean(args[0], names))
+	if slices.Contains(names, args[0]) {
+		return usagef("flags must follow the command (hint: raftdiag %s --help)", args[0])
+	}
+	return usagef("unknown command or file %q%s", args[0], cmp.Or(didYouMean(args[0], names), " (hint: raftdiag --help)"))
 }

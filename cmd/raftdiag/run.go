@@ -21,7 +21,7 @@ const (
 	mostProofs = 20      // test runs whose evidence is written
 )
 
-const cutNote = "the output is longer than what is kept of it; its beginning was not read"
+const cutNote = "the output exceeded the size limit, so its beginning was not analyzed"
 
 func newRun() *cobra.Command {
 	var (
@@ -35,27 +35,26 @@ func newRun() *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "run [flags] -- COMMAND [ARG...]",
-		Short: "run a command, such as go test, and diagnose the Raft logs in its output if it fails",
-		Long: `run runs a command and passes its input, output, signals and exit code on unchanged.
-If the command fails, the Raft logs in its output are diagnosed, and the first screen
-of the report goes to the standard error.
+		Short: "Run a command such as go test, and diagnose it if it fails",
+		Long: `run runs a command and passes its input, output, signals and exit code through
+unchanged. If the command fails, run diagnoses the Raft logs in its output and
+prints the first screen of the report to standard error.
 
-The output of go test is taken apart: each run of a test is judged by its own lines.
-Without -v or -json, go test does not say which test printed a line. Then the lines
-since the last failure count, from where a new cluster is last seen to start.
+The output of go test is split so that each test run is analyzed separately. Without
+-v or -json, go test does not show which test printed a line; run then uses the lines
+since the last failure, starting where a new cluster last started.
 
-Where the nodes write their logs to files, --logs names them, and the output of the
-command is not looked at. Tests in Go can have the logs of each node recorded:
-package raftdiagtest.
+If the nodes log to files, pass them with --logs, and the command's output is
+ignored. Go tests can record each node's log with the package raftdiagtest.
 
-Of more than 1 GiB of output only the end is diagnosed. The output goes through a
-pipe, so a command that uses colour on a terminal may not.`,
+Only the last 1 GiB of output is diagnosed. The output goes through a pipe, so the
+command may turn off colour.`,
 		Example: `  raftdiag run -- go test ./...
   raftdiag run --logs 'out/node*.log' -- make e2e
-  raftdiag run -o markdown=incident.md --evidence-out evidence -- go test -json ./...`,
+  raftdiag run -o markdown=incident.md --evidence-out out -- go test -json ./...`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return usagef("run: the command is missing (hint: raftdiag run -- go test ./...)")
+				return usagef("run: missing command (hint: raftdiag run -- go test ./...)")
 			}
 			var outs []output
 			if len(specs) > 0 {
@@ -64,7 +63,7 @@ pipe, so a command that uses colour on a terminal may not.`,
 					return err
 				}
 				if slices.ContainsFunc(outs, func(o output) bool { return o.path == "" }) {
-					return usagef("run -o: the standard output is the command's (hint: -o %s=FILE)", outs[0].format)
+					return usagef("run -o: standard output is reserved for the command (hint: -o %s=FILE)", outs[0].format)
 				}
 			}
 			var err error
@@ -110,7 +109,7 @@ pipe, so a command that uses colour on a terminal may not.`,
 				err = d.write(outs, full, color)
 			}
 			if err != nil {
-				fmt.Fprintf(d.stderr, "raftdiag: warning: the failure is not diagnosed: %s\n", report.Safe(err.Error()))
+				fmt.Fprintf(d.stderr, "raftdiag: warning: could not diagnose the failure: %s\n", report.Safe(err.Error()))
 			}
 			return exit(code)
 		},
@@ -120,9 +119,10 @@ pipe, so a command that uses colour on a terminal may not.`,
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
 	flags.Lookup("output").Usage = "write the report of a failure, as `FORMAT=PATH`: " + strings.Join(formatNames(), ", ") + "; repeatable"
-	flags.StringArrayVar(&logs, "logs", nil, "read the logs in this `INPUT` (a file, a directory or a glob) and not the output; repeatable")
-	flags.StringVar(&proof, "evidence-out", "", "write into `DIR` the fewest lines of the logs that give the same verdict alone")
-	flags.BoolVar(&full, "full", false, "print everything that was found, not only the first screen")
+	flags.StringArrayVar(&logs, "logs", nil,
+		"read the logs from `INPUT` (file, directory or glob) instead of the command's output; repeatable")
+	flags.StringVar(&proof, "evidence-out", "", "write the fewest log lines that reproduce the verdict to `DIR`")
+	flags.BoolVar(&full, "full", false, "print every finding, not just the first screen")
 	colorFlags(cmd, &color)
 	return cmd
 }
@@ -151,11 +151,12 @@ func (d *runDiagnosis) write(outs []output, full bool, color string) error {
 	r := d.report
 	switch {
 	case r == nil && d.reported > 0:
-		fmt.Fprintf(d.stderr, "\nraftdiag: the Raft logs are diagnosed in the output, after %q\n", gotest.Reported)
+		fmt.Fprintf(d.stderr, "\nraftdiag: the diagnosis is in the output above, after %q\n", gotest.Reported)
 	case r == nil:
-		fmt.Fprint(d.stderr, "\nraftdiag: the command failed, and no line about Raft is understood (hint: --logs FILES where the nodes write to files)\n")
+		fmt.Fprint(d.stderr,
+			"\nraftdiag: the command failed, but no Raft log lines were recognised (hint: pass --logs FILES if the nodes log to files)\n")
 	default:
-		fmt.Fprint(d.stderr, "\nraftdiag: the command failed; its Raft logs say:\n")
+		fmt.Fprint(d.stderr, "\nraftdiag: the command failed; diagnosis of its Raft logs:\n")
 		write := report.Brief
 		if full {
 			write = report.Text
@@ -168,7 +169,7 @@ func (d *runDiagnosis) write(outs []output, full bool, color string) error {
 		fmt.Fprint(d.stderr, d.kept)
 	}
 	if r == nil {
-		r = &raftdiag.Report{Schema: raftdiag.ReportSchema, Summary: "no input yielded a Raft event"}
+		r = &raftdiag.Report{Schema: raftdiag.ReportSchema, Summary: "no Raft events found in the input"}
 		report.Headlines(r)
 	}
 	return writeAll(outs, io.Discard, look(d.stderr, color), func(format string, w io.Writer, o report.Options) error {

@@ -21,44 +21,44 @@ func newScan() *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "scan [INPUT...] -o DIR",
-		Short: "first of three steps for logs too large for one machine: read logs, write events",
-		Long: `scan reads logs, as analyze does, and writes what they say into DIR: the events of the
-Raft groups in parts, and beside them what all parts need. It takes about a tenth of
-the logs' size. judge then judges each part, and merge makes one report of all:
+		Short: "Step 1: parse logs that are too large for one machine",
+		Long: `scan reads logs as analyze does and writes their events to DIR: the Raft groups,
+divided into parts, and the data that all parts share. The output is about a tenth of
+the size of the logs. judge then analyzes each part, and merge combines the results:
 
   raftdiag scan node1.log node2.log node3.log -o scan --parts 8
   for k in $(seq 0 7); do raftdiag judge scan --part $k -o part-$k; done
   raftdiag merge part-*
 
-The report is the one that analyze makes of the same logs, however the work was divided.
-Scans may run on several machines and write into one directory or several; all need the
-same --parts. Give the rotated pieces of one log to one scan. A scan that is killed
-leaves nothing half, and one that is repeated writes the same bytes.
+The report is identical to that of analyze, however the work is divided. Scans can
+run on several machines and write to one directory or several, but all need the same
+--parts. Pass all rotated files of one log to the same scan. A killed scan leaves no
+partial output, and a repeated scan writes identical bytes.
 
-docs/SCALE.md shows the steps on several machines, and what they cost.`,
+docs/SCALE.md shows how to run the steps on several machines, and what they cost.`,
 		Example: `  raftdiag scan /var/log/etcd.log --under $(hostname) -o /shared/scan
   raftdiag scan logs/ -o scan --keep-lines
-  kubectl logs -n kube-system -l component=etcd --prefix --tail=-1 | raftdiag scan -o scan`,
+  kubectl logs -l app=etcd --prefix --tail=-1 | raftdiag scan -o scan`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			inputs, err := inputsOr(cmd, args)
 			if err != nil {
 				return err
 			}
 			if out == "" {
-				return usagef("scan: where to? (hint: raftdiag scan LOG... -o DIR)")
+				return usagef("scan: missing output directory (hint: raftdiag scan LOG... -o DIR)")
 			}
 			if o.Parts < 1 || o.Parts > steps.MostParts {
-				return usagef("--parts %d: there can be 1 to %d parts", o.Parts, steps.MostParts)
+				return usagef("--parts %d: must be between 1 and %d", o.Parts, steps.MostParts)
 			}
 			if o.Workers < 0 {
-				return usagef("--jobs counts from 1 (hint: leave it out for the default)")
+				return usagef("--jobs must be at least 1 (hint: omit it to use the default)")
 			}
 			if o.Formats, err = formatFiles(formats); err != nil {
 				return err
 			}
 			o.Stdin = cmd.InOrStdin()
 			m := newMeter(cmd.ErrOrStderr(), quiet).announce(inputs, func(total int64) string {
-				return fmt.Sprintf("%s of log text take up to %s in %s; more with --keep-lines", gigabytes(total), gigabytes(total/eventShare), out)
+				return fmt.Sprintf("%s of logs need up to %s in %s; more with --keep-lines", gigabytes(total), gigabytes(total/eventShare), out)
 			})
 			o.Progress = m.progress()
 			err = steps.Scan(cmd.Context(), inputs, steps.Dir(out), o)
@@ -67,12 +67,12 @@ docs/SCALE.md shows the steps on several machines, and what they cost.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVarP(&out, "output", "o", "", "the `DIR` to write into; it is created")
-	flags.IntVar(&o.Parts, "parts", steps.DefaultParts, "divide the groups into `N` parts, the same number in all scans")
-	flags.StringVar(&o.Under, "under", "", "call the logs as if they lay in a directory `NAME`: tells apart logs of several machines that have one path")
-	flags.BoolVar(&o.KeepLines, "keep-lines", false, "write the lines too, for judge and merge on machines that cannot read the logs")
-	flags.IntVar(&o.Workers, "jobs", 0, "use `N` processors (default all)")
-	flags.BoolVarP(&quiet, "quiet", "q", false, "no progress on stderr")
+	flags.StringVarP(&out, "output", "o", "", "output `DIR`; created if missing")
+	flags.IntVar(&o.Parts, "parts", steps.DefaultParts, "divide the groups into `N` parts; must be the same in all scans")
+	flags.StringVar(&o.Under, "under", "", "prefix the logs' names with the directory `NAME`, to distinguish machines that use the same path")
+	flags.BoolVar(&o.KeepLines, "keep-lines", false, "also store the lines, for machines where judge and merge cannot read the logs")
+	flags.IntVar(&o.Workers, "jobs", 0, "use `N` CPUs (default all)")
+	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress")
 	formatFileFlag(cmd, &formats)
 	return cmd
 }
@@ -87,7 +87,7 @@ func scanDirs(dirs []string) (scans []fs.FS, paths []string, err error) {
 		case err != nil:
 			return nil, nil, err
 		case !info.IsDir():
-			return nil, nil, usagef("%s is no directory that scan wrote", dir)
+			return nil, nil, usagef("%s is not a scan directory", dir)
 		}
 		path, err := filepath.Abs(dir)
 		if err != nil {

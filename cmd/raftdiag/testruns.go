@@ -51,11 +51,11 @@ type judgedRun struct {
 }
 
 const (
-	mixedNote = "go test does not say here which test printed a line, so those of other tests may be among them " +
-		"(hint: go test -v or -json)"
-	lastClusterNote = "go test does not say here which test printed a line, so only the last cluster that is seen to start was judged " +
-		"(hint: go test -v or -json)"
-	interleavedNote = "tests ran in parallel, so only the lines that they printed through t.Log were read " +
+	mixedNote = "this go test output does not show which test printed each line, " +
+		"so lines from other tests may be included (hint: go test -v or -json)"
+	lastClusterNote = "this go test output does not show which test printed each line, " +
+		"so only the last cluster that started was analyzed (hint: go test -v or -json)"
+	interleavedNote = "tests ran in parallel, so only lines printed through t.Log were read " +
 		"(hint: log to t.Output(), or use go test -json -parallel 1)"
 )
 
@@ -169,7 +169,7 @@ func (d *runDiagnosis) judge(ctx context.Context, run judgedRun, p *excerpt) (er
 		return err
 	}
 	if run.isMixed && *run.report.Verdict == raftdiag.Unsafe { // as the merged logs of two correct clusters are
-		run.report = openReport(run.TestRun, "these lines are of several clusters, or show a safety violation: "+run.report.Summary,
+		run.report = openReport(run.TestRun, "these lines come from several clusters, or show a safety violation: "+run.report.Summary,
 			"run the test again with go test -v or -json")
 	}
 	d.runs = append(d.runs, run)

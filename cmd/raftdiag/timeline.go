@@ -40,24 +40,25 @@ func newTimeline() *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "timeline [INPUT...]",
-		Short: "show the events of all nodes in order, and the messages between them",
+		Short: "Show all nodes' events and messages in order",
 		Long: `timeline prints each message between the nodes of a group, whether it arrived and
-how long it took, and each proposal with the gates that it passed. After that it
-lists the events of all nodes by time: elections, leaders, broken connections, slow
-operations. Logs without Raft messages have only that list.
+its latency, and each proposal with the stages that it passed. It then lists the
+events of all nodes in time order: elections, leaders, failed connections and slow
+operations. For logs without Raft messages, it prints only that list.
 
---columns prints one column for each node instead, all events by time, and after it
-what the leader knew of each follower's log (match and next). --topic limits it.
+--columns prints all events in one column per node instead, followed by the leader's
+view of each follower's log (match and next). --topic filters the events.
 
-Without --group it shows the group with the worst findings and names the others on
-the standard error. --since and --until take RFC 3339 (2025-10-20T12:00:00Z), a time
+Without --group, timeline shows the worst affected group and lists the others on
+standard error. --since and --until accept RFC 3339 (2025-10-20T12:00:00Z), a time
 on the last day of the logs (12:00:00, UTC) or a duration before their end (30s).`,
 		Example: `  raftdiag timeline node1.log node2.log node3.log
   raftdiag timeline logs/ --group orders-7 --index 1841
   raftdiag timeline logs/ --from 1 --to 2 --since 30s
   raftdiag timeline etcd-1.log etcd-2.log etcd-3.log --since 5m
   raftdiag timeline logs/ --columns --topic elections --topic errors
-  raftdiag timeline logs/ -o json | jq '.transcripts[].messages[] | select(.fate == "lost")'`,
+  raftdiag timeline logs/ -o json |
+    jq '.transcripts[].messages[] | select(.fate == "lost")'`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			outs, err := parseOutputs(specs, timelineFormats)
 			if err != nil {
@@ -69,15 +70,15 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 			var grid *grid
 			if columns || len(topics) > 0 {
 				if !columns {
-					return usagef("--topic needs --columns")
+					return usagef("--topic requires --columns")
 				}
 				for _, name := range []string{"index", "from", "to"} {
 					if cmd.Flags().Changed(name) {
-						return usagef("--columns shows all events, without --%s (hint: --topic, --since and --until limit it)", name)
+						return usagef("--columns cannot be combined with --%s (hint: filter with --topic, --since and --until)", name)
 					}
 				}
 				if slices.ContainsFunc(outs, func(o output) bool { return o.format != "text" }) {
-					return usagef("--columns writes text only")
+					return usagef("--columns supports only text output")
 				}
 				if grid, err = newGrid(topics); err != nil {
 					return err
@@ -129,18 +130,18 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 	outputFlag(cmd, &specs, timelineFormats)
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
-	flags.StringArrayVar(&q.groups, "group", nil, "show this `GROUP` (repeatable; default the one that is worst off)")
-	flags.Uint64Var(&index, "index", 0, "only what touches the entry at this `INDEX`")
+	flags.StringArrayVar(&q.groups, "group", nil, "show this `GROUP` (repeatable; default the worst affected)")
+	flags.Uint64Var(&index, "index", 0, "follow the entry at this `INDEX`")
 	flags.BoolVar(&full, "full", false, "with --index, list every message instead of grouping resends")
 	flags.Uint64Var(&from, "from", 0, "only messages from this `NODE`")
 	flags.Uint64Var(&to, "to", 0, "only messages to this `NODE`")
-	flags.StringVar(&since, "since", "", "only from this `TIME` on, or this long before the log's end")
-	flags.StringVar(&until, "until", "", "only up to this `TIME`, or this long before the log's end")
-	flags.BoolVar(&columns, "columns", false, "one column for each node, all events by time")
+	flags.StringVar(&since, "since", "", "start at `TIME`, or this long before the end of the logs")
+	flags.StringVar(&until, "until", "", "stop at `TIME`, or this long before the end of the logs")
+	flags.BoolVar(&columns, "columns", false, "show all events in one column per node")
 	flags.StringArrayVar(&topics, "topic", nil, "with --columns, only this `TOPIC` (repeatable): "+strings.Join(report.TopicNames(), ", "))
 	_ = cmd.RegisterFlagCompletionFunc("topic", cobra.FixedCompletions(report.TopicNames(), cobra.ShellCompDirectiveNoFileComp))
-	flags.IntVar(&q.jobs, "jobs", 0, "use `N` processors (default all)")
-	flags.BoolVarP(&quiet, "quiet", "q", false, "no progress and no warnings on stderr")
+	flags.IntVar(&q.jobs, "jobs", 0, "use `N` CPUs (default all)")
+	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress and warnings")
 	colorFlags(cmd, &color)
 	return cmd
 }
@@ -151,7 +152,8 @@ var timelineFormats = []string{"text", "json"}
 // transcript for each life of each group, and what the logs say beside messages
 // unless it asks for some messages only. Grid takes the events of the same groups;
 // it may be nil.
-func transcripts(ctx context.Context, q question, f timeline.Filter, w window, m *meter, stderr io.Writer, grid *grid) ([]raftdiag.Transcript, []raftdiag.Saying, error) {
+func transcripts(ctx context.Context, q question, f timeline.Filter, w window, m *meter, stderr io.Writer,
+	grid *grid) ([]raftdiag.Transcript, []raftdiag.Saying, error) {
 	q.progress = m.progress()
 	r, err := read(ctx, q)
 	m.clear()
@@ -178,7 +180,8 @@ func transcripts(ctx context.Context, q question, f timeline.Filter, w window, m
 			worst := r.worst(q)
 			chosen = []string{worst.Group}
 			others := slices.DeleteFunc(slices.Clone(groups), func(g string) bool { return g == worst.Group })
-			fmt.Fprintf(stderr, "raftdiag: group %s (%s); there are also %s (hint: --group)\n", report.Safe(strconv.Quote(worst.Group)), worst.Verdict, report.Safe(some(others)))
+			fmt.Fprintf(stderr, "raftdiag: group %s (%s); other groups: %s (hint: --group)\n",
+				report.Safe(strconv.Quote(worst.Group)), worst.Verdict, report.Safe(some(others)))
 		}
 	}
 	list := []raftdiag.Transcript{}
@@ -199,7 +202,8 @@ func transcripts(ctx context.Context, q question, f timeline.Filter, w window, m
 	}
 	if f.Index != 0 || f.From != 0 || f.To != 0 {
 		if !slices.ContainsFunc(list, func(t raftdiag.Transcript) bool { return !silent(t) }) {
-			fmt.Fprintln(stderr, "raftdiag: warning: these logs print no messages and no proposals, so there is nothing to pair (hint: without --index, --from and --to they are told as they are)")
+			fmt.Fprintln(stderr,
+				"raftdiag: warning: these logs contain no messages or proposals to filter (hint: omit --index, --from and --to to list their events)")
 		}
 		return list, nil, nil
 	}

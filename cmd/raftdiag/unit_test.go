@@ -52,11 +52,11 @@ func TestParseOutputs(t *testing.T) {
 		{[]string{"text", "json"}, nil, "both write to stdout"},
 		{[]string{"json=" + file, "junit=" + dir + "/./r.json"}, nil, "both write to"},
 		{[]string{"jsn"}, nil, "did you mean json?"},
-		{[]string{"pdf"}, nil, "there are text, summary, json, markdown, html, junit"},
+		{[]string{"pdf"}, nil, "choose from text, summary, json, markdown, html, junit"},
 		{[]string{"json="}, nil, "path is missing"},
 		{[]string{"json=" + dir}, nil, "is a directory"},
 		{[]string{"json=" + file + "/x"}, nil, "no such file"},
-		{[]string{""}, nil, "no such format"},
+		{[]string{""}, nil, "unknown format"},
 	} {
 		got, err := parseOutputs(c.specs, formatNames())
 		if c.err != "" {
@@ -185,7 +185,7 @@ func TestMoment(t *testing.T) {
 			t.Errorf("%q was taken for %s", bad, got)
 		}
 	}
-	if _, err := moment.Parse("--since", "30s", time.Time{}); err == nil || !strings.Contains(err.Error(), "no time to count from") {
+	if _, err := moment.Parse("--since", "30s", time.Time{}); err == nil || !strings.Contains(err.Error(), "no timestamps") {
 		t.Errorf("without a clock: %v", err)
 	}
 }
@@ -356,12 +356,12 @@ func TestDifference(t *testing.T) {
 		{of(raftdiag.Fault, "", episode("no-delivery", "partition")), want, ""},
 		{of(raftdiag.Fault, "", episode(""), episode("no-delivery", "partition", "packet-loss")), want, ""},
 		{of(raftdiag.Fault, "log-regressed", episode("no-delivery")), want, ""},
-		{of(raftdiag.Fault, "", episode("no-delivery", "packet-loss", "partition")), want, "the cause is packet-loss and not partition or log-regressed"},
-		{of(raftdiag.Fault, "", episode("no-delivery", "partition"), episode("no-quorum")), want, "the failure point is no-delivery, no-quorum and not no-delivery"},
-		{of(raftdiag.Undecided, "", episode("")), want, "the verdict is undecided and not fault; the failure point is unknown and not no-delivery; the cause is unknown and not partition or log-regressed"},
-		{&raftdiag.Report{}, healthy, "the verdict is none and not healthy"},
+		{of(raftdiag.Fault, "", episode("no-delivery", "packet-loss", "partition")), want, "the cause is packet-loss, expected partition or log-regressed"},
+		{of(raftdiag.Fault, "", episode("no-delivery", "partition"), episode("no-quorum")), want, "the failure point is no-delivery, no-quorum, expected no-delivery"},
+		{of(raftdiag.Undecided, "", episode("")), want, "the verdict is undecided, expected fault; the failure point is unknown, expected no-delivery; the cause is unknown, expected partition or log-regressed"},
+		{&raftdiag.Report{}, healthy, "the verdict is none, expected healthy"},
 		{of(raftdiag.Healthy, ""), healthy, ""},
-		{of(raftdiag.Healthy, "", episode("no-quorum")), healthy, "the failure point is no-quorum and not none"},
+		{of(raftdiag.Healthy, "", episode("no-quorum")), healthy, "the failure point is no-quorum, expected none"},
 	} {
 		if got := strings.Join(difference(c.r, c.want), "; "); got != c.says {
 			t.Errorf("difference is %q, want %q", got, c.says)

@@ -20,14 +20,14 @@ type virtualRun struct {
 func (v *virtualRun) run(cmd *cobra.Command, c *cluster.Config, faults []string, out string) error {
 	for _, f := range []string{"voice", "dir"} {
 		if cmd.Flags().Changed(f) {
-			return usagef("--%s does not go with --virtual: the seed draws it", f)
+			return usagef("--%s cannot be combined with --virtual: the seed determines it", f)
 		}
 	}
 	switch {
 	case out == "":
-		return usagef("--virtual needs --out DIR for the logs and the truth")
+		return usagef("--virtual requires --out DIR for the logs and truth.json")
 	case len(faults) > 1:
-		return usagef("--virtual takes one fault")
+		return usagef("--virtual accepts only one fault")
 	case len(faults) == 0:
 		faults = []string{"healthy"}
 	}
@@ -37,7 +37,7 @@ func (v *virtualRun) run(cmd *cobra.Command, c *cluster.Config, faults []string,
 	}
 	d, ok := lab.DamageByName(v.damage)
 	if !ok {
-		return usagef("no damage is called %q (hint: %s)", v.damage, damageNames())
+		return usagef("unknown damage %q (hint: %s)", v.damage, damageNames())
 	}
 	info, _ := cluster.Lookup(fault.Name)
 	var set []func(*cluster.Config)
@@ -55,7 +55,7 @@ func (v *virtualRun) run(cmd *cobra.Command, c *cluster.Config, faults []string,
 	given("rate", func(to *cluster.Config) { to.Rate = c.Rate })
 	given("timeout", func(to *cluster.Config) { to.Timeout = c.Timeout })
 	if c.Nodes < 1 || c.Nodes > 15 || c.Groups < 1 || c.Rate <= 0 || c.Timeout <= 0 || c.Duration < 0 {
-		return usagef("--nodes (up to 15), --groups, --rate, --timeout and --for must be above 0")
+		return usagef("--nodes (at most 15), --groups, --rate, --timeout and --for must be greater than 0")
 	}
 	plan, err := lab.Draw(info, v.seed, set...)
 	if err != nil {

@@ -34,43 +34,45 @@ func newWatch() *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use:   "watch [INPUT...]",
-		Short: "follow the logs of a running cluster, and say when an incident begins and ends",
-		Long: `watch follows logs as they are written and prints a line when an incident begins,
-when its cause becomes clear or changes, and when it ends. The line says when, the
-verdict, what is wrong and with which nodes, the first command of the remedy and the
-log line that proves it.
+		Short: "Follow live logs and report incidents as they start and end",
+		Long: `watch follows logs as they are written, and prints a line when an incident starts,
+when its cause is identified or changes, and when it ends. Each line has the time, the
+verdict, the problem, the affected nodes, the first command of the remedy and the log
+line that supports it.
 
-In a terminal, watch shows the nodes with their roles, terms, commits and lag, and the
-open incidents, redrawn in place; q ends it, and the lines follow. --plain prints the
-lines there too.
+In a terminal, watch shows a live view of the nodes (role, term, commit index, lag)
+and the open incidents. Press q to quit and print the lines. --plain prints lines in
+a terminal too.
 
-For alerts, -o json prints a line for each change of the answer, the first answer
-included. --exec runs a program for each, with that line on its standard input. No
-shell reads the command: give each argument with --exec-arg. --serve also offers
-/metrics for Prometheus.
+For alerting, -o json prints a line for the first diagnosis and for every change.
+--exec runs a program for each of these, with the line on its standard input. The
+command is not run by a shell, so pass each argument with --exec-arg. --serve also
+exposes /metrics for Prometheus.
 
-An INPUT is what analyze takes: files, directories, globs in quotes, LABEL=FILE, or -
-for the standard input, which is also read without an INPUT. Files may grow and be
-rotated; new files of a directory are followed too.
+An INPUT is the same as for analyze: a file, directory, quoted glob, LABEL=FILE, or -
+for standard input, which is also the default. Files may grow and be rotated, and new
+files in a directory are picked up.
 
-The newest 64 MB of log text are kept in memory, compressed, and judged anew when
-lines have come: the findings are those of analyze for the same lines. --keep changes
-how much. Beyond it the oldest lines of the longest log are dropped, so a log that
-says little goes back further. Judging takes at most a fifth of one processor; a large
-or fast log is judged less often.
+The latest 64 MB of log text (--keep) are held in memory, compressed, and analyzed
+again when lines arrive, so the findings match those of analyze for the same lines.
+Above the limit, the oldest lines of the longest log are dropped, so a quiet log
+reaches further back. Analysis uses at most 20% of one CPU; large or busy logs are
+analyzed less often.
 
---serve shows the report of -o html in a browser, which follows the logs. It has no
-password: by default only this machine can reach it. The page stays after the end of
-the standard input, until an interrupt.
+--serve serves a live version of the HTML report. It has no authentication, and by
+default listens only on loopback. It keeps serving after standard input ends, until
+you interrupt it.
 
-With --until, watch ends when an incident of that verdict or a worse one begins, or
-with "healthy" when none has been open for 10 seconds. What was over before watch began
-does not count. Without it, watch ends with the standard input or at an interrupt, and the exit
-code is that of analyze ("raftdiag explain exit-codes").`,
+With --until, watch exits when an incident with that verdict or a worse one starts, or,
+for "healthy", when no incident has been open for 10 seconds. Incidents that ended
+before watch started are ignored. Without --until, watch exits when standard input
+ends or on an interrupt, with the same code as analyze (see "raftdiag explain
+exit-codes").`,
 		Example: `  raftdiag watch /var/log/etcd/
-  kubectl logs -f -n kube-system -l component=etcd --prefix --tail=-1 | raftdiag watch
   journalctl -f -u etcd -o json | raftdiag watch
-  raftdiag watch --until fault logs/ || echo "the cluster is in trouble"
+  raftdiag watch --until fault logs/ || echo "the cluster has a fault"
+  kubectl logs -f -n kube-system -l component=etcd --prefix --tail=-1 |
+    raftdiag watch
   timeout 5m raftdiag watch --until healthy logs/
   raftdiag watch --serve 127.0.0.1:8080 logs/
   raftdiag watch -o json logs/ | jq -r .summary
@@ -78,20 +80,20 @@ code is that of analyze ("raftdiag explain exit-codes").`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var err error
 			if until != "" && !slices.Contains(untilNames, until) {
-				return usagef("--until %s: there is no such verdict (hint: %s)", until, strings.Join(untilNames, ", "))
+				return usagef("--until %s: unknown verdict (hint: %s)", until, strings.Join(untilNames, ", "))
 			}
 			if !slices.Contains(watchFormats, format) {
-				return usagef("-o %s: watch has no such format (hint: %s)", format, strings.Join(watchFormats, ", "))
+				return usagef("-o %s: unknown format for watch (hint: %s)", format, strings.Join(watchFormats, ", "))
 			}
 			hasProgram := cmd.Flags().Changed("exec")
 			if len(programArgs) > 0 && !hasProgram {
-				return usagef("--exec-arg needs --exec")
+				return usagef("--exec-arg requires --exec")
 			}
 			if o.Inputs, err = inputsOr(cmd, args); err != nil {
 				return err
 			}
 			if keep < 1 || o.Patience < 0 {
-				return usagef("--keep and --patience count from 1 (hint: leave them out for the default)")
+				return usagef("--keep and --patience must be at least 1 (hint: omit them to use the defaults)")
 			}
 			if o.Formats, err = formatFiles(formats); err != nil {
 				return err
@@ -150,18 +152,20 @@ code is that of analyze ("raftdiag explain exit-codes").`,
 	}
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
-	flags.StringArrayVar(&o.Groups, "group", nil, "judge only this `GROUP` (repeatable)")
-	flags.IntVar(&o.Patience, "patience", 0, "`ROUNDS` of heartbeats, resends or elections before a wait counts as stuck (default 3)")
-	flags.IntVar(&keep, "keep", watch.DefaultHold>>20, "`MB` of log text that are kept and judged")
-	flags.StringVar(&until, "until", "", "end when an incident of this `VERDICT` begins, or when none is open: "+strings.Join(untilNames, ", "))
+	flags.StringArrayVar(&o.Groups, "group", nil, "analyze only this `GROUP` (repeatable)")
+	flags.IntVar(&o.Patience, "patience", 0, "`ROUNDS` of heartbeats, retries or elections before a wait counts as stuck (default 3)")
+	flags.IntVar(&keep, "keep", watch.DefaultHold>>20, "`MB` of log text to keep and analyze")
+	flags.StringVar(&until, "until", "",
+		"exit when an incident with this `VERDICT` starts, or when none is open: "+strings.Join(untilNames, ", "))
 	complete(cmd, "until", untilNames)
-	flags.StringVarP(&format, "output", "o", "text", "`FORMAT`: text, or json for a line for each change of the answer")
+	flags.StringVarP(&format, "output", "o", "text", "`FORMAT`: text, or json for one line per change of the diagnosis")
 	complete(cmd, "output", watchFormats)
-	flags.StringVar(&program, "exec", "", "run `PROGRAM` for each change of the answer, with its JSON on the standard input; implies --plain")
-	flags.StringArrayVar(&programArgs, "exec-arg", nil, "an `ARGUMENT` for that program (repeatable)")
-	flags.BoolVar(&plain, "plain", false, "print lines in a terminal too")
-	flags.StringVar(&serve, "serve", "", "serve the live report and /metrics at `ADDRESS`, as 127.0.0.1:8080; a port alone is on the loopback address")
-	flags.BoolVarP(&quiet, "quiet", "q", false, "no warnings on stderr")
+	flags.StringVar(&program, "exec", "", "run `PROGRAM` on each change of the diagnosis, with its JSON on stdin; implies --plain")
+	flags.StringArrayVar(&programArgs, "exec-arg", nil, "`ARGUMENT` for the --exec program (repeatable)")
+	flags.BoolVar(&plain, "plain", false, "print lines instead of the live view")
+	flags.StringVar(&serve, "serve", "",
+		"serve the live report and /metrics on `ADDRESS`, such as 127.0.0.1:8080; a bare port listens on loopback")
+	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress warnings")
 	colorFlags(cmd, &color)
 	return cmd
 }
@@ -169,7 +173,8 @@ code is that of analyze ("raftdiag explain exit-codes").`,
 var watchFormats = []string{"text", "json"}
 
 // untilNames are the values of --until, worst first.
-var untilNames = []string{string(raftdiag.Unsafe), string(raftdiag.Fault), string(raftdiag.Undecided), string(raftdiag.Degraded), string(raftdiag.Healthy)}
+var untilNames = []string{string(raftdiag.Unsafe), string(raftdiag.Fault),
+	string(raftdiag.Undecided), string(raftdiag.Degraded), string(raftdiag.Healthy)}
 
 // A sentry tells of updates and knows when to end.
 type sentry struct {
@@ -275,7 +280,7 @@ func (s *sentry) state(u watch.Update) {
 	case errors.As(u.Err, &unknown):
 		once("group", "warning: %v so far", unknown)
 	case errors.Is(u.Err, library.ErrNothingRead):
-		once("nothing", "no line about Raft so far")
+		once("nothing", "no Raft log lines so far")
 	case u.Err != nil:
 		once("error", "warning: %v", u.Err)
 	default:
@@ -292,7 +297,7 @@ func (s *sentry) state(u watch.Update) {
 				}
 			}
 		}
-		once("watching", "watching; logs: %d, nodes: %d, incidents that were over before: %d", logs, len(nodes), u.Past)
+		once("watching", "watching; logs: %d, nodes: %d, past incidents: %d", logs, len(nodes), u.Past)
 	}
 }
 

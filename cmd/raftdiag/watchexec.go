@@ -30,9 +30,10 @@ const (
 // startNotifier returns an error if there is no such program.
 func startNotifier(program string, args []string, limit time.Duration, errOut io.Writer) (*notifier, error) {
 	if _, err := exec.LookPath(program); err != nil {
-		return nil, usagef("--exec: %w (hint: no shell reads it; name the program alone, and each argument with --exec-arg)", err)
+		return nil, usagef("--exec: %w (hint: it is not run by a shell; pass only the program, and each argument with --exec-arg)", err)
 	}
-	n := &notifier{program: program, args: args, limit: limit, errOut: errOut, waiting: make(chan []byte, mostWaiting), done: make(chan struct{})}
+	n := &notifier{program: program, args: args, limit: limit, errOut: errOut,
+		waiting: make(chan []byte, mostWaiting), done: make(chan struct{})}
 	go func() {
 		defer abort.ExitOnPanic()
 		defer close(n.done)
@@ -63,7 +64,7 @@ func (n *notifier) send(line []byte) {
 	if len(n.waiting) == cap(n.waiting) {
 		select {
 		case <-n.waiting:
-			fmt.Fprintf(n.errOut, "raftdiag: --exec %s is too slow: the oldest alert that waited is dropped\n", n.program)
+			fmt.Fprintf(n.errOut, "raftdiag: --exec %s is too slow: dropped the oldest queued alert\n", n.program)
 		default:
 		}
 	}

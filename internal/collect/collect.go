@@ -72,7 +72,7 @@ var ways = map[Way]string{SSH: sshPart, Local: localPart, Docker: dockerPart, Ku
 const mainBegins = "\nonly=\n"
 
 // ErrNoScript is returned for a system that no script can ask.
-var ErrNoScript = errors.New("no script gathers its state")
+var ErrNoScript = errors.New("the system has no collection script")
 
 // withOptions returns a system's usual settings with those of the user in their place.
 func withOptions(c systems.Collect, o Options) *systems.Collect {
@@ -106,11 +106,11 @@ func Origin(system raftdiag.System, packs systems.Set) string {
 	if len(dirs) == 0 {
 		return ""
 	}
-	return "The script has commands from the pack " + strings.Join(dirs, " and the pack ") + ". Read them before you run it."
+	return "The script contains commands from the pack " + strings.Join(dirs, " and the pack ") + ". Review them before you run it."
 }
 
 // onlyReads is promised only for the commands of built-in packs.
-const onlyReads = " It only reads."
+const onlyReads = " It is read-only."
 
 // Script writes the script for a system.
 func Script(system raftdiag.System, o Options) (string, error) {
@@ -123,7 +123,7 @@ func Script(system raftdiag.System, o Options) (string, error) {
 	way := Way(c.Via)
 	part, ok := ways[way]
 	if !ok {
-		return "", fmt.Errorf("no way to the nodes is called %q; there are %s", way, strings.Join(Ways(), ", "))
+		return "", fmt.Errorf("unknown access method %q (hint: %s)", way, strings.Join(Ways(), ", "))
 	}
 	main, promise := mainPart, onlyReads
 	if origin := Origin(system, o.Packs); origin != "" {
@@ -135,18 +135,18 @@ func Script(system raftdiag.System, o Options) (string, error) {
 	var b strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
 	line("#!/bin/sh")
-	line("# Gathers the state and the logs of %s from all its nodes, for raftdiag.%s", o.Packs.Info(system).Title, promise)
-	line("#   sh %s [-n] [%s...]   # -n only says what it would do", "collect.sh", strings.ToUpper(way.nodeNoun()))
+	line("# Collects the status and logs of %s from all its nodes, for raftdiag.%s", o.Packs.Info(system).Title, promise)
+	line("#   sh %s [-n] [%s...]   # -n is a dry run", "collect.sh", strings.ToUpper(way.nodeNoun()))
 	line("#   raftdiag analyze raftdiag-%s-*.tar.gz", system)
-	line("# Not gathered: environments, settings, files of keys. What looks like a password, a token")
-	line("# or a key in a log is replaced: see clean.")
+	line("# Not collected: environments, settings and key files. Anything in a log that looks like")
+	line("# a password, token or key is masked: see clean.")
 	line("# shellcheck disable=SC2016,SC2034,SC2046,SC2086,SC2329 # words are split where they are several")
 	line("set -fu\numask 077\n")
 	line("system=%s", shell.Quote(string(system)))
 	line("minutes=%d # of logs", o.Minutes)
-	line("apart=5 # seconds between the two looks at the state")
-	line("patience=15 # seconds that a node has for an answer")
-	line("into=%s # a new folder to write in place of an archive", shell.Quote(o.Folder))
+	line("apart=5 # seconds between the two status queries")
+	line("patience=15 # timeout of each query, in seconds")
+	line("into=%s # a new directory to write instead of an archive", shell.Quote(o.Folder))
 	body := stateLines(c, probes)
 	if body == "" {
 		return "", ErrNoScript
@@ -158,9 +158,9 @@ func Script(system raftdiag.System, o Options) (string, error) {
 		part, main = removeFunction(part, "fetch()"), removeFunction(main, "get()")
 	}
 	for _, v := range []struct{ name, value, about string }{
-		{"url", c.URL, "where a node answers on its own machine"}, {"peers", c.PeerURL, "where it answers its peers"},
+		{"url", c.URL, "a node's client URL, as seen from its own host"}, {"peers", c.PeerURL, "its peer URL"},
 		{"cacert", c.TLS.CACert, "files for curl and the system's own client"}, {"cert", c.TLS.Cert, ""}, {"key", c.TLS.Key, ""},
-		{"peer_cacert", c.PeerTLS.CACert, "the same for the port for peers"}, {"peer_cert", c.PeerTLS.Cert, ""}, {"peer_key", c.PeerTLS.Key, ""},
+		{"peer_cacert", c.PeerTLS.CACert, "the same for the peer port"}, {"peer_cert", c.PeerTLS.Cert, ""}, {"peer_key", c.PeerTLS.Key, ""},
 		{"group", c.Group, c.GroupDoc}, {"address", c.Address, ""}, {"sockets", c.Sockets, ""}, {"bin", c.Bin, ""},
 	} {
 		if usesVariable(body+part+main, v.name) {
@@ -168,13 +168,16 @@ func Script(system raftdiag.System, o Options) (string, error) {
 		}
 	}
 	if way == Kubectl {
-		line("namespace=%s\nselector=%s\ncontainer=%s\nlogged=%s # the container with the log", shell.Quote(c.Namespace), shell.Quote(c.Selector), shell.Quote(c.Container), shell.Quote(c.LogContainer))
+		line("namespace=%s\nselector=%s\ncontainer=%s\nlogged=%s # the container with the log",
+			shell.Quote(c.Namespace), shell.Quote(c.Selector), shell.Quote(c.Container), shell.Quote(c.LogContainer))
 		line(`kubectl() { exec %s "$@"; }`, quoteAll(append([]string{"kubectl"}, o.KubectlFlags...)))
 	}
 	if way == Docker {
 		line("name=%s # part of the containers' names", shell.Quote(cmp.Or(c.Container, string(system))))
 	}
-	line("\n# What each node is asked, twice.\nstate() {")
+	line(`
+# The status queries, which run twice on each node.
+state() {`)
 	for l := range strings.SplitSeq(body, "\n") {
 		line("\t%s", l)
 	}

@@ -177,7 +177,7 @@ func TestGather(t *testing.T) {
 					}
 					return found
 				}
-				if out := do("-n"); !strings.Contains(out, "It only reads") || !strings.Contains(out, "m1") || len(archives()) > 0 {
+				if out := do("-n"); !strings.Contains(out, "It is read-only") || !strings.Contains(out, "m1") || len(archives()) > 0 {
 					t.Fatalf("-n says %q and leaves %q", out, archives())
 				}
 				out := do()

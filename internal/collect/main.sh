@@ -1,6 +1,6 @@
 export LC_ALL=C # tools answer in English, and no byte is invalid
 
-# within SECONDS COMMAND...: ends the command when its time is over.
+# within SECONDS COMMAND...: kills the command when it times out.
 within() {
 	limit=$1
 	shift
@@ -50,10 +50,10 @@ answer() {
 	why=$(sed -e '/^http_code=/d' -e '/^$/d' -e '/^null$/d' "$part" | tail -n 1 | cut -c 1-200)
 	http=$(sed -n 's/^http_code=//p' "$part")
 	case $http in
-	'' | 000 | 2?? | 503) ;; # with 503 a node answers that it is not healthy
+	'' | 000 | 2?? | 503) ;; # a node responds with 503 when it is unhealthy
 	*) code=22 why="HTTP status $http $why" ;;
 	esac
-	[ "$code" != 2 ] || ! grep -q '"sealed": *true' "$part" || code=0 # that is an answer
+	[ "$code" != 2 ] || ! grep -q '"sealed": *true' "$part" || code=0 # that is a valid response
 	[ "$code" = 0 ] || missed "$typed: $why"
 	rm -f "$part"
 	echo
@@ -84,12 +84,12 @@ only=
 here=$(hostname)
 if [ $# = 0 ]; then
 	set -- $(nodes)
-	[ $# != 0 ] || { echo "No node of $system was found; name them: sh $0 NODE..." >&2; exit 1; }
+	[ $# != 0 ] || { echo "No $system nodes found; pass them as arguments: sh $0 NODE..." >&2; exit 1; }
 fi
 work=${into:-raftdiag-$system-$(date -u +%Y%m%dT%H%M%SZ)}
 cat >&2 <<END
-This asks for the state of $system twice, $apart s apart, and copies the logs of the last
-$minutes minutes. It only reads. Passwords, tokens and keys are left out.
+This queries the status of $system twice, $apart s apart, and copies the logs of the last
+$minutes minutes. It is read-only. Passwords, tokens and keys are omitted.
   nodes   $*
   writes  ${into:-$work.tar.gz}
 END
@@ -102,7 +102,7 @@ folder=$here
 if command -v around >/dev/null; then around | clean >"$work/around.txt"; fi
 for round in 1 2; do
 	[ "$round" = 1 ] || sleep "$apart"
-	echo "state, $round of 2" >&2
+	echo "querying status, $round of 2" >&2
 	for node; do
 		(
 			folder=$(printf %s "${node#*@}" | tr -c 'A-Za-z0-9._-' _)
@@ -112,7 +112,7 @@ for round in 1 2; do
 	done
 	wait
 done
-echo "logs" >&2
+echo "collecting logs" >&2
 for node; do
 	(
 		folder=$(printf %s "${node#*@}" | tr -c 'A-Za-z0-9._-' _)
@@ -120,7 +120,7 @@ for node; do
 	) &
 done
 wait
-[ ! -s "$work/missed.md" ] || { echo "Without an answer:"; sort -u "$work/missed.md"; } >&2
+[ ! -s "$work/missed.md" ] || { echo "Failed requests:"; sort -u "$work/missed.md"; } >&2
 [ -z "$into" ] || exit 0
 tar -czf "$work.tar.gz" "$work" || exit 1
-echo "Now: raftdiag analyze $work.tar.gz" >&2
+echo "Next: raftdiag analyze $work.tar.gz" >&2

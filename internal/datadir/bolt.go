@@ -82,7 +82,8 @@ func (b *boltFile) findMeta() (best []byte) {
 		sum := fnv.New64a()
 		sum.Write(meta[:56])
 		size := int64(le.Uint32(meta[8:]))
-		isValid := le.Uint32(meta) == boltMagic && le.Uint32(meta[4:]) == 2 && sum.Sum64() == le.Uint64(meta[56:]) && size >= 512 && size <= 1<<16 && (at == 0 || at == size)
+		isValid := le.Uint32(meta) == boltMagic && le.Uint32(meta[4:]) == 2 && sum.Sum64() == le.Uint64(meta[56:]) &&
+			size >= 512 && size <= 1<<16 && (at == 0 || at == size)
 		if isValid && (best == nil || le.Uint64(meta[48:]) > le.Uint64(best[48:])) {
 			best = meta
 		}
@@ -104,7 +105,7 @@ func (b *boltFile) readPage(id uint64) ([]byte, error) {
 	}
 	more := uint64(le.Uint32(page[12:]))
 	if le.Uint64(page) != id || more >= b.pages-id || more*b.pageSize > largestPage {
-		return nil, damagef("page %d, at byte %d, has a wrong header", id, id*b.pageSize)
+		return nil, damagef("page %d, at byte %d, has an invalid header", id, id*b.pageSize)
 	}
 	for n := id; n <= id+more; n++ {
 		if b.seen[n] {
@@ -135,11 +136,11 @@ func (b *boltFile) walkTree(id uint64, path []string, depth int) error {
 
 func (b *boltFile) walkPage(id uint64, page []byte, path []string, depth int) error {
 	if len(page) < pageHeader || depth > deepestTree {
-		return damagef("page %d has a broken bucket", id)
+		return damagef("page %d has a corrupt bucket", id)
 	}
 	flags, count := le.Uint16(page[8:]), int(le.Uint16(page[10:]))
 	if flags != branchPage && flags != leafPage || pageHeader+count*elementSize > len(page) {
-		return damagef("page %d, at byte %d, has a wrong header", id, id*b.pageSize)
+		return damagef("page %d, at byte %d, has an invalid header", id, id*b.pageSize)
 	}
 	used := uint64(pageHeader + count*elementSize) // elements do not overlap
 	for i := range count {
@@ -171,7 +172,7 @@ func (b *boltFile) walkElement(id uint64, isBucket bool, key, value []byte, path
 	case !isBucket:
 		return nil
 	case len(value) < bucketHeader:
-		return damagef("page %d has a broken bucket", id)
+		return damagef("page %d has a corrupt bucket", id)
 	}
 	path = append(path[:len(path):len(path)], string(key))
 	if root := le.Uint64(value); root != 0 {

@@ -110,7 +110,7 @@ func Read(ctx context.Context, path string) (*Directory, error) {
 		case d.IsInUse && tries < 3 && ctx.Err() == nil && (len(d.Damage) > 0 || errors.Is(err, fs.ErrNotExist)):
 			continue
 		case errors.Is(err, fs.ErrPermission):
-			return nil, fmt.Errorf("read the data directory %s: %w (hint: run raftdiag as the user of the server)", path, err)
+			return nil, fmt.Errorf("read the data directory %s: %w (hint: run raftdiag as the server's user)", path, err)
 		case err != nil:
 			return nil, fmt.Errorf("read the data directory %s: %w", path, err)
 		case d.IsInUse: // a page that is reused under the reader looks damaged
@@ -181,7 +181,8 @@ func (d *Directory) String() string {
 		for ; n < len(rest) && rest[n].Term == rest[0].Term; n++ {
 			sum = sum*16777619 + rest[n].Sum
 		}
-		runs, rest = append(runs, fmt.Sprintf("entries: %d to %d, term %d, checksum %08x", rest[0].Index, rest[n-1].Index, rest[0].Term, sum)), rest[n:]
+		runs, rest = append(runs,
+			fmt.Sprintf("entries: %d to %d, term %d, checksum %08x", rest[0].Index, rest[n-1].Index, rest[0].Term, sum)), rest[n:]
 	}
 	for _, run := range runs[max(len(runs)-mostTerms, 0):] {
 		line(true, "%s", run)

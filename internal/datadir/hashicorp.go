@@ -22,7 +22,7 @@ type hashicorpReader struct {
 
 func readHashicorp(ctx context.Context, d *Directory) error {
 	if hasRaftWAL(d.Path) { // a raft.db beside it is from before the change of the backend
-		return errors.New("its log is in the format of raft-wal, and only raft.db can be read (hint: give the server's log instead)")
+		return errors.New("its log is in raft-wal format, but only raft.db is supported (hint: pass the server's log instead)")
 	}
 	r := &hashicorpReader{Directory: d}
 	d.System, d.Self = "hashicorp/raft", strings.TrimSpace(string(readSmallFile(filepath.Join(d.Path, "..", "node-id"))))
@@ -61,7 +61,8 @@ func (r *hashicorpReader) readSnapshots() {
 			}
 		}
 		content := readSmallFile(filepath.Join(r.Path, "snapshots", folder.Name(), "meta.json"))
-		if strings.HasSuffix(folder.Name(), ".tmp") || json.Unmarshal(content, &meta) != nil || meta.Index < r.Snapshot.Index || meta.Index == r.Snapshot.Index && meta.Term < r.Snapshot.Term {
+		if strings.HasSuffix(folder.Name(), ".tmp") || json.Unmarshal(content, &meta) != nil || meta.Index < r.Snapshot.Index ||
+			meta.Index == r.Snapshot.Index && meta.Term < r.Snapshot.Term {
 			continue
 		}
 		r.Snapshot, r.membersAt, r.Members = Entry{Index: meta.Index, Term: meta.Term}, meta.Index, nil

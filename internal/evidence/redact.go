@@ -20,7 +20,7 @@ type Rewriter interface {
 }
 
 // ErrOtherVerdict says that rewritten lines do not give the verdict any more.
-var ErrOtherVerdict = errors.New("with pseudonyms the lines do not give the same verdict, so they were not written")
+var ErrOtherVerdict = errors.New("the redacted lines do not reproduce the verdict, so they were not written")
 
 // Learn shows a Rewriter the lines of the slice in the directory from.
 func (s *Slice) Learn(from string, w Rewriter) error {

@@ -104,7 +104,8 @@ func Cut(ctx context.Context, logs *diagnose.Logs, rep *raftdiag.Report, s Searc
 		return nil, err
 	}
 	defer abort.RemoveAll(tmp)
-	c := &cutter{Search: s, ctx: ctx, logs: logs, want: verdictOf(rep), out: &Slice{}, by: map[string]int{}, end: time.Now().Add(s.Effort.Time), tmp: tmp}
+	c := &cutter{Search: s, ctx: ctx, logs: logs, want: verdictOf(rep), out: &Slice{},
+		by: map[string]int{}, end: time.Now().Add(s.Effort.Time), tmp: tmp}
 	c.Options.Stdin, c.Options.Progress, c.Options.Tap = nil, nil, nil
 	c.lay(rep)
 	units, err := c.start(rep)
@@ -127,7 +128,8 @@ func Cut(ctx context.Context, logs *diagnose.Logs, rep *raftdiag.Report, s Searc
 		}
 		c.out.labels = true
 	}
-	return c.out, cmp.Or(c.err, fmt.Errorf("the lines in %s do not give the same verdict there (hint: another name, without a number)", s.Dir))
+	return c.out, cmp.Or(c.err,
+		fmt.Errorf("the lines in %s do not reproduce the verdict from that directory (hint: choose a name without a number)", s.Dir))
 }
 
 // lay gives each source a place in the directory: its name, or, for names from

@@ -44,7 +44,8 @@ func classOf(e *raftdiag.Event) class {
 // begins with: who is there, under which names, in which role and life.
 func (c class) frames() bool {
 	switch c.sign {
-	case raftdiag.StartedUp, raftdiag.ShuttingDown, raftdiag.Died, raftdiag.NamesItself, raftdiag.NamesPeer, raftdiag.RoleTaken, raftdiag.QuorumLost,
+	case raftdiag.StartedUp, raftdiag.ShuttingDown, raftdiag.Died, raftdiag.NamesItself,
+		raftdiag.NamesPeer, raftdiag.RoleTaken, raftdiag.QuorumLost,
 		raftdiag.CampaignBegun, raftdiag.Membership, raftdiag.MemberAdded, raftdiag.MemberRemoved, raftdiag.MemberPromoted, raftdiag.SelfRemoved:
 		return true
 	}
@@ -142,7 +143,8 @@ func (c *cutter) start(rep *raftdiag.Report) ([]unit, error) {
 				continue
 			}
 			if isRow(u.class.kind) && u.from > 1 && (i == 0 || list[i-1].from < u.from-1) {
-				all = append(all, unit{src: src, from: u.from - 1, to: u.from - 1, class: class{kind: raftdiag.NoKind}, pinned: pinned[place{src, u.from - 1}]})
+				all = append(all, unit{src: src, from: u.from - 1, to: u.from - 1, class: class{kind: raftdiag.NoKind},
+					pinned: pinned[place{src, u.from - 1}]})
 			}
 			u.pinned = pinned[place{src, u.from}]
 			all = append(all, u)
@@ -166,7 +168,7 @@ func (c *cutter) start(rep *raftdiag.Report) ([]unit, error) {
 			}
 		}
 	}
-	return nil, errors.New("no part of the logs gives this verdict alone")
+	return nil, errors.New("no subset of the logs reproduces this verdict")
 }
 
 // A place is a line of a source.
@@ -306,7 +308,7 @@ func (c *cutter) load(units []unit) error {
 		}
 	}
 	if total > mostBytes {
-		return fmt.Errorf("more than %d MiB would have to be searched (hint: --group, or fewer inputs)", mostBytes>>20)
+		return fmt.Errorf("more than %d MiB would have to be searched (hint: use --group, or pass fewer inputs)", mostBytes>>20)
 	}
 	return nil
 }

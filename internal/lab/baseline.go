@@ -20,10 +20,13 @@ type Baseline struct {
 // Baselines lists them.
 func Baselines() []Baseline {
 	return []Baseline{
-		{"grep", "counts lines with known messages; the most frequent one names the point", func(_ *Run, files []File, _ *rand.Rand) *raftdiag.Report { return grep(files) }},
-		{"merge", "merges all lines by their stamps, and names the first step that the first stuck entry lacks", func(_ *Run, files []File, _ *rand.Rand) *raftdiag.Report { return merge(files) }},
-		{"random", "draws a point, or none", func(_ *Run, _ []File, rng *rand.Rand) *raftdiag.Report {
-			return guess(pick(rng, "", "no-leader", "proposal-dropped", "no-broadcast", "no-delivery", "no-response", "no-quorum", "no-commit-advance", "apply-stalled"))
+		{"grep", "counts lines with known messages; the most frequent one determines the failure point",
+			func(_ *Run, files []File, _ *rand.Rand) *raftdiag.Report { return grep(files) }},
+		{"merge", "merges all lines by timestamp, and reports the first step that the first stuck entry lacks",
+			func(_ *Run, files []File, _ *rand.Rand) *raftdiag.Report { return merge(files) }},
+		{"random", "picks a failure point at random, or none", func(_ *Run, _ []File, rng *rand.Rand) *raftdiag.Report {
+			return guess(pick(rng, "", "no-leader", "proposal-dropped", "no-broadcast", "no-delivery",
+				"no-response", "no-quorum", "no-commit-advance", "apply-stalled"))
 		}},
 	}
 }

@@ -40,30 +40,35 @@ type Damage struct {
 func Damages() []Damage {
 	list := []Damage{
 		{Name: "none", Doc: "the logs of all nodes as they were written"},
-		{Name: "no-leader-log", Doc: "the log of the node that led when the fault struck is missing", Part: true, lines: without(func(*rand.Rand, *Run) string { return "leader" })},
-		{Name: "no-follower-log", Doc: "the log of one other node is missing", Part: true, lines: without(func(*rand.Rand, *Run) string { return "follower" })},
-		{Name: "one-log", Doc: "one node's log is all there is", Part: true, lines: without(func(*rand.Rand, *Run) string { return "others" })},
+		{Name: "no-leader-log", Doc: "the log of the node that was the leader when the fault started is missing",
+			Part: true, lines: without(func(*rand.Rand, *Run) string { return "leader" })},
+		{Name: "no-follower-log", Doc: "the log of one other node is missing",
+			Part: true, lines: without(func(*rand.Rand, *Run) string { return "follower" })},
+		{Name: "one-log", Doc: "only one node's log is available", Part: true, lines: without(func(*rand.Rand, *Run) string { return "others" })},
 		{Name: "kind", Doc: "all lines of one kind of one node are missing", Part: true, lines: withoutKind(false)},
 		{Name: "kind-all", Doc: "no node prints one kind of line", Part: true, lines: withoutKind(true)},
 		{Name: "level", Doc: "only warnings and errors are kept", Part: true, lines: func(_ *rand.Rand, _ *Run, lines []Line) []Line {
 			return slices.DeleteFunc(lines, func(l Line) bool { return !trouble(l.Kind) })
 		}},
-		{Name: "window", Doc: "one node's lines of a while are missing", Part: true, lines: window},
+		{Name: "window", Doc: "a period of one node's log is missing", Part: true, lines: window},
 		{Name: "head", Doc: "the first lines of one node's log are missing", Part: true, lines: ends(true)},
 		{Name: "tail", Doc: "the last lines of one node's log are missing", Part: true, lines: ends(false)},
-		{Name: "twice", Doc: "a tenth of the lines is there twice", lines: twice},
+		{Name: "twice", Doc: "a tenth of the lines is duplicated", lines: twice},
 		{Name: "shuffled", Doc: "a collector puts the nodes' lines into one stream, some of them late", look: oneStream, lines: shuffled},
-		{Name: "swapped", Doc: "lines that a node printed within a moment change places", Part: true, lines: swapped},
-		{Name: "library", Doc: "no messages and no states: what go.etcd.io/raft prints through its logger, and a few lines of the application", Part: true, library: true},
-		{Name: "thin", Doc: "an application that prints less: no heartbeats, no hand-over, no Ready or proposal lines, fields or a kind left out", Part: true, look: rare, words: thinned, files: cutShort},
-		{Name: "clocks", Doc: "each node's clock goes at its own changing pace, and is off by hours", words: warp},
-		{Name: "coarse", Doc: "stamps of whole seconds", words: func(_ *rand.Rand, _ *Run, said []Word) []Word {
+		{Name: "swapped", Doc: "lines that a node logged at almost the same time are reordered", Part: true, lines: swapped},
+		{Name: "library", Doc: "no messages and no states: what go.etcd.io/raft prints through its logger, and a few lines of the application",
+			Part: true, library: true},
+		{Name: "thin",
+			Doc:  "an application that prints less: no heartbeats, no hand-over, no Ready or proposal lines, fields or a kind left out",
+			Part: true, look: rare, words: thinned, files: cutShort},
+		{Name: "clocks", Doc: "each node's clock drifts at a varying rate and is off by hours", words: warp},
+		{Name: "coarse", Doc: "timestamps have whole seconds only", words: func(_ *rand.Rand, _ *Run, said []Word) []Word {
 			for i := range said {
 				said[i].Time = raftdiag.Stamp(said[i].Time.Time().Truncate(time.Second).UnixNano())
 			}
 			return said
 		}},
-		{Name: "copies", Doc: "each file is there twice", files: func(_ *rand.Rand, _ *Run, files []File) []File {
+		{Name: "copies", Doc: "each file is duplicated", files: func(_ *rand.Rand, _ *Run, files []File) []File {
 			n := len(files)
 			for _, f := range files[:n] {
 				f.Name = "copy/" + f.Name
@@ -71,17 +76,17 @@ func Damages() []Damage {
 			}
 			return files
 		}},
-		{Name: "rotated", Doc: "each log is in pieces", files: rotate},
+		{Name: "rotated", Doc: "each log is split into rotated files", files: rotate},
 		{Name: "gzip", Doc: "the files are compressed", files: func(_ *rand.Rand, _ *Run, files []File) []File {
 			for i := range files {
 				files[i].Name += ".gz"
 			}
 			return files
 		}},
-		{Name: "crlf", Doc: "lines end as on Windows", end: "\r\n"},
+		{Name: "crlf", Doc: "lines have Windows line endings", end: "\r\n"},
 	}
 	for _, n := range []int{5, 10, 20, 30, 50} {
-		list = append(list, Damage{Name: "drop" + strconv.Itoa(n), Doc: fmt.Sprintf("%d %% of all lines are lost by chance", n), Part: true,
+		list = append(list, Damage{Name: "drop" + strconv.Itoa(n), Doc: fmt.Sprintf("%d %% of all lines are lost at random", n), Part: true,
 			lines: func(rng *rand.Rand, _ *Run, lines []Line) []Line {
 				return slices.DeleteFunc(lines, func(Line) bool { return rng.IntN(100) < n })
 			}})

@@ -21,9 +21,11 @@ type ownStyle struct {
 // ownStyles are the styles. None prints all that raftlog does: terms, addressees
 // and Readys are left out where such programs leave them out.
 var ownStyles = []ownStyle{
-	{"own-counter", "a Raft of the program's own, as a course's labs print it: all nodes in one file, a counter for a stamp, nodes from S0, sentences", "one", counterWords},
-	{"own-record", "a Raft of the program's own in Java: times without a date, messages as records, answers without an addressee", "", recordWords},
-	{"own-debug", "a Raft of the program's own in Rust: no stamps, messages as Debug prints them over several lines", "", debugWords},
+	{"own-counter",
+		"a custom Raft, logged as in university labs: all nodes in one file, a counter as the timestamp, nodes numbered from S0, free text",
+		"one", counterWords},
+	{"own-record", "a custom Raft in Java: times without a date, messages as records, responses without a recipient", "", recordWords},
+	{"own-debug", "a custom Raft in Rust: no timestamps, messages in multi-line Debug format", "", debugWords},
 }
 
 func ownDamages() (list []Damage) {
@@ -122,7 +124,8 @@ func (p *ownPrinter) since(e *raftdiag.Event) time.Duration {
 // ownStyles compares the logs that are read by their words with the same runs in a known format.
 func (t *Tally) ownStyles() Table {
 	x := Table{Title: "Programs with their own log lines",
-		Note: "Runs with an impact whose failure point is right in a known format, read without configuration. Another point: it is true of the logged lines, and is not the injected one.",
+		Note: "Runs with an impact whose failure point is right in a known format, read without configuration. " +
+			"Another point: it is true of the logged lines, and is not the injected one.",
 		Head: []string{"style", "runs", "point right", "another point", "undecided", "nothing found", "wrong confirmed"}}
 	exact := map[string]bool{}
 	for _, m := range t.Marks {

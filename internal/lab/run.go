@@ -54,7 +54,7 @@ func (i Impact) String() string { return [...]string{"none", "harm", "slow", "bl
 func Stage(ctx context.Context, name string, seed uint64) (*Run, error) {
 	c, ok := cluster.Lookup(name)
 	if !ok {
-		return nil, fmt.Errorf("lab: no case is called %q", name)
+		return nil, fmt.Errorf("lab: unknown case %q", name)
 	}
 	p, err := Draw(c, seed)
 	if err != nil {

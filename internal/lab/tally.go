@@ -155,7 +155,8 @@ func (t *Tally) damages() []string {
 func (t *Tally) Tables() []Table {
 	t.Sort()
 	var list []Table
-	list = append(list, t.tools(), t.calm(), t.heldOut(), t.byDamage(), t.curve(), t.oneLog(), t.library(), t.ownStyles(), t.voices(), t.hiddenFaults(), t.points(), t.confusion(), t.messages(), t.evidence(), t.calibration(), t.byCase(), t.moot())
+	list = append(list, t.tools(), t.calm(), t.heldOut(), t.byDamage(), t.curve(), t.oneLog(), t.library(), t.ownStyles(),
+		t.voices(), t.hiddenFaults(), t.points(), t.confusion(), t.messages(), t.evidence(), t.calibration(), t.byCase(), t.moot())
 	return slices.DeleteFunc(list, func(x Table) bool { return len(x.Rows) == 0 })
 }
 
@@ -163,8 +164,11 @@ func hurt(m *Mark) bool { return !m.Calm }
 
 func (t *Tally) tools() Table {
 	x := Table{Title: "Undamaged logs of all nodes",
-		Note: "Runs whose fault had an impact on the left; on the right, false alarms (a fault or an impossible state reported, or anything confirmed) per 1,000 runs that are healthy, harmless or without impact. The cause within 3 is up to the classes of causes that no log can tell apart (raftdiag explain limits), or by its name.",
-		Head: []string{"", "runs", "point first", "of those decided", "point within 3", "cause within 3", "by its name", "unknown", "missed", "wrong confirmed", "calm runs", "alarms per 1,000"}}
+		Note: "Left: runs whose fault had an impact. Right: false alarms (a fault or violation reported, " +
+			"or anything confirmed) per 1,000 runs that are healthy, harmless or without impact. " +
+			"\"Cause within 3\" accepts causes that no log can distinguish (raftdiag explain limits); \"by its name\" requires the exact cause.",
+		Head: []string{"", "runs", "point first", "of those decided", "point within 3", "cause within 3", "by its name",
+			"unknown", "missed", "wrong confirmed", "healthy runs", "alarms per 1,000"}}
 	tools := []string{"raftdiag"}
 	for _, b := range Baselines() {
 		tools = append(tools, b.Name)
@@ -176,14 +180,16 @@ func (t *Tally) tools() Table {
 		if s.N+c.N == 0 {
 			continue
 		}
-		x.row(tool, s.N, share(s.Point(), s.N), share(s.Point(), s.N-s.Unknown), share(s.Rank3, s.N), share(s.Alike3, s.N), share(s.Cause3, s.N), share(s.Unknown, s.N), share(s.Missed, s.N), s.Wrong, c.N, perThousand(c.Wrong, c.N))
+		x.row(tool, s.N, share(s.Point(), s.N), share(s.Point(), s.N-s.Unknown), share(s.Rank3, s.N), share(s.Alike3, s.N),
+			share(s.Cause3, s.N), share(s.Unknown, s.N), share(s.Missed, s.N), s.Wrong, c.N, perThousand(c.Wrong, c.N))
 	}
 	return x
 }
 
 // calm sums up the runs in which nothing must be blamed.
 func (t *Tally) calm() Table {
-	x := Table{Title: "Healthy and distractor runs", Note: "Runs in which nothing must be blamed, and in how many of them a fault or an impossible state was reported, or anything confirmed.",
+	x := Table{Title: "Healthy and distractor runs",
+		Note: "Runs with nothing to blame, and the number in which a fault or violation was reported, or anything confirmed.",
 		Head: []string{"", "undamaged", "false alarms", "undecided", "damaged", "false alarms", "per 1,000"}}
 	calm := map[string]bool{}
 	for _, c := range Cases() {
@@ -212,7 +218,7 @@ func perThousand(n, of int) string {
 }
 
 func (t *Tally) heldOut() Table {
-	x := Table{Title: "Held out", Note: "Cases and seeds that nobody looked at while mending.",
+	x := Table{Title: "Held out", Note: "Cases and seeds that were not looked at during development.",
 		Head: []string{"", "runs", "point first", "cause within 3", "by its name", "unknown", "missed", "wrong confirmed"}}
 	add := func(name string, want func(m *Mark) bool) {
 		s := t.score(func(m *Mark) bool { return m.Tool == "raftdiag" && m.Damage == "none" && want(m) })
@@ -226,25 +232,29 @@ func (t *Tally) heldOut() Table {
 		}
 	}
 	add("seeds, with impact", func(m *Mark) bool { return m.Seed >= HeldOutSeeds && !HeldOut(m.Case) && hurt(m) })
-	add("seeds, calm", func(m *Mark) bool { return m.Seed >= HeldOutSeeds && !HeldOut(m.Case) && m.Calm })
+	add("seeds, healthy", func(m *Mark) bool { return m.Seed >= HeldOutSeeds && !HeldOut(m.Case) && m.Calm })
 	return x
 }
 
 func (t *Tally) byDamage() Table {
-	x := Table{Title: "Damaged logs", Note: "Runs with an impact; of the unknown, how many say what would decide; then the runs that are calm.",
-		Head: []string{"damage", "runs", "right", "near", "unknown", "that ask", "missed", "wrong confirmed", "calm runs", "wrong"}}
+	x := Table{Title: "Damaged logs",
+		Note: "Runs with an impact; how many of the unknown ones say what would decide them; then the healthy runs.",
+		Head: []string{"damage", "runs", "right", "near", "unknown", "that ask", "missed", "wrong confirmed", "healthy runs", "wrong"}}
 	for _, d := range t.damages() {
 		is := func(m *Mark) bool { return m.Tool == "raftdiag" && m.Damage == d && develops(m) }
 		s := t.score(func(m *Mark) bool { return is(m) && hurt(m) })
 		c := t.score(func(m *Mark) bool { return is(m) && m.Calm })
-		x.row(d, s.N, share(s.Right, s.N), share(s.Near, s.N), share(s.Unknown, s.N), share(s.Asks, s.Unknown), share(s.Missed, s.N), share(s.Wrong, s.N), c.N, c.Wrong)
+		x.row(d, s.N, share(s.Right, s.N), share(s.Near, s.N), share(s.Unknown, s.N), share(s.Asks, s.Unknown),
+			share(s.Missed, s.N), share(s.Wrong, s.N), c.N, c.Wrong)
 	}
 	return x
 }
 
 // curve shows how diagnoses fare as more lines are lost.
 func (t *Tally) curve() Table {
-	x := Table{Title: "Degradation", Note: "Runs with an impact, by the share of lines that are lost by chance; the last row counts the false alarms of calm runs.", Head: []string{"lines lost"}}
+	x := Table{Title: "Degradation",
+		Note: "Runs with an impact, by the fraction of lines lost at random; the last row counts false alarms in healthy runs.",
+		Head: []string{"lines lost"}}
 	var columns []string
 	for _, d := range t.damages() {
 		if share, ok := strings.CutPrefix(d, "drop"); ok {
@@ -269,14 +279,16 @@ func (t *Tally) curve() Table {
 	row("right or honestly unknown", false, func(s *Score) string { return share(s.Point()+s.Unknown, s.N) })
 	row("wrong confirmed", false, func(s *Score) string { return share(s.Wrong, s.N) })
 	row("runs", false, func(s *Score) string { return fmt.Sprint(s.N) })
-	row("false alarms of calm runs", true, func(s *Score) string { return share(s.Wrong, s.N) })
+	row("false alarms in healthy runs", true, func(s *Score) string { return share(s.Wrong, s.N) })
 	return x
 }
 
 // library tells what can be said of logs in which only the Raft library speaks.
 func (t *Tally) library() Table {
-	x := Table{Title: "The library's own logger", Note: "The logs hold what go.etcd.io/raft prints through its logger, and a few lines of the application: no messages, no progress, no commits. " +
-		"By the failure point of the case. Undecided: a stall is told and its point is not. Quiet: nothing of the fault is in these lines, or it is told as something that cost no write. Neither is counted as wrong.",
+	x := Table{Title: "The library's own logger",
+		Note: "The logs contain what go.etcd.io/raft prints through its logger and a few application lines: no messages, " +
+			"progress or commits. Rows are the cases' failure points. Undecided: a stall is reported without its failure point. " +
+			"Quiet: the lines do not show the fault, or it is reported as delaying no write. Neither counts as wrong.",
 		Head: []string{"failure point", "runs", "right", "near", "undecided", "quiet", "wrong confirmed"}}
 	row := func(name string, want func(m *Mark) bool) {
 		is := func(m *Mark) bool { return m.Tool == "raftdiag" && m.Damage == "library" && develops(m) && want(m) }
@@ -297,9 +309,12 @@ func (t *Tally) library() Table {
 // oneLog shows whether what a report asks for decides: the same run with all
 // logs is there to see.
 func (t *Tally) oneLog() Table {
-	x := Table{Title: "One log missing", Note: "Runs with an impact. Open: neither right nor wrong. Of those, the ones whose report asks for something, for a log, for a log that is missing; and of the last, how many the logs of all nodes decide. " +
-		"Quiet: the logs that are left show a cluster at work, and the report says whose log it has not seen.",
-		Head: []string{"damage", "runs", "decided", "wrong confirmed", "open", "that ask", "for a log", "for a missing one", "decided when it is given", "quiet", "that name the log", "decided when it is given"}}
+	x := Table{Title: "One log missing",
+		Note: "Runs with an impact. Open: neither right nor wrong. The next columns count the open runs whose report asks for anything, " +
+			"for a log, and for a missing log, and how many of those the logs of all nodes decide. Quiet: " +
+			"the remaining logs show a working cluster, and the report says which log is missing.",
+		Head: []string{"damage", "runs", "decided", "wrong confirmed", "open", "that ask", "for a log", "for a missing one",
+			"decided when it is given", "quiet", "that name the log", "decided when it is given"}}
 	type run struct {
 		name string
 		seed uint64
@@ -348,10 +363,13 @@ func (t *Tally) oneLog() Table {
 	return x
 }
 
-var pointNames = []string{"no-leader", "proposal-dropped", "no-broadcast", "no-delivery", "no-response", "no-quorum", "no-commit-advance", "apply-stalled"}
+var pointNames = []string{"no-leader", "proposal-dropped", "no-broadcast", "no-delivery",
+	"no-response", "no-quorum", "no-commit-advance", "apply-stalled"}
 
 func (t *Tally) points() Table {
-	x := Table{Title: "By hypothesis", Note: "Undamaged logs. Precision: of the runs in which it was confirmed, those in which it may be so. Recall: of the runs of its cases, those in which the right point was named.",
+	x := Table{Title: "By hypothesis",
+		Note: "Undamaged logs. Precision: the fraction of confirmations that are consistent with the truth. Recall: " +
+			"the fraction of the hypothesis's runs in which the right failure point was reported.",
 		Head: []string{"hypothesis", "confirmed", "precision", "runs", "recall"}}
 	for _, p := range pointNames {
 		said, so, runs, found := 0, 0, 0, 0
@@ -380,7 +398,8 @@ func (t *Tally) points() Table {
 }
 
 func (t *Tally) confusion() Table {
-	x := Table{Title: "Confusion", Note: "Undamaged logs: the case's failure point by row, the first one that was confirmed by column.", Head: append([]string{""}, append(slices.Clone(pointNames), "none")...)}
+	x := Table{Title: "Confusion", Note: "Undamaged logs: the case's failure point by row, the first one that was confirmed by column.",
+		Head: append([]string{""}, append(slices.Clone(pointNames), "none")...)}
 	for _, p := range append(slices.Clone(pointNames), "") {
 		counts := map[string]int{}
 		n := 0
@@ -403,8 +422,10 @@ func (t *Tally) confusion() Table {
 }
 
 func (t *Tally) messages() Table {
-	x := Table{Title: "Messages and clocks", Note: "Sends paired with their receives, of those whose lines are both there, in every fifth seed; and the intervals of clock offsets that hold the truth.",
-		Head: []string{"damage", "pairs", "recall", "precision", "clock intervals", "that hold the truth"}}
+	x := Table{Title: "Messages and clocks",
+		Note: "Sends paired with their receives, among messages for which both lines are present, in every fifth seed; " +
+			"and the clock offset intervals that contain the true offset.",
+		Head: []string{"damage", "pairs", "recall", "precision", "clock intervals", "that contain the truth"}}
 	for _, d := range t.damages() {
 		var pairs, mine, right, clocks, covered int
 		for _, m := range t.Marks {
@@ -419,7 +440,8 @@ func (t *Tally) messages() Table {
 
 // evidence sums up how few lines are enough.
 func (t *Tally) evidence() Table {
-	x := Table{Title: "Minimal evidence", Note: "Undamaged runs whose verdict is neither healthy nor missing: what --evidence-out writes, analysed alone.",
+	x := Table{Title: "Minimal evidence",
+		Note: "Undamaged runs whose verdict is neither healthy nor missing: what --evidence-out writes, analysed alone.",
 		Head: []string{"runs", "same verdict", "median lines", "nine of ten have at most", "most lines", "median share of all lines"}}
 	var sizes []int
 	var shares []float64
@@ -442,7 +464,8 @@ func (t *Tally) evidence() Table {
 }
 
 func (t *Tally) calibration() Table {
-	x := Table{Title: "Calibration", Note: "How often what was said is so: a confirmed point, and the first suspect of an undecided run by its score. All damages.",
+	x := Table{Title: "Calibration",
+		Note: "How often a statement is true: a confirmed failure point, and the first suspect of an undecided run by its score. All damages.",
 		Head: []string{"said", "runs", "so"}}
 	type bin struct{ n, so int }
 	bins := map[string]*bin{}
@@ -478,7 +501,8 @@ func (t *Tally) calibration() Table {
 }
 
 func (t *Tally) byCase() Table {
-	x := Table{Title: "By case", Note: "Undamaged logs. Runs without impact count as healthy.", Head: []string{"case", "runs", "right", "near", "unknown", "missed", "wrong"}}
+	x := Table{Title: "By case", Note: "Undamaged logs. Runs without impact count as healthy.",
+		Head: []string{"case", "runs", "right", "near", "unknown", "missed", "wrong"}}
 	for _, name := range t.keys(func(m *Mark) string { return m.Case }) {
 		s := t.score(func(m *Mark) bool {
 			return m.Tool == "raftdiag" && m.Damage == "none" && m.Case == name && develops(m)
@@ -491,7 +515,8 @@ func (t *Tally) byCase() Table {
 }
 
 func (t *Tally) moot() Table {
-	x := Table{Title: "Faults without impact", Note: "By comparison with the same run without the fault; they are graded as healthy.", Head: []string{"case", "runs", "without impact"}}
+	x := Table{Title: "Faults without impact", Note: "By comparison with the same run without the fault; they are graded as healthy.",
+		Head: []string{"case", "runs", "without impact"}}
 	all, moot := 0, 0
 	for _, n := range t.Faults {
 		all += n

@@ -51,14 +51,15 @@ func (r *Run) refutes(point string) string {
 				return ""
 			}
 			// Late beyond patience is as good as lost.
-			if patience := 3 * time.Duration(r.Config.Heartbeat) * r.Config.Tick; len(m.Arrivals) > 0 && m.Arrivals[0].At.Sub(m.Made) > patience/2 || len(m.Arrivals) == 0 && m.Fate == cluster.InFlight && o.End.Sub(m.Made) > patience {
+			if patience := 3 * time.Duration(r.Config.Heartbeat) * r.Config.Tick; len(m.Arrivals) > 0 &&
+				m.Arrivals[0].At.Sub(m.Made) > patience/2 || len(m.Arrivals) == 0 && m.Fate == cluster.InFlight && o.End.Sub(m.Made) > patience {
 				return ""
 			}
 		}
-		return "no append and no answer was lost, or late"
+		return "no append or response was lost or late"
 	case "no-response":
 		if !r.unanswered() {
-			return "each append that arrived was answered"
+			return "every delivered append got a response"
 		}
 	case "no-quorum":
 		for _, n := range o.Nodes {
@@ -71,7 +72,7 @@ func (r *Run) refutes(point string) string {
 				return ""
 			}
 		}
-		return "all nodes lived, and no append was rejected"
+		return "all nodes kept running, and no append was rejected"
 	case "no-commit-advance":
 		return "commit advances wherever a majority matched"
 	case "apply-stalled":
@@ -80,7 +81,7 @@ func (r *Run) refutes(point string) string {
 				return ""
 			}
 		}
-		return "every client was told of what was applied"
+		return "every client was notified of its applied entry"
 	}
 	return ""
 }
@@ -149,7 +150,9 @@ func (r *Run) standsStill() bool {
 		}
 		at := m.Arrivals[0].At
 		end := at.Add(r.election())
-		if !end.After(r.Truth.End) && !slices.ContainsFunc(made[replica{m.To, m.Group}], func(t time.Time) bool { return !t.Before(at) && t.Before(end) }) {
+		if !end.After(r.Truth.End) && !slices.ContainsFunc(made[replica{m.To, m.Group}], func(t time.Time) bool {
+			return !t.Before(at) && t.Before(end)
+		}) {
 			return true
 		}
 	}

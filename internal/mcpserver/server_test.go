@@ -164,7 +164,7 @@ func TestMessages(t *testing.T) {
 	c.wantError("lines", arguments{"place": "node9.log:1"}, "no log named")
 	c.wantError("lines", arguments{"place": "node2.log:9-1"}, "ends before")
 	for _, tool := range []string{"diagnose", "digest", "links", "progress", "explain"} {
-		c.wantError(tool, arguments{"since": "noon"}, "is no time")
+		c.wantError(tool, arguments{"since": "noon"}, "invalid time")
 		c.wantError(tool, arguments{"group": "absent"}, "no line names the group")
 	}
 }

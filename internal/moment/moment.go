@@ -22,10 +22,10 @@ func Parse(option, s string, end time.Time) (raftdiag.Stamp, error) {
 	clock, clockErr := time.Parse("15:04:05", s)
 	ago, agoErr := time.ParseDuration(strings.TrimPrefix(s, "-"))
 	if clockErr != nil && (agoErr != nil || ago < 0) {
-		return 0, fmt.Errorf("%s %s is no time (hint: 2025-10-20T12:00:00Z, 12:00:00, or 30s for the last 30 seconds)", option, s)
+		return 0, fmt.Errorf("%s %s: invalid time (hint: 2025-10-20T12:00:00Z, 12:00:00, or 30s for the last 30 seconds)", option, s)
 	}
 	if end.IsZero() {
-		return 0, fmt.Errorf("%s %s: the logs print no time to count from (hint: leave it out)", option, s)
+		return 0, fmt.Errorf("%s %s: the logs have no timestamps (hint: omit the option)", option, s)
 	}
 	if clockErr != nil {
 		return raftdiag.Stamp(end.Add(-ago).UnixNano()), nil

@@ -15,18 +15,18 @@ func newElastic() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "elastic INDEX [QUERY]",
 		Aliases: []string{"elasticsearch", "opensearch"},
-		Short:   "From Elasticsearch or OpenSearch, by index and query",
-		Long: `Bring the lines of the documents that a query in Lucene's syntax selects.
+		Short:   "Fetch from Elasticsearch or OpenSearch, by index and query",
+		Long: `Fetch the lines of the documents that match a query in Lucene syntax.
 
-The environment: ELASTICSEARCH_URL, ELASTICSEARCH_API_KEY or ELASTICSEARCH_USERNAME and
-ELASTICSEARCH_PASSWORD, ELASTICSEARCH_CA (a file in PEM). It needs the rights to read
-the index and to open a point in time on it.`,
+Environment variables: ELASTICSEARCH_URL, ELASTICSEARCH_API_KEY or
+ELASTICSEARCH_USERNAME and ELASTICSEARCH_PASSWORD, ELASTICSEARCH_CA (a PEM
+file). The user needs permission to read the index and to open a point in time.`,
 		Example: `  export ELASTICSEARCH_URL=https://es.example.com:9200
-  raftdiag-fetch elastic --since 1h 'filebeat-*' 'kubernetes.labels.app:etcd' -o logs/
+  raftdiag-fetch elastic 'filebeat-*' 'kubernetes.labels.app:etcd' -o logs/
   raftdiag analyze logs/`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) < 1 || len(args) > 2 {
-				return errors.New("give an index, as in 'filebeat-*', and maybe a query, as in 'kubernetes.labels.app:etcd'")
+				return errors.New("expected an index, such as 'filebeat-*', and an optional query, such as 'kubernetes.labels.app:etcd'")
 			}
 			return nil
 		},
@@ -36,7 +36,7 @@ the index and to open a point in time on it.`,
 				source.Query = args[1]
 			}
 			if source.Address = firstOf(address, os.Getenv("ELASTICSEARCH_URL")); source.Address == "" {
-				return errors.New("no server is named (hint: set ELASTICSEARCH_URL or give --addr)")
+				return errors.New("no server specified (hint: set ELASTICSEARCH_URL or pass --addr)")
 			}
 			source.APIKey = firstOf(os.Getenv("ELASTICSEARCH_API_KEY"), os.Getenv("ELASTIC_API_KEY"))
 			source.Username, source.Password = os.Getenv("ELASTICSEARCH_USERNAME"), os.Getenv("ELASTICSEARCH_PASSWORD")
@@ -46,8 +46,8 @@ the index and to open a point in time on it.`,
 	}
 	j.flags(cmd)
 	cmd.Flags().StringVar(&address, "addr", "", "the server's `URL` (default: ELASTICSEARCH_URL)")
-	cmd.Flags().StringVar(&source.By, "by", "", "the `FIELD` that names the writer (default: the pod's name, else the host's)")
-	cmd.Flags().StringVar(&source.Time, "time", "@timestamp", "the `FIELD` that holds the time")
-	cmd.Flags().IntVar(&source.Page, "page", 2000, "documents to ask for at once")
+	cmd.Flags().StringVar(&source.By, "by", "", "`FIELD` that identifies the node (default: the pod name, else the host name)")
+	cmd.Flags().StringVar(&source.Time, "time", "@timestamp", "`FIELD` that contains the timestamp")
+	cmd.Flags().IntVar(&source.Page, "page", 2000, "documents per request")
 	return cmd
 }

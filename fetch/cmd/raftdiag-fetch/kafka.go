@@ -13,19 +13,19 @@ func newKafka() *cobra.Command {
 	var source fetch.Kafka
 	cmd := &cobra.Command{
 		Use:   "kafka TOPIC...",
-		Short: "From topics of Apache Kafka",
-		Long: `Bring the lines that a log collector wrote to topics, up to where the topics end now.
-No consumer group is used, so nothing on the cluster changes.
+		Short: "Fetch from Apache Kafka topics",
+		Long: `Fetch the lines that a log collector wrote to topics, up to their current end.
+No consumer group is used, so nothing changes on the cluster.
 
-Credentials and certificates (in PEM) come from the properties file of Kafka's own
-clients. These are read: bootstrap.servers, security.protocol, sasl.mechanism (PLAIN,
-SCRAM-SHA-256, SCRAM-SHA-512), sasl.jaas.config, ssl.truststore.*, ssl.keystore.*,
-ssl.endpoint.identification.algorithm.`,
-		Example: `  raftdiag-fetch kafka --command-config client.properties --since 1h logs -o logs/
+Credentials and PEM certificates come from a Kafka client properties file. The
+supported properties are bootstrap.servers, security.protocol, sasl.mechanism
+(PLAIN, SCRAM-SHA-256, SCRAM-SHA-512), sasl.jaas.config, ssl.truststore.*,
+ssl.keystore.* and ssl.endpoint.identification.algorithm.`,
+		Example: `  raftdiag-fetch kafka --command-config client.properties logs -o logs/
   raftdiag analyze logs/`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return errors.New("give the names of topics")
+				return errors.New("missing topic names")
 			}
 			return nil
 		},
@@ -38,14 +38,16 @@ ssl.endpoint.identification.algorithm.`,
 				}
 			}
 			if len(source.Brokers) == 0 && source.Config["bootstrap.servers"] == "" {
-				return errors.New("no broker is named (hint: give --bootstrap-server HOST:9092, or --command-config with bootstrap.servers)")
+				return errors.New("no broker specified (hint: pass --bootstrap-server HOST:9092, or --command-config with bootstrap.servers)")
 			}
 			return j.run(cmd.Context(), cmd.ErrOrStderr(), cmd.OutOrStdout(), source)
 		},
 	}
 	j.flags(cmd)
-	cmd.Flags().StringSliceVar(&source.Brokers, "bootstrap-server", nil, "brokers to begin with, as `HOST:PORT`")
+	cmd.Flags().StringSliceVar(&source.Brokers, "bootstrap-server", nil, "bootstrap brokers, as `HOST:PORT`")
 	cmd.Flags().StringVar(&config, "command-config", "", "properties `FILE` of a Kafka client")
-	cmd.Flags().StringVar(&source.By, "by", "", "the `FIELD` of a collector's JSON that names the writer, or key for the record's key (default: the pod's name, else the host's, else the partition)")
+	cmd.Flags().StringVar(&source.By, "by", "",
+		"`FIELD` of the collector's JSON that identifies the node, or key for the record's key "+
+			"(default: the pod name, else the host name, else the partition)")
 	return cmd
 }

@@ -16,20 +16,21 @@ func newLoki() *cobra.Command {
 	var source fetch.Loki
 	cmd := &cobra.Command{
 		Use:   "loki QUERY",
-		Short: "From Grafana Loki, by a log query",
-		Long: `Bring the lines that a LogQL query selects from Grafana Loki.
+		Short: "Fetch from Grafana Loki, by log query",
+		Long: `Fetch the lines that match a LogQL query from Grafana Loki.
 
-These variables of logcli are read: LOKI_ADDR, LOKI_USERNAME and LOKI_PASSWORD,
-LOKI_BEARER_TOKEN or LOKI_BEARER_TOKEN_FILE, LOKI_ORG_ID, LOKI_CA_CERT_PATH,
-LOKI_CLIENT_CERT_PATH and LOKI_CLIENT_KEY_PATH, LOKI_TLS_SKIP_VERIFY, LOKI_AUTH_HEADER,
-LOKI_HTTP_PROXY_URL.`,
+Environment variables, as for logcli: LOKI_ADDR, LOKI_USERNAME and
+LOKI_PASSWORD, LOKI_BEARER_TOKEN or LOKI_BEARER_TOKEN_FILE, LOKI_ORG_ID,
+LOKI_CA_CERT_PATH, LOKI_CLIENT_CERT_PATH and LOKI_CLIENT_KEY_PATH,
+LOKI_TLS_SKIP_VERIFY, LOKI_AUTH_HEADER, LOKI_HTTP_PROXY_URL.`,
 		Example: `  export LOKI_ADDR=https://loki.example.com
-  raftdiag-fetch loki --since 1h '{app="etcd"}' -o logs/ && raftdiag analyze logs/`,
+  raftdiag-fetch loki --since 1h '{app="etcd"}' -o logs/
+  raftdiag analyze logs/`,
 		Args: oneArgument("a query, as in '{app=\"etcd\"}'"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			source.Query = args[0]
 			if source.Address = firstOf(address, os.Getenv("LOKI_ADDR")); source.Address == "" {
-				return errors.New("no server is named (hint: set LOKI_ADDR or give --addr)")
+				return errors.New("no server specified (hint: set LOKI_ADDR or pass --addr)")
 			}
 			source.Username, source.Password = os.Getenv("LOKI_USERNAME"), os.Getenv("LOKI_PASSWORD")
 			source.BearerToken, source.Tenant = os.Getenv("LOKI_BEARER_TOKEN"), os.Getenv("LOKI_ORG_ID")
@@ -40,7 +41,8 @@ LOKI_HTTP_PROXY_URL.`,
 				}
 				source.BearerToken = strings.TrimSpace(string(b))
 			}
-			source.CA, source.Cert, source.Key = os.Getenv("LOKI_CA_CERT_PATH"), os.Getenv("LOKI_CLIENT_CERT_PATH"), os.Getenv("LOKI_CLIENT_KEY_PATH")
+			source.CA, source.Cert, source.Key = os.Getenv("LOKI_CA_CERT_PATH"),
+				os.Getenv("LOKI_CLIENT_CERT_PATH"), os.Getenv("LOKI_CLIENT_KEY_PATH")
 			source.AuthHeader, source.Proxy = os.Getenv("LOKI_AUTH_HEADER"), os.Getenv("LOKI_HTTP_PROXY_URL")
 			source.SkipVerify = truth(os.Getenv("LOKI_TLS_SKIP_VERIFY"))
 			return j.run(cmd.Context(), cmd.ErrOrStderr(), cmd.OutOrStdout(), source)
@@ -48,15 +50,15 @@ LOKI_HTTP_PROXY_URL.`,
 	}
 	j.flags(cmd)
 	cmd.Flags().StringVar(&address, "addr", "", "the server's `URL` (default: LOKI_ADDR)")
-	cmd.Flags().StringVar(&source.By, "by", "", "the `LABEL` that names the writer (default: the pod's, else the host's)")
-	cmd.Flags().IntVar(&source.Page, "page", 5000, "lines to ask for at once")
+	cmd.Flags().StringVar(&source.By, "by", "", "`LABEL` that identifies the node (default: the pod, else the host)")
+	cmd.Flags().IntVar(&source.Page, "page", 5000, "lines per request")
 	return cmd
 }
 
 func oneArgument(what string) cobra.PositionalArgs {
 	return func(_ *cobra.Command, args []string) error {
 		if len(args) != 1 {
-			return fmt.Errorf("give one argument: %s", what)
+			return fmt.Errorf("expected one argument: %s", what)
 		}
 		return nil
 	}

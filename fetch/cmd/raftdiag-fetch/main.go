@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"strings"
 	"syscall"
 
 	"github.com/spf13/cobra"
@@ -28,15 +29,16 @@ func main() {
 func newRoot() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "raftdiag-fetch",
-		Short: "Bring the logs of a time range from where they are stored, for raftdiag analyze",
-		Long: `Bring the logs of a time range from where they are stored into files, one for each
-node, for raftdiag analyze. It only reads. Credentials come from the environment and
-from files, never from flags: the help of each command names them.`,
-		Example: `  raftdiag-fetch loki --since 1h '{app="etcd"}' -o logs/ && raftdiag analyze logs/
-  raftdiag-fetch elastic --since 1h 'filebeat-*' 'kubernetes.labels.app:etcd' | raftdiag analyze`,
+		Short: "Fetch a time range of logs from a log store, for raftdiag analyze",
+		Long: `Fetch a time range of logs from a log store into one file per node, for raftdiag
+analyze. It is read-only. Credentials come from the environment and from files,
+never from flags; the help of each command lists them.`,
+		Example: `  raftdiag-fetch loki --since 1h '{app="etcd"}' -o logs/ && raftdiag logs/
+  raftdiag-fetch elastic 'filebeat-*' 'kubernetes.labels.app:etcd' | raftdiag -`,
 		SilenceUsage: true, SilenceErrors: true,
 		CompletionOptions: cobra.CompletionOptions{HiddenDefaultCmd: true},
 	}
+	root.SetUsageTemplate(strings.ReplaceAll(root.UsageTemplate(), ".FlagUsages ", ".FlagUsagesWrapped 80 "))
 	root.AddCommand(newLoki(), newElastic(), newKafka(), newS3())
 	return root
 }

@@ -21,9 +21,10 @@ type job struct {
 func (j *job) flags(cmd *cobra.Command) {
 	f := cmd.Flags()
 	f.SortFlags = false
-	f.StringVar(&j.since, "since", "1h", "begin of the range: a `TIME` (2026-12-01T15:04:05Z; UTC if it has no zone), or how long before the end")
+	f.StringVar(&j.since, "since", "1h",
+		"start of the range: a `TIME` (2026-12-01T15:04:05Z; UTC if it has no zone), or a duration before the end")
 	f.StringVar(&j.until, "until", "", "end of the range: a `TIME`, or how long ago (default: now)")
-	f.StringVarP(&j.out, "output", "o", "", "write one file for each writer into this `DIRECTORY` (default: all lines to standard output, the writer in front)")
+	f.StringVarP(&j.out, "output", "o", "", "write one file per node to `DIRECTORY` (default: standard output, with the node as a prefix)")
 }
 
 // run fetches the range, and tells in messages where the result is and what to do next.
@@ -53,12 +54,14 @@ func (j *job) run(ctx context.Context, messages, out io.Writer, from fetch.Sourc
 		}
 		return err
 	case err != nil:
-		return fmt.Errorf("%w\nThe logs are incomplete. What came is in %s. Do not analyze it: where a log ends early, its node looks dead", err, dir.Unfinished())
+		return fmt.Errorf("%w\nThe logs are incomplete. The partial files are in %s. Do not analyze them: "+
+			"a node whose log ends early appears to be down", err, dir.Unfinished())
 	}
 	if err := dir.Close(); err != nil {
 		return fmt.Errorf("write to %s: %w", j.out, err)
 	}
-	fmt.Fprintf(messages, "%s: %s, %s\nnext: raftdiag analyze %s\n", j.out, counted(records, writers), r, quote(filepath.Clean(j.out)+string(filepath.Separator)))
+	fmt.Fprintf(messages, "%s: %s, %s\nnext: raftdiag analyze %s\n", j.out, counted(records, writers), r,
+		quote(filepath.Clean(j.out)+string(filepath.Separator)))
 	return nil
 }
 
@@ -71,7 +74,7 @@ func stream(ctx context.Context, messages, out io.Writer, r fetch.Range, from fe
 	records, writers := to.Counts()
 	if err != nil {
 		if records > 0 {
-			err = fmt.Errorf("%w\nThe logs are incomplete: where a log ends early, its node looks dead", err)
+			err = fmt.Errorf("%w\nThe logs are incomplete: a node whose log ends early appears to be down", err)
 		}
 		return err
 	}
@@ -83,7 +86,7 @@ func stream(ctx context.Context, messages, out io.Writer, r fetch.Range, from fe
 }
 
 func nothing(r fetch.Range) error {
-	return fmt.Errorf("nothing was found %s (hint: is the query right, and --since early enough?)", r)
+	return fmt.Errorf("nothing found %s (hint: check the query, or use an earlier --since)", r)
 }
 
 func counted(records, writers int) string {

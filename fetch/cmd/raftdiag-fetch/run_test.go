@@ -21,8 +21,8 @@ func TestRange(t *testing.T) {
 		{"2d", "", "from 2026-11-30 12:00:00 UTC to 2026-12-02 12:00:00 UTC"},
 		{"2026-12-01T10:00:00+02:00", "2026-12-01 09:00", "from 2026-12-01 08:00:00 UTC to 2026-12-01 09:00:00 UTC"},
 		{"2026-12-03", "", "the range ends before it begins: from 2026-12-03 00:00:00 UTC to 2026-12-02 12:00:00 UTC"},
-		{"yesterday", "", "--since: give a time such as 2026-12-01T15:04:05Z, or a duration such as 90m or 2d"},
-		{"-5m", "", "--since: give a time such as 2026-12-01T15:04:05Z, or a duration such as 90m or 2d"},
+		{"yesterday", "", "--since: expected a time such as 2026-12-01T15:04:05Z, or a duration such as 90m or 2d"},
+		{"-5m", "", "--since: expected a time such as 2026-12-01T15:04:05Z, or a duration such as 90m or 2d"},
 	} {
 		r, err := fetch.ParseRange(x.since, x.until, now)
 		got := r.String()
@@ -59,9 +59,9 @@ func TestIncomplete(t *testing.T) {
 		say   string
 	}{
 		{source{2, nil}, 1, "2 lines of 1 writer, from 2026-12-01 10:00:00 UTC to 2026-12-01 11:00:00 UTC\nnext: raftdiag analyze "},
-		{source{2, broken}, 0, "the server is gone\nThe logs are incomplete. What came is in "},
+		{source{2, broken}, 0, "the server is gone\nThe logs are incomplete. The partial files are in "},
 		{source{0, broken}, 0, "the server is gone"},
-		{source{0, nil}, 0, "nothing was found from 2026-12-01 10:00:00 UTC to 2026-12-01 11:00:00 UTC"},
+		{source{0, nil}, 0, "nothing found from 2026-12-01 10:00:00 UTC to 2026-12-01 11:00:00 UTC"},
 	} {
 		out := filepath.Join(t.TempDir(), "my logs")
 		j := job{since: "1h", until: "2026-12-01T11:00:00Z", out: out}

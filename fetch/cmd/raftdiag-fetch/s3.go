@@ -14,15 +14,15 @@ func newS3() *cobra.Command {
 	var source fetch.S3
 	cmd := &cobra.Command{
 		Use:   "s3 s3://BUCKET/PREFIX",
-		Short: "From Amazon S3 or a store with its interface, by prefix",
-		Long: `Copy the objects below a prefix that are dated in the time range, or within --upload-delay
-of it. Compressed objects stay so; raftdiag reads them.
+		Short: "Fetch from Amazon S3 or a compatible store, by prefix",
+		Long: `Copy the objects under a prefix that are dated within the time range, or within
+--upload-delay of it. Compressed objects stay compressed; raftdiag reads them.
 
-Credentials come from AWS's environment (AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY,
-AWS_SESSION_TOKEN) or its shared files with AWS_PROFILE. The machine's metadata service
-is not asked, and a profile's role_arn is not assumed. For a role, run first
-eval "$(aws configure export-credentials --format env)".
-Also read are AWS_REGION and AWS_ENDPOINT_URL_S3 or AWS_ENDPOINT_URL.`,
+Credentials come from the environment (AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY,
+AWS_SESSION_TOKEN) or from the shared AWS files with AWS_PROFILE. The instance
+metadata service is not queried, and a profile's role_arn is not assumed. To use
+a role, first run eval "$(aws configure export-credentials --format env)".
+AWS_REGION and AWS_ENDPOINT_URL_S3 or AWS_ENDPOINT_URL are also supported.`,
 		Example: `  raftdiag-fetch s3 --since 2h s3://my-logs/prod/etcd/ -o logs/
   raftdiag analyze logs/`,
 		Args: oneArgument("s3://BUCKET/PREFIX"),
@@ -35,6 +35,6 @@ Also read are AWS_REGION and AWS_ENDPOINT_URL_S3 or AWS_ENDPOINT_URL.`,
 	}
 	j.flags(cmd)
 	cmd.Flags().StringVar(&endpoint, "endpoint-url", "", "the server's `URL`, if it is not Amazon's")
-	cmd.Flags().DurationVar(&source.Delay, "upload-delay", time.Hour, "take objects that are dated up to this long before or after the range")
+	cmd.Flags().DurationVar(&source.Delay, "upload-delay", time.Hour, "include objects dated up to this long before or after the range")
 	return cmd
 }

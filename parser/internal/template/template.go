@@ -64,7 +64,7 @@ var (
 func ParseAnchored(s string) (*Template, error) {
 	t, err := Parse(s)
 	if err == nil && len(t.Anchor) < 3 {
-		err = fmt.Errorf("template %q: no text of three bytes to know it by", s)
+		err = fmt.Errorf("template %q: needs at least three bytes of literal text", s)
 	}
 	return t, err
 }
@@ -102,23 +102,24 @@ func Parse(s string) (*Template, error) {
 		}
 		shut := strings.IndexByte(rest, '}')
 		if shut < 0 {
-			return nil, fmt.Errorf("template %q: a hole is not closed", s)
+			return nil, fmt.Errorf("template %q: unclosed placeholder", s)
 		}
 		name, sort, _ := strings.Cut(rest[1:shut], ":")
 		kind, ok := plainSorts[sort]
 		if !ok {
 			if kind, ok = convertingSorts[sort]; !ok {
-				return nil, fmt.Errorf("template %q: no sort of hole is called %q (there are int, hex, word, name, s, ms, us, ns, address, listener)", s, sort)
+				return nil,
+					fmt.Errorf("template %q: unknown placeholder type %q (valid types: int, hex, word, name, s, ms, us, ns, address, listener)", s, sort)
 			}
 			if strings.Contains(name, "=") {
-				return nil, fmt.Errorf("template %q: a hole of the sort %s cannot have a prefix", s, sort)
+				return nil, fmt.Errorf("template %q: a placeholder of type %s cannot have a prefix", s, sort)
 			}
 			if name != "" {
 				name += ":" + sort
 			}
 		}
 		if n := len(t.Parts); n > 0 && t.Parts[n-1].Text == "" && t.Parts[n-1].Sort == Any {
-			return nil, fmt.Errorf("template %q: two holes touch, and nothing tells where the first one ends", s)
+			return nil, fmt.Errorf("template %q: two placeholders are adjacent, so the end of the first is ambiguous", s)
 		}
 		if name == "" {
 			name = Unnamed
@@ -256,7 +257,8 @@ func (t *Template) FitBeginning(s []byte) (captures []Capture, text int, ok bool
 			continue
 		}
 		end := 0
-		for end < len(s) && p.Sort.Takes(s[end]) && !(i+1 < len(t.Parts) && t.Parts[i+1].Text != "" && ascii.HasPrefix(s[end:], t.Parts[i+1].Text)) {
+		for end < len(s) && p.Sort.Takes(s[end]) &&
+			!(i+1 < len(t.Parts) && t.Parts[i+1].Text != "" && ascii.HasPrefix(s[end:], t.Parts[i+1].Text)) {
 			end++
 		}
 		if end == 0 || end == len(s) {

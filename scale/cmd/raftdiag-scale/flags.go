@@ -16,13 +16,14 @@ import (
 	"github.com/raftdiag/raftdiag/steps"
 )
 
-const usage = `raftdiag-scale diagnoses a Raft cluster from its logs on a runner of Apache Beam.
+const usage = `raftdiag-scale diagnoses a Raft cluster from its logs on an Apache Beam runner.
 
   raftdiag-scale [FLAGS] INPUT...
 
 An INPUT is a file, a directory, a pattern such as 's3://logs/prod/*/*.log' or
-'gs://logs/prod/**', or kafka:TOPIC. The exit codes are those of raftdiag analyze.
-Beam's own flags work too: --runner (prism, flink, spark, dataflow), --endpoint and others.
+'gs://logs/prod/**', or kafka:TOPIC. The exit codes are those of raftdiag
+analyze. Beam's own flags also work: --runner (prism, flink, spark, dataflow),
+--endpoint and others.
 
 `
 
@@ -30,17 +31,17 @@ Beam's own flags work too: --runner (prism, flink, spark, dataflow), --endpoint 
 func parseFlags(args []string) (job scale.Job, verbose bool, err error) {
 	own := flag.NewFlagSet("", flag.ContinueOnError)
 	own.StringVar(&job.Output, "output", "", "write report.json and incident.html into this `DIR` or bucket")
-	own.IntVar(&job.Parts, "parts", steps.DefaultParts, "divide the groups into `N` parts, some for each worker")
-	own.IntVar(&job.Tasks, "workers", 0, "run `N` tasks at once in each process (default one for each processor)")
-	own.DurationVar(&job.Settle, "settle", 0, "begin when no file has appeared or grown for this `DURATION`")
-	own.IntVar(&job.Patience, "patience", 0, "`ROUNDS` of heartbeats, resends or elections before a wait counts as stuck (default 3)")
-	own.BoolVar(&job.Complete, "complete", false, "the end of the input is final: what waits there is stuck")
-	own.BoolVar(&verbose, "verbose", false, "print the log of the local runner, and whole errors")
-	format := own.String("format-file", "", "a `FILE` that describes a log format of your own")
-	brokers := own.String("bootstrap-server", "", "Kafka: brokers as `HOST:PORT`, with commas")
+	own.IntVar(&job.Parts, "parts", steps.DefaultParts, "divide the groups into `N` parts; use several per worker")
+	own.IntVar(&job.Tasks, "workers", 0, "run `N` tasks at once in each process (default one per CPU)")
+	own.DurationVar(&job.Settle, "settle", 0, "start once no file has appeared or grown for this `DURATION`")
+	own.IntVar(&job.Patience, "patience", 0, "`ROUNDS` of heartbeats, retries or elections\nbefore a wait counts as stuck (default 3)")
+	own.BoolVar(&job.Complete, "complete", false, "treat the logs as complete: anything pending at their end is stuck")
+	own.BoolVar(&verbose, "verbose", false, "print the local runner's log and complete errors")
+	format := own.String("format-file", "", "load a custom log format from `FILE`")
+	brokers := own.String("bootstrap-server", "", "Kafka: comma-separated brokers, as `HOST:PORT`")
 	own.StringVar(&job.Kafka.Properties, "command-config", "", "Kafka: a client's properties `FILE`, at the same path on all workers")
-	own.StringVar(&job.Kafka.By, "by", "", "Kafka: the `FIELD` that names the writer, or key (default the pod, else the host)")
-	since := own.String("since", "1h", "Kafka: begin of the range, a `TIME` or how long before its end")
+	own.StringVar(&job.Kafka.By, "by", "", "Kafka: `FIELD` that identifies the node, or key\n(default the pod, else the host)")
+	since := own.String("since", "1h", "Kafka: start of the range, a `TIME` or a duration\nbefore its end")
 	until := own.String("until", "", "Kafka: end of the range, a `TIME` or how long ago (default now)")
 	own.VisitAll(func(f *flag.Flag) { flag.Var(f.Value, f.Name, f.Usage) })
 
@@ -83,18 +84,18 @@ func parseFlags(args []string) (job scale.Job, verbose bool, err error) {
 // on the logs.
 func checkFlags(job scale.Job) (err error) {
 	if job.Tasks < 0 || job.Patience < 0 {
-		return errors.New("--workers and --patience count from 1")
+		return errors.New("--workers and --patience must be at least 1")
 	}
 	switch *runners.Runner {
 	case "prism", "flink", "spark", "dataflow", "universal":
 	default:
-		return fmt.Errorf("--runner %s: no such runner (hint: prism, flink, spark, dataflow, universal)", *runners.Runner)
+		return fmt.Errorf("--runner %s: unknown runner (hint: prism, flink, spark, dataflow, universal)", *runners.Runner)
 	}
 	flag.Visit(func(f *flag.Flag) {
 		switch f.Name {
 		case "since", "until", "by", "bootstrap-server", "command-config":
 			if len(job.Kafka.Topics) == 0 {
-				err = fmt.Errorf("--%s needs an input kafka:TOPIC", f.Name)
+				err = fmt.Errorf("--%s requires a kafka:TOPIC input", f.Name)
 			}
 		case "async", "execute_async", "dry_run", "template_location":
 			err = fmt.Errorf("--%s is not supported: the command waits for the report", f.Name)

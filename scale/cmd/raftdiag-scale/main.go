@@ -100,7 +100,8 @@ func run(ctx context.Context, job scale.Job, stdout, stderr io.Writer) (int, err
 			return exitFailed, err
 		}
 		if port != 0 {
-			fmt.Fprintf(stderr, "raftdiag-scale: warning: until the job ends, Beam's local runner takes jobs from anyone who reaches port %d\n", port)
+			fmt.Fprintf(stderr,
+				"raftdiag-scale: warning: until the job ends, Beam's local runner accepts jobs from anyone who can reach port %d\n", port)
 		}
 	}
 	if _, err := beam.Run(ctx, *runners.Runner, p); err != nil {
@@ -116,7 +117,7 @@ func run(ctx context.Context, job scale.Job, stdout, stderr io.Writer) (int, err
 	}
 	code, ok := verdictCodes[raftdiag.RunVerdict(strings.TrimSpace(string(verdict)))]
 	if !ok {
-		return exitFailed, fmt.Errorf("read the report: %q is no verdict", verdict)
+		return exitFailed, fmt.Errorf("read the report: unknown verdict %q", verdict)
 	}
 	files := fmt.Sprintf("%s (the text of --full), %s and %s", scale.FullFile, scale.ReportFile, scale.PageFile)
 	more := "--output DIR keeps " + files

@@ -37,7 +37,7 @@ func TestCommand(t *testing.T) {
 		{"../fixtures/all-well --format-file go.mod", exitUsage, "--format-file"},
 		{"../fixtures/all-well --since 5m", exitUsage, "kafka:TOPIC"},
 		{"../fixtures/all-well --runner flink", exitUsage, "--output is missing"},
-		{"../fixtures/all-well --runner other", exitUsage, "no such runner"},
+		{"../fixtures/all-well --runner other", exitUsage, "unknown runner"},
 		{"nowhere", exitUsage, "no readable log"},
 		{"", exitUsage, "no input"},
 		{"--help", 0, "-settle"},

@@ -1,0 +1,59 @@
+package main
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A failLevel is a value of --fail-on: the least severe verdict that fails, or the least severe state.
+// A verdict covers the whole log; a state is that of the cluster where the logs end.
+type failLevel string
+
+const failNever failLevel = "never"
+
+// failLevels are the values of --fail-on: the verdicts, then the states, each worst first.
+var failLevels = []string{
+	string(failNever), string(raftdiag.Unsafe), string(raftdiag.Fault), string(raftdiag.Undecided), string(raftdiag.Degraded),
+	string(raftdiag.Down), string(raftdiag.Impaired),
+}
+
+// failOnFlag adds --fail-on with its completion.
+func failOnFlag(cmd *cobra.Command, name *string) {
+	cmd.Flags().StringVar(name, "fail-on", string(raftdiag.Undecided),
+		"least severe `LEVEL` that exits non-zero: "+strings.Join(failLevels, ", "))
+	complete(cmd, "fail-on", failLevels)
+}
+
+// parseFailLevel ignores case, since the screen prints the states in capitals.
+func parseFailLevel(name string) (failLevel, error) {
+	level := strings.ToLower(name)
+	if !slices.Contains(failLevels, level) {
+		return "", usagef("--fail-on %s: unknown level (hint: %s)", name, strings.Join(failLevels, ", "))
+	}
+	return failLevel(level), nil
+}
+
+// exitCode returns the exit code for a report that has a verdict.
+func (l failLevel) exitCode(r *raftdiag.Report) int {
+	verdict, state := *r.Verdict, raftdiag.AnswerState(l)
+	switch {
+	case l == failNever:
+		return exitHealthy
+	case verdict == raftdiag.Unsafe:
+		return exitUnsafe
+	case state == raftdiag.Down || state == raftdiag.Impaired:
+		if r.Answer != nil && (r.Answer.State == state || r.Answer.State == raftdiag.Down) {
+			return exitFault
+		}
+		return exitHealthy
+	case raftdiag.RunVerdict(l).Worse(verdict):
+		return exitHealthy
+	case verdict == raftdiag.Degraded:
+		return exitFault
+	}
+	return verdictCode(&verdict)
+}

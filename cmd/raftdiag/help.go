@@ -1,0 +1,183 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+)
+
+const (
+	helpWidth     = 80
+	shortExamples = 3 // lines of examples that -h shows
+)
+
+// A commandGroup is a section of the help and of the manual page.
+type commandGroup struct {
+	title    string
+	commands []*cobra.Command
+}
+
+// groupCommands returns the visible subcommands of cmd in the order in which the help lists them.
+func groupCommands(cmd *cobra.Command) []commandGroup {
+	rest := slices.DeleteFunc(slices.Clone(cmd.Commands()), func(c *cobra.Command) bool { return c.Hidden })
+	if len(rest) == 0 {
+		return nil
+	}
+	if cmd.HasParent() {
+		return []commandGroup{{"Available", rest}}
+	}
+	take := func(title string, names ...string) commandGroup {
+		g := commandGroup{title: title}
+		for _, name := range names {
+			i := slices.IndexFunc(rest, func(c *cobra.Command) bool { return c.Name() == name })
+			g.commands = append(g.commands, rest[i])
+			rest = slices.Delete(rest, i, i+1)
+		}
+		return g
+	}
+	groups := []commandGroup{
+		take("Diagnose", "analyze", "run", "watch", "explain"),
+		take("Investigate", "timeline", "digest", "diff", "events", "formats", "mcp"),
+		take("Collect", "collect", "kube", "data"),
+		take("Lab", "demo", "cluster", "grade"),
+		take("Scale", "scan", "judge", "merge"),
+	}
+	return append(groups, commandGroup{"Other", rest})
+}
+
+// commonFlags are the flags that -h describes, for the commands that have too many for one screen.
+var commonFlags = map[string][]string{
+	"analyze":  {"full", "output", "fail-on"},
+	"cluster":  {"fault", "list-faults", "for", "out", "nodes", "virtual"},
+	"collect":  {"by", "namespace", "selector", "minutes"},
+	"grade":    {"faults", "seeds", "damage", "verbose"},
+	"kube":     {"namespace", "selector", "context", "dry-run", "minutes"},
+	"merge":    {"full", "output", "fail-on", "scan"},
+	"run":      {"logs", "output", "full"},
+	"scan":     {"output", "parts", "under", "keep-lines"},
+	"timeline": {"index", "group", "columns", "since", "until"},
+	"watch":    {"until", "serve", "output"},
+}
+
+// printHelp prints the short help for -h, and the complete help for --help and the help command.
+// args is the command line; the help command passes none.
+func printHelp(cmd *cobra.Command, args []string) {
+	if len(args) > 0 && !slices.Contains(args, "--help") && cmd.Flags().Changed("help") {
+		writeShortHelp(cmd.OutOrStdout(), cmd)
+	} else {
+		writeLongHelp(cmd.OutOrStdout(), cmd)
+	}
+}
+
+// writeShortHelp writes a summary that fits on one screen.
+func writeShortHelp(w io.Writer, cmd *cobra.Command) {
+	fmt.Fprint(w, wrapText(cmd.Short+".", ""))
+	writeSection(w, "Usage", usageLines(cmd))
+	var list strings.Builder
+	for _, g := range groupCommands(cmd) {
+		if cmd.HasParent() {
+			list.WriteString(listCommands(g))
+			continue
+		}
+		var names []string
+		for _, c := range g.commands {
+			names = append(names, c.Name())
+		}
+		list.WriteString(wrapText(strings.Join(names, ", "), fmt.Sprintf("  %-13s", g.title)))
+	}
+	writeSection(w, "Commands", list.String())
+	if cmd.HasParent() {
+		writeSection(w, "Flags", selectFlags(cmd, commonFlags[cmd.Name()]).FlagUsagesWrapped(helpWidth))
+	}
+	examples := strings.Split(cmd.Example, "\n")
+	writeSection(w, "Examples", strings.Join(examples[:min(len(examples), shortExamples)], "\n"))
+	fmt.Fprintf(w, "\nRun \"%s --help\" for the complete help.\n", cmd.CommandPath())
+}
+
+func writeLongHelp(w io.Writer, cmd *cobra.Command) {
+	text := cmd.Long
+	if text == "" {
+		text = cmd.Short + "."
+	}
+	for i, paragraph := range strings.Split(strings.Trim(text, "\n"), "\n\n") {
+		if i > 0 {
+			fmt.Fprintln(w)
+		}
+		if strings.HasPrefix(paragraph, " ") || strings.HasPrefix(paragraph, "\t") { // commands and tables keep their layout
+			fmt.Fprintln(w, strings.ReplaceAll(paragraph, "\t", "  "))
+		} else {
+			fmt.Fprint(w, wrapText(paragraph, ""))
+		}
+	}
+	writeSection(w, "Usage", usageLines(cmd))
+	for _, g := range groupCommands(cmd) {
+		writeSection(w, g.title+" commands", listCommands(g))
+	}
+	writeSection(w, "Flags", cmd.LocalFlags().FlagUsagesWrapped(helpWidth))
+	writeSection(w, "Examples", cmd.Example)
+	if cmd.HasAvailableSubCommands() {
+		fmt.Fprintf(w, "\nRun \"%s COMMAND -h\" for a summary, or --help for details.\n", cmd.CommandPath())
+	}
+}
+
+func writeSection(w io.Writer, title, body string) {
+	if body != "" {
+		fmt.Fprintf(w, "\n%s:\n%s\n", title, strings.TrimRight(body, "\n"))
+	}
+}
+
+func usageLines(cmd *cobra.Command) string {
+	lines := "  " + cmd.UseLine() + "\n"
+	if cmd.HasAvailableSubCommands() {
+		lines += "  " + cmd.CommandPath() + " COMMAND [flags]\n"
+	}
+	return lines
+}
+
+func listCommands(g commandGroup) string {
+	var b strings.Builder
+	for _, c := range g.commands {
+		b.WriteString(wrapText(c.Short, fmt.Sprintf("  %-12s", c.Name())))
+	}
+	return b.String()
+}
+
+// selectFlags returns the named flags of cmd in that order. Without names it returns all but --help.
+func selectFlags(cmd *cobra.Command, names []string) *pflag.FlagSet {
+	set := pflag.NewFlagSet(cmd.Name(), pflag.ContinueOnError)
+	set.SortFlags = false
+	for _, name := range names {
+		set.AddFlag(cmd.Flags().Lookup(name))
+	}
+	if len(names) == 0 {
+		cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
+			if f.Name != "help" {
+				set.AddFlag(f)
+			}
+		})
+	}
+	return set
+}
+
+// wrapText fills lines of helpWidth with the words of text, after label and aligned with its end.
+// It breaks only at spaces, so flags and paths stay whole.
+func wrapText(text, label string) string {
+	var b strings.Builder
+	line := label
+	for i, word := range strings.Fields(text) {
+		switch {
+		case i == 0:
+			line += word
+		case len(line)+1+len(word) > helpWidth:
+			b.WriteString(line + "\n")
+			line = strings.Repeat(" ", len(label)) + word
+		default:
+			line += " " + word
+		}
+	}
+	return b.String() + line + "\n"
+}
