@@ -18,6 +18,7 @@ import (
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/lookup"
 	"github.com/raftdiag/raftdiag/internal/redact"
+	"github.com/raftdiag/raftdiag/internal/shell"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
@@ -89,8 +90,21 @@ func Analyze(ctx context.Context, files []File, progress func(done, total int64)
 	}
 	redactor.LearnReport(r)
 	look := report.Options{Width: 80, Command: "raftdiag analyze"}
-	err = errors.Join(report.Brief(&screen, r, look), report.Brief(&redacted, redact.Copy(redactor, r), look))
+	named := look
+	named.Arguments = listArguments(files)
+	err = errors.Join(report.Brief(&screen, r, named), report.Brief(&redacted, redact.Copy(redactor, r), look))
 	return &Result{Page: page.String(), Screen: screen.String(), Redacted: redacted.String()}, err
+}
+
+// listArguments returns the files and the dropped folders as they would be typed in a shell.
+func listArguments(files []File) string {
+	var names []string
+	for _, f := range files {
+		if name, _, _ := strings.Cut(f.Name, "/"); !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return shell.Files(names...)
 }
 
 // explainUnread returns the reasons of the first few inputs, without the hints that are about the command.
