@@ -142,7 +142,7 @@ func TestOfferedLines(t *testing.T) {
 	var (
 		lines, wanted []string
 		inScreen      = regexp.MustCompile(`(?m)^ +((?:etcdctl|etcdutl|journalctl|systemctl|mv|cp|nc|for i) .*)$`)
-		inMarkdown    = regexp.MustCompile("(?ms)^Step [^\n]*\n\n```text\n(.*?)\n```$")
+		inMarkdown    = regexp.MustCompile("(?ms)^\\*\\*[0-9]+\\.[^\n]*\n\n```text\n(.*?)\n```$")
 		inPage        = regexp.MustCompile(`"(?:command|run)":("(?:[^"\\]|\\.)+")`)
 	)
 	for _, name := range append(shellNames, "-a", "a\x1b'\u202e") {
@@ -168,7 +168,7 @@ func TestOfferedLines(t *testing.T) {
 		for _, c := range []struct {
 			output string
 			lines  *regexp.Regexp
-		}{{analyze(), inScreen}, {analyze("--full"), inScreen}, {analyze("-o", "markdown"), inMarkdown}} {
+		}{{analyze() + analyze("--full"), inScreen}, {analyze("-o", "markdown"), inMarkdown}} {
 			found := c.lines.FindAllStringSubmatch(c.output, -1)
 			if len(found) == 0 {
 				t.Fatalf("%q: no command is offered:\n%s", name, c.output)
@@ -178,6 +178,12 @@ func TestOfferedLines(t *testing.T) {
 					t.Errorf("%q: the line is not one whole command: %s", name, m[1])
 				}
 			}
+		}
+		_, more, _ := strings.Cut(analyze(), "\nMore: ")
+		if lines = append(lines, strings.TrimSpace(more)); strings.HasPrefix(more, "run the same") {
+			lines = lines[:len(lines)-1] // the path is too long for the screen
+		} else {
+			wanted = append(wanted, "raftdiag|analyze|--full|"+file)
 		}
 		for _, m := range inPage.FindAllStringSubmatch(analyze("-o", "html")+analyze("-o", "html", "--redact"), -1) {
 			var line string

@@ -151,3 +151,15 @@ func TestRecoveredRepairsOnlyIfItRecurs(t *testing.T) {
 		t.Errorf("%+v", a.Steps)
 	}
 }
+
+// A process that fails on every start is not told to start again.
+func TestCrashLoopIsNotRestarted(t *testing.T) {
+	start := []raftdiag.Remedy{{Cause: "node-down", Title: "Start it", Steps: []raftdiag.RemedyStep{{Run: "systemctl start etcd", Does: "start it"}}}}
+	for kind, starts := range map[raftdiag.ClaimKind]bool{raftdiag.ClaimDown: true, raftdiag.ClaimCrashLoop: false} {
+		a := &raftdiag.Answer{State: raftdiag.Down, Cause: ptr("node-down"), Certainty: raftdiag.Proven, Claim: &raftdiag.Claim{Kind: kind}}
+		AddAdvice(a, &raftdiag.Group{}, start, nil)
+		if len(a.Steps) == 0 || (FirstCommand(a) != "") != starts {
+			t.Errorf("%s: %+v", kind, a.Steps)
+		}
+	}
+}

@@ -17,7 +17,7 @@ func Essence(text string) string {
 	if open < 0 || len(text) > mostBrief {
 		return withoutPrefix(text)
 	}
-	fields, _ := objectFields(text[open:])
+	fields, isComplete := objectFields(text[open:])
 	slices.SortStableFunc(fields, func(a, b field) int { return cmp.Compare(a.weight(), b.weight()) })
 	if i := slices.IndexFunc(fields, func(f field) bool { return f.key == "kind" }); i >= 0 && fields[0].weight() > 0 {
 		fields = slices.Concat(fields[i:i+1], fields[:i], fields[i+1:]) // an event without a message
@@ -48,6 +48,8 @@ func Essence(text string) string {
 	}
 	if reason != "" {
 		message = strings.TrimSuffix(message, ":")
+	} else if !isComplete && !strings.HasSuffix(message, "…") { // the rest of the line may have an error
+		message += " …"
 	}
 	return message + reason
 }

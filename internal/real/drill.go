@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"time"
 )
 
@@ -132,7 +133,12 @@ func (s *Site) ask(raftdiag, dir string) (answer, error) {
 	if err != nil {
 		return answer{}, err
 	}
-	return askRaftdiag(s.ctx, raftdiag, files)
+	a, err := askRaftdiag(s.ctx, raftdiag, files)
+	full, _ := exec.CommandContext(s.ctx, raftdiag, append([]string{"analyze", "--full"}, files...)...).Output() // it fails for every fault
+	for line := range strings.Lines(string(full)) {
+		a.printed = append(a.printed, strings.TrimSpace(line))
+	}
+	return a, err
 }
 
 // askRaftdiag returns raftdiag's answer to some logs.

@@ -12,6 +12,8 @@ import (
 type answer struct {
 	State, Scope, Cause, Certainty, Headline string
 	Steps                                    []answerStep
+
+	printed []string // the lines of the full report, to which the first screen points
 }
 
 type answerStep struct {
@@ -70,7 +72,7 @@ func (o *operator) follow(a *answer) {
 		}
 		fmt.Fprintf(o.transcript, "%d. %s\n", i+1, step.Says)
 		o.isWarned = o.isWarned || lossWarning.MatchString(step.Says)
-		if err := o.take(step); err != nil {
+		if err := o.take(step, a.printed); err != nil {
 			fmt.Fprintf(o.transcript, "   NOT DONE: %v\n", err)
 			if step.Destroys || strings.Contains(step.Says, "stop here") {
 				return
@@ -82,8 +84,8 @@ func (o *operator) follow(a *answer) {
 	}
 }
 
-// take takes one step on all of its machines.
-func (o *operator) take(step answerStep) (err error) {
+// take takes one step on all of its machines. A command must be one of the printed lines, which a person can copy.
+func (o *operator) take(step answerStep, printed []string) (err error) {
 	defer o.doChores(step.Says)
 	if len(step.Run) == 0 {
 		return nil
@@ -95,6 +97,9 @@ func (o *operator) take(step answerStep) (err error) {
 	for _, command := range step.Run {
 		if word := findPlaceholder(command); word != "" {
 			return fmt.Errorf("%s is not filled in: %s", word, command)
+		}
+		if !slices.Contains(printed, command) {
+			return fmt.Errorf("the report does not print the command: %s", command)
 		}
 		for _, m := range machines {
 			out, failed := o.run(m, o.inSession(command))

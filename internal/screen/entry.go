@@ -179,14 +179,14 @@ func (x *entry) describeFailure(st stage, stopped, down followers) string {
 		}
 		return text
 	case st.id == "H1":
-		if n := at.count(appendsHeld); n.total > 0 {
+		if n := at.count(appendsSent); at.count(appendsHeld).least > 0 {
 			return fmt.Sprintf("%s created %s MsgApp for %s and sent none", x.leader, phrase.Count(n.total), at.names())
 		}
 		return fmt.Sprintf("%s sent 0 MsgApp with %s to %s", x.leader, x.name, at.names())
 	case st.id == "H2":
-		if n := at.count(responsesHeld); n.total > 0 {
+		if n := at.count(responsesSent); at.count(responsesHeld).least > 0 {
 			return fmt.Sprintf("%s created %s and sent none", at.names(), n.of("MsgAppResp"))
-		} else if n := at.count(responsesSent); n.isKnown && n.total == 0 {
+		} else if n.isKnown && n.total == 0 {
 			return at.names() + " sent 0 MsgAppResp"
 		}
 		return fmt.Sprintf("%s sent no MsgAppResp for %s", at.names(), x.name)

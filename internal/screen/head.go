@@ -23,8 +23,9 @@ func (b *builder) head(s *Screen) (headline string, lines []string) {
 	case a.State == raftdiag.Fine:
 		when = b.describeExtent()
 	case answer.HasRecoveryHeadline(a, b.group):
-		if when = b.describeLeader(); a.Certainty == raftdiag.Proven && a.Because != "" {
-			headline, cause = strings.TrimSuffix(headline, ".")+": "+answer.Uncapitalize(a.Because, a.Nodes), ""
+		headline, cause, when = Summary(a), "", b.describeLeader()
+		if a.Certainty == raftdiag.Proven && a.Because != "" {
+			headline = strings.TrimSuffix(a.Headline, ".") + ": " + answer.Uncapitalize(a.Because, slices.Concat(a.Nodes, a.CauseNodes))
 		}
 	case s.Hypotheses != nil && e != nil && e.IsOngoing() && e.Index != nil && a.Detail != "" && !a.Unsafe:
 		when = "" // the detail says for how long the commit index has been stuck

@@ -123,8 +123,10 @@ func weighByLedgers(g *raftdiag.Group, e *raftdiag.Episode, st stage, point stri
 			return Failed, fmt.Sprintf("%d of %d voters unavailable", len(absent), g.Members.CountVoters())
 		}
 		return Failed, "no majority responds"
+	case st.point == point && describeLedgers(g, st) == "":
+		return Failed, "fails"
 	case st.point == point:
-		return Failed, describeLedgers(g, st)
+		return Failed, "fails (whole log: " + describeLedgers(g, st) + ")"
 	case point == "no-leader" || point == "proposal-dropped" || point == "no-quorum":
 		return NotReached, string(NotReached)
 	}

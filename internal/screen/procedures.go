@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -24,6 +25,7 @@ type Procedure struct {
 	Origin        string `json:"origin,omitempty"`
 	Source        string `json:"source,omitempty"`
 
+	of            int    // how many procedures the answer has
 	action        string // the title without its condition
 	isConditional bool
 }
@@ -39,6 +41,7 @@ type Step struct {
 // A Pointer stands for a procedure that is not shown. It has its condition and what is lost, and no command.
 type Pointer struct {
 	Procedure     int    `json:"procedure"` // its number
+	Of            int    `json:"of"`        // how many there are
 	Text          string `json:"text"`
 	IsDestructive bool   `json:"destructive"`
 }
@@ -70,6 +73,9 @@ func Procedures(steps []raftdiag.AnswerStep) []Procedure {
 		}
 		list = append(list, p)
 	}
+	for i := range list {
+		list[i].of = len(list)
+	}
 	return list
 }
 
@@ -79,11 +85,14 @@ func (p *Procedure) Pointer() Pointer {
 	if p.Destroys != "" {
 		text += " Loses " + strings.TrimSuffix(p.Destroys, ".") + "."
 	}
-	return Pointer{p.Number, text, p.IsDestructive}
+	return Pointer{p.Number, p.of, text, p.IsDestructive}
 }
 
 // Reference says where the procedure is.
 func (p Pointer) Reference() string {
+	if p.Of > p.Procedure {
+		return fmt.Sprintf("See procedure %d of %d in the full report.", p.Procedure, p.Of)
+	}
 	return fmt.Sprintf("See procedure %d in the full report.", p.Procedure)
 }
 
@@ -149,10 +158,7 @@ func (p *Procedure) listCommands() []string {
 func (b *builder) chooseNext(all []Procedure) (next *Procedure, pointers []Pointer) {
 	a, pointers := b.answer, []Pointer{}
 	if LabelOf(a) == Unknown && (a.Cause == nil || a.Certainty != raftdiag.Proven) {
-		if i := slices.IndexFunc(all, func(p Procedure) bool { return len(p.Steps) == 0 && !p.IsDestructive && !p.isConditional }); i >= 0 {
-			next = &all[i]
-		}
-		return next, pointers
+		return b.chooseCheck(all), pointers
 	}
 	if len(all) == 0 || a.State == raftdiag.Fine && all[0].isConditional {
 		return nil, pointers
@@ -174,4 +180,24 @@ func (b *builder) chooseNext(all []Procedure) (next *Procedure, pointers []Point
 		}
 	}
 	return next, pointers
+}
+
+// chooseCheck returns the first step that is no repair, or else the request for logs. It may return nil.
+func (b *builder) chooseCheck(all []Procedure) *Procedure {
+	question, remedy := b.group.ToDecide, ""
+	if e := b.episode; e != nil {
+		if question = cmp.Or(e.ToDecide, question); len(e.Causes) > 0 && b.answer.Cause == nil {
+			remedy = e.Causes[0].Remedy // of a cause that the answer does not state
+		}
+	}
+	isCheck := func(p Procedure) bool {
+		return len(p.Steps) == 0 && !p.IsDestructive && !p.isConditional && p.Title != remedy
+	}
+	if i := slices.IndexFunc(all, isCheck); i >= 0 {
+		return &all[i]
+	}
+	if question == nil || question.Logs == "" {
+		return nil
+	}
+	return &Procedures(answer.AskSteps(&raftdiag.Question{Logs: question.Logs}))[0]
 }

@@ -12,8 +12,7 @@
       <skipped message="these logs print no messages, so it cannot be told (log messages and progress: raftdiag explain logging says how)"/>
     </testcase>
     <testcase classname="raftdiag.group without a name" name="no-leader" time="0">
-      <failure message="Incident of 3.2 s from 12:00:36 UTC. Likely cause: etcd0 went down." type="no-leader">RECOVERED: Incident of 3.2 s from 12:00:36 UTC.
-Likely cause: etcd0 went down.
+      <failure message="Incident of 3.2 s from 12:00:36 UTC. Likely cause: etcd0 went down." type="no-leader">RECOVERED: Incident of 3.2 s from 12:00:36 UTC. Likely cause: etcd0 went down.
 Evidence: etcd0.log:97: grpc service status changed
 Evidence: etcd1.log:87: lost TCP streaming connection with remote peer: unexpected EOF
 Evidence: etcd2.log:87: lost TCP streaming connection with remote peer: unexpected EOF</failure>

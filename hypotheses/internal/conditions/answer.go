@@ -560,7 +560,7 @@ func (v *view) addProof(a *raftdiag.Answer, lines ...*history.Fact) {
 		if len(a.Proof) < mostProofs && !isAlike {
 			v.quoted = append(v.quoted, f)
 			q := v.Quote(f, note)
-			if v.reasons[f.Trouble.String()] != nil && strings.HasSuffix(q.Text, "…") && !strings.Contains(q.Text, f.Text) {
+			if (v.reasons[f.Trouble.String()] != nil || note == "") && strings.HasSuffix(q.Text, "…") && !strings.Contains(q.Text, f.Text) {
 				q.Says = phrase.Shorten(f.Text) // the quote is cut before its reason
 			}
 			a.Proof = check.AddQuotes(check.AddQuotes(a.Proof, q), v.quoteException(f, q)...)

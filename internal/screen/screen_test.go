@@ -1,0 +1,110 @@
+package screen_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/screen"
+)
+
+func screenOf(t *testing.T, fixture string) *screen.Screen {
+	t.Helper()
+	r, err := diagnose.Files(t.Context(), "../../fixtures/"+fixture+"/node*.log*")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return screen.New(r, screen.Options{Arguments: "logs/"})
+}
+
+// A stage passes only where lines show it working. The counts are those of the fixtures' lines after the stall begins.
+func TestHypotheses(t *testing.T) {
+	for fixture, want := range map[string]struct{ marks, failure string }{
+		"all-well":              {"✓✓✓✓✓", ""},
+		"appends-lost":          {"✓-✗--", "received 0 of"},
+		"answers-not-sent":      {"✓✗✓--", "sent none"},
+		"answers-lost":          {"✓✓✗--", "leader 1 received 0 of 54 MsgAppResp; heartbeats arrive"},
+		"appends-rejected":      {"✓✓✓✗-", "1 of 3 voters stored entry 5; 106 MsgApp rejected"},
+		"two-of-three-dead":     {"✓--✗-", "nodes 1 and 3 are down"},
+		"leader-log-regressed":  {"✓✓✓✓✗", "is still"},
+		"elections-never-end":   {"✗-----", "26 MsgVote sent, no leader elected"},
+		"state-machine-blocked": {"✓✓✓✓✓✗", "node 2 applied up to 5 of 13"},
+	} {
+		s, marks, failure := screenOf(t, fixture), "", ""
+		for _, h := range s.Hypotheses {
+			if marks += h.Mark.Glyph(); h.Mark == screen.Failed {
+				failure = h.Counts
+			}
+		}
+		if marks != want.marks || !strings.Contains(failure, want.failure) || s.Members != nil {
+			t.Errorf("%s: got %+v", fixture, s.Hypotheses)
+		}
+	}
+}
+
+func TestScreenWithoutMessages(t *testing.T) {
+	s := screenOf(t, "real/etcd-two-killed")
+	if s.Hypotheses != nil || len(s.Members.Rows) != 3 || s.Next.IsDestructive || len(s.Pointers) != 1 || !s.Pointers[0].IsDestructive {
+		t.Fatalf("got %+v", s)
+	}
+	if text := s.Pointers[0].Text; !strings.HasPrefix(text, "If m1 and m3 are permanently lost") || !strings.Contains(text, "Loses the last writes") {
+		t.Errorf("the pointer lacks its condition or its loss: %s", text)
+	}
+	var first, again any
+	var decoded screen.Screen
+	data, _ := json.Marshal(s)
+	if err := json.Unmarshal(data, &decoded); err != nil {
+		t.Fatal(err)
+	}
+	encoded, _ := json.Marshal(decoded)
+	if json.Unmarshal(data, &first) != nil || json.Unmarshal(encoded, &again) != nil || !reflect.DeepEqual(first, again) {
+		t.Errorf("JSON changes the screen: %s", data)
+	}
+	if s := screenOf(t, "real/etcd-two-killed-healed"); !strings.HasPrefix(s.Headline, "No leader for 13 s from 16:07:38 UTC") || s.Next != nil {
+		t.Errorf("a past incident: %+v", s)
+	}
+}
+
+func layOut(a *raftdiag.Answer, g *raftdiag.Group) *screen.Screen {
+	r := &raftdiag.Report{}
+	return screen.Of(answer.NewSource(r), r, a, g, screen.Options{})
+}
+
+func TestManyMembersAreFolded(t *testing.T) {
+	g := &raftdiag.Group{}
+	for i := range 9 {
+		g.Members = append(g.Members, raftdiag.MemberState{Name: fmt.Sprint("m", i), Status: raftdiag.MemberRunning})
+	}
+	g.Members[8].Status = raftdiag.MemberDown
+	table := layOut(&raftdiag.Answer{State: raftdiag.Impaired}, g).Members
+	if len(table.Rows) != 4 || !slices.Equal(table.Rows[0].Cells, []string{"m8", "down"}) || table.Folded != "and 5 more: 5 running" {
+		t.Errorf("got %+v", table)
+	}
+}
+
+func TestUnknownGivesNoGuessAndNoRepair(t *testing.T) {
+	line := raftdiag.Quote{Source: "a.log", Line: 3, Text: "cut…"}
+	s := layOut(&raftdiag.Answer{State: raftdiag.Open, Cause: new("node-down"), Certainty: raftdiag.Possible, Because: "m1 is down.",
+		UnknownError: &raftdiag.ErrorLine{Last: line, Message: "outer: inner"},
+		Steps: []raftdiag.AnswerStep{{Says: "Start it.", Heading: &raftdiag.Heading{Title: "Start it."}}, {Run: []string{"start"}, IsPart: true},
+			{Says: "Add logs."}}}, nil)
+	if len(s.Lines) != 0 || s.Next.Title != "Add logs." || len(s.Pointers) != 0 || len(s.Evidence) != 1 || s.Evidence[0].Text != "outer: inner" {
+		t.Errorf("got %+v", s)
+	}
+}
+
+// Reports of older releases mark no procedures. The steps of a destructive one must still stay together.
+func TestProceduresOfOlderReports(t *testing.T) {
+	when := new("m1 is lost")
+	list := screen.Procedures([]raftdiag.AnswerStep{{Says: "Check m1.", Run: []string{"status"}},
+		{Says: "Force it.", When: when, Destroys: true}, {Run: []string{"stop"}, When: when, Destroys: true}, {Run: []string{"health"}, When: when}})
+	if len(list) != 2 || list[0].IsDestructive || !list[1].IsDestructive || len(list[1].Steps) != 2 || list[1].Title != "If m1 is lost, force it." {
+		t.Errorf("got %+v", list)
+	}
+}
