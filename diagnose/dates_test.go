@@ -23,7 +23,7 @@ func TestSlashedDates(t *testing.T) {
 		if err != nil || r.Inputs[0].First == nil {
 			t.Fatalf("%s: no time, %v", last, err)
 		}
-		noted := strings.Contains(strings.Join(r.Notes, "\n"), "tells the day from the month")
+		noted := strings.Contains(strings.Join(r.Notes, "\n"), "month first was assumed")
 		if first := *r.Inputs[0].First; !strings.HasPrefix(first, want) || noted != (last == "05/06/2026") {
 			t.Errorf("up to %s: from %s, and not %s; noted: %t", last, first, want, noted)
 		}

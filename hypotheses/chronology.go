@@ -49,7 +49,8 @@ func Chronology(speakers []*timeline.Speaker, groups []string) []raftdiag.Saying
 				clear(newest)
 			}
 			newest[key] = len(out)
-			out = append(out, raftdiag.Saying{Node: m.Name, Says: says, Mood: mood, Times: s.Times, Until: s.Until, Longest: s.Duration, Event: &s.Event})
+			out = append(out, raftdiag.Saying{Node: m.Name, Says: says, Mood: mood, Times: s.Times,
+				Until: s.Until, Longest: s.Duration, Event: &s.Event})
 		}
 	}
 	slices.SortStableFunc(out, func(a, b raftdiag.Saying) int {
@@ -67,7 +68,7 @@ func describeEvent(e *raftdiag.Event, by *history.Member, called map[string]stri
 		case raftdiag.Panicked:
 			return fillTemplate("dies[: TEXT]", e, ""), raftdiag.Ailing
 		case raftdiag.Stopped:
-			return fillTemplate("stops in order[: TEXT]", e, ""), raftdiag.Routine
+			return fillTemplate("shuts down cleanly[: TEXT]", e, ""), raftdiag.Routine
 		case raftdiag.Booted:
 			return fillTemplate("starts[ in term TERM]", e, ""), raftdiag.Routine
 		case raftdiag.ConfigChanged:
@@ -145,7 +146,8 @@ func fillTemplate(text string, e *raftdiag.Event, peer string) string {
 		text = behind
 		part, instead, _ := strings.Cut(part, "|")
 		for _, f := range [...]struct{ name, value string }{
-			{"PEER", peer}, {"WHAT", describeWork(e)}, {"TERM", formatField(e, raftdiag.HasTerm, uint64(e.Term))}, {"INDEX", formatField(e, raftdiag.HasIndex, uint64(e.Index))},
+			{"PEER", peer}, {"WHAT", describeWork(e)}, {"TERM", formatField(e, raftdiag.HasTerm, uint64(e.Term))}, {"INDEX",
+				formatField(e, raftdiag.HasIndex, uint64(e.Index))},
 			{"LAST", formatField(e, raftdiag.HasLast, uint64(e.Last))}, {"TEXT", phrase.Shorten(e.Text)}, {"TROUBLE", describeTrouble(e)},
 		} {
 			if strings.Contains(part, f.name) {

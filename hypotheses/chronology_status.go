@@ -41,7 +41,7 @@ func StatusSayings(answers []*raftdiag.Event, groups []string) []raftdiag.Saying
 			say("applied %d", e.Applied)
 		}
 		if y.NoLeader {
-			say("knows no leader")
+			say("has no leader")
 			mood = raftdiag.Ailing
 		}
 		for _, t := range y.Troubles {
@@ -49,12 +49,13 @@ func StatusSayings(answers []*raftdiag.Event, groups []string) []raftdiag.Saying
 			mood = raftdiag.Ailing
 		}
 		if y.Failed != "" {
-			words, mood = []string{"gives no answer: " + phrase.Shorten(y.Failed)}, raftdiag.Ailing
+			words, mood = []string{"does not respond: " + phrase.Shorten(y.Failed)}, raftdiag.Ailing
 		}
 		if len(words) == 0 {
 			continue
 		}
-		out = append(out, raftdiag.Saying{Node: s.NameOf(e), Says: "status: " + strings.Join(words, ", "), Mood: mood, Times: 1, Until: e.Time, Event: e})
+		out = append(out, raftdiag.Saying{Node: s.NameOf(e), Says: "status: " + strings.Join(words, ", "),
+			Mood: mood, Times: 1, Until: e.Time, Event: e})
 	}
 	return out
 }

@@ -24,7 +24,7 @@ func TestTellings(t *testing.T) {
 			if (says == "") != silent[s.Sign] || says != "" && mood == "" {
 				t.Errorf("%s: %q, %q", s.Name, says, mood)
 			}
-			if strings.ContainsAny(says, "[]|\n") || strings.ToLower(says) != strings.ReplaceAll(says, "Raft", "raft") {
+			if strings.ContainsAny(says, "[]|\n") || strings.ToLower(says) != strings.NewReplacer("Raft", "raft", "ID", "id").Replace(says) {
 				t.Errorf("%s: a telling is not filled in: %q", s.Name, says)
 			}
 		}

@@ -77,7 +77,8 @@ func findLastChange(h *history.History) (at raftdiag.Stamp) {
 		return raftdiag.NoStamp
 	}
 	for _, f := range h.Facts {
-		if history.IsTrouble[f.Sign] || f.BeginsRun || f.Sign == raftdiag.ShuttingDown || f.View == history.Leads || f.View == history.KnowsLeader {
+		if history.IsTrouble[f.Sign] || f.BeginsRun || f.Sign == raftdiag.ShuttingDown ||
+			f.View == history.Leads || f.View == history.KnowsLeader {
 			at = max(at, f.End)
 		}
 	}
@@ -87,10 +88,12 @@ func findLastChange(h *history.History) (at raftdiag.Stamp) {
 // judgeDirectories returns the group and the result for data directories without logs.
 func judgeDirectories(name string) (raftdiag.Group, *check.Result) {
 	g := newGroup(name)
-	q := snapshots.Question{Says: "data directories do not show whether the cluster runs", Ask: "add the logs of the nodes", About: catalogue.Points}
+	q := snapshots.Question{Says: "data directories do not show whether the cluster is running",
+		Ask: "add the logs of the nodes", About: catalogue.Points}
 	g.Episodes = append(g.Episodes, newEpisode(q.Result()))
 	sumUp(&g, "", nil)
-	step := raftdiag.AnswerStep{Says: "If the cluster is in trouble, run raftdiag again with the logs of its nodes beside the directories.", Run: []string{}}
+	step := raftdiag.AnswerStep{Says: "If the cluster has a problem, run raftdiag again with the nodes' logs as well as the directories.",
+		Run: []string{}}
 	return g, check.NewClaim(answer.Directories, raftdiag.Answer{State: raftdiag.Open, Episode: new(0), Steps: []raftdiag.AnswerStep{step},
-		Headline: "These data directories show no damage and no conflict. They do not show whether the cluster runs."})
+		Headline: "These data directories show no corruption or conflict. They do not show whether the cluster is running."})
 }

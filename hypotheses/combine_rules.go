@@ -118,7 +118,8 @@ func replaceUnlikeStalls(c *combiner, r *gates.Result) bool {
 // their entries and only the lines of single entries show the commit index. Programs write those where they apply.
 func replaceUnloggedCommits(c *combiner, r *gates.Result) bool {
 	c.results = slices.DeleteFunc(c.results, func(o *gates.Result) bool {
-		if o.Stall == nil || o.At.Lane != r.At.Lane || o.At.I < r.At.I || !r.IsOngoing() || o.Point() != nil && o.Point() != catalogue.NoCommitAdvance {
+		if o.Stall == nil || o.At.Lane != r.At.Lane || o.At.I < r.At.I || !r.IsOngoing() ||
+			o.Point() != nil && o.Point() != catalogue.NoCommitAdvance {
 			return false
 		}
 		return !o.At.Lane.SamplesCommit()
@@ -161,13 +162,17 @@ func unlessClientsSearchLeader(c *combiner, r *gates.Result) bool {
 
 // unlessProposalsAreExplained drops a result if an earlier one holds up writes in its term, or to the end of the logs.
 func unlessProposalsAreExplained(c *combiner, r *gates.Result) bool {
-	return unlessOngoing(c, r) && !slices.ContainsFunc(c.earlier, func(o *gates.Result) bool { return o.State != check.Impaired && termOf(o) == termOf(r) })
+	return unlessOngoing(c, r) && !slices.ContainsFunc(c.earlier, func(o *gates.Result) bool {
+		return o.State != check.Impaired && termOf(o) == termOf(r)
+	})
 }
 
 // unlessApplyStalls drops a commit lag if an apply stall names one of its nodes: programs log a commit where they apply it.
 func unlessApplyStalls(c *combiner, r *gates.Result) bool {
 	return !slices.ContainsFunc(c.earlier, func(o *gates.Result) bool {
-		return o.MemberPoint == catalogue.ApplyStalled.Name && o.IsOngoing() && slices.ContainsFunc(o.Causes[0].Nodes, func(n string) bool { return slices.Contains(r.Causes[0].Nodes, n) })
+		return o.MemberPoint == catalogue.ApplyStalled.Name && o.IsOngoing() && slices.ContainsFunc(o.Causes[0].Nodes, func(n string) bool {
+			return slices.Contains(r.Causes[0].Nodes, n)
+		})
 	})
 }
 
@@ -193,7 +198,7 @@ func dropInjectedFaults(c *combiner) {
 		return hasPassed && (isInjected || !r.IsOngoing()) || isInjected && (!r.IsOngoing() || r.State == check.Impaired && isLocated)
 	})
 	if n := before - len(c.results); n > 0 {
-		summary := phrase.CountOf(n, "incident") + " that the test may have injected " + phrase.Plural(n, "is", "are") + " left out"
+		summary := phrase.CountOf(n, "incident") + " that the test may have injected " + phrase.Plural(n, "is", "are") + " omitted"
 		c.notes = append(c.notes, raftdiag.Note{Name: "injected-faults", Summary: summary, Evidence: []raftdiag.Quote{}})
 	}
 }
@@ -319,7 +324,7 @@ func unlessFaultExplainsIt(c *combiner, _ *gates.Result) bool {
 func lowerInferredPoints(c *combiner) {
 	for _, r := range c.results {
 		if r.Point() != nil && !slices.ContainsFunc(r.Finding(r.Point()).Proof, func(q raftdiag.Quote) bool { return !c.in.IsInferred(q) }) {
-			r.Lower(gates.AskExact, "what these lines leave out")
+			r.Lower(gates.AskExact, "the details that these lines omit")
 		}
 	}
 }

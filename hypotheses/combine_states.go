@@ -39,7 +39,8 @@ func dropStatesOfSharedIDs(c *combiner) {
 	}
 	c.states = slices.DeleteFunc(c.states, func(s *gates.Result) bool {
 		v := s.Violation
-		return !trait.Has(v.Name, trait.IsOfIdentity) && len(v.Nodes) > 0 && !slices.ContainsFunc(v.Nodes, func(n string) bool { return !slices.Contains(shared, n) })
+		return !trait.Has(v.Name, trait.IsOfIdentity) && len(v.Nodes) > 0 && !slices.ContainsFunc(v.Nodes,
+			func(n string) bool { return !slices.Contains(shared, n) })
 	})
 }
 
@@ -71,7 +72,9 @@ var stateEffects = []struct {
 	{"log-regressed", catalogue.NoCommitAdvance, true, isStallOfNode},
 	{"leader-unmatched", catalogue.NoCommitAdvance, true, isStallOfNode},
 	{"progress-broken", catalogue.NoQuorum, true, isStallOfProgress},
-	{"applied-ahead", catalogue.ApplyStalled, false, func(_ *combiner, _, r *gates.Result) bool { return r.Point() == catalogue.ApplyStalled }},
+	{"applied-ahead", catalogue.ApplyStalled, false, func(_ *combiner, _, r *gates.Result) bool {
+		return r.Point() == catalogue.ApplyStalled
+	}},
 	{"wrong-peer-address", catalogue.NoDelivery, false, isDisruptionByAddressee},
 	{"duplicate-id", catalogue.NoLeader, false, func(_ *combiner, _, r *gates.Result) bool {
 		return r.Point() == catalogue.NoLeader || r.Point() == nil && r.Stall == nil
@@ -97,7 +100,8 @@ func isStallOfProgress(c *combiner, state, r *gates.Result) bool {
 // isDisruptionByAddressee reports whether the disruptive node of r is the one whose messages
 // arrive elsewhere: it hears no leader, and campaigns.
 func isDisruptionByAddressee(_ *combiner, state, r *gates.Result) bool {
-	return r.Point() == catalogue.NoLeader && len(r.Causes) > 0 && r.Causes[0].Name == "disruptive-node" && slices.Contains(r.Causes[0].Nodes, state.At.Event().To.String())
+	return r.Point() == catalogue.NoLeader && len(r.Causes) > 0 && r.Causes[0].Name == "disruptive-node" &&
+		slices.Contains(r.Causes[0].Nodes, state.At.Event().To.String())
 }
 
 // fileUnderImpossibleStates makes each state the cause of what follows from it, whatever the rows
@@ -154,7 +158,7 @@ func (c *combiner) attribute(r, state *gates.Result, h *catalogue.Hypothesis) {
 	}
 	for _, other := range catalogue.Points {
 		if f := r.Finding(other); !f.IsRuledOut {
-			r.RuleOut(other, "what shows of it follows from an impossible state: "+cause.Summary, f.Proof...)
+			r.RuleOut(other, "its symptoms follow from a violated invariant: "+cause.Summary, f.Proof...)
 			f.IsConsequence = true
 		}
 	}

@@ -108,7 +108,8 @@ func decideOpenEpisode(g *raftdiag.Group, r *snapshots.Result) bool {
 		return false
 	}
 	open, by := &g.Episodes[i], newEpisode(&r.Result)
-	open.FailurePoint, open.Gate, open.Summary, open.Suspects, open.Hypotheses = by.FailurePoint, by.Gate, by.Summary, by.Suspects, by.Hypotheses
+	open.FailurePoint, open.Gate, open.Summary, open.Suspects, open.Hypotheses = by.FailurePoint,
+		by.Gate, by.Summary, by.Suspects, by.Hypotheses
 	open.Impact, open.End, open.EndAt = by.Impact, by.End, by.EndAt
 	if open.StartAt == nil {
 		open.Start, open.StartAt = by.Start, by.StartAt
@@ -125,7 +126,8 @@ func decideOpenEpisode(g *raftdiag.Group, r *snapshots.Result) bool {
 // same or explains it. It reports whether there was one.
 func supportEpisode(g *raftdiag.Group, r *snapshots.Result) bool {
 	i := slices.IndexFunc(g.Episodes, func(e raftdiag.Episode) bool {
-		return r.About != nil && e.FailurePoint != nil && e.End == nil && e.EndAt == nil && (*e.FailurePoint == r.About.Name || explains(*e.FailurePoint, r.About))
+		return r.About != nil && e.FailurePoint != nil && e.End == nil && e.EndAt == nil &&
+			(*e.FailurePoint == r.About.Name || explains(*e.FailurePoint, r.About))
 	})
 	if i < 0 {
 		return false
@@ -144,7 +146,8 @@ func supportEpisode(g *raftdiag.Group, r *snapshots.Result) bool {
 // consequence: without a quorum nobody leads for long, and what waits goes on waiting.
 func explains(proven string, h *catalogue.Hypothesis) bool {
 	return proven == catalogue.NoQuorum.Name && h == catalogue.NoLeader || proven == catalogue.NoLeader.Name && h == catalogue.NoQuorum ||
-		(proven == catalogue.NoDelivery.Name || proven == catalogue.NoResponse.Name || proven == catalogue.NoBroadcast.Name) && (h == catalogue.NoQuorum || h == catalogue.NoLeader)
+		(proven == catalogue.NoDelivery.Name || proven == catalogue.NoResponse.Name || proven == catalogue.NoBroadcast.Name) &&
+			(h == catalogue.NoQuorum || h == catalogue.NoLeader)
 }
 
 // closeWithCommits notes that writes committed between two outputs. That ends the open episodes
@@ -162,7 +165,8 @@ func closeWithCommits(g *raftdiag.Group, commits *snapshots.Commits) {
 		return
 	}
 	for i := range g.Hypotheses {
-		if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Unknown && f.Name != catalogue.ApplyStalled.Name && f.Name != catalogue.ProposalDropped.Name {
+		if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Unknown && f.Name != catalogue.ApplyStalled.Name &&
+			f.Name != catalogue.ProposalDropped.Name {
 			f.Verdict, f.Summary, f.Evidence, f.Missing, f.Ask = raftdiag.RuledOut, note.Summary, slices.Clone(note.Evidence), []string{}, ""
 		}
 	}
@@ -176,9 +180,10 @@ func addQuestions(g *raftdiag.Group, questions []*snapshots.Question) {
 		g.Episodes = append(g.Episodes, newEpisode(questions[i].Result()))
 	}
 	for _, q := range questions {
-		g.Notes = append(g.Notes, raftdiag.Note{Name: "status-open", Summary: q.Says + "; to decide it, " + q.Ask, Evidence: q.Lines})
+		g.Notes = append(g.Notes, raftdiag.Note{Name: "status-open", Summary: q.Says + "; to narrow this down, " + q.Ask, Evidence: q.Lines})
 		for i := range g.Hypotheses {
-			if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Unknown && slices.ContainsFunc(q.About, func(h *catalogue.Hypothesis) bool { return h.Name == f.Name }) {
+			if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Unknown && slices.ContainsFunc(q.About,
+				func(h *catalogue.Hypothesis) bool { return h.Name == f.Name }) {
 				f.Ask = q.Ask
 			}
 		}

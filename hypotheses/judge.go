@@ -68,8 +68,9 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 	runParallel(names, o.Workers, func(i int) {
 		if n := t.CountNodes(names[i]); n > mostNodes {
 			groups[i] = newGroup(names[i])
-			leaveUndecided(&groups[i], newDoubt(fmt.Sprintf("%d nodes write lines of this group, and a group of more than %d is not judged", n, mostNodes),
-				"give the logs of one cluster, and check which field of the lines is read as the node (raftdiag events LOG shows it)"))
+			leaveUndecided(&groups[i],
+				newDoubt(fmt.Sprintf("this group has lines from %d nodes, and groups of more than %d are not analyzed", n, mostNodes),
+					"pass the logs of a single cluster, and check which field is parsed as the node (see raftdiag events LOG)"))
 			return
 		}
 		t.Visit(names[i], func(lives []*timeline.Timeline) { groups[i] = combineGates(lives, o.forChecks()) })
@@ -125,9 +126,9 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	switch {
 	case r.Verdict != nil:
 	case lost > 0 && len(t.Groups()) == 0:
-		r.Verdict, r.Summary = new(raftdiag.Undecided), fmt.Sprintf("%d events name no node, so nothing can be followed", lost)
+		r.Verdict, r.Summary = new(raftdiag.Undecided), fmt.Sprintf("%d events name no node, so no write can be traced", lost)
 	default:
-		r.Summary = "no Raft event was read"
+		r.Summary = "no Raft events found"
 	}
 	r.System = o.System
 	catalogue.CiteRules(r)

@@ -23,11 +23,12 @@ func (r *groupBuilder) addLeaderships(g *raftdiag.Group, name string) {
 	for i, c := range l.Changes {
 		v := votes[c.Term]
 		row := raftdiag.TermRow{Term: uint64(c.Term), Leader: new(c.New.Name),
-			Candidates: append([]string{}, v.Candidates...), Grants: append([]string{}, v.Grants...), Refusals: append([]string{}, v.Refusals...), Ended: "log end",
+			Candidates: append([]string{}, v.Candidates...), Grants: append([]string{}, v.Grants...),
+			Refusals: append([]string{}, v.Refusals...), Ended: "log end",
 			At: &raftdiag.Where{Source: c.Line.Pos.Source, Line: c.Line.Pos.Line}}
 		next := history.Forever
 		if i+1 < len(l.Changes) {
-			next, row.Ended = l.Changes[i+1].At, "another was elected"
+			next, row.Ended = l.Changes[i+1].At, "another leader was elected"
 		}
 		ends := next
 		for _, s := range l.OutageIndex.Touching(c.At, next) {
@@ -77,7 +78,7 @@ func describeEnd(f *history.Fact, leader *history.Member) string {
 	case f.By == leader:
 		return "it stepped down"
 	}
-	return "others lost it"
+	return "the others lost contact with it"
 }
 
 // noteTwoLeaders notes that a leader did not know that another was elected.
@@ -95,8 +96,9 @@ func (r *groupBuilder) noteTwoLeaders(group string) []raftdiag.Note {
 		if from, to := r.FormatStamp(c.At), r.FormatStamp(c.LearnedAt); from != nil && to != nil {
 			when = fmt.Sprintf(" from %s to %s", *from, *to)
 		}
-		list = append(list, raftdiag.Note{Name: "two-leaders-at-once", Evidence: []raftdiag.Quote{r.Quote(c.Line, "another is elected")},
-			Summary: fmt.Sprintf("%s took itself for the leader%s, while %s led in a newer term; it could not commit anything", c.Old, when, c.New)})
+		list = append(list, raftdiag.Note{Name: "two-leaders-at-once", Evidence: []raftdiag.Quote{r.Quote(c.Line, "another leader is elected")},
+			Summary: fmt.Sprintf("%s still considered itself the leader%s while %s led a newer term; it could not commit anything",
+				c.Old, when, c.New)})
 	}
 	return list
 }
@@ -116,6 +118,6 @@ func (r *groupBuilder) noteCampaigner(group string) []raftdiag.Note {
 	if all <= history.Repeated || 2*most <= all {
 		return nil
 	}
-	return []raftdiag.Note{{Name: "starts-elections", Evidence: []raftdiag.Quote{r.Quote(first, "its first")},
+	return []raftdiag.Note{{Name: "starts-elections", Evidence: []raftdiag.Quote{r.Quote(first, "its first election")},
 		Summary: fmt.Sprintf("%s starts %d of %s", who, most, phrase.CountOf(all, "election"))}}
 }

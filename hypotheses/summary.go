@@ -49,7 +49,7 @@ func overallFinding(g *raftdiag.Group, h *catalogue.Hypothesis, activity string,
 	}
 	f := check.NewFinding(h, raftdiag.RuledOut, activity)
 	if activity == "" {
-		f = check.NewFinding(h, raftdiag.Unknown, "no proposal and no append shows, so there is nothing to follow")
+		f = check.NewFinding(h, raftdiag.Unknown, "the logs show no proposal or append to trace")
 		f.Missing, f.Ask = append([]string{}, h.Lines...), h.Ask
 	}
 	check.LeaveOpen(&f, h, blanks)
@@ -71,7 +71,7 @@ func summarizeGroup(g *raftdiag.Group, activity string, blanks []check.CoverageG
 	}
 	s := "no sign of a fault: " + activity
 	if activity == "" {
-		s = "no sign of a fault, and no proposal that could have been held up"
+		s = "no sign of a fault, but also no proposal that could have been delayed"
 	}
 	for i := range blanks {
 		s += "; " + blanks[i].Summary

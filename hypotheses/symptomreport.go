@@ -115,9 +115,9 @@ func (r *groupBuilder) buildGroups() []judgedGroup {
 		}
 		if n := len(list); n > 1 {
 			g.Alike = n
-			g.Summary = fmt.Sprintf("%s; %s are alike (--group NAME shows one)", g.Summary, phrase.CountOf(n, "group"))
+			g.Summary = fmt.Sprintf("%s; %s are affected in the same way (--group NAME shows one)", g.Summary, phrase.CountOf(n, "group"))
 			for _, o := range list[1:min(n, 4)] {
-				g.Notes = append(g.Notes, raftdiag.Note{Name: "alike", Summary: "group " + o + ": the same", Evidence: []raftdiag.Quote{}})
+				g.Notes = append(g.Notes, raftdiag.Note{Name: "alike", Summary: "group " + o + ": same finding", Evidence: []raftdiag.Quote{}})
 			}
 		}
 		out = append(out, g)
@@ -139,7 +139,8 @@ func (r *groupBuilder) buildGroups() []judgedGroup {
 func (r *groupBuilder) hadOutage(group string) bool {
 	l := r.Groups[group]
 	return l != nil && slices.ContainsFunc(l.Outages, func(s *history.Span) bool {
-		return s.IsUnplanned && (r.End-s.To > r.Timeouts(history.Missed) || !slices.ContainsFunc(history.Between(r.Facts, r.End-r.Timeouts(history.Around), r.End), history.WithSign(history.LinkSigns...)))
+		return s.IsUnplanned && (r.End-s.To > r.Timeouts(history.Missed) ||
+			!slices.ContainsFunc(history.Between(r.Facts, r.End-r.Timeouts(history.Around), r.End), history.WithSign(history.LinkSigns...)))
 	})
 }
 
@@ -166,7 +167,7 @@ func (r *groupBuilder) buildGroup(name string) judgedGroup {
 	sumUp(g, r.describeLeaders(name), nil)
 	if !slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.Impact != raftdiag.NoImpact }) {
 		if len(g.Episodes) == 0 && len(g.Violations) == 0 {
-			g.Summary = "no fault found; Raft messages are not recorded at this log level, so no write can be followed"
+			g.Summary = "no fault found; Raft messages are not recorded at this log level, so no write can be traced"
 			if activity := r.describeLeaders(name); activity != "" {
 				g.Summary = activity + "; " + g.Summary
 			}
@@ -176,10 +177,11 @@ func (r *groupBuilder) buildGroup(name string) judgedGroup {
 		}
 		for i := range g.Hypotheses {
 			f := &g.Hypotheses[i]
-			f.Verdict, f.Summary = raftdiag.Unknown, "Raft messages are not recorded at this log level, and the other lines contain no evidence for it"
+			f.Verdict, f.Summary = raftdiag.Unknown,
+				"Raft messages are not recorded at this log level, and the other lines contain no evidence for it"
 			f.Missing, f.Ask = check.MissingMessages, check.AskMessages
 			if l := r.Groups[name]; f.Name == catalogue.NoLeader.Name && l != nil && l.Leader != nil {
-				f.Verdict, f.Summary, f.Missing, f.Ask = raftdiag.RuledOut, "a leader was there", []string{}, ""
+				f.Verdict, f.Summary, f.Missing, f.Ask = raftdiag.RuledOut, "there was a leader", []string{}, ""
 				continue
 			}
 			check.LeaveOpen(f, catalogue.Points[i], blanks)
@@ -224,9 +226,9 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 		longest := slices.MaxFunc(o.Outages, func(a, b *history.Span) int { return cmp.Compare(a.To-a.From, b.To-b.From) })
 		switch {
 		case o.IsOngoing:
-			what = "no leader is known, to the end of the logs"
+			what = "there is no leader up to the end of the logs"
 		case !r.HasStamps || longest.To-longest.From < r.Timeouts(history.AtOnce):
-			what = "the leader was lost and another elected"
+			what = "the leader was lost and a new one was elected"
 		default:
 			what = "there was no leader for " + phrase.Duration(time.Duration(longest.To-longest.From))
 		}
@@ -242,7 +244,7 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 		what = o.Summary
 	}
 	if what == "" && len(list) == 0 {
-		what = "signs of trouble, and no line names a cause"
+		what = "there are errors, but no line identifies a cause"
 	}
 	list = putFirst(list, o.Cause)
 	ep := r.describeOutcome(first, o, what, list)
@@ -254,7 +256,7 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 		ep.Served = r.FindCommitSince(from)
 		for i := range ep.Hypotheses {
 			if ep.Served == nil {
-				ep.Hypotheses[i].Summary = "no sign that a write was held up, and a leader is known"
+				ep.Hypotheses[i].Summary = "there is a leader, and no sign that a write was delayed"
 			}
 		}
 	}
@@ -284,7 +286,7 @@ func (r *groupBuilder) describeOutcome(at *history.Fact, o *patterns.Outcome, wh
 	var proof []raftdiag.Quote
 	if at != nil {
 		res.From = check.Moment{Time: r.FormatStamp(at.At), Line: &raftdiag.Where{Source: at.Pos.Source, Line: at.Pos.Line}}
-		proof = append(proof, r.Quote(at, "it begins here"))
+		proof = append(proof, r.Quote(at, "the incident starts here"))
 	}
 	if i := slices.IndexFunc(o.Outages, func(s *history.Span) bool { return s.OldLeader != nil }); i >= 0 {
 		res.Leader = new(o.Outages[i].OldLeader.Name)
@@ -297,7 +299,7 @@ func (r *groupBuilder) describeOutcome(at *history.Fact, o *patterns.Outcome, wh
 	if o.Point != nil {
 		res.Confirm(o.Point, proof)
 	} else if res.Remedy == "" {
-		res.Remedy = "to settle it, " + check.AskMessages
+		res.Remedy = "to narrow this down, " + check.AskMessages
 		for _, gap := range gaps {
 			res.Ask(gap.Ask)
 		}
@@ -306,13 +308,14 @@ func (r *groupBuilder) describeOutcome(at *history.Fact, o *patterns.Outcome, wh
 		switch {
 		case h == o.Point:
 		case res.State == check.Impaired:
-			res.RuleOut(h, "no sign that a write was held up: a quorum went on")
+			res.RuleOut(h, "no sign that a write was delayed: a quorum kept working")
 		case h == catalogue.NoLeader && o.Point == catalogue.NoQuorum:
 			res.RuleOut(h, "no leader can be elected without a quorum")
 		case o.Point != nil && h != catalogue.NoLeader && (o.Point == catalogue.NoQuorum || o.IsOngoing):
-			res.RuleOut(h, "without a leader that a quorum follows, proposals do not come this far")
+			res.RuleOut(h, "without a leader and a quorum, proposals do not get this far")
 		default:
-			*res.Finding(h) = check.Finding{Says: "Raft messages are not recorded at this log level", Missing: check.MissingMessages, Ask: check.AskMessages}
+			*res.Finding(h) = check.Finding{Says: "Raft messages are not recorded at this log level",
+				Missing: check.MissingMessages, Ask: check.AskMessages}
 			res.AddSuspect(h, 0.1)
 		}
 	}
@@ -353,9 +356,9 @@ func (r *groupBuilder) describeLeaders(group string) string {
 		}
 	}
 	if leaders <= 1 {
-		return fmt.Sprintf("%s led all the time", l.Leader)
+		return fmt.Sprintf("%s was the leader throughout", l.Leader)
 	}
-	return fmt.Sprintf("%d leaders, the last one %s", leaders, l.Leader)
+	return fmt.Sprintf("%d leaders, most recently %s", leaders, l.Leader)
 }
 
 func (r *groupBuilder) describeNode(m *history.Member) raftdiag.NodeState {
@@ -376,21 +379,21 @@ func (r *groupBuilder) describeNode(m *history.Member) raftdiag.NodeState {
 	n := len(r.Runs[m.Index])
 	switch status := r.conditions.Table.StatusOf(m); {
 	case !m.HasLog():
-		s.Summary = "its log is not among the inputs"
+		s.Summary = "its log was not provided"
 	case status == raftdiag.MemberDown && r.conditions.Table.LoggedExit(m):
-		s.Summary = "its process died"
+		s.Summary = "its process crashed"
 	case status == raftdiag.MemberStopped:
-		s.Summary = "it was stopped"
+		s.Summary = "it was shut down"
 	case status == raftdiag.MemberDown:
-		s.Summary = "presumed dead: its log ends without a shutdown message"
+		s.Summary = "presumed down: its log ends without a shutdown message"
 	case status == raftdiag.MemberUnreachable:
 		s.Summary = "it is unreachable"
 	case status == raftdiag.MemberUnknown:
-		s.Summary = "no recent line shows whether it runs"
+		s.Summary = "no recent line shows whether it is running"
 	case n > 1:
-		s.Summary = fmt.Sprintf("it runs, after %s", phrase.CountOf(n-1, "restart"))
+		s.Summary = fmt.Sprintf("running, after %s", phrase.CountOf(n-1, "restart"))
 	default:
-		s.Summary = "it runs"
+		s.Summary = "running"
 	}
 	if len(m.Aliases) > 1 {
 		s.Also = slices.DeleteFunc(slices.Clone(m.Aliases), func(w string) bool { return w == m.Name })

@@ -73,13 +73,16 @@ func judgeLeaderless(groups []raftdiag.Group, ends endings) {
 
 // words says what was not read, and what to do.
 func (u Unread) words() (summary, ask string) {
-	summary = fmt.Sprintf("%s of %s about Raft could not be read, and what they say may be the fault", phrase.CountOf(int(u.Lines), "line"), u.Source)
-	ask = "save the log again as the program wrote it, or describe its format (raftdiag formats LOG lists the lines, raftdiag explain format-files says how)"
+	summary = fmt.Sprintf("%s of %s about Raft could not be parsed and may show a fault", phrase.CountOf(int(u.Lines), "line"), u.Source)
+	ask = "save the log exactly as the program wrote it, or describe its format " +
+		"(raftdiag formats LOG lists the lines; raftdiag explain format-files shows how)"
 	if u.Incomplete {
-		summary, ask = u.Source+" could not be read to its end, and the rest may show a fault", "copy "+u.Source+" again, or unpack it and give the logs"
+		summary, ask = u.Source+" could not be read to the end, and the rest may show a fault",
+			"copy "+u.Source+" again, or unpack it and pass the logs"
 	}
 	if u.CutEnds || u.CutStarts {
-		summary, ask = "lines of "+u.Source+" are cut, and what is missing may show a fault", "save the log again with whole lines, by redirecting it into a file"
+		summary, ask = "lines of "+u.Source+" are truncated, and the missing text may show a fault",
+			"save the log again with complete lines, by redirecting it to a file"
 	}
 	return summary, ask
 }
@@ -90,7 +93,7 @@ func newDoubt(summary, ask string) *check.Result {
 	r.Says = summary
 	r.Ask(ask)
 	for _, h := range catalogue.Points {
-		*r.Finding(h) = check.Finding{Says: "too little of these logs was understood", Missing: slices.Clone(h.Lines), Ask: ask}
+		*r.Finding(h) = check.Finding{Says: "too little of these logs was recognised", Missing: slices.Clone(h.Lines), Ask: ask}
 	}
 	return r
 }

@@ -160,7 +160,7 @@ func TestAction(t *testing.T) {
 	if out, err := a.step(t, "Install raftdiag", map[string]string{"releases": server.URL + "/old", "version": "v1.2.3"}, env); err == nil {
 		t.Errorf("an archive with another checksum is installed:\n%s", out)
 	}
-	if out, err := a.step(t, "Install raftdiag", map[string]string{"releases": server.URL, "version": "1.2.3/../x"}, env); err == nil || !strings.Contains(out, "no release number") {
+	if out, err := a.step(t, "Install raftdiag", map[string]string{"releases": server.URL, "version": "1.2.3/../x"}, env); err == nil || !strings.Contains(out, "not a release number") {
 		t.Errorf("%v\n%s", err, out)
 	}
 }

@@ -323,7 +323,7 @@ func warn(w io.Writer, inputs []raftdiag.Input, notes []string) {
 // outputFlag adds -o with its completion.
 func outputFlag(cmd *cobra.Command, specs *[]string, names []string) {
 	cmd.Flags().StringArrayVarP(specs, "output", "o", nil,
-		"`FORMAT[=PATH]`: "+strings.Join(names, ", ")+"; repeatable; writes to stdout if there is no path (default text)")
+		"output as `FORMAT[=PATH]`: "+strings.Join(names, ", ")+"; repeatable; writes to stdout if there is no path (default text)")
 	complete(cmd, "output", names)
 }
 

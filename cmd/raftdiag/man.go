@@ -27,6 +27,7 @@ func newMan() *cobra.Command {
 
 // writeMan writes the commands below root as one page in the man macros of roff.
 func writeMan(w io.Writer, root *cobra.Command) error {
+	root.InitDefaultHelpFlag() // so that its usage line has [flags]
 	var b strings.Builder
 	fmt.Fprintf(&b, ".TH RAFTDIAG 1 \"\" \"raftdiag %s\" \"User Commands\"\n", roff(versionString()))
 	fmt.Fprintf(&b, ".SH NAME\nraftdiag \\- %s\n", roff(strings.ToLower(root.Short[:1])+root.Short[1:]))

@@ -51,7 +51,7 @@ func TestMended(t *testing.T) {
 		{"burst", 48, "the same, with a heartbeat in it"},
 		{"burst", 82, "the same, within three stamps"},
 		{"lossy-link", 30, "the log ends two moments after such rejections"},
-		{"node-restart", 30, "a queued acknowledgement for the disk when its process dies, and proposals on their way to it"},
+		{"node-restart", 30, "an acknowledgement that waits for the disk when its process dies, and proposals on their way to it"},
 		{"node-restart", 47, "proposals that were forwarded to a leader that had just died"},
 		{"node-restart", 48, "the same, and the transport says that nobody listens"},
 		{"log-ends", 68, "proposals of one moment, right before the log ends, where heartbeats show that no time went by"},

@@ -165,7 +165,7 @@ func TestMessages(t *testing.T) {
 	c.wantError("lines", arguments{"place": "node2.log:9-1"}, "ends before")
 	for _, tool := range []string{"diagnose", "digest", "links", "progress", "explain"} {
 		c.wantError(tool, arguments{"since": "noon"}, "invalid time")
-		c.wantError(tool, arguments{"group": "absent"}, "no line names the group")
+		c.wantError(tool, arguments{"group": "absent"}, "not found in the logs")
 	}
 }
 

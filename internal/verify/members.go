@@ -20,7 +20,8 @@ func checkMember(in *Input, c raftdiag.Claim) string {
 		hasLog := slices.ContainsFunc(in.Group.Nodes, func(n raftdiag.NodeState) bool { return n.Node == name && n.Logged })
 		return hasLog && in.Group.Members.Find(name) == nil
 	}
-	return unless(len(in.Group.Members) == 0 || len(c.Nodes) == 0 || slices.ContainsFunc(c.Nodes, func(n string) bool { return !isOtherProgram(n) }),
+	return unless(len(in.Group.Members) == 0 || len(c.Nodes) == 0 ||
+		slices.ContainsFunc(c.Nodes, func(n string) bool { return !isOtherProgram(n) }),
 		"the lines are of a program that is no member")
 }
 
@@ -45,7 +46,7 @@ func checkMajorityDown(in *Input, c raftdiag.Claim) string {
 		return ""
 	}
 	if !table.LacksQuorum() {
-		return "the voters that are absent are no majority"
+		return "the absent voters are not a majority"
 	}
 	if in.hasStatus(c.Nodes, raftdiag.MemberRunning) || c.Count > len(table.AbsentVoters()) {
 		return "fewer voters are absent"

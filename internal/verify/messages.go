@@ -42,7 +42,7 @@ func checkStuckEntry(in *Input, point string) string {
 		return "" // an impossible state decides at once, and the leader's own figures may be what is broken
 	}
 	if e.IsTentative {
-		return "the entry has not waited beyond the patience"
+		return "the entry has not waited long enough to count as stuck"
 	}
 	if slices.ContainsFunc(in.Group.Nodes, func(n raftdiag.NodeState) bool {
 		return e.Leader != nil && n.Node == *e.Leader && n.Commit != nil && *n.Commit >= *e.Index

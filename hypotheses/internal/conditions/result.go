@@ -28,9 +28,9 @@ func (v *view) conclude(end *End, a *raftdiag.Answer, counted, hints []*conditio
 		r.Began = v.since
 	}
 	if r.Claim.IsAtStart = v.isAtStart; end.First == nil {
-		r.Says = "no line shows a leader where the logs end"
+		r.Says = "no line shows a leader at the end of the logs"
 		if v.isTooSoon || a.State == raftdiag.Fine && v.endsInLinkError() {
-			r.Says = "the logs end too soon to show that their last trouble is over"
+			r.Says = "the logs end too soon to show that the last incident is over"
 		} else if v.isInconclusive {
 			r.Says = "each log shows a single-node cluster of its own"
 		} else {

@@ -46,7 +46,7 @@ func observeOwnTrouble(says string, list ...raftdiag.Trouble) *observation {
 
 // repeated observes that something was seen again and again.
 func repeated(o *observation) *observation {
-	return &observation{o.says + ", again and again", func(c *Incident, m *history.Member) []*history.Fact {
+	return &observation{o.says + ", repeatedly", func(c *Incident, m *history.Member) []*history.Fact {
 		list := c.Observe(o, m)
 		if history.CountEvents(list, c.Timeouts(history.AtOnce)) < history.Repeated {
 			return nil

@@ -11,26 +11,26 @@ import (
 )
 
 var (
-	findsNoLeader = &observation{"it finds no leader", seeNoLeader}
-	allCampaign   = &observation{"a quorum of the nodes campaigns, and nobody wins", seeAllCampaign}
-	termsRace     = &observation{"term follows on term, and none has a leader", seeTermsRace}
-	winsInVain    = &observation{"a leader is elected and loses the quorum at once", seeWinsInVain}
-	losesAgain    = &observation{"it is elected and loses its quorum, more than once", seeLosesAgain}
-	changesAgain  = &observation{"leaders follow one another, and none was missed", seeChanges}
+	findsNoLeader = &observation{"it cannot find a leader", seeNoLeader}
+	allCampaign   = &observation{"a quorum of the nodes campaigns, but no candidate wins", seeAllCampaign}
+	termsRace     = &observation{"the term keeps rising without a leader", seeTermsRace}
+	winsInVain    = &observation{"a leader is elected and immediately loses the quorum", seeWinsInVain}
+	losesAgain    = &observation{"it is elected and loses its quorum more than once", seeLosesAgain}
+	changesAgain  = &observation{"the leader changes repeatedly without any loss of contact", seeChanges}
 	deposes       = &observation{"its higher term makes the leader step down", seeDeposing}
-	fails         = &observation{"it campaigns and is not elected", seeFailing}
-	denied        = &observation{"others answer its vote requests, and refuse", seeDenied}
-	raisesTerm    = &observation{"it brings higher terms", func(c *Incident, m *history.Member) []*history.Fact {
+	fails         = &observation{"it campaigns but is not elected", seeFailing}
+	denied        = &observation{"others reject its vote requests", seeDenied}
+	raisesTerm    = &observation{"it raises the term", func(c *Incident, m *history.Member) []*history.Fact {
 		return c.mentions(m, history.WithSign(raftdiag.HigherTermSeen))
 	}}
-	asksInVain   = &observation{"requests find no leader", seeAskingInVain}
-	yieldsToTerm = &observation{"it led, and a higher term made it step down", seeYielding}
-	refuseAlike  = &observation{"candidates refuse one another, though their logs are equal", seeRefusingAlike}
-	meetsRival   = &observation{"another candidate asks for its vote in a term in which it has voted", seeRival}
-	barred       = observeOwnSign("it may not campaign", raftdiag.CampaignBarred)
+	asksInVain   = &observation{"requests fail for lack of a leader", seeAskingInVain}
+	yieldsToTerm = &observation{"it was the leader and stepped down on seeing a higher term", seeYielding}
+	refuseAlike  = &observation{"candidates reject each other although their logs are equal", seeRefusingAlike}
+	meetsRival   = &observation{"another candidate requests its vote in a term in which it has already voted", seeRival}
+	barred       = observeOwnSign("it is not allowed to campaign", raftdiag.CampaignBarred)
 	knowsNoPeers = observeBarred("its configuration is empty", "no known peers")
-	staysBehind  = &observation{"it refuses the same entry", seeStaysBehind}
-	doesNotFit   = &observation{"it refuses an entry", func(c *Incident, m *history.Member) []*history.Fact {
+	staysBehind  = &observation{"it keeps rejecting the same entry", seeStaysBehind}
+	doesNotFit   = &observation{"it rejects an entry", func(c *Incident, m *history.Member) []*history.Fact {
 		list := c.Observe(staysBehind, m)
 		if history.CountLines(list) == 1 && list[0].Has(raftdiag.HasLast) && list[0].Last <= 1 {
 			return nil // a leader probes each new follower
@@ -41,9 +41,10 @@ var (
 		take := func(f *history.Fact) bool {
 			return f.Sign == raftdiag.SnapshotSendFailed && f.Trouble != raftdiag.Refused
 		}
-		return append(c.linesAbout(m, take), c.OwnLines(m, func(f *history.Fact) bool { return f.About == nil && take(f) })...) // some lines do not say to whom
+		// some lines do not say to whom
+		return append(c.linesAbout(m, take), c.OwnLines(m, func(f *history.Fact) bool { return f.About == nil && take(f) })...)
 	}}
-	snapshotsCome = &observation{"it gets a snapshot", seeSnapshots}
+	snapshotsCome = &observation{"it receives a snapshot", seeSnapshots}
 )
 
 // observeBarred observes that a member may not campaign for one of some reasons.
@@ -94,7 +95,8 @@ func (c *Incident) isLeaderFoundSoon(f *history.Fact) bool {
 // seeAskingInVain leaves out that a process says so once as it starts.
 func seeAskingInVain(c *Incident, m *history.Member) []*history.Fact {
 	list := c.OwnLines(m, history.WithSign(raftdiag.NoLeaderKnown, raftdiag.RequestFailed))
-	if m != nil && history.CountLines(list) == 1 && list[0].Sign == raftdiag.NoLeaderKnown && len(c.Runs[m.Index]) > 0 && len(c.KnewLeaderAt[m.Index])+len(c.Campaigns[m.Index]) == 0 {
+	if m != nil && history.CountLines(list) == 1 && list[0].Sign == raftdiag.NoLeaderKnown && len(c.Runs[m.Index]) > 0 &&
+		len(c.KnewLeaderAt[m.Index])+len(c.Campaigns[m.Index]) == 0 {
 		return nil
 	}
 	return list
@@ -106,7 +108,8 @@ func seeAllCampaign(c *Incident, _ *history.Member) []*history.Fact {
 		var calls []*history.Fact
 		for _, o := range c.OutagesNear {
 			if o.IsUnplanned {
-				calls = append(calls, generic.Filter(history.Between(c.Campaigns[m.Index], o.From-c.Timeout, min(o.To, c.End)), func(f *history.Fact) bool { return f.Group == o.Group })...)
+				calls = append(calls, generic.Filter(history.Between(c.Campaigns[m.Index], o.From-c.Timeout, min(o.To, c.End)),
+					func(f *history.Fact) bool { return f.Group == o.Group })...)
 			}
 		}
 		if history.CountLines(calls) >= history.Repeated {
@@ -173,7 +176,9 @@ func seeLosesAgain(c *Incident, m *history.Member) []*history.Fact {
 	var out []*history.Fact
 	for i := 1; i < len(list); i++ {
 		a, b := list[i-1], list[i]
-		if a.Group == b.Group && slices.ContainsFunc(c.ChangesBetween(a.At+1, b.At-1), func(x *history.LeaderChange) bool { return x.New == m && x.Group == a.Group }) {
+		if a.Group == b.Group && slices.ContainsFunc(c.ChangesBetween(a.At+1, b.At-1), func(x *history.LeaderChange) bool {
+			return x.New == m && x.Group == a.Group
+		}) {
 			out = append(out, a)
 		}
 	}
@@ -213,7 +218,10 @@ func seeYielding(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 	return c.OwnLines(m, func(f *history.Fact) bool {
-		return f.Sign == raftdiag.HigherTermSeen && slices.ContainsFunc(history.Between(c.FactsBy[m.Index], f.At, f.At+c.Timeouts(history.AtOnce)), func(x *history.Fact) bool { return x.Seq > f.Seq && x.View == history.Yields })
+		return f.Sign == raftdiag.HigherTermSeen &&
+			slices.ContainsFunc(history.Between(c.FactsBy[m.Index], f.At, f.At+c.Timeouts(history.AtOnce)), func(x *history.Fact) bool {
+				return x.Seq > f.Seq && x.View == history.Yields
+			})
 	})
 }
 
@@ -227,7 +235,9 @@ func seeRefusingAlike(c *Incident, _ *history.Member) []*history.Fact {
 		if f.Sign == raftdiag.VoteRefused && !(f.Has(raftdiag.HasIndex|raftdiag.HasLast) && f.Index >= f.Last) {
 			return false
 		}
-		return slices.ContainsFunc(c.LeaderlessIndex[f.By.Index].Touching(f.At, f.At), func(s *history.Span) bool { return s.Group == f.Group && s.IsOpen() })
+		return slices.ContainsFunc(c.LeaderlessIndex[f.By.Index].Touching(f.At, f.At), func(s *history.Span) bool {
+			return s.Group == f.Group && s.IsOpen()
+		})
 	})
 }
 
@@ -243,7 +253,8 @@ func seeRival(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 	rivals := c.OwnLines(m, func(f *history.Fact) bool { return f.What() == raftdiag.VotedAlready && !c.HasLeaderSince(f.At) })
-	if float64(history.CountLines(rivals)) <= history.ChanceShare*float64(history.CountLines(history.Between(c.Campaigns[m.Index], c.From, c.To))) {
+	if float64(history.CountLines(rivals)) <= history.ChanceShare*float64(
+		history.CountLines(history.Between(c.Campaigns[m.Index], c.From, c.To))) {
 		return nil
 	}
 	return rivals
@@ -256,7 +267,9 @@ func seeStaysBehind(c *Incident, m *history.Member) []*history.Fact {
 	}
 	by := map[entry][]*history.Fact{}
 	var most []*history.Fact
-	refusals := append(c.linesAbout(m, func(f *history.Fact) bool { return f.Sign == raftdiag.AppendRefused && !f.IsOwnRefusal() }), c.OwnLines(m, (*history.Fact).IsOwnRefusal)...)
+	refusals := append(c.linesAbout(m, func(f *history.Fact) bool {
+		return f.Sign == raftdiag.AppendRefused && !f.IsOwnRefusal()
+	}), c.OwnLines(m, (*history.Fact).IsOwnRefusal)...)
 	for _, f := range refusals {
 		k := entry{f.Group, f.Index}
 		if by[k] = append(by[k], f); f.Has(raftdiag.HasIndex) && history.CountLines(by[k]) > history.CountLines(most) {
@@ -310,5 +323,6 @@ func seeDenied(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil || slices.ContainsFunc(c.ChangesBetween(c.From, c.To), func(x *history.LeaderChange) bool { return x.New == m }) {
 		return nil
 	}
-	return append(c.mentions(m, history.WithSign(raftdiag.VoteRefused, raftdiag.VoteIgnored)), generic.Filter(c.troublesBy[m.Index], history.WithSign(raftdiag.VoteDenied))...)
+	return append(c.mentions(m, history.WithSign(raftdiag.VoteRefused, raftdiag.VoteIgnored)),
+		generic.Filter(c.troublesBy[m.Index], history.WithSign(raftdiag.VoteDenied))...)
 }

@@ -13,31 +13,35 @@ import (
 // answer to an older question.
 
 var (
-	cutOff         = &observation{"it knows no leader while others have one", seeCutOff}
-	neverJoins     = &observation{"it finds no leader since its start while others have one, and it has no connection to them", seeNeverJoining}
-	closesSince    = &observation{"its connections ended since its last start", seeClosingSince}
-	hearsNobody    = &observation{"it hears none of several others", seeHearsNobody}
-	othersLive     = &observation{"those that it does not hear run on", seeOthersLive}
-	heard          = &observation{"others hear it, and it finds no leader", seeHeard}
-	onlyRefused    = &observation{"others answer its vote requests and refuse, and it hears no leader", seeOnlyRefused}
-	unanswered     = &observation{"its vote requests bring no answer", seeUnanswered}
-	answered       = &observation{"others hear its vote requests, and it hears no leader", seeAnswered}
-	halfAnswered   = &observation{"some of its vote requests are answered and some are not", seeHalfAnswered}
-	ignored        = &observation{"others ignore its vote requests, since they hear a leader", seeIgnored}
-	lateAnswers    = &observation{"answers arrive when their question is over", seeLateAnswers}
-	heardBetween   = &observation{"it finds the leader in between and loses it again", seeHeardBetween}
-	hearsSuccessor = &observation{"it learns of its successor at once, though it reaches nobody", seeSuccessor}
-	leftBehind     = &observation{"the others elected another, and it learned of that late", func(c *Incident, m *history.Member) []*history.Fact {
-		return c.OwnLines(m, func(f *history.Fact) bool { return m != nil && c.LateLosses[f] })
-	}}
-	splits          = &observation{"all links between two parts of the cluster are lost together, and those within each part hold", seeSplit}
-	timesOut        = &observation{"connections time out", seeTimeouts}
-	allLinksWeak    = &observation{"every node misses the others at times, and still there is a leader", seeAllLinksWeak}
-	comesAndGoes    = &observation{"its connections fail and recover, and it has a leader in between", seeComingAndGoing}
-	foundAgain      = &observation{"a follower that lost it finds it leading again", seeFoundAgain}
-	findsAgain      = &observation{"it loses the leader and finds it again, and the others do not", seeFindingAgain}
-	badTLS          = observeIdentity("certificates do not agree", raftdiag.TLSExpired, raftdiag.TLSAuthority, raftdiag.TLSHost, raftdiag.TLSOther)
-	failsHandshakes = &observation{"TLS handshakes with it fail, of peers or of clients", func(c *Incident, m *history.Member) []*history.Fact {
+	cutOff     = &observation{"it has no leader while others have one", seeCutOff}
+	neverJoins = &observation{"it has had no leader since it started, while the others have one, and it has no connection to them",
+		seeNeverJoining}
+	closesSince    = &observation{"its connections have closed since it last started", seeClosingSince}
+	hearsNobody    = &observation{"it has lost contact with several peers", seeHearsNobody}
+	othersLive     = &observation{"the peers that it cannot reach are still running", seeOthersLive}
+	heard          = &observation{"others receive its messages, but it has no leader", seeHeard}
+	onlyRefused    = &observation{"others reject its vote requests, and it hears from no leader", seeOnlyRefused}
+	unanswered     = &observation{"its vote requests get no response", seeUnanswered}
+	answered       = &observation{"others receive its vote requests, but it hears from no leader", seeAnswered}
+	halfAnswered   = &observation{"only some of its vote requests get a response", seeHalfAnswered}
+	ignored        = &observation{"others ignore its vote requests because they have an active leader", seeIgnored}
+	lateAnswers    = &observation{"responses arrive after their requests have expired", seeLateAnswers}
+	heardBetween   = &observation{"it regains contact with the leader and loses it again", seeHeardBetween}
+	hearsSuccessor = &observation{"it learns of its successor immediately, although it cannot reach any peer", seeSuccessor}
+	leftBehind     = &observation{"the others elected a new leader, and it learned of that late",
+		func(c *Incident, m *history.Member) []*history.Fact {
+			return c.OwnLines(m, func(f *history.Fact) bool { return m != nil && c.LateLosses[f] })
+		}}
+	splits = &observation{"all links between two parts of the cluster fail together, while those within each part keep working",
+		seeSplit}
+	timesOut     = &observation{"connections time out", seeTimeouts}
+	allLinksWeak = &observation{"every node loses contact with the others at times, but there is still a leader", seeAllLinksWeak}
+	comesAndGoes = &observation{"its connections fail and recover, and it has a leader in between", seeComingAndGoing}
+	foundAgain   = &observation{"a follower that lost contact with it later finds that it is still the leader", seeFoundAgain}
+	findsAgain   = &observation{"it loses and regains the leader, but the others do not", seeFindingAgain}
+	badTLS       = observeIdentity("certificate verification fails", raftdiag.TLSExpired,
+		raftdiag.TLSAuthority, raftdiag.TLSHost, raftdiag.TLSOther)
+	failsHandshakes = &observation{"TLS handshakes with it fail, for peers or clients", func(c *Incident, m *history.Member) []*history.Fact {
 		own := c.OwnLines(m, func(f *history.Fact) bool { return f.What() == raftdiag.AnyCaller })
 		if len(own) > 0 && slices.ContainsFunc(c.Troubles, func(f *history.Fact) bool {
 			return f.HasTrouble(raftdiag.Refused, raftdiag.TimedOut, raftdiag.NoRoute, raftdiag.NameUnknown)
@@ -46,11 +50,11 @@ var (
 		}
 		return own
 	}}
-	badCluster  = observeIdentity("the ids of the clusters differ", raftdiag.ClusterMismatch)
+	badCluster  = observeIdentity("the cluster IDs differ", raftdiag.ClusterMismatch)
 	noAddress   = observeIdentity("no address is known for it", raftdiag.AddressUnknown)
-	otherNode   = observeIdentity("another node answers at its address", raftdiag.PeerMismatch)
-	leadsBack   = &observation{"what is sent to it comes back to the sender", seeLeadingBack}
-	atLoopback  = &observation{"its address is a loopback address, and that of the node which calls it is not", seeLoopback}
+	otherNode   = observeIdentity("another node responds at its address", raftdiag.PeerMismatch)
+	leadsBack   = &observation{"messages sent to it return to the sender", seeLeadingBack}
+	atLoopback  = &observation{"its address is a loopback address, but that of the connecting node is not", seeLoopback}
 	movedBefore = &observation{"its address was changed shortly before", seeMove}
 )
 
@@ -65,7 +69,8 @@ func (c *Incident) identityLines(m *history.Member, troubles ...raftdiag.Trouble
 		list = c.troublesOf[m]
 	}
 	return generic.Filter(list, func(f *history.Fact) bool {
-		return f.HasTrouble(troubles...) && f.What() != raftdiag.AnyCaller && (history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.HasSign(raftdiag.Died, raftdiag.JoinFailed))
+		return f.HasTrouble(troubles...) && f.What() != raftdiag.AnyCaller &&
+			(history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.HasSign(raftdiag.Died, raftdiag.JoinFailed))
 	})
 }
 
@@ -125,7 +130,8 @@ func seeNeverJoining(c *Incident, m *history.Member) []*history.Fact {
 	talks := func(f *history.Fact) bool {
 		return history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.Sign == raftdiag.LinkUp
 	}
-	if slices.ContainsFunc(history.Between(c.FactsBy[m.Index], lost[0].At, history.Forever), talks) || slices.ContainsFunc(history.Between(c.FactsAbout[m.Index], lost[0].At, c.ShutdownAt-1), talks) {
+	if slices.ContainsFunc(history.Between(c.FactsBy[m.Index], lost[0].At, history.Forever), talks) ||
+		slices.ContainsFunc(history.Between(c.FactsAbout[m.Index], lost[0].At, c.ShutdownAt-1), talks) {
 		return nil
 	}
 	return lost
@@ -141,7 +147,8 @@ func seeClosingSince(c *Incident, m *history.Member) []*history.Fact {
 
 func seeHearsNobody(c *Incident, m *history.Member) []*history.Fact {
 	list := generic.Filter(c.troublesOf[m], func(f *history.Fact) bool {
-		return f.By == m && f.About != nil && history.IsLink[f.Sign] && !f.HasTrouble(raftdiag.Refused, raftdiag.Closed, raftdiag.Reset, raftdiag.NameUnknown) && !history.IsIdentity[f.Trouble]
+		return f.By == m && f.About != nil && history.IsLink[f.Sign] && !f.HasTrouble(raftdiag.Refused, raftdiag.Closed,
+			raftdiag.Reset, raftdiag.NameUnknown) && !history.IsIdentity[f.Trouble]
 	})
 	if len(list) > 0 && slices.ContainsFunc(list, func(f *history.Fact) bool { return f.About != list[0].About }) {
 		return list
@@ -161,9 +168,10 @@ var isMessageOfPeer = history.WithSign(raftdiag.VoteIgnored, raftdiag.VoteRefuse
 // leader: a link that mends brings it one.
 func seeHeard(c *Incident, m *history.Member) []*history.Fact {
 	return generic.Filter(c.mentions(m, isMessageOfPeer), func(f *history.Fact) bool {
-		return len(c.apart[f.By.Index]) == 0 && slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(f.At-c.Timeouts(history.Around), f.At), func(s *history.Span) bool {
-			return min(s.To, c.End)-f.At > c.Timeouts(history.Missed) && s.To-f.At > c.Timeouts(history.Missed)
-		})
+		return len(c.apart[f.By.Index]) == 0 && slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(f.At-c.Timeouts(history.Around), f.At),
+			func(s *history.Span) bool {
+				return min(s.To, c.End)-f.At > c.Timeouts(history.Missed) && s.To-f.At > c.Timeouts(history.Missed)
+			})
 	})
 }
 
@@ -171,7 +179,8 @@ func seeHeard(c *Incident, m *history.Member) []*history.Fact {
 // other log says that there is none: those that refuse it hear one, and it does not.
 func seeOnlyRefused(c *Incident, m *history.Member) []*history.Fact {
 	list := c.OwnLines(m, history.WithSign(raftdiag.VoteDenied))
-	if m == nil || history.CountEvents(list, c.Timeouts(history.AtOnce)) < 2 || !slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(c.From, c.To), (*history.Span).IsOpen) {
+	if m == nil || history.CountEvents(list, c.Timeouts(history.AtOnce)) < 2 ||
+		!slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(c.From, c.To), (*history.Span).IsOpen) {
 		return nil
 	}
 	for _, n := range c.Members {
@@ -203,7 +212,8 @@ func seeHeardBetween(c *Incident, m *history.Member) []*history.Fact {
 	return out
 }
 
-var isReaction = history.WithSign(raftdiag.VoteIgnored, raftdiag.VoteRefused, raftdiag.VoteGranted, raftdiag.VoteGot, raftdiag.VoteDenied, raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored)
+var isReaction = history.WithSign(raftdiag.VoteIgnored, raftdiag.VoteRefused, raftdiag.VoteGranted, raftdiag.VoteGot,
+	raftdiag.VoteDenied, raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored)
 
 // splitCampaigns returns the campaigns of a member, or of all, to which a node reacts that is
 // not apart itself, and those to which none does before the next.
@@ -265,7 +275,8 @@ func seeHalfAnswered(c *Incident, m *history.Member) []*history.Fact {
 		return nil // the link was mended before its last campaign
 	}
 	n := float64(len(yes) + len(no))
-	if n > history.Repeated && len(c.Observe(unanswered, m)) == 0 && float64(len(no)) > history.ChanceShare*n && float64(len(no)) < (1-history.ChanceShare)*n {
+	if n > history.Repeated && len(c.Observe(unanswered, m)) == 0 && float64(len(no)) > history.ChanceShare*n &&
+		float64(len(no)) < (1-history.ChanceShare)*n {
 		return no
 	}
 	return nil
@@ -280,7 +291,8 @@ func seeLateAnswers(c *Incident, m *history.Member) []*history.Fact {
 		return f.Sign == raftdiag.LowerTermIgnored && f.Type != raftdiag.MsgVote && f.Type != raftdiag.MsgPreVote
 	})
 	yes, no := c.splitCampaigns(m)
-	if n := history.CountEvents(late, c.Timeouts(history.AtOnce)); n >= history.Repeated && float64(n) >= history.ChanceShare*float64(len(yes)+len(no)) {
+	if n := history.CountEvents(late,
+		c.Timeouts(history.AtOnce)); n >= history.Repeated && float64(n) >= history.ChanceShare*float64(len(yes)+len(no)) {
 		return late
 	}
 	return nil
@@ -338,7 +350,9 @@ func seeAllLinksWeak(c *Incident, _ *history.Member) []*history.Fact {
 	}
 	// A partition that heals leaves errors for a while after the next election.
 	until := list[len(list)-1].End - c.Timeouts(history.Missed)
-	if until-all-history.Covered(generic.Filter(c.OutagesNear, func(o *history.Span) bool { return o.Group == c.OutagesNear[0].Group }), all, until) <= c.Timeouts(history.Around) {
+	if until-all-history.Covered(generic.Filter(c.OutagesNear, func(o *history.Span) bool {
+		return o.Group == c.OutagesNear[0].Group
+	}), all, until) <= c.Timeouts(history.Around) {
 		return nil
 	}
 	return list
@@ -405,7 +419,10 @@ func seeComingAndGoing(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 	ups := generic.Filter(c.events, func(f *history.Fact) bool {
-		return f.Sign == raftdiag.LinkUp && (f.By == m || f.About == m) && !slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(f.At, f.At), func(s *history.Span) bool { return s.From < f.At && s.To > f.At+c.Timeout })
+		return f.Sign == raftdiag.LinkUp && (f.By == m || f.About == m) &&
+			!slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(f.At, f.At), func(s *history.Span) bool {
+				return s.From < f.At && s.To > f.At+c.Timeout
+			})
 	})
 	var out []*history.Fact
 	for i := 1; i < len(bad); i++ {
@@ -426,7 +443,9 @@ func seeFindingAgain(c *Incident, m *history.Member) []*history.Fact {
 	by := map[string][]*history.Fact{}
 	var most []*history.Fact
 	for _, s := range c.LeaderlessIndex[m.Index].Touching(c.From-c.Timeouts(history.Around), c.To+c.Timeouts(history.Around)) {
-		if s.IsOpen() || slices.ContainsFunc(c.Groups[s.Group].OutageIndex.Touching(s.From, s.From+c.Timeout), func(o *history.Span) bool { return o.From-c.Timeout < s.From && s.From < min(o.To, c.End) }) {
+		if s.IsOpen() || slices.ContainsFunc(c.Groups[s.Group].OutageIndex.Touching(s.From, s.From+c.Timeout), func(o *history.Span) bool {
+			return o.From-c.Timeout < s.From && s.From < min(o.To, c.End)
+		}) {
 			continue
 		}
 		by[s.Group] = append(by[s.Group], s.First)
@@ -444,7 +463,9 @@ func seeFoundAgain(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 	return generic.Filter(c.mentions(m, (*history.Fact).NamesLostLeader), func(f *history.Fact) bool {
-		return slices.ContainsFunc(history.Between(c.FactsBy[f.By.Index], f.At, f.At+c.Timeouts(history.Missed)), func(x *history.Fact) bool { return x.Seq > f.Seq && x.View == history.KnowsLeader && x.About == m })
+		return slices.ContainsFunc(history.Between(c.FactsBy[f.By.Index], f.At, f.At+c.Timeouts(history.Missed)), func(x *history.Fact) bool {
+			return x.Seq > f.Seq && x.View == history.KnowsLeader && x.About == m
+		})
 	})
 }
 

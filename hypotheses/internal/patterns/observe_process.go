@@ -10,24 +10,24 @@ import (
 )
 
 var (
-	dies             = &observation{"its process ended with an error", seeDeath}
-	diesAtStart      = &observation{"it died while it started", seeDeathAtStart}
-	stops            = &observation{"it was stopped and did not come back", seeStop}
+	dies             = &observation{"its process exited with an error", seeDeath}
+	diesAtStart      = &observation{"it crashed during startup", seeDeathAtStart}
+	stops            = &observation{"it was shut down and not restarted", seeStop}
 	restarts         = &observation{"its process restarted", seeRestarts}
 	refuses          = &observation{"connections to it are refused", seeRefusals}
-	closes           = &observation{"its connections ended", seeClosing}
-	unheard          = &observation{"others do not hear it", seeUnheard}
-	unnamed          = &observation{"the name of its host does not resolve", seeUnnamed}
-	ends             = &observation{"others lose it, and its log stops without a shutdown message", seeEnd}
-	silent           = &observation{"others do not hear it, and its own log is missing", seeSilence}
-	keepsRunning     = &observation{"its process runs all the while", seeRunning}
-	standsStill      = &observation{"nobody hears it, and its own log, which would show elections, shows none", seeStandstill}
-	othersStandStill = &observation{"the logs of the others show no elections, though nobody leads", seeOthersStandStill}
-	resumes          = &observation{"it goes on after a long silence and finds itself late", seeResuming}
-	runsLate         = &observation{"it is late with its own work", seeLateness}
-	runsTwice        = &observation{"two processes run at one time under its name", seeDoubles}
-	noMoreMember     = &observation{"it is no member any more", seeRemoval}
-	removedLater     = &observation{"the others removed it after they lost it", seeRemovalLater}
+	closes           = &observation{"its connections closed", seeClosing}
+	unheard          = &observation{"others have lost contact with it", seeUnheard}
+	unnamed          = &observation{"its host name does not resolve", seeUnnamed}
+	ends             = &observation{"others lose contact with it, and its log ends without a shutdown message", seeEnd}
+	silent           = &observation{"others have lost contact with it, and its own log is missing", seeSilence}
+	keepsRunning     = &observation{"its process keeps running throughout", seeRunning}
+	standsStill      = &observation{"no peer hears from it, and its own log shows no elections, although it would record them", seeStandstill}
+	othersStandStill = &observation{"the other nodes' logs show no elections, although there is no leader", seeOthersStandStill}
+	resumes          = &observation{"it resumes after a long pause and reports that it is late", seeResuming}
+	runsLate         = &observation{"it reports that it is running late", seeLateness}
+	runsTwice        = &observation{"two processes run under its name at the same time", seeDoubles}
+	noMoreMember     = &observation{"it is no longer a member", seeRemoval}
+	removedLater     = &observation{"the others removed it after losing contact with it", seeRemovalLater}
 )
 
 func seeDeath(c *Incident, m *history.Member) []*history.Fact {
@@ -84,7 +84,10 @@ func seeUnheard(c *Incident, m *history.Member) []*history.Fact {
 		if history.IsLink[f.Sign] {
 			return f.HasTrouble(raftdiag.TimedOut, raftdiag.NoRoute, raftdiag.NoTrouble, raftdiag.UnclearTrouble, raftdiag.Unavailable)
 		}
-		return f.Sign == raftdiag.LeaderLost && !slices.ContainsFunc(history.Between(c.FactsBy[f.By.Index], f.At, f.At+c.Timeouts(history.AtOnce)), func(x *history.Fact) bool { return x.About == f.About && x.View == history.KnowsLeader })
+		return f.Sign == raftdiag.LeaderLost &&
+			!slices.ContainsFunc(history.Between(c.FactsBy[f.By.Index], f.At, f.At+c.Timeouts(history.AtOnce)), func(x *history.Fact) bool {
+				return x.About == f.About && x.View == history.KnowsLeader
+			})
 	})
 }
 
@@ -99,7 +102,8 @@ func (c *Incident) LinesMissing(m *history.Member) []*history.Fact {
 // took far less than an election timeout is no sign of that.
 func seeLateness(c *Incident, m *history.Member) []*history.Fact {
 	return c.OwnLines(m, func(f *history.Fact) bool {
-		return f.HasSign(raftdiag.HeartbeatLate, raftdiag.LoopSlow, raftdiag.Overload) && !(f.Sign == raftdiag.LoopSlow && f.Has(raftdiag.HasDuration) && raftdiag.Stamp(f.Duration) < c.Timeouts(history.AtOnce))
+		return f.HasSign(raftdiag.HeartbeatLate, raftdiag.LoopSlow, raftdiag.Overload) &&
+			!(f.Sign == raftdiag.LoopSlow && f.Has(raftdiag.HasDuration) && raftdiag.Stamp(f.Duration) < c.Timeouts(history.AtOnce))
 	})
 }
 
@@ -130,7 +134,8 @@ func (c *Incident) hasDroppedOut(m *history.Member, closed []*history.Fact) bool
 	if m.LastLineAt() > first.At || !slices.ContainsFunc(c.FactsBy[m.Index], history.IsAboutLink) || c.IsConnectedSince(m, first.At) {
 		return false
 	}
-	return slices.ContainsFunc(closed, func(f *history.Fact) bool { return f.By != first.By }) || first.IsConnectionLoss() && first.By.LastLineAt() > first.At+c.Timeouts(history.Missed)
+	return slices.ContainsFunc(closed, func(f *history.Fact) bool { return f.By != first.By }) ||
+		first.IsConnectionLoss() && first.By.LastLineAt() > first.At+c.Timeouts(history.Missed)
 }
 
 func seeSilence(c *Incident, m *history.Member) []*history.Fact {
@@ -138,10 +143,12 @@ func seeSilence(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 	lost := c.Observe(unheard, m)
-	if closed := generic.Filter(c.Observe(closes, m), (*history.Fact).IsConnectionLoss); len(lost) == 0 && len(closed) > 0 && !c.IsConnectedSince(m, closed[len(closed)-1].At) {
+	if closed := generic.Filter(c.Observe(closes, m), (*history.Fact).IsConnectionLoss); len(lost) == 0 &&
+		len(closed) > 0 && !c.IsConnectedSince(m, closed[len(closed)-1].At) {
 		return closed
 	}
-	if n := len(lost); n > 0 && slices.ContainsFunc(history.Between(c.FactsAbout[m.Index], lost[0].At, lost[n-1].End+c.Timeouts(history.Around)), history.WithSign(raftdiag.VoteIgnored)) {
+	if n := len(lost); n > 0 && slices.ContainsFunc(history.Between(c.FactsAbout[m.Index], lost[0].At,
+		lost[n-1].End+c.Timeouts(history.Around)), history.WithSign(raftdiag.VoteIgnored)) {
 		return nil // it runs, and misses the leader in turn
 	}
 	return lost
@@ -170,13 +177,16 @@ func seeStandstill(c *Incident, m *history.Member) []*history.Fact {
 	}
 	quietFrom := func(from, to raftdiag.Stamp) bool {
 		said := history.Between(c.FactsBy[m.Index], from-c.Timeouts(history.Missed), to)
-		said = said[generic.LastIndex(said, func(f *history.Fact) bool { return f.At <= from && f.View == history.KnowsLeader })+1:] // what a follower said before it found its leader is over
+		said = said[generic.LastIndex(said, func(f *history.Fact) bool {
+			return f.At <= from && f.View == history.KnowsLeader
+		})+1:] // what a follower said before it found its leader is over
 		return !slices.ContainsFunc(said, func(f *history.Fact) bool {
 			return f.At < to && (f.View == history.Leaderless || f.HasSign(raftdiag.StartedUp, raftdiag.Died, raftdiag.ShuttingDown))
 		})
 	}
 	lost := c.LinesMissing(m)
-	if n := len(lost); n > 0 && slices.ContainsFunc(history.Between(c.FactsBy[m.Index], lost[0].At+c.Timeouts(history.Around), lost[n-1].End-c.Timeouts(history.Around)), history.IsAboutLink) {
+	if n := len(lost); n > 0 && slices.ContainsFunc(history.Between(c.FactsBy[m.Index], lost[0].At+c.Timeouts(history.Around),
+		lost[n-1].End-c.Timeouts(history.Around)), history.IsAboutLink) {
 		return nil // it writes lines while it is missed
 	}
 	if slices.ContainsFunc(c.OutagesNear, func(o *history.Span) bool {
@@ -184,7 +194,8 @@ func seeStandstill(c *Incident, m *history.Member) []*history.Fact {
 	}) {
 		return nil // a leader first waits for its followers, then steps down, then waits as they do
 	}
-	if len(lost) > 0 && (history.CountLines(lost) > 1 || m.LastLineAt() < lost[0].At) && quietFrom(lost[0].At-c.Timeout, lost[len(lost)-1].End+c.Timeout) {
+	if len(lost) > 0 && (history.CountLines(lost) > 1 || m.LastLineAt() < lost[0].At) &&
+		quietFrom(lost[0].At-c.Timeout, lost[len(lost)-1].End+c.Timeout) {
 		return lost
 	}
 	for _, o := range c.OutagesNear {
@@ -201,7 +212,9 @@ func seeStandstill(c *Incident, m *history.Member) []*history.Fact {
 func seeOthersStandStill(c *Incident, m *history.Member) []*history.Fact {
 	voters, size := c.Voters("")
 	if c.frozen == nil {
-		c.frozen = append([]*history.Member{}, generic.Filter(voters, func(o *history.Member) bool { return o.HasLog() && len(c.Observe(standsStill, o)) > 0 })...)
+		c.frozen = append([]*history.Member{}, generic.Filter(voters, func(o *history.Member) bool {
+			return o.HasLog() && len(c.Observe(standsStill, o)) > 0
+		})...)
 	}
 	if others := generic.Filter(c.frozen, func(o *history.Member) bool { return o != m }); len(others) > size/2 {
 		return c.Observe(standsStill, others[0])
@@ -222,7 +235,8 @@ func seeResuming(c *Incident, m *history.Member) []*history.Fact {
 	}
 	after := history.Between(c.FactsBy[m.Index], next, next+c.Timeouts(history.AtOnce))
 	late := slices.ContainsFunc(after, func(f *history.Fact) bool {
-		return f.HasSign(raftdiag.HeartbeatLate, raftdiag.LoopSlow, raftdiag.QuorumLost, raftdiag.LeaderLost) || f.HasTrouble(raftdiag.Closed, raftdiag.Reset)
+		return f.HasSign(raftdiag.HeartbeatLate, raftdiag.LoopSlow, raftdiag.QuorumLost, raftdiag.LeaderLost) ||
+			f.HasTrouble(raftdiag.Closed, raftdiag.Reset)
 	})
 	if !late || slices.ContainsFunc(after, history.WithSign(raftdiag.StartedUp)) {
 		return nil
@@ -257,7 +271,8 @@ func seeRemoval(c *Incident, m *history.Member) []*history.Fact {
 // autopilot does it: the removal is not why it is missing.
 func seeRemovalLater(c *Incident, m *history.Member) []*history.Fact {
 	removals, lost := c.linesAbout(m, history.WithSign(raftdiag.MemberRemoved)), c.LinesMissing(m)
-	if len(removals) == 0 || len(c.OwnLines(m, history.WithSign(raftdiag.SelfRemoved))) > 0 || len(history.Between(lost, removals[0].At-c.Timeouts(history.Quiet), removals[0].At-c.Timeouts(history.Around))) == 0 {
+	if len(removals) == 0 || len(c.OwnLines(m, history.WithSign(raftdiag.SelfRemoved))) > 0 ||
+		len(history.Between(lost, removals[0].At-c.Timeouts(history.Quiet), removals[0].At-c.Timeouts(history.Around))) == 0 {
 		return nil
 	}
 	return removals

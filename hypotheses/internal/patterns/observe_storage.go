@@ -8,16 +8,16 @@ import (
 )
 
 var (
-	writesSlowly  = observeOwnSign("its writes take long", raftdiag.DiskSlow, raftdiag.AppendSlow)
-	appliesSlowly = observeOwnSign("applying takes long", raftdiag.ApplySlow)
+	writesSlowly  = observeOwnSign("its disk writes are slow", raftdiag.DiskSlow, raftdiag.AppendSlow)
+	appliesSlowly = observeOwnSign("applying entries is slow", raftdiag.ApplySlow)
 	cannotApply   = observeOwnSign("its state machine fails", raftdiag.ApplyBroken)
-	appliesBehind = observeOwnSign("it is behind with what is committed", raftdiag.ApplyBehind) // as each server is when it starts
+	appliesBehind = observeOwnSign("its applied index lags behind the commit index", raftdiag.ApplyBehind) // as each server is when it starts
 	noSpace       = observeOwnTrouble("its disk is full", raftdiag.DiskFull)
-	diskFails     = observeOwnTrouble("its disk gives errors", raftdiag.DiskBroken, raftdiag.PermissionDenied)
-	dataCorrupt   = observeOwnTrouble("its data fails a check", raftdiag.Corrupted)
-	appendsWait   = &observation{"appends to it time out, and its leader misses no answer to a heartbeat", seeWaitingAppends}
+	diskFails     = observeOwnTrouble("its disk returns errors", raftdiag.DiskBroken, raftdiag.PermissionDenied)
+	dataCorrupt   = observeOwnTrouble("its data fails an integrity check", raftdiag.Corrupted)
+	appendsWait   = &observation{"appends to it time out, but its leader reports no missed heartbeat", seeWaitingAppends}
 	overQuota     = observeOwnSign("the space quota is exceeded", raftdiag.QuotaExceeded)
-	losesData     = &observation{"entries that it had acknowledged are gone", seeLostData}
+	losesData     = &observation{"entries that it had acknowledged are lost", seeLostData}
 )
 
 func seeLostData(c *Incident, m *history.Member) []*history.Fact {
@@ -27,7 +27,8 @@ func seeLostData(c *Incident, m *history.Member) []*history.Fact {
 			return f.Sign == raftdiag.CampaignBegun && f.Has(raftdiag.HasIndex|raftdiag.HasTerm) && f.Index == 0 && f.Term > history.Repeated
 		}),
 		c.OwnLines(m, func(f *history.Fact) bool {
-			return f.HasSign(raftdiag.Died, raftdiag.JoinFailed) && (f.What() == "bootstrapped before" || f.Has(raftdiag.HasLast|raftdiag.HasCommit) && f.Last < f.Commit)
+			return f.HasSign(raftdiag.Died, raftdiag.JoinFailed) &&
+				(f.What() == "bootstrapped before" || f.Has(raftdiag.HasLast|raftdiag.HasCommit) && f.Last < f.Commit)
 		}))
 }
 
@@ -50,7 +51,8 @@ func seeWaitingAppends(c *Incident, m *history.Member) []*history.Fact {
 	}
 	since := max(roles[len(roles)-1].At, list[0].At-c.Timeouts(history.Quiet))
 	if slices.ContainsFunc(history.Between(said, since, c.To), func(f *history.Fact) bool {
-		return f.View == history.Leaderless || f.View == history.Yields || f.About == m && (f.Sign == raftdiag.ContactLost || f.Sign == raftdiag.LinkDown && f.What() == "heartbeat")
+		return f.View == history.Leaderless || f.View == history.Yields ||
+			f.About == m && (f.Sign == raftdiag.ContactLost || f.Sign == raftdiag.LinkDown && f.What() == "heartbeat")
 	}) {
 		return nil
 	}

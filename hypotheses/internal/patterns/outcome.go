@@ -45,15 +45,15 @@ func (t *ExplainedIncident) OutcomeFor(group string) Outcome {
 		if s.IsUnplanned && (group == "" || s.Group == "" || s.Group == group) && t.isSurelyUnplanned(s) {
 			if t.IsLostAtEnd(s) {
 				o.IsOngoing, o.IsUncertain = true, true
-				o.Summary = "the leader was lost where the logs end, and they do not show whether another was elected"
+				o.Summary = "the leader was lost at the end of the logs, which do not show whether a new one was elected"
 				continue
 			}
 			if !t.IsAligned && !s.IsOpen() && !t.HasRepeatedCampaigns(s) {
-				o.IsUncertain, o.Summary = true, "the leader changed, and logs without stamps do not show how long that took"
+				o.IsUncertain, o.Summary = true, "the leader changed, and logs without timestamps do not show how long that took"
 				continue
 			}
 			if t.HasLedThroughout(s) {
-				o.IsUncertain, o.Summary = true, "a quorum did not hear the leader, which stayed in its term"
+				o.IsUncertain, o.Summary = true, "a quorum lost contact with the leader, which kept its term"
 				continue
 			}
 			if t.isBriefElection(s) {
@@ -82,7 +82,8 @@ func (t *ExplainedIncident) OutcomeFor(group string) Outcome {
 	case len(o.Dead) > 0:
 		o.Point, o.IsBlocked = catalogue.NoQuorum, true
 		o.IsOngoing = o.IsOngoing || t.IsLast && !t.hasQuorumReturned(group, o.Dead)
-	case !o.IsBlocked && len(o.Outages) == 1 && o.Outages[0].First.Sign == raftdiag.QuorumLost && t.campaignsWhileRefused(o.Outages[0].OldLeader):
+	case !o.IsBlocked && len(o.Outages) == 1 && o.Outages[0].First.Sign == raftdiag.QuorumLost &&
+		t.campaignsWhileRefused(o.Outages[0].OldLeader):
 		o.Point = catalogue.NoDelivery // the election was prompt: writes waited for answers that could not reach the leader
 	case len(o.Outages) > 0:
 		o.Point = catalogue.NoLeader
@@ -106,10 +107,10 @@ func (t *ExplainedIncident) OutcomeFor(group string) Outcome {
 			}
 		}
 		if o.Point == nil && t.AreAllRunsLeaderless(t.From) {
-			o.Point, o.IsBlocked, o.Summary = catalogue.NoLeader, true, "no leader was elected until the nodes were started anew"
+			o.Point, o.IsBlocked, o.Summary = catalogue.NoLeader, true, "no leader was elected until the nodes were restarted"
 		}
 		if o.Point == nil && t.hasAbandonedWrites(group) {
-			o.IsUncertain, o.Summary = true, "clients gave up their writes at a majority of the nodes"
+			o.IsUncertain, o.Summary = true, "client writes timed out on a majority of the nodes"
 		}
 		if o.Point == nil && t.lacksOtherLogs() {
 			o.IsUncertain = true
@@ -156,22 +157,29 @@ func (t *ExplainedIncident) isFollower(nodes []*history.Member) bool {
 // rounds, or the log of the old leader would say that it was planned, or a cause names that
 // leader.
 func (t *ExplainedIncident) isSurelyUnplanned(s *history.Span) bool {
-	if !s.IsOpen() && s.To-s.From <= t.Timeouts(history.Around) && slices.ContainsFunc(history.Between(t.Facts, s.From-t.Timeouts(history.Around), s.To), func(f *history.Fact) bool {
-		return f.Sign == raftdiag.StartedUp && f.Group != "" && f.Group == s.Group
-	}) {
+	if !s.IsOpen() && s.To-s.From <= t.Timeouts(history.Around) &&
+		slices.ContainsFunc(history.Between(t.Facts, s.From-t.Timeouts(history.Around), s.To), func(f *history.Fact) bool {
+			return f.Sign == raftdiag.StartedUp && f.Group != "" && f.Group == s.Group
+		}) {
 		return false // the first election of a group, which another clock may show as won already
 	}
-	if t.IsTimeoutKnown && s.To-s.From > t.Timeouts(history.Missed) || s.OldLeader == nil || s.First.BeginsRun || t.HasRepeatedCampaigns(s) || slices.ContainsFunc(t.Causes, func(x *Explanation) bool { return x.weight > strong && slices.Contains(x.Nodes, s.OldLeader) }) {
+	if t.IsTimeoutKnown && s.To-s.From > t.Timeouts(history.Missed) || s.OldLeader == nil || s.First.BeginsRun ||
+		t.HasRepeatedCampaigns(s) || slices.ContainsFunc(t.Causes, func(x *Explanation) bool {
+		return x.weight > strong && slices.Contains(x.Nodes, s.OldLeader)
+	}) {
 		return true
 	}
-	if slices.ContainsFunc(history.Between(t.FactsAbout[s.OldLeader.Index], s.From-t.Timeouts(history.Around), s.To+t.Timeouts(history.Around)), history.IsUnreachable) {
+	if slices.ContainsFunc(history.Between(t.FactsAbout[s.OldLeader.Index], s.From-t.Timeouts(history.Around),
+		s.To+t.Timeouts(history.Around)), history.IsUnreachable) {
 		return true
 	}
 	if s.OldLeader.FirstLineAt() > s.From || s.OldLeader.LastLineAt() < s.From-t.Timeouts(history.Around) {
 		return false
 	}
 	// Who gives leadership away hears of the next leader at once.
-	return s.First.Sign == raftdiag.QuorumLost || !slices.ContainsFunc(history.Between(t.FactsBy[s.OldLeader.Index], s.From, s.To+t.Timeouts(history.AtOnce)), func(f *history.Fact) bool { return f.View == history.KnowsLeader })
+	return s.First.Sign == raftdiag.QuorumLost ||
+		!slices.ContainsFunc(history.Between(t.FactsBy[s.OldLeader.Index], s.From, s.To+t.Timeouts(history.AtOnce)),
+			func(f *history.Fact) bool { return f.View == history.KnowsLeader })
 }
 
 // hasAbandonedWrites reports whether clients give up their writes again and again at a majority of the
@@ -199,11 +207,14 @@ func (t *ExplainedIncident) isBriefElection(s *history.Span) bool {
 		return false
 	}
 	from, to := s.From-t.Timeouts(history.Around), end+t.Timeouts(history.Missed)
-	if !slices.ContainsFunc(history.Between(t.FactsBy[s.OldLeader.Index], s.From, end+t.Timeouts(history.Missed)), func(f *history.Fact) bool { return f.View != history.NoView && f.View != history.Leads }) {
+	if !slices.ContainsFunc(history.Between(t.FactsBy[s.OldLeader.Index], s.From, end+t.Timeouts(history.Missed)), func(f *history.Fact) bool {
+		return f.View != history.NoView && f.View != history.Leads
+	}) {
 		return false
 	}
 	failed := func(f *history.Fact) bool { return history.IsLink[f.Sign] && f.Trouble != raftdiag.NoTrouble }
-	return !slices.ContainsFunc(history.Between(t.FactsAbout[s.OldLeader.Index], from, to), failed) && !slices.ContainsFunc(history.Between(t.FactsBy[s.OldLeader.Index], from, to), func(f *history.Fact) bool {
+	return !slices.ContainsFunc(history.Between(t.FactsAbout[s.OldLeader.Index], from, to),
+		failed) && !slices.ContainsFunc(history.Between(t.FactsBy[s.OldLeader.Index], from, to), func(f *history.Fact) bool {
 		return failed(f) || history.IsFatal[f.Sign] || history.IsOfSelf[f.Sign] || f.BeginsRun
 	})
 }

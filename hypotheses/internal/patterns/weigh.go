@@ -133,7 +133,8 @@ func (c *Incident) explain() []*Explanation {
 		slices.SortStableFunc(found, func(a, b *Explanation) int { return cmp.Compare(a.from, b.from) })
 		for _, x := range found { // the same happened to several nodes
 			if x.Cause == best.Cause && x != best {
-				best.Nodes, best.reasons, best.Lines = append(best.Nodes, x.Nodes...), append(best.reasons, x.reasons...), append(best.Lines, x.Lines...)
+				best.Nodes, best.reasons, best.Lines = append(best.Nodes, x.Nodes...),
+					append(best.reasons, x.reasons...), append(best.Lines, x.Lines...)
 			}
 		}
 		for _, x := range round {
@@ -147,7 +148,8 @@ func (c *Incident) explain() []*Explanation {
 					list = c.Troubles
 				}
 				for _, f := range list {
-					if m == nil && !f.HasTrouble(raftdiag.Refused, raftdiag.NameUnknown) || m != nil && (history.IsLink[f.Sign] || f.Sign == raftdiag.LeaderLost) {
+					if m == nil && !f.HasTrouble(raftdiag.Refused, raftdiag.NameUnknown) ||
+						m != nil && (history.IsLink[f.Sign] || f.Sign == raftdiag.LeaderLost) {
 						explained[f] = true // that one member is not there has its own cause
 					}
 				}
@@ -168,7 +170,8 @@ func (c *Incident) moveAbsentFirst(list []*Explanation) []*Explanation {
 		return list
 	}
 	at := slices.IndexFunc(list, func(x *Explanation) bool {
-		return x.Nodes[0] != nil && (x.from < list[0].from-c.Timeouts(history.Around) || c.wasLeader(x.Nodes[0])) && slices.ContainsFunc(x.reasons, func(r reason) bool { return r.observation == refuses })
+		return x.Nodes[0] != nil && (x.from < list[0].from-c.Timeouts(history.Around) || c.wasLeader(x.Nodes[0])) &&
+			slices.ContainsFunc(x.reasons, func(r reason) bool { return r.observation == refuses })
 	})
 	if at < 0 {
 		return list
@@ -214,7 +217,8 @@ func (c *Incident) MembersOf(x *Explanation) []*history.Member {
 func (c *Incident) DescribeCause(x *Explanation) raftdiag.Cause {
 	who := c.MembersOf(x)
 	doc, _ := catalogue.Lookup(x.Cause.Name)
-	out := raftdiag.Cause{Name: x.Cause.Name, Nodes: []string{}, Evidence: []raftdiag.Quote{}, Remedy: doc.Remedy, Proven: x.IsProven && !x.isAlternative}
+	out := raftdiag.Cause{Name: x.Cause.Name, Nodes: []string{}, Evidence: []raftdiag.Quote{},
+		Remedy: doc.Remedy, Proven: x.IsProven && !x.isAlternative}
 	// That a node has no connection at all fits a wrong address and a firewall alike.
 	out.Suggested = !slices.ContainsFunc(x.reasons, func(r reason) bool { return r.observation != neverJoins })
 	for _, m := range who {
@@ -274,11 +278,11 @@ func describeLostEntries(e *raftdiag.Event) (string, bool) {
 	n := uint64(want - e.Last)
 	switch {
 	case e.Last <= 1:
-		return fmt.Sprintf("it is asked for entry %d and its log is empty: all of its entries are missing", want), true
+		return fmt.Sprintf("entry %d is requested, but its log is empty: all its entries are missing", want), true
 	case n == 1:
-		return fmt.Sprintf("entry %d is missing, its log ends at %d", want, e.Last), true
+		return fmt.Sprintf("entry %d is missing; its log ends at %d", want, e.Last), true
 	}
-	return fmt.Sprintf("the last %d entries up to %d are missing, its log ends at %d", n, want, e.Last), true
+	return fmt.Sprintf("the last %d entries up to %d are missing; its log ends at %d", n, want, e.Last), true
 }
 
 // What an observation weighs for a cause. A cause weighs the sum.
