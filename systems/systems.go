@@ -45,6 +45,7 @@ type System struct {
 	Runs  raftdiag.System `yaml:"runs" doc:"The system of which this one is a distribution."`
 
 	ElectionTimeout time.Duration `yaml:"election_timeout" doc:"The election timeout as the system is shipped, as 1500ms or 5s. It is assumed where no line shows one."`
+	SharedTerms     bool          `yaml:"shared_terms" doc:"The system orders the leaders of one term by node ID, so that two of them are no safety violation."`
 
 	Detection `yaml:",inline"`
 	Advice    `yaml:",inline"`

@@ -506,6 +506,7 @@ type Tally struct {
 	Asked, Granted, Refused []raftdiag.NodeID
 	Late                    []Proof // answers to an earlier term
 	Ask                     Proof   // the last request
+	Unattributed            int     // responses whose lines name no sender
 	HearsVotes              bool    // the lane prints received votes at all
 }
 
@@ -538,7 +539,9 @@ func (l *Lane) Tally(lo, hi int) Tally {
 			if role, ok := l.RoleAt(int(i)); ok && r.has(raftdiag.HasTerm) && c.Type == raftdiag.MsgVoteResp && raftdiag.Term(r.a>>32) < role.Term {
 				t.Late = append(t.Late, Proof{l, int(i)})
 			}
-			if r.reject() {
+			if c.From == 0 {
+				t.Unattributed++
+			} else if r.reject() {
 				put(&t.Refused, c.From)
 			} else {
 				put(&t.Granted, c.From)

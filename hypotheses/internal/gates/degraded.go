@@ -310,8 +310,9 @@ func (in *Input) findSnapshotLoops() (results []*Result) {
 					continue
 				}
 				sent := findNewerSnapshots(ten, c)
-				if len(sent) <= in.pat.Rounds {
-					results = append(results, in.findRepeatedSnapshot(ten, c)...)
+				repeated := in.findRepeatedSnapshot(ten, c)
+				if n := len(sent); n <= in.pat.Rounds || repeated != nil && countAccepts(ten, c, sent[n-2].I, sent[n-1].I) > in.pat.Rounds {
+					results = append(results, repeated...)
 					continue
 				}
 				first, last := sent[0], sent[len(sent)-1]
@@ -326,6 +327,22 @@ func (in *Input) findSnapshotLoops() (results []*Result) {
 		}
 	}
 	return results
+}
+
+// countAccepts counts the follower's accepts between two places, if the leader sends it no append there.
+// Several accepts of one snapshot show that the leader ignores them, however often it compacts its log.
+func countAccepts(ten *timeline.Tenure, c timeline.Channel, from, to int) (n int) {
+	for _, p := range ten.Lane.All(raftdiag.Sent, from, to) {
+		if e := p.Event(); e.Type == raftdiag.MsgApp && e.To == c.To {
+			return 0
+		}
+	}
+	for _, p := range ten.Lane.All(raftdiag.Received, from, to) {
+		if e := p.Event(); e.Type == raftdiag.MsgAppResp && e.From == c.To && !e.Reject {
+			n++
+		}
+	}
+	return n
 }
 
 // findRepeatedSnapshot looks for a follower that accepts snapshots, and to the end of the log gets more of them and no append.

@@ -22,8 +22,9 @@ func (in *Input) Describe(g *raftdiag.Group) {
 	g.Members = members.ReadLanes(in.t, voters, g.Nodes, in.pat)
 	g.Ledgers = in.t.Ledgers()
 	g.IsInstrumented = slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
-		return l.IsRaftlog() || !logsSelectively(l, &in.o) && l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received)+
-			l.Shows(raftdiag.Ready)+l.Shows(raftdiag.Proposing) > 0
+		samplesState := l.BeginsWithBoot() && l.Shows(raftdiag.State) >= in.pat.Rounds // all that a node without peers can trace
+		return l.IsRaftlog() || !logsSelectively(l, &in.o) && (samplesState ||
+			l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received)+l.Shows(raftdiag.Ready)+l.Shows(raftdiag.Proposing) > 0)
 	})
 	g.Notes = append(g.Notes, in.noteMemberChanges()...)
 	for _, c := range g.Ledgers.Clocks {

@@ -142,7 +142,7 @@ func (in *Input) findTooLittleRead() []*Result {
 			return nil
 		}
 	}
-	const ask = "describe the log in a format file (raftdiag formats learn LOG writes a draft), or log more (raftdiag explain logging)"
+	const ask = "describe the log in a format file (raftdiag explain format-files), or log more (raftdiag explain logging)"
 	r := in.newResult(check.Open, timeline.Proof{}, 0,
 		fmt.Sprintf("heuristic parsing recognised %s in these logs, and nothing shows that entries commit", countFacts(n)))
 	r.Ask(ask)

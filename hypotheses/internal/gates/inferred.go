@@ -12,7 +12,7 @@ const AskExact = "log the term, index and recipient of each message (raftdiag ex
 
 // askFormat settles what rests on lines that were read by their words.
 const askFormat = "check the quoted lines against the program's source, or describe the log in a format file " +
-	"(raftdiag formats learn LOG writes a draft)"
+	"(raftdiag explain format-files)"
 
 // restsOnInference reports whether a line proves little: it leaves out a part of what it says, which
 // was inferred from the lines before it, and the log of the message's other end does not agree.

@@ -70,7 +70,7 @@ func (in *Input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 				answered[n] = slices.Contains(t.Granted, n) || slices.Contains(t.Refused, n)
 			}
 		}
-		if voters.Vote(answered) == quorum.VoteLost {
+		if voters.Vote(answered) == quorum.VoteLost && t.Unattributed == 0 {
 			silent[v.Lane.Node] = t
 		} else {
 			contested++

@@ -1,6 +1,7 @@
 package gates
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -73,7 +74,7 @@ func (in *Input) findDoubleVotes() (results []*Result) {
 		}
 		for _, d := range []timeline.Direction{timeline.Out, timeline.In} {
 			for _, c := range l.Channels(d) {
-				if c.Type != raftdiag.MsgVoteResp || d == timeline.Out && c.From != l.Node {
+				if c.Type != raftdiag.MsgVoteResp || d == timeline.Out && (c.From != l.Node || c.To == 0) || c.From == 0 {
 					continue
 				}
 				places := l.Sends(c)
@@ -96,7 +97,7 @@ func (in *Input) findDoubleVotes() (results []*Result) {
 					if to == 0 {
 						to = was.Lane.Node
 					}
-					if to != c.To {
+					if to != cmp.Or(c.To, l.Node) {
 						if again, ok := in.findRestartBetween(c.From, was, p); ok {
 							results = in.AddViolation(results, in.newViolation("double-vote", true, []raftdiag.NodeID{c.From}, p, e.Term,
 								check.AddQuotes(in.quote(was, "a vote for node %s in term %d", to, e.Term),

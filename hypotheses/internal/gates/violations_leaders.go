@@ -15,6 +15,18 @@ import (
 // A leaderPair is two nodes that lead the same term.
 type leaderPair struct{ a, b *timeline.Tenure }
 
+// allowsSharedTerms reports whether the logs are of a system in which a term may have several leaders.
+func (in *Input) allowsSharedTerms() bool {
+	return in.o.SystemOf != nil && slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
+		lo, hi := l.Bounds()
+		if lo == hi {
+			return false
+		}
+		pack := in.o.Packs.Find(in.o.SystemOf(l.Position(lo).Source))
+		return pack != nil && pack.SharedTerms
+	})
+}
+
 func (in *Input) findLeaderPairs() (pairs []leaderPair) {
 	tenures := slices.DeleteFunc(slices.Clone(in.t.Tenures()), func(ten *timeline.Tenure) bool { return ten.Lane.Adrift })
 	for i, a := range tenures {
@@ -26,6 +38,9 @@ func (in *Input) findLeaderPairs() (pairs []leaderPair) {
 				pairs = append(pairs, leaderPair{a, b})
 			}
 		}
+	}
+	if len(pairs) > 0 && in.allowsSharedTerms() {
+		return nil
 	}
 	return pairs
 }
@@ -161,7 +176,7 @@ func (in *Input) findTwoLeadersHeard() (results []*Result) {
 					first[term] = claim{c.From, p}
 					continue
 				}
-				if was.leader != c.From {
+				if was.leader != c.From && !in.allowsSharedTerms() {
 					results = in.AddViolation(results,
 						in.newViolation("two-leaders", true, []raftdiag.NodeID{min(was.leader, c.From), max(was.leader, c.From)}, p, term,
 							check.AddQuotes(in.quote(was.at, "node %s leads term %d", was.leader, term), in.quote(p, "node %s leads term %d", c.From, term)...),
