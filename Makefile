@@ -25,7 +25,8 @@ lint: ## gofmt, vet and staticcheck
 	@test -z "$$(gofmt -l .)" || { echo "gofmt would change:"; gofmt -l .; exit 1; }
 	$(GO) vet -tags long ./...
 	$(GO) run $(STATICCHECK) -tags long ./...
-	for module in internal/real internal/loggers internal/release rafttrace raftlog/raft37 fetch scale examples; do \
+	for module in internal/real internal/loggers internal/release rafttrace rafttrace/etcdtrace rafttrace/hashicorptrace \
+		raftlog/raft37 fetch scale examples; do \
 		(cd $$module && $(GO) vet ./... && $(GO) run $(STATICCHECK) ./...) || exit 1; done
 
 golden: ## write the expected outputs anew; read the diff

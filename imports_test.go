@@ -38,10 +38,13 @@ var imports = map[string][]string{
 	"raftdiagtest": {".", "diagnose", "report", "internal/gotest", "internal/shell"},
 	"cluster":      {".", "raftlog"},
 	"fixtures":     {"."},
-	"examples":     {".", "raftlog", "rafttrace", "rafttrace/etcdtrace", "rafttrace/hashicorptrace"},
+	"examples":     {".", "rafttrace", "rafttrace/etcdtrace", "rafttrace/hashicorptrace"},
 	"rafttrace":    nil, // a module without dependencies
 	"fetch":        nil, // a module of its own, which go install takes without the others
 	"scale":        {".", "parser", "steps", "diagnose", "report", "picture", "fetch"},
+
+	"rafttrace/etcdtrace":      {"rafttrace/internal/sink"},
+	"rafttrace/hashicorptrace": {"rafttrace/internal/sink"},
 }
 
 // judgeImports says which packages below hypotheses/internal know one another. All of them
@@ -82,6 +85,9 @@ var foreign = map[string][]string{
 	"scale":        {"github.com/apache/beam/sdks/v2/"},
 	"fetch": {"github.com/hashicorp/go-retryablehttp", "github.com/klauspost/compress/zstd", "github.com/magiconair/properties", "github.com/minio/minio-go/v7",
 		"github.com/spf13/cobra", "github.com/tidwall/gjson", "github.com/twmb/franz-go/"},
+
+	"rafttrace/etcdtrace":      {"go.etcd.io/raft/v3"},
+	"rafttrace/hashicorptrace": {"github.com/hashicorp/raft"},
 }
 
 // Data goes one way, so the packages know one another one way. Tests may import

@@ -4,7 +4,7 @@ import "github.com/raftdiag/raftdiag"
 
 // etcdSkipSend leaves the messages that match a condition out of the Ready loop's hand-over.
 func etcdSkipSend(condition string) []edit {
-	return before("node.go", "n.log.HandedOver(m)", "if "+condition+" { continue }")
+	return before("node.go", "etcdtrace.HandedOver(n.raft, m)", "if "+condition+" { continue }")
 }
 
 // etcdInTransit runs a statement in the transport, after the hand-over.
@@ -14,7 +14,7 @@ func etcdInTransit(statement string) []edit {
 
 // etcdSkipStep returns from the handler between the arrival of a message and Step.
 func etcdSkipStep(condition string) []edit {
-	return before("transport.go", "if err := t.raft.Step(", "if "+condition+" { return }")
+	return before("transport.go", "_ = t.raft.Step(", "if "+condition+" { return }")
 }
 
 var etcdBugs = []run{

@@ -1,16 +1,53 @@
 package main
 
-import "github.com/raftdiag/raftdiag"
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// hashicorpWrap puts a faulty type in the place of an argument of NewRaft. Its code can use the node, self, and its id.
+func hashicorpWrap(argument, wrapped, code string) []edit {
+	return slices.Concat(replace("main.go", argument, wrapped), before("main.go", "n.raft, err =", "self, id = n, cfg.ID"),
+		before("main.go", "func serverID(", "var (self *node; id uint64)\n"+code))
+}
+
+// hashicorpStore gives the log store a faulty method.
+func hashicorpStore(method string) []edit {
+	return hashicorpWrap("}, db, db,", "}, store{db}, db,", "type store struct{ raft.LogStore }\nfunc (s store) "+method)
+}
 
 // hashicorpInStore runs a statement before entries are written to the log store. leads says whether the node is the leader.
 func hashicorpInStore(statement string) []edit {
-	return before("raftdiag.go", "if err := s.LogStore.StoreLogs(entries)",
-		"leads := s.raft.Load() != nil && s.raft.Load().State() == raft.Leader\n"+statement)
+	return hashicorpStore(`StoreLogs(entries []*raft.Log) error {
+		leads := self.raft != nil && self.raft.State() == raft.Leader
+		` + statement + `
+		return s.LogStore.StoreLogs(entries)
+	}`)
 }
 
-// hashicorpInTransit runs a statement between the logging of a request m and the network.
+// hashicorpTransport gives the transport faulty methods.
+func hashicorpTransport(methods string) []edit {
+	return hashicorpWrap("snapshots, tcp,", "snapshots, transport{tcp},", "type transport struct{ *raft.NetworkTransport }\n"+methods)
+}
+
+// hashicorpInTransit runs a statement before an append req reaches the network, pipelined or not. It may return an error.
 func hashicorpInTransit(statement string) []edit {
-	return before("raftdiag.go", "if err := call(); err != nil {", statement)
+	return hashicorpTransport(`func fault(req *raft.AppendEntriesRequest) error { ` + statement + `; return nil }
+	func (t transport) AppendEntries(id raft.ServerID, addr raft.ServerAddress,
+		req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
+		if err := fault(req); err != nil { return err }
+		return t.NetworkTransport.AppendEntries(id, addr, req, resp)
+	}
+	func (t transport) AppendEntriesPipeline(id raft.ServerID, addr raft.ServerAddress) (raft.AppendPipeline, error) {
+		p, err := t.NetworkTransport.AppendEntriesPipeline(id, addr)
+		return pipeline{p}, err
+	}
+	type pipeline struct{ raft.AppendPipeline }
+	func (p pipeline) AppendEntries(req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
+		if err := fault(req); err != nil { return nil, err }
+		return p.AppendPipeline.AppendEntries(req, resp)
+	}`)
 }
 
 func hashicorpBootstrap(statement string) []edit {
@@ -20,7 +57,7 @@ func hashicorpBootstrap(statement string) []edit {
 var hashicorpBugs = []run{
 	// No leader.
 	{name: "hashicorp-no-bootstrap", why: "BootstrapCluster is never called.",
-		edits: replace("main.go", "} else if !cfg.Join {", "} else if cfg.Join {"),
+		edits: replace("main.go", "&& !cfg.Join {", "&& cfg.Join {"),
 		shows: leaderless, truth: down("no-leader", "all")},
 	{name: "hashicorp-alone", why: "Each node bootstraps with itself as the only voter.",
 		edits: hashicorpBootstrap("servers = servers[cfg.ID-1 : cfg.ID]"),
@@ -31,7 +68,7 @@ var hashicorpBugs = []run{
 		}`),
 		shows: leaderless, truth: down("no-leader no-quorum", "4 5 6")},
 	{name: "hashicorp-no-consumer", why: "The transport wrapper never passes incoming requests to Raft.",
-		edits: replace("raftdiag.go", "t.rpcs <- t.incoming(rpc)", "t.incoming(rpc)"),
+		edits: hashicorpTransport("func (transport) Consumer() <-chan raft.RPC { return nil }"),
 		shows: leaderless, truth: down("no-leader", "all")},
 	{name: "hashicorp-timeout-unit", why: "The transport's timeout is 2 ns instead of 2 s.",
 		edits: replace("main.go", "3, 2*time.Second,", "3, 2,"),
@@ -42,7 +79,7 @@ var hashicorpBugs = []run{
 		edits: hashicorpInStore("if leads && entries[0].Type == raft.LogCommand { select {} }"),
 		shows: stuckAtBoot, truth: down("no-broadcast", "leader")},
 	{name: "hashicorp-get-log-fails", why: "GetLog does not find the commands that were stored, so the leader cannot send them.",
-		edits: before("raftdiag.go", "func (s *loggedStore) StoreLog(", `func (s *loggedStore) GetLog(index uint64, e *raft.Log) error {
+		edits: hashicorpStore(`GetLog(index uint64, e *raft.Log) error {
 			if err := s.LogStore.GetLog(index, e); err != nil || e.Type != raft.LogCommand { return err }
 			return raft.ErrLogNotFound
 		}`),
@@ -56,23 +93,34 @@ var hashicorpBugs = []run{
 		edits: hashicorpInStore("if !leads && entries[0].Index > 12 { select {} }"),
 		shows: stuckLater, truth: down("no-response", "followers")},
 	{name: "hashicorp-store-blocks-on-one", why: "StoreLogs blocks on node 3.",
-		edits: hashicorpInStore("if !leads && s.log == 3 && entries[0].Index > 1 { select {} }"),
+		edits: hashicorpInStore("if !leads && id == 3 && entries[0].Index > 1 { select {} }"),
 		shows: thirdBehind, truth: impaired("no-response", "3")},
 
 	// H3.
 	{name: "hashicorp-append-fails", why: "The transport fails on every request that has entries.",
-		edits: hashicorpInTransit("if m.Entries > 0 { call = func() error { return io.ErrShortBuffer } }"),
+		edits: hashicorpInTransit("if len(req.Entries) > 0 { return os.ErrInvalid }"),
 		shows: stuckAtBoot, truth: down("no-delivery", "all")},
 	{name: "hashicorp-append-hangs-late", why: "After index 12 the transport blocks on requests that have entries.", scenario: long,
-		edits: hashicorpInTransit("if m.Entries > 0 && m.Index >= 12 { select {} }"),
+		edits: hashicorpInTransit("if len(req.Entries) > 0 && req.PrevLogEntry >= 12 { select {} }"),
 		shows: stuckLater, truth: down("no-delivery", "all")},
-	{name: "hashicorp-response-lost", why: "Responses to requests that have entries are logged and never given to the transport.",
-		edits: before("raftdiag.go", "rpc.RespChan <- r", "if m.Entries > 0 { return }"),
+	{name: "hashicorp-response-lost", why: "Responses to requests that have entries are never written to the connection.",
+		edits: hashicorpTransport(`func (t transport) Consumer() <-chan raft.RPC {
+			rpcs := make(chan raft.RPC)
+			go func() {
+				for rpc := range t.NetworkTransport.Consumer() {
+					if req, ok := rpc.Command.(*raft.AppendEntriesRequest); ok && len(req.Entries) > 0 {
+						rpc.RespChan = make(chan raft.RPCResponse, 1)
+					}
+					rpcs <- rpc
+				}
+			}()
+			return rpcs
+		}`),
 		shows: stuckAtBoot, truth: down("no-delivery no-response", "followers").mayName("leader")},
 
 	// H4.
 	{name: "hashicorp-follower-store-fails", why: "StoreLogs fails on followers, which reject every append.",
-		edits: hashicorpInStore("if !leads && entries[0].Index > 1 { return io.ErrShortWrite }"),
+		edits: hashicorpInStore("if !leads && entries[0].Index > 1 { return os.ErrPermission }"),
 		shows: stuckAtBoot, truth: down("no-quorum", "followers")},
 
 	// Stalled apply.
@@ -83,7 +131,8 @@ var hashicorpBugs = []run{
 		edits: before("fsm.go", "return f.store.Apply(", "if entry.Index >= 12 { select {} }"),
 		shows: []check{oneElection, commitAdvances, stopsWriting}, truth: down("apply-stalled", "all")},
 	{name: "hashicorp-fsm-blocks-on-one", why: "FSM.Apply blocks on node 3.",
-		edits: before("raftdiag.go", "result := f.FSM.Apply(e)", "if f.log == 3 { select {} }"),
+		edits: hashicorpWrap("fsm{&n.store}", "machine{fsm{&n.store}}", `type machine struct{ fsm }
+		func (m machine) Apply(e *raft.Log) any { if id == 3 { select {} }; return m.fsm.Apply(e) }`),
 		shows: thirdBehind, truth: impaired("apply-stalled", "3")},
 
 	// Snapshots.

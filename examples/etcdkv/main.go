@@ -1,16 +1,15 @@
 // Etcdkv is a key-value server on go.etcd.io/raft/v3. The lines marked "raftdiag" are its instrumentation.
+// Only the one in this file is required; the others narrow a diagnosis down.
 package main
 
 import (
-	"log/slog"
 	"maps"
-	"os"
 	"slices"
 
 	"go.etcd.io/raft/v3"
 
 	"github.com/raftdiag/raftdiag/examples/internal/kv"
-	"github.com/raftdiag/raftdiag/raftlog"
+	"github.com/raftdiag/raftdiag/rafttrace/etcdtrace"
 )
 
 func main() {
@@ -20,12 +19,7 @@ func main() {
 	snap, err := disk.Snapshot()
 	must(err)
 
-	logger := slog.New(slog.NewJSONHandler(os.Stdout, nil)) // raftdiag
-	log := raftlog.New(raftlog.Slog(logger), cfg.ID, "kv")  // raftdiag
-	log.Open(disk, snap.Metadata.Index)                     // raftdiag
-	defer log.Stopped("shutdown")                           // raftdiag
-
-	n := &node{disk: disk, log: log, snapshotEvery: cfg.SnapshotEvery}
+	n := &node{disk: disk, snapshotEvery: cfg.SnapshotEvery}
 	c := &raft.Config{
 		ID: cfg.ID, Storage: disk, Applied: snap.Metadata.Index,
 		ElectionTick: 10, HeartbeatTick: 1, PreVote: true, CheckQuorum: true,
@@ -40,7 +34,8 @@ func main() {
 		}
 		n.raft = raft.StartNode(c, peers)
 	}
-	n.net = &transport{raft: n.raft, log: log, peers: map[uint64]*peer{}}
+	n.raft = etcdtrace.Wrap(n.raft, c, cfg.Trace) // raftdiag
+	n.net = &transport{raft: n.raft, peers: map[uint64]*peer{}}
 	for id, addr := range cfg.Peers {
 		n.net.addPeer(id, addr)
 	}
@@ -53,6 +48,7 @@ func main() {
 	go n.run(stop)
 	kv.Serve(cfg.HTTP, n, &n.store)
 	stop <- struct{}{}
+	n.raft.Stop()
 }
 
 // must ends the process: a Raft node cannot go on after its storage or its listener has failed.

@@ -10,7 +10,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"github.com/raftdiag/raftdiag/examples/internal/kv"
-	"github.com/raftdiag/raftdiag/raftlog"
+	"github.com/raftdiag/raftdiag/rafttrace/etcdtrace"
 )
 
 // A node drives Raft and applies what it commits.
@@ -18,9 +18,8 @@ type node struct {
 	raft    raft.Node
 	disk    *storage
 	net     *transport
-	log     *raftlog.Log
 	store   kv.Store
-	waiters sync.Map // payload -> chan uint64, which receives the entry's index
+	waiters sync.Map // payload -> chan struct{}, which is closed when the entry is applied
 
 	// Only run uses these.
 	members       raftpb.ConfState
@@ -36,31 +35,27 @@ type snapshotData struct {
 
 // run is the Ready loop.
 func (n *node) run(stop <-chan struct{}) {
-	defer n.log.Recover() // raftdiag
 	ticker := time.NewTicker(100 * time.Millisecond)
 	defer ticker.Stop()
 	for {
 		select {
 		case <-stop:
-			n.raft.Stop()
 			return
 		case <-ticker.C:
 			n.raft.Tick()
 		case rd := <-n.raft.Ready():
-			n.log.Took(rd, n.raft, n.disk) // raftdiag
 			must(n.disk.save(rd))
-			n.log.Stored(rd) // raftdiag
 			for _, m := range rd.Messages {
-				n.log.HandedOver(m) // raftdiag
+				etcdtrace.HandedOver(n.raft, m) // raftdiag
 				n.net.send(m)
 			}
 			if !raft.IsEmptySnap(rd.Snapshot) {
 				n.restore(rd.Snapshot)
-				n.log.Applied(rd.Snapshot.Metadata.Index, 0) // raftdiag
+				etcdtrace.Applied(n.raft, rd.Snapshot.Metadata.Index) // raftdiag
 			}
 			for _, e := range rd.CommittedEntries {
 				n.apply(e)
-				n.log.Applied(e.Index, 1) // raftdiag
+				etcdtrace.Applied(n.raft, e.Index) // raftdiag
 				n.notify(e)
 				n.maybeSnapshot(e.Index)
 			}
@@ -85,7 +80,7 @@ func (n *node) apply(e raftpb.Entry) {
 
 func (n *node) notify(e raftpb.Entry) {
 	if done, ok := n.waiters.LoadAndDelete(string(e.Data)); ok {
-		done.(chan uint64) <- e.Index
+		close(done.(chan struct{}))
 	}
 }
 
@@ -111,21 +106,18 @@ func (n *node) restore(snap raftpb.Snapshot) {
 
 // await calls propose and waits until the entry with that payload is applied.
 func (n *node) await(ctx context.Context, payload []byte, propose func() error) error {
-	start, done := time.Now(), make(chan uint64, 1)
+	start, done := time.Now(), make(chan struct{})
 	n.waiters.Store(string(payload), done)
 	defer n.waiters.Delete(string(payload))
 
-	n.log.Proposing(len(payload)) // raftdiag
 	if err := propose(); err != nil {
-		n.log.ProposalDropped(len(payload), err) // raftdiag
 		return err
 	}
 	select {
-	case index := <-done:
-		n.log.Replied(index, time.Since(start)) // raftdiag
+	case <-done:
 		return nil
 	case <-ctx.Done():
-		n.log.ProposalTimedOut(0, time.Since(start)) // raftdiag
+		etcdtrace.TimedOut(n.raft, time.Since(start)) // raftdiag
 		return ctx.Err()
 	}
 }

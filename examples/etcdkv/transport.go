@@ -11,7 +11,7 @@ import (
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 
-	"github.com/raftdiag/raftdiag/raftlog"
+	"github.com/raftdiag/raftdiag/rafttrace/etcdtrace"
 )
 
 const maxMessageSize = 64 << 20
@@ -21,7 +21,6 @@ var client = &http.Client{Timeout: 2 * time.Second}
 // A transport sends each message as an HTTP request, in order for each peer.
 type transport struct {
 	raft  raft.Node
-	log   *raftlog.Log
 	peers map[uint64]*peer // used by the Ready loop only
 }
 
@@ -68,7 +67,7 @@ func (t *transport) send(m raftpb.Message) {
 func (t *transport) report(m raftpb.Message, err error) {
 	status := raft.SnapshotFinish
 	if err != nil {
-		t.log.SendFailed(m, err) // raftdiag
+		etcdtrace.SendFailed(t.raft, m, err) // raftdiag
 		t.raft.ReportUnreachable(m.To)
 		status = raft.SnapshotFailure
 	}
@@ -106,10 +105,8 @@ func (t *transport) listen(addr string) error {
 			http.Error(w, err.Error(), http.StatusBadRequest)
 			return
 		}
-		t.log.Received(m) // raftdiag
-		if err := t.raft.Step(r.Context(), m); err != nil {
-			t.log.StepFailed(m, err) // raftdiag
-		}
+		etcdtrace.Arrived(t.raft, m)    // raftdiag
+		_ = t.raft.Step(r.Context(), m) // Raft tolerates a lost message
 	})
 	return http.ListenAndServe(addr, mux)
 }

@@ -1,5 +1,4 @@
-// Hashicorpkv is a key-value server on github.com/hashicorp/raft. The library has no hooks, so its instrumentation is the wrappers
-// in raftdiag.go and the lines marked "raftdiag".
+// Hashicorpkv is a key-value server on github.com/hashicorp/raft. The line marked "raftdiag" is its instrumentation.
 package main
 
 import (
@@ -14,8 +13,8 @@ import (
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 
-	"github.com/raftdiag/raftdiag/examples/internal/events"
 	"github.com/raftdiag/raftdiag/examples/internal/kv"
+	"github.com/raftdiag/raftdiag/rafttrace/hashicorptrace"
 )
 
 func main() {
@@ -34,17 +33,11 @@ func main() {
 	restarted, err := raft.HasExistingState(db, db, snapshots)
 	must(err)
 
-	n := &node{log: events.Log(cfg.ID)}
-	term, _ := db.GetUint64([]byte("CurrentTerm"))                                                                // raftdiag; 0 on the first start
-	n.log.Fact("boot", term, 0, nil)                                                                              // raftdiag
-	logs := &loggedStore{LogStore: db, log: n.log}                                                                // raftdiag
-	n.raft, err = raft.NewRaft(c, loggedFSM{fsm{&n.store}, n.log}, logs, db, snapshots, logTransport(tcp, n.log)) // raftdiag
+	n := &node{}
+	n.raft, err = hashicorptrace.NewRaft(c, fsm{&n.store}, db, db, snapshots, tcp, cfg.Trace) // raftdiag
 	must(err)
-	logs.raft.Store(n.raft) // raftdiag
 
-	if restarted {
-		logConfig(n.log, n.raft.CurrentTerm(), n.raft.GetConfiguration().Configuration()) // raftdiag
-	} else if !cfg.Join {
+	if !restarted && !cfg.Join {
 		var servers []raft.Server
 		for _, id := range slices.Sorted(maps.Keys(cfg.Peers)) {
 			servers = append(servers, raft.Server{ID: serverID(id), Address: raft.ServerAddress(cfg.Peers[id])})
@@ -54,7 +47,6 @@ func main() {
 
 	kv.Serve(cfg.HTTP, n, &n.store)
 	must(n.raft.Shutdown().Error())
-	n.log.Fact("stop", n.raft.CurrentTerm(), 0, nil) // raftdiag
 }
 
 func serverID(id uint64) raft.ServerID { return raft.ServerID(strconv.FormatUint(id, 10)) }

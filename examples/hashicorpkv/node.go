@@ -7,7 +7,6 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/raftdiag/raftdiag/examples/internal/events"
 	"github.com/raftdiag/raftdiag/examples/internal/kv"
 )
 
@@ -15,7 +14,6 @@ import (
 type node struct {
 	raft  *raft.Raft
 	store kv.Store
-	log   events.Log
 }
 
 func (n *node) Propose(ctx context.Context, payload []byte) error {
@@ -32,20 +30,15 @@ func (n *node) RemoveMember(ctx context.Context, id uint64) error {
 
 // await calls propose and waits for its result. The library's own timeout ends once the entry is queued.
 func (n *node) await(ctx context.Context, propose func() raft.Future) error {
-	n.log.Fact("proposing", n.raft.CurrentTerm(), 0, nil) // raftdiag
 	done := make(chan error, 1)
 	go func() { done <- propose().Error() }()
 	select {
 	case err := <-done:
-		if err != nil {
-			n.log.Fact("proposal_dropped", n.raft.CurrentTerm(), 0, err) // raftdiag
-		}
 		if errors.Is(err, raft.ErrNotLeader) {
 			return kv.ErrNotLeader
 		}
 		return err
 	case <-ctx.Done():
-		n.log.Fact("proposal_timeout", n.raft.CurrentTerm(), 0, ctx.Err()) // raftdiag
 		return ctx.Err()
 	}
 }

@@ -3,6 +3,7 @@ package kv
 
 import (
 	"flag"
+	"io"
 	"log"
 	"strconv"
 	"strings"
@@ -16,6 +17,7 @@ type Config struct {
 	Peers         map[uint64]string
 	Join          bool
 	SnapshotEvery uint64
+	Trace         io.Writer // nil is standard error
 }
 
 // ParseFlags reads the command line.
@@ -37,7 +39,11 @@ func ParseFlags() Config {
 		}
 		return nil
 	})
+	trace := flag.Bool("trace", true, "write a trace for raftdiag to standard error")
 	flag.Parse()
+	if !*trace {
+		c.Trace = io.Discard
+	}
 	if c.Peers[c.ID] == "" {
 		log.Fatalf("-peers has no address for node %d", c.ID)
 	}

@@ -11,6 +11,8 @@ type Message struct {
 	Commit   uint64
 	NoCommit bool // this MsgApp has no commit index
 	Reject   bool
+	HasHint  bool
+	Hint     uint64 // of a rejected append: the follower's last index that may match
 }
 
 // Message adds an event with the fields that are meaningful for the type of m.
@@ -24,6 +26,9 @@ func (b *Batch) Message(kind string, m Message) *Batch {
 		}
 	case "MsgAppResp":
 		b.Num("index", m.Index).Flag("reject", m.Reject)
+		if m.Reject && m.HasHint {
+			b.Num("hint", m.Hint)
+		}
 	case "MsgVote", "MsgPreVote":
 		b.Num("log_term", m.LogTerm).Num("index", m.Index)
 	case "MsgVoteResp", "MsgPreVoteResp":
