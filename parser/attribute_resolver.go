@@ -19,6 +19,8 @@ const defaultWindow = 1 << 14
 
 // A resolver sees the items of one stream in the order of their lines.
 type resolver struct {
+	leaders lastLeaders
+
 	st            *stream
 	window        int64
 	line          int64 // before the current block, in its source
@@ -791,6 +793,12 @@ func (r *resolver) emit(it *item, id *identity) {
 		if it.dialect == ownEvents {
 			s.lostEvents++
 		}
+	}
+	if it.dialect == openraft {
+		r.leaders.completeResponse(e)
+	}
+	if it.flaw != 0 && it.dialect == ownEvents {
+		s.countFlaw(it)
 	}
 	s.countStamp(e.Time)
 	if e.Node == 0 && e.Kind != raftdiag.Garbled {

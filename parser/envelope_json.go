@@ -23,7 +23,7 @@ func (p *reader) readObject(s []byte, it *item, depth int, decode func([]byte, *
 	switch {
 	case err != nil:
 		it.ev = raftdiag.Event{Time: stamp, Writer: writer}
-		it.dialect = ownEvents
+		it.dialect, it.flaw = ownEvents, findInvalidField(s)
 		return unreadable
 	case ok:
 		it.dialect, it.env = ownEvents, bare
@@ -36,9 +36,14 @@ func (p *reader) readObject(s []byte, it *item, depth int, decode func([]byte, *
 		if it.ev.Time == raftdiag.NoStamp {
 			it.ev.Time = stamp
 		}
+		it.flaw = findMissingField(&it.ev)
 		return raft
 	}
 	it.ev = raftdiag.Event{Time: stamp, Writer: writer}
+	if lacksKnownKind(s) && !p.readRespelledEvent(s, new(raftdiag.Event)) {
+		it.dialect, it.flaw = ownEvents, flawOf("kind")
+		return unreadable
+	}
 	if depth > 2 || p.cut {
 		return notRaft
 	}

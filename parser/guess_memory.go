@@ -478,6 +478,6 @@ func (s *source) freeformNote() string {
 		}
 		fmt.Fprintf(&b, "line %d as %q", o.line, o.says)
 	}
-	b.WriteString(" (hint: raftdiag formats learn drafts an exact format)")
+	b.WriteString(" (hint: raftdiag explain logging shows how to log exact events)")
 	return b.String()
 }

@@ -353,7 +353,7 @@ func (b *block) keepItems(p *reader, got outcome, line []byte, it *item, n int) 
 		b.items = b.items[:n]
 	case unreadable:
 		*it = item{ev: raftdiag.Event{Kind: raftdiag.Garbled, Time: it.ev.Time, Writer: it.ev.Writer, Node: it.ev.Node},
-			line: it.line, env: it.env, dialect: it.dialect, row: -1}
+			line: it.line, env: it.env, dialect: it.dialect, flaw: it.flaw, row: -1}
 		p.garbledText(it, line)
 	}
 	if len(p.extra) > 0 {

@@ -46,6 +46,7 @@ type source struct {
 
 	lines, events, garbled int64
 	lostEvents             int64 // of the garbled lines, events of our own
+	flawed                 flawedEvents
 	orphans                int64 // rows whose head, and lines whose group, cannot be told
 	undirected             int64 // messages that say neither sent nor received
 	capped                 int64 // lines longer than maxLine

@@ -39,6 +39,7 @@ type item struct {
 	dialect  dialect
 	part     textPart // what it is within a describer's text
 	kafka    kafkaMode
+	flaw     flaw
 	zone     stamp.Zone  // between its two stamps
 	guess    stamp.Guess // of its time
 	row      int64       // the number that a row prints, or -1

@@ -26,7 +26,7 @@ func (p *reader) readOwnEvent(s []byte, it *item) bool {
 		return false
 	}
 	if decodePlain(s, &it.ev, p.in) == plainEvent && it.ev.Time != raftdiag.NoStamp {
-		it.dialect = ownEvents
+		it.dialect, it.flaw = ownEvents, findMissingField(&it.ev)
 		return true
 	}
 	it.ev = raftdiag.Event{}

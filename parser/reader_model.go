@@ -28,6 +28,7 @@ type model struct {
 	wasUsed    bool
 	parsed
 
+	numbers   []int          // where bare numbers of JSON with several digits begin: a leading zero would make the line invalid
 	stamps    []int          // where the times of day begin
 	clock     int            // which of them gives the items their time; -1 if they have none
 	midnight  raftdiag.Stamp // what is added to it
@@ -62,7 +63,7 @@ func (m *model) isFor(p *reader) bool {
 // repeat gives the model's result to a line that matches it. It reports false if a stamp is not valid.
 func (m *model) repeat(p *reader, s []byte, it *item) bool {
 	at, zone, ok := m.readTime(s)
-	if !ok {
+	if !ok || slices.ContainsFunc(m.numbers, func(i int) bool { return (s[i] == '0') != (m.line[i] == '0') }) {
 		return false
 	}
 	line := it.line
@@ -121,7 +122,7 @@ func (p *reader) learnModel(s []byte) *model {
 	}
 	m.isGuessed = m.yearless > 0 || slices.ContainsFunc(m.items, func(it item) bool { return it.guess != stamp.Exact })
 	if !p.fitted && p.custom == nil { // a user's envelope may depend on any digit
-		m.mask = maskNumbers(s)
+		m.mask, m.numbers = maskNumbers(s), findJSONNumbers(s)
 		keepWhereFound(m.mask, s, bytesOf(m.items[0].ev.Writer))
 		m.keepAskedDigits(p.packs.rules().digitTexts())
 		if m.maskStamps(); m.findClock(p) {
@@ -163,6 +164,16 @@ func findTimesOfDay(s []byte) (places []int) {
 		if _, n := stamp.ReadTimeOfDay(s[i:]); n > 0 && isValidTimeOfDay(s[i:]) && !isYearEnd(s, i) {
 			places = append(places, i)
 			i += n - 1
+		}
+	}
+	return places
+}
+
+// findJSONNumbers returns where unquoted values with several digits begin.
+func findJSONNumbers(s []byte) (places []int) {
+	for i := 2; i+1 < len(s); i++ {
+		if s[i-2] == '"' && s[i-1] == ':' && ascii.IsDigit(s[i]) && ascii.IsDigit(s[i+1]) {
+			places = append(places, i)
 		}
 	}
 	return places

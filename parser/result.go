@@ -143,6 +143,8 @@ func (s *source) explainNoEvents() error {
 		return fmt.Errorf("read %s:1: binary data, not a log (hint: pass a text log, which may be compressed or archived)", s.name)
 	case s.damage == CutEnds && s.coverage != nil && s.coverage.Missed > 0:
 		return fmt.Errorf("read %s: its lines are truncated, and what remains is not recognised (hint: %s)", s.name, wholeLinesHint)
+	case s.flawed.Count > 0:
+		return fmt.Errorf("read %s", s.describeFlaw())
 	case s.garbled > 0:
 		return fmt.Errorf("read %s:%d: none of its %d lines can be parsed, although %d start like Raft log lines",
 			s.name, max(s.firstLine, 1), s.lines, s.garbled)
@@ -216,8 +218,11 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 	}
 	if r.IsLeftOut(s.name) {
 		add("%s was skipped: its format is unknown, and the other logs have known formats (hint: "+
-			"analyze it separately, or describe it with raftdiag formats learn)", s.name)
+			"analyze it separately, or see raftdiag explain format-files)", s.name)
 		return
+	}
+	if s.flawed.Count > 0 {
+		r.Notes = append(r.Notes, s.describeFlaw())
 	}
 	if s.freeformLines > 0 {
 		r.Notes = append(r.Notes, s.freeformNote())

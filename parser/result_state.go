@@ -55,6 +55,7 @@ type SourceState struct {
 	LastOther                                                                 raftdiag.Stamp `json:",omitempty"`
 	EitherDay                                                                 bool           `json:",omitempty"`
 	Damage                                                                    Damage         `json:",omitempty"`
+	Flawed                                                                    flawedEvents   `json:",omitzero"`
 	OwnNote                                                                   string         `json:",omitempty"`
 	Error                                                                     string         `json:",omitempty"`
 	Seen                                                                      *Coverage      `json:",omitempty"`
@@ -186,7 +187,7 @@ func (s *source) state() SourceState {
 		UnknownErrors: s.findUnknownErrors(), Versions: s.versions,
 		Lines: s.lines, Events: s.events, Garbled: s.garbled, LostEvents: s.lostEvents, Orphans: s.orphans, Undirected: s.undirected,
 		Capped: s.capped, Yearless: s.yearless, Stamped: s.stamped, FirstLine: s.firstLine,
-		Binary: s.binary, Sniffed: s.sniffed, OwnLines: s.freeformLines,
+		Binary: s.binary, Sniffed: s.sniffed, OwnLines: s.freeformLines, Flawed: s.flawed,
 		First: s.first, Last: s.last, LastOther: s.lastOther, Damage: s.damage, EitherDay: s.dayOrder == stamp.AmbiguousOrder,
 	}
 	if n := s.places(); n != s.lines {
@@ -381,7 +382,7 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 		copies: x.Copies, kind: intake.Packing(x.Packing),
 		lines: x.Lines, events: x.Events, garbled: x.Garbled, lostEvents: x.LostEvents, orphans: x.Orphans, undirected: x.Undirected,
 		capped: x.Capped, yearless: x.Yearless, stamped: x.Stamped, firstLine: x.FirstLine,
-		binary: x.Binary, sniffed: x.Sniffed, freeformLines: x.OwnLines,
+		binary: x.Binary, sniffed: x.Sniffed, freeformLines: x.OwnLines, flawed: x.Flawed,
 		first: x.First, last: x.Last, lastOther: x.LastOther, damage: x.Damage, coverage: x.Seen, versions: x.Versions,
 	}
 	known := &restored{format: x.Format, system: x.System, alarms: x.Alarms, unknownErrors: x.UnknownErrors,

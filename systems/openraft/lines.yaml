@@ -8,8 +8,8 @@ dialects:
   # openraft 0.9 and 0.10. IDs appear in tracing spans, or as id= in the text. Message handling is logged at debug level.
   - name: openraft
     doc: >-
-      openraft 0.9 and 0.10 through tracing: elections and votes, replication errors, higher votes, storage errors. The spans
-      identify node (id) and group (cluster).
+      openraft 0.9 and 0.10 through tracing: elections and votes, replication errors, higher votes, storage errors. At level debug,
+      0.10 also shows appends, responses, commits and applies. The spans identify node (id) and group (cluster).
     family: openraft
     applies:
       - {logger: 'openraft{}'}
@@ -216,13 +216,6 @@ dialects:
       - text: 'RAFT_event id={self:word} {}notify: StorageError: {err}'
         sign: storage_broken
         unverified: true
-      - text: 'RAFT_event id={self:word} {}notify: replication::Progress: target={peer:word}, result: (Conflict:{text})'
-        sign: append_refused
-        way: in
-        samples:
-          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=2 cluster=foo}: openraft::core::raft_core: RAFT_event id=2  notify: replication::Progress: target=1, result: (Conflict:T1-N2.5), stream_id: 3, inflight_id: 7'
-            means: 'symptom Text:"T1-N2.5" Symptom:append_refused in Self:2 Peer:1'
-            group: foo
       - text: 'RAFT_event id={self:word} {}cmd: SendVote: {}<T{term:int}-N{}'
         sign: campaign
         unverified: true
@@ -230,15 +223,124 @@ dialects:
         sign: campaign
         set: {type: MsgPreVote}
         unverified: true
+
+      # Replication, from the Display implementations of 0.10. A log ID is T1-N2.5, or 1.5 with the standard leader ID.
+      # Votes stay symptoms: a node may grant two in one term. {node=n:int} lets a node have the ID 0.
+      - text: 'RAFT_event id={self:word} {}input: AppendEntries: vote=<T{term:int}-N{leader:int}:Q>, prev_log_id={prev}, leader_commit={committed}, entries={}'
+        sign: noise
+        hook: readOpenraftReceived
+        samples:
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=1 cluster=foo}: openraft::core::raft_core: RAFT_event id=1   input: AppendEntries: vote=<T1-N2:Q>, prev_log_id=T1-N2.4, leader_commit=T1-N2.3, entries=[T1-N2.5:normal:Set(a),T1-N2.6:normal:Set(b)]'
+            means: 'received 2->1 MsgApp Term:1 Log:?/4 Commit:3 Entries:2'
+            group: foo
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=1 cluster=foo}: openraft::core::raft_core: RAFT_event id=1   input: AppendEntries: vote=<T1-N0:Q>, prev_log_id=None, leader_commit=None, entries=[0.0:membership:{voters:[{0:a,1:b}], learners:[]},1.1:blank]'
+            means: 'received 0->1 MsgApp Term:1 Log:?/0 Entries:1'
+            group: foo
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=1 cluster=foo}: openraft::core::raft_core: RAFT_event id=1   input: AppendEntries: vote=<T1-N2:Q>, prev_log_id=T1-N2.6, leader_commit=T1-N2.6, entries=[]'
+            means: 'received 2->1 MsgApp Term:1 Log:?/6 Commit:6'
+            group: foo
+      - text: 'next_request: AppendEntries: vote=<T{term:int}-N{leader:int}:Q>, prev_log_id={prev}, leader_commit={committed}, entries={}'
+        sign: noise
+        hook: readOpenraftSent
+        samples:
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=2 cluster=foo}:replication{id=2 target=1}: openraft::replication::stream_state: next_request: AppendEntries: vote=<T1-N2:Q>, prev_log_id=T1-N2.4, leader_commit=T1-N2.3, entries=[T1-N2.5:blank,T1-N2.6:blank,..,T1-N2.30:normal:Set(a)]'
+            means: 'sent 2->1 MsgApp Term:1 Log:?/4 Commit:3 Entries:26'
+            group: foo
+      - text: 'RAFT_event id={node=n:int} {}cmd: Respond: when: IOFlushed >= (by:<T{term:int}-N{to=n:int}:Q>, {}), resp: AppendEntries Ok({}.{index:int})'
+        kind: sent
+        set: {type: MsgAppResp, reject: "false"}
+        samples:
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=1 cluster=foo}: openraft::core::raft_core: RAFT_event id=1     cmd: Respond: when: IOFlushed >= (by:<T1-N2:Q>, T1-N2.6), resp: AppendEntries Ok(T1-N2.6)'
+            means: 'sent 1->2 MsgAppResp Term:1 Log:?/6'
+            group: foo
+      - text: 'RAFT_stats id={node=n:int} {}cmd: send respond waiting for {}: AppendEntries Ok({}.{index:int})'
+        kind: sent
+        set: {type: MsgAppResp, reject: "false"}
+        samples:
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=1 cluster=foo}: openraft::core::raft_core: RAFT_stats id=1     cmd: send respond waiting for log_io: AppendEntries Ok(T1-N2.6)'
+            means: 'sent 1->? MsgAppResp Log:?/6'
+            group: foo
+      - text: 'RAFT_event id={node=n:int} {}cmd: Respond: when: None, resp: AppendEntries Err(Conflict({}.{index:int}))'
+        kind: sent
+        set: {type: MsgAppResp, reject: "true"}
+        samples:
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=1 cluster=foo}: openraft::core::raft_core: RAFT_event id=1     cmd: Respond: when: None, resp: AppendEntries Err(Conflict(T1-N2.5))'
+            means: 'sent 1->? MsgAppResp Log:?/5 Rejected'
+            group: foo
+      - text: 'RAFT_event id={node=n:int} {}notify: replication::Progress: target={from=n:int}, result: {}Match:{}.{index:int}){}'
+        kind: received
+        set: {type: MsgAppResp, reject: "false"}
+        samples:
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=2 cluster=foo}: openraft::core::raft_core: RAFT_event id=2  notify: replication::Progress: target=1, result: Ok((Match:T1-N2.5)), stream_id: StreamId(3), inflight_id: 7'
+            means: 'received 1->2 MsgAppResp Log:?/5'
+            group: foo
+      - text: 'RAFT_event id={node=n:int} {}notify: replication::Progress: target={from=n:int}, result: {}Conflict:{}.{index:int}){}'
+        kind: received
+        set: {type: MsgAppResp, reject: "true"}
+        samples:
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=2 cluster=foo}: openraft::core::raft_core: RAFT_event id=2  notify: replication::Progress: target=1, result: Ok((Conflict:T1-N2.5)), stream_id: StreamId(3), inflight_id: 7'
+            means: 'received 1->2 MsgAppResp Log:?/5 Rejected'
+            group: foo
+      - text: 'RAFT_event id={node=n:int} {}notify: HeartbeatProgress: target={from=n:int}, {}'
+        kind: received
+        set: {type: MsgHeartbeatResp}
+        samples:
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=2 cluster=foo}: openraft::core::raft_core: RAFT_event id=2  notify: HeartbeatProgress: target=1, leader_vote: StreamId(3), sending_time: 2024-05-06T10:11:12.124000Z+0000'
+            means: 'received 1->2 MsgHeartbeatResp'
+            group: foo
+      - text: 'RAFT_event id={self:word} {}cmd: SaveVote: <T{term:int}-N{vote:int}:{committed}>'
+        sign: noise
+        hook: readOpenraftSavedVote
+        samples:
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=2 cluster=foo}: openraft::core::raft_core: RAFT_event id=2     cmd: SaveVote: <T1-N2:->'
+            means: 'state Role:Candidate Term:1 Lead:none'
+            group: foo
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=2 cluster=foo}: openraft::core::raft_core: RAFT_event id=2     cmd: SaveVote: <T1-N2:Q>'
+            means: 'state Role:Leader Term:1 Lead:2'
+            group: foo
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=1 cluster=foo}: openraft::core::raft_core: RAFT_event id=1     cmd: SaveVote: <T1-N2:Q>'
+            means: 'state Role:Follower Term:1 Lead:2'
+            group: foo
+      - text: 'RAFT_event id={self:word} {}cmd: AppendEntries: vote: <T{term:int}-N{leader:int}:Q>, entries: {}'
+        sign: noise
+        hook: readOpenraftEntries
+        samples:
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=2 cluster=foo}: openraft::core::raft_core: RAFT_event id=2     cmd: AppendEntries: vote: <T1-N2:Q>, entries: [T1-N2.5:normal:Set(a)]'
+            means: 'proposed Term:1 Index:5'
+            group: foo
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=1 cluster=foo}: openraft::core::raft_core: RAFT_event id=1     cmd: AppendEntries: vote: <T1-N2:Q>, entries: [T1-N2.5:normal:Set(a)]'
+            means: 'symptom Term:1 Symptom:noise Self:1'
+            group: foo
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=2 cluster=foo}: openraft::core::raft_core: RAFT_event id=2     cmd: AppendEntries: vote: <T1-N2:Q>, entries: [T1-N2.7:membership:{voters:[{1:10.0.0.1:2100,2:10.0.0.2:2100},{2:10.0.0.2:2100,3:10.0.0.3:2100}], learners:[4:10.0.0.4:2100]}]'
+            means: 'config Config:voters=(2 3)&&(1 2) learners=(4)'
+            group: foo
+      - text: 'RAFT_event id={node=n:int} {}notify: IOFlushed: (by:<{}>, {}.{index:int})'
+        kind: appended
+        samples:
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=1 cluster=foo}: openraft::core::raft_core: RAFT_event id=1  notify: IOFlushed: (by:<T1-N2:Q>, T1-N2.6)'
+            means: 'appended Index:6'
+            group: foo
+      - text: 'RAFT_event id={node=n:int} {}cmd: SaveCommittedAndApply: ({}, {}.{commit:int}]'
+        kind: committed
+        samples:
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=1 cluster=foo}: openraft::core::raft_core: RAFT_event id=1     cmd: SaveCommittedAndApply: (T1-N2.3, T1-N2.6]'
+            means: 'committed Commit:6'
+            group: foo
+      - text: 'RAFT_event id={node=n:int} {}notify: sm::Result(Ok(ApplyResult({}last_applied={}.{index:int})))'
+        kind: applied
+        samples:
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=1 cluster=foo}: openraft::core::raft_core: RAFT_event id=1  notify: sm::Result(Ok(ApplyResult([4, 7), last_applied=T1-N2.6)))'
+            means: 'applied Index:6'
+            group: foo
+      - text: 'RAFT_event id={node=n:int} {}notify: Tick {}'  # shows that the node runs while nothing arrives
+        kind: state
+        samples:
+          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=1 cluster=foo}: openraft::core::raft_core: RAFT_event id=1  notify: Tick 12'
+            means: state
+            group: foo
       - text: 'RAFT_event id={self:word} '
         sign: noise
         samples:
-          - line: '2024-05-06T10:11:12.123456Z DEBUG RaftCore{id=1 cluster=foo}:handle_api_msg{state=Follower id=1}: openraft::core::raft_core: RAFT_event id=1   input: AppendEntries: vote=<T1-N2:Q>, prev_log_id=T1-N2.4, leader_commit=T1-N2.4, entries=[T1-N2.5]'
-            means: 'symptom Symptom:noise Self:1'
-            group: foo
-          - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=2 cluster=foo}: openraft::core::raft_core: RAFT_event id=2  notify: replication::Progress: target=1, result: (Match:T1-N2.5), stream_id: 3, inflight_id: 7'
-            means: 'symptom Symptom:noise Self:2'
-            group: foo
           - line: '2024-05-06T10:11:12.125456Z DEBUG RaftCore{id=1 cluster=foo}: openraft::core::raft_core: RAFT_event id=1     cmd: Replicate: target=2, req: Replicate{log_id_range: (T1-N2.3, T1-N2.5], inflight_id: 7}'
             means: 'symptom Symptom:noise Self:1'
             group: foo

@@ -196,7 +196,7 @@ func (l *Line) readState(m messageName, said bool, e *raftdiag.Event, row *int) 
 		}
 		switch w := l.subword(i); w {
 		case "start", "starts", "started", "starting", "restarted", "booted", "boot", "created", "initialized", "recovered":
-			starts = true
+			starts = !l.hasWord("timer", "timeout") // "election timer started" is no restart
 		case "shutdown", "killed", "stopped", "stopping":
 			stops = i < 4
 		case "shutting":

@@ -1,6 +1,9 @@
 package freeform
 
-import "github.com/raftdiag/raftdiag"
+import (
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
+)
 
 // NodeNouns are what programs call a node, also cut short: S2, node-2, peer 2.
 var NodeNouns = map[string]bool{"node": true, "server": true, "peer": true, "replica": true, "member": true, "raft": true, "s": true, "n": true, "p": true, "srv": true, "svr": true,
@@ -55,11 +58,15 @@ var nonNodeWords = map[string]bool{"t": true, "term": true, "index": true, "i": 
 //
 //	[2] ..., [node 2] ..., S2 ..., Node 2 ..., candidate[1]: ..., RaftServer{2-orders}
 //
-// and after a counter and a topic. It returns the token after it.
+// and after a time of day, a counter and a topic. It returns the token after it.
 func (l *Line) findSelf() (n raftdiag.NodeID, behind int) {
 	l.selfRole, l.selfTerm, l.isSelfUncertain = raftdiag.UnknownRole, 0, false
 	i := 0
-	for i < len(l.Tokens) && i < 3 { // 012345 VOTE S2 ...
+	_, clockEnd := stamp.ReadTimeOfDay(l.text) // no envelope takes a time without a date
+	for i < len(l.Tokens) && l.Tokens[i].Start < clockEnd {
+		i++
+	}
+	for end := min(i+3, len(l.Tokens)); i < end; { // 012345 VOTE S2 ...
 		t := &l.Tokens[i]
 		topic := t.Kind == 'w' && t.End-t.Start <= 5 && t.End-t.Start >= 3 && isUpperCase(l.text[t.Start:t.End]) && i+1 < len(l.Tokens) && l.Tokens[i+1].Kind == 'w' &&
 			(l.Tokens[i+1].HasNumber || l.isNodeAndNumber(i+1))

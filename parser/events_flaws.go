@@ -1,0 +1,140 @@
+package parser
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A flaw is a field of one of raftdiag's own events that is missing or cannot be read: its place in flawKeys, from 1.
+// The author of a hand-written trace needs its name and line, since the event is dropped or proves less.
+type flaw uint8
+
+// flawKeys are the keys of events with their JSON types.
+var flawKeys = append([]raftdiag.FieldInfo{{Key: "kind"}, {Key: "node", Type: "id"}, {Key: "time"}}, raftdiag.FieldList()...)
+
+func flawOf(key string) flaw {
+	return flaw(slices.IndexFunc(flawKeys, func(f raftdiag.FieldInfo) bool { return f.Key == key }) + 1)
+}
+
+// requiredFields returns the fields without which an event cannot be followed.
+func requiredFields(e *raftdiag.Event) raftdiag.Field {
+	const header = raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo
+	switch e.Kind {
+	case raftdiag.Appended, raftdiag.EntryCommitted, raftdiag.Applied:
+		return raftdiag.HasIndex
+	case raftdiag.Sent, raftdiag.Received:
+		switch e.Type {
+		case raftdiag.MsgApp:
+			return header | raftdiag.HasTerm | raftdiag.HasIndex | raftdiag.HasEntries
+		case raftdiag.MsgAppResp:
+			return header | raftdiag.HasTerm | raftdiag.HasIndex | raftdiag.HasReject
+		case raftdiag.MsgVote:
+			return header | raftdiag.HasTerm
+		case raftdiag.MsgVoteResp:
+			return header | raftdiag.HasTerm | raftdiag.HasReject
+		}
+		return header
+	}
+	return 0
+}
+
+// findMissingField returns the first required field that an event lacks. An event with a position was
+// exported from another log, which need not have printed everything.
+func findMissingField(e *raftdiag.Event) flaw {
+	missing := requiredFields(e) &^ e.Set
+	switch {
+	case e.Pos.Line != 0:
+	case missing != 0:
+		return flaw(slices.IndexFunc(flawKeys, func(f raftdiag.FieldInfo) bool { return missing&f.Bit != 0 }) + 1)
+	case e.Node == 0 && e.Writer == "":
+		return flawOf("node")
+	}
+	return 0
+}
+
+// findInvalidField returns the first field of an unreadable event whose value is invalid, or 0 if the line is cut off.
+func findInvalidField(line []byte) (found flaw) {
+	if !gjson.ValidBytes(line) {
+		return 0
+	}
+	kind := gjson.GetBytes(line, "kind").Raw
+	gjson.ParseBytes(line).ForEach(func(k, v gjson.Result) bool {
+		if json.Unmarshal([]byte(`{"kind":`+kind+`,`+k.Raw+`:`+v.Raw+`}`), new(raftdiag.Event)) != nil {
+			found = flawOf(k.Str)
+		}
+		return found == 0
+	})
+	return found
+}
+
+// lacksKnownKind reports whether an object that has no known kind is an event all the same: it has a time,
+// a node, and a message's ends or a kind and an index, and no key that events do not have.
+func lacksKnownKind(line []byte) bool {
+	if !mentions(line, `"node"`) || !mentions(line, `"term"`) && !mentions(line, `"kind"`) || !gjson.ValidBytes(line) {
+		return false
+	}
+	has, isForeign := map[string]bool{}, false
+	gjson.ParseBytes(line).ForEach(func(k, _ gjson.Result) bool {
+		has[k.Str], isForeign = true, flawOf(k.Str) == 0
+		return !isForeign
+	})
+	return !isForeign && has["time"] && has["node"] && (has["type"] && has["from"] && has["to"] || has["kind"] && has["index"])
+}
+
+// flawedEvents counts the events of a source that have a flaw, and remembers the first.
+type flawedEvents struct {
+	Count, Line int64
+	Key         string
+	IsInvalid   bool // else it is missing
+}
+
+func (s *source) countFlaw(it *item) {
+	key, isInvalid := flawKeys[it.flaw-1].Key, it.ev.Kind == raftdiag.Garbled
+	if key == "node" && !isInvalid && s.label != "" {
+		return
+	}
+	if s.flawed.Count++; s.flawed.Count == 1 {
+		s.flawed.Line, s.flawed.Key, s.flawed.IsInvalid = it.ev.Pos.Line, key, isInvalid
+	}
+}
+
+// describeFlaw names the line and the field of the source's first flawed event.
+func (s *source) describeFlaw() string {
+	f := &s.flawed
+	problem := "is missing"
+	if f.IsInvalid {
+		problem = "is not " + describeValue(f.Key)
+	}
+	text := fmt.Sprintf("%s:%d: field %q %s", s.name, f.Line, f.Key, problem)
+	if f.Count > 1 {
+		text += fmt.Sprintf("; %d events have a missing or invalid field", f.Count)
+	}
+	return text + " (hint: raftdiag explain logging json lists the fields)"
+}
+
+// describeValue says what the value of a key must be.
+func describeValue(key string) string {
+	switch key {
+	case "kind":
+		return "a known kind such as sent or received"
+	case "time":
+		return "an RFC 3339 timestamp"
+	case "type":
+		return "a message type such as MsgApp"
+	}
+	switch f := flawOf(key); {
+	case f == 0:
+	case flawKeys[f-1].Type == "id":
+		return "a numeric node ID"
+	case flawKeys[f-1].Type == "integer":
+		return "a non-negative integer"
+	case flawKeys[f-1].Type == "boolean":
+		return "true or false"
+	}
+	return "valid"
+}
