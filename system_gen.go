@@ -34,5 +34,6 @@ var systemTable = []SystemInfo{
 	{System: "raft-rs", Title: "a program on raft-rs", Runs: "", ElectionTimeout: 0},
 	{System: "hashicorp-raft", Title: "a program on hashicorp/raft", Runs: "", ElectionTimeout: 1000000000},
 	{System: "dragonboat", Title: "a program on Dragonboat", Runs: "", ElectionTimeout: 0},
+	{System: "openraft", Title: "openraft", Runs: "", ElectionTimeout: 0},
 	{System: "weaviate", Title: "Weaviate", Runs: "", ElectionTimeout: 5000000000},
 }

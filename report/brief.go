@@ -301,16 +301,16 @@ func (p *page) nothingRead(r *raftdiag.Report) {
 	}
 	p.blank()
 	p.lead("Next step:", nothingReadStep)
-	p.commands([]string{"raftdiag formats learn FILE"}, 2)
+	p.commands([]string{"raftdiag explain logging"}, 2)
 	p.blank()
 	p.line(say(strong, "More: "), say(normal, "raftdiag formats FILE"))
-	p.line(say(normal, "      raftdiag explain logging"))
+	p.line(say(normal, "      raftdiag explain format-files"))
 }
 
 const (
 	nothingReadHeadline = "No Raft log lines were recognised in these inputs."
 	nothingReadStep     = "Pass the logs of the cluster's nodes, at level info or more verbose. " +
-		"For your own program, generate a description of its log format."
+		"For your own program, add tracing."
 )
 
 // isOfOneProgram reports whether that program is all that the inputs show: none is empty, unreadable, about Raft or of another.

@@ -488,6 +488,7 @@ func (p *page) formatFiles() {
 }
 
 func (p *page) logging() {
+	p.WriteString(goGuide + "\n")
 	p.WriteString(strings.TrimSpace(raftlog.GoGuide))
 	p.WriteString("\n\n")
 	p.WriteString(strings.TrimSpace(raftlog.RustGuide))

@@ -8,6 +8,9 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
+//go:embed logging/go.md
+var goGuide string
+
 //go:embed logging
 var loggingHelpers embed.FS
 
@@ -15,7 +18,7 @@ var loggingHelpers embed.FS
 type helper struct{ language, file string }
 
 var helpers = []helper{
-	{"Go", "event.go.txt"}, {"Rust", "event.rs"}, {"Java", "RaftEvents.java"},
+	{"Rust", "event.rs"}, {"Java", "RaftEvents.java"},
 	{"C++", "event.hpp"}, {"Python", "event.py"}, {"TypeScript", "event.ts"},
 }
 
@@ -28,7 +31,7 @@ func (h helper) code() string {
 }
 
 func helperLanguages() []string {
-	var names []string
+	names := []string{"go"}
 	for _, h := range helpers {
 		names = append(names, strings.ToLower(h.language))
 	}
@@ -37,7 +40,7 @@ func helperLanguages() []string {
 
 // lineFields are the fields of a line other than its time.
 var lineFields = []struct{ name, doc string }{
-	{"node", "ID of the node that logs the line. 0 means no node: if your IDs start at 0, add 1 to all of them"},
+	{"node", "ID of the node that logs the line. It is a number, and may be 0"},
 	{"kind", "the event, from the table below"},
 	{"term", "the node's current term. For a message, the term that it carries; for entry and appended, the entry's term"},
 	{"index", "log index, starting at 1. MsgApp: prevLogIndex. MsgAppResp: the last matching index, or the rejected prevLogIndex. " +
@@ -72,28 +75,25 @@ var lineKinds = []struct {
 	{raftdiag.Stopped, "the node shuts down"},
 }
 
-// loggingIn prints the event format and the helper that writes it in language.
+// loggingIn prints the event format and the helper that writes it in language. Go has a module instead, and json is the format alone.
 func (p *page) loggingIn(language string) error {
 	language = strings.ToLower(language)
 	if other, ok := map[string]string{"golang": "go", "cpp": "c++", "py": "python", "ts": "typescript", "rs": "rust"}[language]; ok {
 		language = other
 	}
+	switch language {
+	case "go":
+		p.WriteString(goGuide)
+		return nil
+	case "json":
+		p.eventFormat()
+		return nil
+	}
 	for _, h := range helpers {
 		if strings.ToLower(h.language) != language {
 			continue
 		}
-		p.text("", "To diagnose any Raft implementation, log one line of JSON for each message and for each step of an entry. "+
-			"A line has a timestamp and up to eleven fields. Other output may be mixed with these lines.")
-		p.line("")
-		for _, f := range lineFields {
-			p.hanging(fmt.Sprintf("  %-8s ", f.name), strings.Repeat(" ", 11), f.doc)
-		}
-		p.line("")
-		p.line("When to log each kind:")
-		p.line("")
-		for _, k := range lineKinds {
-			p.hanging(fmt.Sprintf("  %-17s ", k.kind), strings.Repeat(" ", 20), k.where)
-		}
+		p.eventFormat()
 		p.line("")
 		p.line("Copy this " + h.language + " helper into your program:")
 		p.line("")
@@ -110,4 +110,19 @@ func (p *page) loggingIn(language string) error {
 		hint = " (hint: choose one of " + strings.Join(helperLanguages(), ", ") + ")"
 	}
 	return usagef("no helper for the language %q%s", language, hint)
+}
+
+func (p *page) eventFormat() {
+	p.text("", "To diagnose any Raft implementation, log one line of JSON for each message and for each step of an entry. "+
+		"A line has an RFC 3339 timestamp in time, and the fields below. Other output may be mixed with these lines.")
+	p.line("")
+	for _, f := range lineFields {
+		p.hanging(fmt.Sprintf("  %-8s ", f.name), strings.Repeat(" ", 11), f.doc)
+	}
+	p.line("")
+	p.line("When to log each kind:")
+	p.line("")
+	for _, k := range lineKinds {
+		p.hanging(fmt.Sprintf("  %-17s ", k.kind), strings.Repeat(" ", 20), k.where)
+	}
 }

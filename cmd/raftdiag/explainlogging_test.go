@@ -33,7 +33,6 @@ func camel(s string) string { return s }
 func snake(s string) string { return strings.ToLower(strings.Replace(s, "raft", "raft_", 1)) }
 
 var tries = map[string]try{
-	"Go":     {"main.go", "event.go", "package main\n\nfunc main() {\n", "}\n", camel, "false", [][]string{{"go", "run", "main.go", "event.go"}}},
 	"Rust":   {"main.rs", "event.rs", "mod event;\nuse event::*;\nfn main() {\n", "}\n", snake, "false", [][]string{{"rustc", "main.rs"}, {"./main"}}},
 	"Java":   {"Main.java", "RaftEvents.java", "class Main {\npublic static void main(String[] a) {\n", "}\n}\n", func(s string) string { return "RaftEvents." + s }, "false", [][]string{{"javac", "Main.java", "RaftEvents.java"}, {"java", "Main"}}},
 	"C++":    {"main.cpp", "event.hpp", "#include \"event.hpp\"\nint main() {\n", "}\n", snake, "false", [][]string{{"c++", "-std=c++17", "-Wall", "-Wextra", "-Werror", "main.cpp"}, {"./a.out"}}},
@@ -132,11 +131,7 @@ func TestLoggingHelpers(t *testing.T) {
 // installed reports whether a tool runs. Some machines have one in its place that only
 // says how to install it.
 func installed(tool string) bool {
-	asks := "--version"
-	if tool == "go" {
-		asks = "version"
-	}
-	return exec.Command(tool, asks).Run() == nil
+	return exec.Command(tool, "--version").Run() == nil
 }
 
 // meaning is an event without its time and place. Helpers differ in how they write

@@ -338,5 +338,5 @@ func (p *page) coverage(c parser.Coverage) {
 	for _, s := range c.Shapes {
 		p.line(fmt.Sprintf("  %9d ×  %s  %s", s.Lines, report.Safe(s.First.String()), report.Safe(s.Text)))
 	}
-	p.line("  raftdiag formats learn LOG drafts a format file for such lines.")
+	p.line("  raftdiag explain format-files shows how to describe such lines.")
 }
