@@ -226,7 +226,7 @@ func (d *document) head(s *screen.Screen) {
 }
 
 func (d *document) nothingRead(*raftdiag.Report) {
-	d.block("# NOTHING READ: "+nothingReadHeadline, "**Next step:** "+nothingReadStep, codeBlock("raftdiag formats learn FILE"))
+	d.block("# NOTHING READ: "+nothingReadHeadline, "**Next step:** "+nothingReadStep, codeBlock("raftdiag explain logging"))
 }
 
 func (d *document) rule(group string, v raftdiag.RunVerdict) {
