@@ -11,7 +11,9 @@ import (
 var messageTypes = []string{"append", "answer", "heartbeat", "heartbeat answer", "vote request", "vote", "proposal", "other"}
 
 // messageLabels are the names of messageTypes in diagrams.
-var messageLabels = []string{"append", "append response", "heartbeat", "heartbeat response", "vote request", "vote response", "proposal", "other"}
+var messageLabels = []string{
+	"append", "append response", "heartbeat", "heartbeat response", "vote request", "vote response", "proposal", "other",
+}
 
 func typeOf(t raftdiag.MessageType) int {
 	switch t {

@@ -391,7 +391,8 @@ func (p *page) exitCodes() {
 	}
 	p.line("")
 	p.text("",
-		"demo exits with 0 if the diagnosis matches the injected fault, and 1 otherwise. diff exits with 0 if nothing differs, and 1 otherwise. "+
+		"demo exits with 0 if the diagnosis matches the injected fault, and 1 otherwise. "+
+			"diff exits with 0 if nothing differs, and 1 otherwise. "+
 			"digest, events and timeline exit with 0, 64, 65 or 70. watch exits like analyze, and with --until as docs/WATCH.md says.")
 }
 
@@ -426,8 +427,10 @@ var limits = []string{
 	"A healthy leader logs nothing about replication. Without messages, no-broadcast, no-response and no-commit-advance remain unknown.",
 	"When a process is down, new connections are refused. In a network partition, they time out. When a process is paused, its " +
 		"connections stay open and its own log has a gap. One node's log cannot distinguish these cases, so pass the logs of all nodes.",
-	"A one-way partition looks much like a full partition. The differences are which node campaigned first and whose messages still arrived.",
-	"CPU starvation can look like a slow disk. Only a measured write proves a slow disk, and hashicorp/raft and NATS log no such measurement.",
+	"A one-way partition looks much like a full partition. " +
+		"The differences are which node campaigned first and whose messages still arrived.",
+	"CPU starvation can look like a slow disk. " +
+		"Only a measured write proves a slow disk, and hashicorp/raft and NATS log no such measurement.",
 	"One wrong address, a learner that is down or a leadership transfer often affects no write. The verdict is then degraded or healthy.",
 	"Startup and shutdown produce alarming errors. " +
 		"Errors in the first seconds that never recur are ignored unless a later failure depends on them.",
@@ -457,7 +460,8 @@ func (p *page) limits() {
 
 func (p *page) formatFiles() {
 	p.text("", "To read an unsupported log format, describe it in a YAML file and pass that with --format-file. Each rule has the text of "+
-		"a line, with {placeholders} for its values, and the event (kind) or symptom (sign) that it reports. docs/FORMATS.md is the reference.")
+		"a line, with {placeholders} for its values, and the event (kind) or symptom (sign) that it reports. "+
+		"docs/FORMATS.md is the reference.")
 	p.line("")
 	for _, l := range []string{
 		"dialects:",

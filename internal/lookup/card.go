@@ -77,7 +77,8 @@ func (x *Index) Cards(entries []Entry, system raftdiag.System) (cards []Card) {
 			e.Systems = []raftdiag.System{system}
 		}
 		c := x.makeCard(e)
-		if c.Procedure != nil && slices.ContainsFunc(cards, func(o Card) bool { return o.Procedure != nil && o.Procedure.Title == c.Procedure.Title }) {
+		hasSameProcedure := func(o Card) bool { return o.Procedure != nil && o.Procedure.Title == c.Procedure.Title }
+		if c.Procedure != nil && slices.ContainsFunc(cards, hasSameProcedure) {
 			c.Procedure = nil
 		}
 		cards = append(cards, c)

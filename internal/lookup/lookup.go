@@ -200,7 +200,8 @@ var quoteWords = strings.NewReplacer("the quoted lines", "such lines", "the quot
 
 // explainEvent joins the rule's note, its harmless row and the explanation of the event.
 func (x *Index) explainEvent(r rule, event *raftdiag.Event, line string) Entry {
-	e := Entry{Text: parser.DescribeTemplate(r.Text), Dialect: r.dialect, Pack: r.pack.Name, Source: r.Source, Sample: line, Bugs: x.findBugs(line)}
+	e := Entry{Text: parser.DescribeTemplate(r.Text), Dialect: r.dialect, Pack: r.pack.Name, Source: r.Source, Sample: line}
+	e.Bugs = x.findBugs(line)
 	if isShared := strings.Contains(r.dialect, ", "); !isShared && !r.pack.Name.IsLibrary() && r.pack.Name != systems.CommonPack {
 		e.Systems = []raftdiag.System{r.pack.Name}
 	}

@@ -15,7 +15,8 @@ type State struct {
 func States() []State {
 	return []State{
 		{"UNSAFE", "", "a Raft safety property is violated",
-			"The logs show something that Raft must never allow, such as two leaders in one term or different entries committed at one index. " +
+			"The logs show something that Raft must never allow, such as two leaders in one term " +
+				"or different entries committed at one index. " +
 				"Committed data may be lost or inconsistent. In JSON, answer.unsafe is true.",
 			"Stop writes, and back up every node's data directory before you restart or repair anything."},
 		{"DOWN", "down", "writes fail at the end of the logs",

@@ -45,10 +45,11 @@ func makePastePage(program packedProgram) (page, error) {
 	script, style := hashElement(answer.String(), "script"), hashElement(answer.String(), "style")
 	const policy = denyAll + "; worker-src blob:; script-src 'wasm-unsafe-eval' %s; style-src %s"
 	return page{Path: "index.html", template: "paste.html",
-		Title:       "Why is my Raft cluster down? Paste its logs",
-		Description: "Paste the logs of etcd, Consul, Vault, NATS or another Raft system to see whether it is down, why, and what to do. The logs stay in your browser.",
-		Policy:      fmt.Sprintf(policy, "'self' "+script, "'self' "+style) + "; connect-src 'self'",
-		Body:        map[string]any{"Offline": fmt.Sprintf(policy, script, style), "Megabytes": paste.MaxMegabytes, "Program": program},
+		Title: "Why is my Raft cluster down? Paste its logs",
+		Description: "Paste the logs of etcd, Consul, Vault, NATS or another Raft system to see whether it is down, why, and what to do. " +
+			"The logs stay in your browser.",
+		Policy: fmt.Sprintf(policy, "'self' "+script, "'self' "+style) + "; connect-src 'self'",
+		Body:   map[string]any{"Offline": fmt.Sprintf(policy, script, style), "Megabytes": paste.MaxMegabytes, "Program": program},
 	}, nil
 }
 

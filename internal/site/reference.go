@@ -71,7 +71,8 @@ func makeReference() (pages []page, known []byte, err error) {
 	slices.SortFunc(sections, func(a, b *section) int { return cmp.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
 	add("lines.html", "lines/index.html", "Errors and warnings of Raft systems",
 		"What the errors of etcd, Consul, Vault, NATS and other Raft systems mean, and how to fix them.", sections)
-	add("causes.html", "causes/index.html", "Why Raft clusters fail", "The causes of a stuck Raft cluster, with recovery procedures.", classes)
+	add("causes.html", "causes/index.html", "Why Raft clusters fail",
+		"The causes of a stuck Raft cluster, with recovery procedures.", classes)
 	add("states.html", "states/index.html", "Cluster states", "What each label at the top of a raftdiag report means.", lookup.States())
 	known, err = encodeKnownLines(lines)
 	return pages, known, err
