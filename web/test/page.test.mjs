@@ -128,7 +128,7 @@ test("what prints no time has its proof and no diagram", { skip }, async () => {
   await page.locator("#proof li").first().waitFor();
   assert.equal(await page.locator("canvas").isVisible(), false);
   assert.match(await page.locator("#way h2").textContent(), /entry 52/);
-  assert.match(await page.locator("#next").textContent(), /^Next step.*Run this on /i);
+  assert.match(await page.locator("#next").textContent(), /^Next stepOn .* run this read-only command/);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "sideways scroll");
   assert.deepEqual(wrong, []);
   await page.close();
