@@ -23,6 +23,7 @@ var gateSteps = []gateStep{
 	run(gates.TwoLeadersHeard),
 	run(gates.CommittedConflict),
 	run(gates.DoubleVote),
+	run(gates.VoteAfterOwn),
 	run(gates.OldTermCommit),
 	byNode(
 		run(gates.Regression), run(gates.NextBelowMatch), run(gates.BrokenLogRow), run(gates.OwnMatchBehind), run(gates.StrayMessage),

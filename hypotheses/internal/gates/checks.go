@@ -18,6 +18,8 @@ var (
 		Doc: "The same index is committed with two different terms."}
 	DoubleVote = &Check{Name: "double-vote", Run: (*Input).findDoubleVotes,
 		Doc: "A node votes for two candidates in the same term."}
+	VoteAfterOwn = &Check{Name: "vote-after-own", Run: eachLane((*Input).findVoteAfterOwn),
+		Doc: "A candidate votes for itself and for another in one term."}
 	StaleLogVote = &Check{Name: "stale-log-vote", Run: eachLane((*Input).findStaleLogVotes),
 		Doc: "A node votes for a candidate whose log is less up to date than its own."}
 	ForgottenVote = &Check{Name: "forgotten-vote", Run: eachLane((*Input).findForgottenVote),
