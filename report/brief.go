@@ -99,7 +99,11 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 		f.offer(min(rankCause+i*rankLines, rankLines), x, func(p *page) { p.subline(s, line, 3) })
 		f.offer(rankFirstNote, x, func(p *page) { p.subline(s, line, 0) })
 	}
-	f.offer(rankTable, f.add(tableSection, nil), func(p *page) { p.centre(s) })
+	tableRank := rankTable
+	if s.Label == screen.Unsafe {
+		tableRank = rankRest
+	}
+	f.offer(tableRank, f.add(tableSection, nil), func(p *page) { p.centre(s) })
 	f.addEvidence(s)
 	for i, n := range s.Notes[:min(len(s.Notes), screenNotes)] {
 		rank := min(rankFirstNote+i*rankNotes, rankNotes)
@@ -130,6 +134,10 @@ func (f *fitter) addEvidence(s *screen.Screen) {
 		case i == 0 && s.Label == screen.Unknown: // the line is the answer
 			f.offer(rankFirstEvidence, part, draw(4))
 			f.offer(rankFirstEvidence, part, draw(0))
+		case s.Label == screen.Unsafe: // only all lines together prove a violation
+			f.offer(rankFirstEvidence, part, draw(2))
+			f.offer(rankWholeEvidence, part, draw(4))
+			f.offer(rankRest, part, draw(0))
 		case i == 0:
 			f.offer(rankFirstEvidence, part, draw(2))
 			f.offer(rankWholeEvidence, part, draw(3))
