@@ -1,5 +1,7 @@
 package raftdiag
 
+import "time"
+
 // A TestOutcome says whether logs come from a run of a Go test, and how that run ended.
 type TestOutcome string
 
@@ -27,6 +29,25 @@ type TestRun struct {
 
 	// LastLine is the time of the run's last log line, in RFC 3339. It is set in a report on several runs.
 	LastLine string `json:"last_line,omitempty"`
+}
+
+// A TestTimeout is the end of a test binary at the -timeout of go test.
+type TestTimeout struct {
+	Limit   time.Duration // for all runs of the package together
+	Ran     time.Duration // how long the test that was running had taken
+	Blocked []BlockedCall // the most suspect first
+}
+
+// IsHang reports whether the running test used up a large part of the limit, which earlier runs otherwise did.
+func (t *TestTimeout) IsHang() bool { return t.Ran >= min(t.Limit/4, time.Minute) }
+
+// A BlockedCall is a place in a program at which goroutines wait.
+type BlockedCall struct {
+	Call       string // such as sync.(*Mutex).Lock, or chan send
+	Function   string // of the program, which makes the call
+	Position   string // FILE:LINE
+	Goroutines int
+	IsTest     bool // it is the goroutine of a test function
 }
 
 // IsOfTest reports whether the group's lines come from a Go test, whatever its outcome.

@@ -18,8 +18,8 @@ const (
 	patience = time.Minute
 )
 
-// diagnosis reads the logs of a failed test and returns what to print.
-func (r *Recorder) diagnosis() string {
+// diagnosis reads the logs of a test and returns what to print, and the verdict, which is empty if nothing was read.
+func (r *Recorder) diagnosis(outcome raftdiag.TestOutcome) (text string, verdict raftdiag.RunVerdict) {
 	var b strings.Builder
 	size, err := r.size()
 	if err != nil {
@@ -29,23 +29,26 @@ func (r *Recorder) diagnosis() string {
 		if err == nil {
 			b.WriteString("nothing: no node wrote to its log (hint: give Node(name) or its Handler to the logger of each node)")
 		}
-		return b.String()
+		return b.String(), ""
 	}
 	dir, _ := r.folder() // it exists, since something was written
 	ctx, stop := context.WithTimeout(context.Background(), patience)
 	defer stop()
 	o := r.Options
-	o.Test = raftdiag.TestRun{Outcome: raftdiag.TestFailed, Name: r.t.Name()}
-	arguments := "--test-outcome failed " + shell.Files(dir)
+	o.Test = raftdiag.TestRun{Outcome: outcome, Name: r.t.Name()}
+	arguments := "--test-outcome " + string(outcome) + " " + shell.Files(dir)
 	if rep, err := diagnose.Read(ctx, []string{dir}, o); err == nil || errors.Is(err, diagnose.ErrNothingRead) { // which the report says too
 		_ = report.Brief(&b, rep, report.Options{Width: width, Arguments: arguments}) // a builder takes all
-		if rep.Answer != nil {
-			return strings.TrimSuffix(b.String(), "\n")
+		if rep.Verdict != nil {
+			verdict = *rep.Verdict
 		}
 	} else {
 		fmt.Fprintln(&b, report.Safe(err.Error()))
 	}
-	return b.String() + "More: raftdiag analyze --full " + arguments
+	if command := "raftdiag analyze --full " + arguments; !strings.Contains(b.String(), command) { // raftdiag run finds the logs by it
+		b.WriteString("More: " + command)
+	}
+	return strings.TrimSuffix(b.String(), "\n"), verdict
 }
 
 // size returns the bytes in all logs, and the first error in writing one.

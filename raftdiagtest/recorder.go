@@ -14,10 +14,15 @@
 //
 // # What it prints
 //
-// A test that passes prints nothing. A test that fails logs the first screen of
+// By default, a test that passes prints nothing. A test that fails logs the first screen of
 // the report: what is wrong with the cluster, since when, and the lines that
 // prove it. If a test hangs until the -timeout of go test, which ends the process
 // without any clean-up, the report goes to the standard error shortly before.
+//
+// # Passing tests
+//
+// With [Recorder.FailIfUnsafe], or under raftdiag run --fail-on unsafe, the logs of a passing
+// test are checked too. If they show a safety violation, the test fails and logs the proof.
 //
 // # What it keeps
 //
@@ -39,6 +44,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/gotest"
 )
@@ -48,6 +54,10 @@ type Recorder struct {
 	// Options say how the logs are read and judged. The zero value does what
 	// raftdiag analyze does. Set them before the test ends.
 	Options diagnose.Options
+
+	// FailIfUnsafe fails a passing test whose logs show a safety violation, such as a double
+	// vote. New sets it if the environment variable RAFTDIAG_FAIL_ON is "unsafe".
+	FailIfUnsafe bool
 
 	t         testing.TB
 	artifacts string      // the test's artifact directory; empty without go test -artifacts
@@ -69,6 +79,7 @@ type Recorder struct {
 func New(t testing.TB) *Recorder {
 	t.Helper()
 	r := &Recorder{t: t, nodes: map[string]*Node{}, files: map[string]bool{}}
+	r.FailIfUnsafe = os.Getenv(gotest.FailOnVariable) == string(raftdiag.Unsafe)
 	if f := flag.Lookup("test.artifacts"); f != nil && f.Value.String() == "true" {
 		r.artifacts = t.ArtifactDir()
 	}
@@ -133,16 +144,27 @@ func (r *Recorder) finish() {
 		r.timer.Stop()
 	}
 	r.close()
-	var text string
-	r.verdict.Do(func() {
-		if r.t.Failed() || isPanicking() {
-			text = r.t.Name() + " failed; " + gotest.Reported + "\n" + r.diagnosis()
-		} else {
-			r.remove()
+	isFirst := false
+	r.verdict.Do(func() { isFirst = true })
+	if r.t.Failed() || isPanicking() {
+		if isFirst {
+			text, _ := r.diagnosis(raftdiag.TestFailed)
+			r.t.Log(r.t.Name() + " failed; " + gotest.Reported + "\n" + text)
 		}
-	})
-	if text != "" {
-		r.t.Log(text)
+		return
+	}
+	if r.FailIfUnsafe {
+		switch text, verdict := r.diagnosis(raftdiag.TestPassed); verdict {
+		case raftdiag.Unsafe:
+			r.t.Error(r.t.Name() + " passed its own checks but violated Raft safety; " + gotest.Reported + "\n" + text)
+			return
+		case "":
+			r.t.Log("raftdiagtest: safety was not checked; " + gotest.Reported + "\n" + text)
+			return
+		}
+	}
+	if isFirst { // else the timeout report refers to the logs
+		r.remove()
 	}
 }
 
@@ -167,7 +189,8 @@ func isPanicking() bool {
 func (r *Recorder) timeout() {
 	r.verdict.Do(func() {
 		head := r.t.Name() + " is about to run into the timeout of go test; " + gotest.Reported
-		_, _ = os.Stderr.WriteString(head + "\n" + r.diagnosis() + "\n")
+		text, _ := r.diagnosis(raftdiag.TestFailed)
+		_, _ = os.Stderr.WriteString(head + "\n" + text + "\n")
 	})
 }
 

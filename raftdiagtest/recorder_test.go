@@ -32,6 +32,7 @@ type outcome struct {
 func (o *outcome) Failed() bool        { return o.failed }
 func (o *outcome) Name() string        { return "TestFailover/of 3" }
 func (o *outcome) Log(args ...any)     { fmt.Fprintln(&o.log, args...) }
+func (o *outcome) Error(args ...any)   { o.failed = true; o.Log(args...) }
 func (o *outcome) Cleanup(f func())    { o.cleanups = append(o.cleanups, f) }
 func (o *outcome) Helper()             {}
 func (o *outcome) ArtifactDir() string { panic("only with -artifacts") }
@@ -72,6 +73,30 @@ func TestPassedSaysNothing(t *testing.T) {
 	}
 	if list, _ := os.ReadDir(dir); len(list) > 0 {
 		t.Errorf("kept %v", list)
+	}
+}
+
+// A passing test fails for a double vote, and only if it asks for the check.
+func TestPassedButUnsafe(t *testing.T) {
+	for _, c := range []struct {
+		variable  string
+		field     bool
+		candidate int
+		fails     bool
+	}{{"", false, 3, false}, {"", true, 3, true}, {"unsafe", false, 3, true}, {"unsafe", false, 2, false}} {
+		dir := folder(t)
+		t.Setenv("RAFTDIAG_FAIL_ON", c.variable)
+		o := &outcome{TB: t}
+		logs := raftdiagtest.New(o)
+		logs.FailIfUnsafe = logs.FailIfUnsafe || c.field
+		for _, to := range []int{2, c.candidate} {
+			fmt.Fprintf(logs.Node("n1"), `{"node":"1","kind":"sent","type":"MsgVoteResp","from":"1","to":"%d","term":4,"reject":false}`+"\n", to)
+		}
+		text := o.end()
+		kept, _ := os.ReadDir(dir)
+		if o.failed != c.fails || strings.Contains(text, "n1.log:2") != c.fails || len(kept) > 0 != c.fails {
+			t.Errorf("%+v: failed is %t, kept %v, printed %s", c, o.failed, kept, text)
+		}
 	}
 }
 

@@ -31,12 +31,16 @@ type child struct {
 	args           []string
 	stdin          io.Reader
 	stdout, stderr io.Writer
-	copy           *tail // of its output; may be nil
+	env            []string // added to ours
+	copy           *tail    // of its output; may be nil
+	isCaptured     bool     // its standard output goes only to copy, and its standard error only to stderr
+	betweenLines   func()   // is called when the output that was passed on ends with a whole line; may be nil
 }
 
 // run runs the command and returns the exit code that a shell would.
 func (c *child) run() (code int, err error) {
 	cmd := exec.Command(c.args[0], c.args[1:]...)
+	cmd.Env = append(os.Environ(), c.env...)
 	if cmd.Stdin = c.stdin; c.stdin == nil {
 		cmd.Stdin = os.Stdin
 	}
@@ -49,13 +53,19 @@ func (c *child) run() (code int, err error) {
 	open := func(to io.Writer) (*os.File, error) {
 		in, out, err := os.Pipe()
 		if err == nil {
-			streams = append(streams, &stream{in: in, out: out, to: to, lines: lineWriter{to: c.copy}, done: make(chan struct{})})
+			streams = append(streams, &stream{in: in, out: out, to: to, lines: lineWriter{to: c.copy}, betweenLines: c.betweenLines,
+				done: make(chan struct{})})
 		}
 		return out, err
 	}
 	switch {
 	case c.copy == nil:
 		cmd.Stdout, cmd.Stderr = c.stdout, c.stderr
+	case c.isCaptured:
+		if cmd.Stdout, err = open(io.Discard); err != nil {
+			return 0, err
+		}
+		cmd.Stderr = c.stderr
 	default:
 		out, err := open(c.stdout)
 		if err != nil {
@@ -123,11 +133,12 @@ func (c *child) run() (code int, err error) {
 
 // A stream passes on one output of a child.
 type stream struct {
-	in, out *os.File // of the pipe: where we read, where the child writes
-	to      io.Writer
-	lines   lineWriter
-	over    atomic.Bool // the child has ended
-	done    chan struct{}
+	in, out      *os.File // of the pipe: where we read, where the child writes
+	to           io.Writer
+	lines        lineWriter
+	betweenLines func()
+	over         atomic.Bool // the child has ended
+	done         chan struct{}
 }
 
 // pass copies until the output ends. Where nobody reads what we write, the child's
@@ -144,7 +155,9 @@ func (s *stream) pass() {
 			if _, err := s.to.Write(buf[:n]); err != nil {
 				return
 			}
-			s.lines.add(buf[:n])
+			if s.lines.add(buf[:n]); s.betweenLines != nil && (buf[n-1] == '\n' || s.to == io.Discard) {
+				s.betweenLines()
+			}
 		}
 		if err != nil {
 			return

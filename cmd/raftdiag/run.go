@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"syscall"
@@ -12,6 +14,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/gotest"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -19,99 +22,74 @@ import (
 const (
 	spooled    = 1 << 30 // bytes of output that are kept on disk, at most
 	mostProofs = 20      // test runs whose evidence is written
+
+	artifactsVariable = "RAFTDIAG_ARTIFACTS" // where logs of failed tests are kept
+	programVariable   = "RAFTDIAG"           // the program that package rafttrace calls
 )
 
 const cutNote = "the output exceeded the size limit, so its beginning was not analyzed"
 
+// runFailNames are the values of run's --fail-on.
+var runFailNames = []string{"never", string(raftdiag.Unsafe)}
+
 func newRun() *cobra.Command {
 	var (
-		q       question
-		logs    []string
+		r       runner
 		specs   []string
 		formats []string
-		proof   string
-		color   string
-		full    bool
+		failOn  string
 	)
 	cmd := &cobra.Command{
 		Use:   "run [flags] -- COMMAND [ARG...]",
 		Short: "Run a command such as go test, and diagnose it if it fails",
-		Long: `run runs a command and passes its input, output, signals and exit code through
-unchanged. If the command fails, run diagnoses the Raft logs in its output and
-prints the first screen of the report to standard error.
+		Long: `run runs a command and passes its input, output, signals and exit code through.
+If the command fails, run diagnoses the Raft logs in its output and prints the
+first screen of the report to standard error.
 
-The output of go test is split so that each test run is analyzed separately. Without
--v or -json, go test does not show which test printed a line; run then uses the lines
-since the last failure, starting where a new cluster last started.
+Each run of a Go test is analyzed separately, from its output or from the logs
+that rafttrace or raftdiagtest recorded. Failed runs are grouped by diagnosis,
+with one screen per kind, and their logs are kept in $RAFTDIAG_ARTIFACTS or the
+temporary directory. After a timeout, run lists the calls that were blocked.
+
+--fail-on unsafe also checks passing runs, and exits with 3 if the command
+succeeds although a run violated Raft safety.
+
+With --fail-on unsafe or a -count above 1, run adds -json to a go test command
+that has neither -v nor -json, and prints only the output of failed runs.
 
 If the nodes log to files, pass them with --logs, and the command's output is
-ignored. Go tests can record each node's log with the package raftdiagtest.
-
-Only the last 1 GiB of output is diagnosed. The output goes through a pipe, so the
-command may turn off colour.`,
+ignored. Up to 1 GiB of output is diagnosed per test run. The output goes
+through a pipe, so the command may turn off colour.`,
 		Example: `  raftdiag run -- go test ./...
+  raftdiag run --fail-on unsafe -- go test -count=500 -timeout=2h ./...
   raftdiag run --logs 'out/node*.log' -- make e2e
   raftdiag run -o markdown=incident.md --evidence-out out -- go test -json ./...`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return usagef("run: missing command (hint: raftdiag run -- go test ./...)")
 			}
-			var outs []output
-			if len(specs) > 0 {
-				var err error
-				if outs, err = parseOutputs(specs, formatNames()); err != nil {
-					return err
-				}
-				if slices.ContainsFunc(outs, func(o output) bool { return o.path == "" }) {
-					return usagef("run -o: standard output is reserved for the command (hint: -o %s=FILE)", outs[0].format)
-				}
+			if !slices.Contains(runFailNames, failOn) {
+				return usagef("run --fail-on %s: unsupported verdict (hint: %s)", failOn, strings.Join(runFailNames, ", "))
 			}
 			var err error
-			if q.formats, err = formatFiles(formats); err != nil {
+			if len(specs) > 0 {
+				if r.outs, err = parseOutputs(specs, formatNames()); err != nil {
+					return err
+				}
+				if slices.ContainsFunc(r.outs, func(o output) bool { return o.path == "" }) {
+					return usagef("run -o: standard output is reserved for the command (hint: -o %s=FILE)", r.outs[0].format)
+				}
+			}
+			if r.q.formats, err = formatFiles(formats); err != nil {
 				return err
 			}
-			if proof != "" {
-				if err := evidenceDir(proof); err != nil {
+			if r.proof != "" {
+				if err := evidenceDir(r.proof); err != nil {
 					return err
 				}
 			}
-			q.formatFiles = formats
-			c := &child{args: args, stdin: cmd.InOrStdin(), stdout: cmd.OutOrStdout(), stderr: cmd.ErrOrStderr()}
-			if len(logs) == 0 {
-				if c.copy, err = newTail("", spooled); err != nil {
-					return fmt.Errorf("run: keep a copy of the output: %w", err)
-				}
-				defer c.copy.close()
-			}
-			code, err := c.run()
-			if err != nil {
-				if code == 0 {
-					code = exitInternal
-				}
-				return coded{code, fmt.Errorf("run: %w", err)}
-			}
-			if code == 0 || code == exitSignal+int(syscall.SIGPIPE) { // nobody reads on: no failure
-				return exit(code)
-			}
-			// The signal that ended the command must not end the diagnosis.
-			ctx, stop := interruptible()
-			defer stop()
-			d := runDiagnosis{q: q, proof: proof, stderr: cmd.ErrOrStderr()}
-			if len(logs) > 0 {
-				err = d.files(ctx, logs)
-			} else {
-				err = d.output(ctx, commandOutput{"output", c.copy.reader()})
-				if d.report != nil && c.copy.cut {
-					d.report.Notes = slices.Insert(d.report.Notes, 0, cutNote)
-				}
-			}
-			if err == nil {
-				err = d.write(outs, full, color)
-			}
-			if err != nil {
-				fmt.Fprintf(d.stderr, "raftdiag: warning: could not diagnose the failure: %s\n", report.Safe(err.Error()))
-			}
-			return exit(code)
+			r.q.formatFiles, r.stderr, r.checksSafety = formats, cmd.ErrOrStderr(), failOn == string(raftdiag.Unsafe)
+			return r.run(&child{args: args, stdin: cmd.InOrStdin(), stdout: cmd.OutOrStdout(), stderr: r.stderr})
 		},
 	}
 	cmd.Flags().SetInterspersed(false)
@@ -119,24 +97,144 @@ command may turn off colour.`,
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
 	flags.Lookup("output").Usage = "write the report of a failure, as `FORMAT=PATH`: " + strings.Join(formatNames(), ", ") + "; repeatable"
-	flags.StringArrayVar(&logs, "logs", nil,
+	flags.StringArrayVar(&r.logs, "logs", nil,
 		"read the logs from `INPUT` (file, directory or glob) instead of the command's output; repeatable")
-	flags.StringVar(&proof, "evidence-out", "", "write the fewest log lines that reproduce the verdict to `DIR`")
-	flags.BoolVar(&full, "full", false, "print every finding, not just the first screen")
-	colorFlags(cmd, &color)
+	flags.StringVar(&r.proof, "evidence-out", "", "write the fewest log lines that reproduce the verdict to `DIR`")
+	flags.StringVar(&failOn, "fail-on", "never",
+		"fail a successful command whose logs have this `VERDICT`: "+strings.Join(runFailNames, ", "))
+	complete(cmd, "fail-on", runFailNames)
+	flags.BoolVar(&r.full, "full", false, "print every finding, not just the first screen")
+	colorFlags(cmd, &r.color)
 	return cmd
 }
 
-// output diagnoses what the command printed.
-func (d *runDiagnosis) output(ctx context.Context, o commandOutput) error {
-	if isOfTests, err := d.tests(ctx, []commandOutput{o}); isOfTests || err != nil {
-		return err
-	}
-	d.q.held = []parser.Held{(&excerpt{commandOutput: o}).held()}
-	return d.files(ctx, nil)
+// A runner runs one command and diagnoses it.
+type runner struct {
+	runDiagnosis
+	logs         []string
+	outs         []output
+	color        string
+	full         bool
+	checksSafety bool
+
+	watcher *testWatcher // nil with --logs
 }
 
-// files diagnoses logs that the command wrote.
+// run returns the command's exit code, or that of a safety violation, as an error.
+func (r *runner) run(c *child) error {
+	if self, err := os.Executable(); err == nil && os.Getenv(programVariable) == "" {
+		c.env = append(c.env, programVariable+"="+self)
+	}
+	if r.checksSafety {
+		c.env = append(c.env, gotest.FailOnVariable+"="+string(raftdiag.Unsafe))
+	}
+	if len(r.logs) == 0 {
+		release, err := r.watch(c)
+		if err != nil {
+			return fmt.Errorf("run: keep a copy of the output: %w", err)
+		}
+		defer release()
+	}
+	code, err := c.run()
+	if r.watcher != nil {
+		r.watcher.finish()
+	}
+	if err != nil {
+		if code == 0 {
+			code = exitInternal
+		}
+		return coded{code, fmt.Errorf("run: %w", err)}
+	}
+	if code == 0 && !r.checksSafety || code == exitSignal+int(syscall.SIGPIPE) { // a closed output is no failure
+		r.writePassed(code)
+		return exit(code)
+	}
+	// The signal that ended the command must not end the diagnosis.
+	ctx, stop := interruptible()
+	defer stop()
+	err = r.analyze(ctx)
+	isUnsafe := r.report != nil && *r.report.Verdict == raftdiag.Unsafe
+	switch {
+	case code == 0 && !isUnsafe && err != nil:
+		return fmt.Errorf("run: the command succeeded, but its safety was not checked: %w", err)
+	case code == 0 && !isUnsafe:
+		r.writePassed(code)
+		return nil
+	}
+	for _, err := range []error{err, r.write(code)} {
+		if err != nil {
+			fmt.Fprintf(r.stderr, "raftdiag: warning: could not diagnose the failure: %s\n", report.Safe(err.Error()))
+		}
+	}
+	if code == 0 {
+		code = exitUnsafe
+	}
+	return exit(code)
+}
+
+// watch prepares to follow the test runs in the command's output. release removes what is not kept.
+func (r *runner) watch(c *child) (release func(), err error) {
+	base := os.Getenv(artifactsVariable)
+	if base == "" || os.MkdirAll(base, 0o777) != nil {
+		base = os.TempDir()
+	}
+	if base, err = filepath.Abs(base); err != nil { // tests run in the directories of their packages
+		return nil, err
+	}
+	if c.copy, err = newTail("", spooled); err != nil {
+		return nil, err
+	}
+	dir, err := os.MkdirTemp(base, "raftdiag-run-*")
+	if err != nil {
+		c.copy.close()
+		return nil, err
+	}
+	var echo io.Writer
+	if c.args, c.isCaptured = withJSON(c.args, r.checksSafety); c.isCaptured {
+		echo = c.stdout
+	}
+	progress := newTestProgress(r.stderr, c.isCaptured && isTerminal(r.stderr))
+	r.watcher = newTestWatcher(c.copy, dir, progress, echo)
+	if r.checksSafety {
+		r.watcher.checker = newSafetyChecker(r.q)
+	}
+	c.env, c.betweenLines = append(c.env, artifactsVariable+"="+dir), progress.show
+	return func() {
+		c.copy.close()
+		if !r.hasSummary() {
+			for _, kept := range r.watcher.kept {
+				_ = os.Remove(kept.path) // nothing refers to it
+			}
+		}
+		if run := r.watcher.interrupted; run != nil && (r.report == nil || len(r.watcher.kept) > 0) {
+			_ = os.Remove(run.path)
+		}
+		_ = os.Remove(dir) // fails if it keeps logs
+	}, nil
+}
+
+// analyze diagnoses the files that the command wrote, its test runs, or else its whole output.
+func (r *runner) analyze(ctx context.Context) error {
+	w := r.watcher
+	switch {
+	case w == nil:
+		return r.files(ctx, r.logs)
+	case w.total+w.unattributable > 0 || w.interrupted != nil:
+		if err := r.failures(ctx, w); err != nil {
+			return err
+		}
+		return w.err
+	}
+	r.q.held = []parser.Held{(&excerpt{commandOutput: commandOutput{"output", w.output.reader()}}).held()}
+	if err := r.files(ctx, nil); err != nil {
+		return err
+	}
+	if r.report != nil && w.output.cut {
+		r.report.Notes = slices.Insert(r.report.Notes, 0, cutNote)
+	}
+	return w.err
+}
+
 func (d *runDiagnosis) files(ctx context.Context, logs []string) error {
 	d.q.inputs = logs
 	r, err := d.diagnose(ctx, d.q, d.proof)
@@ -146,33 +244,76 @@ func (d *runDiagnosis) files(ctx context.Context, logs []string) error {
 	return err
 }
 
-// write writes the first screen and the reports that were asked for.
-func (d *runDiagnosis) write(outs []output, full bool, color string) error {
-	r := d.report
+// writePassed says what was checked in a command that succeeded.
+func (r *runner) writePassed(code int) {
+	w := r.watcher
 	switch {
-	case r == nil && d.reported > 0:
-		fmt.Fprintf(d.stderr, "\nraftdiag: the diagnosis is in the output above, after %q\n", gotest.Reported)
-	case r == nil:
-		fmt.Fprint(d.stderr,
-			"\nraftdiag: the command failed, but no Raft log lines were recognised (hint: pass --logs FILES if the nodes log to files)\n")
+	case code != 0:
+	case !r.checksSafety:
+		if w != nil && w.progress.isRepeated {
+			fmt.Fprintf(r.stderr, "raftdiag: %s passed\n", phrase.CountOf(w.total, "run"))
+		}
+	case w != nil && w.total > 0 && w.checker.checked > 0:
+		fmt.Fprintf(r.stderr, "raftdiag: %s passed; no safety violation in the %s with Raft logs in the output\n",
+			phrase.CountOf(w.total, "run"), phrase.Count(w.checker.checked))
+	case w != nil && w.total > 0:
+		fmt.Fprintf(r.stderr, "raftdiag: %s passed; no run has Raft logs of its own in the output, so only tests that use "+
+			"rafttrace or raftdiagtest were checked\n", phrase.CountOf(w.total, "run"))
+	case r.report != nil:
+		fmt.Fprintln(r.stderr, "raftdiag: no safety violation in the Raft logs")
 	default:
-		fmt.Fprint(d.stderr, "\nraftdiag: the command failed; diagnosis of its Raft logs:\n")
-		write := report.Brief
-		if full {
-			write = report.Text
-		}
-		o := look(d.stderr, color)
-		o.Command = "raftdiag run"
-		if err := write(d.stderr, r, o); err != nil {
-			return err
-		}
-		fmt.Fprint(d.stderr, d.kept)
+		fmt.Fprintln(r.stderr, "raftdiag: warning: safety was not checked: no Raft logs could be attributed to a run "+
+			"(hint: go test -json, or --logs FILES if the nodes log to files)")
 	}
-	if r == nil {
-		r = &raftdiag.Report{Schema: raftdiag.ReportSchema, Summary: "no Raft events found in the input"}
-		report.Headlines(r)
+}
+
+// hasSummary reports whether the failed test runs are worth a summary: they have Raft logs, timed out, or were repeated.
+func (r *runner) hasSummary() bool {
+	return slices.ContainsFunc(r.results, func(f report.FailedRun) bool { return f.Report != nil || f.Timeout != nil || f.Runs > 1 })
+}
+
+// write writes the diagnosis of a command that exited with code, and the reports that were asked for.
+func (r *runner) write(code int) error {
+	rep, o, write := r.report, look(r.stderr, r.color), report.Brief
+	if o.Command = "raftdiag run"; r.full {
+		write = report.Text
 	}
-	return writeAll(outs, io.Discard, look(d.stderr, color), func(format string, w io.Writer, o report.Options) error {
-		return writeReport(format, w, r, o)
+	var err error
+	switch w := r.watcher; {
+	case r.hasSummary():
+		total := w.total
+		if w.unattributable > 0 {
+			total = 0
+		}
+		if err = report.TestRuns(r.stderr, total, r.results, write, o); len(w.kept) > 1 {
+			fmt.Fprintf(r.stderr, "The logs of all %s are in %s\n", phrase.CountOf(len(w.kept), "run"), report.Safe(w.dir))
+		}
+	case rep == nil && r.reported > 0:
+		fmt.Fprintf(r.stderr, "\nraftdiag: the diagnosis is in the output above, after %q\n", gotest.Reported)
+	case rep == nil && w != nil && w.total > 0 && len(w.kept) == 0:
+		fmt.Fprintf(r.stderr, "\nraftdiag: the command failed after %s passed; no test failed\n", phrase.CountOf(w.total, "run"))
+	case rep == nil:
+		fmt.Fprint(r.stderr,
+			"\nraftdiag: the command failed, but no Raft log lines were recognised (hint: pass --logs FILES if the nodes log to files)\n")
+	case code == 0:
+		fmt.Fprint(r.stderr, "\nraftdiag: the command succeeded, but its Raft logs show a safety violation:\n")
+		err = write(r.stderr, rep, o)
+	default:
+		fmt.Fprint(r.stderr, "\nraftdiag: the command failed; diagnosis of its Raft logs:\n")
+		err = write(r.stderr, rep, o)
+	}
+	if err != nil {
+		return err
+	}
+	if w := r.watcher; w != nil && len(r.results) < len(w.kept) {
+		fmt.Fprintf(r.stderr, "raftdiag: warning: %s not analyzed\n", phrase.CountOf(len(w.kept)-len(r.results), "more failed run"))
+	}
+	fmt.Fprint(r.stderr, r.kept)
+	if rep == nil {
+		rep = &raftdiag.Report{Schema: raftdiag.ReportSchema, Summary: "no Raft events found in the input"}
+		report.Headlines(rep)
+	}
+	return writeAll(r.outs, io.Discard, o, func(format string, w io.Writer, o report.Options) error {
+		return writeReport(format, w, rep, o)
 	})
 }

@@ -13,12 +13,15 @@ type tail struct {
 	dir  string
 	half int64
 
+	follower io.Writer // gets what is added, and may read the tail meanwhile; may be nil
+
 	mu      sync.Mutex
 	old     *os.File // what was written before now; may be nil
 	oldSize int64
 	now     *os.File
 	size    int64 // of now
 	cut     bool  // the beginning is gone
+	dropped int64 // how many bytes of it
 	err     error // of writing; then nothing more is kept
 }
 
@@ -34,6 +37,9 @@ func newTail(dir string, size int64) (*tail, error) {
 func (s *tail) add(lines []byte) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.follower != nil { // also when the disk is full: it may pass the output on
+		defer func() { _, _ = s.follower.Write(lines) }()
+	}
 	if s.err != nil {
 		return
 	}
@@ -44,7 +50,7 @@ func (s *tail) add(lines []byte) {
 			return
 		}
 		if s.old != nil {
-			s.cut = true
+			s.cut, s.dropped = true, s.dropped+s.oldSize
 			remove(s.old)
 		}
 		s.old, s.oldSize, s.now, s.size = s.now, s.size, f, 0
@@ -56,6 +62,16 @@ func (s *tail) add(lines []byte) {
 
 // reader returns what is kept. Nothing may be added while it is used.
 func (s *tail) reader() *io.SectionReader { return io.NewSectionReader(s, 0, s.oldSize+s.size) }
+
+// whole returns what is kept, at the offsets that it had in the whole text.
+func (s *tail) whole() io.ReaderAt { return shifted{s, s.dropped} }
+
+type shifted struct {
+	text io.ReaderAt
+	by   int64
+}
+
+func (s shifted) ReadAt(b []byte, at int64) (int, error) { return s.text.ReadAt(b, at-s.by) }
 
 // ReadAt implements io.ReaderAt.
 func (s *tail) ReadAt(b []byte, at int64) (n int, err error) {

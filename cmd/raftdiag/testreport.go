@@ -30,7 +30,7 @@ func (d *runDiagnosis) merge() *raftdiag.Report {
 		for _, run := range d.runs {
 			if run.Outcome == raftdiag.TestFailed {
 				runs = append(runs, run)
-			} else if *run.report.Verdict == raftdiag.Unsafe {
+			} else if run.isUnsafe() {
 				note(fmt.Sprintf("%s did not fail, but its logs show a safety violation: %s", run.name, run.report.Summary))
 			}
 		}
@@ -44,7 +44,7 @@ func (d *runDiagnosis) merge() *raftdiag.Report {
 			all.Verdict, all.Summary, all.System = r.Verdict, r.Summary, r.System
 		}
 		for _, g := range r.Groups {
-			g.Group, g.Answer = strings.TrimSuffix(run.name+"/"+g.Group, "/"), nil
+			g.Group = strings.TrimSuffix(run.name+"/"+g.Group, "/")
 			if len(runs) > 1 && len(r.Inputs) > 0 && r.Inputs[0].Last != nil {
 				g.TestRun.LastLine = cmp.Or(r.Inputs[0].LastLine, *r.Inputs[0].Last)
 			}
@@ -83,7 +83,9 @@ func openReport(run raftdiag.TestRun, summary, ask string) *raftdiag.Report {
 	if g.TestRun = run; run.Outcome == raftdiag.TestFailed {
 		g.Test = cmp.Or(run.Name, run.Package)
 	}
-	return &raftdiag.Report{Schema: raftdiag.ReportSchema, Verdict: new(g.Verdict), Summary: g.Summary, Groups: []raftdiag.Group{g}}
+	r := &raftdiag.Report{Schema: raftdiag.ReportSchema, Verdict: new(g.Verdict), Summary: g.Summary, Groups: []raftdiag.Group{g}}
+	report.Headlines(r)
+	return r
 }
 
 // name returns a name that no other run has: TestA, or TestA#6 for its sixth run.

@@ -32,6 +32,9 @@ type runDiagnosis struct {
 	names   map[string]bool // of the runs so far
 	proofs  int             // runs whose evidence was written
 	isAlone bool            // the output has one run that counts
+
+	readsTraces bool               // follow the paths that test helpers print; a saved output may name any file
+	results     []report.FailedRun // see failures
 }
 
 // A commandOutput is what a command printed. The reports call it by its name.
@@ -47,8 +50,11 @@ type judgedRun struct {
 	report *raftdiag.Report
 	note   string // on how reliably the run's lines are known
 
-	isMixed bool // see gotest.Run.Mixed
+	isMixed bool   // see gotest.Run.Mixed
+	trace   string // the path of its logs, if these are not in the output
 }
+
+func (r judgedRun) isUnsafe() bool { return *r.report.Verdict == raftdiag.Unsafe }
 
 const (
 	mixedNote = "this go test output does not show which test printed each line, " +
@@ -84,16 +90,21 @@ func (d *runDiagnosis) tests(ctx context.Context, outputs []commandOutput) (bool
 			}
 		}
 	}
+	return len(all) > 0, d.conclude(ctx, outputs, all)
+}
+
+// conclude makes the report on all runs, once each is judged.
+func (d *runDiagnosis) conclude(ctx context.Context, outputs []commandOutput, all []*gotest.Run) error {
 	if i := slices.IndexFunc(gotest.All(all), func(r *gotest.Run) bool { return r.Interleaved }); i >= 0 && len(d.runs) == 0 {
 		if err := d.interleaved(ctx, outputs, gotest.All(all)[i]); err != nil {
-			return false, err
+			return err
 		}
 	}
 	d.report = d.merge()
 	if d.report != nil && ctx.Err() != nil {
 		d.report.Notes = slices.Insert(d.report.Notes, 0, "interrupted: later test runs were not read")
 	}
-	return len(all) > 0, nil
+	return nil
 }
 
 // test judges a run. Its subtests are judged one by one, unless the run has Raft lines of
@@ -101,6 +112,11 @@ func (d *runDiagnosis) tests(ctx context.Context, outputs []commandOutput) (bool
 func (d *runDiagnosis) test(ctx context.Context, o commandOutput, r *gotest.Run) error {
 	if ctx.Err() != nil {
 		return nil
+	}
+	if d.readsTraces {
+		if found, err := d.trace(ctx, r); found || err != nil {
+			return err
+		}
 	}
 	if r.Reported {
 		d.reported++
@@ -147,14 +163,14 @@ func (d *runDiagnosis) test(ctx context.Context, o commandOutput, r *gotest.Run)
 			run.note = lastClusterNote
 		}
 	}
-	return d.judge(ctx, run, p)
-}
-
-// judge adds the report on a run, if it has lines about Raft.
-func (d *runDiagnosis) judge(ctx context.Context, run judgedRun, p *excerpt) (err error) {
 	if p.text.Size() == 0 {
 		return nil
 	}
+	return d.judge(ctx, run, nil, []parser.Held{p.held()})
+}
+
+// judge adds the report on a run, if its logs have lines about Raft.
+func (d *runDiagnosis) judge(ctx context.Context, run judgedRun, inputs []string, held []parser.Held) (err error) {
 	run.name = d.name(run.TestRun)
 	proof := d.proof
 	switch {
@@ -164,11 +180,11 @@ func (d *runDiagnosis) judge(ctx context.Context, run judgedRun, p *excerpt) (er
 		proof = filepath.Join(proof, fileName(run.name))
 	}
 	q := d.q
-	q.inputs, q.held, q.test = nil, []parser.Held{p.held()}, run.TestRun
+	q.inputs, q.held, q.test = inputs, held, run.TestRun
 	if run.report, err = d.diagnose(ctx, q, proof); err != nil || run.report.Verdict == nil {
 		return err
 	}
-	if run.isMixed && *run.report.Verdict == raftdiag.Unsafe { // as the merged logs of two correct clusters are
+	if run.isMixed && run.isUnsafe() { // as the merged logs of two correct clusters are
 		run.report = openReport(run.TestRun, "these lines come from several clusters, or show a safety violation: "+run.report.Summary,
 			"run the test again with go test -v or -json")
 	}

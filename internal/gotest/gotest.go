@@ -1,14 +1,12 @@
 // Package gotest splits the output of go test, plain, with -v or with -json, into the
 // runs of its tests. Each run has a cluster of its own, so their logs must not be merged.
 //
-// plain.go and json.go read the two formats, tracker.go assigns lines to runs, and
-// copy.go writes the lines of one run.
+// splitter.go cuts the output into lines, plain.go and json.go read the two formats, and
+// tracker.go assigns lines to runs. copy.go and save.go write the lines of one run, and
+// timeout.go reads the goroutine dump of a timeout.
 package gotest
 
 import (
-	"bufio"
-	"bytes"
-	"errors"
 	"io"
 	"regexp"
 	"slices"
@@ -19,6 +17,9 @@ import (
 // Reported ends the line above a report that package raftdiagtest prints.
 const Reported = "its Raft logs say:"
 
+// FailOnVariable passes the --fail-on of raftdiag run to package raftdiagtest.
+const FailOnVariable = "RAFTDIAG_FAIL_ON"
+
 // A Run is one run of a test or subtest. A Run without a name holds the output of a
 // package in which no test is named.
 type Run struct {
@@ -28,11 +29,17 @@ type Run struct {
 	Reported    bool // its output holds a report of package raftdiagtest
 	Mixed       bool // without -v or -json: earlier tests that passed may have printed some of its lines
 	Interleaved bool // it ran beside other tests, so only what it printed through t.Log is known to be its own
+	Aborted     bool // the test binary or its output ended during it
+	Cut         bool // Save could not write its first lines
 
-	parent *Run
-	spans  []span
-	isJSON bool
-	state  state
+	Logs []string // the paths of the logs that rafttrace or raftdiagtest kept for it
+
+	tally   *tally // nil unless it was passed to Splitter.Ended
+	seconds string // how long it took, as go test prints it
+	parent  *Run
+	spans   []span
+	isJSON  bool
+	state   state
 }
 
 // A span is a range of consecutive lines of the output.
@@ -100,6 +107,27 @@ func Number(runs []*Run) {
 	}
 }
 
+// A tally counts the runs of one top-level test that a Splitter has passed on.
+type tally struct {
+	pkg            string
+	runs, failures int
+}
+
+// AddTotals completes a run that was passed to Splitter.Ended, and its subtests, with what is known only after Finish.
+func (r *Run) AddTotals() {
+	t := r.tally
+	for _, o := range All([]*Run{r}) {
+		if o.Package = t.pkg; t.runs > 1 {
+			o.Runs = t.runs
+		} else {
+			o.Number = 0
+		}
+	}
+	if t.runs > 1 {
+		r.Failures = t.failures
+	}
+}
+
 var (
 	opening  = regexp.MustCompile(`(?m)^(=== RUN +\S|\{("Time":"[^"]*",)?"Action":"[a-z-]+","Package":")`)
 	preamble = regexp.MustCompile(`^((go: |-test\.shuffle |(\?   |ok  )\t|testing: warning|PASS).*\n)+$`)
@@ -118,45 +146,7 @@ func Ends(end []byte) bool { return closing.Match(end) }
 // Read returns the runs of top-level tests in a command's output, in the order in which
 // they began. It returns none if the output is not of go test.
 func Read(r io.Reader) ([]*Run, error) {
-	var p plainReader
-	var j jsonReader
-	var at span
-	err := eachLine(r, func(text []byte, size int64) {
-		at = span{line: at.line + 1, lines: 1, from: at.to, to: at.to + size}
-		if !j.line(at, text) {
-			p.line(at, text)
-		}
-	})
-	if len(j.packages) > 0 {
-		return j.finish(), err
-	}
-	return p.finish(), err
-}
-
-// mostLine is how much of a line is examined.
-const mostLine = 1 << 20
-
-// eachLine calls f with the first mostLine bytes of each line and the line's full size.
-func eachLine(r io.Reader, f func(text []byte, size int64)) error {
-	b := bufio.NewReaderSize(r, mostLine)
-	for {
-		text, err := b.ReadSlice('\n')
-		size := int64(len(text))
-		if errors.Is(err, bufio.ErrBufferFull) {
-			text = bytes.Clone(text)
-		}
-		for errors.Is(err, bufio.ErrBufferFull) {
-			var rest []byte
-			rest, err = b.ReadSlice('\n')
-			size += int64(len(rest))
-		}
-		if size > 0 {
-			f(text, size)
-		}
-		if errors.Is(err, io.EOF) {
-			return nil
-		} else if err != nil {
-			return err
-		}
-	}
+	var s Splitter
+	_, err := io.Copy(&s, r)
+	return s.Finish(), err
 }

@@ -97,7 +97,7 @@ whose
 		{"a panic, without the package's result", "=== RUN   TestA\n=== PAUSE TestA\n=== RUN   TestB\npanic: no\n",
 			[]string{"TestA unfinished", "TestB failed 4:panic: no"}},
 		{"a timeout", "=== RUN   TestA\n=== RUN   TestA/x\n=== RUN   TestA/y\npanic: test timed out\n\t\tTestA (1s)\n\t\tTestA/y (1s)\n",
-			[]string{"TestA failed", "TestA/x unfinished", "TestA/y failed 4:panic: test timed out"}},
+			[]string{"TestA failed 5:TestA (1s)", "TestA/x unfinished", "TestA/y failed 4:panic: test timed out 6:TestA/y (1s)"}},
 		{"killed", "=== RUN   TestA\na\nFAIL\tx\t1s\n", []string{"x TestA failed 2:a"}},
 		{"the beginning is cut off", "a\n--- FAIL: TestA (0.00s)\n=== RUN   TestA\nb\n--- PASS: TestA (0.00s)\n",
 			[]string{"TestA failed mixed 1:a", "TestA passed 4:b"}},
@@ -116,7 +116,7 @@ FAIL
 `, []string{"x TestB failed mixed 1:a or b 3:b_test.go:3: b", "x TestB failed mixed 4:c or b",
 			"x TestB/d failed reported 7:b_test.go:3: TestB/d failed; " + gotest.Reported, "y  failed mixed 10:y"}},
 		{"a timeout without -v", "a\npanic: test timed out\n\t\tTestB (1s)\ngoroutine 17\nFAIL\tx\t1s\n",
-			[]string{"x TestB failed mixed 1:a 2:panic: test timed out 4:goroutine 17"}},
+			[]string{"x TestB failed mixed 1:a 2:panic: test timed out 3:TestB (1s) 4:goroutine 17"}},
 		{"-json with -count, two packages and a split line", events(
 			"x start", "x run TestA", "y run TestA", `x output TestA a "1"\`, "y output TestA y", "x output TestA , continued", "x output TestA a2",
 			"x output TestA --- PASS: TestA (0.00s)", "x pass TestA", "x run TestA", "x output TestA a3", "x fail TestA", "x fail", "y fail"),

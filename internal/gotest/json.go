@@ -10,14 +10,14 @@ import (
 )
 
 // An event is a line of go test -json.
-type event struct{ action, pkg, test, text string }
+type event struct{ action, pkg, test, text, seconds string }
 
 func readEvent(line []byte) (e event, ok bool) {
 	if len(line) < 2 || line[0] != '{' || !bytes.Contains(line, []byte(`"Action":"`)) {
 		return e, false
 	}
-	v := gjson.GetManyBytes(line, "Action", "Package", "Test", "Output")
-	e = event{action: v[0].Str, pkg: v[1].Str, test: v[2].Str, text: v[3].Str}
+	v := gjson.GetManyBytes(line, "Action", "Package", "Test", "Output", "Elapsed")
+	e = event{action: v[0].Str, pkg: v[1].Str, test: v[2].Str, text: v[3].Str, seconds: v[4].Raw}
 	return e, e.action != "" && e.pkg != ""
 }
 
@@ -25,12 +25,15 @@ func readEvent(line []byte) (e event, ok bool) {
 type jsonReader struct {
 	packages []*jsonPackage
 	open     map[string]*jsonPackage
+	ended    func(*Run)   // see Splitter
+	rest     func([]byte) // likewise
 }
 
 type jsonPackage struct {
 	tracker
 	name    string
 	outcome raftdiag.TestOutcome
+	result  string // its last line, such as "ok  \tNAME\t0.1s"
 
 	isMidLine bool // go test -json splits a long line into several events
 	named     *Run // of the current line
@@ -44,7 +47,7 @@ func (j *jsonReader) line(at span, text []byte) bool {
 	}
 	p := j.open[e.pkg]
 	if p == nil || e.action == "start" {
-		p = &jsonPackage{tracker: tracker{isJSON: true}, name: e.pkg, outcome: raftdiag.TestUnfinished}
+		p = &jsonPackage{tracker: tracker{isJSON: true, ended: j.ended}, name: e.pkg, outcome: raftdiag.TestUnfinished}
 		if j.open == nil {
 			j.open = map[string]*jsonPackage{}
 		}
@@ -52,11 +55,11 @@ func (j *jsonReader) line(at span, text []byte) bool {
 	}
 	switch {
 	case e.action == "output":
-		p.output(at, e)
-	case e.test == "" && e.action == "pass":
-		p.outcome = raftdiag.TestPassed
-	case e.test == "" && e.action == "fail":
-		p.outcome = raftdiag.TestFailed
+		if p.output(at, e) && j.rest != nil {
+			j.rest([]byte(e.text))
+		}
+	case e.test == "" && (e.action == "pass" || e.action == "fail" || e.action == "skip"):
+		j.end(p, e.action)
 	case e.test == "":
 	case e.action == "run":
 		p.begin(e.test)
@@ -65,23 +68,49 @@ func (j *jsonReader) line(at span, text []byte) bool {
 	case e.action == "cont":
 		p.resume(p.find(e.test))
 	case e.action == "pass", e.action == "fail", e.action == "skip":
-		p.end(p.find(e.test), e.action)
+		p.end(p.find(e.test), e.action, e.seconds)
 	}
 	return true
 }
 
-func (p *jsonPackage) output(at span, e event) {
+// end records the result of a package.
+func (j *jsonReader) end(p *jsonPackage, action string) {
+	switch action {
+	case "pass":
+		p.outcome = raftdiag.TestPassed
+	case "fail":
+		p.outcome = raftdiag.TestFailed
+	}
+	if j.ended != nil {
+		p.finish(p.name, p.outcome)
+		p.tracker, p.outcome = tracker{isJSON: true, ended: j.ended}, raftdiag.TestUnfinished
+	}
+	if j.rest != nil {
+		j.rest([]byte(p.result))
+	}
+}
+
+// output assigns a line to its run, and reports whether it was printed outside of any test.
+func (p *jsonPackage) output(at span, e event) (isLoose bool) {
 	text := []byte(e.text)
 	if !p.isMidLine {
-		if match(progress, "=== ", text) != nil || match(result, "--- ", text) != nil {
-			return
+		switch {
+		case match(progress, "=== ", text) != nil, match(result, "--- ", text) != nil:
+			return false
+		case e.test != "":
+		case e.text == "PASS\n", e.text == "FAIL\n", strings.HasPrefix(e.text, "coverage: "): // the tests have ended
+			p.last = nil
+			return false
+		case match(pkgResult, "\t", text) != nil:
+			p.result = e.text
+			return false
 		}
 		if p.named = nil; e.test != "" && isLogged(text) {
 			p.named = p.find(e.test)
 		}
 	}
 	p.isMidLine = !strings.HasSuffix(e.text, "\n")
-	p.print(at, text, p.named)
+	return p.print(at, text, p.named) == &p.loose
 }
 
 func (j *jsonReader) finish() []*Run {

@@ -11,7 +11,7 @@ import (
 // package did. A program's last line may lack its line end, so they need not begin a line.
 var (
 	progress  = regexp.MustCompile(`^(?:\S.*)?=== (RUN|CONT|NAME|PAUSE) +(\S*)\r?\n?$`)
-	result    = regexp.MustCompile(`^(?: *|\S.*)--- (FAIL|PASS|SKIP): (\S+) \([0-9.]+s\)\r?\n?$`)
+	result    = regexp.MustCompile(`^(?: *|\S.*)--- (FAIL|PASS|SKIP): (\S+) \(([0-9.]+)s\)\r?\n?$`)
 	pkgResult = regexp.MustCompile(`^(ok  |FAIL|\?   )\t(\S+)`)
 )
 
@@ -30,13 +30,14 @@ func (p *plainReader) line(at span, text []byte) {
 		p.progress(string(m[1]), string(m[2]))
 	} else if m := match(result, "--- ", text); m != nil {
 		p.named = p.ended(string(m[2]))
-		t.end(p.named, string(m[1]))
+		t.end(p.named, string(m[1]), string(m[3]))
 	} else if m := match(timedOut, "\t", text); m != nil && t.hasPanicked {
 		r := p.ended(string(m[1]))
 		r.Outcome, t.hasTimedOut, t.hasPanicked = raftdiag.TestFailed, true, true
+		t.print(at, text, r)
 	} else if m := match(pkgResult, "\t", text); m != nil {
 		outcome := map[string]raftdiag.TestOutcome{"ok  ": raftdiag.TestPassed, "FAIL": raftdiag.TestFailed}[string(m[1])]
-		*p = plainReader{done: append(p.done, t.finish(string(m[2]), outcome)...)}
+		*p = plainReader{done: append(p.done, t.finish(string(m[2]), outcome)...), t: tracker{ended: t.ended}}
 	} else if isLogged(text) {
 		t.print(at, text, p.named)
 	} else {

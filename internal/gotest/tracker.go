@@ -28,8 +28,13 @@ type tracker struct {
 	last   *Run            // gets the lines that are printed while no test is running
 	loose  Run             // holds lines that no run has claimed yet
 
-	hasPanicked bool
-	hasTimedOut bool // and the list of the tests that were running has been read
+	ended   func(*Run)        // see Splitter
+	tallies map[string]*tally // of the runs that were passed to ended, by name
+
+	hasRun, hasFailed bool // some run that was passed to ended has
+	isInterrupted     bool
+	hasPanicked       bool
+	hasTimedOut       bool // and the list of the tests that were running has been read
 }
 
 // begin starts a new run of a test.
@@ -51,7 +56,51 @@ func (t *tracker) begin(name string) *Run {
 		}
 	}
 	t.newest[name], t.active, t.last, t.hasPanicked = r, append(t.active, r), r, false
+	if r.parent == nil {
+		t.release(func(o *Run) bool { return o.state == over })
+	}
 	return r
+}
+
+// release passes some runs of top-level tests to ended, if that is set, and forgets them.
+func (t *tracker) release(isDone func(*Run) bool) {
+	if t.ended == nil {
+		return
+	}
+	t.runs = slices.DeleteFunc(t.runs, func(r *Run) bool {
+		if !isDone(r) {
+			return false
+		}
+		t.count(r)
+		for _, o := range All([]*Run{r}) {
+			if o.Number = r.Number; t.newest[o.Name] == o {
+				delete(t.newest, o.Name)
+			}
+		}
+		if r.Name != "" || len(r.spans) > 0 {
+			t.ended(r)
+		}
+		return true
+	})
+}
+
+// count numbers a run among those of its test. Mixed runs have no number, since their output shows failures only.
+func (t *tracker) count(r *Run) {
+	if t.tallies == nil {
+		t.tallies = map[string]*tally{}
+	}
+	if t.tallies[r.Name] == nil {
+		t.tallies[r.Name] = &tally{}
+	}
+	isFailed := len(Failed([]*Run{r})) > 0
+	r.tally, t.hasRun, t.hasFailed = t.tallies[r.Name], true, t.hasFailed || isFailed
+	if r.Mixed || !isFailed && r.Outcome != raftdiag.TestPassed {
+		return
+	}
+	if r.tally.runs++; isFailed {
+		r.tally.failures++
+	}
+	r.Number = r.tally.runs
 }
 
 // parentOf returns the latest run of the test that a subtest is part of, or nil. The
@@ -101,7 +150,8 @@ func (t *tracker) resume(r *Run) {
 }
 
 // end records a run's result: pass, fail or skip, in any case.
-func (t *tracker) end(r *Run, result string) {
+func (t *tracker) end(r *Run, result, seconds string) {
+	r.seconds = seconds
 	switch strings.ToLower(result) {
 	case "pass":
 		r.Outcome = raftdiag.TestPassed
@@ -114,21 +164,42 @@ func (t *tracker) end(r *Run, result string) {
 // timedOut matches a line below "running tests:" in the panic of a timeout.
 var timedOut = regexp.MustCompile(`^\t+((?:Test|Fuzz|Example)\S*) \([0-9a-zµ.]+\)\r?\n?$`)
 
+// keptLogs matches the command that rafttrace and raftdiagtest print for the logs of a run.
+var keptLogs = regexp.MustCompile(`raftdiag analyze --full --test-outcome \w+ (?:'(.+)'|(\S+))\r?\n?$`)
+
 // print assigns a line to named if go test has named its test, and else to the test that
 // is running. go test -json attributes every line, but for direct output it only guesses.
-func (t *tracker) print(at span, text []byte, named *Run) {
+// It returns the run, which is nil for a line that any of several top-level tests may have printed.
+func (t *tracker) print(at span, text []byte, named *Run) *Run {
+	isPanic := bytes.HasPrefix(text, []byte("panic: ")) || bytes.HasPrefix(text, []byte("fatal error: "))
+	t.hasPanicked = t.hasPanicked || isPanic
+	t.isInterrupted = t.isInterrupted || bytes.HasPrefix(text, []byte("signal: interrupt"))
+	if isPanic && len(t.active) == 0 && t.last != nil && t.last.Outcome == raftdiag.TestPassed {
+		t.last = nil
+	}
 	r := named
 	if r == nil {
 		r, at.origin = t.printer()
+	}
+	if r == nil && at.origin == subtests { // Save keeps it for each of them, and Copy leaves it out
+		for _, o := range t.active {
+			if o.parent == nil {
+				o.add(at)
+			}
+		}
+		return nil
 	}
 	if r == nil {
 		r = &t.loose
 	}
 	r.add(at)
 	r.Reported = r.Reported || bytes.Contains(text, []byte(Reported))
-	if bytes.HasPrefix(text, []byte("panic: ")) || bytes.HasPrefix(text, []byte("fatal error: ")) {
-		t.hasPanicked = true
+	if m := match(keptLogs, "--test-outcome", text); m != nil {
+		if path := strings.ReplaceAll(string(m[1]), `'\''`, "'") + string(m[2]); !slices.Contains(r.Logs, path) {
+			r.Logs = append(r.Logs, path)
+		}
 	}
+	return r
 }
 
 // printer returns the run that prints directly now. If several are running, it marks them
@@ -167,12 +238,19 @@ func (t *tracker) printer() (*Run, origin) {
 
 // finish returns the runs. If the binary has failed, so have the tests that were running.
 func (t *tracker) finish(pkg string, outcome raftdiag.TestOutcome) []*Run {
+	if t.isInterrupted {
+		outcome = raftdiag.TestUnfinished
+	}
 	if (outcome == raftdiag.TestFailed || t.hasPanicked) && !t.hasTimedOut {
 		for _, r := range t.active {
 			r.Outcome = raftdiag.TestFailed
 		}
 	}
-	if outcome == raftdiag.TestFailed && len(Failed(t.runs)) == 0 || outcome == raftdiag.TestPassed && len(t.runs) == 0 {
+	for _, r := range t.active {
+		r.Aborted = true
+	}
+	hasRun, hasFailed := t.hasRun || len(t.runs) > 0, t.hasFailed || len(Failed(t.runs)) > 0
+	if outcome == raftdiag.TestFailed && !hasFailed || outcome == raftdiag.TestPassed && !hasRun {
 		r := t.begin("")
 		t.claim(r)
 		r.Outcome = outcome
@@ -180,13 +258,17 @@ func (t *tracker) finish(pkg string, outcome raftdiag.TestOutcome) []*Run {
 	for _, r := range All(t.runs) {
 		r.Package = pkg
 	}
+	t.release(func(*Run) bool { return true })
+	for _, c := range t.tallies {
+		c.pkg = pkg
+	}
 	return t.runs
 }
 
 // claim gives a run the loose lines.
 func (t *tracker) claim(r *Run) {
-	r.spans = slices.DeleteFunc(t.loose.spans, func(s span) bool { return s.origin == subtests })
-	r.Reported, r.Mixed, t.loose = t.loose.Reported, true, Run{}
+	r.spans, r.Logs, r.Reported, r.Mixed = t.loose.spans, t.loose.Logs, t.loose.Reported, true
+	t.loose = Run{}
 }
 
 // contains reports whether o is r or one of its subtests at any depth.

@@ -1,0 +1,177 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"sync"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/internal/gotest"
+)
+
+// A testWatcher follows the output of go test while the command runs. It saves each failed run to a file and
+// forgets the others, after a safety check if that is asked for. Failed runs are diagnosed when the command
+// has ended, so that the diagnosis does not change the timing of the tests.
+type testWatcher struct {
+	splitter gotest.Splitter
+	output   *tail
+	dir      string // for the saved runs
+	progress *testProgress
+	echo     io.Writer // gets what go test prints without -json; nil if the output is passed on as it is
+
+	saved          int // files so far
+	total, failed  int // finished runs, and the failed ones among them
+	unattributable int // runs whose lines may be those of other tests
+	kept           []savedRun
+	interrupted    *savedRun // a run that neither passed nor failed; may be nil
+	err            error     // the first in saving a run
+
+	checker *safetyChecker // nil if passing runs are not checked
+}
+
+// A savedRun is a run of a top-level test, and the file with its output.
+type savedRun struct {
+	*gotest.Run
+	path  string
+	order int
+}
+
+func newTestWatcher(output *tail, dir string, progress *testProgress, echo io.Writer) *testWatcher {
+	w := &testWatcher{output: output, dir: dir, progress: progress, echo: echo}
+	w.splitter.Ended = w.ended
+	if echo != nil {
+		w.splitter.Rest = func(text []byte) {
+			progress.clear()
+			_, _ = echo.Write(text) // as with go test itself, a closed output does not stop the tests
+		}
+	}
+	output.follower = &w.splitter
+	return w
+}
+
+func (w *testWatcher) ended(r *gotest.Run) {
+	isFailed := len(gotest.Failed([]*gotest.Run{r})) > 0
+	if !isFailed && r.Outcome != raftdiag.TestPassed {
+		if r.Aborted && w.interrupted == nil && len(w.kept) == 0 {
+			if saved, err := w.save(r); err == nil {
+				w.interrupted = &saved
+			}
+		}
+		return
+	}
+	if r.Mixed {
+		w.unattributable++
+	}
+	if !r.Mixed || isFailed {
+		w.total++
+	}
+	if isFailed {
+		w.failed++
+	}
+	w.progress.update(w.total, w.failed, r.Number > 1)
+	if !isFailed && (w.checker == nil || r.Mixed) {
+		return
+	}
+	saved, err := w.save(r)
+	switch {
+	case err != nil:
+		w.err = cmp.Or(w.err, fmt.Errorf("keep the output of %s: %w", r.Name, err))
+	case !isFailed:
+		w.checker.queue <- saved
+	default:
+		w.kept = append(w.kept, saved)
+		if w.echo != nil && r.Name != "" { // the splitter has passed on the lines outside of tests
+			w.progress.clear()
+			w.err = cmp.Or(w.err, copyFile(w.echo, saved.path))
+		}
+	}
+}
+
+// save writes a run to a file such as TestA-17.log.
+func (w *testWatcher) save(r *gotest.Run) (savedRun, error) {
+	w.saved++
+	name := fileName(cmp.Or(r.Name, r.Package, "test"))
+	name = name[:min(len(name), 100)]
+	if r.Number > 0 {
+		name += "-" + strconv.Itoa(r.Number)
+	}
+	path := filepath.Join(w.dir, name+".log")
+	if _, err := os.Stat(path); err == nil { // another package has a test of that name
+		path = filepath.Join(w.dir, fmt.Sprintf("%s.%d.log", name, w.saved))
+	}
+	f, err := os.Create(path)
+	if err != nil {
+		return savedRun{}, err
+	}
+	saved, err := r.Save(f, w.output.whole(), w.output.dropped)
+	return savedRun{saved, path, w.saved}, errors.Join(err, f.Close())
+}
+
+func copyFile(to io.Writer, path string) error {
+	f, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	if _, err := io.Copy(to, f); err != nil && !isClosed(err) {
+		return err
+	}
+	return nil
+}
+
+// finish is called when the command has ended. It waits for the safety checks, and leaves in kept the failed and the unsafe runs.
+func (w *testWatcher) finish() {
+	w.splitter.Finish()
+	if w.output.err != nil {
+		w.err = cmp.Or(w.err, fmt.Errorf("keep a copy of the output: %w", w.output.err))
+	}
+	if c := w.checker; c != nil {
+		close(c.queue)
+		c.done.Wait()
+		w.kept, w.err = append(w.kept, c.unsafe...), cmp.Or(w.err, c.err)
+	}
+	w.progress.clear()
+	slices.SortFunc(w.kept, func(a, b savedRun) int { return a.order - b.order })
+	for _, r := range w.kept {
+		r.AddTotals()
+	}
+}
+
+// A safetyChecker diagnoses passing runs in the background, and removes the files of those without a safety violation.
+type safetyChecker struct {
+	queue chan savedRun // when it is full, the command waits
+	done  sync.WaitGroup
+
+	checked int // runs that had Raft lines
+	unsafe  []savedRun
+	err     error
+}
+
+func newSafetyChecker(q question) *safetyChecker {
+	c := &safetyChecker{queue: make(chan savedRun, 64)}
+	q.jobs = 1
+	c.done.Go(func() {
+		defer abort.ExitOnPanic()
+		for r := range c.queue {
+			d := runDiagnosis{q: q, names: map[string]bool{}}
+			err := d.saved(context.Background(), r)
+			if c.err = cmp.Or(c.err, err); len(d.runs) > 0 {
+				c.checked++
+			}
+			if slices.ContainsFunc(d.runs, judgedRun.isUnsafe) {
+				c.unsafe = append(c.unsafe, r)
+			} else if err == nil {
+				_ = os.Remove(r.path) // a leftover file does no harm
+			}
+		}
+	})
+	return c
+}

@@ -1,0 +1,211 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// A FailedRun is a run of a Go test that failed, or that passed with a safety violation.
+type FailedRun struct {
+	raftdiag.TestRun
+	Report  *raftdiag.Report      // nil if the run has no Raft logs
+	Timeout *raftdiag.TestTimeout // nil unless go test's -timeout ended it
+
+	Logs      string // the path of its kept logs
+	Arguments string // Options.Arguments for its report
+}
+
+// A failureKind is the runs that failed for the same reason.
+type failureKind struct {
+	reason string
+	runs   []*FailedRun
+}
+
+// TestRuns groups failed test runs by their diagnosis. It writes the report on the first run of each kind with
+// write, which is Brief or Text, and then the summary. total counts all finished runs, and is 0 if that is unknown.
+func TestRuns(w io.Writer, total int, runs []FailedRun, write func(io.Writer, *raftdiag.Report, Options) error, o Options) error {
+	kinds := sortIntoKinds(runs)
+	p := newPage(o)
+	for _, k := range kinds {
+		first := k.runs[0]
+		if first.Report == nil && first.Timeout == nil {
+			continue
+		}
+		p.blank()
+		p.wrap([]span{say(faint, "=== ")}, say(strong, phrase.CountOf(len(k.runs), "run")+" "+k.label()+"."))
+		if first.Report != nil {
+			o.Arguments = first.Arguments
+			if err := write(&p.b, first.Report, o); err != nil {
+				return err
+			}
+		}
+		if first.Timeout != nil {
+			p.timeout(first.Timeout)
+		}
+	}
+	p.blank()
+	p.wrap(nil, say(badStrong, summarizeRuns(total, runs, kinds)))
+	for _, k := range kinds {
+		p.wrap([]span{say(normal, "  ")}, say(strong, k.label()+":"), say(normal, nameRuns(k.runs)))
+		p.line(say(normal, "    "), span{text: k.runs[0].Logs, tone: place, whole: true})
+	}
+	_, err := io.WriteString(w, p.b.String())
+	return err
+}
+
+// sortIntoKinds returns the kinds: safety violations first, then the most frequent.
+func sortIntoKinds(runs []FailedRun) (kinds []*failureKind) {
+	byKey := map[string]*failureKind{}
+	for i := range runs {
+		r := &runs[i]
+		key := r.reason() + "\x00" + deref(r.answer().Cause)
+		if byKey[key] == nil {
+			byKey[key] = &failureKind{reason: r.reason()}
+			kinds = append(kinds, byKey[key])
+		}
+		byKey[key].runs = append(byKey[key].runs, r)
+	}
+	for _, k := range kinds { // two causes under one failure point need their names
+		isAlike := func(o *failureKind) bool { return o != k && o.runs[0].reason() == k.runs[0].reason() }
+		if cause := k.runs[0].answer().Cause; cause != nil && slices.ContainsFunc(kinds, isAlike) {
+			k.reason += " (" + *cause + ")"
+		}
+	}
+	rank := func(k *failureKind) int {
+		if k.runs[0].answer().Unsafe {
+			return -len(runs) - len(k.runs)
+		}
+		return -len(k.runs)
+	}
+	slices.SortStableFunc(kinds, func(a, b *failureKind) int { return rank(a) - rank(b) })
+	return kinds
+}
+
+func (r *FailedRun) answer() *raftdiag.Answer {
+	if r.Report == nil || r.Report.Answer == nil {
+		return &raftdiag.Answer{}
+	}
+	return r.Report.Answer
+}
+
+// reason words a run's diagnosis so that it can follow a number of runs.
+func (r *FailedRun) reason() string {
+	a, reason := r.answer(), ""
+	switch point := deref(a.FailurePoint); {
+	case a.Unsafe:
+		return "with the safety violation " + deref(a.Cause)
+	case r.Timeout != nil && !r.Timeout.IsHang():
+		return "cut off by -timeout"
+	case !r.isDiagnosed() && r.Timeout != nil:
+		return "timed out"
+	case r.Report == nil:
+		return "without Raft logs"
+	case !r.isDiagnosed():
+		return "not explained by the Raft logs"
+	case point == "no-leader":
+		reason = "without a leader"
+	case point != "":
+		reason = "with " + strings.ReplaceAll(answer.WithID(point), "-", " ")
+	default:
+		reason = "with " + deref(a.Cause)
+	}
+	if r.Timeout != nil {
+		return "timed out " + reason
+	}
+	return reason
+}
+
+// isDiagnosed reports whether the answer names a fault that lasts until the run ends.
+func (r *FailedRun) isDiagnosed() bool {
+	a := r.answer()
+	return a.Unsafe || answer.IsTrouble(a) && (a.FailurePoint != nil || a.Cause != nil) && (r.Timeout == nil || r.Timeout.IsHang())
+}
+
+// label is the reason, with the node at fault if that is the same one in all runs.
+func (k *failureKind) label() string {
+	nodes := answer.CauseNodes(k.runs[0].answer())
+	differs := func(r *FailedRun) bool {
+		return !r.isDiagnosed() || !slices.Equal(answer.CauseNodes(r.answer()), nodes)
+	}
+	isLeaderless := deref(k.runs[0].answer().FailurePoint) == "no-leader" && !k.runs[0].answer().Unsafe
+	if len(nodes) != 1 || isLeaderless || slices.ContainsFunc(k.runs, differs) {
+		return k.reason
+	}
+	return k.reason + " on " + phrase.Node(nodes[0])
+}
+
+func summarizeRuns(total int, runs []FailedRun, kinds []*failureKind) string {
+	text := phrase.CountOf(len(runs), "run") + " failed"
+	if total > 1 {
+		text = fmt.Sprintf("%s of %s runs failed", phrase.Count(len(runs)), phrase.Count(total))
+	}
+	var parts []string
+	for _, k := range kinds {
+		parts = append(parts, phrase.Count(len(k.runs))+" "+k.label())
+	}
+	text += ": " + strings.Join(parts, ", ") + "."
+	passed := 0
+	for _, r := range runs {
+		if r.Outcome == raftdiag.TestPassed {
+			passed++
+		}
+	}
+	if passed > 0 {
+		text += " go test passed " + phrase.Count(passed) + " of them."
+	}
+	return text
+}
+
+// nameRuns lists the first few runs: "TestA#4, #8, TestB#2 and 7 more".
+func nameRuns(runs []*FailedRun) string {
+	const most = 6
+	var names []string
+	for i, r := range runs[:min(len(runs), most)] {
+		name := cmp.Or(r.Name, r.Package, "the test")
+		if r.Number > 0 && i > 0 && runs[i-1].Name == r.Name {
+			name = ""
+		}
+		if r.Number > 0 {
+			name += "#" + strconv.Itoa(r.Number)
+		}
+		names = append(names, name)
+	}
+	text := strings.Join(names, ", ")
+	if len(runs) > most {
+		text += " and " + phrase.Count(len(runs)-most) + " more"
+	}
+	return text
+}
+
+// timeout writes where the goroutines of a test that timed out are blocked.
+func (p *page) timeout(t *raftdiag.TestTimeout) {
+	const most = 4
+	p.blank()
+	if !t.IsHang() {
+		p.wrap(nil, sayf(warn, "The -timeout of %s covers all runs of a package, and this run had taken only %s. "+
+			"It may not be stuck: raise -timeout.", t.Limit, t.Ran))
+	}
+	if len(t.Blocked) == 0 {
+		p.wrap(nil, sayf(normal, "No goroutine of the program was blocked at the timeout (%s).", t.Limit))
+		return
+	}
+	p.line(sayf(strong, "Blocked at the timeout (%s)", t.Limit))
+	for _, c := range t.Blocked[:min(len(t.Blocked), most)] {
+		who := phrase.CountOf(c.Goroutines, "goroutine")
+		if c.IsTest {
+			who = "the test"
+		}
+		p.wrap([]span{say(normal, "  "+pad(who, 15))}, together(bad, c.Call), together(normal, "in "+c.Function), together(place, c.Position))
+	}
+	if more := len(t.Blocked) - most; more > 0 {
+		p.line(sayf(faint, "  and at %s", phrase.CountOf(more, "other call")))
+	}
+}
