@@ -1,7 +1,9 @@
 // Bugs records the example servers, healthy and with one bug each, into bugs/testdata. Run it in the folder of the module:
 //
 //	go run ./bugs [-parallel N] [PATTERN...]
+//	go run ./bugs -safety N
 //
+// -safety records nothing: it runs the test of ownkv N times with each safety bug, and counts the violations in the runs that pass.
 // A pattern is the name of a run, with * for any text. The tests of this package grade raftdiag on the recordings.
 package main
 
@@ -18,8 +20,15 @@ import (
 
 func main() {
 	parallel := flag.Int("parallel", 3, "runs to record at a time")
+	safety := flag.Int("safety", 0, "run the test of ownkv `N` times with each safety bug")
 	flag.Parse()
 	log.SetFlags(0)
+	if *safety > 0 {
+		if err := measureSafety(*safety); err != nil {
+			log.Fatal(err)
+		}
+		return
+	}
 	matches := func(pattern string, r run) bool {
 		ok, _ := path.Match(pattern, r.name) // a malformed pattern matches nothing
 		return ok

@@ -23,7 +23,7 @@ func record(r run) error {
 		return err
 	}
 	defer os.RemoveAll(dir)
-	binary, err := build(r, dir)
+	binary, err := build(r, dir, "build")
 	if err != nil {
 		return err
 	}
@@ -38,8 +38,9 @@ func record(r run) error {
 	}
 }
 
-// build compiles the program with the run's edits. With -trimpath, stack traces have no paths of this machine.
-func build(r run, dir string) (string, error) {
+// build compiles the program with the run's edits, by a command of go such as build.
+// With -trimpath, stack traces have no paths of this machine.
+func build(r run, dir string, command ...string) (string, error) {
 	files, err := r.editedFiles(".")
 	if err != nil {
 		return "", err
@@ -56,7 +57,8 @@ func build(r run, dir string) (string, error) {
 	if err := errors.Join(err, os.WriteFile(overlay, data, 0o644)); err != nil {
 		return "", err
 	}
-	cmd := exec.Command("go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s", "-overlay", overlay, "-o", binary, "./"+r.program())
+	command = append(command, "-trimpath", "-buildvcs=false", "-ldflags=-s", "-overlay", overlay, "-o", binary, "./"+r.program())
+	cmd := exec.Command("go", command...)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("go build: %w\n%s", err, out)
 	}

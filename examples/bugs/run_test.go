@@ -13,6 +13,11 @@ func TestEditsApplyOnce(t *testing.T) {
 			t.Errorf("%s: %v", r.name, err)
 		}
 	}
+	for _, b := range safetyBugs {
+		if _, err := b.editedFiles(".."); err != nil {
+			t.Errorf("%s: %v", b.name, err)
+		}
+	}
 }
 
 // Each recording shows the symptoms of its run, and has the nodes that the truth refers to.

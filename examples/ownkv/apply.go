@@ -10,9 +10,11 @@ import (
 
 func (r *Raft) applyLoop() {
 	r.mu.Lock()
-	for {
-		for r.applied == r.commit {
+	defer r.mu.Unlock()
+	for !r.stopped {
+		if r.applied == r.commit {
 			r.committed.Wait()
+			continue
 		}
 		e := r.entry(r.applied + 1)
 		if e.Command != nil {

@@ -13,7 +13,15 @@ import (
 
 func main() {
 	cfg := kv.ParseFlags()
-	r := &Raft{id: cfg.ID, path: filepath.Join(cfg.Dir, "raft.json"), snapshotEvery: cfg.SnapshotEvery}
+	r := start(cfg, roundTrip)
+	must(serveRPC(cfg.Peers[cfg.ID], r))
+	kv.Serve(cfg.HTTP, r, &r.store)
+	r.Stop()
+}
+
+// start loads a node's state and starts its loops.
+func start(cfg kv.Config, send transport) *Raft {
+	r := &Raft{id: cfg.ID, path: filepath.Join(cfg.Dir, "raft.json"), snapshotEvery: cfg.SnapshotEvery, send: send}
 	r.committed, r.waiters = sync.NewCond(&r.mu), map[uint64]chan Entry{}
 
 	restarted, err := kv.LoadFile(r.path, &r.durable)
@@ -30,12 +38,17 @@ func main() {
 	r.updateMembers()
 	r.resetElectionTimer()
 
-	must(serveRPC(cfg.Peers[cfg.ID], r))
 	go r.tickLoop()
 	go r.applyLoop()
-	kv.Serve(cfg.HTTP, r, &r.store)
+	return r
+}
 
+// Stop ends the node's loops. It then handles no further request or response.
+func (r *Raft) Stop() {
 	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.stopped = true
+	r.committed.Signal()
 	r.trace.Stop() // raftdiag
 }
 

@@ -35,17 +35,18 @@ type Raft struct {
 	path          string
 	snapshotEvery uint64
 	trace         *rafttrace.Node
+	send          transport
 	store         kv.Store
 
 	mu sync.Mutex
 	durable
-	leading         bool
-	members         map[uint64]string // of the last configuration in the log
-	commit, applied uint64
-	committed       *sync.Cond
-	deadline        time.Time // of the next election
-	next, match     map[uint64]uint64
-	waiters         map[uint64]chan Entry // by index
+	leading, stopped bool
+	members          map[uint64]string // of the last configuration in the log
+	commit, applied  uint64
+	committed        *sync.Cond
+	deadline         time.Time // of the next election
+	next, match      map[uint64]uint64
+	waiters          map[uint64]chan Entry // by index
 }
 
 func (r *Raft) entry(index uint64) Entry { return r.Log[index-r.Log[0].Index] }
@@ -93,7 +94,10 @@ func (r *Raft) resetElectionTimer() {
 func (r *Raft) tickLoop() {
 	for range time.Tick(heartbeatInterval) {
 		r.mu.Lock()
-		if r.leading {
+		if r.stopped {
+			r.mu.Unlock()
+			return
+		} else if r.leading {
 			r.resetElectionTimer()
 			r.broadcast()
 		} else if time.Now().After(r.deadline) && r.members[r.id] != "" {

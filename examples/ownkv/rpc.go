@@ -27,6 +27,9 @@ type Reply struct {
 	LastIndex uint64
 }
 
+// A transport calls a method of the node at an address.
+type transport func(addr, method string, args request, reply *Reply) error
+
 func serveRPC(addr string, r *Raft) error {
 	listener, err := net.Listen("tcp", addr)
 	if err != nil {
@@ -45,13 +48,16 @@ func (r *Raft) call(to uint64, method string, args request, onReply func(Reply))
 	r.trace.Sent(int(to), args.header()) // raftdiag
 	go func() {
 		var reply Reply
-		if err := roundTrip(addr, method, args, &reply); err != nil {
+		if err := r.send(addr, method, args, &reply); err != nil {
 			r.trace.SendFailed(int(to), args.header(), err) // raftdiag
 			return
 		}
 		r.trace.Received(int(to), args.header().Reply(int(reply.Term), reply.OK)) // raftdiag
 		r.mu.Lock()
 		defer r.mu.Unlock()
+		if r.stopped {
+			return
+		}
 		if r.observe(reply.Term); r.Term == term {
 			onReply(reply)
 		}
@@ -77,6 +83,9 @@ func (r *Raft) handle(args request, reply *Reply, accept func() bool) error {
 	r.trace.Received(int(from), args.header()) // raftdiag
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	if r.stopped {
+		return net.ErrClosed
+	}
 	r.observe(term)
 	reply.OK = term == r.Term && accept()
 	reply.Term, reply.LastIndex = r.Term, r.last().Index
