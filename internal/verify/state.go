@@ -62,13 +62,13 @@ func checkRecovered(in *Input, _ raftdiag.Claim) string {
 	return unless(hasEnd && success != nil && (in.Since == nil || success.To >= parseStamp(in.Since)), "no line shows that the incident ended")
 }
 
-// checkFine wants no member to be down, and no unrecognised error after the last sign of health of its node.
+// checkFine wants no member to be down or unreachable, and no unrecognised error after the last sign of health of its node.
 func checkFine(in *Input, _ raftdiag.Claim) string {
 	isDown := func(m raftdiag.MemberState) bool {
-		return m.Status == raftdiag.MemberDown && (m.Voter || m.LastLine != nil)
+		return m.Status == raftdiag.MemberDown && (m.Voter || m.LastLine != nil) || m.Status == raftdiag.MemberUnreachable && m.Voter
 	}
 	if slices.ContainsFunc(in.Group.Members, isDown) {
-		return "a member is down"
+		return "a member is down or unreachable"
 	}
 	if in.Events == nil {
 		return ""

@@ -128,6 +128,7 @@ func TestClaims(t *testing.T) {
 		{"fine", fine, allRun, "1 m1 unknown_error error; 5 m1 leader m2", ""},
 		{"fine after an unknown error", fine, allRun, "1 m1 leader m2; 5 m1 unknown_error error", "fine"},
 		{"fine after an error of a shutdown", fine, "m1=stopped", "1 m1 stopping; 1 m1 unknown_error error", ""},
+		{"fine while a voter is unreachable", fine, "m1=running m2=unreachable", "", "fine"},
 		{"fine while a member is down", fine, twoDown, "", "fine"},
 
 		{"since its first line", answer{State: raftdiag.Down, Since: stamp(1)}, allRun, "1 m1 campaign", ""},

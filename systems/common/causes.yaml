@@ -846,7 +846,7 @@
   title: snapshots are sent repeatedly
   doc: A follower receives snapshot after snapshot and never resumes log replication.
   says: Snapshots [are|were] sent repeatedly.
-  says_of_member: "{Node} {receives|receive} one snapshot after another."
+  says_of_member: Snapshot transfers to {node} keep failing or repeating.
   step:
     says: Compare the time to transfer a snapshot with the time that the leader's log covers.
   remedy: Retain more log entries after each snapshot, so that the follower can catch up before the next compaction.

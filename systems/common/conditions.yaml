@@ -211,7 +211,7 @@ seals-itself:
   layer: request
   effect: impaired
   needs: 99
-  until: [unsealed, leader, started]
+  until: [unsealed, ready, leader, started]
   certainty: possible
   says: "{Node} was sealed. The logs do not show whether its process also stopped."
   step:
@@ -492,6 +492,7 @@ slow-requests:
   rank: 31
   needs: 3
   says: "Requests on {node} are slow[[: one took {took}]]."
+  unknown: Whether the disk, the CPU or the network is the bottleneck.
   harmless: {kind: slow request, why: a few slow requests are harmless, unless: they are frequent or take seconds}
 brief-waits:
   layer: request
@@ -710,7 +711,7 @@ no-leader:
   recurs: leader-changes
   cause: quorum-lost
   certainty: likely
-  says: "{Node} cannot win an election, and {hears|hear} from no leader."
+  says: "{Node} {does|do} not hear from a leader, and no new one is elected."
   step: &check-voters
     says: Check that a majority of the voters are running and can reach each other. Until then, do not delete data or force a new cluster.
 lost-majority:
@@ -843,7 +844,7 @@ leader-changes:
 leader-flaps:
   like: leader-changes
   rank: 46
-  says: The cluster elected a new leader {count} times and had not stabilised when the logs end. Writes stop during each election.
+  says: The cluster held {count} elections, and has no stable leader when the logs end. Writes stop during each election.
 
 # Requests.
 

@@ -92,7 +92,7 @@ func (h *History) findLeaderships() {
 				v, l.Leader = Leaderless, m
 			case lost != nil && lost.First.Sign != raftdiag.QuorumLost:
 				v = KnowsLeader
-				if !l.isNamedSince(lost.From - h.Timeouts(Around)) {
+				if namesLeader := f.Symptom != nil && len(f.Symptom.Peer) > 0; !namesLeader && !l.isNamedSince(lost.From-h.Timeouts(Around)) {
 					l.LastYield = f
 				}
 			default:

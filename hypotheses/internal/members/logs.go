@@ -56,7 +56,12 @@ func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
 			continue
 		}
 		l.addRaftState(&row, m, group, isLeader)
-		table = append(table, row)
+		if same := table.Find(row.Name); same != nil { // two loggers in one file
+			same.Voter = same.Voter || row.Voter
+			table = Merge(table, raftdiag.Members{row})
+		} else {
+			table = append(table, row)
+		}
 	}
 	if len(voters) < size {
 		table = append(table, l.listUnseenVoters(group, size)...)

@@ -11,6 +11,6 @@ var identityCauses = []*Cause{
 	{Name: "tls-failure", ofMember: []weight{{see: badTLS, yes: proves}, {see: failsHandshakes, yes: strong}}},
 	{Name: "cluster-id-mismatch", ofMember: []weight{{see: badCluster, yes: proves}}},
 	{Name: "no-address", ofMember: []weight{{see: noAddress, yes: proves}, {see: unnamed, yes: strong}}},
-	{Name: "member-removed", ofMember: []weight{{see: noMoreMember, yes: proves}}},
+	{Name: "member-removed", ofMember: []weight{{see: noMoreMember, yes: proves}, {see: notListed, yes: strong}}},
 	{Name: "duplicate-id", ofMember: []weight{{see: runsTwice, yes: proves + strong}}},
 }

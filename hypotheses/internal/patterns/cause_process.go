@@ -22,7 +22,7 @@ var processCauses = []*Cause{
 	{
 		Name: "process-paused",
 		ofMember: []weight{
-			{see: resumes, yes: proves}, {see: standsStill, yes: strong}, {see: leftBehind, yes: strong}, {see: unheard, yes: weak},
+			{see: resumes, yes: proves}, {see: measuresPause, yes: 2 * strong}, {see: standsStill, yes: strong}, {see: leftBehind, yes: strong}, {see: unheard, yes: weak},
 			{see: closes, yes: against}, {see: restarts, yes: against}, {see: refuses, yes: excludes}, {see: cutOff, yes: excludes}, {see: hearsSuccessor, yes: excludes},
 		},
 	},

@@ -26,8 +26,16 @@ var (
 	resumes          = &observation{"it resumes after a long pause and reports that it is late", seeResuming}
 	runsLate         = &observation{"it reports that it is running late", seeLateness}
 	runsTwice        = &observation{"two processes run under its name at the same time", seeDoubles}
-	noMoreMember     = &observation{"it is no longer a member", seeRemoval}
-	removedLater     = &observation{"the others removed it after losing contact with it", seeRemovalLater}
+	measuresPause    = &observation{"it measured a pause of its process or machine", func(c *Incident, m *history.Member) []*history.Fact {
+		return generic.Filter(c.Observe(runsLate, m), func(f *history.Fact) bool { return f.What() == raftdiag.MeasuredPause })
+	}}
+	notListed = &observation{"its peers deny it their votes as a non-member", func(c *Incident, m *history.Member) []*history.Fact {
+		return c.mentions(m, func(f *history.Fact) bool {
+			return f.Sign == raftdiag.VoteRefused && f.What() == raftdiag.NotInConfiguration
+		})
+	}}
+	noMoreMember = &observation{"it is no longer a member", seeRemoval}
+	removedLater = &observation{"the others removed it after losing contact with it", seeRemovalLater}
 )
 
 func seeDeath(c *Incident, m *history.Member) []*history.Fact {

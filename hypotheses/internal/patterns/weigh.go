@@ -94,7 +94,7 @@ func (c *Incident) explain() []*Explanation {
 	explained := map[*history.Fact]bool{}
 	suspects := []*history.Member{nil}
 	for _, m := range c.Members {
-		if m.HasLog() || len(c.troublesOf[m]) > 0 || len(c.Observe(appendsWait, m))+len(c.Observe(deposes, m)) > 0 {
+		if m.HasLog() || len(c.troublesOf[m]) > 0 || len(c.Observe(notListed, m))+len(c.Observe(appendsWait, m))+len(c.Observe(deposes, m)) > 0 {
 			suspects = append(suspects, m)
 		}
 	}
