@@ -270,6 +270,7 @@ type Traffic struct {
 	AppendsSent        *int    `json:"appends_sent"` // MsgApp, with those that were held
 	AppendsHeld        int     `json:"appends_held"` // created, but never passed to the transport
 	AppendsReceived    *int    `json:"appends_received"`
+	SnapshotsSent      int     `json:"snapshots_sent"` // MsgSnap, which a follower acknowledges with MsgAppResp too
 	ResponsesSent      *int    `json:"responses_sent"` // MsgAppResp, with those that were held
 	ResponsesHeld      int     `json:"responses_held"`
 	ResponsesReceived  *int    `json:"responses_received"`

@@ -156,7 +156,8 @@ func (a Advisor) askCluster(system raftdiag.System) []raftdiag.Remedy {
 	c := newCommand(probe)
 	action := "check " + c.Shows
 	return []raftdiag.Remedy{{Title: "Query the cluster for its running members and its leader",
-		Steps: []raftdiag.RemedyStep{{Run: c.Run, Does: "on " + c.On + ": " + action, Place: "on " + c.On, On: c.On, Action: action, ReadOnly: true}}}}
+		Steps: []raftdiag.RemedyStep{{Run: c.Run, Does: "on " + c.On + ": " + action,
+			Place: "on " + c.On, On: c.On, Action: action, ReadOnly: true}}}}
 }
 
 // findConcerned returns the nodes to repair. For a cause that may name those who noticed

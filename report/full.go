@@ -114,7 +114,8 @@ func (f *full) otherProcedures(g *raftdiag.Group) {
 			f.writeProcedure(p)
 		}
 	}
-	if question != nil && question.Heed != "" && slices.ContainsFunc(f.procedures, func(p screen.Procedure) bool { return slices.Contains(p.Run, question.Run) }) {
+	isProbe := func(p screen.Procedure) bool { return slices.Contains(p.Run, question.Run) }
+	if question != nil && question.Heed != "" && slices.ContainsFunc(f.procedures, isProbe) {
 		f.blank()
 		f.notes([]screen.Note{{Kind: "About the status command", Text: question.Heed}})
 	}
@@ -122,7 +123,8 @@ func (f *full) otherProcedures(g *raftdiag.Group) {
 
 // listRisks returns the labelled facts that precede the steps of a procedure.
 func listRisks(p screen.Procedure) [][2]string {
-	facts := [][2]string{{"Loses:", p.Destroys}, {"Do not use if:", p.NotWhen}, {"Keep:", p.Keep}, {"Versions:", p.Versions}, {"Status:", p.Origin}}
+	facts := [][2]string{{"Loses:", p.Destroys}, {"Do not use if:", p.NotWhen}, {"Keep:", p.Keep},
+		{"Versions:", p.Versions}, {"Status:", p.Origin}}
 	return slices.DeleteFunc(facts, func(fact [2]string) bool { return fact[1] == "" })
 }
 

@@ -167,8 +167,9 @@ func TestProcedureIsWholeOrPointer(t *testing.T) {
 		destroys     string
 	}{{2, 2, ""}, {12, 0, ""}, {2, 0, "the last writes"}} {
 		a := &raftdiag.Answer{State: raftdiag.Down, Cause: ptr("disk-full"), Certainty: raftdiag.Possible, Headline: "m2 is not running.",
-			Because: "Its disk is full.", Steps: []raftdiag.AnswerStep{{Says: "Repair it.", When: ptr("the disk is full"), Destroys: c.destroys != "",
-				Heading: &raftdiag.Heading{Title: "Repair it.", Destroys: c.destroys}}},
+			Because: "Its disk is full.", Steps: []raftdiag.AnswerStep{{Says: "Repair it.", When: ptr("the disk is full"),
+				Destroys: c.destroys != "",
+				Heading:  &raftdiag.Heading{Title: "Repair it.", Destroys: c.destroys}}},
 			Proof: []raftdiag.Quote{quote("m2.log", 812, "", "2025-10-20 12:00:05.1 E | "+strings.Repeat("failed to save: ", 80)+"ENOSPC")}}
 		for i := range c.steps {
 			a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: "Take step " + strconv.Itoa(i) + ".", Run: []string{long}, IsPart: true,

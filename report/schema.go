@@ -526,6 +526,7 @@ var docs = map[string]string{
 	"Traffic.appends_sent":        "MsgApp created by the leader",
 	"Traffic.appends_held":        "those of them that were never passed to the transport",
 	"Traffic.appends_received":    "MsgApp received by the follower",
+	"Traffic.snapshots_sent":      "MsgSnap created by the leader",
 	"Traffic.responses_sent":      "MsgAppResp created by the follower",
 	"Traffic.responses_held":      "those of them that were never passed to the transport",
 	"Traffic.responses_received":  "MsgAppResp received by the leader",

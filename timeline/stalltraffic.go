@@ -31,6 +31,7 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 	out := &raftdiag.Traffic{
 		AppendsSent:        count(l, Out, raftdiag.MsgApp, len(between(l.Sends(appends), lo, hi))),
 		AppendsHeld:        len(l.HeldBack(appends, lo, hi, pat)),
+		SnapshotsSent:      len(between(l.Sends(Channel{leader, p.Node, raftdiag.MsgSnap}), lo, hi)),
 		HeartbeatResponses: len(between(l.Receives(Channel{p.Node, leader, raftdiag.MsgHeartbeatResp}), lo, hi)),
 	}
 	if p.MatchBy.OK() {

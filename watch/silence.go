@@ -48,7 +48,8 @@ func (p *pulse) check(now, end time.Time) []Change {
 		return []Change{{Ended, x}}
 	case p.silent == nil && p.n >= len(p.gaps) && quiet > max(leastSilence, usualTimes*usual):
 		p.silent = &Incident{Verdict: raftdiag.Undecided, Start: end, Open: true, seen: end,
-			What: fmt.Sprintf("All logs have stopped, after a line at least every %s. Check whether every node is down, or log delivery has failed.", report.Lasting(max(usual, time.Second)))}
+			What: fmt.Sprintf("All logs have stopped, after a line at least every %s. "+
+				"Check whether every node is down, or log delivery has failed.", report.Lasting(max(usual, time.Second)))}
 		return []Change{{Opened, *p.silent}}
 	}
 	return nil

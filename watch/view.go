@@ -102,7 +102,7 @@ func draw(u Update, notes []string, now time.Time, width, height int, color bool
 	if canReadKeys(u) {
 		keys = "q or Ctrl-C"
 	}
-	v.line(v.say(faint, "Press %s to quit", keys))
+	v.line(v.say(faint, "Press %s to quit. Full report: raftdiag analyze --full LOGS", keys))
 	return v.lines[:min(len(v.lines), v.height)]
 }
 

@@ -14,7 +14,8 @@ import (
 )
 
 // destroys matches commands that delete or move data, or that change the membership by force.
-var destroys = regexp.MustCompile(`(?i)(^|[;&|] *|sudo )(rm|mv) |force.new.cluster|member remove|remove-peer|> *\S*peers\.json|restore |cluster-reset`)
+var destroys = regexp.MustCompile(`(?i)(^|[;&|] *|sudo )(rm|mv) |` +
+	`force.new.cluster|member remove|remove-peer|> *\S*peers\.json|restore |cluster-reset`)
 
 // checkScreen fails if the first screen takes more than 22 rows of 80 columns, shows a destructive command or a part of a
 // procedure, or does not end with the command for the full report. r may be nil.
@@ -46,7 +47,10 @@ func checkScreen(t *testing.T, r *raftdiag.Report) {
 	}
 	// Only the first procedure may be shown. Its commands may recur in later ones.
 	steps := r.Answer.Steps
-	end := 1 + slices.IndexFunc(append(slices.Clone(steps[min(len(steps), 1):]), raftdiag.AnswerStep{}), func(s raftdiag.AnswerStep) bool { return !s.IsPart })
+	end := 1
+	for end < len(steps) && steps[end].IsPart {
+		end++
+	}
 	var first, shown []string
 	for i, s := range steps {
 		for _, command := range s.Run {

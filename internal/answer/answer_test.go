@@ -112,7 +112,8 @@ func TestAdviceFitsTheReader(t *testing.T) {
 // A node that a failed test stops is not the answer, and nobody is told to start it.
 func TestFailedTest(t *testing.T) {
 	e := nodeDown("2")
-	e.Remedies = []raftdiag.Remedy{{Cause: "node-down", Title: "Start it", Steps: []raftdiag.RemedyStep{{Run: "systemctl start app"}}}}
+	e.Remedies = []raftdiag.Remedy{{Cause: "node-down", Title: "Start it",
+		Steps: []raftdiag.RemedyStep{{Run: "systemctl start app"}}}}
 	a := answerOf(t, raftdiag.Group{Test: "TestElection", Verdict: raftdiag.Degraded, Episodes: []raftdiag.Episode{e}})
 	if a.State != raftdiag.Open || a.Cause != nil || len(a.Steps) != 1 || FirstCommand(a) != "" || len(a.Also) != 1 {
 		t.Errorf("%+v", *a)
@@ -154,7 +155,8 @@ func TestRecoveredRepairsOnlyIfItRecurs(t *testing.T) {
 
 // A process that fails on every start is not told to start again.
 func TestCrashLoopIsNotRestarted(t *testing.T) {
-	start := []raftdiag.Remedy{{Cause: "node-down", Title: "Start it", Steps: []raftdiag.RemedyStep{{Run: "systemctl start etcd", Does: "start it"}}}}
+	start := []raftdiag.Remedy{{Cause: "node-down", Title: "Start it",
+		Steps: []raftdiag.RemedyStep{{Run: "systemctl start etcd", Does: "start it"}}}}
 	for kind, starts := range map[raftdiag.ClaimKind]bool{raftdiag.ClaimDown: true, raftdiag.ClaimCrashLoop: false} {
 		a := &raftdiag.Answer{State: raftdiag.Down, Cause: ptr("node-down"), Certainty: raftdiag.Proven, Claim: &raftdiag.Claim{Kind: kind}}
 		AddAdvice(a, &raftdiag.Group{}, start, nil)

@@ -22,9 +22,9 @@ func proofOf(g *raftdiag.Group, e *raftdiag.Episode) []raftdiag.Quote {
 		}
 		if len(list) > 0 && list[0].Position() == f.Evidence[0].Position() && len(f.Evidence) > 2 && f.Status != "down" {
 			// The cause quotes the entry's whole way, of which the end shows where it stops.
-			list = append(describeGates(g, f.Node, f.Evidence[len(f.Evidence)-2:]), list...)
+			list = append(withoutGateNotes(f.Evidence[len(f.Evidence)-2:]), list...)
 		}
-		list = append(list, describeGates(g, f.Node, f.Evidence)...)
+		list = append(list, withoutGateNotes(f.Evidence)...)
 	}
 	for _, c := range e.Causes[min(len(e.Causes), 1):] {
 		if slices.ContainsFunc(c.Nodes, func(n string) bool { return slices.Contains(e.Causes[0].Nodes, n) }) {
@@ -39,7 +39,7 @@ func proofOf(g *raftdiag.Group, e *raftdiag.Episode) []raftdiag.Quote {
 	}
 	if len(list) == 0 { // how far the entry came
 		for _, f := range e.Followers {
-			list = append(list, describeGates(g, f.Node, f.Evidence)...)
+			list = append(list, withoutGateNotes(f.Evidence)...)
 		}
 	}
 	if len(list) == 0 && e.StartAt != nil {
@@ -56,12 +56,12 @@ func proofOf(g *raftdiag.Group, e *raftdiag.Episode) []raftdiag.Quote {
 	return list
 }
 
-// describeGates returns the lines of a node's way, with a clause where one only names its gate.
-func describeGates(g *raftdiag.Group, node string, list []raftdiag.Quote) []raftdiag.Quote {
+// withoutGateNotes returns the lines of a follower without the notes that only name a gate, which the line itself shows.
+func withoutGateNotes(list []raftdiag.Quote) []raftdiag.Quote {
 	list = slices.Clone(list)
 	for i := range list {
-		if text, ok := sentences["gate/"+list[i].Says]; ok {
-			list[i].Says = fillClause(text, about(g, []string{node}))
+		if slices.Contains(Gates, list[i].Says) {
+			list[i].Says = ""
 		}
 	}
 	return list

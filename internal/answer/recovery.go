@@ -21,7 +21,8 @@ func (s *Source) nameRecovery(a *raftdiag.Answer, g *raftdiag.Group) {
 		return
 	}
 	key, from, to := "past/incident", phrase.ParseTime(a.Since), phrase.ParseTime(a.Until)
-	if e := FindIncident(a, g); e != nil && e.Start != nil && e.End != nil && e.Impact == raftdiag.Blocked && sentences["past/"+deref(e.FailurePoint)] != "" {
+	e := FindIncident(a, g)
+	if e != nil && e.Start != nil && e.End != nil && e.Impact == raftdiag.Blocked && sentences["past/"+deref(e.FailurePoint)] != "" {
 		key, from, to = "past/"+*e.FailurePoint, phrase.ParseTime(e.Start), phrase.ParseTime(e.End)
 	}
 	v := phrase.Values{What: "at " + s.Clock(from)}

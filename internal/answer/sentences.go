@@ -97,9 +97,4 @@ var sentences = map[string]string{
 	"read-proof":       "Read the logs of all nodes around the quoted lines.",
 	"test-stops-nodes": "Check whether the test stops these nodes, and whether it waits for a commit before a majority is running again.",
 	"read-test":        "Compare the test's failure message with the logs.",
-
-	// What a line shows, where the judge names only its gate.
-	"gate/received": "{who} receives the append",
-	"gate/answered": "{who} sends its response",
-	"gate/heard":    "the leader receives the response of {who}",
 }

@@ -19,7 +19,8 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 		remedies, q = slices.DeleteFunc(slices.Clone(remedies), func(m raftdiag.Remedy) bool { return len(m.Steps) > 0 }), nil
 	}
 	own, m := a.Steps, chooseRemedy(a, remedies)
-	if a.Claim != nil && a.Claim.Kind == raftdiag.ClaimCrashLoop && (m == nil && len(own) == 0 || m != nil && trait.Has(m.Cause, trait.NeedsStart)) {
+	isCrashLoop := a.Claim != nil && a.Claim.Kind == raftdiag.ClaimCrashLoop
+	if isCrashLoop && (m == nil && len(own) == 0 || m != nil && trait.Has(m.Cause, trait.NeedsStart)) {
 		a.Steps = []raftdiag.AnswerStep{{Says: say("fix-crash", about(g, a.Nodes))}} // another start would fail in the same way
 		return
 	}

@@ -41,7 +41,8 @@ func Essence(text string) string {
 		return describeEvent(message, rest) + reason
 	}
 	for _, f := range rest {
-		isFigure := figure.MatchString(f.value()) || strings.HasSuffix(f.key, "-index") || strings.HasSuffix(f.key, "cluster-id") || f.key == "path"
+		isFigure := figure.MatchString(f.value()) || strings.HasSuffix(f.key, "-index") ||
+			strings.HasSuffix(f.key, "cluster-id") || f.key == "path"
 		if len(fields[0].value()) < telling && reason == "" || f.key == "peer" || isFigure {
 			message += " " + f.key + "=" + f.value()
 		}
@@ -57,7 +58,7 @@ func Essence(text string) string {
 // figure matches a duration or a size.
 var figure = regexp.MustCompile(`^(?:[0-9.]+(?:ns|µs|us|ms|s|m|h))+$|^[0-9.]+ ?[kKMGT]?i?B$`)
 
-// describeEvent writes one of raftdiag's own events as in "sent MsgAppResp 2->1 term=2 index=55", without the flags that are not set.
+// describeEvent writes one of raftdiag's own events as in "sent MsgAppResp 2->1 term=2 index=55", without flags at their defaults.
 func describeEvent(kind string, fields []field) string {
 	values, rest := map[string]string{}, ""
 	for _, f := range fields {
@@ -69,8 +70,8 @@ func describeEvent(kind string, fields []field) string {
 	}
 	for _, f := range fields {
 		pair := f.key + "=" + f.value()
-		isUnset := slices.Contains([]string{"reject=false", "paused=false", "learner=false", "pending_snapshot=0"}, pair)
-		if !isUnset && !(isMessage && slices.Contains([]string{"type", "from", "to"}, f.key)) {
+		isDefault := slices.Contains([]string{"reject=false", "paused=false", "learner=false", "pending_snapshot=0", "recent_active=true"}, pair)
+		if !isDefault && !(isMessage && slices.Contains([]string{"type", "from", "to"}, f.key)) {
 			rest += " " + pair
 		}
 	}

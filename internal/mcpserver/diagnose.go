@@ -18,7 +18,7 @@ import (
 // DiagnoseInput is the input of the tool diagnose.
 type DiagnoseInput struct {
 	Selection
-	Procedure int `json:"procedure,omitempty" jsonschema:"the number of a procedure that an earlier reply points to; the reply is then all of its steps"`
+	Procedure int `json:"procedure,omitempty" jsonschema:"the number of a procedure; the reply is then all of its steps"`
 }
 
 // diagnose replies with the answer's fields, the first screen of raftdiag analyze, the logs and the incidents.

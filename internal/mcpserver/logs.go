@@ -97,7 +97,8 @@ func (r *reading) chooseGroup() (*raftdiag.Group, string, error) {
 	case g == nil:
 		return nil, "", errors.New("no Raft log lines were recognised (hint: digest and lines work on any log)")
 	case len(r.report.Groups) > 1:
-		return g, fmt.Sprintf("Group %s is in the worst state of %d; set group to select another.\n", report.Safe(g.Group), len(r.report.Groups)), nil
+		return g, fmt.Sprintf("Group %s is in the worst state of %d; set group to select another.\n",
+			report.Safe(g.Group), len(r.report.Groups)), nil
 	}
 	return g, "", nil
 }

@@ -129,7 +129,10 @@ func (x *entry) describeMissing() string {
 func (x *entry) describeSuccess(st stage, passed followers) string {
 	switch st.id {
 	case "H1":
-		if n := passed.count(appendsSent); n.total > 0 {
+		if n, snapshots := passed.count(appendsSent), passed.count(snapshotsSent); snapshots.total > 0 {
+			return fmt.Sprintf("%s sent %s MsgApp and %s MsgSnap to %s",
+				x.leader, phrase.Count(n.total), phrase.Count(snapshots.total), passed.names())
+		} else if n.total > 0 {
 			return fmt.Sprintf("%s sent %s to %s", x.leader, n.of("MsgApp"), passed.names())
 		}
 		return fmt.Sprintf("%s sent %s to %s", x.leader, x.name, passed.names())
@@ -269,6 +272,7 @@ func (c count) outOf(all count, messageType string) string {
 func appendsSent(t *raftdiag.Traffic) *int        { return t.AppendsSent }
 func appendsHeld(t *raftdiag.Traffic) *int        { return &t.AppendsHeld }
 func appendsReceived(t *raftdiag.Traffic) *int    { return t.AppendsReceived }
+func snapshotsSent(t *raftdiag.Traffic) *int      { return &t.SnapshotsSent }
 func responsesSent(t *raftdiag.Traffic) *int      { return t.ResponsesSent }
 func responsesHeld(t *raftdiag.Traffic) *int      { return &t.ResponsesHeld }
 func responsesReceived(t *raftdiag.Traffic) *int  { return t.ResponsesReceived }

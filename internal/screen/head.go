@@ -41,8 +41,8 @@ func (b *builder) describeCause(s *Screen) string {
 	switch {
 	case a.Because == "" || a.Because == a.Headline, s.Label == Unknown && a.Certainty == raftdiag.Possible:
 		return ""
-	case deref(a.Cause) == "dead-voters" && a.Certainty == raftdiag.Proven && (s.Members != nil || s.Hypotheses != nil): // the table names them
-		return ""
+	case deref(a.Cause) == "dead-voters" && a.Certainty == raftdiag.Proven && (s.Members != nil || s.Hypotheses != nil):
+		return "" // the table names them
 	}
 	return causeLine(a)
 }
@@ -83,7 +83,8 @@ func (b *builder) describeTime() string {
 	case !to.IsZero() || end.Sub(from) < shortest:
 		return "At " + b.Clock(from) + "."
 	}
-	return fmt.Sprintf("Since %s, %s before the %s.", b.Clock(from), phrase.Duration(end.Sub(from)), phrase.Plural(logs, "log ends", "logs end"))
+	ends := phrase.Plural(logs, "log ends", "logs end")
+	return fmt.Sprintf("Since %s, %s before the %s.", b.Clock(from), phrase.Duration(end.Sub(from)), ends)
 }
 
 // describeExtent says what time an all-clear covers, so that nobody takes a short log for a healthy cluster.

@@ -45,7 +45,8 @@ func (b *builder) describeHistoryRow(row *raftdiag.HistoryRow) string {
 	case row.Count == 1:
 		text += ", at " + b.Moment(last)
 	case n > 1 && row.Days[n-1].Day == b.To.UTC().Format(time.DateOnly):
-		text += fmt.Sprintf(" in %s, %s on the last day, the last at %s", phrase.Duration(last.Sub(first)), phrase.Count(row.Days[n-1].Count), last.UTC().Format(time.TimeOnly))
+		text += fmt.Sprintf(" in %s, %s on the last day, the last at %s",
+			phrase.Duration(last.Sub(first)), phrase.Count(row.Days[n-1].Count), last.UTC().Format(time.TimeOnly))
 	default:
 		text += fmt.Sprintf(" in %s, the last at %s", phrase.Duration(last.Sub(first)), b.Moment(last))
 	}

@@ -179,7 +179,7 @@ func describeLedgers(g *raftdiag.Group, st stage) string {
 func sumPairs(g *raftdiag.Group, messageType string) (sum raftdiag.PairRow) {
 	for _, p := range g.Ledgers.Pairs {
 		if p.Type == messageType {
-			sum.Sent, sum.Delivered = sum.Sent+p.Sent, sum.Delivered+p.Delivered
+			sum.Sent, sum.Delivered, sum.Lost = sum.Sent+p.Sent, sum.Delivered+p.Delivered, sum.Lost+p.Lost
 		}
 	}
 	return sum
@@ -201,15 +201,16 @@ func (b *builder) describeOtherStage(e *raftdiag.Episode, st stage) string {
 				won++
 			}
 		}
-		votes, prevotes := sumPairs(g, "MsgVote").Sent, sumPairs(g, "MsgPreVote").Sent
 		leaders := "no leader elected"
 		if won > 0 {
 			leaders = fmt.Sprintf("%d of %d terms had a leader", won, len(g.Ledgers.Leadership))
 		}
-		if votes == 0 && prevotes > 0 {
-			return fmt.Sprintf("%s MsgPreVote sent, %s", phrase.Count(prevotes), leaders)
-		} else if votes > 0 {
-			return fmt.Sprintf("%s MsgVote sent, %s", phrase.Count(votes), leaders)
+		for _, request := range []string{"MsgVote", "MsgPreVote"} {
+			if n := sumPairs(g, request); n.Lost > 0 {
+				return fmt.Sprintf("%s of %s %s not delivered, %s", phrase.Count(n.Lost), phrase.Count(n.Sent), request, leaders)
+			} else if n.Sent > 0 {
+				return fmt.Sprintf("%s %s sent, %s", phrase.Count(n.Sent), request, leaders)
+			}
 		}
 		return "no MsgVote logged, " + leaders
 	}

@@ -66,7 +66,8 @@ func Procedures(steps []raftdiag.AnswerStep) []Procedure {
 		}
 		p := Procedure{Number: len(list) + 1, Title: text, Run: append([]string{}, s.Run...), Steps: []Step{}, IsDestructive: s.Destroys}
 		if h := s.Heading; h != nil {
-			p.Title, p.Destroys, p.NotWhen, p.Keep, p.Versions, p.Origin, p.Source = h.Title, h.Destroys, h.NotWhen, h.Keep, h.Versions, h.Origin, h.Source
+			p.Title, p.Destroys, p.NotWhen, p.Keep = h.Title, h.Destroys, h.NotWhen, h.Keep
+			p.Versions, p.Origin, p.Source = h.Versions, h.Origin, h.Source
 		}
 		if p.action, p.isConditional = p.Title, s.When != nil; p.isConditional {
 			p.Title = "If " + *s.When + ", " + answer.Uncapitalize(p.Title, nil)
@@ -170,14 +171,17 @@ func (b *builder) chooseNext(all []Procedure) (next *Procedure, pointers []Point
 	for _, p := range all {
 		switch {
 		case p.IsDestructive && !hasDestructive:
-			pointers, hasDestructive = append(pointers, p.Pointer()), true
+			hasDestructive = true
 		case !p.IsDestructive && !hasSafe && !hasDestructive && (len(p.Steps) > 0 || next.Title == answer.CopyFirst):
-			x := p.Pointer()
-			if !p.isConditional {
-				x.Text = "Then: " + answer.Uncapitalize(x.Text, a.Nodes)
-			}
-			pointers, hasSafe = append(pointers, x), true
+			hasSafe = true
+		default:
+			continue
 		}
+		x := p.Pointer()
+		if next != nil && !p.isConditional {
+			x.Text = "Then: " + answer.Uncapitalize(x.Text, a.Nodes)
+		}
+		pointers = append(pointers, x)
 	}
 	return next, pointers
 }

@@ -53,7 +53,8 @@ func TestScreenWithoutMessages(t *testing.T) {
 	if s.Hypotheses != nil || len(s.Members.Rows) != 3 || s.Next.IsDestructive || len(s.Pointers) != 1 || !s.Pointers[0].IsDestructive {
 		t.Fatalf("got %+v", s)
 	}
-	if text := s.Pointers[0].Text; !strings.HasPrefix(text, "If m1 and m3 are permanently lost") || !strings.Contains(text, "Loses the last writes") {
+	if text := s.Pointers[0].Text; !strings.HasPrefix(text, "If m1 and m3 are permanently lost") ||
+		!strings.Contains(text, "Loses the last writes") {
 		t.Errorf("the pointer lacks its condition or its loss: %s", text)
 	}
 	var first, again any
@@ -66,7 +67,8 @@ func TestScreenWithoutMessages(t *testing.T) {
 	if json.Unmarshal(data, &first) != nil || json.Unmarshal(encoded, &again) != nil || !reflect.DeepEqual(first, again) {
 		t.Errorf("JSON changes the screen: %s", data)
 	}
-	if s := screenOf(t, "real/etcd-two-killed-healed"); !strings.HasPrefix(s.Headline, "No leader for 13 s from 16:07:38 UTC") || s.Next != nil {
+	if s := screenOf(t, "real/etcd-two-killed-healed"); !strings.HasPrefix(s.Headline, "No leader for 13 s from 16:07:38 UTC") ||
+		s.Next != nil {
 		t.Errorf("a past incident: %+v", s)
 	}
 }
@@ -94,7 +96,8 @@ func TestUnknownGivesNoGuessAndNoRepair(t *testing.T) {
 		UnknownError: &raftdiag.ErrorLine{Last: line, Message: "outer: inner"},
 		Steps: []raftdiag.AnswerStep{{Says: "Start it.", Heading: &raftdiag.Heading{Title: "Start it."}}, {Run: []string{"start"}, IsPart: true},
 			{Says: "Add logs."}}}, nil)
-	if len(s.Lines) != 0 || s.Next.Title != "Add logs." || len(s.Pointers) != 0 || len(s.Evidence) != 1 || s.Evidence[0].Text != "outer: inner" {
+	if len(s.Lines) != 0 || s.Next.Title != "Add logs." || len(s.Pointers) != 0 ||
+		len(s.Evidence) != 1 || s.Evidence[0].Text != "outer: inner" {
 		t.Errorf("got %+v", s)
 	}
 }
@@ -103,8 +106,10 @@ func TestUnknownGivesNoGuessAndNoRepair(t *testing.T) {
 func TestProceduresOfOlderReports(t *testing.T) {
 	when := new("m1 is lost")
 	list := screen.Procedures([]raftdiag.AnswerStep{{Says: "Check m1.", Run: []string{"status"}},
-		{Says: "Force it.", When: when, Destroys: true}, {Run: []string{"stop"}, When: when, Destroys: true}, {Run: []string{"health"}, When: when}})
-	if len(list) != 2 || list[0].IsDestructive || !list[1].IsDestructive || len(list[1].Steps) != 2 || list[1].Title != "If m1 is lost, force it." {
+		{Says: "Force it.", When: when, Destroys: true}, {Run: []string{"stop"}, When: when, Destroys: true},
+		{Run: []string{"health"}, When: when}})
+	if len(list) != 2 || list[0].IsDestructive || !list[1].IsDestructive || len(list[1].Steps) != 2 ||
+		list[1].Title != "If m1 is lost, force it." {
 		t.Errorf("got %+v", list)
 	}
 }
