@@ -221,7 +221,7 @@ func seal(p pair) Claim {
 }
 
 func finishStart(p pair) Claim {
-	p.claim.State, p.claim.Until, p.claim.Headline = raftdiag.Fine, nil, "The logs end during startup. Every member has since responded and reported a leader."
+	p.claim.State, p.claim.Until, p.claim.Headline = raftdiag.Fine, nil, "The logs end during startup."
 	return p.claim
 }
 

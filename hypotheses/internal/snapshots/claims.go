@@ -91,7 +91,7 @@ func claimRecovery(led []standing) *check.Result {
 	}
 	_, proof := listNodes(led)
 	r := check.NewClaim(answer.AllLed, raftdiag.Answer{State: raftdiag.Recovered, Scope: raftdiag.ClusterScope, Until: phrase.Stamp(until),
-		Proof: proof, Headline: "The incident is over: every member has since responded and reported a leader."})
+		Proof: proof, Headline: "The incident is over.", Detail: "Every member has since responded and reported a leader."})
 	r.To = check.Moment{Time: r.Claim.Until, Line: r.From.Line}
 	return r
 }
