@@ -53,7 +53,7 @@ var judgeImports = map[string][]string{
 	"gates":      {"check", "members"},
 	"history":    {"check"},
 	"members":    {"history"},
-	"patterns":   {"check", "history"},
+	"patterns":   {"check", "history", "members"},
 	"conditions": {"check", "history", "members"},
 	"snapshots":  {"check", "history", "members"},
 	"copies":     {"check", "history"},
