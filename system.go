@@ -74,7 +74,7 @@ func (s System) Info() SystemInfo {
 // IsLibrary reports whether the system is a program that somebody built on a Raft
 // library: they can change what it logs. Those who run a product cannot.
 func (s System) IsLibrary() bool {
-	return s == EtcdRaft || s == RaftRs || s == HashicorpRaft || s == Dragonboat
+	return s == EtcdRaft || s == RaftRs || s == HashicorpRaft || s == Dragonboat || s == "openraft"
 }
 
 // SystemByName finds a system by its name, in any case.
