@@ -30,7 +30,7 @@ func TestCommand(t *testing.T) {
 		code int
 		says string
 	}{
-		{example, 1, "dead-voters"},
+		{example, 1, "No quorum: 2 of 4 voters"},
 		{"../fixtures/all-well --parts 2", 0, "OK"},
 		{"../LICENSE", 65, "NOTHING READ"},
 		{"../fixtures/all-well --output go.mod/out", exitFailed, "raftdiag-scale: write go.mod/out/report.json"},
