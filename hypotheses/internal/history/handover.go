@@ -51,7 +51,7 @@ func (h *History) markOrdinaryChanges(l *Leadership) {
 			continue
 		}
 		if o.To-o.From >= 2*h.Timeout || o.First.Sign == raftdiag.QuorumLost || h.hasTroubleAround(c.Old, o.From, c.At) ||
-			!slices.ContainsFunc(Between(h.FactsBy[c.Old.Index], o.From, c.At+h.Timeouts(AtOnce)), func(f *Fact) bool { return f.View == KnowsLeader }) {
+			!slices.ContainsFunc(Between(h.FactsBy[c.Old.Index], o.From, c.At+h.Timeouts(AtOnce)), func(f *Fact) bool { return f.View == KnowsLeader || f.View == Yields }) {
 			continue
 		}
 		o.IsUnplanned, c.IsUnplanned = false, false

@@ -85,6 +85,7 @@ type History struct {
 	LostLinks        []map[*Member]*Fact // by member: the connections that are lost where its log ends
 	ShowsAllMembers  bool                // see connectsToAllVoters
 	AddressChanges   map[*Member][]*Fact // by member: the lines with which its address changed
+	logsYields       map[*Member]bool    // whether its log tells when it steps down; see keepsLeading
 }
 
 // A Leadership is the history of one group's leader.

@@ -262,8 +262,9 @@ func (h *History) addChange(l *Leadership, f *Fact, x *Member) {
 			l.LeaderOfTerm[f.Term] = x
 		}
 	}
+	kept := l.Leader != nil && h.keepsLeading(l.Leader, f.At)
 	bad := func(s *Span) bool {
-		return s.First.HasSign(raftdiag.LeaderLost, raftdiag.QuorumLost, raftdiag.CampaignBegun)
+		return s.First.HasSign(raftdiag.LeaderLost, raftdiag.QuorumLost, raftdiag.CampaignBegun) || s.First.Sign == raftdiag.RoleTaken && kept
 	}
 	var missing []*Span
 	for _, m := range h.Members {
@@ -323,6 +324,22 @@ func (h *History) addChange(l *Leadership, f *Fact, x *Member) {
 	l.Changes = append(l.Changes, c)
 	h.Changes = append(h.Changes, c)
 	l.Leader = x
+}
+
+// keepsLeading reports whether a leader's log, which tells when it yields, does not when
+// another is elected: then it did not hand over.
+func (h *History) keepsLeading(m *Member, at raftdiag.Stamp) bool {
+	said := h.FactsBy[m.Index]
+	tells, known := h.logsYields[m]
+	if !known {
+		if h.logsYields == nil {
+			h.logsYields = map[*Member]bool{}
+		}
+		tells = slices.ContainsFunc(said, func(f *Fact) bool { return f.View == Yields })
+		h.logsYields[m] = tells
+	}
+	return tells && m.HasLog() && m.FirstLineAt() < at &&
+		!slices.ContainsFunc(Between(said, at-h.Timeouts(Missed), at+h.Timeouts(AtOnce)), func(f *Fact) bool { return f.View == Yields || f.View == KnowsLeader })
 }
 
 // findLeaderFailure returns the first line since the last leader change, and not long before a

@@ -240,7 +240,7 @@ func (h *History) findMissedSince(m *Member, start *Fact) raftdiag.Stamp {
 		}
 	}
 	for _, f := range Between(h.FactsAbout[m.Index], last, start.At) {
-		if IsLink[f.Sign] {
+		if IsLink[f.Sign] || f.Sign == raftdiag.LeaderLost {
 			return f.At
 		}
 	}

@@ -179,7 +179,7 @@ func (t *ExplainedIncident) isSurelyUnplanned(s *history.Span) bool {
 	// Who gives leadership away hears of the next leader at once.
 	return s.First.Sign == raftdiag.QuorumLost ||
 		!slices.ContainsFunc(history.Between(t.FactsBy[s.OldLeader.Index], s.From, s.To+t.Timeouts(history.AtOnce)),
-			func(f *history.Fact) bool { return f.View == history.KnowsLeader })
+			func(f *history.Fact) bool { return f.View == history.KnowsLeader || f.View == history.Yields })
 }
 
 // hasAbandonedWrites reports whether clients give up their writes again and again at a majority of the
