@@ -8,10 +8,10 @@ import (
 // gap parts columns that are only set apart by blanks.
 var gap = regexp.MustCompile(`\s{2,}|\t+`)
 
-// columns takes a table whose cells are parted by two blanks or more, with its head, up
+// takeColumns takes a table whose cells are parted by two blanks or more, with its head, up
 // to an empty line or one that is no row. An empty cell vanishes between two others:
 // where a row has fewer cells than the head, the places of the head tell.
-func (p *page) columns() table {
+func (p *page) takeColumns() table {
 	var t table
 	line, ok := p.next()
 	if !ok {

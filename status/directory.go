@@ -15,7 +15,7 @@ var dataDirectory = format{
 	heads: []string{"raftdiag data directory: "},
 	read: func(p *page) []*answer {
 		p.next()
-		a := p.answer(1)
+		a := p.newAnswer(1)
 		a.Stored = &raftdiag.Stored{}
 		for {
 			line, _ := p.peek()
@@ -44,7 +44,7 @@ voter: 7c1d09e2b4a86f35 m1 http://10.0.0.11:2380
 
 // readStored takes one line about a data directory, and reports whether it is one.
 func (a *answer) readStored(key, value string, line int64) bool {
-	figures := map[string]func(uint64){"term": a.term, "commit": a.commit, "applied": a.applied}
+	figures := map[string]func(uint64){"term": a.setTerm, "commit": a.setCommit, "applied": a.setApplied}
 	switch key {
 	case "system":
 		a.System = raftdiag.System(value)
@@ -59,8 +59,8 @@ func (a *answer) readStored(key, value string, line int64) bool {
 	case "last entry", "last entry read":
 		var index, term uint64
 		if _, err := fmt.Sscanf(value, "index %d, term %d", &index, &term); err == nil {
-			a.last(index)
-			a.entry(index, term)
+			a.setLast(index)
+			a.setEntry(index, term)
 			a.Pos.Line, a.Stored.IsPartial = line, key != "last entry"
 		}
 	case "entries":

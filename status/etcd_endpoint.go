@@ -20,7 +20,7 @@ var endpointTable = boxed{
 	read: func(p *page, t *table) []*answer {
 		var out []*answer
 		for _, r := range t.rows {
-			out = append(out, p.endpoint(r.line, endpointRow{
+			out = append(out, p.newEndpointAnswer(r.line, endpointRow{
 				endpoint: t.cell(r, "ENDPOINT"), id: t.cell(r, "ID"), leads: t.cell(r, "IS LEADER"), learns: t.cell(r, "IS LEARNER"),
 				term: t.cell(r, "RAFT TERM"), commit: t.cell(r, "RAFT INDEX"), applied: t.cell(r, "RAFT APPLIED INDEX"), errors: t.cell(r, "ERRORS"),
 			}))
@@ -44,8 +44,8 @@ var endpointTable = boxed{
 // An endpointRow is what one endpoint says, as it is printed.
 type endpointRow struct{ endpoint, id, leads, learns, term, commit, applied, errors, cluster string }
 
-func (p *page) endpoint(line int, r endpointRow) *answer {
-	a := p.answer(line)
+func (p *page) newEndpointAnswer(line int, r endpointRow) *answer {
+	a := p.newAnswer(line)
 	a.System, a.Cluster = raftdiag.Etcd, r.cluster
 	for _, w := range []string{r.id, r.endpoint} {
 		if w != "" {
@@ -53,17 +53,17 @@ func (p *page) endpoint(line int, r endpointRow) *answer {
 		}
 	}
 	if n := indexOf(r.commit); n != nil {
-		a.commit(uint64(*n))
+		a.setCommit(uint64(*n))
 	}
 	if n := indexOf(r.applied); n != nil {
-		a.applied(uint64(*n))
+		a.setApplied(uint64(*n))
 		if term := indexOf(r.term); term != nil {
-			a.entry(uint64(*n), uint64(*term))
+			a.setEntry(uint64(*n), uint64(*term))
 		}
 	}
 	if r.leads == "true" {
-		a.role("Leader")
-		a.leader(a.Self[0])
+		a.setRole("Leader")
+		a.setLeader(a.Self[0])
 	}
 	if r.learns == "true" {
 		a.Peers = []raftdiag.Standing{{Words: a.Self, Self: true, Learner: true, Line: int64(line)}}
@@ -75,7 +75,7 @@ func (p *page) endpoint(line int, r endpointRow) *answer {
 // etcdErrors notes what a member says is wrong.
 func (a *answer) etcdErrors(text string) {
 	if strings.Contains(text, "no leader") {
-		a.leader()
+		a.setLeader()
 	}
 	if strings.Contains(text, "NOSPACE") {
 		a.Troubles = append(a.Troubles, "quota-exceeded")
@@ -103,7 +103,7 @@ var endpointSimple = format{
 				return out
 			}
 			p.next()
-			out = append(out, p.endpoint(p.lines, endpointRow{endpoint: m[1], id: m[2], leads: m[5], learns: m[6], term: m[7], commit: m[8], applied: m[9], errors: m[10]}))
+			out = append(out, p.newEndpointAnswer(p.lines, endpointRow{endpoint: m[1], id: m[2], leads: m[5], learns: m[6], term: m[7], commit: m[8], applied: m[9], errors: m[10]}))
 		}
 	},
 	samples: []sample{{"https://10.0.0.11:2379, 7c1d09e2b4a86f35, 3.5.21, 104 MB, false, false, 7, 4810240, 4810240, etcdserver: no leader\n",
@@ -123,7 +123,7 @@ var endpointFields = format{
 				return out
 			}
 			fields, line := map[string]string{}, 0
-			for _, x := range p.pairs(" : ", false) {
+			for _, x := range p.takePairs(" : ", false) {
 				key := strings.Trim(x.key, `"`)
 				fields[key] = strings.Trim(x.value, `"`)
 				if key == "RaftIndex" {
@@ -134,9 +134,9 @@ var endpointFields = format{
 				p.at, p.lines = at, lines
 				return out
 			}
-			r := endpointRow{endpoint: fields["Endpoint"], id: hex(fields["MemberID"]), learns: fields["IsLearner"], term: fields["RaftTerm"],
-				commit: fields["RaftIndex"], applied: fields["RaftAppliedIndex"], errors: fields["Errors"], cluster: hex(fields["ClusterID"])}
-			out = append(out, p.endpoint(line, r).follows(fields["MemberID"], fields["Leader"]))
+			r := endpointRow{endpoint: fields["Endpoint"], id: toHexID(fields["MemberID"]), learns: fields["IsLearner"], term: fields["RaftTerm"],
+				commit: fields["RaftIndex"], applied: fields["RaftAppliedIndex"], errors: fields["Errors"], cluster: toHexID(fields["ClusterID"])}
+			out = append(out, p.newEndpointAnswer(line, r).setLeaderByID(fields["MemberID"], fields["Leader"]))
 			for {
 				if line, ok := p.peek(); !ok || strings.TrimSpace(line) != "" {
 					break
@@ -162,25 +162,25 @@ var endpointFields = format{
 `, "9 status LogTerm:7 Index:4810239 Commit:4810240 Applied:4810239 Status:etcdctl endpoint status 7c1d09e2b4a86f35 https://10.0.0.11:2379 Leader:3b9f60c2d7e1a84"}},
 }
 
-// follows notes the leader that an endpoint names, by ids in decimal: 0 is none.
-func (a *answer) follows(self, leader string) *answer {
+// setLeaderByID notes the leader that an endpoint names, by ids in decimal: 0 is none.
+func (a *answer) setLeaderByID(self, leader string) *answer {
 	switch {
 	case leader == "0" || leader == "":
 		a.Leader = nil
-		a.leader()
+		a.setLeader()
 	case leader == self:
 		a.Leader = nil
-		a.role("Leader")
-		a.leader(hex(leader))
+		a.setRole("Leader")
+		a.setLeader(toHexID(leader))
 	default:
 		a.Leader = nil
-		a.leader(hex(leader))
+		a.setLeader(toHexID(leader))
 	}
 	return a
 }
 
-// hex is an id of etcd in the digits that its logs and tables have.
-func hex(decimal string) string {
+// toHexID is an id of etcd in the digits that its logs and tables have.
+func toHexID(decimal string) string {
 	n, err := strconv.ParseUint(decimal, 10, 64)
 	if err != nil {
 		return decimal
@@ -193,26 +193,26 @@ var endpointJSON = document{
 	keys: []string{"Endpoint"},
 	is: func(v value) bool {
 		l := v.list()
-		return len(l) > 0 && l[0].of("Endpoint").ok() && l[0].of("Status", "header").ok()
+		return len(l) > 0 && l[0].field("Endpoint").exists() && l[0].field("Status", "header").exists()
 	},
 	read: func(p *page, v value) []*answer {
 		var out []*answer
 		for _, x := range v.list() {
-			s := x.of("Status")
-			if !s.of("header").ok() {
+			s := x.field("Status")
+			if !s.field("header").exists() {
 				continue
 			}
 			errors := ""
-			for _, e := range s.of("errors").list() {
+			for _, e := range s.field("errors").list() {
 				errors += e.text() + ", "
 			}
-			id, endpoint := s.of("header", "member_id").text(), x.of("Endpoint").text()
-			r := endpointRow{endpoint: endpoint, id: hex(id), commit: s.of("raftIndex").text(), applied: s.of("raftAppliedIndex").text(), term: s.of("raftTerm").text(), errors: errors,
-				cluster: hex(s.of("header", "cluster_id").text())}
-			if s.of("isLearner").yes() {
+			id, endpoint := s.field("header", "member_id").text(), x.field("Endpoint").text()
+			r := endpointRow{endpoint: endpoint, id: toHexID(id), commit: s.field("raftIndex").text(), applied: s.field("raftAppliedIndex").text(), term: s.field("raftTerm").text(), errors: errors,
+				cluster: toHexID(s.field("header", "cluster_id").text())}
+			if s.field("isLearner").isTrue() {
 				r.learns = "true"
 			}
-			out = append(out, p.endpoint(p.lineWith(endpoint, `"raftIndex"`), r).follows(id, s.of("leader").text()))
+			out = append(out, p.newEndpointAnswer(p.lineWith(endpoint, `"raftIndex"`), r).setLeaderByID(id, s.field("leader").text()))
 		}
 		return out
 	},
@@ -235,7 +235,7 @@ var endpointError = format{
 				break
 			}
 			p.next()
-			out = append(out, p.silent(p.lines, m[1], m[2]))
+			out = append(out, p.newFailedAnswer(p.lines, m[1], m[2]))
 		}
 		at, lines := p.at, p.lines
 		for _, f := range []*format{&boxOutput, &endpointSimple, &endpointFields, &jsonOutput} {
@@ -252,9 +252,9 @@ https://10.0.0.11:2379, 7c1d09e2b4a86f35, 3.5.21, 104 MB, true, false, 7, 481024
 2 status Role:Leader LogTerm:7 Index:4810240 Commit:4810240 Applied:4810240 Status:etcdctl endpoint status 7c1d09e2b4a86f35 https://10.0.0.11:2379 Leader:7c1d09e2b4a86f35`}},
 }
 
-// silent is a node that gave no answer.
-func (p *page) silent(line int, who, why string) *answer {
-	a := p.answer(line)
+// newFailedAnswer is a node that gave no answer.
+func (p *page) newFailedAnswer(line int, who, why string) *answer {
+	a := p.newAnswer(line)
 	a.System, a.Self, a.Failed = raftdiag.Etcd, []string{who}, why
 	a.Refused = strings.Contains(why, "connection refused")
 	return a

@@ -28,7 +28,7 @@ var healthText = format{
 				return out
 			}
 			p.next()
-			out = append(out, p.health(p.lines, m[1], m[2] == "healthy", m[3]))
+			out = append(out, p.newHealthAnswer(p.lines, m[1], m[2] == "healthy", m[3]))
 		}
 	},
 	samples: []sample{{`https://10.0.0.11:2379 is healthy: successfully committed proposal: took = 5.3ms
@@ -38,13 +38,13 @@ Error: unhealthy cluster
 2 status Status:etcdctl endpoint health https://10.0.0.12:2379 Failed:context deadline exceeded`}},
 }
 
-func (p *page) health(line int, who string, healthy bool, why string) *answer {
+func (p *page) newHealthAnswer(line int, who string, healthy bool, why string) *answer {
 	if healthy {
-		a := p.answer(line)
+		a := p.newAnswer(line)
 		a.System, a.Self, a.Healthy = raftdiag.Etcd, []string{who}, true
 		return a
 	}
-	a := p.silent(line, who, why)
+	a := p.newFailedAnswer(line, who, why)
 	a.etcdErrors(why)
 	return a
 }
@@ -55,7 +55,7 @@ var healthTable = boxed{
 	read: func(p *page, t *table) []*answer {
 		var out []*answer
 		for _, r := range t.rows {
-			out = append(out, p.health(r.line, t.cell(r, "ENDPOINT"), t.cell(r, "HEALTH") == "true", t.cell(r, "ERROR")))
+			out = append(out, p.newHealthAnswer(r.line, t.cell(r, "ENDPOINT"), t.cell(r, "HEALTH") == "true", t.cell(r, "ERROR")))
 		}
 		return out
 	},
@@ -72,13 +72,13 @@ var healthJSON = document{
 	keys: []string{"endpoint"},
 	is: func(v value) bool {
 		l := v.list()
-		return len(l) > 0 && l[0].of("endpoint").ok() && l[0].of("health").ok() && l[0].of("took").ok()
+		return len(l) > 0 && l[0].field("endpoint").exists() && l[0].field("health").exists() && l[0].field("took").exists()
 	},
 	read: func(p *page, v value) []*answer {
 		var out []*answer
 		for _, x := range v.list() {
-			who := x.of("endpoint").text()
-			out = append(out, p.health(p.lineWith(`"`+who+`"`), who, x.of("health").yes(), x.of("error").text()))
+			who := x.field("endpoint").text()
+			out = append(out, p.newHealthAnswer(p.lineWith(`"`+who+`"`), who, x.field("health").isTrue(), x.field("error").text()))
 		}
 		return out
 	},
@@ -90,12 +90,12 @@ var healthJSON = document{
 var healthPage = document{
 	name: "etcd /health",
 	keys: []string{"health"},
-	is:   func(v value) bool { h := v.of("health").text(); return h == "true" || h == "false" },
+	is:   func(v value) bool { h := v.field("health").text(); return h == "true" || h == "false" },
 	read: func(p *page, v value) []*answer {
-		a := p.answer(1)
+		a := p.newAnswer(1)
 		a.System = raftdiag.Etcd
-		if v.of("health").text() == "false" {
-			a.Failed = v.of("reason").text()
+		if v.field("health").text() == "false" {
+			a.Failed = v.field("reason").text()
 			if a.Failed == "" {
 				a.Failed = "unhealthy"
 			}
@@ -128,10 +128,10 @@ var clusterHealth = format{
 					p.next()
 					continue
 				}
-				return members(out)
+				return shareMemberList(out)
 			}
 			p.next()
-			out = append(out, p.health(p.lines, m[1], m[2] == "healthy", cmp.Or(m[3], m[2])))
+			out = append(out, p.newHealthAnswer(p.lines, m[1], m[2] == "healthy", cmp.Or(m[3], m[2])))
 		}
 	},
 	samples: []sample{{`member 3a752bcccdefffe9 is unhealthy: got unhealthy result from http://10.0.0.11:2379
@@ -147,11 +147,11 @@ var memberTable = boxed{
 	name:    memberList,
 	columns: []string{"ID", "STATUS", "NAME", "PEER ADDRS"},
 	read: func(p *page, t *table) []*answer {
-		a := p.answer(1)
+		a := p.newAnswer(1)
 		for _, r := range t.rows {
-			a.member(r.line, t.cell(r, "ID"), t.cell(r, "STATUS"), t.cell(r, "NAME"), t.cell(r, "PEER ADDRS"), t.cell(r, "CLIENT ADDRS"), t.cell(r, "IS LEARNER") == "true")
+			a.addMember(r.line, t.cell(r, "ID"), t.cell(r, "STATUS"), t.cell(r, "NAME"), t.cell(r, "PEER ADDRS"), t.cell(r, "CLIENT ADDRS"), t.cell(r, "IS LEARNER") == "true")
 		}
-		return a.listed()
+		return a.asMemberList()
 	},
 	samples: []sample{{`+------------------+-----------+------+------------------------+------------------------+------------+
 |        ID        |  STATUS   | NAME |       PEER ADDRS       |      CLIENT ADDRS      | IS LEARNER |
@@ -161,8 +161,8 @@ var memberTable = boxed{
 `, "4 status Status:etcdctl member list Peer:3b9f60c2d7e1a84"}},
 }
 
-// member notes a member of a list.
-func (a *answer) member(line int, id, state, name, peer, client string, learner bool) {
+// addMember notes a member of a list.
+func (a *answer) addMember(line int, id, state, name, peer, client string, learner bool) {
 	s := raftdiag.Standing{Words: []string{id}, Learner: learner, Unknown: state == "unstarted", Line: int64(line)}
 	for _, w := range []string{name, peer, client} {
 		for u := range strings.SplitSeq(w, ",") {
@@ -177,8 +177,8 @@ func (a *answer) member(line int, id, state, name, peer, client string, learner 
 	a.Peers = append(a.Peers, s)
 }
 
-// listed is an answer that lists all members; nothing if it has none.
-func (a *answer) listed() []*answer {
+// asMemberList is an answer that lists all members; nothing if it has none.
+func (a *answer) asMemberList() []*answer {
 	if len(a.Peers) == 0 {
 		return nil
 	}
@@ -200,15 +200,15 @@ var memberText = format{
 		return false
 	},
 	read: func(p *page) []*answer {
-		a := p.answer(1)
+		a := p.newAnswer(1)
 		for {
 			line, _ := p.peek()
 			m := memberLine.FindStringSubmatch(line)
 			if m == nil {
-				return a.listed()
+				return a.asMemberList()
 			}
 			p.next()
-			a.member(p.lines, m[1], m[2], m[3], m[4], m[5], m[6] == "true")
+			a.addMember(p.lines, m[1], m[2], m[3], m[4], m[5], m[6] == "true")
 		}
 	},
 	samples: []sample{{`3b9f60c2d7e1a84, started, m2, https://10.0.0.12:2380, https://10.0.0.12:2379, false
@@ -221,32 +221,32 @@ var memberJSON = document{
 	name: memberList,
 	keys: []string{"header", "id"},
 	is: func(v value) bool {
-		l := v.of("members").list()
+		l := v.field("members").list()
 		if len(l) == 0 {
 			l = v.list()
 		}
-		return len(l) > 0 && l[0].of("peerURLs").ok()
+		return len(l) > 0 && l[0].field("peerURLs").exists()
 	},
 	read: func(p *page, v value) []*answer {
-		l := v.of("members").list()
+		l := v.field("members").list()
 		if len(l) == 0 {
 			l = v.list()
 		}
-		a := p.answer(1)
+		a := p.newAnswer(1)
 		for _, x := range l {
-			id, name, state := x.of("ID|id").text(), x.of("name").text(), "started"
+			id, name, state := x.field("ID|id").text(), x.field("name").text(), "started"
 			if name == "" {
 				state = "unstarted"
 			}
-			a.member(p.lineWith(id), hex(id), state, name, joined(x.of("peerURLs")), joined(x.of("clientURLs")), x.of("isLearner").yes())
+			a.addMember(p.lineWith(id), toHexID(id), state, name, joinTexts(x.field("peerURLs")), joinTexts(x.field("clientURLs")), x.field("isLearner").isTrue())
 		}
-		return a.listed()
+		return a.asMemberList()
 	},
 	samples: []sample{{`{"header":{"cluster_id":1,"member_id":2,"raft_term":7},"members":[{"ID":268516184968534660,"name":"m2","peerURLs":["https://10.0.0.12:2380"],"clientURLs":["https://10.0.0.12:2379"]}]}
 `, "1 status Status:etcdctl member list Peer:3b9f60c2d7e1a84"}},
 }
 
-func joined(v value) string {
+func joinTexts(v value) string {
 	var out []string
 	for _, x := range v.list() {
 		out = append(out, x.text())

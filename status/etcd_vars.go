@@ -17,18 +17,18 @@ var debugVars = document{
 	name: "etcd /debug/vars",
 	keys: []string{"id", "cmdline", "raft.status", "term"},
 	is: func(v value) bool {
-		s := v.of("raft.status")
-		if !s.ok() {
+		s := v.field("raft.status")
+		if !s.exists() {
 			s = v
 		}
-		return s.of("raftState").ok() && s.of("commit").ok()
+		return s.field("raftState").exists() && s.field("commit").exists()
 	},
 	read: func(p *page, v value) []*answer {
 		behind := `"commit"`
-		if s := v.of("raft.status"); s.ok() {
+		if s := v.field("raft.status"); s.exists() {
 			v, behind = s, `"raft.status"`
 		}
-		id := v.of("id").text()
+		id := v.field("id").text()
 		if head := p.head(); len(id) < 8 && behind == `"commit"` && head.command == "" && head.time == raftdiag.NoStamp {
 			return nil // a program logs the Status of its library
 		}
@@ -46,24 +46,24 @@ var debugVars = document{
 // libraryStatus makes an answer of the Status of etcd's Raft library. Its main number
 // stands on a line, and row tells where that of a peer does.
 func (p *page) libraryStatus(v value, line int, row func(peer string) int) *answer {
-	id := v.of("id").text()
-	a := p.answer(line)
+	id := v.field("id").text()
+	a := p.newAnswer(line)
 	a.System, a.Self = raftdiag.Etcd, []string{id}
-	a.role(v.of("raftState").text())
-	if n, ok := v.of("term").number(); ok {
-		a.term(n)
+	a.setRole(v.field("raftState").text())
+	if n, ok := v.field("term").number(); ok {
+		a.setTerm(n)
 	}
-	if n, ok := v.of("commit").number(); ok {
-		a.commit(n)
+	if n, ok := v.field("commit").number(); ok {
+		a.setCommit(n)
 	}
-	a.leader(v.of("lead").text())
-	progress := v.of("progress").object()
+	a.setLeader(v.field("lead").text())
+	progress := v.field("progress").object()
 	for _, peer := range slices.Sorted(maps.Keys(progress)) {
 		x := value{progress[peer]}
-		s := raftdiag.Standing{Words: []string{peer}, Self: peer == id, Match: x.of("match").index(), Next: x.of("next").index(), State: x.of("state").text(),
+		s := raftdiag.Standing{Words: []string{peer}, Self: peer == id, Match: x.field("match").index(), Next: x.field("next").index(), State: x.field("state").text(),
 			Line: int64(row(peer))}
 		if s.Self && s.Match != nil {
-			a.last(uint64(*s.Match))
+			a.setLast(uint64(*s.Match))
 		}
 		a.Peers = append(a.Peers, s)
 	}
@@ -76,8 +76,8 @@ func (p *page) libraryStatus(v value, line int, row func(peer string) int) *answ
 // are nodes that the text calls down.
 func Within(text []byte, system raftdiag.System, called map[string]string, down []string) *raftdiag.Event {
 	p := &page{text: text, format: &format{name: "raft status"}}
-	v, ok := p.value()
-	if !ok || !v.of("raftState").ok() || !v.of("commit").ok() {
+	v, ok := p.takeJSON()
+	if !ok || !v.field("raftState").exists() || !v.field("commit").exists() {
 		return nil
 	}
 	a := p.libraryStatus(v, 1, func(string) int { return 1 })
@@ -93,7 +93,7 @@ func Within(text []byte, system raftdiag.System, called map[string]string, down 
 		rename(a.Peers[i].Words)
 		a.Peers[i].Down = slices.Contains(down, a.Peers[i].Words[0])
 	}
-	e := a.event(&heading{}, true)
+	e := a.toEvent(&heading{}, true)
 	return &e
 }
 
@@ -104,8 +104,8 @@ var varsLine = format{
 	read: func(p *page) []*answer {
 		line, _ := p.next()
 		inner := &page{text: []byte(strings.TrimPrefix(line, `"raft.status": `)), format: p.format}
-		v, ok := inner.value()
-		if !ok || !v.of("raftState").ok() {
+		v, ok := inner.takeJSON()
+		if !ok || !v.field("raftState").exists() {
 			return nil
 		}
 		return []*answer{p.libraryStatus(v, 1, func(string) int { return 1 })}
@@ -126,7 +126,7 @@ var noAnswer = format{
 		if head.command == "" || head.asked == "" {
 			return nil
 		}
-		a := p.answer(1)
+		a := p.newAnswer(1)
 		a.Failed = line
 		return []*answer{a}
 	},
@@ -157,7 +157,7 @@ var curlError = format{
 		if at < 0 {
 			return nil
 		}
-		a := p.answer(1)
+		a := p.newAnswer(1)
 		a.System, a.Failed, a.Refused = pages[at].system, m[2], m[1] == "7" && strings.Contains(strings.ToLower(m[2]), "refused")
 		return []*answer{a}
 	},

@@ -64,8 +64,8 @@ type headed struct {
 	of   *format
 }
 
-// begins cuts off what a paste puts in front of a line: blanks and marks of quoting.
-func begins(line []byte) int {
+// quotePrefixLen cuts off what a paste puts in front of a line: blanks and marks of quoting.
+func quotePrefixLen(line []byte) int {
 	i := 0
 	for i < len(line) && (line[i] == ' ' || line[i] == '\t' || line[i] == '>' && (i+1 == len(line) || line[i+1] == ' ')) {
 		i++
@@ -80,7 +80,7 @@ func Opens(line []byte) bool {
 		return false
 	}
 	if c := line[0]; c == ' ' || c == '\t' || c == '>' {
-		line = line[begins(line):]
+		line = line[quotePrefixLen(line):]
 		if len(line) == 0 {
 			return false
 		}
@@ -130,7 +130,7 @@ func (f *Finder) At(text []byte, from int) *Output {
 	if nl := bytes.IndexByte(line, '\n'); nl >= 0 {
 		line = line[:nl]
 	}
-	skip := begins(line)
+	skip := quotePrefixLen(line)
 	line = line[skip:]
 	if len(line) == 0 {
 		return nil
@@ -139,7 +139,7 @@ func (f *Finder) At(text []byte, from int) *Output {
 		if !bytes.HasPrefix(line, []byte(h.head)) || h.of.opens != nil && !h.of.opens(line) {
 			continue
 		}
-		p := &page{text: text[from:], quote: skip, format: h.of, head: func() heading { return f.last.next(text[f.end:from]) }}
+		p := &page{text: text[from:], quote: skip, format: h.of, head: func() heading { return f.last.findNext(text[f.end:from]) }}
 		list := h.of.read(p)
 		if len(list) == 0 || p.lines == 0 {
 			continue
@@ -147,7 +147,7 @@ func (f *Finder) At(text []byte, from int) *Output {
 		head := p.head()
 		out := &Output{Lines: p.lines, Bytes: p.at, Above: head.lines}
 		for _, a := range list {
-			out.Events = append(out.Events, a.event(&head, len(list) == 1))
+			out.Events = append(out.Events, a.toEvent(&head, len(list) == 1))
 		}
 		f.end, f.last = from+p.at, head
 		return out
@@ -161,9 +161,9 @@ type answer struct {
 	raftdiag.Status
 }
 
-// event is the answer as an event, under the command that is above the output. Where it
+// toEvent is the answer as an event, under the command that is above the output. Where it
 // is the only one, the command says whom it asked.
-func (a *answer) event(h *heading, only bool) raftdiag.Event {
+func (a *answer) toEvent(h *heading, only bool) raftdiag.Event {
 	e, s := a.Event, a.Status
 	e.Kind, e.Set, e.Status = raftdiag.StatusSeen, e.Set|raftdiag.HasStatus, &s
 	if e.Time == raftdiag.NoStamp {
@@ -172,12 +172,12 @@ func (a *answer) event(h *heading, only bool) raftdiag.Event {
 	s.Command, s.Typed, s.Begin = h.command, h.typed, 1
 	switch s.System { // they share formats
 	case raftdiag.UnknownSystem, raftdiag.Consul, raftdiag.Nomad, raftdiag.Vault:
-		s.System = cmp.Or(h.system(), s.System)
+		s.System = cmp.Or(h.askedSystem(), s.System)
 	}
 	if h.asked != "" && len(s.Self) > 0 {
 		for i, w := range s.Self { // it was asked on its own machine
 			host, _, err := net.SplitHostPort(w[strings.LastIndexByte(w, '/')+1:])
-			if err == nil && (host == "localhost" || loopback(host)) {
+			if err == nil && (host == "localhost" || isLoopback(host)) {
 				s.Self[i] = h.asked
 			}
 		}
@@ -188,20 +188,22 @@ func (a *answer) event(h *heading, only bool) raftdiag.Event {
 	return e
 }
 
-// answer begins an answer whose main number stands on a line, counted from 1.
-func (p *page) answer(line int) *answer {
+// newAnswer begins an answer whose main number stands on a line, counted from 1.
+func (p *page) newAnswer(line int) *answer {
 	a := &answer{}
 	a.Pos.Line, a.Format = int64(line), p.format.name
 	return a
 }
 
-func (a *answer) term(n uint64)    { a.Term, a.Set = raftdiag.Term(n), a.Set|raftdiag.HasTerm }
-func (a *answer) last(n uint64)    { a.Last, a.Set = raftdiag.Index(n), a.Set|raftdiag.HasLast }
-func (a *answer) commit(n uint64)  { a.Commit, a.Set = raftdiag.Index(n), a.Set|raftdiag.HasCommit }
-func (a *answer) applied(n uint64) { a.Applied, a.Set = raftdiag.Index(n), a.Set|raftdiag.HasApplied }
+func (a *answer) setTerm(n uint64)   { a.Term, a.Set = raftdiag.Term(n), a.Set|raftdiag.HasTerm }
+func (a *answer) setLast(n uint64)   { a.Last, a.Set = raftdiag.Index(n), a.Set|raftdiag.HasLast }
+func (a *answer) setCommit(n uint64) { a.Commit, a.Set = raftdiag.Index(n), a.Set|raftdiag.HasCommit }
+func (a *answer) setApplied(n uint64) {
+	a.Applied, a.Set = raftdiag.Index(n), a.Set|raftdiag.HasApplied
+}
 
-// entry says which term an entry has.
-func (a *answer) entry(index, term uint64) {
+// setEntry says which term an entry has.
+func (a *answer) setEntry(index, term uint64) {
 	a.Index, a.LogTerm, a.Set = raftdiag.Index(index), raftdiag.Term(term), a.Set|raftdiag.HasIndex|raftdiag.HasLogTerm
 }
 
@@ -210,15 +212,15 @@ var roles = map[string]raftdiag.Role{
 	"leader": raftdiag.Leader, "follower": raftdiag.Follower, "candidate": raftdiag.Candidate, "precandidate": raftdiag.PreCandidate, "pre_vote": raftdiag.PreCandidate,
 }
 
-func (a *answer) role(name string) {
+func (a *answer) setRole(name string) {
 	if r, ok := roles[strings.TrimPrefix(strings.ToLower(name), "state")]; ok {
 		a.Role, a.Set = r, a.Set|raftdiag.HasRole
 	}
 }
 
-// leader notes the leader that the node knows by a word; none and its spellings say
+// setLeader notes the leader that the node knows by a word; none and its spellings say
 // that it knows none.
-func (a *answer) leader(words ...string) {
+func (a *answer) setLeader(words ...string) {
 	for _, w := range words {
 		if w != "" && w != "0" {
 			a.Leader = append(a.Leader, w)
@@ -249,8 +251,8 @@ func Whole(text []byte) int {
 			switch out := f.At(text, from); {
 			case out != nil && from+out.Bytes < len(text):
 				return len(text)
-			case out != nil, unfinished(text[from:]):
-				for range (heading{}).next(text[:from]).lines { // what stands above goes with it
+			case out != nil, isUnfinishedJSON(text[from:]):
+				for range (heading{}).findNext(text[:from]).lines { // what stands above goes with it
 					from = bytes.LastIndexByte(text[:max(from-1, 0)], '\n') + 1
 				}
 				return from

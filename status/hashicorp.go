@@ -51,18 +51,18 @@ var infoBlocks = format{
 			a.System = raftdiag.Consul
 			if addr := blocks["consul"]["leader_addr"].value; addr != "" {
 				a.Leader, a.NoLeader = nil, false
-				a.leader(addr)
+				a.setLeader(addr)
 				if blocks["consul"]["leader"].value == "true" {
 					a.Self = append(a.Self, addr)
 				}
 			} else if blocks["consul"]["leader_addr"].line > 0 && a.Role != raftdiag.Leader {
-				a.leader()
+				a.setLeader()
 			}
 		case blocks["nomad"] != nil:
 			a.System, a.Format = raftdiag.Nomad, "nomad agent-info"
 			if addr := blocks["nomad"]["leader_addr"].value; addr != "" {
 				a.Leader, a.NoLeader = nil, false
-				a.leader(addr)
+				a.setLeader(addr)
 				if blocks["nomad"]["leader"].value == "true" {
 					a.Self = append(a.Self, addr)
 				}
@@ -104,7 +104,7 @@ var serverOf = regexp.MustCompile(`\{Suffrage:(\w+) ID:(\S+) Address:([^\s}]+)\}
 // its line.
 func (p *page) hashiRaft(get func(key string) (string, int)) *answer {
 	_, line := get("commit_index")
-	a := p.answer(max(line, 1))
+	a := p.newAnswer(max(line, 1))
 	number := func(key string, set func(uint64)) uint64 {
 		text, _ := get(key)
 		n := indexOf(text)
@@ -117,22 +117,22 @@ func (p *page) hashiRaft(get func(key string) (string, int)) *answer {
 		return uint64(*n)
 	}
 	state, _ := get("state")
-	a.role(state)
-	number("term", a.term)
-	last := number("last_log_index", a.last)
+	a.setRole(state)
+	number("term", a.setTerm)
+	last := number("last_log_index", a.setLast)
 	if term := number("last_log_term", nil); term > 0 {
-		a.entry(last, term)
+		a.setEntry(last, term)
 	}
-	number("commit_index", a.commit)
+	number("commit_index", a.setCommit)
 	if text, _ := get("fsm_pending"); indexOf(text) != nil {
 		n := uint64(*indexOf(text))
 		a.Undone = &n
 	}
 	if text, _ := get("last_contact"); state != "Leader" {
-		a.Contact = heard(text)
+		a.Contact = parseContact(text)
 	}
 	if state == "Candidate" {
-		a.leader()
+		a.setLeader()
 		_, line := get("state")
 		a.LeaderLine = int64(line)
 	}
@@ -162,10 +162,10 @@ var peerColumns = format{
 		return strings.Contains(s, "  State  ") && strings.Contains(s, "  Voter")
 	},
 	read: func(p *page) []*answer {
-		t := p.columns()
-		a := p.answer(1)
+		t := p.takeColumns()
+		a := p.newAnswer(1)
 		a.System = raftdiag.Consul
-		if !t.has("RAFTPROTOCOL") {
+		if !t.hasColumns("RAFTPROTOCOL") {
 			a.System, a.Format = raftdiag.Vault, "vault operator raft list-peers"
 		}
 		for i, r := range t.rows {
@@ -215,9 +215,9 @@ var noClusterLeader = format{
 		if lower := strings.ToLower(line); !strings.Contains(lower, "no cluster leader") && !strings.Contains(lower, "no leader") {
 			return nil
 		}
-		a := p.answer(1)
+		a := p.newAnswer(1)
 		a.System = raftdiag.Consul
-		a.leader()
+		a.setLeader()
 		return []*answer{a}
 	},
 	samples: []sample{{"Error getting peers: Failed to retrieve raft configuration: Unexpected response code: 500 (No cluster leader)\n",
@@ -230,7 +230,7 @@ var autopilotState = format{
 	name:  "consul operator autopilot state",
 	heads: []string{"Healthy: ", "Failure Tolerance: "},
 	read: func(p *page) []*answer {
-		a := p.answer(1)
+		a := p.newAnswer(1)
 		a.System = raftdiag.Consul
 		var now *raftdiag.Standing
 		inside := false
@@ -245,9 +245,9 @@ var autopilotState = format{
 			p.next()
 			switch {
 			case !strings.HasPrefix(line, " ") && key == "Leader":
-				a.leader(value)
+				a.setLeader(value)
 				a.Self = []string{value}
-				a.role("Leader")
+				a.setRole("Leader")
 				a.Pos.Line = int64(p.lines)
 			case !strings.HasPrefix(line, " "):
 				inside = key == "Servers"
@@ -267,7 +267,7 @@ var autopilotState = format{
 				case "Node Status":
 					now.Down = value == "failed" || value == "left"
 				case "Last Contact":
-					now.Contact, now.Line = heard(value), int64(p.lines)
+					now.Contact, now.Line = parseContact(value), int64(p.lines)
 				case "Last Index":
 					now.Last = indexOf(value)
 				}
@@ -309,7 +309,7 @@ var vaultStatus = format{
 		return strings.HasSuffix(strings.TrimSpace(string(line[:min(len(line), 80)])), " Value")
 	},
 	read: func(p *page) []*answer {
-		t := p.columns()
+		t := p.takeColumns()
 		if len(t.head) != 2 {
 			return nil
 		}
@@ -320,25 +320,25 @@ var vaultStatus = format{
 		if values["Sealed"] == "" {
 			return nil
 		}
-		a := p.answer(max(lines["Raft Committed Index"], lines["Sealed"]))
+		a := p.newAnswer(max(lines["Raft Committed Index"], lines["Sealed"]))
 		a.System = raftdiag.Vault
 		if n := indexOf(values["Raft Committed Index"]); n != nil {
-			a.commit(uint64(*n))
+			a.setCommit(uint64(*n))
 		}
 		if n := indexOf(values["Raft Applied Index"]); n != nil {
-			a.applied(uint64(*n))
+			a.setApplied(uint64(*n))
 		}
 		switch values["HA Mode"] {
 		case "active":
-			a.role("Leader")
+			a.setRole("Leader")
 		case "standby", "perf-standby":
-			a.role("Follower")
+			a.setRole("Follower")
 		}
 		switch active := values["Active Node Address"]; {
 		case active == "<none>":
-			a.leader()
+			a.setLeader()
 		case active != "" && values["HA Mode"] != "active":
-			a.leader(active)
+			a.setLeader(active)
 		}
 		if values["Sealed"] == "true" {
 			a.Failed, a.Pos.Line = "it is sealed", int64(lines["Sealed"])
@@ -372,27 +372,27 @@ var vaultJSON = document{
 	name: "vault status",
 	keys: []string{"type", "initialized", "sealed"},
 	is: func(v value) bool {
-		return v.of("sealed").ok() && (v.of("ha_enabled").ok() || v.of("raft_committed_index").ok())
+		return v.field("sealed").exists() && (v.field("ha_enabled").exists() || v.field("raft_committed_index").exists())
 	},
 	read: func(p *page, v value) []*answer {
-		a := p.answer(p.lineWith(`"sealed"`))
+		a := p.newAnswer(p.lineWith(`"sealed"`))
 		a.System = raftdiag.Vault
-		if n, ok := v.of("raft_committed_index").number(); ok && n > 0 {
-			a.commit(n)
+		if n, ok := v.field("raft_committed_index").number(); ok && n > 0 {
+			a.setCommit(n)
 			a.Pos.Line = int64(p.lineWith(`"raft_committed_index"`))
 		}
-		if n, ok := v.of("raft_applied_index").number(); ok && n > 0 {
-			a.applied(n)
+		if n, ok := v.field("raft_applied_index").number(); ok && n > 0 {
+			a.setApplied(n)
 		}
-		switch leader := v.of("leader_address").text(); {
-		case v.of("sealed").yes():
-			a.Failed, a.Troubles, a.Pos.Line = "it is sealed", listSealed(v.of("initialized").yes()), int64(p.lineWith(`"sealed"`))
-		case v.of("is_self").yes():
-			a.role("leader")
-			a.leader(leader)
-		case v.of("ha_enabled").yes():
-			a.role("follower")
-			a.leader(leader)
+		switch leader := v.field("leader_address").text(); {
+		case v.field("sealed").isTrue():
+			a.Failed, a.Troubles, a.Pos.Line = "it is sealed", listSealed(v.field("initialized").isTrue()), int64(p.lineWith(`"sealed"`))
+		case v.field("is_self").isTrue():
+			a.setRole("leader")
+			a.setLeader(leader)
+		case v.field("ha_enabled").isTrue():
+			a.setRole("follower")
+			a.setLeader(leader)
 		}
 		return []*answer{a}
 	},
@@ -410,13 +410,13 @@ var gossipMembers = format{
 		return strings.Contains(s, "  Status  ") && (strings.Contains(s, "  Type  ") && strings.Contains(s, "  Protocol") || strings.Contains(s, "  Raft Version"))
 	},
 	read: func(p *page) []*answer {
-		t := p.columns()
+		t := p.takeColumns()
 		var out []*answer
 		for _, r := range t.rows {
 			if kind := t.cell(r, "TYPE"); kind != "" && kind != "server" || t.cell(r, "STATUS") != "failed" {
 				continue
 			}
-			a := p.answer(r.line)
+			a := p.newAnswer(r.line)
 			a.System = raftdiag.Consul
 			if t.column("RAFT VERSION") >= 0 {
 				a.System, a.Format = raftdiag.Nomad, "nomad server members"

@@ -31,9 +31,9 @@ var (
 // mostAbove is how many lines above an output are looked at.
 const mostAbove = 6
 
-// next is the heading of an output that follows on the text above. A command that
+// findNext is the heading of an output that follows on the text above. A command that
 // prints several outputs stands above the first.
-func (h heading) next(above []byte) heading {
+func (h heading) findNext(above []byte) heading {
 	lines := strings.Split(strings.TrimSuffix(string(above[max(0, len(above)-4096):]), "\n"), "\n")
 	found, other := heading{}, 0
 	for i := len(lines) - 1; i >= 0 && i >= len(lines)-mostAbove; i-- {
@@ -41,21 +41,21 @@ func (h heading) next(above []byte) heading {
 		if line == "" || strings.HasPrefix(line, "```") {
 			continue
 		}
-		if t, ok := moment(line); ok && found.time == raftdiag.NoStamp {
+		if t, ok := parseDateLine(line); ok && found.time == raftdiag.NoStamp {
 			found.time, found.lines = t, len(lines)-i
 			continue
 		}
 		if m := watched.FindStringSubmatch(line); m != nil {
 			found.lines = len(lines) - i
-			found.types(m[1], m[2])
-			if t, ok := moment(m[3]); ok {
+			found.setCommand(m[1], m[2])
+			if t, ok := parseDateLine(m[3]); ok {
 				found.time = t
 			}
 			return found
 		}
 		if m := prompt.FindStringSubmatch(line); m != nil && commands.MatchString(m[2]) {
 			found.lines = len(lines) - i
-			found.types(m[2], m[1])
+			found.setCommand(m[2], m[1])
 			return found
 		}
 		other++
@@ -66,13 +66,13 @@ func (h heading) next(above []byte) heading {
 	return found
 }
 
-// types notes the command, and whom it asked: the address in it, or the host on
+// setCommand notes the command, and whom it asked: the address in it, or the host on
 // which it ran.
-func (h *heading) types(command, host string) {
+func (h *heading) setCommand(command, host string) {
 	h.typed = true
 	h.command, h.asked = withoutSecrets(command), ranOn(command, host)
 	if all := address.FindAllStringSubmatch(command, -1); len(all) == 1 {
-		if name := strings.Trim(all[0][1], "[]"); name != "localhost" && !loopback(name) {
+		if name := strings.Trim(all[0][1], "[]"); name != "localhost" && !isLoopback(name) {
 			h.asked = name + strings.Replace(all[0][2], " ", ":", 1)
 		}
 	} else if len(all) > 1 {
@@ -80,7 +80,7 @@ func (h *heading) types(command, host string) {
 	}
 }
 
-func loopback(host string) bool {
+func isLoopback(host string) bool {
 	ip := net.ParseIP(host)
 	return ip != nil && (ip.IsLoopback() || ip.IsUnspecified())
 }
@@ -104,8 +104,8 @@ var programs = []struct {
 	system  raftdiag.System
 }{{"nomad", raftdiag.Nomad}, {"vault", raftdiag.Vault}, {"consul", raftdiag.Consul}}
 
-// system is the system that the command asks, where it tells.
-func (h *heading) system() raftdiag.System {
+// askedSystem is the system that the command asks, where it tells.
+func (h *heading) askedSystem() raftdiag.System {
 	for _, p := range programs {
 		if strings.Contains(h.command, p.command) {
 			return p.system
@@ -120,8 +120,8 @@ var layouts = []string{
 	"2006-01-02T15:04:05",
 }
 
-// moment reads a line that is a time and nothing else, as date prints it.
-func moment(line string) (raftdiag.Stamp, bool) {
+// parseDateLine reads a line that is a time and nothing else, as date prints it.
+func parseDateLine(line string) (raftdiag.Stamp, bool) {
 	line = strings.Trim(line, "#=-* ")
 	if len(line) < 15 || len(line) > 40 {
 		return raftdiag.NoStamp, false

@@ -54,7 +54,7 @@ func mayBeAnswer(line []byte) bool {
 		return true // it goes on below
 	}
 	key, after := keyAt(rest)
-	return key != "" && (firstKeys[key] || accounts(after))
+	return key != "" && (firstKeys[key] || isAccountMap(after))
 }
 
 // keyAt is the key with which a text begins, and what stands behind it.
@@ -73,9 +73,9 @@ func keyAt(s []byte) (key string, after []byte) {
 	return string(s[1 : end+1]), bytes.TrimLeft(after[1:], " ")
 }
 
-// accounts reports whether a key's value is an object of objects, as the groups of
+// isAccountMap reports whether a key's value is an object of objects, as the groups of
 // an account of NATS are.
-func accounts(after []byte) bool {
+func isAccountMap(after []byte) bool {
 	if len(after) == 0 || after[0] != '{' {
 		return false
 	}
@@ -90,10 +90,10 @@ func accounts(after []byte) bool {
 func readJSON(p *page) []*answer {
 	// Of JSON over several lines, the first key tells.
 	head := bytes.TrimLeft(p.text[p.quote:min(len(p.text), p.quote+400)], " \t\r\n>[{")
-	if key, after := keyAt(head); key == "" || !firstKeys[key] && !accounts(bytes.TrimLeft(after, " \r\n")) && !(len(after) > 0 && after[0] == '{') {
+	if key, after := keyAt(head); key == "" || !firstKeys[key] && !isAccountMap(bytes.TrimLeft(after, " \r\n")) && !(len(after) > 0 && after[0] == '{') {
 		return nil
 	}
-	v, ok := p.value()
+	v, ok := p.takeJSON()
 	if !ok {
 		return nil
 	}
@@ -112,11 +112,11 @@ func readJSON(p *page) []*answer {
 	return nil
 }
 
-// value takes a value of JSON off the page, with the lines that it stands on.
-func (p *page) value() (value, bool) {
+// takeJSON takes a value of JSON off the page, with the lines that it stands on.
+func (p *page) takeJSON() (value, bool) {
 	text := p.text[p.at:min(len(p.text), p.at+mostAnswer)]
 	if bytes.IndexByte(text[:min(p.quote, len(text))], '>') >= 0 {
-		return p.quoted()
+		return p.takeQuotedJSON()
 	}
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.UseNumber()
@@ -138,8 +138,8 @@ func (p *page) value() (value, bool) {
 	return value{v}, true
 }
 
-// quoted is value for lines with marks of quoting.
-func (p *page) quoted() (value, bool) {
+// takeQuotedJSON is value for lines with marks of quoting.
+func (p *page) takeQuotedJSON() (value, bool) {
 	at, lines := p.at, p.lines
 	var all strings.Builder
 	for {
@@ -178,9 +178,9 @@ func (p *page) lineWith(texts ...string) int {
 // A value is a value of JSON.
 type value struct{ v any }
 
-// of is the value under keys, one within the other; a key may have several
+// field is the value under keys, one within the other; a key may have several
 // spellings, parted by a bar.
-func (v value) of(keys ...string) value {
+func (v value) field(keys ...string) value {
 	for _, names := range keys {
 		m, _ := v.v.(map[string]any)
 		v.v = nil
@@ -194,7 +194,7 @@ func (v value) of(keys ...string) value {
 	return v
 }
 
-func (v value) ok() bool { return v.v != nil }
+func (v value) exists() bool { return v.v != nil }
 
 func (v value) list() []value {
 	l, _ := v.v.([]any)
@@ -218,7 +218,7 @@ func (v value) text() string {
 	return ""
 }
 
-func (v value) yes() bool { b, _ := v.v.(bool); return b }
+func (v value) isTrue() bool { b, _ := v.v.(bool); return b }
 
 // number is a number, also one that is written as a string.
 func (v value) number() (uint64, bool) {
@@ -238,8 +238,8 @@ func indexOf(s string) *raftdiag.Index {
 	return &i
 }
 
-// heard reads how long ago a node was heard, as Go prints durations.
-func heard(s string) *raftdiag.Contact {
+// parseContact reads how long ago a node was heard, as Go prints durations.
+func parseContact(s string) *raftdiag.Contact {
 	s = strings.TrimSpace(s)
 	if s == "never" {
 		return &raftdiag.Contact{Never: true}
@@ -254,12 +254,12 @@ func heard(s string) *raftdiag.Contact {
 	return &raftdiag.Contact{Ago: d}
 }
 
-// unfinished reports whether a text is the beginning of an answer in JSON.
-func unfinished(text []byte) bool {
-	text = text[begins(text):]
+// isUnfinishedJSON reports whether a text is the beginning of an answer in JSON.
+func isUnfinishedJSON(text []byte) bool {
+	text = text[quotePrefixLen(text):]
 	if len(text) == 0 || text[0] != '{' && text[0] != '[' || len(text) > mostAnswer {
 		return false
 	}
 	key, after := keyAt(bytes.TrimLeft(text[:min(len(text), 400)], " \t\r\n>[{"))
-	return (firstKeys[key] || accounts(after)) && !json.Valid(text)
+	return (firstKeys[key] || isAccountMap(after)) && !json.Valid(text)
 }

@@ -19,26 +19,26 @@ var kafkaStatus = format{
 	heads: []string{"ClusterId: ", "LeaderId: "},
 	read: func(p *page) []*answer {
 		values, lines := map[string]string{}, map[string]int{}
-		for _, x := range p.pairs(":", false) {
+		for _, x := range p.takePairs(":", false) {
 			values[x.key], lines[x.key] = x.value, x.line
 		}
 		if values["LeaderEpoch"] == "" || values["HighWatermark"] == "" {
 			return nil
 		}
-		a := p.answer(lines["HighWatermark"])
+		a := p.newAnswer(lines["HighWatermark"])
 		a.System = raftdiag.Kafka
 		if id := values["LeaderId"]; id != "-1" && id != "" {
 			a.Self = []string{id}
-			a.role("Leader")
+			a.setRole("Leader")
 			a.Leader = a.Self
 		} else {
-			a.leader()
+			a.setLeader()
 		}
 		if n := indexOf(values["LeaderEpoch"]); n != nil {
-			a.term(uint64(*n))
+			a.setTerm(uint64(*n))
 		}
 		if n := indexOf(values["HighWatermark"]); n != nil && *n > 0 {
-			a.commit(uint64(*n) - 1)
+			a.setCommit(uint64(*n) - 1)
 		}
 		for i, column := range []string{"CurrentVoters", "CurrentObservers"} {
 			var list []any
@@ -77,8 +77,8 @@ var kafkaReplication = format{
 	heads: []string{"NodeId"},
 	opens: func(line []byte) bool { return strings.Contains(string(line), "LastCaughtUpTimestamp") },
 	read: func(p *page) []*answer {
-		t := p.columns()
-		a := p.answer(1)
+		t := p.takeColumns()
+		a := p.newAnswer(1)
 		a.System = raftdiag.Kafka
 		now := int64(0)
 		for _, r := range t.rows {
@@ -105,10 +105,10 @@ var kafkaReplication = format{
 			if t.cell(r, "STATUS") == "Leader" {
 				s.Self, s.Contact, a.Pos.Line = true, nil, int64(r.line)
 				a.Self = s.Words
-				a.role("Leader")
+				a.setRole("Leader")
 				a.Leader = a.Self
 				if s.Match != nil {
-					a.last(uint64(*s.Match))
+					a.setLast(uint64(*s.Match))
 				}
 			}
 			a.Peers = append(a.Peers, s)

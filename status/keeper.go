@@ -13,16 +13,16 @@ var keeperLog = format{
 	name:  "keeper lgif",
 	heads: []string{"first_log_idx"},
 	read: func(p *page) []*answer {
-		values, lines := p.words()
+		values, lines := p.takeTabbedPairs()
 		if lines["target_committed_log_idx"] == 0 {
 			return nil
 		}
-		a := p.answer(lines["target_committed_log_idx"])
+		a := p.newAnswer(lines["target_committed_log_idx"])
 		a.System = raftdiag.Keeper
 		for _, x := range []struct {
 			key string
 			set func(uint64)
-		}{{"last_log_idx", a.last}, {"target_committed_log_idx", a.commit}, {"last_committed_log_idx", a.applied}} {
+		}{{"last_log_idx", a.setLast}, {"target_committed_log_idx", a.setCommit}, {"last_committed_log_idx", a.setApplied}} {
 			if n := indexOf(values[x.key]); n != nil {
 				x.set(uint64(*n))
 			}
@@ -34,8 +34,8 @@ var keeperLog = format{
 		"7 status Last:7412096 Commit:7412096 Applied:7411650 Status:keeper lgif"}},
 }
 
-// words takes lines of a key and a value with a tab between.
-func (p *page) words() (map[string]string, map[string]int) {
+// takeTabbedPairs takes lines of a key and a value with a tab between.
+func (p *page) takeTabbedPairs() (map[string]string, map[string]int) {
 	values, lines := map[string]string{}, map[string]int{}
 	for {
 		line, ok := p.peek()
@@ -53,13 +53,13 @@ var keeperMonitor = format{
 	name:  "keeper mntr",
 	heads: []string{"zk_version"},
 	read: func(p *page) []*answer {
-		values, lines := p.words()
+		values, lines := p.takeTabbedPairs()
 		if lines["zk_server_state"] == 0 || lines["zk_quorum_size"] > 0 || lines["zk_peer_state"] > 0 || strings.Contains(values["zk_version"], ", built on") {
 			return nil
 		}
-		a := p.answer(lines["zk_server_state"])
+		a := p.newAnswer(lines["zk_server_state"])
 		a.System = raftdiag.Keeper
-		a.role(values["zk_server_state"])
+		a.setRole(values["zk_server_state"])
 		if n := indexOf(values["zk_outstanding_requests"]); n != nil {
 			waiting := uint64(*n)
 			a.Waiting = &waiting
@@ -75,9 +75,9 @@ var keeperIdle = format{
 	heads: []string{"This instance is not currently serving requests"},
 	read: func(p *page) []*answer {
 		p.next()
-		a := p.answer(1)
+		a := p.newAnswer(1)
 		a.System = raftdiag.Keeper
-		a.leader()
+		a.setLeader()
 		return []*answer{a}
 	},
 	samples: []sample{{"This instance is not currently serving requests\n", "1 status Status:keeper mntr Leader:none"}},
@@ -89,7 +89,7 @@ var redisRaft = format{
 	heads: []string{"raft_role:", "raft_node_id:", "role:", "node_id:", "# raft"},
 	read: func(p *page) []*answer {
 		values, lines := map[string]string{}, map[string]int{}
-		a := p.answer(1)
+		a := p.newAnswer(1)
 		a.System = raftdiag.RedisRaft
 		for {
 			line, ok := p.peek()
@@ -109,11 +109,11 @@ var redisRaft = format{
 			return nil
 		}
 		a.System, a.Pos.Line = raftdiag.UnknownSystem, int64(lines["commit_index"])
-		a.role(values["role"])
+		a.setRole(values["role"])
 		for _, x := range []struct {
 			key string
 			set func(uint64)
-		}{{"current_term", a.term}, {"current_index", a.last}, {"commit_index", a.commit}, {"last_applied_index", a.applied}} {
+		}{{"current_term", a.setTerm}, {"current_index", a.setLast}, {"commit_index", a.setCommit}, {"last_applied_index", a.setApplied}} {
 			if n := indexOf(values[x.key]); n != nil {
 				x.set(uint64(*n))
 			}
@@ -124,9 +124,9 @@ var redisRaft = format{
 			a.Complete = true
 		}
 		if leader := values["leader_id"]; leader == "-1" || leader == "0" {
-			a.leader()
+			a.setLeader()
 		} else if leader != "" {
-			a.leader(leader)
+			a.setLeader(leader)
 		}
 		a.Lines = []int64{int64(lines["current_index"])}
 		return []*answer{a}

@@ -31,14 +31,14 @@ var besides = regexp.MustCompile(`backup|snapshot|defrag|restore|operator|export
 var ended = map[string]bool{"CrashLoopBackOff": true, "Error": true, "OOMKilled": true, "Evicted": true, "ContainerStatusUnknown": true,
 	"ImagePullBackOff": true, "ErrImagePull": true, "CreateContainerConfigError": true, "CreateContainerError": true, "RunContainerError": true, "StartError": true}
 
-// pod is the answer for a pod whose process has ended; nil if it is no node of a Raft
+// newPodAnswer is the answer for a pod whose process has ended; nil if it is no node of a Raft
 // system.
-func (p *page) pod(name, why string, line int) *answer {
+func (p *page) newPodAnswer(name, why string, line int) *answer {
 	for _, r := range raftPods {
 		if !r.name.MatchString(name) || besides.MatchString(name) {
 			continue
 		}
-		a := p.answer(line)
+		a := p.newAnswer(line)
 		a.System, a.Self, a.Failed, a.Refused = r.system, []string{name}, why, true
 		if host := strings.TrimPrefix(name, "etcd-"); host != name && strings.Trim(host, "0123456789") != "" {
 			a.Self = append(a.Self, host) // a static pod has the name of its machine, as the member has
@@ -57,7 +57,7 @@ var kubectlPods = format{
 		return strings.Contains(s, " READY ") && strings.Contains(s, " STATUS ") && strings.Contains(s, " RESTARTS ")
 	},
 	read: func(p *page) []*answer {
-		t := p.columns()
+		t := p.takeColumns()
 		var out []*answer
 		for _, r := range t.rows {
 			state := t.cell(r, "STATUS")
@@ -68,7 +68,7 @@ var kubectlPods = format{
 			if n := t.cell(r, "RESTARTS"); n != "0" && n != "" {
 				why += ", restarts: " + n
 			}
-			if a := p.pod(t.cell(r, "NAME"), why, r.line); a != nil {
+			if a := p.newPodAnswer(t.cell(r, "NAME"), why, r.line); a != nil {
 				out = append(out, a)
 			}
 		}
@@ -131,7 +131,7 @@ var kubectlPod = format{
 		if state != "Waiting" && state != "Terminated" || len(why) == 0 {
 			return nil
 		}
-		if a := p.pod(name, strings.Join(why, ", "), at); a != nil {
+		if a := p.newPodAnswer(name, strings.Join(why, ", "), at); a != nil {
 			return []*answer{a}
 		}
 		return nil

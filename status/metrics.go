@@ -24,8 +24,8 @@ var (
 	metricLabel = regexp.MustCompile(`(\w+)="((?:[^"\\]|\\.)*)"`)
 )
 
-// scrape takes the lines of one scrape. A series that comes again begins the next.
-func (p *page) scrape() []series {
+// takeScrape takes the lines of one scrape. A series that comes again begins the next.
+func (p *page) takeScrape() []series {
 	var out []series
 	seen := map[string]bool{}
 	for {
@@ -52,8 +52,8 @@ func (p *page) scrape() []series {
 	}
 }
 
-// whole is a value as a count; false for what is none.
-func (s *series) whole() (uint64, bool) {
+// asCount is a value as a count; false for what is none.
+func (s *series) asCount() (uint64, bool) {
 	return uint64(s.value), s.value >= 0 && s.value < math.MaxInt64
 }
 
@@ -66,11 +66,11 @@ var etcdMetrics = format{
 	name:  "etcd /metrics",
 	heads: []string{"etcd_", "process_start_time_seconds ", "# HELP "},
 	read: func(p *page) []*answer {
-		all := p.scrape()
+		all := p.takeScrape()
 		if !slices.ContainsFunc(all, func(s series) bool { return strings.HasPrefix(s.name, "etcd_") }) {
 			return nil
 		}
-		a := p.answer(all[0].line)
+		a := p.newAnswer(all[0].line)
 		a.System = raftdiag.Etcd
 		peers := map[string]*raftdiag.Standing{}
 		peer := func(id string, line int) *raftdiag.Standing {
@@ -82,29 +82,29 @@ var etcdMetrics = format{
 		syncs, fast, size, quota := uint64(0), uint64(0), 0.0, 0.0
 		for i := range all {
 			s := &all[i]
-			n, ok := s.whole()
+			n, ok := s.asCount()
 			if !ok {
 				continue
 			}
 			switch s.name {
 			case "etcd_server_has_leader":
 				if n == 0 {
-					a.leader()
+					a.setLeader()
 					a.LeaderLine = int64(s.line)
 				}
 			case "etcd_server_is_leader":
 				if n == 1 {
-					a.role("leader")
+					a.setRole("leader")
 				}
 			case "etcd_server_id":
 				a.Self = []string{s.labels["server_id"]}
 			case "etcd_server_proposals_committed_total":
 				if n > 0 {
-					a.commit(n)
+					a.setCommit(n)
 					a.Pos.Line = int64(s.line)
 				}
 			case "etcd_server_proposals_applied_total":
-				a.applied(n)
+				a.setApplied(n)
 			case "etcd_server_proposals_pending":
 				a.Waiting = &n
 			case "etcd_server_quota_backend_bytes":

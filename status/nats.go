@@ -33,7 +33,7 @@ var raftz = document{
 `, "1 status Role:Leader Term:1 LogTerm:1 Index:7 Last:7 Commit:6 Applied:6 Status:NATS /raftz fjFyEjc1 Leader:fjFyEjc1 Peer:44jzkV9D Match:6 Heard:12.043156561s Peer:BXScrY9i Match:6 Heard:12.042821819s Peer:fjFyEjc1 Match:7"}},
 }
 
-func isGroup(g value) bool { return g.of("pindex").ok() && g.of("quorum_needed").ok() }
+func isGroup(g value) bool { return g.field("pindex").exists() && g.field("quorum_needed").exists() }
 
 // firstGroup finds the first group of an answer.
 func firstGroup(v value) (account, name string, ok bool) {
@@ -50,45 +50,45 @@ func firstGroup(v value) (account, name string, ok bool) {
 func (p *page) natsGroup(account, name string, g value) *answer {
 	in := []string{`"` + account + `"`, `"` + name + `"`}
 	at := func(keys ...string) int { return p.lineWith(append(slices.Clone(in), keys...)...) }
-	a := p.answer(at(`"committed"`))
+	a := p.newAnswer(at(`"committed"`))
 	a.System, a.Group = raftdiag.NATS, name
-	id := g.of("id").text()
+	id := g.field("id").text()
 	a.Self = []string{id}
-	a.role(strings.ToLower(g.of("state").text()))
+	a.setRole(strings.ToLower(g.field("state").text()))
 	for _, x := range []struct {
 		key string
 		set func(uint64)
-	}{{"term", a.term}, {"pindex", a.last}, {"committed", a.commit}, {"applied", a.applied}} {
-		if n, ok := g.of(x.key).number(); ok {
+	}{{"term", a.setTerm}, {"pindex", a.setLast}, {"committed", a.setCommit}, {"applied", a.setApplied}} {
+		if n, ok := g.field(x.key).number(); ok {
 			x.set(n)
 		}
 	}
-	if term, ok := g.of("pterm").number(); ok {
-		a.entry(uint64(a.Last), term)
+	if term, ok := g.field("pterm").number(); ok {
+		a.setEntry(uint64(a.Last), term)
 	}
-	a.leader(g.of("leader").text())
-	if n, ok := g.of("ipq_apply_len").number(); ok {
+	a.setLeader(g.field("leader").text())
+	if n, ok := g.field("ipq_apply_len").number(); ok {
 		a.Undone = &n
 	}
-	if g.of("wal_error").ok() {
+	if g.field("wal_error").exists() {
 		a.Troubles = append(a.Troubles, "disk-failed")
 	}
 	a.Lines = []int64{int64(at(`"pindex"`))}
 	leads := a.Role == raftdiag.Leader
 	zero := raftdiag.Index(0)
-	peers := g.of("peers").object()
+	peers := g.field("peers").object()
 	for _, peer := range slices.Sorted(maps.Keys(peers)) {
 		x := value{peers[peer]}
 		s := raftdiag.Standing{Words: []string{peer}, Line: int64(at(`"peers"`, `"`+peer+`"`, `"last_seen"`))}
-		if w := x.of("name").text(); w != "" {
+		if w := x.field("name").text(); w != "" {
 			s.Words = append(s.Words, w)
 		}
 		if leads {
-			if s.Match = x.of("last_replicated_index").index(); s.Match == nil {
+			if s.Match = x.field("last_replicated_index").index(); s.Match == nil {
 				s.Match = &zero
 			}
 		}
-		s.Contact = heard(x.of("last_seen").text())
+		s.Contact = parseContact(x.field("last_seen").text())
 		a.Peers = append(a.Peers, s)
 	}
 	own := raftdiag.Standing{Words: []string{id}, Self: true, Line: a.Pos.Line}
@@ -97,7 +97,7 @@ func (p *page) natsGroup(account, name string, g value) *answer {
 		own.Match = &last
 	}
 	a.Peers = append(a.Peers, own)
-	size, _ := g.of("size").number()
+	size, _ := g.field("size").number()
 	a.Complete = len(a.Peers) == int(size)
 	return a
 }
@@ -107,19 +107,19 @@ func (p *page) natsGroup(account, name string, g value) *answer {
 var jsz = document{
 	name: "NATS /jsz",
 	keys: []string{"server_id", "now", "memory", "disabled"},
-	is:   func(v value) bool { return v.of("meta_cluster").ok() },
+	is:   func(v value) bool { return v.field("meta_cluster").exists() },
 	read: func(p *page, v value) []*answer {
-		meta := v.of("meta_cluster")
-		a := p.answer(p.lineWith(`"meta_cluster"`))
+		meta := v.field("meta_cluster")
+		a := p.newAnswer(p.lineWith(`"meta_cluster"`))
 		a.System, a.Group = raftdiag.NATS, "_meta_"
-		if id := v.of("server_id").text(); id != "" {
+		if id := v.field("server_id").text(); id != "" {
 			a.Self = []string{id}
 		}
-		a.leader(meta.of("leader").text())
-		if t, err := time.Parse(time.RFC3339Nano, v.of("now").text()); err == nil {
+		a.setLeader(meta.field("leader").text())
+		if t, err := time.Parse(time.RFC3339Nano, v.field("now").text()); err == nil {
 			a.Time = raftdiag.Stamp(t.UnixNano())
 		}
-		if n, ok := meta.of("pending").number(); ok {
+		if n, ok := meta.field("pending").number(); ok {
 			a.Undone = &n
 		}
 		return []*answer{a}
@@ -134,10 +134,10 @@ var natsMeta = boxed{
 	name:    "nats server report jetstream",
 	columns: []string{"LEADER", "CURRENT", "ACTIVE", "LAG"},
 	read: func(p *page, t *table) []*answer {
-		a := p.answer(1)
+		a := p.newAnswer(1)
 		a.System, a.Group = raftdiag.NATS, "_meta_"
 		for _, r := range t.rows {
-			s := raftdiag.Standing{Line: int64(r.line), Contact: heard(t.cell(r, "ACTIVE"))}
+			s := raftdiag.Standing{Line: int64(r.line), Contact: parseContact(t.cell(r, "ACTIVE"))}
 			for _, column := range []string{"ID", "CONNECTION NAME", "NAME"} {
 				if w := t.cell(r, column); w != "" {
 					s.Words = append(s.Words, w)
@@ -150,8 +150,8 @@ var natsMeta = boxed{
 			if t.cell(r, "LEADER") == "yes" {
 				s.Self, s.Contact, a.Pos.Line = true, nil, int64(r.line)
 				a.Self = s.Words
-				a.role("Leader")
-				a.leader(s.Words...)
+				a.setRole("Leader")
+				a.setLeader(s.Words...)
 			}
 			a.Peers = append(a.Peers, s)
 		}
@@ -175,9 +175,9 @@ var noMetaLeader = format{
 	heads: []string{"WARNING: No cluster meta leader found"},
 	read: func(p *page) []*answer {
 		p.next()
-		a := p.answer(1)
+		a := p.newAnswer(1)
 		a.System, a.Group = raftdiag.NATS, "_meta_"
-		a.leader()
+		a.setLeader()
 		return []*answer{a}
 	},
 	samples: []sample{{"WARNING: No cluster meta leader found. The cluster expects 3 nodes but only 1 responded. JetStream operation require at least 2 up nodes.\n",

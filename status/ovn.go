@@ -23,7 +23,7 @@ var clusterStatus = format{
 	heads: []string{"Name: ", "Cluster ID: "},
 	opens: func(line []byte) bool { return len(line) < 100 },
 	read: func(p *page) []*answer {
-		a := p.answer(1)
+		a := p.newAnswer(1)
 		a.System = raftdiag.OVN
 		first, _ := p.peek()
 		if group, ok := strings.CutPrefix(first, "Name: "); ok {
@@ -90,11 +90,11 @@ var clusterStatus = format{
 			case "Address":
 				a.Self = append(a.Self, strings.TrimPrefix(strings.TrimPrefix(value, "tcp:"), "ssl:"))
 			case "Role":
-				a.role(value)
+				a.setRole(value)
 				a.Pos.Line = int64(p.lines)
 			case "Term":
 				if n := indexOf(value); n != nil {
-					a.term(uint64(*n))
+					a.setTerm(uint64(*n))
 				}
 			case "Leader":
 				leader, a.LeaderLine = value, int64(p.lines)
@@ -106,17 +106,17 @@ var clusterStatus = format{
 				if m := ovnLog.FindStringSubmatch(value); m != nil {
 					if end := indexOf(m[2]); end != nil && *end > 0 {
 						last = uint64(*end) - 1
-						a.last(last)
+						a.setLast(last)
 					}
 				}
 			case "Entries not yet committed":
 				if n := count(value); n != nil {
-					a.commit(*n)
+					a.setCommit(*n)
 					a.Pos.Line = int64(p.lines)
 				}
 			case "Entries not yet applied":
 				if n := count(value); n != nil {
-					a.applied(*n)
+					a.setApplied(*n)
 				}
 			case "Connections":
 				for _, m := range ovnLink.FindAllStringSubmatch(value, -1) {
@@ -126,11 +126,11 @@ var clusterStatus = format{
 		}
 		switch leader {
 		case "self":
-			a.leader(nick)
+			a.setLeader(nick)
 		case "unknown", "":
-			a.leader()
+			a.setLeader()
 		default:
-			a.leader(leader)
+			a.setLeader(leader)
 		}
 		a.Complete = len(a.Peers) > 0 && a.Role != raftdiag.UnknownRole
 		return []*answer{a}

@@ -44,11 +44,11 @@ func (p *page) lineAt(at int) (line string, end int, ok bool) {
 		raw = raw[:nl]
 	}
 	end = min(at+len(raw)+1, len(p.text))
-	return string(p.bare(raw)), end, true
+	return string(p.stripDecoration(raw)), end, true
 }
 
-// bare is a line without quoting, colours and the return at its end.
-func (p *page) bare(raw []byte) []byte {
+// stripDecoration is a line without quoting, colours and the return at its end.
+func (p *page) stripDecoration(raw []byte) []byte {
 	raw = bytes.TrimRight(raw, "\r")
 	for i := 0; i < p.quote && len(raw) > 0 && (raw[0] == ' ' || raw[0] == '\t' || raw[0] == '>'); i++ {
 		raw = raw[1:]
@@ -56,7 +56,7 @@ func (p *page) bare(raw []byte) []byte {
 	if bytes.IndexByte(raw, 0x1b) < 0 {
 		return raw
 	}
-	return unescaped(raw)
+	return stripEscapes(raw)
 }
 
 var colour = regexp.MustCompile("\x1b\\[[0-9;?]*[a-zA-Z]")
@@ -65,8 +65,8 @@ var colour = regexp.MustCompile("\x1b\\[[0-9;?]*[a-zA-Z]")
 // files as letters between escapes.
 var drawn = strings.NewReplacer("l", "┌", "k", "┐", "m", "└", "j", "┘", "t", "├", "u", "┤", "v", "┴", "w", "┬", "n", "┼", "q", "─", "x", "│")
 
-// unescaped is a line without colours, and with lines drawn as characters.
-func unescaped(raw []byte) []byte {
+// stripEscapes is a line without colours, and with lines drawn as characters.
+func stripEscapes(raw []byte) []byte {
 	s := colour.ReplaceAllString(string(raw), "")
 	for {
 		at := strings.Index(s, "\x1b(0")
@@ -86,9 +86,9 @@ type pair struct {
 	indent     int
 }
 
-// pairs takes the lines that hold a key and a value, parted by sep, until one holds
+// takePairs takes the lines that hold a key and a value, parted by sep, until one holds
 // none. Empty lines end them unless gaps is set.
-func (p *page) pairs(sep string, gaps bool) []pair {
+func (p *page) takePairs(sep string, gaps bool) []pair {
 	var out []pair
 	for {
 		line, ok := p.peek()

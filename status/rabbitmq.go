@@ -17,8 +17,8 @@ var rabbitStatus = format{
 	read: func(p *page) []*answer {
 		line, _ := p.next()
 		queue, _, _ := strings.Cut(strings.TrimPrefix(line, "Status of quorum queue "), " on node ")
-		t := p.box()
-		if !t.has("NODE NAME", "RAFT STATE") {
+		t := p.takeBoxTable()
+		if !t.hasColumns("NODE NAME", "RAFT STATE") {
 			return nil
 		}
 		list := replicas.read(p, &t)
@@ -45,14 +45,14 @@ var replicas = boxed{
 	read: func(p *page, t *table) []*answer {
 		var out []*answer
 		for _, r := range t.rows {
-			out = append(out, p.replica(r.line, func(columns ...string) string { return t.cell(r, columns...) }))
+			out = append(out, p.newReplicaAnswer(r.line, func(columns ...string) string { return t.cell(r, columns...) }))
 		}
-		return members(out)
+		return shareMemberList(out)
 	},
 }
 
-// members gives each answer the list of all. Where all answer and none leads, none has a leader.
-func members(list []*answer) []*answer {
+// shareMemberList gives each answer the list of all. Where all answer and none leads, none has a leader.
+func shareMemberList(list []*answer) []*answer {
 	var peers []raftdiag.Standing
 	for _, a := range list {
 		learner := len(a.Peers) > 0 && a.Peers[0].Learner
@@ -66,24 +66,24 @@ func members(list []*answer) []*answer {
 	return list
 }
 
-func (p *page) replica(line int, cell func(columns ...string) string) *answer {
-	a := p.answer(line)
+func (p *page) newReplicaAnswer(line int, cell func(columns ...string) string) *answer {
+	a := p.newAnswer(line)
 	a.System, a.Self = raftdiag.RabbitMQ, []string{cell("NODE NAME")}
 	state := cell("RAFT STATE")
-	a.role(state)
+	a.setRole(state)
 	for _, x := range []struct {
 		text string
 		set  func(uint64)
-	}{{cell("TERM"), a.term}, {cell("LAST LOG INDEX", "LOG INDEX"), a.last}, {cell("COMMIT INDEX"), a.commit}, {cell("LAST APPLIED"), a.applied}} {
+	}{{cell("TERM"), a.setTerm}, {cell("LAST LOG INDEX", "LOG INDEX"), a.setLast}, {cell("COMMIT INDEX"), a.setCommit}, {cell("LAST APPLIED"), a.setApplied}} {
 		if n := indexOf(x.text); n != nil {
 			x.set(uint64(*n))
 		}
 	}
 	switch {
 	case state == "leader":
-		a.leader(a.Self[0])
+		a.setLeader(a.Self[0])
 	case state == "candidate" || state == "pre_vote":
-		a.leader()
+		a.setLeader()
 	case a.Role == raftdiag.UnknownRole && state != "await_condition" && state != "recover" && state != "receive_snapshot":
 		a.Failed = state
 	}
@@ -98,7 +98,7 @@ var replicasJSON = document{
 	keys: []string{"Node Name", "Commit Index"},
 	is: func(v value) bool {
 		l := v.list()
-		return len(l) > 0 && l[0].of("Node Name").ok() && l[0].of("Raft State").ok()
+		return len(l) > 0 && l[0].field("Node Name").exists() && l[0].field("Raft State").exists()
 	},
 	read: func(p *page, v value) []*answer {
 		var out []*answer
@@ -111,7 +111,7 @@ var replicasJSON = document{
 				}
 				cells[strings.ToUpper(key)] = text
 			}
-			out = append(out, p.replica(p.lineWith(`"`+cells["NODE NAME"]+`"`), func(columns ...string) string {
+			out = append(out, p.newReplicaAnswer(p.lineWith(`"`+cells["NODE NAME"]+`"`), func(columns ...string) string {
 				for _, c := range columns {
 					if t, ok := cells[c]; ok {
 						return t
@@ -120,7 +120,7 @@ var replicasJSON = document{
 				return ""
 			}))
 		}
-		return members(out)
+		return shareMemberList(out)
 	},
 	samples: []sample{{`[{"Node Name":"rabbit@mq1","Raft State":"leader","Log Index":5,"Commit Index":5,"Snapshot Index":"undefined","Term":1},{"Node Name":"rabbit@mq3","Raft State":["nodedown","rabbit@mq3"],"Log Index":"","Commit Index":"","Term":""}]
 `, `1 status Role:Leader Term:1 Last:5 Commit:5 Status:rabbitmq-queues quorum_status rabbit@mq1 Leader:rabbit@mq1 Peer:rabbit@mq1 Peer:rabbit@mq3
@@ -143,7 +143,7 @@ var rabbitAlarms = format{
 				return out
 			}
 			p.next()
-			a := p.answer(p.lines)
+			a := p.newAnswer(p.lines)
 			a.System, a.Self = raftdiag.RabbitMQ, []string{m[2]}
 			if a.Troubles = []string{"overloaded"}; m[1] == "Free disk space" {
 				a.Troubles = []string{"disk-full"}

@@ -13,28 +13,28 @@ import (
 var rqliteStatus = document{
 	name: "rqlite /status",
 	keys: []string{"store", "build", "cluster", "http", "node", "os"},
-	is:   func(v value) bool { return v.of("store", "raft", "last_log_index").ok() },
+	is:   func(v value) bool { return v.field("store", "raft", "last_log_index").exists() },
 	read: func(p *page, v value) []*answer {
-		store := v.of("store")
-		raft := store.of("raft")
-		a := p.hashiRaft(func(key string) (string, int) { return raft.of(key).text(), p.lineWith(`"raft"`, `"`+key+`"`) })
+		store := v.field("store")
+		raft := store.field("raft")
+		a := p.hashiRaft(func(key string) (string, int) { return raft.field(key).text(), p.lineWith(`"raft"`, `"`+key+`"`) })
 		a.System = raftdiag.Rqlite
 		a.Undone = nil
-		if id := store.of("node_id").text(); id != "" {
+		if id := store.field("node_id").text(); id != "" {
 			a.Self = []string{id}
 		}
-		if n, ok := store.of("fsm_index").number(); ok {
-			a.applied(n)
+		if n, ok := store.field("fsm_index").number(); ok {
+			a.setApplied(n)
 		}
-		if l := store.of("leader"); l.ok() {
+		if l := store.field("leader"); l.exists() {
 			a.Leader = nil
-			a.leader(l.of("node_id").text(), l.of("addr").text())
+			a.setLeader(l.field("node_id").text(), l.field("addr").text())
 		}
-		if nodes := store.of("nodes").list(); len(nodes) > 0 {
+		if nodes := store.field("nodes").list(); len(nodes) > 0 {
 			a.Peers, a.Complete = nil, true
 			for _, n := range nodes {
-				id := n.of("id").text()
-				a.Peers = append(a.Peers, raftdiag.Standing{Words: []string{id, n.of("addr").text()}, Learner: n.of("suffrage").text() == "Nonvoter", Line: int64(p.lineWith(`"nodes"`, `"`+id+`"`))})
+				id := n.field("id").text()
+				a.Peers = append(a.Peers, raftdiag.Standing{Words: []string{id, n.field("addr").text()}, Learner: n.field("suffrage").text() == "Nonvoter", Line: int64(p.lineWith(`"nodes"`, `"`+id+`"`))})
 			}
 		}
 		return []*answer{a}
@@ -52,32 +52,32 @@ var cockroachRange = document{
 	read: func(p *page, v value) []*answer {
 		var out []*answer
 		for _, x := range replicaStates(v) {
-			s := x.of("raft_state|raftState")
-			id := s.of("replica_id|replicaId").text()
-			a := p.answer(p.lineWith(`"state"`, `"State`, `"progress"`))
+			s := x.field("raft_state|raftState")
+			id := s.field("replica_id|replicaId").text()
+			a := p.newAnswer(p.lineWith(`"state"`, `"State`, `"progress"`))
 			a.System = raftdiag.CockroachDB
 			a.Self = []string{id}
-			if key := x.of("state", "state", "desc", "range_id|rangeId").text(); key != "" {
+			if key := x.field("state", "state", "desc", "range_id|rangeId").text(); key != "" {
 				a.Group = "r" + key
 			}
-			a.role(s.of("state").text())
-			if n, ok := s.of("hard_state|hardState", "term").number(); ok {
-				a.term(n)
+			a.setRole(s.field("state").text())
+			if n, ok := s.field("hard_state|hardState", "term").number(); ok {
+				a.setTerm(n)
 			}
-			if n, ok := s.of("hard_state|hardState", "commit").number(); ok {
-				a.commit(n)
+			if n, ok := s.field("hard_state|hardState", "commit").number(); ok {
+				a.setCommit(n)
 			}
-			if n, ok := x.of("state", "last_index|lastIndex").number(); ok {
-				a.last(n)
+			if n, ok := x.field("state", "last_index|lastIndex").number(); ok {
+				a.setLast(n)
 			}
-			if n, ok := x.of("state", "state", "raft_applied_index|raftAppliedIndex").number(); ok {
-				a.applied(n)
+			if n, ok := x.field("state", "state", "raft_applied_index|raftAppliedIndex").number(); ok {
+				a.setApplied(n)
 			}
-			if n, ok := x.of("state", "num_pending|numPending").number(); ok {
+			if n, ok := x.field("state", "num_pending|numPending").number(); ok {
 				a.Waiting = &n
 			}
-			a.leader(s.of("lead").text())
-			a.progress(p, s.of("progress"), id)
+			a.setLeader(s.field("lead").text())
+			a.addProgress(p, s.field("progress"), id)
 			out = append(out, a)
 		}
 		return out
@@ -88,7 +88,7 @@ var cockroachRange = document{
 
 // replicaStates are the objects of replicas, wherever they stand in an answer.
 func replicaStates(v value) []value {
-	if v.of("raft_state|raftState", "hard_state|hardState").ok() {
+	if v.field("raft_state|raftState", "hard_state|hardState").exists() {
 		return []value{v}
 	}
 	var out []value
@@ -103,12 +103,12 @@ func replicaStates(v value) []value {
 	return out
 }
 
-// progress notes the rows of a leader's progress.
-func (a *answer) progress(p *page, rows value, self string) {
+// addProgress notes the rows of a leader's progress.
+func (a *answer) addProgress(p *page, rows value, self string) {
 	for _, peer := range slices.Sorted(maps.Keys(rows.object())) {
 		x := value{rows.object()[peer]}
-		a.Peers = append(a.Peers, raftdiag.Standing{Words: []string{peer}, Self: peer == self, Match: x.of("match").index(), Next: x.of("next").index(), State: x.of("state").text(),
-			Paused: x.of("paused").yes(), Line: int64(p.lineWith(`"progress"`, `"`+peer+`"`, `"match"`))})
+		a.Peers = append(a.Peers, raftdiag.Standing{Words: []string{peer}, Self: peer == self, Match: x.field("match").index(), Next: x.field("next").index(), State: x.field("state").text(),
+			Paused: x.field("paused").isTrue(), Line: int64(p.lineWith(`"progress"`, `"`+peer+`"`, `"match"`))})
 	}
 	a.Complete = len(a.Peers) > 0
 }
@@ -118,29 +118,29 @@ func (a *answer) progress(p *page, rows value, self string) {
 var tikvRegion = document{
 	name: "tikv-ctl raft region",
 	keys: []string{"region_infos"},
-	is:   func(v value) bool { return v.of("region_infos").ok() },
+	is:   func(v value) bool { return v.field("region_infos").exists() },
 	read: func(p *page, v value) []*answer {
 		var out []*answer
-		regions := v.of("region_infos").object()
+		regions := v.field("region_infos").object()
 		for _, id := range slices.Sorted(maps.Keys(regions)) {
 			x := value{regions[id]}
-			a := p.answer(p.lineWith(`"`+id+`"`, `"last_index"`))
+			a := p.newAnswer(p.lineWith(`"`+id+`"`, `"last_index"`))
 			a.System, a.Group = raftdiag.TiKV, "region "+id
-			hard := x.of("raft_local_state", "hard_state")
-			if n, ok := hard.of("term").number(); ok {
-				a.term(n)
+			hard := x.field("raft_local_state", "hard_state")
+			if n, ok := hard.field("term").number(); ok {
+				a.setTerm(n)
 			}
-			if n, ok := hard.of("commit").number(); ok {
-				a.commit(n)
+			if n, ok := hard.field("commit").number(); ok {
+				a.setCommit(n)
 			}
-			if n, ok := x.of("raft_local_state", "last_index").number(); ok {
-				a.last(n)
+			if n, ok := x.field("raft_local_state", "last_index").number(); ok {
+				a.setLast(n)
 			}
-			if n, ok := x.of("raft_apply_state", "applied_index").number(); ok {
-				a.applied(n)
+			if n, ok := x.field("raft_apply_state", "applied_index").number(); ok {
+				a.setApplied(n)
 			}
-			for _, peer := range x.of("region_local_state", "region", "peers").list() {
-				a.Peers = append(a.Peers, raftdiag.Standing{Words: []string{"store " + peer.of("store_id").text()}, Learner: strings.Contains(peer.of("role").text(), "Learner"), Line: a.Pos.Line})
+			for _, peer := range x.field("region_local_state", "region", "peers").list() {
+				a.Peers = append(a.Peers, raftdiag.Standing{Words: []string{"store " + peer.field("store_id").text()}, Learner: strings.Contains(peer.field("role").text(), "Learner"), Line: a.Pos.Line})
 			}
 			a.Complete = len(a.Peers) > 0
 			out = append(out, a)
@@ -156,21 +156,23 @@ var tikvRegion = document{
 var pdRegion = document{
 	name: "pd-ctl region",
 	keys: []string{"id"},
-	is:   func(v value) bool { return v.of("epoch").ok() && v.of("peers").ok() && v.of("start_key").ok() },
+	is: func(v value) bool {
+		return v.field("epoch").exists() && v.field("peers").exists() && v.field("start_key").exists()
+	},
 	read: func(p *page, v value) []*answer {
-		id := v.of("id").text()
-		a := p.answer(p.lineWith(`"peers"`))
+		id := v.field("id").text()
+		a := p.newAnswer(p.lineWith(`"peers"`))
 		a.System, a.Group = raftdiag.TiKV, "region "+id
-		if l := v.of("leader", "store_id").text(); l != "" && l != "0" {
-			a.leader("store " + l)
+		if l := v.field("leader", "store_id").text(); l != "" && l != "0" {
+			a.setLeader("store " + l)
 		}
 		down := map[string]bool{}
-		for _, x := range v.of("down_peers").list() {
-			down[x.of("peer", "store_id").text()] = true
+		for _, x := range v.field("down_peers").list() {
+			down[x.field("peer", "store_id").text()] = true
 		}
-		for _, peer := range v.of("peers").list() {
-			store := peer.of("store_id").text()
-			s := raftdiag.Standing{Words: []string{"store " + store}, Learner: peer.of("role_name|role").text() == "Learner", Down: down[store], Line: a.Pos.Line}
+		for _, peer := range v.field("peers").list() {
+			store := peer.field("store_id").text()
+			s := raftdiag.Standing{Words: []string{"store " + store}, Learner: peer.field("role_name|role").text() == "Learner", Down: down[store], Line: a.Pos.Line}
 			if s.Down {
 				s.Line = int64(p.lineWith(`"down_peers"`))
 			}

@@ -13,8 +13,8 @@ var dockerNodes = format{
 	heads: []string{"ID "},
 	opens: func(line []byte) bool { return strings.Contains(string(line), "MANAGER STATUS") },
 	read: func(p *page) []*answer {
-		t := p.columns()
-		a := p.answer(1)
+		t := p.takeColumns()
+		a := p.newAnswer(1)
 		a.System = raftdiag.Swarm
 		for _, r := range t.rows {
 			state := t.cell(r, "MANAGER STATUS")
@@ -35,7 +35,7 @@ var dockerNodes = format{
 			return nil
 		}
 		if a.NoLeader = len(a.Leader) == 0; !a.NoLeader && len(a.Self) > 0 && a.Leader[0] == a.Self[0] {
-			a.role("Leader")
+			a.setRole("Leader")
 		}
 		a.Complete = true
 		return []*answer{a}
@@ -55,9 +55,9 @@ var dockerError = format{
 		if !strings.Contains(line, "does not have a leader") {
 			return nil
 		}
-		a := p.answer(1)
+		a := p.newAnswer(1)
 		a.System = raftdiag.Swarm
-		a.leader()
+		a.setLeader()
 		return []*answer{a}
 	},
 	samples: []sample{{"Error response from daemon: rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online.\n",

@@ -14,8 +14,8 @@ type row struct {
 	line  int
 }
 
-// ruled reports whether a line only draws: +---+---+.
-func ruled(line string) bool {
+// isRuleLine reports whether a line only draws: +---+---+.
+func isRuleLine(line string) bool {
 	line = strings.TrimSpace(line)
 	return line != "" && strings.Trim(line, "+-=─┌┬┐├┼┤└┴┘╭╮╰╯═╪╞╡ |│") == ""
 }
@@ -33,18 +33,18 @@ func cellsOf(line string) []string {
 	return cells
 }
 
-// box takes a table that is drawn with lines. A row whose first cell is blank goes on
+// takeBoxTable takes a table that is drawn with lines. A row whose first cell is blank goes on
 // with the one above; one with another number of cells is no data.
-func (p *page) box() table {
+func (p *page) takeBoxTable() table {
 	var t table
 	for {
 		line, ok := p.peek()
 		if !ok {
 			return t
 		}
-		if ruled(line) {
+		if isRuleLine(line) {
 			p.next()
-			if after, ok := p.peek(); len(t.rows) > 0 && (!ok || ruled(after) || cellsOf(after) == nil) {
+			if after, ok := p.peek(); len(t.rows) > 0 && (!ok || isRuleLine(after) || cellsOf(after) == nil) {
 				return t // the next table may follow at once
 			}
 			continue
@@ -73,8 +73,8 @@ func (p *page) box() table {
 	}
 }
 
-// has reports whether the table has all these columns.
-func (t *table) has(names ...string) bool {
+// hasColumns reports whether the table has all these columns.
+func (t *table) hasColumns(names ...string) bool {
 	for _, n := range names {
 		if t.column(n) < 0 {
 			return false
@@ -117,9 +117,9 @@ type boxed struct {
 var boxes = []*boxed{&endpointTable, &memberTable, &healthTable, &natsMeta, &replicas}
 
 func readBox(p *page) []*answer {
-	t := p.box()
+	t := p.takeBoxTable()
 	for _, b := range boxes {
-		if !t.has(b.columns...) {
+		if !t.hasColumns(b.columns...) {
 			continue
 		}
 		list := b.read(p, &t)

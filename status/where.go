@@ -15,12 +15,12 @@ func ranOn(command, host string) string {
 	for i, w := range words {
 		switch w {
 		case "ssh":
-			if to := operand(words[i+1:]); to != "" {
+			if to := firstOperand(words[i+1:]); to != "" {
 				return to[strings.LastIndexByte(to, '@')+1:]
 			}
 		case "kubectl", "oc", "docker", "podman":
 			if at := slices.Index(words[i:], "exec"); at > 0 {
-				pod := operand(words[i+at+1:])
+				pod := firstOperand(words[i+at+1:])
 				return pod[strings.LastIndexByte(pod, '/')+1:]
 			}
 			if w == "kubectl" || w == "oc" {
@@ -31,8 +31,8 @@ func ranOn(command, host string) string {
 	return host
 }
 
-// operand is the first word that is no option.
-func operand(words []string) string {
+// firstOperand is the first word that is no option.
+func firstOperand(words []string) string {
 	for i := 0; i < len(words); i++ {
 		switch w := words[i]; {
 		case slices.Contains(valued, w) && (w != "-i" || i+1 < len(words) && strings.ContainsAny(words[i+1], "/.")): // docker's -i takes none
