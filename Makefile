@@ -7,7 +7,7 @@ PORT        ?= 8080
 STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 VERSION     ?= $(shell git describe --tags --always --dirty 2>/dev/null)
 
-.PHONY: build test race lint golden fixtures fuzz promises same api bench profile picture accuracy long real examples drills web site site-serve screenshots release ci clean
+.PHONY: build test race lint golden fixtures fuzz promises same api bench profile picture accuracy long real examples drills integration web site site-serve screenshots release ci clean
 
 build: ## bin/raftdiag
 	$(GO) build -trimpath -ldflags "-X main.version=$(VERSION)" -o bin/raftdiag ./cmd/raftdiag
@@ -26,7 +26,7 @@ lint: ## gofmt, vet and staticcheck
 	$(GO) vet -tags long ./...
 	$(GO) run $(STATICCHECK) -tags long ./...
 	for module in internal/real internal/loggers internal/release rafttrace rafttrace/etcdtrace rafttrace/hashicorptrace \
-		raftlog/raft37 fetch scale examples; do \
+		raftlog/raft37 fetch scale examples integration; do \
 		(cd $$module && $(GO) vet ./... && $(GO) run $(STATICCHECK) ./...) || exit 1; done
 
 golden: ## write the expected outputs anew; read the diff
@@ -69,6 +69,9 @@ examples: ## record the example servers and their bugs again, and grade raftdiag
 drills: ## stage outages on real servers and take raftdiag's steps; writes the table of docs/DRILLS.md, unless ARGS names drills
 	$(GO) build -o bin/raftdiag ./cmd/raftdiag
 	set -f; $(GO) -C internal/real run . drill -raftdiag ../../bin/raftdiag -o ../../bin/drills $(or $(ARGS),-repaired 85 -table ../../docs/DRILLS.md)
+
+integration: ## test against real Kubernetes nodes, OpenSearch, S3 and Spark; needs Linux, root and micromamba; ARGS='-run TestS3' selects tests
+	$(GO) -C integration test -count=1 -v -timeout 30m $(ARGS)
 
 picture: ## the parts of the README that come from the program
 	$(GO) test -count=1 -run TestREADME . -update

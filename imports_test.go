@@ -43,6 +43,7 @@ var imports = map[string][]string{
 	"fetch":        nil, // a module of its own, which go install takes without the others
 	"scale":        {".", "parser", "steps", "diagnose", "report", "picture", "fetch"},
 
+	"integration":              nil, // runs the built programs
 	"rafttrace/etcdtrace":      {"rafttrace/internal/sink"},
 	"rafttrace/hashicorptrace": {"rafttrace/internal/sink"},
 }

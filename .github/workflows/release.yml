@@ -41,6 +41,6 @@ jobs:
             $([[ $TAG != *-* ]] || echo --prerelease) dist/raftdiag* dist/SHA256SUMS
       - name: tags of the modules
         run: |
-          for file in $(git ls-files '*/go.mod' ':!internal/' ':!examples/' ':!*/testdata/*'); do
+          for file in $(git ls-files '*/go.mod' ':!internal/' ':!examples/' ':!integration/' ':!*/testdata/*'); do
             git push origin "$TAG^{}:refs/tags/${file%/go.mod}/$TAG"
           done

@@ -1,0 +1,3 @@
+module github.com/raftdiag/raftdiag/integration
+
+go 1.26.0
