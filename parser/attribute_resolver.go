@@ -4,7 +4,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 	"unsafe"
 
 	"github.com/raftdiag/raftdiag"
@@ -38,6 +37,8 @@ type resolver struct {
 	at            int64
 	held          []heldItem
 	calendar      stamp.Calendar
+	undated       []undatedItem
+	firstTime     raftdiag.Stamp // of its first line with a timestamp
 	row           lastRow
 	claimed       struct { // the newest event of a merged stream
 		ev    raftdiag.Event
@@ -172,6 +173,7 @@ func (r *resolver) reset() {
 	r.writers = map[string]*writerParts{}
 	r.recent, r.tail = nil, ""
 	r.calendar.Rewind()
+	r.firstTime = raftdiag.NoStamp
 	r.src, r.srcNo, r.line = nil, -1, 0
 	r.freeform.nodes, r.freeform.open = map[freeformKey]*freeformNode{}, map[*writer]*openMessage{}
 	for name, was := range old {
@@ -352,7 +354,7 @@ func (r *resolver) addBlock(b *block, total int64) {
 			r.firstPassItem = *it
 			it = &r.firstPassItem
 		}
-		r.addItem(it, at)
+		r.dateItem(it, at)
 	}
 	r.line += b.lines
 }
@@ -361,7 +363,6 @@ func (r *resolver) addBlock(b *block, total int64) {
 func (r *resolver) addItem(it *item, at int64) {
 	e := &it.ev
 	r.at = r.before + at
-	e.Time = r.calendar.Complete(e.Time, it.guess, it.zone, e.Symptom == &otherLine || it.role == hint)
 	if it.role == fileHead {
 		if it.row != belowPrompt || r.src.label == "" {
 			r.tail, r.isBelowPrompt = e.Writer, it.row == belowPrompt
@@ -401,9 +402,6 @@ func (r *resolver) addItem(it *item, at int64) {
 		return
 	}
 	w := r.writer(e.Writer)
-	if e.Symptom == &otherLine && it.env == bare && e.Time != raftdiag.NoStamp && w.latest-e.Time > raftdiag.Stamp(24*time.Hour) {
-		return // a date in a banner, such as that of the build
-	}
 	w = r.advanceWriter(w, e.Time)
 	w.all.isServer, w.all.isDated = w.all.isServer || provesServer(it), w.all.isDated || e.Time != raftdiag.NoStamp && e.Symptom != &otherLine
 	// Some loggers print whole seconds among the lines of others that print more:
@@ -814,6 +812,7 @@ func (r *resolver) emit(it *item, id *identity) {
 
 // finish passes on what was kept.
 func (r *resolver) finish() {
+	r.releaseItems(true)
 	for _, all := range r.writers {
 		for _, w := range all.list {
 			r.flush(w)

@@ -325,6 +325,7 @@ func (b *block) parse(p *reader) {
 			}
 		}
 		if s := p.trimLine(line); p.readMessageLine(s, it) {
+			it.style = p.clock.Style
 			b.keepItems(p, raft, line, it, n)
 		} else {
 			v := p.readFiltered(s, it)

@@ -42,6 +42,7 @@ type item struct {
 	flaw     flaw
 	zone     stamp.Zone  // between its two stamps
 	guess    stamp.Guess // of its time
+	style    stamp.Style // of its time
 	row      int64       // the number that a row prints, or -1
 	thread   uint32      // the thread that the line prints, or 0
 	harmless uint16      // the number, from 1, of its harmlessKind; 0 for none

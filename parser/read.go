@@ -366,6 +366,7 @@ func (f *streamJob) closeWindow() []*block {
 		f.r.addBlock(b, lines)
 		lines += b.lines
 	}
+	f.r.releaseItems(true)
 	f.r.firstPass = false
 	f.r.freeform.end(min(lines, f.r.window))
 	if !f.r.freeform.isRaftLog() {

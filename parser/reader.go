@@ -93,6 +93,7 @@ func (p *reader) readLine(s []byte, it *item) outcome {
 
 // trimLine takes blanks and the frame of a table off a line.
 func (p *reader) trimLine(s []byte) []byte {
+	p.clock.Style = 0
 	for n := len(s); n > 0 && (s[n-1] == '\r' || s[n-1] == ' ' || s[n-1] == 0); n-- {
 		s = s[:n-1]
 	}
@@ -111,7 +112,7 @@ type verdict struct {
 
 // readAndGuess is readAnyLine. From a line that no rule knows, it also guesses failures and hints.
 func (p *reader) readAndGuess(s []byte, it *item) verdict {
-	p.rec.msg, p.hit = nil, nil
+	p.rec.msg, p.hit, p.clock.Style = nil, nil, 0
 	got := p.readAnyLine(s, it)
 	v := verdict{outcome: got}
 	if p.isUnknownError(got, it) {
@@ -122,6 +123,10 @@ func (p *reader) readAndGuess(s []byte, it *item) verdict {
 	}
 	if p.rec.msg != nil && (got == notRaft || isUnrecognised(it) && p.hit == nil || it.dialect == freeformDialect || it.dialect == anyDialect) && (p.rec.level >= raftdiag.Warn || p.isAtStart) {
 		p.addHint()
+	}
+	it.style = p.clock.Style
+	for i := range p.extra {
+		p.extra[i].style = it.style
 	}
 	return v
 }

@@ -58,6 +58,7 @@ func (r *Result) Lines(ctx context.Context, each func(*Line)) {
 		if res := r.streams[st.sources[0]]; res != nil {
 			l.calendar = res.calendar
 			l.calendar.Rewind()
+			l.time = res.firstTime // for the lines before the first timestamp
 			for name, w := range res.writers {
 				_, container := logpath.Container(st.name, name)
 				l.bystanders[name] = r.hasServer && w.isBystander && (container != "" || !res.hasOnlyBystanders())
@@ -67,6 +68,7 @@ func (r *Result) Lines(ctx context.Context, each func(*Line)) {
 		for b := (&block{}); feed.read(b); {
 			l.readBlock(b)
 		}
+		l.release(true)
 	}
 }
 
@@ -75,6 +77,8 @@ type lineReader struct {
 	p          *reader
 	each       func(*Line)
 	calendar   stamp.Calendar
+	time       raftdiag.Stamp // of the newest line that was passed on
+	undated    []*Line        // wait for the calendar; nil for a line that is left out
 	line       Line
 	src        *source
 	hasServer  bool
@@ -86,18 +90,10 @@ type lineReader struct {
 func (l *lineReader) readBlock(b *block) {
 	p := l.p
 	if b.src != l.src {
+		l.release(true)
 		l.src, l.number, l.heading = b.src, 0, ""
 	}
 	p.clock.Written, p.clock.DayOrder, p.skipsFreeform = b.src.written(), b.dayOrder, true
-	if l.line.Time == raftdiag.NoStamp { // lines before the first stamp get its time
-		for text := range bytes.Lines(b.data) {
-			var it item
-			if p.readLine(bytes.TrimSuffix(text, []byte("\n")), &it); it.ev.Time != raftdiag.NoStamp {
-				l.line.Time = l.calendar.Complete(it.ev.Time, it.guess, it.zone, true)
-				break
-			}
-		}
-	}
 	for rest := b.data; len(rest) > 0; {
 		text, n := lineAt(rest)
 		rest = rest[n:]
@@ -122,8 +118,10 @@ func (l *lineReader) readLine(text []byte, number int64) {
 	p, out := l.p, &l.line
 	var it item
 	got, e := p.readLine(text, &it), &it.ev
-	p.extra = p.extra[:0]
+	p.extra, it.style = p.extra[:0], p.clock.Style
 	if it.role == fileHead {
+		l.release(true)
+		l.calendar.Restart()
 		l.heading, out.Writer = e.Writer, e.Writer
 		return
 	}
@@ -132,18 +130,17 @@ func (l *lineReader) readLine(text []byte, number int64) {
 	}
 	rec := p.openRecord(text)
 	p.waiting = p.waiting[:0]
-	t, guess := e.Time, it.guess
-	if t == raftdiag.NoStamp {
-		t, guess = rec.time, rec.guess
+	if e.Time == raftdiag.NoStamp {
+		e.Time, it.guess = rec.time, rec.guess
 	}
-	if out.HasStamp = t != raftdiag.NoStamp; out.HasStamp {
-		out.Time = l.calendar.Complete(t, guess, it.zone, e.Symptom == &otherLine)
-	}
+	printed := it.stampLine()
+	out.HasStamp = e.Time != raftdiag.NoStamp
 	out.Pos = raftdiag.Position{Source: l.src.name, Line: l.src.place(number)}
-	if named := cmp.Or(e.Writer, rec.writer); named != "" || out.HasStamp || out.Time == raftdiag.NoStamp || number == 1 {
+	if named := cmp.Or(e.Writer, rec.writer); named != "" || out.HasStamp || l.time == raftdiag.NoStamp || number == 1 {
 		out.Writer = cmp.Or(named, l.heading, l.src.label, l.src.writerName)
 	}
 	if isBystander, isKnown := l.bystanders[out.Writer]; isBystander || !isKnown && l.src.hasBystanders && l.hasServer {
+		l.date(nil, &printed)
 		return
 	}
 	if isRow := it.role == progressRow || it.role == messageRow || it.role == entryRow; !isRow || e.Group != "" {
@@ -155,7 +152,7 @@ func (l *lineReader) readLine(text []byte, number int64) {
 		if out.Message = []byte(e.String()); e.Node != 0 {
 			out.Writer = "node " + e.Node.String()
 		}
-		l.each(out)
+		l.date(out, &printed)
 		return
 	}
 	if rec.time == raftdiag.NoStamp && out.HasStamp { // no known envelope took the stamp off
@@ -166,5 +163,37 @@ func (l *lineReader) readLine(text []byte, number int64) {
 	for _, f := range rec.fields {
 		out.Fields = append(out.Fields, LineField{f.key, f.value})
 	}
-	l.each(out)
+	l.date(out, &printed)
+}
+
+// date gives a line the time that its events have, and passes it on in order. line is nil if it is left out.
+func (l *lineReader) date(line *Line, printed *stamp.Line) {
+	if t, ok := l.calendar.Pass(printed); ok {
+		l.emit(line, t)
+		return
+	}
+	if line != nil {
+		line = new(*line)
+		line.Logger, line.Message, line.Fields = bytes.Clone(line.Logger), bytes.Clone(line.Message), slices.Clone(line.Fields)
+		for i, f := range line.Fields {
+			line.Fields[i] = LineField{bytes.Clone(f.Key), bytes.Clone(f.Value)}
+		}
+	}
+	l.undated = append(l.undated, line)
+	l.release(false)
+}
+
+// release passes on the waiting lines whose time is decided; at the end of a log, all.
+func (l *lineReader) release(isEnd bool) {
+	for t, ok := l.calendar.Release(isEnd); ok; t, ok = l.calendar.Release(isEnd) {
+		l.emit(l.undated[0], t)
+		l.undated = l.undated[1:]
+	}
+}
+
+func (l *lineReader) emit(line *Line, t raftdiag.Stamp) {
+	if l.time = cmp.Or(t, l.time); line != nil {
+		line.Time = l.time
+		l.each(line)
+	}
 }

@@ -18,6 +18,7 @@ type Clock struct {
 	Written  time.Time // when the source was last written, for stamps without a year
 	Yearless int64     // how many such stamps were read
 	DayOrder DayOrder  // of the source's dates with slashes
+	Style    Style     // of the newest stamp that Read has read
 }
 
 // A minute is the text of a minute, 2025-10-20T12:00, as two machine words.
@@ -138,10 +139,17 @@ func (c *Clock) Read(s []byte) (raftdiag.Stamp, int) {
 		}
 		t += frac * powersOfTen[9-digits]
 	}
+	if c.Style = 0; s[10] == 'T' {
+		c.Style = withT
+	}
 	if n < len(s) && s[n] == 'Z' {
+		c.Style |= withZone
 		return raftdiag.Stamp(t), n + 1
 	}
 	offset, zone := ReadOffset(s[n:])
+	if zone > 0 {
+		c.Style |= withZone
+	}
 	return raftdiag.Stamp(t - offset), n + zone
 }
 

@@ -20,6 +20,23 @@ func IsDateInText(before, after []byte) bool {
 	return EndsInProse(before) || isLabel(before) && !hasMessage(after)
 }
 
+// isCounter reports whether a number between before and after is a value, although it has the size of
+// a Unix time. A timestamp has a key that says so, or stands before a message and after no key.
+//
+//	go_memstats_alloc_bytes_total 1.715e+09
+//	compacted revision=1715000000 in 20ms
+func isCounter(before, after []byte) bool {
+	text := bytes.TrimRight(before, " \t'\"")
+	if !bytes.HasSuffix(text, []byte("=")) && !bytes.HasSuffix(text, []byte(`":`)) {
+		return len(text) > 0 && (!hasMessage(after) || isLabel(text) && len(bytes.Fields(text)) == 1 && isPlainWord(text[:len(text)-1]))
+	}
+	key := bytes.ToLower(bytes.TrimRight(text, `=":`))
+	key = key[bytes.LastIndexFunc(key, func(r rune) bool { return r < 'a' || r > 'z' })+1:]
+	return !bytes.Contains(key, []byte("time")) && !timeKeys[string(key)]
+}
+
+var timeKeys = map[string]bool{"t": true, "ts": true, "at": true, "now": true, "date": true, "epoch": true, "ms": true, "us": true, "ns": true}
+
 // isLabel reports whether text has a word and ends as the name of a value does.
 func isLabel(text []byte) bool {
 	text = bytes.TrimRight(text, " \t'\"")

@@ -44,7 +44,7 @@ func (c *Clock) Find(s []byte, from int) (Match, bool) {
 				}
 			}
 			if n-i >= 10 || n-i == 1 && n < len(s) && s[n] == '.' {
-				if t, w := readUnixTime(s[i:]); w > 0 && (i == 0 || !ascii.IsWordByte(s[i-1])) {
+				if t, w := readUnixTime(s[i:]); w > 0 && (i == 0 || !ascii.IsWordByte(s[i-1])) && !isCounter(s[:i], s[i+w:]) {
 					return Match{From: i, To: i + w, Time: t, hasZone: true}, true
 				}
 			}

@@ -1,0 +1,272 @@
+package stamp
+
+import (
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// The lines of a log are in the order of time, but not all of their timestamps are: a banner prints
+// a build date, and a second logger prints another time zone. A line whose time jumps is held until
+// the next lines show whether the log jumped with it. If it did not, the line is shifted by a time
+// zone, or takes the time of its neighbour.
+
+// A Line is the timestamp of one line, as it is printed.
+type Line struct {
+	Time    raftdiag.Stamp // NoStamp if it has none
+	Guess   Guess
+	Zone    Zone // between its two timestamps
+	Format  Format
+	IsOther bool   // the line is not about Raft
+	Writer  string // the process, if the line names it
+}
+
+// A Format distinguishes the loggers of one log.
+type Format uint8
+
+// A Style is how a timestamp is written.
+type Style uint8
+
+const (
+	withZone Style = 1 << iota
+	withT
+	withoutYear
+	numStyles
+)
+
+// FormatOf returns the format of a timestamp within an envelope, which is a number below 32.
+func FormatOf(envelope uint8, s Style, g Guess) Format {
+	if g != Exact {
+		s = withoutYear
+	}
+	return Format(envelope)*Format(numStyles) + Format(s)
+}
+
+func (f Format) style() Style { return Style(f) % numStyles }
+
+const (
+	day  = 24 * time.Hour
+	year = 365 * day
+
+	maxStep      = time.Minute // between lines that agree
+	lookahead    = 32          // timestamps after a jump that are searched for a return
+	maxHeld      = 256         // lines, with or without a timestamp
+	maxOddInARow = 2           // lines about Raft, or at the end of the log
+)
+
+// A sequence is the state of the check, for one stream.
+type sequence struct {
+	previous  Line // the newest accepted line
+	isAtStart bool // previous is a later line, since none was accepted yet
+	held      []Line
+	stamped   int // of held
+
+	syslogZone Zone
+	ahead      [256]int8   // by format, in quarters of an hour
+	weight     [256]uint32 // by format: its lines, and more for those about Raft
+	isRebased  bool
+}
+
+// Pass returns the time of the next line, unless the line has to wait for later ones. Then the
+// caller keeps it, and calls Release until that reports false.
+func (c *Calendar) Pass(l *Line) (raftdiag.Stamp, bool) {
+	if l.Zone != 0 && l.Zone != c.syslogZone {
+		c.setSyslogZone(l.Zone)
+	}
+	if len(c.held) == 0 {
+		if l.Time == raftdiag.NoStamp {
+			return l.Time, true
+		}
+		isNear := time.Duration(l.Time-c.previous.Time).Abs() <= maxStep && c.previous.Time != raftdiag.NoStamp
+		if isNear && l.Guess == Exact || c.align(l) {
+			return c.accept(l), true
+		}
+	}
+	if c.held = append(c.held, *l); l.Time != raftdiag.NoStamp {
+		c.stamped++
+	}
+	return raftdiag.NoStamp, false
+}
+
+// Release returns the time of the oldest line that waits, once it is decided. isEnd says that no
+// more lines follow.
+func (c *Calendar) Release(isEnd bool) (raftdiag.Stamp, bool) {
+	if len(c.held) == 0 {
+		return raftdiag.NoStamp, false
+	}
+	l, t := c.held[0], raftdiag.NoStamp
+	if l.Time != raftdiag.NoStamp {
+		isValid := c.align(&l)
+		if !isValid && !isEnd && c.stamped <= lookahead && len(c.held) < maxHeld {
+			return raftdiag.NoStamp, false
+		}
+		if c.previous.Time == raftdiag.NoStamp {
+			c.previous, c.isAtStart = c.findAnchor(), true
+			isValid = c.align(&l)
+		}
+		if c.stamped--; isValid || c.checkJump(&l, c.held[1:]) {
+			t = c.accept(&l)
+		} else {
+			t = c.complete(c.previous.Time, c.previous.Guess)
+		}
+	}
+	c.held = slices.Delete(c.held, 0, 1)
+	return t, true
+}
+
+// Restart says that the next line begins another log. No line may be waiting.
+func (c *Calendar) Restart() { c.previous = Line{} }
+
+// setSyslogZone replaces the offsets that were inferred by the one that a line prints.
+func (s *sequence) setSyslogZone(z Zone) {
+	if s.syslogZone = z; z != sameZone {
+		clear(s.ahead[:])
+		s.previous = Line{}
+	}
+}
+
+func (c *Calendar) accept(l *Line) raftdiag.Stamp {
+	const raftWeight = 16
+	if w := &c.weight[l.Format]; *w < 1<<31 {
+		if *w++; !l.IsOther {
+			*w += raftWeight
+		}
+	}
+	c.previous, c.isAtStart = *l, false
+	return c.complete(l.Time, l.Guess)
+}
+
+// rewind makes the clock of the dominant format that of the stream, after the first pass.
+func (s *sequence) rewind() {
+	if most := slices.Max(s.weight[:]); most > 0 && !s.isRebased {
+		s.isRebased = true
+		base := s.ahead[slices.Index(s.weight[:], most)]
+		for f, w := range s.weight {
+			if w > 0 {
+				s.ahead[f] -= base
+			}
+		}
+	}
+	*s = sequence{syslogZone: s.syslogZone, ahead: s.ahead, isRebased: s.isRebased}
+}
+
+// shift returns l on the clock of the stream, by the offsets that are known.
+func (s *sequence) shift(l Line) Line {
+	if l.Guess == YearGuessed && s.syslogZone != sameZone {
+		l.Time -= raftdiag.Stamp(time.Duration(s.syslogZone) * quarter)
+	}
+	shifted := l
+	shifted.Time -= raftdiag.Stamp(time.Duration(s.ahead[l.Format]) * quarter)
+	if shifted.Time != l.Time && s.agrees(&l) && !s.isAtStart {
+		return l // two loggers may have one format
+	}
+	return shifted
+}
+
+func (s *sequence) agrees(l *Line) bool {
+	return s.previous.Time != raftdiag.NoStamp && distance(&s.previous, l).Abs() <= maxStep
+}
+
+// align shifts l and reports true, if it then agrees with the previous line.
+func (s *sequence) align(l *Line) bool {
+	shifted := s.shift(*l)
+	if !s.agrees(&shifted) {
+		return false
+	}
+	*l = shifted
+	return true
+}
+
+// findAnchor returns the line with which the first lines are compared: the first about Raft, or
+// else the first of the most frequent format. It skips a line that is years from the two after it.
+func (s *sequence) findAnchor() Line {
+	lines := slices.DeleteFunc(slices.Clone(s.held), func(l Line) bool { return l.Time == raftdiag.NoStamp })
+	if len(lines) > 2 && distance(&lines[0], &lines[1]).Abs() > 5*year && distance(&lines[1], &lines[2]).Abs() < day {
+		lines = lines[1:]
+	}
+	var count [256]int
+	for _, l := range lines {
+		if count[l.Format]++; !l.IsOther {
+			return s.shift(l)
+		}
+	}
+	return s.shift(slices.MaxFunc(lines, func(a, b Line) int { return count[a.Format] - count[b.Format] }))
+}
+
+// checkJump shifts a line that disagrees with the previous one, and reports false if its timestamp is odd.
+func (s *sequence) checkJump(l *Line, later []Line) bool {
+	*l = s.shift(*l)
+	before := &s.previous
+	jump := distance(before, l)
+	next, run := s.findReturn(l, jump, later)
+	isOtherWriter := l.Writer != before.Writer && l.Writer != "" && before.Writer != ""
+	if l.Format != before.Format && (!isOtherWriter || l.IsOther && next != nil) {
+		if zone := findZone(before, l, next); zone != 0 && (zone+time.Duration(s.ahead[l.Format])*quarter).Abs() <= maxZone {
+			s.ahead[l.Format] += int8(zone / quarter)
+			l.Time -= raftdiag.Stamp(zone)
+			return true
+		}
+	}
+	isForeign := l.IsOther && l.Format != before.Format
+	switch isAtEdge := s.isAtStart && jump < 0 || next == nil; {
+	case isOtherWriter:
+		return true
+	case isAtEdge: // the log may have been silent for so long
+		return run > maxOddInARow || jump.Abs() < 5*year && !(isForeign && (s.weight[l.Format] == 0 || jump.Abs() >= day))
+	case isForeign:
+		return false
+	}
+	return jump.Abs() < day || !l.IsOther && run > maxOddInARow // excerpts may be pasted in any order
+}
+
+// findReturn returns the first later line that continues the time before the jump of l, or nil. run
+// counts the lines up to it that jumped with l, and l.
+func (s *sequence) findReturn(l *Line, jump time.Duration, later []Line) (next *Line, run int) {
+	run = 1
+	for _, n := range later {
+		if n.Time == raftdiag.NoStamp {
+			continue
+		}
+		if n = s.shift(n); distance(&s.previous, &n) >= -maxStep && (jump < 0 || distance(l, &n) < -maxStep) {
+			return new(n), run
+		}
+		if n.Time != l.Time || n.IsOther != l.IsOther || !l.IsOther { // a line may give a hint beside its own item
+			run++
+		}
+	}
+	return nil, run
+}
+
+// findZone returns the time zone by which l is ahead of the lines around it, or 0. Without a next
+// line, a pause of the log would explain the jump too, so more is required.
+func findZone(before, l, next *Line) time.Duration {
+	fit := func(d, step, slack time.Duration) time.Duration {
+		if zone := d.Round(step); (d-zone).Abs() <= slack && zone.Abs() <= maxZone {
+			return zone
+		}
+		return 0
+	}
+	switch {
+	case next == nil && l.Format.style() == before.Format.style():
+		return 0
+	case next == nil:
+		return fit(distance(before, l), 2*quarter, 5*time.Second)
+	}
+	if zone := fit(distance(before, l), quarter, maxStep); zone != 0 {
+		return zone
+	}
+	return fit(distance(next, l), quarter, maxStep)
+}
+
+// distance returns how much later b is than a, without the years or days that one of them does not print.
+func distance(a, b *Line) time.Duration {
+	d := time.Duration(b.Time - a.Time)
+	switch guess := max(a.Guess, b.Guess); {
+	case guess == DayGuessed:
+		return d - d.Round(day)
+	case guess == YearGuessed && d.Abs() > year/2:
+		return b.Time.Time().AddDate(-int(d.Round(year)/year), 0, 0).Sub(a.Time.Time())
+	}
+	return d
+}
