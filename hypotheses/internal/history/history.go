@@ -47,7 +47,7 @@ type LeaderChange struct {
 // returns. Lists by member are indexed by Member.Index.
 type History struct {
 	*Evidence
-	Zones   map[string]raftdiag.Stamp // by a member's name: how far its stamps were set back, for a time zone or a year
+	Zones   map[string]raftdiag.Stamp // by a member's name: how far its stamps were set back, for a time zone, a year or clock skew
 	Cluster string                    // see Cluster.Name
 	Notes   []raftdiag.Note           // corrected clocks, and lines that were not judged
 
@@ -173,11 +173,16 @@ func Build(speakers []*timeline.Speaker, o check.Options) *History {
 	var notes []raftdiag.Note
 	zones := map[string]raftdiag.Stamp{}
 	if offsets := e.findZoneOffsets(); len(offsets) > 0 {
+		byZone, bySkew := map[*Member]raftdiag.Stamp{}, map[*Member]raftdiag.Stamp{}
 		for m, d := range offsets {
-			zones[m.Name] = d
+			if zones[m.Name] = d; isZoneOffset(d) {
+				byZone[m] = d
+			} else {
+				bySkew[m] = d
+			}
 		}
-		notes = e.noteClockOffsets(offsets,
-			"based on events shared with other nodes, the clock of %s is %s %s, which suggests a different time zone or year")
+		const found = "based on events shared with other nodes, the clock of %s is %s %s"
+		notes = append(e.noteClockOffsets(byZone, found+", which suggests a different time zone or year"), e.noteClockOffsets(bySkew, found)...)
 		speakers = e.shiftClocks(speakers, offsets)
 		e = GatherEvidence(speakers, o)
 	}

@@ -1,6 +1,7 @@
 package history
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 // A log in local time is hours from the others, and one whose year was guessed may be years from
 // them. Two nodes log a new leader, or a connection between them, at nearly the same moment. If
 // such lines never meet as they are stamped, and do meet at the distance of a zone, that is the offset.
+// Any other offset needs more evidence, since a node may also learn of a leader late.
 
 // A sharedEvent is a line of which another member logs its own side.
 type sharedEvent struct {
@@ -72,6 +74,9 @@ func measureZone(a, b []sharedEvent) (ahead raftdiag.Stamp, ok bool) {
 	if votes[0] > 0 {
 		return 0, true
 	}
+	if len(votes) == 0 {
+		return measureSkew(a, b)
+	}
 	most := pairs / 50 // so many may meet by chance
 	for offset, n := range votes {
 		if n >= most {
@@ -81,8 +86,44 @@ func measureZone(a, b []sharedEvent) (ahead raftdiag.Stamp, ok bool) {
 	return ahead, ok
 }
 
-// findZoneOffsets returns by how much the stamps of members are ahead of most others', where that
-// is a time zone or whole years.
+// measureSkew returns by how much the clock of b is ahead of that of a, if events at separate times agree on one
+// offset, and on no other. Periodic events agree on several.
+func measureSkew(a, b []sharedEvent) (ahead raftdiag.Stamp, ok bool) {
+	const minSkew, maxSkew, minApart = 30 * second, 3600 * second, 5 * second
+	type pair struct{ at, offset raftdiag.Stamp }
+	var pairs []pair
+	for _, x := range a {
+		for _, y := range b {
+			if d := y.at - x.at; x.isLike(y) && max(d, -d) < maxSkew {
+				pairs = append(pairs, pair{x.at, d})
+			}
+		}
+	}
+	slices.SortFunc(pairs, func(p, q pair) int { return cmp.Compare(p.offset, q.offset) })
+	most := 0
+	for from, to := 0, 0; from < len(pairs); from++ {
+		for to < len(pairs) && pairs[to].offset-pairs[from].offset < second/2 {
+			to++
+		}
+		agreeing := pairs[from:to]
+		if !slices.ContainsFunc(agreeing, func(p pair) bool { return max(p.at-agreeing[0].at, agreeing[0].at-p.at) >= minApart }) {
+			continue
+		}
+		if ok && time.Duration(pairs[from].offset-ahead) >= sameMoment {
+			return 0, false
+		}
+		if !ok || len(agreeing) > most {
+			ahead, ok, most = agreeing[len(agreeing)/2].offset, true, len(agreeing)
+		}
+	}
+	return ahead, ok && max(ahead, -ahead) >= minSkew
+}
+
+// isZoneOffset reports whether an offset is one of time zones and years.
+func isZoneOffset(d raftdiag.Stamp) bool { return d%zoneStep == 0 }
+
+// findZoneOffsets returns by how much the stamps of members are ahead of most others', as far as
+// shared events show it.
 func (e *Evidence) findZoneOffsets() map[*Member]raftdiag.Stamp {
 	if len(e.Members) > mostClocks {
 		return nil
@@ -110,7 +151,7 @@ func (e *Evidence) findZoneOffsets() map[*Member]raftdiag.Stamp {
 	slices.Sort(sorted)
 	usual := sorted[(len(sorted)-1)/2]
 	for _, m := range placed {
-		if offsets[m] -= usual; offsets[m] == 0 {
+		if offsets[m] -= usual; time.Duration(offsets[m]).Abs() < sameMoment {
 			delete(offsets, m)
 		}
 	}
