@@ -197,6 +197,8 @@ func unread(r *parser.Result) []hypotheses.Unread {
 			out = append(out, hypotheses.Unread{Source: in.Source, CutEnds: d == parser.CutEnds, CutStarts: d == parser.CutStarts})
 		} else if n := r.Unread(in.Source); n > 0 && !r.IsLeftOut(in.Source) {
 			out = append(out, hypotheses.Unread{Source: in.Source, Lines: n, Read: in.Events})
+		} else if n := r.FailedStart(in.Source); n > 0 {
+			out = append(out, hypotheses.Unread{Source: in.Source, LastError: n})
 		}
 	}
 	return out

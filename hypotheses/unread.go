@@ -21,6 +21,8 @@ type Unread struct {
 	Incomplete bool // its end could not be read; Lines and Read are not set
 
 	CutEnds, CutStarts bool // many lines have lost that part; Lines and Read are not set
+
+	LastError int64 // the line of the error with which it ends, before any line about Raft; Lines and Read are not set
 }
 
 // judgeUnread adds results to each group of which a log is mostly unread. A log of no known node counts for all groups.
@@ -83,6 +85,10 @@ func (u Unread) words() (summary, ask string) {
 	if u.CutEnds || u.CutStarts {
 		summary, ask = "lines of "+u.Source+" are truncated, and the missing text may show a fault",
 			"save the log again with complete lines, by redirecting it to a file"
+	}
+	if u.LastError > 0 {
+		summary = u.Source + " ends with an error before any Raft line, so that server may have failed to start"
+		ask = fmt.Sprintf("read the error in %s:%d", u.Source, u.LastError)
 	}
 	return summary, ask
 }

@@ -22,7 +22,7 @@ var erlangSamples = []struct{ line, want string }{
 //	notice: granting vote
 func readErlang(p *reader, r *record) bool {
 	s := r.msg
-	if r.time == raftdiag.NoStamp || len(s) < 8 || r.level != raftdiag.UnknownLevel {
+	if r.time == raftdiag.NoStamp || len(s) < 8 {
 		return false
 	}
 	if s[0] == '[' {
@@ -40,7 +40,7 @@ func readErlang(p *reader, r *record) bool {
 		return true
 	}
 	for _, name := range erlangLevels {
-		if ascii.HasPrefix(s, name) {
+		if r.level == raftdiag.UnknownLevel && ascii.HasPrefix(s, name) {
 			r.level, _ = raftdiag.LevelByName(name[:len(name)-2])
 			r.msg = s[len(name):]
 			return true

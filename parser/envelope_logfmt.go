@@ -2,6 +2,7 @@ package parser
 
 import (
 	"bytes"
+	"cmp"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
@@ -15,6 +16,7 @@ var logfmtSamples = []struct{ line, want string }{
 	{`ts=2024-05-06T10:11:12.123Z caller=main.go:12 level=error component=cluster msg="no leader"`, "error cluster|no leader|"},
 	{`INFO[0001] 1 became leader at term 2                   module=raft term=2`, "info raft|1 became leader at term 2|term=2"},
 	{`WARN[0102] no leader`, "warn |no leader|"},
+	{`FATA[0004] no leader`, "fatal |no leader|"},
 }
 
 // readLogfmt reads key=value lines that hold a message.
@@ -79,10 +81,13 @@ func readLogfmt(p *reader, r *record) bool {
 	return true
 }
 
+// truncatedLevels are the names that logrus cuts to four letters on a terminal.
+var truncatedLevels = map[string]string{"TRAC": "trace", "DEBU": "debug", "FATA": "fatal", "PANI": "panic"}
+
 // readTTY reads logrus's form for terminals: a message padded with spaces, then
 // fields.
 func readTTY(r *record, name, s []byte) bool {
-	level, ok := raftdiag.LevelByName(string(name))
+	level, ok := raftdiag.LevelByName(cmp.Or(truncatedLevels[string(name)], string(name)))
 	_, w := ascii.ReadUint(s)
 	if !ok || w == 0 || w >= len(s) || s[w] != ']' {
 		return false

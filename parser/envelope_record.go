@@ -2,6 +2,7 @@ package parser
 
 import (
 	"bytes"
+	"cmp"
 	"math/bits"
 	"strings"
 	"time"
@@ -19,8 +20,9 @@ type record struct {
 	time       raftdiag.Stamp
 	writer     string // what a collector calls the process
 	level      raftdiag.Level
-	logger     []byte // the component that logs: etcdserver, raft, agent.server.raft
-	caller     []byte // the file and line in a JSON record of zap
+	priority   raftdiag.Level // of the journal, which gives all output of a service the same
+	logger     []byte         // the component that logs: etcdserver, raft, agent.server.raft
+	caller     []byte         // the file and line in a JSON record of zap
 	msg        []byte
 	fields     []field // what stands beside the message, in order
 	self       []byte  // the node, where the envelope names it
@@ -179,6 +181,7 @@ var innermost = [numEnvelopes]bool{tikvLog: true, crdbLog: true, klog: true, log
 func (r *record) open(p *reader) {
 	for depth := 0; depth < 8 && r.openOne(p); depth++ {
 	}
+	r.level = cmp.Or(r.level, r.priority)
 }
 
 // openOne takes the outermost envelope off and reports whether there was one.
@@ -307,6 +310,8 @@ func readJSONRecord(p *reader, r *record) bool {
 			r.wrapped = true
 		case part == timePart && stamp == raftdiag.NoStamp:
 			stamp = p.jsonStamp(withNumber(v))
+		case k == "PRIORITY":
+			r.priority = jsonLevel(withNumber(v))
 		case part == levelPart && level == raftdiag.UnknownLevel:
 			level = jsonLevel(withNumber(v))
 		case part == loggerPart && logger == nil && v.Type == gjson.String:

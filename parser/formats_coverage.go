@@ -26,7 +26,10 @@ type Coverage struct {
 	Program *systems.Program `json:",omitempty"` // that wrote it, if it is one without Raft and nothing was read
 	Err     error
 
-	calm int64 // of the missed lines, those below the level of a warning, and indented ones that go on with another
+	// LastError is the number of the last line, if nothing was read and that line reports a failure.
+	LastError int64 `json:",omitempty"`
+
+	calm int64 // of the missed lines, those below the level of a warning, indented ones that go on with another, and banners
 }
 
 // A Share is how many lines one format read.
@@ -157,7 +160,7 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 		return
 	}
 	c.c.Missed++
-	if rec.level != raftdiag.UnknownLevel && rec.level < raftdiag.Warn || rec.level == raftdiag.UnknownLevel && (bytes.HasPrefix(line, []byte("\t")) || bytes.Contains(line, []byte(" \t"))) {
+	if rec.level != raftdiag.UnknownLevel && rec.level < raftdiag.Warn || rec.level == raftdiag.UnknownLevel && isRoutine(line, rec) {
 		c.c.calm++
 	}
 	c.buf = appendShape(c.buf[:0], rec.msg)
@@ -171,6 +174,15 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 	}
 	s.Lines++
 }
+
+// isRoutine reports whether a line without a level continues another, or is a script's or a banner's and names no failure.
+func isRoutine(line []byte, rec *record) bool {
+	return bytes.HasPrefix(line, []byte("\t")) || bytes.Contains(line, []byte(" \t")) ||
+		findTimeOfDay(line) < 0 && classesIn(rec.msg)&(failureWord|slowWord) == 0 && !beginsWord(stateWords, rec.msg)
+}
+
+// stateWords begin the words of lines that may report a change of the cluster without naming a failure.
+var stateWords = []string{"leader", "elect", "candidate", "vot", "quorum", "peer", "follower", "heartbeat", "replica", "snapshot"}
 
 func (c *coverageCounter) result(most int) Coverage {
 	if c.src.err != nil {
@@ -204,6 +216,7 @@ func (p *reader) openRecord(s []byte) *record {
 			break
 		}
 	}
+	rec.level = cmp.Or(rec.level, rec.priority)
 	return rec
 }
 

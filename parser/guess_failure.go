@@ -81,12 +81,25 @@ func classesIn(text []byte) (classes wordClass) {
 		case "by": // connection reset by peer
 			class &^= raftWord
 		}
+		if string(word) == "failure" && namesSetting(rest) {
+			class = 0
+		}
 		if !ascii.HasPrefix(rest, "=") && !ascii.HasPrefix(rest, ": 0") && !ascii.HasPrefix(rest, ": <nil>") {
 			classes |= class
 		}
 		before = word
 	}
 	return classes
+}
+
+// namesSetting reports whether the text after the word "failure" makes it the name of a setting or a component.
+func namesSetting(rest []byte) bool {
+	word, _, _ := bytes.Cut(bytes.TrimLeft(rest, " -"), []byte(" "))
+	switch strings.ToLower(strings.TrimRight(string(word), "s:,")) {
+	case "domain", "detector", "tolerance", "policy", "zone":
+		return true
+	}
+	return false
 }
 
 // addFailure adds an item for the newest record, which no rule knows, if it reports a failure

@@ -120,7 +120,7 @@ func (r *resolver) acceptsHint(it *item) bool {
 		return false
 	}
 	if r.freeform.exact == 0 && r.src.events == 0 {
-		return r.src.ofServer || it.env == crdbLog
+		return r.src.ofServer || it.env == crdbLog || y.Sign == raftdiag.Died && len(r.src.markers) > 0
 	}
 	return it.role != hint && r.src.formats[readyloop] == [numEnvelopes]int64{} && r.src.formats[ownEvents] == [numEnvelopes]int64{} &&
 		(it.role == moduleHint || y.Sign != raftdiag.UnknownError || y.Trouble != raftdiag.UnclearTrouble && y.Trouble != raftdiag.NoTrouble)

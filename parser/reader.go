@@ -64,6 +64,7 @@ type reader struct {
 
 	freeform   freeform.Line // a line that is read by its words
 	lowered    []byte        // such a line in lower case
+	folded     []byte        // a message without letter case; see rules_respell.go
 	withFields []byte        // such a line with its fields
 
 	outputs status.Finder // of status commands, in the block

@@ -23,9 +23,13 @@ func (r *Result) survey(s *source) *Coverage {
 	p, c := r.formats.reader(), newCoverageCounter(s)
 	p.clock.Written, p.clock.DayOrder = s.written(), s.dayOrder
 	var head strings.Builder
+	var lastError int64
 	err := s.raw(func(line int64, raw []byte) bool {
 		if s.events == 0 && head.Len() < maxHeadBytes {
 			head.Write(raw)
+		}
+		if s.events == 0 && line == s.lines && classesIn(p.openRecord(raw).msg)&(failureWord|benignWord) == failureWord {
+			lastError = line
 		}
 		if s.isStatusLine(line) || !p.mayBeAboutRaft(raw) {
 			c.c.Lines++
@@ -38,6 +42,7 @@ func (r *Result) survey(s *source) *Coverage {
 		return nil // it is gone meanwhile
 	}
 	seen := c.result(3)
+	seen.LastError = lastError
 	if head.Len() > 0 {
 		seen.Program = systems.FindProgram(head.String())
 	}

@@ -1,8 +1,11 @@
 package parser
 
-import "github.com/raftdiag/raftdiag"
+import (
+	"fmt"
 
-import "fmt"
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/logpath"
+)
 
 // Unread is how many lines about Raft of a source were not understood, if they are so
 // many that the rest does not show whether all is well, else 0: more lines than events
@@ -31,6 +34,31 @@ func (c *Coverage) countDoubtful(system raftdiag.System) int64 {
 		return c.Missed
 	}
 	return c.Missed - c.calm
+}
+
+// FailedStart returns the number of a source's last line, if that reports a failure and the source has no line
+// about Raft although it is named like the log of a server. Otherwise it returns 0.
+func (r *Result) FailedStart(source string) int64 {
+	s := r.sources[source]
+	if s == nil || s.coverage == nil || s.coverage.LastError == 0 || r.hasEvents(s) {
+		return 0
+	}
+	_, container := logpath.Container(s.name, "")
+	isLikeServer := false
+	for other := range r.streams {
+		_, c := logpath.Container(other.name, "")
+		switch {
+		case other.events == 0 || c != container:
+		case c != "" && logpath.Dir(other.name) == logpath.Dir(s.name) && logpath.Program(other.name) != logpath.Program(s.name):
+			return 0 // another run of the container
+		case c != "" || logpath.Program(other.name) == logpath.Program(s.name):
+			isLikeServer = true
+		}
+	}
+	if !isLikeServer {
+		return 0
+	}
+	return s.place(s.coverage.LastError)
 }
 
 // Incomplete returns the logs about Raft, and the archives, that could not be read to

@@ -22,6 +22,7 @@ type ruleIndex struct {
 type selection struct {
 	*template.Candidates
 	rests []*rule
+	exits func() *exitRules
 }
 
 // A headKind is the server that a record's head names.
@@ -61,7 +62,8 @@ func (x *ruleIndex) selected(h headKind, rests []*rule) *selection {
 			templates[i] = r.t
 		}
 	}
-	return &selection{template.NewCandidates(templates), slices.DeleteFunc(slices.Clone(rests), func(r *rule) bool { return !takes(r) })}
+	return &selection{template.NewCandidates(templates), slices.DeleteFunc(slices.Clone(rests), func(r *rule) bool { return !takes(r) }),
+		sync.OnceValue(func() *exitRules { return newExitRules(x.rules, takes) })}
 }
 
 func newRuleIndex(sets []*ruleSet) *ruleIndex {
@@ -125,6 +127,11 @@ func (x *ruleIndex) read(p *reader, rec *record, e *raftdiag.Event) *rule {
 			least = mostlyText
 		}
 		if r := x.fitting(p, rec, e, least); r != nil {
+			return r
+		}
+	}
+	if rec.mayBeLastLine() {
+		if r := x.fitRespelled(p, rec, e, some.exits()); r != nil {
 			return r
 		}
 	}

@@ -51,6 +51,11 @@ dialects:
         sign: no_leader
         what: database
         unverified: true
+      - text: 'Kine listening on unix://{}/var/kubernetes/backend/kine.sock'
+        sign: serving
+        samples:
+          - line: 'time="2025-02-11T08:14:02Z" level=info msg="Kine listening on unix:///var/snap/microk8s/7000/var/kubernetes/backend/kine.sock:12379"'
+            means: 'symptom Symptom:serving'
       - text: Failed heartbeat
         sign: link_down
         way: out

@@ -6026,6 +6026,13 @@ dialects:
         samples:
           - line: 'time="2025-02-11T08:14:02Z" level=fatal msg="/srv/server/cred/passwd newer than datastore and could cause a cluster outage."'
             means: 'symptom Text:"/srv/server/cred/passwd newer than datastore and could cause a cluster outage." Symptom:died What:flags Condition:etcd/files-newer'
+      - text: '{}starting kubernetes: {err}'
+        sign: died
+        what: start
+        applies: {level: fatal}
+        samples:
+          - line: 'FATA[0004] starting kubernetes: preparing server: listen tcp :6443: bind: address already in use'
+            means: 'symptom Text:"preparing server: listen tcp :6443: bind: address already in use" Symptom:died port_in_use What:start'
       - text: 'Failed to check local etcd status for learner management: {err}'
         sign: request_failed
         what: data store

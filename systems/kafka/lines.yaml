@@ -1929,6 +1929,14 @@ dialects:
         samples:
           - line: "java.lang.RuntimeException: Stored node id 2 doesn't match previous node id 1 in /srv/kafka/meta.properties."
             means: "symptom Text:\"java.lang.RuntimeException: Stored node id 2 doesn't match previous node id 1 in /srv/kafka/meta.properties.\" Symptom:died What:start Condition:kafka/directory-of-other-node"
+      - text: "{}Exception: Configured node.id {} doesn't match stored node.id "
+        sign: died
+        what: start
+        raises: kafka/directory-of-other-node
+        quote: true
+        samples:
+          - line: "kafka.common.InconsistentNodeIdException: Configured node.id `1` doesn't match stored node.id `2' in meta.properties."
+            means: "symptom Text:\"kafka.common.InconsistentNodeIdException: Configured node.id `1` doesn't match stored node.id `2' in meta.properties.\" Symptom:died What:start Condition:kafka/directory-of-other-node"
       - text: '{}If process.roles contains {} be included in the set of voters'
         sign: died
         what: flags
