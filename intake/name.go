@@ -66,12 +66,9 @@ func Writer(path string) string {
 // and 1.log, or previous.log and current.log. It answers the name that they share,
 // and their number in order of time.
 func Run(path string) (stem string, n int, ok bool) {
-	if Writer(path) == "" {
-		return "", 0, false
-	}
 	i := strings.LastIndexAny(path, `/\`) + 1
 	dir, base := path[:i], path[i:]
-	if before, after, found := strings.Cut(base, ".log"); found && digits(before) && len(before) < 7 && after == "" {
+	if before, after, found := strings.Cut(base, ".log"); found && digits(before) && len(before) < 7 && after == "" && Writer(path) != "" {
 		return dir + "#.log", number(before), true
 	}
 	if rest, found := strings.CutPrefix(base, "previous."); found {

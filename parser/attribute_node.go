@@ -149,7 +149,7 @@ func (r *Result) nodeByName(s *source, writer string) (raftdiag.NodeID, string) 
 	if s.pipe {
 		return 0, ""
 	}
-	if n := fileNumber(s.name); n.ok && zeros {
+	if n := s.nameNumber(); n.ok && zeros {
 		return freeform.NodeID(n.n), "file name"
 	} else if n.ok && n.n != 0 && !r.zeros[n.stem] {
 		return raftdiag.NodeID(n.n), "file name"

@@ -89,6 +89,7 @@ type writer struct {
 	heads          []threadHeads
 	evicted        int
 	seenExtracting bool
+	isPrivateCopy  bool // see skipPrivateCopy
 	blocks         map[blockKey]*readyBlock
 	newest         *readyBlock
 	panics         int
@@ -216,7 +217,7 @@ func (r *resolver) nodeByName(name string) raftdiag.NodeID {
 		return raftdiag.NodeID(n.n)
 	}
 	if s := r.st.sources[0]; !s.pipe {
-		return raftdiag.NodeID(fileNumber(s.name).n)
+		return raftdiag.NodeID(s.nameNumber().n)
 	}
 	return 0
 }
@@ -402,6 +403,9 @@ func (r *resolver) addItem(it *item, at int64) {
 		return
 	}
 	w := r.writer(e.Writer)
+	if w.isPrivateCopy || e.Symptom != nil {
+		w.skipPrivateCopy(it)
+	}
 	w = r.advanceWriter(w, e.Time)
 	w.all.isServer, w.all.isDated = w.all.isServer || provesServer(it), w.all.isDated || e.Time != raftdiag.NoStamp && e.Symptom != &otherLine
 	// Some loggers print whole seconds among the lines of others that print more:

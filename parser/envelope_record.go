@@ -108,6 +108,7 @@ const (
 // envelopeReaders are tried in this order, again and again, until none fits: they
 // nest.
 var envelopeReaders = []envelopeReader{
+	{textLog, "", readTalosKernelLog, talosOpens, withoutStamp, false},
 	{syslog, "syslog", readSyslog, "<" + months, anyStamp, false},
 	{journald, "journald", readJournal, "[MTWFS" + ascii.Digits, anyStamp, true},
 	{ovsLog, "Open vSwitch log", readOVS, "|" + ascii.Digits, anyStamp, false},

@@ -29,6 +29,8 @@ type source struct {
 	node       raftdiag.NodeID // from the label
 	copies     []string        // names of files with the same name and bytes
 	writerName string          // what its path calls the writer
+	piece      int             // its place among the files that joinPieces found to be one log, from 1
+	firstPiece string          // the name of the first of them
 	order      int
 	info       fs.FileInfo
 	pipe       bool
@@ -409,6 +411,9 @@ func streams(all []*source) []*stream {
 		if s.pipe {
 			return s.name
 		}
+		if s.piece > 0 {
+			return s.label + "\x00" + s.firstPiece
+		}
 		r := rotationOf(s.name)
 		// raft.1 and raft.2 are two nodes unless there is a raft or a .log.
 		if r.rotated && r.date == "" && !bare[r.stem] && !strings.Contains(filepath.Base(r.stem), ".") {
@@ -427,6 +432,8 @@ func streams(all []*source) []*stream {
 		slices.SortFunc(list, func(a, b *source) int {
 			ra, rb := rotationOf(a.name), rotationOf(b.name)
 			switch {
+			case a.piece != b.piece:
+				return cmp.Compare(a.piece, b.piece)
 			case ra.rotated != rb.rotated:
 				if ra.rotated {
 					return -1

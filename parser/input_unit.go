@@ -20,6 +20,7 @@ type Unit struct {
 // Units splits inputs into those that can be read apart with the same result.
 func Units(inputs []string) []Unit {
 	all := expand(inputs)
+	joinPieces(all, nil)
 	again := func(s *source) string {
 		if s.label != "" {
 			return s.label + "=" + s.name

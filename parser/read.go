@@ -98,6 +98,7 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 	}
 	res := &Result{sources: map[string]*source{}, streams: map[*source]*resolver{}, cursors: map[string]*cursor{}}
 	all := res.openArchives(ctx, applyRename(o.Rename, expand(inputs, o.Held...)), &o)
+	joinPieces(all, o.Formats)
 	res.formats, res.all = o.Formats, slices.Clone(all)
 	if o.Converted != nil && slices.ContainsFunc(all, (*source).isConverted) {
 		o.Converted()

@@ -26,7 +26,7 @@ func (r *Result) summarize(all []*source, cancelled bool) {
 	}
 	r.zeros = map[string]bool{}
 	for _, s := range all {
-		if n := fileNumber(s.name); n.ok && n.n == 0 {
+		if n := s.nameNumber(); n.ok && n.n == 0 {
 			r.zeros[n.stem] = true
 		}
 		if res := r.streams[s]; res != nil {

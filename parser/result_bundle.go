@@ -2,6 +2,7 @@ package parser
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
@@ -118,6 +119,11 @@ func (res *resolver) hasOnlyBystanders() bool {
 		}
 	}
 	return len(res.writers) > 0
+}
+
+// hasServer reports whether some writer of the stream proves to be a Raft server. res may be nil.
+func (res *resolver) hasServer() bool {
+	return res != nil && slices.ContainsFunc(slices.Collect(maps.Values(res.writers)), func(w *writerParts) bool { return w.isServer })
 }
 
 // hasEvents reports whether any piece of the source's log has an event.

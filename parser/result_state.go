@@ -42,6 +42,9 @@ type SourceState struct {
 	Marks   []int64   `json:",omitempty"` // line and offset in turns, each as the difference to the one before
 	Archive int       `json:",omitempty"` // its place in Archives, from 1
 
+	Piece      int    `json:",omitempty"` // its place among the pieces of a log that was joined by time, from 1
+	FirstPiece string `json:",omitempty"`
+
 	Converted, Turned, Counted bool   `json:",omitempty"`
 	Format                     string `json:",omitempty"`
 	System                     raftdiag.System
@@ -189,6 +192,7 @@ func (s *source) state() SourceState {
 		Capped: s.capped, Yearless: s.yearless, Stamped: s.stamped, FirstLine: s.firstLine,
 		Binary: s.binary, Sniffed: s.sniffed, OwnLines: s.freeformLines, Flawed: s.flawed,
 		First: s.first, Last: s.last, LastOther: s.lastOther, Damage: s.damage, EitherDay: s.dayOrder == stamp.AmbiguousOrder,
+		Piece: s.piece, FirstPiece: s.firstPiece,
 	}
 	if n := s.places(); n != s.lines {
 		x.Places = n
@@ -384,6 +388,7 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 		capped: x.Capped, yearless: x.Yearless, stamped: x.Stamped, firstLine: x.FirstLine,
 		binary: x.Binary, sniffed: x.Sniffed, freeformLines: x.OwnLines, flawed: x.Flawed,
 		first: x.First, last: x.Last, lastOther: x.LastOther, damage: x.Damage, coverage: x.Seen, versions: x.Versions,
+		piece: x.Piece, firstPiece: x.FirstPiece,
 	}
 	known := &restored{format: x.Format, system: x.System, alarms: x.Alarms, unknownErrors: x.UnknownErrors,
 		freeformNote: x.OwnNote, written: x.Written, begin: x.Begin, places: x.Places}

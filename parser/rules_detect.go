@@ -198,9 +198,14 @@ func (r *Result) SystemOf(source string) raftdiag.System {
 // System is the system that all inputs are of, as far as they tell; where one
 // shows a distribution and others only what it runs, it is the distribution.
 func (r *Result) System() raftdiag.System {
-	all := make([]raftdiag.System, len(r.Inputs))
-	for i := range r.Inputs {
-		all[i] = r.Inputs[i].System
+	var all, ofServers []raftdiag.System
+	for _, in := range r.Inputs {
+		if all = append(all, in.System); r.streams[r.sources[in.Source]].hasServer() {
+			ofServers = append(ofServers, in.System)
+		}
+	}
+	if _, agree := systems.Set(r.formats.Packs()).CommonSystem(all); !agree && len(ofServers) > 0 {
+		all = ofServers // the other logs only have lines that any program may write
 	}
 	s, _ := systems.Set(r.formats.Packs()).CommonSystem(all)
 	if s != raftdiag.Etcd {

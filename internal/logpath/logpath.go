@@ -53,6 +53,11 @@ func CutContainerID(writer string) (name string, ok bool) {
 // Dir returns the directory of a log, with slashes.
 func Dir(source string) string { return path.Dir(strings.ReplaceAll(source, `\`, "/")) }
 
+var hostLog = regexp.MustCompile(`(?i)(?:^|[/\\._-])(?:dmesg|kern|kernel|kubelet|machined)(?:[._-][^/\\]*)?$`)
+
+// IsOfHost reports whether a file is named like the log of a kernel, or of the agent that starts a host's services.
+func IsOfHost(source string) bool { return hostLog.MatchString(source) }
+
 // sideFiles are the names of the several files that one process writes, and what they share.
 var sideFiles = []struct {
 	name   *regexp.Regexp

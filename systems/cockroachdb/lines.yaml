@@ -9,6 +9,8 @@ shared:
     - {if: {event.text: '{}is too old for running version{}'}, trouble: version_mismatch}
     - {if: {event.text: '{}startup forbidden by prior critical alert{}'}, raises: cockroachdb/critical-alert}
     - {if: {event.text: '{}: out of disk space{}'}, trouble: disk_full}
+  # Any program that uses gRPC logs its connection errors in the same words.
+  own-log: &own-log {envelope: CockroachDB log}
   link-tags: &link-tags {rnode: peer=n, raddr: peer}
 
 dialects:
@@ -490,6 +492,7 @@ dialects:
         sign: link_down
         way: out
         what: grpc
+        applies: *own-log
         cases: *redial
         hook: readGRPCAddress
         unverified: true
@@ -497,6 +500,7 @@ dialects:
         sign: link_down
         way: out
         what: grpc
+        applies: *own-log
         cases: *redial
         hook: readGRPCAddress
         unverified: true
@@ -504,6 +508,7 @@ dialects:
         sign: link_down
         way: out
         what: grpc
+        applies: *own-log
         cases: *redial
         hook: readGRPCAddress
         samples:
@@ -888,6 +893,7 @@ dialects:
         sign: link_down
         way: out
         what: grpc
+        applies: *own-log
         cases: *redial
         hook: readGRPCAddress
         source: vendor/google.golang.org/grpc/clientconn.go v19.2

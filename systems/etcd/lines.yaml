@@ -97,6 +97,8 @@ dialects:
       - text: starting an etcd server
         sign: started
         keys: {name: self, data-dir: what, initial-advertise-peer-urls: self2, election-timeout: election, heartbeat-interval: heartbeat, etcd-version: version}
+        # k3s and RKE2 first run a temporary etcd on a copy of the data.
+        cases: &private-copy [{if: {data-dir: '{}/db/etcd-tmp'}, what: private copy}]
         hook: readEtcdStart
         source: server/embed/etcd.go v3.6.14
         samples:
@@ -226,6 +228,7 @@ dialects:
       - text: closed etcd server
         sign: stopping
         keys: {name: self}
+        cases: *private-copy
         source: server/embed/etcd.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:07:05.872998Z","caller":"embed/etcd.go:428","msg":"closed etcd server","name":"s0","data-dir":"/var/lib/raft/s0","advertise-peer-urls":["http://127.0.0.1:46685"],"advertise-client-urls":["http://127.0.0.1:36257"]}'

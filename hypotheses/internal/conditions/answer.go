@@ -162,6 +162,14 @@ func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader b
 		if root == worst && !isFound {
 			a.Because = v.valuesOf(root).fill(root.reasonSays())
 		}
+	case worst.node.IsWitness && sentence == leaderless:
+		if a.Headline = v.States["client-leaderless"]; hasLeader {
+			a.State, a.Claim = raftdiag.Impaired, nil
+		}
+		if root == worst && !isFound {
+			a.Because = v.States["client-few-votes"]
+		}
+		a.Unknown = append(a.Unknown, v.Unknown["cluster"])
 	case hasLeader && !slices.Contains(worst.Until, "alarm-off") && !worst.is("commits-wait") && v.countLogs() > 1:
 		a.State, a.Headline, a.Claim = raftdiag.Impaired, values{nodes: v.nameNodes(nodes)}.fill(v.States["member-out"]), nil
 		if generic.Deref(a.Cause) == "quorum-lost" { // the others have one

@@ -61,6 +61,7 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 	if group != "" {
 		v.collect(j.keys[group])
 	}
+	v.dropEchoes()
 	v.addLostMajorities()
 	v.addUnjoinedVoters()
 	v.addOwnClusters()
@@ -108,6 +109,7 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 			a.CauseNodes = append(a.CauseNodes, m.Name)
 		}
 	}
+	v.removeWitnesses(a)
 	v.conclude(end, a, counted, hints)
 	return end
 }

@@ -11,6 +11,8 @@ states:
   few-votes: Too few voters respond.
   too-little: The logs end with errors, too early to tell whether they persist.
   leaderless: "{Node} {has|have} no leader, so writes through {it|them} fail."
+  client-leaderless: Requests from a client fail because the member that it uses has no leader.
+  client-few-votes: That member cannot reach a majority of the voters.
   group-leaderless: "{Node} {has|have} no leader in one Raft group, so writes to that group through {it|them} fail."
   blocked: "{Node} cannot serve writes."
   cluster-leaderless: "No leader: writes cannot commit."

@@ -41,7 +41,7 @@ func (e *Evidence) Timeouts(n float64) raftdiag.Stamp {
 // GatherEvidence puts the lines of all logs into one order.
 func GatherEvidence(speakers []*timeline.Speaker, o check.Options) *Evidence {
 	e := &Evidence{Options: o, ByAlias: map[string]*Member{}}
-	speakers = dropFailedClients(speakers)
+	speakers = dropUnrelated(speakers, o)
 	e.Members, e.Duplicates = IdentifyMembers(speakers)
 	if o.System.IsLibrary() {
 		preferLogNames(e.Members)
@@ -88,7 +88,7 @@ func GatherEvidence(speakers []*timeline.Speaker, o check.Options) *Evidence {
 			if f.By == nil || f.Sign == raftdiag.NoSign || f.Sign == raftdiag.NoiseLine && s.Symptom.Condition == "" {
 				continue
 			}
-			if served && f.What() == raftdiag.ClientLink || clients[sp] && !isOfClient(f.What()) {
+			if served && f.What() == raftdiag.ClientLink || clients[sp] && !isOfClient(f.What()) && f.What() != anyGRPCClient {
 				continue // the servers' own logs say more of them, and how a client fares says nothing
 			}
 			if y := s.Symptom; y != nil {
@@ -120,6 +120,7 @@ func GatherEvidence(speakers []*timeline.Speaker, o check.Options) *Evidence {
 	e.dropStaleProbes()
 	e.dropEarlyPublishes()
 	e.sortFacts()
+	e.markWitnesses()
 	return e
 }
 
@@ -152,38 +153,6 @@ func bannerTime(seen []timeline.Sighting, last raftdiag.Stamp) raftdiag.Stamp {
 		}
 	}
 	return last
-}
-
-// isClient reports whether a log is that of a program that asks the servers and is no
-// member.
-func isClient(sp *timeline.Speaker) bool {
-	asks := false
-	for i := range sp.Seen {
-		f := Fact{Sighting: &sp.Seen[i]}
-		sign := SignOf(&sp.Seen[i].Event)
-		switch {
-		case isOfClient(f.What()):
-			asks = true
-		case sign != raftdiag.NoSign && sign != raftdiag.NoiseLine && sign != raftdiag.UnknownError && sign != raftdiag.Died:
-			return false
-		}
-	}
-	return asks
-}
-
-// dropFailedClients leaves out the clients that only say that they cannot connect, if a server's log is
-// there. Such lines of etcdctl stand among status outputs, and are no node's.
-func dropFailedClients(speakers []*timeline.Speaker) []*timeline.Speaker {
-	if !slices.ContainsFunc(speakers, func(sp *timeline.Speaker) bool { return len(sp.Seen) > 0 && !isClient(sp) }) {
-		return speakers
-	}
-	return slices.DeleteFunc(slices.Clone(speakers), func(sp *timeline.Speaker) bool {
-		return isClient(sp) && !slices.ContainsFunc(sp.Seen, func(s timeline.Sighting) bool { return s.Symptom != nil && s.Symptom.What == raftdiag.ClientRequest })
-	})
-}
-
-func isOfClient(what string) bool {
-	return what == raftdiag.ClientLink || what == raftdiag.ClientRequest
 }
 
 // sortFacts sorts the facts by their times, those of one stamp by their terms, and lists

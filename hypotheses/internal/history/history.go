@@ -157,6 +157,7 @@ func buildHistory(e *Evidence) *History {
 	h.findRuns()
 	h.findAddresses()
 	h.countVoters()
+	h.markSurplusLogs()
 	h.findLostLinks()
 	h.findLeaderships()
 	h.applied = generic.Filter(h.Facts, h.isApplied)

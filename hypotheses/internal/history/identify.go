@@ -117,6 +117,7 @@ func IdentifyMembers(speakers []*timeline.Speaker) (list []*Member, doubles []Du
 		}
 	}
 	joinSideFiles(sets, speakers, several, owner)
+	hosts := joinHostLogs(sets, speakers, several)
 	identifyByElimination(sets, speakers, several, owner, join)
 	by := map[string]*Member{}
 	of := func(word string) *Member {
@@ -146,12 +147,20 @@ func IdentifyMembers(speakers []*timeline.Speaker) (list []*Member, doubles []Du
 			}
 			continue
 		}
+		if hosts[i] {
+			continue
+		}
 		m := of(speakerAlias(i))
 		m.Speakers = append(m.Speakers, sp)
 		for k := range sp.Seen {
 			m.Lines = append(m.Lines, &sp.Seen[k])
 		}
 		m.Spans = append(m.Spans, sp.Spans...)
+	}
+	for i, sp := range speakers {
+		if hosts[i] {
+			of(speakerAlias(i)).addHostLog(sp)
+		}
 	}
 	list = slices.DeleteFunc(list, func(m *Member) bool { return len(m.Aliases) == 0 && !m.HasLog() })
 	for _, m := range list {

@@ -64,6 +64,8 @@ type Member struct {
 	Lines    []*timeline.Sighting // what it says, in the order of its log
 	Spans    []timeline.Span      // when its log has lines
 	Name     string
+
+	IsWitness bool // it is a client or a host, and only its lines count; see witness.go
 }
 
 // HasLog reports whether the member's own log is among the inputs.

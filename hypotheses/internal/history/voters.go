@@ -61,7 +61,7 @@ func (h *History) countVoters() {
 	if all.size == 0 {
 		shadows := h.findPossibleAliases()
 		for _, m := range h.Members {
-			if seen[m] && !shadows[m] && !h.waitsToBeAdded(m) && !slices.ContainsFunc(m.Aliases, func(w string) bool { return learners[w] }) {
+			if seen[m] && !m.IsWitness && !shadows[m] && !h.waitsToBeAdded(m) && !slices.ContainsFunc(m.Aliases, func(w string) bool { return learners[w] }) {
 				all.voters = append(all.voters, m)
 			}
 		}

@@ -41,7 +41,7 @@ func (l *Logs) LoggedExit(m *history.Member) bool {
 func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
 	h := l.h
 	voters, size := h.Voters(group)
-	hasServer := slices.ContainsFunc(h.Members, l.logsAsServer)
+	hasServer := slices.ContainsFunc(h.Members, h.LogsAsServer)
 	// Behind proxies, peers call each member by an address that its own log never shows.
 	logs := len(generic.Filter(voters, (*history.Member).HasLog))
 	seesAllTwice := !h.HasVoterList(group) && logs >= 3 && len(generic.Filter(voters, isOnlyAddress)) == logs
@@ -50,9 +50,9 @@ func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
 		row.Voter = slices.Contains(voters, m)
 		isLeader := h.Groups[group] != nil && h.Groups[group].Leader == m
 		switch {
-		case !m.HasLog() && !row.Voter && !isLeader && !l.isLearner(m), l.isClient(m), seesAllTwice && isOnlyAddress(m):
+		case !m.HasLog() && !row.Voter && !isLeader && !l.isLearner(m), m.IsWitness, seesAllTwice && isOnlyAddress(m):
 			continue
-		case m.HasLog() && hasServer && !l.logsAsServer(m) && row.Status != raftdiag.MemberDown:
+		case m.HasLog() && hasServer && !h.LogsAsServer(m) && row.Status != raftdiag.MemberDown:
 			continue
 		}
 		l.addRaftState(&row, m, group, isLeader)
@@ -150,28 +150,8 @@ func (l *Logs) isLearner(m *history.Member) bool {
 	return false
 }
 
-// anyProgram holds the signs that a supervisor, a kernel or a client logs too.
-var anyProgram = history.NewSet([]raftdiag.Sign{raftdiag.NoiseLine, raftdiag.StartedUp, raftdiag.Serving, raftdiag.ShuttingDown, raftdiag.Died,
-	raftdiag.JoinFailed, raftdiag.UnknownError, raftdiag.RequestFailed})
-
-// logsAsServer reports whether a log has an identity in the cluster, or a line that only a Raft server writes.
-func (l *Logs) logsAsServer(m *history.Member) bool {
-	return m.HasLog() && (len(m.Aliases) > 0 || slices.ContainsFunc(l.h.FactsBy[m.Index], func(f *history.Fact) bool {
-		return !anyProgram[f.Sign] && !isOfClient(f) && f.What() != "grpc"
-	}))
-}
-
-// isClient reports whether a log has lines about a client's connection or request, and none of a server.
-func (l *Logs) isClient(m *history.Member) bool {
-	return slices.ContainsFunc(l.h.FactsBy[m.Index], isOfClient) && !l.logsAsServer(m)
-}
-
 func isOnlyAddress(m *history.Member) bool {
 	return !m.HasLog() && !slices.ContainsFunc(m.Aliases, func(w string) bool { return history.KindOf(w) != history.AddressAlias })
-}
-
-func isOfClient(f *history.Fact) bool {
-	return f.What() == raftdiag.ClientLink || f.What() == raftdiag.ClientRequest
 }
 
 func (l *Logs) locate(p raftdiag.Position, at raftdiag.Stamp) *raftdiag.LineTime {
