@@ -16,7 +16,7 @@ const module = "github.com/raftdiag/raftdiag"
 
 // imports is the picture of the house: which packages of ours a package may
 // import. Those below internal/ and cmd/ may import all, and all may import
-// internal/abort, internal/causes and internal/trait.
+// internal/abort and internal/causes.
 var imports = map[string][]string{
 	".":            nil,
 	"intake":       nil,
@@ -136,7 +136,7 @@ func TestImports(t *testing.T) {
 				if local == "" {
 					local = "."
 				}
-				if !slices.Contains(ours, local) && local != "internal/abort" && local != "internal/trait" && local != "internal/causes" &&
+				if !slices.Contains(ours, local) && local != "internal/abort" && local != "internal/causes" &&
 					!strings.HasPrefix(local, pkg+"/") {
 					t.Errorf("%s: %s must not import %s", file, pkg, local)
 				}

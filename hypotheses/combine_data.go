@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/snapshots"
 	"github.com/raftdiag/raftdiag/internal/answer"
-	"github.com/raftdiag/raftdiag/internal/trait"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // mostCompared is in how many groups the nodes' data is compared. Each takes a pass over all lines.
@@ -65,7 +65,7 @@ func (s stored) advise(a *raftdiag.Answer) {
 	if s.Set == nil || a == nil || a.Data != nil {
 		return
 	}
-	lacksQuorum := a.State == raftdiag.Down && trait.Has(generic.Deref(a.Cause), trait.LacksQuorum)
+	lacksQuorum := a.State == raftdiag.Down && causes.Has(generic.Deref(a.Cause), causes.LacksQuorum)
 	if s.hasDirectories || answer.IsTrouble(a) && s.HasFigures() || lacksQuorum {
 		a.Data = s.Choose(a.State != raftdiag.Down && a.State != raftdiag.Open && a.Scope == raftdiag.ClusterScope)
 	}

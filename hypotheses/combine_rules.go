@@ -9,8 +9,8 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/gates"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/trait"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -194,7 +194,7 @@ func dropInjectedFaults(c *combiner) {
 	before := len(c.results)
 	isLocated := slices.ContainsFunc(c.results, func(r *gates.Result) bool { return r.IsOngoing() && r.Point() != nil })
 	c.results = slices.DeleteFunc(c.results, func(r *gates.Result) bool {
-		isInjected := len(r.Causes) == 0 || trait.Has(r.Causes[0].Name, trait.IsInjectable)
+		isInjected := len(r.Causes) == 0 || causes.Has(r.Causes[0].Name, causes.IsInjectable)
 		return hasPassed && (isInjected || !r.IsOngoing()) || isInjected && (!r.IsOngoing() || r.State == check.Impaired && isLocated)
 	})
 	if n := before - len(c.results); n > 0 {
@@ -241,7 +241,7 @@ func fileUnderDeadReceiver(c *combiner, r *gates.Result) bool {
 		return true
 	}
 	isDeath := func(x raftdiag.Cause) bool {
-		return trait.Has(x.Name, trait.NodeIsDown) && slices.Contains(x.Nodes, r.Receiver.String())
+		return causes.Has(x.Name, causes.NodeIsDown) && slices.Contains(x.Nodes, r.Receiver.String())
 	}
 	for _, o := range c.results {
 		if o.State != check.Impaired && slices.ContainsFunc(o.Causes, isDeath) {

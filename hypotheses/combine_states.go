@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/gates"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
-	"github.com/raftdiag/raftdiag/internal/trait"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // unlessStateIsImpossible drops a result if the group has an impossible state.
@@ -39,7 +39,7 @@ func dropStatesOfSharedIDs(c *combiner) {
 	}
 	c.states = slices.DeleteFunc(c.states, func(s *gates.Result) bool {
 		v := s.Violation
-		return !trait.Has(v.Name, trait.IsOfIdentity) && len(v.Nodes) > 0 && !slices.ContainsFunc(v.Nodes,
+		return !causes.Has(v.Name, causes.IsOfIdentity) && len(v.Nodes) > 0 && !slices.ContainsFunc(v.Nodes,
 			func(n string) bool { return !slices.Contains(shared, n) })
 	})
 }

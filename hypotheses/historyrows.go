@@ -10,8 +10,8 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/trait"
 )
 
 // A tally folds what happened into one row for each kind. Each kind is added in the order of time.
@@ -83,7 +83,7 @@ func (t *tally) addIncidents(g *raftdiag.Group) {
 	for _, e := range g.Episodes {
 		switch {
 		case e.StartAt == nil:
-		case e.FailurePoint != nil && (len(e.Causes) == 0 || !e.Causes[0].Proven && !trait.Has(e.Causes[0].Name, trait.NodeIsDown)):
+		case e.FailurePoint != nil && (len(e.Causes) == 0 || !e.Causes[0].Proven && !causes.Has(e.Causes[0].Name, causes.NodeIsDown)):
 			t.add(raftdiag.KindOutage, false, e.Start, *e.StartAt)
 		case len(e.Causes) == 0 || e.Causes[0].Suggested:
 			t.add(raftdiag.KindIncident, false, e.Start, *e.StartAt)

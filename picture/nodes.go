@@ -7,7 +7,7 @@ import (
 	"sort"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/trait"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // nodes draws the lanes: when each process ran, and which role it had.
@@ -203,11 +203,11 @@ func (b *builder) take(n *Node, role *Role, m mark, closeRole func(int64)) *Role
 func (b *builder) down(name string, last Run) bool {
 	for _, e := range b.Group.Episodes {
 		start, _ := parse(e.Start)
-		if end, ok := parse(e.End); !e.Ongoing && (!ok || b.at(start) < last.From || b.at(end) <= last.Last || !trait.Has(findFirstCause(e, name), trait.NodeIsDown)) {
+		if end, ok := parse(e.End); !e.Ongoing && (!ok || b.at(start) < last.From || b.at(end) <= last.Last || !causes.Has(findFirstCause(e, name), causes.NodeIsDown)) {
 			continue
 		}
 		for _, c := range e.Causes {
-			if trait.Has(c.Name, trait.NodeIsDown) && slices.Contains(c.Nodes, name) {
+			if causes.Has(c.Name, causes.NodeIsDown) && slices.Contains(c.Nodes, name) {
 				return true
 			}
 		}

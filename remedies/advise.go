@@ -7,7 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
-	"github.com/raftdiag/raftdiag/internal/trait"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // mostCauses is how many causes of an episode get remedies.
@@ -89,13 +89,13 @@ func addCodeRemedies(e *raftdiag.Episode) {
 func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 	e.Remedies = []raftdiag.Remedy{}
 	c := Cluster{System: e.System, Voters: countVoters(g), Stuck: slices.ContainsFunc(e.Causes, func(c raftdiag.Cause) bool {
-		return trait.Has(c.Name, trait.LacksQuorum)
+		return causes.Has(c.Name, causes.LacksQuorum)
 	})}
 	add := func(cause string, nodes []string) (found bool) {
 		list := a.fillRemedies(a.newScene(g, e.System, cause, findConcerned(g, cause, nodes)), c)
 		for _, r := range list {
 			if cause == "node-down" && slices.ContainsFunc(e.Causes, func(o raftdiag.Cause) bool {
-				return trait.Has(o.Name, trait.LooksLikeDown) && containsAll(o.Nodes, nodes)
+				return causes.Has(o.Name, causes.LooksLikeDown) && containsAll(o.Nodes, nodes)
 			}) {
 				if r.When == "" {
 					r.When, r.Action = "it is not running", answer.Uncapitalize(r.Title, nil)
@@ -111,8 +111,8 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 	top := e.Causes[:min(len(e.Causes), mostCauses)]
 	for i := range top {
 		c := &top[i]
-		if trait.Has(c.Name, trait.NeedsStart) && slices.ContainsFunc(top, func(o raftdiag.Cause) bool {
-			return trait.Has(o.Name, trait.PreventsStart) && containsAll(o.Nodes, c.Nodes)
+		if causes.Has(c.Name, causes.NeedsStart) && slices.ContainsFunc(top, func(o raftdiag.Cause) bool {
+			return causes.Has(o.Name, causes.PreventsStart) && containsAll(o.Nodes, c.Nodes)
 		}) {
 			continue
 		}
@@ -132,8 +132,8 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 		}
 	}
 	// Where every node has a log and the system is not known, nobody is to be started.
-	if len(e.Causes) == 0 && e.FailurePoint != nil && !(trait.Has(*e.FailurePoint, trait.NamesObservers) && e.System == raftdiag.UnknownSystem && len(g.Nodes) > 1 && len(absentVoters(g, nil)) == 0) {
-		if trait.Has(*e.FailurePoint, trait.NamesObservers) && len(absentVoters(g, nil)) == 0 {
+	if len(e.Causes) == 0 && e.FailurePoint != nil && !(causes.Has(*e.FailurePoint, causes.NamesObservers) && e.System == raftdiag.UnknownSystem && len(g.Nodes) > 1 && len(absentVoters(g, nil)) == 0) {
+		if causes.Has(*e.FailurePoint, causes.NamesObservers) && len(absentVoters(g, nil)) == 0 {
 			e.Remedies = append(e.Remedies, a.askCluster(e.System)...) // no line tells who is missing, if anybody is
 		}
 		if from := len(e.Remedies); add(*e.FailurePoint, nil) && from < len(e.Remedies) && answer.IsProduct(e.System) {
@@ -164,7 +164,7 @@ func (a Advisor) askCluster(system raftdiag.System) []raftdiag.Remedy {
 // it, they are the named nodes if none of them has a log, and else the absent voters.
 func findConcerned(g *raftdiag.Group, cause string, nodes []string) []string {
 	hasLog := slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Logged && slices.Contains(nodes, n.Node) })
-	if trait.Has(cause, trait.NamesObservers) && (hasLog || len(nodes) == 0) {
+	if causes.Has(cause, causes.NamesObservers) && (hasLog || len(nodes) == 0) {
 		return absentVoters(g, nodes)
 	}
 	return nodes

@@ -7,7 +7,6 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
-	"github.com/raftdiag/raftdiag/internal/trait"
 )
 
 // addSteps adds the system's steps to the answer that a judge has set, after the judge's own.
@@ -53,14 +52,14 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 func isStuck(g *raftdiag.Group, s *scene) bool {
 	found, voters := g.Answer, cmp.Or(countVoters(g), len(g.Voters))
 	switch {
-	case voters > 1 && trait.Has(s.cause, trait.StopsNode) && 2*len(s.roles[concerned]) >= voters:
+	case voters > 1 && causes.Has(s.cause, causes.StopsNode) && 2*len(s.roles[concerned]) >= voters:
 		return true
 	case s.cause == "forced-new-cluster": // the old members are no longer voters
 		return len(s.roles[others]) > 0 || len(s.roles[remaining]) > 2
 	case found.State != raftdiag.Down || s.cause == "quota-exceeded": // the leader itself refuses the writes
 		return false
 	}
-	return found.Scope == raftdiag.ClusterScope || trait.Has(s.cause, trait.LacksQuorum)
+	return found.Scope == raftdiag.ClusterScope || causes.Has(s.cause, causes.LacksQuorum)
 }
 
 // adviseOperator gives the users of a product the packs' advice on impossible states, in

@@ -7,8 +7,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/trait"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -57,7 +57,7 @@ func (a Advisor) newScene(g *raftdiag.Group, system raftdiag.System, cause strin
 	if node := s.findHealthy(isConcerned); node != "" {
 		s.roles[healthy] = []string{node}
 	}
-	isDamaged := trait.Has(cause, trait.RemedyMovesData) || cause == "forced-new-cluster"
+	isDamaged := causes.Has(cause, causes.RemedyMovesData) || cause == "forced-new-cluster"
 	members := slices.Clone(g.Voters)
 	for _, n := range g.Nodes {
 		// The configuration may be unknown, or that of the wrong cluster.
@@ -65,7 +65,7 @@ func (a Advisor) newScene(g *raftdiag.Group, system raftdiag.System, cause strin
 			members = append(members, n.Node)
 		}
 	}
-	if trait.Has(cause, trait.LacksQuorum|trait.NamesObservers) || cause == "ghost-voters" {
+	if causes.Has(cause, causes.LacksQuorum|causes.NamesObservers) || cause == "ghost-voters" {
 		members = slices.DeleteFunc(members, func(node string) bool { return isConcerned(node) || isEmpty(g, node) })
 	}
 	if isDamaged {

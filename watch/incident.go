@@ -6,8 +6,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/screen"
-	"github.com/raftdiag/raftdiag/internal/trait"
 )
 
 // An Incident is a time in which something was wrong with a cluster, or a state
@@ -128,7 +128,7 @@ func (x *Incident) takeCause(g *raftdiag.Group, a *raftdiag.Answer) {
 		return
 	}
 	x.Cause, x.Nodes = *a.Cause, answer.CauseNodes(a)
-	if a.Certainty != raftdiag.Proven || trait.Has(x.Cause, trait.EndsProcess|trait.IsConsequence|trait.LooksLikeDown|trait.IsInferred) {
+	if a.Certainty != raftdiag.Proven || causes.Has(x.Cause, causes.EndsProcess|causes.IsConsequence|causes.LooksLikeDown|causes.IsInferred) {
 		return
 	}
 	x.stated = answer.SayPastCause(g, x.Cause, x.Nodes)
@@ -139,8 +139,8 @@ func (x *Incident) takeCause(g *raftdiag.Group, a *raftdiag.Answer) {
 
 // keepCause gives an incident the stated cause that it had, where the newer lines show only what follows from that.
 func (x *Incident) keepCause(before *Incident) {
-	isSymptom := x.Cause == "" || trait.Has(x.Cause, trait.IsConsequence) ||
-		trait.Has(x.Cause, trait.EndsProcess|trait.LooksLikeDown) && !slices.ContainsFunc(x.Nodes, func(n string) bool { return !slices.Contains(before.Nodes, n) })
+	isSymptom := x.Cause == "" || causes.Has(x.Cause, causes.IsConsequence) ||
+		causes.Has(x.Cause, causes.EndsProcess|causes.LooksLikeDown) && !slices.ContainsFunc(x.Nodes, func(n string) bool { return !slices.Contains(before.Nodes, n) })
 	if before.stated == "" || x.stated != "" || !isSymptom {
 		return
 	}

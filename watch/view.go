@@ -15,10 +15,10 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/logtext"
 	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/screen"
-	"github.com/raftdiag/raftdiag/internal/trait"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -354,7 +354,7 @@ func (v *view) table(r *raftdiag.Report, g *raftdiag.Group, end time.Time) {
 func down(g *raftdiag.Group) []string {
 	var out []string
 	for _, e := range g.Episodes {
-		if e.Ongoing && len(e.Causes) > 0 && trait.Has(e.Causes[0].Name, trait.NodeIsDown) {
+		if e.Ongoing && len(e.Causes) > 0 && causes.Has(e.Causes[0].Name, causes.NodeIsDown) {
 			out = append(out, e.Causes[0].Nodes...)
 		}
 	}

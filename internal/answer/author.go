@@ -6,7 +6,6 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/trait"
 )
 
 // The author of a program needs to know which part of the code to read, not how to repair a server.
@@ -31,7 +30,7 @@ func addAuthorsAdvice(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode
 	a.Rule = causes.Get(point).Rule
 	step := CodeStep(cause, point)
 	switch {
-	case g.IsOfTest() && trait.Has(cause, trait.EndsProcess):
+	case g.IsOfTest() && causes.Has(cause, causes.EndsProcess):
 		step = say("test-stops-nodes", values{})
 	case len(e.Causes) > 0:
 		a.Rule, step = cmp.Or(e.Causes[0].Rule, a.Rule), cmp.Or(step, e.Causes[0].Remedy)
@@ -39,7 +38,7 @@ func addAuthorsAdvice(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode
 		step = e.Remedy
 	}
 	if step != "" {
-		a.Steps = []raftdiag.AnswerStep{{Says: toSentence(step), Destroys: CodeStep(cause, point) == "" && trait.Has(cause, trait.RemedyMovesData)}}
+		a.Steps = []raftdiag.AnswerStep{{Says: toSentence(step), Destroys: CodeStep(cause, point) == "" && causes.Has(cause, causes.RemedyMovesData)}}
 	}
 	if len(e.Causes) > 1 && e.Causes[0].Suggested && CodeStep(e.Causes[1].Name, point) != "" {
 		a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: CodeStep(e.Causes[1].Name, point)})

@@ -4,22 +4,22 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/trait"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // limitCause keeps the cause of an answer to what the evidence supports. Only the member table says that a node is down,
 // and an answer that does not know the state offers no generic cause.
 func limitCause(a *raftdiag.Answer, g *raftdiag.Group) {
 	cause := deref(a.Cause)
-	if isOngoing := IsTrouble(a) && a.Until == nil; isOngoing && trait.Has(cause, trait.NodeIsDown) && mayStillRun(g, CauseNodes(a)) {
-		if !trait.Has(cause, trait.LacksQuorum) {
+	if isOngoing := IsTrouble(a) && a.Until == nil; isOngoing && causes.Has(cause, causes.NodeIsDown) && mayStillRun(g, CauseNodes(a)) {
+		if !causes.Has(cause, causes.LacksQuorum) {
 			a.Certainty = raftdiag.Possible
 		}
 		if a.Certainty != raftdiag.Proven && a.Because != "" && !isAnyRunning(g, CauseNodes(a)) {
 			a.Because = say("not-responding", about(g, CauseNodes(a)))
 		}
 	}
-	if trait.Has(cause, trait.IsGeneric) && isGuess(a, g) {
+	if causes.Has(cause, causes.IsGeneric) && isGuess(a, g) {
 		a.Cause, a.CauseNodes, a.Because, a.Rule, a.Certainty, a.Steps = nil, nil, "", "", raftdiag.Proven, nil
 	}
 }
@@ -34,8 +34,8 @@ func isGuess(a *raftdiag.Answer, g *raftdiag.Group) bool {
 	case raftdiag.Possible:
 		return a.State == raftdiag.Open || a.FailurePoint == nil && e.Index != nil
 	case raftdiag.Likely:
-		hasExited := trait.Has(*a.Cause, trait.NodeIsDown) && !mayStillRun(g, CauseNodes(a))
-		explainsPastOutage := e.FailurePoint != nil && !e.IsOngoing() && !trait.Has(*a.Cause, trait.IsConsequence)
+		hasExited := causes.Has(*a.Cause, causes.NodeIsDown) && !mayStillRun(g, CauseNodes(a))
+		explainsPastOutage := e.FailurePoint != nil && !e.IsOngoing() && !causes.Has(*a.Cause, causes.IsConsequence)
 		return a.State == raftdiag.Open && !hasExited && !explainsPastOutage
 	}
 	return false

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/trait"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // A Basis is the evidence on which a claim rests. Claims are weighed in this order.
@@ -157,7 +157,7 @@ func hasProvenFault(p *pair) bool {
 
 func hasCauseBesideDamage(p *pair) bool {
 	isCompatible := p.cause() == "log-corrupt" || p.cause() == "node-down"
-	return isTrouble(p) && !isCompatible && (p.best.Certainty == raftdiag.Proven || trait.Has(p.cause(), trait.LacksQuorum))
+	return isTrouble(p) && !isCompatible && (p.best.Certainty == raftdiag.Proven || causes.Has(p.cause(), causes.LacksQuorum))
 }
 
 // isAboutAbsence reports whether all that the logs show is that nodes or a leader are missing.
@@ -168,17 +168,17 @@ func isAboutAbsence(p *pair) bool {
 	case cause == "" || cause == "quota-exceeded":
 		return !isTrouble(p)
 	default:
-		return cause == "sealed" || trait.Has(cause, trait.EndsProcess|trait.LacksQuorum|trait.LooksLikeDown)
+		return cause == "sealed" || causes.Has(cause, causes.EndsProcess|causes.LacksQuorum|causes.LooksLikeDown)
 	}
 }
 
 func missesClaimedNodes(p *pair) bool {
 	isBlamed := slices.Contains(CauseNodes(&p.best.Answer), p.claim.CauseNodes[0])
-	return isTrouble(p) && isAboutAbsence(p) && (isBlamed || trait.Has(p.cause(), trait.LacksQuorum))
+	return isTrouble(p) && isAboutAbsence(p) && (isBlamed || causes.Has(p.cause(), causes.LacksQuorum))
 }
 
 func blamesOnlyClaimedNodes(p *pair) bool {
-	isGuess := isTrouble(p) && isAboutAbsence(p) && trait.Has(p.cause(), trait.NodeIsDown) && p.best.Certainty != raftdiag.Proven
+	isGuess := isTrouble(p) && isAboutAbsence(p) && causes.Has(p.cause(), causes.NodeIsDown) && p.best.Certainty != raftdiag.Proven
 	return isGuess && slices.Equal(CauseNodes(&p.best.Answer), p.claim.CauseNodes)
 }
 

@@ -9,7 +9,6 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/trait"
 )
 
 // derive makes a group's answer from its other fields.
@@ -91,7 +90,7 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 		}
 	case SeesCommits(g):
 		a.State = raftdiag.Impaired
-	case trait.Has(v.Name, trait.StopsNode):
+	case causes.Has(v.Name, causes.StopsNode):
 		a.State = raftdiag.Down
 	}
 	if len(a.Proof) > 0 && a.Proof[0].Time != "" {
@@ -101,7 +100,7 @@ func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.
 		a.Rule = v.Rule
 	}
 	if v.Remedy != "" {
-		a.Steps = []raftdiag.AnswerStep{{Says: toSentence(v.Remedy), Destroys: trait.Has(v.Name, trait.RemedyMovesData)}}
+		a.Steps = []raftdiag.AnswerStep{{Says: toSentence(v.Remedy), Destroys: causes.Has(v.Name, causes.RemedyMovesData)}}
 	} else if v.Unsafe {
 		a.Steps = []raftdiag.AnswerStep{{Says: say("stop-writes", values{})}}
 	}
@@ -159,7 +158,7 @@ func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answ
 		AddAdvice(&a, g, e.Remedies, cmp.Or(e.ToDecide, g.ToDecide))
 	}
 	if len(a.Steps)+len(e.Remedies) == 0 && e.Remedy != "" { // a report without remedies and questions
-		a.Steps = []raftdiag.AnswerStep{{Says: toSentence(e.Remedy), Destroys: trait.Has(deref(a.Cause), trait.RemedyMovesData)}}
+		a.Steps = []raftdiag.AnswerStep{{Says: toSentence(e.Remedy), Destroys: causes.Has(deref(a.Cause), causes.RemedyMovesData)}}
 	}
 	return a
 }
@@ -167,7 +166,7 @@ func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answ
 // isLeadersFault reports whether the node to repair is the leader, although the cause names the followers that it affects.
 func isLeadersFault(a *raftdiag.Answer) bool {
 	point, cause := deref(a.FailurePoint), deref(a.Cause)
-	return trait.Has(cause, trait.IsOfLeader) && point != "no-leader" || cause == "" && (point == "no-broadcast" || point == "no-commit-advance")
+	return causes.Has(cause, causes.IsOfLeader) && point != "no-leader" || cause == "" && (point == "no-broadcast" || point == "no-commit-advance")
 }
 
 // HasMessages reports whether an episode was judged by Raft messages or indexes, and not
@@ -205,7 +204,7 @@ func ongoingStateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState
 		return raftdiag.Impaired
 	case e.FailurePoint != nil, e.Index != nil && e.Impact == raftdiag.Blocked:
 		return raftdiag.Down
-	case hasProvenCause && trait.Has(e.Causes[0].Name, trait.NodeIsDown|trait.StopsNode):
+	case hasProvenCause && causes.Has(e.Causes[0].Name, causes.NodeIsDown|causes.StopsNode):
 		return raftdiag.Down
 	case hasProvenCause:
 		return raftdiag.Impaired
@@ -228,7 +227,7 @@ func (s *Source) showsSuccess(g *raftdiag.Group, e *raftdiag.Episode) bool {
 		}
 		return slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return deref(n.Commit) >= *e.Index })
 	}
-	if e.FailurePoint != nil || len(e.Causes) == 0 || !trait.Has(e.Causes[0].Name, trait.NodeIsDown) {
+	if e.FailurePoint != nil || len(e.Causes) == 0 || !causes.Has(e.Causes[0].Name, causes.NodeIsDown) {
 		return true // a leader, a quorum or a write is what ended it
 	}
 	return !slices.ContainsFunc(e.Causes[0].Nodes, func(n string) bool {
@@ -244,7 +243,7 @@ func (s *Source) listAbsent(g *raftdiag.Group, e *raftdiag.Episode) []string {
 		return nil
 	case g.Members != nil:
 		return g.Members.AbsentAfter(e.End)
-	case len(e.Causes) == 0 || !trait.Has(e.Causes[0].Name, trait.NodeIsDown|trait.StopsNode):
+	case len(e.Causes) == 0 || !causes.Has(e.Causes[0].Name, causes.NodeIsDown|causes.StopsNode):
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(e.Causes[0].Nodes), func(n string) bool {
@@ -279,11 +278,11 @@ func certaintyOf(g *raftdiag.Group, e *raftdiag.Episode, c *raftdiag.Cause) raft
 	switch {
 	case c.Suggested:
 		return raftdiag.Possible
-	case e.Assumes != "", isOngoing(e) && trait.Has(c.Name, trait.NodeIsDown) && mayStillRun(g, c.Nodes):
+	case e.Assumes != "", isOngoing(e) && causes.Has(c.Name, causes.NodeIsDown) && mayStillRun(g, c.Nodes):
 		return raftdiag.Likely
 	case c.Proven, c.Name == "dead-voters" && deref(e.FailurePoint) == "no-quorum":
 		return raftdiag.Proven
-	case HasMessages(g, e) && isDecided && len(c.Evidence) > 0 && !trait.Has(c.Name, trait.IsInferred):
+	case HasMessages(g, e) && isDecided && len(c.Evidence) > 0 && !causes.Has(c.Name, causes.IsInferred):
 		return raftdiag.Proven
 	}
 	return raftdiag.Likely

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/trait"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/verify"
 )
 
@@ -20,7 +20,7 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 	}
 	own, m := a.Steps, chooseRemedy(a, remedies)
 	isCrashLoop := a.Claim != nil && a.Claim.Kind == raftdiag.ClaimCrashLoop
-	if isCrashLoop && (m == nil && len(own) == 0 || m != nil && trait.Has(m.Cause, trait.NeedsStart)) {
+	if isCrashLoop && (m == nil && len(own) == 0 || m != nil && causes.Has(m.Cause, causes.NeedsStart)) {
 		a.Steps = []raftdiag.AnswerStep{{Says: say("fix-crash", about(g, a.Nodes))}} // another start would fail in the same way
 		return
 	}
@@ -37,12 +37,12 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 			steps[0], steps[1] = steps[1], steps[0]
 		}
 		steps = steps[:min(len(steps), 2)]
-	case a.State == raftdiag.Recovered && len(m.Steps) > 0 && trait.Has(m.Cause, trait.NodeIsDown): // they would start a node that runs again
+	case a.State == raftdiag.Recovered && len(m.Steps) > 0 && causes.Has(m.Cause, causes.NodeIsDown): // they would start a node that runs again
 	case a.State == raftdiag.Recovered && m.Destroys != "":
 		steps = withCondition(RemedySteps(m), "it happens again")
 	case isSettled(a) || isProven(a) && len(own) == 0:
 		steps = append(provenSteps(a, g, m, q), alternativeSteps(a, m, remedies)...)
-		if len(own) == 1 && len(own[0].Run) == 0 && (trait.Has(m.Cause, trait.NodeIsDown) || len(g.Voters) == 1 && m.Tried != "") {
+		if len(own) == 1 && len(own[0].Run) == 0 && (causes.Has(m.Cause, causes.NodeIsDown) || len(g.Voters) == 1 && m.Tried != "") {
 			own = nil // the remedy says the same in the system's words
 		}
 	default:
@@ -55,7 +55,7 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 // guardUnjustifiedLosses puts the steps that destroy data under a condition, unless the cause is proven and no data is at stake
 // that only the node to repair has.
 func guardUnjustifiedLosses(a *raftdiag.Answer, g *raftdiag.Group) {
-	if !isProven(a) || trait.Has(*a.Cause, trait.RemedyMovesData) && !verify.HasBetterCopy(a, g, CauseNodes(a)) {
+	if !isProven(a) || causes.Has(*a.Cause, causes.RemedyMovesData) && !verify.HasBetterCopy(a, g, CauseNodes(a)) {
 		a.Steps = guardLosses(a.Steps)
 	}
 }
@@ -81,7 +81,7 @@ func isSettled(a *raftdiag.Answer) bool { return isProven(a) && *a.Cause != "quo
 // isWorthOffering reports whether the remedy of an unproven cause may follow the step that tests
 // it: for a likely cause of trouble that lasts. It may destroy data only on a node that cannot go on.
 func isWorthOffering(a *raftdiag.Answer, m *raftdiag.Remedy) bool {
-	return a.Certainty != raftdiag.Possible && IsTrouble(a) && (m.Destroys == "" || trait.Has(m.Cause, trait.StopsNode))
+	return a.Certainty != raftdiag.Possible && IsTrouble(a) && (m.Destroys == "" || causes.Has(m.Cause, causes.StopsNode))
 }
 
 // provenSteps are the remedy of a proven cause. If it destroys data and no line shows that a
@@ -130,7 +130,7 @@ func alternativeSteps(a *raftdiag.Answer, m *raftdiag.Remedy, list []raftdiag.Re
 		}
 		lacksUsual = lacksUsual && isConditional
 		more := RemedySteps(other)
-		if !isProven(a) && !trait.Has(m.Cause, trait.LacksQuorum|trait.NodeIsDown) { // the reader knows who is permanently lost
+		if !isProven(a) && !causes.Has(m.Cause, causes.LacksQuorum|causes.NodeIsDown) { // the reader knows who is permanently lost
 			more = withCondition(more, conditionOf(other))
 		}
 		steps = append(steps, more...)
@@ -188,7 +188,7 @@ func chooseRemedy(a *raftdiag.Answer, list []raftdiag.Remedy) *raftdiag.Remedy {
 	if i := slices.IndexFunc(list, func(m raftdiag.Remedy) bool { return m.Cause == name && name != "" }); i >= 0 {
 		return &list[i]
 	}
-	if i := slices.IndexFunc(list, func(m raftdiag.Remedy) bool { return m.Cause != "" }); i >= 0 && trait.Has(name, trait.EndsProcess) {
+	if i := slices.IndexFunc(list, func(m raftdiag.Remedy) bool { return m.Cause != "" }); i >= 0 && causes.Has(name, causes.EndsProcess) {
 		return &list[i] // what keeps the node from starting
 	}
 	return nil
@@ -238,7 +238,7 @@ func readingStep(a *raftdiag.Answer, g *raftdiag.Group) raftdiag.AnswerStep {
 // RemedySteps returns a remedy's title with its risks as one step, and then its own steps.
 func RemedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
 	title := toSentence(cmp.Or(m.Action, m.Title))
-	head := raftdiag.AnswerStep{Says: title, Destroys: m.Destroys != "" || len(m.Steps) == 0 && trait.Has(m.Cause, trait.RemedyMovesData)}
+	head := raftdiag.AnswerStep{Says: title, Destroys: m.Destroys != "" || len(m.Steps) == 0 && causes.Has(m.Cause, causes.RemedyMovesData)}
 	if m.When != "" {
 		head.When = ptr(m.When)
 	}

@@ -4,13 +4,13 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/trait"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // excuseStoppedNodes keeps a node that stops from being the answer for a failed test: tests
 // stop nodes on purpose, and all of them when they end.
 func excuseStoppedNodes(a *raftdiag.Answer, g *raftdiag.Group) {
-	if g.Test == "" || a.FailurePoint != nil || !trait.Has(deref(a.Cause), trait.EndsProcess) {
+	if g.Test == "" || a.FailurePoint != nil || !causes.Has(deref(a.Cause), causes.EndsProcess) {
 		return
 	}
 	also := a.Also

@@ -14,7 +14,7 @@ type Row struct {
 	Doc    string   `yaml:"doc,required"` // what the logs show
 	Needs  []string `yaml:"needs"`        // the log lines that decide a failure point
 	Ask    string   `yaml:"ask"`          // what to log if they are missing
-	Traits []string `yaml:"traits"`       // see package trait
+	Traits []string `yaml:"traits"`       // see Trait
 
 	Says         string `yaml:"says"`            // a template for phrase.Values
 	SaysOfMember string `yaml:"says_of_member"`  // where the nodes are known to be the affected end of their links

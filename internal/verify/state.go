@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/trait"
 )
 
 // The claims about the state of the cluster, and about the cause and the steps of an answer.
@@ -148,7 +148,7 @@ func checkDestructive(in *Input, c raftdiag.Claim) string {
 	if in.Cause == nil || in.Certainty != raftdiag.Proven {
 		return "the cause is not proven"
 	}
-	return unless(!trait.Has(*in.Cause, trait.RemedyMovesData) || HasBetterCopy(in.Answer, in.Group, c.Nodes),
+	return unless(!causes.Has(*in.Cause, causes.RemedyMovesData) || HasBetterCopy(in.Answer, in.Group, c.Nodes),
 		"no line shows a better copy of the data")
 }
 

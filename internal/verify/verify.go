@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/trait"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // An Input is an answer with what it is checked against.
@@ -96,8 +96,8 @@ func (in *Input) listClaims() (claims []raftdiag.Claim) {
 	add(cause != "" && in.State != raftdiag.Fine, raftdiag.ClaimMember, suspects...)
 	add(in.FailurePoint != nil, raftdiag.ClaimFailurePoint)
 	add(lasts && cause == "dead-voters", raftdiag.ClaimMajorityDown, suspects...)
-	add(lasts && trait.Has(cause, trait.NodeIsDown), raftdiag.ClaimAbsent, suspects...)
-	add(lasts && trait.Has(cause, trait.NodeIsDown) && (isProven || !trait.Has(cause, trait.LacksQuorum)), raftdiag.ClaimDown, suspects...)
+	add(lasts && causes.Has(cause, causes.NodeIsDown), raftdiag.ClaimAbsent, suspects...)
+	add(lasts && causes.Has(cause, causes.NodeIsDown) && (isProven || !causes.Has(cause, causes.LacksQuorum)), raftdiag.ClaimDown, suspects...)
 	explainsExit := in.Claim != nil && (in.Claim.Kind == raftdiag.ClaimDown || in.Claim.Kind == raftdiag.ClaimCrashLoop)
 	add(lasts && !explainsExit && slices.Contains(needRunningNodes, cause), raftdiag.ClaimRunning, suspects...)
 	add(lasts && cause == "quorum-lost", raftdiag.ClaimQuorumLost)

@@ -10,8 +10,8 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/trait"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -251,7 +251,7 @@ func (v *view) answerHint(worst *condition) *raftdiag.Answer {
 	case root == worst && !isFound:
 		a.Because = v.States["few-votes"]
 	}
-	if v.setSince(a, worst.first.At); a.Cause != nil && (root.Effect != noEffect || root.Certainty != raftdiag.Proven || isFound) && worst.Effect != stopped && (!isFound || v.countLogs() == 1 || trait.Has(*a.Cause, trait.NeedsBothEnds) && a.Certainty != raftdiag.Proven) {
+	if v.setSince(a, worst.first.At); a.Cause != nil && (root.Effect != noEffect || root.Certainty != raftdiag.Proven || isFound) && worst.Effect != stopped && (!isFound || v.countLogs() == 1 || causes.Has(*a.Cause, causes.NeedsBothEnds) && a.Certainty != raftdiag.Proven) {
 		a.Certainty = raftdiag.Possible
 	}
 	if generic.Deref(a.Cause) == "quorum-lost" && (a.Certainty == raftdiag.Possible || v.isRefusedByPeers(worst)) { // it restates the symptom
@@ -317,7 +317,7 @@ func (v *view) answerCalm(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 	case f != nil && f.IsOngoing && proof == nil:
 		a.Headline, a.Certainty = v.States["too-little"], lower(a.Certainty, raftdiag.Possible)
 		return a, first
-	case hasLeader && f != nil && trait.Has(f.Cause, trait.NodeIsDown) && !v.areBack(f) && !slices.ContainsFunc(f.Nodes, func(m *history.Member) bool { return !m.HasLog() || m.LastLineAt() > f.First.At }):
+	case hasLeader && f != nil && causes.Has(f.Cause, causes.NodeIsDown) && !v.areBack(f) && !slices.ContainsFunc(f.Nodes, func(m *history.Member) bool { return !m.HasLog() || m.LastLineAt() > f.First.At }):
 		out := v.newAnswer(raftdiag.Impaired, "member-out", f.Nodes)
 		a.State, a.Scope, a.Headline, a.Nodes = out.State, raftdiag.ClusterScope, out.Headline, out.Nodes
 		return a, first
@@ -351,7 +351,7 @@ func (v *view) isBygone(past *condition, f *Finding, last raftdiag.Stamp, hasRec
 	if past == nil && f.First.Duration > 0 && f.To-f.First.At <= v.Timeouts(history.Quiet) {
 		return v.isLongAgo(f.To, missedPeriods*history.Quiet)
 	}
-	isTelling := past != nil && past.Harmless.Why == "" || f != nil && (f.Certainty == raftdiag.Proven || trait.Has(f.Cause, trait.NodeIsDown|trait.LooksLikeDown))
+	isTelling := past != nil && past.Harmless.Why == "" || f != nil && (f.Certainty == raftdiag.Proven || causes.Has(f.Cause, causes.NodeIsDown|causes.LooksLikeDown))
 	return !(hasRecovered && isTelling) && v.isLongAgo(last, history.LongCalm)
 }
 
@@ -375,7 +375,7 @@ func (v *view) areLogging(nodes []*history.Member) bool {
 
 // areBack reports whether a line shows each node at work again that a finding takes to be down or cut off.
 func (v *view) areBack(f *Finding) bool {
-	return !trait.Has(f.Cause, trait.NodeIsDown|trait.LooksLikeDown) || !slices.ContainsFunc(f.Nodes, func(m *history.Member) bool {
+	return !causes.Has(f.Cause, causes.NodeIsDown|causes.LooksLikeDown) || !slices.ContainsFunc(f.Nodes, func(m *history.Member) bool {
 		return !v.KnowsLeaderSince(m, f.First.At) && !v.IsConnectedSince(m, f.First.End) && !v.IsRetired(m, history.Forever) && !v.isDropped(m)
 	})
 }

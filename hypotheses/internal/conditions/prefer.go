@@ -6,7 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
-	"github.com/raftdiag/raftdiag/internal/trait"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // A contest is between the cause of a condition, which one node's lines show, and that of a pattern across logs.
@@ -81,7 +81,7 @@ func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
 	if f == nil {
 		return false
 	}
-	row, needsBothEnds := meaningOf(f.Cause), trait.Has(f.Cause, trait.NeedsBothEnds)
+	row, needsBothEnds := meaningOf(f.Cause), causes.Has(f.Cause, causes.NeedsBothEnds)
 	if row.Step.Says == "" {
 		return false
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
-	"github.com/raftdiag/raftdiag/internal/trait"
+	"github.com/raftdiag/raftdiag/internal/causes"
 )
 
 // listDeadVoters returns the voters that are still down where the logs end, if the others are no quorum.
@@ -24,7 +24,7 @@ func (v *view) listDeadVoters() []*history.Member {
 // excuseRunningNodes withdraws a cause by which nodes are down, if later lines show that they run.
 func (v *view) excuseRunningNodes(a *raftdiag.Answer) {
 	running := generic.Filter(v.suspects, v.runsAtEnd)
-	if !trait.Has(generic.Deref(a.Cause), trait.NodeIsDown) || len(running) == 0 {
+	if !causes.Has(generic.Deref(a.Cause), causes.NodeIsDown) || len(running) == 0 {
 		return
 	}
 	if down := generic.Filter(v.suspects, func(m *history.Member) bool { return !slices.Contains(running, m) }); len(down) > 0 {
@@ -50,7 +50,7 @@ func (v *view) hasExited(m *history.Member) bool {
 // blamePeers lays a cause by which a node is down on the peers that the condition's node misses, and never on that node,
 // which logs. It reports whether the cause is such. Where no line names a peer, the condition's own cause is taken.
 func (v *view) blamePeers(a *raftdiag.Answer, c *condition) bool {
-	if !trait.Has(generic.Deref(a.Cause), trait.NodeIsDown) || c.Effect == stopped {
+	if !causes.Has(generic.Deref(a.Cause), causes.NodeIsDown) || c.Effect == stopped {
 		return false
 	}
 	for _, o := range v.open {
@@ -64,7 +64,7 @@ func (v *view) blamePeers(a *raftdiag.Answer, c *condition) bool {
 	if len(v.suspects) == 0 && c.Cause != "" {
 		a.Cause = new(c.Cause)
 	}
-	return trait.Has(*a.Cause, trait.NodeIsDown)
+	return causes.Has(*a.Cause, causes.NodeIsDown)
 }
 
 // isOutvoted reports whether a majority of the voters is in another cluster than the node of a condition.

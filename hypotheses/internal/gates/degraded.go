@@ -10,8 +10,8 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/trait"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -262,7 +262,7 @@ func (in *Input) findIsolatedNode(n raftdiag.NodeID) []*Result {
 			continue
 		}
 		found := in.vacancyCauses([]timeline.Vacancy{v}, in.allVoters())
-		found = slices.DeleteFunc(found, func(c cause) bool { return trait.Has(c.name, trait.IsConsequence) })
+		found = slices.DeleteFunc(found, func(c cause) bool { return causes.Has(c.name, causes.IsConsequence) })
 		if len(in.t.Lanes) == 1 || len(in.t.Leaders()) == 0 {
 			return one(in.judgeSingleLog(v, found))
 		}

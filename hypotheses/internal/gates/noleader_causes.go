@@ -9,9 +9,9 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/trait"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -209,7 +209,7 @@ func (in *Input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 				}
 			}
 			switch c, ok := in.voteCause(&v, &t, n); {
-			case ok && trait.Has(c.name, trait.LooksLikeDown):
+			case ok && causes.Has(c.name, causes.LooksLikeDown):
 				links = append(links, c)
 			case ok:
 				out = append(out, c) // a mistake in the program explains the silence

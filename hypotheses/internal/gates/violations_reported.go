@@ -5,8 +5,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/phrase"
-	"github.com/raftdiag/raftdiag/internal/trait"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -33,7 +33,7 @@ func (in *Input) findReportedViolations(l *timeline.Lane) (results []*Result) {
 		case e.Has(raftdiag.HasTerm):
 			about += fmt.Sprintf(" in term %d", e.Term)
 		}
-		results = in.AddViolation(results, in.newViolation(e.Text, trait.Has(e.Text, trait.BreaksSafety), nodes, p, e.Term,
+		results = in.AddViolation(results, in.newViolation(e.Text, causes.Has(e.Text, causes.BreaksSafety), nodes, p, e.Term,
 			in.cite(p, "the program's own check"), "the program's own check reports a violation%s: %s", about, doc.Title))
 	}
 	return results

@@ -1,15 +1,11 @@
-package trait
+package causes
 
-import (
-	"testing"
-
-	"github.com/raftdiag/raftdiag/internal/causes"
-)
+import "testing"
 
 func TestRowsNameKnownTraits(t *testing.T) {
-	for _, r := range causes.Rows {
+	for _, r := range Rows {
 		for _, name := range r.Traits {
-			if !Has(r.Name, byName[name]) {
+			if !Has(r.Name, traitsByName[name]) {
 				t.Errorf("%s: there is no trait %q", r.Name, name)
 			}
 		}

@@ -1,14 +1,8 @@
-// Package trait holds what code needs to know of a cause, an impossible state or a failure
-// point beside its name. Code asks for a trait, and keeps no list of names.
-package trait
+package causes
 
-import (
-	"slices"
+import "slices"
 
-	"github.com/raftdiag/raftdiag/internal/causes"
-)
-
-// A Trait is a property of a row of causes.yaml.
+// A Trait is a property of a row of causes.yaml. Code tests traits, and keeps no list of names.
 type Trait uint32
 
 // The traits.
@@ -32,8 +26,8 @@ const (
 	IsGeneric                         // it fits almost any outage, so it is no answer where the state is unknown
 )
 
-// byName has the traits as causes.yaml spells them.
-var byName = map[string]Trait{
+// traitsByName has the traits as causes.yaml spells them.
+var traitsByName = map[string]Trait{
 	"node-is-down":      NodeIsDown,
 	"looks-like-down":   LooksLikeDown,
 	"needs-start":       NeedsStart,
@@ -55,5 +49,5 @@ var byName = map[string]Trait{
 
 // Has reports whether name has any of the traits in t.
 func Has(name string, t Trait) bool {
-	return slices.ContainsFunc(causes.Get(name).Traits, func(own string) bool { return byName[own]&t != 0 })
+	return slices.ContainsFunc(Get(name).Traits, func(own string) bool { return traitsByName[own]&t != 0 })
 }
