@@ -16,7 +16,7 @@ func BenchmarkShape(b *testing.B) {
 		head := []byte(strings.Repeat(line+"\n", headSize/len(line)))
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
-				if shapeOf(head, true).converted() {
+				if shapeOf(head, true).needsConversion() {
 					b.Fatal("converted")
 				}
 			}

@@ -2,11 +2,11 @@ package intake
 
 import "strings"
 
-// A role is which part of a log record a column or key holds.
-type role uint8
+// A columnRole is which part of a log record a column or key holds.
+type columnRole uint8
 
 const (
-	noRole role = iota
+	noRole columnRole = iota
 	messageRole
 	timeRole
 	levelRole
@@ -48,8 +48,8 @@ func plainName(name string) string {
 	return strings.Trim(b.String(), ".")
 }
 
-// rank is how surely a name is that of a role.
-func rank(r role, name string) int {
+// rankColumnName returns how strongly a column name suggests the role r.
+func rankColumnName(r columnRole, name string) int {
 	best := 0
 	for n := plainName(name); ; {
 		if x := known[r][n]; x > 0 {
@@ -71,13 +71,13 @@ type cell struct {
 	whole       bool   // the record is an object of its own
 }
 
-// roles are which cells of a record are what, or -1.
-type roles [numRoles]int
+// A columnRoles holds the index of the cell that has each role, or -1.
+type columnRoles [numRoles]int
 
 // rolesOf finds the roles by names, and where several fit or none, by what stands
 // in the cells.
-func rolesOf(cells []cell) roles {
-	var found roles
+func rolesOf(cells []cell) columnRoles {
+	var found columnRoles
 	var surest [numRoles]int
 	for r := range found {
 		found[r] = -1
@@ -87,8 +87,8 @@ func rolesOf(cells []cell) roles {
 			continue
 		}
 		for r := messageRole; r < numRoles; r++ {
-			n := rank(r, c.name)
-			if n <= surest[r] || !fits(r, c.value) {
+			n := rankColumnName(r, c.name)
+			if n <= surest[r] || !fitsRole(r, c.value) {
 				continue
 			}
 			surest[r], found[r] = n, i
@@ -97,7 +97,7 @@ func rolesOf(cells []cell) roles {
 	if found[messageRole] < 0 { // the longest that reads like words
 		longest := 20
 		for i, c := range cells {
-			if len(c.value) > longest && wordy(c.value) {
+			if len(c.value) > longest && looksLikeMessage(c.value) {
 				longest, found[messageRole] = len(c.value), i
 			}
 		}
@@ -109,7 +109,7 @@ func rolesOf(cells []cell) roles {
 	}
 	if found[timeRole] < 0 {
 		for i, c := range cells {
-			if _, ok := moment(c.value); ok && i != found[messageRole] && !digits(c.value) {
+			if _, ok := parseTimeCell(c.value); ok && i != found[messageRole] && !isDigits(c.value) {
 				found[timeRole] = i
 				break
 			}
@@ -118,23 +118,23 @@ func rolesOf(cells []cell) roles {
 	return found
 }
 
-func digits(s string) bool { return s != "" && number(s) >= 0 }
+func isDigits(s string) bool { return s != "" && parseDigits(s) >= 0 }
 
-// fits reports whether a value can be of a role.
-func fits(r role, value string) bool {
+// fitsRole reports whether value is plausible for the role r.
+func fitsRole(r columnRole, value string) bool {
 	switch r {
 	case timeRole:
-		_, ok := moment(value)
+		_, ok := parseTimeCell(value)
 		return ok
 	case levelRole:
 		return len(value) < 16
 	case nodeRole:
-		return len(value) < 256 && !strings.ContainsAny(value, " {\n") && (!digits(value) || len(value) < 6)
+		return len(value) < 256 && !strings.ContainsAny(value, " {\n") && (!isDigits(value) || len(value) < 6)
 	}
 	return true
 }
 
-// wordy reports whether a text has several words, or is a record itself.
-func wordy(s string) bool {
+// looksLikeMessage reports whether s has several words or is itself a log record.
+func looksLikeMessage(s string) bool {
 	return strings.HasPrefix(s, "{") && strings.HasSuffix(strings.TrimSpace(s), "}") || strings.Count(s, " ") >= 2
 }

@@ -60,9 +60,9 @@ func (d *Desk) Close() error { return d.kept.close() }
 
 // Keep copies a text into the desk, where it can be read from any place.
 func (d *Desk) Keep(r io.Reader) (io.ReadSeekCloser, error) {
-	t := &text{in: &d.kept}
+	t := &storedText{in: &d.kept}
 	_, err := io.Copy(t, r)
-	if err := errors.Join(err, t.done()); err != nil {
+	if err := errors.Join(err, t.finish()); err != nil {
 		return nil, err
 	}
 	return t.reader(), nil
@@ -88,9 +88,9 @@ type Log struct {
 	Turned  bool      // it stood there newest first
 	Counted bool      // positions count records, for they stand on one line
 
-	text   *text
-	places places
-	joined bits // lines that go on with the one before
+	text   *storedText
+	places lineMap
+	joined bitSet // lines that go on with the one before
 	lines  int64
 	last   int64 // the last place
 }
@@ -102,10 +102,10 @@ func (l *Log) Places() int64 { return l.last }
 func (l *Log) Open() io.ReadSeekCloser { return l.text.reader() }
 
 // Place is where line n, counted from 1, stands in the file.
-func (l *Log) Place(n int64) int64 { return l.places.of(n) }
+func (l *Log) Place(n int64) int64 { return l.places.positionOf(n) }
 
 // Line is the first line that stands at a place, or 0.
-func (l *Log) Line(place int64) int64 { return l.places.find(place) }
+func (l *Log) Line(place int64) int64 { return l.places.firstLineAt(place) }
 
 // Look looks into a file. It answers nil for plain text, packed or not, that
 // can be read as it is.
@@ -127,10 +127,10 @@ func (d *Desk) Look(ctx context.Context, name string) (*Found, error) {
 			return nil, err
 		}
 		f.Form, f.Archive = "zip", true
-		f.Err = cmp.Or(d.zip(ctx, f, file, info.Size(), "", 1), f.tooDeep)
+		f.Err = cmp.Or(d.readZip(ctx, f, file, info.Size(), "", 1), f.tooDeep)
 		return f, nil
 	}
-	return d.found(ctx, f, in)
+	return d.inspect(ctx, f, in)
 }
 
 // Take looks into a stream, of which nothing may have been read. It answers nil
@@ -143,7 +143,7 @@ func (d *Desk) Take(ctx context.Context, in *bufio.Reader) (*Found, error) {
 			return nil, nil
 		}
 	}
-	return d.found(ctx, &Found{}, in)
+	return d.inspect(ctx, &Found{}, in)
 }
 
 // plainStart reports whether a text begins with lines of a log in order of time.
@@ -156,17 +156,17 @@ func plainStart(came []byte) bool {
 		came[0] == '{' && !bytes.HasSuffix(bytes.TrimSpace(line), []byte{'}'}) {
 		return false
 	}
-	var o order
+	var o timeOrder
 	for line := range bytes.Lines(came) {
 		if t, ok := stampIn(string(line)); ok {
 			o.add("", t)
 		}
 	}
-	return o.rises > o.falls && !shapeOf(came, false).converted()
+	return o.rises > o.falls && !shapeOf(came, false).needsConversion()
 }
 
-func (d *Desk) found(ctx context.Context, f *Found, in *bufio.Reader) (*Found, error) {
-	plain, err := d.stream(ctx, f, part{}, in)
+func (d *Desk) inspect(ctx context.Context, f *Found, in *bufio.Reader) (*Found, error) {
+	plain, err := d.readStream(ctx, f, streamOrigin{}, in)
 	if plain {
 		return nil, nil
 	}
@@ -177,8 +177,8 @@ func (d *Desk) found(ctx context.Context, f *Found, in *bufio.Reader) (*Found, e
 	return f, nil
 }
 
-// A part is where a stream comes from.
-type part struct {
+// A streamOrigin describes where a stream comes from.
+type streamOrigin struct {
 	name    string // within the archive
 	written time.Time
 	depth   int // archives around it
@@ -188,9 +188,9 @@ type part struct {
 // errPassed says that a part of an archive is no log.
 var errPassed = errors.New("not a log")
 
-// stream takes in what in holds. For the input itself, which is no part of an
-// archive, it answers true, and takes nothing, if that is plain text.
-func (d *Desk) stream(ctx context.Context, f *Found, p part, in *bufio.Reader) (plain bool, err error) {
+// readStream extracts the logs from in. If in is a top-level input (not an archive member) of plain
+// text, it reads nothing and returns true.
+func (d *Desk) readStream(ctx context.Context, f *Found, p streamOrigin, in *bufio.Reader) (plain bool, err error) {
 	head, err := in.Peek(headSize)
 	if err != nil && len(head) == 0 {
 		if errors.Is(err, io.EOF) {
@@ -213,43 +213,43 @@ func (d *Desk) stream(ctx context.Context, f *Found, p part, in *bufio.Reader) (
 		}
 		z, err := Unpack(in, packing)
 		if err != nil {
-			return false, early(err)
+			return false, explainTruncation(err)
 		}
 		defer z.Close()
 		inner := p
 		inner.packed++
 		before := len(f.Logs)
-		if _, err = d.stream(ctx, f, inner, bufio.NewReaderSize(z, headSize)); p.depth == 0 {
+		if _, err = d.readStream(ctx, f, inner, bufio.NewReaderSize(z, headSize)); p.depth == 0 {
 			if f.Archive {
 				f.Form += " in " + packing.String()
 			} else if len(f.Logs) > before {
 				f.Logs[before].Form = strings.TrimPrefix(f.Logs[before].Form+", in "+packing.String(), ", ")
 			}
 		}
-		return false, early(err)
+		return false, explainTruncation(err)
 	case isZip(head):
-		raw := &text{in: &d.kept}
-		if _, err := io.Copy(raw, reading{ctx, in}); err != nil {
-			return false, early(err)
+		raw := &storedText{in: &d.kept}
+		if _, err := io.Copy(raw, contextReader{ctx, in}); err != nil {
+			return false, explainTruncation(err)
 		}
-		if err := raw.done(); err != nil {
+		if err := raw.finish(); err != nil {
 			return false, err
 		}
 		f.Archive = true
 		if p.depth == 0 {
 			f.Form = "zip"
 		}
-		return false, d.zip(ctx, f, raw.reader(), raw.size, p.name, p.depth+1)
+		return false, d.readZip(ctx, f, raw.reader(), raw.size, p.name, p.depth+1)
 	case isTar(head):
 		f.Archive = true
 		if p.depth == 0 {
 			f.Form = "tar"
 		}
-		return false, d.tar(ctx, f, reading{ctx, in}, p.name, p.depth+1)
+		return false, d.readTar(ctx, f, contextReader{ctx, in}, p.name, p.depth+1)
 	case Foreign(head) != nil:
 		return p.depth == 0 && p.packed == 0, errPassed
 	}
-	return d.words(ctx, f, p, in, whole)
+	return d.readText(ctx, f, p, in, whole)
 }
 
 // plainWithin reports whether the head of a packed stream unpacks to plain text.
@@ -268,36 +268,35 @@ func (d *Desk) plainWithin(head []byte, packing Packing) (bool, error) {
 	if PackingOf(inner) != Unpacked || isZip(inner) || isTar(inner) {
 		return false, nil
 	}
-	return !d.shapeOf(inner, errors.Is(err, io.EOF)).converted(), nil
+	return !d.shapeOf(inner, errors.Is(err, io.EOF)).needsConversion(), nil
 }
 
-// early gives cut data its name.
-func early(err error) error {
+// explainTruncation rewords the error of truncated data.
+func explainTruncation(err error) error {
 	if err != nil && endsEarly(err) {
 		return &Refusal{"the compressed data is truncated; the readable part was used", "copy the file again"}
 	}
 	return err
 }
 
-// reading is a reader that ends with its context. What was read counts.
-type reading struct {
+// A contextReader is a reader that stops when its context is done. Data read until then is kept.
+type contextReader struct {
 	ctx context.Context
 	r   io.Reader
 }
 
-func (r reading) Read(b []byte) (int, error) {
+func (r contextReader) Read(b []byte) (int, error) {
 	if r.ctx.Err() != nil {
 		return 0, io.EOF
 	}
 	return r.r.Read(b)
 }
 
-// enter counts a file of an archive and reports whether its name lets it be one
-// that is looked at.
-func (d *Desk) enter(f *Found, name string) error {
+// admitMember counts an archive member and reports whether its name allows it to be read.
+func (d *Desk) admitMember(f *Found, name string) error {
 	if f.files++; f.files > d.limits.Files {
 		f.Logs = nil // the first files say nothing of the nodes whose logs come later
-		return exhausted{&Refusal{fmt.Sprintf("it contains more than %d files", d.limits.Files), "unpack it and pass the log directory"}}
+		return archiveLimitError{&Refusal{fmt.Sprintf("it contains more than %d files", d.limits.Files), "unpack it and pass the log directory"}}
 	}
 	if base := path.Base(name); strings.HasPrefix(base, ".") || notLog(name) {
 		f.Passed++
@@ -306,16 +305,16 @@ func (d *Desk) enter(f *Found, name string) error {
 	return nil
 }
 
-// inner takes in one file of an archive. Only what ends the archive is an error.
-func (d *Desk) inner(ctx context.Context, f *Found, p part, r io.Reader) error {
+// readMember reads one archive member. It returns only errors that abort the whole archive.
+func (d *Desk) readMember(ctx context.Context, f *Found, p streamOrigin, r io.Reader) error {
 	in, release := borrowReader(&headReaders, r, headSize)
 	defer release()
 	archives := f.Archive
-	_, err := d.stream(ctx, f, p, in)
+	_, err := d.readStream(ctx, f, p, in)
 	f.Archive = archives
 	switch {
 	case err == nil:
-	case errors.As(err, &exhausted{}), endsEarly(err):
+	case errors.As(err, &archiveLimitError{}), endsEarly(err):
 		return err
 	default:
 		f.Passed++
@@ -353,7 +352,7 @@ func borrowReader(pool *sync.Pool, r io.Reader, size int) (in *bufio.Reader, rel
 	}
 }
 
-func (d *Desk) tar(ctx context.Context, f *Found, r io.Reader, outer string, depth int) error {
+func (d *Desk) readTar(ctx context.Context, f *Found, r io.Reader, outer string, depth int) error {
 	if d.isTooDeep(f, outer, depth) {
 		return nil
 	}
@@ -364,24 +363,24 @@ func (d *Desk) tar(ctx context.Context, f *Found, r io.Reader, outer string, dep
 		case errors.Is(err, io.EOF):
 			return nil
 		case err != nil:
-			return fmt.Errorf("the rest of the tar archive cannot be read: %w", early(err))
+			return fmt.Errorf("the rest of the tar archive cannot be read: %w", explainTruncation(err))
 		case h.Typeflag != tar.TypeReg || h.Size == 0:
 			continue
 		}
-		name := inside(outer, h.Name)
-		if err := d.enter(f, name); errors.Is(err, errPassed) {
+		name := memberPath(outer, h.Name)
+		if err := d.admitMember(f, name); errors.Is(err, errPassed) {
 			continue
 		} else if err != nil {
 			return err
 		}
-		if err := d.inner(ctx, f, part{name: name, written: h.ModTime, depth: depth}, t); err != nil {
+		if err := d.readMember(ctx, f, streamOrigin{name: name, written: h.ModTime, depth: depth}, t); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (d *Desk) zip(ctx context.Context, f *Found, r io.ReaderAt, length int64, outer string, depth int) error {
+func (d *Desk) readZip(ctx context.Context, f *Found, r io.ReaderAt, length int64, outer string, depth int) error {
 	if d.isTooDeep(f, outer, depth) {
 		return nil
 	}
@@ -397,8 +396,8 @@ func (d *Desk) zip(ctx context.Context, f *Found, r io.ReaderAt, length int64, o
 		if x.FileInfo().IsDir() || !x.Mode().IsRegular() || x.UncompressedSize64 == 0 {
 			continue
 		}
-		name := inside(outer, strings.ReplaceAll(x.Name, `\`, "/"))
-		if err := d.enter(f, name); errors.Is(err, errPassed) {
+		name := memberPath(outer, strings.ReplaceAll(x.Name, `\`, "/"))
+		if err := d.admitMember(f, name); errors.Is(err, errPassed) {
 			continue
 		} else if err != nil {
 			return err
@@ -417,7 +416,7 @@ func (d *Desk) zip(ctx context.Context, f *Found, r io.ReaderAt, length int64, o
 			f.Passed++
 			continue
 		}
-		err = d.inner(ctx, f, part{name: name, written: x.Modified, depth: depth}, reading{ctx, in})
+		err = d.readMember(ctx, f, streamOrigin{name: name, written: x.Modified, depth: depth}, contextReader{ctx, in})
 		in.Close()
 		if err != nil {
 			return err
@@ -429,8 +428,9 @@ func (d *Desk) zip(ctx context.Context, f *Found, r io.ReaderAt, length int64, o
 	return nil
 }
 
-// inside is the name of an archive's file, without what would lead out of it.
-func inside(outer, name string) string {
+// memberPath returns the path of an archive member, without components that would escape the
+// archive.
+func memberPath(outer, name string) string {
 	name = strings.TrimPrefix(path.Clean("/"+name), "/")
 	return strings.TrimPrefix(outer+"/"+name, "/")
 }
@@ -469,7 +469,7 @@ func (l *Log) Raw(each func(place int64, raw []byte) bool) error {
 	}
 	var err error
 	if l.Turned {
-		err = l.text.backwards(l.lines, hand)
+		err = l.text.eachLineReversed(l.lines, hand)
 	} else {
 		err = l.eachLine(hand)
 	}

@@ -93,12 +93,12 @@ func jsonOf(s []byte) *document {
 	manifest := bytes.Contains(s[:min(len(s), 4096)], []byte(`"apiVersion"`)) && bytes.Contains(s, []byte(`"kind"`))
 	for depth := range 7 {
 		found := 0
-		err := split(bufio.NewReader(bytes.NewReader(s)), depth, len(s), func(unit []byte, _ int64) error {
+		err := splitJSON(bufio.NewReader(bytes.NewReader(s)), depth, len(s), func(unit []byte, _ int64) error {
 			if depth == 0 && (unit[0] == '[' || manyWithin(unit)) {
 				return io.EOF
 			}
 			for _, r := range recordsOf(unit) {
-				if found++; found >= 1 && telltale(r) {
+				if found++; found >= 1 && isLogRecord(r) {
 					return errFound
 				}
 			}
@@ -113,9 +113,9 @@ func jsonOf(s []byte) *document {
 	}
 	// The first record may be longer than the head.
 	for _, sign := range []string{`"values":[[`, `"rows":[[`} {
-		if i := bytes.Index(spaceless(s[:min(len(s), 1<<14)]), []byte(sign)); i >= 0 {
+		if i := bytes.Index(stripSpace(s[:min(len(s), 1<<14)]), []byte(sign)); i >= 0 {
 			depth := 0
-			for _, c := range spaceless(s)[:i] {
+			for _, c := range stripSpace(s)[:i] {
 				switch c {
 				case '{', '[':
 					depth++
@@ -134,9 +134,9 @@ func jsonOf(s []byte) *document {
 
 var errFound = errors.New("found")
 
-// telltale reports whether a record is of a log: it has a message, by name or
-// with a time.
-func telltale(cells []cell) bool {
+// isLogRecord reports whether cells form a log record: they have a message, identified by its key
+// or by a timestamp beside it.
+func isLogRecord(cells []cell) bool {
 	if eventRecord(cells) {
 		return true
 	}
@@ -148,7 +148,8 @@ func telltale(cells []cell) bool {
 	if _, stamped := stampIn(cells[m].value); stamped {
 		return true
 	}
-	return found[timeRole] >= 0 && rank(messageRole, cells[m].name) >= 40 || len(cells) == 1 && cells[m].name == "" && wordy(cells[m].value)
+	return found[timeRole] >= 0 && rankColumnName(messageRole, cells[m].name) >= 40 ||
+		len(cells) == 1 && cells[m].name == "" && looksLikeMessage(cells[m].value)
 }
 
 // manyWithin reports whether an object is a wrapper around records.
@@ -156,7 +157,7 @@ func manyWithin(unit []byte) bool {
 	many := false
 	for depth := 1; depth < 7 && !many; depth++ {
 		n := 0
-		split(bufio.NewReader(bytes.NewReader(unit)), depth, len(unit), func(inner []byte, _ int64) error {
+		splitJSON(bufio.NewReader(bytes.NewReader(unit)), depth, len(unit), func(inner []byte, _ int64) error {
 			if n++; n > 20 {
 				return io.EOF
 			}
@@ -164,7 +165,7 @@ func manyWithin(unit []byte) bool {
 				return nil
 			}
 			for _, r := range recordsOf(inner) {
-				if telltale(r) {
+				if isLogRecord(r) {
 					many = true
 					return io.EOF
 				}
@@ -175,7 +176,7 @@ func manyWithin(unit []byte) bool {
 	return many
 }
 
-func spaceless(s []byte) []byte {
+func stripSpace(s []byte) []byte {
 	return bytes.Map(func(r rune) rune {
 		if r == ' ' || r == '\n' || r == '\r' || r == '\t' {
 			return -1
@@ -184,11 +185,10 @@ func spaceless(s []byte) []byte {
 	}, s)
 }
 
-// split hands over each value of a JSON text that has depth brackets around it,
-// the innermost of them of an array, with the line on which it begins. It needs
-// no more memory than the longest value, and leaves out those that are longer
-// than most. Commas too many or too few do not matter.
-func split(r *bufio.Reader, depth, most int, each func(unit []byte, line int64) error) error {
+// splitJSON calls each for every JSON value that is nested depth brackets deep, the innermost being
+// an array, with the line on which it starts. Memory use is bounded by the longest value, and
+// values longer than most are skipped. Missing or extra commas are tolerated.
+func splitJSON(r *bufio.Reader, depth, most int, each func(unit []byte, line int64) error) error {
 	var (
 		open    []byte // the brackets
 		unit    []byte
@@ -272,8 +272,8 @@ func split(r *bufio.Reader, depth, most int, each func(unit []byte, line int64) 
 	}
 }
 
-// records takes the records of a document.
-func (d *Desk) records(s *sheet, doc *document, r *bufio.Reader) (form string, err error) {
+// readDocument writes the records of a JSON document to s.
+func (d *Desk) readDocument(s *logWriter, doc *document, r *bufio.Reader) (form string, err error) {
 	names := map[string]int{}
 	above := int64(doc.titles)
 	for range doc.titles {
@@ -283,7 +283,7 @@ func (d *Desk) records(s *sheet, doc *document, r *bufio.Reader) (form string, e
 			}
 		}
 	}
-	err = split(r, doc.depth, d.limits.Record, func(unit []byte, line int64) error {
+	err = splitJSON(r, doc.depth, d.limits.Record, func(unit []byte, line int64) error {
 		if text := unsafe.String(unsafe.SliceData(unit), len(unit)); !gjson.Valid(text) {
 			if other := WithoutPairs(unit); other != nil {
 				unit = other
@@ -292,7 +292,7 @@ func (d *Desk) records(s *sheet, doc *document, r *bufio.Reader) (form string, e
 		text := unsafe.String(unsafe.SliceData(unit), len(unit))
 		if unit[0] == '{' && !gjson.Valid(text) { // the reader of lines reads or counts it
 			s.records++
-			return s.line(bytes.Join(bytes.Fields(unit), []byte{' '}), line+above, false)
+			return s.writeLine(bytes.Join(bytes.Fields(unit), []byte{' '}), line+above, false)
 		}
 		lines := &lineCounter{text: text, line: line + above}
 		for _, cells := range recordsOf(unit) {
@@ -304,21 +304,21 @@ func (d *Desk) records(s *sheet, doc *document, r *bufio.Reader) (form string, e
 			if m < 0 {
 				continue
 			}
-			place := lines.at(cells[m].at)
+			place := lines.lineAt(cells[m].at)
 			if !event {
 				names[strings.Clone(cells[m].name)]++ // the unit's memory is used again
 			}
 			if (event || ownRecord(cells, found)) && gjson.Valid(text) {
-				if t, ok := moment(cells[max(found[timeRole], 0)].value); ok && found[timeRole] >= 0 {
+				if t, ok := parseTimeCell(cells[max(found[timeRole], 0)].value); ok && found[timeRole] >= 0 {
 					s.order.add("", t)
 				}
 				s.records++
-				if err := s.line([]byte(gjson.Get(text, "@ugly").Raw), place, false); err != nil {
+				if err := s.writeLine([]byte(gjson.Get(text, "@ugly").Raw), place, false); err != nil {
 					return err
 				}
 				continue
 			}
-			if _, err := s.record(cells, found, place); err != nil {
+			if _, err := s.writeRecord(cells, found, place); err != nil {
 				return err
 			}
 		}
@@ -330,11 +330,11 @@ func (d *Desk) records(s *sheet, doc *document, r *bufio.Reader) (form string, e
 			best = name
 		}
 	}
-	s.count()
+	s.numberByRecord()
 	if best == "" {
-		return "JSON document", early(err)
+		return "JSON document", explainTruncation(err)
 	}
-	return fmt.Sprintf("JSON document, message in %s", best), early(err)
+	return fmt.Sprintf("JSON document, message in %s", best), explainTruncation(err)
 }
 
 // eventRecord reports whether a record is an event of raftdiag's own, which has its
@@ -358,7 +358,7 @@ func eventRecord(cells []cell) bool {
 
 // ownRecord reports whether a record is an object as loggers write them, with
 // keys that all readers know: it is handed over as it is.
-func ownRecord(cells []cell, found roles) bool {
+func ownRecord(cells []cell, found columnRoles) bool {
 	m, t, n := found[messageRole], found[timeRole], found[nodeRole]
 	for _, c := range cells {
 		if c.name == "kind" && cells[m].whole && cells[m].name == "msg" {
@@ -383,18 +383,18 @@ func recordsOf(unit []byte) [][]cell {
 	case v.Type == gjson.String:
 		return [][]cell{{{value: v.Str}}}
 	case v.IsArray():
-		return [][]cell{pairs(v, text)}
+		return [][]cell{arrayCells(v, text)}
 	case !v.IsObject():
 		return nil
 	}
 	if values := v.Get("values"); values.IsArray() && values.Get("0").IsArray() { // Loki's streams
 		var labels []cell
 		for _, key := range [...]string{"stream", "labels", "metric"} {
-			labels = flat(labels, key, key, v.Get(key), text, 1)
+			labels = flattenObject(labels, key, key, v.Get(key), text, 1)
 		}
 		var out [][]cell
 		values.ForEach(func(_, x gjson.Result) bool {
-			cells := pairs(x, text)
+			cells := arrayCells(x, text)
 			for i, name := range [...]string{"time", "line"} {
 				if i < len(cells) {
 					cells[i].name = name
@@ -420,7 +420,7 @@ func recordsOf(unit []byte) [][]cell {
 			var cells []cell
 			x.ForEach(func(_, value gjson.Result) bool {
 				if len(cells) < len(names) {
-					cells = append(cells, cell{name: names[len(cells)], value: value.String(), at: offset(value.Raw, text)})
+					cells = append(cells, cell{name: names[len(cells)], value: value.String(), at: offsetIn(value.Raw, text)})
 				}
 				return true
 			})
@@ -429,16 +429,15 @@ func recordsOf(unit []byte) [][]cell {
 		})
 		return out
 	}
-	cells := flat(nil, "", "", v, text, 0)
+	cells := flattenObject(nil, "", "", v, text, 0)
 	for i := range cells {
 		cells[i].whole = true
 	}
 	return [][]cell{cells}
 }
 
-// pairs are the cells of an array: of objects that hold a name and a value each,
-// or of values without names.
-func pairs(v gjson.Result, text string) []cell {
+// arrayCells returns the cells of an array of name/value objects or of unnamed values.
+func arrayCells(v gjson.Result, text string) []cell {
 	var cells []cell
 	v.ForEach(func(_, x gjson.Result) bool {
 		if len(cells) >= mostCells {
@@ -447,13 +446,13 @@ func pairs(v gjson.Result, text string) []cell {
 		if x.IsObject() {
 			for _, key := range [...]string{"field", "name", "key"} {
 				if name, value := x.Get(key), x.Get("value"); name.Exists() && value.Exists() {
-					cells = append(cells, cell{name: name.String(), value: value.String(), at: offset(value.Raw, text)})
+					cells = append(cells, cell{name: name.String(), value: value.String(), at: offsetIn(value.Raw, text)})
 					break
 				}
 			}
 			return true
 		}
-		cells = append(cells, cell{value: x.String(), at: offset(x.Raw, text)})
+		cells = append(cells, cell{value: x.String(), at: offsetIn(x.Raw, text)})
 		return true
 	})
 	return cells
@@ -462,9 +461,9 @@ func pairs(v gjson.Result, text string) []cell {
 // mostCells is how many values of one record are looked at.
 const mostCells = 400
 
-// flat adds the values of an object, those of objects in it with their names
-// before them.
-func flat(cells []cell, prefix, parent string, v gjson.Result, text string, depth int) []cell {
+// flattenObject appends the values of an object to cells. Keys of nested objects get their parent's
+// key as a prefix.
+func flattenObject(cells []cell, prefix, parent string, v gjson.Result, text string, depth int) []cell {
 	v.ForEach(func(k, x gjson.Result) bool {
 		if len(cells) >= mostCells {
 			return false
@@ -482,18 +481,18 @@ func flat(cells []cell, prefix, parent string, v gjson.Result, text string, dept
 		switch {
 		case x.IsObject():
 			if depth < 6 {
-				cells = flat(cells, name, name, x, text, depth+1)
+				cells = flattenObject(cells, name, name, x, text, depth+1)
 			}
 		case x.Type != gjson.Null:
-			cells = append(cells, cell{name: name, value: x.String(), parent: parent, at: offset(x.Raw, text)})
+			cells = append(cells, cell{name: name, value: x.String(), parent: parent, at: offsetIn(x.Raw, text)})
 		}
 		return true
 	})
 	return cells
 }
 
-// offset is where a part of a text stands in it, or 0.
-func offset(part, text string) int64 {
+// offsetIn returns the offset of part within text, or 0.
+func offsetIn(part, text string) int64 {
 	at := int64(uintptr(unsafe.Pointer(unsafe.StringData(part)))) - int64(uintptr(unsafe.Pointer(unsafe.StringData(text))))
 	if part == "" || at < 0 || at > int64(len(text)) {
 		return 0
@@ -508,7 +507,7 @@ type lineCounter struct {
 	line int64
 }
 
-func (l *lineCounter) at(to int64) int64 {
+func (l *lineCounter) lineAt(to int64) int64 {
 	if to > l.done {
 		l.line += int64(strings.Count(l.text[l.done:to], "\n"))
 		l.done = to

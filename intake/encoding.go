@@ -29,13 +29,13 @@ func (e encoding) String() string {
 // letters of ASCII, which logs mostly are.
 func encodingOf(head []byte) encoding {
 	switch {
-	case has(head, "\xff\xfe\x00\x00") && len(head)%4 == 0:
+	case hasPrefix(head, "\xff\xfe\x00\x00") && len(head)%4 == 0:
 		return utf32Little
-	case has(head, "\x00\x00\xfe\xff"):
+	case hasPrefix(head, "\x00\x00\xfe\xff"):
 		return utf32Big
-	case has(head, "\xff\xfe"):
+	case hasPrefix(head, "\xff\xfe"):
 		return utf16Little
-	case has(head, "\xfe\xff"):
+	case hasPrefix(head, "\xfe\xff"):
 		return utf16Big
 	}
 	s := head[:min(len(head), 4096)&^3]
@@ -66,8 +66,8 @@ func encodingOf(head []byte) encoding {
 	return utf8Text
 }
 
-// decoded reads text in an encoding as UTF-8 with lines that end with \n.
-func decoded(r io.Reader, e encoding) io.Reader {
+// newUTF8Reader converts text in the encoding e to UTF-8 with \n line ends.
+func newUTF8Reader(r io.Reader, e encoding) io.Reader {
 	var t transform.Transformer
 	switch e {
 	case utf16Little:
@@ -79,17 +79,17 @@ func decoded(r io.Reader, e encoding) io.Reader {
 	case utf32Big:
 		t = utf32.UTF32(utf32.BigEndian, utf32.UseBOM).NewDecoder()
 	case returns:
-		return swapper{r}
+		return crToLFReader{r}
 	default:
 		return r
 	}
 	return transform.NewReader(r, t)
 }
 
-// swapper ends lines with \n instead of \r.
-type swapper struct{ r io.Reader }
+// A crToLFReader replaces \r line ends with \n.
+type crToLFReader struct{ r io.Reader }
 
-func (s swapper) Read(b []byte) (int, error) {
+func (s crToLFReader) Read(b []byte) (int, error) {
 	n, err := s.r.Read(b)
 	for i, c := range b[:n] {
 		if c == '\r' {

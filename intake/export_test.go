@@ -13,7 +13,7 @@ const (
 
 func csvCell(s string) string { return `"` + strings.ReplaceAll(s, `"`, `""`) + `"` }
 
-func jsonText(s string) string { return string(quoted(s)) }
+func jsonText(s string) string { return string(quoteJSON(s)) }
 
 // Exports of services are told by what they hold, and each line keeps its place.
 // A line is printed with its place, and with the node where the export names it.

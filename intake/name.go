@@ -45,7 +45,7 @@ func Writer(path string) string {
 		switch {
 		case p == "pods" && deep > 3 && i > 1 && parts[i-2] == "namespaces":
 			return parts[i+1]
-		case p == "nodes" && deep > 3 && parts[i+2] == "logs" && digits(parts[i+1]):
+		case p == "nodes" && deep > 3 && parts[i+2] == "logs" && isDigits(parts[i+1]):
 			return "n" + parts[i+1]
 		}
 		if m := reportOf.FindStringSubmatch(p); m != nil {
@@ -68,8 +68,8 @@ func Writer(path string) string {
 func Run(path string) (stem string, n int, ok bool) {
 	i := strings.LastIndexAny(path, `/\`) + 1
 	dir, base := path[:i], path[i:]
-	if before, after, found := strings.Cut(base, ".log"); found && digits(before) && len(before) < 7 && after == "" && Writer(path) != "" {
-		return dir + "#.log", number(before), true
+	if before, after, found := strings.Cut(base, ".log"); found && isDigits(before) && len(before) < 7 && after == "" && Writer(path) != "" {
+		return dir + "#.log", parseDigits(before), true
 	}
 	if rest, found := strings.CutPrefix(base, "previous."); found {
 		return dir + "current." + rest, 0, true

@@ -29,13 +29,14 @@ func (p Packing) String() string { return [...]string{"plain", "gzip", "zstd", "
 // PackingOf tells the packing by the first bytes.
 func PackingOf(head []byte) Packing {
 	switch {
-	case has(head, "\x1f\x8b"):
+	case hasPrefix(head, "\x1f\x8b"):
 		return Gzip
-	case has(head, "\x28\xb5\x2f\xfd"):
+	case hasPrefix(head, "\x28\xb5\x2f\xfd"):
 		return Zstd
-	case has(head, "BZh") && len(head) > 6 && head[3] >= '1' && head[3] <= '9' && (has(head[4:], "1AY") || has(head[4:], "\x17\x72\x45")):
+	case hasPrefix(head, "BZh") && len(head) > 6 && head[3] >= '1' && head[3] <= '9' &&
+		(hasPrefix(head[4:], "1AY") || hasPrefix(head[4:], "\x17\x72\x45")):
 		return Bzip2
-	case has(head, "\xfd7zXZ\x00"):
+	case hasPrefix(head, "\xfd7zXZ\x00"):
 		return XZ
 	}
 	return Unpacked
@@ -50,10 +51,10 @@ func Unpack(r io.Reader, p Packing) (io.ReadCloser, error) {
 	if p == Unpacked {
 		return io.NopCloser(r), nil
 	}
-	in := &counter{r: r}
+	in := &byteCounter{r: r}
 	// The readers take single bytes of what is no ByteReader.
 	buffered := bufio.NewReaderSize(in, 1<<16)
-	out := &unpacked{in: in, close: func() {}}
+	out := &decompressReader{in: in, close: func() {}}
 	switch p {
 	case Gzip:
 		z, err := gzip.NewReader(buffered)
@@ -79,19 +80,19 @@ func Unpack(r io.Reader, p Packing) (io.ReadCloser, error) {
 	return out, nil
 }
 
-type counter struct {
+type byteCounter struct {
 	r io.Reader
 	n int64
 }
 
-func (c *counter) Read(b []byte) (int, error) {
+func (c *byteCounter) Read(b []byte) (int, error) {
 	n, err := c.r.Read(b)
 	c.n += int64(n)
 	return n, err
 }
 
-type unpacked struct {
-	in    *counter
+type decompressReader struct {
+	in    *byteCounter
 	r     io.Reader
 	n     int64
 	close func()
@@ -105,7 +106,7 @@ const (
 	mayGrow    = 256 << 20 // unpacked bytes that are read all the same
 )
 
-func (u *unpacked) Read(b []byte) (int, error) {
+func (u *decompressReader) Read(b []byte) (int, error) {
 	n, err := u.r.Read(b)
 	u.n += int64(n)
 	if u.n > mayGrow && u.n/mostGrowth > u.in.n {
@@ -115,7 +116,7 @@ func (u *unpacked) Read(b []byte) (int, error) {
 	return n, err
 }
 
-func (u *unpacked) Close() error {
+func (u *decompressReader) Close() error {
 	u.close()
 	return nil
 }
@@ -125,10 +126,10 @@ type Refusal struct{ Why, Hint string }
 
 func (r *Refusal) Error() string { return r.Why + " (hint: " + r.Hint + ")" }
 
-// An exhausted is a refusal for a limit that all files of an archive share.
-type exhausted struct{ *Refusal }
+// An archiveLimitError reports that a limit shared by all members of an archive was exceeded.
+type archiveLimitError struct{ *Refusal }
 
-func (e exhausted) Unwrap() error { return e.Refusal }
+func (e archiveLimitError) Unwrap() error { return e.Refusal }
 
 // Foreign says what a file is that is no log by its first bytes, nil if it may
 // be one.
@@ -144,14 +145,16 @@ func Foreign(head []byte) error {
 		{"%PDF", "a PDF document", "pass the log as text"},
 		{"LPKSHHRH", "a systemd journal", "export it as text, as in journalctl --file FILE -o json"},
 	} {
-		if has(head, m.magic) {
+		if hasPrefix(head, m.magic) {
 			return fmt.Errorf("%s, not a log (hint: %s)", m.what, m.hint)
 		}
 	}
 	return nil
 }
 
-func has(s []byte, start string) bool { return len(s) >= len(start) && string(s[:len(start)]) == start }
+func hasPrefix(s []byte, start string) bool {
+	return len(s) >= len(start) && string(s[:len(start)]) == start
+}
 
 // isTar reports whether a tar archive begins so.
 func isTar(head []byte) bool {
@@ -179,10 +182,10 @@ func isTar(head []byte) bool {
 	return len(digits) > 0 && want == sum && head[0] != 0
 }
 
-func isZip(head []byte) bool { return has(head, "PK\x03\x04") || has(head, "PK\x05\x06") }
+func isZip(head []byte) bool { return hasPrefix(head, "PK\x03\x04") || hasPrefix(head, "PK\x05\x06") }
 
-// size prints a limit.
-func size(n int64) string {
+// formatSize formats a size limit in bytes.
+func formatSize(n int64) string {
 	switch {
 	case n >= 1<<30:
 		return fmt.Sprintf("%d GiB", n>>30)

@@ -12,15 +12,14 @@ import (
 // head begins each line that is made of a record's cells.
 const head = `{"message":`
 
-// record writes the record whose cells are given, and reports whether it has a
-// message. A message that names its own time needs nothing beside it but the
-// node.
-func (s *sheet) record(cells []cell, roles roles, place int64) (bool, error) {
+// writeRecord writes one record and reports whether it has a message. If the message has its own
+// timestamp, only the node is added.
+func (s *logWriter) writeRecord(cells []cell, roles columnRoles, place int64) (bool, error) {
 	at := roles[messageRole]
 	if at < 0 || at >= len(cells) {
 		return false, nil
 	}
-	value := func(r role) string {
+	value := func(r columnRole) string {
 		if i := roles[r]; i >= 0 && i < len(cells) {
 			return strings.TrimSpace(cells[i].value)
 		}
@@ -32,7 +31,7 @@ func (s *sheet) record(cells []cell, roles roles, place int64) (bool, error) {
 	}
 	s.records++
 	node, level := value(nodeRole), value(levelRole)
-	t, timed := moment(value(timeRole))
+	t, timed := parseTimeCell(value(timeRole))
 	inner, stamped := stampIn(message)
 	if timed {
 		s.order.add(node, t)
@@ -43,13 +42,13 @@ func (s *sheet) record(cells []cell, roles roles, place int64) (bool, error) {
 	var tail bytes.Buffer
 	add := func(key, value string) {
 		tail.WriteByte(',')
-		tail.Write(quoted(key))
+		tail.Write(quoteJSON(key))
 		tail.WriteByte(':')
-		tail.Write(quoted(value))
+		tail.Write(quoteJSON(value))
 	}
 	switch {
 	case !timed || stamped:
-	case slashed(value(timeRole)): // which part is the day, the whole log tells
+	case hasSlashDate(value(timeRole)): // which part is the day, the whole log tells
 		add("time", value(timeRole))
 	default:
 		add("time", t.UTC().Format(time.RFC3339Nano))
@@ -77,41 +76,41 @@ func (s *sheet) record(cells []cell, roles roles, place int64) (bool, error) {
 		line = strings.TrimSuffix(line, "\r")
 		text := []byte(line)
 		if tail.Len() > 0 {
-			text = append(append(append([]byte(head), quoted(line)...), tail.Bytes()...), '}')
+			text = append(append(append([]byte(head), quoteJSON(line)...), tail.Bytes()...), '}')
 		}
-		if err := s.line(text, place, i > 0); err != nil {
+		if err := s.writeLine(text, place, i > 0); err != nil {
 			return true, err
 		}
 	}
 	return true, nil
 }
 
-// event writes an event of raftdiag's own whose fields stand in columns. Its reader
-// knows numbers that are text.
-func (s *sheet) event(cells []cell, place int64) error {
+// writeEvent writes a raftdiag event line whose fields were exported as columns. The parser accepts
+// numbers as strings.
+func (s *logWriter) writeEvent(cells []cell, place int64) error {
 	s.records++
 	line := []byte{'{'}
 	for _, c := range cells {
 		if c.parent != "" || c.name == "" || c.value == "" {
 			continue // a part of another cell, or nothing
 		}
-		if t, ok := moment(c.value); ok && plainName(c.name) == "time" {
+		if t, ok := parseTimeCell(c.value); ok && plainName(c.name) == "time" {
 			s.order.add("", t)
 		}
 		if len(line) > 1 {
 			line = append(line, ',')
 		}
-		line = append(append(append(line, quoted(strings.TrimSpace(c.name))...), ':'), quoted(strings.TrimSpace(c.value))...)
+		line = append(append(append(line, quoteJSON(strings.TrimSpace(c.name))...), ':'), quoteJSON(strings.TrimSpace(c.value))...)
 	}
-	return s.line(append(line, '}'), place, false)
+	return s.writeLine(append(line, '}'), place, false)
 }
 
 // asides are what services say of their own work with a record.
 var asides = map[string]bool{"id": true, "index": true, "score": true, "type": true, "insertid": true, "eventid": true, "offset": true, "stream": true,
 	"ingestiontime": true, "caller": true, "source": true, "sourcetype": true, "linecount": true, "tags": true, "service": true, "namespace": true, "version": true}
 
-// quoted is a string of JSON, in which < and > stand as they are.
-func quoted(s string) []byte {
+// quoteJSON returns s as a JSON string, without escaping < and >.
+func quoteJSON(s string) []byte {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
 	e.SetEscapeHTML(false)

@@ -35,15 +35,15 @@ type frame struct {
 	len  int
 }
 
-// keep compresses a piece.
-func (s *store) keep(from int64, piece []byte) (frame, error) {
+// compressFrame compresses and stores one frame.
+func (s *store) compressFrame(from int64, piece []byte) (frame, error) {
 	f := frame{from: from, size: len(piece)}
 	packed := s2.Encode(nil, piece)
 	f.len = len(packed)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.total += int64(len(piece)); s.total > s.limits.Text {
-		return f, exhausted{&Refusal{fmt.Sprintf("it contains more than %s of text", size(s.limits.Text)),
+		return f, archiveLimitError{&Refusal{fmt.Sprintf("it contains more than %s of text", formatSize(s.limits.Text)),
 			"unpack it and pass only the logs from the relevant time"}}
 	}
 	if s.memory+int64(len(packed)) <= s.limits.Memory {
@@ -52,13 +52,13 @@ func (s *store) keep(from int64, piece []byte) (frame, error) {
 		return f, nil
 	}
 	if s.end+int64(len(packed)) > s.limits.Disk {
-		return f, exhausted{&Refusal{fmt.Sprintf("its text needs more than %s of temporary space", size(s.limits.Disk)),
+		return f, archiveLimitError{&Refusal{fmt.Sprintf("its text needs more than %s of temporary space", formatSize(s.limits.Disk)),
 			"unpack it and pass only the logs from the relevant time"}}
 	}
 	if s.file == nil {
 		file, err := os.CreateTemp("", "raftdiag-*.s2")
 		if err != nil {
-			return f, temporary(err)
+			return f, tempSpaceError(err)
 		}
 		s.file = file
 		// Without a name it is gone with the process, however that ends. Where
@@ -66,19 +66,19 @@ func (s *store) keep(from int64, piece []byte) (frame, error) {
 		os.Remove(file.Name())
 	}
 	if _, err := s.file.WriteAt(packed, s.end); err != nil {
-		return f, temporary(err)
+		return f, tempSpaceError(err)
 	}
 	f.at = s.end
 	s.end += int64(len(packed))
 	return f, nil
 }
 
-func temporary(err error) error {
+func tempSpaceError(err error) error {
 	var pe *fs.PathError
 	if errors.As(err, &pe) {
 		err = pe.Err
 	}
-	return exhausted{&Refusal{"its text does not fit in memory, and no temporary space is available: " + err.Error(),
+	return archiveLimitError{&Refusal{"its text does not fit in memory, and no temporary space is available: " + err.Error(),
 		"set TMPDIR to a directory with free space"}}
 }
 
@@ -94,16 +94,16 @@ func (s *store) close() error {
 	return err
 }
 
-// A text is bytes in a store. It is written once, from start to end, and then
-// read by as many as like.
-type text struct {
+// A storedText is a byte stream in a store. It is written once, sequentially, and may then be read
+// concurrently.
+type storedText struct {
 	in     *store
 	frames []frame
 	size   int64
 	rest   []byte // not yet in a frame
 }
 
-func (t *text) Write(b []byte) (int, error) {
+func (t *storedText) Write(b []byte) (int, error) {
 	n := len(b)
 	for len(b) > 0 {
 		k := min(len(b), frameSize-len(t.rest))
@@ -120,11 +120,11 @@ func (t *text) Write(b []byte) (int, error) {
 }
 
 // flush ends the newest frame.
-func (t *text) flush() error {
+func (t *storedText) flush() error {
 	if len(t.rest) == 0 {
 		return nil
 	}
-	f, err := t.in.keep(t.size-int64(len(t.rest)), t.rest)
+	f, err := t.in.compressFrame(t.size-int64(len(t.rest)), t.rest)
 	if err != nil {
 		t.size -= int64(len(t.rest))
 		t.rest = t.rest[:0]
@@ -135,15 +135,15 @@ func (t *text) flush() error {
 	return nil
 }
 
-// done ends the writing.
-func (t *text) done() error {
+// finish ends writing.
+func (t *storedText) finish() error {
 	err := t.flush()
 	t.rest = nil
 	return err
 }
 
-// piece is the unpacked frame that holds the byte at.
-func (t *text) piece(at int64, room []byte) (data []byte, from int64, err error) {
+// frameAt returns the decompressed frame that contains the offset at.
+func (t *storedText) frameAt(at int64, room []byte) (data []byte, from int64, err error) {
 	i := sort.Search(len(t.frames), func(i int) bool { return t.frames[i].from > at }) - 1
 	if i < 0 || at >= t.size {
 		return nil, 0, io.EOF
@@ -162,17 +162,17 @@ func (t *text) piece(at int64, room []byte) (data []byte, from int64, err error)
 
 // A textReader reads a text from any place.
 type textReader struct {
-	t    *text
+	t    *storedText
 	at   int64
 	data []byte
 	from int64
 }
 
-func (t *text) reader() *textReader { return &textReader{t: t} }
+func (t *storedText) reader() *textReader { return &textReader{t: t} }
 
 func (r *textReader) Read(b []byte) (int, error) {
 	if r.at < r.from || r.at >= r.from+int64(len(r.data)) {
-		data, from, err := r.t.piece(r.at, r.data[:cap(r.data)])
+		data, from, err := r.t.frameAt(r.at, r.data[:cap(r.data)])
 		if err != nil {
 			r.data = r.data[:0]
 			return 0, err

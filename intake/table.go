@@ -20,7 +20,7 @@ type table struct {
 	column int      // of the message, from 0, as the first rows have it
 }
 
-func (t *table) form() string {
+func (t *table) describe() string {
 	kind := map[byte]string{',': "CSV", ';': "CSV with semicolons", '\t': "tab-separated table", '|': "pipe-separated table"}[t.comma]
 	if t.column >= 0 && t.column < len(t.names) && strings.TrimSpace(t.names[t.column]) != "" {
 		return fmt.Sprintf("%s, message in column %d (%s)", kind, t.column+1, strings.TrimSpace(t.names[t.column]))
@@ -52,7 +52,7 @@ const (
 	mostStray = 3 // stray quotes after which no cell goes over the end of a line
 )
 
-func (r *rowReader) read() (string, error) {
+func (r *rowReader) readLine() (string, error) {
 	if len(r.ahead) > 0 {
 		s := r.ahead[0]
 		r.ahead = r.ahead[1:]
@@ -79,20 +79,20 @@ func (r *rowReader) read() (string, error) {
 // next is the next row that is not empty.
 func (r *rowReader) next() (row, error) {
 	for {
-		first, err := r.read()
+		first, err := r.readLine()
 		if err != nil {
 			return row{}, err
 		}
 		if strings.Trim(first, " \t\"\x00"+string(r.comma)) == "" {
 			continue
 		}
-		x := cutter{comma: r.comma, text: first}
+		x := rowSplitter{comma: r.comma, text: first}
 		out := row{line: r.line}
 		var lines []string
-		for !x.cut() {
+		for !x.split() {
 			more := ""
 			if r.stray < mostStray {
-				more, err = r.read()
+				more, err = r.readLine()
 			}
 			if err != nil || r.stray >= mostStray || len(x.text) > mostRow || len(lines) > mostRows {
 				// The quote is a sign like others.
@@ -114,9 +114,9 @@ func (r *rowReader) next() (row, error) {
 	}
 }
 
-// A cutter parts a row. Where a quote is open at the end of the text, it goes on
-// there once there is more.
-type cutter struct {
+// A rowSplitter splits a row into cells. If a quote is open at the end of the text, it resumes
+// there when more text arrives.
+type rowSplitter struct {
 	comma      byte
 	text       string
 	cells, raw []string
@@ -126,8 +126,8 @@ type cutter struct {
 	seen       int
 }
 
-// cut reports whether the row is whole.
-func (c *cutter) cut() bool {
+// split splits the text and reports whether the row is complete.
+func (c *rowSplitter) split() bool {
 	for {
 		if !c.quoted {
 			at := c.at
@@ -140,7 +140,7 @@ func (c *cutter) cut() bool {
 		}
 		end := len(c.text)
 		if c.quoted {
-			if end = c.close(); end < 0 {
+			if end = c.findClosingQuote(); end < 0 {
 				return false
 			}
 			c.cells = append(c.cells, string(c.value))
@@ -159,8 +159,8 @@ func (c *cutter) cut() bool {
 	}
 }
 
-// close finds the end of a quoted cell, or -1.
-func (c *cutter) close() int {
+// findClosingQuote returns the end of a quoted cell, or -1.
+func (c *rowSplitter) findClosingQuote() int {
 	for {
 		q := strings.IndexByte(c.text[c.seen:], '"')
 		if q < 0 {
@@ -207,18 +207,18 @@ func tableOf(head []byte) *table {
 			}
 			rows = append(rows, x)
 		}
-		if t := headed(rows, comma); t != nil && len(t.names) > most {
+		if t := findHeaderRow(rows, comma); t != nil && len(t.names) > most {
 			best, most = t, len(t.names)
-		} else if t := headless(rows, comma); best == nil && t != nil {
+		} else if t := findHeaderlessTable(rows, comma); best == nil && t != nil {
 			best = t
 		}
 	}
 	return best
 }
 
-// headed finds the row that names the columns, below titles: one with names that are
-// known before one whose cells must tell, which a title may be.
-func headed(rows []row, comma byte) *table {
+// findHeaderRow finds the header row, skipping titles. A row with known column names wins over one
+// inferred from the cells below it, which could be a title.
+func findHeaderRow(rows []row, comma byte) *table {
 	if t := headedBy(rows, comma, true); t != nil {
 		return t
 	}
@@ -231,14 +231,14 @@ func headedBy(rows []row, comma byte, known bool) *table {
 		message, others, short := 0, 0, true
 		for _, n := range names {
 			short = short && len(n) < 80 && !strings.ContainsAny(n, "{}\n")
-			message = max(message, rank(messageRole, n))
+			message = max(message, rankColumnName(messageRole, n))
 			for r := timeRole; r < numRoles; r++ {
-				if rank(r, n) >= 45 {
+				if rankColumnName(r, n) >= 45 {
 					others++
 					break
 				}
 			}
-			if _, ok := moment(n); ok || clockIn.MatchString(n) || !known && numeral.MatchString(n) {
+			if _, ok := parseTimeCell(n); ok || clockIn.MatchString(n) || !known && numeral.MatchString(n) {
 				short = false
 			}
 		}
@@ -267,11 +267,11 @@ func headedBy(rows []row, comma byte, known bool) *table {
 		case len(names) < 3 && comma == ',' && quotes == 0:
 			continue
 		default: // names of another language: the cells must tell
-			if known || !telling(t, below) {
+			if known || !hasTimeAndMessage(t, below) {
 				continue
 			}
 		}
-		t.column = t.message(below)
+		t.column = t.messageColumn(below)
 		if t.column >= 0 {
 			return t
 		}
@@ -285,9 +285,9 @@ var (
 	numeral = regexp.MustCompile(`^ *[0-9]+ *$`)
 )
 
-// headless finds a table whose columns nobody names. Its cells must be quoted, or
-// any log with commas would be one.
-func headless(rows []row, comma byte) *table {
+// findHeaderlessTable detects a table without a header row. Its cells must be quoted; otherwise any
+// log with commas would match.
+func findHeaderlessTable(rows []row, comma byte) *table {
 	quoted := 0
 	for _, r := range rows {
 		if len(r.cells) != len(rows[0].cells) {
@@ -304,23 +304,23 @@ func headless(rows []row, comma byte) *table {
 		return nil
 	}
 	t := &table{comma: comma, names: make([]string, len(rows[0].cells)), header: -1}
-	if !telling(t, rows) {
+	if !hasTimeAndMessage(t, rows) {
 		return nil
 	}
-	if t.column = t.message(rows); t.column < 0 {
+	if t.column = t.messageColumn(rows); t.column < 0 {
 		return nil
 	}
 	return t
 }
 
-// telling reports whether the rows have a column of times and one of words.
-func telling(t *table, rows []row) bool {
+// hasTimeAndMessage reports whether rows have a column of timestamps and a column of messages.
+func hasTimeAndMessage(t *table, rows []row) bool {
 	times, words := make([]int, len(t.names)), make([]int, len(t.names))
 	for _, r := range rows {
 		for i, c := range r.cells[:min(len(r.cells), len(t.names))] {
-			if _, ok := moment(c); ok {
+			if _, ok := parseTimeCell(c); ok {
 				times[i]++
-			} else if wordy(c) {
+			} else if looksLikeMessage(c) {
 				words[i]++
 			}
 		}
@@ -333,12 +333,12 @@ func telling(t *table, rows []row) bool {
 	return timed && worded
 }
 
-// message is the column that most rows have their message in, or -1.
-func (t *table) message(rows []row) int {
+// messageColumn returns the column that holds the message in most rows, or -1.
+func (t *table) messageColumn(rows []row) int {
 	votes := map[int]int{}
 	best := -1
 	for _, r := range rows {
-		cells := t.cells(r)
+		cells := t.namedCells(r)
 		if m := rolesOf(cells)[messageRole]; m >= 0 && m < len(t.names) {
 			if votes[m]++; best < 0 || votes[m] > votes[best] {
 				best = m
@@ -348,15 +348,15 @@ func (t *table) message(rows []row) int {
 	return best
 }
 
-// cells are those of a row with the names of their columns. An object in a cell,
-// such as labels, is taken apart.
-func (t *table) cells(r row) []cell {
+// namedCells returns the cells of a row with their column names. A JSON object in a cell, such as
+// labels, is flattened.
+func (t *table) namedCells(r row) []cell {
 	values := r.cells
 	if extra := len(values) - len(t.names); extra > 0 && len(t.names) > 1 {
 		// The message has commas, and nobody quoted it.
 		at := len(t.names) - 1
 		for i, n := range t.names {
-			if rank(messageRole, n) >= 70 {
+			if rankColumnName(messageRole, n) >= 70 {
 				at = i
 				break
 			}
@@ -373,16 +373,16 @@ func (t *table) cells(r row) []cell {
 		out = append(out, cell{name: name, value: v})
 	}
 	for i, v := range values {
-		if i < len(t.names) && strings.HasPrefix(v, "{") && rank(messageRole, t.names[i]) == 0 &&
+		if i < len(t.names) && strings.HasPrefix(v, "{") && rankColumnName(messageRole, t.names[i]) == 0 &&
 			t.names[i] != "" && len(v) < 1<<14 && gjson.Valid(v) {
-			out = flat(out, t.names[i], t.names[i], gjson.Parse(v), v, 0)
+			out = flattenObject(out, t.names[i], t.names[i], gjson.Parse(v), v, 0)
 		}
 	}
 	return out
 }
 
-// rows takes the records of a table.
-func (d *Desk) rows(s *sheet, t *table, r *bufio.Reader) error {
+// readTable writes the records of a table to s.
+func (d *Desk) readTable(s *logWriter, t *table, r *bufio.Reader) error {
 	in := &rowReader{r: r, comma: t.comma}
 	for n := 0; ; n++ {
 		x, err := in.next()
@@ -390,13 +390,13 @@ func (d *Desk) rows(s *sheet, t *table, r *bufio.Reader) error {
 		case errors.Is(err, io.EOF):
 			return nil
 		case err != nil:
-			return early(err)
+			return explainTruncation(err)
 		case n <= t.header:
 			continue
 		}
-		cells := t.cells(x)
+		cells := t.namedCells(x)
 		if eventRecord(cells) {
-			if err := s.event(cells, x.line); err != nil {
+			if err := s.writeEvent(cells, x.line); err != nil {
 				return err
 			}
 			continue
@@ -405,7 +405,7 @@ func (d *Desk) rows(s *sheet, t *table, r *bufio.Reader) error {
 		if t.column < len(cells) && strings.TrimSpace(cells[t.column].value) != "" {
 			found[messageRole] = t.column
 		}
-		if _, err := s.record(cells, found, x.line); err != nil {
+		if _, err := s.writeRecord(cells, found, x.line); err != nil {
 			return err
 		}
 	}

@@ -26,7 +26,7 @@ func TextSize(paths []string) int64 {
 		if err != nil {
 			continue
 		}
-		in := &counter{r: f}
+		in := &byteCounter{r: f}
 		r := bufio.NewReaderSize(in, 16)
 		head, _ := r.Peek(16) // a shorter file has less
 		packing := PackingOf(head)

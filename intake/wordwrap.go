@@ -13,8 +13,8 @@ const mostWordColumns = 200
 
 // wordWrapOf tells by some lines whether they were broken between words: nearly all that
 // begin no record begin with a word that had no room in the line above. It answers nil for others.
-func wordWrapOf(lines [][]byte) *wrap {
-	w := &wrap{atWords: true}
+func wordWrapOf(lines [][]byte) *lineWrap {
+	w := &lineWrap{atWords: true}
 	records := 0
 	for _, line := range lines {
 		if beginsRecord(line) {
@@ -48,7 +48,7 @@ func beginsRecord(line []byte) bool {
 }
 
 // continuesWords reports whether a line is the rest of the one above.
-func (w *wrap) continuesWords(above, line []byte) bool {
+func (w *lineWrap) continuesWords(above, line []byte) bool {
 	if len(above) == 0 || len(line) == 0 || line[0] <= ' ' || beginsRecord(line) {
 		return false
 	}

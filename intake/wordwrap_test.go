@@ -23,7 +23,7 @@ func TestWordWrap(t *testing.T) {
 		t.Fatal("the broken lines were not noticed")
 	}
 	var lines []string
-	err := w.joined(bufio.NewReader(strings.NewReader(brokenBetweenWords)), func(line []byte, _ int64) error {
+	err := w.eachUnwrappedLine(bufio.NewReader(strings.NewReader(brokenBetweenWords)), func(line []byte, _ int64) error {
 		lines = append(lines, string(line))
 		return nil
 	})

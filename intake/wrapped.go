@@ -10,9 +10,8 @@ import (
 	"unicode/utf8"
 )
 
-// A wrap says how a terminal, or what copied from it, broke the lines of a log: at a
-// number of columns, so that a record goes on in the next line.
-type wrap struct {
+// A lineWrap describes how a terminal hard-wrapped the lines of a log at a fixed number of columns.
+type lineWrap struct {
 	columns int
 	atWords bool    // between words; see wordwrap.go
 	start   [8]byte // how records begin, see startOf
@@ -24,9 +23,9 @@ func startOf(line []byte) (s [8]byte) {
 	for i := range s {
 		switch {
 		case i >= len(line):
-		case line[i] == ' ' || digit(line[i]):
+		case line[i] == ' ' || isDigit(line[i]):
 			s[i] = '0'
-		case letter(line[i]):
+		case isLetter(line[i]):
 			s[i] = 'a'
 		default:
 			s[i] = line[i]
@@ -51,7 +50,7 @@ const (
 // wrapOf tells by the beginning of a text whether its lines were broken: none is longer
 // than those that are followed by the middle of a record, while behind a shorter one a
 // new record begins. It answers nil for other texts.
-func wrapOf(head []byte) *wrap {
+func wrapOf(head []byte) *lineWrap {
 	lines := bytes.Split(bytes.TrimRight(head, "\r\n"), []byte{'\n'})
 	if len(lines) < 5 {
 		return nil
@@ -65,7 +64,7 @@ func wrapOf(head []byte) *wrap {
 	if w := wordWrapOf(lines); w != nil {
 		return w
 	}
-	w := &wrap{}
+	w := &lineWrap{}
 	for _, line := range lines {
 		w.columns = max(w.columns, utf8.RuneCount(line))
 	}
@@ -74,7 +73,7 @@ func wrapOf(head []byte) *wrap {
 	}
 	starts, short, full := map[[8]byte]int{}, 0, 0
 	for i, line := range lines[1:] {
-		if w.full(lines[i]) || isBanner(line) {
+		if w.fillsRow(lines[i]) || isBanner(line) {
 			continue
 		}
 		short++
@@ -88,7 +87,7 @@ func wrapOf(head []byte) *wrap {
 	}
 	rest, indented, records := 0, 0, 0
 	for i, line := range lines[1:] {
-		if !w.full(lines[i]) {
+		if !w.fillsRow(lines[i]) {
 			continue
 		}
 		if full++; startOf(lines[i]) == w.start {
@@ -113,9 +112,9 @@ func isBanner(line []byte) bool {
 	return len(line) == 0 || bytes.HasPrefix(line, []byte("==> ")) || bytes.HasPrefix(line, []byte("     "))
 }
 
-// full reports whether a line reaches to the last column. One in which somebody replaced
-// names afterwards may be a tenth shorter, if it ends within quotes.
-func (w *wrap) full(line []byte) bool {
+// fillsRow reports whether line reaches the last column. A line that ends inside quotes may be a
+// tenth shorter, to allow for names that were replaced afterwards.
+func (w *lineWrap) fillsRow(line []byte) bool {
 	if len(line)*10 < w.columns*9 || line[0] == '{' && json.Valid(line) { // a whole object has no rest
 		return false
 	}
@@ -125,7 +124,7 @@ func (w *wrap) full(line []byte) bool {
 
 // goesOn reports whether a line is the rest of the one above, and whether a blank was lost
 // between them: terminals drop those at the end of a line.
-func (w *wrap) goesOn(above, line []byte) (more, blank bool) {
+func (w *lineWrap) goesOn(above, line []byte) (more, blank bool) {
 	if w.atWords {
 		more = w.continuesWords(above, line)
 		return more, more && !bytes.HasSuffix(above, []byte(" "))
@@ -133,16 +132,15 @@ func (w *wrap) goesOn(above, line []byte) (more, blank bool) {
 	if startOf(line) == w.start {
 		return false, false
 	}
-	if w.full(above) {
+	if w.fillsRow(above) {
 		return true, false
 	}
 	blank = utf8.RuneCount(above) == w.columns-1
 	return blank, blank
 }
 
-// joined are the lines of a text as they were before they were broken, each with the
-// number of its first line there.
-func (w *wrap) joined(r *bufio.Reader, each func(line []byte, n int64) error) error {
+// eachUnwrappedLine calls each with every rejoined line and the number of its first row.
+func (w *lineWrap) eachUnwrappedLine(r *bufio.Reader, each func(line []byte, n int64) error) error {
 	var record, above []byte
 	n, first := int64(0), int64(0)
 	for {
@@ -178,7 +176,7 @@ func (w *wrap) joined(r *bufio.Reader, each func(line []byte, n int64) error) er
 			if errors.Is(err, io.EOF) {
 				err = nil
 			}
-			return early(err)
+			return explainTruncation(err)
 		}
 	}
 }

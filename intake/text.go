@@ -11,25 +11,25 @@ import (
 	"time"
 )
 
-// A shape is what the beginning of a text shows it to be.
-type shape struct {
+// A textFormat is the format detected from the start of a text.
+type textFormat struct {
 	encoding encoding
 	table    *table
 	document *document
-	wrap     *wrap
+	wrap     *lineWrap
 	newest   bool // its newest line stands first
 }
 
-// converted reports whether its lines cannot be read as they stand.
-func (s shape) converted() bool {
+// needsConversion reports whether the text must be converted before it can be parsed.
+func (s textFormat) needsConversion() bool {
 	return s.encoding != utf8Text || s.table != nil || s.document != nil || s.wrap != nil || s.newest
 }
 
 // shapeOf looks at the beginning of a text, or, if whole, at all of it.
-func shapeOf(head []byte, whole bool) shape {
-	s := shape{encoding: encodingOf(head)}
+func shapeOf(head []byte, whole bool) textFormat {
+	s := textFormat{encoding: encodingOf(head)}
 	if s.encoding != utf8Text {
-		head, _ = io.ReadAll(decoded(bytes.NewReader(head), s.encoding))
+		head, _ = io.ReadAll(newUTF8Reader(bytes.NewReader(head), s.encoding))
 	}
 	head = bytes.TrimPrefix(head, []byte(mark))
 	if !isText(head) {
@@ -42,7 +42,7 @@ func shapeOf(head []byte, whole bool) shape {
 	}
 	if s.wrap = wrapOf(head); s.wrap != nil {
 		var whole []byte
-		_ = s.wrap.joined(bufio.NewReader(bytes.NewReader(head)), func(line []byte, _ int64) error {
+		_ = s.wrap.eachUnwrappedLine(bufio.NewReader(bytes.NewReader(head)), func(line []byte, _ int64) error {
 			whole = append(append(whole, line...), '\n')
 			return nil
 		})
@@ -61,16 +61,16 @@ func shapeOf(head []byte, whole bool) shape {
 
 // shapeOf is the function of that name, and leaves a text alone that is to be read as it
 // stands.
-func (d *Desk) shapeOf(head []byte, whole bool) shape {
+func (d *Desk) shapeOf(head []byte, whole bool) textFormat {
 	s := shapeOf(head, whole)
 	if d.Plain == nil || s.document == nil && s.table == nil && !s.newest {
 		return s
 	}
 	if s.encoding != utf8Text {
-		head, _ = io.ReadAll(decoded(bytes.NewReader(head), s.encoding))
+		head, _ = io.ReadAll(newUTF8Reader(bytes.NewReader(head), s.encoding))
 	}
 	if d.Plain(bytes.TrimPrefix(head, []byte(mark))) {
-		return shape{encoding: s.encoding}
+		return textFormat{encoding: s.encoding}
 	}
 	return s
 }
@@ -79,7 +79,7 @@ func (d *Desk) shapeOf(head []byte, whole bool) shape {
 // nothing else are followed on their own: pages of log services put them above each
 // line, in the reader's own time zone.
 func newestFirst(head []byte) bool {
-	var o order
+	var o timeOrder
 	for len(head) > 0 && (o.rises < 3 || o.falls > o.rises) {
 		line := head
 		if nl := bytes.IndexByte(head, '\n'); nl >= 0 {
@@ -90,24 +90,23 @@ func newestFirst(head []byte) bool {
 		text := string(line[:min(len(line), 400)])
 		if t, ok := stampIn(text); ok {
 			series := ""
-			if _, alone := moment(text); alone {
+			if _, alone := parseTimeCell(text); alone {
 				series = "alone"
 			}
 			o.add(series, t)
 		}
 	}
-	return o.falling(3)
+	return o.isNewestFirst(3)
 }
 
-// An order counts how the times of records follow one another, for each writer
-// alone.
-type order struct {
+// A timeOrder counts how often timestamps rise and fall between consecutive records of each writer.
+type timeOrder struct {
 	last         map[string]time.Time
 	rises, falls int
 	fallen       time.Duration
 }
 
-func (o *order) add(writer string, t time.Time) {
+func (o *timeOrder) add(writer string, t time.Time) {
 	if o.last == nil {
 		o.last = map[string]time.Time{}
 	}
@@ -126,28 +125,27 @@ func (o *order) add(writer string, t time.Time) {
 	}
 }
 
-// falling reports whether the newest of at least so many stands first. Lines of
-// threads that pass one another, and two logs one after the other, make a fall or
-// two.
-func (o *order) falling(least int) bool {
+// isNewestFirst reports whether at least least records are sorted newest first. It tolerates the
+// few falls caused by interleaved threads or concatenated logs.
+func (o *timeOrder) isNewestFirst(least int) bool {
 	return o.falls >= least-1 && o.falls > 10*o.rises && (o.falls > 2 || o.fallen > time.Millisecond)
 }
 
-// A sheet is the lines of a log being written.
-type sheet struct {
+// A logWriter writes the lines of a converted log.
+type logWriter struct {
 	log     *Log
-	order   order
+	order   timeOrder
 	records int64
 }
 
-// count makes positions count records if most of them stand on one line.
-func (s *sheet) count() {
+// numberByRecord switches positions from lines to records if most records share one line.
+func (s *logWriter) numberByRecord() {
 	l := s.log
-	if s.records < 2 || l.places.distinct()*2 > s.records {
+	if s.records < 2 || l.places.countPositions()*2 > s.records {
 		return
 	}
 	l.Counted = true
-	var p places
+	var p lineMap
 	n := int64(0)
 	for i := range l.lines {
 		if !l.joined.has(i) {
@@ -158,9 +156,9 @@ func (s *sheet) count() {
 	l.places, l.last = p, n
 }
 
-// line writes a line that stands at a place. It goes on with the one before if
-// more is set.
-func (s *sheet) line(text []byte, place int64, more bool) error {
+// writeLine writes a line with its original position. If more is set, it continues the previous
+// line.
+func (s *logWriter) writeLine(text []byte, place int64, more bool) error {
 	if more {
 		s.log.joined.set(s.log.lines)
 	}
@@ -173,22 +171,23 @@ func (s *sheet) line(text []byte, place int64, more bool) error {
 	return err
 }
 
-// words takes in a text. For the input itself it answers true if that is plain.
-func (d *Desk) words(ctx context.Context, f *Found, p part, in *bufio.Reader, whole bool) (plain bool, err error) {
+// readText converts a text stream into a log. It returns true if the stream is a top-level input of
+// plain text.
+func (d *Desk) readText(ctx context.Context, f *Found, p streamOrigin, in *bufio.Reader, whole bool) (plain bool, err error) {
 	head, _ := in.Peek(headSize)
 	shape := d.shapeOf(head, whole)
 	if shape.encoding == utf8Text && !isText(head) {
 		return p.depth == 0, errPassed
 	}
-	if p.depth == 0 && p.packed == 0 && !shape.converted() {
+	if p.depth == 0 && p.packed == 0 && !shape.needsConversion() {
 		return true, nil
 	}
 	if p.depth > 0 && shape.document != nil && shape.document.manifest {
 		return false, errPassed
 	}
-	log := &Log{Name: p.name, Written: p.written, text: &text{in: &d.kept}}
-	s := &sheet{log: log}
-	file := &counting{r: decoded(reading{ctx, in}, shape.encoding)}
+	log := &Log{Name: p.name, Written: p.written, text: &storedText{in: &d.kept}}
+	s := &logWriter{log: log}
+	file := &lineCountingReader{r: newUTF8Reader(contextReader{ctx, in}, shape.encoding)}
 	r, release := borrowReader(&lineReaders, file, mostLine)
 	defer release()
 	if b, _ := r.Peek(len(mark)); string(b) == mark {
@@ -198,25 +197,25 @@ func (d *Desk) words(ctx context.Context, f *Found, p part, in *bufio.Reader, wh
 	switch {
 	case shape.document != nil:
 		form := ""
-		form, err = d.records(s, shape.document, r)
+		form, err = d.readDocument(s, shape.document, r)
 		forms = append(forms, form)
 	case shape.table != nil:
-		err = d.rows(s, shape.table, r)
-		forms = append(forms, shape.table.form())
+		err = d.readTable(s, shape.table, r)
+		forms = append(forms, shape.table.describe())
 	case shape.wrap != nil:
-		err = shape.wrap.joined(r, func(line []byte, n int64) error { return s.line(line, n, false) })
+		err = shape.wrap.eachUnwrappedLine(r, func(line []byte, n int64) error { return s.writeLine(line, n, false) })
 		forms = append(forms, fmt.Sprintf("lines wrapped at %d columns", shape.wrap.columns))
 	case shape.newest:
 		err = plainLines(s, r)
 	default:
-		text := &counting{r: r}
+		text := &lineCountingReader{r: r}
 		_, err = io.CopyBuffer(log.text, text, make([]byte, min(len(head)+1, 32<<10)))
-		log.lines, err = text.lines(), early(err)
+		log.lines, err = text.lines(), explainTruncation(err)
 	}
 	if !log.Counted {
 		log.last = file.lines()
 	}
-	if e := log.text.done(); err == nil {
+	if e := log.text.finish(); err == nil {
 		err = e
 	}
 	if log.lines == 0 {
@@ -225,8 +224,8 @@ func (d *Desk) words(ctx context.Context, f *Found, p part, in *bufio.Reader, wh
 		}
 		return false, err
 	}
-	if shape.newest || shape.document != nil && s.order.falling(2) || shape.table != nil && s.order.falling(2) {
-		if e := d.turn(log); e != nil && err == nil {
+	if shape.newest || shape.document != nil && s.order.isNewestFirst(2) || shape.table != nil && s.order.isNewestFirst(2) {
+		if e := d.reverseRecords(log); e != nil && err == nil {
 			err = e
 		}
 		forms = append(forms, "newest first")
@@ -244,7 +243,7 @@ const mostLine = 1 << 18
 
 // plainLines takes lines as they are. Lines without a stamp go on with the one
 // above, if the text begins with one that has a stamp.
-func plainLines(s *sheet, r *bufio.Reader) error {
+func plainLines(s *logWriter, r *bufio.Reader) error {
 	n := int64(0)
 	stamped := false
 	for {
@@ -258,7 +257,7 @@ func plainLines(s *sheet, r *bufio.Reader) error {
 			if ok {
 				s.order.add("", t)
 			}
-			if e := s.line(bytes.TrimRight(line, "\r\n"), n, stamped && !ok); e != nil {
+			if e := s.writeLine(bytes.TrimRight(line, "\r\n"), n, stamped && !ok); e != nil {
 				return e
 			}
 			for err == bufio.ErrBufferFull { // the rest of a line that is too long
@@ -269,7 +268,7 @@ func plainLines(s *sheet, r *bufio.Reader) error {
 		case errors.Is(err, io.EOF):
 			return nil
 		case err != nil:
-			return early(err)
+			return explainTruncation(err)
 		}
 	}
 }

@@ -2,14 +2,13 @@ package intake
 
 import "bytes"
 
-// backwards hands the lines of a text to each, the last one first, with their
-// numbers.
-func (t *text) backwards(lines int64, each func(line []byte, n int64) error) error {
+// eachLineReversed calls each with every line and its number, from last to first.
+func (t *storedText) eachLineReversed(lines int64, each func(line []byte, n int64) error) error {
 	var rest, room []byte // the start of the frame behind, whose line goes on in front
 	n := lines
 	ended := true // the text's own last newline ends no line of its own
 	for i := len(t.frames) - 1; i >= 0; i-- {
-		data, _, err := t.piece(t.frames[i].from, room)
+		data, _, err := t.frameAt(t.frames[i].from, room)
 		if err != nil {
 			return err
 		}
@@ -42,30 +41,29 @@ func (t *text) backwards(lines int64, each func(line []byte, n int64) error) err
 	return nil
 }
 
-// turn puts the records of a log into the opposite order. The lines of one record
-// stay as they are.
-func (d *Desk) turn(l *Log) error {
-	turned := &Log{Name: l.Name, Written: l.Written, Counted: l.Counted, Turned: true, last: l.last, text: &text{in: l.text.in}}
-	s := &sheet{log: turned}
+// reverseRecords reverses the order of a log's records. The lines within a record keep their order.
+func (d *Desk) reverseRecords(l *Log) error {
+	turned := &Log{Name: l.Name, Written: l.Written, Counted: l.Counted, Turned: true, last: l.last, text: &storedText{in: l.text.in}}
+	s := &logWriter{log: turned}
 	type kept struct {
 		line []byte
 		n    int64
 	}
 	var record []kept
-	err := l.text.backwards(l.lines, func(line []byte, n int64) error {
+	err := l.text.eachLineReversed(l.lines, func(line []byte, n int64) error {
 		record = append(record, kept{bytes.Clone(line), n})
 		if l.joined.has(n-1) && len(record) < 1<<16 {
 			return nil
 		}
 		for i := len(record) - 1; i >= 0; i-- {
-			if err := s.line(record[i].line, l.Place(record[i].n), i < len(record)-1); err != nil {
+			if err := s.writeLine(record[i].line, l.Place(record[i].n), i < len(record)-1); err != nil {
 				return err
 			}
 		}
 		record = record[:0]
 		return nil
 	})
-	if e := turned.text.done(); err == nil {
+	if e := turned.text.finish(); err == nil {
 		err = e
 	}
 	if err != nil {

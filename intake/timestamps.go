@@ -6,9 +6,9 @@ import (
 	"time"
 )
 
-// moment reads a cell that holds a time and nothing else, as services and
-// spreadsheets write it.
-func moment(s string) (time.Time, bool) {
+// parseTimeCell parses a cell that holds only a timestamp, in the formats of log services and
+// spreadsheets.
+func parseTimeCell(s string) (time.Time, bool) {
 	s = strings.Trim(s, " \t\"'\u00a0\u202f")
 	if len(s) < 8 || len(s) > 64 {
 		return time.Time{}, false
@@ -22,7 +22,7 @@ func moment(s string) (time.Time, bool) {
 	signs, digits := 0, 0
 	for i := range len(s) {
 		switch {
-		case digit(s[i]):
+		case isDigit(s[i]):
 			digits++
 		case s[i] == ':':
 			signs++
@@ -45,7 +45,7 @@ var spaces = strings.NewReplacer("\u202f", " ", "\u00a0", " ", " @ ", " ", " at 
 
 // layouts of times that begin with no year. Months stand before days where a
 // slash parts them: that is enough to tell how lines follow one another. The
-// reader of the log decides by all its dates; see slashed.
+// reader of the log decides by all its dates; see hasSlashDate.
 var layouts = []string{
 	"Jan 2, 2006 15:04:05.999999999", "Jan 2, 2006 15:04:05.999999999 MST", "Jan 2, 2006, 3:04:05.999999999 PM", "Jan 2, 2006 3:04:05.999999999 PM",
 	"January 2, 2006 15:04:05.999999999", "January 2nd 2006, 15:04:05.999999999", "January 2nd 2006, 15:04:05.999",
@@ -58,11 +58,12 @@ var layouts = []string{
 	"1/2/06 3:04:05.999999999 PM", "1/2/06 15:04:05.999999999", "2006/1/2 15:04:05.999999999", "2006/1/2 15:04", "2006-1-2 15:04:05", "2006-01-02 15:04",
 }
 
-// slashed reports whether a time has a date such as 05/06/2024.
-func slashed(s string) bool {
+// hasSlashDate reports whether a time has a date such as 05/06/2024.
+func hasSlashDate(s string) bool {
 	day, rest, _ := strings.Cut(s, "/")
 	month, year, ok := strings.Cut(rest, "/")
-	return ok && len(day) <= 2 && number(day) > 0 && len(month) <= 2 && number(month) > 0 && len(year) > 4 && number(year[:4]) > 0
+	return ok && len(day) <= 2 && parseDigits(day) > 0 && len(month) <= 2 && parseDigits(month) > 0 && len(year) > 4 &&
+		parseDigits(year[:4]) > 0
 }
 
 // sinceEpoch reads seconds, milliseconds, microseconds or nanoseconds since 1970.
@@ -92,12 +93,13 @@ func sinceEpoch(s string) (time.Time, bool) {
 	return t.UTC(), t.Year() > 1990 && t.Year() < 2100
 }
 
-func digit(c byte) bool { return c-'0' <= 9 }
+func isDigit(c byte) bool { return c-'0' <= 9 }
 
-func number(s string) int {
+// parseDigits returns the value of a string of decimal digits, or -1.
+func parseDigits(s string) int {
 	n := 0
 	for i := range len(s) {
-		if !digit(s[i]) {
+		if !isDigit(s[i]) {
 			return -1
 		}
 		n = n*10 + int(s[i]-'0')
@@ -111,14 +113,15 @@ func stampAt(s string) (time.Time, int) {
 	if len(s) < 19 || s[4] != '-' && s[4] != '/' && s[4] != '.' || s[7] != s[4] || s[10] != 'T' && s[10] != ' ' && s[10] != '_' || s[13] != ':' || s[16] != ':' {
 		return time.Time{}, 0
 	}
-	y, m, d, h, mi, sec := number(s[:4]), number(s[5:7]), number(s[8:10]), number(s[11:13]), number(s[14:16]), number(s[17:19])
+	y, m, d, h, mi, sec := parseDigits(s[:4]), parseDigits(s[5:7]), parseDigits(s[8:10]), parseDigits(s[11:13]), parseDigits(s[14:16]),
+		parseDigits(s[17:19])
 	if y < 1990 || m < 1 || m > 12 || d < 1 || d > 31 || h < 0 || h > 24 || mi < 0 || mi > 59 || sec < 0 || sec > 60 {
 		return time.Time{}, 0
 	}
 	n, nanos := 19, 0
-	if n+1 < len(s) && (s[n] == '.' || s[n] == ',') && digit(s[n+1]) {
+	if n+1 < len(s) && (s[n] == '.' || s[n] == ',') && isDigit(s[n+1]) {
 		unit := int(1e8)
-		for n++; n < len(s) && digit(s[n]); n++ {
+		for n++; n < len(s) && isDigit(s[n]); n++ {
 			nanos += int(s[n]-'0') * unit
 			unit /= 10
 		}
@@ -138,13 +141,13 @@ func stampAt(s string) (time.Time, int) {
 		if space {
 			n++
 		}
-	case len(rest) >= 5 && (rest[0] == '+' || rest[0] == '-') && number(rest[1:3]) >= 0:
+	case len(rest) >= 5 && (rest[0] == '+' || rest[0] == '-') && parseDigits(rest[1:3]) >= 0:
 		w, minutes := 5, rest[3:5]
 		if rest[3] == ':' && len(rest) >= 6 {
 			w, minutes = 6, rest[4:6]
 		}
-		if m := number(minutes); m >= 0 {
-			off := time.Duration(number(rest[1:3])*60+m) * time.Minute
+		if m := parseDigits(minutes); m >= 0 {
+			off := time.Duration(parseDigits(rest[1:3])*60+m) * time.Minute
 			if rest[0] == '-' {
 				off = -off
 			}
@@ -166,7 +169,7 @@ func stampIn(line string) (time.Time, bool) {
 			if i := strings.Index(line, key); i >= 0 {
 				value := strings.TrimLeft(line[i+len(key):], " ")
 				if end := strings.IndexAny(strings.TrimPrefix(value, `"`), `",}`); end > 0 {
-					if t, ok := moment(strings.TrimPrefix(value, `"`)[:end]); ok {
+					if t, ok := parseTimeCell(strings.TrimPrefix(value, `"`)[:end]); ok {
 						return t, true
 					}
 				}
@@ -174,7 +177,7 @@ func stampIn(line string) (time.Time, bool) {
 		}
 	}
 	for i := 0; i+8 < len(line) && i < 200; i++ {
-		if i > 0 && (digit(line[i-1]) || letter(line[i-1]) && line[i-1] != 'T') {
+		if i > 0 && (isDigit(line[i-1]) || isLetter(line[i-1]) && line[i-1] != 'T') {
 			continue
 		}
 		switch c := line[i]; {
@@ -201,4 +204,4 @@ func stampIn(line string) (time.Time, bool) {
 // noYear stands for the year that a stamp does not say.
 const noYear = 2000
 
-func letter(c byte) bool { return c|0x20 >= 'a' && c|0x20 <= 'z' }
+func isLetter(c byte) bool { return c|0x20 >= 'a' && c|0x20 <= 'z' }
