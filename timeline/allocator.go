@@ -37,13 +37,13 @@ const (
 	largeSlab = 16 << 20 // spares page faults; used once a quarter of it was cut
 )
 
-// renew takes the full part of s, if it has one, and gives it an empty one.
-func (a *allocator) renew(s *strip) {
+// replacePart takes the full part of s, if it has one, and gives it an empty one.
+func (a *allocator) replacePart(s *strip) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if s.part == nil {
 		a.strips++
-		s.part = a.part(0)
+		s.part = a.newPart(0)
 		return
 	}
 	if len(s.parts) == 0 {
@@ -51,16 +51,16 @@ func (a *allocator) renew(s *strip) {
 	}
 	s.parts = append(s.parts, s.part)
 	if a.full += cap(s.part); a.limit > 0 && a.full > a.limit {
-		a.evict()
+		a.spillFullParts()
 	}
-	s.part = a.part(min(sizeClass(cap(s.part))+1, sizeClass(max(openLimit/a.strips, crowdedPart)), sizes-1))
+	s.part = a.newPart(min(sizeClass(cap(s.part))+1, sizeClass(max(openLimit/a.strips, crowdedPart)), sizes-1))
 }
 
 // sizeClass returns the class of the largest part that fits into n bytes.
 func sizeClass(n int) int { return bits.Len(uint(n/firstPart)) - 1 }
 
-// part returns an empty part of a size class.
-func (a *allocator) part(class int) []byte {
+// newPart returns an empty part of a size class.
+func (a *allocator) newPart(class int) []byte {
 	size := firstPart << class
 	for c := class; c < sizes; c++ {
 		n := len(a.free[c])
@@ -87,9 +87,9 @@ func (a *allocator) part(class int) []byte {
 	return p
 }
 
-// evict moves all full parts to the temporary file, in the order in which groups are
+// spillFullParts moves all full parts to the temporary file, in the order in which groups are
 // judged. If the file cannot take them, they and all later ones stay in memory.
-func (a *allocator) evict() {
+func (a *allocator) spillFullParts() {
 	slices.SortFunc(a.holders, func(x, y *strip) int { return cmp.Compare(x.key.group, y.key.group) })
 	extents, err := a.spill.write(a.holders)
 	if err != nil {
@@ -108,7 +108,7 @@ func (a *allocator) evict() {
 
 // finish is called when no more rows come. If a temporary file is in use, the rest of
 // the rows go there too, which leaves the memory to the judge.
-func (a *allocator) finish(feeds []*feed) {
+func (a *allocator) finish(feeds []*sourceFeed) {
 	if a.spill.size > 0 && a.limit > 0 {
 		a.holders = a.holders[:0]
 		for _, f := range feeds {
@@ -117,7 +117,7 @@ func (a *allocator) finish(feeds []*feed) {
 				a.holders = append(a.holders, s)
 			}
 		}
-		a.evict()
+		a.spillFullParts()
 	}
 	a.holders, a.slab, a.free = nil, nil, [sizes][][]byte{}
 }

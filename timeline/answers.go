@@ -11,9 +11,9 @@ import (
 // mostAnswers is how many answers to status commands of one source are kept: the newest.
 const mostAnswers = 1 << 14
 
-// answer keeps what a node answered to a status command. It stands in no lane: a status
-// shows no messages, and their absence from it says nothing.
-func (f *feed) answer(e *raftdiag.Event) {
+// addStatus stores a node's response to a status command. It belongs to no lane: a status output
+// shows no messages, so their absence from it proves nothing.
+func (f *sourceFeed) addStatus(e *raftdiag.Event) {
 	if len(f.answers) == mostAnswers {
 		f.answers = slices.Delete(f.answers, 0, mostAnswers/4)
 	}
@@ -23,9 +23,9 @@ func (f *feed) answer(e *raftdiag.Event) {
 }
 
 // collectAnswers puts the answers of all sources into the order of the inputs.
-func (t *Timelines) collectAnswers(feeds []*feed) {
+func (t *Timelines) collectAnswers(feeds []*sourceFeed) {
 	feeds = slices.Clone(feeds)
-	slices.SortStableFunc(feeds, func(a, b *feed) int { return cmp.Compare(a.order, b.order) })
+	slices.SortStableFunc(feeds, func(a, b *sourceFeed) int { return cmp.Compare(a.order, b.order) })
 	for _, f := range feeds {
 		t.answers = append(t.answers, f.answers...)
 	}

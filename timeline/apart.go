@@ -12,8 +12,8 @@ import (
 // events of some groups and all events that name none. What a store has to know of the
 // others' groups is little: samples of who wrote about which.
 
-// An apart is what a store knows of groups that others hold.
-type apart struct {
+// A remoteGroups is what a store knows about the groups that other stores hold.
+type remoteGroups struct {
 	first  bool // this store has the lines without a group for its own
 	voices map[string][]laneKey
 }
@@ -31,7 +31,7 @@ type Sample struct {
 // all groups: up to MostSampled for each writer and node. One store is the first: it
 // takes the lines that name no group for a group, where no line names any.
 func (s *Store) Apart(first bool, samples map[string][]Sample) {
-	s.apart = &apart{first: first, voices: map[string][]laneKey{}}
+	s.apart = &remoteGroups{first: first, voices: map[string][]laneKey{}}
 	for source, list := range samples {
 		for _, x := range list {
 			s.apart.voices[source] = append(s.apart.voices[source], laneKey{writer: x.Writer, group: x.Group, node: x.Node})
@@ -39,11 +39,11 @@ func (s *Store) Apart(first bool, samples map[string][]Sample) {
 	}
 }
 
-// elsewhere reports whether another store has the lines without a group for its own.
-func (a *apart) elsewhere() bool { return a != nil && !a.first }
+// ungroupedIsRemote reports whether another store owns the lines without a group.
+func (a *remoteGroups) ungroupedIsRemote() bool { return a != nil && !a.first }
 
-// named reports whether a line of any store names a group.
-func (a *apart) named() bool {
+// hasNamedGroup reports whether a line in any store names a group.
+func (a *remoteGroups) hasNamedGroup() bool {
 	if a == nil {
 		return false
 	}
@@ -55,28 +55,28 @@ func (a *apart) named() bool {
 	return false
 }
 
-// told reports whether the node of any line of any store is known.
-func (a *apart) told(node func(source, writer, group string) raftdiag.NodeID) bool {
+// hasKnownNode reports whether the node of any line in any store is known.
+func (a *remoteGroups) hasKnownNode(node func(source, writer, group string) raftdiag.NodeID) bool {
 	if a == nil {
 		return false
 	}
 	for source, list := range a.voices {
-		if slices.ContainsFunc(list, func(k laneKey) bool { return whose(source, k, node) != 0 }) {
+		if slices.ContainsFunc(list, func(k laneKey) bool { return nodeOfLane(source, k, node) != 0 }) {
 			return true
 		}
 	}
 	return false
 }
 
-func whose(source string, k laneKey, node func(source, writer, group string) raftdiag.NodeID) raftdiag.NodeID {
+func nodeOfLane(source string, k laneKey, node func(source, writer, group string) raftdiag.NodeID) raftdiag.NodeID {
 	if k.node == 0 && node != nil {
 		return node(source, k.writer, k.group)
 	}
 	return k.node
 }
 
-// groups counts the groups of all stores, exactly up to manyGroups.
-func (a *apart) groups(own []string, node func(source, writer, group string) raftdiag.NodeID) int {
+// countGroups counts the groups of all stores, exactly up to manyGroups.
+func (a *remoteGroups) countGroups(own []string, node func(source, writer, group string) raftdiag.NodeID) int {
 	if a == nil {
 		return len(own)
 	}
@@ -86,7 +86,7 @@ func (a *apart) groups(own []string, node func(source, writer, group string) raf
 	}
 	for source, list := range a.voices {
 		for _, k := range list {
-			if !all[k.group] && k.group != "" && whose(source, k, node) != 0 {
+			if !all[k.group] && k.group != "" && nodeOfLane(source, k, node) != 0 {
 				all[k.group] = true
 			}
 		}
@@ -94,8 +94,8 @@ func (a *apart) groups(own []string, node func(source, writer, group string) raf
 	return len(all)
 }
 
-// keys are the lanes of a source, in this store and by samples in others.
-func (f *feed) keys() iter.Seq[laneKey] {
+// laneKeys yields the lanes of a source: those in this store, and samples of those in others.
+func (f *sourceFeed) laneKeys() iter.Seq[laneKey] {
 	return func(yield func(laneKey) bool) {
 		for key := range maps.Keys(f.strips) {
 			if !yield(key) {
@@ -116,7 +116,8 @@ func (f *feed) keys() iter.Seq[laneKey] {
 // Signs ends the intake of a store that got only what Speakers and Answers need, and
 // returns timelines without groups.
 func (s *Store) Signs(node func(source, writer, group string) raftdiag.NodeID) *Timelines {
-	t := &Timelines{store: s, groups: map[string]map[raftdiag.NodeID]*strand{}, common: map[raftdiag.NodeID][]segment{}, Unattributed: map[string]int64{}}
+	t := &Timelines{store: s, groups: map[string]map[raftdiag.NodeID]*nodeRows{}, common: map[raftdiag.NodeID][]segment{},
+		Unattributed: map[string]int64{}}
 	t.collectSpeakers(s.feeds, node)
 	t.collectAnswers(s.feeds)
 	return t
@@ -128,4 +129,4 @@ func (t *Timelines) Hear(from *Timelines) {
 }
 
 // Speaks reports whether events of a kind make speakers or answers.
-func Speaks(k raftdiag.Kind) bool { return speaks(k) || k == raftdiag.StatusSeen }
+func Speaks(k raftdiag.Kind) bool { return isSpeakerEvent(k) || k == raftdiag.StatusSeen }

@@ -22,7 +22,9 @@ func (l *Lane) All(k raftdiag.Kind, lo, hi int) []Proof {
 }
 
 // placesOf are the places of a kind's events from lo up to hi.
-func (l *Lane) placesOf(k raftdiag.Kind, lo, hi int) []int32 { return between(l.byKind[k&63], lo, hi) }
+func (l *Lane) placesOf(k raftdiag.Kind, lo, hi int) []int32 {
+	return placesBetween(l.byKind[k&63], lo, hi)
+}
 
 // Passed reports whether patience ran out in the lane between two places: in
 // rounds, or by the clock where the lane shows no rounds at all.
@@ -30,14 +32,14 @@ func (l *Lane) Passed(p Patience, factor, i, j int) bool {
 	if l.HasRounds() {
 		return j-i > factor*p.Rounds && l.Rounds(i, j) >= factor*p.Rounds // a round has a row of its own
 	}
-	return l.span(i, j) >= time.Duration(factor)*p.Clock
+	return l.elapsed(i, j) >= time.Duration(factor)*p.Clock
 }
 
 // atOnce reports whether less time passed between two places than between two
 // heartbeats, however many rounds arrived in it.
 func (l *Lane) atOnce(i, j int) bool {
-	d := l.span(i, j)
-	return d > 0 && d < l.beat()
+	d := l.elapsed(i, j)
+	return d > 0 && d < l.heartbeatInterval()
 }
 
 // An ApplyStall is a time in which a lane's applied index stays behind its
@@ -80,7 +82,7 @@ func (l *Lane) applyStall(p Patience, applies []Step, rows []int32) (ApplyStall,
 	k := 0
 	var waits *ApplyStall // for storage, and goes on
 	for _, c := range l.commits {
-		inc := l.Incarnations[l.incarnation(int(c.At))]
+		inc := l.Incarnations[l.incarnationAt(int(c.At))]
 		for k < len(applies) && (int(applies[k].At) < inc.Begin || applies[k].Value < c.Value && int(applies[k].At) < inc.End) {
 			k++
 		}
@@ -90,13 +92,13 @@ func (l *Lane) applyStall(p Patience, applies []Step, rows []int32) (ApplyStall,
 		}
 		open, until := reached == inc.End && inc.End == l.hi, reached
 		if rows != nil {
-			n := last(rows, reached)
+			n := lastIndexBefore(rows, reached)
 			if n < 0 || int(rows[n]) <= int(c.At) {
 				continue // no row between the two shows that applied stays behind
 			}
 			until = int(rows[n])
 		}
-		shown := first(applies, inc.Begin)
+		shown := firstStepFrom(applies, inc.Begin)
 		if shown < 0 || rows == nil && shown > int(c.At) {
 			continue // the kind has not been shown yet
 		}
@@ -110,11 +112,11 @@ func (l *Lane) applyStall(p Patience, applies []Step, rows []int32) (ApplyStall,
 		if !(p.Complete && open) && l.atOnce(int(c.At), until) {
 			continue // what had piled up arrived, and the loop goes through it
 		}
-		if rows == nil && !l.missing(c, until, factor*p.Rounds) {
+		if rows == nil && !l.isApplyMissing(c, until, factor*p.Rounds) {
 			continue // a line or two may be lost
 		}
 		a := ApplyStall{Commit: c.Value, CommitBy: Proof{l, int(c.At)}, Open: open, To: min(reached, l.hi-1)}
-		before, _ := known(applies, int(c.At)+1)
+		before, _ := valueBefore(applies, int(c.At)+1)
 		for n := len(applies) - 1; n >= 0; n-- {
 			if s := applies[n]; int(s.At) >= inc.Begin && int(s.At) < until+1 && s.Value < c.Value {
 				a.Applied, a.AppliedBy = s.Value, Proof{l, int(s.At)}
@@ -123,14 +125,15 @@ func (l *Lane) applyStall(p Patience, applies []Step, rows []int32) (ApplyStall,
 		}
 		a.Moving = a.Applied > before
 		if rows != nil {
-			if n := last(rows, reached); n >= 0 && int(rows[n]) > int(c.At) {
+			if n := lastIndexBefore(rows, reached); n >= 0 && int(rows[n]) > int(c.At) {
 				a.AppliedBy = Proof{l, int(rows[n])}
 			}
 		}
 		if f, ok := l.First(raftdiag.ApplyFailed, int(c.At), until+1); ok {
 			a.Failed = f
 		}
-		if a.Unstored = l.unstored(p, c, until); a.Unstored.OK() && (a.Moving || !open || !l.Passed(p, healedFactor, int(c.At), until)) {
+		if a.Unstored = l.findUnstoredCommit(p, c, until); a.Unstored.OK() &&
+			(a.Moving || !open || !l.Passed(p, healedFactor, int(c.At), until)) {
 			if waits == nil && l.Passed(p, healedFactor, int(c.At), until) {
 				waits = &a
 			}
@@ -144,15 +147,15 @@ func (l *Lane) applyStall(p Patience, applies []Step, rows []int32) (ApplyStall,
 	return ApplyStall{}, false
 }
 
-// unstored looks for why a commit is not applied in the node's own storage: an
-// entry that others hold is committed, and can be applied only where it is
-// stored. It is found where the lane says that storage takes the entry later,
-// or not at all, and patience does not run out after that.
-func (l *Lane) unstored(p Patience, c Step, until int) Proof {
+// findUnstoredCommit checks whether the node's own storage explains why a commit is not applied: an
+// entry that others hold is committed, but can be applied only once it is stored locally. It
+// returns a proof if the lane shows storage taking the entry later or never, and patience does not
+// run out after that.
+func (l *Lane) findUnstoredCommit(p Patience, c Step, until int) Proof {
 	var late Proof
 	for i := int(c.At) + 1; i <= until && i < l.hi; i++ {
 		switch r := l.rec(i); {
-		case r.wide():
+		case r.isWide():
 		case r.kind == raftdiag.Appended && max(raftdiag.Index(r.a), raftdiag.Index(r.d)) >= c.Value,
 			r.kind == raftdiag.LogRow && r.has(raftdiag.HasLast) && r.has(raftdiag.HasUnstable) && raftdiag.Index(r.a)-min(raftdiag.Index(r.a), raftdiag.Index(r.d)) >= c.Value:
 			if !late.OK() || l.Passed(p, 1, i, until) {
@@ -169,10 +172,10 @@ func (l *Lane) unstored(p Patience, c Step, until int) Proof {
 	return late
 }
 
-// missing reports whether enough commits follow one that no line says is
-// applied, or a client gave up on its entry. Where the lane's lines of applies
-// have gaps, lines are lost, and it takes more.
-func (l *Lane) missing(c Step, end, enough int) bool {
+// isApplyMissing reports whether enough commits follow one that is never logged as applied, or a
+// client timed out on its entry. More are required if the lane's apply lines have gaps, which means
+// that lines were lost.
+func (l *Lane) isApplyMissing(c Step, end, enough int) bool {
 	enough = l.beyondChance(enough)
 	n := 0
 	for _, o := range l.commits {
@@ -188,7 +191,7 @@ func (l *Lane) missing(c Step, end, enough int) bool {
 		case raftdiag.ApplyFailed:
 			return true
 		case raftdiag.ProposalTimedOut:
-			if r.has(raftdiag.HasIndex) && !r.wide() && raftdiag.Index(r.a) <= c.Value {
+			if r.has(raftdiag.HasIndex) && !r.isWide() && raftdiag.Index(r.a) <= c.Value {
 				return true
 			}
 		}
@@ -203,7 +206,7 @@ func (l *Lane) beyondChance(enough int) int {
 	said, gaps := 0, 0
 	var before raftdiag.Index
 	for _, i := range l.byKind[raftdiag.Applied] {
-		if l.rec(int(i)).wide() {
+		if l.rec(int(i)).isWide() {
 			continue
 		}
 		e := l.Event(int(i))
@@ -228,8 +231,8 @@ func runBeyondChance(lost, all int, chance float64) int {
 	return n
 }
 
-// first is the first place of the steps that is not before begin, or -1.
-func first(steps []Step, begin int) int {
+// firstStepFrom returns the place of the first step at or after begin, or -1.
+func firstStepFrom(steps []Step, begin int) int {
 	for _, s := range steps {
 		if int(s.At) >= begin {
 			return int(s.At)
@@ -313,7 +316,7 @@ func (l *Lane) Untold(p Patience) (wait, applied Proof, ok bool) {
 // which pack keeps the index first.
 func (l *Lane) indexOf(i int32) (raftdiag.Index, bool) {
 	r := l.rec(int(i))
-	if r.wide() {
+	if r.isWide() {
 		e := l.store.wide.at(r.a)
 		return e.Index, e.Has(raftdiag.HasIndex)
 	}
@@ -347,7 +350,7 @@ func (l *Lane) sameEntry(i raftdiag.Index, before int) bool {
 		}
 		at = int(l.lasts[k].At)
 		// An accept is sent in the term in which the entry came.
-		if r := l.rec(at); r.kind == raftdiag.Sent && !r.wide() && r.has(raftdiag.HasTerm) {
+		if r := l.rec(at); r.kind == raftdiag.Sent && !r.isWide() && r.has(raftdiag.HasTerm) {
 			proposed = raftdiag.Term(r.a >> 32)
 		}
 	}
@@ -378,7 +381,8 @@ func (l *Lane) sameEntry(i raftdiag.Index, before int) bool {
 func (l *Lane) sentIn(i raftdiag.Index, at int) raftdiag.Term {
 	for k := max(l.lo, at-blockRows); k < min(l.hi, at+blockRows); k++ {
 		r := l.rec(k)
-		if r.kind != raftdiag.Sent || r.mtype != raftdiag.MsgApp || r.wide() || !r.has(raftdiag.HasTerm|raftdiag.HasIndex|raftdiag.HasEntries) {
+		if r.kind != raftdiag.Sent || r.mtype != raftdiag.MsgApp || r.isWide() ||
+			!r.has(raftdiag.HasTerm|raftdiag.HasIndex|raftdiag.HasEntries) {
 			continue
 		}
 		if from := raftdiag.Index(r.b); from < i && i <= from+raftdiag.Index(uint32(r.d)) {
@@ -405,12 +409,12 @@ func (l *Lane) Transferring(i int) bool {
 		}
 	}
 	for c, places := range l.sends.all() {
-		if c.Type == raftdiag.MsgTimeoutNow && len(between(places, begin, i)) > 0 {
+		if c.Type == raftdiag.MsgTimeoutNow && len(placesBetween(places, begin, i)) > 0 {
 			return true
 		}
 	}
 	for c, places := range l.receives.all() {
-		if c.Type == raftdiag.MsgTransferLeader && len(between(places, begin, i)) > 0 {
+		if c.Type == raftdiag.MsgTransferLeader && len(placesBetween(places, begin, i)) > 0 {
 			return true
 		}
 	}
@@ -443,7 +447,7 @@ func (t *Timeline) LostSends(c Channel) []Proof {
 	}
 	var covered, lost []Proof
 	vague := false
-	down := t.outages(p.From, p.To)
+	down := t.peerDowntimes(p.From, p.To)
 	for k, i := range p.Sends {
 		vague = vague || p.Vague(k)
 		if int(i) < lo || int(i) > hi || (p.ReceiveOf[k] < 0 || p.Vague(k)) && inGaps(down, i) {
@@ -457,28 +461,28 @@ func (t *Timeline) LostSends(c Channel) []Proof {
 		}
 	}
 	if !vague {
-		if len(lost) > 0 && (t.lossy(c, len(lost), len(covered)) || t.byChance(c, lost)) {
+		if len(lost) > 0 && (t.isLinkLossy(c, len(lost), len(covered)) || t.byChance(c, lost)) {
 			return nil
 		}
 		return lost
 	}
 	if x := t.lossesOf(p.To); len(x.holes) > 0 {
-		covered = slices.DeleteFunc(covered, func(s Proof) bool { return x.hole(t.stretch(c.From, c.To, s.I, s.I)) })
+		covered = slices.DeleteFunc(covered, func(s Proof) bool { return x.overlapsHole(t.expectedReceiveRange(c.From, c.To, s.I, s.I)) })
 	}
 	n := len(covered) - len(p.Receives)
 	if c.Type == raftdiag.MsgProp {
 		n -= p.To.col.forwards
 	}
-	if n <= 0 || t.lossy(c, n, len(covered)) || t.explains(p.To, n, len(covered)) || t.byChance(c, covered[len(covered)-n:]) {
+	if n <= 0 || t.isLinkLossy(c, n, len(covered)) || t.lineLossExplains(p.To, n, len(covered)) || t.byChance(c, covered[len(covered)-n:]) {
 		return nil
 	}
 	return covered[len(covered)-n:]
 }
 
-// outages are the stretches of a lane between the last message that reached
-// another node's process and the first one that reached it when it had started
-// again, or the next term: by then others know better than to wait for it.
-func (t *Timeline) outages(from, to *Lane) []gap {
+// peerDowntimes returns the ranges of from's lane between the last message that reached the peer's
+// process and the first one after its restart, or the next term, by which time others no longer
+// wait for it.
+func (t *Timeline) peerDowntimes(from, to *Lane) []gap {
 	var out []gap
 	for k := 1; k < len(to.Incarnations); k++ {
 		begin := int32(to.Incarnations[k].Begin)
@@ -521,14 +525,14 @@ func inGaps(list []gap, i int32) bool {
 // byChance reports whether the receiver's log lacks so many lines around the
 // time of some sends that theirs may be among them.
 func (t *Timeline) byChance(c Channel, sends []Proof) bool {
-	lo, hi := t.stretch(c.From, c.To, sends[0].I, sends[len(sends)-1].I)
+	lo, hi := t.expectedReceiveRange(c.From, c.To, sends[0].I, sends[len(sends)-1].I)
 	return len(sends) < t.Chance(t.Lane(c.To), lo, hi)
 }
 
-// lossy reports whether messages of other types between the two nodes are
-// missing as often as n of all are: then the way loses whatever it is given, or
-// the logs lack lines, and it is not about this type.
-func (t *Timeline) lossy(c Channel, n, all int) bool {
+// isLinkLossy reports whether other message types between the two nodes are missing at the same
+// rate as n out of all. Then the link or the logs are lossy, and the loss is not specific to this
+// type.
+func (t *Timeline) isLinkLossy(c Channel, n, all int) bool {
 	sent, missing := 0, 0
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgAppResp, raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp} {
 		if mt == c.Type {
@@ -606,7 +610,7 @@ func (t *Timeline) UnpairedTail(c Channel) []Proof {
 	var out []Proof
 	var down []gap
 	if p.From != nil && p.To != nil {
-		down = t.outages(p.From, p.To)
+		down = t.peerDowntimes(p.From, p.To)
 	}
 	for k, i := range p.Sends {
 		if p.ReceiveOf[k] >= 0 {
@@ -675,7 +679,7 @@ func (l *Lane) Committed() bool {
 func (l *Lane) FirstEntry() (Proof, string, bool) {
 	for i := l.lo; i < l.hi; i++ {
 		r := l.rec(i)
-		if r.wide() {
+		if r.isWide() {
 			continue
 		}
 		switch {
@@ -700,17 +704,17 @@ func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 	}
 	var match raftdiag.Index
 	known := false
-	if k := last(l.progress(n), ten.End); k >= 0 && int(l.progress(n)[k]) >= ten.Begin {
-		if r := l.rec(int(l.progress(n)[k])); r.has(raftdiag.HasMatch) {
+	if k := lastIndexBefore(l.progressRows(n), ten.End); k >= 0 && int(l.progressRows(n)[k]) >= ten.Begin {
+		if r := l.rec(int(l.progressRows(n)[k])); r.has(raftdiag.HasMatch) {
 			match, known = raftdiag.Index(r.a), true
 		}
 	}
-	for _, i := range between(l.receives.of(Channel{n, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
-		if r := l.rec(int(i)); !r.reject() && r.has(raftdiag.HasIndex) && (!r.has(raftdiag.HasTerm) || raftdiag.Term(r.a>>32) == ten.Term) {
+	for _, i := range placesBetween(l.receives.placesOf(Channel{n, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
+		if r := l.rec(int(i)); !r.isReject() && r.has(raftdiag.HasIndex) && (!r.has(raftdiag.HasTerm) || raftdiag.Term(r.a>>32) == ten.Term) {
 			match, known = max(match, raftdiag.Index(r.b)), true
 		}
 	}
-	if !known && len(l.sends.of(Channel{ten.Leader, n, raftdiag.MsgApp})) == 0 && len(l.failures[n]) == 0 || match >= commit {
+	if !known && len(l.sends.placesOf(Channel{ten.Leader, n, raftdiag.MsgApp})) == 0 && len(l.failures[n]) == 0 || match >= commit {
 		return Stall{}, false
 	}
 	from := ten.Begin

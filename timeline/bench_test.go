@@ -47,9 +47,9 @@ func BenchmarkPair(b *testing.B) {
 	b.ReportAllocs()
 	b.ResetTimer()
 	for b.Loop() {
-		for _, w := range tl.ways() {
+		for _, w := range tl.nodePairs() {
 			for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgAppResp, raftdiag.MsgHeartbeat} {
-				tl.pair(Channel{w.from, w.to, mt})
+				tl.pairChannel(Channel{w.from, w.to, mt})
 			}
 		}
 	}

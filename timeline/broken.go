@@ -11,7 +11,7 @@ import (
 // behind place j, or may have: stamps jump, or the role falls back to follower
 // at the same term.
 func (l *Lane) RestartBetween(i, j int) bool {
-	if l.incarnation(i) != l.incarnation(j) {
+	if l.incarnationAt(i) != l.incarnationAt(j) {
 		return true
 	}
 	a, ok1 := l.RoleAt(i + 1)
@@ -40,10 +40,10 @@ func (l *Lane) BrokenRows() []Proof {
 	for _, i := range l.byKind[raftdiag.LogRow] {
 		i := int(i)
 		r := l.rec(i)
-		if r.wide() {
+		if r.isWide() {
 			continue
 		}
-		if k := l.incarnation(i); k != inc {
+		if k := l.incarnationAt(i); k != inc {
 			inc, committed = k, false
 		}
 		last, commit, app := r.a, r.b, r.c
@@ -72,7 +72,7 @@ func (t *Timeline) BelowMatch(ten *Tenure) (row, match Proof, ok bool) {
 	var by Proof
 	for i := ten.Begin; i < ten.End; i++ {
 		r := l.rec(i)
-		if r.wide() {
+		if r.isWide() {
 			continue
 		}
 		switch r.kind {
@@ -81,7 +81,7 @@ func (t *Timeline) BelowMatch(ten *Tenure) (row, match Proof, ok bool) {
 				best, by = raftdiag.Index(r.a), Proof{l, i}
 			}
 		case raftdiag.Received:
-			if r.mtype == raftdiag.MsgAppResp && !r.reject() && r.has(raftdiag.HasIndex|raftdiag.HasTerm) &&
+			if r.mtype == raftdiag.MsgAppResp && !r.isReject() && r.has(raftdiag.HasIndex|raftdiag.HasTerm) &&
 				raftdiag.Term(r.a>>32) == ten.Term && raftdiag.Index(r.b) > best && (r.to == 0 || l.store.nodes.list[r.to] == l.Node) {
 				best, by = raftdiag.Index(r.b), Proof{l, i}
 			}
@@ -104,7 +104,7 @@ func (t *Timeline) BelowMatch(ten *Tenure) (row, match Proof, ok bool) {
 // OwnMatchBehind finds a leader whose own Progress row stays below what its
 // storage holds, for longer than patience.
 func (l *Lane) OwnMatchBehind(ten *Tenure, p Patience) (row, stored Proof, match, reach raftdiag.Index, ok bool) {
-	rows := between(l.progress(l.Node), ten.Begin, ten.End)
+	rows := placesBetween(l.progressRows(l.Node), ten.Begin, ten.End)
 	if len(rows) == 0 {
 		return
 	}
@@ -116,7 +116,7 @@ func (l *Lane) OwnMatchBehind(ten *Tenure, p Patience) (row, stored Proof, match
 	match = raftdiag.Index(r.a)
 	for i := ten.Begin; i < at; i++ {
 		o := l.rec(i)
-		if o.wide() {
+		if o.isWide() {
 			continue
 		}
 		var have raftdiag.Index
@@ -135,9 +135,9 @@ func (l *Lane) OwnMatchBehind(ten *Tenure, p Patience) (row, stored Proof, match
 	return
 }
 
-// unordered is how many files begin up to a place of which nothing says that
-// they follow those before.
-func (l *Lane) unordered(i int) (n int) {
+// countUnorderedFiles counts the files that start up to place i and are not known to follow their
+// predecessors.
+func (l *Lane) countUnorderedFiles(i int) (n int) {
 	for _, inc := range l.Incarnations {
 		if inc.Begin > i {
 			break
@@ -152,11 +152,11 @@ func (l *Lane) unordered(i int) (n int) {
 // Panic is the lane's last panic.
 func (l *Lane) Panic() (Proof, bool) { return l.Last(raftdiag.Panicked, l.hi) }
 
-// left reports whether an answer left the node before the end of its
-// incarnation. One that waits for the disk is printed when it is made, and a
-// process that dies meanwhile has promised nothing. Its hand-over shows it, or
-// its receipt; a lane without hand-overs shows it by going on.
-func (t *Timeline) left(l *Lane, i, end int) bool {
+// responseWasSent reports whether a response left the node before its incarnation ended. A response
+// that waits for the disk is logged when it is created, and a process that dies meanwhile has
+// promised nothing. The evidence is its hand-over or its receipt or, in a lane without hand-overs,
+// that the lane continues.
+func (t *Timeline) responseWasSent(l *Lane, i, end int) bool {
 	r := l.rec(i)
 	if l.handed.has(r.mtype) {
 		return l.handOver(i, DefaultPatience) == Yes
@@ -178,7 +178,7 @@ func (t *Timeline) left(l *Lane, i, end int) bool {
 
 // HasLeft reports whether a response left its node before the process ended.
 func (t *Timeline) HasLeft(p Proof) bool {
-	return t.left(p.Lane, p.I, p.Lane.Incarnations[p.Lane.incarnation(p.I)].End)
+	return t.responseWasSent(p.Lane, p.I, p.Lane.Incarnations[p.Lane.incarnationAt(p.I)].End)
 }
 
 // isReceived reports whether the receiver's log shows the message that a lane sends at place i.
@@ -196,7 +196,7 @@ func (t *Timeline) isHandedOver(l *Lane, i int) bool {
 
 // CommitBetween returns the first line between two places that shows an index to be committed, or no proof.
 func (l *Lane) CommitBetween(lo, hi int, index raftdiag.Index) Proof {
-	for _, s := range within(l.commits, lo, hi) {
+	for _, s := range stepsBetween(l.commits, lo, hi) {
 		if s.Value >= index {
 			return Proof{l, int(s.At)}
 		}
@@ -218,9 +218,10 @@ func (t *Timeline) LostAfterRestart(l *Lane) (ack, row Proof, index, last raftdi
 			if c.Type != raftdiag.MsgAppResp || c.From != l.Node {
 				continue
 			}
-			for _, i := range between(places, was.Begin, was.End) {
-				if r := l.rec(int(i)); !r.reject() && r.has(raftdiag.HasIndex|raftdiag.HasTerm) &&
-					(raftdiag.Term(r.a>>32) > term || raftdiag.Term(r.a>>32) == term && raftdiag.Index(r.b) > index) && t.left(l, int(i), was.End) {
+			for _, i := range placesBetween(places, was.Begin, was.End) {
+				if r := l.rec(int(i)); !r.isReject() && r.has(raftdiag.HasIndex|raftdiag.HasTerm) &&
+					(raftdiag.Term(r.a>>32) > term || raftdiag.Term(r.a>>32) == term && raftdiag.Index(r.b) > index) &&
+					t.responseWasSent(l, int(i), was.End) {
 					ack, index, term = Proof{l, int(i)}, raftdiag.Index(r.b), raftdiag.Term(r.a>>32)
 				}
 			}
@@ -230,7 +231,7 @@ func (t *Timeline) LostAfterRestart(l *Lane) (ack, row Proof, index, last raftdi
 		}
 		for i := now.Begin; i < now.End && i < now.Begin+4*blockRows; i++ {
 			r := l.rec(i)
-			if r.wide() {
+			if r.isWide() {
 				if e := l.Event(i); e.Kind == raftdiag.Booted && e.Has(raftdiag.HasLast) {
 					if e.Last < index {
 						return ack, Proof{l, i}, index, e.Last, true
@@ -263,8 +264,9 @@ func (t *Timeline) TermLostAfterRestart(l *Lane) (vote, row Proof, was, now raft
 			if c.Type != raftdiag.MsgVoteResp && c.Type != raftdiag.MsgAppResp || c.From != l.Node {
 				continue
 			}
-			for _, i := range between(places, before.Begin, before.End) {
-				if r := l.rec(int(i)); !r.reject() && r.has(raftdiag.HasTerm) && raftdiag.Term(r.a>>32) > was && t.left(l, int(i), before.End) {
+			for _, i := range placesBetween(places, before.Begin, before.End) {
+				if r := l.rec(int(i)); !r.isReject() && r.has(raftdiag.HasTerm) && raftdiag.Term(r.a>>32) > was &&
+					t.responseWasSent(l, int(i), before.End) {
 					vote, was = Proof{l, int(i)}, raftdiag.Term(r.a>>32)
 				}
 			}
@@ -288,7 +290,7 @@ func (t *Timeline) TermLostAfterRestart(l *Lane) (vote, row Proof, was, now raft
 // Term is the term of a message that the event prints.
 func (p Proof) Term() (raftdiag.Term, bool) {
 	r := p.Lane.rec(p.I)
-	if r.wide() {
+	if r.isWide() {
 		return 0, false
 	}
 	return raftdiag.Term(r.a >> 32), r.has(raftdiag.HasTerm)
@@ -297,7 +299,7 @@ func (p Proof) Term() (raftdiag.Term, bool) {
 // Entry is index and term of a committed entry, if the event prints both.
 func (p Proof) Entry() (raftdiag.Index, raftdiag.Term, bool) {
 	r := p.Lane.rec(p.I)
-	if r.wide() {
+	if r.isWide() {
 		e := p.Event()
 		return e.Index, e.Term, e.Has(raftdiag.HasIndex | raftdiag.HasTerm)
 	}
@@ -323,7 +325,7 @@ func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 		for _, i := range places {
 			r := l.rec(int(i))
 			if seams {
-				if k := l.unordered(int(i)); k != part {
+				if k := l.countUnorderedFiles(int(i)); k != part {
 					part, term = k, 0
 				}
 			}
@@ -337,12 +339,12 @@ func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 			}
 			idx := raftdiag.Index(r.b)
 			switch {
-			case r.reject() && enough == 1 && (idx > best || before[refusal{r.b, r.d}]):
+			case r.isReject() && enough == 1 && (idx > best || before[refusal{r.b, r.d}]):
 				if before == nil {
 					before = map[refusal]bool{}
 				}
 				before[refusal{r.b, r.d}] = true
-			case !r.reject():
+			case !r.isReject():
 				if idx > best {
 					best, by = idx, Proof{l, int(i)}
 					clear(counted)
@@ -364,25 +366,24 @@ func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 		}
 	}
 	for c, places := range l.receives.all() {
-		if l.rejected[In] && c.Type == raftdiag.MsgAppResp && c.To == l.Node && scan(places, 3, l.asked(c.From)) {
+		if l.rejected[In] && c.Type == raftdiag.MsgAppResp && c.To == l.Node && scan(places, 3, l.rejectionMatcher(c.From)) {
 			return ack, reject, true
 		}
 	}
 	return Proof{}, Proof{}, false
 }
 
-// asked tells whether a rejection at place i answers an append with that
-// previous index that the leader sent after place by, beyond those that are
-// answered already. A lane without such lines tells it by the rounds that went
-// by: nothing is on the way for so long.
-func (l *Lane) asked(peer raftdiag.NodeID) func(by, i int, prev raftdiag.Index, already int) bool {
-	sends := l.sends.of(Channel{l.Node, peer, raftdiag.MsgApp})
+// rejectionMatcher returns a function that reports whether a rejection at place i responds to an
+// append with that previous index, sent after place by and not yet responded to. A lane without
+// such lines decides by elapsed rounds, since no message stays in flight that long.
+func (l *Lane) rejectionMatcher(peer raftdiag.NodeID) func(by, i int, prev raftdiag.Index, already int) bool {
+	sends := l.sends.placesOf(Channel{l.Node, peer, raftdiag.MsgApp})
 	return func(by, i int, prev raftdiag.Index, already int) bool {
 		if len(sends) == 0 {
 			return l.Rounds(by, i) >= DefaultPatience.Rounds
 		}
 		n := 0
-		for _, s := range between(sends, by, i) {
+		for _, s := range placesBetween(sends, by, i) {
 			if r := l.rec(int(s)); r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) == prev {
 				if n++; n > already {
 					return true

@@ -48,18 +48,18 @@ type Clock struct {
 	Low, High *time.Duration // over the whole time that messages cover; nil if there is no bound
 	Drift     *float64       // parts per million, the middle of what is possible; nil if little is known
 
-	regimes []regime
+	regimes []clockRegime
 }
 
-// A bound is one message's.
-type bound struct {
+// An offsetBound is the bound that one message puts on the offset between two clocks.
+type offsetBound struct {
 	x, d  int64 // time on From's clock, and the bound on the offset, both less the clock's origin
 	a, b  int32 // places in the lanes of From and To
 	upper bool
 }
 
-// A regime is a stretch without a step.
-type regime struct {
+// A clockRegime is a period in which neither clock was stepped.
+type clockRegime struct {
 	x0, d0   int64 // origin
 	up, down []point
 	b1, b2   float64 // possible slopes
@@ -67,7 +67,7 @@ type regime struct {
 	uppers   int
 	lowers   int
 	// The first and the last bound of each direction, where there is one.
-	high, low [2]bound
+	high, low [2]offsetBound
 }
 
 type point struct{ x, d float64 }
@@ -81,7 +81,7 @@ func (t *Timeline) Clock(from, to raftdiag.NodeID) *Clock {
 	}
 	mem := clockMemories.Get().(*clockMemory)
 	defer clockMemories.Put(mem)
-	uppers, lowers, x0, d0 := t.bounds(a, b, mem)
+	uppers, lowers, x0, d0 := t.offsetBounds(a, b, mem)
 	c.Pairs = len(uppers) + len(lowers)
 	if c.Pairs == 0 {
 		return c
@@ -89,15 +89,15 @@ func (t *Timeline) Clock(from, to raftdiag.NodeID) *Clock {
 	r := newRegime(x0, d0, mem, uppers, lowers)
 	if len(uppers) == 0 || len(lowers) == 0 {
 		c.Grade = oneWay
-		c.regimes = []regime{r}
-		c.sum()
+		c.regimes = []clockRegime{r}
+		c.mergeRegimes()
 		return c
 	}
-	var bounds []bound
+	var bounds []offsetBound
 	if r.b1 <= r.b2 {
-		c.regimes = []regime{r} // as nearly always: no step
+		c.regimes = []clockRegime{r} // as nearly always: no step
 	} else {
-		bounds, _ = sortRuns(slices.Concat(uppers, lowers), nil, sooner)
+		bounds, _ = sortRuns(slices.Concat(uppers, lowers), nil, precedesInBothLogs)
 	}
 	for len(bounds) > 0 {
 		n := regimeLength(bounds, mem)
@@ -110,7 +110,7 @@ func (t *Timeline) Clock(from, to raftdiag.NodeID) *Clock {
 	fitting := c.Pairs - len(bounds)
 	if len(c.regimes) > 1 {
 		// Messages that were under way during a step fit neither side.
-		c.regimes = slices.DeleteFunc(c.regimes, func(r regime) bool {
+		c.regimes = slices.DeleteFunc(c.regimes, func(r clockRegime) bool {
 			brief := min(r.uppers, r.lowers) < fewPoints
 			if brief {
 				fitting -= r.uppers + r.lowers
@@ -127,23 +127,23 @@ func (t *Timeline) Clock(from, to raftdiag.NodeID) *Clock {
 	if r := &c.regimes[0]; c.Steps == 0 && min(r.uppers, r.lowers) >= manyPoints {
 		c.Grade = accurate
 	}
-	c.sum()
+	c.mergeRegimes()
 	return c
 }
 
 // A clockMemory is what estimates are made in, one after the other.
 type clockMemory struct {
-	uppers, lowers, merged []bound
+	uppers, lowers, merged []offsetBound
 	points                 []point
 }
 
 var clockMemories = sync.Pool{New: func() any { return &clockMemory{} }}
 
-// bounds are the bounds that paired messages of two lanes give, each direction in
-// the order of a's log, less an origin. They last until the memory is used again.
-func (t *Timeline) bounds(a, b *Lane, mem *clockMemory) (uppers, lowers []bound, x0, d0 int64) {
-	ta, tb := a.tick(), b.tick()
-	add := func(out []bound, p *Pairing, upper bool) []bound {
+// offsetBounds returns the bounds from the paired messages of two lanes, relative to an origin,
+// each direction in the order of a's log. They are valid until mem is reused.
+func (t *Timeline) offsetBounds(a, b *Lane, mem *clockMemory) (uppers, lowers []offsetBound, x0, d0 int64) {
+	ta, tb := a.timeResolution(), b.timeResolution()
+	add := func(out []offsetBound, p *Pairing, upper bool) []offsetBound {
 		sender, receiver := p.From, p.To
 		for j := 0; j < len(p.SendOf); j += 1 + len(p.SendOf)/manyBounds {
 			i := p.SendOf[j]
@@ -156,9 +156,9 @@ func (t *Timeline) bounds(a, b *Lane, mem *clockMemory) (uppers, lowers []bound,
 				continue
 			}
 			if upper {
-				out = append(out, bound{x: s, d: r + tb - s, upper: true, a: sp, b: rp})
+				out = append(out, offsetBound{x: s, d: r + tb - s, upper: true, a: sp, b: rp})
 			} else {
-				out = append(out, bound{x: r, d: s - r - ta, a: rp, b: sp})
+				out = append(out, offsetBound{x: r, d: s - r - ta, a: rp, b: sp})
 			}
 		}
 		return out
@@ -174,16 +174,16 @@ func (t *Timeline) bounds(a, b *Lane, mem *clockMemory) (uppers, lowers []bound,
 			lowers = add(lowers, t.Pair(c), false)
 		}
 	}
-	uppers, mem.merged = sortRuns(uppers, mem.merged, sooner)
-	lowers, mem.merged = sortRuns(lowers, mem.merged, sooner)
+	uppers, mem.merged = sortRuns(uppers, mem.merged, precedesInBothLogs)
+	lowers, mem.merged = sortRuns(lowers, mem.merged, precedesInBothLogs)
 	mem.uppers, mem.lowers = uppers, lowers
 	switch { // the first of all is the origin
-	case len(uppers) > 0 && (len(lowers) == 0 || !sooner(&lowers[0], &uppers[0])):
+	case len(uppers) > 0 && (len(lowers) == 0 || !precedesInBothLogs(&lowers[0], &uppers[0])):
 		x0, d0 = uppers[0].x, uppers[0].d
 	case len(lowers) > 0:
 		x0, d0 = lowers[0].x, lowers[0].d
 	}
-	for _, part := range [...][]bound{uppers, lowers} {
+	for _, part := range [...][]offsetBound{uppers, lowers} {
 		for i := range part {
 			part[i].x -= x0
 			part[i].d -= d0
@@ -192,8 +192,8 @@ func (t *Timeline) bounds(a, b *Lane, mem *clockMemory) (uppers, lowers []bound,
 	return uppers, lowers, x0, d0
 }
 
-// sooner reports whether a bound comes before another in the order of both logs.
-func sooner(p, q *bound) bool { return p.a < q.a || p.a == q.a && p.b < q.b }
+// precedesInBothLogs reports whether a bound comes before another in the order of both logs.
+func precedesInBothLogs(p, q *offsetBound) bool { return p.a < q.a || p.a == q.a && p.b < q.b }
 
 // sortRuns sorts what consists of a few ascending runs, by merging them. Equal
 // ones stay in their order. It answers the list and the memory that is free
@@ -229,10 +229,10 @@ func sortRuns[T any](list, other []T, less func(a, b *T) bool) (sorted, free []T
 	return list, other
 }
 
-// tick is the resolution of the lane's stamps: the largest power of ten in
-// nanoseconds, up to a second, of which all are multiples, or 0 for a
-// nanosecond. Of a long lane some thousands of rows tell.
-func (l *Lane) tick() int64 {
+// timeResolution returns the resolution of the lane's timestamps: the largest power of ten in
+// nanoseconds, up to a second, that divides them all, or 0 for a nanosecond. A long lane is
+// sampled.
+func (l *Lane) timeResolution() int64 {
 	if t := l.ticks.Load(); t != 0 {
 		return t - 1
 	}
@@ -242,7 +242,7 @@ func (l *Lane) tick() int64 {
 }
 
 func (l *Lane) countTick() int64 {
-	g := grain{tick: int64(time.Second)}
+	g := resolutionFinder{tick: int64(time.Second)}
 	if whole := l.lo == 0 && l.hi == l.col.n; whole && l.col.tick != 0 {
 		g.tick = l.col.tick
 	} else {
@@ -256,16 +256,16 @@ func (l *Lane) countTick() int64 {
 	return g.tick
 }
 
-// A grain finds the tick of which all stamps are multiples: it begins with the
-// largest that is possible, and is divided by ten until it fits.
-type grain struct {
+// A resolutionFinder finds the tick that divides all timestamps. It starts with the largest
+// possible one and divides by ten until it fits.
+type resolutionFinder struct {
 	tick int64
 	last int64 // a multiple of the tick
 }
 
-// add takes in a stamp. What it is ahead of the one before is a small number, and
-// quick to divide.
-func (g *grain) add(t int64) {
+// add adds a timestamp. It divides the difference to the previous one, which is small and therefore
+// fast.
+func (g *resolutionFinder) add(t int64) {
 	if t == g.last {
 		return
 	}
@@ -273,14 +273,14 @@ func (g *grain) add(t int64) {
 	if t^g.last >= 0 { // else the difference may be too large for a number
 		d -= g.last
 	}
-	for !multiple(d, g.tick) {
+	for !isMultiple(d, g.tick) {
 		g.tick /= 10
 	}
 	g.last = t
 }
 
-// multiple reports whether a number is a multiple of a tick.
-func multiple(d, tick int64) bool {
+// isMultiple reports whether a number is a multiple of a tick.
+func isMultiple(d, tick int64) bool {
 	if uint64(d) < 1<<32 {
 		return uint32(d)%uint32(tick) == 0 // quicker
 	}
@@ -290,7 +290,7 @@ func multiple(d, tick int64) bool {
 // regimeLength is how many of the bounds one line can keep to, from the first
 // on. A line that keeps to some keeps to fewer, so the end is found by doubling
 // and halving.
-func regimeLength(bounds []bound, mem *clockMemory) int {
+func regimeLength(bounds []offsetBound, mem *clockMemory) int {
 	fits := func(n int) bool {
 		r := newRegime(0, 0, mem, bounds[:n])
 		return r.b1 <= r.b2
@@ -315,8 +315,8 @@ func regimeLength(bounds []bound, mem *clockMemory) int {
 
 // newRegime finds the slopes of the lines that keep to the bounds, of which each
 // direction is in order; b1 > b2 if there is none.
-func newRegime(x0, d0 int64, mem *clockMemory, lists ...[]bound) regime {
-	r := regime{x0: x0, d0: d0, x1: math.Inf(1), x2: math.Inf(-1)}
+func newRegime(x0, d0 int64, mem *clockMemory, lists ...[]offsetBound) clockRegime {
+	r := clockRegime{x0: x0, d0: d0, x1: math.Inf(1), x2: math.Inf(-1)}
 	uppers, all := 0, 0
 	for _, bounds := range lists {
 		all += len(bounds)
@@ -352,7 +352,7 @@ func newRegime(x0, d0 int64, mem *clockMemory, lists ...[]bound) regime {
 			}
 		}
 	}
-	r.up, r.down = slices.Clone(hull(up)), slices.Clone(hull(down))
+	r.up, r.down = slices.Clone(lowerHull(up)), slices.Clone(lowerHull(down))
 	for i := range r.down {
 		r.down[i].d = -r.down[i].d
 	}
@@ -362,8 +362,8 @@ func newRegime(x0, d0 int64, mem *clockMemory, lists ...[]bound) regime {
 	}
 	// gap is concave in the slope: its peak tells whether any line fits, and
 	// from the peak both ends are found by halving.
-	gap := func(b float64) float64 { return r.most(b) - r.least(b) }
-	peak := summit(gap, -maxDrift, maxDrift)
+	gap := func(b float64) float64 { return r.maxIntercept(b) - r.minIntercept(b) }
+	peak := argmaxConcave(gap, -maxDrift, maxDrift)
 	const slack = 1 // nanosecond, for what floating point rounds away
 	if gap(peak) < -slack {
 		r.b1, r.b2 = 1, -1
@@ -386,8 +386,8 @@ func newRegime(x0, d0 int64, mem *clockMemory, lists ...[]bound) regime {
 	return r
 }
 
-// summit is where a concave function is highest.
-func summit(f func(float64) float64, lo, hi float64) float64 {
+// argmaxConcave returns where the concave function f has its maximum.
+func argmaxConcave(f func(float64) float64, lo, hi float64) float64 {
 	for range 100 {
 		a, b := lo+(hi-lo)/3, hi-(hi-lo)/3
 		if f(a) < f(b) {
@@ -399,9 +399,9 @@ func summit(f func(float64) float64, lo, hi float64) float64 {
 	return (lo + hi) / 2
 }
 
-// hull is the lower convex hull of the points: those that any line below them
+// lowerHull is the lower convex hull of the points: those that any line below them
 // all can touch.
-func hull(points []point) []point {
+func lowerHull(points []point) []point {
 	for i := 1; i < len(points); i++ { // nearly always they are in order
 		if p, q := &points[i-1], &points[i]; p.x > q.x || p.x == q.x && p.d > q.d {
 			slices.SortFunc(points, func(p, q point) int { return cmp.Or(cmp.Compare(p.x, q.x), cmp.Compare(p.d, q.d)) })
@@ -421,8 +421,8 @@ func hull(points []point) []point {
 	return h
 }
 
-// most is the highest line of slope b below the upper bounds, at x = 0.
-func (r *regime) most(b float64) float64 {
+// maxIntercept is the highest line of slope b below the upper bounds, at x = 0.
+func (r *clockRegime) maxIntercept(b float64) float64 {
 	m := math.Inf(1)
 	for _, p := range r.up {
 		m = min(m, p.d-b*p.x)
@@ -430,8 +430,8 @@ func (r *regime) most(b float64) float64 {
 	return m
 }
 
-// least is the lowest line of slope b above the lower bounds, at x = 0.
-func (r *regime) least(b float64) float64 {
+// minIntercept is the lowest line of slope b above the lower bounds, at x = 0.
+func (r *clockRegime) minIntercept(b float64) float64 {
 	m := math.Inf(-1)
 	for _, p := range r.down {
 		m = max(m, p.d-b*p.x)
@@ -439,20 +439,21 @@ func (r *regime) least(b float64) float64 {
 	return m
 }
 
-// at are the lowest and the highest offset at x that a line allows.
+// offsetRangeAt returns the lowest and the highest offset at x that any line allows. The highest
+// line touches the hull edge above x, or has the nearest possible slope; likewise the lowest.
 //
 // The line that is highest at x touches the edge of the hull above x, or has
 // the nearest slope that is possible; the lowest likewise.
-func (r *regime) at(x float64) (low, high float64) {
+func (r *clockRegime) offsetRangeAt(x float64) (low, high float64) {
 	low, high = math.Inf(-1), math.Inf(1)
 	margin := 2 + 1e-9*math.Abs(x)*maxDrift // for what floating point rounds away
 	if r.uppers > 0 {
 		b := min(max(slopeAt(r.up, x, r.b1, r.b2), r.b1), r.b2)
-		high = r.most(b) + b*x + margin
+		high = r.maxIntercept(b) + b*x + margin
 	}
 	if r.lowers > 0 {
 		b := min(max(slopeAt(r.down, x, r.b2, r.b1), r.b1), r.b2)
-		low = r.least(b) + b*x - margin
+		low = r.minIntercept(b) + b*x - margin
 	}
 	return low, high
 }
@@ -470,15 +471,15 @@ func slopeAt(h []point, x, before, after float64) float64 {
 	return (h[k].d - h[k-1].d) / (h[k].x - h[k-1].x)
 }
 
-// sum puts the regimes together.
-func (c *Clock) sum() {
+// mergeRegimes combines the regimes.
+func (c *Clock) mergeRegimes() {
 	low, high := math.Inf(1), math.Inf(-1)
 	for i := range c.regimes {
 		r := &c.regimes[i]
 		// The lowest line is concave and the highest convex in x, so the ends
 		// of the stretch have the extremes.
 		for _, x := range []float64{r.x1, r.x2} {
-			l, h := r.at(x)
+			l, h := r.offsetRangeAt(x)
 			low, high = min(low, l), max(high, h)
 		}
 	}
@@ -501,11 +502,11 @@ func (c *Clock) sum() {
 // offset of the two clocks. Places a and b are those in the lanes of the
 // clock's From and To; x is the stamp on From's clock.
 func (c *Clock) latency(x, sent, received int64, a, b int32, upper bool, ticks int64) (low, high *time.Duration) {
-	r := c.regime(a, b)
+	r := c.regimeAt(a, b)
 	if r == nil {
 		return nil, nil
 	}
-	l, h := r.at(float64(x - r.x0))
+	l, h := r.offsetRangeAt(float64(x - r.x0))
 	raw := received - sent
 	// The offset is of To ahead of From; a message from To sees it with the
 	// other sign. The origin stays out of floating point.
@@ -528,9 +529,8 @@ func (c *Clock) latency(x, sent, received int64, a, b int32, upper bool, ticks i
 	return low, high
 }
 
-// regime is the stretch that two places belong to, or nil near a step, where
-// nothing is sure.
-func (c *Clock) regime(a, b int32) *regime {
+// regimeAt returns the regime that contains two places, or nil near a clock step.
+func (c *Clock) regimeAt(a, b int32) *clockRegime {
 	if c.Steps == 0 {
 		if len(c.regimes) == 0 {
 			return nil
@@ -548,7 +548,7 @@ func (c *Clock) regime(a, b int32) *regime {
 
 // encloses reports whether bounds of one direction stand on both sides of the
 // places, in both lanes.
-func (r *regime) encloses(a, b int32, upper bool) bool {
+func (r *clockRegime) encloses(a, b int32, upper bool) bool {
 	s, n := &r.low, r.lowers
 	if upper {
 		s, n = &r.high, r.uppers
@@ -556,8 +556,8 @@ func (r *regime) encloses(a, b int32, upper bool) bool {
 	return n > 0 && s[0].a <= a && a <= s[1].a && s[0].b <= b && b <= s[1].b
 }
 
-// row is the clock as the report has it.
-func (c *Clock) row() raftdiag.ClockRow {
+// reportRow returns the clock as a row of the report.
+func (c *Clock) reportRow() raftdiag.ClockRow {
 	ns := func(d *time.Duration) *int64 {
 		if d == nil {
 			return nil

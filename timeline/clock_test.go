@@ -185,7 +185,7 @@ func TestTick(t *testing.T) {
 		want   int64
 	}{{"1", 1e9}, {"1.25", 1e7}, {".123", 1e6}, {".123456", 1e3}} {
 		l := load(readEvents(t, "1 "+c.stamps+" state term=1")).Build("")[0].Lanes[0]
-		if got := l.tick(); got != c.want {
+		if got := l.timeResolution(); got != c.want {
 			t.Errorf("tick of %s is %d, want %d", c.stamps, got, c.want)
 		}
 	}

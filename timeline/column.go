@@ -42,41 +42,40 @@ const (
 
 func (r *record) source() int               { return int(r.set >> srcShift) }
 func (r *record) has(f raftdiag.Field) bool { return raftdiag.Field(r.set&setMask)&f == f }
-func (r *record) wide() bool                { return r.set&wideBit != 0 }
+func (r *record) isWide() bool              { return r.set&wideBit != 0 }
 func (r *record) role() raftdiag.Role       { return raftdiag.Role(r.flags >> roleShift & 7) }
-func (r *record) again() int                { return int(r.flags >> againShift) }
-func (r *record) reject() bool              { return r.flags&flagReject != 0 }
+func (r *record) repeatCount() int          { return int(r.flags >> againShift) }
+func (r *record) isReject() bool            { return r.flags&flagReject != 0 }
 
-// message reports whether the record is a message that left or came.
-func (r *record) message() bool {
+// isMessage reports whether the record is a sent or received message.
+func (r *record) isMessage() bool {
 	return r.kind == raftdiag.Sent || r.kind == raftdiag.Received || r.kind == raftdiag.HandedOver
 }
 
-// said is the record without its place: two records with the same say the same
-// at the same moment. twins are the numbers of the wide events, equal ones
-// alike.
-func (r *record) said(twins []uint64) record {
+// contentKey returns the record without its position, so that equal keys mean the same content at
+// the same time. twins gives equal wide events the same number.
+func (r *record) contentKey(twins []uint64) record {
 	x := *r
 	x.line = 0
 	x.flags &= 1<<againShift - 1
 	x.set &= setMask | wideBit
-	if r.wide() {
+	if r.isWide() {
 		x.a = twins[r.a]
 	}
 	return x
 }
 
-// says reports whether two records say the same at the same stamp.
-func (r *record) says(o *record, twins []uint64) bool {
+// hasSameContent reports whether two records have the same content and timestamp.
+func (r *record) hasSameContent(o *record, twins []uint64) bool {
 	if r.time != o.time || r.kind != o.kind || r.b != o.b || r.c != o.c || r.d != o.d ||
 		r.mtype != o.mtype || r.from != o.from || r.to != o.to || r.text != o.text ||
 		(r.flags^o.flags)&(1<<againShift-1) != 0 || (r.set^o.set)&(setMask|wideBit) != 0 {
 		return false
 	}
-	return r.a == o.a || r.wide() && twins[r.a] == twins[o.a]
+	return r.a == o.a || r.isWide() && twins[r.a] == twins[o.a]
 }
 
-func pair32(hi, lo uint64) (uint64, bool) {
+func packUint32s(hi, lo uint64) (uint64, bool) {
 	const limit = 1 << 32
 	return hi<<32 | lo&(limit-1), hi < limit && lo < limit
 }
@@ -87,7 +86,7 @@ func pair32(hi, lo uint64) (uint64, bool) {
 // Two things come back in another form. The peer of a message that names its
 // sender is its receiver. Of entries, hint, snapshot and count one is kept, the
 // one that is not 0: no message has two.
-func (f *feed) pack(r *record, e *raftdiag.Event) bool {
+func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 	if e.Pos.Line < 0 || e.Pos.Line >= 1<<32 || e.Set > setMask || e.Config != nil ||
 		e.Role > 7 || e.OldRole > 7 || e.Progress.State > 3 || e.EntryType > 3 {
 		return false
@@ -102,7 +101,7 @@ func (f *feed) pack(r *record, e *raftdiag.Event) bool {
 		r.flags |= flagReject
 	}
 	if e.Text != "" {
-		r.text = f.text(e.Text)
+		r.text = f.internText(e.Text)
 	}
 	ok1, ok2 := true, true
 	switch e.Kind {
@@ -121,8 +120,8 @@ func (f *feed) pack(r *record, e *raftdiag.Event) bool {
 				r.set &^= uint64(raftdiag.HasPeer)
 			}
 		}
-		r.from, r.to = f.node(from), f.node(to)
-		r.a, ok1 = pair32(uint64(e.Term), uint64(e.LogTerm))
+		r.from, r.to = f.internNode(from), f.internNode(to)
+		r.a, ok1 = packUint32s(uint64(e.Term), uint64(e.LogTerm))
 		r.b, r.c = uint64(e.Index), uint64(e.Commit)
 		tail, others := e.Entries, uint64(raftdiag.HasHint|raftdiag.HasSnapshot|raftdiag.HasCount)
 		if uint64(e.Hint)|uint64(e.Snapshot)|e.Count != 0 {
@@ -142,17 +141,17 @@ func (f *feed) pack(r *record, e *raftdiag.Event) bool {
 		if tail != 0 {
 			r.set &^= others
 		}
-		r.d, ok2 = pair32(uint64(e.EntryTerm), tail)
+		r.d, ok2 = packUint32s(uint64(e.EntryTerm), tail)
 	case raftdiag.State, raftdiag.RoleChanged, raftdiag.HardStateSaved:
-		r.from, r.to = f.node(e.Vote), f.node(e.Lead)
+		r.from, r.to = f.internNode(e.Vote), f.internNode(e.Lead)
 		r.a, r.b, r.c, r.d = uint64(e.Term), uint64(e.Commit), uint64(e.Applied), uint64(e.Last)
 	case raftdiag.Ready:
-		r.from, r.to = f.node(e.Vote), f.node(e.Lead)
-		r.a, ok1 = pair32(e.Immediate, e.Persisted)
-		r.b, ok2 = pair32(e.Entries, e.Count)
+		r.from, r.to = f.internNode(e.Vote), f.internNode(e.Lead)
+		r.a, ok1 = packUint32s(e.Immediate, e.Persisted)
+		r.b, ok2 = packUint32s(e.Entries, e.Count)
 		r.c, r.d = uint64(e.Term), uint64(e.Commit)
 	case raftdiag.ProgressRow:
-		r.from = f.node(e.Peer)
+		r.from = f.internNode(e.Peer)
 		if e.Paused {
 			r.flags |= flagPaused
 		}
@@ -171,10 +170,10 @@ func (f *feed) pack(r *record, e *raftdiag.Event) bool {
 		r.a, r.b, r.c, r.d = uint64(e.Last), uint64(e.Commit), uint64(e.Applied), e.Unstable
 	case raftdiag.Committed:
 		r.a, r.b, r.c = uint64(e.First), uint64(e.Last), uint64(e.Commit)
-		r.d, ok1 = pair32(uint64(e.Term), e.Count)
+		r.d, ok1 = packUint32s(uint64(e.Term), e.Count)
 	case raftdiag.EntryCommitted, raftdiag.Proposed, raftdiag.Proposing, raftdiag.Waiting, raftdiag.Replied,
 		raftdiag.Applied, raftdiag.ProposalDropped, raftdiag.ProposalTimedOut, raftdiag.Slow, raftdiag.ApplyFailed:
-		r.to = f.node(e.Lead)
+		r.to = f.internNode(e.Lead)
 		r.a, r.b, r.c = uint64(e.Index), uint64(e.Term), e.Size|e.Count
 		if e.Size != 0 && e.Count != 0 || e.Size != 0 && e.Has(raftdiag.HasCount) || e.Count != 0 && !e.Has(raftdiag.HasCount) || e.Duration < 0 {
 			return false
@@ -187,7 +186,7 @@ func (f *feed) pack(r *record, e *raftdiag.Event) bool {
 	case raftdiag.Panicked:
 		r.a, r.b, r.c, r.d = uint64(e.Index), uint64(e.Term), uint64(e.Commit), uint64(e.Last)
 	case raftdiag.Misconfigured:
-		r.from = f.node(e.Peer)
+		r.from = f.internNode(e.Peer)
 	case raftdiag.Stopped, raftdiag.StorageFailed, raftdiag.Garbled:
 	default:
 		return false
@@ -207,7 +206,7 @@ func unpack(r *record, e *raftdiag.Event, nodes []raftdiag.NodeID, texts []strin
 		e.Text = texts[r.text]
 	}
 	e.Pos.Line = int64(r.line)
-	e.Type, e.Reject = r.mtype, r.reject()
+	e.Type, e.Reject = r.mtype, r.isReject()
 	from, to := nodes[r.from], nodes[r.to]
 	switch r.kind {
 	case raftdiag.Sent, raftdiag.Received, raftdiag.HandedOver, raftdiag.SendFailed, raftdiag.StepFailed:
@@ -284,21 +283,21 @@ type column struct {
 	// forwards counts the received MsgProp that were dropped as repeats, of this
 	// column once it is woven.
 	forwards int
-	// tick is that of the stamps, see grain, where all of them were looked at; else 0.
+	// tick is that of the stamps, see resolutionFinder, where all of them were looked at; else 0.
 	tick int64
 }
 
-// next is the place of one more record.
-func (c *column) next() *record {
+// appendRow appends a record and returns it.
+func (c *column) appendRow() *record {
 	if c.n == len(c.rows) {
-		c.room(max(4, c.n))
+		c.grow(max(4, c.n))
 	}
 	c.n++
 	return &c.rows[c.n-1]
 }
 
-// room makes room for n more records.
-func (c *column) room(n int) {
+// grow makes room for n more records.
+func (c *column) grow(n int) {
 	if len(c.rows)-c.n >= n {
 		return
 	}

@@ -50,8 +50,8 @@ type groupLogging struct {
 func (t *Timeline) shareLogging() {
 	var all groupLogging
 	for _, l := range t.Lanes {
-		all.types[Out] |= l.types(Out)
-		all.types[In] |= l.types(In)
+		all.types[Out] |= l.messageTypes(Out)
+		all.types[In] |= l.messageTypes(In)
 		all.handed |= l.handed
 		all.commits = all.commits || l.kinds[raftdiag.Committed]+l.kinds[raftdiag.EntryCommitted] > 0
 	}
@@ -68,8 +68,8 @@ func (t *Timeline) shareLogging() {
 	}
 }
 
-// types returns the message types that the lane shows in a direction.
-func (l *Lane) types(d Direction) (s typeSet) {
+// messageTypes returns the message types that the lane shows in a direction.
+func (l *Lane) messageTypes(d Direction) (s typeSet) {
 	for mt, n := range l.printed[d] {
 		if n > 0 {
 			s |= setOf(raftdiag.MessageType(mt))
@@ -90,13 +90,13 @@ func (l *Lane) Coverage(d Direction, mt raftdiag.MessageType, p Patience) Covera
 	switch isRaftlog, others := l.IsRaftlog(), l.group.types[d]; {
 	case l.Prints(d, mt) > 0:
 		return Logged
-	case l.omits(d, mt):
+	case l.omitsType(d, mt):
 		return NotLogged
-	case isRaftlog && l.types(d) != 0:
+	case isRaftlog && l.messageTypes(d) != 0:
 		return Logged
 	case isRaftlog:
 		return Assumed
-	case !p.InfersTypes || l.types(Out)|l.types(In) == 0 && !l.BeginsWithBoot():
+	case !p.InfersTypes || l.messageTypes(Out)|l.messageTypes(In) == 0 && !l.BeginsWithBoot():
 		return NotLogged
 	case others.has(mt), others.len() > 1, others != 0 && l.kinds[raftdiag.Ready] > 0:
 		return Assumed
@@ -104,9 +104,9 @@ func (l *Lane) Coverage(d Direction, mt raftdiag.MessageType, p Patience) Covera
 	return NotLogged
 }
 
-// omits reports whether other lines show that the node sent or received messages of a type
+// omitsType reports whether other lines show that the node sent or received messages of a type
 // that its lane never logs.
-func (l *Lane) omits(d Direction, mt raftdiag.MessageType) bool {
+func (l *Lane) omitsType(d Direction, mt raftdiag.MessageType) bool {
 	if d == Out && l.group.delivered.has(mt) {
 		return true
 	}
@@ -134,7 +134,7 @@ func (l *Lane) Replicated() (asLeader, asFollower bool) {
 		}
 	}
 	rises := func(lo, hi int) bool {
-		for _, c := range within(l.commits, max(lo, first), hi) {
+		for _, c := range stepsBetween(l.commits, max(lo, first), hi) {
 			before, isKnown := l.CommitAt(int(c.At))
 			if c.Value > before && (isKnown || l.startsEmpty(int(c.At)-1)) {
 				return true
@@ -176,7 +176,7 @@ func (l *Lane) HandOverCoverage(mt raftdiag.MessageType, p Patience) Coverage {
 // HeldBack returns the messages of a channel between two places that were created and never
 // handed to the transport. It returns none if any of them was handed over.
 func (l *Lane) HeldBack(c Channel, lo, hi int, p Patience) (held []Proof) {
-	for _, i := range between(l.Sends(c), lo, hi) {
+	for _, i := range placesBetween(l.Sends(c), lo, hi) {
 		switch l.handOver(int(i), p) {
 		case Yes:
 			return nil

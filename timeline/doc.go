@@ -25,7 +25,7 @@
 //	spill.go   the temporary file for rows beyond the memory limit of allocator.go
 //	column.go  the record, and how an event is packed into it
 //	wide.go    events that do not fit into a record
-//	weave.go   the strips of one node become one lane: files in the order of
+//	merge.go   the strips of one node become one lane: files in the order of
 //	           their stamps, repeats dropped, lines without a group added
 //	group.go   the lanes of one group; runs of a process (incarnations), falls
 //	life.go    where the whole cluster began anew

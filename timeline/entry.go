@@ -6,10 +6,10 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// entry follows the entry at an index to each node. letters are all messages of the group.
-func (t *Timeline) entry(index raftdiag.Index, letters []letter) *raftdiag.EntryPath {
+// traceEntry follows the entry at an index to each node. letters holds all messages of the group.
+func (t *Timeline) traceEntry(index raftdiag.Index, letters []tracedMessage) *raftdiag.EntryPath {
 	f := Filter{Index: index, Limit: defaultLimit}
-	paths, _ := t.proposals(f)
+	paths, _ := t.traceProposals(f)
 	out := &raftdiag.EntryPath{Index: index, Leaders: paths, Nodes: make([]raftdiag.EntryProgress, len(t.Nodes))}
 	since := t.findCurrentTerm(index)
 	for k, n := range t.Nodes {
@@ -21,7 +21,7 @@ func (t *Timeline) entry(index raftdiag.Index, letters []letter) *raftdiag.Entry
 		}
 		return new(raftdiag.EntryProgress)
 	}
-	for _, m := range (&script{letters: slices.Clone(letters)}).choose(f) {
+	for _, m := range (&messageSequence{letters: slices.Clone(letters)}).filter(f) {
 		r := m.rec()
 		if r.has(raftdiag.HasTerm) && raftdiag.Term(r.a>>32) < since || m.channel.From == m.channel.To {
 			continue
@@ -40,14 +40,14 @@ func (t *Timeline) entry(index raftdiag.Index, letters []letter) *raftdiag.Entry
 func (t *Timeline) findCurrentTerm(index raftdiag.Index) (since raftdiag.Term) {
 	created := 0
 	for _, ten := range t.Tenures() {
-		c := t.course(ten, nil)
+		c := t.newTenureProgress(ten, nil)
 		if index < c.first || index > c.last {
 			continue
 		}
-		if !c.inherited(index) {
+		if !c.isInherited(index) {
 			created++
 		}
-		if !c.inherited(index) || created > 1 { // a leader may inherit either of two entries
+		if !c.isInherited(index) || created > 1 { // a leader may inherit either of two entries
 			since = ten.Term
 		}
 	}
@@ -67,7 +67,7 @@ func (l *Lane) progressOf(n raftdiag.NodeID, index raftdiag.Index) raftdiag.Entr
 		}
 		e := l.Event(int(steps[k].At))
 		isSample := e.Kind != raftdiag.Applied && e.Kind != raftdiag.Committed && e.Kind != raftdiag.EntryCommitted
-		isFirst := k == 0 || l.incarnation(int(steps[k-1].At)) != l.incarnation(int(steps[k].At))
+		isFirst := k == 0 || l.incarnationAt(int(steps[k-1].At)) != l.incarnationAt(int(steps[k].At))
 		return &raftdiag.Milestone{At: &e, OrEarlier: isFirst && (isSample || steps[k].Value > index)}
 	}
 	p.Committed = first(l.commits)
@@ -78,7 +78,7 @@ func (l *Lane) progressOf(n raftdiag.NodeID, index raftdiag.Index) raftdiag.Entr
 }
 
 // noteAppend records the first send and the first receipt of an append that carries the entry.
-func (m *letter) noteAppend(p *raftdiag.EntryProgress) {
+func (m *tracedMessage) noteAppend(p *raftdiag.EntryProgress) {
 	isSent := m.sent >= 0 && (m.received >= 0 || m.sender.handOver(int(m.sent), DefaultPatience) != No)
 	switch {
 	case isSent && p.Sent == nil:
@@ -97,10 +97,10 @@ func (m *letter) noteAppend(p *raftdiag.EntryProgress) {
 }
 
 // noteResponse records the first acknowledgment that reaches the leader, or else what became of the responses.
-func (m *letter) noteResponse(p *raftdiag.EntryProgress) {
+func (m *tracedMessage) noteResponse(p *raftdiag.EntryProgress) {
 	switch {
 	case p.Acknowledged != nil:
-	case m.rec().reject():
+	case m.rec().isReject():
 		p.Stopped = raftdiag.AppendRejected
 	case m.received >= 0 && m.receiver.Node == m.channel.To:
 		p.Acknowledged, p.Stopped = m.receiver.milestone(m.received), ""

@@ -8,11 +8,11 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// A verdict is what became of one message, and why. It is small, since every
+// A messageFate is the outcome of one message and the reason for it. It is small, since every
 // message has one; see Fate and Why.
-type verdict struct {
+type messageFate struct {
 	fate      fateCode
-	reason    reason
+	reason    fateReason
 	ambiguous bool
 	by        int32 // place of a transport error, or number of a lane
 }
@@ -36,10 +36,10 @@ var fateNames = [...]raftdiag.Fate{raftdiag.Delivered, raftdiag.LostOnWay, raftd
 
 func (f fateCode) String() string { return string(fateNames[f]) }
 
-type reason uint8
+type fateReason uint8
 
 const (
-	noReason reason = iota
+	noReason fateReason = iota
 	byTransport
 	byStray
 	strayed
@@ -66,9 +66,9 @@ const (
 	sendNotShown
 )
 
-// why words the reason of a message from node a to node b; l is the lane that
-// the verdict's place belongs to.
-func (v verdict) why(c Channel, l *Lane, lanes []*Lane) string {
+// explain describes the reason for the fate of a message on channel c. l is the lane that its place
+// refers to.
+func (v messageFate) explain(c Channel, l *Lane, lanes []*Lane) string {
 	a, b := "node "+c.From.String(), "node "+c.To.String()
 	switch v.reason {
 	case byTransport:
@@ -126,8 +126,8 @@ func (v verdict) why(c Channel, l *Lane, lanes []*Lane) string {
 	return ""
 }
 
-// A road is all that goes from one node to another.
-type road struct {
+// A directedLink holds all messages from one node to another.
+type directedLink struct {
 	t        *Timeline
 	from, to *Lane // nil if that log is missing
 	a, b     raftdiag.NodeID
@@ -139,9 +139,9 @@ type road struct {
 	goesOn   bool // to's lane goes on for its patience after its last message from a
 }
 
-// road pairs all that goes from a to b.
-func (t *Timeline) road(a, b raftdiag.NodeID) *road {
-	r := &road{t: t, from: t.Lane(a), to: t.Lane(b), a: a, b: b, first: -1, newest: [3]int32{-1, -1, -1}, heard: -1}
+// pairLink pairs all messages from a to b.
+func (t *Timeline) pairLink(a, b raftdiag.NodeID) *directedLink {
+	r := &directedLink{t: t, from: t.Lane(a), to: t.Lane(b), a: a, b: b, first: -1, newest: [3]int32{-1, -1, -1}, heard: -1}
 	var types [256]bool
 	several := 0
 	note := func(mt raftdiag.MessageType) {
@@ -152,14 +152,14 @@ func (t *Timeline) road(a, b raftdiag.NodeID) *road {
 	}
 	if r.from != nil {
 		for _, c := range r.from.sends.channels {
-			if c.From == a && c.To == b && travels(c.Type) {
+			if c.From == a && c.To == b && isNetworkMessage(c.Type) {
 				note(c.Type)
 			}
 		}
 	}
 	if r.to != nil {
 		for _, c := range r.to.receives.channels {
-			if c.From == a && c.To == b && travels(c.Type) {
+			if c.From == a && c.To == b && isNetworkMessage(c.Type) {
 				note(c.Type)
 			}
 		}
@@ -172,7 +172,7 @@ func (t *Timeline) road(a, b raftdiag.NodeID) *road {
 		}
 		p := t.Pair(Channel{a, b, raftdiag.MessageType(mt)})
 		r.pairings = append(r.pairings, p)
-		r.arrivals(p)
+		r.noteArrivals(p)
 		if n := len(p.Receives); n > 0 {
 			lastHeard = max(lastHeard, int(p.Receives[n-1]))
 		}
@@ -201,9 +201,8 @@ func (t *Timeline) road(a, b raftdiag.NodeID) *road {
 	return r
 }
 
-// arrivals notes the first and the newest sends of a channel that arrived
-// without doubt.
-func (r *road) arrivals(p *Pairing) {
+// noteArrivals records the first and the newest sends of a channel that certainly arrived.
+func (r *directedLink) noteArrivals(p *Pairing) {
 	for k, j := range p.ReceiveOf {
 		if j >= 0 && !p.Vague(k) {
 			if r.first < 0 || p.Sends[k] < r.first {
@@ -227,11 +226,10 @@ func (r *road) arrivals(p *Pairing) {
 	}
 }
 
-// began reports whether the receiver's lane had begun when place s of the
-// sender's lane was written: an earlier message arrived, an answer had come, or
-// the lane begins in a lower term, which a message of this one would have
-// ended.
-func (r *road) began(s int, rec *record) bool {
+// receiverLogHadStarted reports whether the receiver's lane had started when place s of the
+// sender's lane was written: an earlier message arrived, a response had come, or the lane starts in
+// a lower term, which a message of this term would have ended.
+func (r *directedLink) receiverLogHadStarted(s int, rec *record) bool {
 	if r.first >= 0 && int(r.first) < s || r.heard >= 0 && r.heard < s {
 		return true
 	}
@@ -242,28 +240,27 @@ func (r *road) began(s int, rec *record) bool {
 	return len(r.to.roles) > 0 && r.to.roles[0].Term > 0 && r.to.roles[0].Term < term
 }
 
-// whole reports whether every send of the channel has its receive and the
-// reverse, in order.
-func (p *Pairing) whole() bool {
+// isComplete reports whether all sends and receives of the channel are paired, in order.
+func (p *Pairing) isComplete() bool {
 	n := len(p.Sends)
 	return n == len(p.Receives) && (n == 0 || p.ReceiveOf[0] == 0 && p.ReceiveOf[n-1] == int32(n-1)) &&
 		!p.Blurred && !slices.Contains(p.ReceiveOf, -1) && !slices.Contains(p.Overtaken, true)
 }
 
-// fates says what became of every send and of every receive of one channel.
-func (r *road) fates(p *Pairing) (sends, receives []verdict) {
-	both := make([]verdict, len(p.Sends)+len(p.Receives))
+// decideFates returns the outcome of every send and receive of one channel.
+func (r *directedLink) decideFates(p *Pairing) (sends, receives []messageFate) {
+	both := make([]messageFate, len(p.Sends)+len(p.Receives))
 	sends, receives = both[:len(p.Sends)], both[len(p.Sends):]
 	for j, k := range p.SendOf {
 		switch {
 		case k < 0:
-			receives[j] = r.unseen(p, j)
+			receives[j] = r.explainMissingSend(p, j)
 		case p.Twice[j]:
-			receives[j] = verdict{fate: duplicated, reason: cameBefore}
+			receives[j] = messageFate{fate: duplicated, reason: cameBefore}
 		case p.Overtaken[j]:
-			receives[j] = verdict{fate: reordered, reason: cameLate}
+			receives[j] = messageFate{fate: reordered, reason: cameLate}
 		default:
-			receives[j] = verdict{fate: delivered, ambiguous: p.Vague(int(k))}
+			receives[j] = messageFate{fate: delivered, ambiguous: p.Vague(int(k))}
 		}
 	}
 	open := false
@@ -281,9 +278,9 @@ func (r *road) fates(p *Pairing) (sends, receives []verdict) {
 }
 
 // openFates says what became of the sends that have no receive.
-func (r *road) openFates(p *Pairing, sends []verdict) {
+func (r *directedLink) openFates(p *Pairing, sends []messageFate) {
 	mt := p.Channel.Type
-	strays := r.strays(p)
+	strays := r.findMisdelivered(p)
 	// The first and the last send that arrived without doubt, and the furthest
 	// accept that arrived later in the same term.
 	firstSure, lastSure := len(p.Sends), -1
@@ -301,7 +298,7 @@ func (r *road) openFates(p *Pairing, sends []verdict) {
 	for k := len(p.Sends) - 1; k >= 0; k-- {
 		s := int(p.Sends[k])
 		rec := r.from.rec(s)
-		accept := mt == raftdiag.MsgAppResp && !rec.reject() && rec.has(raftdiag.HasIndex|raftdiag.HasTerm)
+		accept := mt == raftdiag.MsgAppResp && !rec.isReject() && rec.has(raftdiag.HasIndex|raftdiag.HasTerm)
 		term, index := raftdiag.Term(rec.a>>32), raftdiag.Index(rec.b)
 		if p.ReceiveOf[k] >= 0 {
 			if accept {
@@ -313,57 +310,57 @@ func (r *road) openFates(p *Pairing, sends []verdict) {
 			continue
 		}
 		v := &sends[k]
-		if at := r.failure(p, k); at >= 0 {
-			*v = verdict{fate: lost, reason: byTransport, by: at}
+		if at := r.findTransportError(p, k); at >= 0 {
+			*v = messageFate{fate: lost, reason: byTransport, by: at}
 			continue
 		}
 		if other, ok := strays[k]; ok {
-			*v = verdict{fate: lost, reason: byStray, by: other}
+			*v = messageFate{fate: lost, reason: byStray, by: other}
 			continue
 		}
 		switch {
 		case handed && r.from.handOver(s, DefaultPatience) == No:
-			*v = verdict{fate: notSent, reason: heldBackHere}
+			*v = messageFate{fate: notSent, reason: heldBackHere}
 		case r.b == 0:
-			*v = verdict{fate: cannotTell, reason: noReceiver}
+			*v = messageFate{fate: cannotTell, reason: noReceiver}
 		case r.to == nil:
-			*v = verdict{fate: cannotTell, reason: noReceiverLog}
+			*v = messageFate{fate: cannotTell, reason: noReceiverLog}
 		case accept && later.ok && later.term == term && later.index >= index:
-			*v = verdict{fate: superseded, reason: coveredLater}
+			*v = messageFate{fate: superseded, reason: coveredLater}
 		case r.to.Prints(In, mt) == 0:
-			*v = verdict{fate: cannotTell, reason: receiverPrintsNone}
-		case p.Vague(k) && firstSure < k && k < lastSure && r.within(p, k, firstSure, lastSure):
-			*v = verdict{fate: lost, reason: fewerArrived, ambiguous: true}
+			*v = messageFate{fate: cannotTell, reason: receiverPrintsNone}
+		case p.Vague(k) && firstSure < k && k < lastSure && r.isBetweenArrivals(p, k, firstSure, lastSure):
+			*v = messageFate{fate: lost, reason: fewerArrived, ambiguous: true}
 		case p.Vague(k):
-			*v = verdict{fate: cannotTell, reason: whichOneIsOpen, ambiguous: true}
-		case !r.began(s, rec):
-			*v = verdict{fate: cannotTell, reason: mayBeginLater}
+			*v = messageFate{fate: cannotTell, reason: whichOneIsOpen, ambiguous: true}
+		case !r.receiverLogHadStarted(s, rec):
+			*v = messageFate{fate: cannotTell, reason: mayBeginLater}
 		case k < lastSure:
-			*v = verdict{fate: lost, reason: laterOnesShow}
+			*v = messageFate{fate: lost, reason: laterOnesShow}
 		case int(r.newest[2]) > s:
-			*v = verdict{fate: lost, reason: laterOthersShow}
+			*v = messageFate{fate: lost, reason: laterOthersShow}
 		case r.from.Rounds(s, r.from.hi) < DefaultPatience.Rounds && r.goesOn:
-			*v = verdict{fate: cannotTell, reason: senderEnds}
+			*v = messageFate{fate: cannotTell, reason: senderEnds}
 		case r.from.Rounds(s, r.from.hi) < DefaultPatience.Rounds:
-			*v = verdict{fate: inFlight, reason: logsEnd}
+			*v = messageFate{fate: inFlight, reason: logsEnd}
 		case r.goesOn:
-			*v = verdict{fate: lost, reason: receiverGoesOn}
+			*v = messageFate{fate: lost, reason: receiverGoesOn}
 		default:
-			*v = verdict{fate: cannotTell, reason: receiverEnds}
+			*v = messageFate{fate: cannotTell, reason: receiverEnds}
 		}
 	}
 }
 
-// within reports whether all sends with k's header stand between two that
-// arrived without doubt, so that the head or the tail of the receiver's log
-// cannot have swallowed the missing ones.
-func (r *road) within(p *Pairing, k, first, last int) bool {
+// isBetweenArrivals reports whether all sends with k's header lie between two that certainly
+// arrived, so that the missing receives cannot be before the start or after the end of the
+// receiver's log.
+func (r *directedLink) isBetweenArrivals(p *Pairing, k, first, last int) bool {
 	return p.vagueFrom[k] > int32(first) && p.vagueTo[k] < int32(last)
 }
 
-// unseen says why the send of a receive is not there.
-func (r *road) unseen(p *Pairing, j int) verdict {
-	v := verdict{fate: unseenSend}
+// explainMissingSend explains why receive j has no send.
+func (r *directedLink) explainMissingSend(p *Pairing, j int) messageFate {
+	v := messageFate{fate: unseenSend}
 	switch {
 	case r.a == 0:
 		v.reason = noSender
@@ -382,14 +379,14 @@ func (r *road) unseen(p *Pairing, j int) verdict {
 // failureReach is how far behind a send its transport error may stand.
 const failureReach = 256
 
-// failure is the place of what the sender's transport said about send k, or -1.
-func (r *road) failure(p *Pairing, k int) int32 {
+// findTransportError returns the place of the transport error for send k, or -1.
+func (r *directedLink) findTransportError(p *Pairing, k int) int32 {
 	fails := r.from.failures[r.b]
 	if len(fails) == 0 {
 		return -1
 	}
 	s := p.Sends[k]
-	near := between(fails, int(s)+1, int(s)+failureReach)
+	near := placesBetween(fails, int(s)+1, int(s)+failureReach)
 	if len(near) == 0 {
 		return -1
 	}
@@ -412,22 +409,22 @@ func (r *road) failure(p *Pairing, k int) int32 {
 	return -1
 }
 
-// strays are, by send, the numbers of the lanes that received it although it was
-// meant for another node.
-func (r *road) strays(p *Pairing) map[int]int32 {
+// findMisdelivered maps each send that reached the wrong node to the number of the lane that
+// received it.
+func (r *directedLink) findMisdelivered(p *Pairing) map[int]int32 {
 	var out map[int]int32
 	for n, l := range r.t.Lanes {
-		places := l.receives.of(p.Channel)
+		places := l.receives.placesOf(p.Channel)
 		if l.Node == p.Channel.To || len(places) == 0 {
 			continue
 		}
 		stray := &Pairing{From: r.from, To: l, Sends: p.Sends, Receives: places}
-		mask := stray.mask()
+		mask := stray.commonFields()
 		have := map[uint64]bool{}
-		for _, key := range keys(nil, l, places, mask) {
+		for _, key := range appendHeaderKeys(nil, l, places, mask) {
 			have[key] = true
 		}
-		for k, key := range keys(nil, r.from, p.Sends, mask) {
+		for k, key := range appendHeaderKeys(nil, r.from, p.Sends, mask) {
 			if have[key] {
 				if out == nil {
 					out = map[int]int32{}
@@ -439,9 +436,9 @@ func (r *road) strays(p *Pairing) map[int]int32 {
 	return out
 }
 
-// travels reports whether messages of the type go from node to node; others
-// are words between Raft and its own application or storage.
-func travels(mt raftdiag.MessageType) bool {
+// isNetworkMessage reports whether messages of this type pass between nodes, rather than between
+// Raft and its local application or storage.
+func isNetworkMessage(mt raftdiag.MessageType) bool {
 	switch mt {
 	case raftdiag.MsgHup, raftdiag.MsgBeat, raftdiag.MsgUnreachable, raftdiag.MsgSnapStatus, raftdiag.MsgCheckQuorum,
 		raftdiag.MsgStorageAppend, raftdiag.MsgStorageAppendResp, raftdiag.MsgStorageApply, raftdiag.MsgStorageApplyResp,
@@ -451,28 +448,28 @@ func travels(mt raftdiag.MessageType) bool {
 	return true
 }
 
-// A way is a pair of nodes between which messages go.
-type way struct{ from, to raftdiag.NodeID }
+// A nodePair is the sender and the receiver of messages.
+type nodePair struct{ from, to raftdiag.NodeID }
 
-// ways are all pairs of nodes between which any lane shows messages or failed
-// sends, sorted.
-func (t *Timeline) ways() []way { return t.waysOf(t.channels()) }
+// nodePairs returns the sorted pairs of nodes between which any lane shows messages or failed
+// sends.
+func (t *Timeline) nodePairs() []nodePair { return t.waysOf(t.channels()) }
 
-func (t *Timeline) waysOf(channels []Channel) []way {
-	out := make([]way, 0, 16)
+func (t *Timeline) waysOf(channels []Channel) []nodePair {
+	out := make([]nodePair, 0, 16)
 	for _, c := range channels {
-		if w := (way{c.From, c.To}); len(out) == 0 || out[len(out)-1] != w {
+		if w := (nodePair{c.From, c.To}); len(out) == 0 || out[len(out)-1] != w {
 			out = append(out, w)
 		}
 	}
 	failed := false
 	for _, l := range t.Lanes {
 		for n := range l.failures {
-			out, failed = append(out, way{l.Node, n}), true
+			out, failed = append(out, nodePair{l.Node, n}), true
 		}
 	}
 	if failed {
-		slices.SortFunc(out, func(a, b way) int { return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to)) })
+		slices.SortFunc(out, func(a, b nodePair) int { return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to)) })
 		out = slices.Compact(out)
 	}
 	return out
@@ -485,7 +482,7 @@ func (t *Timeline) channels() []Channel {
 	for _, l := range t.Lanes {
 		for _, x := range [...]*traffic{&l.sends, &l.receives} {
 			for _, c := range x.channels {
-				if travels(c.Type) {
+				if isNetworkMessage(c.Type) {
 					out = append(out, c)
 				}
 			}

@@ -89,15 +89,15 @@ type Place struct {
 func (t *Timeline) Place(s *Stall, n raftdiag.NodeID, pat Patience) Place {
 	p := Place{Node: n, Leader: n == s.Tenure.Leader, Lane: t.Lane(n), MatchAt: -1}
 	if p.Leader {
-		t.own(&p, s)
+		t.markLeaderGates(&p, s)
 		return p
 	}
 	if p.Lane != nil && p.Lane.Adrift {
 		p.Lane = nil
 	}
-	v := view{t: t, s: s, p: &p, pat: pat, l: s.Tenure.Lane, f: p.Lane, term: s.Tenure.Term, leader: s.Tenure.Leader}
-	v.read()
-	v.judge()
+	v := voterView{t: t, s: s, p: &p, pat: pat, l: s.Tenure.Lane, f: p.Lane, term: s.Tenure.Term, leader: s.Tenure.Leader}
+	v.collectMessages()
+	v.markGates()
 	for g := Sent; g <= Matched; g++ {
 		if p.Marks[g].Answer != Yes {
 			p.Stop = g
@@ -108,8 +108,8 @@ func (t *Timeline) Place(s *Stall, n raftdiag.NodeID, pat Patience) Place {
 	return p
 }
 
-// own is the leader's own lane: stored, then matched.
-func (t *Timeline) own(p *Place, s *Stall) {
+// markLeaderGates evaluates the leader's own lane: stored, then matched.
+func (t *Timeline) markLeaderGates(p *Place, s *Stall) {
 	for g := Sent; g <= Heard; g++ {
 		p.Marks[g] = Mark{Answer: Yes, Why: "its own entry"}
 	}
@@ -120,8 +120,8 @@ func (t *Timeline) own(p *Place, s *Stall) {
 		return
 	}
 	hi := s.To
-	if rows := l.progress(p.Node); len(rows) > 0 {
-		if k := last(rows, hi); k >= 0 && int(rows[k]) >= s.Tenure.Begin {
+	if rows := l.progressRows(p.Node); len(rows) > 0 {
+		if k := lastIndexBefore(rows, hi); k >= 0 && int(rows[k]) >= s.Tenure.Begin {
 			row := Proof{l, int(rows[k])}
 			e := row.Event()
 			p.Row = row
@@ -143,7 +143,7 @@ func (t *Timeline) own(p *Place, s *Stall) {
 	// Without a row for itself the leader's log tells.
 	for i := hi - 1; i > s.From; i-- {
 		r := l.rec(i)
-		if r.kind != raftdiag.LogRow || r.wide() || !r.has(raftdiag.HasLast) {
+		if r.kind != raftdiag.LogRow || r.isWide() || !r.has(raftdiag.HasLast) {
 			continue
 		}
 		lastIndex, unstable := raftdiag.Index(r.a), raftdiag.Index(0)
@@ -168,8 +168,8 @@ func (t *Timeline) own(p *Place, s *Stall) {
 	p.Stop = Committed
 }
 
-// A view is one voter's lane beside the leader's.
-type view struct {
+// A voterView is one voter's lane beside the leader's.
+type voterView struct {
 	t      *Timeline
 	s      *Stall
 	p      *Place
@@ -188,12 +188,12 @@ type view struct {
 	beats map[raftdiag.Index]int // cached by acksHeartbeat
 }
 
-func (v *view) channel(from, to raftdiag.NodeID, mt raftdiag.MessageType) Channel {
+func (v *voterView) channel(from, to raftdiag.NodeID, mt raftdiag.MessageType) Channel {
 	return Channel{from, to, mt}
 }
 
-// between are the places from lo up to hi.
-func between(places []int32, lo, hi int) []int32 {
+// placesBetween returns the places from lo up to hi.
+func placesBetween(places []int32, lo, hi int) []int32 {
 	a := sort.Search(len(places), func(k int) bool { return int(places[k]) >= lo })
 	b := sort.Search(len(places), func(k int) bool { return int(places[k]) >= hi })
 	return places[a:max(a, b)]
@@ -201,7 +201,7 @@ func between(places []int32, lo, hi int) []int32 {
 
 // ofTerm keeps the messages of the leader's term; a term that was not printed
 // may be it.
-func (v *view) ofTerm(l *Lane, places []int32) []int32 {
+func (v *voterView) ofTerm(l *Lane, places []int32) []int32 {
 	mine := func(i int32) bool {
 		r := l.rec(int(i))
 		return !r.has(raftdiag.HasTerm) || raftdiag.Term(r.a>>32) == v.term
@@ -219,8 +219,8 @@ func (v *view) ofTerm(l *Lane, places []int32) []int32 {
 	return out
 }
 
-// reach is the last index that an append or a snapshot brings.
-func reach(r *record) raftdiag.Index {
+// lastIndexCarried returns the last index that an append or a snapshot carries.
+func lastIndexCarried(r *record) raftdiag.Index {
 	if r.mtype == raftdiag.MsgSnap && r.has(raftdiag.HasSnapshot) {
 		return raftdiag.Index(uint32(r.d))
 	}
@@ -232,27 +232,27 @@ func saysReach(r *record) bool {
 	return r.has(raftdiag.HasIndex) || r.mtype == raftdiag.MsgSnap && r.has(raftdiag.HasSnapshot)
 }
 
-// read gathers what both lanes hold of the entry.
-func (v *view) read() {
+// collectMessages collects what both lanes show about the entry.
+func (v *voterView) collectMessages() {
 	p, s := v.p, v.s
 	n := p.Node
 	v.heardAt = -1
 	if v.l != nil {
 		v.lo, v.hi = s.Tenure.Begin, s.To
-		v.match()
+		v.findMatchIndex()
 		base := p.Match
-		if answers := v.l.receives.of(v.channel(n, v.leader, raftdiag.MsgAppResp)); !p.MatchBy.OK() &&
-			(v.l.Prints(In, raftdiag.MsgAppResp) == 0 || len(between(answers, v.lo, v.hi)) > 0) {
+		if answers := v.l.receives.placesOf(v.channel(n, v.leader, raftdiag.MsgAppResp)); !p.MatchBy.OK() &&
+			(v.l.Prints(In, raftdiag.MsgAppResp) == 0 || len(placesBetween(answers, v.lo, v.hi)) > 0) {
 			base = s.Commit // else it never answered, and the first append is its head
 			if prev, ok := v.catchesUpFrom(); ok && len(answers) == 0 {
 				base = prev
 			}
 		}
 		for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgSnap} {
-			sends := v.ofTerm(v.l, between(v.l.sends.of(v.channel(v.leader, n, mt)), v.lo, v.hi))
+			sends := v.ofTerm(v.l, placesBetween(v.l.sends.placesOf(v.channel(v.leader, n, mt)), v.lo, v.hi))
 			v.sends = slices.Grow(v.sends, len(sends))
 			for _, i := range sends {
-				if r := v.l.rec(int(i)); !saysReach(r) || reach(r) > base {
+				if r := v.l.rec(int(i)); !saysReach(r) || lastIndexCarried(r) > base {
 					v.sends = append(v.sends, i)
 				}
 			}
@@ -261,15 +261,15 @@ func (v *view) read() {
 		v.snapshotOnly()
 		if len(v.sends) > 0 {
 			p.Head = Proof{v.l, int(v.sends[0])}
-			p.HeadLast = reach(v.l.rec(int(v.sends[0])))
+			p.HeadLast = lastIndexCarried(v.l.rec(int(v.sends[0])))
 			p.Attempts = len(v.sends)
 		}
-		v.heard = v.ofTerm(v.l, between(v.l.receives.of(v.channel(n, v.leader, raftdiag.MsgAppResp)), v.lo, v.hi))
-		for _, i := range between(v.l.failures[n], v.lo, v.hi) {
+		v.heard = v.ofTerm(v.l, placesBetween(v.l.receives.placesOf(v.channel(n, v.leader, raftdiag.MsgAppResp)), v.lo, v.hi))
+		for _, i := range placesBetween(v.l.failures[n], v.lo, v.hi) {
 			p.Failures = append(p.Failures, Proof{v.l, int(i)})
 		}
 		for _, i := range v.heard {
-			if r := v.l.rec(int(i)); r.reject() && int(i) > s.From {
+			if r := v.l.rec(int(i)); r.isReject() && int(i) > s.From {
 				p.Rejects = append(p.Rejects, Proof{v.l, int(i)})
 			}
 		}
@@ -279,16 +279,16 @@ func (v *view) read() {
 	}
 	if v.f != nil {
 		for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgSnap} {
-			receipts := v.ofTerm(v.f, v.f.receives.of(v.channel(v.leader, n, mt)))
+			receipts := v.ofTerm(v.f, v.f.receives.placesOf(v.channel(v.leader, n, mt)))
 			v.receipts = slices.Grow(v.receipts, len(receipts))
 			for _, i := range receipts {
-				if r := v.f.rec(int(i)); saysReach(r) && reach(r) >= p.HeadLast {
+				if r := v.f.rec(int(i)); saysReach(r) && lastIndexCarried(r) >= p.HeadLast {
 					v.receipts = append(v.receipts, i)
 				}
 			}
 		}
 		slices.Sort(v.receipts)
-		v.replies = v.ofTerm(v.f, v.f.sends.of(v.channel(n, v.leader, raftdiag.MsgAppResp)))
+		v.replies = v.ofTerm(v.f, v.f.sends.placesOf(v.channel(n, v.leader, raftdiag.MsgAppResp)))
 	}
 	v.skipRejected()
 	for _, other := range v.t.Lanes {
@@ -298,27 +298,27 @@ func (v *view) read() {
 		for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat,
 			raftdiag.MsgSnap, raftdiag.MsgAppResp, raftdiag.MsgVote} {
 			for _, c := range other.receives.channels {
-				if places := other.receives.of(c); c.To == n && c.Type == mt && len(places) > 0 {
+				if places := other.receives.placesOf(c); c.To == n && c.Type == mt && len(places) > 0 {
 					p.Strays = append(p.Strays, Proof{other, int(places[0])})
 				}
 			}
 		}
 	}
-	v.down()
+	v.checkVoterDown()
 }
 
 // skipRejected leaves out the appends up to the voter's last rejection, if that is long past.
 // The question is what became of the later ones.
-func (v *view) skipRejected() {
+func (v *voterView) skipRejected() {
 	p := v.p
 	if len(p.Rejects) == 0 || !v.s.Open {
 		return
 	}
 	at := p.Rejects[len(p.Rejects)-1].I
-	if count(v.l.rounds[beatRound], at, v.hi) < timeoutFactor*v.pat.Rounds {
+	if countBetween(v.l.rounds[beatRound], at, v.hi) < timeoutFactor*v.pat.Rounds {
 		return
 	}
-	v.sends, p.Rejects, p.Head = between(v.sends, at, v.hi), nil, Proof{}
+	v.sends, p.Rejects, p.Head = placesBetween(v.sends, at, v.hi), nil, Proof{}
 	if p.Attempts = len(v.sends); len(v.sends) > 0 {
 		p.Head = Proof{v.l, int(v.sends[0])}
 	}
@@ -334,25 +334,25 @@ func (v *view) skipRejected() {
 	if len(v.receipts) > 0 {
 		from = int(v.receipts[0])
 	}
-	v.replies = between(v.replies, from, v.f.hi)
+	v.replies = placesBetween(v.replies, from, v.f.hi)
 }
 
 // catchesUpFrom returns the previous index of the last append to the voter, if that carries only
 // entries that had committed without it. The leader waits for its response before it sends more.
-func (v *view) catchesUpFrom() (raftdiag.Index, bool) {
-	sends := between(v.l.sends.of(v.channel(v.leader, v.p.Node, raftdiag.MsgApp)), v.lo, v.hi)
+func (v *voterView) catchesUpFrom() (raftdiag.Index, bool) {
+	sends := placesBetween(v.l.sends.placesOf(v.channel(v.leader, v.p.Node, raftdiag.MsgApp)), v.lo, v.hi)
 	if len(sends) == 0 {
 		return 0, false
 	}
 	i := int(sends[len(sends)-1])
 	r := v.l.rec(i)
 	commit, _ := v.l.CommitAt(i + 1)
-	return raftdiag.Index(r.b), r.has(raftdiag.HasIndex) && uint32(r.d) > 0 && reach(r) <= commit
+	return raftdiag.Index(r.b), r.has(raftdiag.HasIndex) && uint32(r.d) > 0 && lastIndexCarried(r) <= commit
 }
 
 // snapshotOnly makes the snapshot the head where the leader has given up on
 // appends: the voter's progress is in Snapshot.
-func (v *view) snapshotOnly() {
+func (v *voterView) snapshotOnly() {
 	if !v.p.Row.OK() {
 		return
 	}
@@ -365,18 +365,17 @@ func (v *view) snapshotOnly() {
 			snaps = append(snaps, i)
 		}
 	}
-	if len(snaps) > 0 || len(v.l.sends.of(v.channel(v.leader, v.p.Node, raftdiag.MsgSnap))) > 0 {
+	if len(snaps) > 0 || len(v.l.sends.placesOf(v.channel(v.leader, v.p.Node, raftdiag.MsgSnap))) > 0 {
 		v.sends = snaps
 	}
 }
 
-// match is what the leader knows to be in the voter's log: its Progress row,
-// and the accepts that it heard in its term. An accept that a row of a later
-// round denies does not count, and neither do those that follow it: the leader
-// hears them and does not take them.
-func (v *view) match() {
+// findMatchIndex determines the voter's match index as the leader knows it, from its Progress rows
+// and the accepts that it received in its term. An accept that a row of a later round contradicts
+// does not count, nor do those after it: the leader receives them but does not act on them.
+func (v *voterView) findMatchIndex() {
 	p, n := v.p, v.p.Node
-	rows := between(v.l.progress(n), v.lo, v.hi)
+	rows := placesBetween(v.l.progressRows(n), v.lo, v.hi)
 	matches := make([]int32, 0, len(rows)) // rows that print the match
 	for _, i := range rows {
 		if v.l.rec(int(i)).has(raftdiag.HasMatch) {
@@ -396,11 +395,11 @@ func (v *view) match() {
 			break
 		}
 	}
-	for _, i := range v.ofTerm(v.l, between(v.l.receives.of(v.channel(n, v.leader, raftdiag.MsgAppResp)), v.lo, v.hi)) {
+	for _, i := range v.ofTerm(v.l, placesBetween(v.l.receives.placesOf(v.channel(n, v.leader, raftdiag.MsgAppResp)), v.lo, v.hi)) {
 		r := v.l.rec(int(i))
 		idx := raftdiag.Index(r.b)
-		if r.reject() || !r.has(raftdiag.HasIndex) || idx <= p.Match && p.MatchBy.OK() {
-			if p.MatchAt < 0 && !r.reject() && r.has(raftdiag.HasIndex) && idx >= v.s.Index {
+		if r.isReject() || !r.has(raftdiag.HasIndex) || idx <= p.Match && p.MatchBy.OK() {
+			if p.MatchAt < 0 && !r.isReject() && r.has(raftdiag.HasIndex) && idx >= v.s.Index {
 				p.MatchAt = int(i)
 			}
 			continue
@@ -415,26 +414,25 @@ func (v *view) match() {
 	}
 }
 
-func (v *view) set(g Gate, a Answer, by Proof, why string, args ...any) {
+func (v *voterView) setMark(g Gate, a Answer, by Proof, why string, args ...any) {
 	v.p.Marks[g] = Mark{Answer: a, Proof: by, Why: fmt.Sprintf(why, args...)}
 }
 
-// assume notes that the No at a gate rests on an assumption, if the coverage is only assumed.
-func (v *view) assume(g Gate, c Coverage, words string) {
+// noteAssumption notes that the No at a gate rests on an assumption, if the coverage is only assumed.
+func (v *voterView) noteAssumption(g Gate, c Coverage, words string) {
 	if m := &v.p.Marks[g]; m.Answer == No {
 		m.Assumes = c.Assumption(words)
 	}
 }
 
-func (v *view) dunno(g Gate, missing, why string, args ...any) {
+func (v *voterView) setUnknown(g Gate, missing, why string, args ...any) {
 	v.p.Marks[g] = Mark{Answer: CannotSay, Why: fmt.Sprintf(why, args...), Missing: missing}
 }
 
-// judge sets the marks from Sent to Matched. What passed a later gate has
-// passed the earlier ones.
-func (v *view) judge() {
+// markGates sets the marks from Sent to Matched. Passing a gate implies passing the earlier ones.
+func (v *voterView) markGates() {
 	p, s := v.p, v.s
-	if _, ok := v.findUncountedAccept(); ok || v.denied() {
+	if _, ok := v.findUncountedAccept(); ok || v.retractsMatch() {
 		p.Match = s.Index - 1
 	}
 	if p.MatchBy.OK() && p.Match >= s.Index {
@@ -454,7 +452,7 @@ func (v *view) judge() {
 	v.judgeHeard()
 	v.judgeAnswered()
 	if p.Marks[Answered].Answer == Yes && p.Marks[Heard].Answer == No && p.Reply.OK() && !v.answerCovered() {
-		v.dunno(Heard, fmt.Sprintf("more of node %s's log", v.leader), "node %s's log may end before the response could arrive", v.leader)
+		v.setUnknown(Heard, fmt.Sprintf("more of node %s's log", v.leader), "node %s's log may end before the response could arrive", v.leader)
 	}
 	v.judgeReceived()
 	v.judgeSent()
@@ -467,13 +465,13 @@ func (v *view) judge() {
 	}
 }
 
-// denied reports whether the voter takes its match back: it rejects, over and
-// over and last of all, appends at or below what it had accepted.
-func (v *view) denied() bool {
+// retractsMatch reports whether the voter retracts its match: it ends by repeatedly rejecting
+// appends at or below an index that it had accepted.
+func (v *voterView) retractsMatch() bool {
 	n := 0
 	for k := len(v.heard) - 1; k >= 0; k-- {
 		r := v.l.rec(int(v.heard[k]))
-		if !r.reject() || !r.has(raftdiag.HasIndex) || raftdiag.Index(r.b) > v.p.Match ||
+		if !r.isReject() || !r.has(raftdiag.HasIndex) || raftdiag.Index(r.b) > v.p.Match ||
 			r.has(raftdiag.HasHint) && raftdiag.Index(uint32(r.d)) >= v.s.Index {
 			break
 		}
@@ -486,103 +484,104 @@ func (v *view) denied() bool {
 // that it has not counted the voter's accept of the entry. A leader answers a heartbeat's
 // response with an append only while the voter's match is below its last index, so it
 // sends, round after round, what the voter has accepted.
-func (v *view) findUncountedAccept() (Proof, bool) {
+func (v *voterView) findUncountedAccept() (Proof, bool) {
 	n := v.p.Node
 	if v.l == nil || v.p.Row.OK() || v.p.MatchAt < 0 {
 		return Proof{}, false
 	}
 	var accepted raftdiag.Index
 	var again []int32
-	answers := between(v.heard, v.p.MatchAt, v.hi)
-	for _, i := range between(v.l.sends.of(v.channel(v.leader, n, raftdiag.MsgApp)), v.p.MatchAt, v.hi) {
+	answers := placesBetween(v.heard, v.p.MatchAt, v.hi)
+	for _, i := range placesBetween(v.l.sends.placesOf(v.channel(v.leader, n, raftdiag.MsgApp)), v.p.MatchAt, v.hi) {
 		for ; len(answers) > 0 && answers[0] < i; answers = answers[1:] {
-			if r := v.l.rec(int(answers[0])); !r.reject() {
+			if r := v.l.rec(int(answers[0])); !r.isReject() {
 				accepted = max(accepted, raftdiag.Index(r.b))
 			}
 		}
-		if r := v.l.rec(int(i)); saysReach(r) && (reach(r) <= accepted || raftdiag.Index(r.b) < accepted) {
+		if r := v.l.rec(int(i)); saysReach(r) && (lastIndexCarried(r) <= accepted || raftdiag.Index(r.b) < accepted) {
 			again = append(again, i)
 		}
 	}
-	beats := len(between(v.l.sends.of(v.channel(v.leader, n, raftdiag.MsgHeartbeat)), v.p.MatchAt, v.hi))
+	beats := len(placesBetween(v.l.sends.placesOf(v.channel(v.leader, n, raftdiag.MsgHeartbeat)), v.p.MatchAt, v.hi))
 	if beats < v.pat.Rounds || len(again) < max(v.pat.Rounds, beats/2) {
 		return Proof{}, false
 	}
 	return Proof{v.l, int(again[len(again)-1])}, true
 }
 
-func (v *view) judgeMatched() {
+func (v *voterView) judgeMatched() {
 	p, s := v.p, v.s
 	switch again, isUncounted := v.findUncountedAccept(); {
 	case isUncounted:
-		v.set(Matched, No, again,
+		v.setMark(Matched, No, again,
 			"the leader keeps resending entries that node %s has accepted, so its match index is below entry %d", p.Node, s.Index)
 	case p.MatchBy.OK():
-		v.set(Matched, No, p.MatchBy, "the match index is %d, below entry %d", p.Match, s.Index)
+		v.setMark(Matched, No, p.MatchBy, "the match index is %d, below entry %d", p.Match, s.Index)
 	case v.l == nil:
-		v.dunno(Matched, fmt.Sprintf("node %s's log", v.leader), "the leader's log was not provided")
+		v.setUnknown(Matched, fmt.Sprintf("node %s's log", v.leader), "the leader's log was not provided")
 	default:
-		v.set(Matched, No, Proof{}, "no response that the leader received raises its match index to entry %d", s.Index)
+		v.setMark(Matched, No, Proof{}, "no response that the leader received raises its match index to entry %d", s.Index)
 	}
 }
 
 // judgeHeard looks for the answer on the leader.
-func (v *view) judgeHeard() {
+func (v *voterView) judgeHeard() {
 	p := v.p
 	if v.l == nil {
-		v.dunno(Heard, fmt.Sprintf("node %s's log", v.leader), "the leader's log was not provided")
+		v.setUnknown(Heard, fmt.Sprintf("node %s's log", v.leader), "the leader's log was not provided")
 		return
 	}
 	for k := len(v.heard) - 1; k >= 0; k-- {
 		i := int(v.heard[k])
 		r := v.l.rec(i)
-		if !r.reject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) >= p.HeadLast {
-			v.set(Heard, Yes, Proof{v.l, i}, "its acknowledgement of index %d arrived", r.b)
+		if !r.isReject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) >= p.HeadLast {
+			v.setMark(Heard, Yes, Proof{v.l, i}, "its acknowledgement of index %d arrived", r.b)
 			return
 		}
 	}
 	if k := len(p.Rejects); k > 0 && (len(v.sends) == 0 || p.Rejects[k-1].I > int(v.sends[0])) {
-		v.set(Heard, Yes, p.Rejects[k-1], "its rejection arrived")
+		v.setMark(Heard, Yes, p.Rejects[k-1], "its rejection arrived")
 		return
 	}
 	// An answer that is no reject and brings nothing new, heard after the head
 	// went out, over and over.
-	if n := v.staleAnswers(); len(n) >= v.pat.Rounds && (!v.answersIt() || v.areAltered(n)) && v.passed(v.l, n[0].I, n[len(n)-1].I+1) {
-		v.set(Heard, Yes, n[len(n)-1], "%d responses arrived, none of which covers it", len(n))
+	if n := v.staleAnswers(); len(n) >= v.pat.Rounds && (!v.answersIt() || v.areAltered(n)) &&
+		v.patienceExpired(v.l, n[0].I, n[len(n)-1].I+1) {
+		v.setMark(Heard, Yes, n[len(n)-1], "%d responses arrived, none of which covers it", len(n))
 		return
 	}
 	coverage := v.l.Coverage(In, raftdiag.MsgAppResp, v.pat)
 	switch {
 	case coverage == NotLogged:
-		v.dunno(Heard, fmt.Sprintf("lines of node %s that show received MsgAppResp", v.leader),
+		v.setUnknown(Heard, fmt.Sprintf("lines of node %s that show received MsgAppResp", v.leader),
 			"node %s's log shows no received MsgAppResp at all", v.leader)
-	case !v.waited():
-		v.dunno(Heard, fmt.Sprintf("more of node %s's log", v.leader), "the leader's log ends too soon after the append")
-	case v.byChance(Heard, v.l, v.s.From, v.hi, v.unheard(), "that the response may be among them"):
+	case !v.leaderOutwaited():
+		v.setUnknown(Heard, fmt.Sprintf("more of node %s's log", v.leader), "the leader's log ends too soon after the append")
+	case v.byChance(Heard, v.l, v.s.From, v.hi, v.countExpectedResponses(), "that the response may be among them"):
 	default:
-		v.set(Heard, No, Proof{}, "no response to it from node %s arrived", p.Node)
-		v.assume(Heard, coverage, AssumesMessage(In, raftdiag.MsgAppResp))
+		v.setMark(Heard, No, Proof{}, "no response to it from node %s arrived", p.Node)
+		v.noteAssumption(Heard, coverage, AssumesMessage(In, raftdiag.MsgAppResp))
 	}
 }
 
 // byChance reports whether a lane lacks so many lines between two places that n
 // more of them that are not there prove nothing, and says so at the gate.
-func (v *view) byChance(g Gate, l *Lane, lo, hi, n int, why string) bool {
+func (v *voterView) byChance(g Gate, l *Lane, lo, hi, n int, why string) bool {
 	if n >= v.t.Chance(l, lo, hi) {
 		return false
 	}
-	v.dunno(g, fmt.Sprintf("the lines missing from node %s's log", l.Node),
+	v.setUnknown(g, fmt.Sprintf("the lines missing from node %s's log", l.Node),
 		"so many lines are known to be missing from node %s's log %s", l.Node, why)
 	return true
 }
 
-// unheard counts the answers of the voter that the leader's log would show: those
-// that the voter's log shows for the head, or without them the appends.
-func (v *view) unheard() int {
+// countExpectedResponses counts the voter's responses that the leader's log should show: those for
+// the head in the voter's log or, without them, the appends.
+func (v *voterView) countExpectedResponses() int {
 	n := 0
 	for _, i := range v.replies {
 		if r := v.f.rec(int(i)); (len(v.receipts) == 0 || i > v.receipts[0]) &&
-			(r.reject() || !r.has(raftdiag.HasIndex) || raftdiag.Index(r.b) >= v.p.HeadLast) {
+			(r.isReject() || !r.has(raftdiag.HasIndex) || raftdiag.Index(r.b) >= v.p.HeadLast) {
 			n++
 		}
 	}
@@ -593,7 +592,7 @@ func (v *view) unheard() int {
 // the voter's first answer: something that the voter sent later was heard, or
 // the voter heard what the leader sent that much later, or the answer followed
 // an append at once that was sent that long ago.
-func (v *view) answerCovered() bool {
+func (v *voterView) answerCovered() bool {
 	if v.pat.Complete || v.pat.Whole {
 		return true
 	}
@@ -601,7 +600,7 @@ func (v *view) answerCovered() bool {
 	first := v.p.Reply.I
 	for _, i := range v.replies {
 		r := v.f.rec(int(i))
-		if len(v.receipts) > 0 && i > v.receipts[0] && (r.reject() || !r.has(raftdiag.HasIndex) || raftdiag.Index(r.b) >= v.p.HeadLast) {
+		if len(v.receipts) > 0 && i > v.receipts[0] && (r.isReject() || !r.has(raftdiag.HasIndex) || raftdiag.Index(r.b) >= v.p.HeadLast) {
 			first = int(i)
 			break
 		}
@@ -620,13 +619,13 @@ func (v *view) answerCovered() bool {
 	}
 	for _, c := range v.f.receives.channels {
 		if c.From == v.leader && c.To == n {
-			later += len(between(v.f.receives.of(c), first+1, v.f.hi))
+			later += len(placesBetween(v.f.receives.placesOf(c), first+1, v.f.hi))
 		}
 	}
 	if later >= v.pat.Rounds && v.f.Rounds(first, v.f.hi) >= v.pat.Rounds {
 		return v.sentLater(first)
 	}
-	if len(v.receipts) == 0 || v.passed(v.f, int(v.receipts[0]), first) {
+	if len(v.receipts) == 0 || v.patienceExpired(v.f, int(v.receipts[0]), first) {
 		return false
 	}
 	p := v.t.Pair(v.channel(v.leader, n, raftdiag.MsgApp))
@@ -641,12 +640,12 @@ func (v *view) answerCovered() bool {
 		k := len(p.Sends) - (len(p.Receives) - j)
 		send = int(p.Sends[max(k, 0)])
 	}
-	return v.passed(v.l, send, v.hi)
+	return v.patienceExpired(v.l, send, v.hi)
 }
 
 // sentLater reports whether the leader's lane holds, after the head, as many
 // messages as patience has rounds that the voter received behind a place.
-func (v *view) sentLater(place int) bool {
+func (v *voterView) sentLater(place int) bool {
 	found := 0
 	for _, c := range v.l.sends.channels {
 		if c.From != v.leader || c.To != v.p.Node {
@@ -664,9 +663,9 @@ func (v *view) sentLater(place int) bool {
 
 // answersIt reports whether the voter's own log shows an accept that covers the
 // head: then those that the leader hears belong to older appends.
-func (v *view) answersIt() bool {
+func (v *voterView) answersIt() bool {
 	for _, i := range v.replies {
-		if r := v.f.rec(int(i)); !r.reject() && r.has(raftdiag.HasIndex) &&
+		if r := v.f.rec(int(i)); !r.isReject() && r.has(raftdiag.HasIndex) &&
 			raftdiag.Index(r.b) >= v.p.HeadLast && v.f.handOver(int(i), v.pat) != No {
 			return true
 		}
@@ -675,20 +674,20 @@ func (v *view) answersIt() bool {
 }
 
 // areAltered reports whether some like responses that the leader received have an index that the voter never sent.
-func (v *view) areAltered(received []Proof) bool {
+func (v *voterView) areAltered(received []Proof) bool {
 	index := v.l.rec(received[0].I).b
 	return v.f.BeginsWithBoot() && !slices.ContainsFunc(v.replies, func(i int32) bool { return v.f.rec(int(i)).b == index })
 }
 
 // acksHeartbeat reports whether an accept of this index is the right response to empty appends
 // that the leader keeps sending beside the head, as a Raft does that has no MsgHeartbeat.
-func (v *view) acksHeartbeat(index raftdiag.Index) bool {
+func (v *voterView) acksHeartbeat(index raftdiag.Index) bool {
 	if v.l == nil || len(v.sends) == 0 || v.l.Prints(Out, raftdiag.MsgHeartbeat) > 0 {
 		return false
 	}
 	if v.beats == nil {
 		v.beats = map[raftdiag.Index]int{}
-		for _, i := range between(v.l.sends.of(v.channel(v.leader, v.p.Node, raftdiag.MsgApp)), int(v.sends[0]), v.hi) {
+		for _, i := range placesBetween(v.l.sends.placesOf(v.channel(v.leader, v.p.Node, raftdiag.MsgApp)), int(v.sends[0]), v.hi) {
 			if r := v.l.rec(int(i)); r.has(raftdiag.HasEntries) && uint32(r.d) == 0 {
 				v.beats[raftdiag.Index(r.b)]++
 			}
@@ -700,15 +699,15 @@ func (v *view) acksHeartbeat(index raftdiag.Index) bool {
 // staleAnswers are accepts, heard after the head was sent, that cover less than
 // it or have another term, and do not grow: answers to older appends, which are
 // still on their way, do.
-func (v *view) staleAnswers() []Proof {
+func (v *voterView) staleAnswers() []Proof {
 	var out []Proof
 	if len(v.sends) == 0 {
 		return nil
 	}
 	var top raftdiag.Index
-	for _, i := range between(v.l.receives.of(v.channel(v.p.Node, v.leader, raftdiag.MsgAppResp)), int(v.sends[0]), v.hi) {
+	for _, i := range placesBetween(v.l.receives.placesOf(v.channel(v.p.Node, v.leader, raftdiag.MsgAppResp)), int(v.sends[0]), v.hi) {
 		r := v.l.rec(int(i))
-		if r.reject() || !r.has(raftdiag.HasIndex) || v.acksHeartbeat(raftdiag.Index(r.b)) {
+		if r.isReject() || !r.has(raftdiag.HasIndex) || v.acksHeartbeat(raftdiag.Index(r.b)) {
 			continue
 		}
 		if idx := raftdiag.Index(r.b); idx > top {
@@ -721,9 +720,9 @@ func (v *view) staleAnswers() []Proof {
 	return out
 }
 
-// waited reports whether the leader's lane goes on for its patience after the
-// head went out.
-func (v *view) waited() bool {
+// leaderOutwaited reports whether the leader's lane continues for its patience after the head was
+// sent.
+func (v *voterView) leaderOutwaited() bool {
 	if v.pat.Complete && v.hi == v.l.hi {
 		return true
 	}
@@ -731,20 +730,20 @@ func (v *view) waited() bool {
 	if len(v.sends) > 0 {
 		from = int(v.sends[0])
 	}
-	return v.passed(v.l, from, v.hi)
+	return v.patienceExpired(v.l, from, v.hi)
 }
 
-// passed reports whether patience ran out in a lane between two places.
-func (v *view) passed(l *Lane, i, j int) bool {
+// patienceExpired reports whether patience ran out in a lane between two places.
+func (v *voterView) patienceExpired(l *Lane, i, j int) bool {
 	if l.HasRounds() || len(l.busy) > 0 {
 		return l.Waits(i, j) >= v.pat.Rounds
 	}
-	return l.span(i, j) >= v.pat.Clock
+	return l.elapsed(i, j) >= v.pat.Clock
 }
 
-// down looks for signs that the voter's process is gone, and was so while the
-// entry waited.
-func (v *view) down() {
+// checkVoterDown looks for evidence that the voter's process is down, and was down while the entry
+// waited.
+func (v *voterView) checkVoterDown() {
 	if by, why := v.t.DownProof(v.p.Node, v.pat); by.OK() && !v.aliveMeanwhile() {
 		v.p.Down, v.p.DownWhy = by, why
 	}
@@ -753,9 +752,9 @@ func (v *view) down() {
 // aliveMeanwhile reports whether the voter's process ran for its patience after
 // the entry was there: its own log goes on that long after it got it, the leader
 // hears it that late, or it hears what the leader sent that late.
-func (v *view) aliveMeanwhile() bool {
+func (v *voterView) aliveMeanwhile() bool {
 	n := v.p.Node
-	if got := v.got(); got >= 0 && v.passed(v.f, got, v.f.hi) {
+	if got := v.firstPlaceWithEntry(); got >= 0 && v.patienceExpired(v.f, got, v.f.hi) {
 		return true
 	}
 	if v.l != nil {
@@ -763,7 +762,7 @@ func (v *view) aliveMeanwhile() bool {
 			if c.From != n {
 				continue
 			}
-			if late := between(places, v.s.From, v.hi); len(late) > 0 && v.passed(v.l, v.s.From, int(late[len(late)-1])) {
+			if late := placesBetween(places, v.s.From, v.hi); len(late) > 0 && v.patienceExpired(v.l, v.s.From, int(late[len(late)-1])) {
 				return true
 			}
 		}
@@ -777,12 +776,12 @@ func (v *view) aliveMeanwhile() bool {
 				// lane has all sends; a few lines may be missing.
 				if n := min(len(p.Receives), len(p.Sends)) - 2*v.pat.Rounds; n > 0 && v.l.BeginsWithBoot() &&
 					!slices.Contains(p.Twice, true) && !slices.Contains(p.SendOf, -1) &&
-					int(p.Sends[n-1]) > v.s.From && v.passed(v.l, v.s.From, int(p.Sends[n-1])) {
+					int(p.Sends[n-1]) > v.s.From && v.patienceExpired(v.l, v.s.From, int(p.Sends[n-1])) {
 					return true
 				}
 				for k := len(p.Sends) - 1; k >= 0 && int(p.Sends[k]) > v.s.From; k-- {
 					if p.ReceiveOf[k] >= 0 && !p.Vague(k) {
-						if v.passed(v.l, v.s.From, int(p.Sends[k])) {
+						if v.patienceExpired(v.l, v.s.From, int(p.Sends[k])) {
 							return true
 						}
 						break
@@ -794,9 +793,9 @@ func (v *view) aliveMeanwhile() bool {
 	return false
 }
 
-// got is the first place where the voter's lane shows that it has the entry: that
-// it receives it, or that it accepts it; -1 if it does not.
-func (v *view) got() int {
+// firstPlaceWithEntry returns the first place at which the voter's lane receives or accepts the
+// entry, or -1.
+func (v *voterView) firstPlaceWithEntry() int {
 	if v.f == nil {
 		return -1
 	}
@@ -804,7 +803,7 @@ func (v *view) got() int {
 		return int(v.receipts[0])
 	}
 	for _, i := range v.replies {
-		if r := v.f.rec(int(i)); !r.reject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) >= v.s.Index {
+		if r := v.f.rec(int(i)); !r.isReject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) >= v.s.Index {
 			return int(i)
 		}
 	}

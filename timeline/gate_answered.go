@@ -8,10 +8,10 @@ import (
 )
 
 // judgeAnswered looks for the answer on the voter.
-func (v *view) judgeAnswered() {
+func (v *voterView) judgeAnswered() {
 	p := v.p
 	if v.f == nil {
-		v.dunno(Answered, fmt.Sprintf("node %s's log", p.Node), "node %s's log was not provided", p.Node)
+		v.setUnknown(Answered, fmt.Sprintf("node %s's log", p.Node), "node %s's log was not provided", p.Node)
 		return
 	}
 	receipt := v.f.hi
@@ -25,18 +25,19 @@ func (v *view) judgeAnswered() {
 	for k := len(v.replies) - 1; k >= 0; k-- {
 		i := int(v.replies[k])
 		r := v.f.rec(i)
-		if i > receipt && !r.reject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) < p.HeadLast && !v.acksHeartbeat(raftdiag.Index(r.b)) {
+		if i > receipt && !r.isReject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) < p.HeadLast &&
+			!v.acksHeartbeat(raftdiag.Index(r.b)) {
 			short++
 		}
 		if !r.has(raftdiag.HasIndex) {
 			if i > receipt {
-				v.dunno(Answered, fmt.Sprintf("the index in node %s's responses", p.Node),
+				v.setUnknown(Answered, fmt.Sprintf("the index in node %s's responses", p.Node),
 					"node %s responded, but its log does not show the index", p.Node)
 				return
 			}
 			continue
 		}
-		if !r.reject() && raftdiag.Index(r.b) >= p.HeadLast || r.reject() && i > receipt {
+		if !r.isReject() && raftdiag.Index(r.b) >= p.HeadLast || r.isReject() && i > receipt {
 			switch v.f.handOver(i, v.pat) {
 			case No:
 				held = Proof{v.f, i}
@@ -47,12 +48,12 @@ func (v *view) judgeAnswered() {
 				continue
 			}
 			if r0 := int(v.replies[sort.Search(k, func(n int) bool { return int(v.replies[n]) > receipt })]); receipt < i &&
-				p.Marks[Heard].Answer == No && v.passed(v.f, receipt, r0) {
-				if !v.dawdles(receipt, r0) {
-					v.dunno(Answered, "", "node %s responded late; the logs do not show whether the append or its Raft loop was delayed", p.Node)
+				p.Marks[Heard].Answer == No && v.patienceExpired(v.f, receipt, r0) {
+				if !v.respondsLate(receipt, r0) {
+					v.setUnknown(Answered, "", "node %s responded late; the logs do not show whether the append or its Raft loop was delayed", p.Node)
 					return
 				}
-				v.set(Answered, No, Proof{v.f, receipt}, "node %s received it, but responded only after the leader had lost leadership", p.Node)
+				v.setMark(Answered, No, Proof{v.f, receipt}, "node %s received it, but responded only after the leader had lost leadership", p.Node)
 				p.Reply = Proof{v.f, i}
 				return
 			}
@@ -61,10 +62,10 @@ func (v *view) judgeAnswered() {
 			}
 			p.Reply = Proof{v.f, i}
 			word := "accepts"
-			if r.reject() {
+			if r.isReject() {
 				word = "rejects"
 			}
-			v.set(Answered, Yes, p.Reply, "node %s %s it", p.Node, word)
+			v.setMark(Answered, Yes, p.Reply, "node %s %s it", p.Node, word)
 			return
 		}
 	}
@@ -72,21 +73,21 @@ func (v *view) judgeAnswered() {
 	case held.OK() && v.byChance(Answered, v.f, receipt, v.f.hi, helds, "that the send of its response may be among them"):
 		return
 	case held.OK():
-		v.set(Answered, No, held, "its response was created but never handed to the transport")
-		v.assume(Answered, v.f.HandOverCoverage(raftdiag.MsgAppResp, v.pat), AssumesHandOver(raftdiag.MsgAppResp))
+		v.setMark(Answered, No, held, "its response was created but never handed to the transport")
+		v.noteAssumption(Answered, v.f.HandOverCoverage(raftdiag.MsgAppResp, v.pat), AssumesHandOver(raftdiag.MsgAppResp))
 		return
 	case made.OK():
-		v.dunno(Answered, fmt.Sprintf("lines of node %s that show MsgAppResp being handed to the transport", p.Node),
+		v.setUnknown(Answered, fmt.Sprintf("lines of node %s that show MsgAppResp being handed to the transport", p.Node),
 			"node %s created its response, but its log does not show whether it was handed to the transport", p.Node)
 		p.Reply = made
 		return
 	case short >= v.pat.Rounds:
-		v.set(Answered, Yes, Proof{v.f, int(v.replies[len(v.replies)-1])},
+		v.setMark(Answered, Yes, Proof{v.f, int(v.replies[len(v.replies)-1])},
 			"node %s responds %d times with an index that does not cover it", p.Node, short)
 		return
 	}
 	if len(v.receipts) == 0 {
-		v.dunno(Answered, "", "it is unknown whether node %s received it", p.Node)
+		v.setUnknown(Answered, "", "it is unknown whether node %s received it", p.Node)
 		return
 	}
 	by := Proof{v.f, receipt}
@@ -94,33 +95,33 @@ func (v *view) judgeAnswered() {
 	if coverage != Logged && v.f.listsAll(receipt, v.f.hi) {
 		coverage = Logged
 	}
-	defer v.assume(Answered, coverage, AssumesMessage(Out, raftdiag.MsgAppResp))
+	defer v.noteAssumption(Answered, coverage, AssumesMessage(Out, raftdiag.MsgAppResp))
 	switch {
 	case coverage == NotLogged:
-		v.dunno(Answered, fmt.Sprintf("lines of node %s that show sent MsgAppResp", p.Node),
+		v.setUnknown(Answered, fmt.Sprintf("lines of node %s that show sent MsgAppResp", p.Node),
 			"node %s's log shows no sent MsgAppResp at all", p.Node)
-	case !v.passed(v.f, receipt, v.f.hi) && !v.pat.Complete && !(v.pat.Whole && v.l != nil && v.waited()):
-		v.dunno(Answered, fmt.Sprintf("more of node %s's log", p.Node), "node %s's log ends too soon after it received the append", p.Node)
+	case !v.patienceExpired(v.f, receipt, v.f.hi) && !v.pat.Complete && !(v.pat.Whole && v.l != nil && v.leaderOutwaited()):
+		v.setUnknown(Answered, fmt.Sprintf("more of node %s's log", p.Node), "node %s's log ends too soon after it received the append", p.Node)
 	case short > 0:
-		v.dunno(Answered, fmt.Sprintf("more of node %s's log", p.Node),
+		v.setUnknown(Answered, fmt.Sprintf("more of node %s's log", p.Node),
 			"node %s's later responses have a lower index and may belong to earlier appends", p.Node)
 	case v.byChance(Answered, v.f, receipt, v.f.hi, len(v.receipts), "that a response may be among them"):
-	case v.inferior(receipt):
-		v.set(Answered, No, by, "node %s is in a later term and does not respond to an append of term %d", p.Node, v.term)
+	case v.isStaleAppend(receipt):
+		v.setMark(Answered, No, by, "node %s is in a later term and does not respond to an append of term %d", p.Node, v.term)
 	default:
-		v.set(Answered, No, by, "node %s received it and kept running, but sent no response", p.Node)
+		v.setMark(Answered, No, by, "node %s received it and kept running, but sent no response", p.Node)
 	}
 }
 
 // keptBack reports whether the voter's answer at a place cannot have left, or none
 // that it is asked for again does, and says so. An answer is printed when it is
 // made: in a lane without hand-overs what the loop and the storage do next tells.
-func (v *view) keptBack(reply, receipt int) bool {
-	if row, stays := v.unstored(receipt); row.OK() && !v.f.rec(reply).reject() {
+func (v *voterView) keptBack(reply, receipt int) bool {
+	if row, stays := v.findUnstoredRow(receipt); row.OK() && !v.f.rec(reply).isReject() {
 		if stays {
-			v.set(Answered, No, row, "node %s's storage does not persist the entry, which blocks its response", v.p.Node)
+			v.setMark(Answered, No, row, "node %s's storage does not persist the entry, which blocks its response", v.p.Node)
 		} else {
-			v.dunno(Answered, fmt.Sprintf("more of node %s's log", v.p.Node),
+			v.setUnknown(Answered, fmt.Sprintf("more of node %s's log", v.p.Node),
 				"node %s creates its response, but its log ends before the entry is persisted", v.p.Node)
 		}
 		return true
@@ -130,22 +131,21 @@ func (v *view) keptBack(reply, receipt int) bool {
 		return false
 	}
 	if !v.byChance(Answered, v.f, receipt, v.f.hi, n, "that its Raft loop's later activity may be among them") {
-		v.set(Answered, No, Proof{v.f, reply},
+		v.setMark(Answered, No, Proof{v.f, reply},
 			"its Raft loop logs nothing after creating the response, while %d more messages from the leader arrive", n)
 	}
 	return true
 }
 
-// unstored is the voter's newest row, if that shows entries which its storage has
-// not taken: since the receipt the stored part of its log ends below the entry and
-// does not grow. Whether it stays so, for the voter's patience and as many rows as
-// that has rounds, is told as well.
-func (v *view) unstored(receipt int) (row Proof, stays bool) {
+// findUnstoredRow returns the voter's newest row if it shows unpersisted entries: since the
+// receipt, the stored log ends below the entry and does not grow. stays reports whether that lasts
+// for the voter's patience, with as many rows as it has rounds.
+func (v *voterView) findUnstoredRow(receipt int) (row Proof, stays bool) {
 	var stored uint64
 	n, first, at := 0, -1, -1
 	for _, i := range v.f.placesOf(raftdiag.LogRow, receipt, v.f.hi) {
 		r := v.f.rec(int(i))
-		if r.wide() || !r.has(raftdiag.HasLast|raftdiag.HasUnstable) {
+		if r.isWide() || !r.has(raftdiag.HasLast|raftdiag.HasUnstable) {
 			continue
 		}
 		if r.d == 0 && n == 0 {
@@ -163,14 +163,14 @@ func (v *view) unstored(receipt int) (row Proof, stays bool) {
 	if n == 0 {
 		return Proof{}, false
 	}
-	return Proof{v.f, at}, n >= v.pat.Rounds && v.passed(v.f, first, at)
+	return Proof{v.f, at}, n >= v.pat.Rounds && v.patienceExpired(v.f, first, at)
 }
 
 // silentBehind counts the leader's messages that arrive behind the voter's first
 // answer to what it received at a place and that its Raft loop lets pass, if they
 // are as many as patience has rounds and the loop shows nothing else behind the
 // answer.
-func (v *view) silentBehind(receipt int) int {
+func (v *voterView) silentBehind(receipt int) int {
 	k := sort.Search(len(v.replies), func(k int) bool { return int(v.replies[k]) > receipt })
 	if k == len(v.replies) {
 		return 0
@@ -180,7 +180,7 @@ func (v *view) silentBehind(receipt int) int {
 		if v.f.Prints(Out, way[1]) == 0 {
 			continue
 		}
-		list := v.ofTerm(v.f, between(v.f.receives.of(v.channel(v.leader, v.p.Node, way[0])), int(v.replies[k]), v.f.hi))
+		list := v.ofTerm(v.f, placesBetween(v.f.receives.placesOf(v.channel(v.leader, v.p.Node, way[0])), int(v.replies[k]), v.f.hi))
 		if n += len(list); len(list) > 0 && (first < 0 || int(list[0]) < first) {
 			first = int(list[0])
 		}
@@ -194,9 +194,8 @@ func (v *view) silentBehind(receipt int) int {
 	return n
 }
 
-// inferior reports whether the voter was in a later term when it got the
-// append.
-func (v *view) inferior(i int) bool {
+// isStaleAppend reports whether the voter was in a later term when it received the append.
+func (v *voterView) isStaleAppend(i int) bool {
 	role, ok := v.f.RoleAt(i + blockRows) // the Ready after the receipt shows it
 	return ok && role.Term > v.term
 }
@@ -204,7 +203,7 @@ func (v *view) inferior(i int) bool {
 // judgePausedProbe moves the stop of a voter that the leader probes to the responses to its
 // heartbeats. Raft repeats a probe only when one of those arrives, so if none does, that is why
 // the voter gets no append, whatever became of the first one.
-func (v *view) judgePausedProbe() {
+func (v *voterView) judgePausedProbe() {
 	p, back := v.p, Channel{v.p.Node, v.leader, raftdiag.MsgHeartbeatResp}
 	if v.l == nil || v.f == nil || len(v.sends) != 1 || p.Marks[Received].Answer == Yes || p.Marks[Sent].Answer != Yes {
 		return
@@ -212,17 +211,17 @@ func (v *view) judgePausedProbe() {
 	responses := v.ofTerm(v.f, v.f.Sends(back))
 	coverage := v.l.Coverage(In, back.Type, v.pat)
 	if !p.Row.OK() || !p.Row.Event().Paused || coverage == NotLogged || len(responses) < healedFactor*v.pat.Rounds ||
-		len(between(v.l.Receives(back), v.lo, v.hi)) > 0 {
+		len(placesBetween(v.l.Receives(back), v.lo, v.hi)) > 0 {
 		return
 	}
-	v.set(Received, Yes, Proof{}, "node %s receives the leader's heartbeats", p.Node)
+	v.setMark(Received, Yes, Proof{}, "node %s receives the leader's heartbeats", p.Node)
 	if held := v.f.HeldBack(back, int(responses[0]), v.f.hi, v.pat); len(held) > 0 {
-		v.set(Answered, No, held[0], "its heartbeat responses are created but never handed to the transport")
-		v.assume(Answered, v.f.HandOverCoverage(back.Type, v.pat), AssumesHandOver(back.Type))
+		v.setMark(Answered, No, held[0], "its heartbeat responses are created but never handed to the transport")
+		v.noteAssumption(Answered, v.f.HandOverCoverage(back.Type, v.pat), AssumesHandOver(back.Type))
 		return
 	}
 	p.Reply = Proof{v.f, int(responses[0])}
-	v.set(Answered, Yes, p.Reply, "node %s responds to them", p.Node)
-	v.set(Heard, No, Proof{}, "none of its %d heartbeat responses arrived, so the leader does not repeat its probe", len(responses))
-	v.assume(Heard, coverage, AssumesMessage(In, back.Type))
+	v.setMark(Answered, Yes, p.Reply, "node %s responds to them", p.Node)
+	v.setMark(Heard, No, Proof{}, "none of its %d heartbeat responses arrived, so the leader does not repeat its probe", len(responses))
+	v.noteAssumption(Heard, coverage, AssumesMessage(In, back.Type))
 }

@@ -11,7 +11,7 @@ import (
 
 // judgeHealed finds the gate at which an entry was late that committed in the
 // end.
-func (v *view) judgeHealed() {
+func (v *voterView) judgeHealed() {
 	p, s := v.p, v.s
 	for g := Sent; g <= Matched; g++ {
 		p.Marks[g] = Mark{Answer: Yes, Proof: p.MatchBy, Why: "passed eventually"}
@@ -19,7 +19,7 @@ func (v *view) judgeHealed() {
 	first := -1
 	for _, i := range v.heard {
 		r := v.l.rec(int(i))
-		if !r.reject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) >= s.Index {
+		if !r.isReject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) >= s.Index {
 			first = int(i)
 			break
 		}
@@ -30,7 +30,7 @@ func (v *view) judgeHealed() {
 		}
 	}
 	if first >= 0 && v.l.Rounds(s.From, first) < v.pat.Rounds { // heard in time
-		if row, ok := v.ignored(first); ok {
+		if row, ok := v.findIgnoredAccept(first); ok {
 			late(Matched, row, "its acknowledgement arrived, but its match index stayed below entry %d for a long time", s.Index)
 			p.Marks[Heard].Proof = Proof{v.l, first}
 		} else if again, ok := v.findUncountedAccept(); ok {
@@ -44,8 +44,8 @@ func (v *view) judgeHealed() {
 		end = v.hi
 	}
 	var sends []int32
-	for _, i := range v.ofTerm(v.l, between(v.l.sends.of(v.channel(v.leader, p.Node, raftdiag.MsgApp)), v.lo, end)) {
-		if r := v.l.rec(int(i)); r.has(raftdiag.HasIndex) && reach(r) >= s.Index {
+	for _, i := range v.ofTerm(v.l, placesBetween(v.l.sends.placesOf(v.channel(v.leader, p.Node, raftdiag.MsgApp)), v.lo, end)) {
+		if r := v.l.rec(int(i)); r.has(raftdiag.HasIndex) && lastIndexCarried(r) >= s.Index {
 			sends = append(sends, i)
 		}
 	}
@@ -82,7 +82,7 @@ func (v *view) judgeHealed() {
 			missing += " with the time and index of every append and response"
 		}
 		for g := Received; g <= Matched; g++ {
-			v.dunno(g, missing, "the logs do not show where it was delayed")
+			v.setUnknown(g, missing, "the logs do not show where it was delayed")
 		}
 	}
 	if v.f == nil || len(sends) == 0 {
@@ -90,13 +90,14 @@ func (v *view) judgeHealed() {
 		return
 	}
 	var receipts, accepts []int32
-	for _, i := range v.ofTerm(v.f, v.f.receives.of(v.channel(v.leader, p.Node, raftdiag.MsgApp))) {
-		if r := v.f.rec(int(i)); r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) < s.Index && reach(r) >= s.Index {
+	for _, i := range v.ofTerm(v.f, v.f.receives.placesOf(v.channel(v.leader, p.Node, raftdiag.MsgApp))) {
+		if r := v.f.rec(int(i)); r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) < s.Index && lastIndexCarried(r) >= s.Index {
 			receipts = append(receipts, i)
 		}
 	}
 	for _, i := range v.replies {
-		if r := v.f.rec(int(i)); !r.reject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) >= s.Index && v.f.handOver(int(i), v.pat) != No {
+		if r := v.f.rec(int(i)); !r.isReject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) >= s.Index &&
+			v.f.handOver(int(i), v.pat) != No {
 			accepts = append(accepts, i)
 		}
 	}
@@ -105,17 +106,17 @@ func (v *view) judgeHealed() {
 		return
 	}
 	p.Receipt, p.Reply = Proof{v.f, int(receipts[0])}, Proof{v.f, int(accepts[0])}
-	lostThere, lostBack := v.lost(v.leader, p.Node, end), v.lost(p.Node, v.leader, end)
+	lostThere, lostBack := v.countLost(v.leader, p.Node, end), v.countLost(p.Node, v.leader, end)
 	switch short := v.shortReplies(int(receipts[0]), int(accepts[0])); {
-	case len(short) >= v.pat.Rounds && v.passed(v.f, int(receipts[0]), int(accepts[0])):
+	case len(short) >= v.pat.Rounds && v.patienceExpired(v.f, int(receipts[0]), int(accepts[0])):
 		late(Matched, Proof{v.f, short[0]}, "%d responses from node %s do not cover it", len(short), p.Node)
 		if i := v.heardShort(); i >= 0 {
 			p.Marks[Heard].Proof = Proof{v.l, i}
 		}
-	case v.answerFails(int(accepts[0])).OK() && !v.passed(v.f, int(receipts[0]), int(accepts[0])):
+	case v.answerFails(int(accepts[0])).OK() && !v.patienceExpired(v.f, int(receipts[0]), int(accepts[0])):
 		fail := v.answerFails(int(accepts[0]))
 		late(Heard, fail, "the transport reported: %s", fail.Event().Text)
-	case v.woke(sends[0], receipts[0]):
+	case v.resumedWithAppend(sends[0], receipts[0]):
 		unknown() // whether its process stood still, or a loop that prints what it takes in, does not show
 	case first >= 0 && lostThere < v.pat.Rounds && lostBack < v.pat.Rounds && v.onTheWay(sends[0], receipts[0], accepts[0], first):
 		p.OnWay = true
@@ -125,10 +126,11 @@ func (v *view) judgeHealed() {
 			late(Received, Proof{v.l, int(sends[0])},
 				"by its own clock, node %s responded immediately, and the response arrived: the delay was in transit, in either direction", p.Node)
 		}
-	case accepts[0] > receipts[0] && v.dawdles(int(receipts[0]), v.firstReply(int(receipts[0]), int(accepts[0]))) &&
-		v.unanswered(int(receipts[0]), v.firstReply(int(receipts[0]), int(accepts[0]))) >= v.t.Chance(v.f, int(receipts[0]), int(accepts[0])):
+	case accepts[0] > receipts[0] && v.respondsLate(int(receipts[0]), v.firstReply(int(receipts[0]), int(accepts[0]))) &&
+		v.countAppendsReceived(int(receipts[0]), v.firstReply(int(receipts[0]), int(accepts[0]))) >= v.t.Chance(v.f, int(receipts[0]),
+			int(accepts[0])):
 		late(Answered, p.Receipt, "node %s received it but responded late", p.Node)
-	case accepts[0] > receipts[0] && v.passed(v.f, int(receipts[0]), v.firstReply(int(receipts[0]), int(accepts[0]))):
+	case accepts[0] > receipts[0] && v.patienceExpired(v.f, int(receipts[0]), v.firstReply(int(receipts[0]), int(accepts[0]))):
 		unknown() // what came late comes all at once
 	case v.askedAgain(receipts, int(accepts[0])):
 		late(Heard, p.Reply, "node %s responded, but the leader kept resending it", p.Node)
@@ -148,20 +150,21 @@ func (v *view) judgeHealed() {
 // voter answered in a fourth of the time at most. A node that is paused, or
 // whose loop is, prints late what arrived in time, but nothing else either. It
 // needs stamps, of each node's own clock.
-func (v *view) onTheWay(send, receipt, reply int32, heard int) bool {
+func (v *voterView) onTheWay(send, receipt, reply int32, heard int) bool {
 	there := v.t.Pair(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))
 	back := v.t.Pair(v.channel(v.p.Node, v.leader, raftdiag.MsgAppResp))
-	if !there.joins(send, receipt) || reply < receipt || !back.joins(reply, int32(heard)) || !v.passed(v.l, int(send), heard) {
+	if !there.isCertainPair(send, receipt) || reply < receipt || !back.isCertainPair(reply, int32(heard)) ||
+		!v.patienceExpired(v.l, int(send), heard) {
 		return false
 	}
-	wait := v.l.span(int(send), heard+1)
+	wait := v.l.elapsed(int(send), heard+1)
 	since := v.f.rec(int(receipt)).time - int64(wait)
 	from := int(receipt)
 	for from > v.f.lo && (v.f.rec(from-1).time == 0 || v.f.rec(from-1).time > since) {
 		from--
 	}
 	return wait >= 4*v.l.Grain(heard) && v.f.rec(int(receipt)).time != 0 &&
-		4*(v.f.span(int(receipt), int(reply)+1)+v.f.Grain(int(receipt))) <= wait &&
+		4*(v.f.elapsed(int(receipt), int(reply)+1)+v.f.Grain(int(receipt))) <= wait &&
 		4*v.f.longestGap(max(from-1, v.f.lo), int(reply)+1) <= 3*wait && 4*v.l.longestGap(int(send), heard+1) <= 3*wait
 }
 
@@ -171,22 +174,22 @@ func (v *view) onTheWay(send, receipt, reply int32, heard int) bool {
 // was sent before one that arrived, nothing is counted: it may have been lost,
 // and another come in its place.
 func (t *Timeline) Trips(s *Stall, n raftdiag.NodeID, pat Patience) (slow, all int) {
-	v := view{t: t, s: s, p: &Place{Node: n}, pat: pat, l: s.Tenure.Lane, f: t.Lane(n), term: s.Tenure.Term, leader: s.Tenure.Leader}
+	v := voterView{t: t, s: s, p: &Place{Node: n}, pat: pat, l: s.Tenure.Lane, f: t.Lane(n), term: s.Tenure.Term, leader: s.Tenure.Leader}
 	if v.l == nil || v.f == nil || v.f.Adrift {
 		return 0, 0
 	}
 	there, back := t.Pair(v.channel(v.leader, n, raftdiag.MsgApp)), t.Pair(v.channel(n, v.leader, raftdiag.MsgAppResp))
-	for k, i := range between(back.Receives, s.Tenure.Begin, s.To) {
+	for k, i := range placesBetween(back.Receives, s.Tenure.Begin, s.To) {
 		k += sort.Search(len(back.Receives), func(k int) bool { return int(back.Receives[k]) >= s.Tenure.Begin })
 		r := v.l.rec(int(i))
-		if back.SendOf[k] < 0 || int(i) < s.From || r.reject() || !r.has(raftdiag.HasIndex) {
+		if back.SendOf[k] < 0 || int(i) < s.From || r.isReject() || !r.has(raftdiag.HasIndex) {
 			continue
 		}
 		reply := back.Sends[back.SendOf[k]]
 		// The append that it answers is the last one that came before.
 		at := sort.Search(len(there.Receives), func(k int) bool { return there.Receives[k] >= reply }) - 1
 		for ; at >= 0; at-- {
-			if a := v.f.rec(int(there.Receives[at])); a.has(raftdiag.HasIndex) && reach(a) == raftdiag.Index(r.b) {
+			if a := v.f.rec(int(there.Receives[at])); a.has(raftdiag.HasIndex) && lastIndexCarried(a) == raftdiag.Index(r.b) {
 				break
 			}
 		}
@@ -198,15 +201,14 @@ func (t *Timeline) Trips(s *Stall, n raftdiag.NodeID, pat Patience) (slow, all i
 			slow++
 		}
 	}
-	if there.gaps(s) || back.gaps(s) {
+	if there.hasGaps(s) || back.hasGaps(s) {
 		return 0, all
 	}
 	return slow, all
 }
 
-// gaps reports whether some message did not arrive though one that was sent
-// later did, as far as the stall's term goes.
-func (p *Pairing) gaps(s *Stall) bool {
+// hasGaps reports whether, in the stall's term, a message did not arrive although a later one did.
+func (p *Pairing) hasGaps(s *Stall) bool {
 	arrived := false
 	for k := len(p.Sends) - 1; k >= 0; k-- {
 		r := p.From.rec(int(p.Sends[k]))
@@ -222,9 +224,9 @@ func (p *Pairing) gaps(s *Stall) bool {
 	return false
 }
 
-// joins reports whether the send at one place is the receive at another, beyond
-// doubt.
-func (p *Pairing) joins(send, receive int32) bool {
+// isCertainPair reports whether the send and the receive at these places are certainly the same
+// message.
+func (p *Pairing) isCertainPair(send, receive int32) bool {
 	k, ok := slices.BinarySearch(p.Sends, send)
 	if !ok || p.ReceiveOf[k] < 0 || p.Vague(k) {
 		return false
@@ -268,7 +270,7 @@ func (l *Lane) longestGap(i, j int) time.Duration {
 
 // overtakenBack reports whether heartbeat answers that left after the voter's
 // answer arrived before it, as many as patience has rounds.
-func (v *view) overtakenBack(reply int32, heard int) bool {
+func (v *voterView) overtakenBack(reply int32, heard int) bool {
 	p := v.t.Pair(v.channel(v.p.Node, v.leader, raftdiag.MsgHeartbeatResp))
 	n := 0
 	for k, i := range p.Sends {
@@ -281,7 +283,7 @@ func (v *view) overtakenBack(reply int32, heard int) bool {
 
 // answerFails is what the voter's transport says of the answer at a place: that
 // it could not be sent.
-func (v *view) answerFails(reply int) Proof {
+func (v *voterView) answerFails(reply int) Proof {
 	r := v.f.rec(reply)
 	for _, fail := range v.f.Failures(v.leader, reply, min(reply+blockRows, v.f.hi)) {
 		o := v.f.rec(fail.I)
@@ -292,13 +294,13 @@ func (v *view) answerFails(reply int) Proof {
 	return Proof{}
 }
 
-// ignored is the last Progress row that shows the voter's match below the entry
-// although the leader heard its accept long before: the loop went on for its
-// patience, and it turned more than once, for what arrives waits for it.
-func (v *view) ignored(heard int) (Proof, bool) {
+// findIgnoredAccept returns the last Progress row with the voter's match below the entry although
+// the leader received its accept long before: the loop ran for its patience, and for more than one
+// iteration, since incoming messages wait for the next one.
+func (v *voterView) findIgnoredAccept(heard int) (Proof, bool) {
 	row := -1
 	turns := 0
-	for _, i := range between(v.l.progress(v.p.Node), heard, v.hi) {
+	for _, i := range placesBetween(v.l.progressRows(v.p.Node), heard, v.hi) {
 		r := v.l.rec(int(i))
 		if !r.has(raftdiag.HasMatch) {
 			continue
@@ -315,31 +317,31 @@ func (v *view) ignored(heard int) (Proof, bool) {
 	return Proof{v.l, row}, true
 }
 
-// woke reports whether the voter's log stood still while the append was on its
-// way, and shows it as soon as it goes on.
-func (v *view) woke(send, receipt int32) bool {
+// resumedWithAppend reports whether the voter's log paused while the append was in flight, and
+// shows it as soon as it resumes.
+func (v *voterView) resumedWithAppend(send, receipt int32) bool {
 	gap, ok := v.t.Pause(v.f, v.pat)
-	if !ok || int(receipt) <= gap.Last || 4*v.f.span(gap.Last+1, int(receipt)+1) > gap.Silence ||
-		!v.passed(v.l, int(send), gap.Witness.I) || gap.Witness.Lane != v.l {
+	if !ok || int(receipt) <= gap.Last || 4*v.f.elapsed(gap.Last+1, int(receipt)+1) > gap.Silence ||
+		!v.patienceExpired(v.l, int(send), gap.Witness.I) || gap.Witness.Lane != v.l {
 		return false
 	}
 	v.p.Asleep = Proof{v.f, gap.Last}
 	return true
 }
 
-// dawdles reports whether the voter let its patience pass between a receipt and
-// its first answer. Messages that were late on the way arrive all at once, many
-// rounds of them before the loop could turn. It takes time to tell that apart,
-// or, without stamps, many more rounds, or a turn of the loop without an answer.
-func (v *view) dawdles(receipt, reply int) bool {
-	if !v.passed(v.f, receipt, reply) || v.atOnce(receipt, reply) {
+// respondsLate reports whether the voter's patience expired between a receipt and its first
+// response. Delayed messages arrive in a burst, many rounds' worth before the loop can run. Ruling
+// that out takes elapsed time or, without timestamps, many more rounds or a loop iteration without
+// a response.
+func (v *voterView) respondsLate(receipt, reply int) bool {
+	if !v.patienceExpired(v.f, receipt, reply) || v.atOnce(receipt, reply) {
 		return false
 	}
 	turns := 0
 	for i := receipt + 1; i < reply; i++ {
 		switch r := v.f.rec(i); r.kind {
 		case raftdiag.State, raftdiag.Ready:
-			if r.kind == raftdiag.Ready && r.has(raftdiag.HasPersisted) && uint32(r.a) > 0 && !v.f.lists(i, reply) {
+			if r.kind == raftdiag.Ready && r.has(raftdiag.HasPersisted) && uint32(r.a) > 0 && !v.f.listsAllMessages(i, reply) {
 				return false // it made an answer, whose line is missing
 			}
 			if r.kind == raftdiag.Ready || v.f.kinds[raftdiag.Ready] == 0 {
@@ -353,16 +355,15 @@ func (v *view) dawdles(receipt, reply int) bool {
 // atOnce reports whether the rounds between two places of the voter's lane went
 // by in next to no time: what waited on the way, or in the leader, has come all
 // together. Clocks may go at any pace; the difference is of orders of magnitude.
-func (v *view) atOnce(i, j int) bool {
+func (v *voterView) atOnce(i, j int) bool {
 	rounds := v.f.Waits(v.f.lo, v.f.hi)
-	usual := v.f.span(v.f.lo, v.f.hi) / time.Duration(max(rounds, 1))
-	return v.f.span(i, j)*8 < usual*time.Duration(v.pat.Rounds)
+	usual := v.f.elapsed(v.f.lo, v.f.hi) / time.Duration(max(rounds, 1))
+	return v.f.elapsed(i, j)*8 < usual*time.Duration(v.pat.Rounds)
 }
 
-// lists reports whether as many messages are listed behind the Ready row, up to
-// the next one, as it announces, or the reply is among them: lines that are
-// equal in every letter count once.
-func (l *Lane) lists(ready, reply int) bool {
+// listsAllMessages reports whether the Ready row is followed, before the next one, by as many
+// messages as it announces, or by the reply. Identical lines count once.
+func (l *Lane) listsAllMessages(ready, reply int) bool {
 	r := l.rec(ready)
 	announced, listed := r.a>>32+uint64(uint32(r.a)), uint64(0)
 	for i := ready + 1; i < reply; i++ {
@@ -379,7 +380,7 @@ func (l *Lane) lists(ready, reply int) bool {
 // heldBack is the first of an append's sends that was not handed to the
 // transport, with the place of the first one that was, or of the end; -1 if the
 // first one was handed over or that is not known.
-func (v *view) heldBack(sends []int32) (first, over int) {
+func (v *voterView) heldBack(sends []int32) (first, over int) {
 	first = -1
 	for _, i := range sends {
 		switch v.l.handOver(int(i), v.pat) {
@@ -398,12 +399,12 @@ func (v *view) heldBack(sends []int32) (first, over int) {
 
 // shortReplies are the voter's accepts between a receipt and the accept that
 // covers it, which cover less and do not grow: those to earlier appends do.
-func (v *view) shortReplies(receipt, accept int) []int {
+func (v *voterView) shortReplies(receipt, accept int) []int {
 	var out []int
 	var top raftdiag.Index
 	for _, i := range v.replies {
 		r := v.f.rec(int(i))
-		if int(i) <= receipt || int(i) >= accept || r.reject() || !r.has(raftdiag.HasIndex) || v.f.handOver(int(i), v.pat) == No {
+		if int(i) <= receipt || int(i) >= accept || r.isReject() || !r.has(raftdiag.HasIndex) || v.f.handOver(int(i), v.pat) == No {
 			continue
 		}
 		if idx := raftdiag.Index(r.b); idx > top {
@@ -416,10 +417,10 @@ func (v *view) shortReplies(receipt, accept int) []int {
 
 // heardShort is the leader's place of the first accept that it heard while the
 // entry waited and that does not cover it, or -1.
-func (v *view) heardShort() int {
+func (v *voterView) heardShort() int {
 	for _, i := range v.heard {
 		r := v.l.rec(int(i))
-		if int(i) > v.s.From && !r.reject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) < v.s.Index {
+		if int(i) > v.s.From && !r.isReject() && r.has(raftdiag.HasIndex) && raftdiag.Index(r.b) < v.s.Index {
 			return int(i)
 		}
 	}
@@ -428,9 +429,9 @@ func (v *view) heardShort() int {
 
 // firstReply is the place of the voter's first answer of either kind behind a
 // receipt, or of the accept: a rejection in time is no silence.
-func (v *view) firstReply(receipt, accept int) int {
+func (v *voterView) firstReply(receipt, accept int) int {
 	for _, i := range v.replies {
-		if int(i) > receipt && int(i) < accept && v.f.rec(int(i)).reject() {
+		if int(i) > receipt && int(i) < accept && v.f.rec(int(i)).isReject() {
 			return int(i)
 		}
 	}
@@ -439,9 +440,9 @@ func (v *view) firstReply(receipt, accept int) int {
 
 // askedAgain reports whether the leader's append came once more, its patience
 // after the voter had answered it.
-func (v *view) askedAgain(receipts []int32, accept int) bool {
+func (v *voterView) askedAgain(receipts []int32, accept int) bool {
 	for _, i := range receipts {
-		if int(i) > accept && v.passed(v.f, accept, int(i)) {
+		if int(i) > accept && v.patienceExpired(v.f, accept, int(i)) {
 			return true
 		}
 	}
@@ -450,7 +451,7 @@ func (v *view) askedAgain(receipts []int32, accept int) bool {
 
 // beatsBefore reports whether heartbeats that left after the append arrived
 // before it, as many as patience has rounds.
-func (v *view) beatsBefore(send, receipt int32) bool {
+func (v *voterView) beatsBefore(send, receipt int32) bool {
 	p := v.t.Pair(v.channel(v.leader, v.p.Node, raftdiag.MsgHeartbeat))
 	n := 0
 	for k, i := range p.Sends {
@@ -461,15 +462,15 @@ func (v *view) beatsBefore(send, receipt int32) bool {
 	return n >= v.pat.Rounds
 }
 
-// unanswered counts the appends that the voter received between two places: each
-// would have an answer.
-func (v *view) unanswered(receipt, reply int) int {
-	return len(between(v.f.receives.of(v.channel(v.leader, v.p.Node, raftdiag.MsgApp)), receipt, reply))
+// countAppendsReceived counts the appends that the voter received between two places. Each should
+// have a response.
+func (v *voterView) countAppendsReceived(receipt, reply int) int {
+	return len(placesBetween(v.f.receives.placesOf(v.channel(v.leader, v.p.Node, raftdiag.MsgApp)), receipt, reply))
 }
 
 // missesFirst reports whether so many of the appends that carry the entry lack a
 // receipt before the first one that arrived that lost lines are no likely reason.
-func (v *view) missesFirst(sends []int32, receipt int) bool {
+func (v *voterView) missesFirst(sends []int32, receipt int) bool {
 	p := v.t.Pair(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))
 	n, end := 0, int(sends[0])
 	for k, i := range p.Sends {
@@ -481,14 +482,13 @@ func (v *view) missesFirst(sends []int32, receipt int) bool {
 		}
 		n, end = n+1, int(i)
 	}
-	lo, _ := v.t.stretch(v.leader, v.p.Node, int(sends[0]), end)
+	lo, _ := v.t.expectedReceiveRange(v.leader, v.p.Node, int(sends[0]), end)
 	return max(n, 1) >= v.t.Chance(v.f, lo, receipt)
 }
 
-// lost counts the messages between the two nodes that were sent while the entry
-// waited and are proven lost: the receiver prints their kind, and equal headers
-// are counted, not told apart.
-func (v *view) lost(from, to raftdiag.NodeID, end int) int {
+// countLost counts the messages between the two nodes that were sent while the entry waited and are
+// proven lost: the receiver logs their type, and equal headers are counted rather than matched.
+func (v *voterView) countLost(from, to raftdiag.NodeID, end int) int {
 	n, sent := 0, 0
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgAppResp, raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp} {
 		p := v.t.Pair(v.channel(from, to, mt))
@@ -526,7 +526,7 @@ func (v *view) lost(from, to raftdiag.NodeID, end int) int {
 			n, sent = n+missing, sent+missing
 		}
 	}
-	if l := v.t.Lane(to); l != nil && float64(n) < 2*v.t.share(l)*float64(sent) {
+	if l := v.t.Lane(to); l != nil && float64(n) < 2*v.t.missingShare(l)*float64(sent) {
 		return 0 // the receiver's log lacks lines as often
 	}
 	return n

@@ -8,60 +8,60 @@ import (
 )
 
 // judgeReceived looks for the append on the voter.
-func (v *view) judgeReceived() {
+func (v *voterView) judgeReceived() {
 	p := v.p
 	if v.f == nil {
-		if !v.undeliverable() {
-			v.dunno(Received, fmt.Sprintf("node %s's log", p.Node), "node %s's log was not provided", p.Node)
+		if !v.checkUndeliverable() {
+			v.setUnknown(Received, fmt.Sprintf("node %s's log", p.Node), "node %s's log was not provided", p.Node)
 		}
 		return
 	}
 	if len(v.receipts) > 0 {
 		p.Receipt = Proof{v.f, int(v.receipts[0])}
 		if v.tooLong() {
-			v.set(Received, No, p.Head,
+			v.setMark(Received, No, p.Head,
 				"the leader's messages did not arrive for long enough to count as a stall; when delivery resumes, node %s is in a later term", p.Node)
 			return
 		}
-		v.set(Received, Yes, p.Receipt, "node %s received it", p.Node)
+		v.setMark(Received, Yes, p.Receipt, "node %s received it", p.Node)
 		return
 	}
-	if w, ok := v.witness(); ok {
-		v.set(Received, Yes, w, "node %s's log grew to cover it", p.Node)
+	if w, ok := v.findLogGrowth(); ok {
+		v.setMark(Received, Yes, w, "node %s's log grew to cover it", p.Node)
 		return
 	}
-	if v.undeliverable() {
+	if v.checkUndeliverable() {
 		return
 	}
 	if v.l != nil && len(v.sends) == 0 {
-		v.dunno(Received, "", "it is unknown whether it was sent")
+		v.setUnknown(Received, "", "it is unknown whether it was sent")
 		return
 	}
 	coverage := v.f.Coverage(In, raftdiag.MsgApp, v.pat)
 	switch why, ok := v.voterCovers(); {
 	case coverage == NotLogged:
-		v.dunno(Received, fmt.Sprintf("lines of node %s that show received MsgApp", p.Node),
+		v.setUnknown(Received, fmt.Sprintf("lines of node %s that show received MsgApp", p.Node),
 			"node %s's log shows no received MsgApp at all", p.Node)
-	case v.nameless():
-		v.dunno(Received, fmt.Sprintf("the index in node %s's Received lines", p.Node),
+	case v.hasAppendsWithoutIndex():
+		v.setUnknown(Received, fmt.Sprintf("the index in node %s's Received lines", p.Node),
 			"node %s received appends, but its log does not show their index", p.Node)
 	case !ok:
-		v.dunno(Received, fmt.Sprintf("more of node %s's log", p.Node), "%s", why)
-		if k := v.f.rec(v.f.hi - 1).kind; v.l != nil && v.waited() && k != raftdiag.Stopped && k != raftdiag.Panicked {
+		v.setUnknown(Received, fmt.Sprintf("more of node %s's log", p.Node), "%s", why)
+		if k := v.f.rec(v.f.hi - 1).kind; v.l != nil && v.leaderOutwaited() && k != raftdiag.Stopped && k != raftdiag.Panicked {
 			p.Quiet = Proof{v.f, v.f.hi - 1}
 		}
 	case v.receiptByChance():
 	default:
-		v.set(Received, No, v.lastFrom(), "node %s's log continues without showing the append", p.Node)
-		v.assume(Received, coverage, AssumesMessage(In, raftdiag.MsgApp))
+		v.setMark(Received, No, v.lastFrom(), "node %s's log continues without showing the append", p.Node)
+		v.noteAssumption(Received, coverage, AssumesMessage(In, raftdiag.MsgApp))
 	}
 }
 
 // tooLong reports whether the first append that arrived was sent when the
 // leader's patience over the head had run out, to a voter that had gone on to a
 // later term: then the way was closed, and that the voter is silent follows.
-func (v *view) tooLong() bool {
-	if v.l == nil || len(v.sends) == 0 || !v.inferior(int(v.receipts[0])) {
+func (v *voterView) tooLong() bool {
+	if v.l == nil || len(v.sends) == 0 || !v.isStaleAppend(int(v.receipts[0])) {
 		return false
 	}
 	p := v.t.Pair(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))
@@ -70,18 +70,19 @@ func (v *view) tooLong() bool {
 		return false
 	}
 	first := int(v.sends[0])
-	return v.passed(v.l, first, int(p.Sends[p.SendOf[j]])) && v.lost(v.leader, v.p.Node, int(p.Sends[p.SendOf[j]])) >= v.pat.Rounds
+	return v.patienceExpired(v.l, first, int(p.Sends[p.SendOf[j]])) &&
+		v.countLost(v.leader, v.p.Node, int(p.Sends[p.SendOf[j]])) >= v.pat.Rounds
 }
 
 // receiptByChance reports whether the voter's log lacks so many lines that those
 // of the receipts may be among them. Where nothing at all arrives after the head,
 // each message that left counts.
-func (v *view) receiptByChance() bool {
+func (v *voterView) receiptByChance() bool {
 	if v.l == nil || len(v.sends) == 0 {
 		return false
 	}
 	head := int(v.sends[0])
-	lo, hi := v.t.stretch(v.leader, v.p.Node, head, head)
+	lo, hi := v.t.expectedReceiveRange(v.leader, v.p.Node, head, head)
 	n := len(v.sends)
 	beats := v.t.Pair(v.channel(v.leader, v.p.Node, raftdiag.MsgHeartbeat))
 	lost := 0
@@ -97,10 +98,10 @@ func (v *view) receiptByChance() bool {
 	return v.byChance(Received, v.f, lo, hi, n+lost, "that its arrival may be among them")
 }
 
-// nameless reports whether the voter received appends of the term without an
+// hasAppendsWithoutIndex reports whether the voter received appends of the term without an
 // index.
-func (v *view) nameless() bool {
-	for _, i := range v.ofTerm(v.f, v.f.receives.of(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))) {
+func (v *voterView) hasAppendsWithoutIndex() bool {
+	for _, i := range v.ofTerm(v.f, v.f.receives.placesOf(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))) {
 		if !v.f.rec(int(i)).has(raftdiag.HasIndex) {
 			return true
 		}
@@ -108,9 +109,9 @@ func (v *view) nameless() bool {
 	return false
 }
 
-// witness finds a row that shows the voter's log grown over the head within
-// the leader's term.
-func (v *view) witness() (Proof, bool) {
+// findLogGrowth finds a row that shows the voter's log grown past the head within the leader's
+// term.
+func (v *voterView) findLogGrowth() (Proof, bool) {
 	begin := -1
 	for _, r := range v.f.roles {
 		if r.Term == v.term {
@@ -132,9 +133,9 @@ func (v *view) witness() (Proof, bool) {
 	return Proof{}, false
 }
 
-// undeliverable looks for a transport error of the leader that no later sign
-// of life answers, and for the append at another node.
-func (v *view) undeliverable() bool {
+// checkUndeliverable looks for a transport error on the leader with no later sign of life from the
+// voter, and for the append arriving at another node.
+func (v *voterView) checkUndeliverable() bool {
 	p := v.p
 	if v.l == nil || len(v.sends) == 0 {
 		return false
@@ -142,7 +143,7 @@ func (v *view) undeliverable() bool {
 	head := int(v.sends[0])
 	for _, s := range p.Strays {
 		if e := s.Event(); e.From == v.leader {
-			v.set(Received, No, s, "node %s received a message addressed to node %s", s.Lane.Node, p.Node)
+			v.setMark(Received, No, s, "node %s received a message addressed to node %s", s.Lane.Node, p.Node)
 			return true
 		}
 	}
@@ -159,20 +160,20 @@ func (v *view) undeliverable() bool {
 	// to it is open again, unless the failures go on.
 	lastFail := after[len(after)-1].I
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp} {
-		if places := v.l.receives.of(v.channel(p.Node, v.leader, mt)); len(between(places, lastFail, v.hi)) > 0 {
+		if places := v.l.receives.placesOf(v.channel(p.Node, v.leader, mt)); len(placesBetween(places, lastFail, v.hi)) > 0 {
 			return false
 		}
 	}
 	e := after[0].Event()
-	v.set(Received, No, after[0], "the transport reports: %s", e.Text)
-	p.Refused = v.l.endsRefused(between(v.l.failures[p.Node], head, v.hi)) &&
-		(v.f == nil || !v.t.outlives(v.f, p.Node, v.pat) && !v.aliveMeanwhile() && !v.t.speaksLater(after[0], p.Node))
+	v.setMark(Received, No, after[0], "the transport reports: %s", e.Text)
+	p.Refused = v.l.endsRefused(placesBetween(v.l.failures[p.Node], head, v.hi)) &&
+		(v.f == nil || !v.t.outlivesPeers(v.f, p.Node, v.pat) && !v.aliveMeanwhile() && !v.t.speaksLater(after[0], p.Node))
 	return true
 }
 
 // lastFrom is the voter's last message from the leader in its term, or its
 // last event.
-func (v *view) lastFrom() Proof {
+func (v *voterView) lastFrom() Proof {
 	i := v.lastHeard()
 	if i < 0 {
 		i = v.f.hi - 1
@@ -180,10 +181,10 @@ func (v *view) lastFrom() Proof {
 	return Proof{v.f, i}
 }
 
-func (v *view) lastHeard() int {
+func (v *voterView) lastHeard() int {
 	at := -1
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap} {
-		places := v.ofTerm(v.f, v.f.receives.of(v.channel(v.leader, v.p.Node, mt)))
+		places := v.ofTerm(v.f, v.f.receives.placesOf(v.channel(v.leader, v.p.Node, mt)))
 		if len(places) > 0 {
 			at = max(at, int(places[len(places)-1]))
 		}
@@ -193,12 +194,12 @@ func (v *view) lastHeard() int {
 
 // voterCovers reports whether the voter's lane would show the head if it had
 // arrived: the lane begins before the head was sent and goes on after.
-func (v *view) voterCovers() (string, bool) {
+func (v *voterView) voterCovers() (string, bool) {
 	n := v.p.Node
 	if v.l == nil {
 		return fmt.Sprintf("node %s's log was not provided", v.leader), false
 	}
-	if !v.waited() {
+	if !v.leaderOutwaited() {
 		return "the leader's log ends too soon after the append", false
 	}
 	if !v.beginsBefore() {
@@ -213,7 +214,7 @@ func (v *view) voterCovers() (string, bool) {
 		pr := v.t.Pair(v.channel(v.leader, n, mt))
 		for j, k := range pr.SendOf {
 			if k >= 0 && int(pr.Sends[k]) > int(v.sends[0]) && !pr.Twice[j] &&
-				(mt != raftdiag.MsgApp || v.acksHeartbeat(reach(v.l.rec(int(pr.Sends[k]))))) {
+				(mt != raftdiag.MsgApp || v.acksHeartbeat(lastIndexCarried(v.l.rec(int(pr.Sends[k]))))) {
 				later++
 			}
 		}
@@ -228,7 +229,7 @@ func (v *view) voterCovers() (string, bool) {
 	if from < 0 {
 		return fmt.Sprintf("node %s's log shows no message from the leader in term %d", n, v.term), false
 	}
-	if v.passed(v.f, from, v.f.hi) && !v.f.endedIdle(from) {
+	if v.patienceExpired(v.f, from, v.f.hi) && !v.f.endedIdle(from) {
 		return "", true
 	}
 	return fmt.Sprintf("node %s's log ends too soon after its last message from the leader", n), false
@@ -236,9 +237,9 @@ func (v *view) voterCovers() (string, bool) {
 
 // voteFor is the place of the voter's vote for the leader, or of its step into
 // the leader's term, or -1.
-func (v *view) voteFor() int {
-	for _, i := range v.ofTerm(v.f, v.f.sends.of(v.channel(v.p.Node, v.leader, raftdiag.MsgVoteResp))) {
-		if !v.f.rec(int(i)).reject() {
+func (v *voterView) voteFor() int {
+	for _, i := range v.ofTerm(v.f, v.f.sends.placesOf(v.channel(v.p.Node, v.leader, raftdiag.MsgVoteResp))) {
+		if !v.f.rec(int(i)).isReject() {
 			return int(i)
 		}
 	}
@@ -253,9 +254,9 @@ func (v *view) voteFor() int {
 // beginsBefore reports whether the voter's lane begins before the head was
 // sent: it shows an append below the head, its vote, an earlier term, or a log
 // that ends before the head.
-func (v *view) beginsBefore() bool {
-	for _, i := range v.ofTerm(v.f, v.f.receives.of(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))) {
-		if r := v.f.rec(int(i)); r.has(raftdiag.HasIndex) && reach(r) < v.p.HeadLast {
+func (v *voterView) beginsBefore() bool {
+	for _, i := range v.ofTerm(v.f, v.f.receives.placesOf(v.channel(v.leader, v.p.Node, raftdiag.MsgApp))) {
+		if r := v.f.rec(int(i)); r.has(raftdiag.HasIndex) && lastIndexCarried(r) < v.p.HeadLast {
 			return true
 		}
 	}
@@ -265,20 +266,20 @@ func (v *view) beginsBefore() bool {
 	if len(v.f.Incarnations) > 0 && v.f.kinds[raftdiag.Booted] > 0 {
 		return true
 	}
-	for _, i := range v.f.sends.of(v.channel(v.p.Node, v.leader, raftdiag.MsgVoteResp)) {
+	for _, i := range v.f.sends.placesOf(v.channel(v.p.Node, v.leader, raftdiag.MsgVoteResp)) {
 		if r := v.f.rec(int(i)); r.has(raftdiag.HasTerm) && raftdiag.Term(r.a>>32) == v.term {
 			return true
 		}
 	}
 	// More heartbeats came than left after the head.
 	c := v.channel(v.leader, v.p.Node, raftdiag.MsgHeartbeat)
-	after := len(between(v.l.sends.of(c), int(v.sends[0]), v.l.hi))
-	return len(v.ofTerm(v.f, v.f.receives.of(c))) > after
+	after := len(placesBetween(v.l.sends.placesOf(c), int(v.sends[0]), v.l.hi))
+	return len(v.ofTerm(v.f, v.f.receives.placesOf(c))) > after
 }
 
 // judgeEmptied stops a voter at Received that gets the leader's appends without their entries,
 // as from a transport that does not encode that field.
-func (v *view) judgeEmptied() {
+func (v *voterView) judgeEmptied() {
 	if v.l == nil || v.f == nil || len(v.sends) == 0 || v.p.Marks[Sent].Answer != Yes {
 		return
 	}
@@ -303,6 +304,6 @@ func (v *view) judgeEmptied() {
 	}
 	v.p.Emptied = Proof{v.f, at}
 	for g := Received; g <= Matched; g++ {
-		v.set(g, No, v.p.Emptied, "the appends arrive without their entries")
+		v.setMark(g, No, v.p.Emptied, "the appends arrive without their entries")
 	}
 }

@@ -7,10 +7,10 @@ import (
 )
 
 // judgeSent looks for the head on the leader.
-func (v *view) judgeSent() {
+func (v *voterView) judgeSent() {
 	p, s := v.p, v.s
 	if v.l == nil {
-		v.dunno(Sent, fmt.Sprintf("node %s's log", v.leader), "the leader's log was not provided")
+		v.setUnknown(Sent, fmt.Sprintf("node %s's log", v.leader), "the leader's log was not provided")
 		return
 	}
 	if len(v.sends) > 0 {
@@ -26,24 +26,24 @@ func (v *view) judgeSent() {
 		}
 		switch over {
 		case CannotSay:
-			v.dunno(Sent, fmt.Sprintf("lines of node %s that show MsgApp being handed to the transport", v.leader),
+			v.setUnknown(Sent, fmt.Sprintf("lines of node %s that show MsgApp being handed to the transport", v.leader),
 				"the leader created it, but its log does not show whether it was handed to the transport")
 			return
 		case No:
 			if len(p.Failures) > 0 {
-				v.dunno(Sent, fmt.Sprintf("lines of node %s that show MsgApp being handed to the transport", v.leader),
+				v.setUnknown(Sent, fmt.Sprintf("lines of node %s that show MsgApp being handed to the transport", v.leader),
 					"no line shows it being handed to the transport, which reports errors for node %s", p.Node)
 				return
 			}
 			if v.byChance(Sent, v.l, p.Head.I, v.hi, held, "that its send may be among them") {
 				return
 			}
-			v.set(Sent, No, p.Head, "it was created but never handed to the transport")
+			v.setMark(Sent, No, p.Head, "it was created but never handed to the transport")
 			mt := v.l.rec(p.Head.I).mtype
-			v.assume(Sent, v.l.HandOverCoverage(mt, v.pat), AssumesHandOver(mt))
+			v.noteAssumption(Sent, v.l.HandOverCoverage(mt, v.pat), AssumesHandOver(mt))
 			return
 		}
-		v.set(Sent, Yes, p.Head, "the leader sent it")
+		v.setMark(Sent, Yes, p.Head, "the leader sent it")
 		return
 	}
 	coverage := v.l.Coverage(Out, raftdiag.MsgApp, v.pat)
@@ -52,38 +52,38 @@ func (v *view) judgeSent() {
 	}
 	switch {
 	case !v.birthSeen():
-		v.dunno(Sent, fmt.Sprintf("the earlier part of node %s's log", v.leader), "the leader's log begins after the entry was appended")
-	case v.byChance(Sent, v.l, s.From, v.hi, v.unsent(), "that an append may be among them"):
+		v.setUnknown(Sent, fmt.Sprintf("the earlier part of node %s's log", v.leader), "the leader's log begins after the entry was appended")
+	case v.byChance(Sent, v.l, s.From, v.hi, v.countExpectedAppends(), "that an append may be among them"):
 	case coverage != NotLogged:
 		by := Proof{v.l, s.From}
 		if r, ok := v.l.Last(raftdiag.Ready, v.hi); ok && r.I > s.From && v.l.Prints(Out, raftdiag.MsgApp) == 0 {
 			by = r // it counts its messages
 		}
-		v.set(Sent, No, by, "the leader sends node %s no append that covers entry %d", p.Node, max(p.Match+1, s.Index))
-		v.assume(Sent, coverage, AssumesMessage(Out, raftdiag.MsgApp))
+		v.setMark(Sent, No, by, "the leader sends node %s no append that covers entry %d", p.Node, max(p.Match+1, s.Index))
+		v.noteAssumption(Sent, coverage, AssumesMessage(Out, raftdiag.MsgApp))
 	default:
-		v.dunno(Sent, fmt.Sprintf("lines of node %s that show sent MsgApp", v.leader), "node %s's log shows no sent MsgApp at all", v.leader)
+		v.setUnknown(Sent, fmt.Sprintf("lines of node %s that show sent MsgApp", v.leader), "node %s's log shows no sent MsgApp at all",
+			v.leader)
 	}
 }
 
-// unsent counts the appends that the leader's log would show, had they been made:
-// as many as another voter got while the entry waited, or one for each answer to a
-// heartbeat.
-func (v *view) unsent() int { return v.unsentBy(v.hi) }
+// countExpectedAppends counts the appends that the leader's log would show had they been created:
+// as many as another voter got while the entry waited, or one per heartbeat response.
+func (v *voterView) countExpectedAppends() int { return v.unsentBy(v.hi) }
 
-func (v *view) unsentBy(end int) int {
+func (v *voterView) unsentBy(end int) int {
 	most := 1
 	for _, c := range v.l.sends.channels {
 		if c.Type == raftdiag.MsgApp && c.To != v.p.Node {
-			most = max(most, len(between(v.l.sends.of(c), v.s.From, end)))
+			most = max(most, len(placesBetween(v.l.sends.placesOf(c), v.s.From, end)))
 		}
 	}
-	return max(most, len(between(v.l.receives.of(v.channel(v.p.Node, v.leader, raftdiag.MsgHeartbeatResp)), v.s.From, end)))
+	return max(most, len(placesBetween(v.l.receives.placesOf(v.channel(v.p.Node, v.leader, raftdiag.MsgHeartbeatResp)), v.s.From, end)))
 }
 
 // birthSeen reports whether the lane shows the log before the entry was in it.
-func (v *view) birthSeen() bool {
-	inc := v.l.Incarnations[v.l.incarnation(v.s.From)]
+func (v *voterView) birthSeen() bool {
+	inc := v.l.Incarnations[v.l.incarnationAt(v.s.From)]
 	want := min(v.s.Index, v.p.Match+1)
 	if !v.p.MatchBy.OK() {
 		want = v.s.Index
@@ -97,7 +97,7 @@ func (v *view) birthSeen() bool {
 	for i := v.s.From; want >= v.s.Index && i < v.hi && i < v.s.From+blockRows; i++ {
 		r := v.l.rec(i)
 		if r.kind == raftdiag.Proposed && r.has(raftdiag.HasIndex) && raftdiag.Index(r.a) >= want ||
-			r.kind == raftdiag.Ready && !r.wide() && r.b>>32 > 0 {
+			r.kind == raftdiag.Ready && !r.isWide() && r.b>>32 > 0 {
 			return true
 		}
 	}
@@ -136,7 +136,7 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 		return o.kind == raftdiag.SendFailed
 	}
 	goesOn := false
-	end := l.Incarnations[l.incarnation(i)].End // a process that died hands over nothing when it comes back
+	end := l.Incarnations[l.incarnationAt(i)].End // a process that died hands over nothing when it comes back
 	for k := i + 1; k < end && k < i+256; k++ {
 		o := l.rec(k)
 		goesOn = goesOn || o.kind == raftdiag.State || o.kind == raftdiag.Ready

@@ -12,7 +12,7 @@ import (
 // Timelines are the groups of a store, ready to be built one by one.
 type Timelines struct {
 	store  *Store
-	groups map[string]map[raftdiag.NodeID]*strand
+	groups map[string]map[raftdiag.NodeID]*nodeRows
 	common map[raftdiag.NodeID][]segment // lines that name no group
 	names  []string
 	// Unattributed counts, by source, the events whose node is not known.
@@ -20,7 +20,7 @@ type Timelines struct {
 	// Mixed says that the lines of processes which never say who they are cannot be told
 	// apart, so that none of their groups was taken in.
 	Mixed bool
-	// Thinned counts the lines without a group that were left out, see thin.
+	// Thinned counts the lines without a group that were left out, see keepFirstAndLast.
 	Thinned int64
 	// Dropped counts the node ids and texts that found no place in the store:
 	// the events are there, and that part of them is unknown.
@@ -28,12 +28,12 @@ type Timelines struct {
 	speakers []*Speaker
 	hinting  []*Speaker
 	answers  []*raftdiag.Event
-	pool     pool
+	pool     columnPool
 }
 
-// A strand is one node's rows of one group: in segments, and from the first
-// Build on as one column.
-type strand struct {
+// A nodeRows holds one node's rows of one group: as segments and, from the first Build on, as one
+// column.
+type nodeRows struct {
 	segments []segment
 	col      *column
 }
@@ -45,11 +45,11 @@ type strand struct {
 // a group, they are one group without a name.
 func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) *Timelines {
 	t := &Timelines{
-		store: s, groups: map[string]map[raftdiag.NodeID]*strand{}, common: map[raftdiag.NodeID][]segment{},
+		store: s, groups: map[string]map[raftdiag.NodeID]*nodeRows{}, common: map[raftdiag.NodeID][]segment{},
 		Unattributed: map[string]int64{}, Dropped: s.dropped,
 	}
 	s.parts.finish(s.feeds)
-	s.twins = s.wide.twins()
+	s.twins = s.wide.contentIDs()
 	t.collectSpeakers(s.feeds, node)
 	t.collectAnswers(s.feeds)
 	named := false
@@ -60,7 +60,7 @@ func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) 
 			named = named || key.group != ""
 		}
 	}
-	named = named || s.apart.named()
+	named = named || s.apart.hasNamedGroup()
 	for _, f := range s.feeds {
 		for _, key := range slices.SortedFunc(maps.Keys(f.strips), compareKeys) {
 			strip := f.strips[key]
@@ -69,10 +69,10 @@ func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) 
 				id = node(f.name, key.writer, key.group)
 			}
 			if id == 0 && key.group == "" {
-				id = f.only(key.writer, node)
+				id = f.soleNode(key.writer, node)
 			}
 			if id == 0 {
-				if key.group != "" || !s.apart.elsewhere() {
+				if key.group != "" || !s.apart.ungroupedIsRemote() {
 					t.Unattributed[f.name] += int64(strip.n)
 				}
 				nameless, orphans = append(nameless, segment{feed: f, strip: strip}), append(orphans, key)
@@ -80,16 +80,16 @@ func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) 
 			}
 			if key.group == "" && named {
 				// Every group needs these rows.
-				t.common[id] = append(t.common[id], segment{feed: f, col: f.column(strip)})
+				t.common[id] = append(t.common[id], segment{feed: f, col: f.decodeStrip(strip)})
 				continue
 			}
 			into := t.groups[key.group]
 			if into == nil {
-				into = map[raftdiag.NodeID]*strand{}
+				into = map[raftdiag.NodeID]*nodeRows{}
 				t.groups[key.group] = into
 			}
 			if into[id] == nil {
-				into[id] = &strand{}
+				into[id] = &nodeRows{}
 			}
 			into[id].segments = append(into[id].segments, segment{feed: f, strip: strip})
 		}
@@ -97,21 +97,21 @@ func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) 
 		if f.forms != nil {
 			f.forms.ids, f.forms.cache = nil, nil
 		}
-		f.speech = &speech{}
+		f.speech = &speakerSet{}
 	}
-	if len(t.groups) == 0 && len(t.common) == 0 && !s.apart.told(node) {
-		t.nameless(nameless, orphans)
+	if len(t.groups) == 0 && len(t.common) == 0 && !s.apart.hasKnownNode(node) {
+		t.addAnonymousLog(nameless, orphans)
 	}
-	if s.apart.elsewhere() {
+	if s.apart.ungroupedIsRemote() {
 		delete(t.groups, "")
 	}
 	t.names = slices.Sorted(maps.Keys(t.groups))
-	if s.apart.groups(t.names, node) > manyGroups {
+	if s.apart.countGroups(t.names, node) > manyGroups {
 		for _, segments := range t.common {
 			for i := range segments {
 				if g := &segments[i]; g.col.n > manyCommon {
 					n := g.col.n
-					g.col = thin(g.col)
+					g.col = keepFirstAndLast(g.col)
 					t.Thinned += int64(n - g.col.n)
 				}
 			}
@@ -120,19 +120,18 @@ func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) 
 	return t
 }
 
-// nameless takes in the log of one process that never says who it is: node 0
-// stands for it. Copies of that log are the same log; logs of several such
-// processes cannot be told apart and are left out.
-func (t *Timelines) nameless(segments []segment, keys []laneKey) {
-	groups := map[string]map[raftdiag.NodeID]*strand{}
+// addAnonymousLog adds the log of one process that never identifies itself, as node 0. Copies of
+// that log count as one. Logs of several such processes cannot be told apart and are omitted.
+func (t *Timelines) addAnonymousLog(segments []segment, keys []laneKey) {
+	groups := map[string]map[raftdiag.NodeID]*nodeRows{}
 	first := map[string]*column{} // of each group's segments
 	for k, seg := range segments {
 		s := groups[keys[k].group]
 		if s == nil {
-			s = map[raftdiag.NodeID]*strand{0: {}}
+			s = map[raftdiag.NodeID]*nodeRows{0: {}}
 			groups[keys[k].group] = s
 		}
-		col := seg.feed.column(seg.strip)
+		col := seg.feed.decodeStrip(seg.strip)
 		switch other := first[keys[k].group]; {
 		case other == nil:
 			first[keys[k].group] = col
@@ -159,13 +158,13 @@ func (c *column) severalVoices() bool {
 	falls := 0
 	for i := range c.n {
 		r := c.at(i)
-		if r.kind == raftdiag.LogRow && !r.wide() && r.has(raftdiag.HasLast) {
+		if r.kind == raftdiag.LogRow && !r.isWide() && r.has(raftdiag.HasLast) {
 			if r.a < last {
 				falls++
 			}
 			last = r.a
 		}
-		if r.kind != raftdiag.State || r.wide() {
+		if r.kind != raftdiag.State || r.isWide() {
 			continue
 		}
 		if r.has(raftdiag.HasTerm) {
@@ -187,7 +186,7 @@ func (c *column) severalVoices() bool {
 // equal reports whether two columns say the same, wherever they stand.
 func (c *column) equal(o *column, twins []uint64) bool {
 	for i := range min(c.n, o.n) {
-		if c.at(i).said(twins) != o.at(i).said(twins) {
+		if c.at(i).contentKey(twins) != o.at(i).contentKey(twins) {
 			return false
 		}
 	}
@@ -198,10 +197,10 @@ func compareKeys(a, b laneKey) int {
 	return cmp.Or(cmp.Compare(a.group, b.group), cmp.Compare(a.writer, b.writer), cmp.Compare(a.node, b.node))
 }
 
-// only is the one node that all named groups of a writer belong to, or 0.
-func (f *feed) only(writer string, node func(source, writer, group string) raftdiag.NodeID) raftdiag.NodeID {
+// soleNode returns the one node that all named groups of a writer belong to, or 0.
+func (f *sourceFeed) soleNode(writer string, node func(source, writer, group string) raftdiag.NodeID) raftdiag.NodeID {
 	var id raftdiag.NodeID
-	for key := range f.keys() {
+	for key := range f.laneKeys() {
 		if key.writer != writer || key.group == "" {
 			continue
 		}
@@ -257,7 +256,7 @@ const (
 
 // Build makes a group's timelines, one for each life of the cluster. It may be
 // called for several groups at once.
-func (t *Timelines) Build(group string) []*Timeline { return t.build(group, nil) }
+func (t *Timelines) Build(group string) []*Timeline { return t.buildGroup(group, nil) }
 
 // CountNodes returns how many nodes have a lane in a group.
 func (t *Timelines) CountNodes(group string) int { return len(t.groups[group]) }
@@ -265,7 +264,7 @@ func (t *Timelines) CountNodes(group string) int { return len(t.groups[group]) }
 // Visit makes a group's timelines as Build does, and takes their memory back
 // when see returns: they, their lanes and proofs must not be used after it.
 func (t *Timelines) Visit(group string, see func([]*Timeline)) {
-	lives := t.build(group, &t.pool)
+	lives := t.buildGroup(group, &t.pool)
 	see(lives)
 	for _, tl := range lives {
 		tl.room.giveBack()
@@ -276,32 +275,32 @@ func (t *Timelines) Visit(group string, see func([]*Timeline)) {
 		}
 	}
 	for _, st := range t.groups[group] {
-		st.let(&t.pool)
+		st.releaseColumn(&t.pool)
 	}
 }
 
 // spareLanes are empty. A lane takes kilobytes, which is more than the events of a small group.
 var spareLanes = sync.Pool{New: func() any { return new(Lane) }}
 
-// build makes timelines. With a pool they last until the strands let go and the
-// lanes give back.
-func (t *Timelines) build(group string, from *pool) []*Timeline {
+// buildGroup builds the timelines of a group. With a pool, they are valid until their columns and
+// lanes are released.
+func (t *Timelines) buildGroup(group string, from *columnPool) []*Timeline {
 	nodes := t.groups[group]
 	lanes := make([]*Lane, 0, len(nodes))
-	add := func(id raftdiag.NodeID, st *strand) {
+	add := func(id raftdiag.NodeID, st *nodeRows) {
 		if st.col == nil {
 			segments := st.segments
 			if common := t.common[id]; len(common) > 0 {
 				segments = slices.Concat(segments, common)
 			}
-			st.col = t.store.weave(segments, from)
+			st.col = t.store.mergeSegments(segments, from)
 			if from == nil {
 				st.segments = nil
 			}
 		}
 		l := spareLanes.Get().(*Lane)
 		l.Node, l.Group, l.store, l.col, l.hi = id, group, t.store, st.col, st.col.n
-		l.incarnate()
+		l.findIncarnations()
 		lanes = append(lanes, l)
 	}
 	ids := make([]raftdiag.NodeID, 0, 16)
@@ -312,33 +311,33 @@ func (t *Timelines) build(group string, from *pool) []*Timeline {
 	for _, id := range ids {
 		add(id, nodes[id])
 	}
-	for _, id := range t.silent(nodes) {
-		add(id, &strand{})
+	for _, id := range t.ungroupedNodes(nodes) {
+		add(id, &nodeRows{})
 	}
 	slices.SortFunc(lanes, func(a, b *Lane) int { return cmp.Compare(a.Node, b.Node) })
-	out := lives(group, lanes)
+	out := splitAtBootstraps(group, lanes)
 	if from == nil {
 		for _, tl := range out {
 			for _, l := range tl.Lanes {
-				l.settle()
+				l.detachFromScratch()
 			}
 		}
 	}
 	return out
 }
 
-// let gives the memory of the column back, if the segments are still there.
-func (st *strand) let(to *pool) {
+// releaseColumn returns the column's memory to the pool, if the segments still exist.
+func (st *nodeRows) releaseColumn(to *columnPool) {
 	if st.segments != nil && st.col != nil {
-		to.give(st.col.rows)
+		to.put(st.col.rows)
 		st.col = nil
 	}
 }
 
-// silent are the nodes that have lines without a group only, and that the
-// group's own lines speak of: a process that dies while it starts may name no
-// group at all. The strands are woven.
-func (t *Timelines) silent(nodes map[raftdiag.NodeID]*strand) []raftdiag.NodeID {
+// ungroupedNodes returns the nodes that have only lines without a group, but that the group's own
+// lines mention: a process that dies during start-up may never name a group. The nodes' segments
+// must be merged already.
+func (t *Timelines) ungroupedNodes(nodes map[raftdiag.NodeID]*nodeRows) []raftdiag.NodeID {
 	var out []raftdiag.NodeID
 	want := map[uint16]raftdiag.NodeID{}
 	for id := range t.common {
@@ -365,8 +364,8 @@ func (t *Timelines) silent(nodes map[raftdiag.NodeID]*strand) []raftdiag.NodeID 
 	return out
 }
 
-// thin keeps the first and the last rows of each kind, peer and text.
-func thin(col *column) *column {
+// keepFirstAndLast keeps the first and the last rows of each kind, peer and text.
+func keepFirstAndLast(col *column) *column {
 	type what struct {
 		kind raftdiag.Kind
 		peer uint16
@@ -384,7 +383,7 @@ func thin(col *column) *column {
 		w := of(r)
 		seen[w]++
 		if seen[w] <= keep || seen[w] > total[w]-keep {
-			*out.next() = *r
+			*out.appendRow() = *r
 		}
 	}
 	return out
@@ -405,8 +404,8 @@ const (
 
 var numberNames = [numNumbers]string{"term", "commit", "last", "applied"}
 
-// A founder finds the incarnations and falls of a lane.
-type founder struct {
+// A restartFinder finds the incarnations of a lane and the values that decrease in it.
+type restartFinder struct {
 	l     *Lane
 	begin int  // of the incarnation
 	live  bool // a running node has spoken in it
@@ -423,15 +422,19 @@ type sample struct {
 	ok    bool
 }
 
-// incarnate finds the lane's incarnations and falls.
+// findIncarnations finds the lane's incarnations and falls. A boot line, the first Raft row after a
+// panic or a stop, and a fall of two of term, commit, last and applied within one block each open
+// an incarnation. A single number that falls is kept as a Fall and judged elsewhere. A node that
+// leads in the same term before and after the fall did not restart: it would have come back as a
+// follower.
 //
 // A boot line, and the first Raft row after a panic or a stop, open an
 // incarnation; so does a joint fall of two of term, commit, last and applied
 // within one block. A single number that falls is kept as a Fall and judged
 // elsewhere. A node that leads before and after the fall in one term was not
 // restarted: it would have come back as a follower.
-func (l *Lane) incarnate() {
-	w := founder{l: l, begin: l.lo}
+func (l *Lane) findIncarnations() {
+	w := restartFinder{l: l, begin: l.lo}
 	l.only[0] = Incarnation{Begin: l.lo, Opened: "start"}
 	l.Incarnations = l.only[:]
 	dead := ""
@@ -439,8 +442,8 @@ func (l *Lane) incarnate() {
 	for i := l.lo; i < l.hi; i++ {
 		r := l.rec(i)
 		if s := r.source(); s != source {
-			if i > l.lo && l.seam(i) {
-				w.open(i, "file")
+			if i > l.lo && l.isUnorderedFileStart(i) {
+				w.openIncarnation(i, "file")
 				dead = ""
 			}
 			source = s
@@ -449,7 +452,7 @@ func (l *Lane) incarnate() {
 		case raftdiag.Booted:
 			// A process and each of its groups may say that they boot.
 			if w.live || dead != "" || l.Incarnations[len(l.Incarnations)-1].Opened != "boot" {
-				w.open(i, "boot")
+				w.openIncarnation(i, "boot")
 			}
 			dead = ""
 			continue
@@ -459,13 +462,13 @@ func (l *Lane) incarnate() {
 		}
 		if isRaft(r.kind) {
 			if dead != "" {
-				w.open(i, dead)
+				w.openIncarnation(i, dead)
 				dead = ""
 			}
 			w.live = true
 		}
-		if (r.kind == raftdiag.State || r.kind == raftdiag.LogRow) && !r.wide() {
-			w.row(i, r)
+		if (r.kind == raftdiag.State || r.kind == raftdiag.LogRow) && !r.isWide() {
+			w.visitRow(i, r)
 		}
 	}
 	for k := range l.Incarnations {
@@ -478,15 +481,15 @@ func (l *Lane) incarnate() {
 	l.Falls = w.falls
 }
 
-// seam reports whether nothing says that the file that begins at place i follows
-// the one before: neither has stamps, and they are no pieces of one log.
-func (l *Lane) seam(i int) bool {
+// isUnorderedFileStart reports whether the file that starts at place i is not known to follow the
+// previous one: neither has timestamps, and they are not pieces of one log.
+func (l *Lane) isUnorderedFileStart(i int) bool {
 	r, before := l.rec(i), l.rec(i-1)
 	return r.time == 0 && before.time == 0 && !l.store.feeds[r.source()].goesOn
 }
 
-// open begins an incarnation at a place.
-func (w *founder) open(at int, how string) {
+// openIncarnation begins an incarnation at a place.
+func (w *restartFinder) openIncarnation(at int, how string) {
 	w.live, w.role, w.term, w.led = false, raftdiag.UnknownRole, 0, 0
 	switch incs := w.l.Incarnations; {
 	case at > w.begin:
@@ -503,15 +506,15 @@ func (w *founder) open(at int, how string) {
 	}
 }
 
-func (w *founder) row(i int, r *record) {
+func (w *restartFinder) visitRow(i int, r *record) {
 	put := func(f raftdiag.Field, n int, v uint64) {
 		if !r.has(f) {
 			return
 		}
 		if now := &w.now[n]; now.ok && v < now.value {
-			w.fell(n, i, v)
+			w.noteFall(n, i, v)
 		} else if len(w.falls) > 0 {
-			w.rose(n, i, v)
+			w.undoFalls(n, i, v)
 		}
 		w.now[n] = sample{v, i, true}
 	}
@@ -535,9 +538,9 @@ func (w *founder) row(i int, r *record) {
 	}
 }
 
-// rose takes back the falls that a row of the same block undoes: a row that is
-// behind its neighbours is a late word of another thread.
-func (w *founder) rose(n, i int, to uint64) {
+// undoFalls retracts the falls that a row of the same block undoes: a row that lags behind its
+// neighbours was logged late by another thread.
+func (w *restartFinder) undoFalls(n, i int, to uint64) {
 	for k := len(w.falls) - 1; k >= 0 && w.falls[k].At >= w.begin && i-w.falls[k].At < blockRows; k-- {
 		if f := &w.falls[k]; f.What == numberNames[n] && !f.Restart && to >= f.From {
 			w.falls = slices.Delete(w.falls, k, k+1)
@@ -545,9 +548,9 @@ func (w *founder) rose(n, i int, to uint64) {
 	}
 }
 
-// fell notes a fall and opens an incarnation if another number fell in the same
+// noteFall notes a fall and opens an incarnation if another number fell in the same
 // block.
-func (w *founder) fell(n, i int, to uint64) {
+func (w *restartFinder) noteFall(n, i int, to uint64) {
 	f := Fall{What: numberNames[n], At: i, Before: w.now[n].at, From: w.now[n].value, To: to}
 	k := len(w.falls)
 	joint, toStart := false, to <= 1
@@ -565,7 +568,7 @@ func (w *founder) fell(n, i int, to uint64) {
 			at = min(at, w.falls[j].At)
 		}
 		role, term := w.role, w.term
-		w.open(at, "fall")
+		w.openIncarnation(at, "fall")
 		w.live, w.role, w.term = true, role, term
 	}
 	w.falls = append(w.falls, f)

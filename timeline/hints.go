@@ -9,9 +9,9 @@ import (
 
 // Hints stand apart from what a speaker was seen to do, so they change no history.
 
-// hint keeps a hint, or the error of a harmless line, as one sighting for each sign and class of
+// addHint keeps a hint, or the error of a harmless line, as one sighting for each sign and class of
 // error: its first line, with the number of all and the stamp of the last.
-func (sp *Speaker) hint(e *raftdiag.Event) {
+func (sp *Speaker) addHint(e *raftdiag.Event) {
 	y := e.Symptom
 	i := slices.IndexFunc(sp.Hints, func(s Sighting) bool { return s.Symptom.Sign == y.Sign && s.Symptom.Trouble == y.Trouble })
 	if i >= 0 {
@@ -24,8 +24,8 @@ func (sp *Speaker) hint(e *raftdiag.Event) {
 	sp.Hints = append(sp.Hints, Sighting{Event: kept, Until: e.Time, LastPos: e.Pos, Times: 1})
 }
 
-// hinting returns a speaker whose sightings are the hints of sp, or nil if it has none.
-func (sp *Speaker) hinting() *Speaker {
+// hintSpeaker returns a speaker whose sightings are the hints of sp, or nil if it has none.
+func (sp *Speaker) hintSpeaker() *Speaker {
 	only := *sp
 	only.Seen = slices.DeleteFunc(slices.Clone(sp.Hints), func(s Sighting) bool { return s.Symptom.What != raftdiag.Hint })
 	if only.Hints = nil; len(only.Seen) == 0 {

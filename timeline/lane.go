@@ -32,9 +32,9 @@ type Lane struct {
 	// Falls are the places at which a number fell that should not.
 	Falls []Fall
 
-	ticks   atomic.Int64 // tick and one, once it was asked for
-	losses  *losses      // what lossesOf has answered
-	vacated sync.Once    // vacant is known
+	ticks   atomic.Int64  // tick and one, once it was asked for
+	losses  *missingLines // what lossesOf has answered
+	vacated sync.Once     // vacant is known
 	vacant  []Vacancy
 
 	scan
@@ -83,7 +83,7 @@ func (l *Lane) rec(i int) *record { return l.col.at(i) }
 func (l *Lane) Event(i int) raftdiag.Event {
 	r := l.rec(i)
 	var e raftdiag.Event
-	if r.wide() {
+	if r.isWide() {
 		e = l.store.wide.at(r.a)
 	} else {
 		unpack(r, &e, l.store.nodes.list, l.store.texts.list)
@@ -109,8 +109,8 @@ func (l *Lane) Position(i int) raftdiag.Position {
 // Proof is the event at place i as a proof.
 func (l *Lane) Proof(i int) Proof { return Proof{l, i} }
 
-// incarnation is the number of the run that place i belongs to.
-func (l *Lane) incarnation(i int) int {
+// incarnationAt returns the number of the incarnation that contains place i.
+func (l *Lane) incarnationAt(i int) int {
 	if len(l.Incarnations) == 1 {
 		return 0
 	}

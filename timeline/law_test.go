@@ -108,7 +108,7 @@ func dump(t interface{ Fatal(...any) }, tls *Timelines) string {
 			for _, l := range tl.Lanes {
 				showLane(&b, l)
 			}
-			for _, m := range tl.script(Filter{}).letters {
+			for _, m := range tl.sequenceMessages(Filter{}).letters {
 				showLetter(&b, tl, &m)
 			}
 			raw, err := json.Marshal(tl.Ledgers())
@@ -217,7 +217,7 @@ func TestPartition(t *testing.T) {
 				for _, l := range tl.Lanes {
 					showLane(&b, l)
 				}
-				for _, m := range tl.script(Filter{}).letters {
+				for _, m := range tl.sequenceMessages(Filter{}).letters {
 					showLetter(&b, tl, &m)
 				}
 			}
@@ -251,8 +251,8 @@ func TestClockChange(t *testing.T) {
 				for _, l := range tl.Lanes {
 					showLane(&b, l)
 				}
-				for _, w := range tl.ways() {
-					for _, p := range tl.road(w.from, w.to).pairings {
+				for _, w := range tl.nodePairs() {
+					for _, p := range tl.pairLink(w.from, w.to).pairings {
 						fmt.Fprintln(&b, p.Channel, p.ReceiveOf, p.SendOf, p.Twice, p.Overtaken)
 					}
 				}
@@ -281,7 +281,7 @@ func TestPairsAreTrue(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawWire(t, 60)
 		for _, tl := range load(w.events).Build("") {
-			for _, m := range tl.script(Filter{}).letters {
+			for _, m := range tl.sequenceMessages(Filter{}).letters {
 				if m.sent < 0 || m.received < 0 || m.verdict.ambiguous || m.channel.Type == raftdiag.MsgHeartbeat {
 					continue
 				}
@@ -309,12 +309,13 @@ func TestCutting(t *testing.T) {
 			return e.Node == node && (e.Pos.Line <= head || e.Pos.Line > tail)
 		})
 		for _, tl := range load(events).Build("") {
-			for _, m := range tl.script(Filter{}).letters {
+			for _, m := range tl.sequenceMessages(Filter{}).letters {
 				if m.verdict.fate != lost || m.verdict.ambiguous {
 					continue
 				}
 				if e := m.sender.Event(int(m.sent)); arrived[e.Pos] {
-					t.Fatalf("node %d's log cut to lines %d to %d: %s at %s is said to be lost (%s), it arrived", node, head, tail, e.String(), e.Pos, m.verdict.why(m.channel, m.sender, tl.Lanes))
+					t.Fatalf("node %d's log cut to lines %d to %d: %s at %s is said to be lost (%s), it arrived", node, head, tail, e.String(),
+						e.Pos, m.verdict.explain(m.channel, m.sender, tl.Lanes))
 				}
 			}
 		}
@@ -335,7 +336,7 @@ func TestScriptOrder(t *testing.T) {
 			}
 		}
 		for _, tl := range load(events).Build("") {
-			s := tl.script(Filter{})
+			s := tl.sequenceMessages(Filter{})
 			if s.cycles != 0 {
 				t.Fatalf("%d contradictions in a history that happened", s.cycles)
 			}
@@ -517,7 +518,7 @@ func TestPackIsReversible(t *testing.T) {
 		tls := load([]raftdiag.Event{e})
 		lanes := tls.Build("")[0].Lanes
 		got := lanes[0].Event(0)
-		if lanes[0].rec(0).wide() {
+		if lanes[0].rec(0).isWide() {
 			got.Node = 1
 		} else {
 			e = fold(e)
@@ -545,9 +546,9 @@ func TestStrip(t *testing.T) {
 			return r
 		}
 		s := &strip{from: &allocator{limit: rapid.SampledFrom([]int{0, 1000}).Draw(t, "limit")}}
-		forms := &shapes{}
+		forms := &shapeTable{}
 		if !few && rapid.Bool().Draw(t, "full") {
-			forms.list = make([]shape, mostShapes)
+			forms.list = make([]rowShape, mostShapes)
 		}
 		var want []record
 		for range rapid.IntRange(0, 300).Draw(t, "rows") {
@@ -557,7 +558,7 @@ func TestStrip(t *testing.T) {
 			want = append(want, r)
 		}
 		got := make([]record, len(want))
-		s.rows(got, forms.list, 7)
+		s.decodeRows(got, forms.list, 7)
 		if s.n != len(want) || !slices.Equal(got, want) {
 			t.Fatalf("got %v, want %v", got, want)
 		}
@@ -575,7 +576,7 @@ func TestMergeLines(t *testing.T) {
 				line += uint32(rapid.IntRange(0, 300).Draw(t, name+" gap"))
 				for range rapid.IntRange(0, 150).Draw(t, name+" rows") {
 					line++
-					*c.next() = record{line: line, a: uint64(len(name))}
+					*c.appendRow() = record{line: line, a: uint64(len(name))}
 					lines = append(lines, line)
 				}
 			}

@@ -24,18 +24,18 @@ type Vacancy struct {
 // that prints neither roles nor leaders has none. The list is the lane's: it must
 // not be changed.
 func (l *Lane) Vacancies() []Vacancy {
-	l.vacated.Do(func() { l.vacant = l.vacancies() })
+	l.vacated.Do(func() { l.vacant = l.findVacancies() })
 	return l.vacant
 }
 
-func (l *Lane) vacancies() []Vacancy {
+func (l *Lane) findVacancies() []Vacancy {
 	var out []Vacancy
 	begin := -1
 	end := func(at int, open bool) {
 		if begin < 0 {
 			return
 		}
-		if v, ok := l.vacancy(begin, at, open); ok {
+		if v, ok := l.newVacancy(begin, at, open); ok {
 			out = append(out, v)
 		}
 		begin = -1
@@ -58,7 +58,7 @@ func (l *Lane) vacancies() []Vacancy {
 			until = int(l.roles[k+1].At)
 		}
 		// A leader's message between two steps is a leader known.
-		contacts, spare = l.contacts(contacts, spare, int(r.At), until)
+		contacts, spare = l.leaderContacts(contacts, spare, int(r.At), until)
 		for _, at := range contacts {
 			end(int(at), false)
 			begin = int(at)
@@ -68,16 +68,16 @@ func (l *Lane) vacancies() []Vacancy {
 	return out
 }
 
-// contacts are the places between two at which a leader of the lane's own term, or
-// a later one, was heard, in order. They stand in the memory of one of the lists,
-// and the other's is free.
-func (l *Lane) contacts(list, spare []int32, lo, hi int) (contacts, free []int32) {
+// leaderContacts returns the places between lo and hi at which the node heard from a leader of its
+// own or a later term, in order. The result reuses the memory of one of the two lists; free is the
+// other.
+func (l *Lane) leaderContacts(list, spare []int32, lo, hi int) (contacts, free []int32) {
 	list = list[:0]
 	for c, places := range l.receives.all() {
-		if !leads(c.Type) || c.From == l.Node {
+		if !isLeaderMessage(c.Type) || c.From == l.Node {
 			continue
 		}
-		places = between(places, lo, hi)
+		places = placesBetween(places, lo, hi)
 		list = slices.Grow(list, len(places))
 		for _, i := range places {
 			r := l.rec(int(i))
@@ -89,14 +89,14 @@ func (l *Lane) contacts(list, spare []int32, lo, hi int) (contacts, free []int32
 	return sortRuns(list, spare, func(a, b *int32) bool { return *a < *b })
 }
 
-// leads reports whether messages of the type come from leaders.
-func leads(mt raftdiag.MessageType) bool {
+// isLeaderMessage reports whether messages of the type come from leaders.
+func isLeaderMessage(mt raftdiag.MessageType) bool {
 	return mt == raftdiag.MsgApp || mt == raftdiag.MsgHeartbeat || mt == raftdiag.MsgSnap
 }
 
-func (l *Lane) vacancy(from, to int, open bool) (Vacancy, bool) {
+func (l *Lane) newVacancy(from, to int, open bool) (Vacancy, bool) {
 	v := Vacancy{Lane: l, From: from, To: to, Open: open}
-	v.Campaigns = count(l.rounds[electionRound], from-1, to)
+	v.Campaigns = countBetween(l.rounds[electionRound], from-1, to)
 	var newest raftdiag.Term
 	for k := sort.Search(len(l.roles), func(k int) bool { return int(l.roles[k].At) >= from }); k < len(l.roles) &&
 		int(l.roles[k].At) < to; k++ {
@@ -106,7 +106,7 @@ func (l *Lane) vacancy(from, to int, open bool) (Vacancy, bool) {
 		}
 	}
 	v.Rounds = max(v.Campaigns, v.Terms)
-	if idle := count(l.rounds[idleRound], from, to); open && v.Campaigns > 0 && l.Count(raftdiag.Ready,
+	if idle := countBetween(l.rounds[idleRound], from, to); open && v.Campaigns > 0 && l.Count(raftdiag.Ready,
 		from, to)+l.Count(raftdiag.Sent, from, to) == 0 {
 		v.Rounds = max(v.Rounds, idle/timeoutFactor) // its campaigns do not show, since nothing leaves its loop
 	}
@@ -114,7 +114,7 @@ func (l *Lane) vacancy(from, to int, open bool) (Vacancy, bool) {
 		// A node that does not campaign must print that it has no leader.
 		said := 0
 		for _, i := range l.placesOf(raftdiag.State, from, to) {
-			if r := l.rec(int(i)); !r.wide() && r.has(raftdiag.HasLead) && r.to == 0 {
+			if r := l.rec(int(i)); !r.isWide() && r.has(raftdiag.HasLead) && r.to == 0 {
 				said++
 			}
 		}
@@ -122,12 +122,12 @@ func (l *Lane) vacancy(from, to int, open bool) (Vacancy, bool) {
 			return v, false
 		}
 		if said > 0 {
-			v.Rounds = max(v.Rounds, min(said, count(l.rounds[idleRound], from, to)))
+			v.Rounds = max(v.Rounds, min(said, countBetween(l.rounds[idleRound], from, to)))
 		}
 	}
 	for c, places := range l.receives.all() {
 		if (c.Type == raftdiag.MsgApp || c.Type == raftdiag.MsgHeartbeat) && c.From != l.Node {
-			v.Ignored += len(between(places, from+1, to))
+			v.Ignored += len(placesBetween(places, from+1, to))
 		}
 	}
 	return v, true
@@ -148,7 +148,7 @@ func (l *Lane) EverLed() bool {
 			return true
 		}
 	}
-	contacts, _ := l.contacts(nil, nil, l.lo, l.hi)
+	contacts, _ := l.leaderContacts(nil, nil, l.lo, l.hi)
 	return len(contacts) > 0
 }
 
@@ -168,7 +168,7 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 		for i := f.hi - 1; i >= f.lo; i-- {
 			r := f.rec(i)
 			if r.kind == raftdiag.Panicked || r.kind == raftdiag.Stopped {
-				if t.outlives(f, n, p) || r.kind == raftdiag.Stopped && !t.refused(n) && !t.missed(n, p) {
+				if t.outlivesPeers(f, n, p) || r.kind == raftdiag.Stopped && !t.lastSeenRefusing(n) && !t.isSilent(n, p) {
 					return Proof{}, "" // it was cut off before, or the others stop there too
 				}
 				return Proof{f, i}, "its log ends with a " + r.kind.String()
@@ -210,23 +210,23 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 		reporters++
 		if !by.OK() {
 			by = Proof{l, first}
-			failed = Proof{l, int(between(fails, heard, first+1)[0])}
+			failed = Proof{l, int(placesBetween(fails, heard, first+1)[0])}
 		}
 	}
 	switch {
 	case reporters == 0:
 		return Proof{}, ""
-	case f == nil && reporters < 2, !t.refused(n):
+	case f == nil && reporters < 2, !t.lastSeenRefusing(n):
 		return Proof{}, ""
-	case f != nil && (t.outlives(f, n, p) || t.cutShort(failed, n) || t.speaksLater(by, n)):
+	case f != nil && (t.outlivesPeers(f, n, p) || t.cutShort(failed, n) || t.speaksLater(by, n)):
 		return Proof{}, ""
 	}
 	return by, "its address refuses connections, and its own log has ended"
 }
 
-// refused reports whether somebody's newest word about a node is a refusal,
-// after which it heard nothing of it.
-func (t *Timeline) refused(n raftdiag.NodeID) bool {
+// lastSeenRefusing reports whether some node's newest line about n is a refusal, with nothing
+// received from n since.
+func (t *Timeline) lastSeenRefusing(n raftdiag.NodeID) bool {
 	still, _ := t.Refusal(n)
 	return still
 }
@@ -263,10 +263,10 @@ func (t *Timeline) Refusal(n raftdiag.NodeID) (still bool, over Proof) {
 	return false, over
 }
 
-// outlives reports whether a node's log goes on for its patience after the last
-// message from any other node. Where heartbeats are not printed, Ready blocks
-// of an idle node come before the silence as well; only its campaigns tell.
-func (t *Timeline) outlives(f *Lane, n raftdiag.NodeID, p Patience) bool {
+// outlivesPeers reports whether a node's log continues for its patience after the last message from
+// any other node. If heartbeats are not logged, an idle node's Ready blocks also precede the
+// silence, so only its campaigns count.
+func (t *Timeline) outlivesPeers(f *Lane, n raftdiag.NodeID, p Patience) bool {
 	last := f.lo
 	for c, places := range f.receives.all() {
 		if c.From != n && len(places) > 0 {
@@ -279,16 +279,17 @@ func (t *Timeline) outlives(f *Lane, n raftdiag.NodeID, p Patience) bool {
 		}
 	}
 	if f.Prints(In, raftdiag.MsgHeartbeat) == 0 {
-		return count(f.rounds[electionRound], last, f.hi) > 0
+		return countBetween(f.rounds[electionRound], last, f.hi) > 0
 	}
-	return f.Rounds(last, f.hi) >= p.Rounds || f.span(last, f.hi) >= p.Clock
+	return f.Rounds(last, f.hi) >= p.Rounds || f.elapsed(last, f.hi) >= p.Clock
 }
 
 // endedIdle reports whether a lane that prints no heartbeats ends with the end of
 // its process and shows no campaign behind a place: its Ready blocks there may be
 // those of an idle node before that end.
 func (l *Lane) endedIdle(from int) bool {
-	if l.Prints(In, raftdiag.MsgHeartbeat)+l.Prints(Out, raftdiag.MsgHeartbeatResp) > 0 || count(l.rounds[electionRound], from, l.hi) > 0 {
+	if l.Prints(In, raftdiag.MsgHeartbeat)+l.Prints(Out, raftdiag.MsgHeartbeatResp) > 0 ||
+		countBetween(l.rounds[electionRound], from, l.hi) > 0 {
 		return false
 	}
 	for i := l.hi - 1; i >= l.lo; i-- {
@@ -346,12 +347,11 @@ func (t *Timeline) cutShort(refusal Proof, n raftdiag.NodeID) bool {
 	return false
 }
 
-// missed reports whether another node goes on for its patience after it last
-// heard the node, or wrote to it what the node's log shows received, though it
-// listens to it at the end of its log: the leader to each of its peers, a
-// candidate to those that it asks, a follower to its leader. The patience of a
-// candidate is campaigns: only they write to the node.
-func (t *Timeline) missed(n raftdiag.NodeID, p Patience) bool {
+// isSilent reports whether a peer that expects messages from n received none for its patience,
+// counted from its last message from n or its last message that n received. At the end of its log,
+// a leader expects messages from each peer, a candidate from those that it asks, and a follower
+// from its leader. A candidate's patience is counted in campaigns, since only they contact n.
+func (t *Timeline) isSilent(n raftdiag.NodeID, p Patience) bool {
 	for _, l := range t.Lanes {
 		role, ok := l.RoleAt(l.hi)
 		if l.Node == n || !ok {
@@ -363,12 +363,12 @@ func (t *Timeline) missed(n raftdiag.NodeID, p Patience) bool {
 				heard = max(heard, int(places[len(places)-1]))
 			}
 		}
-		heard = max(heard, t.reached(l, n))
+		heard = max(heard, t.lastDeliveredSend(l, n))
 		since, asks := int(role.At), false
 		switch {
 		case role.Role == raftdiag.Leader:
 			since = l.tenures[len(l.tenures)-1].Begin
-			if len(l.progress(n)) == 0 && !l.addresses(n, since) && len(l.failures[n]) == 0 {
+			if len(l.progressRows(n)) == 0 && !l.sendsToSince(n, since) && len(l.failures[n]) == 0 {
 				continue
 			}
 		case role.Lead == n:
@@ -378,7 +378,7 @@ func (t *Timeline) missed(n raftdiag.NodeID, p Patience) bool {
 				continue
 			}
 			since, asks = v[len(v)-1].From, true
-			if !l.addresses(n, since) {
+			if !l.sendsToSince(n, since) {
 				continue
 			}
 		default:
@@ -389,14 +389,14 @@ func (t *Timeline) missed(n raftdiag.NodeID, p Patience) bool {
 			if then, ok := l.RoleAt(from + 1); ok && f.Term() > then.Term {
 				continue // it lived on without this node
 			}
-			if !t.parted(l, f, p, role.Role == raftdiag.Leader) || t.mayReach(l, f) {
+			if !t.wasConnectedUntilEnd(l, f, p, role.Role == raftdiag.Leader) || t.mayReach(l, f) {
 				continue
 			}
 			if len(f.Incarnations) == 1 && l.Rounds(from, l.hi) <= l.usualSilence(n, since) {
 				continue // it kept as silent before, and spoke again
 			}
 		}
-		if asks && count(l.rounds[electionRound], from, l.hi) >= p.Rounds || !asks && l.Passed(p, 1, from, l.hi) {
+		if asks && countBetween(l.rounds[electionRound], from, l.hi) >= p.Rounds || !asks && l.Passed(p, 1, from, l.hi) {
 			return true
 		}
 	}
@@ -409,7 +409,7 @@ func (l *Lane) usualSilence(n raftdiag.NodeID, since int) int {
 	var heard []int32
 	for _, c := range l.receives.channels {
 		if c.From == n {
-			heard = append(heard, between(l.receives.of(c), since, l.hi)...)
+			heard = append(heard, placesBetween(l.receives.placesOf(c), since, l.hi)...)
 		}
 	}
 	slices.Sort(heard)
@@ -420,19 +420,18 @@ func (l *Lane) usualSilence(n raftdiag.NodeID, since int) int {
 	return most
 }
 
-// parted reports whether a node that ended may be missed by another because it
-// ended: it heard the other up to its patience before. Leaders write all the
-// time; others may never have written to it, which tells nothing where the
-// other's log goes on, and where that ends with a stop as well, the two may have
-// been cut off from one another long before both did.
-func (t *Timeline) parted(l, f *Lane, p Patience, leads bool) bool {
+// wasConnectedUntilEnd reports whether a node's end can explain why a peer misses it: it heard from
+// the peer within its patience before it ended. Leaders send continuously. Other peers may never
+// have sent to it, which proves nothing if the peer's log continues; if that also ends with a stop,
+// the two may have been partitioned long before.
+func (t *Timeline) wasConnectedUntilEnd(l, f *Lane, p Patience, leads bool) bool {
 	at := -1
 	for c, places := range f.receives.all() {
 		if c.From == l.Node && len(places) > 0 {
 			at = max(at, int(places[len(places)-1]))
 		}
 	}
-	both := l.stops()
+	both := l.endsWithStop()
 	switch {
 	case !leads && !both:
 		return true
@@ -442,8 +441,8 @@ func (t *Timeline) parted(l, f *Lane, p Patience, leads bool) bool {
 	return f.Rounds(at, f.hi) < p.Rounds
 }
 
-// stops reports whether a log ends with the word of its process that it stops.
-func (l *Lane) stops() bool {
+// endsWithStop reports whether the log ends with its process announcing a stop.
+func (l *Lane) endsWithStop() bool {
 	for i := l.hi - 1; i >= l.lo; i-- {
 		if k := l.rec(i).kind; k == raftdiag.Stopped || isRaft(k) {
 			return k == raftdiag.Stopped
@@ -452,9 +451,9 @@ func (l *Lane) stops() bool {
 	return false
 }
 
-// reached is the last place of a lane at which it sent a message that the
-// node's own log shows received, or -1.
-func (t *Timeline) reached(l *Lane, n raftdiag.NodeID) int {
+// lastDeliveredSend returns the last place at which l sent a message that n's log shows as
+// received, or -1.
+func (t *Timeline) lastDeliveredSend(l *Lane, n raftdiag.NodeID) int {
 	last := -1
 	for _, c := range l.sends.channels {
 		if c.To != n {
@@ -470,8 +469,8 @@ func (t *Timeline) reached(l *Lane, n raftdiag.NodeID) int {
 	return last
 }
 
-// addresses reports whether the lane sends anything to a node after a place.
-func (l *Lane) addresses(n raftdiag.NodeID, since int) bool {
+// sendsToSince reports whether the lane sends anything to a node after a place.
+func (l *Lane) sendsToSince(n raftdiag.NodeID, since int) bool {
 	for c, places := range l.sends.all() {
 		if c.To == n && len(places) > 0 && int(places[len(places)-1]) > since {
 			return true
@@ -523,7 +522,7 @@ func (l *Lane) Tally(lo, hi int) Tally {
 		if c.Type != raftdiag.MsgVote && c.Type != raftdiag.MsgPreVote {
 			continue
 		}
-		if own := between(places, lo, hi); len(own) > 0 {
+		if own := placesBetween(places, lo, hi); len(own) > 0 {
 			put(&t.Asked, c.To)
 			if i := int(own[len(own)-1]); !t.Ask.OK() || i > t.Ask.I {
 				t.Ask = Proof{l, i}
@@ -534,14 +533,14 @@ func (l *Lane) Tally(lo, hi int) Tally {
 		if c.Type != raftdiag.MsgVoteResp && c.Type != raftdiag.MsgPreVoteResp {
 			continue
 		}
-		for _, i := range between(places, lo, hi) {
+		for _, i := range placesBetween(places, lo, hi) {
 			r := l.rec(int(i))
 			if role, ok := l.RoleAt(int(i)); ok && r.has(raftdiag.HasTerm) && c.Type == raftdiag.MsgVoteResp && raftdiag.Term(r.a>>32) < role.Term {
 				t.Late = append(t.Late, Proof{l, int(i)})
 			}
 			if c.From == 0 {
 				t.Unattributed++
-			} else if r.reject() {
+			} else if r.isReject() {
 				put(&t.Refused, c.From)
 			} else {
 				put(&t.Granted, c.From)
@@ -563,12 +562,12 @@ func (v Vacancy) Unanswered() Vacancy {
 	l, first, shown := v.Lane, v.To, false
 	for c, places := range l.receives.all() {
 		answers := (c.Type == raftdiag.MsgVoteResp || c.Type == raftdiag.MsgPreVoteResp) && c.From != l.Node
-		if own := between(places, v.From, v.To); answers && len(own) > 0 {
+		if own := placesBetween(places, v.From, v.To); answers && len(own) > 0 {
 			first = min(first, int(own[0]))
 		}
 		shown = shown || answers || c.Type == raftdiag.MsgVote || c.Type == raftdiag.MsgPreVote
 	}
-	campaigns := between(l.rounds[electionRound], v.From-1, first)
+	campaigns := placesBetween(l.rounds[electionRound], v.From-1, first)
 	if n := len(campaigns); first < v.To && n > 0 {
 		campaigns, v.To = campaigns[:n-1], int(campaigns[n-1])
 	}
@@ -580,7 +579,7 @@ func (v Vacancy) Unanswered() Vacancy {
 
 // FailuresTo are the newest transport errors about a peer between two places.
 func (l *Lane) FailuresTo(peer raftdiag.NodeID, lo, hi int) (Proof, bool) {
-	list := between(l.failures[peer], lo, hi)
+	list := placesBetween(l.failures[peer], lo, hi)
 	if len(list) == 0 {
 		return Proof{}, false
 	}
@@ -622,7 +621,7 @@ func (ten *Tenure) Deposer() (raftdiag.NodeID, Proof, bool) {
 	}
 	for i := min(ten.End, l.hi-1); i >= ten.Begin && i > ten.End-512; i-- {
 		r := l.rec(i)
-		if r.kind != raftdiag.Received || r.wide() || r.mtype == raftdiag.MsgPreVote || r.mtype == raftdiag.MsgPreVoteResp {
+		if r.kind != raftdiag.Received || r.isWide() || r.mtype == raftdiag.MsgPreVote || r.mtype == raftdiag.MsgPreVoteResp {
 			continue
 		}
 		if t := raftdiag.Term(r.a >> 32); r.has(raftdiag.HasTerm|raftdiag.HasFrom) && t > ten.Term && t <= after.Term {
@@ -748,7 +747,7 @@ func (t *Timeline) stoodStill(f *Freeze, p Patience) bool {
 		}
 		end--
 	}
-	wait := l.span(f.First.I, end)
+	wait := l.elapsed(f.First.I, end)
 	if wait >= p.Clock || f.Waiting < p.Rounds {
 		return wait >= p.Clock
 	}

@@ -15,7 +15,7 @@ func (t *Timeline) Ledgers() raftdiag.Ledgers {
 	clocks := t.Clocks()
 	out.Clocks = make([]raftdiag.ClockRow, 0, len(clocks))
 	for _, c := range clocks {
-		out.Clocks = append(out.Clocks, c.row())
+		out.Clocks = append(out.Clocks, c.reportRow())
 	}
 	return out
 }
@@ -32,19 +32,19 @@ func (t *Timeline) pairRows() []raftdiag.PairRow {
 	out := make([]raftdiag.PairRow, 0, len(channels))
 	ends := make([]raftdiag.Where, 0, 2*len(channels)) // one memory for the places that the rows point to
 	fromTo := func(a *Lane, i int32, b *Lane, j int32) (from, to *raftdiag.Where) {
-		ends = append(ends, a.where(i), b.where(j))
+		ends = append(ends, a.positionAt(i), b.positionAt(j))
 		return &ends[len(ends)-2], &ends[len(ends)-1]
 	}
 	for _, w := range t.waysOf(channels) {
-		r := t.road(w.from, w.to)
+		r := t.pairLink(w.from, w.to)
 		refused := int64(0)
 		from, to := w.from.String(), w.to.String()
 		for _, p := range r.pairings {
 			row := raftdiag.PairRow{From: from, To: to, Type: p.Channel.Type.String(), Sent: int64(len(p.Sends))}
-			if p.whole() {
+			if p.isComplete() {
 				row.Delivered = row.Sent
 			} else {
-				r.count(p, &row)
+				r.countFates(p, &row)
 			}
 			refused += row.Refused
 			switch {
@@ -63,15 +63,15 @@ func (t *Timeline) pairRows() []raftdiag.PairRow {
 		// Errors that belong to no message that the log shows.
 		if fails := r.from.failures[w.to]; int64(len(fails)) > refused {
 			out = append(out, raftdiag.PairRow{From: from, To: to, Type: anyType,
-				Refused: int64(len(fails)) - refused, First: where(r.from, fails[0]), Last: where(r.from, fails[len(fails)-1])})
+				Refused: int64(len(fails)) - refused, First: wherePtr(r.from, fails[0]), Last: wherePtr(r.from, fails[len(fails)-1])})
 		}
 	}
 	return out
 }
 
-// count sums up the fates of a channel.
-func (r *road) count(p *Pairing, row *raftdiag.PairRow) {
-	sends, receives := r.fates(p)
+// countFates sums up the fates of a channel.
+func (r *directedLink) countFates(p *Pairing, row *raftdiag.PairRow) {
+	sends, receives := r.decideFates(p)
 	for _, v := range sends {
 		switch v.fate {
 		case delivered, duplicated, reordered:
@@ -92,13 +92,13 @@ func (r *road) count(p *Pairing, row *raftdiag.PairRow) {
 	}
 }
 
-func where(l *Lane, i int32) *raftdiag.Where {
-	at := l.where(i)
+func wherePtr(l *Lane, i int32) *raftdiag.Where {
+	at := l.positionAt(i)
 	return &at
 }
 
-// where is where the line of the event at place i stands.
-func (l *Lane) where(i int32) raftdiag.Where {
+// positionAt returns the source position of the event at place i.
+func (l *Lane) positionAt(i int32) raftdiag.Where {
 	return raftdiag.Where(l.Position(int(i)))
 }
 
@@ -106,8 +106,8 @@ func (l *Lane) where(i int32) raftdiag.Where {
 type termBook struct {
 	leader     raftdiag.NodeID
 	candidates []raftdiag.NodeID
-	grants     []way // voter, candidate
-	refusals   []way
+	grants     []nodePair // voter, candidate
+	refusals   []nodePair
 	tenures    []*Tenure
 	at         Proof
 }
@@ -131,17 +131,17 @@ func (t *Timeline) termRows() []raftdiag.TermRow {
 		}
 		for _, r := range l.roles {
 			if r.Role == raftdiag.Candidate {
-				note(&book(r.Term, Proof{l, int(r.At)}).candidates, l.Node)
+				appendUnlessLast(&book(r.Term, Proof{l, int(r.At)}).candidates, l.Node)
 			}
 		}
 		for _, x := range [...]*traffic{&l.sends, &l.receives} {
 			for c, places := range x.all() {
 				if c.Type == raftdiag.MsgVote || c.Type == raftdiag.MsgVoteResp {
-					l.votes(c, places, book)
+					l.recordVoteMessages(c, places, book)
 				}
 			}
 		}
-		l.ballots(book)
+		l.recordOwnVotes(book)
 	}
 	for _, claim := range t.Leaders() {
 		by := claim.By.Lane.firstFrom(claim)
@@ -159,14 +159,15 @@ func (t *Timeline) termRows() []raftdiag.TermRow {
 	out := []raftdiag.TermRow{}
 	for _, term := range terms {
 		b := books[term]
-		row := raftdiag.TermRow{Term: uint64(term), Candidates: names(b.candidates), Grants: votesOf(b.grants), Refusals: votesOf(b.refusals)}
+		row := raftdiag.TermRow{Term: uint64(term), Candidates: sortedNodeNames(b.candidates), Grants: votesOf(b.grants),
+			Refusals: votesOf(b.refusals)}
 		if b.leader != 0 {
 			name := b.leader.String()
 			row.Leader = &name
-			row.Ended = b.ended(t)
+			row.Ended = b.describeEnd(t)
 		}
 		if b.at.OK() {
-			row.At = where(b.at.Lane, int32(b.at.I))
+			row.At = wherePtr(b.at.Lane, int32(b.at.I))
 		}
 		out = append(out, row)
 	}
@@ -181,7 +182,7 @@ func (l *Lane) firstFrom(claim Claim) Proof {
 		return best
 	}
 	for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap} {
-		for _, i := range l.receives.of(Channel{claim.Leader, l.Node, mt}) {
+		for _, i := range l.receives.placesOf(Channel{claim.Leader, l.Node, mt}) {
 			if int(i) >= best.I {
 				break
 			}
@@ -194,8 +195,8 @@ func (l *Lane) firstFrom(claim Claim) Proof {
 	return best
 }
 
-// votes enters vote messages of one channel into the books.
-func (l *Lane) votes(c Channel, places []int32, book func(raftdiag.Term, Proof) *termBook) {
+// recordVoteMessages records the vote messages of one channel in the books of their terms.
+func (l *Lane) recordVoteMessages(c Channel, places []int32, book func(raftdiag.Term, Proof) *termBook) {
 	for _, i := range places {
 		r := l.rec(int(i))
 		if !r.has(raftdiag.HasTerm) {
@@ -204,43 +205,43 @@ func (l *Lane) votes(c Channel, places []int32, book func(raftdiag.Term, Proof) 
 		b := book(raftdiag.Term(r.a>>32), Proof{l, int(i)})
 		switch {
 		case c.Type == raftdiag.MsgVote:
-			note(&b.candidates, c.From)
+			appendUnlessLast(&b.candidates, c.From)
 		case !r.has(raftdiag.HasReject): // which of the two it is does not show
-		case r.reject():
-			note(&b.refusals, way{c.From, c.To})
+		case r.isReject():
+			appendUnlessLast(&b.refusals, nodePair{c.From, c.To})
 		default:
-			note(&b.grants, way{c.From, c.To})
+			appendUnlessLast(&b.grants, nodePair{c.From, c.To})
 		}
 	}
 }
 
-// ballots enters the votes that a node's own states print.
-func (l *Lane) ballots(book func(raftdiag.Term, Proof) *termBook) {
+// recordOwnVotes records the votes in the node's own state lines.
+func (l *Lane) recordOwnVotes(book func(raftdiag.Term, Proof) *termBook) {
 	for _, b := range l.voted {
 		if b.vote != l.Node {
-			note(&book(b.term, Proof{l, int(b.at)}).grants, way{l.Node, b.vote})
+			appendUnlessLast(&book(b.term, Proof{l, int(b.at)}).grants, nodePair{l.Node, b.vote})
 		}
 	}
 }
 
-// note adds what is not the last of the list already. Others are dropped when the
-// list is sorted.
-func note[T comparable](list *[]T, v T) {
+// appendUnlessLast appends v unless it equals the last element. Other duplicates are dropped when
+// the list is sorted.
+func appendUnlessLast[T comparable](list *[]T, v T) {
 	if n := len(*list); n == 0 || (*list)[n-1] != v {
 		*list = append(*list, v)
 	}
 }
 
-func names(ids []raftdiag.NodeID) []string {
+func sortedNodeNames(ids []raftdiag.NodeID) []string {
 	slices.Sort(ids)
 	ids = slices.Compact(ids)
 	if len(ids) > 0 && ids[0] == 0 {
 		ids = ids[1:]
 	}
-	return texts(ids)
+	return nodeNames(ids)
 }
 
-func texts(ids []raftdiag.NodeID) []string {
+func nodeNames(ids []raftdiag.NodeID) []string {
 	out := make([]string, len(ids))
 	for i, n := range ids {
 		out[i] = n.String()
@@ -248,8 +249,8 @@ func texts(ids []raftdiag.NodeID) []string {
 	return out
 }
 
-func votesOf(ways []way) []string {
-	slices.SortFunc(ways, func(a, b way) int { return cmp.Or(cmp.Compare(a.to, b.to), cmp.Compare(a.from, b.from)) })
+func votesOf(ways []nodePair) []string {
+	slices.SortFunc(ways, func(a, b nodePair) int { return cmp.Or(cmp.Compare(a.to, b.to), cmp.Compare(a.from, b.from)) })
 	ways = slices.Compact(ways)
 	out := make([]string, len(ways))
 	for i, w := range ways {
@@ -258,8 +259,8 @@ func votesOf(ways []way) []string {
 	return out
 }
 
-// ended says how the leadership of a term ended, by the leader's own log.
-func (b *termBook) ended(t *Timeline) string {
+// describeEnd describes how the term's leadership ended, according to the leader's own log.
+func (b *termBook) describeEnd(t *Timeline) string {
 	if len(b.tenures) == 0 {
 		if t.Lane(b.leader) == nil {
 			return fmt.Sprintf("unknown: node %s's log was not provided", b.leader)
@@ -313,7 +314,7 @@ func (l *Lane) handedTo(ten *Tenure) raftdiag.NodeID {
 		if c.Type != raftdiag.MsgTimeoutNow {
 			continue
 		}
-		if in := between(places, ten.Begin, ten.End); len(in) > 0 && int(in[len(in)-1]) > at {
+		if in := placesBetween(places, ten.Begin, ten.End); len(in) > 0 && int(in[len(in)-1]) > at {
 			at, to = int(in[len(in)-1]), c.To
 		}
 	}
@@ -327,7 +328,7 @@ func (l *Lane) handedTo(ten *Tenure) raftdiag.NodeID {
 // last one received in it before place i, or at it.
 func (l *Lane) raisedBy(i int, term raftdiag.Term) raftdiag.NodeID {
 	for k := min(i, l.hi-1); k >= l.lo && k > i-4*blockRows; k-- {
-		if r := l.rec(k); r.kind == raftdiag.Received && !r.wide() && r.has(raftdiag.HasTerm) &&
+		if r := l.rec(k); r.kind == raftdiag.Received && !r.isWide() && r.has(raftdiag.HasTerm) &&
 			raftdiag.Term(r.a>>32) == term && r.mtype.IsNetwork() {
 			return l.store.nodes.list[r.from]
 		}
@@ -341,27 +342,27 @@ func (t *Timeline) memberRows() []raftdiag.MemberRow {
 	for k, l := range t.Lanes {
 		v, ok := l.configAt(l.hi)
 		if !ok {
-			if v, ok = campaign(t.Lanes[k : k+1]); ok {
-				v.At = l.canvass()
+			if v, ok = votersByCampaign(t.Lanes[k : k+1]); ok {
+				v.At = l.lastVoteRequest()
 			}
 		}
 		if !ok {
 			v, ok = l.progressVoters(l.hi)
 		}
 		if !ok {
-			v = l.met()
+			v = l.knownNodes()
 		}
-		row := raftdiag.MemberRow{Node: l.Node.String(), Voters: texts(v.All()), From: v.From}
+		row := raftdiag.MemberRow{Node: l.Node.String(), Voters: nodeNames(v.All()), From: v.From}
 		if v.At.OK() {
-			row.At = where(v.At.Lane, int32(v.At.I))
+			row.At = wherePtr(v.At.Lane, int32(v.At.I))
 		}
 		out = append(out, row)
 	}
 	return out
 }
 
-// canvass is the last request for a vote that the lane's node sent.
-func (l *Lane) canvass() Proof {
+// lastVoteRequest returns the last vote request that the lane's node sent.
+func (l *Lane) lastVoteRequest() Proof {
 	p := Proof{}
 	for c, places := range l.sends.all() {
 		if (c.Type == raftdiag.MsgVote || c.Type == raftdiag.MsgPreVote) && c.From == l.Node {
@@ -373,8 +374,8 @@ func (l *Lane) canvass() Proof {
 	return p
 }
 
-// met are the nodes that the lane exchanges messages with, and its own.
-func (l *Lane) met() Voters {
+// knownNodes returns the lane's own node and those that it exchanges messages with.
+func (l *Lane) knownNodes() Voters {
 	v := Voters{Incoming: append(make([]raftdiag.NodeID, 0, 1+2*len(l.sends.channels)+2*len(l.receives.channels)), l.Node), From: "seen"}
 	for _, x := range [...]*traffic{&l.sends, &l.receives} {
 		for _, c := range x.channels {

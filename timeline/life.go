@@ -6,17 +6,17 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// resets are the incarnations of the lane at which term and index are back at
-// the start: the node knows nothing of what it held before.
-func (l *Lane) resets() []int {
+// findResets returns the incarnations that start with term and index reset: the node has lost its
+// previous state.
+func (l *Lane) findResets() []int {
 	var at []int
 	for k := 1; k < len(l.Incarnations); k++ {
 		before, after := l.Incarnations[k-1], l.Incarnations[k]
 		if after.Opened == "file" {
 			continue
 		}
-		oldTerm, oldLast := l.highest(before)
-		newTerm, newLast, ok := l.first(after)
+		oldTerm, oldLast := l.highestTermAndIndex(before)
+		newTerm, newLast, ok := l.initialTermAndIndex(after)
 		if ok && newTerm <= 1 && newLast <= 1 && (oldTerm > newTerm || oldLast > newLast+1) {
 			at = append(at, k)
 		}
@@ -24,11 +24,11 @@ func (l *Lane) resets() []int {
 	return at
 }
 
-// highest is the highest term and log index that rows of an incarnation print.
-func (l *Lane) highest(inc Incarnation) (term, last uint64) {
+// highestTermAndIndex returns the highest term and log index that an incarnation logs.
+func (l *Lane) highestTermAndIndex(inc Incarnation) (term, last uint64) {
 	for i := inc.Begin; i < inc.End; i++ {
 		r := l.rec(i)
-		if r.wide() {
+		if r.isWide() {
 			if e := l.store.wide.at(r.a); e.Kind == raftdiag.Booted {
 				term, last = max(term, uint64(e.Term)), max(last, uint64(max(e.Last, e.Commit)))
 			}
@@ -48,13 +48,12 @@ func (l *Lane) highest(inc Incarnation) (term, last uint64) {
 	return term, last
 }
 
-// first is the term and the log's end that an incarnation begins with: those of
-// its first rows that print them.
-func (l *Lane) first(inc Incarnation) (term, last uint64, ok bool) {
+// initialTermAndIndex returns the first term and last log index that an incarnation logs.
+func (l *Lane) initialTermAndIndex(inc Incarnation) (term, last uint64, ok bool) {
 	logged := false
 	for i := inc.Begin; i < inc.End && i < inc.Begin+4*blockRows && !(ok && logged); i++ {
 		r := l.rec(i)
-		if r.wide() {
+		if r.isWide() {
 			if e := l.store.wide.at(r.a); e.Kind == raftdiag.Booted && e.Has(raftdiag.HasTerm) {
 				return uint64(e.Term), uint64(max(e.Last, e.Commit)), true
 			}
@@ -74,18 +73,21 @@ func (l *Lane) first(inc Incarnation) (term, last uint64, ok bool) {
 	return term, last, ok
 }
 
-// lives cuts the lanes where the whole cluster began anew, so that terms and
-// indexes of one life are never compared with those of another.
+// splitAtBootstraps splits the lanes where the whole cluster was bootstrapped again, so that terms
+// and indexes of different lives are never compared. A reset of every lane that reaches that far
+// starts a new life; a reset of one among several is that node's data loss. Lives are matched from
+// the end, since rotation removes the start of a log. A lane with fewer lives than the cluster is
+// adrift.
 //
 // A reset of every lane that reaches that far is a new life; a reset of one
 // among several is that node's loss. Lives are matched from the end, since it
 // is the head of a log that rotation takes away; a lane that shows fewer lives
 // than the cluster had is adrift.
-func lives(group string, lanes []*Lane) []*Timeline {
+func splitAtBootstraps(group string, lanes []*Lane) []*Timeline {
 	resets := make([][]int, len(lanes))
 	least, most := -1, 0
 	for k, l := range lanes {
-		resets[k] = l.resets()
+		resets[k] = l.findResets()
 		if n := len(resets[k]); least < 0 || n < least {
 			least = n
 		}
@@ -120,7 +122,7 @@ func lives(group string, lanes []*Lane) []*Timeline {
 		cuts = append(cuts, l.hi)
 		have := len(cuts) - 1
 		for c := range have {
-			part := l.cut(cuts[c], cuts[c+1])
+			part := l.slice(cuts[c], cuts[c+1])
 			part.Adrift = have < n
 			if part.Len() > 0 {
 				tl := out[n-have+c]
@@ -134,8 +136,8 @@ func lives(group string, lanes []*Lane) []*Timeline {
 	return out
 }
 
-// cut is the part of the lane from place lo up to hi.
-func (l *Lane) cut(lo, hi int) *Lane {
+// slice returns the part of the lane from place lo up to hi.
+func (l *Lane) slice(lo, hi int) *Lane {
 	if lo == l.lo && hi == l.hi {
 		return l
 	}
@@ -163,7 +165,7 @@ func (t *Timeline) finish() {
 		seen = append(seen, l.Node)
 		for _, x := range [...]*traffic{&l.sends, &l.receives} {
 			for _, c := range x.channels {
-				if travels(c.Type) {
+				if isNetworkMessage(c.Type) {
 					seen = append(seen, c.From, c.To)
 				}
 			}
@@ -176,7 +178,7 @@ func (t *Timeline) finish() {
 			seen = append(seen, p.node)
 		}
 	}
-	t.reign()
+	t.collectTenures()
 	t.shareLogging()
 	slices.Sort(seen)
 	seen = slices.Compact(seen)

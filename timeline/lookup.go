@@ -22,7 +22,7 @@ func (l *Lane) Peers() []raftdiag.NodeID {
 func (l *Lane) AnyPeer(i int) Proof {
 	best := Proof{}
 	for _, p := range l.peers {
-		if k := last(p.rows, i); k >= 0 && (!best.OK() || int(p.rows[k]) > best.I) {
+		if k := lastIndexBefore(p.rows, i); k >= 0 && (!best.OK() || int(p.rows[k]) > best.I) {
 			best = Proof{l, int(p.rows[k])}
 		}
 	}
@@ -31,13 +31,13 @@ func (l *Lane) AnyPeer(i int) Proof {
 
 // Rows are the Progress rows for a peer between two places.
 func (l *Lane) Rows(peer raftdiag.NodeID, lo, hi int) []Proof {
-	return l.proofs(l.progress(peer), lo, hi)
+	return l.proofsBetween(l.progressRows(peer), lo, hi)
 }
 
 // NextBehind is the first Progress row for a peer between two places that shows
 // next at or below match.
 func (l *Lane) NextBehind(peer raftdiag.NodeID, lo, hi int) (Proof, bool) {
-	for _, i := range between(l.progress(peer), lo, hi) {
+	for _, i := range placesBetween(l.progressRows(peer), lo, hi) {
 		if r := l.rec(int(i)); r.has(raftdiag.HasMatch|raftdiag.HasNext) && r.b <= r.a {
 			return Proof{l, int(i)}, true
 		}
@@ -47,11 +47,11 @@ func (l *Lane) NextBehind(peer raftdiag.NodeID, lo, hi int) (Proof, bool) {
 
 // Failures are the transport's errors about a peer between two places.
 func (l *Lane) Failures(peer raftdiag.NodeID, lo, hi int) []Proof {
-	return l.proofs(l.failures[peer], lo, hi)
+	return l.proofsBetween(l.failures[peer], lo, hi)
 }
 
-func (l *Lane) proofs(places []int32, lo, hi int) []Proof {
-	found := between(places, lo, hi)
+func (l *Lane) proofsBetween(places []int32, lo, hi int) []Proof {
+	found := placesBetween(places, lo, hi)
 	if len(found) == 0 {
 		return nil
 	}
@@ -78,7 +78,7 @@ func (l *Lane) First(k raftdiag.Kind, lo, hi int) (Proof, bool) {
 // Last is the last event of a kind before place i.
 func (l *Lane) Last(k raftdiag.Kind, i int) (Proof, bool) {
 	list := l.byKind[k&63]
-	if n := last(list, i); n >= 0 {
+	if n := lastIndexBefore(list, i); n >= 0 {
 		return Proof{l, int(list[n])}, true
 	}
 	return Proof{}, false
@@ -100,7 +100,7 @@ func (l *Lane) Stray(from, to raftdiag.NodeID) (Proof, bool) {
 }
 
 // Elections counts the campaigns of this node between two places.
-func (l *Lane) Elections(lo, hi int) int { return count(l.rounds[electionRound], lo, hi) }
+func (l *Lane) Elections(lo, hi int) int { return countBetween(l.rounds[electionRound], lo, hi) }
 
 // Grew is the first place between two at which the lane's log is known to
 // cover an index.
@@ -108,7 +108,7 @@ func (l *Lane) Grew(lo, hi int, i raftdiag.Index) Proof {
 	for k := lo; k < hi; k++ {
 		r := l.rec(k)
 		switch {
-		case r.wide():
+		case r.isWide():
 		case r.kind == raftdiag.LogRow && r.has(raftdiag.HasLast) && raftdiag.Index(r.a) >= i,
 			r.kind == raftdiag.Appended && max(raftdiag.Index(r.a), raftdiag.Index(r.d)) >= i,
 			r.kind == raftdiag.Ready && r.b>>32 > 0:
@@ -120,7 +120,7 @@ func (l *Lane) Grew(lo, hi int, i raftdiag.Index) Proof {
 
 // Commits counts the rises of what is known to be committed behind a place.
 func (l *Lane) Commits(i int) int {
-	return len(within(l.commits, i, l.hi+1))
+	return len(stepsBetween(l.commits, i, l.hi+1))
 }
 
 // StaysUnstable reports whether the last rows between two places show entries
@@ -130,7 +130,7 @@ func (l *Lane) StaysUnstable(lo, hi int) (Proof, bool) {
 	var first Proof
 	for k := lo; k < hi; k++ {
 		r := l.rec(k)
-		if r.kind != raftdiag.LogRow || r.wide() || !r.has(raftdiag.HasUnstable) {
+		if r.kind != raftdiag.LogRow || r.isWide() || !r.has(raftdiag.HasUnstable) {
 			continue
 		}
 		if r.d == 0 {
@@ -148,7 +148,7 @@ func (l *Lane) StaysUnstable(lo, hi int) (Proof, bool) {
 // LastRow is the last row between two places that prints the log's last index.
 func (l *Lane) LastRow(lo, hi int) (Proof, raftdiag.Index, bool) {
 	for i := min(hi, l.hi) - 1; i >= lo; i-- {
-		if r := l.rec(i); r.kind == raftdiag.LogRow && !r.wide() && r.has(raftdiag.HasLast) {
+		if r := l.rec(i); r.kind == raftdiag.LogRow && !r.isWide() && r.has(raftdiag.HasLast) {
 			return Proof{l, i}, raftdiag.Index(r.a), true
 		}
 	}
@@ -159,7 +159,7 @@ func (l *Lane) LastRow(lo, hi int) (Proof, raftdiag.Index, bool) {
 // index.
 func (l *Lane) ShortRow(lo, hi int, index raftdiag.Index) (Proof, raftdiag.Index, bool) {
 	for i := min(hi, l.hi) - 1; i >= lo; i-- {
-		if r := l.rec(i); r.kind == raftdiag.LogRow && !r.wide() && r.has(raftdiag.HasLast) && raftdiag.Index(r.a) < index {
+		if r := l.rec(i); r.kind == raftdiag.LogRow && !r.isWide() && r.has(raftdiag.HasLast) && raftdiag.Index(r.a) < index {
 			return Proof{l, i}, raftdiag.Index(r.a), true
 		}
 	}
@@ -173,7 +173,7 @@ func (l *Lane) CommitFellBack(lo, hi int, i raftdiag.Index) (Proof, bool) {
 	for k := lo; k < hi; k++ {
 		r := l.rec(k)
 		switch {
-		case r.wide():
+		case r.isWide():
 		case r.kind == raftdiag.Ready && r.has(raftdiag.HasCommit) && raftdiag.Index(r.d) >= i:
 			at = Proof{l, k}
 		case r.kind == raftdiag.State && r.has(raftdiag.HasCommit) && raftdiag.Index(r.b) < i && at.OK():
@@ -188,7 +188,7 @@ func (l *Lane) CommitFellBack(lo, hi int, i raftdiag.Index) (Proof, bool) {
 func (l *Lane) ReadyMessages(lo, hi int) int {
 	n := uint64(0)
 	for k := lo; k < hi; k++ {
-		if r := l.rec(k); r.kind == raftdiag.Ready && !r.wide() {
+		if r := l.rec(k); r.kind == raftdiag.Ready && !r.isWide() {
 			n += r.a>>32 + uint64(uint32(r.a))
 		}
 	}
@@ -199,7 +199,7 @@ func (l *Lane) ReadyMessages(lo, hi int) int {
 func (l *Lane) Reconfigured() bool { return len(l.configs) > 1 }
 
 // Configs are the configurations that the lane prints, in order.
-func (l *Lane) Configs() []Proof { return l.proofs(l.configs, l.lo, l.hi) }
+func (l *Lane) Configs() []Proof { return l.proofsBetween(l.configs, l.lo, l.hi) }
 
 // Channels are the channels that the lane shows in a direction.
 func (l *Lane) Channels(d Direction) []Channel {

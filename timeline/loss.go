@@ -8,11 +8,10 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// Losses are the lines that one lane lacks, as far as other lanes show it: what
-// they received of the node and the node's own log does not send. A line that is
-// missing there was lost, and so may be the lines of messages that the node
-// received: they are no proof that a message was lost.
-type losses struct {
+// A missingLines describes the lines that one lane lacks: messages that other lanes received from
+// the node, but that its own log does not show as sent. Its receive lines may be missing too, so
+// their absence does not prove that a message was lost.
+type missingLines struct {
 	sends int     // how many the lane shows that another lane received
 	shown []int32 // their places, where there are gaps
 	gaps  []gap
@@ -23,14 +22,14 @@ type losses struct {
 type gap struct{ after, before int32 }
 
 // lossesOf finds the lines that a lane lacks.
-func (t *Timeline) lossesOf(l *Lane) *losses {
+func (t *Timeline) lossesOf(l *Lane) *missingLines {
 	t.mu.Lock()
 	x := l.losses
 	t.mu.Unlock()
 	if x != nil {
 		return x
 	}
-	x = &losses{}
+	x = &missingLines{}
 	pairings := make([]*Pairing, 0, 16)
 	for _, other := range t.Lanes {
 		if other == l {
@@ -50,7 +49,7 @@ func (t *Timeline) lossesOf(l *Lane) *losses {
 			for j, k := range p.SendOf {
 				switch {
 				case k >= 0:
-					if !p.sure(j) {
+					if !p.isCertainReceive(j) {
 						continue
 					}
 					before = p.Sends[k]
@@ -68,13 +67,13 @@ func (t *Timeline) lossesOf(l *Lane) *losses {
 		x.shown = make([]int32, 0, x.sends)
 		for _, p := range pairings {
 			for j, k := range p.SendOf {
-				if k >= 0 && p.sure(j) {
+				if k >= 0 && p.isCertainReceive(j) {
 					x.shown = append(x.shown, p.Sends[k])
 				}
 			}
 		}
 		slices.Sort(x.shown)
-		x.dig()
+		x.findHoles()
 	}
 	t.mu.Lock()
 	l.losses = x
@@ -82,14 +81,14 @@ func (t *Timeline) lossesOf(l *Lane) *losses {
 	return x
 }
 
-// sure reports whether receive j, which has a send, came of that send and in its
-// turn.
-func (p *Pairing) sure(j int) bool {
+// isCertainReceive reports whether the paired receive j certainly belongs to its send and arrived
+// in order.
+func (p *Pairing) isCertainReceive(j int) bool {
 	return !p.Twice[j] && !p.Overtaken[j] && !p.Vague(int(p.SendOf[j]))
 }
 
-// dig finds the holes.
-func (x *losses) dig() {
+// findHoles finds the ranges in which a whole piece of the log is missing.
+func (x *missingLines) findHoles() {
 	least := max(6, runBeyondChance(len(x.gaps), len(x.gaps)+len(x.shown), 1e-4))
 	for i := 0; i < len(x.gaps); {
 		k := i
@@ -103,8 +102,8 @@ func (x *losses) dig() {
 	}
 }
 
-// hole reports whether a hole reaches into a stretch of the lane.
-func (x *losses) hole(lo, hi int) bool {
+// overlapsHole reports whether a hole overlaps the places from lo to hi.
+func (x *missingLines) overlapsHole(lo, hi int) bool {
 	return slices.ContainsFunc(x.holes, func(g gap) bool { return int(g.before) > lo && int(g.after) < hi })
 }
 
@@ -122,7 +121,7 @@ func (t *Timeline) Chance(l *Lane, lo, hi int) int {
 	if len(x.gaps) == 0 {
 		return 1
 	}
-	if x.hole(lo, hi) {
+	if x.overlapsHole(lo, hi) {
 		return math.MaxInt
 	}
 	a := sort.Search(len(x.shown), func(k int) bool { return int(x.shown[k]) >= lo })
@@ -149,16 +148,17 @@ func (t *Timeline) Chance(l *Lane, lo, hi int) int {
 	return runBeyondChance(missing, missing+b-a, 1e-4)
 }
 
-// share is how many of a lane's lines are missing, of those that others tell of.
-func (t *Timeline) share(l *Lane) float64 {
+// missingShare returns the fraction of a lane's lines that are missing, among those that other
+// lanes imply.
+func (t *Timeline) missingShare(l *Lane) float64 {
 	x := t.lossesOf(l)
 	return float64(len(x.gaps)) / float64(max(len(x.gaps)+x.sends, 1))
 }
 
-// explains reports whether lines that a lane lacks explain that n of all lines
-// are not there, wherever among them: about as many are missing as elsewhere.
-func (t *Timeline) explains(l *Lane, n, all int) bool {
-	r := t.share(l)
+// lineLossExplains reports whether the lane's general rate of missing lines explains why n out of
+// all lines are absent.
+func (t *Timeline) lineLossExplains(l *Lane, n, all int) bool {
+	r := t.missingShare(l)
 	return r > 0 && float64(n) <= 1+r*float64(all)+4*math.Sqrt(r*(1-r)*float64(all))
 }
 
@@ -183,7 +183,7 @@ func (t *Timeline) mayReach(l, to *Lane) bool {
 				}
 			}
 		}
-		if t.explains(to, n, all) {
+		if t.lineLossExplains(to, n, all) {
 			return true
 		}
 	}
@@ -208,16 +208,16 @@ func (t *Timeline) Lacking(l *Lane) (head, tail, within, shown int) {
 	return head, tail, within, x.sends
 }
 
-// stretch are the places of the receiver's lane between which the receives of
-// the sends from place i to place k of the sender's would stand.
-func (t *Timeline) stretch(from, to raftdiag.NodeID, i, k int) (lo, hi int) {
+// expectedReceiveRange returns the range of the receiver's lane in which the receives of the sends
+// from place i to k would be.
+func (t *Timeline) expectedReceiveRange(from, to raftdiag.NodeID, i, k int) (lo, hi int) {
 	f, l := t.Lane(from), t.Lane(to)
 	if f == nil || l == nil {
 		return 0, 0
 	}
 	lo, hi = l.lo, l.hi
 	for _, c := range f.sends.channels {
-		if c.From != from || c.To != to || !travels(c.Type) {
+		if c.From != from || c.To != to || !isNetworkMessage(c.Type) {
 			continue
 		}
 		p := t.Pair(c)

@@ -18,11 +18,11 @@ const timeoutFactor = 2 * healedFactor
 // Overdue reports whether more time than an election timeout passes between two places, by the
 // lane's own heartbeat interval, or by the clock where it shows too few heartbeats.
 func (l *Lane) Overdue(p Patience, i, j int) bool {
-	wait := l.span(i, j+1)
+	wait := l.elapsed(i, j+1)
 	if wait == 0 {
 		return false
 	}
-	if beat := l.beat(); beat > 0 {
+	if beat := l.heartbeatInterval(); beat > 0 {
 		return wait >= time.Duration(timeoutFactor*p.Rounds)*beat
 	}
 	return wait >= p.Clock
@@ -50,7 +50,7 @@ func (a *Absence) End() int {
 func (ten *Tenure) Absences(n raftdiag.NodeID, p Patience) (out []Absence) {
 	l := ten.Lane
 	need := timeoutFactor * p.Rounds
-	if count(l.rounds[beatRound], ten.Begin, ten.End) < need {
+	if countBetween(l.rounds[beatRound], ten.Begin, ten.End) < need {
 		return nil
 	}
 	var requests, heard [][]int32
@@ -65,7 +65,7 @@ func (ten *Tenure) Absences(n raftdiag.NodeID, p Patience) (out []Absence) {
 		}
 	}
 	// Step through the heartbeat rounds, not the messages: under load these are far more.
-	beats := between(l.rounds[beatRound], ten.Begin, ten.End)
+	beats := placesBetween(l.rounds[beatRound], ten.Begin, ten.End)
 	for k := 0; k < len(beats); k += need / 2 {
 		from, to := neighbours(heard, int(beats[k]), l.lo-1, l.hi)
 		a := Absence{Tenure: ten, Node: n, IsFirst: from < l.lo}
@@ -73,18 +73,18 @@ func (ten *Tenure) Absences(n raftdiag.NodeID, p Patience) (out []Absence) {
 			a.Back = Proof{l, to}
 		}
 		from = max(from, ten.Begin-1)
-		silent := len(between(beats, from, a.End()))
+		silent := len(placesBetween(beats, from, a.End()))
 		if silent < need {
 			continue
 		}
 		for _, places := range requests {
-			a.Requests += len(between(places, from, a.End()))
+			a.Requests += len(placesBetween(places, from, a.End()))
 		}
-		if _, first := neighbours(requests, from, 0, l.hi); a.Requests >= need/2 && count(beats, first, a.End()) >= need-1 {
+		if _, first := neighbours(requests, from, 0, l.hi); a.Requests >= need/2 && countBetween(beats, first, a.End()) >= need-1 {
 			a.First = Proof{l, first}
 			out = append(out, a)
 		}
-		k = last(beats, a.End()) + 1 - need/2
+		k = lastIndexBefore(beats, a.End()) + 1 - need/2
 	}
 	return out
 }
@@ -92,7 +92,7 @@ func (ten *Tenure) Absences(n raftdiag.NodeID, p Patience) (out []Absence) {
 // neighbours returns the nearest places of some ascending lists before and after place i, or lo and hi.
 func neighbours(lists [][]int32, i, lo, hi int) (before, after int) {
 	for _, places := range lists {
-		k := last(places, i+1)
+		k := lastIndexBefore(places, i+1)
 		if k >= 0 {
 			lo = max(lo, int(places[k]))
 		}
@@ -195,7 +195,7 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 		has = committed[1]
 	}
 	applied, _ := f.AppliedAt(f.hi)
-	commits := within(l.commits, ten.Begin, ten.End)
+	commits := stepsBetween(l.commits, ten.Begin, ten.End)
 	k := slices.IndexFunc(commits, func(c Step) bool { return c.Value > max(has, applied) })
 	if k < 0 {
 		return lag, false
@@ -228,8 +228,8 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 // firstAccept returns the place of a peer's first accept in the tenure that covers an index, or the lane's end.
 func (ten *Tenure) firstAccept(n raftdiag.NodeID, index raftdiag.Index) int {
 	l := ten.Lane
-	for _, i := range between(l.Receives(Channel{n, l.Node, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
-		if r := l.rec(int(i)); !r.reject() && raftdiag.Index(r.b) >= index {
+	for _, i := range placesBetween(l.Receives(Channel{n, l.Node, raftdiag.MsgAppResp}), ten.Begin, ten.End) {
+		if r := l.rec(int(i)); !r.isReject() && raftdiag.Index(r.b) >= index {
 			return int(i)
 		}
 	}
@@ -251,7 +251,7 @@ func (ten *Tenure) isAcceptedByAll(index raftdiag.Index, p Patience) bool {
 // SentNothing reports whether the leader sent no append, heartbeat or snapshot in the whole tenure.
 func (ten *Tenure) SentNothing() bool {
 	for c, places := range ten.Lane.sends.all() {
-		if leads(c.Type) && len(between(places, ten.Begin, ten.End)) > 0 {
+		if isLeaderMessage(c.Type) && len(placesBetween(places, ten.Begin, ten.End)) > 0 {
 			return false
 		}
 	}
@@ -259,7 +259,7 @@ func (ten *Tenure) SentNothing() bool {
 }
 
 // Duration is how long the tenure lasted, by the leader's clock.
-func (ten *Tenure) Duration() time.Duration { return ten.Lane.span(ten.Begin, ten.End+1) }
+func (ten *Tenure) Duration() time.Duration { return ten.Lane.elapsed(ten.Begin, ten.End+1) }
 
 // StillAddresses reports whether the leader sends a peer messages up to the end of the tenure.
 func (ten *Tenure) StillAddresses(n raftdiag.NodeID, p Patience) bool {
@@ -269,7 +269,9 @@ func (ten *Tenure) StillAddresses(n raftdiag.NodeID, p Patience) bool {
 }
 
 // Heartbeats counts the rounds of heartbeats in the tenure.
-func (ten *Tenure) Heartbeats() int { return count(ten.Lane.rounds[beatRound], ten.Begin, ten.End) }
+func (ten *Tenure) Heartbeats() int {
+	return countBetween(ten.Lane.rounds[beatRound], ten.Begin, ten.End)
+}
 
 // FirstResponse returns the leader's first receipt of a peer's response in the tenure.
 func (ten *Tenure) FirstResponse(n raftdiag.NodeID) (Proof, bool) {
@@ -293,7 +295,7 @@ func (l *Lane) IdleSinceBoot() (Proof, bool) {
 	if readies := l.placesOf(raftdiag.Ready, boot.I, l.hi); len(readies) > 0 {
 		settled = int(readies[0])
 	}
-	return boot, !slices.ContainsFunc(l.roles, isActive) && len(within(l.commits, settled, l.hi)) == 0
+	return boot, !slices.ContainsFunc(l.roles, isActive) && len(stepsBetween(l.commits, settled, l.hi)) == 0
 }
 
 // LongestSilence is the longest time between two lines of one run of the node.
@@ -306,7 +308,7 @@ func (l *Lane) PlaceAt(at raftdiag.Stamp) (int, bool) {
 }
 
 // Outlasts reports whether the lane goes on for a time after place i.
-func (l *Lane) Outlasts(i int, d time.Duration) bool { return l.span(i, l.hi) >= d }
+func (l *Lane) Outlasts(i int, d time.Duration) bool { return l.elapsed(i, l.hi) >= d }
 
 // IsAccepted reports whether the leader received an accept from any peer in the tenure.
 func (ten *Tenure) IsAccepted() bool {
@@ -326,4 +328,6 @@ func (l *Lane) IsProposedTo(from, to raftdiag.Stamp) bool {
 }
 
 // IsHeardAfter reports whether a node's log shows the receipt of a message that was sent after a line.
-func (t *Timeline) IsHeardAfter(p Proof, n raftdiag.NodeID) bool { return t.reached(p.Lane, n) > p.I }
+func (t *Timeline) IsHeardAfter(p Proof, n raftdiag.NodeID) bool {
+	return t.lastDeliveredSend(p.Lane, n) > p.I
+}

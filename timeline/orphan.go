@@ -70,7 +70,8 @@ func (t *Timeline) joinHeardStalls(ten *Tenure, p Patience, committed raftdiag.I
 // findHeardStalls returns the stalls that the appends and heartbeats of a tenure show in
 // a follower's lane. The entries up to committed are known to have committed in the end.
 func (l *Lane) findHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index) []heardStall {
-	places := slices.Concat(l.receives.of(Channel{ten.Leader, l.Node, raftdiag.MsgApp}), l.receives.of(Channel{ten.Leader, l.Node, raftdiag.MsgHeartbeat}))
+	places := slices.Concat(l.receives.placesOf(Channel{ten.Leader, l.Node, raftdiag.MsgApp}),
+		l.receives.placesOf(Channel{ten.Leader, l.Node, raftdiag.MsgHeartbeat}))
 	slices.Sort(places)
 	var out []heardStall
 	var waiting []Step // the appends whose entries the leader has not committed
@@ -104,13 +105,14 @@ func (l *Lane) findHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index
 			continue
 		}
 		lastAppend = i
-		if n := len(waiting); r.has(raftdiag.HasIndex|raftdiag.HasEntries) && reach(r) > commit && (n == 0 || reach(r) > waiting[n-1].Value) {
+		if n := len(waiting); r.has(raftdiag.HasIndex|raftdiag.HasEntries) && lastIndexCarried(r) > commit &&
+			(n == 0 || lastIndexCarried(r) > waiting[n-1].Value) {
 			// Entries that come all at once have waited since they were forwarded.
-			forwarded := between(l.sends.of(Channel{l.Node, ten.Leader, raftdiag.MsgProp}), lastRise, i)
-			if n == 0 && min(len(forwarded), int(reach(r)-commit)) >= p.Rounds {
+			forwarded := placesBetween(l.sends.placesOf(Channel{l.Node, ten.Leader, raftdiag.MsgProp}), lastRise, i)
+			if n == 0 && min(len(forwarded), int(lastIndexCarried(r)-commit)) >= p.Rounds {
 				place = forwarded[0]
 			}
-			waiting = append(waiting, Step{place, reach(r)})
+			waiting = append(waiting, Step{place, lastIndexCarried(r)})
 		}
 	}
 	if waiting = slices.DeleteFunc(waiting, func(s Step) bool { return s.Value <= committed }); len(waiting) > 0 {

@@ -51,27 +51,27 @@ func (t *Timeline) Pair(c Channel) *Pairing {
 	defer t.mu.Unlock()
 	i, ok := slices.BinarySearchFunc(t.pairs, c, func(p *Pairing, c Channel) int { return compareChannels(p.Channel, c) })
 	if !ok {
-		t.pairs = slices.Insert(slices.Grow(t.pairs, max(0, 16-len(t.pairs))), i, t.pair(c))
+		t.pairs = slices.Insert(slices.Grow(t.pairs, max(0, 16-len(t.pairs))), i, t.pairChannel(c))
 	}
 	return t.pairs[i]
 }
 
-func (t *Timeline) pair(c Channel) *Pairing {
+func (t *Timeline) pairChannel(c Channel) *Pairing {
 	sends, receives := 0, 0
 	from, to := t.Lane(c.From), t.Lane(c.To)
 	if from != nil {
-		sends = len(from.sends.of(c))
+		sends = len(from.sends.placesOf(c))
 	}
 	if to != nil {
-		receives = len(to.receives.of(c))
+		receives = len(to.receives.placesOf(c))
 	}
-	p, none, marks := t.room.pairing(sends+receives, 2*receives)
+	p, none, marks := t.room.allocPairing(sends+receives, 2*receives)
 	*p = Pairing{Channel: c, From: from, To: to}
 	if p.From != nil {
-		p.Sends = p.From.sends.of(c)
+		p.Sends = p.From.sends.placesOf(c)
 	}
 	if p.To != nil {
-		p.Receives = p.To.receives.of(c)
+		p.Receives = p.To.receives.placesOf(c)
 	}
 	for i := range none {
 		none[i] = -1
@@ -87,46 +87,46 @@ func (t *Timeline) pair(c Channel) *Pairing {
 	if n == len(p.Sends) && n == len(p.Receives) {
 		return p
 	}
-	if all := p.mask(); all != mask {
+	if all := p.commonFields(); all != mask {
 		mask = all
 		n = p.inOrder(mask)
 	}
 	mem := pairMemories.Get().(*pairMemory)
 	defer pairMemories.Put(mem)
-	mem.a, mem.b = keys(mem.a[:0], p.From, p.Sends, mask), keys(mem.b[:0], p.To, p.Receives, mask)
+	mem.a, mem.b = appendHeaderKeys(mem.a[:0], p.From, p.Sends, mask), appendHeaderKeys(mem.b[:0], p.To, p.Receives, mask)
 	a, b := mem.a, mem.b
 	for i, j := n, n; i < len(a) && j < len(b); {
-		if i, j = p.fit(a, b, i, len(a), j, len(b), true); i >= len(a) || j >= len(b) {
+		if i, j = p.pairInOrder(a, b, i, len(a), j, len(b), true); i >= len(a) || j >= len(b) {
 			break
 		}
 		// Here the order is lost: find it again in the next block, or if that
 		// has too little in common in all that is left.
 		ni, nj := min(i+pairBlock, len(a)), min(j+pairBlock, len(b))
-		list := anchors(a[i:ni], b[j:nj])
+		list := findAnchors(a[i:ni], b[j:nj])
 		if len(list) >= pairBlock/8 {
 			// Towards its end the block's counts are not to be trusted.
 			list = list[:len(list)/2]
 			ni, nj = i+int(list[len(list)-1][0])+1, j+int(list[len(list)-1][1])+1
 		} else {
 			ni, nj = len(a), len(b)
-			list = anchors(a[i:], b[j:])
+			list = findAnchors(a[i:], b[j:])
 		}
 		di, dj := i, j
 		for _, at := range list {
 			s, r := int(at[0])+di, int(at[1])+dj
-			p.fit(a, b, i, s, j, r, false)
+			p.pairInOrder(a, b, i, s, j, r, false)
 			p.ReceiveOf[s], p.SendOf[r] = int32(r), int32(s)
 			i, j = s+1, r+1
 		}
-		p.fit(a, b, i, ni, j, nj, false)
+		p.pairInOrder(a, b, i, ni, j, nj, false)
 		i, j = ni, nj
 	}
-	counts := mem.tallies()
-	p.census(a, b, counts)
-	p.blur(a, b, counts)
-	p.leftovers(a, b, counts)
-	p.merged(a)
-	p.overtake()
+	counts := mem.emptyTallies()
+	p.countUnpaired(a, b, counts)
+	p.markAmbiguous(a, b, counts)
+	p.pairLeftovers(a, b, counts)
+	p.pairDeduplicated(a)
+	p.markReordered()
 	return p
 }
 
@@ -138,9 +138,9 @@ type pairMemory struct {
 
 var pairMemories = sync.Pool{New: func() any { return &pairMemory{counts: map[uint64]tally{}} }}
 
-// tallies is an empty map. A large one is not kept: to empty it costs as much as
-// it is large.
-func (m *pairMemory) tallies() map[uint64]tally {
+// emptyTallies returns an empty map. A large one is not reused, since clearing it costs time in
+// proportion to its size.
+func (m *pairMemory) emptyTallies() map[uint64]tally {
 	if len(m.counts) > pairBlock {
 		m.counts = map[uint64]tally{}
 	}
@@ -165,8 +165,8 @@ func (p *Pairing) inOrder(f raftdiag.Field) int {
 const headerFields = raftdiag.HasTerm | raftdiag.HasLogTerm | raftdiag.HasIndex | raftdiag.HasCommit | raftdiag.HasEntries |
 	raftdiag.HasEntryTerm | raftdiag.HasReject | raftdiag.HasHint | raftdiag.HasSnapshot
 
-// mask are the header fields that every line of both sides prints.
-func (p *Pairing) mask() raftdiag.Field {
+// commonFields returns the header fields that every line on both sides has.
+func (p *Pairing) commonFields() raftdiag.Field {
 	mask := uint64(headerFields)
 	for _, i := range p.Sends {
 		mask &= p.From.rec(int(i)).set
@@ -182,20 +182,20 @@ func sameHeader(s, r *record, f raftdiag.Field) bool {
 	return (f&raftdiag.HasIndex == 0 || s.b == r.b) && (f&raftdiag.HasCommit == 0 || s.c == r.c) &&
 		(f&raftdiag.HasTerm == 0 || s.a>>32 == r.a>>32) && (f&raftdiag.HasLogTerm == 0 || uint32(s.a) == uint32(r.a)) &&
 		(f&(raftdiag.HasEntries|raftdiag.HasHint|raftdiag.HasSnapshot) == 0 || uint32(s.d) == uint32(r.d)) &&
-		(f&raftdiag.HasEntryTerm == 0 || s.d>>32 == r.d>>32) && (f&raftdiag.HasReject == 0 || s.reject() == r.reject())
+		(f&raftdiag.HasEntryTerm == 0 || s.d>>32 == r.d>>32) && (f&raftdiag.HasReject == 0 || s.isReject() == r.isReject())
 }
 
 // A tally is how often each side prints one header.
 type tally struct{ sent, received int32 }
 
-// vague reports whether the header recurs and the sides differ.
-func (t tally) vague() bool {
+// isAmbiguous reports whether the header recurs and its counts differ between the sides.
+func (t tally) isAmbiguous() bool {
 	return t.sent != t.received && t.sent > 0 && t.received > 0
 }
 
-// census counts into m the headers of messages that are not paired; of all others
-// both sides have the same number.
-func (p *Pairing) census(a, b []uint64, m map[uint64]tally) {
+// countUnpaired counts the headers of unpaired messages into m. All other headers are equally
+// frequent on both sides.
+func (p *Pairing) countUnpaired(a, b []uint64, m map[uint64]tally) {
 	if !slices.Contains(p.ReceiveOf, -1) && !slices.Contains(p.SendOf, -1) {
 		return
 	}
@@ -234,9 +234,9 @@ func (p *Pairing) census(a, b []uint64, m map[uint64]tally) {
 	}
 }
 
-// anchors are pairs of a send and a receive whose header both sides print
-// equally often, in ascending order of both.
-func anchors(a, b []uint64) [][2]int32 {
+// findAnchors returns the pairs of a send and a receive whose header is equally frequent on both
+// sides, ascending in both.
+func findAnchors(a, b []uint64) [][2]int32 {
 	counts := make(map[uint64]tally, max(len(a), len(b)))
 	for _, k := range a {
 		t := counts[k]
@@ -261,12 +261,12 @@ func anchors(a, b []uint64) [][2]int32 {
 			places[k] = list[1:]
 		}
 	}
-	return ascending(pairs)
+	return longestAscendingChain(pairs)
 }
 
-// ascending is the longest chain of the pairs, which ascend in the first
-// number, that ascends in the second as well.
-func ascending(pairs [][2]int32) [][2]int32 {
+// longestAscendingChain returns the longest subsequence of pairs that ascends in the second number.
+// pairs must ascend in the first.
+func longestAscendingChain(pairs [][2]int32) [][2]int32 {
 	var tails []int32 // ends of the best chain of each length
 	before := make([]int32, len(pairs))
 	for k, p := range pairs {
@@ -294,10 +294,10 @@ func ascending(pairs [][2]int32) [][2]int32 {
 // inStep is how many messages must agree before a gap counts as bridged.
 const inStep = 4
 
-// fit pairs the sends from i to ni with the receives from j to nj in order. If
+// pairInOrder pairs the sends from i to ni with the receives from j to nj in order. If
 // it is strict it stops where a gap is not bridged within the window, and
 // returns the place.
-func (p *Pairing) fit(a, b []uint64, i, ni, j, nj int, strict bool) (int, int) {
+func (p *Pairing) pairInOrder(a, b []uint64, i, ni, j, nj int, strict bool) (int, int) {
 	need := 1
 	if strict {
 		need = inStep
@@ -309,8 +309,8 @@ func (p *Pairing) fit(a, b []uint64, i, ni, j, nj int, strict bool) (int, int) {
 			j++
 			continue
 		}
-		skip := find(a[i:ni], b[j:nj], need)  // sends to skip for this receive
-		extra := find(b[j:nj], a[i:ni], need) // receives to skip for this send
+		skip := findResync(a[i:ni], b[j:nj], need)  // sends to skip for this receive
+		extra := findResync(b[j:nj], a[i:ni], need) // receives to skip for this send
 		switch {
 		case skip < 0 && extra < 0:
 			if strict {
@@ -327,9 +327,9 @@ func (p *Pairing) fit(a, b []uint64, i, ni, j, nj int, strict bool) (int, int) {
 	return i, j
 }
 
-// find is the first place in the window from which on need of the keys are
+// findResync is the first place in the window from which on need of the keys are
 // those of the other side, or all up to the end of either; -1 if there is none.
-func find(in, keys []uint64, need int) int {
+func findResync(in, keys []uint64, need int) int {
 	for k := 1; k < len(in) && k < pairWindow; k++ {
 		n := 0
 		for n < need && k+n < len(in) && n < len(keys) && in[k+n] == keys[n] {
@@ -342,8 +342,8 @@ func find(in, keys []uint64, need int) int {
 	return -1
 }
 
-// keys adds the headers of the messages, by the fields that both sides print.
-func keys(out []uint64, l *Lane, places []int32, f raftdiag.Field) []uint64 {
+// appendHeaderKeys appends a key for each message, made of the header fields f.
+func appendHeaderKeys(out []uint64, l *Lane, places []int32, f raftdiag.Field) []uint64 {
 	out = slices.Grow(out, len(places))
 	for _, i := range places {
 		r := l.rec(int(i))
@@ -367,7 +367,7 @@ func keys(out []uint64, l *Lane, places []int32, f raftdiag.Field) []uint64 {
 		if f&raftdiag.HasEntryTerm != 0 {
 			add(r.d >> 32)
 		}
-		if f&raftdiag.HasReject != 0 && r.reject() {
+		if f&raftdiag.HasReject != 0 && r.isReject() {
 			add(1)
 		}
 		out = append(out, h)
@@ -375,11 +375,10 @@ func keys(out []uint64, l *Lane, places []int32, f raftdiag.Field) []uint64 {
 	return out
 }
 
-// leftovers looks for the sends of receives that the matching in order left
-// over. A header came twice only if its sends stand between others of the
-// channel: at either end of the sender's log the lines of more sends may be
-// missing.
-func (p *Pairing) leftovers(a, b []uint64, counts map[uint64]tally) {
+// pairLeftovers finds the sends of the receives that in-order pairing left over. A header counts as
+// duplicated only if its sends lie between others of the channel, since more sends may be missing
+// at either end of the sender's log.
+func (p *Pairing) pairLeftovers(a, b []uint64, counts map[uint64]tally) {
 	if !slices.Contains(p.SendOf, -1) {
 		return
 	}
@@ -423,15 +422,14 @@ func (p *Pairing) leftovers(a, b []uint64, counts map[uint64]tally) {
 	}
 }
 
-// merged pairs sends that are left over with a receive that stands for several
-// equal rows: messages that arrived within one tick of the receiver's clock look
-// like a repeated line.
-func (p *Pairing) merged(a []uint64) {
+// pairDeduplicated pairs leftover sends with a receive that stands for several equal rows: messages
+// that arrive within one tick of the receiver's clock look like a repeated line.
+func (p *Pairing) pairDeduplicated(a []uint64) {
 	for j, i := range p.SendOf {
 		if i < 0 || p.Twice[j] {
 			continue
 		}
-		n := p.To.rec(int(p.Receives[j])).again()
+		n := p.To.rec(int(p.Receives[j])).repeatCount()
 		for k := int(i) + 1; n > 0 && k < len(a) && k <= int(i)+pairWindow; k++ {
 			if p.ReceiveOf[k] < 0 && a[k] == a[i] {
 				p.ReceiveOf[k] = int32(j)
@@ -441,9 +439,9 @@ func (p *Pairing) merged(a []uint64) {
 	}
 }
 
-// overtake notes the receives that came after a message that was sent later.
-// A header that could belong to another send proves no order.
-func (p *Pairing) overtake() {
+// markReordered marks the receives that arrived after a message that was sent later. An ambiguous
+// header proves no order.
+func (p *Pairing) markReordered() {
 	newest := int32(-1)
 	for j, i := range p.SendOf {
 		if i < 0 || p.Twice[j] || p.Vague(int(i)) {
@@ -454,11 +452,10 @@ func (p *Pairing) overtake() {
 	}
 }
 
-// blur notes the headers that recur and that the sides print a different
-// number of times.
-func (p *Pairing) blur(a, b []uint64, counts map[uint64]tally) {
+// markAmbiguous marks the recurring headers whose counts differ between the sides.
+func (p *Pairing) markAmbiguous(a, b []uint64, counts map[uint64]tally) {
 	for _, t := range counts {
-		if t.vague() {
+		if t.isAmbiguous() {
 			p.Blurred = true
 			break
 		}
@@ -472,7 +469,7 @@ func (p *Pairing) blur(a, b []uint64, counts map[uint64]tally) {
 	type span struct{ from, to int32 }
 	spans := map[uint64]span{}
 	for i, k := range a {
-		if p.vague[i] = counts[k].vague(); !p.vague[i] {
+		if p.vague[i] = counts[k].isAmbiguous(); !p.vague[i] {
 			continue
 		}
 		sp, ok := spans[k]
@@ -488,6 +485,6 @@ func (p *Pairing) blur(a, b []uint64, counts map[uint64]tally) {
 		}
 	}
 	for j, k := range b {
-		p.vagueR[j] = counts[k].vague()
+		p.vagueR[j] = counts[k].isAmbiguous()
 	}
 }

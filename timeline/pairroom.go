@@ -19,9 +19,9 @@ type roomBlock struct {
 
 var roomBlocks = sync.Pool{New: func() any { return new(roomBlock) }}
 
-// pairing is room for a pairing, with so many places and marks. Places are not
-// set, marks are false.
-func (r *pairRoom) pairing(places, marks int) (*Pairing, []int32, []bool) {
+// allocPairing allocates a pairing with the given numbers of places and marks. Places are
+// uninitialised, and marks are false.
+func (r *pairRoom) allocPairing(places, marks int) (*Pairing, []int32, []bool) {
 	if max(places, marks) > len(roomBlock{}.places)/2 {
 		return new(Pairing), make([]int32, places), make([]bool, marks)
 	}
@@ -29,7 +29,7 @@ func (r *pairRoom) pairing(places, marks int) (*Pairing, []int32, []bool) {
 		b := roomBlocks.Get().(*roomBlock)
 		r.blocks, r.pairings, r.places, r.marks = append(r.blocks, b), b.pairings[:], b.places[:], b.marks[:]
 	}
-	return &cut(&r.pairings, 1)[0], cut(&r.places, places), cut(&r.marks, marks)
+	return &takeFront(&r.pairings, 1)[0], takeFront(&r.places, places), takeFront(&r.marks, marks)
 }
 
 // giveBack frees the blocks. The pairings must not be used after it.
@@ -42,8 +42,8 @@ func (r *pairRoom) giveBack() {
 	*r = pairRoom{}
 }
 
-// cut takes n elements off the beginning of the memory.
-func cut[T any](memory *[]T, n int) []T {
+// takeFront takes n elements off the beginning of the memory.
+func takeFront[T any](memory *[]T, n int) []T {
 	out := (*memory)[:n:n]
 	*memory = (*memory)[n:]
 	return out

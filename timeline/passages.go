@@ -12,9 +12,9 @@ import (
 // does not count.
 func (t *Timeline) Passages(f Filter) iter.Seq[raftdiag.Passage] {
 	return func(yield func(raftdiag.Passage) bool) {
-		clocks, ticks := t.measures()
-		for _, m := range t.script(f).choose(f) {
-			if !yield(m.passage(t.Lanes, clocks, ticks)) {
+		clocks, ticks := t.clocksAndResolutions()
+		for _, m := range t.sequenceMessages(f).filter(f) {
+			if !yield(m.toPassage(t.Lanes, clocks, ticks)) {
 				return
 			}
 		}
@@ -41,14 +41,14 @@ func (t *Timeline) Around(at raftdiag.Stamp, rows int) (f Filter) {
 	return f
 }
 
-// measures returns the clocks between nodes and how fine each lane's stamps are.
-func (t *Timeline) measures() (map[way]*Clock, map[*Lane]int64) {
-	clocks, ticks := map[way]*Clock{}, map[*Lane]int64{}
+// clocksAndResolutions returns the clocks between nodes and the timestamp resolution of each lane.
+func (t *Timeline) clocksAndResolutions() (map[nodePair]*Clock, map[*Lane]int64) {
+	clocks, ticks := map[nodePair]*Clock{}, map[*Lane]int64{}
 	for _, c := range t.Clocks() {
-		clocks[way{c.From, c.To}] = c
+		clocks[nodePair{c.From, c.To}] = c
 	}
 	for _, l := range t.Lanes {
-		ticks[l] = l.tick()
+		ticks[l] = l.timeResolution()
 	}
 	return clocks, ticks
 }
@@ -58,20 +58,20 @@ func (t *Timeline) measures() (map[way]*Clock, map[*Lane]int64) {
 func (t *Timeline) Proposals(f Filter) iter.Seq[raftdiag.ProposalPath] {
 	return func(yield func(raftdiag.ProposalPath) bool) {
 		tenures := t.Tenures()
-		courses := make([]*course, len(tenures))
-		var later []heir
+		courses := make([]*tenureProgress, len(tenures))
+		var later []laterTenure
 		for k := len(tenures) - 1; k >= 0; k-- {
-			courses[k] = t.course(tenures[k], later)
-			later = courses[k].before(slices.Clone(later))
+			courses[k] = t.newTenureProgress(tenures[k], later)
+			later = courses[k].prependTo(slices.Clone(later))
 		}
 		for _, c := range courses {
 			for i := max(c.first, 1); i <= c.last; i++ {
-				at := c.birth(i)
+				at := c.firstPlaceOf(i)
 				x := c.l.StampNear(at)
 				if f.Index > 0 && i != f.Index || f.Since != raftdiag.NoStamp && x < f.Since || f.Until != raftdiag.NoStamp && x > f.Until {
 					continue
 				}
-				if !yield(c.path(i, at)) {
+				if !yield(c.proposalPath(i, at)) {
 					return
 				}
 			}

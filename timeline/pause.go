@@ -23,7 +23,7 @@ func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
 	best := l.silence
 	// A silence stands out: it is many times as long as what is usual.
 	n := l.hi - l.lo
-	if n < 16 || best.Silence < 20*l.span(l.lo, l.hi)/time.Duration(n) {
+	if n < 16 || best.Silence < 20*l.elapsed(l.lo, l.hi)/time.Duration(n) {
 		return Gap{}, false
 	}
 	// A node that has not sent anything yet waits for its first election.
@@ -48,15 +48,15 @@ func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
 		var heard []int32
 		for c, places := range o.receives.all() {
 			if c.From == l.Node {
-				heard = append(heard, between(places, ten.Begin, o.hi)...)
+				heard = append(heard, placesBetween(places, ten.Begin, o.hi)...)
 			}
 		}
 		if len(heard) == 0 {
 			continue
 		}
 		slices.Sort(heard)
-		for k := 1; k < len(heard) && int(heard[k-1]) < ten.End && o.incarnation(int(heard[k])) == o.incarnation(ten.Begin); k++ {
-			wait := o.span(int(heard[k-1]), int(heard[k])+1)
+		for k := 1; k < len(heard) && int(heard[k-1]) < ten.End && o.incarnationAt(int(heard[k])) == o.incarnationAt(ten.Begin); k++ {
+			wait := o.elapsed(int(heard[k-1]), int(heard[k])+1)
 			if o.Rounds(int(heard[k-1]), int(heard[k])) >= 2*p.Rounds && wait*2 > best.Silence && wait < 2*best.Silence {
 				best.Witness, best.Deposed = Proof{o, int(heard[k])}, int(heard[k]) >= ten.End
 				return best, true

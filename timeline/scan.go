@@ -10,7 +10,7 @@ import (
 // wrote to and heard from, how its rounds went by, and which kinds of lines it
 // prints at all.
 type scan struct {
-	trails
+	laneLists
 	sends    traffic
 	receives traffic
 	printed  [2][32]int32 // by direction and message type
@@ -29,8 +29,8 @@ type scan struct {
 	scratch        *scratch // in whose memory the lists stand; nil if they have their own
 }
 
-// Trails are the lists of a lane that grow with its rows.
-type trails struct {
+// A laneLists holds the lists of a lane that grow with its rows.
+type laneLists struct {
 	roles   []RoleStep
 	commits []Step // rises of what is known to be committed here
 	lasts   []Step // rises of what is known to be in the log here
@@ -44,8 +44,8 @@ type trails struct {
 	machine []Step  // rises of what the state machine says that it applied, or got as a snapshot
 }
 
-// begin empties the lists, and keeps their memory.
-func (x *trails) begin() {
+// reset empties the lists, and keeps their memory.
+func (x *laneLists) reset() {
 	x.roles, x.commits, x.lasts, x.applies = x.roles[:0], x.commits[:0], x.lasts[:0], x.applies[:0]
 	x.samples, x.busy, x.voted = x.samples[:0], x.busy[:0], x.voted[:0]
 	x.sampled, x.machine = x.sampled[:0], x.machine[:0]
@@ -72,8 +72,8 @@ type ballot struct {
 	vote raftdiag.NodeID
 }
 
-// progress are the lane's Progress rows for a peer.
-func (l *Lane) progress(n raftdiag.NodeID) []int32 {
+// progressRows returns the lane's Progress rows for a peer.
+func (l *Lane) progressRows(n raftdiag.NodeID) []int32 {
 	for k := range l.peers {
 		if l.peers[k].node == n {
 			return l.peers[k].rows
@@ -147,17 +147,17 @@ func (l *Lane) printsCommit() bool {
 }
 
 // Sends are the places at which messages of the channel were generated here.
-func (l *Lane) Sends(c Channel) []int32 { return l.sends.of(c) }
+func (l *Lane) Sends(c Channel) []int32 { return l.sends.placesOf(c) }
 
 // Receives are the places at which messages of the channel arrived here.
-func (l *Lane) Receives(c Channel) []int32 { return l.receives.of(c) }
+func (l *Lane) Receives(c Channel) []int32 { return l.receives.placesOf(c) }
 
 // Rounds counts the rounds that went by from place i to place j: the most that
 // any one sort shows.
 func (l *Lane) Rounds(i, j int) int {
 	most := 0
 	for _, r := range l.rounds {
-		most = max(most, count(r, i, j))
+		most = max(most, countBetween(r, i, j))
 	}
 	return most
 }
@@ -171,7 +171,7 @@ func (l *Lane) Waits(i, j int) int {
 	if len(l.rounds[beatRound])+len(l.rounds[heardRound]) >= 3 {
 		return l.Rounds(i, j)
 	}
-	return max(l.Rounds(i, j), count(l.busy, i, j))
+	return max(l.Rounds(i, j), countBetween(l.busy, i, j))
 }
 
 // HasRounds reports whether the lane shows rounds of any sort.
@@ -184,8 +184,8 @@ func (l *Lane) HasRounds() bool {
 	return false
 }
 
-// count is how many of the ascending places lie behind i and before j.
-func count(places []int32, i, j int) int {
+// countBetween counts the ascending places that lie after i and before j.
+func countBetween(places []int32, i, j int) int {
 	if len(places) == 0 || j-i < 2 {
 		return 0
 	}
@@ -194,8 +194,8 @@ func count(places []int32, i, j int) int {
 	return sort.Search(len(places), func(k int) bool { return int(places[k]) >= j })
 }
 
-// known is the highest value that the steps reached before place i.
-func known(steps []Step, i int) (raftdiag.Index, bool) {
+// valueBefore returns the highest value that the steps reached before place i.
+func valueBefore(steps []Step, i int) (raftdiag.Index, bool) {
 	k := sort.Search(len(steps), func(k int) bool { return int(steps[k].At) >= i })
 	if k == 0 {
 		return 0, false
@@ -205,19 +205,21 @@ func known(steps []Step, i int) (raftdiag.Index, bool) {
 
 // CommitAt is the highest index known to be committed on this node before
 // place i, since its process started.
-func (l *Lane) CommitAt(i int) (raftdiag.Index, bool) { return l.since(l.commits, i) }
+func (l *Lane) CommitAt(i int) (raftdiag.Index, bool) { return l.valueInIncarnation(l.commits, i) }
 
 // LastAt is the highest index known to be in this node's log before place i,
 // since its process started.
-func (l *Lane) LastAt(i int) (raftdiag.Index, bool) { return l.since(l.lasts, i) }
+func (l *Lane) LastAt(i int) (raftdiag.Index, bool) { return l.valueInIncarnation(l.lasts, i) }
 
 // AppliedAt is the highest index known to be applied before place i, since the
 // process started.
-func (l *Lane) AppliedAt(i int) (raftdiag.Index, bool) { return l.since(l.applies, i) }
+func (l *Lane) AppliedAt(i int) (raftdiag.Index, bool) { return l.valueInIncarnation(l.applies, i) }
 
-func (l *Lane) since(steps []Step, i int) (raftdiag.Index, bool) {
+// valueInIncarnation returns the value that the steps had before place i, if it was set in the same
+// incarnation.
+func (l *Lane) valueInIncarnation(steps []Step, i int) (raftdiag.Index, bool) {
 	k := sort.Search(len(steps), func(k int) bool { return int(steps[k].At) >= i })
-	if k == 0 || int(steps[k-1].At) < l.Incarnations[l.incarnation(i)].Begin {
+	if k == 0 || int(steps[k-1].At) < l.Incarnations[l.incarnationAt(i)].Begin {
 		return 0, false
 	}
 	return steps[k-1].Value, true

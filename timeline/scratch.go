@@ -9,8 +9,8 @@ import (
 
 // The memory in which a pass over a lane collects its lists.
 
-// A passage is what a pass notes of a channel.
-type passage struct {
+// A channelScan is what a pass over a lane records about one channel.
+type channelScan struct {
 	Channel
 	sends, receives int    // lists of the scratch, and one; 0 if there is none
 	newest          resend // the newest append, or request for a pre-vote, or rejection
@@ -23,10 +23,10 @@ type passage struct {
 // A scratch is the memory that a pass collects its lists in. The lane that was
 // passed over has it until it gives it back.
 type scratch struct {
-	lane     trails
+	lane     laneLists
 	lists    [][]int32 // of channels and peers
 	used     int       // of them
-	passages []passage
+	passages []channelScan
 	peers    []peerRows
 	channels []Channel
 	places   [][]int32
@@ -38,15 +38,15 @@ type scratch struct {
 
 var scratches = sync.Pool{New: func() any { return &scratch{numbers: map[Channel]int{}} }}
 
-// begin forgets the lane before.
-func (s *scratch) begin() {
+// reset discards the state of the previous lane.
+func (s *scratch) reset() {
 	clear(s.numbers)
-	s.lane.begin()
+	s.lane.reset()
 	s.used, s.passages, s.peers, s.nearby = 0, s.passages[:0], s.peers[:0], [64]int{}
 }
 
-// passage is what is noted of a channel. It lasts until the next one is new.
-func (s *scratch) passage(c Channel) *passage {
+// scanOf returns the record of a channel. It is valid until the next new channel is added.
+func (s *scratch) scanOf(c Channel) *channelScan {
 	slot := &s.nearby[(uint(c.From)*7+uint(c.To)*17+uint(c.Type))%64]
 	if *slot > 0 && s.passages[*slot-1].Channel == c {
 		return &s.passages[*slot-1]
@@ -55,14 +55,14 @@ func (s *scratch) passage(c Channel) *passage {
 	if !ok {
 		n = len(s.passages)
 		s.numbers[c] = n
-		s.passages = append(s.passages, passage{Channel: c})
+		s.passages = append(s.passages, channelScan{Channel: c})
 	}
 	*slot = n + 1
 	return &s.passages[n]
 }
 
-// add puts a place behind those of a list, which is begun if its number is 0.
-func (s *scratch) add(list *int, i int) {
+// appendPlace appends a place to a list, which is created if its number is 0.
+func (s *scratch) appendPlace(list *int, i int) {
 	if *list == 0 {
 		if s.used == len(s.lists) {
 			s.lists = append(s.lists, nil)
@@ -79,17 +79,17 @@ func (s *scratch) add(list *int, i int) {
 func (s *scratch) addPeer(n raftdiag.NodeID, i int) {
 	for k := range s.peers {
 		if p := &s.peers[k]; p.node == n {
-			s.add(&p.list, i)
+			s.appendPlace(&p.list, i)
 			return
 		}
 	}
 	s.peers = append(s.peers, peerRows{node: n})
-	s.add(&s.peers[len(s.peers)-1].list, i)
+	s.appendPlace(&s.peers[len(s.peers)-1].list, i)
 }
 
-// lend leaves the lane its lists, in the scratch's memory, until it is given back.
-func (s *scratch) lend(l *Lane) {
-	slices.SortFunc(s.passages, func(a, b passage) int { return compareChannels(a.Channel, b.Channel) })
+// lendTo gives the lane its lists in the scratch's memory, until the lane releases it.
+func (s *scratch) lendTo(l *Lane) {
+	slices.SortFunc(s.passages, func(a, b channelScan) int { return compareChannels(a.Channel, b.Channel) })
 	s.channels, s.places = s.channels[:0], s.places[:0]
 	for k := range s.passages {
 		if p := &s.passages[k]; p.sends > 0 {
@@ -108,12 +108,13 @@ func (s *scratch) lend(l *Lane) {
 		p.rows = s.lists[p.list-1]
 	}
 	l.peers = s.peers
-	s.lane = l.trails
+	s.lane = l.laneLists
 	l.scratch = s
 }
 
-// settle gives the lane's lists memory of their own, all of one kind together.
-func (l *Lane) settle() {
+// detachFromScratch copies the lane's lists to their own memory, with one allocation per element
+// type.
+func (l *Lane) detachFromScratch() {
 	var places []*[]int32
 	for _, x := range [...]*traffic{&l.sends, &l.receives} {
 		x.channels, x.places = slices.Clone(x.channels), slices.Clone(x.places)
@@ -132,10 +133,10 @@ func (l *Lane) settle() {
 	for k := range l.byKind {
 		places = append(places, &l.byKind[k])
 	}
-	own(places...)
-	own(&l.commits, &l.lasts, &l.applies, &l.machine)
-	own(&l.roles)
-	own(&l.voted)
+	copyToSharedArray(places...)
+	copyToSharedArray(&l.commits, &l.lasts, &l.applies, &l.machine)
+	copyToSharedArray(&l.roles)
+	copyToSharedArray(&l.voted)
 	l.giveBack()
 }
 
@@ -146,8 +147,8 @@ func (l *Lane) giveBack() {
 	l.scratch = nil
 }
 
-// own copies lists into memory that they share.
-func own[T any](lists ...*[]T) {
+// copyToSharedArray copies the lists into one new backing array.
+func copyToSharedArray[T any](lists ...*[]T) {
 	n := 0
 	for _, list := range lists {
 		n += len(*list)

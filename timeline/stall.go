@@ -55,7 +55,7 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 	if l == nil {
 		return nil
 	}
-	commits, lasts := within(l.commits, ten.Begin, ten.End), within(l.lasts, ten.Begin, ten.End)
+	commits, lasts := stepsBetween(l.commits, ten.Begin, ten.End), stepsBetween(l.lasts, ten.Begin, ten.End)
 	commit, commitKnown := l.CommitAt(ten.Begin + 1)
 	commitKnown = commitKnown || p.InfersTypes && l.startsEmpty(ten.Begin)
 	last, _ := l.LastAt(ten.Begin + 1)
@@ -77,10 +77,10 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 		open         bool
 	}
 	long := func(from, to, rounds int) bool {
-		return rounds >= healedFactor*p.Rounds || rounds == 0 && l.span(from, to) >= healedFactor*p.Clock
+		return rounds >= healedFactor*p.Rounds || rounds == 0 && l.elapsed(from, to) >= healedFactor*p.Clock
 	}
 	var all []wait
-	var pace waits
+	var pace waitHistogram
 	next := 0
 	for _, c := range append(slices.Clip(commits), Step{At: int32(ten.End)}) {
 		for ; next < len(lasts) && lasts[next].At <= c.At; next++ {
@@ -98,7 +98,7 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 			rounds := 0
 			if !open {
 				rounds = l.Rounds(from, int(c.At))
-				pace.add(max(rounds, count(l.busy, from, int(c.At))))
+				pace.add(max(rounds, countBetween(l.busy, from, int(c.At))))
 			}
 			if open || long(from, int(c.At), rounds) {
 				all = append(all, wait{from, int(c.At), commit, last, open})
@@ -115,9 +115,9 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 			queue, head = queue[:0], 0
 		}
 	}
-	usual := pace.usual()
+	usual := pace.upperQuartile()
 	for _, w := range all {
-		s, ok := ten.stall(p, usual, w.from, w.to, w.commit, w.last, w.open)
+		s, ok := ten.evaluateStall(p, usual, w.from, w.to, w.commit, w.last, w.open)
 		if !ok {
 			continue
 		}
@@ -136,7 +136,7 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 // After returns the wait of the first entry above an index within the stall, if that outlasts the patience too.
 func (s Stall) After(index raftdiag.Index, p Patience) (Stall, bool) {
 	l := s.Tenure.Lane
-	lasts := within(l.lasts, s.From-1, s.To)
+	lasts := stepsBetween(l.lasts, s.From-1, s.To)
 	k := slices.IndexFunc(lasts, func(st Step) bool { return st.Value > index })
 	if k < 0 {
 		return s, false
@@ -150,7 +150,7 @@ func (s Stall) After(index raftdiag.Index, p Patience) (Stall, bool) {
 // commit index: nothing has committed there.
 func (l *Lane) startsEmpty(i int) bool {
 	_, isKnown := l.CommitAt(i + 1)
-	return !isKnown && l.incarnation(i) == 0 && l.BeginsWithBoot()
+	return !isKnown && l.incarnationAt(i) == 0 && l.BeginsWithBoot()
 }
 
 // Waiting is the first entry of the tenure that is not committed at its end,
@@ -173,28 +173,27 @@ func (ten *Tenure) Waiting() (Stall, bool) {
 	return s, true
 }
 
-func within(steps []Step, lo, hi int) []Step {
+func stepsBetween(steps []Step, lo, hi int) []Step {
 	a := sort.Search(len(steps), func(k int) bool { return int(steps[k].At) > lo })
 	b := sort.Search(len(steps), func(k int) bool { return int(steps[k].At) >= hi })
 	return steps[a:max(a, b)]
 }
 
-// waits counts how many rounds committed entries waited; the last slot holds all
-// longer waits.
-type waits struct {
+// A waitHistogram counts how many rounds committed entries waited. The last bucket holds all longer
+// waits.
+type waitHistogram struct {
 	n     int
 	count [64]int
 }
 
-func (w *waits) add(rounds int) {
+func (w *waitHistogram) add(rounds int) {
 	w.n++
 	w.count[min(rounds, len(w.count)-1)]++
 }
 
-// usual is how many rounds entries wait anyhow, three in four of them at least:
-// where a round trip is longer than a heartbeat, that is no sign of a stall.
-// Three entries at least must show it.
-func (w *waits) usual() int {
+// upperQuartile returns the number of rounds that entries usually wait (the upper quartile, from at
+// least three entries). A round trip longer than a heartbeat is then no sign of a stall.
+func (w *waitHistogram) upperQuartile() int {
 	if w.n < 3 {
 		return 0
 	}
@@ -207,8 +206,8 @@ func (w *waits) usual() int {
 	return 0
 }
 
-// stall judges the wait of the entry behind commit from place from to place to.
-func (ten *Tenure) stall(p Patience, usual, from, to int, commit, last raftdiag.Index, open bool) (Stall, bool) {
+// evaluateStall judges the wait of the entry behind commit from place from to place to.
+func (ten *Tenure) evaluateStall(p Patience, usual, from, to int, commit, last raftdiag.Index, open bool) (Stall, bool) {
 	l := ten.Lane
 	s := Stall{Tenure: ten, Index: commit + 1, Last: last, From: from, To: to, Open: open, Commit: commit}
 	s.Rounds, s.Unlogged = l.Rounds(from, to), len(l.commits) == 0 && !l.group.commits
@@ -234,7 +233,7 @@ func (ten *Tenure) stall(p Patience, usual, from, to int, commit, last raftdiag.
 		return s, l.saysCommit(from, to, need, commit)
 	case s.Rounds == 0:
 		// No rounds while it waits: the loop stands still, or the log shows none.
-		wait := l.span(from, to)
+		wait := l.elapsed(from, to)
 		clock := p.Clock
 		if !open {
 			clock *= healedFactor
@@ -279,8 +278,8 @@ func (l *Lane) hearsOnlyOlderAccepts(from, to int, commit raftdiag.Index) bool {
 		if c.Type != raftdiag.MsgAppResp {
 			continue
 		}
-		for _, i := range between(places, from, to) {
-			if r := l.rec(int(i)); !r.has(raftdiag.HasIndex) || !r.reject() && raftdiag.Index(r.b) > commit {
+		for _, i := range placesBetween(places, from, to) {
+			if r := l.rec(int(i)); !r.has(raftdiag.HasIndex) || !r.isReject() && raftdiag.Index(r.b) > commit {
 				return false
 			}
 			n++
@@ -299,7 +298,7 @@ func (l *Lane) heartbeatsSay(from, to, need int, commit raftdiag.Index) bool {
 			continue
 		}
 		places := l.Sends(c)
-		k := last(places, to)
+		k := lastIndexBefore(places, to)
 		if k < 0 || int(places[k]) <= from {
 			continue // it is no peer at that time
 		}
@@ -314,8 +313,8 @@ func (l *Lane) heartbeatsSay(from, to, need int, commit raftdiag.Index) bool {
 	return said
 }
 
-// span is the time between the stamps nearest to two places of the lane.
-func (l *Lane) span(i, j int) time.Duration {
+// elapsed returns the time between the timestamps nearest to two places of the lane.
+func (l *Lane) elapsed(i, j int) time.Duration {
 	var a, b int64
 	for k := i; k < j && a == 0; k++ {
 		a = l.rec(k).time

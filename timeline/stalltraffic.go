@@ -26,18 +26,18 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 		}
 		return &n
 	}
-	v := view{term: s.Tenure.Term}
+	v := voterView{term: s.Tenure.Term}
 	appends, responses := Channel{leader, p.Node, raftdiag.MsgApp}, Channel{p.Node, leader, raftdiag.MsgAppResp}
 	out := &raftdiag.Traffic{
-		AppendsSent:        count(l, Out, raftdiag.MsgApp, len(between(l.Sends(appends), lo, hi))),
+		AppendsSent:        count(l, Out, raftdiag.MsgApp, len(placesBetween(l.Sends(appends), lo, hi))),
 		AppendsHeld:        len(l.HeldBack(appends, lo, hi, pat)),
-		SnapshotsSent:      len(between(l.Sends(Channel{leader, p.Node, raftdiag.MsgSnap}), lo, hi)),
-		HeartbeatResponses: len(between(l.Receives(Channel{p.Node, leader, raftdiag.MsgHeartbeatResp}), lo, hi)),
+		SnapshotsSent:      len(placesBetween(l.Sends(Channel{leader, p.Node, raftdiag.MsgSnap}), lo, hi)),
+		HeartbeatResponses: len(placesBetween(l.Receives(Channel{p.Node, leader, raftdiag.MsgHeartbeatResp}), lo, hi)),
 	}
 	if p.MatchBy.OK() {
 		out.Match = new(uint64(p.Match))
 	}
-	heard := between(l.Receives(responses), lo, hi)
+	heard := placesBetween(l.Receives(responses), lo, hi)
 	if f != nil {
 		from, to := t.Pair(appends).receivedSpan(lo, hi)
 		if from == to && p.Receipt.OK() {
@@ -47,9 +47,9 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 				to = f.hi
 			}
 		}
-		out.AppendsReceived = count(f, In, raftdiag.MsgApp, len(v.ofTerm(f, between(f.Receives(appends), from, to))))
+		out.AppendsReceived = count(f, In, raftdiag.MsgApp, len(v.ofTerm(f, placesBetween(f.Receives(appends), from, to))))
 		if from < to {
-			sent := between(f.Sends(responses), from, to)
+			sent := placesBetween(f.Sends(responses), from, to)
 			out.ResponsesSent, out.ResponsesHeld = count(f, Out, raftdiag.MsgAppResp, len(sent)), len(f.HeldBack(responses, from, to, pat))
 			if len(sent) > 0 {
 				heard = t.Pair(responses).receivesOf(from, to, heard)
@@ -58,7 +58,7 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 	}
 	out.ResponsesReceived = count(l, In, raftdiag.MsgAppResp, len(heard))
 	for _, i := range heard {
-		if r := l.rec(int(i)); r.has(raftdiag.HasReject) && r.reject() {
+		if r := l.rec(int(i)); r.has(raftdiag.HasReject) && r.isReject() {
 			out.Rejections++
 		}
 	}

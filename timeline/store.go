@@ -15,16 +15,16 @@ import (
 // Each source has a feed of its own, so sources fill the store side by side.
 type Store struct {
 	mu      sync.Mutex
-	feeds   []*feed
+	feeds   []*sourceFeed
 	logs    int // feeds that continue no other
-	nodes   intern[raftdiag.NodeID, uint16]
-	texts   intern[string, uint32]
+	nodes   internTable[raftdiag.NodeID, uint16]
+	texts   internTable[string, uint32]
 	names   map[string]string // of lanes, each once
-	wide    wides
+	wide    wideEvents
 	twins   []uint64 // by wide event: the first one that says the same
 	parts   *allocator
-	dropped int64  // events whose text or node found no place
-	apart   *apart // what is known of groups that other stores hold; nil if there are none
+	dropped int64         // events whose text or node found no place
+	apart   *remoteGroups // what is known of groups that other stores hold; nil if there are none
 }
 
 // New makes an empty store.
@@ -37,20 +37,20 @@ func New() *Store {
 	}
 }
 
-// An intern numbers values; 0 is the zero value. Beyond its limit it answers 0:
-// what the value was is then unknown.
-type intern[T comparable, N ~uint16 | ~uint32] struct {
+// An internTable assigns numbers to values; 0 is the zero value. Beyond its limit it returns 0, and
+// the value is lost.
+type internTable[T comparable, N ~uint16 | ~uint32] struct {
 	ids   map[T]N
 	list  []T
 	limit int
 }
 
-func newIntern[T comparable, N ~uint16 | ~uint32](limit int) intern[T, N] {
+func newIntern[T comparable, N ~uint16 | ~uint32](limit int) internTable[T, N] {
 	var zero T
-	return intern[T, N]{ids: map[T]N{zero: 0}, list: []T{zero}, limit: limit}
+	return internTable[T, N]{ids: map[T]N{zero: 0}, list: []T{zero}, limit: limit}
 }
 
-func (in *intern[T, N]) id(v T) (N, bool) {
+func (in *internTable[T, N]) id(v T) (N, bool) {
 	if n, ok := in.ids[v]; ok {
 		return n, true
 	}
@@ -69,30 +69,30 @@ type laneKey struct {
 	node          raftdiag.NodeID
 }
 
-// A feed is what one source wrote.
-type feed struct {
+// A sourceFeed collects the events of one source.
+type sourceFeed struct {
 	name   string
 	order  int
 	index  int
 	goesOn bool // it is the next piece of the source before it in order
 	store  *Store
 	strips map[laneKey]*strip
-	unused []strip  // made at once, and no lane's yet
-	forms  *shapes  // none as long as no event has a lane
-	cache  []*strip // direct-mapped; it grows with the number of lanes
-	newest *strip   // the lane of the newest event
-	row    record   // the newest event
+	unused []strip     // made at once, and no lane's yet
+	forms  *shapeTable // none as long as no event has a lane
+	cache  []*strip    // direct-mapped; it grows with the number of lanes
+	newest *strip      // the lane of the newest event
+	row    record      // the newest event
 	nodes  map[raftdiag.NodeID]uint16
 	texts  map[string]uint32
 	// The newest answers of the two maps.
 	lastNode  [8]raftdiag.NodeID
 	lastNodeN [8]uint16
-	speech    *speech // shared by the pieces of a rotated log
+	speech    *speakerSet // shared by the pieces of a rotated log
 	answers   []*raftdiag.Event
 }
 
-// lasting is a copy of a name, since it may be part of a large buffer.
-func (s *Store) lasting(name string) string {
+// copyName returns a copy of name, which may be part of a large buffer.
+func (s *Store) copyName(name string) string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	kept, ok := s.names[name]
@@ -111,26 +111,26 @@ const (
 // Continue is Open for a source that is the next piece of the log of which the
 // source before it in order is a piece.
 func (s *Store) Continue(name string, order int) func(*raftdiag.Event) {
-	return s.open(name, order, true).add
+	return s.openFeed(name, order, true).add
 }
 
 // Open begins a source. The returned function takes its events in order; the
 // store keeps no pointer to what it is given, but for Config and a group's name.
 func (s *Store) Open(name string, order int) func(*raftdiag.Event) {
-	return s.open(name, order, false).add
+	return s.openFeed(name, order, false).add
 }
 
-func (s *Store) open(name string, order int, goesOn bool) *feed {
+func (s *Store) openFeed(name string, order int, goesOn bool) *sourceFeed {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	f := &feed{
+	f := &sourceFeed{
 		name: name, order: order, index: len(s.feeds), goesOn: goesOn, store: s, strips: map[laneKey]*strip{},
 		nodes: map[raftdiag.NodeID]uint16{}, texts: map[string]uint32{}, cache: make([]*strip, firstCache),
 	}
 	if n := len(s.feeds); goesOn && n > 0 && s.feeds[n-1].order == order-1 {
 		f.speech = s.feeds[n-1].speech
 	} else {
-		f.speech = &speech{full: max(manySeen>>(s.logs/fewLogs), fewSeen)}
+		f.speech = &speakerSet{full: max(manySeen>>(s.logs/fewLogs), fewSeen)}
 		s.logs++
 	}
 	s.feeds = append(s.feeds, f)
@@ -142,7 +142,7 @@ func (s *Store) Discard(unwanted func(source string) bool) {
 	for _, f := range s.feeds {
 		if unwanted(f.name) {
 			clear(f.strips)
-			f.speech = &speech{}
+			f.speech = &speakerSet{}
 		}
 	}
 }
@@ -154,14 +154,14 @@ func (s *Store) DiscardSpeakers(unwanted func(source, writer string) bool) {
 	}
 }
 
-func (f *feed) node(n raftdiag.NodeID) uint16 {
+func (f *sourceFeed) internNode(n raftdiag.NodeID) uint16 {
 	if slot := n % 8; f.lastNode[slot] == n {
 		return f.lastNodeN[slot]
 	}
 	return f.findNode(n)
 }
 
-func (f *feed) findNode(n raftdiag.NodeID) uint16 {
+func (f *sourceFeed) findNode(n raftdiag.NodeID) uint16 {
 	id, ok := f.nodes[n]
 	if !ok {
 		f.store.mu.Lock()
@@ -175,7 +175,7 @@ func (f *feed) findNode(n raftdiag.NodeID) uint16 {
 	return id
 }
 
-func (f *feed) text(t string) uint32 {
+func (f *sourceFeed) internText(t string) uint32 {
 	id, ok := f.texts[t]
 	if !ok {
 		t = strings.Clone(t) // it may be part of a large buffer
@@ -190,20 +190,21 @@ func (f *feed) text(t string) uint32 {
 	return id
 }
 
-// strip finds the strip of a lane. Lines of a few lanes follow one another, so
+// stripFor finds the strip of a lane. Lines of a few lanes follow one another, so
 // the cache answers nearly always. It goes by where a group's name stands, since
 // the parser has one copy of each: to read the name would cost more.
-func (f *feed) strip(e *raftdiag.Event) *strip {
-	if f.newest != nil && f.newest.is(e) {
+func (f *sourceFeed) stripFor(e *raftdiag.Event) *strip {
+	if f.newest != nil && f.newest.holdsLaneOf(e) {
 		return f.newest
 	}
-	h := uint64(e.Node)*0x9e3779b97f4a7c15 ^ uint64(place(e.Group))*0xd6e8feb86659fd93 ^ uint64(place(e.Writer))*0xa0761d6478bd642f
+	h := uint64(e.Node)*0x9e3779b97f4a7c15 ^ uint64(stringAddress(e.Group))*0xd6e8feb86659fd93 ^
+		uint64(stringAddress(e.Writer))*0xa0761d6478bd642f
 	at := &f.cache[h>>32&uint64(len(f.cache)-1)]
-	if *at == nil || !(*at).is(e) {
+	if *at == nil || !(*at).holdsLaneOf(e) {
 		key := laneKey{e.Writer, e.Group, e.Node}
 		s := f.strips[key]
 		if s == nil {
-			key.writer, key.group = f.store.lasting(key.writer), f.store.lasting(key.group)
+			key.writer, key.group = f.store.copyName(key.writer), f.store.copyName(key.group)
 			if len(f.unused) == 0 {
 				f.unused = make([]strip, min(len(f.strips)+1, 64))
 			}
@@ -222,15 +223,15 @@ func (f *feed) strip(e *raftdiag.Event) *strip {
 	return *at
 }
 
-// place is where a string's bytes stand in memory.
-func place(s string) uintptr { return uintptr(unsafe.Pointer(unsafe.StringData(s))) }
+// stringAddress returns the address of a string's bytes.
+func stringAddress(s string) uintptr { return uintptr(unsafe.Pointer(unsafe.StringData(s))) }
 
-func (f *feed) add(e *raftdiag.Event) {
+func (f *sourceFeed) add(e *raftdiag.Event) {
 	if e.Kind == raftdiag.StatusSeen {
-		f.answer(e)
+		f.addStatus(e)
 		return
 	}
-	if speaks(e.Kind) {
+	if isSpeakerEvent(e.Kind) {
 		f.speech.add(f, e)
 		if e.Kind == raftdiag.SymptomSeen {
 			return
@@ -244,7 +245,7 @@ func (f *feed) add(e *raftdiag.Event) {
 		f.store.mu.Unlock()
 	}
 	if f.forms == nil {
-		f.forms = new(shapes)
+		f.forms = new(shapeTable)
 	}
-	f.strip(e).add(r, shapeOf(r, e.Kind, e.Type), f.forms)
+	f.stripFor(e).add(r, shapeOf(r, e.Kind, e.Type), f.forms)
 }

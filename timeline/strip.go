@@ -37,16 +37,18 @@ type strip struct {
 	first, peak uint32 // the lowest line, and the highest in front of a lower one
 }
 
-// is reports whether the event belongs to the lane.
-func (s *strip) is(e *raftdiag.Event) bool {
-	return s.node == e.Node && len(s.group) == len(e.Group) && (place(s.group) == place(e.Group) || s.group == e.Group) && int(s.writes) == len(e.Writer) && (e.Writer == "" || s.key.writer == e.Writer)
+// holdsLaneOf reports whether the event belongs to the lane.
+func (s *strip) holdsLaneOf(e *raftdiag.Event) bool {
+	return s.node == e.Node && len(s.group) == len(e.Group) &&
+		(stringAddress(s.group) == stringAddress(e.Group) || s.group == e.Group) && int(s.writes) == len(e.Writer) &&
+		(e.Writer == "" || s.key.writer == e.Writer)
 }
 
-// highest is the highest line.
-func (s *strip) highest() uint32 { return max(s.peak, s.line) }
+// highestLine returns the highest line number.
+func (s *strip) highestLine() uint32 { return max(s.peak, s.line) }
 
-// A shape is what many rows have in common. The source is left out.
-type shape struct {
+// A rowShape is what many rows have in common. The source is left out.
+type rowShape struct {
 	set  uint64
 	what uint64 // kind, message type, flags, sender and receiver
 }
@@ -54,20 +56,20 @@ type shape struct {
 // shapeOf is the shape of a row of an event. Kind and type come from the event:
 // from the row, where they stand side by side and were just written one by one, a
 // processor cannot load them at once without waiting.
-func shapeOf(r *record, kind raftdiag.Kind, mtype raftdiag.MessageType) shape {
-	return shape{r.set, uint64(kind) | uint64(mtype)<<8 | uint64(r.flags)<<16 | uint64(r.from)<<32 | uint64(r.to)<<48}
+func shapeOf(r *record, kind raftdiag.Kind, mtype raftdiag.MessageType) rowShape {
+	return rowShape{r.set, uint64(kind) | uint64(mtype)<<8 | uint64(r.flags)<<16 | uint64(r.from)<<32 | uint64(r.to)<<48}
 }
 
-// shapes numbers the shapes of a source.
-type shapes struct {
-	list  []shape
-	ids   map[shape]uint16
-	cache []numbered // by hash; it grows with the list, since most of many sources are short
-	shift uint8      // of the hash, for its place in cache
+// A shapeTable assigns numbers to the row shapes of a source.
+type shapeTable struct {
+	list  []rowShape
+	ids   map[rowShape]uint16
+	cache []numberedShape // by hash; it grows with the list, since most of many sources are short
+	shift uint8           // of the hash, for its place in cache
 }
 
-type numbered struct {
-	shape
+type numberedShape struct {
+	rowShape
 	id uint16 // and one
 }
 
@@ -77,10 +79,10 @@ const firstNumbered, lastNumbered = 16, 1024
 const mostShapes = 1 << 15
 
 // id is the number of a shape; false if it has none, and will have none.
-func (s *shapes) id(x shape) (uint16, bool) {
+func (s *shapeTable) id(x rowShape) (uint16, bool) {
 	hash := x.set*0x9e3779b97f4a7c15 ^ x.what*0xd6e8feb86659fd93
 	if i := hash >> s.shift; i < uint64(len(s.cache)) {
-		if at := &s.cache[i]; at.id != 0 && at.shape == x {
+		if at := &s.cache[i]; at.id != 0 && at.rowShape == x {
 			return at.id - 1, true
 		}
 	}
@@ -90,17 +92,17 @@ func (s *shapes) id(x shape) (uint16, bool) {
 			return 0, false
 		}
 		if s.ids == nil {
-			s.ids = map[shape]uint16{}
+			s.ids = map[rowShape]uint16{}
 		}
 		id = uint16(len(s.list))
 		s.ids[x] = id
 		s.list = append(s.list, x)
 		if n := len(s.cache); n == 0 || len(s.list) > n/16 && n < lastNumbered {
-			s.cache = make([]numbered, max(4*n, firstNumbered))
+			s.cache = make([]numberedShape, max(4*n, firstNumbered))
 			s.shift = uint8(64 - bits.TrailingZeros(uint(len(s.cache))))
 		}
 	}
-	s.cache[hash>>s.shift] = numbered{x, id + 1}
+	s.cache[hash>>s.shift] = numberedShape{x, id + 1}
 	return id, true
 }
 
@@ -123,9 +125,9 @@ const (
 const rowSize = 6 + 8 + 8 + 8 + 5*4 + 4 + 16 + 8
 
 // add codes a row of a shape behind the others.
-func (s *strip) add(r *record, what shape, forms *shapes) {
+func (s *strip) add(r *record, what rowShape, forms *shapeTable) {
 	if cap(s.part)-len(s.part) < rowSize {
-		s.from.renew(s)
+		s.from.replacePart(s)
 	}
 	n := len(s.part)
 	p := (*[rowSize]byte)(s.part[n : n+rowSize])
@@ -177,8 +179,8 @@ func (s *strip) add(r *record, what shape, forms *shapes) {
 	s.n++
 }
 
-// rows makes the records of the strip in out, which has room for them.
-func (s *strip) rows(out []record, forms []shape, source int) {
+// decodeRows decodes the strip's records into out, which must be large enough.
+func (s *strip) decodeRows(out []record, forms []rowShape, source int) {
 	var last int64
 	var line uint32
 	src := uint64(source) << srcShift
@@ -222,14 +224,14 @@ func (s *strip) rows(out []record, forms []shape, source int) {
 			n += int(word >> dLow & 7)
 			r.d = uint64(high)<<32 | uint64(low)
 			r.text = 0
-			var x shape
+			var x rowShape
 			if word&(hasText|ownForm) != 0 {
 				if word&hasText != 0 {
 					r.text = binary.LittleEndian.Uint32(p[n:])
 					n += 4
 				}
 				if word&ownForm != 0 {
-					x = shape{binary.LittleEndian.Uint64(p[n:]), binary.LittleEndian.Uint64(p[n+8:])}
+					x = rowShape{binary.LittleEndian.Uint64(p[n:]), binary.LittleEndian.Uint64(p[n+8:])}
 					n += 16
 				}
 			}
@@ -253,8 +255,8 @@ var longMask, shortMask = func() (long [16]uint64, short [8]uint32) {
 	return long, short
 }()
 
-// A pool keeps the memory of columns for the next ones.
-type pool struct {
+// A columnPool keeps the memory of columns for the next ones.
+type columnPool struct {
 	mu    sync.Mutex
 	spare [][]record
 }
@@ -262,9 +264,8 @@ type pool struct {
 // mostSpare is how many columns' memory is kept.
 const mostSpare = 64
 
-// take gives room for n records, which is not cleared. Without a pool it is
-// new.
-func (p *pool) take(n int) []record {
+// get returns uninitialised room for n records. A nil pool allocates.
+func (p *columnPool) get(n int) []record {
 	if p == nil {
 		return make([]record, n)
 	}
@@ -284,8 +285,8 @@ func (p *pool) take(n int) []record {
 	return make([]record, (n+n/8+step-1)/step*step)
 }
 
-// give takes the memory of a column back.
-func (p *pool) give(rows []record) {
+// put returns a column's memory to the pool.
+func (p *columnPool) put(rows []record) {
 	if p == nil || len(rows) == 0 {
 		return
 	}

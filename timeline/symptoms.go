@@ -68,8 +68,8 @@ const (
 	mostSpan = 1 << 16 // spans that a speaker keeps
 )
 
-// A speech collects what the speakers of one log say.
-type speech struct {
+// A speakerSet collects the speakers of one log.
+type speakerSet struct {
 	mu     sync.Mutex
 	full   int // see Speaker.full
 	list   []*Speaker
@@ -80,7 +80,7 @@ type speech struct {
 // An openSpeaker is a speaker whose log is being read.
 type openSpeaker struct {
 	*Speaker
-	feed  *feed
+	feed  *sourceFeed
 	names map[nameKey]bool // what harmless lines have told
 	runs  openRuns
 
@@ -90,9 +90,9 @@ type openSpeaker struct {
 // A nameKey is what a harmless line tells: who speaks of whom.
 type nameKey struct{ group, self, peer string }
 
-// speaker returns who wrote e. The next piece of a rotated log continues a speaker
+// speakerOf returns who wrote e. The next piece of a rotated log continues a speaker
 // unless its stamps go back.
-func (s *speech) speaker(f *feed, e *raftdiag.Event) *openSpeaker {
+func (s *speakerSet) speakerOf(f *sourceFeed, e *raftdiag.Event) *openSpeaker {
 	sp := s.newest
 	if sp == nil || sp.Writer != e.Writer {
 		sp = s.by[e.Writer]
@@ -100,7 +100,7 @@ func (s *speech) speaker(f *feed, e *raftdiag.Event) *openSpeaker {
 	if sp != nil && sp.feed != f && sp.continuesAt(e.Time) {
 		sp.feed, sp.Later = f, append(sp.Later, f.name)
 	}
-	if sp == nil || sp.feed != f || sp.another(e.Time) {
+	if sp == nil || sp.feed != f || sp.startsAnotherLog(e.Time) {
 		if s.by == nil {
 			s.by = map[string]*openSpeaker{}
 		}
@@ -117,16 +117,16 @@ func (sp *Speaker) continuesAt(t raftdiag.Stamp) bool {
 	return n > 0 && (t == raftdiag.NoStamp || t >= sp.Spans[n-1].To-pause)
 }
 
-func (s *speech) add(f *feed, e *raftdiag.Event) {
+func (s *speakerSet) add(f *sourceFeed, e *raftdiag.Event) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	sp := s.speaker(f, e)
-	sp.lives(e)
+	sp := s.speakerOf(f, e)
+	sp.noteActivity(e)
 	if e.Kind == raftdiag.SymptomSeen && e.Symptom.Sign == raftdiag.OtherLine {
 		return
 	}
 	if y := e.Symptom; y != nil && (y.What == raftdiag.Hint || y.Sign == raftdiag.NoiseLine && y.Trouble != raftdiag.NoTrouble) {
-		if sp.hint(e); y.What == raftdiag.Hint {
+		if sp.addHint(e); y.What == raftdiag.Hint {
 			return
 		}
 	}
@@ -151,7 +151,7 @@ func (s *speech) add(f *feed, e *raftdiag.Event) {
 	}
 	kept := *e
 	kept.Text, kept.Group = strings.Clone(e.Text), strings.Clone(e.Group)
-	kept.Symptom = worded(e.Symptom)
+	kept.Symptom = withoutInvalidNames(e.Symptom)
 	if n := len(sp.Seen); n == cap(sp.Seen) && e.Symptom != nil {
 		sp.Seen = slices.Grow(sp.Seen, max(min(n, sp.full-n), 1)) // append would copy a long list every few thousand lines
 	}
@@ -176,9 +176,9 @@ func (sp *Speaker) hasLine(e *raftdiag.Event) bool {
 	return false
 }
 
-// another reports whether a stamp falls back so far that another log must begin:
-// files that were put one behind the other.
-func (sp *Speaker) another(t raftdiag.Stamp) bool {
+// startsAnotherLog reports whether t is so far in the past that another log must start here, as in
+// concatenated files.
+func (sp *Speaker) startsAnotherLog(t raftdiag.Stamp) bool {
 	n := len(sp.Spans)
 	if t == raftdiag.NoStamp || n == 0 || sp.told < 8 {
 		return false
@@ -187,9 +187,9 @@ func (sp *Speaker) another(t raftdiag.Stamp) bool {
 	return latest-t > 2e9 && t-begin < (latest-begin)/2
 }
 
-// worded is a symptom without words that name nobody: empty ones, and those that
-// begin with the byte that others put before words of their own.
-func worded(y *raftdiag.Symptom) *raftdiag.Symptom {
+// withoutInvalidNames returns the symptom without names that identify nobody: empty ones, and those
+// that start with the byte reserved for internal names.
+func withoutInvalidNames(y *raftdiag.Symptom) *raftdiag.Symptom {
 	odd := func(w string) bool { return w == "" || w[0] == 0 }
 	if y == nil || !slices.ContainsFunc(y.Self, odd) && !slices.ContainsFunc(y.Peer, odd) &&
 		!slices.ContainsFunc(y.Members, func(m raftdiag.Member) bool { return slices.ContainsFunc(m.Words, odd) }) {
@@ -204,8 +204,8 @@ func worded(y *raftdiag.Symptom) *raftdiag.Symptom {
 	return &kept
 }
 
-// lives notes that the process wrote a line.
-func (sp *Speaker) lives(e *raftdiag.Event) {
+// noteActivity records that the process logged a line.
+func (sp *Speaker) noteActivity(e *raftdiag.Event) {
 	if e.Time == raftdiag.NoStamp {
 		return
 	}
@@ -224,9 +224,9 @@ func (sp *Speaker) lives(e *raftdiag.Event) {
 	sp.Spans = append(sp.Spans, Span{e.Time, e.Time, e.Pos, e.Pos})
 }
 
-// speaks reports whether an event belongs to a log of symptoms as well: those
-// that name a node's lives and members count on both sides.
-func speaks(k raftdiag.Kind) bool {
+// isSpeakerEvent reports whether events of kind k also go to the speaker. Those about a node's
+// starts, stops and members go to both.
+func isSpeakerEvent(k raftdiag.Kind) bool {
 	switch k {
 	case raftdiag.SymptomSeen, raftdiag.Panicked, raftdiag.Stopped, raftdiag.Booted, raftdiag.ConfigChanged:
 		return true
@@ -235,9 +235,9 @@ func speaks(k raftdiag.Kind) bool {
 }
 
 // collectSpeakers gathers what the sources' symptoms came to.
-func (t *Timelines) collectSpeakers(feeds []*feed, node func(source, writer, group string) raftdiag.NodeID) {
+func (t *Timelines) collectSpeakers(feeds []*sourceFeed, node func(source, writer, group string) raftdiag.NodeID) {
 	feeds = slices.Clone(feeds)
-	slices.SortStableFunc(feeds, func(a, b *feed) int { return cmp.Compare(a.order, b.order) })
+	slices.SortStableFunc(feeds, func(a, b *sourceFeed) int { return cmp.Compare(a.order, b.order) })
 	for i, f := range feeds {
 		if i > 0 && f.speech == feeds[i-1].speech {
 			continue
@@ -253,7 +253,7 @@ func (t *Timelines) collectSpeakers(feeds []*feed, node func(source, writer, gro
 				return isAlone || s.Kind == raftdiag.SymptomSeen && (s.Symptom.Sign != raftdiag.UnknownError || s.Symptom.Condition != "") && (s.Symptom.Sign != raftdiag.Died && s.Symptom.Sign != raftdiag.StorageBroken ||
 					s.Symptom.Trouble == raftdiag.Corrupted || s.Symptom.What != "" || s.Symptom.Condition != "" || len(s.Symptom.Self) > 0 || s.Has(raftdiag.HasCommit) || s.Has(raftdiag.HasLast))
 			}) {
-				if only := sp.hinting(); only != nil {
+				if only := sp.hintSpeaker(); only != nil {
 					t.hinting = append(t.hinting, only)
 				}
 				continue

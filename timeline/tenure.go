@@ -11,8 +11,8 @@ import (
 // the timeline's: it must not be changed.
 func (t *Timeline) Tenures() []*Tenure { return t.tenures }
 
-// reign gathers the tenures of the lanes.
-func (t *Timeline) reign() {
+// collectTenures gathers the tenures of the lanes.
+func (t *Timeline) collectTenures() {
 	for _, l := range t.Lanes {
 		t.tenures = append(t.tenures, l.tenures...)
 	}
@@ -31,11 +31,11 @@ type Claim struct {
 // the appends and heartbeats that it received. The list is the timeline's: it
 // must not be changed.
 func (t *Timeline) Leaders() []Claim {
-	t.claimed.Do(func() { t.claims = t.leaders() })
+	t.claimed.Do(func() { t.claims = t.collectLeaderClaims() })
 	return t.claims
 }
 
-func (t *Timeline) leaders() []Claim {
+func (t *Timeline) collectLeaderClaims() []Claim {
 	type key struct {
 		term   raftdiag.Term
 		leader raftdiag.NodeID
@@ -119,7 +119,7 @@ func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 	}
 	elected := false // the lane shows the time before the election
 	for _, r := range l.roles {
-		if int(r.At) < ten.Begin && int(r.At) >= l.Incarnations[l.incarnation(ten.Begin)].Begin && r.Role != raftdiag.Leader {
+		if int(r.At) < ten.Begin && int(r.At) >= l.Incarnations[l.incarnationAt(ten.Begin)].Begin && r.Role != raftdiag.Leader {
 			elected = true
 		}
 	}
@@ -128,7 +128,7 @@ func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 			continue
 		}
 		first := true
-		for _, i := range between(places, ten.Begin, ten.End) {
+		for _, i := range placesBetween(places, ten.Begin, ten.End) {
 			r := l.rec(int(i))
 			if !r.has(raftdiag.HasTerm|raftdiag.HasIndex) || raftdiag.Term(r.a>>32) != ten.Term {
 				continue
@@ -141,7 +141,7 @@ func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
 				found(raftdiag.Index(r.b))
 			}
 			if r.has(raftdiag.HasEntryTerm) && raftdiag.Term(r.d>>32) == ten.Term {
-				found(reach(r))
+				found(lastIndexCarried(r))
 			}
 		}
 	}
@@ -226,7 +226,7 @@ func (l *Lane) SamplesCommit() bool { return len(l.samples) > 0 }
 
 // CommitRow is the last row between two places that prints the commit index.
 func (l *Lane) CommitRow(from, to int) (Proof, bool) {
-	for k := last(l.samples, to); k >= 0 && int(l.samples[k]) > from; k-- {
+	for k := lastIndexBefore(l.samples, to); k >= 0 && int(l.samples[k]) > from; k-- {
 		if r := l.rec(int(l.samples[k])); r.kind != raftdiag.Sent {
 			return Proof{l, int(l.samples[k])}, true
 		}

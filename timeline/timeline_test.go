@@ -166,12 +166,12 @@ func show(t *testing.T, b *strings.Builder, tl *Timeline, d *datadriven.TestData
 			showLane(b, l)
 		}
 	case "fates":
-		for _, m := range tl.script(Filter{}).letters {
+		for _, m := range tl.sequenceMessages(Filter{}).letters {
 			showLetter(b, tl, &m)
 		}
 	case "pairs":
-		for _, w := range tl.ways() {
-			for _, p := range tl.road(w.from, w.to).pairings {
+		for _, w := range tl.nodePairs() {
+			for _, p := range tl.pairLink(w.from, w.to).pairings {
 				fmt.Fprintf(b, "%s:", p.Channel)
 				for k, j := range p.ReceiveOf {
 					fmt.Fprintf(b, " %d=%d", k, j)
@@ -266,7 +266,7 @@ func showLane(b *strings.Builder, l *Lane) {
 	}
 }
 
-func showLetter(b *strings.Builder, tl *Timeline, m *letter) {
+func showLetter(b *strings.Builder, tl *Timeline, m *tracedMessage) {
 	end := func(l *Lane, i int32) string {
 		if i < 0 {
 			return "?"
@@ -277,7 +277,7 @@ func showLetter(b *strings.Builder, tl *Timeline, m *letter) {
 	if m.verdict.ambiguous {
 		b.WriteString(" (ambiguous)")
 	}
-	if why := m.verdict.why(m.channel, m.sender, tl.Lanes); why != "" {
+	if why := m.verdict.explain(m.channel, m.sender, tl.Lanes); why != "" {
 		b.WriteString(": " + why)
 	}
 	b.WriteByte('\n')

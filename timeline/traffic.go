@@ -17,8 +17,8 @@ func compareChannels(a, b Channel) int {
 	return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To), cmp.Compare(a.Type, b.Type))
 }
 
-// before reports whether the channel stands before another one in order.
-func (c *Channel) before(o *Channel) bool {
+// less reports whether c sorts before o.
+func (c *Channel) less(o *Channel) bool {
 	if c.From != o.From {
 		return c.From < o.From
 	}
@@ -36,11 +36,11 @@ type traffic struct {
 	places   [][]int32 // of each of them
 }
 
-// of are the places of a channel's messages.
-func (x *traffic) of(c Channel) []int32 {
+// placesOf returns the places of a channel's messages.
+func (x *traffic) placesOf(c Channel) []int32 {
 	lo, hi := 0, len(x.channels)
 	for lo < hi {
-		if mid := int(uint(lo+hi) >> 1); x.channels[mid].before(&c) {
+		if mid := int(uint(lo+hi) >> 1); x.channels[mid].less(&c) {
 			lo = mid + 1
 		} else {
 			hi = mid

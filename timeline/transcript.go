@@ -34,27 +34,27 @@ func (t *Timeline) Transcript(f Filter) raftdiag.Transcript {
 	out := raftdiag.Transcript{Group: t.Group, Passages: []raftdiag.Passage{}, Proposals: []raftdiag.ProposalPath{},
 		Clocks: []raftdiag.ClockRow{}, Notes: []string{}}
 	note := func(format string, args ...any) { out.Notes = append(out.Notes, fmt.Sprintf(format, args...)) }
-	clocks, ticks := t.measures()
+	clocks, ticks := t.clocksAndResolutions()
 	for _, c := range t.Clocks() {
-		out.Clocks = append(out.Clocks, c.row())
+		out.Clocks = append(out.Clocks, c.reportRow())
 	}
-	s := t.script(Filter{})
+	s := t.sequenceMessages(Filter{})
 	if s.cycles > 0 {
 		note("the logs disagree on the order of events %d times (hint: is a log labelled with the wrong node, or sorted by time?)", s.cycles)
 	}
 	if f.Index > 0 {
-		out.Entry = t.entry(f.Index, s.letters)
+		out.Entry = t.traceEntry(f.Index, s.letters)
 	}
-	kept := s.choose(f)
+	kept := s.filter(f)
 	if n := len(kept) - f.Limit; n > 0 {
 		note("%d earlier messages are not shown", n)
 		kept = kept[n:]
 	}
 	for _, m := range kept {
-		out.Passages = append(out.Passages, m.passage(t.Lanes, clocks, ticks))
+		out.Passages = append(out.Passages, m.toPassage(t.Lanes, clocks, ticks))
 	}
 	var left int
-	out.Proposals, left = t.proposals(f)
+	out.Proposals, left = t.traceProposals(f)
 	if left > 0 {
 		note("%d earlier proposals are not shown", left)
 	}
@@ -69,34 +69,34 @@ func (t *Timeline) Transcript(f Filter) raftdiag.Transcript {
 	return out
 }
 
-// A letter is one message: a send, a receive, or both.
-type letter struct {
+// A tracedMessage is one message: a send, a receive, or both.
+type tracedMessage struct {
 	sender, receiver *Lane
 	sent, received   int32 // places, or -1
-	verdict          verdict
+	verdict          messageFate
 	channel          Channel
 }
 
-// A script is all letters of a timeline in a possible order.
-type script struct {
-	letters []letter
+// A messageSequence holds all messages of a timeline in a causally consistent order.
+type messageSequence struct {
+	letters []tracedMessage
 	cycles  int // how often no order was possible
 }
 
-// script collects the letters of the time that f chooses, and puts them in order.
-func (t *Timeline) script(f Filter) *script {
-	s := &script{}
-	add := func(m letter) {
-		if m.during(f.Since, f.Until) {
+// sequenceMessages collects and orders the messages in the time range of f.
+func (t *Timeline) sequenceMessages(f Filter) *messageSequence {
+	s := &messageSequence{}
+	add := func(m tracedMessage) {
+		if m.isInTimeRange(f.Since, f.Until) {
 			s.letters = append(s.letters, m)
 		}
 	}
-	for _, w := range t.ways() {
-		r := t.road(w.from, w.to)
+	for _, w := range t.nodePairs() {
+		r := t.pairLink(w.from, w.to)
 		for _, p := range r.pairings {
-			sends, receives := r.fates(p)
+			sends, receives := r.decideFates(p)
 			for k, j := range p.ReceiveOf {
-				l := letter{p.From, p.To, p.Sends[k], -1, sends[k], p.Channel}
+				l := tracedMessage{p.From, p.To, p.Sends[k], -1, sends[k], p.Channel}
 				if j >= 0 {
 					l.received = p.Receives[j]
 				}
@@ -105,9 +105,9 @@ func (t *Timeline) script(f Filter) *script {
 			for j, k := range p.SendOf {
 				switch {
 				case k < 0:
-					add(letter{p.From, p.To, -1, p.Receives[j], receives[j], p.Channel})
+					add(tracedMessage{p.From, p.To, -1, p.Receives[j], receives[j], p.Channel})
 				case p.Twice[j]:
-					add(letter{p.From, p.To, p.Sends[k], p.Receives[j], receives[j], p.Channel})
+					add(tracedMessage{p.From, p.To, p.Sends[k], p.Receives[j], receives[j], p.Channel})
 				}
 			}
 		}
@@ -120,29 +120,28 @@ func (t *Timeline) script(f Filter) *script {
 				if c.From != w.from || c.To != w.to {
 					continue
 				}
-				v := verdict{fate: unseenSend, reason: strayed, by: int32(n)}
-				for _, i := range l.receives.of(c) {
-					add(letter{nil, l, -1, i, v, c})
+				v := messageFate{fate: unseenSend, reason: strayed, by: int32(n)}
+				for _, i := range l.receives.placesOf(c) {
+					add(tracedMessage{nil, l, -1, i, v, c})
 				}
 			}
 		}
 	}
-	s.order(t.Lanes)
+	s.sortCausally(t.Lanes)
 	return s
 }
 
-// An end is one end of a letter in its lane.
-type end struct {
+// A messageEnd is the send or the receive of a message in its lane.
+type messageEnd struct {
 	at      int32
 	letter  int32
 	receive bool
 }
 
-// order puts the letters in the order of their first ends: lanes are read side
-// by side, a receive waits for its send, and of what may come next the lowest
-// stamp does.
-func (s *script) order(lanes []*Lane) {
-	ends := make([][]end, len(lanes))
+// sortCausally orders the messages by their first ends. Lanes are read in parallel, a receive waits
+// for its send, and the lowest timestamp breaks ties.
+func (s *messageSequence) sortCausally(lanes []*Lane) {
+	ends := make([][]messageEnd, len(lanes))
 	number := map[*Lane]int{}
 	for n, l := range lanes {
 		number[l] = n
@@ -151,21 +150,21 @@ func (s *script) order(lanes []*Lane) {
 		m := &s.letters[k]
 		if m.sent >= 0 && m.verdict.fate != duplicated {
 			n := number[m.sender]
-			ends[n] = append(ends[n], end{m.sent, int32(k), false})
+			ends[n] = append(ends[n], messageEnd{m.sent, int32(k), false})
 		}
 		if m.received >= 0 {
 			n := number[m.receiver]
-			ends[n] = append(ends[n], end{m.received, int32(k), true})
+			ends[n] = append(ends[n], messageEnd{m.received, int32(k), true})
 		}
 	}
 	for n := range ends {
-		slices.SortStableFunc(ends[n], func(a, b end) int { return cmp.Compare(a.at, b.at) })
+		slices.SortStableFunc(ends[n], func(a, b messageEnd) int { return cmp.Compare(a.at, b.at) })
 	}
 	next := make([]int, len(lanes))
 	now := make([]int64, len(lanes)) // the newest stamp of each lane, its next row included
 	sent := make([]bool, len(s.letters))
 	listed := make([]bool, len(s.letters))
-	out := make([]letter, 0, len(s.letters))
+	out := make([]tracedMessage, 0, len(s.letters))
 	look := func(n int) {
 		if next[n] < len(ends[n]) {
 			if x := lanes[n].rec(int(ends[n][next[n]].at)).time; x != 0 {
@@ -205,8 +204,8 @@ func (s *script) order(lanes []*Lane) {
 			e := &ends[best][next[best]]
 			m := &s.letters[e.letter]
 			alone := *m
-			alone.sent, alone.verdict = -1, verdict{fate: unseenSend, reason: whichOneIsOpen, ambiguous: true}
-			m.received, m.verdict = -1, verdict{fate: cannotTell, reason: whichOneIsOpen, ambiguous: true}
+			alone.sent, alone.verdict = -1, messageFate{fate: unseenSend, reason: whichOneIsOpen, ambiguous: true}
+			m.received, m.verdict = -1, messageFate{fate: cannotTell, reason: whichOneIsOpen, ambiguous: true}
 			e.letter = int32(len(s.letters))
 			s.letters, sent, listed = append(s.letters, alone), append(sent, false), append(listed, false)
 		case waiting >= 0:
@@ -227,8 +226,8 @@ func (s *script) order(lanes []*Lane) {
 	}
 }
 
-// choose keeps what the filter asks for.
-func (s *script) choose(f Filter) []letter {
+// filter returns the messages that match f.
+func (s *messageSequence) filter(f Filter) []tracedMessage {
 	var carry map[Channel]map[uint64]bool // previous indexes of appends that carry the entry, by their channel
 	acked := map[Channel]raftdiag.Term{}
 	if f.Index > 0 {
@@ -236,10 +235,10 @@ func (s *script) choose(f Filter) []letter {
 	}
 	out := s.letters[:0]
 	for _, m := range s.letters {
-		if f.From != 0 && m.channel.From != f.From || f.To != 0 && m.channel.To != f.To || !m.during(f.Since, f.Until) {
+		if f.From != 0 && m.channel.From != f.From || f.To != 0 && m.channel.To != f.To || !m.isInTimeRange(f.Since, f.Until) {
 			continue
 		}
-		if f.Index > 0 && !m.concerns(f.Index, carry, acked) {
+		if f.Index > 0 && !m.concernsEntry(f.Index, carry, acked) {
 			continue
 		}
 		out = append(out, m)
@@ -247,15 +246,15 @@ func (s *script) choose(f Filter) []letter {
 	return out
 }
 
-func (m *letter) rec() *record {
+func (m *tracedMessage) rec() *record {
 	if m.sent >= 0 {
 		return m.sender.rec(int(m.sent))
 	}
 	return m.receiver.rec(int(m.received))
 }
 
-// during reports whether an end of the letter lies within a time.
-func (m *letter) during(since, until raftdiag.Stamp) bool {
+// isInTimeRange reports whether either end of the message lies in a time range.
+func (m *tracedMessage) isInTimeRange(since, until raftdiag.Stamp) bool {
 	if since == raftdiag.NoStamp && until == raftdiag.NoStamp {
 		return true
 	}
@@ -269,17 +268,17 @@ func (m *letter) during(since, until raftdiag.Stamp) bool {
 	return within(m.sender, m.sent) || within(m.receiver, m.received)
 }
 
-// concerns reports whether the letter carries an entry or answers one that
-// does: the appends and snapshots with it, their rejections, and the accepts up
-// to the first of each follower and term that arrived.
-func (m *letter) concerns(i raftdiag.Index, carry map[Channel]map[uint64]bool, acked map[Channel]raftdiag.Term) bool {
+// concernsEntry reports whether the message carries an entry or responds to one that does: the
+// appends and snapshots with it, their rejections, and the accepts up to the first that arrived
+// from each follower in each term.
+func (m *tracedMessage) concernsEntry(i raftdiag.Index, carry map[Channel]map[uint64]bool, acked map[Channel]raftdiag.Term) bool {
 	r := m.rec()
 	if !r.has(raftdiag.HasIndex) && r.mtype != raftdiag.MsgSnap {
 		return false
 	}
 	switch r.mtype {
 	case raftdiag.MsgApp:
-		if raftdiag.Index(r.b) >= i || reach(r) < i {
+		if raftdiag.Index(r.b) >= i || lastIndexCarried(r) < i {
 			return false
 		}
 		back := Channel{m.channel.To, m.channel.From, raftdiag.MsgAppResp}
@@ -289,9 +288,9 @@ func (m *letter) concerns(i raftdiag.Index, carry map[Channel]map[uint64]bool, a
 		carry[back][r.b] = true
 		return true
 	case raftdiag.MsgSnap:
-		return reach(r) >= i
+		return lastIndexCarried(r) >= i
 	case raftdiag.MsgAppResp:
-		if r.reject() {
+		if r.isReject() {
 			return carry[m.channel][r.b]
 		}
 		term := raftdiag.Term(r.a >> 32)
@@ -306,9 +305,9 @@ func (m *letter) concerns(i raftdiag.Index, carry map[Channel]map[uint64]bool, a
 	return false
 }
 
-// passage is the letter with its events and its latency.
-func (m *letter) passage(lanes []*Lane, clocks map[way]*Clock, ticks map[*Lane]int64) raftdiag.Passage {
-	p := raftdiag.Passage{Fate: fateNames[m.verdict.fate], Why: m.verdict.why(m.channel, m.sender, lanes), Ambiguous: m.verdict.ambiguous}
+// toPassage returns the message with its events and its latency.
+func (m *tracedMessage) toPassage(lanes []*Lane, clocks map[nodePair]*Clock, ticks map[*Lane]int64) raftdiag.Passage {
+	p := raftdiag.Passage{Fate: fateNames[m.verdict.fate], Why: m.verdict.explain(m.channel, m.sender, lanes), Ambiguous: m.verdict.ambiguous}
 	if m.sent >= 0 {
 		e := m.sender.Event(int(m.sent))
 		p.Sent = &e
@@ -322,9 +321,9 @@ func (m *letter) passage(lanes []*Lane, clocks map[way]*Clock, ticks map[*Lane]i
 	}
 	ticked := max(ticks[m.sender], ticks[m.receiver])
 	sent, received := int64(p.Sent.Time), int64(p.Received.Time)
-	if c := clocks[way{m.channel.From, m.channel.To}]; c != nil {
+	if c := clocks[nodePair{m.channel.From, m.channel.To}]; c != nil {
 		p.Low, p.High = c.latency(sent, sent, received, m.sent, m.received, true, ticked)
-	} else if c := clocks[way{m.channel.To, m.channel.From}]; c != nil {
+	} else if c := clocks[nodePair{m.channel.To, m.channel.From}]; c != nil {
 		p.Low, p.High = c.latency(received, sent, received, m.received, m.sent, false, ticked)
 	}
 	return p
@@ -338,20 +337,20 @@ const (
 	fateUnknown   = "unknown"
 )
 
-// proposals follows the entries of every leader whose own log is there, and
+// traceProposals follows the entries of every leader whose own log is there, and
 // counts those that the limit leaves out.
-func (t *Timeline) proposals(f Filter) (out []raftdiag.ProposalPath, left int) {
+func (t *Timeline) traceProposals(f Filter) (out []raftdiag.ProposalPath, left int) {
 	out = []raftdiag.ProposalPath{}
 	tenures := t.Tenures()
-	var later []heir
+	var later []laterTenure
 	for k := len(tenures) - 1; k >= 0; k-- {
-		c := t.course(tenures[k], later)
+		c := t.newTenureProgress(tenures[k], later)
 		lo, hi := c.first, c.last
 		if f.Index > 0 {
 			lo, hi = max(lo, f.Index), min(hi, f.Index)
 		}
 		for i := hi; i >= lo && i > 0; i-- {
-			at := c.birth(i)
+			at := c.firstPlaceOf(i)
 			if x := c.l.StampNear(at); f.Since != raftdiag.NoStamp && x < f.Since || f.Until != raftdiag.NoStamp && x > f.Until {
 				continue
 			}
@@ -359,17 +358,17 @@ func (t *Timeline) proposals(f Filter) (out []raftdiag.ProposalPath, left int) {
 				left++
 				continue
 			}
-			out = append(out, c.path(i, at))
+			out = append(out, c.proposalPath(i, at))
 		}
-		later = c.before(later)
+		later = c.prependTo(later)
 	}
 	slices.Reverse(out)
 	return out, left
 }
 
-// A course is how the entries of one tenure came along: for each gate the
-// places at which the mark rose, so that an entry's place is found by halving.
-type course struct {
+// A tenureProgress records how the entries of one tenure advanced: for each gate, the places at
+// which its index rose, so that an entry is found by binary search.
+type tenureProgress struct {
 	t           *Timeline
 	ten         *Tenure
 	l           *Lane
@@ -384,7 +383,7 @@ type course struct {
 	configs     []int32
 	voters      map[int]*Voters
 	stuck       []Stall
-	later       []heir // the tenures after it, the next one last
+	later       []laterTenure // the tenures after it, the next one last
 	commitEnd   raftdiag.Index
 }
 
@@ -394,15 +393,15 @@ type peerCourse struct {
 	sent, received, answered, heard, matched []Step
 }
 
-// An heir is a later tenure that committed more than those between: its term,
-// its lowest own entry and its commit.
-type heir struct {
+// A laterTenure is a later tenure that committed more than those in between: its term, its lowest
+// own entry and its commit index.
+type laterTenure struct {
 	term        raftdiag.Term
 	own, commit raftdiag.Index
 }
 
-// before is the list of heirs with c's tenure before them.
-func (c *course) before(later []heir) []heir {
+// prependTo returns later with c's tenure in front.
+func (c *tenureProgress) prependTo(later []laterTenure) []laterTenure {
 	commit, _ := c.l.CommitAt(c.ten.End)
 	if c.own == 0 {
 		return later
@@ -410,19 +409,19 @@ func (c *course) before(later []heir) []heir {
 	for len(later) > 0 && later[len(later)-1].commit <= commit {
 		later = later[:len(later)-1]
 	}
-	return append(later, heir{c.ten.Term, c.own, commit})
+	return append(later, laterTenure{c.ten.Term, c.own, commit})
 }
 
-// climb makes steps of a running maximum.
-func climb(steps []Step, i int32, v raftdiag.Index) []Step {
+// appendIfHigher appends a step if v raises the running maximum.
+func appendIfHigher(steps []Step, i int32, v raftdiag.Index) []Step {
 	if n := len(steps); n == 0 || v > steps[n-1].Value {
 		return append(steps, Step{i, v})
 	}
 	return steps
 }
 
-// reached is the place at which the steps came to cover an index, or -1.
-func reached(steps []Step, i raftdiag.Index) int {
+// placeReaching returns the place at which the steps first cover an index, or -1.
+func placeReaching(steps []Step, i raftdiag.Index) int {
 	k := sort.Search(len(steps), func(k int) bool { return steps[k].Value >= i })
 	if k == len(steps) {
 		return -1
@@ -430,28 +429,28 @@ func reached(steps []Step, i raftdiag.Index) int {
 	return int(steps[k].At)
 }
 
-func (t *Timeline) course(ten *Tenure, later []heir) *course {
+func (t *Timeline) newTenureProgress(ten *Tenure, later []laterTenure) *tenureProgress {
 	l := ten.Lane
-	c := &course{t: t, ten: ten, l: l, own: t.OwnTerm(ten), later: later, voters: map[int]*Voters{},
+	c := &tenureProgress{t: t, ten: ten, l: l, own: t.OwnTerm(ten), later: later, voters: map[int]*Voters{},
 		proposed: map[raftdiag.Index]int32{}, replied: map[raftdiag.Index]int32{}}
 	begin, lastKnown := l.LastAt(ten.Begin + 1)
 	commit, commitKnown := l.CommitAt(ten.Begin + 1)
-	if steps := within(l.lasts, ten.Begin, ten.End); !lastKnown {
+	if steps := stepsBetween(l.lasts, ten.Begin, ten.End); !lastKnown {
 		// The log begins within the tenure: what stands in it at first is old.
 		begin = commit
 		if !commitKnown && len(steps) > 0 {
 			begin = steps[0].Value
 		}
 	}
-	c.lasts = append([]Step{{int32(ten.Begin), begin}}, within(l.lasts, ten.Begin, ten.End)...)
-	c.commits = append([]Step{{int32(ten.Begin), commit}}, within(l.commits, ten.Begin, ten.End)...)
-	c.applies = within(l.applies, ten.Begin, ten.End)
+	c.lasts = append([]Step{{int32(ten.Begin), begin}}, stepsBetween(l.lasts, ten.Begin, ten.End)...)
+	c.commits = append([]Step{{int32(ten.Begin), commit}}, stepsBetween(l.commits, ten.Begin, ten.End)...)
+	c.applies = stepsBetween(l.applies, ten.Begin, ten.End)
 	if a, ok := l.AppliedAt(ten.Begin + 1); ok {
 		c.applies = append([]Step{{int32(ten.Begin), a}}, c.applies...)
 	}
 	for i := ten.Begin; i < ten.End; i++ {
 		r := l.rec(i)
-		if r.wide() || r.kind != raftdiag.Proposed && r.kind != raftdiag.Replied || !r.has(raftdiag.HasIndex) {
+		if r.isWide() || r.kind != raftdiag.Proposed && r.kind != raftdiag.Replied || !r.has(raftdiag.HasIndex) {
 			continue
 		}
 		m := c.proposed
@@ -482,7 +481,7 @@ func (t *Timeline) course(ten *Tenure, later []heir) *course {
 	}
 	for _, n := range t.Nodes {
 		if n != ten.Leader {
-			if p := c.peer(n); len(p.sent)+len(p.received)+len(p.answered)+len(p.heard)+len(p.matched) > 0 {
+			if p := c.tracePeer(n); len(p.sent)+len(p.received)+len(p.answered)+len(p.heard)+len(p.matched) > 0 {
 				c.peers = append(c.peers, p)
 			}
 		}
@@ -490,19 +489,19 @@ func (t *Timeline) course(ten *Tenure, later []heir) *course {
 	return c
 }
 
-func (c *course) peer(n raftdiag.NodeID) peerCourse {
+func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerCourse {
 	p := peerCourse{node: n, lane: c.t.Lane(n)}
 	leader, term := c.ten.Leader, c.ten.Term
 	mine := func(r *record) bool {
 		return !r.has(raftdiag.HasTerm) || raftdiag.Term(r.a>>32) == term
 	}
 	appends := func(l *Lane, x *traffic, lo, hi int) (steps []Step) {
-		places := slices.Concat(between(x.of(Channel{leader, n, raftdiag.MsgApp}), lo, hi),
-			between(x.of(Channel{leader, n, raftdiag.MsgSnap}), lo, hi))
+		places := slices.Concat(placesBetween(x.placesOf(Channel{leader, n, raftdiag.MsgApp}), lo, hi),
+			placesBetween(x.placesOf(Channel{leader, n, raftdiag.MsgSnap}), lo, hi))
 		slices.Sort(places)
 		for _, i := range places {
 			if r := l.rec(int(i)); mine(r) && (r.has(raftdiag.HasIndex) || r.has(raftdiag.HasSnapshot)) {
-				steps = climb(steps, i, reach(r))
+				steps = appendIfHigher(steps, i, lastIndexCarried(r))
 			}
 		}
 		return steps
@@ -513,17 +512,17 @@ func (c *course) peer(n raftdiag.NodeID) peerCourse {
 			if n := len(steps); n > 0 && raftdiag.Index(r.b) <= steps[n-1].Value {
 				continue
 			}
-			if mine(r) && !r.reject() && r.has(raftdiag.HasIndex) && (r.kind != raftdiag.Sent || c.t.isHandedOver(l, int(i))) {
-				steps = climb(steps, i, raftdiag.Index(r.b))
+			if mine(r) && !r.isReject() && r.has(raftdiag.HasIndex) && (r.kind != raftdiag.Sent || c.t.isHandedOver(l, int(i))) {
+				steps = appendIfHigher(steps, i, raftdiag.Index(r.b))
 			}
 		}
 		return steps
 	}
 	back := Channel{n, leader, raftdiag.MsgAppResp}
 	p.sent = appends(c.l, &c.l.sends, c.ten.Begin, c.ten.End)
-	p.heard = accepts(c.l, between(c.l.receives.of(back), c.ten.Begin, c.ten.End))
+	p.heard = accepts(c.l, placesBetween(c.l.receives.placesOf(back), c.ten.Begin, c.ten.End))
 	var matched []Step
-	for _, i := range between(c.l.progress(n), c.ten.Begin, c.ten.End) {
+	for _, i := range placesBetween(c.l.progressRows(n), c.ten.Begin, c.ten.End) {
 		if r := c.l.rec(int(i)); r.has(raftdiag.HasMatch) {
 			matched = append(matched, Step{i, raftdiag.Index(r.a)})
 		}
@@ -532,27 +531,27 @@ func (c *course) peer(n raftdiag.NodeID) peerCourse {
 	matched = append(matched, p.heard...)
 	slices.SortStableFunc(matched, func(a, b Step) int { return cmp.Compare(a.At, b.At) })
 	for _, s := range matched {
-		p.matched = climb(p.matched, s.At, s.Value)
+		p.matched = appendIfHigher(p.matched, s.At, s.Value)
 	}
 	if p.lane != nil {
 		p.received = appends(p.lane, &p.lane.receives, p.lane.lo, p.lane.hi)
-		p.answered = accepts(p.lane, p.lane.sends.of(back))
+		p.answered = accepts(p.lane, p.lane.sends.placesOf(back))
 	}
 	return p
 }
 
-// birth is the place at which the leader's log first shows an entry.
-func (c *course) birth(i raftdiag.Index) int {
+// firstPlaceOf returns the place at which the leader's log first shows an entry.
+func (c *tenureProgress) firstPlaceOf(i raftdiag.Index) int {
 	if at, ok := c.proposed[i]; ok {
 		return int(at)
 	}
-	if at := reached(c.lasts, i); at >= 0 {
+	if at := placeReaching(c.lasts, i); at >= 0 {
 		return at
 	}
 	return c.ten.Begin
 }
 
-func (c *course) path(i raftdiag.Index, at int) raftdiag.ProposalPath {
+func (c *tenureProgress) proposalPath(i raftdiag.Index, at int) raftdiag.ProposalPath {
 	l := c.l
 	p := raftdiag.ProposalPath{Index: i, Leader: c.ten.Leader, Steps: []raftdiag.Step{}, Peers: []raftdiag.PeerPath{}}
 	if c.own > 0 && i >= c.own {
@@ -566,12 +565,12 @@ func (c *course) path(i raftdiag.Index, at int) raftdiag.ProposalPath {
 		e := l.Event(at)
 		return append(steps, raftdiag.Step{Gate: gate.String(), At: &e})
 	}
-	inherited := c.inherited(i)
+	inherited := c.isInherited(i)
 	if !inherited {
 		p.Steps = step(p.Steps, Proposed, l, at)
 	}
-	committed := reached(c.commits, i)
-	applied := reached(c.applies, i)
+	committed := placeReaching(c.commits, i)
+	applied := placeReaching(c.applies, i)
 	p.Steps = step(p.Steps, Committed, l, committed)
 	p.Steps = step(p.Steps, Applied, l, applied)
 	if r, ok := c.replied[i]; ok {
@@ -581,39 +580,39 @@ func (c *course) path(i raftdiag.Index, at int) raftdiag.ProposalPath {
 	for k := range c.peers {
 		q := &c.peers[k]
 		path := raftdiag.PeerPath{Node: q.node, Steps: []raftdiag.Step{}}
-		path.Steps = step(path.Steps, Sent, l, reached(q.sent, i))
+		path.Steps = step(path.Steps, Sent, l, placeReaching(q.sent, i))
 		if q.lane != nil {
-			path.Steps = step(path.Steps, Received, q.lane, reached(q.received, i))
-			path.Steps = step(path.Steps, Answered, q.lane, reached(q.answered, i))
+			path.Steps = step(path.Steps, Received, q.lane, placeReaching(q.received, i))
+			path.Steps = step(path.Steps, Answered, q.lane, placeReaching(q.answered, i))
 		}
-		path.Steps = step(path.Steps, Heard, l, reached(q.heard, i))
-		path.Steps = step(path.Steps, Matched, l, reached(q.matched, i))
+		path.Steps = step(path.Steps, Heard, l, placeReaching(q.heard, i))
+		path.Steps = step(path.Steps, Matched, l, placeReaching(q.matched, i))
 		p.Peers = append(p.Peers, path)
 	}
-	p.Fate = c.fate(i)
+	p.Fate = c.entryFate(i)
 	if committed >= 0 {
-		p.Decider = c.decider(i, at, committed)
+		p.Decider = c.decidingPeer(i, at, committed)
 	}
 	if committed >= 0 && !inherited {
-		p.ToCommit = c.wait(at, committed)
+		p.ToCommit = c.elapsed(at, committed)
 	}
 	if applied >= 0 && !inherited {
-		p.ToApply = c.wait(at, applied)
+		p.ToApply = c.elapsed(at, applied)
 	}
 	return p
 }
 
-// inherited reports whether the leader found the entry in its log: then nothing
-// shows when it was proposed.
-func (c *course) inherited(i raftdiag.Index) bool {
+// isInherited reports whether the entry was already in the leader's log, so that its proposal time
+// is unknown.
+func (c *tenureProgress) isInherited(i raftdiag.Index) bool {
 	if c.own > 0 {
 		return i < c.own
 	}
 	return i <= c.lasts[0].Value
 }
 
-// wait is the time between two places of the leader's log, if both have stamps.
-func (c *course) wait(i, j int) *time.Duration {
+// elapsed returns the time between two places of the leader's log, if both have timestamps.
+func (c *tenureProgress) elapsed(i, j int) *time.Duration {
 	a, b := c.l.rec(i).time, c.l.rec(j).time
 	if a == 0 || b == 0 || j < i {
 		return nil
@@ -622,8 +621,8 @@ func (c *course) wait(i, j int) *time.Duration {
 	return &d
 }
 
-// fate says what became of an entry of the tenure.
-func (c *course) fate(i raftdiag.Index) string {
+// entryFate returns the outcome of an entry of the tenure.
+func (c *tenureProgress) entryFate(i raftdiag.Index) string {
 	if i <= c.commitEnd {
 		return fateCommitted
 	}
@@ -638,16 +637,16 @@ func (c *course) fate(i raftdiag.Index) string {
 		}
 	}
 	for _, s := range c.stuck {
-		if s.Index <= i && c.birth(i) <= s.To {
+		if s.Index <= i && c.firstPlaceOf(i) <= s.To {
 			return fateStuck
 		}
 	}
 	return fateUnknown
 }
 
-// decider is the peer whose match, in the order of the leader's log, completed
-// the quorum; 0 if that does not show, or the leader's own append came last.
-func (c *course) decider(i raftdiag.Index, birth, committed int) raftdiag.NodeID {
+// decidingPeer returns the peer whose match completed the quorum, in the order of the leader's log.
+// It returns 0 if that is not logged, or if the leader's own append came last.
+func (c *tenureProgress) decidingPeer(i raftdiag.Index, birth, committed int) raftdiag.NodeID {
 	v := c.votersAt(committed)
 	if v == nil || !v.Printed() && v.From != "progress" {
 		return 0
@@ -658,7 +657,7 @@ func (c *course) decider(i raftdiag.Index, birth, committed int) raftdiag.NodeID
 	}
 	var list []match
 	for k := range c.peers {
-		if at := reached(c.peers[k].matched, i); at >= 0 {
+		if at := placeReaching(c.peers[k].matched, i); at >= 0 {
 			list = append(list, match{c.peers[k].node, at})
 		}
 	}
@@ -677,7 +676,7 @@ func (c *course) decider(i raftdiag.Index, birth, committed int) raftdiag.NodeID
 }
 
 // votersAt are the voters at a place; they change only with configurations.
-func (c *course) votersAt(i int) *Voters {
+func (c *tenureProgress) votersAt(i int) *Voters {
 	k := sort.Search(len(c.configs), func(k int) bool { return int(c.configs[k]) >= i })
 	if v := c.voters[k]; v != nil {
 		return v

@@ -24,7 +24,7 @@ func (l *Lane) Turns() Turns {
 	if l.kinds[raftdiag.Ready] == 0 {
 		return Turns{}
 	}
-	t := Turns{Beat: l.beat()}
+	t := Turns{Beat: l.heartbeatInterval()}
 	if t.Beat == 0 {
 		return t
 	}
@@ -58,7 +58,7 @@ func (l *Lane) Turns() Turns {
 				ready = -1
 				continue
 			}
-			ready, writing = i, r.wide() || r.b>>32 > 0 || r.has(raftdiag.HasCommit) // a HardState is written as well
+			ready, writing = i, r.isWide() || r.b>>32 > 0 || r.has(raftdiag.HasCommit) // a HardState is written as well
 			if writing {
 				writes++
 			}
@@ -74,9 +74,9 @@ func (l *Lane) Turns() Turns {
 	return t
 }
 
-// beat is the usual time from one heartbeat of the leader to the next, as the
-// lane sends or hears them; 0 if it shows too few.
-func (l *Lane) beat() time.Duration {
+// heartbeatInterval returns the usual interval between the heartbeats that the lane sends or
+// receives, or 0 if it shows too few.
+func (l *Lane) heartbeatInterval() time.Duration {
 	gaps := make([]time.Duration, 0, 128)
 	for _, list := range [][]int32{l.rounds[beatRound], l.rounds[heardRound]} {
 		for k := 1; k < len(list); k++ {

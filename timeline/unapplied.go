@@ -49,7 +49,7 @@ func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 	appliedElsewhere := slices.ContainsFunc(t.Lanes, func(o *Lane) bool {
 		return o.kinds[raftdiag.Applied] > 0 && len(o.machine) > 0 && o.machine[len(o.machine)-1].Value >= a.Commit
 	})
-	timeouts, hasGrown := l.Count(raftdiag.ProposalTimedOut, at, l.hi), len(within(l.lasts, at, l.hi)) >= p.Rounds
+	timeouts, hasGrown := l.Count(raftdiag.ProposalTimedOut, at, l.hi), len(stepsBetween(l.lasts, at, l.hi)) >= p.Rounds
 	if !isLogged {
 		return a, appliedElsewhere && (p.Whole || hasGrown) || l.TimesOut(p, at)
 	}
@@ -71,12 +71,12 @@ func (l *Lane) TimesOut(p Patience, i int) bool {
 // RepeatsReady returns the last of several Ready rows between two places that offer entries
 // again although the log has not grown: the application did not call Advance for the earlier ones.
 func (l *Lane) RepeatsReady(p Patience, lo, hi int) (Proof, bool) {
-	if later := within(l.lasts, lo, hi); len(later) > 0 {
+	if later := stepsBetween(l.lasts, lo, hi); len(later) > 0 {
 		lo = int(later[len(later)-1].At)
 	}
 	n, at := 0, 0
 	for _, i := range l.placesOf(raftdiag.Ready, lo, hi) {
-		if r := l.rec(int(i)); !r.wide() && r.b>>32 > 0 {
+		if r := l.rec(int(i)); !r.isWide() && r.b>>32 > 0 {
 			n, at = n+1, int(i)
 		}
 	}

@@ -40,10 +40,10 @@ func (ten *Tenure) Unsent(p Patience) []Unsent {
 	proposals := ten.listProposals()
 	for len(proposals) > 0 {
 		from, to := int(proposals[0]), ten.End
-		if later := within(l.lasts, from, ten.End); len(later) > 0 {
+		if later := stepsBetween(l.lasts, from, ten.End); len(later) > 0 {
 			to = int(later[0].At)
 		}
-		waiting := between(proposals, from, to)
+		waiting := placesBetween(proposals, from, to)
 		proposals = proposals[len(waiting):]
 		if logsEntries && (to < ten.End || !l.Passed(p, healedFactor, from, to)) {
 			continue
@@ -67,7 +67,7 @@ func (ten *Tenure) listProposals() []int32 {
 	places := slices.Clone(l.placesOf(raftdiag.Proposing, ten.Begin, ten.End))
 	for c, received := range l.receives.all() {
 		if c.Type == raftdiag.MsgProp {
-			places = append(places, between(received, ten.Begin, ten.End)...)
+			places = append(places, placesBetween(received, ten.Begin, ten.End)...)
 		}
 	}
 	slices.Sort(places)
@@ -82,7 +82,7 @@ func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, b
 	if to < ten.End {
 		need *= healedFactor
 	}
-	if len(proposals) < p.Rounds || count(l.rounds[beatRound], from, to) < need {
+	if len(proposals) < p.Rounds || countBetween(l.rounds[beatRound], from, to) < need {
 		return Unsent{}, false
 	}
 	commit, isKnown := l.CommitAt(to)
@@ -96,7 +96,8 @@ func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, b
 	u := Unsent{Tenure: ten, Proposals: taken, First: Proof{l, from}, Last: Proof{l, int(proposals[len(proposals)-1])}, Commit: commit}
 	u.Assumes = l.Coverage(Out, raftdiag.MsgApp, p).Assumption(AssumesMessage(Out, raftdiag.MsgApp))
 	for c, places := range l.sends.all() {
-		if k := last(places, to); c.Type == raftdiag.MsgHeartbeat && k >= 0 && int(places[k]) > max(from, u.Heartbeat.I) && raftdiag.Index(l.rec(int(places[k])).c) == commit {
+		if k := lastIndexBefore(places, to); c.Type == raftdiag.MsgHeartbeat && k >= 0 && int(places[k]) > max(from, u.Heartbeat.I) &&
+			raftdiag.Index(l.rec(int(places[k])).c) == commit {
 			u.Heartbeat = Proof{l, int(places[k])}
 		}
 	}
@@ -110,12 +111,12 @@ func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, b
 // sends within its patience after them, less those of later proposals.
 func (ten *Tenure) checkAppended(p Patience, u *Unsent, later []int32) Answer {
 	l, end := ten.Lane, ten.End
-	beats := between(l.rounds[beatRound], u.Next.I, ten.End)
+	beats := placesBetween(l.rounds[beatRound], u.Next.I, ten.End)
 	if len(beats) > p.Rounds {
 		end = int(beats[p.Rounds])
 	}
 	last, _ := l.LastAt(end)
-	entries := int(last-u.Commit) - len(between(later, u.Next.I, end))
+	entries := int(last-u.Commit) - len(placesBetween(later, u.Next.I, end))
 	commit, _ := l.CommitAt(end)
 	switch {
 	case 2*entries > u.Proposals:

@@ -69,7 +69,7 @@ func (t *Timeline) VotersOf(lane *Lane, i int) Voters {
 			return v
 		}
 	}
-	asked, campaigned := campaign(t.Lanes)
+	asked, campaigned := votersByCampaign(t.Lanes)
 	if lane != nil {
 		if v, ok := lane.progressVoters(i); ok && !(campaigned && slices.Equal(v.Incoming, asked.Incoming)) {
 			return v // the leader's rows are newer: members came or went
@@ -149,9 +149,9 @@ func (l *Lane) configAt(i int) (Voters, bool) {
 	return Voters{}, false
 }
 
-// campaign finds the widest of the newest campaigns: a candidate asks every
+// votersByCampaign finds the widest of the newest campaigns: a candidate asks every
 // other voter, and none but voters.
-func campaign(lanes []*Lane) (Voters, bool) {
+func votersByCampaign(lanes []*Lane) (Voters, bool) {
 	type ask struct {
 		term raftdiag.Term
 		to   raftdiag.NodeID
@@ -166,7 +166,7 @@ func campaign(lanes []*Lane) (Voters, bool) {
 			if c.Type != raftdiag.MsgVote && c.Type != raftdiag.MsgPreVote || c.From != l.Node || c.To == l.Node {
 				continue
 			}
-			for _, i := range l.sends.of(c) {
+			for _, i := range l.sends.placesOf(c) {
 				if r := l.rec(int(i)); r.has(raftdiag.HasTerm) {
 					asks = append(asks, ask{raftdiag.Term(r.a >> 32), c.To, int(i)})
 				}
@@ -202,7 +202,7 @@ func campaign(lanes []*Lane) (Voters, bool) {
 func (l *Lane) progressVoters(i int) (Voters, bool) {
 	v := Voters{From: "progress"}
 	for _, p := range l.peers {
-		k := last(p.rows, i)
+		k := lastIndexBefore(p.rows, i)
 		if k < 0 || p.node == 0 || p.node == l.Node { // a row of its own says nothing of others
 			continue
 		}
@@ -223,7 +223,7 @@ func (l *Lane) progressVoters(i int) (Voters, bool) {
 	// A row may be missing from the log; whom the leader writes to is a member.
 	for c, places := range l.sends.all() {
 		if (c.Type == raftdiag.MsgApp || c.Type == raftdiag.MsgHeartbeat) && c.To != 0 && !slices.Contains(v.Learners, c.To) &&
-			len(between(places, v.At.I-blockRows, i)) > 0 {
+			len(placesBetween(places, v.At.I-blockRows, i)) > 0 {
 			v.Incoming = append(v.Incoming, c.To)
 		}
 	}
@@ -233,9 +233,8 @@ func (l *Lane) progressVoters(i int) (Voters, bool) {
 	return v, true
 }
 
-// last is the number of the last of the ascending places that lies before i,
-// or -1.
-func last(places []int32, i int) int {
+// lastIndexBefore returns the index of the last of the ascending places that is before i, or -1.
+func lastIndexBefore(places []int32, i int) int {
 	k, _ := slices.BinarySearch(places, int32(i))
 	return k - 1
 }

@@ -45,13 +45,13 @@ type resend struct{ index, entries uint64 }
 // memory that is lent: the lane is to be settled, or to give it back.
 func (l *Lane) walk() {
 	from := scratches.Get().(*scratch)
-	from.begin()
+	from.reset()
 	w := walker{l: l, begin: l.lo, scratch: from}
-	l.trails = from.lane
+	l.laneLists = from.lane
 	for i := l.lo; i < l.hi; i++ {
 		if w.inc+1 < len(l.Incarnations) && i >= l.Incarnations[w.inc+1].Begin {
 			w.inc++
-			w.restart(i)
+			w.noteRestart(i)
 		}
 		r := l.rec(i)
 		if w.then != 0 && r.time != 0 && time.Duration(r.time-w.then) > l.silence.Silence {
@@ -61,32 +61,32 @@ func (l *Lane) walk() {
 		k := r.kind & 63
 		l.kinds[k]++
 		l.byKind[k] = append(l.byKind[k], int32(i))
-		if r.wide() {
-			w.wide(i, r)
+		if r.isWide() {
+			w.visitWide(i, r)
 			continue
 		}
 		switch r.kind {
 		case raftdiag.Sent:
-			p := w.passage(w.channel(r))
+			p := w.scanOf(w.channelOf(r))
 			l.printed[Out][r.mtype&31]++
-			w.add(&p.sends, i)
-			w.sent(i, r, p)
+			w.appendPlace(&p.sends, i)
+			w.visitSend(i, r, p)
 		case raftdiag.Received:
-			p := w.passage(w.channel(r))
+			p := w.scanOf(w.channelOf(r))
 			l.printed[In][r.mtype&31]++
-			w.add(&p.receives, i)
-			w.received(i, r, p)
+			w.appendPlace(&p.receives, i)
+			w.visitReceive(i, r, p)
 		default:
-			w.row(i, r)
+			w.visitRow(i, r)
 		}
 	}
 	w.endTenure(l.hi, "log end", Proof{})
-	from.lend(l)
+	from.lendTo(l)
 }
 
-// channel is the message's channel. A field that was not printed is this node
+// channelOf is the message's channel. A field that was not printed is this node
 // itself where that can only be so.
-func (w *walker) channel(r *record) Channel {
+func (w *walker) channelOf(r *record) Channel {
 	nodes := w.l.store.nodes.list
 	c := Channel{nodes[r.from], nodes[r.to], r.mtype}
 	if r.kind == raftdiag.Sent && c.From == 0 {
@@ -98,7 +98,7 @@ func (w *walker) channel(r *record) Channel {
 	return c
 }
 
-func (w *walker) wide(i int, r *record) {
+func (w *walker) visitWide(i int, r *record) {
 	e := w.l.store.wide.at(r.a)
 	switch e.Kind {
 	case raftdiag.Booted, raftdiag.ConfigChanged:
@@ -106,23 +106,23 @@ func (w *walker) wide(i int, r *record) {
 			w.l.configs = append(w.l.configs, int32(i))
 		}
 		if e.Has(raftdiag.HasCommit) {
-			w.commits(i, e.Commit)
+			w.noteCommit(i, e.Commit)
 		}
 		if e.Has(raftdiag.HasLast) {
-			w.lasts(i, e.Last)
+			w.noteLastIndex(i, e.Last)
 		}
 		if e.Has(raftdiag.HasApplied) {
-			w.applies(i, e.Applied)
+			w.noteApplied(i, e.Applied)
 		}
 		if e.Has(raftdiag.HasTerm) {
-			w.term(i, e.Term)
+			w.noteTerm(i, e.Term)
 		}
 	case raftdiag.SendFailed:
 		p := e.Peer
 		if p == 0 {
 			p = e.To
 		}
-		w.failure(p, i)
+		w.noteSendFailure(p, i)
 	case raftdiag.Received, raftdiag.Sent:
 		d := Out
 		if e.Kind == raftdiag.Received {
@@ -132,44 +132,50 @@ func (w *walker) wide(i int, r *record) {
 	}
 }
 
-func (w *walker) failure(to raftdiag.NodeID, i int) {
+func (w *walker) noteSendFailure(to raftdiag.NodeID, i int) {
 	if w.l.failures == nil {
 		w.l.failures = map[raftdiag.NodeID][]int32{}
 	}
 	w.l.failures[to] = append(w.l.failures[to], int32(i))
 }
 
-// anew forgets which heartbeats and appends were sent before.
-func (w *walker) anew() {
+// forgetSends forgets which heartbeats and appends were sent before.
+func (w *walker) forgetSends() {
 	w.beat = w.beat[:0]
 	for k := range w.passages {
 		w.passages[k].known = false
 	}
 }
 
-func (w *walker) restart(i int) {
+func (w *walker) noteRestart(i int) {
 	w.endTenure(i, w.l.Incarnations[w.inc].Opened, Proof{w.l, i})
 	w.commit, w.last, w.applied, w.top, w.begin = 0, 0, 0, 0, i
 	w.rowKnown, w.voteTerm, w.then = false, 0, 0
 	w.role = RoleStep{}
-	w.anew()
+	w.forgetSends()
 }
 
-// commits, lasts and applies note a value that was printed; the first one of
-// an incarnation counts even if it is 0.
-func (w *walker) commits(i int, v raftdiag.Index) { rise(&w.l.commits, &w.commit, w.begin, i, v) }
-func (w *walker) lasts(i int, v raftdiag.Index)   { rise(&w.l.lasts, &w.last, w.begin, i, v) }
-func (w *walker) applies(i int, v raftdiag.Index) { rise(&w.l.applies, &w.applied, w.begin, i, v) }
+// noteCommit records a logged commit index. Here and in noteLastIndex and noteApplied, the first
+// value of an incarnation counts even if it is 0.
+func (w *walker) noteCommit(i int, v raftdiag.Index) {
+	appendRise(&w.l.commits, &w.commit, w.begin, i, v)
+}
+func (w *walker) noteLastIndex(i int, v raftdiag.Index) {
+	appendRise(&w.l.lasts, &w.last, w.begin, i, v)
+}
+func (w *walker) noteApplied(i int, v raftdiag.Index) {
+	appendRise(&w.l.applies, &w.applied, w.begin, i, v)
+}
 
-// machine notes how far the state machine is.
-func (w *walker) machine(i int, v raftdiag.Index) {
+// noteStateMachineIndex records the index that the state machine has reached.
+func (w *walker) noteStateMachineIndex(i int, v raftdiag.Index) {
 	if v > w.top {
 		w.top = v
 		w.l.machine = append(w.l.machine, Step{int32(i), v})
 	}
 }
 
-func rise(steps *[]Step, now *raftdiag.Index, begin, i int, v raftdiag.Index) {
+func appendRise(steps *[]Step, now *raftdiag.Index, begin, i int, v raftdiag.Index) {
 	n := len(*steps)
 	if v > *now || v == 0 && (n == 0 || int((*steps)[n-1].At) < begin) {
 		*now = v
@@ -177,20 +183,20 @@ func rise(steps *[]Step, now *raftdiag.Index, begin, i int, v raftdiag.Index) {
 	}
 }
 
-func (w *walker) round(sort, i int) {
+func (w *walker) noteRound(sort, i int) {
 	w.l.rounds[sort] = append(w.l.rounds[sort], int32(i))
 }
 
-// term notes that the node is in the term at least.
-func (w *walker) term(i int, t raftdiag.Term) {
+// noteTerm records that the node is at least in term t.
+func (w *walker) noteTerm(i int, t raftdiag.Term) {
 	if t > w.role.Term {
 		w.setRole(i, raftdiag.UnknownRole, t, 0)
 	}
 	w.l.lastTerm = max(w.l.lastTerm, t)
 }
 
-// vote notes the vote that a state prints.
-func (w *walker) vote(i int, r *record, term uint64) {
+// noteVote records the vote in a state line.
+func (w *walker) noteVote(i int, r *record, term uint64) {
 	if r.from == 0 || !r.has(raftdiag.HasVote|raftdiag.HasTerm) || term == w.ballot.term && r.from == w.ballot.vote {
 		return
 	}
@@ -204,7 +210,7 @@ func (w *walker) setRole(i int, role raftdiag.Role, t raftdiag.Term, lead raftdi
 	}
 	if (role == raftdiag.Candidate && (w.role.Role != role || t > w.role.Term)) ||
 		(role == raftdiag.PreCandidate && w.role.Role != role) {
-		w.round(electionRound, i)
+		w.noteRound(electionRound, i)
 		w.forgetPreVotes()
 	}
 	was := w.role
@@ -213,12 +219,12 @@ func (w *walker) setRole(i int, role raftdiag.Role, t raftdiag.Term, lead raftdi
 	w.l.lastTerm = max(w.l.lastTerm, t)
 	switch {
 	case role == raftdiag.Leader && (w.ten == nil || w.ten.Term != t):
-		w.truncate(i, t)
+		w.resetLastIndex(i, t)
 		w.endTenure(i, "term", Proof{w.l, i})
 		w.ten = &Tenure{Leader: w.l.Node, Term: t, Lane: w.l, Begin: i, End: w.l.hi}
 		w.l.tenures = append(w.l.tenures, w.ten)
 		w.acked = 0
-		w.anew()
+		w.forgetSends()
 	case role != raftdiag.Leader && w.ten != nil && (role != raftdiag.UnknownRole || t > w.ten.Term):
 		how := "term"
 		if t == was.Term {
@@ -228,9 +234,9 @@ func (w *walker) setRole(i int, role raftdiag.Role, t raftdiag.Term, lead raftdi
 	}
 }
 
-// truncate takes the log's end for what it is when a tenure begins: entries of
-// an earlier tenure may have been replaced meanwhile.
-func (w *walker) truncate(i int, t raftdiag.Term) {
+// resetLastIndex resets the last index at the start of a tenure, since entries of an earlier tenure
+// may have been overwritten.
+func (w *walker) resetLastIndex(i int, t raftdiag.Term) {
 	end, ok := w.rowLast, w.rowKnown
 	if w.voteTerm == t {
 		end, ok = w.voteLast, true
@@ -248,7 +254,7 @@ func (w *walker) endTenure(i int, how string, by Proof) {
 	}
 }
 
-func (w *walker) sent(i int, r *record, c *passage) {
+func (w *walker) visitSend(i int, r *record, c *channelScan) {
 	term := raftdiag.Term(r.a >> 32)
 	own := c.From == w.l.Node && r.has(raftdiag.HasTerm) && term > 0
 	switch r.mtype {
@@ -261,7 +267,7 @@ func (w *walker) sent(i int, r *record, c *passage) {
 			w.setRole(i, raftdiag.Leader, term, w.l.Node)
 		}
 		if r.has(raftdiag.HasCommit) {
-			w.commits(i, raftdiag.Index(r.c))
+			w.noteCommit(i, raftdiag.Index(r.c))
 			if r.mtype == raftdiag.MsgApp {
 				w.l.samples = append(w.l.samples, int32(i))
 			}
@@ -269,14 +275,14 @@ func (w *walker) sent(i int, r *record, c *passage) {
 		switch r.mtype {
 		case raftdiag.MsgApp:
 			if r.has(raftdiag.HasIndex | raftdiag.HasEntries) {
-				w.lasts(i, raftdiag.Index(r.b)+raftdiag.Index(uint32(r.d)))
-				w.again(i, r, c)
+				w.noteLastIndex(i, raftdiag.Index(r.b)+raftdiag.Index(uint32(r.d)))
+				w.noteResend(i, r, c)
 				if w.isEmptyBeat(Out, r, c) && w.isNewMoment(w.beatAt, i) {
-					w.heartbeat(i, c.To)
+					w.noteHeartbeat(i, c.To)
 				}
 			}
 		case raftdiag.MsgHeartbeat:
-			w.heartbeat(i, c.To)
+			w.noteHeartbeat(i, c.To)
 		}
 	case raftdiag.MsgVote:
 		if own && (term > w.role.Term || term == w.role.Term && w.role.Role != raftdiag.Candidate && w.role.Role != raftdiag.Leader) {
@@ -287,7 +293,7 @@ func (w *walker) sent(i int, r *record, c *passage) {
 		}
 	case raftdiag.MsgPreVote:
 		if c.known && w.role.Role == raftdiag.PreCandidate {
-			w.round(electionRound, i)
+			w.noteRound(electionRound, i)
 			w.forgetPreVotes()
 		}
 		if w.role.Role != raftdiag.PreCandidate {
@@ -295,30 +301,30 @@ func (w *walker) sent(i int, r *record, c *passage) {
 		}
 		c.newest, c.known = resend{}, true
 	case raftdiag.MsgAppResp:
-		w.l.rejected[Out] = w.l.rejected[Out] || r.reject()
+		w.l.rejected[Out] = w.l.rejected[Out] || r.isReject()
 		if own {
-			w.term(i, term)
+			w.noteTerm(i, term)
 		}
-		if !r.reject() && r.has(raftdiag.HasIndex) {
-			w.lasts(i, raftdiag.Index(r.b))
+		if !r.isReject() && r.has(raftdiag.HasIndex) {
+			w.noteLastIndex(i, raftdiag.Index(r.b))
 		}
 	case raftdiag.MsgVoteResp, raftdiag.MsgHeartbeatResp:
 		if r.mtype == raftdiag.MsgHeartbeatResp && w.l.printed[In][raftdiag.MsgHeartbeat] == 0 {
-			w.round(heardRound, i) // the heartbeat that it answers is not printed
+			w.noteRound(heardRound, i) // the heartbeat that it answers is not printed
 		}
 		if own {
-			w.term(i, term)
+			w.noteTerm(i, term)
 		}
 	}
 }
 
-// heartbeat notes a heartbeat to a peer. The second one to any peer begins a round.
-func (w *walker) heartbeat(i int, to raftdiag.NodeID) {
+// noteHeartbeat notes a heartbeat to a peer. The second one to any peer begins a round.
+func (w *walker) noteHeartbeat(i int, to raftdiag.NodeID) {
 	if slices.Contains(w.beat, to) {
 		w.beat = w.beat[:0]
 		// Several in one Ready waited there, and left together.
 		if w.turnedSince(w.beatAt, i) {
-			w.round(beatRound, i)
+			w.noteRound(beatRound, i)
 		}
 		w.beatAt = i
 	}
@@ -327,7 +333,7 @@ func (w *walker) heartbeat(i int, to raftdiag.NodeID) {
 
 // isEmptyBeat reports whether an append is a heartbeat, as in the Raft paper: it brings neither
 // entries nor a new commit index, in a log without MsgHeartbeat and without a Ready loop.
-func (w *walker) isEmptyBeat(d Direction, r *record, c *passage) bool {
+func (w *walker) isEmptyBeat(d Direction, r *record, c *channelScan) bool {
 	isNews := raftdiag.Index(r.c) > c.commit
 	c.commit = max(c.commit, raftdiag.Index(r.c))
 	return !isNews && r.has(raftdiag.HasEntries) && uint32(r.d) == 0 && w.l.printed[d][raftdiag.MsgHeartbeat]+w.l.kinds[raftdiag.Ready] == 0
@@ -365,40 +371,39 @@ func (w *walker) forgetPreVotes() {
 	}
 }
 
-// again counts an append that was sent before, unless it is the leader's word to
-// a rejection that it had not heard yet: those come as fast as the network, one
-// for each append that overtook another.
-func (w *walker) again(i int, r *record, c *passage) {
+// noteResend counts a retransmitted append, unless it is the leader's response to a new rejection.
+// Those come at network speed, one for each reordered append.
+func (w *walker) noteResend(i int, r *record, c *channelScan) {
 	now := resend{r.b, uint64(uint32(r.d))}
 	if c.known && c.newest == now && now.entries > 0 && !c.refused {
-		w.round(resentRound, i)
+		w.noteRound(resentRound, i)
 	}
 	c.newest, c.known, c.refused = now, true, false
 }
 
-// refuse notes a rejection. One that repeats the last one moves nothing.
-func (w *walker) refuse(r *record, c *passage) {
+// noteRejection records a rejection. A repeat of the previous one changes nothing.
+func (w *walker) noteRejection(r *record, c *channelScan) {
 	now := resend{r.b, uint64(uint32(r.d))}
 	if !r.has(raftdiag.HasIndex) || c.known && c.newest == now {
 		return
 	}
 	c.newest, c.known = now, true
 	w.idleHeard = true
-	w.passage(Channel{c.To, c.From, raftdiag.MsgApp}).refused = true
+	w.scanOf(Channel{c.To, c.From, raftdiag.MsgApp}).refused = true
 }
 
-func (w *walker) received(i int, r *record, c *passage) {
+func (w *walker) visitReceive(i int, r *record, c *channelScan) {
 	term := raftdiag.Term(r.a >> 32)
 	switch r.mtype {
 	case raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap:
 		switch r.mtype {
 		case raftdiag.MsgHeartbeat:
-			w.round(heardRound, i)
+			w.noteRound(heardRound, i)
 		case raftdiag.MsgApp:
 			if now := (resend{r.b, uint64(uint32(r.d))}); c.known && c.newest == now && now.entries > 0 {
-				w.round(heardRound, i)
+				w.noteRound(heardRound, i)
 			} else if w.isEmptyBeat(In, r, c) && w.isNewMoment(w.heardAt, i) {
-				w.round(heardRound, i)
+				w.noteRound(heardRound, i)
 				w.heardAt = i
 			} else {
 				c.newest, c.known = now, true
@@ -408,16 +413,16 @@ func (w *walker) received(i int, r *record, c *passage) {
 			}
 		}
 		if r.has(raftdiag.HasTerm) && term > w.role.Term && c.To == w.l.Node {
-			w.term(i, term)
+			w.noteTerm(i, term)
 		}
 		// A follower takes a heartbeat's commit index as it is.
 		if r.mtype == raftdiag.MsgHeartbeat && r.has(raftdiag.HasTerm|raftdiag.HasCommit) && term == w.role.Term && c.To == w.l.Node && !w.l.printsCommit() {
-			w.commits(i, raftdiag.Index(r.c))
+			w.noteCommit(i, raftdiag.Index(r.c))
 		}
 	case raftdiag.MsgAppResp:
-		if r.reject() {
+		if r.isReject() {
 			w.l.rejected[In] = true
-			w.refuse(r, c)
+			w.noteRejection(r, c)
 			return
 		}
 		w.idleHeard = true
@@ -427,7 +432,7 @@ func (w *walker) received(i int, r *record, c *passage) {
 	}
 }
 
-func (w *walker) row(i int, r *record) {
+func (w *walker) visitRow(i int, r *record) {
 	nodes := w.l.store.nodes.list
 	switch r.kind {
 	case raftdiag.State, raftdiag.RoleChanged:
@@ -447,36 +452,36 @@ func (w *walker) row(i int, r *record) {
 		}
 		w.setRole(i, role, term, lead)
 		if r.kind == raftdiag.State {
-			w.vote(i, r, r.a)
+			w.noteVote(i, r, r.a)
 			if r.has(raftdiag.HasCommit) {
-				w.commits(i, raftdiag.Index(r.b))
+				w.noteCommit(i, raftdiag.Index(r.b))
 				w.l.samples = append(w.l.samples, int32(i))
 			}
 			if r.has(raftdiag.HasLast) {
-				w.lasts(i, raftdiag.Index(r.d))
+				w.noteLastIndex(i, raftdiag.Index(r.d))
 			}
 			if r.has(raftdiag.HasApplied) {
-				w.applies(i, raftdiag.Index(r.c))
+				w.noteApplied(i, raftdiag.Index(r.c))
 				w.l.sampled = append(w.l.sampled, int32(i))
 			}
-			w.idle(i, r)
+			w.noteIdleReady(i, r)
 		}
 	case raftdiag.Ready:
-		w.vote(i, r, r.c)
+		w.noteVote(i, r, r.c)
 		if r.has(raftdiag.HasCommit) {
-			w.commits(i, raftdiag.Index(r.d))
+			w.noteCommit(i, raftdiag.Index(r.d))
 		}
 		if r.has(raftdiag.HasTerm) && r.c > 0 {
-			w.term(i, raftdiag.Term(r.c))
+			w.noteTerm(i, raftdiag.Term(r.c))
 		}
 		if n := raftdiag.Index(r.b >> 32); n > 0 && w.l.kinds[raftdiag.LogRow] == 0 && w.l.printed[Out][raftdiag.MsgApp] == 0 &&
 			w.role.Role == raftdiag.Leader {
 			// Entries by count alone: they stand behind what is known.
-			w.lasts(i, max(w.last, w.commit)+n)
+			w.noteLastIndex(i, max(w.last, w.commit)+n)
 		}
 	case raftdiag.LogRow:
 		if r.has(raftdiag.HasLast) {
-			w.lasts(i, raftdiag.Index(r.a))
+			w.noteLastIndex(i, raftdiag.Index(r.a))
 			w.rowLast, w.rowKnown = raftdiag.Index(r.a), true
 			if w.ten != nil && w.rowLast < w.acked {
 				w.ten.short = true
@@ -486,11 +491,11 @@ func (w *walker) row(i int, r *record) {
 			}
 		}
 		if r.has(raftdiag.HasCommit) {
-			w.commits(i, raftdiag.Index(r.b))
+			w.noteCommit(i, raftdiag.Index(r.b))
 			w.l.samples = append(w.l.samples, int32(i))
 		}
 		if r.has(raftdiag.HasApplied) {
-			w.applies(i, raftdiag.Index(r.c))
+			w.noteApplied(i, raftdiag.Index(r.c))
 			w.l.sampled = append(w.l.sampled, int32(i))
 		}
 	case raftdiag.ProgressRow:
@@ -500,7 +505,7 @@ func (w *walker) row(i int, r *record) {
 			w.acked = max(w.acked, raftdiag.Index(r.a))
 		}
 		if w.role.Role == raftdiag.Leader && p != w.l.Node && r.has(raftdiag.HasMatch) {
-			w.lasts(i, raftdiag.Index(r.a)) // a peer holds what the leader's log held
+			w.noteLastIndex(i, raftdiag.Index(r.a)) // a peer holds what the leader's log held
 		}
 	case raftdiag.HandedOver:
 		if w.l.isPerMessage(r) && r.has(raftdiag.HasType) {
@@ -513,46 +518,46 @@ func (w *walker) row(i int, r *record) {
 		if r.has(raftdiag.HasPeer) {
 			p = nodes[r.from]
 		}
-		w.failure(p, i)
+		w.noteSendFailure(p, i)
 	case raftdiag.HardStateSaved:
-		w.vote(i, r, r.a)
+		w.noteVote(i, r, r.a)
 		if r.has(raftdiag.HasCommit) {
-			w.commits(i, raftdiag.Index(r.b))
+			w.noteCommit(i, raftdiag.Index(r.b))
 		}
 		if r.has(raftdiag.HasTerm) {
-			w.term(i, raftdiag.Term(r.a))
+			w.noteTerm(i, raftdiag.Term(r.a))
 		}
 	case raftdiag.Committed:
-		w.commits(i, max(raftdiag.Index(r.b), raftdiag.Index(r.c)))
+		w.noteCommit(i, max(raftdiag.Index(r.b), raftdiag.Index(r.c)))
 	case raftdiag.EntryCommitted, raftdiag.Replied:
-		w.commits(i, raftdiag.Index(r.a))
+		w.noteCommit(i, raftdiag.Index(r.a))
 	case raftdiag.Applied:
-		w.applies(i, raftdiag.Index(r.a))
-		w.machine(i, raftdiag.Index(r.a))
+		w.noteApplied(i, raftdiag.Index(r.a))
+		w.noteStateMachineIndex(i, raftdiag.Index(r.a))
 	case raftdiag.Appended:
 		w.stored = max(raftdiag.Index(r.a), raftdiag.Index(r.d))
-		w.lasts(i, w.stored)
+		w.noteLastIndex(i, w.stored)
 	case raftdiag.Proposed:
 		if r.has(raftdiag.HasIndex) {
 			if w.role.Role == raftdiag.Candidate && w.l.kinds[raftdiag.State]+w.l.kinds[raftdiag.RoleChanged] == 0 {
 				w.setRole(i, raftdiag.Leader, w.role.Term, w.l.Node) // only a leader gives an entry its index
 			}
-			w.lasts(i, raftdiag.Index(r.a))
+			w.noteLastIndex(i, raftdiag.Index(r.a))
 		}
 	case raftdiag.SnapshotInstalled:
-		w.lasts(i, raftdiag.Index(r.a))
-		w.commits(i, raftdiag.Index(r.a))
+		w.noteLastIndex(i, raftdiag.Index(r.a))
+		w.noteCommit(i, raftdiag.Index(r.a))
 		// A snapshot replaces the state machine's state as well.
 		if r.a > 0 {
-			w.machine(i, raftdiag.Index(r.a))
+			w.noteStateMachineIndex(i, raftdiag.Index(r.a))
 		} else {
-			w.machine(i, w.commit)
+			w.noteStateMachineIndex(i, w.commit)
 		}
 	}
 }
 
-// idle counts a Ready block of a new moment in which nothing moved.
-func (w *walker) idle(i int, r *record) {
+// noteIdleReady counts a Ready block with a new timestamp in which nothing advanced.
+func (w *walker) noteIdleReady(i int, r *record) {
 	moved := w.commit != w.idleCommit || w.last != w.idleLast || w.idleHeard
 	writes := w.stored != w.idleStored // beside the loop: neither idle nor growth
 	fresh := r.time == 0 || r.time != w.idleTime
@@ -560,7 +565,7 @@ func (w *walker) idle(i int, r *record) {
 	case !fresh:
 	case !moved && writes:
 	case !moved:
-		w.round(idleRound, i)
+		w.noteRound(idleRound, i)
 	case w.commit == w.idleCommit && !w.idleHeard:
 		w.l.busy = append(w.l.busy, int32(i))
 	}

@@ -7,9 +7,9 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// wides are the events that do not fit into a record. Each replica of each group has
-// one for its start, and these differ in a few numbers, so they share the rest.
-type wides struct {
+// A wideEvents holds the events that do not fit into a record. Every replica of every group has one
+// for its start; these differ in only a few numbers, so they share the rest.
+type wideEvents struct {
 	rows    []wideRow
 	rests   []*raftdiag.Event
 	shared  map[raftdiag.Event]uint32 // the rests that have a configuration
@@ -27,14 +27,14 @@ type wideRow struct {
 
 // add keeps an event without its position, group and writer, which its record and its
 // lane know, and returns its number.
-func (w *wides) add(event *raftdiag.Event) uint64 {
+func (w *wideEvents) add(event *raftdiag.Event) uint64 {
 	e := *event
 	row := wideRow{time: e.Time, term: e.Term, commit: e.Commit, applied: e.Applied, first: e.First, last: e.Last}
 	e.Time, e.Term, e.Commit, e.Applied, e.First, e.Last = 0, 0, 0, 0, 0, 0
 	e.Pos, e.Group, e.Writer = raftdiag.Position{}, "", ""
 	known := false
 	if e.Config != nil {
-		e.Config = w.config(e.Config)
+		e.Config = w.internConfig(e.Config)
 		row.rest, known = w.shared[e]
 	}
 	if !known {
@@ -52,8 +52,8 @@ func (w *wides) add(event *raftdiag.Event) uint64 {
 // mostShared bounds the maps of wides, for logs in which no two events are alike.
 const mostShared = 1 << 15
 
-// config returns the first configuration that was equal to c.
-func (w *wides) config(c *raftdiag.Config) *raftdiag.Config {
+// internConfig returns the first configuration that was equal to c.
+func (w *wideEvents) internConfig(c *raftdiag.Config) *raftdiag.Config {
 	if w.configs == nil {
 		w.configs, w.shared = map[string]*raftdiag.Config{}, map[raftdiag.Event]uint32{}
 	}
@@ -77,16 +77,16 @@ func (w *wides) config(c *raftdiag.Config) *raftdiag.Config {
 }
 
 // at returns the event with a number.
-func (w *wides) at(n uint64) raftdiag.Event {
+func (w *wideEvents) at(n uint64) raftdiag.Event {
 	row := &w.rows[n]
 	e := *w.rests[row.rest]
 	e.Time, e.Term, e.Commit, e.Applied, e.First, e.Last = row.time, row.term, row.commit, row.applied, row.first, row.last
 	return e
 }
 
-// twins numbers the events so that those which say the same at the same moment have
-// one number. No event is added after it.
-func (w *wides) twins() []uint64 {
+// contentIDs numbers the events so that those with the same content and timestamp share a number.
+// No event may be added afterwards.
+func (w *wideEvents) contentIDs() []uint64 {
 	w.shared, w.configs = nil, nil
 	twins := make([]uint64, len(w.rows))
 	type moment struct {

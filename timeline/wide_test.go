@@ -21,14 +21,14 @@ func TestWides(t *testing.T) {
 		boot(1, 10, raftdiag.Config{Voters: two[:1], Learners: two[1:]}),
 		boot(1, 10, raftdiag.Config{Voters: two, AutoLeave: true}),
 	}
-	var w wides
+	var w wideEvents
 	for i := range events {
 		w.add(&events[i])
 	}
 	if len(w.rests) != 4 {
 		t.Errorf("%d rests, want 4", len(w.rests))
 	}
-	if got, want := w.twins(), []uint64{0, 1, 0, 3, 4, 5}; !reflect.DeepEqual(got, want) {
+	if got, want := w.contentIDs(), []uint64{0, 1, 0, 3, 4, 5}; !reflect.DeepEqual(got, want) {
 		t.Errorf("twins %v, want %v", got, want)
 	}
 	for i, want := range events {

@@ -11,42 +11,42 @@ import (
 // A segment is the rows of one source that belong to a lane: a strip, or a
 // column if other lanes need them as well.
 type segment struct {
-	feed  *feed
+	feed  *sourceFeed
 	strip *strip
 	col   *column
 }
 
-func (g *segment) n() int {
+func (g *segment) rowCount() int {
 	if g.strip != nil {
 		return g.strip.n
 	}
 	return g.col.n
 }
 
-// column makes the records of a strip.
-func (f *feed) column(s *strip) *column {
+// decodeStrip decodes the records of a strip.
+func (f *sourceFeed) decodeStrip(s *strip) *column {
 	c := &column{rows: make([]record, s.n)}
-	c.take(f, s)
+	c.appendStrip(f, s)
 	return c
 }
 
-// take puts the records of a strip behind those of the column, which has room.
-func (c *column) take(f *feed, s *strip) {
-	s.rows(c.rows[c.n:c.n+s.n], f.forms.list, f.index)
+// appendStrip appends the records of a strip to the column, which must have room.
+func (c *column) appendStrip(f *sourceFeed, s *strip) {
+	s.decodeRows(c.rows[c.n:c.n+s.n], f.forms.list, f.index)
 	c.n += s.n
 }
 
-// weave makes one column of a lane's segments: rows of one source stay in the
-// order of their lines, sources follow one another by time, and repeats are
-// dropped. The column's memory is from the pool.
+// mergeSegments merges a lane's segments into one column from the pool. Rows of one source keep
+// their line order, sources are ordered by time, and duplicates are dropped. The order of the
+// inputs only breaks ties.
 //
 // The order in which the inputs were given decides only where no stamp does.
-func (s *Store) weave(segments []segment, from *pool) *column {
+func (s *Store) mergeSegments(segments []segment, from *columnPool) *column {
 	slices.SortStableFunc(segments, func(a, b segment) int {
 		return cmp.Or(cmp.Compare(a.feed.order, b.feed.order), cmp.Compare(a.feed.index, b.feed.index))
 	})
 	type source struct {
-		feed *feed
+		feed *sourceFeed
 		col  *column
 		time int64 // its first stamp
 		last int64 // the first stamp of its last piece
@@ -96,12 +96,12 @@ func (s *Store) weave(segments []segment, from *pool) *column {
 		total += next.col.n
 	}
 	first := sources[0].col
-	col, ascends := &column{rows: from.take(total)}, first.ascends()
+	col, ascends := &column{rows: from.get(total)}, first.isSortedByTime()
 	col.mergeAfter(first)
-	from.give(first.rows)
+	from.put(first.rows)
 	for _, next := range sources[1:] {
-		nextAscends := next.col.ascends()
-		col = s.join(col, next.col, ascends, from)
+		nextAscends := next.col.isSortedByTime()
+		col = s.mergeByTime(col, next.col, ascends, from)
 		ascends = ascends && nextAscends && next.time != 0
 	}
 	col.forwards = forwards
@@ -110,37 +110,37 @@ func (s *Store) weave(segments []segment, from *pool) *column {
 
 // oneSource merges the segments of one source (with a group and without, of
 // several writers, before its node was known and after) by line.
-func oneSource(segments []segment, from *pool) *column {
+func oneSource(segments []segment, from *columnPool) *column {
 	total, into := 0, -1
 	inOrder := true
 	for k := range segments {
 		g := &segments[k]
-		total += g.n()
+		total += g.rowCount()
 		if g.strip == nil {
 			inOrder = false
 			continue
 		}
-		if into < 0 || g.n() > segments[into].n() {
+		if into < 0 || g.rowCount() > segments[into].rowCount() {
 			into = k
 		}
 	}
-	col := &column{rows: from.take(total)}
+	col := &column{rows: from.get(total)}
 	if inOrder && len(segments) > 1 {
 		// Nearly always one ends before the next one begins.
 		order := append(make([]segment, 0, 8), segments...)
 		slices.SortFunc(order, func(a, b segment) int { return cmp.Compare(a.strip.first, b.strip.first) })
 		for k := 1; k < len(order); k++ {
-			inOrder = inOrder && order[k-1].strip.highest() < order[k].strip.first
+			inOrder = inOrder && order[k-1].strip.highestLine() < order[k].strip.first
 		}
 		if inOrder {
 			for _, g := range order {
-				col.take(g.feed, g.strip)
+				col.appendStrip(g.feed, g.strip)
 			}
 			return col
 		}
 	}
 	if into >= 0 {
-		col.take(segments[into].feed, segments[into].strip)
+		col.appendStrip(segments[into].feed, segments[into].strip)
 	}
 	for k, g := range segments {
 		switch {
@@ -148,17 +148,17 @@ func oneSource(segments []segment, from *pool) *column {
 		case g.col != nil:
 			col.mergeLines(g.col)
 		default:
-			other := &column{rows: from.take(g.strip.n)}
-			other.take(g.feed, g.strip)
+			other := &column{rows: from.get(g.strip.n)}
+			other.appendStrip(g.feed, g.strip)
 			col.mergeLines(other)
-			from.give(other.rows)
+			from.put(other.rows)
 		}
 	}
 	return col
 }
 
-// ascends reports whether the stamps never fall.
-func (c *column) ascends() bool {
+// isSortedByTime reports whether the timestamps never decrease.
+func (c *column) isSortedByTime() bool {
 	newest := int64(0)
 	for i := range c.n {
 		if t := c.at(i).time; t != 0 {
@@ -194,7 +194,7 @@ func (c *column) lastStamp() int64 {
 // stands in c need not be copied elsewhere.
 func (c *column) mergeLines(o *column) {
 	i, j := c.n-1, o.n-1
-	c.room(o.n)
+	c.grow(o.n)
 	c.n += o.n
 	for k := c.n - 1; j >= 0; k-- {
 		if i < 0 || c.at(i).line <= o.at(j).line {
@@ -212,15 +212,15 @@ func (c *column) mergeLines(o *column) {
 	}
 }
 
-// A run is the rows from lo to hi of a column that have one stamp. A row
+// A timeRun is the rows from lo to hi of a column that have one stamp. A row
 // without a stamp goes with the row before it, or the first stamp that follows.
-type run struct {
+type timeRun struct {
 	lo, hi int
 	time   int64
 }
 
-func (c *column) run(lo int, before int64) run {
-	r := run{lo, lo, before}
+func (c *column) timeRunAt(lo int, before int64) timeRun {
+	r := timeRun{lo, lo, before}
 	for ; r.hi < c.n; r.hi++ {
 		t := c.at(r.hi).time
 		if t == 0 || t == r.time {
@@ -234,11 +234,10 @@ func (c *column) run(lo int, before int64) run {
 	return r
 }
 
-// join puts b's rows among a's by their stamps and uses both up. Rows that both
-// have at one stamp are the same rows: of each as many are kept as the source
-// has that shows more of them. ascends says that a's stamps never fall: then
-// what lies before b's first one stays where it is.
-func (s *Store) join(a, b *column, ascends bool, from *pool) *column {
+// mergeByTime merges b into a by timestamp and consumes both. Equal rows with the same timestamp
+// are duplicates: the larger of the two counts is kept. If ascends is set, a is sorted, so its rows
+// before b's first stay in place.
+func (s *Store) mergeByTime(a, b *column, ascends bool, from *columnPool) *column {
 	if a.n == 0 || b.n == 0 {
 		if a.n == 0 {
 			return b
@@ -247,9 +246,9 @@ func (s *Store) join(a, b *column, ascends bool, from *pool) *column {
 	}
 	if b.firstStamp() == 0 && a.firstStamp() == 0 {
 		switch {
-		case s.inside(a, b):
+		case s.containsRows(a, b):
 			return a
-		case s.inside(b, a):
+		case s.containsRows(b, a):
 			return b
 		}
 		a.mergeAfter(b)
@@ -269,45 +268,45 @@ func (s *Store) join(a, b *column, ascends bool, from *pool) *column {
 		if n < a.n {
 			tail := &column{rows: slices.Clone(a.rows[n:a.n]), n: a.n - n}
 			a.truncate(n)
-			b = s.join(tail, b, false, from)
+			b = s.mergeByTime(tail, b, false, from)
 		}
 		a.mergeAfter(b)
-		from.give(b.rows)
+		from.put(b.rows)
 		return a
 	}
-	out := &column{rows: from.take(a.n + b.n)}
-	copyRun := func(c *column, r run) { out.n += copy(out.rows[out.n:], c.rows[r.lo:r.hi]) }
-	x, y := a.run(0, a.firstStamp()), b.run(0, b.firstStamp())
+	out := &column{rows: from.get(a.n + b.n)}
+	copyRun := func(c *column, r timeRun) { out.n += copy(out.rows[out.n:], c.rows[r.lo:r.hi]) }
+	x, y := a.timeRunAt(0, a.firstStamp()), b.timeRunAt(0, b.firstStamp())
 	for x.lo < a.n || y.lo < b.n {
 		switch {
 		case y.lo >= b.n || x.lo < a.n && x.time < y.time:
 			copyRun(a, x)
-			x = a.run(x.hi, x.time)
+			x = a.timeRunAt(x.hi, x.time)
 		case x.lo >= a.n || y.time < x.time:
 			copyRun(b, y)
-			y = b.run(y.hi, y.time)
+			y = b.timeRunAt(y.hi, y.time)
 		default:
-			s.unite(out, a, x, b, y)
-			x, y = a.run(x.hi, x.time), b.run(y.hi, y.time)
+			s.mergeRuns(out, a, x, b, y)
+			x, y = a.timeRunAt(x.hi, x.time), b.timeRunAt(y.hi, y.time)
 		}
 	}
-	from.give(a.rows)
-	from.give(b.rows)
+	from.put(a.rows)
+	from.put(b.rows)
 	return out
 }
 
 // mergeAfter puts o's rows behind c's.
 func (c *column) mergeAfter(o *column) {
-	c.room(o.n)
+	c.grow(o.n)
 	c.n += copy(c.rows[c.n:], o.all())
 }
 
-// unite puts out the rows of a's run and those of b's that a's does not have,
-// each behind the row that it follows in b.
-func (s *Store) unite(out, a *column, x run, b *column, y run) {
+// mergeRuns writes the rows of a's run and those that only b's run has, each after the row that it
+// follows in b.
+func (s *Store) mergeRuns(out, a *column, x timeRun, b *column, y timeRun) {
 	have := make(map[record][]int32, x.hi-x.lo)
 	for i := x.lo; i < x.hi; i++ {
-		key := a.at(i).said(s.twins)
+		key := a.at(i).contentKey(s.twins)
 		have[key] = append(have[key], int32(i))
 	}
 	// extra are b's own rows, by the row of a before which they go.
@@ -315,7 +314,7 @@ func (s *Store) unite(out, a *column, x run, b *column, y run) {
 	var waiting []int
 	anchor := x.lo - 1
 	for j := y.lo; j < y.hi; j++ {
-		key := b.at(j).said(s.twins)
+		key := b.at(j).contentKey(s.twins)
 		list := have[key]
 		if len(list) == 0 {
 			waiting = append(waiting, j)
@@ -331,21 +330,21 @@ func (s *Store) unite(out, a *column, x run, b *column, y run) {
 	}
 	for i := x.lo; i < x.hi; i++ {
 		for _, j := range extra[i] {
-			*out.next() = *b.at(j)
+			*out.appendRow() = *b.at(j)
 		}
-		*out.next() = *a.at(i)
+		*out.appendRow() = *a.at(i)
 		if i == anchor {
 			for _, j := range waiting {
-				*out.next() = *b.at(j)
+				*out.appendRow() = *b.at(j)
 			}
 		}
 	}
 }
 
-// inside reports whether b's rows follow one another somewhere in a.
-func (s *Store) inside(a, b *column) bool {
+// containsRows reports whether b's rows occur consecutively in a.
+func (s *Store) containsRows(a, b *column) bool {
 	for at, effort := 0, mostCompared; at+b.n <= a.n && effort > 0; at++ {
-		n := s.common(a, b, at)
+		n := s.commonPrefixAt(a, b, at)
 		if n == b.n {
 			return true
 		}
@@ -354,10 +353,10 @@ func (s *Store) inside(a, b *column) bool {
 	return false
 }
 
-// common is how many of b's first rows a has from a place on.
-func (s *Store) common(a, b *column, at int) int {
+// commonPrefixAt returns how many of b's first rows match a's from place at.
+func (s *Store) commonPrefixAt(a, b *column, at int) int {
 	for j := range b.n {
-		if a.at(at+j).said(s.twins) != b.at(j).said(s.twins) {
+		if a.at(at+j).contentKey(s.twins) != b.at(j).contentKey(s.twins) {
 			return j
 		}
 	}
@@ -373,13 +372,13 @@ const coarse = 10 * time.Millisecond
 // microsecond nothing happens twice, within a millisecond a repeat must follow
 // at once (what other nodes and groups print between is no matter), and within
 // a second a message may come again. Without a stamp only a stretch is dropped
-// that takes the node back to where it was: see copied. A row notes how many repeats it stands for: within a
+// that takes the node back to where it was: see findDuplicatedRange. A row notes how many repeats it stands for: within a
 // millisecond two equal messages may well arrive.
 //
 // It returns how many forwarded proposals it dropped that may have been ones of
 // their own: they have nothing by which one is told from the next.
 func (s *Store) dedupe(col *column) (forwards int) {
-	g := grain{tick: int64(time.Second)}
+	g := resolutionFinder{tick: int64(time.Second)}
 	for i := 0; i < col.n && i < manyBounds && g.tick > 1; i++ {
 		g.add(col.at(i).time)
 	}
@@ -389,20 +388,20 @@ func (s *Store) dedupe(col *column) (forwards int) {
 	fine, rough := g.tick < int64(time.Millisecond), g.tick >= int64(coarse)
 	n := 0
 	var newest int64
-	var marks marks
+	var marks monotonicValues
 	effort := mostCompared
 	for i := 0; i < col.n; i++ {
 		r := col.at(i)
-		if marks.fell(r) && !fine {
-			if back, on := s.copied(col, n, i, &effort); on > 0 {
+		if marks.update(r) && !fine {
+			if back, on := s.findDuplicatedRange(col, n, i, &effort); on > 0 {
 				n -= back
 				i += on - 1
 				continue
 			}
 		}
-		if r.time != 0 && n > 0 && (col.at(n-1).time == r.time || fine && r.time < newest) && !(rough && r.message()) {
-			if k := s.repeated(col, n, r, fine, newest); k >= 0 {
-				if o := col.at(k); o.again() < 3 {
+		if r.time != 0 && n > 0 && (col.at(n-1).time == r.time || fine && r.time < newest) && !(rough && r.isMessage()) {
+			if k := s.findDuplicate(col, n, r, fine, newest); k >= 0 {
+				if o := col.at(k); o.repeatCount() < 3 {
 					o.flags += 1 << againShift
 				}
 				if !fine && r.kind == raftdiag.Received && r.mtype == raftdiag.MsgProp {
@@ -421,13 +420,13 @@ func (s *Store) dedupe(col *column) (forwards int) {
 	return forwards
 }
 
-// marks are the newest of the numbers of a node that fall only if it lost
-// something, or if its log goes back.
-type marks [numNumbers]uint64
+// A monotonicValues holds a node's latest values of the numbers that fall only if it lost state or
+// its log repeats.
+type monotonicValues [numNumbers]uint64
 
-// fell takes in a row and reports whether one of its numbers fell.
-func (m *marks) fell(r *record) (fell bool) {
-	if r.wide() || r.kind != raftdiag.State && r.kind != raftdiag.LogRow {
+// update records a row and reports whether one of its numbers fell.
+func (m *monotonicValues) update(r *record) (fell bool) {
+	if r.isWide() || r.kind != raftdiag.State && r.kind != raftdiag.LogRow {
 		return false
 	}
 	put := func(f raftdiag.Field, n int, v uint64) {
@@ -452,28 +451,29 @@ func (m *marks) fell(r *record) (fell bool) {
 // mostCompared is how many rows of one source are looked at for copies.
 const mostCompared = 1 << 23
 
-// copied looks for a stretch that stands twice, where a number fell at row i:
-// all that the first n rows say from some place on is said once more. It answers
-// how many of the n rows, and of the rows from i on, are the copy.
+// findDuplicatedRange looks for a range that is logged twice, given that a number fell at row i:
+// the first n rows repeat from some place on. It returns how many of the n rows, and how many rows
+// from i on, belong to the copy. The first rows of a copy may be parsed differently from the
+// originals if list headers precede them.
 //
 // The first rows of a copy may be read in another way than those that it copies,
 // where the heads of lists stand before it.
-func (s *Store) copied(col *column, n, i int, effort *int) (back, on int) {
+func (s *Store) findDuplicatedRange(col *column, n, i int, effort *int) (back, on int) {
 	const few = 4
 	for k := n - 1; k >= 0 && *effort > 0; k-- {
 		*effort--
-		if !s.alike(col.at(k), col.at(i)) {
+		if !s.hasSameContent(col.at(k), col.at(i)) {
 			continue
 		}
 		back = 0
-		for back < n-1-k && back <= k-1 && s.alike(col.at(k-1-back), col.at(n-1-back)) {
+		for back < n-1-k && back <= k-1 && s.hasSameContent(col.at(k-1-back), col.at(n-1-back)) {
 			back++
 		}
 		a, b := k+1, i+1
 		for a < n-back && b < col.n {
-			if s.alike(col.at(a), col.at(b)) {
+			if s.hasSameContent(col.at(a), col.at(b)) {
 				a++
-			} else if !s.alike(col.at(b-1), col.at(b)) {
+			} else if !s.hasSameContent(col.at(b-1), col.at(b)) {
 				break // and else it is a repeat, which the first rows lack already
 			}
 			b++
@@ -487,16 +487,15 @@ func (s *Store) copied(col *column, n, i int, effort *int) (back, on int) {
 	return 0, 0
 }
 
-// alike reports whether two rows say the same at the same stamp.
-func (s *Store) alike(a, b *record) bool {
-	return a.says(b, s.twins)
+// hasSameContent reports whether two rows have the same content and timestamp.
+func (s *Store) hasSameContent(a, b *record) bool {
+	return a.hasSameContent(b, s.twins)
 }
 
-// repeated is the place of the row among the first n that said what r says, or
-// -1. The last of them has r's stamp, or stamps are fine and r's is older than
-// the newest.
-func (s *Store) repeated(col *column, n int, r *record, fine bool, newest int64) int {
-	if s.alike(col.at(n-1), r) {
+// findDuplicate returns the place of a row equal to r among the first n, or -1. Either the last of
+// them has r's timestamp, or timestamps are fine-grained and r's is older than newest.
+func (s *Store) findDuplicate(col *column, n int, r *record, fine bool, newest int64) int {
+	if s.hasSameContent(col.at(n-1), r) {
 		return n - 1
 	}
 	if !fine {
@@ -505,7 +504,7 @@ func (s *Store) repeated(col *column, n int, r *record, fine bool, newest int64)
 	const window = 64
 	if r.time >= newest {
 		for k := n - 1; k >= 0 && k >= n-window && col.at(k).time == r.time; k-- {
-			if s.alike(col.at(k), r) {
+			if s.hasSameContent(col.at(k), r) {
 				return k
 			}
 		}
@@ -520,7 +519,7 @@ func (s *Store) repeated(col *column, n int, r *record, fine bool, newest int64)
 		case o.time == 0:
 		case o.time != r.time:
 			return -1
-		case s.alike(o, r):
+		case s.hasSameContent(o, r):
 			return k
 		}
 	}
