@@ -33,8 +33,8 @@ func Brief(w io.Writer, r *raftdiag.Report, o Options) error {
 	return err
 }
 
-// A part is a piece of the screen, which can be drawn in several forms.
-type part struct {
+// A screenPart is a piece of the screen, which can be drawn in several forms.
+type screenPart struct {
 	section int    // parts of different sections are separated by a blank row
 	text    string // the form that is shown; may be empty
 	rows    int
@@ -43,8 +43,8 @@ type part struct {
 // An upgrade is a fuller form of a part. Those of lower rank get the room first.
 type upgrade struct {
 	rank int
-	part *part
-	form part
+	part *screenPart
+	form screenPart
 }
 
 // The ranks of upgrades.
@@ -83,7 +83,7 @@ const (
 type fitter struct {
 	page     *page
 	widest   int // the most columns of any row, or 0 if the terminal wraps long ones
-	parts    []*part
+	parts    []*screenPart
 	upgrades []upgrade
 }
 
@@ -103,7 +103,7 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 	if s.Label == screen.Unsafe {
 		tableRank = rankRest
 	}
-	f.offer(tableRank, f.add(tableSection, nil), func(p *page) { p.centre(s) })
+	f.offer(tableRank, f.add(tableSection, nil), func(p *page) { p.writeCentre(s) })
 	f.addEvidence(s)
 	for i, n := range s.Notes[:min(len(s.Notes), screenNotes)] {
 		rank := min(rankFirstNote+i*rankNotes, rankNotes)
@@ -124,7 +124,7 @@ func (f *fitter) addEvidence(s *screen.Screen) {
 		draw := func(rows int) func(*page) {
 			return func(p *page) {
 				if i == 0 {
-					p.line(say(strong, s.EvidenceTitle))
+					p.line(styled(strong, s.EvidenceTitle))
 				}
 				p.evidence(x, column, rows)
 			}
@@ -162,21 +162,21 @@ func (f *fitter) addSteps(s *screen.Screen) {
 	default:
 		return
 	}
-	next := f.add(nextSection, func(p *page) { p.lead(label, first.Reference()) })
+	next := f.add(nextSection, func(p *page) { p.writeLabelled(label, first.Reference()) })
 	if n := s.Next; n == nil || len(n.Run)+len(n.Steps) > 0 {
-		f.offer(rank, next, func(p *page) { p.lead(label, first.Text, say(faint, first.Reference())) })
+		f.offer(rank, next, func(p *page) { p.writeLabelled(label, first.Text, styled(faint, first.Reference())) })
 		rank = rankNextCommands
 	}
 	if n := s.Next; n != nil {
 		if commands := n.Commands(); commands != nil {
 			f.offer(rank, next, func(p *page) {
-				p.lead(label, n.Title, say(normal, n.Caution()))
+				p.writeLabelled(label, n.Title, styled(normal, n.Caution()))
 				p.commands(commands, 2)
 			})
 			rank = rankNextSteps
 		}
 		f.offer(rank, next, func(p *page) {
-			p.lead(label, n.Title, say(normal, n.Caution()))
+			p.writeLabelled(label, n.Title, styled(normal, n.Caution()))
 			p.commands(n.Run, 2)
 			p.numberedSteps(n.Steps)
 		})
@@ -187,9 +187,11 @@ func (f *fitter) addSteps(s *screen.Screen) {
 			rank, t = rankLoss, warn
 		}
 		if i == len(pointers)-1 {
-			f.offer(rankLines, part, func(p *page) { p.line(sayf(faint, "The full report has %s.", countOf(len(s.Procedures), "procedure"))) })
+			f.offer(rankLines, part, func(p *page) {
+				p.line(styledf(faint, "The full report has %s.", countOf(len(s.Procedures), "procedure")))
+			})
 		}
-		f.offer(rank, part, func(p *page) { p.wrap(nil, say(t, x.Text), say(faint, x.Reference())) })
+		f.offer(rank, part, func(p *page) { p.wrap(nil, styled(t, x.Text), styled(faint, x.Reference())) })
 	}
 }
 
@@ -198,7 +200,7 @@ func (f *fitter) addMore(s *screen.Screen, o Options) {
 	if len(s.More) == 0 && o.Command == "" {
 		return
 	}
-	more := f.add(moreSection, func(p *page) { p.line(say(strong, "More: "), say(normal, "run the same command with --full")) })
+	more := f.add(moreSection, func(p *page) { p.line(styled(strong, "More: "), styled(normal, "run the same command with --full")) })
 	for i := range slices.Backward(s.More) {
 		if n := lipgloss.Width("More: " + s.More[i]); n > 3*f.page.width || n > f.page.width && i < len(s.More)-1 { // a long list of files
 			return
@@ -206,7 +208,7 @@ func (f *fitter) addMore(s *screen.Screen, o Options) {
 		f.offer(min(rankMore+(len(s.More)-1-i)*rankNotes, rankNotes), more, func(p *page) {
 			label := "More: "
 			for _, command := range s.More[i:] {
-				p.emit([]span{say(strong, label), say(normal, p.show(command))})
+				p.writeRuns([]span{styled(strong, label), styled(normal, p.displayText(command))})
 				label = "      "
 			}
 		})
@@ -214,8 +216,8 @@ func (f *fitter) addMore(s *screen.Screen, o Options) {
 }
 
 // add appends a part in its least form. draw may be nil.
-func (f *fitter) add(section int, draw func(*page)) *part {
-	x := &part{section: section}
+func (f *fitter) add(section int, draw func(*page)) *screenPart {
+	x := &screenPart{section: section}
 	if draw != nil {
 		*x, _ = f.draw(section, draw)
 	}
@@ -223,17 +225,17 @@ func (f *fitter) add(section int, draw func(*page)) *part {
 	return x
 }
 
-func (f *fitter) offer(rank int, x *part, draw func(*page)) {
+func (f *fitter) offer(rank int, x *screenPart, draw func(*page)) {
 	if form, isCut := f.draw(x.section, draw); !isCut || x.section < nextSection {
 		f.upgrades = append(f.upgrades, upgrade{rank, x, form})
 	}
 }
 
 // draw draws a form, and counts the rows that a terminal needs for it. isCut says that the output would cut one.
-func (f *fitter) draw(section int, draw func(*page)) (form part, isCut bool) {
+func (f *fitter) draw(section int, draw func(*page)) (form screenPart, isCut bool) {
 	p := &page{width: f.page.width, measure: f.page.measure, ascii: f.page.ascii, styles: f.page.styles, links: f.page.links}
 	draw(p)
-	form = part{section: section, text: p.b.String()}
+	form = screenPart{section: section, text: p.b.String()}
 	for line := range strings.Lines(form.text) {
 		n := lipgloss.Width(strings.TrimSuffix(line, "\n"))
 		form.rows += max(n-1, 0)/p.width + 1
@@ -247,7 +249,7 @@ func (f *fitter) fit(rows int) string {
 	slices.SortStableFunc(f.upgrades, func(a, b upgrade) int { return a.rank - b.rank })
 	for _, u := range f.upgrades {
 		before := *u.part
-		if u.part.section == evidenceSection && !f.follows(u.part) {
+		if u.part.section == evidenceSection && !f.arePredecessorsShown(u.part) {
 			continue
 		}
 		if *u.part = u.form; f.compose(nil) > rows {
@@ -259,10 +261,10 @@ func (f *fitter) fit(rows int) string {
 	return b.String()
 }
 
-// follows reports whether the parts before x in its section are shown.
-func (f *fitter) follows(x *part) bool {
+// arePredecessorsShown reports whether the parts before x in its section are shown.
+func (f *fitter) arePredecessorsShown(x *screenPart) bool {
 	before := f.parts[:slices.Index(f.parts, x)]
-	return !slices.ContainsFunc(before, func(o *part) bool { return o.section == x.section && o.text == "" })
+	return !slices.ContainsFunc(before, func(o *screenPart) bool { return o.section == x.section && o.text == "" })
 }
 
 // compose counts the rows of the screen, and writes it to b unless that is nil.
@@ -287,32 +289,32 @@ func (f *fitter) compose(b *strings.Builder) (rows int) {
 func (p *page) nothingRead(r *raftdiag.Report) {
 	i := slices.IndexFunc(r.Inputs, func(in raftdiag.Input) bool { return in.WithoutRaft != nil })
 	if i >= 0 && isOfOneProgram(r.Inputs, r.Inputs[i].WithoutRaft) {
-		p.flow([]span{say(warnStrong, "NO RAFT"), say(normal, "  ")}, p.measure, 0, say(strong, r.Inputs[i].WithoutRaft.Says))
+		p.wrapToWidth([]span{styled(warnStrong, "NO RAFT"), styled(normal, "  ")}, p.measure, 0, styled(strong, r.Inputs[i].WithoutRaft.Says))
 		p.blank()
-		p.lead("Next step:", r.Inputs[i].WithoutRaft.Hint)
+		p.writeLabelled("Next step:", r.Inputs[i].WithoutRaft.Hint)
 		return
 	}
-	p.flow([]span{say(badStrong, "NOTHING READ"), say(normal, "  ")}, p.measure, 2, say(strong, nothingReadHeadline))
+	p.wrapToWidth([]span{styled(badStrong, "NOTHING READ"), styled(normal, "  ")}, p.measure, 2, styled(strong, nothingReadHeadline))
 	if len(r.Inputs) > 0 {
 		p.blank()
 	}
 	for i, in := range r.Inputs {
 		if i == 4 && len(r.Inputs) > 5 {
-			p.line(sayf(faint, "  and %s more", phrase.Count(len(r.Inputs)-i)))
+			p.line(styledf(faint, "  and %s more", phrase.Count(len(r.Inputs)-i)))
 			break
 		}
 		why := fmt.Sprintf("%s: %s", in.Source, countOf(in.Lines, "line"))
 		if in.Error != nil {
 			why = *in.Error
 		}
-		p.flow([]span{say(normal, "  ")}, p.measure, 2, say(normal, why))
+		p.wrapToWidth([]span{styled(normal, "  ")}, p.measure, 2, styled(normal, why))
 	}
 	p.blank()
-	p.lead("Next step:", nothingReadStep)
+	p.writeLabelled("Next step:", nothingReadStep)
 	p.commands([]string{"raftdiag explain logging"}, 2)
 	p.blank()
-	p.line(say(strong, "More: "), say(normal, "raftdiag formats FILE"))
-	p.line(say(normal, "      raftdiag explain format-files"))
+	p.line(styled(strong, "More: "), styled(normal, "raftdiag formats FILE"))
+	p.line(styled(normal, "      raftdiag explain format-files"))
 }
 
 const (

@@ -120,16 +120,16 @@ func (c *Columns) Add(id raftdiag.NodeID, events iter.Seq[raftdiag.Event], fate 
 		if id == 0 {
 			name = "unnamed node"
 		}
-		k = c.column(id, name)
+		k = c.addColumn(id, name)
 	}
 	n := c.nodes[k]
 	*n = columnNode{id: id, name: n.name, last: n.last, shown: n.shown, recent: map[string]int{}}
 	for e := range events {
-		at := c.place(k, &e)
-		for _, s := range n.read(&e, fate) {
-			c.put(n, at, s)
+		at := c.newCell(k, &e)
+		for _, s := range n.describeEvent(&e, fate) {
+			c.addCell(n, at, s)
 		}
-		c.note(n, at, &e)
+		c.addProgress(n, at, &e)
 	}
 	c.closeRow(n)
 }
@@ -139,7 +139,7 @@ func (c *Columns) Add(id raftdiag.NodeID, events iter.Seq[raftdiag.Event], fate 
 func (c *Columns) Say(list []raftdiag.Saying) {
 	for i := range list {
 		s := &list[i]
-		k, read := c.writers[c.source(s.Event)]
+		k, read := c.writers[c.sourceIndex(s.Event)]
 		if id := s.Event.Node; s.Event.Symptom == nil && (id == 0 && read ||
 			id != 0 && slices.ContainsFunc(c.nodes, func(n *columnNode) bool { return n.id == id })) {
 			continue // it is an event of a lane
@@ -148,26 +148,26 @@ func (c *Columns) Say(list []raftdiag.Saying) {
 			k = slices.IndexFunc(c.nodes, func(n *columnNode) bool { return n.name == s.Node })
 		}
 		if k < 0 {
-			k = c.column(0, s.Node)
+			k = c.addColumn(0, s.Node)
 		}
 		c.nodes[k].name = s.Node // its log has a better name than an id
-		at := c.place(k, s.Event)
+		at := c.newCell(k, s.Event)
 		at.times, at.until = max(s.Times, 1), max(s.Until, s.Event.Time)
 		text := s.Says
 		if s.Longest > 0 {
-			text += ", " + short(s.Longest)
+			text += ", " + formatDuration(s.Longest)
 		}
-		c.put(c.nodes[k], at, statement{topics: sayingTopics(s), text: text})
+		c.addCell(c.nodes[k], at, statement{topics: sayingTopics(s), text: text})
 	}
 }
 
-func (c *Columns) column(id raftdiag.NodeID, name string) int {
+func (c *Columns) addColumn(id raftdiag.NodeID, name string) int {
 	c.nodes = append(c.nodes, &columnNode{id: id, name: name, recent: map[string]int{}})
 	return len(c.nodes) - 1
 }
 
-// source is the number of the input that an event was read from.
-func (c *Columns) source(e *raftdiag.Event) int {
+// sourceIndex returns the index of the input that e was read from.
+func (c *Columns) sourceIndex(e *raftdiag.Event) int {
 	if c.sources == nil {
 		c.sources, c.writers = map[string]int{}, map[int]int{}
 	}
@@ -179,9 +179,9 @@ func (c *Columns) source(e *raftdiag.Event) int {
 	return k
 }
 
-// place is where an event of a node stands in the order of all.
-func (c *Columns) place(node int, e *raftdiag.Event) cell {
-	source := c.source(e)
+// newCell returns a cell with the sort position of a node's event.
+func (c *Columns) newCell(node int, e *raftdiag.Event) cell {
+	source := c.sourceIndex(e)
 	order := e.Time
 	if e.Symptom == nil { // symptoms are added behind the lanes
 		n := c.nodes[node]
@@ -196,18 +196,18 @@ func (c *Columns) place(node int, e *raftdiag.Event) cell {
 	return cell{order: order, source: source, line: int(e.Pos.Line), node: node, time: e.Time, until: e.Time, times: 1}
 }
 
-// within reports whether a time is one of those that are asked for.
-func (c *Columns) within(from, to raftdiag.Stamp) bool {
+// isInRange reports whether a time span is in the requested range.
+func (c *Columns) isInRange(from, to raftdiag.Stamp) bool {
 	return (c.Since == raftdiag.NoStamp || to >= c.Since) && (c.Until == raftdiag.NoStamp || from <= c.Until)
 }
 
-// put adds a cell, or counts it with an earlier one that says the same.
-func (c *Columns) put(n *columnNode, at cell, s statement) {
-	if c.Topics != 0 && s.topics&c.Topics == 0 || !c.within(at.order, max(at.order, at.until)) {
+// addCell adds a cell, or merges it into an earlier one with the same text.
+func (c *Columns) addCell(n *columnNode, at cell, s statement) {
+	if c.Topics != 0 && s.topics&c.Topics == 0 || !c.isInRange(at.order, max(at.order, at.until)) {
 		return
 	}
 	if i, ok := n.recent[s.text]; ok {
-		if x := &c.cells[i]; (s.steady || n.shown-x.place <= near) && !x.paused(at.time) {
+		if x := &c.cells[i]; (s.steady || n.shown-x.place <= near) && !x.pausedBefore(at.time) {
 			x.times += at.times
 			x.until = max(x.until, at.until)
 			return
@@ -222,16 +222,15 @@ func (c *Columns) put(n *columnNode, at cell, s statement) {
 	c.cells = append(c.cells, at)
 }
 
-// paused reports whether what was said again and again, evenly, stopped for a
-// while before t.
-func (x *cell) paused(t raftdiag.Stamp) bool {
+// pausedBefore reports whether a regularly repeated event stopped for a while before t.
+func (x *cell) pausedBefore(t raftdiag.Stamp) bool {
 	if x.times < 3 || t == raftdiag.NoStamp || x.time == raftdiag.NoStamp {
 		return false
 	}
 	return t-x.until > near*max((x.until-x.time)/raftdiag.Stamp(x.times-1), 1e6)
 }
 
-// order compares the places of two cells.
+// compare orders two cells by position.
 func (x *cell) compare(y *cell) int {
 	return cmp.Or(cmp.Compare(x.order, y.order), cmp.Compare(x.source, y.source), cmp.Compare(x.line, y.line))
 }
@@ -240,9 +239,9 @@ func (x *cell) compare(y *cell) int {
 // time where the logs print them.
 func (c *Columns) Write(w io.Writer, o Options) error {
 	p := newPage(o)
-	p.line(say(strong, groupTitle(c.Group)))
+	p.line(styled(strong, groupTitle(c.Group)))
 	if len(c.cells) == 0 {
-		p.line(say(warn, "No events."))
+		p.line(styled(warn, "No events."))
 	} else if err := c.draw(w, p); err != nil {
 		return err
 	}
@@ -261,8 +260,8 @@ const (
 	cellsMargin = 4  // a bar, a space, a glyph and a space
 )
 
-// starts are where the columns begin, and how wide their cells are.
-func starts(width, columns int) (at []int, cell int) {
+// columnOffsets returns where each column starts, and the width of a cell.
+func columnOffsets(width, columns int) (at []int, cell int) {
 	room := width - clockWidth
 	cell = min(max(room/columns, cellWidth), room)
 	for i := range columns {
@@ -300,30 +299,30 @@ func (c *Columns) draw(w io.Writer, p *page) error {
 	for _, name := range TopicNames() {
 		for _, t := range topics {
 			if t.name == name && (c.Topics == 0 || c.Topics&t.topic != 0) {
-				legend = append(legend, after(2, together(t.tone, t.glyph+" "+t.name)))
+				legend = append(legend, withLeadingSpaces(2, keepTogether(t.tone, t.glyph+" "+t.name)))
 			}
 		}
 	}
-	p.wrap([]span{say(normal, "  ")}, legend...)
-	at, width := starts(p.width, len(order))
+	p.wrap([]span{styled(normal, "  ")}, legend...)
+	at, width := columnOffsets(p.width, len(order))
 	day, clock, rows := "", "", 0
 	for i := range c.cells {
 		x := &c.cells[i]
 		e := &raftdiag.Event{Time: x.time}
 		if rows%headEvery == 0 {
 			p.blank()
-			c.head(p, order, at)
+			c.writeHeader(p, order, at)
 		}
 		rows++
 		was := day
-		p.day(e, &day)
+		p.writeDateChange(e, &day)
 		now := timeOf(e)
 		if now == clock && was == day {
 			now = ""
 		} else {
 			clock = now
 		}
-		p.cell(x, now, at, column[x.node], width, len(at) > 1 && at[1]-at[0] < 6, c.nodes[x.node].name)
+		p.writeCell(x, now, at, column[x.node], width, len(at) > 1 && at[1]-at[0] < 6, c.nodes[x.node].name)
 		if p.b.Len() >= 1<<16 {
 			if _, err := io.WriteString(w, p.b.String()); err != nil {
 				return err
@@ -334,28 +333,28 @@ func (c *Columns) draw(w io.Writer, p *page) error {
 	return nil
 }
 
-// head writes the names of the nodes above their columns.
-func (c *Columns) head(p *page, order, at []int) {
+// writeHeader writes the names of the nodes above their columns.
+func (c *Columns) writeHeader(p *page, order, at []int) {
 	runs := []span{{text: strings.Repeat(" ", clockWidth)}}
 	for i, k := range order {
 		end := p.width
 		if i+1 < len(at) {
 			end = at[i+1]
 		}
-		name := p.show(c.nodes[k].name)
+		name := p.displayText(c.nodes[k].name)
 		if name == c.nodes[k].id.String() && lipgloss.Width(name)+6 < end-at[i] {
 			name = "node " + name
 		}
 		if room := end - at[i] - 1; room > 0 {
-			runs = run(runs, strong, pad(cut(name, room, p.ellipsis()), room+1))
+			runs = appendRun(runs, strong, pad(truncate(name, room, p.ellipsis()), room+1))
 		}
 	}
-	p.emit(runs)
+	p.writeRuns(runs)
 }
 
-// cell writes one event in its column, with bars for the columns that its text
+// writeCell writes one event in its column, with bars for the columns that its text
 // leaves free. Where columns are too near to be told apart, the text names the node.
-func (p *page) cell(x *cell, clock string, at []int, column, width int, crowded bool, name string) {
+func (p *page) writeCell(x *cell, clock string, at []int, column, width int, crowded bool, name string) {
 	look := topics[len(topics)-1]
 	for _, t := range topics {
 		if x.topics&t.topic != 0 {
@@ -367,16 +366,16 @@ func (p *page) cell(x *cell, clock string, at []int, column, width int, crowded 
 	if crowded {
 		text = name + ": " + text
 	}
-	said := []span{say(look.tone, text)}
+	said := []span{styled(look.tone, text)}
 	if x.times > 1 {
 		often := phrase.Count(x.times) + " times"
 		if x.until > x.time {
 			often += " until " + x.until.Time().Format("15:04:05.000")
 		}
-		said = append(said, together(faint, often))
+		said = append(said, keepTogether(faint, often))
 	}
 	room := max(width-cellsMargin-1, 8)
-	lines := p.lay(room, said)
+	lines := p.breakLines(room, said)
 	if len(lines) > mostInCell {
 		lines = lines[:mostInCell]
 		lines[mostInCell-1] = p.cutWords(lines[mostInCell-1], room)
@@ -389,33 +388,33 @@ func (p *page) cell(x *cell, clock string, at []int, column, width int, crowded 
 			if start < reached {
 				continue
 			}
-			runs = run(runs, normal, strings.Repeat(" ", start-reached))
+			runs = appendRun(runs, normal, strings.Repeat(" ", start-reached))
 			if k != column {
 				if k > 0 && start == at[k-1] {
 					continue
 				}
-				runs = run(runs, faint, p.show("│"))
+				runs = appendRun(runs, faint, p.displayText("│"))
 				reached = start + 1
 				continue
 			}
-			glyph := p.show(look.glyph)
+			glyph := p.displayText(look.glyph)
 			if i > 0 {
 				glyph = " "
 			}
-			runs = run(run(runs, faint, p.show("│")+" "), look.tone, glyph+" ")
+			runs = appendRun(appendRun(runs, faint, p.displayText("│")+" "), look.tone, glyph+" ")
 			reached = start + cellsMargin
 			for j, word := range l {
 				lead := ""
 				if j > 0 {
 					lead = strings.Repeat(" ", word.lead)
 				}
-				runs = run(runs, word.tone, lead+word.text)
+				runs = appendRun(runs, word.tone, lead+word.text)
 				reached += len(lead) + lipgloss.Width(word.text)
 			}
 			reached++ // a space before the next bar
-			runs = run(runs, normal, " ")
+			runs = appendRun(runs, normal, " ")
 		}
-		p.emit(runs)
+		p.writeRuns(runs)
 	}
 }
 
@@ -433,9 +432,8 @@ type progressRow struct {
 	fell  map[raftdiag.NodeID]bool // match is lower than in the row before
 }
 
-// note collects the progress that a leader prints, one row for each time at which
-// it prints other numbers.
-func (c *Columns) note(n *columnNode, at cell, e *raftdiag.Event) {
+// addProgress collects a leader's progress lines, with one row each time the numbers change.
+func (c *Columns) addProgress(n *columnNode, at cell, e *raftdiag.Event) {
 	if e.Kind != raftdiag.ProgressRow || e.Peer == n.id || !e.Has(raftdiag.HasMatch) && !e.Has(raftdiag.HasNext) {
 		return
 	}
@@ -461,7 +459,7 @@ func (c *Columns) closeRow(n *columnNode) {
 		return
 	}
 	n.touched = nil
-	if maps.Equal(n.progress, n.before) || !c.within(n.at.order, n.at.order) {
+	if maps.Equal(n.progress, n.before) || !c.isInRange(n.at.order, n.at.order) {
 		return
 	}
 	row := progressRow{at: n.at, peers: maps.Clone(n.progress), fell: map[raftdiag.NodeID]bool{}}
@@ -486,7 +484,7 @@ func (c *Columns) drawProgress(p *page) {
 	peers, leaders, width, fell := map[raftdiag.NodeID]bool{}, len("leader"), 0, false
 	name := func(id raftdiag.NodeID) string {
 		if k := slices.IndexFunc(c.nodes, func(n *columnNode) bool { return n.id == id && n.name != id.String() }); k >= 0 {
-			return p.show(c.nodes[k].name)
+			return p.displayText(c.nodes[k].name)
 		}
 		return "node " + id.String()
 	}
@@ -502,11 +500,11 @@ func (c *Columns) drawProgress(p *page) {
 		if r.fell[peer] {
 			t += " ✗"
 		}
-		return p.show(t)
+		return p.displayText(t)
 	}
 	for i := range c.rows {
 		r := &c.rows[i]
-		leaders = max(leaders, lipgloss.Width(p.show(c.nodes[r.at.node].name)))
+		leaders = max(leaders, lipgloss.Width(p.displayText(c.nodes[r.at.node].name)))
 		fell = fell || len(r.fell) > 0
 		for peer := range r.peers {
 			peers[peer] = true
@@ -515,36 +513,36 @@ func (c *Columns) drawProgress(p *page) {
 	}
 	p.section("Match and next of each follower")
 	if fell {
-		p.wrap([]span{say(normal, "  ")}, say(bad, "✗ match decreased, which Raft forbids within a term"))
+		p.wrap([]span{styled(normal, "  ")}, styled(bad, "✗ match decreased, which Raft forbids within a term"))
 	}
 	many := max((p.width-clockWidth-leaders)/(width+2), 1)
 	for list := range slices.Chunk(slices.Sorted(maps.Keys(peers)), many) {
 		p.blank()
 		runs := []span{{text: strings.Repeat(" ", clockWidth) + pad("leader", leaders), tone: strong}}
 		for _, peer := range list {
-			runs = run(runs, strong, "  "+pad(name(peer), width))
+			runs = appendRun(runs, strong, "  "+pad(name(peer), width))
 		}
-		p.emit(runs)
+		p.writeRuns(runs)
 		day := ""
 		var before string
 		for i := range c.rows {
 			r := &c.rows[i]
 			e := &raftdiag.Event{Time: r.at.time}
-			runs := []span{{text: pad(p.show(c.nodes[r.at.node].name), leaders)}}
+			runs := []span{{text: pad(p.displayText(c.nodes[r.at.node].name), leaders)}}
 			for _, peer := range list {
 				t := normal
 				if r.fell[peer] {
 					t = bad
 				}
-				runs = run(runs, t, "  "+pad(text(r, peer), width))
+				runs = appendRun(runs, t, "  "+pad(text(r, peer), width))
 			}
 			if now := fmt.Sprint(runs); now == before {
 				continue // what changed stands in another part of the table
 			} else {
 				before = now
 			}
-			p.day(e, &day)
-			p.emit(append([]span{{text: timeOf(e) + " ", tone: faint}}, runs...))
+			p.writeDateChange(e, &day)
+			p.writeRuns(append([]span{{text: timeOf(e) + " ", tone: faint}}, runs...))
 		}
 	}
 }

@@ -15,9 +15,9 @@ type statement struct {
 	turn   bool // the node's role, term or leader changed
 }
 
-// read words an event, and what it shows to have changed since the node's last
-// one. An event that tells nothing new has no statement.
-func (n *columnNode) read(e *raftdiag.Event, fate func(raftdiag.Position) raftdiag.Fate) []statement {
+// describeEvent describes an event and the state changes that it shows. An event with nothing new
+// yields no statement.
+func (n *columnNode) describeEvent(e *raftdiag.Event, fate func(raftdiag.Position) raftdiag.Fate) []statement {
 	var out []statement
 	add := func(t Topic, format string, args ...any) {
 		out = append(out, statement{topics: t, text: fmt.Sprintf(format, args...)})
@@ -38,20 +38,20 @@ func (n *columnNode) read(e *raftdiag.Event, fate func(raftdiag.Position) raftdi
 		}
 		return []statement{{topics: Nodes, text: text, turn: true}}
 	case raftdiag.Stopped:
-		add(Nodes, "stops%s", because(e))
+		add(Nodes, "stops%s", reasonSuffix(e))
 	case raftdiag.Panicked:
-		add(Nodes|Trouble, "panics%s", because(e))
+		add(Nodes|Trouble, "panics%s", reasonSuffix(e))
 	case raftdiag.State, raftdiag.Ready, raftdiag.HardStateSaved, raftdiag.RoleChanged, raftdiag.LogRow:
-		out = n.state(e)
+		out = n.describeState(e)
 	case raftdiag.Sent:
 		n.sends = true
-		out = append(out, n.message(e, "→", e.To, e.Has(raftdiag.HasTo), fate(e.Pos)))
+		out = append(out, n.describeMessage(e, "→", e.To, e.Has(raftdiag.HasTo), fate(e.Pos)))
 	case raftdiag.HandedOver:
 		if e.Has(raftdiag.HasType) && !n.sends {
-			out = append(out, n.message(e, "→", e.To, e.Has(raftdiag.HasTo), fate(e.Pos)))
+			out = append(out, n.describeMessage(e, "→", e.To, e.Has(raftdiag.HasTo), fate(e.Pos)))
 		}
 	case raftdiag.Received:
-		out = append(out, n.message(e, "←", e.From, e.Has(raftdiag.HasFrom), ""))
+		out = append(out, n.describeMessage(e, "←", e.From, e.Has(raftdiag.HasFrom), ""))
 	case raftdiag.SendFailed, raftdiag.StepFailed:
 		way, peer, failed := "→", e.To, "send failed"
 		if e.Kind == raftdiag.StepFailed {
@@ -59,8 +59,8 @@ func (n *columnNode) read(e *raftdiag.Event, fate func(raftdiag.Position) raftdi
 		} else if !e.Has(raftdiag.HasTo) {
 			peer = e.Peer
 		}
-		s := n.message(e, way, peer, true, "")
-		add(s.topics|Trouble, "%s %s%s", s.text, failed, because(e))
+		s := n.describeMessage(e, way, peer, true, "")
+		add(s.topics|Trouble, "%s %s%s", s.text, failed, reasonSuffix(e))
 	case raftdiag.Appended:
 		if last := max(e.Index, e.Last); last > 0 {
 			add(Replication, "appends up to %d", last)
@@ -70,17 +70,17 @@ func (n *columnNode) read(e *raftdiag.Event, fate func(raftdiag.Position) raftdi
 			add(Replication, "proposes %d", e.Index)
 		}
 	case raftdiag.ProposalDropped:
-		add(Replication|Trouble, "drops a proposal%s", because(e))
+		add(Replication|Trouble, "drops a proposal%s", reasonSuffix(e))
 	case raftdiag.ProposalTimedOut:
 		text := "proposal times out"
 		if e.Has(raftdiag.HasIndex) {
 			text += fmt.Sprintf(" at %d", e.Index)
 		}
-		add(Commits|Trouble, "%s%s", text, because(e))
+		add(Commits|Trouble, "%s%s", text, reasonSuffix(e))
 	case raftdiag.Committed:
-		out = n.commits(max(e.Last, e.Commit), false)
+		out = n.describeCommit(max(e.Last, e.Commit), false)
 	case raftdiag.EntryCommitted:
-		out = n.commits(e.Index, false)
+		out = n.describeCommit(e.Index, false)
 	case raftdiag.Applied:
 		if e.Index != n.applied {
 			n.applied = e.Index
@@ -97,30 +97,30 @@ func (n *columnNode) read(e *raftdiag.Event, fate func(raftdiag.Position) raftdi
 	case raftdiag.SnapshotInstalled:
 		add(Replication, "installs snapshot %d", e.Index)
 	case raftdiag.Misconfigured:
-		add(Nodes|Trouble, "is misconfigured%s", because(e))
+		add(Nodes|Trouble, "is misconfigured%s", reasonSuffix(e))
 	case raftdiag.Slow:
-		add(Trouble, "slow, %s%s", short(e.Duration), because(e))
+		add(Trouble, "slow, %s%s", formatDuration(e.Duration), reasonSuffix(e))
 	case raftdiag.StorageFailed:
-		add(Replication|Trouble, "storage error%s", because(e))
+		add(Replication|Trouble, "storage error%s", reasonSuffix(e))
 	case raftdiag.ApplyFailed:
-		add(Commits|Trouble, "apply error%s", because(e))
+		add(Commits|Trouble, "apply error%s", reasonSuffix(e))
 	case raftdiag.Garbled:
-		add(Trouble, "malformed line%s", because(e))
+		add(Trouble, "malformed line%s", reasonSuffix(e))
 	case raftdiag.RuleBroken:
-		add(Trouble, "violation%s", because(e))
+		add(Trouble, "violation%s", reasonSuffix(e))
 	}
 	return out
 }
 
-func because(e *raftdiag.Event) string {
+func reasonSuffix(e *raftdiag.Event) string {
 	if e.Text == "" {
 		return ""
 	}
 	return ": " + e.Text
 }
 
-// state words what a sample of a node's state shows to have changed.
-func (n *columnNode) state(e *raftdiag.Event) []statement {
+// describeState describes what changed in a sample of a node's state.
+func (n *columnNode) describeState(e *raftdiag.Event) []statement {
 	var out []statement
 	role, term, lead := n.role, n.term, n.lead
 	if e.Has(raftdiag.HasRole) && e.Role != raftdiag.UnknownRole {
@@ -161,13 +161,13 @@ func (n *columnNode) state(e *raftdiag.Event) []statement {
 	}
 	if e.Has(raftdiag.HasCommit) {
 		// What is stored or taken from Raft may be older than the last sample.
-		out = append(out, n.commits(e.Commit, e.Kind == raftdiag.State || e.Kind == raftdiag.LogRow)...)
+		out = append(out, n.describeCommit(e.Commit, e.Kind == raftdiag.State || e.Kind == raftdiag.LogRow)...)
 	}
 	return out
 }
 
-// commits words a new commit index. A lower one counts only in a sample.
-func (n *columnNode) commits(to raftdiag.Index, sample bool) []statement {
+// describeCommit describes a new commit index. A lower one counts only in a state sample.
+func (n *columnNode) describeCommit(to raftdiag.Index, sample bool) []statement {
 	was := n.commit
 	switch {
 	case to > was:
@@ -180,8 +180,8 @@ func (n *columnNode) commits(to raftdiag.Index, sample bool) []statement {
 	return nil
 }
 
-// message words a message with an arrow to or from its peer.
-func (n *columnNode) message(e *raftdiag.Event, way string, peer raftdiag.NodeID, known bool, f raftdiag.Fate) statement {
+// describeMessage describes a message, with an arrow to or from its peer.
+func (n *columnNode) describeMessage(e *raftdiag.Event, way string, peer raftdiag.NodeID, known bool, f raftdiag.Fate) statement {
 	s := statement{topics: Replication}
 	term := e.Has(raftdiag.HasTerm) && e.Term != 0 && n.term != 0 && e.Term != n.term
 	entries := e.Has(raftdiag.HasEntries)
@@ -246,7 +246,7 @@ func (n *columnNode) message(e *raftdiag.Event, way string, peer raftdiag.NodeID
 		s.text += fmt.Sprintf(", term %d", e.Term)
 	}
 	if f != "" {
-		word, _, _ := fate(f)
+		word, _, _ := describeFate(f)
 		s.text += " " + word
 		s.topics |= Trouble
 	}

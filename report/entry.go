@@ -26,16 +26,16 @@ func Entry(w io.Writer, transcripts []raftdiag.Transcript, o Options) error {
 	}
 	p := newPage(o)
 	if len(transcripts) == 0 {
-		p.line(say(warn, "These logs contain no Raft messages or proposals."))
+		p.line(styled(warn, "These logs contain no Raft messages or proposals."))
 	}
 	for i := range transcripts {
 		if i > 0 {
 			p.blank()
 		}
 		t, top := &transcripts[i], p.height()
-		if p.entry(t); len(t.Passages) > 0 {
+		if p.writeEntry(t); len(t.Passages) > 0 {
 			p.blank()
-			p.resends(t.Passages, entryRows-(p.height()-top))
+			p.writeMessageGroups(t.Passages, entryRows-(p.height()-top))
 		}
 	}
 	_, err := io.WriteString(w, p.b.String())
@@ -54,37 +54,37 @@ func milestones(n *raftdiag.EntryProgress) []*raftdiag.Milestone {
 	return []*raftdiag.Milestone{n.Sent, n.Received, n.Acknowledged, n.Committed, n.Applied}
 }
 
-// entry writes the outcome of an entry and the table of nodes.
-func (p *page) entry(t *raftdiag.Transcript) {
+// writeEntry writes the outcome of an entry and the table of nodes.
+func (p *page) writeEntry(t *raftdiag.Transcript) {
 	x := t.Entry
 	title := fmt.Sprintf("Entry %d", x.Index)
 	if t.Group != "" {
 		title += " of group " + groupName(t.Group)
 	}
 	if !showsEntry(*t) {
-		p.wrap(nil, say(warn, title+" does not appear in these logs."))
+		p.wrap(nil, styled(warn, title+" does not appear in these logs."))
 		return
 	}
-	p.wrap(nil, say(strong, title+":"), entryOutcome(x))
+	p.wrap(nil, styled(strong, title+":"), entryOutcome(x))
 	if origin := entryOrigin(x); origin != "" {
-		p.wrap(nil, say(normal, origin))
+		p.wrap(nil, styled(normal, origin))
 	}
 	p.blank()
 	rows := entryTable(x, clockTime)
 	if tableWidth(rows) > p.width {
 		if start := firstMilestone(x); start != nil {
 			rows = entryTable(x, func(e *raftdiag.Event) string { return offsetFrom(start, e) })
-			p.wrap([]span{say(normal, "  ")}, say(faint, "Times are relative to "+timeOf(start)+"."))
+			p.wrap([]span{styled(normal, "  ")}, styled(faint, "Times are relative to "+timeOf(start)+"."))
 		}
 	}
-	p.grid(rows)
+	p.writeGrid(rows)
 	legend := "ACKNOWLEDGED: the leader received the ack. -: not logged."
 	if slices.ContainsFunc(x.Nodes, func(n raftdiag.EntryProgress) bool {
 		return slices.ContainsFunc(milestones(&n), func(m *raftdiag.Milestone) bool { return m != nil && m.OrEarlier })
 	}) {
 		legend += " <: at or before."
 	}
-	p.wrap([]span{say(normal, "  ")}, say(faint, legend))
+	p.wrap([]span{styled(normal, "  ")}, styled(faint, legend))
 }
 
 func entryOutcome(x *raftdiag.EntryPath) span {
@@ -99,17 +99,17 @@ func entryOutcome(x *raftdiag.EntryPath) span {
 	}
 	switch {
 	case committed == applied && applied > 0:
-		return sayf(good, "committed and applied on %d of %s.", applied, phrase.CountOf(len(x.Nodes), "node"))
+		return styledf(good, "committed and applied on %d of %s.", applied, phrase.CountOf(len(x.Nodes), "node"))
 	case committed > 0 && applied > 0:
-		return sayf(good, "committed on %d and applied on %d of %s.", committed, applied, phrase.CountOf(len(x.Nodes), "node"))
+		return styledf(good, "committed on %d and applied on %d of %s.", committed, applied, phrase.CountOf(len(x.Nodes), "node"))
 	case committed > 0:
-		return sayf(good, "committed on %d of %s.", committed, phrase.CountOf(len(x.Nodes), "node"))
+		return styledf(good, "committed on %d of %s.", committed, phrase.CountOf(len(x.Nodes), "node"))
 	case applied > 0:
-		return sayf(good, "applied on %d of %s.", applied, phrase.CountOf(len(x.Nodes), "node"))
+		return styledf(good, "applied on %d of %s.", applied, phrase.CountOf(len(x.Nodes), "node"))
 	case len(x.Leaders) > 0 && x.Leaders[len(x.Leaders)-1].Fate == "stuck":
-		return say(badStrong, "stuck, not committed when the logs end.")
+		return styled(badStrong, "stuck, not committed when the logs end.")
 	}
-	return say(warn, "no log shows that it committed.")
+	return styled(warn, "no log shows that it committed.")
 }
 
 // entryOrigin says which leader last created an entry at the index, and which did so before.
@@ -122,7 +122,7 @@ func entryOrigin(x *raftdiag.EntryPath) string {
 		if l.Term == nil {
 			return ""
 		}
-		return " in term " + number(l.Term)
+		return " in term " + formatNumber(l.Term)
 	}
 	last := &created[len(created)-1]
 	text := "Leader " + last.Leader.String() + " appended it" + in(last)
@@ -157,29 +157,29 @@ var stops = map[raftdiag.EntryStop]struct {
 func entryTable(x *raftdiag.EntryPath, when func(*raftdiag.Event) string) [][]span {
 	var head []span
 	for _, name := range []string{"NODE", "SENT", "RECEIVED", "ACKNOWLEDGED", "COMMITTED", "APPLIED"} {
-		head = append(head, say(faint, name))
+		head = append(head, styled(faint, name))
 	}
 	rows := [][]span{head}
 	for i := range x.Nodes {
 		n := &x.Nodes[i]
 		isLeader := len(x.Leaders) > 0 && x.Leaders[len(x.Leaders)-1].Leader == n.Node
-		row := []span{say(strong, n.Node.String())}
+		row := []span{styled(strong, n.Node.String())}
 		stop, isStopped := stops[n.Stopped]
 		for k, m := range milestones(n) {
-			cell := say(faint, "-")
+			cell := styled(faint, "-")
 			switch isOwnLine := k != 0 && k != 2; {
 			case m != nil && m.At != nil && m.OrEarlier:
-				cell = say(normal, "<"+when(m.At))
+				cell = styled(normal, "<"+when(m.At))
 			case m != nil && m.At != nil:
-				cell = say(normal, when(m.At))
+				cell = styled(normal, when(m.At))
 			case isStopped && stop.column == k:
-				cell = say(badStrong, stop.words)
+				cell = styled(badStrong, stop.words)
 			case isLeader && k == 0:
-				cell = say(faint, "(leader)")
+				cell = styled(faint, "(leader)")
 			case isLeader && k <= 2:
-				cell = say(faint, "")
+				cell = styled(faint, "")
 			case isOwnLine && !n.Logged:
-				cell = say(faint, "no log")
+				cell = styled(faint, "no log")
 			}
 			row = append(row, cell)
 		}
@@ -233,8 +233,8 @@ func tableWidth(rows [][]span) (width int) {
 	return width
 }
 
-// grid writes rows in aligned columns.
-func (p *page) grid(rows [][]span) {
+// writeGrid writes rows in aligned columns.
+func (p *page) writeGrid(rows [][]span) {
 	widths := columnWidths(rows)
 	for _, row := range rows {
 		var line []span
@@ -248,8 +248,8 @@ func (p *page) grid(rows [][]span) {
 	}
 }
 
-// A resend is the messages of one type, term and fate from one node to another.
-type resend struct {
+// A messageGroup identifies the messages of one type, term and fate from one node to another.
+type messageGroup struct {
 	from, to raftdiag.NodeID
 	kind     raftdiag.MessageType
 	term     raftdiag.Term
@@ -257,13 +257,14 @@ type resend struct {
 	fate     raftdiag.Fate
 }
 
-// resends writes the messages in groups, in about as many rows as are left. Messages that were not delivered get the room first.
-func (p *page) resends(list []raftdiag.Passage, room int) {
-	var order []resend
-	groups := map[resend][]*raftdiag.Event{}
+// writeMessageGroups writes the messages in groups, in about as many rows as are left. Messages
+// that were not delivered get the room first.
+func (p *page) writeMessageGroups(list []raftdiag.Passage, room int) {
+	var order []messageGroup
+	groups := map[messageGroup][]*raftdiag.Event{}
 	for i := range list {
-		if e := event(&list[i]); e != nil {
-			k := resend{cmp.Or(e.From, e.Node), cmp.Or(e.To, e.Node), e.Type, e.Term, e.Reject, list[i].Fate}
+		if e := sendOrReceive(&list[i]); e != nil {
+			k := messageGroup{cmp.Or(e.From, e.Node), cmp.Or(e.To, e.Node), e.Type, e.Term, e.Reject, list[i].Fate}
 			if groups[k] = append(groups[k], e); len(groups[k]) == 1 {
 				order = append(order, k)
 			}
@@ -271,15 +272,16 @@ func (p *page) resends(list []raftdiag.Passage, room int) {
 	}
 	const frame, fewest = 2, 3 // the heading and the last row; groups
 	shown := slices.Clone(order)
-	isRoutine := func(k resend) int {
-		if _, _, t := fate(k.fate); t == badStrong || k.reject {
+	isRoutine := func(k messageGroup) int {
+		if _, _, t := describeFate(k.fate); t == badStrong || k.reject {
 			return 0
 		}
 		return 1
 	}
-	slices.SortStableFunc(shown, func(a, b resend) int { return isRoutine(a) - isRoutine(b) })
+	slices.SortStableFunc(shown, func(a, b messageGroup) int { return isRoutine(a) - isRoutine(b) })
 	shown = shown[:min(len(shown), max(room-frame, fewest))]
-	rows := [][]span{{say(faint, "FIRST"), say(faint, "LAST"), say(faint, "COUNT"), say(faint, "MESSAGE"), say(faint, "RESULT")}}
+	rows := [][]span{{styled(faint, "FIRST"), styled(faint, "LAST"), styled(faint, "COUNT"), styled(faint, "MESSAGE"),
+		styled(faint, "RESULT")}}
 	for _, k := range order {
 		if !slices.Contains(shown, k) {
 			continue
@@ -295,22 +297,22 @@ func (p *page) resends(list []raftdiag.Passage, room int) {
 		if k.term > 0 {
 			message += fmt.Sprintf(" term %d", k.term)
 		}
-		word, _, t := fate(k.fate)
+		word, _, t := describeFate(k.fate)
 		if k.fate == raftdiag.InFlight { // it may not have been sent yet
 			word = "logs end first"
 		}
-		rows = append(rows, []span{say(normal, clockTime(events[0])), say(normal, last), say(normal, phrase.Count(len(events))),
-			say(normal, message), say(t, strings.ToLower(word))})
+		rows = append(rows, []span{styled(normal, clockTime(events[0])), styled(normal, last), styled(normal, phrase.Count(len(events))),
+			styled(normal, message), styled(t, strings.ToLower(word))})
 	}
 	if tableWidth(rows) > p.width {
 		for i := range rows {
 			rows[i] = slices.Delete(rows[i], 1, 2)
 		}
 	}
-	p.grid(rows)
+	p.writeGrid(rows)
 	more := "Add --full to list"
 	if left := len(order) - len(shown); left > 0 {
 		more = phrase.CountOf(left, "row") + " omitted. " + more
 	}
-	p.line(sayf(faint, "  %s %s.", more, plural(len(list), "the message", "all "+phrase.Count(len(list))+" messages")))
+	p.line(styledf(faint, "  %s %s.", more, plural(len(list), "the message", "all "+phrase.Count(len(list))+" messages")))
 }

@@ -32,8 +32,8 @@ func headOf(r *raftdiag.Report) head {
 	return h
 }
 
-// of returns the head of one group of the same report.
-func (h head) of(g *raftdiag.Group) head {
+// forGroup returns the head of one group of the same report.
+func (h head) forGroup(g *raftdiag.Group) head {
 	if g != h.group {
 		h.answer, h.group = h.source.OfGroup(g), g
 	}
@@ -45,15 +45,15 @@ func (h head) of(g *raftdiag.Group) head {
 func (h head) plainLines() []string {
 	const mostProcedure = 1500 // bytes
 	s := screen.Of(h.source, h.report, h.answer, h.group, screen.Options{})
-	lines := []string{string(s.Label) + ": " + capped(s.Headline)}
+	lines := []string{string(s.Label) + ": " + capText(s.Headline)}
 	for _, line := range s.Lines {
-		lines = append(lines, capped(line))
+		lines = append(lines, capText(line))
 	}
 	for _, x := range s.Hypotheses {
-		lines = append(lines, strings.Join(strings.Fields(x.Mark.Glyph()+" "+x.ID+" "+x.Name), " ")+": "+capped(x.Counts))
+		lines = append(lines, strings.Join(strings.Fields(x.Mark.Glyph()+" "+x.ID+" "+x.Name), " ")+": "+capText(x.Counts))
 	}
 	for _, x := range s.Evidence[:min(len(s.Evidence), screenEvidence)] {
-		lines = append(lines, fmt.Sprintf("Evidence: %s:%d: %s", capped(x.Source), x.Line, logtext.Shorten(Safe(x.Text), 200, "…")))
+		lines = append(lines, fmt.Sprintf("Evidence: %s:%d: %s", capText(x.Source), x.Line, logtext.Shorten(Safe(x.Text), 200, "…")))
 	}
 	pointers := s.Pointers
 	if p := s.Next; p != nil && len(strings.Join(p.Lines(), "")) > mostProcedure {
@@ -66,33 +66,33 @@ func (h head) plainLines() []string {
 		lines = append(lines, "Next step: "+strings.Join(whole, "\n"))
 	}
 	for _, p := range pointers {
-		lines = append(lines, logtext.Defuse(capped(p.Text))+" "+p.Reference())
+		lines = append(lines, logtext.Defuse(capText(p.Text))+" "+p.Reference())
 	}
 	for _, n := range s.Notes {
-		lines = append(lines, string(n.Kind)+": "+capped(n.Text))
+		lines = append(lines, string(n.Kind)+": "+capText(n.Text))
 	}
 	return lines
 }
 
-// A notable is one finding as CI platforms show them: with a level and a rule.
-type notable struct {
+// A ciFinding is one finding as CI platforms show them: with a level and a rule.
+type ciFinding struct {
 	*raftdiag.Answer
 	verdict raftdiag.RunVerdict // that it stands for
 	rule    string              // a name that raftdiag explain knows; empty if there is none
 	title   string              // what the name means
 }
 
-// notables are the findings of a group, its answer first. A healthy group has none.
-func notables(h head) []notable {
+// listCIFindings returns the findings of a group, its answer first. A healthy group has none.
+func listCIFindings(h head) []ciFinding {
 	g := h.group
 	if g.Verdict == raftdiag.Healthy {
 		return nil
 	}
-	out := []notable{newNotable(g, h.answer, g.Verdict)}
+	out := []ciFinding{newNotable(g, h.answer, g.Verdict)}
 	mainViolation, mainEpisode := answer.MainFinding(g)
 	for i := range g.Violations {
 		v := &g.Violations[i]
-		if v == mainViolation || slices.ContainsFunc(out, func(n notable) bool { return n.rule == v.Name }) {
+		if v == mainViolation || slices.ContainsFunc(out, func(n ciFinding) bool { return n.rule == v.Name }) {
 			continue
 		}
 		a := h.source.OfViolation(g, v)
@@ -110,8 +110,8 @@ func notables(h head) []notable {
 }
 
 // newNotable gives an answer the rule of its cause, else that of its failure point.
-func newNotable(g *raftdiag.Group, a *raftdiag.Answer, verdict raftdiag.RunVerdict) notable {
-	n := notable{Answer: a, verdict: verdict, rule: cmp.Or(deref(a.Cause), deref(a.FailurePoint))}
+func newNotable(g *raftdiag.Group, a *raftdiag.Answer, verdict raftdiag.RunVerdict) ciFinding {
+	n := ciFinding{Answer: a, verdict: verdict, rule: cmp.Or(deref(a.Cause), deref(a.FailurePoint))}
 	n.title = pointWords[n.rule]
 	for _, v := range g.Violations {
 		if v.Name == n.rule {
@@ -120,9 +120,9 @@ func newNotable(g *raftdiag.Group, a *raftdiag.Answer, verdict raftdiag.RunVerdi
 	}
 	for i := 0; i < len(g.Episodes) && a.Cause != nil && n.title == ""; i++ {
 		if causes := g.Episodes[i].Causes; len(causes) > 0 && causes[0].Name == n.rule {
-			n.title = called(n.rule, causes[0].Title)
+			n.title = titleOrName(n.rule, causes[0].Title)
 		}
 	}
-	n.title = called(n.rule, n.title)
+	n.title = titleOrName(n.rule, n.title)
 	return n
 }

@@ -37,8 +37,8 @@ type medium interface {
 	gates(picture)
 }
 
-// A full is the layout of the full report. Each quoted line and each procedure appears once.
-type full struct {
+// A fullReport is the layout of the full report. Each quoted line and each procedure appears once.
+type fullReport struct {
 	medium
 	report     *raftdiag.Report
 	source     *answer.Source
@@ -47,21 +47,21 @@ type full struct {
 }
 
 func writeFull(m medium, r *raftdiag.Report) {
-	f := &full{medium: m, report: r, source: answer.NewSource(r), quoted: map[raftdiag.Position]bool{}}
+	f := &fullReport{medium: m, report: r, source: answer.NewSource(r), quoted: map[raftdiag.Position]bool{}}
 	if a, g := f.source.OfReport(); a == nil {
 		m.nothingRead(r)
 	} else {
-		f.answer(a, g)
-		f.groups(g)
+		f.writeAnswer(a, g)
+		f.writeGroups(g)
 		if g != nil {
-			f.history(g.History)
+			f.writeHistory(g.History)
 		}
 	}
-	f.inputs()
+	f.writeInputs()
 }
 
-// answer writes the first screen with nothing left out.
-func (f *full) answer(a *raftdiag.Answer, g *raftdiag.Group) {
+// writeAnswer writes the first screen with nothing left out.
+func (f *fullReport) writeAnswer(a *raftdiag.Answer, g *raftdiag.Group) {
 	s := screen.Of(f.source, f.report, a, g, screen.Options{})
 	f.head(s)
 	if len(s.Evidence) > 0 {
@@ -73,7 +73,7 @@ func (f *full) answer(a *raftdiag.Answer, g *raftdiag.Group) {
 	}
 	verdict := string(*f.report.Verdict)
 	if worst, _ := Worst(f.report); worst != nil && worst.Verdict != raftdiag.Healthy {
-		verdict += " (" + headline(worst) + ")"
+		verdict += " (" + describeProblem(worst) + ")"
 	}
 	notes := slices.DeleteFunc(slices.Concat(s.Notes, s.Details), func(n screen.Note) bool { return n.Kind == screen.InputNote })
 	f.blank()
@@ -86,7 +86,7 @@ func (f *full) answer(a *raftdiag.Answer, g *raftdiag.Group) {
 	}
 }
 
-func (f *full) writeProcedure(p screen.Procedure) {
+func (f *fullReport) writeProcedure(p screen.Procedure) {
 	f.procedures = append(f.procedures, p)
 	p.Number = len(f.procedures)
 	f.blank()
@@ -94,10 +94,10 @@ func (f *full) writeProcedure(p screen.Procedure) {
 }
 
 // otherProcedures writes the remedies of a group's worst episode that no earlier procedure covers, and its probe.
-func (f *full) otherProcedures(g *raftdiag.Group) {
+func (f *fullReport) otherProcedures(g *raftdiag.Group) {
 	var list []screen.Procedure
 	question := g.ToDecide
-	if e := worst(g); e != nil {
+	if e := worstEpisode(g); e != nil {
 		question = cmp.Or(e.ToDecide, question)
 		for _, m := range e.Remedies {
 			if len(m.Steps) > 0 && (m.Cause != "" || question == nil || question.Run == "") {
@@ -128,12 +128,12 @@ func listRisks(p screen.Procedure) [][2]string {
 	return slices.DeleteFunc(facts, func(fact [2]string) bool { return fact[1] == "" })
 }
 
-// groups writes one group of each kind of finding. main is that of the answer.
-func (f *full) groups(main *raftdiag.Group) {
-	groups := ranked(f.report)
-	kinds := classes(groups)
+// writeGroups writes one group of each kind of finding. main is that of the answer.
+func (f *fullReport) writeGroups(main *raftdiag.Group) {
+	groups := groupsWorstFirst(f.report)
+	kinds := classifyGroups(groups)
 	if len(groups) > 1 {
-		f.overview(kinds, sum(groups))
+		f.writeOverview(kinds, countGroups(groups))
 	}
 	shown := 0
 	for _, k := range kinds {
@@ -142,7 +142,7 @@ func (f *full) groups(main *raftdiag.Group) {
 		}
 		for _, g := range k.groups {
 			if shown++; shown <= maxKinds {
-				f.group(g, k, g == main)
+				f.writeGroup(g, k, g == main)
 			}
 			if k.verdict != raftdiag.Healthy {
 				break
@@ -151,12 +151,12 @@ func (f *full) groups(main *raftdiag.Group) {
 	}
 	if shown > maxKinds {
 		f.blank()
-		f.paragraph(sayf(warn, "%s more are not shown. Select one with --group NAME, or see the JSON report.", phrase.Count(shown-maxKinds)))
+		f.paragraph(styledf(warn, "%s more are not shown. Select one with --group NAME, or see the JSON report.", phrase.Count(shown-maxKinds)))
 	}
 }
 
-// overview counts the groups by their finding.
-func (f *full) overview(kinds []class, total int) {
+// writeOverview counts the groups by their finding.
+func (f *fullReport) writeOverview(kinds []groupClass, total int) {
 	var rows [][]span
 	for _, k := range kinds[:min(len(kinds), 2*maxKinds)] {
 		var names []string
@@ -166,22 +166,22 @@ func (f *full) overview(kinds []class, total int) {
 		if len(k.groups) > len(names) {
 			names = append(names, "...")
 		}
-		rows = append(rows, []span{say(verdictTone(k.verdict), string(k.verdict)), say(normal, phrase.Count(k.size())),
-			say(normal, k.title+": "+strings.Join(names, ", "))})
+		rows = append(rows, []span{styled(verdictTone(k.verdict), string(k.verdict)), styled(normal, phrase.Count(k.size())),
+			styled(normal, k.title+": "+strings.Join(names, ", "))})
 	}
 	f.title(phrase.Count(total) + " groups")
 	f.table([]string{"verdict", "groups", "finding"}, rows)
 	f.leftOut(len(kinds) - len(rows))
 }
 
-func (f *full) leftOut(n int) {
+func (f *fullReport) leftOut(n int) {
 	if n > 0 {
-		f.paragraph(sayf(faint, "%s more in the JSON report.", phrase.Count(n)))
+		f.paragraph(styledf(faint, "%s more in the JSON report.", phrase.Count(n)))
 	}
 }
 
-// items writes a titled list of at most maxNotes items.
-func (f *full) items(title string, items [][]span) {
+// writeItems writes a titled list of at most maxNotes items.
+func (f *fullReport) writeItems(title string, items [][]span) {
 	if len(items) > 0 {
 		f.title(title)
 		f.list(items[:min(len(items), maxNotes)])
@@ -189,8 +189,8 @@ func (f *full) items(title string, items [][]span) {
 	}
 }
 
-// evidence writes at most limit lines that were not quoted yet.
-func (f *full) evidence(list []raftdiag.Quote, limit int) {
+// writeEvidence writes at most limit lines that were not quoted yet.
+func (f *fullReport) writeEvidence(list []raftdiag.Quote, limit int) {
 	var fresh []screen.Evidence
 	for _, q := range list {
 		if !f.quoted[q.Position()] {
@@ -203,8 +203,8 @@ func (f *full) evidence(list []raftdiag.Quote, limit int) {
 	}
 }
 
-// history writes how often each kind of event happened on the last days on which any did. The logs of one day have no such table.
-func (f *full) history(list []raftdiag.HistoryRow) {
+// writeHistory writes how often each kind of event happened on the last days on which any did. The logs of one day have no such table.
+func (f *fullReport) writeHistory(list []raftdiag.HistoryRow) {
 	seen := map[string]bool{}
 	for _, h := range list {
 		for _, d := range h.Days {
@@ -222,11 +222,11 @@ func (f *full) history(list []raftdiag.HistoryRow) {
 	}
 	var rows [][]span
 	for _, h := range list {
-		row := []span{say(normal, answer.NameHistoryRow(&h)), say(normal, phrase.Count(h.Count))}
-		row = append(row, slices.Repeat([]span{say(faint, "-")}, len(days))...)
+		row := []span{styled(normal, answer.NameHistoryRow(&h)), styled(normal, phrase.Count(h.Count))}
+		row = append(row, slices.Repeat([]span{styled(faint, "-")}, len(days))...)
 		for _, d := range h.Days {
 			if i := slices.Index(days, d.Day); i >= 0 {
-				row[2+i] = say(normal, phrase.Count(d.Count))
+				row[2+i] = styled(normal, phrase.Count(d.Count))
 			}
 		}
 		rows = append(rows, row)
@@ -240,11 +240,11 @@ func listLogs(r *raftdiag.Report) []raftdiag.Input {
 	return slices.DeleteFunc(slices.Clone(r.Inputs), func(in raftdiag.Input) bool { return in.IsPassedOver })
 }
 
-// inputs writes what was read. Of very many, those with errors come first.
-func (f *full) inputs() {
+// writeInputs writes what was read. Of very many, those with errors come first.
+func (f *fullReport) writeInputs() {
 	list := listLogs(f.report)
 	if len(list) > maxInputs {
-		slices.SortStableFunc(list, func(a, b raftdiag.Input) int { return cmp.Compare(severity(b), severity(a)) })
+		slices.SortStableFunc(list, func(a, b raftdiag.Input) int { return cmp.Compare(inputSeverity(b), inputSeverity(a)) })
 	}
 	var items, notes [][]span
 	for _, in := range list[:min(len(list), maxInputs)] {
@@ -253,18 +253,18 @@ func (f *full) inputs() {
 	if len(items) > 0 {
 		f.title(countOf(len(list), "input"))
 		if dir := commonDir(list); dir != "" {
-			f.paragraph(say(normal, "in"), span{text: dir, tone: place, literal: true, whole: true})
+			f.paragraph(styled(normal, "in"), span{text: dir, tone: place, literal: true, whole: true})
 		}
 		f.list(items)
 		f.leftOut(len(list) - len(items))
 	}
 	for _, n := range f.report.Notes {
-		notes = append(notes, []span{say(normal, n)})
+		notes = append(notes, []span{styled(normal, n)})
 	}
-	f.items("Notes on the inputs", notes)
+	f.writeItems("Notes on the inputs", notes)
 }
 
-func severity(in raftdiag.Input) int {
+func inputSeverity(in raftdiag.Input) int {
 	switch {
 	case in.Error != nil:
 		return 2
@@ -285,13 +285,13 @@ func describeInput(in raftdiag.Input) []span {
 	add(true, cmp.Or(in.Format, "format not recognised"))
 	add(true, countOf(in.Lines, "line")+", "+countOf(in.Events, "event"))
 	add(in.Incarnation > 1, countOf(in.Incarnation, "run"))
-	add(in.First != nil && in.Last != nil, clock(deref(in.First))+" to "+until(deref(in.First), deref(in.Last)))
+	add(in.First != nil && in.Last != nil, formatTime(deref(in.First))+" to "+formatEndTime(deref(in.First), deref(in.Last)))
 	add((in.First == nil || in.Last == nil) && in.Events > 0, "no timestamps")
 	add(in.Garbled > 0, phrase.Count(in.Garbled)+" garbled")
 	add(in.Unknown > 0, phrase.Count(in.Unknown)+" not attributed to a node")
-	item := []span{at(in.Source, 0), after(2, say(normal, strings.Join(facts, ", ")))}
+	item := []span{positionSpan(in.Source, 0), withLeadingSpaces(2, styled(normal, strings.Join(facts, ", ")))}
 	if in.Error != nil {
-		item = append(item, after(2, say(bad, "error: "+*in.Error)))
+		item = append(item, withLeadingSpaces(2, styled(bad, "error: "+*in.Error)))
 	}
 	return item
 }

@@ -12,75 +12,75 @@ import (
 	"github.com/raftdiag/raftdiag/internal/screen"
 )
 
-// group writes all about one group, which stands for its class unless that is healthy.
-func (f *full) group(g *raftdiag.Group, k class, isMain bool) {
+// writeGroup writes all about one group, which stands for its class unless that is healthy.
+func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass, isMain bool) {
 	name := groupName(g.Group)
 	if g.Group == "" && len(f.report.Groups) == 1 {
 		name = "Details"
 	}
 	f.rule(name, g.Verdict)
 	if others := k.size() - 1; others > 0 && g.Verdict != raftdiag.Healthy {
-		f.paragraph(sayf(faint, "Same finding in %s. Select one with --group NAME.", countOf(others, "more group")))
+		f.paragraph(styledf(faint, "Same finding in %s. Select one with --group NAME.", countOf(others, "more group")))
 	}
-	e := worst(g)
+	e := worstEpisode(g)
 	if e == nil && len(g.Violations) == 0 {
-		f.paragraph(say(normal, g.Summary))
+		f.paragraph(styled(normal, g.Summary))
 	}
 	for _, v := range g.Violations {
-		f.title("Impossible state: " + v.Name + involving(v.Nodes))
-		f.finding(v.Summary, v.Evidence, v.Rule, v.Remedy)
+		f.title("Impossible state: " + v.Name + describeNodes(v.Nodes))
+		f.writeFinding(v.Summary, v.Evidence, v.Rule, v.Remedy)
 	}
 	if e != nil {
-		f.episode(g, e)
+		f.writeEpisode(g, e)
 	}
 	if !isMain && g.Verdict != raftdiag.Healthy {
 		f.otherProcedures(g)
 	}
 	if g.Verdict != raftdiag.Healthy || len(f.report.Groups) == 1 {
-		f.hypotheses(g, e)
-		f.episodes(g)
-		f.leaders(g)
-		f.nodes(g)
+		f.writeHypotheses(g, e)
+		f.writeEpisodeList(g)
+		f.writeLeaders(g)
+		f.writeNodes(g)
 	}
-	f.missing(g)
+	f.writeMissingEvidence(g)
 	for i, n := range g.Notes[:min(len(g.Notes), maxNotes)] {
 		if i == 0 {
 			f.title("Notes")
 		}
-		f.paragraph(say(strong, n.Name+":"), say(normal, n.Summary))
-		f.evidence(n.Evidence, 2)
+		f.paragraph(styled(strong, n.Name+":"), styled(normal, n.Summary))
+		f.writeEvidence(n.Evidence, 2)
 	}
 	f.leftOut(len(g.Notes) - maxNotes)
 }
 
-// finding writes a cause or a violation.
-func (f *full) finding(summary string, evidence []raftdiag.Quote, rule, remedy string) {
+// writeFinding writes a cause or a violation.
+func (f *fullReport) writeFinding(summary string, evidence []raftdiag.Quote, rule, remedy string) {
 	if summary != "" {
-		f.paragraph(say(normal, summary))
+		f.paragraph(styled(normal, summary))
 	}
-	f.evidence(evidence, maxQuotes)
+	f.writeEvidence(evidence, maxQuotes)
 	if rule != "" {
-		f.paragraph(say(strong, "Raft rule:"), say(normal, rule))
+		f.paragraph(styled(strong, "Raft rule:"), styled(normal, rule))
 	}
 	isWritten := func(p screen.Procedure) bool {
 		return strings.Contains(strings.ToLower(p.Title), strings.ToLower(strings.TrimSuffix(remedy, "."))) || strings.HasSuffix(remedy, p.Title)
 	}
 	if remedy != "" && !slices.ContainsFunc(f.procedures, isWritten) {
-		f.paragraph(say(strong, "Fix:"), say(normal, remedy))
+		f.paragraph(styled(strong, "Fix:"), styled(normal, remedy))
 	}
 }
 
-func (f *full) episode(g *raftdiag.Group, e *raftdiag.Episode) {
+func (f *fullReport) writeEpisode(g *raftdiag.Group, e *raftdiag.Episode) {
 	f.title("Incident: " + episodeTitle(e))
 	if !slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Summary == e.Summary }) {
-		f.paragraph(say(normal, e.Summary))
+		f.paragraph(styled(normal, e.Summary))
 	}
-	f.paragraph(append([]span{say(strong, "Impact:"), say(normal, impact(e)+", from")}, describeSpan(e)...)...)
+	f.paragraph(append([]span{styled(strong, "Impact:"), styled(normal, describeImpact(e)+", from")}, describeSpan(e)...)...)
 	if len(e.Causes) == 0 && len(e.Remedies) == 0 {
-		f.finding("", nil, "", e.Remedy)
+		f.writeFinding("", nil, "", e.Remedy)
 	}
 	if answer.FollowsEntry(e) {
-		f.gates(draw(e))
+		f.gates(newPicture(e))
 	}
 	for i, c := range e.Causes {
 		if slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Name == c.Name && v.Summary == c.Summary }) {
@@ -90,49 +90,49 @@ func (f *full) episode(g *raftdiag.Group, e *raftdiag.Episode) {
 		if len(e.Causes) > 1 {
 			label = fmt.Sprintf("Cause %d of %d: ", i+1, len(e.Causes))
 		}
-		f.title(label + c.Name + involving(c.Nodes))
+		f.title(label + c.Name + describeNodes(c.Nodes))
 		if slices.ContainsFunc(e.Remedies, func(m raftdiag.Remedy) bool { return m.Cause == c.Name && len(m.Steps) > 0 }) {
 			c.Remedy = "" // a procedure has it
 		}
-		f.finding(c.Summary, c.Evidence, c.Rule, c.Remedy)
+		f.writeFinding(c.Summary, c.Evidence, c.Rule, c.Remedy)
 	}
 	if e.FailurePoint == nil && len(e.Suspects) > 0 {
 		var rows [][]span
 		for _, x := range e.Suspects {
-			rows = append(rows, []span{say(normal, answer.WithID(x.Name)), sayf(normal, "%.2f", x.Score)})
+			rows = append(rows, []span{styled(normal, answer.WithID(x.Name)), styledf(normal, "%.2f", x.Score)})
 		}
 		f.title("Suspects, most likely first")
 		f.table([]string{"hypothesis", "score"}, rows)
 	}
-	f.followers(e)
+	f.writeFollowers(e)
 }
 
 // describeSpan says when an episode began and ended.
 func describeSpan(e *raftdiag.Episode) (out []span) {
 	if e.Start != nil {
-		out = append(out, together(normal, clock(*e.Start)))
+		out = append(out, keepTogether(normal, formatTime(*e.Start)))
 	}
 	if e.StartAt != nil {
-		out = append(out, at(e.StartAt.Source, e.StartAt.Line))
+		out = append(out, positionSpan(e.StartAt.Source, e.StartAt.Line))
 	}
 	if len(out) == 0 {
-		out = append(out, say(normal, "the start of the log"))
+		out = append(out, styled(normal, "the start of the log"))
 	}
-	switch took := between(e.Start, e.End); {
+	switch took := formatTimeRange(e.Start, e.End); {
 	case e.IsOngoing():
-		return append(out, say(normal, "to the end of the log"))
+		return append(out, styled(normal, "to the end of the log"))
 	case e.Start != nil && deref(e.End) == *e.Start:
 		return out
 	case took != "":
-		return append(out, say(normal, "for "+took))
+		return append(out, styled(normal, "for "+took))
 	case e.EndAt != nil:
-		return append(out, say(normal, "until"), at(e.EndAt.Source, e.EndAt.Line))
+		return append(out, styled(normal, "until"), positionSpan(e.EndAt.Source, e.EndAt.Line))
 	}
-	return append(out, say(normal, "until "+clock(*e.End)))
+	return append(out, styled(normal, "until "+formatTime(*e.End)))
 }
 
-// followers says how far the entry got on each node.
-func (f *full) followers(e *raftdiag.Episode) {
+// writeFollowers writes how far the entry got on each node.
+func (f *fullReport) writeFollowers(e *raftdiag.Episode) {
 	for i, x := range sortedPlaces(e.Followers)[:min(len(e.Followers), maxInputs)] {
 		if i == 0 {
 			f.title("Progress of the entry on each node")
@@ -154,18 +154,18 @@ func (f *full) followers(e *raftdiag.Episode) {
 		case "unknown":
 			t, status = warn, "unknown from "+x.Gate+" on"
 		}
-		line := []span{say(strong, name+":"), say(t, status+"."), say(normal, x.Summary)}
+		line := []span{styled(strong, name+":"), styled(t, status+"."), styled(normal, x.Summary)}
 		if !x.Logged && x.Status != "unknown" { // where it is unknown, the summary says why
-			line = append(line, say(faint, "(its log is missing)"))
+			line = append(line, styled(faint, "(its log is missing)"))
 		}
 		f.paragraph(line...)
-		f.evidence(x.Evidence, 4)
+		f.writeEvidence(x.Evidence, 4)
 	}
 	f.leftOut(len(e.Followers) - maxInputs)
 }
 
-// hypotheses writes the verdict on each, with its reason.
-func (f *full) hypotheses(g *raftdiag.Group, e *raftdiag.Episode) {
+// writeHypotheses writes the verdict on each hypothesis, with its reason.
+func (f *fullReport) writeHypotheses(g *raftdiag.Group, e *raftdiag.Episode) {
 	var rows [][]span
 	before := ""
 	for _, h := range g.Hypotheses {
@@ -187,7 +187,7 @@ func (f *full) hypotheses(g *raftdiag.Group, e *raftdiag.Episode) {
 		} else {
 			before = reason
 		}
-		rows = append(rows, []span{say(t, verdict), say(normal, answer.WithID(h.Name)), say(normal, reason)})
+		rows = append(rows, []span{styled(t, verdict), styled(normal, answer.WithID(h.Name)), styled(normal, reason)})
 	}
 	if len(rows) > 0 {
 		f.title("Hypotheses")
@@ -195,8 +195,8 @@ func (f *full) hypotheses(g *raftdiag.Group, e *raftdiag.Episode) {
 	}
 }
 
-// missing writes what the logs lack, and how to get it.
-func (f *full) missing(g *raftdiag.Group) {
+// writeMissingEvidence writes what the logs lack, and how to get it.
+func (f *fullReport) writeMissingEvidence(g *raftdiag.Group) {
 	var texts []string
 	for _, h := range g.Hypotheses {
 		if h.Verdict != raftdiag.Unknown {
@@ -213,10 +213,10 @@ func (f *full) missing(g *raftdiag.Group) {
 	var items [][]span
 	for i, text := range texts {
 		if text != "" && !slices.Contains(texts[:i], text) {
-			items = append(items, []span{say(normal, text)})
+			items = append(items, []span{styled(normal, text)})
 		}
 	}
-	f.items("Missing from these logs", items)
+	f.writeItems("Missing from these logs", items)
 }
 
 // listUnlogged returns what the logs of a healthy group do not show.
@@ -244,8 +244,8 @@ func listUnlogged(g *raftdiag.Group) (out []string) {
 	return out
 }
 
-// episodes lists all incidents of a group that has several, the newest first.
-func (f *full) episodes(g *raftdiag.Group) {
+// writeEpisodeList lists all incidents of a group that has several, the newest first.
+func (f *fullReport) writeEpisodeList(g *raftdiag.Group) {
 	var items [][]span
 	for i := len(g.Episodes) - 1; i >= 0 && len(items) < maxEpisodes && len(g.Episodes) > 1; i-- {
 		e := &g.Episodes[i]
@@ -254,13 +254,13 @@ func (f *full) episodes(g *raftdiag.Group) {
 			facts = append(facts, "leader "+*e.Leader)
 		}
 		if e.Term != nil {
-			facts = append(facts, "term "+number(e.Term))
+			facts = append(facts, "term "+formatNumber(e.Term))
 		}
 		if e.Index != nil {
-			facts = append(facts, "entry "+number(e.Index))
+			facts = append(facts, "entry "+formatNumber(e.Index))
 		}
-		facts = append(facts, impact(e), "from")
-		items = append(items, append([]span{say(strong, episodeTitle(e)+":"), say(normal, strings.Join(facts, ", "))}, describeSpan(e)...))
+		facts = append(facts, describeImpact(e), "from")
+		items = append(items, append([]span{styled(strong, episodeTitle(e)+":"), styled(normal, strings.Join(facts, ", "))}, describeSpan(e)...))
 	}
 	if len(items) > 0 {
 		f.title(countOf(len(g.Episodes), "incident") + ", newest first")
@@ -269,26 +269,26 @@ func (f *full) episodes(g *raftdiag.Group) {
 	}
 }
 
-// leaders lists who led in which term. Of a long list it has the first and the last terms.
-func (f *full) leaders(g *raftdiag.Group) {
+// writeLeaders lists who led in which term. Of a long list it has the first and the last terms.
+func (f *fullReport) writeLeaders(g *raftdiag.Group) {
 	const first, last = 3, 9
 	terms := g.Ledgers.Leadership
 	var rows [][]span
 	for i, t := range terms {
 		if left := len(terms) - first - last; left > 1 && i >= first && i < first+left {
 			if i == first {
-				rows = append(rows, []span{say(faint, "..."), {}, say(faint, countOf(left, "more term"))})
+				rows = append(rows, []span{styled(faint, "..."), {}, styled(faint, countOf(left, "more term"))})
 			}
 			continue
 		}
-		term, text := number(&t.Term), describeTenure(&t)
+		term, text := formatNumber(&t.Term), describeTenure(&t)
 		if t.Term == 0 { // the log prints none
 			term = "?"
 		}
 		if t.Leader == nil && len(t.Candidates) > 0 {
 			text = "candidates: " + strings.Join(t.Candidates, ", ")
 		}
-		rows = append(rows, []span{say(normal, term), say(normal, cmp.Or(deref(t.Leader), "none")), say(normal, text)})
+		rows = append(rows, []span{styled(normal, term), styled(normal, cmp.Or(deref(t.Leader), "none")), styled(normal, text)})
 	}
 	if len(rows) > 0 {
 		f.title("Leaders")
@@ -310,20 +310,20 @@ func describeTenure(t *raftdiag.TermRow) string {
 	return strings.TrimSuffix("from "+phrase.Moment(from)+" for "+phrase.Duration(max(to.Sub(from), 0))+", "+t.Ended, ", ")
 }
 
-// nodes writes the state of each node at the end of its log, without the columns that no node fills.
-func (f *full) nodes(g *raftdiag.Group) {
+// writeNodes writes the state of each node at the end of its log, without the columns that no node fills.
+func (f *fullReport) writeNodes(g *raftdiag.Group) {
 	head := []string{"node", "role", "term", "commit", "last", "applied"}
 	var rows, remarks [][]span
 	for _, n := range g.Nodes[:min(len(g.Nodes), maxInputs)] {
-		row := []span{say(normal, n.Node), say(normal, "no log")}
+		row := []span{styled(normal, n.Node), styled(normal, "no log")}
 		if n.Logged {
 			row[1].text = n.Role
 		}
 		for _, figure := range []*uint64{n.Term, n.Commit, n.Last, n.Applied} {
-			row = append(row, say(normal, number(figure)))
+			row = append(row, styled(normal, formatNumber(figure)))
 		}
 		if rows = append(rows, row); describeNode(&n) != "" {
-			remarks = append(remarks, []span{say(strong, phrase.Node(n.Node)+":"), say(normal, describeNode(&n))})
+			remarks = append(remarks, []span{styled(strong, phrase.Node(n.Node)+":"), styled(normal, describeNode(&n))})
 		}
 	}
 	for i := len(head) - 1; i >= 2; i-- {

@@ -26,10 +26,10 @@ const (
 func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 	var b strings.Builder
 	if r.Verdict == nil {
-		annotate(&b, "error", "", 0, "Raft: nothing read", "No input yielded a Raft event, so nothing is known about the cluster.")
+		writeAnnotation(&b, "error", "", 0, "Raft: nothing read", "No input yielded a Raft event, so nothing is known about the cluster.")
 	}
 	h := headOf(r)
-	groups := ranked(r)
+	groups := groupsWorstFirst(r)
 	if i := slices.Index(groups, h.group); i > 0 {
 		groups = slices.Insert(slices.Delete(groups, i, i+1), 0, h.group)
 	}
@@ -42,10 +42,10 @@ func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 			more += max(g.Alike, 1)
 			continue
 		}
-		annotateAnswer(&b, h.of(g), commonDir(listLogs(r)), o)
+		annotateAnswer(&b, h.forGroup(g), commonDir(listLogs(r)), o)
 	}
 	if more > 0 {
-		annotate(&b, "warning", "", 0, "Raft: more findings", phrase.Count(more)+" more groups have findings; the report lists them.")
+		writeAnnotation(&b, "warning", "", 0, "Raft: more findings", phrase.Count(more)+" more groups have findings; the report lists them.")
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
@@ -63,14 +63,14 @@ func annotateAnswer(b *strings.Builder, h head, dir string, o Options) {
 	file, line := "", int64(0)
 	for i := range a.Proof {
 		q := &a.Proof[i]
-		path := o.path(q.Source)
+		path := o.repositoryPath(q.Source)
 		if i == 0 {
 			file, line = path, q.Line
 		}
-		q.Source = cmp.Or(path, strings.TrimPrefix(capped(q.Source), dir))
+		q.Source = cmp.Or(path, strings.TrimPrefix(capText(q.Source), dir))
 	}
 	h.answer = &a
-	annotate(b, annotationLevel(h.group.Verdict), file, line, title, h.plainLines()...)
+	writeAnnotation(b, annotationLevel(h.group.Verdict), file, line, title, h.plainLines()...)
 }
 
 func annotationLevel(v raftdiag.RunVerdict) string {
@@ -83,8 +83,8 @@ func annotationLevel(v raftdiag.RunVerdict) string {
 	return "warning"
 }
 
-// annotate writes one workflow command.
-func annotate(b *strings.Builder, level, file string, line int64, title string, text ...string) {
+// writeAnnotation writes one workflow command.
+func writeAnnotation(b *strings.Builder, level, file string, line int64, title string, text ...string) {
 	b.WriteString("::" + level + " ")
 	if file != "" {
 		b.WriteString("file=" + commandProperty(file) + ",")
@@ -92,7 +92,7 @@ func annotate(b *strings.Builder, level, file string, line int64, title string, 
 			fmt.Fprintf(b, "line=%d,", line)
 		}
 	}
-	b.WriteString("title=" + commandProperty(cut(Safe(title), 200, "…")) + "::")
+	b.WriteString("title=" + commandProperty(truncate(Safe(title), 200, "…")) + "::")
 	var lines []string
 	size := 0
 	for _, t := range text {
@@ -116,8 +116,8 @@ var (
 func commandData(text string) string     { return dataEscapes.Replace(text) }
 func commandProperty(text string) string { return propertyEscapes.Replace(Safe(text)) }
 
-// path is an input's path in the repository, or empty.
-func (o Options) path(source string) string {
+// repositoryPath returns an input's path in the repository, or "".
+func (o Options) repositoryPath(source string) string {
 	path := ""
 	switch {
 	case o.Files != nil:

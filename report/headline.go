@@ -35,7 +35,7 @@ func Headlines(r *raftdiag.Report) {
 		g.Ongoing = false
 		for k := range g.Episodes {
 			e := &g.Episodes[k]
-			e.Headline, e.Ongoing = episodeHeadline(g, e), lasts(e)
+			e.Headline, e.Ongoing = episodeHeadline(g, e), isOngoing(e)
 			g.Ongoing = g.Ongoing || e.Ongoing
 		}
 		g.Headline = groupHeadline(g)
@@ -45,7 +45,7 @@ func Headlines(r *raftdiag.Report) {
 		r.Headline = "no input yielded a Raft event"
 		return
 	}
-	for i, g := range ranked(r) {
+	for i, g := range groupsWorstFirst(r) {
 		if i == 0 {
 			r.Headline = g.Headline
 		}
@@ -53,21 +53,21 @@ func Headlines(r *raftdiag.Report) {
 	}
 }
 
-// lasts reports whether an episode is not over when the logs end.
-func lasts(e *raftdiag.Episode) bool { return e.End == nil && e.EndAt == nil }
+// isOngoing reports whether an episode is still open when the logs end.
+func isOngoing(e *raftdiag.Episode) bool { return e.End == nil && e.EndAt == nil }
 
 // groupHeadline says in a few words what is wrong with a group.
 func groupHeadline(g *raftdiag.Group) string {
 	if g.Short() && g.Summary != "" {
 		return g.Summary
 	}
-	if e := worst(g); unsafeFirst(g, e) == nil && e != nil {
+	if e := worstEpisode(g); unsafeFirst(g, e) == nil && e != nil {
 		return episodeHeadline(g, e)
 	}
 	var titles []string
 	unsafe := slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe })
 	for _, v := range g.Violations {
-		if title := called(v.Name, v.Title) + involving(v.Nodes); v.Unsafe == unsafe && !slices.Contains(titles, title) {
+		if title := titleOrName(v.Name, v.Title) + describeNodes(v.Nodes); v.Unsafe == unsafe && !slices.Contains(titles, title) {
 			titles = append(titles, title)
 		}
 	}
@@ -79,14 +79,14 @@ func groupHeadline(g *raftdiag.Group) string {
 	case SeesCommits(g):
 		return "proposals commit"
 	}
-	if noted(g, "nothing-waits") {
+	if hasNote(g, "nothing-waits") {
 		return "no entries were uncommitted when the status was taken"
 	}
 	return "commits are not visible in these logs"
 }
 
-// noted reports whether a group has a note of a name.
-func noted(g *raftdiag.Group, name string) bool {
+// hasNote reports whether a group has a note with the given name.
+func hasNote(g *raftdiag.Group, name string) bool {
 	return slices.ContainsFunc(g.Notes, func(n raftdiag.Note) bool { return n.Name == name })
 }
 
@@ -96,7 +96,7 @@ func SeesCommits(g *raftdiag.Group) bool { return answer.SeesCommits(g) }
 func episodeHeadline(g *raftdiag.Group, e *raftdiag.Episode) string {
 	cause, likely, joint := "", "not proven, but likely: ", ": "
 	if len(e.Causes) > 0 {
-		cause = causeWords(g, &e.Causes[0], lasts(e))
+		cause = causeWords(g, &e.Causes[0], isOngoing(e))
 		if e.Causes[0].Proven {
 			likely = ""
 		}
@@ -120,20 +120,21 @@ func episodeHeadline(g *raftdiag.Group, e *raftdiag.Episode) string {
 		return "no blocked write is logged"
 	case e.Impact == raftdiag.NoImpact:
 		return "writes were not affected"
-	case e.Impact == raftdiag.SlowedBy && !answer.FollowsEntry(e) && cause != "" && (began(e) || e.Causes[0].Suggested):
+	case e.Impact == raftdiag.SlowedBy && !answer.FollowsEntry(e) && cause != "" && (hasOnsetEvidence(e) || e.Causes[0].Suggested):
 		return likely + cause
-	case e.Impact == raftdiag.SlowedBy && !answer.FollowsEntry(e) && began(e):
+	case e.Impact == raftdiag.SlowedBy && !answer.FollowsEntry(e) && hasOnsetEvidence(e):
 		return "errors without a known cause"
 	case e.Impact == raftdiag.SlowedBy && cause != "":
 		return "writes were delayed; " + likely + cause
-	case e.Impact == raftdiag.SlowedBy && !began(e):
+	case e.Impact == raftdiag.SlowedBy && !hasOnsetEvidence(e):
 		return e.Summary
 	case e.Impact == raftdiag.SlowedBy:
 		return "writes were delayed; the logs do not show why"
 	case cause != "":
 		return "writes do not commit; " + likely + cause
-	case e.Index != nil && len(behind(e)) > 0:
-		return fmt.Sprintf("entry %d does not commit: %s %s not acknowledge it", *e.Index, phrase.Nodes(behind(e)), plural(len(behind(e)), "does", "do"))
+	case e.Index != nil && len(votersWithoutEntry(e)) > 0:
+		return fmt.Sprintf("entry %d does not commit: %s %s not acknowledge it", *e.Index, phrase.Nodes(votersWithoutEntry(e)),
+			plural(len(votersWithoutEntry(e)), "does", "do"))
 	default:
 		return "writes do not commit; the logs do not show where they stop"
 	}
@@ -143,8 +144,8 @@ func episodeHeadline(g *raftdiag.Group, e *raftdiag.Episode) string {
 	return point + joint + cause
 }
 
-// behind are the voters that are known to lack the entry of an episode.
-func behind(e *raftdiag.Episode) []string {
+// votersWithoutEntry returns the voters that are known to lack the episode's entry.
+func votersWithoutEntry(e *raftdiag.Episode) []string {
 	var out []string
 	for _, f := range e.Followers {
 		if f.Status == "blocked" && f.Gate == "matched" && !f.Leader {
@@ -170,11 +171,11 @@ func causeWords(g *raftdiag.Group, c *raftdiag.Cause, lasts bool) string {
 	case c.Name == "node-down" && n > 0:
 		return phrase.Nodes(c.Nodes) + " " + is + " down"
 	}
-	return called(c.Name, c.Title) + involving(c.Nodes)
+	return titleOrName(c.Name, c.Title) + describeNodes(c.Nodes)
 }
 
-// called is a title, or the name where there is none.
-func called(name, title string) string {
+// titleOrName returns title, or name if title is empty.
+func titleOrName(name, title string) string {
 	if title == "" {
 		return name
 	}
@@ -184,8 +185,8 @@ func called(name, title string) string {
 // namedInHeadline is how many nodes a headline names at most.
 const namedInHeadline = 3
 
-// involving names the nodes of a finding, or counts them.
-func involving(ids []string) string {
+// describeNodes names the nodes of a finding, or counts them.
+func describeNodes(ids []string) string {
 	switch {
 	case len(ids) == 0:
 		return ""
@@ -195,9 +196,9 @@ func involving(ids []string) string {
 	return " (" + phrase.Nodes(ids) + ")"
 }
 
-// began reports whether a line shows the beginning of an incident. Without one the
-// logs only lack what would show that all is well.
-func began(e *raftdiag.Episode) bool { return e.StartAt != nil || e.Start != nil }
+// hasOnsetEvidence reports whether a line shows the start of an incident. Without one, the logs
+// merely lack evidence of health.
+func hasOnsetEvidence(e *raftdiag.Episode) bool { return e.StartAt != nil || e.Start != nil }
 
 // unsafeFirst is the violation that a group is headed by, if one is. An episode with the
 // same cause says more: since when, and the commands that repair it.

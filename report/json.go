@@ -28,45 +28,45 @@ func JSON(w io.Writer, r *raftdiag.Report) error {
 			head.HealthyGroups = append(head.HealthyGroups, raftdiag.HealthyGroup{Group: g.Group, Summary: g.Summary})
 		}
 	}
-	whole, err := compact(new(bytes.Buffer), &head)
+	whole, err := marshalCompact(new(bytes.Buffer), &head)
 	if err != nil {
 		return err
 	}
 	before, behind, _ := bytes.Cut(whole, []byte(`"groups":[]`))
 	p := &indenter{w: bufio.NewWriterSize(w, 1<<16)}
-	p.put(before)
-	p.put([]byte(`"groups":`))
+	p.write(before)
+	p.write([]byte(`"groups":`))
 	next := byte('[')
 	var room bytes.Buffer
 	for i := range r.Groups {
 		if short(i) {
 			continue
 		}
-		g, err := compact(&room, &r.Groups[i])
+		g, err := marshalCompact(&room, &r.Groups[i])
 		if err != nil {
 			return err
 		}
-		p.put([]byte{next})
-		p.put(g)
+		p.write([]byte{next})
+		p.write(g)
 		next = ','
 	}
 	if next == '[' {
-		p.put([]byte(`[]`))
+		p.write([]byte(`[]`))
 	} else {
-		p.put([]byte(`]`))
+		p.write([]byte(`]`))
 	}
-	p.put(behind)
+	p.write(behind)
 	p.w.WriteByte('\n')
 	return p.w.Flush()
 }
 
-// compact is a value as JSON without white space, and without nulls for lists.
-// It holds until b is used again.
-func compact[T any](b *bytes.Buffer, v *T) ([]byte, error) {
+// marshalCompact encodes v as JSON without white space, with empty lists instead of null. The
+// result is valid until b is reused.
+func marshalCompact[T any](b *bytes.Buffer, v *T) ([]byte, error) {
 	b.Reset()
 	enc := json.NewEncoder(b)
 	enc.SetEscapeHTML(false)
-	if err := enc.Encode(filled(reflect.ValueOf(v)).Interface()); err != nil {
+	if err := enc.Encode(withEmptySlices(reflect.ValueOf(v)).Interface()); err != nil {
 		return nil, fmt.Errorf("encode the report: %w", err)
 	}
 	return bytes.TrimSuffix(b.Bytes(), []byte{'\n'}), nil
@@ -80,7 +80,7 @@ type indenter struct {
 	out   []byte
 }
 
-func (p *indenter) put(b []byte) {
+func (p *indenter) write(b []byte) {
 	out := p.out[:0]
 	for i := 0; i < len(b); {
 		switch c := b[i]; c {
@@ -93,7 +93,7 @@ func (p *indenter) put(b []byte) {
 				out = append(out, b[i:end]...)
 			} else {
 				end = stringEnd(b, i)
-				out = harmless(out, b[i:end])
+				out = appendEscapedString(out, b[i:end])
 			}
 			i = end
 			continue
@@ -105,12 +105,12 @@ func (p *indenter) put(b []byte) {
 				break
 			}
 			p.depth++
-			out = newline(out, p.depth)
+			out = appendNewline(out, p.depth)
 		case '}', ']':
 			p.depth--
-			out = append(newline(out, p.depth), c)
+			out = append(appendNewline(out, p.depth), c)
 		case ',':
-			out = newline(append(out, c), p.depth)
+			out = appendNewline(append(out, c), p.depth)
 		case ':':
 			out = append(out, ": "...)
 		default:
@@ -122,7 +122,7 @@ func (p *indenter) put(b []byte) {
 	p.out = out
 }
 
-func newline(out []byte, depth int) []byte {
+func appendNewline(out []byte, depth int) []byte {
 	const indent = "\n                                "
 	n := min(2*depth, len(indent)-1)
 	out = append(out, indent[:1+n]...)
@@ -150,42 +150,42 @@ func stringEnd(b []byte, i int) int {
 	return i + 1
 }
 
-// filled is v, or a copy of it in which every nil slice is an empty one, unless its key is left out then.
-func filled(v reflect.Value) reflect.Value {
-	if !hollow(v) {
+// withEmptySlices returns v, or a copy in which every nil slice that would be encoded is empty.
+func withEmptySlices(v reflect.Value) reflect.Value {
+	if !hasNilSlice(v) {
 		return v
 	}
 	switch v.Kind() {
 	case reflect.Pointer:
 		p := reflect.New(v.Type().Elem())
-		p.Elem().Set(filled(v.Elem()))
+		p.Elem().Set(withEmptySlices(v.Elem()))
 		return p
 	case reflect.Struct:
 		s := reflect.New(v.Type()).Elem()
 		for i := range v.NumField() {
 			if field := v.Field(i); !field.IsZero() || !strings.HasSuffix(v.Type().Field(i).Tag.Get("json"), ",omitzero") {
-				s.Field(i).Set(filled(field))
+				s.Field(i).Set(withEmptySlices(field))
 			}
 		}
 		return s
 	case reflect.Slice:
 		s := reflect.MakeSlice(v.Type(), v.Len(), v.Len())
 		for i := range v.Len() {
-			s.Index(i).Set(filled(v.Index(i)))
+			s.Index(i).Set(withEmptySlices(v.Index(i)))
 		}
 		return s
 	}
 	return v
 }
 
-// hollow reports whether there is a nil slice in v.
-func hollow(v reflect.Value) bool {
+// hasNilSlice reports whether v contains a nil slice.
+func hasNilSlice(v reflect.Value) bool {
 	switch v.Kind() {
 	case reflect.Pointer:
-		return !v.IsNil() && hollow(v.Elem())
+		return !v.IsNil() && hasNilSlice(v.Elem())
 	case reflect.Struct:
 		for i := range v.NumField() {
-			if hollow(v.Field(i)) {
+			if hasNilSlice(v.Field(i)) {
 				return true
 			}
 		}
@@ -196,7 +196,7 @@ func hollow(v reflect.Value) bool {
 		switch v.Type().Elem().Kind() {
 		case reflect.Struct, reflect.Slice, reflect.Pointer:
 			for i := range v.Len() {
-				if hollow(v.Index(i)) {
+				if hasNilSlice(v.Index(i)) {
 					return true
 				}
 			}
@@ -220,15 +220,15 @@ func Harmless(json []byte) []byte {
 			continue
 		}
 		end := stringEnd(json, i)
-		out = harmless(out, json[i:end])
+		out = appendEscapedString(out, json[i:end])
 		i = end
 	}
 	return out
 }
 
-// harmless appends a JSON string with hidden characters and the # pairs of
+// appendEscapedString appends a JSON string with hidden characters and the # pairs of
 // runner commands escaped.
-func harmless(out, b []byte) []byte {
+func appendEscapedString(out, b []byte) []byte {
 	for i := 0; i < len(b); {
 		start := i
 		for i < len(b) && b[i] < 0x7F && b[i] != '#' {

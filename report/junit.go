@@ -26,12 +26,12 @@ import (
 func JUnit(w io.Writer, r *raftdiag.Report) error {
 	var suites []suite
 	if r.Verdict == nil {
-		suites = []suite{unread(r)}
+		suites = []suite{nothingReadSuite(r)}
 	}
 	h := headOf(r)
 	for i := range r.Groups {
 		if r.Verdict != nil {
-			suites = append(suites, groupSuite(h.of(&r.Groups[i])))
+			suites = append(suites, groupSuite(h.forGroup(&r.Groups[i])))
 		}
 	}
 	x := &xmlWriter{}
@@ -40,33 +40,33 @@ func JUnit(w io.Writer, r *raftdiag.Report) error {
 	for _, s := range suites {
 		total.cases = append(total.cases, s.cases...)
 	}
-	x.open("testsuites", append([]string{"name", "raftdiag"}, total.counts("skipped")...)...)
+	x.openElement("testsuites", append([]string{"name", "raftdiag"}, total.countAttributes("skipped")...)...)
 	for _, s := range suites {
-		attrs := append([]string{"name", s.name}, s.counts()...)
-		if at := started(r); at != "" {
+		attrs := append([]string{"name", s.name}, s.countAttributes()...)
+		if at := junitTimestamp(r); at != "" {
 			attrs = append(attrs, "timestamp", at)
 		}
-		x.open("testsuite", attrs...)
+		x.openElement("testsuite", attrs...)
 		if len(s.properties) > 0 {
-			x.open("properties")
+			x.openElement("properties")
 			for i := 0; i+1 < len(s.properties); i += 2 {
-				x.empty("property", "name", s.properties[i], "value", s.properties[i+1])
+				x.emptyElement("property", "name", s.properties[i], "value", s.properties[i+1])
 			}
-			x.close("properties")
+			x.closeElement("properties")
 		}
 		for _, c := range s.cases {
 			attrs := []string{"classname", c.class, "name", c.name, "time", "0"}
 			if c.result == "" {
-				x.empty("testcase", attrs...)
+				x.emptyElement("testcase", attrs...)
 				continue
 			}
-			x.open("testcase", attrs...)
-			x.result(c)
-			x.close("testcase")
+			x.openElement("testcase", attrs...)
+			x.writeResult(c)
+			x.closeElement("testcase")
 		}
-		x.close("testsuite")
+		x.closeElement("testsuite")
 	}
-	x.close("testsuites")
+	x.closeElement("testsuites")
 	_, err := w.Write(x.b.Bytes())
 	return err
 }
@@ -84,8 +84,8 @@ type testcase struct {
 	body                  string
 }
 
-// counts are the attributes that count the cases, but for those that are left out.
-func (s *suite) counts(without ...string) []string {
+// countAttributes returns the attributes that count the test cases, except those named in without.
+func (s *suite) countAttributes(without ...string) []string {
 	n := map[string]int{}
 	for _, c := range s.cases {
 		n[c.result]++
@@ -99,22 +99,22 @@ func (s *suite) counts(without ...string) []string {
 	return append(out, "time", "0")
 }
 
-func unread(r *raftdiag.Report) suite {
+func nothingReadSuite(r *raftdiag.Report) suite {
 	var lines []string
 	for i, in := range r.Inputs {
 		if i == maxInputs {
 			lines = append(lines, fmt.Sprintf("and %s more inputs", phrase.Count(len(r.Inputs)-i)))
 			break
 		}
-		line := fmt.Sprintf("%s: %s lines", capped(in.Source), phrase.Count(in.Lines))
+		line := fmt.Sprintf("%s: %s lines", capText(in.Source), phrase.Count(in.Lines))
 		if in.Error != nil {
-			line += ": " + capped(*in.Error)
+			line += ": " + capText(*in.Error)
 		}
 		lines = append(lines, line)
 	}
 	for i, n := range r.Notes {
 		if i < maxNotes {
-			lines = append(lines, capped(n))
+			lines = append(lines, capText(n))
 		}
 	}
 	return suite{name: "raftdiag", cases: []testcase{{class: "raftdiag", name: "inputs", result: "error", kind: "nothing-read",
@@ -123,7 +123,7 @@ func unread(r *raftdiag.Report) suite {
 
 func groupSuite(h head) suite {
 	g, a := h.group, h.answer
-	name := named(g.Group, "group without a name")
+	name := visibleNameOr(g.Group, "group without a name")
 	class := "raftdiag." + name
 	s := suite{name: name, properties: []string{"verdict", string(g.Verdict), "summary", g.Summary, "state", string(a.State), "answer", screen.Summary(a)}}
 	decided := testcase{class: class, name: "decided", kind: string(raftdiag.Undecided)}
@@ -132,13 +132,13 @@ func groupSuite(h head) suite {
 	}
 	s.cases = append(s.cases, decided)
 	for _, f := range g.Hypotheses {
-		c := testcase{class: class, name: named(answer.WithID(f.Name), "hypothesis without a name"), kind: f.Name, message: f.Summary}
+		c := testcase{class: class, name: visibleNameOr(answer.WithID(f.Name), "hypothesis without a name"), kind: f.Name, message: f.Summary}
 		switch {
 		case f.Verdict == raftdiag.Confirmed && f.Name == deref(a.FailurePoint) && !a.Unsafe:
 			c.result, c.message, c.body = "failure", screen.Summary(a), strings.Join(h.plainLines(), "\n")
 		case f.Verdict == raftdiag.Confirmed:
 			c.result, c.body = "failure", failureBody(g, f)
-		case answer.IsConsequence(worst(g), &f):
+		case answer.IsConsequence(worstEpisode(g), &f):
 			c.result, c.message = "skipped", "a consequence of the failure point; "+c.message
 		case f.Verdict == raftdiag.Unknown:
 			c.result = "skipped"
@@ -160,7 +160,7 @@ func groupSuite(h head) suite {
 		for _, v := range g.Violations {
 			if v.Name == name {
 				c.result = "failure"
-				messages = append(messages, capped(v.Summary))
+				messages = append(messages, capText(v.Summary))
 				bodies = append(bodies, evidenceText(v.Evidence, v.Remedy))
 			}
 		}
@@ -173,9 +173,9 @@ func groupSuite(h head) suite {
 	return s
 }
 
-// named is the name, or another if nothing of it can be seen.
-func named(name, other string) string {
-	if strings.TrimSpace(flat(name)) == "" {
+// visibleNameOr returns name, or other if name has no visible characters.
+func visibleNameOr(name, other string) string {
+	if strings.TrimSpace(junitText(name)) == "" {
 		return other
 	}
 	return name
@@ -196,11 +196,11 @@ func failureBody(g *raftdiag.Group, f raftdiag.Finding) string {
 	}
 	var parts []string
 	for _, c := range e.Causes {
-		head := "cause: " + capped(c.Name)
+		head := "cause: " + capText(c.Name)
 		if len(c.Nodes) > 0 {
-			head += " (" + capped(phrase.Nodes(c.Nodes)) + ")"
+			head += " (" + capText(phrase.Nodes(c.Nodes)) + ")"
 		}
-		parts = append(parts, head+": "+capped(c.Summary), evidenceText(c.Evidence, c.Remedy))
+		parts = append(parts, head+": "+capText(c.Summary), evidenceText(c.Evidence, c.Remedy))
 	}
 	return strings.Join(parts, "\n")
 }
@@ -212,16 +212,16 @@ func evidenceText(list []raftdiag.Quote, remedy string) string {
 			lines = append(lines, fmt.Sprintf("and %s more lines", phrase.Count(len(list)-i)))
 			break
 		}
-		lines = append(lines, fmt.Sprintf("%s:%d: %s", capped(q.Source), q.Line, strings.TrimSpace(capped(q.Text))))
+		lines = append(lines, fmt.Sprintf("%s:%d: %s", capText(q.Source), q.Line, strings.TrimSpace(capText(q.Text))))
 	}
 	if remedy != "" {
-		lines = append(lines, "what to do: "+capped(remedy))
+		lines = append(lines, "what to do: "+capText(remedy))
 	}
 	return strings.Join(lines, "\n")
 }
 
-// started is the earliest time of the inputs, as the JUnit schema wants it.
-func started(r *raftdiag.Report) string {
+// junitTimestamp returns the earliest time of the inputs in the format of the JUnit schema.
+func junitTimestamp(r *raftdiag.Report) string {
 	var first time.Time
 	for _, in := range r.Inputs {
 		if in.First == nil {
@@ -237,10 +237,10 @@ func started(r *raftdiag.Report) string {
 	return first.UTC().Format("2006-01-02T15:04:05")
 }
 
-// flat is text as consumers of JUnit files take it: safe, capped, without
-// characters beyond the basic plane, and without a workflow command.
-func flat(text string) string {
-	text = capped(text)
+// junitText returns text that JUnit consumers accept: sanitised, capped, within the Basic
+// Multilingual Plane and free of workflow commands.
+func junitText(text string) string {
+	text = capText(text)
 	var b strings.Builder
 	for _, r := range text {
 		if r > 0xFFFF {
@@ -257,52 +257,52 @@ type xmlWriter struct {
 	depth int
 }
 
-func (x *xmlWriter) text(s string) {
+func (x *xmlWriter) writeText(s string) {
 	// Writing to a buffer does not fail.
 	_ = xml.EscapeText(&x.b, []byte(s))
 }
 
-func (x *xmlWriter) start(name string, attrs []string) {
+func (x *xmlWriter) startTag(name string, attrs []string) {
 	x.b.WriteString(strings.Repeat("  ", x.depth) + "<" + name)
 	for i := 0; i+1 < len(attrs); i += 2 {
 		x.b.WriteString(" " + attrs[i] + `="`)
-		x.text(flat(attrs[i+1]))
+		x.writeText(junitText(attrs[i+1]))
 		x.b.WriteByte('"')
 	}
 }
 
-func (x *xmlWriter) open(name string, attrs ...string) {
-	x.start(name, attrs)
+func (x *xmlWriter) openElement(name string, attrs ...string) {
+	x.startTag(name, attrs)
 	x.b.WriteString(">\n")
 	x.depth++
 }
 
-func (x *xmlWriter) empty(name string, attrs ...string) {
-	x.start(name, attrs)
+func (x *xmlWriter) emptyElement(name string, attrs ...string) {
+	x.startTag(name, attrs)
 	x.b.WriteString("/>\n")
 }
 
-func (x *xmlWriter) close(name string) {
+func (x *xmlWriter) closeElement(name string) {
 	x.depth--
 	x.b.WriteString(strings.Repeat("  ", x.depth) + "</" + name + ">\n")
 }
 
-func (x *xmlWriter) result(c testcase) {
+func (x *xmlWriter) writeResult(c testcase) {
 	attrs := []string{"message", c.message}
 	if c.result != "skipped" {
 		attrs = append(attrs, "type", c.kind)
 	}
 	if c.body == "" {
-		x.empty(c.result, attrs...)
+		x.emptyElement(c.result, attrs...)
 		return
 	}
-	x.start(c.result, attrs)
+	x.startTag(c.result, attrs)
 	x.b.WriteByte('>')
 	for i, line := range strings.Split(c.body, "\n") {
 		if i > 0 {
 			x.b.WriteByte('\n')
 		}
-		x.text(flat(line))
+		x.writeText(junitText(line))
 	}
 	x.b.WriteString("</" + c.result + ">\n")
 }

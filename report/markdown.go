@@ -26,11 +26,11 @@ func Markdown(w io.Writer, r *raftdiag.Report) error {
 	d := &document{}
 	writeFull(d, r)
 	if r.Verdict != nil && *r.Verdict != raftdiag.Healthy {
-		d.block("## To complete", "- [ ] impact on users, with start and end\n- [ ] how it was detected, and how long that took\n"+
+		d.addBlocks("## To complete", "- [ ] impact on users, with start and end\n- [ ] how it was detected, and how long that took\n"+
 			"- [ ] the fix, and what prevents a recurrence")
 	}
 	if d.cut > 0 {
-		d.last(fmt.Sprintf("This document was cut to fit a comment (%s characters): %s omitted from: %s. The JSON report has everything.",
+		d.writeBlock(fmt.Sprintf("This document was cut to fit a comment (%s characters): %s omitted from: %s. The JSON report has everything.",
 			phrase.Count(maxMarkdown), countOf(d.cut, "part"), strings.Join(d.cutFrom, "; ")))
 	}
 	_, err := io.WriteString(w, d.b.String())
@@ -47,29 +47,29 @@ type document struct {
 
 const room = 2 << 10 // kept for the last words
 
-// block adds blocks with blank lines between them, or none of them.
-func (d *document) block(parts ...string) {
+// addBlocks adds all of the blocks, separated by blank lines, or none of them.
+func (d *document) addBlocks(parts ...string) {
 	text := strings.Join(parts, "\n\n")
 	if heading, ok := strings.CutPrefix(parts[0], "#"); ok {
 		heading, _, _ = strings.Cut(heading, "\n")
 		d.section = strings.TrimLeft(heading, "# ")
 	}
 	if d.b.Len()+len(text)+2 > maxMarkdown-room {
-		d.leave()
+		d.countOmitted()
 		return
 	}
-	d.last(text)
+	d.writeBlock(text)
 }
 
-// leave counts a part that is left out, and remembers from which section.
-func (d *document) leave() {
+// countOmitted counts an omitted part and records its section.
+func (d *document) countOmitted() {
 	const most = 8
 	if d.cut++; len(d.cutFrom) < most && len(d.section) < room/most/2 && !slices.Contains(d.cutFrom, d.section) {
 		d.cutFrom = append(d.cutFrom, d.section)
 	}
 }
 
-func (d *document) last(text string) {
+func (d *document) writeBlock(text string) {
 	if d.b.Len() > 0 {
 		d.b.WriteByte('\n')
 	}
@@ -79,8 +79,8 @@ func (d *document) last(text string) {
 	}
 }
 
-// capped is safe text of a bounded length.
-func capped(text string) string {
+// capText returns sanitised text of bounded length.
+func capText(text string) string {
 	text = Safe(text[:min(len(text), 16*maxField)])
 	if len(text) <= maxField {
 		return text
@@ -92,11 +92,11 @@ func capped(text string) string {
 	return text[:end] + "…"
 }
 
-// prose is text for Markdown in which nothing formats, links, mentions or
-// opens HTML. A zero-width space breaks what renderers look for in the
-// finished text: mentions, references and addresses.
-func prose(text string) string {
-	text = capped(text)
+// escapeMarkdown escapes text so that nothing in it formats, links, mentions or opens HTML. A
+// zero-width space breaks the mentions, references and addresses that renderers look for in the
+// finished text.
+func escapeMarkdown(text string) string {
+	text = capText(text)
 	var b strings.Builder
 	for i := 0; i < len(text); i++ {
 		c := text[i]
@@ -127,15 +127,15 @@ func prose(text string) string {
 		default:
 			b.WriteByte(c)
 		}
-		if breaks(text, i, c, next) {
+		if needsZeroWidthSpace(text, i, c, next) {
 			b.WriteString("&#8203;")
 		}
 	}
 	return b.String()
 }
 
-// breaks reports whether a zero-width space belongs behind byte i.
-func breaks(text string, i int, c, next byte) bool {
+// needsZeroWidthSpace reports whether a zero-width space belongs after byte i.
+func needsZeroWidthSpace(text string, i int, c, next byte) bool {
 	word := next >= '0' && next <= '9' || next >= 'a' && next <= 'z' || next >= 'A' && next <= 'Z' || next == '_' || next >= 0x80
 	switch c {
 	case '@', '#', '!', '~', '%', '&', '$', '^':
@@ -150,9 +150,9 @@ func breaks(text string, i int, c, next byte) bool {
 	return false
 }
 
-// code is text in a code span.
-func code(text string) string {
-	text = capped(text)
+// codeSpan returns text as a Markdown code span.
+func codeSpan(text string) string {
+	text = capText(text)
 	if strings.TrimSpace(text) == "" {
 		return "(empty)"
 	}
@@ -187,14 +187,14 @@ func codeBlock(lines ...string) string {
 	return edge + "text\n" + text + "\n" + edge
 }
 
-// inline is rich text: positions are code, and strong text is bold.
-func inline(spans []span) string {
+// inlineMarkdown renders spans: positions as code, and strong text in bold.
+func inlineMarkdown(spans []span) string {
 	var parts []string
 	for _, sp := range spans {
-		switch text := prose(strings.TrimSpace(Safe(sp.text))); {
+		switch text := escapeMarkdown(strings.TrimSpace(Safe(sp.text))); {
 		case text == "":
 		case sp.tone == place:
-			parts = append(parts, code(strings.ReplaceAll(sp.text, "\u00A0", " ")))
+			parts = append(parts, codeSpan(strings.ReplaceAll(sp.text, "\u00A0", " ")))
 		case sp.tone == strong || sp.tone == badStrong:
 			parts = append(parts, "**"+text+"**")
 		default:
@@ -207,56 +207,56 @@ func inline(spans []span) string {
 // The methods below make a document a medium of the full report.
 
 func (d *document) head(s *screen.Screen) {
-	d.block("# " + string(s.Label) + ": " + prose(s.Headline))
+	d.addBlocks("# " + string(s.Label) + ": " + escapeMarkdown(s.Headline))
 	for _, line := range s.Lines {
-		d.paragraph(say(normal, line))
+		d.paragraph(styled(normal, line))
 	}
 	var rows [][]span
 	for _, h := range s.Hypotheses {
 		_, t := markTones(h.Mark)
-		rows = append(rows, []span{say(t, h.Mark.Glyph()), say(t, h.ID+" "+h.Name), say(t, h.Counts)})
+		rows = append(rows, []span{styled(t, h.Mark.Glyph()), styled(t, h.ID+" "+h.Name), styled(t, h.Counts)})
 	}
 	if len(rows) > 0 {
 		d.table([]string{"", "hypothesis", "counts"}, rows)
 	}
 	if t := s.Members; t != nil {
 		d.table(t.Columns, memberRows(t))
-		d.paragraph(say(normal, t.Folded))
+		d.paragraph(styled(normal, t.Folded))
 	}
 }
 
 func (d *document) nothingRead(*raftdiag.Report) {
-	d.block("# NOTHING READ: "+nothingReadHeadline, "**Next step:** "+nothingReadStep, codeBlock("raftdiag explain logging"))
+	d.addBlocks("# NOTHING READ: "+nothingReadHeadline, "**Next step:** "+nothingReadStep, codeBlock("raftdiag explain logging"))
 }
 
 func (d *document) rule(group string, v raftdiag.RunVerdict) {
-	d.block("## " + prose(group) + ": " + prose(string(v)))
+	d.addBlocks("## " + escapeMarkdown(group) + ": " + escapeMarkdown(string(v)))
 }
 
-func (d *document) title(text string) { d.block("### " + prose(text)) }
+func (d *document) title(text string) { d.addBlocks("### " + escapeMarkdown(text)) }
 
 func (d *document) blank() {}
 
 func (d *document) paragraph(spans ...span) {
-	if text := inline(spans); text != "" {
-		d.block(text)
+	if text := inlineMarkdown(spans); text != "" {
+		d.addBlocks(text)
 	}
 }
 
 func (d *document) list(items [][]span) {
 	var lines []string
 	for _, item := range items {
-		lines = append(lines, "- "+inline(item))
+		lines = append(lines, "- "+inlineMarkdown(item))
 	}
 	if len(lines) > 0 {
-		d.block(strings.Join(lines, "\n"))
+		d.addBlocks(strings.Join(lines, "\n"))
 	}
 }
 
 func (d *document) notes(list []screen.Note) {
 	var items [][]span
 	for _, n := range list {
-		items = append(items, []span{say(strong, string(n.Kind)+":"), say(normal, n.Text)})
+		items = append(items, []span{styled(strong, string(n.Kind)+":"), styled(normal, n.Text)})
 	}
 	d.list(items)
 }
@@ -264,19 +264,19 @@ func (d *document) notes(list []screen.Note) {
 func (d *document) table(head []string, rows [][]span) {
 	var titles []span
 	for _, title := range head {
-		titles = append(titles, say(normal, strings.ToLower(title)))
+		titles = append(titles, styled(normal, strings.ToLower(title)))
 	}
 	lines := []string{tableRow(titles), "|" + strings.Repeat(" --- |", len(head))}
 	for _, row := range rows {
 		lines = append(lines, tableRow(row))
 	}
-	d.block(strings.Join(lines, "\n"))
+	d.addBlocks(strings.Join(lines, "\n"))
 }
 
 func tableRow(cells []span) string {
 	text := "|"
 	for i := range cells {
-		text += " " + strings.ReplaceAll(inline(cells[i:i+1]), bar, `\|`) + " |"
+		text += " " + strings.ReplaceAll(inlineMarkdown(cells[i:i+1]), bar, `\|`) + " |"
 	}
 	return text
 }
@@ -285,27 +285,27 @@ func tableRow(cells []span) string {
 func (d *document) quotes(list []screen.Evidence) {
 	var lines []string
 	for _, x := range list {
-		line := fmt.Sprintf("%s:%d  %s", capped(x.File), x.Line, capped(x.Text))
+		line := fmt.Sprintf("%s:%d  %s", capText(x.File), x.Line, capText(x.Text))
 		if x.Note != "" {
-			line += "  <- " + capped(x.Note)
+			line += "  <- " + capText(x.Note)
 		}
 		lines = append(lines, line)
 	}
-	d.block(codeBlock(lines[:min(len(lines), openQuotes)]...))
+	d.addBlocks(codeBlock(lines[:min(len(lines), openQuotes)]...))
 	if n := len(lines) - openQuotes; n > 0 {
-		d.block("<details><summary>"+countOf(n, "more log line")+"</summary>", codeBlock(lines[openQuotes:]...), "</details>")
+		d.addBlocks("<details><summary>"+countOf(n, "more log line")+"</summary>", codeBlock(lines[openQuotes:]...), "</details>")
 	}
 }
 
 // procedure writes a procedure whole, or not at all. Each command has a block that holds nothing else: a block is copied whole.
 func (d *document) procedure(p screen.Procedure) {
-	parts := []string{fmt.Sprintf("### Procedure %d", p.Number), prose(p.Title)}
+	parts := []string{fmt.Sprintf("### Procedure %d", p.Number), escapeMarkdown(p.Title)}
 	var risks []string
 	for _, fact := range listRisks(p) {
-		risks = append(risks, "- **"+fact[0]+"** "+prose(fact[1]))
+		risks = append(risks, "- **"+fact[0]+"** "+escapeMarkdown(fact[1]))
 	}
 	if p.Source != "" {
-		risks = append(risks, "- **See:** "+code(p.Source))
+		risks = append(risks, "- **See:** "+codeSpan(p.Source))
 	}
 	if len(risks) > 0 {
 		parts = append(parts, strings.Join(risks, "\n"))
@@ -317,18 +317,18 @@ func (d *document) procedure(p screen.Procedure) {
 	}
 	addCommands(p.Run)
 	for i, s := range p.Steps {
-		parts = append(parts, fmt.Sprintf("**%d.** %s", i+1, prose(s.Text)))
+		parts = append(parts, fmt.Sprintf("**%d.** %s", i+1, escapeMarkdown(s.Text)))
 		addCommands(s.Run)
 	}
-	d.block(parts...)
+	d.addBlocks(parts...)
 }
 
 func (d *document) gates(pic picture) {
 	var rows [][]span
 	for _, l := range pic.lanes[:min(len(pic.lanes), maxInputs)] {
-		row := []span{say(normal, l.label)}
+		row := []span{styled(normal, l.label)}
 		for _, m := range l.marks {
-			row = append(row, say(strongly(m), map[mark]string{passed: "✓", blocked: "✗", down: "down", late: "late", unknown: "?"}[m]))
+			row = append(row, styled(emphasisTone(m), map[gateMark]string{passed: "✓", blocked: "✗", down: "down", late: "late", unknown: "?"}[m]))
 		}
 		rows = append(rows, row)
 	}

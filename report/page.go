@@ -77,20 +77,20 @@ type span struct {
 	url string         // where it leads
 }
 
-// after is the span with n spaces before it.
-func after(n int, sp span) span {
+// withLeadingSpaces returns sp with n spaces before it.
+func withLeadingSpaces(n int, sp span) span {
 	sp.lead = n
 	return sp
 }
 
-func say(t tone, text string) span { return span{text: text, tone: t} }
+func styled(t tone, text string) span { return span{text: text, tone: t} }
 
-func sayf(t tone, format string, args ...any) span {
+func styledf(t tone, format string, args ...any) span {
 	return span{text: fmt.Sprintf(format, args...), tone: t}
 }
 
-// at is a position, in one piece.
-func at(source string, line int64) span {
+// positionSpan returns a source position as an unbreakable span.
+func positionSpan(source string, line int64) span {
 	text := Safe(source)
 	if line > 0 {
 		text = fmt.Sprintf("%s:%d", text, line)
@@ -106,7 +106,7 @@ const longDir = 24
 func commonDir(inputs []raftdiag.Input) string {
 	var dir string
 	for i, in := range inputs {
-		name := at(in.Source, 0).text
+		name := positionSpan(in.Source, 0).text
 		here := name[:strings.LastIndexByte(name, '/')+1]
 		if i == 0 {
 			dir = here
@@ -121,8 +121,8 @@ func commonDir(inputs []raftdiag.Input) string {
 	return dir
 }
 
-// together is text that is broken only if it does not fit in a line.
-func together(t tone, text string) span { return span{text: text, tone: t, keep: true} }
+// keepTogether returns a span that is broken only if it does not fit on a line.
+func keepTogether(t tone, text string) span { return span{text: text, tone: t, keep: true} }
 
 // A page collects lines of text.
 type page struct {
@@ -166,8 +166,8 @@ func newPage(o Options) *page {
 var asciiGlyphs = strings.NewReplacer(
 	"●", "o", "✓", "+", "✗", "X", "☠", "D", "◐", "~", "·", ".", "─", "-", "━", "=", "│", "|", "…", "...", "→", "->", "←", "<-", "–", "-", "\u00A0", " ")
 
-// show is text as this page can show it.
-func (p *page) show(text string) string {
+// displayText converts text to what this page can display.
+func (p *page) displayText(text string) string {
 	text = Safe(text)
 	if !p.ascii {
 		return strings.ReplaceAll(text, "\u00A0", " ")
@@ -210,8 +210,8 @@ func (p *page) paint(t tone, shown string) string {
 
 func (p *page) blank() { p.b.WriteByte('\n') }
 
-// emit writes runs of shown text as one line, without spaces at its end.
-func (p *page) emit(runs []span) {
+// writeRuns writes runs of shown text as one line, without spaces at its end.
+func (p *page) writeRuns(runs []span) {
 	for n := len(runs); n > 0; n-- {
 		if runs[n-1].text = strings.TrimRight(runs[n-1].text, " "); runs[n-1].text != "" {
 			break
@@ -236,8 +236,8 @@ func (p *page) emit(runs []span) {
 	p.b.WriteByte('\n')
 }
 
-// run appends shown text to runs, to the last one if it has the same tone.
-func run(runs []span, t tone, text string) []span {
+// appendRun appends shown text to runs, to the last one if it has the same tone.
+func appendRun(runs []span, t tone, text string) []span {
 	if n := len(runs); n > 0 && runs[n-1].tone == t && runs[n-1].url == "" {
 		runs[n-1].text += text
 		return runs
@@ -245,16 +245,16 @@ func run(runs []span, t tone, text string) []span {
 	return append(runs, span{text: text, tone: t})
 }
 
-// leading appends shown text that leads somewhere.
-func leading(runs []span, t tone, text, url string) []span {
+// appendLink appends display text that links to url.
+func appendLink(runs []span, t tone, text, url string) []span {
 	if url == "" {
-		return run(runs, t, text)
+		return appendRun(runs, t, text)
 	}
 	return append(runs, span{text: text, tone: t, url: url})
 }
 
-// link is where a span leads.
-func (p *page) link(sp span) string {
+// linkTarget returns the URL that a span links to.
+func (p *page) linkTarget(sp span) string {
 	if p.links == nil || sp.at.Source == "" {
 		return ""
 	}
@@ -267,69 +267,70 @@ func (p *page) line(spans ...span) {
 	var runs []span
 	room := p.width
 	for _, sp := range spans {
-		text := p.show(sp.text)
+		text := p.displayText(sp.text)
 		if sp.whole {
-			text = strings.TrimPrefix(text, p.show(p.dir))
+			text = strings.TrimPrefix(text, p.displayText(p.dir))
 		} else {
-			text = cut(text, room, p.ellipsis())
+			text = truncate(text, room, p.ellipsis())
 		}
 		room -= lipgloss.Width(text)
-		runs = leading(runs, sp.tone, text, p.link(sp))
+		runs = appendLink(runs, sp.tone, text, p.linkTarget(sp))
 		if room <= 0 {
 			break
 		}
 	}
-	p.emit(runs)
+	p.writeRuns(runs)
 }
 
 // wrap writes spans as prose with one space between them, behind the label and,
 // on the lines that follow, behind as many spaces.
-func (p *page) wrap(label []span, spans ...span) { p.flow(label, p.measure, 0, spans...) }
+func (p *page) wrap(label []span, spans ...span) { p.wrapToWidth(label, p.measure, 0, spans...) }
 
-// flow is wrap to a given width. It writes at most limit lines, if limit is not
-// 0, and ends what is cut with an ellipsis.
-func (p *page) flow(label []span, width, limit int, spans ...span) int {
+// wrapToWidth is wrap with a given width. It writes at most limit lines unless limit is 0, and ends
+// truncated text with an ellipsis.
+func (p *page) wrapToWidth(label []span, width, limit int, spans ...span) int {
 	var runs []span
 	indent := 0
 	for _, sp := range label {
-		text := cut(p.show(sp.text), min(p.width/2, width-indent), p.ellipsis())
+		text := truncate(p.displayText(sp.text), min(p.width/2, width-indent), p.ellipsis())
 		indent += lipgloss.Width(text)
-		runs = run(runs, sp.tone, text)
+		runs = appendRun(runs, sp.tone, text)
 	}
 	if indent > width*2/3 {
-		p.emit(runs) // the label takes a line of its own
+		p.writeRuns(runs) // the label takes a line of its own
 		indent = min(8, len(label[0].text)+2)
-		runs = run(nil, normal, strings.Repeat(" ", indent))
+		runs = appendRun(nil, normal, strings.Repeat(" ", indent))
 	}
-	return p.hang(runs, indent, width, limit, spans)
+	return p.wrapHanging(runs, indent, width, limit, spans)
 }
 
-// hang is flow behind runs of shown text that take indent columns.
-func (p *page) hang(runs []span, indent, width, limit int, spans []span) int {
-	lines := p.lay(width-indent, spans)
+// wrapHanging is wrapToWidth with a hanging indent: it continues after runs that take indent
+// columns.
+func (p *page) wrapHanging(runs []span, indent, width, limit int, spans []span) int {
+	lines := p.breakLines(width-indent, spans)
 	cutOff := limit > 0 && len(lines) > limit
 	if cutOff {
 		lines = lines[:limit]
 	}
 	for i, l := range lines {
 		if i > 0 {
-			runs = run(nil, normal, strings.Repeat(" ", indent))
+			runs = appendRun(nil, normal, strings.Repeat(" ", indent))
 		}
 		if cutOff && i == len(lines)-1 {
 			l = p.cutWords(l, width-indent)
 		}
 		for k, w := range l {
 			if k > 0 && (w.tone != l[k-1].tone || w.url != "") {
-				runs = run(runs, normal, strings.Repeat(" ", w.lead))
+				runs = appendRun(runs, normal, strings.Repeat(" ", w.lead))
 			} else if k > 0 {
 				w.text = strings.Repeat(" ", w.lead) + w.text
 			}
-			runs = leading(runs, w.tone, w.text, w.url)
+			runs = appendLink(runs, w.tone, w.text, w.url)
 		}
-		p.emit(runs)
+		p.writeRuns(runs)
 	}
 	if len(lines) == 0 {
-		p.emit(runs)
+		p.writeRuns(runs)
 		return 1
 	}
 	return len(lines)
@@ -343,7 +344,7 @@ func (p *page) cutWords(l []span, width int) []span {
 	}
 	l = append([]span(nil), l...)
 	if last := &l[len(l)-1]; lineWidth(l)+lipgloss.Width(e) > width {
-		last.text = prefix(last.text, max(width-lipgloss.Width(e), 1))
+		last.text = prefixOfWidth(last.text, max(width-lipgloss.Width(e), 1))
 	}
 	l[len(l)-1].text += e
 	return l
@@ -360,9 +361,9 @@ func lineWidth(l []span) int {
 	return n
 }
 
-// lay breaks spans into lines of words. A word that does not fit in a line is
+// breakLines breaks spans into lines of words. A word that does not fit in a line is
 // broken, unless it is whole.
-func (p *page) lay(width int, spans []span) [][]span {
+func (p *page) breakLines(width int, spans []span) [][]span {
 	width = max(width, 8)
 	var lines [][]span
 	var line []span
@@ -381,9 +382,9 @@ func (p *page) lay(width int, spans []span) [][]span {
 		line = append(line, w)
 	}
 	for _, sp := range spans {
-		text := p.show(sp.text)
+		text := p.displayText(sp.text)
 		if sp.whole && !sp.literal {
-			text = strings.TrimPrefix(text, p.show(p.dir))
+			text = strings.TrimPrefix(text, p.displayText(p.dir))
 		}
 		words := strings.Fields(text)
 		if sp.whole || sp.keep && lipgloss.Width(text) <= width {
@@ -400,10 +401,10 @@ func (p *page) lay(width int, spans []span) [][]span {
 					flush()
 				}
 				if n <= width || sp.whole {
-					put(span{text: word, tone: sp.tone, lead: lead, url: p.link(sp)}, n)
+					put(span{text: word, tone: sp.tone, lead: lead, url: p.linkTarget(sp)}, n)
 					break
 				}
-				head := prefix(word, width)
+				head := prefixOfWidth(word, width)
 				put(span{text: head, tone: sp.tone, lead: lead}, lipgloss.Width(head))
 				flush()
 				word = word[len(head):]
@@ -414,8 +415,8 @@ func (p *page) lay(width int, spans []span) [][]span {
 	return lines
 }
 
-// cut shortens shown text to n columns, with an ellipsis where it was longer.
-func cut(text string, n int, ellipsis string) string {
+// truncate shortens shown text to n columns, with an ellipsis where it was longer.
+func truncate(text string, n int, ellipsis string) string {
 	if len(text) <= n {
 		return text // no rune is wider than its bytes
 	}
@@ -425,16 +426,16 @@ func cut(text string, n int, ellipsis string) string {
 	if n <= lipgloss.Width(ellipsis) {
 		return strings.Repeat(".", max(n, 0))
 	}
-	head := prefix(text, n-lipgloss.Width(ellipsis)) // one rune at least, which may be two columns wide
+	head := prefixOfWidth(text, n-lipgloss.Width(ellipsis)) // one rune at least, which may be two columns wide
 	if lipgloss.Width(head)+lipgloss.Width(ellipsis) > n {
 		return ellipsis
 	}
 	return head + ellipsis
 }
 
-// prefix is the longest beginning of text that takes at most n columns, and at
+// prefixOfWidth is the longest beginning of text that takes at most n columns, and at
 // least one rune. Runes without a width cannot make it long without limit.
-func prefix(text string, n int) string {
+func prefixOfWidth(text string, n int) string {
 	var ends []int
 	for i := range text {
 		if i > 0 {

@@ -11,12 +11,12 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// A mark is what a lane shows at a gate.
-type mark uint8
+// A gateMark is what a lane shows at a gate.
+type gateMark uint8
 
 const (
-	nothing mark = iota // the gate is not this lane's
-	through             // on the way to a later gate of the lane
+	nothing gateMark = iota // the gate is not this lane's
+	through                 // on the way to a later gate of the lane
 	passed
 	blocked
 	unknown
@@ -25,11 +25,11 @@ const (
 	ahead // not reached
 )
 
-func (m mark) glyph() string {
+func (m gateMark) glyph() string {
 	return [...]string{" ", "─", "●", "✗", "?", "☠", "◐", "·"}[m]
 }
 
-func (m mark) tone() tone {
+func (m gateMark) tone() tone {
 	switch m {
 	case passed, through:
 		return good
@@ -43,7 +43,7 @@ func (m mark) tone() tone {
 	return faint
 }
 
-func (m mark) word() string {
+func (m gateMark) word() string {
 	return [...]string{"", "", "passed", "blocked", "unknown", "down", "late", "not reached"}[m]
 }
 
@@ -51,7 +51,7 @@ func (m mark) word() string {
 type lane struct {
 	label string
 	tone  tone
-	marks []mark // one for each gate of the picture
+	marks []gateMark // one for each gate of the picture
 }
 
 // A picture is the gates with each voter's way through them.
@@ -60,17 +60,17 @@ type picture struct {
 	lanes []lane
 }
 
-// draw makes the picture of an episode.
+// newPicture makes the picture of an episode.
 //
 // The leader's own append is a lane beside the followers': proposed, then
 // matched. What the quorum came to stands in a row below, when there is a gate
 // to show.
-func draw(e *raftdiag.Episode) picture {
+func newPicture(e *raftdiag.Episode) picture {
 	p := picture{gates: gateNames[1:]}
 	if e.Gate != nil && *e.Gate == "forwarded" {
 		p.gates = gateNames
 	}
-	stop := func(status string) mark {
+	stop := func(status string) gateMark {
 		switch status {
 		case "passed":
 			return passed
@@ -85,7 +85,7 @@ func draw(e *raftdiag.Episode) picture {
 	}
 	first := gateRank("sent")
 	for _, f := range sortedPlaces(e.Followers) {
-		l := lane{label: phrase.Node(f.Node), marks: make([]mark, len(p.gates))}
+		l := lane{label: phrase.Node(f.Node), marks: make([]gateMark, len(p.gates))}
 		from := first
 		if f.Leader {
 			l.label, from = "leader "+f.Node, gateRank("matched")
@@ -115,7 +115,7 @@ func draw(e *raftdiag.Episode) picture {
 		}
 		p.lanes = append(p.lanes, l)
 	}
-	p.lanes = append(p.lanes, quorum(e, p.lanes, p.gates))
+	p.lanes = append(p.lanes, quorumLane(e, p.lanes, p.gates))
 	p.gates = slices.Clone(p.gates)
 	for i, gate := range p.gates {
 		p.gates[i] = nameStage(gate)
@@ -131,10 +131,10 @@ func nameStage(gate string) string {
 	return cmp.Or(stepNames[gate], gate)
 }
 
-// quorum is the row of what the voters' votes came to: passed where more than
-// half of them passed, and the gate at which the vote is lost.
-func quorum(e *raftdiag.Episode, lanes []lane, gates []string) lane {
-	l := lane{label: "quorum", tone: strong, marks: make([]mark, len(gates))}
+// quorumLane returns the row for the quorum: passed where a majority passed, and the gate at which
+// the majority is lost.
+func quorumLane(e *raftdiag.Episode, lanes []lane, gates []string) lane {
+	l := lane{label: "quorum", tone: strong, marks: make([]gateMark, len(gates))}
 	if len(e.Followers) == 0 {
 		l.label = "entry"
 	}
@@ -192,13 +192,13 @@ func sortedPlaces(places []raftdiag.Place) []raftdiag.Place {
 	return out
 }
 
-// picture writes the picture: gates as columns where there is room, else one
+// writePicture writes the picture: gates as columns where there is room, else one
 // row of glyphs for each lane.
-func (p *page) picture(pic picture, indent int) {
+func (p *page) writePicture(pic picture, indent int) {
 	labels := 0
 	for i := range pic.lanes {
 		l := &pic.lanes[i]
-		l.label = cut(p.show(l.label), max(p.width/4, 9), p.ellipsis())
+		l.label = truncate(p.displayText(l.label), max(p.width/4, 9), p.ellipsis())
 		labels = max(labels, lipgloss.Width(l.label))
 	}
 	names := 0
@@ -207,75 +207,75 @@ func (p *page) picture(pic picture, indent int) {
 	}
 	gap := (p.measure - indent - labels - names) / len(pic.gates)
 	if gap < 1 {
-		p.strip(pic, indent, labels)
+		p.writeNarrowPicture(pic, indent, labels)
 		return
 	}
 	gap = min(gap, 3)
-	head := []span{say(normal, strings.Repeat(" ", indent+labels))}
+	head := []span{styled(normal, strings.Repeat(" ", indent+labels))}
 	for _, g := range pic.gates {
-		head = append(head, say(faint, strings.Repeat(" ", gap)+g))
+		head = append(head, styled(faint, strings.Repeat(" ", gap)+g))
 	}
 	p.line(head...)
 	for _, l := range pic.lanes {
-		row := []span{say(normal, strings.Repeat(" ", indent)), say(l.tone, pad(l.label, labels))}
+		row := []span{styled(normal, strings.Repeat(" ", indent)), styled(l.tone, pad(l.label, labels))}
 		for i, m := range l.marks {
 			lead := gap + (len(pic.gates[i])-1)/2 // columns from the last name's end to the glyph
 			if i > 0 {
 				lead += len(pic.gates[i-1]) - (len(pic.gates[i-1])-1)/2 - 1
 			}
 			fill, t := " ", normal
-			if joined(l.marks, i) {
+			if isConnected(l.marks, i) {
 				fill, t = "─", good
 			}
-			row = append(row, say(t, strings.Repeat(fill, lead)), say(strongly(m), m.glyph()))
+			row = append(row, styled(t, strings.Repeat(fill, lead)), styled(emphasisTone(m), m.glyph()))
 		}
 		p.line(row...)
 	}
 }
 
-// joined reports whether the lane runs without a break from the gate before i
+// isConnected reports whether the lane runs without a break from the gate before i
 // to i.
-func joined(marks []mark, i int) bool {
+func isConnected(marks []gateMark, i int) bool {
 	if i == 0 || marks[i] == nothing || marks[i] == ahead {
 		return false
 	}
 	return marks[i-1] == passed || marks[i-1] == through || marks[i-1] == late
 }
 
-func strongly(m mark) tone {
+func emphasisTone(m gateMark) tone {
 	if m == blocked || m == down {
 		return badStrong
 	}
 	return m.tone()
 }
 
-// strip is the picture for narrow terminals.
-func (p *page) strip(pic picture, indent, labels int) {
+// writeNarrowPicture writes the picture for narrow terminals.
+func (p *page) writeNarrowPicture(pic picture, indent, labels int) {
 	blank := strings.Repeat(" ", indent)
-	p.wrap([]span{say(normal, blank)}, say(faint, "stages: "+strings.Join(pic.gates, ", ")))
+	p.wrap([]span{styled(normal, blank)}, styled(faint, "stages: "+strings.Join(pic.gates, ", ")))
 	for _, l := range pic.lanes {
-		row := []span{say(normal, blank), say(l.tone, pad(l.label, labels)), say(normal, " ")}
+		row := []span{styled(normal, blank), styled(l.tone, pad(l.label, labels)), styled(normal, " ")}
 		at := ""
 		for i, m := range l.marks {
 			fill, t := " ", normal
-			if joined(l.marks, i) {
+			if isConnected(l.marks, i) {
 				fill, t = "─", good
 			}
-			row = append(row, say(t, fill), say(strongly(m), m.glyph()))
+			row = append(row, styled(t, fill), styled(emphasisTone(m), m.glyph()))
 			if at == "" && (m == blocked || m == down || m == unknown || m == late) {
 				at = pic.gates[i]
 			}
 		}
 		if at != "" {
-			row = append(row, say(faint, "  "+at))
+			row = append(row, styled(faint, "  "+at))
 		}
 		p.line(row...)
 	}
 }
 
-// legend explains the glyphs that a picture uses.
-func (p *page) legend(pic picture, indent int) {
-	used := map[mark]bool{}
+// writeLegend explains the glyphs that a picture uses.
+func (p *page) writeLegend(pic picture, indent int) {
+	used := map[gateMark]bool{}
 	for _, l := range pic.lanes {
 		for _, m := range l.marks {
 			used[m] = true
@@ -284,8 +284,8 @@ func (p *page) legend(pic picture, indent int) {
 	var parts []span
 	for m := passed; m <= ahead; m++ {
 		if used[m] {
-			parts = append(parts, after(3, say(m.tone(), m.glyph())), say(faint, m.word()))
+			parts = append(parts, withLeadingSpaces(3, styled(m.tone(), m.glyph())), styled(faint, m.word()))
 		}
 	}
-	p.wrap([]span{say(normal, strings.Repeat(" ", indent))}, parts...)
+	p.wrap([]span{styled(normal, strings.Repeat(" ", indent))}, parts...)
 }

@@ -99,7 +99,8 @@ func SARIF(w io.Writer, r *raftdiag.Report, o Options) error {
 	if r.Verdict == nil {
 		notify("error", "No input yielded a Raft event, so nothing is known about the cluster.")
 	} else {
-		run.Properties = map[string]any{"verdict": Safe(string(*r.Verdict)), "state": string(h.answer.State), "answer": capped(screen.Summary(h.answer))}
+		run.Properties = map[string]any{"verdict": Safe(string(*r.Verdict)), "state": string(h.answer.State),
+			"answer": capText(screen.Summary(h.answer))}
 	}
 	for i, n := range r.Notes {
 		if i < maxNotes {
@@ -107,11 +108,11 @@ func SARIF(w io.Writer, r *raftdiag.Report, o Options) error {
 		}
 	}
 	left := 0
-	for _, g := range ranked(r) {
+	for _, g := range groupsWorstFirst(r) {
 		if r.Verdict == nil {
 			break
 		}
-		for _, n := range notables(h.of(g)) {
+		for _, n := range listCIFindings(h.forGroup(g)) {
 			if len(run.Results) == maxResults {
 				left++
 				continue
@@ -131,12 +132,12 @@ func SARIF(w io.Writer, r *raftdiag.Report, o Options) error {
 }
 
 // add appends a finding and, if it is new, its rule.
-func (run *sarifRun) add(group string, n notable, o Options) {
+func (run *sarifRun) add(group string, n ciFinding, o Options) {
 	rule, title := n.rule, n.title
 	if strings.TrimSpace(Safe(rule)) == "" {
 		rule, title = "unclear", "writes may be held up, and the logs do not show where"
 	}
-	rule = capped(rule)
+	rule = capText(rule)
 	rules := &run.Tool.Driver.Rules
 	index := slices.IndexFunc(*rules, func(r sarifRule) bool { return r.ID == rule })
 	if index < 0 {
@@ -155,10 +156,10 @@ func (run *sarifRun) add(group string, n notable, o Options) {
 	result := sarifResult{RuleID: rule, RuleIndex: index, Level: sarifLevel(n.verdict), Message: sarifMessage(text),
 		Fingerprints: map[string]string{"raftdiagFinding/v1": hex.EncodeToString(hash[:16])}}
 	for i, q := range n.Proof[:min(len(n.Proof), 1+maxQuotes)] {
-		path := o.path(q.Source)
+		path := o.repositoryPath(q.Source)
 		if path == "" {
 			if i == 0 || result.Properties == nil {
-				result.Properties = map[string]any{"line": fmt.Sprintf("%s:%d", capped(q.Source), q.Line)}
+				result.Properties = map[string]any{"line": fmt.Sprintf("%s:%d", capText(q.Source), q.Line)}
 			}
 			continue
 		}
@@ -166,7 +167,7 @@ func (run *sarifRun) add(group string, n notable, o Options) {
 		l.Physical.Artifact.URI, l.Physical.Artifact.Base = (&url.URL{Path: path}).String(), "%SRCROOT%"
 		if q.Line > 0 {
 			l.Physical.Region = &sarifRegion{StartLine: q.Line}
-			if line := strings.TrimSpace(capped(q.Text)); line != "" {
+			if line := strings.TrimSpace(capText(q.Text)); line != "" {
 				l.Physical.Region.Snippet = &sarifText{line}
 			}
 		}
@@ -201,7 +202,7 @@ var placeholder = regexp.MustCompile(`\{(\d+)\}`)
 
 // sarifMessage is text in which nothing is a link or a placeholder.
 func sarifMessage(text string) sarifText {
-	text = strings.ReplaceAll(capped(text), "](", "] (")
+	text = strings.ReplaceAll(capText(text), "](", "] (")
 	if text = placeholder.ReplaceAllString(text, "{ $1 }"); strings.TrimSpace(text) == "" {
 		text = "(empty)"
 	}

@@ -49,7 +49,7 @@ func encode(b *bytes.Buffer, v any) error {
 	return nil
 }
 
-func pretty(o object) []byte {
+func marshalIndented(o object) []byte {
 	raw, err := o.MarshalJSON()
 	if err != nil { // schemas are made of strings and numbers
 		panic(err)
@@ -115,7 +115,7 @@ func EventSchema() []byte {
 		}
 		kinds = append(kinds, object{{"title", k.Name}, {"description", doc}, {"const", k.Name}})
 	}
-	return pretty(object{
+	return marshalIndented(object{
 		{"$schema", draft},
 		{"$id", "https://github.com/raftdiag/raftdiag/docs/event.schema.json"},
 		{"title", "raftdiag event"},
@@ -720,19 +720,19 @@ var docs = map[string]string{
 func ReportSchema() []byte {
 	defs := object{}
 	known := map[string]bool{}
-	root := describe(reflect.TypeFor[raftdiag.Report](), &defs, known)
+	root := structSchema(reflect.TypeFor[raftdiag.Report](), &defs, known)
 	top := object{
 		{"$schema", draft},
 		{"$id", "https://github.com/raftdiag/raftdiag/docs/report.schema.json"},
 		{"title", "raftdiag report"},
 	}
-	return pretty(append(append(top, root...), member{"$defs", defs}))
+	return marshalIndented(append(append(top, root...), member{"$defs", defs}))
 }
 
-// describe is the schema of a struct; those that it uses go into defs. Keys that
-// joined the form after its first release are always written, and not required,
-// so that reports of that release still fit.
-func describe(t reflect.Type, defs *object, known map[string]bool) object {
+// structSchema returns the schema of a struct, and adds the structs that it uses to defs. Keys
+// added after the first release are always written but not required, so that older reports still
+// validate.
+func structSchema(t reflect.Type, defs *object, known map[string]bool) object {
 	props, required := object{}, []string{}
 	for i := range t.NumField() {
 		f := t.Field(i)
@@ -741,27 +741,27 @@ func describe(t reflect.Type, defs *object, known map[string]bool) object {
 			required = append(required, key)
 		}
 		v := object{{"description", docs[t.Name()+"."+key]}}
-		props = append(props, member{key, append(v, value(t.Name()+"."+key, f.Type, defs, known)...)})
+		props = append(props, member{key, append(v, fieldSchema(t.Name()+"."+key, f.Type, defs, known)...)})
 	}
 	return object{{"description", docs[t.Name()]}, {"type", "object"}, {"required", required}, {"properties", props}, {"additionalProperties", false}}
 }
 
-// value is the schema of a field.
-func value(path string, t reflect.Type, defs *object, known map[string]bool) object {
+// fieldSchema returns the schema of a field.
+func fieldSchema(path string, t reflect.Type, defs *object, known map[string]bool) object {
 	if t.Kind() == reflect.Pointer {
-		inner := value(path, t.Elem(), defs, known)
+		inner := fieldSchema(path, t.Elem(), defs, known)
 		return object{{"anyOf", []any{inner, object{{"type", "null"}}}}}
 	}
 	switch t.Kind() {
 	case reflect.Struct:
 		if !known[t.Name()] {
 			known[t.Name()] = true
-			d := describe(t, defs, known)
+			d := structSchema(t, defs, known)
 			*defs = append(*defs, member{t.Name(), d})
 		}
 		return object{{"$ref", "#/$defs/" + t.Name()}}
 	case reflect.Slice:
-		out := object{{"type", "array"}, {"items", value("", t.Elem(), defs, known)}}
+		out := object{{"type", "array"}, {"items", fieldSchema("", t.Elem(), defs, known)}}
 		if strings.HasSuffix(path, ".hypotheses") {
 			out = append(out, member{"minItems", len(hypothesisNames)}, member{"maxItems", len(hypothesisNames)})
 		}

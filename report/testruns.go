@@ -40,7 +40,7 @@ func TestRuns(w io.Writer, total int, runs []FailedRun, write func(io.Writer, *r
 			continue
 		}
 		p.blank()
-		p.wrap([]span{say(faint, "=== ")}, say(strong, phrase.CountOf(len(k.runs), "run")+" "+k.label()+"."))
+		p.wrap([]span{styled(faint, "=== ")}, styled(strong, phrase.CountOf(len(k.runs), "run")+" "+k.label()+"."))
 		if first.Report != nil {
 			o.Arguments = first.Arguments
 			if err := write(&p.b, first.Report, o); err != nil {
@@ -48,14 +48,14 @@ func TestRuns(w io.Writer, total int, runs []FailedRun, write func(io.Writer, *r
 			}
 		}
 		if first.Timeout != nil {
-			p.timeout(first.Timeout)
+			p.writeTestTimeout(first.Timeout)
 		}
 	}
 	p.blank()
-	p.wrap(nil, say(badStrong, summarizeRuns(total, runs, kinds)))
+	p.wrap(nil, styled(badStrong, summarizeRuns(total, runs, kinds)))
 	for _, k := range kinds {
-		p.wrap([]span{say(normal, "  ")}, say(strong, k.label()+":"), say(normal, nameRuns(k.runs)))
-		p.line(say(normal, "    "), span{text: k.runs[0].Logs, tone: place, whole: true})
+		p.wrap([]span{styled(normal, "  ")}, styled(strong, k.label()+":"), styled(normal, nameRuns(k.runs)))
+		p.line(styled(normal, "    "), span{text: k.runs[0].Logs, tone: place, whole: true})
 	}
 	_, err := io.WriteString(w, p.b.String())
 	return err
@@ -185,27 +185,28 @@ func nameRuns(runs []*FailedRun) string {
 	return text
 }
 
-// timeout writes where the goroutines of a test that timed out are blocked.
-func (p *page) timeout(t *raftdiag.TestTimeout) {
+// writeTestTimeout writes where the goroutines of a test that timed out are blocked.
+func (p *page) writeTestTimeout(t *raftdiag.TestTimeout) {
 	const most = 4
 	p.blank()
 	if !t.IsHang() {
-		p.wrap(nil, sayf(warn, "The -timeout of %s covers all runs of a package, and this run had taken only %s. "+
+		p.wrap(nil, styledf(warn, "The -timeout of %s covers all runs of a package, and this run had taken only %s. "+
 			"It may not be stuck: raise -timeout.", t.Limit, t.Ran))
 	}
 	if len(t.Blocked) == 0 {
-		p.wrap(nil, sayf(normal, "No goroutine of the program was blocked at the timeout (%s).", t.Limit))
+		p.wrap(nil, styledf(normal, "No goroutine of the program was blocked at the timeout (%s).", t.Limit))
 		return
 	}
-	p.line(sayf(strong, "Blocked at the timeout (%s)", t.Limit))
+	p.line(styledf(strong, "Blocked at the timeout (%s)", t.Limit))
 	for _, c := range t.Blocked[:min(len(t.Blocked), most)] {
 		who := phrase.CountOf(c.Goroutines, "goroutine")
 		if c.IsTest {
 			who = "the test"
 		}
-		p.wrap([]span{say(normal, "  "+pad(who, 15))}, together(bad, c.Call), together(normal, "in "+c.Function), together(place, c.Position))
+		p.wrap([]span{styled(normal, "  "+pad(who, 15))}, keepTogether(bad, c.Call), keepTogether(normal, "in "+c.Function),
+			keepTogether(place, c.Position))
 	}
 	if more := len(t.Blocked) - most; more > 0 {
-		p.line(sayf(faint, "  and at %s", phrase.CountOf(more, "other call")))
+		p.line(styledf(faint, "  and at %s", phrase.CountOf(more, "other call")))
 	}
 }

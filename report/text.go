@@ -21,7 +21,7 @@ func Text(w io.Writer, r *raftdiag.Report, o Options) error {
 	writeFull(p, r)
 	if o.Version != "" {
 		p.blank()
-		p.line(say(faint, "raftdiag "+o.Version))
+		p.line(styled(faint, "raftdiag "+o.Version))
 	}
 	_, err := io.WriteString(w, p.b.String())
 	return err
@@ -41,11 +41,12 @@ func labelTone(l screen.Label) tone {
 
 // headline writes the label and the headline, in at most limit rows unless that is 0.
 func (p *page) headline(s *screen.Screen, limit int) {
-	p.flow([]span{say(labelTone(s.Label), string(s.Label)), say(normal, "  ")}, p.measure, limit, say(strong, capped(s.Headline)))
+	p.wrapToWidth([]span{styled(labelTone(s.Label), string(s.Label)), styled(normal, "  ")}, p.measure, limit,
+		styled(strong, capText(s.Headline)))
 }
 
 func (p *page) subline(s *screen.Screen, text string, limit int) {
-	p.flow([]span{say(normal, strings.Repeat(" ", len(s.Label)+2))}, p.measure, limit, say(normal, capped(text)))
+	p.wrapToWidth([]span{styled(normal, strings.Repeat(" ", len(s.Label)+2))}, p.measure, limit, styled(normal, capText(text)))
 }
 
 func (p *page) head(s *screen.Screen) {
@@ -55,21 +56,21 @@ func (p *page) head(s *screen.Screen) {
 	}
 	if s.Hypotheses != nil || s.Members != nil {
 		p.blank()
-		p.centre(s)
+		p.writeCentre(s)
 	}
 }
 
-// centre writes the hypotheses or the member table.
-func (p *page) centre(s *screen.Screen) {
+// writeCentre writes the hypotheses or the member table.
+func (p *page) writeCentre(s *screen.Screen) {
 	for _, h := range s.Hypotheses {
 		glyph, text := markTones(h.Mark)
-		label := []span{say(normal, "  "), say(glyph, h.Mark.Glyph()), say(normal, " "), say(text, pad(h.ID, 3)+pad(h.Name, 11))}
-		p.wrap(label, say(text, capped(h.Counts)))
+		label := []span{styled(normal, "  "), styled(glyph, h.Mark.Glyph()), styled(normal, " "), styled(text, pad(h.ID, 3)+pad(h.Name, 11))}
+		p.wrap(label, styled(text, capText(h.Counts)))
 	}
 	if t := s.Members; t != nil {
 		p.table(t.Columns, memberRows(t))
 		if t.Folded != "" {
-			p.wrap(indent, say(faint, t.Folded))
+			p.wrap(indent, styled(faint, t.Folded))
 		}
 	}
 }
@@ -90,7 +91,7 @@ func memberRows(t *screen.Table) (rows [][]span) {
 	for _, m := range t.Rows {
 		var row []span
 		for _, cell := range m.Cells {
-			row = append(row, say(normal, cell))
+			row = append(row, styled(normal, cell))
 		}
 		if m.Status.IsAbsent() {
 			row[1].tone = bad
@@ -100,13 +101,13 @@ func memberRows(t *screen.Table) (rows [][]span) {
 	return rows
 }
 
-var indent = []span{say(normal, "  ")}
+var indent = []span{styled(normal, "  ")}
 
 // table writes a table whose last column wraps. Where the others leave it no room, each row is written as prose.
 func (p *page) table(head []string, rows [][]span) {
 	var titles []span
 	for _, title := range head {
-		titles = append(titles, say(faint, strings.ToUpper(title)))
+		titles = append(titles, styled(faint, strings.ToUpper(title)))
 	}
 	rows = slices.Insert(slices.Clone(rows), 0, titles)
 	widths := make([]int, len(head))
@@ -138,17 +139,17 @@ func (p *page) table(head []string, rows [][]span) {
 		}
 		runs := slices.Clone(indent)
 		for i, cell := range row[:last] {
-			runs = run(runs, cell.tone, pad(cut(p.cellText(cell), widths[i], p.ellipsis()), widths[i]+2))
+			runs = appendRun(runs, cell.tone, pad(truncate(p.cellText(cell), widths[i], p.ellipsis()), widths[i]+2))
 		}
-		p.hang(runs, used(), p.measure, 0, row[last:])
+		p.wrapHanging(runs, used(), p.measure, 0, row[last:])
 	}
 }
 
 func (p *page) cellText(sp span) string {
 	if sp.whole {
-		return strings.TrimPrefix(p.show(sp.text), p.show(p.dir))
+		return strings.TrimPrefix(p.displayText(sp.text), p.displayText(p.dir))
 	}
-	return p.show(capped(sp.text))
+	return p.displayText(capText(sp.text))
 }
 
 // positionColumn returns the width for the positions of some evidence, or 0 if they need rows of their own.
@@ -163,7 +164,7 @@ func (p *page) positionColumn(list []screen.Evidence) (width int) {
 }
 
 func positionOf(x screen.Evidence) span {
-	sp := at(x.File, x.Line)
+	sp := positionSpan(x.File, x.Line)
 	sp.at.Source = x.Source
 	return sp
 }
@@ -171,25 +172,25 @@ func positionOf(x screen.Evidence) span {
 // evidence writes a quoted line beside its position, in at most limit rows unless that is 0. It shortens the beginning of the text.
 func (p *page) evidence(x screen.Evidence, column, limit int) {
 	position := positionOf(x)
-	runs, offset := leading(slices.Clone(indent), place, p.cellText(position), p.link(position)), column+4
+	runs, offset := appendLink(slices.Clone(indent), place, p.cellText(position), p.linkTarget(position)), column+4
 	if column == 0 {
-		p.emit(runs)
-		runs, offset = []span{say(normal, "    ")}, 4
+		p.writeRuns(runs)
+		runs, offset = []span{styled(normal, "    ")}, 4
 	} else {
-		runs = run(runs, normal, strings.Repeat(" ", column+2-lipgloss.Width(p.cellText(position))))
+		runs = appendRun(runs, normal, strings.Repeat(" ", column+2-lipgloss.Width(p.cellText(position))))
 	}
-	whole, width := p.show(capped(x.Text)), p.measure-offset
-	spans := []span{say(normal, whole)}
+	whole, width := p.displayText(capText(x.Text)), p.measure-offset
+	spans := []span{styled(normal, whole)}
 	if x.Note != "" {
-		spans = append(spans, after(2, together(faint, "← "+capped(x.Note))))
+		spans = append(spans, withLeadingSpaces(2, keepTogether(faint, "← "+capText(x.Note))))
 	}
-	if limit > 0 && len(p.lay(width, spans)) > limit && len(p.lay(width, spans[1:])) >= limit {
+	if limit > 0 && len(p.breakLines(width, spans)) > limit && len(p.breakLines(width, spans[1:])) >= limit {
 		spans = spans[:1]
 	}
-	for room := limit * width; room > 8 && len(p.lay(width, spans)) > limit; room -= 4 {
+	for room := limit * width; room > 8 && len(p.breakLines(width, spans)) > limit; room -= 4 {
 		spans[0].text = logtext.Shorten(whole, room, p.ellipsis())
 	}
-	p.hang(runs, offset, p.measure, limit, spans)
+	p.wrapHanging(runs, offset, p.measure, limit, spans)
 }
 
 func (p *page) quotes(list []screen.Evidence) {
@@ -204,7 +205,7 @@ func (p *page) note(n screen.Note) {
 	if n.IsWarning() {
 		t = warnStrong
 	}
-	p.hang(nil, 2, p.measure, 0, []span{say(t, string(n.Kind)+":"), say(normal, capped(n.Text))})
+	p.wrapHanging(nil, 2, p.measure, 0, []span{styled(t, string(n.Kind)+":"), styled(normal, capText(n.Text))})
 }
 
 func (p *page) notes(list []screen.Note) {
@@ -213,9 +214,9 @@ func (p *page) notes(list []screen.Note) {
 	}
 }
 
-// lead writes a sentence behind a label such as "Next step:".
-func (p *page) lead(label, text string, more ...span) {
-	p.wrap(nil, append([]span{say(strong, label), say(normal, answer.Uncapitalize(text, nil))}, more...)...)
+// writeLabelled writes a sentence behind a label such as "Next step:".
+func (p *page) writeLabelled(label, text string, more ...span) {
+	p.wrap(nil, append([]span{styled(strong, label), styled(normal, answer.Uncapitalize(text, nil))}, more...)...)
 }
 
 // commands writes each command whole and alone on its line. A remark after it would be
@@ -223,9 +224,9 @@ func (p *page) lead(label, text string, more ...span) {
 func (p *page) commands(list []string, inset int) {
 	for _, command := range list {
 		for line := range strings.SplitSeq(command, "\n") {
-			line = p.show(line)
+			line = p.displayText(line)
 			n := max(min(inset, p.width-lipgloss.Width(line)), 2) // a long one moves left
-			p.emit([]span{say(normal, strings.Repeat(" ", n)), say(good, line)})
+			p.writeRuns([]span{styled(normal, strings.Repeat(" ", n)), styled(good, line)})
 		}
 	}
 }
@@ -233,7 +234,7 @@ func (p *page) commands(list []string, inset int) {
 func (p *page) numberedSteps(list []screen.Step) {
 	digits := len(fmt.Sprint(len(list)))
 	for i, s := range list {
-		p.wrap([]span{sayf(normal, "  %*d. ", digits, i+1)}, say(normal, s.Text))
+		p.wrap([]span{styledf(normal, "  %*d. ", digits, i+1)}, styled(normal, s.Text))
 		p.commands(s.Run, digits+6)
 	}
 }
@@ -243,36 +244,37 @@ func (p *page) procedure(x screen.Procedure) {
 	if x.IsDestructive {
 		t = warn
 	}
-	p.wrap(nil, sayf(strong, "Procedure %d:", x.Number), say(t, x.Title))
+	p.wrap(nil, styledf(strong, "Procedure %d:", x.Number), styled(t, x.Title))
 	for _, fact := range listRisks(x) {
-		p.hang(slices.Clone(indent), 4, p.measure, 0, []span{say(strong, fact[0]), say(normal, fact[1])})
+		p.wrapHanging(slices.Clone(indent), 4, p.measure, 0, []span{styled(strong, fact[0]), styled(normal, fact[1])})
 	}
 	p.commands(x.Run, 2)
 	p.numberedSteps(x.Steps)
 	if x.Source != "" {
-		p.line(say(faint, "  See "), span{text: x.Source, tone: faint, whole: true})
+		p.line(styled(faint, "  See "), span{text: x.Source, tone: faint, whole: true})
 	}
 }
 
 // title opens a section of the report.
 func (p *page) title(text string) {
 	p.blank()
-	p.wrap(nil, say(strong, text))
+	p.wrap(nil, styled(strong, text))
 }
 
 // section opens a section within a group.
 func (p *page) section(name string) {
 	p.blank()
-	p.wrap(indent, say(strong, name))
+	p.wrap(indent, styled(strong, name))
 }
 
 // rule opens a group: its name and verdict on a line across the page.
 func (p *page) rule(name string, v raftdiag.RunVerdict) {
 	verdict := string(v)
-	name = cut(p.show(name), p.measure-len(verdict)-10, p.ellipsis())
+	name = truncate(p.displayText(name), p.measure-len(verdict)-10, p.ellipsis())
 	fill := max(p.measure-lipgloss.Width(name)-len(verdict)-8, 1)
 	p.blank()
-	p.line(say(faint, "── "), say(strong, name), say(faint, " "+strings.Repeat("─", fill)+" "), say(verdictTone(v), verdict), say(faint, " ──"))
+	p.line(styled(faint, "── "), styled(strong, name), styled(faint, " "+strings.Repeat("─", fill)+" "),
+		styled(verdictTone(v), verdict), styled(faint, " ──"))
 }
 
 func verdictTone(v raftdiag.RunVerdict) tone {
@@ -289,13 +291,13 @@ func (p *page) paragraph(spans ...span) { p.wrap(indent, spans...) }
 
 func (p *page) list(items [][]span) {
 	for _, item := range items {
-		p.wrap([]span{say(faint, "  - ")}, item...)
+		p.wrap([]span{styled(faint, "  - ")}, item...)
 	}
 }
 
 func (p *page) gates(pic picture) {
 	p.blank()
-	p.picture(pic, 2)
+	p.writePicture(pic, 2)
 	p.blank()
-	p.legend(pic, 2)
+	p.writeLegend(pic, 2)
 }

@@ -23,48 +23,48 @@ var (
 
 func gateRank(name string) int { return slices.Index(gateNames, name) }
 
-func worst(g *raftdiag.Group) *raftdiag.Episode { return g.WorstEpisode() }
+func worstEpisode(g *raftdiag.Group) *raftdiag.Episode { return g.WorstEpisode() }
 
 // Worst is the group and its episode that a report is summed up by, nil where
 // there is none.
 func Worst(r *raftdiag.Report) (*raftdiag.Group, *raftdiag.Episode) {
-	groups := ranked(r)
+	groups := groupsWorstFirst(r)
 	if len(groups) == 0 {
 		return nil, nil
 	}
-	return groups[0], worst(groups[0])
+	return groups[0], worstEpisode(groups[0])
 }
 
-// ranked are the groups, worst first, else in their order.
-func ranked(r *raftdiag.Report) []*raftdiag.Group {
+// groupsWorstFirst returns the groups, worst first and otherwise in their original order.
+func groupsWorstFirst(r *raftdiag.Report) []*raftdiag.Group {
 	out := make([]*raftdiag.Group, len(r.Groups))
 	for i := range r.Groups {
 		out[i] = &r.Groups[i]
 	}
 	slices.SortStableFunc(out, func(a, b *raftdiag.Group) int {
-		return cmp.Compare(rank(a.Verdict), rank(b.Verdict))
+		return cmp.Compare(verdictRank(a.Verdict), verdictRank(b.Verdict))
 	})
 	return out
 }
 
-func rank(v raftdiag.RunVerdict) int {
+func verdictRank(v raftdiag.RunVerdict) int {
 	if i := slices.Index(runVerdicts, v); i >= 0 {
 		return i
 	}
 	return len(runVerdicts)
 }
 
-// A class is the groups that have the same thing wrong with them.
-type class struct {
+// A groupClass is a set of groups with the same problem.
+type groupClass struct {
 	verdict raftdiag.RunVerdict
 	title   string
 	groups  []*raftdiag.Group
 }
 
 // size is how many groups it has, with those that a group stands for.
-func (c class) size() int { return sum(c.groups) }
+func (c groupClass) size() int { return countGroups(c.groups) }
 
-func sum(groups []*raftdiag.Group) int {
+func countGroups(groups []*raftdiag.Group) int {
 	n := 0
 	for _, g := range groups {
 		n += max(g.Alike, 1)
@@ -72,28 +72,28 @@ func sum(groups []*raftdiag.Group) int {
 	return n
 }
 
-// classes sorts the groups by what is wrong with them, worst first.
-func classes(groups []*raftdiag.Group) []class {
-	var out []class
+// classifyGroups partitions the groups by problem, worst first.
+func classifyGroups(groups []*raftdiag.Group) []groupClass {
+	var out []groupClass
 	known := map[string]int{}
 	for _, g := range groups {
-		title := headline(g)
+		title := describeProblem(g)
 		key := string(g.Verdict) + "\x00" + title
 		i, ok := known[key]
 		if !ok {
 			i = len(out)
 			known[key] = i
-			out = append(out, class{verdict: g.Verdict, title: title})
+			out = append(out, groupClass{verdict: g.Verdict, title: title})
 		}
 		out[i].groups = append(out[i].groups, g)
 	}
 	return out
 }
 
-// headline names what is wrong with a group: impossible states that break
+// describeProblem names what is wrong with a group: impossible states that break
 // safety, the failure point with its first cause, the suspects, or the cause of
 // what cost nothing.
-func headline(g *raftdiag.Group) string {
+func describeProblem(g *raftdiag.Group) string {
 	var unsafe, states []string
 	for _, v := range g.Violations {
 		if v.Unsafe && !slices.Contains(unsafe, v.Name) {
@@ -106,7 +106,7 @@ func headline(g *raftdiag.Group) string {
 	if len(unsafe) > 0 {
 		return strings.Join(unsafe, ", ")
 	}
-	if e := worst(g); e != nil && (e.FailurePoint != nil || len(states) == 0) {
+	if e := worstEpisode(g); e != nil && (e.FailurePoint != nil || len(states) == 0) {
 		return episodeTitle(e)
 	}
 	if len(states) > 0 {
@@ -150,8 +150,8 @@ func plural(n int, one, more string) string {
 	return more
 }
 
-// number is a term or an index, or a question mark.
-func number(n *uint64) string {
+// formatNumber formats a term or an index, or "?" if it is unknown.
+func formatNumber(n *uint64) string {
 	if n == nil {
 		return "?"
 	}
@@ -165,25 +165,24 @@ func deref(s *string) string {
 	return *s
 }
 
-// clock is a time as people read it, 2025-10-20 12:00:05.12Z; text that is no
-// RFC 3339 stays as it is.
-func clock(t string) string {
+// formatTime formats an RFC 3339 time as 2025-10-20 12:00:05.12Z. Other text is returned unchanged.
+func formatTime(t string) string {
 	if _, err := time.Parse(time.RFC3339Nano, t); err != nil {
 		return t
 	}
 	return strings.Replace(t, "T", " ", 1)
 }
 
-// until is a later time, without the date if that is the same.
-func until(from, to string) string {
-	if len(from) > 11 && len(to) > 11 && from[:11] == to[:11] && clock(to) != to {
+// formatEndTime formats to, without its date if from has the same one.
+func formatEndTime(from, to string) string {
+	if len(from) > 11 && len(to) > 11 && from[:11] == to[:11] && formatTime(to) != to {
 		return to[11:]
 	}
-	return clock(to)
+	return formatTime(to)
 }
 
-// between is the time from one stamp to another, or empty.
-func between(from, to *string) string {
+// formatTimeRange formats the range between two timestamps, or returns "".
+func formatTimeRange(from, to *string) string {
 	if from == nil || to == nil {
 		return ""
 	}
@@ -198,8 +197,8 @@ func between(from, to *string) string {
 	return phrase.Duration(b.Sub(a))
 }
 
-// short is a duration with three digits or so.
-func short(d time.Duration) string {
+// formatDuration formats d with about three significant digits.
+func formatDuration(d time.Duration) string {
 	switch {
 	case d >= time.Minute:
 		d = d.Round(time.Second)
@@ -213,9 +212,9 @@ func short(d time.Duration) string {
 	return d.String()
 }
 
-// impact words what an episode cost. Without an entry to follow, no commit is
+// describeImpact describes the impact of an episode. Without an entry to follow, no commit index is
 // known.
-func impact(e *raftdiag.Episode) string {
+func describeImpact(e *raftdiag.Episode) string {
 	switch {
 	case e.Impact == raftdiag.SlowedBy && e.Index == nil && e.FailurePoint == nil:
 		return "writes may be slow"
