@@ -27,7 +27,7 @@ func (a *Alert) isChangeFrom(earlier *Alert) bool {
 		return true
 	}
 	now, before := a.Answer, earlier.Answer
-	if a.State == raftdiag.Recovered && before.Until != nil && instant(now.Until).Sub(instant(before.Until)) > settleEnd {
+	if a.State == raftdiag.Recovered && before.Until != nil && parseReportTime(now.Until).Sub(parseReportTime(before.Until)) > settleEnd {
 		return true // more trouble came and went
 	}
 	return now.Scope != before.Scope || now.Group != before.Group || causeOf(now) != causeOf(before) || now.Certainty != before.Certainty ||
@@ -43,7 +43,7 @@ func causeOf(a *raftdiag.Answer) string {
 
 // An alerter decides when an answer has held for long enough to be told.
 type alerter struct {
-	told    *Alert
+	sent    *Alert
 	pending *Alert    // the newest answer, if it is a change
 	changed time.Time // since when every answer has been a change
 	entered time.Time // since when they have had the state of pending
@@ -56,7 +56,7 @@ func (t *alerter) observe(a *raftdiag.Answer, silence *Incident, now time.Time) 
 		next.State, next.Summary = StateSilent, silence.What
 	}
 	switch {
-	case !next.isChangeFrom(t.told):
+	case !next.isChangeFrom(t.sent):
 		next = nil
 	case t.pending == nil:
 		t.changed, t.entered = now, now
@@ -78,16 +78,16 @@ func (t *alerter) isDue(now time.Time) bool {
 	return now.Sub(t.entered) >= settleEnd
 }
 
-// take returns the alert that is due, or nil. When no update follows, a change is due at once.
-func (t *alerter) take(now time.Time, final bool) *Alert {
+// takeDue returns the alert that is due, or nil. If final is set, a pending change is due at once.
+func (t *alerter) takeDue(now time.Time, final bool) *Alert {
 	if t.pending == nil || !final && !t.isDue(now) {
 		return nil
 	}
 	a := t.pending
 	a.Time = now.UTC().Truncate(time.Second)
-	if t.told != nil {
-		a.Previous = t.told.State
+	if t.sent != nil {
+		a.Previous = t.sent.State
 	}
-	t.told, t.pending = a, nil
+	t.sent, t.pending = a, nil
 	return a
 }

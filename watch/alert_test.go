@@ -40,7 +40,7 @@ func TestAlerts(t *testing.T) {
 			for range n {
 				now := time.Unix(second, 0)
 				alerts.observe(&raftdiag.Answer{State: raftdiag.AnswerState(state), Cause: &cause, Headline: now.String()}, silence, now)
-				if a := alerts.take(now, false); a != nil {
+				if a := alerts.takeDue(now, false); a != nil {
 					got = append(got, fmt.Sprintf("%d:%s>%s/%s", a.Time.Unix(), a.Previous, a.State, causeOf(a.Answer)))
 				}
 				second++

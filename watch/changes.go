@@ -40,42 +40,42 @@ const settleEarly = 10 * time.Second
 // only begun says little.
 const settleVague = 30 * time.Second
 
-// recent reports whether an incident ended with the newest lines, or nearly: it may
-// go on.
-func (x *Incident) recent() bool { return !x.seen.IsZero() && x.seen.Sub(x.End) < settleEnd }
+// endedRecently reports whether the incident ended at or near the newest line, so that it may still
+// be going on.
+func (x *Incident) endedRecently() bool { return !x.seen.IsZero() && x.seen.Sub(x.End) < settleEnd }
 
-// A ledger remembers which incidents were told.
-type ledger struct {
-	entries []*entry
+// An incidentTracker remembers which incidents have been announced.
+type incidentTracker struct {
+	entries []*trackedIncident
 	began   bool      // there was a look
 	end     time.Time // of the logs at the newest look
 	at      time.Time // when that was
 	past    int       // incidents that were over before the first look
 }
 
-// An entry is one incident as it was found last, and as it was told.
-type entry struct {
+// A trackedIncident is an incident as last diagnosed and as last announced.
+type trackedIncident struct {
 	Incident
-	told  *Incident // nil until then
-	since time.Time // when it was first found as it is
-	past  bool      // it was over before the watching began
+	announced *Incident // nil until then
+	since     time.Time // when it was first found as it is
+	past      bool      // it was over before the watching began
 }
 
-// look takes in what a report found. The newest line is of the time end.
-func (l *ledger) look(found []Incident, end, now time.Time) {
+// observe records the incidents of a report. end is the time of the newest line.
+func (l *incidentTracker) observe(found []Incident, end, now time.Time) {
 	// A pipe may begin with old lines. While time passes faster in the logs than here,
 	// the watching has not begun.
-	told := slices.ContainsFunc(l.entries, func(e *entry) bool { return e.told != nil })
+	told := slices.ContainsFunc(l.entries, func(e *trackedIncident) bool { return e.announced != nil })
 	if l.began && !told && end.Sub(l.end) > 2*now.Sub(l.at)+3*time.Second {
 		l.entries, l.began, l.past = nil, false, 0
 	}
 	l.end, l.at = end, now
-	var kept []*entry
+	var kept []*trackedIncident
 	rest := slices.Clone(l.entries)
 	for _, x := range found {
-		i := slices.IndexFunc(rest, func(e *entry) bool { return e.same(&x) })
+		i := slices.IndexFunc(rest, func(e *trackedIncident) bool { return e.isSameAs(&x) })
 		if i < 0 {
-			e := &entry{Incident: x, since: now, past: !l.began && !x.Open && !x.State && !x.recent()}
+			e := &trackedIncident{Incident: x, since: now, past: !l.began && !x.Open && !x.State && !x.endedRecently()}
 			if e.past {
 				l.past++
 			}
@@ -93,7 +93,7 @@ func (l *ledger) look(found []Incident, end, now time.Time) {
 		kept = append(kept, e)
 	}
 	for _, e := range rest { // no longer found
-		if e.told != nil && e.told.Open && !e.past {
+		if e.announced != nil && e.announced.Open && !e.past {
 			if e.Verdict != "" {
 				e.since, e.Verdict = now, ""
 			}
@@ -103,16 +103,16 @@ func (l *ledger) look(found []Incident, end, now time.Time) {
 	l.entries, l.began = kept, true
 }
 
-// news returns what has held for long enough to be told, or all if nothing more
-// can come.
-func (l *ledger) news(now time.Time, final bool) []Change {
+// takeChanges returns the changes that have been stable long enough to announce, or all of them if
+// final is set.
+func (l *incidentTracker) takeChanges(now time.Time, final bool) []Change {
 	var out []Change
-	l.entries = slices.DeleteFunc(l.entries, func(e *entry) bool {
+	l.entries = slices.DeleteFunc(l.entries, func(e *trackedIncident) bool {
 		needs := settle
 		switch {
-		case e.vague(), e.told == nil && e.Cause == "stopped" && e.Verdict == raftdiag.Degraded: // most are planned restarts
+		case e.lacksEvidence(), e.announced == nil && e.Cause == "stopped" && e.Verdict == raftdiag.Degraded: // most are planned restarts
 			needs = settleVague
-		case e.told == nil && (e.early || e.Verdict == raftdiag.Undecided):
+		case e.announced == nil && (e.early || e.Verdict == raftdiag.Undecided):
 			needs = settleEarly
 		}
 		if e.past || !final && now.Sub(e.since) < needs {
@@ -120,43 +120,44 @@ func (l *ledger) news(now time.Time, final bool) []Change {
 		}
 		over := !e.Open && !e.State && (final || now.Sub(e.since) >= settleEnd)
 		if e.Verdict == "" {
-			out = append(out, Change{Withdrawn, *e.told})
+			out = append(out, Change{Withdrawn, *e.announced})
 			return true
 		}
-		if e.told == nil || e.Open && !e.told.Open {
+		if e.announced == nil || e.Open && !e.announced.Open {
 			out = append(out, Change{Opened, e.Incident})
-		} else if e.clearer() {
+		} else if e.hasNewCause() {
 			out = append(out, Change{Explained, e.Incident})
 		}
 		told := e.Incident
-		if e.told != nil {
-			told.also = cmp.Or(told.also, e.told.also)
+		if e.announced != nil {
+			told.also = cmp.Or(told.also, e.announced.also)
 		}
-		if over && (e.told == nil || e.told.Open) {
+		if over && (e.announced == nil || e.announced.Open) {
 			out = append(out, Change{Ended, e.Incident})
-		} else if !e.State && (e.told == nil || e.told.Open) {
+		} else if !e.State && (e.announced == nil || e.announced.Open) {
 			told.Open = true // as far as was told
-		} else if e.told != nil {
-			told.End = e.told.End
+		} else if e.announced != nil {
+			told.End = e.announced.End
 		}
-		e.told = &told
+		e.announced = &told
 		return false
 	})
 	return out
 }
 
-// clearer reports whether the cause became known or is another one, or a second fault has joined it. Of an incident
-// that was over when it was told, only the first counts.
-func (e *entry) clearer() bool {
-	if !e.told.Open && !e.State && e.told.Verdict != raftdiag.Undecided {
+// hasNewCause reports whether the cause became known or changed, or a second fault appeared. For an
+// incident that was already over when announced, only the first counts.
+func (e *trackedIncident) hasNewCause() bool {
+	if !e.announced.Open && !e.State && e.announced.Verdict != raftdiag.Undecided {
 		return false
 	}
-	return e.told.Cause != e.Cause || e.told.Verdict != e.Verdict && (e.Cause == "" || e.Verdict.Worse(e.told.Verdict)) || e.told.also == "" && e.also != ""
+	return e.announced.Cause != e.Cause || e.announced.Verdict != e.Verdict &&
+		(e.Cause == "" || e.Verdict.Worse(e.announced.Verdict)) || e.announced.also == "" && e.also != ""
 }
 
-// waits reports whether there is something to be told later.
-func (l *ledger) waits() bool {
-	return slices.ContainsFunc(l.entries, func(e *entry) bool {
-		return !e.past && (e.told == nil || e.Verdict == "" || e.told.Open != e.Open || e.clearer())
+// hasPending reports whether a change is waiting to be announced.
+func (l *incidentTracker) hasPending() bool {
+	return slices.ContainsFunc(l.entries, func(e *trackedIncident) bool {
+		return !e.past && (e.announced == nil || e.Verdict == "" || e.announced.Open != e.Open || e.hasNewCause())
 	})
 }

@@ -30,13 +30,13 @@ func TestNews(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			start := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
-			var l ledger
+			var l incidentTracker
 			var got []string
 			looks := strings.Split(c.looks, ";")
 			for i, look := range looks {
 				now := start.Add(time.Duration(i) * time.Second)
-				l.look(parse(t, look, start), now, now)
-				for _, n := range l.news(now, i == len(looks)-1) {
+				l.observe(parse(t, look, start), now, now)
+				for _, n := range l.takeChanges(now, i == len(looks)-1) {
 					got = append(got, strconv.Itoa(i)+" "+string(n.News)+" "+n.Cause)
 				}
 			}
@@ -50,7 +50,7 @@ func TestNews(t *testing.T) {
 // Old lines that a pipe begins with are no news, however slowly they come.
 func TestOldLines(t *testing.T) {
 	start := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
-	var l ledger
+	var l incidentTracker
 	for i := range 30 {
 		end := start.Add(time.Duration(min(i, 10)*60+i) * time.Second) // an hour in ten seconds, then as time passes
 		look := ""
@@ -64,14 +64,14 @@ func TestOldLines(t *testing.T) {
 			look += " b:616-"
 		}
 		now := start.Add(time.Duration(i) * time.Second)
-		l.look(parse(t, look, start), end, now)
-		for _, n := range l.news(now, false) {
+		l.observe(parse(t, look, start), end, now)
+		for _, n := range l.takeChanges(now, false) {
 			if n.Cause != "b" || i < 16 {
 				t.Errorf("after %d s: %s %s", i, n.News, n.Cause)
 			}
 		}
 	}
-	if l.past != 1 || len(l.entries) != 2 || l.entries[1].told == nil {
+	if l.past != 1 || len(l.entries) != 2 || l.entries[1].announced == nil {
 		t.Errorf("%d incidents before, %d in all", l.past, len(l.entries))
 	}
 }

@@ -119,7 +119,7 @@ func TestSameFindings(t *testing.T) {
 							w.files.readAll(t.Context())
 						}
 						if rng.IntN(8) == 0 {
-							w.took(w.judge(t.Context(), w.files.held()))
+							w.recordDiagnosis(w.runDiagnosis(t.Context(), w.files.snapshot()))
 						}
 					}
 					if !left {
@@ -128,7 +128,7 @@ func TestSameFindings(t *testing.T) {
 				}
 				w.files.scan(t.Context())
 				w.files.readAll(t.Context())
-				l := w.judge(t.Context(), w.files.held())
+				l := w.runDiagnosis(t.Context(), w.files.snapshot())
 				want, err := diagnose.Read(t.Context(), []string{dir}, diagnose.Options{Workers: 1})
 				differ(t, findings(t, l.Report, l.Err), findings(t, want, err))
 			})

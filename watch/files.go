@@ -27,9 +27,9 @@ const (
 	unpacksTo = 10          // bytes of text in a packed byte, about
 )
 
-// A part is what is held of one file: of a log, or of one of its rotated elders.
-type part struct {
-	text
+// A logFile is the buffered content of one log file, current or rotated.
+type logFile struct {
+	logBuffer
 	name  string // of the file now
 	real  string // the path when it was opened, without links
 	label string
@@ -51,39 +51,40 @@ type part struct {
 	err     error     // of a pipe
 }
 
-// weight is the part's share of the limit.
-func (p *part) weight() int64 {
+// bufferShare returns the file's share of the memory limit.
+func (p *logFile) bufferShare() int64 {
 	if p.whole {
 		return p.size * unpacksTo
 	}
 	return p.size
 }
 
-// Files are the logs that are followed.
-type files struct {
+// A fileSet is the set of logs being followed.
+type fileSet struct {
 	inputs   []string
 	stdin    io.Reader
 	limit    int64 // bytes of text that are held
-	parts    []*part
+	parts    []*logFile
 	ages     int
 	errors   map[string]error // of inputs that cannot be read now
-	arrivals chan arrival     // from pipes
+	arrivals chan pipeChunk   // from pipes
 	started  bool             // the first scan is over
 	clock    func() time.Time
 }
 
-func newFiles(inputs []string, stdin io.Reader, limit int64) *files {
-	return &files{inputs: inputs, stdin: stdin, limit: limit, errors: map[string]error{}, arrivals: make(chan arrival, 4), clock: time.Now}
+func newFiles(inputs []string, stdin io.Reader, limit int64) *fileSet {
+	return &fileSet{inputs: inputs, stdin: stdin, limit: limit, errors: map[string]error{}, arrivals: make(chan pipeChunk, 4),
+		clock: time.Now}
 }
 
 // close closes all files.
-func (f *files) close() {
+func (f *fileSet) close() {
 	for _, p := range f.parts {
-		p.shut()
+		p.closeFile()
 	}
 }
 
-func (p *part) shut() {
+func (p *logFile) closeFile() {
 	if p.file != nil {
 		p.file.Close()
 		p.file = nil
@@ -92,13 +93,13 @@ func (p *part) shut() {
 
 // scan finds files that are new, have another name or are gone, and reports
 // whether anything changed.
-func (f *files) scan(ctx context.Context) bool {
+func (f *fileSet) scan(ctx context.Context) bool {
 	changed, now := false, f.clock()
-	names := map[string]*part{}
+	names := map[string]*logFile{}
 	for _, p := range f.parts {
 		names[p.name] = p
 	}
-	listed, logs, places := map[*part]bool{}, map[string]bool{}, map[string]int{}
+	listed, logs, places := map[*logFile]bool{}, map[string]bool{}, map[string]int{}
 	clear(f.errors)
 	for _, x := range slices.Backward(parser.Find(f.inputs)) { // a log before its elders
 		newest := !logs[x.Log]
@@ -109,7 +110,7 @@ func (f *files) scan(ctx context.Context) bool {
 		}
 		p := names[x.Name] // most files keep their names
 		if p == nil || p.copied || p.info == nil || x.Pipe || !os.SameFile(p.info, x.Info) {
-			p = f.known(x, now)
+			p = f.findTracked(x, now)
 		}
 		if p == nil {
 			p = f.open(ctx, x, newest, now)
@@ -123,18 +124,18 @@ func (f *files) scan(ctx context.Context) bool {
 	for _, p := range f.parts {
 		if !listed[p] && !p.pipe && p.gone.IsZero() {
 			was := p.name
-			f.locate(p, now)
+			f.findRotatedName(p, now)
 			changed = changed || p.name != was
 			if at, ok := places[p.name]; ok { // the name of a copy
 				p.place = at
 			}
 		}
 	}
-	f.parts = slices.DeleteFunc(f.parts, func(p *part) bool {
+	f.parts = slices.DeleteFunc(f.parts, func(p *logFile) bool {
 		over := !p.gone.IsZero() && (p.size == 0 || p.copied || now.Sub(p.gone) > goneAfter)
 		if over || !p.gone.IsZero() && now.Sub(p.gone) > shutAfter {
 			changed = changed || over && p.size > 0
-			p.shut()
+			p.closeFile()
 			p.info = nil // another file may get its number
 		}
 		return over
@@ -143,8 +144,8 @@ func (f *files) scan(ctx context.Context) bool {
 	return changed
 }
 
-// known returns the part that a listed file is, or nil.
-func (f *files) known(x parser.File, now time.Time) *part {
+// findTracked returns the tracked file that corresponds to x, or nil.
+func (f *fileSet) findTracked(x parser.File, now time.Time) *logFile {
 	for _, p := range f.parts {
 		switch {
 		case x.Pipe:
@@ -166,15 +167,15 @@ func (f *files) known(x parser.File, now time.Time) *part {
 
 // open begins to follow a file. Before the first scan is over, a long log is read
 // from where its newest part begins.
-func (f *files) open(ctx context.Context, x parser.File, newest bool, now time.Time) *part {
+func (f *fileSet) open(ctx context.Context, x parser.File, newest bool, now time.Time) *logFile {
 	f.ages++
-	p := &part{name: x.Name, real: x.Name, label: x.Label, log: x.Log, age: f.ages, pipe: x.Pipe}
+	p := &logFile{name: x.Name, real: x.Name, label: x.Label, log: x.Log, age: f.ages, pipe: x.Pipe}
 	if !f.started {
 		p.age = -f.ages // elders come later
 	}
 	if x.Pipe {
 		f.parts = append(f.parts, p)
-		f.listen(ctx, p)
+		f.readPipe(ctx, p)
 		return p
 	}
 	file, err := os.Open(x.Name)
@@ -196,15 +197,15 @@ func (f *files) open(ctx context.Context, x parser.File, newest bool, now time.T
 	}
 	p.file = file
 	f.parts = append(f.parts, p)
-	if p.copied = !newest && f.holds(p); p.copied {
-		p.shut()
+	if p.copied = !newest && f.isBuffered(p); p.copied {
+		p.closeFile()
 		p.written = now
 		return p
 	}
 	held := int64(0)
 	for _, o := range f.parts {
 		if o.log == p.log {
-			held += o.weight()
+			held += o.bufferShare()
 		}
 	}
 	if !newest && held >= f.limit { // an elder for which there is no room
@@ -214,18 +215,18 @@ func (f *files) open(ctx context.Context, x parser.File, newest bool, now time.T
 	if !p.whole {
 		p.skip(ctx, p.info.Size()-f.limit)
 	}
-	f.grow(ctx, p)
+	f.readAppended(ctx, p)
 	return p
 }
 
-// holds reports whether the lines of a file are held already: rotation copied or
-// packed them.
-func (f *files) holds(p *part) bool {
-	return slices.ContainsFunc(f.parts, func(o *part) bool { return o != p && o.log == p.log && alike(o.head, p.head) })
+// isBuffered reports whether the lines of p are already buffered, because rotation copied or
+// compressed them.
+func (f *fileSet) isBuffered(p *logFile) bool {
+	return slices.ContainsFunc(f.parts, func(o *logFile) bool { return o != p && o.log == p.log && isPrefixOfOther(o.head, p.head) })
 }
 
-// alike reports whether one beginning is that of the other too.
-func alike(a, b []byte) bool {
+// isPrefixOfOther reports whether one of a and b is a prefix of the other.
+func isPrefixOfOther(a, b []byte) bool {
 	n := min(len(a), len(b))
 	return n >= leastHead && bytes.Equal(a[:n], b[:n])
 }
@@ -250,9 +251,8 @@ func headOf(file *os.File) (head []byte, whole bool) {
 	return head[:n], true
 }
 
-// locate finds the present name of lines whose file is none of the inputs any
-// more: rotation renamed, copied or packed it.
-func (f *files) locate(p *part, now time.Time) {
+// findRotatedName finds the current name of a file that rotation renamed, copied or compressed.
+func (f *fileSet) findRotatedName(p *logFile, now time.Time) {
 	dir, base := filepath.Split(p.real)
 	stem, _, _ := strings.Cut(base, ".")
 	entries, _ := os.ReadDir(cmp.Or(dir, "."))
@@ -268,7 +268,7 @@ func (f *files) locate(p *part, now time.Time) {
 			}
 			defer file.Close()
 			head, _ := headOf(file)
-			return alike(head, p.head)
+			return isPrefixOfOther(head, p.head)
 		},
 	} {
 		for _, e := range entries {
@@ -282,13 +282,13 @@ func (f *files) locate(p *part, now time.Time) {
 		}
 	}
 	p.gone = now
-	if slices.ContainsFunc(f.parts, func(o *part) bool { return o != p && o.name == p.name }) {
+	if slices.ContainsFunc(f.parts, func(o *logFile) bool { return o != p && o.name == p.name }) {
 		p.name += "-" + now.UTC().Format("2006-01-02T15:04:05") // which sorts before its successor
 	}
 }
 
 // skip passes over the first n bytes, up to the end of a line.
-func (p *part) skip(ctx context.Context, n int64) {
+func (p *logFile) skip(ctx context.Context, n int64) {
 	buf := make([]byte, 1<<18)
 	for n > 0 && ctx.Err() == nil {
 		got, err := p.file.ReadAt(buf, p.read)
@@ -312,24 +312,24 @@ func (p *part) skip(ctx context.Context, n int64) {
 
 // readAll reads what has been written since, and reports whether there was
 // anything.
-func (f *files) readAll(ctx context.Context) bool {
+func (f *fileSet) readAll(ctx context.Context) bool {
 	grew := false
 	for _, p := range slices.Clone(f.parts) {
-		if p.file != nil && f.grow(ctx, p) {
+		if p.file != nil && f.readAppended(ctx, p) {
 			grew = true
 		}
 	}
 	return grew
 }
 
-// grow reads what a file has more than before.
-func (f *files) grow(ctx context.Context, p *part) bool {
+// readAppended reads the data appended to a file.
+func (f *fileSet) readAppended(ctx context.Context, p *logFile) bool {
 	info, err := p.file.Stat()
 	if err != nil || info.Size() == p.read && info.ModTime().Equal(p.written) {
 		return false
 	}
-	if f.restarted(p, info) {
-		f.split(p, f.clock())
+	if f.wasTruncated(p, info) {
+		f.splitAtTruncation(p, f.clock())
 	}
 	p.written = info.ModTime()
 	buf := make([]byte, 1<<18)
@@ -340,7 +340,7 @@ func (f *files) grow(ctx context.Context, p *part) bool {
 			grew = true
 			p.read += int64(n)
 			p.add(buf[:n])
-			f.trim()
+			f.trimToLimit()
 		}
 		if err != nil || n == 0 {
 			break
@@ -352,8 +352,8 @@ func (f *files) grow(ctx context.Context, p *part) bool {
 	return grew
 }
 
-// restarted reports whether a file was emptied and written anew.
-func (f *files) restarted(p *part, info fs.FileInfo) bool {
+// wasTruncated reports whether a file was truncated and rewritten.
+func (f *fileSet) wasTruncated(p *logFile, info fs.FileInfo) bool {
 	if p.read == 0 {
 		return false
 	}
@@ -368,35 +368,35 @@ func (f *files) restarted(p *part, info fs.FileInfo) bool {
 	return !bytes.Equal(now[:n], p.head)
 }
 
-// split parts what a file held before it was emptied from what comes now.
-func (f *files) split(p *part, now time.Time) {
+// splitAtTruncation separates a file's content before truncation from what follows.
+func (f *fileSet) splitAtTruncation(p *logFile, now time.Time) {
 	old := *p
 	old.file, old.info = nil, nil
 	f.ages++
-	p.text, p.read, p.head, p.before, p.age = text{}, 0, nil, 0, f.ages
+	p.logBuffer, p.read, p.head, p.before, p.age = logBuffer{}, 0, nil, 0, f.ages
 	if p.whole || old.size == 0 {
 		return
 	}
 	f.parts = append(f.parts, &old)
-	f.locate(&old, now)
+	f.findRotatedName(&old, now)
 }
 
-// trim gives up the oldest lines of the longest log until the rest is within the
-// limit: a log that says little is held longer.
-func (f *files) trim() {
+// trimToLimit drops the oldest lines of the largest log until the total is within the limit, so a
+// quiet log is kept longer.
+func (f *fileSet) trimToLimit() {
 	total := int64(0)
 	for _, p := range f.parts {
 		for p.idle && !p.whole && p.size > mostIdle {
-			p.drop()
+			p.dropOldest()
 		}
-		total += p.weight()
+		total += p.bufferShare()
 	}
 	if total <= f.limit {
 		return
 	}
 	logs := map[string]int64{}
 	for _, p := range f.parts {
-		logs[p.log] += p.weight()
+		logs[p.log] += p.bufferShare()
 	}
 	for total > f.limit {
 		longest := ""
@@ -405,7 +405,7 @@ func (f *files) trim() {
 				longest = log
 			}
 		}
-		var oldest *part
+		var oldest *logFile
 		for _, p := range f.parts {
 			if p.log == longest && p.size > 0 && (oldest == nil || p.age < oldest.age) {
 				oldest = p
@@ -414,20 +414,20 @@ func (f *files) trim() {
 		if oldest == nil {
 			return
 		}
-		was := oldest.weight()
-		for oldest.drop(); oldest.whole && oldest.size > 0; {
-			oldest.drop()
+		was := oldest.bufferShare()
+		for oldest.dropOldest(); oldest.whole && oldest.size > 0; {
+			oldest.dropOldest()
 		}
-		logs[longest] -= was - oldest.weight()
-		total -= was - oldest.weight()
+		logs[longest] -= was - oldest.bufferShare()
+		total -= was - oldest.bufferShare()
 	}
 }
 
-// held are the texts as they are now.
-func (f *files) held() []parser.Held {
+// snapshot returns the buffered texts as they are now.
+func (f *fileSet) snapshot() []parser.Held {
 	var out []parser.Held
 	parts := slices.Clone(f.parts)
-	slices.SortStableFunc(parts, func(a, b *part) int { return cmp.Compare(a.place, b.place) })
+	slices.SortStableFunc(parts, func(a, b *logFile) int { return cmp.Compare(a.place, b.place) })
 	for _, p := range parts {
 		if p.copied || p.size == 0 && p.before > 0 || p.size == 0 && p.read > 0 {
 			continue
@@ -437,8 +437,8 @@ func (f *files) held() []parser.Held {
 	return out
 }
 
-// written is when a file was last written, or zero.
-func (f *files) written() time.Time {
+// lastWriteTime returns when any file was last written, or the zero time.
+func (f *fileSet) lastWriteTime() time.Time {
 	var last time.Time
 	for _, p := range f.parts {
 		if p.written.After(last) && !p.copied {
@@ -449,7 +449,7 @@ func (f *files) written() time.Time {
 }
 
 // size is how much is held.
-func (f *files) size() int64 {
+func (f *fileSet) size() int64 {
 	n := int64(0)
 	for _, p := range f.parts {
 		n += p.size
@@ -457,8 +457,8 @@ func (f *files) size() int64 {
 	return n
 }
 
-// judged notes which files have no line about Raft.
-func (f *files) judged(r *raftdiag.Report) {
+// markNonRaftFiles records which files have no Raft lines.
+func (f *fileSet) markNonRaftFiles(r *raftdiag.Report) {
 	events := map[string]int64{}
 	for _, in := range r.Inputs {
 		events[in.Source] += in.Events
@@ -469,8 +469,8 @@ func (f *files) judged(r *raftdiag.Report) {
 	}
 }
 
-// failed are the inputs that cannot be read, and why.
-func (f *files) failed() map[string]error {
+// readErrors returns the errors of the inputs that cannot be read.
+func (f *fileSet) readErrors() map[string]error {
 	out := maps.Clone(f.errors)
 	for _, p := range f.parts {
 		if p.err != nil {

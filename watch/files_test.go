@@ -25,7 +25,7 @@ func lines(name string, from, n int) []byte {
 }
 
 // holds lists what is held, as NAME FROM-TO in lines of the file.
-func holds(f *files) string {
+func holds(f *fileSet) string {
 	var out []string
 	for _, p := range f.parts {
 		if p.size > 0 {
@@ -159,7 +159,7 @@ func TestBound(t *testing.T) {
 		if f.size() > limit {
 			t.Errorf("%d bytes are held, want %d at most", f.size(), limit)
 		}
-		for _, h := range f.held() {
+		for _, h := range f.snapshot() {
 			in := h.Open()
 			data := make([]byte, h.Size)
 			if n, err := io.ReadFull(in, data); err != nil || n != len(data) {

@@ -33,15 +33,15 @@ type Incident struct {
 	early  bool      // it began with the logs
 }
 
-// incidents lists what a report says was wrong, the earliest first. What many
-// groups have in common is one incident.
-func incidents(r *raftdiag.Report) []Incident {
+// listIncidents returns the incidents of a report, earliest first. A problem shared by many groups
+// is one incident.
+func listIncidents(r *raftdiag.Report) []Incident {
 	var out []Incident
 	add := func(group string, x Incident) {
 		x.Groups = []string{group}
 		for i := range out {
 			o := &out[i]
-			if o.alike(&x) && !slices.Contains(o.Groups, group) && o.meets(&x) {
+			if o.isSameInOtherGroup(&x) && !slices.Contains(o.Groups, group) && o.overlaps(&x) {
 				o.Groups = append(o.Groups, group)
 				return
 			}
@@ -63,7 +63,7 @@ func incidents(r *raftdiag.Report) []Incident {
 		mainViolation, mainEpisode := answer.MainFinding(g)
 		for k := range g.Violations {
 			v := &g.Violations[k]
-			x := violated(v, source.OfViolation(g, v))
+			x := incidentOfViolation(v, source.OfViolation(g, v))
 			x.isMain = v == mainViolation
 			add(g.Group, x)
 		}
@@ -75,19 +75,20 @@ func incidents(r *raftdiag.Report) []Incident {
 			} else if isAnswered && g.Answer.State == raftdiag.Recovered && g.Answer.Because != "" && k == len(g.Episodes)-1 {
 				a.Cause, a.CauseNodes, a.Certainty, a.Because = g.Answer.Cause, g.Answer.CauseNodes, g.Answer.Certainty, g.Answer.Because
 			}
-			x := episode(e, a)
+			x := incidentOfEpisode(e, a)
 			x.takeCause(g, &a)
 			x.isMain = e == mainEpisode
 			add(g.Group, x)
 		}
 	}
-	first, end := oldest(r), newest(r)
-	campaign := seeking(r)
+	first, end := oldestLineTime(r), newestLineTime(r)
+	campaign := campaigningNodes(r)
 	for i := range out {
 		x := &out[i]
 		x.seen, x.early = end, x.Start.Sub(first) < beginning
 		// Writes may go on again while a node that was cut off still is.
-		if !x.Open && !x.State && x.recent() && slices.ContainsFunc(x.Nodes, func(n string) bool { return slices.Contains(campaign, n) }) {
+		if !x.Open && !x.State && x.endedRecently() &&
+			slices.ContainsFunc(x.Nodes, func(n string) bool { return slices.Contains(campaign, n) }) {
 			x.Open, x.End = true, time.Time{}
 		}
 	}
@@ -95,30 +96,31 @@ func incidents(r *raftdiag.Report) []Incident {
 	return out
 }
 
-// episode is the incident of an episode, in the words of its answer a.
-func episode(e *raftdiag.Episode, a raftdiag.Answer) Incident {
-	x := Incident{Verdict: e.Verdict(), What: screen.Summary(&a), Do: answer.FirstCommand(&a), Start: instant(e.Start), End: instant(e.End), Open: e.Ongoing}
+// incidentOfEpisode converts an episode to an incident, worded as in its answer a.
+func incidentOfEpisode(e *raftdiag.Episode, a raftdiag.Answer) Incident {
+	x := Incident{Verdict: e.Verdict(), What: screen.Summary(&a), Do: answer.FirstCommand(&a), Start: parseReportTime(e.Start),
+		End: parseReportTime(e.End), Open: e.Ongoing}
 	if e.StartAt != nil {
 		x.Proof = *e.StartAt
 	}
 	if len(a.Proof) > 0 {
-		x.quotes(&a.Proof[0])
+		x.setEvidence(&a.Proof[0])
 	}
 	return x
 }
 
-func violated(v *raftdiag.Violation, a raftdiag.Answer) Incident {
+func incidentOfViolation(v *raftdiag.Violation, a raftdiag.Answer) Incident {
 	x := Incident{Verdict: v.Verdict(), What: a.Headline, Cause: v.Name, Nodes: v.Nodes, State: true}
 	if len(v.Evidence) > 0 {
 		q := &v.Evidence[0]
-		x.quotes(q)
-		x.Start = instant(&q.Time)
+		x.setEvidence(q)
+		x.Start = parseReportTime(&q.Time)
 		x.End = x.Start
 	}
 	return x
 }
 
-func (x *Incident) quotes(q *raftdiag.Quote) {
+func (x *Incident) setEvidence(q *raftdiag.Quote) {
 	x.Proof, x.Quote = raftdiag.Where{Source: q.Source, Line: q.Line}, q.Text
 }
 
@@ -150,11 +152,11 @@ func (x *Incident) keepCause(before *Incident) {
 	}
 }
 
-// vague reports whether no line shows the incident: too little was understood.
-func (x *Incident) vague() bool { return x.Start.IsZero() && x.Proof.Source == "" }
+// lacksEvidence reports whether no line shows the incident, because too little was recognised.
+func (x *Incident) lacksEvidence() bool { return x.Start.IsZero() && x.Proof.Source == "" }
 
-// alike reports whether two incidents are the same trouble, each in a group of its own.
-func (x *Incident) alike(o *Incident) bool {
+// isSameInOtherGroup reports whether two incidents are the same problem in different groups.
+func (x *Incident) isSameInOtherGroup(o *Incident) bool {
 	if x.Verdict != o.Verdict || x.Open != o.Open || x.State != o.State || x.Cause != o.Cause || len(x.Nodes) != len(o.Nodes) {
 		return false
 	}
@@ -164,7 +166,8 @@ func (x *Incident) alike(o *Incident) bool {
 // isOneFault reports whether two episodes have one cause at the same nodes and time.
 func (x *Incident) isOneFault(o *Incident) bool {
 	isOpenInSameGroup := o.Open && slices.Equal(x.Groups, o.Groups)
-	return x.Cause != "" && x.Cause == o.Cause && !x.State && !o.State && x.meets(o) && (isOpenInSameGroup || slices.Equal(x.Nodes, o.Nodes))
+	return x.Cause != "" && x.Cause == o.Cause && !x.State && !o.State && x.overlaps(o) &&
+		(isOpenInSameGroup || slices.Equal(x.Nodes, o.Nodes))
 }
 
 // beginning is how long a cluster takes to start, during which nodes miss one another.
@@ -174,8 +177,8 @@ const beginning = 5 * time.Second
 // move its limits.
 const near = 2 * time.Second
 
-// meets reports whether two incidents have a time in common, or nearly.
-func (x *Incident) meets(o *Incident) bool {
+// overlaps reports whether two incidents overlap in time, or nearly.
+func (x *Incident) overlaps(o *Incident) bool {
 	if x.Start.IsZero() || o.Start.IsZero() {
 		return x.Start.IsZero() && o.Start.IsZero()
 	}
@@ -183,14 +186,14 @@ func (x *Incident) meets(o *Incident) bool {
 	return !before(x, o) && !before(o, x)
 }
 
-// same reports whether a later look found the same incident.
-func (x *Incident) same(o *Incident) bool {
+// isSameAs reports whether a later diagnosis found the same incident.
+func (x *Incident) isSameAs(o *Incident) bool {
 	shared := slices.ContainsFunc(x.Groups, func(g string) bool { return slices.Contains(o.Groups, g) })
-	return shared && x.meets(o) && x.State == o.State && (!x.State || x.Cause == o.Cause)
+	return shared && x.overlaps(o) && x.State == o.State && (!x.State || x.Cause == o.Cause)
 }
 
-// instant reads a time of a report; zero if there is none.
-func instant(t *string) time.Time {
+// parseReportTime parses a timestamp of a report. It returns the zero time if there is none.
+func parseReportTime(t *string) time.Time {
 	if t == nil {
 		return time.Time{}
 	}

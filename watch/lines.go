@@ -25,8 +25,8 @@ func (c Change) String() string {
 	if c.News == Ended && c.End.After(c.Start) && !c.Start.IsZero() {
 		news += " after " + report.Lasting(c.End.Sub(c.Start))
 	}
-	text := fmt.Sprintf("%s  %-9s  %s: %s%s", when, strings.ToUpper(string(c.Verdict)), news, c.where(), c.What)
-	if proof := c.proof(); proof != "" && (c.News != Ended || c.Proof.Source != "-") {
+	text := fmt.Sprintf("%s  %-9s  %s: %s%s", when, strings.ToUpper(string(c.Verdict)), news, c.formatGroups(), c.What)
+	if proof := c.formatEvidence(); proof != "" && (c.News != Ended || c.Proof.Source != "-") {
 		text += "  proof: " + proof
 	}
 	if c.Do != "" && c.News != Ended && c.News != Withdrawn {
@@ -35,9 +35,9 @@ func (c Change) String() string {
 	return report.Safe(text)
 }
 
-// proof is the place of the line that proves the incident. What came through standard
-// input cannot be looked up, so there it is the line.
-func (x *Incident) proof() string {
+// formatEvidence returns the position of the line that proves the incident, or the line itself if
+// it came from standard input.
+func (x *Incident) formatEvidence() string {
 	switch {
 	case x.Proof.Source == "":
 		return ""
@@ -47,8 +47,8 @@ func (x *Incident) proof() string {
 	return fmt.Sprintf("%s:%d", x.Proof.Source, x.Proof.Line)
 }
 
-// where names the groups, if the logs do.
-func (x *Incident) where() string {
+// formatGroups names the affected groups, if the logs name them.
+func (x *Incident) formatGroups() string {
 	switch {
 	case len(x.Groups) > 1:
 		return fmt.Sprintf("%d groups: ", len(x.Groups))

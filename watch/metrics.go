@@ -24,13 +24,13 @@ func (s *Server) writeMetrics(w http.ResponseWriter) {
 	if u.Final && state != raftdiag.Down { // the server outlasts a pipe that has ended
 		state = StateSilent
 	}
-	m.begin("raftdiag_state", "gauge", "1 for the current state; all are 0 until the first diagnosis.")
+	m.beginMetric("raftdiag_state", "gauge", "1 for the current state; all are 0 until the first diagnosis.")
 	for _, each := range []raftdiag.AnswerState{raftdiag.Down, raftdiag.Impaired, StateSilent, raftdiag.Open, raftdiag.Recovered, raftdiag.Fine} {
 		value := int64(0)
 		if each == state {
 			value = 1
 		}
-		m.add(value, "state", string(each))
+		m.addSample(value, "state", string(each))
 	}
 	if alert != nil {
 		a := alert.Answer
@@ -38,16 +38,17 @@ func (s *Server) writeMetrics(w http.ResponseWriter) {
 		if len(nodes) == 0 {
 			nodes = a.Nodes
 		}
-		m.begin("raftdiag_answer_info", "gauge", "The cause, scope and nodes of the current diagnosis.")
-		m.add(1, "cause", causeOf(a), "certainty", string(a.Certainty), "scope", string(a.Scope), "group", a.Group, "nodes", strings.Join(nodes, ","))
+		m.beginMetric("raftdiag_answer_info", "gauge", "The cause, scope and nodes of the current diagnosis.")
+		m.addSample(1, "cause", causeOf(a), "certainty", string(a.Certainty), "scope", string(a.Scope), "group", a.Group, "nodes",
+			strings.Join(nodes, ","))
 	}
-	m.begin("raftdiag_answer_changes_total", "counter", "Number of times the diagnosis has changed, including the first.")
-	m.add(alerts)
-	m.begin("raftdiag_unreadable_inputs", "gauge", "Inputs that cannot be read.")
-	m.add(int64(len(u.Errors)))
+	m.beginMetric("raftdiag_answer_changes_total", "counter", "Number of times the diagnosis has changed, including the first.")
+	m.addSample(alerts)
+	m.beginMetric("raftdiag_unreadable_inputs", "gauge", "Inputs that cannot be read.")
+	m.addSample(int64(len(u.Errors)))
 	if !u.Newest.IsZero() {
-		m.begin("raftdiag_last_line_timestamp_seconds", "gauge", "Arrival time of the newest line at the last analysis.")
-		m.add(u.Newest.Unix())
+		m.beginMetric("raftdiag_last_line_timestamp_seconds", "gauge", "Arrival time of the newest line at the last analysis.")
+		m.addSample(u.Newest.Unix())
 	}
 	w.Header().Set("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
 	_, _ = m.text.WriteTo(w) // who went away needs no answer
@@ -59,15 +60,15 @@ type metrics struct {
 	name string // of the metric that was begun last
 }
 
-func (m *metrics) begin(name, kind, help string) {
+func (m *metrics) beginMetric(name, kind, help string) {
 	m.name = name
 	fmt.Fprintf(&m.text, "# HELP %s %s\n# TYPE %[1]s %[3]s\n", name, help, kind)
 }
 
 var labelEscaper = strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`)
 
-// add writes a sample. labels are names and values in turn.
-func (m *metrics) add(value int64, labels ...string) {
+// addSample writes a sample. labels alternates names and values.
+func (m *metrics) addSample(value int64, labels ...string) {
 	var pairs []string
 	for i := 0; i < len(labels); i += 2 {
 		pairs = append(pairs, labels[i]+`="`+labelEscaper.Replace(strings.ToValidUTF8(labels[i+1], "\uFFFD"))+`"`)

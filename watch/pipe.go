@@ -9,16 +9,16 @@ import (
 	"github.com/raftdiag/raftdiag/internal/abort"
 )
 
-// An arrival is what came through a pipe.
-type arrival struct {
-	part *part
+// A pipeChunk is the result of one read from a pipe.
+type pipeChunk struct {
+	part *logFile
 	data []byte
 	err  error // io.EOF at its end
 }
 
-// listen reads a pipe until it ends. A read that blocks is left behind when ctx
+// readPipe reads a pipe until it ends. A read that blocks is left behind when ctx
 // ends.
-func (f *files) listen(ctx context.Context, p *part) {
+func (f *fileSet) readPipe(ctx context.Context, p *logFile) {
 	in, name := f.stdin, p.name
 	go func() {
 		defer abort.ExitOnPanic()
@@ -33,7 +33,7 @@ func (f *files) listen(ctx context.Context, p *part) {
 			err = errors.New("no standard input")
 		}
 		for {
-			a := arrival{part: p, err: err}
+			a := pipeChunk{part: p, err: err}
 			if err == nil {
 				buf := make([]byte, 1<<16)
 				n, readErr := in.Read(buf)
@@ -51,10 +51,10 @@ func (f *files) listen(ctx context.Context, p *part) {
 	}()
 }
 
-// take keeps what came through a pipe and reports whether that was anything.
-func (f *files) take(a arrival) bool {
+// addChunk buffers a chunk from a pipe and reports whether anything changed.
+func (f *fileSet) addChunk(a pipeChunk) bool {
 	a.part.add(a.data)
-	f.trim()
+	f.trimToLimit()
 	if a.err != nil {
 		a.part.ended = true
 		if !errors.Is(a.err, io.EOF) {
@@ -64,8 +64,8 @@ func (f *files) take(a arrival) bool {
 	return len(a.data) > 0
 }
 
-// ended reports whether nothing more can come: all inputs are pipes, at their end.
-func (f *files) ended() bool {
+// allPipesEnded reports whether no more input can arrive: all inputs are pipes at EOF.
+func (f *fileSet) allPipesEnded() bool {
 	for _, p := range f.parts {
 		if !p.pipe || !p.ended {
 			return false

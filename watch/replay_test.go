@@ -54,13 +54,13 @@ func replay(t *testing.T, logs map[string][]byte) []Change {
 			}
 			w.files.scan(t.Context())
 			w.files.readAll(t.Context())
-			if l := w.judge(t.Context(), w.files.held()); l.Report != nil {
-				w.ledger.look(incidents(l.Report), now, now)
+			if l := w.runDiagnosis(t.Context(), w.files.snapshot()); l.Report != nil {
+				w.incidents.observe(listIncidents(l.Report), now, now)
 			}
 		}
-		news = append(news, w.ledger.news(now, false)...)
+		news = append(news, w.incidents.takeChanges(now, false)...)
 	}
-	return append(news, w.ledger.news(now, true)...)
+	return append(news, w.incidents.takeChanges(now, true)...)
 }
 
 // Who watches a healthy cluster from its first line on, through restarts, transfers and

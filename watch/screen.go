@@ -38,11 +38,11 @@ const (
 // background. Notes stand at its foot.
 func OpenScreen(out io.Writer, color bool, notes ...string) *Screen {
 	tty, ok := out.(*os.File)
-	if !ok || !term.IsTerminal(int(tty.Fd())) || os.Getenv("TERM") == "dumb" || !foreground(tty) {
+	if !ok || !term.IsTerminal(int(tty.Fd())) || os.Getenv("TERM") == "dumb" || !isForeground(tty) {
 		return nil
 	}
 	s := &Screen{tty: tty, color: color, notes: notes, done: make(chan struct{}), quit: make(chan struct{})}
-	s.reset = mute(tty)
+	s.reset = disableEcho(tty)
 	fmt.Fprint(tty, enter)
 	s.draw(time.Now())
 	go s.refresh()
@@ -77,7 +77,7 @@ func (s *Screen) Close() {
 // after a stop, and as time passes.
 func (s *Screen) refresh() {
 	defer abort.ExitOnPanic()
-	stops, end := stops()
+	stops, end := notifySuspend()
 	defer end()
 	tick := time.NewTicker(200 * time.Millisecond)
 	defer tick.Stop()
@@ -92,8 +92,8 @@ func (s *Screen) refresh() {
 			if !s.closed {
 				fmt.Fprint(s.tty, leave)
 				s.reset()
-				halt()
-				s.reset = mute(s.tty)
+				suspendProcess()
+				s.reset = disableEcho(s.tty)
 				fmt.Fprint(s.tty, enter)
 			}
 			s.mu.Unlock()
@@ -119,7 +119,7 @@ func (s *Screen) draw(now time.Time) {
 	if err != nil || width <= 0 || height <= 0 {
 		width, height = 80, 24
 	}
-	lines := draw(s.update, s.notes, now, width, height, s.color)
+	lines := renderScreen(s.update, s.notes, now, width, height, s.color)
 	// A row is erased before it is written: afterwards, a full one would lose its last character.
 	fmt.Fprint(s.tty, "\x1b[H\x1b[K"+strings.Join(lines, "\r\n\x1b[K")+"\x1b[J")
 }

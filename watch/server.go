@@ -116,8 +116,8 @@ func (s *Server) Show(u Update) {
 	s.update = u
 }
 
-// refused says why a request is not answered, or is empty.
-func (s *Server) refused(r *http.Request) string {
+// refusalReason returns why a request is refused, or "".
+func (s *Server) refusalReason(r *http.Request) string {
 	host := r.Host
 	if h, _, err := net.SplitHostPort(host); err == nil {
 		host = h
@@ -159,7 +159,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	h.Set("Cross-Origin-Opener-Policy", "same-origin")
 	h.Set("Cache-Control", "no-store")
-	if why := s.refused(r); why != "" {
+	if why := s.refusalReason(r); why != "" {
 		http.Error(w, why, http.StatusForbidden)
 		return
 	}
@@ -170,16 +170,16 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	switch r.URL.Path {
 	case "/":
-		s.file(w, "index.html", "text/html; charset=utf-8")
+		s.serveFile(w, "index.html", "text/html; charset=utf-8")
 	case "/live.js":
-		s.file(w, "live.js", "text/javascript; charset=utf-8")
+		s.serveFile(w, "live.js", "text/javascript; charset=utf-8")
 	case "/live.css":
-		s.file(w, "live.css", "text/css; charset=utf-8")
+		s.serveFile(w, "live.css", "text/css; charset=utf-8")
 	case "/version":
 		h.Set("Content-Type", "text/plain; charset=utf-8")
-		fmt.Fprint(w, s.state())
+		fmt.Fprint(w, s.reportStatus())
 	case "/report":
-		s.report(w)
+		s.serveReport(w)
 	case "/metrics":
 		s.writeMetrics(w)
 	default:
@@ -187,7 +187,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-func (s *Server) file(w http.ResponseWriter, name, kind string) {
+func (s *Server) serveFile(w http.ResponseWriter, name, kind string) {
 	data, err := pages.ReadFile("page/" + name)
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
@@ -197,8 +197,8 @@ func (s *Server) file(w http.ResponseWriter, name, kind string) {
 	_, _ = w.Write(data) // who went away needs no answer
 }
 
-// state is the version of the report, empty without one, and a line about it.
-func (s *Server) state() string {
+// reportStatus returns the version of the report (empty without one) and a status line.
+func (s *Server) reportStatus() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.version == 0 {
@@ -208,7 +208,7 @@ func (s *Server) state() string {
 	if s.update.Final {
 		text = "The input has ended"
 	}
-	if end := newest(s.update.Report); !end.IsZero() {
+	if end := newestLineTime(s.update.Report); !end.IsZero() {
 		text += ", logs up to " + report.Moment(end)
 	}
 	if quiet := time.Since(s.update.Newest); !s.update.Final && !s.update.Newest.IsZero() && quiet > 5*time.Second {
@@ -217,8 +217,8 @@ func (s *Server) state() string {
 	return fmt.Sprintf("%d-%d\n%s", s.begun.UnixNano(), s.version, text)
 }
 
-// report writes the page of the newest report, which brings a policy of its own.
-func (s *Server) report(w http.ResponseWriter) {
+// serveReport writes the HTML page of the newest report, which has its own content security policy.
+func (s *Server) serveReport(w http.ResponseWriter) {
 	s.mu.Lock()
 	if s.version == 0 {
 		s.mu.Unlock()

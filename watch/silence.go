@@ -8,9 +8,9 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// A pulse knows how often lines come. When all logs stop at once, no line says so:
-// every node may be down, or what delivers the logs.
-type pulse struct {
+// A silenceDetector tracks how often lines arrive. When all logs stop at once, no line reports it:
+// either every node or the log pipeline is down.
+type silenceDetector struct {
 	last   time.Time         // when lines came last
 	gaps   [32]time.Duration // between the newest arrivals
 	n      int
@@ -22,8 +22,8 @@ const (
 	usualTimes   = 10 // a silence is that much longer than any of the gaps before
 )
 
-// beat notes that lines came.
-func (p *pulse) beat(now time.Time) {
+// noteArrival records that lines arrived.
+func (p *silenceDetector) noteArrival(now time.Time) {
 	if !p.last.IsZero() {
 		p.gaps[p.n%len(p.gaps)] = now.Sub(p.last)
 		p.n++
@@ -31,9 +31,8 @@ func (p *pulse) beat(now time.Time) {
 	p.last = now
 }
 
-// check returns the news of a silence that began or ended. The newest line is of
-// the time end.
-func (p *pulse) check(now, end time.Time) []Change {
+// check returns a change if a silence began or ended. end is the time of the newest line.
+func (p *silenceDetector) check(now, end time.Time) []Change {
 	usual := time.Duration(0)
 	for _, g := range p.gaps {
 		usual = max(usual, g)
@@ -44,7 +43,7 @@ func (p *pulse) check(now, end time.Time) []Change {
 		x := *p.silent
 		x.Open, x.End = false, end
 		p.silent = nil
-		*p = pulse{last: p.last} // how often lines come now has to show
+		*p = silenceDetector{last: p.last} // how often lines come now has to show
 		return []Change{{Ended, x}}
 	case p.silent == nil && p.n >= len(p.gaps) && quiet > max(leastSilence, usualTimes*usual):
 		p.silent = &Incident{Verdict: raftdiag.Undecided, Start: end, Open: true, seen: end,

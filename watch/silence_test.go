@@ -20,7 +20,7 @@ func TestSilence(t *testing.T) {
 		{"logs that say little", time.Minute, 9 * time.Minute, ""},
 		{"logs that say little and stop", time.Minute, 11 * time.Minute, "begins ended"},
 	} {
-		var p pulse
+		var p silenceDetector
 		var got []string
 		now := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
 		look := func() {
@@ -31,13 +31,13 @@ func TestSilence(t *testing.T) {
 		for range 40 {
 			now = now.Add(c.every)
 			look()
-			p.beat(now)
+			p.noteArrival(now)
 		}
 		for range int(c.quiet / time.Second) {
 			now = now.Add(time.Second)
 			look()
 		}
-		p.beat(now)
+		p.noteArrival(now)
 		look()
 		if s := strings.Join(got, " "); s != c.want {
 			t.Errorf("%s: %q, want %q", c.name, s, c.want)

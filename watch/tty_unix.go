@@ -13,15 +13,15 @@ import (
 // keyboardPath names the terminal of the process.
 const keyboardPath = "/dev/tty"
 
-// foreground reports whether the process may change its terminal.
-func foreground(tty *os.File) bool {
+// isForeground reports whether the process may change its terminal.
+func isForeground(tty *os.File) bool {
 	group, err := unix.IoctlGetInt(int(tty.Fd()), unix.TIOCGPGRP)
 	return err == nil && group == unix.Getpgrp()
 }
 
-// mute keeps typed text off the screen until the function that it returns is
+// disableEcho keeps typed text off the screen until the function that it returns is
 // called, which forgets that text. Ctrl-C and Ctrl-Z still work.
-func mute(tty *os.File) (reset func()) {
+func disableEcho(tty *os.File) (reset func()) {
 	fd := int(tty.Fd())
 	old, err := unix.IoctlGetTermios(fd, getTermios)
 	if err != nil {
@@ -34,16 +34,16 @@ func mute(tty *os.File) (reset func()) {
 	return func() { _ = unix.IoctlSetTermios(fd, setTermios, old) }
 }
 
-// stops tells when the process is asked to stop, as by Ctrl-Z.
-func stops() (<-chan os.Signal, func()) {
+// notifySuspend returns a channel that receives requests to suspend the process, such as Ctrl-Z.
+func notifySuspend() (<-chan os.Signal, func()) {
 	c := make(chan os.Signal, 1)
 	signal.Notify(c, syscall.SIGTSTP)
 	return c, func() { signal.Stop(c) }
 }
 
-// halt stops the process until it is told to go on.
-// Kill may return before the process has stopped, so halt waits for the signal to go on.
-func halt() {
+// suspendProcess stops the process until SIGCONT. Kill may return before the process has stopped,
+// so it waits for the signal.
+func suspendProcess() {
 	resumed := make(chan os.Signal, 1)
 	signal.Notify(resumed, syscall.SIGCONT)
 	defer signal.Stop(resumed)

@@ -37,12 +37,13 @@ func (u Update) Healthy() bool {
 			return false
 		}
 	}
-	return len(seeking(u.Report)) == 0 && !slices.ContainsFunc(incidents(u.Report), func(x Incident) bool { return x.Open || x.State })
+	return len(campaigningNodes(u.Report)) == 0 && !slices.ContainsFunc(listIncidents(u.Report),
+		func(x Incident) bool { return x.Open || x.State })
 }
 
-// seeking are the nodes whose newest lines say that they campaign: they have no
-// leader, also where the others do.
-func seeking(r *raftdiag.Report) []string {
+// campaigningNodes returns the nodes whose newest lines show them campaigning. They have no leader,
+// even if other nodes do.
+func campaigningNodes(r *raftdiag.Report) []string {
 	var out []string
 	for _, g := range r.Groups {
 		for _, n := range g.Nodes {

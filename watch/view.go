@@ -51,8 +51,8 @@ type view struct {
 	lines         []string
 }
 
-// say is text in its colour, without what a terminal must not get from a log.
-func (v *view) say(t tone, format string, args ...any) string {
+// styled formats sanitised text in the colour of t.
+func (v *view) styled(t tone, format string, args ...any) string {
 	text := report.Safe(fmt.Sprintf(format, args...))
 	if !v.color || t == normal || text == "" {
 		return text
@@ -60,8 +60,8 @@ func (v *view) say(t tone, format string, args ...any) string {
 	return "\x1b[" + string(t) + "m" + text + "\x1b[0m"
 }
 
-// line adds a line, cut to the width.
-func (v *view) line(parts ...string) {
+// addLine adds a line, cut to the width.
+func (v *view) addLine(parts ...string) {
 	v.lines = append(v.lines, ansi.Truncate(strings.Join(parts, ""), v.width, v.ellipsis()))
 }
 
@@ -72,29 +72,29 @@ func (v *view) ellipsis() string {
 	return "…"
 }
 
-// left is how many lines are free above the last one.
-func (v *view) left() int { return v.height - 1 - len(v.lines) }
+// rowsLeft returns the number of free rows above the last one.
+func (v *view) rowsLeft() int { return v.height - 1 - len(v.lines) }
 
-// draw returns the lines of a screen: at most height.
-func draw(u Update, notes []string, now time.Time, width, height int, color bool) []string {
+// renderScreen returns the lines of a screen: at most height.
+func renderScreen(u Update, notes []string, now time.Time, width, height int, color bool) []string {
 	v := &view{width: max(width, 1), height: max(height, 1), color: color, ascii: logtext.NeedsASCII(os.Getenv)}
 	if u.Look == nil || u.Report == nil || u.Report.Verdict == nil {
-		v.line(v.say(strong, "raftdiag watch"))
+		v.addLine(v.styled(strong, "raftdiag watch"))
 		if u.Look == nil {
-			v.line("Reading the logs")
+			v.addLine("Reading the logs")
 		} else {
-			v.line("No Raft log lines yet")
+			v.addLine("No Raft log lines yet")
 		}
 		if u.Look != nil && u.Err != nil && !errors.Is(u.Err, diagnose.ErrNothingRead) {
-			v.line(v.say(normal, "%v", u.Err))
+			v.addLine(v.styled(normal, "%v", u.Err))
 		}
 	} else {
-		v.found(u, now)
+		v.writeDiagnosis(u, now)
 	}
-	if notes = slices.Concat(notes, u.Notes()); len(notes) > 0 && v.left() > 1 {
-		v.line()
-		for _, n := range notes[:min(len(notes), v.left())] {
-			v.line(v.say(faint, "%s", n))
+	if notes = slices.Concat(notes, u.Notes()); len(notes) > 0 && v.rowsLeft() > 1 {
+		v.addLine()
+		for _, n := range notes[:min(len(notes), v.rowsLeft())] {
+			v.addLine(v.styled(faint, "%s", n))
 		}
 	}
 	v.lines = v.lines[:min(len(v.lines), v.height-1)]
@@ -102,13 +102,13 @@ func draw(u Update, notes []string, now time.Time, width, height int, color bool
 	if canReadKeys(u) {
 		keys = "q or Ctrl-C"
 	}
-	v.line(v.say(faint, "Press %s to quit. Full report: raftdiag analyze --full LOGS", keys))
+	v.addLine(v.styled(faint, "Press %s to quit. Full report: raftdiag analyze --full LOGS", keys))
 	return v.lines[:min(len(v.lines), v.height)]
 }
 
-func (v *view) found(u Update, now time.Time) {
-	r, end := u.Report, newest(u.Report)
-	list := incidents(r)
+func (v *view) writeDiagnosis(u Update, now time.Time) {
+	r, end := u.Report, newestLineTime(u.Report)
+	list := listIncidents(r)
 	var open, over []Incident
 	for _, x := range list {
 		if x.Open || x.State {
@@ -127,43 +127,45 @@ func (v *view) found(u Update, now time.Time) {
 		return 0
 	})
 	a, g := answer.NewSource(r).OfReport()
-	v.status(u, end, now)
+	v.writeStatus(u, end, now)
 	if u.Silent != nil { // the answer is of logs that have stopped
 		for i, part := range v.wrap(u.Silent.What, 2) {
-			v.line(v.say(warn, "%-*s", fieldIndent, []string{"SILENT", ""}[i]), v.say(strong, "%s", part))
+			v.addLine(v.styled(warn, "%-*s", fieldIndent, []string{"SILENT", ""}[i]), v.styled(strong, "%s", part))
 		}
-		v.line(v.say(faint, "Last known state:"))
+		v.addLine(v.styled(faint, "Last known state:"))
 	}
-	if nodes := seeking(r); len(nodes) > 0 && a.State != raftdiag.Down {
-		v.line(v.say(warn, "No leader is known to %s.", strings.Join(nodes, ", ")))
+	if nodes := campaigningNodes(r); len(nodes) > 0 && a.State != raftdiag.Down {
+		v.addLine(v.styled(warn, "No leader is known to %s.", strings.Join(nodes, ", ")))
 	}
 	isStale := now.Sub(u.Newest) > leastSilence || !u.Settled
-	v.screen(r, v.color && !(isStale && answer.IsCalm(a))) // an all-clear that may be outdated is not green
+	v.writeFirstScreen(r, v.color && !(isStale && answer.IsCalm(a))) // an all-clear that may be outdated is not green
 	if g != nil && (answer.SeesCommits(g) || screen.New(r, screen.Options{}).Members == nil) {
-		v.groups(r, g, end)
+		v.writeGroups(r, g, end)
 	}
 	open = slices.DeleteFunc(open, func(x Incident) bool { return x.isMain && slices.Contains(x.Groups, a.Group) })
-	if len(open) > 0 && v.left() > 2 {
-		v.line()
-		v.line(v.say(strong, "Other open incidents"))
+	if len(open) > 0 && v.rowsLeft() > 2 {
+		v.addLine()
+		v.addLine(v.styled(strong, "Other open incidents"))
 		for _, x := range open {
-			v.incident(&x, end)
+			v.writeIncident(&x, end)
 		}
 	}
-	if len(over) > 0 && v.left() > 2 {
-		v.line()
-		v.line(v.say(strong, "Past incidents"), v.say(faint, "  (newest first)"))
+	if len(over) > 0 && v.rowsLeft() > 2 {
+		v.addLine()
+		v.addLine(v.styled(strong, "Past incidents"), v.styled(faint, "  (newest first)"))
 		for _, x := range slices.Backward(over) {
-			if v.left() < 1 {
+			if v.rowsLeft() < 1 {
 				return
 			}
-			v.line(v.say(normal, "%s", moment(x.Start, end)), "  ", v.say(toneOf(x.Verdict), "%-9s", strings.ToUpper(string(x.Verdict))), v.say(normal, "  %s%s%s", span(&x), x.where(), x.What))
+			v.addLine(v.styled(normal, "%s", formatTimeOfDay(x.Start, end)), "  ",
+				v.styled(toneOf(x.Verdict), "%-9s", strings.ToUpper(string(x.Verdict))),
+				v.styled(normal, "  %s%s%s", formatIncidentDuration(&x), x.formatGroups(), x.What))
 		}
 	}
 }
 
-// status writes how many logs are read, and how new they are.
-func (v *view) status(u Update, end, now time.Time) {
+// writeStatus writes how many logs are read, and how new they are.
+func (v *view) writeStatus(u Update, end, now time.Time) {
 	text := "raftdiag watch: " + phrase.CountOf(answer.NewSource(u.Report).Extent().Logs, "log")
 	if !end.IsZero() {
 		text += ", up to " + report.Moment(end)
@@ -171,24 +173,24 @@ func (v *view) status(u Update, end, now time.Time) {
 	if quiet := now.Sub(u.Newest); !u.Newest.IsZero() && quiet > 5*time.Second {
 		text += ", no new line for " + report.Lasting(quiet)
 	}
-	v.line(v.say(faint, "%s", text))
+	v.addLine(v.styled(faint, "%s", text))
 }
 
-// screen writes the first screen of raftdiag analyze into the rows that are left.
-func (v *view) screen(r *raftdiag.Report, color bool) {
+// writeFirstScreen writes the first screen of raftdiag analyze into the rows that are left.
+func (v *view) writeFirstScreen(r *raftdiag.Report, color bool) {
 	var b strings.Builder
-	_ = report.Brief(&b, r, report.Options{Width: v.width, Rows: max(v.left(), 1), Color: color, ASCII: v.ascii}) // a builder takes all
+	_ = report.Brief(&b, r, report.Options{Width: v.width, Rows: max(v.rowsLeft(), 1), Color: color, ASCII: v.ascii}) // a builder takes all
 	for line := range strings.Lines(b.String()) {
-		v.line(strings.TrimSuffix(line, "\n"))
+		v.addLine(strings.TrimSuffix(line, "\n"))
 	}
 }
 
-// command writes a command if it fits on a line: one that is broken or cut must not be copied.
-func (v *view) command(name, run string) {
+// writeCommand writes a command if it fits on a line: one that is broken or cut must not be copied.
+func (v *view) writeCommand(name, run string) {
 	if len(run) > v.width-fieldIndent {
 		run = "(too long for this screen; see raftdiag analyze)"
 	}
-	v.field(name, run)
+	v.writeField(name, run)
 }
 
 // wrap breaks a text into at most n lines for the column of texts.
@@ -201,60 +203,60 @@ func (v *view) wrap(text string, n int) []string {
 	return lines
 }
 
-// span is how long an incident that is over lasted, with a comma, or empty.
-func span(x *Incident) string {
+// formatIncidentDuration returns the duration of a finished incident with a comma, or "".
+func formatIncidentDuration(x *Incident) string {
 	if x.Start.IsZero() || !x.End.After(x.Start) {
 		return ""
 	}
 	return "for " + report.Lasting(x.End.Sub(x.Start)) + ": "
 }
 
-// incident writes an open incident with what to do and what proves it.
-func (v *view) incident(x *Incident, end time.Time) {
-	if v.left() < 1 {
+// writeIncident writes an open incident with what to do and what proves it.
+func (v *view) writeIncident(x *Incident, end time.Time) {
+	if v.rowsLeft() < 1 {
 		return
 	}
-	since := moment(x.Start, end)
+	since := formatTimeOfDay(x.Start, end)
 	if !x.State && end.After(x.Start) && !x.Start.IsZero() {
 		since += ", " + report.Lasting(end.Sub(x.Start))
 	}
-	v.line(v.say(toneOf(x.Verdict), "%-9s", strings.ToUpper(string(x.Verdict))), v.say(normal, "  since %s", since))
-	v.field("finding", x.where()+x.What)
-	v.command("next step", x.Do)
-	v.field("evidence", x.proof())
+	v.addLine(v.styled(toneOf(x.Verdict), "%-9s", strings.ToUpper(string(x.Verdict))), v.styled(normal, "  since %s", since))
+	v.writeField("finding", x.formatGroups()+x.What)
+	v.writeCommand("next step", x.Do)
+	v.writeField("evidence", x.formatEvidence())
 }
 
 // fieldIndent is the width of the column with the names of fields.
 const fieldIndent = 10
 
-// field writes a text with its name, on up to five lines.
-func (v *view) field(name, text string) {
+// writeField writes a text with its name, on up to five lines.
+func (v *view) writeField(name, text string) {
 	if text == "" {
 		return
 	}
 	for _, part := range v.wrap(text, 5) {
-		if v.left() < 1 {
+		if v.rowsLeft() < 1 {
 			return
 		}
-		v.line(v.say(faint, "%-10s", name), v.say(normal, "%s", part))
+		v.addLine(v.styled(faint, "%-10s", name), v.styled(normal, "%s", part))
 		name = ""
 	}
 }
 
-// groups writes the nodes of the answer's group, and counts the others.
-func (v *view) groups(r *raftdiag.Report, g *raftdiag.Group, end time.Time) {
-	if g == nil || v.left() < 4 {
+// writeGroups writes the nodes of the answer's group, and counts the others.
+func (v *view) writeGroups(r *raftdiag.Report, g *raftdiag.Group, end time.Time) {
+	if g == nil || v.rowsLeft() < 4 {
 		return
 	}
-	v.line()
+	v.addLine()
 	if g.Group != "" || len(r.Groups) > 1 {
 		title := "Group " + cmp.Or(g.Group, "(no name)")
 		if n := len(r.Groups); n > 1 {
 			title += fmt.Sprintf(", of %d", n)
 		}
-		v.line(v.say(strong, "%s", title))
+		v.addLine(v.styled(strong, "%s", title))
 	}
-	v.table(r, g, end)
+	v.writeNodeTable(r, g, end)
 }
 
 // A column is a heading and its cells; those of higher cost go first where the
@@ -266,8 +268,8 @@ type column struct {
 	right bool
 }
 
-// table writes a row for each node.
-func (v *view) table(r *raftdiag.Report, g *raftdiag.Group, end time.Time) {
+// writeNodeTable writes a row for each node.
+func (v *view) writeNodeTable(r *raftdiag.Report, g *raftdiag.Group, end time.Time) {
 	columns := []column{{head: "node"}, {head: "role"}, {head: "term", cost: 2, right: true}, {head: "commit", cost: 3, right: true},
 		{head: "lag", cost: 1, right: true}, {head: "applied", cost: 5, right: true}, {head: "last line", cost: 4}, {head: "state", cost: 6}}
 	first, known := uint64(0), 0
@@ -277,7 +279,7 @@ func (v *view) table(r *raftdiag.Report, g *raftdiag.Group, end time.Time) {
 			known++
 		}
 	}
-	last, down := lastLines(r), down(g)
+	last, down := lastLines(r), downNodes(g)
 	for _, n := range g.Nodes {
 		lag, silent, role := "", "", n.Role
 		if n.Commit != nil && known > 1 {
@@ -294,7 +296,8 @@ func (v *view) table(r *raftdiag.Report, g *raftdiag.Group, end time.Time) {
 		case !n.Logged || role == raftdiag.UnknownRole.String():
 			role = "?"
 		}
-		for i, cell := range []string{n.Node, role, number(n.Term), number(n.Commit), lag, number(n.Applied), silent, state(n.Summary)} {
+		for i, cell := range []string{n.Node, role, formatNumber(n.Term), formatNumber(n.Commit), lag, formatNumber(n.Applied), silent,
+			trimEventCount(n.Summary)} {
 			columns[i].cells = append(columns[i].cells, report.Safe(cell))
 		}
 	}
@@ -306,21 +309,21 @@ func (v *view) table(r *raftdiag.Report, g *raftdiag.Group, end time.Time) {
 			}
 		}
 	}
-	for width(columns) > v.width && len(columns) > 2 {
+	for tableWidth(columns) > v.width && len(columns) > 2 {
 		dearest := 0
 		for i, c := range columns {
 			if c.cost > columns[dearest].cost {
 				dearest = i
 			}
 		}
-		if c := columns[dearest]; c.cost == 6 && width(slices.Delete(slices.Clone(columns), dearest, dearest+1))+12 <= v.width {
+		if c := columns[dearest]; c.cost == 6 && tableWidth(slices.Delete(slices.Clone(columns), dearest, dearest+1))+12 <= v.width {
 			break // it is the last one, and may be cut
 		}
 		columns = slices.Delete(columns, dearest, dearest+1)
 	}
-	for row := -1; row < len(g.Nodes) && v.left() > 0; row++ {
-		if v.left() == 1 && row < len(g.Nodes)-1 {
-			v.line(v.say(faint, "and %d more nodes", len(g.Nodes)-row))
+	for row := -1; row < len(g.Nodes) && v.rowsLeft() > 0; row++ {
+		if v.rowsLeft() == 1 && row < len(g.Nodes)-1 {
+			v.addLine(v.styled(faint, "and %d more nodes", len(g.Nodes)-row))
 			return
 		}
 		var cells []string
@@ -341,17 +344,17 @@ func (v *view) table(r *raftdiag.Report, g *raftdiag.Group, end time.Time) {
 				room = ""
 			}
 			if c.right {
-				cells = append(cells, room+v.say(t, "%s", text))
+				cells = append(cells, room+v.styled(t, "%s", text))
 			} else {
-				cells = append(cells, v.say(t, "%s", text)+room)
+				cells = append(cells, v.styled(t, "%s", text)+room)
 			}
 		}
-		v.line("  ", strings.Join(cells, "  "))
+		v.addLine("  ", strings.Join(cells, "  "))
 	}
 }
 
-// down are the nodes that are not running, as far as the logs go.
-func down(g *raftdiag.Group) []string {
+// downNodes returns the nodes that the logs show as not running.
+func downNodes(g *raftdiag.Group) []string {
 	var out []string
 	for _, e := range g.Episodes {
 		if e.Ongoing && len(e.Causes) > 0 && causes.Has(e.Causes[0].Name, causes.NodeIsDown) {
@@ -361,8 +364,8 @@ func down(g *raftdiag.Group) []string {
 	return out
 }
 
-// state is what a node's summary says beside the number of its events.
-func state(summary string) string {
+// trimEventCount returns a node's summary without its number of events.
+func trimEventCount(summary string) string {
 	if first, rest, _ := strings.Cut(summary, "; "); strings.HasSuffix(first, " events") {
 		return rest
 	}
@@ -377,7 +380,7 @@ func (c column) width() int {
 	return w
 }
 
-func width(columns []column) int {
+func tableWidth(columns []column) int {
 	w := 0
 	for _, c := range columns {
 		w += c.width() + 2
@@ -385,7 +388,7 @@ func width(columns []column) int {
 	return w
 }
 
-func number(n *uint64) string {
+func formatNumber(n *uint64) string {
 	if n == nil {
 		return ""
 	}
@@ -397,7 +400,7 @@ func lastLines(r *raftdiag.Report) map[string]time.Time {
 	out := map[string]time.Time{}
 	for _, in := range r.Inputs {
 		if in.Node != nil {
-			if t := instant(in.Last); t.After(out[*in.Node]) {
+			if t := parseReportTime(in.Last); t.After(out[*in.Node]) {
 				out[*in.Node] = t
 			}
 		}
@@ -405,30 +408,30 @@ func lastLines(r *raftdiag.Report) map[string]time.Time {
 	return out
 }
 
-// newest is the time of the newest line.
-func newest(r *raftdiag.Report) time.Time {
+// newestLineTime returns the time of the newest line.
+func newestLineTime(r *raftdiag.Report) time.Time {
 	var last time.Time
 	for _, in := range r.Inputs {
-		if t := instant(in.Last); t.After(last) {
+		if t := parseReportTime(in.Last); t.After(last) {
 			last = t
 		}
 	}
 	return last
 }
 
-// oldest is the time of the first line.
-func oldest(r *raftdiag.Report) time.Time {
+// oldestLineTime returns the time of the first line.
+func oldestLineTime(r *raftdiag.Report) time.Time {
 	var first time.Time
 	for _, in := range r.Inputs {
-		if t := instant(in.First); !t.IsZero() && (first.IsZero() || t.Before(first)) {
+		if t := parseReportTime(in.First); !t.IsZero() && (first.IsZero() || t.Before(first)) {
 			first = t
 		}
 	}
 	return first
 }
 
-// moment is a time of the day, with the date if that is not the one of end.
-func moment(t, end time.Time) string {
+// formatTimeOfDay formats t as a time of day, with the date if it differs from that of end.
+func formatTimeOfDay(t, end time.Time) string {
 	switch {
 	case t.IsZero():
 		return "?"

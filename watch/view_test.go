@@ -15,7 +15,7 @@ func updateOn(t *testing.T, fixture string) Update {
 	w := newWatcher(Options{Inputs: []string{filepath.Join("..", "fixtures", fixture)}})
 	defer w.files.close()
 	w.files.scan(t.Context())
-	w.took(w.judge(t.Context(), w.files.held()))
+	w.recordDiagnosis(w.runDiagnosis(t.Context(), w.files.snapshot()))
 	if w.look.Err != nil {
 		t.Fatal(w.look.Err)
 	}
@@ -28,7 +28,7 @@ func TestView(t *testing.T) {
 	stuck, well := updateOn(t, "two-of-three-dead"), updateOn(t, "all-well")
 	for _, size := range [][2]int{{200, 60}, {80, 24}, {44, 16}, {30, 10}, {12, 4}, {1, 1}} {
 		for _, u := range []Update{stuck, well, {}} {
-			lines := draw(u, []string{"a note"}, time.Now(), size[0], size[1], true)
+			lines := renderScreen(u, []string{"a note"}, time.Now(), size[0], size[1], true)
 			if len(lines) > size[1] {
 				t.Errorf("%d lines on a terminal of %v", len(lines), size)
 			}
@@ -67,12 +67,12 @@ func TestHostileNames(t *testing.T) {
 	g.Group, g.Nodes[0].Node = "x\x1b[2J\ny", "n\x1b]0;t\a\r1"
 	g.Answer.Headline, g.Answer.Because = "a\x1b[H\nb", "a\x1b[H\nb"
 	u.Report.Answer = nil
-	for _, l := range draw(u, nil, time.Now(), 80, 24, false) {
+	for _, l := range renderScreen(u, nil, time.Now(), 80, 24, false) {
 		if strings.ContainsAny(l, "\x1b\n\r\a") {
 			t.Errorf("%q", l)
 		}
 	}
-	for _, x := range incidents(u.Report) {
+	for _, x := range listIncidents(u.Report) {
 		if s := (Change{Opened, x}).String(); strings.ContainsAny(s, "\x1b\n\r\a") {
 			t.Errorf("%q", s)
 		}

@@ -51,15 +51,15 @@ const (
 // A watcher is the state of Run.
 type watcher struct {
 	Options
-	files  *files
-	ledger ledger
-	alerts alerter
-	look   *Look
-	dirty  bool      // lines came since the newest look
-	next   time.Time // when a look may be made
-	pulse  pulse
-	well   time.Time // since when no incident is open; zero if one is
-	calm   bool      // as the newest update says
+	files        *fileSet
+	incidents    incidentTracker
+	alerts       alerter
+	look         *Look
+	dirty        bool      // lines came since the newest look
+	next         time.Time // when a look may be made
+	pulse        silenceDetector
+	healthySince time.Time // since when no incident is open; zero if one is
+	calm         bool      // as the newest update says
 }
 
 // Run follows the inputs until ctx ends, nothing more can come, or show returns
@@ -71,13 +71,13 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 	stopped, stop := context.WithCancel(ctx)
 	defer stop()
 	w.files.scan(ctx)
-	w.dirty, w.pulse.last = true, w.files.written()
+	w.dirty, w.pulse.last = true, w.files.lastWriteTime()
 	var (
 		tick  = time.NewTicker(readEvery)
 		looks = make(chan *Look, 1)
 		busy  = false
 		begun = time.Now()
-		quiet = !slices.ContainsFunc(w.files.parts, func(p *part) bool { return p.pipe })
+		quiet = !slices.ContainsFunc(w.files.parts, func(p *logFile) bool { return p.pipe })
 		came  = false // since the last tick
 		piped = 0     // bytes since then
 		scan  = begun.Add(scanEvery)
@@ -87,18 +87,18 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 		select {
 		case <-ctx.Done():
 		case a := <-w.files.arrivals:
-			if w.files.take(a) {
+			if w.files.addChunk(a) {
 				came, w.dirty = true, true
 				piped += len(a.data)
 			}
-			if !w.files.ended() {
+			if !w.files.allPipesEnded() {
 				continue
 			}
 		case l := <-looks:
 			busy = false
-			w.took(l)
-			if !show(w.update(w.ledger.news(time.Now(), false), false)) {
-				return w.last(false)
+			w.recordDiagnosis(l)
+			if !show(w.currentUpdate(w.incidents.takeChanges(time.Now(), false), false)) {
+				return w.finalUpdate(false)
 			}
 			continue
 		case now := <-tick.C:
@@ -111,29 +111,29 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 			}
 			quiet = quiet || piped < fast && w.files.size() > 0 || now.Sub(begun) > burst
 			if came {
-				w.pulse.beat(now)
+				w.pulse.noteArrival(now)
 			}
 			came, piped = false, 0
 			if w.dirty && !busy && quiet && now.After(w.next) {
 				busy, w.dirty = true, false
-				held := w.files.held()
+				held := w.files.snapshot()
 				go func() {
 					defer abort.ExitOnPanic()
-					looks <- w.judge(stopped, held)
+					looks <- w.runDiagnosis(stopped, held)
 				}()
 			}
 			if w.look != nil {
-				news := append(w.ledger.news(now, false), w.silence(now)...)
-				if (len(news) > 0 || w.alerts.isDue(now) || !w.calm && w.isCalm(now)) && !show(w.update(news, false)) {
-					return w.last(false)
+				news := append(w.incidents.takeChanges(now, false), w.checkSilence(now)...)
+				if (len(news) > 0 || w.alerts.isDue(now) || !w.calm && w.isCalm(now)) && !show(w.currentUpdate(news, false)) {
+					return w.finalUpdate(false)
 				}
 			}
 		}
-		if ctx.Err() != nil || w.files.ended() {
+		if ctx.Err() != nil || w.files.allPipesEnded() {
 			if busy {
-				w.took(<-looks)
+				w.recordDiagnosis(<-looks)
 			}
-			return w.last(true)
+			return w.finalUpdate(true)
 		}
 	}
 }
@@ -145,30 +145,31 @@ func newWatcher(o Options) *watcher {
 	return &watcher{Options: o, files: newFiles(o.Inputs, o.Stdin, o.Hold)}
 }
 
-// last makes the final update. With judge, lines that came after the newest look
-// are judged before.
-func (w *watcher) last(judge bool) Update {
+// finalUpdate returns the last update. If judge is set, lines that arrived after the newest
+// diagnosis are diagnosed first.
+func (w *watcher) finalUpdate(judge bool) Update {
 	if judge && (w.dirty || w.look == nil || errors.Is(w.look.Err, context.Canceled)) {
-		w.took(w.judge(context.Background(), w.files.held()))
+		w.recordDiagnosis(w.runDiagnosis(context.Background(), w.files.snapshot()))
 	}
-	return w.update(w.ledger.news(time.Now(), true), true)
+	return w.currentUpdate(w.incidents.takeChanges(time.Now(), true), true)
 }
 
-// update is how things are now.
-func (w *watcher) update(news []Change, final bool) Update {
+// currentUpdate returns the current state.
+func (w *watcher) currentUpdate(news []Change, final bool) Update {
 	now := time.Now()
-	u := Update{Look: w.look, News: news, Past: w.ledger.past, Errors: w.files.failed(), Settled: !w.ledger.waits(), Newest: w.pulse.last, Silent: w.pulse.silent, Final: final}
+	u := Update{Look: w.look, News: news, Past: w.incidents.past, Errors: w.files.readErrors(), Settled: !w.incidents.hasPending(),
+		Newest: w.pulse.last, Silent: w.pulse.silent, Final: final}
 	if w.look != nil && w.look.Report != nil && w.look.Report.Verdict != nil && w.look.Report.Answer != nil {
 		w.alerts.observe(w.look.Report.Answer, u.Silent, now)
-		u.Alert = w.alerts.take(now, final)
+		u.Alert = w.alerts.takeDue(now, final)
 	}
 	switch {
 	case !u.Healthy():
-		w.well = time.Time{}
-	case w.well.IsZero():
-		w.well = now
+		w.healthySince = time.Time{}
+	case w.healthySince.IsZero():
+		w.healthySince = now
 	}
-	w.calm = w.isCalm(now) || !w.well.IsZero() && w.files.ended()
+	w.calm = w.isCalm(now) || !w.healthySince.IsZero() && w.files.allPipesEnded()
 	u.Calm = w.calm
 	return u
 }
@@ -176,11 +177,11 @@ func (w *watcher) update(news []Change, final bool) Update {
 // isCalm reports whether no incident has been open for a while: a fault takes some
 // seconds to show in the logs.
 func (w *watcher) isCalm(now time.Time) bool {
-	return !w.well.IsZero() && now.Sub(w.well) >= settleEnd
+	return !w.healthySince.IsZero() && now.Sub(w.healthySince) >= settleEnd
 }
 
-// took takes in a look.
-func (w *watcher) took(l *Look) {
+// recordDiagnosis records the result of a diagnosis.
+func (w *watcher) recordDiagnosis(l *Look) {
 	w.next = time.Now().Add(max(leastGap, idleTimes*l.Took))
 	if errors.Is(l.Err, context.Canceled) {
 		w.dirty = true
@@ -193,20 +194,20 @@ func (w *watcher) took(l *Look) {
 	if l.Report == nil {
 		return
 	}
-	w.ledger.look(incidents(l.Report), newest(l.Report), time.Now())
-	w.files.judged(l.Report)
+	w.incidents.observe(listIncidents(l.Report), newestLineTime(l.Report), time.Now())
+	w.files.markNonRaftFiles(l.Report)
 }
 
-// silence returns the news of logs that stop, and come again.
-func (w *watcher) silence(now time.Time) []Change {
+// checkSilence returns the changes for logs that stop or resume.
+func (w *watcher) checkSilence(now time.Time) []Change {
 	if w.look.Report == nil {
 		return nil
 	}
-	return w.pulse.check(now, newest(w.look.Report))
+	return w.pulse.check(now, newestLineTime(w.look.Report))
 }
 
-// judge reads what is held and judges it, on one processor.
-func (w *watcher) judge(ctx context.Context, held []parser.Held) *Look {
+// runDiagnosis parses and diagnoses the buffered logs on one CPU.
+func (w *watcher) runDiagnosis(ctx context.Context, held []parser.Held) *Look {
 	l := &Look{At: time.Now()}
 	for _, h := range held {
 		l.Held += h.Size

@@ -12,23 +12,23 @@ import (
 // pieceSize is how much text is compressed, and given up, at a time.
 const pieceSize = 1 << 17
 
-// A text is the newest part of a log, in memory.
-type text struct {
-	pieces []piece
+// A logBuffer holds the newest part of a log in memory.
+type logBuffer struct {
+	pieces []compressedBlock
 	rest   []byte // not yet in a piece; it is only appended to
 	size   int64  // bytes, before compression
 	before int64  // lines that were given up
 }
 
-// A piece is some lines, compressed.
-type piece struct {
+// A compressedBlock is a compressed run of lines.
+type compressedBlock struct {
 	packed []byte
 	size   int
 	lines  int64
 }
 
 // add appends what was read.
-func (t *text) add(data []byte) {
+func (t *logBuffer) add(data []byte) {
 	for len(data) > 0 {
 		n := min(len(data), pieceSize)
 		t.rest = append(t.rest, data[:n]...)
@@ -42,20 +42,21 @@ func (t *text) add(data []byte) {
 				}
 				end = len(t.rest)
 			}
-			t.pack(end)
+			t.compressBlock(end)
 		}
 	}
 }
 
-// pack makes a piece of the first bytes of the rest. Readers may still hold these.
-func (t *text) pack(end int) {
+// compressBlock compresses the first end uncompressed bytes into a block. Readers may still hold
+// those bytes.
+func (t *logBuffer) compressBlock(end int) {
 	b := t.rest[:end]
-	t.pieces = append(t.pieces, piece{s2.Encode(nil, b), end, int64(bytes.Count(b, []byte{'\n'}))})
+	t.pieces = append(t.pieces, compressedBlock{s2.Encode(nil, b), end, int64(bytes.Count(b, []byte{'\n'}))})
 	t.rest = append([]byte(nil), t.rest[end:]...)
 }
 
-// drop gives up the oldest lines and returns how many bytes they had.
-func (t *text) drop() int64 {
+// dropOldest discards the oldest lines and returns their size in bytes.
+func (t *logBuffer) dropOldest() int64 {
 	if len(t.pieces) == 0 {
 		if len(t.rest) == 0 {
 			return 0
@@ -64,19 +65,19 @@ func (t *text) drop() int64 {
 		if end == 0 {
 			end = len(t.rest)
 		}
-		t.pack(end)
+		t.compressBlock(end)
 	}
 	p := t.pieces[0]
-	t.pieces[0] = piece{} // its memory is free though the array is not
+	t.pieces[0] = compressedBlock{} // its memory is free though the array is not
 	t.pieces = t.pieces[1:]
 	t.before += p.lines
 	t.size -= int64(p.size)
 	return int64(p.size)
 }
 
-// A reader reads a text as it was when the reader was made.
-type reader struct {
-	pieces []piece
+// A bufferReader reads a snapshot of a logBuffer.
+type bufferReader struct {
+	pieces []compressedBlock
 	ends   []int64 // of each piece
 	rest   []byte
 	size   int64
@@ -87,8 +88,8 @@ type reader struct {
 
 // snapshot returns a function that opens the text as it is now, any number of
 // times.
-func (t *text) snapshot() func() io.ReadSeekCloser {
-	r := reader{pieces: append([]piece(nil), t.pieces...), rest: t.rest[:len(t.rest):len(t.rest)], size: t.size}
+func (t *logBuffer) snapshot() func() io.ReadSeekCloser {
+	r := bufferReader{pieces: append([]compressedBlock(nil), t.pieces...), rest: t.rest[:len(t.rest):len(t.rest)], size: t.size}
 	end := int64(0)
 	for _, p := range r.pieces {
 		end += int64(p.size)
@@ -100,12 +101,12 @@ func (t *text) snapshot() func() io.ReadSeekCloser {
 	}
 }
 
-func (r *reader) Read(b []byte) (int, error) {
+func (r *bufferReader) Read(b []byte) (int, error) {
 	if r.at >= r.size {
 		return 0, io.EOF
 	}
 	if r.at < r.from || r.at >= r.from+int64(len(r.data)) {
-		if err := r.load(); err != nil {
+		if err := r.loadBlock(); err != nil {
 			return 0, err
 		}
 	}
@@ -114,8 +115,8 @@ func (r *reader) Read(b []byte) (int, error) {
 	return n, nil
 }
 
-// load unpacks the piece that holds the next byte.
-func (r *reader) load() error {
+// loadBlock decompresses the block that holds the next byte.
+func (r *bufferReader) loadBlock() error {
 	i := sort.Search(len(r.ends), func(i int) bool { return r.ends[i] > r.at })
 	if i == len(r.ends) {
 		r.data, r.from = r.rest, r.size-int64(len(r.rest))
@@ -126,7 +127,7 @@ func (r *reader) load() error {
 	return err
 }
 
-func (r *reader) Seek(offset int64, whence int) (int64, error) {
+func (r *bufferReader) Seek(offset int64, whence int) (int64, error) {
 	switch whence {
 	case io.SeekCurrent:
 		offset += r.at
@@ -140,4 +141,4 @@ func (r *reader) Seek(offset int64, whence int) (int64, error) {
 	return offset, nil
 }
 
-func (r *reader) Close() error { return nil }
+func (r *bufferReader) Close() error { return nil }
