@@ -465,7 +465,7 @@ var docs = map[string]string{
 	"NodeState.own_words":    "the names, IDs and addresses that it logged for itself, the latest last",
 	"NodeState.data_dir":     "the data directory with which it started last",
 	"NodeState.peer_scheme":  "the scheme of its peer URL",
-	"NodeState.zone_seconds": "how far its timestamps are ahead of the others', because of a time zone or a guessed year; the report's times are corrected for it",
+	"NodeState.zone_seconds": "how far its timestamps are ahead of the others', because of a time zone, a guessed year or clock skew; the report's times are corrected for it",
 
 	"Quote":        "a line of an input",
 	"Quote.source": "the input",
