@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // A describerState is what is open of the texts of etcd raft's describers in one
@@ -12,17 +14,17 @@ import (
 type describerState struct {
 	node    raftdiag.NodeID // that the lines below are of, 0 if nothing says so
 	headed  bool            // a transcript's head holds until the next one
-	section section
-	command section // of the newest command, until its answer begins
+	section item.Section
+	command item.Section // of the newest command, until its answer begins
 	asked   raftdiag.NodeID
 	time    raftdiag.Stamp
 	group   string
 	touched int64 // the line of the newest part, over all sources
 	lines   int   // of the writer, by then
 
-	soft    item // a SoftState that waits for the HardState below it
+	soft    item.Item // a SoftState that waits for the HardState below it
 	hasSoft bool
-	msg     item // a message that waits for its entries or its snapshot
+	msg     item.Item // a message that waits for its entries or its snapshot
 	hasMsg  bool
 	entries bool // within its list of entries
 	nested  bool // within its list of answers
@@ -91,21 +93,21 @@ func (sc *describerState) stateOf(e *raftdiag.Event) *describerNode {
 }
 
 // addDescriberPart takes a line of a describer's text, in the order of the lines.
-func (r *resolver) addDescriberPart(w *writer, it *item) {
+func (r *resolver) addDescriberPart(w *writer, it *item.Item) {
 	sc := w.openDescriber()
-	if it.part == tracePart {
+	if it.Part == item.TracePart {
 		r.addTraceState(w, sc, it)
 		return
 	}
-	if it.dialect == stateTrace {
+	if it.Dialect == dialect.StateTrace {
 		r.addMessage(w, sc, it)
 		return
 	}
-	e := &it.ev
+	e := &it.Event
 	below := sc.headed || r.at <= sc.touched+1 || w.name != "" && w.lines <= sc.lines+1
 	if !below {
 		r.close(w, sc)
-		sc.section, sc.node, sc.command = noSection, 0, noSection
+		sc.section, sc.node, sc.command = item.NoSection, 0, item.NoSection
 	}
 	sc.touched, sc.lines = r.at, w.lines
 	if e.Time == raftdiag.NoStamp && below {
@@ -118,95 +120,95 @@ func (r *resolver) addDescriberPart(w *writer, it *item) {
 	} else {
 		sc.group = e.Group
 	}
-	switch it.part {
-	case nodeHead:
+	switch it.Part {
+	case item.NodeHead:
 		r.close(w, sc)
-		sc.headed, sc.section, sc.node = true, section(it.row), e.Node
-	case commandPart:
+		sc.headed, sc.section, sc.node = true, item.Section(it.Row), e.Node
+	case item.CommandPart:
 		r.close(w, sc)
-		sc.command, sc.asked = section(it.row), e.Node
-		sc.section, sc.node, sc.headed = noSection, 0, false
-	case answerRule:
+		sc.command, sc.asked = item.Section(it.Row), e.Node
+		sc.section, sc.node, sc.headed = item.NoSection, 0, false
+	case item.AnswerRule:
 		r.close(w, sc)
-		sc.section, sc.node, sc.headed = sc.command, sc.asked, sc.command != noSection
-		sc.command, sc.asked = noSection, 0
-		if sc.section == receivingSection {
+		sc.section, sc.node, sc.headed = sc.command, sc.asked, sc.command != item.NoSection
+		sc.command, sc.asked = item.NoSection, 0
+		if sc.section == item.ReceivingSection {
 			sc.node = 0 // of several nodes: each message says whose
 		}
-	case readyHead:
+	case item.ReadyHead:
 		r.close(w, sc)
 		if !sc.headed {
 			sc.node = 0
 		}
-		sc.section = readySection
+		sc.section = item.ReadySection
 		r.emitPart(w, sc, it)
-	case sectionHead:
+	case item.SectionHead:
 		r.close(w, sc)
-		if sc.section != noSection {
-			sc.section = section(it.row)
+		if sc.section != item.NoSection {
+			sc.section = item.Section(it.Row)
 		}
-	case softState:
+	case item.SoftState:
 		r.flush(w)
 		r.setSectionNode(w, sc, it)
 		sc.soft, sc.hasSoft = *it, true
-	case hardState:
+	case item.HardState:
 		if sc.hasSoft && !sc.hasMsg {
-			it.ev.Role, it.ev.Lead = sc.soft.ev.Role, sc.soft.ev.Lead
-			it.ev.Set |= raftdiag.HasRole | raftdiag.HasLead
+			it.Event.Role, it.Event.Lead = sc.soft.Event.Role, sc.soft.Event.Lead
+			it.Event.Set |= raftdiag.HasRole | raftdiag.HasLead
 			sc.hasSoft = false
 		}
 		r.flush(w)
 		r.emitPart(w, sc, it)
-	case entryPart:
+	case item.EntryPart:
 		r.addEntry(w, sc, it)
-	case listEnd:
+	case item.ListEnd:
 		switch {
 		case sc.nested:
 			sc.nested = false
 		case sc.hasMsg:
 			r.flush(w)
-			sc.nested = it.row == responsesOpen
+			sc.nested = it.Row == item.ResponsesOpen
 		}
-	case snapshotPart:
-		if sc.hasMsg && sc.msg.ev.Type == raftdiag.MsgSnap {
-			sc.msg.ev.Snapshot, sc.msg.ev.Set = e.Index, sc.msg.ev.Set|raftdiag.HasSnapshot
+	case item.SnapshotPart:
+		if sc.hasMsg && sc.msg.Event.Type == raftdiag.MsgSnap {
+			sc.msg.Event.Snapshot, sc.msg.Event.Set = e.Index, sc.msg.Event.Set|raftdiag.HasSnapshot
 			r.flush(w)
 			return
 		}
 		r.flush(w)
-		if sc.section == readySection || sc.section == entriesSection {
+		if sc.section == item.ReadySection || sc.section == item.EntriesSection {
 			c := e.Config
 			e.Config = nil
 			r.emitPart(w, sc, it)
 			if c != nil {
 				x := *it
-				x.ev = raftdiag.Event{Kind: raftdiag.ConfigChanged, Set: raftdiag.HasConfig | raftdiag.HasIndex, Config: c,
+				x.Event = raftdiag.Event{Kind: raftdiag.ConfigChanged, Set: raftdiag.HasConfig | raftdiag.HasIndex, Config: c,
 					Pos: e.Pos, Time: e.Time, Writer: e.Writer, Group: e.Group, Node: e.Node}
-				x.ev.Index = e.Index
+				x.Event.Index = e.Index
 				r.emitPart(w, sc, &x)
 			}
 		}
-	case progressPart:
+	case item.ProgressPart:
 		r.flush(w)
-		if sc.section == statusSection || sc.section == noSection {
+		if sc.section == item.StatusSection || sc.section == item.NoSection {
 			r.emitPart(w, sc, it)
 		}
-	case messagePart:
+	case item.MessagePart:
 		r.addMessage(w, sc, it)
 	}
 }
 
 // setSectionNode gives an event the node that its section is known to be of.
-func (r *resolver) setSectionNode(w *writer, sc *describerState, it *item) {
-	if it.ev.Node == 0 {
-		it.ev.Node = sc.node
+func (r *resolver) setSectionNode(w *writer, sc *describerState, it *item.Item) {
+	if it.Event.Node == 0 {
+		it.Event.Node = sc.node
 	}
 }
 
 // emitPart notes whether the node of a part leads, and passes the event on.
-func (r *resolver) emitPart(w *writer, sc *describerState, it *item) {
+func (r *resolver) emitPart(w *writer, sc *describerState, it *item.Item) {
 	r.setSectionNode(w, sc, it)
-	e := &it.ev
+	e := &it.Event
 	switch e.Kind {
 	case raftdiag.State, raftdiag.RoleChanged:
 		if e.Has(raftdiag.HasRole) {
@@ -249,8 +251,8 @@ func (r *resolver) flush(w *writer) {
 	if sc.hasMsg {
 		sc.hasMsg = false
 		it := sc.msg
-		if sc.entries && sc.msg.row&entriesOpen != 0 && !sc.nested && it.ev.Entries == 0 {
-			it.ev.Set &^= raftdiag.HasEntries
+		if sc.entries && sc.msg.Row&item.EntriesOpen != 0 && !sc.nested && it.Event.Entries == 0 {
+			it.Event.Set &^= raftdiag.HasEntries
 		}
 		sc.entries, sc.nested, sc.waited = false, false, 0
 		r.resolveDirection(w, sc, &it)
@@ -258,14 +260,14 @@ func (r *resolver) flush(w *writer) {
 }
 
 // addEntry takes an entry: of the message that waits, or of a list of the Ready.
-func (r *resolver) addEntry(w *writer, sc *describerState, it *item) {
-	e := &it.ev
+func (r *resolver) addEntry(w *writer, sc *describerState, it *item.Item) {
+	e := &it.Event
 	if sc.hasMsg {
-		m := &sc.msg.ev
+		m := &sc.msg.Event
 		if sc.waited++; sc.nested || sc.waited > maxWaitingLines {
 			return
 		}
-		if sc.msg.row&(toThread|fromThread) != 0 && m.Entries == 0 {
+		if sc.msg.Row&(item.ToThread|item.FromThread) != 0 && m.Entries == 0 {
 			m.Index = max(e.Index, 1) - 1
 		}
 		if e.Index != m.Index+raftdiag.Index(m.Entries)+1 {
@@ -277,13 +279,13 @@ func (r *resolver) addEntry(w *writer, sc *describerState, it *item) {
 	}
 	r.flush(w)
 	switch sc.section {
-	case committedSection:
+	case item.CommittedSection:
 		r.emitPart(w, sc, it)
-	case entriesSection:
+	case item.EntriesSection:
 		r.setSectionNode(w, sc, it)
 		st := sc.stateOf(e)
 		switch {
-		case st.leads && it.row > 0:
+		case st.leads && it.Row > 0:
 			e.Kind, e.Set, e.EntryType = raftdiag.Proposed, raftdiag.HasTerm|raftdiag.HasIndex, 0
 			r.emitPart(w, sc, it)
 		case !st.leads && e.Index >= st.acked:
@@ -298,62 +300,62 @@ func (r *resolver) addEntry(w *writer, sc *describerState, it *item) {
 }
 
 // addMessage takes a message, and keeps it until its lists are complete.
-func (r *resolver) addMessage(w *writer, sc *describerState, it *item) {
+func (r *resolver) addMessage(w *writer, sc *describerState, it *item.Item) {
 	if sc.nested {
 		return // an answer that leaves when its append is stored
 	}
 	r.flush(w)
-	e := &it.ev
-	if r.firstPass && it.row&(toThread|fromThread) == 0 {
+	e := &it.Event
+	if r.firstPass && it.Row&(item.ToThread|item.FromThread) == 0 {
 		w.all.noteEnds(e.From, e.To)
 	}
-	if it.row&entriesOpen != 0 || e.Type == raftdiag.MsgSnap && !e.Has(raftdiag.HasSnapshot) {
-		sc.msg, sc.hasMsg, sc.entries = *it, true, it.row&entriesOpen != 0
+	if it.Row&item.EntriesOpen != 0 || e.Type == raftdiag.MsgSnap && !e.Has(raftdiag.HasSnapshot) {
+		sc.msg, sc.hasMsg, sc.entries = *it, true, it.Row&item.EntriesOpen != 0
 		return
 	}
-	sc.nested = it.row&responsesOpen != 0
+	sc.nested = it.Row&item.ResponsesOpen != 0
 	r.resolveDirection(w, sc, it)
 }
 
 // resolveDirection tells a message's direction and passes it on.
-func (r *resolver) resolveDirection(w *writer, sc *describerState, it *item) {
-	e := &it.ev
+func (r *resolver) resolveDirection(w *writer, sc *describerState, it *item.Item) {
+	e := &it.Event
 	if e.Kind == raftdiag.NoKind {
 		switch sc.section {
-		case messagesSection, responsesSection:
+		case item.MessagesSection, item.ResponsesSection:
 			e.Kind = raftdiag.Sent
-			if self := r.knownNode(w, sc, e); self != 0 && it.row&(fromThread|toThread) == 0 && e.From != self {
+			if self := r.knownNode(w, sc, e); self != 0 && it.Row&(item.FromThread|item.ToThread) == 0 && e.From != self {
 				// Not of this list: a line that follows it.
 				e.Kind = raftdiag.NoKind
 			}
-		case receivingSection:
+		case item.ReceivingSection:
 			e.Kind = raftdiag.Received
-		case processingSection:
+		case item.ProcessingSection:
 			r.addStorageWork(w, sc, it)
 			return
-		case noSection, readySection, otherSection, entriesSection, committedSection, statusSection:
+		case item.NoSection, item.ReadySection, item.OtherSection, item.EntriesSection, item.CommittedSection, item.StatusSection:
 		}
 		if e.Kind == raftdiag.NoKind {
 			switch self := r.knownNode(w, sc, e); {
 			case self == 0 || e.From == e.To:
 			case e.From == self:
 				e.Kind = raftdiag.Sent
-				if it.row&failing != 0 {
+				if it.Row&item.Failing != 0 {
 					e.Kind = raftdiag.SendFailed
 				}
 			case e.To == self:
 				e.Kind = raftdiag.Received
-				if it.row&failing != 0 {
+				if it.Row&item.Failing != 0 {
 					e.Kind = raftdiag.StepFailed
 				}
 			}
 		}
 	}
-	if it.row&toThread != 0 {
+	if it.Row&item.ToThread != 0 {
 		return
 	}
 	if e.Kind == raftdiag.NoKind {
-		if !r.firstPass && it.row&fromThread == 0 {
+		if !r.firstPass && it.Row&item.FromThread == 0 {
 			r.src.undirected++
 		}
 		return
@@ -363,25 +365,25 @@ func (r *resolver) resolveDirection(w *writer, sc *describerState, it *item) {
 		e.Node = e.To
 	}
 	switch {
-	case it.row&fromThread != 0, e.From == e.To && e.From != 0:
+	case it.Row&item.FromThread != 0, e.From == e.To && e.From != 0:
 		r.addSelfMessage(w, sc, it)
 		return
 	case e.Kind == raftdiag.SendFailed:
 		// Raft made it, even if only its failure is printed.
 		made := *it
-		made.ev.Kind, made.ev.Text, made.ev.Set = raftdiag.Sent, "", e.Set&^raftdiag.HasText
-		if !sc.isRepeat(&made.ev, it.row&wordingBits) {
+		made.Event.Kind, made.Event.Text, made.Event.Set = raftdiag.Sent, "", e.Set&^raftdiag.HasText
+		if !sc.isRepeat(&made.Event, it.Row&item.WordingBits) {
 			r.emitPart(w, sc, &made)
 		}
 		e.Peer, e.Set = e.To, e.Set|raftdiag.HasPeer
 	}
-	if (e.Kind == raftdiag.Sent || e.Kind == raftdiag.Received) && it.dialect == describe && sc.isRepeat(e, it.row&wordingBits) {
+	if (e.Kind == raftdiag.Sent || e.Kind == raftdiag.Received) && it.Dialect == dialect.Describe && sc.isRepeat(e, it.Row&item.WordingBits) {
 		if e.Kind == raftdiag.Received {
 			return
 		}
 		e.Kind = raftdiag.HandedOver
 	}
-	if sc.section == messagesSection && sc.node == 0 && e.Kind == raftdiag.Sent && e.Type.IsNetwork() {
+	if sc.section == item.MessagesSection && sc.node == 0 && e.Kind == raftdiag.Sent && e.Type.IsNetwork() {
 		sc.node = e.From
 	}
 	r.emitPart(w, sc, it)
@@ -389,8 +391,8 @@ func (r *resolver) resolveDirection(w *writer, sc *describerState, it *item) {
 
 // addSelfMessage takes a message that a node has sent itself: its storage says how far
 // the log is stored.
-func (r *resolver) addSelfMessage(w *writer, sc *describerState, it *item) {
-	e := &it.ev
+func (r *resolver) addSelfMessage(w *writer, sc *describerState, it *item.Item) {
+	e := &it.Event
 	if e.Kind != raftdiag.Received {
 		return
 	}
@@ -414,16 +416,16 @@ func (r *resolver) addSelfMessage(w *writer, sc *describerState, it *item) {
 	if acked && sc.stateOf(e).leads {
 		// A leader takes its own answer as it takes its peers'.
 		x := *it
-		x.ev = raftdiag.Event{Kind: raftdiag.ProgressRow, Set: raftdiag.HasPeer | raftdiag.HasMatch, Pos: e.Pos, Time: e.Time, Writer: e.Writer, Group: e.Group, Node: e.Node}
-		x.ev.Peer, x.ev.Match = e.Node, e.Index
+		x.Event = raftdiag.Event{Kind: raftdiag.ProgressRow, Set: raftdiag.HasPeer | raftdiag.HasMatch, Pos: e.Pos, Time: e.Time, Writer: e.Writer, Group: e.Group, Node: e.Node}
+		x.Event.Peer, x.Event.Match = e.Node, e.Index
 		r.attribute(w, nil, &x)
 	}
 }
 
 // addStorageWork takes a storage thread's work.
-func (r *resolver) addStorageWork(w *writer, sc *describerState, it *item) {
-	e := &it.ev
-	if e.Type != raftdiag.MsgStorageAppend || it.row&toThread == 0 || e.Term == 0 {
+func (r *resolver) addStorageWork(w *writer, sc *describerState, it *item.Item) {
+	e := &it.Event
+	if e.Type != raftdiag.MsgStorageAppend || it.Row&item.ToThread == 0 || e.Term == 0 {
 		return
 	}
 	r.setSectionNode(w, sc, it)
@@ -481,8 +483,8 @@ func (p *writerParts) nodeByEnds() raftdiag.NodeID {
 
 // addTraceState passes on the state of a state trace's line where it differs from the
 // newest one of its node: every line prints it.
-func (r *resolver) addTraceState(w *writer, sc *describerState, it *item) {
-	e := &it.ev
+func (r *resolver) addTraceState(w *writer, sc *describerState, it *item.Item) {
+	e := &it.Event
 	config := e.Config
 	st := sc.stateOf(e)
 	boot := e.Kind == raftdiag.Booted
@@ -495,7 +497,7 @@ func (r *resolver) addTraceState(w *writer, sc *describerState, it *item) {
 			e.Set |= raftdiag.HasConfig
 		} else if len(config.Voters) > 0 {
 			x := *it
-			x.ev = raftdiag.Event{Kind: raftdiag.ConfigChanged, Set: raftdiag.HasConfig, Config: config, Pos: e.Pos, Time: e.Time, Writer: e.Writer, Group: e.Group, Node: e.Node}
+			x.Event = raftdiag.Event{Kind: raftdiag.ConfigChanged, Set: raftdiag.HasConfig, Config: config, Pos: e.Pos, Time: e.Time, Writer: e.Writer, Group: e.Group, Node: e.Node}
 			r.attribute(w, nil, &x)
 		}
 	}

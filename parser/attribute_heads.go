@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // threadHeads are the heads of one thread that may still get rows.
@@ -48,13 +49,13 @@ func (r *ring) open() *head {
 // fit finds the newest head that the row fits: first one that waits for just
 // this row, then one that it may belong to although rows are missing. Where alone
 // says that one node writes, rows of progress do not go to a list that is over.
-func (r *ring) fit(it *item, at int64, alone bool) *head {
+func (r *ring) fit(it *item.Item, at int64, alone bool) *head {
 	n := min(r.n, len(r.heads))
 	var best, loose *head
 	score := 0
 	for k := range n {
 		h := &r.heads[(r.n-1-k)%len(r.heads)]
-		if at-h.touched > headLife || h.over && alone && it.role == progressRow {
+		if at-h.touched > headLife || h.over && alone && it.Role == item.ProgressRow {
 			continue
 		}
 		exact, may := h.fits(it)
@@ -88,15 +89,15 @@ func (r *ring) fit(it *item, at int64, alone bool) *head {
 
 // contradicts reports whether the head's group is in a role in which its node does
 // not send such a message, or in another term.
-func (h *head) contradicts(it *item) bool {
-	e, id := &it.ev, h.id
-	return it.role == messageRow && id.states && e.Has(raftdiag.HasType) && e.Type.IsNetwork() && (!canSend(id.role, e.Type) || isOtherTerm(id, e))
+func (h *head) contradicts(it *item.Item) bool {
+	e, id := &it.Event, h.id
+	return it.Role == item.MessageRow && id.states && e.Has(raftdiag.HasType) && e.Type.IsNetwork() && (!canSend(id.role, e.Type) || isOtherTerm(id, e))
 }
 
 // isLate reports whether the row was printed well after the head, which other rows
 // are not.
-func (h *head) isLate(it *item) bool {
-	return it.ev.Time != raftdiag.NoStamp && h.time != raftdiag.NoStamp && it.ev.Time-h.time > raftdiag.Stamp(10*time.Millisecond)
+func (h *head) isLate(it *item.Item) bool {
+	return it.Event.Time != raftdiag.NoStamp && h.time != raftdiag.NoStamp && it.Event.Time-h.time > raftdiag.Stamp(10*time.Millisecond)
 }
 
 func isOtherTerm(id *identity, e *raftdiag.Event) bool {
@@ -105,9 +106,9 @@ func isOtherTerm(id *identity, e *raftdiag.Event) bool {
 
 // score grades, above 0, how well a row goes with what its head's group is
 // known to be.
-func (h *head) score(it *item) int {
+func (h *head) score(it *item.Item) int {
 	const plausible = 100
-	e, id := &it.ev, h.id
+	e, id := &it.Event, h.id
 	if e.Time != raftdiag.NoStamp && h.time != raftdiag.NoStamp && e.Time < h.time {
 		return 1 // no row is older than its head
 	}
@@ -115,8 +116,8 @@ func (h *head) score(it *item) int {
 	if h.isLate(it) {
 		grade -= 60
 	}
-	switch it.role {
-	case messageRow:
+	switch it.Role {
+	case item.MessageRow:
 		if id.states && e.Has(raftdiag.HasType) && e.Type.IsNetwork() {
 			if !canSend(id.role, e.Type) {
 				grade -= 50
@@ -145,7 +146,7 @@ func (h *head) score(it *item) int {
 		case covers == id.last:
 			grade += 5
 		}
-	case progressRow:
+	case item.ProgressRow:
 		if id.rows && e.Has(raftdiag.HasNext) {
 			switch {
 			case e.Next > id.last+1:
@@ -158,30 +159,30 @@ func (h *head) score(it *item) int {
 	return grade
 }
 
-func (h *head) fits(it *item) (exact, may bool) {
-	if it.role == progressRow {
+func (h *head) fits(it *item.Item) (exact, may bool) {
+	if it.Role == item.ProgressRow {
 		for _, p := range h.seen[:min(h.nseen, len(h.seen))] {
-			if p == it.ev.Peer {
+			if p == it.Event.Peer {
 				return false, false
 			}
 		}
 		return true, true
 	}
-	if h.total >= 0 && it.row >= h.total {
+	if h.total >= 0 && it.Row >= h.total {
 		return false, false
 	}
-	if it.role == entryRow && h.first > 0 && it.ev.Has(raftdiag.HasIndex) && it.ev.Index != h.first+raftdiag.Index(it.row) {
+	if it.Role == item.EntryRow && h.first > 0 && it.Event.Has(raftdiag.HasIndex) && it.Event.Index != h.first+raftdiag.Index(it.Row) {
 		return false, false
 	}
-	return it.row == h.next, it.row >= h.next
+	return it.Row == h.next, it.Row >= h.next
 }
 
-func (h *head) addRow(it *item, at int64) {
+func (h *head) addRow(it *item.Item, at int64) {
 	h.touched = at
-	if it.role == progressRow {
-		h.seen[h.nseen%len(h.seen)] = it.ev.Peer
+	if it.Role == item.ProgressRow {
+		h.seen[h.nseen%len(h.seen)] = it.Event.Peer
 		h.nseen++
 		return
 	}
-	h.next = it.row + 1
+	h.next = it.Row + 1
 }

@@ -6,21 +6,13 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // Much of Kafka's code is the same in a KRaft node, in a broker that uses ZooKeeper and in a
 // client. The lines of that code count only if their writer shows KRaft.
-
-// A kafkaMode is what a line of Kafka shows about the process that wrote it. A writer has
-// the highest of its lines' modes.
-type kafkaMode uint8
-
-const (
-	anyKafka      kafkaMode = iota
-	likelyKRaft             // it names no class, or a channel to the controller
-	withZooKeeper           // it is from the main class of such a broker
-	withKRaft
-)
 
 // kraftNames are parts of the loggers and contexts that only KRaft has.
 var kraftNames = []string{"Raft", ".raft.", ".snapshot.", ".image.", ".metadata.", ".fault.", "apache.kafka.controller.", "QuorumController", "MetadataLoader",
@@ -29,44 +21,39 @@ var kraftNames = []string{"Raft", ".raft.", ".snapshot.", ".image.", ".metadata.
 // kraftWords are the same in messages.
 var kraftWords = []string{"__cluster_metadata", "KRaft controller", "listenerType=CONTROLLER"}
 
-// isKafkaClass reports whether a logger is a class of Kafka's server or of its libraries.
-func isKafkaClass(logger []byte) bool {
-	return ascii.HasPrefix(logger, "kafka.") || ascii.HasPrefix(logger, "org.apache.kafka.") || ascii.HasPrefix(logger, "org.apache.zookeeper.")
-}
-
 // findKafkaMode tells the mode of a record that a rule of Kafka has read.
-func (p *reader) findKafkaMode(rec *record) kafkaMode {
-	logger, context := rec.logger, rec.get("kafka")
+func (p *reader) findKafkaMode(rec *envelope.Record) item.KafkaMode {
+	logger, context := rec.Logger, rec.Get("kafka")
 	if len(logger) == 0 {
-		logger = p.rec.logger // of the line in which the record was found
+		logger = p.rec.Logger // of the line in which the record was found
 	}
 	holds := func(text []byte, words ...string) bool {
-		return slices.ContainsFunc(words, func(w string) bool { return bytes.Contains(text, bytesOf(w)) })
+		return slices.ContainsFunc(words, func(w string) bool { return bytes.Contains(text, ascii.Bytes(w)) })
 	}
 	switch {
-	case holds(context, kraftNames...) || holds(logger, kraftNames...) || holds(rec.msg, kraftWords...):
-		return withKRaft
-	case holds(context, "KafkaServer") || holds(logger, "kafka.server.KafkaServer") || holds(rec.msg, "ZK controller"):
-		return withZooKeeper
+	case holds(context, kraftNames...) || holds(logger, kraftNames...) || holds(rec.Msg, kraftWords...):
+		return item.WithKRaft
+	case holds(context, "KafkaServer") || holds(logger, "kafka.server.KafkaServer") || holds(rec.Msg, "ZK controller"):
+		return item.WithZooKeeper
 	case !holds(logger, "kafka.") || holds(context, "ToController"):
-		return likelyKRaft
+		return item.LikelyKRaft
 	}
-	return anyKafka
+	return item.AnyKafka
 }
 
 // checkKafkaMode turns a line of Kafka into one about other matters, unless its writer shows KRaft.
 // It does the same with all lines of a broker that uses ZooKeeper, since their words resemble those of Raft.
-func (r *resolver) checkKafkaMode(it *item) {
-	e := &it.ev
+func (r *resolver) checkKafkaMode(it *item.Item) {
+	e := &it.Event
 	mode := r.kafka[e.Writer]
-	if it.kafka > mode {
-		mode, r.kafka[e.Writer] = it.kafka, it.kafka
+	if it.Kafka > mode {
+		mode, r.kafka[e.Writer] = it.Kafka, it.Kafka
 	}
-	isOfKafka := it.dialect == kafkaRaft
-	isGuess := it.dialect == anyDialect || it.dialect == freeformDialect
+	isOfKafka := it.Dialect == dialect.KRaft
+	isGuess := it.Dialect == dialect.None || it.Dialect == dialect.Freeform
 	isFatal := e.Symptom != nil && e.Symptom.Sign == raftdiag.Died // a server may exit before any line shows KRaft
-	if isOfKafka && mode == anyKafka && !isFatal || it.kafka == withZooKeeper || mode == withZooKeeper && (isOfKafka || isGuess) {
-		*it = item{line: it.line, row: -1, env: it.env, ev: raftdiag.Event{Time: e.Time, Writer: e.Writer}}
-		it.setOtherLine(e.Time, it.env)
+	if isOfKafka && mode == item.AnyKafka && !isFatal || it.Kafka == item.WithZooKeeper || mode == item.WithZooKeeper && (isOfKafka || isGuess) {
+		*it = item.Item{Line: it.Line, Row: -1, Envelope: it.Envelope, Event: raftdiag.Event{Time: e.Time, Writer: e.Writer}}
+		it.SetOtherLine(e.Time, it.Envelope)
 	}
 }

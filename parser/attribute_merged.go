@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // A merged stream is the lines of several nodes without a prefix that tells
@@ -39,7 +40,7 @@ type readyBlock struct {
 
 // A heldItem waits for its block to say who wrote it.
 type heldItem struct {
-	it    item
+	it    item.Item
 	id    *identity
 	block *readyBlock
 }
@@ -48,10 +49,10 @@ type heldItem struct {
 const blockLife = 256
 
 // attributeMerged attributes an event of a merged stream.
-func (r *resolver) attributeMerged(w *writer, h *head, it *item) {
-	e := &it.ev
+func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
+	e := &it.Event
 	id := w.ident(e.Group)
-	key := blockKey{it.thread, e.Group}
+	key := blockKey{it.Thread, e.Group}
 	var b, rowOf *readyBlock
 	// A line that is there twice is its first copy's.
 	said := *e
@@ -87,21 +88,21 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item) {
 		if e.Has(raftdiag.HasTo) {
 			e.Node = e.To
 		}
-	case it.role == messageRow || e.Kind == raftdiag.Sent || e.Kind == raftdiag.HandedOver:
+	case it.Role == item.MessageRow || e.Kind == raftdiag.Sent || e.Kind == raftdiag.HandedOver:
 		b = r.openBlock(w, key)
 		if e.Has(raftdiag.HasFrom) && (!e.Has(raftdiag.HasType) || e.Type.IsNetwork()) {
 			e.Node = e.From
 			if h != nil && h.block != nil {
-				h.block.addMessage(e, it.role == messageRow)
+				h.block.addMessage(e, it.Role == item.MessageRow)
 			}
 			if b != nil {
-				b.addMessage(e, it.role == messageRow)
+				b.addMessage(e, it.Role == item.MessageRow)
 			}
 			b, rowOf = nil, b
 		} else if h != nil && h.block != nil {
 			b = h.block
 		}
-	case it.role == messageHead:
+	case it.Role == item.MessageHead:
 		// The head of a list is the node's that its rows come from.
 		b = &readyBlock{begin: r.at, announced: [2]int64{-1, -1}}
 		if open := r.openBlock(w, key); open != nil && !open.doubtful {
@@ -132,7 +133,7 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item) {
 				b.doubtful = true
 			}
 		}
-	case it.role == progressRow, it.role == entryRow:
+	case it.Role == item.ProgressRow, it.Role == item.EntryRow:
 		if h != nil { // the Ready of its head
 			b = h.block
 		}
@@ -143,7 +144,7 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item) {
 		if h != nil {
 			h.block = b
 		}
-	case it.role == groupless && e.Kind == raftdiag.SendFailed && e.Has(raftdiag.HasPeer) && failsLocally(e.Text):
+	case it.Role == item.Groupless && e.Kind == raftdiag.SendFailed && e.Has(raftdiag.HasPeer) && failsLocally(e.Text):
 		// The Ready whose lines end right above it, if that sent to this peer.
 		if n := w.newest; n != nil && !n.closed && !n.doubtful && w.newestLine == r.at-1 {
 			for _, to := range n.to {
@@ -176,8 +177,8 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item) {
 
 // emitInOrder passes an event on once its Ready, if it has one, is complete, and not
 // before those of earlier lines. A symptom has no ident.
-func (r *resolver) emitInOrder(it *item, id *identity, b *readyBlock) {
-	if it.ev.Node != 0 {
+func (r *resolver) emitInOrder(it *item.Item, id *identity, b *readyBlock) {
+	if it.Event.Node != 0 {
 		b = nil
 	}
 	if b == nil && len(r.held) == 0 {
@@ -188,7 +189,7 @@ func (r *resolver) emitInOrder(it *item, id *identity, b *readyBlock) {
 	r.release()
 }
 
-func (r *resolver) emitItem(it *item, id *identity) {
+func (r *resolver) emitItem(it *item.Item, id *identity) {
 	if id == nil {
 		r.emitOrHoldFailure(it)
 		return
@@ -292,7 +293,7 @@ func (r *resolver) release() {
 			if !x.block.closed && r.at-x.block.begin < blockLife {
 				break
 			}
-			x.it.ev.Node = x.block.writer()
+			x.it.Event.Node = x.block.writer()
 		}
 		r.emitItem(&x.it, x.id)
 	}

@@ -9,10 +9,8 @@ import (
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/logpath"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 )
-
-// nodeWords are what people call a node in names of files and processes.
-var nodeWords = []string{"node", "raft", "server", "peer", "replica", "pod", "member", "broker", "instance", "host", "etcd", "voter", "id", "n", "r", "s"}
 
 // numberIn is the number that a name ends with: 2 of node2, n2, raft-2 and 2.
 func numberIn(name string) raftdiag.NodeID {
@@ -63,7 +61,7 @@ func numberOf(name string, loose bool) nameNumber {
 		}
 		word := before[w:]
 		known := false
-		for _, k := range nodeWords {
+		for _, k := range envelope.NodeWords {
 			if word == k || len(k) > 2 && strings.HasSuffix(word, k) {
 				known = true
 			}
@@ -177,7 +175,7 @@ func writerNumber(writer string) nameNumber {
 			return n
 		}
 	}
-	if fileEnd([]byte(writer)) == len(writer) {
+	if envelope.FileEnd([]byte(writer)) == len(writer) {
 		return fileNumber(writer)
 	}
 	return numberOf(writer, true)

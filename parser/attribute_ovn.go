@@ -1,6 +1,11 @@
 package parser
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+)
 
 // ovnDatabase is the database of OVN that a file, a container or a process is named
 // after. Each is a cluster of its own, on the same machines: its lines never say which.
@@ -17,8 +22,8 @@ func ovnDatabase(name string) string {
 }
 
 // setOVNGroup gives a line of ovsdb-server the group of its database, as far as names tell.
-func (r *resolver) setOVNGroup(it *item) {
-	if e := &it.ev; it.env == ovsLog && e.Group == "" {
+func (r *resolver) setOVNGroup(it *item.Item) {
+	if e := &it.Event; it.Envelope == envelope.OVS && e.Group == "" {
 		if e.Group = ovnDatabase(e.Writer); e.Group == "" {
 			e.Group = r.db
 		}

@@ -8,7 +8,10 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/freeform"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
@@ -31,9 +34,9 @@ type resolver struct {
 	db            string // of OVN, which the source is named after
 	writers       map[string]*writerParts
 	recent        *writer
-	firstPass     bool  // only collect what is known of the writers
-	firstPassItem item  // in the first pass
-	before        int64 // lines of the sources before
+	firstPass     bool      // only collect what is known of the writers
+	firstPassItem item.Item // in the first pass
+	before        int64     // lines of the sources before
 	at            int64
 	held          []heldItem
 	calendar      stamp.Calendar
@@ -46,9 +49,9 @@ type resolver struct {
 		node  raftdiag.NodeID
 		block *readyBlock
 	}
-	panic     *item // a panic whose next line may say more
+	panic     *item.Item // a panic whose next line may say more
 	panicAt   int64
-	kafka     map[string]kafkaMode // by writer; what the first pass found stays
+	kafka     map[string]item.KafkaMode // by writer; what the first pass found stays
 	failure   heldFailure
 	node      raftdiag.NodeID // the label's
 	named     map[string]bool // groups
@@ -109,16 +112,16 @@ type writer struct {
 type lastRow struct {
 	by   *writer
 	line int64
-	role role
+	role item.Role
 	time raftdiag.Stamp
 	head *head
 	raftdiag.Message
 	raftdiag.Progress
 }
 
-func (l *lastRow) isRepeatedBy(w *writer, it *item, at int64) bool {
-	e := &it.ev
-	return l.by == w && l.line == at-1 && l.role == it.role && l.time == e.Time && l.Message == e.Message && l.Progress == e.Progress
+func (l *lastRow) isRepeatedBy(w *writer, it *item.Item, at int64) bool {
+	e := &it.Event
+	return l.by == w && l.line == at-1 && l.role == it.Role && l.time == e.Time && l.Message == e.Message && l.Progress == e.Progress
 }
 
 // maxThreads is how many threads of a writer are told apart.
@@ -157,7 +160,7 @@ type identity struct {
 type messageEnds struct{ from, to raftdiag.NodeID }
 
 func newResolver(st *stream, window int64) *resolver {
-	r := &resolver{st: st, window: window, kafka: map[string]kafkaMode{}, named: map[string]bool{}}
+	r := &resolver{st: st, window: window, kafka: map[string]item.KafkaMode{}, named: map[string]bool{}}
 	r.freeform.printedResponses, r.freeform.mentioned, r.freeform.speakers = map[raftdiag.MessageType]bool{}, map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]bool{}
 	r.reset()
 	for _, s := range st.sources {
@@ -347,9 +350,9 @@ func (r *resolver) addBlock(b *block, total int64) {
 	r.beginSource(b.src)
 	for i := range b.items {
 		it := &b.items[i]
-		at := r.line + it.line + 1
+		at := r.line + it.Line + 1
 		if r.firstPass {
-			if total+it.line >= r.window {
+			if total+it.Line >= r.window {
 				break
 			}
 			r.firstPassItem = *it
@@ -361,12 +364,12 @@ func (r *resolver) addBlock(b *block, total int64) {
 }
 
 // addItem gives an item its position, its group and its node, and passes it on.
-func (r *resolver) addItem(it *item, at int64) {
-	e := &it.ev
+func (r *resolver) addItem(it *item.Item, at int64) {
+	e := &it.Event
 	r.at = r.before + at
-	if it.role == fileHead {
-		if it.row != belowPrompt || r.src.label == "" {
-			r.tail, r.isBelowPrompt = e.Writer, it.row == belowPrompt
+	if it.Role == item.FileHead {
+		if it.Row != belowPrompt || r.src.label == "" {
+			r.tail, r.isBelowPrompt = e.Writer, it.Row == belowPrompt
 		}
 		return
 	}
@@ -384,22 +387,22 @@ func (r *resolver) addItem(it *item, at int64) {
 		r.addStatusOutput(it, at)
 		return
 	}
-	if it.dialect == kafkaRaft || len(r.kafka) > 0 {
+	if it.Dialect == dialect.KRaft || len(r.kafka) > 0 {
 		r.checkKafkaMode(it)
 	}
-	if it.dialect == freeformDialect {
+	if it.Dialect == dialect.Freeform {
 		r.freeform.applyCounter(it, r.firstPass)
 	}
 	if r.folder != "" && e.Writer == "" {
 		e.Writer = r.folder
 	}
-	if (it.role == hint || it.role == raftHint || it.role == moduleHint) && (r.firstPass || !r.acceptsHint(it)) {
+	if (it.Role == item.Hint || it.Role == item.RaftHint || it.Role == item.ModuleHint) && (r.firstPass || !r.acceptsHint(it)) {
 		return
 	}
-	if it.role == peerFailure && (r.writers[e.Writer] == nil || !r.writer(e.Writer).printsMessages()) {
+	if it.Role == item.PeerFailure && (r.writers[e.Writer] == nil || !r.writer(e.Writer).printsMessages()) {
 		return
 	}
-	if it.role == ownFailure && (r.writers[e.Writer] == nil || !r.acceptsFailures(r.writer(e.Writer))) {
+	if it.Role == item.OwnFailure && (r.writers[e.Writer] == nil || !r.acceptsFailures(r.writer(e.Writer))) {
 		return
 	}
 	w := r.writer(e.Writer)
@@ -407,22 +410,22 @@ func (r *resolver) addItem(it *item, at int64) {
 		w.skipPrivateCopy(it)
 	}
 	w = r.advanceWriter(w, e.Time)
-	w.all.isServer, w.all.isDated = w.all.isServer || provesServer(it), w.all.isDated || e.Time != raftdiag.NoStamp && e.Symptom != &otherLine
+	w.all.isServer, w.all.isDated = w.all.isServer || provesServer(it), w.all.isDated || e.Time != raftdiag.NoStamp && e.Symptom != &item.OtherLine
 	// Some loggers print whole seconds among the lines of others that print more:
 	// such a line is no older than the one before it.
 	const whole = raftdiag.Stamp(1e9)
-	if (it.env == goLog || e.Kind == raftdiag.SymptomSeen) && e.Time != raftdiag.NoStamp && e.Time%whole == 0 && w.latest > e.Time && w.latest < e.Time+whole {
+	if (it.Envelope == envelope.GoLog || e.Kind == raftdiag.SymptomSeen) && e.Time != raftdiag.NoStamp && e.Time%whole == 0 && w.latest > e.Time && w.latest < e.Time+whole {
 		e.Time = w.latest
 	}
 	e.Pos = raftdiag.Position{Source: r.src.name, Line: r.src.place(at)}
-	if it.part != noPart {
+	if it.Part != item.NoPart {
 		r.addDescriberPart(w, it)
 		return
 	}
 	if r.firstPass {
 		r.freeform.addItem(it, r.at)
 	}
-	if it.dialect == freeformDialect {
+	if it.Dialect == dialect.Freeform {
 		r.addFreeformLine(w, it)
 		return
 	}
@@ -432,7 +435,7 @@ func (r *resolver) addItem(it *item, at int64) {
 	if e.Kind == raftdiag.SymptomSeen {
 		r.setOVNGroup(it)
 		if !r.firstPass {
-			w.all.symptoms = w.all.symptoms || it.dialect != anyDialect
+			w.all.symptoms = w.all.symptoms || it.Dialect != dialect.None
 			w.rememberTerm(it)
 			r.emitInOrder(it, nil, nil)
 		}
@@ -440,8 +443,8 @@ func (r *resolver) addItem(it *item, at int64) {
 	}
 
 	var h *head
-	switch it.role {
-	case progressHead, messageHead, entryHead:
+	switch it.Role {
+	case item.ProgressHead, item.MessageHead, item.EntryHead:
 		total, first := int64(-1), raftdiag.Index(0)
 		if e.Has(raftdiag.HasCount) {
 			total = int64(min(e.Count, 1<<40))
@@ -449,11 +452,11 @@ func (r *resolver) addItem(it *item, at int64) {
 		if e.Has(raftdiag.HasFirst) {
 			first = e.First
 		}
-		h = w.ring(it.thread, int(it.role-progressHead)).open()
+		h = w.ring(it.Thread, int(it.Role-item.ProgressHead)).open()
 		h.group, h.id, h.time, h.touched, h.total, h.first, h.node = e.Group, w.ident(e.Group), e.Time, r.before+at, total, first, e.Node
-		if it.role == progressHead {
+		if it.Role == item.ProgressHead {
 			if w.all.merged && !r.firstPass {
-				h.block = r.openBlock(w, blockKey{it.thread, e.Group})
+				h.block = r.openBlock(w, blockKey{it.Thread, e.Group})
 			}
 			if !h.id.noted {
 				h.id.noted = true
@@ -461,14 +464,14 @@ func (r *resolver) addItem(it *item, at int64) {
 			}
 			return
 		}
-	case progressRow, messageRow, entryRow:
+	case item.ProgressRow, item.MessageRow, item.EntryRow:
 		if e.Group != "" {
 			break
 		}
 		if r.row.isRepeatedBy(w, it, at) {
 			h = r.row.head
 			e.Group = h.group
-		} else if h = w.ring(it.thread, int(it.role-progressRow)).fit(it, r.before+at, !w.all.merged); h != nil {
+		} else if h = w.ring(it.Thread, int(it.Role-item.ProgressRow)).fit(it, r.before+at, !w.all.merged); h != nil {
 			h.addRow(it, r.before+at)
 			e.Group = h.group
 		} else if !r.setOnlyGroup(w, e) {
@@ -479,10 +482,10 @@ func (r *resolver) addItem(it *item, at int64) {
 				e.Node = h.node
 			}
 			l := &r.row
-			l.by, l.line, l.role, l.time, l.head = w, at, it.role, e.Time, h
+			l.by, l.line, l.role, l.time, l.head = w, at, it.Role, e.Time, h
 			l.Message, l.Progress = e.Message, e.Progress
 		}
-	case onlyGroup:
+	case item.OnlyGroup:
 		if e.Group == "" && !r.setOnlyGroup(w, e) {
 			return
 		}
@@ -490,11 +493,11 @@ func (r *resolver) addItem(it *item, at int64) {
 		switch e.Kind {
 		case raftdiag.State, raftdiag.Ready, raftdiag.LogRow:
 			if e.Group != "" {
-				w.endProgressList(it.thread, e.Group)
+				w.endProgressList(it.Thread, e.Group)
 			}
 		}
 	}
-	if e.Node != 0 && it.dialect.sometimesNamesNode() {
+	if e.Node != 0 && it.Dialect.SometimesNamesNode() {
 		w.noteNamedNode(e.Node)
 	}
 	r.attribute(w, h, it)
@@ -502,8 +505,8 @@ func (r *resolver) addItem(it *item, at int64) {
 
 // attribute gives an event its node, as far as its writer shows it, and hands it
 // over.
-func (r *resolver) attribute(w *writer, h *head, it *item) {
-	e := &it.ev
+func (r *resolver) attribute(w *writer, h *head, it *item.Item) {
+	e := &it.Event
 	var id *identity
 	if h != nil {
 		id = h.id
@@ -516,13 +519,13 @@ func (r *resolver) attribute(w *writer, h *head, it *item) {
 			r.noteGroup(w, e.Group)
 		}
 	}
-	if e.Node == 0 || it.dialect.sometimesNamesNode() {
+	if e.Node == 0 || it.Dialect.SometimesNamesNode() {
 		id.learn(e)
 	}
 	if r.firstPass {
 		return
 	}
-	if it.dialect == raftRs {
+	if it.Dialect == dialect.RaftRs {
 		w.addTerm(it)
 	}
 	if r.node != 0 && e.Node == 0 {
@@ -539,7 +542,7 @@ func (r *resolver) attribute(w *writer, h *head, it *item) {
 		if selves := w.all.selves; e.Node == 0 && len(selves) > 1 && w.part < len(selves) {
 			e.Node = selves[w.part]
 		}
-		if len(r.held) == 0 && r.panic == nil && it.role != panicPart { // as nearly always
+		if len(r.held) == 0 && r.panic == nil && it.Role != item.PanicPart { // as nearly always
 			r.emit(it, id)
 			return
 		}
@@ -555,9 +558,9 @@ type termKey struct {
 
 // rememberTerm remembers the term of a node of raft-rs, which logs a line each time
 // that it changes.
-func (w *writer) rememberTerm(it *item) {
-	e := &it.ev
-	if it.dialect != raftRs || e.Symptom.Sign != raftdiag.RoleTaken || !e.Has(raftdiag.HasTerm) || len(e.Symptom.Self) == 0 {
+func (w *writer) rememberTerm(it *item.Item) {
+	e := &it.Event
+	if it.Dialect != dialect.RaftRs || e.Symptom.Sign != raftdiag.RoleTaken || !e.Has(raftdiag.HasTerm) || len(e.Symptom.Self) == 0 {
 		return
 	}
 	if n, ok := ascii.ParseUint([]byte(strings.TrimPrefix(e.Symptom.Self[0], "tikv-peer-"))); ok {
@@ -570,8 +573,8 @@ func (w *writer) rememberTerm(it *item) {
 
 // addTerm completes a message that raft-rs logged before it set the term. Votes
 // carry their own.
-func (w *writer) addTerm(it *item) {
-	e := &it.ev
+func (w *writer) addTerm(it *item.Item) {
+	e := &it.Event
 	if e.Kind != raftdiag.Sent || e.Has(raftdiag.HasTerm) || !e.Type.IsNetwork() || e.Type == raftdiag.MsgVote || e.Type == raftdiag.MsgPreVote {
 		return
 	}
@@ -583,16 +586,16 @@ func (w *writer) addTerm(it *item) {
 // emitSymptom passes a symptom on as it is: who logged it, and of which group, is
 // told apart where symptoms are judged. A line that says nothing of Raft shows
 // only that its process lives; it is no event that was read.
-func (r *resolver) emitSymptom(it *item) {
-	s, e := r.src, &it.ev
-	if it.harmless != 0 {
-		s.alarm(it.harmless, e)
+func (r *resolver) emitSymptom(it *item.Item) {
+	s, e := r.src, &it.Event
+	if it.Harmless != 0 {
+		s.alarm(it.Harmless, e)
 	}
-	if it.dialect != anyDialect {
+	if it.Dialect != dialect.None {
 		s.events++
-		s.formats[it.dialect][it.env]++
+		s.formats[it.Dialect][it.Envelope]++
 		s.countStamp(e.Time)
-		if y := e.Symptom; y != nil && y.Sign == raftdiag.UnknownError && y.Condition == "" && it.dialect != freeformDialect {
+		if y := e.Symptom; y != nil && y.Sign == raftdiag.UnknownError && y.Condition == "" && it.Dialect != dialect.Freeform {
 			y.Condition = "unknown-error" // a rule knows whose line it is, so it is judged even alone
 		}
 	} else if e.Time != raftdiag.NoStamp {
@@ -719,8 +722,8 @@ func (id *identity) detectMerged() {
 
 // countRuns notes runs of the process: a boot, a panic, or a fall of term and
 // commit together.
-func (r *resolver) countRuns(it *item, id *identity) {
-	e := &it.ev
+func (r *resolver) countRuns(it *item.Item, id *identity) {
+	e := &it.Event
 	switch e.Kind {
 	case raftdiag.Booted:
 		if id.openRun {
@@ -736,7 +739,7 @@ func (r *resolver) countRuns(it *item, id *identity) {
 		}
 		return
 	case raftdiag.State:
-		if id.w.all.merged || !e.Has(raftdiag.HasTerm|raftdiag.HasCommit) || e.Node != 0 && it.dialect != readyloop {
+		if id.w.all.merged || !e.Has(raftdiag.HasTerm|raftdiag.HasCommit) || e.Node != 0 && it.Dialect != dialect.ReadyLoop {
 			break
 		}
 		term, commit := uint64(e.Term), uint64(e.Commit)
@@ -749,21 +752,21 @@ func (r *resolver) countRuns(it *item, id *identity) {
 }
 
 // emitOrHoldPanic passes an event on, but keeps a panic until its next lines are seen.
-func (r *resolver) emitOrHoldPanic(it *item, id *identity) {
-	if it.role == panicPart {
-		if p := r.panic; p != nil && p.ev.Writer == it.ev.Writer && p.ev.Pos.Source == it.ev.Pos.Source && it.ev.Pos.Line-r.panicAt <= 3 {
-			r.panicAt = it.ev.Pos.Line
-			e := &p.ev
-			if !e.Has(raftdiag.HasCommit) && it.ev.Has(raftdiag.HasCommit) {
-				e.Commit, e.Last = it.ev.Commit, it.ev.Last
-				e.Set |= it.ev.Set
-				e.Text = it.ev.Text
+func (r *resolver) emitOrHoldPanic(it *item.Item, id *identity) {
+	if it.Role == item.PanicPart {
+		if p := r.panic; p != nil && p.Event.Writer == it.Event.Writer && p.Event.Pos.Source == it.Event.Pos.Source && it.Event.Pos.Line-r.panicAt <= 3 {
+			r.panicAt = it.Event.Pos.Line
+			e := &p.Event
+			if !e.Has(raftdiag.HasCommit) && it.Event.Has(raftdiag.HasCommit) {
+				e.Commit, e.Last = it.Event.Commit, it.Event.Last
+				e.Set |= it.Event.Set
+				e.Text = it.Event.Text
 			}
 			return
 		}
 		r.flushPanic()
 		copied := *it
-		r.panic, r.panicAt = &copied, it.ev.Pos.Line
+		r.panic, r.panicAt = &copied, it.Event.Pos.Line
 		return
 	}
 	if r.panic != nil {
@@ -776,30 +779,30 @@ func (r *resolver) emitOrHoldPanic(it *item, id *identity) {
 func (r *resolver) flushPanic() {
 	if p := r.panic; p != nil {
 		r.panic = nil
-		r.emit(p, r.writer(p.ev.Writer).ident(p.ev.Group))
+		r.emit(p, r.writer(p.Event.Writer).ident(p.Event.Group))
 	}
 }
 
 // emit gives the event to the caller.
-func (r *resolver) emit(it *item, id *identity) {
+func (r *resolver) emit(it *item.Item, id *identity) {
 	if r.failure.isHeld {
 		r.flushFailure()
 	}
-	e := &it.ev
+	e := &it.Event
 	s := r.src
 	s.events++
-	s.formats[it.dialect][it.env]++
+	s.formats[it.Dialect][it.Envelope]++
 	if e.Kind == raftdiag.Garbled {
 		s.events--
 		s.garbled++
-		if it.dialect == ownEvents {
+		if it.Dialect == dialect.Events {
 			s.lostEvents++
 		}
 	}
-	if it.dialect == openraft {
+	if it.Dialect == dialect.Openraft {
 		r.leaders.completeResponse(e)
 	}
-	if it.flaw != 0 && it.dialect == ownEvents {
+	if it.Flaw != 0 && it.Dialect == dialect.Events {
 		s.countFlaw(it)
 	}
 	s.countStamp(e.Time)

@@ -6,6 +6,10 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // A Java program prints the reason for a failure below the line that reports it:
@@ -16,7 +20,7 @@ import (
 //	Caused by: java.io.IOException: No space left on device
 //		... 4 more
 //
-// The reader marks each such line as a traceLine. The resolver holds a failure back until its
+// The reader marks each such line as a item.TraceLine. The resolver holds a failure back until its
 // trace has ended, and gives it the reason. Trace lines are not passed on: where a collector has
 // stamped them, they would show a process that goes on after its fatal line.
 
@@ -31,11 +35,11 @@ func isStackFrame(msg []byte) bool {
 }
 
 // findException returns the exception that a record consists of, without its package, or nil.
-func findException(rec *record) []byte {
-	if rec.level != raftdiag.UnknownLevel && !rec.wrapped {
+func findException(rec *envelope.Record) []byte {
+	if rec.Level != raftdiag.UnknownLevel && !rec.IsWrapped {
 		return nil // the program's own line begins with an exception
 	}
-	s := bytes.TrimPrefix(rec.msg, []byte("Caused by: "))
+	s := bytes.TrimPrefix(rec.Msg, []byte("Caused by: "))
 	end, name := 0, 0
 	for ; end < len(s) && (ascii.InIdentifier[s[end]] || s[end] == '.' || s[end] == '$'); end++ {
 		if s[end] == '.' {
@@ -49,17 +53,17 @@ func findException(rec *record) []byte {
 }
 
 // setTraceLine makes an item of a trace's line that no rule reads. A frame has no exception.
-func (p *reader) setTraceLine(rec *record, it *item, exception []byte) outcome {
-	it.ev = raftdiag.Event{Writer: rec.writer}
-	it.setOtherLine(rec.time, rec.env)
-	it.role = traceLine
-	p.say(&it.ev, exception)
-	return raft
+func (p *reader) setTraceLine(rec *envelope.Record, it *item.Item, exception []byte) item.Outcome {
+	it.Event = raftdiag.Event{Writer: rec.Writer}
+	it.SetOtherLine(rec.Time, rec.Envelope)
+	it.Role = item.TraceLine
+	p.SetText(&it.Event, exception)
+	return item.Raft
 }
 
 // A heldFailure is an event whose trace may follow.
 type heldFailure struct {
-	item
+	item.Item
 	isHeld  bool
 	end     int64 // the last line of its trace so far
 	reason  string
@@ -71,28 +75,28 @@ type heldFailure struct {
 const maxTraceGap = 6
 
 // canHaveTrace reports whether an item is a failure that a Java or Erlang program may have logged.
-func (it *item) canHaveTrace() bool {
-	s := it.ev.Symptom
-	return s != nil && s.Sign != raftdiag.OtherLine && (s.Level >= raftdiag.Warn || it.role == traceLine) &&
-		(it.dialect == kafkaRaft || it.dialect == rabbitRa || it.dialect == otherRaft || it.dialect == customDialect || it.dialect == anyDialect)
+func canHaveTrace(it *item.Item) bool {
+	s := it.Event.Symptom
+	return s != nil && s.Sign != raftdiag.OtherLine && (s.Level >= raftdiag.Warn || it.Role == item.TraceLine) &&
+		(it.Dialect == dialect.KRaft || it.Dialect == dialect.RabbitMQ || it.Dialect == dialect.OtherRaft || it.Dialect == dialect.Custom || it.Dialect == dialect.None)
 }
 
 // emitOrHoldFailure passes a symptom on, but keeps a failure until its trace is seen.
-func (r *resolver) emitOrHoldFailure(it *item) {
-	f, e := &r.failure, &it.ev
-	if f.isHeld && e.Writer == f.ev.Writer && e.Pos.Source == f.ev.Pos.Source && e.Pos.Line-f.end <= maxTraceGap {
-		if it.role == traceLine {
+func (r *resolver) emitOrHoldFailure(it *item.Item) {
+	f, e := &r.failure, &it.Event
+	if f.isHeld && e.Writer == f.Event.Writer && e.Pos.Source == f.Event.Pos.Source && e.Pos.Line-f.end <= maxTraceGap {
+		if it.Role == item.TraceLine {
 			f.addTraceLine(e)
-		} else if e.Pos.Line == f.end && f.end != f.ev.Pos.Line {
+		} else if e.Pos.Line == f.end && f.end != f.Event.Pos.Line {
 			return // a guess at the words of the trace
 		}
 	}
-	if it.role == traceLine && e.Symptom == &otherLine {
+	if it.Role == item.TraceLine && e.Symptom == &item.OtherLine {
 		return
 	}
 	r.flushFailure()
-	if it.canHaveTrace() {
-		*f = heldFailure{item: *it, isHeld: true, end: e.Pos.Line}
+	if canHaveTrace(it) {
+		*f = heldFailure{Item: *it, isHeld: true, end: e.Pos.Line}
 		return
 	}
 	r.emitSymptom(it)
@@ -106,16 +110,11 @@ func (f *heldFailure) addTraceLine(e *raftdiag.Event) {
 	}
 	trouble := e.Symptom.Trouble
 	if trouble == raftdiag.NoTrouble {
-		trouble = troubleOf(bytesOf(e.Text))
+		trouble = scan.Trouble(ascii.Bytes(e.Text))
 	}
-	if isSpecific(trouble) || !isSpecific(f.trouble) {
+	if scan.IsSpecific(trouble) || !scan.IsSpecific(f.trouble) {
 		f.reason, f.trouble = e.Text, trouble
 	}
-}
-
-// isSpecific reports whether a class of errors says what went wrong.
-func isSpecific(t raftdiag.Trouble) bool {
-	return t != raftdiag.NoTrouble && t != raftdiag.UnclearTrouble && t != raftdiag.Unavailable
 }
 
 // flushFailure passes the held failure on, with its reason. A class that its own line states stands.
@@ -125,12 +124,12 @@ func (r *resolver) flushFailure() {
 		return
 	}
 	f.isHeld = false
-	e, s := &f.ev, *f.ev.Symptom
+	e, s := &f.Event, *f.Event.Symptom
 	if s.Sign == raftdiag.NoiseLine && revokeNoise(&s, f.trouble) {
-		f.trouble, s.Trouble, f.harmless = s.Trouble, raftdiag.NoTrouble, 0 // the reason is added below
+		f.trouble, s.Trouble, f.Harmless = s.Trouble, raftdiag.NoTrouble, 0 // the reason is added below
 	}
-	if f.reason != "" && s.Sign != raftdiag.NoiseLine && !isSpecific(s.Trouble) {
-		if s.Trouble == raftdiag.NoTrouble || isSpecific(f.trouble) {
+	if f.reason != "" && s.Sign != raftdiag.NoiseLine && !scan.IsSpecific(s.Trouble) {
+		if s.Trouble == raftdiag.NoTrouble || scan.IsSpecific(f.trouble) {
 			s.Trouble = f.trouble
 		}
 		if head := strings.TrimRight(e.Text, ".: "); head != "" {
@@ -138,5 +137,5 @@ func (r *resolver) flushFailure() {
 		}
 		e.Symptom, e.Text, e.Set = &s, f.reason, e.Set|raftdiag.HasText
 	}
-	r.emitSymptom(&f.item)
+	r.emitSymptom(&f.Item)
 }

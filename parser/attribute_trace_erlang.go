@@ -6,6 +6,9 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // Erlang reports a crash over many lines, each of which RabbitMQ prints with the same head:
@@ -25,8 +28,8 @@ import (
 var erlangReasonHeads = []string{"exception exit: ", "exception error: ", "exception throw: ", "reason: ", "** {", "error:", "exit:", "throw:"}
 
 // isErlangDetail reports whether a record is a further line of an Erlang report.
-func isErlangDetail(rec *record) bool {
-	return rec.env == erlang && rec.level >= raftdiag.Warn && (rec.isIndented || hasErlangReasonHead(rec.msg) || isErlangTerm(rec.msg))
+func isErlangDetail(rec *envelope.Record) bool {
+	return rec.Envelope == envelope.Erlang && rec.Level >= raftdiag.Warn && (rec.IsIndented || hasErlangReasonHead(rec.Msg) || isErlangTerm(rec.Msg))
 }
 
 // isErlangTerm reports whether a line is a tuple or a list of them, such as a stack, and no sentence.
@@ -43,7 +46,7 @@ func findErlangReason(msg []byte) []byte {
 		return msg
 	}
 	if bytes.Contains(msg, []byte(",e")) {
-		switch troubleOf(msg) {
+		switch scan.Trouble(msg) {
 		case raftdiag.DiskFull, raftdiag.DiskBroken, raftdiag.PermissionDenied, raftdiag.TooManyFiles,
 			raftdiag.OutOfMemory, raftdiag.PortInUse, raftdiag.AddressNotLocal:
 			return msg
@@ -54,12 +57,12 @@ func findErlangReason(msg []byte) []byte {
 
 // readErlangDetail makes an item of a report's line that no rule reads. A full or broken
 // disk counts whichever process has met it.
-func (p *reader) readErlangDetail(rec *record, it *item) outcome {
-	reason := findErlangReason(rec.msg)
-	if t := troubleOf(reason); (t == raftdiag.DiskFull || t == raftdiag.DiskBroken) && p.readUnknownError(rec, it) {
-		it.role = traceLine
-		return raft
+func (p *reader) readErlangDetail(rec *envelope.Record, it *item.Item) item.Outcome {
+	reason := findErlangReason(rec.Msg)
+	if t := scan.Trouble(reason); (t == raftdiag.DiskFull || t == raftdiag.DiskBroken) && p.readUnknownError(rec, it) {
+		it.Role = item.TraceLine
+		return item.Raft
 	}
-	rec.msg = nil // its words are not guessed at
+	rec.Msg = nil // its words are not guessed at
 	return p.setTraceLine(rec, it, reason)
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/loggen"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // readyloopLog is the log of a healthy leader after tracing's prefix.
@@ -122,7 +123,7 @@ func BenchmarkLines(b *testing.B) {
 			b.SetBytes(int64(len(c.log)))
 			b.ReportAllocs()
 			for b.Loop() {
-				var items []item
+				var items []item.Item
 				for _, bl := range cut {
 					bl.items, bl.lines = items[:0], 0
 					bl.parse(p)

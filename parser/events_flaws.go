@@ -8,17 +8,15 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
-
-// A flaw is a field of one of raftdiag's own events that is missing or cannot be read: its place in flawKeys, from 1.
-// The author of a hand-written trace needs its name and line, since the event is dropped or proves less.
-type flaw uint8
 
 // flawKeys are the keys of events with their JSON types.
 var flawKeys = append([]raftdiag.FieldInfo{{Key: "kind"}, {Key: "node", Type: "id"}, {Key: "time"}}, raftdiag.FieldList()...)
 
-func flawOf(key string) flaw {
-	return flaw(slices.IndexFunc(flawKeys, func(f raftdiag.FieldInfo) bool { return f.Key == key }) + 1)
+func flawOf(key string) item.Flaw {
+	return item.Flaw(slices.IndexFunc(flawKeys, func(f raftdiag.FieldInfo) bool { return f.Key == key }) + 1)
 }
 
 // requiredFields returns the fields without which an event cannot be followed.
@@ -45,12 +43,12 @@ func requiredFields(e *raftdiag.Event) raftdiag.Field {
 
 // findMissingField returns the first required field that an event lacks. An event with a position was
 // exported from another log, which need not have printed everything.
-func findMissingField(e *raftdiag.Event) flaw {
+func findMissingField(e *raftdiag.Event) item.Flaw {
 	missing := requiredFields(e) &^ e.Set
 	switch {
 	case e.Pos.Line != 0:
 	case missing != 0:
-		return flaw(slices.IndexFunc(flawKeys, func(f raftdiag.FieldInfo) bool { return missing&f.Bit != 0 }) + 1)
+		return item.Flaw(slices.IndexFunc(flawKeys, func(f raftdiag.FieldInfo) bool { return missing&f.Bit != 0 }) + 1)
 	case e.Node == 0 && e.Writer == "":
 		return flawOf("node")
 	}
@@ -58,7 +56,7 @@ func findMissingField(e *raftdiag.Event) flaw {
 }
 
 // findInvalidField returns the first field of an unreadable event whose value is invalid, or 0 if the line is cut off.
-func findInvalidField(line []byte) (found flaw) {
+func findInvalidField(line []byte) (found item.Flaw) {
 	if !gjson.ValidBytes(line) {
 		return 0
 	}
@@ -75,7 +73,7 @@ func findInvalidField(line []byte) (found flaw) {
 // lacksKnownKind reports whether an object that has no known kind is an event all the same: it has a time,
 // a node, and a message's ends or a kind and an index, and no key that events do not have.
 func lacksKnownKind(line []byte) bool {
-	if !mentions(line, `"node"`) || !mentions(line, `"term"`) && !mentions(line, `"kind"`) || !gjson.ValidBytes(line) {
+	if !scan.Mentions(line, `"node"`) || !scan.Mentions(line, `"term"`) && !scan.Mentions(line, `"kind"`) || !gjson.ValidBytes(line) {
 		return false
 	}
 	has, isForeign := map[string]bool{}, false
@@ -93,13 +91,13 @@ type flawedEvents struct {
 	IsInvalid   bool // else it is missing
 }
 
-func (s *source) countFlaw(it *item) {
-	key, isInvalid := flawKeys[it.flaw-1].Key, it.ev.Kind == raftdiag.Garbled
+func (s *source) countFlaw(it *item.Item) {
+	key, isInvalid := flawKeys[it.Flaw-1].Key, it.Event.Kind == raftdiag.Garbled
 	if key == "node" && !isInvalid && s.label != "" {
 		return
 	}
 	if s.flawed.Count++; s.flawed.Count == 1 {
-		s.flawed.Line, s.flawed.Key, s.flawed.IsInvalid = it.ev.Pos.Line, key, isInvalid
+		s.flawed.Line, s.flawed.Key, s.flawed.IsInvalid = it.Event.Pos.Line, key, isInvalid
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // decodeEvent reads one line of raftdiag's own events into e, as
@@ -26,14 +27,14 @@ import (
 // key, a key twice, an odd time, a broken line) is left to UnmarshalJSON, so
 // that the fast way needs to know the plain forms only and the two never
 // disagree.
-func decodeEvent(line []byte, e *raftdiag.Event, in *interner) (ok bool, err error) {
+func (p *reader) decodeEvent(line []byte, e *raftdiag.Event) (ok bool, err error) {
 	*e = raftdiag.Event{}
-	return decodeFresh(line, e, in)
+	return p.decodeFresh(line, e)
 }
 
 // decodeFresh is decodeEvent for an e that holds nothing.
-func decodeFresh(line []byte, e *raftdiag.Event, in *interner) (ok bool, err error) {
-	switch decodePlain(line, e, in) {
+func (p *reader) decodeFresh(line []byte, e *raftdiag.Event) (ok bool, err error) {
+	switch p.decodePlain(line, e) {
 	case plainEvent:
 		return true, nil
 	case notEvent:
@@ -63,21 +64,14 @@ func decodeAny(line []byte, e *raftdiag.Event) (bool, error) {
 // mentionsKind reports whether the key "kind" can occur in the line, spelled
 // plainly or with escapes.
 func mentionsKind(b []byte) bool {
-	return mentions(b, `"kind"`) || bytes.IndexByte(b, '\\') >= 0 && bytes.Contains(b, []byte(`\u00`))
-}
-
-// mentions reports whether the text, which begins with a quote, is in the
-// line. Quotes are everywhere in it, and the search for what begins with one is
-// slow: that for the rest tells nearly always.
-func mentions(b []byte, text string) bool {
-	return bytes.Contains(b, bytesOf(text[1:])) && bytes.Contains(b, []byte(text))
+	return scan.Mentions(b, `"kind"`) || bytes.IndexByte(b, '\\') >= 0 && bytes.Contains(b, []byte(`\u00`))
 }
 
 // namesKind reports whether a broken line says that it was an event: it begins
 // an object, and "kind" is followed by the name of a kind, or by the beginning
 // of a name where the line ends.
 func namesKind(b []byte) bool {
-	if i := blanks(b, 0); i == len(b) || b[i] != '{' {
+	if i := scan.SkipBlanks(b, 0); i == len(b) || b[i] != '{' {
 		return false
 	}
 	for {
@@ -86,14 +80,14 @@ func namesKind(b []byte) bool {
 			return false
 		}
 		b = rest
-		i := blanks(b, 0)
+		i := scan.SkipBlanks(b, 0)
 		if i == len(b) {
 			return true
 		}
 		if b[i] != ':' {
 			continue
 		}
-		if i = blanks(b, i+1); i == len(b) {
+		if i = scan.SkipBlanks(b, i+1); i == len(b) {
 			return true
 		}
 		if b[i] != '"' {
@@ -127,16 +121,16 @@ const (
 const nodes = 1<<(unsafe.Offsetof(raftdiag.Event{}.Node)/8) | 1<<(unsafe.Offsetof(raftdiag.Event{}.From)/8) |
 	1<<(unsafe.Offsetof(raftdiag.Event{}.To)/8) | 1<<(unsafe.Offsetof(raftdiag.Event{}.Peer)/8)
 
-func decodePlain(b []byte, e *raftdiag.Event, in *interner) reading {
-	i := blanks(b, 0)
+func (p *reader) decodePlain(b []byte, e *raftdiag.Event) reading {
+	i := scan.SkipBlanks(b, 0)
 	if i == len(b) || b[i] != '{' {
 		return notEvent
 	}
-	i = blanks(b, i+1)
+	i = scan.SkipBlanks(b, i+1)
 	if i < len(b) && b[i] == '}' {
 		return notEvent
 	}
-	s, null := &in.begin, raftdiag.Field(0)
+	s, null := &p.firstKey, raftdiag.Field(0)
 	for {
 		// The key and its colon.
 		at := s
@@ -146,12 +140,12 @@ func decodePlain(b []byte, e *raftdiag.Event, in *interner) reading {
 			if at.kind == raftdiag.NoKind && !mentionsKind(b[min(i, len(b)):]) {
 				return notEvent
 			}
-			if s = in.learn(at, b, i); s == nil {
+			if s = p.learnKey(at, b, i); s == nil {
 				return unusual
 			}
 		}
 		if i += len(s.text); i < len(b) && b[i] <= ' ' {
-			i = blanks(b, i)
+			i = scan.SkipBlanks(b, i)
 		}
 		if i >= len(b) {
 			return unusual
@@ -160,7 +154,7 @@ func decodePlain(b []byte, e *raftdiag.Event, in *interner) reading {
 		// Which of the keys count, depends on the kind.
 		if s.how == asKindSays {
 			kind, ok := kindAhead(b, i)
-			if s = in.stepForKind(s, kind); !ok || s == nil {
+			if s = p.stepForKind(s, kind); !ok || s == nil {
 				return unusual
 			}
 			e.Kind = kind
@@ -174,12 +168,12 @@ func decodePlain(b []byte, e *raftdiag.Event, in *interner) reading {
 		switch how {
 		case skipped:
 			if c == '"' {
-				if end := plainEnd(b, i+1); end < len(b) && b[end] == '"' {
+				if end := scan.PlainEnd(b, i+1); end < len(b) && b[end] == '"' {
 					i = end + 1
 					break
 				}
 			}
-			if i = skipValue(b, i, 0); i < 0 {
+			if i = scan.SkipValue(b, i, 0); i < 0 {
 				return unusual
 			}
 
@@ -224,13 +218,13 @@ func decodePlain(b []byte, e *raftdiag.Event, in *interner) reading {
 
 		case asFlag:
 			*(*bool)(unsafe.Add(unsafe.Pointer(e), s.at)) = c == 't'
-			if i = skipLiteral(b, i); i < 0 {
+			if i = scan.SkipLiteral(b, i); i < 0 {
 				return unusual
 			}
 
 		case asLine:
 			if c-'0' > 9 {
-				if i = skipValue(b, i, 0); i < 0 || c == '-' {
+				if i = scan.SkipValue(b, i, 0); i < 0 || c == '-' {
 					return unusual
 				}
 				break
@@ -257,7 +251,7 @@ func decodePlain(b []byte, e *raftdiag.Event, in *interner) reading {
 			i = next
 
 		case asTime:
-			t, next := in.clock.Read(b, i)
+			t, next := p.jsonClock.Read(b, i)
 			if next < 0 {
 				return unusual
 			}
@@ -277,19 +271,19 @@ func decodePlain(b []byte, e *raftdiag.Event, in *interner) reading {
 				if how != asSource {
 					return unusual // a number for a type, or an error
 				}
-				if i = skipValue(b, i, 0); i < 0 {
+				if i = scan.SkipValue(b, i, 0); i < 0 {
 					return unusual
 				}
 				break
 			}
 			start := i + 1
-			i = plainEnd(b, start)
+			i = scan.PlainEnd(b, start)
 			if i >= len(b) {
 				return unusual
 			}
 			if b[i] != '"' {
 				// An escape, or a letter beyond ASCII: ordinary in texts.
-				text, next := in.readEscaped(b, start-1)
+				text, next := p.readEscaped(b, start-1)
 				if next < 0 {
 					return unusual
 				}
@@ -322,23 +316,23 @@ func decodePlain(b []byte, e *raftdiag.Event, in *interner) reading {
 					return unusual
 				}
 				e.Kind = kind
-				if s = in.stepForKind(s, kind); s == nil {
+				if s = p.stepForKind(s, kind); s == nil {
 					return unusual
 				}
 			case asType:
 				e.Type, ok = typeNamed(word)
 			case asGroup:
 				// Lines of one group follow one another.
-				if string(word) != in.group {
-					in.group = in.string(word)
+				if string(word) != p.lastGroup {
+					p.lastGroup = p.Names.String(word)
 				}
-				e.Group = in.group
+				e.Group = p.lastGroup
 			case asWriter:
-				e.Writer = in.string(word)
+				e.Writer = p.Names.String(word)
 			case asSource:
-				e.Pos.Source = in.string(word)
+				e.Pos.Source = p.Names.String(word)
 			case asText:
-				e.Text = in.string(word)
+				e.Text = p.Names.String(word)
 			case asRole:
 				e.Role, ok = raftdiag.RoleByName(string(word))
 			case asOldRole:
@@ -355,18 +349,18 @@ func decodePlain(b []byte, e *raftdiag.Event, in *interner) reading {
 
 		// What follows the value.
 		if i < len(b) && b[i] <= ' ' {
-			i = blanks(b, i)
+			i = scan.SkipBlanks(b, i)
 		}
 		if i >= len(b) {
 			return unusual
 		}
 		if b[i] == ',' {
 			if i++; i < len(b) && b[i] <= ' ' {
-				i = blanks(b, i)
+				i = scan.SkipBlanks(b, i)
 			}
 			continue
 		}
-		if b[i] != '}' || blanks(b, i+1) != len(b) {
+		if b[i] != '}' || scan.SkipBlanks(b, i+1) != len(b) {
 			return unusual
 		}
 		if s.seen&seenKind == 0 {
@@ -432,26 +426,26 @@ func plainConfig(b []byte, i int) (*raftdiag.Config, int) {
 // kindAhead finds the kind in the rest of the object, from the value at i on.
 func kindAhead(b []byte, i int) (raftdiag.Kind, bool) {
 	for {
-		if i = skipValue(b, i, 0); i < 0 {
+		if i = scan.SkipValue(b, i, 0); i < 0 {
 			return 0, false
 		}
-		if i = blanks(b, i); i >= len(b) || b[i] != ',' {
+		if i = scan.SkipBlanks(b, i); i >= len(b) || b[i] != ',' {
 			return 0, false
 		}
-		i = blanks(b, i+1)
+		i = scan.SkipBlanks(b, i+1)
 		start := i
-		if i = skipString(b, i); i < 0 {
+		if i = scan.SkipString(b, i); i < 0 {
 			return 0, false
 		}
 		key := b[start:i]
-		if i = blanks(b, i); i >= len(b) || b[i] != ':' {
+		if i = scan.SkipBlanks(b, i); i >= len(b) || b[i] != ':' {
 			return 0, false
 		}
-		if i = blanks(b, i+1); i >= len(b) {
+		if i = scan.SkipBlanks(b, i+1); i >= len(b) {
 			return 0, false
 		}
 		if string(key) == `"kind"` {
-			end := skipString(b, i)
+			end := scan.SkipString(b, i)
 			if end < 0 {
 				return 0, false
 			}
@@ -512,15 +506,6 @@ func typeNamed(b []byte) (raftdiag.MessageType, bool) {
 	return raftdiag.MessageTypeByName(string(b))
 }
 
-// blanks is the index of the first byte at or after i that is no white space
-// of JSON.
-func blanks(b []byte, i int) int {
-	for i < len(b) && (b[i] == ' ' || b[i] == '\t' || b[i] == '\r' || b[i] == '\n') {
-		i++
-	}
-	return i
-}
-
 // digits reads an unsigned number of at most 19 digits at i, and gives the
 // index after it, or -1 if something else stands there.
 func digits(b []byte, i int) (n uint64, next int) {
@@ -556,170 +541,44 @@ func manyDigits(b []byte, i int) (n uint64, next int) {
 	return n, i
 }
 
-// plainByte says which bytes stand for themselves in a JSON string: ASCII
-// without quote, backslash and control characters.
-var plainByte = func() (t [256]bool) {
-	for c := 0x20; c < 0x80; c++ {
-		t[c] = c != '"' && c != '\\'
+// readEscaped reads the JSON string at i, which holds escapes or bytes beyond
+// ASCII, and gives the index after it, or -1.
+func (p *reader) readEscaped(b []byte, i int) (string, int) {
+	end := scan.SkipString(b, i)
+	if end < 0 {
+		return "", -1
 	}
-	return t
-}()
-
-// plainEnd is the index of the first byte at or after i that does not stand
-// for itself in a JSON string, or len(b). It looks at eight bytes at a time.
-func plainEnd(b []byte, i int) int {
-	const ones, tops = 0x0101010101010101, 0x8080808080808080
-	for ; i+8 <= len(b); i += 8 {
-		x := binary.LittleEndian.Uint64(b[i:])
-		quote, slash := x^'"'*ones, x^'\\'*ones
-		// The lowest bit that is set is right; those above may be borrows.
-		m := ((quote-ones)&^quote | (slash-ones)&^slash | (x-' '*ones)&^x | x) & tops
-		if m != 0 {
-			return i + bits.TrailingZeros64(m)/8
-		}
-	}
-	for i < len(b) && plainByte[b[i]] {
-		i++
-	}
-	return i
-}
-
-// skipString is the index after the JSON string at i, or -1.
-func skipString(b []byte, i int) int {
-	if i >= len(b) || b[i] != '"' {
-		return -1
-	}
-	for i++; ; {
-		if i = plainEnd(b, i); i >= len(b) {
-			return -1
-		}
-		switch c := b[i]; {
-		case c == '"':
-			return i + 1
-		case c >= utf8.RuneSelf:
-			i++
-		case c != '\\' || i+1 >= len(b):
-			return -1
-		case b[i+1] == 'u':
-			if _, ok := hex4(b, i+2); !ok {
-				return -1
+	raw := b[i+1 : end-1]
+	if utf8.Valid(raw) {
+		text := p.text[:0]
+		for len(raw) > 0 {
+			n := scan.PlainEnd(raw, 0)
+			for n < len(raw) && raw[n] >= utf8.RuneSelf {
+				n = scan.PlainEnd(raw, n+1)
 			}
-			i += 6
-		case escaped[b[i+1]] != 0:
-			i += 2
-		default:
-			return -1
-		}
-	}
-}
-
-// escaped gives what a backslash and a letter stand for.
-var escaped = [256]byte{'"': '"', '\\': '\\', '/': '/', 'b': '\b', 'f': '\f', 'n': '\n', 'r': '\r', 't': '\t'}
-
-func hex4(b []byte, i int) (r rune, ok bool) {
-	if i+4 > len(b) {
-		return 0, false
-	}
-	for _, c := range b[i : i+4] {
-		switch {
-		case '0' <= c && c <= '9':
-			c -= '0'
-		case 'a' <= c|0x20 && c|0x20 <= 'f':
-			c = c | 0x20 - 'a' + 10
-		default:
-			return 0, false
-		}
-		r = r<<4 | rune(c)
-	}
-	return r, true
-}
-
-// skipLiteral is the index after true, false or null at i, or -1.
-func skipLiteral(b []byte, i int) int {
-	for _, word := range [...]string{"false", "true", "null"} {
-		if len(b)-i >= len(word) && string(b[i:i+len(word)]) == word {
-			return i + len(word)
-		}
-	}
-	return -1
-}
-
-// skipNumber is the index after the JSON number at i, or -1.
-func skipNumber(b []byte, i int) int {
-	run := func() bool {
-		start := i
-		for i < len(b) && b[i]-'0' <= 9 {
-			i++
-		}
-		return i > start
-	}
-	if i < len(b) && b[i] == '-' {
-		i++
-	}
-	if i < len(b) && b[i] == '0' {
-		i++
-	} else if !run() {
-		return -1
-	}
-	if i < len(b) && b[i] == '.' {
-		if i++; !run() {
-			return -1
-		}
-	}
-	if i < len(b) && b[i]|0x20 == 'e' {
-		if i++; i < len(b) && (b[i] == '+' || b[i] == '-') {
-			i++
-		}
-		if !run() {
-			return -1
-		}
-	}
-	return i
-}
-
-// skipValue is the index after the JSON value at i, or -1 if there is none,
-// or one that is nested deeper than log lines are.
-func skipValue(b []byte, i, depth int) int {
-	if i >= len(b) || depth > 32 {
-		return -1
-	}
-	open := b[i]
-	switch open {
-	case '"':
-		return skipString(b, i)
-	case 't', 'f', 'n':
-		return skipLiteral(b, i)
-	case '{', '[':
-	default:
-		return skipNumber(b, i)
-	}
-	closing := open + 2 // in ASCII
-	if i = blanks(b, i+1); i < len(b) && b[i] == closing {
-		return i + 1
-	}
-	for {
-		if open == '{' {
-			if i = skipString(b, i); i < 0 {
-				return -1
+			text, raw = append(text, raw[:n]...), raw[n:]
+			if len(raw) == 0 {
+				break
 			}
-			if i = blanks(b, i); i >= len(b) || b[i] != ':' {
-				return -1
+			if raw[1] != 'u' {
+				text, raw = append(text, scan.Escaped[raw[1]]), raw[2:]
+				continue
 			}
-			i = blanks(b, i+1)
+			r, _ := scan.Hex4(raw, 2)
+			if 0xd800 <= r && r < 0xe000 { // half of a pair
+				text = nil
+				break
+			}
+			text, raw = utf8.AppendRune(text, r), raw[6:]
 		}
-		if i = skipValue(b, i, depth+1); i < 0 {
-			return -1
-		}
-		if i = blanks(b, i); i >= len(b) {
-			return -1
-		}
-		switch b[i] {
-		case closing:
-			return i + 1
-		case ',':
-			i = blanks(b, i+1)
-		default:
-			return -1
+		if text != nil {
+			p.text = text
+			return p.Names.String(text), end
 		}
 	}
+	var s string
+	if json.Unmarshal(b[i:end], &s) != nil {
+		return "", -1
+	}
+	return s, end
 }

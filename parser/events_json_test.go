@@ -22,11 +22,11 @@ import (
 // event", or the error.
 func TestDecodeEvent(t *testing.T) {
 	datadriven.RunTest(t, "testdata/eventjson", func(t *testing.T, d *datadriven.TestData) string {
-		in := newInterner()
+		in := newReader()
 		var out strings.Builder
 		for _, line := range strings.Split(d.Input, "\n") {
 			var e raftdiag.Event
-			ok, err := decodeEvent([]byte(line), &e, in)
+			ok, err := in.decodeEvent([]byte(line), &e)
 			switch {
 			case err != nil:
 				fmt.Fprintf(&out, "error: %v\n", err)
@@ -47,9 +47,9 @@ func TestDecodeEvent(t *testing.T) {
 }
 
 // disagreement says where decodeEvent and UnmarshalJSON differ on a line.
-func disagreement(line []byte, in *interner) string {
+func disagreement(line []byte, in *reader) string {
 	got := raftdiag.Event{Text: "left over", Set: raftdiag.HasText}
-	ok, err := decodeEvent(line, &got, in)
+	ok, err := in.decodeEvent(line, &got)
 	var want raftdiag.Event
 	wantErr := want.UnmarshalJSON(line)
 	if err == nil && !json.Valid(line) && !namesKind(line) {
@@ -174,7 +174,7 @@ func members(line []byte) (list []string) {
 // Whatever AppendJSON writes, in any order of its keys, with white space and
 // with keys of others between, decodeEvent and UnmarshalJSON read the same.
 func TestDecodeEventAgrees(t *testing.T) {
-	in := newInterner()
+	in := newReader()
 	rapid.Check(t, func(t *rapid.T) {
 		e := anyEvent(t)
 		list := members(e.AppendJSON(nil))
@@ -206,37 +206,13 @@ func FuzzDecodeEvent(f *testing.F) {
 	f.Add([]byte(`{"index":1,"kind":"sent","type":3,"from":1,"text":"\ud83d\ude00","time":"2025-10-20T12:00:00+02:00","kind":"log"}`))
 	f.Fuzz(func(t *testing.T, line []byte) {
 		before := string(line)
-		if problem := disagreement(line, newInterner()); problem != "" {
+		if problem := disagreement(line, newReader()); problem != "" {
 			t.Fatalf("%s\n%s", before, problem)
 		}
 		if string(line) != before {
 			t.Fatal("the line was written to")
 		}
 	})
-}
-
-// Equal names share memory while they are kept, however many there are, and
-// what is kept is bounded.
-func TestInterner(t *testing.T) {
-	in := newInterner()
-	for i := range 3 * maxNames {
-		name := fmt.Sprintf("group-%d", i)
-		if got := in.string([]byte(name)); got != name {
-			t.Fatalf("%q became %q", name, got)
-		}
-	}
-	if len(in.names) > maxNames {
-		t.Errorf("%d places, the limit is %d", len(in.names), maxNames)
-	}
-	for n := range 40 {
-		name := strings.Repeat("x", n)
-		if in.string([]byte(name)) != name {
-			t.Errorf("length %d", n)
-		}
-		if a := testing.AllocsPerRun(10, func() { in.string([]byte(name)) }); a != 0 {
-			t.Errorf("length %d: %v allocations for a known name", n, a)
-		}
-	}
 }
 
 var sampleLines = []string{
@@ -251,12 +227,12 @@ var sampleLines = []string{
 }
 
 func TestDecodeEventDoesNotAllocate(t *testing.T) {
-	in := newInterner()
+	in := newReader()
 	e := new(raftdiag.Event)
 	for _, line := range sampleLines {
 		b := []byte(line)
 		if n := testing.AllocsPerRun(100, func() {
-			if _, err := decodeEvent(b, e, in); err != nil {
+			if _, err := in.decodeEvent(b, e); err != nil {
 				t.Error(err)
 			}
 		}); n != 0 {
@@ -292,9 +268,9 @@ func BenchmarkDecodeEvent(b *testing.B) {
 			}
 		})
 	}
-	in := newInterner()
+	in := newReader()
 	run("decodeEvent", func(line []byte) error {
-		_, err := decodeEvent(line, e, in)
+		_, err := in.decodeEvent(line, e)
 		return err
 	})
 	run("gjson.ForEach", func(line []byte) error { // the walk alone, nothing is kept

@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // A form is how the value of a key is read.
@@ -140,19 +141,19 @@ func (s *keyStep) setMeaning() {
 	switch {
 	case s.bit&^seenAlways != 0 && s.kind == raftdiag.NoKind:
 		s.meaning = meaning{how: asKindSays}
-	case s.bit&^(seenAlways|kindFields[s.kind]) != 0:
+	case s.bit&^(seenAlways|scan.KindFields[s.kind]) != 0:
 		s.meaning = meaning{}
 	}
 	s.seen |= s.bit
 }
 
-// learn finds the key at place i, which no step after s is, and adds it to them.
+// learnKey finds the key at place i, which no step after s is, and adds it to them.
 // It returns nil if the key is spelled in an unusual way or comes a second time.
-func (in *interner) learn(s *keyStep, b []byte, i int) *keyStep {
-	if i >= len(b) || b[i] != '"' || in.steps == maxKeySteps {
+func (p *reader) learnKey(s *keyStep, b []byte, i int) *keyStep {
+	if i >= len(b) || b[i] != '"' || p.keySteps == maxKeySteps {
 		return nil
 	}
-	end := plainEnd(b, i+1)
+	end := scan.PlainEnd(b, i+1)
 	if end+1 >= len(b) || b[end] != '"' || b[end+1] != ':' {
 		return nil
 	}
@@ -160,28 +161,28 @@ func (in *interner) learn(s *keyStep, b []byte, i int) *keyStep {
 		return nil // it says more of other fields
 	}
 	n := &keyStep{text: string(b[i : end+2]), kind: s.kind, seen: s.seen, other: s.next}
-	n.mask, n.word = masked(n.text)
+	n.mask, n.word = ascii.MaskedWords(n.text)
 	if n.setMeaning(); n.bit&s.seen != 0 {
 		return nil
 	}
 	s.next = n
-	in.steps++
+	p.keySteps++
 	return n
 }
 
 // stepForKind is the step instead of s if the kind is k.
-func (in *interner) stepForKind(s *keyStep, k raftdiag.Kind) *keyStep {
+func (p *reader) stepForKind(s *keyStep, k raftdiag.Kind) *keyStep {
 	if s.kinds == nil {
-		s.kinds = make([]*keyStep, len(kindFields))
+		s.kinds = make([]*keyStep, len(scan.KindFields))
 	}
 	n := s.kinds[k]
-	if n == nil && in.steps < maxKeySteps {
+	if n == nil && p.keySteps < maxKeySteps {
 		n = &keyStep{}
 		*n = *s
 		n.next, n.other, n.kinds, n.kind = nil, nil, nil, k
 		n.setMeaning()
 		s.kinds[k] = n
-		in.steps++
+		p.keySteps++
 	}
 	return n
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
@@ -22,7 +23,7 @@ import (
 // It is asked only about lines that decodeEvent refuses.
 func (p *reader) readRespelledEvent(s []byte, e *raftdiag.Event) bool {
 	if !gjson.ValidBytes(s) {
-		if s = repairObject(s); s == nil || !gjson.ValidBytes(s) {
+		if s = scan.RepairObject(s); s == nil || !gjson.ValidBytes(s) {
 			return false // cut: half a number would be another fact
 		}
 	}
@@ -121,7 +122,7 @@ func (p *reader) plainValue(key string, v *gjson.Result) (value json.RawMessage,
 		if text == "" {
 			return json.RawMessage("null"), true
 		}
-		f, ok := p.clock.Find([]byte(text), 0)
+		f, ok := p.Clock.Find([]byte(text), 0)
 		if !ok || f.Guess != stamp.Exact || f.From != 0 || f.To != len(text) {
 			return nil, false
 		}
@@ -208,7 +209,7 @@ func mayBeRespelled(s []byte) bool {
 // decodeOdd is decodeEvent for such objects. Other programs have a kind too: an
 // event names its node, its group or its line, and what Raft did. One whose kind is not
 // known has to have all that events have.
-func (p *reader) decodeOdd(s []byte, e *raftdiag.Event, _ *interner) (bool, error) {
+func (p *reader) decodeOdd(s []byte, e *raftdiag.Event) (bool, error) {
 	kind, facts, seen := "", false, map[string]bool{}
 	gjson.ParseBytes(s).ForEach(func(k, v gjson.Result) bool {
 		key := eventKeys[plainKey(k.Str)]

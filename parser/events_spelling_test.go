@@ -4,18 +4,19 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // Events that other tools saved again are read where it is clear what they were.
 func TestRespeltEvents(t *testing.T) {
 	const plain = `{"time":"2026-03-04T05:06:07.5Z","node":"3","group":"stock","kind":"sent","type":"MsgAppResp","from":"3","to":"2","term":5,"index":70,"reject":true,"source":"b.log","line":12}`
-	read := func(line string) (raftdiag.Event, outcome) {
-		it := item{}
+	read := func(line string) (raftdiag.Event, item.Outcome) {
+		it := item.Item{}
 		got := newReader().readLine([]byte(line), &it)
-		return it.ev, got
+		return it.Event, got
 	}
 	want, got := read(plain)
-	if got != raft || want.Term != 5 || !want.Reject {
+	if got != item.Raft || want.Term != 5 || !want.Reject {
 		t.Fatalf("the event itself: %v", want)
 	}
 	for name, line := range map[string]string{
@@ -29,7 +30,7 @@ func TestRespeltEvents(t *testing.T) {
 		"exponent": `{"time":"2026-03-04T05:06:07.5Z","node":"3","group":"stock","kind":"sent","type":"MsgAppResp","from":"3E+00","to":2e0,"term":"5E+00","index":7.0e1,"reject":true,"source":"b.log","line":12}`,
 		"comma":    `{"time":"2026-03-04T05:06:07.5Z","node":"3","group":"stock","kind":"sent","type":"MsgAppResp","from":"3","to":"2","term":5,"index":70,"reject":true,"source":"b.log","line":12,}`,
 	} {
-		if e, got := read(line); got != raft || e != want {
+		if e, got := read(line); got != item.Raft || e != want {
 			t.Errorf("%s: %v, and not %v", name, e, want)
 		}
 	}
@@ -40,11 +41,11 @@ func TestRespeltEvents(t *testing.T) {
 		"either":   `{"node":"3","kind":"state","commit":"5,000"}`,
 		"unknown":  `{"time":"2026-03-04T05:06:07.5Z","node":"3","group":"stock","kind":"sent.","term":5,"source":"b.log","line":12}`,
 	} {
-		if e, got := read(line); got != unreadable {
+		if e, got := read(line); got != item.Unreadable {
 			t.Errorf("%s is read as %v", name, e)
 		}
 	}
-	if e, got := read(`{"Kind":"State","Group":"apps","Type":"Deployment","Node":"worker-1","Text":"scaled"}`); got == unreadable || got == raft && e.Kind == raftdiag.State {
+	if e, got := read(`{"Kind":"State","Group":"apps","Type":"Deployment","Node":"worker-1","Text":"scaled"}`); got == item.Unreadable || got == item.Raft && e.Kind == raftdiag.State {
 		t.Errorf("an object of another program is an event: %v", e)
 	}
 }

@@ -6,17 +6,21 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // readEventText reads an event of our own that a logger wrote as key=value, as
 // slog.TextHandler does:
 //
 //	level=INFO msg=raft node=1 group=db kind=sent type=MsgApp from=1 to=2
-func (p *reader) readEventText(s []byte, it *item) outcome {
+func (p *reader) readEventText(s []byte, it *item.Item) item.Outcome {
 	j := append(p.join[:0], '{')
 	var config []byte
 	for {
-		key, val, rest := cutPair(s)
+		key, val, rest := scan.CutPair(s)
 		if key == nil {
 			break
 		}
@@ -42,28 +46,28 @@ func (p *reader) readEventText(s []byte, it *item) outcome {
 	}
 	j = append(j, '}')
 	p.join = j
-	stamp, writer := it.ev.Time, it.ev.Writer
-	ok, err := decodeEvent(j, &it.ev, p.in)
+	stamp, writer := it.Event.Time, it.Event.Writer
+	ok, err := p.decodeEvent(j, &it.Event)
 	if !ok || err != nil {
-		it.ev = raftdiag.Event{Time: stamp, Writer: writer}
+		it.Event = raftdiag.Event{Time: stamp, Writer: writer}
 		if err != nil {
-			it.dialect = ownEvents
-			return unreadable
+			it.Dialect = dialect.Events
+			return item.Unreadable
 		}
-		return notRaft
+		return item.NotRaft
 	}
-	if c := configText(config); c != nil && kindFields[it.ev.Kind&63].Has(raftdiag.HasConfig) {
-		it.ev.Config = c
-		it.ev.Set |= raftdiag.HasConfig
+	if c := configText(config); c != nil && scan.KindFields[it.Event.Kind&63].Has(raftdiag.HasConfig) {
+		it.Event.Config = c
+		it.Event.Set |= raftdiag.HasConfig
 	}
-	it.dialect, it.env = ownEvents, bare
-	if it.ev.Time == raftdiag.NoStamp {
-		it.ev.Time = stamp
+	it.Dialect, it.Envelope = dialect.Events, envelope.Bare
+	if it.Event.Time == raftdiag.NoStamp {
+		it.Event.Time = stamp
 	}
-	if it.ev.Writer == "" {
-		it.ev.Writer = writer
+	if it.Event.Writer == "" {
+		it.Event.Writer = writer
 	}
-	return raft
+	return item.Raft
 }
 
 // configText reads a configuration as Go prints a struct, {Voters:[1 2 3] ...}, or a
@@ -77,8 +81,8 @@ func configText(s []byte) *raftdiag.Config {
 		return nil
 	}
 	return &raftdiag.Config{
-		Voters: listAfter(s, names[0]), VotersOutgoing: listAfter(s, names[1]),
-		Learners: listAfter(s, names[2]), LearnersNext: listAfter(s, names[3]), AutoLeave: bytes.Contains(s, []byte(names[4])),
+		Voters: scan.IDsAfter(s, names[0]), VotersOutgoing: scan.IDsAfter(s, names[1]),
+		Learners: scan.IDsAfter(s, names[2]), LearnersNext: scan.IDsAfter(s, names[3]), AutoLeave: bytes.Contains(s, []byte(names[4])),
 	}
 }
 

@@ -1,8 +1,5 @@
 package parser
 
-// PackSampleLines are lines of all systems.
-var PackSampleLines = packSampleLines
-
 // WithFilter returns options with the filter on or off, and with a window that a short log fills.
 func WithFilter(o Options, isOn bool) Options {
 	o.parsesAll, o.window, o.block = !isOn, 200, 1<<13

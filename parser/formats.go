@@ -1,6 +1,10 @@
 package parser
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+)
 
 // A Format is something that Read understands: an envelope (when, who and
 // where a line was written) or a dialect (what its words mean). Any dialect
@@ -30,34 +34,12 @@ func Formats() []Format {
 		}
 		dialects = append(dialects, x)
 	}
-	for _, e := range envelopeReaders {
-		told := slices.ContainsFunc(envelopes, func(f Format) bool { return f.Name == e.name })
-		if doc := envelopeDocs[e.env]; doc != "" && !told {
-			envelopes = append(envelopes, Format{Name: e.name, Class: "envelope", Doc: doc})
+	for name, doc := range envelope.Descriptions {
+		if !slices.ContainsFunc(envelopes, func(f Format) bool { return f.Name == name }) {
+			envelopes = append(envelopes, Format{Name: name, Class: "envelope", Doc: doc})
 		}
 	}
 	return append(dialects, envelopes...)
-}
-
-// envelopeDocs say what an envelope is, where its reader is a file of its own.
-var envelopeDocs = map[envelope]string{
-	zapConsole:   "the console format of Go's zap: timestamp, level, logger, caller, message and a JSON object, separated by tabs",
-	capnslog:     "the format of etcd before 3.4: timestamp, level letter, package",
-	hclog:        "the hclog format, used by Consul, Nomad and Vault",
-	logfmt:       "key=value pairs, with the message in msg or message",
-	klog:         "the klog and glog format: level letter, month and day, time, thread and source location",
-	tikvLog:      "the unified log format of TiKV and PD: timestamp, level, source location, message and fields in brackets",
-	crdbLog:      "the CockroachDB log format",
-	natsLog:      "the NATS server log format",
-	goLog:        "the format of Go's log package",
-	syslog:       "syslog (RFC 3164 and RFC 5424), and journalctl's short format",
-	journald:     "journalctl's other timestamp formats, and Unix timestamps",
-	container:    "line prefixes added by Loki's logcli, stern and GitHub's runners",
-	otlp:         "lines with many records: OpenTelemetry JSON and Loki query responses",
-	log4j:        "the usual pattern of log4j, logback and java.util.logging",
-	erlang:       "the format of Erlang's logger",
-	ovsLog:       "the Open vSwitch log format: timestamp, sequence number, module and level, separated by |",
-	tailEnvelope: "the headers and prefixes that tail and grep add",
 }
 
 // written are the formats that are read by code of their own.

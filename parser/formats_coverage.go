@@ -8,6 +8,10 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 	"github.com/raftdiag/raftdiag/status"
 	"github.com/raftdiag/raftdiag/systems"
@@ -107,43 +111,43 @@ func (c *coverageCounter) block(p *reader, b *block) {
 		from := len(b.data) - len(rest)
 		line, n := lineAt(rest)
 		if rest = rest[n:]; n == len(line) { // it has no newline
-			p.cut = b.cut
+			p.IsCut = b.cut
 		}
 		if status.Opens(line) {
 			if out := outputs.At(b.data, from); out != nil {
 				rest = b.data[from+out.Bytes:]
 				c.c.Lines += int64(out.Lines)
-				c.shares[dialectNames[statusOutput]] += int64(out.Lines)
+				c.shares[dialect.Names[dialect.Status]] += int64(out.Lines)
 				continue
 			}
 		}
 		if len(line) >= maxLine {
-			line, p.cut = line[:maxLine], true
+			line, p.IsCut = line[:maxLine], true
 		}
 		c.line(p, line)
-		p.cut = false
+		p.IsCut = false
 	}
 }
 
 func (c *coverageCounter) line(p *reader, line []byte) {
 	c.c.Lines++
-	it := item{}
+	it := item.Item{}
 	p.hit = nil
 	got := p.readLine(line, &it)
-	e := &it.ev
+	e := &it.Event
 	switch {
-	case got == unreadable:
+	case got == item.Unreadable:
 		c.c.Garbled++
 		return
-	case got == raft && (it.role == fileHead || it.role == traceLine && e.Text == "" && isUnrecognised(&it)):
+	case got == item.Raft && (it.Role == item.FileHead || it.Role == item.TraceLine && e.Text == "" && item.IsUnrecognised(&it)):
 		c.c.Other++
 		return
-	case got == raft && !isUnrecognised(&it) && (it.dialect != anyDialect || !isAboutLease(p.openRecord(line))):
-		name := cmp.Or(dialectNames[it.dialect], "fatal and storage errors")
-		if (it.dialect == customDialect || it.dialect == otherRaft) && p.hit != nil {
+	case got == item.Raft && !item.IsUnrecognised(&it) && (it.Dialect != dialect.None || !isAboutLease(p.openRecord(line))):
+		name := cmp.Or(dialect.Names[it.Dialect], "fatal and storage errors")
+		if (it.Dialect == dialect.Custom || it.Dialect == dialect.OtherRaft) && p.hit != nil {
 			name = p.hit.of.Name
 		}
-		if env := envelopeNames[it.env]; env != "" {
+		if env := envelope.Names[it.Envelope]; env != "" {
 			name += " in " + env
 		}
 		c.shares[name]++
@@ -160,10 +164,10 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 		return
 	}
 	c.c.Missed++
-	if rec.level != raftdiag.UnknownLevel && rec.level < raftdiag.Warn || rec.level == raftdiag.UnknownLevel && isRoutine(line, rec) {
+	if rec.Level != raftdiag.UnknownLevel && rec.Level < raftdiag.Warn || rec.Level == raftdiag.UnknownLevel && isRoutine(line, rec) {
 		c.c.calm++
 	}
-	c.buf = appendShape(c.buf[:0], rec.msg)
+	c.buf = appendShape(c.buf[:0], rec.Msg)
 	s := c.shapes[string(c.buf)]
 	if s == nil {
 		if len(c.shapes) >= maxShapes {
@@ -176,9 +180,9 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 }
 
 // isRoutine reports whether a line without a level continues another, or is a script's or a banner's and names no failure.
-func isRoutine(line []byte, rec *record) bool {
+func isRoutine(line []byte, rec *envelope.Record) bool {
 	return bytes.HasPrefix(line, []byte("\t")) || bytes.Contains(line, []byte(" \t")) ||
-		findTimeOfDay(line) < 0 && classesIn(rec.msg)&(failureWord|slowWord) == 0 && !beginsWord(stateWords, rec.msg)
+		findTimeOfDay(line) < 0 && classesIn(rec.Msg)&(failureWord|slowWord) == 0 && !scan.BeginsWord(stateWords, rec.Msg)
 }
 
 // stateWords begin the words of lines that may report a change of the cluster without naming a failure.
@@ -205,18 +209,18 @@ func (c *coverageCounter) result(most int) Coverage {
 }
 
 // openRecord is a line with all envelopes off.
-func (p *reader) openRecord(s []byte) *record {
+func (p *reader) openRecord(s []byte) *envelope.Record {
 	rec := &p.rec
-	*rec = record{msg: s, fields: rec.fields[:0], cut: p.cut}
+	*rec = envelope.Record{Msg: s, Fields: rec.Fields[:0], IsCut: p.IsCut}
 	if bytes.IndexByte(s, 0x1b) >= 0 {
-		rec.msg = p.withoutColour(s, true)
+		rec.Msg = p.envelopes.WithoutColour(s, true)
 	}
-	for depth := 0; depth < 8 && len(rec.msg) > 0; depth++ {
-		if !(p.custom != nil && p.custom.open(p, rec)) && !rec.openOne(p) {
+	for depth := 0; depth < 8 && len(rec.Msg) > 0; depth++ {
+		if !(p.custom != nil && p.custom.open(p, rec)) && !p.envelopes.OpenOne(rec) {
 			break
 		}
 	}
-	rec.level = cmp.Or(rec.level, rec.priority)
+	rec.Level = cmp.Or(rec.Level, rec.Priority)
 	return rec
 }
 
@@ -229,23 +233,23 @@ var raftWords = template.NewIndex([]string{"raft", "leader", "follower", "candid
 var leaseWords = template.NewIndex([]string{"leaderelection", "leader election lost", "leader lease", "acquired lease", "acquire lease", "renew lease", "leaselock", "leader-elect", "resourcelock", "resource lock", "coordination.k8s.io", "/leases/"})
 
 // isAboutLease reports whether a line is about who of several controllers works.
-func isAboutLease(r *record) bool {
+func isAboutLease(r *envelope.Record) bool {
 	var space [8]int32
-	return len(leaseWords.Find(bytes.ToLower(r.msg[:min(len(r.msg), 512)]), space[:0])) > 0
+	return len(leaseWords.Find(bytes.ToLower(r.Msg[:min(len(r.Msg), 512)]), space[:0])) > 0
 }
 
 // isAboutRaft reports whether a line speaks of Raft, by its words or its logger.
-func isAboutRaft(r *record) bool {
-	stack := bytes.Contains(r.msg, []byte(".go:")) && bytes.Contains(r.msg, []byte(" +0x")) ||
-		bytes.Contains(r.msg, []byte("(0x")) && bytes.HasSuffix(r.msg, []byte(")")) || ascii.HasPrefix(r.msg, "created by ")
+func isAboutRaft(r *envelope.Record) bool {
+	stack := bytes.Contains(r.Msg, []byte(".go:")) && bytes.Contains(r.Msg, []byte(" +0x")) ||
+		bytes.Contains(r.Msg, []byte("(0x")) && bytes.HasSuffix(r.Msg, []byte(")")) || ascii.HasPrefix(r.Msg, "created by ")
 	if stack {
 		return false
 	}
-	if bytes.Contains(r.logger, []byte("raft")) {
+	if bytes.Contains(r.Logger, []byte("raft")) {
 		return true
 	}
 	var space [8]int32
-	return len(raftWords.Find(bytes.ToLower(r.msg[:min(len(r.msg), 512)]), space[:0])) > 0
+	return len(raftWords.Find(bytes.ToLower(r.Msg[:min(len(r.Msg), 512)]), space[:0])) > 0
 }
 
 // maxShapeBytes is the length of a shape.

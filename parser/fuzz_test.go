@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 func seed(f *testing.F) {
@@ -24,8 +25,8 @@ func seed(f *testing.F) {
 func FuzzReadyloop(f *testing.F) {
 	seed(f)
 	f.Fuzz(func(t *testing.T, s []byte) {
-		it := item{row: -1}
-		if newReader().readReadyLoop(s, &it) == raft {
+		it := item.Item{Row: -1}
+		if newReader().readReadyLoop(s, &it) == item.Raft {
 			check(t, &it)
 		}
 	})
@@ -37,9 +38,9 @@ func FuzzLines(f *testing.F) {
 	f.Fuzz(func(t *testing.T, s []byte) {
 		p := newReader()
 		for _, cut := range []bool{false, true} {
-			it := item{}
-			p.cut = cut
-			if p.readLine(s, &it) == raft {
+			it := item.Item{}
+			p.IsCut = cut
+			if p.readLine(s, &it) == item.Raft {
 				check(t, &it)
 			}
 		}
@@ -47,10 +48,10 @@ func FuzzLines(f *testing.F) {
 }
 
 // check holds an event to its kind: only fields that the kind has.
-func check(t *testing.T, it *item) {
+func check(t *testing.T, it *item.Item) {
 	t.Helper()
-	e := &it.ev
-	if it.role == progressHead || it.role == fileHead || it.part != noPart && it.part != tracePart {
+	e := &it.Event
+	if it.Role == item.ProgressHead || it.Role == item.FileHead || it.Part != item.NoPart && it.Part != item.TracePart {
 		return // what these are is told from the lines around
 	}
 	if e.Kind == raftdiag.NoKind {

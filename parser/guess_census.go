@@ -2,7 +2,9 @@ package parser
 
 import (
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/freeform"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // A census counts the lines in the window of a stream. It decides whether the stream is read by its words.
@@ -31,9 +33,9 @@ func (c *census) isRaftLog() bool {
 }
 
 // addItem takes an item at a line of the window.
-func (c *census) addItem(it *item, line int64) {
-	e := &it.ev
-	if it.dialect == anyDialect && e.Time == raftdiag.NoStamp {
+func (c *census) addItem(it *item.Item, line int64) {
+	e := &it.Event
+	if it.Dialect == dialect.None && e.Time == raftdiag.NoStamp {
 		return
 	}
 	if line > c.total {
@@ -44,9 +46,9 @@ func (c *census) addItem(it *item, line int64) {
 		sign = e.Symptom.Sign
 	}
 	switch {
-	case it.dialect == freeformDialect:
-		c.hasExactLine = c.hasExactLine || it.row&freeform.FromHarness != 0
-	case it.dialect == anyDialect, it.role == fileHead, e.Kind == raftdiag.Garbled, sign == raftdiag.NoiseLine:
+	case it.Dialect == dialect.Freeform:
+		c.hasExactLine = c.hasExactLine || it.Row&freeform.FromHarness != 0
+	case it.Dialect == dialect.None, it.Role == item.FileHead, e.Kind == raftdiag.Garbled, sign == raftdiag.NoiseLine:
 	case e.Kind == raftdiag.Panicked, sign == raftdiag.Died:
 		c.hasExactLine, c.endsInPanic = true, true
 	default:

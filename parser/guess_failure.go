@@ -6,6 +6,10 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // An application on a Raft library reports failed sends, proposals and writes in its own
@@ -106,20 +110,20 @@ func namesSetting(rest []byte) bool {
 // on the way of a write.
 func (p *reader) addFailure() {
 	rec := &p.rec
-	if rec.level != raftdiag.UnknownLevel && rec.level < raftdiag.Warn || rec.isKnownSystem() && rec.env != capnslog {
+	if rec.Level != raftdiag.UnknownLevel && rec.Level < raftdiag.Warn || rec.IsKnownSystem() && rec.Envelope != envelope.Capnslog {
 		return
 	}
-	classes := classesIn(rec.msg)
+	classes := classesIn(rec.Msg)
 	if classes&(raftWord|trafficWord) == 0 || classes&benignWord != 0 {
 		return
 	}
 	if classes&failureWord != 0 {
 		p.addPeerFailure()
 	}
-	err := bytes.Join([][]byte{rec.msg[:min(len(rec.msg), 2*maxFailureBytes)], rec.get("error"), rec.get("err")}, []byte(" "))
-	trouble := troubleOf(err)
+	err := bytes.Join([][]byte{rec.Msg[:min(len(rec.Msg), 2*maxFailureBytes)], rec.Get("error"), rec.Get("err")}, []byte(" "))
+	trouble := scan.Trouble(err)
 	// Without a level, "timeout" may be the name of a setting.
-	failed := classes&failureWord != 0 || rec.level >= raftdiag.Error || rec.level == raftdiag.Warn && trouble != raftdiag.UnclearTrouble
+	failed := classes&failureWord != 0 || rec.Level >= raftdiag.Error || rec.Level == raftdiag.Warn && trouble != raftdiag.UnclearTrouble
 	ofRaft := classes&raftWord != 0
 	var sign raftdiag.Sign
 	switch {
@@ -134,18 +138,18 @@ func (p *reader) addFailure() {
 	default:
 		return
 	}
-	it := item{row: -1, role: ownFailure, dialect: anyDialect, env: rec.env, guess: rec.guess, zone: rec.zone}
-	it.ev = raftdiag.Event{Kind: raftdiag.SymptomSeen, Set: raftdiag.HasSymptom, Time: rec.time, Writer: rec.writer,
-		Symptom: &raftdiag.Symptom{Sign: sign, Trouble: trouble, Level: rec.level}}
+	it := item.Item{Row: -1, Role: item.OwnFailure, Dialect: dialect.None, Envelope: rec.Envelope, Guess: rec.Guess, Zone: rec.Zone}
+	it.Event = raftdiag.Event{Kind: raftdiag.SymptomSeen, Set: raftdiag.HasSymptom, Time: rec.Time, Writer: rec.Writer,
+		Symptom: &raftdiag.Symptom{Sign: sign, Trouble: trouble, Level: rec.Level}}
 	switch {
 	case sign != raftdiag.UnknownError:
 	case classes&peerWord != 0:
-		it.ev.Symptom.What = raftdiag.OwnSend
+		it.Event.Symptom.What = raftdiag.OwnSend
 	case classes&requestWord != 0:
-		it.ev.Symptom.What = raftdiag.OwnRequest
+		it.Event.Symptom.What = raftdiag.OwnRequest
 	}
-	p.say(&it.ev, rec.msg)
-	p.extra = append(p.extra, it)
+	p.SetText(&it.Event, rec.Msg)
+	p.Extra = append(p.Extra, it)
 }
 
 // acceptsFailures reports whether w is an application on a Raft library. The failures of
@@ -156,7 +160,7 @@ func (r *resolver) acceptsFailures(w *writer) bool {
 	}
 	system := r.src.system()
 	if system == raftdiag.Etcd { // also the answer for a program that logs as etcd does
-		return r.src.formats[etcdServer] == [numEnvelopes]int64{}
+		return r.src.formats[dialect.EtcdServer] == [envelope.Count]int64{}
 	}
 	return system == raftdiag.UnknownSystem || system == raftdiag.Fabric || system.IsLibrary()
 }

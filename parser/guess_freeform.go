@@ -6,7 +6,10 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/freeform"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
@@ -22,53 +25,53 @@ const maxFreeformBytes = 2048
 const counterUnit = 100 * time.Microsecond
 
 // readFreeform reads a record that no dialect knows by the Raft terms in it.
-func (p *reader) readFreeform(rec *record, it *item) bool {
-	s := rec.msg[:min(len(rec.msg), maxFreeformBytes)]
+func (p *reader) readFreeform(rec *envelope.Record, it *item.Item) bool {
+	s := rec.Msg[:min(len(rec.Msg), maxFreeformBytes)]
 	o := &p.freeform
-	if rec.time == raftdiag.NoStamp && freeform.IsFieldLine(s) {
-		it.ev = raftdiag.Event{Kind: raftdiag.LogRow, Writer: rec.writer, Text: p.in.string(s)}
-		it.dialect, it.env, it.row, it.role = freeformDialect, rec.env, freeform.FieldLine, plain
+	if rec.Time == raftdiag.NoStamp && freeform.IsFieldLine(s) {
+		it.Event = raftdiag.Event{Kind: raftdiag.LogRow, Writer: rec.Writer, Text: p.Names.String(s)}
+		it.Dialect, it.Envelope, it.Row, it.Role = dialect.Freeform, rec.Envelope, freeform.FieldLine, item.Plain
 		return true
 	}
 	p.lowered = ascii.AppendLower(p.lowered[:0], s)
 	if p.found = freeformAnchors.Find(p.lowered, p.found[:0]); len(p.found) == 0 {
 		return false
 	}
-	e := &it.ev
+	e := &it.Event
 	*e = raftdiag.Event{}
-	row, ok := o.Read(p.appendFields(s, rec.fields), rec.level, e)
+	row, ok := o.Read(p.appendFields(s, rec.Fields), rec.Level, e)
 	if !ok {
 		return false
 	}
-	if bytes.Contains(bytes.ToLower(rec.logger), []byte("raft")) || bytes.Contains([]byte(rec.writer), []byte("raft")) {
+	if bytes.Contains(bytes.ToLower(rec.Logger), []byte("raft")) || bytes.Contains([]byte(rec.Writer), []byte("raft")) {
 		row |= freeform.NamesRaft
 	}
-	if len(rec.self) > 0 && e.Node == 0 {
-		if id, ok := p.node(rec.self, false); ok {
+	if len(rec.Self) > 0 && e.Node == 0 {
+		if id, ok := p.Node(rec.Self, false); ok {
 			e.Node = id
 		}
 	}
 	if row&freeform.Continues != 0 {
-		e.Text = p.in.string(s)
+		e.Text = p.Names.String(s)
 	}
-	it.dialect, it.env, it.row, it.role = freeformDialect, rec.env, int64(row), plain
-	e.Time, e.Writer = rec.time, rec.writer
-	if n, ok := o.Counter(); ok && rec.time == raftdiag.NoStamp {
+	it.Dialect, it.Envelope, it.Row, it.Role = dialect.Freeform, rec.Envelope, int64(row), item.Plain
+	e.Time, e.Writer = rec.Time, rec.Writer
+	if n, ok := o.Counter(); ok && rec.Time == raftdiag.NoStamp {
 		e.Duration = time.Duration(n) * counterUnit
-		it.row |= freeform.HasCounter
+		it.Row |= freeform.HasCounter
 	}
-	if len(rec.group) > 0 && e.Group == "" {
-		e.Group = p.in.string(rec.group)
+	if len(rec.Group) > 0 && e.Group == "" {
+		e.Group = p.Names.String(rec.Group)
 	}
 	if e.Group != "" {
-		e.Group = p.in.string([]byte(e.Group))
+		e.Group = p.Names.String([]byte(e.Group))
 	}
 	for i := range o.Extra {
-		x := item{ev: o.Extra[i].Event, row: o.Extra[i].Flags}
-		x.dialect, x.env, x.role = freeformDialect, it.env, plain
-		x.ev.Time, x.ev.Writer, x.ev.Group, x.ev.Node, x.ev.Duration = e.Time, e.Writer, e.Group, e.Node, e.Duration
-		x.row |= it.row&freeform.HasCounter | freeform.Additional
-		p.extra = append(p.extra, x)
+		x := item.Item{Event: o.Extra[i].Event, Row: o.Extra[i].Flags}
+		x.Dialect, x.Envelope, x.Role = dialect.Freeform, it.Envelope, item.Plain
+		x.Event.Time, x.Event.Writer, x.Event.Group, x.Event.Node, x.Event.Duration = e.Time, e.Writer, e.Group, e.Node, e.Duration
+		x.Row |= it.Row&freeform.HasCounter | freeform.Additional
+		p.Extra = append(p.Extra, x)
 	}
 	return true
 }
@@ -80,16 +83,16 @@ var signsOfMessages = map[raftdiag.Sign]bool{raftdiag.NoiseLine: true, raftdiag.
 
 // readFullMessage reads a line of a known system again as free text, and uses the result if it is
 // a complete message or a violation.
-func (p *reader) readFullMessage(rec *record, it *item) bool {
-	s := rec.msg
+func (p *reader) readFullMessage(rec *envelope.Record, it *item.Item) bool {
+	s := rec.Msg
 	if !bytes.Contains(s, []byte("erm")) && !bytes.Contains(s, []byte("ommit")) || !bytes.ContainsAny(s, "{[(=") {
 		return false // no field of a message
 	}
-	x := item{line: it.line, row: -1}
-	n := len(p.extra)
+	x := item.Item{Line: it.Line, Row: -1}
+	n := len(p.Extra)
 	whole := false
-	if p.readFreeform(rec, &x) && x.row&(freeform.Continues|freeform.Implied) == 0 {
-		switch e := &x.ev; {
+	if p.readFreeform(rec, &x) && x.Row&(freeform.Continues|freeform.Implied) == 0 {
+		switch e := &x.Event; {
 		case e.Kind == raftdiag.RuleBroken:
 			whole = true
 		case e.Kind != raftdiag.Sent && e.Kind != raftdiag.Received, !e.Has(raftdiag.HasTerm | raftdiag.HasType):
@@ -100,60 +103,60 @@ func (p *reader) readFullMessage(rec *record, it *item) bool {
 		}
 	}
 	if !whole {
-		p.extra = p.extra[:n]
+		p.Extra = p.Extra[:n]
 		return false
 	}
-	x.row |= freeform.FromKnownSystem
+	x.Row |= freeform.FromKnownSystem
 	*it = x
 	return true
 }
 
 // addPanicViolation adds the violation of a Raft invariant that the text of a panic states.
-func (p *reader) addPanicViolation(it *item) {
-	if it.ev.Kind != raftdiag.Panicked || it.ev.Text == "" {
+func (p *reader) addPanicViolation(it *item.Item) {
+	if it.Event.Kind != raftdiag.Panicked || it.Event.Text == "" {
 		return
 	}
-	x := item{row: -1}
-	if it.ev.Text == "log not found" { // hashicorp/raft needs an entry that its store had acknowledged
+	x := item.Item{Row: -1}
+	if it.Event.Text == "log not found" { // hashicorp/raft needs an entry that its store had acknowledged
 		x = *it
-		x.ev.Kind, x.ev.Set, x.role = raftdiag.SymptomSeen, raftdiag.HasText|raftdiag.HasSymptom, plain
-		x.ev.Symptom = &raftdiag.Symptom{Sign: raftdiag.EntriesLost, Level: raftdiag.Fatal}
-		p.extra = append(p.extra, x)
+		x.Event.Kind, x.Event.Set, x.Role = raftdiag.SymptomSeen, raftdiag.HasText|raftdiag.HasSymptom, item.Plain
+		x.Event.Symptom = &raftdiag.Symptom{Sign: raftdiag.EntriesLost, Level: raftdiag.Fatal}
+		p.Extra = append(p.Extra, x)
 		return
 	}
-	row, ok := p.freeform.ReadViolation([]byte(it.ev.Text), &x.ev)
+	row, ok := p.freeform.ReadViolation([]byte(it.Event.Text), &x.Event)
 	if !ok {
 		return
 	}
-	x.row = int64(row)
-	x.ev.Time, x.ev.Writer, x.ev.Group = it.ev.Time, it.ev.Writer, it.ev.Group
-	x.dialect, x.env, x.role = freeformDialect, it.env, plain
-	p.extra = append(p.extra, x)
+	x.Row = int64(row)
+	x.Event.Time, x.Event.Writer, x.Event.Group = it.Event.Time, it.Event.Writer, it.Event.Group
+	x.Dialect, x.Envelope, x.Role = dialect.Freeform, it.Envelope, item.Plain
+	p.Extra = append(p.Extra, x)
 }
 
 // readShortField reads the shortest lines of a message's fields.
-func (p *reader) readShortField(s []byte, it *item) outcome {
+func (p *reader) readShortField(s []byte, it *item.Item) item.Outcome {
 	for len(s) > 0 && (s[0] == ' ' || s[0] == '\t') {
 		s = s[1:]
 	}
 	if !freeform.IsFieldLine(s) {
-		return notRaft
+		return item.NotRaft
 	}
-	it.ev = raftdiag.Event{Kind: raftdiag.LogRow, Text: p.in.string(s)}
-	it.dialect, it.row = freeformDialect, freeform.FieldLine
-	return raft
+	it.Event = raftdiag.Event{Kind: raftdiag.LogRow, Text: p.Names.String(s)}
+	it.Dialect, it.Row = dialect.Freeform, freeform.FieldLine
+	return item.Raft
 }
 
 // appendFields returns the message s followed by its fields as key=value. The result is
 // valid until the next call.
-func (p *reader) appendFields(s []byte, fields []field) []byte {
+func (p *reader) appendFields(s []byte, fields []envelope.Field) []byte {
 	if len(fields) == 0 {
 		return s
 	}
 	text := append(p.withFields[:0], s...)
 	for _, f := range fields {
-		if len(f.value) < 256 && len(text) < maxFreeformBytes {
-			text = append(append(append(append(text, ' '), f.key...), '='), f.value...)
+		if len(f.Value) < 256 && len(text) < maxFreeformBytes {
+			text = append(append(append(append(text, ' '), f.Key...), '='), f.Value...)
 		}
 	}
 	p.withFields = text

@@ -6,6 +6,10 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
@@ -39,67 +43,67 @@ func (p *reader) isServerText(text []byte) bool {
 // Below the level of warnings, that takes a word for the failure.
 func (p *reader) addHint() {
 	rec := &p.rec
-	if rec.level != raftdiag.UnknownLevel && rec.level < raftdiag.Info {
+	if rec.Level != raftdiag.UnknownLevel && rec.Level < raftdiag.Info {
 		return
 	}
-	text := rec.msg[:min(len(rec.msg), 2*maxFailureBytes)]
+	text := rec.Msg[:min(len(rec.Msg), 2*maxFailureBytes)]
 	classes := classesIn(text)
-	thrown := rec.level == raftdiag.UnknownLevel && bytes.Contains(text, []byte("Exception"))
-	if rec.level < raftdiag.Warn && !thrown && (classes&(failureWord|slowWord) == 0 || classes&benignWord != 0) || isAboutLease(rec) || ascii.HasPrefix(text, "at ") {
+	thrown := rec.Level == raftdiag.UnknownLevel && bytes.Contains(text, []byte("Exception"))
+	if rec.Level < raftdiag.Warn && !thrown && (classes&(failureWord|slowWord) == 0 || classes&benignWord != 0) || isAboutLease(rec) || ascii.HasPrefix(text, "at ") {
 		return
 	}
-	text = bytes.Join([][]byte{text, rec.get("error"), rec.get("err")}, []byte(" "))
-	y := &raftdiag.Symptom{Sign: raftdiag.UnknownError, Trouble: troubleOf(text), Level: rec.level, What: raftdiag.Hint}
+	text = bytes.Join([][]byte{text, rec.Get("error"), rec.Get("err")}, []byte(" "))
+	y := &raftdiag.Symptom{Sign: raftdiag.UnknownError, Trouble: scan.Trouble(text), Level: rec.Level, What: raftdiag.Hint}
 	switch {
 	case y.Trouble == raftdiag.Cancelled:
 		return
-	case rec.level < raftdiag.Fatal && beginsWord(clientWords, text): // its error is not one between the nodes
+	case rec.Level < raftdiag.Fatal && scan.BeginsWord(clientWords, text): // its error is not one between the nodes
 		y.Trouble = raftdiag.UnclearTrouble
-	case y.Trouble == raftdiag.Corrupted && isRaftStorage(rec.logger, text):
+	case y.Trouble == raftdiag.Corrupted && isRaftStorage(rec.Logger, text):
 		y.Sign = raftdiag.StorageBroken
-	case onDisk(y.Trouble):
-	case beginsWord(skewWords, text) && !beginsWord([]string{"resolved"}, text):
+	case scan.IsOfDisk(y.Trouble):
+	case scan.BeginsWord(skewWords, text) && !scan.BeginsWord([]string{"resolved"}, text):
 		y.Sign = raftdiag.ClockSkew
-	case rec.level >= raftdiag.Fatal:
+	case rec.Level >= raftdiag.Fatal:
 		y.Sign = raftdiag.Died
-	case isExhausted(y.Trouble):
+	case scan.IsExhausted(y.Trouble):
 		y.Sign = raftdiag.Overload
-	case beginsWord([]string{"snapshot"}, text) && beginsWord([]string{"send", "receiv", "retriev", "install", "chunk", "transfer", "replicat", "generat"}, rec.logger, text):
+	case scan.BeginsWord([]string{"snapshot"}, text) && scan.BeginsWord([]string{"send", "receiv", "retriev", "install", "chunk", "transfer", "replicat", "generat"}, rec.Logger, text):
 		y.Sign = raftdiag.SnapshotSendFailed
-	case beginsWord([]string{"timed out enqueuing"}, text):
+	case scan.BeginsWord([]string{"timed out enqueuing"}, text):
 		y.Sign = raftdiag.LoopSlow
-	case y.Trouble == raftdiag.TimedOut && !errclass.IsAboutNetwork(stringOf(text)):
+	case y.Trouble == raftdiag.TimedOut && !errclass.IsAboutNetwork(ascii.String(text)):
 		y.Sign = raftdiag.RequestFailed
 	case y.Trouble != raftdiag.UnclearTrouble:
-	case beginsWord([]string{"offline", "unreachable", "no healthy connection"}, text):
+	case scan.BeginsWord([]string{"offline", "unreachable", "no healthy connection"}, text):
 		y.Sign = raftdiag.ContactLost
-	case beginsWord([]string{"drop"}, text) && beginsWord([]string{"buffer", "queue"}, text):
+	case scan.BeginsWord([]string{"drop"}, text) && scan.BeginsWord([]string{"buffer", "queue"}, text):
 		y.Trouble = raftdiag.BufferFull
-	case classes&failureWord != 0 && beginsWord(sentWords, text) && beginsWord([]string{"send", "connect", "dial"}, text):
+	case classes&failureWord != 0 && scan.BeginsWord(sentWords, text) && scan.BeginsWord([]string{"send", "connect", "dial"}, text):
 		y.Sign = raftdiag.LinkDown
-	case classes&slowWord != 0 || beginsWord([]string{"took too long"}, text):
+	case classes&slowWord != 0 || scan.BeginsWord([]string{"took too long"}, text):
 		y.Sign = raftdiag.RequestSlow
 	}
-	it := item{row: -1, role: hint, dialect: anyDialect, env: rec.env, guess: rec.guess, zone: rec.zone}
+	it := item.Item{Row: -1, Role: item.Hint, Dialect: dialect.None, Envelope: rec.Envelope, Guess: rec.Guess, Zone: rec.Zone}
 	switch {
-	case (rec.level >= raftdiag.Error || rec.level == raftdiag.Warn && classes&failureWord != 0) && rec.isRaftModule():
-		it.role = moduleHint
-	case classes&raftWord != 0 || y.Sign == raftdiag.Overload || onDisk(y.Trouble) || beginsWord([]string{"raft", "vote", "join"}, rec.logger, text):
-		it.role = raftHint
+	case (rec.Level >= raftdiag.Error || rec.Level == raftdiag.Warn && classes&failureWord != 0) && isRaftModule(rec):
+		it.Role = item.ModuleHint
+	case classes&raftWord != 0 || y.Sign == raftdiag.Overload || scan.IsOfDisk(y.Trouble) || scan.BeginsWord([]string{"raft", "vote", "join"}, rec.Logger, text):
+		it.Role = item.RaftHint
 	case p.hasRuleLines: // acceptsHint would drop it, and without its text the filter can skip such lines
 		return
 	}
-	it.ev = raftdiag.Event{Kind: raftdiag.SymptomSeen, Set: raftdiag.HasSymptom, Time: rec.time, Writer: rec.writer, Symptom: y}
-	p.say(&it.ev, rec.withError())
-	p.extra = append(p.extra, it)
+	it.Event = raftdiag.Event{Kind: raftdiag.SymptomSeen, Set: raftdiag.HasSymptom, Time: rec.Time, Writer: rec.Writer, Symptom: y}
+	p.SetText(&it.Event, withError(rec))
+	p.Extra = append(p.Extra, it)
 }
 
 // isRaftModule reports whether the part of a server that runs Raft wrote a record: the library, its
 // transport or its log.
-func (r *record) isRaftModule() bool {
-	name := bytes.ToLower(r.logger)
-	return ascii.HasSuffix(name, "raft") || ascii.HasPrefix(name, "raft") || string(name) == "wal" || bytes.Contains(name, []byte("raft.")) || r.ofRaft ||
-		ascii.HasPrefix(r.msg, "Node <") || ascii.HasPrefix(r.msg, "Replicator ") || r.env == natsLog && ascii.HasPrefix(r.msg, "JetStream cluster ")
+func isRaftModule(r *envelope.Record) bool {
+	name := bytes.ToLower(r.Logger)
+	return ascii.HasSuffix(name, "raft") || ascii.HasPrefix(name, "raft") || string(name) == "wal" || bytes.Contains(name, []byte("raft.")) || r.IsOfRaft ||
+		ascii.HasPrefix(r.Msg, "Node <") || ascii.HasPrefix(r.Msg, "Replicator ") || r.Envelope == envelope.NATS && ascii.HasPrefix(r.Msg, "JetStream cluster ")
 }
 
 // Beginnings of words, in lower case: of lines about clients and other services, of what passes
@@ -114,14 +118,14 @@ var (
 
 // acceptsHint reports whether a hint of the current source is passed on. Beside lines that
 // rules know, it must speak of Raft and suggest a cause, or be of the Raft module; logs that show messages need none.
-func (r *resolver) acceptsHint(it *item) bool {
-	y := it.ev.Symptom
+func (r *resolver) acceptsHint(it *item.Item) bool {
+	y := it.Event.Symptom
 	if r.freeform.isRaftLog() {
 		return false
 	}
 	if r.freeform.exact == 0 && r.src.events == 0 {
-		return r.src.ofServer || it.env == crdbLog || y.Sign == raftdiag.Died && len(r.src.markers) > 0
+		return r.src.ofServer || it.Envelope == envelope.CockroachDB || y.Sign == raftdiag.Died && len(r.src.markers) > 0
 	}
-	return it.role != hint && r.src.formats[readyloop] == [numEnvelopes]int64{} && r.src.formats[ownEvents] == [numEnvelopes]int64{} &&
-		(it.role == moduleHint || y.Sign != raftdiag.UnknownError || y.Trouble != raftdiag.UnclearTrouble && y.Trouble != raftdiag.NoTrouble)
+	return it.Role != item.Hint && r.src.formats[dialect.ReadyLoop] == [envelope.Count]int64{} && r.src.formats[dialect.Events] == [envelope.Count]int64{} &&
+		(it.Role == item.ModuleHint || y.Sign != raftdiag.UnknownError || y.Trouble != raftdiag.UnclearTrouble && y.Trouble != raftdiag.NoTrouble)
 }

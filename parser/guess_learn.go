@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -16,7 +17,10 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/freeform"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // A draftRule is a sort of line from which a rule of a format file can be made.
@@ -51,20 +55,20 @@ func Learn(ctx context.Context, name string, inputs []string, o Options) (string
 				line, n := lineAt(rest)
 				rest = rest[n:]
 				lines++
-				it := item{}
+				it := item.Item{}
 				got := p.readLine(line, &it)
-				p.extra = p.extra[:0]
+				p.Extra = p.Extra[:0]
 				switch {
-				case got == raft && it.dialect == freeformDialect && it.row&freeform.FieldLine == 0 &&
-					it.row&freeform.Continues == 0 && it.ev.Kind != raftdiag.SymptomSeen:
+				case got == item.Raft && it.Dialect == dialect.Freeform && it.Row&freeform.FieldLine == 0 &&
+					it.Row&freeform.Continues == 0 && it.Event.Kind != raftdiag.SymptomSeen:
 					known++
-					e := &it.ev
+					e := &it.Event
 					zero = zero || e.Node == raftdiag.NodeZero || e.From == raftdiag.NodeZero || e.To == raftdiag.NodeZero || e.Peer == raftdiag.NodeZero
 					p.learnFrom(string(bytes.TrimRight(line, "\r ")), zero, lessons)
-				case got == raft && it.dialect != anyDialect && it.dialect != freeformDialect:
+				case got == item.Raft && it.Dialect != dialect.None && it.Dialect != dialect.Freeform:
 				default:
-					if rec := p.openRecord(line); len(rec.msg) > 8 && isAboutRaft(rec) {
-						missed[string(appendShape(nil, rec.msg))]++
+					if rec := p.openRecord(line); len(rec.Msg) > 8 && isAboutRaft(rec) {
+						missed[string(appendShape(nil, rec.Msg))]++
 					}
 				}
 			}
@@ -100,12 +104,12 @@ func Learn(ctx context.Context, name string, inputs []string, o Options) (string
 // and the field in which that turns up gives the hole its name.
 func (p *reader) learnFrom(line string, zero bool, lessons map[string]*draftRule) {
 	rec := p.openRecord([]byte(line))
-	msg := string(rec.msg)
-	fields := slices.Clone(rec.fields)
-	o := &freeform.Line{Classify: troubleOf}
+	msg := string(rec.Msg)
+	fields := slices.Clone(rec.Fields)
+	o := &freeform.Line{Classify: scan.Trouble}
 	read := func(s string) (raftdiag.Event, bool) {
 		var e raftdiag.Event
-		_, ok := o.Read(p.appendFields([]byte(s), fields), rec.level, &e)
+		_, ok := o.Read(p.appendFields([]byte(s), fields), rec.Level, &e)
 		return e, ok
 	}
 	base, ok := read(msg)
@@ -303,7 +307,7 @@ func draft(name string, list []*draftRule, missed map[string]int, lines, known i
 	if len(missed) > 0 {
 		b.WriteString("\n# These speak of Raft and are not understood (# stands for a number). Where one says\n# what a message, " +
 			"a role, a term or an index is, it is worth a rule.\n")
-		shapes := sortedKeys(missed)
+		shapes := slices.Sorted(maps.Keys(missed))
 		slices.SortStableFunc(shapes, func(a, b string) int { return cmp.Compare(missed[b], missed[a]) })
 		for _, s := range shapes[:min(len(shapes), 20)] {
 			fmt.Fprintf(&b, "#   %d × %s\n", missed[s], strings.ReplaceAll(s, "\n", " "))

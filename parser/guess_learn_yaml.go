@@ -1,6 +1,8 @@
 package parser
 
 import (
+	"maps"
+	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v4"
@@ -40,7 +42,7 @@ func scalar(s string) *yaml.Node {
 // inRow writes a small table on one line.
 func inRow(table map[string]string) *yaml.Node {
 	m := &yamlMap{}
-	for _, k := range sortedKeys(table) {
+	for _, k := range slices.Sorted(maps.Keys(table)) {
 		m.content = append(m.content, scalar(k), scalar(table[k]))
 	}
 	n := m.node()

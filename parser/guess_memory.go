@@ -8,7 +8,10 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/freeform"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
@@ -42,7 +45,7 @@ type freeformNode struct {
 
 // An openMessage is a message whose fields follow on the next lines.
 type openMessage struct {
-	it    item
+	it    item.Item
 	text  []byte
 	depth int
 	lines int
@@ -54,16 +57,16 @@ const maxOpenMessage = 256 << 10
 
 // applyCounter gives a line the time that its counter stands for, if counters rise in
 // this log as time does.
-func (o *freeformLog) applyCounter(it *item, rehears bool) {
-	if it.row&freeform.HasCounter == 0 || it.dialect != freeformDialect {
+func (o *freeformLog) applyCounter(it *item.Item, rehears bool) {
+	if it.Row&freeform.HasCounter == 0 || it.Dialect != dialect.Freeform {
 		return
 	}
-	now := it.ev.Duration
-	it.ev.Duration = 0
+	now := it.Event.Duration
+	it.Event.Duration = 0
 	switch {
 	case !rehears:
-		if o.downs*50 < o.ups && it.ev.Time == raftdiag.NoStamp {
-			it.ev.Time = raftdiag.Stamp(time.Date(stamp.UnknownYear, 1, 1, 0, 0, 0, 0, time.UTC).UnixNano() + int64(now))
+		if o.downs*50 < o.ups && it.Event.Time == raftdiag.NoStamp {
+			it.Event.Time = raftdiag.Stamp(time.Date(stamp.UnknownYear, 1, 1, 0, 0, 0, 0, time.UTC).UnixNano() + int64(now))
 		}
 	case now > o.count:
 		o.ups++
@@ -74,21 +77,21 @@ func (o *freeformLog) applyCounter(it *item, rehears bool) {
 }
 
 // addFreeformLine takes a line that was read by its words, in the order of the lines.
-func (r *resolver) addFreeformLine(w *writer, it *item) {
+func (r *resolver) addFreeformLine(w *writer, it *item.Item) {
 	open := r.freeform.open[w]
-	if it.row&freeform.FieldLine != 0 {
+	if it.Row&freeform.FieldLine != 0 {
 		if open != nil {
-			r.addFieldLine(w, open, it.ev.Text)
+			r.addFieldLine(w, open, it.Event.Text)
 		}
 		return
 	}
 	if open != nil {
 		r.closeMessage(w, open)
 	}
-	if it.row&freeform.Continues != 0 {
-		o := &openMessage{it: *it, text: []byte(it.ev.Text)}
+	if it.Row&freeform.Continues != 0 {
+		o := &openMessage{it: *it, text: []byte(it.Event.Text)}
 		o.depth = bracketBalance(o.text)
-		o.it.ev.Text = ""
+		o.it.Event.Text = ""
 		if o.depth > 0 {
 			r.freeform.open[w] = o
 			return
@@ -123,14 +126,14 @@ func bracketBalance(s []byte) (n int) {
 func (r *resolver) closeMessage(w *writer, o *openMessage) {
 	delete(r.freeform.open, w)
 	if r.multiline == nil {
-		r.multiline = &freeform.Line{Classify: troubleOf}
+		r.multiline = &freeform.Line{Classify: scan.Trouble}
 	}
 	var e raftdiag.Event
 	row, ok := r.multiline.Read(o.text, raftdiag.UnknownLevel, &e)
 	if !ok {
 		return
 	}
-	was := &o.it.ev
+	was := &o.it.Event
 	e.Time, e.Writer, e.Pos = was.Time, was.Writer, was.Pos
 	if e.Group == "" {
 		e.Group = was.Group
@@ -138,7 +141,7 @@ func (r *resolver) closeMessage(w *writer, o *openMessage) {
 	if e.Node == 0 {
 		e.Node = was.Node
 	}
-	o.it.ev, o.it.row = e, int64(row&^freeform.Continues)|o.it.row&freeform.NamesRaft
+	o.it.Event, o.it.Row = e, int64(row&^freeform.Continues)|o.it.Row&freeform.NamesRaft
 	if r.firstPass {
 		r.freeform.fields += o.lines
 	}
@@ -150,32 +153,32 @@ func (r *resolver) closeMessage(w *writer, o *openMessage) {
 
 // resolveFreeform completes the event of a line from the earlier lines of its node, and passes it
 // on.
-func (r *resolver) resolveFreeform(w *writer, it *item) {
-	e, o := &it.ev, &r.freeform
+func (r *resolver) resolveFreeform(w *writer, it *item.Item) {
+	e, o := &it.Event, &r.freeform
 	if r.firstPass {
 		o.lines++
-		if it.row&freeform.HasRaftTerms != 0 {
+		if it.Row&freeform.HasRaftTerms != 0 {
 			if identifiesRaft(e) {
 				o.raftTerms++
 			} else if e.Kind == raftdiag.State {
 				o.commits++
 			}
 		}
-		if it.row&freeform.NamesRaft != 0 && identifiesRaft(e) {
+		if it.Row&freeform.NamesRaft != 0 && identifiesRaft(e) {
 			o.raft++
 		}
-		if it.row&freeform.Implied == 0 && e.Kind == raftdiag.Sent && isResponse(e.Type) {
+		if it.Row&freeform.Implied == 0 && e.Kind == raftdiag.Sent && isResponse(e.Type) {
 			o.printedResponses[e.Type] = true
 		}
 		o.countsFromZero = o.countsFromZero || e.Node == raftdiag.NodeZero || e.From == raftdiag.NodeZero || e.To == raftdiag.NodeZero || e.Peer == raftdiag.NodeZero
-	} else if !o.isRaftLog() && it.row&(freeform.FromKnownSystem|freeform.FromHarness) == 0 {
-		if e.Time != raftdiag.NoStamp && it.row&freeform.Additional == 0 {
-			*e = raftdiag.Event{Kind: raftdiag.SymptomSeen, Set: raftdiag.HasSymptom, Time: e.Time, Writer: e.Writer, Pos: e.Pos, Symptom: &otherLine}
-			it.dialect = anyDialect
+	} else if !o.isRaftLog() && it.Row&(freeform.FromKnownSystem|freeform.FromHarness) == 0 {
+		if e.Time != raftdiag.NoStamp && it.Row&freeform.Additional == 0 {
+			*e = raftdiag.Event{Kind: raftdiag.SymptomSeen, Set: raftdiag.HasSymptom, Time: e.Time, Writer: e.Writer, Pos: e.Pos, Symptom: &item.OtherLine}
+			it.Dialect = dialect.None
 			r.emitInOrder(it, nil, nil)
 		}
 		return
-	} else if it.row&freeform.Implied != 0 && o.printedResponses[e.Type] {
+	} else if it.Row&freeform.Implied != 0 && o.printedResponses[e.Type] {
 		return // the answer itself is printed too
 	}
 	if e.Kind == raftdiag.SymptomSeen {
@@ -193,7 +196,7 @@ func (r *resolver) resolveFreeform(w *writer, it *item) {
 			e.Vote = 0
 		}
 	}
-	if it.row&freeform.UncertainNode != 0 && writerNumber(e.Writer).ok {
+	if it.Row&freeform.UncertainNode != 0 && writerNumber(e.Writer).ok {
 		r.clearNode(e) // the prefix tells who writes
 	}
 	if e.Kind == raftdiag.ProgressRow && e.Peer == e.Node && o.leader != 0 && !e.Has(raftdiag.HasMatch) {
@@ -202,10 +205,10 @@ func (r *resolver) resolveFreeform(w *writer, it *item) {
 	if e.Node != 0 {
 		w.noteNamedNode(e.Node)
 	}
-	if it.row&freeform.FromHarness != 0 && e.Node == 0 { // it concerns the whole group, and any lane can hold it
+	if it.Row&freeform.FromHarness != 0 && e.Node == 0 { // it concerns the whole group, and any lane can hold it
 		e.Node, e.Set = cmp.Or(o.leader, w.namedNode, 1), e.Set|raftdiag.InferredNode
 	}
-	if it.row&freeform.RepeatedRole != 0 {
+	if it.Row&freeform.RepeatedRole != 0 {
 		n := o.nodes[freeformKey{w, e.Node, e.Group}]
 		if r.firstPass || n != nil && n.Role == e.Role && (!e.Has(raftdiag.HasTerm) || n.Term == e.Term) {
 			return
@@ -215,7 +218,7 @@ func (r *resolver) resolveFreeform(w *writer, it *item) {
 		}
 	}
 	commits := false
-	if !r.firstPass && it.row&freeform.FromHarness == 0 {
+	if !r.firstPass && it.Row&freeform.FromHarness == 0 {
 		commits = r.completeFromHistory(w, it)
 		r.src.countFreeform(e)
 	}
@@ -233,8 +236,8 @@ func (r *resolver) resolveFreeform(w *writer, it *item) {
 	r.attributeFreeform(w, it)
 	if commits {
 		x := *it
-		x.row, x.ev = freeform.Additional, raftdiag.Event{Kind: raftdiag.Committed, Set: raftdiag.HasCommit, Time: e.Time, Writer: e.Writer, Pos: e.Pos, Node: e.Node, Group: e.Group}
-		x.ev.Commit = e.Commit
+		x.Row, x.Event = freeform.Additional, raftdiag.Event{Kind: raftdiag.Committed, Set: raftdiag.HasCommit, Time: e.Time, Writer: e.Writer, Pos: e.Pos, Node: e.Node, Group: e.Group}
+		x.Event.Commit = e.Commit
 		r.attributeFreeform(w, &x)
 	}
 }
@@ -274,8 +277,8 @@ func isResponse(t raftdiag.MessageType) bool {
 // completeFromHistory fills in what the line leaves out, and learns from it. It reports
 // whether the line shows that the node's commit index rose, in a log that says so
 // each time.
-func (r *resolver) completeFromHistory(w *writer, it *item) (commits bool) {
-	e := &it.ev
+func (r *resolver) completeFromHistory(w *writer, it *item.Item) (commits bool) {
+	e := &it.Event
 	key := freeformKey{w, e.Node, e.Group}
 	n := r.freeform.nodes[key]
 	if n == nil {
@@ -411,8 +414,8 @@ func (n *freeformNode) completeResponse(e *raftdiag.Event) {
 }
 
 // attributeFreeform gives the event its node, as far as its writer shows it.
-func (r *resolver) attributeFreeform(w *writer, it *item) {
-	e := &it.ev
+func (r *resolver) attributeFreeform(w *writer, it *item.Item) {
+	e := &it.Event
 	id := w.ident(e.Group)
 	if !id.noted {
 		id.noted = true

@@ -6,6 +6,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // A program that logs its messages with etcd raft's DescribeMessage reports the errors
@@ -21,7 +23,7 @@ var peerFailureText = regexp.MustCompile(`(?i)\b(?:(send|sending|deliver|dial|co
 // from a peer failed. It counts only in a log that prints messages: see printsMessages.
 func (p *reader) addPeerFailure() {
 	rec := &p.rec
-	m := peerFailureText.FindSubmatch(rec.msg[:min(len(rec.msg), 2*maxFailureBytes)])
+	m := peerFailureText.FindSubmatch(rec.Msg[:min(len(rec.Msg), 2*maxFailureBytes)])
 	if m == nil {
 		return
 	}
@@ -29,9 +31,9 @@ func (p *reader) addPeerFailure() {
 	if n, isDecimal := ascii.ParseUint(m[3]); isDecimal && len(m[2]) > 0 && len(m[3]) < 16 {
 		id = raftdiag.NodeID(n)
 	}
-	it := item{row: -1, role: peerFailure, dialect: describe, env: rec.env, guess: rec.guess, zone: rec.zone}
-	e := &it.ev
-	e.Time, e.Writer = rec.time, rec.writer
+	it := item.Item{Row: -1, Role: item.PeerFailure, Dialect: dialect.Describe, Envelope: rec.Envelope, Guess: rec.Guess, Zone: rec.Zone}
+	e := &it.Event
+	e.Time, e.Writer = rec.Time, rec.Writer
 	switch {
 	case len(m[1]) > 0:
 		e.Kind, e.Peer, e.Set = raftdiag.SendFailed, id, raftdiag.HasPeer
@@ -41,8 +43,8 @@ func (p *reader) addPeerFailure() {
 		e.Kind, e.From, e.Set = raftdiag.StepFailed, id, raftdiag.HasFrom
 	}
 	p.describedGroup(rec, e)
-	p.say(e, m[4])
-	p.extra = append(p.extra, it)
+	p.SetText(e, m[4])
+	p.Extra = append(p.Extra, it)
 }
 
 // printsMessages reports whether a writer has logged a message with DescribeMessage.

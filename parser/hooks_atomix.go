@@ -8,5 +8,5 @@ import (
 
 // isOfAtomix demands that a line without a server in front is of the library.
 func isOfAtomix(l *line) bool {
-	return ascii.HasPrefix(l.msg, "RaftServer{") || bytes.Contains(l.logger, []byte("atomix"))
+	return ascii.HasPrefix(l.Msg, "RaftServer{") || bytes.Contains(l.Logger, []byte("atomix"))
 }

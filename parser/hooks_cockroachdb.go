@@ -7,6 +7,10 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 	"github.com/raftdiag/raftdiag/status"
 )
 
@@ -14,7 +18,7 @@ import (
 // replica a of r12 is r12/10. That a replica starts says nothing of its
 // process.
 func nameCockroachReplicas(l *line) bool {
-	if l.env != crdbLog {
+	if l.Envelope != envelope.CockroachDB {
 		return true
 	}
 	s := l.ev.Symptom
@@ -24,8 +28,8 @@ func nameCockroachReplicas(l *line) bool {
 	}
 	for _, list := range [...][]string{s.Self, s.Peer} {
 		for i, w := range list {
-			if id, n := hexAt([]byte(w)); n > 0 && n == len(w) {
-				list[i] = l.p.in.string(replicaWord(rng, id))
+			if id, n := ascii.ReadHex([]byte(w)); n > 0 && n == len(w) {
+				list[i] = l.p.Names.String(envelope.ReplicaWord(rng, id))
 			}
 		}
 	}
@@ -41,7 +45,7 @@ func nameCockroachReplicas(l *line) bool {
 // convertReplicaEvent makes an event of another kind, of the replica that speaks.
 func convertReplicaEvent(kind raftdiag.Kind, keep raftdiag.Field) hook {
 	return func(l *line) bool {
-		if id, n := hexAt(l.record.get("raft_id")); n > 0 && l.ev.Has(keep) {
+		if id, n := ascii.ReadHex(l.Record.Get("raft_id")); n > 0 && l.ev.Has(keep) {
 			l.ev.Node = raftdiag.NodeID(id)
 			stateAs(l.ev, kind, keep)
 		}
@@ -51,12 +55,12 @@ func convertReplicaEvent(kind raftdiag.Kind, keep raftdiag.Field) hook {
 
 // readCockroachState reads {Lead:1 RaftState:StateLeader} or {Term:7 Vote:1 Commit:43}.
 func readCockroachState(l *line) bool {
-	id, n := hexAt(l.record.get("raft_id"))
+	id, n := ascii.ReadHex(l.Record.Get("raft_id"))
 	if n == 0 {
 		return true
 	}
 	var e raftdiag.Event
-	l.p.readNestedState(l.get("state"), &e)
+	scan.NestedState(l.get("state"), &e)
 	e.Set &= raftdiag.HasTerm | raftdiag.HasVote | raftdiag.HasCommit | raftdiag.HasLead | raftdiag.HasRole
 	if e.Set != 0 {
 		e.Kind, e.Time, e.Writer, e.Group, e.Node = raftdiag.State, l.ev.Time, l.ev.Writer, l.ev.Group, raftdiag.NodeID(id)
@@ -79,7 +83,7 @@ func readCockroachReplica(l *line) bool {
 	l.ev.Set &^= raftdiag.HasText
 	l.p.fill(l.ev, "peer=n", strconv.AppendUint(nil, node, 10))
 	if rng, _ := ascii.ReadUint(bytes.TrimPrefix([]byte(l.ev.Group), []byte("r"))); rng > 0 && replica > 0 {
-		l.p.fill(l.ev, "peer", replicaWord(rng, replica))
+		l.p.fill(l.ev, "peer", envelope.ReplicaWord(rng, replica))
 	}
 	return true
 }
@@ -108,11 +112,11 @@ func replicaIn(s []byte) (node, replica uint64, n int) {
 //
 //	(n1,s1):1 unable to serve request to r12:/Table/5 [(n1,s1):1, (n2,s2):2, next=4, gen=8]: lost quorum (down: (n2,s2):2)
 func readUnavailableReplica(l *line) bool {
-	s := l.msg
+	s := l.Msg
 	if at := bytes.Index(s, []byte(" request to r")); at >= 0 {
 		rest := s[at+len(" request to r"):]
 		if n, w := ascii.ReadUint(rest); w > 0 && l.ev.Group == "" {
-			l.ev.Group = l.p.in.string(strconv.AppendUint([]byte{'r'}, n, 10))
+			l.ev.Group = l.p.Names.String(strconv.AppendUint([]byte{'r'}, n, 10))
 		}
 		if open := bytes.Index(rest, []byte("[(n")); open >= 0 {
 			for list := rest[open+1:]; ascii.HasPrefix(list, "(n") && len(l.ev.Symptom.Members) < 64; {
@@ -153,7 +157,7 @@ func readUnavailableReplica(l *line) bool {
 		text = text[:end]
 	}
 	l.ev.Set &^= raftdiag.HasText
-	l.p.say(l.ev, text)
+	l.p.SetText(l.ev, text)
 	l.ev.Symptom.Trouble = raftdiag.NoTrouble
 	return true
 }
@@ -179,7 +183,7 @@ func (l *line) readRangeStatus(s, text []byte) {
 	}
 	if e := status.Within(text, raftdiag.CockroachDB, called, down); e != nil {
 		e.Group, e.Time, e.Writer = l.ev.Group, l.ev.Time, l.ev.Writer
-		l.p.extra = append(l.p.extra, item{ev: *e, row: -1, dialect: statusOutput})
+		l.p.Extra = append(l.p.Extra, item.Item{Event: *e, Row: -1, Dialect: dialect.Status})
 	}
 }
 
@@ -198,7 +202,7 @@ func replicaBefore(s []byte, words string) (node, replica uint64, n int) {
 // readBreakerPeer reads whom a breaker is for: rpc 10.0.0.1:26257->2 (old), or the
 // tags of its connection.
 func readBreakerPeer(l *line) bool {
-	before, _, _ := bytes.Cut(l.msg, []byte(": tripped"))
+	before, _, _ := bytes.Cut(l.Msg, []byte(": tripped"))
 	before, _, _ = bytes.Cut(before, []byte(" tripped"))
 	before, _, _ = bytes.Cut(before, []byte(" event:"))
 	before, _, _ = bytes.Cut(before, []byte(": breaker"))
@@ -210,9 +214,9 @@ func readBreakerPeer(l *line) bool {
 		}
 		return true
 	}
-	if v := l.record.get("rnode"); v != nil {
+	if v := l.Record.Get("rnode"); v != nil {
 		l.p.fill(l.ev, "peer=n", v)
-		l.p.fill(l.ev, "peer", l.record.get("raddr"))
+		l.p.fill(l.ev, "peer", l.Record.Get("raddr"))
 		return true
 	}
 	if at := bytes.Index(before, []byte("[n")); at >= 0 {
@@ -240,7 +244,7 @@ func readGRPCAddress(l *line) bool {
 		l.p.fill(l.ev, "peer", word)
 	}
 	l.ev.Set &^= raftdiag.HasText
-	l.p.say(l.ev, l.get("err"))
+	l.p.SetText(l.ev, l.get("err"))
 	return true
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // readAddressList reads members by their addresses with commas between.
@@ -26,7 +27,7 @@ func (l *line) readAddressList(s []byte) {
 func trimPeerPunctuation(l *line) bool {
 	peer := l.ev.Symptom.Peer
 	for i, w := range peer {
-		peer[i] = l.p.in.string(bytes.TrimRight([]byte(w), ":."))
+		peer[i] = l.p.Names.String(bytes.TrimRight([]byte(w), ":."))
 	}
 	return true
 }
@@ -43,18 +44,18 @@ func readDgraphReady(l *line) bool {
 
 // isOfDqlite takes a failed assertion only if it is in a file of dqlite's Raft library.
 func isOfDqlite(l *line) bool {
-	return beginsWord([]string{"raft", "replication", "election", "recv", "uv_", "progress", "membership"}, l.get("file"))
+	return scan.BeginsWord([]string{"raft", "replication", "election", "recv", "uv_", "progress", "membership"}, l.get("file"))
 }
 
 // markFatalAsDeath makes a fatal line of one that is a warning at lower levels.
 func markFatalAsDeath(l *line) bool {
-	if l.level == raftdiag.Fatal {
+	if l.Level == raftdiag.Fatal {
 		if l.ev.Symptom.What == "" {
 			l.ev.Symptom.What = l.ev.Symptom.Sign.String()
 		}
 		l.ev.Symptom.Sign = raftdiag.Died
 		l.ev.Set &^= raftdiag.HasText
-		l.p.say(l.ev, l.msg)
+		l.p.SetText(l.ev, l.Msg)
 	}
 	return true
 }
@@ -77,11 +78,6 @@ func dialed(text []byte) (addr, err []byte) {
 func (l *line) markNoise() bool {
 	l.ev.Symptom.Sign = raftdiag.NoiseLine
 	return true
-}
-
-// onDisk reports whether a trouble is one of disks.
-func onDisk(t raftdiag.Trouble) bool {
-	return t == raftdiag.DiskFull || t == raftdiag.DiskBroken || t == raftdiag.Corrupted || t == raftdiag.PermissionDenied
 }
 
 // convertEvent makes an event of another kind of what the rule read; only these fields
@@ -114,15 +110,15 @@ func isKilledServer(l *line) bool {
 	switch strings.TrimSuffix(strings.TrimRight(program, "-0123456789"), "-server") {
 	case "etcd", "etcd-member", "consul", "nomad", "vault", "openbao", "nats", "k3s", "rke2", "tikv", "pd", "cockroach", "rabbitmq", "redpanda", "rqlited", "nacos",
 		"clickhouse-keeper", "ovn-ovsdb-server-nb", "ovn-ovsdb-server-sb":
-		return l.fill("what", []byte(program)) && l.fill("text", l.msg)
+		return l.fill("what", []byte(program)) && l.fill("text", l.Msg)
 	}
 	return false
 }
 
 // readLastWords makes the event of a process's last line.
 func readLastWords(l *line) bool {
-	l.p.say(l.ev, l.msg)
-	if t := troubleOf(l.msg); t != raftdiag.UnclearTrouble {
+	l.p.SetText(l.ev, l.Msg)
+	if t := scan.Trouble(l.Msg); t != raftdiag.UnclearTrouble {
 		l.ev.Symptom.Trouble = t
 	}
 	return true

@@ -18,11 +18,11 @@ func readConsulServer(l *line) bool {
 	}
 	s := l.get("server")
 	if s == nil { // older ones have it in the message
-		i := bytes.Index(l.msg, []byte("server "))
+		i := bytes.Index(l.Msg, []byte("server "))
 		if i < 0 {
 			return false
 		}
-		s = l.msg[i+len("server "):]
+		s = l.Msg[i+len("server "):]
 	}
 	name, rest, ok := bytes.Cut(s, []byte(" (Addr: "))
 	if !ok || bytes.IndexByte(name, ' ') >= 0 {

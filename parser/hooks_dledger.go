@@ -17,7 +17,7 @@ func readDLedgerVote(l *line) bool {
 	}
 	l.fill("peer", []byte(v.Get("remoteId").String()))
 	l.fill("term", []byte(v.Get("term").Raw))
-	l.ev.Group = l.p.in.string([]byte(v.Get("group").String()))
+	l.ev.Group = l.p.Names.String([]byte(v.Get("group").String()))
 	if result := v.Get("voteResult").String(); result != "ACCEPT" {
 		l.ev.Symptom.Sign = raftdiag.VoteDenied
 		l.fill("text", []byte(result))
@@ -34,7 +34,7 @@ func readDLedgerInfo(l *line) bool {
 		}
 		switch string(key) {
 		case "group":
-			l.ev.Group = l.p.in.string(value)
+			l.ev.Group = l.p.Names.String(value)
 		case "local":
 			l.fill("self", value)
 		case "remote":

@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 )
 
 // nameDragonboatReplicas makes of a replica's number, n00002 or 2, the word by which its
@@ -13,15 +14,15 @@ func nameDragonboatReplicas(l *line) bool {
 		if c.Name != "replica" {
 			continue
 		}
-		if _, replica := shardAt(c.Value); replica != nil {
+		if _, replica := envelope.ShardAt(c.Value); replica != nil {
 			l.fill("peer", c.Value[1:len(c.Value)-1])
 			continue
 		}
 		number := bytes.TrimPrefix(bytes.Trim(c.Value, "[]() ,"), []byte("n"))
-		if _, w := ascii.ReadUint(number); w == 0 || w != len(number) || l.record.self == nil {
+		if _, w := ascii.ReadUint(number); w == 0 || w != len(number) || l.Record.Self == nil {
 			continue
 		}
-		shard, _, _ := bytes.Cut(l.record.self, []byte(":"))
+		shard, _, _ := bytes.Cut(l.Record.Self, []byte(":"))
 		word := append(bytes.Clone(shard), ':')
 		for i := len(number); i < 5; i++ {
 			word = append(word, '0')
@@ -29,13 +30,13 @@ func nameDragonboatReplicas(l *line) bool {
 		l.fill("peer", append(word, number...))
 	}
 	// The number is the surer word.
-	if y := l.ev.Symptom; len(y.Peer) == 2 && len(l.record.self) > 0 && len(y.Peer[1]) >= 11 && isShardWord(y.Peer[1]) {
+	if y := l.ev.Symptom; len(y.Peer) == 2 && len(l.Record.Self) > 0 && len(y.Peer[1]) >= 11 && isShardWord(y.Peer[1]) {
 		y.Peer[0], y.Peer[1] = y.Peer[1], y.Peer[0]
 	}
 	return true
 }
 
 func isShardWord(w string) bool {
-	shard, replica := shardAt([]byte("[" + w + "]"))
+	shard, replica := envelope.ShardAt([]byte("[" + w + "]"))
 	return shard != nil && len(shard)+len(replica)+1 == len(w)
 }

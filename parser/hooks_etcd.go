@@ -9,22 +9,23 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // readQuotedEtcdError keeps an answer that etcd gave a client. What etcd itself logs is another
 // dialect's.
 func readQuotedEtcdError(l *line) bool {
-	if ascii.HasPrefix(l.msg, "etcd") || ascii.HasPrefix(l.logger, "etcd") {
+	if ascii.HasPrefix(l.Msg, "etcd") || ascii.HasPrefix(l.Logger, "etcd") {
 		return false
 	}
-	if i := bytes.Index(l.msg, []byte("etcdserver: ")); i >= 0 {
-		l.fill("text", l.msg[i:])
+	if i := bytes.Index(l.Msg, []byte("etcdserver: ")); i >= 0 {
+		l.fill("text", l.Msg[i:])
 	}
 	return true
 }
 
 // readAPIServerError reads the errors that Kubernetes' API server gives a client of its own.
-func readAPIServerError(l *line) bool { return l.readEtcdAnswer(l.record.get("err")) }
+func readAPIServerError(l *line) bool { return l.readEtcdAnswer(l.Record.Get("err")) }
 
 // readEtcdAnswer reads what an error says of etcd: no leader, no answer in time, or no
 // connection.
@@ -47,12 +48,12 @@ func (l *line) readEtcdAnswer(err []byte) bool {
 }
 
 // readEtcdEndpoint reads which endpoint a client could not connect to, and why.
-func readEtcdEndpoint(l *line) bool { return l.readUnreachable(l.msg) }
+func readEtcdEndpoint(l *line) bool { return l.readUnreachable(l.Msg) }
 
 func (l *line) readUnreachable(text []byte) bool {
 	addr, err := dialed(text)
 	s := l.ev.Symptom
-	s.Peer, s.Trouble = nil, troubleOf(err)
+	s.Peer, s.Trouble = nil, scan.Trouble(err)
 	return len(addr) > 0 && l.fill("peer", addr) && s.Trouble != raftdiag.Cancelled && s.Trouble != raftdiag.Closed
 }
 
@@ -60,7 +61,7 @@ func (l *line) readUnreachable(text []byte) bool {
 // others know it, and the members that it is told of. One that comes up again
 // names none.
 func readEtcdStart(l *line) bool {
-	initialCluster(l, l.record.get("initial-cluster"))
+	initialCluster(l, l.Record.Get("initial-cluster"))
 	return readEtcdOwnURLs(l)
 }
 
@@ -96,7 +97,7 @@ func initialCluster(l *line, s []byte) {
 func addWords(list []string, urls []byte) []string {
 	for _, w := range bytes.FieldsFunc(urls, func(r rune) bool { return r == ',' || r == '[' || r == ']' || r == '"' || r == ' ' }) {
 		if bytes.Contains(w, []byte("://")) {
-			list = append(list, string(cleanWord(w)))
+			list = append(list, string(scan.CleanWord(w)))
 		}
 	}
 	return list
@@ -112,7 +113,7 @@ func readEtcdOwnURLs(l *line) bool {
 		}
 	}
 	s.Self = kept
-	for _, w := range addWords(nil, l.record.get("initial-advertise-peer-urls")) {
+	for _, w := range addWords(nil, l.Record.Get("initial-advertise-peer-urls")) {
 		if !slices.Contains(s.Self, w) {
 			s.Self = append(s.Self, w)
 		}
@@ -123,12 +124,12 @@ func readEtcdOwnURLs(l *line) bool {
 // readEtcdMember adds the addresses of the member of which a line speaks.
 func readEtcdMember(l *line) bool {
 	s := l.ev.Symptom
-	for _, f := range l.fields {
-		if bytes.HasSuffix(f.key, []byte("is-learner")) && string(f.value) == "true" && s.What == "" {
+	for _, f := range l.Fields {
+		if bytes.HasSuffix(f.Key, []byte("is-learner")) && string(f.Value) == "true" && s.What == "" {
 			s.What = "learner"
 		}
-		if bytes.HasSuffix(f.key, []byte("peer-urls")) || bytes.HasSuffix(f.key, []byte("remote-peer-urls")) {
-			for _, w := range addWords(nil, f.value) {
+		if bytes.HasSuffix(f.Key, []byte("peer-urls")) || bytes.HasSuffix(f.Key, []byte("remote-peer-urls")) {
+			for _, w := range addWords(nil, f.Value) {
 				if !slices.Contains(s.Peer, w) {
 					s.Peer = append(s.Peer, w)
 				}
@@ -147,7 +148,7 @@ func splitURLs(l *line) bool {
 		var words []string
 		for _, w := range *list {
 			for _, one := range bytes.FieldsFunc([]byte(w), func(r rune) bool { return r == ',' || r == ' ' }) {
-				if c := string(cleanWord(one)); c != "" && !slices.Contains(words, c) {
+				if c := string(scan.CleanWord(one)); c != "" && !slices.Contains(words, c) {
 					words = append(words, c)
 				}
 			}
@@ -160,7 +161,7 @@ func splitURLs(l *line) bool {
 // readEtcdRemoval reads the removal of another member, or of the one that speaks.
 func readEtcdRemoval(l *line) bool {
 	y := l.ev.Symptom
-	for _, w := range addWords(nil, l.record.get("removed-remote-peer-urls")) {
+	for _, w := range addWords(nil, l.Record.Get("removed-remote-peer-urls")) {
 		if !slices.Contains(y.Peer, w) {
 			y.Peer = append(y.Peer, w)
 		}
@@ -190,7 +191,7 @@ func convertDecimalIDs(l *line) bool {
 // splitPeerIDs takes a list of ids apart: several are several members.
 func splitPeerIDs(l *line) bool {
 	y := l.ev.Symptom
-	if ids := bytes.FieldsFunc(l.record.get("peer-ids"), func(r rune) bool { return r == ',' || r == ' ' || r == '[' || r == ']' }); len(ids) > 1 {
+	if ids := bytes.FieldsFunc(l.Record.Get("peer-ids"), func(r rune) bool { return r == ',' || r == ' ' || r == '[' || r == ']' }); len(ids) > 1 {
 		y.Peer = nil
 		for _, id := range ids {
 			l.member(false, id)
@@ -210,7 +211,7 @@ func trimMergedNote(l *line) bool {
 
 // markFatalStorageAsDeath takes what storage says at fatal and panic for the process's end.
 func markFatalStorageAsDeath(l *line) bool {
-	if y := l.ev.Symptom; y.Sign == raftdiag.StorageBroken && l.level == raftdiag.Fatal {
+	if y := l.ev.Symptom; y.Sign == raftdiag.StorageBroken && l.Level == raftdiag.Fatal {
 		y.Sign = raftdiag.Died
 	}
 	return true
@@ -219,7 +220,7 @@ func markFatalStorageAsDeath(l *line) bool {
 // readEtcdClockDrift tells a clock that differs from a way that is slow: a drift within
 // the round trip is none.
 func readEtcdClockDrift(l *line) bool {
-	if rtt, ok := readDuration(l.record.get("rtt")); ok && (rtt > l.ev.Duration || rtt > time.Second/2) {
+	if rtt, ok := scan.Duration(l.Record.Get("rtt")); ok && (rtt > l.ev.Duration || rtt > time.Second/2) {
 		l.ev.Symptom.Sign, l.ev.Duration = raftdiag.LinkSlow, rtt
 	}
 	return true
@@ -227,8 +228,8 @@ func readEtcdClockDrift(l *line) bool {
 
 // readEtcdClusterIDs says which two clusters do not match.
 func readEtcdClusterIDs(l *line) bool {
-	theirs, ours := l.record.get("remote-peer-cluster-id"), l.record.get("local-member-cluster-id")
-	if len(theirs) > 0 && len(ours) > 0 && !bytes.Equal(theirs, ours) && len(l.record.get("error")) == 0 {
+	theirs, ours := l.Record.Get("remote-peer-cluster-id"), l.Record.Get("local-member-cluster-id")
+	if len(theirs) > 0 && len(ours) > 0 && !bytes.Equal(theirs, ours) && len(l.Record.Get("error")) == 0 {
 		l.fill("text", slices.Concat([]byte("its cluster is "), theirs, []byte(", ours is "), ours))
 	}
 	return true
@@ -251,7 +252,7 @@ func readEtcdTrace(l *line) bool {
 	if l.ev.Symptom.What == "compact" {
 		return l.markNoise()
 	}
-	steps := l.record.get("steps")
+	steps := l.Record.Get("steps")
 	if len(steps) < 3 {
 		return true
 	}
@@ -262,7 +263,7 @@ func readEtcdTrace(l *line) bool {
 			continue
 		}
 		text, _, _ := bytes.Cut(step[at+len("(duration: "):], []byte(")"))
-		d, ok := readDuration(text)
+		d, ok := scan.Duration(text)
 		if !ok {
 			continue
 		}
@@ -282,7 +283,7 @@ func readEtcdTrace(l *line) bool {
 
 // readEtcdOwnClient reads etcd's own client, as it stands in the same stream: what the
 // servers could not do counts, not that the client did not find one.
-func readEtcdOwnClient(l *line) bool { return l.readEtcdAnswer(l.record.get("error")) || l.markNoise() }
+func readEtcdOwnClient(l *line) bool { return l.readEtcdAnswer(l.Record.Get("error")) || l.markNoise() }
 
 // readEtcdHealth reads why etcd calls itself unhealthy. A list of checks names those
 // that pass as well:
@@ -301,7 +302,7 @@ func readEtcdHealth(l *line) bool {
 		}
 		text = failed
 	}
-	s.Trouble = troubleOf(text)
+	s.Trouble = scan.Trouble(text)
 	text = bytes.ToLower(text)
 	switch {
 	case bytes.Contains(text, []byte("no leader")), bytes.Contains(text, []byte("no_leader")):
@@ -317,4 +318,4 @@ func readEtcdHealth(l *line) bool {
 }
 
 // readEtcdError reads the error beside the message of a client.
-func readEtcdError(l *line) bool { return l.readEtcdAnswer(l.record.get("error")) }
+func readEtcdError(l *line) bool { return l.readEtcdAnswer(l.Record.Get("error")) }

@@ -12,26 +12,26 @@ import (
 
 // readHashicorpNodes reads who is meant by the fields that name nodes.
 func readHashicorpNodes(l *line) bool {
-	for _, f := range l.fields {
-		switch string(f.key) {
+	for _, f := range l.Fields {
+		switch string(f.Key) {
 		case "follower", "node":
-			l.readOwnAddress(f.value)
+			l.readOwnAddress(f.Value)
 		case "leader":
-			if ascii.HasPrefix(f.value, "Node at ") {
-				l.readOwnAddress(f.value)
+			if ascii.HasPrefix(f.Value, "Node at ") {
+				l.readOwnAddress(f.Value)
 			} else if l.ev.Symptom.Sign == raftdiag.RoleTaken { // 1.1 and 1.2
-				l.readServer(f.value)
+				l.readServer(f.Value)
 			}
 		case "peer", "target":
-			l.readServer(f.value)
+			l.readServer(f.Value)
 		case "server-id", "server-addr", "address", "last-leader-id", "last-leader-addr", "last-leader":
-			l.fill("peer", f.value)
+			l.fill("peer", f.Value)
 		case "leader-id", "leader-address":
 			if l.ev.Symptom.Sign == raftdiag.RoleTaken {
-				l.fill("peer", f.value)
+				l.fill("peer", f.Value)
 			}
 		case "servers":
-			l.readServers(f.value)
+			l.readServers(f.Value)
 		}
 	}
 	for _, c := range l.captures {

@@ -10,7 +10,7 @@ import (
 // readKafkaState reads epoch= and leader= out of a state. What follows " from "
 // is the state before.
 func readKafkaState(l *line) bool {
-	text, _, _ := bytes.Cut([]byte(l.msg), []byte(") from "))
+	text, _, _ := bytes.Cut([]byte(l.Msg), []byte(") from "))
 	l.ev.Set &^= raftdiag.HasText
 	number := func(hole string, keys ...string) {
 		for _, key := range keys {
@@ -48,7 +48,7 @@ func readKafkaCandidate(l *line) bool {
 		}
 	}
 	l.ev.Set &^= raftdiag.HasText
-	l.p.say(l.ev, l.get("err"))
+	l.p.SetText(l.ev, l.get("err"))
 	l.ev.Symptom.Trouble = raftdiag.NoTrouble
 	return true
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // natsID is the id by which Raft calls the server of a name: digits of the
@@ -32,7 +33,7 @@ func nameNATSServers(l *line) bool {
 		default:
 			continue
 		}
-		name := cleanWord(c.Value)
+		name := scan.CleanWord(c.Value)
 		if i := bytes.IndexByte(name, '/'); i > 0 { // with its cluster's name
 			name = name[:i]
 		}
@@ -61,16 +62,16 @@ func readNATSRouteError(l *line) bool {
 	case bytes.Contains(text, []byte("duplicate")):
 		y.Sign = raftdiag.IDConflict
 	default:
-		y.Trouble = troubleOf(text)
+		y.Trouble = scan.Trouble(text)
 	}
 	return true
 }
 
 // readDialledAddress reads the address that a server could not connect to.
 func readDialledAddress(l *line) bool {
-	if addr, _ := dialed(l.msg); len(addr) > 0 {
+	if addr, _ := dialed(l.Msg); len(addr) > 0 {
 		l.fill("peer", addr)
-	} else if _, rest, ok := bytes.Cut(l.msg, []byte(`lookup for host "`)); ok {
+	} else if _, rest, ok := bytes.Cut(l.Msg, []byte(`lookup for host "`)); ok {
 		host, _, _ := bytes.Cut(rest, []byte(`"`))
 		l.fill("peer", host)
 	}
@@ -94,7 +95,7 @@ func readNATSVote(l *line) bool {
 		case "lastIndex":
 			l.fill("index", value)
 		case "candidate", "peer":
-			if !bytes.Equal(value, l.record.self) {
+			if !bytes.Equal(value, l.Record.Self) {
 				l.fill("peer", value)
 			}
 		case "granted":

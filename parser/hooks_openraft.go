@@ -35,9 +35,9 @@ var openraftEntry = regexp.MustCompile(`[\[,]((?:T\d+-N\d+|\d+)\.\d+)(?::(?:blan
 
 // lastOpenraftEntry returns the index of the last entry in the list that ends a message. A long list omits entries before it.
 func lastOpenraftEntry(l *line) (last raftdiag.Index, ok bool) {
-	_, list, _ := bytes.Cut(l.msg, []byte("entries"))
+	_, list, _ := bytes.Cut(l.Msg, []byte("entries"))
 	all := openraftEntry.FindAllSubmatch(list, -1)
-	if len(all) == 0 || l.cut || !bytes.HasSuffix(list, []byte("]")) {
+	if len(all) == 0 || l.IsCut || !bytes.HasSuffix(list, []byte("]")) {
 		return 0, false
 	}
 	return openraftIndex(all[len(all)-1][1])
@@ -55,7 +55,7 @@ func readOpenraftAppend(kind raftdiag.Kind) hook {
 		prev, hasPrev := openraftIndex(l.get("prev"))
 		commit, hasCommit := openraftIndex(l.get("committed"))
 		last, hasLast := lastOpenraftEntry(l)
-		if bytes.HasSuffix(l.msg, []byte("entries=[]")) {
+		if bytes.HasSuffix(l.Msg, []byte("entries=[]")) {
 			last, hasLast = prev, true
 		}
 		if !hasFrom || !hasTo || !hasPrev || !hasCommit || !hasLast || last < prev {
@@ -106,7 +106,7 @@ func readOpenraftEntries(l *line) bool {
 	if !hasSelf || !hasLast {
 		return true
 	}
-	if all := openraftMembership.FindAllSubmatch(l.msg, -1); len(all) > 0 {
+	if all := openraftMembership.FindAllSubmatch(l.Msg, -1); len(all) > 0 {
 		var lists [3][]raftdiag.NodeID
 		for i, text := range all[len(all)-1][1:] {
 			for _, m := range openraftMember.FindAllSubmatch(text, -1) {

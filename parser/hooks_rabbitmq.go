@@ -14,7 +14,7 @@ func readRaServers(l *line) bool {
 				return false // a level and a process: the hole took the head of the line
 			}
 			if l.ev.Group == "" {
-				l.ev.Group = l.p.in.string(raGroup(c.Value))
+				l.ev.Group = l.p.Names.String(raGroup(c.Value))
 			}
 		case "other":
 			l.fill("peer", raOther(c.Value))

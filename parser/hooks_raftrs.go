@@ -6,13 +6,14 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // readMembersFrom reads a configuration out of a field.
 func readMembersFrom(key string) hook {
 	return func(l *line) bool {
 		if v := l.get(key); v != nil {
-			if c := configIn(v); c != nil {
+			if c := scan.Config(v); c != nil {
 				l.ev.Config, l.ev.Set = c, l.ev.Set|raftdiag.HasConfig
 			}
 		}
@@ -36,7 +37,7 @@ func nameRegionPeers(l *line) bool {
 	for _, list := range [...][]string{s.Self, s.Peer} {
 		for i, w := range list {
 			if w != "" && ascii.IsDigit(w[0]) {
-				list[i] = l.p.in.string(append([]byte("tikv-peer-"), w...))
+				list[i] = l.p.Names.String(append([]byte("tikv-peer-"), w...))
 			}
 		}
 	}
@@ -48,11 +49,11 @@ func nameRegionPeers(l *line) bool {
 func readRaftRsMessage(l *line) bool {
 	text := l.get("msg")
 	if text == nil { // before 0.6 it stands behind a colon
-		i := bytes.Index(l.msg, []byte(": "))
+		i := bytes.Index(l.Msg, []byte(": "))
 		if i < 0 {
 			return true
 		}
-		text = l.msg[i+2:]
+		text = l.Msg[i+2:]
 	}
 	e := l.ev
 	if len(e.Symptom.Self) == 0 || len(e.Symptom.Peer) == 0 {
@@ -64,7 +65,7 @@ func readRaftRsMessage(l *line) bool {
 		return true
 	}
 	m := raftdiag.Event{Time: e.Time, Writer: e.Writer, Group: e.Group, Kind: raftdiag.Sent, Node: raftdiag.NodeID(from)}
-	if !eraftMessage(text, l.cut, &m) || m.Type == raftdiag.MsgHup || m.Type == raftdiag.MsgBeat {
+	if !eraftMessage(text, l.IsCut, &m) || m.Type == raftdiag.MsgHup || m.Type == raftdiag.MsgBeat {
 		return true
 	}
 	m.From, m.To = raftdiag.NodeID(from), raftdiag.NodeID(to)
@@ -105,23 +106,23 @@ func eraftMessage(s []byte, cut bool, e *raftdiag.Event) bool {
 			if len(value) == 0 {
 				break
 			}
-			if t, ok := messageType(value); ok {
+			if t, ok := scan.MessageType(value); ok {
 				e.Type, e.Set = t, e.Set|raftdiag.HasType
 			}
 		case "term":
-			if setNumber(e, raftdiag.HasTerm, &e.Term, value) && e.Term == 0 {
+			if scan.SetNumber(e, raftdiag.HasTerm, &e.Term, value) && e.Term == 0 {
 				e.Set &^= raftdiag.HasTerm
 			}
 		case "log_term":
-			setNumber(e, raftdiag.HasLogTerm, &e.LogTerm, value)
+			scan.SetNumber(e, raftdiag.HasLogTerm, &e.LogTerm, value)
 		case "index":
-			setNumber(e, raftdiag.HasIndex, &e.Index, value)
+			scan.SetNumber(e, raftdiag.HasIndex, &e.Index, value)
 		case "commit":
-			setNumber(e, raftdiag.HasCommit, &e.Commit, value)
+			scan.SetNumber(e, raftdiag.HasCommit, &e.Commit, value)
 		case "reject":
 			e.Reject = string(value) == "true"
 		case "reject_hint":
-			setNumber(e, raftdiag.HasHint, &e.Hint, value)
+			scan.SetNumber(e, raftdiag.HasHint, &e.Hint, value)
 		case "entries":
 			if !debug {
 				entries++

@@ -22,6 +22,6 @@ func readRedpandaPeer(l *line) bool {
 		}
 	}
 	l.ev.Set &^= raftdiag.HasText
-	l.p.say(l.ev, l.get("err"))
+	l.p.SetText(l.ev, l.get("err"))
 	return true
 }

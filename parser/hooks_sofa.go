@@ -35,6 +35,6 @@ func splitSofaNodes(l *line) bool {
 
 // trimGroupStop takes a sentence's end off a group's name.
 func trimGroupStop(l *line) bool {
-	l.ev.Group = l.p.in.string(bytes.TrimRight([]byte(l.ev.Group), "."))
+	l.ev.Group = l.p.Names.String(bytes.TrimRight([]byte(l.ev.Group), "."))
 	return true
 }

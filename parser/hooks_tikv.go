@@ -126,11 +126,11 @@ func addTiKVStore(l *line) bool {
 		return true
 	}
 	self := s.Self[0][len("tikv-peer-"):]
-	for _, f := range l.fields {
-		if string(f.key) != "region" && string(f.key) != "current region" {
+	for _, f := range l.Fields {
+		if string(f.Key) != "region" && string(f.Key) != "current region" {
 			continue
 		}
-		regionConfig(f.value, func(peer, store uint64) {
+		regionConfig(f.Value, func(peer, store uint64) {
 			if store > 0 && strconv.FormatUint(peer, 10) == self {
 				l.p.fill(l.ev, "self=store-", strconv.AppendUint(nil, store, 10))
 			}

@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 	"github.com/raftdiag/raftdiag/status"
 )
@@ -26,7 +27,7 @@ type block struct {
 	seq   int
 	data  []byte
 	lines int64
-	items []item
+	items []item.Item
 	used  int  // how many items its memory has held; those after hold nothing
 	cut   bool // the last line has no newline
 	last  bool // nothing of the source comes after it
@@ -274,9 +275,9 @@ func (c *countingReader) Read(b []byte) (int, error) {
 
 // parse makes items of the block's lines.
 func (b *block) parse(p *reader) {
-	p.clock.Written, p.clock.Yearless, p.clock.DayOrder = b.src.written(), 0, b.dayOrder
+	p.Clock.Written, p.Clock.Yearless, p.Clock.DayOrder = b.src.written(), 0, b.dayOrder
 	p.versions, b.errorTallies = nil, nil
-	defer func() { b.yearless, b.markers, b.versions = p.clock.Yearless, p.markers, p.versions }()
+	defer func() { b.yearless, b.markers, b.versions = p.Clock.Yearless, p.markers, p.versions }()
 	b.findMarkers(p)
 	p.setting = setting{log: b.log, dayOrder: b.dayOrder, isAtStart: b.offset < markedFrom}
 	if b.src != nil {
@@ -290,7 +291,7 @@ func (b *block) parse(p *reader) {
 			line, rest = rest[:nl], rest[nl+1:]
 		} else {
 			line, rest = rest, nil
-			p.cut = b.cut
+			p.IsCut = b.cut
 		}
 		b.lines++
 		if len(line) > 0 && (line[0] == 0xef || line[0] == 0) { // each of several files may begin with a mark
@@ -306,39 +307,39 @@ func (b *block) parse(p *reader) {
 			continue
 		}
 		if len(line) >= maxLine {
-			line, p.cut = line[:maxLine], true
+			line, p.IsCut = line[:maxLine], true
 			b.capped++
 		}
 		n := len(b.items)
 		it := b.add()
-		it.line = b.lines - 1
-		first := it.line
+		it.Line = b.lines - 1
+		first := it.Line
 		if len(line) >= 9 && (mayContinue(line) || b.export) {
 			whole, lines, taken := p.joinRecord(line, rest)
 			if taken > 0 && isJavaHead(line) {
-				it.line++ // the message stands there
+				it.Line++ // the message stands there
 			}
 			line, rest = whole, rest[taken:]
 			b.lines += lines
 			if taken > 0 && len(rest) == 0 {
-				p.cut = b.cut
+				p.IsCut = b.cut
 			}
 		}
 		if s := p.trimLine(line); p.readMessageLine(s, it) {
-			it.style = p.clock.Style
-			b.keepItems(p, raft, line, it, n)
+			it.Style = p.Clock.Style
+			b.keepItems(p, item.Raft, line, it, n)
 		} else {
 			v := p.readFiltered(s, it)
 			if v.isUnknownError {
-				b.errorTallies = addTally(b.errorTallies, errorTally{v.env, 1, it.line + 1})
+				b.errorTallies = addTally(b.errorTallies, errorTally{v.env, 1, it.Line + 1})
 			}
 			b.keepItems(p, v.outcome, line, it, n)
 		}
-		p.cut = false
+		p.IsCut = false
 		if len(p.strayLines) > 0 {
 			for _, a := range p.strayLines {
 				n, it := len(b.items), b.add()
-				it.line = first + a.line
+				it.Line = first + a.line
 				b.keepItems(p, p.readLine(a.text, it), a.text, it, n)
 			}
 			p.strayLines = p.strayLines[:0]
@@ -347,47 +348,47 @@ func (b *block) parse(p *reader) {
 }
 
 // keepItems keeps what a line gave: its item, which is the nth, and those beside it.
-func (b *block) keepItems(p *reader, got outcome, line []byte, it *item, n int) {
-	first := it.line
+func (b *block) keepItems(p *reader, got item.Outcome, line []byte, it *item.Item, n int) {
+	first := it.Line
 	switch got {
-	case notRaft:
+	case item.NotRaft:
 		b.items = b.items[:n]
-	case unreadable:
-		*it = item{ev: raftdiag.Event{Kind: raftdiag.Garbled, Time: it.ev.Time, Writer: it.ev.Writer, Node: it.ev.Node},
-			line: it.line, env: it.env, dialect: it.dialect, flaw: it.flaw, row: -1}
+	case item.Unreadable:
+		*it = item.Item{Event: raftdiag.Event{Kind: raftdiag.Garbled, Time: it.Event.Time, Writer: it.Event.Writer, Node: it.Event.Node},
+			Line: it.Line, Envelope: it.Envelope, Dialect: it.Dialect, Flaw: it.Flaw, Row: -1}
 		p.garbledText(it, line)
 	}
-	if len(p.extra) > 0 {
-		for i := range p.extra {
-			p.extra[i].line = first
+	if len(p.Extra) > 0 {
+		for i := range p.Extra {
+			p.Extra[i].Line = first
 		}
-		b.items = append(b.items, p.extra...)
+		b.items = append(b.items, p.Extra...)
 		b.used = max(b.used, len(b.items))
-		p.extra = p.extra[:0]
+		p.Extra = p.Extra[:0]
 	}
 }
 
 // add is one more item, which holds nothing. Memory that was never written is not
 // cleared: to look at it before it is written costs two page faults.
-func (b *block) add() *item {
+func (b *block) add() *item.Item {
 	n := len(b.items)
 	if cap(b.items) == 0 {
-		b.items = make([]item, 0, bytes.Count(b.data, []byte{'\n'})+1)
+		b.items = make([]item.Item, 0, bytes.Count(b.data, []byte{'\n'})+1)
 	}
 	if n == cap(b.items) {
-		b.items = append(b.items, item{})
+		b.items = append(b.items, item.Item{})
 	} else {
 		b.items = b.items[:n+1]
 	}
 	it := &b.items[n]
 	if n < b.used {
-		*it = item{}
+		*it = item.Item{}
 	} else {
 		b.used = n + 1
 	}
 	return it
 }
 
-func (p *reader) garbledText(it *item, line []byte) {
+func (p *reader) garbledText(it *item.Item, line []byte) {
 	p.setText(it, bytes.ToValidUTF8(line[:min(len(line), 160)], []byte("?")))
 }

@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // A Damage is what copying took from many lines of a log, and repair cannot bring back.
@@ -58,7 +59,7 @@ func findDamage(data []byte) Damage {
 		switch object := bytes.IndexByte(line, '{'); {
 		case object < 0 && ascii.HasSuffix(line, `"}`) && bytes.Contains(line, []byte(`","`)):
 			openStarts++
-		case object >= 0 && ascii.HasPrefix(line[object:], `{"`) && bytes.Contains(line, []byte(`","`)) && !ascii.HasSuffix(bytes.TrimRight(line, " ,"), "}") && objectLength(line[object:]) == 0:
+		case object >= 0 && ascii.HasPrefix(line[object:], `{"`) && bytes.Contains(line, []byte(`","`)) && !ascii.HasSuffix(bytes.TrimRight(line, " ,"), "}") && scan.ObjectLength(line[object:]) == 0:
 			openEnds++
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
@@ -28,7 +29,7 @@ func findLostHead(first, rest []byte) []byte {
 		}
 		if lost > 0 && isWithinField(line[lost-1]) && hasSameForm(first[:at], line[lost:]) {
 			head := bytes.Clone(line[:lost])
-			if lost == 1 && bytes.IndexByte([]byte(klogs), head[0]) >= 0 && ascii.IsDigit(first[0]) {
+			if lost == 1 && bytes.IndexByte([]byte(envelope.KlogLevels), head[0]) >= 0 && ascii.IsDigit(first[0]) {
 				head[0] = 'I' // the level was of that line only
 			}
 			return head

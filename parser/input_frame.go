@@ -30,7 +30,7 @@ func trimFrame(s []byte) []byte {
 	case between(`"`, `",`):
 		var text string
 		if json.Unmarshal(inner[:len(inner)-1], &text) == nil {
-			s = withSpareCapacity([]byte(text))
+			s = ascii.WithSpareCapacity([]byte(text))
 		}
 	case between("> ", ""):
 		// Transcripts of raft's tests have lines such as "> 1 handling Ready".

@@ -31,7 +31,7 @@ func criTag(line []byte) (tag byte, stream, text int) {
 	if len(line) < 30 || !ascii.IsDigit(line[0]) || line[10] != 'T' {
 		return 0, 0, 0
 	}
-	i := spaceIn(line, 19) // its stamp holds no space
+	i := ascii.IndexSpace(line, 19) // its stamp holds no space
 	if i < 0 || line[i+1] != 's' || !ascii.HasPrefix(line[i:], " stdout ") && !ascii.HasPrefix(line[i:], " stderr ") || len(line) < i+10 {
 		return 0, 0, 0
 	}
@@ -68,19 +68,6 @@ func mayContinue(line []byte) bool {
 		i = 27 + bits.TrailingZeros64(y)/8
 	}
 	return line[i+1] == 's' || x|y == 0
-}
-
-// spaceIn is the place of the first space at or after i, if it is one of the
-// next 32 bytes but for the line's last eight, or -1.
-func spaceIn(line []byte, i int) int {
-	const ones, tops = 0x0101010101010101, 0x8080808080808080
-	for end := i + 32; i < end && i+8 < len(line); i += 8 {
-		x := binary.LittleEndian.Uint64(line[i:]) ^ ' '*ones
-		if m := (x - ones) &^ x & tops; m != 0 {
-			return i + bits.TrailingZeros64(m)/8
-		}
-	}
-	return -1
 }
 
 // dockerSplitSize is where docker begins to cut.
@@ -247,7 +234,7 @@ func (p *reader) keepStrayLine(line []byte, stream, text int, tag byte, at int64
 		last.text, last.open = append(last.text, line[text:]...), tag == 'P'
 		return
 	}
-	kept := cloneWithSpareCapacity(line)
+	kept := ascii.CloneWithSpareCapacity(line)
 	kept[stream+criTagAt] = 'F'
 	p.strayLines = append(p.strayLines, strayLine{kept, at, tag == 'P'})
 }

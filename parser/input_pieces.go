@@ -14,6 +14,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/logpath"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
@@ -37,7 +39,7 @@ type piece struct {
 	src         *source
 	first, last raftdiag.Stamp
 	rank        int             // how reliable the lines with these times are
-	envelopes   []envelope      // of these lines
+	envelopes   []envelope.Kind // of these lines
 	selves      map[string]bool // what its writer calls itself
 	namesFolder bool            // a line contains the name of its directory
 }
@@ -89,7 +91,7 @@ func areNamedForNodes(files []*source) bool {
 func groupByEnvelope(pieces []*piece) (groups [][]*piece) {
 	pieces = slices.DeleteFunc(slices.Clone(pieces), func(x *piece) bool { return x.rank == 0 })
 	slices.SortStableFunc(pieces, func(a, b *piece) int { return cmp.Compare(a.first, b.first) })
-	at := map[envelope]int{}
+	at := map[envelope.Kind]int{}
 	for _, x := range pieces {
 		i := len(groups)
 		for _, env := range x.envelopes {
@@ -213,29 +215,29 @@ func (x *piece) addLines(p *reader, data []byte) {
 	if folder := path.Base(pieceFolder(x.src)); len(folder) > 3 && strings.ContainsAny(folder, "0123456789") && strings.Trim(folder, "0123456789-") != "" {
 		x.namesFolder = x.namesFolder || bytes.Contains(data, []byte(folder))
 	}
-	p.clock.Written, p.skipsFreeform = x.src.written(), true
+	p.Clock.Written, p.skipsFreeform = x.src.written(), true
 	for line := range bytes.Lines(data) {
-		var it item
+		var it item.Item
 		p.readLine(bytes.TrimSuffix(line, []byte{'\n'}), &it)
-		p.extra = p.extra[:0]
-		if y := it.ev.Symptom; y != nil && len(y.Self) > 0 && !isOnEveryHost.MatchString(y.Self[0]) {
+		p.Extra = p.Extra[:0]
+		if y := it.Event.Symptom; y != nil && len(y.Self) > 0 && !isOnEveryHost.MatchString(y.Self[0]) {
 			x.selves[strings.Clone(y.Self[0])] = true
 		}
 		rank := 1
-		if it.env != bare {
+		if it.Envelope != envelope.Bare {
 			rank += 2
 		}
-		if it.guess == stamp.Exact {
+		if it.Guess == stamp.Exact {
 			rank++
 		}
-		if it.ev.Time == raftdiag.NoStamp || rank < x.rank {
+		if it.Event.Time == raftdiag.NoStamp || rank < x.rank {
 			continue
 		}
 		if rank > x.rank {
-			x.rank, x.first, x.envelopes = rank, it.ev.Time, nil
+			x.rank, x.first, x.envelopes = rank, it.Event.Time, nil
 		}
-		if x.last = it.ev.Time; !slices.Contains(x.envelopes, it.env) {
-			x.envelopes = append(x.envelopes, it.env)
+		if x.last = it.Event.Time; !slices.Contains(x.envelopes, it.Envelope) {
+			x.envelopes = append(x.envelopes, it.Envelope)
 		}
 	}
 }

@@ -6,10 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/tidwall/gjson"
-
-	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // repair undoes damage that copying did to a line: a web page escapes it, an office program
@@ -34,7 +32,7 @@ func (p *reader) repair(s []byte) []byte {
 	}
 	if !brace {
 		// no record within
-	} else if i := bytes.Index(out, []byte(`="{\"`)); i >= 0 && objectLength(unescapeOnce(out[i+2:])) == 0 { // a record in a value of logfmt, cut
+	} else if i := bytes.Index(out, []byte(`="{\"`)); i >= 0 && scan.ObjectLength(unescapeOnce(out[i+2:])) == 0 { // a record in a value of logfmt, cut
 		out, p.cutInText = strconv.AppendQuote(bytes.Clone(out[:i+1]), string(closeObject(unescapeOnce(out[i+2:])))), true
 	} else if i := bytes.Index(out, []byte(`{\"`)); i >= 0 { // a text within a text, whose end is missing
 		out = append(bytes.Clone(out[:i]), unescapeOnce(out[i:])...)
@@ -45,10 +43,10 @@ func (p *reader) repair(s []byte) []byte {
 		out = whole
 	}
 	if object := bytes.Index(out, []byte(`{"`)); object >= 0 {
-		if whole := repairObject(out[object:]); whole != nil {
+		if whole := scan.RepairObject(out[object:]); whole != nil {
 			out = append(bytes.Clone(out[:object]), whole...)
 		}
-		if end := objectLength(out[object:]); end == 0 {
+		if end := scan.ObjectLength(out[object:]); end == 0 {
 			out = append(bytes.Clone(out[:object]), closeObject(out[object:])...)
 			p.cutInText = bytes.HasSuffix(out, []byte(`"}`))
 		}
@@ -56,7 +54,7 @@ func (p *reader) repair(s []byte) []byte {
 	if len(out) == len(s) && bytes.Equal(out, s) {
 		return nil
 	}
-	p.repaired = withSpareCapacity(append(p.repaired[:0], out...))
+	p.repaired = ascii.WithSpareCapacity(append(p.repaired[:0], out...))
 	return p.repaired
 }
 
@@ -79,27 +77,6 @@ func removeWikiEscapes(s []byte) []byte {
 			i++
 		}
 		out = append(out, s[i])
-	}
-	return out
-}
-
-// repairObject is an object without what makes it no JSON although nothing is missing: a
-// comma after its last member, and letters in a code page of East Asia, whose second
-// byte may be a backslash. It returns nil for one that shows neither.
-func repairObject(s []byte) []byte {
-	out := bytes.TrimRight(s, " \t\r,")
-	if n := len(out); n > 2 && out[n-1] == '}' {
-		if body := bytes.TrimRight(out[:n-1], " \t"); body[len(body)-1] == ',' {
-			out = append(bytes.Clone(body[:len(body)-1]), '}')
-		}
-	}
-	if !ascii.Valid(out) && !gjson.ValidBytes(out) {
-		if other := intake.WithoutPairs(out); other != nil {
-			out = other
-		}
-	}
-	if len(out) == len(s) && bytes.Equal(out, s) {
-		return nil
 	}
 	return out
 }
@@ -150,27 +127,6 @@ func unescapeOnce(s []byte) []byte {
 		out = append(out, s[i])
 	}
 	return out
-}
-
-// objectLength is the length of the object at the start of s, 0 if it does not end.
-func objectLength(s []byte) int {
-	deep, quoted := 0, false
-	for i := 0; i < len(s); i++ {
-		switch c := s[i]; {
-		case quoted && c == '\\':
-			i++
-		case c == '"':
-			quoted = !quoted
-		case quoted:
-		case c == '{', c == '[':
-			deep++
-		case c == '}', c == ']':
-			if deep--; deep == 0 {
-				return i + 1
-			}
-		}
-	}
-	return 0
 }
 
 // closeObject ends an object that was cut: the last value is kept as far as it goes. Half a

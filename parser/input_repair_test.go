@@ -7,6 +7,9 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // A line is read although its text was damaged on the way.
@@ -30,13 +33,13 @@ func TestDamagedText(t *testing.T) {
 		{"coloured", "\x1b[33m" + line + "\x1b[0m"},
 		{"coloured, within another record", `{"log":"\u001b[33m` + quoted + `\u001b[0m\n","stream":"stderr","time":"2024-05-06T10:11:12.6Z"}`},
 	} {
-		p, it := newReader(), item{}
-		if p.readLine([]byte(c.line), &it) != raft || it.dialect != etcdServer {
+		p, it := newReader(), item.Item{}
+		if p.readLine([]byte(c.line), &it) != item.Raft || it.Dialect != dialect.EtcdServer {
 			t.Errorf("%s: %s\nis not read", c.how, c.line)
 			continue
 		}
-		if got := it.ev.String(); !strings.Contains(got, "3b5c7d9e1f20a4b6") || it.ev.Time.String() != "2024-05-06T10:11:12.5Z" {
-			t.Errorf("%s: %s\ngot %s at %s", c.how, c.line, got, it.ev.Time)
+		if got := it.Event.String(); !strings.Contains(got, "3b5c7d9e1f20a4b6") || it.Event.Time.String() != "2024-05-06T10:11:12.5Z" {
+			t.Errorf("%s: %s\ngot %s at %s", c.how, c.line, got, it.Event.Time)
 		}
 	}
 }
@@ -44,9 +47,9 @@ func TestDamagedText(t *testing.T) {
 // Records whose newlines were lost are all read.
 func TestGluedRecords(t *testing.T) {
 	const line = `{"level":"info","ts":"2024-05-06T10:11:12.5Z","caller":"x/y.go:1","msg":"3b5c7d9e1f20a4b6 became follower at term 7"}`
-	p, it := newReader(), item{}
-	if p.readLine([]byte(line+line+line), &it) != raft || it.dialect != etcdRaft || len(p.extra) != 2 || p.extra[1].dialect != etcdRaft {
-		t.Errorf("got %s and %d more", it.ev.String(), len(p.extra))
+	p, it := newReader(), item.Item{}
+	if p.readLine([]byte(line+line+line), &it) != item.Raft || it.Dialect != dialect.EtcdRaft || len(p.Extra) != 2 || p.Extra[1].Dialect != dialect.EtcdRaft {
+		t.Errorf("got %s and %d more", it.Event.String(), len(p.Extra))
 	}
 }
 
@@ -54,9 +57,9 @@ func TestGluedRecords(t *testing.T) {
 func TestDamagedWords(t *testing.T) {
 	const line = `{"level":"warn","ts":"2024-05-06T10:11:12.5Z","logger":"raft","caller":"raft/raft.go:1","msg":"3b5c7d9e1f20a4b6 stepped down to follower since quorum is not active"}`
 	for _, s := range []string{html.EscapeString(line), strings.ReplaceAll(line, " ", "\u00a0")} {
-		p, it := newReader(), item{}
-		if p.readLine([]byte(s), &it) != raft || it.dialect != etcdRaft || len(p.extra) > 0 {
-			t.Errorf("%s\ngot %s and %d more", s, it.ev.String(), len(p.extra))
+		p, it := newReader(), item.Item{}
+		if p.readLine([]byte(s), &it) != item.Raft || it.Dialect != dialect.EtcdRaft || len(p.Extra) > 0 {
+			t.Errorf("%s\ngot %s and %d more", s, it.Event.String(), len(p.Extra))
 		}
 	}
 }
@@ -65,9 +68,9 @@ func TestDamagedWords(t *testing.T) {
 func TestFramedLines(t *testing.T) {
 	const line = `2024-05-06T10:11:12.500Z [ERROR] raft: failed to heartbeat to: peer=10.3.0.2:8300 error="dial tcp 10.3.0.2:8300: i/o timeout"`
 	read := func(s string) string {
-		var it item
-		newReader().readLine(withSpareCapacity([]byte(s)), &it)
-		return it.ev.String()
+		var it item.Item
+		newReader().readLine(ascii.WithSpareCapacity([]byte(s)), &it)
+		return it.Event.String()
 	}
 	for _, framed := range []string{"│ " + line + "   │", "`" + line + "`", "> " + line, line + "^M", line + ",", "  " + strconv.Quote(line) + ","} {
 		if got, want := read(framed), read(line); got != want || !strings.Contains(got, "10.3.0.2:8300") {
@@ -78,17 +81,17 @@ func TestFramedLines(t *testing.T) {
 
 // Half an id names no node.
 func TestCutID(t *testing.T) {
-	var it item
-	newReader().readLine(withSpareCapacity([]byte(`{"level":"warn","ts":"2024-05-06T10:11:12.5Z","msg":"peer became inactive (message send to peer failed)","peer-id":"3b5c7>`)), &it)
-	if y := it.ev.Symptom; y == nil || y.Sign != raftdiag.LinkDown || len(y.Peer) > 0 {
-		t.Errorf("got %s", it.ev.String())
+	var it item.Item
+	newReader().readLine(ascii.WithSpareCapacity([]byte(`{"level":"warn","ts":"2024-05-06T10:11:12.5Z","msg":"peer became inactive (message send to peer failed)","peer-id":"3b5c7>`)), &it)
+	if y := it.Event.Symptom; y == nil || y.Sign != raftdiag.LinkDown || len(y.Peer) > 0 {
+		t.Errorf("got %s", it.Event.String())
 	}
 }
 
 func TestBlanksBeforeClosingQuote(t *testing.T) {
 	for _, quote := range []string{"`", `"`, "'"} {
 		line := quote + "some words of a table:" + strings.Repeat(" ", 30) + quote
-		if got := newReader().readLine(withSpareCapacity([]byte(line)), &item{}); got != notRaft {
+		if got := newReader().readLine(ascii.WithSpareCapacity([]byte(line)), &item.Item{}); got != item.NotRaft {
 			t.Errorf("%s: %v", line, got)
 		}
 	}

@@ -18,6 +18,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
@@ -61,7 +63,7 @@ type source struct {
 	dayOrder               stamp.DayOrder
 	binary                 int64 // bytes of the start that no text has
 	sniffed                int64
-	formats                [numDialects][numEnvelopes]int64
+	formats                [dialect.Count][envelope.Count]int64
 	alarms                 map[uint16]*alarmCount
 	versions               versions
 	errorTallies           []errorTally

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 const aRow = "Raft log for g-0: last_index=1, committed=0, applied=0, unstable_entries=1\n"
@@ -180,8 +181,8 @@ func TestNumbers(t *testing.T) {
 func TestFormats(t *testing.T) {
 	for _, f := range Formats() {
 		for _, s := range f.Samples {
-			it := item{}
-			if got := newReader().readLine([]byte(s), &it); got != raft {
+			it := item.Item{}
+			if got := newReader().readLine([]byte(s), &it); got != item.Raft {
 				t.Errorf("%s: %q is not read", f.Name, s)
 			}
 		}

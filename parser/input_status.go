@@ -4,6 +4,8 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/status"
 )
 
@@ -25,8 +27,8 @@ func (b *block) readStatusOutput(p *reader, behind int, rest *[]byte) bool {
 	first := b.lines - 1 // from 0
 	for i := range out.Events {
 		it := b.add()
-		it.ev, it.line, it.row, it.dialect = out.Events[i], first+out.Events[i].Pos.Line-1, first, statusOutput
-		it.ev.Pos = raftdiag.Position{}
+		it.Event, it.Line, it.Row, it.Dialect = out.Events[i], first+out.Events[i].Pos.Line-1, first, dialect.Status
+		it.Event.Pos = raftdiag.Position{}
 	}
 	*rest = b.data[from+out.Bytes:]
 	b.lines += int64(out.Lines) - 1
@@ -35,14 +37,14 @@ func (b *block) readStatusOutput(p *reader, behind int, rest *[]byte) bool {
 }
 
 // addStatusOutput gives the lines of a status output their positions, and passes its event on.
-func (r *resolver) addStatusOutput(it *item, at int64) {
+func (r *resolver) addStatusOutput(it *item.Item, at int64) {
 	if r.firstPass {
 		return
 	}
-	e, s := &it.ev, it.ev.Status
+	e, s := &it.Event, it.Event.Status
 	before := at - 1 // lines above the output
-	if it.row >= 0 {
-		before += it.row - it.line
+	if it.Row >= 0 {
+		before += it.Row - it.Line
 	}
 	place := func(line int64) int64 { return r.src.place(before + line) }
 	e.Pos = raftdiag.Position{Source: r.src.name, Line: r.src.place(at)}

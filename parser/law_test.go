@@ -17,6 +17,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // lines are what drawn logs are made of.
@@ -235,15 +236,15 @@ func TestRemembering(t *testing.T) {
 			}
 			behind := rapid.SampledFrom([]string{"", "\n", "\nnext line of the log, 7 words and more of it\n"}).Draw(t, "behind")
 			text := []byte(s + behind)[:len(s)]
-			got, want := item{}, item{}
+			got, want := item.Item{}, item.Item{}
 			fresh := newReader()
-			old.cut = rapid.IntRange(0, 9).Draw(t, "cut") == 0
-			fresh.cut = old.cut
+			old.IsCut = rapid.IntRange(0, 9).Draw(t, "cut") == 0
+			fresh.IsCut = old.IsCut
 			is, should := old.readLine(text, &got), fresh.readLine(text, &want)
-			if is != should || is == raft && !reflect.DeepEqual(got, want) {
+			if is != should || is == item.Raft && !reflect.DeepEqual(got, want) {
 				t.Fatalf("%q: %d, %+v; for a new reader %d, %+v", s, is, got, should, want)
 			}
-			old.extra = old.extra[:0]
+			old.Extra = old.Extra[:0]
 		}
 	})
 }

@@ -9,6 +9,10 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // What follows reads the texts of go.etcd.io/raft's describers, which
@@ -28,110 +32,61 @@ import (
 // and Progress. A line says what it is (a part); what it belongs to, and who
 // says it, is told where the lines come in order (attribute_describe.go).
 
-// A part is what a line is within such a text.
-type textPart uint8
-
-const (
-	noPart       textPart = iota
-	readyHead             // Ready MustSync=true:
-	softState             // Lead:1 State:StateLeader
-	hardState             // HardState Term:1 Vote:1 Commit:2
-	sectionHead           // Entries:, Messages: and their like; row is the section
-	entryPart             // 1/3 EntryNormal "x"
-	messagePart           // 1->2 MsgApp ...; row holds message bits
-	listEnd               // ], the end of a list over several lines
-	snapshotPart          // Snapshot Index:11 Term:1 ConfState:...
-	nodeHead              // > 1 handling Ready; row is the section
-	commandPart           // process-ready 1, in a transcript; row is the section
-	answerRule            // ----, between a command and its answer
-	progressPart          // 1: StateReplicate match=3 next=4
-	tracePart             // the state that a state trace's line prints
-)
-
-// A section is what the lines below a head are.
-type section uint8
-
-const (
-	noSection         section = iota
-	readySection              // a Ready, above its lists
-	entriesSection            // entries to store
-	committedSection          // entries to apply
-	messagesSection           // messages to send
-	receivingSection          // messages that arrive
-	processingSection         // a storage thread's work
-	responsesSection          // what it answers
-	statusSection             // a leader's Progress
-	otherSection
-)
-
-// Bits of a message's item.row.
-const (
-	entriesOpen   = 1 << iota // its entries are on the lines below
-	responsesOpen             // so do its answers, which leave when they are stored
-	toThread                  // it is for a storage thread
-	fromThread                // or from one
-	failing                   // the line says that it was not sent, or not taken
-
-	// Which words announced it; 0 if it is in a list.
-	wordingBits  = 0xffff << wordingShift
-	wordingShift = 16
-)
-
 // readLibraryText reads what go.etcd.io/raft's own printers make: describers' texts,
 // Status, and state traces.
-func (p *reader) readLibraryText(rec *record, it *item) outcome {
-	s := rec.msg
-	if string(rec.get("tag")) == "trace" || s[0] == '{' && mentions(s, `"nid":`) {
-		if got := p.readStateTrace(rec, it); got != notRaft {
+func (p *reader) readLibraryText(rec *envelope.Record, it *item.Item) item.Outcome {
+	s := rec.Msg
+	if string(rec.Get("tag")) == "trace" || s[0] == '{' && scan.Mentions(s, `"nid":`) {
+		if got := p.readStateTrace(rec, it); got != item.NotRaft {
 			return got
 		}
 	}
-	if bytes.IndexByte(s, '"') >= 0 && mentions(s, `"raftState":"State`) {
-		if got := p.statusJSON(rec, s, it); got != notRaft {
+	if bytes.IndexByte(s, '"') >= 0 && scan.Mentions(s, `"raftState":"State`) {
+		if got := p.statusJSON(rec, s, it); got != item.NotRaft {
 			return got
 		}
 	}
 	got := p.readDescribed(rec, it)
-	if got == notRaft {
-		it.part, it.row = noPart, -1
+	if got == item.NotRaft {
+		it.Part, it.Row = item.NoPart, -1
 	}
 	return got
 }
 
 // readShortPart reads the lines of a describer's text that are shorter than any
 // other dialect's.
-func (p *reader) readShortPart(s []byte, it *item) outcome {
+func (p *reader) readShortPart(s []byte, it *item.Item) item.Outcome {
 	s = bytes.TrimLeft(s, " \t")
-	if len(s) == 0 || p.describedPart(s, it) != raft {
-		return notRaft
+	if len(s) == 0 || p.describedPart(s, it) != item.Raft {
+		return item.NotRaft
 	}
-	it.dialect = describe
-	return raft
+	it.Dialect = dialect.Describe
+	return item.Raft
 }
 
 // readDescribed reads a record whose message, or one of whose fields, is such a
 // text.
-func (p *reader) readDescribed(rec *record, it *item) outcome {
-	s := rec.msg
+func (p *reader) readDescribed(rec *envelope.Record, it *item.Item) item.Outcome {
+	s := rec.Msg
 	if len(s) == 0 {
-		return notRaft
+		return item.NotRaft
 	}
 	if i := bytes.IndexByte(s, '\n'); i >= 0 && isDescribed(s) {
 		return p.describeLines(rec, s, it)
 	}
 	got := p.describeLine(rec, s, it)
-	if got == notRaft {
-		for i := range rec.fields {
-			f := &rec.fields[i]
-			if len(f.value) < len("-> Msg") {
+	if got == item.NotRaft {
+		for i := range rec.Fields {
+			f := &rec.Fields[i]
+			if len(f.Value) < len("-> Msg") {
 				continue // nothing of a describer is as short
 			}
-			if bytes.IndexByte(f.value, '\n') >= 0 && isDescribed(f.value) {
-				return p.describeLines(rec, f.value, it)
+			if bytes.IndexByte(f.Value, '\n') >= 0 && isDescribed(f.Value) {
+				return p.describeLines(rec, f.Value, it)
 			}
-			if bytes.Contains(f.value, arrowText) && bytes.Contains(f.value, msgText) || bytes.Contains(f.value, mustSync) {
-				whole := append(append(append(p.join[:0], s...), ' '), f.key...)
-				p.join = append(append(whole, ' '), f.value...)
+			if bytes.Contains(f.Value, arrowText) && bytes.Contains(f.Value, msgText) || bytes.Contains(f.Value, mustSync) {
+				whole := append(append(append(p.join[:0], s...), ' '), f.Key...)
+				p.join = append(append(whole, ' '), f.Value...)
 				got = p.describeLine(rec, p.join, it)
 				break
 			}
@@ -153,9 +108,9 @@ func isDescribed(s []byte) bool {
 }
 
 // describeLines reads a text over several lines that one record holds whole.
-func (p *reader) describeLines(rec *record, s []byte, it *item) outcome {
+func (p *reader) describeLines(rec *envelope.Record, s []byte, it *item.Item) item.Outcome {
 	s = bytes.Clone(s)
-	var ready *item
+	var ready *item.Item
 	var counts [numLists]uint64
 	list, nested := noList, 0
 	first := true
@@ -163,53 +118,53 @@ func (p *reader) describeLines(rec *record, s []byte, it *item) outcome {
 		line, rest, _ := bytes.Cut(s, []byte("\n"))
 		s = rest
 		line = bytes.TrimSpace(line)
-		var x item
-		x.row = -1
-		if len(line) == 0 || p.describeLine(rec, line, &x) != raft {
+		var x item.Item
+		x.Row = -1
+		if len(line) == 0 || p.describeLine(rec, line, &x) != item.Raft {
 			continue
 		}
 		to := it
 		if !first {
-			p.extra = append(p.extra, x)
-			to = &p.extra[len(p.extra)-1]
+			p.Extra = append(p.Extra, x)
+			to = &p.Extra[len(p.Extra)-1]
 		} else {
-			line, thread := it.line, it.thread
+			line, thread := it.Line, it.Thread
 			*it = x
-			it.line, it.thread = line, thread
+			it.Line, it.Thread = line, thread
 			first = false
 		}
 		switch {
-		case to.part == readyHead:
+		case to.Part == item.ReadyHead:
 			ready = to
 			if to != it {
 				ready = nil // it moves when more is appended; only a record's first line is counted
 			}
 			list = noList
-		case to.part == sectionHead:
-			list = listOf[section(to.row)]
-		case to.part == listEnd:
+		case to.Part == item.SectionHead:
+			list = listOf[item.Section(to.Row)]
+		case to.Part == item.ListEnd:
 			nested = 0
-		case to.part == messagePart && nested == 0:
-			if to.row&(entriesOpen|responsesOpen) != 0 {
+		case to.Part == item.MessagePart && nested == 0:
+			if to.Row&(item.EntriesOpen|item.ResponsesOpen) != 0 {
 				nested = 1
 			}
-			if to.row&(toThread|fromThread) == 0 {
+			if to.Row&(item.ToThread|item.FromThread) == 0 {
 				counts[messageList]++
 			}
-		case to.part == entryPart && nested == 0:
+		case to.Part == item.EntryPart && nested == 0:
 			counts[list]++
 		}
 	}
 	if first {
-		return notRaft
+		return item.NotRaft
 	}
 	if ready != nil {
 		// The text is whole: what it does not list is not there.
-		e := &ready.ev
+		e := &ready.Event
 		e.Entries, e.Count, e.Immediate = counts[entryList], counts[commitList], counts[messageList]
 		e.Set |= raftdiag.HasEntries | raftdiag.HasCount | raftdiag.HasImmediate
 	}
-	return raft
+	return item.Raft
 }
 
 const (
@@ -220,95 +175,95 @@ const (
 	numLists
 )
 
-var listOf = map[section]int{entriesSection: entryList, committedSection: commitList}
+var listOf = map[item.Section]int{item.EntriesSection: entryList, item.CommittedSection: commitList}
 
 // describeLine reads one line of such a text.
-func (p *reader) describeLine(rec *record, s []byte, it *item) outcome {
+func (p *reader) describeLine(rec *envelope.Record, s []byte, it *item.Item) item.Outcome {
 	got := p.describedPart(s, it)
-	if got == notRaft {
+	if got == item.NotRaft {
 		got = p.describedMessage(rec, s, it)
 	}
-	if got == raft {
-		e := &it.ev
-		e.Time, e.Writer = rec.time, rec.writer
-		it.dialect, it.env = describe, rec.env
+	if got == item.Raft {
+		e := &it.Event
+		e.Time, e.Writer = rec.Time, rec.Writer
+		it.Dialect, it.Envelope = dialect.Describe, rec.Envelope
 		p.describedGroup(rec, e)
 	}
 	return got
 }
 
 // describedGroup takes the group that a record names beside its message.
-func (p *reader) describedGroup(rec *record, e *raftdiag.Event) {
-	if len(rec.group) > 0 {
-		e.Group = p.in.string(rec.group)
+func (p *reader) describedGroup(rec *envelope.Record, e *raftdiag.Event) {
+	if len(rec.Group) > 0 {
+		e.Group = p.Names.String(rec.Group)
 		return
 	}
-	for i := range rec.fields {
-		switch f := &rec.fields[i]; string(f.key) {
+	for i := range rec.Fields {
+		switch f := &rec.Fields[i]; string(f.Key) {
 		case "group", "group_id", "groupID", "group-id", "raft_group", "raftGroup", "shard", "shard_id", "shard-id", "region", "region_id", "region-id", "range_id", "rangeID", "channel", "partition":
-			if len(f.value) > 0 && len(f.value) < 256 {
-				e.Group = p.in.string(f.value)
+			if len(f.Value) > 0 && len(f.Value) < 256 {
+				e.Group = p.Names.String(f.Value)
 				return
 			}
 		}
 	}
 }
 
-var sectionTexts = map[string]section{
-	"Entries:": entriesSection, "CommittedEntries:": committedSection, "Messages:": messagesSection,
-	"Processing:": processingSection, "Responses:": responsesSection,
+var sectionTexts = map[string]item.Section{
+	"Entries:": item.EntriesSection, "CommittedEntries:": item.CommittedSection, "Messages:": item.MessagesSection,
+	"Processing:": item.ProcessingSection, "Responses:": item.ResponsesSection,
 }
 
 // describedPart reads the lines around messages.
-func (p *reader) describedPart(s []byte, it *item) outcome {
-	e := &it.ev
-	is := func(part textPart, sec section) outcome {
-		it.part, it.row = part, int64(sec)
-		return raft
+func (p *reader) describedPart(s []byte, it *item.Item) item.Outcome {
+	e := &it.Event
+	is := func(part item.Part, sec item.Section) item.Outcome {
+		it.Part, it.Row = part, int64(sec)
+		return item.Raft
 	}
 	switch c := s[0]; {
 	case c == ']':
 		if len(s) == 1 {
-			return is(listEnd, noSection)
+			return is(item.ListEnd, item.NoSection)
 		}
 		if string(s) == "] Responses:[" {
-			it.part, it.row = listEnd, responsesOpen
-			return raft
+			it.Part, it.Row = item.ListEnd, item.ResponsesOpen
+			return item.Raft
 		}
-		return notRaft
+		return item.NotRaft
 	case c == '-':
 		if string(s) == "----" {
-			return is(answerRule, noSection)
+			return is(item.AnswerRule, item.NoSection)
 		}
-		return notRaft
+		return item.NotRaft
 	case c == '>':
 		if !ascii.HasPrefix(s, "> ") {
-			return notRaft
+			return item.NotRaft
 		}
 		n, w := ascii.ReadUint(s[2:])
 		if w == 0 {
-			return notRaft
+			return item.NotRaft
 		}
-		sec := noSection
+		sec := item.NoSection
 		switch string(s[2+w:]) {
 		case " handling Ready":
-			sec = readySection
+			sec = item.ReadySection
 		case " receiving messages":
-			sec = receivingSection
+			sec = item.ReceivingSection
 		case " processing append thread", " processing apply thread":
-			sec = otherSection
+			sec = item.OtherSection
 		default:
-			return notRaft
+			return item.NotRaft
 		}
 		e.Node = raftdiag.NodeID(n)
-		return is(nodeHead, sec)
+		return is(item.NodeHead, sec)
 	case c == '<':
 		if string(s) == "<empty Ready>" {
-			return is(sectionHead, otherSection)
+			return is(item.SectionHead, item.OtherSection)
 		}
-		return notRaft
+		return item.NotRaft
 	case ascii.IsDigit(c):
-		if got := p.describedEntry(s, it); got != notRaft {
+		if got := p.describedEntry(s, it); got != item.NotRaft {
 			return got
 		}
 		return p.describedProgress(s, it)
@@ -325,37 +280,37 @@ func (p *reader) describedPart(s []byte, it *item) outcome {
 			return p.describedSnapshot(s, it)
 		}
 	case c == 'E' || c == 'C' || c == 'M' || c == 'P' || c == 'R':
-		if sec := sectionTexts[string(s)]; sec != noSection {
-			return is(sectionHead, sec)
+		if sec := sectionTexts[string(s)]; sec != item.NoSection {
+			return is(item.SectionHead, sec)
 		}
 		if ascii.HasPrefix(s, "ReadStates [{") {
-			return is(sectionHead, otherSection)
+			return is(item.SectionHead, item.OtherSection)
 		}
 	case c == 'p' || c == 'd' || c == 's':
 		for _, cmd := range [...]struct {
 			text string
-			sec  section
-		}{{"process-ready ", readySection}, {"deliver-msgs ", receivingSection}, {"status ", statusSection}} {
+			sec  item.Section
+		}{{"process-ready ", item.ReadySection}, {"deliver-msgs ", item.ReceivingSection}, {"status ", item.StatusSection}} {
 			if !ascii.HasPrefix(s, cmd.text) {
 				continue
 			}
 			words := s[len(cmd.text):]
 			if n, ok := ascii.ParseUint(words); ok {
 				e.Node = raftdiag.NodeID(n)
-			} else if cmd.sec != receivingSection {
-				return notRaft
+			} else if cmd.sec != item.ReceivingSection {
+				return item.NotRaft
 			}
-			return is(commandPart, cmd.sec)
+			return is(item.CommandPart, cmd.sec)
 		}
 	}
 	if bytes.IndexByte(s, ':') < 0 {
-		return notRaft
+		return item.NotRaft
 	}
 	if at := bytes.Index(s, mustSync); at >= 0 {
 		rest := s[at+len(mustSync):]
 		if ascii.HasPrefix(rest, "true:") || ascii.HasPrefix(rest, "false:") {
 			e.Kind = raftdiag.Ready
-			return is(readyHead, readySection)
+			return is(item.ReadyHead, item.ReadySection)
 		}
 	}
 	if at := bytes.Index(s, []byte("Term:")); at > 0 && at < 200 && bytes.Contains(s[at:], []byte(" Commit:")) && announcesHardState(s[:at]) {
@@ -370,7 +325,7 @@ func (p *reader) describedPart(s []byte, it *item) outcome {
 			return p.describedProgress(s[n:], it)
 		}
 	}
-	return notRaft
+	return item.NotRaft
 }
 
 // announcesHardState reports whether words announce a HardState.
@@ -379,21 +334,21 @@ func announcesHardState(s []byte) bool {
 	return bytes.Contains(l, []byte("hardstate")) || bytes.Contains(l, []byte("hard state")) || bytes.Contains(l, []byte("hard_state"))
 }
 
-func (p *reader) describedSoft(s []byte, at int, it *item) outcome {
+func (p *reader) describedSoft(s []byte, at int, it *item.Item) item.Outcome {
 	lead, ok := ascii.ParseUint(s[len("Lead:"):at])
 	role, known := raftdiag.RoleByName(string(s[at+len(" State:"):]))
 	if !ok || !known {
-		return notRaft
+		return item.NotRaft
 	}
-	e := &it.ev
+	e := &it.Event
 	e.Kind, e.Lead, e.Role, e.Set = raftdiag.State, raftdiag.NodeID(lead), role, raftdiag.HasLead|raftdiag.HasRole
-	it.part = softState
-	return raft
+	it.Part = item.SoftState
+	return item.Raft
 }
 
 // describedHard reads "Term:1 Vote:1 Commit:2".
-func (p *reader) describedHard(s []byte, it *item) outcome {
-	e := &it.ev
+func (p *reader) describedHard(s []byte, it *item.Item) item.Outcome {
+	e := &it.Event
 	for _, f := range bytes.Fields(s) {
 		key, val, ok := bytes.Cut(f, []byte(":"))
 		n, isNumber := ascii.ParseUint(val)
@@ -411,55 +366,55 @@ func (p *reader) describedHard(s []byte, it *item) outcome {
 	}
 	if !e.Has(raftdiag.HasTerm | raftdiag.HasCommit) {
 		*e = raftdiag.Event{}
-		return notRaft
+		return item.NotRaft
 	}
 	e.Kind, e.Set = raftdiag.State, e.Set|raftdiag.HasVote
-	it.part = hardState
-	return raft
+	it.Part = item.HardState
+	return item.Raft
 }
 
 // describedSnapshot reads "Index:11 Term:1 ConfState:Voters:[1 2 3] ...".
-func (p *reader) describedSnapshot(s []byte, it *item) outcome {
-	e := &it.ev
+func (p *reader) describedSnapshot(s []byte, it *item.Item) item.Outcome {
+	e := &it.Event
 	at := bytes.Index(s, []byte("Index:"))
 	index, w := ascii.ReadUint(s[at+len("Index:"):])
 	rest := s[at+len("Index:")+w:]
 	if w == 0 || !ascii.HasPrefix(rest, " Term:") {
-		return notRaft
+		return item.NotRaft
 	}
 	term, w := ascii.ReadUint(rest[len(" Term:"):])
 	if w == 0 {
-		return notRaft
+		return item.NotRaft
 	}
 	e.Kind, e.Index, e.Term, e.Set = raftdiag.SnapshotReceived, raftdiag.Index(index), raftdiag.Term(term), raftdiag.HasIndex|raftdiag.HasTerm
 	if at := bytes.Index(rest, []byte("ConfState:")); at >= 0 {
 		rest = rest[at:]
 		c := &raftdiag.Config{
-			Voters: listAfter(rest, "ConfState:Voters:"), VotersOutgoing: listAfter(rest, "VotersOutgoing:"), Learners: listAfter(rest, "Learners:"),
-			LearnersNext: listAfter(rest, "LearnersNext:"), AutoLeave: bytes.Contains(rest, []byte("AutoLeave:true")),
+			Voters: scan.IDsAfter(rest, "ConfState:Voters:"), VotersOutgoing: scan.IDsAfter(rest, "VotersOutgoing:"), Learners: scan.IDsAfter(rest, "Learners:"),
+			LearnersNext: scan.IDsAfter(rest, "LearnersNext:"), AutoLeave: bytes.Contains(rest, []byte("AutoLeave:true")),
 		}
 		if len(c.Voters) > 0 {
 			e.Config = c
 		}
 	}
-	it.part = snapshotPart
-	return raft
+	it.Part = item.SnapshotPart
+	return item.Raft
 }
 
 // describedEntry reads `1/3 EntryNormal "x"`.
-func (p *reader) describedEntry(s []byte, it *item) outcome {
+func (p *reader) describedEntry(s []byte, it *item.Item) item.Outcome {
 	term, index, kind, rest, ok := entryAt(s)
 	if !ok {
-		return notRaft
+		return item.NotRaft
 	}
-	e := &it.ev
+	e := &it.Event
 	e.Kind, e.Term, e.Index, e.EntryType = raftdiag.EntryCommitted, term, index, kind
 	e.Set = raftdiag.HasTerm | raftdiag.HasIndex | raftdiag.HasEntryType
-	it.part, it.row = entryPart, int64(len(rest))
+	it.Part, it.Row = item.EntryPart, int64(len(rest))
 	if string(rest) == ` ""` || len(rest) == 0 {
-		it.row = 0
+		it.Row = 0
 	}
-	return raft
+	return item.Raft
 }
 
 // entryAt reads the head of an entry: 1/3 EntryNormal.
@@ -483,17 +438,17 @@ func entryAt(s []byte) (term raftdiag.Term, index raftdiag.Index, kind raftdiag.
 }
 
 // describedProgress reads "1: StateReplicate match=3 next=4 paused inflight=2[full]".
-func (p *reader) describedProgress(s []byte, it *item) outcome {
+func (p *reader) describedProgress(s []byte, it *item.Item) item.Outcome {
 	peer, w := ascii.ReadUint(s)
 	if w == 0 || !ascii.HasPrefix(s[w:], ": State") {
-		return notRaft
+		return item.NotRaft
 	}
 	words := bytes.Fields(s[w+2:])
 	state, ok := raftdiag.ProgressStateByName(string(words[0]))
 	if !ok {
-		return notRaft
+		return item.NotRaft
 	}
-	e := &it.ev
+	e := &it.Event
 	x := &e.Progress
 	x.Peer, x.State, x.RecentActive = raftdiag.NodeID(peer), state, true
 	e.Set = raftdiag.HasPeer | raftdiag.HasProgressState | raftdiag.HasPaused | raftdiag.HasRecentActive | raftdiag.HasLearner | raftdiag.HasInflight | raftdiag.HasPendingSnapshot
@@ -523,37 +478,37 @@ func (p *reader) describedProgress(s []byte, it *item) outcome {
 	}
 	if !e.Has(raftdiag.HasMatch | raftdiag.HasNext) {
 		*e = raftdiag.Event{}
-		return notRaft
+		return item.NotRaft
 	}
-	e.Kind, it.part = raftdiag.ProgressRow, progressPart
-	return raft
+	e.Kind, it.Part = raftdiag.ProgressRow, item.ProgressPart
+	return item.Raft
 }
 
 // describedMessage finds a message in the line, and its direction in the words
 // before it.
-func (p *reader) describedMessage(rec *record, s []byte, it *item) outcome {
+func (p *reader) describedMessage(rec *envelope.Record, s []byte, it *item.Item) item.Outcome {
 	if bytes.IndexByte(s, 'M') < 0 && bytes.IndexByte(s, '{') < 0 {
-		return notRaft
+		return item.NotRaft
 	}
 	from, to, before, rest, ok := p.describedTargets(s, it)
 	if !ok {
 		var got bool
 		if before, rest, got = p.printedMessage(s, it); !got {
-			return notRaft
+			return item.NotRaft
 		}
 	} else if rest, ok = p.describedFields(rest, it); !ok {
-		it.ev = raftdiag.Event{}
-		it.row = -1
-		return notRaft
+		it.Event = raftdiag.Event{}
+		it.Row = -1
+		return item.NotRaft
 	}
-	e := &it.ev
-	it.part = messagePart
+	e := &it.Event
+	it.Part = item.MessagePart
 	way, failed, word := directionOf(before)
 	if way == noDirection {
-		for i := range rec.fields {
-			switch f := &rec.fields[i]; string(f.key) {
+		for i := range rec.Fields {
+			switch f := &rec.Fields[i]; string(f.Key) {
 			case "direction", "dir", "op", "action", "event", "type":
-				if w, _, x := directionOf(append(bytes.Clone(f.value), ' ')); w != noDirection {
+				if w, _, x := directionOf(append(bytes.Clone(f.Value), ' ')); w != noDirection {
 					way, word = w, x
 				}
 			}
@@ -566,32 +521,32 @@ func (p *reader) describedMessage(rec *record, s []byte, it *item) outcome {
 		e.Kind = raftdiag.Received
 	}
 	for _, c := range []byte(word) {
-		it.row = it.row&^wordingBits | (it.row>>wordingShift*31+int64(c)+1)<<wordingShift&wordingBits
+		it.Row = it.Row&^item.WordingBits | (it.Row>>item.WordingShift*31+int64(c)+1)<<item.WordingShift&item.WordingBits
 	}
 	if failed {
-		it.row |= failing
+		it.Row |= item.Failing
 		p.setSendFailure(rec, e, before, rest)
 	}
 	// A field that names the node as the message does is the logging node.
-	for i := range rec.fields {
-		switch f := &rec.fields[i]; string(f.key) {
+	for i := range rec.Fields {
+		switch f := &rec.Fields[i]; string(f.Key) {
 		case "node", "node_id", "nodeID", "nodeId", "node-id", "id", "self", "local", "raft_id", "member":
 			switch {
-			case len(f.value) > 0 && string(f.value) == string(from):
+			case len(f.Value) > 0 && string(f.Value) == string(from):
 				e.Node = e.From
-			case len(f.value) > 0 && string(f.value) == string(to):
+			case len(f.Value) > 0 && string(f.Value) == string(to):
 				e.Node = e.To
 			}
 		}
 	}
-	return raft
+	return item.Raft
 }
 
 // setSendFailure makes the event of a message that did not go its way.
-func (p *reader) setSendFailure(rec *record, e *raftdiag.Event, before, after []byte) {
-	text := rec.get("error")
+func (p *reader) setSendFailure(rec *envelope.Record, e *raftdiag.Event, before, after []byte) {
+	text := rec.Get("error")
 	if text == nil {
-		text = rec.get("err")
+		text = rec.Get("err")
 	}
 	if text == nil {
 		text = bytes.Trim(after, " :;,-")
@@ -606,13 +561,13 @@ func (p *reader) setSendFailure(rec *record, e *raftdiag.Event, before, after []
 		e.Kind = raftdiag.StepFailed
 	}
 	if len(text) > 0 {
-		e.Text, e.Set = p.in.string(bytes.ToValidUTF8(text[:min(len(text), maxText)], []byte("?"))), e.Set|raftdiag.HasText
+		e.Text, e.Set = p.Names.String(bytes.ToValidUTF8(text[:min(len(text), maxText)], []byte("?"))), e.Set|raftdiag.HasText
 	}
 }
 
 // describedTargets finds "1->2 Msg" and returns the two words as printed, what
 // is in front, and what follows from the type on.
-func (p *reader) describedTargets(s []byte, it *item) (from, to, before, rest []byte, ok bool) {
+func (p *reader) describedTargets(s []byte, it *item.Item) (from, to, before, rest []byte, ok bool) {
 	base := 0
 	for range 8 {
 		at := bytes.Index(s[base:], arrowText)
@@ -632,18 +587,18 @@ func (p *reader) describedTargets(s []byte, it *item) (from, to, before, rest []
 		if n == at || m == base || !ascii.HasPrefix(s[m:], " Msg") {
 			continue
 		}
-		e := &it.ev
+		e := &it.Event
 		a, aThread, ok1 := target(s[n:at])
 		b, bThread, ok2 := target(s[base:m])
 		if !ok1 || !ok2 {
 			continue
 		}
-		it.row = 0
+		it.Row = 0
 		if aThread {
-			it.row |= fromThread
+			it.Row |= item.FromThread
 		}
 		if bThread {
-			it.row |= toThread
+			it.Row |= item.ToThread
 		}
 		e.From, e.To = a, b
 		e.Set |= raftdiag.HasFrom | raftdiag.HasTo
@@ -664,14 +619,14 @@ func target(w []byte) (id raftdiag.NodeID, thread, ok bool) {
 	case "AppendThread", "ApplyThread":
 		return 0, true, true
 	}
-	n, width := hexAt(w)
+	n, width := ascii.ReadHex(w)
 	return raftdiag.NodeID(n), false, width > 0 && width == len(w)
 }
 
 // describedFields reads a message from its type on: "MsgApp Term:1 Log:1/2
 // Commit:2 Entries:[...]". What is not printed is 0.
-func (p *reader) describedFields(s []byte, it *item) (rest []byte, ok bool) {
-	e := &it.ev
+func (p *reader) describedFields(s []byte, it *item.Item) (rest []byte, ok bool) {
+	e := &it.Event
 	n := bytes.IndexByte(s, ' ')
 	if n < 0 {
 		return nil, false
@@ -716,20 +671,20 @@ func (p *reader) describedFields(s []byte, it *item) (rest []byte, ok bool) {
 	if ascii.HasPrefix(s, " Entries:[") {
 		s = s[len(" Entries:["):]
 		if len(bytes.TrimSpace(s)) == 0 {
-			it.row |= entriesOpen
+			it.Row |= item.EntriesOpen
 			return nil, true
 		}
-		s = p.listedEntries(s, e, it.row&(toThread|fromThread) != 0)
+		s = p.listedEntries(s, e, it.Row&(item.ToThread|item.FromThread) != 0)
 	}
 	if ascii.HasPrefix(s, " Snapshot: Index:") {
-		var x item
-		if p.describedSnapshot(s[1:], &x) == raft {
-			e.Snapshot, e.Set = x.ev.Index, e.Set|raftdiag.HasSnapshot
+		var x item.Item
+		if p.describedSnapshot(s[1:], &x) == item.Raft {
+			e.Snapshot, e.Set = x.Event.Index, e.Set|raftdiag.HasSnapshot
 		}
 		s = nil
 	}
 	if ascii.HasPrefix(s, " Responses:[") {
-		it.row |= responsesOpen
+		it.Row |= item.ResponsesOpen
 		s = nil
 	}
 	return s, true
@@ -860,7 +815,7 @@ func directionOf(before []byte) (way direction, failed bool, by string) {
 //
 //	{Type:MsgApp To:1 From:2 Term:3 LogTerm:2 Index:11 Entries:[] Commit:0 ...}
 //	type:MsgApp to:2 from:1 term:3 logTerm:2 index:10 entries:<Term:3 ... > commit:9
-func (p *reader) printedMessage(s []byte, it *item) (before, after []byte, ok bool) {
+func (p *reader) printedMessage(s []byte, it *item.Item) (before, after []byte, ok bool) {
 	at := -1
 	for _, opening := range [...]string{"{Type:Msg", "type:Msg"} {
 		if at = bytes.Index(s, []byte(opening)); at >= 0 {
@@ -870,7 +825,7 @@ func (p *reader) printedMessage(s []byte, it *item) (before, after []byte, ok bo
 	if at < 0 {
 		return p.messageJSON(s, it)
 	}
-	e := &it.ev
+	e := &it.Event
 	braced := s[at] == '{'
 	// String leaves out what is 0; %+v prints all.
 	e.Set = raftdiag.HasTerm | raftdiag.HasLogTerm | raftdiag.HasIndex | raftdiag.HasCommit | raftdiag.HasReject | raftdiag.HasEntries
@@ -909,20 +864,20 @@ func (p *reader) printedMessage(s []byte, it *item) (before, after []byte, ok bo
 		*e = raftdiag.Event{}
 		return nil, nil, false
 	}
-	it.row = 0
+	it.Row = 0
 	markThreads(it)
 	return before, rest, true
 }
 
 // markThreads marks the storage threads among a message's ends by their numbers.
-func markThreads(it *item) {
+func markThreads(it *item.Item) {
 	const appendThread, applyThread = 1<<64 - 1, 1<<64 - 2
-	e := &it.ev
+	e := &it.Event
 	if e.From >= applyThread {
-		e.From, it.row = 0, it.row|fromThread
+		e.From, it.Row = 0, it.Row|item.FromThread
 	}
 	if e.To >= applyThread && e.To <= appendThread {
-		e.To, it.row = 0, it.row|toThread
+		e.To, it.Row = 0, it.Row|item.ToThread
 	}
 }
 
@@ -1018,7 +973,7 @@ func valueEnd(s []byte) (int, bool) {
 
 // messageJSON reads a message as encoding/json writes it:
 // {"type":3,"to":2,"from":1,"term":3,"logTerm":2,"index":10,"entries":[...]}.
-func (p *reader) messageJSON(s []byte, it *item) (before, after []byte, ok bool) {
+func (p *reader) messageJSON(s []byte, it *item.Item) (before, after []byte, ok bool) {
 	at := bytes.Index(s, []byte(`{"type":`))
 	if at < 0 || !bytes.Contains(s[at:], []byte(`"from":`)) || !bytes.Contains(s[at:], []byte(`"to":`)) {
 		return nil, nil, false
@@ -1028,7 +983,7 @@ func (p *reader) messageJSON(s []byte, it *item) (before, after []byte, ok bool)
 		return nil, nil, false
 	}
 	t, from, to := v.Get("type"), v.Get("from"), v.Get("to")
-	e := &it.ev
+	e := &it.Event
 	kind, known := raftdiag.MessageTypeByName(t.String())
 	if !known || from.Type != gjson.Number || to.Type != gjson.Number || !v.Get("logTerm").Exists() && !v.Get("term").Exists() {
 		return nil, nil, false
@@ -1052,7 +1007,7 @@ func (p *reader) messageJSON(s []byte, it *item) (before, after []byte, ok bool)
 	if n := v.Get("snapshot.metadata.index").Uint(); n > 0 {
 		e.Snapshot, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasSnapshot
 	}
-	it.row = 0
+	it.Row = 0
 	markThreads(it)
 	return s[:at], s[at+len(v.Raw):], true
 }
@@ -1060,27 +1015,27 @@ func (p *reader) messageJSON(s []byte, it *item) (before, after []byte, ok bool)
 // statusJSON reads Status as it marshals itself, where ids are hexadecimal:
 //
 //	{"id":"1","term":2,"vote":"1","commit":9,"lead":"1","raftState":"StateLeader","applied":9,"progress":{"2":{"match":9,"next":10,"state":"StateReplicate"}},...}
-func (p *reader) statusJSON(rec *record, s []byte, it *item) outcome {
+func (p *reader) statusJSON(rec *envelope.Record, s []byte, it *item.Item) item.Outcome {
 	at := bytes.Index(s, []byte(`{"id":"`))
 	if at < 0 || !bytes.Contains(s[at:], []byte(`"raftState":"State`)) {
-		return notRaft
+		return item.NotRaft
 	}
 	text := unsafe.String(unsafe.SliceData(s[at:]), len(s)-at)
 	v := gjson.Parse(text)
 	if !gjson.Valid(v.Raw) {
-		return notRaft
+		return item.NotRaft
 	}
 	id := func(key string) (raftdiag.NodeID, bool) {
 		x := v.Get(key).String()
-		n, w := hexAt([]byte(x))
+		n, w := ascii.ReadHex([]byte(x))
 		return raftdiag.NodeID(n), w > 0 && w == len(x)
 	}
 	self, ok := id("id")
 	role, known := raftdiag.RoleByName(v.Get("raftState").String())
 	if !ok || !known || self == 0 {
-		return notRaft
+		return item.NotRaft
 	}
-	e := &it.ev
+	e := &it.Event
 	e.Kind, e.Node, e.Role, e.Set = raftdiag.State, self, role, raftdiag.HasRole
 	e.Term, e.Commit, e.Applied = raftdiag.Term(v.Get("term").Uint()), raftdiag.Index(v.Get("commit").Uint()), raftdiag.Index(v.Get("applied").Uint())
 	e.Set |= raftdiag.HasTerm | raftdiag.HasCommit | raftdiag.HasApplied
@@ -1090,21 +1045,21 @@ func (p *reader) statusJSON(rec *record, s []byte, it *item) outcome {
 	if e.Lead, ok = id("lead"); ok {
 		e.Set |= raftdiag.HasLead
 	}
-	e.Time, e.Writer = rec.time, rec.writer
-	it.dialect, it.env = describe, rec.env
+	e.Time, e.Writer = rec.Time, rec.Writer
+	it.Dialect, it.Envelope = dialect.Describe, rec.Envelope
 	p.describedGroup(rec, e)
 	v.Get("progress").ForEach(func(key, x gjson.Result) bool {
-		peer, w := hexAt([]byte(key.String()))
+		peer, w := ascii.ReadHex([]byte(key.String()))
 		state, ok := raftdiag.ProgressStateByName(x.Get("state").String())
 		if w == 0 || !ok {
 			return true
 		}
-		row := item{row: -1, dialect: describe, env: rec.env}
-		row.ev = raftdiag.Event{Kind: raftdiag.ProgressRow, Node: self, Time: e.Time, Writer: e.Writer, Group: e.Group,
+		row := item.Item{Row: -1, Dialect: dialect.Describe, Envelope: rec.Envelope}
+		row.Event = raftdiag.Event{Kind: raftdiag.ProgressRow, Node: self, Time: e.Time, Writer: e.Writer, Group: e.Group,
 			Set: raftdiag.HasPeer | raftdiag.HasMatch | raftdiag.HasNext | raftdiag.HasProgressState}
-		row.ev.Progress = raftdiag.Progress{Peer: raftdiag.NodeID(peer), Match: raftdiag.Index(x.Get("match").Uint()), Next: raftdiag.Index(x.Get("next").Uint()), State: state}
-		p.extra = append(p.extra, row)
+		row.Event.Progress = raftdiag.Progress{Peer: raftdiag.NodeID(peer), Match: raftdiag.Index(x.Get("match").Uint()), Next: raftdiag.Index(x.Get("next").Uint()), State: state}
+		p.Extra = append(p.Extra, row)
 		return true
 	})
-	return raft
+	return item.Raft
 }

@@ -4,11 +4,11 @@ import (
 	"bytes"
 	"encoding/binary"
 	"math/bits"
-	"slices"
 	"unsafe"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // A step is a pair of key and value as some line spelled it, and what came of it:
@@ -18,7 +18,7 @@ import (
 //
 // Lines of one kind are spelled alike, so a line is read by the steps of the
 // lines before it: text and number in turn, without looking a key up. A step
-// holds what cutPair and readField made of its text, which depends on that text and on
+// holds what scan.CutPair and readField made of its text, which depends on that text and on
 // the event's kind alone; what no step fits, they read.
 type step struct {
 	mask, word [4]uint64 // the text, as words
@@ -41,18 +41,12 @@ const (
 )
 
 const (
-	longestStep     = 32
-	stepRoom        = longestStep + 8 // what is looked at: the text and a number's begin
+	longestStep     = stepRoom - 8
+	stepRoom        = ascii.SpareCapacity // what is looked at: the text and a number's begin
 	maxSteps        = 1 << 10
 	maxAlternatives = 12
 	maxTries        = 1 << 12
 )
-
-// withSpareCapacity gives a text of our own room after it, so that steps read all of it.
-func withSpareCapacity(s []byte) []byte { return slices.Grow(s, stepRoom) }
-
-// cloneWithSpareCapacity is a copy of s with such room.
-func cloneWithSpareCapacity(s []byte) []byte { return append(make([]byte, 0, len(s)+stepRoom), s...) }
 
 // fits reports whether the step's text is at the start of b.
 func (t *step) fits(b *[stepRoom]byte) bool {
@@ -117,7 +111,7 @@ func followSteps(s []byte, e *raftdiag.Event, at **step) ([]byte, **step) {
 // maxDigits is how long a number is that steps read: none overflows.
 const maxDigits = 18
 
-// learnStep remembers the pair that s begins with, which cutPair and readField read, and
+// learnStep remembers the pair that s begins with, which scan.CutPair and readField read, and
 // returns the place for what follows it. at is the place where it was missing.
 func (p *reader) learnStep(at **step, kind raftdiag.Kind, s, key, val []byte, n int) **step {
 	w := &p.ways[kind&63]
@@ -178,7 +172,7 @@ func (p *reader) stepOf(kind raftdiag.Kind, s, key, val []byte, n int) (t step, 
 		e, ok = p.eventWithField(kind, key, val)
 	} else if t.form == wordStep {
 		size = n
-		ok = ok && isIdentifier(val) && (e.Set != 0 || isPlaceholder(val))
+		ok = ok && isIdentifier(val) && (e.Set != 0 || scan.IsPlaceholder(val))
 	}
 	place := fieldPlace(e.Set)
 	if !ok || bits.OnesCount64(uint64(e.Set)) > 1 || e.Set != 0 && (!place.known || place.narrow != (t.form == wordStep)) {

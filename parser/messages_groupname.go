@@ -37,7 +37,7 @@ func (p *reader) anyGroupName(s []byte) (name string, rest []byte, ok bool) {
 	if n == 0 || n > 255 || s[0] == '{' || s[0] == '<' || s[0] == '=' {
 		return "", rest, false
 	}
-	return p.in.string(s[:n]), rest, true
+	return p.Names.String(s[:n]), rest, true
 }
 
 // knownGroups are names of groups by their bytes as words. What a name is hangs

@@ -5,6 +5,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // readReadyLoop reads a line of the text that a Ready loop prints, with its
@@ -15,10 +17,10 @@ import (
 //	  Msg[0]: type=3, from=2, to=1, term=1, log_term=0, index=0, commit=0, entries=1
 //
 // It looks for literals first and reads only what they let through.
-func (p *reader) readReadyLoop(s []byte, it *item) outcome {
+func (p *reader) readReadyLoop(s []byte, it *item.Item) item.Outcome {
 	s = withoutEmoji(s)
 	if len(s) < 8 {
-		return notRaft
+		return item.NotRaft
 	}
 	switch s[0] {
 	case 'r':
@@ -28,15 +30,15 @@ func (p *reader) readReadyLoop(s []byte, it *item) outcome {
 	case 'R':
 		switch {
 		case ascii.HasPrefix(s, "Received Raft message for "):
-			return p.readLoopMessage(s[len("Received Raft message for "):], it, raftdiag.Received, plain)
+			return p.readLoopMessage(s[len("Received Raft message for "):], it, raftdiag.Received, item.Plain)
 		case ascii.HasPrefix(s, "Raft log for "):
 			return p.readGroupFields(s[len("Raft log for "):], it, raftdiag.LogRow, raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasApplied|raftdiag.HasUnstable)
 		case ascii.HasPrefix(s, "Received snapshot for "):
 			return p.readGroupFields(s[len("Received snapshot for "):], it, raftdiag.SnapshotReceived, 0)
 		case ascii.HasPrefix(s, "Received SIGTERM"), ascii.HasPrefix(s, "Received SIGINT"), ascii.HasPrefix(s, "Received signal "):
-			it.ev.Kind, it.role = raftdiag.Stopped, groupless
+			it.Event.Kind, it.Role = raftdiag.Stopped, item.Groupless
 			p.setText(it, withoutRemark(s))
-			return raft
+			return item.Raft
 		case ascii.HasPrefix(s, "REPLICA: "):
 			return p.readReadyLoop(bytes.TrimLeft(s[len("REPLICA: "):], " "), it)
 		case ascii.HasPrefix(s, "Raft state transition"):
@@ -55,7 +57,7 @@ func (p *reader) readReadyLoop(s []byte, it *item) outcome {
 		case ascii.HasPrefix(s, "Peer "):
 			return p.readPeerRow(s[len("Peer "):], it)
 		case ascii.HasPrefix(s, "Progress tracker for "):
-			return p.readHeadLine(s[len("Progress tracker for "):], it, raftdiag.NoKind, progressHead)
+			return p.readHeadLine(s[len("Progress tracker for "):], it, raftdiag.NoKind, item.ProgressHead)
 		case ascii.HasPrefix(s, "Progress for peer "):
 			return p.readPeerRow(s[len("Progress for peer "):], it)
 		case ascii.HasPrefix(s, "Proposing entry of "):
@@ -67,31 +69,31 @@ func (p *reader) readReadyLoop(s []byte, it *item) outcome {
 		}
 	case 'O':
 		if ascii.HasPrefix(s, "Outgoing messages from ") {
-			return p.readHeadLine(s[len("Outgoing messages from "):], it, raftdiag.Outgoing, messageHead)
+			return p.readHeadLine(s[len("Outgoing messages from "):], it, raftdiag.Outgoing, item.MessageHead)
 		}
 	case 'M':
 		switch {
 		case ascii.HasPrefix(s, "Msg["):
-			return p.readRow(s[len("Msg["):], ']', it, raftdiag.Sent, messageRow)
+			return p.readRow(s[len("Msg["):], ']', it, raftdiag.Sent, item.MessageRow)
 		case ascii.HasPrefix(s, "Message sender: "):
 			return p.readSenderLine(s[len("Message sender: "):], it)
 		case ascii.HasPrefix(s, "Message "):
-			return p.readRow(s[len("Message "):], 0, it, raftdiag.Sent, messageRow)
+			return p.readRow(s[len("Message "):], 0, it, raftdiag.Sent, item.MessageRow)
 		case ascii.HasPrefix(s, "MISMATCH: "):
-			it.ev.Kind = raftdiag.Misconfigured
+			it.Event.Kind = raftdiag.Misconfigured
 			p.setText(it, s)
-			return raft
+			return item.Raft
 		}
 	case 'C':
 		switch {
 		case ascii.HasPrefix(s, "Committed entries ready for application"):
 			return p.readCommitted(s[len("Committed entries ready for application"):], it)
 		case ascii.HasPrefix(s, "Committed entries for "):
-			return p.readHeadLine(s[len("Committed entries for "):], it, raftdiag.Committed, entryHead)
+			return p.readHeadLine(s[len("Committed entries for "):], it, raftdiag.Committed, item.EntryHead)
 		case ascii.HasPrefix(s, "Committed["):
-			return p.readRow(s[len("Committed["):], ']', it, raftdiag.EntryCommitted, entryRow)
+			return p.readRow(s[len("Committed["):], ']', it, raftdiag.EntryCommitted, item.EntryRow)
 		case ascii.HasPrefix(s, "Committed entry "):
-			return p.readRow(s[len("Committed entry "):], 0, it, raftdiag.EntryCommitted, entryRow)
+			return p.readRow(s[len("Committed entry "):], 0, it, raftdiag.EntryCommitted, item.EntryRow)
 		case ascii.HasPrefix(s, "Created Raft replica for "):
 			return p.readReplicaStart(s[len("Created Raft replica for "):], it)
 		case ascii.HasPrefix(s, "Creating snapshot for "):
@@ -165,7 +167,7 @@ func (p *reader) readReadyLoop(s []byte, it *item) outcome {
 			return p.readBoot(s[len("newRaft"):], it)
 		}
 	}
-	return notRaft
+	return item.NotRaft
 }
 
 // withoutEmoji takes symbols and spaces off the start: the application says
@@ -178,62 +180,62 @@ func withoutEmoji(s []byte) []byte {
 }
 
 // finish puts group and node of a line's fields into the event.
-func (p *reader) finish(it *item, x *lineExtras) {
+func (p *reader) finish(it *item.Item, x *lineExtras) {
 	if x.node != 0 {
-		it.ev.Node = x.node
+		it.Event.Node = x.node
 	}
-	if it.ev.Group != "" {
+	if it.Event.Group != "" {
 		return
 	}
 	switch {
 	case len(x.group) > 0:
-		it.ev.Group = p.in.string(x.group)
+		it.Event.Group = p.Names.String(x.group)
 	case len(x.topic) > 0 && len(x.partition) > 0:
 		p.join = append(append(append(p.join[:0], x.topic...), '-'), x.partition...)
-		it.ev.Group = p.in.string(p.join)
+		it.Event.Group = p.Names.String(p.join)
 	case len(x.topic) > 0:
-		it.ev.Group = p.in.string(x.topic)
+		it.Event.Group = p.Names.String(x.topic)
 	}
 }
 
 const maxText = 512
 
-func (p *reader) setText(it *item, s []byte) {
+func (p *reader) setText(it *item.Item, s []byte) {
 	s = bytes.TrimRight(s, " \t")
 	if len(s) > maxText {
 		s = s[:maxText]
 	}
 	if len(s) > 0 {
-		it.ev.Text, it.ev.Set = p.in.string(s), it.ev.Set|raftdiag.HasText
+		it.Event.Text, it.Event.Set = p.Names.String(s), it.Event.Set|raftdiag.HasText
 	}
 }
 
 // readGroupFields reads "G: key=value, ..."; need says that one of these fields must
 // be printed.
-func (p *reader) readGroupFields(s []byte, it *item, k raftdiag.Kind, need raftdiag.Field) outcome {
-	e := &it.ev
+func (p *reader) readGroupFields(s []byte, it *item.Item, k raftdiag.Kind, need raftdiag.Field) item.Outcome {
+	e := &it.Event
 	var ok bool
 	if e.Group, s, ok = p.groupName(s); !ok {
-		return unreadable
+		return item.Unreadable
 	}
 	e.Kind = k
 	var x lineExtras
 	if !p.readFields(s, e, &x) || need != 0 && e.Set&need == 0 {
-		return unreadable
+		return item.Unreadable
 	}
 	p.finish(it, &x)
-	return raft
+	return item.Raft
 }
 
 // readReady reads the lines that begin with ready() or ready_non_blocking().
-func (p *reader) readReady(s []byte, it *item) outcome {
+func (p *reader) readReady(s []byte, it *item.Item) item.Outcome {
 	switch {
 	case ascii.HasPrefix(s, "ready() "):
 		s = s[len("ready() "):]
 	case ascii.HasPrefix(s, "ready_non_blocking() "):
 		s = s[len("ready_non_blocking() "):]
 	default:
-		return notRaft
+		return item.NotRaft
 	}
 	switch {
 	case ascii.HasPrefix(s, "HAS_READY for "):
@@ -245,122 +247,122 @@ func (p *reader) readReady(s []byte, it *item) outcome {
 			return p.readGroupFields(s[len("for "):], it, raftdiag.State, raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit)
 		}
 	}
-	return notRaft
+	return item.NotRaft
 }
 
-func (p *reader) readLoopMessage(s []byte, it *item, k raftdiag.Kind, r role) outcome {
-	it.role = r
+func (p *reader) readLoopMessage(s []byte, it *item.Item, k raftdiag.Kind, r item.Role) item.Outcome {
+	it.Role = r
 	return p.readGroupFields(s, it, k, raftdiag.HasType|raftdiag.HasFrom|raftdiag.HasTo)
 }
 
 // readHeadLine reads the line above rows.
-func (p *reader) readHeadLine(s []byte, it *item, k raftdiag.Kind, r role) outcome {
-	it.role = r
+func (p *reader) readHeadLine(s []byte, it *item.Item, k raftdiag.Kind, r item.Role) item.Outcome {
+	it.Role = r
 	return p.readGroupFields(s, it, k, 0)
 }
 
 // readCommitted reads the head in its structured form: fields after the text.
-func (p *reader) readCommitted(s []byte, it *item) outcome {
-	it.role = entryHead
-	e := &it.ev
+func (p *reader) readCommitted(s []byte, it *item.Item) item.Outcome {
+	it.Role = item.EntryHead
+	e := &it.Event
 	e.Kind = raftdiag.Committed
 	var x lineExtras
 	if ascii.HasPrefix(s, " for ") {
 		var ok bool
 		if e.Group, s, ok = p.groupName(s[len(" for "):]); !ok {
-			return unreadable
+			return item.Unreadable
 		}
 	}
 	if !p.readFields(s, e, &x) {
-		return unreadable
+		return item.Unreadable
 	}
 	p.finish(it, &x)
 	if e.Group == "" && e.Set == 0 {
-		return unreadable
+		return item.Unreadable
 	}
-	return raft
+	return item.Raft
 }
 
 // readRow reads "0]: type=3, ..." or "0: index=1, ...".
-func (p *reader) readRow(s []byte, closing byte, it *item, k raftdiag.Kind, r role) outcome {
+func (p *reader) readRow(s []byte, closing byte, it *item.Item, k raftdiag.Kind, r item.Role) item.Outcome {
 	n, w := ascii.ReadUint(s)
 	if w == 0 {
-		return notRaft
+		return item.NotRaft
 	}
 	s = s[w:]
 	if closing != 0 {
 		if len(s) == 0 || s[0] != closing {
-			return notRaft
+			return item.NotRaft
 		}
 		s = s[1:]
 	}
 	if len(s) == 0 || s[0] != ':' || bytes.IndexByte(s, '=') < 0 {
-		return notRaft
+		return item.NotRaft
 	}
-	it.role, it.row = r, int64(n&(1<<31-1))
-	e := &it.ev
+	it.Role, it.Row = r, int64(n&(1<<31-1))
+	e := &it.Event
 	e.Kind = k
 	var x lineExtras
 	if !p.readFields(s[1:], e, &x) || e.Set == 0 {
-		return unreadable
+		return item.Unreadable
 	}
 	p.finish(it, &x)
-	return raft
+	return item.Raft
 }
 
 // readPeerRow reads "1: matched=0, next_idx=1, state=Replicate, ...".
-func (p *reader) readPeerRow(s []byte, it *item) outcome {
+func (p *reader) readPeerRow(s []byte, it *item.Item) item.Outcome {
 	n, w := ascii.ReadUint(s)
 	if w == 0 || w == len(s) || s[w] != ':' {
-		return notRaft
+		return item.NotRaft
 	}
-	e := &it.ev
-	e.Kind, it.role = raftdiag.ProgressRow, progressRow
+	e := &it.Event
+	e.Kind, it.Role = raftdiag.ProgressRow, item.ProgressRow
 	e.Peer, e.Set = raftdiag.NodeID(n), raftdiag.HasPeer
 	var x lineExtras
 	if !p.readFields(s[w+1:], e, &x) {
-		return unreadable
+		return item.Unreadable
 	}
 	if e.Set == raftdiag.HasPeer {
-		return notRaft
+		return item.NotRaft
 	}
 	p.finish(it, &x)
-	return raft
+	return item.Raft
 }
 
 // readProposing reads "123 bytes to G (with wait)".
-func (p *reader) readProposing(s []byte, it *item) outcome {
-	e := &it.ev
+func (p *reader) readProposing(s []byte, it *item.Item) item.Outcome {
+	e := &it.Event
 	n, w := ascii.ReadUint(s)
 	if w == 0 || !ascii.HasPrefix(s[w:], " bytes to ") {
-		return unreadable
+		return item.Unreadable
 	}
 	var ok bool
 	if e.Group, _, ok = p.groupName(s[w+len(" bytes to "):]); !ok {
-		return unreadable
+		return item.Unreadable
 	}
 	e.Kind, e.Size, e.Set = raftdiag.Proposing, n, raftdiag.HasSize
-	return raft
+	return item.Raft
 }
 
 // readIndexed reads "7 ... to G", where before is before the group.
-func (p *reader) readIndexed(s []byte, before string, it *item, k raftdiag.Kind) outcome {
-	e := &it.ev
+func (p *reader) readIndexed(s []byte, before string, it *item.Item, k raftdiag.Kind) item.Outcome {
+	e := &it.Event
 	n, w := ascii.ReadUint(s)
 	if w == 0 {
-		return unreadable
+		return item.Unreadable
 	}
 	at := bytes.Index(s[w:], []byte(before))
 	if at < 0 {
 		if k != raftdiag.Applied || w == len(s) {
-			return unreadable
+			return item.Unreadable
 		}
-		it.role = groupless
+		it.Role = item.Groupless
 	} else {
 		rest := s[w+at+len(before):]
 		var ok bool
 		if e.Group, rest, ok = p.groupName(rest); !ok {
-			return unreadable
+			return item.Unreadable
 		}
 		s, w = rest, 0
 	}
@@ -371,33 +373,33 @@ func (p *reader) readIndexed(s []byte, before string, it *item, k raftdiag.Kind)
 	case raftdiag.Proposed:
 		var x lineExtras
 		if !p.readFields(s, e, &x) {
-			return unreadable
+			return item.Unreadable
 		}
 	}
-	return raft
+	return item.Raft
 }
 
 // readEntryCommitted reads "7 committed on G": the waiter of the entry woke up.
-func (p *reader) readEntryCommitted(s []byte, it *item) outcome {
+func (p *reader) readEntryCommitted(s []byte, it *item.Item) item.Outcome {
 	n, w := ascii.ReadUint(s)
 	if w == 0 || !ascii.HasPrefix(s[w:], " committed on ") {
-		return notRaft
+		return item.NotRaft
 	}
-	e := &it.ev
+	e := &it.Event
 	var ok bool
 	if e.Group, _, ok = p.groupName(s[w+len(" committed on "):]); !ok {
-		return unreadable
+		return item.Unreadable
 	}
 	e.Kind, e.Index, e.Set = raftdiag.Replied, raftdiag.Index(n), raftdiag.HasIndex
-	return raft
+	return item.Raft
 }
 
 // readRefusedProposal reads "to G: error" and "entry of 123 bytes to G: error".
-func (p *reader) readRefusedProposal(s []byte, it *item) outcome {
-	e := &it.ev
+func (p *reader) readRefusedProposal(s []byte, it *item.Item) item.Outcome {
+	e := &it.Event
 	at := bytes.Index(s, []byte("to "))
 	if at < 0 || at > 40 || at > 0 && s[at-1] != ' ' {
-		return notRaft
+		return item.NotRaft
 	}
 	if what := s[:at]; ascii.HasPrefix(what, "entry of ") {
 		if n, w := ascii.ReadUint(what[len("entry of "):]); w > 0 {
@@ -406,20 +408,20 @@ func (p *reader) readRefusedProposal(s []byte, it *item) outcome {
 	}
 	var ok bool
 	if e.Group, s, ok = p.groupName(s[at+len("to "):]); !ok {
-		return unreadable
+		return item.Unreadable
 	}
 	e.Kind = raftdiag.ProposalDropped
 	p.setText(it, withoutRemark(bytes.TrimLeft(s, ": ")))
-	return raft
+	return item.Raft
 }
 
 // readProposalTimeout reads "Timed out waiting for entry 7 to commit on G" and "Timed out
 // after 1s waiting for entry to commit on G".
-func (p *reader) readProposalTimeout(s []byte, it *item) outcome {
-	e := &it.ev
+func (p *reader) readProposalTimeout(s []byte, it *item.Item) item.Outcome {
+	e := &it.Event
 	at := bytes.Index(s, []byte("waiting for entry "))
 	if at < 0 || at > 40 {
-		return notRaft
+		return item.NotRaft
 	}
 	if after := bytes.Index(s[:at], []byte(" after ")); after >= 0 {
 		if d, ok := durationAt(s[after+len(" after "):]); ok {
@@ -432,43 +434,43 @@ func (p *reader) readProposalTimeout(s []byte, it *item) outcome {
 		s = bytes.TrimLeft(s[w:], " ")
 	}
 	if !ascii.HasPrefix(s, "to commit on ") {
-		return notRaft
+		return item.NotRaft
 	}
 	var ok bool
 	if e.Group, _, ok = p.groupName(s[len("to commit on "):]); !ok {
-		return unreadable
+		return item.Unreadable
 	}
 	e.Kind = raftdiag.ProposalTimedOut
-	return raft
+	return item.Raft
 }
 
 // readPersistFailure reads "Failed to persist Raft state for G: error".
-func (p *reader) readPersistFailure(s []byte, it *item) outcome {
-	e := &it.ev
+func (p *reader) readPersistFailure(s []byte, it *item.Item) item.Outcome {
+	e := &it.Event
 	at := bytes.Index(s, []byte(" for "))
 	if at < 0 || at > 60 {
-		return notRaft
+		return item.NotRaft
 	}
 	rest := s[at+len(" for "):]
 	var ok bool
 	if e.Group, rest, ok = p.groupName(rest); !ok {
-		return unreadable
+		return item.Unreadable
 	}
 	e.Kind = raftdiag.StorageFailed
 	p.setText(it, withoutRemark(bytes.TrimLeft(rest, ": ")))
-	return raft
+	return item.Raft
 }
 
 // readStop reads "Shutting down Raft node 2: reason" and "Stopping Raft replica
 // for G".
-func (p *reader) readStop(s []byte, it *item) outcome {
-	e := &it.ev
+func (p *reader) readStop(s []byte, it *item.Item) item.Outcome {
+	e := &it.Event
 	e.Kind = raftdiag.Stopped
 	what, why, _ := bytes.Cut(s, []byte(": "))
 	if at := bytes.Index(what, []byte(" for ")); at >= 0 {
 		var ok bool
 		if e.Group, _, ok = p.groupName(what[at+len(" for "):]); !ok {
-			return unreadable
+			return item.Unreadable
 		}
 	}
 	if at := bytes.Index(what, []byte(" node ")); at >= 0 {
@@ -477,42 +479,42 @@ func (p *reader) readStop(s []byte, it *item) outcome {
 		}
 	}
 	p.setText(it, withoutRemark(why))
-	return raft
+	return item.Raft
 }
 
 // readReplicaStart reads "G: node_id=2, term=1, commit=1, ..., conf_state=ConfState {
 // voters: [1, 2, 3], ... }": a replica comes up.
-func (p *reader) readReplicaStart(s []byte, it *item) outcome {
+func (p *reader) readReplicaStart(s []byte, it *item.Item) item.Outcome {
 	at := bytes.Index(s, []byte("ConfState { voters: ["))
-	if got := p.readGroupFields(s, it, raftdiag.Booted, 0); got != raft || at < 0 {
+	if got := p.readGroupFields(s, it, raftdiag.Booted, 0); got != item.Raft || at < 0 {
 		return got
 	}
-	c := configIn(s[at:])
+	c := scan.Config(s[at:])
 	if c == nil && ascii.HasPrefix(s[at:], "ConfState { voters: []") {
 		c = &raftdiag.Config{} // bootstrapped with nobody
 	}
-	if e := &it.ev; c != nil {
+	if e := &it.Event; c != nil {
 		e.Config, e.Set = c, e.Set|raftdiag.HasConfig
 	}
-	return raft
+	return item.Raft
 }
 
 // readPersistedMessage reads "1/2 for G: type=4, from=2, ...": a message that leaves
 // after the append is stored.
-func (p *reader) readPersistedMessage(s []byte, it *item) outcome {
+func (p *reader) readPersistedMessage(s []byte, it *item.Item) item.Outcome {
 	at := bytes.Index(s, []byte(" for "))
 	if _, w := ascii.ReadUint(s); w == 0 || at < 0 || at > 24 {
-		return unreadable
+		return item.Unreadable
 	}
-	return p.readLoopMessage(s[at+len(" for "):], it, raftdiag.Sent, plain)
+	return p.readLoopMessage(s[at+len(" for "):], it, raftdiag.Sent, item.Plain)
 }
 
 // readSending reads "2 messages to peers for G", "Raft message for G: type=.." and "Raft message via gRPC topic=..".
-func (p *reader) readSending(s []byte, it *item) outcome {
-	e := &it.ev
+func (p *reader) readSending(s []byte, it *item.Item) item.Outcome {
+	e := &it.Event
 	if rest, ok := bytes.CutPrefix(s, []byte("Raft message for ")); ok {
 		if _, fields, ok := p.groupName(rest); ok && ascii.HasPrefix(bytes.TrimLeft(fields, ": "), "type=") {
-			return p.readLoopMessage(rest, it, raftdiag.HandedOver, plain)
+			return p.readLoopMessage(rest, it, raftdiag.HandedOver, item.Plain)
 		}
 	}
 	if ascii.HasPrefix(s, "Raft message") {
@@ -520,60 +522,60 @@ func (p *reader) readSending(s []byte, it *item) outcome {
 	}
 	n, w := ascii.ReadUint(s)
 	if w == 0 || !ascii.HasPrefix(s[w:], " message") {
-		return notRaft
+		return item.NotRaft
 	}
 	at := bytes.Index(s[w:], forWord)
 	if at < 0 || !bytes.Contains(s[w:w+at], toPeer) {
-		return notRaft
+		return item.NotRaft
 	}
 	var ok bool
 	if e.Group, _, ok = p.groupName(s[w+at+len(" for "):]); !ok {
-		return unreadable
+		return item.Unreadable
 	}
 	e.Kind, e.Count, e.Set = raftdiag.HandedOver, n, raftdiag.HasCount
-	return raft
+	return item.Raft
 }
 
 // Words that every Ready looks for: inlined calls may allocate a conversion.
 var forWord, toPeer = []byte(" for "), []byte("to peer")
 
 // readStructured reads a text whose facts are in fields after it.
-func (p *reader) readStructured(s []byte, it *item, k raftdiag.Kind) outcome {
-	it.ev.Kind = k
+func (p *reader) readStructured(s []byte, it *item.Item, k raftdiag.Kind) item.Outcome {
+	it.Event.Kind = k
 	var x lineExtras
-	if !p.readFields(s, &it.ev, &x) {
-		return unreadable
+	if !p.readFields(s, &it.Event, &x) {
+		return item.Unreadable
 	}
 	p.finish(it, &x)
-	if it.ev.Set == 0 {
-		return notRaft
+	if it.Event.Set == 0 {
+		return item.NotRaft
 	}
-	if it.ev.Group == "" {
-		it.role = groupless
+	if it.Event.Group == "" {
+		it.Role = item.Groupless
 	}
-	return raft
+	return item.Raft
 }
 
-func (p *reader) readRPCFailure(s []byte, it *item) outcome {
-	it.ev.Kind = raftdiag.SendFailed
+func (p *reader) readRPCFailure(s []byte, it *item.Item) item.Outcome {
+	it.Event.Kind = raftdiag.SendFailed
 	var x lineExtras
-	if !p.readFields(s, &it.ev, &x) {
-		return unreadable
+	if !p.readFields(s, &it.Event, &x) {
+		return item.Unreadable
 	}
 	p.finish(it, &x)
-	if it.ev.Group == "" {
-		it.role = groupless
+	if it.Event.Group == "" {
+		it.Role = item.Groupless
 	}
 	p.setText(it, withoutRemark(s))
-	return raft
+	return item.Raft
 }
 
 // readSendFailure reads "Failed to send message to peer 2: Configuration error: ...".
-func (p *reader) readSendFailure(s []byte, it *item) outcome {
+func (p *reader) readSendFailure(s []byte, it *item.Item) item.Outcome {
 	rest := s[len("Failed to send "):]
 	at := bytes.Index(rest, []byte(" to "))
 	if at < 0 || at > 40 || !bytes.Contains(rest[:at], []byte("essage")) {
-		return notRaft
+		return item.NotRaft
 	}
 	rest = rest[at+len(" to "):]
 	switch {
@@ -582,50 +584,50 @@ func (p *reader) readSendFailure(s []byte, it *item) outcome {
 	case ascii.HasPrefix(rest, "node "):
 		rest = rest[len("node "):]
 	default:
-		return notRaft
+		return item.NotRaft
 	}
 	n, w := ascii.ReadUint(rest)
 	if w == 0 {
-		return unreadable
+		return item.Unreadable
 	}
-	e := &it.ev
+	e := &it.Event
 	e.Kind, e.Peer, e.Set = raftdiag.SendFailed, raftdiag.NodeID(n), raftdiag.HasPeer
 	rest = rest[w:]
-	it.role = groupless
+	it.Role = item.Groupless
 	if ascii.HasPrefix(rest, " for ") {
 		if g, after, ok := p.groupName(rest[len(" for "):]); ok {
-			e.Group, rest, it.role = g, after, plain
+			e.Group, rest, it.Role = g, after, item.Plain
 		}
 	}
 	p.setText(it, withoutRemark(bytes.TrimLeft(rest, ": ")))
-	return raft
+	return item.Raft
 }
 
-func (p *reader) readCannotSend(s []byte, it *item) outcome {
+func (p *reader) readCannotSend(s []byte, it *item.Item) item.Outcome {
 	n, w := ascii.ReadUint(s[len("Cannot send "):])
 	if w == 0 || !ascii.HasPrefix(s[len("Cannot send ")+w:], " message") {
-		return notRaft
+		return item.NotRaft
 	}
-	e := &it.ev
+	e := &it.Event
 	e.Kind, e.Count, e.Set = raftdiag.SendFailed, n, raftdiag.HasCount
-	it.role = groupless
+	it.Role = item.Groupless
 	if at := bytes.LastIndex(s, []byte("not found for ")); at >= 0 {
 		if g, _, ok := p.groupName(s[at+len("not found for "):]); ok {
-			it.ev.Group, it.role = g, plain
+			it.Event.Group, it.Role = g, item.Plain
 		}
 	} else if at := bytes.Index(s, []byte(" for ")); at >= 0 {
 		if g, _, ok := p.groupName(s[at+len(" for "):]); ok && bytes.IndexByte([]byte(g), '-') > 0 {
-			e.Group, it.role = g, plain
+			e.Group, it.Role = g, item.Plain
 		}
 	}
 	p.setText(it, withoutRemark(s))
-	return raft
+	return item.Raft
 }
 
 // readSenderLine reads "sending MsgAppend to peer 2" and "FAILED to send MsgAppend to
 // peer 2 after 3 retries - MESSAGE LOST: error".
-func (p *reader) readSenderLine(s []byte, it *item) outcome {
-	e := &it.ev
+func (p *reader) readSenderLine(s []byte, it *item.Item) item.Outcome {
+	e := &it.Event
 	lost := ascii.HasPrefix(s, "FAILED to send ")
 	switch {
 	case lost:
@@ -635,20 +637,20 @@ func (p *reader) readSenderLine(s []byte, it *item) outcome {
 		s = s[len("sending "):]
 		e.Kind = raftdiag.HandedOver
 	default:
-		return notRaft
+		return item.NotRaft
 	}
-	it.role = groupless
+	it.Role = item.Groupless
 	at := bytes.Index(s, []byte(" to peer "))
 	if at < 0 {
-		return unreadable
+		return item.Unreadable
 	}
-	if t, ok := messageType(bareValue(s[:max(at, 0)])); ok && at > 0 {
+	if t, ok := scan.MessageType(scan.BareValue(s[:max(at, 0)])); ok && at > 0 {
 		e.Type, e.Set = t, raftdiag.HasType
 	}
 	s = s[at+len(" to peer "):]
 	n, w := ascii.ReadUint(s)
 	if w == 0 {
-		return unreadable
+		return item.Unreadable
 	}
 	e.Peer, e.Set = raftdiag.NodeID(n), e.Set|raftdiag.HasPeer
 	s = s[w:]
@@ -658,89 +660,89 @@ func (p *reader) readSenderLine(s []byte, it *item) outcome {
 		}
 		p.setText(it, withoutRemark(bytes.TrimLeft(s, ": ")))
 	}
-	return raft
+	return item.Raft
 }
 
 // readStepFailure reads "StepBatch: replica not found for G: error", "Step: failed to
 // decode message: error" and their like; the group only where they name one.
-func (p *reader) readStepFailure(s []byte, it *item) outcome {
-	it.ev.Kind, it.role = raftdiag.StepFailed, groupless
+func (p *reader) readStepFailure(s []byte, it *item.Item) item.Outcome {
+	it.Event.Kind, it.Role = raftdiag.StepFailed, item.Groupless
 	if at := bytes.Index(s, []byte(" for ")); at >= 0 {
 		// In "for field Type" the error speaks of something else.
 		if g, rest, ok := p.groupName(s[at+len(" for "):]); ok && (len(rest) == 0 || rest[0] != ' ' || bytes.IndexByte([]byte(g), '-') > 0 || bytes.IndexByte(s[at:len(s)-len(rest)], ':') >= 0) {
-			it.ev.Group, it.role = g, plain
+			it.Event.Group, it.Role = g, item.Plain
 		}
 	}
 	p.setText(it, withoutRemark(s))
-	return raft
+	return item.Raft
 }
 
 // readTransition reads " node_id=1 topic=T ... old_role=A new_role=B" and
 // " for G: A -> B (leader=2)".
-func (p *reader) readTransition(s []byte, it *item) outcome {
-	e := &it.ev
+func (p *reader) readTransition(s []byte, it *item.Item) item.Outcome {
+	e := &it.Event
 	e.Kind = raftdiag.RoleChanged
 	var x lineExtras
 	if ascii.HasPrefix(s, " for ") {
 		var ok bool
 		if e.Group, s, ok = p.groupName(s[len(" for "):]); !ok {
-			return unreadable
+			return item.Unreadable
 		}
 		from, to, ok := arrow(s)
 		if !ok {
-			return unreadable
+			return item.Unreadable
 		}
-		if r, ok := roleNamed(lastWord(from)); ok {
+		if r, ok := scan.Role(lastWord(from)); ok {
 			e.OldRole, e.Set = r, e.Set|raftdiag.HasOldRole
 		}
-		if r, ok := roleNamed(firstWord(to)); ok {
+		if r, ok := scan.Role(firstWord(to)); ok {
 			e.Role, e.Set = r, e.Set|raftdiag.HasRole
 		}
 		s = to
 	}
 	if !p.readFields(s, e, &x) || e.Set == 0 {
-		return unreadable
+		return item.Unreadable
 	}
 	p.finish(it, &x)
-	return raft
+	return item.Raft
 }
 
-func (p *reader) readBecameLeader(s []byte, it *item) outcome {
-	e := &it.ev
+func (p *reader) readBecameLeader(s []byte, it *item.Item) item.Outcome {
+	e := &it.Event
 	e.Kind = raftdiag.RoleChanged
 	var x lineExtras
 	if ascii.HasPrefix(s, " for ") {
 		var ok bool
 		if e.Group, s, ok = p.groupName(s[len(" for "):]); !ok {
-			return unreadable
+			return item.Unreadable
 		}
 	}
 	if !p.readFields(s, e, &x) {
-		return unreadable
+		return item.Unreadable
 	}
 	e.Role, e.Set = raftdiag.Leader, e.Set|raftdiag.HasRole
 	p.finish(it, &x)
 	if e.Group == "" {
-		it.role = onlyGroup
+		it.Role = item.OnlyGroup
 	}
-	return raft
+	return item.Raft
 }
 
 // readLeaderChange reads ": 1 → 2 (term=3)".
-func (p *reader) readLeaderChange(s []byte, it *item) outcome {
-	e := &it.ev
+func (p *reader) readLeaderChange(s []byte, it *item.Item) item.Outcome {
+	e := &it.Event
 	e.Kind = raftdiag.RoleChanged
 	if ascii.HasPrefix(s, " for ") {
 		var ok bool
 		if e.Group, s, ok = p.groupName(s[len(" for "):]); !ok {
-			return unreadable
+			return item.Unreadable
 		}
 	}
 	_, to, ok := arrow(s)
 	if !ok {
-		return unreadable
+		return item.Unreadable
 	}
-	w := bareValue(firstWord(to))
+	w := scan.BareValue(firstWord(to))
 	if n, ok := ascii.ParseUint(w); ok {
 		e.Lead, e.Set = raftdiag.NodeID(n), raftdiag.HasLead
 	} else if string(w) == "None" || string(w) == "none" {
@@ -748,13 +750,13 @@ func (p *reader) readLeaderChange(s []byte, it *item) outcome {
 	}
 	var x lineExtras
 	if !p.readFields(to, e, &x) || e.Set == 0 {
-		return unreadable
+		return item.Unreadable
 	}
 	p.finish(it, &x)
 	if e.Group == "" {
-		it.role = onlyGroup
+		it.Role = item.OnlyGroup
 	}
-	return raft
+	return item.Raft
 }
 
 // arrow splits s at -> or →.
@@ -783,39 +785,39 @@ func lastWord(s []byte) []byte {
 	return s[n:]
 }
 
-func (p *reader) readSlow(s []byte, it *item, what string) outcome {
+func (p *reader) readSlow(s []byte, it *item.Item, what string) item.Outcome {
 	d, ok := durationAt(s)
 	if !ok {
-		return unreadable
+		return item.Unreadable
 	}
-	e := &it.ev
+	e := &it.Event
 	e.Kind, e.Duration, e.Text, e.Set = raftdiag.Slow, d, what, raftdiag.HasDuration|raftdiag.HasText
-	return raft
+	return item.Raft
 }
 
 // readPanic reads the lines of a dying process:
 //
 //	thread 'main' panicked at src/raft_log.rs:321:13:
 //	panic: tocommit(7) is out of range [lastIndex(1)]. Was the raft log ...
-func (p *reader) readPanic(s []byte, it *item) outcome {
+func (p *reader) readPanic(s []byte, it *item.Item) item.Outcome {
 	text := s
 	switch {
 	case ascii.HasPrefix(s, "thread '"):
 		if !bytes.Contains(s, []byte("' panicked at ")) && !bytes.Contains(s, []byte(") panicked at ")) {
-			return notRaft
+			return item.NotRaft
 		}
 	case ascii.HasPrefix(s, "panic: "):
 		text = s[len("panic: "):]
 	case ascii.HasPrefix(s, "fatal error: "), ascii.HasPrefix(s, "fatal runtime error: "), ascii.HasPrefix(s, "SIGBUS: "), ascii.HasPrefix(s, "SIGSEGV: "), ascii.HasPrefix(s, "SIGABRT: "), ascii.HasPrefix(s, "SIGILL: "):
 	case ascii.HasPrefix(s, "tocommit("), ascii.HasPrefix(s, "to_commit "):
 	default:
-		return notRaft
+		return item.NotRaft
 	}
 	if at := bytes.Index(text, []byte(" stacktrace=")); at > 0 { // zap's, which is in a field
 		text = text[:at]
 	}
-	e := &it.ev
-	e.Kind, it.role = raftdiag.Panicked, panicPart
+	e := &it.Event
+	e.Kind, it.Role = raftdiag.Panicked, item.PanicPart
 	p.setText(it, text)
 	for _, opening := range [...]string{"tocommit(", "to_commit ", "state.commit "} {
 		at := bytes.Index(s, []byte(opening))
@@ -838,20 +840,20 @@ func (p *reader) readPanic(s []byte, it *item) outcome {
 		}
 	}
 	if (ascii.HasPrefix(s, "tocommit(") || ascii.HasPrefix(s, "to_commit ")) && !e.Has(raftdiag.HasCommit) {
-		return notRaft
+		return item.NotRaft
 	}
-	return raft
+	return item.Raft
 }
 
 // readBoot reads the two libraries' first line of a node:
 //
 //	newRaft 1 [peers: [1,2,3], term: 5, commit: 7, applied: 7, lastindex: 8, lastterm: 5]
 //	newRaft, term: 5, commit: 7, last index: 8, peers: Configuration { ... }, raft_id: 1
-func (p *reader) readBoot(s []byte, it *item) outcome {
-	e := &it.ev
-	e.Kind, it.role = raftdiag.Booted, onlyGroup
+func (p *reader) readBoot(s []byte, it *item.Item) item.Outcome {
+	e := &it.Event
+	e.Kind, it.Role = raftdiag.Booted, item.OnlyGroup
 	if ascii.HasPrefix(s, " ") {
-		if n, w := hexAt(s[1:]); w > 0 && ascii.HasPrefix(s[1+w:], " [") {
+		if n, w := ascii.ReadHex(s[1:]); w > 0 && ascii.HasPrefix(s[1+w:], " [") {
 			e.Node = raftdiag.NodeID(n)
 		}
 	}
@@ -873,32 +875,16 @@ func (p *reader) readBoot(s []byte, it *item) outcome {
 		}
 	}
 	if !e.Has(raftdiag.HasTerm) {
-		return notRaft
+		return item.NotRaft
 	}
 	if at := bytes.Index(s, []byte("peers: [")); at >= 0 {
-		if voters := idList(s[at+len("peers: "):], true); len(voters) > 0 {
+		if voters := scan.IdList(s[at+len("peers: "):], true); len(voters) > 0 {
 			e.Config, e.Set = &raftdiag.Config{Voters: voters}, e.Set|raftdiag.HasConfig
 		}
-	} else if c := configIn(s); c != nil {
+	} else if c := scan.Config(s); c != nil {
 		e.Config, e.Set = c, e.Set|raftdiag.HasConfig
 	}
-	return raft
-}
-
-func hexAt(s []byte) (v uint64, n int) {
-	for n < len(s) && n < 16 {
-		c := s[n]
-		switch {
-		case ascii.IsDigit(c):
-			v = v<<4 | uint64(c-'0')
-		case c >= 'a' && c <= 'f':
-			v = v<<4 | uint64(c-'a'+10)
-		default:
-			return v, n
-		}
-		n++
-	}
-	return v, n
+	return item.Raft
 }
 
 // readConfigChange reads a line that says which configuration is now in force:
@@ -906,114 +892,45 @@ func hexAt(s []byte) (v uint64, n int) {
 //	1 switched to configuration voters=(1 2 3)&&(1 2) learners=(4)
 //	switched to configuration, config: Configuration { voters: ... }
 //	conf state for __meta-0: ConfState { voters: [1, 2, 3], learners: [] }
-func (p *reader) readConfigChange(s []byte, it *item) outcome {
-	e := &it.ev
+func (p *reader) readConfigChange(s []byte, it *item.Item) item.Outcome {
+	e := &it.Event
 	if at := bytes.Index(s, []byte("switched to configuration")); at >= 0 {
 		var c *raftdiag.Config
-		self, w := hexAt(s)
+		self, w := ascii.ReadHex(s)
 		if w+1 != at || s[w] != ' ' {
 			self, w = 0, 0
 		}
 		if bytes.Contains(s[at:], []byte("voters=(")) {
-			c = etcdVoters(s[at:], self)
+			c = scan.EtcdVoters(s[at:], self)
 		} else {
-			c = configIn(s[at:])
+			c = scan.Config(s[at:])
 		}
 		if c == nil || len(c.Voters) == 0 {
-			return notRaft
+			return item.NotRaft
 		}
-		e.Kind, e.Config, e.Set, it.role = raftdiag.ConfigChanged, c, raftdiag.HasConfig, onlyGroup
+		e.Kind, e.Config, e.Set, it.Role = raftdiag.ConfigChanged, c, raftdiag.HasConfig, item.OnlyGroup
 		if w > 0 {
 			e.Node = raftdiag.NodeID(self)
 		}
-		return raft
+		return item.Raft
 	}
 	at := bytes.Index(s, []byte("ConfState { voters: ["))
 	if at < 0 || bytes.Contains(s[:at], []byte("napshot")) {
-		return notRaft
+		return item.NotRaft
 	}
 	before := bytes.ToLower(s[:at])
 	if !bytes.Contains(before, []byte("conf")) {
-		return notRaft
+		return item.NotRaft
 	}
-	c := configIn(s[at:])
+	c := scan.Config(s[at:])
 	if c == nil {
-		return notRaft
+		return item.NotRaft
 	}
-	e.Kind, e.Config, e.Set, it.role = raftdiag.ConfigChanged, c, raftdiag.HasConfig, onlyGroup
+	e.Kind, e.Config, e.Set, it.Role = raftdiag.ConfigChanged, c, raftdiag.HasConfig, item.OnlyGroup
 	if i := bytes.LastIndex(s[:at], []byte(" for ")); i >= 0 {
 		if g, _, ok := p.groupName(s[i+len(" for "):]); ok && bytes.IndexByte([]byte(g), '-') > 0 {
-			e.Group, it.role = g, plain
+			e.Group, it.Role = g, item.Plain
 		}
 	}
-	return raft
-}
-
-// configIn reads the lists of voters and learners, in either library's
-// spelling. It returns nil if no voter is named.
-func configIn(s []byte) *raftdiag.Config {
-	c := &raftdiag.Config{}
-	if at := bytes.Index(s, []byte("voters=(")); at >= 0 {
-		s = s[at+len("voters="):]
-		c.Voters = idList(s, false)
-		if end := bytes.IndexByte(s, ')'); end >= 0 && ascii.HasPrefix(s[end+1:], "&&(") {
-			c.VotersOutgoing = idList(s[end+3:], false)
-		}
-		c.Learners = listAfter(s, "learners=")
-		c.LearnersNext = listAfter(s, "learners_next=")
-		c.AutoLeave = bytes.Contains(s, []byte("autoleave"))
-	} else {
-		for _, opening := range [...]string{"incoming: Configuration { voters: ", "voters: ", "voters: Configuration { incoming: Configuration { voters: "} {
-			if c.Voters = listAfter(s, opening); len(c.Voters) > 0 {
-				break
-			}
-		}
-		for _, opening := range [...]string{"outgoing: Configuration { voters: ", "voters_outgoing: "} {
-			if c.VotersOutgoing = listAfter(s, opening); len(c.VotersOutgoing) > 0 {
-				break
-			}
-		}
-		c.Learners = listAfter(s, "learners: ")
-		c.LearnersNext = listAfter(s, "learners_next: ")
-		c.AutoLeave = bytes.Contains(s, []byte("auto_leave: true"))
-	}
-	if len(c.Voters) == 0 {
-		return nil
-	}
-	return c
-}
-
-func listAfter(s []byte, opening string) []raftdiag.NodeID {
-	for {
-		at := bytes.Index(s, []byte(opening))
-		if at < 0 {
-			return nil
-		}
-		s = s[at+len(opening):]
-		if len(s) > 0 && (s[0] == '(' || s[0] == '[' || s[0] == '{') {
-			return idList(s, false)
-		}
-	}
-}
-
-// idList reads (1 2 3), [1, 2, 3] or {1, 2, 3}.
-func idList(s []byte, hex bool) []raftdiag.NodeID {
-	var out []raftdiag.NodeID
-	for i := 1; i < len(s) && len(out) < 64; {
-		switch c := s[i]; {
-		case c == ' ' || c == ',':
-			i++
-		default:
-			n, w := ascii.ReadUint(s[i:])
-			if hex {
-				n, w = hexAt(s[i:])
-			}
-			if w == 0 || n == 0 {
-				return out
-			}
-			out = append(out, raftdiag.NodeID(n))
-			i += w
-		}
-	}
-	return out
+	return item.Raft
 }

@@ -8,6 +8,9 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // readStateTrace reads an event of go.etcd.io/raft's state trace (build tag with_tla),
@@ -18,26 +21,26 @@ import (
 //
 // Every line prints the node's state; lines of messages print their header as
 // well. The state is one event and the message another.
-func (p *reader) readStateTrace(rec *record, it *item) outcome {
-	s := rec.get("event")
+func (p *reader) readStateTrace(rec *envelope.Record, it *item.Item) item.Outcome {
+	s := rec.Get("event")
 	if s == nil {
-		s = rec.msg
+		s = rec.Msg
 	}
 	if len(s) == 0 || s[0] != '{' || !bytes.Contains(s, []byte(`"nid":`)) {
-		return notRaft
+		return item.NotRaft
 	}
 	v := gjson.Parse(unsafe.String(unsafe.SliceData(s), len(s)))
 	if !gjson.Valid(v.Raw) {
-		return notRaft
+		return item.NotRaft
 	}
 	name, state := v.Get("name").String(), v.Get("state")
 	self, ok := decimalID(v.Get("nid"))
 	role, known := raftdiag.RoleByName(v.Get("role").String())
 	if !ok || self == 0 || !known || name == "" || !state.Get("term").Exists() {
-		return notRaft
+		return item.NotRaft
 	}
-	e := &it.ev
-	e.Kind, e.Node, e.Time, e.Writer = raftdiag.State, self, rec.time, rec.writer
+	e := &it.Event
+	e.Kind, e.Node, e.Time, e.Writer = raftdiag.State, self, rec.Time, rec.Writer
 	e.Role, e.Term, e.Commit, e.Set = role, raftdiag.Term(state.Get("term").Uint()), raftdiag.Index(state.Get("commit").Uint()), raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit
 	if e.Vote, ok = decimalID(state.Get("vote")); ok {
 		e.Set |= raftdiag.HasVote
@@ -65,13 +68,13 @@ func (p *reader) readStateTrace(rec *record, it *item) outcome {
 		e.Set &^= raftdiag.HasRole
 		e.Role = raftdiag.UnknownRole
 	}
-	it.dialect, it.env, it.part = stateTrace, rec.env, tracePart
+	it.Dialect, it.Envelope, it.Part = dialect.StateTrace, rec.Envelope, item.TracePart
 	p.describedGroup(rec, e)
 
 	m := v.Get("msg")
 	kind, known := raftdiag.MessageTypeByName(m.Get("type").String())
 	if !m.IsObject() || !known {
-		return raft
+		return item.Raft
 	}
 	way := raftdiag.NoKind
 	switch {
@@ -80,15 +83,15 @@ func (p *reader) readStateTrace(rec *record, it *item) outcome {
 	case len(name) > 7 && name[:7] == "Receive":
 		way = raftdiag.Received
 	default:
-		return raft
+		return item.Raft
 	}
-	x := item{row: 0, dialect: stateTrace, env: rec.env, part: messagePart}
-	x.ev = raftdiag.Event{Kind: way, Node: self, Time: e.Time, Writer: e.Writer, Group: e.Group}
-	msg := &x.ev
+	x := item.Item{Row: 0, Dialect: dialect.StateTrace, Envelope: rec.Envelope, Part: item.MessagePart}
+	x.Event = raftdiag.Event{Kind: way, Node: self, Time: e.Time, Writer: e.Writer, Group: e.Group}
+	msg := &x.Event
 	from, ok1 := decimalID(m.Get("from"))
 	to, ok2 := decimalID(m.Get("to"))
 	if !ok1 || !ok2 {
-		return raft
+		return item.Raft
 	}
 	msg.Type, msg.From, msg.To = kind, from, to
 	msg.Term, msg.Commit, msg.Reject = raftdiag.Term(m.Get("term").Uint()), raftdiag.Index(m.Get("commit").Uint()), m.Get("reject").Bool()
@@ -102,8 +105,8 @@ func (p *reader) readStateTrace(rec *record, it *item) outcome {
 	} else {
 		msg.Entries, msg.Set = n, msg.Set|raftdiag.HasEntries
 	}
-	p.extra = append(p.extra, x)
-	return raft
+	p.Extra = append(p.Extra, x)
+	return item.Raft
 }
 
 // decimalID reads an id that is a number or a decimal in quotes.

@@ -3,17 +3,18 @@ package parser
 import (
 	"math/rand"
 	"testing"
+
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 )
 
 // TestMutated reads sample lines of all systems that are cut, spliced and
 // spoiled: no bytes make a reader panic.
 func TestMutated(t *testing.T) {
-	var lines []string
-	lines = append(lines, packSampleLines(t)...)
-	for _, list := range [][]struct{ line, want string }{hclogSamples, goLogSamples, logfmtSamples, natsSamples, capnslogSamples, erlangSamples} {
-		for _, s := range list {
-			lines = append(lines, s.line)
-		}
+	lines := packtest.SampleLines(t)
+	for _, s := range envelope.Samples() {
+		lines = append(lines, s.Line)
 	}
 	n := 30_000
 	if testing.Short() {
@@ -40,8 +41,8 @@ func TestMutated(t *testing.T) {
 				b = append(b[:i:i], other[r.Intn(len(other)):]...)
 			}
 		}
-		p, it := newReader(), item{}
-		p.cut = r.Intn(2) == 0
+		p, it := newReader(), item.Item{}
+		p.IsCut = r.Intn(2) == 0
 		p.readLine(b, &it)
 	}
 }

@@ -4,15 +4,16 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // hashicorp/raft panics over an entry that its store had acknowledged and does not hold.
 func TestPanicOverLostEntry(t *testing.T) {
-	p, it := newReader(), item{}
-	if got := p.readLine([]byte("panic: log not found"), &it); got != raft || it.ev.Kind != raftdiag.Panicked || len(p.extra) != 1 {
-		t.Fatalf("%v, %v and %d more", got, it.ev, len(p.extra))
+	p, it := newReader(), item.Item{}
+	if got := p.readLine([]byte("panic: log not found"), &it); got != item.Raft || it.Event.Kind != raftdiag.Panicked || len(p.Extra) != 1 {
+		t.Fatalf("%v, %v and %d more", got, it.Event, len(p.Extra))
 	}
-	if y := p.extra[0].ev.Symptom; y == nil || y.Sign != raftdiag.EntriesLost {
-		t.Errorf("%v", p.extra[0].ev)
+	if y := p.Extra[0].Event.Symptom; y == nil || y.Sign != raftdiag.EntriesLost {
+		t.Errorf("%v", p.Extra[0].Event)
 	}
 }

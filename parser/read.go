@@ -14,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/abort"
+	"github.com/raftdiag/raftdiag/parser/internal/intern"
 )
 
 // Options say how Read reads.
@@ -135,7 +136,7 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 		}
 	}
 	p := &workerPool{flows: flows, limit: 2*o.Workers + 2, formats: o.Formats, parsesAll: o.parsesAll,
-		names: commonNames{names: map[string]string{}}}
+		names: intern.Shared{Names: map[string]string{}}}
 	p.cond.L = &p.mu
 	var wg sync.WaitGroup
 	for range o.Workers {
@@ -191,7 +192,7 @@ type workerPool struct {
 
 	formats    *Described
 	parsesAll  bool
-	names      commonNames
+	names      intern.Shared
 	free       []*block // to be used again
 	panicValue any      // the first panic of a worker
 }
@@ -215,7 +216,7 @@ func (p *workerPool) runRecovering(do func()) {
 // work takes blocks until all flows are over.
 func (p *workerPool) work() {
 	reader := p.formats.reader()
-	reader.in.common = &p.names
+	reader.Names.Shared = &p.names
 	if !p.parsesAll {
 		reader.filter = newFilter()
 	}

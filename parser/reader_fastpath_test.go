@@ -8,6 +8,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/loggen"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // The fast paths give what a reader without memory gives.
@@ -22,11 +24,11 @@ func TestFastPathsEqualGeneralPath(t *testing.T) {
 		for line := range bytes.SplitSeq(bytes.TrimSpace(b.Bytes()), []byte("\n")) {
 			fresh := newReader()
 			fresh.skipsFreeform = true
-			got, want := item{}, item{row: -1}
-			if is, should := p.readLine(cloneWithSpareCapacity(line), &got), fresh.readBuiltin(cloneWithSpareCapacity(line), &want); is != should || is == raft && !reflect.DeepEqual(got, want) {
+			got, want := item.Item{}, item.Item{Row: -1}
+			if is, should := p.readLine(ascii.CloneWithSpareCapacity(line), &got), fresh.readBuiltin(ascii.CloneWithSpareCapacity(line), &want); is != should || is == item.Raft && !reflect.DeepEqual(got, want) {
 				t.Fatalf("%s\ngot  %+v\nwant %+v", line, got, want)
 			}
-			if got.ev.Time == raftdiag.NoStamp {
+			if got.Event.Time == raftdiag.NoStamp {
 				t.Fatalf("%s has no time", line)
 			}
 		}

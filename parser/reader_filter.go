@@ -5,6 +5,7 @@ import (
 	"slices"
 	"unsafe"
 
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/shape"
 )
 
@@ -54,9 +55,9 @@ const (
 )
 
 // readFiltered is readAndGuess, which it skips for a line that matches a model.
-func (p *reader) readFiltered(s []byte, it *item) verdict {
+func (p *reader) readFiltered(s []byte, it *item.Item) verdict {
 	f := p.filter
-	if f == nil || len(s) > maxModelBytes || p.cut || f.isPaused(p.skipsFreeform) {
+	if f == nil || len(s) > maxModelBytes || p.IsCut || f.isPaused(p.skipsFreeform) {
 		return p.readAndGuess(s, it)
 	}
 	known := f.find(s, p.log)
@@ -73,7 +74,7 @@ func (p *reader) readFiltered(s []byte, it *item) verdict {
 		if m := p.learnModel(s); m != nil {
 			used := slices.DeleteFunc(known.models, func(old *model) bool { return !old.wasUsed })
 			known.models = slices.Insert(used[:min(len(used), maxModels-1)], 0, m)
-			f.size += 2*len(s) + len(m.items)*int(unsafe.Sizeof(item{})) + int(unsafe.Sizeof(*m))
+			f.size += 2*len(s) + len(m.items)*int(unsafe.Sizeof(item.Item{})) + int(unsafe.Sizeof(*m))
 		}
 	}
 	return p.readAndGuess(s, it)

@@ -17,6 +17,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/parser"
+	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -120,7 +121,7 @@ func checkFilter(t *testing.T, files ...string) {
 // The events, with the stamps of lines of other matters, and the report are the same with the
 // filter and without it. So are the errors without a rule and the versions.
 func TestFilterChangesNothing(t *testing.T) {
-	samples := parser.PackSampleLines(t)
+	samples := packtest.SampleLines(t)
 	for seed := range uint64(20) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			file := filepath.Join(t.TempDir(), "node.log")

@@ -5,6 +5,9 @@ import (
 	"reflect"
 	"testing"
 	"time"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 func newFilteringReader() *reader {
@@ -30,10 +33,10 @@ func TestFilterSkipsRepeats(t *testing.T) {
 	} {
 		p := newFilteringReader()
 		for i := range 50 {
-			line := cloneWithSpareCapacity(fmt.Appendf(nil, c.line, i, 2340+i))
-			got, want, plain := item{row: -1}, item{row: -1}, newReader()
-			plain.setting, p.extra = p.setting, nil
-			if p.readFiltered(line, &got) != plain.readAndGuess(line, &want) || !reflect.DeepEqual(got, want) || len(p.extra) != len(plain.extra) {
+			line := ascii.CloneWithSpareCapacity(fmt.Appendf(nil, c.line, i, 2340+i))
+			got, want, plain := item.Item{Row: -1}, item.Item{Row: -1}, newReader()
+			plain.setting, p.Extra = p.setting, nil
+			if p.readFiltered(line, &got) != plain.readAndGuess(line, &want) || !reflect.DeepEqual(got, want) || len(p.Extra) != len(plain.Extra) {
 				t.Fatalf("%s\ngot  %+v\nwant %+v", line, got, want)
 			}
 		}
@@ -47,11 +50,11 @@ func TestFilterSkipsRepeats(t *testing.T) {
 func TestFilterKeepsYearsApart(t *testing.T) {
 	p := newFilteringReader()
 	for year := 2023; year <= 2024; year++ {
-		p.clock.Written = time.Date(year, 6, 1, 0, 0, 0, 0, time.UTC)
+		p.Clock.Written = time.Date(year, 6, 1, 0, 0, 0, 0, time.UTC)
 		for range 20 {
-			it := item{row: -1}
-			p.readFiltered(cloneWithSpareCapacity([]byte("May  6 10:11:12 node1 systemd[1]: Finished the daily work.")), &it)
-			if got := it.ev.Time.Time().Year(); got != year {
+			it := item.Item{Row: -1}
+			p.readFiltered(ascii.CloneWithSpareCapacity([]byte("May  6 10:11:12 node1 systemd[1]: Finished the daily work.")), &it)
+			if got := it.Event.Time.Time().Year(); got != year {
 				t.Fatalf("a line of %d is read as of %d", year, got)
 			}
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/shape"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
@@ -39,7 +40,7 @@ type model struct {
 // A parsed is all that comes of parsing one line.
 type parsed struct {
 	verdict  verdict
-	items    []item // the line's own, and those beside it
+	items    []item.Item // the line's own, and those beside it
 	hit      *rule
 	yearless int64
 }
@@ -57,23 +58,23 @@ const maxStamps = 4
 // isFor reports whether the model holds for the reader's block. The pieces of a rotated log share
 // their models, unless a year or a day is guessed from when the piece was written.
 func (m *model) isFor(p *reader) bool {
-	return m.setting == p.setting && (!m.isGuessed || m.written.Equal(p.clock.Written))
+	return m.setting == p.setting && (!m.isGuessed || m.written.Equal(p.Clock.Written))
 }
 
 // repeat gives the model's result to a line that matches it. It reports false if a stamp is not valid.
-func (m *model) repeat(p *reader, s []byte, it *item) bool {
+func (m *model) repeat(p *reader, s []byte, it *item.Item) bool {
 	at, zone, ok := m.readTime(s)
 	if !ok || slices.ContainsFunc(m.numbers, func(i int) bool { return (s[i] == '0') != (m.line[i] == '0') }) {
 		return false
 	}
-	line := it.line
+	line := it.Line
 	m.copyItem(it, 0, at, zone)
-	it.line = line
+	it.Line = line
 	for i := 1; i < len(m.items); i++ {
-		p.extra = append(p.extra, item{})
-		m.copyItem(&p.extra[len(p.extra)-1], i, at, zone)
+		p.Extra = append(p.Extra, item.Item{})
+		m.copyItem(&p.Extra[len(p.Extra)-1], i, at, zone)
 	}
-	if p.clock.Yearless += m.yearless; m.hit != nil {
+	if p.Clock.Yearless += m.yearless; m.hit != nil {
 		p.noteMarker(m.hit.of)
 	}
 	return true
@@ -96,12 +97,12 @@ func (m *model) readTime(s []byte) (at raftdiag.Stamp, zone stamp.Zone, ok bool)
 }
 
 // copyItem makes a copy of an item of the model, at another time.
-func (m *model) copyItem(to *item, i int, at raftdiag.Stamp, zone stamp.Zone) {
-	if *to = m.items[i]; to.ev.Time != raftdiag.NoStamp {
-		to.ev.Time, to.zone = at, zone
+func (m *model) copyItem(to *item.Item, i int, at raftdiag.Stamp, zone stamp.Zone) {
+	if *to = m.items[i]; to.Event.Time != raftdiag.NoStamp {
+		to.Event.Time, to.Zone = at, zone
 	}
-	if y := to.ev.Symptom; y != nil && y != &otherLine {
-		to.ev.Symptom = new(*y)
+	if y := to.Event.Symptom; y != nil && y != &item.OtherLine {
+		to.Event.Symptom = new(*y)
 	}
 }
 
@@ -115,15 +116,15 @@ func isValidTimeOfDay(s []byte) bool { return ascii.TwoDigits(s) < 24 && s[3] < 
 
 // learnModel returns a model of a line, or nil if its result cannot be repeated.
 func (p *reader) learnModel(s []byte) *model {
-	m := &model{line: cloneWithSpareCapacity(s), setting: p.setting, written: p.clock.Written, stamps: findTimesOfDay(s)}
+	m := &model{line: ascii.CloneWithSpareCapacity(s), setting: p.setting, written: p.Clock.Written, stamps: findTimesOfDay(s)}
 	var ok bool
 	if m.parsed, ok = p.parseAside(m.line); !ok || len(m.stamps) > maxStamps {
 		return nil
 	}
-	m.isGuessed = m.yearless > 0 || slices.ContainsFunc(m.items, func(it item) bool { return it.guess != stamp.Exact })
+	m.isGuessed = m.yearless > 0 || slices.ContainsFunc(m.items, func(it item.Item) bool { return it.Guess != stamp.Exact })
 	if !p.fitted && p.custom == nil { // a user's envelope may depend on any digit
 		m.mask, m.numbers = maskNumbers(s), findJSONNumbers(s)
-		keepWhereFound(m.mask, s, bytesOf(m.items[0].ev.Writer))
+		keepWhereFound(m.mask, s, ascii.Bytes(m.items[0].Event.Writer))
 		m.keepAskedDigits(p.packs.rules().digitTexts())
 		if m.maskStamps(); m.findClock(p) {
 			return m
@@ -139,19 +140,19 @@ func (p *reader) learnModel(s []byte) *model {
 // parseAside parses a line and leaves nothing of it in the reader. It reports false if the result
 // is more than symptoms.
 func (p *reader) parseAside(s []byte) (r parsed, ok bool) {
-	extra, yearless, markers, versions := p.extra, p.clock.Yearless, p.markers, p.versions
-	p.extra, p.markers, p.versions, p.fitted = nil, nil, nil, false
-	it := item{row: -1}
-	if r.verdict = p.readAndGuess(s, &it); r.verdict.outcome == notRaft {
-		it = item{row: -1}
+	extra, yearless, markers, versions := p.Extra, p.Clock.Yearless, p.markers, p.versions
+	p.Extra, p.markers, p.versions, p.fitted = nil, nil, nil, false
+	it := item.Item{Row: -1}
+	if r.verdict = p.readAndGuess(s, &it); r.verdict.outcome == item.NotRaft {
+		it = item.Item{Row: -1}
 	}
-	r.items, r.hit, r.yearless = append([]item{it}, p.extra...), p.hit, p.clock.Yearless-yearless
-	ok = r.verdict.outcome != unreadable && p.versions == nil && (len(p.markers) == 0 || len(p.markers) == 1 && r.hit != nil && p.markers[0] == int32(r.hit.of.marker)-1)
+	r.items, r.hit, r.yearless = append([]item.Item{it}, p.Extra...), p.hit, p.Clock.Yearless-yearless
+	ok = r.verdict.outcome != item.Unreadable && p.versions == nil && (len(p.markers) == 0 || len(p.markers) == 1 && r.hit != nil && p.markers[0] == int32(r.hit.of.marker)-1)
 	for i := range r.items {
 		x := &r.items[i]
-		ok = ok && (x.ev.Kind == raftdiag.SymptomSeen && x.part == noPart || i == 0 && r.verdict.outcome == notRaft)
+		ok = ok && (x.Event.Kind == raftdiag.SymptomSeen && x.Part == item.NoPart || i == 0 && r.verdict.outcome == item.NotRaft)
 	}
-	p.extra, p.clock.Yearless, p.markers, p.versions = extra, yearless, markers, versions
+	p.Extra, p.Clock.Yearless, p.markers, p.versions = extra, yearless, markers, versions
 	return r, ok
 }
 
@@ -270,8 +271,8 @@ func (m *model) findClock(p *reader) bool {
 		lines, results = append(lines, line), append(results, r)
 	}
 	at := raftdiag.NoStamp
-	if i := slices.IndexFunc(m.items, func(it item) bool { return it.ev.Time != raftdiag.NoStamp }); i >= 0 {
-		at = m.items[i].ev.Time
+	if i := slices.IndexFunc(m.items, func(it item.Item) bool { return it.Event.Time != raftdiag.NoStamp }); i >= 0 {
+		at = m.items[i].Event.Time
 	}
 	for m.clock = len(m.stamps) - 1; m.clock >= -1; m.clock-- {
 		if m.clock >= 0 {
@@ -289,7 +290,7 @@ func (m *model) findClock(p *reader) bool {
 // vary returns the model's line with one digit in all places that may differ. Its stamps are a few
 // seconds apart, by another amount for each digit.
 func (m *model) vary(digit byte) []byte {
-	line := cloneWithSpareCapacity(m.line)
+	line := ascii.CloneWithSpareCapacity(m.line)
 	for i, bits := range m.mask {
 		if bits == sameByte {
 			continue
@@ -309,7 +310,7 @@ func (m *model) vary(digit byte) []byte {
 func (m *model) predicts(line []byte, r parsed) bool {
 	at, zone, _ := m.readTime(line)
 	repeated := m.parsed
-	repeated.items = make([]item, len(m.items))
+	repeated.items = make([]item.Item, len(m.items))
 	for i := range m.items {
 		m.copyItem(&repeated.items[i], i, at, zone)
 	}
@@ -327,7 +328,7 @@ func (x *ruleIndex) findDigitTexts(rests []*rule) (list []digitText) {
 		}
 		var t digitText
 		for _, part := range parts {
-			folded := foldShape(bytesOf(part.Text))
+			folded := foldShape(ascii.Bytes(part.Text))
 			if t.parts = append(t.parts, folded); strings.ContainsAny(part.Text, ascii.Digits) {
 				t.withDigits = append(t.withDigits, folded)
 			}

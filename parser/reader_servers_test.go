@@ -7,12 +7,16 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/internal/loggen"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 )
 
 // serverLines are the samples of all dialects, and what busy servers print.
 func serverLines(t *testing.T) (lines [][]byte) {
 	t.Helper()
-	for _, sample := range packSampleLines(t) {
+	for _, sample := range packtest.SampleLines(t) {
 		lines = append(lines, []byte(sample))
 	}
 	for _, form := range []loggen.Form{loggen.EtcdDebug, loggen.EtcdPeerDown, loggen.Consul, loggen.NATS} {
@@ -29,14 +33,14 @@ func TestServerEqualsGeneralPath(t *testing.T) {
 	p, taken := newReader(), 0
 	for _, whole := range serverLines(t) {
 		for n := len(whole); n > 20; n -= 7 {
-			s := cloneWithSpareCapacity(bytes.TrimSpace(whole[:n]))
-			fast, slow := item{row: -1}, item{row: -1}
-			if len(s) == 0 || !hasSystemHead(s) || !p.readServerLine(s, &fast) {
+			s := ascii.CloneWithSpareCapacity(bytes.TrimSpace(whole[:n]))
+			fast, slow := item.Item{Row: -1}, item.Item{Row: -1}
+			if len(s) == 0 || !envelope.HasSystemHead(s) || !p.readServerLine(s, &fast) {
 				continue
 			}
 			taken++
 			p.readBuiltin(s, &slow)
-			if fast.ev.String() != slow.ev.String() || fast.ev.Time != slow.ev.Time || fast.ev.Group != slow.ev.Group || fast.dialect != slow.dialect || fast.env != slow.env {
+			if fast.Event.String() != slow.Event.String() || fast.Event.Time != slow.Event.Time || fast.Event.Group != slow.Event.Group || fast.Dialect != slow.Dialect || fast.Envelope != slow.Envelope {
 				t.Errorf("%s\ngot  %+v\nwant %+v", s, fast, slow)
 			}
 		}

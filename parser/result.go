@@ -11,6 +11,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/shell"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
@@ -190,7 +192,7 @@ func (s *source) format() string {
 		if sum == 0 || sum*100 < s.events {
 			continue
 		}
-		list = append(list, share{dialectNames[d], envelopeNames[at], sum})
+		list = append(list, share{dialect.Names[d], envelope.Names[at], sum})
 	}
 	slices.SortStableFunc(list, func(a, b share) int { return cmp.Compare(b.n, a.n) })
 	var b strings.Builder

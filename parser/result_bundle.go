@@ -7,6 +7,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/logpath"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // A bundle holds the logs of many programs. Rules misread some of their lines: any program
@@ -14,13 +16,13 @@ import (
 // other programs are passed over and counted.
 
 // provesServer reports whether only a Raft server, or the kernel about one, writes the line.
-func provesServer(it *item) bool {
-	e := &it.ev
+func provesServer(it *item.Item) bool {
+	e := &it.Event
 	y := e.Symptom
 	switch {
-	case it.part != noPart:
-		return it.part == messagePart || it.part == tracePart
-	case it.dialect == freeformDialect, e.Kind == raftdiag.Garbled, e.Kind == raftdiag.Stopped:
+	case it.Part != item.NoPart:
+		return it.Part == item.MessagePart || it.Part == item.TracePart
+	case it.Dialect == dialect.Freeform, e.Kind == raftdiag.Garbled, e.Kind == raftdiag.Stopped:
 		return false
 	case e.Kind == raftdiag.Panicked:
 		return e.Has(raftdiag.HasLast)

@@ -5,26 +5,29 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/errclass"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // An errorTally counts the lines at the level of errors or worse that no rule knows.
 type errorTally struct {
-	env          envelope
+	env          envelope.Kind
 	lines, place int64 // how many, and the last one
 }
 
 // mixedEnvelopes are those in which a Raft server's log has the lines of other programs too.
-var mixedEnvelopes = [numEnvelopes]bool{klog: true, logfmt: true, syslog: true, journald: true, container: true, otlp: true}
+var mixedEnvelopes = [envelope.Count]bool{envelope.Klog: true, envelope.Logfmt: true, envelope.Syslog: true, envelope.Journald: true, envelope.Container: true, envelope.OTLP: true}
 
 // isUnknownError reports whether the newest line, which gave an item, is an error that no rule explains.
-func (p *reader) isUnknownError(got outcome, it *item) bool {
-	if p.rec.msg == nil || p.rec.level < raftdiag.Error {
+func (p *reader) isUnknownError(got item.Outcome, it *item.Item) bool {
+	if p.rec.Msg == nil || p.rec.Level < raftdiag.Error {
 		return false
 	}
-	if y := it.ev.Symptom; p.hit != nil {
+	if y := it.Event.Symptom; p.hit != nil {
 		return y != nil && y.Sign == raftdiag.UnknownError && y.Condition == ""
 	}
-	return it.dialect == otherRaft || (got == notRaft || it.dialect == anyDialect) && !mixedEnvelopes[p.rec.env]
+	return it.Dialect == dialect.OtherRaft || (got == item.NotRaft || it.Dialect == dialect.None) && !mixedEnvelopes[p.rec.Envelope]
 }
 
 // addTally adds later lines to those of the same envelope.
@@ -50,7 +53,7 @@ func (s *source) findUnknownErrors() (found UnknownErrors) {
 		return s.restored.unknownErrors
 	}
 	for _, t := range s.errorTallies {
-		if slices.ContainsFunc(s.formats[:], func(n [numEnvelopes]int64) bool { return n[t.env] > 0 }) {
+		if slices.ContainsFunc(s.formats[:], func(n [envelope.Count]int64) bool { return n[t.env] > 0 }) {
 			found.Lines, found.Last = found.Lines+t.lines, max(found.Last, s.place(t.place))
 		}
 	}
@@ -67,5 +70,3 @@ func (r *Result) UnknownErrors(source string) UnknownErrors {
 
 // ClassifyError returns the class of the error in a text.
 func ClassifyError(text string) raftdiag.Trouble { return errclass.Trouble(text) }
-
-func troubleOf(text []byte) raftdiag.Trouble { return errclass.Trouble(stringOf(text)) }

@@ -10,6 +10,8 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/logpath"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
@@ -93,7 +95,7 @@ func (l *lineReader) readBlock(b *block) {
 		l.release(true)
 		l.src, l.number, l.heading = b.src, 0, ""
 	}
-	p.clock.Written, p.clock.DayOrder, p.skipsFreeform = b.src.written(), b.dayOrder, true
+	p.Clock.Written, p.Clock.DayOrder, p.skipsFreeform = b.src.written(), b.dayOrder, true
 	for rest := b.data; len(rest) > 0; {
 		text, n := lineAt(rest)
 		rest = rest[n:]
@@ -116,10 +118,10 @@ func (l *lineReader) readLine(text []byte, number int64) {
 		return
 	}
 	p, out := l.p, &l.line
-	var it item
-	got, e := p.readLine(text, &it), &it.ev
-	p.extra, it.style = p.extra[:0], p.clock.Style
-	if it.role == fileHead {
+	var it item.Item
+	got, e := p.readLine(text, &it), &it.Event
+	p.Extra, it.Style = p.Extra[:0], p.Clock.Style
+	if it.Role == item.FileHead {
 		l.release(true)
 		l.calendar.Restart()
 		l.heading, out.Writer = e.Writer, e.Writer
@@ -129,39 +131,39 @@ func (l *lineReader) readLine(text []byte, number int64) {
 		return
 	}
 	rec := p.openRecord(text)
-	p.waiting = p.waiting[:0]
+	p.envelopes.Waiting = p.envelopes.Waiting[:0]
 	if e.Time == raftdiag.NoStamp {
-		e.Time, it.guess = rec.time, rec.guess
+		e.Time, it.Guess = rec.Time, rec.Guess
 	}
-	printed := it.stampLine()
+	printed := stampLine(&it)
 	out.HasStamp = e.Time != raftdiag.NoStamp
 	out.Pos = raftdiag.Position{Source: l.src.name, Line: l.src.place(number)}
-	if named := cmp.Or(e.Writer, rec.writer); named != "" || out.HasStamp || l.time == raftdiag.NoStamp || number == 1 {
+	if named := cmp.Or(e.Writer, rec.Writer); named != "" || out.HasStamp || l.time == raftdiag.NoStamp || number == 1 {
 		out.Writer = cmp.Or(named, l.heading, l.src.label, l.src.writerName)
 	}
 	if isBystander, isKnown := l.bystanders[out.Writer]; isBystander || !isKnown && l.src.hasBystanders && l.hasServer {
 		l.date(nil, &printed)
 		return
 	}
-	if isRow := it.role == progressRow || it.role == messageRow || it.role == entryRow; !isRow || e.Group != "" {
-		out.Group = cmp.Or(e.Group, string(rec.group))
+	if isRow := it.Role == item.ProgressRow || it.Role == item.MessageRow || it.Role == item.EntryRow; !isRow || e.Group != "" {
+		out.Group = cmp.Or(e.Group, string(rec.Group))
 	}
-	out.IsKnown = got == raft && it.dialect != anyDialect && it.dialect != freeformDialect && (e.Symptom == nil || e.Symptom.Sign != raftdiag.NoiseLine)
-	out.Level, out.Logger, out.Message, out.Fields = rec.level, rec.logger, rec.msg, out.Fields[:0]
-	if got == raft && it.dialect == ownEvents {
+	out.IsKnown = got == item.Raft && it.Dialect != dialect.None && it.Dialect != dialect.Freeform && (e.Symptom == nil || e.Symptom.Sign != raftdiag.NoiseLine)
+	out.Level, out.Logger, out.Message, out.Fields = rec.Level, rec.Logger, rec.Msg, out.Fields[:0]
+	if got == item.Raft && it.Dialect == dialect.Events {
 		if out.Message = []byte(e.String()); e.Node != 0 {
 			out.Writer = "node " + e.Node.String()
 		}
 		l.date(out, &printed)
 		return
 	}
-	if rec.time == raftdiag.NoStamp && out.HasStamp { // no known envelope took the stamp off
-		if m, ok := p.clock.Find(rec.msg, 0); ok {
-			out.Message = append(bytes.Clone(rec.msg[:m.From]), rec.msg[m.To:]...)
+	if rec.Time == raftdiag.NoStamp && out.HasStamp { // no known envelope took the stamp off
+		if m, ok := p.Clock.Find(rec.Msg, 0); ok {
+			out.Message = append(bytes.Clone(rec.Msg[:m.From]), rec.Msg[m.To:]...)
 		}
 	}
-	for _, f := range rec.fields {
-		out.Fields = append(out.Fields, LineField{f.key, f.value})
+	for _, f := range rec.Fields {
+		out.Fields = append(out.Fields, LineField{f.Key, f.Value})
 	}
 	l.date(out, &printed)
 }

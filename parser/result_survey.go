@@ -21,14 +21,14 @@ const maxHeadBytes = 1 << 17
 // out of all counts but Lines.
 func (r *Result) survey(s *source) *Coverage {
 	p, c := r.formats.reader(), newCoverageCounter(s)
-	p.clock.Written, p.clock.DayOrder = s.written(), s.dayOrder
+	p.Clock.Written, p.Clock.DayOrder = s.written(), s.dayOrder
 	var head strings.Builder
 	var lastError int64
 	err := s.raw(func(line int64, raw []byte) bool {
 		if s.events == 0 && head.Len() < maxHeadBytes {
 			head.Write(raw)
 		}
-		if s.events == 0 && line == s.lines && classesIn(p.openRecord(raw).msg)&(failureWord|benignWord) == failureWord {
+		if s.events == 0 && line == s.lines && classesIn(p.openRecord(raw).Msg)&(failureWord|benignWord) == failureWord {
 			lastError = line
 		}
 		if s.isStatusLine(line) || !p.mayBeAboutRaft(raw) {

@@ -6,6 +6,9 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -14,7 +17,7 @@ import (
 type ruleSet struct {
 	*systems.Dialect
 	pack         raftdiag.System // empty for a format file
-	dialect      dialect
+	dialect      dialect.ID
 	envelopes    uint64       // a bit for each envelope to which it applies whatever the line says
 	otherApplies alternatives // its other conditions
 	hook         hook
@@ -78,7 +81,7 @@ type ruleCase struct {
 }
 
 // newRuleSet compiles a dialect that has passed checkDialect.
-func newRuleSet(d *systems.Dialect, family dialect) *ruleSet {
+func newRuleSet(d *systems.Dialect, family dialect.ID) *ruleSet {
 	set := &ruleSet{Dialect: d, dialect: family, hook: hooks[d.Hook], finish: hooks[d.Finish], rules: make([]rule, len(d.Rules))}
 	set.envelopes, set.otherApplies = splitEnvelopes(newAlternatives(d.Applies))
 	var keys keyFilter
@@ -97,7 +100,7 @@ func newRule(spec *systems.Rule, set *ruleSet, keys keyFilter) rule {
 	r := rule{Rule: spec, of: set, effect: newEffect(&spec.Effect), applies: newAlternatives(spec.Applies), mayKey: keys}
 	r.mayKey.add(spec.Keys)
 	if spec.Text != "" {
-		r.t = mustParse(spec.Text)
+		r.t = template.MustParse(spec.Text)
 		for _, w := range spec.When {
 			r.t.Weight += len(w.Value)
 		}
@@ -117,14 +120,6 @@ func newRule(spec *systems.Rule, set *ruleSet, keys keyFilter) rule {
 
 // statesFact reports whether a rule gives an event of another kind than a symptom.
 func statesFact(r *systems.Rule) bool { return r.Kind != "" && r.Kind != raftdiag.SymptomSeen.String() }
-
-func mustParse(text string) *template.Template {
-	t, err := template.Parse(text)
-	if err != nil {
-		panic(err) // users' files are checked first, and a test checks the built-in packs
-	}
-	return t
-}
 
 var waysByName = map[string]raftdiag.Way{raftdiag.Inbound.String(): raftdiag.Inbound, raftdiag.Outbound.String(): raftdiag.Outbound}
 
@@ -157,8 +152,8 @@ func splitEnvelopes(all alternatives) (envelopes uint64, others alternatives) {
 }
 
 // appliesTo reports whether a record can be of this dialect at all, by its logger, fields or envelope.
-func (s *ruleSet) appliesTo(p *reader, rec *record) bool {
-	return s.envelopes>>rec.env&1 != 0 || s.otherApplies != nil && s.otherApplies.holds(p.lineOf(rec, nil, nil))
+func (s *ruleSet) appliesTo(p *reader, rec *envelope.Record) bool {
+	return s.envelopes>>rec.Envelope&1 != 0 || s.otherApplies != nil && s.otherApplies.holds(p.lineOf(rec, nil, nil))
 }
 
 // logger is the text that the name of a record's logger must hold.
@@ -202,7 +197,7 @@ func keyBit(key []byte) uint8 {
 
 func (k *keyFilter) add(keys systems.Pairs[string]) {
 	for _, key := range keys {
-		b := keyBit(bytesOf(key.Key))
+		b := keyBit(ascii.Bytes(key.Key))
 		k[b/64] |= 1 << (b % 64)
 	}
 }

@@ -5,19 +5,24 @@ import (
 	"cmp"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
 // A line is a record being read by a rule.
 type line struct {
-	*record
+	*envelope.Record
 	p        *reader
 	ev       *raftdiag.Event
 	captures []template.Capture
 }
 
 // lineOf returns a line that holds until the next call.
-func (p *reader) lineOf(rec *record, e *raftdiag.Event, captures []template.Capture) *line {
+func (p *reader) lineOf(rec *envelope.Record, e *raftdiag.Event, captures []template.Capture) *line {
 	p.ruled = line{rec, p, e, captures}
 	return &p.ruled
 }
@@ -29,7 +34,7 @@ func (l *line) get(name string) []byte {
 			return c.Value
 		}
 	}
-	return l.record.get(name)
+	return l.Record.Get(name)
 }
 
 // apply makes the event of a record that fits. It reports false if the line is not of this rule after all.
@@ -44,14 +49,14 @@ func (r *rule) apply(l *line) bool {
 	if s == nil { // a hook has made an event of another kind
 		return true
 	}
-	if (l.level >= raftdiag.Warn || s.Sign == raftdiag.Died) && r.of.dialect != customDialect {
-		if s.Sign == raftdiag.NoiseLine && l.level == raftdiag.Fatal {
+	if (l.Level >= raftdiag.Warn || s.Sign == raftdiag.Died) && r.of.dialect != dialect.Custom {
+		if s.Sign == raftdiag.NoiseLine && l.Level == raftdiag.Fatal {
 			return false // a process ends with this line, whatever it says
 		}
 		r.applyReason(l)
 	}
-	if s.Sign == raftdiag.Died && s.What == "" && len(s.Self) == 0 && (l.isRaftServer() || r.of.dialect == etcdServer && l.env == capnslog || l.level == raftdiag.Fatal && beginsWord([]string{"raft"}, l.msg)) {
-		s.What = lastLine
+	if s.Sign == raftdiag.Died && s.What == "" && len(s.Self) == 0 && (l.IsRaftServer() || r.of.dialect == dialect.EtcdServer && l.Envelope == envelope.Capnslog || l.Level == raftdiag.Fatal && scan.BeginsWord([]string{"raft"}, l.Msg)) {
+		s.What = item.LastLine
 	}
 	return r.of.finish == nil || r.of.finish(l)
 }
@@ -60,13 +65,13 @@ func (r *rule) apply(l *line) bool {
 func (r *rule) fillSymptom(l *line) bool {
 	p, e := l.p, l.ev
 	*e = raftdiag.Event{}
-	e.Kind, e.Set, e.Time, e.Writer = raftdiag.SymptomSeen, raftdiag.HasSymptom, l.time, l.writer
-	e.Symptom = &raftdiag.Symptom{Sign: r.effect.sign, Trouble: r.effect.trouble, Way: r.effect.way, Level: l.level, What: r.What, Condition: r.Raises}
-	if len(l.record.group) > 0 {
-		e.Group = p.in.string(l.record.group)
+	e.Kind, e.Set, e.Time, e.Writer = raftdiag.SymptomSeen, raftdiag.HasSymptom, l.Time, l.Writer
+	e.Symptom = &raftdiag.Symptom{Sign: r.effect.sign, Trouble: r.effect.trouble, Way: r.effect.way, Level: l.Level, What: r.What, Condition: r.Raises}
+	if len(l.Record.Group) > 0 {
+		e.Group = p.Names.String(l.Record.Group)
 	}
-	if len(l.record.self) > 0 {
-		r.fill(p, e, "self", l.record.self)
+	if len(l.Record.Self) > 0 {
+		r.fill(p, e, "self", l.Record.Self)
 	}
 	if r.effect.role != raftdiag.UnknownRole {
 		e.Role, e.Set = r.effect.role, e.Set|raftdiag.HasRole
@@ -77,13 +82,13 @@ func (r *rule) fillSymptom(l *line) bool {
 		}
 	}
 	for i := range r.Set {
-		if !p.fill(e, r.Set[i].Key, bytesOf(r.Set[i].Value)) {
+		if !p.fill(e, r.Set[i].Key, ascii.Bytes(r.Set[i].Value)) {
 			return false
 		}
 	}
-	for _, f := range l.fields {
-		if hole := r.holeOf(f.key); hole != "" {
-			r.fill(p, e, hole, f.value)
+	for _, f := range l.Fields {
+		if hole := r.holeOf(f.Key); hole != "" {
+			r.fill(p, e, hole, f.Value)
 		}
 	}
 	return true
@@ -138,7 +143,7 @@ func (r *rule) applyCase(c *ruleCase, l *line) bool {
 		l.ev.Role, l.ev.Set = x.role, l.ev.Set|raftdiag.HasRole
 	}
 	for _, value := range x.Set {
-		l.fill(value.Key, bytesOf(value.Value))
+		l.fill(value.Key, ascii.Bytes(value.Value))
 	}
 	return x.finish(l)
 }
@@ -156,6 +161,6 @@ func (x *effect) finish(l *line) bool {
 
 // quote keeps the message itself as the text.
 func (l *line) quote() {
-	l.ev.Text = string(bytes.ToValidUTF8(l.msg[:min(len(l.msg), 256)], []byte("?")))
+	l.ev.Text = string(bytes.ToValidUTF8(l.Msg[:min(len(l.Msg), 256)], []byte("?")))
 	l.ev.Set |= raftdiag.HasText
 }

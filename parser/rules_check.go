@@ -4,10 +4,14 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -34,7 +38,7 @@ func (c *checker) checkName(at systems.Position, noun, name string, known []stri
 
 // ruleFamilies are the families that a dialect of rules can have.
 func ruleFamilies() []string {
-	return slices.Concat(dialectNames[etcdRaft:etcdServer+1], dialectNames[hashiRaft:otherRaft+1])
+	return slices.Concat(dialect.Names[dialect.EtcdRaft:dialect.EtcdServer+1], dialect.Names[dialect.HashicorpRaft:dialect.OtherRaft+1])
 }
 
 func (c *checker) checkSystem(s *systems.System) {
@@ -43,12 +47,12 @@ func (c *checker) checkSystem(s *systems.System) {
 			c.report(s.At.Of("detect"), "%q is too short to identify a system (hint: use at least three bytes)", text)
 		}
 	}
-	c.checkName(s.At.Of("envelope"), "envelope", s.Envelope, envelopeNames[:])
+	c.checkName(s.At.Of("envelope"), "envelope", s.Envelope, envelope.Names[:])
 	for _, name := range s.Writes {
-		c.checkName(s.At.Of("writes"), "family", name, dialectNames[:])
+		c.checkName(s.At.Of("writes"), "family", name, dialect.Names[:])
 	}
 	for _, name := range s.AssumedFor {
-		c.checkName(s.At.Of("assumed_for"), "family", name, dialectNames[:])
+		c.checkName(s.At.Of("assumed_for"), "family", name, dialect.Names[:])
 	}
 }
 
@@ -64,7 +68,7 @@ func (c *checker) checkLines(file *systems.FormatFile) {
 		}
 	}
 	for _, h := range file.Harmless {
-		c.checkName(h.At.Of("when"), "occasion", h.When, sortedKeys(occasions))
+		c.checkName(h.At.Of("when"), "occasion", h.When, slices.Sorted(maps.Keys(occasions)))
 		for _, name := range h.Troubles {
 			c.checkName(h.At.Of("troubles"), "trouble", name, raftdiag.Troubles())
 		}
@@ -101,8 +105,8 @@ func (c *checker) checkEnvelopeLine(at systems.Position, text string) {
 	}
 	holes := holesIn(t)
 	for _, hole := range holes {
-		if !slices.Contains(envelopeParts, hole) {
-			c.report(at, "an envelope has no part %q (valid parts: %s; {} matches and discards)", hole, strings.Join(envelopeParts, ", "))
+		if !slices.Contains(envelope.Parts, hole) {
+			c.report(at, "an envelope has no part %q (valid parts: %s; {} matches and discards)", hole, strings.Join(envelope.Parts, ", "))
 		}
 	}
 	if !slices.Contains(holes, "msg") {
@@ -114,7 +118,7 @@ func (c *checker) checkEnvelopeLine(at systems.Position, text string) {
 }
 
 func (c *checker) checkEnvelopeKeys(at systems.Position, keys systems.Pairs[string]) {
-	parts := envelopeParts[:len(envelopeParts)-1] // all other keys are the fields
+	parts := envelope.Parts[:len(envelope.Parts)-1] // all other keys are the fields
 	for _, k := range keys {
 		if !slices.Contains(parts, k.Key) {
 			c.report(k.At, "an envelope has no part %q (valid parts: %s)", k.Key, strings.Join(parts, ", "))
@@ -154,10 +158,10 @@ func allHoles() (holes []string) {
 
 func (c *checker) checkDialect(d *systems.Dialect) {
 	c.checkName(d.At.Of("family"), "family", d.Family, ruleFamilies())
-	c.checkName(d.At.Of("hook"), "hook", d.Hook, sortedKeys(hooks))
-	c.checkName(d.At.Of("finish"), "hook", d.Finish, sortedKeys(hooks))
+	c.checkName(d.At.Of("hook"), "hook", d.Hook, slices.Sorted(maps.Keys(hooks)))
+	c.checkName(d.At.Of("finish"), "hook", d.Finish, slices.Sorted(maps.Keys(hooks)))
 	c.checkLineConditions(d.Applies)
-	for _, hole := range sortedKeys(d.Words) {
+	for _, hole := range slices.Sorted(maps.Keys(d.Words)) {
 		c.checkName(d.At.Of("words"), "hole", hole, allHoles())
 	}
 	for _, k := range d.Keys {
@@ -187,7 +191,7 @@ func (c *checker) checkSamples(samples []systems.Sample) {
 		if s.Line == "" || s.Means == "" {
 			c.report(s.At, "a sample needs line and means (hint: use means: nothing for an irrelevant line)")
 		}
-		c.checkName(s.At.Of("as"), "family", s.As, dialectNames[:])
+		c.checkName(s.At.Of("as"), "family", s.As, dialect.Names[:])
 	}
 }
 
@@ -262,7 +266,7 @@ func (c *checker) checkFact(r *systems.Rule, kind raftdiag.Kind) {
 	}
 	for _, value := range r.Set {
 		c.checkHole(value.At, value.Key, kind)
-		if h, ok := statedHoles[value.Key]; ok && !h.put(&reader{in: newInterner()}, &raftdiag.Event{Kind: kind}, []byte(value.Value), false) {
+		if h, ok := statedHoles[value.Key]; ok && !h.put(&reader{Context: *item.NewContext()}, &raftdiag.Event{Kind: kind}, []byte(value.Value), false) {
 			c.report(value.At, "%q is not a valid %s", value.Value, value.Key)
 		}
 	}
@@ -280,7 +284,7 @@ func (c *checker) checkSymptom(r *systems.Rule) {
 		c.checkCondition(x.If, true)
 		c.checkEffect(x.At, &x.Effect)
 		for _, name := range x.Clear {
-			c.checkName(x.At.Of("clear"), "value to clear", name, sortedKeys(clearers))
+			c.checkName(x.At.Of("clear"), "value to clear", name, slices.Sorted(maps.Keys(clearers)))
 		}
 		if len(x.If) == 0 && i < len(r.Cases)-1 {
 			c.report(x.At, "a case without if always applies, so it must be the last one")
@@ -293,7 +297,7 @@ func (c *checker) checkEffect(at systems.Position, e *systems.Effect) {
 		c.report(at.Of("sign"), "unknown sign %q (hint: raftdiag formats signs)", e.Sign)
 	}
 	c.checkName(at.Of("trouble"), "trouble", e.Trouble, raftdiag.Troubles())
-	c.checkName(at.Of("way"), "way", e.Way, sortedKeys(waysByName))
+	c.checkName(at.Of("way"), "way", e.Way, slices.Sorted(maps.Keys(waysByName)))
 	if _, ok := anyRole([]byte(e.Role)); !ok && e.Role != "" {
 		c.report(at.Of("role"), "unknown role %q (valid values: Leader, Follower, Candidate, PreCandidate)", e.Role)
 	}
@@ -301,7 +305,7 @@ func (c *checker) checkEffect(at systems.Position, e *systems.Effect) {
 		c.report(at.Of("raises"), "unknown condition or signal %q (hint: write a pack's own as PACK/NAME)", e.Raises)
 	}
 	if e.Hook != "" {
-		c.checkName(at.Of("hook"), "hook", e.Hook, sortedKeys(hooks))
+		c.checkName(at.Of("hook"), "hook", e.Hook, slices.Sorted(maps.Keys(hooks)))
 	}
 	for _, value := range e.Set {
 		c.checkHole(value.At, value.Key, raftdiag.NoKind)

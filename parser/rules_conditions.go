@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -34,18 +36,18 @@ type subject struct {
 const noneName = "none"
 
 var subjects = map[string]*subject{
-	"message":   {text: func(l *line) []byte { return l.msg }},
-	"logger":    {text: func(l *line) []byte { return l.logger }},
-	"line.self": {text: func(l *line) []byte { return l.record.self }},
-	"envelope":  {names: envelopeNames[:], number: func(l *line) uint8 { return uint8(l.env) }},
-	"level":     {names: levelNames(), number: func(l *line) uint8 { return uint8(l.level) }},
+	"message":   {text: func(l *line) []byte { return l.Msg }},
+	"logger":    {text: func(l *line) []byte { return l.Logger }},
+	"line.self": {text: func(l *line) []byte { return l.Record.Self }},
+	"envelope":  {names: envelope.Names[:], number: func(l *line) uint8 { return uint8(l.Envelope) }},
+	"level":     {names: levelNames(), number: func(l *line) uint8 { return uint8(l.Level) }},
 
 	"trouble":    {isOfEvent: true, names: append([]string{""}, raftdiag.Troubles()...), number: func(l *line) uint8 { return uint8(l.ev.Symptom.Trouble) }},
 	"event.text": {isOfEvent: true, text: func(l *line) []byte { return bytesOrNil(l.ev.Text) }},
 	"event.what": {isOfEvent: true, text: func(l *line) []byte { return bytesOrNil(l.ev.Symptom.What) }},
 	"event.peer": {isOfEvent: true, text: func(l *line) []byte {
 		if peer := l.ev.Symptom.Peer; len(peer) > 0 {
-			return bytesOf(peer[0])
+			return ascii.Bytes(peer[0])
 		}
 		return nil
 	}},
@@ -62,7 +64,7 @@ func bytesOrNil(s string) []byte {
 	if s == "" {
 		return nil
 	}
-	return bytesOf(s)
+	return ascii.Bytes(s)
 }
 
 func newAlternatives(conditions []systems.Condition) (list alternatives) {
@@ -80,7 +82,7 @@ func newCondition(c systems.Condition) (all condition) {
 				t.members |= t.subject.membersCalled(text)
 				continue
 			}
-			tm := mustParse(text)
+			tm := template.MustParse(text)
 			tm.IsWhole = true
 			if slices.ContainsFunc(tm.Parts, func(p template.Part) bool { return holeSort(p.Hole) == "listener" }) {
 				tm.Accepts = func(hole string, value []byte) bool { _, _, ok := convert(hole, value); return ok }

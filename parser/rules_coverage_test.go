@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // TestWords counts how many of the lines that a system prints about Raft are
@@ -26,9 +27,9 @@ func TestWords(t *testing.T) {
 		lines, known := 0, 0
 		p := newReader()
 		for s := bufio.NewScanner(f); s.Scan(); {
-			it := item{}
+			it := item.Item{}
 			lines++
-			if p.readLine(s.Bytes(), &it) == raft && (it.ev.Kind != raftdiag.SymptomSeen || it.ev.Symptom.Sign != raftdiag.OtherLine) {
+			if p.readLine(s.Bytes(), &it) == item.Raft && (it.Event.Kind != raftdiag.SymptomSeen || it.Event.Symptom.Sign != raftdiag.OtherLine) {
 				known++
 			} else {
 				t.Logf("%s: not recognised: %s", name, s.Text())

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -14,7 +16,7 @@ import (
 // A familySet has a bit for each of some dialects.
 type familySet uint32
 
-func (s familySet) has(d dialect) bool { return s>>d&1 != 0 }
+func (s familySet) has(d dialect.ID) bool { return s>>d&1 != 0 }
 
 func familiesCalled(names []string) (s familySet) {
 	for _, name := range names {
@@ -30,7 +32,7 @@ type systemMarker struct {
 	system   raftdiag.System
 	families familySet // the log must be mostly of one of these
 	text     string    // empty for the rules of the system's pack
-	env      envelope
+	env      envelope.Kind
 }
 
 // A detector tells which system wrote a log.
@@ -38,7 +40,7 @@ type detector struct {
 	envelopes []systemMarker
 	markers   []systemMarker  // of those that a log has, the first one counts; those with a text come first
 	index     *template.Index // of their texts
-	assumed   [numDialects]raftdiag.System
+	assumed   [dialect.Count]raftdiag.System
 }
 
 // newDetector orders the markers as the list detection of systems/order.yaml does.
@@ -50,8 +52,8 @@ func newDetector(entries []systems.Entry, order []string) *detector {
 		for _, text := range e.Detect {
 			d.markers = append(d.markers, systemMarker{system: e.Name, families: families, text: text})
 		}
-		if env := slices.Index(envelopeNames[:], e.Envelope); env > 0 {
-			d.envelopes = append(d.envelopes, systemMarker{system: e.Name, families: cmp.Or(familiesCalled(e.Writes), ^familySet(0)), env: envelope(env)})
+		if env := slices.Index(envelope.Names[:], e.Envelope); env > 0 {
+			d.envelopes = append(d.envelopes, systemMarker{system: e.Name, families: cmp.Or(familiesCalled(e.Writes), ^familySet(0)), env: envelope.Kind(env)})
 		}
 		if e.Name != "" && slices.ContainsFunc(e.Dialects, func(d systems.Dialect) bool { return d.Family == "" }) {
 			byRules = append(byRules, systemMarker{system: e.Name, families: families})
@@ -92,7 +94,7 @@ func familiesOf(e *systems.Entry, all []systems.Entry) familySet {
 	for _, d := range e.Dialects {
 		families |= 1 << familyOf(&d)
 		if d.Family == "" { // the lines that its rules leave may be read by their words
-			families |= 1<<freeformDialect | 1<<readyloop
+			families |= 1<<dialect.Freeform | 1<<dialect.ReadyLoop
 		}
 	}
 	return cmp.Or(families, ^familySet(0))
@@ -141,8 +143,8 @@ func (s *source) system() raftdiag.System {
 	if s.restored != nil {
 		return s.restored.system
 	}
-	best, most := anyDialect, int64(0)
-	var in [numEnvelopes]int64
+	best, most := dialect.None, int64(0)
+	var in [envelope.Count]int64
 	for d := range s.formats {
 		sum := int64(0)
 		for e, n := range s.formats[d] {
@@ -150,18 +152,18 @@ func (s *source) system() raftdiag.System {
 			in[e] += n
 		}
 		// The library's own lines can be more than those of the server around it.
-		if dialect(d) == etcdServer && sum > 0 && best == etcdRaft {
-			best, most = etcdServer, most+sum
+		if dialect.ID(d) == dialect.EtcdServer && sum > 0 && best == dialect.EtcdRaft {
+			best, most = dialect.EtcdServer, most+sum
 			continue
 		}
 		switch {
-		case sum == 0 || dialect(d) == anyDialect || dialect(d) == customDialect || dialect(d) == statusOutput && best != anyDialect:
-		case best == anyDialect, best == readyloop, sum > most: // any program's lines can read like those of a Ready loop
-			best, most = dialect(d), sum
+		case sum == 0 || dialect.ID(d) == dialect.None || dialect.ID(d) == dialect.Custom || dialect.ID(d) == dialect.Status && best != dialect.None:
+		case best == dialect.None, best == dialect.ReadyLoop, sum > most: // any program's lines can read like those of a Ready loop
+			best, most = dialect.ID(d), sum
 		}
 	}
 	d := s.described.packsInForce().detector
-	if best == statusOutput || best == anyDialect && s.statusSystem != raftdiag.UnknownSystem {
+	if best == dialect.Status || best == dialect.None && s.statusSystem != raftdiag.UnknownSystem {
 		for _, n := range s.markers { // the paths in a typed command show the distribution
 			if m := &d.markers[n]; s.statusSystem == raftdiag.Etcd && m.system.Info().Runs == s.statusSystem {
 				return m.system
@@ -170,17 +172,17 @@ func (s *source) system() raftdiag.System {
 		return s.statusSystem
 	}
 	for _, m := range d.envelopes { // whose library a program has does not matter, where its log has a form of its own
-		if best != anyDialect && in[m.env] >= most && m.families.has(best) {
+		if best != dialect.None && in[m.env] >= most && m.families.has(best) {
 			return m.system
 		}
 	}
 	for _, n := range s.markers {
 		m := &d.markers[n]
-		if isPort := strings.HasPrefix(m.text, ":"); isPort && in[hclog]+in[goLog] == 0 {
+		if isPort := strings.HasPrefix(m.text, ":"); isPort && in[envelope.Hclog]+in[envelope.GoLog] == 0 {
 			continue
 		}
 		// In a source whose lines are of no dialect, such as the last words of a process, any marker tells.
-		if best == anyDialect || m.families.has(best) {
+		if best == dialect.None || m.families.has(best) {
 			return m.system
 		}
 	}

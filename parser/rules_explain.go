@@ -8,6 +8,9 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/template"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -23,14 +26,14 @@ type Reading struct {
 // ReadLine reads one line without the lines around it. It reports false for a line that is
 // only guessed at by its words, or not read at all.
 func (f *Described) ReadLine(line string) (Reading, bool) {
-	p, it := f.reader(), item{}
-	if p.readLine([]byte(line), &it) != raft || it.dialect == anyDialect || it.dialect == freeformDialect {
+	p, it := f.reader(), item.Item{}
+	if p.readLine([]byte(line), &it) != item.Raft || it.Dialect == dialect.None || it.Dialect == dialect.Freeform {
 		return Reading{}, false
 	}
-	if p.hit != nil && p.hit.of.dialect == it.dialect {
-		return Reading{it.ev, p.hit.of.pack, p.hit.of.Name, p.hit.Rule}, true
+	if p.hit != nil && p.hit.of.dialect == it.Dialect {
+		return Reading{it.Event, p.hit.of.pack, p.hit.of.Name, p.hit.Rule}, true
 	}
-	return Reading{Event: it.ev, Dialect: dialectNames[it.dialect]}, it.dialect != otherRaft
+	return Reading{Event: it.Event, Dialect: dialect.Names[it.Dialect]}, it.Dialect != dialect.OtherRaft
 }
 
 // ReadMessage returns a line's message without its envelopes, and the error in its fields behind it.
@@ -44,9 +47,9 @@ func (f *Described) ReadMessage(line string) string {
 		}
 	}
 	rec := f.reader().openRecord([]byte(line))
-	message := string(rec.msg)
+	message := string(rec.Msg)
 	for _, key := range []string{"error", "err"} {
-		if value := rec.get(key); len(value) > 0 && !bytes.Contains(rec.msg, value) {
+		if value := rec.Get(key); len(value) > 0 && !bytes.Contains(rec.Msg, value) {
 			message += ": " + string(value)
 		}
 	}
@@ -59,7 +62,7 @@ func DescribeTemplate(text string) string {
 		return ""
 	}
 	var b strings.Builder
-	for _, part := range mustParse(text).Parts {
+	for _, part := range template.MustParse(text).Parts {
 		if part.Hole == "" {
 			b.WriteString(part.Text)
 		} else if !strings.HasSuffix(b.String(), "...") {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
-	"github.com/raftdiag/raftdiag/parser/internal/freeform"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
@@ -25,9 +25,9 @@ import (
 //	voters outgoing learners   of a configuration: ids, however parted
 func (r *rule) stateFact(l *line) bool {
 	p, e := l.p, l.ev
-	*e = raftdiag.Event{Kind: r.kind, Time: l.time, Writer: l.writer}
-	if len(l.record.group) > 0 {
-		e.Group = p.in.string(l.record.group)
+	*e = raftdiag.Event{Kind: r.kind, Time: l.Time, Writer: l.Writer}
+	if len(l.Record.Group) > 0 {
+		e.Group = p.Names.String(l.Record.Group)
 	}
 	var span carried
 	put := func(name string, v []byte) bool {
@@ -36,11 +36,11 @@ func (r *rule) stateFact(l *line) bool {
 			return false
 		}
 		name, before, _ := strings.Cut(name, "=")
-		v = bareValue(bytes.TrimSpace(r.word(name, v)))
+		v = scan.BareValue(bytes.TrimSpace(r.word(name, v)))
 		if before != "" && len(v) > 0 {
 			v = append([]byte(before), v...)
 		}
-		return len(v) == 0 || isPlaceholder(v) || p.put(e, &span, name, v, r.hexadecimal(name))
+		return len(v) == 0 || scan.IsPlaceholder(v) || p.put(e, &span, name, v, r.hexadecimal(name))
 	}
 	for _, c := range l.captures {
 		if c.Name != "-" && !put(c.Name, c.Value) {
@@ -48,17 +48,17 @@ func (r *rule) stateFact(l *line) bool {
 		}
 	}
 	for _, c := range r.Set {
-		if !put(c.Key, bytesOf(c.Value)) {
+		if !put(c.Key, ascii.Bytes(c.Value)) {
 			return false
 		}
 	}
-	for _, f := range l.fields {
-		if name := r.holeOf(f.key); name != "" && !put(name, f.value) {
+	for _, f := range l.Fields {
+		if name := r.holeOf(f.Key); name != "" && !put(name, f.Value) {
 			return false
 		}
 	}
-	if len(l.record.self) > 0 && e.Node == 0 {
-		if n, ok := p.node(r.word("node", l.record.self), false); ok {
+	if len(l.Record.Self) > 0 && e.Node == 0 {
+		if n, ok := p.Node(r.word("node", l.Record.Self), false); ok {
 			e.Node = n
 		}
 	}
@@ -105,42 +105,19 @@ func (c *carried) finish(e *raftdiag.Event) {
 	}
 }
 
-// node reads a word for a node: its number, or a name that is a word and a
-// number, such as node2. It notes a word that is neither.
-func (p *reader) node(v []byte, hex bool) (raftdiag.NodeID, bool) {
-	v = cleanWord(v)
-	if hex {
-		if n, w := hexAt(bytes.ToLower(v)); w > 0 && w == len(v) {
-			return raftdiag.NodeID(n), true
-		}
-	}
-	if n, ok := ascii.ParseUint(v); ok {
-		return raftdiag.NodeID(n), true
-	}
-	letters := 0
-	for letters < len(v) && (v[letters]|0x20 >= 'a' && v[letters]|0x20 <= 'z' || v[letters] == '-' || v[letters] == '_') {
-		letters++
-	}
-	if n, ok := ascii.ParseUint(v[letters:]); ok && letters > 0 {
-		return freeform.NodeID(n), true // node0 is a node, while a bare 0 is nobody
-	}
-	p.odd = append(p.odd[:0], v...)
-	return 0, false
-}
-
 // put puts a value where a hole's name says; the first value stands. It reports
 // false for what is no value of that sort.
 func (p *reader) put(e *raftdiag.Event, span *carried, name string, v []byte, hex bool) bool {
-	may := kindFields[e.Kind&63]
+	may := scan.KindFields[e.Kind&63]
 	switch name {
 	case "node":
-		if n, ok := p.node(v, hex); ok && e.Node == 0 {
+		if n, ok := p.Node(v, hex); ok && e.Node == 0 {
 			e.Node = n
 		}
 		return true
 	case "group":
 		if e.Group == "" {
-			e.Group = p.in.string(v[:min(len(v), 255)])
+			e.Group = p.Names.String(v[:min(len(v), 255)])
 		}
 		return true
 	case "accept":
@@ -148,7 +125,7 @@ func (p *reader) put(e *raftdiag.Event, span *carried, name string, v []byte, he
 		if e.Has(raftdiag.HasReject) || !may.Has(raftdiag.HasReject) {
 			return true
 		}
-		if !setFlag(e, raftdiag.HasReject, &reject, v) {
+		if !scan.SetFlag(e, raftdiag.HasReject, &reject, v) {
 			return false
 		}
 		e.Reject = !reject
@@ -208,12 +185,12 @@ type statedHole struct {
 }
 
 func numberHole[T ~uint64](bit raftdiag.Field, at func(*raftdiag.Event) *T) statedHole {
-	return statedHole{bit, func(_ *reader, e *raftdiag.Event, v []byte, _ bool) bool { return setNumber(e, bit, at(e), v) }}
+	return statedHole{bit, func(_ *reader, e *raftdiag.Event, v []byte, _ bool) bool { return scan.SetNumber(e, bit, at(e), v) }}
 }
 
 func nodeHole(bit raftdiag.Field, at func(*raftdiag.Event) *raftdiag.NodeID) statedHole {
 	return statedHole{bit, func(p *reader, e *raftdiag.Event, v []byte, hex bool) bool {
-		if n, ok := p.node(v, hex); ok {
+		if n, ok := p.Node(v, hex); ok {
 			*at(e), e.Set = n, e.Set|bit
 		}
 		return true // a word that is no number leaves the node unknown
@@ -221,7 +198,7 @@ func nodeHole(bit raftdiag.Field, at func(*raftdiag.Event) *raftdiag.NodeID) sta
 }
 
 func flagHole(bit raftdiag.Field, at func(*raftdiag.Event) *bool) statedHole {
-	return statedHole{bit, func(_ *reader, e *raftdiag.Event, v []byte, _ bool) bool { return setFlag(e, bit, at(e), v) }}
+	return statedHole{bit, func(_ *reader, e *raftdiag.Event, v []byte, _ bool) bool { return scan.SetFlag(e, bit, at(e), v) }}
 }
 
 func namedHole[T any](bit raftdiag.Field, at func(*raftdiag.Event) *T, read func([]byte) (T, bool)) statedHole {
@@ -235,12 +212,12 @@ func namedHole[T any](bit raftdiag.Field, at func(*raftdiag.Event) *T, read func
 }
 
 func textHole() statedHole {
-	return statedHole{raftdiag.HasText, func(p *reader, e *raftdiag.Event, v []byte, _ bool) bool { p.say(e, v); return true }}
+	return statedHole{raftdiag.HasText, func(p *reader, e *raftdiag.Event, v []byte, _ bool) bool { p.SetText(e, v); return true }}
 }
 
 func durationHole() statedHole {
 	return statedHole{raftdiag.HasDuration, func(_ *reader, e *raftdiag.Event, v []byte, _ bool) bool {
-		d, ok := readDuration(v)
+		d, ok := scan.Duration(v)
 		if ok {
 			e.Duration, e.Set = d, e.Set|raftdiag.HasDuration
 		}
@@ -254,7 +231,7 @@ func anyRole(v []byte) (raftdiag.Role, bool) { return raftdiag.RoleByName(roleWo
 // statedHoles are the holes of events that state facts, by the keys that they
 // have in JSON.
 var statedHoles = map[string]statedHole{
-	"type":             namedHole(raftdiag.HasType, func(e *raftdiag.Event) *raftdiag.MessageType { return &e.Type }, messageType),
+	"type":             namedHole(raftdiag.HasType, func(e *raftdiag.Event) *raftdiag.MessageType { return &e.Type }, scan.MessageType),
 	"from":             nodeHole(raftdiag.HasFrom, func(e *raftdiag.Event) *raftdiag.NodeID { return &e.From }),
 	"to":               nodeHole(raftdiag.HasTo, func(e *raftdiag.Event) *raftdiag.NodeID { return &e.To }),
 	"role":             namedHole(raftdiag.HasRole, func(e *raftdiag.Event) *raftdiag.Role { return &e.Role }, anyRole),
@@ -277,7 +254,7 @@ var statedHoles = map[string]statedHole{
 	"peer":             nodeHole(raftdiag.HasPeer, func(e *raftdiag.Event) *raftdiag.NodeID { return &e.Peer }),
 	"match":            numberHole(raftdiag.HasMatch, func(e *raftdiag.Event) *raftdiag.Index { return &e.Match }),
 	"next":             numberHole(raftdiag.HasNext, func(e *raftdiag.Event) *raftdiag.Index { return &e.Next }),
-	"state":            namedHole(raftdiag.HasProgressState, func(e *raftdiag.Event) *raftdiag.ProgressState { return &e.Progress.State }, progressState),
+	"state":            namedHole(raftdiag.HasProgressState, func(e *raftdiag.Event) *raftdiag.ProgressState { return &e.Progress.State }, scan.ProgressState),
 	"paused":           flagHole(raftdiag.HasPaused, func(e *raftdiag.Event) *bool { return &e.Paused }),
 	"pending_snapshot": numberHole(raftdiag.HasPendingSnapshot, func(e *raftdiag.Event) *raftdiag.Index { return &e.PendingSnapshot }),
 	"recent_active":    flagHole(raftdiag.HasRecentActive, func(e *raftdiag.Event) *bool { return &e.RecentActive }),
@@ -286,7 +263,7 @@ var statedHoles = map[string]statedHole{
 	"count":            numberHole(raftdiag.HasCount, func(e *raftdiag.Event) *uint64 { return &e.Count }),
 	"immediate":        numberHole(raftdiag.HasImmediate, func(e *raftdiag.Event) *uint64 { return &e.Immediate }),
 	"persisted":        numberHole(raftdiag.HasPersisted, func(e *raftdiag.Event) *uint64 { return &e.Persisted }),
-	"entry_type":       namedHole(raftdiag.HasEntryType, func(e *raftdiag.Event) *raftdiag.EntryType { return &e.EntryType }, entryType),
+	"entry_type":       namedHole(raftdiag.HasEntryType, func(e *raftdiag.Event) *raftdiag.EntryType { return &e.EntryType }, scan.EntryType),
 	"size":             numberHole(raftdiag.HasSize, func(e *raftdiag.Event) *uint64 { return &e.Size }),
 	"dur":              durationHole(),
 	"text":             textHole(),
@@ -302,7 +279,7 @@ func holesOf(k raftdiag.Kind) []string {
 	if k == raftdiag.NoKind || k == raftdiag.SymptomSeen {
 		return symptomHoles
 	}
-	may := kindFields[k&63]
+	may := scan.KindFields[k&63]
 	out := []string{"node", "group"}
 	for _, f := range raftdiag.FieldList() {
 		name := f.Key

@@ -9,6 +9,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // fill puts a value where a hole's name says, as if it stood in one.
@@ -18,8 +20,8 @@ func (l *line) fill(name string, value []byte) bool { return l.p.fill(l.ev, name
 func (l *line) member(learner bool, words ...[]byte) {
 	var m raftdiag.Member
 	for _, w := range words {
-		if w = cleanWord(w); len(w) > 0 && !slices.Contains(m.Words, string(w)) {
-			m.Words = append(m.Words, l.p.in.string(w))
+		if w = scan.CleanWord(w); len(w) > 0 && !slices.Contains(m.Words, string(w)) {
+			m.Words = append(m.Words, l.p.Names.String(w))
 		}
 	}
 	if y := l.ev.Symptom; len(m.Words) > 0 && len(y.Members) < mostMembers {
@@ -32,9 +34,9 @@ func (l *line) member(learner bool, words ...[]byte) {
 const mostMembers = 64
 
 // hasFields reports whether the fields beside the message say what the rule wants.
-func (r *rule) hasFields(rec *record) bool {
+func (r *rule) hasFields(rec *envelope.Record) bool {
 	for _, w := range r.When {
-		if string(rec.get(w.Key)) != w.Value {
+		if string(rec.Get(w.Key)) != w.Value {
 			return false
 		}
 	}
@@ -63,13 +65,13 @@ func (r *rule) word(hole string, value []byte) []byte {
 	if r.of.Words == nil {
 		return value
 	}
-	word := string(bareValue(bytes.TrimSpace(value)))
+	word := string(scan.BareValue(bytes.TrimSpace(value)))
 	if known, ok := r.of.Words[hole][word]; ok {
 		return []byte(known)
 	}
 	if configHoles[hole] {
 		var ids []string
-		for _, w := range strings.FieldsFunc(word, betweenIDs) {
+		for _, w := range strings.FieldsFunc(word, scan.IsIDSeparator) {
 			if known, ok := r.of.Words["node"][w]; ok {
 				w = known
 			}
@@ -92,9 +94,6 @@ var nodeHoles = map[string]bool{"node": true, "from": true, "to": true, "vote": 
 // configHoles are the holes that take a list of nodes.
 var configHoles = map[string]bool{"voters": true, "outgoing": true, "learners": true}
 
-// betweenIDs reports whether a character parts the nodes of a list.
-func betweenIDs(r rune) bool { return strings.ContainsRune("[](){}, ", r) }
-
 // fill puts a value where a hole's name says. The first value stands. It
 // reports false for what is no value of that sort.
 func (p *reader) fill(e *raftdiag.Event, name string, value []byte) bool {
@@ -111,12 +110,12 @@ func (p *reader) fill(e *raftdiag.Event, name string, value []byte) bool {
 		return true
 	}
 	word := func(list *[]string) {
-		w := cleanWord(value)
+		w := scan.CleanWord(value)
 		if len(w) > 0 && before != "" {
 			w = append([]byte(before), w...)
 		}
 		if len(w) > 0 && !slices.Contains(*list, string(w)) {
-			*list = append(*list, p.in.string(w))
+			*list = append(*list, p.Names.String(w))
 		}
 	}
 	switch name {
@@ -141,7 +140,7 @@ func (p *reader) fill(e *raftdiag.Event, name string, value []byte) bool {
 	case "count":
 		return number(raftdiag.HasCount, &e.Count)
 	case "dur":
-		d, ok := readDuration(value)
+		d, ok := scan.Duration(value)
 		if ok && !e.Has(raftdiag.HasDuration) {
 			e.Duration, e.Set = d, e.Set|raftdiag.HasDuration
 		}
@@ -153,7 +152,7 @@ func (p *reader) fill(e *raftdiag.Event, name string, value []byte) bool {
 		}
 		return ok
 	case "election", "heartbeat":
-		d, ok := readDuration(value)
+		d, ok := scan.Duration(value)
 		if !ok || d <= 0 {
 			return false
 		}
@@ -163,29 +162,29 @@ func (p *reader) fill(e *raftdiag.Event, name string, value []byte) bool {
 			s.Heartbeat = d
 		}
 	case "err":
-		switch t := troubleOf(value); {
+		switch t := scan.Trouble(value); {
 		case s.Trouble == raftdiag.NoTrouble:
 			s.Trouble = t
 		case s.Trouble == raftdiag.UnclearTrouble && t != raftdiag.NoTrouble && t != s.Trouble: // of two errors, the clearer one
 			s.Trouble = t
 			e.Set &^= raftdiag.HasText
 		}
-		p.say(e, value)
+		p.SetText(e, value)
 	case "text":
 		if before != "" {
 			value = append([]byte(before), value...)
 		}
-		p.say(e, value)
+		p.SetText(e, value)
 	case "what":
 		if s.What == "" {
-			s.What = p.in.string(bytes.TrimSpace(value))
+			s.What = p.Names.String(bytes.TrimSpace(value))
 		}
 	case "group":
 		if e.Group == "" && len(value) > 0 {
 			if before != "" {
 				value = append([]byte(before), value...)
 			}
-			e.Group = p.in.string(value)
+			e.Group = p.Names.String(value)
 		}
 	case "role":
 		role, ok := raftdiag.RoleByName(roleWord(value))
@@ -212,33 +211,6 @@ func (p *reader) fill(e *raftdiag.Event, name string, value []byte) bool {
 	return true
 }
 
-func (p *reader) say(e *raftdiag.Event, value []byte) {
-	if !e.Has(raftdiag.HasText) && len(value) > 0 {
-		if value = value[:min(len(value), 512)]; !ascii.Valid(value) {
-			value = bytes.ToValidUTF8(value, []byte("?"))
-		}
-		e.Text = p.in.string(value)
-		e.Set |= raftdiag.HasText
-	}
-}
-
-// cleanWord takes quotes, brackets and the scheme of a URL off a word for a
-// node, so that one word stands for one thing: http://10.0.0.1:2380 is the
-// address 10.0.0.1:2380.
-func cleanWord(w []byte) []byte {
-	w = bytes.Trim(w, "\"'`() ,;")
-	if len(w) == 0 || w[0] != '[' || !bytes.Contains(w, []byte("]:")) { // [::1]:2380
-		w = bytes.Trim(w, "\"'`[]() ,;")
-	}
-	if i := bytes.Index(w, []byte("://")); i > 0 && i < 8 {
-		w = w[i+3:]
-		if j := bytes.IndexByte(w, '/'); j >= 0 {
-			w = w[:j]
-		}
-	}
-	return w[:min(len(w), 128)]
-}
-
 // roleWord spells a role as RoleByName reads it.
 func roleWord(w []byte) string {
 	switch strings.ToLower(string(bytes.Trim(w, `"' `))) {
@@ -257,7 +229,7 @@ func roleWord(w []byte) string {
 // numbersConfig reads voters that are decimal numbers, however parted.
 func numbersConfig(s []byte) *raftdiag.Config {
 	c := &raftdiag.Config{}
-	for _, w := range bytes.FieldsFunc(s, betweenIDs) {
+	for _, w := range bytes.FieldsFunc(s, scan.IsIDSeparator) {
 		n, err := strconv.ParseUint(string(w), 10, 64)
 		if err != nil {
 			return nil
@@ -287,7 +259,7 @@ func convert(hole string, value []byte) (name string, converted []byte, ok bool)
 		value = withoutTransport(value)
 		return name, value, sort == "address" || isListener(value)
 	}
-	return name, slices.Concat(value, bytesOf(sort)), true
+	return name, slices.Concat(value, ascii.Bytes(sort)), true
 }
 
 // withoutTransport makes 10.7.0.5:6643 of ssl:10.7.0.5:6643.

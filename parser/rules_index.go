@@ -7,6 +7,9 @@ import (
 	"sync"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
@@ -37,15 +40,15 @@ const (
 )
 
 // headDialects are the dialects that the servers print.
-var headDialects = [numHeads][]dialect{natsHead: {natsRaft}, etcdHead: {etcdServer, etcdRaft}, consulHead: {hashiRaft}}
+var headDialects = [numHeads][]dialect.ID{natsHead: {dialect.NATS}, etcdHead: {dialect.EtcdServer, dialect.EtcdRaft}, consulHead: {dialect.HashicorpRaft}}
 
-func (r *record) head() headKind {
+func headOf(r *envelope.Record) headKind {
 	switch {
-	case r.env == natsLog && string(r.logger) != "raft": // else of NATS Streaming
+	case r.Envelope == envelope.NATS && string(r.Logger) != "raft": // else of NATS Streaming
 		return natsHead
-	case r.system && r.env == jsonLog:
+	case r.IsOfSystem && r.Envelope == envelope.JSON:
 		return etcdHead
-	case r.system && r.env == hclog, r.isConsulRaft():
+	case r.IsOfSystem && r.Envelope == envelope.Hclog, r.IsConsulRaft():
 		return consulHead
 	}
 	return anyHead
@@ -115,22 +118,22 @@ const sentenceText = 40
 const mostSearched = 4096
 
 // read finds what the record is a sign of.
-func (x *ruleIndex) read(p *reader, rec *record, e *raftdiag.Event) *rule {
-	some := x.of[rec.head()]()
-	p.found = some.Find(rec.msg[:min(len(rec.msg), mostSearched)], p.found)
+func (x *ruleIndex) read(p *reader, rec *envelope.Record, e *raftdiag.Event) *rule {
+	some := x.of[headOf(rec)]()
+	p.found = some.Find(rec.Msg[:min(len(rec.Msg), mostSearched)], p.found)
 	if r := x.fitting(p, rec, e, math.MaxInt); r != nil {
 		return r
 	}
-	if headless := rec.env == bare || rec.env == textLog; rec.isHeadless || headless && len(rec.logger) == 0 {
+	if headless := rec.Envelope == envelope.Bare || rec.Envelope == envelope.Text; rec.IsHeadless || headless && len(rec.Logger) == 0 {
 		least := sentenceText
-		if rec.isHeadless {
+		if rec.IsHeadless {
 			least = mostlyText
 		}
 		if r := x.fitting(p, rec, e, least); r != nil {
 			return r
 		}
 	}
-	if rec.mayBeLastLine() {
+	if mayBeLastLine(rec) {
 		if r := x.fitRespelled(p, rec, e, some.exits()); r != nil {
 			return r
 		}
@@ -145,7 +148,7 @@ func (x *ruleIndex) read(p *reader, rec *record, e *raftdiag.Event) *rule {
 
 // fitting finds the first of the rules whose anchors were found that fits. For a rule with
 // at least that much text, a system that is known by its logger need not show it.
-func (x *ruleIndex) fitting(p *reader, rec *record, e *raftdiag.Event, least int) *rule {
+func (x *ruleIndex) fitting(p *reader, rec *envelope.Record, e *raftdiag.Event, least int) *rule {
 	for _, n := range p.found {
 		r := x.rules[n]
 		if r.t.Weight < least && !r.of.appliesTo(p, rec) {
@@ -155,10 +158,10 @@ func (x *ruleIndex) fitting(p *reader, rec *record, e *raftdiag.Event, least int
 			p.fitted = true // with another value it might
 			continue
 		}
-		if logger := r.logger(); logger != "" && len(rec.logger)+len(rec.caller) > 0 && !bytes.Contains(rec.logger, bytesOf(logger)) && !rec.mayBeOfFile(logger) {
+		if logger := r.logger(); logger != "" && len(rec.Logger)+len(rec.Caller) > 0 && !bytes.Contains(rec.Logger, ascii.Bytes(logger)) && !rec.MayBeOfFile(logger) {
 			continue
 		}
-		captures, ok := r.t.Fit(rec.msg, p.captures[:0])
+		captures, ok := r.t.Fit(rec.Msg, p.captures[:0])
 		p.captures = captures[:0]
 		if !ok {
 			continue
@@ -187,9 +190,9 @@ func endsInBrackets(msg []byte) bool {
 
 // fitTruncated reads a message that was cut within the text of its rule. All rules that
 // begin like it must mean the same, and none may need the rest of the line.
-func (x *ruleIndex) fitTruncated(p *reader, rec *record, e *raftdiag.Event) *rule {
-	msg, marked := truncated(rec.msg)
-	if !marked && !(p.isRepairing && p.cutInText) && (rec.level < raftdiag.Warn || !endsInBrackets(msg)) {
+func (x *ruleIndex) fitTruncated(p *reader, rec *envelope.Record, e *raftdiag.Event) *rule {
+	msg, marked := truncated(rec.Msg)
+	if !marked && !(p.isRepairing && p.cutInText) && (rec.Level < raftdiag.Warn || !endsInBrackets(msg)) {
 		return nil
 	}
 	var found *rule
@@ -210,4 +213,10 @@ func (x *ruleIndex) fitTruncated(p *reader, rec *record, e *raftdiag.Event) *rul
 		return nil
 	}
 	return found
+}
+
+// hasRuleText reports whether a text has the anchor of a rule. It leaves those rules in p.found.
+func (p *reader) hasRuleText(s []byte) bool {
+	p.found = p.packs.rules().index().Find(s[:min(len(s), mostSearched)], p.found[:0])
+	return len(p.found) > 0
 }

@@ -12,6 +12,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/builtin"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -22,7 +24,7 @@ type Described struct {
 	packs     []*systems.Pack
 	entries   []systems.Entry    // of packs, and of format files that change one
 	dialects  []*systems.Dialect // all, in the order in which they were read
-	envelopes []*userEnvelope
+	envelopes []*envelope.Custom
 	own       []*ruleSet // the dialects of format files
 	copies    []*ruleSet // those of them that are like built-in ones
 
@@ -150,7 +152,7 @@ func (f *Described) add(name string, content []byte) error {
 		return nil
 	}
 	for i := range file.Dialects {
-		if set := newRuleSet(&file.Dialects[i], customDialect); set.Like == "" {
+		if set := newRuleSet(&file.Dialects[i], dialect.Custom); set.Like == "" {
 			f.own = append(f.own, set)
 		} else {
 			set.isForAllHeads = true
@@ -176,7 +178,7 @@ func entryOf(file *systems.FormatFile) (entry systems.Entry, isOfPack bool) {
 
 func (f *Described) addLines(file *systems.FormatFile) {
 	for i := range file.Envelopes {
-		f.envelopes = append(f.envelopes, newUserEnvelope(&file.Envelopes[i]))
+		f.envelopes = append(f.envelopes, envelope.NewCustom(&file.Envelopes[i]))
 	}
 	for i := range file.Dialects {
 		f.dialects = append(f.dialects, &file.Dialects[i])

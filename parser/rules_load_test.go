@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // Each mistake in a file of formats is named with its line.
@@ -92,10 +93,10 @@ func TestDescribed(t *testing.T) {
 		{`#info yesterday ada/db push (whom=bob)`, "nothing"},
 		{`#info 2025-10-20 12:00:00 ada/db push (t=three)`, "nothing"},
 	} {
-		p, it := f.reader(), item{}
+		p, it := f.reader(), item.Item{}
 		got := "nothing"
-		if p.readLine([]byte(c.line), &it) == raft && !(it.ev.Kind == raftdiag.SymptomSeen && it.ev.Symptom.Sign == raftdiag.OtherLine) {
-			got = strings.TrimPrefix(it.ev.Line(), ":0 ")
+		if p.readLine([]byte(c.line), &it) == item.Raft && !(it.Event.Kind == raftdiag.SymptomSeen && it.Event.Symptom.Sign == raftdiag.OtherLine) {
+			got = strings.TrimPrefix(it.Event.Line(), ":0 ")
 			check(t, &it)
 		}
 		if got != c.want {
@@ -112,9 +113,9 @@ func FuzzDescribed(f *testing.F) {
 	f.Fuzz(func(t *testing.T, s []byte) {
 		p := d.reader()
 		for _, cut := range []bool{false, true} {
-			it := item{}
-			p.cut = cut
-			if p.readLine(s, &it) == raft {
+			it := item.Item{}
+			p.IsCut = cut
+			if p.readLine(s, &it) == item.Raft {
 				check(t, &it)
 			}
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/builtin"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -65,16 +66,16 @@ func (s *packSet) compile() (sets []*ruleSet) {
 }
 
 // familyOf is the format under which a dialect's lines are counted.
-func familyOf(d *systems.Dialect) dialect {
+func familyOf(d *systems.Dialect) dialect.ID {
 	if family, ok := familyCalled(d.Family); ok {
 		return family
 	}
-	return otherRaft
+	return dialect.OtherRaft
 }
 
-func familyCalled(name string) (dialect, bool) {
-	i := slices.Index(dialectNames[:], name)
-	return dialect(max(i, 0)), i >= 0 && name != ""
+func familyCalled(name string) (dialect.ID, bool) {
+	i := slices.Index(dialect.Names[:], name)
+	return dialect.ID(max(i, 0)), i >= 0 && name != ""
 }
 
 // builtinDialect finds a built-in dialect by its name, in any case.

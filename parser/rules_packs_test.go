@@ -9,6 +9,9 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -51,11 +54,11 @@ func readLog(t *testing.T, f *Described, log string) *Result {
 }
 
 func meaningOf(f *Described, line string) string {
-	it := item{}
-	if f.reader().readLine([]byte(line), &it) != raft || isUnrecognised(&it) {
+	it := item.Item{}
+	if f.reader().readLine([]byte(line), &it) != item.Raft || item.IsUnrecognised(&it) {
 		return "nothing"
 	}
-	return it.ev.String()
+	return it.Event.String()
 }
 
 // oneRule is a lines.yaml with one rule, which begins in line 4.
@@ -171,10 +174,10 @@ func TestHooksTakeAnyLine(t *testing.T) {
 	for name := range hooks {
 		d := &systems.Dialect{Hook: name, Finish: name, Rules: []systems.Rule{{Text: "dock {peer} lost", Effect: systems.Effect{Sign: "noise", Hook: name}}}}
 		for _, only := range []systems.Dialect{*d, {Rules: d.Rules}} {
-			r, p := &newRuleSet(&only, otherRaft).rules[0], newReader()
+			r, p := &newRuleSet(&only, dialect.OtherRaft).rules[0], newReader()
 			for _, peer := range []string{"", "7", "{", "a:b/c"} {
-				rec, e := &record{msg: []byte("dock " + peer + " lost: x"), level: raftdiag.Warn}, &raftdiag.Event{}
-				captures, _ := r.t.Fit(rec.msg, nil)
+				rec, e := &envelope.Record{Msg: []byte("dock " + peer + " lost: x"), Level: raftdiag.Warn}, &raftdiag.Event{}
+				captures, _ := r.t.Fit(rec.Msg, nil)
 				if r.apply(p.lineOf(rec, e, captures)) && (e.Kind == raftdiag.SymptomSeen) != (e.Symptom != nil) {
 					t.Errorf("%s makes %+v", name, e)
 				}

@@ -5,6 +5,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/errclass"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // A rule knows how a line begins. What follows may name a fault that the rule's author did not expect.
@@ -26,7 +28,7 @@ func (r *rule) applyReason(l *line) {
 	case fault == raftdiag.NoTrouble:
 	case s.Sign == raftdiag.NoiseLine:
 		if revokeNoise(s, fault) {
-			l.p.say(l.ev, text)
+			l.p.SetText(l.ev, text)
 		}
 	case fault == raftdiag.Corrupted: // its repair destroys data, so it takes a rule that expects it
 	case s.Trouble != raftdiag.Corrupted, errclass.For(fault).IsLocal(): // a file that cannot be opened is not corrupt
@@ -36,12 +38,12 @@ func (r *rule) applyReason(l *line) {
 
 // findFault returns the first fault that a line states beyond the rule's own words, and the text that has it.
 func (r *rule) findFault(l *line) (raftdiag.Trouble, []byte) {
-	rest := l.msg
+	rest := l.Msg
 	if r.t != nil {
-		_, rest, _ = bytes.Cut(l.msg, bytesOf(r.t.Anchor))
+		_, rest, _ = bytes.Cut(l.Msg, ascii.Bytes(r.t.Anchor))
 	}
 	for i, text := range [...][]byte{l.get("error"), l.get("err"), rest} {
-		if t := troubleOf(text); isSpecific(t) && errclass.For(t).IsFault() && (i < 2 || t != errclass.Trouble(r.Text)) {
+		if t := scan.Trouble(text); scan.IsSpecific(t) && errclass.For(t).IsFault() && (i < 2 || t != errclass.Trouble(r.Text)) {
 			return t, text
 		}
 	}
@@ -53,7 +55,7 @@ func revokeNoise(s *raftdiag.Symptom, fault raftdiag.Trouble) bool {
 	switch {
 	case fault == raftdiag.DiskFull, fault == raftdiag.DiskBroken:
 		s.Sign, s.Trouble = raftdiag.StorageBroken, fault
-	case isExhausted(fault):
+	case scan.IsExhausted(fault):
 		s.Sign, s.Trouble = raftdiag.UnknownError, fault
 	case s.Level >= raftdiag.Error && errclass.For(fault).IsLocal() && fault != raftdiag.PermissionDenied: // the file may be unimportant
 		s.Sign, s.Trouble = raftdiag.UnknownError, raftdiag.UnclearTrouble

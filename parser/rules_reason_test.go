@@ -3,6 +3,8 @@ package parser
 import (
 	"strings"
 	"testing"
+
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 func TestReasonCorrectsRule(t *testing.T) {
@@ -22,9 +24,9 @@ func TestReasonCorrectsRule(t *testing.T) {
 		{"a WAL that cannot be opened", etcd("fatal", "failed to repair WAL", "permission denied"), "died permission_denied"},
 		{"an unreadable snapshot", etcd("warn", "failed to unmarshal snappb.Snapshot", "input/output error"), "storage_broken disk_broken"},
 	} {
-		var it item
-		if newReader().readLine([]byte(c.line), &it) != raft || !strings.HasPrefix(it.ev.Symptom.String(), c.want) {
-			t.Errorf("%s: got %v, want %s", c.name, it.ev.Symptom, c.want)
+		var it item.Item
+		if newReader().readLine([]byte(c.line), &it) != item.Raft || !strings.HasPrefix(it.Event.Symptom.String(), c.want) {
+			t.Errorf("%s: got %v, want %s", c.name, it.Event.Symptom, c.want)
 		}
 	}
 }

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 )
 
 // TestRecognised counts how many of the lines that a system is known to print
@@ -27,9 +29,9 @@ func TestRecognised(t *testing.T) {
 			all, known := 0, 0
 			var missed []string
 			for line := range strings.SplitSeq(strings.TrimRight(string(text), "\n"), "\n") {
-				p, it := newReader(), item{}
+				p, it := newReader(), item.Item{}
 				all++
-				if p.readLine([]byte(line), &it) == raft && (it.ev.Kind != raftdiag.SymptomSeen || it.ev.Symptom.Sign != raftdiag.OtherLine) {
+				if p.readLine([]byte(line), &it) == item.Raft && (it.Event.Kind != raftdiag.SymptomSeen || it.Event.Symptom.Sign != raftdiag.OtherLine) {
 					known++
 				} else {
 					missed = append(missed, line)
@@ -59,10 +61,10 @@ func TestMeanings(t *testing.T) {
 			if !ok {
 				t.Fatalf("%s: no tab in %q", name, row)
 			}
-			p, it, got := newReader(), item{}, "nothing"
-			if p.readLine([]byte(line), &it) == raft {
-				got = it.ev.Kind.String()
-				if y := it.ev.Symptom; y != nil {
+			p, it, got := newReader(), item.Item{}, "nothing"
+			if p.readLine([]byte(line), &it) == item.Raft {
+				got = it.Event.Kind.String()
+				if y := it.Event.Symptom; y != nil {
 					got = strings.TrimSpace(y.Sign.String() + " " + y.Trouble.String())
 				}
 			}
@@ -78,10 +80,10 @@ func TestMeanings(t *testing.T) {
 func TestMangledSamples(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	p := newReader()
-	for _, sample := range packSampleLines(t) {
+	for _, sample := range packtest.SampleLines(t) {
 		for range 24 {
 			line := []byte(sample)
-			p.cut = r.IntN(2) == 0
+			p.IsCut = r.IntN(2) == 0
 			for range 1 + r.IntN(3) {
 				if len(line) < 2 {
 					break
@@ -98,7 +100,7 @@ func TestMangledSamples(t *testing.T) {
 					line = line[i:]
 				}
 			}
-			var it item
+			var it item.Item
 			p.readLine(line, &it)
 		}
 	}

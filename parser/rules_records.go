@@ -4,149 +4,150 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // readRecord reads a line that holds no words of the Ready loop and no event of
 // our own.
-func (p *reader) readRecord(s []byte, it *item) outcome {
+func (p *reader) readRecord(s []byte, it *item.Item) item.Outcome {
 	rec := &p.rec
-	fields := append(rec.fields[:0], p.outer.fields...)
+	fields := append(rec.Fields[:0], p.outer.Fields...)
 	*rec = p.outer
-	rec.msg, rec.fields, rec.cut = s, fields, p.cut
+	rec.Msg, rec.Fields, rec.IsCut = s, fields, p.IsCut
 	if bytes.IndexByte(s, 0x1b) >= 0 {
-		rec.msg = p.withoutColour(s, true)
+		rec.Msg = p.envelopes.WithoutColour(s, true)
 	}
-	p.waiting = p.waiting[:0]
-	rec.open(p)
+	p.envelopes.Waiting = p.envelopes.Waiting[:0]
+	p.envelopes.Open(rec)
 	p.splitLines(rec)
 	got := p.recorded(rec, it)
-	if it.ev.Time == rec.time {
-		it.guess, it.zone = max(it.guess, rec.guess), rec.zone
+	if it.Event.Time == rec.Time {
+		it.Guess, it.Zone = max(it.Guess, rec.Guess), rec.Zone
 	}
-	for i := 0; i < len(p.waiting); i++ { // the line holds more records
-		*rec = p.waiting[i]
-		if rec.wrapped = true; rec.env == bare {
-			rec.env = otlp
+	for i := 0; i < len(p.envelopes.Waiting); i++ { // the line holds more records
+		*rec = p.envelopes.Waiting[i]
+		if rec.IsWrapped = true; rec.Envelope == envelope.Bare {
+			rec.Envelope = envelope.OTLP
 		}
-		rec.open(p)
-		if got == notRaft {
-			line := it.line
-			*it = item{line: line, row: -1}
+		p.envelopes.Open(rec)
+		if got == item.NotRaft {
+			line := it.Line
+			*it = item.Item{Line: line, Row: -1}
 			got = p.recorded(rec, it)
 			continue
 		}
-		x := item{row: -1}
-		n := len(p.extra)
-		p.extra = append(p.extra, x)
-		if p.recorded(rec, &x) != raft {
-			p.extra = append(p.extra[:n], p.extra[n+1:]...)
+		x := item.Item{Row: -1}
+		n := len(p.Extra)
+		p.Extra = append(p.Extra, x)
+		if p.recorded(rec, &x) != item.Raft {
+			p.Extra = append(p.Extra[:n], p.Extra[n+1:]...)
 			continue
 		}
-		p.extra[n] = x
+		p.Extra[n] = x
 	}
 	return got
 }
 
-// collected are the envelopes that programs of any sort are wrapped in.
-var collected = [numEnvelopes]bool{syslog: true, journald: true, container: true, otlp: true}
-
-// systemLogs are the envelopes that only systems with a dialect here write: what no
-// rule of theirs fits is no program's own Raft.
-var systemLogs = [numEnvelopes]bool{natsLog: true, tikvLog: true, crdbLog: true, capnslog: true, ovsLog: true}
-
 // recorded reads a record whose envelopes are off.
-func (p *reader) recorded(rec *record, it *item) outcome {
-	if len(rec.msg) == 0 {
-		return notRaft
+func (p *reader) recorded(rec *envelope.Record, it *item.Item) item.Outcome {
+	if len(rec.Msg) == 0 {
+		return item.NotRaft
 	}
-	if c := rec.msg[0]; (c == 'a' || c == '.' || c == 'S') && isStackFrame(rec.msg) {
-		rec.msg = nil // the names of methods are no words to guess from
+	if c := rec.Msg[0]; (c == 'a' || c == '.' || c == 'S') && isStackFrame(rec.Msg) {
+		rec.Msg = nil // the names of methods are no words to guess from
 		return p.setTraceLine(rec, it, nil)
 	}
-	if rec.wrapped && len(rec.msg) >= 8 {
-		if got := p.readLoopLine(cloneWithSpareCapacity(rec.msg), it, 1); got == raft {
-			it.copyEnvelope(rec)
-			return raft
+	if rec.IsWrapped && len(rec.Msg) >= 8 {
+		if got := p.readLoopLine(ascii.CloneWithSpareCapacity(rec.Msg), it, 1); got == item.Raft {
+			it.CopyEnvelope(rec)
+			return item.Raft
 		}
-		*it = item{line: it.line, row: -1}
+		*it = item.Item{Line: it.Line, Row: -1}
 	}
 	// CockroachDB quotes the library's texts in lines of its own.
-	if rec.env != crdbLog && rec.env != natsLog && !rec.system && !rec.isConsulRaft() {
-		if got := p.readLibraryText(rec, it); got != notRaft {
+	if rec.Envelope != envelope.CockroachDB && rec.Envelope != envelope.NATS && !rec.IsOfSystem && !rec.IsConsulRaft() {
+		if got := p.readLibraryText(rec, it); got != item.NotRaft {
 			return got
 		}
 	}
 	var r *rule
 	if p.custom != nil && p.custom.copiesIndex != nil {
-		r = p.custom.copiesIndex.read(p, rec, &it.ev)
+		r = p.custom.copiesIndex.read(p, rec, &it.Event)
 	}
 	if r == nil {
-		r = p.packs.rules().read(p, rec, &it.ev)
+		r = p.packs.rules().read(p, rec, &it.Event)
 	}
 	if r != nil {
-		if it.ev.Kind == raftdiag.SymptomSeen && r.of.Messages && signsOfMessages[it.ev.Symptom.Sign] && !rec.nested && p.readFullMessage(rec, it) {
-			return raft
+		if it.Event.Kind == raftdiag.SymptomSeen && r.of.Messages && signsOfMessages[it.Event.Symptom.Sign] && !rec.IsNested && p.readFullMessage(rec, it) {
+			return item.Raft
 		}
-		it.dialect, it.env, it.role = r.of.dialect, rec.env, plain
-		if r.kind != raftdiag.NoKind && it.ev.Group == "" {
-			it.role = ungrouped(r.kind)
+		it.Dialect, it.Envelope, it.Role = r.of.dialect, rec.Envelope, item.Plain
+		if r.kind != raftdiag.NoKind && it.Event.Group == "" {
+			it.Role = item.Ungrouped(r.kind)
 		}
 		if r.kind == raftdiag.NoKind && findException(rec) != nil {
-			it.role = traceLine
+			it.Role = item.TraceLine
 		}
-		if it.dialect == kafkaRaft {
-			it.kafka = p.findKafkaMode(rec)
+		if it.Dialect == dialect.KRaft {
+			it.Kafka = p.findKafkaMode(rec)
 		}
-		it.harmless = r.findHarmless(&it.ev)
+		it.Harmless = r.findHarmless(&it.Event)
 		p.noteMarker(r.of)
 		p.hit = r
-		return raft
+		return item.Raft
 	}
-	if rec.env == crdbLog {
-		if got := p.readLibraryText(rec, it); got != notRaft {
+	if rec.Envelope == envelope.CockroachDB {
+		if got := p.readLibraryText(rec, it); got != item.NotRaft {
 			return got
 		}
 	}
 	if isErlangDetail(rec) {
 		return p.readErlangDetail(rec, it)
 	}
-	if got := p.readAfterPrefix(rec, it); got == raft {
-		if it.dialect == kafkaRaft || !isKafkaClass(rec.logger) {
-			return raft
+	if got := p.readAfterPrefix(rec, it); got == item.Raft {
+		if it.Dialect == dialect.KRaft || !envelope.IsKafkaClass(rec.Logger) {
+			return item.Raft
 		}
-		*it, p.hit = item{line: it.line, row: -1}, nil // another system's words stood in it by chance
+		*it, p.hit = item.Item{Line: it.Line, Row: -1}, nil // another system's words stood in it by chance
 	}
 	if exception := findException(rec); exception != nil {
 		return p.setTraceLine(rec, it, exception)
 	}
-	dated := rec.time != raftdiag.NoStamp || p.findRecordStamp(rec)
-	idle := p.skipsFreeform && dated && rec.level < raftdiag.Error // what its words say would be dropped
-	if !rec.nested && !rec.isKnownSystem() && !idle && p.readFreeform(rec, it) {
-		return raft
+	dated := rec.Time != raftdiag.NoStamp || p.envelopes.FindRecordStamp(rec)
+	idle := p.skipsFreeform && dated && rec.Level < raftdiag.Error // what its words say would be dropped
+	if !rec.IsNested && !rec.IsKnownSystem() && !idle && p.readFreeform(rec, it) {
+		return item.Raft
 	}
 	if !dated {
-		return notRaft
+		return item.NotRaft
 	}
-	if rec.level >= raftdiag.Error && p.readUnknownError(rec, it) {
-		return raft
+	if rec.Level >= raftdiag.Error && p.readUnknownError(rec, it) {
+		return item.Raft
 	}
-	it.ev = raftdiag.Event{}
-	it.ev.Writer = rec.writer
-	it.setOtherLine(rec.time, rec.env)
-	return raft
+	it.Event = raftdiag.Event{}
+	it.Event.Writer = rec.Writer
+	it.SetOtherLine(rec.Time, rec.Envelope)
+	return item.Raft
 }
 
-// copyEnvelope gives an event the time and the writer of its envelopes, where its message has
-// none.
-func (it *item) copyEnvelope(rec *record) {
-	e := &it.ev
-	if e.Time == raftdiag.NoStamp {
-		e.Time, it.guess, it.zone = rec.time, rec.guess, rec.zone
+// splitLines leaves the first line of a message that a collector handed on, and puts the
+// others off.
+func (p *reader) splitLines(r *envelope.Record) {
+	msg := bytes.TrimRight(r.Msg, "\n")
+	i := bytes.IndexByte(msg, '\n')
+	if i < 0 || !r.IsWrapped || isDescribed(msg) {
+		return
 	}
-	if e.Writer == "" && rec.writer != "" {
-		e.Writer = rec.writer
-	}
-	if it.env == bare || it.env == textLog {
-		it.env = rec.env
+	r.Msg = msg[:i]
+	for rest := msg[i+1:]; len(rest) > 0 && len(p.envelopes.Waiting) < envelope.MaxRecords; {
+		line, behind, _ := bytes.Cut(rest, []byte("\n"))
+		if rest = behind; len(bytes.TrimSpace(line)) > 0 {
+			next := *r
+			next.Msg, next.Fields = bytes.Clone(line), nil
+			p.envelopes.Waiting = append(p.envelopes.Waiting, next)
+		}
 	}
 }

@@ -5,6 +5,8 @@ import (
 	"math"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
@@ -25,7 +27,7 @@ func newExitRules(rules []*rule, takes func(*rule) bool) *exitRules {
 	var anchors []string
 	for i, r := range rules {
 		if r.effect.sign == raftdiag.Died && r.t.Weight >= minRespelledText && takes(r) {
-			x.numbers, anchors = append(x.numbers, int32(i)), append(anchors, string(appendFolded(nil, bytesOf(r.t.Anchor))))
+			x.numbers, anchors = append(x.numbers, int32(i)), append(anchors, string(appendFolded(nil, ascii.Bytes(r.t.Anchor))))
 		}
 	}
 	x.index = template.NewIndex(anchors)
@@ -47,22 +49,22 @@ func appendFolded(out, s []byte) []byte {
 }
 
 // mayBeLastLine reports whether a process may have exited with the record. Many print their last error without a level.
-func (r *record) mayBeLastLine() bool {
-	if r.level != raftdiag.UnknownLevel {
-		return r.level >= raftdiag.Error
+func mayBeLastLine(r *envelope.Record) bool {
+	if r.Level != raftdiag.UnknownLevel {
+		return r.Level >= raftdiag.Error
 	}
-	head := r.msg[:min(len(r.msg), 80)]
+	head := r.Msg[:min(len(r.Msg), 80)]
 	return bytes.Contains(head, []byte("rror")) || bytes.Contains(head, []byte("Exception"))
 }
 
 // fitRespelled reads a record that differs from the text of an exit rule only in letter case or quotation marks.
-func (x *ruleIndex) fitRespelled(p *reader, rec *record, e *raftdiag.Event, exits *exitRules) *rule {
-	original := rec.msg
+func (x *ruleIndex) fitRespelled(p *reader, rec *envelope.Record, e *raftdiag.Event, exits *exitRules) *rule {
+	original := rec.Msg
 	p.folded = appendFolded(p.folded[:0], original[:min(len(original), mostSearched)])
 	var room [8]int32
 	for _, k := range exits.index.Find(p.folded, room[:0]) {
 		n := exits.numbers[k]
-		if rec.msg = respell(original, p.folded, x.rules[n].t); bytes.Equal(rec.msg, original) {
+		if rec.Msg = respell(original, p.folded, x.rules[n].t); bytes.Equal(rec.Msg, original) {
 			continue
 		}
 		p.found = append(p.found[:0], n)
@@ -70,15 +72,15 @@ func (x *ruleIndex) fitRespelled(p *reader, rec *record, e *raftdiag.Event, exit
 			return r
 		}
 	}
-	rec.msg = original
+	rec.Msg = original
 	return nil
 }
 
 // respell returns a copy of msg in which the texts of a template are spelled as they are there.
 func respell(msg, folded []byte, t *template.Template) []byte {
-	out, from := cloneWithSpareCapacity(msg), 0
+	out, from := ascii.CloneWithSpareCapacity(msg), 0
 	for _, part := range t.Parts {
-		at := bytes.Index(folded[from:], appendFolded(nil, bytesOf(part.Text)))
+		at := bytes.Index(folded[from:], appendFolded(nil, ascii.Bytes(part.Text)))
 		if at < 0 {
 			return msg
 		}

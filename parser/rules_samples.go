@@ -3,11 +3,15 @@ package parser
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -57,12 +61,12 @@ func rulesOf(d *systems.Dialect) (rules []*systems.Rule) {
 // tryLine reads a sample of a dialect. r is the rule under which it stands, or nil.
 func (f *Described) tryLine(d *systems.Dialect, r *systems.Rule, s systems.Sample) Trial {
 	t := Trial{At: s.At.String(), Format: d.Name, Line: s.Line, Got: "nothing"}
-	p, it := f.reader(), item{}
-	if p.readLine([]byte(s.Line), &it) != raft || isUnrecognised(&it) && (r == nil || p.hit == nil) { // a rule may give the sign other
+	p, it := f.reader(), item.Item{}
+	if p.readLine([]byte(s.Line), &it) != item.Raft || item.IsUnrecognised(&it) && (r == nil || p.hit == nil) { // a rule may give the sign other
 		p.hit = nil
 	} else {
-		t.Got = it.ev.String()
-		if p.hit != nil && p.hit.of.dialect != it.dialect {
+		t.Got = it.Event.String()
+		if p.hit != nil && p.hit.of.dialect != it.Dialect {
 			p.hit = nil // another reader had the last word
 		}
 		switch {
@@ -74,7 +78,7 @@ func (f *Described) tryLine(d *systems.Dialect, r *systems.Rule, s systems.Sampl
 		case r == nil && s.As == "":
 			t.Hints = append(t.Hints, "a built-in dialect read the line, no rule of the file")
 		}
-		if want, got := cmp.Or(s.As, d.Family), dialectNames[it.dialect]; want != "" && got != want {
+		if want, got := cmp.Or(s.As, d.Family), dialect.Names[it.Dialect]; want != "" && got != want {
 			t.Problems = append(t.Problems, fmt.Sprintf("it is parsed as %q, not as %q", got, want))
 		}
 	}
@@ -90,7 +94,7 @@ func (f *Described) tryLine(d *systems.Dialect, r *systems.Rule, s systems.Sampl
 	if t.Got != s.Means {
 		t.Problems = append(t.Problems, "it means "+s.Means)
 	}
-	e := &it.ev
+	e := &it.Event
 	for _, x := range []struct{ what, want, got string }{
 		{"node", s.Node, e.Node.String()}, {"group", s.Group, e.Group},
 	} {
@@ -99,8 +103,8 @@ func (f *Described) tryLine(d *systems.Dialect, r *systems.Rule, s systems.Sampl
 		}
 	}
 	t.Problems = append(t.Problems, timeProblem(s.Time, e.Time)...)
-	if len(p.odd) > 0 {
-		t.Hints = append(t.Hints, fmt.Sprintf("%q identifies a node but is not a number (hint: words: {node: {%s: 1}})", p.odd, p.odd))
+	if len(p.OddNode) > 0 {
+		t.Hints = append(t.Hints, fmt.Sprintf("%q identifies a node but is not a number (hint: words: {node: {%s: 1}})", p.OddNode, p.OddNode))
 	}
 	return t
 }
@@ -127,55 +131,55 @@ func orNone(s string) string {
 	return s
 }
 
-func (f *Described) tryEnvelope(e *userEnvelope, s systems.EnvelopeSample) Trial {
+func (f *Described) tryEnvelope(e *envelope.Custom, s systems.EnvelopeSample) Trial {
 	t := Trial{At: s.At.String(), Format: e.Name, Line: s.Line, Got: "nothing"}
 	p := f.reader()
-	r := &record{msg: []byte(s.Line)}
+	r := &envelope.Record{Msg: []byte(s.Line)}
 	for depth := 0; ; depth++ {
-		if depth == 8 || len(r.msg) == 0 {
+		if depth == 8 || len(r.Msg) == 0 {
 			t.Problems = append(t.Problems, "the line does not fit the envelope")
 			return t
 		}
-		if e.read(p, r) {
+		if e.Read(p.envelopes, r) {
 			break
 		}
-		if !f.open(p, r) && !r.openOne(p) {
+		if !f.open(p, r) && !p.envelopes.OpenOne(r) {
 			t.Problems = append(t.Problems, "the line does not fit the envelope")
 			return t
 		}
 	}
 	t.Rule, t.Template = e.At.String(), e.Line
-	got := map[string]string{"time": r.time.String(), "level": r.level.String(), "logger": string(r.logger), "writer": r.writer,
-		"self": string(r.self), "group": string(r.group), "msg": string(r.msg)}
+	got := map[string]string{"time": r.Time.String(), "level": r.Level.String(), "logger": string(r.Logger), "writer": r.Writer,
+		"self": string(r.Self), "group": string(r.Group), "msg": string(r.Msg)}
 	var words []string
-	for _, part := range envelopeParts {
+	for _, part := range envelope.Parts {
 		if got[part] != "" {
 			words = append(words, fmt.Sprintf("%s=%q", part, got[part]))
 		}
 	}
-	for _, x := range r.fields {
-		words = append(words, fmt.Sprintf("fields.%s=%q", x.key, x.value))
+	for _, x := range r.Fields {
+		words = append(words, fmt.Sprintf("fields.%s=%q", x.Key, x.Value))
 	}
 	t.Got = strings.Join(words, " ")
 	wanted := map[string]*string{"time": s.Time, "level": s.Level, "logger": s.Logger,
 		"writer": s.Writer, "self": s.Self, "group": s.Group, "msg": s.Msg}
-	for _, part := range sortedKeys(wanted) {
+	for _, part := range slices.Sorted(maps.Keys(wanted)) {
 		if wanted[part] == nil {
 			continue
 		}
 		switch want := *wanted[part]; {
 		case part == "time":
-			t.Problems = append(t.Problems, timeProblem(want, r.time)...)
+			t.Problems = append(t.Problems, timeProblem(want, r.Time)...)
 		case part == "level":
-			if l, _ := raftdiag.LevelByName(want); l != r.level {
-				t.Problems = append(t.Problems, fmt.Sprintf("level is %s, not %s", orNone(r.level.String()), want))
+			if l, _ := raftdiag.LevelByName(want); l != r.Level {
+				t.Problems = append(t.Problems, fmt.Sprintf("level is %s, not %s", orNone(r.Level.String()), want))
 			}
 		case got[part] != want:
 			t.Problems = append(t.Problems, fmt.Sprintf("%s is %q, not %q", part, got[part], want))
 		}
 	}
 	for _, want := range s.Fields {
-		if v := string(r.get(want.Key)); v != want.Value {
+		if v := string(r.Get(want.Key)); v != want.Value {
 			t.Problems = append(t.Problems, fmt.Sprintf("the field %s is %q, not %q", want.Key, v, want.Value))
 		}
 	}

@@ -38,20 +38,6 @@ func loadAllPacks(t testing.TB) *Described {
 	return f
 }
 
-// packSampleLines are the lines of every third sample of the built-in packs, for tests that vary each line in many ways.
-func packSampleLines(t testing.TB) (lines []string) {
-	for _, d := range loadAllPacks(t).dialects {
-		samples := d.Samples
-		for _, r := range rulesOf(d) {
-			samples = slices.Concat(samples, r.Samples)
-		}
-		for i := 0; i < len(samples); i += 3 {
-			lines = append(lines, samples[i].Line)
-		}
-	}
-	return lines
-}
-
 // Each sample reaches its own rule and no earlier one, and means what it says.
 func TestPackSamples(t *testing.T) {
 	for _, trial := range loadAllPacks(t).Try() {

@@ -39,3 +39,19 @@ func EightDigits(x uint64) (num uint64, n int) {
 
 // TwoDigits returns the number in the first two bytes of s, which must be digits.
 func TwoDigits(s []byte) int { return int(s[0]-'0')*10 + int(s[1]-'0') }
+
+func ReadHex(s []byte) (v uint64, n int) {
+	for n < len(s) && n < 16 {
+		c := s[n]
+		switch {
+		case IsDigit(c):
+			v = v<<4 | uint64(c-'0')
+		case c >= 'a' && c <= 'f':
+			v = v<<4 | uint64(c-'a'+10)
+		default:
+			return v, n
+		}
+		n++
+	}
+	return v, n
+}

@@ -271,3 +271,12 @@ func (t *Template) FitBeginning(s []byte) (captures []Capture, text int, ok bool
 
 // bytesOf returns the bytes of s without a copy. They must not be changed.
 func bytesOf(s string) []byte { return unsafe.Slice(unsafe.StringData(s), len(s)) }
+
+// MustParse is Parse for a text that has been checked.
+func MustParse(text string) *Template {
+	t, err := Parse(text)
+	if err != nil {
+		panic(err) // users' files are checked first, and a test checks the built-in packs
+	}
+	return t
+}

@@ -1,0 +1,54 @@
+// Package dialect names the message formats that the parser tells apart. The rules of a pack name
+// theirs under "family".
+package dialect
+
+// An ID identifies a dialect: the wording of one program or library.
+type ID uint8
+
+const (
+	ReadyLoop ID = iota
+	Events
+	None // a line that is not about Raft
+	EtcdRaft
+	EtcdServer
+	Describe   // etcd raft's DescribeMessage, DescribeReady, Status
+	StateTrace // etcd raft's with_tla
+	HashicorpRaft
+	NATS
+	TiKV
+	RaftRs
+	CockroachDB
+	Dragonboat
+	Openraft
+	RabbitMQ
+	Redpanda
+	KRaft
+	NuRaft
+	OtherRaft
+	Custom
+	Freeform // a program's own words
+	Status   // the output of a status command
+	Count
+)
+
+// Names are the dialects as reports and packs call them.
+var Names = [Count]string{"readyloop", "events", "", "etcd raft", "etcd", "DescribeMessage", "state trace", "hashicorp/raft", "NATS", "TiKV", "raft-rs",
+	"CockroachDB", "dragonboat", "openraft", "RabbitMQ", "Redpanda", "KRaft", "NuRaft", "Raft", "custom", "own words", "status output"}
+
+// SometimesNamesNode reports whether some lines of a dialect name their node and others do
+// not.
+func (d ID) SometimesNamesNode() bool { return d == ReadyLoop || d == Custom }
+
+// isDecisive marks the dialects whose result is final: the reader of Ready loops does not know
+// their lines. It reads some lines of etcd's library better than the rules do.
+var isDecisive = func() (is [Count]bool) {
+	for d := range is {
+		is[d] = true
+	}
+	is[ReadyLoop], is[Events], is[None], is[Freeform], is[EtcdRaft], is[Describe] = false, false, false, false, false, false
+	return is
+}()
+
+// IsFinal reports whether the result of dialect d for the line s is used without trying other
+// readers.
+func IsFinal(d ID, s []byte) bool { return isDecisive[d] && (s[0] != '{' || d == EtcdServer) }

@@ -1,0 +1,107 @@
+package envelope
+
+import (
+	"bytes"
+	"strings"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// Services that keep logs export a line for each record, and each has names of its own
+// for the parts. Where an object has none of the usual keys, its parts are told by what
+// they hold: the time by being one, the level by its word, and the message by the words
+// of a dialect in it, or by being the longest text.
+
+// A guessedRecord is what an object of unusual keys holds.
+type guessedRecord struct {
+	time    raftdiag.Stamp
+	level   raftdiag.Level
+	logger  []byte
+	writer  []byte
+	message []byte
+	known   bool // a rule's words are in the message
+}
+
+// hints are parts of keys, in lower case.
+var timeHints, writerHints, loggerHints = []string{"time", "date", "when", "ts"},
+	[]string{"host", "pod", "node", "instance", "machine", "container", "server", "computer", "stream"},
+	[]string{"class", "logger", "module", "component", "category"}
+
+func containsHint(key string, hints []string) bool {
+	for _, h := range hints {
+		if strings.Contains(key, h) {
+			return true
+		}
+	}
+	return false
+}
+
+// readGuessedJSON reads an object whose keys are none that loggers use.
+func (p *Reader) readGuessedJSON(text string, r *Record) bool {
+	x := guessedRecord{}
+	var walk func(key string, v gjson.Result, depth int)
+	walk = func(key string, v gjson.Result, depth int) {
+		switch {
+		case v.IsObject() && depth < 4:
+			v.ForEach(func(k, v gjson.Result) bool { walk(strings.ToLower(k.String()), v, depth+1); return true })
+		case v.Type == gjson.Number && x.time == raftdiag.NoStamp && containsHint(key, timeHints):
+			if t := p.JSONStamp(&v); t != raftdiag.NoStamp && t.Time().Year() > 2005 && t.Time().Year() < 2100 {
+				x.time = t
+			}
+		case v.Type == gjson.String:
+			p.guessJSONPart(&x, key, []byte(v.String()))
+		}
+		if !v.IsObject() && !v.IsArray() && len(r.Fields) < maxFields && len(v.Raw) < 1<<12 {
+			r.Fields = append(r.Fields, Field{[]byte(strings.TrimLeft(key, "_")), bytes.Clone(textOf(&v))})
+		}
+	}
+	before := len(r.Fields)
+	gjson.Parse(text).ForEach(func(k, v gjson.Result) bool { walk(strings.ToLower(k.String()), v, 0); return true })
+	if x.message == nil {
+		r.Fields = r.Fields[:before]
+		return false
+	}
+	r.Msg = x.message
+	r.setTime(x.time)
+	if x.level != raftdiag.UnknownLevel {
+		r.Level = x.level
+	}
+	if x.logger != nil {
+		r.Logger = x.logger
+	}
+	if x.writer != nil {
+		r.setWriter(p.names.String(x.writer))
+	}
+	r.IsWrapped = true
+	return true
+}
+
+// guessJSONPart finds out which part a text is.
+func (p *Reader) guessJSONPart(x *guessedRecord, key string, v []byte) {
+	if len(v) == 0 {
+		return
+	}
+	if x.time == raftdiag.NoStamp && len(v) < 48 && containsHint(key, timeHints) {
+		if f, ok := p.clock.Find(v, 0); ok && f.From < 5 {
+			x.time = f.Time
+			return
+		}
+	}
+	if bytes.IndexByte(v, ' ') < 0 && v[0] != '{' {
+		l, ok := raftdiag.LevelByName(string(v))
+		switch {
+		case ok && len(v) > 2 && x.level == raftdiag.UnknownLevel:
+			x.level = l
+		case containsHint(key, loggerHints) && x.logger == nil:
+			x.logger = v
+		case containsHint(key, writerHints) && len(v) < 100 && (x.writer == nil || strings.Contains(key, "pod")):
+			x.writer = v
+		}
+		return
+	}
+	if known := p.hasRuleText(v); x.message == nil || known && !x.known || known == x.known && len(v) > len(x.message) {
+		x.message, x.known = v, known
+	}
+}

@@ -1,0 +1,135 @@
+package envelope
+
+import (
+	"bytes"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
+
+// capnslogSamples are lines of etcd before 3.4 and of dragonboat.
+var capnslogSamples = []Sample{
+	{`2024-05-06 10:11:12.104182 I | raft: 8e9e05c52164694d became leader at term 2`, "info raft|8e9e05c52164694d became leader at term 2|"},
+	{`2024-05-06 10:11:12.104182 W | etcdserver/membership: a: b`, "warn etcdserver/membership|a: b|"},
+	{`2024-05-06 10:11:12.123456 W | raft: [f:1,l:10,t:3,c:9,a:8] [00001:00002] t4 became candidate`,
+		"warn raft|became candidate|last=10 logterm=3 commit=9 applied=8 term=4 self=00001:00002 group=1"},
+	{`2024-05-06 10:11:12.123456 I | dragonboat: [00001:00002] replaying raft logs`, "info dragonboat|replaying raft logs| self=00001:00002 group=1"},
+}
+
+// readCapnslog takes the level's letter and the package off what stands behind
+// a stamp:
+//
+//	I | raft: 8e9e05c52164694d became leader at term 2
+//
+// Under systemd neither is there, but maybe the package.
+func readCapnslog(p *Reader, r *Record) bool {
+	s := r.Msg
+	if r.Envelope == Syslog || r.Envelope == Journald {
+		if n := loggerAt(s); n > 0 && capnslogPackages[string(s[:n])] {
+			r.Logger, r.Msg = s[:n], s[n+2:]
+			return true
+		}
+	}
+	if r.Time == raftdiag.NoStamp || len(s) < 8 || s[1] != ' ' || s[2] != '|' || s[3] != ' ' {
+		return false
+	}
+	level := raftdiag.UnknownLevel
+	switch s[0] {
+	case 'C':
+		level = raftdiag.Fatal
+	case 'E':
+		level = raftdiag.Error
+	case 'W':
+		level = raftdiag.Warn
+	case 'N', 'I':
+		level = raftdiag.Info
+	case 'D':
+		level = raftdiag.Debug
+	case 'T':
+		level = raftdiag.Trace
+	default:
+		return false
+	}
+	s = s[4:]
+	n := loggerAt(s)
+	if n == 0 {
+		return false
+	}
+	r.Level, r.Logger, r.Msg = level, s[:n], s[n+2:]
+	return true
+}
+
+// capnslogPackages are the packages of etcd that speak of Raft.
+var capnslogPackages = map[string]bool{"raft": true, "rafthttp": true, "etcdserver": true, "etcdserver/membership": true, "membership": true,
+	"wal": true, "snap": true, "embed": true, "etcdmain": true, "mvcc": true, "backend": true, "osutil": true, "fileutil": true}
+
+// readDragonboat takes off the head of dragonboat's lines: the log's first and
+// last index, its last term, commit and applied, then shard and replica, and
+// the term; or shard and replica alone.
+//
+//	[f:1,l:10,t:3,c:9,a:9] [00001:00002] t4 became candidate
+func readDragonboat(p *Reader, r *Record) bool {
+	s := r.Msg
+	if len(s) < 14 || s[0] != '[' || r.Self != nil {
+		return false
+	}
+	var fields [5]Field
+	n := 0
+	if ascii.HasPrefix(s, "[f:") {
+		end := bytes.IndexByte(s, ']')
+		if end < 0 || end+2 >= len(s) || s[end+1] != ' ' {
+			return false
+		}
+		for _, w := range bytes.Split(s[1:end], []byte(",")) {
+			key, value, ok := bytes.Cut(w, []byte(":"))
+			if !ok || len(value) == 0 {
+				return false
+			}
+			name := dragonHead[string(key)]
+			if name != "" && n < len(fields) {
+				fields[n] = Field{[]byte(name), value}
+				n++
+			}
+		}
+		s = s[end+2:]
+	}
+	shard, replica := ShardAt(s)
+	if shard == nil {
+		return false
+	}
+	s = bytes.TrimLeft(s[len(shard)+len(replica)+3:], " ")
+	if n > 0 && len(s) > 1 && s[0] == 't' && ascii.IsDigit(s[1]) {
+		if _, w := ascii.ReadUint(s[1:]); 1+w == len(s) || s[1+w] == ' ' || s[1+w] == ',' {
+			if n < len(fields) {
+				fields[n] = Field{[]byte("term"), s[1 : 1+w]}
+				n++
+			}
+			s = s[1+w:]
+		}
+	}
+	r.Msg = bytes.TrimLeft(s, ", ")
+	r.Fields = append(r.Fields, fields[:n]...)
+	r.Self = []byte(string(shard) + ":" + string(replica))
+	r.Group = bytes.TrimLeft(shard[:len(shard)-1], "0")
+	r.Group = shard[len(shard)-1-len(r.Group):]
+	return true
+}
+
+// dragonHead are the keys of the head, as fields.
+var dragonHead = map[string]string{"l": "last", "t": "logterm", "c": "commit", "a": "applied"}
+
+// ShardAt reads [00001:00002] at the start of s.
+func ShardAt(s []byte) (shard, replica []byte) {
+	if len(s) < 13 || s[0] != '[' {
+		return nil, nil
+	}
+	_, a := ascii.ReadUint(s[1:])
+	if a < 5 || 1+a >= len(s) || s[1+a] != ':' {
+		return nil, nil
+	}
+	_, b := ascii.ReadUint(s[2+a:])
+	if b < 5 || 2+a+b >= len(s) || s[2+a+b] != ']' {
+		return nil, nil
+	}
+	return s[1 : 1+a], s[2+a : 2+a+b]
+}

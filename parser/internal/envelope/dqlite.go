@@ -1,0 +1,47 @@
+package envelope
+
+import (
+	"bytes"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
+)
+
+// readDqlite takes off what dqlite's tracer puts in front: process, stamp,
+// thread, level, function, and the file, which tells what a message is.
+//
+//	LIBDQLITE[pid6] 2024-05-06T10:11:12.912050507 tid6 DEBUG  recvAppendEntries   src/raft/recv_append_entries.c:36 self: 1 ...
+func readDqlite(p *Reader, r *Record) bool {
+	s := r.Msg
+	if !ascii.HasPrefix(s, "LIBDQLITE") && !ascii.HasPrefix(s, "LIBRAFT") {
+		return false
+	}
+	i := bytes.Index(s[:min(len(s), 300)], []byte(".c:"))
+	if i < 0 {
+		return false
+	}
+	_, w := ascii.ReadUint(s[i+3:])
+	end := i + 3 + w
+	if w == 0 || end >= len(s) || s[end] != ' ' {
+		return false
+	}
+	from := i
+	for from > 0 && s[from-1] != ' ' && s[from-1] != '/' {
+		from--
+	}
+	head := bytes.Fields(s[:from])
+	level, lineTime := raftdiag.UnknownLevel, raftdiag.NoStamp
+	for _, word := range head {
+		if t, n := p.clock.Read(word); n > 0 {
+			lineTime = t
+		} else if n, w := ascii.ReadUint(word); w == len(word) && w >= 16 && lineTime == raftdiag.NoStamp {
+			lineTime = stamp.FromUnixFloat(float64(n))
+		} else if l, ok := raftdiag.LevelByName(string(word)); ok && level == raftdiag.UnknownLevel && len(word) > 3 {
+			level = l
+		}
+	}
+	r.setTime(lineTime)
+	r.Level, r.Logger, r.Msg = level, s[from:i+2], s[end+1:]
+	return true
+}

@@ -1,0 +1,232 @@
+package envelope
+
+import (
+	"bytes"
+	"strings"
+	"unsafe"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
+)
+
+// A keyPart is which part of a record a key of a JSON object names, as loggers
+// and collectors call them.
+type keyPart uint8
+
+const (
+	fieldPart keyPart = iota // none: it is a field beside the message
+	messageText
+	timePart
+	levelPart
+	loggerPart
+	writerPart
+	insidePart // an object whose keys count as the record's own
+	ignoredPart
+)
+
+func keyPartOf(key string) keyPart {
+	switch key {
+	case "message", "msg", "log", "MESSAGE", "line", "@message", "short_message":
+		return messageText
+	case "timestamp", "time", "ts", "@timestamp", "__REALTIME_TIMESTAMP", "_SOURCE_REALTIME_TIMESTAMP", "t":
+		return timePart
+	case "level", "severity", "@level", "lvl", "L", "PRIORITY":
+		return levelPart
+	case "logger", "@module", "target", "component", "module":
+		return loggerPart
+	case "pod_name", "podName", "container_name", "CONTAINER_NAME", "_HOSTNAME", "host", "hostname", "pod":
+		return writerPart
+	case "fields", "kubernetes", "span", "attributes", "context", "labels":
+		return insidePart
+	case "stream", "caller", "source", "spans", "stacktrace", "@caller":
+		return ignoredPart
+	}
+	return fieldPart
+}
+
+// canComeFirst reports whether a logger may write the part first.
+func (k keyPart) canComeFirst() bool { return k == messageText || k == timePart || k == levelPart }
+
+// readJSONRecord reads one JSON object as loggers write it.
+func readJSONRecord(p *Reader, r *Record) bool {
+	s := r.Msg
+	if s[0] != '{' || r.IsCut && s[len(s)-1] != '}' {
+		return false
+	}
+	var message, logger []byte
+	level, stamp, writer, rank := raftdiag.UnknownLevel, raftdiag.NoStamp, "", 0
+	before := len(r.Fields)
+	coded := false // a logger that names its caller wrote the object: host is what the message is about
+	var take func(k string, v *gjson.Result, depth int)
+	take = func(k string, v *gjson.Result, depth int) {
+		part := keyPartOf(k)
+		if k == "caller" {
+			coded = true
+			r.IsOfSystem = r.IsOfSystem || isEtcdCaller(textOf(v))
+			r.IsOfRaft, r.Caller = isRaftCaller(textOf(v)), textOf(v)
+		} else if coded && k == "host" {
+			part = fieldPart
+		}
+		switch {
+		case part == messageText && message == nil && v.Type == gjson.String:
+			message = textOf(v)
+		case part == messageText && message == nil && k == "MESSAGE" && v.IsArray(): // journald's bytes that are no UTF-8
+			v.ForEach(func(_, b gjson.Result) bool {
+				if b.Type == gjson.String { // the field was given several times
+					message = append(append(message, b.String()...), '\n')
+				} else {
+					message = append(message, byte(b.Int()))
+				}
+				return true
+			})
+			r.IsWrapped = true
+		case part == timePart && stamp == raftdiag.NoStamp:
+			stamp = p.JSONStamp(WithNumber(v))
+		case k == "PRIORITY":
+			r.Priority = jsonLevel(WithNumber(v))
+		case part == levelPart && level == raftdiag.UnknownLevel:
+			level = jsonLevel(WithNumber(v))
+		case part == loggerPart && logger == nil && v.Type == gjson.String:
+			logger = textOf(v)
+		case part == writerPart && v.Type == gjson.String:
+			if n := LabelRanks[k]; writer == "" || n > rank {
+				writer, rank = p.names.String(textOf(v)), n
+			}
+		case part == writerPart && v.IsObject(): // "pod":{"name":"etcd-0"}
+			if n, name := LabelRanks[k], v.Get("name").String(); name != "" && (writer == "" || n > rank) {
+				writer, rank = p.names.String([]byte(name)), n
+			}
+		case part == insidePart && v.IsObject() && depth == 0:
+			v.ForEach(func(key, v gjson.Result) bool { p.value = v; take(key.String(), &p.value, depth+1); return true })
+		case part == ignoredPart:
+		default:
+			if value := textOf(v); len(value) < 1<<14 && len(r.Fields)-before < 64 {
+				r.Fields = append(r.Fields, Field{ascii.Bytes(k), value})
+			}
+		}
+	}
+	if members, ok := p.membersOf(s); ok {
+		for i := range members {
+			take(members[i].Key, &members[i].Value, 0)
+		}
+	} else {
+		text := unsafe.String(unsafe.SliceData(s), len(s))
+		if !gjson.Valid(text) {
+			end := scan.ObjectLength(s)
+			if end > 0 && ascii.HasPrefix(s[end:], "<br") { // a page's line break
+				r.Msg = s[:end]
+				return readJSONRecord(p, r)
+			}
+			if end == 0 || end == len(s) || s[end] != '{' || len(p.Waiting) >= maxFields {
+				return false
+			}
+			p.Waiting = append(p.Waiting, Record{Msg: s[end:]}) // a newline between two was lost
+			r.Msg = s[:end]
+			return readJSONRecord(p, r)
+		}
+		gjson.Parse(text).ForEach(func(key, v gjson.Result) bool { p.value = v; take(key.String(), &p.value, 0); return true })
+	}
+	if message == nil {
+		r.Fields = r.Fields[:before]
+		return !r.IsCut && p.readGuessedJSON(string(s), r)
+	}
+	if bytes.IndexByte(message, 0x1b) >= 0 { // colours, escaped
+		message = bytes.Clone(p.WithoutColour(message, true))
+	}
+	r.Msg = message
+	if logger != nil {
+		r.Logger = logger
+		r.Msg, _ = cutInnerLogger(message, gossipLoggers)
+	}
+	if level != raftdiag.UnknownLevel {
+		r.Level = level
+	}
+	r.setTime(stamp)
+	r.setWriter(writer)
+	return true
+}
+
+// textOf is a value without its quotes and escapes. It is never nil, and part
+// of the line: it is not to be changed, nor to be kept.
+func textOf(v *gjson.Result) []byte {
+	text := v.Raw
+	if v.Type == gjson.String {
+		text = v.Str
+	}
+	if text == "" {
+		return []byte{}
+	}
+	return ascii.Bytes(text)
+}
+
+// WithNumber is a value of a member with its number.
+func WithNumber(v *gjson.Result) *gjson.Result {
+	if v.Type == gjson.Number && v.Num == 0 {
+		number := gjson.Parse(v.Raw)
+		return &number
+	}
+	return v
+}
+
+// jsonLevel reads a level's name, or a number as bunyan and pino write it.
+func jsonLevel(v *gjson.Result) raftdiag.Level {
+	if v.Type == gjson.Number {
+		switch n := v.Int(); {
+		case n >= 60:
+			return raftdiag.Fatal
+		case n >= 50:
+			return raftdiag.Error
+		case n >= 40:
+			return raftdiag.Warn
+		case n >= 30:
+			return raftdiag.Info
+		case n >= 20:
+			return raftdiag.Debug
+		case n >= 10:
+			return raftdiag.Trace
+		}
+		return raftdiag.UnknownLevel
+	}
+	name := v.String()
+	if len(name) == 1 && name[0] >= '0' && name[0] <= '7' { // syslog's and journald's
+		return severities[name[0]-'0']
+	}
+	if i := strings.IndexAny(name, "+- "); i > 0 { // slog's ERROR+4
+		name = name[:i]
+	}
+	l, _ := raftdiag.LevelByName(name)
+	return l
+}
+
+func (p *Reader) JSONStamp(v *gjson.Result) raftdiag.Stamp {
+	switch v.Type {
+	case gjson.Number:
+		if n, ok := stamp.ParseUnixSeconds(v.Raw); ok {
+			return n
+		}
+		if n, ok := ascii.ParseUint([]byte(v.Raw)); ok {
+			return stamp.FromUnix(n)
+		}
+		return stamp.FromUnixFloat(v.Num)
+	case gjson.String:
+		if t, n := p.clock.Read([]byte(v.Str)); n > 0 {
+			return t
+		}
+		if n, w := ascii.ReadUint([]byte(v.Str)); w > 9 && w == len(v.Str) {
+			return stamp.FromUnix(n)
+		}
+		if t, ok := stamp.ParseUnixSeconds(v.Str); ok { // 1715000000.123456789
+			return t
+		}
+		if len(v.Str) < 48 { // 05/06/2024 10:11:12
+			if f, ok := p.clock.Find([]byte(v.Str), 0); ok && f.Guess == stamp.Exact && f.From == 0 {
+				return f.Time
+			}
+		}
+	}
+	return raftdiag.NoStamp
+}

@@ -1,0 +1,52 @@
+package envelope
+
+import (
+	"bytes"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
+
+// readKafkaRecord takes the context before Kafka's messages, which names
+// the node, and the class after it:
+//
+//	[RaftManager id=1] Become candidate due to fetch timeout (org.apache.kafka.raft.KafkaRaftClient)
+func readKafkaRecord(p *Reader, r *Record) bool {
+	s := r.Msg
+	found := false
+	if s[len(s)-1] == ')' && len(r.Logger) == 0 {
+		if open := bytes.LastIndex(s, []byte(" (")); open > 0 && (bytes.Contains(s[open:], []byte("kafka.")) || IsKafkaClass(s[open+2:])) && bytes.IndexByte(s[open+2:], ' ') < 0 {
+			r.Logger, s = s[open+2:len(s)-1], s[:open]
+			found = true
+		}
+	}
+	if s[0] == '[' && found { // a context that names no node
+		if end := bytes.Index(s, []byte("]: ")); end > 0 && end < 120 && bytes.IndexByte(s[:end], ' ') < 0 {
+			s = s[end+3:]
+		}
+	}
+	if len(s) > 0 && s[0] == '[' && r.Get("kafka") == nil {
+		if end := bytes.Index(s, []byte("] ")); end > 0 && end < 120 {
+			name, rest, ok := bytes.Cut(s[1:end], []byte(" "))
+			for _, key := range [...]string{"id=", "nodeId="} {
+				if !ok || !ascii.HasPrefix(rest, key) || len(name) == 0 || !ascii.IsLetter(name[0]) {
+					continue
+				}
+				if _, n := ascii.ReadUint(rest[len(key):]); n > 0 {
+					r.Self = rest[len(key) : len(key)+n]
+					r.Fields = append(r.Fields, Field{[]byte("kafka"), name})
+					s, found = bytes.TrimLeft(s[end+2:], " "), true
+					break
+				}
+			}
+		}
+	}
+	if found {
+		r.Msg = s
+	}
+	return found
+}
+
+// IsKafkaClass reports whether a logger is a class of Kafka's server or of its libraries.
+func IsKafkaClass(logger []byte) bool {
+	return ascii.HasPrefix(logger, "kafka.") || ascii.HasPrefix(logger, "org.apache.kafka.") || ascii.HasPrefix(logger, "org.apache.zookeeper.")
+}

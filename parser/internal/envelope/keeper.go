@@ -1,0 +1,58 @@
+package envelope
+
+import (
+	"bytes"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
+)
+
+// readKeeperRecord reads ClickHouse's lines, as ClickHouse Keeper writes them
+// around NuRaft.
+//
+//	2024.05.06 10:11:12.638046 [ 31337 ] {} <Information> RaftInstance: message
+func readKeeperRecord(p *Reader, r *Record) bool {
+	s := r.Msg
+	if len(s) < 40 || !ascii.IsDigit(s[0]) || s[4] != '.' || s[7] != '.' || s[10] != ' ' {
+		return false
+	}
+	for _, i := range [...]int{1, 2, 3, 5, 6, 8, 9} {
+		if !ascii.IsDigit(s[i]) {
+			return false
+		}
+	}
+	since, n := stamp.ReadTimeOfDay(s[11:])
+	month, day := ascii.TwoDigits(s[5:]), ascii.TwoDigits(s[8:])
+	if n == 0 || month < 1 || month > 12 || day < 1 || day > 31 {
+		return false
+	}
+	rest := s[11+n:]
+	open := bytes.IndexByte(rest, '<')
+	if !ascii.HasPrefix(rest, " [ ") || open < 0 || open > 128 {
+		return false
+	}
+	rest = rest[open+1:]
+	shut := bytes.Index(rest, []byte("> "))
+	if shut < 0 || shut > 16 {
+		return false
+	}
+	level, ok := raftdiag.LevelByName(string(rest[:shut]))
+	if !ok {
+		return false
+	}
+	rest = rest[shut+2:]
+	colon := bytes.Index(rest, []byte(": "))
+	if colon <= 0 || colon > 96 {
+		return false
+	}
+	r.setTime(raftdiag.Stamp(time.Date(ascii.TwoDigits(s)*100+ascii.TwoDigits(s[2:]), time.Month(month), day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano()))
+	r.Level, r.Logger, r.Msg = level, rest[:colon], rest[colon+2:]
+	r.Fields = append(r.Fields, Field{[]byte("keeper"), r.Logger})
+	// Syslog writes a newline as #012.
+	if i := bytes.Index(r.Msg, []byte("#012")); i > 0 {
+		r.Msg = r.Msg[:i]
+	}
+	return true
+}

@@ -1,0 +1,80 @@
+package envelope
+
+import "slices"
+
+// An Kind is how a line was wrapped.
+type Kind uint8
+
+const (
+	Bare Kind = iota
+	Tracing
+	JSON
+	Text // a logger that is known by its stamp or level only
+	ZapConsole
+	Capnslog
+	Hclog
+	Logfmt
+	Klog
+	TiKV
+	CockroachDB
+	NATS
+	GoLog
+	Syslog
+	Journald
+	Container // docker, CRI, compose, kubectl
+	OTLP
+	Log4j
+	Erlang
+	OVS
+	Tail
+	Count
+)
+
+var Names = [Count]string{"", "tracing", "JSON", "", "zap console", "capnslog", "hclog", "logfmt", "klog", "TiKV log", "CockroachDB log",
+	"NATS log", "Go log", "syslog", "journald", "container log", "OTLP", "log4j", "Erlang logger", "Open vSwitch log", ""}
+
+// collected are the envelopes that programs of any sort are wrapped in.
+var collected = [Count]bool{Syslog: true, Journald: true, Container: true, OTLP: true}
+
+// systemLogs are the envelopes that only systems with a dialect here write: what no
+// rule of theirs fits is no program's own Raft.
+var systemLogs = [Count]bool{NATS: true, TiKV: true, CockroachDB: true, Capnslog: true, OVS: true}
+
+// envelopeDocs say what an envelope is, where its reader is a file of its own.
+var envelopeDocs = map[Kind]string{
+	ZapConsole:  "the console format of Go's zap: timestamp, level, logger, caller, message and a JSON object, separated by tabs",
+	Capnslog:    "the format of etcd before 3.4: timestamp, level letter, package",
+	Hclog:       "the hclog format, used by Consul, Nomad and Vault",
+	Logfmt:      "key=value pairs, with the message in msg or message",
+	Klog:        "the klog and glog format: level letter, month and day, time, thread and source location",
+	TiKV:        "the unified log format of TiKV and PD: timestamp, level, source location, message and fields in brackets",
+	CockroachDB: "the CockroachDB log format",
+	NATS:        "the NATS server log format",
+	GoLog:       "the format of Go's log package",
+	Syslog:      "syslog (RFC 3164 and RFC 5424), and journalctl's short format",
+	Journald:    "journalctl's other timestamp formats, and Unix timestamps",
+	Container:   "line prefixes added by Loki's logcli, stern and GitHub's runners",
+	OTLP:        "lines with many records: OpenTelemetry JSON and Loki query responses",
+	Log4j:       "the usual pattern of log4j, logback and java.util.logging",
+	Erlang:      "the format of Erlang's logger",
+	OVS:         "the Open vSwitch log format: timestamp, sequence number, module and level, separated by |",
+	Tail:        "the headers and prefixes that tail and grep add",
+}
+
+// Descriptions yields the name and the description of each documented envelope. A name may repeat.
+func Descriptions(yield func(name, doc string) bool) {
+	for _, e := range envelopeReaders {
+		if doc := envelopeDocs[e.env]; doc != "" && !yield(e.name, doc) {
+			return
+		}
+	}
+}
+
+// A Sample is a line, and the level, logger, message and fields that Open finds in it.
+type Sample struct{ Line, Want string }
+
+// Samples returns the sample lines of all loggers, for tests.
+func Samples() []Sample {
+	return slices.Concat(hclogSamples, goLogSamples, logfmtSamples, natsSamples, capnslogSamples, floggingSamples, erlangSamples,
+		tikvLogSamples, slogSamples, crdbSamples, klogSamples, tracingSamples, log4jSamples, ovsSamples, pdSamples)
+}

@@ -1,0 +1,93 @@
+package envelope
+
+import (
+	"bytes"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
+)
+
+// log4jSamples are lines in Java's layouts, and the level, logger, message, fields and
+// node that they hold.
+var log4jSamples = []Sample{
+	{`2024-05-06 10:11:12,123 [s1@group-1BB0-LeaderElection5] INFO org.apache.ratis.server.RaftServer$Division: message`,
+		"info org.apache.ratis.server.RaftServer$Division|message|"},
+	{`2024-05-06 10:11:12 [JRaft-Closure-1] WARN NodeImpl:2342 - message`,
+		"warn NodeImpl:2342|message|"},
+	{`2024-05-06 10:11:12.123  WARN 1234 --- [main] c.a.s.jraft.core.NodeImpl : message`,
+		"warn c.a.s.jraft.core.NodeImpl|message|"},
+	{`10:11:12.123 [main] INFO  c.f.Bar - message`,
+		"info c.f.Bar|message|"},
+	{`[2024-05-06 10:11:12,123] INFO [RaftManager id=1] message (org.apache.kafka.raft.KafkaRaftClient)`,
+		"info org.apache.kafka.raft.KafkaRaftClient|message|kafka=RaftManager self=1 group="},
+}
+
+// readLog4jRecord reads what Java's layouts put after a stamp that was taken
+// off: thread, level and class, in the orders of log4j, logback and Spring.
+//
+//	[s1@group-1BB0-LeaderElection5] INFO org.apache.ratis.server.RaftServer$Division: message
+//	[JRaft-Closure-1] WARN NodeImpl:2342 - message
+//	1234 --- [main] c.a.s.jraft.core.NodeImpl : message
+func readLog4jRecord(p *Reader, r *Record) bool {
+	s := r.Msg
+	lineTime := raftdiag.NoStamp
+	if r.Time == raftdiag.NoStamp { // logback's default has no date
+		since, n := stamp.ReadTimeOfDay(s)
+		if n < 12 || !ascii.HasPrefix(s[n:], " [") {
+			return false
+		}
+		lineTime = p.clock.FromTimeOfDay(since)
+		s = s[n+1:]
+	}
+	found := r.Level
+	if _, n := ascii.ReadUint(s); n > 0 && ascii.HasPrefix(s[n:], " --- ") {
+		s = s[n+len(" --- "):]
+	}
+	for s[0] == '[' { // a thread, or an application and a thread
+		end := bytes.Index(s, []byte("] "))
+		if end < 1 || end > 200 {
+			return false
+		}
+		s = bytes.TrimLeft(s[end+1:], " ")
+		if len(s) == 0 {
+			return false
+		}
+	}
+	if found == raftdiag.UnknownLevel {
+		n := ReadLevel(s)
+		if n == 0 {
+			return false
+		}
+		found = levelNamed(s[:n])
+		s = bytes.TrimLeft(s[n:], " ")
+	}
+	n, dots := 0, false
+	for n < len(s) && n < 160 && (ascii.IsWordByte(s[n]) || s[n] == '$' || s[n] == ':' && n+1 < len(s) && s[n+1] != ' ') {
+		dots = dots || s[n] == '.' || s[n] == ':' || s[n] == '$'
+		n++
+	}
+	if n == 0 || !ascii.IsLetter(s[0]) || !dots && len(s) == len(r.Msg) {
+		return false
+	}
+	rest := s[n:]
+	for ascii.HasPrefix(rest, "  ") { // Spring pads the class to a width
+		rest = rest[1:]
+	}
+	switch {
+	case ascii.HasPrefix(rest, " - "):
+		rest = rest[3:]
+	case ascii.HasPrefix(rest, " : "):
+		rest = rest[3:]
+	case ascii.HasPrefix(rest, ": ") && dots && len(s) != len(r.Msg):
+		rest = rest[2:]
+	default:
+		return false
+	}
+	if lineTime != raftdiag.NoStamp {
+		r.setTime(lineTime)
+		p.clock.Yearless++
+	}
+	r.Level, r.Logger, r.Msg = found, s[:n], rest
+	return true
+}

@@ -1,0 +1,91 @@
+package envelope
+
+import (
+	"bytes"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
+
+// natsSamples are lines of NATS servers: with and without time, and with the
+// node and the group of a Raft line.
+var natsSamples = []Sample{
+	{`[7] 2024/05/06 10:11:12.123456 [DBG] RAFT [aB3dE5gH - S-R3F-Zx12Cv34] Switching to candidate`, "debug RAFT|Switching to candidate| self=aB3dE5gH group=S-R3F-Zx12Cv34"},
+	{`[7] 2024/05/06 10:11:12.123456 [INF]`, "info ||"},
+	{`[7] [INF] Server is ready`, "info |Server is ready|"},
+	{`[1] 2024/05/06 10:11:12.123456 [INF] STREAM: raft: Election won. Tally: 2`, "info raft|Election won. Tally: 2|"},
+	{`2024/05/06 10:11:12.123456 [WRN] RAFT [aB3dE5gH - _meta_] 10 append entries pending`, "warn RAFT|10 append entries pending| self=aB3dE5gH group=_meta_"},
+	{`[1234] 2024/05/06 10:11:12 [ERR] Error trying to connect to route (attempt 1): dial tcp 10.0.0.2:6222: connect: connection refused`,
+		"error |Error trying to connect to route (attempt 1): dial tcp 10.0.0.2:6222: connect: connection refused|"},
+}
+
+// readNATS takes process, level and Raft's prefix off a NATS server's line:
+//
+//	[7] 2024/05/06 10:11:12.123456 [DBG] RAFT [aB3dE5gH - _meta_] Stepping down
+func readNATS(p *Reader, r *Record) bool {
+	s := r.Msg
+	if len(s) < 8 || s[0] != '[' {
+		return false
+	}
+	pid, stamp := false, raftdiag.NoStamp
+	if ascii.IsDigit(s[1]) {
+		_, w := ascii.ReadUint(s[1:])
+		if w == 0 || !ascii.HasPrefix(s[1+w:], "] ") {
+			return false
+		}
+		pid = true
+		s = s[w+3:]
+		if t, n := p.clock.Read(s); n > 0 {
+			stamp = t
+			s = bytes.TrimLeft(s[n:], " ")
+		}
+	}
+	if len(s) < 5 || s[0] != '[' || s[4] != ']' || len(s) > 5 && s[5] != ' ' {
+		return false
+	}
+	level := natsLevel(s[1:4])
+	if level == raftdiag.UnknownLevel {
+		return false
+	}
+	s = bytes.TrimLeft(s[5:], " ")
+	if !pid && (len(s) == 0 || loggerAt(s) > 0) {
+		return false // Go's log with hclog's levels
+	}
+	r.Level = level
+	r.setTime(stamp)
+	if rest, ok := bytes.CutPrefix(s, []byte("STREAM: raft: ")); ok { // NATS Streaming, whose Raft is hashicorp's
+		r.Logger, r.Msg = []byte("raft"), rest
+		return true
+	}
+	if ascii.HasPrefix(s, "RAFT [") {
+		if end := bytes.IndexByte(s, ']'); end > 0 {
+			if id, group, ok := bytes.Cut(s[len("RAFT ["):end], []byte(" - ")); ok {
+				r.Self, r.Group = id, bytes.TrimSpace(group)
+				r.Logger = s[:len("RAFT")]
+				s = bytes.TrimLeft(s[end+1:], " ")
+			}
+		}
+	}
+	r.Msg = s
+	return true
+}
+
+// natsLevel reads a level of three capitals, without a branch for each.
+func natsLevel(s []byte) raftdiag.Level {
+	if l := &natsLevels[s[0]&31]; l.name == [3]byte(s) {
+		return l.level
+	}
+	return raftdiag.UnknownLevel
+}
+
+var natsLevels = func() (by [32]struct {
+	name  [3]byte
+	level raftdiag.Level
+}) {
+	for _, name := range []string{"INF", "WRN", "ERR", "DBG", "TRC", "FTL"} {
+		l := &by[name[0]&31]
+		l.name = [3]byte([]byte(name))
+		l.level, _ = raftdiag.LevelByName(name)
+	}
+	return by
+}()

@@ -1,0 +1,54 @@
+package envelope
+
+import (
+	"bytes"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
+
+// ovsSamples are lines as Open vSwitch's vlog writes them, with and without a
+// thread after the module.
+var ovsSamples = []Sample{
+	{`2025-02-11T08:14:02.551Z|00015|raft|INFO|server 5d0e is leader for term 4`, "info raft|server 5d0e is leader for term 4|"},
+	{`2025-02-11T08:14:02Z|00102|timeval(log_fsync2)|WARN|Unreasonably long 5210ms poll interval (12ms user, 40ms system)`,
+		"warn timeval(log_fsync2)|Unreasonably long 5210ms poll interval (12ms user, 40ms system)|"},
+}
+
+// readOVS takes off what Open vSwitch's programs put before a message: the
+// stamp, the number of the line, module and level, with bars between. The stamp may
+// have been taken off before.
+//
+//	2025-02-11T08:14:02.551Z|00015|raft|INFO|message
+func readOVS(p *Reader, r *Record) bool {
+	s := r.Msg
+	stamp, n := raftdiag.NoStamp, 0
+	if s[0] != '|' {
+		if stamp, n = p.clock.Read(s); n == 0 {
+			return false
+		}
+	}
+	if s = s[n:]; len(s) < 10 || s[0] != '|' || !ascii.IsDigit(s[1]) {
+		return false
+	}
+	_, w := ascii.ReadUint(s[1:])
+	rest := s[1+w:]
+	if len(rest) == 0 || rest[0] != '|' {
+		return false
+	}
+	module, rest, ok := bytes.Cut(rest[1:], []byte("|"))
+	if !ok || len(module) == 0 || len(module) > 60 || bytes.IndexByte(module, ' ') >= 0 {
+		return false
+	}
+	word, rest, ok := bytes.Cut(rest, []byte("|"))
+	if !ok || len(word) > 6 {
+		return false
+	}
+	level, ok := raftdiag.LevelByName(string(word))
+	if !ok {
+		return false
+	}
+	r.setTime(stamp)
+	r.Level, r.Logger, r.Msg = level, module, rest
+	return true
+}

@@ -1,0 +1,40 @@
+package envelope
+
+import (
+	"bytes"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
+
+// pdSamples are lines in which PD before 3.0 passes on what its etcd says.
+var pdSamples = []Sample{
+	{`2019/06/04 02:29:14.914 log.go:84: [warning] rafthttp: [the connection to peer b09c3e71f5a2d846 is unhealthy]`,
+		"warn rafthttp|the connection to peer b09c3e71f5a2d846 is unhealthy|"},
+}
+
+// pdPackages are the packages of etcd whose lines PD passes on.
+var pdPackages = [...]string{"rafthttp: [", "etcdserver: [", "etcdserver/membership: [", "wal: [", "snap: [", "embed: [", "raft: [", "pkg/netutil: ["}
+
+// readPD takes off the level, the package and the brackets in which PD before 3.0
+// puts the lines of the etcd inside it.
+func readPD(p *Reader, r *Record) bool {
+	s, level := r.Msg, r.Level
+	if s[0] == '[' {
+		word, rest, ok := bytes.Cut(s[1:], []byte("] "))
+		if !ok || len(word) > 8 {
+			return false
+		}
+		if level, ok = raftdiag.LevelByName(string(word)); !ok {
+			return false
+		}
+		s = rest
+	}
+	for _, head := range pdPackages {
+		if ascii.HasPrefix(s, head) && s[len(s)-1] == ']' {
+			r.Level, r.Logger, r.Msg = level, s[:len(head)-3], bytes.TrimSpace(s[len(head):len(s)-1])
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,138 @@
+package envelope
+
+import (
+	"bytes"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
+
+// readHead takes off what most lines begin with: a date, after it a level and a
+// space, and after these tracing's target. No reader before readPlainRecord and
+// readTracingRecord takes any of it: those that take a date want a tab after
+// it, or another spelling; Redpanda's has its stamp after the level; and two
+// colons are no other's.
+func readHead(p *Reader, r *Record) bool {
+	s := r.Msg
+	switch {
+	case r.Time == raftdiag.NoStamp:
+		if t, n := p.clock.Read(s); n > 0 && bytes.IndexByte(s, '\t') < 0 {
+			r.setTime(t)
+			r.Msg = s[n:]
+			r.setEnvelope(Text)
+			return true
+		}
+	case r.Level == raftdiag.UnknownLevel:
+		n := ReadLevel(s)
+		if n == 0 || n == len(s) || len(s) < 8 || s[n-1] != ' ' {
+			return false
+		}
+		if rest := bytes.TrimLeft(s[n:], " "); len(rest) > 0 && ascii.IsDigit(rest[0]) {
+			return false
+		}
+		r.Level = levelNamed(s[:n])
+		r.Msg = s[n:]
+		r.setEnvelope(Text)
+		return true
+	case len(r.Logger) == 0 && ascii.IsLower(s[0]):
+		n, colons := 1, false
+		for n < len(s) && (ascii.InIdentifier[s[n]] || s[n] == ':') {
+			colons = colons || s[n] == ':' && s[n-1] == ':'
+			n++
+		}
+		if !colons || n > 100 || n == len(s) || s[n] != ' ' || s[n-1] != ':' {
+			return false
+		}
+		target := s[:n-1]
+		if bytes.HasSuffix(target, []byte(":")) {
+			return false
+		}
+		r.Logger = target
+		r.Msg = bytes.TrimLeft(s[n:], " ")
+		r.setEnvelope(Tracing)
+		return true
+	}
+	return false
+}
+
+// readPlainRecord takes off a stamp, a collector's prefix or a level in
+// capitals that is first, whatever the logger.
+func readPlainRecord(p *Reader, r *Record) bool {
+	s := r.Msg
+	if len(s) < 8 {
+		return false
+	}
+	switch {
+	case ascii.IsDigit(s[0]):
+		if t, n := p.clock.Read(s); n > 0 {
+			r.setTime(t)
+			r.Msg = s[n:]
+			return true
+		}
+	case s[0] == '[' && ascii.IsDigit(s[1]):
+		if t, n := p.clock.Read(s[1:]); n > 0 {
+			r.setTime(t)
+			r.Msg = bytes.TrimLeft(s[1+n:], "]")
+			return true
+		}
+	}
+	if n := ReadLevel(s); n > 0 && r.Level == raftdiag.UnknownLevel {
+		r.Level = levelNamed(s[:n])
+		r.Msg = s[n:]
+		return true
+	}
+	writer, n := "", 0
+	switch {
+	case r.Time != raftdiag.NoStamp:
+		n = p.ReadCollectorHead(s, &writer)
+	case s[0] == '[': // a collector's prefix is before everything
+		n = p.ReadBracketedPrefix(s, &writer, false)
+	default:
+		n = p.ReadWriterPrefix(s, &writer, false)
+	}
+	if n == 0 || writer == "" && r.Time == raftdiag.NoStamp {
+		return false
+	}
+	r.setWriter(writer)
+	r.Msg = s[n:]
+	return true
+}
+
+// ReadLevel reads a log level at the start of s, with the character after it.
+func ReadLevel(s []byte) int {
+	n := 0
+	switch {
+	case ascii.HasPrefix(s, "INFO"), ascii.HasPrefix(s, "WARN"):
+		n = 4
+		if ascii.HasPrefix(s, "WARNING") {
+			n = 7
+		}
+	case ascii.HasPrefix(s, "ERROR"), ascii.HasPrefix(s, "DEBUG"), ascii.HasPrefix(s, "TRACE"), ascii.HasPrefix(s, "FATAL"), ascii.HasPrefix(s, "PANIC"):
+		n = 5
+	case ascii.HasPrefix(s, "CRITICAL"):
+		n = 8
+	default:
+		return 0
+	}
+	if n < len(s) && (s[n] == ' ' || s[n] == ':' || s[n] == '\t' || s[n] == ']') {
+		return n + 1
+	}
+	return 0
+}
+
+// levelNamed is the level that ReadLevel found.
+func levelNamed(s []byte) raftdiag.Level {
+	switch s[0] {
+	case 'T':
+		return raftdiag.Trace
+	case 'D':
+		return raftdiag.Debug
+	case 'I':
+		return raftdiag.Info
+	case 'W':
+		return raftdiag.Warn
+	case 'E':
+		return raftdiag.Error
+	}
+	return raftdiag.Fatal
+}

@@ -1,0 +1,49 @@
+package envelope
+
+import (
+	"bytes"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
+)
+
+// readRedisRecord reads the lines of Redis and of its modules:
+//
+//	12345:M 06 May 2024 10:11:12.123 . <raft> <raftlib> 1 --> 2, sent appendentries_req ...
+func readRedisRecord(p *Reader, r *Record) bool {
+	s := r.Msg
+	_, n := ascii.ReadUint(s)
+	if n == 0 || n+30 > len(s) || s[n] != ':' || !ascii.IsLetter(s[n+1]) || s[n+2] != ' ' || !ascii.IsDigit(s[n+3]) || !ascii.IsDigit(s[n+4]) || s[n+5] != ' ' {
+		return false
+	}
+	day, month, rest := ascii.TwoDigits(s[n+3:]), stamp.ReadMonth(s[n+6:]), s[n+9:]
+	if month == 0 || len(rest) < 20 || rest[0] != ' ' || !ascii.AllDigits(string(rest[1:5])) || rest[5] != ' ' {
+		return false
+	}
+	since, w := stamp.ReadTimeOfDay(rest[6:])
+	if w == 0 || len(rest) < 6+w+4 || rest[6+w] != ' ' || rest[8+w] != ' ' {
+		return false
+	}
+	level, ok := redisLevels[rest[7+w]]
+	if !ok {
+		return false
+	}
+	r.setTime(raftdiag.Stamp(time.Date(ascii.TwoDigits(rest[1:])*100+ascii.TwoDigits(rest[3:]), time.Month(month), day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano()))
+	r.Level, r.Msg = level, rest[9+w:]
+	for len(r.Msg) > 2 && r.Msg[0] == '<' {
+		end := bytes.IndexByte(r.Msg, '>')
+		if end < 0 || end > 48 {
+			break
+		}
+		r.Logger = r.Msg[:end+1]
+		if end+1 >= len(r.Msg) {
+			break
+		}
+		r.Msg = bytes.TrimLeft(r.Msg[end+1:], " ")
+	}
+	return true
+}
+
+var redisLevels = map[byte]raftdiag.Level{'.': raftdiag.Debug, '-': raftdiag.Debug, '*': raftdiag.Info, '#': raftdiag.Warn}

@@ -1,0 +1,71 @@
+package envelope
+
+import (
+	"bytes"
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
+
+// A lineClass is what OpenServerLine has found.
+type lineClass uint8
+
+const (
+	UnusualLine lineClass = iota // it must be opened with Open
+	ServerLine
+	ClientLine // about a client of the server; only the record's time and envelope are certain
+)
+
+// OpenServerLine is the fast path of Open for lines exactly as etcd, Consul and NATS write them.
+// text is the part of the line in which damage would hide a rule's words.
+func (p *Reader) OpenServerLine(s []byte, rec *Record) (text []byte, class lineClass) {
+	fields := rec.Fields[:0]
+	*rec = Record{}
+	rec.Msg, rec.Fields = s, fields
+	text = s
+	switch s[0] {
+	case '{':
+		if !p.readZapRecord(rec) {
+			return nil, UnusualLine
+		}
+		text = rec.Msg
+	case '[':
+		if rec.Envelope = NATS; !readNATS(p, rec) {
+			return nil, UnusualLine
+		}
+		if rec.Level <= raftdiag.Warn && rec.Time != raftdiag.NoStamp && isNATSClientLine(rec.Msg) {
+			return nil, ClientLine
+		}
+	default:
+		t, n := p.clock.Read(s)
+		if n == 0 || !ascii.HasPrefix(s[n:], " [") {
+			return nil, UnusualLine
+		}
+		if isConsulClientLine(s[n:]) {
+			rec.Time, rec.Level, rec.Envelope = t, raftdiag.Debug, Hclog
+			return nil, ClientLine
+		}
+		if rec.Time, rec.Msg, rec.Envelope = t, s[n+1:], Hclog; !readHclog(p, rec) {
+			return nil, UnusualLine
+		}
+	}
+	if !rec.IsKnownSystem() && !ascii.HasSuffix(rec.Logger, ".raft") || rec.Time == raftdiag.NoStamp || rec.Level == raftdiag.UnknownLevel || len(rec.Msg) == 0 ||
+		rec.Envelope != NATS && !ascii.IsLetter(rec.Msg[0]) && rec.Msg[0] != '/' || rec.Msg[len(rec.Msg)-1] <= ' ' || bytes.IndexByte(text, 0x1b) >= 0 {
+		return nil, UnusualLine
+	}
+	return text, ServerLine
+}
+
+// isNATSClientLine reports whether a message is about a client's connection: "10.0.0.7:51234 - cid:5 - ...".
+func isNATSClientLine(msg []byte) bool {
+	i := ascii.IndexSpace(msg, 0)
+	if i < 0 && len(msg) > 0 && msg[0] == '[' { // a long address of IPv6
+		i = bytes.IndexByte(msg, ' ')
+	}
+	return i > 0 && ascii.HasPrefix(msg[i:], " - cid:")
+}
+
+// isConsulClientLine reports whether s, after its stamp, is a debug line about requests, services or checks.
+func isConsulClientLine(s []byte) bool {
+	const head = " [DEBUG] agent"
+	return ascii.HasPrefix(s, head) && (ascii.HasPrefix(s[len(head):], ": ") || ascii.HasPrefix(s[len(head):], ".http: ") || ascii.HasPrefix(s[len(head):], ".dns: "))
+}

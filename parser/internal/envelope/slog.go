@@ -1,0 +1,131 @@
+package envelope
+
+import (
+	"bytes"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
+
+// slogSamples are lines in Rust's slog and env_logger, and the level, logger, message, fields and
+// node that they hold.
+var slogSamples = []Sample{
+	{`May 06 10:11:12.004 INFO became leader at term 1, term: 1, raft_id: 1`,
+		"info |became leader at term 1|term=1 raft_id=1"},
+	{`[2024-05-06T10:11:12.600Z INFO  raft::raft] received a message with higher term from 3, raft_id: 1, msg type: MsgHeartbeat, message_term: 8`,
+		"info raft::raft|received a message with higher term from 3|raft_id=1 msg type=MsgHeartbeat message_term=8"},
+	{`2018/09/14 10:47:35.385 INFO raft.rs:1120: [region 20] 22 became follower at term 8`,
+		"info raft.rs:1120|[region 20] 22 became follower at term 8|"},
+}
+
+// readSlogRecord splits what Rust's slog puts after a message where its
+// renderer has no fields:
+//
+//	became leader at term 1, term: 1, raft_id: 1
+func readSlogRecord(p *Reader, r *Record) bool {
+	if len(r.Logger) == 0 { // raft.rs:1120: message
+		head := r.Msg[:min(len(r.Msg), 64)]
+		if i := bytes.IndexByte(head, ' '); i >= 0 {
+			head = head[:i]
+		}
+		if i := bytes.Index(head, []byte(".rs:")); i > 0 {
+			n := i + len(".rs:")
+			if _, w := ascii.ReadUint(r.Msg[n:]); w > 0 && ascii.HasPrefix(r.Msg[n+w:], ": ") {
+				r.Logger, r.Msg = r.Msg[:n+w], r.Msg[n+w+2:]
+				return true
+			}
+		}
+	}
+	at := bytes.Index(r.Msg, []byte(", raft_id: "))
+	if at < 0 {
+		return false
+	}
+	end := -1
+	fields := r.Fields
+	for s := r.Msg; len(s) > 0; {
+		n := slogEnd(s)
+		rest := s[n:]
+		if end < 0 {
+			if end = n; end == 0 {
+				return false
+			}
+		} else if key, value, ok := bytes.Cut(s[:n], []byte(": ")); ok && len(fields) < 64 {
+			fields = append(fields, Field{key, value})
+		}
+		if len(rest) < 2 {
+			break
+		}
+		s = rest[2:]
+	}
+	if end >= len(r.Msg) {
+		return false
+	}
+	r.Msg, r.Fields = r.Msg[:end], fields
+	return true
+}
+
+// slogEnd finds the next ", key: " of s outside of brackets and quotes.
+func slogEnd(s []byte) int {
+	depth, quoted := 0, false
+	for i := 0; i < len(s); i++ {
+		switch c := s[i]; {
+		case quoted:
+			if c == '\\' {
+				i++
+			} else if c == '"' {
+				quoted = false
+			}
+		case c == '"':
+			quoted = true
+		case c == '(' || c == '[' || c == '{':
+			depth++
+		case c == ')' || c == ']' || c == '}':
+			if depth > 0 { // slice[3,7) out of bound
+				depth--
+			}
+		case c == ',' && depth == 0 && slogKey(s[i:]):
+			return i
+		}
+	}
+	return len(s)
+}
+
+// slogKey reports whether s begins with ", key: ".
+func slogKey(s []byte) bool {
+	if !ascii.HasPrefix(s, ", ") {
+		return false
+	}
+	n := 2
+	for n < len(s) && n < 32 && (ascii.InIdentifier[s[n]] || s[n] == ' ') {
+		n++
+	}
+	return n > 2 && n < 32 && ascii.HasPrefix(s[n:], ": ") && s[2] != ' '
+}
+
+// readEnvLogger reads the head of Rust's env_logger: a level and a target up
+// to a bracket, after a stamp that was taken off.
+//
+//	[2024-05-06T10:11:12.600Z INFO  raft::raft] became leader at term 1
+func readEnvLogger(p *Reader, r *Record) bool {
+	s := r.Msg
+	if s[0] != '[' || len(s) < 30 || !ascii.IsDigit(s[1]) {
+		return false
+	}
+	stamp, n := p.clock.Read(s[1:])
+	if n == 0 || 2+n > len(s) || s[1+n] != ' ' {
+		return false
+	}
+	rest := s[2+n:]
+	w := ReadLevel(rest)
+	if w == 0 {
+		return false
+	}
+	end := bytes.IndexByte(rest, ']')
+	if end < w || end > 128 || end+1 >= len(rest) || bytes.IndexByte(bytes.TrimLeft(rest[w:end], " "), ' ') >= 0 {
+		return false
+	}
+	r.setTime(stamp)
+	r.Level = levelNamed(rest[:w])
+	r.Logger = bytes.TrimSpace(rest[w:end])
+	r.Msg = rest[end+1:]
+	return true
+}

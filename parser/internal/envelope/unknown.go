@@ -1,0 +1,188 @@
+package envelope
+
+import (
+	"bytes"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
+	"github.com/raftdiag/raftdiag/parser/internal/template"
+)
+
+// A prefix is what is before a record, by what its words look like.
+type prefix struct {
+	Stamp    stamp.Match // the last one
+	Time     raftdiag.Stamp
+	Guess    stamp.Guess
+	Level    raftdiag.Level
+	Writer   string
+	WriterAt int
+}
+
+// ParsePrefix reads a prefix.
+func (p *Reader) ParsePrefix(s []byte) prefix {
+	var a prefix
+	if len(s) > 400 {
+		s = s[:400]
+	}
+	var writer []byte
+	words := func(t []byte, first bool) {
+		for len(t) > 0 {
+			for len(t) > 0 && !ascii.IsWordByte(t[0]) {
+				first = first && (t[0] == ' ' || t[0] == '[')
+				t = t[1:]
+			}
+			n := 0
+			for n < len(t) && (ascii.IsWordByte(t[n]) || t[n] == ':' && n+1 < len(t) && ascii.IsWordByte(t[n+1])) {
+				n++
+			}
+			if n == 0 {
+				return
+			}
+			w := t[:n]
+			t = t[n:]
+			if n > 2 && a.Level == raftdiag.UnknownLevel {
+				if l, ok := raftdiag.LevelByName(string(w)); ok {
+					a.Level = l
+					continue
+				}
+			}
+			if writer == nil && isNodeName(w) {
+				writer, a.WriterAt = w, cap(s)-cap(w)
+			}
+		}
+	}
+	rest := 0
+	for range 4 {
+		f, ok := p.clock.Find(s, rest)
+		if !ok {
+			break
+		}
+		words(s[rest:max(rest, f.From)], rest == 0)
+		if (a.Time == raftdiag.NoStamp || f.Guess == stamp.Exact) && !stamp.EndsInProse(s[rest:max(rest, f.From)]) {
+			a.Time, a.Guess = f.Time, f.Guess
+		}
+		a.Stamp = f
+		rest = f.To
+	}
+	words(s[rest:], rest == 0)
+	if f := a.Stamp; f.Guess != stamp.Exact && f.Time == a.Time {
+		p.clock.Yearless++
+	}
+	if writer != nil {
+		a.Writer = p.names.String(writer)
+	}
+	return a
+}
+
+// isNodeName reports whether a word is what a process or its machine may be called
+// by: an address, or a name with a number that is no thread's, file's or version's.
+func isNodeName(w []byte) bool {
+	if i := bytes.IndexByte(w, ':'); i >= 0 {
+		w = w[:i]
+	}
+	w = bytes.Trim(w, "-./@")
+	if len(w) < 2 || len(w) > 100 {
+		return false
+	}
+	dots, digits, letters, hex := 0, 0, 0, true
+	for _, c := range w {
+		switch {
+		case c == '.':
+			dots++
+		case ascii.IsDigit(c):
+			digits++
+		case ascii.IsLetter(c):
+			letters++
+		}
+		hex = hex && template.Hex.Takes(c)
+	}
+	if letters == 0 {
+		return dots == 3 && digits+3 == len(w)
+	}
+	if digits == 0 || hex || !ascii.IsLetter(w[0]) || w[0]|0x20 == 'v' && ascii.IsDigit(w[1]) {
+		return false
+	}
+	low := bytes.ToLower(w)
+	for _, k := range threadWords {
+		if bytes.Contains(low, k) {
+			return false
+		}
+	}
+	i := bytes.LastIndexByte(w, '.')
+	return i < 0 || !codeEnds[string(low[i+1:])]
+}
+
+// threadWords are in the names of threads, and not of machines.
+var threadWords = [][]byte{[]byte("thread"), []byte("worker"), []byte("exec"), []byte("pool"), []byte("task"), []byte("conn"), []byte("queue"), []byte("shard"), []byte("processor"),
+	[]byte("appender"), []byte("http"), []byte("ipc"), []byte("timer"), []byte("utf")}
+
+// codeEnds are the ends of the names of source files.
+var codeEnds = map[string]bool{"go": true, "rs": true, "java": true, "c": true, "cc": true, "cpp": true, "cxx": true, "h": true, "hpp": true, "py": true, "erl": true, "kt": true, "scala": true, "cs": true}
+
+// HeadStart is where the word that holds a stamp begins, with the number of a
+// process before it: [7] 2024/05/06 10:11:12.
+func HeadStart(s []byte, at int) int {
+	for at > 0 && s[at-1] > ' ' && s[at-1] != '|' && s[at-1] != ')' && s[at-1] != ']' && s[at-1] != '>' {
+		at--
+	}
+	if at > 4 && s[at-1] == ' ' && s[at-2] == ']' {
+		i := at - 2
+		for i > 0 && ascii.IsDigit(s[i-1]) {
+			i--
+		}
+		if i < at-2 && i > 0 && s[i-1] == '[' {
+			return i - 1
+		}
+	}
+	return at
+}
+
+// CanStartMessage reports whether a message may begin after this text: punctuation separates them, or
+// the text is no more than a head.
+func CanStartMessage(before []byte, a prefix) bool {
+	t := bytes.TrimRight(before, " \t")
+	if len(t) == 0 {
+		return true
+	}
+	if len(before)-len(t) > 1 || before[len(before)-1] == '\t' || bytes.IndexByte([]byte(":|]>)}-=\"'"), t[len(t)-1]) >= 0 {
+		return a.Time != raftdiag.NoStamp || a.Level != raftdiag.UnknownLevel || bytes.Count(t, []byte(" ")) < 8
+	}
+	return a.Stamp.To >= len(t) || bytes.Count(t, []byte(" ")) < 2 && !negations[string(bytes.ToLower(t[bytes.LastIndexByte(t, ' ')+1:]))]
+}
+
+// negations turn the meaning of the words after them: "failed to send", "not elected".
+var negations = map[string]bool{"to": true, "not": true, "no": true, "never": true, "cannot": true, "can't": true, "couldn't": true, "failed": true}
+
+// LoggerBefore is the word with a colon that is before a message.
+func LoggerBefore(s []byte) []byte {
+	s = bytes.TrimRight(s, " ")
+	if len(s) < 2 || s[len(s)-1] != ':' {
+		return nil
+	}
+	s = s[:len(s)-1]
+	i := len(s)
+	for i > 0 && ascii.IsWordByte(s[i-1]) {
+		i--
+	}
+	if i == len(s) || ascii.IsDigit(s[len(s)-1]) {
+		return nil
+	}
+	return s[i:]
+}
+
+// FindRecordStamp finds the stamp of a record that nothing known was taken off.
+func (p *Reader) FindRecordStamp(r *Record) bool {
+	if r.IsNested {
+		return false
+	}
+	f, ok := p.clock.Find(r.Msg[:min(len(r.Msg), 100)], 0)
+	if !ok || stamp.IsDateInText(r.Msg[:f.From], r.Msg[f.To:]) {
+		return false
+	}
+	if f.Guess != stamp.Exact {
+		p.clock.Yearless++
+	}
+	r.Time, r.Guess = f.Time, f.Guess
+	return true
+}

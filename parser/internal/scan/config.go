@@ -1,0 +1,154 @@
+package scan
+
+import (
+	"bytes"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
+
+// Config reads the lists of voters and learners, in either library's
+// spelling. It returns nil if no voter is named.
+func Config(s []byte) *raftdiag.Config {
+	c := &raftdiag.Config{}
+	if at := bytes.Index(s, []byte("voters=(")); at >= 0 {
+		s = s[at+len("voters="):]
+		c.Voters = IdList(s, false)
+		if end := bytes.IndexByte(s, ')'); end >= 0 && ascii.HasPrefix(s[end+1:], "&&(") {
+			c.VotersOutgoing = IdList(s[end+3:], false)
+		}
+		c.Learners = IDsAfter(s, "learners=")
+		c.LearnersNext = IDsAfter(s, "learners_next=")
+		c.AutoLeave = bytes.Contains(s, []byte("autoleave"))
+	} else {
+		for _, opening := range [...]string{"incoming: Configuration { voters: ", "voters: ", "voters: Configuration { incoming: Configuration { voters: "} {
+			if c.Voters = IDsAfter(s, opening); len(c.Voters) > 0 {
+				break
+			}
+		}
+		for _, opening := range [...]string{"outgoing: Configuration { voters: ", "voters_outgoing: "} {
+			if c.VotersOutgoing = IDsAfter(s, opening); len(c.VotersOutgoing) > 0 {
+				break
+			}
+		}
+		c.Learners = IDsAfter(s, "learners: ")
+		c.LearnersNext = IDsAfter(s, "learners_next: ")
+		c.AutoLeave = bytes.Contains(s, []byte("auto_leave: true"))
+	}
+	if len(c.Voters) == 0 {
+		return nil
+	}
+	return c
+}
+
+func IDsAfter(s []byte, opening string) []raftdiag.NodeID {
+	for {
+		at := bytes.Index(s, []byte(opening))
+		if at < 0 {
+			return nil
+		}
+		s = s[at+len(opening):]
+		if len(s) > 0 && (s[0] == '(' || s[0] == '[' || s[0] == '{') {
+			return IdList(s, false)
+		}
+	}
+}
+
+// IdList reads (1 2 3), [1, 2, 3] or {1, 2, 3}.
+func IdList(s []byte, hex bool) []raftdiag.NodeID {
+	var out []raftdiag.NodeID
+	for i := 1; i < len(s) && len(out) < 64; {
+		switch c := s[i]; {
+		case c == ' ' || c == ',':
+			i++
+		default:
+			n, w := ascii.ReadUint(s[i:])
+			if hex {
+				n, w = ascii.ReadHex(s[i:])
+			}
+			if w == 0 || n == 0 {
+				return out
+			}
+			out = append(out, raftdiag.NodeID(n))
+			i += w
+		}
+	}
+	return out
+}
+
+// EtcdVoters reads a configuration whose ids are decimal up to raft 3.6, and
+// hexadecimal from 3.7 on. An id with a letter tells; else it is that way of
+// reading by which the node that speaks is among them.
+func EtcdVoters(s []byte, self uint64) *raftdiag.Config {
+	base := 10
+	for w := range bytes.FieldsFuncSeq(s[:bytes.LastIndexByte(s, ')')+1], IsIDSeparator) {
+		if isHexID(w) {
+			base = 16
+		}
+	}
+	c := votersIn(s, base)
+	if base == 10 && self > 9 && !c.names(self) {
+		if x := votersIn(s, 16); x.names(self) {
+			return x.Config
+		}
+	}
+	return c.Config
+}
+
+// A configuration is a configuration that is being read.
+type configuration struct{ *raftdiag.Config }
+
+// names reports whether a node is in the configuration.
+func (c configuration) names(id uint64) bool {
+	for _, list := range [...][]raftdiag.NodeID{c.Voters, c.VotersOutgoing, c.Learners, c.LearnersNext} {
+		if slices.Contains(list, raftdiag.NodeID(id)) {
+			return true
+		}
+	}
+	return false
+}
+
+func votersIn(s []byte, base int) configuration {
+	list := func(after string) (out []raftdiag.NodeID) {
+		i := bytes.Index(s, []byte(after))
+		if i < 0 {
+			return nil
+		}
+		rest := s[i+len(after):]
+		end := bytes.IndexByte(rest, ')')
+		if end < 0 {
+			return nil
+		}
+		for w := range bytes.FieldsSeq(rest[:end]) {
+			n, err := strconv.ParseUint(string(w), base, 64)
+			if err != nil {
+				return nil
+			}
+			out = append(out, raftdiag.NodeID(n))
+		}
+		return out
+	}
+	return configuration{&raftdiag.Config{AutoLeave: bytes.Contains(s, []byte("autoleave")),
+		Voters: list("voters=("), VotersOutgoing: list("&&("), Learners: list("learners=("), LearnersNext: list("learners_next=(")}}
+}
+
+// isHexID reports whether a word is an id with a letter, or of sixteen digits.
+func isHexID(w []byte) bool {
+	letters := false
+	for _, c := range w {
+		switch {
+		case ascii.IsDigit(c):
+		case c >= 'a' && c <= 'f':
+			letters = true
+		default:
+			return false
+		}
+	}
+	return letters && len(w) <= 16
+}
+
+// IsIDSeparator reports whether a character parts the nodes of a list.
+func IsIDSeparator(r rune) bool { return strings.ContainsRune("[](){}, ", r) }

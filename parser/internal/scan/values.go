@@ -1,0 +1,201 @@
+package scan
+
+import (
+	"bytes"
+	"strings"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
+
+// KindFields are the fields that each kind may set.
+var KindFields = func() [64]raftdiag.Field {
+	var f [64]raftdiag.Field
+	for _, k := range raftdiag.Kinds() {
+		f[k.Kind] = k.Fields
+	}
+	return f
+}()
+
+func SetNumber[T ~uint64](e *raftdiag.Event, bit raftdiag.Field, at *T, v []byte) bool {
+	n, ok := ascii.ParseUint(v)
+	if ok {
+		*at = T(n)
+		e.Set |= bit
+	}
+	return ok
+}
+
+func SetFlag(e *raftdiag.Event, bit raftdiag.Field, at *bool, v []byte) bool {
+	switch string(v) {
+	case "true":
+		*at = true
+	case "false":
+		*at = false
+	default:
+		return false
+	}
+	e.Set |= bit
+	return true
+}
+
+func EntryType(v []byte) (raftdiag.EntryType, bool) {
+	switch string(v) {
+	case "0", "EntryNormal", "Normal":
+		return raftdiag.EntryNormal, true
+	case "1", "EntryConfChange", "ConfChange":
+		return raftdiag.EntryConfChange, true
+	case "2", "EntryConfChangeV2", "ConfChangeV2":
+		return raftdiag.EntryConfChangeV2, true
+	}
+	return 0, false
+}
+
+func MessageType(v []byte) (raftdiag.MessageType, bool) {
+	if n, ok := ascii.ParseUint(v); ok {
+		return raftdiag.MessageType(n), n < 256
+	}
+	switch string(v) { // the frequent ones, without a look-up
+	case "MsgAppend", "MsgApp":
+		return raftdiag.MsgApp, true
+	case "MsgAppendResponse", "MsgAppResp":
+		return raftdiag.MsgAppResp, true
+	case "MsgHeartbeat":
+		return raftdiag.MsgHeartbeat, true
+	case "MsgHeartbeatResponse", "MsgHeartbeatResp":
+		return raftdiag.MsgHeartbeatResp, true
+	}
+	if len(v) == 0 || len(v) > 32 || v[0] != 'M' {
+		return 0, false
+	}
+	return raftdiag.MessageTypeByName(string(v))
+}
+
+func Role(v []byte) (raftdiag.Role, bool) {
+	if ascii.HasPrefix(v, "State") {
+		v = v[5:]
+	}
+	switch string(v) {
+	case "Follower":
+		return raftdiag.Follower, true
+	case "Leader":
+		return raftdiag.Leader, true
+	case "Candidate":
+		return raftdiag.Candidate, true
+	case "PreCandidate":
+		return raftdiag.PreCandidate, true
+	}
+	return 0, false
+}
+
+func ProgressState(v []byte) (raftdiag.ProgressState, bool) {
+	if ascii.HasPrefix(v, "State") {
+		v = v[5:]
+	}
+	switch string(v) {
+	case "Probe":
+		return raftdiag.Probe, true
+	case "Replicate":
+		return raftdiag.Replicate, true
+	case "Snapshot":
+		return raftdiag.Snapshot, true
+	}
+	return 0, false
+}
+
+// NestedState reads SoftState { leader_id: 2, raft_state: Leader } or
+// HardState{Term:1 Vote:2 Commit:0}.
+func NestedState(v []byte, e *raftdiag.Event) {
+	open := bytes.IndexByte(v, '{')
+	if open < 0 {
+		return
+	}
+	v = v[open+1:]
+	for {
+		colon := bytes.IndexByte(v, ':')
+		if colon < 0 {
+			return
+		}
+		key := bytes.TrimLeft(v[:colon], " ,")
+		v = bytes.TrimLeft(v[colon+1:], " ")
+		n := 0
+		for n < len(v) && v[n] != ',' && v[n] != ' ' && v[n] != '}' && v[n] != ')' {
+			n++
+		}
+		val := BareValue(v[:n])
+		v = v[n:]
+		switch string(key) {
+		case "term", "Term":
+			SetNumber(e, raftdiag.HasTerm, &e.Term, val)
+		case "vote", "Vote":
+			SetNumber(e, raftdiag.HasVote, &e.Vote, val)
+		case "commit", "Commit":
+			SetNumber(e, raftdiag.HasCommit, &e.Commit, val)
+		case "leader_id", "Lead", "leader":
+			SetNumber(e, raftdiag.HasLead, &e.Lead, val)
+		case "raft_state", "RaftState":
+			if r, ok := Role(val); ok {
+				e.Role, e.Set = r, e.Set|raftdiag.HasRole
+			}
+		}
+	}
+}
+
+// A duration in any of the loggers' spellings: 1.2s, 1m3.5s, 250ms, 1.5 sec,
+// 300 milliseconds, PT1.5S, 0.25 (seconds). It reports false for anything else.
+func Duration(s []byte) (time.Duration, bool) {
+	if d, err := time.ParseDuration(ascii.String(s)); err == nil {
+		return d, true
+	}
+	text := strings.TrimSpace(string(bytes.Trim(s, `"'`)))
+	if iso, ok := strings.CutPrefix(text, "PT"); ok { // as Java prints it
+		text = strings.ToLower(iso)
+	}
+	if d, err := time.ParseDuration(text); err == nil {
+		return d, true
+	}
+	i := 0
+	for i < len(text) && (ascii.IsDigit(text[i]) || text[i] == '.') {
+		i++
+	}
+	if i == 0 {
+		return 0, false
+	}
+	n, err := time.ParseDuration(text[:i] + "s")
+	if err != nil {
+		return 0, false
+	}
+	switch strings.ToLower(strings.TrimSpace(text[i:])) {
+	case "", "s", "sec", "secs", "second", "seconds":
+		return n, true
+	case "ms", "msec", "millis", "millisecond", "milliseconds":
+		return n / 1000, true
+	case "us", "usec", "µs", "microsecond", "microseconds":
+		return n / 1e6, true
+	case "ns", "nanosecond", "nanoseconds":
+		return n / 1e9, true
+	case "m", "min", "minute", "minutes":
+		return n * 60, true
+	case "h", "hour", "hours":
+		return n * 3600, true
+	}
+	return 0, false
+}
+
+// CleanWord takes quotes, brackets and the scheme of a URL off a word for a
+// node, so that one word stands for one thing: http://10.0.0.1:2380 is the
+// address 10.0.0.1:2380.
+func CleanWord(w []byte) []byte {
+	w = bytes.Trim(w, "\"'`() ,;")
+	if len(w) == 0 || w[0] != '[' || !bytes.Contains(w, []byte("]:")) { // [::1]:2380
+		w = bytes.Trim(w, "\"'`[]() ,;")
+	}
+	if i := bytes.Index(w, []byte("://")); i > 0 && i < 8 {
+		w = w[i+3:]
+		if j := bytes.IndexByte(w, '/'); j >= 0 {
+			w = w[:j]
+		}
+	}
+	return w[:min(len(w), 128)]
+}
