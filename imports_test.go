@@ -60,6 +60,16 @@ var judgeImports = map[string][]string{
 	"copies":     {"check", "history"},
 }
 
+// parserImports says which packages below parser/internal know one another. All of them may import
+// ascii, dialect, intern, scan, shape, stamp and template, and none may import parser.
+var parserImports = map[string][]string{
+	"item":     {"envelope", "freeform"},
+	"events":   {"envelope", "item"},
+	"messages": {"envelope", "item", "events"},
+	"rules":    {"envelope", "item", "freeform", "builtin"},
+	"guess":    {"envelope", "item", "freeform"},
+}
+
 // foreign is what a package may import of others, by prefix. The standard
 // library is open to all.
 var foreign = map[string][]string{
@@ -144,6 +154,12 @@ func TestImports(t *testing.T) {
 				to, isOtherPart := strings.CutPrefix(local, "hypotheses/internal/")
 				if isPart && isOtherPart && !slices.Contains(append(judgeImports[from], "generic", "catalogue"), to) {
 					t.Errorf("%s: %s must not import %s", file, from, to)
+				}
+				if _, from, isPart := strings.Cut(path.Dir(filepath.ToSlash(file)), "parser/internal/"); isPart && strings.HasPrefix(local, "parser") {
+					allowed := append(parserImports[from], "ascii", "dialect", "intern", "scan", "shape", "stamp", "template")
+					if !slices.Contains(allowed, strings.TrimPrefix(local, "parser/internal/")) {
+						t.Errorf("%s: %s must not import %s", file, from, local)
+					}
 				}
 			case strings.Contains(first, "."):
 				if !slices.ContainsFunc(foreign[pkg], func(prefix string) bool { return strings.HasPrefix(name, prefix) }) {

@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/rules"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
@@ -125,7 +126,7 @@ func (r *resolver) flushFailure() {
 	}
 	f.isHeld = false
 	e, s := &f.Event, *f.Event.Symptom
-	if s.Sign == raftdiag.NoiseLine && revokeNoise(&s, f.trouble) {
+	if s.Sign == raftdiag.NoiseLine && rules.RevokeNoise(&s, f.trouble) {
 		f.trouble, s.Trouble, f.Harmless = s.Trouble, raftdiag.NoTrouble, 0 // the reason is added below
 	}
 	if f.reason != "" && s.Sign != raftdiag.NoiseLine && !scan.IsSpecific(s.Trouble) {

@@ -59,7 +59,7 @@ func findErlangReason(msg []byte) []byte {
 // disk counts whichever process has met it.
 func (p *reader) readErlangDetail(rec *envelope.Record, it *item.Item) item.Outcome {
 	reason := findErlangReason(rec.Msg)
-	if t := scan.Trouble(reason); (t == raftdiag.DiskFull || t == raftdiag.DiskBroken) && p.readUnknownError(rec, it) {
+	if t := scan.Trouble(reason); (t == raftdiag.DiskFull || t == raftdiag.DiskBroken) && p.guess.ReadError(rec, it) {
 		it.Role = item.TraceLine
 		return item.Raft
 	}

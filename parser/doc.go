@@ -8,23 +8,29 @@
 // the message of a dialect (what happened). [Formats] lists both, and [Cover] says how much of
 // a log they recognise.
 //
-// The prefix of a file names its stage:
+// This package reads the inputs, chooses a reader for each line and attributes the events. The
+// prefix of a file names its stage:
 //
 //	input_      finds sources, cuts them into blocks and lines, joins and repairs lines
-//	envelope_   takes off one envelope after another: a container's, journald's, zap's
-//	events_     reads raftdiag's own events
-//	messages_   reads logs of Raft messages: Ready loops, DescribeMessage, state traces
-//	rules_      applies the rules of packs (package systems) and of format files
-//	hooks_      has the functions that a rule calls by name
-//	guess_      reads what no rule knows: free text, errors and hints
+//	reader_     passes a line to the packages below; skips lines whose like it has parsed before
 //	attribute_  gives each event its group and its node
+//	result_     holds what callers ask afterwards
+//	formats_    lists, loads, tests and drafts formats
 //
-// read.go runs the stages, and reader.go chooses among them for one line; the reader_ files are
-// its fast paths and caches, and the filter that skips lines whose like it has parsed before.
-// The result and formats files hold what callers ask afterwards.
-// The packages in internal know nothing of the stages: stamp reads times, template matches the
-// text of a rule, freeform reads one line of unknown wording, shape compares lines apart from
-// their numbers, ascii classifies bytes, and builtin holds the packs.
+// read.go runs the stages. The packages in internal parse one line at a time. Each imports only
+// those in later rows, and imports_test.go in the module's root checks that.
+//
+//	messages  Ready loops, DescribeMessage and state traces
+//	events    raftdiag's own events
+//	rules     the rules of packs and format files, and their hooks
+//	guess     heuristics for what no rule knows: failures, hints and free text
+//	item      what these four make of a line, and the state that they share
+//	envelope  takes off one envelope after another: a container's, journald's, zap's
+//	freeform  finds messages and states in a line of unknown wording
+//
+// The others are tools: dialect names the message formats, scan reads values and JSON, stamp reads
+// times, template matches the text of a rule, shape compares lines apart from their numbers, intern
+// keeps names, ascii classifies bytes, and builtin holds the packs.
 //
 // The work has two halves. A [reader] makes an item of one line, so the blocks of one file are
 // parsed concurrently. It remembers how earlier lines were spelled, which makes it fast and

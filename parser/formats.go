@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/rules"
 )
 
 // A Format is something that Read understands: an envelope (when, who and
@@ -27,7 +28,7 @@ func Formats() []Format {
 			envelopes = append(envelopes, f)
 		}
 	}
-	for _, d := range builtinPacks().dialects() {
+	for _, d := range rules.BuiltinPacks().Dialects() {
 		x := Format{Name: d.Name, Class: "dialect", Doc: d.Doc}
 		for _, s := range d.Samples {
 			x.Samples = append(x.Samples, s.Line)

@@ -10,8 +10,8 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/guess"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
-	"github.com/raftdiag/raftdiag/parser/internal/scan"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 	"github.com/raftdiag/raftdiag/status"
 	"github.com/raftdiag/raftdiag/systems"
@@ -142,10 +142,10 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 	case got == item.Raft && (it.Role == item.FileHead || it.Role == item.TraceLine && e.Text == "" && item.IsUnrecognised(&it)):
 		c.c.Other++
 		return
-	case got == item.Raft && !item.IsUnrecognised(&it) && (it.Dialect != dialect.None || !isAboutLease(p.openRecord(line))):
+	case got == item.Raft && !item.IsUnrecognised(&it) && (it.Dialect != dialect.None || !guess.IsAboutLease(p.openRecord(line))):
 		name := cmp.Or(dialect.Names[it.Dialect], "fatal and storage errors")
 		if (it.Dialect == dialect.Custom || it.Dialect == dialect.OtherRaft) && p.hit != nil {
-			name = p.hit.of.Name
+			name = p.hit.Dialect().Name
 		}
 		if env := envelope.Names[it.Envelope]; env != "" {
 			name += " in " + env
@@ -154,12 +154,12 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 		return
 	}
 	rec := p.openRecord(line)
-	if isAboutLease(rec) {
+	if guess.IsAboutLease(rec) {
 		c.c.Leases++
 		c.c.Other++
 		return
 	}
-	if !isAboutRaft(rec) {
+	if !guess.IsAboutRaft(rec) {
 		c.c.Other++
 		return
 	}
@@ -182,11 +182,8 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 // isRoutine reports whether a line without a level continues another, or is a script's or a banner's and names no failure.
 func isRoutine(line []byte, rec *envelope.Record) bool {
 	return bytes.HasPrefix(line, []byte("\t")) || bytes.Contains(line, []byte(" \t")) ||
-		findTimeOfDay(line) < 0 && classesIn(rec.Msg)&(failureWord|slowWord) == 0 && !scan.BeginsWord(stateWords, rec.Msg)
+		findTimeOfDay(line) < 0 && guess.IsUneventful(rec.Msg)
 }
-
-// stateWords begin the words of lines that may report a change of the cluster without naming a failure.
-var stateWords = []string{"leader", "elect", "candidate", "vot", "quorum", "peer", "follower", "heartbeat", "replica", "snapshot"}
 
 func (c *coverageCounter) result(most int) Coverage {
 	if c.src.err != nil {
@@ -216,40 +213,12 @@ func (p *reader) openRecord(s []byte) *envelope.Record {
 		rec.Msg = p.envelopes.WithoutColour(s, true)
 	}
 	for depth := 0; depth < 8 && len(rec.Msg) > 0; depth++ {
-		if !(p.custom != nil && p.custom.open(p, rec)) && !p.envelopes.OpenOne(rec) {
+		if !(p.custom != nil && p.custom.OpenEnvelope(p.envelopes, rec)) && !p.envelopes.OpenOne(rec) {
 			break
 		}
 	}
 	rec.Level = cmp.Or(rec.Level, rec.Priority)
 	return rec
-}
-
-// raftWords are words by which a line speaks of Raft, in lower case.
-var raftWords = template.NewIndex([]string{"raft", "leader", "follower", "candidate", "election", "quorum", "consensus", "heartbeat", "snapshot",
-	"replica", " vote", "voter", "voting", "learner", "append entries", "appendentries", "commit index", "commitindex", "lastindex", "proposal", "proposing", "msgapp", "msgvote",
-	" wal ", "wal:", "fsync", "fdatasync", " peer", "membership", "conf change", "confchange"})
-
-// leaseWords are words of Kubernetes' client for leases, in lower case.
-var leaseWords = template.NewIndex([]string{"leaderelection", "leader election lost", "leader lease", "acquired lease", "acquire lease", "renew lease", "leaselock", "leader-elect", "resourcelock", "resource lock", "coordination.k8s.io", "/leases/"})
-
-// isAboutLease reports whether a line is about who of several controllers works.
-func isAboutLease(r *envelope.Record) bool {
-	var space [8]int32
-	return len(leaseWords.Find(bytes.ToLower(r.Msg[:min(len(r.Msg), 512)]), space[:0])) > 0
-}
-
-// isAboutRaft reports whether a line speaks of Raft, by its words or its logger.
-func isAboutRaft(r *envelope.Record) bool {
-	stack := bytes.Contains(r.Msg, []byte(".go:")) && bytes.Contains(r.Msg, []byte(" +0x")) ||
-		bytes.Contains(r.Msg, []byte("(0x")) && bytes.HasSuffix(r.Msg, []byte(")")) || ascii.HasPrefix(r.Msg, "created by ")
-	if stack {
-		return false
-	}
-	if bytes.Contains(r.Logger, []byte("raft")) {
-		return true
-	}
-	var space [8]int32
-	return len(raftWords.Find(bytes.ToLower(r.Msg[:min(len(r.Msg), 512)]), space[:0])) > 0
 }
 
 // maxShapeBytes is the length of a shape.

@@ -26,7 +26,7 @@ func FuzzReadyloop(f *testing.F) {
 	seed(f)
 	f.Fuzz(func(t *testing.T, s []byte) {
 		it := item.Item{Row: -1}
-		if newReader().readReadyLoop(s, &it) == item.Raft {
+		if newReader().messages.ReadLoopText(s, &it) == item.Raft {
 			check(t, &it)
 		}
 	})

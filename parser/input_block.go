@@ -13,6 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/rules"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 	"github.com/raftdiag/raftdiag/status"
 )
@@ -40,11 +41,11 @@ type block struct {
 	yearless  int64 // stamps without a year
 	firstLine int64 // the first line that is not empty, from 1; 0 if there is none
 
-	markers  []int32     // the numbers of the systemMarkers that it holds
+	markers  []int32     // the numbers of the markers of systems that it holds
 	ofServer bool        // it holds one of serverMarks
 	outputs  []lineRange // of status commands
 
-	versions     versions
+	versions     rules.Versions
 	errorTallies []errorTally
 }
 
@@ -276,8 +277,8 @@ func (c *countingReader) Read(b []byte) (int, error) {
 // parse makes items of the block's lines.
 func (b *block) parse(p *reader) {
 	p.Clock.Written, p.Clock.Yearless, p.Clock.DayOrder = b.src.written(), 0, b.dayOrder
-	p.versions, b.errorTallies = nil, nil
-	defer func() { b.yearless, b.markers, b.versions = p.Clock.Yearless, p.markers, p.versions }()
+	p.rules.Versions, b.errorTallies = nil, nil
+	defer func() { b.yearless, b.markers, b.versions = p.Clock.Yearless, p.rules.Markers, p.rules.Versions }()
 	b.findMarkers(p)
 	p.setting = setting{log: b.log, dayOrder: b.dayOrder, isAtStart: b.offset < markedFrom}
 	if b.src != nil {
@@ -356,7 +357,7 @@ func (b *block) keepItems(p *reader, got item.Outcome, line []byte, it *item.Ite
 	case item.Unreadable:
 		*it = item.Item{Event: raftdiag.Event{Kind: raftdiag.Garbled, Time: it.Event.Time, Writer: it.Event.Writer, Node: it.Event.Node},
 			Line: it.Line, Envelope: it.Envelope, Dialect: it.Dialect, Flaw: it.Flaw, Row: -1}
-		p.garbledText(it, line)
+		p.SetText(&it.Event, bytes.TrimRight(bytes.ToValidUTF8(line[:min(len(line), 160)], []byte("?")), " \t"))
 	}
 	if len(p.Extra) > 0 {
 		for i := range p.Extra {
@@ -387,8 +388,4 @@ func (b *block) add() *item.Item {
 		b.used = n + 1
 	}
 	return it
-}
-
-func (p *reader) garbledText(it *item.Item, line []byte) {
-	p.setText(it, bytes.ToValidUTF8(line[:min(len(line), 160)], []byte("?")))
 }

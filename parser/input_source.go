@@ -20,6 +20,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/rules"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
@@ -65,10 +66,10 @@ type source struct {
 	sniffed                int64
 	formats                [dialect.Count][envelope.Count]int64
 	alarms                 map[uint16]*alarmCount
-	versions               versions
+	versions               rules.Versions
 	errorTallies           []errorTally
 	ofServer               bool            // it holds one of serverMarks
-	markers                []int32         // the numbers of the systemMarkers that it holds, in order
+	markers                []int32         // the numbers of the markers of systems that it holds, in order
 	described              *Described      // the formats by which it is read
 	statusSystem           raftdiag.System // of the status commands whose outputs it holds
 	outputs                []lineRange     // where they stand

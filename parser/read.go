@@ -340,7 +340,7 @@ func (f *streamJob) resolve(b *block) []*block {
 		t.place += b.src.lines
 		b.src.errorTallies = addTally(b.src.errorTallies, t)
 	}
-	b.src.versions.addAll(b.versions)
+	b.src.versions.AddAll(b.versions)
 	b.src.lines += b.lines
 	b.src.capped += b.capped
 	b.src.yearless += b.yearless

@@ -3,72 +3,46 @@ package parser
 import (
 	"bytes"
 
-	"github.com/tidwall/gjson"
-
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
-	"github.com/raftdiag/raftdiag/parser/internal/freeform"
+	"github.com/raftdiag/raftdiag/parser/internal/events"
+	"github.com/raftdiag/raftdiag/parser/internal/guess"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
-	"github.com/raftdiag/raftdiag/parser/internal/scan"
+	"github.com/raftdiag/raftdiag/parser/internal/messages"
+	"github.com/raftdiag/raftdiag/parser/internal/rules"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
-	"github.com/raftdiag/raftdiag/parser/internal/template"
 	"github.com/raftdiag/raftdiag/status"
 )
 
-// A reader turns lines into items, one line at a time. It remembers only what
-// makes it fast: nothing of one line changes what the next one means.
+// A reader turns lines into items, one line at a time, by choosing among the readers of the internal
+// packages. It remembers only what makes it fast: nothing of one line changes what the next one means.
 type reader struct {
 	item.Context
-	envelopes *envelope.Reader
-
-	jsonClock stamp.JSONClock
-	lastGroup string
-	text      []byte
-	firstKey  keyStep
-	keySteps  int
-	join      []byte    // a group's name being put together
-	words     []byte    // the fields of a JSON log line
-	inner     [4][]byte // its text, for each depth
 	setting
-	filter      *filter         // nil if all lines are parsed
-	target      []byte          // what stood between level and message
-	before      []byte          // what stood between stamp and message: blanks, level, target
-	groups      knownGroups     // their names
-	ways        [64]ways        // by kind, how fields were spelled
-	steps       int             // how many
-	rec         envelope.Record // a line of another system
-	deeper      envelope.Record // one that was found within it
-	cutInText   bool            // the line that repair completed may have been cut within a string
-	value       gjson.Result    // of a member that gjson reads: it would be allocated
-	found       []int32
-	ruled       line               // the record that a rule reads
-	asked       item.Item          // what the rules of systems made of a line before others were asked
-	captures    []template.Capture // of the holes of a rule
-	tested      []template.Capture // of the holes of a condition
-	markers     []int32            // the numbers of the systemMarkers of the block
-	versions    versions           // that the block prints
-	fitted      bool               // a rule's text fitted the line, whatever became of it
-	around      loopPrefix         // of the newest Ready-loop line in no known envelope
-	wordsAt     []byte             // where seekLoopText found the words of the line
-	sought      bool               // the words stood after a head that was only searched
-	joined      []byte             // a line put together
-	strayLines  []strayLine        // lines that stood between the parts of the newest one
-	repaired    []byte             // a line without its damage
-	isRepairing bool               // it is being read
 
-	packs  *packSet
-	custom *Described      // the envelopes and format files of the user; nil for none
+	envelopes *envelope.Reader
+	events    *events.Reader
+	messages  *messages.Reader
+	rules     *rules.Reader
+	guess     *guess.Reader
+
+	custom  *rules.Formats // the envelopes and format files of the user; nil for none
+	filter  *filter        // nil if all lines are parsed
+	outputs status.Finder  // of status commands, in the block
+
+	rec    envelope.Record // the line without its envelopes
+	deeper envelope.Record // a record that was found within it
 	outer  envelope.Record // what envelopes that the user describes said of the line
-	hit    *rule           // of the newest line of another system
+	hit    *rules.Rule     // the rule that read it
+	asked  item.Item       // what the rules made of it before others were asked
 
-	freeform   freeform.Line // a line that is read by its words
-	lowered    []byte        // such a line in lower case
-	folded     []byte        // a message without letter case; see rules_respell.go
-	withFields []byte        // such a line with its fields
-
-	outputs status.Finder // of status commands, in the block
+	joined      []byte      // a line put together
+	strayLines  []strayLine // lines that stood between its parts
+	repaired    []byte      // a line without its damage
+	cutInText   bool        // that line may have been cut within a string
+	isRepairing bool        // it is being read
 }
 
 // A setting is what the reader knows of the block that it reads.
@@ -80,11 +54,22 @@ type setting struct {
 	hasRuleLines  bool // rules know lines of the source
 }
 
-func newReader() *reader {
-	p := &reader{Context: *item.NewContext(), packs: builtinPacks(), freeform: freeform.Line{Classify: scan.Trouble}}
-	p.envelopes = envelope.NewReader(p.Names, &p.Clock, p.hasRuleText)
+// reader makes a reader that knows the formats.
+func (f *Described) reader() *reader {
+	p := &reader{Context: *item.NewContext()}
+	p.rules = rules.NewReader(&p.Context, f.formats())
+	p.envelopes = envelope.NewReader(p.Names, &p.Clock, p.rules.HasRuleText)
+	p.events = events.NewReader(&p.Context, p.envelopes)
+	p.messages = messages.NewReader(&p.Context, p.envelopes, p.events)
+	p.guess = guess.NewReader(&p.Context)
+	if f.formats().HasOwn() {
+		p.custom = f.formats()
+	}
 	return p
 }
+
+// newReader makes a reader that knows only the built-in formats.
+func newReader() *reader { return new(Described).reader() }
 
 // readLine reads one line, without its newline, into an item that is zero but for
 // its place.
@@ -122,11 +107,14 @@ func (p *reader) readAndGuess(s []byte, it *item.Item) verdict {
 	if p.isUnknownError(got, it) {
 		v.isUnknownError, v.env = true, p.rec.Envelope
 	}
-	if p.rec.Msg != nil && (got == item.NotRaft || it.Event.Symptom == &item.OtherLine || it.Dialect == dialect.Freeform) {
-		p.addFailure()
-	}
-	if p.rec.Msg != nil && (got == item.NotRaft || item.IsUnrecognised(it) && p.hit == nil || it.Dialect == dialect.Freeform || it.Dialect == dialect.None) && (p.rec.Level >= raftdiag.Warn || p.isAtStart) {
-		p.addHint()
+	if p.rec.Msg != nil {
+		isUnread := got == item.NotRaft || it.Dialect == dialect.Freeform
+		isGuessed := it.Dialect == dialect.None || item.IsUnrecognised(it) && p.hit == nil
+		p.guess.AddFailures(&p.rec, guess.Wanted{
+			OwnFailure:   isUnread || it.Event.Symptom == &item.OtherLine,
+			Hint:         (isUnread || isGuessed) && (p.rec.Level >= raftdiag.Warn || p.isAtStart),
+			OnlyRaftHint: p.hasRuleLines,
+		})
 	}
 	it.Style = p.Clock.Style
 	for i := range p.Extra {
@@ -140,10 +128,10 @@ func (p *reader) readAnyLine(s []byte, it *item.Item) item.Outcome {
 	p.envelopes.Walked = nil
 	if len(s) < 8 {
 		if len(s) > 0 && (s[len(s)-1] == ']' || s[len(s)-1] == '-') {
-			return p.readShortPart(s, it)
+			return p.messages.ReadShortPart(s, it)
 		}
 		if len(s) > 0 && (s[len(s)-1] == ',' || s[len(s)-1] == '}' || s[len(s)-1] == ')') {
-			return p.readShortField(s, it)
+			return p.guess.ReadShortField(s, it)
 		}
 		return item.NotRaft
 	}
@@ -159,7 +147,7 @@ func (p *reader) readAnyLine(s []byte, it *item.Item) item.Outcome {
 		got = p.readBuiltin(s, it)
 	}
 	if got == item.Raft && it.Event.Kind == raftdiag.Panicked {
-		p.addPanicViolation(it)
+		p.guess.AddPanicViolation(it)
 	}
 	return got
 }
@@ -183,9 +171,9 @@ func (p *reader) readBuiltin(s []byte, it *item.Item) item.Outcome {
 		return got
 	}
 	other, extra := item.Item{Line: it.Line, Row: -1}, len(p.Extra)
-	p.isRepairing = true
+	p.isRepairing, p.rules.IsCutInText = true, p.cutInText
 	again := p.readAsWritten(mended, &other)
-	p.isRepairing = false
+	p.isRepairing, p.rules.IsCutInText = false, false
 	saysMore := got == item.NotRaft || it.Event.Symptom == &item.OtherLine && other.Event.Symptom != &item.OtherLine
 	if again != item.Raft || other.Dialect == dialect.None && !saysMore || other.Dialect == dialect.Freeform && got == item.Raft && it.Dialect == dialect.Freeform {
 		p.Extra = p.Extra[:extra]
@@ -205,8 +193,7 @@ func (p *reader) readBuiltin(s []byte, it *item.Item) item.Outcome {
 
 // readAsWritten reads a line as it stands.
 func (p *reader) readAsWritten(s []byte, it *item.Item) item.Outcome {
-	var got item.Outcome
-	p.sought, p.envelopes.Walked = false, nil
+	p.envelopes.Walked = nil
 	other, asked := &p.asked, item.NotRaft // what the rules of systems make of it
 	if p.custom == nil && envelope.HasSystemHead(s) {
 		*other = *it
@@ -220,18 +207,11 @@ func (p *reader) readAsWritten(s []byte, it *item.Item) item.Outcome {
 		if len(p.Extra) > more || other.Dialect == dialect.Freeform {
 			p.Extra, asked = p.Extra[:more], item.NotRaft // to be asked again
 		}
-		p.sought, p.envelopes.Walked, p.Clock.Yearless = false, nil, guessed
+		p.envelopes.Walked, p.Clock.Yearless = nil, guessed
 	}
-	if s[0] == '{' {
-		got = p.readObject(s, it, 0, (*reader).decodeFresh)
-	} else {
-		got = p.readLoopLine(s, it, 0)
-	}
+	got := p.messages.ReadLine(s, it, &p.rec)
 	if got == item.Unreadable && (bytes.Contains(s, []byte("{}")) || bytes.Contains(s, []byte("{:?}"))) {
 		return item.NotRaft // source code, or a text about logs
-	}
-	if got == item.Raft && p.sought {
-		p.readPrefix(s, it)
 	}
 	if got == item.Raft && it.Role == item.OnlyGroup && it.Event.Group == "" {
 		// A library's line has its group, and with raft-rs its node, in the envelope.
@@ -244,8 +224,8 @@ func (p *reader) readAsWritten(s []byte, it *item.Item) item.Outcome {
 		it.CopySlogContext(&p.rec)
 		return item.Raft
 	}
-	if got == item.NotRaft && s[0] == '{' && mayBeRespelled(s) {
-		if got = p.readObject(s, it, 3, (*reader).decodeOdd); got != item.NotRaft {
+	if got == item.NotRaft {
+		if got = p.events.ReadRespelled(s, it); got != item.NotRaft {
 			return got
 		}
 	}
@@ -259,7 +239,7 @@ func (p *reader) readAsWritten(s []byte, it *item.Item) item.Outcome {
 			return got
 		}
 		it.Event = raftdiag.Event{Time: stamp, Writer: writer}
-	} else if (got == item.Unreadable || it.Event.Kind == raftdiag.SendFailed) && bytes.Contains(s, arrowText) && bytes.Contains(s, msgText) {
+	} else if (got == item.Unreadable || it.Event.Kind == raftdiag.SendFailed) && messages.HasDescribedMessage(s) {
 		// A describer's words after those of a Ready loop say more.
 		other := item.Item{Line: it.Line, Row: -1}
 		if p.readRecord(s, &other) == item.Raft && other.Part == item.MessagePart {

@@ -4,16 +4,14 @@ import (
 	"bytes"
 	"reflect"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/errclass"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/rules"
 	"github.com/raftdiag/raftdiag/parser/internal/shape"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
-	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
 // A model is a line that was parsed, with its result. A line that matches it has the same
@@ -41,7 +39,7 @@ type model struct {
 type parsed struct {
 	verdict  verdict
 	items    []item.Item // the line's own, and those beside it
-	hit      *rule
+	hit      *rules.Rule
 	yearless int64
 }
 
@@ -75,7 +73,7 @@ func (m *model) repeat(p *reader, s []byte, it *item.Item) bool {
 		m.copyItem(&p.Extra[len(p.Extra)-1], i, at, zone)
 	}
 	if p.Clock.Yearless += m.yearless; m.hit != nil {
-		p.noteMarker(m.hit.of)
+		p.rules.NoteMarker(m.hit)
 	}
 	return true
 }
@@ -122,10 +120,10 @@ func (p *reader) learnModel(s []byte) *model {
 		return nil
 	}
 	m.isGuessed = m.yearless > 0 || slices.ContainsFunc(m.items, func(it item.Item) bool { return it.Guess != stamp.Exact })
-	if !p.fitted && p.custom == nil { // a user's envelope may depend on any digit
+	if !p.rules.HasFitted && p.custom == nil { // a user's envelope may depend on any digit
 		m.mask, m.numbers = maskNumbers(s), findJSONNumbers(s)
 		keepWhereFound(m.mask, s, ascii.Bytes(m.items[0].Event.Writer))
-		m.keepAskedDigits(p.packs.rules().digitTexts())
+		m.keepAskedDigits(p.rules.DigitTexts())
 		if m.maskStamps(); m.findClock(p) {
 			return m
 		}
@@ -140,19 +138,19 @@ func (p *reader) learnModel(s []byte) *model {
 // parseAside parses a line and leaves nothing of it in the reader. It reports false if the result
 // is more than symptoms.
 func (p *reader) parseAside(s []byte) (r parsed, ok bool) {
-	extra, yearless, markers, versions := p.Extra, p.Clock.Yearless, p.markers, p.versions
-	p.Extra, p.markers, p.versions, p.fitted = nil, nil, nil, false
+	extra, yearless, markers, versions := p.Extra, p.Clock.Yearless, p.rules.Markers, p.rules.Versions
+	p.Extra, p.rules.Markers, p.rules.Versions, p.rules.HasFitted = nil, nil, nil, false
 	it := item.Item{Row: -1}
 	if r.verdict = p.readAndGuess(s, &it); r.verdict.outcome == item.NotRaft {
 		it = item.Item{Row: -1}
 	}
 	r.items, r.hit, r.yearless = append([]item.Item{it}, p.Extra...), p.hit, p.Clock.Yearless-yearless
-	ok = r.verdict.outcome != item.Unreadable && p.versions == nil && (len(p.markers) == 0 || len(p.markers) == 1 && r.hit != nil && p.markers[0] == int32(r.hit.of.marker)-1)
+	ok = r.verdict.outcome != item.Unreadable && p.rules.Versions == nil && (len(p.rules.Markers) == 0 || len(p.rules.Markers) == 1 && r.hit != nil && p.rules.Markers[0] == r.hit.Marker())
 	for i := range r.items {
 		x := &r.items[i]
 		ok = ok && (x.Event.Kind == raftdiag.SymptomSeen && x.Part == item.NoPart || i == 0 && r.verdict.outcome == item.NotRaft)
 	}
-	p.Extra, p.Clock.Yearless, p.markers, p.versions = extra, yearless, markers, versions
+	p.Extra, p.Clock.Yearless, p.rules.Markers, p.rules.Versions = extra, yearless, markers, versions
 	return r, ok
 }
 
@@ -241,21 +239,16 @@ func keepWhereFound(mask, s, text []byte) {
 }
 
 // keepAskedDigits lets nothing differ where other digits could make a rule or a class of errors fit, or a stamp.
-func (m *model) keepAskedDigits(texts []digitText) {
-	s := foldShape(m.line)
+func (m *model) keepAskedDigits(texts []rules.DigitText) {
+	s := shape.Fold(m.line)
 	keepWhereFound(m.mask, s, []byte("00:00:00"))
 	for _, t := range texts {
-		if !slices.ContainsFunc(t.parts, func(part []byte) bool { return !bytes.Contains(s, part) }) {
-			for _, part := range t.withDigits {
+		if !slices.ContainsFunc(t.Parts, func(part []byte) bool { return !bytes.Contains(s, part) }) {
+			for _, part := range t.WithDigits {
 				keepWhereFound(m.mask, s, part)
 			}
 		}
 	}
-}
-
-// foldShape returns the shape of a text in lower case.
-func foldShape(s []byte) []byte {
-	return shape.Write(make([]byte, len(s)), ascii.AppendLower(nil, s))
 }
 
 // findClock finds the stamp from which the items have their time. It reports whether the model then
@@ -315,47 +308,4 @@ func (m *model) predicts(line []byte, r parsed) bool {
 		m.copyItem(&repeated.items[i], i, at, zone)
 	}
 	return repeated.verdict == r.verdict && repeated.hit == r.hit && repeated.yearless == r.yearless && reflect.DeepEqual(repeated.items, r.items)
-}
-
-// A digitText is a template with digits in its text, such as a port. Its parts are folded shapes.
-type digitText struct{ parts, withDigits [][]byte }
-
-// findDigitTexts lists the templates with digits that decide whether a rule fits, and the like words for errors.
-func (x *ruleIndex) findDigitTexts(rests []*rule) (list []digitText) {
-	add := func(parts ...template.Part) {
-		if !slices.ContainsFunc(parts, func(p template.Part) bool { return strings.ContainsAny(p.Text, ascii.Digits) }) {
-			return
-		}
-		var t digitText
-		for _, part := range parts {
-			folded := foldShape(ascii.Bytes(part.Text))
-			if t.parts = append(t.parts, folded); strings.ContainsAny(part.Text, ascii.Digits) {
-				t.withDigits = append(t.withDigits, folded)
-			}
-		}
-		list = append(list, t)
-	}
-	var conditions alternatives
-	sets := map[*ruleSet]bool{}
-	for _, r := range slices.Concat(x.rules, rests) {
-		if r.t != nil {
-			add(r.t.Parts...)
-		} else {
-			conditions = append(conditions, r.applies...)
-		}
-		if !sets[r.of] {
-			sets[r.of], conditions = true, append(conditions, r.of.otherApplies...)
-		}
-	}
-	for _, test := range slices.Concat(conditions...) {
-		for _, t := range test.templates {
-			add(t.Parts...)
-		}
-	}
-	for _, class := range errclass.Table.Classes {
-		for _, words := range class.Words {
-			add(template.Part{Text: strings.TrimSuffix(words, "*")})
-		}
-	}
-	return list
 }

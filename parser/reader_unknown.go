@@ -4,12 +4,10 @@ import (
 	"bytes"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
-	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
 // A list of envelopes never ends: editors, shells, wrappers and web pages put
@@ -31,8 +29,7 @@ func (p *reader) readAfterPrefix(outer *envelope.Record, it *item.Item) item.Out
 	if len(s) < 12 || outer.IsNested || outer.Level != raftdiag.UnknownLevel && endsAtMessage[outer.Envelope] {
 		return item.NotRaft
 	}
-	p.found = p.packs.rules().index().Find(s[:min(len(s), mostSearched)], p.found[:0])
-	places, n := p.packs.rules().within(s, p.found)
+	places, n := p.rules.FindWithin(s)
 	if n == 0 {
 		return item.NotRaft
 	}
@@ -110,75 +107,4 @@ func (p *reader) readAfterPrefix(outer *envelope.Record, it *item.Item) item.Out
 		}
 	}
 	return item.NotRaft
-}
-
-// maxPlaces is how many places of a line may be tried as the start of its message.
-const maxPlaces = 4
-
-// within finds where the words of these rules begin in a text: the first places, in
-// order, and their number.
-func (x *ruleIndex) within(s []byte, found []int32) (places [maxPlaces]int, n int) {
-	for _, k := range found {
-		t := x.rules[k].t
-		if t.Weight < minWeightWithin {
-			continue
-		}
-		at := findTemplate(t, s)
-		i := 0
-		for i < n && places[i] < at {
-			i++
-		}
-		if at < 0 || i == maxPlaces || i < n && places[i] == at {
-			continue
-		}
-		n = min(n+1, maxPlaces)
-		copy(places[i+1:n], places[i:])
-		places[i] = at
-	}
-	return places, n
-}
-
-// minWeightWithin is how much text a rule must have to be looked for within a line.
-const minWeightWithin = 9
-
-// findTemplate is where the template fits within a text, or -1.
-func findTemplate(t *template.Template, s []byte) int {
-	first := t.Parts[0]
-	if first.Text == "" {
-		if len(t.Parts) < 2 || t.Parts[1].Text == "" {
-			return -1
-		}
-		i := bytes.Index(s, []byte(t.Parts[1].Text))
-		if i < 1 {
-			return -1
-		}
-		at := i
-		if first.Sort == template.Any || first.Sort == template.Word {
-			for at > 0 && s[at-1] > ' ' && s[at-1] != '"' {
-				at--
-			}
-		} else {
-			for at > 0 && first.Sort.Takes(s[at-1]) {
-				at--
-			}
-		}
-		if _, ok := t.Fit(s[at:], nil); !ok || at == i {
-			return -1
-		}
-		return at
-	}
-	for from, tries := 0, 0; tries < 4; tries++ {
-		i := bytes.Index(s[from:], []byte(first.Text))
-		if i < 0 {
-			return -1
-		}
-		from += i
-		if from == 0 || !ascii.InIdentifier[s[from-1]] || !ascii.InIdentifier[first.Text[0]] {
-			if _, ok := t.Fit(s[from:], nil); ok {
-				return from
-			}
-		}
-		from++
-	}
-	return -1
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/shell"
-	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/guess"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -28,10 +28,10 @@ func (r *Result) survey(s *source) *Coverage {
 		if s.events == 0 && head.Len() < maxHeadBytes {
 			head.Write(raw)
 		}
-		if s.events == 0 && line == s.lines && classesIn(p.openRecord(raw).Msg)&(failureWord|benignWord) == failureWord {
+		if s.events == 0 && line == s.lines && guess.NamesFailure(p.openRecord(raw).Msg) {
 			lastError = line
 		}
-		if s.isStatusLine(line) || !p.mayBeAboutRaft(raw) {
+		if s.isStatusLine(line) || !p.guess.MayBeAboutRaft(raw) {
 			c.c.Lines++
 			return line < maxSurveyLines
 		}
@@ -47,13 +47,6 @@ func (r *Result) survey(s *source) *Coverage {
 		seen.Program = systems.FindProgram(head.String())
 	}
 	return &seen
-}
-
-// mayBeAboutRaft reports whether a line has, anywhere, a word that isAboutRaft or isAboutLease looks for.
-func (p *reader) mayBeAboutRaft(line []byte) bool {
-	p.lowered = ascii.AppendLower(p.lowered[:0], line)
-	p.found = leaseWords.Find(p.lowered, raftWords.Find(p.lowered, p.found[:0]))
-	return len(p.found) > 0
 }
 
 // explainUnknownFormat says what a source speaks of in which nothing was understood; nil if it

@@ -1,3 +1,3 @@
-// Package ascii classifies bytes and reads numbers for the stages of package parser. Its
-// functions do not allocate, and most are small enough to be inlined.
+// Package ascii classifies bytes, reads numbers and converts between bytes and strings for the
+// stages of package parser. Most of its functions do not allocate, and are small enough to be inlined.
 package ascii

@@ -202,6 +202,7 @@ func jsonLevel(v *gjson.Result) raftdiag.Level {
 	return l
 }
 
+// JSONStamp reads a time in any spelling that JSON logs use, or returns NoStamp.
 func (p *Reader) JSONStamp(v *gjson.Result) raftdiag.Stamp {
 	switch v.Type {
 	case gjson.Number:

@@ -30,6 +30,7 @@ const (
 	Count
 )
 
+// Names are the envelopes as reports and packs call them.
 var Names = [Count]string{"", "tracing", "JSON", "", "zap console", "capnslog", "hclog", "logfmt", "klog", "TiKV log", "CockroachDB log",
 	"NATS log", "Go log", "syslog", "journald", "container log", "OTLP", "log4j", "Erlang logger", "Open vSwitch log", ""}
 

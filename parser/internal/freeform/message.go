@@ -288,3 +288,12 @@ func setField[T ~uint64](e *raftdiag.Event, bit raftdiag.Field, at *T, v *value)
 		e.Set |= bit
 	}
 }
+
+// IsResponse reports whether a message responds to an append, a heartbeat or a request for a vote.
+func IsResponse(t raftdiag.MessageType) bool {
+	switch t {
+	case raftdiag.MsgAppResp, raftdiag.MsgVoteResp, raftdiag.MsgPreVoteResp, raftdiag.MsgHeartbeatResp:
+		return true
+	}
+	return false
+}

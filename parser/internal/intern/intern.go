@@ -60,6 +60,7 @@ const (
 	longestName = 256 // longer ones are hardly names
 )
 
+// NewTable returns an empty table.
 func NewTable() *Table {
 	in := &Table{}
 	in.resize(minNames)

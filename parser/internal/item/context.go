@@ -5,6 +5,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/freeform"
 	"github.com/raftdiag/raftdiag/parser/internal/intern"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
@@ -55,4 +56,22 @@ func (c *Context) Node(v []byte, hex bool) (raftdiag.NodeID, bool) {
 	}
 	c.OddNode = append(c.OddNode[:0], v...)
 	return 0, false
+}
+
+// SetGroup gives an event the group that a record names beside its message.
+func (c *Context) SetGroup(e *raftdiag.Event, rec *envelope.Record) {
+	if len(rec.Group) > 0 {
+		e.Group = c.Names.String(rec.Group)
+		return
+	}
+	for i := range rec.Fields {
+		switch f := &rec.Fields[i]; string(f.Key) {
+		case "group", "group_id", "groupID", "group-id", "raft_group", "raftGroup", "shard", "shard_id", "shard-id",
+			"region", "region_id", "region-id", "range_id", "rangeID", "channel", "partition":
+			if len(f.Value) > 0 && len(f.Value) < 256 {
+				e.Group = c.Names.String(f.Value)
+				return
+			}
+		}
+	}
 }

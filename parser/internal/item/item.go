@@ -22,11 +22,11 @@ const (
 	OnlyGroup         // names no group and concerns one: a boot line, a configuration
 	FileHead          // ==> node1.log <==
 	PanicPart         // one of the lines of a panic
-	TraceLine         // one of the lines of a Java stack trace; see attribute_trace.go
+	TraceLine         // one of the lines of a Java stack trace
 	Groupless         // names no group, and belongs to the work around it: a failed send
-	OwnFailure        // an application's own words for a failure; see guess_failure.go
-	PeerFailure       // the same for a message to or from a peer; see guess_peerfailure.go
-	Hint              // a Raft server's words for a failure; see guess_hint.go
+	OwnFailure        // an application's own words for a failure
+	PeerFailure       // the same for a message to or from a peer
+	Hint              // a Raft server's words for a failure
 	RaftHint          // the same, with a word of Raft
 	ModuleHint        // the same, from the part of the server that runs Raft
 )
@@ -48,7 +48,7 @@ type Item struct {
 	Style    stamp.Style // of its time
 	Row      int64       // the number that a row prints, or -1
 	Thread   uint32      // the thread that the line prints, or 0
-	Harmless uint16      // the number, from 1, of its harmlessKind; 0 for none
+	Harmless uint16      // the number, from 1, of its kind of harmless line; 0 for none
 }
 
 // An Outcome is what a reader made of a text.
@@ -121,7 +121,7 @@ func Ungrouped(k raftdiag.Kind) Role {
 	return OnlyGroup
 }
 
-// A Flaw is a field of one of raftdiag's own events that is missing or cannot be read: its place in flawKeys, from 1.
+// A Flaw is a field of one of raftdiag's own events that is missing or cannot be read: its number in package events, from 1.
 // The author of a hand-written trace needs its name and line, since the event is dropped or proves less.
 type Flaw uint8
 

@@ -16,9 +16,9 @@ func Config(s []byte) *raftdiag.Config {
 	c := &raftdiag.Config{}
 	if at := bytes.Index(s, []byte("voters=(")); at >= 0 {
 		s = s[at+len("voters="):]
-		c.Voters = IdList(s, false)
+		c.Voters = IDList(s, false)
 		if end := bytes.IndexByte(s, ')'); end >= 0 && ascii.HasPrefix(s[end+1:], "&&(") {
-			c.VotersOutgoing = IdList(s[end+3:], false)
+			c.VotersOutgoing = IDList(s[end+3:], false)
 		}
 		c.Learners = IDsAfter(s, "learners=")
 		c.LearnersNext = IDsAfter(s, "learners_next=")
@@ -44,6 +44,7 @@ func Config(s []byte) *raftdiag.Config {
 	return c
 }
 
+// IDsAfter reads the list of ids that follows a text.
 func IDsAfter(s []byte, opening string) []raftdiag.NodeID {
 	for {
 		at := bytes.Index(s, []byte(opening))
@@ -52,13 +53,13 @@ func IDsAfter(s []byte, opening string) []raftdiag.NodeID {
 		}
 		s = s[at+len(opening):]
 		if len(s) > 0 && (s[0] == '(' || s[0] == '[' || s[0] == '{') {
-			return IdList(s, false)
+			return IDList(s, false)
 		}
 	}
 }
 
-// IdList reads (1 2 3), [1, 2, 3] or {1, 2, 3}.
-func IdList(s []byte, hex bool) []raftdiag.NodeID {
+// IDList reads (1 2 3), [1, 2, 3] or {1, 2, 3}.
+func IDList(s []byte, hex bool) []raftdiag.NodeID {
 	var out []raftdiag.NodeID
 	for i := 1; i < len(s) && len(out) < 64; {
 		switch c := s[i]; {

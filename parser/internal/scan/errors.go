@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
+// Trouble returns the class of the error in a text.
 func Trouble(text []byte) raftdiag.Trouble { return errclass.Trouble(ascii.String(text)) }
 
 // IsSpecific reports whether a class of errors says what went wrong.

@@ -88,6 +88,7 @@ func SkipString(b []byte, i int) int {
 // Escaped gives what a backslash and a letter stand for.
 var Escaped = [256]byte{'"': '"', '\\': '\\', '/': '/', 'b': '\b', 'f': '\f', 'n': '\n', 'r': '\r', 't': '\t'}
 
+// Hex4 reads the four digits of a \u escape at i.
 func Hex4(b []byte, i int) (r rune, ok bool) {
 	if i+4 > len(b) {
 		return 0, false

@@ -18,6 +18,7 @@ var KindFields = func() [64]raftdiag.Field {
 	return f
 }()
 
+// SetNumber stores a decimal number in a field of an event, and reports whether v is one.
 func SetNumber[T ~uint64](e *raftdiag.Event, bit raftdiag.Field, at *T, v []byte) bool {
 	n, ok := ascii.ParseUint(v)
 	if ok {
@@ -27,6 +28,7 @@ func SetNumber[T ~uint64](e *raftdiag.Event, bit raftdiag.Field, at *T, v []byte
 	return ok
 }
 
+// SetFlag is SetNumber for true and false.
 func SetFlag(e *raftdiag.Event, bit raftdiag.Field, at *bool, v []byte) bool {
 	switch string(v) {
 	case "true":
@@ -40,6 +42,7 @@ func SetFlag(e *raftdiag.Event, bit raftdiag.Field, at *bool, v []byte) bool {
 	return true
 }
 
+// EntryType reads the name or the number of an entry's type.
 func EntryType(v []byte) (raftdiag.EntryType, bool) {
 	switch string(v) {
 	case "0", "EntryNormal", "Normal":
@@ -52,6 +55,7 @@ func EntryType(v []byte) (raftdiag.EntryType, bool) {
 	return 0, false
 }
 
+// MessageType reads the name or the number of a message's type, as etcd raft or raft-rs prints it.
 func MessageType(v []byte) (raftdiag.MessageType, bool) {
 	if n, ok := ascii.ParseUint(v); ok {
 		return raftdiag.MessageType(n), n < 256
@@ -72,6 +76,7 @@ func MessageType(v []byte) (raftdiag.MessageType, bool) {
 	return raftdiag.MessageTypeByName(string(v))
 }
 
+// Role reads Leader or StateLeader, and the like.
 func Role(v []byte) (raftdiag.Role, bool) {
 	if ascii.HasPrefix(v, "State") {
 		v = v[5:]
@@ -89,6 +94,7 @@ func Role(v []byte) (raftdiag.Role, bool) {
 	return 0, false
 }
 
+// ProgressState reads Probe or StateProbe, and the like.
 func ProgressState(v []byte) (raftdiag.ProgressState, bool) {
 	if ascii.HasPrefix(v, "State") {
 		v = v[5:]
@@ -142,7 +148,7 @@ func NestedState(v []byte, e *raftdiag.Event) {
 	}
 }
 
-// A duration in any of the loggers' spellings: 1.2s, 1m3.5s, 250ms, 1.5 sec,
+// Duration reads any of the loggers' spellings: 1.2s, 1m3.5s, 250ms, 1.5 sec,
 // 300 milliseconds, PT1.5S, 0.25 (seconds). It reports false for anything else.
 func Duration(s []byte) (time.Duration, bool) {
 	if d, err := time.ParseDuration(ascii.String(s)); err == nil {

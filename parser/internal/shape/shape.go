@@ -5,7 +5,11 @@
 // which all such processors have. Elsewhere, and with the build tag purego, it is eight.
 package shape
 
-import "encoding/binary"
+import (
+	"encoding/binary"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
 
 // IsHex reports whether a shape has 0 in place of c.
 func IsHex(c byte) bool { return c-'0' <= 9 || c-'a' <= 5 }
@@ -50,4 +54,9 @@ func matchesPortable(line, model, mask []byte) bool {
 		differences |= uint64((line[i] ^ model[i]) & mask[i])
 	}
 	return differences == 0
+}
+
+// Fold returns the shape of a text in lower case.
+func Fold(s []byte) []byte {
+	return Write(make([]byte, len(s)), ascii.AppendLower(nil, s))
 }

@@ -1,0 +1,80 @@
+package parser
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/rules"
+	"github.com/raftdiag/raftdiag/systems"
+)
+
+// Described are the packs and format files of a user. The envelopes and dialects of a format file
+// are tried before those that are built in; a pack stands among the built-in packs. A nil
+// *Described describes nothing.
+type Described struct{ set rules.Formats }
+
+// ReadFormats reads format files and the folders of packs (docs/FORMATS.md).
+// Formats of earlier files come first. The error names every mistake, with its
+// file and line.
+func ReadFormats(files ...string) (*Described, error) {
+	return newDescribed(rules.Load(files...))
+}
+
+// ParseFormats is ReadFormats for the content of one file. name is for errors.
+func ParseFormats(name string, content []byte) (*Described, error) {
+	return newDescribed(rules.Parse(name, content))
+}
+
+func newDescribed(set *rules.Formats, err error) (*Described, error) {
+	if err != nil {
+		return nil, err
+	}
+	return &Described{*set}, nil
+}
+
+// Packs lists the user's packs. One that has the name of a built-in pack replaces it.
+func (f *Described) Packs() []*systems.Pack {
+	if f == nil {
+		return nil
+	}
+	return f.set.Packs
+}
+
+// formats returns what was loaded; nil for a nil f.
+func (f *Described) formats() *rules.Formats {
+	if f == nil {
+		return nil
+	}
+	return &f.set
+}
+
+func (f *Described) packsInForce() *rules.PackSet { return f.formats().PacksInForce() }
+
+// ShowFormat returns a file of a built-in pack as it is written. name is that of a dialect or of
+// a pack, for its lines.yaml, or PACK/FILE. It reports false if there is no such dialect or pack.
+func ShowFormat(name string) (string, bool, error) {
+	packName, file, _ := strings.Cut(strings.ToLower(name), "/")
+	if d, ok := rules.BuiltinDialect(name); ok {
+		packName, file = string(d.Pack), ""
+	}
+	pack := systems.Builtin(raftdiag.System(packName))
+	if pack == nil {
+		return "", false, nil
+	}
+	file = cmp.Or(file, systems.LinesFile)
+	text, err := pack.ReadFile(file)
+	if err != nil {
+		return "", true, fmt.Errorf("the pack %s has no %s (hint: raftdiag formats show %s/%s)", pack.Name, file, pack.Name, systems.SystemFile)
+	}
+	return string(text), true, nil
+}
+
+// Shown are the names of the dialects that ShowFormat shows.
+func Shown() (names []string) { return rules.BuiltinNames() }
+
+// Holes are the names that the holes of a rule for events of this kind may
+// have.
+func Holes(k raftdiag.Kind) []string { return slices.Clone(rules.Holes(k)) }

@@ -1,0 +1,217 @@
+package parser
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/systems"
+)
+
+// A Trial is a sample line of a described format and what came of it.
+type Trial struct {
+	At       string // where the sample stands: my.yaml:31
+	Format   string // the name of its dialect or envelope
+	Line     string
+	Rule     string // where the rule stands that took the line, empty for none
+	Template string // its text
+	Got      string // what the line means: as Event.String says it, or "nothing"
+	Problems []string
+	Hints    []string
+}
+
+// Try reads the samples of all formats, with all of them in force.
+func (f *Described) Try() (list []Trial) {
+	for _, e := range f.set.Envelopes {
+		for _, s := range e.Samples {
+			list = append(list, f.tryEnvelope(e, s))
+		}
+	}
+	for _, d := range f.set.Dialects {
+		for _, r := range rulesOf(d) {
+			for _, s := range r.Samples {
+				list = append(list, f.tryLine(d, r, s))
+			}
+		}
+		for _, s := range d.Samples {
+			list = append(list, f.tryLine(d, nil, s))
+		}
+	}
+	return list
+}
+
+// rulesOf lists the rules that a dialect states, its otherwise among them.
+func rulesOf(d *systems.Dialect) (rules []*systems.Rule) {
+	for i := range d.Rules {
+		rules = append(rules, &d.Rules[i])
+	}
+	if d.At.Has("otherwise") {
+		rules = append(rules, d.Otherwise)
+	}
+	return rules
+}
+
+// tryLine reads a sample of a dialect. r is the rule under which it stands, or nil.
+func (f *Described) tryLine(d *systems.Dialect, r *systems.Rule, s systems.Sample) Trial {
+	t := Trial{At: s.At.String(), Format: d.Name, Line: s.Line, Got: "nothing"}
+	p, it := f.reader(), item.Item{}
+	if p.readLine([]byte(s.Line), &it) != item.Raft || item.IsUnrecognised(&it) && (r == nil || p.hit == nil) { // a rule may give the sign other
+		p.hit = nil
+	} else {
+		t.Got = it.Event.String()
+		if p.hit != nil && p.hit.Family() != it.Dialect {
+			p.hit = nil // another reader had the last word
+		}
+		switch {
+		case p.hit != nil && slices.Contains(f.set.Dialects, p.hit.Dialect()):
+			t.Rule, t.Template = cmp.Or(p.hit.At, p.hit.Dialect().At).String(), p.hit.Text
+			if p.hit.Dialect() != d && r == nil && d.Family == "" {
+				t.Problems = append(t.Problems, "a rule of another dialect took the line: "+p.hit.Dialect().Name)
+			}
+		case r == nil && s.As == "":
+			t.Hints = append(t.Hints, "a built-in dialect read the line, no rule of the file")
+		}
+		if want, got := cmp.Or(s.As, d.Family), dialect.Names[it.Dialect]; want != "" && got != want {
+			t.Problems = append(t.Problems, fmt.Sprintf("it is parsed as %q, not as %q", got, want))
+		}
+	}
+	switch {
+	case r == nil || p.hit != nil && p.hit.Rule == r:
+	case p.hit != nil:
+		t.Problems = append(t.Problems,
+			fmt.Sprintf("another rule matches the line first: %q of %s (hint: a rule with more text takes precedence, "+
+				"as does a dialect with applies)", p.hit.Text, p.hit.Dialect().Name))
+	default:
+		t.Problems = append(t.Problems, "the line does not reach its rule, at "+r.At.String())
+	}
+	if t.Got != s.Means {
+		t.Problems = append(t.Problems, "it means "+s.Means)
+	}
+	e := &it.Event
+	for _, x := range []struct{ what, want, got string }{
+		{"node", s.Node, e.Node.String()}, {"group", s.Group, e.Group},
+	} {
+		if x.want != "" && x.got != x.want {
+			t.Problems = append(t.Problems, fmt.Sprintf("%s is %q, not %q", x.what, x.got, x.want))
+		}
+	}
+	t.Problems = append(t.Problems, timeProblem(s.Time, e.Time)...)
+	if len(p.OddNode) > 0 {
+		t.Hints = append(t.Hints, fmt.Sprintf("%q identifies a node but is not a number (hint: words: {node: {%s: 1}})", p.OddNode, p.OddNode))
+	}
+	return t
+}
+
+// timeProblem compares a time with the one that a sample says.
+func timeProblem(want string, got raftdiag.Stamp) []string {
+	if want == "" {
+		return nil
+	}
+	w, err := time.Parse(time.RFC3339Nano, want)
+	if err != nil {
+		return []string{fmt.Sprintf("time: %q is not written as 2025-10-20T12:00:00.123Z", want)}
+	}
+	if raftdiag.Stamp(w.UnixNano()) != got {
+		return []string{fmt.Sprintf("time is %s, not %s", orNone(got.String()), want)}
+	}
+	return nil
+}
+
+func orNone(s string) string {
+	if s == "" {
+		return "none"
+	}
+	return s
+}
+
+func (f *Described) tryEnvelope(e *envelope.Custom, s systems.EnvelopeSample) Trial {
+	t := Trial{At: s.At.String(), Format: e.Name, Line: s.Line, Got: "nothing"}
+	p := f.reader()
+	r := &envelope.Record{Msg: []byte(s.Line)}
+	for depth := 0; ; depth++ {
+		if depth == 8 || len(r.Msg) == 0 {
+			t.Problems = append(t.Problems, "the line does not fit the envelope")
+			return t
+		}
+		if e.Read(p.envelopes, r) {
+			break
+		}
+		if !f.set.OpenEnvelope(p.envelopes, r) && !p.envelopes.OpenOne(r) {
+			t.Problems = append(t.Problems, "the line does not fit the envelope")
+			return t
+		}
+	}
+	t.Rule, t.Template = e.At.String(), e.Line
+	got := map[string]string{"time": r.Time.String(), "level": r.Level.String(), "logger": string(r.Logger), "writer": r.Writer,
+		"self": string(r.Self), "group": string(r.Group), "msg": string(r.Msg)}
+	var words []string
+	for _, part := range envelope.Parts {
+		if got[part] != "" {
+			words = append(words, fmt.Sprintf("%s=%q", part, got[part]))
+		}
+	}
+	for _, x := range r.Fields {
+		words = append(words, fmt.Sprintf("fields.%s=%q", x.Key, x.Value))
+	}
+	t.Got = strings.Join(words, " ")
+	wanted := map[string]*string{"time": s.Time, "level": s.Level, "logger": s.Logger,
+		"writer": s.Writer, "self": s.Self, "group": s.Group, "msg": s.Msg}
+	for _, part := range slices.Sorted(maps.Keys(wanted)) {
+		if wanted[part] == nil {
+			continue
+		}
+		switch want := *wanted[part]; {
+		case part == "time":
+			t.Problems = append(t.Problems, timeProblem(want, r.Time)...)
+		case part == "level":
+			if l, _ := raftdiag.LevelByName(want); l != r.Level {
+				t.Problems = append(t.Problems, fmt.Sprintf("level is %s, not %s", orNone(r.Level.String()), want))
+			}
+		case got[part] != want:
+			t.Problems = append(t.Problems, fmt.Sprintf("%s is %q, not %q", part, got[part], want))
+		}
+	}
+	for _, want := range s.Fields {
+		if v := string(r.Get(want.Key)); v != want.Value {
+			t.Problems = append(t.Problems, fmt.Sprintf("the field %s is %q, not %q", want.Key, v, want.Value))
+		}
+	}
+	return t
+}
+
+// Size counts what is described.
+func (f *Described) Size() (envelopes, dialects, rules int) {
+	for _, d := range f.set.Dialects {
+		rules += len(d.Rules)
+	}
+	return len(f.set.Envelopes), len(f.set.Dialects), rules
+}
+
+// Untried lists, with their places, the rules and the envelopes that no
+// sample of the trials tries. Rules that are marked as unverified are left out.
+func (f *Described) Untried(trials []Trial) (list []string) {
+	hit := map[string]bool{}
+	for _, t := range trials {
+		hit[t.Rule] = true
+	}
+	for _, e := range f.set.Envelopes {
+		if len(e.Samples) == 0 {
+			list = append(list, e.At.String()+": no sample tries the envelope "+e.Name)
+		}
+	}
+	for _, d := range f.set.Dialects {
+		for _, r := range d.Rules {
+			if !hit[r.At.String()] && !r.Unverified {
+				list = append(list, fmt.Sprintf("%s: no sample matches the rule %q", r.At, r.Text))
+			}
+		}
+	}
+	return slices.Compact(list)
+}

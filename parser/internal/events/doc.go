@@ -1,0 +1,7 @@
+// Package events reads raftdiag's own events, as the packages raftlog and rafttrace write them
+// (docs/event.schema.json).
+//
+// json.go decodes a JSON line in one pass, along the key orders that keys.go has seen before.
+// spelling.go reads events that another tool saved again, text.go the key=value form, and flaws.go
+// finds the field that is missing or invalid.
+package events

@@ -1,0 +1,109 @@
+package events
+
+import (
+	"encoding/json"
+	"slices"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
+)
+
+// flawKeys are the keys of events with their JSON types.
+var flawKeys = append([]raftdiag.FieldInfo{{Key: "kind"}, {Key: "node", Type: "id"}, {Key: "time"}}, raftdiag.FieldList()...)
+
+func flawOf(key string) item.Flaw {
+	return item.Flaw(slices.IndexFunc(flawKeys, func(f raftdiag.FieldInfo) bool { return f.Key == key }) + 1)
+}
+
+// FlawKey is the key of the field that a flaw is about.
+func FlawKey(f item.Flaw) string { return flawKeys[f-1].Key }
+
+// requiredFields returns the fields without which an event cannot be followed.
+func requiredFields(e *raftdiag.Event) raftdiag.Field {
+	const header = raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo
+	switch e.Kind {
+	case raftdiag.Appended, raftdiag.EntryCommitted, raftdiag.Applied:
+		return raftdiag.HasIndex
+	case raftdiag.Sent, raftdiag.Received:
+		switch e.Type {
+		case raftdiag.MsgApp:
+			return header | raftdiag.HasTerm | raftdiag.HasIndex | raftdiag.HasEntries
+		case raftdiag.MsgAppResp:
+			return header | raftdiag.HasTerm | raftdiag.HasIndex | raftdiag.HasReject
+		case raftdiag.MsgVote:
+			return header | raftdiag.HasTerm
+		case raftdiag.MsgVoteResp:
+			return header | raftdiag.HasTerm | raftdiag.HasReject
+		}
+		return header
+	}
+	return 0
+}
+
+// findMissingField returns the first required field that an event lacks. An event with a position was
+// exported from another log, which need not have printed everything.
+func findMissingField(e *raftdiag.Event) item.Flaw {
+	missing := requiredFields(e) &^ e.Set
+	switch {
+	case e.Pos.Line != 0:
+	case missing != 0:
+		return item.Flaw(slices.IndexFunc(flawKeys, func(f raftdiag.FieldInfo) bool { return missing&f.Bit != 0 }) + 1)
+	case e.Node == 0 && e.Writer == "":
+		return flawOf("node")
+	}
+	return 0
+}
+
+// findInvalidField returns the first field of an unreadable event whose value is invalid, or 0 if the line is cut off.
+func findInvalidField(line []byte) (found item.Flaw) {
+	if !gjson.ValidBytes(line) {
+		return 0
+	}
+	kind := gjson.GetBytes(line, "kind").Raw
+	gjson.ParseBytes(line).ForEach(func(k, v gjson.Result) bool {
+		if json.Unmarshal([]byte(`{"kind":`+kind+`,`+k.Raw+`:`+v.Raw+`}`), new(raftdiag.Event)) != nil {
+			found = flawOf(k.Str)
+		}
+		return found == 0
+	})
+	return found
+}
+
+// lacksKnownKind reports whether an object that has no known kind is an event all the same: it has a time,
+// a node, and a message's ends or a kind and an index, and no key that events do not have.
+func lacksKnownKind(line []byte) bool {
+	if !scan.Mentions(line, `"node"`) || !scan.Mentions(line, `"term"`) && !scan.Mentions(line, `"kind"`) || !gjson.ValidBytes(line) {
+		return false
+	}
+	has, isForeign := map[string]bool{}, false
+	gjson.ParseBytes(line).ForEach(func(k, _ gjson.Result) bool {
+		has[k.Str], isForeign = true, flawOf(k.Str) == 0
+		return !isForeign
+	})
+	return !isForeign && has["time"] && has["node"] && (has["type"] && has["from"] && has["to"] || has["kind"] && has["index"])
+}
+
+// DescribeValue says what the value of a key must be.
+func DescribeValue(key string) string {
+	switch key {
+	case "kind":
+		return "a known kind such as sent or received"
+	case "time":
+		return "an RFC 3339 timestamp"
+	case "type":
+		return "a message type such as MsgApp"
+	}
+	switch f := flawOf(key); {
+	case f == 0:
+	case flawKeys[f-1].Type == "id":
+		return "a numeric node ID"
+	case flawKeys[f-1].Type == "integer":
+		return "a non-negative integer"
+	case flawKeys[f-1].Type == "boolean":
+		return "true or false"
+	}
+	return "valid"
+}

@@ -1,0 +1,579 @@
+package events
+
+import (
+	"bytes"
+	"encoding/binary"
+	"encoding/json"
+	"errors"
+	"math/bits"
+	"time"
+	"unicode/utf8"
+	"unsafe"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
+)
+
+// decodeEvent reads one line of raftdiag's own events into e, as
+// raftdiag.Event.UnmarshalJSON does, some twenty times faster and without
+// allocation. ok is false, and err nil, if the line is not an event: no JSON
+// object, or one without a known kind. A line that is broken although it names
+// a known kind, or whose fields cannot be read, gives an error.
+//
+// Unless ok is true, what e holds is unspecified.
+//
+// The line is walked once. Whatever is out of the ordinary (an escape in a
+// key, a key twice, an odd time, a broken line) is left to UnmarshalJSON, so
+// that the fast way needs to know the plain forms only and the two never
+// disagree.
+func (p *Reader) decodeEvent(line []byte, e *raftdiag.Event) (ok bool, err error) {
+	*e = raftdiag.Event{}
+	switch p.decodePlain(line, e) {
+	case plainEvent:
+		return true, nil
+	case notEvent:
+		return false, nil
+	}
+	return decodeAny(line, e)
+}
+
+// decodeAny is decodeEvent for the lines that decodePlain leaves.
+func decodeAny(line []byte, e *raftdiag.Event) (bool, error) {
+	if !mentionsKind(line) {
+		return false, nil
+	}
+	err := e.UnmarshalJSON(line)
+	var syntax *json.SyntaxError
+	switch {
+	case err == nil:
+		return true, nil
+	case errors.Is(err, raftdiag.ErrNoKind):
+		return false, nil
+	case errors.As(err, &syntax) && !namesKind(line):
+		return false, nil
+	}
+	return false, err
+}
+
+// mentionsKind reports whether the key "kind" can occur in the line, spelled
+// plainly or with escapes.
+func mentionsKind(b []byte) bool {
+	return scan.Mentions(b, `"kind"`) || bytes.IndexByte(b, '\\') >= 0 && bytes.Contains(b, []byte(`\u00`))
+}
+
+// namesKind reports whether a broken line says that it was an event: it begins
+// an object, and "kind" is followed by the name of a kind, or by the beginning
+// of a name where the line ends.
+func namesKind(b []byte) bool {
+	if i := scan.SkipBlanks(b, 0); i == len(b) || b[i] != '{' {
+		return false
+	}
+	for {
+		_, rest, found := bytes.Cut(b, []byte(`"kind"`))
+		if !found {
+			return false
+		}
+		b = rest
+		i := scan.SkipBlanks(b, 0)
+		if i == len(b) {
+			return true
+		}
+		if b[i] != ':' {
+			continue
+		}
+		if i = scan.SkipBlanks(b, i+1); i == len(b) {
+			return true
+		}
+		if b[i] != '"' {
+			continue
+		}
+		name, _, closed := bytes.Cut(b[i+1:], []byte(`"`))
+		if _, ok := raftdiag.KindByName(string(name)); ok {
+			return true
+		}
+		if closed {
+			continue
+		}
+		for _, k := range raftdiag.Kinds() {
+			if bytes.HasPrefix([]byte(k.Name), name) {
+				return true
+			}
+		}
+	}
+}
+
+// A reading is what decodePlain made of a line.
+type reading uint8
+
+const (
+	unusual    reading = iota // ask UnmarshalJSON
+	plainEvent                // the event is read
+	notEvent                  // a JSON object without a known kind, or no object
+)
+
+// nodes are the fields in which 0 may be a node of that name, by their places.
+const nodes = 1<<(unsafe.Offsetof(raftdiag.Event{}.Node)/8) | 1<<(unsafe.Offsetof(raftdiag.Event{}.From)/8) |
+	1<<(unsafe.Offsetof(raftdiag.Event{}.To)/8) | 1<<(unsafe.Offsetof(raftdiag.Event{}.Peer)/8)
+
+func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) reading {
+	i := scan.SkipBlanks(b, 0)
+	if i == len(b) || b[i] != '{' {
+		return notEvent
+	}
+	i = scan.SkipBlanks(b, i+1)
+	if i < len(b) && b[i] == '}' {
+		return notEvent
+	}
+	s, null := &p.firstKey, raftdiag.Field(0)
+	for {
+		// The key and its colon.
+		at := s
+		for s = at.next; s != nil && !s.matches(b, i); s = s.other {
+		}
+		if s == nil {
+			if at.kind == raftdiag.NoKind && !mentionsKind(b[min(i, len(b)):]) {
+				return notEvent
+			}
+			if s = p.learnKey(at, b, i); s == nil {
+				return unusual
+			}
+		}
+		if i += len(s.text); i < len(b) && b[i] <= ' ' {
+			i = scan.SkipBlanks(b, i)
+		}
+		if i >= len(b) {
+			return unusual
+		}
+
+		// Which of the keys count, depends on the kind.
+		if s.how == asKindSays {
+			kind, ok := kindAhead(b, i)
+			if s = p.stepForKind(s, kind); !ok || s == nil {
+				return unusual
+			}
+			e.Kind = kind
+		}
+		c, how := b[i], s.how
+		if c == 'n' && how != asKind {
+			how, null = skipped, null|s.bit
+		}
+
+		// The value.
+		switch how {
+		case skipped:
+			if c == '"' {
+				if end := scan.PlainEnd(b, i+1); end < len(b) && b[end] == '"' {
+					i = end + 1
+					break
+				}
+			}
+			if i = scan.SkipValue(b, i, 0); i < 0 {
+				return unusual
+			}
+
+		case asNumber:
+			if c-'0' <= 9 && i+1 < len(b) && b[i+1] == ',' { // most have one digit
+				*(*uint64)(unsafe.Add(unsafe.Pointer(e), s.at)) = uint64(c - '0')
+				i++
+				break
+			}
+			n, next := digits(b, i)
+			if next < 0 {
+				return unusual
+			}
+			*(*uint64)(unsafe.Add(unsafe.Pointer(e), s.at)) = n
+			i = next
+
+		case asID:
+			if c == '"' && i+2 < len(b) && b[i+2] == '"' && b[i+1]-'1' < 9 {
+				*(*uint64)(unsafe.Add(unsafe.Pointer(e), s.at)) = uint64(b[i+1] - '0')
+				i += 3
+				break
+			}
+			quoted := 0
+			if c == '"' {
+				quoted = 1
+			}
+			n, next := digits(b, i+quoted)
+			if next < 0 {
+				return unusual
+			}
+			if quoted == 1 {
+				if next >= len(b) || b[next] != '"' {
+					return unusual
+				}
+				next++
+			}
+			if n == 0 && 1<<(s.at/8)&nodes != 0 {
+				return unusual
+			}
+			*(*uint64)(unsafe.Add(unsafe.Pointer(e), s.at)) = n
+			i = next
+
+		case asFlag:
+			*(*bool)(unsafe.Add(unsafe.Pointer(e), s.at)) = c == 't'
+			if i = scan.SkipLiteral(b, i); i < 0 {
+				return unusual
+			}
+
+		case asLine:
+			if c-'0' > 9 {
+				if i = scan.SkipValue(b, i, 0); i < 0 || c == '-' {
+					return unusual
+				}
+				break
+			}
+			n, next := digits(b, i)
+			if next < 0 || n>>63 != 0 {
+				return unusual
+			}
+			e.Pos.Line = int64(n)
+			i = next
+
+		case asDuration:
+			minus := 0
+			if c == '-' {
+				minus = 1
+			}
+			n, next := digits(b, i+minus)
+			if next < 0 || n>>63 != 0 {
+				return unusual
+			}
+			if e.Duration = time.Duration(n); minus == 1 {
+				e.Duration = -e.Duration
+			}
+			i = next
+
+		case asTime:
+			t, next := p.jsonClock.Read(b, i)
+			if next < 0 {
+				return unusual
+			}
+			e.Time = t
+			i = next
+
+		case asConfig:
+			config, next := plainConfig(b, i)
+			if next < 0 {
+				return unusual
+			}
+			e.Config = config
+			i = next
+
+		default: // a string
+			if c != '"' {
+				if how != asSource {
+					return unusual // a number for a type, or an error
+				}
+				if i = scan.SkipValue(b, i, 0); i < 0 {
+					return unusual
+				}
+				break
+			}
+			start := i + 1
+			i = scan.PlainEnd(b, start)
+			if i >= len(b) {
+				return unusual
+			}
+			if b[i] != '"' {
+				// An escape, or a letter beyond ASCII: ordinary in texts.
+				text, next := p.readEscaped(b, start-1)
+				if next < 0 {
+					return unusual
+				}
+				switch i = next; how {
+				case asText:
+					e.Text = text
+				case asGroup:
+					e.Group = text
+				case asWriter:
+					e.Writer = text
+				case asSource:
+					e.Pos.Source = text
+				default:
+					return unusual
+				}
+				break
+			}
+			word, ok := b[start:i], true
+			i++
+			switch how {
+			case asKind:
+				kind, known := kindNamed(word)
+				if !known {
+					if mentionsKind(b[i:]) {
+						return unusual
+					}
+					return notEvent
+				}
+				if kind == raftdiag.SymptomSeen || kind == raftdiag.StatusSeen {
+					return unusual
+				}
+				e.Kind = kind
+				if s = p.stepForKind(s, kind); s == nil {
+					return unusual
+				}
+			case asType:
+				e.Type, ok = typeNamed(word)
+			case asGroup:
+				// Lines of one group follow one another.
+				if string(word) != p.lastGroup {
+					p.lastGroup = p.Names.String(word)
+				}
+				e.Group = p.lastGroup
+			case asWriter:
+				e.Writer = p.Names.String(word)
+			case asSource:
+				e.Pos.Source = p.Names.String(word)
+			case asText:
+				e.Text = p.Names.String(word)
+			case asRole:
+				e.Role, ok = raftdiag.RoleByName(string(word))
+			case asOldRole:
+				e.OldRole, ok = raftdiag.RoleByName(string(word))
+			case asState:
+				e.Progress.State, ok = raftdiag.ProgressStateByName(string(word))
+			case asEntryType:
+				e.EntryType, ok = raftdiag.EntryTypeByName(string(word))
+			}
+			if !ok {
+				return unusual
+			}
+		}
+
+		// What follows the value.
+		if i < len(b) && b[i] <= ' ' {
+			i = scan.SkipBlanks(b, i)
+		}
+		if i >= len(b) {
+			return unusual
+		}
+		if b[i] == ',' {
+			if i++; i < len(b) && b[i] <= ' ' {
+				i = scan.SkipBlanks(b, i)
+			}
+			continue
+		}
+		if b[i] != '}' || scan.SkipBlanks(b, i+1) != len(b) {
+			return unusual
+		}
+		if s.seen&seenKind == 0 {
+			return notEvent
+		}
+		e.Set = s.seen &^ (null | seenAlways)
+		return plainEvent
+	}
+}
+
+// plainConfig reads the configuration at i, spelled without white space, and
+// gives the index after it, or -1 for any other spelling.
+func plainConfig(b []byte, i int) (*raftdiag.Config, int) {
+	if i >= len(b) || b[i] != '{' {
+		return nil, -1
+	}
+	c := &raftdiag.Config{}
+	for {
+		var list *[]raftdiag.NodeID
+		for _, k := range [...]struct {
+			key string
+			to  *[]raftdiag.NodeID
+		}{{`"voters":[`, &c.Voters}, {`"voters_outgoing":[`, &c.VotersOutgoing}, {`"learners":[`, &c.Learners}, {`"learners_next":[`, &c.LearnersNext}} {
+			if ascii.HasPrefix(b[i+1:], k.key) && *k.to == nil {
+				list, i = k.to, i+1+len(k.key)
+				break
+			}
+		}
+		if list == nil {
+			return nil, -1
+		}
+		for {
+			quoted := 0
+			if i < len(b) && b[i] == '"' {
+				quoted = 1
+			}
+			n, next := digits(b, i+quoted)
+			if next < 0 || n == 0 || next+quoted >= len(b) || quoted == 1 && b[next] != '"' {
+				return nil, -1
+			}
+			if *list == nil {
+				*list = make([]raftdiag.NodeID, 0, 4)
+			}
+			*list = append(*list, raftdiag.NodeID(n))
+			i = next + quoted
+			if b[i] == ']' {
+				break
+			}
+			if b[i] != ',' {
+				return nil, -1
+			}
+			i++
+		}
+		if i++; i >= len(b) || b[i] != ',' && b[i] != '}' {
+			return nil, -1
+		}
+		if b[i] == '}' {
+			return c, i + 1
+		}
+	}
+}
+
+// kindAhead finds the kind in the rest of the object, from the value at i on.
+func kindAhead(b []byte, i int) (raftdiag.Kind, bool) {
+	for {
+		if i = scan.SkipValue(b, i, 0); i < 0 {
+			return 0, false
+		}
+		if i = scan.SkipBlanks(b, i); i >= len(b) || b[i] != ',' {
+			return 0, false
+		}
+		i = scan.SkipBlanks(b, i+1)
+		start := i
+		if i = scan.SkipString(b, i); i < 0 {
+			return 0, false
+		}
+		key := b[start:i]
+		if i = scan.SkipBlanks(b, i); i >= len(b) || b[i] != ':' {
+			return 0, false
+		}
+		if i = scan.SkipBlanks(b, i+1); i >= len(b) {
+			return 0, false
+		}
+		if string(key) == `"kind"` {
+			end := scan.SkipString(b, i)
+			if end < 0 {
+				return 0, false
+			}
+			return kindNamed(b[i+1 : end-1])
+		}
+	}
+}
+
+// kindNamed is raftdiag.KindByName with the frequent kinds first.
+func kindNamed(b []byte) (raftdiag.Kind, bool) {
+	switch string(b) {
+	case "sent":
+		return raftdiag.Sent, true
+	case "received":
+		return raftdiag.Received, true
+	case "handed_over":
+		return raftdiag.HandedOver, true
+	case "progress":
+		return raftdiag.ProgressRow, true
+	case "log":
+		return raftdiag.LogRow, true
+	case "ready":
+		return raftdiag.Ready, true
+	case "state":
+		return raftdiag.State, true
+	case "appended":
+		return raftdiag.Appended, true
+	case "hardstate":
+		return raftdiag.HardStateSaved, true
+	case "proposing":
+		return raftdiag.Proposing, true
+	case "proposed":
+		return raftdiag.Proposed, true
+	case "committed":
+		return raftdiag.Committed, true
+	case "entry":
+		return raftdiag.EntryCommitted, true
+	case "applied":
+		return raftdiag.Applied, true
+	}
+	return raftdiag.KindByName(string(b))
+}
+
+// typeNamed is raftdiag.MessageTypeByName with the frequent types first.
+func typeNamed(b []byte) (raftdiag.MessageType, bool) {
+	switch string(b) {
+	case "MsgApp":
+		return raftdiag.MsgApp, true
+	case "MsgAppResp":
+		return raftdiag.MsgAppResp, true
+	case "MsgHeartbeat":
+		return raftdiag.MsgHeartbeat, true
+	case "MsgHeartbeatResp":
+		return raftdiag.MsgHeartbeatResp, true
+	case "MsgProp":
+		return raftdiag.MsgProp, true
+	}
+	return raftdiag.MessageTypeByName(string(b))
+}
+
+// digits reads an unsigned number of at most 19 digits at i, and gives the
+// index after it, or -1 if something else stands there.
+func digits(b []byte, i int) (n uint64, next int) {
+	if len(b)-i < 8 {
+		return manyDigits(b, i)
+	}
+	const ones, tops = 0x0101010101010101, 0x8080808080808080
+	x := binary.LittleEndian.Uint64(b[i:]) ^ '0'*ones // a digit is its number
+	ends := (x + 0x76*ones | x) & tops                // of bytes that are none
+	w := bits.TrailingZeros64(ends) / 8
+	switch behind := x >> (8 * w & 63) & 0xff; {
+	case ends == 0, w == 0, w > 1 && x&0xff == 0, behind == '.'^'0', behind|0x20 == 'e'^'0':
+		return manyDigits(b, i)
+	}
+	x <<= (64 - 8*w) & 63 // leading zeros
+	x = x * 2561 >> 8 & 0x00ff00ff00ff00ff
+	x = x * 6553601 >> 16 & 0x0000ffff0000ffff
+	return x * 42949672960001 >> 32, i + w
+}
+
+func manyDigits(b []byte, i int) (n uint64, next int) {
+	start := i
+	for i < len(b) && ascii.IsDigit(b[i]) {
+		n = n*10 + uint64(b[i]-'0')
+		i++
+	}
+	switch {
+	case i == start, i-start > 19, b[start] == '0' && i-start > 1:
+		return 0, -1
+	case i < len(b) && (b[i] == '.' || b[i]|0x20 == 'e'):
+		return 0, -1
+	}
+	return n, i
+}
+
+// readEscaped reads the JSON string at i, which holds escapes or bytes beyond
+// ASCII, and gives the index after it, or -1.
+func (p *Reader) readEscaped(b []byte, i int) (string, int) {
+	end := scan.SkipString(b, i)
+	if end < 0 {
+		return "", -1
+	}
+	raw := b[i+1 : end-1]
+	if utf8.Valid(raw) {
+		text := p.text[:0]
+		for len(raw) > 0 {
+			n := scan.PlainEnd(raw, 0)
+			for n < len(raw) && raw[n] >= utf8.RuneSelf {
+				n = scan.PlainEnd(raw, n+1)
+			}
+			text, raw = append(text, raw[:n]...), raw[n:]
+			if len(raw) == 0 {
+				break
+			}
+			if raw[1] != 'u' {
+				text, raw = append(text, scan.Escaped[raw[1]]), raw[2:]
+				continue
+			}
+			r, _ := scan.Hex4(raw, 2)
+			if 0xd800 <= r && r < 0xe000 { // half of a pair
+				text = nil
+				break
+			}
+			text, raw = utf8.AppendRune(text, r), raw[6:]
+		}
+		if text != nil {
+			p.text = text
+			return p.Names.String(text), end
+		}
+	}
+	var s string
+	if json.Unmarshal(b[i:end], &s) != nil {
+		return "", -1
+	}
+	return s, end
+}

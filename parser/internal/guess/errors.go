@@ -1,0 +1,234 @@
+package guess
+
+import (
+	"bytes"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/errclass"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
+)
+
+// ReadError reads an error that no rule knows, whatever program and component prints it: the
+// last line of a process, an error of storage, or any error about Raft.
+func (p *Reader) ReadError(rec *envelope.Record, it *item.Item) bool {
+	err := rec.Get("error")
+	trouble := scan.Trouble(rec.Msg)
+	if t := scan.Trouble(err); t != raftdiag.NoTrouble && t != raftdiag.UnclearTrouble {
+		trouble = t
+	}
+	var sign raftdiag.Sign
+	switch {
+	case rec.Level >= raftdiag.Fatal:
+		sign = raftdiag.Died
+	case trouble == raftdiag.DiskFull || trouble == raftdiag.DiskBroken, trouble == raftdiag.Corrupted && isRaftStorage(rec.Logger, rec.Msg, err):
+		sign = raftdiag.StorageBroken
+	case scan.IsExhausted(trouble), trouble != raftdiag.Cancelled && scan.BeginsWord(stopWords, rec.Logger, rec.Msg, err) && !IsAboutLease(rec):
+		sign = raftdiag.UnknownError
+	default:
+		return false
+	}
+	p.setSymptom(it, rec, &raftdiag.Symptom{Sign: sign, Trouble: trouble, Level: rec.Level}, withError(rec))
+	if sign == raftdiag.Died && (rec.IsRaftServer() || rec.IsOfRaft) || scan.IsOfDisk(trouble) && isRaftStorage(rec.Logger, rec.Msg, err) {
+		it.Dialect, it.Event.Symptom.What = dialect.OtherRaft, item.LastLine // it needs no other line about Raft
+	}
+	return true
+}
+
+// withError returns the message, followed by the error that a field beside it has.
+func withError(r *envelope.Record) []byte {
+	for _, key := range [...]string{"error", "err"} {
+		if err := r.Get(key); len(err) > 0 && !bytes.Contains(r.Msg, err) {
+			return slices.Concat(r.Msg, []byte(": "), err)
+		}
+	}
+	return r.Msg
+}
+
+// isRaftStorage reports whether the texts name Raft and a file of its storage.
+func isRaftStorage(texts ...[]byte) bool {
+	return scan.BeginsWord([]string{"raft"}, texts...) && scan.BeginsWord([]string{"wal", "segment", "snapshot", "storage", "bolt", "log store"}, texts...)
+}
+
+// stopWords are words of errors that may keep a node from committing, in lower case.
+var stopWords = []string{"raft", "leadership", "not the leader", "quorum", "consensus", "election"}
+
+// Wanted says which items AddFailures may add.
+type Wanted struct {
+	OwnFailure   bool // that of an application on a Raft library
+	Hint         bool
+	OnlyRaftHint bool // a hint must speak of Raft: the caller would drop others
+}
+
+// An unknownLine is a record that no rule knows, with what its words tell.
+type unknownLine struct {
+	*envelope.Record
+	classes wordClass
+
+	// Set by classify.
+	text       []byte // the beginning of the message, and the errors in its fields
+	trouble    raftdiag.Trouble
+	isHarmless bool // it reports a cancellation, or is about a Kubernetes lease
+}
+
+// classify finds the line's error, and reports whether it can matter to Raft. Most lines are
+// dismissed before, by their level or their words.
+func (l *unknownLine) classify() bool {
+	if l.text == nil {
+		l.text = bytes.Join([][]byte{l.head(), l.Get("error"), l.Get("err")}, []byte(" "))
+		l.trouble = scan.Trouble(l.text)
+		l.isHarmless = l.trouble == raftdiag.Cancelled || IsAboutLease(l.Record)
+	}
+	return !l.isHarmless
+}
+
+// head is as much of the message as is searched for an error.
+func (l *unknownLine) head() []byte { return l.Msg[:min(len(l.Msg), 2*maxFailureBytes)] }
+
+// AddFailures adds to Extra the failures that a record reports in words that no rule knows.
+func (p *Reader) AddFailures(rec *envelope.Record, w Wanted) {
+	reaches := func(level raftdiag.Level) bool { return rec.Level == raftdiag.UnknownLevel || rec.Level >= level }
+	w.OwnFailure = w.OwnFailure && reaches(raftdiag.Warn) && (!rec.IsKnownSystem() || rec.Envelope == envelope.Capnslog)
+	w.Hint = w.Hint && reaches(raftdiag.Info)
+	if !w.OwnFailure && !w.Hint {
+		return
+	}
+	l := unknownLine{Record: rec, classes: classesIn(rec.Msg)}
+	if w.OwnFailure && l.classes&(raftWord|trafficWord) != 0 && l.classes&benignWord == 0 {
+		if l.classes&failureWord != 0 {
+			p.addPeerFailure(&l)
+		}
+		if y := l.findOwnFailure(); y != nil {
+			p.addSymptom(rec, item.OwnFailure, y, rec.Msg)
+		}
+	}
+	if w.Hint && l.mayBeHint() {
+		y := l.findHint()
+		// Without the text of a hint, the filter can skip such lines.
+		if role := l.hintRole(y); role != item.Hint || !w.OnlyRaftHint {
+			p.addSymptom(rec, role, y, withError(rec))
+		}
+	}
+}
+
+func (p *Reader) addSymptom(rec *envelope.Record, role item.Role, y *raftdiag.Symptom, text []byte) {
+	it := item.Item{Row: -1, Role: role, Guess: rec.Guess, Zone: rec.Zone}
+	p.setSymptom(&it, rec, y, text)
+	p.Extra = append(p.Extra, it)
+}
+
+func (p *Reader) setSymptom(it *item.Item, rec *envelope.Record, y *raftdiag.Symptom, text []byte) {
+	it.Event = raftdiag.Event{Kind: raftdiag.SymptomSeen, Set: raftdiag.HasSymptom, Time: rec.Time, Writer: rec.Writer, Symptom: y}
+	it.Dialect, it.Envelope = dialect.None, rec.Envelope
+	p.SetText(&it.Event, text)
+}
+
+// findOwnFailure returns the symptom of a failed send, proposal or write, or nil. An application
+// reports these in its own words, and its Raft library often prints nothing meanwhile. The symptom
+// names no cause; it keeps the log from passing for healthy.
+func (l *unknownLine) findOwnFailure() *raftdiag.Symptom {
+	if !l.classify() {
+		return nil
+	}
+	// Without a level, "timeout" may be the name of a setting.
+	failed := l.classes&failureWord != 0 || l.Level >= raftdiag.Error || l.Level == raftdiag.Warn && l.trouble != raftdiag.UnclearTrouble
+	ofRaft := l.classes&raftWord != 0
+	y := raftdiag.Symptom{Sign: raftdiag.UnknownError, Trouble: l.trouble, Level: l.Level}
+	switch {
+	case ofRaft && (l.trouble == raftdiag.DiskFull || l.trouble == raftdiag.DiskBroken):
+		y.Sign = raftdiag.StorageBroken
+	case failed && (ofRaft || isTransport[l.trouble]):
+		if l.classes&peerWord != 0 {
+			y.What = raftdiag.OwnSend
+		} else if l.classes&requestWord != 0 {
+			y.What = raftdiag.OwnRequest
+		}
+	case ofRaft && l.classes&slowWord != 0:
+		y.Sign, y.Trouble = raftdiag.RequestSlow, raftdiag.NoTrouble
+	default:
+		return nil
+	}
+	return new(y)
+}
+
+// mayBeHint reports whether the line reports a failure. Below the level of warnings, that takes a word for one.
+func (l *unknownLine) mayBeHint() bool {
+	thrown := l.Level == raftdiag.UnknownLevel && bytes.Contains(l.head(), []byte("Exception"))
+	hasWord := l.classes&(failureWord|slowWord) != 0 && l.classes&benignWord == 0
+	return (l.Level >= raftdiag.Warn || thrown || hasWord) && !ascii.HasPrefix(l.Msg, "at ") && l.classify()
+}
+
+// findHint returns the symptom of a failure that a Raft server reports in unknown words. A hint
+// proves nothing; it suggests causes by the class of its error.
+func (l *unknownLine) findHint() *raftdiag.Symptom {
+	text := l.text
+	y := &raftdiag.Symptom{Sign: raftdiag.UnknownError, Trouble: l.trouble, Level: l.Level, What: raftdiag.Hint}
+	switch {
+	case l.Level < raftdiag.Fatal && scan.BeginsWord(clientWords, text): // its error is not one between the nodes
+		y.Trouble = raftdiag.UnclearTrouble
+	case y.Trouble == raftdiag.Corrupted && isRaftStorage(l.Logger, text):
+		y.Sign = raftdiag.StorageBroken
+	case scan.IsOfDisk(y.Trouble):
+	case scan.BeginsWord(skewWords, text) && !scan.BeginsWord([]string{"resolved"}, text):
+		y.Sign = raftdiag.ClockSkew
+	case l.Level >= raftdiag.Fatal:
+		y.Sign = raftdiag.Died
+	case scan.IsExhausted(y.Trouble):
+		y.Sign = raftdiag.Overload
+	case scan.BeginsWord([]string{"snapshot"}, text) &&
+		scan.BeginsWord([]string{"send", "receiv", "retriev", "install", "chunk", "transfer", "replicat", "generat"}, l.Logger, text):
+		y.Sign = raftdiag.SnapshotSendFailed
+	case scan.BeginsWord([]string{"timed out enqueuing"}, text):
+		y.Sign = raftdiag.LoopSlow
+	case y.Trouble == raftdiag.TimedOut && !errclass.IsAboutNetwork(ascii.String(text)):
+		y.Sign = raftdiag.RequestFailed
+	case y.Trouble != raftdiag.UnclearTrouble:
+	case scan.BeginsWord([]string{"offline", "unreachable", "no healthy connection"}, text):
+		y.Sign = raftdiag.ContactLost
+	case scan.BeginsWord([]string{"drop"}, text) && scan.BeginsWord([]string{"buffer", "queue"}, text):
+		y.Trouble = raftdiag.BufferFull
+	case l.classes&failureWord != 0 && scan.BeginsWord(sentWords, text) && scan.BeginsWord([]string{"send", "connect", "dial"}, text):
+		y.Sign = raftdiag.LinkDown
+	case l.classes&slowWord != 0 || scan.BeginsWord([]string{"took too long"}, text):
+		y.Sign = raftdiag.RequestSlow
+	}
+	return y
+}
+
+// hintRole tells how close to Raft a hint is.
+func (l *unknownLine) hintRole(y *raftdiag.Symptom) item.Role {
+	switch {
+	case (l.Level >= raftdiag.Error || l.Level == raftdiag.Warn && l.classes&failureWord != 0) && isRaftModule(l.Record):
+		return item.ModuleHint
+	case l.classes&raftWord != 0, y.Sign == raftdiag.Overload, scan.IsOfDisk(y.Trouble),
+		scan.BeginsWord([]string{"raft", "vote", "join"}, l.Logger, l.text):
+		return item.RaftHint
+	}
+	return item.Hint
+}
+
+// isRaftModule reports whether the part of a server that runs Raft wrote a record: the library, its
+// transport or its log.
+func isRaftModule(r *envelope.Record) bool {
+	name := bytes.ToLower(r.Logger)
+	return ascii.HasSuffix(name, "raft") || ascii.HasPrefix(name, "raft") || string(name) == "wal" || bytes.Contains(name, []byte("raft.")) || r.IsOfRaft ||
+		ascii.HasPrefix(r.Msg, "Node <") || ascii.HasPrefix(r.Msg, "Replicator ") || r.Envelope == envelope.NATS && ascii.HasPrefix(r.Msg, "JetStream cluster ")
+}
+
+// Beginnings of words, in lower case: of lines about clients and other services, of what passes
+// between nodes, and of clocks.
+var (
+	clientWords = []string{"cid:", "mid:", "lid:", "check ", "health check", "http: ", "dns", "acl", "metric",
+		"telemetry", "plugin", "secret", "client connection", "client endpoint"}
+	sentWords = []string{"raft", "peer", "heartbeat", "vote", "append", "follower", "leader"}
+	skewWords = []string{"clock skew", "time skew", "clock drift", "clock offset",
+		"clock unsynchronized", "clock considered unsynchronized", "cannot initialize clock"}
+)
+
+// isTransport has the errors of a request or message that got no answer.
+var isTransport = [256]bool{raftdiag.TimedOut: true, raftdiag.Refused: true, raftdiag.NoRoute: true, raftdiag.NameUnknown: true, raftdiag.AddressUnknown: true,
+	raftdiag.BufferFull: true, raftdiag.Unavailable: true, raftdiag.TLSExpired: true, raftdiag.TLSAuthority: true, raftdiag.TLSHost: true}

@@ -1,0 +1,120 @@
+package guess_test
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser"
+)
+
+// readOwn are the events of a text, by line.
+func readOwn(t *testing.T, text string) (events []string, res *parser.Result) {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "all.log")
+	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	res, err := parser.Read(t.Context(), []string{path}, parser.Options{Workers: 1, Open: func(string, int) func(*raftdiag.Event) {
+		return func(e *raftdiag.Event) {
+			if e.Kind != raftdiag.SymptomSeen || e.Symptom.Sign != raftdiag.OtherLine {
+				events = append(events, "node "+e.Node.String()+" "+e.String())
+			}
+		}
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return events, res
+}
+
+// Programs without Raft speak of leaders, terms, votes and heartbeats too: none of
+// their logs gives an event.
+func TestOtherPrograms(t *testing.T) {
+	files, err := filepath.Glob("testdata/others/*.log")
+	if err != nil || len(files) < 20 {
+		t.Fatal(len(files), err)
+	}
+	for _, name := range files {
+		text, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		events, res := readOwn(t, string(text))
+		if res.Inputs[0].Events > 0 {
+			t.Errorf("%s gives events: %q", name, events)
+		}
+	}
+}
+
+// Lines of programs that no dialect knows, and what is understood.
+func TestOwnWords(t *testing.T) {
+	for _, c := range []struct{ text, want string }{
+		{"[server 2] sends RequestVote to 1: term=4 lastLogIndex=7 lastLogTerm=3", "node 2 sent 2->1 MsgVote Term:4 Log:3/7"},
+		{"S1 <- S2 vote reply term 4: granted", "node 1 received 2->1 MsgVoteResp Term:4"},
+		{"node-3: got AppendEntriesReply{Term:4 Success:false ConflictIndex:5} from 1", "node 3 received 1->3 MsgAppResp Term:4 Rejected (Hint: 5)"},
+		{"[peer 1] AppendEntries -> [peer 2] {term: 4, prev_log_index: 7, prev_log_term: 3, entries: [{index: 8, term: 4}], leader_commit: 7}", "node 1 sent 1->2 MsgApp Term:4 Log:3/7 Commit:7 Entries:1 EntryTerm:4"},
+		{"VOTE S1 <- S2 PreVote T7, last log at 1 term 1", "node 1 received 2->1 MsgPreVote Term:7"},
+		{"S0 becomes leader, currentTerm = 4", "node 0 state Role:Leader Term:4 Lead:0"},
+		{"S0 nextIndex[2]: 8, matchIndex[2]: 7", "node 0 progress Peer:2 Match:7 Next:8"},
+		{"S2 log ends at 8, currentTerm 4", "node 2 log Last:8"},
+		{"S2 -> S1 AppendEntries reply: rejected at 7, my log ends at 5", "node 2 sent 2->1 MsgAppResp Log:?/7 Rejected (Hint: 5)"},
+		{"LOG1 S2 -> S1 forwarded command, lastLogIndex: 7", "node 2 sent 2->1 MsgProp"},
+		{"[node 2] forwarding proposal to leader 1, commitIndex=7", "node 2 sent 2->1 MsgProp"},
+		{"S1 commits entry 7 of term 2", "node 1 entry Term:2 Index:7"},
+		{"S1 commitIndex 5 -> 7 (entry term=2)", "node 1 entry Term:2 Index:7"},
+		{"S3 got AppendEntries from S1: term=4 prevLogIndex=7 prevLogTerm=2 entries=0", "node 3 received 1->3 MsgApp Term:4 Log:2/7"},
+		{"S2 command refused: not the leader, commitIndex=7", `node 2 proposal_dropped Text:"not the leader, commitIndex=7"`},
+		{"S2 command refused: store: no space left, commitIndex=7", `node 2 proposal_dropped Text:"store: no space left, commitIndex=7"`},
+		{"Server 2 started: currentTerm=4, lastLogIndex=7", "node 2 boot Term:4 Last:7"},
+		{"S2 failed to send AppendEntriesResponse to 3: queue full", `node 2 send_failed 2->3 MsgAppResp Peer:3 "queue full"`},
+		{"S1 becomes leader, currentTerm=4\nFailed to send HeartbeatRequest to 3: refused", `node 1 send_failed ?->3 MsgHeartbeat Peer:3 "refused"`},
+		{"[node 2] recv from 1: AppendEntries {\n  term: 4,\n  entries: [\n" + strings.Repeat("    Entry {\n      term: 4,\n    },\n", 900) + "  ],\n}", "node 2 received 1->2 MsgApp Term:4 Entries:900 EntryTerm:4"},
+		{"apply error: server 4 apply out of order 92", `node 4 rule_broken Index:92 Text:"applied-out-of-order"`},
+		{"apply error: commit index=2 server=1 102 != server=3 103", `node 1 rule_broken Index:2 Peer:3 Text:"committed-conflict"`},
+	} {
+		events, _ := readOwn(t, c.text+"\n")
+		if !slices.Contains(events, c.want) {
+			t.Errorf("%s\nis read as %q\nand not as  %s", c.text, events, c.want)
+		}
+	}
+}
+
+// An answer that names nobody is for the node that asked last; a message's fields
+// may are on the lines below it.
+func TestOwnMemory(t *testing.T) {
+	events, res := readOwn(t, strings.Join([]string{
+		"[node 2] recv from 1: AppendEntries {", "    term: 4,", "    prev_log_index: 7,", "    entries: [", "        Entry {", "            term: 4,", "        },", "    ],", "}",
+		"[node 2] sending AppendEntriesReply(success=true)", "",
+	}, "\n"))
+	want := []string{"node 2 received 1->2 MsgApp Term:4 Log:?/7 Entries:1 EntryTerm:4", "node 2 sent 2->1 MsgAppResp Term:4 Log:?/8 (inferred: to, term, index)"}
+	if !slices.Equal(events, want) {
+		t.Errorf("%q\nand not\n%q", events, want)
+	}
+	if !slices.ContainsFunc(res.Notes, func(n string) bool { return strings.Contains(n, "was parsed heuristically") }) {
+		t.Errorf("no note tells it: %q", res.Notes)
+	}
+}
+
+// Who grants a vote without saying to whom grants it to the one who asked.
+func TestOwnGrant(t *testing.T) {
+	events, _ := readOwn(t, "S1 received RequestVote from S0: term 4 lastLogIndex 7 lastLogTerm 3\nS1 grants vote\n")
+	if n := len(events); n != 2 || events[1] != "node 1 sent 1->0 MsgVoteResp Term:4 (inferred: to, term)" {
+		t.Errorf("%q", events)
+	}
+}
+
+// Where two candidates ask before the first answer is printed, an answer that names
+// nobody is nobody's: a guess could make two votes of one.
+func TestOwnAnswersOfTwo(t *testing.T) {
+	events, _ := readOwn(t, strings.Join([]string{
+		"[node 2] recv from 1: RequestVote{term=4, last_log_index=7, last_log_term=3}", "[node 2] recv from 3: RequestVote{term=4, last_log_index=7, last_log_term=3}",
+		"[node 2] sending RequestVoteReply(term=4, vote_granted=true)", "",
+	}, "\n"))
+	if n := len(events); n != 3 || events[2] != "node 2 sent 2->? MsgVoteResp Term:4" {
+		t.Errorf("%q", events)
+	}
+}

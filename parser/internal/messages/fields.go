@@ -1,0 +1,274 @@
+package messages
+
+import (
+	"bytes"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
+)
+
+// withoutRemark cuts a remark after an arrow off a text.
+func withoutRemark(s []byte) []byte {
+	for _, arrow := range [...]string{" ←", " <-", " →", " ⟵"} {
+		if i := bytes.Index(s, []byte(arrow)); i >= 0 {
+			s = s[:i]
+		}
+	}
+	s = bytes.TrimRight(s, " \t`")
+	if len(s) > 0 && s[len(s)-1] == '"' && bytes.Count(s, []byte{'"'})%2 == 1 {
+		s = s[:len(s)-1]
+	}
+	return s
+}
+
+// lineExtras is what one text gave beside the event: the parts of a group's name
+// and of the error.
+type lineExtras struct {
+	topic, partition, group []byte
+	text                    []byte
+	node                    raftdiag.NodeID
+}
+
+// readFields reads the key=value pairs of s into the event. It reports false if a
+// field that the kind has cannot be read. If the line was cut
+// off, a value that touches the end of s may be a part of one.
+func (p *Reader) readFields(s []byte, e *raftdiag.Event, x *lineExtras) bool {
+	at := &p.ways[e.Kind&63].begin
+	for len(s) > 0 {
+		if !p.IsCut {
+			if s, at = followSteps(s, e, at); len(s) == 0 {
+				return true
+			}
+		}
+		key, val, rest := scan.CutPair(s)
+		if key == nil {
+			return true
+		}
+		if p.IsCut && len(rest) == 0 && !isLastKey(e.Kind, key) {
+			return true
+		}
+		if !p.readField(key, val, e, x) {
+			return false
+		}
+		if !p.IsCut && cap(s) >= stepRoom {
+			at = p.learnStep(at, e.Kind, s, key, val, len(s)-len(rest))
+		}
+		s = rest
+	}
+	return true
+}
+
+// hardStateAt reads HardState { term: 2, vote: 2, commit: 908 }), as
+// raft-rs prints it, at place i, and returns the place after it, or 0.
+func hardStateAt(s []byte, i int, e *raftdiag.Event) int {
+	var n [3]uint64
+	for k := range n {
+		const term, vote, commit = "HardState { term: ", ", vote: ", ", commit: "
+		switch { // constants are compared without a call
+		case i > len(s):
+			return 0
+		case k == 0 && ascii.HasPrefix(s[i:], term):
+			i += len(term)
+		case k == 1 && ascii.HasPrefix(s[i:], vote):
+			i += len(vote)
+		case k == 2 && ascii.HasPrefix(s[i:], commit):
+			i += len(commit)
+		default:
+			return 0
+		}
+		num, w := ascii.ReadUint(s[i:])
+		if w == 0 {
+			return 0
+		}
+		n[k], i = num, i+w
+	}
+	const end = " })"
+	if !ascii.HasPrefix(s[i:], end) {
+		return 0
+	}
+	if i += len(end); i < len(s) && s[i] != ',' && s[i] != ' ' {
+		return 0
+	}
+	e.Term, e.Vote, e.Commit = raftdiag.Term(n[0]), raftdiag.NodeID(n[1]), raftdiag.Index(n[2])
+	e.Set |= raftdiag.HasTerm | raftdiag.HasVote | raftdiag.HasCommit
+	return i
+}
+
+// isLastKey reports whether a line of the kind ends with this key, so that the
+// value is whole even if the line has no newline.
+func isLastKey(k raftdiag.Kind, key []byte) bool {
+	switch string(key) {
+	case "leader":
+		return k == raftdiag.State
+	case "entries", "reject":
+		return k == raftdiag.Sent || k == raftdiag.Received
+	case "recent_active":
+		return true
+	case "unstable_entries":
+		return k == raftdiag.LogRow
+	case "total", "data_len", "data.len()":
+		return true
+	}
+	return false
+}
+
+func (p *Reader) readField(key, val []byte, e *raftdiag.Event, x *lineExtras) bool {
+	v := val
+	if len(v) > 0 && !ascii.IsDigit(v[0]) {
+		v = scan.BareValue(v)
+	}
+	may := scan.KindFields[e.Kind&63]
+	if scan.IsPlaceholder(v) {
+		switch string(key) {
+		case "leader", "leader_id", "lead":
+			if string(v) == "None" && may.Has(raftdiag.HasLead) {
+				e.Lead, e.Set = 0, e.Set|raftdiag.HasLead
+			}
+		}
+		return true
+	}
+	switch string(key) {
+	case "type", "msg_type":
+		if may.Has(raftdiag.HasEntryType) {
+			if t, ok := scan.EntryType(v); ok {
+				e.EntryType, e.Set = t, e.Set|raftdiag.HasEntryType
+			}
+		} else if may.Has(raftdiag.HasType) {
+			if t, ok := scan.MessageType(v); ok {
+				e.Type, e.Set = t, e.Set|raftdiag.HasType
+			}
+		}
+	case "from":
+		return !may.Has(raftdiag.HasFrom) || scan.SetNumber(e, raftdiag.HasFrom, &e.From, v)
+	case "to":
+		return !may.Has(raftdiag.HasTo) && !may.Has(raftdiag.HasPeer) || p.readReceiver(e, may, v)
+	case "term":
+		return !may.Has(raftdiag.HasTerm) || scan.SetNumber(e, raftdiag.HasTerm, &e.Term, v)
+	case "log_term", "logterm":
+		return !may.Has(raftdiag.HasLogTerm) || scan.SetNumber(e, raftdiag.HasLogTerm, &e.LogTerm, v)
+	case "index":
+		return !may.Has(raftdiag.HasIndex) || scan.SetNumber(e, raftdiag.HasIndex, &e.Index, v)
+	case "commit", "committed":
+		switch {
+		case e.Kind == raftdiag.Ready:
+			return scan.SetNumber(e, raftdiag.HasCount, &e.Count, v)
+		case may.Has(raftdiag.HasCommit):
+			return scan.SetNumber(e, raftdiag.HasCommit, &e.Commit, v)
+		}
+	case "entries":
+		switch {
+		case may.Has(raftdiag.HasEntries):
+			return scan.SetNumber(e, raftdiag.HasEntries, &e.Entries, v)
+		case may.Has(raftdiag.HasUnstable):
+			return scan.SetNumber(e, raftdiag.HasUnstable, &e.Unstable, v)
+		}
+	case "unstable_entries", "unstable":
+		return !may.Has(raftdiag.HasUnstable) || scan.SetNumber(e, raftdiag.HasUnstable, &e.Unstable, v)
+	case "applied":
+		return !may.Has(raftdiag.HasApplied) || scan.SetNumber(e, raftdiag.HasApplied, &e.Applied, v)
+	case "last_index", "lastindex", "last":
+		return !may.Has(raftdiag.HasLast) || scan.SetNumber(e, raftdiag.HasLast, &e.Last, v)
+	case "first_index", "firstindex", "first":
+		return !may.Has(raftdiag.HasFirst) || scan.SetNumber(e, raftdiag.HasFirst, &e.First, v)
+	case "reject":
+		return !may.Has(raftdiag.HasReject) || scan.SetFlag(e, raftdiag.HasReject, &e.Reject, v)
+	case "reject_hint", "hint":
+		return !may.Has(raftdiag.HasHint) || scan.SetNumber(e, raftdiag.HasHint, &e.Hint, v)
+	case "snapshot", "snapshot_index":
+		if n, ok := ascii.ParseUint(v); ok && may.Has(raftdiag.HasSnapshot) {
+			e.Snapshot, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasSnapshot
+		}
+	case "raft_state", "role", "new_role", "state":
+		switch {
+		case may.Has(raftdiag.HasProgressState):
+			if s, ok := scan.ProgressState(v); ok {
+				e.State, e.Set = s, e.Set|raftdiag.HasProgressState
+			}
+		case may.Has(raftdiag.HasRole):
+			if r, ok := scan.Role(v); ok {
+				e.Role, e.Set = r, e.Set|raftdiag.HasRole
+			}
+		}
+	case "old_role":
+		if r, ok := scan.Role(v); ok && may.Has(raftdiag.HasOldRole) {
+			e.OldRole, e.Set = r, e.Set|raftdiag.HasOldRole
+		}
+	case "leader", "leader_id", "lead":
+		return !may.Has(raftdiag.HasLead) || scan.SetNumber(e, raftdiag.HasLead, &e.Lead, v)
+	case "vote":
+		return !may.Has(raftdiag.HasVote) || scan.SetNumber(e, raftdiag.HasVote, &e.Vote, v)
+	case "peer", "peer_id":
+		return !may.Has(raftdiag.HasPeer) || scan.SetNumber(e, raftdiag.HasPeer, &e.Peer, v)
+	case "matched", "match":
+		return !may.Has(raftdiag.HasMatch) || scan.SetNumber(e, raftdiag.HasMatch, &e.Match, v)
+	case "next_idx", "next", "next_index":
+		return !may.Has(raftdiag.HasNext) || scan.SetNumber(e, raftdiag.HasNext, &e.Next, v)
+	case "paused":
+		return !may.Has(raftdiag.HasPaused) || scan.SetFlag(e, raftdiag.HasPaused, &e.Paused, v)
+	case "recent_active":
+		return !may.Has(raftdiag.HasRecentActive) || scan.SetFlag(e, raftdiag.HasRecentActive, &e.RecentActive, v)
+	case "is_learner", "learner":
+		return !may.Has(raftdiag.HasLearner) || scan.SetFlag(e, raftdiag.HasLearner, &e.Learner, v)
+	case "pending_snapshot":
+		return !may.Has(raftdiag.HasPendingSnapshot) || scan.SetNumber(e, raftdiag.HasPendingSnapshot, &e.PendingSnapshot, v)
+	case "inflight", "inflights", "ins":
+		if n, ok := ascii.ParseUint(v); ok && may.Has(raftdiag.HasInflight) {
+			e.Inflight, e.Set = n, e.Set|raftdiag.HasInflight
+		}
+	case "immediate_msgs", "msgs", "messages":
+		return !may.Has(raftdiag.HasImmediate) || scan.SetNumber(e, raftdiag.HasImmediate, &e.Immediate, v)
+	case "persisted_msgs":
+		return !may.Has(raftdiag.HasPersisted) || scan.SetNumber(e, raftdiag.HasPersisted, &e.Persisted, v)
+	case "count", "total":
+		return !may.Has(raftdiag.HasCount) || scan.SetNumber(e, raftdiag.HasCount, &e.Count, v)
+	case "data_len", "data.len()", "len", "size":
+		return !may.Has(raftdiag.HasSize) || scan.SetNumber(e, raftdiag.HasSize, &e.Size, v)
+	case "soft_state":
+		scan.NestedState(v, e)
+	case "hard_state":
+		scan.NestedState(v, e)
+	case "topic":
+		x.topic = v
+	case "partition":
+		x.partition = v
+	case "group", "group_id":
+		x.group = v
+	case "node_id":
+		if n, ok := ascii.ParseUint(v); ok {
+			x.node = raftdiag.NodeID(n)
+		}
+	case "error", "err", "reason":
+		x.text = v
+	}
+	return true
+}
+
+// readReceiver reads the receiver: of a message, or the peer of a transport's line.
+func (p *Reader) readReceiver(e *raftdiag.Event, may raftdiag.Field, v []byte) bool {
+	n, ok := ascii.ParseUint(v)
+	if !ok {
+		return false
+	}
+	if may.Has(raftdiag.HasTo) {
+		e.To, e.Set = raftdiag.NodeID(n), e.Set|raftdiag.HasTo
+	}
+	if may.Has(raftdiag.HasPeer) {
+		e.Peer, e.Set = raftdiag.NodeID(n), e.Set|raftdiag.HasPeer
+	}
+	return true
+}
+
+// durationAt reads 123ms, 1.5s, 200µs.
+func durationAt(s []byte) (time.Duration, bool) {
+	n := 0
+	for n < len(s) && s[n] != ' ' && s[n] != ',' && s[n] != ')' && s[n] != ':' {
+		n++
+	}
+	if n == 0 || n > 24 || !ascii.IsDigit(s[0]) {
+		return 0, false
+	}
+	d, err := time.ParseDuration(string(s[:n]))
+	return d, err == nil
+}

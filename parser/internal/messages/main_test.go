@@ -1,0 +1,18 @@
+package messages
+
+import (
+	"testing"
+
+	"github.com/raftdiag/raftdiag/internal/draws"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/events"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+)
+
+func TestMain(m *testing.M) { draws.Main(m) }
+
+func newReader() *Reader {
+	c := item.NewContext()
+	envelopes := envelope.NewReader(c.Names, &c.Clock, func([]byte) bool { return false })
+	return NewReader(c, envelopes, events.NewReader(c, envelopes))
+}

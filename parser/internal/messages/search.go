@@ -1,0 +1,315 @@
+package messages
+
+import (
+	"bytes"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/events"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
+)
+
+// hasSyslogHead reports whether a line may begin with a head of syslog or journald.
+func hasSyslogHead(s []byte) bool {
+	switch c := s[0]; {
+	case len(s) < 8:
+		return false
+	case c == '<', ascii.IsDigit(c), c == '[' && (s[1] == ' ' || ascii.IsDigit(s[1])):
+		return true
+	case c >= 'A' && c <= 'W' && s[3] == ' ':
+		return stamp.ReadMonth(s) != 0 || stamp.IsWeekday(s[:3])
+	}
+	return false
+}
+
+// readLoopLine takes one prefix after another off the line until the words of a Ready loop or an
+// event come first.
+func (p *Reader) readLoopLine(s []byte, it *item.Item, depth int) item.Outcome {
+	logged := false // stamp or level of a logger was taken off
+	var head []byte // what is after the stamp
+	for round := 0; round < 16; round++ {
+		for len(s) > 0 && (s[0] == ' ' || s[0] == '\t' || s[0] == 0) {
+			s = s[1:]
+		}
+		if len(s) < 8 {
+			return item.NotRaft
+		}
+		c := s[0]
+		switch {
+		case ascii.IsDigit(c):
+			if t, n := p.Clock.Read(s); n > 0 {
+				it.Event.Time = t
+				s = s[n:]
+				logged, head = true, s
+				if n := len(p.before); n > 0 && len(s) > n && string(s[:n]) == string(p.before) {
+					if got := p.ReadLoopText(s[n:], it); got != item.NotRaft {
+						it.Envelope = envelope.Tracing
+						return got
+					}
+				}
+				continue
+			}
+			// grep -n before a line, and nothing else.
+			if n := envelope.ReadLineNumber(s); n > 0 {
+				s = s[n:]
+				continue
+			}
+		case c == '{':
+			return p.readObject(s, it, depth)
+		case c == 0x1b:
+			if depth > 4 {
+				return item.NotRaft
+			}
+			return p.readLoopLine(p.envelopes.WithoutColour(s, true), it, depth+1)
+		case c == '[':
+			switch {
+			case len(s) > 2 && ascii.IsDigit(s[1]) && envelope.ColourAt(s[1:]) > 0:
+				if depth > 4 {
+					return item.NotRaft
+				}
+				return p.readLoopLine(p.envelopes.WithoutColour(s, false), it, depth+1)
+			case ascii.IsDigit(s[1]):
+				if t, n := p.Clock.Read(s[1:]); n > 0 {
+					s = s[1+n:]
+					if ascii.HasPrefix(s, " +") || ascii.HasPrefix(s, " -") { // [2024/05/06 10:11:12.123 +08:00]
+						if offset, w := stamp.ReadOffset(s[1:]); w > 0 {
+							t, s = t-raftdiag.Stamp(offset), s[1+w:]
+						}
+					}
+					it.Event.Time = t
+					s = bytes.TrimLeft(s, "]")
+					logged = true
+					continue
+				}
+			default:
+				if n := p.envelopes.ReadBracketedPrefix(s, &it.Event.Writer, logged); n > 0 {
+					s = s[n:]
+					continue
+				}
+			}
+		case c == '"' || c == '`' || c == '\'' || c == '>' || c == '*' || c == '|' || c == '\\':
+			s = bytes.TrimRight(s[1:], "`\"\\")
+			continue
+		case c == '-' && s[1] == ' ':
+			s = s[2:]
+			continue
+		case c >= 0x80:
+			if ascii.HasPrefix(s, "\uFEFF") || ascii.HasPrefix(s, "•") || ascii.HasPrefix(s, "“") {
+				s = s[3:]
+				continue
+			}
+		case c == '=' && ascii.HasPrefix(s, "==> ") && ascii.HasSuffix(s, " <=="):
+			it.Role = item.FileHead
+			it.Event.Writer = p.Names.String(bytes.TrimSpace(s[4 : len(s)-4]))
+			return item.Raft
+		}
+		if got := p.ReadLoopText(s, it); got != item.NotRaft {
+			p.markLogged(it, logged)
+			return got
+		}
+		if c >= 'A' && c <= 'Z' {
+			if n := envelope.ReadLevel(s); n > 0 {
+				if len(bytes.TrimLeft(head, " \t\x00")) != len(s) {
+					head = nil // something else is between
+				}
+				return p.readAfterLevel(s[n:], it, depth, head)
+			}
+			if ascii.HasPrefix(s, "LOG: ") {
+				s = s[len("LOG: "):]
+				continue
+			}
+		}
+		if c == 't' && !logged {
+			if n := readTimeKey(s); n > 0 { // time=2024-05-06T10:11:12Z level=INFO msg="..."
+				s = s[n:]
+				continue
+			}
+		}
+		if logged {
+			if n := p.envelopes.ReadCollectorHead(s, &it.Event.Writer); n > 0 {
+				s = s[n:]
+				continue
+			}
+		}
+		if n := p.envelopes.ReadWriterPrefix(s, &it.Event.Writer, logged); n > 0 {
+			s = s[n:]
+			continue
+		}
+		return p.searchLoopText(s, it, logged, depth)
+	}
+	return item.NotRaft
+}
+
+func (p *Reader) markLogged(it *item.Item, logged bool) {
+	if it.Envelope == envelope.Bare && logged {
+		it.Envelope = envelope.Text
+	}
+}
+
+// readAfterLevel reads what tracing prints after the level: thread, spans, target and
+// the message, with colons between. head is all that
+// is after the stamp, nil where it holds more than that and the level.
+func (p *Reader) readAfterLevel(s []byte, it *item.Item, depth int, head []byte) item.Outcome {
+	for len(s) > 0 && (s[0] == ' ' || s[0] == '\t' || s[0] == ']') {
+		s = s[1:]
+	}
+	if ascii.HasPrefix(s, "ThreadId(") {
+		head = nil
+		if n, w := ascii.ReadUint(s[len("ThreadId("):]); w > 0 {
+			it.Thread = uint32(n)
+			s = bytes.TrimLeft(s[len("ThreadId(")+w:], ") ")
+		}
+	}
+	if len(s) > 0 && s[0] == '{' {
+		return p.readObject(s, it, depth)
+	}
+	if n := len(p.target); n > 0 && len(s) > n && string(s[:n]) == string(p.target) {
+		if got := p.ReadLoopText(s[n:], it); got != item.NotRaft {
+			it.Envelope = envelope.Tracing
+			if head != nil {
+				p.before = append(p.before[:0], head[:len(head)-len(s)+n]...)
+			}
+			return got
+		}
+		return p.searchLoopText(s, it, true, depth)
+	}
+	if got := p.ReadLoopText(s, it); got != item.NotRaft {
+		p.markLogged(it, true)
+		return got
+	}
+	return p.searchLoopText(s, it, true, depth)
+}
+
+// rememberTarget remembers a target (chronik_raft::replica: ), since most lines have the
+// same. No dialect's words begin like one.
+func (p *Reader) rememberTarget(s []byte) {
+	if len(s) < 64 && bytes.Contains(s, []byte("::")) && bytes.IndexByte(s, '(') < 0 && bytes.IndexByte(s, ' ') == len(s)-1 {
+		p.target = append(p.target[:0], s...)
+	}
+}
+
+// maxSearchBytes is how far into a line the words of a dialect may begin, unless
+// they are after one of the first colons.
+const maxSearchBytes = 4096
+
+// searchLoopText looks for the words of a dialect after each colon, and then after
+// each mark that may occur before a message.
+func (p *Reader) searchLoopText(s []byte, it *item.Item, logged bool, depth int) item.Outcome {
+	p.wordsAt = nil
+	got := p.seekLoopText(s, it, logged, depth)
+	p.sought = p.sought || got == item.Raft && (!logged || hasSyslogHead(s))
+	return got
+}
+
+func (p *Reader) seekLoopText(s []byte, it *item.Item, logged bool, depth int) item.Outcome {
+	rest := s
+	for tries := 0; tries < 12; tries++ {
+		i := bytes.IndexByte(rest, ':')
+		if i < 0 || i+1 >= len(rest) {
+			break
+		}
+		rest = rest[i+1:]
+		if rest[0] != ' ' {
+			continue
+		}
+		if it.Thread == 0 && i > 10 {
+			it.Thread = threadIn(s[:len(s)-len(rest)])
+		}
+		text := rest
+		for len(text) > 0 && text[0] == ' ' {
+			text = text[1:]
+		}
+		switch got := p.ReadLoopText(text, it); {
+		case got == item.Raft, got == item.Unreadable && logged:
+			p.wordsAt = text
+			if it.Envelope == envelope.Bare {
+				it.Envelope = envelope.Text
+				if logged {
+					it.Envelope = envelope.Tracing
+					p.rememberTarget(s[:len(s)-len(rest)+1])
+				}
+			}
+			return got
+		case got == item.Unreadable:
+			p.reset(it)
+		case ascii.HasPrefix(text, `"`) || ascii.HasPrefix(text, "`"):
+			if got := p.ReadLoopText(bytes.TrimRight(text[1:], "`\""), it); got == item.Raft {
+				p.markLogged(it, true)
+				return item.Raft
+			}
+			p.reset(it)
+		}
+	}
+	for i := 0; i+12 < len(s) && i < maxSearchBytes; i++ {
+		for !breaks[s[i]] && i+1 < len(s) {
+			i++
+		}
+		if i+12 >= len(s) || i >= maxSearchBytes {
+			break
+		}
+		for i+2 < len(s) && s[i+1] == ' ' {
+			i++
+		}
+		next := s[i+1]
+		if !envelope.OpensLoopText[next] {
+			if next == '{' && depth < 3 && (s[i] == ' ' || s[i] == '\t') && looksLikeEvent(s[i+1:]) {
+				return p.readObject(s[i+1:], it, depth+1)
+			}
+			continue
+		}
+		got := p.ReadLoopText(s[i+1:], it)
+		if got == item.Raft && it.Role != item.Groupless && it.Role != item.PanicPart {
+			p.wordsAt = s[i+1:]
+			p.markLogged(it, true)
+			return item.Raft
+		}
+		p.reset(it)
+	}
+	if events.MayBeText(s[:min(len(s), maxSearchBytes)]) {
+		if got := p.events.ReadText(s, it); got != item.NotRaft {
+			return got
+		}
+	}
+	if head := s[:min(len(s), maxSearchBytes)]; bytes.IndexByte(head, 'f') >= 0 && bytes.Contains(head, []byte("onf")) {
+		if got := p.readConfigChange(s, it); got == item.Raft {
+			p.markLogged(it, logged)
+			return item.Raft
+		}
+	}
+	return item.NotRaft
+}
+
+// reset takes back what a reader left of a text that was none of its own.
+func (p *Reader) reset(it *item.Item) {
+	e := &it.Event
+	*e = raftdiag.Event{Time: e.Time, Writer: e.Writer, Node: e.Node}
+	it.Role, it.Row = item.Plain, -1
+}
+
+// breaks are the bytes that may occur before a dialect's words.
+var breaks = [256]bool{' ': true, '\t': true, '"': true, '`': true, ']': true, '|': true}
+
+func looksLikeEvent(s []byte) bool {
+	return bytes.Contains(s, []byte(`"kind":"`)) || bytes.Contains(s, []byte(`"kind": "`)) || bytes.Contains(s, []byte(`"message":"`)) || bytes.Contains(s, []byte(`"msg":"`))
+}
+
+// readTimeKey reads the key before a stamp.
+func readTimeKey(s []byte) int {
+	for _, k := range [...]string{"time=", "ts=", "timestamp=", `time="`, `ts="`, `timestamp="`} {
+		if ascii.HasPrefix(s, k) && len(s) > len(k) && ascii.IsDigit(s[len(k)]) {
+			return len(k)
+		}
+	}
+	return 0
+}
+
+// threadIn finds ThreadId(2) in a logger's head.
+func threadIn(s []byte) uint32 {
+	if i := bytes.Index(s, []byte("ThreadId(")); i >= 0 {
+		n, _ := ascii.ReadUint(s[i+len("ThreadId("):])
+		return uint32(n)
+	}
+	return 0
+}

@@ -1,0 +1,161 @@
+package rules
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/template"
+	"github.com/raftdiag/raftdiag/systems"
+)
+
+// A familySet has a bit for each of some dialects.
+type familySet uint32
+
+func (s familySet) has(d dialect.ID) bool { return s>>d&1 != 0 }
+
+func familiesCalled(names []string) (s familySet) {
+	for _, name := range names {
+		if d, ok := familyCalled(name); ok {
+			s |= 1 << d
+		}
+	}
+	return s
+}
+
+// A systemMarker is a text, an envelope or a rule by which a log shows the system that wrote it.
+type systemMarker struct {
+	system   raftdiag.System
+	families familySet // the log must be mostly of one of these
+	text     string    // empty for the rules of the system's pack
+	env      envelope.Kind
+}
+
+// A detector tells which system wrote a log.
+type detector struct {
+	envelopes []systemMarker
+	markers   []systemMarker  // of those that a log has, the first one counts; those with a text come first
+	index     *template.Index // of their texts
+	assumed   [dialect.Count]raftdiag.System
+}
+
+// newDetector orders the markers as the list detection of systems/order.yaml does.
+func newDetector(entries []systems.Entry, order []string) *detector {
+	d := &detector{}
+	var byRules []systemMarker
+	for _, e := range entries {
+		families := familiesOf(&e, entries)
+		for _, text := range e.Detect {
+			d.markers = append(d.markers, systemMarker{system: e.Name, families: families, text: text})
+		}
+		if env := slices.Index(envelope.Names[:], e.Envelope); env > 0 {
+			d.envelopes = append(d.envelopes, systemMarker{system: e.Name, families: cmp.Or(familiesCalled(e.Writes), ^familySet(0)), env: envelope.Kind(env)})
+		}
+		if e.Name != "" && slices.ContainsFunc(e.Dialects, func(d systems.Dialect) bool { return d.Family == "" }) {
+			byRules = append(byRules, systemMarker{system: e.Name, families: families})
+		}
+		for _, name := range e.AssumedFor {
+			family, _ := familyCalled(name)
+			d.assumed[family] = cmp.Or(d.assumed[family], e.Name)
+		}
+	}
+	ranks := map[[2]string]int{}
+	for i, row := range order {
+		system, text, _ := strings.Cut(row, " ")
+		ranks[[2]string{system, text}] = i + 1
+	}
+	rank := func(m systemMarker) int {
+		return cmp.Or(ranks[[2]string{string(m.system), m.text}], ranks[[2]string{string(m.system), ""}])
+	}
+	for _, list := range [][]systemMarker{d.markers, d.envelopes} {
+		slices.SortStableFunc(list, func(a, b systemMarker) int { return cmp.Compare(rank(a), rank(b)) })
+	}
+	texts := make([]string, len(d.markers))
+	for i, m := range d.markers {
+		texts[i] = m.text
+	}
+	d.index, d.markers = template.NewIndex(texts), append(d.markers, byRules...)
+	return d
+}
+
+// familiesOf returns the families of the lines in a system's logs.
+func familiesOf(e *systems.Entry, all []systems.Entry) familySet {
+	families := familiesCalled(e.Writes)
+	if families != 0 {
+		return families
+	}
+	if i := slices.IndexFunc(all, func(base systems.Entry) bool { return e.Runs != "" && base.Name == e.Runs }); i >= 0 {
+		families = familiesOf(&all[i], nil)
+	}
+	for _, d := range e.Dialects {
+		families |= 1 << familyOf(&d)
+		if d.Family == "" { // the lines that its rules leave may be read by their words
+			families |= 1<<dialect.Freeform | 1<<dialect.ReadyLoop
+		}
+	}
+	return cmp.Or(families, ^familySet(0))
+}
+
+// markerOfRules is the number, from 1, of the marker that the lines of a system's rules prove; 0 if there is none.
+func (d *detector) markerOfRules(system raftdiag.System) uint16 {
+	return uint16(1 + slices.IndexFunc(d.markers, func(m systemMarker) bool { return m.system == system && m.text == "" }))
+}
+
+// NoteMarker notes that a rule has read a line of the block.
+func (p *Reader) NoteMarker(r *Rule) {
+	if n := r.Marker(); n >= 0 && !slices.Contains(p.Markers, n) {
+		p.Markers = append(p.Markers, n)
+	}
+}
+
+// Detect returns the system that wrote a log. formats counts its lines by dialect and envelope, markers
+// are the numbers of its markers in order, and statusSystem is that of the status outputs in it.
+func (s *PackSet) Detect(formats *[dialect.Count][envelope.Count]int64, markers []int32, statusSystem raftdiag.System) raftdiag.System {
+	best, most := dialect.None, int64(0)
+	var in [envelope.Count]int64
+	for d := range formats {
+		sum := int64(0)
+		for e, n := range formats[d] {
+			sum += n
+			in[e] += n
+		}
+		// The library's own lines can be more than those of the server around it.
+		if dialect.ID(d) == dialect.EtcdServer && sum > 0 && best == dialect.EtcdRaft {
+			best, most = dialect.EtcdServer, most+sum
+			continue
+		}
+		switch {
+		case sum == 0 || dialect.ID(d) == dialect.None || dialect.ID(d) == dialect.Custom || dialect.ID(d) == dialect.Status && best != dialect.None:
+		case best == dialect.None, best == dialect.ReadyLoop, sum > most: // any program's lines can read like those of a Ready loop
+			best, most = dialect.ID(d), sum
+		}
+	}
+	d := s.detector
+	if best == dialect.Status || best == dialect.None && statusSystem != raftdiag.UnknownSystem {
+		for _, n := range markers { // the paths in a typed command show the distribution
+			if m := &d.markers[n]; statusSystem == raftdiag.Etcd && m.system.Info().Runs == statusSystem {
+				return m.system
+			}
+		}
+		return statusSystem
+	}
+	for _, m := range d.envelopes { // whose library a program has does not matter, where its log has a form of its own
+		if best != dialect.None && in[m.env] >= most && m.families.has(best) {
+			return m.system
+		}
+	}
+	for _, n := range markers {
+		m := &d.markers[n]
+		if isPort := strings.HasPrefix(m.text, ":"); isPort && in[envelope.Hclog]+in[envelope.GoLog] == 0 {
+			continue
+		}
+		// In a source whose lines are of no dialect, such as the last words of a process, any marker tells.
+		if best == dialect.None || m.families.has(best) {
+			return m.system
+		}
+	}
+	return d.assumed[best]
+}

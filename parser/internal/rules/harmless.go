@@ -1,0 +1,84 @@
+package rules
+
+import (
+	"cmp"
+	"math"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/errclass"
+	"github.com/raftdiag/raftdiag/systems"
+)
+
+// A harmlessKind is a kind of line that looks alarming and is often harmless, with the pack that lists it.
+type harmlessKind struct {
+	*systems.HarmlessLine
+	pack raftdiag.System
+}
+
+var occasions = map[string]raftdiag.Occasion{"always": raftdiag.AnyTime, "passing": raftdiag.Passing, "rarely": raftdiag.Rarely}
+
+func newHarmlessKinds(entries []systems.Entry) (kinds []harmlessKind) {
+	for _, e := range entries {
+		for i := range e.Harmless {
+			kinds = append(kinds, harmlessKind{&e.Harmless[i], e.Name})
+		}
+	}
+	return kinds
+}
+
+// PrintedBy is the system that prints the line. It is unknown for the lines of a library, which many do.
+func (k harmlessKind) PrintedBy() raftdiag.System {
+	if k.System == "" && k.pack.IsLibrary() {
+		return raftdiag.UnknownSystem
+	}
+	return cmp.Or(raftdiag.System(k.System), k.pack)
+}
+
+// Occasion is when the line is harmless.
+func (k harmlessKind) Occasion() raftdiag.Occasion { return occasions[k.When] }
+
+// FindHarmless returns the kind that an item names in Harmless.
+func (s *PackSet) FindHarmless(n uint16) harmlessKind { return s.harmless[n-1] }
+
+// markHarmless gives each rule the first of its pack's kinds whose words its text holds.
+func markHarmless(set *ruleSet, pack raftdiag.System, kinds []harmlessKind) {
+	var texts []string
+	for n, k := range kinds {
+		if k.pack != pack {
+			continue
+		}
+		for i := len(texts); i < len(set.rules); i++ {
+			texts = append(texts, strings.ToLower(set.rules[i].Text))
+		}
+		words := strings.ToLower(k.Text)
+		for i, text := range texts {
+			if r := &set.rules[i]; r.harmless == 0 && strings.Contains(text, words) {
+				r.harmless = uint16(n + 1)
+			}
+		}
+	}
+}
+
+// markNoise makes a kind of each rule for noise that says why it is harmless, and returns all kinds.
+func markNoise(set *ruleSet, kinds []harmlessKind) []harmlessKind {
+	for i := range set.rules {
+		if r := &set.rules[i]; r.harmless == 0 && r.Note != "" && r.effect.sign == raftdiag.NoiseLine && len(kinds) < math.MaxUint16 {
+			line := &systems.HarmlessLine{Text: strings.Trim(r.t.Anchor, " :;,.=([\"'"), When: "always", Why: r.Note}
+			kinds = append(kinds, harmlessKind{line, set.pack})
+			r.harmless, r.isHarmlessByNote = uint16(len(kinds)), true
+		}
+	}
+	return kinds
+}
+
+// findHarmless returns the number of the kind of a line that the rule has read, or 0.
+func (r *Rule) findHarmless(e *raftdiag.Event) uint16 {
+	if r.isHarmlessByNote && (e.Symptom == nil || e.Symptom.Sign != raftdiag.NoiseLine || e.Symptom.Level < raftdiag.Warn) {
+		return 0
+	}
+	if e.Symptom != nil && errclass.For(e.Symptom.Trouble).IsLocal() { // a line is harmless only as a whole
+		return 0
+	}
+	return r.harmless
+}

@@ -1,0 +1,25 @@
+package rules
+
+import "strings"
+
+// splitBraftNodes parts a group from its node, and reads members.
+func splitBraftNodes(l *line) bool {
+	y := l.ev.Symptom
+	part := func(words []string) {
+		for i, w := range words {
+			if group, node, ok := strings.Cut(w, ":"); ok && strings.Count(w, ":") == 3 {
+				if l.ev.Group == "" {
+					l.ev.Group = group
+				}
+				words[i] = node
+			}
+		}
+	}
+	part(y.Self)
+	if other := l.get("other"); other != nil {
+		l.fill("peer", other)
+		part(y.Peer)
+	}
+	l.readAddressList(l.get("conf"))
+	return true
+}

@@ -1,0 +1,275 @@
+package rules
+
+import (
+	"bytes"
+	"strconv"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
+	"github.com/raftdiag/raftdiag/status"
+)
+
+// nameCockroachReplicas spells the ids of raft's own lines, which count within a range:
+// replica a of r12 is r12/10. That a replica starts says nothing of its
+// process.
+func nameCockroachReplicas(l *line) bool {
+	if l.Envelope != envelope.CockroachDB {
+		return true
+	}
+	s := l.ev.Symptom
+	rng, _ := ascii.ReadUint(bytes.TrimPrefix([]byte(l.ev.Group), []byte("r")))
+	if rng == 0 {
+		return true
+	}
+	for _, list := range [...][]string{s.Self, s.Peer} {
+		for i, w := range list {
+			if id, n := ascii.ReadHex([]byte(w)); n > 0 && n == len(w) {
+				list[i] = l.p.Names.String(envelope.ReplicaWord(rng, id))
+			}
+		}
+	}
+	if s.Sign == raftdiag.StartedUp {
+		s.Sign = raftdiag.NoiseLine
+		if l.ev.Has(raftdiag.HasConfig) {
+			s.Sign = raftdiag.Membership
+		}
+	}
+	return true
+}
+
+// convertReplicaEvent makes an event of another kind, of the replica that speaks.
+func convertReplicaEvent(kind raftdiag.Kind, keep raftdiag.Field) hook {
+	return func(l *line) bool {
+		if id, n := ascii.ReadHex(l.Record.Get("raft_id")); n > 0 && l.ev.Has(keep) {
+			l.ev.Node = raftdiag.NodeID(id)
+			stateAs(l.ev, kind, keep)
+		}
+		return true
+	}
+}
+
+// readCockroachState reads {Lead:1 RaftState:StateLeader} or {Term:7 Vote:1 Commit:43}.
+func readCockroachState(l *line) bool {
+	id, n := ascii.ReadHex(l.Record.Get("raft_id"))
+	if n == 0 {
+		return true
+	}
+	var e raftdiag.Event
+	scan.NestedState(l.get("state"), &e)
+	e.Set &= raftdiag.HasTerm | raftdiag.HasVote | raftdiag.HasCommit | raftdiag.HasLead | raftdiag.HasRole
+	if e.Set != 0 {
+		e.Kind, e.Time, e.Writer, e.Group, e.Node = raftdiag.State, l.ev.Time, l.ev.Writer, l.ev.Group, raftdiag.NodeID(id)
+		*l.ev = e
+	}
+	return true
+}
+
+// readCockroachReplica reads (n2,s2):2 out of the text.
+func readCockroachReplica(l *line) bool {
+	s := []byte(l.ev.Text)
+	at := bytes.Index(s, []byte("(n"))
+	if at < 0 {
+		return true
+	}
+	node, replica, n := replicaIn(s[at:])
+	if n == 0 {
+		return true
+	}
+	l.ev.Set &^= raftdiag.HasText
+	l.p.fill(l.ev, "peer=n", strconv.AppendUint(nil, node, 10))
+	if rng, _ := ascii.ReadUint(bytes.TrimPrefix([]byte(l.ev.Group), []byte("r"))); rng > 0 && replica > 0 {
+		l.p.fill(l.ev, "peer", envelope.ReplicaWord(rng, replica))
+	}
+	return true
+}
+
+// replicaIn reads (n2,s2):2 at the start of s.
+func replicaIn(s []byte) (node, replica uint64, n int) {
+	i := 2
+	node, w := ascii.ReadUint(s[i:])
+	if w == 0 || !ascii.HasPrefix(s[i+w:], ",s") {
+		return 0, 0, 0
+	}
+	i += w + 2
+	if _, w = ascii.ReadUint(s[i:]); w == 0 || !ascii.HasPrefix(s[i+w:], ")") {
+		return 0, 0, 0
+	}
+	i += w + 1
+	if ascii.HasPrefix(s[i:], ":") {
+		replica, w = ascii.ReadUint(s[i+1:])
+		i += 1 + w
+	}
+	return node, replica, i
+}
+
+// readUnavailableReplica reads why a replica serves nobody, and who is a member of
+// its range:
+//
+//	(n1,s1):1 unable to serve request to r12:/Table/5 [(n1,s1):1, (n2,s2):2, next=4, gen=8]: lost quorum (down: (n2,s2):2)
+func readUnavailableReplica(l *line) bool {
+	s := l.Msg
+	if at := bytes.Index(s, []byte(" request to r")); at >= 0 {
+		rest := s[at+len(" request to r"):]
+		if n, w := ascii.ReadUint(rest); w > 0 && l.ev.Group == "" {
+			l.ev.Group = l.p.Names.String(strconv.AppendUint([]byte{'r'}, n, 10))
+		}
+		if open := bytes.Index(rest, []byte("[(n")); open >= 0 {
+			for list := rest[open+1:]; ascii.HasPrefix(list, "(n") && len(l.ev.Symptom.Members) < 64; {
+				node, replica, n := replicaIn(list)
+				if n == 0 || replica == 0 {
+					break
+				}
+				list = list[n:]
+				l.ev.Symptom.Members = append(l.ev.Symptom.Members, raftdiag.Member{Words: []string{"n" + strconv.FormatUint(node, 10), l.ev.Group + "/" + strconv.FormatUint(replica, 10)},
+					Learner: ascii.HasPrefix(list, "LEARNER") || ascii.HasPrefix(list, "NON_VOTER")})
+				end := bytes.Index(list, []byte(", "))
+				if end < 0 {
+					break
+				}
+				list = list[end+2:]
+			}
+		}
+	}
+	if node, _, n := replicaBefore(s, " unable to serve"); n > 0 && len(l.ev.Symptom.Self) == 0 {
+		l.p.fill(l.ev, "self=n", strconv.AppendUint(nil, node, 10))
+	}
+	text := s
+	if at := bytes.Index(s, []byte("lost quorum")); at >= 0 {
+		l.ev.Symptom.Sign, text = raftdiag.QuorumLost, s[at:]
+		down := bytes.Index(text, []byte("(down: "))
+		if down >= 0 && bytes.Count(text[down:], []byte("):")) == 1 { // one node is down: it is the peer
+			if node, _, n := replicaIn(text[down+len("(down: "):]); n > 0 {
+				l.p.fill(l.ev, "peer=n", strconv.AppendUint(nil, node, 10))
+			}
+		}
+	} else if at := bytes.Index(s, []byte("have been waiting ")); at >= 0 {
+		text = s[at:]
+		word, _, _ := bytes.Cut(s[at+len("have been waiting "):], []byte(" "))
+		l.p.fill(l.ev, "dur", word)
+	}
+	if end := bytes.Index(text, []byte("; raft status: ")); end > 0 {
+		l.readRangeStatus(s, text[end+len("; raft status: "):])
+		text = text[:end]
+	}
+	l.ev.Set &^= raftdiag.HasText
+	l.p.SetText(l.ev, text)
+	l.ev.Symptom.Trouble = raftdiag.NoTrouble
+	return true
+}
+
+// readRangeStatus reads where the replica stood, which stands in the error as JSON, and which
+// replicas are down.
+func (l *line) readRangeStatus(s, text []byte) {
+	var down []string
+	if _, list, ok := bytes.Cut(s, []byte("(down: ")); ok {
+		for ascii.HasPrefix(list, "(n") {
+			node, _, n := replicaIn(list)
+			if n == 0 {
+				break
+			}
+			down = append(down, "n"+strconv.FormatUint(node, 10))
+			list = bytes.TrimPrefix(list[n:], []byte(","))
+		}
+	}
+	called := map[string]string{} // nodes by the numbers of their replicas
+	for _, m := range l.ev.Symptom.Members {
+		_, replica, _ := strings.Cut(m.Words[1], "/")
+		called[replica] = m.Words[0]
+	}
+	if e := status.Within(text, raftdiag.CockroachDB, called, down); e != nil {
+		e.Group, e.Time, e.Writer = l.ev.Group, l.ev.Time, l.ev.Writer
+		l.p.Extra = append(l.p.Extra, item.Item{Event: *e, Row: -1, Dialect: dialect.Status})
+	}
+}
+
+// replicaBefore reads the replica that stands before some words.
+func replicaBefore(s []byte, words string) (node, replica uint64, n int) {
+	end := bytes.Index(s, []byte(words))
+	if end < 0 {
+		return 0, 0, 0
+	}
+	if at := bytes.LastIndex(s[:end], []byte("(n")); at >= 0 {
+		return replicaIn(s[at:end])
+	}
+	return 0, 0, 0
+}
+
+// readBreakerPeer reads whom a breaker is for: rpc 10.0.0.1:26257->2 (old), or the
+// tags of its connection.
+func readBreakerPeer(l *line) bool {
+	before, _, _ := bytes.Cut(l.Msg, []byte(": tripped"))
+	before, _, _ = bytes.Cut(before, []byte(" tripped"))
+	before, _, _ = bytes.Cut(before, []byte(" event:"))
+	before, _, _ = bytes.Cut(before, []byte(": breaker"))
+	if at := bytes.LastIndex(before, []byte("->")); at >= 0 {
+		if n, ok := ascii.ParseUint(before[at+2:]); ok {
+			l.p.fill(l.ev, "peer=n", strconv.AppendUint(nil, n, 10))
+		} else {
+			l.p.fill(l.ev, "peer", before[at+2:])
+		}
+		return true
+	}
+	if v := l.Record.Get("rnode"); v != nil {
+		l.p.fill(l.ev, "peer=n", v)
+		l.p.fill(l.ev, "peer", l.Record.Get("raddr"))
+		return true
+	}
+	if at := bytes.Index(before, []byte("[n")); at >= 0 {
+		if n, w := ascii.ReadUint(before[at+2:]); w > 0 {
+			l.p.fill(l.ev, "peer=n", strconv.AppendUint(nil, n, 10))
+		}
+	}
+	return len(l.ev.Symptom.Peer) > 0
+}
+
+// readGRPCAddress reads whom grpc could not reach: {Addr: "10.0.0.2:26257", ...}
+// or {10.0.0.2:26257 <nil>}.
+func readGRPCAddress(l *line) bool {
+	for _, c := range l.captures {
+		if c.Name != "text" {
+			continue
+		}
+		word := bytes.TrimLeft(c.Value, "{")
+		if _, rest, ok := bytes.Cut(word, []byte(`Addr: "`)); ok {
+			word = rest
+		}
+		if end := bytes.IndexAny(word, `" ,}`); end >= 0 {
+			word = word[:end]
+		}
+		l.p.fill(l.ev, "peer", word)
+	}
+	l.ev.Set &^= raftdiag.HasText
+	l.p.SetText(l.ev, l.get("err"))
+	return true
+}
+
+// readDiskStall reads how long a write has not come back.
+func readDiskStall(l *line) bool { return readFirstDuration(l) && markFatalAsDeath(l) }
+
+// readFirstDuration takes the first duration of the text that is none of nothing.
+func readFirstDuration(l *line) bool {
+	words := bytes.Fields([]byte(l.ev.Text))
+	for i, w := range words {
+		w = bytes.Trim(w, "[](),;:")
+		if len(w) == 0 || !ascii.IsDigit(w[0]) {
+			continue
+		}
+		if whole, ok := bytes.CutSuffix(w, []byte("s")); ok && len(whole) > 0 && (ascii.IsDigit(whole[len(whole)-1]) || w[len(w)-2] == 'm' || bytes.HasSuffix(w, []byte("µs"))) {
+			if l.p.fill(l.ev, "dur", w) && l.ev.Duration > 0 {
+				return true
+			}
+			l.ev.Set &^= raftdiag.HasDuration
+			continue
+		}
+		if i+1 < len(words) && bytes.HasPrefix(words[i+1], []byte("second")) {
+			l.p.fill(l.ev, "dur", append(append([]byte(nil), w...), 's'))
+			return true
+		}
+	}
+	return true
+}

@@ -1,0 +1,125 @@
+package rules
+
+import (
+	"bytes"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
+)
+
+// readAddressList reads members by their addresses with commas between.
+func (l *line) readAddressList(s []byte) {
+	if len(s) == 0 {
+		return
+	}
+	l.fill("text", s)
+	for w := range bytes.SplitSeq(s, []byte(",")) {
+		w = bytes.Trim(w, " .<>[]")
+		if addr, learner := bytes.CutSuffix(w, []byte("/learner")); bytes.IndexByte(addr, ':') > 0 && bytes.IndexByte(addr, ' ') < 0 {
+			l.member(learner, addr)
+		}
+	}
+}
+
+// trimPeerPunctuation takes the colon or the full stop off the peer's address.
+func trimPeerPunctuation(l *line) bool {
+	peer := l.ev.Symptom.Peer
+	for i, w := range peer {
+		peer[i] = l.p.Names.String(bytes.TrimRight([]byte(w), ":."))
+	}
+	return true
+}
+
+// readDgraphReady reads for how long a step took, and whether the disk was at fault.
+func readDgraphReady(l *line) bool {
+	if disk := l.get("disk"); len(disk) > 0 {
+		l.ev.Symptom.Sign = raftdiag.DiskSlow
+		return l.fill("dur", disk)
+	}
+	slow, _, _ := bytes.Cut(l.get("slow"), []byte(". "))
+	return l.fill("dur", bytes.TrimRight(slow, ". "))
+}
+
+// isOfDqlite takes a failed assertion only if it is in a file of dqlite's Raft library.
+func isOfDqlite(l *line) bool {
+	return scan.BeginsWord([]string{"raft", "replication", "election", "recv", "uv_", "progress", "membership"}, l.get("file"))
+}
+
+// markFatalAsDeath makes a fatal line of one that is a warning at lower levels.
+func markFatalAsDeath(l *line) bool {
+	if l.Level == raftdiag.Fatal {
+		if l.ev.Symptom.What == "" {
+			l.ev.Symptom.What = l.ev.Symptom.Sign.String()
+		}
+		l.ev.Symptom.Sign = raftdiag.Died
+		l.ev.Set &^= raftdiag.HasText
+		l.p.SetText(l.ev, l.Msg)
+	}
+	return true
+}
+
+// dialed finds the address that a program could not connect to and the error behind
+// it, in Go's words: dial tcp 10.0.0.2:6222: connect: connection refused.
+func dialed(text []byte) (addr, err []byte) {
+	_, rest, _ := bytes.Cut(text, []byte("dial tcp "))
+	if from, to, ok := bytes.Cut(rest, []byte("->")); ok && bytes.IndexByte(from, ' ') < 0 {
+		rest = to
+	}
+	addr, err, ok := bytes.Cut(rest, []byte(": "))
+	if !ok || bytes.IndexByte(addr, ' ') >= 0 { // lookup: the name has no address
+		return nil, nil
+	}
+	return addr, err
+}
+
+// markNoise leaves nothing of a line but that it is known.
+func (l *line) markNoise() bool {
+	l.ev.Symptom.Sign = raftdiag.NoiseLine
+	return true
+}
+
+// convertEvent makes an event of another kind of what the rule read; only these fields
+// stay. Node is the one that speaks.
+func convertEvent(kind raftdiag.Kind, keep raftdiag.Field) hook {
+	return func(l *line) bool {
+		e := l.ev
+		if e.Set&keep == 0 {
+			return false
+		}
+		stateAs(e, kind, keep)
+		return true
+	}
+}
+
+// stateAs turns a symptom into an event of another kind.
+func stateAs(e *raftdiag.Event, kind raftdiag.Kind, keep raftdiag.Field) {
+	if self := e.Symptom.Self; e.Node == 0 && len(self) > 0 {
+		if n, ok := ascii.ParseUint([]byte(self[0])); ok {
+			e.Node = raftdiag.NodeID(n)
+		}
+	}
+	e.Kind, e.Symptom = kind, nil
+	e.Set &= keep
+}
+
+// isKilledServer reports whether the line is about a program that runs a Raft node.
+func isKilledServer(l *line) bool {
+	program, _, _ := strings.Cut(string(l.get("program")), "@")
+	switch strings.TrimSuffix(strings.TrimRight(program, "-0123456789"), "-server") {
+	case "etcd", "etcd-member", "consul", "nomad", "vault", "openbao", "nats", "k3s", "rke2", "tikv", "pd", "cockroach", "rabbitmq", "redpanda", "rqlited", "nacos",
+		"clickhouse-keeper", "ovn-ovsdb-server-nb", "ovn-ovsdb-server-sb":
+		return l.fill("what", []byte(program)) && l.fill("text", l.Msg)
+	}
+	return false
+}
+
+// readLastWords makes the event of a process's last line.
+func readLastWords(l *line) bool {
+	l.p.SetText(l.ev, l.Msg)
+	if t := scan.Trouble(l.Msg); t != raftdiag.UnclearTrouble {
+		l.ev.Symptom.Trouble = t
+	}
+	return true
+}

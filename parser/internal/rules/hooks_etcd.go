@@ -1,0 +1,321 @@
+package rules
+
+import (
+	"bytes"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
+)
+
+// readQuotedEtcdError keeps an answer that etcd gave a client. What etcd itself logs is another
+// dialect's.
+func readQuotedEtcdError(l *line) bool {
+	if ascii.HasPrefix(l.Msg, "etcd") || ascii.HasPrefix(l.Logger, "etcd") {
+		return false
+	}
+	if i := bytes.Index(l.Msg, []byte("etcdserver: ")); i >= 0 {
+		l.fill("text", l.Msg[i:])
+	}
+	return true
+}
+
+// readAPIServerError reads the errors that Kubernetes' API server gives a client of its own.
+func readAPIServerError(l *line) bool { return l.readEtcdAnswer(l.Record.Get("err")) }
+
+// readEtcdAnswer reads what an error says of etcd: no leader, no answer in time, or no
+// connection.
+func (l *line) readEtcdAnswer(err []byte) bool {
+	s := l.ev.Symptom
+	switch {
+	case bytes.Contains(err, []byte("etcdserver: no leader")):
+		s.Sign = raftdiag.NoLeaderKnown
+	case bytes.Contains(err, []byte("etcdserver: request timed out")), bytes.Contains(err, []byte("etcdserver: leader changed")):
+	case bytes.Contains(err, []byte("database space exceeded")):
+		s.Sign, s.Trouble = raftdiag.QuotaExceeded, raftdiag.DiskFull
+	case bytes.Contains(err, []byte("etcdserver: corrupt cluster")):
+		s.Sign, s.Trouble = raftdiag.StorageBroken, raftdiag.Corrupted
+	case l.readUnreachable(err):
+		s.Sign, s.Way, s.What = raftdiag.LinkDown, raftdiag.Outbound, raftdiag.ClientLink
+	default:
+		return false
+	}
+	return true
+}
+
+// readEtcdEndpoint reads which endpoint a client could not connect to, and why.
+func readEtcdEndpoint(l *line) bool { return l.readUnreachable(l.Msg) }
+
+func (l *line) readUnreachable(text []byte) bool {
+	addr, err := dialed(text)
+	s := l.ev.Symptom
+	s.Peer, s.Trouble = nil, scan.Trouble(err)
+	return len(addr) > 0 && l.fill("peer", addr) && s.Trouble != raftdiag.Cancelled && s.Trouble != raftdiag.Closed
+}
+
+// readEtcdStart reads an etcd that comes up: its name and the addresses by which
+// others know it, and the members that it is told of. One that comes up again
+// names none.
+func readEtcdStart(l *line) bool {
+	initialCluster(l, l.Record.Get("initial-cluster"))
+	return readEtcdOwnURLs(l)
+}
+
+// initialCluster reads infra0=http://10.0.0.1:2380,infra1=http://10.0.0.2:2380.
+// A name that stands twice has several addresses.
+func initialCluster(l *line, s []byte) {
+	type named struct {
+		name  string
+		words [][]byte
+	}
+	var all []named
+	for w := range bytes.SplitSeq(s, []byte(",")) {
+		name, url, ok := bytes.Cut(w, []byte("="))
+		if !ok || len(name) == 0 || !bytes.Contains(url, []byte("://")) {
+			continue
+		}
+		i := slices.IndexFunc(all, func(o named) bool { return o.name == string(name) })
+		if i < 0 {
+			if len(all) == mostMembers {
+				return
+			}
+			i = len(all)
+			all = append(all, named{string(name), [][]byte{name}})
+		}
+		all[i].words = append(all[i].words, url)
+	}
+	for _, m := range all {
+		l.member(false, m.words...)
+	}
+}
+
+// addWords adds the addresses of a list of URLs to words.
+func addWords(list []string, urls []byte) []string {
+	for _, w := range bytes.FieldsFunc(urls, func(r rune) bool { return r == ',' || r == '[' || r == ']' || r == '"' || r == ' ' }) {
+		if bytes.Contains(w, []byte("://")) {
+			list = append(list, string(scan.CleanWord(w)))
+		}
+	}
+	return list
+}
+
+// readEtcdOwnURLs takes the line's own peer URLs apart.
+func readEtcdOwnURLs(l *line) bool {
+	s := l.ev.Symptom
+	kept := s.Self[:0]
+	for _, w := range s.Self {
+		if !bytes.ContainsAny([]byte(w), `,"`) {
+			kept = append(kept, w)
+		}
+	}
+	s.Self = kept
+	for _, w := range addWords(nil, l.Record.Get("initial-advertise-peer-urls")) {
+		if !slices.Contains(s.Self, w) {
+			s.Self = append(s.Self, w)
+		}
+	}
+	return true
+}
+
+// readEtcdMember adds the addresses of the member of which a line speaks.
+func readEtcdMember(l *line) bool {
+	s := l.ev.Symptom
+	for _, f := range l.Fields {
+		if bytes.HasSuffix(f.Key, []byte("is-learner")) && string(f.Value) == "true" && s.What == "" {
+			s.What = "learner"
+		}
+		if bytes.HasSuffix(f.Key, []byte("peer-urls")) || bytes.HasSuffix(f.Key, []byte("remote-peer-urls")) {
+			for _, w := range addWords(nil, f.Value) {
+				if !slices.Contains(s.Peer, w) {
+					s.Peer = append(s.Peer, w)
+				}
+			}
+		}
+	}
+	if len(s.Peer) > 0 && len(s.Self) > 0 && s.Peer[0] == s.Self[0] { // it speaks of itself
+		s.Sign, s.Self, s.Peer = raftdiag.NamesItself, s.Peer, nil
+	}
+	return true
+}
+
+// splitURLs leaves one word of a list of addresses; the others are further words.
+func splitURLs(l *line) bool {
+	for _, list := range [...]*[]string{&l.ev.Symptom.Self, &l.ev.Symptom.Peer} {
+		var words []string
+		for _, w := range *list {
+			for _, one := range bytes.FieldsFunc([]byte(w), func(r rune) bool { return r == ',' || r == ' ' }) {
+				if c := string(scan.CleanWord(one)); c != "" && !slices.Contains(words, c) {
+					words = append(words, c)
+				}
+			}
+		}
+		*list = words
+	}
+	return true
+}
+
+// readEtcdRemoval reads the removal of another member, or of the one that speaks.
+func readEtcdRemoval(l *line) bool {
+	y := l.ev.Symptom
+	for _, w := range addWords(nil, l.Record.Get("removed-remote-peer-urls")) {
+		if !slices.Contains(y.Peer, w) {
+			y.Peer = append(y.Peer, w)
+		}
+	}
+	if len(y.Peer) > 0 && len(y.Self) > 0 && y.Peer[0] == y.Self[0] {
+		y.Sign, y.Self, y.Peer = raftdiag.SelfRemoved, y.Peer, nil
+	}
+	return true
+}
+
+// convertDecimalIDs is for the few lines that print ids as numbers.
+func convertDecimalIDs(l *line) bool {
+	y := l.ev.Symptom
+	for _, list := range [...][]string{y.Self, y.Peer} {
+		for i, w := range list {
+			if n, err := strconv.ParseUint(w, 10, 64); err == nil {
+				list[i] = strconv.FormatUint(n, 16)
+			}
+		}
+	}
+	if y.Sign == raftdiag.LeaderKnown && slices.Contains(y.Peer, "0") {
+		y.Sign, y.Peer = raftdiag.LeaderLost, nil
+	}
+	return true
+}
+
+// splitPeerIDs takes a list of ids apart: several are several members.
+func splitPeerIDs(l *line) bool {
+	y := l.ev.Symptom
+	if ids := bytes.FieldsFunc(l.Record.Get("peer-ids"), func(r rune) bool { return r == ',' || r == ' ' || r == '[' || r == ']' }); len(ids) > 1 {
+		y.Peer = nil
+		for _, id := range ids {
+			l.member(false, id)
+		}
+	}
+	l.quote()
+	return true
+}
+
+// trimMergedNote leaves out what capnslog adds to a line that stands for several alike.
+func trimMergedNote(l *line) bool {
+	if at := strings.Index(l.ev.Text, " [merged "); at >= 0 {
+		l.ev.Text = l.ev.Text[:at]
+	}
+	return true
+}
+
+// markFatalStorageAsDeath takes what storage says at fatal and panic for the process's end.
+func markFatalStorageAsDeath(l *line) bool {
+	if y := l.ev.Symptom; y.Sign == raftdiag.StorageBroken && l.Level == raftdiag.Fatal {
+		y.Sign = raftdiag.Died
+	}
+	return true
+}
+
+// readEtcdClockDrift tells a clock that differs from a way that is slow: a drift within
+// the round trip is none.
+func readEtcdClockDrift(l *line) bool {
+	if rtt, ok := scan.Duration(l.Record.Get("rtt")); ok && (rtt > l.ev.Duration || rtt > time.Second/2) {
+		l.ev.Symptom.Sign, l.ev.Duration = raftdiag.LinkSlow, rtt
+	}
+	return true
+}
+
+// readEtcdClusterIDs says which two clusters do not match.
+func readEtcdClusterIDs(l *line) bool {
+	theirs, ours := l.Record.Get("remote-peer-cluster-id"), l.Record.Get("local-member-cluster-id")
+	if len(theirs) > 0 && len(ours) > 0 && !bytes.Equal(theirs, ours) && len(l.Record.Get("error")) == 0 {
+		l.fill("text", slices.Concat([]byte("its cluster is "), theirs, []byte(", ours is "), ours))
+	}
+	return true
+}
+
+// readEtcdInitialCluster reads the members that a node is told of, in capnslog's text.
+func readEtcdInitialCluster(l *line) bool {
+	initialCluster(l, l.get("urls"))
+	return len(l.ev.Symptom.Members) > 0 || l.markNoise()
+}
+
+// etcdSteps are the steps of a traced request in which Raft works, or the
+// request waits for Raft.
+var etcdSteps = [...]string{"'process raft request'", "'agreement among raft nodes before linearized reading'", "'read index received'",
+	"'applied index is now lower than readState.Index'"}
+
+// readEtcdTrace leaves out a request that spent most of its time on the local
+// database.
+func readEtcdTrace(l *line) bool {
+	if l.ev.Symptom.What == "compact" {
+		return l.markNoise()
+	}
+	steps := l.Record.Get("steps")
+	if len(steps) < 3 {
+		return true
+	}
+	var raftTime, all time.Duration
+	for step := range bytes.SplitSeq(steps, []byte(`","`)) {
+		at := bytes.LastIndex(step, []byte("(duration: "))
+		if at < 0 {
+			continue
+		}
+		text, _, _ := bytes.Cut(step[at+len("(duration: "):], []byte(")"))
+		d, ok := scan.Duration(text)
+		if !ok {
+			continue
+		}
+		all += d
+		for _, name := range etcdSteps {
+			if bytes.Contains(step, []byte(name)) {
+				raftTime += d
+				break
+			}
+		}
+	}
+	if all > 0 && raftTime*2 < all {
+		return l.markNoise()
+	}
+	return true
+}
+
+// readEtcdOwnClient reads etcd's own client, as it stands in the same stream: what the
+// servers could not do counts, not that the client did not find one.
+func readEtcdOwnClient(l *line) bool { return l.readEtcdAnswer(l.Record.Get("error")) || l.markNoise() }
+
+// readEtcdHealth reads why etcd calls itself unhealthy. A list of checks names those
+// that pass as well:
+//
+//	[+]data_corruption ok
+//	[-]linearizable_read failed: etcdserver: no leader
+func readEtcdHealth(l *line) bool {
+	s := l.ev.Symptom
+	text := []byte(l.ev.Text)
+	if bytes.Contains(text, []byte("[-]")) {
+		var failed []byte
+		for check := range bytes.Lines(text) {
+			if !bytes.HasPrefix(check, []byte("[+]")) {
+				failed = append(failed, check...)
+			}
+		}
+		text = failed
+	}
+	s.Trouble = scan.Trouble(text)
+	text = bytes.ToLower(text)
+	switch {
+	case bytes.Contains(text, []byte("no leader")), bytes.Contains(text, []byte("no_leader")):
+		s.Sign, s.What = raftdiag.NoLeaderKnown, "health"
+	case bytes.Contains(text, []byte("nospace")):
+		s.Sign, s.What = raftdiag.QuotaExceeded, "health"
+	case s.Trouble == raftdiag.Corrupted:
+		s.Sign, s.What = raftdiag.StorageBroken, "health"
+	case s.Trouble == raftdiag.TimedOut:
+		s.Sign, s.What = raftdiag.RequestFailed, "health"
+	}
+	return true
+}
+
+// readEtcdError reads the error beside the message of a client.
+func readEtcdError(l *line) bool { return l.readEtcdAnswer(l.Record.Get("error")) }

@@ -1,0 +1,68 @@
+package rules
+
+import (
+	"strconv"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
+)
+
+// convertFabricPeer writes an id as the library does: Fabric's own are decimal.
+func convertFabricPeer(l *line) bool {
+	peer := l.ev.Symptom.Peer
+	for i, w := range peer {
+		n, err := strconv.ParseUint(w, 10, 64)
+		if err != nil {
+			return false
+		}
+		peer[i] = strconv.FormatUint(n, 16)
+	}
+	return true
+}
+
+// ignoreOwnAnswer leaves out what a node's own storage threads answer late.
+func ignoreOwnAnswer(l *line) bool {
+	if s := l.ev.Symptom; len(s.Peer) > 0 && len(s.Self) > 0 && s.Peer[0] == s.Self[0] {
+		s.Sign = raftdiag.NoiseLine
+	}
+	return true
+}
+
+// classifyLostEntries tells a log that ends too early from one that holds what it
+// should not.
+func classifyLostEntries(l *line) bool {
+	e := l.ev
+	want := e.Commit
+	if !e.Has(raftdiag.HasCommit) {
+		want = e.Index
+	}
+	if want <= e.Last {
+		e.Symptom.Trouble = raftdiag.Corrupted
+	}
+	l.quote()
+	return true
+}
+
+// classifyIndexBeyondEnd is classifyLostEntries for the index behind the last one that is asked for.
+func classifyIndexBeyondEnd(l *line) bool {
+	if l.ev.Index > 0 {
+		l.ev.Index--
+	}
+	return classifyLostEntries(l)
+}
+
+// classifyIndexBeyondUnstable is classifyIndexBeyondEnd where the log's end is given that way too.
+func classifyIndexBeyondUnstable(l *line) bool {
+	if l.ev.Last > 0 {
+		l.ev.Last--
+	}
+	return classifyIndexBeyondEnd(l)
+}
+
+// readEtcdConfig reads voters=(1 2)&&(1 3) learners=(4).
+func readEtcdConfig(l *line) bool {
+	self, _ := ascii.ReadHex(l.get("self"))
+	l.ev.Config, l.ev.Set = scan.EtcdVoters(l.get("text"), self), l.ev.Set|raftdiag.HasConfig
+	return true
+}

@@ -1,0 +1,114 @@
+package rules
+
+import (
+	"bytes"
+	"crypto/sha256"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
+)
+
+// natsID is the id by which Raft calls the server of a name: digits of the
+// name's hash, as the server makes them.
+func natsID(name []byte) [8]byte {
+	const digits = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
+	sum := sha256.Sum256(name)
+	var id [8]byte
+	for i := range id {
+		id[i] = digits[int(sum[i])%len(digits)]
+	}
+	return id
+}
+
+// nameNATSServers gives a server both words wherever its name stands.
+func nameNATSServers(l *line) bool {
+	for _, c := range l.captures {
+		to := ""
+		switch c.Name {
+		case "selfname":
+			to = "self"
+		case "name":
+			to = "peer"
+		default:
+			continue
+		}
+		name := scan.CleanWord(c.Value)
+		if i := bytes.IndexByte(name, '/'); i > 0 { // with its cluster's name
+			name = name[:i]
+		}
+		if len(name) == 0 {
+			continue
+		}
+		id := natsID(name)
+		l.fill(to, id[:])
+		l.fill(to, name)
+	}
+	if addr := l.get("addr"); isListener(addr) {
+		l.fill("peer", addr)
+	}
+	return true
+}
+
+// readNATSRouteError reads what the other end of a route complains of.
+func readNATSRouteError(l *line) bool {
+	y := l.ev.Symptom
+	text := bytes.ToLower(l.get("text"))
+	switch {
+	case bytes.Contains(text, []byte("cluster name")):
+		y.Trouble = raftdiag.ClusterMismatch
+	case bytes.Contains(text, []byte("authorization")), bytes.Contains(text, []byte("authentication")):
+		y.Trouble = raftdiag.PermissionDenied
+	case bytes.Contains(text, []byte("duplicate")):
+		y.Sign = raftdiag.IDConflict
+	default:
+		y.Trouble = scan.Trouble(text)
+	}
+	return true
+}
+
+// readDialledAddress reads the address that a server could not connect to.
+func readDialledAddress(l *line) bool {
+	if addr, _ := dialed(l.Msg); len(addr) > 0 {
+		l.fill("peer", addr)
+	} else if _, rest, ok := bytes.Cut(l.Msg, []byte(`lookup for host "`)); ok {
+		host, _, _ := bytes.Cut(rest, []byte(`"`))
+		l.fill("peer", host)
+	}
+	return true
+}
+
+// readNATSVote reads Go's print of a vote's request or response:
+//
+//	{term:9 lastTerm:8 lastIndex:120 candidate:aB3dE5gH reply:}
+//	{term:9 peer:jK7mN9pQ granted:true}
+func readNATSVote(l *line) bool {
+	y := l.ev.Symptom
+	granted := false
+	for _, w := range bytes.Fields(bytes.Trim(l.get("vote"), "&{}")) {
+		key, value, _ := bytes.Cut(w, []byte(":"))
+		switch string(key) {
+		case "term":
+			l.fill("term", value)
+		case "lastTerm":
+			l.fill("logterm", value)
+		case "lastIndex":
+			l.fill("index", value)
+		case "candidate", "peer":
+			if !bytes.Equal(value, l.Record.Self) {
+				l.fill("peer", value)
+			}
+		case "granted":
+			granted = ascii.HasPrefix(value, "true")
+		}
+	}
+	if !granted {
+		switch y.Sign {
+		case raftdiag.VoteGot:
+			y.Sign = raftdiag.VoteDenied
+		case raftdiag.VoteGranted:
+			y.Sign = raftdiag.VoteRefused
+		}
+	}
+	return true
+}

@@ -1,0 +1,127 @@
+package rules
+
+import (
+	"bytes"
+	"regexp"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/freeform"
+)
+
+// readOpenraftVote tells a vote from a refusal: the answer names the vote that the peer holds.
+func readOpenraftVote(l *line) bool {
+	if !strings.Contains(l.ev.Text, "-N"+string(l.get("vote"))+">") {
+		l.ev.Symptom.Sign = raftdiag.VoteDenied
+	}
+	return true
+}
+
+// openraftNode reads a node ID. openraft's may be 0.
+func openraftNode(text []byte) (raftdiag.NodeID, bool) {
+	n, ok := ascii.ParseUint(text)
+	return freeform.NodeID(n), ok
+}
+
+// openraftIndex reads the index of a log ID: T1-N2.5, 1.5 or None. Entry 0, the initial membership, counts as None,
+// so that reports show openraft's own indexes.
+func openraftIndex(id []byte) (raftdiag.Index, bool) {
+	n, ok := ascii.ParseUint(id[bytes.LastIndexByte(id, '.')+1:])
+	return raftdiag.Index(n), ok || string(id) == "None"
+}
+
+var openraftEntry = regexp.MustCompile(`[\[,]((?:T\d+-N\d+|\d+)\.\d+)(?::(?:blank|normal|membership)|[,\]])`)
+
+// lastOpenraftEntry returns the index of the last entry in the list that ends a message. A long list omits entries before it.
+func lastOpenraftEntry(l *line) (last raftdiag.Index, ok bool) {
+	_, list, _ := bytes.Cut(l.Msg, []byte("entries"))
+	all := openraftEntry.FindAllSubmatch(list, -1)
+	if len(all) == 0 || l.IsCut || !bytes.HasSuffix(list, []byte("]")) {
+		return 0, false
+	}
+	return openraftIndex(all[len(all)-1][1])
+}
+
+// readOpenraftAppend makes a message of an AppendEntries request. A sent one has its receiver in the span.
+func readOpenraftAppend(kind raftdiag.Kind) hook {
+	return func(l *line) bool {
+		e, receiver := l.ev, l.get("self")
+		if kind == raftdiag.Sent {
+			receiver = l.get("target")
+		}
+		from, hasFrom := openraftNode(l.get("leader"))
+		to, hasTo := openraftNode(receiver)
+		prev, hasPrev := openraftIndex(l.get("prev"))
+		commit, hasCommit := openraftIndex(l.get("committed"))
+		last, hasLast := lastOpenraftEntry(l)
+		if bytes.HasSuffix(l.Msg, []byte("entries=[]")) {
+			last, hasLast = prev, true
+		}
+		if !hasFrom || !hasTo || !hasPrev || !hasCommit || !hasLast || last < prev {
+			return true
+		}
+		stateAs(e, kind, raftdiag.HasTerm)
+		e.Set |= raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo | raftdiag.HasIndex | raftdiag.HasCommit | raftdiag.HasEntries
+		e.Type, e.From, e.To, e.Index, e.Commit, e.Entries = raftdiag.MsgApp, from, to, prev, commit, uint64(last-prev)
+		if e.Node = to; kind == raftdiag.Sent {
+			e.Node = from
+		}
+		return true
+	}
+}
+
+// readOpenraftSavedVote makes a role of a vote. A committed one, <T2-N1:Q>, names the leader.
+func readOpenraftSavedVote(l *line) bool {
+	e := l.ev
+	self, hasSelf := openraftNode(l.get("self"))
+	vote, hasVote := openraftNode(l.get("vote"))
+	if !hasSelf || !hasVote {
+		return true
+	}
+	isCommitted := string(l.get("committed")) == "Q"
+	stateAs(e, raftdiag.State, raftdiag.HasTerm)
+	if e.Node, e.Role, e.Set = self, raftdiag.Follower, e.Set|raftdiag.HasRole|raftdiag.HasLead; isCommitted {
+		e.Lead = vote
+	}
+	if vote == self && isCommitted {
+		e.Role = raftdiag.Leader
+	} else if vote == self {
+		e.Role = raftdiag.Candidate
+	}
+	return true
+}
+
+var (
+	openraftMembership = regexp.MustCompile(`membership:\{voters:\[\{(.*?)\}(?:,\{(.*?)\})?\], learners:\[(.*?)\]\}`)
+	openraftMember     = regexp.MustCompile(`(?:^|,)(\d+):`)
+)
+
+// readOpenraftEntries reads the entries that a node submits to its storage. A membership entry gives the
+// configuration, which takes effect at once. Other entries are proposals if the node is their leader.
+func readOpenraftEntries(l *line) bool {
+	e := l.ev
+	self, hasSelf := openraftNode(l.get("self"))
+	last, hasLast := lastOpenraftEntry(l)
+	if !hasSelf || !hasLast {
+		return true
+	}
+	if all := openraftMembership.FindAllSubmatch(l.Msg, -1); len(all) > 0 {
+		var lists [3][]raftdiag.NodeID
+		for i, text := range all[len(all)-1][1:] {
+			for _, m := range openraftMember.FindAllSubmatch(text, -1) {
+				id, _ := openraftNode(m[1])
+				lists[i] = append(lists[i], id)
+			}
+		}
+		stateAs(e, raftdiag.ConfigChanged, 0)
+		e.Node, e.Set, e.Config = self, raftdiag.HasConfig, &raftdiag.Config{Voters: lists[0], Learners: lists[2]}
+		if lists[1] != nil { // joint: the new voters come last
+			e.Config.Voters, e.Config.VotersOutgoing = lists[1], lists[0]
+		}
+	} else if leader, _ := openraftNode(l.get("leader")); leader == self && last > 0 {
+		stateAs(e, raftdiag.Proposed, raftdiag.HasTerm)
+		e.Node, e.Index, e.Set = self, last, e.Set|raftdiag.HasIndex
+	}
+	return true
+}

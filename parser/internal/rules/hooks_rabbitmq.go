@@ -1,0 +1,70 @@
+package rules
+
+import (
+	"bytes"
+)
+
+// readRaServers reads the servers in a line: the group from the one who speaks, the
+// node from the others.
+func readRaServers(l *line) bool {
+	for _, c := range l.captures {
+		switch c.Name {
+		case "server":
+			if bytes.Contains(c.Value, []byte("] <")) {
+				return false // a level and a process: the hole took the head of the line
+			}
+			if l.ev.Group == "" {
+				l.ev.Group = l.p.Names.String(raGroup(c.Value))
+			}
+		case "other":
+			l.fill("peer", raOther(c.Value))
+		}
+	}
+	return true
+}
+
+// raGroup is a queue's name, with its virtual host unless that is the first.
+// What else ra calls a server is the group as it is.
+//
+//	queue 'q1' in vhost '/'
+func raGroup(s []byte) []byte {
+	rest, ok := bytes.CutPrefix(s, []byte("queue '"))
+	if !ok {
+		if node := raOther(s); len(node) < len(s) { // {name,node}
+			name, _, _ := bytes.Cut(bytes.Trim(s, "{}"), []byte(","))
+			return bytes.Trim(name, "'")
+		}
+		return s
+	}
+	name, vhost, ok := bytes.Cut(rest, []byte("' in vhost '"))
+	if !ok {
+		return s
+	}
+	vhost = bytes.TrimSuffix(vhost, []byte("'"))
+	if string(vhost) == "/" {
+		return name
+	}
+	return append(append(bytes.Clone(vhost), '/'), name...)
+}
+
+// raOther is the node in {'%2F_q1',rabbit@host2} and 'rabbit@host2'.
+func raOther(s []byte) []byte {
+	s = bytes.TrimSpace(s)
+	if len(s) > 0 && s[0] == '{' {
+		if i := bytes.LastIndexByte(s, ','); i > 0 {
+			s = s[i+1:]
+		}
+	}
+	return bytes.Trim(s, "{}' ")
+}
+
+// readMnesiaPartition reads whom the database was parted from:
+// {inconsistent_database, running_partitioned_network, 'rabbit@host2'}.
+func readMnesiaPartition(l *line) bool {
+	text := l.get("text")
+	if !bytes.Contains(text, []byte("partitioned")) {
+		return false
+	}
+	l.fill("peer", raOther(text))
+	return true
+}

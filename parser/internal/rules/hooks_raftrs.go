@@ -1,0 +1,203 @@
+package rules
+
+import (
+	"bytes"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/scan"
+)
+
+// readMembersFrom reads a configuration out of a field.
+func readMembersFrom(key string) hook {
+	return func(l *line) bool {
+		if v := l.get(key); v != nil {
+			if c := scan.Config(v); c != nil {
+				l.ev.Config, l.ev.Set = c, l.ev.Set|raftdiag.HasConfig
+			}
+		}
+		return true
+	}
+}
+
+// nameRegionPeers spells the ids of a region's peers: they are numbers as stores'
+// are, and another sort.
+func nameRegionPeers(l *line) bool {
+	s := l.ev.Symptom
+	if !strings.HasPrefix(l.ev.Group, "region-") {
+		return true
+	}
+	if s.Sign == raftdiag.StartedUp { // peers come while their process runs
+		s.Sign = raftdiag.NoiseLine
+		if l.ev.Has(raftdiag.HasConfig) {
+			s.Sign = raftdiag.Membership
+		}
+	}
+	for _, list := range [...][]string{s.Self, s.Peer} {
+		for i, w := range list {
+			if w != "" && ascii.IsDigit(w[0]) {
+				list[i] = l.p.Names.String(append([]byte("tikv-peer-"), w...))
+			}
+		}
+	}
+	return true
+}
+
+// readRaftRsMessage makes a Sent of what raft-rs logs as it generates a message: the
+// sender's id and, but for votes, the term are filled in later and do not count.
+func readRaftRsMessage(l *line) bool {
+	text := l.get("msg")
+	if text == nil { // before 0.6 it stands behind a colon
+		i := bytes.Index(l.Msg, []byte(": "))
+		if i < 0 {
+			return true
+		}
+		text = l.Msg[i+2:]
+	}
+	e := l.ev
+	if len(e.Symptom.Self) == 0 || len(e.Symptom.Peer) == 0 {
+		return true
+	}
+	from, ok := ascii.ParseUint([]byte(e.Symptom.Self[0]))
+	to, ok2 := ascii.ParseUint([]byte(e.Symptom.Peer[0]))
+	if !ok || !ok2 {
+		return true
+	}
+	m := raftdiag.Event{Time: e.Time, Writer: e.Writer, Group: e.Group, Kind: raftdiag.Sent, Node: raftdiag.NodeID(from)}
+	if !eraftMessage(text, l.IsCut, &m) || m.Type == raftdiag.MsgHup || m.Type == raftdiag.MsgBeat {
+		return true
+	}
+	m.From, m.To = raftdiag.NodeID(from), raftdiag.NodeID(to)
+	m.Set |= raftdiag.HasFrom | raftdiag.HasTo
+	*e = m
+	return true
+}
+
+// eraftMessage reads a message of raft-rs in either rendering:
+//
+//	msg_type: MsgAppend to: 13 log_term: 6 index: 92 entries {term: 6 index: 93 data: "x"} commit: 92
+//	Message { msg_type: MsgAppend, to: 13, from: 0, term: 0, log_term: 6, index: 92, entries: [Entry { ... }], ... }
+//
+// The first leaves out what is zero.
+func eraftMessage(s []byte, cut bool, e *raftdiag.Event) bool {
+	debug := ascii.HasPrefix(s, "Message {")
+	if debug {
+		s = s[len("Message {"):]
+	}
+	entries, open := uint64(0), false
+	for len(s) > 0 {
+		s = bytes.TrimLeft(s, " ,")
+		n := 0
+		for n < len(s) && ascii.InIdentifier[s[n]] {
+			n++
+		}
+		if n == 0 {
+			break
+		}
+		key := s[:n]
+		s = bytes.TrimLeft(s[n:], ": ")
+		end := debugEnd(s)
+		value := s[:min(end, len(s))]
+		s = s[min(end, len(s)):]
+		open = end > len(value)
+		switch string(key) {
+		case "msg_type":
+			if len(value) == 0 {
+				break
+			}
+			if t, ok := scan.MessageType(value); ok {
+				e.Type, e.Set = t, e.Set|raftdiag.HasType
+			}
+		case "term":
+			if scan.SetNumber(e, raftdiag.HasTerm, &e.Term, value) && e.Term == 0 {
+				e.Set &^= raftdiag.HasTerm
+			}
+		case "log_term":
+			scan.SetNumber(e, raftdiag.HasLogTerm, &e.LogTerm, value)
+		case "index":
+			scan.SetNumber(e, raftdiag.HasIndex, &e.Index, value)
+		case "commit":
+			scan.SetNumber(e, raftdiag.HasCommit, &e.Commit, value)
+		case "reject":
+			e.Reject = string(value) == "true"
+		case "reject_hint":
+			scan.SetNumber(e, raftdiag.HasHint, &e.Hint, value)
+		case "entries":
+			if !debug {
+				entries++
+				break
+			}
+			entries = uint64(bytes.Count(value, []byte("Entry {")))
+		case "snapshot":
+			if at := bytes.Index(value, []byte("index: ")); at >= 0 {
+				if n, w := ascii.ReadUint(value[at+len("index: "):]); w > 0 {
+					e.Snapshot, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasSnapshot
+				}
+			}
+		}
+	}
+	if !e.Has(raftdiag.HasType) {
+		return false
+	}
+	if !cut && !open { // all of it is there: what is missing is zero
+		e.Set |= raftdiag.HasReject
+		switch e.Type {
+		case raftdiag.MsgApp:
+			e.Set |= raftdiag.HasIndex | raftdiag.HasLogTerm | raftdiag.HasCommit | raftdiag.HasEntries
+			e.Entries = entries
+		case raftdiag.MsgAppResp:
+			e.Set |= raftdiag.HasIndex | raftdiag.HasCommit
+		case raftdiag.MsgHeartbeat:
+			e.Set |= raftdiag.HasCommit
+		case raftdiag.MsgVote, raftdiag.MsgPreVote:
+			e.Set |= raftdiag.HasIndex | raftdiag.HasLogTerm
+		}
+	}
+	switch e.Type { // of the rest, zeros say nothing
+	case raftdiag.MsgApp, raftdiag.MsgAppResp, raftdiag.MsgVote, raftdiag.MsgPreVote:
+	default:
+		e.Set &^= raftdiag.HasIndex | raftdiag.HasLogTerm
+	}
+	if e.Type != raftdiag.MsgAppResp || !e.Reject {
+		e.Set &^= raftdiag.HasHint
+	}
+	return true
+}
+
+// debugEnd is where a value of a Debug or protobuf text ends, beyond the end
+// of s if its brackets or quotes are not closed.
+func debugEnd(s []byte) int {
+	depth, quoted := 0, false
+	for i := 0; i < len(s); i++ {
+		switch c := s[i]; {
+		case quoted:
+			if c == '\\' {
+				i++
+			} else if c == '"' {
+				quoted = false
+			}
+		case c == '"':
+			quoted = true
+		case c == '{' || c == '[' || c == '(':
+			depth++
+		case c == '}' || c == ']' || c == ')':
+			if depth == 0 {
+				return i
+			}
+			if depth--; depth == 0 {
+				return i + 1
+			}
+		case (c == ',' || c == ' ') && depth == 0:
+			// A Debug struct has its name before its brackets.
+			if c == ' ' && i+1 < len(s) && (s[i+1] == '{' || s[i+1] == '[') {
+				continue
+			}
+			return i
+		}
+	}
+	if depth > 0 || quoted {
+		return len(s) + 1
+	}
+	return len(s)
+}

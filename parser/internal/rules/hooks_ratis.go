@@ -1,0 +1,71 @@
+package rules
+
+import (
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
+
+// splitRatisMembers parts s1@group-1BB0->s2-GrpcLogAppender into node, group and
+// peer.
+func splitRatisMembers(l *line) bool {
+	s := l.ev.Symptom
+	for i, w := range s.Self {
+		node, rest, ok := strings.Cut(w, "@group-")
+		if !ok {
+			continue
+		}
+		s.Self[i] = node
+		group, peer, to := strings.Cut(rest, "->")
+		if !to {
+			group, _, _ = strings.Cut(group, "-")
+			group = strings.TrimRight(group, ":")
+		} else if peer = trimRatisClass(peer); peer != "" {
+			l.p.fill(l.ev, "peer", []byte(peer))
+		}
+		if l.ev.Group == "" {
+			l.ev.Group = "group-" + group
+		}
+	}
+	for i, w := range s.Peer {
+		if node, _, ok := strings.Cut(w, "@group-"); ok {
+			s.Peer[i] = node
+		}
+	}
+	return true
+}
+
+// trimRatisClass removes the class that follows a peer's id. The id may have hyphens of its own.
+//
+//	om-2-GrpcLogAppender-LogAppenderDaemon
+func trimRatisClass(peer string) string {
+	for _, class := range [...]string{"-GrpcLogAppender", "-LogAppender", "-AppendLog", "-InstallSnapshot"} {
+		peer, _, _ = strings.Cut(peer, class)
+	}
+	return peer
+}
+
+// readRatisVote reads what a member replied to a candidate: s2<-s1#0:FAIL-t5.
+func readRatisVote(l *line) bool {
+	text := l.ev.Text
+	l.ev.Set &^= raftdiag.HasText
+	candidate, rest, ok := strings.Cut(text, "<-")
+	_, how, ok2 := strings.Cut(rest, "#")
+	if !ok || !ok2 || candidate == "" {
+		return true
+	}
+	l.p.fill(l.ev, "peer", []byte(candidate))
+	switch {
+	case strings.Contains(how, ":OK-"):
+		l.ev.Symptom.Sign = raftdiag.VoteGranted
+	case strings.Contains(how, ":FAIL-"):
+		l.ev.Symptom.Sign = raftdiag.VoteRefused
+	}
+	if _, term, ok := strings.Cut(how, "-t"); ok {
+		if _, n := ascii.ReadUint([]byte(term)); n > 0 {
+			l.p.fill(l.ev, "term", []byte(term[:n]))
+		}
+	}
+	return true
+}

@@ -1,0 +1,216 @@
+package rules
+
+import (
+	"bytes"
+	"math"
+	"slices"
+	"sync"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/template"
+)
+
+// A ruleIndex finds the rule for a line.
+type ruleIndex struct {
+	rules      []*Rule
+	index      func() *template.Index // of their anchors
+	digitTexts func() []DigitText
+	of         [numHeads]func() *selection
+}
+
+// A selection is the rules that the records of one head can have.
+type selection struct {
+	*template.Candidates
+	rests []*Rule
+	exits func() *exitRules
+}
+
+// A headKind is the server that a record's head names.
+type headKind uint8
+
+const (
+	anyHead headKind = iota
+	natsHead
+	etcdHead
+	consulHead
+	numHeads
+)
+
+// headDialects are the dialects that the servers print.
+var headDialects = [numHeads][]dialect.ID{natsHead: {dialect.NATS}, etcdHead: {dialect.EtcdServer, dialect.EtcdRaft}, consulHead: {dialect.HashicorpRaft}}
+
+func headOf(r *envelope.Record) headKind {
+	switch {
+	case r.Envelope == envelope.NATS && string(r.Logger) != "raft": // else of NATS Streaming
+		return natsHead
+	case r.IsOfSystem && r.Envelope == envelope.JSON:
+		return etcdHead
+	case r.IsOfSystem && r.Envelope == envelope.Hclog, r.IsConsulRaft():
+		return consulHead
+	}
+	return anyHead
+}
+
+// selected returns the rules for records of a head.
+func (x *ruleIndex) selected(h headKind, rests []*Rule) *selection {
+	takes := func(r *Rule) bool {
+		return h == anyHead || r.of.isForAllHeads || slices.Contains(headDialects[h], r.of.dialect)
+	}
+	templates := make([]*template.Template, len(x.rules))
+	for i, r := range x.rules {
+		if takes(r) {
+			templates[i] = r.t
+		}
+	}
+	return &selection{template.NewCandidates(templates), slices.DeleteFunc(slices.Clone(rests), func(r *Rule) bool { return !takes(r) }),
+		sync.OnceValue(func() *exitRules { return newExitRules(x.rules, takes) })}
+}
+
+func newRuleIndex(sets []*ruleSet) *ruleIndex {
+	var rules, rests []*Rule
+	for _, set := range sets {
+		for i := range set.rules {
+			rules = append(rules, &set.rules[i])
+		}
+		if set.otherwise != nil {
+			rests = append(rests, set.otherwise)
+		}
+	}
+	x := &ruleIndex{rules: make([]*Rule, 0, len(rules))}
+	// Those of a system that knows its own records first, and heavier templates:
+	// they say more.
+	order := make([]uint64, len(rules))
+	for i, r := range rules {
+		order[i] = uint64(1<<30-r.t.Weight)<<32 | uint64(i)
+		if len(r.of.Applies) == 0 {
+			order[i] |= 1 << 63
+		}
+	}
+	slices.Sort(order)
+	for _, k := range order {
+		x.rules = append(x.rules, rules[uint32(k)])
+	}
+	x.index = sync.OnceValue(func() *template.Index {
+		texts := make([]string, len(x.rules))
+		for i, r := range x.rules {
+			texts[i] = r.t.Anchor
+		}
+		return template.NewIndex(texts)
+	})
+	x.digitTexts = sync.OnceValue(func() []DigitText { return x.findDigitTexts(rests) })
+	for h := range numHeads {
+		x.of[h] = sync.OnceValue(func() *selection { return x.selected(h, rests) })
+	}
+	return x
+}
+
+// mostlyText is how much text a rule must have to hold for a line whose logger is not
+// known, if its system is known by its logger.
+const mostlyText = 16
+
+// sentenceText is the same for a message that was copied without the head of its line.
+const sentenceText = 40
+
+// mostSearched is how much of a message is searched for a rule's text.
+const mostSearched = 4096
+
+// read finds what the record is a sign of.
+func (x *ruleIndex) read(p *Reader, rec *envelope.Record, e *raftdiag.Event) *Rule {
+	some := x.of[headOf(rec)]()
+	p.found = some.Find(rec.Msg[:min(len(rec.Msg), mostSearched)], p.found)
+	if r := x.fitting(p, rec, e, math.MaxInt); r != nil {
+		return r
+	}
+	if headless := rec.Envelope == envelope.Bare || rec.Envelope == envelope.Text; rec.IsHeadless || headless && len(rec.Logger) == 0 {
+		least := sentenceText
+		if rec.IsHeadless {
+			least = mostlyText
+		}
+		if r := x.fitting(p, rec, e, least); r != nil {
+			return r
+		}
+	}
+	if mayBeLastLine(rec) {
+		if r := x.fitRespelled(p, rec, e, some.exits()); r != nil {
+			return r
+		}
+	}
+	for _, r := range some.rests {
+		if (r.applies == nil || r.applies.holds(p.lineOf(rec, nil, nil))) && r.of.appliesTo(p, rec) && r.apply(p.lineOf(rec, e, nil)) {
+			return r
+		}
+	}
+	return x.fitTruncated(p, rec, e)
+}
+
+// fitting finds the first of the rules whose anchors were found that fits. For a rule with
+// at least that much text, a system that is known by its logger need not show it.
+func (x *ruleIndex) fitting(p *Reader, rec *envelope.Record, e *raftdiag.Event, least int) *Rule {
+	for _, n := range p.found {
+		r := x.rules[n]
+		if r.t.Weight < least && !r.of.appliesTo(p, rec) {
+			continue
+		}
+		if !r.hasFields(rec) {
+			p.HasFitted = true // with another value it might
+			continue
+		}
+		if logger := r.logger(); logger != "" && len(rec.Logger)+len(rec.Caller) > 0 && !bytes.Contains(rec.Logger, ascii.Bytes(logger)) && !rec.MayBeOfFile(logger) {
+			continue
+		}
+		captures, ok := r.t.Fit(rec.Msg, p.captures[:0])
+		p.captures = captures[:0]
+		if !ok {
+			continue
+		}
+		if p.HasFitted = true; r.apply(p.lineOf(rec, e, captures)) {
+			return r
+		}
+	}
+	return nil
+}
+
+// truncated returns msg without the mark with which a pager ends a line that it cut, and
+// whether there is one.
+func truncated(msg []byte) ([]byte, bool) {
+	if rest, ok := bytes.CutSuffix(msg, []byte(">")); ok {
+		return rest, bytes.IndexByte(rest, '<') < 0
+	}
+	return bytes.CutSuffix(msg, []byte("…"))
+}
+
+// endsInBrackets reports whether a message ends before its last bracket is closed, as one does
+// that was copied from a narrow window.
+func endsInBrackets(msg []byte) bool {
+	return bytes.LastIndexByte(msg, '(') > bytes.LastIndexByte(msg, ')')
+}
+
+// fitTruncated reads a message that was cut within the text of its rule. All rules that
+// begin like it must mean the same, and none may need the rest of the line.
+func (x *ruleIndex) fitTruncated(p *Reader, rec *envelope.Record, e *raftdiag.Event) *Rule {
+	msg, marked := truncated(rec.Msg)
+	if !marked && !p.IsCutInText && (rec.Level < raftdiag.Warn || !endsInBrackets(msg)) {
+		return nil
+	}
+	var found *Rule
+	var captures []template.Capture
+	for _, r := range x.rules {
+		c, text, ok := r.t.FitBeginning(msg)
+		if !ok || text < mostlyText || !r.of.appliesTo(p, rec) {
+			continue
+		}
+		if r.needsWholeLine() || found != nil && !r.meansSameAs(found) {
+			return nil
+		}
+		if found == nil {
+			found, captures = r, c
+		}
+	}
+	if found == nil || !found.apply(&line{rec, p, e, captures}) {
+		return nil
+	}
+	return found
+}

@@ -1,0 +1,98 @@
+package rules
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/builtin"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/systems"
+)
+
+// A PackSet is all packs that are in force: the built-in ones, with those of the user beside
+// them or in their place. A user's pack works as it would if it were built in.
+type PackSet struct {
+	Entries  []systems.Entry
+	harmless []harmlessKind // complete once rules has been called
+	detector *detector
+	rules    func() *ruleIndex // made when the first line needs it
+}
+
+// BuiltinPacks returns the packs that are compiled in.
+var BuiltinPacks = sync.OnceValue(func() *PackSet { return newPackSet(builtin.Table.Entries) })
+
+func newPackSet(entries []systems.Entry) *PackSet {
+	s := &PackSet{Entries: entries, harmless: newHarmlessKinds(entries), detector: newDetector(entries, builtin.Table.Order.Detection)}
+	s.rules = sync.OnceValue(func() *ruleIndex { return newRuleIndex(s.compile()) })
+	return s
+}
+
+// A packDialect is a dialect and the pack that holds it.
+type packDialect struct {
+	*systems.Dialect
+	Pack raftdiag.System
+}
+
+// Dialects lists the dialects as systems/order.yaml does. Those that it does not name come first.
+func (s *PackSet) Dialects() (list []packDialect) {
+	for _, e := range s.Entries {
+		for i := range e.Dialects {
+			list = append(list, packDialect{&e.Dialects[i], e.Name})
+		}
+	}
+	order := builtin.Table.Order.Dialects
+	slices.SortStableFunc(list, func(a, b packDialect) int {
+		return cmp.Compare(slices.Index(order, a.Name), slices.Index(order, b.Name))
+	})
+	return list
+}
+
+func (s *PackSet) compile() (sets []*ruleSet) {
+	for _, d := range s.Dialects() {
+		set := newRuleSet(d.Dialect, familyOf(d.Dialect))
+		set.pack = d.Pack
+		if d.Family == "" {
+			set.marker, set.isForAllHeads = s.detector.markerOfRules(d.Pack), true
+		}
+		markHarmless(set, d.Pack, s.harmless)
+		sets = append(sets, set)
+	}
+	for _, set := range sets {
+		s.harmless = markNoise(set, s.harmless)
+	}
+	return sets
+}
+
+// familyOf is the format under which a dialect's lines are counted.
+func familyOf(d *systems.Dialect) dialect.ID {
+	if family, ok := familyCalled(d.Family); ok {
+		return family
+	}
+	return dialect.OtherRaft
+}
+
+func familyCalled(name string) (dialect.ID, bool) {
+	i := slices.Index(dialect.Names[:], name)
+	return dialect.ID(max(i, 0)), i >= 0 && name != ""
+}
+
+// BuiltinDialect finds a built-in dialect by its name, in any case.
+func BuiltinDialect(name string) (packDialect, bool) {
+	for _, d := range BuiltinPacks().Dialects() {
+		if strings.EqualFold(d.Name, name) {
+			return d, true
+		}
+	}
+	return packDialect{}, false
+}
+
+// BuiltinNames are the names of the built-in dialects.
+func BuiltinNames() (names []string) {
+	for _, d := range BuiltinPacks().Dialects() {
+		names = append(names, d.Name)
+	}
+	return names
+}

@@ -1,0 +1,223 @@
+package rules
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/template"
+	"github.com/raftdiag/raftdiag/systems"
+)
+
+// A ruleSet is a dialect of a pack or of a format file, ready for use.
+type ruleSet struct {
+	*systems.Dialect
+	pack         raftdiag.System // empty for a format file
+	dialect      dialect.ID
+	envelopes    uint64       // a bit for each envelope to which it applies whatever the line says
+	otherApplies alternatives // its other conditions
+	hook         hook
+	finish       hook
+	rules        []Rule
+	otherwise    *Rule
+	// marker is the number, from 1, of the systemMarker that its lines prove; 0 for none.
+	marker uint16
+	// isForAllHeads says that its rules are also tried on lines that begin as those of a known server.
+	isForAllHeads bool
+}
+
+// A Rule is one sort of line.
+//
+// The holes of its template are named by what they hold:
+//
+//	self, self2          words for the node that speaks
+//	peer, peer2, peer3   words for the other node
+//	term index commit last applied logterm count   numbers
+//	dur                  a duration, in any spelling
+//	ms                   a duration in milliseconds, without a unit
+//	err                  an error: its text, and its class as trouble
+//	text what group      as in the event
+//	role type            a role, a message type
+//	voters               a list of ids, for Config, where they are numbers
+//	election heartbeat   the node's election timeout and heartbeat interval
+//	version              the release of the program
+//
+// A word for a node, a group or a text may get a prefix: {peer=n:int} makes n3 of 3.
+// See facts.go for the holes of rules with a kind.
+type Rule struct {
+	*systems.Rule
+	of       *ruleSet
+	t        *template.Template // nil for a dialect's otherwise
+	kind     raftdiag.Kind
+	effect   effect
+	applies  alternatives
+	read     []test
+	cases    []ruleCase
+	mayKey   keyFilter // of its keys and its dialect's
+	harmless uint16    // the number, from 1, of its harmlessKind; 0 for none
+
+	isHarmlessByNote bool // only its warnings that stay noise are of that kind
+}
+
+// An effect is a systems.Effect with its names looked up. Zero values change nothing.
+type effect struct {
+	*systems.Effect
+	sign    raftdiag.Sign
+	trouble raftdiag.Trouble
+	way     raftdiag.Way
+	role    raftdiag.Role
+	hook    hook
+}
+
+// A ruleCase is a systems.Case, ready for use.
+type ruleCase struct {
+	*systems.Case
+	tests  condition
+	effect effect
+}
+
+// newRuleSet compiles a dialect that has passed checkDialect.
+func newRuleSet(d *systems.Dialect, family dialect.ID) *ruleSet {
+	set := &ruleSet{Dialect: d, dialect: family, hook: hooks[d.Hook], finish: hooks[d.Finish], rules: make([]Rule, len(d.Rules))}
+	set.envelopes, set.otherApplies = splitEnvelopes(newAlternatives(d.Applies))
+	var keys keyFilter
+	keys.add(d.Keys)
+	for i := range d.Rules {
+		set.rules[i] = newRule(&d.Rules[i], set, keys)
+	}
+	if d.Otherwise != nil {
+		otherwise := newRule(d.Otherwise, set, keys)
+		set.otherwise = &otherwise
+	}
+	return set
+}
+
+func newRule(spec *systems.Rule, set *ruleSet, keys keyFilter) Rule {
+	r := Rule{Rule: spec, of: set, effect: newEffect(&spec.Effect), applies: newAlternatives(spec.Applies), mayKey: keys}
+	r.mayKey.add(spec.Keys)
+	if spec.Text != "" {
+		r.t = template.MustParse(spec.Text)
+		for _, w := range spec.When {
+			r.t.Weight += len(w.Value)
+		}
+	}
+	if statesFact(spec) {
+		r.kind, _ = raftdiag.KindByName(spec.Kind)
+	}
+	for _, c := range spec.Read {
+		r.read = append(r.read, newCondition(c)...)
+	}
+	for i := range spec.Cases {
+		c := &spec.Cases[i]
+		r.cases = append(r.cases, ruleCase{c, newCondition(c.If), newEffect(&c.Effect)})
+	}
+	return r
+}
+
+// statesFact reports whether a rule gives an event of another kind than a symptom.
+func statesFact(r *systems.Rule) bool { return r.Kind != "" && r.Kind != raftdiag.SymptomSeen.String() }
+
+var waysByName = map[string]raftdiag.Way{raftdiag.Inbound.String(): raftdiag.Inbound, raftdiag.Outbound.String(): raftdiag.Outbound}
+
+func newEffect(spec *systems.Effect) effect {
+	e := effect{Effect: spec, way: waysByName[spec.Way], hook: hooks[spec.Hook]}
+	if spec.Sign != "" {
+		e.sign, _ = raftdiag.SignByName(spec.Sign)
+	}
+	e.trouble, _ = raftdiag.TroubleByName(spec.Trouble)
+	if spec.Role != "" {
+		e.role, _ = anyRole([]byte(spec.Role))
+	}
+	return e
+}
+
+// splitEnvelopes turns the conditions that name only envelopes into bits, since they are tested for most
+// lines. Without any condition, all bits are set.
+func splitEnvelopes(all alternatives) (envelopes uint64, others alternatives) {
+	if all == nil {
+		return math.MaxUint64, nil
+	}
+	for _, c := range all {
+		if len(c) == 1 && c[0].subject == subjects["envelope"] {
+			envelopes |= c[0].members
+		} else {
+			others = append(others, c)
+		}
+	}
+	return envelopes, others
+}
+
+// appliesTo reports whether a record can be of this dialect at all, by its logger, fields or envelope.
+func (s *ruleSet) appliesTo(p *Reader, rec *envelope.Record) bool {
+	return s.envelopes>>rec.Envelope&1 != 0 || s.otherApplies != nil && s.otherApplies.holds(p.lineOf(rec, nil, nil))
+}
+
+// Pack is the pack that holds the rule; empty for a format file.
+func (r *Rule) Pack() raftdiag.System { return r.of.pack }
+
+// Dialect is the dialect that holds the rule.
+func (r *Rule) Dialect() *systems.Dialect { return r.of.Dialect }
+
+// Family is the dialect under which the rule's lines are counted.
+func (r *Rule) Family() dialect.ID { return r.of.dialect }
+
+// Marker is the number of the marker that the rule's lines prove, or -1.
+func (r *Rule) Marker() int32 { return int32(r.of.marker) - 1 }
+
+// StatesFact reports whether the rule gives an event of another kind than a symptom.
+func (r *Rule) StatesFact() bool { return r.kind != raftdiag.NoKind }
+
+// logger is the text that the name of a record's logger must hold.
+func (r *Rule) logger() string { return cmp.Or(r.Logger, r.of.Logger) }
+
+// needsWholeLine reports whether what the rule makes of a line may depend on the line's end.
+func (r *Rule) needsWholeLine() bool {
+	return len(r.applies)+len(r.read)+len(r.cases)+len(r.When) > 0 || r.Quote || r.effect.hook != nil || r.kind != raftdiag.NoKind
+}
+
+// meansSameAs reports whether two rules give the same event, apart from their holes.
+func (r *Rule) meansSameAs(other *Rule) bool {
+	return r.effect.sign == other.effect.sign && r.effect.role == other.effect.role && r.effect.trouble == other.effect.trouble &&
+		slices.EqualFunc(r.Set, other.Set, func(a, b systems.Pair[string]) bool { return a.Key == b.Key && a.Value == b.Value })
+}
+
+// holeOf is the hole that a field beside the message fills, or "".
+func (r *Rule) holeOf(key []byte) string {
+	if !r.mayKey.has(key) {
+		return ""
+	}
+	for _, keys := range [...]systems.Pairs[string]{r.Keys, r.of.Keys} {
+		for i := range keys {
+			if k := &keys[i]; k.Key == string(key) && k.Value != "" {
+				return k.Value
+			}
+		}
+	}
+	return ""
+}
+
+// A keyFilter tells fast of most keys that they are not among some.
+type keyFilter [4]uint64
+
+func keyBit(key []byte) uint8 {
+	if len(key) == 0 {
+		return 0
+	}
+	return uint8(len(key))*37 + key[0]*11 + key[len(key)-1]
+}
+
+func (k *keyFilter) add(keys systems.Pairs[string]) {
+	for _, key := range keys {
+		b := keyBit(ascii.Bytes(key.Key))
+		k[b/64] |= 1 << (b % 64)
+	}
+}
+
+func (k *keyFilter) has(key []byte) bool {
+	b := keyBit(key)
+	return k[b/64]>>(b%64)&1 != 0
+}

@@ -1,0 +1,136 @@
+package parser
+
+import (
+	"bytes"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/messages"
+)
+
+// readRecord reads a line that holds no words of the Ready loop and no event of
+// our own.
+func (p *reader) readRecord(s []byte, it *item.Item) item.Outcome {
+	rec := &p.rec
+	fields := append(rec.Fields[:0], p.outer.Fields...)
+	*rec = p.outer
+	rec.Msg, rec.Fields, rec.IsCut = s, fields, p.IsCut
+	if bytes.IndexByte(s, 0x1b) >= 0 {
+		rec.Msg = p.envelopes.WithoutColour(s, true)
+	}
+	p.envelopes.Waiting = p.envelopes.Waiting[:0]
+	p.envelopes.Open(rec)
+	p.splitLines(rec)
+	got := p.recorded(rec, it)
+	if it.Event.Time == rec.Time {
+		it.Guess, it.Zone = max(it.Guess, rec.Guess), rec.Zone
+	}
+	for i := 0; i < len(p.envelopes.Waiting); i++ { // the line holds more records
+		*rec = p.envelopes.Waiting[i]
+		if rec.IsWrapped = true; rec.Envelope == envelope.Bare {
+			rec.Envelope = envelope.OTLP
+		}
+		p.envelopes.Open(rec)
+		if got == item.NotRaft {
+			line := it.Line
+			*it = item.Item{Line: line, Row: -1}
+			got = p.recorded(rec, it)
+			continue
+		}
+		x := item.Item{Row: -1}
+		n := len(p.Extra)
+		p.Extra = append(p.Extra, x)
+		if p.recorded(rec, &x) != item.Raft {
+			p.Extra = append(p.Extra[:n], p.Extra[n+1:]...)
+			continue
+		}
+		p.Extra[n] = x
+	}
+	return got
+}
+
+// recorded reads a record whose envelopes are off.
+func (p *reader) recorded(rec *envelope.Record, it *item.Item) item.Outcome {
+	if len(rec.Msg) == 0 {
+		return item.NotRaft
+	}
+	if c := rec.Msg[0]; (c == 'a' || c == '.' || c == 'S') && isStackFrame(rec.Msg) {
+		rec.Msg = nil // the names of methods are no words to guess from
+		return p.setTraceLine(rec, it, nil)
+	}
+	if rec.IsWrapped && p.messages.ReadWrapped(rec, it) {
+		return item.Raft
+	}
+	// CockroachDB quotes the library's texts in lines of its own.
+	if rec.Envelope != envelope.CockroachDB && rec.Envelope != envelope.NATS && !rec.IsOfSystem && !rec.IsConsulRaft() {
+		if got := p.messages.ReadLibraryText(rec, it); got != item.NotRaft {
+			return got
+		}
+	}
+	if r := p.rules.Match(rec, &it.Event); r != nil {
+		if r.Dialect().Messages && p.guess.ReadFullMessage(rec, it) {
+			return item.Raft
+		}
+		if p.rules.Accept(r, rec, it); !r.StatesFact() && findException(rec) != nil {
+			it.Role = item.TraceLine
+		}
+		if it.Dialect == dialect.KRaft {
+			it.Kafka = p.findKafkaMode(rec)
+		}
+		p.hit = r
+		return item.Raft
+	}
+	if rec.Envelope == envelope.CockroachDB {
+		if got := p.messages.ReadLibraryText(rec, it); got != item.NotRaft {
+			return got
+		}
+	}
+	if isErlangDetail(rec) {
+		return p.readErlangDetail(rec, it)
+	}
+	if got := p.readAfterPrefix(rec, it); got == item.Raft {
+		if it.Dialect == dialect.KRaft || !envelope.IsKafkaClass(rec.Logger) {
+			return item.Raft
+		}
+		*it, p.hit = item.Item{Line: it.Line, Row: -1}, nil // another system's words stood in it by chance
+	}
+	if exception := findException(rec); exception != nil {
+		return p.setTraceLine(rec, it, exception)
+	}
+	dated := rec.Time != raftdiag.NoStamp || p.envelopes.FindRecordStamp(rec)
+	idle := p.skipsFreeform && dated && rec.Level < raftdiag.Error // what its words say would be dropped
+	if !rec.IsNested && !rec.IsKnownSystem() && !idle && p.guess.ReadFreeform(rec, it) {
+		return item.Raft
+	}
+	if !dated {
+		return item.NotRaft
+	}
+	if rec.Level >= raftdiag.Error && p.guess.ReadError(rec, it) {
+		return item.Raft
+	}
+	it.Event = raftdiag.Event{}
+	it.Event.Writer = rec.Writer
+	it.SetOtherLine(rec.Time, rec.Envelope)
+	return item.Raft
+}
+
+// splitLines leaves the first line of a message that a collector handed on, and puts the
+// others off.
+func (p *reader) splitLines(r *envelope.Record) {
+	msg := bytes.TrimRight(r.Msg, "\n")
+	i := bytes.IndexByte(msg, '\n')
+	if i < 0 || !r.IsWrapped || messages.IsDescribed(msg) {
+		return
+	}
+	r.Msg = msg[:i]
+	for rest := msg[i+1:]; len(rest) > 0 && len(p.envelopes.Waiting) < envelope.MaxRecords; {
+		line, behind, _ := bytes.Cut(rest, []byte("\n"))
+		if rest = behind; len(bytes.TrimSpace(line)) > 0 {
+			next := *r
+			next.Msg, next.Fields = bytes.Clone(line), nil
+			p.envelopes.Waiting = append(p.envelopes.Waiting, next)
+		}
+	}
+}

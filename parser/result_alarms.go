@@ -1,0 +1,79 @@
+package parser
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// An alarmCount is how often a source has lines of one kind, and when.
+type alarmCount struct {
+	times, minute, busiest int64
+	first                  int64 // line
+	from, to, begun        raftdiag.Stamp
+	gap, longest           time.Duration
+	level                  raftdiag.Level
+	other                  bool // some had another error than the harmless ones
+}
+
+// alarm counts a line of a kind of alarm.
+func (s *source) alarm(n uint16, e *raftdiag.Event) {
+	if s.alarms == nil {
+		s.alarms = map[uint16]*alarmCount{}
+	}
+	w := s.alarms[n]
+	if w == nil {
+		w = &alarmCount{first: e.Pos.Line, from: e.Time, to: e.Time, begun: e.Time}
+		s.alarms[n] = w
+	}
+	w.times++
+	if e.Time != raftdiag.NoStamp {
+		w.gap = max(w.gap, time.Duration(e.Time-w.to))
+		w.to = max(w.to, e.Time)
+		if time.Duration(e.Time-w.begun) > time.Minute {
+			w.begun, w.minute = e.Time, 0
+		}
+	}
+	w.minute++
+	w.busiest = max(w.busiest, w.minute)
+	if e.Has(raftdiag.HasDuration) {
+		w.longest = max(w.longest, e.Duration)
+	}
+	w.level = max(w.level, e.Symptom.Level)
+	if troubles := s.described.packsInForce().FindHarmless(n).Troubles; troubles != nil && !slices.Contains(troubles, e.Symptom.Trouble.String()) {
+		w.other = true
+	}
+}
+
+// Alarms lists the lines of the inputs that look alarming and are often
+// harmless. Those that another error makes serious are left out.
+func (r *Result) Alarms() []raftdiag.Alarm {
+	var out []raftdiag.Alarm
+	for _, in := range r.Inputs {
+		if s := r.sources[in.Source]; s != nil {
+			out = append(out, s.alarmList()...)
+		}
+	}
+	return out
+}
+
+func (s *source) alarmList() []raftdiag.Alarm {
+	if s.restored != nil {
+		return s.restored.alarms
+	}
+	var out []raftdiag.Alarm
+	for _, n := range slices.Sorted(maps.Keys(s.alarms)) {
+		w, k := s.alarms[n], s.described.packsInForce().FindHarmless(n)
+		if w.other {
+			continue
+		}
+		out = append(out, raftdiag.Alarm{
+			Harmless: raftdiag.Harmless{System: k.PrintedBy(), Kind: k.Text, Level: w.level.String(), Times: w.times,
+				First: raftdiag.Quote{Source: s.name, Line: w.first}, Why: k.Why, Unless: k.Unless},
+			Only: k.Occasion(), From: w.from, To: w.to, End: s.last, Gap: w.gap, Busiest: w.busiest, Longest: w.longest,
+		})
+	}
+	return out
+}
