@@ -75,6 +75,24 @@ func joinPieces(all []*source, formats *Described) {
 	}
 }
 
+// markUploads marks the files in the date folders of one directory as pieces, in the order of their names.
+func markUploads(all []*source) {
+	folders := map[string][]*source{}
+	for _, st := range streams(all) {
+		if s := st.sources[0]; len(st.sources) == 1 && dateFolders.MatchString(logpath.Dir(s.name)) {
+			folders[pieceFolder(s)] = append(folders[pieceFolder(s)], s)
+		}
+	}
+	for _, files := range folders {
+		if areNamedForNodes(files) {
+			continue
+		}
+		for i, s := range files {
+			s.piece, s.firstPiece = i+1, files[0].name
+		}
+	}
+}
+
 // areNamedForNodes reports whether the files have names such as node1.log and node2.log, or those of different pods.
 func areNamedForNodes(files []*source) bool {
 	numbers, writers := map[uint64]bool{}, map[string]bool{}
@@ -90,7 +108,8 @@ func areNamedForNodes(files []*source) bool {
 // groupByEnvelope separates the files of different programs, and sorts each group by time.
 func groupByEnvelope(pieces []*piece) (groups [][]*piece) {
 	pieces = slices.DeleteFunc(slices.Clone(pieces), func(x *piece) bool { return x.rank == 0 })
-	slices.SortStableFunc(pieces, func(a, b *piece) int { return cmp.Compare(a.first, b.first) })
+	// With timestamps in whole seconds, a short piece can begin at the same time as the next.
+	slices.SortStableFunc(pieces, func(a, b *piece) int { return cmp.Or(cmp.Compare(a.first, b.first), cmp.Compare(a.last, b.last)) })
 	at := map[envelope.Kind]int{}
 	for _, x := range pieces {
 		i := len(groups)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -23,6 +24,7 @@ func TestJoinPieces(t *testing.T) {
 		want  string
 	}{
 		{"the directory of a node", []file{{"node1/b", 0, 9, ""}, {"node1/a.gz", 10, 19, ""}, {"node1/c", 19, 25, ""}}, "b+a.gz+c"},
+		{"two begin in one second", []file{{"node1/a", 5, 19, ""}, {"node1/b", 5, 5, ""}}, "b+a"},
 		{"directories by date", []file{{"node1/2026/02/03/09/x", 0, 9, ""}, {"node1/2026/02/03/10/y", 10, 19, ""}}, "x+y"},
 		{"one writer", []file{{"xaa", 0, 9, "192.0.2.1"}, {"xab", 10, 19, ""}, {"xac", 20, 29, "192.0.2.1"}}, "xaa+xab+xac"},
 		{"two runs of a container", []file{{"current.log", 10, 19, ""}, {"previous.log", 0, 9, ""}}, "previous.log+current.log"},
@@ -69,5 +71,19 @@ func TestJoinPieces(t *testing.T) {
 				t.Errorf("got %q, want %q", got, c.want)
 			}
 		})
+	}
+}
+
+func TestPiecesOfUploads(t *testing.T) {
+	want := [][]string{
+		{"s3://b/all/2026/02/03/node1.log"},
+		{"s3://b/all/2026/02/03/node2.log"},
+		{"s3://b/node1/2026/02/03/09/59/07-objectxQ7rTb2K", "s3://b/node1/2026/02/03/10/00/12-objectLm0aZ9pe"},
+		{"s3://b/node2/2026/02/03/09/59/08-objectc4WnYs8d"},
+	}
+	names := slices.Concat(want...)
+	slices.Reverse(names)
+	if got := Pieces(names); !slices.EqualFunc(got, want, slices.Equal) {
+		t.Errorf("got %q", got)
 	}
 }

@@ -50,12 +50,14 @@ func Units(inputs []string) []Unit {
 	return out
 }
 
-// Pieces groups the names of files by their log, oldest piece first. It opens none.
+// Pieces groups the names of files by their log, oldest piece first. It opens none, so it takes
+// all uploads below one NAME/YEAR/MONTH/DAY for one log, unless they are named for different nodes.
 func Pieces(names []string) [][]string {
 	all := make([]*source, len(names))
 	for i, name := range names {
-		all[i] = &source{name: name}
+		all[i] = &source{name: name, writerName: intake.Writer(name)}
 	}
+	markUploads(all)
 	var out [][]string
 	for _, st := range streams(all) {
 		var pieces []string
