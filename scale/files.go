@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -27,7 +26,7 @@ func init() {
 	register.DoFn3x1[context.Context, logFiles, func(chunk), error](&scanFilesFn{})
 }
 
-// logFiles are one log with its rotated pieces.
+// logFiles are the files of one log.
 type logFiles struct{ Pieces []piece }
 
 // A piece is a file as it was when it was listed. What is appended later is not read, so
@@ -38,66 +37,81 @@ type piece struct {
 	Modified int64 // Unix nanoseconds; stamps without a year take it from here
 }
 
-// list returns the logs that inputs name.
+// list returns the logs that inputs name. Local files are grouped as analyze groups them; objects are not opened, so their names decide.
 func list(ctx context.Context, inputs []string) ([]logFiles, error) {
-	found := map[string]piece{}
+	var paths, objects []string
 	for _, in := range inputs {
-		if err := listOne(ctx, in, found); err != nil {
+		if !strings.Contains(in, "://") {
+			paths = append(paths, in)
+			continue
+		}
+		names, err := listObjects(ctx, in)
+		if err != nil {
 			return nil, fmt.Errorf("list %s: %w", in, err)
 		}
+		objects = append(objects, names...)
+	}
+	slices.Sort(objects)
+	groups := parser.Pieces(slices.Compact(objects))
+	for _, u := range parser.Units(paths) {
+		if u.Err != nil {
+			return nil, fmt.Errorf("no readable log at %s", u.Inputs[0])
+		}
+		if u.Pipe {
+			return nil, fmt.Errorf("list %s: workers cannot read a pipe (hint: save it as a file)", u.Inputs[0])
+		}
+		groups = append(groups, u.Inputs)
 	}
 	var logs []logFiles
-	for _, names := range parser.Pieces(slices.Collect(maps.Keys(found))) {
-		var l logFiles
-		for _, name := range names {
-			l.Pieces = append(l.Pieces, found[name])
+	for _, names := range groups {
+		pieces, err := statPieces(ctx, names)
+		if err != nil {
+			return nil, fmt.Errorf("list %s: %w", names[0], err)
 		}
-		logs = append(logs, l)
+		logs = append(logs, logFiles{pieces})
 	}
 	return logs, nil
 }
 
-func listOne(ctx context.Context, input string, found map[string]piece) error {
-	store, err := filesystem.New(ctx, input)
+func listObjects(ctx context.Context, pattern string) ([]string, error) {
+	store, err := filesystem.New(ctx, pattern)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	defer store.Close()
-	var names []string
-	if strings.Contains(input, "://") {
-		if names, err = store.List(ctx, input); err != nil {
-			return err
-		}
-		names = slices.DeleteFunc(names, func(name string) bool { return strings.HasSuffix(name, "/") })
-	} else {
-		for _, u := range parser.Units([]string{input}) {
-			if u.Err != nil {
-				return fmt.Errorf("no readable log at %s", u.Inputs[0])
-			}
-			if u.Pipe {
-				return errors.New("workers cannot read a pipe (hint: save it as a file)")
-			}
-			names = append(names, u.Inputs...)
-		}
+	names, err := store.List(ctx, pattern)
+	if err != nil {
+		return nil, err
 	}
-	if len(names) == 0 {
-		return errors.New("no object matches (hint: use a pattern with a * for each level, such as s3://logs/prod/*/*.log)")
+	if names = slices.DeleteFunc(names, func(name string) bool { return strings.HasSuffix(name, "/") }); len(names) == 0 {
+		return nil, errors.New("no object matches (hint: use a pattern with a * for each level, such as s3://logs/prod/*/*.log)")
 	}
+	return names, nil
+}
+
+// statPieces returns the sizes and dates of the files of one log.
+func statPieces(ctx context.Context, names []string) ([]piece, error) {
+	store, err := filesystem.New(ctx, names[0])
+	if err != nil {
+		return nil, err
+	}
+	defer store.Close()
+	var pieces []piece
 	for _, name := range names {
 		p := piece{Name: name}
 		if p.Size, err = store.Size(ctx, name); err != nil {
-			return err
+			return nil, err
 		}
 		if dated, ok := store.(filesystem.LastModifiedGetter); ok {
 			t, err := dated.LastModified(ctx, name)
 			if err != nil {
-				return err
+				return nil, err
 			}
 			p.Modified = t.UnixNano()
 		}
-		found[name] = p
+		pieces = append(pieces, p)
 	}
-	return nil
+	return pieces, nil
 }
 
 // mostWaits is how often settled waits before it gives up.

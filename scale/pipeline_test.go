@@ -139,6 +139,21 @@ func TestGenerated(t *testing.T) {
 	equal(t, result(t, j, build(t, j)), analyze(t, "logs"))
 }
 
+// The objects that a shipper cut one log into are scanned together.
+func TestUploads(t *testing.T) {
+	for name, text := range generate(t, 1e6, 6) {
+		half := bytes.LastIndexByte(text[:len(text)/2], '\n') + 1
+		for minute, piece := range [][]byte{text[:half], text[half:]} {
+			dir := fmt.Sprintf("%s/2026/02/03/09/0%d", strings.TrimSuffix(name, ".log"), minute)
+			check(t, os.MkdirAll(dir, 0o700))
+			check(t, os.WriteFile(dir+"/upload", piece, 0o600))
+		}
+		check(t, os.Remove(name))
+	}
+	j := Job{Files: []string{"logs"}, Output: "out", Options: Options{Parts: 2}}
+	equal(t, result(t, j, build(t, j)), analyze(t, "logs"))
+}
+
 // An engine may run a task again and deliver the output of both attempts.
 func TestRepeatedTasks(t *testing.T) {
 	generate(t, 1e6, 6)
