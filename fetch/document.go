@@ -91,14 +91,14 @@ func writerOf(get func(string) string, by string) Writer {
 // readDocument takes the line out of a collector's document, and its place in the
 // log file if the document has it. It returns false if text is none: then it is the
 // line itself.
-func readDocument(text, by string) (l Line, offset int64, ok bool) {
+func readDocument(text string, by *nodeField) (l Line, offset int64, ok bool) {
 	if !strings.HasPrefix(text, "{") || !gjson.Valid(text) {
 		return Line{}, 0, false
 	}
 	doc := gjson.Parse(text)
 	all := fields(doc)
 	get := func(name string) string { return all[name] }
-	l = Line{Writer: writerOf(get, by), Text: text}
+	l = Line{Writer: by.writer(all), Text: text}
 	if when := firstField(get, whenFields); when != "" {
 		l.Time, _ = time.Parse(time.RFC3339Nano, when)
 	}

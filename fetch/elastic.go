@@ -1,6 +1,7 @@
 package fetch
 
 import (
+	"cmp"
 	"context"
 	"encoding/base64"
 	"encoding/json"
@@ -64,6 +65,9 @@ func (e Elastic) Fetch(ctx context.Context, r Range, to Sink) (err error) {
 	}
 	at, err := e.freeze(ctx, c)
 	if err != nil {
+		if refused := (*statusError)(nil); errors.As(err, &refused) && refused.status/100 == 4 {
+			err = cmp.Or(e.checkIndices(ctx, c), err)
+		}
 		return fmt.Errorf("open a point in time on %s: %w", e.Index, err)
 	}
 	defer func() {
@@ -85,6 +89,7 @@ func (e Elastic) Fetch(ctx context.Context, r Range, to Sink) (err error) {
 	// before, _doc keeps the order within a shard. It repeats in other shards, so a page
 	// that ends between two of them would lose a line without _id.
 	ties := []string{"_shard_doc"}
+	by := &nodeField{name: e.By}
 	var after json.RawMessage
 	for {
 		page, err := e.page(ctx, c, r, &at, size, ties, after)
@@ -93,16 +98,19 @@ func (e Elastic) Fetch(ctx context.Context, r Range, to Sink) (err error) {
 			ties = []string{"_doc", "_id"}
 			continue
 		}
+		if err == nil && after == nil && len(page) == 0 {
+			err = e.checkIndices(ctx, c)
+		}
 		if err != nil {
 			return fmt.Errorf("search in %s: %w", e.Index, err)
 		}
 		for _, hit := range page {
-			if err := to.Line(e.line(hit)); err != nil {
+			if err := to.Line(hitLine(hit, by)); err != nil {
 				return err
 			}
 		}
 		if len(page) < size {
-			return nil
+			return by.check()
 		}
 		after = json.RawMessage(page[len(page)-1].Get("sort").Raw)
 		if len(after) == 0 {
@@ -116,6 +124,22 @@ func (e Elastic) time() string {
 		return e.Time
 	}
 	return "@timestamp"
+}
+
+// checkIndices explains an empty result: it returns an error if no index matches, or if none has the time field.
+// It returns nil if the server does not tell.
+func (e Elastic) checkIndices(ctx context.Context, c *client) error {
+	body, err := c.do(ctx, "GET", e.Index+"/_field_caps", url.Values{"fields": {e.time()}, "ignore_unavailable": {"true"}}, nil)
+	indices := gjson.GetBytes(body, "indices")
+	switch {
+	case err != nil || !indices.IsArray():
+		return nil
+	case len(indices.Array()) == 0:
+		return errors.New("no open index matches (hint: list the indices with GET /_cat/indices)")
+	case len(gjson.GetBytes(body, "fields").Map()) == 0:
+		return fmt.Errorf("no index has the field %q (hint: pass the timestamp's field as --time)", e.time())
+	}
+	return nil
 }
 
 func (e Elastic) freeze(ctx context.Context, c *client) (snapshot, error) {
@@ -133,7 +157,7 @@ func (e Elastic) freeze(ctx context.Context, c *client) (snapshot, error) {
 	body, errOpen := c.do(ctx, "POST", e.Index+"/_search/point_in_time",
 		url.Values{"keep_alive": {keep}, "allow_partial_pit_creation": {"false"}}, nil)
 	if errOpen != nil {
-		if !isUnknownRequest(errOpen) {
+		if !isUnknownRequest(errOpen) || strings.Contains(err.Error(), "no handler found") {
 			err = errOpen
 		}
 		return snapshot{}, err
@@ -171,7 +195,8 @@ func (e Elastic) page(ctx context.Context, c *client, r Range, at *snapshot, siz
 		filter = append(filter, object{"query_string": object{"query": e.Query}})
 	}
 	order := []any{
-		object{e.time(): object{"order": "asc", "numeric_type": "date_nanos"}},
+		// An empty index has no mapping yet.
+		object{e.time(): object{"order": "asc", "numeric_type": "date_nanos", "unmapped_type": "date_nanos"}},
 		// Filebeat's stamps have milliseconds; the place in the file orders what
 		// they do not.
 		object{"log.offset": object{"order": "asc", "unmapped_type": "long"}},
@@ -211,9 +236,9 @@ func (e Elastic) page(ctx context.Context, c *client, r Range, at *snapshot, siz
 	return answer.Get("hits.hits").Array(), nil
 }
 
-func (e Elastic) line(hit gjson.Result) Line {
+func hitLine(hit gjson.Result, by *nodeField) Line {
 	source := hit.Get("_source").Raw
-	l, _, ok := readDocument(source, e.By)
+	l, _, ok := readDocument(source, by)
 	if !ok {
 		l = Line{Text: source}
 	}

@@ -1,6 +1,7 @@
 package fetch_test
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"net/http"
@@ -132,5 +133,24 @@ func TestOpenSearchOrderWithinShard(t *testing.T) {
 	}
 	for host := range want {
 		sameLines(t, host, got.of(host), want[host])
+	}
+}
+
+// A document without the chosen field keeps its default node. If no document has the field, that is an error.
+func TestElasticNodeField(t *testing.T) {
+	f := &fakeElastic{documents: []string{
+		`{"@timestamp":"2026-12-01T10:00:00Z","message":"a","host":"h1","fields":{"member":"m1"}}`,
+		`{"@timestamp":"2026-12-01T10:00:01Z","message":"b","host":"h2"}`,
+	}}
+	source, r := fetch.Elastic{Address: f.start(t), Index: "logs-*", By: "fields.member"}, fetch.Range{Since: begin, Until: begin.Add(time.Minute)}
+	var got lines
+	if err := source.Fetch(t.Context(), r, &got); err != nil {
+		t.Fatal(err)
+	}
+	sameLines(t, "m1", got.of("m1"), []string{"a"})
+	sameLines(t, "h2", got.of("h2"), []string{"b"})
+	source.By = "member"
+	if err := source.Fetch(t.Context(), r, &lines{}); !errors.Is(err, fetch.ErrNoNodeField) || !strings.Contains(err.Error(), "fields.member") {
+		t.Errorf("error %v", err)
 	}
 }

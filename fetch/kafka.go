@@ -50,7 +50,20 @@ func (k Kafka) Fetch(ctx context.Context, r Range, to Sink) error {
 	if d, ok := to.(*Dir); ok {
 		dir = d.Unfinished() // has room for the logs
 	}
-	return k.consume(ctx, r, parts, dir, func(s *spool) error { return s.give(to) })
+	by := k.nodeField()
+	return k.consume(ctx, r, parts, by, dir, func(s *spool) error {
+		if err := by.check(); err != nil {
+			return err
+		}
+		return s.give(to)
+	})
+}
+
+func (k Kafka) nodeField() *nodeField {
+	if k.By == "key" {
+		return &nodeField{}
+	}
+	return &nodeField{name: k.By}
 }
 
 // Partitions returns those that may have records in the range, in order. With ReadPartition
@@ -65,7 +78,7 @@ func (k Kafka) Partitions(ctx context.Context, r Range) (parts []Partition, err 
 
 // ReadPartition calls each with the lines that each writer has in p, as a run for MergeRuns.
 func (k Kafka) ReadPartition(ctx context.Context, r Range, p Partition, each func(w Writer, run io.Reader) error) error {
-	return k.consume(ctx, r, []Partition{p}, "", func(s *spool) error {
+	return k.consume(ctx, r, []Partition{p}, k.nodeField(), "", func(s *spool) error {
 		return s.eachWriter(func(w Writer, runs []io.Reader) error { return each(w, runs[0]) })
 	})
 }
@@ -86,7 +99,7 @@ func (k Kafka) withOptions(do func([]kgo.Opt) error) error {
 }
 
 // consume reads parts into a spool within dir, and calls then with it.
-func (k Kafka) consume(ctx context.Context, r Range, parts []Partition, dir string, then func(*spool) error) error {
+func (k Kafka) consume(ctx context.Context, r Range, parts []Partition, by *nodeField, dir string, then func(*spool) error) error {
 	starts := map[string]map[int32]kgo.Offset{}
 	for _, p := range parts {
 		if starts[p.Topic] == nil {
@@ -111,7 +124,7 @@ func (k Kafka) consume(ctx context.Context, r Range, parts []Partition, dir stri
 			return fmt.Errorf("connect to Kafka: %w", err)
 		}
 		defer cl.Close()
-		return k.read(ctx, cl, parts, r, wait)
+		return k.read(ctx, cl, parts, r, by, wait)
 	})
 	if err != nil {
 		return err
@@ -172,7 +185,7 @@ func (k Kafka) partitions(ctx context.Context, r Range, options []kgo.Opt) ([]Pa
 }
 
 // read polls until all partitions are at their end.
-func (k Kafka) read(ctx context.Context, cl *kgo.Client, parts []Partition, r Range, to *spool) error {
+func (k Kafka) read(ctx context.Context, cl *kgo.Client, parts []Partition, r Range, by *nodeField, to *spool) error {
 	type place struct {
 		topic  string
 		number int32
@@ -201,7 +214,7 @@ func (k Kafka) read(ctx context.Context, cl *kgo.Client, parts []Partition, r Ra
 			}
 			p := &parts[n]
 			if rec.Offset < p.End && !rec.Attrs.IsControl() && r.Holds(rec.Timestamp) && len(rec.Value) > 0 {
-				if err := to.add(n, k.record(rec)); err != nil {
+				if err := to.add(n, k.record(rec, by)); err != nil {
 					return fmt.Errorf("store the lines of %s: %w", p.Topic, err)
 				}
 			}
@@ -222,14 +235,10 @@ func (k Kafka) read(ctx context.Context, cl *kgo.Client, parts []Partition, r Ra
 	return nil
 }
 
-func (k Kafka) record(rec *kgo.Record) record {
+func (k Kafka) record(rec *kgo.Record, by *nodeField) record {
 	text := string(rec.Value)
 	if !utf8.ValidString(text) {
 		text = strings.ToValidUTF8(text, "\uFFFD")
-	}
-	by := k.By
-	if by == "key" {
-		by = ""
 	}
 	l, offset, ok := readDocument(text, by)
 	if !ok {

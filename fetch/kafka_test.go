@@ -1,6 +1,7 @@
 package fetch_test
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -150,5 +151,17 @@ func TestKafkaRecordFromTheFuture(t *testing.T) {
 	}
 	if a, b := got.of("logs-0"), got.of("logs-1"); len(a) != 20 || len(b) != 20 {
 		t.Errorf("got %v and %v, want 20 lines of each partition", a, b)
+	}
+}
+
+// A field that no document has would put all nodes of a partition into one file.
+func TestKafkaUnknownNodeField(t *testing.T) {
+	brokers := startKafka(t, 1)
+	produce(t, brokers, &kgo.Record{Value: []byte(`{"@timestamp":"2026-12-01T10:00:00Z","message":"L","host":"m1"}`), Timestamp: begin})
+	var got lines
+	source := fetch.Kafka{Brokers: brokers, Topics: []string{"logs"}, By: "member"}
+	err := source.Fetch(t.Context(), fetch.Range{Since: begin, Until: begin.Add(time.Minute)}, &got)
+	if !errors.Is(err, fetch.ErrNoNodeField) || len(got.all) > 0 {
+		t.Errorf("%d lines, error %v", len(got.all), err)
 	}
 }

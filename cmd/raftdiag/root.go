@@ -139,5 +139,8 @@ func unknownCommand(cmd *cobra.Command, args []string) error {
 	if slices.Contains(names, args[0]) {
 		return usagef("flags must follow the command (hint: raftdiag %s --help)", args[0])
 	}
+	if args[0] == "fetch" {
+		return usagef("fetch is a separate program, raftdiag-fetch (hint: in a checkout, go -C fetch install ./cmd/raftdiag-fetch)")
+	}
 	return usagef("unknown command or file %q%s", args[0], cmp.Or(didYouMean(args[0], names), " (hint: raftdiag --help)"))
 }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -45,7 +46,7 @@ func (j *job) run(ctx context.Context, messages, out io.Writer, from fetch.Sourc
 	stop()
 	records, writers := dir.Counts()
 	switch {
-	case records == 0:
+	case records == 0 || errors.Is(err, fetch.ErrNoNodeField):
 		if removeErr := dir.Discard(); err == nil {
 			err = removeErr
 		}
@@ -73,7 +74,7 @@ func stream(ctx context.Context, messages, out io.Writer, r fetch.Range, from fe
 	}
 	records, writers := to.Counts()
 	if err != nil {
-		if records > 0 {
+		if records > 0 && !errors.Is(err, fetch.ErrNoNodeField) {
 			err = fmt.Errorf("%w\nThe logs are incomplete: a node whose log ends early appears to be down", err)
 		}
 		return err
