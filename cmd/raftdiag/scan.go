@@ -1,14 +1,20 @@
 package main
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/steps"
 )
 
@@ -18,6 +24,7 @@ func newScan() *cobra.Command {
 		out     string
 		formats []string
 		quiet   bool
+		list    bool
 	)
 	cmd := &cobra.Command{
 		Use:   "scan [INPUT...] -o DIR",
@@ -32,8 +39,8 @@ the size of the logs. judge then analyzes each part, and merge combines the resu
 
 The report is identical to that of analyze, however the work is divided. Scans can
 run on several machines and write to one directory or several, but all need the same
---parts. Pass all rotated files of one log to the same scan. A killed scan leaves no
-partial output, and a repeated scan writes identical bytes.
+--parts. Pass all files of one log to the same scan; --list shows which belong
+together. A killed scan leaves no partial output, and a repeated scan writes identical bytes.
 
 docs/SCALE.md shows how to run the steps on several machines, and what they cost.`,
 		Example: `  raftdiag scan /var/log/etcd.log --under $(hostname) -o /shared/scan
@@ -43,6 +50,12 @@ docs/SCALE.md shows how to run the steps on several machines, and what they cost
 			inputs, err := inputsOr(cmd, args)
 			if err != nil {
 				return err
+			}
+			if list {
+				if out != "" {
+					return usagef("--list writes no scan (hint: omit -o)")
+				}
+				return listLogs(cmd.OutOrStdout(), inputs)
 			}
 			if out == "" {
 				return usagef("scan: missing output directory (hint: raftdiag scan LOG... -o DIR)")
@@ -71,10 +84,38 @@ docs/SCALE.md shows how to run the steps on several machines, and what they cost
 	flags.IntVar(&o.Parts, "parts", steps.DefaultParts, "divide the groups into `N` parts; must be the same in all scans")
 	flags.StringVar(&o.Under, "under", "", "prefix the logs' names with the directory `NAME`, to distinguish machines that use the same path")
 	flags.BoolVar(&o.KeepLines, "keep-lines", false, "also store the lines, for machines where judge and merge cannot read the logs")
+	flags.BoolVar(&list, "list", false, "do not scan; print one JSON array for each log, with the inputs to pass to its scan")
 	flags.IntVar(&o.Workers, "jobs", 0, "use `N` CPUs (default all)")
 	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress")
 	formatFileFlag(cmd, &formats)
 	return cmd
+}
+
+// listLogs prints the inputs of each log, so that a job can divide the logs among its scans.
+func listLogs(w io.Writer, inputs []string) error {
+	for _, u := range parser.Units(inputs) {
+		if u.Err != nil {
+			return usagef("%v", u.Err)
+		}
+		if u.Pipe {
+			return usagef("--list: %s is a pipe, which another scan cannot read (hint: save it as a file)", u.Inputs[0])
+		}
+		// The report names a file's copies, so its scan has to see them, under the same label.
+		args := slices.Clone(u.Inputs)
+		for _, name := range slices.Sorted(maps.Keys(u.Copies)) {
+			label := ""
+			if !slices.Contains(u.Inputs, name) {
+				label = u.Inputs[0][:strings.IndexByte(u.Inputs[0], '=')+1]
+			}
+			for _, duplicate := range u.Copies[name] {
+				args = append(args, label+duplicate)
+			}
+		}
+		if err := json.NewEncoder(w).Encode(args); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // scanDirs opens directories that scan wrote, and returns their absolute paths.
