@@ -21,13 +21,14 @@ long: ## the tests that take too long for every run: staged runs by the hundred
 race: ## all tests with the race detector
 	$(GO) test -race ./...
 
-lint: ## gofmt, vet and staticcheck
+lint: ## gofmt, vet and staticcheck; ruff, mypy and actionlint
 	@test -z "$$(gofmt -l .)" || { echo "gofmt would change:"; gofmt -l .; exit 1; }
 	$(GO) vet -tags long ./...
 	$(GO) run $(STATICCHECK) -tags long ./...
 	for module in internal/real internal/loggers internal/release rafttrace rafttrace/etcdtrace rafttrace/hashicorptrace \
 		raftlog/raft37 fetch scale examples integration; do \
 		(cd $$module && $(GO) vet ./... && $(GO) run $(STATICCHECK) ./...) || exit 1; done
+	.ci/scripts
 
 golden: ## write the expected outputs anew; read the diff
 	.ci/golden

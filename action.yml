@@ -127,7 +127,7 @@ runs:
 
     - name: Keep the reports
       if: always() && inputs.artifact != '' && steps.analyze.outputs.report != ''
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v7
       with:
         name: ${{ steps.analyze.outputs.artifact }}
         path: ${{ steps.analyze.outputs.report }}

@@ -17,10 +17,10 @@ jobs:
       GH_TOKEN: ${{ github.token }}
       IMAGE: ghcr.io/${{ github.repository }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with:
           go-version: 1.26.x # go.mod names the first patch, which lacks the later fixes
           check-latest: true
@@ -33,12 +33,14 @@ jobs:
         run: |
           docker login ghcr.io -u "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
           docker buildx create --use
-          docker buildx build --push --platform linux/amd64,linux/arm64 -f packaging/Dockerfile -t "$IMAGE:${TAG#v}" \
-            $([[ $TAG == *-* ]] || echo "-t $IMAGE:latest") dist
+          tags=(-t "$IMAGE:${TAG#v}")
+          [[ $TAG == *-* ]] || tags+=(-t "$IMAGE:latest")
+          docker buildx build --push --platform linux/amd64,linux/arm64 -f packaging/Dockerfile "${tags[@]}" dist
       - name: publish
         run: |
-          gh release create "$TAG" --verify-tag --title "$TAG" --notes-file docs/RELEASE-NOTES.md \
-            $([[ $TAG != *-* ]] || echo --prerelease) dist/raftdiag* dist/SHA256SUMS
+          flags=(--verify-tag --title "$TAG" --notes-file docs/RELEASE-NOTES.md)
+          [[ $TAG != *-* ]] || flags+=(--prerelease)
+          gh release create "$TAG" "${flags[@]}" dist/raftdiag* dist/SHA256SUMS
       - name: tags of the modules
         run: |
           for file in $(git ls-files '*/go.mod' ':!internal/' ':!examples/' ':!integration/' ':!*/testdata/*'); do

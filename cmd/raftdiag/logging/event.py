@@ -1,9 +1,13 @@
+from __future__ import annotations
+
 import json
 import sys
 from datetime import datetime, timezone
 
 
-def raft_message(node, kind, type, peer, term, index, entries, commit, reject, text=""):
+def raft_message(
+    node: object, kind: str, type: str, peer: object, term: int, index: int, entries: int, commit: int | None, reject: bool, text: str = ""
+) -> None:
     """Log a message; peer is the other node. Pass leaderCommit as commit for a MsgApp, and -1 otherwise or if unknown."""
     arrives = kind in ("received", "step_failed")
     source, target = (peer, node) if arrives else (node, peer)
@@ -13,12 +17,12 @@ def raft_message(node, kind, type, peer, term, index, entries, commit, reject, t
     _raft_line(node, kind, term, text, **more)
 
 
-def raft_fact(node, kind, term, index, text=""):
+def raft_fact(node: object, kind: str, term: int, index: int, text: str = "") -> None:
     """Log a local event."""
     _raft_line(node, kind, term, text, **({"index": index} if index else {}))
 
 
-def _raft_line(node, kind, term, text, **more):
+def _raft_line(node: object, kind: str, term: int, text: object, **more: object) -> None:
     now = datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
     line = {"time": now, "node": str(node), "kind": kind, "term": term, "text": str(text), **more}
     sys.stdout.write(json.dumps(line) + "\n")
