@@ -18,7 +18,8 @@ type undatedItem struct {
 func stampLine(it *item.Item) stamp.Line {
 	e := &it.Event
 	return stamp.Line{Time: e.Time, Guess: it.Guess, Zone: it.Zone, Format: stamp.FormatOf(uint8(it.Envelope), it.Style, it.Guess),
-		IsOther: e.Symptom == &item.OtherLine || it.Role == item.Hint, Writer: e.Writer}
+		IsOther: e.Symptom == &item.OtherLine || it.Role == item.Hint, Writer: e.Writer,
+		IsNoise: e.Symptom != nil && e.Symptom.Sign == raftdiag.NoiseLine}
 }
 
 // dateItem gives an item its time and passes it on, in the order of the lines.

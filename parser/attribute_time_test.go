@@ -15,6 +15,7 @@ func TestTimesOfLines(t *testing.T) {
 	const (
 		failed = ` [ERROR] raft: failed to heartbeat to: peer=10.0.0.2:8300 error="i/o timeout"`
 		other  = " [INFO]  agent: synced checks"
+		noise  = "2025/03/04 03:00:01 Rollback failed: tx closed"
 	)
 	at := func(time, text string) string { return "2025-03-04T" + time + "Z" + text }
 	local := func(time string) string { return "2025/03/04 " + time + failed }
@@ -45,6 +46,8 @@ func TestTimesOfLines(t *testing.T) {
 		"second logger first and last": {[]string{"2025-03-04T09:50:00+0530" + failed, local("10:00:00"), local("10:00:01"),
 			"2025-03-04T10:00:02+0530" + failed, local("10:00:03"), local("10:00:04"), "2025-03-04T10:09:00+0530" + failed},
 			"09:50:00 10:00:00 10:00:01 10:00:02 10:00:03 10:00:04 10:09:00"},
+		"second logger with more lines, all noise": {[]string{"2025-03-04T03:00:00-0700" + failed, noise, noise, noise,
+			"2025-03-04T03:00:02-0700" + failed}, "10:00:00 10:00:01 10:00:01 10:00:01 10:00:02"},
 		"second logger without a year": {[]string{at("10:00:00", failed), "W0304 12:00:01.000000 7 sync.go:9] slow", at("10:00:02", failed)},
 			"10:00:00 10:00:01 10:00:02"},
 		"counter": {[]string{"alloc_bytes_total 1.715e+09", "compacted revision=1715000000 in 20ms"}, ""},

@@ -19,6 +19,7 @@ type Line struct {
 	Zone    Zone // between its two timestamps
 	Format  Format
 	IsOther bool   // the line is not about Raft
+	IsNoise bool   // a rule matches it, and gives it no meaning
 	Writer  string // the process, if the line names it
 }
 
@@ -64,7 +65,7 @@ type sequence struct {
 
 	syslogZone Zone
 	ahead      [256]int8   // by format, in quarters of an hour
-	weight     [256]uint32 // by format: its lines, and more for those about Raft
+	weight     [256]uint64 // by format: its lines; one with a Raft event outweighs all others
 	isRebased  bool
 }
 
@@ -127,11 +128,8 @@ func (s *sequence) setSyslogZone(z Zone) {
 }
 
 func (c *Calendar) accept(l *Line) raftdiag.Stamp {
-	const raftWeight = 16
-	if w := &c.weight[l.Format]; *w < 1<<31 {
-		if *w++; !l.IsOther {
-			*w += raftWeight
-		}
+	if c.weight[l.Format]++; !l.IsOther && !l.IsNoise {
+		c.weight[l.Format] += 1 << 30
 	}
 	c.previous, c.isAtStart = *l, false
 	return c.complete(l.Time, l.Guess)
