@@ -202,7 +202,7 @@ func TestCases(t *testing.T) {
 			if problems := check(c, d); len(problems) > 0 {
 				t.Errorf("%s\n  %s\ngot: %s", c.story, strings.Join(problems, "\n  "), sketch(d))
 			}
-			checkClaims(t, c.name, d.report)
+			checkClaims(t, d.report)
 			checkScreen(t, d.report)
 			// The order of the inputs changes nothing, nor does a log given twice.
 			if len(c.args) > 1 && len(c.stdin) == 0 {
