@@ -36,9 +36,9 @@ type MemberState struct {
 
 // A LineTime is the position of a line, with its time.
 type LineTime struct {
-	Source string `json:"source"`
-	Line   int64  `json:"line"`
-	Time   string `json:"time,omitempty"` // RFC 3339; empty if the log prints none
+	Source string    `json:"source"`
+	Line   int64     `json:"line"`
+	Time   time.Time `json:"time,omitzero"` // zero if the log prints none
 }
 
 // Members is the member table of one group. Clients and other programs are not in it.
@@ -80,17 +80,10 @@ func (t Members) AbsentVoters() (names []string) {
 	return names
 }
 
-// AbsentAfter returns the voters that are still absent after an incident that ended at a time in RFC 3339, which may be nil.
+// AbsentAfter returns the voters that are still absent after an incident that ended at a time, which may be zero.
 // A clean shutdown counts only if it came before that time: a later one is no part of the incident.
-func (t Members) AbsentAfter(until *string) (names []string) {
-	isBefore := func(line *LineTime) bool {
-		if line == nil || until == nil {
-			return false
-		}
-		at, err := time.Parse(time.RFC3339Nano, line.Time)
-		end, _ := time.Parse(time.RFC3339Nano, *until)
-		return err == nil && at.Before(end)
-	}
+func (t Members) AbsentAfter(end time.Time) (names []string) {
+	isBefore := func(line *LineTime) bool { return line != nil && !line.Time.IsZero() && line.Time.Before(end) }
 	for _, m := range t {
 		if m.Voter && m.Status.IsAbsent() && (m.Status != MemberStopped || isBefore(m.Evidence)) {
 			names = append(names, m.Name)

@@ -223,6 +223,9 @@ type Violation struct {
 	Remedy   string   `json:"remedy"`                  // what to do now
 	Title    string   `json:"title" schema:"optional"` // what the name means
 	Rule     string   `json:"rule,omitempty"`          // of the Raft paper, where code that shows this breaks one
+
+	// SelfReported says that the program's own check found it, so it does not depend on how lines were attributed.
+	SelfReported bool `json:"self_reported,omitempty"`
 }
 
 // A Cause is what lies beneath a failure point, by a name of the catalogue.

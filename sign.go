@@ -47,6 +47,9 @@ type Member struct {
 // stopped in order: then a new start does not tell a crash from a restart.
 const EndsSilently = "ends silently"
 
+// Suspended is the What of a ShuttingDown after which the process keeps running without Raft, until its next Serving.
+const Suspended = "sealed"
+
 // What the lines of a program speak of that asks the servers and is no member itself:
 // its connection to a server, and an answer that it got.
 const (

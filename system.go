@@ -56,6 +56,8 @@ type SystemInfo struct {
 	// ElectionTimeout is the one that the system is shipped with. It is 0 if that is
 	// not known, or is that of the system that it runs.
 	ElectionTimeout time.Duration
+	// IsLibrary is set for a Raft library, as opposed to a product.
+	IsLibrary bool
 }
 
 // Systems lists the systems in a fixed order.
@@ -73,9 +75,7 @@ func (s System) Info() SystemInfo {
 
 // IsLibrary reports whether the system is a program that somebody built on a Raft
 // library: they can change what it logs. Those who run a product cannot.
-func (s System) IsLibrary() bool {
-	return s == EtcdRaft || s == RaftRs || s == HashicorpRaft || s == Dragonboat || s == "openraft"
-}
+func (s System) IsLibrary() bool { return s.Info().IsLibrary }
 
 // SystemByName finds a system by its name, in any case.
 func SystemByName(name string) (System, bool) {

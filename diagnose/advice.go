@@ -8,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/errclass"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -51,8 +52,8 @@ func (l *Logs) listUnknownErrors(inputs []raftdiag.Input, formats *parser.Descri
 		last := raftdiag.Quote{Source: in.Source, Line: errors.Last}
 		last.Text = l.Text(last.Position())
 		place([]*raftdiag.Quote{&last}, inputs, formats)
-		at, message := stamp(&last.Time), formats.ReadMessage(last.Text)
-		if message == "" || at != raftdiag.NoStamp && time.Duration(stamp(in.Last)-at) > oldestError {
+		at, message := phrase.DecodeStamp(&last.Time), formats.ReadMessage(last.Text)
+		if message == "" || at != raftdiag.NoStamp && time.Duration(phrase.DecodeStamp(in.Last)-at) > oldestError {
 			continue
 		}
 		e := hypotheses.UnknownError{ErrorLine: raftdiag.ErrorLine{Lines: errors.Lines, Last: last, Message: message}, At: at}

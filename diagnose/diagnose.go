@@ -16,10 +16,11 @@ import (
 	"io"
 	"runtime/debug"
 	"slices"
-	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/logpath"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -189,10 +190,15 @@ func (l *Logs) named(r *raftdiag.Report) *raftdiag.Report {
 // unread are the logs of which too little was understood.
 func unread(r *parser.Result) []hypotheses.Unread {
 	var out []hypotheses.Unread
+	// Most lines of a host's log are about other programs, so unknown ones say nothing about the cluster.
+	hasServerLog := slices.ContainsFunc(r.Inputs, func(in raftdiag.Input) bool { return in.Events > 0 && !logpath.IsOfHost(in.Source) })
 	for _, name := range r.Incomplete() {
 		out = append(out, hypotheses.Unread{Source: name, Incomplete: true})
 	}
 	for _, in := range r.Inputs {
+		if logpath.IsOfHost(in.Source) && hasServerLog {
+			continue
+		}
 		if d := r.Damage(in.Source); d != parser.NoDamage && !r.IsLeftOut(in.Source) {
 			out = append(out, hypotheses.Unread{Source: in.Source, CutEnds: d == parser.CutEnds, CutStarts: d == parser.CutStarts})
 		} else if n := r.Unread(in.Source); n > 0 && !r.IsLeftOut(in.Source) {
@@ -313,7 +319,7 @@ func place(quotes []*raftdiag.Quote, inputs []raftdiag.Input, formats *parser.De
 	of := map[string]*input{}
 	for i := range inputs {
 		in := &inputs[i]
-		of[in.Source] = &input{in, stamp(in.First), stamp(in.Last)}
+		of[in.Source] = &input{in, phrase.DecodeStamp(in.First), phrase.DecodeStamp(in.Last)}
 	}
 	lines := make([]string, len(quotes))
 	for i, q := range quotes {
@@ -332,18 +338,6 @@ func place(quotes []*raftdiag.Quote, inputs []raftdiag.Input, formats *parser.De
 			quotes[i].Time = t.String()
 		}
 	}
-}
-
-// stamp reads a time of a report.
-func stamp(s *string) raftdiag.Stamp {
-	if s == nil {
-		return raftdiag.NoStamp
-	}
-	t, err := time.Parse(time.RFC3339Nano, *s)
-	if err != nil {
-		return raftdiag.NoStamp
-	}
-	return raftdiag.Stamp(t.UnixNano())
 }
 
 // recovered turns a panic into an error.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -49,8 +50,7 @@ func beginning(g *raftdiag.Group) (raftdiag.Stamp, bool) {
 	if first == nil || first.Start == nil {
 		return 0, false
 	}
-	t, err := time.Parse(time.RFC3339Nano, *first.Start)
-	return raftdiag.Stamp(t.UnixNano()), err == nil
+	return phrase.DecodeStamp(first.Start), true
 }
 
 // window yields the last messages from before a moment, and then the next ones.

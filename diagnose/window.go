@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -23,16 +24,16 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		episodes, states := len(g.Episodes), len(g.Violations)
-		g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return outside(stamp(e.Start), stamp(e.End)) })
+		g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return outside(phrase.DecodeStamp(e.Start), phrase.DecodeStamp(e.End)) })
 		g.Violations = slices.DeleteFunc(g.Violations, func(v raftdiag.Violation) bool {
 			return len(v.Evidence) > 0 && !slices.ContainsFunc(v.Evidence, func(q raftdiag.Quote) bool {
-				t := stamp(&q.Time)
+				t := phrase.DecodeStamp(&q.Time)
 				return !outside(t, t)
 			})
 		})
 		if gone := episodes + states - len(g.Episodes) - len(g.Violations); gone > 0 {
 			lessen(g, gone)
-		} else if g.Answer != nil && outside(stamp(g.Answer.Since), stamp(g.Answer.Until)) {
+		} else if g.Answer != nil && outside(phrase.DecodeStamp(g.Answer.Since), phrase.DecodeStamp(g.Answer.Until)) {
 			lessen(g, 1)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // removeZones puts the times of the inputs on the clock that the findings have, and drops the
@@ -24,7 +25,7 @@ func removeZones(r *raftdiag.Report) {
 		if in.Node == nil || zones[*in.Node] == 0 || in.First == nil {
 			continue
 		}
-		setBack := func(t string) string { return (stamp(&t) - raftdiag.Stamp(zones[*in.Node])).String() }
+		setBack := func(t string) string { return (phrase.DecodeStamp(&t) - raftdiag.Stamp(zones[*in.Node])).String() }
 		in.First, in.Last = new(setBack(*in.First)), new(setBack(*in.Last))
 		if in.LastLine != "" {
 			in.LastLine = setBack(in.LastLine)

@@ -2,13 +2,13 @@ package hypotheses
 
 import (
 	"slices"
-	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -142,12 +142,7 @@ func addSymptoms(g, symptoms *raftdiag.Group) {
 // isConcurrent reports whether two episodes overlap in time, or may.
 func isConcurrent(a, b *raftdiag.Episode) bool {
 	endsBefore := func(a, b *raftdiag.Episode) bool {
-		if a.End == nil || b.Start == nil {
-			return false
-		}
-		end, _ := time.Parse(time.RFC3339Nano, *a.End)
-		start, _ := time.Parse(time.RFC3339Nano, *b.Start)
-		return end.Before(start)
+		return a.End != nil && phrase.ParseTime(a.End).Before(phrase.ParseTime(b.Start))
 	}
 	return !endsBefore(a, b) && !endsBefore(b, a)
 }

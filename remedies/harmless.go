@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // mostHarmless is how many kinds of harmless lines a report names.
@@ -100,21 +101,13 @@ func isEvidence(r *raftdiag.Report, a *raftdiag.Alarm) bool {
 // isDuringEpisode reports whether some of the lines may have come in an episode that lasts
 // to the end of the logs, or in any that clients noticed.
 func isDuringEpisode(r *raftdiag.Report, a *raftdiag.Alarm, lasting bool) bool {
-	at := func(s *string) (raftdiag.Stamp, bool) {
-		if s == nil {
-			return 0, false
-		}
-		t, err := time.Parse(time.RFC3339Nano, *s)
-		return raftdiag.Stamp(t.UnixNano()), err == nil
-	}
 	for _, g := range r.Groups {
 		for _, e := range g.Episodes {
 			if lasting && e.EndAt != nil || !lasting && e.Impact == raftdiag.NoImpact {
 				continue
 			}
-			from, dated := at(e.Start)
-			to, ended := at(e.End)
-			if !dated || a.To == raftdiag.NoStamp || a.To >= from && (!ended || a.From <= to) {
+			from, to := phrase.DecodeStamp(e.Start), phrase.DecodeStamp(e.End)
+			if from == raftdiag.NoStamp || a.To == raftdiag.NoStamp || a.To >= from && (to == raftdiag.NoStamp || a.From <= to) {
 				return true
 			}
 		}

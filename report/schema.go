@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"reflect"
 	"strings"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -485,15 +486,16 @@ var docs = map[string]string{
 	"Finding.consequence": "set if it is ruled out only because what the logs show of it follows from an impossible state",
 	"Finding.ask":         "what to do so that it can be settled",
 
-	"Violation":          "an impossible state",
-	"Violation.name":     "its name",
-	"Violation.nodes":    "the nodes involved",
-	"Violation.summary":  "the details of this case",
-	"Violation.evidence": "the lines that show it",
-	"Violation.unsafe":   "whether it breaks a safety property of Raft",
-	"Violation.remedy":   "what to do now",
-	"Violation.rule":     "the rule of the Raft paper that code with this finding breaks; absent for other findings",
-	"Violation.title":    "what the name means",
+	"Violation":               "an impossible state",
+	"Violation.name":          "its name",
+	"Violation.nodes":         "the nodes involved",
+	"Violation.summary":       "the details of this case",
+	"Violation.evidence":      "the lines that show it",
+	"Violation.unsafe":        "whether it breaks a safety property of Raft",
+	"Violation.remedy":        "what to do now",
+	"Violation.self_reported": "the program's own check found it; absent otherwise",
+	"Violation.rule":          "the rule of the Raft paper that code with this finding breaks; absent for other findings",
+	"Violation.title":         "what the name means",
 
 	"Cause":           "the reason for a failure point",
 	"Cause.name":      "a cause that raftdiag explain knows; later releases may add names",
@@ -752,6 +754,9 @@ func fieldSchema(path string, t reflect.Type, defs *object, known map[string]boo
 		inner := fieldSchema(path, t.Elem(), defs, known)
 		return object{{"anyOf", []any{inner, object{{"type", "null"}}}}}
 	}
+	if t == reflect.TypeFor[time.Time]() {
+		return object{{"type", "string"}, {"format", "date-time"}}
+	}
 	switch t.Kind() {
 	case reflect.Struct:
 		if !known[t.Name()] {
@@ -782,8 +787,7 @@ func fieldSchema(path string, t reflect.Type, defs *object, known map[string]boo
 		return object{{"enum", set}}
 	}
 	switch path {
-	case "Input.first", "Input.last", "Input.last_line", "Episode.start", "Episode.end", "Quote.time", "LineTime.time",
-		"Answer.since", "Answer.until":
+	case "Input.first", "Input.last", "Input.last_line", "Episode.start", "Episode.end", "Quote.time", "Answer.since", "Answer.until":
 		return object{{"type", "string"}, {"format", "date-time"}}
 	}
 	return object{{"type", "string"}}

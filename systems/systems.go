@@ -45,6 +45,7 @@ type System struct {
 	Runs  raftdiag.System `yaml:"runs" doc:"The system of which this one is a distribution."`
 
 	ElectionTimeout time.Duration `yaml:"election_timeout" doc:"The election timeout as the system is shipped, as 1500ms or 5s. It is assumed where no line shows one."`
+	Library         bool          `yaml:"library" doc:"The system is a Raft library, so that reports address the author of a program and not an operator."`
 	SharedTerms     bool          `yaml:"shared_terms" doc:"The system orders the leaders of one term by node ID, so that two of them are no safety violation."`
 
 	Detection `yaml:",inline"`
@@ -53,7 +54,7 @@ type System struct {
 
 // Info is what the root package knows of a built-in system.
 func (s *System) Info() raftdiag.SystemInfo {
-	return raftdiag.SystemInfo{System: s.Name, Title: s.Title, Runs: s.Runs, ElectionTimeout: s.ElectionTimeout}
+	return raftdiag.SystemInfo{System: s.Name, Title: s.Title, Runs: s.Runs, ElectionTimeout: s.ElectionTimeout, IsLibrary: s.Library}
 }
 
 // Validate reports a name that cannot be used in a flag or a path, and a timeout that no system has.

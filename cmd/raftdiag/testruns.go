@@ -56,6 +56,12 @@ type judgedRun struct {
 
 func (r judgedRun) isUnsafe() bool { return *r.report.Verdict == raftdiag.Unsafe }
 
+func (r judgedRun) hasSelfReportedViolation() bool {
+	return slices.ContainsFunc(r.report.Groups, func(g raftdiag.Group) bool {
+		return slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe && v.SelfReported })
+	})
+}
+
 const (
 	mixedNote = "this go test output does not show which test printed each line, " +
 		"so lines from other tests may be included (hint: go test -v or -json)"
@@ -184,7 +190,7 @@ func (d *runDiagnosis) judge(ctx context.Context, run judgedRun, inputs []string
 	if run.report, err = d.diagnose(ctx, q, proof); err != nil || run.report.Verdict == nil {
 		return err
 	}
-	if run.isMixed && run.isUnsafe() { // as the merged logs of two correct clusters are
+	if run.isMixed && run.isUnsafe() && !run.hasSelfReportedViolation() { // as the merged logs of two correct clusters are
 		run.report = openReport(run.TestRun, "these lines come from several clusters, or show a safety violation: "+run.report.Summary,
 			"run the test again with go test -v or -json")
 	}

@@ -242,7 +242,7 @@ func (s *Source) listAbsent(g *raftdiag.Group, e *raftdiag.Episode) []string {
 	case isOngoing(e):
 		return nil
 	case g.Members != nil:
-		return g.Members.AbsentAfter(e.End)
+		return g.Members.AbsentAfter(phrase.ParseTime(e.End))
 	case len(e.Causes) == 0 || !causes.Has(e.Causes[0].Name, causes.NodeIsDown|causes.StopsNode):
 		return nil
 	}
@@ -327,7 +327,7 @@ func (s *Source) headlineOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 		return toSentence(e.Summary)
 	case e.Impact == raftdiag.NoImpact:
 		return say("minor-trouble", v)
-	case hasBeginning(e):
+	case hasBeginning(e) && !g.IsInstrumented:
 		return say("trouble-open", v)
 	}
 	return say("commits-unknown", v)

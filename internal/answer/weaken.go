@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/verify"
 )
 
@@ -85,7 +86,7 @@ func withdrawCause(a *raftdiag.Answer) {
 
 // withdrawAllClear names the members that are still absent, or else leaves the state open.
 func withdrawAllClear(a *raftdiag.Answer, g *raftdiag.Group) {
-	absent := g.Members.AbsentAfter(a.Until)
+	absent := g.Members.AbsentAfter(phrase.ParseTime(a.Until))
 	switch {
 	case a.State == raftdiag.Recovered && len(absent) > 0:
 		a.State, a.Nodes, a.Headline = raftdiag.Impaired, absent, say("still-absent", about(g, absent))

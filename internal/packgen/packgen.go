@@ -55,7 +55,8 @@ func systemsFile(table *systems.Table) []byte {
 		if p := systems.Builtin(name); p != nil {
 			info = p.Info()
 		}
-		fmt.Fprintf(b, "\t{System: %q, Title: %q, Runs: %q, ElectionTimeout: %d},\n", info.System, info.Title, info.Runs, info.ElectionTimeout)
+		fmt.Fprintf(b, "\t{System: %q, Title: %q, Runs: %q, ElectionTimeout: %d, IsLibrary: %t},\n",
+			info.System, info.Title, info.Runs, info.ElectionTimeout, info.IsLibrary)
 	}
 	b.WriteString("}\n")
 	return b.Bytes()

@@ -132,7 +132,16 @@ func Stamp(s raftdiag.Stamp) *string {
 	return new(s.String())
 }
 
-// ParseTime reads a time of a report. It is zero if there is none.
+// DecodeStamp is the inverse of Stamp.
+func DecodeStamp(t *string) raftdiag.Stamp {
+	if at := ParseTime(t); !at.IsZero() {
+		return raftdiag.Stamp(at.UnixNano())
+	}
+	return raftdiag.NoStamp
+}
+
+// ParseTime decodes a time of a report, or returns zero if there is none. The released types and
+// stored reports hold times only in this form, which loses nothing.
 func ParseTime(t *string) time.Time {
 	if t == nil {
 		return time.Time{}

@@ -46,7 +46,6 @@ var rules = map[string]rule{
 	"raftdiag.MemberState.Joint":    fixed,
 	"raftdiag.MemberState.Role":     fixed,
 	"raftdiag.LineTime.Source":      file,
-	"raftdiag.LineTime.Time":        fixed,
 	"raftdiag.Quote.Source":         file,
 	"raftdiag.Quote.Time":           fixed,
 	"raftdiag.Finding.ID":           fixed,

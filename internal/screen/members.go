@@ -95,7 +95,7 @@ func (b *builder) describeLastLine(m *raftdiag.MemberState) string {
 		return noLog
 	}
 	text := "line " + strconv.FormatInt(m.LastLine.Line, 10)
-	if at := phrase.ParseTime(&m.LastLine.Time); !at.IsZero() {
+	if at := m.LastLine.Time; !at.IsZero() {
 		text = strings.TrimSuffix(b.Clock(at), " UTC")
 	}
 	if m.Status == raftdiag.MemberDown && m.Evidence != nil && m.Evidence.Source != m.LastLine.Source {

@@ -4,14 +4,15 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // The claims about times and counts.
 
 // checkSince wants the time to be that of a line about Raft, and to come before the end of the incident.
 func checkSince(in *Input, _ raftdiag.Claim) string {
-	since := parseStamp(in.Since)
-	if in.Until != nil && parseStamp(in.Until) < since {
+	since := phrase.DecodeStamp(in.Since)
+	if in.Until != nil && phrase.DecodeStamp(in.Until) < since {
 		return "the incident ends before that time"
 	}
 	if in.Events == nil || len(in.Events.findQuoted(in.Proof)) < len(in.Proof) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
 // The claims about members. They hold by default in a stored report without a member table.
@@ -69,7 +70,7 @@ func checkPartition(in *Input, c raftdiag.Claim) string {
 	}
 	failedAt, workedAt := map[[2]string]raftdiag.Stamp{}, map[[2]string]raftdiag.Stamp{}
 	in.Events.each(func(l *Line) bool {
-		isOfIncident := in.Since == nil || l.To >= parseStamp(in.Since)
+		isOfIncident := in.Since == nil || l.To >= phrase.DecodeStamp(in.Since)
 		return isOfIncident && l.About != "" && (slices.Contains(c.Nodes, l.By) || slices.Contains(c.Nodes, l.About))
 	}, func(l *Line) {
 		if link := [2]string{l.By, l.About}; l.isFailedContact() {

@@ -51,7 +51,7 @@ func checkNoLeader(in *Input, c raftdiag.Claim) string {
 }
 
 func checkRecovered(in *Input, _ raftdiag.Claim) string {
-	if len(in.Group.Members.AbsentAfter(in.Until)) > 0 {
+	if len(in.Group.Members.AbsentAfter(phrase.ParseTime(in.Until))) > 0 {
 		return "a member is still absent"
 	}
 	hasEnd := in.Until != nil || in.Since == nil && len(in.Proof) > 0            // logs without times show an end by a line alone
@@ -59,7 +59,7 @@ func checkRecovered(in *Input, _ raftdiag.Claim) string {
 		return unless(hasEnd, "no line shows that the incident ended")
 	}
 	success := in.Events.last((*Line).showsSuccess)
-	return unless(hasEnd && success != nil && (in.Since == nil || success.To >= parseStamp(in.Since)), "no line shows that the incident ended")
+	return unless(hasEnd && success != nil && (in.Since == nil || success.To >= phrase.DecodeStamp(in.Since)), "no line shows that the incident ended")
 }
 
 // checkFine wants no member to be down or unreachable, and no unrecognised error after the last sign of health of its node.
@@ -162,5 +162,3 @@ func HasBetterCopy(a *raftdiag.Answer, g *raftdiag.Group, nodes []string) bool {
 	}
 	return a.Data != nil && slices.ContainsFunc(a.Data.Keep, func(name string) bool { return !slices.Contains(nodes, name) })
 }
-
-func parseStamp(t *string) raftdiag.Stamp { return raftdiag.Stamp(phrase.ParseTime(t).UnixNano()) }

@@ -23,7 +23,7 @@ func parseTable(text string) (table raftdiag.Members) {
 		status, when, _ := strings.Cut(rest, "@")
 		second, _ := strconv.ParseFloat(when, 64)
 		table = append(table, raftdiag.MemberState{Name: name, Status: raftdiag.MemberStatus(status), Voter: true,
-			Evidence: &raftdiag.LineTime{Time: *stamp(second)}})
+			Evidence: &raftdiag.LineTime{Time: at(second)}})
 	}
 	return table
 }

@@ -711,7 +711,7 @@ no-leader:
   recurs: leader-changes
   cause: quorum-lost
   certainty: likely
-  says: "{Node} {does|do} not hear from a leader, and no new one is elected."
+  says: "{Node} {does|do} not hear from a leader, and no line shows a new one."
   step: &check-voters
     says: Check that a majority of the voters are running and can reach each other. Until then, do not delete data or force a new cluster.
 lost-majority:

@@ -53,9 +53,10 @@ dialects:
         unverified: true
       - text: 'Kine listening on unix://{}/var/kubernetes/backend/kine.sock'
         sign: serving
+        raises: ready  # k8s-dqlite starts Kine after it has reached a leader
         samples:
           - line: 'time="2025-02-11T08:14:02Z" level=info msg="Kine listening on unix:///var/snap/microk8s/7000/var/kubernetes/backend/kine.sock:12379"'
-            means: 'symptom Symptom:serving'
+            means: 'symptom Symptom:serving Condition:ready'
       - text: Failed heartbeat
         sign: link_down
         way: out

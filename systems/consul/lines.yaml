@@ -693,7 +693,7 @@ dialects:
       - text: stepping down as Leader before shutdown
         sign: transfer
         unverified: true
-      - text: 'received signal "{}", shutting down'
+      - text: 'received signal "{}"'
         sign: stopping
         applies: {logger: rqlited}
         samples:

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../docs/system.schema.json
 name: hashicorp-raft
 title: a program on hashicorp/raft
+library: true
 detect: ['STREAM: raft', hraftd]  # NATS Streaming, and an example server whose store logs as rqlite's does
 writes: [hashicorp/raft, NATS]
 assumed_for: [hashicorp/raft]

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../docs/system.schema.json
 name: openraft
 title: openraft
+library: true
 assumed_for: [openraft]
 shared_terms: true  # with the default leader ID

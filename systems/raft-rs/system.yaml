@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../docs/system.schema.json
 name: raft-rs
 title: a program on raft-rs
+library: true
 detect: ['immediate_msgs=', 'persisted_msgs=']
 writes: [raft-rs, readyloop]
 assumed_for: [raft-rs]

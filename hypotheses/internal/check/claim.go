@@ -2,7 +2,6 @@ package check
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
@@ -14,7 +13,7 @@ import (
 // nodes unless a says otherwise.
 func NewClaim(basis answer.Basis, a raftdiag.Answer) *Result {
 	a.Scope, a.Certainty = cmp.Or(a.Scope, raftdiag.NodeScope), cmp.Or(a.Certainty, raftdiag.Proven)
-	r := &Result{Claim: &answer.Claim{Answer: a, Basis: basis}, Says: AsClause(cmp.Or(a.Headline, a.Because))}
+	r := &Result{Claim: &answer.Claim{Answer: a, Basis: basis}, Says: strings.TrimSuffix(cmp.Or(a.Headline, a.Because), ".")}
 	if a.State == raftdiag.Impaired {
 		r.State = Impaired
 	}
@@ -27,14 +26,4 @@ func NewClaim(basis answer.Basis, a raftdiag.Answer) *Result {
 			Evidence: append([]raftdiag.Quote{}, a.Proof...), Proven: a.Certainty == raftdiag.Proven, Suggested: a.Certainty == raftdiag.Possible}})
 	}
 	return r
-}
-
-// AsClause turns the first sentence of a text into a part of a summary.
-func AsClause(text string) string {
-	text, _, _ = strings.Cut(strings.TrimSuffix(text, "."), ". ")
-	plainWords := []string{"A", "An", "The", "This", "Node", "Requests", "Writes", "Clients", "Gossip", "There"}
-	if first, _, _ := strings.Cut(text, " "); slices.Contains(plainWords, first) {
-		return strings.ToLower(first) + text[len(first):]
-	}
-	return text
 }

@@ -282,7 +282,7 @@ func (v *view) answerCalm(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 	if f != nil && f.Certainty == raftdiag.Possible && !f.HadOutage && !f.IsOngoing {
 		f = nil
 	}
-	if f != nil && f.Cause == "" && !f.HadOutage && past == nil && !f.IsOngoing {
+	if f != nil && (f.Cause == "" || hasLeader && v.hasOnlyBriefWaits(f)) && !f.HadOutage && past == nil && !f.IsOngoing {
 		f = nil
 	}
 	if c := v.findJustEnded(); past == nil && f == nil && c != nil {
@@ -335,6 +335,11 @@ func (v *view) answerCalm(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 		}
 	}
 	return a, nil
+}
+
+// hasOnlyBriefWaits reports whether a finding rests on delays that every busy server logs.
+func (v *view) hasOnlyBriefWaits(f *Finding) bool {
+	return !slices.ContainsFunc(append([]*history.Fact{f.First, f.Last}, f.Lines...), func(x *history.Fact) bool { return !v.IsBriefWait(x) })
 }
 
 // isBygone reports whether the last trouble belongs to the history alone: it stopped no node
@@ -422,9 +427,11 @@ func (v *view) answerFine(logged []*history.Member, hasLeader bool, since raftdi
 		a.Headline = x.fill(v.States[stopped])
 		a.Cause = new("stopped")
 		v.addProof(a, v.findStop(stops[0]).first)
-	} else if starting := generic.Filter(logged, func(m *history.Member) bool { return len(v.Runs[m.Index]) > 0 && !v.servesLong(m) }); len(starting) > 0 && !v.HasKnownLeader(v.group) {
+	} else if starting := generic.Filter(logged, func(m *history.Member) bool { return len(v.Runs[m.Index]) > 0 && !v.isServing(m) }); len(starting) > 0 && !v.HasKnownLeader(v.group) {
 		a = v.newAnswer(raftdiag.Open, "starting", starting)
-		if v.HasStamps && !slices.ContainsFunc(starting, v.isStarting) {
+		if !slices.ContainsFunc(starting, func(m *history.Member) bool {
+			return (!v.HasStamps || v.isStarting(m)) && !slices.ContainsFunc(v.listLastRun(m), history.WithSign(raftdiag.Serving))
+		}) {
 			a.Headline = v.States["leader-not-logged"]
 		}
 		v.addProof(a, v.lastStart(starting[0]))
@@ -478,12 +485,17 @@ func (v *view) findUnexcusedError() (last *condition) {
 	return last
 }
 
-// servesLong reports whether a member has served clients since its last start, and logs on
-// for long without missing a leader.
-func (v *view) servesLong(m *history.Member) bool {
-	said := history.Between(v.FactsBy[m.Index], v.lastStart(m).At, history.Forever)
-	i := slices.IndexFunc(said, history.WithSign(raftdiag.Serving))
-	return i >= 0 && v.HasStamps && m.LastLineAt()-said[i].At > v.Timeouts(history.Retried) && !v.IsLeaderlessAtEnd(v.group)
+// isServing reports whether the last run of a member misses no leader, and either has loaded its
+// replicated state or has long accepted clients.
+func (v *view) isServing(m *history.Member) bool {
+	return !v.IsLeaderlessAtEnd(v.group) && slices.ContainsFunc(v.listLastRun(m), func(f *history.Fact) bool {
+		return f.IsReady() || f.Sign == raftdiag.Serving && v.HasStamps && m.LastLineAt()-f.At > v.Timeouts(history.Retried)
+	})
+}
+
+// listLastRun returns the lines of a member since its last start. It must have one.
+func (v *view) listLastRun(m *history.Member) []*history.Fact {
+	return generic.Filter(v.FactsBy[m.Index], func(f *history.Fact) bool { return f.Seq >= v.lastStart(m).Seq })
 }
 
 // setCause gives an answer the cause, the sentences, the step and the proof of a condition.

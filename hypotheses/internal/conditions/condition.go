@@ -135,7 +135,8 @@ func (c *condition) findMeaning() systems.Meaning {
 	m := c.Meaning
 	if r := c.reason; r != nil {
 		m.Says += " " + r.Says
-		if r.Rank >= c.Rank || len(c.parts) > 0 {
+		isGuessAboutRunningNode := r.Certainty == raftdiag.Possible && c.Certainty == raftdiag.Proven && c.Effect == impaired
+		if r.Rank >= c.Rank && !isGuessAboutRunningNode || len(c.parts) > 0 {
 			m.Cause, m.Certainty, m.Unknown = r.Cause, r.Certainty, r.Unknown
 			if c.Cause == "" { // the line itself says too little
 				m.Certainty = lower(m.Certainty, raftdiag.Likely)

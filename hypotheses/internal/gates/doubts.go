@@ -105,7 +105,7 @@ func (in *Input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what stri
 			continue
 		}
 		*r.Finding(h) = check.Finding{Says: "the log ends too early, or has too little detail, to show a stall",
-			Missing: slices.Clone(h.Lines), Ask: ask}
+			Proof: in.cite(at, "no commit follows"), Missing: slices.Clone(h.Lines), Ask: ask}
 		r.AddSuspect(h, 0.2)
 	}
 	return r

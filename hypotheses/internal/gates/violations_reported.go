@@ -33,8 +33,10 @@ func (in *Input) findReportedViolations(l *timeline.Lane) (results []*Result) {
 		case e.Has(raftdiag.HasTerm):
 			about += fmt.Sprintf(" in term %d", e.Term)
 		}
-		results = in.AddViolation(results, in.newViolation(e.Text, causes.Has(e.Text, causes.BreaksSafety), nodes, p, e.Term,
-			in.cite(p, "the program's own check"), "the program's own check reports a violation%s: %s", about, doc.Title))
+		r := in.newViolation(e.Text, causes.Has(e.Text, causes.BreaksSafety), nodes, p, e.Term,
+			in.cite(p, "the program's own check"), "the program's own check reports a violation%s: %s", about, doc.Title)
+		r.Violation.SelfReported = true
+		results = in.AddViolation(results, r)
 	}
 	return results
 }

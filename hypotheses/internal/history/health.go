@@ -24,3 +24,6 @@ func (h *History) IsHealthyAfter(m *Member, pos raftdiag.Position, at raftdiag.S
 		return h.HasStamps && at != raftdiag.NoStamp && f.End > at && (f.ShowsLeader() || f.By == m && f.ShowsHealth())
 	})
 }
+
+// IsReady reports whether a line shows that a server has loaded the cluster's current state, and serves from it.
+func (f *Fact) IsReady() bool { return f.Symptom != nil && f.Symptom.Condition == "ready" }

@@ -2,6 +2,7 @@ package history
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -106,8 +107,9 @@ func IdentifyMembers(speakers []*timeline.Speaker) (list []*Member, doubles []Du
 	// A log that never says who writes it, but for an address or an id, is of the
 	// node that its name means, unless that one is known to have another id.
 	for i, sp := range speakers {
-		for _, w := range speakerNames(sp) {
-			if _, known := sets.Parent[w]; !known || several[i] || owner[sets.Find(w)] != 0 {
+		votes := listOwnVotes(sp)
+		for _, w := range append(speakerNames(sp), votes...) {
+			if _, known := sets.Parent[w]; !known && !slices.Contains(votes, w) || several[i] || owner[sets.Find(w)] != 0 {
 				continue
 			}
 			own := sets.AliasesOf(speakerAlias(i))
@@ -178,6 +180,18 @@ func IdentifyMembers(speakers []*timeline.Speaker) (list []*Member, doubles []Du
 		m.Index = i
 	}
 	return list, doubles
+}
+
+// listOwnVotes returns the names that a log mentions only as the first vote of its campaigns: a candidate votes for itself.
+func listOwnVotes(sp *timeline.Speaker) []string {
+	isOwn := map[string]bool{}
+	for i := range sp.Seen {
+		if s := &sp.Seen[i]; s.Symptom != nil && len(s.Symptom.Peer) > 0 {
+			soFar, isSeen := isOwn[s.Symptom.Peer[0]]
+			isOwn[s.Symptom.Peer[0]] = (soFar || !isSeen) && s.Symptom.Sign == raftdiag.VoteGot && s.Has(raftdiag.HasCount) && s.Count == 1
+		}
+	}
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(isOwn)), func(w string) bool { return !isOwn[w] })
 }
 
 // isOwnGossipJoin reports whether the last of some lines is the first that names a member of gossip, right

@@ -128,8 +128,8 @@ func (p *process) findFirstServing() raftdiag.Stamp {
 // the line of its next start is missing.
 func (p *process) worksAfterStop(f *Fact) bool {
 	isAtWork := f.View != NoView && f.View != Yields || IsPassing[f.Sign] || IsOfSelf[f.Sign] || f.HasSign(raftdiag.DiskSlow, raftdiag.LinkUp, raftdiag.SnapshotMade, raftdiag.Serving)
-	isUnsealed := p.stop.What() == "sealed" && f.Sign == raftdiag.Serving // the process never exited
-	return isAtWork && (isUnsealed || p.HasStamps && f.At-p.stop.At > p.Timeouts(Retried)) && !p.StartsAgain(p.m, p.stop.At-1) &&
+	isResumed := p.stop.What() == raftdiag.Suspended && f.Sign == raftdiag.Serving
+	return isAtWork && (isResumed || p.HasStamps && f.At-p.stop.At > p.Timeouts(Retried)) && !p.StartsAgain(p.m, p.stop.At-1) &&
 		!slices.ContainsFunc(Between(p.FactsBy[p.m.Index], f.At, f.At+p.Timeouts(AtOnce)), p.isStart)
 }
 

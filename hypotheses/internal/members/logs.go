@@ -2,6 +2,7 @@ package members
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
@@ -50,7 +51,7 @@ func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
 		row.Voter = slices.Contains(voters, m)
 		isLeader := h.Groups[group] != nil && h.Groups[group].Leader == m
 		switch {
-		case !m.HasLog() && !row.Voter && !isLeader && !l.isLearner(m), m.IsWitness, seesAllTwice && isOnlyAddress(m):
+		case !m.HasLog() && !row.Voter && !isLeader && !l.isLearner(m), m.IsWitness, isOnlyAddress(m) && (seesAllTwice || l.isHostOfLog(m)):
 			continue
 		case m.HasLog() && hasServer && !h.LogsAsServer(m) && row.Status != raftdiag.MemberDown:
 			continue
@@ -148,6 +149,13 @@ func (l *Logs) isLearner(m *history.Member) bool {
 		}
 	}
 	return false
+}
+
+// isHostOfLog reports whether a member's host name begins with the name of another member that has a log, as db-0.db:2380 does.
+func (l *Logs) isHostOfLog(m *history.Member) bool {
+	return slices.ContainsFunc(l.h.Members, func(o *history.Member) bool {
+		return o.HasLog() && history.KindOf(o.Name) == history.NameAlias && strings.HasPrefix(m.Name, o.Name+".")
+	})
 }
 
 func isOnlyAddress(m *history.Member) bool {

@@ -52,23 +52,19 @@ func supersedes(a, b *raftdiag.MemberState) bool {
 		return a.Status != raftdiag.MemberUnknown
 	case hasEnded && a.Status.IsAbsent():
 		return false
-	case a.Evidence.Time == "" || b.Evidence.Time == "":
+	case a.Evidence.Time.IsZero() || b.Evidence.Time.IsZero():
 		return !hasEnded
 	}
 	return isLater(a.Evidence, b.Evidence)
 }
 
 func isLater(a, b *raftdiag.LineTime) bool {
-	return a != nil && a.Time != "" && b.Time != "" && phrase.ParseTime(&a.Time).After(phrase.ParseTime(&b.Time))
+	return a != nil && !b.Time.IsZero() && a.Time.After(b.Time)
 }
 
 // Locate returns the line at a position, with a time that may be NoStamp.
 func Locate(p raftdiag.Position, at raftdiag.Stamp) *raftdiag.LineTime {
-	line := &raftdiag.LineTime{Source: p.Source, Line: p.Line}
-	if at != raftdiag.NoStamp {
-		line.Time = at.String()
-	}
-	return line
+	return &raftdiag.LineTime{Source: p.Source, Line: p.Line, Time: at.Time()}
 }
 
 // NameRole returns a role as the table spells it, or nil if it is unknown.
