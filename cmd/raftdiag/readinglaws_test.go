@@ -37,7 +37,7 @@ var readingLaws = []readingLaw{
 }
 
 func TestReadingLaws(t *testing.T) {
-	for _, name := range []string{"consul-all-partitioned", "consul-follower-paused", "hraft-two-killed-healed", "nats-leader-paused",
+	for _, name := range []string{"consul-all-partitioned", "consul-follower-paused", "hraft-leader-killed", "nats-leader-paused",
 		"ovsdb-crash-loop", "rabbitmq-two-killed"} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
