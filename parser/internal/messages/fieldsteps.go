@@ -160,7 +160,7 @@ func (p *Reader) stepOf(kind raftdiag.Kind, s, key, val []byte, n int) (t step, 
 	switch {
 	case string(key) == "hard_state" && ascii.HasPrefix(val, "Some(HardState { "):
 		t.form = stateStep
-		return t, t.setTrimmedText(s[:size+len("Some(")])
+		return t, t.setText(s[:size+len("Some(")])
 	case isNumber(val):
 		t.form, probe = numberStep, someNumber
 	case ascii.HasPrefix(val, "Some(") && ascii.HasSuffix(val, ")") && isNumber(val[len("Some("):len(val)-1]):
@@ -183,7 +183,7 @@ func (p *Reader) stepOf(kind raftdiag.Kind, s, key, val []byte, n int) (t step, 
 	if place.Narrow {
 		t.value = *(*uint8)(unsafe.Add(unsafe.Pointer(&e), place.Offset))
 	}
-	return t, t.setTrimmedText(s[:size])
+	return t, t.setText(s[:size])
 }
 
 // someNumber stands for all numbers: a field that takes one takes each.
@@ -198,8 +198,8 @@ func (p *Reader) eventWithField(kind raftdiag.Kind, key, val []byte) (e raftdiag
 	return e, ok && len(x.topic)+len(x.partition)+len(x.group)+len(x.text) == 0 && x.node == 0
 }
 
-// setTrimmedText sets the step's text, and reports false if it is too long.
-func (t *step) setTrimmedText(text []byte) bool {
+// setText sets the step's text, and reports false if it is too long.
+func (t *step) setText(text []byte) bool {
 	if len(text) > longestStep {
 		return false
 	}

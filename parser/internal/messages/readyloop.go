@@ -30,7 +30,7 @@ func (p *Reader) ReadLoopText(s []byte, it *item.Item) item.Outcome {
 	case 'R':
 		switch {
 		case ascii.HasPrefix(s, "Received Raft message for "):
-			return p.readLoopMessage(s[len("Received Raft message for "):], it, raftdiag.Received, item.Plain)
+			return p.readLoopMessage(s[len("Received Raft message for "):], it, raftdiag.Received)
 		case ascii.HasPrefix(s, "Raft log for "):
 			return p.readGroupFields(s[len("Raft log for "):], it, raftdiag.LogRow, raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasApplied|raftdiag.HasUnstable)
 		case ascii.HasPrefix(s, "Received snapshot for "):
@@ -250,8 +250,8 @@ func (p *Reader) readReady(s []byte, it *item.Item) item.Outcome {
 	return item.NotRaft
 }
 
-func (p *Reader) readLoopMessage(s []byte, it *item.Item, k raftdiag.Kind, r item.Role) item.Outcome {
-	it.Role = r
+func (p *Reader) readLoopMessage(s []byte, it *item.Item, k raftdiag.Kind) item.Outcome {
+	it.Role = item.Plain
 	return p.readGroupFields(s, it, k, raftdiag.HasType|raftdiag.HasFrom|raftdiag.HasTo)
 }
 
@@ -261,17 +261,24 @@ func (p *Reader) readHeadLine(s []byte, it *item.Item, k raftdiag.Kind, r item.R
 	return p.readGroupFields(s, it, k, 0)
 }
 
+// cutGroup takes " for G" off the start of s, if it is there. It reports false if G is no name.
+func (p *Reader) cutGroup(s []byte, e *raftdiag.Event) (rest []byte, ok bool) {
+	if !ascii.HasPrefix(s, " for ") {
+		return s, true
+	}
+	e.Group, rest, ok = p.groupName(s[len(" for "):])
+	return rest, ok
+}
+
 // readCommitted reads the head in its structured form: fields after the text.
 func (p *Reader) readCommitted(s []byte, it *item.Item) item.Outcome {
 	it.Role = item.EntryHead
 	e := &it.Event
 	e.Kind = raftdiag.Committed
 	var x lineExtras
-	if ascii.HasPrefix(s, " for ") {
-		var ok bool
-		if e.Group, s, ok = p.groupName(s[len(" for "):]); !ok {
-			return item.Unreadable
-		}
+	s, ok := p.cutGroup(s, e)
+	if !ok {
+		return item.Unreadable
 	}
 	if !p.readFields(s, e, &x) {
 		return item.Unreadable
@@ -506,7 +513,7 @@ func (p *Reader) readPersistedMessage(s []byte, it *item.Item) item.Outcome {
 	if _, w := ascii.ReadUint(s); w == 0 || at < 0 || at > 24 {
 		return item.Unreadable
 	}
-	return p.readLoopMessage(s[at+len(" for "):], it, raftdiag.Sent, item.Plain)
+	return p.readLoopMessage(s[at+len(" for "):], it, raftdiag.Sent)
 }
 
 // readSending reads "2 messages to peers for G", "Raft message for G: type=.." and "Raft message via gRPC topic=..".
@@ -514,7 +521,7 @@ func (p *Reader) readSending(s []byte, it *item.Item) item.Outcome {
 	e := &it.Event
 	if rest, ok := bytes.CutPrefix(s, []byte("Raft message for ")); ok {
 		if _, fields, ok := p.groupName(rest); ok && ascii.HasPrefix(bytes.TrimLeft(fields, ": "), "type=") {
-			return p.readLoopMessage(rest, it, raftdiag.HandedOver, item.Plain)
+			return p.readLoopMessage(rest, it, raftdiag.HandedOver)
 		}
 	}
 	if ascii.HasPrefix(s, "Raft message") {
@@ -711,11 +718,9 @@ func (p *Reader) readBecameLeader(s []byte, it *item.Item) item.Outcome {
 	e := &it.Event
 	e.Kind = raftdiag.RoleChanged
 	var x lineExtras
-	if ascii.HasPrefix(s, " for ") {
-		var ok bool
-		if e.Group, s, ok = p.groupName(s[len(" for "):]); !ok {
-			return item.Unreadable
-		}
+	s, ok := p.cutGroup(s, e)
+	if !ok {
+		return item.Unreadable
 	}
 	if !p.readFields(s, e, &x) {
 		return item.Unreadable
@@ -732,11 +737,9 @@ func (p *Reader) readBecameLeader(s []byte, it *item.Item) item.Outcome {
 func (p *Reader) readLeaderChange(s []byte, it *item.Item) item.Outcome {
 	e := &it.Event
 	e.Kind = raftdiag.RoleChanged
-	if ascii.HasPrefix(s, " for ") {
-		var ok bool
-		if e.Group, s, ok = p.groupName(s[len(" for "):]); !ok {
-			return item.Unreadable
-		}
+	s, ok := p.cutGroup(s, e)
+	if !ok {
+		return item.Unreadable
 	}
 	_, to, ok := arrow(s)
 	if !ok {

@@ -16,6 +16,15 @@ import (
 // fill puts a value where a hole's name says, as if it stood in one.
 func (l *line) fill(name string, value []byte) bool { return l.p.fill(l.ev, name, value) }
 
+// fillNumber is fill for a number.
+func (l *line) fillNumber(name string, n uint64) { l.fill(name, strconv.AppendUint(nil, n, 10)) }
+
+// replaceText gives the event another text than the one that its holes took.
+func (l *line) replaceText(text []byte) {
+	l.ev.Set &^= raftdiag.HasText
+	l.p.SetText(l.ev, text)
+}
+
 // member adds a node to those that the line lists, by all words for it.
 func (l *line) member(learner bool, words ...[]byte) {
 	var m raftdiag.Member

@@ -15,8 +15,7 @@ import (
 )
 
 // nameCockroachReplicas spells the ids of raft's own lines, which count within a range:
-// replica a of r12 is r12/10. That a replica starts says nothing of its
-// process.
+// replica a of r12 is r12/10.
 func nameCockroachReplicas(l *line) bool {
 	if l.Envelope != envelope.CockroachDB {
 		return true
@@ -33,12 +32,7 @@ func nameCockroachReplicas(l *line) bool {
 			}
 		}
 	}
-	if s.Sign == raftdiag.StartedUp {
-		s.Sign = raftdiag.NoiseLine
-		if l.ev.Has(raftdiag.HasConfig) {
-			s.Sign = raftdiag.Membership
-		}
-	}
+	l.ignoreReplicaStart()
 	return true
 }
 
@@ -81,9 +75,9 @@ func readCockroachReplica(l *line) bool {
 		return true
 	}
 	l.ev.Set &^= raftdiag.HasText
-	l.p.fill(l.ev, "peer=n", strconv.AppendUint(nil, node, 10))
+	l.fillNumber("peer=n", node)
 	if rng, _ := ascii.ReadUint(bytes.TrimPrefix([]byte(l.ev.Group), []byte("r"))); rng > 0 && replica > 0 {
-		l.p.fill(l.ev, "peer", envelope.ReplicaWord(rng, replica))
+		l.fill("peer", envelope.ReplicaWord(rng, replica))
 	}
 	return true
 }
@@ -136,7 +130,7 @@ func readUnavailableReplica(l *line) bool {
 		}
 	}
 	if node, _, n := replicaBefore(s, " unable to serve"); n > 0 && len(l.ev.Symptom.Self) == 0 {
-		l.p.fill(l.ev, "self=n", strconv.AppendUint(nil, node, 10))
+		l.fillNumber("self=n", node)
 	}
 	text := s
 	if at := bytes.Index(s, []byte("lost quorum")); at >= 0 {
@@ -144,20 +138,19 @@ func readUnavailableReplica(l *line) bool {
 		down := bytes.Index(text, []byte("(down: "))
 		if down >= 0 && bytes.Count(text[down:], []byte("):")) == 1 { // one node is down: it is the peer
 			if node, _, n := replicaIn(text[down+len("(down: "):]); n > 0 {
-				l.p.fill(l.ev, "peer=n", strconv.AppendUint(nil, node, 10))
+				l.fillNumber("peer=n", node)
 			}
 		}
 	} else if at := bytes.Index(s, []byte("have been waiting ")); at >= 0 {
 		text = s[at:]
 		word, _, _ := bytes.Cut(s[at+len("have been waiting "):], []byte(" "))
-		l.p.fill(l.ev, "dur", word)
+		l.fill("dur", word)
 	}
 	if end := bytes.Index(text, []byte("; raft status: ")); end > 0 {
 		l.readRangeStatus(s, text[end+len("; raft status: "):])
 		text = text[:end]
 	}
-	l.ev.Set &^= raftdiag.HasText
-	l.p.SetText(l.ev, text)
+	l.replaceText(text)
 	l.ev.Symptom.Trouble = raftdiag.NoTrouble
 	return true
 }
@@ -208,20 +201,20 @@ func readBreakerPeer(l *line) bool {
 	before, _, _ = bytes.Cut(before, []byte(": breaker"))
 	if at := bytes.LastIndex(before, []byte("->")); at >= 0 {
 		if n, ok := ascii.ParseUint(before[at+2:]); ok {
-			l.p.fill(l.ev, "peer=n", strconv.AppendUint(nil, n, 10))
+			l.fillNumber("peer=n", n)
 		} else {
-			l.p.fill(l.ev, "peer", before[at+2:])
+			l.fill("peer", before[at+2:])
 		}
 		return true
 	}
 	if v := l.Record.Get("rnode"); v != nil {
-		l.p.fill(l.ev, "peer=n", v)
-		l.p.fill(l.ev, "peer", l.Record.Get("raddr"))
+		l.fill("peer=n", v)
+		l.fill("peer", l.Record.Get("raddr"))
 		return true
 	}
 	if at := bytes.Index(before, []byte("[n")); at >= 0 {
 		if n, w := ascii.ReadUint(before[at+2:]); w > 0 {
-			l.p.fill(l.ev, "peer=n", strconv.AppendUint(nil, n, 10))
+			l.fillNumber("peer=n", n)
 		}
 	}
 	return len(l.ev.Symptom.Peer) > 0
@@ -241,10 +234,9 @@ func readGRPCAddress(l *line) bool {
 		if end := bytes.IndexAny(word, `" ,}`); end >= 0 {
 			word = word[:end]
 		}
-		l.p.fill(l.ev, "peer", word)
+		l.fill("peer", word)
 	}
-	l.ev.Set &^= raftdiag.HasText
-	l.p.SetText(l.ev, l.get("err"))
+	l.replaceText(l.get("err"))
 	return true
 }
 
@@ -260,14 +252,14 @@ func readFirstDuration(l *line) bool {
 			continue
 		}
 		if whole, ok := bytes.CutSuffix(w, []byte("s")); ok && len(whole) > 0 && (ascii.IsDigit(whole[len(whole)-1]) || w[len(w)-2] == 'm' || bytes.HasSuffix(w, []byte("µs"))) {
-			if l.p.fill(l.ev, "dur", w) && l.ev.Duration > 0 {
+			if l.fill("dur", w) && l.ev.Duration > 0 {
 				return true
 			}
 			l.ev.Set &^= raftdiag.HasDuration
 			continue
 		}
 		if i+1 < len(words) && bytes.HasPrefix(words[i+1], []byte("second")) {
-			l.p.fill(l.ev, "dur", append(append([]byte(nil), w...), 's'))
+			l.fill("dur", append(append([]byte(nil), w...), 's'))
 			return true
 		}
 	}

@@ -54,8 +54,7 @@ func markFatalAsDeath(l *line) bool {
 			l.ev.Symptom.What = l.ev.Symptom.Sign.String()
 		}
 		l.ev.Symptom.Sign = raftdiag.Died
-		l.ev.Set &^= raftdiag.HasText
-		l.p.SetText(l.ev, l.Msg)
+		l.replaceText(l.Msg)
 	}
 	return true
 }
@@ -78,6 +77,16 @@ func dialed(text []byte) (addr, err []byte) {
 func (l *line) markNoise() bool {
 	l.ev.Symptom.Sign = raftdiag.NoiseLine
 	return true
+}
+
+// ignoreReplicaStart keeps only the members of a line on which a replica starts: its process was already running.
+func (l *line) ignoreReplicaStart() {
+	if s := l.ev.Symptom; s.Sign == raftdiag.StartedUp {
+		s.Sign = raftdiag.NoiseLine
+		if l.ev.Has(raftdiag.HasConfig) {
+			s.Sign = raftdiag.Membership
+		}
+	}
 }
 
 // convertEvent makes an event of another kind of what the rule read; only these fields

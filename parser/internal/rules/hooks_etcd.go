@@ -93,11 +93,11 @@ func initialCluster(l *line, s []byte) {
 	}
 }
 
-// addWords adds the addresses of a list of URLs to words.
-func addWords(list []string, urls []byte) []string {
+// addAddresses adds the addresses of a list of URLs to words that do not have them.
+func addAddresses(list []string, urls []byte) []string {
 	for _, w := range bytes.FieldsFunc(urls, func(r rune) bool { return r == ',' || r == '[' || r == ']' || r == '"' || r == ' ' }) {
-		if bytes.Contains(w, []byte("://")) {
-			list = append(list, string(scan.CleanWord(w)))
+		if addr := string(scan.CleanWord(w)); bytes.Contains(w, []byte("://")) && !slices.Contains(list, addr) {
+			list = append(list, addr)
 		}
 	}
 	return list
@@ -113,11 +113,7 @@ func readEtcdOwnURLs(l *line) bool {
 		}
 	}
 	s.Self = kept
-	for _, w := range addWords(nil, l.Record.Get("initial-advertise-peer-urls")) {
-		if !slices.Contains(s.Self, w) {
-			s.Self = append(s.Self, w)
-		}
-	}
+	s.Self = addAddresses(s.Self, l.Record.Get("initial-advertise-peer-urls"))
 	return true
 }
 
@@ -128,12 +124,8 @@ func readEtcdMember(l *line) bool {
 		if bytes.HasSuffix(f.Key, []byte("is-learner")) && string(f.Value) == "true" && s.What == "" {
 			s.What = "learner"
 		}
-		if bytes.HasSuffix(f.Key, []byte("peer-urls")) || bytes.HasSuffix(f.Key, []byte("remote-peer-urls")) {
-			for _, w := range addWords(nil, f.Value) {
-				if !slices.Contains(s.Peer, w) {
-					s.Peer = append(s.Peer, w)
-				}
-			}
+		if bytes.HasSuffix(f.Key, []byte("peer-urls")) {
+			s.Peer = addAddresses(s.Peer, f.Value)
 		}
 	}
 	if len(s.Peer) > 0 && len(s.Self) > 0 && s.Peer[0] == s.Self[0] { // it speaks of itself
@@ -161,11 +153,7 @@ func splitURLs(l *line) bool {
 // readEtcdRemoval reads the removal of another member, or of the one that speaks.
 func readEtcdRemoval(l *line) bool {
 	y := l.ev.Symptom
-	for _, w := range addWords(nil, l.Record.Get("removed-remote-peer-urls")) {
-		if !slices.Contains(y.Peer, w) {
-			y.Peer = append(y.Peer, w)
-		}
-	}
+	y.Peer = addAddresses(y.Peer, l.Record.Get("removed-remote-peer-urls"))
 	if len(y.Peer) > 0 && len(y.Self) > 0 && y.Peer[0] == y.Self[0] {
 		y.Sign, y.Self, y.Peer = raftdiag.SelfRemoved, y.Peer, nil
 	}

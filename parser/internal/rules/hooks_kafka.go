@@ -16,7 +16,7 @@ func readKafkaState(l *line) bool {
 		for _, key := range keys {
 			if at := bytes.Index(text, []byte(key)); at > 0 && !ascii.IsLetter(text[at-1]) {
 				if _, w := ascii.ReadUint(text[at+len(key):]); w > 0 {
-					l.p.fill(l.ev, hole, text[at+len(key):at+len(key)+w])
+					l.fill(hole, text[at+len(key):at+len(key)+w])
 					return
 				}
 			}
@@ -25,7 +25,7 @@ func readKafkaState(l *line) bool {
 	number("term", "epoch=")
 	if _, after, ok := bytes.Cut(text, []byte("electionTimeoutMs=")); ok { // drawn for this election
 		if _, w := ascii.ReadUint(after); w > 0 {
-			l.p.fill(l.ev, "election", append(bytes.Clone(after[:w]), "ms"...))
+			l.fill("election", append(bytes.Clone(after[:w]), "ms"...))
 		}
 	}
 	if l.ev.Has(raftdiag.HasRole) && l.ev.Role == raftdiag.Follower {
@@ -43,12 +43,11 @@ func readKafkaCandidate(l *line) bool {
 		}
 		if at := bytes.Index(text, []byte(f.key)); at >= 0 {
 			if _, w := ascii.ReadUint(text[at+len(f.key):]); w > 0 {
-				l.p.fill(l.ev, f.hole, text[at+len(f.key):at+len(f.key)+w])
+				l.fill(f.hole, text[at+len(f.key):at+len(f.key)+w])
 			}
 		}
 	}
-	l.ev.Set &^= raftdiag.HasText
-	l.p.SetText(l.ev, l.get("err"))
+	l.replaceText(l.get("err"))
 	l.ev.Symptom.Trouble = raftdiag.NoTrouble
 	return true
 }
@@ -61,7 +60,7 @@ func readKafkaAddress(l *line) bool {
 			text = append(bytes.Clone(host), rest[colon:]...)
 		}
 	}
-	l.p.fill(l.ev, "peer", bytes.TrimLeft(text, "/"))
+	l.fill("peer", bytes.TrimLeft(text, "/"))
 	l.ev.Set &^= raftdiag.HasText
 	return true
 }

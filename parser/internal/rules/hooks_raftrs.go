@@ -28,12 +28,7 @@ func nameRegionPeers(l *line) bool {
 	if !strings.HasPrefix(l.ev.Group, "region-") {
 		return true
 	}
-	if s.Sign == raftdiag.StartedUp { // peers come while their process runs
-		s.Sign = raftdiag.NoiseLine
-		if l.ev.Has(raftdiag.HasConfig) {
-			s.Sign = raftdiag.Membership
-		}
-	}
+	l.ignoreReplicaStart()
 	for _, list := range [...][]string{s.Self, s.Peer} {
 		for i, w := range list {
 			if w != "" && ascii.IsDigit(w[0]) {

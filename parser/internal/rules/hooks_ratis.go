@@ -22,7 +22,7 @@ func splitRatisMembers(l *line) bool {
 			group, _, _ = strings.Cut(group, "-")
 			group = strings.TrimRight(group, ":")
 		} else if peer = trimRatisClass(peer); peer != "" {
-			l.p.fill(l.ev, "peer", []byte(peer))
+			l.fill("peer", []byte(peer))
 		}
 		if l.ev.Group == "" {
 			l.ev.Group = "group-" + group
@@ -55,7 +55,7 @@ func readRatisVote(l *line) bool {
 	if !ok || !ok2 || candidate == "" {
 		return true
 	}
-	l.p.fill(l.ev, "peer", []byte(candidate))
+	l.fill("peer", []byte(candidate))
 	switch {
 	case strings.Contains(how, ":OK-"):
 		l.ev.Symptom.Sign = raftdiag.VoteGranted
@@ -64,7 +64,7 @@ func readRatisVote(l *line) bool {
 	}
 	if _, term, ok := strings.Cut(how, "-t"); ok {
 		if _, n := ascii.ReadUint([]byte(term)); n > 0 {
-			l.p.fill(l.ev, "term", []byte(term[:n]))
+			l.fill("term", []byte(term[:n]))
 		}
 	}
 	return true

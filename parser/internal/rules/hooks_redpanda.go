@@ -3,7 +3,6 @@ package rules
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -18,10 +17,9 @@ func readRedpandaPeer(l *line) bool {
 			word = bytes.TrimPrefix(rest, []byte("{")) // {0} up to Redpanda 22
 		}
 		if _, n := ascii.ReadUint(word); n > 0 {
-			l.p.fill(l.ev, "peer", word[:n])
+			l.fill("peer", word[:n])
 		}
 	}
-	l.ev.Set &^= raftdiag.HasText
-	l.p.SetText(l.ev, l.get("err"))
+	l.replaceText(l.get("err"))
 	return true
 }

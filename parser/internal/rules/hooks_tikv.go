@@ -30,7 +30,7 @@ func readTiKVStore(l *line) bool {
 			if end := bytes.IndexAny(word, `" `); end >= 0 {
 				word = word[:end]
 			}
-			l.p.fill(l.ev, f.hole, word)
+			l.fill(f.hole, word)
 			break
 		}
 	}
@@ -43,13 +43,13 @@ func readPeerIn(key string) hook {
 	return func(l *line) bool {
 		v := l.get(key)
 		if n, ok := ascii.ParseUint(v); ok && n > 0 {
-			l.p.fill(l.ev, "peer=tikv-peer-", v)
+			l.fill("peer=tikv-peer-", v)
 			return true
 		}
 		if peer, store, _ := regionPeer(v); peer > 0 {
-			l.p.fill(l.ev, "peer=tikv-peer-", strconv.AppendUint(nil, peer, 10))
+			l.fillNumber("peer=tikv-peer-", peer)
 			if store > 0 {
-				l.p.fill(l.ev, "peer=store-", strconv.AppendUint(nil, store, 10))
+				l.fillNumber("peer=store-", store)
 			}
 		}
 		return true
@@ -132,7 +132,7 @@ func addTiKVStore(l *line) bool {
 		}
 		regionConfig(f.Value, func(peer, store uint64) {
 			if store > 0 && strconv.FormatUint(peer, 10) == self {
-				l.p.fill(l.ev, "self=store-", strconv.AppendUint(nil, store, 10))
+				l.fillNumber("self=store-", store)
 			}
 		})
 	}
