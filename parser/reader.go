@@ -140,7 +140,7 @@ func (p *reader) readAnyLine(s []byte, it *item.Item) item.Outcome {
 	}
 	got := item.NotRaft
 	if p.custom != nil {
-		got = p.described(s, it)
+		got = p.readDescribed(s, it)
 	} else if !p.IsCut && envelope.HasSystemHead(s) && p.readServerLine(s, it) {
 		got = item.Raft
 	} else {

@@ -9,9 +9,9 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
-// described reads a line by the formats that the user describes, and what is
+// readDescribed reads a line by the formats that the user describes, and what is
 // within their envelopes by those that are built in.
-func (p *reader) described(s []byte, it *item.Item) item.Outcome {
+func (p *reader) readDescribed(s []byte, it *item.Item) item.Outcome {
 	f := p.custom
 	rec := &p.rec
 	*rec = envelope.Record{Msg: s, Fields: rec.Fields[:0], IsCut: p.IsCut}

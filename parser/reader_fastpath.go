@@ -30,7 +30,7 @@ func (p *reader) readServerLine(s []byte, it *item.Item) bool {
 		return got == envelope.ClientLine && it.SetOtherLine(rec.Time, rec.Envelope)
 	}
 	extra := len(p.Extra)
-	if p.recorded(rec, it) == item.Raft && it.Part == item.NoPart && (it.Dialect == dialect.None && rec.IsKnownSystem() && p.repair(text) == nil || dialect.IsFinal(it.Dialect, s)) {
+	if p.readOpened(rec, it) == item.Raft && it.Part == item.NoPart && (it.Dialect == dialect.None && rec.IsKnownSystem() && p.repair(text) == nil || dialect.IsFinal(it.Dialect, s)) {
 		return true
 	}
 	*it, p.Extra = item.Item{Line: it.Line, Row: -1}, p.Extra[:extra]

@@ -23,7 +23,7 @@ func (p *reader) readRecord(s []byte, it *item.Item) item.Outcome {
 	p.envelopes.Waiting = p.envelopes.Waiting[:0]
 	p.envelopes.Open(rec)
 	p.splitLines(rec)
-	got := p.recorded(rec, it)
+	got := p.readOpened(rec, it)
 	if it.Event.Time == rec.Time {
 		it.Guess, it.Zone = max(it.Guess, rec.Guess), rec.Zone
 	}
@@ -36,13 +36,13 @@ func (p *reader) readRecord(s []byte, it *item.Item) item.Outcome {
 		if got == item.NotRaft {
 			line := it.Line
 			*it = item.Item{Line: line, Row: -1}
-			got = p.recorded(rec, it)
+			got = p.readOpened(rec, it)
 			continue
 		}
 		x := item.Item{Row: -1}
 		n := len(p.Extra)
 		p.Extra = append(p.Extra, x)
-		if p.recorded(rec, &x) != item.Raft {
+		if p.readOpened(rec, &x) != item.Raft {
 			p.Extra = append(p.Extra[:n], p.Extra[n+1:]...)
 			continue
 		}
@@ -51,8 +51,8 @@ func (p *reader) readRecord(s []byte, it *item.Item) item.Outcome {
 	return got
 }
 
-// recorded reads a record whose envelopes are off.
-func (p *reader) recorded(rec *envelope.Record, it *item.Item) item.Outcome {
+// readOpened reads a record whose envelopes are off.
+func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 	if len(rec.Msg) == 0 {
 		return item.NotRaft
 	}

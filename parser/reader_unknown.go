@@ -77,7 +77,7 @@ func (p *reader) readAfterPrefix(outer *envelope.Record, it *item.Item) item.Out
 		if outer.Guess != stamp.Exact && inner.Guess == stamp.Exact {
 			inner.Zone = stamp.ZoneBetween(outer.Time, inner.Time)
 		}
-		if p.recorded(inner, it) == item.Raft && it.Dialect != dialect.None {
+		if p.readOpened(inner, it) == item.Raft && it.Dialect != dialect.None {
 			it.Guess, it.Zone = inner.Guess, inner.Zone
 			return true
 		}
