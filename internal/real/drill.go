@@ -22,6 +22,8 @@ type Drill struct {
 	Prepare func(*Stage) // before the first start
 	Break   func(*Stage) // on a cluster that has taken its first writes
 
+	Verify func(*Stage) error // what else a repair must achieve, where small writes succeed during the outage
+
 	Causes []string // the names that are right for it
 	Facts  []string // words of the conditions that hold, beside nodeFacts
 	Chores []chore
@@ -95,6 +97,9 @@ func (d *Drill) run(ctx context.Context, raftdiag, dir string, rounds int) (*Out
 		out.Problem = retry(ctx, 2*s.product.notice, func() (err error) {
 			if out.Lost, err = s.checkWrites(); err == nil && out.Lost > d.Doomed {
 				err = fmt.Errorf("%d acknowledged writes are missing", out.Lost)
+			}
+			if err == nil && d.Verify != nil {
+				err = d.Verify(s)
 			}
 			return err
 		})

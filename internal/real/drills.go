@@ -1,23 +1,24 @@
 package main
 
 import (
-	"fmt"
-	"os"
 	"regexp"
 	"slices"
-	"time"
 )
 
 // drills are all that can be run. The slow products come first.
 func drills() []*Drill {
 	return slices.Concat(
-		onProduct("vault", sealed, majorityLost, twoKilled, storeDamaged),
-		onProduct("consul", replacedEmpty, recoveryRefused, storeDamaged),
-		onProduct("nomad", majorityLost, readdressed, wrongPeersID, storeDamaged),
-		onProduct("nats", twoKilled, replacedEmpty),
-		onProduct("etcd-3.6", twoKilled, oneKilled, majorityLost, survivorRestarted, survivorLags, newestRestarted, twoEmpty, addedToOne, addedWithTypo, readdressed,
-			certificatesExpired, quotaByKeys, quotaByHistory, logDamaged, onlyLogCut, onlyDatabaseDamaged, restoredAlone, twoFaults, forcedLagging),
-		onProduct("etcd-3.5", survivorRestarted, newestRestarted, logDamaged, quotaByHistory),
+		onProduct("rabbitmq", majorityLost),
+		onProduct("vault", sealed, majorityLost, twoKilled, storeDamaged, wrongOwner, allDisksFull),
+		onProduct("consul", replacedEmpty, recoveryRefused, storeDamaged, twoStoresDamaged, allStoresDamaged, gossipKeyChanged, nodeIDsChanged),
+		onProduct("nomad", majorityLost, threeOfFiveLost, readdressed, wrongPeersID, storeDamaged),
+		onProduct("nats", twoKilled, replacedEmpty, twoStoresEmptied),
+		onProduct("etcd-3.6", twoKilled, oneKilled, majorityLost, survivorRestarted, survivorLags, newestRestarted, oneEmptied, twoEmpty,
+			addedToOne, addedWithTypo, rejoinedAsNew, readdressed, dataDirChanged, certificatesExpired, caRotated,
+			quotaByKeys, quotaByHistory, quotaAndMemberDown, logDamaged, allLogsDamaged, allFilesDamaged,
+			onlyLogCut, onlyDatabaseDamaged, onlyFilesDamaged, restoredAlone, restoredAsRoot, twoFaults, forcedLagging),
+		onProduct("etcd-mixed", oldVersionJoins),
+		onProduct("etcd-3.5", survivorRestarted, newestRestarted, logDamaged, quotaByHistory, portTaken),
 		onProduct("etcd-debian", twoKilled, survivorRestarted, quotaByHistory),
 	)
 }
@@ -34,20 +35,22 @@ var noQuorum = []string{"quorum-lost", "dead-voters", "node-down", "unreachable"
 
 // Outages of every product.
 var (
-	twoKilled = Drill{Name: "two-killed", Outage: "2 of 3 servers are killed", Causes: noQuorum, Break: func(s *Stage) { s.kill(1, 2) }}
+	twoKilled = Drill{Name: "two-killed", Outage: "2 of 3 servers are killed with SIGKILL", Causes: noQuorum, Break: func(s *Stage) { s.kill(1, 2) }}
 
-	oneKilled = Drill{Name: "one-killed", Outage: "1 of 3 servers is killed", Causes: noQuorum, Break: func(s *Stage) { s.kill(2) }}
+	oneKilled = Drill{Name: "one-killed", Outage: "1 of 3 servers is killed with SIGKILL", Causes: noQuorum, Break: func(s *Stage) { s.kill(2) }}
 
-	majorityLost = Drill{Name: "majority-lost", Outage: "2 of 3 machines are lost for good", Causes: noQuorum, Break: func(s *Stage) { s.lose(1, 2) }}
+	majorityLost = Drill{Name: "majority-lost", Outage: "2 of 3 machines are permanently lost", Causes: noQuorum, Break: func(s *Stage) { s.lose(1, 2) }}
 
-	readdressed = Drill{Name: "readdressed", Outage: "all machines have new addresses", Causes: []string{"address-changed", "wrong-peer-address"},
+	threeOfFiveLost = Drill{Name: "three-of-five-lost", Outage: "3 of 5 machines are permanently lost", Machines: 5, Causes: noQuorum, Break: func(s *Stage) { s.lose(1, 3, 5) }}
+
+	readdressed = Drill{Name: "readdressed", Outage: "all machines get new IP addresses", Causes: []string{"address-changed", "wrong-peer-address"},
 		Facts: []string{"old addresses cannot be restored"}, Break: func(s *Stage) {
 			s.stop(1, 2, 3)
 			s.readdress()
 			s.start(1, 2, 3)
 		}}
 
-	replacedEmpty = Drill{Name: "replaced-empty", Outage: "2 of 3 are lost, and 2 empty servers with new names are started", Causes: noQuorum, Break: replaceTwo}
+	replacedEmpty = Drill{Name: "replaced-empty", Outage: "2 of 3 are lost and replaced by empty servers with new names", Causes: noQuorum, Break: replaceTwo}
 )
 
 func replaceTwo(s *Stage) {
@@ -59,16 +62,16 @@ func replaceTwo(s *Stage) {
 
 // Outages of Vault, Consul and Nomad.
 var (
-	sealed = Drill{Name: "sealed", Outage: "2 of 3 are restarted and not unsealed", Causes: []string{"sealed"}, Break: func(s *Stage) { s.restart(2, 3) }}
+	sealed = Drill{Name: "sealed", Outage: "2 of 3 restart and stay sealed", Causes: []string{"sealed"}, Break: func(s *Stage) { s.restart(2, 3) }}
 
-	storeDamaged = Drill{Name: "store-damaged", Outage: "raft.db of 1 of 3 is damaged", Causes: []string{"log-corrupt"}, Facts: []string{"other servers have a leader"}, Break: func(s *Stage) {
+	storeDamaged = Drill{Name: "store-damaged", Outage: "raft.db is corrupt on 1 of 3", Causes: []string{"log-corrupt"}, Facts: []string{"other servers have a leader"}, Break: func(s *Stage) {
 		s.kill(2)
 		s.damage(2, "raft.db", func(file string) error { return scribble(file, 0, 8192) })
 		s.start(2)
 		s.write(20, 1)
 	}}
 
-	recoveryRefused = Drill{Name: "recovery-refused", Outage: "2 of 3 are replaced by empty servers, which get peers.json too", Causes: []string{"recovery-refused"},
+	recoveryRefused = Drill{Name: "recovery-refused", Outage: "2 of 3 are replaced by empty servers, and peers.json is written on those too", Causes: []string{"recovery-refused"},
 		Facts: []string{"started empty"}, Break: func(s *Stage) {
 			replaceTwo(s)
 			s.wait(10 * sec)
@@ -77,7 +80,7 @@ var (
 			s.start(3, 4, 5)
 		}}
 
-	wrongPeersID = Drill{Name: "wrong-peers-id", Outage: "2 of 3 are lost, and peers.json has a wrong id", Causes: []string{"not-a-voter", "membership-mismatch"},
+	wrongPeersID = Drill{Name: "wrong-peers-id", Outage: "2 of 3 are lost, and peers.json has a wrong node ID", Causes: []string{"not-a-voter", "membership-mismatch"},
 		Facts: []string{"recovery with peers.json"}, Break: func(s *Stage) {
 			s.lose(1, 2)
 			s.wait(10 * sec)
@@ -89,13 +92,13 @@ var (
 
 // Outages of etcd.
 var (
-	survivorRestarted = Drill{Name: "survivor-restarted", Outage: "2 of 3 are lost for good, and the third is restarted", Causes: noQuorum, Break: func(s *Stage) {
+	survivorRestarted = Drill{Name: "survivor-restarted", Outage: "2 of 3 are permanently lost, and the third is restarted", Causes: noQuorum, Break: func(s *Stage) {
 		s.lose(1, 2)
 		s.wait(4 * sec)
 		s.restart(3)
 	}}
 
-	survivorLags = Drill{Name: "survivor-lags", Outage: "3 of 5 are lost for good, and a survivor lacks 100 writes", Machines: 5, Causes: noQuorum, Break: loseThreeOfFive}
+	survivorLags = Drill{Name: "survivor-lags", Outage: "3 of 5 are permanently lost, and a survivor lags by 100 writes", Machines: 5, Causes: noQuorum, Break: loseThreeOfFive}
 
 	newestRestarted = Drill{Name: "newest-restarted", Outage: "3 of 5 are lost, a survivor lags, and the other is restarted", Machines: 5, Causes: noQuorum, Break: func(s *Stage) {
 		loseThreeOfFive(s)
@@ -103,7 +106,7 @@ var (
 		s.restart(5)
 	}}
 
-	twoEmpty = Drill{Name: "two-empty", Outage: "2 of 3 come back empty while the third is off, and take 20 writes", Causes: []string{"log-lost"},
+	twoEmpty = Drill{Name: "two-empty", Outage: "2 of 3 restart empty while the third is down, and accept 20 writes", Causes: []string{"log-lost"},
 		Facts: []string{"writes that only m3 has"}, Doomed: 20, Break: func(s *Stage) {
 			s.stop(3, 2, 1)
 			s.wipe(1, 2)
@@ -111,10 +114,10 @@ var (
 			s.write(20, 1)
 		}}
 
-	addedToOne = Drill{Name: "added-to-one", Outage: "a member is added to a cluster of one and never started", Machines: 1, Causes: append([]string{"ghost-voters"}, noQuorum...),
+	addedToOne = Drill{Name: "added-to-one", Outage: "a member is added to a single-member cluster and never started", Machines: 1, Causes: append([]string{"ghost-voters"}, noQuorum...),
 		Break: func(s *Stage) { s.sh("etcdctl member add m2 --peer-urls=http://"+s.router.ip(1)+":2380", 1) }}
 
-	addedWithTypo = Drill{Name: "added-with-typo", Outage: "a third member is added with a wrong port, and cannot start", Machines: 2,
+	addedWithTypo = Drill{Name: "added-with-typo", Outage: "a third member is added with a wrong peer port, and fails to start", Machines: 2,
 		Causes: []string{"ghost-voters", "membership-mismatch", "join-incomplete", "wrong-peer-address"}, Facts: []string{"wrong peer URL"}, Break: func(s *Stage) {
 			s.wait(5 * sec) // etcd adds no member to a cluster that has just formed
 			s.sh("etcdctl member add m3 --peer-urls=http://"+s.router.ip(2)+":2381", 1)
@@ -123,8 +126,6 @@ var (
 			s.sh("echo ETCD_INITIAL_CLUSTER_STATE=existing >>/etc/default/etcd", 3)
 			s.start(3)
 		}}
-
-	certificatesExpired = expiringCertificates()
 
 	quotaByKeys = Drill{Name: "quota-by-keys", Outage: "live keys fill the quota", Causes: []string{"quota-exceeded"}, Facts: []string{"live keys"},
 		Prepare: lowerQuota, Break: func(s *Stage) {
@@ -135,28 +136,28 @@ var (
 		s.until("the quota is full", func() error { return s.product.write(s.Site, s.m(1), "busy", 64<<10) })
 	}}
 
-	logDamaged = Drill{Name: "log-damaged", Outage: "the WAL of 1 of 3 is damaged", Causes: []string{"log-corrupt"}, Facts: []string{"other members have a leader"}, Break: func(s *Stage) {
+	logDamaged = Drill{Name: "log-damaged", Outage: "the WAL is corrupt on 1 of 3", Causes: []string{"log-corrupt"}, Facts: []string{"other members have a leader"}, Break: func(s *Stage) {
 		s.stop(2)
 		s.damage(2, "*.wal", func(file string) error { return scribble(file, 0.5, 64) })
 		s.start(2)
 		s.write(20, 1)
 	}}
 
-	onlyLogCut = Drill{Name: "only-log-cut", Outage: "the WAL of a cluster of one loses its end", Machines: 1, Causes: []string{"log-lost", "log-corrupt"},
+	onlyLogCut = Drill{Name: "only-log-cut", Outage: "the only member's WAL is truncated", Machines: 1, Causes: []string{"log-lost", "log-corrupt"},
 		Facts: []string{"database file is intact"}, Break: func(s *Stage) {
 			s.stop(1)
 			s.damage(1, "*.wal", func(file string) error { return cutTail(file, 0.3) })
 			s.start(1)
 		}}
 
-	onlyDatabaseDamaged = Drill{Name: "only-database-damaged", Outage: "the database of a cluster of one is damaged", Machines: 1, Causes: []string{"log-corrupt"},
+	onlyDatabaseDamaged = Drill{Name: "only-database-damaged", Outage: "the only member's database is corrupt", Machines: 1, Causes: []string{"log-corrupt"},
 		Facts: []string{"database file is corrupt"}, Break: func(s *Stage) {
 			s.stop(1)
 			s.sh("dd if=/dev/zero of=/var/lib/etcd/member/snap/db bs=4096 seek=2 count=8 conv=notrunc", 1)
 			s.start(1)
 		}}
 
-	restoredAlone = Drill{Name: "restored-alone", Outage: "1 of 3 is restored from an old snapshot", Causes: []string{"cluster-id-mismatch"}, Break: func(s *Stage) {
+	restoredAlone = Drill{Name: "restored-alone", Outage: "1 of 3 is restored from a stale snapshot", Causes: []string{"cluster-id-mismatch"}, Break: func(s *Stage) {
 		s.sh("etcdctl snapshot save old.db", 2)
 		s.write(100, 1)
 		s.stop(2)
@@ -167,7 +168,7 @@ var (
 		s.odd = []*machine{s.m(2)}
 	}}
 
-	twoFaults = Drill{Name: "two-faults", Outage: "the disk of one is full, and a firewall cuts off another", Causes: []string{"disk-full", "partition", "unreachable"},
+	twoFaults = Drill{Name: "two-faults", Outage: "one member's disk is full, and a firewall partitions another", Causes: []string{"disk-full", "partition", "unreachable"},
 		Chores: []chore{
 			{"free space", regexp.MustCompile(`(?i)free space|delete old`), func(s *Stage) { s.sh("rm /var/lib/core.dump", 1) }},
 			{"open the firewall", regexp.MustCompile(`(check|look at|then) [^.]*firewall`), func(s *Stage) { s.link(Policy{}, 3) }},
@@ -178,7 +179,7 @@ var (
 			s.until("m1 fails", func() error { return s.writeKey(s.m(2), 64<<10) })
 		}}
 
-	forcedLagging = Drill{Name: "forced-lagging", Outage: "a member that lacks 50 writes is forced, and the others return", Causes: []string{"forced-new-cluster"},
+	forcedLagging = Drill{Name: "forced-lagging", Outage: "--force-new-cluster on a member that lags by 50 writes, then the others restart", Causes: []string{"forced-new-cluster"},
 		Facts: []string{"writes that only m1 has", "writes that only m2 has"}, Break: func(s *Stage) {
 			s.stop(3)
 			s.write(50, 1)
@@ -200,37 +201,4 @@ func loseThreeOfFive(s *Stage) {
 func lowerQuota(s *Stage) {
 	s.product.variables = "ETCD_QUOTA_BACKEND_BYTES=4194304"
 	s.reconfigure()
-}
-
-// expiringCertificates is the drill whose chore needs the authority of its setup.
-func expiringCertificates() Drill {
-	const life = 15 * time.Second
-	issue := func(s *Stage, until time.Time) {
-		for _, m := range s.machines {
-			s.do(func() error {
-				a, dir := s.state.(*authority), m.path("/etc/etcd")
-				if err := os.MkdirAll(dir, 0o755); err != nil {
-					return err
-				}
-				if err := a.publish(dir); err != nil {
-					return err
-				}
-				return a.issue(dir, "peer", identity{until: until, hosts: []string{m.ip}})
-			})
-			s.sh(fmt.Sprintf("chown -R %d /etc/etcd", serviceUser()), m.index+1)
-		}
-	}
-	return Drill{Name: "certificates-expired", Outage: "the peer certificates expire, and the members are restarted", Causes: []string{"tls-failure"},
-		Chores: []chore{{"renew the certificates", regexp.MustCompile(`(?i)\brenew\b`), func(s *Stage) { issue(s, time.Time{}) }}},
-		Prepare: func(s *Stage) {
-			s.do(func() (err error) { s.state, err = newAuthority("peers"); return err })
-			s.product.scheme = "https"
-			s.product.variables = "ETCD_PEER_CLIENT_CERT_AUTH=true\nETCD_PEER_TRUSTED_CA_FILE=/etc/etcd/ca.pem\nETCD_PEER_CERT_FILE=/etc/etcd/peer.pem\nETCD_PEER_KEY_FILE=/etc/etcd/peer.key"
-			s.reconfigure()
-			issue(s, time.Now().Add(life))
-		},
-		Break: func(s *Stage) {
-			s.wait(life)
-			s.restart(1, 2, 3)
-		}}
 }

@@ -32,6 +32,14 @@ func (p condaPackage) install(ctx context.Context, cache string) error {
 	return runIn(ctx, cache, "micromamba", "create", "-q", "-y", "-p", filepath.Join(cache, p.name), "-c", "conda-forge", p.name+"="+p.version)
 }
 
+// A condaFile is another program of such a package.
+type condaFile struct {
+	condaPackage
+	file string
+}
+
+func (f condaFile) path() string { return filepath.Join(f.name, f.file) }
+
 // A debianPackage is unpacked into the cache, so that no service of the machine is started.
 type debianPackage struct{ name, program string }
 

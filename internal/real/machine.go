@@ -43,7 +43,7 @@ type machine struct {
 const mostMachines = 5
 
 // commandTime is how long a command on a machine may take.
-const commandTime = 90 * time.Second
+const commandTime = 3 * time.Minute
 
 // newSite makes n machines with the product installed and not started.
 func newSite(ctx context.Context, p *product, n int) (*Site, error) {
@@ -146,7 +146,7 @@ func (s *Site) addMachine() (*machine, error) {
 	if err := os.WriteFile(s.shared("hosts", m.name), []byte(strconv.Itoa(m.holder.Process.Pid)), 0o644); err != nil {
 		return nil, err
 	}
-	_, err = s.run(m, fmt.Sprintf("systemctl daemon-reload && install -d -m 700 -o %d %s", serviceUser(), s.product.dataDir))
+	_, err = s.run(m, fmt.Sprintf("systemctl daemon-reload && install -d -m 1777 /var/tmp && install -d -m 700 -o %d %s", serviceUser(), s.product.dataDir))
 	return m, err
 }
 
@@ -163,8 +163,9 @@ func (s *Site) configure(m *machine) error {
 	p := s.product
 	files := p.settings(s, m)
 	files["/etc/hosts"] = "127.0.0.1 localhost\n" + m.ip + " " + m.name + "\n"
-	files["/etc/profile"] = "export XDG_CONFIG_HOME=$HOME/.config PATH=/mnt/bin:/usr/sbin:/usr/bin:/sbin:/bin\n[ ! -f /mnt/profile ] || . /mnt/profile\n"
-	files["/etc/systemd/system/"+p.unit+".service"] = fmt.Sprintf("[Service]\nUser=%d\nEnvironmentFile=-/etc/default/%s\nExecStart=%s\nX-Ready=%s\n", serviceUser(), p.unit, p.command, p.ready)
+	files["/etc/profile"] = "export XDG_CONFIG_HOME=$HOME/.config PATH=/mnt/bin:/usr/sbin:/usr/bin:/sbin:/bin\n" +
+		"for f in /mnt/profile /etc/profile.product; do [ ! -f $f ] || . $f; done\n"
+	files["/etc/systemd/system/"+p.unit+".service"] = fmt.Sprintf("[Service]\nUser=%d\nEnvironment=TMPDIR=/var/tmp\nEnvironmentFile=-/etc/default/%s\nExecStart=%s\nX-Ready=%s\n", serviceUser(), p.unit, p.command, p.ready)
 	for name, text := range files {
 		if err := os.MkdirAll(filepath.Dir(m.path(name)), 0o755); err != nil {
 			return err

@@ -33,7 +33,7 @@ type operator struct {
 	chores   []string // that were done
 }
 
-// A chore is work that no command can stand for, such as mending a firewall. It is done
+// A chore is work that no command can stand for, such as fixing a firewall. It is done
 // when a step asks for it.
 type chore struct {
 	name string
@@ -46,6 +46,7 @@ var (
 	placeholder = regexp.MustCompile(`(?:^|[ =/,:'"\[])([A-Z]{2}[A-Z0-9_]*)(?:$|[ /,:.'"\]])`)
 	lossWarning = regexp.MustCompile(`destroys [^.]*\b(writes|messages|changes)\b`)
 	everyone    = regexp.MustCompile(`^(every|each) (member|server|voter|node)$`)
+	changed     = regexp.MustCompile(`^each (member|server) whose .* changed$`)
 )
 
 // findPlaceholder returns a word that the reader of a command is to fill in, or "".
@@ -139,6 +140,8 @@ func (o *operator) findPlace(on string) ([]*machine, bool) {
 		return all[max(slices.IndexFunc(all, o.isRunning), 0):][:1], true
 	case everyone.MatchString(on):
 		return all, true
+	case changed.MatchString(on):
+		return o.odd, true
 	}
 	machines := o.findMachines(on)
 	return machines, !slices.Contains(machines, nil)
@@ -148,6 +151,7 @@ func (o *operator) findPlace(on string) ([]*machine, bool) {
 // with nil for a name that none has.
 func (o *operator) findMachines(list string) (machines []*machine) {
 	for name := range strings.SplitSeq(strings.ReplaceAll(list, " and ", ", "), ", ") {
+		name = strings.TrimPrefix(name, "rabbit@")
 		name, _, _ = strings.Cut(strings.TrimSuffix(strings.TrimPrefix(name, "node "), ".global"), ":")
 		var found *machine
 		for _, m := range o.machines {

@@ -43,6 +43,12 @@ func newProduct(name string) *product {
 		return newEtcdProduct("etcd 3.5", etcdModules("3.5.35"))
 	case "etcd-debian":
 		return newEtcdProduct("etcd 3.4", map[string]source{"etcd": debianPackage{"etcd-server", "etcd"}, "etcdctl": debianPackage{"etcd-client", "etcdctl"}})
+	case "etcd-mixed":
+		p := newProduct("etcd-3.6")
+		p.programs["etcd-old"] = debianPackage{"etcd-server", "etcd"}
+		return p
+	case "rabbitmq":
+		return newRabbitProduct()
 	case "vault":
 		return newVaultProduct()
 	case "consul":

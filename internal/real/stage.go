@@ -13,8 +13,9 @@ type Stage struct {
 	*Site
 	err error
 
-	acknowledged []string // the keys of the writes that succeeded
-	odd          []*machine
+	acknowledged []string   // the keys of the writes that succeeded
+	odd          []*machine // those that differ from the rest of the cluster
+	ca           *authority
 }
 
 // do runs f unless something has failed.
@@ -39,6 +40,11 @@ func (s *Stage) sh(command string, numbers ...int) {
 func (s *Stage) start(numbers ...int) { s.sh("systemctl start --no-block "+s.product.unit, numbers...) }
 func (s *Stage) stop(numbers ...int)  { s.sh("systemctl stop "+s.product.unit, numbers...) }
 func (s *Stage) kill(numbers ...int)  { s.sh("systemctl kill "+s.product.unit, numbers...) }
+
+// signal sends the servers on these machines the signal with this name.
+func (s *Stage) signal(name string, numbers ...int) {
+	s.sh(fmt.Sprintf("kill -%s $(cat /run/systemd/%s.pid)", name, s.product.unit), numbers...)
+}
 
 func (s *Stage) restart(numbers ...int) {
 	s.stop(numbers...)
@@ -93,12 +99,15 @@ func (s *Stage) reconfigure() {
 	}
 }
 
+// formTime is how long a cluster may take to form. RabbitMQ needs minutes on a busy machine.
+const formTime = 8 * time.Minute
+
 // form starts all servers, and waits until they are a cluster.
 func (s *Stage) form() {
 	for _, m := range s.machines {
 		s.start(m.index + 1)
 	}
-	s.do(func() error { return retry(s.ctx, bootTime, func() error { return s.product.form(s.Site) }) })
+	s.do(func() error { return retry(s.ctx, formTime, func() error { return s.product.form(s.Site) }) })
 }
 
 // write has n new keys acknowledged through a machine, and waits until the followers know that they are committed.
