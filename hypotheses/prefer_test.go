@@ -22,6 +22,7 @@ func TestEveryPreferenceDecides(t *testing.T) {
 		"several logs show two processes with one ID":                  "symptoms-etcd-duplicate-id",
 		"a line states the cause":                                      "data-forced-on-a-lagging-member",
 		"a handshake or an address fails, and not the network":         "real/hraft-duplicate-id",
+		"a misconfiguration isolates the node, and gets it removed":    "consul-gossip-key-gets-server-removed",
 		"the pattern compares several logs":                            "consul-all-suspect-all",
 		"the pattern is a guess, or adds nothing":                      "anonymized-addresses",
 		"the peers respond to heartbeats, and only their appends wait": "vault-appends-time-out",

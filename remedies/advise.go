@@ -91,8 +91,10 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 	c := Cluster{System: e.System, Voters: countVoters(g), Stuck: slices.ContainsFunc(e.Causes, func(c raftdiag.Cause) bool {
 		return causes.Has(c.Name, causes.LacksQuorum)
 	})}
-	add := func(cause string, nodes []string) (found bool) {
-		list := a.fillRemedies(a.newScene(g, e.System, cause, findConcerned(g, cause, nodes)), c)
+	add := func(cause string, nodes []string, evidence []raftdiag.Quote) (found bool) {
+		s := a.newScene(g, e.System, cause, addDamaged(g, cause, findConcerned(g, cause, nodes)))
+		c.AllDamaged, c.Quoted = s.isAllDamaged(), joinQuotes(evidence)
+		list := a.fillRemedies(s, c)
 		for _, r := range list {
 			if cause == "node-down" && slices.ContainsFunc(e.Causes, func(o raftdiag.Cause) bool {
 				return causes.Has(o.Name, causes.LooksLikeDown) && containsAll(o.Nodes, nodes)
@@ -117,7 +119,7 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 			continue
 		}
 		from := len(e.Remedies)
-		if !add(c.Name, c.Nodes) {
+		if !add(c.Name, c.Nodes, c.Evidence) {
 			if c.Remedy != "" {
 				e.Remedies = append(e.Remedies, raftdiag.Remedy{Cause: c.Name, Title: c.Remedy, Steps: []raftdiag.RemedyStep{}})
 			}
@@ -136,7 +138,7 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 		if causes.Has(*e.FailurePoint, causes.NamesObservers) && len(absentVoters(g, nil)) == 0 {
 			e.Remedies = append(e.Remedies, a.askCluster(e.System)...) // no line tells who is missing, if anybody is
 		}
-		if from := len(e.Remedies); add(*e.FailurePoint, nil) && from < len(e.Remedies) && answer.IsProduct(e.System) {
+		if from := len(e.Remedies); add(*e.FailurePoint, nil, nil) && from < len(e.Remedies) && answer.IsProduct(e.System) {
 			e.Remedy = summarize(e.Remedies[from])
 		}
 	}

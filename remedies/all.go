@@ -6,10 +6,22 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// All lists the remedies of a cause in a system for clusters of every size and state, each once.
+// All lists the remedies of a cause in a system for clusters of every size and state and for every error, each once.
 func (a Advisor) All(cause string, system raftdiag.System) []raftdiag.Remedy {
+	clusters := []Cluster{{}, {Stuck: true}}
+	if isDamage(cause) {
+		clusters = append(clusters, Cluster{AllDamaged: true})
+	}
+	clusters = append(clusters, Cluster{Voters: 1})
+	for _, p := range a.Packs.Lineage(system) {
+		for _, r := range remediesOf(p, cause) {
+			if len(r.Errors) > 0 {
+				clusters = append(clusters, Cluster{Quoted: r.Errors[0]})
+			}
+		}
+	}
 	var list []raftdiag.Remedy
-	for _, c := range []Cluster{{}, {Stuck: true}, {Voters: 1}} {
+	for _, c := range clusters {
 		c.System = system
 		for _, r := range a.For(cause, c) {
 			if !slices.ContainsFunc(list, func(o raftdiag.Remedy) bool { return o.Title == r.Title }) {

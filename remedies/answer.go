@@ -23,8 +23,9 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 	if absent := g.Members.AbsentVoters(); name == "node-down" && found.State == raftdiag.Down && len(absent) > 1 && g.Members.LacksQuorum() {
 		name, nodes = "dead-voters", absent // its remedies include the way out if they are lost
 	}
-	s := a.newScene(g, system, name, findConcerned(g, name, nodes))
-	list := a.fillRemedies(s, Cluster{System: system, Voters: countVoters(g), Stuck: isStuck(g, s)})
+	s := a.newScene(g, system, name, addDamaged(g, name, findConcerned(g, name, nodes)))
+	c := Cluster{System: system, Voters: countVoters(g), Stuck: isStuck(g, s), AllDamaged: s.isAllDamaged(), Quoted: joinQuotes(found.Proof)}
+	list := a.fillRemedies(s, c)
 	for i := range list {
 		list[i].Cause = *cmp.Or(found.Cause, found.FailurePoint, &name)
 		s.fillDataDir(&list[i], found.Proof)
@@ -39,13 +40,19 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 		// Most remedies take the majority's data to be right. Those that drills have run name the side that they keep.
 		isKept := len(s.voters) > 1 && slices.ContainsFunc(nodes, func(n string) bool { return slices.Contains(d.Keep, n) })
 		list = slices.DeleteFunc(list, func(r raftdiag.Remedy) bool { return r.Tried == "" || r.Destroys == "" && len(s.voters) > 1 })
-		if isKept || len(list) == 0 || len(d.Keep) == 0 && d.Risk != raftdiag.DataForced {
+		if isKept || len(list) == 0 || len(d.Keep) == 0 && d.Risk != raftdiag.DataForced && !c.AllDamaged {
 			return
 		}
+	}
+	if c.AllDamaged && name == "log-corrupt" && len(found.Steps) == 1 { // the judge's backup names one member
+		found.Steps = []raftdiag.AnswerStep{{Says: answer.CopyFirst, Run: []string{}}}
 	}
 	q := &raftdiag.Question{Logs: askForLogs(g, system)}
 	a.addCommand(q, g, system, []string{name, causes.Get(name).RemediesOf}, []string{"no-leader", "no-quorum"})
 	answer.AddAdvice(found, g, list, q)
+	if s.mayBeAlone() && answer.IsProduct(system) {
+		offerRestore(found, system)
+	}
 }
 
 // isStuck reports whether no majority of the voters is known to be sound at the end of the logs.

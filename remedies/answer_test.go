@@ -3,6 +3,7 @@ package remedies_test
 import (
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
@@ -84,5 +85,12 @@ func TestAdviceFitsTheReader(t *testing.T) {
 				t.Errorf("%s, %s: %s", info.System, doc.Name, texts[i])
 			}
 		}
+	}
+}
+
+// A cluster with a full quota has a leader. Its first step is the size check, also where a distribution needs an alias for that.
+func TestQuotaBeginsWithSizes(t *testing.T) {
+	if run := advisedSteps(raftdiag.Kubeadm, "quota-exceeded", raftdiag.Proven)[1].Run; len(run) != 2 || !strings.Contains(run[1], "endpoint status") {
+		t.Errorf("got %q, want the alias and the status", run)
 	}
 }

@@ -30,9 +30,15 @@ type Cluster struct {
 	System raftdiag.System
 	Voters int  // 0 if unknown; then there are several
 	Stuck  bool // no majority of them runs
+
+	AllDamaged bool   // there are several, and none has intact data
+	Quoted     string // the log lines that show the cause
 }
 
 func (c Cluster) hasSize(size systems.ClusterSize) bool {
+	if c.AllDamaged || size == systems.AllDamaged { // the other sizes rely on a peer
+		return c.AllDamaged && (size == systems.AllDamaged || size == systems.AnyCluster)
+	}
 	canRemove := c.Voters != 1 && c.Voters != 2 && !c.Stuck
 	switch size {
 	case systems.OneVoter:
@@ -47,6 +53,12 @@ func (c Cluster) hasSize(size systems.ClusterSize) bool {
 		return !c.Stuck
 	}
 	return true
+}
+
+// quotes reports whether the quoted lines contain one of some texts, in any case.
+func (c Cluster) quotes(texts []string) bool {
+	quoted := strings.ToLower(c.Quoted)
+	return slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(quoted, strings.ToLower(text)) })
 }
 
 // For is Advisor.For with the built-in packs.
@@ -97,20 +109,23 @@ func remediesOf(p *systems.Pack, cause string) []systems.Remedy {
 	return list
 }
 
-// findRemedies returns the fitting remedies of the first pack that has any.
+// findRemedies returns the fitting remedies of the first pack that has any. Those for a quoted error replace its others.
 func (a Advisor) findRemedies(cause string, c Cluster) []systems.Remedy {
 	lineage := a.Packs.Lineage(c.System)
 	for i, p := range append(lineage, a.Packs.Find(systems.CommonPack)) {
 		isInherited := i > 0 && i < len(lineage)
 		var list []systems.Remedy
 		for _, r := range remediesOf(p, cause) {
-			fits := c.hasSize(r.Cluster) && (!r.ProductsOnly || answer.IsProduct(c.System))
+			fits := c.hasSize(r.Cluster) && (!r.ProductsOnly || answer.IsProduct(c.System)) && (len(r.Errors) == 0 || c.quotes(r.Errors))
 			if fits && isInherited {
 				r.Steps, fits = inheritSteps(r.Steps, p.Client, lineage[0].ClientSetup)
 			}
 			if fits {
 				list = append(list, r)
 			}
+		}
+		if slices.ContainsFunc(list, func(r systems.Remedy) bool { return len(r.Errors) > 0 }) {
+			return slices.DeleteFunc(list, func(r systems.Remedy) bool { return len(r.Errors) == 0 })
 		}
 		if len(list) > 0 {
 			return list

@@ -95,6 +95,27 @@ func TestRemediesFitTheCluster(t *testing.T) {
 	})
 }
 
+// Without an intact member, every system restores first. None is told to rely on a leader or a healthy peer that does not exist.
+func TestAllDamagedIsRestored(t *testing.T) {
+	needsPeer := regexp.MustCompile(`(?i)healthy member|others have a leader|member remove|remove-peer|undamaged|FORCE_NEW_CLUSTER`)
+	restores := regexp.MustCompile(`(?i)restore|recover from`)
+	for _, s := range append(raftdiag.Systems(), raftdiag.SystemInfo{}) {
+		for _, cause := range []string{"log-lost", "log-corrupt"} {
+			list := remedies.For(cause, remedies.Cluster{System: s.System, Voters: 3, Stuck: true, AllDamaged: true})
+			if !slices.ContainsFunc(list, func(r raftdiag.Remedy) bool { return restores.MatchString(r.Title) }) {
+				t.Errorf("%s in %q: no remedy restores: %+v", cause, s.System, list)
+			}
+			for _, r := range list {
+				for _, step := range r.Steps {
+					if needsPeer.MatchString(step.Run + " " + step.Does) {
+						t.Errorf("%s in %q: %s: %s", cause, s.System, step.Run, step.Does)
+					}
+				}
+			}
+		}
+	}
+}
+
 // a report of one group, whose episode has one cause.
 func incident(cause raftdiag.Cause, voters []string, nodes ...raftdiag.NodeState) *raftdiag.Report {
 	return &raftdiag.Report{System: raftdiag.Etcd, Groups: []raftdiag.Group{{Voters: voters, Nodes: nodes,
@@ -214,6 +235,17 @@ func TestRemediesHaveNeededSteps(t *testing.T) {
 		{raftdiag.Etcd, "log-corrupt", single, `snapshot restore.*--bump-revision.*chown -R.*systemctl start`},
 		{raftdiag.Etcd, "log-corrupt", single, `\.snap.*stop here.*mv DATA_DIR/member/snap/db`},
 		{raftdiag.Kubeadm, "log-corrupt", single, `snapshot status.*snapshot restore.*--bump-revision 1000000000 --mark-compacted`},
+		{raftdiag.Etcd, "tls-failure", spare, `renew.*systemctl restart`},
+		{raftdiag.Etcd, "quota-exceeded", spare, `defrag [^|]*--endpoints=`}, // --cluster waits for a member that is down
+		{raftdiag.Consul, "bad-config", remedies.Cluster{Quoted: "no installed keys could decrypt the message"}, `encrypt.*keyring.*start`},
+		{raftdiag.Vault, "start-failed", remedies.Cluster{Quoted: "open vault.db: permission denied"}, `chown -R.*start vault.*unseal`},
+		{"k3s", "dead-voters", stuck, `cluster-reset.*unit's arguments.*token.*mv \S+/db`},
+		{"k3s", "log-corrupt", spare, `unit's arguments.*token.*mv \S+/db`},
+		{"rke2", "dead-voters", stuck, `rke2-killall.sh.*cp -a`},
+		{"rke2", "log-corrupt", spare, `rke2-killall.sh.*mv \S+/db`},
+		{"talos", "dead-voters", stuck, `mv db db.snapshot.*snapshot status db.snapshot.*volumestatus ETCD.*reset`},
+		{"kafka", "no-leader", stuck, `^cat \S+/quorum-state`},
+		{"rabbitmq", "dead-voters", stuck, `cp -a.*force_standalone_khepri_boot.*force_all_queues_shrink_member_to_current_member`},
 		{raftdiag.Etcd, "snapshot-loop", spare, `--snapshot-catchup-entries`},
 	} {
 		c.cluster.System = c.system

@@ -16,6 +16,7 @@ func TestCheckNamesMistakesInAdvice(t *testing.T) {
 		{"", remedy, "remedies.yaml:1: the remedy has no steps"},
 		{"", remedy + "  cluster: big\n  steps: [{does: x}]\n", `remedies.yaml:3: "big" is not one of one-voter, `},
 		{"", remedy + "  steps: [{does: x, destroys: all}]\n", "remedies.yaml:1: a step is destructive, so the remedy needs destroys too"},
+		{"", remedy + "  errors: [denied]\n  steps: [{does: x}]\n", "a remedy with errors needs if"},
 		{"", remedy + "  destroys: all\n  steps: [{does: x}]\n", "needs not_when and keep"},
 		{"", remedy + "  steps:\n    - {run: \"ls\\e[8m; reboot\", does: x}\n", `remedies.yaml:4: "ls\x1b[8m; reboot" must be one line of printable text`},
 		{probe + "}\n", "", "system.yaml:4: the probe needs decides or hints"},

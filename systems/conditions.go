@@ -46,6 +46,7 @@ type NodeCondition struct {
 	CostsVote   bool     `yaml:"costs_vote" doc:"The peer's vote is missing while it lasts."`
 	EndsProcess bool     `yaml:"ends_process" doc:"It explains an exit that follows it."`
 	Recurs      string   `yaml:"recurs" doc:"The condition that it raises when it ends and comes again."`
+	OnMajority  string   `yaml:"on_majority" doc:"The condition, as NAME or PACK/NAME, that it raises when a majority of the voters have it."`
 	Harmless    Excuse   `yaml:"harmless" doc:"What to say while it does not count."`
 	Meaning     `yaml:",inline"`
 

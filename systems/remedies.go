@@ -15,7 +15,8 @@ import (
 type Remedy struct {
 	At           Position
 	Causes       []string    `yaml:"causes,required" doc:"The causes or hypotheses that it repairs: see raftdiag explain."`
-	Cluster      ClusterSize `yaml:"cluster" doc:"The clusters that it is for: one-voter, several-voters, can-remove-voter, cannot-remove-voter or with-quorum. Without it, all."`
+	Cluster      ClusterSize `yaml:"cluster" doc:"The clusters that it is for: one-voter, several-voters, can-remove-voter, cannot-remove-voter, with-quorum or all-damaged. Without it, all."`
+	Errors       []string    `yaml:"errors" doc:"It applies only if a quoted log line contains one of these texts, and then replaces the pack's other remedies."`
 	ProductsOnly bool        `yaml:"products_only" doc:"It is only for those who run a known product, not for programs on a Raft library or of an unknown system."`
 	Title        string      `yaml:"title,required" doc:"What to do, in one sentence."`
 	If           string      `yaml:"if" doc:"What the reader can check to be true, such as: NODE does not run. The steps stand under it where the cause is not proven."`
@@ -82,12 +83,13 @@ const (
 	CanRemoveVoter    ClusterSize = "can-remove-voter"    // three or more, of which a majority runs
 	CannotRemoveVoter ClusterSize = "cannot-remove-voter" // two, or more without a majority
 	WithQuorum        ClusterSize = "with-quorum"         // any number, of which a majority runs
+	AllDamaged        ClusterSize = "all-damaged"         // two or more, none of which has intact data
 )
 
 // Validate reports a size that does not exist.
 func (s *ClusterSize) Validate() error {
 	return checkOneOf(string(*s), string(OneVoter), string(SeveralVoters), string(CanRemoveVoter),
-		string(CannotRemoveVoter), string(WithQuorum))
+		string(CannotRemoveVoter), string(WithQuorum), string(AllDamaged))
 }
 
 // Validate reports a remedy that could not be printed, or that hides what it destroys.
@@ -97,6 +99,8 @@ func (r *Remedy) Validate() error {
 		return errors.New("the remedy has no causes")
 	case r.Destroys == "" && slices.ContainsFunc(r.Steps, func(s Step) bool { return s.Destroys != "" }):
 		return errors.New("a step is destructive, so the remedy needs destroys too")
+	case len(r.Errors) > 0 && (r.If == "" || slices.Contains(r.Errors, "")):
+		return errors.New("a remedy with errors needs if, and no error may be empty")
 	case r.Destroys != "" && (r.NotWhen == "" || r.Keep == ""):
 		return errors.New("a destructive remedy needs not_when and keep")
 	}

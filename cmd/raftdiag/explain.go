@@ -36,6 +36,7 @@ Other topics:
   logging LANGUAGE   a logging helper for your own Raft implementation
   commands [SYSTEM]  read-only status commands that complement the logs
   limits             what logs without Raft messages can and cannot show
+  restore            how to recover when every member's data is damaged
   exit-codes         the exit codes
   systems            the supported systems`,
 		Example: `  raftdiag explain "mvcc: database space exceeded"
@@ -136,6 +137,7 @@ func explainable() []section {
 		{"format-files", "how to describe your own log format", (*page).formatFiles},
 		{"limits", "what logs without Raft messages can and cannot show", (*page).limits},
 		{"logging", "what to log so that a program can be diagnosed", (*page).logging},
+		{"restore", "how to recover when the only member, or every member, is damaged", (*page).restore},
 		{"systems", "the supported systems", (*page).systems},
 	}})
 }

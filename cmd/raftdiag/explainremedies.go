@@ -35,6 +35,18 @@ func (p *page) remedies(cause string) {
 	p.lines("To print the commands and their risks:", []string{"raftdiag explain " + cause + " --system NAME"})
 }
 
+// restore prints how to recover when no member has intact data.
+func (p *page) restore() {
+	p.text("", "Restoring a cluster whose only member, or every member, is damaged. No peer has the data, so do not remove, wipe or rejoin "+
+		"a member. If any member is intact, see raftdiag explain log-corrupt instead.")
+	for i, r := range lookup.ListRestores(p.advice, p.system) {
+		p.procedure(fmt.Sprintf("Procedure %c: ", 'A'+i), r)
+	}
+	if p.system == raftdiag.UnknownSystem {
+		p.lines("To print the commands for your system:", []string{"raftdiag explain restore --system NAME"})
+	}
+}
+
 // summary joins the titles of remedies.
 func summary(list []raftdiag.Remedy) string {
 	var s strings.Builder

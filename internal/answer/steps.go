@@ -61,9 +61,10 @@ func guardUnjustifiedLosses(a *raftdiag.Answer, g *raftdiag.Group) {
 }
 
 // addFirstStep gives every answer but fine and recovered a first step that destroys nothing, unless the cause is proven and a
-// better copy exists. Where the cluster is down and the figures do not say whose data to keep, it adds a backup of all data.
+// better copy exists. Where the cluster is down and the figures do not say whose data to keep, it adds a backup of all data,
+// except for a full quota: that cluster has a leader, and its remedies touch no data directory.
 func addFirstStep(a *raftdiag.Answer, g *raftdiag.Group) {
-	if a.Data != nil && len(a.Data.Keep) == 0 && a.State == raftdiag.Down && DestroysData(a) {
+	if a.Data != nil && len(a.Data.Keep) == 0 && a.State == raftdiag.Down && DestroysData(a) && deref(a.Cause) != "quota-exceeded" {
 		addBackup(a)
 	}
 	lacks := len(a.Steps) == 0 && !IsCalm(a)
@@ -107,11 +108,17 @@ func confirmingSteps(a *raftdiag.Answer, m *raftdiag.Remedy, q *raftdiag.Questio
 
 // findCheck returns the read-only step with which a remedy begins, as a step of its own, or else the probe.
 func findCheck(m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
-	if len(m.Steps) == 0 || !m.Steps[0].ReadOnly {
+	steps := RemedySteps(m)[1:]
+	var setup []string // a distribution's alias for the client
+	if len(steps) > 1 && len(steps[0].Run) == 1 && strings.HasPrefix(steps[0].Run[0], "alias ") {
+		setup, steps[1].On = steps[0].Run, cmp.Or(steps[1].On, steps[0].On)
+		steps = steps[1:]
+	}
+	if len(steps) == 0 || !steps[0].ReadOnly {
 		return probeSteps(q)
 	}
-	check := RemedySteps(m)[1]
-	check.When, check.IsPart = nil, false
+	check := steps[0]
+	check.When, check.IsPart, check.Run = nil, false, append(setup, check.Run...)
 	return []raftdiag.AnswerStep{check}
 }
 

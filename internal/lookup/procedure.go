@@ -38,7 +38,7 @@ func newProcedure(r raftdiag.Remedy, scope []string) Procedure {
 	notes.add("Versions", makeSentence(r.Versions))
 	notes.add("Status", makeSentence(r.Origin()))
 	notes.add("Source", r.Source)
-	p := Procedure{Title: r.Title, Notes: notes.Rows, isGeneral: scope == nil}
+	p := Procedure{Title: r.Title, Notes: notes.Rows}
 	for _, s := range r.Steps {
 		step := Step{Text: makeSentence(capitalize(s.Does)), Run: s.Run}
 		if s.Destroys != "" {
@@ -76,15 +76,33 @@ func ListProcedures(a remedies.Advisor, cause string, system raftdiag.System) (l
 			scopes[r.Title] = append(scopes[r.Title], shape.words)
 		}
 	}
+	restores := a.For(cause, remedies.Cluster{System: system, AllDamaged: true})
 	for _, r := range a.All(cause, system) {
 		scope := scopes[r.Title]
 		switch {
+		case scope == nil && slices.ContainsFunc(restores, func(o raftdiag.Remedy) bool { return o.Title == r.Title }):
+			scope = []string{allDamaged}
 		case len(scope) >= len(shapes):
 			scope = nil
 		case len(scope) == len(shapes)-1 && !slices.Contains(scope, "with one member"):
 			scope = []string{"with several members"}
 		}
-		list = append(list, newProcedure(r, scope))
+		p := newProcedure(r, scope)
+		p.isGeneral = len(scopes[r.Title]) >= len(shapes)
+		list = append(list, p)
+	}
+	return list
+}
+
+const allDamaged = "in which every member is damaged"
+
+// ListRestores returns a system's procedures for corrupt data that no peer can replace.
+func ListRestores(a remedies.Advisor, system raftdiag.System) (list []Procedure) {
+	for _, r := range a.For("log-corrupt", remedies.Cluster{System: system, Voters: 1}) {
+		list = append(list, newProcedure(r, []string{"with one member"}))
+	}
+	for _, r := range a.For("log-corrupt", remedies.Cluster{System: system, AllDamaged: true}) {
+		list = append(list, newProcedure(r, []string{allDamaged}))
 	}
 	return list
 }

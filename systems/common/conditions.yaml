@@ -133,6 +133,13 @@ removed:
   step: &list-members
     says: Compare the ID and address of {node} with the member list, which a node without a leader logs at startup.
   unknown: Who removed it. The leader's log shows when.
+starts-as-removed:
+  like: removed
+  cause: join-incomplete
+  says: "{Node} started without data, but under an ID that was removed from the cluster."
+  step:
+    says: Check that {node} is configured to join the existing cluster. A node that bootstraps derives its old ID again.
+  unknown: ""
 told-removed:
   like: removed
   rank: 80

@@ -114,6 +114,7 @@
     - run: openssl s_client -connect NODE_ADDR </dev/null 2>/dev/null | openssl x509 -noout -dates -subject -issuer -ext subjectAltName
       does: check the certificate's validity dates, issuer and host names. If they are correct, check the other side's certificate and both clocks
     - does: renew the certificates from the CA that all nodes trust. To change the CA, add the new one to every trust store, replace the certificates, then remove the old one
+    - does: restart the nodes whose files you changed, one at a time. Most servers read the CA file only at startup
     - does: do not create a new CA on a single node, and do not disable verification
 
 - causes: [duplicate-id]
@@ -160,6 +161,20 @@
       does: copy the data before you try anything else
     - does: restore the latest backup into an empty data directory. Without a backup, try your system's documented state file recovery on a second copy
       destroys: writes since the backup
+
+- causes: [log-lost, log-corrupt]
+  cluster: all-damaged
+  title: "Only if no voter has intact data: restore the latest backup into a new cluster"
+  destroys: writes since the backup
+  not_when: any voter can still be started with its data
+  keep: an untouched copy of every data directory
+  steps:
+    - does: stop every voter
+    - run: mv DATA_DIR DATA_DIR.bad
+      does: "on every voter: move the data aside. Do not delete it"
+    - does: restore the latest backup on one node, and start it as a new cluster. Without a backup, try your system's documented state file recovery on a copy of the least damaged directory
+      destroys: writes since the backup
+    - does: once that node is the leader, add the others as new members with empty data directories
 
 - causes: [cluster-id-mismatch]
   title: Compare the cluster IDs of all members to find the one that differs

@@ -8,7 +8,7 @@
   source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
   steps:
     - run: journalctl -u consul -n 50
-      does: "on NODE: check why etcd exited. If no error is logged, it was killed or the machine went down"
+      does: "on NODE: check why Consul exited. If no error is logged, it was killed or the machine went down"
     - run: systemctl start --no-block consul
       does: "on NODE: start the service"
     - &has-leader
@@ -104,6 +104,25 @@
       does: restore the latest snapshot
       destroys: all changes since the snapshot
 
+- causes: [log-lost, log-corrupt]
+  cluster: all-damaged
+  title: "Only if no server has intact data: bootstrap an empty cluster, and restore the latest snapshot into it"
+  destroys: all changes since the snapshot
+  not_when: any server can still be started with its data
+  keep: the moved directories until you have verified the cluster
+  source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
+  tried: [Consul 1.7]
+  steps:
+    - does: copy the latest snapshot to ~/backup.snap on one server. Without a snapshot, this procedure gives an empty cluster
+    - run: systemctl stop consul && mv DATA_DIR/raft DATA_DIR/raft.bad-$(date +%s)
+      does: "on REMAINING: stop the service and move the data aside"
+    - run: systemctl start --no-block consul
+      does: "on REMAINING: start the service. The servers elect a leader once bootstrap_expect of them have joined"
+    - run: sleep 20; consul snapshot restore ~/backup.snap
+      does: restore the snapshot on the server that has it. With ACLs, run `consul acl bootstrap` first and use its token
+      destroys: all changes since the snapshot
+    - *has-leader
+
 - causes: [one-node-groups]
   title: Keep the server that clients used, and join the others to it
   destroys: data that was written only to the others
@@ -172,3 +191,31 @@
     - does: check that bootstrap_expect is the same on all servers and no larger than their number, and that retry_join uses the gossip port (8301, TCP and UDP)
     - run: consul join SERVER_IP
       does: "on NODE: join a running server"
+
+- causes: [start-failed]
+  errors: [permission denied]
+  title: Give the data directory of NODE to Consul's user, and start Consul
+  if: the quoted path is in the data directory and belongs to another user
+  keep: the data directory of NODE
+  steps:
+    - run: chown -R "$(systemctl show -p User --value consul)" DATA_DIR
+      does: "on NODE: change the owner. A start or a copy as root leaves files that the service cannot open"
+    - run: systemctl start --no-block consul
+      does: "on NODE: start the service"
+    - *has-leader
+
+- causes: [bad-config]
+  errors: [No installed keys could decrypt]
+  title: Give all agents the same gossip key, and restart those whose key you changed
+  if: the servers have different gossip keys
+  keep: the raft directory of every server; its data is not the problem
+  source: https://developer.hashicorp.com/consul/docs/secure/encryption/gossip/enable
+  tried: [Consul 1.7]
+  steps:
+    - run: sha256sum DATA_DIR/serf/local.keyring
+      does: "on every server: check which keyrings differ. Keep the key that the client agents use"
+    - does: set encrypt to that key on the servers that have another one
+    - run: systemctl stop consul && for f in DATA_DIR/serf/*.keyring; do mv "$f" "$f.old"; done && systemctl start --no-block consul; sleep 15
+      does: "on each server whose key changed, one at a time: restart Consul without its keyring files, which override the setting"
+    - run: consul members
+      does: check that all servers are alive

@@ -18,7 +18,7 @@
   signature: ['assertion failed: tx closed']
   source: https://github.com/etcd-io/etcd/pull/13501
 - says: An entry of over 10 MB is written to the WAL and cannot be read back, so the member does not start although the WAL is intact.
-  affects: [{from: 3.5.0, fixed: 3.5.5}]
+  affects: [{from: 3.3.23, fixed: 3.5.5}]  # 3.4.0 to 3.4.9 have no limit, and never log the signature
   signature: ['wal: max entry size limit exceeded']
   source: https://github.com/etcd-io/etcd/pull/14127
 - says: A member does not start if its log contains the promotion of a learner that was later removed.

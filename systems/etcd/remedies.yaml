@@ -205,7 +205,7 @@
   cluster: one-voter
   title: "Only if the database file is corrupt: let etcd rebuild it from the WAL"
   destroys: any writes after a corrupt part of the WAL
-  not_when: DATA_DIR/member/snap contains a .snap file. In that case, restore a backup with `etcdutl snapshot restore`
+  not_when: DATA_DIR/member/snap contains a .snap file. In that case, restore a backup
   keep: the backup until you have verified the key count
   tried: [etcd 3.6]
   steps:
@@ -214,6 +214,73 @@
     - run: mv DATA_DIR/member/snap/db DATA_DIR.db-$(date +%s) && systemctl start etcd
       does: with etcd stopped, move the database aside and start etcd. It replays the whole WAL into a new database
     - *count-keys
+
+- causes: [log-lost, log-corrupt, disk-failed]
+  cluster: one-voter
+  title: "Only if neither file is usable: restore the latest backup"
+  destroys: all writes since the backup
+  not_when: the database file is intact, or the WAL is intact and goes back to the first write
+  keep: the damaged data until you have verified the key count
+  versions: &bump-versions --bump-revision and --mark-compacted need 3.4.27, 3.5.10 or later; omit them on older releases
+  source: https://etcd.io/docs/v3.6/op-guide/recovery/
+  tried: [etcd 3.6]
+  steps:
+    - does: copy the latest backup to ~/restore.db
+    - run: etcdutl snapshot restore ~/restore.db --data-dir DATA_DIR.new --name NODE --initial-cluster NODE=PEER_URL --initial-advertise-peer-urls PEER_URL --bump-revision 1000000000 --mark-compacted
+      does: create a new data directory while etcd is stopped. If this fails, stop here
+    - run: chown -R --reference=DATA_DIR DATA_DIR.new && mv DATA_DIR/member DATA_DIR.bad-$(date +%s) && mv DATA_DIR.new/member DATA_DIR/ && systemctl start etcd
+      does: replace the old data directory with the new one, and start etcd
+    - run: etcdctl endpoint health
+      does: check that writes succeed
+
+- causes: [log-corrupt]
+  cluster: all-damaged
+  title: "Stop every member and check its database file: none can be rebuilt from a peer"
+  keep: the backups until you have verified the key count
+  tried: [etcd 3.6]
+  steps:
+    - run: systemctl stop etcd; cp -a DATA_DIR/member DATA_DIR.copy-$(date +%s)
+      does: "on REMAINING: stop etcd and back up its data"
+    - run: etcdutl snapshot status DATA_DIR/member/snap/db -w table
+      does: "on REMAINING: check the database file. An intact one has a hash, and the highest REVISION is the newest. On 3.4, use etcdctl"
+
+- causes: [log-lost]
+  cluster: all-damaged
+  title: "Only if the previous data directories still exist: switch every member back to them"
+  destroys: the writes since the restart, which remain only in the new directories
+  not_when: the cluster was reset on purpose
+  keep: both the previous and the new directories
+  tried: [etcd 3.6]
+  steps:
+    - run: journalctl -u etcd | grep -oP '("data-dir":"|data dir = )\K[^"]+' | uniq
+      does: "on REMAINING: check which data directories etcd has used. If there is only one, look for a volume that is not mounted"
+    - *stop
+    - does: "on REMAINING: set data-dir back to the previous directory, or mount the volume again"
+    - run: systemctl start --no-block etcd
+      does: "on REMAINING: start etcd"
+    - *count-keys
+
+- causes: [log-lost, log-corrupt]
+  cluster: all-damaged
+  title: "Only if no member can be started with its data: restore all members from one intact database file or backup"
+  destroys: the writes that are missing from that file. Leases and watches restart
+  not_when: any member can still be started with its existing data
+  keep: the old data directories until you have verified the key count
+  versions: *bump-versions
+  source: https://etcd.io/docs/v3.6/op-guide/recovery/
+  tried: [etcd 3.6]
+  steps:
+    - *stop
+    - does: choose the file with the highest revision in `etcdutl snapshot status`, among the members' intact member/snap/db files and your backups. Copy that one file to ~/restore.db on every member
+    - each: NODE
+      run: etcdutl snapshot restore ~/restore.db --skip-hash-check --data-dir DATA_DIR.new --name NODE --initial-cluster MEMBERS --initial-advertise-peer-urls PEER_URL --initial-cluster-token restored --bump-revision 1000000000 --mark-compacted
+      does: "on NODE: create a new data directory; --initial-cluster lists every member as name=URL. For a backup, omit --skip-hash-check. If this fails, stop here"
+    - run: chown -R --reference=DATA_DIR DATA_DIR.new && mv DATA_DIR/member DATA_DIR.bad-$(date +%s) && mv DATA_DIR.new/member DATA_DIR/
+      does: "on REMAINING: replace the old data directory with the new one"
+    - run: systemctl start --no-block etcd
+      does: "on REMAINING: start etcd"
+    - run: sleep 5; etcdctl endpoint health --cluster && etcdctl get "" --prefix --count-only --write-out=fields
+      does: check that every member commits, and that Count is the expected number of keys
 
 - causes: [ghost-voters, not-a-voter]
   cluster: can-remove-voter
@@ -257,8 +324,8 @@
     - run: etcdctl compact --physical $(etcdctl endpoint status -w fields | awk '/"Revision"/ {print $3}')
       does: compact the history up to the current revision
       destroys: all revisions before the current one
-    - run: etcdctl defrag --cluster --command-timeout=5m
-      does: defragment to reclaim the space. Each member blocks requests during its turn
+    - run: etcdctl defrag --command-timeout=5m --endpoints=$(etcdctl endpoint status --cluster | cut -d, -f1 | paste -sd,)
+      does: defragment the members that respond, to reclaim the space. Each blocks requests during its turn
     - run: etcdctl alarm disarm
       does: disarm the alarm to allow writes again
 
@@ -425,6 +492,33 @@
       does: "on NODE: start etcd"
     - *healthy
 
+- causes: [join-incomplete]
+  cluster: with-quorum
+  errors: [permanently removed]
+  title: Start NODE with an empty data directory and --initial-cluster-state existing
+  if: NODE {is|are} meant to rejoin the cluster
+  destroys: the data directory that NODE created under its removed ID, which holds no keys
+  not_when: the other members have no leader
+  keep: the data of the other members
+  source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
+  tried: [etcd 3.6]
+  steps:
+    - *has-leader
+    - each: NODE
+      run: etcdctl member list | grep -wF NODE_ADDR | grep unstarted || etcdctl member add NODE --peer-urls=PEER_URL
+      does: "on HEALTHY: add NODE, unless it is already listed as unstarted. If this fails, stop here"
+    - each: NODE
+      run: systemctl stop etcd && mv DATA_DIR/member DATA_DIR.bad-$(date +%s)
+      does: "on NODE: stop etcd and move its data aside"
+    - each: NODE
+      run: printf '%s\n' ETCD_INITIAL_CLUSTER=MEMBERS ETCD_INITIAL_CLUSTER_STATE=existing > /run/etcd-join.env
+      does: "on NODE: save the member list and the cluster state. If flags or --config-file supply these two settings, change them there instead"
+    - each: NODE
+      run: *start-joining
+      does: "on NODE: start etcd with these settings. It replicates the data from the leader"
+    - run: etcdctl endpoint health --cluster
+      does: "on HEALTHY: check that every member commits"
+
 - causes: [join-incomplete, membership-mismatch]
   cluster: cannot-remove-voter
   title: Bring back a majority of the existing members first; no member can join without a quorum
@@ -443,13 +537,16 @@
       does: promote the learner. etcd rejects this until it has caught up
 
 - causes: [version-mismatch]
-  title: Start NODE with its previous version, then upgrade one minor version at a time
+  title: Start NODE with the version that the cluster runs, then upgrade one minor version at a time
   keep: the data directory of NODE
   source: https://etcd.io/docs/v3.6/upgrades/
   steps:
     - run: etcdctl endpoint status --cluster -w table
       does: "on HEALTHY: check the version of each running member"
-    - does: "on NODE: install the minor version that the others run, and start it with its existing data"
+    - does: "on NODE: install the minor version that the others run"
+    - run: systemctl start --no-block etcd
+      does: "on NODE: start etcd with its existing data"
+    - *healthy
 
 - causes: [dns-failure]
   title: Make the host names in the peer URLs resolve on every member
@@ -471,10 +568,38 @@
     - does: "on the old members: leave etcd stopped and back up the data directories. They may hold writes that NODE lacks"
 
 - causes: [bad-config, port-in-use, start-failed]
-  title: Fix the error, then start NODE with its existing data
+  title: Fix the error, then start NODE with the existing data
   keep: the data directory of NODE
+  tried: [etcd 3.5]
   steps:
-    - does: "on NODE: start etcd and watch its log for `ready to serve client requests`, which appears only once a majority of the members is running"
+    - &start
+      run: systemctl start --no-block etcd
+      does: "on NODE: start etcd. It logs `ready to serve client requests` only once a majority of the members is running"
+    - *healthy
+
+- causes: [start-failed]
+  errors: [permission denied]
+  title: Give the data directory of NODE to etcd's user, and start etcd
+  if: the quoted path is in the data directory and belongs to another user
+  keep: the data directory of NODE; it does not need to be restored again
+  tried: [etcd 3.6]
+  steps:
+    - run: chown -R "$(systemctl show -p User --value etcd)" DATA_DIR
+      does: "on NODE: change the owner. A restore or a copy made as root leaves files that etcd cannot open"
+    - *start
+    - *healthy
+
+- causes: [tls-failure]
+  title: Renew the certificates from the CA that the cluster trusts, and restart any member whose CA file changed
+  keep: the old CA in the trust store until every member has a new certificate
+  source: https://etcd.io/docs/v3.6/op-guide/security/
+  tried: [etcd 3.6]
+  steps:
+    - does: renew each expired or untrusted certificate, and give all members the same CA file. To change the CA, add the new one to every CA file first, then replace the certificates. Do not disable verification
+    - run: systemctl restart --no-block etcd; sleep 10
+      does: "on each member whose CA file changed, one at a time: restart etcd. It reloads certificates for each connection, but reads the CA file only at startup"
+    - run: etcdctl endpoint health --cluster
+      does: check that every member commits
 
 - causes: [data-dir-missing]
   title: Restore the data directory of NODE before you start it

@@ -8,7 +8,7 @@
   source: https://docs.k3s.io/cli/etcd-snapshot
   steps:
     - run: journalctl -u k3s -n 50
-      does: "on NODE: check why etcd exited. If no error is logged, it was killed or the machine went down"
+      does: "on NODE: check why k3s exited. If no error is logged, it was killed or the machine went down"
     - run: systemctl start k3s
       does: "on NODE: start the service"
     - run: kubectl get nodes
@@ -41,16 +41,19 @@
     - run: cp -a /var/lib/rancher/k3s/server ~/k3s-server.copy
       does: "on every server: back up the database, the token and the certificates"
     - run: k3s server --cluster-reset
-      does: "on NEWEST: remove the `server:` line from /etc/rancher/k3s/config.yaml, then reset the cluster to this one member. The command exits when it is done"
+      does: "on NEWEST: remove any `server:` line from /etc/rancher/k3s/config.yaml, then reset the cluster to this one member. Add the other arguments that `systemctl cat k3s` shows, except --server. The command exits when it is done"
       destroys: the membership of all other servers, and any data that only they had
     - run: systemctl start k3s
       does: "on NEWEST: start the service, and wait until `kubectl get nodes` responds"
     - each: OTHERS
+      run: systemctl cat k3s; cat /etc/rancher/k3s/config.yaml
+      does: "on NODE: in the unit's arguments, its environment file or config.yaml, set server to NEWEST (https://HOST:6443) and token to the content of /var/lib/rancher/k3s/server/token there, and remove cluster-init. Without both settings, it starts a separate, empty cluster"
+    - each: OTHERS
       run: mv /var/lib/rancher/k3s/server/db /var/lib/rancher/k3s/server/db.old
       does: "on NODE: move the old data aside. It must not be used again"
     - each: OTHERS
-      run: systemctl start k3s
-      does: "on NODE: make sure that config.yaml points to NEWEST (`server: https://HOST:6443`) and has no cluster-init, then start the service. Otherwise it bootstraps a separate cluster"
+      run: systemctl daemon-reload && systemctl start k3s
+      does: "on NODE: start the service"
 
 - causes: [log-lost, log-corrupt, cluster-id-mismatch]
   cluster: can-remove-voter
@@ -66,10 +69,12 @@
       does: "on the affected server: stop the service"
     - run: kubectl delete node ODD
       does: "on another server: delete the affected node (ODD), which also removes its etcd member"
+    - run: systemctl cat k3s; cat /etc/rancher/k3s/config.yaml
+      does: "on the affected server: in the unit's arguments, its environment file or config.yaml, set server to another server (https://HOST:6443) and token to the content of /var/lib/rancher/k3s/server/token there, and remove cluster-init. Without both settings, it starts a separate, empty cluster"
     - run: mv /var/lib/rancher/k3s/server/db /var/lib/rancher/k3s/server/db.old
       does: "on the affected server only: move the data aside"
-    - run: systemctl start k3s
-      does: "on the affected server: make sure that config.yaml points to another server (`server: https://HOST:6443`) and has no cluster-init, then start the service. Otherwise it bootstraps a separate cluster"
+    - run: systemctl daemon-reload && systemctl start k3s
+      does: "on the affected server: start the service"
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: one-voter
@@ -91,6 +96,27 @@
       destroys: all changes since the snapshot
     - run: systemctl start k3s
       does: "on that server: start the service, and wait until `kubectl get nodes` responds"
+
+- causes: [log-lost, log-corrupt]
+  cluster: all-damaged
+  title: "Only if no server has intact data: restore the latest snapshot on one server, then rejoin the others"
+  destroys: all changes since the snapshot
+  not_when: any server can still be started with its data
+  keep: the backups of /var/lib/rancher/k3s/server, including the token, which is needed to restore a snapshot
+  source: https://docs.k3s.io/cli/etcd-snapshot
+  steps:
+    - run: ls -l /var/lib/rancher/k3s/server/db/snapshots
+      does: "on every server: check for snapshots, and choose the server with the latest. If there is none here or in S3, stop here"
+    - run: systemctl stop k3s && cp -a /var/lib/rancher/k3s/server ~/k3s-server.copy
+      does: "on every server: stop etcd, and back up the database, the token and the certificates"
+    - run: k3s server --cluster-reset --cluster-reset-restore-path=SNAPSHOT
+      does: "on the chosen server: remove any `server:` line from /etc/rancher/k3s/config.yaml, then restore the snapshot. The command exits when it is done"
+      destroys: all changes since the snapshot
+    - run: systemctl start k3s
+      does: "on the chosen server: start the service, and wait until `kubectl get nodes` responds"
+    - does: "on each other server: in the unit's arguments, its environment file or config.yaml, set server to the restored server (https://HOST:6443) and token to the content of /var/lib/rancher/k3s/server/token there, and remove cluster-init. Without both settings, it starts a separate, empty cluster"
+    - run: mv /var/lib/rancher/k3s/server/db /var/lib/rancher/k3s/server/db.old && systemctl daemon-reload && systemctl start k3s
+      does: "on each other server, one at a time: move the old data aside and start the service"
 
 - causes: [wrong-peer-address, no-address]
   title: Restore the old address of NODE

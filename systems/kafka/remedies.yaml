@@ -5,11 +5,11 @@
   keep: the metadata.log.dir of every controller, and of the brokers, which also hold the metadata
   source: https://kafka.apache.org/documentation/#kraft
   steps:
-    - run: kafka-metadata-quorum.sh --bootstrap-controller HOST:9093 describe --status
-      does: check the leader and the voters
+    - run: cat METADATA_LOG_DIR/__cluster_metadata-0/quorum-state
+      does: "on each controller: check its epoch and last known leader. `kafka-metadata-quorum.sh` fails until there is a leader"
     - does: "start the missing controllers with their existing data. Do not format one while another is down: a wiped voter can elect a leader that lacks metadata"
     - run: kafka-metadata-quorum.sh --bootstrap-controller HOST:9093 describe --replication
-      does: check that the lag drops to 0
+      does: check that there is a leader and that the lag drops to 0. Before 3.7, use --bootstrap-server with a broker's address
 
 - causes: [cluster-id-mismatch]
   title: Find the node that was formatted with a different cluster ID

@@ -118,3 +118,18 @@ too-many-groups:
   step:
     says: Compare the number of replicated streams and consumers on each server with max_ha_assets.
     run: [nats server report jetstream]
+orphan-deleted:
+  like: unknown-error
+  takes: []
+  on_majority: nats/stream-deleted
+  says: "{Node} deleted its replica of a stream that the cluster's metadata no longer lists."
+  step: {says: Check whether the stream was deleted on purpose while this server was offline., run: [nats stream report]}
+stream-deleted:
+  like: log-lost
+  effect: impaired
+  every: 600
+  ends_process: false
+  certainty: likely
+  says: "{Node} deleted {its replica|their replicas} of a stream that the cluster's metadata no longer lists, so its messages are lost."
+  step: {says: "Do not restart any other server, and back up its store_dir now. It may hold the last copy of the stream."}
+  unknown: Whether somebody deleted the stream on purpose.

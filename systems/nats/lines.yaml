@@ -1264,7 +1264,7 @@ dialects:
       - text: '{count:int} append entries pending'
         logger: RAFT
         sign: commit_stuck
-        note: The leader has this many entries in memory that are not applied yet.
+        note: This replica has this many entries in memory that are not applied yet.
         source: server/raft.go v2.14.5
         samples:
           - line: '[7] 2024/05/06 10:11:12.131456 [WRN] RAFT [aB3dE5gH - _meta_] 10000 append entries pending'
@@ -2247,7 +2247,7 @@ dialects:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Stream state detected prior state, could not locate msg block 7', means: 'symptom Text:"Filestore [ORDERS] Stream state detected prior state, could not locate msg block 7" Symptom:unknown_error What:ORDERS'}
       - text: 'Filestore [{what}] Could not read stream state file:'
         sign: noise
-        note: A stream's index is unusable, and is rebuilt from the message blocks. This is normal after a crash, and slows startup.
+        note: A stream's index file exists but cannot be read, so the index is rebuilt from the message blocks. Check the disk and the file's owner.
         source: server/filestore.go v2.14.5
         samples:
           - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Filestore [ORDERS] Could not read stream state file: stream not found', means: 'symptom Symptom:noise What:ORDERS'}
@@ -2695,12 +2695,13 @@ dialects:
           - {line: '[7] 2025/10/20 12:00:00.250000 [ERR] Received an error looking up message for consumer ''ACC > ORDERS > C1'': no message found', means: 'symptom Text:"no message found" Symptom:unknown_error unclear'}
 
       # The assignment of streams and consumers to servers.
-      - text: 'Detected orphaned stream ''{}'', will cleanup'
+      - text: 'Detected orphaned stream ''{group}'', will cleanup'
         sign: unknown_error
-        note: The cluster's metadata no longer lists this stream or consumer, so this server deletes its copy. This is correct if it was deleted while the server was offline.
+        raises: nats/orphan-deleted
+        note: The cluster's metadata no longer lists this stream, so this server deletes its copy. This is correct if it was deleted while the server was offline.
         source: server/jetstream_cluster.go v2.14.5
         samples:
-          - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Detected orphaned stream ''ACC > ORDERS'', will cleanup', means: 'symptom Symptom:unknown_error'}
+          - {line: '[7] 2025/10/20 12:00:00.250000 [WRN] Detected orphaned stream ''ACC > ORDERS'', will cleanup', means: 'symptom Symptom:unknown_error Condition:nats/orphan-deleted'}
       - text: 'Detected orphaned durable consumer ''{}'', will cleanup'
         sign: noise
         note: The cluster's metadata no longer lists this stream or consumer, so this server deletes its copy. This is correct if it was deleted while the server was offline.

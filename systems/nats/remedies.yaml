@@ -75,6 +75,18 @@
       does: "for each stream: restore the backup"
       destroys: messages since the backup
 
+- causes: [log-lost]
+  errors: [orphaned stream]
+  title: Restore the deleted stream from a backup
+  if: nobody deleted the stream on purpose
+  keep: the store_dir of every server, and any volume snapshot from before the restart
+  source: https://docs.nats.io/running-a-nats-service/nats_admin/jetstream_admin/disaster_recovery
+  steps:
+    - run: nats stream report
+      does: check which streams are missing
+    - run: nats stream restore BACKUP_FOLDER
+      does: "for each missing stream: restore its latest backup, which lacks any later messages"
+
 - causes: [leader-flapping, election-storm]
   title: Find the stream that keeps losing its leader, and what delays its servers
   source: https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration

@@ -8,7 +8,7 @@
   source: https://developer.hashicorp.com/nomad/tutorials/manage-clusters/outage-recovery
   steps:
     - run: journalctl -u nomad -n 50
-      does: "on NODE: check why etcd exited. If no error is logged, it was killed or the machine went down"
+      does: "on NODE: check why Nomad exited. If no error is logged, it was killed or the machine went down"
     - run: systemctl start --no-block nomad
       does: "on NODE: start the service"
     - &has-leader
@@ -105,6 +105,25 @@
       does: restore the latest snapshot
       destroys: all changes since the snapshot
 
+- causes: [log-lost, log-corrupt]
+  cluster: all-damaged
+  title: "Only if no server has intact data: bootstrap an empty cluster, and restore the latest snapshot into it"
+  destroys: all changes since the snapshot
+  not_when: any server can still be started with its data
+  keep: the moved directories until you have verified the cluster
+  source: https://developer.hashicorp.com/nomad/tutorials/manage-clusters/outage-recovery
+  steps:
+    - does: copy the latest snapshot to ~/backup.snap on one server. Without a snapshot, this procedure gives an empty cluster
+    - does: block the clients' access to port 4647 until the restore is done. They stop allocations that the empty cluster does not know
+    - run: systemctl stop nomad && mv DATA_DIR/server/raft DATA_DIR/server/raft.bad-$(date +%s)
+      does: "on REMAINING: stop the service and move the data aside"
+    - run: systemctl start --no-block nomad
+      does: "on REMAINING: start the service. The servers elect a leader once bootstrap_expect of them have joined"
+    - run: sleep 20; nomad operator snapshot restore ~/backup.snap
+      does: restore the snapshot on the server that has it. With ACLs, run `nomad acl bootstrap` first and use its token
+      destroys: all changes since the snapshot
+    - *has-leader
+
 - causes: [one-node-groups]
   title: Keep the server that clients used, and join the others to it
   destroys: data that was written only to the others
@@ -165,3 +184,15 @@
     - does: check that bootstrap_expect is the same on all servers and no larger than their number, and that retry_join uses the gossip port (4648, TCP and UDP)
     - run: nomad server join SERVER_IP
       does: "on NODE: join a running server"
+
+- causes: [start-failed]
+  errors: [permission denied]
+  title: Give the data directory of NODE to Nomad's user, and start Nomad
+  if: the quoted path is in the data directory and belongs to another user
+  keep: the data directory of NODE
+  steps:
+    - run: chown -R "$(systemctl show -p User --value nomad)" DATA_DIR/server
+      does: "on NODE: change the owner. A start or a copy as root leaves files that the service cannot open"
+    - run: systemctl start --no-block nomad
+      does: "on NODE: start the service"
+    - *has-leader

@@ -38,3 +38,17 @@
     - run: oc get pods -n openshift-etcd
       does: check which member is unhealthy, and that the others are running
     - does: take a backup, then follow the documentation. The steps differ between versions
+
+- causes: [log-lost, log-corrupt]
+  cluster: all-damaged
+  title: "Only if no member has intact data: restore the latest etcd backup on one control-plane node"
+  destroys: all changes since the backup
+  not_when: any member can still be started with its data, or the backup is from another z-stream release
+  keep: a copy of /var/lib/etcd from every control-plane node
+  source: https://docs.okd.io/latest/backup_and_restore/control_plane_backup_and_restore/disaster_recovery/scenario-2-restoring-cluster-state.html
+  steps:
+    - does: copy the backup directory, with both the snapshot and the static pod resources, to one control-plane node
+    - does: stop etcd on the other control-plane nodes as the documentation for your exact version describes
+    - run: sudo -E /usr/local/bin/cluster-restore.sh BACKUP_DIR
+      does: "on the node with the backup: restore it, then follow the rest of that documentation"
+      destroys: all changes since the backup

@@ -2,6 +2,7 @@
 
 - causes: [node-down, dead-voters, quorum-lost, no-quorum, no-leader]
   title: Start RabbitMQ on MISSING with the existing data and node name; each queue needs a majority of its members
+  if: MISSING {is|are} not running
   keep: the data directory of every node
   source: https://www.rabbitmq.com/docs/quorum-queues
   steps:
@@ -9,7 +10,8 @@
       does: check which nodes are running
     - run: rabbitmq-queues quorum_status QUEUE --vhost VHOST
       does: check the queue's leader and members
-    - does: start the missing nodes with their existing data
+    - run: systemctl start --no-block rabbitmq-server
+      does: "on MISSING: start RabbitMQ with its existing data"
 
 - causes: [log-lost, log-corrupt]
   cluster: can-remove-voter
@@ -43,19 +45,29 @@
       does: finally, remove the lost node from the cluster and its queues
       destroys: its replicas of the queues
 
+# The two commands that force a membership are in RabbitMQ's source, and not in its manual.
 - causes: [dead-voters, quorum-lost]
   cluster: several-voters
-  title: "Only if a majority of a queue's members is permanently lost: delete the queue and declare it again"
-  destroys: all messages of that queue
-  not_when: another member can be started with its data
-  keep: a backup of every running node's data directory
-  source: https://www.rabbitmq.com/docs/quorum-queues
+  title: "Only if MISSING {is|are} permanently lost: shrink the metadata store and the quorum queues to the surviving node"
+  destroys: only the last messages that had not reached the surviving node, and queues that have no replica on it
+  not_when: >-
+    a lost node can be started with its data, or a majority of the nodes still runs. With a majority, shrink only each affected queue, on a node that has a replica:
+    rabbitmqctl eval 'rabbit_quorum_queue:force_shrink_member_to_current_member(<<"VHOST">>, <<"QUEUE">>).'
+  keep: the backup until you have verified the queues, and keep the lost nodes shut down
+  versions: 3.12 and later
+  tried: [RabbitMQ 4.2]
   steps:
-    - run: rabbitmq-queues quorum_status QUEUE --vhost VHOST
-      does: check whether the queue has lost its quorum
-    - run: rabbitmqctl delete_queue QUEUE --vhost VHOST
-      does: delete the queue, and let the application declare it again
-      destroys: all messages of that queue
+    - unless: NEWEST
+      run: rabbitmq-queues quorum_status QUEUE --vhost VHOST
+      does: check which surviving node has the highest log term, then index. If several survive, stop the others, and reset and rejoin them at the end
+    - run: dir=$(rabbitmqctl eval 'io:format("~s", [rabbit:data_dir()]).' | sed 's/ok$//') && cp -a "${dir:?}" "$dir.copy-$(date +%s)"
+      does: "on NEWEST: back up the data directory. If this fails, stop here"
+    - run: rabbitmqctl force_standalone_khepri_boot
+      does: "on NEWEST: make this node the only member of the metadata store. Skip this with Mnesia, the default before 4.2"
+    - run: rabbitmqctl eval 'rabbit_quorum_queue:force_all_queues_shrink_member_to_current_member().'
+      does: "on NEWEST: make it the only member of every quorum queue. The messages are kept"
+    - run: sleep 10; rabbitmqctl list_queues name state messages members
+      does: "on NEWEST: check that the queues are running and have their messages. Then join new nodes, and add replicas with `rabbitmq-queues grow`"
 
 - causes: [quota-exceeded]
   title: Clear the resource alarm; publishers resume automatically

@@ -1,4 +1,5 @@
 # The server runs etcd and can reset the membership by itself. k3s has the same steps.
+# The unit has KillMode=process, so etcd's static pod keeps running until rke2-killall.sh stops it.
 
 - causes: [node-down]
   title: Start RKE2 on NODE with its existing data
@@ -8,7 +9,7 @@
   source: https://docs.rke2.io/datastore/backup_restore
   steps:
     - run: journalctl -u rke2-server -n 50
-      does: "on NODE: check why etcd exited. If no error is logged, it was killed or the machine went down"
+      does: "on NODE: check why RKE2 exited. If no error is logged, it was killed or the machine went down"
     - run: systemctl start rke2-server
       does: "on NODE: start the service"
     - run: kubectl get nodes
@@ -35,8 +36,8 @@
   keep: the backups of /var/lib/rancher/rke2/server, including the token, which is needed to restore a snapshot
   source: https://docs.rke2.io/datastore/backup_restore
   steps: &reset
-    - run: systemctl stop rke2-server
-      does: "on REMAINING: stop the service. No server may run during the reset"
+    - run: systemctl stop rke2-server && rke2-killall.sh
+      does: "on REMAINING: stop the service and all pods of the node, since etcd outlives the service. No server may run during the reset"
     - run: cp -a /var/lib/rancher/rke2/server ~/rke2-server.copy
       does: "on every server: back up the database, the token and the certificates"
     - run: rke2 server --cluster-reset
@@ -49,7 +50,7 @@
       does: "on NODE: move the old data aside. It must not be used again"
     - each: OTHERS
       run: systemctl start rke2-server
-      does: "on NODE: make sure that config.yaml points to NEWEST (`server: https://HOST:9345`) and has no cluster-init, then start the service. Otherwise it bootstraps a separate cluster"
+      does: "on NODE: make sure that config.yaml points to NEWEST (`server: https://HOST:9345`) and sets token to the content of /var/lib/rancher/rke2/server/token there, then start the service. Otherwise it bootstraps a separate cluster"
 
 - causes: [log-lost, log-corrupt, cluster-id-mismatch]
   cluster: can-remove-voter
@@ -61,14 +62,14 @@
   steps:
     - run: kubectl get nodes
       does: "on another server: check that the others have a leader. If the command does not respond, stop here"
-    - run: systemctl stop rke2-server
-      does: "on the affected server: stop the service"
+    - run: systemctl stop rke2-server && rke2-killall.sh
+      does: "on the affected server: stop the service and all pods of the node, since etcd outlives the service"
     - run: kubectl delete node ODD
       does: "on another server: delete the affected node (ODD), which also removes its etcd member"
     - run: mv /var/lib/rancher/rke2/server/db /var/lib/rancher/rke2/server/db.old
       does: "on the affected server only: move the data aside"
     - run: systemctl start rke2-server
-      does: "on the affected server: make sure that config.yaml points to another server (`server: https://HOST:9345`) and has no cluster-init, then start the service. Otherwise it bootstraps a separate cluster"
+      does: "on the affected server: make sure that config.yaml points to another server (`server: https://HOST:9345`) and sets token to the content of /var/lib/rancher/rke2/server/token there, then start the service. Otherwise it bootstraps a separate cluster"
 
 - causes: [log-lost, log-corrupt, disk-failed]
   cluster: one-voter
@@ -78,8 +79,8 @@
   keep: the backup of /var/lib/rancher/rke2/server, including the token
   source: https://docs.rke2.io/datastore/backup_restore
   steps:
-    - run: systemctl stop rke2-server
-      does: stop the service. Each further start can damage the data more
+    - run: systemctl stop rke2-server && rke2-killall.sh
+      does: stop the service and all pods, since etcd outlives the service. Each further start can damage the data more
     - run: cp -a /var/lib/rancher/rke2/server ~/rke2-server.copy
       does: "on every server: back up the database, the token and the certificates"
     - run: ls -l /var/lib/rancher/rke2/server/db/snapshots
@@ -89,6 +90,27 @@
       destroys: all changes since the snapshot
     - run: systemctl start rke2-server
       does: "on that server: start the service, and wait until `kubectl get nodes` responds"
+
+- causes: [log-lost, log-corrupt]
+  cluster: all-damaged
+  title: "Only if no server has intact data: restore the latest snapshot on one server, then rejoin the others"
+  destroys: all changes since the snapshot
+  not_when: any server can still be started with its data
+  keep: the backups of /var/lib/rancher/rke2/server, including the token, which is needed to restore a snapshot
+  source: https://docs.rke2.io/datastore/backup_restore
+  steps:
+    - run: ls -l /var/lib/rancher/rke2/server/db/snapshots
+      does: "on every server: check for snapshots, and choose the server with the latest. If there is none here or in S3, stop here"
+    - run: systemctl stop rke2-server && rke2-killall.sh && cp -a /var/lib/rancher/rke2/server ~/rke2-server.copy
+      does: "on every server: stop etcd, and back up the database, the token and the certificates"
+    - run: rke2 server --cluster-reset --cluster-reset-restore-path=SNAPSHOT
+      does: "on the chosen server: remove any `server:` line from /etc/rancher/rke2/config.yaml, then restore the snapshot. The command exits when it is done"
+      destroys: all changes since the snapshot
+    - run: systemctl start rke2-server
+      does: "on the chosen server: start the service, and wait until `kubectl get nodes` responds"
+    - does: "on each other server: in config.yaml, set server to the restored server (https://HOST:9345) and token to the content of /var/lib/rancher/rke2/server/token there. Without both settings, it starts a separate, empty cluster"
+    - run: mv /var/lib/rancher/rke2/server/db /var/lib/rancher/rke2/server/db.old && systemctl daemon-reload && systemctl start rke2-server
+      does: "on each other server, one at a time: move the old data aside and start the service"
 
 - causes: [wrong-peer-address, no-address]
   title: Restore the old address of NODE
@@ -106,8 +128,8 @@
   keep: the backup of /var/lib/rancher/rke2/server
   source: https://docs.rke2.io/datastore/backup_restore
   steps:
-    - run: systemctl stop rke2-server
-      does: stop the service
+    - run: systemctl stop rke2-server && rke2-killall.sh
+      does: stop the service and all pods, since etcd outlives the service
     - run: cp -a /var/lib/rancher/rke2/server ~/rke2-server.copy
       does: "on every server: back up the database, the token and the certificates"
     - run: rke2 server --cluster-reset

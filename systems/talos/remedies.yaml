@@ -1,9 +1,9 @@
-# Talos has no shell: everything goes through talosctl.
+# Talos has no shell: everything goes through talosctl. Since 1.14, etcd's data can be on a partition of its own.
 
 - causes: [node-down, dead-voters, quorum-lost, no-quorum, no-leader]
   title: Start MISSING with the existing disks to restore a quorum
   if: MISSING {is|are} not running
-  keep: the EPHEMERAL partition of every control-plane node
+  keep: the EPHEMERAL and ETCD partitions of every control-plane node
   source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
   steps:
     - each: NODE
@@ -26,8 +26,13 @@
       run: talosctl -n PEER_HOST etcd snapshot db.snapshot
       does: download a snapshot of NODE to your machine
     - each: NEWEST
-      run: talosctl -n PEER_HOST cp /var/lib/etcd/member/snap/db .
+      run: talosctl -n PEER_HOST cp /var/lib/etcd/member/snap/db . && mv db db.snapshot
       does: only if the snapshot fails or hangs, copy the database file instead
+    - run: etcdutl snapshot status db.snapshot
+      does: check the downloaded file. If the command fails or the key count is too low, stop here
+    - &volume
+      run: talosctl -n IP get volumestatus ETCD
+      does: check whether etcd has its own partition, which is possible since Talos 1.14. If TYPE is partition, replace EPHEMERAL with ETCD in the next command
     - run: talosctl -n IP reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL
       does: "on EACH control-plane node: wipe the EPHEMERAL partition"
       destroys: the etcd data, images, logs and local volumes of that node
@@ -37,7 +42,7 @@
 
 - causes: [log-lost, log-corrupt, disk-failed, member-removed]
   cluster: can-remove-voter
-  title: "If the other members have a leader: remove NODE and wipe its EPHEMERAL partition; it rejoins automatically"
+  title: "If the other members have a leader: remove NODE and wipe its etcd data; it rejoins automatically"
   destroys: the etcd replica, images, logs and local volumes of NODE
   not_when: the others have no leader
   keep: the data of the other control-plane nodes
@@ -47,6 +52,7 @@
       does: check the member list, and that the others have a leader. If the command fails, stop here
     - run: talosctl -n HEALTHY_IP etcd remove-member NODE_ID
       does: remove the member if it is still listed
+    - *volume
     - run: talosctl -n PEER_HOST reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL
       does: "on NODE: wipe the EPHEMERAL partition"
       destroys: the etcd replica, images, logs and local volumes of NODE
@@ -65,11 +71,31 @@
       does: copy the whole data directory too. If the database is corrupt, the WAL may still hold the data
     - run: etcdutl snapshot status db
       does: check the database file. If the command fails or panics, the file is corrupt; continue only if you have a snapshot
+    - *volume
     - run: talosctl -n IP reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL
       does: wipe the node's data
       destroys: the etcd data, images, logs and local volumes
     - run: talosctl -n IP bootstrap --recover-from=./db --recover-skip-hash-check
       does: restore the copy. For a snapshot, omit --recover-skip-hash-check
+
+- causes: [log-lost, log-corrupt]
+  cluster: all-damaged
+  title: "Only if no control-plane node has intact data: recover from one intact database file or snapshot"
+  destroys: the changes that are missing from that file, and the images, logs and local volumes on every control-plane node
+  not_when: you have no intact file on your own machine yet
+  keep: the copied files
+  source: https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery
+  steps:
+    - run: talosctl -n IP cp /var/lib/etcd etcd-IP
+      does: "for each control-plane node: copy its data directory to your machine"
+    - run: etcdutl snapshot status FILE -w table
+      does: "for each copied member/snap/db and each of your snapshots: check the file. Copy the intact one with the highest REVISION to db.snapshot. If there is none, stop here"
+    - *volume
+    - run: talosctl -n IP reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL
+      does: "on EACH control-plane node: wipe the EPHEMERAL partition"
+      destroys: the etcd data, images, logs and local volumes of that node
+    - run: talosctl -n IP bootstrap --recover-from=./db.snapshot --recover-skip-hash-check
+      does: "on one node: restore the file once etcd is in the Preparing state on all nodes. For a snapshot, omit --recover-skip-hash-check"
 
 - causes: [quota-exceeded]
   title: Defragment one node at a time, then disarm the alarm

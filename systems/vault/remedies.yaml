@@ -9,7 +9,7 @@
   source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
   steps:
     - run: journalctl -u vault -n 50
-      does: "on NODE: check why etcd exited. If no error is logged, it was killed or the machine went down"
+      does: "on NODE: check why Vault exited. If no error is logged, it was killed or the machine went down"
     - run: systemctl start vault
       does: "on NODE: start the service"
     - run: vault operator unseal
@@ -122,6 +122,29 @@
     - run: vault operator unseal
       does: once the restore has sealed Vault, unseal it with the OLD keys, which belong to the snapshot. The old tokens are valid again too
 
+- causes: [log-lost, log-corrupt]
+  cluster: all-damaged
+  title: "Only if no server has intact data: restore the latest snapshot into one new server, then join the others to it"
+  destroys: all changes since the snapshot
+  not_when: any server can still be started with its data, or you lack the snapshot or the unseal keys that belong to it
+  keep: the moved directories until you have verified the cluster
+  source: https://developer.hashicorp.com/vault/docs/sysadmin/snapshots/restore
+  steps:
+    - run: systemctl stop vault && mkdir STORAGE_PATH.bad && mv STORAGE_PATH/* STORAGE_PATH.bad/
+      does: "on REMAINING: stop the service and move the data aside"
+    - run: systemctl start vault && sleep 5 && vault operator init
+      does: "on one server only: start and initialise Vault. The keys and root token that this prints are needed only for the restore"
+    - run: vault operator unseal
+      does: "on the same server: unseal Vault with the new keys, unless it uses auto-unseal. Repeat for each required key"
+    - run: vault login && vault operator raft snapshot restore -force backup.snap
+      does: "on the same server: log in with the new root token, and restore the latest snapshot"
+      destroys: all changes since the snapshot
+    - run: vault operator unseal
+      does: "on the same server: once the restore has sealed Vault, unseal it with the OLD keys. The old tokens are valid again too"
+    - run: systemctl start vault && sleep 5 && vault operator unseal
+      does: "on each other server: start Vault and unseal it with the old keys. Unless retry_join is configured, run `vault operator raft join` with the first server's address before you unseal"
+    - *has-leader
+
 - causes: [one-node-groups]
   title: Keep the server that clients used, and join the others to it
   destroys: data that was written only to the others
@@ -202,3 +225,19 @@
       does: "on NODE: unseal Vault, unless it uses auto-unseal. Repeat for each required key"
     - run: vault operator raft list-peers
       does: check that NODE is listed. The active server must be able to reach its cluster_addr
+
+- causes: [start-failed]
+  errors: [permission denied]
+  title: Give the data directory of NODE to Vault's user, and start Vault
+  if: the quoted path is in the data directory and belongs to another user
+  keep: the data directory of NODE
+  tried: [Vault 2.0]
+  steps:
+    - run: chown -R "$(systemctl show -p User --value vault)" STORAGE_PATH
+      does: "on NODE: change the owner. A start or a copy as root leaves files that the service cannot open"
+    - run: systemctl start vault
+      does: "on NODE: start the service"
+    - &unseal
+      run: vault operator unseal
+      does: "on NODE: unseal Vault, unless it uses auto-unseal. Repeat for each required key"
+    - *has-leader

@@ -10,8 +10,8 @@ import (
 )
 
 // addLostMajorities adds a condition for each node whose silent peers leave it no
-// majority. A node that follows a leader needs none, so only the last leader and nodes
-// without one are counted.
+// majority. A node that follows a leader needs none, so only the last leader, nodes
+// without one, and a lone witness whose connection to it has timed out are counted.
 func (v *view) addLostMajorities() {
 	voters, size := v.Voters(v.group)
 	for _, m := range v.Members {
@@ -28,11 +28,14 @@ func (v *view) addLostMajorities() {
 			}
 		}
 		isLeaderless := v.find(m, func(c *condition) bool { return c.Effect == leaderless }) != nil
+		missesLeader := v.countLogs() == 1 && slices.ContainsFunc(parts, func(p *condition) bool {
+			return p.peer == v.leader && p.is("connection-lost") && p.reason == v.reasons["timed_out"]
+		})
 		all := max(size, len(parts)+1)
 		if !v.HasVoterList(v.group) {
 			all = max(all, usualVoters)
 		}
-		if len(parts) == 0 || v.HasVoterList(v.group) && !slices.Contains(voters, m) || all-len(parts) > all/2 || !isLeaderless && (v.leader != m || v.isReelectedAfter(parts)) {
+		if len(parts) == 0 || v.HasVoterList(v.group) && !slices.Contains(voters, m) || all-len(parts) > all/2 || !isLeaderless && (v.leader != m && !missesLeader || v.isReelectedAfter(parts)) {
 			continue
 		}
 		c := v.combine("no-majority", parts)
@@ -75,6 +78,40 @@ func (v *view) combine(name string, parts []*condition) *condition {
 		}
 	}
 	return c
+}
+
+// addMajorityFaults adds the conditions that others raise when a majority of the voters have them.
+func (v *view) addMajorityFaults() {
+	found := map[string][]*condition{}
+	for _, k := range v.keys[v.group] {
+		if c := v.newest[k]; c.endedBy == nil && c.OnMajority != "" && v.packs.Condition(c.OnMajority) != nil {
+			found[c.OnMajority] = append(found[c.OnMajority], v.derive(c.OnMajority, c.node, c.last))
+		}
+	}
+	_, size := v.Voters(v.group)
+	for _, name := range generic.SortedKeys(found) {
+		if list := generic.Filter(found[name], v.isOpen); len(list) > max(size, usualVoters)/2 {
+			v.open = append(v.open, list...)
+		}
+	}
+}
+
+// refineRemovals replaces the removal of a node that has just started empty. Its old data is not what keeps it out.
+func (v *view) refineRemovals() {
+	for i, c := range v.open {
+		if c.name != "removed" {
+			continue
+		}
+		said := history.Between(v.FactsBy[c.node.Index], c.last.At-v.Timeouts(history.Quiet), c.last.At)
+		k := generic.LastIndex(said, func(f *history.Fact) bool {
+			return f.Sign == raftdiag.StartedUp && f.Has(raftdiag.HasTerm|raftdiag.HasLast)
+		})
+		if k >= 0 && said[k].Term == 0 && said[k].Last == 0 && !v.KnowsLeaderSince(c.node, said[k].At) {
+			refined := *c
+			refined.name = "starts-as-removed"
+			refined.NodeCondition, v.open[i] = v.packs.Condition(refined.name), &refined
+		}
+	}
 }
 
 // addUnlistedAddresses adds a condition for each node that campaigns from an IP address

@@ -62,6 +62,8 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 		v.collect(j.keys[group])
 	}
 	v.dropEchoes()
+	v.refineRemovals()
+	v.addMajorityFaults()
 	v.addLostMajorities()
 	v.addUnjoinedVoters()
 	v.addOwnClusters()
@@ -155,6 +157,8 @@ func (v *view) isOpen(c *condition) bool {
 	}
 	switch runs := v.Runs[c.node.Index]; {
 	case c.last.Sign == raftdiag.UnknownError && isLedLater && !c.isStated():
+		return false
+	case v.isRemovalSuperseded(c):
 		return false
 	case v.isOfFormerMember(c), v.isForceOver(c), v.isHandshakeMended(c), c.is("slow-requests") && v.isDefragmentedAfter(c):
 		return false

@@ -58,6 +58,9 @@ var Preferences = []Preference{
 	{"a handshake or an address fails, and not the network", false, func(c *contest) bool {
 		return c.isNetwork && (c.root.reason == c.reasons["tls_other"] || c.root.is("address-changed"))
 	}},
+	{"a misconfiguration isolates the node, and gets it removed", false, func(c *contest) bool {
+		return (c.isNetwork || c.pattern.Cause == "member-removed") && c.isOpen && c.root.Cause == "bad-config" && c.root.counts()
+	}},
 	{"the pattern compares several logs", true, func(c *contest) bool { return !c.isAlone }},
 	{"the pattern is a guess, or adds nothing", false, func(c *contest) bool {
 		return c.answer.Cause != nil && (c.pattern.Certainty == raftdiag.Possible || *c.answer.Cause == c.pattern.Cause)

@@ -49,6 +49,13 @@ func (v *view) isOfFormerMember(c *condition) bool {
 	return c.peer != nil && c.Layer == "link" && v.isRestarted(c) && v.isDropped(c.peer)
 }
 
+// isRemovalSuperseded reports whether a removed node was started again, and that start failed for another reason.
+func (v *view) isRemovalSuperseded(c *condition) bool {
+	return c.Cause == "member-removed" && c.About == "" && v.isRestarted(c) && slices.ContainsFunc(v.Judge.open[c.scope], func(o *condition) bool {
+		return o.EndsProcess && o.Cause != c.Cause && o.last.Sign == raftdiag.Died && !v.isRestarted(o)
+	})
+}
+
 // isDropped reports whether the newest list of voters lacks a member, and a voter has started since that member's last line without missing it.
 func (v *view) isDropped(m *history.Member) bool {
 	voters, size := v.Voters(v.group)

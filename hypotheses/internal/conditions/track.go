@@ -217,6 +217,9 @@ func (j *Judge) show(s scope, signal string, f *history.Fact) {
 		}
 		j.open[s] = slices.DeleteFunc(j.open[s], func(c *condition) bool {
 			isLostAtStart := signal == startedSignal && c.peerName != "" && c.Every == 0 // a new process has no connection to lose
+			if f.By != s.node && c.last.Sign == raftdiag.Died && len(history.Between(j.Runs[s.node.Index], c.last.At, f.At)) == 0 {
+				return c.endedBy != nil // another node's election does not bring back a process that has exited
+			}
 			if c.endedBy == nil && f.End >= c.last.End && (c.isEndedBy(signal, peerName) || isLostAtStart) {
 				c.endedBy = f
 			}

@@ -18,6 +18,9 @@ func (s *Set) Judge(isMismatch bool) (results []*check.Result) {
 			Nodes: risk.Nodes, Headline: risk.Headline, Since: risk.Since,
 			Cause: &risk.Cause, CauseNodes: risk.Nodes, Certainty: risk.Certainty, Because: risk.Because, Proof: risk.Proof,
 			Data: risk.Data, Steps: copyFirst, Unsafe: risk.Violation != ""}
+		if risk.Now != "" {
+			a.Steps[0].Says += " " + risk.Now
+		}
 		for _, says := range risk.Then {
 			a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: says, Run: []string{}})
 		}

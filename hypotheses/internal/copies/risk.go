@@ -20,6 +20,7 @@ type Risk struct {
 	Nodes     []string // that have the cause
 	Headline  string
 	Because   string
+	Now       string   // what cannot wait until the data is copied
 	Then      []string // what to do after the data is copied
 	Since     *string
 	Proof     []raftdiag.Quote
@@ -99,8 +100,8 @@ func (s *Set) describeEmptyRestart(reset []*node, first *node) *Risk {
 			subject(first), x.before.Term, x.start.Term),
 		Proof: slices.Concat(s.quote(locate(x.start.Pos), ""), s.quote(locate(x.before.Pos), "before the restart")),
 		Data:  s.newData(raftdiag.DataLost, nil, "Only the previous data directories, or a backup, have the earlier writes."),
-		Then: []string{"Unless the reset was intended, " +
-			"stop the clients and check whether the data directory's path changed or its volume is not mounted."}}
+		Now: "Unless the reset was intended, " +
+			"stop the clients and check whether the data directory's path changed or its volume is not mounted."}
 }
 
 // isOtherElection reports whether the leader after the start was elected anew. A node that only
