@@ -31,6 +31,7 @@ type Status struct {
 	Contact  *Contact      `json:"contact,omitempty"`     // with the leader, of a node that follows
 	Troubles []string      `json:"troubles,omitempty"`    // by the names of causes: quota-exceeded, log-corrupt
 	Syncs    *Syncs        `json:"syncs,omitempty"`       // of its log, since the process started
+	Timings  []Timing      `json:"timings,omitempty"`     // from its metrics
 	Healthy  bool          `json:"healthy,omitempty"`     // it says that a proposal committed just now
 	Failed   string        `json:"failed,omitempty"`      // why the node gave no answer, in the words of the one who asked
 	Refused  bool          `json:"refused,omitempty"`     // its address refuses connections
@@ -85,6 +86,27 @@ type Syncs struct {
 	Slow  uint64 `json:"slow"` // of these, how many took half a second or longer
 }
 
+// A Timing is how long one kind of operation took on a node.
+type Timing struct {
+	Kind   TimingKind    `json:"kind"`
+	Peer   string        `json:"peer,omitempty"` // the other end of a round trip; it is among the status's peers
+	Count  uint64        `json:"count"`
+	Total  time.Duration `json:"total_ns"`
+	Period time.Duration `json:"period_ns,omitempty"` // that it covers, up to the scrape; 0 means since the process started
+	Line   int64         `json:"line"`
+}
+
+// A TimingKind is an operation that servers time.
+type TimingKind string
+
+// The kinds of timings.
+const (
+	WALFsyncTime      TimingKind = "wal-fsync"
+	LogAppendTime     TimingKind = "log-append" // a transaction of the log store, with its fsyncs
+	BackendCommitTime TimingKind = "backend-commit"
+	RoundTripTime     TimingKind = "round-trip" // of a request that the peer handles without its disk
+)
+
 // A Contact is how long ago a node was heard.
 type Contact struct {
 	Ago   time.Duration `json:"ago_ns"`
@@ -111,6 +133,11 @@ func (s *Status) String() string {
 		}
 		if p.Contact != nil && !p.Contact.Never {
 			w.add("Heard:" + p.Contact.Ago.String())
+		}
+	}
+	for _, t := range s.Timings {
+		if t.Count > 0 && t.Count < 1<<63 {
+			w.add(strings.TrimSuffix(string(t.Kind)+":"+t.Peer, ":") + "=" + (t.Total / time.Duration(t.Count)).String())
 		}
 	}
 	for _, t := range s.Troubles {

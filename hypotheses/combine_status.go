@@ -18,7 +18,7 @@ var statusChecks = [][]*snapshots.Check{
 	{snapshots.WaitingEntries},
 	{snapshots.NoLeader},
 	{snapshots.ReportedTrouble},
-	{snapshots.Unapplied, snapshots.SlowSyncs},
+	{snapshots.Unapplied},
 }
 
 // combineStatuses adds what status outputs show to the groups that the logs show. What the

@@ -61,6 +61,9 @@ func wrapOf(head []byte) *lineWrap {
 			return nil
 		}
 	}
+	if areMetrics(lines) {
+		return nil
+	}
 	if w := wordWrapOf(lines); w != nil {
 		return w
 	}
@@ -105,6 +108,21 @@ func wrapOf(head []byte) *lineWrap {
 		return nil
 	}
 	return w
+}
+
+// metricSample matches a line of Prometheus' text format.
+var metricSample = regexp.MustCompile(`^(?:# (?:HELP|TYPE) |[a-z]+_\w+(?:\{.*\})? [-+.\w]+$)`)
+
+// areMetrics reports whether most lines are metrics. Those of a histogram are about equally long, as wrapped lines are.
+func areMetrics(lines [][]byte) bool {
+	lines = lines[:min(len(lines), 32)]
+	n := 0
+	for _, line := range lines {
+		if metricSample.Match(line) {
+			n++
+		}
+	}
+	return 2*n > len(lines)
 }
 
 // isBanner reports whether a line is like those that programs print before their log begins.

@@ -55,6 +55,9 @@ func (r *resolver) addStatusOutput(it *item.Item, at int64) {
 	for i := range s.Lines {
 		s.Lines[i] = place(s.Lines[i])
 	}
+	for i := range s.Timings {
+		s.Timings[i].Line = place(s.Timings[i].Line)
+	}
 	for i := range s.Peers {
 		if l := &s.Peers[i].Line; *l > 0 {
 			*l = place(*l)

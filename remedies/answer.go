@@ -48,6 +48,12 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 		found.Steps = []raftdiag.AnswerStep{{Says: answer.CopyFirst, Run: []string{}}}
 	}
 	q := &raftdiag.Question{Logs: askForLogs(g, system)}
+	if answer.IsUnexplainedDelay(found) { // the metrics come first, where the system has them
+		if a.addCommand(q, g, system, []string{"slow-network"}, nil); q.Run != "" {
+			found.Steps = slices.Concat(answer.AskSteps(q)[:1], found.Steps)
+		}
+		return
+	}
 	a.addCommand(q, g, system, []string{name, causes.Get(name).RemediesOf}, []string{"no-leader", "no-quorum"})
 	answer.AddAdvice(found, g, list, q)
 	if s.mayBeAlone() && answer.IsProduct(system) {

@@ -17,7 +17,7 @@ var (
 	address      = regexp.MustCompile(`^(\[[0-9a-fA-F:]+\]|[0-9A-Za-z.-]+):[0-9]{2,5}$`)
 	absolutePath = regexp.MustCompile(`(?:^|[ "'=])(/[\w./-]+)`)
 	// placeholder is a word of a command that may be filled in. docs/FORMATS.md says what each stands for.
-	placeholder = regexp.MustCompile(`\b(NODE_ID|NODE_ADDR|NODE|HEALTHY|PEER_HOST|PEER_PORT|PEER_URL|MEMBERS|JOINED|PEERS)\b`)
+	placeholder = regexp.MustCompile(`\b(SUCCESSOR_ID|NODE_ID|NODE_ADDR|NODE|HEALTHY|PEER_HOST|PEER_PORT|PEER_URL|MEMBERS|JOINED|PEERS)\b`)
 	// dataDirWord is what the packs call a data directory.
 	dataDirWord = regexp.MustCompile(`\b(DATA_DIR|STORAGE_PATH|STORE_DIR)\b`)
 )
@@ -89,6 +89,8 @@ func (s *scene) findValue(word string, subject, done []string) string {
 	switch word {
 	case "HEALTHY":
 		return s.findValue("NODE", s.roles[healthy], nil)
+	case "SUCCESSOR_ID":
+		return s.findValue("NODE_ID", s.findSuccessor(), nil)
 	case "MEMBERS":
 		return s.joinValues(s.voters, s.formatMember)
 	case "JOINED":

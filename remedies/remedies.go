@@ -33,6 +33,8 @@ type Cluster struct {
 
 	AllDamaged bool   // there are several, and none has intact data
 	Quoted     string // the log lines that show the cause
+
+	isOfOtherNode bool // the nodes to repair are known, and are not just the leader
 }
 
 func (c Cluster) hasSize(size systems.ClusterSize) bool {
@@ -73,6 +75,7 @@ func (a Advisor) For(cause string, c Cluster) []raftdiag.Remedy {
 
 // fillRemedies returns the remedies of a scene's cause, with its nodes and values.
 func (a Advisor) fillRemedies(s *scene, c Cluster) (list []raftdiag.Remedy) {
+	c.isOfOtherNode = len(s.group.Nodes) > 0 && !s.concernsLeader()
 	found := a.findRemedies(s.cause, c)
 	if nearest := causes.Get(s.cause).RemediesOf; len(found) == 0 && nearest != "" {
 		found = a.findRemedies(nearest, c)
@@ -117,6 +120,7 @@ func (a Advisor) findRemedies(cause string, c Cluster) []systems.Remedy {
 		var list []systems.Remedy
 		for _, r := range remediesOf(p, cause) {
 			fits := c.hasSize(r.Cluster) && (!r.ProductsOnly || answer.IsProduct(c.System)) && (len(r.Errors) == 0 || c.quotes(r.Errors))
+			fits = fits && !(r.OfLeader && c.isOfOtherNode)
 			if fits && isInherited {
 				r.Steps, fits = inheritSteps(r.Steps, p.Client, lineage[0].ClientSetup)
 			}

@@ -104,6 +104,28 @@ func (s *scene) findHealthy(isConcerned func(string) bool) (node string) {
 	return node
 }
 
+// concernsLeader reports whether the one node to repair is the only leader of a group with other nodes.
+func (s *scene) concernsLeader() bool {
+	var leaders []string
+	for _, m := range s.group.Members {
+		if m.Role != nil && *m.Role == "leader" {
+			leaders = append(leaders, m.Name)
+		}
+	}
+	return len(leaders) == 1 && slices.Equal(leaders, s.roles[concerned]) && len(s.group.Nodes) > 1
+}
+
+// findSuccessor returns a running voter that is not concerned, or nil.
+func (s *scene) findSuccessor() []string {
+	for _, m := range s.group.Members {
+		mayVote := m.Voter || s.group.Members.CountVoters() == 0
+		if mayVote && m.Status == raftdiag.MemberRunning && !slices.Contains(s.roles[concerned], m.Name) {
+			return []string{m.Name}
+		}
+	}
+	return nil
+}
+
 // isEmpty reports whether a node is known to have no entry.
 func isEmpty(g *raftdiag.Group, node string) bool {
 	return g.Answer != nil && g.Answer.Data != nil && slices.ContainsFunc(g.Answer.Data.Nodes, func(n raftdiag.NodeData) bool { return n.Node == node && n.IsEmpty() })

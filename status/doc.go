@@ -10,6 +10,8 @@
 // what they say, and makes events of kind status of them, one for each node that
 // answered.
 //
+// Metrics count as status outputs: prometheus.go reads their text, and timings.go names the timers.
+//
 // Each format is one file, with samples and what they mean: the text with which
 // an output begins (format.heads), and the function that reads it. An output gives
 // facts in Raft's terms. What a system calls by one of Raft's names and is

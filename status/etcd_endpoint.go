@@ -85,6 +85,35 @@ func (a *answer) etcdErrors(text string) {
 	}
 }
 
+// talosStatus is etcd's endpoint status as talosctl prints it, with ids padded by zeros.
+var talosStatus = format{
+	name:  "talosctl etcd status",
+	heads: []string{"NODE  ", "MEMBER  "},
+	opens: func(line []byte) bool { return strings.Contains(string(line), "  RAFT APPLIED INDEX  ") },
+	read: func(p *page) (out []*answer) {
+		t := p.takeColumns()
+		for _, r := range t.rows {
+			id, leader := strings.TrimLeft(t.cell(r, "MEMBER"), "0"), strings.TrimLeft(t.cell(r, "LEADER"), "0")
+			if id == "" || indexOf(t.cell(r, "RAFT INDEX")) == nil {
+				continue
+			}
+			a := p.newEndpointAnswer(r.line, endpointRow{endpoint: t.cell(r, "NODE"), id: id, leads: strconv.FormatBool(id == leader),
+				learns: t.cell(r, "LEARNER"), term: t.cell(r, "RAFT TERM"), commit: t.cell(r, "RAFT INDEX"),
+				applied: t.cell(r, "RAFT APPLIED INDEX"), errors: t.cell(r, "ERRORS")})
+			if a.System = "talos"; id != leader && !a.NoLeader {
+				a.setLeader(leader)
+			}
+			out = append(out, a)
+		}
+		return out
+	},
+	samples: []sample{{`NODE        MEMBER             LEADER             RAFT INDEX   RAFT TERM   RAFT APPLIED INDEX   LEARNER   ERRORS
+10.0.0.11   7c1d09e2b4a86f35   03b9f60c2d7e1a84   88           7           88                   false
+10.0.0.13   e05a7714c9d2f688   0000000000000000   80           7           80                   false     etcdserver: no leader
+`, `2 status LogTerm:7 Index:88 Commit:88 Applied:88 Status:talosctl etcd status 7c1d09e2b4a86f35 10.0.0.11 Leader:3b9f60c2d7e1a84
+3 status LogTerm:7 Index:80 Commit:80 Applied:80 Status:talosctl etcd status e05a7714c9d2f688 10.0.0.13 Leader:none`}},
+}
+
 // endpointHeads are how endpoints begin.
 var endpointHeads = []string{"http://", "https://", "unix://", "127.0.0.1:", "localhost:", "10.", "192.168.", "172."}
 

@@ -27,11 +27,12 @@ type sample struct{ text, means string }
 
 // formats are tried in this order.
 var formats = []*format{
-	&boxOutput, &endpointSimple, &healthText, &clusterHealth, &endpointFields, &endpointError, &memberText, &etcdMetrics, &varsLine, &curlError, &noAnswer,
+	&boxOutput, &endpointSimple, &healthText, &clusterHealth, &endpointFields, &endpointError, &memberText,
+	&prometheusText, &varsLine, &curlError, &noAnswer,
 	&infoBlocks, &peerColumns, &noClusterLeader, &autopilotState, &vaultStatus, &gossipMembers,
 	&noMetaLeader, &clusterStatus, &rabbitStatus, &rabbitAlarms, &kafkaStatus, &kafkaReplication,
 	&keeperLog, &keeperMonitor, &keeperIdle, &redisRaft, &dockerNodes, &dockerError, &kubectlPods, &kubectlPod,
-	&dataDirectory, &jsonOutput,
+	&talosStatus, &rpkHealth, &microk8sStatus, &k8sStatus, &dataDirectory, &jsonOutput,
 }
 
 // Readers lists the names of the outputs that are read, in alphabetical order.
@@ -44,6 +45,9 @@ func Readers() []string {
 	}
 	for _, d := range documents {
 		names = append(names, d.name)
+	}
+	for _, b := range boxes {
+		names = append(names, b.name)
 	}
 	slices.Sort(names)
 	return slices.Compact(names)
@@ -239,6 +243,9 @@ const mostLogLines = 16
 // Whole is how much of a text, which ends with a line's end and goes on, can be read
 // without what follows: an output at its end may not be over.
 func Whole(text []byte) int {
+	if from := findLastScrape(text); from < len(text) {
+		return findHeadingStart(text, from)
+	}
 	least, logLines := max(0, len(text)-lookBack), 0
 	for end := len(text); end > least; {
 		from := bytes.LastIndexByte(text[:end-1], '\n') + 1
@@ -252,13 +259,18 @@ func Whole(text []byte) int {
 			case out != nil && from+out.Bytes < len(text):
 				return len(text)
 			case out != nil, isUnfinishedJSON(text[from:]):
-				for range (heading{}).findNext(text[:from]).lines { // what stands above goes with it
-					from = bytes.LastIndexByte(text[:max(from-1, 0)], '\n') + 1
-				}
-				return from
+				return findHeadingStart(text, from)
 			}
 		}
 		end = from
 	}
 	return len(text)
+}
+
+// findHeadingStart returns where the command and the time begin that belong to the output at from.
+func findHeadingStart(text []byte, from int) int {
+	for range (heading{}).findNext(text[:from]).lines {
+		from = bytes.LastIndexByte(text[:max(from-1, 0)], '\n') + 1
+	}
+	return from
 }

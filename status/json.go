@@ -3,6 +3,7 @@ package status
 import (
 	"bytes"
 	"encoding/json"
+	"math"
 	"strconv"
 	"strings"
 	"time"
@@ -28,7 +29,8 @@ type document struct {
 }
 
 var documents = []*document{&debugVars, &endpointJSON, &healthJSON, &healthPage, &memberJSON, &raftz, &jsz,
-	&vaultJSON, &replicasJSON, &rqliteStatus, &cockroachRange, &tikvRegion, &pdRegion}
+	&vaultJSON, &replicasJSON, &rqliteStatus, &cockroachRange, &tikvRegion, &pdRegion, &pdStores,
+	&weaviateStatistics, &fabricChannel, &hashicorpMetrics}
 
 var firstKeys = func() map[string]bool {
 	m := map[string]bool{}
@@ -224,6 +226,14 @@ func (v value) isTrue() bool { b, _ := v.v.(bool); return b }
 func (v value) number() (uint64, bool) {
 	n, err := strconv.ParseUint(v.text(), 10, 64)
 	return n, err == nil
+}
+
+// float is a number with a fraction; NaN if there is none.
+func (v value) float() float64 {
+	if f, err := strconv.ParseFloat(v.text(), 64); err == nil {
+		return f
+	}
+	return math.NaN()
 }
 
 // index is a number as an index of the log; nil if there is none.

@@ -99,7 +99,8 @@ func TestWhole(t *testing.T) {
 	for _, c := range []struct {
 		text string
 		want int
-	}{{log, len(log)}, {log + out, len(log)}, {log + out + log, len(log + out + log)}, {log + out[:len(out)-30] + "\n", len(log)}} {
+	}{{log, len(log)}, {log + out, len(log)}, {log + out + log, len(log + out + log)}, {log + out[:len(out)-30] + "\n", len(log)},
+		{log + "2026-03-02T10:14:20Z\n" + strings.Repeat("etcd_a 1\ngrpc_b{code=\"OK\"} 7\n", 900), len(log)}} {
 		if got := Whole([]byte(c.text)); got != c.want {
 			t.Errorf("%q is whole up to %d, and not %d", c.text, got, c.want)
 		}

@@ -43,6 +43,38 @@ var rqliteStatus = document{
 `, "1 status Role:Leader Term:3 LogTerm:3 Index:91 Last:91 Commit:90 Applied:88 Status:rqlite /status 1 Leader:1 Peer:1"}},
 }
 
+// weaviateStatistics has the Stats of hashicorp/raft of each node, with keys in camel case.
+var weaviateStatistics = document{
+	name: "weaviate /v1/cluster/statistics",
+	keys: []string{"statistics"},
+	is:   func(v value) bool { return len(v.field("statistics").list()) > 0 },
+	read: func(p *page, v value) (out []*answer) {
+		for _, node := range v.field("statistics").list() {
+			raft, name := map[string]string{}, node.field("name").text()
+			for key, x := range node.field("raft").object() {
+				raft[strings.ToLower(key)] = value{x}.text()
+			}
+			if raft["state"] == "" || name == "" {
+				continue
+			}
+			a := p.hashiRaft(func(key string) (string, int) {
+				return raft[strings.ReplaceAll(key, "_", "")], p.lineWith(`"` + name + `"`)
+			})
+			a.System, a.Self = "weaviate", []string{name}
+			a.setLeader(node.field("leaderId").text(), node.field("leaderAddress").text())
+			for _, s := range node.field("raft", "latestConfiguration").list() {
+				a.addMember(int(a.Pos.Line), s.field("id").text(), "", "", s.field("address").text(), "", s.field("suffrage").text() == "1")
+				a.Complete = true
+			}
+			out = append(out, a)
+		}
+		return out
+	},
+	samples: []sample{{`{"statistics":[{"leaderId":"weaviate-0","name":"weaviate-0","raft":{"commitIndex":"31","lastLogIndex":"31",` +
+		`"latestConfiguration":[{"address":"10.0.0.41:8300","id":"weaviate-0","suffrage":0}],"state":"Leader","term":"4"}}],"synchronized":true}
+`, "1 status Role:Leader Term:4 Last:31 Commit:31 Status:weaviate /v1/cluster/statistics weaviate-0 Leader:weaviate-0 Peer:weaviate-0"}},
+}
+
 // cockroachRange is what each replica of a range says. Ids are those of replicas. A range
 // that is quiescent is well, however long nobody was heard.
 var cockroachRange = document{
@@ -183,4 +215,25 @@ var pdRegion = document{
 	},
 	samples: []sample{{`{"id":2,"start_key":"","end_key":"","epoch":{"conf_ver":5,"version":40},"peers":[{"id":3,"store_id":1,"role_name":"Voter"},{"id":7,"store_id":4,"role_name":"Voter"}],"leader":{"id":3,"store_id":1,"role_name":"Voter"},"down_peers":[{"down_seconds":120,"peer":{"id":7,"store_id":4}}]}
 `, "1 status Status:pd-ctl region Leader:store 1 Peer:store 1 Peer:store 4"}},
+}
+
+// pdStores reports the stores whose heartbeats PD misses. An Offline store runs, and is being removed.
+var pdStores = document{
+	name: "pd-ctl store",
+	keys: []string{"count"},
+	is:   func(v value) bool { return v.field("stores").exists() },
+	read: func(p *page, v value) (out []*answer) {
+		for _, x := range v.field("stores").list() {
+			store := x.field("store")
+			if state := store.field("state_name").text(); state == "Down" || state == "Disconnected" {
+				a := p.newAnswer(p.lineWith(`"`+store.field("address").text()+`"`, `"state_name"`))
+				a.System, a.Self, a.Failed = raftdiag.TiKV, []string{"store " + store.field("id").text()}, "PD reports it as "+state
+				out = append(out, a)
+			}
+		}
+		return out
+	},
+	samples: []sample{{`{"count":2,"stores":[{"store":{"id":1,"address":"10.0.0.81:20160","state_name":"Up"}},` +
+		`{"store":{"id":4,"address":"10.0.0.82:20160","state_name":"Down"}}]}
+`, "1 status Status:pd-ctl store store 4 Failed:PD reports it as Down"}},
 }

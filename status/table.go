@@ -114,7 +114,7 @@ type boxed struct {
 	samples []sample
 }
 
-var boxes = []*boxed{&endpointTable, &memberTable, &healthTable, &natsMeta, &replicas}
+var boxes = []*boxed{&endpointTable, &memberTable, &healthTable, &natsMeta, &replicas, &lxdMembers}
 
 func readBox(p *page) []*answer {
 	t := p.takeBoxTable()

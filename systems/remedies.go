@@ -18,6 +18,7 @@ type Remedy struct {
 	Cluster      ClusterSize `yaml:"cluster" doc:"The clusters that it is for: one-voter, several-voters, can-remove-voter, cannot-remove-voter, with-quorum or all-damaged. Without it, all."`
 	Errors       []string    `yaml:"errors" doc:"It applies only if a quoted log line contains one of these texts, and then replaces the pack's other remedies."`
 	ProductsOnly bool        `yaml:"products_only" doc:"It is only for those who run a known product, not for programs on a Raft library or of an unknown system."`
+	OfLeader     bool        `yaml:"of_leader" doc:"It is only offered if NODE is a single node, and the leader of several voters."`
 	Title        string      `yaml:"title,required" doc:"What to do, in one sentence."`
 	If           string      `yaml:"if" doc:"What the reader can check to be true, such as: NODE does not run. The steps stand under it where the cause is not proven."`
 	Tried        []string    `yaml:"tried" doc:"The servers on which a drill has run it, such as etcd 3.6."`

@@ -22,6 +22,8 @@ const (
 	NeverJoined                 // status outputs: a voter has never started
 	AllLed                      // status outputs: every voter has a leader after the incident
 	Responding                  // status outputs: members respond during the incident
+	SlowMetrics                 // metrics: a disk or a link is slow
+	NormalMetrics               // metrics: what they measure is not slow
 	DataRisk                    // data is lost, diverged or overwritten
 	Forced                      // a member was forced to form a new cluster
 	Damage                      // a data directory is damaged
@@ -111,6 +113,12 @@ var precedence = []rule{
 	{AllLed, "the logs end during a start that has since finished", isAtStart, finishStart, true},
 	{AllLed, "every voter has a leader after the incident", isAboutAbsence, recovery, true},
 	{Responding, "a member that responds is not down", blamesOnlyClaimedNodes, explain, true},
+	{SlowMetrics, "metrics tell why requests are slow", isSlowdown, replaceSlowdown, true},
+	{SlowMetrics, "a slow disk or link is the only finding", hasNoFinding, replace, true},
+	{SlowMetrics, "a slow disk or link explains unstable leadership", isExplainedByLatency, explainByLatency, true},
+	{SlowMetrics, "the logs show another fault", always, mention, false},
+	{NormalMetrics, "metrics narrow down a slowdown", isSlowdown, narrowSlowdown, false},
+	{NormalMetrics, "partial metrics are no all-clear", isOfMetricsAlone, replace, true},
 	{DataRisk, "lost or diverged data comes first", always, putRiskFirst, true},
 	{Forced, "a forced start explains removed members", hasCause("member-removed"), explain, true},
 	{Damage, "the logs prove another cause", hasCauseBesideDamage, mention, false},

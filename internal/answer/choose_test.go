@@ -29,6 +29,7 @@ func describeClaim(c Claim) string {
 func TestChoose(t *testing.T) {
 	const fine, unknown, sealed = "fine - proven", "open - proven", "impaired sealed proven m2"
 	const damage, absent, full = "impaired log-corrupt proven m2", "down node-down likely m2", "down disk-full proven m1"
+	const slowLink = "impaired slow-network proven m1"
 	used := map[string]bool{}
 	for _, c := range []struct {
 		logs  string
@@ -54,6 +55,15 @@ func TestChoose(t *testing.T) {
 		{absent, Responding, "- unreachable proven m2", "down unreachable proven m2"},
 		{absent + " m3", Responding, "- unreachable proven m2", absent + " m3"},
 		{"down node-down proven m2", Responding, "- unreachable proven m2", "down node-down proven m2"},
+		{"impaired overloaded likely m2", SlowMetrics, slowLink, slowLink + " +also"},
+		{fine, SlowMetrics, slowLink, slowLink},
+		{"recovered node-down proven m2", SlowMetrics, "impaired slow-disk likely m2", "recovered node-down proven m2 +also"},
+		{"down election-storm likely", SlowMetrics, slowLink, "down slow-network likely m1"},
+		{"impaired slow-disk proven m2", SlowMetrics, slowLink, "impaired slow-disk proven m2 +also"},
+		{full, SlowMetrics, slowLink, full + " +also"},
+		{"impaired slow-disk possible m2", NormalMetrics, "- - proven", "impaired slow-disk possible m2 +also"},
+		{fine, NormalMetrics, unknown, unknown},
+		{fine, NormalMetrics, "- - proven", fine},
 		{fine, DataRisk, "impaired log-lost proven m1", "impaired log-lost proven m1"},
 		{absent, DataRisk, "impaired log-lost proven m1", "down log-lost proven m1 +also"},
 		{"down member-removed proven m2", Forced, "- forced-new-cluster proven m1", "down forced-new-cluster proven m1"},
@@ -122,5 +132,14 @@ func TestLimitCause(t *testing.T) {
 		if describeClaim(got) != want {
 			t.Errorf("%s becomes %s, want %s", claim, describeClaim(got), want)
 		}
+	}
+}
+
+func TestNormalDiskRulesOutGuess(t *testing.T) {
+	metrics := claimOf(NormalMetrics, "- - proven")
+	metrics.Nodes = []string{"m2"}
+	got, _ := NewSource(&raftdiag.Report{}).Choose(&raftdiag.Group{}, []Claim{claimOf(LogEnd, "impaired slow-disk possible m2"), metrics})
+	if got.Cause != nil {
+		t.Errorf("got %q", describeClaim(got))
 	}
 }

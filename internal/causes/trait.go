@@ -24,6 +24,7 @@ const (
 	IsOfLeader                        // the leader is at fault, and its nodes are the followers that it affects
 	NeedsBothEnds                     // one node's log can only suggest it
 	IsGeneric                         // it fits almost any outage, so it is no answer where the state is unknown
+	MayBeLatency                      // a slow disk or network produces its symptoms, so metrics outrank it
 )
 
 // traitsByName has the traits as causes.yaml spells them.
@@ -44,6 +45,7 @@ var traitsByName = map[string]Trait{
 	"is-injectable":     IsInjectable,
 	"is-of-leader":      IsOfLeader,
 	"needs-both-ends":   NeedsBothEnds,
+	"may-be-latency":    MayBeLatency,
 	"is-generic":        IsGeneric,
 }
 

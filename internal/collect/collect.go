@@ -154,6 +154,12 @@ func Script(system raftdiag.System, o Options) (string, error) {
 	if !strings.Contains(body, "get_peer ") {
 		main = removeFunction(main, "get_peer()")
 	}
+	if !strings.Contains(body, "optional ") && !strings.Contains(body, forwards) {
+		main = removeFunction(main, "optional()")
+	}
+	if !strings.Contains(body, forwards) {
+		part = removeFunction(part, "get_forwarded()")
+	}
 	if !isHTTP(body) {
 		part, main = removeFunction(part, "fetch()"), removeFunction(main, "get()")
 	}
@@ -230,6 +236,9 @@ func usesVariable(script, name string) bool {
 	return strings.Contains(script, "$"+name) || strings.Contains(script, "${"+name)
 }
 
+// forwards begins a line of the script that needs kubectl port-forward.
+const forwards = "get_forwarded "
+
 // isHTTP reports whether lines of the script ask a node over HTTP.
 func isHTTP(lines string) bool {
 	return strings.Contains(lines, "get ") || strings.Contains(lines, "get_peer ")
@@ -242,6 +251,7 @@ func stateLines(c *systems.Collect, probes []systems.Probe) string {
 	for _, p := range probes {
 		switch {
 		case p.Script == "" || slices.Contains(lines, p.Script):
+		case strings.HasPrefix(p.Script, forwards) && way != Kubectl:
 		case c.URL == "" && strings.Contains(p.Script, `"$url`): // another program's address
 		case isHTTP(p.Script) && way == Kubectl && c.TLS != TLS{}: // the API server has no certificate for it
 		case !isHTTP(p.Script) && c.ClientInContainer && way != Kubectl && way != Docker:

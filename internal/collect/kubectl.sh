@@ -7,6 +7,24 @@ fetch() {
 	kubectl get --raw "/api/v1/namespaces/$namespace/pods/$node:${rest%%/*}/proxy/${rest#*/}"
 }
 
+# get_forwarded PORT PATH LINES: like get, for a port on the pod's loopback interface, which the proxy cannot reach.
+# It skips a pod whose previous query timed out.
+get_forwarded() { [ "${code:-0}" = 143 ] || optional answer "$3" "curl http://127.0.0.1:$1$2" within "$patience" tunnel "$1" "$2"; }
+tunnel() {
+	said=$work/$folder.tunnel
+	: >"$said"
+	kubectl -n "$namespace" port-forward "$node" ":$1" >"$said" 2>&1 &
+	forwarder=$!
+	trap 'kill "$forwarder" 2>/dev/null; rm -f "$said"' EXIT
+	trap 'exit 143' TERM
+	until port=$(sed -n 's/^Forwarding from 127.0.0.1:\([0-9]*\) .*/\1/p' "$said") && [ -n "$port" ]; do
+		kill -0 "$forwarder" 2>/dev/null || { cat "$said"; exit 1; }
+		sleep 0.1
+	done
+	command kubectl --kubeconfig /dev/null --server "http://127.0.0.1:$port" --request-timeout=10s get --raw "$2"
+	exit
+}
+
 nodes() { kubectl -n "$namespace" --request-timeout=10s get pods -l "$selector" -o name | sed 's#^pod/##'; }
 
 # What Kubernetes knows of the pods: restarts, exit codes, events. The containers'

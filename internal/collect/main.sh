@@ -23,6 +23,9 @@ within() {
 # terminal shows it.
 ask() { answer p "$*" within "$patience" run "$@"; }
 
+# optional QUERY...: writes only a response. A failure is listed, and is no evidence: a token or a permission may be missing.
+optional() { output=$("$@") && printf '%s\n\n' "$output"; }
+
 # get URL [LINES]: the same for what the node serves there. LINES is what sed -n prints
 # of it.
 get() { answer "${2:-p}" "curl $1" within "$patience" fetch "$1"; }

@@ -2,6 +2,7 @@
 exec 3>&1 >/dev/null
 kubectl() { printf '%s\t' "$@" >&3 && echo >&3; }
 within() { shift && "$@"; }
+get_forwarded() { kubectl -n "$namespace" port-forward "$node" ":$1"; }
 answer() { shift 2 && "$@"; }
 log() { shift && "$@"; }
 work=$into folder=plan

@@ -9,3 +9,4 @@ probes:
     where: every node
     takes: 2 s
     decides: [no-leader, quorum-lost, node-down, dead-voters]
+    status: k8s status

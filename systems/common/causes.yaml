@@ -141,7 +141,7 @@
   under: [no-leader]
   title: elections repeat and no candidate wins
   doc: Many terms or pre-vote rounds have candidates and no leader.
-  traits: [is-consequence, is-inferred, is-injectable, is-generic]
+  traits: [is-consequence, is-inferred, is-injectable, is-generic, may-be-latency]
   says: Elections [repeat|repeated], and no candidate [wins|won].
   step:
     says: Check that a majority of the voters are running and can reach each other.
@@ -308,7 +308,7 @@
   under: [no-leader]
   title: the leader changes repeatedly
   doc: Several consecutive leaders each last only briefly.
-  traits: [is-injectable, is-generic]
+  traits: [is-injectable, is-generic, may-be-latency]
   says: The leader [changes|changed] repeatedly.
   step: &leader-flapping-step
     says: Check CPU and disk load on {node}. If both are idle now, look for jobs that ran at the time of the quoted lines.
@@ -381,6 +381,7 @@
   under: [no-broadcast, no-commit-advance]
   title: the leader's Raft loop is stuck
   doc: The leader accepts proposals, but logs no Ready after them.
+  traits: [may-be-latency]
   says: The leader's Raft loop [is|was] stuck.
   remedy: Take a stack dump of the leader; look for a blocked append, a lock, or an apply in the Ready loop.
 
@@ -472,7 +473,7 @@
   under: [no-delivery, no-leader]
   title: messages arrive late
   doc: Messages are delivered many rounds after they were sent.
-  traits: [is-inferred, is-injectable, needs-both-ends, is-generic]
+  traits: [is-inferred, is-injectable, needs-both-ends, is-generic, may-be-latency]
   says: Messages to or from {node} [arrive|arrived] late.
   says_of_member: Messages between {node} and the other members arrive late.
   step: *packet-loss-step
@@ -719,6 +720,7 @@
   under: [apply-stalled]
   title: entries are applied more slowly than they commit
   doc: The applied index advances but falls further and further behind the commit index.
+  traits: [may-be-latency]
   says: "{Node} [{applies|apply}|applied] entries more slowly than they [commit|committed]."
   step: *leader-flapping-step
   remedy: Find the slow entries; batch them or move the work out of the apply loop.
@@ -767,7 +769,7 @@
 - name: overloaded
   title: the machine is overloaded
   doc: Ticks, heartbeats and applies are late together.
-  traits: [is-inferred]
+  traits: [is-inferred, may-be-latency]
   says: "{Node} [{is|are}|{was|were}] overloaded."
   step: *leader-flapping-step
   remedy: Give the node more CPU, or reduce its load.
@@ -776,6 +778,7 @@
 - name: slow-disk
   title: storage is slow
   doc: Entries stay unstable, or the application reports slow writes.
+  traits: [may-be-latency]
   says: The disk of {node} [is|was] slow.
   step: *leader-flapping-step
   remedy: Measure fsync latency, and move the log to a dedicated disk.
@@ -968,6 +971,7 @@
 - name: follower-lagging
   title: a follower does not catch up
   doc: A follower stays far behind the leader.
+  traits: [may-be-latency]
   says: "{Node} [{is|are}|{was|were}] behind the leader."
   remedy: Check the follower's disk and its link to the leader, and whether its last index grows.
   remedies_of: overloaded

@@ -498,7 +498,12 @@ slow-requests:
   layer: request
   rank: 31
   needs: 3
+  cause: ""
+  certainty: ""
   says: "Requests on {node} are slow[[: one took {took}]]."
+  step:
+    says: Check disk latency and CPU on {node}, and the network to its peers with full-size packets.
+    run: [iostat -x 1 5, vmstat 1 5, ping -c 10 -M do -s 1472 PEER_HOST]
   unknown: Whether the disk, the CPU or the network is the bottleneck.
   harmless: {kind: slow request, why: a few slow requests are harmless, unless: they are frequent or take seconds}
 brief-waits:

@@ -70,6 +70,14 @@
     - does: look for a backup, a defragmentation or another process using the same disk, and for a CPU limit
     - does: move the Raft log to a dedicated disk. Do not benchmark a disk that is in service
 
+- causes: [slow-network]
+  products_only: true
+  title: Find what delays the traffic of NODE
+  steps:
+    - run: ping -c 20 PEER_HOST
+      does: "on HEALTHY: check the round-trip time and packet loss to NODE. If both are normal, check its CPU, since a starved process also responds late"
+    - does: look for a saturated link, traffic shaping, a changed route or an overloaded overlay network
+
 - causes: [election-storm, split-vote, leader-flapping]
   title: Check that the election timeout is at least ten times the round-trip time and the fsync latency
   steps:

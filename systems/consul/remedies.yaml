@@ -219,3 +219,13 @@
       does: "on each server whose key changed, one at a time: restart Consul without its keyring files, which override the setting"
     - run: consul members
       does: check that all servers are alive
+
+- causes: [slow-disk, slow-network]
+  of_leader: true
+  title: Move leadership off NODE, since every write waits for the leader
+  if: NODE is still slow
+  versions: 1.15 and later
+  steps:
+    - run: consul operator raft transfer-leader
+      does: "on NODE: transfer leadership to another voter"
+    - does: "on NODE: find what slows it, with `iostat -x 1 5` for the disk or `ping` for the link"

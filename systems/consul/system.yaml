@@ -27,11 +27,15 @@ probes:
     heed: the Commit Index column is each server's last index, not its commit index
     status: consul operator raft list-peers
     script: ask consul operator raft list-peers -stale=true ${url:+"-http-addr=$url"} ${cacert:+"-ca-file=$cacert"} ${cert:+"-client-cert=$cert"} ${key:+"-client-key=$key"}
-  - run: for i in 1 2; do date -u +%FT%TZ; curl -sm3 http://127.0.0.1:8500/v1/agent/metrics; sleep 10; done
-    shows: the number of appends and heartbeats sent to each peer
-    where: the leader
-    takes: 20 s
+  - run: curl -sSm3 http://127.0.0.1:8500/v1/agent/metrics
+    shows: the disk's write latency in the last 10 s and, on the leader, the heartbeats and round-trip time to each peer
+    where: every server
+    takes: 1 s
+    decides: [slow-disk, slow-network]
     hints: [no-broadcast, no-delivery, no-response]
+    heed: with ACLs, pass a token with agent:read in the X-Consul-Token header. Name each file after its server
+    status: consul /v1/agent/metrics
+    script: optional get "${url:-http://127.0.0.1:8500}/v1/agent/metrics"
 collect:
   via: ssh
   unit: consul

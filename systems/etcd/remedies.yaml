@@ -420,6 +420,15 @@
     - *promote-other
     - *rebuilt
 
+- causes: [slow-disk, slow-network]
+  of_leader: true
+  title: Move leadership off NODE, since every write waits for the leader
+  if: NODE is still slow
+  steps:
+    - run: etcdctl move-leader SUCCESSOR_ID
+      does: "on NODE: transfer leadership to a healthy voter"
+    - does: "on NODE: find what slows it, with `iostat -x 1 5` for the disk or `ping` for the link. Do not run a benchmark on a live cluster"
+
 - causes: [slow-disk]
   title: Reduce other I/O on etcd's disk, or move the WAL to a dedicated disk
   source: https://etcd.io/docs/v3.6/faq/
@@ -428,6 +437,7 @@
       does: "on NODE: check the latencies. The 99th percentile should be under 10 ms for WAL fsync and under 25 ms for backend commits"
     - run: iostat -x 1 5
       does: "on NODE: check disk utilisation, and look for backups, defragmentation and other processes using the disk"
+    - does: if NODE is the leader, transfer leadership to a healthy voter with `etcdctl move-leader ID`
     - does: do not run `etcdctl check perf` or a disk benchmark on a live cluster. Both add write load
 
 - causes: [election-storm, leader-flapping, split-vote]

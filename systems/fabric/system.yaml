@@ -10,3 +10,4 @@ probes:
     where: any machine, once for every orderer
     takes: 1 s
     decides: [quorum-lost, node-down, dead-voters, not-a-voter]
+    status: osnadmin channel list

@@ -49,13 +49,13 @@ probes:
     heed: Run it as root on a server. Releases before September 2023 serve this on port 2379
     status: etcd /metrics
     script: get "$url/metrics" '/^(etcd_(server|disk|network|mvcc)|process_start)/p'
-  - run: for i in 1 2; do date -u +%FT%TZ; curl -sSm3 --cacert /var/lib/rancher/k3s/server/tls/etcd/server-ca.crt --cert /var/lib/rancher/k3s/server/tls/etcd/client.crt --key /var/lib/rancher/k3s/server/tls/etcd/client.key https://127.0.0.1:2382/metrics | grep '^etcd_disk_'; sleep 30; done
-    shows: the disk's fsync latency
+  - run: for i in 1 2; do date -u +%FT%TZ; curl -sSm3 --cacert /var/lib/rancher/k3s/server/tls/etcd/server-ca.crt --cert /var/lib/rancher/k3s/server/tls/etcd/client.crt --key /var/lib/rancher/k3s/server/tls/etcd/client.key https://127.0.0.1:2382/metrics | grep -E '^etcd_(disk|network_peer_round|server_(id|is_l|has_l))'; sleep 30; done
+    shows: the disk's fsync latency and the round-trip time to each peer
     where: every member
     takes: 60 s
-    decides: [slow-disk]
+    decides: [slow-disk, slow-network]
     hints: [overloaded]
-    heed: a hanging fsync is not counted until it returns
+    heed: a hanging fsync is not counted until it returns, and round trips are recorded only every 30 s
     status: etcd /metrics
 collect:
   via: ssh

@@ -9,3 +9,4 @@ probes:
     where: any running node
     takes: 2 s, longer without a quorum
     decides: [no-leader, quorum-lost, node-down, dead-voters]
+    status: microk8s status

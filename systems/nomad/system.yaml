@@ -28,6 +28,14 @@ probes:
     heed: the Commit Index column is each server's last index, not its commit index
     status: consul operator raft list-peers
     script: ask nomad operator raft list-peers -stale=true ${url:+"-address=$url"} ${cacert:+"-ca-cert=$cacert"} ${cert:+"-client-cert=$cert"} ${key:+"-client-key=$key"}
+  - run: curl -sSm3 http://127.0.0.1:4646/v1/metrics
+    shows: the disk's write latency in the last 10 s and, on the leader, the round-trip time to each peer
+    where: every server
+    takes: 1 s
+    decides: [slow-disk, slow-network]
+    heed: the output does not identify its server, so name each file after it
+    status: consul /v1/agent/metrics
+    script: optional get "${url:-http://127.0.0.1:4646}/v1/metrics"
 collect:
   via: ssh
   unit: nomad

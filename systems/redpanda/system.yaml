@@ -10,6 +10,7 @@ probes:
     where: any running broker
     takes: 2 s
     decides: [no-leader, quorum-lost, node-down, dead-voters]
+    status: rpk cluster health
     script: ask rpk cluster health
 collect:
   via: ssh

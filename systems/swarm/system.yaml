@@ -5,7 +5,7 @@ detect: [dockerd, 'module=raft node.id=', 'module=node node.id=', swarmkit, dock
 writes: [etcd raft]  # its lines are in ../common/lines.yaml
 election_timeout: 10s  # ElectionTick, 10 ticks of 1 s
 probes:
-  - run: docker node ls; docker info
+  - run: docker node ls
     shows: which managers are reachable, and which is the leader
     where: every manager
     takes: 1 s, 10 s without a leader

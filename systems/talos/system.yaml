@@ -10,3 +10,4 @@ probes:
     where: your own machine
     takes: 8 s
     decides: [no-leader, quorum-lost, apply-stalled, quota-exceeded]
+    status: talosctl etcd status

@@ -241,3 +241,12 @@
       run: vault operator unseal
       does: "on NODE: unseal Vault, unless it uses auto-unseal. Repeat for each required key"
     - *has-leader
+
+- causes: [slow-disk, slow-network]
+  of_leader: true
+  title: Move leadership off NODE, since every write waits for the leader
+  if: NODE is still slow
+  steps:
+    - run: vault operator step-down
+      does: "on NODE: step down, so that a standby becomes active. Requests fail for a few seconds"
+    - does: "on NODE: find what slows it, with `iostat -x 1 5` for the disk or `ping` for the link"

@@ -24,6 +24,14 @@ probes:
     decides: [ghost-voters, not-a-voter]
     heed: it needs a token and a leader
     status: consul operator raft list-peers
+  - run: vault read -format=raw sys/metrics
+    shows: the disk's write latency in the last 10 s and, on the active server, the round-trip time to each peer
+    where: every server
+    takes: 1 s
+    decides: [slow-disk, slow-network]
+    heed: it needs a token, and a standby returns the active server's metrics, unless its listener sets unauthenticated_metrics_access
+    status: consul /v1/agent/metrics
+    script: optional ask vault read -format=raw ${url:+"-address=$url"} ${cacert:+"-ca-cert=$cacert"} ${cert:+"-client-cert=$cert"} ${key:+"-client-key=$key"} sys/metrics
 collect:
   via: ssh
   unit: vault

@@ -13,6 +13,7 @@ probes:
     takes: 6 s
     decides: [no-leader, quorum-lost, apply-stalled]
     heed: with authentication enabled, pass an API key as a bearer token
+    status: weaviate /v1/cluster/statistics
     script: get "$url/v1/cluster/statistics"
 collect:  # as the Helm chart installs it
   via: kubectl

@@ -70,7 +70,8 @@ var Preferences = []Preference{
 	}},
 	{"the condition is only a symptom or a guess", true, func(c *contest) bool {
 		isElection := c.root.Layer == "election" && !c.root.is("outsider-campaigns") && c.root.name != "votes-split"
-		return isElection || c.answer.Certainty == raftdiag.Possible && !c.isNetwork
+		isSymptom := c.root.is("slow-requests") && c.pattern.Certainty != raftdiag.Possible
+		return isElection || (c.answer.Certainty == raftdiag.Possible || isSymptom) && !c.isNetwork
 	}},
 	{"one log shows no more than its conditions", false, func(*contest) bool { return true }},
 }

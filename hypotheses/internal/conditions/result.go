@@ -64,7 +64,7 @@ func (v *view) endsInLinkError() bool {
 // canCommitDespite reports whether a group with a leader commits in spite of these conditions.
 func (v *view) canCommitDespite(counted, hints []*condition) bool {
 	return !slices.ContainsFunc(slices.Concat(counted, hints), func(c *condition) bool {
-		isUnexplained := c.Cause == "" && v.findRoot(c, v.open) == c && (c.node == v.leader || len(counted) == 0)
+		isUnexplained := c.Cause == "" && !c.is("slow-requests") && v.findRoot(c, v.open) == c && (c.node == v.leader || len(counted) == 0)
 		isOfLeadersDisk := c.Layer == "storage" && c.isStated() && (c.node == v.leader || v.countLogs() == 1)
 		return isUnexplained || isOfLeadersDisk || c.is("leader-flaps") || c.Layer == "election" && len(counted) == 0
 	})

@@ -18,8 +18,6 @@ var (
 		Doc: "A member reports an alarm, such as an exceeded quota."}
 	Unapplied = &Check{Name: "unapplied", Run: eachMember((*Outputs).judgeUnapplied),
 		Doc: "The applied index lags behind the commit index."}
-	SlowSyncs = &Check{Name: "slow-syncs", Run: eachMember((*Outputs).judgeSyncs),
-		Doc: "More than 1% of a member's log syncs are slow."}
 	SilentVoter = &Check{Name: "silent-voter", Run: func(s *Outputs) []*Result { return newResults(s.judgeSilent(), nil) },
 		Doc: "A voter does not respond while the others are healthy."}
 )

@@ -23,8 +23,11 @@ func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raft
 	if sealed := generic.Filter(recent, func(x standing) bool { return x.IsSealed }); len(sealed) > 0 {
 		return []*check.Result{claimSealed(sealed, len(g.Voters), len(all))}
 	}
+	if r := s.judgeLatency(g, logs, changedAt); r != nil {
+		results = append(results, r)
+	}
 	if logs == nil {
-		return nil
+		return results
 	}
 	if leaderless := generic.Filter(recent, func(x standing) bool { return x.LacksLeader != nil }); len(leaderless) > 0 {
 		results = append(results, claimNoLeader(g, leaderless))

@@ -117,21 +117,3 @@ func (s *Outputs) findLeader() *history.Member {
 	}
 	return nil
 }
-
-// judgeSyncs judges a member whose disk took long for more than one in a hundred syncs
-// between two snapshots.
-func (s *Outputs) judgeSyncs(m *history.Member) ([]draft, []Question) {
-	looks := slices.DeleteFunc(s.snapshotsOf(m), func(l *snapshot) bool { return l.syncs == nil })
-	if len(looks) < 2 {
-		return nil, nil
-	}
-	a, b := looks[0].syncs.Status.Syncs, looks[len(looks)-1].syncs.Status.Syncs
-	if b.Count <= a.Count || b.Slow <= a.Slow || 100*(b.Slow-a.Slow) < b.Count-a.Count {
-		return nil, nil
-	}
-	words := fmt.Sprintf("%d of %d syncs of %s's log took half a second or longer", b.Slow-a.Slow, b.Count-a.Count, m.Name)
-	ev := check.AddQuotes(s.quote(looks[len(looks)-1].syncs, "%d syncs, %d slow", b.Count, b.Slow),
-		s.quote(looks[0].syncs, "%d syncs, %d slow", a.Count, a.Slow)...)
-	return []draft{{isHarmless: true, from: looks[0], summary: words, evidence: ev,
-		causes: []cause{{"slow-disk", []*history.Member{m}, words, ev}}}}, nil
-}

@@ -21,9 +21,9 @@ type Outputs struct {
 	system    raftdiag.System
 	members   []*history.Member
 	byAlias   map[string]*history.Member
-	whose     map[*raftdiag.Event]string // who gave the answers that name nobody
-	paired    map[*history.Member]bool   // those of which it is not known which of several addresses they have
-	snapshots []*snapshot                // in order
+	whose     map[*raftdiag.Event][]string // who gave the answers that name nobody
+	paired    map[*history.Member]bool     // those of which it is not known which of several addresses they have
+	snapshots []*snapshot                  // in order
 	// voters are the members with a vote, as far as the outputs list them. Where
 	// learners stand among them without a mark, unmarked is set.
 	voters   []*history.Member
@@ -52,7 +52,6 @@ type snapshot struct {
 	silent   *raftdiag.Event // it gave no answer
 	refused  bool
 	healthy  *raftdiag.Event
-	syncs    *raftdiag.Event // that says how often it synced its log
 	election time.Duration
 }
 
@@ -113,9 +112,6 @@ func (l *snapshot) addAnswer(s *Outputs, e *raftdiag.Event) {
 	}
 	if y.Failed != "" {
 		l.silent, l.refused = e, l.refused || y.Refused
-	}
-	if y.Syncs != nil {
-		l.syncs = e
 	}
 	if y.Healthy {
 		l.healthy = e
@@ -184,15 +180,6 @@ func Read(answers []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 			}
 		}
 	}
-	s.whose = identifyByCommand(answers)
-	for _, e := range answers {
-		all(s.self(e))
-		all(e.Status.Leader)
-		for _, p := range e.Status.Peers {
-			all(p.Words)
-		}
-		s.system = cmp.Or(s.system, e.Status.System)
-	}
 	named := map[string]string{} // by host or word, as the logs call it
 	for _, n := range known {
 		for _, w := range append([]string{n.Node}, n.Also...) {
@@ -201,6 +188,16 @@ func Read(answers []*raftdiag.Event, known []raftdiag.NodeState, o check.Options
 				named[host] = n.Node
 			}
 		}
+	}
+	s.whose = identifyByCommand(answers)
+	s.identifyScrapes(answers, known, named)
+	for _, e := range answers {
+		all(s.self(e))
+		all(e.Status.Leader)
+		for _, p := range e.Status.Peers {
+			all(p.Words)
+		}
+		s.system = cmp.Or(s.system, e.Status.System)
 	}
 	s.joinSameHost(sets)
 	roots := map[string]*history.Member{}
@@ -284,7 +281,7 @@ const unnamedFile = "\x00file "
 
 // identifyByCommand finds who gave the answers that name nobody: one command of curl in one file
 // asks one node, whatever comes back, and so does a command that is repeated by a loop.
-func identifyByCommand(answers []*raftdiag.Event) map[*raftdiag.Event]string {
+func identifyByCommand(answers []*raftdiag.Event) map[*raftdiag.Event][]string {
 	key := make([]string, len(answers))
 	named := map[string]string{}
 	for i, e := range answers {
@@ -304,10 +301,10 @@ func identifyByCommand(answers []*raftdiag.Event) map[*raftdiag.Event]string {
 			named[key[i]] = y.Self[0]
 		}
 	}
-	out := map[*raftdiag.Event]string{}
+	out := map[*raftdiag.Event][]string{}
 	for i, e := range answers {
 		if key[i] != "" && len(e.Status.Self) == 0 {
-			out[e] = cmp.Or(named[key[i]], key[i])
+			out[e] = []string{cmp.Or(named[key[i]], key[i])}
 		}
 	}
 	return out
@@ -334,8 +331,8 @@ func inDecimal(w string) string {
 
 // self returns the aliases of the node that answered.
 func (s *Outputs) self(e *raftdiag.Event) []string {
-	if w := s.whose[e]; w != "" {
-		return []string{w}
+	if words := s.whose[e]; words != nil {
+		return words
 	}
 	words := selfOf(e)
 	if len(words) > 0 && len(withoutLocalAddresses(words)) == 0 {

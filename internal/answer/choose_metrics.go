@@ -1,0 +1,101 @@
+package answer
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/causes"
+)
+
+// The conditions and the results of the rows of precedence that weigh metrics.
+
+// IsUnexplainedDelay reports whether an answer states how long something takes, and not why.
+func IsUnexplainedDelay(a *raftdiag.Answer) bool {
+	return a.Cause == nil && a.Claim != nil && a.Claim.Kind == raftdiag.ClaimDuration
+}
+
+// isSlowdown reports whether the cluster is slow and not down, and the claim says more about why than the logs do.
+func isSlowdown(p *pair) bool {
+	a, c := &p.best.Answer, &p.claim.Answer
+	if a.State != raftdiag.Impaired && a.State != raftdiag.Open || c.Cause != nil && c.State != raftdiag.Impaired {
+		return false
+	}
+	if isProven(a) {
+		isOmitted := func(n string) bool { return !slices.Contains(c.CauseNodes, n) }
+		return isProven(c) && *c.Cause == *a.Cause && !slices.ContainsFunc(CauseNodes(a), isOmitted)
+	}
+	isLed := slices.ContainsFunc(p.group.Members, func(m raftdiag.MemberState) bool { return deref(m.Role) == "leader" })
+	isGuess := a.Cause == nil || a.Certainty == raftdiag.Possible
+	isVague := p.best.Basis == LogEnd && a.State == raftdiag.Open && a.FailurePoint == nil && isGuess
+	return IsUnexplainedDelay(a) || causes.Has(p.cause(), causes.MayBeLatency) || isVague && isLed && isProven(c)
+}
+
+// hasNoFinding reports whether nothing but the claim speaks against a working cluster. A mean since
+// the process started does not outrank a recovery, since it includes the incident.
+func hasNoFinding(p *pair) bool {
+	a := &p.best
+	switch {
+	case p.claim.State != raftdiag.Impaired:
+		return isFine(p) || isStatusUndecided(p)
+	case a.State == raftdiag.Recovered:
+		return isProven(&p.claim.Answer)
+	case a.Basis == LogEnd && a.State == raftdiag.Open:
+		return a.Cause == nil && (len(a.Proof) == 0 || hasNote(p.group, "writes-commit"))
+	}
+	return isFine(p) || isStatusUndecided(p)
+}
+
+// isStatusUndecided reports whether status outputs without logs show neither a fault nor health.
+func isStatusUndecided(p *pair) bool {
+	hasLogs := slices.ContainsFunc(p.group.Nodes, func(n raftdiag.NodeState) bool { return n.Logged })
+	hasFault := slices.ContainsFunc(p.group.Episodes, func(e raftdiag.Episode) bool { return e.FailurePoint != nil || e.Index != nil })
+	return p.best.Basis == Episodes && p.best.State == raftdiag.Open && p.best.Cause == nil && !hasLogs && !hasFault
+}
+
+func isExplainedByLatency(p *pair) bool {
+	isGuess := causes.Has(p.cause(), causes.MayBeLatency) && !isProven(&p.best.Answer)
+	return p.best.Basis == LogEnd && !isCalm(p) && isGuess && isProven(&p.claim.Answer)
+}
+
+// isOfMetricsAlone reports whether the claim, which has a state only without other input, would be hidden by an empty answer.
+func isOfMetricsAlone(p *pair) bool {
+	return p.claim.State == raftdiag.Open && (isFine(p) || isStatusUndecided(p))
+}
+
+// replaceSlowdown takes the claim, and keeps the symptom that the logs show beside it.
+func replaceSlowdown(p pair) Claim {
+	a, logs := p.claim, p.best
+	isSymptom := logs.State == raftdiag.Impaired || logs.Claim != nil || logs.Cause == nil && len(logs.Proof) > 0
+	if a.Also = slices.Concat(a.Also, logs.Also); isSymptom && !(isProven(&logs.Answer) && *logs.Cause == *a.Cause) {
+		a.Also = slices.Insert(a.Also, 0, withoutGuess(logs.Headline))
+	}
+	return a
+}
+
+// explainByLatency keeps the state. The cause is only likely, since the metrics do not show what the latency led to.
+func explainByLatency(p pair) Claim {
+	p.claim.Because, p.claim.Certainty = p.claim.Headline, raftdiag.Likely
+	return explain(p)
+}
+
+// narrowSlowdown adds the figures, and drops a guess at a disk that was measured. The claim's nodes are those with a normal disk.
+func narrowSlowdown(p pair) Claim {
+	a, c := p.best, p.claim
+	isUnmeasured := func(n string) bool { return !slices.Contains(c.Nodes, n) }
+	if nodes := CauseNodes(&a.Answer); len(nodes) > 0 && !slices.ContainsFunc(nodes, isUnmeasured) {
+		if a.Headline = withoutGuess(a.Headline); p.cause() == "slow-disk" {
+			a.Cause, a.CauseNodes, a.Because, a.Certainty = nil, nil, "", raftdiag.Proven
+		}
+	}
+	if a.Also, a.Unknown = append(slices.Clip(a.Also), c.Headline+" "+c.Detail), c.Unknown; len(c.Unknown) == 0 && a.Cause == nil {
+		a.Claim, a.Steps = nil, c.Steps // more scrapes would add nothing
+	}
+	return a
+}
+
+// withoutGuess returns the first sentence of a headline. It states the symptom, and a second one what might cause it.
+func withoutGuess(headline string) string {
+	symptom, _, _ := strings.Cut(strings.TrimSuffix(headline, "."), ". ")
+	return symptom + "."
+}
