@@ -191,6 +191,9 @@ var errPassed = errors.New("not a log")
 // readStream extracts the logs from in. If in is a top-level input (not an archive member) of plain
 // text, it reads nothing and returns true.
 func (d *Desk) readStream(ctx context.Context, f *Found, p streamOrigin, in *bufio.Reader) (plain bool, err error) {
+	if p.depth > 0 {
+		discardZeros(in)
+	}
 	head, err := in.Peek(headSize)
 	if err != nil && len(head) == 0 {
 		if errors.Is(err, io.EOF) {
@@ -407,17 +410,17 @@ func (d *Desk) readZip(ctx context.Context, f *Found, r io.ReaderAt, length int6
 			f.Passed++
 			continue
 		}
-		if x.CompressedSize64 > 0 && x.UncompressedSize64 > mayGrow && x.UncompressedSize64/mostGrowth > x.CompressedSize64 {
-			return &Refusal{fmt.Sprintf("its file %s expands to more than %d times its size", name, mostGrowth),
-				"logs do not compress that well; check that it is the right file"}
-		}
 		in, err := x.Open()
 		if err != nil {
 			f.Passed++
 			continue
 		}
-		err = d.readMember(ctx, f, streamOrigin{name: name, written: x.Modified, depth: depth}, contextReader{ctx, in})
+		member := &decompressReader{in: &byteCounter{n: min(int64(x.CompressedSize64), length)}, r: in}
+		err = d.readMember(ctx, f, streamOrigin{name: name, written: x.Modified, depth: depth}, contextReader{ctx, member})
 		in.Close()
+		if member.hasGrownTooMuch() {
+			return growthRefusal("its file " + name)
+		}
 		if err != nil {
 			return err
 		}
@@ -471,7 +474,7 @@ func (l *Log) Raw(each func(place int64, raw []byte) bool) error {
 	if l.Turned {
 		err = l.text.eachLineReversed(l.lines, hand)
 	} else {
-		err = l.eachLine(hand)
+		err = EachLine(l.Open(), func(line []byte, n int64) error { return hand(bytes.TrimSuffix(line, []byte{'\n'}), n) })
 	}
 	if err == nil && len(whole) > 0 {
 		each(at, whole)
@@ -480,34 +483,4 @@ func (l *Log) Raw(each func(place int64, raw []byte) bool) error {
 		err = nil
 	}
 	return err
-}
-
-// eachLine hands the lines over with their numbers, without their ends.
-func (l *Log) eachLine(each func(line []byte, n int64) error) error {
-	in := bufio.NewReaderSize(l.Open(), 1<<16)
-	var long []byte
-	for n := int64(1); ; {
-		part, err := in.ReadSlice('\n')
-		if errors.Is(err, bufio.ErrBufferFull) {
-			long = append(long, part...)
-			continue
-		}
-		if len(long) > 0 {
-			long = append(long, part...)
-			part = long
-		}
-		if len(part) > 0 {
-			if err := each(bytes.TrimSuffix(part, []byte{'\n'}), n); err != nil {
-				return err
-			}
-		}
-		long = long[:0]
-		n++
-		switch {
-		case errors.Is(err, io.EOF):
-			return nil
-		case err != nil:
-			return err
-		}
-	}
 }

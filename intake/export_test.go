@@ -65,7 +65,8 @@ func TestExports(t *testing.T) {
 				t.Errorf("taken for %q, want %q", l.Form, x.form)
 			}
 			var b strings.Builder
-			if err := l.eachLine(func(line []byte, n int64) error {
+			if err := EachLine(l.Open(), func(line []byte, n int64) error {
+				line = line[:len(line)-1]
 				node := ""
 				if i := strings.Index(string(line), `"pod":"`); i > 0 {
 					node, _, _ = strings.Cut(string(line[i+7:]), `"`)

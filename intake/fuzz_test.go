@@ -30,7 +30,7 @@ func FuzzTake(f *testing.F) {
 		}
 		for _, log := range found.Logs {
 			n := int64(0)
-			if err := log.eachLine(func(line []byte, at int64) error {
+			if err := EachLine(log.Open(), func(line []byte, at int64) error {
 				n = at
 				Shown(line)
 				if place := log.Place(at); place < 1 {

@@ -106,14 +106,28 @@ const (
 	mayGrow    = 256 << 20 // unpacked bytes that are read all the same
 )
 
+// zeroDiscount is how many zero bytes count as one. Ballast files and the holes of sparse logs
+// compress by more than mostGrowth, and take no memory.
+const zeroDiscount = 64
+
 func (u *decompressReader) Read(b []byte) (int, error) {
 	n, err := u.r.Read(b)
-	u.n += int64(n)
-	if u.n > mayGrow && u.n/mostGrowth > u.in.n {
-		return n, &Refusal{fmt.Sprintf("it expands to more than %d times its size", mostGrowth),
-			"logs do not compress that well; check that it is the right file"}
+	if len(TrimZeros(b[:n])) == 0 {
+		u.n += int64(n+zeroDiscount-1) / zeroDiscount
+	} else {
+		u.n += int64(n)
+	}
+	if u.hasGrownTooMuch() {
+		return n, growthRefusal("it")
 	}
 	return n, err
+}
+
+func (u *decompressReader) hasGrownTooMuch() bool { return u.n > mayGrow && u.n/mostGrowth > u.in.n }
+
+func growthRefusal(subject string) error {
+	return &Refusal{fmt.Sprintf("%s expands to more than %d times its size", subject, mostGrowth),
+		"logs do not compress that well; check that it is the right file"}
 }
 
 func (u *decompressReader) Close() error {

@@ -188,7 +188,7 @@ func (d *Desk) readText(ctx context.Context, f *Found, p streamOrigin, in *bufio
 	log := &Log{Name: p.name, Written: p.written, text: &storedText{in: &d.kept}}
 	s := &logWriter{log: log}
 	file := &lineCountingReader{r: newUTF8Reader(contextReader{ctx, in}, shape.encoding)}
-	r, release := borrowReader(&lineReaders, file, mostLine)
+	r, release := borrowReader(&lineReaders, file, MaxLine)
 	defer release()
 	if b, _ := r.Peek(len(mark)); string(b) == mark {
 		r.Discard(len(mark))
@@ -237,9 +237,6 @@ func (d *Desk) readText(ctx context.Context, f *Found, p streamOrigin, in *bufio
 	f.Logs = append(f.Logs, log)
 	return false, err
 }
-
-// mostLine is how much of a line is kept.
-const mostLine = 1 << 18
 
 // plainLines takes lines as they are. Lines without a stamp go on with the one
 // above, if the text begins with one that has a stamp.

@@ -167,7 +167,7 @@ func (w *lineWrap) eachUnwrappedLine(r *bufio.Reader, each func(line []byte, n i
 			n++
 			line = bytes.TrimRight(line, "\r\n")
 			more, blank := w.goesOn(above, line)
-			if more && first > 0 && len(record) < mostLine {
+			if more && first > 0 && len(record) < MaxLine {
 				if blank {
 					record = append(record, ' ')
 				}

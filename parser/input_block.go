@@ -19,7 +19,7 @@ import (
 )
 
 // maxLine is how much of a line is read; the rest is skipped and counted.
-const maxLine = 1 << 18
+const maxLine = intake.MaxLine
 
 // A block is some whole lines of one source, and the items that they gave.
 type block struct {
@@ -116,6 +116,9 @@ func (f *blockReader) fill(b *block, src *source) {
 			data = data[:from+n]
 			f.taken += int64(n)
 		}
+		if b.offset == 0 && len(data) > 0 && data[0] == 0 {
+			data = data[:copy(data, intake.TrimZeros(data))]
+		}
 		if src.sniffed < 8192 {
 			f.inspect(data[from:], src)
 			src.export = src.export || b.offset == 0 && ascii.HasPrefix(data, exportHead)
@@ -154,8 +157,12 @@ func (f *blockReader) fill(b *block, src *source) {
 			break
 		}
 		if start := bytes.LastIndexByte(data, '\n') + 1; !f.skip && len(data)-start > maxLine {
-			data = data[:start+maxLine]
-			f.skip = true
+			if data[start] == 0 { // a hole before the line
+				data = append(data[:start], intake.TrimZeros(data[start:])...)
+			}
+			if f.skip = len(data)-start > maxLine; f.skip {
+				data = data[:start+maxLine]
+			}
 		}
 	}
 	if err != nil && !errors.Is(err, io.EOF) {
@@ -168,6 +175,9 @@ func (f *blockReader) fill(b *block, src *source) {
 	}
 	b.dayOrder = src.dayOrder
 	if err != nil {
+		if src.sniffed == 0 { // nothing but zeros
+			src.binary, src.sniffed = f.taken, f.taken
+		}
 		b.last = true
 		b.cut = len(data) > 0 && data[len(data)-1] != '\n'
 		if !errors.Is(err, io.EOF) {

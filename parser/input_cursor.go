@@ -73,6 +73,9 @@ func (c *cursor) seek(s *source, line int64) ([]byte, error) {
 		var kept []byte
 		for {
 			part, err := c.r.ReadSlice('\n')
+			if len(kept) == 0 {
+				part = intake.TrimZeros(part)
+			}
 			if c.line == line && len(kept) < 1<<14 {
 				kept = append(kept, part[:min(len(part), 1<<14)]...)
 			}

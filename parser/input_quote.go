@@ -1,12 +1,10 @@
 package parser
 
 import (
-	"bufio"
 	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -58,7 +56,7 @@ func (r *Result) Again(inputs []string) []string {
 
 // Raw hands each line of a source to each, as it was read, with its end and
 // unpacked, and ends early when each returns false. The line is valid until
-// each returns.
+// each returns. Its length is limited as by intake.EachLine.
 func (r *Result) Raw(source string, each func(line int64, raw []byte) bool) error {
 	s := r.sources[source]
 	if s == nil {
@@ -75,6 +73,9 @@ func (s *source) raw(each func(line int64, raw []byte) bool) error {
 	if s.log != nil {
 		return s.log.Raw(each)
 	}
+	if s.lines == 0 {
+		return nil
+	}
 	f, err := s.open()
 	if err != nil {
 		return readError(s, unwrapPath(err))
@@ -85,29 +86,15 @@ func (s *source) raw(each func(line int64, raw []byte) bool) error {
 		return readError(s, err)
 	}
 	defer z.Close()
-	in := bufio.NewReaderSize(z, 1<<16)
-	var long []byte
-	for line := int64(1); line <= s.lines; {
-		part, err := in.ReadSlice('\n')
-		if err == bufio.ErrBufferFull {
-			long = append(long, part...)
-			continue
+	errDone := errors.New("done")
+	err = intake.EachLine(z, func(text []byte, line int64) error {
+		if line > s.lines || !each(line, text) || line == s.lines {
+			return errDone
 		}
-		if len(long) > 0 {
-			long = append(long, part...)
-			part = long
-		}
-		if len(part) > 0 && !each(line, part) {
-			return nil
-		}
-		long = long[:0]
-		line++
-		switch {
-		case errors.Is(err, io.EOF):
-			return nil
-		case err != nil:
-			return readError(s, err)
-		}
+		return nil
+	})
+	if err != nil && err != errDone {
+		return readError(s, err)
 	}
 	return nil
 }

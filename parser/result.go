@@ -139,6 +139,11 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 // explainNoEvents says why a source without events has none.
 func (s *source) explainNoEvents() error {
 	switch {
+	case s.lines == 0 && s.isBinary():
+		return fmt.Errorf("read %s: skipped, because it contains only zero bytes", s.name)
+	case s.lines == 1 && s.capped == 1 && !s.isBinary():
+		return fmt.Errorf("read %s: skipped, because it is a single line of more than %d KiB (hint: pass a log with one record per line)",
+			s.name, maxLine>>10)
 	case s.lines == 0:
 		return fmt.Errorf("read %s: the file is empty (hint: check that it is the right file and that it was flushed)", s.name)
 	case s.isBinary():
