@@ -59,7 +59,7 @@
 // Symptoms stand in no lane: they name nodes by ids, names and addresses at
 // will, and who is who is found later, from all logs. Each process is a
 // [Speaker] with its sightings in the order of its log, equal ones near one
-// another as one (symptoms.go).
+// another as one (symptoms.go). Long logs are aggregated further (fold.go, flapping.go).
 //
 // # Absence
 //

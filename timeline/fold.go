@@ -4,19 +4,17 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"time"
 
 	"github.com/raftdiag/raftdiag"
 )
 
-// condense makes room for further sightings without losing what was seen: it
-// folds repeats that are further and further apart, until half of the sightings
-// are gone. A run ends where the log tells of a change in its subject: a link that
-// comes and goes keeps its changes, and so does a node that finds a leader and loses
-// it. If that is not enough, campaigns without a winner are folded whatever their terms, and
-// errors although they alternate, except for the newest.
-// If a log repeats little, more sightings are kept, up to mostSeen;
-// beyond that no terms and indexes are told apart, and at last the oldest quarter is given up.
+// condense makes room for more sightings. It tries these steps in turn, until half are gone:
+//
+//  1. Fold repeats that are further and further apart. A run ends where its subject changes.
+//  2. Fold campaigns without a winner whatever their terms, and errors that alternate.
+//  3. Fold failures that alternate with recoveries (see foldFlapping).
+//  4. Keep more sightings, up to mostSeen.
+//  5. Ignore all terms and indexes, and finally drop the oldest quarter.
 func (sp *openSpeaker) condense() {
 	const day = raftdiag.Stamp(24 * 3600e9)
 	sp.folded = true
@@ -29,6 +27,9 @@ func (sp *openSpeaker) condense() {
 			sp.fold *= 16
 			sp.foldRepeats(sp.fold, nil)
 		}
+	}
+	if len(sp.Seen) > sp.full/2 && sp.full >= manySeen {
+		sp.foldFlapping()
 	}
 	if len(sp.Seen) <= sp.full*3/4 {
 		return
@@ -56,7 +57,7 @@ func (sp *openSpeaker) foldRepeats(gap raftdiag.Stamp, isCoarse func(*raftdiag.E
 		if s.Symptom == nil {
 			clear(sp.runs) // a start, an end or a change of members
 		} else if run := sp.runs.find(kept, &s.Event, coarse); run != nil && run.near(s, gap) {
-			run.extend(s.Until, s.LastPos, s.Times, s.Duration)
+			run.extend(s)
 			continue
 		} else {
 			sp.runs.begin(kept, &s.Event, coarse)
@@ -182,7 +183,8 @@ func (sp *openSpeaker) extendsRun(e *raftdiag.Event) bool {
 			since = s.Until
 		}
 		if e.Time >= s.Until && e.Time-since <= sp.fold {
-			s.extend(e.Time, e.Pos, 1, e.Duration)
+			s.Until, s.LastPos, s.Duration = e.Time, e.Pos, max(s.Duration, e.Duration)
+			s.Times++
 			return true
 		}
 	}
@@ -190,10 +192,11 @@ func (sp *openSpeaker) extendsRun(e *raftdiag.Event) bool {
 	return false
 }
 
-// extend adds later lines to a run.
-func (s *Sighting) extend(until raftdiag.Stamp, last raftdiag.Position, times int, d time.Duration) {
-	s.Until, s.LastPos, s.Duration = until, last, max(s.Duration, d)
-	s.Times += times
+// extend adds a later sighting to a run.
+func (s *Sighting) extend(next *Sighting) {
+	s.Until, s.LastPos, s.Duration = next.Until, next.LastPos, max(s.Duration, next.Duration)
+	s.Times += next.Times
+	s.Recurrences += next.Recurrences
 }
 
 // endRuns gives the last line of each open run of a condensed log a sighting of its own. The
@@ -206,7 +209,7 @@ func (sp *openSpeaker) endRuns() {
 	for _, at := range slices.Sorted(slices.Values(slices.Concat(slices.Collect(maps.Values(sp.runs))...))) {
 		if run := &sp.Seen[at]; run.Times > 1 && run.Until != raftdiag.NoStamp {
 			line := *run
-			line.Time, line.Pos, line.Times = run.Until, run.LastPos, 1
+			line.Time, line.Pos, line.Times, line.Recurrences = run.Until, run.LastPos, 1, 0
 			last = append(last, line)
 			run.Times--
 		}

@@ -40,6 +40,10 @@ type Sighting struct {
 	Until   raftdiag.Stamp
 	LastPos raftdiag.Position
 	Times   int // how often
+
+	// Recurrences is how often the symptom came back after a recovery within the run. It is 0
+	// unless the run stands for flapping in a long log.
+	Recurrences int
 }
 
 // A Span is a time in which a log was never silent for longer than pause.

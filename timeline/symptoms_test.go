@@ -72,19 +72,39 @@ func TestManySightings(t *testing.T) {
 	}
 }
 
-// What a log says in turns keeps its order, however much of it there is: only
-// what repeats with nothing else of the matter between is folded.
-func TestManySightingsKeepTurns(t *testing.T) {
-	const rounds = mostSeen / 4
-	l := newLongLog()
+// A flapping link is aggregated. Every failure is counted, and a long outage in between keeps its
+// first line and the line that ends it.
+func TestFlappingLinkIsAggregated(t *testing.T) {
+	const rounds, outageRound, outage = 3 * manySeen, manySeen, 3600
+	l, at, outageLine := newLongLog(), 0.0, int64(0)
 	for i := range rounds {
-		at := float64(i) * 10
 		l.write(at, raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Peer: []string{"b"}}})
+		if i == outageRound {
+			at, outageLine = at+outage, l.lines
+		}
 		l.write(at+5, raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkUp, Peer: []string{"b"}}})
+		at += 10
 	}
-	sp := l.speaker(t)
-	if len(sp.Seen) != 2*rounds || sp.Dropped != 0 {
-		t.Errorf("%d sightings are kept and %d dropped, want all %d", len(sp.Seen), sp.Dropped, 2*rounds)
+	sp, failures, outages := l.speaker(t), 0, 0
+	for i, s := range sp.Seen {
+		if s.Symptom.Sign == raftdiag.LinkUp {
+			continue
+		}
+		failures += 1 + s.Recurrences
+		next := sp.Seen[i+1]
+		if next.Symptom.Sign != raftdiag.LinkUp {
+			t.Errorf("no recovery follows the failure at line %d", s.Pos.Line)
+		} else if next.Time-s.Time > flapPeriod {
+			if outages++; s.Pos.Line != outageLine || next.Pos.Line != outageLine+1 {
+				t.Errorf("an outage from line %d to %d, want line %d to the next", s.Pos.Line, next.Pos.Line, outageLine)
+			}
+		}
+	}
+	if n, last := sp.times("b"); len(sp.Seen) > manySeen || sp.Dropped != 0 || n != 2*rounds || last != 2*rounds {
+		t.Errorf("%d sightings stand for %d lines up to line %d, and %d were dropped", len(sp.Seen), n, last, sp.Dropped)
+	}
+	if failures != rounds || outages != 1 {
+		t.Errorf("%d failures and %d long outages, want %d and 1", failures, outages, rounds)
 	}
 }
 

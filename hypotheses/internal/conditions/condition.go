@@ -33,6 +33,8 @@ type condition struct {
 	isRecurrence bool           // it counts how often another came again
 	isProven     bool           // one of its lines is enough
 
+	folded map[string]foldedRuns // of a recurrence, by the name of the condition that recurs
+
 	parts []*condition // the conditions of which it is made
 }
 

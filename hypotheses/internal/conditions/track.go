@@ -33,12 +33,15 @@ type Judge struct {
 	keys    map[string][]key   // by group, in the order in which they appear
 	open    map[scope][]*condition
 	about   map[*history.Member][]*condition // those that end when this member knows a leader
+
+	foldedRecoveries map[*history.Member]*history.Fact // the newest run in which a node regains its leader again and again
 }
 
 // New raises and ends conditions by the lines of h, in their order.
 func New(h *history.History, table *members.Logs, packs systems.Set) *Judge {
 	j := &Judge{History: h, tables: loadTables(), Table: table, packs: packs, newest: map[key]*condition{},
-		counted: map[key]*condition{}, keys: map[string][]key{}, open: map[scope][]*condition{}, about: map[*history.Member][]*condition{}}
+		counted: map[key]*condition{}, keys: map[string][]key{}, open: map[scope][]*condition{}, about: map[*history.Member][]*condition{},
+		foldedRecoveries: map[*history.Member]*history.Fact{}}
 	found := map[*history.Fact][]scope{} // who finds a leader by a line, also by one that names none
 	for _, m := range h.Members {
 		for _, s := range h.Leaderless[m.Index] {
@@ -101,6 +104,7 @@ func (j *Judge) take(f *history.Fact) {
 	}
 	for _, name := range row.Raises {
 		if c := j.raise(name, f, row.Lags); c != nil {
+			j.countFoldedRecurrences(c, f)
 			c.until, c.isProven = row.Until, c.isProven || row.Proves
 			c.isGuessed = name != unknownError && f.What() == raftdiag.Hint && (c.isGuessed || c.first == f)
 		}
@@ -146,11 +150,11 @@ func (j *Judge) findRow(f *history.Fact) *signRow {
 // less than lags election timeouts after the condition ended.
 func (j *Judge) raise(name string, f *history.Fact, lags int) *condition {
 	row := j.packs.Condition(name)
-	k := key{scope: scope{f.By, f.Group}, name: name}
-	if row.About == "peer" {
-		k.peerName = namePeer(f)
-	}
+	k := keyOf(row, name, f)
 	c := j.newest[k]
+	if c != nil {
+		j.endByFoldedRecovery(c, f.At)
+	}
 	switch {
 	case lags > 0 && f.About != nil && (c == nil || c.endedBy != nil) && j.IsConnectedSince(f.About, f.At-j.Timeouts(float64(lags))):
 		return nil
@@ -187,11 +191,25 @@ func (j *Judge) countRecurrence(name string, before, again *history.Fact) {
 	if row == nil || again.At-before.At > missedPeriods*j.Timeouts(float64(row.Every)) {
 		return
 	}
+	if again.Recurrences > 0 { // countFoldedRecurrences counts the rest of the run
+		first, line := *again, *again.Sighting
+		first.Sighting, line.Times, line.Recurrences = &line, 1, 0
+		again = &first
+	}
 	if c := j.raise(name, again, 0); c.first == again {
 		c.first, c.events, c.isRecurrence = before, 2, true
 	} else {
 		c.events = max(c.events, c.lines+1)
 	}
+}
+
+// keyOf returns the key of the condition with that name to which f belongs.
+func keyOf(row *systems.NodeCondition, name string, f *history.Fact) key {
+	k := key{scope: scope{f.By, f.Group}, name: name}
+	if row.About == "peer" {
+		k.peerName = namePeer(f)
+	}
+	return k
 }
 
 // namePeer returns what a line calls the other node, or nothing.
@@ -232,6 +250,9 @@ func (j *Judge) show(s scope, signal string, f *history.Fact) {
 func (j *Judge) showRunning(f *history.Fact) {
 	if !j.IsAligned || !f.HasSign(raftdiag.LeaderKnown, raftdiag.RoleTaken) {
 		return
+	}
+	if f.Recurrences > 0 {
+		j.foldedRecoveries[f.By] = f
 	}
 	j.about[f.By] = slices.DeleteFunc(j.about[f.By], func(c *condition) bool {
 		if c.endedBy == nil && c.Every > 0 && f.At > c.last.End {

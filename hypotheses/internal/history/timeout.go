@@ -106,7 +106,7 @@ func (e *Evidence) measureTimeout() {
 				}
 				again[k] = true
 			}
-			if f.Times > 1 && f.End > f.At {
+			if f.Times > 1 && f.End > f.At && f.Recurrences == 0 {
 				for range f.Times - 1 {
 					gaps = append(gaps, (f.End-f.At)/raftdiag.Stamp(f.Times-1))
 				}

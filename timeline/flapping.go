@@ -1,0 +1,119 @@
+package timeline
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// flapPeriod is the longest interval at which a symptom has to recur to be part of flapping.
+// A longer outage, or a longer time without errors, keeps its first and last lines.
+const flapPeriod = raftdiag.Stamp(120e9)
+
+// exactCycles is how often a symptom stays in the list before it is folded. The judges recognise
+// flapping by these cycles.
+const exactCycles = 16
+
+// foldFlapping aggregates failures and recoveries that alternate within one term, except in the
+// newest sightings. A sighting is folded only if the same symptom precedes and follows it within
+// flapPeriod, so every change in the pattern stays in the list.
+//
+// A run stands where it starts, and the judges replay the list in order. Therefore a failure that
+// stays ends the runs of all recoveries, which start again after it, and any other sighting that
+// stays ends all runs. The state after a range of runs is then never a failure that has ended.
+func (sp *openSpeaker) foldFlapping() {
+	symptoms, isPeriodic := findPeriodic(sp.Seen)
+	type run struct{ at, recoveries int }
+	failures, recoveries := map[int]run{}, map[int]run{} // by symptom
+	recovered := map[subject]int{}                       // how many recoveries were seen
+	kept, newest := sp.Seen[:0], len(sp.Seen)-exactSeen
+	for i := range sp.Seen {
+		s := &sp.Seen[i]
+		if s.Symptom != nil && s.Symptom.Sign == raftdiag.NoiseLine && s.Symptom.Condition == "" && !isPeriodic[i] {
+			kept = append(kept, *s) // it changes no state
+			continue
+		}
+		if s.Symptom == nil || i >= newest || !isFailure(&s.Event) && !(isRecovery(&s.Event) && isPeriodic[i]) {
+			clear(failures)
+			clear(recoveries)
+			kept = append(kept, *s)
+			continue
+		}
+		about, open := subjectOf(&s.Event), failures
+		if isRecovery(&s.Event) {
+			recovered[about]++
+			open = recoveries
+		}
+		r, isOpen := open[symptoms[i]]
+		if isOpen && isPeriodic[i] {
+			into := &kept[r.at]
+			into.extend(s)
+			if recovered[about] > r.recoveries {
+				into.Recurrences++
+			}
+			open[symptoms[i]] = run{r.at, recovered[about]}
+			continue
+		}
+		if delete(open, symptoms[i]); isPeriodic[i] {
+			open[symptoms[i]] = run{len(kept), recovered[about]}
+		}
+		if !isRecovery(&s.Event) {
+			clear(recoveries)
+		}
+		kept = append(kept, *s)
+	}
+	clear(sp.Seen[len(kept):])
+	sp.Seen = kept
+	clear(sp.runs)
+}
+
+// findPeriodic numbers the distinct symptoms of seen, ignoring their indexes, and marks the
+// sightings that are followed by the same symptom within flapPeriod, and preceded by exactCycles of them.
+func findPeriodic(seen []Sighting) (symptoms []int, isPeriodic []bool) {
+	type key struct {
+		subject
+		sign         raftdiag.Sign
+		trouble      raftdiag.Trouble
+		term         raftdiag.Term
+		what, others string
+	}
+	type occurrence struct {
+		symptom, at  int
+		predecessors int
+	}
+	symptoms, isPeriodic = make([]int, len(seen)), make([]bool, len(seen))
+	latest := map[key][]occurrence{}
+	for i := range seen {
+		s := &seen[i]
+		if symptoms[i] = i; s.Symptom == nil || s.Time == raftdiag.NoStamp {
+			continue
+		}
+		k := key{subjectOf(&s.Event), s.Symptom.Sign, s.Symptom.Trouble, s.Term, s.Symptom.What, strings.Join(s.Symptom.Peer, " ")}
+		list := latest[k]
+		n := slices.IndexFunc(list, func(o occurrence) bool { return seen[o.at].isSameSentence(&s.Event) })
+		if n < 0 {
+			latest[k] = append(list[max(len(list)-mostRuns, 0):], occurrence{i, i, 0})
+			continue
+		}
+		before := list[n]
+		symptoms[i], list[n] = before.symptom, occurrence{before.symptom, i, 0}
+		if seen[before.at].near(s, flapPeriod) {
+			isPeriodic[before.at] = before.predecessors >= exactCycles
+			list[n].predecessors = before.predecessors + 1
+		}
+	}
+	return symptoms, isPeriodic
+}
+
+// isRecovery reports whether a symptom shows that a link works again, or that the node has a leader.
+func isRecovery(e *raftdiag.Event) bool {
+	sign := e.Symptom.Sign
+	return sign == raftdiag.LinkUp || sign == raftdiag.LeaderKnown || sign == raftdiag.RoleTaken && e.Role == raftdiag.Follower
+}
+
+// isFailure reports whether a symptom is one that a flapping link causes each time it fails, or is routine.
+func isFailure(e *raftdiag.Event) bool {
+	sign := e.Symptom.Sign
+	return isOngoing(e) || routine[sign] || sign == raftdiag.LeaderLost || sign == raftdiag.VoteIgnored
+}
