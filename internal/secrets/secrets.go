@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"strings"
 	"sync"
+	"unicode"
 )
 
 // Mask stands in the place of a secret.
@@ -20,17 +21,21 @@ type rule struct{ before, secret, after string }
 // name matches the end of the name of a secret: ETCD_ROOT_PASSWORD, secret_id, Unseal Key 1.
 var name = `(` + anyCase("passwords?", "passwd", "passphrase", "pwd", "secret", "token", "credentials?", "authorization", "cookie", "encrypt") +
 	`|[_.-]` + anyCase("pass") + `|` +
-	anyCase("api", "access", "private", "secret", "unseal", "recovery", "encryption", "gossip", "master", "unlock") + `[_. -]?` + anyCase("key") + `( [0-9]+)?)` +
+	anyCase("api", "access", "private", "secret", "unseal", "recovery", "encryption", "gossip", "master", "unlock",
+		"certificate", "account", "shared", "signing", "license", "auth") + `[_. -]?` + anyCase("key") + `( [0-9]+)?)` +
 	`([_-]?` + anyCase("id", "key", "hash", "value") + `)?`
 
-// anyCase matches the words in lower case, in upper case, and with a capital first letter.
+// anyCase matches the words in any mix of lower and upper case.
 func anyCase(words ...string) string {
-	var forms []string
-	for _, w := range words {
-		upper := strings.ToUpper(w)
-		forms = append(forms, "["+upper[:1]+w[:1]+"]"+w[1:], upper)
+	var b strings.Builder
+	for _, c := range strings.Join(words, "|") {
+		if unicode.IsLower(c) {
+			fmt.Fprintf(&b, "[%c%c]", unicode.ToUpper(c), c)
+		} else {
+			b.WriteRune(c)
+		}
 	}
-	return "(" + strings.Join(forms, "|") + ")"
+	return "(" + b.String() + ")"
 }
 
 const (
@@ -60,6 +65,17 @@ func credentials() []rule {
 		{before: name + `\\*["']` + assign, secret: `[0-9]+`},
 		{before: name + assign + `((Token|ApiKey|Negotiate) +)?|` + flag + name + ` +`, secret: bare},
 		{before: `<[A-Za-z_-]*` + name + `>`, secret: `[^<"]+`},
+		// These words name a secret only as a whole key: "auth: failed" and "bypass=true" have none.
+		{before: `(^|[^A-Za-z0-9])` + anyCase("pass", "auth", "sig", "signature") + `(=\\*["']?|\\*": *\\*")`, secret: bare},
+		{before: anyCase("password", "passphrase") + ` (is|was):? +\\*["']?`, secret: bare},
+		// A token is more often described than quoted: "the token is invalid" has no digit.
+		{before: anyCase("token", "secret", "key") + ` (is|was):? +\\*["']?`, secret: `[A-Za-z_.+/-]*[0-9][A-Za-z0-9_.+/=-]{5,}`},
+		{before: `arn:aws[a-z-]*:[a-z0-9-]+:[a-z0-9-]*:`, secret: bare},
+		{before: `^|[^0-9A-Fa-f:]|[G-Zg-z"]:`, secret: `[0-9A-Fa-f]{2}(:[0-9A-Fa-f]{2}){5,}`}, // a MAC address or a fingerprint
+		// Tokens of Slack, GitLab, GitHub, Google, npm and several APIs, and temporary keys of AWS.
+		{before: `^|[^A-Za-z0-9_.-]`, secret: `(xox[a-z]|xapp|glpat)-[A-Za-z0-9_-]{10,}|(github_pat_|AIza|ya29\.|npm_|sk-|[rs]k_live_)[A-Za-z0-9_-]{24,}|` +
+			`ASIA[A-Z0-9]{16}`},
+		{before: `hooks\.slack\.com/services/`, secret: bare},
 		// Tokens of Vault, Swarm, k3s, NATS, AWS and GitHub, and JSON web tokens.
 		{before: `^|[^A-Za-z0-9_.]`, secret: `hv[sbr]\.[A-Za-z0-9_-]{20,}|s\.[A-Za-z0-9]{24}|SWM(TKN|KEY)-[A-Za-z0-9+/-]+|K10[0-9a-f]{64}::[A-Za-z0-9:._-]+|` +
 			`S[UAON][A-Z2-7]{56}|AKIA[A-Z0-9]{16}|gh[pousr]_[A-Za-z0-9]{30,}|eyJ[A-Za-z0-9_-]+\.[A-Za-z0-9_-]+\.[A-Za-z0-9_-]*`},

@@ -24,6 +24,10 @@ etcdctl --user root:⟦hunter2⟧ --password ⟦hunter2⟧ -encrypt=⟦abc=⟧ g
 Authorization: Token ⟦abc⟧
 connect https://⟦admin:p@ss⟧@10.0.0.1/ or root:⟦hunter2⟧@tcp(db:3306)/
 join with ⟦SWMTKN-1-abc-def⟧ or ⟦hvs.0123456789abcdefghijkl⟧ or ⟦eyJhbGci.eyJzdWIi.c2ln⟧
+kubeadm join --certificate-key ⟦0f3c⟧ AccountKey=⟦a+b==⟧ pass=⟦one⟧ auth=⟦two⟧ PassWord=⟦three⟧ {"auth":"⟦dTpw⟧"} ?sig=⟦a%2Bb⟧
+the password is ⟦hunter⟧, the token is ⟦t0ken-value⟧, but the token is invalid and auth: failed
+hook ⟦xoxb-1234567890-abc⟧ ⟦glpat-0123456789abc⟧ https://hooks.slack.com/services/⟦T1/B2/c3⟧ disk-0123456789abcdef0123456789
+role arn:aws:iam::⟦123456789012:role/etcd⟧ bucket arn:aws:s3::⟦:b1⟧ link ⟦52:54:00:ab:cd:ef⟧ hw:⟦52:54:00:ab:cd:ef⟧ at 10:11:12 from fd00:10:20:30:40:50:60:70
 {"pem":"-----BEGIN EC PRIVATE KEY-----⟦\nMHcCAQEE\n⟧-----END EC PRIVATE KEY-----"}
 ⟦AAAABBBBCCCCDDDDEEEEFFFFGGGGHHHHIIIIJJJJKKKKLLLLMMMMNNNNOOOO+/01⟧
   ⟦AAAABBBBCCCCDDDDEE==⟧
