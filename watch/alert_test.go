@@ -55,14 +55,14 @@ func TestAlerts(t *testing.T) {
 func TestMetrics(t *testing.T) {
 	s := newServer(&net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 8080}, "127.0.0.1")
 	cause := "node-down"
-	down := &Alert{State: raftdiag.Down, Answer: &raftdiag.Answer{Cause: &cause, Certainty: raftdiag.Proven, Scope: raftdiag.ClusterScope, Group: "a\"b\\\n\xff", CauseNodes: []string{"m1", "m2"}}}
+	down := &Alert{State: raftdiag.Down, Answer: &raftdiag.Answer{Cause: &cause, Certainty: raftdiag.Proven, Scope: raftdiag.ClusterScope, Group: "a\"b\\\n\x1b\a\xff", CauseNodes: []string{"m1", "m2"}}}
 	fine := &Alert{State: raftdiag.Fine, Answer: &raftdiag.Answer{}}
 	for _, c := range []struct {
 		update      Update
 		state, want string
 	}{
 		{Update{}, "", "raftdiag_answer_changes_total 0\n"},
-		{Update{Alert: down}, "down", `raftdiag_answer_info{cause="node-down",certainty="proven",scope="cluster",group="a\"b\\\n` + "\uFFFD" + `",nodes="m1,m2"} 1` + "\n"},
+		{Update{Alert: down}, "down", `raftdiag_answer_info{cause="node-down",certainty="proven",scope="cluster",group="a\"b\\\n` + "\uFFFD\uFFFD\uFFFD" + `",nodes="m1,m2"} 1` + "\n"},
 		{Update{Newest: time.Unix(1_800_000_000, 0)}, "down", "raftdiag_last_line_timestamp_seconds 1800000000\n"},
 		{Update{Alert: fine}, "fine", "raftdiag_answer_changes_total 2\n"},
 		{Update{Final: true}, "silent", "# TYPE raftdiag_state gauge\n"},

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"strings"
+	"unicode"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -67,11 +68,20 @@ func (m *metrics) beginMetric(name, kind, help string) {
 
 var labelEscaper = strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`)
 
+// replaceControl replaces the control and format characters for which the text format has no escape.
+// strings.Map does the same to invalid UTF-8.
+func replaceControl(r rune) rune {
+	if r != '\n' && unicode.In(r, unicode.Cc, unicode.Cf, unicode.Zl, unicode.Zp) {
+		return unicode.ReplacementChar
+	}
+	return r
+}
+
 // addSample writes a sample. labels alternates names and values.
 func (m *metrics) addSample(value int64, labels ...string) {
 	var pairs []string
 	for i := 0; i < len(labels); i += 2 {
-		pairs = append(pairs, labels[i]+`="`+labelEscaper.Replace(strings.ToValidUTF8(labels[i+1], "\uFFFD"))+`"`)
+		pairs = append(pairs, labels[i]+`="`+labelEscaper.Replace(strings.Map(replaceControl, labels[i+1]))+`"`)
 	}
 	m.text.WriteString(m.name)
 	if len(pairs) > 0 {
