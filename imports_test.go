@@ -30,7 +30,7 @@ var imports = map[string][]string{
 	"picture":      {".", "internal/errclass", "report", "internal/answer", "internal/screen", "internal/shell"},
 	"export":       {".", "report", "picture"},
 	"diff":         {"."},
-	"digest":       {".", "parser", "report", "internal/logpath", "internal/moment", "internal/phrase"},
+	"digest":       {".", "parser", "diagnose", "report", "internal/logpath", "internal/moment", "internal/phrase", "internal/redact", "internal/secrets"},
 	"diagnose":     {".", "internal/errclass", "systems", "parser", "timeline", "hypotheses", "report", "picture", "internal/answer"},
 	"steps":        {".", "parser", "timeline", "picture", "diagnose"},
 	"watch":        {".", "intake", "parser", "diagnose", "report", "picture", "internal/answer", "internal/screen", "internal/logtext", "internal/phrase"},

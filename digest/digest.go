@@ -3,8 +3,8 @@
 //
 // A kind of line is a message with its numbers, ids, addresses and paths masked (kind.go). For each
 // kind and node the digest keeps the count, the runs between pauses (runs.go), and the values of the
-// masked words (series.go). Memory grows with the kinds, not with the lines. The kinds are ranked
-// (rank.go), and those that fit the budget are printed in the order of time (page.go).
+// masked words (series.go). The kinds are ranked (rank.go), and those that fit the budget are printed
+// in the order of time (page.go). Times are those of the diagnosis (clocks.go).
 package digest
 
 import (
@@ -12,9 +12,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 	"time"
 
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/moment"
+	"github.com/raftdiag/raftdiag/internal/redact"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -33,6 +38,10 @@ type Options struct {
 	Group string
 	// Budget is the most bytes that the page may have.
 	Budget int
+	// Redact replaces names, addresses and secrets, as raftdiag analyze --redact does. The same
+	// RedactKey gives the same pseudonyms; an empty one stands for a random key.
+	Redact    bool
+	RedactKey string
 
 	Stdin    io.Reader               // is read for the input "-"
 	Held     []parser.Held           // logs of which the caller holds the text
@@ -60,12 +69,28 @@ func Page(ctx context.Context, inputs []string, o Options) (string, error) {
 	if err := f.setWindow(o, time.Unix(0, 1)); err != nil { // before the inputs are read
 		return "", err
 	}
-	logs, err := parser.Read(ctx, inputs, parser.Options{Stdin: o.Stdin, Held: o.Held, Formats: o.Formats, Progress: o.Progress})
+	read := diagnose.Options{Stdin: o.Stdin, Held: o.Held, Formats: o.Formats, Progress: o.Progress}
+	if o.Redact {
+		f.redactor = redact.New(o.RedactKey)
+		read.Tap = func(_ string, _ int, next func(*raftdiag.Event)) func(*raftdiag.Event) { return f.redactor.Tap(next) }
+	}
+	logs, err := diagnose.Open(ctx, inputs, read)
 	if err != nil {
 		return "", err
 	}
 	defer logs.Close()
-	if err := f.setWindow(o, logs.End().Time()); err != nil {
+	end := logs.End().Time()
+	// The diagnosis knows the nodes' names and clock offsets. The digest does not depend on its success.
+	if r, _ := logs.Report(read); r != nil {
+		f.offsets = findClockOffsets(r)
+		if slices.ContainsFunc(slices.Collect(maps.Values(f.offsets)), func(d raftdiag.Stamp) bool { return d != 0 }) {
+			end = findEnd(r)
+		}
+		if o.Redact {
+			f.redactor.LearnReport(r)
+		}
+	}
+	if err := f.setWindow(o, end); err != nil {
 		return "", err
 	}
 	logs.Lines(ctx, f.addLine)

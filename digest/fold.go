@@ -5,6 +5,8 @@ import (
 	"regexp"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/redact"
+	"github.com/raftdiag/raftdiag/internal/secrets"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -26,6 +28,8 @@ type node struct {
 	runs  runs
 	known int64 // lines that a rule knows
 	last  example
+
+	relevance parser.Relevance
 }
 
 type nodeKey struct {
@@ -38,6 +42,8 @@ type folder struct {
 	since, until raftdiag.Stamp
 	group        string
 	namesGroup   *regexp.Regexp
+	offsets      map[string]raftdiag.Stamp // by source; see findClockOffsets
+	redactor     *redact.Redactor          // may be nil
 
 	nodes    []*node
 	kinds    []*kind
@@ -47,6 +53,8 @@ type folder struct {
 	variants map[string]int  // by the head of a key
 	hasOwn   map[string]bool // by group: it is one of groups
 	series   int
+
+	unrelatedSeries int // of these, those of unrelated nodes
 
 	isGroupNamed                        bool
 	outsideWindow, outsideGroup, beyond int64 // lines
@@ -68,15 +76,23 @@ var crash = regexp.MustCompile(`^(?i:panic|fatal|error)\b|^thread '.*' panicked|
 const maxContinuedBytes = 500
 
 func (f *folder) addLine(l *parser.Line) {
-	isCrash := l.Level == raftdiag.UnknownLevel && crash.Match(l.Message[:min(len(l.Message), 80)])
-	if isCrash {
-		l.Level = raftdiag.Fatal
+	if l.Level == raftdiag.UnknownLevel && crash.Match(l.Message[:min(len(l.Message), 80)]) {
+		if l.Level = raftdiag.Fatal; l.HasStamp && l.Message[0]|0x20 == 'e' {
+			l.Level = raftdiag.Error // a logger without levels
+		}
+	}
+	if l.Time != raftdiag.NoStamp {
+		l.Time -= f.offsets[l.Pos.Source]
 	}
 	continues := !l.HasStamp && l.Time != raftdiag.NoStamp && !l.IsKnown && l.Level == raftdiag.UnknownLevel && l.Pos.Source == f.pending.Pos.Source && l.Writer == f.pending.Writer
 	if continues {
 		if f.isPending && len(f.shape.text) < maxContinuedBytes {
+			text := bytes.TrimSpace(l.Message[:min(len(l.Message), 200)])
+			if f.redactor != nil { // a line of a private key is recognised only while it stands alone
+				text = []byte(secrets.MaskCredentials(string(text)))
+			}
 			f.shape.addWords([]byte(" / "))
-			f.shape.addWords(bytes.TrimSpace(l.Message[:min(len(l.Message), 200)]))
+			f.shape.addWords(text)
 		}
 		return
 	}
@@ -105,14 +121,14 @@ func (f *folder) flush() {
 	f.isPending = false
 	l := &f.pending
 	n, at := f.findNode(nodeKey{l.Log, l.Writer, l.Time != raftdiag.NoStamp}), int64(l.Time)
-	if !n.isDated {
+	if n.relevance = l.Relevance; !n.isDated {
 		at = l.Pos.Line
 	}
 	if n.runs.add(at); l.IsKnown {
 		n.known++
 	}
 	if at >= n.last.at {
-		n.last = example{n, at, l.Pos, string(f.shape.text)}
+		n.last = example{node: n, at: at, pos: l.Pos, text: string(f.shape.text)}
 	}
 	k := f.findKind()
 	if k == nil {
@@ -122,17 +138,29 @@ func (f *folder) flush() {
 	key := seriesKey{n, f.findGroup(l.Group)}
 	s := k.series[key]
 	if s == nil {
-		if f.series++; f.series > maxSeries && len(k.series) > 0 {
+		if len(k.series) > 0 && (f.series >= maxSeries || f.isUnrelatedFull()) {
 			f.beyond++
 			return
+		}
+		if f.series++; n.relevance == parser.Unrelated {
+			f.unrelatedSeries++
 		}
 		s = &series{seriesKey: key}
 		k.series[key] = s
 	}
-	if k.example.node == nil || at < k.example.at && n.isDated == k.example.node.isDated {
-		k.example = example{n, at, l.Pos, string(f.shape.text)}
+	slots := f.shape.slots[:min(len(k.labels), len(f.shape.slots))]
+	if e := &k.example; e.node == nil || len(slots) == len(k.labels) && e.isWorseThan(n, at) {
+		*e = example{node: n, at: at, pos: l.Pos, text: string(f.shape.text)}
+		for _, slot := range slots {
+			e.slots = append(e.slots, span{slot.at, slot.at + len(slot.value)})
+		}
 	}
-	s.add(at, f.shape.slots[:min(len(k.labels), len(f.shape.slots))])
+	s.add(at, slots)
+}
+
+// isUnrelatedFull reports whether the pending line is of another program, and those have used their share of the series.
+func (f *folder) isUnrelatedFull() bool {
+	return f.pending.Relevance == parser.Unrelated && f.unrelatedSeries >= maxSeries/4
 }
 
 func (f *folder) findNode(key nodeKey) *node {
@@ -158,7 +186,7 @@ func (f *folder) findKind() *kind {
 			return pool
 		}
 	}
-	if f.series >= maxSeries/2 && k.level < raftdiag.Warn || f.series >= maxSeries {
+	if f.series >= maxSeries/2 && k.level < raftdiag.Warn || f.series >= maxSeries || f.isUnrelatedFull() {
 		return nil
 	}
 	if !k.isPooled {

@@ -24,10 +24,25 @@ type example struct {
 	at   int64
 	pos  raftdiag.Position
 	text string
+
+	slots []span // where the values of the kind's slots are in text
+}
+
+type span struct{ from, to int }
+
+// isWorseThan reports whether a line of n is a better example: its log is more relevant, or it is earlier.
+func (e *example) isWorseThan(n *node, at int64) bool {
+	if n.relevance != e.node.relevance {
+		return n.relevance < e.node.relevance
+	}
+	return at < e.at && n.isDated == e.node.isDated
 }
 
 // A slot is a word of a line that may differ within a kind, with the key or word before it.
-type slot struct{ label, value []byte }
+type slot struct {
+	label, value []byte
+	at           int // of value in the text
+}
 
 // A shape is a line taken apart.
 type shape struct {
@@ -96,7 +111,7 @@ func (s *shape) addSlot(label, value []byte) {
 		return
 	}
 	if s.key = append(s.key, slotMark); len(s.slots) < maxSlots {
-		s.slots = append(s.slots, slot{s.keep(label), s.text[len(s.text)-len(value):]})
+		s.slots = append(s.slots, slot{s.keep(label), s.text[len(s.text)-len(value):], len(s.text) - len(value)})
 	}
 }
 

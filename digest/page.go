@@ -10,6 +10,8 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/logpath"
 	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/internal/redact"
+	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -22,15 +24,19 @@ type page struct {
 	layout   string // of a time
 	dir      string // that all logs are in
 	bursts   map[*node]runs
+
+	redactor *redact.Redactor // nil while the rows are chosen; see redact.go
+	learned  map[string]bool
 }
 
 func newPage(f *folder) *page {
-	p := &page{folder: f, dir: f.nodes[0].last.pos.Source}
+	slices.SortStableFunc(f.nodes, compareRelevance)
+	p := &page{folder: f, dir: f.nodes[0].last.pos.Source, learned: map[string]bool{}}
 	for _, n := range f.nodes {
 		if n.isDated {
 			p.from, p.to = min(cmp.Or(p.from, n.runs.first()), n.runs.first()), max(p.to, n.runs.last())
 		}
-		for p.dir != "" && !(strings.HasPrefix(n.last.pos.Source, p.dir) && strings.ContainsAny(p.dir[len(p.dir)-1:], `/\`)) {
+		for n.relevance != parser.Unrelated && p.dir != "" && !(strings.HasPrefix(n.last.pos.Source, p.dir) && strings.ContainsAny(p.dir[len(p.dir)-1:], `/\`)) {
 			p.dir = p.dir[:len(p.dir)-1]
 		}
 	}
@@ -49,22 +55,25 @@ func newPage(f *folder) *page {
 	return p
 }
 
+// compareRelevance puts the logs of other programs last.
+func compareRelevance(a, b *node) int { return cmp.Compare(a.relevance, b.relevance) }
+
 // nameNodes calls each node by its prefix or its file, and by both where that is not enough.
 func (p *page) nameNodes() {
 	uses := map[string]int{}
 	for _, n := range p.nodes {
-		file := strings.TrimSuffix(strings.TrimPrefix(n.log, p.dir), ".log")
-		if n.name = cmp.Or(n.writer, file); n.name == "-" {
+		file := strings.TrimSuffix(p.redactPath(strings.TrimPrefix(n.log, p.dir)), ".log")
+		if n.name = cmp.Or(p.redactText(n.writer), file); n.writer == "" && n.log == "-" {
 			n.name = "stdin"
 		}
 		if namespace, _ := logpath.Container("", n.writer); namespace != "" {
-			n.name = strings.Split(n.writer, "/")[1] // the pod
+			n.name = p.redactText(strings.Split(n.writer, "/")[1]) // the pod
 		}
 		uses[n.name]++
 	}
 	for _, n := range p.nodes {
 		if uses[n.name] > 1 && n.writer != "" {
-			n.name = n.writer + ":" + strings.TrimPrefix(n.log, p.dir)
+			n.name = p.redactText(n.writer) + ":" + p.redactPath(strings.TrimPrefix(n.log, p.dir))
 		}
 		n.name = shorten(n.name, 2*maxValueShown)
 	}
@@ -83,30 +92,50 @@ func (p *page) scaleOf(n *node) scale {
 
 // write returns the page, of at most budget bytes. The nodes get up to a third of them.
 func (p *page) write(budget int, unread []error) string {
-	var b strings.Builder
-	p.writeTitle(&b)
-	nodes := slices.Clone(p.nodes)
-	slices.SortStableFunc(nodes, func(a, b *node) int { return cmp.Compare(min(b.known, 1), min(a.known, 1)) })
-	for i, n := range nodes {
-		text := p.describeNode(n)
-		if i > 0 && b.Len()+len(text) > max(budget/3, MinBudget/2) {
-			fmt.Fprintf(&b, "and %s\n", phrase.CountOf(len(nodes)-i, "more node"))
-			break
-		}
-		b.WriteString(text)
-	}
-	b.WriteString("\nKINDS OF LINES, each with its first line, the values that differ (a|b, " +
-		"or first..last), and each node's counts and times\n")
 	rows := make([]row, len(p.kinds))
 	for i, k := range p.kinds {
 		rows[i] = p.makeRow(k)
 	}
-	chosen := chooseRows(rows, budget-b.Len()-len(p.describeRest(0, unread))-len(phrase.Count(len(rows))))
+	if p.folder.redactor != nil {
+		p.redactor, rows = p.folder.redactor, chooseRows(rows, budget)
+		p.learnNames(rows)
+		p.nameNodes()
+		for i := range rows {
+			rows[i] = p.makeRow(rows[i].kind)
+		}
+	}
+	var b strings.Builder
+	p.writeTitle(&b)
+	p.writeNodes(&b, max(budget/3, MinBudget/2))
+	b.WriteString("\nKINDS OF LINES, each with its first line, the values that differ (a|b, " +
+		"or first..last), and each node's counts and times\n")
+	chosen := chooseRows(rows, budget-b.Len()-len(p.describeRest(0, unread))-len(phrase.Count(len(p.kinds))))
 	for _, r := range chosen {
 		b.WriteString(r.text)
 	}
 	b.WriteString(p.describeRest(len(chosen), unread))
 	return b.String()
+}
+
+// writeNodes describes the nodes until b has room bytes. The logs of other programs are only counted.
+func (p *page) writeNodes(b *strings.Builder, room int) {
+	nodes := slices.DeleteFunc(slices.Clone(p.nodes), func(n *node) bool { return n.relevance != parser.Primary })
+	slices.SortStableFunc(nodes, func(a, b *node) int { return cmp.Compare(min(b.known, 1), min(a.known, 1)) })
+	for i, n := range nodes {
+		text := p.describeNode(n)
+		if i > 0 && b.Len()+len(text) > room {
+			fmt.Fprintf(b, "and %s\n", phrase.CountOf(len(nodes)-i, "more node"))
+			break
+		}
+		b.WriteString(text)
+	}
+	others := map[string]bool{}
+	for _, n := range p.nodes[len(nodes):] {
+		others[n.log] = true
+	}
+	if len(others) > 0 {
+		fmt.Fprintf(b, "Also read: %s of other programs, whose lines have a lower priority.\n", phrase.CountOf(len(others), "log"))
+	}
 }
 
 func (p *page) writeTitle(b *strings.Builder) {
@@ -121,7 +150,7 @@ func (p *page) writeTitle(b *strings.Builder) {
 	}
 	b.WriteString(". It makes no diagnosis.\n")
 	if len(p.hasOwn) > 1 {
-		fmt.Fprintf(b, "%s groups, first %s\n", phrase.Count(len(p.hasOwn)), shorten(strings.Join(p.groups, ", "), 160))
+		fmt.Fprintf(b, "%s groups, first %s\n", phrase.Count(len(p.hasOwn)), shorten(p.redactText(strings.Join(p.groups, ", ")), 160))
 	}
 	b.WriteString("\nNODES\n")
 }
@@ -130,7 +159,7 @@ func (p *page) writeTitle(b *strings.Builder) {
 func (p *page) describeNode(n *node) string {
 	text := fmt.Sprintf("%s: %s, %s", n.name, phrase.CountOf(int(n.runs.count()), "line"), p.formatRange(n, n.runs.first(), n.runs.last()))
 	if !n.isDated {
-		return fmt.Sprintf("%s, no timestamps\n  last: %s\n", text, shorten(n.last.text, 200))
+		return fmt.Sprintf("%s, no timestamps\n  last: %s\n", text, shorten(p.redactText(n.last.text), 200))
 	}
 	sc := p.scaleOf(n)
 	if early := p.to - n.runs.last(); early > sc.shortest {
@@ -142,7 +171,7 @@ func (p *page) describeNode(n *node) string {
 	}
 	slices.SortStableFunc(silences, func(a, b run) int { return cmp.Compare(a.to-a.from, b.to-b.from) })
 	text += p.listLastThree(n, "silent", silences) + p.listLastThree(n, "many new kinds of lines start at", p.bursts[n])
-	return fmt.Sprintf("%s\n  last: %s\n", text, shorten(n.last.text, 200))
+	return fmt.Sprintf("%s\n  last: %s\n", text, shorten(p.redactText(n.last.text), 200))
 }
 
 // listLastThree writes the last three of some ranges, in the order of time, on a line of their own.
@@ -175,14 +204,14 @@ func (p *page) describeRest(shown int, unread []error) string {
 		}
 	}
 	if len(unread) > 0 {
-		text += fmt.Sprintf("\nNot read in full: %s; %s", phrase.CountOf(len(unread), "input"), shorten(unread[0].Error(), 200))
+		text += fmt.Sprintf("\nNot read in full: %s; %s", phrase.CountOf(len(unread), "input"), shorten(p.redactText(unread[0].Error()), 200))
 	}
 	return text + "\n"
 }
 
 // formatPlace writes the time of a line, and its file or node with the line's number.
 func (p *page) formatPlace(e *example) string {
-	where := strings.TrimPrefix(e.pos.Source, p.dir)
+	where := p.redactPath(strings.TrimPrefix(e.pos.Source, p.dir))
 	if e.node.writer != "" {
 		where = e.node.name + " " + filepath.Base(where)
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser"
 )
 
 // burstKinds is how many kinds of lines must begin together for a burst, as at a start or a stop.
@@ -72,6 +73,8 @@ func (p *page) score(k *kind, hasNotes bool) float64 {
 		{hasNotes, 3},
 		{len(nodes) < len(p.nodes), 1},
 		{isRoutine, -4},
+		{k.example.node.relevance == parser.Secondary, -3},
+		{k.example.node.relevance == parser.Unrelated, -12},
 	} {
 		if term.holds {
 			score += term.weight

@@ -29,7 +29,7 @@ const (
 // makeRow writes the earliest line of a kind, the values that differ, and who logged it when.
 func (p *page) makeRow(k *kind) row {
 	all := slices.SortedFunc(maps.Values(k.series), func(a, b *series) int {
-		return cmp.Or(cmp.Compare(a.node.name, b.node.name), cmp.Compare(a.group, b.group))
+		return cmp.Or(compareRelevance(a.node, b.node), cmp.Compare(a.node.name, b.node.name), cmp.Compare(a.group, b.group))
 	})
 	var b strings.Builder
 	level := ""
@@ -37,20 +37,20 @@ func (p *page) makeRow(k *kind) row {
 		level = strings.ToUpper(k.level.String()) + " "
 	}
 	e := &k.example
-	fmt.Fprintf(&b, "%s %s%s\n", p.formatPlace(e), level, shorten(e.text, maxExampleBytes))
+	fmt.Fprintf(&b, "%s %s%s\n", p.formatPlace(e), level, shorten(p.redactText(e.text), maxExampleBytes))
 	if len(all) == 1 && all[0].runs.count() == 1 && !k.isPooled {
 		return row{k, b.String(), p.score(k, false)}
 	}
 	if k.isPooled {
 		b.WriteString("  and other lines with the same prefix\n")
-	} else if values := describeValues(k, all); values != "" {
+	} else if values := p.describeValues(k, all); values != "" {
 		fmt.Fprintf(&b, "  values: %s\n", values)
 	}
 	var plain, noted []string
 	for _, s := range all {
 		name := s.node.name
 		if s.group != "" && len(p.hasOwn) > 1 {
-			name += " (" + shorten(s.group, maxValueShown) + ")"
+			name += " (" + shorten(p.redactText(s.group), maxValueShown) + ")"
 		}
 		text := name + " " + p.formatRuns(s.node, s.runs)
 		if notes := p.findNotes(k, s); len(notes) > 0 {
@@ -71,11 +71,11 @@ func (p *page) makeRow(k *kind) row {
 var longID = regexp.MustCompile(`^([0-9a-f]{6})[0-9a-f-]{4,}[a-f][0-9a-f-]*$`)
 
 // describeValues lists the slots that differ: a few values as a|b, many as first..last.
-func describeValues(k *kind, all []*series) string {
+func (p *page) describeValues(k *kind, all []*series) string {
 	var out, seen []string
 	earliest := slices.MinFunc(all, func(a, b *series) int { return cmp.Compare(a.runs.first(), b.runs.first()) })
 	latest := slices.MaxFunc(all, func(a, b *series) int { return cmp.Compare(a.runs.last(), b.runs.last()) })
-	for i, label := range k.labels {
+	for i := range k.labels {
 		var values []string
 		isMany := false
 		for _, s := range all {
@@ -92,12 +92,12 @@ func describeValues(k *kind, all []*series) string {
 		} else if len(values) == 1 {
 			continue
 		}
-		for k, v := range values {
-			values[k] = shorten(longID.ReplaceAllString(v, "$1…"), maxValueShown)
+		for n, v := range values {
+			values[n] = shorten(longID.ReplaceAllString(p.redactValue(k, i, v), "$1…"), maxValueShown)
 		}
 		text := strings.Join(values, separator)
 		if !slices.Contains(seen, text) && len(out) < maxSlotsShown {
-			seen, out = append(seen, text), append(out, labelValue(label, text))
+			seen, out = append(seen, text), append(out, labelValue(p.redactLabel(k, i), text))
 		}
 	}
 	return strings.Join(out, ", ")
@@ -121,10 +121,13 @@ func (p *page) findNotes(k *kind, s *series) (notes []string) {
 	}
 	isSplit := false
 	for i := range s.slots {
-		v, label := &s.slots[i], k.labels[i]
+		v := &s.slots[i]
+		describe := func(value any) string {
+			return labelValue(p.redactLabel(k, i), shorten(p.redactValue(k, i, fmt.Sprint(value)), maxValueShown))
+		}
 		if one := findInterrupted(v.few, s.runs, sc); one != nil && !isSplit {
 			isSplit = true
-			notes = append(notes, fmt.Sprintf("with %s ONLY %s", labelValue(label, shorten(one.value, maxValueShown)), p.formatRuns(n, one.runs)))
+			notes = append(notes, fmt.Sprintf("with %s ONLY %s", describe(one.value), p.formatRuns(n, one.runs)))
 		}
 		c := &v.counter
 		if !c.countsUp() || len(notes) >= maxSlotsShown {
@@ -137,11 +140,11 @@ func (p *page) findNotes(k *kind, s *series) (notes []string) {
 		// A counter that always rises slowly does not stand.
 		if length := st.to - st.from; st.count >= steadyCount && length > max(sc.shortest,
 			pauseFactor/2*((s.runs.last()-s.runs.first()-length)/int64(c.rises))) {
-			notes = append(notes, fmt.Sprintf("%s STANDS %s", labelValue(label, fmt.Sprint(st.value)), p.formatRange(n, st.from, st.to)))
+			notes = append(notes, fmt.Sprintf("%s STANDS %s", describe(st.value), p.formatRange(n, st.from, st.to)))
 		}
 		if c.falls > 0 {
-			notes = append(notes, fmt.Sprintf("%s FALLS to %d at %s",
-				labelValue(label, fmt.Sprint(c.fall.from)), c.fall.to, p.formatTime(n, c.fall.at)))
+			notes = append(notes, fmt.Sprintf("%s FALLS to %s at %s",
+				describe(c.fall.from), p.redactValue(k, i, fmt.Sprint(c.fall.to)), p.formatTime(n, c.fall.at)))
 		}
 	}
 	return notes

@@ -29,6 +29,15 @@ type slotValues struct {
 	counter counter
 }
 
+// shown returns the values that the page may show.
+func (v *slotValues) shown() []string {
+	values := []string{v.first, string(v.last)}
+	for _, x := range v.few {
+		values = append(values, x.value)
+	}
+	return values
+}
+
 type valueRuns struct {
 	value string
 	runs  runs

@@ -77,6 +77,7 @@ type source struct {
 	coverage               *Coverage // of its first lines, where few were understood
 
 	damage        Damage
+	isSkipped     bool // it is the log of another program; see passOver
 	hasBystanders bool // other programs write in it too; see markBystanders
 
 	restored *restored // of a source that was read elsewhere, see Join

@@ -169,7 +169,7 @@ func (r *Result) passOver(all []*source, cancelled bool) []*source {
 	var kept []*source
 	logs, passed, lines := map[*archive]int64{}, map[*archive]int64{}, map[*archive]int64{} // nil: of no archive
 	for _, s := range all {
-		if r.isPassedOver(s, known) {
+		if s.isSkipped = r.isPassedOver(s, known); s.isSkipped {
 			passed[s.archive]++
 			lines[s.archive] += s.places()
 			if s.archive == nil {

@@ -31,6 +31,28 @@ type Line struct {
 	Message []byte
 	Fields  []LineField
 	IsKnown bool // a rule reads a fact about Raft from it
+
+	Relevance Relevance // of its log
+}
+
+// Relevance ranks the logs of a bundle that has a Raft server's log. All other logs are Primary.
+type Relevance uint8
+
+// The relevances, highest first.
+const (
+	Primary   Relevance = iota
+	Secondary           // not known to be a Raft server's, but the diagnosis reads it, such as the kernel's
+	Unrelated           // the diagnosis skips it
+)
+
+func (r *Result) relevanceOf(s *source) Relevance {
+	switch res := r.streams[s]; {
+	case !r.hasServer || !r.isInBundle(s) || res.hasServer() || res != nil && res.freeform.isRaftLog():
+		return Primary
+	case s.isSkipped:
+		return Unrelated
+	}
+	return Secondary
 }
 
 // A LineField is a key and its value beside a message.
@@ -57,6 +79,7 @@ func (r *Result) Lines(ctx context.Context, each func(*Line)) {
 			}
 		}
 		l := lineReader{p: r.formats.reader(), line: Line{Log: st.name}, each: each, bystanders: map[string]bool{}, hasServer: r.hasServer}
+		l.line.Relevance = r.relevanceOf(st.sources[0])
 		if res := r.streams[st.sources[0]]; res != nil {
 			l.calendar = res.calendar
 			l.calendar.Rewind()

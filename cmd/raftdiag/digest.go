@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 
 	"github.com/spf13/cobra"
 
@@ -26,7 +27,7 @@ and its times on every node. It marks periodic lines that stop and counters that
 stall. It makes no diagnosis and works on any log. If the page would exceed
 --budget, errors and changes take priority.`,
 		Example: `  raftdiag digest logs/
-  raftdiag digest --since 15m --budget 8000 must-gather.tar.gz
+  raftdiag digest --redact --since 15m --budget 8000 must-gather.tar.gz
   raftdiag digest --group orders-7 node*.log`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			inputs, err := inputsOr(cmd, args)
@@ -40,7 +41,7 @@ stall. It makes no diagnosis and works on any log. If the page would exceed
 				return err
 			}
 			m := newMeter(cmd.ErrOrStderr(), quiet)
-			o.Stdin, o.Progress = cmd.InOrStdin(), m.progress()
+			o.Stdin, o.Progress, o.RedactKey = cmd.InOrStdin(), m.progress(), os.Getenv(redactKeyVariable)
 			page, err := digest.Page(cmd.Context(), inputs, o)
 			m.clear()
 			switch {
@@ -61,6 +62,8 @@ stall. It makes no diagnosis and works on any log. If the page would exceed
 	flags := cmd.Flags()
 	flags.IntVar(&o.Budget, "budget", digest.DefaultBudget, "maximum size of the page in `BYTES`")
 	flags.StringVar(&o.Group, "group", "", "only lines of this `GROUP`, and recognised lines without a group")
+	flags.BoolVar(&o.Redact, "redact", false,
+		"replace addresses, names, IDs, keys and values with pseudonyms; set $"+redactKeyVariable+" to keep them stable across runs")
 	flags.StringVar(&o.Since, "since", "", "only lines from `TIME` on (12:00:00, RFC 3339, or 5m before the end of the logs)")
 	flags.StringVar(&o.Until, "until", "", "only lines up to `TIME`")
 	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress")

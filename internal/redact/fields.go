@@ -160,27 +160,27 @@ func (r *Redactor) LearnReport(rep *raftdiag.Report) {
 		}
 		r.hasCockroach = r.hasCockroach || in.System == raftdiag.CockroachDB
 		if in.Node != nil {
-			r.node(*in.Node)
+			r.LearnNode(*in.Node)
 		}
 	}
 	for _, g := range rep.Groups {
 		if g.Answer != nil {
 			for _, n := range slices.Concat(g.Answer.Nodes, g.Answer.CauseNodes) {
-				r.node(n)
+				r.LearnNode(n)
 			}
 		}
 		r.groups[g.Group], r.stale = true, true
 		for _, n := range g.Nodes {
-			r.node(n.Node)
+			r.LearnNode(n.Node)
 			for _, w := range n.Also {
-				r.node(w)
+				r.LearnNode(w)
 			}
 		}
 		for _, m := range g.Members {
-			r.node(m.Name)
+			r.LearnNode(m.Name)
 		}
 		for _, v := range g.Voters {
-			r.node(v)
+			r.LearnNode(v)
 		}
 	}
 	visit(reflect.ValueOf(rep), text, func(s string, is rule) string {

@@ -73,7 +73,7 @@ func (r *Redactor) Learn(s string) {
 	f := &r.finds
 	for _, find := range []*regexp.Regexp{f.context, f.flag, f.member} {
 		for _, m := range find.FindAllStringSubmatch(s, -1) {
-			r.node(m[1])
+			r.LearnNode(m[1])
 		}
 	}
 	for _, find := range []*regexp.Regexp{f.home, f.mail} {
@@ -84,24 +84,25 @@ func (r *Redactor) Learn(s string) {
 		}
 	}
 	if m := f.syslog.FindStringSubmatch(s); m != nil {
-		r.node(m[1])
+		r.LearnNode(m[1])
 	}
 	for _, host := range secrets.FindHosts(s) {
-		r.node(host)
+		r.LearnNode(host)
 	}
 	for _, m := range f.url.FindAllStringSubmatch(s, -1) {
 		if !isPublished(m[3]) {
-			r.node(m[3])
+			r.LearnNode(m[3])
 		}
 	}
 	for _, m := range f.host.FindAllStringIndex(s, -1) {
 		if isHost(s, m[0], m[1]) {
-			r.node(s[m[0]:m[1]])
+			r.LearnNode(s[m[0]:m[1]])
 		}
 	}
 }
 
-func (r *Redactor) node(w string) {
+// LearnNode learns the name of a node or host.
+func (r *Redactor) LearnNode(w string) {
 	if !r.nodes[w] {
 		r.nodes[w], r.stale = true, true
 	}
