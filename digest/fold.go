@@ -32,6 +32,9 @@ type node struct {
 	relevance parser.Relevance
 }
 
+// raftShare grades how much of the node's log is about Raft: 0 for nothing, 1 for a few lines, 2 for a twentieth or more.
+func (n *node) raftShare() int64 { return min(n.known, 1) + min(20*n.known/n.runs.count(), 1) }
+
 type nodeKey struct {
 	log, writer string
 	isDated     bool

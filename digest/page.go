@@ -120,7 +120,7 @@ func (p *page) write(budget int, unread []error) string {
 // writeNodes describes the nodes until b has room bytes. The logs of other programs are only counted.
 func (p *page) writeNodes(b *strings.Builder, room int) {
 	nodes := slices.DeleteFunc(slices.Clone(p.nodes), func(n *node) bool { return n.relevance != parser.Primary })
-	slices.SortStableFunc(nodes, func(a, b *node) int { return cmp.Compare(min(b.known, 1), min(a.known, 1)) })
+	slices.SortStableFunc(nodes, func(a, b *node) int { return cmp.Compare(b.raftShare(), a.raftShare()) })
 	for i, n := range nodes {
 		text := p.describeNode(n)
 		if i > 0 && b.Len()+len(text) > room {
