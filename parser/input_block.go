@@ -37,6 +37,8 @@ type block struct {
 	offset    int64 // of its first byte in the source, unpacked
 	capped    int64 // lines longer than maxLine
 	dayOrder  stamp.DayOrder
+	damage    Damage
+	cutWidth  int
 	export    bool  // of a source in journalctl's export form
 	yearless  int64 // stamps without a year
 	firstLine int64 // the first line that is not empty, from 1; 0 if there is none
@@ -171,9 +173,10 @@ func (f *blockReader) fill(b *block, src *source) {
 	}
 	b.data, b.export = data, src.export
 	if b.offset == 0 {
-		src.dayOrder, src.damage = stamp.FindDayOrder(data), findDamage(data)
+		src.dayOrder = stamp.FindDayOrder(data)
+		src.damage, src.cutWidth = findDamage(data)
 	}
-	b.dayOrder = src.dayOrder
+	b.dayOrder, b.damage, b.cutWidth = src.dayOrder, src.damage, src.cutWidth
 	if err != nil {
 		if src.sniffed == 0 { // nothing but zeros
 			src.binary, src.sniffed = f.taken, f.taken
@@ -316,6 +319,9 @@ func (b *block) parse(p *reader) {
 		}
 		if status.Opens(line) && b.readStatusOutput(p, len(b.data)-len(rest), &rest) {
 			continue
+		}
+		if b.damage != NoDamage || ascii.HasSuffix(line, "…") {
+			line = dropFragments(line, b.damage, b.cutWidth)
 		}
 		if len(line) >= maxLine {
 			line, p.IsCut = line[:maxLine], true

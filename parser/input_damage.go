@@ -3,6 +3,8 @@ package parser
 import (
 	"bytes"
 	"regexp"
+	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
@@ -29,15 +31,16 @@ func (r *Result) Damage(source string) Damage {
 	return NoDamage
 }
 
-// restOfHead matches a line that begins with the end of a stamp or of a level.
-var restOfHead = regexp.MustCompile(`^(?:\d{1,6}Z? \[[A-Z]{3,5}|[A-Z]{0,5})\] `)
+// restOfHead matches a line that begins with the end of a timestamp or of a bracketed field.
+var restOfHead = regexp.MustCompile(`^(?:\d{1,6}Z? \[[A-Z]{3,5}\] |[\w-]{0,12}\] |(?:\d{0,3}-)?\d?\d?-?\d\dT\d\d:|(?:T\d\d|):\d\d[:.]|\.\d{3,9}Z? )`)
 
 // findDamage looks at the first lines of a source. Damage is that of three lines and a tenth of
-// all: who shortens a line by hand keeps what matters.
-func findDamage(data []byte) Damage {
+// all: who shortens a line by hand keeps what matters. cutWidth is the number of columns at which
+// the lines were truncated, or 0 if there is no fixed one.
+func findDamage(data []byte) (d Damage, cutWidth int) {
 	const least, maxLines, maxWidth = 3, 400, 1000
 	var lines, openEnds, openStarts, width int
-	var widest [][]byte
+	var widest, undated [][]byte
 	for line := range bytes.Lines(data) {
 		if line = bytes.TrimRight(line, "\r\n"); len(line) == 0 {
 			continue
@@ -50,35 +53,96 @@ func findDamage(data []byte) Damage {
 		} else if n == width {
 			widest = append(widest, line)
 		}
-		if restOfHead.Match(line[:min(len(line), 16)]) {
+		if line[0] != '{' && line[0] != '[' && restOfHead.Match(line[:min(len(line), 20)]) {
 			openStarts++
 		}
-		if len(line) > maxWidth || !bytes.Contains(line, []byte(`":"`)) {
+		if len(line) > maxWidth {
+			continue
+		}
+		if !bytes.Contains(line, []byte(`":"`)) {
+			if findTimeOfDay(line) < 0 {
+				undated = append(undated, line)
+			}
 			continue
 		}
 		switch object := bytes.IndexByte(line, '{'); {
 		case object < 0 && ascii.HasSuffix(line, `"}`) && bytes.Contains(line, []byte(`","`)):
 			openStarts++
-		case object >= 0 && ascii.HasPrefix(line[object:], `{"`) && bytes.Contains(line, []byte(`","`)) && !ascii.HasSuffix(bytes.TrimRight(line, " ,"), "}") && scan.ObjectLength(line[object:]) == 0:
+		case object >= 0 && ascii.HasPrefix(line[object:], `{"`) && bytes.Contains(line, []byte(`","`)) &&
+			!ascii.HasSuffix(bytes.TrimRight(line, " ,"), "}") && scan.ObjectLength(line[object:]) == 0:
 			openEnds++
 		}
 	}
 	isMany := func(n int) bool { return n >= least && n*10 >= lines }
-	switch {
-	case isMany(openEnds), width <= maxWidth && isMany(len(widest)) && countWordings(widest) >= least:
-		return CutEnds
-	case isMany(openStarts):
-		return CutStarts
+	hasCutStarts := isMany(openStarts) || len(undated)*10 >= lines*9 && startWithinWords(undated)
+	if width <= maxWidth && isMany(len(widest)) && countWordings(widest, hasCutStarts) >= least {
+		cutWidth = width
 	}
-	return NoDamage
+	switch {
+	case isMany(openEnds), cutWidth > 0 && !hasCutStarts:
+		return CutEnds, cutWidth
+	case hasCutStarts:
+		return CutStarts, cutWidth
+	}
+	return NoDamage, 0
 }
 
-// countWordings counts the different texts of stamped lines, without their numbers. Rows that end
+// startWithinWords reports whether a quarter of the lines start with the end of a word, in at least
+// three ways. Such a fragment is nowhere a word of its own, and some word in the lines ends with it.
+func startWithinWords(lines [][]byte) bool {
+	isSeparator := func(r rune) bool { return !unicode.IsLetter(r) }
+	starts, words := map[string]int{}, map[string]bool{}
+	for _, line := range lines {
+		end := bytes.IndexFunc(line, isSeparator)
+		if end > 0 {
+			starts[string(line[:end])]++
+		}
+		for word := range bytes.FieldsFuncSeq(line[max(end, 0):], isSeparator) {
+			words[string(word)] = true
+		}
+	}
+	fragments, count := 0, 0
+	for start, n := range starts {
+		if words[start] {
+			continue
+		}
+		for word := range words {
+			if strings.HasSuffix(word, start) {
+				fragments, count = fragments+1, count+n
+				break
+			}
+		}
+	}
+	return fragments >= 3 && count*4 >= len(lines)
+}
+
+// dropFragments removes the partial words at the truncated ends of a line. The rest of a name or
+// an address would be taken for another node. JSON is left to repair, which does the same.
+func dropFragments(line []byte, d Damage, cutWidth int) []byte {
+	if bytes.Contains(line, []byte(`":"`)) {
+		return line
+	}
+	text := bytes.TrimSuffix(line, []byte("\r"))
+	first, last := bytes.IndexByte(text, ' '), bytes.LastIndexByte(text, ' ')
+	if last < 0 {
+		return line
+	}
+	isName := bytes.ContainsAny(text[last:], ascii.Digits)
+	if cutWidth > 0 && utf8.RuneCount(text) == cutWidth || isName && ascii.HasSuffix(text, "…") {
+		line = text[:last]
+	}
+	if d == CutStarts && first < len(line) && findTimeOfDay(line) < 0 {
+		line = line[first+1:]
+	}
+	return line
+}
+
+// countWordings counts the different texts of lines with a timestamp, ignoring numbers. Rows that end
 // in a border or are filled with blanks do not count.
-func countWordings(lines [][]byte) int {
+func countWordings(lines [][]byte, mayBeUndated bool) int {
 	seen := map[string]bool{}
 	for _, line := range lines {
-		if findTimeOfDay(line) < 0 || bytes.IndexByte([]byte(" |\x82}"), line[len(line)-1]) >= 0 {
+		if !mayBeUndated && findTimeOfDay(line) < 0 || bytes.IndexByte([]byte(" |\x82}"), line[len(line)-1]) >= 0 {
 			continue
 		}
 		var text []byte

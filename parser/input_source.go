@@ -77,6 +77,7 @@ type source struct {
 	coverage               *Coverage // of its first lines, where few were understood
 
 	damage        Damage
+	cutWidth      int  // see findDamage
 	isSkipped     bool // it is the log of another program; see passOver
 	hasBystanders bool // other programs write in it too; see markBystanders
 
