@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/logpath"
 	"github.com/raftdiag/raftdiag/internal/shell"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -365,7 +366,7 @@ func (r *Result) noteDisjointTimes(all []*source) {
 	at := map[*resolver]int{}
 	for _, s := range all {
 		res := r.streams[s]
-		if res == nil || s.stamped == 0 || r.IsLeftOut(s.name) {
+		if res == nil || s.stamped == 0 || r.IsLeftOut(s.name) || logpath.IsOfHost(s.name) { // a host seldom logs about Raft
 			continue
 		}
 		i, ok := at[res]

@@ -359,6 +359,8 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 		key = "no-leader/seen"
 	case key == "no-broadcast" && slices.ContainsFunc(e.Followers, func(f raftdiag.Place) bool { return !f.Leader && !slices.Contains(v.nodes, f.Node) }):
 		key = "no-broadcast/some"
+	case key == "no-quorum" && !FollowsEntry(e) && cause == "progress-broken":
+		key = "no-quorum/progress"
 	case key == "no-quorum" && !FollowsEntry(e):
 		key = "no-quorum/leaderless"
 	case key == "no-delivery" && e.Leader != nil && len(e.Followers) > 0 && (deref(e.Gate) == "received" || deref(e.Gate) == "heard"):

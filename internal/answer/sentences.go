@@ -21,6 +21,7 @@ var sentences = map[string]string{
 	"no-quorum":             "H4 no quorum: {leader} [has|had] no majority for its new entries[| in time].",
 	"no-quorum/dead":        "H4 no quorum: {count} of {voters} voters [{is|are}|{was|were}] down.",
 	"no-quorum/unreachable": "H4 no quorum: {count} of {voters} voters {does|do} not respond.",
+	"no-quorum/progress":    "H4 no quorum: the leader [tracks|tracked] replication incorrectly.",
 	"no-quorum/leaderless":  "H4 no quorum: no majority of the voters [is|was] connected.",
 	"no-commit-advance":     "H5 no commit advance: the commit index of {leader} [is|was] stuck.",
 	"apply-stalled":         "Apply stalled: entries [commit|committed], but {who} [{does|do}|did] not apply them or reply in time.",

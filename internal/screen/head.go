@@ -92,7 +92,7 @@ func (b *builder) describeExtent() string {
 	if b.From.IsZero() || b.To.Sub(b.From) < shortest {
 		return ""
 	}
-	logs := phrase.Plural(b.Logs, "The log covers", phrase.Count(b.Logs)+" logs cover")
+	logs := phrase.Plural(b.Logs, "The analysed lines cover", "The analysed lines of "+phrase.Count(b.Logs)+" logs cover")
 	return fmt.Sprintf("%s %s up to %s.", logs, phrase.Duration(b.To.Sub(b.From)), b.Moment(b.To))
 }
 

@@ -118,7 +118,7 @@ func MarkOf(g *raftdiag.Group, e *raftdiag.Episode, f *raftdiag.Finding) Mark {
 // weighByLedgers decides a stage where no entry is followed. Its counts are those of the whole logs.
 func weighByLedgers(g *raftdiag.Group, e *raftdiag.Episode, st stage, point string) (Mark, string) {
 	switch {
-	case st.point == point && point == "no-quorum":
+	case st.point == point && point == "no-quorum" && !hasViolationAsCause(g, e):
 		if absent := g.Members.AbsentVoters(); len(absent) > 0 {
 			return Failed, fmt.Sprintf("%d of %d voters unavailable", len(absent), g.Members.CountVoters())
 		}
@@ -221,4 +221,9 @@ func (b *builder) describeOtherStage(e *raftdiag.Episode, st stage) string {
 		}
 	}
 	return "committed entries are not applied in time"
+}
+
+// hasViolationAsCause reports whether an impossible state is the first cause of an episode, which may be nil.
+func hasViolationAsCause(g *raftdiag.Group, e *raftdiag.Episode) bool {
+	return e != nil && len(e.Causes) > 0 && slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Name == e.Causes[0].Name })
 }

@@ -13,7 +13,7 @@ log-corrupt:
   cause: log-corrupt
   says: "{Node} cannot read its Raft log or database, and a restart will not help."
   step: &copy-first
-    says: Back up the data directory of {node} before you change anything. Each further start can damage it more.
+    says: Back up the data directory of {node} before you change anything. Each start may modify it.
 log-lost:
   like: log-corrupt
   rank: 92
@@ -622,7 +622,8 @@ no-address:
   takes: []
   cause: no-address
   says: "{Node} has no address for {peer}."
-  step: *list-members
+  step:
+    says: Check whether {peer} still exists, and which address the member list has for it.
 gossip-lost:
   like: peer-unreachable
   rank: 20

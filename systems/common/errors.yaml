@@ -186,7 +186,7 @@ classes:
     certainty: proven
     cause: log-corrupt
     says: Its stored data is corrupt or inconsistent.
-    step: {says: "Back up the data directory of {node} before you change anything. Each further start can damage it more."}
+    step: {says: "Back up the data directory of {node} before you change anything. Each start may modify it."}
   - name: permission_denied
     label: permission denied
     words: [permission denied, access denied exception, access is denied, unauthorized, eacces]

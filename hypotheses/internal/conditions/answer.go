@@ -215,6 +215,9 @@ func (v *view) explainExclusion(a *raftdiag.Answer, c *condition) {
 
 // findSince returns when a condition began, within the last run of its process that it concerns.
 func (v *view) findSince(c *condition) raftdiag.Stamp {
+	if c.Effect == stopped && c.first.Text == c.last.Text && c.first.Text != "" {
+		return c.first.At // a crash loop
+	}
 	if c.Effect == stopped {
 		return c.last.At
 	}
@@ -308,7 +311,9 @@ func (v *view) answerCalm(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 		first, last = f.First, f.To
 	}
 	v.addProof(a, first)
-	v.setSince(a, first.At)
+	if v.setSince(a, first.At); past != nil && past.Effect == leaderless && past.first.At < first.At && first.At <= past.last.End {
+		v.setSince(a, past.first.At)
+	}
 	proof := v.findRecovery(past, first, last)
 	if v.isBygone(past, f, last, proof != nil && hasLeader) {
 		return v.answerFine(logged, hasLeader, last), nil
@@ -327,6 +332,9 @@ func (v *view) answerCalm(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 	case proof != nil && hasLeader && (f == nil || v.areBack(f)):
 		a.State, a.Scope, a.Headline, a.Until = raftdiag.Recovered, raftdiag.ClusterScope, v.States["recovered"], v.FormatStamp(proof.At)
 		a.Proof = check.AddQuotes(a.Proof[:min(len(a.Proof), 2)], v.Quote(proof, "end of the incident"))
+	}
+	if a.State == raftdiag.Open && v.isLongAgo(last, history.LongCalm) {
+		a.Unknown = []string{} // it is about a cause that lasts
 	}
 	if v.isPast = true; a.State == raftdiag.Recovered {
 		a.Steps = []raftdiag.AnswerStep{}
