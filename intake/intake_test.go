@@ -396,3 +396,15 @@ func TestDamagedRecordOfDocument(t *testing.T) {
 		t.Errorf("%d places, want 6", n)
 	}
 }
+
+func TestHistogramIsNoWrap(t *testing.T) {
+	scrape := "2025-03-04T05:06:07Z\n"
+	for _, name := range []string{"disk_backend_commit_duration", "disk_wal_fsync_duration", "network_peer_round_trip_time"} {
+		for i := range 14 {
+			scrape += fmt.Sprintf("etcd_%s_seconds_bucket{le=\"%v\"} %d\n", name, float64(int(1)<<i)/1000, 100+i)
+		}
+	}
+	if found := look(t, "metrics.txt", []byte(scrape+scrape)); found != nil {
+		t.Errorf("the lines are joined: %+v", found.Logs[0])
+	}
+}

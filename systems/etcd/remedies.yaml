@@ -426,7 +426,7 @@
   if: NODE is still slow
   steps:
     - run: etcdctl move-leader SUCCESSOR_ID
-      does: "on NODE: transfer leadership to a healthy voter"
+      does: "on NODE: transfer leadership to a healthy voter, by its ID in `etcdctl member list`"
     - does: "on NODE: find what slows it, with `iostat -x 1 5` for the disk or `ping` for the link. Do not run a benchmark on a live cluster"
 
 - causes: [slow-disk]

@@ -251,6 +251,8 @@ func (s *Outputs) quoteMeasure(x measure) []raftdiag.Quote {
 	who, figure := x.by.Name, "mean "+formatLatency(x.mean)
 	if x.peer != nil {
 		who += " to " + x.peer.Name
+	} else {
+		figure = limits[x.kind].name + ", " + figure
 	}
 	if x.tail.Slow > 0 {
 		figure = fmt.Sprintf("%d slow fsyncs since the previous scrape", x.tail.Slow)
