@@ -24,7 +24,11 @@ const (
 // table, quoted evidence and one next step. A procedure is shown whole or as a pointer. Text writes everything.
 func Brief(w io.Writer, r *raftdiag.Report, o Options) error {
 	p := newPage(o)
-	if s := screen.New(r, screen.Options{Arguments: o.Arguments, HasFlags: strings.HasPrefix(o.Arguments, "--")}); s == nil {
+	how := screen.Options{Arguments: o.Arguments, HasFlags: strings.HasPrefix(o.Arguments, "--")}
+	if program, ok := strings.CutSuffix(o.Command, " analyze"); ok {
+		how.Program = program
+	}
+	if s := screen.New(r, how); s == nil {
 		p.nothingRead(r)
 	} else {
 		p.b.WriteString(newFitter(p, s, o).fit(cmp.Or(o.Rows, screenRows)))

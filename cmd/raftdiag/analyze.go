@@ -185,6 +185,7 @@ func runAnalyze(ctx context.Context, q question, w window, outs []output, proof 
 	if draws || lanes {
 		q.recorder = &picture.Recorder{}
 	}
+	pods := loadPods(q, stderr)
 	var fewErr error
 	var r *raftdiag.Report
 	tests, release, err := diagnoseTests(ctx, &q, proof)
@@ -211,6 +212,7 @@ func runAnalyze(ctx context.Context, q question, w window, outs []output, proof 
 					return err
 				}
 				library.Between(rep, since, until) // the page shows the answer that the report has
+				pods.Rewrite(rep)
 				drawn = r.Picture(rep, q.recorder)
 				traffic = r.traffic(q.groups, since, until)
 			}
@@ -226,6 +228,7 @@ func runAnalyze(ctx context.Context, q question, w window, outs []output, proof 
 		return err
 	}
 	library.Between(r, since, until)
+	pods.Rewrite(r)
 	whole := r
 	if q.redactor != nil {
 		q.redactor.LearnReport(r)
@@ -250,7 +253,7 @@ func runAnalyze(ctx context.Context, q question, w window, outs []output, proof 
 		warn(stderr, r.Inputs, notes)
 	}
 	o := look(stdout, color)
-	o.Command, o.Arguments = "raftdiag analyze", q.arguments(w)
+	o.Command, o.Arguments = programName()+" analyze", q.arguments(w)
 	if q.redactor != nil {
 		o.Links, o.Files = nil, nil // they would lead to the logs
 	}

@@ -5,9 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -15,14 +17,26 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/raftdiag/raftdiag"
+	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/internal/collect"
+	"github.com/raftdiag/raftdiag/internal/inpod"
+	"github.com/raftdiag/raftdiag/internal/phrase"
 	"github.com/raftdiag/raftdiag/internal/shell"
+	"github.com/raftdiag/raftdiag/report"
 )
 
 // isPlugin reports whether the program was started under its name as a plugin of kubectl.
 func isPlugin() bool {
 	return strings.TrimSuffix(filepath.Base(os.Args[0]), ".exe") == "kubectl-raftdiag"
+}
+
+// programName is how the user calls raftdiag.
+func programName() string {
+	if isPlugin() {
+		return "kubectl raftdiag"
+	}
+	return "raftdiag"
 }
 
 // addPluginCommand makes kube the command of a plugin's command line that names no other.
@@ -41,6 +55,8 @@ type kubeRun struct {
 	options  collect.Options
 	system   raftdiag.System // empty for all
 	isDryRun bool
+	isAll    bool // --all-namespaces was given
+	isFull   bool
 	dir      string
 	color    string
 
@@ -50,10 +66,7 @@ type kubeRun struct {
 }
 
 func newKube() *cobra.Command {
-	k := kubeRun{program: "raftdiag", options: collect.Options{Way: collect.Kubectl}}
-	if isPlugin() {
-		k.program = "kubectl raftdiag"
-	}
+	k := kubeRun{program: programName(), options: collect.Options{Way: collect.Kubectl}}
 	cmd := &cobra.Command{
 		Use:   "kube [SYSTEM]",
 		Short: "Find, collect and diagnose Raft clusters on Kubernetes",
@@ -61,7 +74,7 @@ func newKube() *cobra.Command {
 each cluster it runs the script from "raftdiag collect --by kubectl", which collects
 the current and previous logs and the status outputs, and then prints the diagnosis.
 It is read-only, and needs kubectl and sh in the PATH. The collected files are kept
-in a new directory.
+in a new directory, and the offered commands use kubectl exec where they can.
 
 When installed as kubectl-raftdiag, as krew and the packages do, raftdiag is a
 kubectl plugin, and "kubectl raftdiag" runs this command.
@@ -71,6 +84,7 @@ other labels. --dry-run lists the pods and prints the remaining commands without
 running them. The exit code is that of analyze for the worst affected cluster.`,
 		Example: `  kubectl raftdiag
   kubectl raftdiag --dry-run
+  kubectl raftdiag -A --as admin --full
   kubectl raftdiag vault -n secrets --context prod
   raftdiag kube etcd -l app=my-etcd --minutes 180`,
 		Args:              oneArg,
@@ -81,7 +95,7 @@ running them. The exit code is that of analyze for the worst affected cluster.`,
 			}
 			clusters, err := k.findClusters(cmd.Context())
 			switch {
-			case errors.Is(err, errAPIDown):
+			case errors.Is(err, errAPIDown), errors.Is(err, errEtcdDown):
 				return coded{exitNoEvent, fmt.Errorf("%w.\n%s", err, fmt.Sprintf(adviceWithoutAPI, k.program))}
 			case err != nil:
 				return coded{exitNoEvent, err}
@@ -96,8 +110,16 @@ running them. The exit code is that of analyze for the worst affected cluster.`,
 	f.StringVarP(&k.options.Namespace, "namespace", "n", "", "search only this `NAMESPACE` (default all)")
 	f.StringVarP(&k.options.Selector, "selector", "l", "", "label `SELECTOR` for the pods of SYSTEM")
 	f.StringVarP(&k.options.Container, "container", "c", "", "`CONTAINER` that runs SYSTEM")
+	f.BoolVarP(&k.isAll, "all-namespaces", "A", false, "search all namespaces, even with -n, and fail if that is not allowed")
 	f.String("context", "", "kubeconfig `CONTEXT` to use")
 	f.String("kubeconfig", "", "kubeconfig `FILE` to use")
+	f.String("cluster", "", "kubeconfig `CLUSTER` to use")
+	f.String("user", "", "kubeconfig `USER` to use")
+	f.String("as", "", "`USER` or service account to impersonate")
+	f.StringArray("as-group", nil, "`GROUP` to impersonate (repeatable)")
+	f.String("as-uid", "", "`UID` to impersonate")
+	f.DurationVar(&k.kubectl.patience, "request-timeout", 7*time.Second, "give up if the API server is not ready within this `DURATION`")
+	f.BoolVar(&k.isFull, "full", false, "print every finding, not just the first screen")
 	f.StringVar(&k.dir, "dir", "", "new `DIR` for the collected files (default raftdiag-TIME)")
 	addRequestFlags(cmd, &k.options)
 	colorFlags(cmd, &k.color)
@@ -130,12 +152,24 @@ func (k *kubeRun) configure(cmd *cobra.Command, args []string) (err error) {
 	if k.options.URL, err = withoutUser(k.options.URL); err != nil {
 		return err
 	}
-	for _, flag := range []string{"context", "kubeconfig"} {
+	if k.kubectl.patience <= 0 {
+		return usagef("--request-timeout must be positive (hint: --request-timeout 30s)")
+	}
+	if k.isAll {
+		k.options.Namespace = ""
+	}
+	for _, flag := range inpod.KubectlFlags() {
 		if f := cmd.Flags().Lookup(flag); f.Changed {
-			k.options.KubectlFlags = append(k.options.KubectlFlags, "--"+flag, f.Value.String())
+			values, err := cmd.Flags().GetStringArray(flag)
+			if err != nil { // it is not repeatable
+				values = []string{f.Value.String()}
+			}
+			for _, value := range values {
+				k.options.KubectlFlags = append(k.options.KubectlFlags, "--"+flag, value)
+			}
 		}
 	}
-	k.kubectl = kubectl{flags: k.options.KubectlFlags, in: cmd.InOrStdin(), errOut: k.errOut}
+	k.kubectl.flags, k.kubectl.in, k.kubectl.errOut = k.options.KubectlFlags, cmd.InOrStdin(), k.errOut
 	for _, program := range []string{"kubectl", "sh"} {
 		if _, err := exec.LookPath(program); err != nil {
 			return usagef("%s needs %s in the PATH", k.formatName(), program)
@@ -174,8 +208,11 @@ func (k *kubeRun) findClusters(ctx context.Context) ([]collect.Cluster, error) {
 	if k.options.Namespace != "" {
 		where = []string{"-n", k.options.Namespace}
 	}
+	if !k.isDryRun {
+		fmt.Fprintln(k.errOut, "listing pods")
+	}
 	pods, err := list(where...)
-	if errors.Is(err, errForbidden) && k.options.Namespace == "" {
+	if errors.Is(err, errForbidden) && k.options.Namespace == "" && !k.isAll {
 		fmt.Fprintln(k.errOut, "raftdiag: warning: not allowed to list pods in all namespaces; searching only the context's namespace")
 		pods, err = list()
 	}
@@ -260,7 +297,56 @@ func (k *kubeRun) answer(ctx context.Context, c collect.Cluster) error {
 	if err := cmd.Run(); err != nil { // logs that end early would look like dead nodes
 		return coded{exitNoEvent, fmt.Errorf("collect into %s, which is incomplete: %w", shell.Files(c.Folder), err)}
 	}
+	if err := c.Target().Save(c.Folder); err != nil {
+		return err
+	}
+	if err := k.checkCollected(ctx, c); err != nil {
+		return err
+	}
+	format := "summary"
+	if k.isFull {
+		format = "text"
+	}
 	const quiet = true // the script has listed what gave no answer
-	return runAnalyze(ctx, question{inputs: []string{c.Folder}}, window{}, []output{{format: "summary"}}, "",
+	return runAnalyze(ctx, question{inputs: []string{c.Folder}}, window{}, []output{{format: format}}, "",
 		failLevel(raftdiag.Undecided), k.out, k.errOut, quiet, k.color)
+}
+
+// forbiddenPattern matches the verb and the resource in the API server's refusal.
+var forbiddenPattern = regexp.MustCompile(`cannot (\w+) resource "([\w/]+)"`)
+
+// checkCollected names the permissions that the script lacked. It returns an error if no request yielded anything to diagnose.
+func (k *kubeRun) checkCollected(ctx context.Context, c collect.Cluster) error {
+	missed, _ := os.ReadFile(filepath.Join(c.Folder, "missed.md")) // it is absent if nothing failed
+	var denied []string
+	for _, m := range forbiddenPattern.FindAllSubmatch(missed, -1) {
+		denied = append(denied, fmt.Sprintf("%s %s", m[1], m[2]))
+	}
+	slices.Sort(denied)
+	why := "the failed requests above have the reasons"
+	if len(denied) > 0 {
+		why = fmt.Sprintf("not allowed to %s in namespace %s (hint: ask for these permissions, or impersonate a user who has them with --as)",
+			phrase.List(slices.Compact(denied)), c.Namespace)
+	}
+	if logs, _ := fs.Glob(os.DirFS(c.Folder), "*/*.log"); len(logs) == 0 {
+		if _, err := library.Files(ctx, c.Folder); errors.Is(err, library.ErrNothingRead) {
+			return coded{exitNoEvent, errors.New("no log or status was collected: " + why)}
+		}
+	}
+	if len(denied) > 0 {
+		fmt.Fprintf(k.errOut, "raftdiag: warning: evidence is missing: %s\n", why)
+	}
+	return nil
+}
+
+// loadPods returns the pods that the only input was collected from by kube, or nil. A redacted report must not name them.
+func loadPods(q question, stderr io.Writer) *inpod.Target {
+	if len(q.inputs) != 1 || q.redactor != nil {
+		return nil
+	}
+	pods, err := inpod.Load(q.inputs[0])
+	if err != nil {
+		fmt.Fprintf(stderr, "raftdiag: warning: %s; the offered commands do not use kubectl\n", report.Safe(err.Error()))
+	}
+	return pods
 }

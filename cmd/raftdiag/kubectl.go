@@ -10,27 +10,31 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
+	"github.com/raftdiag/raftdiag/internal/abort"
 	"github.com/raftdiag/raftdiag/internal/collect"
 	"github.com/raftdiag/raftdiag/internal/shell"
 )
 
 // A kubectl is the user's own program, with the flags that choose the cluster.
 type kubectl struct {
-	flags  []string
-	in     io.Reader // a login may ask the user
-	errOut io.Writer
+	flags    []string
+	patience time.Duration // for the API server to list the pods, or to report that it is ready
+	in       io.Reader     // a login may ask the user
+	errOut   io.Writer
 }
 
-// listLimit is how long the list of pods may take: an API server without etcd often hangs.
+// listLimit is how long the list of pods may take beyond the patience, once the API server is known to be ready.
 const listLimit = time.Minute
 
 var (
 	errForbidden = errors.New("not allowed to list pods (hint: choose another namespace with -n)")
 	errNoConfig  = errors.New(
 		"kubectl fell back to localhost:8080 because no cluster is configured (hint: set KUBECONFIG or pass --kubeconfig)")
-	errAPIDown = errors.New("the API server is not responding, or cannot reach its etcd")
+	errAPIDown  = errors.New("the API server is not responding, or cannot reach its etcd")
+	errEtcdDown = errors.New("the API server is running, but its etcd check fails (kubectl get --raw /readyz)")
 
 	apiDownPattern = regexp.MustCompile(
 		`(?i)refused|timeout|timed out|deadline exceeded|no route to host|connection reset|\bEOF\b|etcdserver:|ServiceUnavailable|InternalError|unable to handle the request`)
@@ -45,31 +49,110 @@ func (k kubectl) formatCommand(args []string) string {
 	return strings.Join(words, " ")
 }
 
+func (k kubectl) command(ctx context.Context, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, "kubectl", slices.Concat(k.flags, args)...)
+	cmd.WaitDelay = 200 * time.Millisecond // a credential plugin may keep the pipes open
+	return cmd
+}
+
 // listPods runs kubectl with args, which ask for pods in JSON. What kubectl says on its
 // standard error is passed on.
 func (k kubectl) listPods(ctx context.Context, args []string) ([]collect.Pod, error) {
-	limited, cancel := context.WithTimeout(ctx, listLimit)
-	defer cancel()
-	var list, said bytes.Buffer
-	cmd := exec.CommandContext(limited, "kubectl", slices.Concat(k.flags, args)...)
-	cmd.Stdin, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = k.in, &list, io.MultiWriter(k.errOut, &said), time.Second
+	limited, cancel := context.WithCancelCause(ctx)
+	var list bytes.Buffer
+	said := &transcript{w: k.errOut}
+	var watcher sync.WaitGroup
+	watcher.Go(func() {
+		defer abort.ExitOnPanic()
+		cancel(k.watchServer(limited, said))
+	})
+	cmd := k.command(limited, args...)
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = k.in, &list, said
 	err := cmd.Run()
+	gaveUp := context.Cause(limited)
+	cancel(nil)
+	watcher.Wait()
 	switch text := said.String(); {
-	case err == nil:
+	case err == nil || errors.Is(err, exec.ErrWaitDelay):
 		return collect.ReadPods(&list)
 	case ctx.Err() != nil:
 		return nil, errors.New("interrupted")
+	case gaveUp != nil:
+		return nil, gaveUp
 	case strings.Contains(text, "(Forbidden)"):
 		return nil, errForbidden
 	case strings.Contains(text, "localhost:8080"):
 		return nil, errNoConfig
 	case strings.Contains(text, "getting credentials"): // the login failed, whatever its words
-	case limited.Err() != nil:
-		return nil, fmt.Errorf("listing the pods timed out after %s: %w", listLimit, errAPIDown)
 	case apiDownPattern.MatchString(text):
 		return nil, errAPIDown
 	}
 	return nil, fmt.Errorf("%s: %w", k.formatCommand(args), err)
+}
+
+// watchServer returns why to give up on a list of pods, or nil once ctx ends. An API server without etcd accepts a request and
+// hangs, and so does a healthy one with many pods. /readyz tells them apart, and needs no permission.
+func (k kubectl) watchServer(ctx context.Context, said *transcript) error {
+	pause := func(d time.Duration) bool {
+		select {
+		case <-ctx.Done():
+			return false
+		case <-time.After(d):
+			return true
+		}
+	}
+	deadline := time.Now().Add(k.patience)
+	if !pause(min(k.patience/4, 2*time.Second)) {
+		return nil
+	}
+	said.note("no response yet; checking whether the API server is ready")
+	limited, cancel := context.WithDeadline(ctx, deadline)
+	defer cancel()
+	out, err := k.command(limited, "get", "--raw", "/readyz").CombinedOutput()
+	isResponding := err == nil || bytes.Contains(out, []byte("[+]etcd ok")) || bytes.Contains(out, []byte("(Forbidden)"))
+	if !pause(time.Until(deadline)) {
+		return nil
+	}
+	switch text := said.String(); {
+	case bytes.Contains(out, []byte("[-]etcd")):
+		return errEtcdDown
+	case isResponding:
+		said.note("the API server is ready; waiting for the list of pods")
+	case text != "" && !apiDownPattern.MatchString(text): // a login waits for the user
+	default:
+		return fmt.Errorf("%w (waited %s; for a slow link or a login, raise --request-timeout)", errAPIDown, k.patience)
+	}
+	if !pause(listLimit) {
+		return nil
+	}
+	return fmt.Errorf("listing the pods timed out after %s (hint: list fewer with -n, or raise --request-timeout)", k.patience+listLimit)
+}
+
+// A transcript passes on kubectl's standard error and keeps a copy. It is safe for concurrent use.
+type transcript struct {
+	mu   sync.Mutex
+	w    io.Writer
+	text []byte
+}
+
+func (t *transcript) Write(p []byte) (int, error) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.text = append(t.text, p...)
+	return t.w.Write(p)
+}
+
+func (t *transcript) String() string {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return string(t.text)
+}
+
+// note prints a line of our own.
+func (t *transcript) note(line string) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	fmt.Fprintln(t.w, line)
 }
 
 // adviceWithoutAPI says how to get the logs when kubectl cannot. %[1]s is how raftdiag is called.

@@ -36,6 +36,15 @@ around() {
 }
 
 logs() {
-	log "$folder/current.log" kubectl -n "$namespace" logs "$node" ${logged:+-c "$logged"} --since "${minutes}m"
-	log "$folder/previous.log" kubectl -n "$namespace" logs "$node" ${logged:+-c "$logged"} --previous
+	mkdir -p "$work/$folder"
+	set -- kubectl -n "$namespace" logs "$node" ${logged:+-c "$logged"}
+	try_log "$folder/current.log" "$@" --since "${minutes}m" || log "$folder/current.log" "$@" --tail 1000 # a quiet pod
+	log "$folder/previous.log" "$@" --previous
+	# Why the kubelet stopped the container, which its own log omits by default. Few pods have such events.
+	within "$patience" kubectl -n "$namespace" get events --field-selector "involvedObject.name=$node" \
+		-o 'jsonpath={range .items[*]}{.lastTimestamp} pod/{.involvedObject.name} {.reason} (x{.count}): {.message}{"\n"}{end}' 2>/dev/null |
+		grep -E '^[0-9][^ ]* [^ ]+ (SandboxChanged|BackOff|Killing .* probe,) ' | sort >"$work/$folder/events.txt"
+	[ -s "$work/$folder/events.txt" ] || rm "$work/$folder/events.txt"
+	# Between two restarts, both are the log of the last run.
+	! cmp -s "$work/$folder/previous.log" "$work/$folder/current.log" || rm "$work/$folder/previous.log"
 }

@@ -40,6 +40,12 @@ get_peer() (
 	output=$(answer p "curl $peers$1" within "$patience" fetch "${peers%%:*}://${host:-127.0.0.1}:$port$1") && printf '%s\n\n' "$output"
 )
 
+# reason FILE: the last line of an error. A long one loses its middle, since the cause comes last.
+reason() {
+	sed -E '/^(http_code=.*|null|command terminated with exit code.*)?$/d' "$1" | tail -n 1 |
+		awk '{ print (length > 300 ? substr($0, 1, 80) " ... " substr($0, length - 214) : $0) }'
+}
+
 answer() {
 	lines=$1
 	typed=$2
@@ -50,7 +56,7 @@ answer() {
 	code=$?
 	sed -n -E -e '/^http_code=/d' -e "$lines" "$part"
 	[ "$code" != 143 ] || echo "no answer within $limit s" | tee -a "$part"
-	why=$(sed -e '/^http_code=/d' -e '/^$/d' -e '/^null$/d' "$part" | tail -n 1 | cut -c 1-200)
+	why=$(reason "$part")
 	http=$(sed -n 's/^http_code=//p' "$part")
 	case $http in
 	'' | 000 | 2?? | 503) ;; # a node responds with 503 when it is unhealthy
@@ -64,20 +70,27 @@ answer() {
 }
 
 # log FILE COMMAND...: writes a log.
-log() {
+log() { try_log "$@" || { shift && missed "no log: $*"; }; }
+
+# try_log FILE COMMAND...: the same, but it returns 1 if the command succeeds and prints nothing.
+try_log() {
 	file=$work/$1
 	shift
 	mkdir -p "${file%/*}"
 	within 60 "$@" >"$file.part" 2>"$file.err"
 	code=$?
 	clean <"$file.part" >"$file"
+	why=$(reason "$file.err")
+	[ "$code" != 143 ] || why="no answer within $limit s"
+	rm -f "$file.part" "$file.err"
 	if [ ! -s "$file" ]; then
 		rm -f "$file"
-		[ "${file##*/}" = previous.log ] || missed "no log: $* $(tail -n 1 "$file.err")" # most containers ran once
+		[ "${file##*/}" != previous.log ] || return 0 # most containers ran once
+		[ "$code" != 0 ] || [ -n "$why" ] || return 1
+		missed "no log: $*: $why"
 	elif [ "$code" != 0 ]; then
-		missed "the log may be cut (exit code $code): $* $(tail -n 1 "$file.err")"
+		missed "the log may be cut (exit code $code): $*: $why"
 	fi
-	rm -f "$file.part" "$file.err"
 }
 
 missed() { echo "- $folder: $1" | clean >>"$work/missed.md"; }

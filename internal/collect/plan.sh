@@ -4,7 +4,7 @@ kubectl() { printf '%s\t' "$@" >&3 && echo >&3; }
 within() { shift && "$@"; }
 get_forwarded() { kubectl -n "$namespace" port-forward "$node" ":$1"; }
 answer() { shift 2 && "$@"; }
-log() { shift && "$@"; }
+try_log() { shift && "$@"; }
 work=$into folder=plan
 around
 for node in $(nodes); do

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/inpod"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -18,7 +19,13 @@ type Pod struct {
 		Labels          map[string]string
 		OwnerReferences []struct{ Kind string }
 	}
-	Spec struct{ Containers []container }
+	Spec struct {
+		NodeName   string
+		Containers []container
+	}
+	Status struct {
+		ContainerStatuses []struct{ State struct{ Running *struct{} } }
+	}
 }
 
 type container struct {
@@ -39,6 +46,15 @@ func ReadPods(r io.Reader) ([]Pod, error) {
 type Cluster struct {
 	System raftdiag.System
 	Options
+	pods []inpod.Pod
+}
+
+// Target returns what the offered commands need to reach the cluster's pods.
+func (c Cluster) Target() *inpod.Target {
+	usual, _ := c.Packs.Collect(c.System)
+	s := withOptions(*usual, c.Options)
+	return &inpod.Target{System: c.System, Flags: c.KubectlFlags, Namespace: s.Namespace, Container: s.Container, LogContainer: s.LogContainer,
+		URL: c.URL, CACert: s.TLS.CACert, Cert: s.TLS.Cert, Key: s.TLS.Key, Pods: c.pods}
 }
 
 // installationLabels tell the installations in one namespace apart.
@@ -50,7 +66,7 @@ var installationLabels = []string{"app.kubernetes.io/instance", "app.kubernetes.
 func FindClusters(pods []Pod, named raftdiag.System, o Options) []Cluster {
 	var clusters []Cluster
 	for _, pod := range pods {
-		if slices.ContainsFunc(pod.Metadata.OwnerReferences, func(o struct{ Kind string }) bool { return o.Kind == "Job" }) {
+		if pod.isOwnedBy("Job") {
 			continue // a chart's backups and hooks have the labels of its servers
 		}
 		c, ok := pod.findSystem(named, o)
@@ -70,15 +86,31 @@ func FindClusters(pods []Pod, named raftdiag.System, o Options) []Cluster {
 			i, clusters = len(clusters), append(clusters, c)
 		}
 		clusters[i].Nodes = append(clusters[i].Nodes, pod.Metadata.Name)
+		clusters[i].pods = append(clusters[i].pods,
+			inpod.Pod{Name: pod.Metadata.Name, Node: pod.Spec.NodeName, IsStatic: pod.isOwnedBy("Node"), IsRunning: pod.isRunning()})
 	}
 	return clusters
+}
+
+func (p *Pod) isOwnedBy(kind string) bool {
+	return slices.ContainsFunc(p.Metadata.OwnerReferences, func(o struct{ Kind string }) bool { return o.Kind == kind })
+}
+
+// isRunning reports whether all of the pod's containers run.
+func (p *Pod) isRunning() bool {
+	for _, c := range p.Status.ContainerStatuses {
+		if c.State.Running == nil {
+			return false
+		}
+	}
+	return len(p.Status.ContainerStatuses) > 0
 }
 
 // findSystem returns the system that the pod runs, with its selector and container.
 // Distributions of etcd have the same labels; the one whose certificates are mounted wins.
 func (p *Pod) findSystem(named raftdiag.System, o Options) (found Cluster, ok bool) {
 	for _, name := range Systems() {
-		c := Cluster{raftdiag.System(name), o}
+		c := Cluster{System: raftdiag.System(name), Options: o}
 		usual, _ := o.Packs.Collect(c.System)
 		if c.System != named && (named != "" || usual.OnlyByName) {
 			continue

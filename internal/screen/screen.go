@@ -7,6 +7,7 @@
 package screen
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/raftdiag/raftdiag"
@@ -77,6 +78,8 @@ type Options struct {
 	Arguments string
 	// HasFlags says that Arguments holds flags of raftdiag analyze, which other commands may lack.
 	HasFlags bool
+	// Program is how the user calls raftdiag, if not by that name.
+	Program string
 }
 
 // New lays out the answer of a report. It returns nil if no input yielded a Raft event.
@@ -105,10 +108,11 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 	s.Procedures = Procedures(a.Steps)
 	s.Next, s.Pointers = b.chooseNext(s.Procedures)
 	if o.Arguments != "" {
+		program := cmp.Or(o.Program, "raftdiag")
 		if e := b.episode; s.Hypotheses != nil && e != nil && e.Index != nil && !o.HasFlags && b.Groups <= 1 {
-			s.More = append(s.More, fmt.Sprintf("raftdiag timeline --index %d %s", *e.Index, o.Arguments))
+			s.More = append(s.More, fmt.Sprintf("%s timeline --index %d %s", program, *e.Index, o.Arguments))
 		}
-		s.More = append(s.More, "raftdiag analyze --full "+o.Arguments)
+		s.More = append(s.More, program+" analyze --full "+o.Arguments)
 	}
 	return s
 }
