@@ -45,6 +45,8 @@ func (c Cluster) hasSize(size systems.ClusterSize) bool {
 	switch size {
 	case systems.OneVoter:
 		return c.Voters == 1
+	case systems.UnknownSize:
+		return c.Voters == 0
 	case systems.SeveralVoters:
 		return c.Voters != 1
 	case systems.CanRemoveVoter:

@@ -15,7 +15,7 @@ import (
 type Remedy struct {
 	At           Position
 	Causes       []string    `yaml:"causes,required" doc:"The causes or hypotheses that it repairs: see raftdiag explain."`
-	Cluster      ClusterSize `yaml:"cluster" doc:"The clusters that it is for: one-voter, several-voters, can-remove-voter, cannot-remove-voter, with-quorum or all-damaged. Without it, all."`
+	Cluster      ClusterSize `yaml:"cluster" doc:"The clusters that it is for: one-voter, unknown-size, several-voters, can-remove-voter, cannot-remove-voter, with-quorum or all-damaged. Without it, all."`
 	Errors       []string    `yaml:"errors" doc:"It applies only if a quoted log line contains one of these texts, and then replaces the pack's other remedies."`
 	ProductsOnly bool        `yaml:"products_only" doc:"It is only for those who run a known product, not for programs on a Raft library or of an unknown system."`
 	OfLeader     bool        `yaml:"of_leader" doc:"It is only offered if NODE is a single node, and the leader of several voters."`
@@ -80,6 +80,7 @@ type ClusterSize string
 const (
 	AnyCluster        ClusterSize = ""
 	OneVoter          ClusterSize = "one-voter"           // there are no peers to copy from
+	UnknownSize       ClusterSize = "unknown-size"        // the logs do not list the voters; so there may be only one
 	SeveralVoters     ClusterSize = "several-voters"      // two or more
 	CanRemoveVoter    ClusterSize = "can-remove-voter"    // three or more, of which a majority runs
 	CannotRemoveVoter ClusterSize = "cannot-remove-voter" // two, or more without a majority
@@ -89,7 +90,7 @@ const (
 
 // Validate reports a size that does not exist.
 func (s *ClusterSize) Validate() error {
-	return checkOneOf(string(*s), string(OneVoter), string(SeveralVoters), string(CanRemoveVoter),
+	return checkOneOf(string(*s), string(OneVoter), string(UnknownSize), string(SeveralVoters), string(CanRemoveVoter),
 		string(CannotRemoveVoter), string(WithQuorum), string(AllDamaged))
 }
 

@@ -912,6 +912,13 @@
     the node with its data.
   remedies_of: node-down
 
+- name: stop-loop
+  title: a node is stopped soon after each start
+  doc: Each run ends with a clean shutdown within minutes. The log of the supervisor, such as the kubelet, may say why.
+  traits: [ends-process]
+  says: "{Node} [{is|are}|{was|were}] stopped soon after each start."
+  remedy: Find what sends the signal, in the logs of the kubelet, the container runtime or the service manager. The data is not the problem.
+
 - name: sealed
   title: a node is running but sealed
   doc: The node, or its response to a peer, reports that it is sealed. A sealed node neither votes nor serves requests.

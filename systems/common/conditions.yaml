@@ -463,6 +463,30 @@ stopped:
   says: "{Node} {was|were} shut down cleanly by a signal or a command."
   step:
     says: "Find what stopped {node}: a liveness probe, the service manager or an operator."
+stop-loop:  # its effect is stopped between two runs
+  layer: process
+  effect: impaired
+  rank: 60
+  needs: 2
+  cause: stop-loop
+  certainty: proven
+  says: "{Node} is stopped by a signal soon after each start, with no error of its own."
+  step:
+    says: "Find what stops {node}: a probe, the service manager or the container runtime."
+probe-fails:
+  like: stop-loop
+  rank: 63
+restart-delayed:
+  layer: process
+  effect: impaired
+  rank: 20
+  says: The supervisor of {node} delays its next start, because it keeps exiting.
+  step:
+    says: Pass raftdiag the Raft server's own log too.
+supervisor-only:
+  like: restart-delayed
+  needs: 99
+  says: These lines come from a supervisor, and do not show the state of the Raft server.
 paused:
   layer: process
   effect: impaired

@@ -6075,6 +6075,11 @@ dialects:
         samples:
           - line: 'E0211 08:14:02.551209       1 status.go:71] "Unhandled Error" err="apiserver received an error that is not an metav1.Status: etcdserver: no leader"'
             means: 'symptom Symptom:no_leader What:client request'
+      - text: all system priority classes are created successfully or already exist
+        sign: noise
+        note: The API server has read or written these objects in etcd, as it does at each start.
+        samples:
+          - {line: 'I0211 08:14:02.551209       1 storage_scheduling.go:111] all system priority classes are created successfully or already exist.', means: 'symptom Symptom:noise'}
       - text: '{}:2379: {err}'
         sign: link_down
         way: out

@@ -2,7 +2,9 @@
 name: kubeadm
 title: etcd under kubeadm
 runs: etcd
-detect: ['/etc/kubernetes/pki/etcd', '/etc/kubernetes/manifests', 'kube-system_etcd-']
+detect: ['/etc/kubernetes/pki/etcd', '/etc/kubernetes/manifests', 'kube-system_etcd-', 'kube-system/etcd-', 'Name:etcd-',
+  # kube-apiserver as process 1, and so in a pod. One that systemd runs has another process ID, and its etcd is a service too.
+  '  1 watcher.go:', '  1 cacher.go:', '  1 finisher.go:', '  1 instance.go:', '  1 genericapiserver.go:', '  1 logging.go:', '  1 status.go:']
 client_setup:
   run: alias etcdctl='crictl exec $(crictl ps --name etcd -q) etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key'
   does: "on a control-plane node where etcd is running: as root, alias etcdctl to run inside the container. This works while the API server is down"

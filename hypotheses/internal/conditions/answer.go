@@ -66,7 +66,7 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 	if len(missed) > 0 && root == nil {
 		root = v.findRoot(slices.MaxFunc(missed, compareRanks), v.open)
 	}
-	if root != nil && (root.isStated() || root.depth() < 2 || root.reason == v.reasons["name_unknown"]) {
+	if root != nil && (root.isStated() || root.depth() < 2 || root.reason == v.reasons["name_unknown"] || root.is("stop-loop")) {
 		v.setCause(a, root)
 	} else {
 		v.setMeaning(a, meaningOf("dead-voters"), values{nodes: v.nameNodes(dead)})
@@ -127,6 +127,8 @@ func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader b
 	})
 	sentence := worst.Effect
 	switch {
+	case worst.is("stop-loop") && worst.isDown():
+		sentence = "stop-loop"
 	case worst.isDown() && v.isRestarted(worst) && worst.Every == 0 && !worst.is("no-leader") && worst.events == 1:
 		sentence, nodes = "restarted", []*history.Member{worst.node}
 	case worst.Effect == stopped && v.isRestarted(worst):
@@ -165,6 +167,9 @@ func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader b
 	case worst.node.IsWitness && sentence == leaderless:
 		if a.Headline = v.States["client-leaderless"]; hasLeader {
 			a.State, a.Claim = raftdiag.Impaired, nil
+		}
+		if worst.isReworded() {
+			a.Headline = v.valuesOf(worst).fill(worst.Says)
 		}
 		if root == worst && !isFound {
 			a.Because = v.States["client-few-votes"]
@@ -435,6 +440,7 @@ func (v *view) answerFine(logged []*history.Member, hasLeader bool, since raftdi
 		a.Headline = x.fill(v.States[stopped])
 		a.Cause = new("stopped")
 		v.addProof(a, v.findStop(stops[0]).first)
+		v.askWhoStopped(a, stops[0])
 	} else if starting := generic.Filter(logged, func(m *history.Member) bool { return len(v.Runs[m.Index]) > 0 && !v.isServing(m) }); len(starting) > 0 && !v.HasKnownLeader(v.group) {
 		a = v.newAnswer(raftdiag.Open, "starting", starting)
 		if !slices.ContainsFunc(starting, func(m *history.Member) bool {

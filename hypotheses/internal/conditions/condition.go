@@ -143,7 +143,7 @@ func (c *condition) findMeaning() systems.Meaning {
 			if c.Cause == "" { // the line itself says too little
 				m.Certainty = lower(m.Certainty, raftdiag.Likely)
 			}
-			if r.Step.Says != "" {
+			if r.Step.Says != "" && !c.isReworded() {
 				m.Step = r.Step
 			}
 		}

@@ -70,6 +70,7 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 	v.addUnlistedAddresses()
 	v.addLeaderDoubts()
 	v.addReadyLoopFaults()
+	v.addStopLoops()
 	var a *raftdiag.Answer
 	end := &End{HasLeader: v.hasLeader()}
 	var skew *condition // Raft does not depend on clocks, so an outage says more

@@ -5,6 +5,8 @@ states:
   stopped-in-trouble: "{Node} {was|were} shut down during an incident, and {has|have} not been restarted."
   restarted: "{Node} failed and restarted, and {has|have} logged no sign of recovery since."
   restarts: "{Node} {is|are} in a crash loop."
+  stop-loop: "{Node} {gets|get} SIGTERM soon after each start."
+  stopped-early: The run was short, so the stop may not have been intended.
   runs-after-crash: "{Node} logged a fatal error. The process kept logging, with no sign of recovery."
   same-elsewhere: "This also affects {node}."
   quota-unsettled: Writes were rejected because of a size quota. None has been rejected since the fix, but the alarm may still be active.

@@ -150,6 +150,9 @@ func (j *Judge) findRow(f *history.Fact) *signRow {
 // less than lags election timeouts after the condition ended.
 func (j *Judge) raise(name string, f *history.Fact, lags int) *condition {
 	row := j.packs.Condition(name)
+	if f.By.IsWitness {
+		row = cmp.Or(j.findOwnRow(witnessPrefix+name), row)
+	}
 	k := keyOf(row, name, f)
 	c := j.newest[k]
 	if c != nil {

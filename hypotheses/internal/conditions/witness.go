@@ -7,6 +7,12 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
 )
 
+// witnessPrefix begins the name under which a system's pack may word a condition for the clients that it usually has.
+const witnessPrefix = "witness-"
+
+// isReworded reports whether the condition has such a row, which is like the one of its name.
+func (c *condition) isReworded() bool { return c.node.IsWitness && c.IsLike(c.name) }
+
 // dropEchoes drops the conditions of witnesses that a member's own log shows too.
 func (v *view) dropEchoes() {
 	all := slices.Clone(v.open)

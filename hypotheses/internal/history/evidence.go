@@ -27,6 +27,9 @@ type Evidence struct {
 	HasStamps    bool           // some line has a stamp
 	IsAligned    bool           // stamps, or one file, give the order between the lines of different members
 
+	Supervision        []*Fact // what supervisors say of the members, by its last line; not among Facts, and without By
+	HasOnlySupervision bool    // the one member stands for a supervisor's log
+
 	Resolution       raftdiag.Stamp // the least time that the stamps can tell apart
 	Timeout          raftdiag.Stamp // the election timeout
 	IsTimeoutKnown   bool           // a line prints it or campaigns show it; else it is the system's default
@@ -41,7 +44,7 @@ func (e *Evidence) Timeouts(n float64) raftdiag.Stamp {
 // GatherEvidence puts the lines of all logs into one order.
 func GatherEvidence(speakers []*timeline.Speaker, o check.Options) *Evidence {
 	e := &Evidence{Options: o, ByAlias: map[string]*Member{}}
-	speakers = dropUnrelated(speakers, o)
+	speakers = dropUnrelated(e.takeSupervision(speakers), o)
 	e.Members, e.Duplicates = IdentifyMembers(speakers)
 	if o.System.IsLibrary() {
 		preferLogNames(e.Members)
@@ -85,7 +88,7 @@ func GatherEvidence(speakers []*timeline.Speaker, o check.Options) *Evidence {
 				f.At, f.End = raftdiag.Stamp(s.Pos.Line)*raftdiag.Stamp(time.Second), raftdiag.Stamp(s.LastPos.Line)*raftdiag.Stamp(time.Second)
 				e.countedUntil = max(e.countedUntil, f.End)
 			}
-			if f.By == nil || f.Sign == raftdiag.NoSign || f.Sign == raftdiag.NoiseLine && s.Symptom.Condition == "" {
+			if f.By == nil || f.Sign == raftdiag.NoSign || f.Sign == raftdiag.NoiseLine && s.Symptom.Condition == "" || isSupervision(s) {
 				continue
 			}
 			if served && f.What() == raftdiag.ClientLink || clients[sp] && !isOfClient(f.What()) && f.What() != anyGRPCClient {

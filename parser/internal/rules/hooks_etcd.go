@@ -25,7 +25,11 @@ func readQuotedEtcdError(l *line) bool {
 }
 
 // readAPIServerError reads the errors that Kubernetes' API server gives a client of its own.
-func readAPIServerError(l *line) bool { return l.readEtcdAnswer(l.Record.Get("err")) }
+// It also dials kubelets, webhooks and other API servers, so a failed connection counts only on etcd's port.
+func readAPIServerError(l *line) bool {
+	err := l.Record.Get("err")
+	return (bytes.Contains(err, []byte("etcdserver: ")) || bytes.Contains(err, []byte(":2379"))) && l.readEtcdAnswer(err)
+}
 
 // readEtcdAnswer reads what an error says of etcd: no leader, no answer in time, or no
 // connection.

@@ -1,0 +1,50 @@
+package history
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// A supervisor, such as the kubelet, starts and stops the process of a member. Its lines name that member as their peer.
+// They can explain a stop, and show nothing else: neither that the member runs, nor that it has a fault.
+
+// ownErrors holds the signs that a supervisor logs about its own files and requests.
+var ownErrors = NewSet([]raftdiag.Sign{raftdiag.NoiseLine, raftdiag.UnknownError, raftdiag.StorageBroken,
+	raftdiag.RequestFailed, raftdiag.LinkDown})
+
+// isSupervision reports whether a line has the What of a supervisor.
+func isSupervision(s *timeline.Sighting) bool {
+	return s.Symptom != nil && s.Symptom.What == "supervisor" && s.Symptom.Condition != "" && len(s.Symptom.Peer) > 0
+}
+
+// takeSupervision moves the lines of supervisors into e.Supervision. It returns the speakers without those that have
+// nothing else to say, unless there is no other.
+func (e *Evidence) takeSupervision(speakers []*timeline.Speaker) []*timeline.Speaker {
+	var others []*timeline.Speaker
+	for _, sp := range speakers {
+		before, hasMore := len(e.Supervision), false
+		for i := range sp.Seen {
+			switch s := &sp.Seen[i]; {
+			case !isSupervision(s):
+				hasMore = hasMore || !ownErrors[SignOf(&s.Event)] || len(s.Symptom.Self) > 0
+			case s.Time != raftdiag.NoStamp:
+				e.Supervision = append(e.Supervision, &Fact{Sighting: s, At: s.Time, End: s.Until, Sign: raftdiag.NoiseLine})
+			}
+		}
+		if hasMore || len(e.Supervision) == before {
+			others = append(others, sp)
+		}
+	}
+	slices.SortStableFunc(e.Supervision, func(a, b *Fact) int { return cmp.Compare(a.End, b.End) })
+	if len(others) == 0 && len(speakers) > 0 {
+		e.HasOnlySupervision = true
+		only := *speakers[0]
+		only.Seen = slices.DeleteFunc(slices.Clone(only.Seen), func(s timeline.Sighting) bool { return !isSupervision(&s) })
+		only.Hints = nil
+		return []*timeline.Speaker{&only}
+	}
+	return others
+}
