@@ -92,14 +92,18 @@ func (s *scene) findValue(word string, subject, done []string) string {
 	case "SUCCESSOR_ID":
 		return s.findValue("NODE_ID", s.findSuccessor(), nil)
 	case "MEMBERS":
-		return s.joinValues(s.voters, s.formatMember)
+		removed := slices.DeleteFunc(slices.Clone(s.roles[concerned]), func(node string) bool { return slices.Contains(s.voters, node) })
+		if len(s.voters) == 0 {
+			return ""
+		}
+		return s.joinValues(slices.Concat(s.voters, removed), s.formatMember)
 	case "JOINED":
 		if s.roles[newest] == nil || done == nil {
 			return ""
 		}
 		return s.joinValues(slices.Concat(s.roles[newest], done), s.formatMember)
 	case "PEERS":
-		return s.joinValues(s.roles[remaining], s.formatPeer)
+		return s.joinValues(s.roles[intact], s.formatPeer)
 	}
 	if len(subject) != 1 {
 		return ""
@@ -147,7 +151,7 @@ func (s *scene) formatPeer(node string) string {
 	switch {
 	case s.settings.IDFile == "":
 		id = s.findName(node)
-	case len(s.roles[remaining]) == 1: // the logs may name an id that an earlier peers.json got wrong
+	case len(s.roles[intact]) == 1: // the logs may name an id that an earlier peers.json got wrong
 		id = `'"$(cat ` + s.settings.IDFile + `)"'`
 	}
 	if id == "" || at == "" {

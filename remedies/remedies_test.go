@@ -239,6 +239,8 @@ func TestRemediesHaveNeededSteps(t *testing.T) {
 		{raftdiag.Etcd, "quota-exceeded", spare, `defrag [^|]*--endpoints=`}, // --cluster waits for a member that is down
 		{raftdiag.Consul, "bad-config", remedies.Cluster{Quoted: "no installed keys could decrypt the message"}, `encrypt.*keyring.*start`},
 		{raftdiag.Vault, "start-failed", remedies.Cluster{Quoted: "open vault.db: permission denied"}, `chown -R.*start vault.*unseal`},
+		{raftdiag.Consul, "log-corrupt", stuck, `cp -a.*peers.json.*list-peers.*stop here.*mv DATA_DIR/raft `},
+		{raftdiag.Etcd, "member-removed", spare, `member add.*mv DATA_DIR/member.*STATE=existing`},
 		{"k3s", "dead-voters", stuck, `cluster-reset.*unit's arguments.*token.*mv \S+/db`},
 		{"k3s", "log-corrupt", spare, `unit's arguments.*token.*mv \S+/db`},
 		{"rke2", "dead-voters", stuck, `rke2-killall.sh.*cp -a`},

@@ -19,13 +19,15 @@ const (
 	concerned role = "NODE"      // the nodes to repair; MISSING is the same
 	healthy   role = "HEALTHY"   // one that is not concerned, the leader if there is one
 	remaining role = "REMAINING" // the members whose machines are at hand
+	intact    role = "INTACT"    // the remaining ones whose data is not damaged
 	newest    role = "NEWEST"    // the remaining one whose data to keep
 	others    role = "OTHERS"    // the remaining ones but the newest
 )
 
 // roleWords stand for nodes that the logs do not name.
 var roleWords = map[string]string{"NODE": "the node", "MISSING": "the missing members", "HEALTHY": "a healthy member",
-	"REMAINING": "every remaining member", "NEWEST": "the member with the newest data", "OTHERS": "each other member in turn"}
+	"REMAINING": "every remaining member", "INTACT": "every member with intact data",
+	"NEWEST": "the member with the newest data", "OTHERS": "each other member in turn"}
 
 // A scene is what the logs tell of one cause: who has which role, and the nodes' ids, addresses and directories.
 type scene struct {
@@ -80,6 +82,7 @@ func (a Advisor) newScene(g *raftdiag.Group, system raftdiag.System, cause strin
 	if isDamaged {
 		candidates = slices.DeleteFunc(slices.Clone(members), isConcerned)
 	}
+	s.roles[intact] = candidates
 	if node := findNewest(g, candidates); node != "" {
 		s.roles[newest] = []string{node}
 		s.roles[others] = slices.DeleteFunc(slices.Clone(members), func(n string) bool { return n == node })
@@ -147,7 +150,7 @@ func findNewest(g *raftdiag.Group, candidates []string) string {
 }
 
 var (
-	roleWord = regexp.MustCompile(`\b(NODE|MISSING|HEALTHY|REMAINING|NEWEST|OTHERS)\b`)
+	roleWord = regexp.MustCompile(`\b(NODE|MISSING|HEALTHY|REMAINING|INTACT|NEWEST|OTHERS)\b`)
 	// {is|are}: by the number of the nodes concerned
 	numberHole = regexp.MustCompile(`\{([a-z ]+)\|([a-z ]+)\}`)
 )

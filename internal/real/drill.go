@@ -5,9 +5,11 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 )
@@ -18,6 +20,7 @@ type Drill struct {
 	Name     string
 	Outage   string // in a sentence, for the table
 	Machines int    // 3 if 0
+	FuseDisk bool   // m1 has a disk that can be slowed
 
 	Prepare func(*Stage) // before the first start
 	Break   func(*Stage) // on a cluster that has taken its first writes
@@ -56,7 +59,9 @@ func (d *Drill) run(ctx context.Context, raftdiag, dir string, rounds int) (*Out
 	if d.Machines == 0 {
 		d.Machines = 3
 	}
-	site, err := newSite(ctx, newProduct(d.Product), d.Machines)
+	p := newProduct(d.Product)
+	p.hasFuseDisk = d.FuseDisk
+	site, err := newSite(ctx, p, d.Machines)
 	if err != nil {
 		return nil, err
 	}
@@ -83,7 +88,7 @@ func (d *Drill) run(ctx context.Context, raftdiag, dir string, rounds int) (*Out
 	o := &operator{Stage: s, drill: d, transcript: &transcript}
 	out := &Outcome{Drill: d}
 	for ; ; out.Rounds++ {
-		if out.Last, err = s.ask(raftdiag, filepath.Join(dir, fmt.Sprintf("round-%d", out.Rounds+1))); err != nil {
+		if out.Last, err = s.ask(raftdiag, filepath.Join(dir, fmt.Sprintf("round-%d", out.Rounds+1)), o.outputs); err != nil {
 			return nil, err
 		}
 		fmt.Fprintf(&transcript, "\n== %s, %s (%s): %s\n", out.Last.State, out.Last.Cause, out.Last.Certainty, out.Last.Headline)
@@ -93,6 +98,7 @@ func (d *Drill) run(ctx context.Context, raftdiag, dir string, rounds int) (*Out
 		if out.IsRepaired || out.Rounds == rounds {
 			break
 		}
+		o.outputs = map[string]string{}
 		o.follow(&out.Last)
 		out.Problem = retry(ctx, 2*s.product.notice, func() (err error) {
 			if out.Lost, err = s.checkWrites(); err == nil && out.Lost > d.Doomed {
@@ -104,6 +110,7 @@ func (d *Drill) run(ctx context.Context, raftdiag, dir string, rounds int) (*Out
 			return err
 		})
 		if out.IsRepaired = out.Problem == nil; out.IsRepaired {
+			o.outputs = nil              // they predate the repair
 			s.wait(s.product.notice / 2) // for the lines that show it
 		} else {
 			fmt.Fprintf(&transcript, "not repaired: %v\n", out.Problem)
@@ -132,11 +139,17 @@ func (s *Site) saveLogs(dir string) (files []string, err error) {
 	return files, nil
 }
 
-// ask gives raftdiag the logs, which it saves in dir.
-func (s *Site) ask(raftdiag, dir string) (answer, error) {
+// ask gives raftdiag the logs and the outputs of commands by machine, which it saves in dir.
+func (s *Site) ask(raftdiag, dir string, outputs map[string]string) (answer, error) {
 	files, err := s.saveLogs(dir)
 	if err != nil {
 		return answer{}, err
+	}
+	for _, name := range slices.Sorted(maps.Keys(outputs)) {
+		files = append(files, filepath.Join(dir, name+".txt"))
+		if err := os.WriteFile(files[len(files)-1], []byte(outputs[name]), 0o644); err != nil {
+			return answer{}, err
+		}
 	}
 	a, err := askRaftdiag(s.ctx, raftdiag, files)
 	full, _ := exec.CommandContext(s.ctx, raftdiag, append([]string{"analyze", "--full"}, files...)...).Output() // it fails for every fault

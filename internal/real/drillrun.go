@@ -98,12 +98,12 @@ func runIsolated(ctx context.Context) error {
 	return nil
 }
 
-// matchDrills returns the drills that a pattern fits; without one, all but the later ones.
+// matchDrills returns the drills that a pattern fits; without one, all.
 func matchDrills(patterns []string) ([]*Drill, error) {
+	all := drills()
 	if len(patterns) == 0 {
-		return drills(), nil
+		return all, nil
 	}
-	all := append(drills(), laterDrills()...)
 	var list []*Drill
 	for _, pattern := range patterns {
 		fits := func(d *Drill) bool {

@@ -9,14 +9,16 @@ import (
 func drills() []*Drill {
 	return slices.Concat(
 		onProduct("rabbitmq", majorityLost),
-		onProduct("vault", sealed, majorityLost, twoKilled, storeDamaged, wrongOwner, allDisksFull),
-		onProduct("consul", replacedEmpty, recoveryRefused, storeDamaged, twoStoresDamaged, allStoresDamaged, gossipKeyChanged, nodeIDsChanged),
+		onProduct("vault", sealed, majorityLost, twoKilled, storeDamaged, wrongOwner, allDisksFull, readOnlyDisks),
+		onProduct("consul", twoPaused, replacedEmpty, recoveryRefused, storeDamaged, twoStoresDamaged, allStoresDamaged,
+			gossipKeyChanged, nodeIDsChanged),
 		onProduct("nomad", majorityLost, threeOfFiveLost, readdressed, wrongPeersID, storeDamaged),
 		onProduct("nats", twoKilled, replacedEmpty, twoStoresEmptied),
 		onProduct("etcd-3.6", twoKilled, oneKilled, majorityLost, survivorRestarted, survivorLags, newestRestarted, oneEmptied, twoEmpty,
 			addedToOne, addedWithTypo, rejoinedAsNew, readdressed, dataDirChanged, certificatesExpired, caRotated,
 			quotaByKeys, quotaByHistory, quotaAndMemberDown, logDamaged, allLogsDamaged, allFilesDamaged,
-			onlyLogCut, onlyDatabaseDamaged, onlyFilesDamaged, restoredAlone, restoredAsRoot, twoFaults, forcedLagging),
+			onlyLogCut, onlyDatabaseDamaged, onlyFilesDamaged, restoredAlone, restoredAsRoot, twoFaults, forcedLagging,
+			removedByMistake, clonedDisk, twoLogsDeleted, leaderDiskSlow, leaderLinkSlow, largePacketsDropped),
 		onProduct("etcd-mixed", oldVersionJoins),
 		onProduct("etcd-3.5", survivorRestarted, newestRestarted, logDamaged, quotaByHistory, portTaken),
 		onProduct("etcd-debian", twoKilled, survivorRestarted, quotaByHistory),
@@ -42,6 +44,10 @@ var (
 	majorityLost = Drill{Name: "majority-lost", Outage: "2 of 3 machines are permanently lost", Causes: noQuorum, Break: func(s *Stage) { s.lose(1, 2) }}
 
 	threeOfFiveLost = Drill{Name: "three-of-five-lost", Outage: "3 of 5 machines are permanently lost", Machines: 5, Causes: noQuorum, Break: func(s *Stage) { s.lose(1, 3, 5) }}
+
+	twoPaused = Drill{Name: "two-paused", Outage: "2 of 3 processes are paused with SIGSTOP", Causes: append([]string{"process-paused"}, noQuorum...),
+		Chores: []chore{{"resume the processes", regexp.MustCompile(`(?i)\b(paused|SIGCONT|frozen)\b`), func(s *Stage) { s.signal("CONT", 1, 2) }}},
+		Break:  func(s *Stage) { s.signal("STOP", 1, 2) }}
 
 	readdressed = Drill{Name: "readdressed", Outage: "all machines get new IP addresses", Causes: []string{"address-changed", "wrong-peer-address"},
 		Facts: []string{"old addresses cannot be restored"}, Break: func(s *Stage) {

@@ -47,6 +47,13 @@ var (
 			s.write(20, 1)
 		}}
 
+	removedByMistake = Drill{Name: "removed-by-mistake", Outage: "a healthy member is removed by mistake", Causes: []string{"member-removed"},
+		Facts: []string{"meant to rejoin"}, Break: func(s *Stage) {
+			s.wait(5 * sec) // etcd changes no member of a cluster that has just formed
+			s.sh(removeM3, 1)
+			s.write(20, 1)
+		}}
+
 	rejoinedAsNew = Drill{Name: "rejoined-as-new", Outage: "a replaced member starts with initial-cluster-state=new",
 		Causes: []string{"join-incomplete"}, Facts: []string{"meant to rejoin"}, Break: func(s *Stage) {
 			replaceM3(s)

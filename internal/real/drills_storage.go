@@ -7,7 +7,7 @@ import (
 
 // Outages in which several members lose their data or their disk space.
 var (
-	twoStoresDamaged = Drill{Name: "two-stores-damaged", Outage: "raft.db is corrupt on 2 of 3", Causes: []string{"log-corrupt"}, Facts: []string{"writes that only m3 has"}, Break: func(s *Stage) {
+	twoStoresDamaged = Drill{Name: "two-stores-damaged", Outage: "raft.db is corrupt on 2 of 3", Causes: []string{"log-corrupt"}, Facts: []string{"undamaged servers are no majority"}, Break: func(s *Stage) {
 		s.kill(1, 2)
 		for _, n := range []int{1, 2} {
 			s.damage(n, "raft.db", func(file string) error { return scribble(file, 0, 8192) })
@@ -21,6 +21,31 @@ var (
 		s.start(2)
 		s.write(20, 1)
 	}}
+
+	readOnlyDisks = Drill{Name: "read-only-disks", Outage: "2 of 3 restart with their file system mounted read-only",
+		Causes: []string{"disk-failed", "start-failed"},
+		Chores: []chore{{"remount the volume", regexp.MustCompile(`(?i)check the mount|remount`), func(s *Stage) { s.sh("umount /opt/vault/data", 1, 2) }}},
+		Break: func(s *Stage) {
+			s.stop(1, 2)
+			s.sh("mount --bind -o ro /opt/vault/data /opt/vault/data", 1, 2)
+			s.start(1, 2)
+		}}
+
+	clonedDisk = Drill{Name: "cloned-disk", Outage: "the disk of m3 is replaced by a clone of m2's", Causes: []string{"duplicate-id"},
+		Facts: []string{"other members have a leader"}, Break: func(s *Stage) {
+			s.stop(3)
+			s.wipe(3)
+			s.sh("ssh m2 tar -C /var/lib/etcd -c member | tar -C /var/lib/etcd -x", 3)
+			s.start(3)
+			s.write(20, 1)
+		}}
+
+	twoLogsDeleted = Drill{Name: "two-logs-deleted", Outage: "a cleanup job deletes the WAL files of 2 of 3, which then restart",
+		Causes: []string{"log-lost", "log-corrupt"}, Facts: []string{"writes that only m3 has"}, Break: func(s *Stage) {
+			s.sh("rm /var/lib/etcd/member/wal/*.wal", 1, 2)
+			s.stop(1, 2)
+			s.start(1, 2)
+		}}
 
 	allLogsDamaged = Drill{Name: "all-logs-damaged", Outage: "the WAL of every member is corrupt", Causes: []string{"log-corrupt"},
 		Facts: []string{"no member can be started"}, Chores: []chore{distribute("ssh m2 cat /var/lib/etcd/member/snap/db", "restore.db")},

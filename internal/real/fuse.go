@@ -35,7 +35,7 @@ func newFuseDisk(dir string) (disk, error) {
 	long := time.Second
 	server, err := fs.Mount(dir, node, &fs.Options{
 		EntryTimeout: &long, AttrTimeout: &long,
-		MountOptions: fuse.MountOptions{DirectMount: os.Geteuid() == 0, FsName: "raftdiag", Name: "raftdiag"},
+		MountOptions: fuse.MountOptions{DirectMount: os.Geteuid() == 0, AllowOther: os.Geteuid() == 0, FsName: "raftdiag", Name: "raftdiag"},
 	})
 	if err != nil {
 		return nil, fmt.Errorf("mount FUSE: %w", err)

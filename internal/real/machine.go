@@ -36,7 +36,8 @@ type machine struct {
 	ip     string
 	root   string // holds its /etc, /var, /opt and /run
 	holder *exec.Cmd
-	isLost bool // with its disk and its log
+	disk   *fuseDisk // below /var/lib; nil for a tmpfs
+	isLost bool      // with its disk and its log
 }
 
 // mostMachines is how many a site has room for.
@@ -116,7 +117,7 @@ func (s *Site) addMachine() (*machine, error) {
 			return nil, err
 		}
 	}
-	if err := syscall.Mount("drill", m.path("/var/lib"), "tmpfs", 0, "size=1g,mode=755"); err != nil {
+	if err := m.mountDisk(i == 0 && s.product.hasFuseDisk); err != nil {
 		return nil, fmt.Errorf("mount the disk of %s: %w", m.name, err)
 	}
 	if out, err := exec.Command("cp", "-a", "/etc/passwd", "/etc/group", "/etc/alternatives", "/etc/ld.so.cache", m.path("/etc")).CombinedOutput(); err != nil {
@@ -148,6 +149,19 @@ func (s *Site) addMachine() (*machine, error) {
 	}
 	_, err = s.run(m, fmt.Sprintf("systemctl daemon-reload && install -d -m 1777 /var/tmp && install -d -m 700 -o %d %s", serviceUser(), s.product.dataDir))
 	return m, err
+}
+
+// mountDisk mounts the machine's /var/lib.
+func (m *machine) mountDisk(isFuse bool) error {
+	if !isFuse {
+		return syscall.Mount("drill", m.path("/var/lib"), "tmpfs", 0, "size=1g,mode=755")
+	}
+	d, err := newFuseDisk(m.path("/var/lib"))
+	if err != nil {
+		return err
+	}
+	m.disk = d.(*fuseDisk)
+	return os.Chmod(m.path("/var/lib"), 0o755)
 }
 
 // serviceUser runs the servers: nobody, or root where no other user is mapped.

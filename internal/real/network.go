@@ -11,6 +11,7 @@ type Policy struct {
 	Delay  time.Duration // of each piece
 	Jitter time.Duration // more delay, even between 0 and this
 	Loss   float64       // part of the pieces lost; TCP sends them again, later
+	MTU    int           // larger packets are dropped without an ICMP error; 0: no limit. Only the router applies it
 	Rate   int           // bytes a second; 0: no limit
 }
 

@@ -31,6 +31,8 @@ type operator struct {
 
 	isWarned bool     // a step that was taken said that writes are lost
 	chores   []string // that were done
+
+	outputs map[string]string // by machine, of the commands that the last answer asked to be passed to raftdiag
 }
 
 // A chore is work that no command can stand for, such as fixing a firewall. It is done
@@ -45,7 +47,7 @@ var (
 	// URL1 and NODE_ID, but neither a shell's variable nor a name in a setting.
 	placeholder = regexp.MustCompile(`(?:^|[ =/,:'"\[])([A-Z]{2}[A-Z0-9_]*)(?:$|[ /,:.'"\]])`)
 	lossWarning = regexp.MustCompile(`destroys [^.]*\b(writes|messages|changes)\b`)
-	everyone    = regexp.MustCompile(`^(every|each) (member|server|voter|node)$`)
+	everyone    = regexp.MustCompile(`^(every|each) (member|server|voter|node)(,| \(|$)`)
 	changed     = regexp.MustCompile(`^each (member|server) whose .* changed$`)
 )
 
@@ -105,6 +107,9 @@ func (o *operator) take(step answerStep, printed []string) (err error) {
 		for _, m := range machines {
 			out, failed := o.run(m, o.inSession(command))
 			fmt.Fprintf(o.transcript, "   %s$ %s\n%s", m.name, command, excerpt(out))
+			if strings.Contains(step.Says, "output to raftdiag") {
+				o.outputs[m.name] += out
+			}
 			if failed != nil {
 				err = fmt.Errorf("the command failed on %s", m.name)
 			}

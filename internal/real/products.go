@@ -28,10 +28,11 @@ type product struct {
 	write    func(s *Site, m *machine, key string, size int) error
 	keys     func(s *Site, m *machine) ([]string, error) // from the machine's own copy, where the product can read that
 
-	api       server
-	variables string // more settings of etcd
-	scheme    string // of etcd's peer URLs
-	unsealKey string // of Vault
+	api         server
+	hasFuseDisk bool   // the first machine has a disk that can be slowed
+	variables   string // more settings of etcd
+	scheme      string // of etcd's peer URLs
+	unsealKey   string // of Vault
 }
 
 // newProduct returns the product with this name.

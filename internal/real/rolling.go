@@ -47,7 +47,7 @@ func runRolling(ctx context.Context, args []string) error {
 		if s.wait(6 * sec); s.err != nil {
 			return s.err
 		}
-		a, err := s.ask(*raftdiag, filepath.Join(*dir, fmt.Sprintf("round-%d", round)))
+		a, err := s.ask(*raftdiag, filepath.Join(*dir, fmt.Sprintf("round-%d", round)), nil)
 		if err != nil {
 			return err
 		}

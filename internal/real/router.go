@@ -133,7 +133,7 @@ func (r *router) carry(i int) {
 		r.mu.Lock()
 		p := r.policies[[2]int{i, to}]
 		r.mu.Unlock()
-		if p.Drop || p.Loss > 0 && rand.Float64() < p.Loss {
+		if p.Drop || p.MTU > 0 && n > p.MTU || p.Loss > 0 && rand.Float64() < p.Loss {
 			continue
 		}
 		if p.Refuse {

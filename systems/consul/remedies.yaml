@@ -104,6 +104,33 @@
       does: restore the latest snapshot
       destroys: all changes since the snapshot
 
+- causes: [log-corrupt]
+  cluster: cannot-remove-voter
+  title: Start any undamaged server that is down, and replace NODE only once there is a leader
+  keep: the data directory of every server, since any of them may hold the newest data
+  steps:
+    - run: systemctl is-active consul
+      does: "on INTACT: check that the service is running. If not, start it with its existing data"
+
+- causes: [log-corrupt]
+  cluster: cannot-remove-voter
+  title: "Only if the undamaged servers are no majority: recover INTACT with peers.json, then rejoin NODE"
+  destroys: the last writes that only NODE had. Writes reported as failed may appear afterwards
+  not_when: a majority can still be started with its data
+  keep: the backups and the moved directories until you have verified the cluster
+  source: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
+  tried: [Consul 1.7]
+  steps:
+    - run: systemctl stop consul && cp -a DATA_DIR/raft DATA_DIR/raft.copy-$(date +%s)
+      does: "on REMAINING: stop the service and back up its data. If this fails, stop here"
+    - run: echo '[PEERS]' > DATA_DIR/raft/peers.json && chown --reference=DATA_DIR/raft DATA_DIR/raft/peers.json && systemctl start --no-block consul
+      does: "on INTACT: write the list of the undamaged servers, and start the service"
+    - run: sleep 20; consul operator raft list-peers
+      does: "on INTACT: check that there is a leader. If not, stop here"
+    - run: mv DATA_DIR/raft DATA_DIR/raft.bad-$(date +%s) && systemctl start --no-block consul
+      does: "on NODE: move the data aside and start the service. It rejoins automatically if retry_join lists the others"
+    - *has-leader
+
 - causes: [log-lost, log-corrupt]
   cluster: all-damaged
   title: "Only if no server has intact data: bootstrap an empty cluster, and restore the latest snapshot into it"
@@ -229,3 +256,15 @@
     - run: consul operator raft transfer-leader
       does: "on NODE: transfer leadership to another voter"
     - does: "on NODE: find what slows it, with `iostat -x 1 5` for the disk or `ping` for the link"
+
+- causes: [disk-failed]
+  errors: [read-only file system]
+  title: Make the file system of NODE writable again, and start Consul with the existing data
+  if: the file system is mounted read-only
+  not_when: the kernel log shows I/O errors from the device. In that case, see `raftdiag explain disk-failed --system consul`
+  keep: the data directory of NODE
+  steps:
+    - does: "on NODE: remount the volume read-write. If the kernel made it read-only after a file system error, run fsck first"
+    - run: systemctl restart --no-block consul
+      does: "on NODE: start the service"
+    - *has-leader

@@ -311,6 +311,31 @@
     - run: systemctl disable --now etcd
       does: "on NODE: stop and disable etcd. With its old data, it exits on every start"
 
+- causes: [member-removed]
+  cluster: with-quorum
+  title: "If NODE {is|are} meant to rejoin the cluster: add it as a new member"
+  destroys: the old replica on NODE, which is moved aside
+  not_when: another member was started with --force-new-cluster, since NODE may then have newer data
+  keep: the moved directory until you have verified the cluster
+  source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
+  tried: [etcd 3.6]
+  steps: &rejoin
+    - *has-leader
+    - each: NODE
+      run: etcdctl member list | grep -wF NODE_ADDR | grep unstarted || etcdctl member add NODE --peer-urls=PEER_URL
+      does: "on HEALTHY: add NODE, unless it is already listed as unstarted. If this fails, stop here"
+    - each: NODE
+      run: systemctl stop etcd && mv DATA_DIR/member DATA_DIR.bad-$(date +%s)
+      does: "on NODE: stop etcd and move its data aside"
+    - each: NODE
+      run: printf '%s\n' ETCD_INITIAL_CLUSTER=MEMBERS ETCD_INITIAL_CLUSTER_STATE=existing > /run/etcd-join.env
+      does: "on NODE: save the member list and the cluster state. If flags or --config-file supply these two settings, change them there instead"
+    - each: NODE
+      run: *start-joining
+      does: "on NODE: start etcd with these settings. It replicates the data from the leader"
+    - run: etcdctl endpoint health --cluster
+      does: "on HEALTHY: check that every member commits"
+
 - causes: [quota-exceeded]
   title: Compact the history, defragment one member at a time, then disarm the alarm
   destroys: old revisions of keys, not their current values
@@ -512,22 +537,7 @@
   keep: the data of the other members
   source: https://etcd.io/docs/v3.6/op-guide/runtime-configuration/
   tried: [etcd 3.6]
-  steps:
-    - *has-leader
-    - each: NODE
-      run: etcdctl member list | grep -wF NODE_ADDR | grep unstarted || etcdctl member add NODE --peer-urls=PEER_URL
-      does: "on HEALTHY: add NODE, unless it is already listed as unstarted. If this fails, stop here"
-    - each: NODE
-      run: systemctl stop etcd && mv DATA_DIR/member DATA_DIR.bad-$(date +%s)
-      does: "on NODE: stop etcd and move its data aside"
-    - each: NODE
-      run: printf '%s\n' ETCD_INITIAL_CLUSTER=MEMBERS ETCD_INITIAL_CLUSTER_STATE=existing > /run/etcd-join.env
-      does: "on NODE: save the member list and the cluster state. If flags or --config-file supply these two settings, change them there instead"
-    - each: NODE
-      run: *start-joining
-      does: "on NODE: start etcd with these settings. It replicates the data from the leader"
-    - run: etcdctl endpoint health --cluster
-      does: "on HEALTHY: check that every member commits"
+  steps: *rejoin
 
 - causes: [join-incomplete, membership-mismatch]
   cluster: cannot-remove-voter
@@ -617,3 +627,14 @@
   keep: the data of the other members
   steps:
     - does: "on NODE: remount the volume, or move the directory back. Do not start etcd with an empty directory under its old name"
+
+- causes: [disk-failed]
+  errors: [read-only file system]
+  title: Make the file system of NODE writable again, and start etcd with the existing data
+  if: the file system is mounted read-only
+  not_when: the kernel log shows I/O errors from the device. In that case, see `raftdiag explain disk-failed --system etcd`
+  keep: the data directory of NODE
+  steps:
+    - does: "on NODE: remount the volume read-write. If the kernel made it read-only after a file system error, run fsck first"
+    - *start
+    - *healthy

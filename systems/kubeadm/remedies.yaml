@@ -198,6 +198,28 @@
       does: "on HEALTHY: remove the member whose machine no longer exists"
     - does: if `kubectl get nodes` still lists that machine, remove it with `kubectl delete node`
 
+- causes: [log-lost, log-corrupt]
+  cluster: all-damaged
+  title: "Only if no member can be started with its data: restore all members from one intact database file or backup"
+  destroys: the changes that are missing from that file
+  not_when: any member can still be started with its existing data
+  keep: the /var/lib/etcd.bad-* directories until you have verified the cluster
+  versions: --bump-revision and --mark-compacted need 3.4.27, 3.5.10 or later; omit them on older releases
+  source: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
+  steps:
+    - run: etcdutl snapshot status /var/lib/etcd/member/snap/db -w table
+      does: "on REMAINING: check the database file. An intact one has a hash, and the highest REVISION is the newest"
+    - run: mkdir -p ~/aside && mv /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/manifests/etcd.yaml ~/aside/
+      does: "on REMAINING: stop the API server and etcd, and wait until `crictl ps` lists neither"
+    - does: copy the newest intact database file, or else the latest backup, to ~/restore.db on every control-plane node
+    - each: NODE
+      run: etcdutl snapshot restore ~/restore.db --skip-hash-check --data-dir /var/lib/etcd.new --name NODE --initial-cluster MEMBERS --initial-advertise-peer-urls https://NODE_ADDR --initial-cluster-token restored --bump-revision 1000000000 --mark-compacted
+      does: "on NODE: create a new data directory; --initial-cluster lists every member as name=URL. For a backup, omit --skip-hash-check. If this fails, stop here"
+    - run: mv /var/lib/etcd/member /var/lib/etcd.bad-$(date +%s) && mv /var/lib/etcd.new/member /var/lib/etcd/ && mv ~/aside/etcd.yaml /etc/kubernetes/manifests/
+      does: "on REMAINING: replace the old data, and start etcd"
+    - run: mv ~/aside/kube-apiserver.yaml /etc/kubernetes/manifests/ && systemctl restart kubelet
+      does: "on REMAINING: once etcd has a leader, start the API server and restart the kubelet"
+
 - causes: [ghost-voters]
   cluster: cannot-remove-voter
   title: Finish `kubeadm join` on the added node; its member cannot be removed without a quorum

@@ -122,6 +122,36 @@
     - run: vault operator unseal
       does: once the restore has sealed Vault, unseal it with the OLD keys, which belong to the snapshot. The old tokens are valid again too
 
+- causes: [log-corrupt]
+  cluster: cannot-remove-voter
+  title: Start any undamaged server that is down, and replace NODE only once there is a leader
+  keep: the data directory of every server, since any of them may hold the newest data
+  steps:
+    - run: systemctl is-active vault
+      does: "on INTACT: check that the service is running. If not, start it with its existing data"
+
+- causes: [log-corrupt]
+  cluster: cannot-remove-voter
+  title: "Only if the undamaged servers are no majority: recover INTACT with peers.json, then rejoin NODE"
+  destroys: the last writes that only NODE had. Writes reported as failed may appear afterwards
+  not_when: a majority can still be started with its data
+  keep: the backups and the moved directories until you have verified the cluster
+  source: https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum
+  steps:
+    - run: systemctl stop vault && cp -a STORAGE_PATH STORAGE_PATH.copy-$(date +%s)
+      does: "on REMAINING: stop the service and back up its data. If this fails, stop here"
+    - run: echo '[PEERS]' > STORAGE_PATH/raft/peers.json && chown --reference=STORAGE_PATH/raft STORAGE_PATH/raft/peers.json && systemctl start vault
+      does: "on INTACT: write the list of the undamaged servers, and start the service"
+    - run: vault operator unseal
+      does: "on INTACT: unseal Vault, unless it uses auto-unseal. Repeat for each required key"
+    - run: sleep 20; vault operator raft list-peers
+      does: "on INTACT: check that there is a leader. If not, stop here"
+    - run: mkdir STORAGE_PATH.bad && mv STORAGE_PATH/* STORAGE_PATH.bad/ && systemctl start vault && sleep 5
+      does: "on NODE: move the data aside and start the service. It rejoins automatically if retry_join lists the others"
+    - run: vault operator unseal
+      does: "on NODE: unseal Vault, unless it uses auto-unseal. Repeat for each required key"
+    - *has-leader
+
 - causes: [log-lost, log-corrupt]
   cluster: all-damaged
   title: "Only if no server has intact data: restore the latest snapshot into one new server, then join the others to it"
@@ -250,3 +280,17 @@
     - run: vault operator step-down
       does: "on NODE: step down, so that a standby becomes active. Requests fail for a few seconds"
     - does: "on NODE: find what slows it, with `iostat -x 1 5` for the disk or `ping` for the link"
+
+- causes: [disk-failed]
+  errors: [read-only file system]
+  title: Make the file system of NODE writable again, and start Vault with the existing data
+  if: the file system is mounted read-only
+  not_when: the kernel log shows I/O errors from the device. In that case, see `raftdiag explain disk-failed --system vault`
+  keep: the data directory of NODE
+  tried: [Vault 2.0]
+  steps:
+    - does: "on NODE: remount the volume read-write. If the kernel made it read-only after a file system error, run fsck first"
+    - run: systemctl restart vault
+      does: "on NODE: start the service"
+    - *unseal
+    - *has-leader
