@@ -11,7 +11,7 @@ import (
 const witnessPrefix = "witness-"
 
 // isReworded reports whether the condition has such a row, which is like the one of its name.
-func (c *condition) isReworded() bool { return c.node.IsWitness && c.IsLike(c.name) }
+func (c *condition) isReworded() bool { return c.node != nil && c.node.IsWitness && c.IsLike(c.name) }
 
 // dropEchoes drops the conditions of witnesses that a member's own log shows too.
 func (v *view) dropEchoes() {
