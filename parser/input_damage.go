@@ -89,10 +89,14 @@ func findDamage(data []byte) (d Damage, cutWidth int) {
 
 // startWithinWords reports whether a quarter of the lines start with the end of a word, in at least
 // three ways. Such a fragment is nowhere a word of its own, and some word in the lines ends with it.
+// A cut between two fields shows as one space before nearly all of many lines.
 func startWithinWords(lines [][]byte) bool {
 	isSeparator := func(r rune) bool { return !unicode.IsLetter(r) }
-	starts, words := map[string]int{}, map[string]bool{}
+	starts, words, indented := map[string]int{}, map[string]bool{}, 0
 	for _, line := range lines {
+		if len(line) > 1 && line[0] == ' ' && line[1] != ' ' {
+			indented++
+		}
 		end := bytes.IndexFunc(line, isSeparator)
 		if end > 0 {
 			starts[string(line[:end])]++
@@ -113,7 +117,7 @@ func startWithinWords(lines [][]byte) bool {
 			}
 		}
 	}
-	return fragments >= 3 && count*4 >= len(lines)
+	return fragments >= 3 && count*4 >= len(lines) || len(lines) >= 20 && indented*10 >= len(lines)*9
 }
 
 // dropFragments removes the partial words at the truncated ends of a line. The rest of a name or

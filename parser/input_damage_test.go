@@ -42,6 +42,12 @@ func TestFindDamage(t *testing.T) {
 	}
 }
 
+func TestCutBetweenFields(t *testing.T) {
+	if got, _ := findDamage(slices.Repeat(cutLines(func(s string) string { return s[38:] }), 4)); got != CutStarts {
+		t.Errorf("damage %d, want %d", got, CutStarts)
+	}
+}
+
 // The remains of an address name no node.
 func TestCutAddress(t *testing.T) {
 	for _, marker := range []string{"", ">", "…"} {

@@ -125,6 +125,7 @@ var precedence = []rule{
 	{Damage, "damaged data explains the incident", isTrouble, explain, true},
 	{Damage, "damaged data is the only finding", always, replace, true},
 	{Unread, "an unread log forbids an all-clear", isHealthy, replace, true},
+	{CutLines, "truncated lines forbid an all-clear", isFine, doubtHealth, true},
 	{CutLines, "truncated lines may hide the cause", always, weaken, false},
 }
 
@@ -208,6 +209,12 @@ func blameNodes(p pair) Claim {
 func mention(p pair) Claim {
 	p.best.Also = append(slices.Clip(p.best.Also), cmp.Or(p.claim.Because, p.claim.Headline))
 	return p.best
+}
+
+// doubtHealth withdraws an all-clear that rests on truncated lines.
+func doubtHealth(p pair) Claim {
+	p.best.State, p.best.Headline = raftdiag.Open, "The lines of these logs are truncated, and the missing text may show a fault."
+	return weaken(p)
 }
 
 // weaken makes a guess of a cause that no line states, since it may rest on an error text that is only truncated.

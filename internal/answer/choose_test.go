@@ -75,6 +75,7 @@ func TestChoose(t *testing.T) {
 		{full, Unread, unknown, full},
 		{absent, CutLines, "- - -", "down node-down possible m2"},
 		{full, CutLines, "- - -", full},
+		{fine, CutLines, "- - -", unknown},
 	} {
 		g := &raftdiag.Group{Verdict: raftdiag.Healthy}
 		claims := []Claim{claimOf(c.basis, c.claim), claimOf(LogEnd, c.logs)}
