@@ -84,9 +84,14 @@ func Process(source string) string {
 }
 
 // Program returns a name that is the same for the logs of one program on all nodes: the
-// name of the file up to its first dot, without digits.
+// name of the file up to its first dot, without digits. The services of a snap have files of
+// the same names, each in a directory that is named after it.
 func Program(source string) string {
-	name, _, _ := strings.Cut(path.Base(strings.ReplaceAll(source, `\`, "/")), ".")
+	dir, file := path.Split(strings.ReplaceAll(source, `\`, "/"))
+	name, _, _ := strings.Cut(file, ".")
+	if service := path.Base(dir); strings.HasPrefix(service, "snap.") {
+		name = service + "/" + name
+	}
 	return strings.Map(func(r rune) rune {
 		if r >= '0' && r <= '9' {
 			return -1

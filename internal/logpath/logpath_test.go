@@ -44,3 +44,19 @@ func TestProcess(t *testing.T) {
 		}
 	}
 }
+
+func TestProgram(t *testing.T) {
+	for _, c := range []struct {
+		a, b   string
+		isSame bool
+	}{
+		{"n1/etcd1.log", "n2/etcd2.log.1", true},
+		{"n1/etcd.log", "n1/kubelet.log", false},
+		{"n1/snap.db.dqlite/journal.log", "n2/snap.db.dqlite/journal.log", true},
+		{"n1/snap.db.dqlite/journal.log", "n1/snap.db.kubelet/journal.log", false},
+	} {
+		if a, b := Program(c.a), Program(c.b); (a == b) != c.isSame {
+			t.Errorf("%s is of %s, %s is of %s", c.a, a, c.b, b)
+		}
+	}
+}
