@@ -16,7 +16,7 @@
     - run: systemctl restart kubelet
       does: "on NODE: restart the kubelet if no container is running. /etc/kubernetes/manifests/etcd.yaml must exist"
     - &await-node
-      run: &await-health curl -fsS --retry 60 --retry-delay 2 --retry-connrefused http://127.0.0.1:2381/health
+      run: &await-health curl -fsS --retry 60 --retry-delay 2 --retry-connrefused http://localhost:2381/health
       does: "on NODE: check that etcd becomes healthy. This waits for up to two minutes"
 
 - causes: [dead-voters, quorum-lost, no-quorum, no-leader]

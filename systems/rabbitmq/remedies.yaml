@@ -60,7 +60,7 @@
     - unless: NEWEST
       run: rabbitmq-queues quorum_status QUEUE --vhost VHOST
       does: check which surviving node has the highest log term, then index. If several survive, stop the others, and reset and rejoin them at the end
-    - run: dir=$(rabbitmqctl eval 'io:format("~s", [rabbit:data_dir()]).' | sed 's/ok$//') && cp -a "${dir:?}" "$dir.copy-$(date +%s)"
+    - run: dir=$(rabbitmqctl eval 'io:format("~s", [rabbit:data_dir()]).' | sed 's/ok$//') && [ -d "$dir" ] && cp -a "$dir" "$dir.copy-$(date +%s)"
       does: "on NEWEST: back up the data directory. If this fails, stop here"
     - run: rabbitmqctl force_standalone_khepri_boot
       does: "on NEWEST: make this node the only member of the metadata store. Skip this with Mnesia, the default before 4.2"
