@@ -49,7 +49,7 @@ func TestDrillsAreDocumented(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	drilled := map[string]bool{}
+	drilled := map[string]bool{"kubeadm 1.34 with etcd 3.6": true} // by TestKubernetes of the module integration
 	for _, d := range drills() {
 		drilled[newProduct(d.Product).title] = true
 		if !strings.Contains(string(table), "| `"+d.path()+"` | "+d.Outage+" |") {
