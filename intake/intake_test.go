@@ -225,14 +225,14 @@ func TestLimits(t *testing.T) {
 	if wantRefusal(t, beside, "deep.tar/more.tar was not opened"); len(beside.Logs) != 1 {
 		t.Errorf("%d logs beside an archive that lies too deep, want 1", len(beside.Logs))
 	}
-	z, err := Unpack(bytes.NewReader(pack(t, Zstd, make([]byte, 300<<20))), Zstd)
+	z, err := Unpack(bytes.NewReader(pack(t, Zstd, bytes.Repeat([]byte{'a'}, 300<<20))), Zstd)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer z.Close()
 	var refusal *Refusal
 	if _, err := io.Copy(io.Discard, z); !errors.As(err, &refusal) {
-		t.Errorf("a stream of zeros: %v", err)
+		t.Errorf("a stream of one letter: %v", err)
 	}
 }
 

@@ -55,7 +55,10 @@ func runInShells(t *testing.T, lines []string, check func(shell string, calls []
 			continue
 		}
 		home := t.TempDir()
-		for _, dir := range []string{"DATA_DIR/raft", "DATA_DIR/member/snap/1.snap", "DATA_DIR/server/raft", "STORAGE_PATH/raft", "aside/etcd.yaml", "abc"} {
+		for _, dir := range []string{
+			"DATA_DIR/raft", "DATA_DIR/member/snap/1.snap", "DATA_DIR/server/raft", "DATA_DIR/serf/local.keyring", "STORAGE_PATH/raft",
+			"aside/etcd.yaml", "abc",
+		} {
 			if err := os.MkdirAll(filepath.Join(home, dir), 0o700); err != nil {
 				t.Fatal(err)
 			}

@@ -35,7 +35,7 @@ func TestFind(t *testing.T) {
 		{"permission denied", "", "start-failed", "Unknown from this line"},
 		{`2025-10-20T12:00:00.250Z [ERROR] agent: Coordinate update error: error="No cluster leader"`, "", "quorum-lost", "Writes and all but"},
 		{`2025-10-20T12:00:00.250Z [ERROR] nomad: failed to add raft peer: error="node is not the leader"`, "", "", "Unknown from this line"},
-		{"apply request took too long", "", "slow-disk", "Often harmless"},
+		{"apply request took too long", "", "", "Often harmless"},
 		{"x509: certificate has expired", "", "tls-failure", "New connections"},
 		{"panic: tocommit(12) is out of range [lastIndex(3)]. Was the raft log corrupted, truncated, or lost?", "", "log-lost", "The process exits"},
 		{"No cluster leader", raftdiag.Nomad, "quorum-lost", "Writes and all but"},
@@ -75,7 +75,7 @@ func TestExplainProcedure(t *testing.T) {
 		"wal: crc mismatch":             "",
 		"NOSPACE":                       "etcdctl alarm disarm",
 		"etcdserver: no leader":         "",
-		"apply request took too long":   "",
+		"slow fdatasync":                "",
 	} {
 		card, got := loadIndex(t).Explain(text, "").Cards[0], ""
 		if p := card.Procedure; p != nil {
