@@ -89,6 +89,9 @@ const InCluster = "cluster"
 // RecoveryFile is the What of a Membership with which a node takes its members from a file.
 const RecoveryFile = "recovery file"
 
+// NoState is the What of a LogRecovered that finds no stored Raft state.
+const NoState = "no state"
+
 // VotedAlready is the What of a VoteRefused by a node that has voted in that term.
 const VotedAlready = "voted already"
 

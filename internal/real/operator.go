@@ -12,6 +12,7 @@ import (
 type answer struct {
 	State, Scope, Cause, Certainty, Headline string
 	Steps                                    []answerStep
+	Data                                     struct{ Risk string }
 
 	printed []string // the lines of the full report, to which the first screen points
 }
@@ -29,7 +30,7 @@ type operator struct {
 	drill      *Drill
 	transcript io.Writer
 
-	isWarned bool     // a step that was taken said that writes are lost
+	isWarned bool     // the answer, or a step that was taken, said that writes are lost
 	chores   []string // that were done
 
 	outputs map[string]string // by machine, of the commands that the last answer asked to be passed to raftdiag
@@ -65,6 +66,7 @@ func findPlaceholder(command string) string {
 // that destroys data if that step cannot be taken or fails.
 func (o *operator) follow(a *answer) {
 	holds := map[string]bool{"": true} // each condition is decided once, before its first step
+	o.isWarned = o.isWarned || a.Data.Risk == "lost"
 	for i, step := range a.Steps {
 		if _, ok := holds[step.When]; !ok {
 			holds[step.When] = o.decide(step.When, a)

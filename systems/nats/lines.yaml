@@ -775,11 +775,12 @@ dialects:
           - line: '[833] 2026/11/25 17:17:25.497137 [INF] Creating JetStream metadata controller'
             means: 'symptom Symptom:noise'
       - text: JetStream cluster bootstrapping
-        sign: noise
+        sign: recovered
+        what: no state
         source: server/jetstream_cluster.go v2.14.5
         samples:
           - line: '[5885] 2026/11/25 17:25:19.329153 [INF] JetStream cluster bootstrapping'
-            means: 'symptom Symptom:noise'
+            means: 'symptom Symptom:recovered What:no state'
       - text: JetStream cluster recovering state
         sign: recovered
         set: {group: _meta_}

@@ -29,6 +29,7 @@ type node struct {
 
 	formerCluster string        // the cluster that it was in before
 	emptyStart    *history.Fact // its last start without data
+	lostState     *history.Fact // at its last start it found no state, although it was a member before
 	reset         *reset
 	force         *force
 	isCutShort    bool // its log ends before what its database has applied

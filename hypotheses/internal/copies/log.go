@@ -29,6 +29,11 @@ func (s *Set) readLog(n *node) {
 		if f.Group == s.group {
 			r.read(f)
 		}
+		if f.BeginsRun {
+			n.lostState = nil
+		} else if f.Sign == raftdiag.LogRecovered && f.What() == raftdiag.NoState && s.wasMember(n.member, f) {
+			n.lostState = f
+		}
 	}
 	for _, f := range slices.Backward(s.h.FactsAbout[n.member.Index]) {
 		if !n.member.HasLog() && f.Group == s.group && f.HasSign(raftdiag.VoteGranted, raftdiag.VoteRefused,
@@ -77,6 +82,13 @@ func (r *logReader) read(f *history.Fact) {
 	if r.led == nil || f.Term > r.led.Term {
 		r.led = f
 	}
+}
+
+// wasMember reports whether a member took part in a cluster with a leader before the start that a line belongs to.
+func (s *Set) wasMember(m *history.Member, f *history.Fact) bool {
+	before := f.At - s.h.Timeouts(history.AtOnce)
+	isLinked := slices.ContainsFunc(history.Between(s.h.FactsAbout[m.Index], 0, before), (*history.Fact).IsConnectionLoss)
+	return slices.ContainsFunc(history.Between(s.h.FactsBy[m.Index], 0, before), knowsLeader) || isLinked && s.h.FirstLeaderAt < before
 }
 
 func namesCluster(said []*history.Fact) bool {

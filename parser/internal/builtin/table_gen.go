@@ -3574,7 +3574,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 			{Text: "Restarting JetStream", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "Took {} to start JetStream", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "Creating JetStream metadata controller", Effect: systems.Effect{Sign: "noise"}},
-			{Text: "JetStream cluster bootstrapping", Effect: systems.Effect{Sign: "noise"}},
+			{Text: "JetStream cluster bootstrapping", Effect: systems.Effect{Sign: "recovered", What: "no state"}},
 			{Text: "JetStream cluster recovering state", Effect: systems.Effect{Sign: "recovered", Set: systems.Pairs[string]{{Key: "group", Value: "_meta_"}}}},
 			{Text: "JetStream cluster checking for stable cluster name and peers", Effect: systems.Effect{Sign: "noise"}},
 			{Text: "JetStream cluster initial peers: {text}", Effect: systems.Effect{Sign: "noise"}},
