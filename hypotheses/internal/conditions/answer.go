@@ -71,7 +71,7 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 	} else {
 		v.setMeaning(a, meaningOf("dead-voters"), values{nodes: v.nameNodes(dead)})
 	}
-	since := v.finding.First.At
+	since := max(v.finding.First.At, v.findLastQuorum(dead))
 	for _, c := range v.open {
 		if c.is("no-leader") {
 			since = min(since, v.findSince(c))
@@ -577,6 +577,8 @@ func (v *view) addOtherTrouble(a *raftdiag.Answer, worst, root *condition) {
 	if len(others) > 0 {
 		c := slices.MaxFunc(others, compareRanks)
 		a.Also = append(a.Also, v.valuesOf(c).fill(c.Says+" "+c.reasonSays()))
+	} else if !worst.is("quota") && slices.ContainsFunc(v.open, v.isQuotaUnsettled) {
+		a.Also = append(a.Also, v.States["quota-unsettled"])
 	}
 }
 

@@ -310,7 +310,9 @@ func (v *view) hasLeader() bool {
 	if v.hasLeaderRestarted() {
 		return false
 	}
-	isOut := func(c *condition) bool { return c.isDown() && c.Effect != leaderless && c.counts() }
+	isOut := func(c *condition) bool {
+		return c.isDown() && c.Effect != leaderless && c.counts() && !v.isQuotaUnsettled(c)
+	}
 	if v.leader != nil && v.find(v.leader, isOut) != nil {
 		return false
 	}

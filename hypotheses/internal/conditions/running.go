@@ -1,6 +1,7 @@
 package conditions
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
@@ -74,4 +75,29 @@ func (v *view) isOutvoted(c *condition) bool {
 		return v.find(c.node, func(o *condition) bool { return o.name == c.name && o.peer == m }) != nil
 	})
 	return c.is("other-cluster") && len(others) >= max(v.Quorum(v.group), 2)
+}
+
+// findLastQuorum returns until when the logs of dead voters show enough of them at work for a quorum, or 0.
+// The last run of a member counts only if it knew a leader, which that of a crash loop does not.
+func (v *view) findLastQuorum(dead []*history.Member) raftdiag.Stamp {
+	var ends []raftdiag.Stamp
+	for _, m := range dead {
+		if m.HasLog() && v.hasExited(m) && (len(v.Runs[m.Index]) == 0 || v.KnowsLeaderSince(m, v.lastStart(m).At)) {
+			ends = append(ends, v.findWorkEnd(m))
+		}
+	}
+	slices.Sort(ends)
+	_, size := v.Voters(v.group)
+	if needed := v.Quorum(v.group) - (size - len(dead)); v.IsAligned && needed <= len(ends) {
+		return ends[len(ends)-needed]
+	}
+	return 0
+}
+
+// findWorkEnd returns when the last run of a member that has exited began to fail or to shut down, or else its last line.
+func (v *view) findWorkEnd(m *history.Member) raftdiag.Stamp {
+	if c := cmp.Or(v.find(m, (*condition).isOut), v.findStop(m)); c != nil {
+		return c.first.At
+	}
+	return m.LastLineAt()
 }

@@ -9,7 +9,7 @@ states:
   stopped-early: The run was short, so the stop may not have been intended.
   runs-after-crash: "{Node} logged a fatal error. The process kept logging, with no sign of recovery."
   same-elsewhere: "This also affects {node}."
-  quota-unsettled: Writes were rejected because of a size quota. None has been rejected since the fix, but the alarm may still be active.
+  quota-unsettled: Writes were rejected because of a size quota. No recent write has been rejected, but the alarm may still be active.
   few-votes: Too few voters respond.
   too-little: The logs end with errors, too early to tell whether they persist.
   leaderless: "{Node} {has|have} no leader, so writes through {it|them} fail."

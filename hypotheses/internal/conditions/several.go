@@ -91,12 +91,14 @@ func (v *view) isHandshakeMended(c *condition) bool {
 		slices.ContainsFunc(history.Between(v.FactsBy[c.node.Index], max(c.first.At, c.best.End-v.Timeouts(history.Missed)), history.Forever), history.WithSign(raftdiag.LinkUp))
 }
 
-// isQuotaUnsettled reports whether only refused requests tell of a quota, and the node was restarted or
-// defragmented after the last. etcd 3.6 logs neither that it raises its alarm nor that it clears it.
+// isQuotaUnsettled reports whether only refused requests tell of a quota, and they have ceased or the node was
+// restarted or defragmented after the last. etcd 3.6 logs neither that it raises its alarm nor that it clears it.
 func (v *view) isQuotaUnsettled(c *condition) bool {
 	said := v.FactsBy[c.node.Index]
+	silence := min(v.End, v.ShutdownAt) - c.last.End
+	hasCeased := v.HasStamps && c.events >= history.Repeated && silence > max(missedPeriods*c.longestGap, v.Timeouts(history.Retried))
 	return c.is("quota") && slices.Contains(c.Until, "alarm-off") && !slices.ContainsFunc(said, func(f *history.Fact) bool { return f.Sign == raftdiag.QuotaExceeded && f.Text == "" }) &&
-		(v.isRestarted(c) || v.isDefragmentedAfter(c))
+		(hasCeased || v.isRestarted(c) || v.isDefragmentedAfter(c))
 }
 
 func (v *view) isDefragmentedAfter(c *condition) bool {

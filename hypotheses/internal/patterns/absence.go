@@ -43,7 +43,8 @@ func (t *ExplainedIncident) findDownAtOnce(of []*history.Member) []*history.Memb
 }
 
 // findLoggedAbsence is from when a member with a log is missed until it starts again or is back. It has
-// none if only its log is silent, as is that of a process that hangs.
+// none if only its log is silent, as is that of a process that hangs. One that the member table has as
+// down has a second absence, from its last line on, if it started again after the first.
 func (t *ExplainedIncident) findLoggedAbsence(m *history.Member) []absence {
 	a := absence{m, history.Forever, history.Forever}
 	for _, f := range slices.Concat(t.LinesMissing(m), t.Observe(dies, m), t.Observe(stops, m)) {
@@ -53,7 +54,9 @@ func (t *ExplainedIncident) findLoggedAbsence(m *history.Member) []absence {
 		return nil
 	}
 	if later := history.Between(t.Runs[m.Index], a.from+1, history.Forever); len(later) > 0 {
-		a.to = later[0].At
+		if a.to = later[0].At; t.IsLast && t.table.StatusOf(m) == raftdiag.MemberDown {
+			return []absence{a, {m, m.LastLineAt(), history.Forever}}
+		}
 	} else if t.isBack(m) {
 		a.to = history.Latest(t.LinesMissing(m)).End
 	}

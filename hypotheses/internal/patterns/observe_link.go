@@ -329,7 +329,8 @@ func seeTimeouts(c *Incident, m *history.Member) []*history.Fact {
 func seeAllLinksWeak(c *Incident, _ *history.Member) []*history.Fact {
 	voters, size := c.Voters("")
 	list := generic.Filter(c.Troubles, func(f *history.Fact) bool {
-		return history.IsLink[f.Sign] && f.About != nil && f.HasTrouble(raftdiag.NoTrouble, raftdiag.TimedOut)
+		isUnexplainedLoss := f.Trouble == raftdiag.NoTrouble && !c.refused[f.About] // a peer that refuses connections has closed them itself
+		return history.IsLink[f.Sign] && f.About != nil && (isUnexplainedLoss || f.Trouble == raftdiag.TimedOut)
 	})
 	links, all := map[*history.Member]map[*history.Member]bool{}, history.Forever // since when all are in trouble
 	weak := func(m *history.Member) bool { return len(links[m]) >= c.Quorum("") }
