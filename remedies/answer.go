@@ -52,7 +52,10 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 		if a.addCommand(q, g, system, []string{"slow-network"}, nil); q.Run != "" {
 			found.Steps = slices.Concat(answer.AskSteps(q)[:1], found.Steps)
 		}
-		return
+		if found.Cause == nil {
+			return
+		}
+		q = &raftdiag.Question{Logs: q.Logs}
 	}
 	a.addCommand(q, g, system, []string{name, causes.Get(name).RemediesOf}, []string{"no-leader", "no-quorum"})
 	answer.AddAdvice(found, g, list, q)

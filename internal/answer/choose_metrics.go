@@ -10,9 +10,10 @@ import (
 
 // The conditions and the results of the rows of precedence that weigh metrics.
 
-// IsUnexplainedDelay reports whether an answer states how long something takes, and not why.
+// IsUnexplainedDelay reports whether an answer states how long something takes, and at most guesses why.
 func IsUnexplainedDelay(a *raftdiag.Answer) bool {
-	return a.Cause == nil && a.Claim != nil && a.Claim.Kind == raftdiag.ClaimDuration
+	isGuess := !isProven(a) && causes.Has(deref(a.Cause), causes.MayBeLatency)
+	return (a.Cause == nil || isGuess) && a.Claim != nil && a.Claim.Kind == raftdiag.ClaimDuration
 }
 
 // isSlowdown reports whether the cluster is slow and not down, and the claim says more about why than the logs do.
@@ -88,8 +89,10 @@ func narrowSlowdown(p pair) Claim {
 			a.Cause, a.CauseNodes, a.Because, a.Certainty = nil, nil, "", raftdiag.Proven
 		}
 	}
-	if a.Also, a.Unknown = append(slices.Clip(a.Also), c.Headline+" "+c.Detail), c.Unknown; len(c.Unknown) == 0 && a.Cause == nil {
-		a.Claim, a.Steps = nil, c.Steps // more scrapes would add nothing
+	if a.Also, a.Unknown = append(slices.Clip(a.Also), c.Headline+" "+c.Detail), c.Unknown; len(c.Unknown) == 0 {
+		if a.Claim = nil; a.Cause == nil { // more scrapes would add nothing
+			a.Steps = c.Steps
+		}
 	}
 	return a
 }

@@ -770,7 +770,7 @@
   title: the machine is overloaded
   doc: Ticks, heartbeats and applies are late together.
   traits: [is-inferred, may-be-latency]
-  says: "{Node} [{is|are}|{was|were}] overloaded."
+  says: "{Node} [{is|are}|{was|were}] overloaded: short of CPU or disk I/O."
   step: *leader-flapping-step
   remedy: Give the node more CPU, or reduce its load.
   code: *slow-apply-code
