@@ -42,6 +42,8 @@ type piece struct {
 	envelopes   []envelope.Kind // of these lines
 	selves      map[string]bool // what its writer calls itself
 	namesFolder bool            // a line contains the name of its directory
+	hasStart    bool            // a server starts or names itself in a line
+	hasTrouble  bool            // a line shows an error or an exit
 }
 
 // joinPieces marks the files that are pieces of one log, so that streams puts them together.
@@ -67,9 +69,13 @@ func joinPieces(all []*source, formats *Described) {
 			x.readHead(p)
 			pieces = append(pieces, x)
 		}
-		for _, chain := range groupByEnvelope(pieces) {
+		chains := groupByEnvelope(pieces)
+		for _, chain := range chains {
 			if len(chain) > 1 && followEachOther(chain, p) {
-				markPieces(insertUndated(chain, pieces))
+				if chain = insertUndated(chain, pieces); len(chains) == 1 {
+					chain = prependBanner(chain, pieces)
+				}
+				markPieces(chain)
 			}
 		}
 	}
@@ -158,6 +164,19 @@ func insertUndated(chain, all []*piece) []*piece {
 	return chain
 }
 
+// prependBanner puts a file first that has only the undated lines with which a server starts, if there is just one.
+// A file that also shows a failure stays apart, since that may have come last.
+func prependBanner(chain, all []*piece) []*piece {
+	banners := slices.DeleteFunc(slices.Clone(all), func(x *piece) bool {
+		return x.rank > 0 || !x.hasStart || x.hasTrouble || slices.Contains(chain, x)
+	})
+	if len(banners) != 1 {
+		return chain
+	}
+	maps.Copy(banners[0].selves, chain[0].selves)
+	return append(banners, chain...)
+}
+
 // markPieces numbers the files of a chain, if they are of one node.
 func markPieces(chain []*piece) {
 	first, last := chain[0], chain[len(chain)-1]
@@ -241,6 +260,10 @@ func (x *piece) addLines(p *reader, data []byte) {
 		p.Extra = p.Extra[:0]
 		if y := it.Event.Symptom; y != nil && len(y.Self) > 0 && !isOnEveryHost.MatchString(y.Self[0]) {
 			x.selves[strings.Clone(y.Self[0])] = true
+		}
+		if y := it.Event.Symptom; y != nil {
+			x.hasStart = x.hasStart || y.Sign == raftdiag.StartedUp || y.Sign == raftdiag.NamesItself
+			x.hasTrouble = x.hasTrouble || y.Level >= raftdiag.Error || y.Sign == raftdiag.Died || y.Sign == raftdiag.ShuttingDown
 		}
 		rank := 1
 		if it.Envelope != envelope.Bare {

@@ -117,8 +117,17 @@ func (s *speakerSet) speakerOf(f *sourceFeed, e *raftdiag.Event) *openSpeaker {
 }
 
 func (sp *Speaker) continuesAt(t raftdiag.Stamp) bool {
-	n := len(sp.Spans)
-	return n > 0 && (t == raftdiag.NoStamp || t >= sp.Spans[n-1].To-pause)
+	if n := len(sp.Spans); n > 0 {
+		return t == raftdiag.NoStamp || t >= sp.Spans[n-1].To-pause
+	}
+	return sp.isBanner()
+}
+
+// isBanner reports whether a speaker has only started and named itself, which servers do before their logger adds timestamps.
+func (sp *Speaker) isBanner() bool {
+	return len(sp.Seen) > 0 && !slices.ContainsFunc(sp.Seen, func(s Sighting) bool {
+		return s.Symptom == nil || !slices.Contains([]raftdiag.Sign{raftdiag.StartedUp, raftdiag.NamesItself, raftdiag.Serving}, s.Symptom.Sign)
+	})
 }
 
 func (s *speakerSet) add(f *sourceFeed, e *raftdiag.Event) {
