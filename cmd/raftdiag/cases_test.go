@@ -38,6 +38,7 @@ import (
 //	input node1.log error TEXT   its error contains TEXT
 //	cut no-leader                a part of the logs may confirm this besides: it is
 //	                             a consequence that the whole files under its point
+//	clocks untied                no line ties the logs' clocks together, so shifting one may leave less to say
 //	says TEXT                    the report contains TEXT somewhere, in any case
 //	lacks TEXT                   the report does not contain TEXT
 //	stderr TEXT                  stderr contains TEXT
@@ -342,7 +343,7 @@ func TestCasesLaws(t *testing.T) {
 					copy(m[11:], fmt.Sprintf("%02d", min(hour+5, 23)))
 					return m
 				})
-				if strings.HasPrefix(c.name, "symptoms-") {
+				if strings.HasPrefix(c.name, "symptoms-") || slices.Contains(c.want, "clocks untied") {
 					weaker("the last log's clock five hours ahead", ahead)
 				} else {
 					same("the last log's clock five hours ahead", ahead, c.args, false)
@@ -497,7 +498,7 @@ func check(c caseFile, d diagnosis) (problems []string) {
 				bad(knownWrong, "the answer is right now: remove this line")
 			}
 			continue
-		case words[0] == "cut", line == knownWrong:
+		case words[0] == "cut", line == knownWrong, line == "clocks untied":
 			continue
 		case d.report == nil:
 			bad(line, "no report")

@@ -96,8 +96,11 @@ func testOutputs(inputs []string) []string {
 // sniffed is how many bytes at each end of an input are searched for the lines of go test.
 const sniffed = 16 << 10
 
+// mostUnpacked is how much of a compressed file is unpacked in search of its end.
+const mostUnpacked = 1 << 20
+
 // isTestOutput looks for the lines of go test at the beginning of a file and, unless it is
-// compressed, at its end.
+// large and compressed, at its end.
 func isTestOutput(name string) bool {
 	f, err := os.Open(name)
 	if err != nil {
@@ -106,23 +109,23 @@ func isTestOutput(name string) bool {
 	defer f.Close()
 	part := make([]byte, sniffed)
 	n, _ := f.ReadAt(part, 0)
-	if packing := intake.PackingOf(part[:n]); packing != intake.Unpacked {
+	head, tail := part[:n], []byte(nil)
+	if packing := intake.PackingOf(head); packing != intake.Unpacked {
 		text, err := intake.Unpack(f, packing)
 		if err != nil {
 			return false
 		}
 		defer text.Close()
-		n, _ = io.ReadFull(text, part)
+		data, _ := io.ReadAll(io.LimitReader(text, mostUnpacked))
+		if head = data[:min(len(data), sniffed)]; len(data) < mostUnpacked {
+			tail = data[max(len(data)-sniffed, 0):]
+		}
+	} else {
+		size, _ := f.Seek(0, io.SeekEnd)
+		tail = make([]byte, min(size, sniffed))
+		_, _ = f.ReadAt(tail, size-int64(len(tail))) // an error shows when the file is read in full
 	}
-	if intake.IsArchive(part[:n]) {
-		return false
-	}
-	if gotest.Begins(part[:n]) {
-		return true
-	}
-	size, _ := f.Seek(0, io.SeekEnd)
-	n, _ = f.ReadAt(part, max(0, size-sniffed))
-	return gotest.Ends(part[:n])
+	return !intake.IsArchive(head) && (gotest.Begins(head) || gotest.Ends(tail))
 }
 
 // openUnpacked returns the text of a file, which may be compressed, and the function that closes it.
