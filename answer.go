@@ -89,6 +89,7 @@ type AnswerStep struct {
 	// IsPart says that the step belongs to the procedure of the last heading before it.
 	IsPart   bool `json:"in_procedure,omitempty"`
 	ReadOnly bool `json:"read_only,omitempty"` // its commands are known to change nothing
+	IsBackup bool `json:"backup,omitempty"`    // it copies the data of every member before any other step
 }
 
 // A Heading says what a procedure does, and what it risks.

@@ -177,7 +177,7 @@ func (l *Logs) named(r *raftdiag.Report) *raftdiag.Report {
 	r.Inputs = append(append(r.Inputs, l.Inputs...), l.PassedOver...)
 	nameWriters(r)
 	r.Notes = append(r.Notes, l.Notes...)
-	removeZones(r)
+	l.removeZones(r)
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		if g.TestRun.Outcome == raftdiag.TestFailed {

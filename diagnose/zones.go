@@ -2,7 +2,6 @@ package diagnose
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -11,7 +10,7 @@ import (
 
 // removeZones puts the times of the inputs on the clock that the findings have, and drops the
 // notes which doubt that these inputs are of one time.
-func removeZones(r *raftdiag.Report) {
+func (l *Logs) removeZones(r *raftdiag.Report) {
 	zones := map[string]time.Duration{}
 	for _, g := range r.Groups {
 		for _, n := range g.Nodes {
@@ -30,8 +29,6 @@ func removeZones(r *raftdiag.Report) {
 		if in.LastLine != "" {
 			in.LastLine = setBack(in.LastLine)
 		}
-		r.Notes = slices.DeleteFunc(r.Notes, func(note string) bool {
-			return strings.Contains(note, in.Source+" (") && strings.Contains(note, "do not overlap in time")
-		})
+		r.Notes = slices.DeleteFunc(r.Notes, func(note string) bool { return l.DoubtsTimeOf(note, in.Source) })
 	}
 }

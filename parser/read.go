@@ -60,6 +60,7 @@ type Result struct {
 	// overlap, and what to do about it.
 	Notes []string
 
+	disjoint []disjointNote
 	all      []*source // in the order of the inputs
 	sources  map[string]*source
 	streams  map[*source]*resolver

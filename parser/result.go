@@ -355,6 +355,17 @@ func sortedWriters(res *resolver) []*writer {
 	return out
 }
 
+// A disjointNote says that two inputs do not overlap in time.
+type disjointNote struct {
+	text    string
+	sources [2]string
+}
+
+// DoubtsTimeOf reports whether one of the notes says that an input does not overlap in time with another.
+func (r *Result) DoubtsTimeOf(note, source string) bool {
+	return slices.ContainsFunc(r.disjoint, func(n disjointNote) bool { return n.text == note && slices.Contains(n.sources[:], source) })
+}
+
 // noteDisjointTimes points out logs whose times have nothing in common with the
 // others'. The files of one stream follow one another and are not compared.
 func (r *Result) noteDisjointTimes(all []*source) {
@@ -400,9 +411,10 @@ func (r *Result) noteDisjointTimes(all []*source) {
 		if told++; told > 5 {
 			continue
 		}
-		r.Notes = append(r.Notes,
-			fmt.Sprintf("%s (%s) and %s (%s) do not overlap in time (hint: check that they cover the same incident and that the clocks are correct)",
-				a.name, formatTimeRange(a.first, a.last), near.name, formatTimeRange(near.first, near.last)))
+		note := fmt.Sprintf("%s (%s) and %s (%s) do not overlap in time "+
+			"(hint: check that they cover the same incident and that the clocks are correct)",
+			a.name, formatTimeRange(a.first, a.last), near.name, formatTimeRange(near.first, near.last))
+		r.Notes, r.disjoint = append(r.Notes, note), append(r.disjoint, disjointNote{note, [2]string{a.name, near.name}})
 	}
 	if told > 5 {
 		r.Notes = append(r.Notes, fmt.Sprintf("%d more inputs do not overlap in time with the others", told-5))

@@ -45,7 +45,7 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 		}
 	}
 	if c.AllDamaged && name == "log-corrupt" && len(found.Steps) == 1 { // the judge's backup names one member
-		found.Steps = []raftdiag.AnswerStep{{Says: answer.CopyFirst, Run: []string{}}}
+		found.Steps = []raftdiag.AnswerStep{answer.CopyFirst()}
 	}
 	q := &raftdiag.Question{Logs: askForLogs(g, system)}
 	if answer.IsUnexplainedDelay(found) { // the metrics come first, where the system has them

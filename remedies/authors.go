@@ -3,7 +3,6 @@ package remedies
 import (
 	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
@@ -44,7 +43,7 @@ func addCodeStep(found *raftdiag.Answer, cause string) bool {
 		return false
 	}
 	at := 0
-	if len(found.Steps) > 0 && strings.HasPrefix(found.Steps[0].Says, answer.CopyFirst) {
+	if len(found.Steps) > 0 && found.Steps[0].IsBackup {
 		at = 1
 	}
 	found.Steps = slices.Insert(found.Steps, at, raftdiag.AnswerStep{Says: step, Run: []string{}})

@@ -356,6 +356,7 @@ var docs = map[string]string{
 	"AnswerStep.destroys":     "whether it moves or deletes data, or is part of a repair that does",
 	"AnswerStep.heading":      "set on the step that introduces a procedure; says has the same facts as sentences",
 	"AnswerStep.in_procedure": "whether it belongs to the procedure of the last heading before it",
+	"AnswerStep.backup":       "whether it copies the data of every member before any other step",
 	"AnswerStep.read_only":    "whether its commands are known to change nothing",
 
 	"Heading":          "what a procedure does, and what it risks",

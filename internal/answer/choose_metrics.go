@@ -2,7 +2,6 @@ package answer
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/causes"
@@ -69,7 +68,7 @@ func replaceSlowdown(p pair) Claim {
 	a, logs := p.claim, p.best
 	isSymptom := logs.State == raftdiag.Impaired || logs.Claim != nil || logs.Cause == nil && len(logs.Proof) > 0
 	if a.Also = slices.Concat(a.Also, logs.Also); isSymptom && !(isProven(&logs.Answer) && *logs.Cause == *a.Cause) {
-		a.Also = slices.Insert(a.Also, 0, withoutGuess(logs.Headline))
+		a.Also = slices.Insert(a.Also, 0, logs.Headline)
 	}
 	return a
 }
@@ -84,10 +83,8 @@ func explainByLatency(p pair) Claim {
 func narrowSlowdown(p pair) Claim {
 	a, c := p.best, p.claim
 	isUnmeasured := func(n string) bool { return !slices.Contains(c.Nodes, n) }
-	if nodes := CauseNodes(&a.Answer); len(nodes) > 0 && !slices.ContainsFunc(nodes, isUnmeasured) {
-		if a.Headline = withoutGuess(a.Headline); p.cause() == "slow-disk" {
-			a.Cause, a.CauseNodes, a.Because, a.Certainty = nil, nil, "", raftdiag.Proven
-		}
+	if nodes := CauseNodes(&a.Answer); p.cause() == "slow-disk" && len(nodes) > 0 && !slices.ContainsFunc(nodes, isUnmeasured) {
+		a.Cause, a.CauseNodes, a.Because, a.Certainty = nil, nil, "", raftdiag.Proven
 	}
 	if a.Also, a.Unknown = append(slices.Clip(a.Also), c.Headline+" "+c.Detail), c.Unknown; len(c.Unknown) == 0 {
 		if a.Claim = nil; a.Cause == nil { // more scrapes would add nothing
@@ -95,10 +92,4 @@ func narrowSlowdown(p pair) Claim {
 		}
 	}
 	return a
-}
-
-// withoutGuess returns the first sentence of a headline. It states the symptom, and a second one what might cause it.
-func withoutGuess(headline string) string {
-	symptom, _, _ := strings.Cut(strings.TrimSuffix(headline, "."), ". ")
-	return symptom + "."
 }

@@ -2,18 +2,20 @@ package answer
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
 )
 
-// CopyFirst is what the step says that keeps every copy of the data.
-const CopyFirst = "Back up the data directory of every member before you start, remove or restore any of them."
+// CopyFirst returns the step that keeps every copy of the data.
+func CopyFirst() raftdiag.AnswerStep {
+	return raftdiag.AnswerStep{Says: "Back up the data directory of every member before you start, remove or restore any of them.",
+		Run: []string{}, IsBackup: true}
+}
 
 // PutCopyFirst makes the copy the first step, unless a step has it already.
 func PutCopyFirst(a *raftdiag.Answer) {
-	if !slices.ContainsFunc(a.Steps, func(s raftdiag.AnswerStep) bool { return strings.HasPrefix(s.Says, CopyFirst) }) {
-		a.Steps = slices.Insert(slices.Clone(a.Steps), 0, raftdiag.AnswerStep{Says: CopyFirst, Run: []string{}})
+	if !slices.ContainsFunc(a.Steps, func(s raftdiag.AnswerStep) bool { return s.IsBackup }) {
+		a.Steps = slices.Insert(slices.Clone(a.Steps), 0, CopyFirst())
 	}
 }
 

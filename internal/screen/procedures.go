@@ -28,6 +28,7 @@ type Procedure struct {
 	of            int    // how many procedures the answer has
 	action        string // the title without its condition
 	isConditional bool
+	isBackup      bool
 }
 
 // A Step is a numbered step of a procedure.
@@ -64,7 +65,8 @@ func Procedures(steps []raftdiag.AnswerStep) []Procedure {
 			p.IsDestructive = p.IsDestructive || s.Destroys
 			continue
 		}
-		p := Procedure{Number: len(list) + 1, Title: text, Run: append([]string{}, s.Run...), Steps: []Step{}, IsDestructive: s.Destroys}
+		p := Procedure{Number: len(list) + 1, Title: text, Run: append([]string{}, s.Run...), Steps: []Step{}, IsDestructive: s.Destroys,
+			isBackup: s.IsBackup}
 		if h := s.Heading; h != nil {
 			p.Title, p.Destroys, p.NotWhen, p.Keep = h.Title, h.Destroys, h.NotWhen, h.Keep
 			p.Versions, p.Origin, p.Source = h.Versions, h.Origin, h.Source
@@ -172,7 +174,7 @@ func (b *builder) chooseNext(all []Procedure) (next *Procedure, pointers []Point
 		switch {
 		case p.IsDestructive && !hasDestructive:
 			hasDestructive = true
-		case !p.IsDestructive && !hasSafe && !hasDestructive && (len(p.Steps) > 0 || next.Title == answer.CopyFirst):
+		case !p.IsDestructive && !hasSafe && !hasDestructive && (len(p.Steps) > 0 || next.isBackup):
 			hasSafe = true
 		default:
 			continue

@@ -507,7 +507,7 @@ late-heartbeat:
   every: 60
   cause: slow-disk
   certainty: possible
-  says: "{Node} sends heartbeats late[[, by up to {took}]]. Its disk is slow, or it is short of CPU."
+  says: "{Node} sends heartbeats late[[, by up to {took}]]."
   step: *watch-disk
   unknown: Whether the disk or the CPU is the bottleneck.
   harmless: {kind: late heartbeat, why: a single late heartbeat is harmless, unless: it repeats or the leader changes}

@@ -47,5 +47,6 @@ time-stamps-late:
   like: loop-slow
   needs: 5
   every: 20
-  says: "{Node} updates its timestamps late[[, by up to {took}]]. Its disk is slow, it is short of CPU, or its clock jumps."
+  says: "{Node} updates its timestamps late[[, by up to {took}]]."
+  unknown: Whether its disk is slow, it is short of CPU, or its clock jumps.
   harmless: {kind: late timestamp update, why: PD measures this against its own last update and not against other clocks, unless: it repeats or the leader changes}

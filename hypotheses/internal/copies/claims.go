@@ -12,7 +12,7 @@ import (
 // Judge returns what the stored data claims: the gravest risk, or else a forced start and damage.
 // isMismatch says that the logs end with members that reject each other for their cluster IDs.
 func (s *Set) Judge(isMismatch bool) (results []*check.Result) {
-	copyFirst := []raftdiag.AnswerStep{{Says: answer.CopyFirst, Run: []string{}}}
+	copyFirst := []raftdiag.AnswerStep{answer.CopyFirst()}
 	if risk := s.findRisk(isMismatch); risk != nil {
 		a := raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.ClusterScope,
 			Nodes: risk.Nodes, Headline: risk.Headline, Since: risk.Since,
@@ -27,7 +27,7 @@ func (s *Set) Judge(isMismatch bool) (results []*check.Result) {
 		r := check.NewClaim(answer.DataRisk, a)
 		if a.Unsafe {
 			r.Breaks = &raftdiag.Violation{Name: risk.Violation, Nodes: r.Causes[0].Nodes, Summary: r.Says, Evidence: slices.Clone(a.Proof),
-				Unsafe: true, Remedy: answer.CopyFirst}
+				Unsafe: true, Remedy: answer.CopyFirst().Says}
 		}
 		return []*check.Result{r}
 	}
