@@ -23,7 +23,7 @@ func TestCommand(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, example, _ := strings.Cut(string(readme), "go run ./cmd/raftdiag-scale ")
+	_, example, _ := strings.Cut(string(readme), "\n    raftdiag-scale ")
 	example, _, _ = strings.Cut(example, "\n")
 	for _, c := range []struct {
 		args string
