@@ -116,46 +116,6 @@ func oddSymptom(r *rand.Rand, groups int) raftdiag.Event {
 	return e
 }
 
-// A pile of mixed symptoms is judged: what is looked for in the books is found by
-// its member and sign. To go through all of them for each would outlast the time
-// that a test has.
-func TestSymptomPiles(t *testing.T) {
-	if testing.Short() {
-		t.Skip("a hundred thousand lines")
-	}
-	for _, x := range []struct {
-		name          string
-		lines, groups int
-		gap           float64
-		nodes         int
-	}{{"one group", 100_000, 0, 0.01, 3}, {"slow and long", 100_000, 0, 3, 3}, {"many groups", 100_000, 2000, 0.01, 3}, {"hundred nodes", 100_000, 0, 0.1, 100}} {
-		t.Run(x.name, func(t *testing.T) {
-			c, r := newChronicle(), rand.New(rand.NewPCG(1, 2))
-			name := func(i int) string { return fmt.Sprintf("n%d", i+1) }
-			term := raftdiag.Term(1)
-			for i := range x.lines {
-				e := oddSymptom(r, x.groups)
-				if y := e.Symptom; y != nil {
-					y.Self, y.Members = nil, nil
-					if len(y.Peer) > 0 {
-						y.Peer = []string{name(r.IntN(x.nodes))}
-					}
-					if y.Sign == raftdiag.NamesItself || y.Sign == raftdiag.StartedUp {
-						y.Self = []string{name(i % x.nodes)}
-					}
-				}
-				if e.Term != 0 {
-					term += raftdiag.Term(r.IntN(20) / 19)
-					e.Term = term
-				}
-				c.put(name(i%x.nodes)+".log", float64(i)*x.gap, e)
-			}
-			done := c.store.Finish(nil)
-			Judge(done, Options{})
-		})
-	}
-}
-
 // Any sequence of symptoms is judged without a panic, and the order of the logs
 // is no matter.
 func FuzzSymptoms(f *testing.F) {

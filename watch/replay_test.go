@@ -66,6 +66,7 @@ func replay(t *testing.T, logs map[string][]byte) []Change {
 // Who watches a healthy cluster from its first line on, through restarts, transfers and
 // new members, hears of no fault.
 func TestHealthyIsQuiet(t *testing.T) {
+	t.Parallel()
 	dirs, err := filepath.Glob(filepath.Join("..", "fixtures", "real", "*-healthy-*"))
 	if err != nil || len(dirs) == 0 {
 		t.Fatalf("no recordings, %v", err)

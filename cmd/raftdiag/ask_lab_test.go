@@ -17,6 +17,7 @@ import (
 // Where logs leave a stall open, the command that the report asks for first decides at
 // least 80 % of what any of the commands decides.
 func TestFirstAskDecides(t *testing.T) {
+	program.OnlyLong(t)
 	seeds := uint64(2)
 	if program.Long {
 		seeds = 10

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag"
+	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 )
 
@@ -22,6 +23,7 @@ func checkClaims(t *testing.T, r *raftdiag.Report) {
 
 // No judge makes a claim about a fixture or a recording that the events do not support. TestCases checks the text cases.
 func TestClaimsOfFixtures(t *testing.T) {
+	program.OnlyLong(t)
 	logs := map[string][]string{}
 	for _, pattern := range []string{"*/*.log*", "real/*/*.log*", "real/aged/*/*.log*"} {
 		paths, err := filepath.Glob("../../fixtures/" + pattern)

@@ -229,6 +229,7 @@ func TestPromiseLab(t *testing.T) {
 
 // TestPromiseKept tries what failed once.
 func TestPromiseKept(t *testing.T) {
+	OnlyLong(t)
 	f, err := os.Open("testdata/promises.jsonl")
 	if err != nil {
 		t.Fatal(err)

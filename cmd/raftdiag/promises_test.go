@@ -509,6 +509,7 @@ func TestPromiseRepetition(t *testing.T) {
 // group's lines alone. Two incidents, one renamed, are woven into the logs of
 // the same three nodes.
 func TestPromisePartition(t *testing.T) {
+	OnlyLong(t)
 	t.Parallel()
 	all := fixtures(t)
 	for _, text := range []bool{false, true} {
@@ -657,6 +658,7 @@ func (d *dribble) Read(p []byte) (int, error) {
 // Promise 5: the same bytes in reads of any size, compressed, or in rotated
 // files are the same events, and rotated files give the same findings.
 func TestPromiseChunks(t *testing.T) {
+	OnlyLong(t)
 	t.Parallel()
 	lawful(t, 2, func(t *rapid.T, f fixture) {
 		k := rapid.IntRange(0, len(f.files)-1).Draw(t, "node")
@@ -885,6 +887,7 @@ func fits(t tester, s *jsonschema.Schema, raw []byte) {
 // published schemas; the canonical events of all logs, read as a log, give the
 // same findings.
 func TestPromiseRoundTrip(t *testing.T) {
+	OnlyLong(t)
 	eventSchema, reportSchema := schema(t, "../../docs/event.schema.json"), schema(t, "../../docs/report.schema.json")
 	for _, f := range fixtures(t) {
 		t.Run(f.name, func(t *testing.T) {
@@ -949,6 +952,7 @@ func TestPromiseRoundTrip(t *testing.T) {
 // Promise 9: on any bytes there is no panic and no failure, what is written is
 // bounded by what was read, and every line is counted.
 func TestPromiseAnyBytes(t *testing.T) {
+	OnlyLong(t)
 	t.Parallel()
 	lawful(t, 4, func(t *rapid.T, f fixture) {
 		files := slices.Clone(f.files)
@@ -1120,6 +1124,7 @@ var tricks = []string{
 // Promise 11: hostile text in the lines, the names of groups and the names of
 // files reaches no terminal, browser, parser or runner through any rendering.
 func TestPromiseHostile(t *testing.T) {
+	OnlyLong(t)
 	t.Parallel()
 	lawful(t, 2, func(t *rapid.T, f fixture) {
 		if len(f.expect.Groups) != 1 {

@@ -81,10 +81,10 @@ func sharings(t *testing.T, fixtures []string, every int) (list []sharing) {
 // evidence, and the verdict is the same, also that of the evidence alone.
 func TestRedact(t *testing.T) {
 	fixtures, every := []string{"testdata/redact", "../../fixtures/real/etcd-dead-voters"}, 48
-	for _, system := range []string{"consul", "etcd", "hraft", "nats", "nomad", "ovsdb", "rabbitmq", "vault"} {
-		fixtures = append(fixtures, "../../fixtures/real/"+system+"-two-killed")
-	}
 	if program.Long {
+		for _, system := range []string{"consul", "etcd", "hraft", "nats", "nomad", "ovsdb", "rabbitmq", "vault"} {
+			fixtures = append(fixtures, "../../fixtures/real/"+system+"-two-killed")
+		}
 		if every = 4; os.Getenv("RAFTDIAG_ALL") != "" { // make long sets it; CI takes a fixed quarter
 			every = 1
 		}

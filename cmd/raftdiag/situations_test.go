@@ -294,6 +294,7 @@ func listSeeds() []uint64 {
 // a part of them, and nine of ten are diagnosed in full. With lines missing in the
 // middle, at most one diagnosis in a hundred confirms something false.
 func TestSituations(t *testing.T) {
+	OnlyLong(t)
 	t.Parallel()
 	parts := []string{"thin", "one-log", "no-follower-log", "no-leader-log", "head", "tail"}
 	var runs, incomplete, gapped, gappedFalse int

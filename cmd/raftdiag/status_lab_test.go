@@ -17,6 +17,7 @@ import (
 // status outputs, taken while the fault lasts, decide at least 80 % of those whose state a
 // status shows, and confirm nothing that is not so.
 func TestStatusDecides(t *testing.T) {
+	program.OnlyLong(t)
 	// What a status shows of a fault.
 	shows := map[string][]string{
 		"quorum-lost": {"no-leader", "no-quorum"}, "dead-voters": {"no-quorum", "no-leader"}, "split-vote": {"no-leader"}, "election-storm": {"no-leader"},

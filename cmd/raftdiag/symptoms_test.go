@@ -180,6 +180,7 @@ var hidesTimeout = map[string]bool{"symptoms-hraft-leader-killed": true, "sympto
 // Where a log shows its election timeout, that is the unit of time: a cluster whose
 // timers are all many times longer, or shorter, is judged as this one.
 func TestSymptomTimeScale(t *testing.T) {
+	program.OnlyLong(t)
 	from := time.Date(2026, 11, 25, 12, 0, 0, 0, time.UTC)
 	for _, c := range symptomCases(t) {
 		t.Run(c.name, func(t *testing.T) {

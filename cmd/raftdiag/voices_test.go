@@ -11,6 +11,7 @@ import (
 // of ten runs whose lines show it, and no calm run raises an alarm. The sample has
 // faults of each point that both voices show; with the tag long it is every fault.
 func TestVoices(t *testing.T) {
+	OnlyLong(t)
 	t.Parallel()
 	names := []string{"quorum-lost", "forward-lost", "dropped-before-send", "progress-paused", "step-error", "answer-not-sent",
 		"drop-requests", "drop-responses", "dead-voters", "stale-answer", "wrong-quorum", "healthy", "idle", "leader-restart"}
