@@ -25,8 +25,7 @@ func TestFilterSkipsRepeats(t *testing.T) {
 		{`2024-05-06T10:11:%02d+00:00 node1 systemd[1]: run-%04x5a.mount: Deactivated successfully.`, true},
 		{`May  6 12:11:%02[1]d node1 k3s[812]: time="2024-05-06T10:11:%02[1]dZ" level=info msg="secret %[2]d is updated"`, true},
 		{`{"time":"2024-05-06T10:11:%02d.351248Z","level":"DEBUG","msg":"compaction finished","tables":%d}`, true},
-		{`E0506 10:11:%02d.000000     812 workers.go:1298] "Error deleting pod" err="failed to stop" pod="default/app-%d"`, true},
-		{`E0506 10:11:%02d.000000     812 workers.go:1298] "Error syncing pod, skipping" pod="default/app-%d"`, false}, // a rule reads the pod
+		{`E0506 10:11:%02d.000000     812 workers.go:1298] "Error syncing pod, skipping" err="failed to start" pod="default/app-%d"`, true},
 		{`[2024-05-06 10:11:%02d,040] INFO [LocalLog partition=orders-2] Rolled new log segment at offset %d in 1 ms. (kafka.log.LocalLog)`, true},
 		{`[7] 2024/05/06 10:11:%02[1]d.974513 [ERR] Error trying to connect to route (attempt 1): dial tcp 10.0.0.2:6222: connect: connection refused`, true},
 		{`[7] 2024/05/06 10:11:%02d.974513 [ERR] Error trying to connect to route (attempt %d): dial tcp 10.0.0.2:6222: connect: connection refused`, false},

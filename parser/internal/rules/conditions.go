@@ -104,6 +104,17 @@ func (s *subject) membersCalled(name string) (members uint64) {
 	return members
 }
 
+// comparesOnlyText reports whether there are conditions, and all compare a hole or a field with text and {}. They can be
+// tested before the event is made, and a line that fails them fails with other numbers too, so the filter can skip it.
+func (list alternatives) comparesOnlyText() bool {
+	isTyped := func(t *template.Template) bool {
+		return slices.ContainsFunc(t.Parts, func(p template.Part) bool { return p.Sort != template.Any })
+	}
+	return len(list) > 0 && !slices.ContainsFunc(slices.Concat(list...), func(t test) bool {
+		return t.subject != nil || slices.ContainsFunc(t.templates, isTyped)
+	})
+}
+
 // holds reports whether one of the conditions holds.
 func (list alternatives) holds(l *line) bool {
 	for _, all := range list {

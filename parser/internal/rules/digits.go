@@ -33,7 +33,8 @@ func (x *ruleIndex) findDigitTexts(rests []*Rule) (list []DigitText) {
 	for _, r := range slices.Concat(x.rules, rests) {
 		if r.t != nil {
 			add(r.t.Parts...)
-		} else {
+		}
+		if r.t == nil || r.appliesByText {
 			conditions = append(conditions, r.applies...)
 		}
 		if !sets[r.of] {

@@ -163,7 +163,7 @@ func (x *ruleIndex) fitting(p *Reader, rec *envelope.Record, e *raftdiag.Event, 
 		}
 		captures, ok := r.t.Fit(rec.Msg, p.captures[:0])
 		p.captures = captures[:0]
-		if !ok {
+		if !ok || r.appliesByText && !r.applies.holds(p.lineOf(rec, nil, captures)) {
 			continue
 		}
 		if p.HasFitted = true; r.apply(p.lineOf(rec, e, captures)) {

@@ -60,6 +60,7 @@ type Rule struct {
 	mayKey   keyFilter // of its keys and its dialect's
 	harmless uint16    // the number, from 1, of its harmlessKind; 0 for none
 
+	appliesByText    bool // see alternatives.comparesOnlyText
 	isHarmlessByNote bool // only its warnings that stay noise are of that kind
 }
 
@@ -98,6 +99,7 @@ func newRuleSet(d *systems.Dialect, family dialect.ID) *ruleSet {
 
 func newRule(spec *systems.Rule, set *ruleSet, keys keyFilter) Rule {
 	r := Rule{Rule: spec, of: set, effect: newEffect(&spec.Effect), applies: newAlternatives(spec.Applies), mayKey: keys}
+	r.appliesByText = set.hook == nil && spec.Kind == "" && r.applies.comparesOnlyText()
 	r.mayKey.add(spec.Keys)
 	if spec.Text != "" {
 		r.t = template.MustParse(spec.Text)
