@@ -58,30 +58,45 @@ type ApplyStall struct {
 	Assumes   string // what the program must log for the stall to be one; empty if the lines prove it
 }
 
-// ApplyStall finds the lane's first apply stall: by the applied index that
+// ApplyStall finds the apply stall that lasts to the end of the lane, or else its first: by the applied index that
 // Raft holds, or by what the state machine says that it applied. Entries that
 // follow one another count by the first that waits too long.
 func (l *Lane) ApplyStall(p Patience) (ApplyStall, bool) {
 	if len(l.sampled) > 0 {
-		if a, ok := l.applyStall(p, l.applies, l.sampled); ok {
+		if a, ok := l.lastingApplyStall(p, l.applies, l.sampled); ok {
 			return a, true
 		}
 	}
 	if l.kinds[raftdiag.Applied] > 0 {
-		return l.applyStall(p, l.machine, nil)
+		return l.lastingApplyStall(p, l.machine, nil)
 	}
 	return ApplyStall{}, false
 }
 
-// applyStall looks for the first commit that applies reaches too late. rows are
+// lastingApplyStall prefers a commit that is never applied to an earlier one that was applied late.
+func (l *Lane) lastingApplyStall(p Patience, applies []Step, rows []int32) (ApplyStall, bool) {
+	first, ok := l.applyStall(p, l.commits, applies, rows)
+	if !ok || first.Open {
+		return first, ok
+	}
+	applied := applies[len(applies)-1].Value
+	if i := slices.IndexFunc(l.commits, func(c Step) bool { return c.Value > applied }); i >= 0 {
+		if last, ok := l.applyStall(p, l.commits[i:], applies, rows); ok && last.Open {
+			return last, true
+		}
+	}
+	return first, true
+}
+
+// applyStall looks for the first of some commits that applies reaches too late. rows are
 // where applied is sampled; nil means that each rise is printed.
-func (l *Lane) applyStall(p Patience, applies []Step, rows []int32) (ApplyStall, bool) {
+func (l *Lane) applyStall(p Patience, commits, applies []Step, rows []int32) (ApplyStall, bool) {
 	if len(applies) == 0 {
 		return ApplyStall{}, false
 	}
 	k := 0
 	var waits *ApplyStall // for storage, and goes on
-	for _, c := range l.commits {
+	for _, c := range commits {
 		inc := l.Incarnations[l.incarnationAt(int(c.At))]
 		for k < len(applies) && (int(applies[k].At) < inc.Begin || applies[k].Value < c.Value && int(applies[k].At) < inc.End) {
 			k++
@@ -123,7 +138,8 @@ func (l *Lane) applyStall(p Patience, applies []Step, rows []int32) (ApplyStall,
 				break
 			}
 		}
-		a.Moving = a.Applied > before
+		hasStopped := open && a.AppliedBy.OK() && !l.Passed(p, 1, int(c.At), a.AppliedBy.I) && l.Passed(p, 1, a.AppliedBy.I, until)
+		a.Moving = a.Applied > before && !hasStopped
 		if rows != nil {
 			if n := lastIndexBefore(rows, reached); n >= 0 && int(rows[n]) > int(c.At) {
 				a.AppliedBy = Proof{l, int(rows[n])}

@@ -204,7 +204,7 @@ func ongoingStateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState
 		return raftdiag.Impaired
 	case e.FailurePoint != nil, e.Index != nil && e.Impact == raftdiag.Blocked:
 		return raftdiag.Down
-	case hasProvenCause && causes.Has(e.Causes[0].Name, causes.NodeIsDown|causes.StopsNode):
+	case hasProvenCause && causes.Has(e.Causes[0].Name, causes.NodeIsDown|causes.StopsNode) && !hasLeaderWithQuorum(g):
 		return raftdiag.Down
 	case hasProvenCause:
 		return raftdiag.Impaired
@@ -212,10 +212,21 @@ func ongoingStateOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState
 	return raftdiag.Open
 }
 
-// isOfFollowers reports whether some nodes are a minority of the voters, and none of them has led.
+// hasLeaderWithQuorum reports whether the member table has a majority of the voters as running, with a leader among them.
+func hasLeaderWithQuorum(g *raftdiag.Group) bool {
+	running := slices.DeleteFunc(slices.Clone(g.Members), func(m raftdiag.MemberState) bool { return m.Status != raftdiag.MemberRunning })
+	hasLeader := slices.ContainsFunc(running, func(m raftdiag.MemberState) bool { return deref(m.Role) == "leader" })
+	return hasLeader && 2*running.CountVoters() > g.Members.CountVoters()
+}
+
+// isOfFollowers reports whether none of some nodes has led, and they are a minority of the voters or the leader applies all its entries.
 func isOfFollowers(g *raftdiag.Group, nodes []string) bool {
+	leader := lastLeader(g)
+	isLeaderCurrent := leader != nil && slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
+		return n.Node == *leader.Leader && n.Applied != nil && *n.Applied >= deref(n.Commit)
+	})
 	hasLed := func(t raftdiag.TermRow) bool { return slices.Contains(nodes, deref(t.Leader)) }
-	return 2*len(nodes) < len(g.Voters) && lastLeader(g) != nil && !slices.ContainsFunc(g.Ledgers.Leadership, hasLed)
+	return (2*len(nodes) < len(g.Voters) || isLeaderCurrent) && leader != nil && !slices.ContainsFunc(g.Ledgers.Leadership, hasLed)
 }
 
 // showsSuccess reports whether a line shows that what failed in an episode works again: a

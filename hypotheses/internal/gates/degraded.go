@@ -105,9 +105,11 @@ func (in *Input) findLaggingVoter(n raftdiag.NodeID) []*Result {
 	c := &stalledEntry{in: in, s: &s, voters: voters, isOfOneVoter: true}
 	c.places = []timeline.Place{in.t.Place(&s, n, in.pat)}
 	p := &c.places[0]
-	if p.Stop == timeline.Committed || p.Marks[p.Stop].Answer != timeline.No ||
-		p.Stop == timeline.Matched && isBackingOff(p.Rejects, in.pat.Rounds) {
+	if p.Stop == timeline.Committed || p.Stop == timeline.Matched && isBackingOff(p.Rejects, in.pat.Rounds) {
 		return nil
+	}
+	if p.Marks[p.Stop].Answer != timeline.No {
+		return in.findStuckProgress(&s, n)
 	}
 	found := gateCauses(catalogue.PointAt(p.Stop), c, []*timeline.Place{p})
 	if len(found) == 0 && (!ten.Lane.Passed(in.pat, 3*manyRounds, s.From, s.To) || voters.From != "config" && !ten.StillAddresses(n, in.pat)) {
@@ -123,8 +125,30 @@ func (in *Input) findLaggingVoter(n raftdiag.NodeID) []*Result {
 	return one(r)
 }
 
+// findStuckProgress looks for a voter that stays behind at no gate that the logs show. The leader's own
+// Progress rows prove that it does: the last one is as low as one from long before.
+func (in *Input) findStuckProgress(s *timeline.Stall, n raftdiag.NodeID) []*Result {
+	l := s.Tenure.Lane
+	rows := slices.DeleteFunc(l.Rows(n, s.From, s.To), func(p timeline.Proof) bool {
+		e := p.Event()
+		return !e.Has(raftdiag.HasMatch) || e.Progress.Match != s.Commit
+	})
+	if len(rows) < 2 || !l.Passed(in.pat, manyRounds, rows[0].I, rows[len(rows)-1].I) {
+		return nil
+	}
+	last := rows[len(rows)-1]
+	summary := fmt.Sprintf("node %s stays at index %d while a quorum commits up to %d", n, s.Commit, s.Last)
+	var found []cause
+	if last.Event().Progress.State == raftdiag.Snapshot {
+		found = []cause{{"snapshot-pending", []raftdiag.NodeID{n}, summary, in.quote(last, "the leader's Progress for node %s", n)}}
+	}
+	return one(in.newDegraded(rows[0], found, summary))
+}
+
 // IsLagging reports whether the gates show why a voter stays behind.
-func (in *Input) IsLagging(n raftdiag.NodeID) bool { return in.findLaggingVoter(n) != nil }
+func (in *Input) IsLagging(n raftdiag.NodeID) bool {
+	return slices.ContainsFunc(in.findLaggingVoter(n), func(r *Result) bool { return len(r.Followers)+len(r.Causes) > 0 })
+}
 
 // findIgnoredNode looks for a node that has started, and to which no leader has ever sent an
 // append or a heartbeat, while the others commit.

@@ -184,6 +184,10 @@ func (in *Input) judgeFlapping(run []*timeline.Tenure) *Result {
 	coverage := first.Lane.Coverage(timeline.Out, raftdiag.MsgHeartbeat, in.pat)
 	isSilent := !slices.ContainsFunc(run, hasHeartbeats) && coverage != timeline.NotLogged &&
 		first.Lane.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0
+	if own := first.Lane.Receives(timeline.Channel{From: first.Leader, To: first.Leader, Type: raftdiag.MsgApp}); len(own) > 0 {
+		isSilent = false // a leader that steps down for its own append has no time for a heartbeat
+		found.evidence = check.AddQuotes(in.quote(first.Lane.Proof(int(own[0])), "the leader receives its own append"), found.evidence...)
+	}
 	if isSilent {
 		found.name, found.nodes, found.summary = "no-tick", who, "the leaders send no heartbeats, so their followers campaign"
 		in.assume(coverage.Assumption("the program logs every heartbeat that it sends"), first.Lane.Proof(first.Begin))

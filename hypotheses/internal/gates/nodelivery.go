@@ -47,6 +47,9 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 		for _, q := range sender.Failures(to, lo, hi) {
 			text := q.Event().Text
 			name := errclass.Of(text).InTransport
+			if name == "partition" && c.in.losesAllAppends() {
+				name = "packet-loss"
+			}
 			if name == "" || seen[name] || c.isAfterStall(q) {
 				continue
 			}
@@ -139,6 +142,8 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 	case c.hasSlowRoundTrips(p):
 		return []cause{{"slow-network", who,
 			fmt.Sprintf("messages between nodes %s and %s arrive with high latency; only the most recent ones are still missing", from, to), ev}}
+	case c.in.losesAllAppends():
+		return []cause{{"packet-loss", who, "votes arrive and elect one leader after another, but no append ever arrives", ev}}
 	case there.isCut() && (back.isCut() || back.passed == 0):
 		return []cause{{"partition", who,
 			fmt.Sprintf("delivery from node %s to node %s stops while the entry is pending (%d consecutive messages lost), "+
@@ -180,6 +185,13 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 				fmt.Sprintf("no message from node %s reaches node %s; the logs do not show whether the other direction works", from, to), ev}}
 	}
 	return []cause{{"one-way-partition", who, fmt.Sprintf("no message from node %s reaches node %s while the entry is pending", from, to), ev}}
+}
+
+// losesAllAppends reports whether several leaders were elected and no node ever received an append. Then the links work, for some messages.
+func (in *Input) losesAllAppends() bool {
+	return len(in.t.Tenures()) >= in.pat.Rounds && !slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
+		return l.Prints(timeline.In, raftdiag.MsgApp) > 0 || l.Prints(timeline.In, raftdiag.MsgVoteResp)+l.Prints(timeline.In, raftdiag.MsgVote) == 0
+	})
 }
 
 // hasSlowRoundTrips reports whether the answers of the voter that the leader heard while
