@@ -117,11 +117,13 @@ func (l *Logs) classifyFailures(m *history.Member, failures []*history.Fact, see
 }
 
 // hasCeased reports whether peers no longer miss a member: their logs go on for long, or they have elected a leader
-// since. Many systems log no line when a peer responds again, but all log a connection that is restored.
+// since. Many systems log no line when a peer responds again, but all log a connection that is restored. Silence
+// shows nothing while the peer that missed it has no leader.
 func (l *Logs) hasCeased(failures []*history.Fact) bool {
 	h, last := l.h, history.Latest(failures)
 	patience := min(max(last.End-failures[0].At, h.Timeouts(history.Quiet)), h.Timeouts(history.Retried))
-	isOld := h.HasStamps && min(last.By.LastLineAt(), h.ShutdownAt)-last.End > patience
+	isLeaderless := slices.ContainsFunc(h.Leaderless[last.By.Index], (*history.Span).IsOpen)
+	isOld := h.HasStamps && !isLeaderless && min(last.By.LastLineAt(), h.ShutdownAt)-last.End > patience
 	return !slices.ContainsFunc(failures, (*history.Fact).IsConnectionLoss) && (isOld || len(h.ChangesBetween(last.End+1, history.Forever)) > 0)
 }
 
