@@ -127,6 +127,8 @@ func weighByLedgers(g *raftdiag.Group, e *raftdiag.Episode, st stage, point stri
 		return Failed, "fails"
 	case st.point == point:
 		return Failed, "fails (whole log: " + describeLedgers(g, st) + ")"
+	case point == "no-quorum" && st.id < "H4" && hasViolationAsCause(g, e): // there is a leader, and it may well replicate
+		return NotLogged, "not checked"
 	case point == "no-leader" || point == "proposal-dropped" || point == "no-quorum":
 		return NotReached, string(NotReached)
 	}

@@ -113,3 +113,21 @@ func TestProceduresOfOlderReports(t *testing.T) {
 		t.Errorf("got %+v", list)
 	}
 }
+
+// A violation that breaks the quorum arithmetic says nothing about the stages before it.
+func TestStagesBeforeAViolationAreNotChecked(t *testing.T) {
+	r, err := diagnose.Files(t.Context(), "../../fixtures/appends-rejected/node*.log*")
+	if err != nil {
+		t.Fatal(err)
+	}
+	g := &r.Groups[0]
+	e := &g.Episodes[*r.Answer.Episode]
+	e.Followers, g.Violations = nil, []raftdiag.Violation{{Name: e.Causes[0].Name}}
+	marks := ""
+	for _, h := range screen.New(r, screen.Options{}).Hypotheses {
+		marks += h.Mark.Glyph()
+	}
+	if marks != "???✗-" {
+		t.Errorf("got %s", marks)
+	}
+}

@@ -224,7 +224,7 @@ func (v *view) findSince(c *condition) raftdiag.Stamp {
 		return c.first.At // a crash loop
 	}
 	if c.Effect == stopped {
-		return c.last.At
+		return v.findFirstFailedRun(c).At
 	}
 	if runs := history.Between(v.Runs[c.node.Index], c.first.At+1, c.last.At); len(runs) > 0 {
 		return runs[len(runs)-1].At

@@ -101,3 +101,17 @@ func (v *view) findWorkEnd(m *history.Member) raftdiag.Stamp {
 	}
 	return m.LastLineAt()
 }
+
+// findFirstFailedRun returns the first line like the last of a condition since its node last knew a leader.
+func (v *view) findFirstFailedRun(c *condition) *history.Fact {
+	first := c.last
+	for _, f := range slices.Backward(history.Between(v.FactsBy[c.node.Index], 0, c.last.At)) {
+		if f.ShowsLeader() || f.Sign == raftdiag.Serving {
+			break
+		}
+		if f.Sign == first.Sign && f.Text == first.Text && f.Text != "" {
+			first = f
+		}
+	}
+	return first
+}

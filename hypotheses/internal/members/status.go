@@ -107,7 +107,7 @@ func (l *Logs) classifyFailures(m *history.Member, failures []*history.Fact, see
 		exit = lastWith(raftdiag.Closed)
 	}
 	switch last := history.Latest(failures); {
-	case last == nil, (exit == nil || !m.HasLog()) && l.hasCeased(failures):
+	case last == nil, (exit == nil || !m.HasLog()) && l.hasCeased(failures), !m.HasLog() && l.isDialledAfter(last):
 		return raftdiag.MemberUnknown, nil
 	case exit != nil && !l.isSealed(m):
 		return raftdiag.MemberDown, l.locate(exit.LastPos, exit.End)
@@ -125,6 +125,14 @@ func (l *Logs) hasCeased(failures []*history.Fact) bool {
 	isLeaderless := slices.ContainsFunc(h.Leaderless[last.By.Index], (*history.Span).IsOpen)
 	isOld := h.HasStamps && !isLeaderless && min(last.By.LastLineAt(), h.ShutdownAt)-last.End > patience
 	return !slices.ContainsFunc(failures, (*history.Fact).IsConnectionLoss) && (isOld || len(h.ChangesBetween(last.End+1, history.Forever)) > 0)
+}
+
+// isDialledAfter reports whether, after its last failed contact, a node rejects the handshake of a peer that it does not
+// identify. That may be the member which it missed.
+func (l *Logs) isDialledAfter(failure *history.Fact) bool {
+	return slices.ContainsFunc(history.Between(l.h.FactsBy[failure.By.Index], failure.End+1, history.Forever), func(f *history.Fact) bool {
+		return f.Sign == raftdiag.PeerRefused && f.About == nil && f.HasTrouble(raftdiag.TLSExpired, raftdiag.TLSAuthority, raftdiag.TLSHost)
+	})
 }
 
 // isSealed reports whether a member's last run has not been unsealed. Its Raft port is then closed while the process runs.
