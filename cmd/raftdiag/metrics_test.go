@@ -98,6 +98,8 @@ func TestMetrics(t *testing.T) {
 		{"late heartbeats and a normal disk", with(normal, "m1.log", lateHeartbeats), "impaired overloaded likely " + id, "", "disk is slow"},
 		{"a slow fsync alone", files{"m1.log": slowFsync}, "impaired slow-disk proven " + id, "", ""},
 		{"a slow fsync and a slow link", with(slowLink, "m1.log", slowFsync), "impaired slow-disk proven " + id, "The network between", ""},
+		{"normal scrapes just before", with(normal, "m1.log", strings.ReplaceAll(slowRequests, "T10:14", "T10:16")),
+			"impaired - proven", "predate this incident", ""},
 		{"old scrapes", with(slowLink, "m1.log", strings.ReplaceAll(slowRequests, "T10:", "T12:")), "impaired - proven", "", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {

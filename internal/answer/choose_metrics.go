@@ -2,6 +2,7 @@ package answer
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/causes"
@@ -86,7 +87,7 @@ func narrowSlowdown(p pair) Claim {
 	if nodes := CauseNodes(&a.Answer); p.cause() == "slow-disk" && len(nodes) > 0 && !slices.ContainsFunc(nodes, isUnmeasured) {
 		a.Cause, a.CauseNodes, a.Because, a.Certainty = nil, nil, "", raftdiag.Proven
 	}
-	if a.Also, a.Unknown = append(slices.Clip(a.Also), c.Headline+" "+c.Detail), c.Unknown; len(c.Unknown) == 0 {
+	if a.Also, a.Unknown = append(slices.Clip(a.Also), strings.TrimSpace(c.Headline+" "+c.Detail)), c.Unknown; len(c.Unknown) == 0 {
 		if a.Claim = nil; a.Cause == nil { // more scrapes would add nothing
 			a.Steps = c.Steps
 		}

@@ -36,7 +36,8 @@ func (s *Outputs) judgeLatency(g *raftdiag.Group, logs *check.Result, changedAt 
 	}
 	switch {
 	case a == nil && logs != nil && slices.ContainsFunc(all, func(x measure) bool { return isBefore(x.scrape, logs.Began) }):
-		return nil // they were normal before the incident
+		return check.NewClaim(answer.NormalMetrics, raftdiag.Answer{Headline: "The metrics are normal, but predate this incident.",
+			Unknown: []string{"These metrics do not show what is slow now. Scrape again while requests are slow."}})
 	case a == nil:
 		return check.NewClaim(answer.NormalMetrics, s.claimNormal(g, disks, links))
 	case other != nil:
