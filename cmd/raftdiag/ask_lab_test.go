@@ -19,7 +19,7 @@ import (
 func TestFirstAskDecides(t *testing.T) {
 	program.OnlyLong(t)
 	seeds := uint64(2)
-	if program.Long {
+	if program.IsWide {
 		seeds = 10
 	}
 	can, does := 0, 0

@@ -23,6 +23,9 @@ func TestMain(m *testing.M) {
 	testscript.Main(tests{m}, map[string]func(){"raftdiag": main, "raftdiag-server": serve, "raftdiag-stuck": stuckMain})
 }
 
+// IsWide makes the tests on staged runs draw many more of them than CI has time for.
+var IsWide = os.Getenv("RAFTDIAG_WIDE") != ""
+
 // OnlyLong leaves a test to .ci/long, which finds it by this call in its first line.
 func OnlyLong(t *testing.T) {
 	if !Long {

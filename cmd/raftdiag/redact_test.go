@@ -168,7 +168,8 @@ func (s sharing) check(t *testing.T) {
 	for _, f := range s.files {
 		text += string(f.Data)
 	}
-	text = strings.ReplaceAll(text, `"event":{"name":`, "") // of a state trace of Raft
+	text = strings.ReplaceAll(text, `"event":{"name":`, "")             // of a state trace of Raft
+	text = strings.ReplaceAll(text, `"__REALTIME_TIMESTAMP":"`, "time") // its 16 digits are no ID
 	for _, find := range telltales {
 		for _, m := range find.FindAllStringSubmatch(text, -1) {
 			for _, w := range m[min(1, len(m)-1):] {

@@ -284,7 +284,7 @@ func (s situation) findMissing(g *raftdiag.Group) string {
 
 // listSeeds returns the seeds of a test: one, or three with the tag long.
 func listSeeds() []uint64 {
-	if Long {
+	if IsWide {
 		return []uint64{1, 2, 3}
 	}
 	return []uint64{1}
@@ -322,14 +322,14 @@ func TestSituations(t *testing.T) {
 					t.Log(why)
 				}
 				for k, damage := range parts {
-					if !Long && k%3 != i%3 {
+					if !IsWide && k%3 != i%3 {
 						continue
 					}
 					if why := findFalse(diagnoseRun(t, run, damage)); why != "" {
 						t.Errorf("%s: %s", damage, why)
 					}
 				}
-				if !Long {
+				if !IsWide {
 					return
 				}
 				for _, damage := range []string{"kind", []string{"drop5", "drop10", "drop20"}[seed%3]} {

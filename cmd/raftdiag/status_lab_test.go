@@ -35,13 +35,13 @@ func TestStatusDecides(t *testing.T) {
 	}
 	could, did := map[raftdiag.System]int{}, map[raftdiag.System]int{}
 	seeds := uint64(2)
-	if program.Long {
+	if program.IsWide {
 		seeds = 20
 	}
 	for _, c := range lab.Cases() {
 		points, shown := shows[c.Name]
 		if !shown {
-			if !program.Long && !slices.Contains(others, c.Name) {
+			if !program.IsWide && !slices.Contains(others, c.Name) {
 				continue
 			}
 			points = append([]string{c.Hypothesis}, c.OrHypothesis...)

@@ -16,7 +16,7 @@ func TestVoices(t *testing.T) {
 	names := []string{"quorum-lost", "forward-lost", "dropped-before-send", "progress-paused", "step-error", "answer-not-sent",
 		"drop-requests", "drop-responses", "dead-voters", "stale-answer", "wrong-quorum", "healthy", "idle", "leader-restart"}
 	p := part{first: 2, last: 2, damages: lab.VoiceDamages()}
-	if Long {
+	if IsWide {
 		names, p.first = nil, 1
 	}
 	var err error
