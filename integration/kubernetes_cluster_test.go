@@ -99,9 +99,9 @@ func (c *controlPlane) awaitReady(t *testing.T) {
 		}
 		return nil
 	})
-	// The API server calls the kubelets as a member of this group.
+	// The API server calls the kubelets as a member of this group. A request that timed out may have created the binding.
 	c.await(t, workstation, "kubectl --request-timeout=5s create clusterrolebinding admins "+
-		"--clusterrole cluster-admin --group kubeadm:cluster-admins")
+		"--clusterrole cluster-admin --group kubeadm:cluster-admins || kubectl --request-timeout=5s get clusterrolebinding admins")
 	c.checkHealthy(t)
 }
 
