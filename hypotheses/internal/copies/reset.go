@@ -10,6 +10,10 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/history"
 )
 
+// checkDataDirectory is the first thing to do after members have restarted without data.
+const checkDataDirectory = "Unless the reset was intended, " +
+	"stop the clients and check whether the data directory's path changed or its volume is not mounted."
+
 // findReset finds members that lost their data and elected a leader among themselves, while
 // another voter may still have the old data.
 func (s *Set) findReset() *Risk {
@@ -78,8 +82,7 @@ func (s *Set) describeEmptyRestart(reset []*node, first *node) *Risk {
 			subject(first), x.before.Term, x.start.Term),
 		Proof: slices.Concat(s.quote(locate(x.start.Pos), ""), s.quote(locate(x.before.Pos), "before the restart")),
 		Data:  s.newData(raftdiag.DataLost, nil, "Only the previous data directories, or a backup, have the earlier writes."),
-		Now: "Unless the reset was intended, " +
-			"stop the clients and check whether the data directory's path changed or its volume is not mounted."}
+		Now:   checkDataDirectory}
 }
 
 // isOtherElection reports whether the leader after the start was elected anew. A node that only
@@ -111,8 +114,9 @@ func (s *Set) findEmptyMajority() *Risk {
 		Headline: subject(empty...) + " restarted without data and elected a leader, so the earlier writes are probably lost.",
 		Because:  "They lost their stored state together. Their leader lacks committed writes, and overwrites the other replicas.",
 		Data:     s.newData(raftdiag.DataLost, nil, "Only the previous data directories, or a backup, are sure to have the earlier writes."),
-		Now:      "Unless the reset was intended, stop the clients and check whether the data directory's path changed or its volume is not mounted.",
-		Then:     []string{"Check whether the earlier writes can be read. If not, restore them from the previous data directories or from a backup."}}
+		Now:      checkDataDirectory,
+		Then: []string{"Check whether the earlier writes can be read. " +
+			"If not, restore them from the previous data directories or from a backup."}}
 	for _, n := range empty[:2] {
 		r.Proof = append(r.Proof, s.quote(locate(n.lostState.Pos), "no stored state")...)
 	}

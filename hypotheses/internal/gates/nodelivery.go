@@ -190,7 +190,8 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 // losesAllAppends reports whether several leaders were elected and no node ever received an append. Then the links work, for some messages.
 func (in *Input) losesAllAppends() bool {
 	return len(in.t.Tenures()) >= in.pat.Rounds && !slices.ContainsFunc(in.t.Lanes, func(l *timeline.Lane) bool {
-		return l.Prints(timeline.In, raftdiag.MsgApp) > 0 || l.Prints(timeline.In, raftdiag.MsgVoteResp)+l.Prints(timeline.In, raftdiag.MsgVote) == 0
+		votes := l.Prints(timeline.In, raftdiag.MsgVote) + l.Prints(timeline.In, raftdiag.MsgVoteResp)
+		return l.Prints(timeline.In, raftdiag.MsgApp) > 0 || votes == 0
 	})
 }
 
