@@ -190,6 +190,9 @@ func (c *controlPlane) checkHealthy(t *testing.T) {
 		t.Fatalf("the voters are not %v:\n%s", c.nodes, members)
 	}
 	for _, node := range c.nodes {
-		c.await(t, workstation, "kubectl --request-timeout=10s -n kube-system exec etcd-"+node+" -- etcdctl version")
+		// The kubelet reports a static pod's phase some seconds after exec works, and port-forward needs that phase.
+		const kubectl = "kubectl --request-timeout=10s -n kube-system "
+		c.await(t, workstation, kubectl+"exec etcd-"+node+" -- etcdctl version && "+
+			kubectl+"get pod etcd-"+node+" -o jsonpath={.status.phase} | grep -x Running")
 	}
 }
