@@ -353,14 +353,11 @@ func (s *Outputs) findCauses(l *snapshot, t tally, lost []*history.Member) []cau
 		answered, silent := s.findLast(m)
 		switch {
 		case answered != nil && answered.term.ok() && l.term.ok() && answered.term.n > l.term.n: // it ignores this leader
-		case answered != nil && answered.noLeader != nil && answered.term.ok() && l.term.ok():
+		case answered != nil && answered.noLeader != nil && (answered.term.ok() && l.term.ok() || slices.Contains(lost, m)):
 			cut = append(cut, m)
 			cutLines = check.AddQuotes(check.AddQuotes(cutLines, s.quoteRow(l, m)...),
 				s.quoteLeader(answered.noLeader, m.Name+" is running but has no leader")...)
-		case answered != nil && slices.Contains(lost, m):
-			cut = append(cut, m)
-			cutLines = check.AddQuotes(check.AddQuotes(cutLines, s.quoteRow(l, m)...), s.quote(answered.answers[0], "%s is running", m.Name)...)
-		case answered != nil:
+		case answered != nil: // a silent follower that keeps its leader may have a stalled loop or a hung disk
 		case silent != nil || slices.Contains(lost, m):
 			down = append(down, m)
 			downLines = check.AddQuotes(downLines, s.quoteRow(l, m)...)
