@@ -50,7 +50,7 @@ func (b *builder) evidence() (title string, list []Evidence) {
 // Quote returns a line as evidence. dir is the result of SharedDir.
 func Quote(q raftdiag.Quote, dir string) Evidence {
 	x := Evidence{Source: q.Source, File: strings.TrimPrefix(q.Source, dir), Line: q.Line, Text: logtext.Essence(q.Text)}
-	if !strings.Contains(x.Text, q.Says) {
+	if !strings.Contains(x.Text, strings.TrimSuffix(q.Says, "...")) {
 		x.Note = q.Says
 	}
 	return x

@@ -72,7 +72,10 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 		add(text != answer.CommitsUnknown && (s.Hypotheses == nil || text != answer.SaySuspects(b.episode)), CaveatNote, text)
 	}
 	if e := a.UnknownError; e != nil {
-		isQuoted := slices.ContainsFunc(s.Evidence, func(x Evidence) bool { return x.Source == e.Last.Source && x.Line == e.Last.Line })
+		_, reason, _ := strings.Cut(e.Message, ": ") // each layer logs an error again, behind a prefix of its own
+		isQuoted := slices.ContainsFunc(s.Evidence, func(x Evidence) bool {
+			return x.Source == e.Last.Source && (x.Line == e.Last.Line || reason != "" && strings.HasSuffix(x.Text, ": "+reason))
+		})
 		if !isQuoted {
 			add(a.Until == nil || phrase.ParseTime(&e.Last.Time).After(phrase.ParseTime(a.Until)), ErrorNote, b.describeUnknownError(e))
 		}

@@ -131,3 +131,14 @@ func TestStagesBeforeAViolationAreNotChecked(t *testing.T) {
 		t.Errorf("got %s", marks)
 	}
 }
+
+// An error is shown once: not again as the note of its own quote, nor as the line of another layer.
+func TestErrorIsNotRepeated(t *testing.T) {
+	if x := screen.Quote(raftdiag.Quote{Text: "probe failed: certificate has expired or is…", Says: "certificate has exp..."}, ""); x.Note != "" {
+		t.Errorf("the note repeats the quote: %+v", x)
+	}
+	s := screenOf(t, "real/etcd-log-corrupt")
+	if !strings.Contains(fmt.Sprint(s.Evidence), "crc mismatch") || strings.Contains(fmt.Sprint(s.Notes), "crc mismatch") {
+		t.Errorf("want the error in the evidence only, got %+v and %+v", s.Evidence, s.Notes)
+	}
+}
