@@ -77,6 +77,9 @@ func (s *Source) Choose(g *raftdiag.Group, claims []Claim) (best Claim, deciding
 	if best.Basis != Episodes {
 		limitCause(&best.Answer, g)
 	}
+	if best.State == raftdiag.Fine && hasNote(g, "writes-commit") {
+		best.Unknown = slices.DeleteFunc(slices.Clone(best.Unknown), func(text string) bool { return text == CommitsUnknown })
+	}
 	return best, deciding
 }
 

@@ -83,7 +83,7 @@ storage-error:
   takes: [disk, host]
   cause: disk-failed
   certainty: possible
-  says: "{Node} reports a storage error."
+  says: "{Node} {reports|report} a storage error."
   step: &check-disk
     says: Check the free space, the mount and the kernel log on {node}. If they are fine, check the owner of the files.
     run: [df -h, df -i, dmesg -T]

@@ -151,7 +151,7 @@ classes:
     cause: disk-full
     says: The disk is full.
     step:
-      says: Free space on {node} outside its data directory, or expand the volume. Do not delete anything inside the data directory.
+      says: Free space on {node} outside {its|their} data directory, or expand the volume. Do not delete anything inside the data directory.
       run: [df -h, df -i]
   - name: disk_broken
     label: disk error

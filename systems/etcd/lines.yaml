@@ -221,10 +221,12 @@ dialects:
       - text: closing etcd server
         sign: stopping
         keys: {name: self}
+        # A run that fails on its listeners logs no member ID; only this address identifies it in its peers' logs.
+        hook: readEtcdOwnURLs
         source: server/embed/etcd.go v3.6.14
         samples:
           - line: '{"level":"info","ts":"2026-11-25T16:07:04.866339Z","caller":"embed/etcd.go:426","msg":"closing etcd server","name":"s0","data-dir":"/var/lib/raft/s0","advertise-peer-urls":["http://127.0.0.1:46685"],"advertise-client-urls":["http://127.0.0.1:36257"]}'
-            means: 'symptom Symptom:stopping Self:s0'
+            means: 'symptom Symptom:stopping Self:s0=127.0.0.1:46685'
       - text: closed etcd server
         sign: stopping
         keys: {name: self}

@@ -135,7 +135,7 @@ func (v *view) answerTrouble(worst *condition, counted []*condition, hasLeader b
 		sentence, nodes = "restarts", []*history.Member{worst.node}
 	case worst.Effect == stopped && v.HasStamps && worst.node.LastLineAt()-worst.last.End > v.Timeouts(history.Quiet):
 		sentence, nodes = "runs-after-crash", []*history.Member{worst.node}
-	case worst.isDown() && v.findStop(worst.node) != nil:
+	case worst.isDown() && v.findStop(worst.node) != nil && !v.failsAfterStop(worst):
 		sentence, nodes = "stopped-in-trouble", generic.Filter(nodes, func(m *history.Member) bool { return v.findStop(m) != nil })
 	}
 	a := v.newAnswer(raftdiag.Down, sentence, nodes)

@@ -30,6 +30,11 @@ func (v *view) excuseRunningNodes(a *raftdiag.Answer) {
 	}
 	if down := generic.Filter(v.suspects, func(m *history.Member) bool { return !slices.Contains(running, m) }); len(down) > 0 {
 		v.suspects = down
+		for _, f := range v.quoted {
+			if history.IsLink[f.Sign] && slices.Contains(running, f.About) && len(a.Proof) > 1 {
+				a.Proof = slices.DeleteFunc(a.Proof, func(q raftdiag.Quote) bool { return q.Position() == f.Pos })
+			}
+		}
 		m := meaningOf("node-down")
 		m.Certainty = lower(a.Certainty, raftdiag.Likely)
 		v.setMeaning(a, m, values{nodes: v.nameNodes(down)})
@@ -46,6 +51,12 @@ func (v *view) runsAtEnd(m *history.Member) bool {
 // hasExited reports whether the member table has a member as down or stopped.
 func (v *view) hasExited(m *history.Member) bool {
 	return v.Table.StatusOf(m) == raftdiag.MemberDown || v.Table.StatusOf(m) == raftdiag.MemberStopped
+}
+
+// failsAfterStop reports whether a process exits with an error after its clean shutdown. It may have been restarted, and
+// have failed before it logged its start.
+func (v *view) failsAfterStop(c *condition) bool {
+	return c.Effect == stopped && c.last.Seq > v.FinalStop[c.node.Index].Seq
 }
 
 // blamePeers lays a cause by which a node is down on the peers that the condition's node misses, and never on that node,

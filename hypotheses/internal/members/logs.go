@@ -70,12 +70,13 @@ func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
 	return table
 }
 
-// addRaftState sets the role and the last index that a member's last run has logged.
+// addRaftState sets the role that a member's last run has logged, and its last index. A member that has a leader appends
+// without logging it, so only an index that was logged without a leader, and not followed by one, still holds.
 func (l *Logs) addRaftState(row *raftdiag.MemberState, m *history.Member, group string, isLeader bool) {
-	role := raftdiag.UnknownRole
+	role, hasLeader := raftdiag.UnknownRole, false
 	for _, f := range l.h.FactsBy[m.Index] {
 		if f.BeginsRun {
-			role = raftdiag.UnknownRole
+			role, hasLeader = raftdiag.UnknownRole, false
 		}
 		if f.Group != group {
 			continue
@@ -92,13 +93,13 @@ func (l *Logs) addRaftState(row *raftdiag.MemberState, m *history.Member, group 
 		case f.View == history.Leaderless && role == raftdiag.Leader:
 			role = raftdiag.UnknownRole
 		}
-		switch {
+		switch hasLeader = f.ShowsLeader() || hasLeader && f.View != history.Leaderless; {
+		case hasLeader:
+			row.LastIndex = nil
 		case f.HasSign(raftdiag.VoteAsked, raftdiag.CampaignBegun) && f.Has(raftdiag.HasIndex):
 			row.LastIndex = new(uint64(f.Index))
 		case f.HasSign(raftdiag.StartedUp, raftdiag.LogRecovered, raftdiag.VoteRefused) && f.Has(raftdiag.HasLast):
 			row.LastIndex = new(uint64(f.Last))
-		case f.ShowsLeader():
-			row.LastIndex = nil // it has appended since
 		}
 	}
 	if isLeader && !m.HasLog() && !l.h.IsLeaderlessAtEnd(group) {

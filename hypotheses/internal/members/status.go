@@ -32,7 +32,7 @@ func (l *Logs) findStatus(m *history.Member, lastLine *raftdiag.LineTime) (raftd
 		return raftdiag.MemberUnknown, nil // nothing orders its lines and those of its peers
 	case last != nil && (last.End > seenAt || !m.HasLog()) && !l.logsWhileMissed(m, failures):
 		return l.classifyFailures(m, failures, seenAt)
-	case seen == nil || l.isStale(seenAt):
+	case seen == nil || l.isStale(seenAt), !m.HasLog() && l.isUnobserved(m, seenAt):
 		return raftdiag.MemberUnknown, nil
 	}
 	return raftdiag.MemberRunning, seen
@@ -158,6 +158,14 @@ func (l *Logs) isStale(at raftdiag.Stamp) bool {
 	}
 	leaderless, _ := h.LeaderlessAtEnd("")
 	return end-at > h.Timeouts(history.LongCalm) || len(leaderless) > 0 && !slices.ContainsFunc(leaderless, func(s *history.Span) bool { return s.From <= at })
+}
+
+// isUnobserved reports whether the logs go on after a member was last seen, and all peers that would have missed it have exited.
+func (l *Logs) isUnobserved(m *history.Member, seenAt raftdiag.Stamp) bool {
+	h := l.h
+	return h.HasStamps && h.End-seenAt > h.Timeouts(history.Missed) && !slices.ContainsFunc(h.Members, func(peer *history.Member) bool {
+		return slices.ContainsFunc(h.FactsAbout[m.Index], func(f *history.Fact) bool { return f.By == peer }) && !l.LoggedExit(peer)
+	})
 }
 
 var (

@@ -1545,7 +1545,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 			{Text: "Detected member only in v3store but missing in v2store", Effect: systems.Effect{Sign: "noise"}, Note: "This member is in the v3 membership store but not in the v2 store. 3.6 uses the v3 store, so compare that with the actual members before you upgrade."},
 			{Text: "snapshot storing member", Effect: systems.Effect{Sign: "peer", Hook: "readEtcdMember"}, Keys: systems.Pairs[string]{{Key: "id", Value: "peer"}}},
 			{Text: "ready to serve client requests", Effect: systems.Effect{Sign: "serving"}},
-			{Text: "closing etcd server", Effect: systems.Effect{Sign: "stopping"}, Keys: systems.Pairs[string]{{Key: "name", Value: "self"}}},
+			{Text: "closing etcd server", Effect: systems.Effect{Sign: "stopping", Hook: "readEtcdOwnURLs"}, Keys: systems.Pairs[string]{{Key: "name", Value: "self"}}},
 			{Text: "closed etcd server", Effect: systems.Effect{Sign: "stopping"}, Keys: systems.Pairs[string]{{Key: "name", Value: "self"}}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "data-dir", Value: []string{"{}/db/etcd-tmp"}}}, Effect: systems.Effect{What: "private copy"}}}},
 			{Text: "received signal; shutting down", Effect: systems.Effect{Sign: "stopping"}},
 			{Text: "received terminated signal, shutting down", Effect: systems.Effect{Sign: "stopping"}},

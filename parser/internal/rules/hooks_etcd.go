@@ -116,8 +116,8 @@ func readEtcdOwnURLs(l *line) bool {
 			kept = append(kept, w)
 		}
 	}
-	s.Self = kept
-	s.Self = addAddresses(s.Self, l.Record.Get("initial-advertise-peer-urls"))
+	s.Self = addAddresses(kept, l.Record.Get("initial-advertise-peer-urls"))
+	s.Self = addAddresses(s.Self, l.Record.Get("advertise-peer-urls"))
 	return true
 }
 
