@@ -33,6 +33,9 @@ func keyValues(s []byte, cut bool, fields []Field) ([]Field, bool) {
 		var value []byte
 		if len(s) > 0 && s[0] == '"' {
 			end := quoteEnd(s)
+			if end > 0 && string(key) == "error" {
+				end = errorEnd(s, end)
+			}
 			switch {
 			case end > 0:
 				value = unquoted(s[:end])
@@ -83,6 +86,22 @@ func quoteEnd(s []byte) int {
 		}
 	}
 	return 0
+}
+
+// errorEnd is the length of a quoted error whose first unescaped quote ends at first. Old releases of hclog do not escape
+// the quotes inside a value, so it extends to the quote before the next key or the end of the line, if there is one.
+func errorEnd(s []byte, first int) int {
+	for end := first; ; {
+		rest := bytes.TrimLeft(s[end:], " \t")
+		if len(rest) == 0 || len(rest) < len(s[end:]) && keyAt(rest) > 0 {
+			return end
+		}
+		next := quoteEnd(s[end-1:])
+		if next == 0 {
+			return first
+		}
+		end += next - 1
+	}
 }
 
 // bareEnd is the length of a value without quotes: up to a space, or up to the
