@@ -414,9 +414,9 @@ func noteOwnWords(s *raftdiag.NodeState, f *history.Fact) {
 	if f.Symptom == nil {
 		return
 	}
-	if what := strings.TrimLeft(f.What(), `["`); f.HasSign(raftdiag.StartedUp, raftdiag.TellsSettings) && strings.HasPrefix(what, "/") {
-		s.DataDir = what
-	} else if scheme, _, isURL := strings.Cut(what, "://"); isURL && f.Sign == raftdiag.NamesItself {
+	if dir := f.DataDir(); dir != "" {
+		s.DataDir = dir
+	} else if scheme, _, isURL := strings.Cut(strings.TrimLeft(f.What(), `["`), "://"); isURL && f.Sign == raftdiag.NamesItself {
 		s.PeerScheme = scheme
 	}
 	for _, word := range f.Symptom.Self {

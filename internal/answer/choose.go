@@ -26,6 +26,7 @@ const (
 	NormalMetrics               // metrics: what they measure is not slow
 	DataRisk                    // data is lost, diverged or overwritten
 	Forced                      // a member was forced to form a new cluster
+	Reverted                    // members are back on their data directory after a reset
 	Damage                      // a data directory is damaged
 	Unread                      // much of a log was not understood
 	CutLines                    // the lines of a log are truncated
@@ -124,6 +125,7 @@ var precedence = []rule{
 	{NormalMetrics, "partial metrics are no all-clear", isOfMetricsAlone, replace, true},
 	{DataRisk, "lost or diverged data comes first", always, putRiskFirst, true},
 	{Forced, "a forced start explains removed members", hasCause("member-removed"), explain, true},
+	{Reverted, "the writes made after the reset are left behind", always, mention, false},
 	{Damage, "the logs prove another cause", hasCauseBesideDamage, mention, false},
 	{Damage, "damaged data explains the incident", isTrouble, explain, true},
 	{Damage, "damaged data is the only finding", always, replace, true},

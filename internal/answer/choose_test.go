@@ -68,6 +68,7 @@ func TestChoose(t *testing.T) {
 		{absent, DataRisk, "impaired log-lost proven m1", "down log-lost proven m1 +also"},
 		{"down member-removed proven m2", Forced, "- forced-new-cluster proven m1", "down forced-new-cluster proven m1"},
 		{fine, Forced, "- forced-new-cluster proven m1", fine},
+		{fine, Reverted, "- log-lost proven m1", fine + " +also"},
 		{full, Damage, damage, full + " +also"},
 		{absent, Damage, damage, "down log-corrupt proven m2"},
 		{fine, Damage, damage, damage},

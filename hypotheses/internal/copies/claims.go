@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/phrase"
 )
 
-// Judge returns what the stored data claims: the gravest risk, or else a forced start and damage.
+// Judge returns what the stored data claims: the gravest risk, or else a forced start, a reverted reset and damage.
 // isMismatch says that the logs end with members that reject each other for their cluster IDs.
 func (s *Set) Judge(isMismatch bool) (results []*check.Result) {
 	copyFirst := []raftdiag.AnswerStep{answer.CopyFirst()}
@@ -34,6 +34,10 @@ func (s *Set) Judge(isMismatch bool) (results []*check.Result) {
 	if nodes, proof := s.findForced(); len(nodes) > 0 {
 		results = append(results, check.NewClaim(answer.Forced, raftdiag.Answer{Cause: new("forced-new-cluster"), CauseNodes: nodes, Proof: proof,
 			Because: phrase.Subject(nodes) + " was forced to form a new cluster, which removed the other members.", Steps: copyFirst}))
+	}
+	if nodes := s.filter(func(n *node) bool { return n.hasReverted }); len(nodes) > 0 {
+		results = append(results, check.NewClaim(answer.Reverted, raftdiag.Answer{Because: subject(nodes...) +
+			" ran on another data directory before returning to the previous one. Any writes from that time exist only in the other directory."}))
 	}
 	if nodes, says, proof := s.findDamage(); len(nodes) > 0 {
 		results = append(results, check.NewClaim(answer.Damage, raftdiag.Answer{State: raftdiag.Impaired, Nodes: nodes,

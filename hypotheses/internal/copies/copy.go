@@ -31,6 +31,7 @@ type node struct {
 	emptyStart    *history.Fact // its last start without data
 	lostState     *history.Fact // at its last start it found no state, although it was a member before
 	reset         *reset
+	hasReverted   bool // it served from another data directory after a reset, and is back on the former one
 	force         *force
 	isCutShort    bool // its log ends before what its database has applied
 
@@ -43,6 +44,7 @@ type reset struct {
 	start      *history.Fact
 	before     *history.Fact // it knew a leader in its highest term
 	reusedTerm *history.Fact // after the start it knows a leader of a term that it had seen before; may be nil
+	formerDir  string        // the data directory before the start, if the start used another
 }
 
 // A force is a start that dropped the other members.

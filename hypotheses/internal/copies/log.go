@@ -1,6 +1,7 @@
 package copies
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -19,6 +20,8 @@ type logReader struct {
 	applied *history.Fact // what its database had applied at this start
 	started *history.Fact // the last start that printed its figures
 	file    *history.Fact // it found a recovery file, and has not got past it yet
+
+	dir, ledDir string // its data directory now, and when it logged led; empty if it does not log one
 }
 
 // readLog takes the newest figures of a node from its own log, or else from the vote requests
@@ -52,6 +55,7 @@ func (s *Set) readLog(n *node) {
 }
 
 func (r *logReader) read(f *history.Fact) {
+	r.dir = cmp.Or(f.DataDir(), r.dir)
 	switch {
 	case f.Sign == raftdiag.NamesItself && f.What() == raftdiag.InCluster:
 		r.readIdentity(f)
@@ -80,7 +84,7 @@ func (r *logReader) read(f *history.Fact) {
 		x.reusedTerm = f
 	}
 	if r.led == nil || f.Term > r.led.Term {
-		r.led = f
+		r.led, r.ledDir = f, r.dir
 	}
 }
 
@@ -142,11 +146,17 @@ func (r *logReader) readStart(f *history.Fact) {
 	if r.force != nil && r.started != nil && r.started.Seq > r.force.line.Seq && hasGoneBack {
 		r.Forced, r.force, r.led = false, nil, nil // it had forced a temporary copy, as k3s does at each start, or was restored since
 	}
+	if x := r.reset; x != nil && x.formerDir != "" && x.formerDir == r.dir && f.Term >= x.before.Term {
+		r.reset, r.led, r.hasReverted = nil, nil, x.reusedTerm != nil && x.isOtherElection()
+	}
 	// A crash can take the last term back. Only a line that names the cluster shows that the
 	// start is of the same group: a library logs each new group in the same words.
 	if r.led != nil && r.ClusterID != "" && (f.Term+1 < r.led.Term || f.Term <= 1 && r.led.Term > 1) {
 		if r.reset == nil {
 			r.reset = &reset{before: r.led}
+			if r.dir != r.ledDir {
+				r.reset.formerDir = r.ledDir
+			}
 		}
 		r.reset.start, r.led = f, nil
 	} else if r.reset != nil && f.Term > r.reset.before.Term && r.reset.reusedTerm == nil {

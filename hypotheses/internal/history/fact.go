@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"sort"
+	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -57,6 +58,14 @@ func (f *Fact) What() string {
 		return ""
 	}
 	return f.Symptom.What
+}
+
+// DataDir returns the data directory with which the line's node starts, or "" if the line has none.
+func (f *Fact) DataDir() string {
+	if dir := strings.TrimLeft(f.What(), `["`); f.HasSign(raftdiag.StartedUp, raftdiag.TellsSettings) && strings.HasPrefix(dir, "/") {
+		return dir
+	}
+	return ""
 }
 
 // Way is the direction of the link of which the line speaks.
