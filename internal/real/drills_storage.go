@@ -91,6 +91,7 @@ var (
 		}}
 
 	allDisksFull = Drill{Name: "all-disks-full", Outage: "the disks of all servers are full", Causes: []string{"disk-full"},
+		Facts:  []string{"no server becomes active"},
 		Chores: []chore{{"free space", regexp.MustCompile(`(?i)delete old`), func(s *Stage) { s.sh("rm /opt/vault/core.dump", 1, 2, 3) }}},
 		Prepare: func(s *Stage) {
 			s.sh(fmt.Sprintf("mount -t tmpfs -o size=64m disk /opt/vault && install -d -m 700 -o %d /opt/vault/data", serviceUser()), 1, 2, 3)

@@ -640,8 +640,8 @@
   says: "{Node} [{is|are}|{was|were}] down."
   step: &dead-voters-step
     says: >-
-      Check whether {node} {is|are} running, and read {its|their} last log lines. If {it is|they are} running, check the firewall in
-      front of the peer port.
+      Check whether {node} {is|are} running, and read {its|their} last log lines. If {it is|they are} running, look for a paused
+      process or VM, or a firewall on the peer port.
   remedy: Start at least one of them with its data. Only if they are permanently lost, follow your system's documented quorum recovery.
   code: &dead-voters-code >-
     Unless the stop was intended, read the node's last lines for a panic or an exit. If it is still down, start it with its data.

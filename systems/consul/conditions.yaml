@@ -39,6 +39,15 @@ same-node-id:
   says: "{Node} reports that two agents with different names have the same node ID."
   step:
     says: Compare the node-id file in the data directories of the agents in the quoted line. A cloned or renamed machine keeps the old ID.
+name-reserved:
+  like: name-conflict
+  until: [leader]  # which "Synced node info" shows
+  rank: 76
+  certainty: proven
+  says: "{Node} cannot register, because the catalog has {its name|their names} under another node ID."
+  step:
+    says: Compare the node-id file in the data directory of {node} with the IDs in the catalog. An agent that loses this file starts with a new ID.
+    run: [consul catalog nodes -detailed]
 name-lost:
   like: name-conflict
   effect: blocked

@@ -1306,10 +1306,10 @@ dialects:
       - text: Syncing node info failed
         sign: request_failed
         read: {message: '{}. {err}'}
-        cases: [*name-taken, {skip: true}]
+        cases: [{if: {event.text: '{}is reserved by node{}'}, sign: id_conflict, raises: consul/name-reserved}, {skip: true}]
         samples:
           - line: '2025-02-11T08:14:02.551Z [WARN]  agent: Syncing node info failed.: error="failed inserting node: Node name srv-b is reserved by node 6f0b with name srv-b (10.7.0.5)"'
-            means: 'symptom Text:"failed inserting node: Node name srv-b is reserved by node 6f0b with name srv-b (10.7.0.5)" Symptom:id_conflict unclear'
+            means: 'symptom Text:"failed inserting node: Node name srv-b is reserved by node 6f0b with name srv-b (10.7.0.5)" Symptom:id_conflict unclear Condition:consul/name-reserved'
       - text: failed to wait for barrier
         sign: request_failed
         cases: *no-leader

@@ -268,3 +268,19 @@
     - run: systemctl restart --no-block consul
       does: "on NODE: start the service"
     - *has-leader
+
+- causes: [duplicate-id]
+  errors: [Syncing node info failed]
+  title: "If no other running agent has the same name: deregister the old node ID of NODE from the catalog"
+  if: the catalog rejects the registration
+  destroys: the sessions and locks of that node, and services that were registered on it without its agent
+  not_when: two running agents have the same name; rename one instead
+  keep: the data directory of NODE, including its node-id file
+  source: https://developer.hashicorp.com/consul/api-docs/catalog
+  tried: [Consul 1.7]
+  steps:
+    - each: NODE
+      run: curl -fsS -XPUT -d '{"Node":"NODE"}' http://127.0.0.1:8500/v1/catalog/deregister
+      does: "on NODE: remove the old entry. With ACLs, add a token that has node:write"
+    - run: sleep 40; consul catalog nodes -detailed
+      does: check that the agents have registered again, with their current IDs

@@ -294,3 +294,25 @@
       does: "on NODE: start the service"
     - *unseal
     - *has-leader
+
+- causes: [disk-full]
+  title: Free disk space outside the data directory
+  keep: everything in the data directory, including raft.db and old snapshots
+  tried: [Vault 2.0]
+  steps:
+    - run: df -h; df -i
+      does: "on every server: check free space and inodes, even where no error is logged. If there is space, look for a disk quota on Vault's user"
+    - does: delete old system logs, images and core dumps, or expand the volume
+    - does: start and unseal any server that has exited
+
+# A server whose disk filled up while it became active can win the next election and still stay a standby.
+- causes: [disk-full]
+  title: "If there is space again, but no server becomes active: restart and unseal Vault"
+  not_when: you have neither the unseal keys nor auto-unseal
+  tried: [Vault 2.0]
+  steps:
+    - run: systemctl restart vault && sleep 5
+      does: "on every server: restart the service"
+    - run: vault operator unseal
+      does: "on every server: unseal Vault, unless it uses auto-unseal. Repeat for each required key"
+    - *has-leader

@@ -66,7 +66,7 @@ func (h *History) IsBeforeStop(f *Fact) bool {
 func (h *History) IsPartOfStop(f *Fact) bool {
 	stop := h.FinalStop[f.By.Index]
 	if stop == nil || f == stop || h.StartsAgain(f.By, stop.At) {
-		return h.IsRetired(f.By, f.At) && !f.BeginsRun && !f.ShowsLeader()
+		return h.IsRetired(f.By, f.At) && !f.BeginsRun && !f.ShowsLeader() && f.Sign != raftdiag.IDConflict
 	}
 	return f.At >= stop.At && (f.Sign != raftdiag.Died || f.Trouble == raftdiag.UnclearTrouble) && (f.Seq > stop.Seq || f.What() == raftdiag.Hint) ||
 		f.At >= h.ShutdownAt && !IsFatal[f.Sign] && h.IsAligned && f.By.FirstLineAt() <= h.ShutdownAt
