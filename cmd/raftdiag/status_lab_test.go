@@ -24,7 +24,6 @@ func TestStatusDecides(t *testing.T) {
 		"state-machine-blocked": {"apply-stalled"}, "slow-apply": {"apply-stalled"}, "leader-unmatched": {"no-commit-advance"}, "log-regressed": {"no-commit-advance"},
 	}
 	others := []string{"healthy", "leader-transfer", "partition", "term-mismatch", "drop-requests", "answer-not-sent", "rejected", "node-restart"}
-	changesMembers := []string{"ghost-voters", "joint-half", "snapshot-pending"}
 	open, decided, wrong := 0, 0, 0
 	// What the outputs of other systems can show, and how often they do without any log.
 	systems := map[raftdiag.System][]string{
@@ -57,9 +56,6 @@ func TestStatusDecides(t *testing.T) {
 			before, after := analyze(t, dir, nil, args...), analyze(t, dir, nil, append(args, "status.txt")...)
 			was, is := pointsOf(before), pointsOf(after)
 			for system, can := range systems {
-				if slices.Contains(changesMembers, c.Name) {
-					break // StatusOf always lists the initial members
-				}
 				d := analyze(t, dir, []byte(run.StatusOf(system, first)+run.StatusOf(system, last)), "-")
 				for point := range pointsOf(d) {
 					switch {
