@@ -110,7 +110,8 @@ var (
 		}}
 
 	nodeIDsChanged = Drill{Name: "node-ids-changed", Outage: "2 of 3 restart with new node IDs, which the catalog rejects",
-		Causes: []string{"duplicate-id", "membership-mismatch", "not-a-voter"}, Facts: []string{"no other running agent"}, Break: func(s *Stage) {
+		Causes: []string{"duplicate-id", "membership-mismatch", "not-a-voter"},
+		Facts:  []string{"no other running agent"}, Break: func(s *Stage) {
 			s.kill(2, 3)
 			s.sh("rm /opt/consul/node-id", 2, 3)
 			s.start(2, 3)
