@@ -23,7 +23,8 @@ var hclogSamples = []Sample{
 		"info raft|entering follower state|follower=Node at 127.0.0.1:4002 [Follower] leader-address= leader-id="},
 	{`agent.server.raft: election won: term=2 tally=2`, " agent.server.raft|election won|term=2 tally=2"},
 	{`2024-05-06T10:11:12.000Z [ERROR] shutdown: error="a \"b\""`, `error |shutdown|error=a "b"`},
-	{`2020-05-06T10:11:12.000Z [WARN]  agent: sync failed: error="rename "a": taken" try=2`, `warn agent|sync failed|error=rename "a": taken try=2`},
+	{`2020-05-06T10:11:12.000Z [WARN]  agent: sync failed: error="rename "a": taken" try=2`,
+		`warn agent|sync failed|error=rename "a": taken try=2`},
 	{`2024-05-06T10:11:12.000Z [INFO]  raft/api.go:605: raft: initial configuration: index=1 servers="[{Suffrage:Voter ID:n1 Address:10.0.0.1:8300}]"`,
 		"info raft|initial configuration|index=1 servers=[{Suffrage:Voter ID:n1 Address:10.0.0.1:8300}]"},
 }
