@@ -14,6 +14,7 @@ var linkCauses = []*Cause{
 		ofGroup: []weight{
 			{see: allCampaign, yes: proves, no: excludes}, {see: unanswered, yes: strong, no: against, canShow: areVotesShown}, {see: timesOut, yes: strong},
 			{see: lateAnswers, yes: against}, {see: winsInVain, yes: against}, {see: splits, yes: excludes}, // then it is of the smaller part
+			{see: movedBefore, yes: excludes}, // connections to an old address time out too
 		},
 	},
 	{
@@ -33,13 +34,16 @@ var linkCauses = []*Cause{
 		},
 		ofGroup: []weight{
 			{see: allCampaign, yes: proves, no: excludes, canShow: hasWorkingLink}, {see: allLinksWeak, yes: proves - weak}, {see: halfAnswered, yes: strong},
-			{see: timesOut, yes: weak}, {see: lateAnswers, yes: against}, {see: splits, yes: excludes},
+			{see: timesOut, yes: weak}, {see: lateAnswers, yes: against}, {see: splits, yes: excludes}, {see: movedBefore, yes: excludes},
 		},
 	},
 	{
 		Name:     "slow-network",
 		ofMember: []weight{{see: lateAnswers, yes: strong, no: excludes}, {see: unheard, yes: weak}},
-		ofGroup:  []weight{{see: allCampaign, yes: proves, no: excludes, canShow: hasWorkingLink}, {see: allLinksWeak, yes: proves - weak}, {see: lateAnswers, yes: 2 * strong}, {see: winsInVain, yes: strong}, {see: splits, yes: excludes}},
+		ofGroup: []weight{
+			{see: allCampaign, yes: proves, no: excludes, canShow: hasWorkingLink}, {see: allLinksWeak, yes: proves - weak},
+			{see: lateAnswers, yes: 2 * strong}, {see: winsInVain, yes: strong}, {see: splits, yes: excludes}, {see: movedBefore, yes: excludes},
+		},
 	},
 	{
 		Name:     "flapping-link",

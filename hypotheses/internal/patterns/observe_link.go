@@ -470,10 +470,16 @@ func seeFoundAgain(c *Incident, m *history.Member) []*history.Fact {
 	})
 }
 
-// seeMove finds that a member's address changed shortly before the trouble.
+// seeMove finds that a member's address changed shortly before the incident. For the group, so many have changed
+// that the other voters are no quorum.
 func seeMove(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil {
-		return nil
+		voters, size := c.Voters("")
+		moved := generic.Filter(voters, func(v *history.Member) bool { return len(seeMove(c, v)) > 0 })
+		if len(moved) == 0 || size-len(moved) >= c.Quorum("") {
+			return nil
+		}
+		m = moved[0]
 	}
 	return generic.Filter(c.AddressChanges[m], func(f *history.Fact) bool { return c.From-c.Timeouts(history.Quiet) < f.At && f.At <= c.To })
 }
