@@ -51,6 +51,10 @@ func (s *Set) findReset() *Risk {
 			subject(first), x.before.Term, x.start.Term, x.start.Last),
 		Proof: slices.Concat(s.quote(locate(x.start.Pos), ""), s.quote(locate(x.before.Pos), "before the restart"),
 			s.quote(locate(x.reusedTerm.Pos), "after the restart"))}
+	ended := generic.Filter(holders, func(n *node) bool { return n.member.HasLog() && n.member.LastLineAt() < x.start.At })
+	if _, size := s.h.Voters(s.group); size-len(ended) < s.h.Quorum(s.group) {
+		r.Violation, r.Certainty = "", raftdiag.Likely // one of them must have voted, so its log is truncated, and it may have been reset too
+	}
 	if joined := generic.Filter(holders, hasRejoined); len(joined) > 0 {
 		r.Headline = fmt.Sprintf("The members' data may have diverged. %s started %s and elected a leader, "+
 			"and %s then joined with the old data.", subject(reset...), how, name(joined...))
