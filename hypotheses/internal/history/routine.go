@@ -26,6 +26,9 @@ func (h *History) IsRoutine(f *Fact) bool {
 	if f.Trouble == raftdiag.TLSOther && (h.isStoppingAt(f.By, f.At) || h.isStoppingAt(f.About, f.At) || h.isRefusedNext(f)) {
 		return true // a listener that shuts down breaks off handshakes
 	}
+	if f.Trouble == raftdiag.PeerMismatch && h.followsShutdown(f) {
+		return true // it drops its peers before it closes the listener
+	}
 	if f.Sign == raftdiag.LinkDown && f.About == nil && f.HasTrouble(raftdiag.PortInUse, raftdiag.AddressNotLocal) {
 		return false // no sound start fails to listen
 	}

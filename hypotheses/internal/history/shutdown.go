@@ -50,6 +50,16 @@ func (h *History) isDuringStop(f *Fact) bool {
 	return stop != nil && stop.Seq < f.Seq && f.At-stop.At <= h.Timeouts(Around)
 }
 
+// followsShutdown reports whether a line and its repeats come after a process has begun to shut down, and before its next start.
+func (h *History) followsShutdown(f *Fact) bool {
+	for _, before := range slices.Backward(Between(h.FactsBy[f.By.Index], f.End-h.Timeouts(Quiet), f.End)) {
+		if before.BeginsRun || before.Sign == raftdiag.ShuttingDown && before.Seq < f.Seq {
+			return !before.BeginsRun
+		}
+	}
+	return false
+}
+
 // isStoppingAt reports whether a member says at a moment that it stops in order.
 func (h *History) isStoppingAt(m *Member, at raftdiag.Stamp) bool {
 	return m != nil && slices.ContainsFunc(Between(h.FactsBy[m.Index], at-h.Timeouts(AtOnce), at+h.Timeouts(AtOnce)), WithSign(raftdiag.ShuttingDown))
