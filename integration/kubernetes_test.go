@@ -130,8 +130,9 @@ func testStopLoop(t *testing.T, c *controlPlane) {
 		c.run(t, "cp2", "sleep 4; ctr -n k8s.io task kill -s KILL $(crictl pods --name etcd --state ready -q)")
 		c.await(t, "cp2", fmt.Sprintf("grep 'Name:etcd-cp2.*Attempt:%d' /var/log/containerd.log", attempt+1))
 	}
-	c.run(t, "cp2", "mkdir /mnt/sandbox; cp -r /var/log/pods/*_etcd-* /var/log/kubelet.log /var/log/containerd.log /mnt/sandbox")
-	d := c.diagnose(t, "sandbox")
+	// The kubelet may delete an earlier run's log during the copy.
+	c.await(t, "cp2", "mkdir -p /mnt/collected-sandbox && cp -r /var/log/{pods/*_etcd-*,kubelet.log,containerd.log} /mnt/collected-sandbox")
+	d := c.diagnose(t, "collected-sandbox")
 	d.expect(t, "down|impaired", "stop-loop") // the kubelet may have started the next run
 	expectText(t, d.full, "sandbox", "SystemdCgroup")
 
