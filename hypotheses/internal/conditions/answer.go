@@ -326,6 +326,9 @@ func (v *view) answerCalm(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 	switch {
 	case f != nil && f.IsOngoing && proof == nil:
 		a.Headline, a.Certainty = v.States["too-little"], lower(a.Certainty, raftdiag.Possible)
+		if past == nil && f.Cause == "node-restart" {
+			a.Headline = v.States["just-restarted"]
+		}
 		return a, first
 	case hasLeader && f != nil && causes.Has(f.Cause, causes.NodeIsDown) && !v.areBack(f) && !slices.ContainsFunc(f.Nodes, func(m *history.Member) bool { return !m.HasLog() || m.LastLineAt() > f.First.At }):
 		out := v.newAnswer(raftdiag.Impaired, "member-out", f.Nodes)

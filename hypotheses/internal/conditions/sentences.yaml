@@ -12,6 +12,7 @@ states:
   quota-unsettled: Writes were rejected because of a size quota. No recent write has been rejected, but the alarm may still be active.
   few-votes: Too few voters respond.
   too-little: The logs end with errors, too early to tell whether they persist.
+  just-restarted: The logs end after a restart, and do not show whether it succeeded.
   leaderless: "{Node} {has|have} no leader, so writes through {it|them} fail."
   client-leaderless: Requests from a client fail because the member that it uses has no leader.
   client-few-votes: That member cannot reach a majority of the voters.
