@@ -48,6 +48,8 @@ type Event struct {
 	Text    string
 	Symptom *Symptom // of SymptomSeen
 	Status  *Status  // of StatusSeen
+
+	Trace EventTrace
 }
 
 // A Message is the header of a Raft message; payloads are never kept.
@@ -63,7 +65,7 @@ type Message struct {
 	Entries   uint64 // how many
 	EntryTerm Term   // term of the last entry
 	Hint      Index  // of a reject
-	Snapshot  Index  // MsgSnap: the snapshot's index
+	Snapshot  Index  // the index of the snapshot that a MsgSnap carries, or that is restored at boot or applied
 }
 
 // A Progress is what a leader knows of one peer.

@@ -79,7 +79,8 @@ var fieldTable = []fieldInfo{
 	number(HasTerm, "term", "Term", "Raft term", func(e *Event) *Term { return &e.Term }),
 	nodeID(HasVote, "vote", "Vote", "the candidate that the node voted for in its term", func(e *Event) *NodeID { return &e.Vote }),
 	nodeID(HasLead, "lead", "Lead", "the leader according to the node", func(e *Event) *NodeID { return &e.Lead }),
-	number(HasLogTerm, "log_term", "LogTerm", "term of the entry at index", func(e *Event) *Term { return &e.LogTerm }),
+	number(HasLogTerm, "log_term", "LogTerm", "term of the entry at index, or in a log event at last",
+		func(e *Event) *Term { return &e.LogTerm }),
 	number(HasIndex, "index", "Index", "log index; in MsgApp the previous one", func(e *Event) *Index { return &e.Index }),
 	number(HasFirst, "first", "First", "first index", func(e *Event) *Index { return &e.First }),
 	number(HasLast, "last", "Last", "last index, unstable entries included where the source counts them",
@@ -91,7 +92,8 @@ var fieldTable = []fieldInfo{
 	number(HasEntryTerm, "entry_term", "EntryTerm", "term of the last entry", func(e *Event) *Term { return &e.EntryTerm }),
 	flag(HasReject, "reject", "Reject", "the response is a rejection", func(e *Event) *bool { return &e.Reject }),
 	number(HasHint, "hint", "Hint", "index that a rejection suggests", func(e *Event) *Index { return &e.Hint }),
-	number(HasSnapshot, "snapshot", "Snapshot", "index of the snapshot in a MsgSnap", func(e *Event) *Index { return &e.Snapshot }),
+	number(HasSnapshot, "snapshot", "Snapshot", "index of the snapshot that is sent, restored at boot or applied",
+		func(e *Event) *Index { return &e.Snapshot }),
 	nodeID(HasPeer, "peer", "Peer", "the other node", func(e *Event) *NodeID { return &e.Peer }),
 	number(HasMatch, "match", "Match", "highest index known to be in the peer's log", func(e *Event) *Index { return &e.Match }),
 	number(HasNext, "next", "Next", "index of the next entry to send", func(e *Event) *Index { return &e.Next }),
@@ -278,8 +280,8 @@ func readConfig(e *Event, raw json.RawMessage) error {
 }
 
 // AppendJSON appends the event as one line of JSON, without the newline:
-// time, node, group, writer and kind, then the fields that the event sets, then which of
-// them were inferred, then the position as source and line.
+// time, node, group, writer and kind, then the fields that the event sets and its trace, then which
+// fields were inferred, then the position as source and line.
 func (e *Event) AppendJSON(b []byte) []byte {
 	b = append(b, '{')
 	if e.Time != NoStamp {
@@ -310,6 +312,7 @@ func (e *Event) AppendJSON(b []byte) []byte {
 			b = f.append(b, e)
 		}
 	}
+	b = e.Trace.appendJSON(b)
 	if keys := e.Set.Inferred(); keys != nil {
 		b = append(b, `,"inferred":["`...)
 		b = append(b, strings.Join(keys, `","`)...)
@@ -327,10 +330,10 @@ func (e *Event) AppendJSON(b []byte) []byte {
 // MarshalJSON is AppendJSON.
 func (e Event) MarshalJSON() ([]byte, error) { return e.AppendJSON(nil), nil }
 
-// nameZero takes 0 for the node of that name where a line cannot be without one: at the
+// ResolveNodeZero takes 0 for the node of that name where a line cannot be without one: at the
 // ends of a message between nodes, in a row of progress, where a leader names itself. Who
-// votes for 0 or knows 0 as its leader has none.
-func (e *Event) nameZero() {
+// votes for 0 or knows 0 as its leader has none. UnmarshalJSON calls it; other decoders must too.
+func (e *Event) ResolveNodeZero() {
 	own := e.Node == NodeZero
 	if e.Kind == ProgressRow && e.Has(HasPeer) && e.Peer == 0 {
 		e.Peer = NodeZero
@@ -420,6 +423,7 @@ func (e *Event) UnmarshalJSON(data []byte) error {
 			return fmt.Errorf("event field %s: %w", key, err)
 		}
 	}
-	e.nameZero()
+	e.Trace = readTrace(kind, m)
+	e.ResolveNodeZero()
 	return nil
 }

@@ -46,6 +46,8 @@ const (
 	SymptomSeen
 	RuleBroken
 	StatusSeen
+	Injected
+	Untraced
 	numKinds
 )
 
@@ -63,7 +65,7 @@ const messageFields = HasType | HasFrom | HasTo | HasTerm | HasLogTerm | HasInde
 
 var kindTable = [numKinds]KindInfo{
 	NoKind: {NoKind, "none", 0, "no event; never emitted"},
-	Booted: {Booted, "boot", HasTerm | HasVote | HasCommit | HasApplied | HasFirst | HasLast | HasConfig | HasText,
+	Booted: {Booted, "boot", HasTerm | HasVote | HasCommit | HasApplied | HasFirst | HasLast | HasSnapshot | HasConfig | HasText,
 		"a node, or one group on it, started with this state; a new incarnation begins"},
 	Stopped: {Stopped, "stop", HasText, "a node reported that it is shutting down"},
 	Panicked: {Panicked, "panic", HasText | HasCommit | HasLast | HasIndex | HasTerm,
@@ -77,7 +79,7 @@ var kindTable = [numKinds]KindInfo{
 	ProgressRow: {ProgressRow, "progress",
 		HasPeer | HasMatch | HasNext | HasProgressState | HasPaused | HasPendingSnapshot | HasRecentActive | HasInflight | HasLearner,
 		"this node's Progress for a peer; only a leader's rows are current"},
-	LogRow:   {LogRow, "log", HasFirst | HasLast | HasCommit | HasApplied | HasUnstable, "a sample of a node's Raft log"},
+	LogRow:   {LogRow, "log", HasFirst | HasLast | HasLogTerm | HasCommit | HasApplied | HasUnstable, "a sample of a node's Raft log"},
 	Outgoing: {Outgoing, "outgoing", HasCount, "the header of a list of messages that Raft generated, with count if it is logged"},
 	Sent:     {Sent, "sent", messageFields, "Raft generated this message for a peer; other events show whether it was sent"},
 	HandedOver: {HandedOver, "handed_over", messageFields | HasCount | HasPeer,
@@ -99,7 +101,7 @@ var kindTable = [numKinds]KindInfo{
 	Committed: {Committed, "committed", HasCount | HasFirst | HasLast | HasCommit | HasTerm,
 		"entries first to last became committed on this node and are ready to apply"},
 	EntryCommitted:    {EntryCommitted, "entry", HasIndex | HasTerm | HasEntryType | HasSize, "one entry became committed on this node"},
-	Applied:           {Applied, "applied", HasIndex | HasCount, "this node's state machine has applied entries up to index"},
+	Applied:           {Applied, "applied", HasIndex | HasCount | HasSnapshot, "this node's state machine has applied entries up to index"},
 	Replied:           {Replied, "replied", HasIndex | HasDuration, "the client that waited for the entry at index received its reply"},
 	RoleChanged:       {RoleChanged, "role", HasRole | HasOldRole | HasTerm | HasLead, "a node's role or leader changed"},
 	ConfigChanged:     {ConfigChanged, "config", HasConfig | HasIndex, "the configuration now in effect on this node"},
@@ -121,6 +123,9 @@ var kindTable = [numKinds]KindInfo{
 		HasStatus | HasRole | HasTerm | HasLogTerm | HasIndex | HasCommit | HasApplied | HasLast | HasFirst | HasText,
 		"the output of a status command: the state of a group as one node reported it. " +
 			"It is valid for that moment only; log_term is the term of the entry at index"},
+	Injected: {Injected, "injected", HasText, "a test injected or healed a fault on this node; text is disconnected, connected or crashed"},
+	Untraced: {Untraced, "untraced", HasText,
+		"the tracer's self-check failed; text is the word of covers that the whole trace is unreliable about"},
 }
 
 var kindByName = func() map[string]Kind {

@@ -29,6 +29,17 @@ type TestRun struct {
 
 	// LastLine is the time of the run's last log line, in RFC 3339. It is set in a report on several runs.
 	LastLine string `json:"last_line,omitempty"`
+
+	// Failure is nil unless the test's output shows why the run failed.
+	Failure *TestFailure `json:"failure,omitempty"`
+}
+
+// A TestFailure is the reason that a failed test printed.
+type TestFailure struct {
+	Message  string    `json:"message"`            // "raft_test.go:241: ...", the line of log.Fatal, or "panic: ..."
+	IsPanic  bool      `json:"is_panic"`           // also a fatal error of the runtime, but not the timeout of go test
+	Location *Location `json:"location,omitempty"` // of a panic: the top frame in the user's code
+	Shown    Quote     `json:"shown"`              // the line of the output
 }
 
 // A TestTimeout is the end of a test binary at the -timeout of go test.

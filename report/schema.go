@@ -100,6 +100,7 @@ func EventSchema() []byte {
 		props = append(props, member{f.Key, v})
 	}
 	props = append(props, member{"inferred", object{{"description", "keys of fields that the line leaves out, and that earlier lines of the node tell"}, {"type", "array"}, {"items", object{{"type", "string"}}}}})
+	props = append(props, traceSchema()...)
 	var names []string
 	var kinds []any
 	for _, k := range raftdiag.Kinds() {
@@ -132,6 +133,25 @@ func EventSchema() []byte {
 			{"kind", object{{"type", "string"}, {"enum", names}, {"oneOf", kinds}}},
 		}},
 	})
+}
+
+// traceSchema describes the keys that tracers add. They have no type, because an event stays valid
+// if its logger uses one of these names for something else.
+func traceSchema() (props object) {
+	for _, key := range []member{
+		{"seq", "integer: counts the events of one incarnation of the node, from 1 at its boot"},
+		{"request", "integer from 1: the same on a request and its response, at both ends; unique per requester"},
+		{"hash", "string of up to 16 hexadecimal digits: a hash of the command that is proposed or applied"},
+		{"at", "string: FILE:LINE of the code that acted, with slashes and relative to the module root"},
+		{"func", "string: the function that contains at"},
+		{"guards", "array of strings: the functions that the condition around at calls"},
+		{"tracer", "string, in boot: rafttrace, overlay, etcdtrace or hashicorptrace"},
+		{"covers", "array of strings, in boot: which of term, vote, log, commit, apply, persist, propose, role, messages and faults are traced completely"},
+		{"sites", "object, in boot: for each part of Raft, such as vote or commit, the at and func of its handler or loop"},
+	} {
+		props = append(props, member{key.key, object{{"description", key.value}}})
+	}
+	return props
 }
 
 // symptomSchema is the JSON of a symptom.
@@ -613,6 +633,20 @@ var docs = map[string]string{
 	"TestRun.runs":       "how many runs of the test the output shows; likewise",
 	"TestRun.last_line":  "time of the run's last log line; absent unless the report is on several runs",
 	"TestRun.failures":   "how many of them failed; absent if none did",
+	"TestRun.failure":    "why the run failed; absent unless the test's output shows it",
+
+	"TestFailure":          "the reason that a failed test printed",
+	"TestFailure.message":  "the test's message, the line of log.Fatal, or the panic",
+	"TestFailure.is_panic": "the process ended in a panic or a fatal error of the Go runtime, other than the timeout of go test",
+	"TestFailure.location": "the top frame of a panic in the user's code; otherwise absent",
+	"TestFailure.shown":    "the line of the output",
+
+	"Location":          "a line in the source of the traced program",
+	"Location.file":     "path with slashes; relative to the module root, if that is known",
+	"Location.line":     "line number, from 1",
+	"Location.function": "the enclosing function; empty if unknown",
+	"Location.guards":   "the functions that the guarding condition calls; absent if none are known",
+	"Location.source":   "the text of the line; absent unless it is in the module under test, and with --redact",
 
 	"Answer.members":         "the member table of the answer's group; in the report's answer only",
 	"Group.members":          "the status of each member at the end of the logs; of more than 16 groups, healthy ones but for the first have none",

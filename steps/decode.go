@@ -26,6 +26,7 @@ type decoder struct {
 	line   int64
 	source string
 	ev     raftdiag.Event
+	traces map[string]raftdiag.EventTrace // by their shared text
 }
 
 // A laneName says to whom events belong.
@@ -196,6 +197,27 @@ func (r *decoder) rest(what uint64) error {
 			return errDamaged
 		}
 	}
+	if what>>hasTrace&1 != 0 {
+		return r.trace()
+	}
+	return nil
+}
+
+func (r *decoder) trace() error {
+	seq, request, hash, text := r.number(), r.number(), r.number(), r.text()
+	t, ok := r.traces[text]
+	if !ok {
+		var shared raftdiag.Event
+		if shared.UnmarshalJSON([]byte(text)) != nil {
+			return errDamaged
+		}
+		if r.traces == nil {
+			r.traces = map[string]raftdiag.EventTrace{}
+		}
+		t, r.traces[text] = shared.Trace, shared.Trace
+	}
+	t.Seq, t.Request, t.Hash = seq, request, hash
+	r.ev.Trace = t
 	return nil
 }
 

@@ -14,7 +14,7 @@ import (
 //	lane    writer, group and node: a number too, 0 for that of the event before
 //	time    the difference to the event before, and so the line
 //	numbers those that are not 0, in the order of the list below
-//	rest    text, configuration, symptom and status, where there are any
+//	rest    text, configuration, symptom, status and trace, where there are any
 //
 // A shape, a lane or a text is spelt where it is first used, behind the next free
 // number. Numbers have a variable length (encoding/binary). Shape 0 names the source of
@@ -65,6 +65,7 @@ const (
 	hasConfig
 	hasSymptom
 	hasStatus
+	hasTrace
 )
 
 // A shape is what many events have in common.
@@ -161,6 +162,7 @@ func (w *encoder) add(e *raftdiag.Event, lane *laneID) {
 	flag(hasConfig, e.Config != nil)
 	flag(hasSymptom, e.Symptom != nil)
 	flag(hasStatus, e.Status != nil)
+	flag(hasTrace, e.Trace != raftdiag.EventTrace{})
 	w.room = b
 
 	id, known := w.shape(s)
@@ -253,6 +255,18 @@ func (w *encoder) rest(e *raftdiag.Event) {
 		}
 		w.buf = appendString(w.buf, string(b))
 	}
+	if e.Trace != (raftdiag.EventTrace{}) {
+		w.trace(e.Trace)
+	}
+}
+
+// trace writes the numbers, and then the rest as one text, which many events share.
+func (w *encoder) trace(t raftdiag.EventTrace) {
+	w.number(t.Seq)
+	w.number(t.Request)
+	w.number(t.Hash)
+	shared := raftdiag.Event{Kind: raftdiag.Booted, Trace: raftdiag.EventTrace{Site: t.Site, Tracer: t.Tracer}}
+	w.text(string(shared.AppendJSON(nil)))
 }
 
 func boolBit(b bool) uint64 {

@@ -16,10 +16,10 @@ type record struct {
 	kind  raftdiag.Kind
 	mtype raftdiag.MessageType
 	flags uint16
-	set   uint64 // fields in the low 46 bits, wide in bit 47, the source in the high 16
+	set   uint64 // fields in the low 46 bits, extended in bit 46, wide in bit 47, the source in the high 16
 	from  uint16 // interned node: sender, vote or peer
 	to    uint16 // interned node: receiver or leader
-	text  uint32 // interned text
+	text  uint32 // interned text, or the offset of an extension
 	a, b  uint64
 	c, d  uint64
 }
@@ -35,14 +35,16 @@ const (
 	entryShift   = 12 // 2 bits: entry type
 	againShift   = 14 // 2 bits: how many repeats of the row were dropped, at most three
 
-	wideBit  = 1 << 47
-	setMask  = 1<<46 - 1
-	srcShift = 48
+	extendedBit = 1 << 46
+	wideBit     = 1 << 47
+	setMask     = 1<<46 - 1
+	srcShift    = 48
 )
 
 func (r *record) source() int               { return int(r.set >> srcShift) }
 func (r *record) has(f raftdiag.Field) bool { return raftdiag.Field(r.set&setMask)&f == f }
 func (r *record) isWide() bool              { return r.set&wideBit != 0 }
+func (r *record) isExtended() bool          { return r.set&extendedBit != 0 }
 func (r *record) role() raftdiag.Role       { return raftdiag.Role(r.flags >> roleShift & 7) }
 func (r *record) repeatCount() int          { return int(r.flags >> againShift) }
 func (r *record) isReject() bool            { return r.flags&flagReject != 0 }
@@ -53,26 +55,26 @@ func (r *record) isMessage() bool {
 }
 
 // contentKey returns the record without its position, so that equal keys mean the same content at
-// the same time. twins gives equal wide events the same number.
-func (r *record) contentKey(twins []uint64) record {
+// the same time.
+func (r *record) contentKey(s *Store) record {
 	x := *r
-	x.line = 0
+	x.line, x.text = 0, s.textKey(r)
 	x.flags &= 1<<againShift - 1
 	x.set &= setMask | wideBit
 	if r.isWide() {
-		x.a = twins[r.a]
+		x.a = s.twins[r.a]
 	}
 	return x
 }
 
 // hasSameContent reports whether two records have the same content and timestamp.
-func (r *record) hasSameContent(o *record, twins []uint64) bool {
+func (r *record) hasSameContent(o *record, s *Store) bool {
 	if r.time != o.time || r.kind != o.kind || r.b != o.b || r.c != o.c || r.d != o.d ||
-		r.mtype != o.mtype || r.from != o.from || r.to != o.to || r.text != o.text ||
+		r.mtype != o.mtype || r.from != o.from || r.to != o.to || s.textKey(r) != s.textKey(o) ||
 		(r.flags^o.flags)&(1<<againShift-1) != 0 || (r.set^o.set)&(setMask|wideBit) != 0 {
 		return false
 	}
-	return r.a == o.a || r.isWide() && twins[r.a] == twins[o.a]
+	return r.a == o.a || r.isWide() && s.twins[r.a] == s.twins[o.a]
 }
 
 func packUint32s(hi, lo uint64) (uint64, bool) {
@@ -187,7 +189,7 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 		r.a, r.b, r.c, r.d = uint64(e.Index), uint64(e.Term), uint64(e.Commit), uint64(e.Last)
 	case raftdiag.Misconfigured:
 		r.from = f.internNode(e.Peer)
-	case raftdiag.Stopped, raftdiag.StorageFailed, raftdiag.Garbled:
+	case raftdiag.Stopped, raftdiag.StorageFailed, raftdiag.Garbled, raftdiag.Injected, raftdiag.Untraced:
 	default:
 		return false
 	}

@@ -111,7 +111,7 @@ func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) 
 			for i := range segments {
 				if g := &segments[i]; g.col.n > manyCommon {
 					n := g.col.n
-					g.col = keepFirstAndLast(g.col)
+					g.col = s.keepFirstAndLast(g.col)
 					t.Thinned += int64(n - g.col.n)
 				}
 			}
@@ -135,7 +135,7 @@ func (t *Timelines) addAnonymousLog(segments []segment, keys []laneKey) {
 		switch other := first[keys[k].group]; {
 		case other == nil:
 			first[keys[k].group] = col
-		case !other.equal(col, t.store.twins):
+		case !other.equal(col, t.store):
 			t.Mixed = true
 			return
 		}
@@ -184,9 +184,9 @@ func (c *column) severalVoices() bool {
 }
 
 // equal reports whether two columns say the same, wherever they stand.
-func (c *column) equal(o *column, twins []uint64) bool {
+func (c *column) equal(o *column, s *Store) bool {
 	for i := range min(c.n, o.n) {
-		if c.at(i).contentKey(twins) != o.at(i).contentKey(twins) {
+		if c.at(i).contentKey(s) != o.at(i).contentKey(s) {
 			return false
 		}
 	}
@@ -365,7 +365,7 @@ func (t *Timelines) ungroupedNodes(nodes map[raftdiag.NodeID]*nodeRows) []raftdi
 }
 
 // keepFirstAndLast keeps the first and the last rows of each kind, peer and text.
-func keepFirstAndLast(col *column) *column {
+func (s *Store) keepFirstAndLast(col *column) *column {
 	type what struct {
 		kind raftdiag.Kind
 		peer uint16
@@ -373,7 +373,7 @@ func keepFirstAndLast(col *column) *column {
 	}
 	const keep = 64
 	total, seen := map[what]int{}, map[what]int{}
-	of := func(r *record) what { return what{r.kind, r.from, r.text} }
+	of := func(r *record) what { return what{r.kind, r.from, s.textOf(r)} }
 	for i := range col.n {
 		total[of(col.at(i))]++
 	}

@@ -83,9 +83,12 @@ func (l *Lane) rec(i int) *record { return l.col.at(i) }
 func (l *Lane) Event(i int) raftdiag.Event {
 	r := l.rec(i)
 	var e raftdiag.Event
-	if r.isWide() {
+	switch {
+	case r.isWide():
 		e = l.store.wide.at(r.a)
-	} else {
+	case r.isExtended():
+		l.store.unpackExtended(r, &e)
+	default:
 		unpack(r, &e, l.store.nodes.list, l.store.texts.list)
 	}
 	e.Node, e.Group = l.Node, l.Group

@@ -468,6 +468,10 @@ func drawEvent(t *rapid.T) raftdiag.Event {
 			m[f.Key] = number.Draw(t, f.Key)
 		}
 	}
+	if rapid.Bool().Draw(t, "traced") {
+		m["seq"], m["request"], m["hash"] = number.Draw(t, "seq"), number.Draw(t, "request"), fmt.Sprintf("%x", number.Draw(t, "hash"))
+		m["at"], m["func"], m["tracer"] = rapid.SampledFrom([]string{"", "raft.go:7"}).Draw(t, "at"), "vote", "overlay"
+	}
 	raw, err := json.Marshal(m)
 	if err != nil {
 		t.Fatal(err)

@@ -306,7 +306,7 @@ func (c *column) mergeAfter(o *column) {
 func (s *Store) mergeRuns(out, a *column, x timeRun, b *column, y timeRun) {
 	have := make(map[record][]int32, x.hi-x.lo)
 	for i := x.lo; i < x.hi; i++ {
-		key := a.at(i).contentKey(s.twins)
+		key := a.at(i).contentKey(s)
 		have[key] = append(have[key], int32(i))
 	}
 	// extra are b's own rows, by the row of a before which they go.
@@ -314,7 +314,7 @@ func (s *Store) mergeRuns(out, a *column, x timeRun, b *column, y timeRun) {
 	var waiting []int
 	anchor := x.lo - 1
 	for j := y.lo; j < y.hi; j++ {
-		key := b.at(j).contentKey(s.twins)
+		key := b.at(j).contentKey(s)
 		list := have[key]
 		if len(list) == 0 {
 			waiting = append(waiting, j)
@@ -356,7 +356,7 @@ func (s *Store) containsRows(a, b *column) bool {
 // commonPrefixAt returns how many of b's first rows match a's from place at.
 func (s *Store) commonPrefixAt(a, b *column, at int) int {
 	for j := range b.n {
-		if a.at(at+j).contentKey(s.twins) != b.at(j).contentKey(s.twins) {
+		if a.at(at+j).contentKey(s) != b.at(j).contentKey(s) {
 			return j
 		}
 	}
@@ -489,7 +489,7 @@ func (s *Store) findDuplicatedRange(col *column, n, i int, effort *int) (back, o
 
 // hasSameContent reports whether two rows have the same content and timestamp.
 func (s *Store) hasSameContent(a, b *record) bool {
-	return a.hasSameContent(b, s.twins)
+	return a.hasSameContent(b, s)
 }
 
 // findDuplicate returns the place of a row equal to r among the first n, or -1. Either the last of

@@ -19,7 +19,9 @@ type Store struct {
 	logs    int // feeds that continue no other
 	nodes   internTable[raftdiag.NodeID, uint16]
 	texts   internTable[string, uint32]
-	names   map[string]string // of lanes, each once
+	names   map[string]string    // of lanes, each once
+	sites   []*raftdiag.Location // the first is nil
+	siteIDs map[string]uint64
 	wide    wideEvents
 	twins   []uint64 // by wide event: the first one that says the same
 	parts   *allocator
@@ -34,6 +36,9 @@ func New() *Store {
 		nodes: newIntern[raftdiag.NodeID, uint16](1<<16 - 1),
 		texts: newIntern[string, uint32](1 << 17),
 		names: map[string]string{},
+
+		sites:   []*raftdiag.Location{nil},
+		siteIDs: map[string]uint64{},
 	}
 }
 
@@ -89,6 +94,9 @@ type sourceFeed struct {
 	lastNodeN [8]uint16
 	speech    *speakerSet // shared by the pieces of a rotated log
 	answers   []*raftdiag.Event
+
+	extensions []byte
+	sites      map[*raftdiag.Location]uint64
 }
 
 // copyName returns a copy of name, which may be part of a large buffer.
@@ -115,7 +123,7 @@ func (s *Store) Continue(name string, order int) func(*raftdiag.Event) {
 }
 
 // Open begins a source. The returned function takes its events in order; the
-// store keeps no pointer to what it is given, but for Config and a group's name.
+// store keeps no pointer to what it is given, but for Config, those of Trace and a group's name.
 func (s *Store) Open(name string, order int) func(*raftdiag.Event) {
 	return s.openFeed(name, order, false).add
 }
@@ -238,7 +246,7 @@ func (f *sourceFeed) add(e *raftdiag.Event) {
 		}
 	}
 	r := &f.row
-	if !f.pack(r, e) {
+	if !f.pack(r, e) || needsExtension(e) && !f.extend(r, e) {
 		f.store.mu.Lock()
 		*r = record{time: int64(e.Time), line: uint32(e.Pos.Line), kind: e.Kind, mtype: e.Type,
 			set: uint64(e.Set)&setMask | wideBit, a: f.store.wide.add(e)}

@@ -20,6 +20,7 @@ const (
 	file           // the name of an input
 	place          // file:line
 	arguments      // a command with the names of inputs
+	omitted        // the user's source code
 )
 
 // rules are the fields of reports and pictures that hold anything but text.
@@ -47,6 +48,8 @@ var rules = map[string]rule{
 	"raftdiag.MemberState.Role":     fixed,
 	"raftdiag.LineTime.Source":      file,
 	"raftdiag.Quote.Source":         file,
+	"raftdiag.Location.File":        file,
+	"raftdiag.Location.Source":      omitted,
 	"raftdiag.Quote.Time":           fixed,
 	"raftdiag.Finding.ID":           fixed,
 	"raftdiag.Finding.Name":         fixed,
@@ -204,6 +207,8 @@ func Copy[T any](r *Redactor, v *T) *T {
 		switch is {
 		case fixed:
 			return s
+		case omitted:
+			return ""
 		case file:
 			return r.Path(s)
 		case place:

@@ -80,7 +80,7 @@ func lacksKnownKind(line []byte) bool {
 	}
 	has, isForeign := map[string]bool{}, false
 	gjson.ParseBytes(line).ForEach(func(k, _ gjson.Result) bool {
-		has[k.Str], isForeign = true, flawOf(k.Str) == 0
+		has[k.Str], isForeign = true, flawOf(k.Str) == 0 && meanings[k.Str].bit&seenTrace == 0
 		return !isForeign
 	})
 	return !isForeign && has["time"] && has["node"] && (has["type"] && has["from"] && has["to"] || has["kind"] && has["index"])

@@ -112,10 +112,6 @@ const (
 	notEvent                  // a JSON object without a known kind, or no object
 )
 
-// nodes are the fields in which 0 may be a node of that name, by their places.
-const nodes = 1<<(unsafe.Offsetof(raftdiag.Event{}.Node)/8) | 1<<(unsafe.Offsetof(raftdiag.Event{}.From)/8) |
-	1<<(unsafe.Offsetof(raftdiag.Event{}.To)/8) | 1<<(unsafe.Offsetof(raftdiag.Event{}.Peer)/8)
-
 func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) reading {
 	i := scan.SkipBlanks(b, 0)
 	if i == len(b) || b[i] != '{' {
@@ -126,6 +122,8 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) reading {
 		return notEvent
 	}
 	s, null := &p.firstKey, raftdiag.Field(0)
+	hasZeroID := false
+	p.sites.members = p.sites.members[:0]
 	for {
 		// The key and its colon.
 		at := s
@@ -205,11 +203,35 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) reading {
 				}
 				next++
 			}
-			if n == 0 && 1<<(s.at/8)&nodes != 0 {
-				return unusual
+			if n == 0 {
+				if hasZeroID = true; s.bit == seenNode {
+					n = uint64(raftdiag.NodeZero)
+				}
 			}
 			*(*uint64)(unsafe.Add(unsafe.Pointer(e), s.at)) = n
 			i = next
+
+		case asCounter:
+			n, next := digits(b, i)
+			if next < 0 {
+				if i = scan.SkipValue(b, i, 0); i < 0 || ascii.IsDigit(c) {
+					return unusual
+				}
+				break
+			}
+			*(*uint64)(unsafe.Add(unsafe.Pointer(e), s.at)) = n
+			i = next
+
+		case asSite:
+			next := scan.SkipValue(b, i, 0)
+			if next < 0 {
+				return unusual
+			}
+			p.sites.add(s.text, b[i:next])
+			i = next
+
+		case asTracer: // once for each start of a node
+			return unusual
 
 		case asFlag:
 			*(*bool)(unsafe.Add(unsafe.Pointer(e), s.at)) = c == 't'
@@ -328,6 +350,8 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) reading {
 				e.Pos.Source = p.Names.String(word)
 			case asText:
 				e.Text = p.Names.String(word)
+			case asHash:
+				e.Trace.Hash = parseHash(word)
 			case asRole:
 				e.Role, ok = raftdiag.RoleByName(string(word))
 			case asOldRole:
@@ -362,6 +386,12 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) reading {
 			return notEvent
 		}
 		e.Set = s.seen &^ (null | seenAlways)
+		if hasZeroID {
+			e.ResolveNodeZero()
+		}
+		if s.seen&seenAt != 0 {
+			e.Trace.Site = p.sites.location()
+		}
 		return plainEvent
 	}
 }

@@ -98,6 +98,13 @@ func anyEvent(t *rapid.T) raftdiag.Event {
 	if rapid.Bool().Draw(t, "placed") {
 		e.Pos = raftdiag.Position{Source: anyName().Draw(t, "source"), Line: rapid.Int64().Draw(t, "line")}
 	}
+	if rapid.Bool().Draw(t, "traced") {
+		site := &raftdiag.Location{File: "kv/raft.go", Line: rapid.IntRange(1, 999).Draw(t, "at"), Function: anyName().Draw(t, "func"), Guards: []string{"isUpToDate"}}
+		e.Trace = raftdiag.EventTrace{Seq: n("seq"), Request: n("request"), Hash: n("hash"), Site: site}
+		if e.Kind == raftdiag.Booted {
+			e.Trace.Tracer = &raftdiag.Tracer{Name: "overlay", Covers: []string{"log"}, Sites: map[string]*raftdiag.Location{"vote": site}}
+		}
+	}
 	for _, f := range raftdiag.FieldList() {
 		if kind.Fields&f.Bit == 0 || !rapid.Bool().Draw(t, f.Key) {
 			continue
@@ -287,4 +294,20 @@ func BenchmarkDecodeEvent(b *testing.B) {
 		}
 		return nil
 	})
+}
+
+// A logger's own keys may have the names of a tracer's.
+func TestForeignTraceKeys(t *testing.T) {
+	in := newReader()
+	for _, keys := range []string{`"request":"r-17"`, `"request":{"id":1}`, `"seq":-1`, `"seq":1.5`, `"hash":7`, `"hash":"sha1:ab"`,
+		`"at":"12:30:45"`, `"at":null,"func":"main.run"`, `"at":17`, `"tracer":{},"covers":1,"sites":["a"]`} {
+		line := []byte(`{"kind":"boot","node":"0",` + keys + `}`)
+		var e raftdiag.Event
+		if ok, err := in.decodeEvent(line, &e); !ok || e.Trace != (raftdiag.EventTrace{}) {
+			t.Errorf("%s: %+v, %v", line, e.Trace, err)
+		}
+		if problem := disagreement(line, in); problem != "" {
+			t.Errorf("%s: %s", line, problem)
+		}
+	}
 }

@@ -33,6 +33,10 @@ const (
 	asEntryType
 	asDuration
 	asConfig
+	asCounter // a number; any other value is a logger's own
+	asHash
+	asSite
+	asTracer
 )
 
 // Bits beside those of raftdiag.Field for the keys that every kind has.
@@ -44,8 +48,16 @@ const (
 	seenWriter
 	seenSource
 	seenLine
+	seenSeq
+	seenRequest
+	seenHash
+	seenAt
+	seenFunc
+	seenGuards
+	seenTracer
 
-	seenAlways = seenKind | seenTime | seenNode | seenGroup | seenWriter | seenSource | seenLine
+	seenTrace  = seenSeq | seenRequest | seenHash | seenAt | seenFunc | seenGuards | seenTracer
+	seenAlways = seenKind | seenTime | seenNode | seenGroup | seenWriter | seenSource | seenLine | seenTrace
 )
 
 // A meaning is what a key of raftdiag's events stands for.
@@ -65,6 +77,15 @@ var meanings = func() map[string]meaning {
 		"writer":           {seenWriter, asWriter, 0},
 		"source":           {seenSource, asSource, 0},
 		"line":             {seenLine, asLine, 0},
+		"seq":              {seenSeq, asCounter, unsafe.Offsetof(e.Trace) + unsafe.Offsetof(e.Trace.Seq)},
+		"request":          {seenRequest, asCounter, unsafe.Offsetof(e.Trace) + unsafe.Offsetof(e.Trace.Request)},
+		"hash":             {seenHash, asHash, 0},
+		"at":               {seenAt, asSite, 0},
+		"func":             {seenFunc, asSite, 0},
+		"guards":           {seenGuards, asSite, 0},
+		"tracer":           {seenTracer, asTracer, 0},
+		"covers":           {seenTracer, asTracer, 0},
+		"sites":            {seenTracer, asTracer, 0},
 		"type":             {raftdiag.HasType, asType, unsafe.Offsetof(e.Type)},
 		"from":             {raftdiag.HasFrom, asID, unsafe.Offsetof(e.From)},
 		"to":               {raftdiag.HasTo, asID, unsafe.Offsetof(e.To)},

@@ -17,6 +17,7 @@ type Reader struct {
 	envelopes *envelope.Reader
 
 	jsonClock stamp.JSONClock
+	sites     siteCache
 	lastGroup string
 	firstKey  keyStep // after it come the keys that were read first
 	keySteps  int     // how many were learnt

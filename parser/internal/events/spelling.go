@@ -100,7 +100,7 @@ func (p *Reader) plainValue(key string, v *gjson.Result) (value json.RawMessage,
 		}
 		n, ok := wholeNumber(text)
 		return json.RawMessage(n), ok
-	case asLine: // of a logger, it is anything
+	case asLine, asCounter: // of a logger, it is anything
 		n, ok := wholeNumber(text)
 		if !ok {
 			n = "null"
@@ -127,7 +127,7 @@ func (p *Reader) plainValue(key string, v *gjson.Result) (value json.RawMessage,
 			return nil, false
 		}
 		return json.RawMessage(strconv.Quote(f.Time.String())), true
-	case asConfig:
+	case asConfig, asSite, asTracer:
 		if v.Type == gjson.String && gjson.Valid(text) { // an object in a cell
 			return json.RawMessage(text), true
 		}
