@@ -19,6 +19,7 @@ import (
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/export"
 	"github.com/raftdiag/raftdiag/internal/evidence"
+	"github.com/raftdiag/raftdiag/internal/gotest"
 	"github.com/raftdiag/raftdiag/internal/redact"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
@@ -126,7 +127,10 @@ interrupt during the analysis terminates it.`,
 			if q.redactor, err = newRedactor(hide, cmd.Flags().Changed("redact-key"), key); err != nil {
 				return err
 			}
-			q.stdin, q.formatFiles = cmd.InOrStdin(), formats
+			q.stdin, q.formatFiles, q.module = cmd.InOrStdin(), formats, gotest.FindModule(".")
+			if err := q.takeTestOutput(); err != nil {
+				return err
+			}
 			return runAnalyze(cmd.Context(), q, w, outs, proof, least, cmd.OutOrStdout(), cmd.ErrOrStderr(), quiet, color)
 		},
 	}

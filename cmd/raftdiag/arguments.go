@@ -36,5 +36,9 @@ func (q question) arguments(w window) string {
 	if q.complete {
 		words = append(words, "--complete")
 	}
-	return strings.Join(append(words, shell.Files(q.inputs...)), " ")
+	words = append(words, shell.Files(q.inputs...))
+	if q.testOutput != "" {
+		words = append(words, shell.Files(q.testOutput))
+	}
+	return strings.Join(words, " ")
 }

@@ -77,6 +77,9 @@ func reproduce(s *evidence.Slice, q question, dir string) string {
 	}) {
 		files = []string{dir}
 	}
+	if f := q.test.Failure; f != nil && len(q.held) == 0 { // the verdict may rest on the test's output
+		files = append(files, f.Shown.Source)
+	}
 	early := ""
 	if !s.Minimal {
 		early = " (minimisation stopped early)"

@@ -8,6 +8,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/internal/gotest"
 	"github.com/raftdiag/raftdiag/internal/redact"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
@@ -30,6 +31,10 @@ type question struct {
 	progress    func(done, total int64)
 	recorder    *picture.Recorder // listens to all events; may be nil
 	redactor    *redact.Redactor  // learns the names in all events; may be nil
+
+	testOutput string        // the file that test was read from; may be empty
+	module     gotest.Module // under test; the only source that is quoted
+	notes      []string      // for the report
 }
 
 // options are what package diagnose needs of a question.
@@ -78,7 +83,7 @@ func read(ctx context.Context, q question) (*reading, error) {
 	if err != nil {
 		return nil, err
 	}
-	l.Notes = append(l.Notes, notes...)
+	l.Notes = slices.Concat(l.Notes, notes, q.notes)
 	return &reading{l, l.Timelines}, nil
 }
 

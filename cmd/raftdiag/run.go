@@ -88,6 +88,7 @@ through a pipe, so the command may turn off colour.`,
 					return err
 				}
 			}
+			r.q.module = gotest.FindModule(workingDir(args))
 			r.q.formatFiles, r.stderr, r.checksSafety = formats, cmd.ErrOrStderr(), failOn == string(raftdiag.Unsafe)
 			return r.run(&child{args: args, stdin: cmd.InOrStdin(), stdout: cmd.OutOrStdout(), stderr: r.stderr})
 		},
@@ -118,6 +119,10 @@ type runner struct {
 	checksSafety bool
 
 	watcher *testWatcher // nil with --logs
+
+	// These are set by --trace.
+	finishTrace func(dir string) // see overlayTraces
+	sourceRoot  string           // the directory that the locations in traces are relative to
 }
 
 // run returns the command's exit code, or that of a safety violation, as an error.
@@ -190,13 +195,16 @@ func (r *runner) watch(c *child) (release func(), err error) {
 		return nil, err
 	}
 	var echo io.Writer
-	if c.args, c.isCaptured = withJSON(c.args, r.checksSafety); c.isCaptured {
+	if c.args, c.isCaptured = withJSON(c.args, r.checksSafety || r.finishTrace != nil); c.isCaptured {
 		echo = c.stdout
 	}
 	progress := newTestProgress(r.stderr, c.isCaptured && isTerminal(r.stderr))
 	r.watcher = newTestWatcher(c.copy, dir, progress, echo)
+	if r.finishTrace != nil {
+		r.watcher.traces = newOverlayTraces(dir, r.finishTrace)
+	}
 	if r.checksSafety {
-		r.watcher.checker = newSafetyChecker(r.q)
+		r.watcher.checker = newSafetyChecker(r.q, r.watcher.traces)
 	}
 	c.env, c.betweenLines = append(c.env, artifactsVariable+"="+dir), progress.show
 	return func() {
@@ -215,6 +223,9 @@ func (r *runner) watch(c *child) (release func(), err error) {
 
 // analyze diagnoses the files that the command wrote, its test runs, or else its whole output.
 func (r *runner) analyze(ctx context.Context) error {
+	if r.sourceRoot != "" {
+		r.q.module.Root = r.sourceRoot
+	}
 	w := r.watcher
 	switch {
 	case w == nil:
@@ -253,6 +264,9 @@ func (r *runner) writePassed(code int) {
 		if w != nil && w.progress.isRepeated {
 			fmt.Fprintf(r.stderr, "raftdiag: %s passed\n", phrase.CountOf(w.total, "run"))
 		}
+	case w != nil && w.traces != nil && w.checker.checked > 0:
+		fmt.Fprintf(r.stderr, "raftdiag: %s passed; no safety violation in the %s with a trace\n",
+			phrase.CountOf(w.total, "run"), phrase.Count(w.checker.checked))
 	case w != nil && w.total > 0 && w.checker.checked > 0:
 		fmt.Fprintf(r.stderr, "raftdiag: %s passed; no safety violation in the %s with Raft logs in the output\n",
 			phrase.CountOf(w.total, "run"), phrase.Count(w.checker.checked))

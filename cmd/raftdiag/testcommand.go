@@ -47,3 +47,16 @@ func withJSON(args []string, isChecked bool) ([]string, bool) {
 	}
 	return slices.Insert(slices.Clone(args), at, "-json"), true
 }
+
+// workingDir returns the directory in which a command such as go -C DIR test or make -C DIR works.
+func workingDir(args []string) string {
+	for i, arg := range args[:min(len(args), 3)] {
+		if dir, ok := strings.CutPrefix(arg, "-C="); ok {
+			return dir
+		}
+		if arg == "-C" && i+1 < len(args) {
+			return args[i+1]
+		}
+	}
+	return "."
+}

@@ -3,10 +3,7 @@ package main
 import (
 	"context"
 	"os"
-	"path/filepath"
-	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/gotest"
@@ -20,14 +17,16 @@ func (d *runDiagnosis) failures(ctx context.Context, w *testWatcher) error {
 	for _, r := range w.kept {
 		all = append(all, r.Run)
 	}
+	d.readsTraces = true
 	if len(all) == 0 && w.interrupted != nil { // the user may have stopped a test that hangs
 		d.names, d.isAlone, w.interrupted.Number = map[string]bool{}, true, 0
+		adoptTraces(w.dir, []*gotest.Run{w.interrupted.Run})
 		if err := d.saved(ctx, *w.interrupted); err != nil {
 			return err
 		}
 		return d.conclude(ctx, nil, nil)
 	}
-	d.failed, d.names, d.readsTraces = gotest.Failed(all), map[string]bool{}, true
+	d.failed, d.names = gotest.Failed(all), map[string]bool{}
 	d.isAlone = len(w.kept) == 1 && len(d.failed) <= 1
 	adoptTraces(w.dir, all)
 	for _, r := range w.kept {
@@ -78,7 +77,7 @@ func resultOf(r savedRun, judged []judgedRun) report.FailedRun {
 		return result
 	}
 	j := judged[i]
-	result.Name, result.Report = j.Name, j.report
+	result.Name, result.Failure, result.Report = j.Name, j.Failure, j.report
 	if j.note != "" {
 		j.report.Notes = append(j.report.Notes, j.note)
 	}
@@ -87,49 +86,27 @@ func resultOf(r savedRun, judged []judgedRun) report.FailedRun {
 	}
 	if j.trace != "" {
 		result.Logs, result.Arguments = j.trace, "--test-outcome "+string(j.Outcome)+" "+shell.Files(j.trace)
+		if _, output := splitTestOutput([]string{j.trace, r.path}); output != "" && j.Failure != nil {
+			result.Arguments += " " + shell.Files(output)
+		}
 	}
 	return result
 }
 
-// trace diagnoses a run by the logs that rafttrace or raftdiagtest kept for it, and reports whether they exist.
-func (d *runDiagnosis) trace(ctx context.Context, r *gotest.Run) (found bool, err error) {
+// trace diagnoses a run by the logs that --trace, rafttrace or raftdiagtest kept for it, and reports whether they exist.
+func (d *runDiagnosis) trace(ctx context.Context, o commandOutput, r *gotest.Run) (found bool, err error) {
 	for _, path := range r.Logs {
 		if _, err := os.Stat(path); err != nil {
 			continue
 		}
 		found = true
-		if err := d.judge(ctx, judgedRun{TestRun: r.TestRun, trace: path}, []string{path}, nil); err != nil {
+		run := judgedRun{TestRun: r.TestRun, trace: path}
+		if r.Outcome == raftdiag.TestFailed {
+			run.Failure = d.q.readFailure(o, r)
+		}
+		if err := d.judge(ctx, run, []string{path}, nil); err != nil {
 			return true, err
 		}
 	}
 	return found, nil
-}
-
-var notInTraceName = regexp.MustCompile(`[^\w.-]`)
-
-// adoptTraces finds the logs of tests that crashed before their helper could say where these are. They are in
-// dir, under the test's name, and no other run refers to them.
-func adoptTraces(dir string, runs []*gotest.Run) {
-	entries, _ := os.ReadDir(dir) // without entries there is nothing to adopt
-	all := gotest.All(runs)
-	isClaimed := func(path string) bool {
-		return slices.ContainsFunc(all, func(r *gotest.Run) bool {
-			return slices.ContainsFunc(r.Logs, func(p string) bool { return p == path || filepath.Dir(p) == path })
-		})
-	}
-	for _, r := range all {
-		if r.Outcome != raftdiag.TestFailed || len(r.Logs) > 0 || !r.Aborted {
-			continue
-		}
-		var found []string
-		for _, e := range entries {
-			random, ok := strings.CutPrefix(e.Name(), "raftdiag-"+notInTraceName.ReplaceAllString(r.Name, "_")+"-")
-			if path := filepath.Join(dir, e.Name()); ok && strings.Trim(random, "0123456789") == "" && !isClaimed(path) {
-				found = append(found, path)
-			}
-		}
-		if len(found) == 1 {
-			r.Logs = found
-		}
-	}
 }

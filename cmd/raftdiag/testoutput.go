@@ -85,7 +85,7 @@ func testOutputs(inputs []string) []string {
 	files := parser.Find(inputs)
 	slices.SortStableFunc(files, func(a, b parser.File) int { return a.Place - b.Place })
 	for _, f := range files {
-		if f.Err != nil || f.Pipe || f.Label != "" || !isTestOutput(f.Name) {
+		if f.Err != nil || f.Pipe || f.Label != "" || !isOfGoTest(sniff(f.Name)) {
 			return nil
 		}
 		names = append(names, f.Name)
@@ -99,21 +99,23 @@ const sniffed = 16 << 10
 // mostUnpacked is how much of a compressed file is unpacked in search of its end.
 const mostUnpacked = 1 << 20
 
-// isTestOutput looks for the lines of go test at the beginning of a file and, unless it is
-// large and compressed, at its end.
-func isTestOutput(name string) bool {
+func isOfGoTest(head, tail []byte) bool { return gotest.Begins(head) || gotest.Ends(tail) }
+
+// sniff returns the beginning of a file and, unless it is large and compressed, its end.
+// It returns nothing for an archive or an unreadable file.
+func sniff(name string) (head, tail []byte) {
 	f, err := os.Open(name)
 	if err != nil {
-		return false
+		return nil, nil
 	}
 	defer f.Close()
 	part := make([]byte, sniffed)
 	n, _ := f.ReadAt(part, 0)
-	head, tail := part[:n], []byte(nil)
+	head = part[:n]
 	if packing := intake.PackingOf(head); packing != intake.Unpacked {
 		text, err := intake.Unpack(f, packing)
 		if err != nil {
-			return false
+			return nil, nil
 		}
 		defer text.Close()
 		data, _ := io.ReadAll(io.LimitReader(text, mostUnpacked))
@@ -125,7 +127,10 @@ func isTestOutput(name string) bool {
 		tail = make([]byte, min(size, sniffed))
 		_, _ = f.ReadAt(tail, size-int64(len(tail))) // an error shows when the file is read in full
 	}
-	return !intake.IsArchive(head) && (gotest.Begins(head) || gotest.Ends(tail))
+	if intake.IsArchive(head) {
+		return nil, nil
+	}
+	return head, tail
 }
 
 // openUnpacked returns the text of a file, which may be compressed, and the function that closes it.

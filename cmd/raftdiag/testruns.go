@@ -120,7 +120,7 @@ func (d *runDiagnosis) test(ctx context.Context, o commandOutput, r *gotest.Run)
 		return nil
 	}
 	if d.readsTraces {
-		if found, err := d.trace(ctx, r); found || err != nil {
+		if found, err := d.trace(ctx, o, r); found || err != nil {
 			return err
 		}
 	}
@@ -152,6 +152,11 @@ func (d *runDiagnosis) test(ctx context.Context, o commandOutput, r *gotest.Run)
 	run := judgedRun{TestRun: r.TestRun, isMixed: r.Mixed}
 	if failed := gotest.Failed([]*gotest.Run{r}); len(failed) == 1 {
 		run.TestRun = failed[0].TestRun
+	}
+	if run.Outcome == raftdiag.TestFailed {
+		if f := d.q.readFailure(o, r); f != nil && f.IsPanic { // any other line may be part of the Raft logs
+			run.Failure = f
+		}
 	}
 	if r.Interleaved {
 		run.note = interleavedNote

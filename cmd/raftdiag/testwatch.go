@@ -35,6 +35,7 @@ type testWatcher struct {
 	err            error     // the first in saving a run
 
 	checker *safetyChecker // nil if passing runs are not checked
+	traces  *overlayTraces // nil without --trace
 }
 
 // A savedRun is a run of a top-level test, and the file with its output.
@@ -58,13 +59,16 @@ func newTestWatcher(output *tail, dir string, progress *testProgress, echo io.Wr
 }
 
 func (w *testWatcher) ended(r *gotest.Run) {
+	w.traces.claim(r)
 	isFailed := len(gotest.Failed([]*gotest.Run{r})) > 0
 	if !isFailed && r.Outcome != raftdiag.TestPassed {
 		if r.Aborted && w.interrupted == nil && len(w.kept) == 0 {
 			if saved, err := w.save(r); err == nil {
 				w.interrupted = &saved
+				return
 			}
 		}
+		w.traces.discard(r)
 		return
 	}
 	if r.Mixed {
@@ -78,6 +82,7 @@ func (w *testWatcher) ended(r *gotest.Run) {
 	}
 	w.progress.update(w.total, w.failed, r.Number > 1)
 	if !isFailed && (w.checker == nil || r.Mixed) {
+		w.traces.discard(r)
 		return
 	}
 	saved, err := w.save(r)
@@ -143,6 +148,11 @@ func (w *testWatcher) finish() {
 	for _, r := range w.kept {
 		r.AddTotals()
 	}
+	kept := slices.Clone(w.kept)
+	if w.interrupted != nil {
+		kept = append(kept, *w.interrupted)
+	}
+	w.traces.close(kept)
 }
 
 // A safetyChecker diagnoses passing runs in the background, and removes the files of those without a safety violation.
@@ -155,13 +165,14 @@ type safetyChecker struct {
 	err     error
 }
 
-func newSafetyChecker(q question) *safetyChecker {
+func newSafetyChecker(q question, traces *overlayTraces) *safetyChecker {
 	c := &safetyChecker{queue: make(chan savedRun, 64)}
 	q.jobs = 1
 	c.done.Go(func() {
 		defer abort.ExitOnPanic()
 		for r := range c.queue {
-			d := runDiagnosis{q: q, names: map[string]bool{}}
+			d := runDiagnosis{q: q, names: map[string]bool{}, readsTraces: traces != nil}
+			traces.attach(r.Run)
 			err := d.saved(context.Background(), r)
 			if c.err = cmp.Or(c.err, err); len(d.runs) > 0 {
 				c.checked++
@@ -170,6 +181,7 @@ func newSafetyChecker(q question) *safetyChecker {
 				c.unsafe = append(c.unsafe, r)
 			} else if err == nil {
 				_ = os.Remove(r.path) // a leftover file does no harm
+				traces.discard(r.Run)
 			}
 		}
 	})

@@ -2,8 +2,9 @@
 // runs of its tests. Each run has a cluster of its own, so their logs must not be merged.
 //
 // splitter.go cuts the output into lines, plain.go and json.go read the two formats, and
-// tracker.go assigns lines to runs. copy.go and save.go write the lines of one run, and
-// timeout.go reads the goroutine dump of a timeout.
+// tracker.go assigns lines to runs. copy.go and save.go write the lines of one run.
+// failure.go and stack.go read why it failed, timeout.go reads the goroutine dump of a
+// timeout, and module.go quotes the source under test.
 package gotest
 
 import (
@@ -32,7 +33,8 @@ type Run struct {
 	Aborted     bool // the test binary or its output ended during it
 	Cut         bool // Save could not write its first lines
 
-	Logs []string // the paths of the logs that rafttrace or raftdiagtest kept for it
+	Logs     []string // the paths of the logs that rafttrace or raftdiagtest kept for it
+	TraceDir string   // its directory under raftdiag run --trace, which the caller sets
 
 	tally   *tally // nil unless it was passed to Splitter.Ended
 	seconds string // how long it took, as go test prints it

@@ -47,7 +47,7 @@ func (j *jsonReader) line(at span, text []byte) bool {
 	}
 	p := j.open[e.pkg]
 	if p == nil || e.action == "start" {
-		p = &jsonPackage{tracker: tracker{isJSON: true, ended: j.ended}, name: e.pkg, outcome: raftdiag.TestUnfinished}
+		p = &jsonPackage{tracker: tracker{isJSON: true, pkg: e.pkg, ended: j.ended}, name: e.pkg, outcome: raftdiag.TestUnfinished}
 		if j.open == nil {
 			j.open = map[string]*jsonPackage{}
 		}

@@ -22,6 +22,8 @@ type plainReader struct {
 	t         tracker // of the current one
 	named     *Run    // whose t.Log lines follow
 	isVerbose bool
+
+	hasTestPanicked bool // in its own goroutine, so the panic follows its result
 }
 
 func (p *plainReader) line(at span, text []byte) {
@@ -35,13 +37,18 @@ func (p *plainReader) line(at span, text []byte) {
 		r := p.ended(string(m[1]))
 		r.Outcome, t.hasTimedOut, t.hasPanicked = raftdiag.TestFailed, true, true
 		t.print(at, text, r)
+	} else if m := match(exited, exitPrefix, text); m != nil && !p.isVerbose && !t.hasTimedOut {
+		r := p.ended(string(m[1]))
+		r.Outcome, r.Aborted = raftdiag.TestFailed, true
+		t.print(at, text, r)
 	} else if m := match(pkgResult, "\t", text); m != nil {
 		outcome := map[string]raftdiag.TestOutcome{"ok  ": raftdiag.TestPassed, "FAIL": raftdiag.TestFailed}[string(m[1])]
 		*p = plainReader{done: append(p.done, t.finish(string(m[2]), outcome)...), t: tracker{ended: t.ended}}
 	} else if isLogged(text) {
 		t.print(at, text, p.named)
 	} else {
-		if !p.isVerbose && !t.hasTimedOut { // the output of the next test begins
+		p.hasTestPanicked = p.hasTestPanicked || isPanic(text) && bytes.Contains(text, []byte(" [recovered"))
+		if !p.isVerbose && !t.hasTimedOut && !p.hasTestPanicked { // the output of the next test begins
 			p.named, t.last = nil, nil
 		}
 		t.print(at, text, nil)
@@ -67,7 +74,7 @@ func (p *plainReader) progress(verb, name string) {
 
 // ended returns the run that a result is about. If no line has announced it, it is a new one.
 func (p *plainReader) ended(name string) *Run {
-	if r := p.t.newest[name]; r != nil && p.isVerbose {
+	if r := p.t.newest[name]; r != nil && (p.isVerbose || r.Aborted) {
 		return r
 	}
 	r := p.t.begin(name)

@@ -35,6 +35,9 @@ func (r *Run) Save(w io.Writer, output io.ReaderAt, kept int64) (*Run, error) {
 			return nil, err
 		}
 	}
+	if r.Aborted && r.Outcome == raftdiag.TestFailed {
+		s.frame(exitNote)
+	}
 	s.results(saved, "")
 	return saved, s.out.Flush()
 }

@@ -19,7 +19,8 @@ var (
 	goroutineHead = regexp.MustCompile(`^goroutine \d+ [^[]*\[([^,\]]+)`)
 	framePosition = regexp.MustCompile(`^\t(.+:\d+)(?: |$)`)
 	standardCall  = regexp.MustCompile(
-		`^(bufio|context|crypto|encoding|fmt|internal|io|log|net|os|reflect|runtime|sync|syscall|testing|time)[./]`)
+		`^(bufio|bytes|container|context|crypto|encoding|fmt|internal|io|iter|log|maps|math|net|os|reflect|runtime|slices|sort|` +
+			`strconv|strings|sync|syscall|testing|time)[./]`)
 )
 
 // A goroutine is the state and the stack of one goroutine, innermost call first.

@@ -22,6 +22,7 @@ const (
 // A tracker follows the tests of one test binary and assigns its lines to them.
 type tracker struct {
 	isJSON bool
+	pkg    string          // empty until the end, without -json
 	runs   []*Run          // of top-level tests
 	newest map[string]*Run // the latest run of each test and subtest
 	active []*Run          // runs that are running or parallel
@@ -34,12 +35,14 @@ type tracker struct {
 	hasRun, hasFailed bool // some run that was passed to ended has
 	isInterrupted     bool
 	hasPanicked       bool
+	hasExited         bool // during a test, as rafttrace has reported
 	hasTimedOut       bool // and the list of the tests that were running has been read
 }
 
 // begin starts a new run of a test.
 func (t *tracker) begin(name string) *Run {
-	r := &Run{TestRun: raftdiag.TestRun{Name: name, Outcome: raftdiag.TestUnfinished}, parent: t.parentOf(name), isJSON: t.isJSON}
+	r := &Run{TestRun: raftdiag.TestRun{Name: name, Package: t.pkg, Outcome: raftdiag.TestUnfinished},
+		parent: t.parentOf(name), isJSON: t.isJSON}
 	if r.parent != nil {
 		r.parent.Subtests = append(r.parent.Subtests, r)
 	} else {
@@ -167,11 +170,19 @@ var timedOut = regexp.MustCompile(`^\t+((?:Test|Fuzz|Example)\S*) \([0-9a-zµ.]+
 // keptLogs matches the command that rafttrace and raftdiagtest print for the logs of a run.
 var keptLogs = regexp.MustCompile(`raftdiag analyze --full --test-outcome \w+ (?:'(.+)'|(\S+))\r?\n?$`)
 
+const exitPrefix = "rafttrace: the process exited during "
+
+// exited matches the line that rafttrace leaves for a test that was running when the test binary died.
+var exited = regexp.MustCompile(exitPrefix + `(\S+)\. `)
+
 // print assigns a line to named if go test has named its test, and else to the test that
 // is running. go test -json attributes every line, but for direct output it only guesses.
 // It returns the run, which is nil for a line that any of several top-level tests may have printed.
 func (t *tracker) print(at span, text []byte, named *Run) *Run {
-	isPanic := bytes.HasPrefix(text, []byte("panic: ")) || bytes.HasPrefix(text, []byte("fatal error: "))
+	if m := match(exited, exitPrefix, text); m != nil {
+		named, t.hasExited = t.find(string(m[1])), true
+	}
+	isPanic := isPanic(text)
 	t.hasPanicked = t.hasPanicked || isPanic
 	t.isInterrupted = t.isInterrupted || bytes.HasPrefix(text, []byte("signal: interrupt"))
 	if isPanic && len(t.active) == 0 && t.last != nil && t.last.Outcome == raftdiag.TestPassed {
@@ -240,6 +251,8 @@ func (t *tracker) printer() (*Run, origin) {
 func (t *tracker) finish(pkg string, outcome raftdiag.TestOutcome) []*Run {
 	if t.isInterrupted {
 		outcome = raftdiag.TestUnfinished
+	} else if t.hasExited {
+		outcome = raftdiag.TestFailed
 	}
 	if (outcome == raftdiag.TestFailed || t.hasPanicked) && !t.hasTimedOut {
 		for _, r := range t.active {
@@ -250,7 +263,9 @@ func (t *tracker) finish(pkg string, outcome raftdiag.TestOutcome) []*Run {
 		r.Aborted = true
 	}
 	hasRun, hasFailed := t.hasRun || len(t.runs) > 0, t.hasFailed || len(Failed(t.runs)) > 0
-	if outcome == raftdiag.TestFailed && !hasFailed || outcome == raftdiag.TestPassed && !hasRun {
+	hasLoosePanic := t.hasPanicked && t.last == nil // without -v, of a test after the last one that failed
+	isUnexplained := outcome == raftdiag.TestFailed && (!hasFailed || hasLoosePanic)
+	if isUnexplained || outcome == raftdiag.TestPassed && !hasRun {
 		r := t.begin("")
 		t.claim(r)
 		r.Outcome = outcome

@@ -180,7 +180,7 @@ func (b *builder) describeTestRuns() string {
 	for i := range b.report.Groups {
 		o := b.OfGroup(&b.report.Groups[i])
 		if o.State == a.State && o.Unsafe == a.Unsafe && deref(o.Cause) == deref(a.Cause) && deref(o.FailurePoint) == deref(a.FailurePoint) {
-			alike[b.report.Groups[i].TestRun] = true
+			alike[runKey(b.report.Groups[i].TestRun)] = true
 		}
 	}
 	runs := "test runs"
@@ -190,11 +190,17 @@ func (b *builder) describeTestRuns() string {
 	return fmt.Sprintf("Group %s. Same result in %d of %d %s.", b.group.Group, len(alike), len(b.testRuns()), runs)
 }
 
+// runKey makes runs comparable: in a redacted report, each group has its own copy of the failure.
+func runKey(r raftdiag.TestRun) raftdiag.TestRun {
+	r.Failure = nil
+	return r
+}
+
 // testRuns returns the distinct runs that the report's groups come from.
 func (b *builder) testRuns() []raftdiag.TestRun {
 	var runs []raftdiag.TestRun
 	for i := range b.report.Groups {
-		runs = append(runs, b.report.Groups[i].TestRun)
+		runs = append(runs, runKey(b.report.Groups[i].TestRun))
 	}
 	return slices.Compact(runs)
 }

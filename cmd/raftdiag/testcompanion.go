@@ -1,0 +1,105 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"io"
+	"path/filepath"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/gotest"
+	"github.com/raftdiag/raftdiag/parser"
+)
+
+// takeTestOutput handles inputs that are traces and one output of go test. The output is no node's log:
+// it leaves the inputs, and gives the name, the outcome and the failure of the test.
+func (q *question) takeTestOutput() error {
+	traces, output := splitTestOutput(q.inputs)
+	if len(traces) == 0 || output == "" {
+		return nil
+	}
+	text, release, err := openUnpacked(output)
+	if err != nil {
+		return nil // the report on the input says what is wrong with it
+	}
+	defer release()
+	runs, err := gotest.Read(io.NewSectionReader(text, 0, text.Size()))
+	if err != nil {
+		return fmt.Errorf("read %s: %w", output, err)
+	}
+	q.inputs, q.testOutput = traces, output
+	r := runOfTrace(runs, traces[0])
+	if r == nil {
+		q.notes = append(q.notes, output+" was ignored: it does not show which test run wrote the trace (hint: pass the output of that run only)")
+		return nil
+	}
+	q.test = raftdiag.TestRun{Name: r.Name, Outcome: cmp.Or(q.test.Outcome, r.Outcome)}
+	if q.test.Outcome == raftdiag.TestFailed && r.Outcome != raftdiag.TestPassed {
+		q.test.Failure = q.readFailure(commandOutput{output, text}, r)
+	}
+	return nil
+}
+
+// splitTestOutput returns nothing unless each input is a trace, or the only output of go test.
+func splitTestOutput(inputs []string) (traces []string, output string) {
+	files := parser.Find(inputs)
+	if len(files) < 2 {
+		return nil, ""
+	}
+	slices.SortStableFunc(files, func(a, b parser.File) int { return a.Place - b.Place })
+	for _, f := range files {
+		if f.Err != nil || f.Pipe || f.Label != "" {
+			return nil, ""
+		}
+		head, tail := sniff(f.Name)
+		switch isOutput, hasEvents := isOfGoTest(head, tail), hasEventLine(head); {
+		case hasEvents && !isOutput:
+			traces = append(traces, f.Name)
+		case isOutput && !hasEvents && output == "":
+			output = f.Name
+		default:
+			return nil, ""
+		}
+	}
+	return traces, output
+}
+
+func hasEventLine(text []byte) bool {
+	for line := range bytes.Lines(text) {
+		if line[0] == '{' && new(raftdiag.Event).UnmarshalJSON(line) == nil {
+			return true
+		}
+	}
+	return false
+}
+
+// runOfTrace returns the run that wrote a trace, or nil if that is not clear.
+func runOfTrace(runs []*gotest.Run, trace string) *gotest.Run {
+	dirOf := func(path string) string { return filepath.Base(filepath.Dir(path)) } // it may have been moved
+	for _, r := range gotest.All(runs) {
+		if slices.ContainsFunc(r.Logs, func(path string) bool { return dirOf(path) == dirOf(trace) }) {
+			return r
+		}
+	}
+	if dir, ok := parseTraceDir(filepath.Dir(trace)); ok {
+		runs = slices.DeleteFunc(gotest.All(runs), func(r *gotest.Run) bool { return !dir.mayBeOf(r) })
+	}
+	if len(runs) > 1 {
+		runs = slices.DeleteFunc(runs, func(r *gotest.Run) bool { return r.Outcome != raftdiag.TestFailed && !r.Aborted })
+	}
+	if len(runs) != 1 {
+		return nil
+	}
+	return runs[0]
+}
+
+// readFailure returns why a run failed, or nil.
+func (q question) readFailure(o commandOutput, r *gotest.Run) *raftdiag.TestFailure {
+	f := r.ReadFailure(o.text, o.name)
+	if f != nil && f.Location != nil {
+		f.Location.File = q.module.Relative(f.Location.File)
+	}
+	return f
+}

@@ -1,0 +1,108 @@
+package gotest
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+const (
+	maxSourceFile = 4 << 20 // bytes
+	maxSourceLine = 300     // bytes
+)
+
+var moduleLine = regexp.MustCompile(`(?m)^module\s+"?([^\s"]+)`)
+
+// A Module is the source of the program under test. The zero value has no files.
+type Module struct {
+	Root string // absolute
+}
+
+// FindModule returns the Go module that contains dir, or the zero Module.
+func FindModule(dir string) Module {
+	dir, err := filepath.Abs(dir)
+	for ; err == nil && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
+			return Module{dir}
+		}
+	}
+	return Module{}
+}
+
+// Relative returns the path of a stack frame relative to the root, or unchanged if it is outside the module.
+func (m Module) Relative(file string) string {
+	if m.Root == "" {
+		return file
+	}
+	prefixes := []string{m.Root}
+	if resolved, err := filepath.EvalSymlinks(m.Root); err == nil {
+		prefixes = append(prefixes, resolved)
+	}
+	if name := moduleLine.FindSubmatch(m.read("go.mod", time.Time{})); name != nil { // as with -trimpath
+		prefixes = append(prefixes, string(name[1]))
+	}
+	for _, prefix := range prefixes {
+		if rest, ok := strings.CutPrefix(file, filepath.ToSlash(prefix)+"/"); ok {
+			return rest
+		}
+	}
+	return file
+}
+
+// Quote returns a copy of l with its source line, or else l. A trace may name any path, and may be of another program.
+// The line must therefore be in a Go file of the module, inside the function that l names, and the file must not have
+// changed since the time traced.
+func (m Module) Quote(l *raftdiag.Location, traced time.Time) *raftdiag.Location {
+	if l == nil || path.Ext(l.File) != ".go" {
+		return l
+	}
+	text := m.read(l.File, traced)
+	if text == nil || !isInFunction(text, l) {
+		return l
+	}
+	quoted, line := *l, strings.TrimSpace(strings.Split(string(text), "\n")[l.Line-1])
+	quoted.Source = strings.ToValidUTF8(line[:min(len(line), maxSourceLine)], "")
+	return &quoted
+}
+
+// read returns a regular file that was last modified before a time, which may be zero; otherwise nil.
+// Neither .. nor a symbolic link leads out of the root.
+func (m Module) read(file string, before time.Time) []byte {
+	root, err := os.OpenRoot(m.Root)
+	if err != nil {
+		return nil
+	}
+	defer root.Close()
+	info, err := root.Stat(file)
+	if err != nil || !info.Mode().IsRegular() || info.Size() > maxSourceFile {
+		return nil
+	}
+	if !before.IsZero() && info.ModTime().After(before) {
+		return nil
+	}
+	text, err := root.ReadFile(file)
+	if err != nil {
+		return nil
+	}
+	return text
+}
+
+func isInFunction(text []byte, l *raftdiag.Location) bool {
+	files := token.NewFileSet()
+	file, err := parser.ParseFile(files, "", text, parser.SkipObjectResolution)
+	lineOf := func(p token.Pos) int { return files.PositionFor(p, false).Line }
+	return err == nil && slices.ContainsFunc(file.Decls, func(d ast.Decl) bool {
+		f, ok := d.(*ast.FuncDecl)
+		contains := lineOf(d.Pos()) <= l.Line && l.Line <= lineOf(d.End()-1)
+		return ok && contains && f.Name.Name == shortName(l.Function)
+	})
+}
