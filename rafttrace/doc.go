@@ -15,6 +15,9 @@
 //
 // In a test, call [Test] before the nodes start. Outside tests the trace goes to standard error.
 //
+// On Unix, tracing to a test's trace does not hide the program's data races from go test -race. Any other output needs a
+// lock, which may hide them as a logger does.
+//
 // Programs on a Raft library need none of these calls: the modules etcdtrace and hashicorptrace in
 // this directory wrap go.etcd.io/raft/v3 and github.com/hashicorp/raft.
 package rafttrace

@@ -88,3 +88,49 @@ func (m RequestVoteReply) header(*Node) sink.Message {
 func (m InstallSnapshot) header(n *Node) sink.Message {
 	return sink.Message{Type: "MsgSnap", Term: unsigned(m.Term), Index: n.index(m.LastIncludedIndex)}
 }
+
+// WithID returns r with an ID, which its Reply inherits. With IDs, raftdiag pairs each response with its request even if
+// the network reorders them. The requester counts its requests from 1, across restarts, and sends the ID along.
+func WithID(r Request, id uint64) Request { return identifiedRequest{r, id} }
+
+// WithHint returns a rejection of [AppendEntries] with the index that the follower suggests to the leader.
+func WithHint(reply Message, conflictIndex int) Message { return hintedReply{reply, conflictIndex} }
+
+type (
+	identifiedRequest struct {
+		Request
+		id uint64
+	}
+	identified struct {
+		Message
+		id uint64
+	}
+	hintedReply struct {
+		Message
+		index int
+	}
+)
+
+func (m identifiedRequest) Reply(term int, ok bool) Message {
+	return identified{m.Request.Reply(term, ok), m.id}
+}
+
+func (m identifiedRequest) header(n *Node) sink.Message { return identified{m.Request, m.id}.header(n) }
+
+func (m identified) header(n *Node) sink.Message {
+	h := m.Message.header(n)
+	h.Request = m.id
+	return h
+}
+
+func (m hintedReply) header(n *Node) sink.Message {
+	h := m.Message.header(n)
+	h.Hint, h.HasHint = n.index(m.index), true
+	return h
+}
+
+// headerOf reports false for a nil message, in an interface or not.
+func (n *Node) headerOf(m Message) (h sink.Message, ok bool) {
+	defer func() { _ = recover() }()
+	return m.header(n), true
+}

@@ -5,8 +5,11 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
+	"os"
 	"regexp"
+	"runtime"
 	"strings"
 	"sync"
 	"testing"
@@ -14,7 +17,10 @@ import (
 
 var timeField = regexp.MustCompile(`"time":"[^"]+",`)
 
-// events returns the lines of a trace without times, quotes and outer braces.
+// origin matches the last fields of an event from these tests.
+var origin = regexp.MustCompile(`,"seq":\d+,"at":"node_test.go:\d+","func":"Test\w+"$`)
+
+// events returns the lines of a trace without times, origins, quotes and outer braces.
 func events(t *testing.T, trace string) string {
 	t.Helper()
 	var lines []string
@@ -22,7 +28,7 @@ func events(t *testing.T, trace string) string {
 		if !json.Valid([]byte(line)) || !timeField.MatchString(line) {
 			t.Fatalf("not a JSON line with a time: %s", line)
 		}
-		lines = append(lines, strings.ReplaceAll(timeField.ReplaceAllString(line[1:len(line)-1], ""), `"`, ""))
+		lines = append(lines, strings.ReplaceAll(timeField.ReplaceAllString(origin.ReplaceAllString(line[1:len(line)-1], ""), ""), `"`, ""))
 	}
 	return strings.Join(lines, "\n")
 }
@@ -44,7 +50,7 @@ func TestEvents(t *testing.T) {
 			n.Stop()
 			n.Applied(1)
 		}, `
-node:2,kind:boot,term:4,vote:0,last:7,config:{voters:[1,2,3]}
+node:2,kind:boot,term:4,vote:0,last:7,config:{voters:[1,2,3]},tracer:rafttrace
 node:2,kind:appended,term:3,index:7,last:7
 node:2,kind:received,type:MsgVote,from:1,to:2,term:5,log_term:4,index:6
 node:2,kind:hardstate,term:5,vote:1
@@ -63,7 +69,7 @@ node:2,kind:stop`},
 			n.Committed(2, 1)
 			n.Applied(2)
 		}, `
-node:0,kind:boot,term:0,vote:0,last:0
+node:0,kind:boot,term:0,vote:0,last:0,tracer:rafttrace
 node:0,kind:hardstate,term:1
 node:0,kind:proposing
 node:0,kind:proposed,term:1,index:1
@@ -80,13 +86,49 @@ node:0,kind:applied,index:3`},
 			n.Proposed(10, 2, context.DeadlineExceeded)
 			n.Reconfigured([]int{1, 4})
 		}, `
-node:1,kind:boot,term:0,last:0
+node:1,kind:boot,term:0,last:0,tracer:rafttrace
 node:1,kind:send_failed,type:MsgSnap,from:1,to:2,term:2,snapshot:9,text:bad\nframe
 node:1,kind:send_failed,type:MsgPreVote,from:1,to:2,term:3,log_term:0,index:0
 node:1,kind:proposing
 node:1,kind:proposal_dropped,term:2,text:not the leader
 node:1,kind:proposal_timeout,index:10,text:context deadline exceeded
 node:1,kind:config,config:{voters:[1,4]}`},
+		{"optional facts", Config{ID: 1}, func(n *Node) {
+			n.Became(Leader, 2)
+			n.ProposedCommand(1, 2, []byte("a"))
+			m := WithID(AppendEntries{Term: 2, PrevLogIndex: 5}, 7)
+			n.Sent(2, m)
+			n.Received(2, WithHint(m.Reply(2, false), 3))
+			n.AppliedCommand(1, []byte("a"))
+			n.AppliedSnapshot(4)
+			n.Disconnected()
+			n.Connected()
+			n.Crashed()
+			n.Stop()
+		}, `
+node:1,kind:boot,term:0,last:0,tracer:rafttrace
+node:1,kind:role,role:Leader,term:2
+node:1,kind:proposing
+node:1,kind:proposed,term:2,index:1,hash:e40c292c
+node:1,kind:sent,type:MsgApp,from:1,to:2,term:2,log_term:0,index:5,entries:0,commit:0,request:7
+node:1,kind:received,type:MsgAppResp,from:2,to:1,term:2,index:5,reject:true,hint:3,request:7
+node:1,kind:applied,index:1,hash:e40c292c
+node:1,kind:applied,index:4,snapshot:4
+node:1,kind:injected,text:disconnected
+node:1,kind:injected,text:connected
+node:1,kind:injected,text:crashed
+node:1,kind:stop`},
+		{"bad arguments", Config{1, nil, State{}, false, nil}, func(n *Node) {
+			n.Sent(2, nil)
+			n.Received(2, (*AppendEntries)(nil))
+			n.Became(9, 1)
+			n.SendFailed(2, InstallSnapshot{1, 2}, (*os.PathError)(nil))
+			n.Proposed(0, 1, errors.New("\x01\\\xff"))
+		}, `
+node:1,kind:boot,term:0,last:0,tracer:rafttrace
+node:1,kind:send_failed,type:MsgSnap,from:1,to:2,term:1,snapshot:2,text:<nil>
+node:1,kind:proposing
+node:1,kind:proposal_dropped,term:1,text:\u0001\\` + "\ufffd"},
 	} {
 		var out bytes.Buffer
 		c.config.Output = &out
@@ -115,5 +157,41 @@ func TestNodesShareAWriter(t *testing.T) {
 	wg.Wait()
 	if n := strings.Count(events(t, out.String()), "group:shard"); n != 400 {
 		t.Errorf("%d events, want 400", n)
+	}
+}
+
+func TestOrigins(t *testing.T) {
+	var out bytes.Buffer
+	_, _, line, _ := runtime.Caller(0)
+	n := StartFromSnapshot(Config{ID: 1, Output: &out}, 4)
+	func() { n.Proposed(5, 1, nil) }()
+	Start(Config{ID: 1, Output: &out})
+	lines := strings.Split(out.String(), "\n")
+	for i, want := range []struct{ seq, line int }{{1, line + 1}, {2, line + 2}, {3, line + 2}, {1, line + 3}} {
+		if end := fmt.Sprintf(`"seq":%d,"at":"node_test.go:%d","func":"TestOrigins"}`, want.seq, want.line); !strings.HasSuffix(lines[i], end) {
+			t.Errorf("%s does not end in %s", lines[i], end)
+		}
+	}
+	if !strings.Contains(lines[0], `"snapshot":4`) {
+		t.Errorf("no snapshot in %s", lines[0])
+	}
+	for _, name := range []string{"a.b/c.(*R[...]).tick.func1.2", "c.tick[...].gowrap1", "c.R.tick-range1"} {
+		if got := declaredName(name); got != "tick" {
+			t.Errorf("%s is declared as %s", name, got)
+		}
+	}
+}
+
+type panickingWriter struct{ calls int }
+
+func (w *panickingWriter) Write([]byte) (int, error) {
+	w.calls++
+	panic("the test has completed")
+}
+
+func TestOutputPanics(t *testing.T) {
+	var w panickingWriter
+	if Start(Config{Output: &w}).Stop(); w.calls != 2 {
+		t.Errorf("%d writes, want 2", w.calls)
 	}
 }

@@ -1,8 +1,10 @@
 package rafttrace
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -44,10 +46,13 @@ const (
 // safety violation, Test fails it and prints the proof. Nothing else changes the result: if raftdiag is missing or fails,
 // Test logs that and keeps the trace.
 //
+// After log.Fatal, a panic in another goroutine, or a timeout inside synctest.Test, only the path of the trace is printed.
+// "raftdiag run -- go test" diagnoses these too.
+//
 // Parallel tests must pass the returned writer to their nodes as Output. Other tests can ignore it.
 //
-// The trace is written to a directory raftdiag-TESTNAME-* in $RAFTDIAG_ARTIFACTS, or else in the temporary directory, so it
-// survives a crash of the test binary. It is removed if the test passes and is found safe, unless $RAFTDIAG_KEEP is set.
+// The trace is written to a directory raftdiag-TESTNAME-* among the test's artifacts with go test -artifacts, otherwise in
+// $RAFTDIAG_ARTIFACTS or the temporary directory. It is removed if the test passes and is found safe, unless $RAFTDIAG_KEEP is set.
 // $RAFTDIAG names the program; the default is raftdiag in $PATH.
 func Test(t TB) io.Writer {
 	t.Helper()
@@ -57,11 +62,14 @@ func Test(t TB) io.Writer {
 		return io.Discard
 	}
 	var timer *time.Timer
-	if d, ok := t.(interface{ Deadline() (time.Time, bool) }); ok {
-		if end, ok := d.Deadline(); ok {
-			left := time.Until(end)
-			timer = time.AfterFunc(left-min(left/5, beforeTimeout), r.timeout)
-		}
+	if end, ok := deadline(t); ok {
+		left := time.Until(end)
+		timer = time.AfterFunc(left-min(left/5, beforeTimeout), r.timeout)
+	}
+	cancel, err := printAtExit("rafttrace: the process exited during "+t.Name()+". "+r.kept("failed"), r.path())
+	if err != nil { // there is no shell
+		fmt.Fprintf(stderr, "rafttrace: if %s crashes, its trace is in %s\n", t.Name(), r.path())
+		cancel = func() {}
 	}
 	t.Cleanup(func() {
 		t.Helper()
@@ -69,8 +77,29 @@ func Test(t TB) io.Writer {
 			timer.Stop()
 		}
 		r.finish()
+		cancel()
 	})
 	return r.file
+}
+
+// deadline returns when go test ends the process. It is unknown in a synctest bubble, where t.Deadline panics.
+func deadline(t TB) (end time.Time, ok bool) {
+	defer func() { _ = recover() }()
+	if d, ok := t.(interface{ Deadline() (time.Time, bool) }); ok {
+		return d.Deadline()
+	}
+	return time.Time{}, false
+}
+
+// artifactDir returns the directory for a test's traces.
+func artifactDir(t TB) string {
+	// Without -artifacts, t.ArtifactDir is removed when the test ends.
+	if f := flag.Lookup("test.artifacts"); f != nil && f.Value.String() == "true" {
+		if a, ok := t.(interface{ ArtifactDir() string }); ok {
+			return a.ArtifactDir()
+		}
+	}
+	return cmp.Or(os.Getenv("RAFTDIAG_ARTIFACTS"), os.TempDir())
 }
 
 // A run is one execution of a test.
@@ -83,12 +112,13 @@ type run struct {
 
 var unsafeInFileName = regexp.MustCompile(`[^\w.-]`)
 
-func (r *run) create() (err error) {
-	base := os.Getenv("RAFTDIAG_ARTIFACTS")
-	if base != "" {
-		if err := os.MkdirAll(base, 0o777); err != nil {
-			return err
-		}
+func (r *run) create() error {
+	base, err := filepath.Abs(artifactDir(r.t)) // the test may change the working directory
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(base, 0o777); err != nil {
+		return err
 	}
 	name := unsafeInFileName.ReplaceAllString(r.t.Name(), "_")
 	if r.dir, err = os.MkdirTemp(base, "raftdiag-"+name[:min(len(name), 100)]+"-*"); err != nil {
@@ -118,9 +148,9 @@ func (r *run) finish() {
 	case err != nil:
 		r.t.Log(fmt.Sprintf("rafttrace: the trace was not checked: %v\n%s", err, r.kept(outcome)))
 	case outcome == "failed":
-		r.t.Log(r.t.Name() + " failed; " + reported + "\n" + report + r.kept(outcome))
+		r.t.Log(r.t.Name() + " failed; " + reported + "\n" + report + r.commands(outcome))
 	case isUnsafe:
-		r.t.Error(r.t.Name() + " passed its own checks but violated Raft safety; " + reported + "\n" + report + r.kept(outcome))
+		r.t.Error(r.t.Name() + " passed its own checks but violated Raft safety; " + reported + "\n" + report + r.commands(outcome))
 	case os.Getenv("RAFTDIAG_KEEP") != "":
 		r.t.Log(r.kept(outcome))
 	default:
@@ -136,7 +166,7 @@ func (r *run) timeout() {
 	if err != nil {
 		report = fmt.Sprintf("nothing, because the trace was not checked: %v\n", err)
 	}
-	fmt.Fprintf(os.Stderr, "%s is about to run into the timeout of go test; %s\n%s%s\n", r.t.Name(), reported, report, r.kept("failed"))
+	fmt.Fprintf(os.Stderr, "%s is about to run into the timeout of go test; %s\n%s%s\n", r.t.Name(), reported, report, r.commands("failed"))
 }
 
 var errEmpty = errors.New("no node was traced (hint: call rafttrace.Test before the nodes start, and leave their output nil)")
@@ -171,13 +201,22 @@ func (r *run) analyze(outcome string) (report string, isUnsafe bool, err error) 
 
 var plainPath = regexp.MustCompile(`^[\w./\\:-]+$`)
 
+// quote quotes a path for a shell.
+func quote(path string) string {
+	if plainPath.MatchString(path) {
+		return path
+	}
+	return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
+}
+
 // kept says where the trace is, as a command to copy.
 func (r *run) kept(outcome string) string {
-	path := r.path()
-	if !plainPath.MatchString(path) {
-		path = "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
-	}
-	return "Trace kept: raftdiag analyze --full --test-outcome " + outcome + " " + path
+	return "Trace kept: raftdiag analyze --full --test-outcome " + outcome + " " + quote(r.path())
+}
+
+// commands follow a report: kept, and the command that draws the trace.
+func (r *run) commands(outcome string) string {
+	return r.kept(outcome) + "\nPicture: raftdiag analyze -o html=raft.html --test-outcome " + outcome + " " + quote(r.path())
 }
 
 // isPanicking reports whether the caller runs because of a panic. Package testing marks such a test as failed only after its cleanups.

@@ -63,6 +63,7 @@ func TestResults(t *testing.T) {
 		{"passed and safe", "0", false, false, 0, "", ""},
 		{"passed and unsafe", "3", false, true, 1, "violated Raft safety", "report of analyze --test-outcome passed --fail-on unsafe"},
 		{"failed", "0", true, true, 1, "report of analyze --test-outcome failed", "Trace kept"},
+		{"picture", "0", true, true, 1, "Picture: raftdiag analyze -o html=", "trace.log"},
 		{"passed without raftdiag", "", false, false, 1, install, "trace.log"},
 		{"failed without raftdiag", "", true, true, 1, install, "trace.log"},
 		{"passed and raftdiag crashes", "2", false, false, 1, "not checked", "exit status 2"},

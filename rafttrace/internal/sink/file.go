@@ -10,15 +10,18 @@ import (
 
 // A File is the trace of one test run.
 type File struct {
-	test string
+	test  string
+	out   *os.File
+	write func([]byte) (int, error)
 
-	mu    sync.Mutex
-	out   *os.File // nil after Close
-	size  int64
-	err   error
-	nodes map[string]*Log // the current incarnations, by their heads
+	mu       mutex
+	isClosed Cell[bool]
+	size     Cell[int64]
+	err      Cell[error]
 
-	isAmbiguous bool // guarded by running
+	// Guarded by running.
+	nodes       map[string]*Log // the current incarnations, by their heads
+	isAmbiguous bool
 }
 
 // running lists the traces of the tests that have not ended, oldest first.
@@ -33,7 +36,7 @@ func Create(path, test string) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	f := &File{test: test, out: out, nodes: map[string]*Log{}}
+	f := &File{test: test, out: out, write: hiddenWriter(out), mu: mutex{isHidden: canHide}, nodes: map[string]*Log{}}
 	running.Lock()
 	defer running.Unlock()
 	running.files = append(running.files, f)
@@ -61,13 +64,14 @@ func defaultOutput() io.Writer {
 // adopt makes l the current incarnation of its node. A test harness that simulates a crash leaves the
 // goroutines of the previous one running; their events would be attributed to the new one.
 func (f *File) adopt(l *Log) {
-	f.mu.Lock()
+	running.Lock()
 	old := f.nodes[string(l.head)]
 	f.nodes[string(l.head)] = l
-	f.mu.Unlock()
-	if b := old.Begin(); b != nil {
-		old.closed.Store(true)
-		b.Flush()
+	running.Unlock()
+	if old != nil {
+		old.mu.Lock()
+		defer old.mu.Unlock()
+		old.closed.Set(true)
 	}
 }
 
@@ -75,10 +79,10 @@ func (f *File) adopt(l *Log) {
 func (f *File) Write(p []byte) (int, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.out != nil && f.err == nil {
-		var n int
-		n, f.err = f.out.Write(p)
-		f.size += int64(n)
+	if !f.isClosed.Get() && f.err.Get() == nil {
+		n, err := f.write(p)
+		f.size.Set(f.size.Get() + int64(n))
+		f.err.Set(err)
 	}
 	return len(p), nil
 }
@@ -89,7 +93,7 @@ func (f *File) Status() (size int64, isAmbiguous bool, err error) {
 	defer running.Unlock()
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return f.size, f.isAmbiguous, f.err
+	return f.size.Get(), f.isAmbiguous, f.err.Get()
 }
 
 // Close ends the trace. Later writes are discarded.
@@ -99,8 +103,8 @@ func (f *File) Close() {
 	running.files = slices.DeleteFunc(running.files, func(other *File) bool { return other == f })
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if err := f.out.Close(); f.err == nil {
-		f.err = err
+	if err := f.out.Close(); f.err.Get() == nil {
+		f.err.Set(err)
 	}
-	f.out = nil
+	f.isClosed.Set(true)
 }

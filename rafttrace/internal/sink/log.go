@@ -4,23 +4,23 @@
 package sink
 
 import (
-	"encoding/json"
 	"io"
 	"os"
 	"strconv"
 	"sync"
-	"sync/atomic"
 	"time"
+	"unicode/utf8"
 )
 
 // A Log writes the events of one incarnation of a node. A nil Log discards them.
 type Log struct {
-	out    io.Writer
-	head   []byte // the fields that identify the node
-	closed atomic.Bool
+	out  io.Writer
+	head []byte // the fields that identify the node
 
-	mu    sync.Mutex // held from Begin to Flush
-	batch Batch
+	mu     mutex // held from Begin to Flush
+	closed Cell[bool]
+	seq    Cell[uint64] // of the latest event
+	batch  Batch
 }
 
 // Grouped is a writer whose events belong to a named Raft group.
@@ -31,8 +31,14 @@ type Grouped struct {
 
 // Open returns the log of a node. name is the node's own ID if that is not a number, and otherwise empty.
 // A nil w is the running test's trace, or else standard error. Open returns nil for io.Discard.
-func Open(w io.Writer, node uint64, name string) *Log {
-	l := &Log{head: []byte(`","node":"` + strconv.FormatUint(node, 10) + `"`)}
+func Open(w io.Writer, node uint64, name string) *Log { return open(w, node, name, false) }
+
+// OpenHidden is Open for a log whose lock the race detector does not see. State that
+// the caller guards with a batch must be in a [Cell].
+func OpenHidden(w io.Writer, node uint64) *Log { return open(w, node, "", canHide) }
+
+func open(w io.Writer, node uint64, name string, isHidden bool) *Log {
+	l := &Log{head: []byte(`","node":"` + strconv.FormatUint(node, 10) + `"`), mu: mutex{isHidden: isHidden}}
 	if g, ok := w.(Grouped); ok {
 		w, l.head = g.Writer, appendString(append(l.head, `,"group":`...), g.Name)
 	}
@@ -64,6 +70,7 @@ var writing sync.Mutex
 func (s serialized) Write(p []byte) (int, error) {
 	writing.Lock()
 	defer writing.Unlock()
+	defer func() { _ = recover() }() // a writer that calls t.Log panics if a node outlives its test
 	return s.Writer.Write(p)
 }
 
@@ -72,27 +79,42 @@ type Batch struct {
 	log  *Log
 	buf  []byte
 	time []byte
+	site Site
+}
+
+// A Site is a line of the traced program. The zero value is unknown.
+type Site struct {
+	File     string
+	Line     int
+	Function string
 }
 
 // Begin locks the log until Flush. It returns nil if the log discards events.
 func (l *Log) Begin() *Batch {
-	if l == nil || l.closed.Load() {
+	if l == nil {
 		return nil
 	}
 	l.mu.Lock()
-	if l.closed.Load() {
+	if l.closed.Get() {
 		l.mu.Unlock()
 		return nil
 	}
 	b := &l.batch
+	if l.mu.isHidden { // a shared buffer would look like a race
+		b = &Batch{log: l, buf: make([]byte, 0, 256)}
+	}
+	b.site = Site{}
 	b.buf, b.time = b.buf[:0], time.Now().UTC().AppendFormat(b.time[:0], time.RFC3339Nano)
 	return b
 }
 
 // Stop writes that the node shuts down. Later events are discarded: they come from goroutines that outlive the node.
-func (l *Log) Stop() {
-	if b := l.Begin(); b != nil {
-		l.closed.Store(true)
+func (l *Log) Stop() { l.Begin().Stop() }
+
+// Stop ends the batch and its log with a stop event.
+func (b *Batch) Stop() {
+	if b != nil {
+		b.log.closed.Set(true)
 		b.Event("stop").Flush()
 	}
 }
@@ -104,7 +126,7 @@ func (b *Batch) Flush() {
 	}
 	defer b.log.mu.Unlock()
 	if len(b.buf) > 0 {
-		b.buf = append(b.buf, "}\n"...)
+		b.endEvent()
 		_, _ = b.log.out.Write(b.buf)
 	}
 }
@@ -115,10 +137,29 @@ func (b *Batch) Event(kind string) *Batch {
 		return nil
 	}
 	if len(b.buf) > 0 {
-		b.buf = append(b.buf, "}\n"...)
+		b.endEvent()
 	}
 	b.buf = append(append(append(b.buf, `{"time":"`...), b.time...), b.log.head...)
 	return b.Word("kind", kind)
+}
+
+// At sets the location of the batch's events.
+func (b *Batch) At(site Site) *Batch {
+	if b != nil {
+		b.site = site
+	}
+	return b
+}
+
+func (b *Batch) endEvent() {
+	seq := b.log.seq.Get() + 1
+	b.log.seq.Set(seq)
+	b.Num("seq", seq)
+	if s := b.site; s.Line > 0 {
+		b.buf = appendString(b.key("at"), s.File+":"+strconv.Itoa(s.Line))
+		b.buf = appendString(b.key("func"), s.Function)
+	}
+	b.buf = append(b.buf, "}\n"...)
 }
 
 func (b *Batch) key(name string) []byte {
@@ -160,9 +201,18 @@ func (b *Batch) ID(key string, id uint64) *Batch {
 // Err adds the text of err, unless it is nil.
 func (b *Batch) Err(err error) *Batch {
 	if b != nil && err != nil {
-		b.buf = appendString(b.key("text"), err.Error())
+		b.buf = appendString(b.key("text"), errorText(err))
 	}
 	return b
+}
+
+func errorText(err error) (text string) {
+	defer func() {
+		if recover() != nil { // a nil pointer, as package fmt prints it
+			text = "<nil>"
+		}
+	}()
+	return err.Error()
 }
 
 // Members is a group's configuration. Outgoing and LearnersNext are empty unless it is joint.
@@ -199,7 +249,21 @@ func appendID(buf []byte, id uint64) []byte {
 	return append(strconv.AppendUint(append(buf, '"'), id, 10), '"')
 }
 
+// appendString appends a JSON string. The sync.Pool of encoding/json would hide data races.
 func appendString(buf []byte, s string) []byte {
-	quoted, _ := json.Marshal(s) // a string always encodes
-	return append(buf, quoted...)
+	const hex = "0123456789abcdef"
+	buf = append(buf, '"')
+	for _, r := range s {
+		switch {
+		case r == '"', r == '\\':
+			buf = append(buf, '\\', byte(r))
+		case r == '\n':
+			buf = append(buf, `\n`...)
+		case r < ' ':
+			buf = append(buf, '\\', 'u', '0', '0', hex[r>>4], hex[r&15])
+		default:
+			buf = utf8.AppendRune(buf, r)
+		}
+	}
+	return append(buf, '"')
 }

@@ -13,6 +13,7 @@ type Message struct {
 	Reject   bool
 	HasHint  bool
 	Hint     uint64 // of a rejected append: the follower's last index that may match
+	Request  uint64 // pairs a response with its request; 0 if unknown
 }
 
 // Message adds an event with the fields that are meaningful for the type of m.
@@ -40,12 +41,15 @@ func (b *Batch) Message(kind string, m Message) *Batch {
 	case "MsgProp":
 		b.Num("entries", m.Entries)
 	}
+	if m.Request != 0 {
+		b.Num("request", m.Request)
+	}
 	return b
 }
 
 // Response returns the response to the request m. A snapshot is acknowledged like an append.
 func (m Message) Response(term uint64, accepted bool) Message {
-	r := Message{From: m.To, To: m.From, Term: term, Reject: !accepted}
+	r := Message{From: m.To, To: m.From, Term: term, Reject: !accepted, Request: m.Request}
 	switch m.Type {
 	case "MsgVote":
 		r.Type = "MsgVoteResp"
