@@ -34,10 +34,11 @@ var runFailNames = []string{"never", string(raftdiag.Unsafe)}
 
 func newRun() *cobra.Command {
 	var (
-		r       runner
-		specs   []string
-		formats []string
-		failOn  string
+		r        runner
+		specs    []string
+		formats  []string
+		failOn   string
+		isTraced bool
 	)
 	cmd := &cobra.Command{
 		Use:   "run [flags] -- COMMAND [ARG...]",
@@ -51,16 +52,22 @@ that rafttrace or raftdiagtest recorded. Failed runs are grouped by diagnosis,
 with one screen per kind, and their logs are kept in $RAFTDIAG_ARTIFACTS or the
 temporary directory. After a timeout, run lists the calls that were blocked.
 
+--trace finds the Raft state and RPCs in the Go package under test, and compiles
+the tests from traced copies of its source. The report then names the line that
+broke a rule of Raft. It supports net/rpc and the MIT 6.5840 (6.824) labs, also
+through make. Your files are not changed.
+
 --fail-on unsafe also checks passing runs, and exits with 3 if the command
 succeeds although a run violated Raft safety.
 
-With --fail-on unsafe or a -count above 1, run adds -json to a go test command
-that has neither -v nor -json, and prints only the output of failed runs.
+With --trace, --fail-on unsafe or a -count above 1, run adds -json to a go test
+command that has neither -v nor -json, and prints only the output of failed runs.
 
 If the nodes log to files, pass them with --logs, and the command's output is
 ignored. Up to 1 GiB of output is diagnosed per test run. The output goes
 through a pipe, so the command may turn off colour.`,
 		Example: `  raftdiag run -- go test ./...
+  raftdiag run --trace -- go test -race -run 3B
   raftdiag run --fail-on unsafe -- go test -count=500 -timeout=2h ./...
   raftdiag run --logs 'out/node*.log' -- make e2e
   raftdiag run -o markdown=incident.md --evidence-out out -- go test -json ./...`,
@@ -90,7 +97,12 @@ through a pipe, so the command may turn off colour.`,
 			}
 			r.q.module = gotest.FindModule(workingDir(args))
 			r.q.formatFiles, r.stderr, r.checksSafety = formats, cmd.ErrOrStderr(), failOn == string(raftdiag.Unsafe)
-			return r.run(&child{args: args, stdin: cmd.InOrStdin(), stdout: cmd.OutOrStdout(), stderr: r.stderr})
+			c := &child{args: args, stdin: cmd.InOrStdin(), stdout: cmd.OutOrStdout(), stderr: r.stderr}
+			if isTraced {
+				return r.runTraced(c)
+			}
+			defer r.suggestTrace()
+			return r.run(c)
 		},
 	}
 	cmd.Flags().SetInterspersed(false)
@@ -104,6 +116,7 @@ through a pipe, so the command may turn off colour.`,
 	flags.StringVar(&failOn, "fail-on", "never",
 		"fail a successful command whose logs have this `VERDICT`: "+strings.Join(runFailNames, ", "))
 	complete(cmd, "fail-on", runFailNames)
+	flags.BoolVar(&isTraced, "trace", false, "trace a hand-written Raft in Go, without changing its source")
 	flags.BoolVar(&r.full, "full", false, "print every finding, not just the first screen")
 	colorFlags(cmd, &r.color)
 	return cmd

@@ -1,0 +1,232 @@
+package instrument
+
+import (
+	"bytes"
+	"embed"
+	"fmt"
+	"go/ast"
+	"go/format"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/instrument/probe"
+)
+
+//go:embed probe/record.go probe/node.go probe/message.go probe/value.go
+var probeSource embed.FS
+
+// roles are the values of probe.SlotRole.
+var roles = []string{"", "follower", "candidate", "leader"}
+
+// probeFiles returns files of package probe as part of another package, by name. Their top-level names and imports get a
+// prefix, so that they cannot clash with the user's.
+func probeFiles(pkg string, names ...string) (map[string][]byte, error) {
+	fset, files, isTopLevel := token.NewFileSet(), map[string]*ast.File{}, map[string]bool{}
+	for _, name := range names {
+		text, _ := probeSource.ReadFile("probe/" + name + ".go") // the parser reports a missing file
+		text = regexp.MustCompile(`(?m)^func raceO.*`).ReplaceAll(text, nil)
+		f, err := parser.ParseFile(fset, name, text, parser.ParseComments)
+		if err != nil {
+			return nil, err
+		}
+		for _, spec := range f.Imports {
+			spec.Name = &ast.Ident{NamePos: spec.Pos(), Name: path.Base(strings.Trim(spec.Path.Value, `"`))}
+			isTopLevel[spec.Name.Name] = true
+		}
+		//lint:ignore SA1019 the top-level names of one file need no type checker
+		for declared := range f.Scope.Objects {
+			isTopLevel[declared] = true
+		}
+		files[name] = f
+	}
+	isTopLevel["raceOff"], isTopLevel["raceOn"] = true, true
+	const race = "//go:build %s\n// +build %[1]s\n\npackage %s\n%s\nfunc raftdiagraceOff() {%s}\nfunc raftdiagraceOn() {%s}\n"
+	out := map[string][]byte{
+		"race":   fmt.Appendf(nil, race, "race", pkg, `import raftdiag "runtime"`, "raftdiag.RaceDisable()", "raftdiag.RaceEnable()"),
+		"norace": fmt.Appendf(nil, race, "!race", pkg, "", "", ""),
+	}
+	for name, f := range files {
+		for n := range ast.Preorder(f) {
+			if id, ok := n.(*ast.Ident); ok && isTopLevel[id.Name] {
+				id.Name = "raftdiag" + id.Name
+			}
+		}
+		var text bytes.Buffer
+		f.Name.Name = pkg
+		if err := format.Node(&text, fset, f); err != nil {
+			return nil, err
+		}
+		out[name] = text.Bytes()
+	}
+	return out, nil
+}
+
+func (w *rewriter) printf(format string, args ...any) {
+	fmt.Fprintf(&w.generated, format+"\n", args...)
+}
+
+// typeText returns a type as the generated file writes it.
+func (w *rewriter) typeText(t types.Type) string {
+	if types.Identical(t, types.NewInterfaceType(nil, nil)) {
+		return "interface{}" // a module before Go 1.18 has no any
+	}
+	return types.TypeString(t, func(p *types.Package) string {
+		if p == w.Types {
+			return ""
+		}
+		if spec := fmt.Sprintf("raftdiag_%s %q", p.Name(), p.Path()); !slices.Contains(w.imports, spec) {
+			w.imports = append(w.imports, spec)
+		}
+		return "raftdiag_" + p.Name()
+	})
+}
+
+// store generates the statement that copies a field of x to a slot of out.
+func (w *rewriter) store(slot int, f field) {
+	if f == nil {
+		return
+	}
+	form := "int64(%s)"
+	switch t := f.last().Type(); {
+	case isEntries(t):
+		form = "int64(len(%s))"
+	case isBool(t):
+		form = "raftdiagFlag(bool(%s))"
+	case !isInteger(t):
+		form = "raftdiagHash(%s)"
+	}
+	w.generated.WriteString(f.guarded(fmt.Sprintf("out[%d] = "+form, slot, f.value())))
+}
+
+// generate returns the file with the methods by which the probes read the program's types.
+func (w *rewriter) generate() []byte {
+	w.generateState()
+	w.generateIdentity()
+	for _, t := range w.structs() {
+		if q := w.requests[t]; q != nil {
+			w.printf("func (x %s) raftdiagDescribe(out *raftdiagHeader) {", typeName(t))
+			w.printf("out[raftdiagHeaderType], out[raftdiagHeaderTag], out[raftdiagHeaderFrom] = %d, x.Raftdiag, -1", q.kind)
+			for slot, f := range q.header {
+				w.store(slot, f)
+			}
+			w.printf("}")
+		} else if r := w.replies[t]; r != nil {
+			w.printf("func (x %s) raftdiagDescribe(out *raftdiagResponse) {", typeName(t))
+			w.store(probe.ResponseTerm, r.response[probe.ResponseTerm])
+			w.store(probe.ResponseHint, r.response[probe.ResponseHint])
+			if ok := r.response[probe.ResponseOK]; ok != nil {
+				w.printf("%s", ok.guarded("out[raftdiagResponseOK] = raftdiagFlag(bool("+ok.value()+r.success+"))"))
+			}
+			w.printf("}")
+		}
+	}
+	if w.applyMessage != nil {
+		w.printf("func raftdiagApply(what, site int, ch interface{}, x %s) %[1]s {", w.typeText(w.applyMessage))
+		w.printf("out := raftdiagDelivery{raftdiagDeliveryIsCommand: 1}")
+		for slot, f := range w.delivery {
+			w.store(slot, f)
+		}
+		w.printf("raftdiagDeliver(what, site, ch, out)\nreturn x\n}")
+	}
+	return fmt.Appendf(nil, "package %s\nimport (raftdiagpath \"path\"; %s)\n%s", w.Name, strings.Join(w.imports, ";"), &w.generated)
+}
+
+func (w *rewriter) method(signature string) {
+	w.printf("//go:norace\nfunc (x *%s) raftdiag%s {", typeName(w.raft), signature)
+}
+
+func (w *rewriter) generateState() {
+	log := w.state[probe.SlotLength]
+	withEntry := func(position string, body func()) {
+		if log != nil {
+			condition := "true"
+			if isPointer(element(log.last().Type())) {
+				condition = "x != nil"
+			}
+			w.printf("if log := %s; len(log) > 0 { if x := log[%s]; %s {", log.value(), position, condition)
+			body()
+			w.printf("}}")
+		}
+	}
+	w.method("Read(out *raftdiagState)")
+	w.printf("out[raftdiagSlotVote] = -1")
+	for slot, f := range w.state {
+		if slot != probe.SlotRole && slot != probe.SlotLastTerm && slot != probe.SlotLastIndex {
+			w.store(slot, f)
+		}
+	}
+	for i := 1; i < len(roles) && w.state[probe.SlotRole] != nil; i++ {
+		if f, value := w.state[probe.SlotRole], w.roleValue(roles[i]); value != "" {
+			w.printf("%s", f.guarded(fmt.Sprintf("if %s == %s { out[raftdiagSlotRole] = %d }", f.value(), value, i)))
+		} else if roles[i] != "candidate" {
+			w.state[probe.SlotRole] = nil
+		}
+	}
+	withEntry("len(log)-1", func() {
+		w.store(probe.SlotLastTerm, w.state[probe.SlotLastTerm])
+		w.store(probe.SlotLastIndex, w.state[probe.SlotLastIndex])
+	})
+	if w.command != nil && w.command.last().Type().Underlying().(*types.Interface).Empty() {
+		// Some programs keep the snapshot's index in the command of a dummy entry.
+		withEntry("0", func() { w.printf("offset, _ := %s.(int)\nout[raftdiagSlots-1] = int64(offset)", w.command.value()) })
+	}
+	w.printf("}")
+	w.method("TermAt(position int) int64")
+	w.printf("var out [1]int64")
+	withEntry("position", func() { w.store(0, w.state[probe.SlotLastTerm]) })
+	w.printf("return out[0]\n}")
+}
+
+// roleValue returns the value that the role field has in a role, or "".
+func (w *rewriter) roleValue(role string) string {
+	f, pattern := w.state[probe.SlotRole], `^(raft|server|node|peer)?_?(state|role|status)?_?`+role+`_?(state|role|status)?$`
+	if isBool(f.last().Type()) {
+		return map[string]string{"follower": "false", "leader": "true"}[role]
+	}
+	if value := w.constantOf(f, pattern); value != "" {
+		return value
+	}
+	for _, name := range w.Types.Scope().Names() {
+		c, ok := w.Types.Scope().Lookup(name).(*types.Const)
+		if ok && matches(pattern, name) && isString(c.Type()) == isString(f.last().Type()) {
+			return c.Val().ExactString()
+		}
+	}
+	return w.constantOf(f, role+`$`)
+}
+
+func (w *rewriter) generateIdentity() {
+	ends, id := "([]*int{})", w.id.value()
+	if w.ends != nil {
+		ends = w.ends.value()
+	}
+	if isString(w.id.last().Type()) {
+		id = "string(" + id + ")"
+	}
+	w.method("Identity() (interface{}, int)")
+	w.printf("return %s, len(%s)\n}", id, ends)
+	w.method("Peer(connection interface{}) int64")
+	w.printf("for i, end := range %s { if connection == end { return int64(i) } }\nreturn -1\n}", ends)
+	w.method("Owns(part interface{}) bool")
+	for _, f := range w.fieldsOf(w.raft).fields {
+		if address := "&"; w.masks[f.last()] != 0 && w.holders[deref(f.last().Type())] != 0 {
+			if isPointer(f.last().Type()) {
+				address = ""
+			}
+			w.printf("%s", f.guarded("if part == "+address+"x."+f.String()+" { return true }"))
+		}
+	}
+	w.printf("return x.raftdiagPeer(part) >= 0\n}")
+	w.method("File(path string) int")
+	w.printf("switch raftdiagpath.Base(path) {")
+	for i, f := range w.Syntax {
+		w.printf("case %q: return %d", filepath.Base(w.Fset.File(f.Pos()).Name()), i+1)
+	}
+	w.printf("}\nreturn 0\n}")
+}

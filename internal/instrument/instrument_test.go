@@ -1,0 +1,236 @@
+package instrument
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+// copyProgram copies a program of testdata. Each edit is a file, a text and its replacement; an empty text creates the file.
+func copyProgram(t *testing.T, name string, edits ...[3]string) string {
+	t.Helper()
+	dir := filepath.Join(t.TempDir(), "src", name)
+	must(0, os.CopyFS(dir, os.DirFS(filepath.Join("testdata", name))))
+	for _, e := range edits {
+		path := filepath.Join(dir, e[0])
+		text, _ := os.ReadFile(path)
+		if !strings.Contains(string(text), e[1]) {
+			t.Fatalf("%s lacks %q", e[0], e[1])
+		}
+		must(0, os.MkdirAll(filepath.Dir(path), 0o777))
+		must(0, os.WriteFile(path, []byte(strings.ReplaceAll(string(text), e[1], e[2])), 0o666))
+	}
+	return dir
+}
+
+// A trace has the events of one test run. Their field "source" is the line at their location.
+type trace []map[string]any
+
+type outcome struct {
+	output, summary, warnings string
+	traces                    map[string]trace // by test
+	removed                   []string
+}
+
+func runTraced(t *testing.T, dir string, args ...string) outcome {
+	t.Helper()
+	o, err := Prepare(t.Context(), dir, args)
+	if err != nil {
+		t.Fatal(err)
+	}
+	artifacts, cmd := t.TempDir(), exec.Command(args[0], args[1:]...)
+	cmd.Dir = dir
+	cmd.Env = slices.Concat(cmd.Environ(), o.Env, []string{"RAFTDIAG_ARTIFACTS=" + artifacts})
+	output, _ := cmd.CombinedOutput() // some tests fail on purpose
+	out := outcome{output: string(output), summary: strings.Join(o.Summary(), "\n"), traces: map[string]trace{}}
+	for _, d := range must(os.ReadDir(artifacts)) {
+		o.Finish(filepath.Join(artifacts, d.Name()))
+		text, _ := os.ReadFile(filepath.Join(artifacts, d.Name(), "trace.log"))
+		for line := range strings.Lines(string(text)) {
+			var e map[string]any
+			must(0, json.Unmarshal([]byte(line), &e))
+			if at, ok := e["at"].(string); ok {
+				e["source"] = sourceAt(o.Root, at)
+			}
+			test := strings.Split(d.Name(), "-")[1]
+			out.traces[test] = append(out.traces[test], e)
+		}
+	}
+	out.warnings, out.removed = strings.Join(o.Warnings(), "\n"), must(o.Close())
+	t.Logf("%s\n%s%s", out.summary, out.output, out.warnings)
+	return out
+}
+
+func sourceAt(root, at string) string {
+	var line int
+	file, number, _ := strings.Cut(at, ":")
+	must(fmt.Sscan(number, &line))
+	return strings.TrimSpace(strings.Split(string(must(os.ReadFile(filepath.Join(root, file)))), "\n")[line-1])
+}
+
+// values returns a field of the events that fit a filter such as "kind=sent node=1". A missing field is "-".
+func (tr trace) values(filter, field string) (values []string) {
+	for _, e := range tr {
+		get := func(key string) string { return strings.ReplaceAll(fmt.Sprint(e[key]), "<nil>", "-") }
+		if !slices.ContainsFunc(strings.Fields(filter), func(pair string) bool {
+			key, value, _ := strings.Cut(pair, "=")
+			return get(key) != value
+		}) {
+			values = append(values, get(field))
+		}
+	}
+	return values
+}
+
+// expect checks rows of a filter, a field and its values.
+func (tr trace) expect(t *testing.T, rows ...[3]string) {
+	t.Helper()
+	for _, row := range rows {
+		if got := strings.Join(tr.values(row[0], row[1]), " "); got != row[2] {
+			t.Errorf("%s of %s: got %q, want %q", row[1], row[0], got, row[2])
+		}
+	}
+}
+
+func expectText(t *testing.T, got string, wanted ...string) {
+	t.Helper()
+	for _, want := range wanted {
+		if !strings.Contains(got, want) {
+			t.Errorf("no %q in:\n%s", want, got)
+		}
+	}
+}
+
+// expectWellFormed checks the sequence numbers, and that each message was sent before it is received.
+func (tr trace) expectWellFormed(t *testing.T) {
+	t.Helper()
+	next, sent := map[any]float64{}, map[string]bool{}
+	for _, e := range tr {
+		node, message := e["node"], fmt.Sprintln(e["type"], e["from"], e["to"], e["request"], e["term"], e["index"])
+		if e["kind"] == "boot" {
+			next[node] = 1
+		}
+		if e["seq"] != next[node] || e["kind"] == "received" && !sent[message] {
+			t.Fatalf("out of order: %v", e)
+		}
+		if next[node], sent[message] = next[node]+1, true; e["kind"] == "stop" {
+			delete(next, node)
+		}
+	}
+}
+
+func TestLab(t *testing.T) {
+	t.Parallel()
+	dir := copyProgram(t, "lab")
+	out := runTraced(t, dir, "go", "test", "-trimpath", "-skip", "TestRace", "./...")
+	expectText(t, out.summary, "log=log.Entries", "Kill, Start, RequestVote, AppendEntries, InstallSnapshot", "partitions and crashes")
+	for _, tr := range out.traces {
+		tr.expectWellFormed(t)
+	}
+	tr := out.traces["TestRecovery"]
+	tr.expect(t, [][3]string{
+		{"kind=boot node=1", "covers", fmt.Sprint(coverWords)},
+		{"kind=boot node=0", "snapshot", "- 4"},
+		{"kind=boot node=0", "last", "0 5"},
+		{"kind=injected node=0", "text", "crashed"},
+		{"kind=injected node=2", "text", "disconnected connected"},
+		{"kind=log node=2", "last", "1 4 5 6"},
+		{"kind=appended node=1", "last", "1 5 6"},
+		{"kind=log node=0 last=1", "source", "rf.log.add(Entry{rf.currentTerm, command})"},
+		{"kind=applied node=0", "index", "1 2 3 4 5 5 6"},
+		{"kind=applied node=2", "snapshot", "- 4 - -"},
+		{"kind=applied node=1 index=3", "source", "case applyCh <- m:"},
+		{"kind=role node=0 term=1", "role", "candidate leader"},
+		{"kind=hardstate node=1 term=1", "vote", "0 -"},
+		{"kind=entry node=0 index=1 term=1", "guards", "[hasMajority]"},
+		{"kind=sent type=MsgVote term=1", "request", "1 2"},
+		{"kind=sent type=MsgVoteResp request=1", "guards", "[observe isUpToDate]"},
+		{"kind=sent type=MsgAppResp node=2 reject=true index=5", "hint", "1"},
+	}...)
+	if proposed := tr.values("kind=proposed", "hash"); !slices.Equal(slices.Compact(proposed), tr.values("kind=applied node=1", "hash")) {
+		t.Errorf("the applied hashes are not %v", proposed)
+	}
+	if strings.Contains(fmt.Sprint(tr), "secret") {
+		t.Error("the trace has a command")
+	}
+	for part, want := range map[string]string{"timer": "ticker", "campaign": "campaign", "commit": "advanceCommitIndex", "send": "replicate",
+		"progress": "replicate", "apply": "applier", "step-down": "observe", "persist": "persist", "vote": "RequestVote"} {
+		expectText(t, fmt.Sprint(tr[0]["sites"].(map[string]any)[part]), "func:"+want)
+	}
+
+	out.traces["TestHiddenWrite"].expect(t, [3]string{"kind=untraced", "text", "commit"}, [3]string{"kind=entry", "index", ""})
+	out.traces["TestSubtests_b"].expect(t, [3]string{"kind=boot", "node", "0 1 2"})
+	out.traces["TestFatal"].expect(t, [3]string{"kind=applied", "index", "1 1 1"}, [3]string{"kind=stop", "node", ""})
+	if out.traces["TestDirectCall"] != nil || out.traces["TestTwoGroups"] != nil {
+		t.Error("a trace was written although its messages are unexplained")
+	}
+	expectText(t, out.warnings, "commit rules were not checked in 1 test run: commitIndex changed without", "no trace was written in 2 test runs")
+
+	at := regexp.MustCompile(`raft_test.go:\d+`).FindString(out.output)
+	expectText(t, sourceAt(filepath.Join(dir, "raft"), at), "log.Fatal")
+	if diff, err := exec.Command("git", "diff", "--no-index", "testdata/lab", dir).CombinedOutput(); err != nil {
+		t.Errorf("the user's files changed: %v\n%s", err, diff)
+	}
+}
+
+func TestNetRPC(t *testing.T) {
+	t.Parallel()
+	out := runTraced(t, copyProgram(t, "netrpc"), "go", "test", "-trimpath", "-parallel=2")
+	expectText(t, out.summary, "currentTerm=epoch", "missed:  nextIndex, matchIndex", "//raftdiag:nextIndex")
+	out.traces["TestCommit"].expectWellFormed(t)
+	out.traces["TestCommit"].expect(t, [][3]string{
+		{"kind=boot node=a", "covers", "[term vote log commit apply propose role messages]"},
+		{"kind=state", "vote", "a a a"},
+		{"kind=proposed", "index", "1 2 3"},
+		{"kind=log node=b", "last", "1 2 3"}, // without the truncations that each append undoes
+		{"kind=sent type=MsgApp to=c", "commit", "0 1 2"},
+		{"kind=sent type=MsgAppResp node=c", "index", "1 2 3"},
+		{"kind=entry node=a", "index", "1 2 3"},
+		{"kind=applied node=c", "index", "1 2"},
+	}...)
+	out.traces["TestReusedReply"].expect(t, [3]string{"type=MsgVoteResp request=3", "reject", "true false"})
+	expectText(t, out.warnings, "no trace was written in 2 test runs: tests ran in parallel")
+}
+
+func TestRefusals(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ args, from, to, want string }{
+		{"-coverprofile c.out", "", "", "omit -coverprofile"},
+		{"-overlay=o.json", "", "", "its own -overlay"},
+		{"errors", "", "", "no Raft implementation"},
+		{"./missing", "", "", "missing"},
+		{".", "//raftdiag:currentTerm", "", "//raftdiag:currentTerm"},
+		{".", "PrevIndex", "After", "a field of Batch with //raftdiag:prevLogIndex"},
+		{".", "n.commit++", "n.comit++", "it does not compile"},
+		{".", "func New(", "var _ = struct{ Candidate string; Term, LastIndex, LastTerm int }(Ballot{})\nfunc New(", "the rewritten package does not compile"},
+	} {
+		dir := copyProgram(t, "netrpc", [3]string{"node.go", c.from, c.to})
+		_, err := Prepare(t.Context(), dir, strings.Fields("go test -trimpath "+c.args))
+		expectText(t, fmt.Sprint(err), c.want)
+	}
+}
+
+func TestParseCommand(t *testing.T) {
+	t.Setenv("GOFLAGS", "-mod=mod")
+	for args, want := range map[string]string{
+		"go test -run 2A -race -tags a,b ./raft -v":   "/ [./raft] [-mod=mod -race -tags=a,b]",
+		"go -C src test -count 5 . ./kv -args -cover": "/src [. ./kv] [-mod=mod]",
+		"make -C /labs -k raft1":                      "/labs [./...] [-mod=mod]",
+	} {
+		c := must(parseCommand(t.Context(), "/", strings.Fields(args)))
+		expectText(t, fmt.Sprintln(c.dir, c.patterns, c.buildFlags), want)
+	}
+}

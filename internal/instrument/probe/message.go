@@ -1,0 +1,214 @@
+package probe
+
+import (
+	"reflect"
+	"strings"
+)
+
+// The types of requests.
+const (
+	TypeVote = iota + 1
+	TypeAppend
+	TypeSnapshot
+)
+
+// The slots of a [Header]. The tag is the field that is added to each request. It is positive once the request is built,
+// and negative in the copy that is sent.
+const (
+	HeaderType = iota
+	HeaderTag
+	HeaderFrom
+	HeaderTerm
+	HeaderIndex
+	HeaderLogTerm
+	HeaderEntries
+	HeaderCommit
+	HeaderIsPreVote
+	HeaderSlots
+)
+
+// The slots of a [Response].
+const (
+	ResponseTerm = iota
+	ResponseOK
+	ResponseHint
+	ResponseSlots
+)
+
+type (
+	// A Header describes a request.
+	Header [HeaderSlots]int64
+	// A Response describes a reply.
+	Response [ResponseSlots]int64
+)
+
+// indirect follows pointers, as gob does.
+func indirect(x interface{}) interface{} {
+	for v := reflect.ValueOf(x); v.IsValid(); v = v.Elem() {
+		if v.Kind() != reflect.Ptr && v.Kind() != reflect.Interface {
+			return v.Interface()
+		}
+	}
+	return nil
+}
+
+func headerOf(args interface{}) (h Header) {
+	if r, ok := indirect(args).(interface{ raftdiagDescribe(*Header) }); ok {
+		r.raftdiagDescribe(&h)
+	}
+	return h
+}
+
+func responseOf(reply interface{}) (out Response) {
+	if r, ok := indirect(reply).(interface{ raftdiagDescribe(*Response) }); ok {
+		r.raftdiagDescribe(&out)
+	}
+	return out
+}
+
+// Build records that the fields of a request are set, and returns its tag.
+//
+//go:norace
+func Build(site int) int64 {
+	acquire()
+	defer release()
+	serial++
+	emit(Built, site, 0, 0, nil, serial)
+	return serial
+}
+
+// Send records a request. It returns a tagged copy, because the program may send one value to several peers.
+// The tag is 0 if an outer call has recorded the request.
+func Send(site int, owner, to interface{}, method string, args interface{}) (tagged interface{}, tag int64) {
+	h := headerOf(args)
+	if h[HeaderTag] < 0 {
+		return args, 0
+	}
+	h[HeaderIsPreVote] |= Flag(strings.Contains(strings.ToLower(method), "prevote"))
+	if tag = recordCall(site, owner, to, h); h[HeaderType] == 0 {
+		return args, tag
+	}
+	value := reflect.ValueOf(indirect(args))
+	clone := reflect.New(value.Type())
+	clone.Elem().Set(value)
+	clone.Elem().FieldByName("Raftdiag").SetInt(tag)
+	if reflect.TypeOf(args) == value.Type() {
+		clone = clone.Elem()
+	}
+	return clone.Interface(), tag
+}
+
+//go:norace
+func recordCall(site int, owner, to interface{}, h Header) int64 {
+	built, destination := h[HeaderTag], Number(to)
+	acquire()
+	defer release()
+	serial++
+	h[HeaderTag] = -serial
+	n := find(owner)
+	for other := nodes; owner == nil && other != nil; other = other.older {
+		if other.id == h[HeaderFrom] {
+			n = other
+		}
+	}
+	if n != nil {
+		if peer := n.raft.raftdiagPeer(to); peer >= 0 {
+			destination = peer
+		}
+		emit(Called, site, n.incarnation, 0, h[:], built, destination)
+	}
+	return -serial
+}
+
+// AfterSend records the reply as the caller sees it, which in a reused struct is not what the handler sent.
+func AfterSend(site int, tag int64, reply interface{}, ok bool) {
+	var r Response
+	if ok {
+		r = responseOf(reply)
+	}
+	acquire()
+	defer release()
+	emit(Returned, site, 0, 0, r[:], tag, Flag(ok))
+}
+
+// A Handling is a running call of an RPC handler or of the method that takes commands.
+type Handling struct {
+	Exit      int // the site of the return; 0 in a panic
+	owner     *node
+	reply     interface{}
+	goroutine int64
+	decision  int // the site that last set the reply's success
+	other     *Handling
+}
+
+// Handle records the arrival of a request.
+func Handle(site int, owner, args, reply interface{}) *Handling {
+	h := headerOf(args)
+	return Enter(Entered, site, owner, reply, h[:]...)
+}
+
+// Enter records the start of a call.
+//
+//go:norace
+func Enter(what, site int, owner, reply interface{}, values ...int64) *Handling {
+	c := &Handling{reply: reply, goroutine: goroutineID()}
+	acquire()
+	defer release()
+	if c.owner = find(owner); c.owner != nil {
+		c.other, c.owner.calls = c.owner.calls, c
+		emit(what, site, c.owner.incarnation, c.goroutine, values)
+	}
+	return c
+}
+
+// Decide notes where the success of a reply is set.
+//
+//go:norace
+func Decide(site int, reply interface{}) {
+	acquire()
+	defer release()
+	for n := nodes; n != nil; n = n.older {
+		for c := n.calls; c != nil; c = c.other {
+			if c.reply == reply {
+				c.decision = site
+			}
+		}
+	}
+}
+
+// Respond is deferred in a handler. err points to its result, or is nil.
+func (c *Handling) Respond(err *error) {
+	if err != nil && *err != nil {
+		c.Exit = 0
+	}
+	r := responseOf(c.reply)
+	c.leave(Answered, r[:])
+}
+
+// Accept is deferred in the method that takes commands, with pointers to its results.
+func (c *Handling) Accept(results ...interface{}) {
+	var values []int64
+	for _, result := range results {
+		values = append(values, Number(indirect(result)))
+	}
+	c.leave(Proposed, values)
+}
+
+//go:norace
+func (c *Handling) leave(what int, values []int64) {
+	acquire()
+	defer release()
+	if c.owner == nil {
+		return
+	}
+	link := &c.owner.calls
+	for *link != c {
+		link = &(*link).other
+	}
+	if *link = c.other; c.decision == 0 {
+		c.decision = c.Exit
+	}
+	if c.Exit != 0 {
+		emit(what, c.decision, c.owner.incarnation, c.goroutine, values)
+	}
+}

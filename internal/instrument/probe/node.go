@@ -1,0 +1,256 @@
+package probe
+
+import (
+	"os"
+	"runtime"
+	"runtime/debug"
+)
+
+// The slots of a [State]. Those from SlotLength on describe the log.
+const (
+	SlotTerm = iota
+	SlotVote
+	SlotCommit
+	SlotApplied
+	SlotRole
+	SlotLength
+	SlotLastTerm
+	SlotLastIndex
+	SlotSnapshotTerm
+	SlotOffset // the first of the values that may count the compacted entries
+	Slots      = SlotOffset + 5
+)
+
+// SitesPerFile encodes a site as the number of its file times SitesPerFile, plus its line.
+const SitesPerFile = 1000000
+
+// A State has the values of a node's fields, in the program's own conventions.
+type State [Slots]int64
+
+// Raft has the methods that are generated for the user's Raft struct.
+type Raft interface {
+	raftdiagRead(*State)
+	raftdiagTermAt(position int) int64
+	raftdiagOwns(part interface{}) bool // such as its log or one of its connections
+	raftdiagPeer(connection interface{}) int64
+	raftdiagIdentity() (id interface{}, peers int)
+	raftdiagFile(path string) int
+}
+
+// A node is the latest incarnation with its ID.
+type node struct {
+	raft              Raft
+	path              string
+	id, incarnation   int64
+	applyCh           int64
+	assigned, checked State
+	isHeld, isDirty   bool
+	hasReceiver       bool
+	calls             *Handling
+	older             *node
+}
+
+var (
+	nodes  *node
+	serial = int64(os.Getpid()) << 32
+)
+
+// find returns the node that has part, or nil.
+//
+//go:norace
+func find(part interface{}) *node {
+	for n := nodes; n != nil; n = n.older {
+		if n.path == filePath && (part == n.raft || part == n.applyCh || n.raft.raftdiagOwns(part)) {
+			return n
+		}
+	}
+	return nil
+}
+
+// survive ends a read of fields that the program may be changing without its lock.
+func survive(panicsOnFault bool) {
+	debug.SetPanicOnFault(panicsOnFault)
+	_ = recover()
+}
+
+//go:norace
+func (n *node) read() (s State) {
+	defer survive(debug.SetPanicOnFault(true))
+	n.raft.raftdiagRead(&s)
+	return s
+}
+
+// tail returns the last terms of the log, run-length encoded from its end.
+//
+//go:norace
+func (n *node) tail(length int) (runs []int64) {
+	defer survive(debug.SetPanicOnFault(true))
+	for i := length - 1; i >= 0 && i > length-4096 && len(runs) < 16; i-- {
+		if term := n.raft.raftdiagTermAt(i); len(runs) == 0 || runs[len(runs)-1] != term {
+			runs = append(runs, 0, term)
+		}
+		runs[len(runs)-2]++
+	}
+	return runs
+}
+
+// record names the goroutine only while a handler runs, because that costs more than all the rest.
+// A negative site is in a helper, and stands for the helper's caller.
+//
+//go:norace
+func (n *node) record(what, site int, values []int64, more ...int64) {
+	if site < 0 {
+		site = -site
+		if _, path, line, _ := runtime.Caller(3); n.raft.raftdiagFile(path) > 0 {
+			site = n.raft.raftdiagFile(path)*SitesPerFile + line
+		}
+	}
+	var goroutine int64
+	if n.calls != nil {
+		goroutine = goroutineID()
+	}
+	emit(what, site, n.incarnation, goroutine, values, more...)
+}
+
+// Boot records a node whose state has been restored, and returns it. applyCh may be nil.
+//
+//go:norace
+func Boot(site int, applyCh interface{}, raft Raft) Raft {
+	id, peers := raft.raftdiagIdentity()
+	n := &node{raft: raft, path: os.Getenv(pathVariable), id: Number(id), applyCh: Number(applyCh)}
+	identity := []int64{n.id, int64(peers)}
+	for text, _ := id.(string); text != "" && len(identity) < 64; text = text[1:] {
+		identity = append(identity, int64(text[0]))
+	}
+	acquire()
+	defer release()
+	switchTo(n.path)
+	serial++
+	n.incarnation, n.assigned, n.older, nodes = serial, n.read(), nodes, n
+	for link := &n.older; *link != nil; {
+		old := *link
+		if old.raft == raft { // one constructor has called another
+			n.incarnation = old.incarnation
+		}
+		if old.raft == raft || old.id == n.id || old.path != n.path {
+			*link = old.older
+		} else {
+			link = &old.older
+		}
+	}
+	n.record(Booted, site, n.assigned[:], identity...)
+	return raft
+}
+
+// AfterWrite records the slots in mask, if they have changed.
+//
+//go:norace
+func AfterWrite(site int, owner interface{}, mask int) {
+	acquire()
+	defer release()
+	n := find(owner)
+	if n == nil {
+		return
+	}
+	before, now := n.assigned, n.read()
+	for slot := range now {
+		if mask>>uint(slot)&1 != 0 {
+			n.assigned[slot] = now[slot]
+		}
+	}
+	more := []int64{Flag(n.isHeld)}
+	if n.assigned[SlotCommit] != before[SlotCommit] {
+		more = append(more, n.tail(int(n.assigned[SlotLength]))...)
+	}
+	if n.assigned != before {
+		n.isDirty = true
+		n.record(Assigned, site, n.assigned[:], more...)
+	}
+}
+
+// AfterLock records when a handler gets the node's lock.
+//
+//go:norace
+func AfterLock(owner interface{}) {
+	acquire()
+	defer release()
+	if n := find(owner); n != nil {
+		if n.isHeld = true; n.calls != nil {
+			n.record(Locked, 0, nil)
+		}
+	}
+}
+
+// BeforeUnlock records the real fields, for comparison with the recorded assignments.
+//
+//go:norace
+func BeforeUnlock(site int, owner interface{}) {
+	acquire()
+	defer release()
+	if n := find(owner); n != nil {
+		if now := n.read(); n.isDirty || now != n.checked {
+			n.checked = now
+			emit(Unlocked, site, n.incarnation, 0, now[:])
+		}
+		n.isHeld, n.isDirty = false, false
+	}
+}
+
+// Saving records that the slots in mask are saved, and returns data.
+//
+//go:norace
+func Saving(site int, owner interface{}, mask int, data []byte) []byte {
+	acquire()
+	defer release()
+	if n := find(owner); n != nil {
+		now := n.read()
+		n.record(Saved, site, now[:], int64(mask))
+	}
+	return data
+}
+
+// Note records values that need no state.
+//
+//go:norace
+func Note(what, site int, owner interface{}, values ...int64) {
+	acquire()
+	defer release()
+	if n := find(owner); n != nil {
+		emit(what, site, n.incarnation, 0, values)
+	}
+}
+
+// Decline is deferred in CondInstallSnapshot, by which a node may refuse a snapshot that it has delivered.
+func Decline(owner interface{}, index int, isInstalled *bool) {
+	if !*isInstalled {
+		Note(Declined, 0, owner, int64(index))
+	}
+}
+
+// The slots of a [Delivery].
+const (
+	DeliveryIsCommand = iota
+	DeliveryIndex
+	DeliveryIsSnapshot
+	DeliverySnapshot
+	DeliveryHash
+)
+
+// A Delivery describes a message on the apply channel.
+type Delivery [DeliveryHash + 1]int64
+
+// Deliver records a step of a message through the apply channel.
+//
+//go:norace
+func Deliver(what, site int, applyCh interface{}, d Delivery) {
+	acquire()
+	defer release()
+	switch n := find(Number(applyCh)); {
+	case n == nil:
+	case what == Taken, what == Offered && n.hasReceiver:
+		n.hasReceiver = true
+		emit(what, site, n.incarnation, 0, d[:])
+	case !n.hasReceiver:
+		emit(what, site, n.incarnation, goroutineID(), d[:])
+	}
+}

@@ -1,0 +1,190 @@
+// Package probe is the code that runs inside a traced program. It appends raw records to a file and interprets nothing.
+//
+// Package instrument copies these files into the user's packages, with the prefix raftdiag on every top-level name.
+// They must therefore compile as Go 1.15 and import only the standard library.
+//
+// The race detector must see neither the probes' synchronization, which would hide the program's races, nor their memory
+// accesses. Shared state is used only between acquire and release, in go:norace functions, and never through a map,
+// append or copy, which the runtime checks regardless.
+package probe
+
+import (
+	"encoding/binary"
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"strconv"
+	"sync"
+	"syscall"
+	"time"
+)
+
+// The kinds of records, with their values. A record is a count, followed by that many varints: the kind, the site,
+// the node's incarnation, the goroutine or 0, the time, and the values.
+const (
+	Booted       = iota // state, ID, number of peers, bytes of the ID's text
+	Assigned            // state, whether the lock is held, pairs of count and term from the end of the log
+	Locked              //
+	Unlocked            // state
+	Saved               // state, mask of the saved slots
+	Progressed          // peer, whether it is matchIndex, value
+	Built               // tag
+	Called              // header, tag of the Built record, destination
+	Returned            // response, tag, whether the call succeeded
+	Entered             // header
+	Answered            // response
+	Proposing           // hash
+	Proposed            // index, term, whether accepted; nothing if the method does not return them
+	Offered             // delivery
+	Delivered           //
+	Taken               // delivery
+	Declined            // index of the snapshot
+	Compacted           // index
+	Stopped             //
+	Connected           // ID
+	Disconnected        // ID
+	Crashed             // ID
+	Dismantled          //
+	Overlapped          //
+	Overflowed          //
+)
+
+const (
+	// FileName is the file of records in the directory of a test run.
+	FileName = "records"
+	// A variable reaches the probes of other packages and of child processes. Only a traced binary has its name in one piece.
+	pathVariable = "RAFTDIAG_" + "RECORDS"
+	mostRecords  = 2000000 // for each process and test
+)
+
+var (
+	guard    sync.Mutex
+	file     = syscall.Stdin // for its type, which depends on the system
+	filePath string
+	written  int
+
+	// Package testing already orders the starts and ends of tests, so these need not be hidden from the race detector.
+	testsGuard   sync.Mutex
+	runningTests = map[string]string{} // path by name
+)
+
+// Replaced in builds with -race.
+func raceOff() {}
+func raceOn()  {}
+
+func acquire() { raceOff(); guard.Lock() }
+func release() { guard.Unlock(); raceOn() }
+
+// switchTo directs the records to path.
+//
+//go:norace
+func switchTo(path string) {
+	if path == filePath {
+		return
+	}
+	if filePath != "" {
+		_ = syscall.Close(file)
+	}
+	opened, err := syscall.Open(path, syscall.O_WRONLY|syscall.O_APPEND|syscall.O_CREAT|syscall.O_CLOEXEC, 0666)
+	if file, filePath, written = opened, path, 0; err != nil {
+		filePath = ""
+	}
+}
+
+// emit writes a record at once, because log.Fatal and SIGKILL would lose a buffer.
+//
+//go:norace
+func emit(what, site int, incarnation, goroutine int64, values []int64, more ...int64) {
+	if written++; filePath == "" || written > mostRecords {
+		return
+	} else if written == mostRecords {
+		what = Overflowed
+	}
+	var buf [1024]byte
+	size := 0
+	head := []int64{int64(5 + len(values) + len(more)), int64(what), int64(site), incarnation, goroutine, time.Now().UnixNano()}
+	for _, part := range [][]int64{head, values, more} {
+		for _, v := range part {
+			size += binary.PutVarint(buf[size:], v)
+		}
+	}
+	if n, _ := syscall.Write(file, buf[:size]); n != size {
+		_ = syscall.Unlink(filePath) // no trace is better than one with a gap
+	}
+}
+
+func goroutineID() (id int64) {
+	var buf [32]byte
+	runtime.Stack(buf[:], false)
+	for i := len("goroutine "); buf[i] != ' '; i++ {
+		id = id*10 + int64(buf[i]-'0')
+	}
+	return id
+}
+
+func emitTo(path string, what, id int) {
+	acquire()
+	defer release()
+	switchTo(path)
+	emit(what, 0, 0, 0, nil, int64(id))
+}
+
+// Inject records what the harness does to a node.
+func Inject(what, id int) { emitTo(os.Getenv(pathVariable), what, id) }
+
+// Isolate records the smaller side of a partition as disconnected.
+func Isolate(a, b []int) {
+	if len(b) < len(a) {
+		a = b
+	}
+	for _, id := range a {
+		Inject(Disconnected, id)
+	}
+}
+
+// Program returns the traced build of a program that the harness starts, if there is one.
+func Program(path string) string {
+	traced := filepath.Join(os.Getenv("RAFTDIAG_PROGRAMS"), filepath.Base(path))
+	if _, err := os.Stat(traced); err == nil && filepath.IsAbs(traced) {
+		return traced
+	}
+	return path
+}
+
+// BeginTest gives a test the records of the nodes that start until it ends.
+func BeginTest(pkg string, t interface {
+	Name() string
+	Cleanup(func())
+}) {
+	testsGuard.Lock()
+	defer testsGuard.Unlock()
+	name, base, outer := t.Name(), os.Getenv("RAFTDIAG_ARTIFACTS"), os.Getenv(pathVariable)
+	plain := regexp.MustCompile(`[^\w.-]`).ReplaceAllString(name, "_")
+	if len(plain) > 100 {
+		plain = plain[:100]
+	}
+	dir := filepath.Join(base, "raftdiag-"+plain+"-"+strconv.FormatInt(time.Now().UnixNano(), 10))
+	if base == "" || runningTests[name] != "" || os.MkdirAll(dir, 0777) != nil {
+		return
+	}
+	_ = os.WriteFile(filepath.Join(dir, "package"), []byte(pkg), 0666) // only needed if two packages have a test of this name
+	path := filepath.Join(dir, FileName)
+	for other, otherPath := range runningTests {
+		if isParent := len(name) > len(other) && name[:len(other)+1] == other+"/"; !isParent {
+			emitTo(otherPath, Overlapped, 0)
+			emitTo(path, Overlapped, 0)
+		}
+	}
+	runningTests[name] = path
+	os.Setenv(pathVariable, path)
+	t.Cleanup(func() {
+		testsGuard.Lock()
+		defer testsGuard.Unlock()
+		delete(runningTests, name)
+		os.Setenv(pathVariable, outer)
+		if _, err := os.Stat(path); err == nil {
+			emitTo(path, Dismantled, 0)
+		}
+	})
+}

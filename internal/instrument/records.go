@@ -1,0 +1,249 @@
+package instrument
+
+import (
+	"encoding/binary"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+
+	"github.com/raftdiag/raftdiag/internal/instrument/probe"
+)
+
+// A record is one observation of a probe.
+type record struct {
+	what, site                   int
+	incarnation, goroutine, time int64
+	values                       []int64
+
+	position int
+	node     *incarnation // nil if it is unknown
+	state    *probe.State // of the node after this record
+	call     *call        // that the record is part of
+	events   []event      // that the trace has at this position
+}
+
+// An incarnation is a node from one start until it stops.
+type incarnation struct {
+	id          int64
+	boot, stop  *record
+	records     []*record
+	hasReceiver bool // the receiving end of its apply channel is traced
+	isActive    bool // it has sent or received a request
+	seq         int
+}
+
+// A call is an RPC or a proposal. Any of its records may be missing.
+type call struct {
+	built, sent, returned *record // by the caller
+	entered, left         *record // by the handler
+	first, last           *record // of the handler's work
+	number                int
+	to                    int64
+}
+
+// A run is the records of one test run, and what is concluded from them.
+type run struct {
+	*Overlay
+	conventions
+	records  []*record
+	nodes    []*incarnation
+	calls    []*call
+	names    map[int64]string  // by ID
+	untraced map[string]string // the reason, by word of covers
+}
+
+// Finish replaces the records in the directory of a test run with trace.log. It writes no trace if no node started, or if the
+// messages fail their checks. It is safe for concurrent use, and does nothing the second time.
+func (o *Overlay) Finish(dir string) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	path := filepath.Join(dir, probe.FileName)
+	data, err := os.ReadFile(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return
+	}
+	r := &run{Overlay: o, names: map[int64]string{}, untraced: map[string]string{}}
+	if err = errors.Join(err, os.Remove(path)); err == nil {
+		err = r.decode(data)
+	}
+	if err == nil && len(r.records) > 0 {
+		o.booted++
+		err = r.convert(filepath.Join(dir, "trace.log"))
+	}
+	if err != nil {
+		o.warn("no trace was written", err.Error())
+	}
+}
+
+func (r *run) convert(path string) error {
+	for _, step := range []func() error{r.linkNodes, r.linkCalls, r.checkMessages} {
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	r.calibrate()
+	r.check()
+	for _, word := range coverWords {
+		if reason := r.untraced[word]; reason != "" {
+			r.warn("the "+word+" rules were not checked", reason)
+		}
+	}
+	r.addEvents()
+	return r.writeTrace(path)
+}
+
+// leastValues is the number of values that each kind of record must have.
+var leastValues = [probe.Overflowed + 1]int{
+	probe.Booted: probe.Slots + 2, probe.Assigned: probe.Slots + 1, probe.Unlocked: probe.Slots, probe.Saved: probe.Slots + 1,
+	probe.Called: probe.HeaderSlots + 2, probe.Entered: probe.HeaderSlots, probe.Returned: probe.ResponseSlots + 2,
+	probe.Answered: probe.ResponseSlots, probe.Offered: len(probe.Delivery{}), probe.Taken: len(probe.Delivery{}), probe.Progressed: 3,
+	probe.Built: 1, probe.Proposing: 1, probe.Declined: 1, probe.Compacted: 1, probe.Connected: 1, probe.Disconnected: 1, probe.Crashed: 1,
+}
+
+// decode keeps the records of the last cluster that the test started.
+func (r *run) decode(data []byte) error {
+	var numbers []int64
+	for v, n := binary.Varint(data); n > 0; v, n = binary.Varint(data) {
+		numbers, data = append(numbers, v), data[n:]
+	}
+	for isRunning := false; len(numbers) > 0 && numbers[0] < int64(len(numbers)); numbers = numbers[1+numbers[0]:] {
+		v := numbers[1 : 1+max(numbers[0], 0)]
+		if len(v) < 5 || uint64(v[0]) > probe.Overflowed || len(v) < 5+leastValues[v[0]] {
+			return errors.New("its records are damaged")
+		}
+		e := &record{what: int(v[0]), site: int(v[1]), incarnation: v[2], goroutine: v[3], time: v[4], values: v[5:]}
+		switch {
+		case e.what == probe.Overlapped:
+			return errors.New("tests ran in parallel (hint: go test -parallel=1)")
+		case e.what == probe.Overflowed && isRunning:
+			return errors.New("a process wrote two million records (hint: look for a loop that sends RPCs without waiting)")
+		case e.what == probe.Booted && !isRunning:
+			r.records, isRunning = nil, true
+		}
+		if isRunning {
+			e.position, r.records, isRunning = len(r.records), append(r.records, e), e.what != probe.Dismantled
+		}
+	}
+	return nil
+}
+
+// linkNodes gives each record its node and that node's state.
+func (r *run) linkNodes() error {
+	boots, byNumber, byID := map[int64]*record{}, map[int64]*incarnation{}, map[int64]*incarnation{}
+	for _, e := range r.records {
+		if e.what == probe.Booted {
+			boots[e.incarnation] = e // the outermost constructor's
+		}
+	}
+	for _, e := range r.records {
+		switch e.node = byNumber[e.incarnation]; {
+		case e == boots[e.incarnation]:
+			n := &incarnation{id: e.values[probe.Slots], boot: e}
+			if old := byID[n.id]; old != nil && old.stop == nil && (r.harness.hasFaults || r.program.stop != nil) {
+				return errors.New("two running nodes have the same ID (hint: trace a test with one Raft group)")
+			} else if old != nil && r.startsNewCluster(e) {
+				return errors.New("all nodes restart without state, which may be a new cluster (hint: start each cluster in its own t.Run)")
+			}
+			e.node, byNumber[e.incarnation], byID[n.id], r.nodes, r.names[n.id] = n, n, n, append(r.nodes, n), nameOf(e)
+		case e.what == probe.Connected || e.what == probe.Disconnected || e.what == probe.Crashed:
+			e.node = byID[e.values[0]]
+		}
+		if n := e.node; n != nil {
+			r.add(n, e)
+		}
+	}
+	return nil
+}
+
+func (r *run) startsNewCluster(boot *record) bool {
+	isEmpty := boot.values[probe.SlotTerm] == r.nodes[0].boot.values[probe.SlotTerm]
+	hasPeers := r.program.stop != nil && slices.ContainsFunc(r.nodes, func(n *incarnation) bool { return n.stop == nil })
+	return isEmpty && !hasPeers && !r.harness.hasFaults
+}
+
+func nameOf(boot *record) string {
+	var text []byte
+	for _, b := range boot.values[probe.Slots+2:] {
+		text = append(text, byte(b))
+	}
+	if text == nil {
+		return strconv.FormatUint(uint64(boot.values[probe.Slots]), 10)
+	}
+	return string(text)
+}
+
+func (r *run) add(n *incarnation, e *record) {
+	if e.what == probe.Booted || e.what == probe.Assigned {
+		e.state = (*probe.State)(e.values)
+	} else {
+		e.state = n.records[len(n.records)-1].state
+	}
+	switch e.what {
+	case probe.Assigned:
+		if at := r.places[e.site]; !n.isActive && at != nil && r.program.restores(at.in) { // after the constructor has returned
+			n.boot.state, n.records = e.state, n.records[:1]
+		}
+	case probe.Called, probe.Entered:
+		n.isActive = true
+	case probe.Taken:
+		n.hasReceiver = true
+	case probe.Stopped, probe.Crashed:
+		if n.stop == nil {
+			n.stop = e
+		}
+	}
+	n.records = append(n.records, e)
+}
+
+// linkCalls joins the records of each call by its tag, and those of a handler by its goroutine.
+func (r *run) linkCalls() error {
+	built, byTag, running := map[int64]*record{}, map[int64]*call{}, map[[2]int64]*call{}
+	for _, e := range r.records {
+		goroutine := [2]int64{e.incarnation, e.goroutine}
+		switch c := running[goroutine]; {
+		case e.what == probe.Built:
+			built[e.values[0]] = e
+		case e.what == probe.Returned:
+			if c = byTag[e.values[probe.ResponseSlots]]; c != nil {
+				c.returned = e
+			}
+		case e.node == nil:
+		case e.what == probe.Called && e.values[probe.HeaderType] == 0:
+			if r.program.ends != nil { // another transport may also carry the requests of clients
+				return errors.New("the RPC at " + r.where(e) + " is not RequestVote, AppendEntries or InstallSnapshot")
+			}
+		case e.what == probe.Called:
+			c = &call{built: built[e.values[probe.HeaderSlots]], sent: e, number: len(byTag) + 1, to: e.values[probe.HeaderSlots+1]}
+			byTag[e.values[probe.HeaderTag]], r.calls = c, append(r.calls, c)
+		case e.what == probe.Entered:
+			if c = byTag[e.values[probe.HeaderTag]]; c == nil {
+				return errors.New("the handler at " + r.where(e) + " got a request that no traced call sent")
+			} else if c.entered != nil { // the network has duplicated it
+				c = &call{sent: c.sent, number: c.number, to: c.to}
+				r.calls = append(r.calls, c)
+			}
+			c.entered, running[goroutine] = e, c
+		case e.what == probe.Proposing:
+			running[goroutine] = &call{entered: e}
+		case c == nil:
+		case e.what == probe.Answered || e.what == probe.Proposed:
+			c.left, e.call = e, c
+			delete(running, goroutine)
+		default:
+			if e.call, c.last = c, e; c.first == nil {
+				c.first = e
+			}
+		}
+	}
+	return nil
+}
+
+func (r *run) where(e *record) string {
+	if p := r.places[e.site]; p != nil {
+		return p.File + ":" + strconv.Itoa(p.Line)
+	}
+	return "an unknown line"
+}

@@ -1,0 +1,85 @@
+package instrument
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/instrument/probe"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// Summary says what was recognised, and how to name what was not.
+func (o *Overlay) Summary() []string {
+	w := o.program
+	var state, methods, missed []string
+	note := func(label string, f field) {
+		switch {
+		case f == nil:
+			missed = append(missed, label)
+		case strings.EqualFold(f.String(), label):
+			state = append(state, f.String())
+		default:
+			state = append(state, label+"="+f.String())
+		}
+	}
+	for slot, name := range slotNames {
+		if slot != probe.SlotApplied || w.applyMessage == nil {
+			note(name.label, w.state[slot])
+		}
+	}
+	note("nextIndex", w.next)
+	note("matchIndex", w.match)
+	for _, f := range w.functions {
+		if w.handlers[f] != nil || f == w.propose || f == w.stop {
+			methods = append(methods, f.Name.Name)
+		}
+	}
+	events := []string{phrase.CountOf(w.senders, "RPC call")}
+	if w.applyMessage != nil {
+		events = append(events, "the apply channel")
+	}
+	if w.saved == durableMask {
+		events = append(events, "saves")
+	}
+	if o.harness.hasFaults {
+		events = append(events, "the test's partitions and crashes")
+	}
+	lines := []string{
+		fmt.Sprintf("tracing %s.%s", w.Name, typeName(w.raft)),
+		"  fields:  " + strings.Join(state, ", "),
+		"  methods: " + strings.Join(methods, ", "),
+		"  events:  " + strings.Join(events, ", "),
+	}
+	if len(missed) > 0 {
+		lines = append(lines, fmt.Sprintf("  missed:  %s (hint: mark the field with a comment, as in //raftdiag:%s)", strings.Join(missed, ", "), missed[0]))
+	}
+	return lines
+}
+
+// A warning is a failed check, with the first reason that was found for it.
+type warning struct {
+	subject, reason string
+	runs            int
+}
+
+func (o *Overlay) warn(subject, reason string) {
+	i := slices.IndexFunc(o.warnings, func(w warning) bool { return w.subject == subject })
+	if i < 0 {
+		i, o.warnings = len(o.warnings), append(o.warnings, warning{subject, reason, 0})
+	}
+	o.warnings[i].runs++
+}
+
+// Warnings returns what the finished traces lack.
+func (o *Overlay) Warnings() (lines []string) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	for _, w := range o.warnings {
+		lines = append(lines, fmt.Sprintf("%s in %s: %s", w.subject, phrase.CountOf(w.runs, "test run"), w.reason))
+	}
+	if o.booted == 0 && len(lines) == 0 {
+		lines = append(lines, "no node wrote an event (hint: select a test that starts nodes; if they are separate programs, the command must build them)")
+	}
+	return lines
+}

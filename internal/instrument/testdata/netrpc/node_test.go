@@ -1,0 +1,46 @@
+package netrpc
+
+import (
+	"net"
+	"net/rpc"
+	"sync"
+	"testing"
+)
+
+func elect(t *testing.T) *Node {
+	leader := New("a", make(chan Commit, 10))
+	for _, id := range []string{"b", "c"} {
+		server := rpc.NewServer()
+		server.Register(New(id, make(chan Commit, 10)))
+		near, far := net.Pipe()
+		go server.ServeConn(far)
+		leader.clients[id] = rpc.NewClient(near)
+		t.Cleanup(func() { near.Close() })
+	}
+	leader.Campaign()
+	return leader
+}
+
+func TestCommit(t *testing.T) {
+	leader := elect(t)
+	for _, data := range []string{"x", "y", "z"} {
+		leader.Submit(data)
+	}
+}
+
+func TestReusedReply(t *testing.T) {
+	elect(t).ask("Node.Vote", Ballot{"a", 1, -1, -1}, &Answer{OK: true})
+}
+
+func TestParallel(t *testing.T) {
+	var started sync.WaitGroup
+	started.Add(2)
+	for _, name := range []string{"a", "b"} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			started.Done()
+			started.Wait()
+			elect(t)
+		})
+	}
+}
