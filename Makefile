@@ -7,7 +7,7 @@ PORT        ?= 8080
 STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 VERSION     ?= $(shell git describe --tags --always --dirty 2>/dev/null)
 
-.PHONY: build test race lint golden fixtures fuzz promises same api bench profile picture accuracy long real examples drills integration web site site-serve screenshots release ci clean
+.PHONY: build test race lint golden fixtures fuzz promises same api bench profile picture accuracy long real examples mutants drills integration web site site-serve screenshots release ci clean
 
 build: ## bin/raftdiag
 	$(GO) build -trimpath -ldflags "-X main.version=$(VERSION)" -o bin/raftdiag ./cmd/raftdiag
@@ -66,6 +66,9 @@ real: ## record real systems with faults in bin/real, and grade raftdiag on them
 examples: ## record the example servers and their bugs again, and grade raftdiag on them; ARGS names runs, such as 'etcd-*'
 	set -f; $(GO) -C examples run ./bugs $(ARGS)
 	$(GO) -C examples test -count=1 ./bugs
+
+mutants: build ## mutation testing of run --trace on examples/ownkv, or on the Raft package in DIR; ARGS='-n 50 -j 8 -- -run 3B'
+	$(GO) run ./internal/mutants -dir "$(DIR)" $(ARGS)
 
 drills: ## stage outages on real servers and take raftdiag's steps; writes the table of docs/DRILLS.md, unless ARGS names drills
 	$(GO) build -o bin/raftdiag ./cmd/raftdiag
