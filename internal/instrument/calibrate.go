@@ -77,6 +77,34 @@ func (r *run) calibrate() {
 	}
 }
 
+// countTermsFromZero adds 1 to all terms of a program whose nodes start in term -1.
+func (r *run) countTermsFromZero() {
+	if r.records[0].values[probe.SlotTerm] != -1 {
+		return
+	}
+	for _, e := range r.records {
+		var slots []int
+		switch e.what {
+		case probe.Booted, probe.Assigned, probe.Unlocked, probe.Saved:
+			slots = []int{probe.SlotTerm, probe.SlotLastTerm, probe.SlotSnapshotTerm}
+			for i := probe.Slots + 2; e.what == probe.Assigned && i < len(e.values); i += 2 {
+				slots = append(slots, i)
+			}
+		case probe.Called, probe.Entered:
+			slots = []int{probe.HeaderTerm, probe.HeaderLogTerm}
+		case probe.Returned, probe.Answered:
+			slots = []int{probe.ResponseTerm}
+		case probe.Proposed:
+			slots = []int{1}
+		}
+		for _, slot := range slots {
+			if slot < len(e.values) {
+				e.values[slot]++
+			}
+		}
+	}
+}
+
 func (r *run) hasCompacted(s *probe.State) bool {
 	return s[probe.SlotLastIndex] > s[probe.SlotLength] || !slices.Equal(s[probe.SlotOffset:probe.Slots-1], r.empty[probe.SlotOffset:probe.Slots-1])
 }

@@ -53,7 +53,7 @@ func (r *run) covers(word string) bool {
 func (r *run) checkMessages() error {
 	first := r.nodes[0].boot
 	if first.state[probe.SlotTerm] < 0 || first.state[probe.SlotLength] > 1 {
-		return errors.New("the first node does not start with an empty log and a term of at least 0")
+		return errors.New("the first node does not start with an empty log and a term of at least -1")
 	}
 	for id := range first.values[probe.Slots+1] {
 		r.names[id] = strconv.FormatInt(id, 10)

@@ -119,7 +119,9 @@ func (r *run) addEnd(n *incarnation, later []*incarnation) {
 	}
 	position := end.position
 	for _, c := range r.calls {
-		if c.sent.node == n && c.entered != nil && c.entered.node.isRunningAt(c.entered) {
+		if c.sent.position > limit.position {
+			continue
+		} else if c.sent.node == n && c.entered != nil && c.entered.node.isRunningAt(c.entered) {
 			position = max(position, c.sent.position)
 		} else if c.isAccepted() && c.left.node == n && c.sent.node.isRunningAt(c.returned) {
 			position = max(position, c.left.position)

@@ -137,6 +137,9 @@ func TestLab(t *testing.T) {
 	dir := copyProgram(t, "lab")
 	out := runTraced(t, dir, "go", "test", "-trimpath", "-skip", "TestRace", "./...")
 	expectText(t, out.summary, "log=log.Entries", "Kill, Start, RequestVote, AppendEntries, InstallSnapshot", "partitions and crashes")
+	// The request of a killed incarnation arrives, but that incarnation writes nothing.
+	out.traces["TestLateRequest"].expect(t, [3]string{"type=MsgVote term=7", "kind", "received"})
+	delete(out.traces, "TestLateRequest")
 	for _, tr := range out.traces {
 		tr.expectWellFormed(t)
 	}

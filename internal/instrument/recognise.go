@@ -238,6 +238,9 @@ func (p *program) recogniseReply(t types.Type, kind int) {
 			ok, r.success = f, " == "+value
 		}
 	}
+	if f := set.take(label, isInteger, `(success|granted)$`); ok == nil && f != nil && p.constantOf(f, `^1$`) != "" {
+		ok, r.success = f, " == 1"
+	}
 	if r.response[probe.ResponseOK] = ok; ok == nil && kind != probe.TypeSnapshot {
 		p.miss(t, label)
 	}

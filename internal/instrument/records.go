@@ -79,6 +79,7 @@ func (o *Overlay) Finish(dir string) {
 }
 
 func (r *run) convert(path string) error {
+	r.countTermsFromZero()
 	for _, step := range []func() error{r.linkNodes, r.linkCalls, r.checkMessages} {
 		if err := step(); err != nil {
 			return err

@@ -107,7 +107,7 @@ func recordCall(site int, owner, to interface{}, h Header) int64 {
 	h[HeaderTag] = -serial
 	n := find(owner)
 	for other := nodes; owner == nil && other != nil; other = other.older {
-		if other.id == h[HeaderFrom] {
+		if other.id == h[HeaderFrom] && !other.isReplaced {
 			n = other
 		}
 	}

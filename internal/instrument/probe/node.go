@@ -37,7 +37,7 @@ type Raft interface {
 	raftdiagFile(path string) int
 }
 
-// A node is the latest incarnation with its ID.
+// A node is the latest incarnation with its ID, or the one before, whose requests some harnesses still deliver.
 type node struct {
 	raft              Raft
 	path              string
@@ -45,6 +45,7 @@ type node struct {
 	applyCh           int64
 	assigned, checked State
 	isHeld, isDirty   bool
+	isReplaced        bool
 	hasReceiver       bool
 	calls             *Handling
 	older             *node
@@ -132,10 +133,10 @@ func Boot(site int, applyCh interface{}, raft Raft) Raft {
 		if old.raft == raft { // one constructor has called another
 			n.incarnation = old.incarnation
 		}
-		if old.raft == raft || old.id == n.id || old.path != n.path {
+		if isObsolete := old.id == n.id && old.isReplaced; isObsolete || old.raft == raft || old.path != n.path {
 			*link = old.older
 		} else {
-			link = &old.older
+			old.isReplaced, link = old.isReplaced || old.id == n.id, &old.older
 		}
 	}
 	n.record(Booted, site, n.assigned[:], identity...)

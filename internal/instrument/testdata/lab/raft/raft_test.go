@@ -41,6 +41,15 @@ func TestRecovery(t *testing.T) {
 	})
 }
 
+func TestLateRequest(t *testing.T) {
+	simulate(t, 3, func(c *config) {
+		old := c.nodes[2]
+		c.launch(2, c.crash1(2))
+		old.call(1, "Raft.RequestVote", VoteArgs{7, 2, 0, 0}, func(Reply) {})
+		time.Sleep(20 * time.Millisecond)
+	})
+}
+
 func TestHiddenWrite(t *testing.T) {
 	simulate(t, 3, func(c *config) {
 		c.submit(3, 1)
