@@ -36,6 +36,9 @@ type Answer struct {
 	Harmless []Harmless   `json:"harmless"`
 	Steps    []AnswerStep `json:"steps"` // in order; the first only reads unless the cause is proven
 
+	// Deviations are the rules that a hand-written Raft broke, best first. It is nil for other logs.
+	Deviations []Deviation `json:"deviations,omitzero"`
+
 	// Data says whose data to keep. It is nil where no node is in trouble, or nothing tells of their data.
 	Data *Data `json:"data,omitempty"`
 	// These are set in the report's answer only.

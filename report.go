@@ -152,6 +152,9 @@ type Group struct {
 	// TestRun is the run of a Go test that wrote these logs; zero for other logs.
 	TestRun TestRun `json:"test_run,omitzero"`
 
+	// Replay is set for the trace of a hand-written Raft.
+	Replay *Replay `json:"replay,omitempty"`
+
 	// History folds the incidents and events of logs without messages by kind, the newest first.
 	History []HistoryRow `json:"history,omitzero"`
 

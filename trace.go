@@ -33,7 +33,7 @@ type Location struct {
 	File     string   `json:"file"` // with slashes; relative to the module root, if that is known
 	Line     int      `json:"line"`
 	Function string   `json:"function"`
-	Guards   []string `json:"guards,omitempty"` // the functions that the guarding condition calls
+	Guards   []string `json:"guards,omitzero"`  // the functions that the guarding condition calls
 	Source   string   `json:"source,omitempty"` // the text of the line; never taken from a trace
 }
 
