@@ -52,6 +52,7 @@ var imports = map[string][]string{
 // judgeImports says which packages below hypotheses/internal know one another. All of them
 // may import generic and catalogue.
 var judgeImports = map[string][]string{
+	"replay":     {"check"},
 	"gates":      {"check", "members"},
 	"history":    {"check"},
 	"members":    {"history"},

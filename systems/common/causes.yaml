@@ -1103,6 +1103,15 @@
     shorten the log.
   rule: Raft section 5.3; figure 2, AppendEntries RPC, step 3. A library does this itself.
 
+- name: minority-commit
+  class: violation
+  title: an entry is committed without a majority
+  doc: A leader commits an entry that at most half of the voters have. The next leader may lack it.
+  traits: [breaks-safety]
+  says: "{Node} committed an entry without a majority."
+  remedy: Commit index N only if matchIndex >= N on a majority, counting the leader once.
+  rule: Raft section 5.3; figure 2, Rules for Servers, Leaders.
+
 - name: old-term-committed
   class: violation
   title: a leader commits an entry of an older term by counting replicas

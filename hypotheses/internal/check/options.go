@@ -10,6 +10,7 @@ type Options struct {
 	Patience int                            // rounds; 0 means the default of three
 	Complete bool                           // the end of the input is final
 	Test     raftdiag.TestOutcome           // how the Go test ended that wrote the logs
+	Failure  *raftdiag.TestFailure          // why it failed; may be nil
 	Text     func(raftdiag.Position) string // the line at a position, for quotes; may be nil
 	Groups   []string                       // only these; nil means all
 	System   raftdiag.System

@@ -1,0 +1,194 @@
+package replay
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// respondToAppend is the end of the handlers for AppendEntries (figure 2) and InstallSnapshot (figure 13).
+func (r *replay) respondToAppend(n, leader *node, m *message) {
+	q := r.respond(n, leader, m)
+	if q == nil {
+		return
+	}
+	if l := q.sent.leader; l != nil && !q.isRefused {
+		l.follower(n).store(q.end, r.line)
+	}
+	if n.leads == nil {
+		r.settle(n, winUnused, nil)
+		r.resetTimer(n, q)
+	}
+	if flaw := q.sent.flaw; flaw != nil && q.isRefused == n.log.holds(q.source().at(q.prev.index)) {
+		flaw.isIdle = false // the wrong previous entry decided this response
+	}
+	switch {
+	case q.kind == raftdiag.MsgSnap:
+		r.offerSnapshot(n, q)
+	case q.isRefused:
+		r.rejectAppend(n, q)
+	default:
+		r.acceptAppend(n, q)
+	}
+	switch {
+	case n.unexplained == nil && q.entries() > 0 && !q.isRefused:
+		r.checkLogSaved(n, appendPart)
+	case !slices.ContainsFunc(n.inbox, (*request).changesLog):
+		r.checkResultingLog(n, n.handler, q)
+	}
+}
+
+// offerSnapshot obliges n to install a snapshot. It may do so later, from its apply loop.
+func (r *replay) offerSnapshot(n *node, q *request) {
+	if n.confirmed = max(n.confirmed, q.end); q.end <= max(n.applied, n.restored) || !r.shows(raftdiag.Applied) {
+		return
+	}
+	if d := r.owe(n, noInstall, nil, r.patience()); d != nil {
+		d.request, d.want, d.isIdle = q, entry{index: q.end}, n.log.holds(q.source().at(q.end))
+	}
+}
+
+func (r *replay) rejectAppend(n *node, q *request) {
+	hasUnknownSnapshot := n.starts > 1 && n.commit == 0
+	mayBeCompacted := hasUnknownSnapshot || q.prev.index < max(n.commit, n.newestSnapshot(), n.restored)
+	mayMismatch := q.prev.term == unknownTerm || slices.ContainsFunc(q.logs, func(l termLog) bool { return l.at(q.prev.index) != q.prev })
+	if !mayBeCompacted && !mayMismatch {
+		r.deviate(n, matchRejected, deviation{also: partIf(n.wasOffered(q.prev.index), snapshotPart), request: q, got: q.prev, because: n.logAt})
+	}
+}
+
+func (r *replay) acceptAppend(n *node, q *request) {
+	switch {
+	case slices.ContainsFunc(q.logs, func(l termLog) bool { return l.holds(q.prev) }):
+	case q.prev.index <= n.newestSnapshot(): // it installed the snapshot without a line
+		r.setLog(n, q.source().upTo(q.prev.index), nil)
+	default:
+		r.deviate(n, mismatchAccepted, deviation{request: q, got: q.prev, want: n.log.tip(), because: n.logAt,
+			damage: span{q.source().fork(n.log), q.end}, isIdle: n.log.holds(q.source().at(q.prev.index))})
+	}
+	if !q.isStored && !slices.ContainsFunc(q.logs, func(l termLog) bool { return l.hasAll(q) }) {
+		if r.tracesMemory() && r.covers(coversLog) && n.unexplained == nil {
+			n.unexplained, n.logAt = new(n.log.tip()), r.line // an assignment would have had a line
+		}
+		r.setLog(n, n.log.merged(q), nil)
+	}
+	n.confirmed = max(n.confirmed, q.confirms())
+	tracesCommits := r.shows(raftdiag.EntryCommitted) || r.shows(raftdiag.Applied)
+	want := q.confirms()
+	if !q.hasCommit {
+		want = min(want, q.sent.ownCommit)
+	}
+	if max(n.commit, n.restored) < want && tracesCommits {
+		r.repeat(n, commitNotLearned, deviation{also: applyPart, request: q, got: entry{index: n.commit}, want: entry{index: want}})
+	} else {
+		n.endStreak(commitNotLearned, nil)
+	}
+}
+
+// confirms returns the highest commit index that a follower may take from q.
+func (q *request) confirms() index {
+	if q.kind == raftdiag.MsgApp && q.hasCommit {
+		return min(q.commit, q.end)
+	}
+	return q.end
+}
+
+// observeLog explains a line that shows the new last entry of a log.
+func (r *replay) observeLog(n *node, tip entry) {
+	n.unexplained, n.logAt = nil, r.line
+	if n.log.endsAt(tip) || r.storePending(n, tip) {
+		return
+	}
+	snapshot, isOffered := n.snapshotAt(tip.index)
+	isFollowing := slices.ContainsFunc(n.inbox, func(q *request) bool { return q.changesLog() && q.term >= n.term })
+	isOwnEntry := tip.index > n.log.last && mayEqual(tip.term, n.term) && !isFollowing
+	isLateSave := r.unappended(n) != nil && n.log.holds(tip)
+	switch {
+	case isOffered && !n.log.holds(tip) && snapshot.holds(tip):
+		r.setLog(n, snapshot, nil)
+	case isOwnEntry && (n.campaignsIn(n.term) || tip.index == n.log.last+1):
+		r.setLog(n, n.log.extended(entry{tip.index, n.term}), nil)
+	case slices.ContainsFunc(n.inbox, (*request).changesLog):
+		n.unexplained = new(tip) // a handler may change the log in steps, so only its result is judged
+	case !isLateSave:
+		n.unexplained = new(tip)
+		r.checkResultingLog(n, cmp.Or(partIf(n.soon(raftdiag.Proposed, nil), proposePart), snapshotPart), nil)
+	}
+}
+
+// storePending looks for the pending append that leaves the log at tip. That shows which of several handlers ran first.
+func (r *replay) storePending(n *node, tip entry) bool {
+	for _, q := range n.inbox {
+		if q.entries() > 0 && q.end == tip.index && n.log.holds(q.prev) {
+			if log := n.log.merged(q); log.endsAt(tip) {
+				q.isStored = true
+				r.setLog(n, log.endingAt(entry{tip.index, min(tip.term, log.tip().term)}), nil)
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// checkResultingLog compares the log that a handler left with the prescribed one, and then believes the trace. q may be nil.
+func (r *replay) checkResultingLog(n *node, part Part, q *request) {
+	tip := n.unexplained
+	if n.unexplained = nil; tip == nil || n.log.endsAt(*tip) {
+		return
+	}
+	if i := slices.IndexFunc(n.inbox, (*request).changesLog); q == nil && i >= 0 {
+		q = n.inbox[i]
+	}
+	log := r.likeliestLog(n, *tip)
+	fork := n.log.fork(log)
+	rule, d := wrongLog, deviation{part: part, also: n.handler, at: n.logAt, request: q, got: *tip, want: n.log.tip(),
+		damage: span{fork, max(log.last, n.log.last) + 1}}
+	isAccepted := q != nil && !q.isRefused
+	if dropsSent := isAccepted && fork <= q.end; fork > log.last && log.last < n.log.last && !dropsSent {
+		d.damage.last = n.log.last
+		n.truncation = r.deviate(n, needlessTruncation, d)
+		r.setLog(n, log, n.truncation)
+		return
+	}
+	if q != nil {
+		d.damage.first, d.cause = min(fork, q.prev.index+1), q.sent.flaw
+	}
+	if isAccepted && q.wasAppendedAtEnd(*tip) {
+		rule, d.count, d.want = entriesDuplicated, q.entries(), n.log.merged(q).tip()
+	}
+	r.setLog(n, log, r.deviate(n, rule, d))
+}
+
+// wasAppendedAtEnd reports whether all entries of q were put after a log that already had the first of them.
+func (q *request) wasAppendedAtEnd(tip entry) bool {
+	return q.entries() > 0 && slices.ContainsFunc(q.logs, func(l termLog) bool {
+		return l.holds(q.source().at(q.prev.index+1)) && tip.index == l.last+index(q.entries())
+	})
+}
+
+// likeliestLog returns a log that ends at tip. By the Log Matching Property, it is a prefix of any log with that entry.
+func (r *replay) likeliestLog(n *node, tip entry) termLog {
+	if n.log.at(tip.index) != tip && tip.term != unknownTerm {
+		if l := r.election(tip.term).winner; l != nil && l.log.at(tip.index) == tip {
+			return l.log.upTo(tip.index)
+		}
+	}
+	return n.log.endingAt(tip)
+}
+
+// setLog replaces the log of n. by is the deviation that does so, or nil.
+func (r *replay) setLog(n *node, log termLog, by *deviation) {
+	if !log.holds(n.log.tip()) {
+		r.checkCommittedKept(n, log, by)
+	}
+	if cut := n.truncation; cut != nil && cut != by && log.holds(cut.want) {
+		cut.isIdle = true // the entries are back
+	}
+	if n.log = log; n.leads != nil && log.last > n.leads.log.last && log.tip().term == n.term {
+		n.leads.log = log
+	}
+	for _, q := range n.inbox {
+		q.logs = appendRecent(q.logs, log, mostPending)
+	}
+}

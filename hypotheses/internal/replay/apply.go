@@ -1,0 +1,141 @@
+package replay
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// An application is one node applying one index.
+type application struct {
+	node  *node
+	index index
+	time  time.Duration
+}
+
+// awaitApply is the first rule for all servers: if commitIndex > lastApplied, apply the next entry.
+func (r *replay) awaitApply(n *node) {
+	next := max(n.applied, n.restored) + 1
+	if n.commit < next || n.mayHaveRestored() && n.confirmed == 0 {
+		return
+	}
+	// A leader's own empty entry need not reach the state machine.
+	if r.shows(raftdiag.Proposed) && r.findCommand(n, span{next, n.commit}) == 0 && n.log.at(n.commit-1).term != n.log.at(n.commit).term {
+		return
+	}
+	if d := r.owe(n, noApply, nil, r.patience()); d != nil {
+		waker := cmp.Or(partIf(len(n.snapshots) > 0, snapshotPart), partIf(n.leads != nil, commitPart), appendPart)
+		d.also, d.want, d.because = waker, entry{index: next}, n.commitAt
+	}
+}
+
+// mayHaveRestored reports whether n has applied nothing yet, and may have started from a snapshot.
+func (n *node) mayHaveRestored() bool { return n.applied == 0 && (n.starts != 1 || n.inherited > 0) }
+
+// findCommand returns the first index in s that holds a client's command, or 0.
+func (r *replay) findCommand(n *node, s span) index {
+	for i := s.first; i <= min(s.last, s.first+mostAhead); i++ {
+		if t := r.entries.at(uint64(i)).proposedIn; t != 0 && mayEqual(t, n.log.at(i).term) {
+			return i
+		}
+	}
+	return 0
+}
+
+func (r *replay) apply(n *node, e *raftdiag.Event) {
+	i := max(e.Index, e.Snapshot)
+	isSnapshot := e.Has(raftdiag.HasSnapshot) || e.Kind == raftdiag.SnapshotInstalled
+	mayBeSnapshot := isSnapshot || e.Trace.Hash == 0 && n.wasOffered(i)
+	if i > n.commit {
+		r.checkCommitted(n, i)
+	}
+	switch {
+	case isSnapshot && r.isUnknownSnapshot(n, i):
+		r.deviate(n, wrongSnapshot, deviation{also: applyPart, got: entry{index: i}, want: entry{index: n.newestSnapshot()}, damage: span{i, i}})
+	case i < n.applied || i == n.applied && !mayBeSnapshot:
+		r.applyBackwards(n, i, mayBeSnapshot)
+	case !mayBeSnapshot:
+		r.checkNoGap(n, e)
+	}
+	if !isSnapshot && e.Trace.Hash != 0 {
+		r.checkSameCommand(n, e)
+	}
+	if i > n.highestApplied {
+		n.highestApplied, r.progressed = i, r.now
+	}
+	r.appliesSingly = r.appliesSingly || i == n.applied+1 && i < n.commit
+	n.applied, n.appliedAt, n.handler = i, r.line, cmp.Or(partIf(mayBeSnapshot, snapshotPart), applyPart)
+	r.lastApply = application{n, i, r.now}
+	if d := n.owed(noInstall, nil); d != nil && d.want.index <= i {
+		r.settle(n, noInstall, nil)
+	}
+	r.settle(n, noApply, nil)
+	r.awaitApply(n)
+}
+
+func (r *replay) isUnknownSnapshot(n *node, i index) bool {
+	return len(n.snapshots) > 0 && !n.wasOffered(i) && !n.mayHaveRestored()
+}
+
+// checkCommitted judges an apply beyond the node's traced commit index. A commit may be traced late or not at all.
+func (r *replay) checkCommitted(n *node, i index) {
+	_, hi := n.lanes[0].Bounds()
+	diesAsLeader := n.leads != nil && n.place+1 == hi
+	mayBeUntraced := !r.shows(raftdiag.EntryCommitted) || len(n.inbox) > 0 || diesAsLeader
+	isJustified := i <= max(r.highestCommit(), n.confirmed, n.inherited)
+	isTracedLate := func(e raftdiag.Event) bool { return e.Index >= i }
+	if isJustified || mayBeUntraced && !r.tracesMemory() || n.soon(raftdiag.EntryCommitted, isTracedLate) {
+		r.setCommit(n, entry{i, unknownTerm})
+		return
+	}
+	r.deviate(n, applyUncommitted, deviation{also: commitPart, got: entry{index: i}, want: entry{index: n.commit},
+		because: n.commitAt, damage: span{i, i}})
+}
+
+func (r *replay) applyBackwards(n *node, i index, mayBeSnapshot bool) {
+	d := deviation{also: partIf(len(n.snapshots) > 0, snapshotPart), got: entry{index: i}, want: entry{index: n.applied},
+		because: n.appliedAt, damage: span{i, i}}
+	switch gap := n.gap; {
+	case mayBeSnapshot || n.head.Trace.Hash == 0 && n.newestSnapshot() > n.highestApplied:
+		d.also = applyPart
+		r.deviate(n, snapshotBackwards, d)
+	case gap != nil && gap.damage.first == i: // hand-placed calls in two goroutines may swap places
+		d.violation = provenIfComplete.onlyIf(r.tracesMemory() || r.now-gap.time > slack)
+		r.deviate(n, applyOutOfOrder, d)
+	default:
+		n.gap = nil
+		r.deviate(n, applyAgain, d)
+	}
+}
+
+func (r *replay) checkNoGap(n *node, e *raftdiag.Event) {
+	skipped := r.findCommand(n, span{max(n.applied, n.restored) + 1, e.Index - 1})
+	if skipped == 0 || n.mayHaveRestored() || n.wasOffered(e.Index-1) && !r.tracesMemory() {
+		return
+	}
+	isSingle := e.Trace.Hash != 0
+	if mayBeBatch := e.Count > 1 || !r.appliesSingly && e.Index == n.commit; mayBeBatch && !isSingle {
+		return
+	}
+	// Only a tracer that declares its coverage and numbers its lines shows that none is missing.
+	// Some commands may be skipped by all nodes on purpose.
+	isComplete := r.tracer.Covers != nil && e.Trace.Seq != 0 && skipped > n.newestSnapshot()
+	isSwapped := !r.tracesMemory() && n.soon(raftdiag.Applied, func(o raftdiag.Event) bool { return o.Index == skipped })
+	isAppliedElsewhere := r.entries.at(uint64(skipped)).hash != 0 && skipped > n.highestApplied
+	n.gap = r.deviate(n, applyGap, deviation{also: partIf(len(n.snapshots) > 0, snapshotPart), got: entry{index: e.Index},
+		want: entry{index: skipped}, because: n.appliedAt, damage: span{skipped, e.Index},
+		violation: provenIfComplete.onlyIf(isComplete && isAppliedElsewhere && !isSwapped)})
+}
+
+// checkSameCommand is State Machine Safety: no two nodes apply different commands at one index.
+func (r *replay) checkSameCommand(n *node, e *raftdiag.Event) {
+	switch facts := r.entries.at(uint64(e.Index)); facts.hash {
+	case 0:
+		facts.hash, facts.appliedAt = e.Trace.Hash, r.line
+	case e.Trace.Hash:
+	default:
+		r.deviate(n, commandsDiffer, deviation{also: appendPart, got: entry{index: e.Index}, rival: r.node(facts.appliedAt.Lane.Node),
+			because: facts.appliedAt, violation: proven})
+	}
+}

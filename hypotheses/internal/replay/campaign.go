@@ -1,0 +1,175 @@
+package replay
+
+import (
+	"cmp"
+	"time"
+)
+
+// A candidacy is one node's run for one term.
+type candidacy struct {
+	term term
+	node *node
+}
+
+// A campaign is a candidate's state.
+type campaign struct {
+	term     term
+	at       line
+	time     time.Duration
+	log      termLog
+	received nodeSet // the votes that have arrived
+}
+
+// An election is what all nodes did in one term.
+type election struct {
+	candidates  int
+	first, last time.Duration     // when they started
+	granted     map[*node]nodeSet // by candidate: the votes that may have been sent
+	winner      *leadership
+}
+
+func (r *replay) election(t term) *election { return r.elections.at(uint64(t)) }
+
+func (r *replay) creditVote(voter, candidate *node, t term) {
+	e := r.election(t)
+	if e.granted == nil {
+		e.granted = map[*node]nodeSet{}
+	}
+	e.granted[candidate] = e.granted[candidate].with(voter)
+}
+
+func (n *node) campaignsIn(t term) bool { return n.campaign != nil && n.campaign.term == t }
+
+// resetTimer restarts a node's election timer. q is the request that restarts it, or nil.
+func (r *replay) resetTimer(n *node, q *request) {
+	n.heard = q
+	r.settle(n, noCampaign, nil)
+	if r.isVoter(n, n) {
+		r.owe(n, noCampaign, nil, max(2*minPatience, 3*r.timeout)).also = partIf(n.campaign != nil, campaignPart)
+	}
+}
+
+// startCampaign is the first rule for candidates: increment currentTerm, vote for self, reset the timer, send RequestVote.
+func (r *replay) startCampaign(n *node, t term) {
+	r.timeout = cmp.Or(r.timeout, max(r.now-n.bootedAt, 1))
+	if !r.checkNewerTerm(n, t-1, slack) {
+		r.checkTimeout(n)
+	}
+	if r.wereSplit(t) {
+		r.deviate(n, splitVotes, deviation{also: campaignPart, count: r.rounds})
+	}
+	r.raiseTerm(n, t, campaignPart, r.line)
+	n.campaign = &campaign{term: t, at: r.line, time: r.now, log: n.log, received: nodeSet(0).with(n)}
+	*n.voteIn(t) = vote{candidate: n, at: r.line, start: n.starts}
+	e := r.election(t)
+	if e.candidates++; e.candidates == 1 {
+		e.first = r.now
+	}
+	e.last = r.now
+	r.resetTimer(n, nil)
+	for _, peer := range r.nodes {
+		if peer != n && r.isVoter(n, peer) {
+			r.owe(n, noVoteRequest, peer, minTimeout)
+		}
+	}
+}
+
+// checkTimeout looks for the reason why the election timer of n has fired.
+func (r *replay) checkTimeout(n *node) {
+	switch q := n.heard; {
+	case r.isEstablishedLeader(n):
+		r.deviate(n, leaderCampaigns, deviation{also: stepDownPart, because: n.leads.at})
+	case q != nil && r.now-q.time < minTimeout:
+		r.deviate(n, needlessElection, deviation{also: handlerOf(q.kind), request: q, site: q.at, elapsed: r.now - q.time})
+	case q != nil && isSilentSince(q, n):
+		r.deviate(q.from, silentLeader, deviation{also: timerPart, peer: n, at: q.sent.at, because: r.line, elapsed: r.now - q.time,
+			rival: r.findUnresponsive(q.from)})
+	case n.campaign != nil && r.now-n.campaign.time < minTimeout/2:
+		r.deviate(n, hastyCampaign, deviation{also: campaignPart, because: n.campaign.at, elapsed: r.now - n.campaign.time})
+	}
+}
+
+// isSilentSince reports whether the sender of q leads q's term, and has sent n no request since.
+func isSilentSince(q *request, n *node) bool {
+	leads := q.from.isUp && q.from.leads != nil && q.from.term == q.term
+	return leads && q.from.link(n).lastRequest == q.sent
+}
+
+// findUnresponsive returns a peer that has not received the leader's latest request, or nil.
+func (r *replay) findUnresponsive(leader *node) *node {
+	for _, peer := range r.nodes {
+		if m := leader.link(peer).lastRequest; m != nil && m.leader == leader.leads && !m.isDelivered {
+			return peer
+		}
+	}
+	return nil
+}
+
+// wereSplit reports whether candidates started together, and none won, in each of the last terms before t.
+func (r *replay) wereSplit(t term) bool {
+	if t <= term(r.rounds) {
+		return false
+	}
+	for past := t - term(r.rounds); past < t; past++ {
+		if e := r.election(past); e.candidates < 2 || e.last-e.first >= slack/5 || e.winner != nil {
+			return false
+		}
+	}
+	return true
+}
+
+// requestVote checks a RequestVote against its sender's state.
+func (r *replay) requestVote(n, peer *node, m *message) {
+	if n.link(peer).wasAsked = true; m.term < n.term { // it was built before the term changed
+		return
+	}
+	if !n.campaignsIn(m.term) {
+		if m.term == 0 || m.term == n.term && n.followsInTerm() {
+			r.deviate(n, noNewTerm, deviation{because: n.raised.at, elects: candidacy{m.term, n}, cause: n.forgot(m.term)})
+			return
+		}
+		r.startCampaign(n, m.term)
+	}
+	r.checkVoteSaved(n, campaignPart)
+	r.settle(n, noVoteRequest, peer)
+	n.voteIn(m.term).isRequested = true
+	if m.log = n.log; n.log.endsAt(m.prev) || n.campaign.log.endsAt(m.prev) {
+		return
+	}
+	d := deviation{also: partIf(len(n.snapshots) > 0, snapshotPart), got: m.prev, want: n.log.tip(), because: n.logAt, isIdle: true}
+	if !m.prev.isBehind(n.log.tip()) {
+		d.elects = candidacy{m.term, n}
+	}
+	if n.saved.tip == m.prev {
+		d.cause = r.unappended(n)
+	}
+	m.flaw = r.deviate(n, wrongLastEntry, d)
+}
+
+// followsInTerm reports whether n has its term from another node, or has voted for another in it.
+func (n *node) followsInTerm() bool {
+	voted := n.voteIn(n.term).candidate
+	votedForOther := voted != nil && voted != n
+	return votedForOther || n.raised.handler != "" && n.shown.vote != n.id
+}
+
+// countVote is the second rule for candidates: with votes from a majority, become the leader.
+func (r *replay) countVote(n, voter *node, h header, m *message) {
+	q := r.receiveResponse(n, h, m, campaignPart)
+	if h.isRejection {
+		return
+	}
+	if m.request == nil && !m.isRejection {
+		r.creditVote(voter, n, n.term)
+	}
+	if q == nil || !n.campaignsIn(n.term) || r.election(n.term).winner != nil {
+		return
+	}
+	if n.campaign.received = n.campaign.received.with(voter); !r.isMajority(n, n.campaign.received) {
+		return
+	}
+	if d := r.owe(n, winUnused, nil, max(minTimeout, r.timeout/2)); d != nil {
+		d.also, d.because = cmp.Or(partIf(m.flaw != nil, votePart), sendPart), n.campaign.at
+		d.count, d.total = n.campaign.received.size(), r.countVoters(n)
+	}
+}

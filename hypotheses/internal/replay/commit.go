@@ -1,0 +1,229 @@
+package replay
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A commitRun is a range of entries of one term that were first committed in one term.
+type commitRun struct {
+	span
+	term   term
+	during term
+	at     line // the commit of the last of them
+}
+
+// entryFacts is what lines state about one index, independently of the model.
+type entryFacts struct {
+	proposedIn  term
+	committed   term // 0 if no line has stated it
+	committedAt line
+	hash        uint64 // of the applied command
+	appliedAt   line
+}
+
+func (r *replay) highestCommit() index {
+	if len(r.commits) == 0 {
+		return 0
+	}
+	return r.commits[len(r.commits)-1].last
+}
+
+// commitsFrom returns the runs that reach i or lie beyond it.
+func (r *replay) commitsFrom(i index) []commitRun {
+	return r.commits[sort.Search(len(r.commits), func(k int) bool { return r.commits[k].last >= i }):]
+}
+
+// firstCommit returns the run that contains i, or nil.
+func (r *replay) firstCommit(i index) *commitRun {
+	if runs := r.commitsFrom(i); len(runs) > 0 && runs[0].contains(i) {
+		return &runs[0]
+	}
+	return nil
+}
+
+// missingFrom returns the first of the run's entries within s that a log lacks, or 0.
+func (c *commitRun) missingFrom(log termLog, s span) index {
+	s = span{max(s.first, c.first), min(s.last, c.last)}
+	committed := termLog{[]entry{{1, c.term}}, c.last}
+	if i := committed.firstMissing(log, s); i <= s.last {
+		return i
+	}
+	return 0
+}
+
+// acknowledgers returns the leader and the followers that have acknowledged the index i to it.
+func (r *replay) acknowledgers(l *leadership, i index) nodeSet {
+	return r.nodesWhere(func(n *node) bool { return l.follower(n).stored >= i }).with(l.node)
+}
+
+// holders returns the nodes that may have an entry, acknowledged or not.
+func (r *replay) holders(e entry) nodeSet {
+	return r.nodesWhere(func(n *node) bool {
+		isStoring := slices.ContainsFunc(n.inbox, func(q *request) bool { return q.changesLog() && q.end >= e.index && n.log.holds(q.prev) })
+		return !n.isTraced || n.log.holds(e) || isStoring
+	})
+}
+
+// awaitCommit obliges a leader to commit the index i if a majority has it and it is of the current term.
+func (r *replay) awaitCommit(n *node, i index, response *message) {
+	if i <= n.commit || n.log.at(i).term != n.term {
+		return
+	}
+	matched := r.nodesWhere(func(peer *node) bool { return n.leads.follower(peer).matched >= i }).with(n)
+	if !r.isMajority(n, matched) {
+		return
+	}
+	n.confirmed = max(n.confirmed, i)
+	if d := r.owe(n, noCommit, nil, r.patience()); d != nil {
+		d.also, d.because = cmp.Or(partIf(response.flaw != nil, appendPart), progressPart), n.commitAt
+		d.want, d.count, d.total = n.log.at(i), matched.size(), r.countVoters(n)
+	}
+}
+
+// setCommit follows a line that shows commitIndex, with the term of that entry if it is known.
+func (r *replay) setCommit(n *node, e entry) {
+	log, confirmed, isHandling := n.afterPendingRequests()
+	if snapshot, ok := n.snapshotAt(e.index); ok && !log.holds(snapshot.tip()) {
+		log = snapshot
+	}
+	fresh, first := span{min(n.commit+1, e.index), e.index}, r.firstCommit(e.index)
+	isKnown := e.index <= n.inherited || first != nil && log.holds(entry{e.index, first.term})
+	switch {
+	case e.index < n.commit:
+		part := cmp.Or(partIf(n.wasOffered(e.index), snapshotPart), partIf(n.leads != nil, commitPart))
+		r.deviate(n, commitLowered, deviation{part: part, got: e, want: entry{index: n.commit}, because: n.commitAt, isIdle: true})
+	case isKnown:
+	case n.leads != nil && !isHandling:
+		r.checkLeaderCommit(n, fresh)
+	case n.campaign != nil && r.countVoters(n) == 1: // the only voter leads without sending a message
+	case e.index > confirmed:
+		d := deviation{part: commitPart, also: appendPart, got: e, want: entry{index: confirmed}, damage: fresh}
+		if isHandling {
+			d.part, d.request = appendPart, n.inbox[len(n.inbox)-1]
+		}
+		r.deviate(n, commitUnconfirmed, d)
+	}
+	if e.index <= log.last && !log.holds(e) {
+		r.deviate(n, conflictKept, deviation{got: e, want: log.at(e.index), because: n.logAt, damage: fresh})
+		log = log.endingAt(e)
+	}
+	if e.index > 0 {
+		r.checkAgreement(n, e, log, fresh)
+		r.extendCommits(n, log, min(e.index, log.last))
+	}
+	if e.index > n.commit {
+		n.commit, n.commitAt = e.index, r.line
+		r.settle(n, noCommit, nil)
+		n.endStreak(commitNotLearned, nil)
+	}
+	r.awaitApply(n)
+}
+
+// afterPendingRequests returns the log and the confirmed index once the running handlers are done.
+// A handler may commit before it saves or responds.
+func (n *node) afterPendingRequests() (log termLog, confirmed index, isHandling bool) {
+	log, confirmed = n.log, n.confirmed
+	for _, q := range n.inbox {
+		if q.changesLog() && q.term >= q.ownTerm {
+			if isHandling = true; log.holds(q.prev) {
+				log, confirmed = log.merged(q), max(confirmed, q.confirms())
+			}
+		}
+	}
+	return log, confirmed, isHandling
+}
+
+// checkLeaderCommit is the last rule for leaders: commit N if a majority has it and its term is currentTerm.
+func (r *replay) checkLeaderCommit(n *node, fresh span) {
+	l, e := n.leads, n.log.at(fresh.last)
+	acknowledged := r.acknowledgers(l, e.index)
+	if !r.mayBeMajority(n, acknowledged) {
+		copies := r.holders(e) | acknowledged
+		d := deviation{also: progressPart, got: e, total: r.countVoters(n), because: n.logAt, damage: fresh, leader: l}
+		for _, f := range l.followers {
+			if f.stored >= e.index {
+				d.because = f.storedAt
+			}
+		}
+		if r.mayBeMajority(n, copies) {
+			d.count = acknowledged.size()
+			r.deviate(n, commitUnacknowledged, d)
+		} else {
+			d.count, d.violation = copies.size(), provenIfComplete
+			r.deviate(n, commitWithoutMajority, d)
+		}
+		return
+	}
+	// With a line for each entry, those of older terms come first.
+	if !mayEqual(e.term, n.term) && !r.mayBeMajority(n, r.acknowledgers(l, l.firstOwnIndex())) {
+		isEverywhere := acknowledged.size() >= r.countVoters(n) // which section 5.4.2 calls safe
+		r.deviate(n, oldTermCommitted, deviation{got: e, because: l.at, damage: fresh, leader: l,
+			violation: provenIfComplete.onlyIf(!isEverywhere)})
+	}
+}
+
+// firstOwnIndex returns where the entries of the leader's term begin, or will begin.
+func (l *leadership) firstOwnIndex() index {
+	if l.log.last > 0 && mayEqual(l.log.tip().term, l.term) {
+		return l.log.runs[len(l.log.runs)-1].index
+	}
+	return l.log.last + 1
+}
+
+// checkAgreement is State Machine Safety for terms: all nodes commit the same entry at an index.
+func (r *replay) checkAgreement(n *node, e entry, log termLog, fresh span) {
+	conflict := func(got entry, want term, at line, c certainty) {
+		r.deviate(n, committedConflict, deviation{also: appendPart, got: got, want: entry{got.index, want},
+			rival: r.node(at.Lane.Node), because: at, violation: c})
+	}
+	if facts := r.entries.at(uint64(e.index)); e.term != unknownTerm && facts.committed == 0 {
+		facts.committed, facts.committedAt = e.term, r.line
+	} else if !mayEqual(e.term, facts.committed) {
+		conflict(e, facts.committed, facts.committedAt, proven)
+		return
+	}
+	fresh.last = min(fresh.last, log.last)
+	for _, c := range r.commitsFrom(fresh.first) {
+		if c.first > fresh.last {
+			return
+		}
+		if i := c.missingFrom(log, fresh); i > 0 && r.covers(coversLog) {
+			conflict(log.at(i), c.term, c.at, provenIfComplete)
+			return
+		}
+	}
+}
+
+// extendCommits records the entries up to last that n is the first to commit.
+func (r *replay) extendCommits(n *node, log termLog, last index) {
+	for i := r.highestCommit() + 1; i <= last; i = r.highestCommit() + 1 {
+		t, end := log.runAt(i)
+		run := commitRun{span{i, min(end, last)}, t, n.term, r.line}
+		if k := len(r.commits) - 1; k >= 0 && r.commits[k].term == t && r.commits[k].during == n.term {
+			run.first, r.commits = r.commits[k].first, r.commits[:k]
+		}
+		r.commits = appendRecent(r.commits, run, mostRuns)
+	}
+}
+
+// checkCommittedKept reports a new log that lacks a committed entry of the old one.
+func (r *replay) checkCommittedKept(n *node, log termLog, by *deviation) {
+	lost := n.log.at(n.log.fork(log))
+	c := r.firstCommit(lost.index)
+	isCommitted := c != nil && c.term == lost.term && c.term != unknownTerm
+	if !isCommitted || n.term < c.during { // the leader of an earlier term may still overwrite it (figure 8)
+		return
+	}
+	d := deviation{got: lost, because: c.at, cause: by, violation: provenIfComplete.onlyIf(log.at(lost.index).term != 0)}
+	if by != nil {
+		d.at, d.request = by.at, by.request
+	}
+	if by != nil && log.last < n.commit && n.commitAt.Event().Kind == raftdiag.EntryCommitted {
+		d.because, d.violation = n.commitAt, proven
+	}
+	r.deviate(n, committedTruncated, d)
+}

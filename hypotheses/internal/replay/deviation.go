@@ -1,0 +1,219 @@
+package replay
+
+import (
+	"cmp"
+	"slices"
+	"time"
+)
+
+// mostKept is how many occurrences of one rule are kept: the first ones and the latest ones.
+const mostKept = 512
+
+// A certainty says how far the trace proves the violation that a rule stands for.
+type certainty uint8
+
+const (
+	unproven         certainty = iota
+	provenIfComplete           // by the model, which a missing line can mislead
+	proven                     // by lines that are present
+)
+
+func (c certainty) onlyIf(holds bool) certainty {
+	if holds {
+		return c
+	}
+	return unproven
+}
+
+// A deviation is one occurrence of a broken rule. An open obligation is a deviation that has not been recorded yet.
+type deviation struct {
+	rule       *Rule
+	part, also Part // part overrides that of the rule
+	node       *node
+	term       term // the node's
+	at         line // the offending step, or the one that created the obligation
+	site       line // whose location is the faulty code, if not that of at
+	because    line // a further line of proof, which the rule describes
+	time       time.Duration
+	until      time.Duration // when it was last seen
+	due        time.Duration // of an obligation
+
+	// The values of the rule's sentence.
+	peer, rival  *node
+	request      *request
+	got, want    entry
+	count, total int
+	elapsed      time.Duration
+
+	// What the ranking needs.
+	violation certainty
+	isIdle    bool        // it has changed no outcome
+	isCutOff  bool        // the node stopped before the patience ran out
+	damage    span        // the entries that it put at risk
+	elects    candidacy   // the election that it helped to win
+	cause     *deviation  // from which it follows
+	leader    *leadership // of an early commit, which acknowledgements may still justify
+	call      *message    // that the leader may be waiting for
+	busy      int         // the rounds of a streak in which something was waiting
+	group     *group      // nil until it is recorded
+}
+
+// A group is the occurrences of one rule at one location.
+type group struct {
+	first *deviation
+	count int
+	nodes nodeSet
+}
+
+type groupKey struct {
+	rule *Rule
+	file string
+	line int
+}
+
+type findings struct {
+	found  map[*Rule][]*deviation
+	groups map[groupKey]*group
+}
+
+// deviate records that n breaks a rule with the current event. It returns nil if the trace cannot decide the rule.
+func (r *replay) deviate(n *node, rule *Rule, d deviation) *deviation {
+	d.rule, d.node, d.term, d.at, d.time, d.until = rule, n, n.term, cmp.Or(d.at, r.line), r.now, r.now
+	return r.record(&d)
+}
+
+func (r *replay) record(d *deviation) *deviation {
+	if !r.covers(d.rule.needs | coversMessages) {
+		return nil
+	}
+	if r.found == nil {
+		r.found, r.groups = map[*Rule][]*deviation{}, map[groupKey]*group{}
+	}
+	key := groupKey{rule: d.rule}
+	if at := r.locate(d); at != nil {
+		key.file, key.line = at.File, at.Line
+	}
+	if d.group = r.groups[key]; d.group == nil {
+		d.group = &group{first: d}
+		r.groups[key] = d.group
+	}
+	d.group.count, d.group.nodes = d.group.count+1, d.group.nodes.with(d.node)
+	list := r.found[d.rule]
+	if len(list) >= mostKept {
+		dropped := list[mostKept/4 : mostKept/2]
+		surest := slices.MaxFunc(dropped, func(a, b *deviation) int { return cmp.Compare(a.violation, b.violation) })
+		list = slices.Replace(list, mostKept/4, mostKept/2, surest)
+	}
+	r.found[d.rule] = append(list, d)
+	return d
+}
+
+// owed returns an open obligation, or nil. peer is nil unless the rule is owed to each peer.
+func (n *node) owed(rule *Rule, peer *node) *deviation {
+	for i := range n.obligations {
+		if d := &n.obligations[i]; d.rule == rule && d.peer == peer {
+			return d
+		}
+	}
+	return nil
+}
+
+// owe opens an obligation and returns it for the caller to complete. It returns nil if it is already open.
+func (r *replay) owe(n *node, rule *Rule, peer *node, patience time.Duration) *deviation {
+	if n.owed(rule, peer) != nil {
+		return nil
+	}
+	n.obligations = append(n.obligations, deviation{})
+	d := &n.obligations[len(n.obligations)-1]
+	d.rule, d.node, d.peer, d.term, d.at, d.time, d.due = rule, n, peer, n.term, r.line, r.now, r.now+patience
+	return d
+}
+
+// settle closes an obligation, whether it was met or has lapsed. It is a deviation if it was open for too long.
+func (r *replay) settle(n *node, rule *Rule, peer *node) {
+	d := n.owed(rule, peer)
+	if d == nil {
+		return
+	}
+	if r.now > d.due {
+		r.recordUnmet(n, *d)
+	}
+	last := len(n.obligations) - 1
+	*d, n.obligations = n.obligations[last], n.obligations[:last]
+}
+
+func (r *replay) settleAll(n *node, rules ...*Rule) {
+	for i := len(n.obligations) - 1; i >= 0; i-- {
+		if d := &n.obligations[i]; slices.Contains(rules, d.rule) {
+			r.settle(n, d.rule, d.peer)
+		}
+	}
+}
+
+// abandonObligations closes what a node owes when it stops. A short test may give up before
+// the patience runs out, so what has been open for a while is kept as a weak candidate.
+func (r *replay) abandonObligations(n *node) {
+	for _, d := range n.obligations {
+		if d.isCutOff = r.now <= d.due; !d.isCutOff || r.now-d.time > minTimeout && d.rule != noCampaign {
+			r.recordUnmet(n, d)
+		}
+	}
+	for _, d := range n.streaks {
+		if d.group == nil && d.count >= r.rounds {
+			d.isCutOff, d.isIdle = true, d.busy < r.rounds
+			r.record(d)
+		}
+	}
+	n.obligations, n.streaks = nil, nil
+}
+
+func (r *replay) recordUnmet(n *node, d deviation) {
+	// A node that responds to nothing can do nothing else either.
+	if blocked := n.owed(noResponse, nil); blocked != nil && d.rule != noResponse && r.now-blocked.time > minTimeout {
+		d.cause = r.recordBlocked(n, *blocked)
+	}
+	if d.rule == noResponse {
+		r.recordBlocked(n, d)
+		return
+	}
+	d.until, d.elapsed = r.now, r.now-d.time
+	d.isIdle = d.isIdle || d.call != nil && !d.call.isDelivered // the test may have cut that peer off
+	if apply := n.owed(noApply, nil); apply != nil && d.rule == noHeartbeat && apply.at.step > d.at.step {
+		d.isIdle = true // it has been silent since a commit, so it blocks while it applies
+	}
+	r.record(&d)
+}
+
+// recordBlocked records an overdue response once, however many other obligations it explains.
+func (r *replay) recordBlocked(n *node, d deviation) *deviation {
+	if n.blocked == nil || n.blocked.at != d.at {
+		n.blocked = &d
+		r.record(&d)
+	}
+	n.blocked.until, n.blocked.elapsed, n.blocked.isCutOff = r.now, r.now-d.time, r.now <= d.due
+	return n.blocked
+}
+
+// repeat counts an exchange with a peer that makes no progress. Time alone would blame a node for the test's partitions.
+func (r *replay) repeat(n *node, rule *Rule, round deviation) {
+	i := slices.IndexFunc(n.streaks, func(d *deviation) bool { return d.rule == rule && d.peer == round.peer })
+	if i < 0 {
+		first := round
+		first.rule, first.node, first.term, first.at, first.time = rule, n, n.term, r.line, r.now
+		i, n.streaks = len(n.streaks), append(n.streaks, &first)
+	}
+	d := n.streaks[i]
+	if d.count++; !round.isIdle {
+		d.busy++
+	}
+	d.until, d.elapsed, d.because, d.isIdle = r.now, r.now-d.time, r.line, d.busy < r.rounds
+	if d.group == nil && d.count >= r.rounds && d.elapsed > r.patience() {
+		r.record(d)
+	}
+}
+
+func (n *node) endStreak(rule *Rule, peer *node) {
+	if len(n.streaks) > 0 {
+		n.streaks = slices.DeleteFunc(n.streaks, func(d *deviation) bool { return d.rule == rule && d.peer == peer })
+	}
+}

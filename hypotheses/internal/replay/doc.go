@@ -1,0 +1,22 @@
+// Package replay checks the trace of a hand-written Raft against figures 2 and 13 of the Raft paper.
+//
+// It reads the events in order, keeps a model of each node, and compares each action with what the paper
+// allows. After a deviation it believes the trace, so that one mistake is reported once. Lost messages need no
+// explanation, and a rule that the trace cannot decide is silent.
+//
+//	rule.go, rules.go        every rule, with its sentence and its next step
+//	trace.go, order.go       which traces are replayed, what they cover, and the order of their events
+//	replay.go                the loop
+//	node.go, log.go          figure 2: state
+//	message.go, members.go   requests and their responses; voters and majorities
+//	term.go                  figure 2: rules for all servers
+//	vote.go, campaign.go     figure 2: RequestVote, and rules for candidates
+//	append.go                figures 2 and 13: AppendEntries and InstallSnapshot
+//	leader.go, commit.go     figure 2: rules for leaders, and commitIndex
+//	apply.go, persist.go     figure 2: lastApplied, and persistent state
+//	deviation.go, rank.go    what was found, and which of it explains the failure
+//	result.go, scene.go      the deviations and their picture, for the report
+//	incident.go              the five hypotheses, for a deviation that stalls writes
+//
+// Memory is bounded by the constants named most*, whatever the number of messages.
+package replay

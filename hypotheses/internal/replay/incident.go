@@ -1,0 +1,133 @@
+package replay
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// newIncident returns the incident that a deviation leads to, without a failure point.
+func newIncident(d *raftdiag.Deviation) *check.Result {
+	incident := &check.Result{State: check.Down, Says: asClause(d.Summary, d.Nodes), Remedy: d.NextStep}
+	if first := d.Proof[0]; first.Source != "" {
+		incident.From.Line = &raftdiag.Where{Source: first.Source, Line: first.Line}
+	}
+	if d.Cause != nil {
+		incident.Causes = []raftdiag.Cause{{Name: *d.Cause, Nodes: d.Nodes, Summary: incident.Says, Evidence: d.Proof,
+			Remedy: d.NextStep, Proven: true}}
+	}
+	for _, h := range catalogue.Points {
+		incident.Finding(h).Says = "not checked"
+	}
+	return incident
+}
+
+// describeFailure returns the incident of the first deviation. For a stall, it weighs the five hypotheses.
+func (r *replay) describeFailure(x ranked, d *raftdiag.Deviation, w *watcher) *check.Result {
+	incident, point := newIncident(d), x.rule.point
+	incident.Assumes = r.assumption(x.deviation)
+	isAboutVotes := x.request != nil && !x.request.changesLog()
+	if x.stall == noLeader && (point == nil || isAboutVotes) {
+		point = catalogue.NoLeader
+	}
+	if incident.Term = new(uint64(x.term)); x.stall == 0 || point == nil {
+		return incident
+	}
+	incident.RuleOutAll("not reached")
+	for _, h := range catalogue.Points {
+		incident.Finding(h).IsConsequence = true
+	}
+	if leader, followers := r.findParties(x.deviation, w); leader != nil && slices.Index(catalogue.Points, point) > 1 {
+		incident.Leader = new(leader.name())
+		incident.RuleOut(catalogue.NoLeader, leader.phrase()+" was elected")
+		incident.RuleOut(catalogue.ProposalDropped, "the failure comes at a later stage")
+		r.weighEarlierStages(incident, point, w, leader, followers)
+		if x.stall == stuckWrite && r.servesClients() {
+			incident.State, incident.MemberPoint = check.Impaired, point.Name
+			*incident.Finding(point) = check.Finding{Says: "broken rule: " + x.rule.Title, Proof: d.Proof}
+			return incident
+		}
+	}
+	incident.Confirm(point, d.Proof)
+	incident.Finding(point).Says = "broken rule: " + x.rule.Title
+	return incident
+}
+
+// assumption returns what the program must trace for a missing action to count, if the trace never shows such an action.
+func (r *replay) assumption(d *deviation) string {
+	showsApplies := r.shows(raftdiag.Applied)
+	showsCommits := showsApplies || r.shows(raftdiag.EntryCommitted) || r.shows(raftdiag.Committed)
+	switch {
+	case r.tracer.Covers != nil:
+	case d.rule == noCommit && !showsCommits:
+		return "the program logs every entry that it commits"
+	case d.rule == noApply && !showsApplies:
+		return "the program logs every entry that it applies"
+	case d.rule == noCampaign && !r.covers(coversElections), d.rule == noVoteRequest && !r.covers(coversElections):
+		return "the program logs every RequestVote that it sends"
+	case d.rule == winUnused && count(r.lanes, timeline.Out, raftdiag.MsgApp) == 0:
+		return "the program logs every AppendEntries that it sends"
+	}
+	return ""
+}
+
+// servesClients reports whether the last leader has applied its whole log, so that only single members are affected.
+func (r *replay) servesClients() bool {
+	n := r.lastLeadership().node
+	return n.log.last > 0 && n.applied >= n.log.last
+}
+
+// findParties returns the leader and the followers whose messages a deviation is about. Followers that the test has cut off are left out.
+func (r *replay) findParties(d *deviation, w *watcher) (leader *node, followers []*node) {
+	l := r.election(d.term).winner
+	switch {
+	case d.request != nil && d.request.changesLog():
+		leader = d.request.from
+	case l != nil && d.request == nil:
+		leader = l.node
+	default:
+		return nil, nil
+	}
+	if concerned := cmp.Or(d.peer, d.node); concerned != leader {
+		return leader, []*node{concerned}
+	}
+	return leader, generic.Filter(r.nodes, func(n *node) bool {
+		return 2*w.traffic[route{raftdiag.Received, n.id, leader.id, true}] > w.traffic[route{raftdiag.Sent, leader.id, n.id, false}]
+	})
+}
+
+// weighEarlierStages gives the stages before the failure point their counts, for the time that the deviation lasted.
+func (r *replay) weighEarlierStages(incident *check.Result, point *catalogue.Hypothesis, w *watcher, leader *node, followers []*node) {
+	var sent, received, responses, returned int
+	var set nodeSet
+	for _, n := range followers {
+		sent += w.traffic[route{raftdiag.Sent, leader.id, n.id, false}]
+		received += w.traffic[route{raftdiag.Received, leader.id, n.id, false}]
+		responses += w.traffic[route{raftdiag.Sent, n.id, leader.id, true}]
+		returned += w.traffic[route{raftdiag.Received, n.id, leader.id, true}]
+		set = set.with(n)
+	}
+	weigh := func(h *catalogue.Hypothesis, works bool, format string, args ...any) {
+		if slices.Index(catalogue.Points, h) < slices.Index(catalogue.Points, point) {
+			*incident.Finding(h) = check.Finding{IsRuledOut: works, Says: fmt.Sprintf(format, args...)}
+		}
+	}
+	who, committed := cmp.Or(textIf(set == 0, "followers"), phrase.Nodes(r.names(set))), r.highestCommit()
+	weigh(catalogue.NoBroadcast, sent > 0, "leader %s sent %s to %s", leader.name(), phrase.CountOf(sent, "request"), who)
+	weigh(catalogue.NoResponse, responses > 0, "%s sent %s", who, phrase.CountOf(responses, "response"))
+	weigh(catalogue.NoDelivery, 2*(received+returned) > sent+responses, "%s%s arrived",
+		phrase.CountOf(received, "request"), textIf(responses > 0, " and "+phrase.CountOf(returned, "response")))
+	if point == catalogue.NoCommitAdvance {
+		weigh(catalogue.NoQuorum, true, "%d of %d voters stored entry %d", w.d.count, w.d.total, w.d.want.index)
+	} else {
+		weigh(catalogue.NoQuorum, committed > 0, "a majority stored entry %d", committed)
+	}
+	weigh(catalogue.NoCommitAdvance, committed > 0, "commit reached %d", committed)
+}

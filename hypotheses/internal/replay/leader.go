@@ -1,0 +1,267 @@
+package replay
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+const mostLeaderships = 2048
+
+// A leadership is one node acting as the leader of one term.
+type leadership struct {
+	candidacy
+	at        line // its first action
+	since     time.Duration
+	until     time.Duration // when it last had responses from a majority
+	bootedAt  time.Duration
+	log       termLog
+	followers []*follower // by number
+	proposed  index       // the latest index that it returned to a client
+	accounted index       // the end of its log at that time
+}
+
+// A follower is a leader's progress with one peer. A safety rule counts the acknowledgements
+// that were sent, and an obligation those that arrived, so doubt favours the program.
+type follower struct {
+	stored, matched index
+	storedAt        line
+	hasResponded    bool
+	respondedAt     time.Duration
+	rejected        index // the lowest prevLogIndex that it has rejected since it last made progress
+}
+
+func (l *leadership) follower(n *node) *follower {
+	for len(l.followers) <= n.number {
+		l.followers = append(l.followers, &follower{rejected: mostIndex})
+	}
+	return l.followers[n.number]
+}
+
+func (f *follower) store(i index, at line) {
+	if i > f.stored {
+		f.stored, f.storedAt = i, at
+	}
+}
+
+// lead notes that n acts as the leader of the term t. It returns nil if that term is over for n.
+func (r *replay) lead(n *node, t term, action Part) *leadership {
+	if t < n.term {
+		if n.raised.handler != "" && r.now-n.raised.time > minTimeout { // before that, it is a request that was built in time
+			r.deviate(n, oldTermKept, deviation{also: n.raised.handler, got: entry{term: t}, want: entry{term: n.term},
+				because: n.raised.at, site: n.raised.at, isIdle: n.shown.term > t})
+		}
+		return nil
+	}
+	if n.leads == nil || n.leads.term != t {
+		r.becomeLeader(n, t, action)
+	}
+	n.leads.log = n.log
+	r.checkNewerTerm(n, t, minTimeout)
+	for _, peer := range r.nodes {
+		if peer != n && r.isVoter(n, peer) {
+			r.awaitHeartbeat(n, peer, nil)
+		}
+	}
+	return n.leads
+}
+
+func (r *replay) awaitHeartbeat(n, peer *node, previous *message) {
+	if d := r.owe(n, noHeartbeat, peer, r.patience()); d != nil {
+		d.also, d.call = timerPart, previous
+	}
+}
+
+func (r *replay) becomeLeader(n *node, t term, action Part) {
+	l := r.election(t).winner
+	if l == nil || l.node != n || l.bootedAt != n.bootedAt { // otherwise it continues after a role line
+		cause := cmp.Or(r.checkElected(n, t, action), n.forgot(t))
+		if l != nil && l.node != n {
+			r.deviate(n, twoLeaders, deviation{also: votePart, rival: l.node, got: entry{term: t}, because: l.at, cause: cause, violation: proven})
+		}
+		l = &leadership{candidacy: candidacy{t, n}, at: r.line, since: r.now, until: r.now, bootedAt: n.bootedAt}
+		r.election(t).winner, r.leaderships = l, appendRecent(r.leaderships, l, mostLeaderships)
+	}
+	r.raiseTerm(n, t, campaignPart, r.line)
+	n.obligations = slices.DeleteFunc(n.obligations, func(d deviation) bool {
+		return d.rule == noCampaign || d.rule == noVoteRequest || d.rule == winUnused
+	})
+	n.leads, n.led = l, l
+}
+
+func (r *replay) checkElected(n *node, t term, action Part) *deviation {
+	votes := r.election(t).granted[n].with(n)
+	if r.mayBeMajority(n, votes) {
+		return nil
+	}
+	d := deviation{also: action, got: entry{term: t}, count: votes.size(), total: r.countVoters(n), because: n.raised.at, elects: candidacy{t, n}}
+	switch {
+	case n.campaignsIn(t):
+		return r.deviate(n, minorityLeader, d)
+	case n.led != nil:
+		d.also = cmp.Or(n.raised.handler, action)
+	default:
+		d.part, d.also = action, campaignPart
+	}
+	return r.deviate(n, unelectedLeader, d)
+}
+
+func (r *replay) stopLeading(n *node) {
+	if n.leads != nil {
+		r.settleAll(n, noHeartbeat, noCommit)
+		r.resetTimer(n, nil)
+		n.leads = nil
+	}
+}
+
+// isEstablishedLeader reports whether n leads and has no reason to step down. Losing contact with the majority is one.
+func (r *replay) isEstablishedLeader(n *node) bool {
+	if n.leads == nil || n.newerTerm.term > n.term || !r.isVoter(n, n) {
+		return false
+	}
+	return r.now-n.leads.until < r.patience()
+}
+
+// propose is the second rule for leaders: append the client's command to the log.
+func (r *replay) propose(n *node, e *raftdiag.Event) {
+	if !e.Has(raftdiag.HasIndex) || e.Term == 0 && n.leads == nil { // a follower may forward commands
+		return
+	}
+	l := r.lead(n, cmp.Or(e.Term, n.term), proposePart)
+	if l == nil {
+		return
+	}
+	returned := entry{e.Index, l.term}
+	r.entries.at(uint64(e.Index)).proposedIn = l.term
+	// The line may come before or after the one that shows the entry.
+	hasUnclaimedEntry := r.tracesLogChanges() && l.accounted != n.log.last && n.log.tip().term == l.term
+	switch {
+	case !r.tracesLogChanges() && e.Index > n.log.last:
+		r.setLog(n, n.log.endingAt(returned), nil)
+	case e.Index == n.log.last+1 && (!hasUnclaimedEntry || n.soon(r.logKind(), nil)):
+		r.setLog(n, n.log.extended(returned), nil)
+		r.checkLogSaved(n, proposePart)
+	case !n.log.holds(returned) || e.Index == 0 || e.Index == l.proposed:
+		r.deviate(n, wrongIndex, deviation{got: returned, want: n.log.tip(), because: n.logAt, damage: span{e.Index, n.log.last + 1}})
+	case r.tracesMemory():
+		r.checkLogSaved(n, proposePart)
+	}
+	l.proposed, l.accounted = e.Index, n.log.last
+}
+
+func (r *replay) refuseCommand(n *node, e *raftdiag.Event) {
+	mayStepDown := len(n.inbox) > 0 || e.Term > n.term
+	if !mayStepDown && r.isEstablishedLeader(n) && r.now > n.leads.since {
+		r.deviate(n, commandRefused, deviation{also: stepDownPart, because: n.leads.at})
+	}
+}
+
+// replicate checks an AppendEntries or InstallSnapshot against its sender's state.
+func (r *replay) replicate(n, peer *node, m *message) {
+	l := r.lead(n, m.term, sendPart)
+	if m.ownCommit = n.commit; l == nil {
+		if n.led != nil && n.led.term == m.term {
+			m.leader, m.log = n.led, n.led.log
+		}
+		return
+	}
+	if r.settle(n, noHeartbeat, peer); r.isVoter(n, peer) {
+		r.awaitHeartbeat(n, peer, m)
+	}
+	m.leader, m.log = l, n.log
+	switch {
+	case m.end <= n.log.last:
+	case !r.tracesLogChanges():
+		r.setLog(n, n.log.upTo(m.end), nil)
+		m.log = n.log
+	case n.soon(r.logKind(), func(e raftdiag.Event) bool { return e.Last >= m.end }): // a leader may send while it saves
+		m.log = n.log.extended(entry{m.end, m.term})
+	}
+	d := deviation{also: progressPart, peer: peer, because: n.logAt, damage: span{m.prev.index, m.end}}
+	switch {
+	case m.end > m.log.last:
+		d.got, d.want = entry{index: m.end}, n.log.tip()
+		m.flaw = r.deviate(n, sentBeyondLog, d)
+	case !m.log.holds(m.prev):
+		d.got, d.want, d.isIdle = m.prev, m.log.at(m.prev.index), true
+		m.flaw = r.deviate(n, wrongPrevTerm, d)
+	case m.commit > max(n.commit, r.highestCommit(), n.restored) && !r.mayBeCommitted(n, m.commit):
+		r.deviate(n, wrongLeaderCommit, deviation{also: commitPart, got: entry{index: m.commit}, want: entry{index: n.commit},
+			because: n.commitAt, damage: span{n.commit + 1, m.commit}})
+	}
+}
+
+func (r *replay) mayBeCommitted(n *node, i index) bool {
+	return i <= n.inherited || r.mayBeMajority(n, r.acknowledgers(n.leads, i)) || n.soon(raftdiag.EntryCommitted, nil)
+}
+
+// trackProgress is the third rule for leaders: on success update nextIndex and matchIndex, otherwise back off and retry.
+func (r *replay) trackProgress(n, peer *node, h header, m *message) {
+	q, l := r.receiveResponse(n, h, m, progressPart), n.leads
+	if l == nil {
+		return
+	}
+	f := l.follower(peer)
+	isUnpaired := m.request == nil || !m.request.sent.at.OK()
+	if !m.isRejection && (isUnpaired || q != nil && q.isGuessed) {
+		f.store(h.end, r.line)
+	}
+	if q == nil || isUnpaired {
+		return
+	}
+	f.hasResponded, f.respondedAt = true, r.now
+	responsive := r.nodesWhere(func(o *node) bool {
+		return l.follower(o).hasResponded && r.now-l.follower(o).respondedAt < r.patience()
+	})
+	if r.isMajority(n, responsive.with(n)) {
+		l.until = r.now
+	}
+	if h.isRejection {
+		r.checkBackOff(n, peer, q)
+		return
+	}
+	r.checkCatchUp(n, peer, q)
+	f.matched = max(f.matched, q.end)
+	r.awaitCommit(n, min(q.end, n.log.last), m)
+}
+
+func (r *replay) checkBackOff(n, peer *node, q *request) {
+	f := n.leads.follower(peer)
+	n.endStreak(entriesWithheld, peer)
+	d := deviation{also: appendPart, peer: peer, request: q, got: q.prev}
+	if q.prev.index < f.rejected {
+		f.rejected = q.prev.index
+		n.endStreak(noBackOff, peer)
+		r.repeat(n, slowBackOff, d)
+		return
+	}
+	if q.entries() == 0 && q.end < q.source().last {
+		d.also = sendPart
+	}
+	// A heartbeat may probe the last index for as long as nothing new is proposed.
+	d.isIdle = q.entries() == 0 && q.end >= q.source().last && q.prev.term != n.term
+	r.repeat(n, noBackOff, d)
+}
+
+func (r *replay) checkCatchUp(n, peer *node, q *request) {
+	f := n.leads.follower(peer)
+	advances := q.end > f.matched || q.end >= q.source().last
+	if advances {
+		f.rejected = mostIndex
+		n.endStreak(noBackOff, peer)
+		n.endStreak(slowBackOff, peer)
+	}
+	if !advances && f.matched < n.log.last {
+		r.repeat(n, entriesWithheld, deviation{also: cmp.Or(partIf(q.kind == raftdiag.MsgSnap, snapshotPart), progressPart),
+			peer: peer, request: q, site: q.sent.at, want: entry{index: f.matched + 1}, cause: r.unappended(n)})
+	} else {
+		n.endStreak(entriesWithheld, peer)
+	}
+	if max(peer.commit, q.confirms()) < min(q.sent.ownCommit, f.matched) {
+		r.repeat(n, commitWithheld, deviation{peer: peer, request: q, site: q.sent.at, want: entry{index: q.sent.ownCommit}})
+	} else {
+		n.endStreak(commitWithheld, peer)
+	}
+}

@@ -1,0 +1,74 @@
+package replay
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A membership is a node's view of the voters.
+type membership struct {
+	config    *raftdiag.Config // nil if no line has shown it
+	former    *raftdiag.Config // the one before it
+	changedAt index            // the end of the log when config took effect
+}
+
+func (n *node) reconfigure(c *raftdiag.Config) {
+	if c != nil && len(c.Voters) > 0 {
+		n.former, n.config, n.changedAt = n.config, c, n.log.last
+	}
+	n.obligations = slices.DeleteFunc(n.obligations, func(d deviation) bool {
+		return d.rule == noHeartbeat || d.rule == noCommit || d.rule == noCampaign // they were owed under the old voters
+	})
+}
+
+// isChangingMembers reports whether either of two configurations may be in effect.
+// Programs switch when the change is appended, or when it is committed.
+func (n *node) isChangingMembers() bool {
+	isJoint := n.config != nil && len(n.config.VotersOutgoing) > 0
+	return isJoint || n.former != nil && n.commit <= n.changedAt
+}
+
+// isVoter reports whether peer votes in the view of n. Without a configuration, these are the peers that n has asked for votes.
+func (r *replay) isVoter(n, peer *node) bool {
+	switch {
+	case n.config != nil:
+		return slices.Contains(n.config.Voters, peer.id)
+	case peer == n:
+		return !r.hasConfig || n.campaign != nil // otherwise it waits to be added
+	}
+	return n.link(peer).wasAsked
+}
+
+func (r *replay) countVoters(n *node) int {
+	if n.config != nil {
+		return len(n.config.Voters)
+	}
+	return r.nodesWhere(func(peer *node) bool { return r.isVoter(n, peer) }).with(n).size()
+}
+
+// mayBeMajority reports whether some nodes are a majority under any configuration that n may be using.
+// Safety rules use it, so that doubt favours the program.
+func (r *replay) mayBeMajority(n *node, s nodeSet) bool {
+	suffices := func(c *raftdiag.Config) bool { return c != nil && 2*s.size() > len(c.Voters) }
+	if 2*s.size() > r.countVoters(n) || n.isChangingMembers() && suffices(n.former) {
+		return true
+	}
+	knowsSmaller := func(peer *node) bool { return peer.changedAt > n.changedAt && suffices(peer.config) }
+	return slices.ContainsFunc(r.nodes, knowsSmaller) || n.soon(raftdiag.ConfigChanged, nil)
+}
+
+// isMajority reports whether some nodes are certainly a majority for n. Obligations use it.
+func (r *replay) isMajority(n *node, s nodeSet) bool {
+	if n.config == nil {
+		return 2*s.size() > len(r.nodes)
+	}
+	winsAmong := func(voters []raftdiag.NodeID) bool {
+		among := s & r.nodesWhere(func(peer *node) bool { return slices.Contains(voters, peer.id) })
+		return len(voters) == 0 || 2*among.size() > len(voters)
+	}
+	if n.former != nil && n.isChangingMembers() && !winsAmong(n.former.Voters) {
+		return false
+	}
+	return winsAmong(n.config.Voters) && winsAmong(n.config.VotersOutgoing)
+}

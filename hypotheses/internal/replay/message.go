@@ -1,0 +1,246 @@
+package replay
+
+import (
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+const (
+	mostInFlight  = 1024 // messages from one node to another that can still be paired
+	mostPending   = 256  // requests that one node is handling
+	mostSnapshots = 64
+)
+
+// A header is what both ends log of a message.
+type header struct {
+	kind        raftdiag.MessageType
+	isRejection bool
+	hasCommit   bool
+	id          uint64 // of the request; 0 in older traces
+	term        term
+	prev        entry // AppendEntries: the previous entry; RequestVote: the last entry
+	end         index // the last index that it carries or acknowledges
+	commit      index
+}
+
+func headerOf(e *raftdiag.Event) header {
+	h := header{kind: e.Type, isRejection: e.Reject, hasCommit: e.Has(raftdiag.HasCommit), id: e.Trace.Request, term: e.Term,
+		end: max(e.LastIndex(), e.Snapshot), commit: e.Commit}
+	// An empty log has no last term, but a wrong prevLogTerm for index 0 may be why an append is rejected.
+	hasPrevTerm := e.Type == raftdiag.MsgApp && e.LogTerm > 0
+	if hasPrevTerm || e.Index > 0 && e.Type != raftdiag.MsgSnap {
+		h.prev = entry{e.Index, termIf(e, raftdiag.HasLogTerm, e.LogTerm)}
+	}
+	return h
+}
+
+// matches pairs by ID where it can, because a reused reply struct may arrive with other values than were sent.
+func (h header) matches(o header) bool {
+	if h.id != 0 && o.id != 0 {
+		return h.id == o.id && h.kind == o.kind
+	}
+	h.id, o.id = 0, 0
+	return h == o
+}
+
+func (h *header) span() span { return span{h.prev.index + 1, h.end} }
+
+func (h *header) entries() int {
+	if h.kind != raftdiag.MsgApp {
+		return 0
+	}
+	return int(h.end - h.prev.index)
+}
+
+// A message is a request or a response as its sender traced it.
+type message struct {
+	header
+	at          line // zero if only its receipt is traced
+	time        time.Duration
+	isDelivered bool
+	flaw        *deviation // by which a field is wrong
+
+	log       termLog     // of a request: the sender's
+	ownCommit index       // likewise
+	leader    *leadership // likewise
+	request   *request    // of a response; nil if unknown
+}
+
+// A request is a received message and its handler. It takes effect at some moment before its response,
+// so any state in between may justify the response.
+type request struct {
+	header
+	from      *node
+	sent      *message
+	at        line
+	time      time.Duration // of its receipt, and later of its response
+	ownTerm   term          // the receiver's, on arrival
+	logs      []termLog     // the receiver's, since then
+	firstLog  [2]termLog    // backs logs
+	isRefused bool
+	isStored  bool // a line has shown its entries in the log
+	isGuessed bool // its response may belong to a request of another term
+}
+
+func (q *request) source() termLog { return q.sent.log }
+
+func (q *request) changesLog() bool { return q.kind != raftdiag.MsgVote }
+
+// handlerOf returns the part that handles a request, or nothing for other messages.
+func handlerOf(kind raftdiag.MessageType) Part {
+	switch kind {
+	case raftdiag.MsgVote:
+		return votePart
+	case raftdiag.MsgApp:
+		return appendPart
+	case raftdiag.MsgSnap:
+		return snapshotPart
+	}
+	return ""
+}
+
+// A link is what one node has sent to another.
+type link struct {
+	sent        []*message
+	lastRequest *message
+	wasAsked    bool // for a vote
+}
+
+func (n *node) link(peer *node) *link {
+	for len(n.links) <= peer.number {
+		n.links = append(n.links, &link{})
+	}
+	return n.links[peer.number]
+}
+
+// find returns the latest message with a header, or nil.
+func (l *link) find(h header) *message {
+	for _, m := range slices.Backward(l.sent) {
+		if m.matches(h) {
+			return m
+		}
+	}
+	return nil
+}
+
+// isValid reports whether a message has the fields without which no rule can judge it.
+func isValid(e *raftdiag.Event) bool {
+	needs := raftdiag.HasType | raftdiag.HasTerm
+	switch e.Type {
+	case raftdiag.MsgApp, raftdiag.MsgVote:
+		needs |= raftdiag.HasIndex
+	case raftdiag.MsgVoteResp:
+		needs |= raftdiag.HasReject
+	}
+	return e.Has(needs) && e.From != 0 && e.To != 0
+}
+
+func (r *replay) send(n *node, e *raftdiag.Event) {
+	if !isValid(e) {
+		r.isIncomplete = true
+		return
+	}
+	peer, m := r.node(e.To), &message{header: headerOf(e), at: r.line, time: r.now}
+	switch m.kind {
+	case raftdiag.MsgPreVote: // changes no state, but shows that the election timer runs
+		r.resetTimer(n, nil)
+	case raftdiag.MsgTimeoutNow:
+		r.stopLeading(n)
+	case raftdiag.MsgVote:
+		r.requestVote(n, peer, m)
+	case raftdiag.MsgApp, raftdiag.MsgSnap:
+		r.replicate(n, peer, m)
+	case raftdiag.MsgVoteResp:
+		r.respondToVote(n, peer, m)
+	case raftdiag.MsgAppResp:
+		r.respondToAppend(n, peer, m)
+	}
+	l := n.link(peer)
+	if l.sent = appendRecent(l.sent, m, mostInFlight); handlerOf(m.kind) != "" {
+		l.lastRequest = m
+	}
+}
+
+func (r *replay) receive(n *node, e *raftdiag.Event) {
+	if !isValid(e) {
+		r.isIncomplete = true
+		return
+	}
+	peer, h := r.node(e.From), headerOf(e)
+	m := peer.link(n).find(h)
+	if m == nil {
+		m = &message{header: h}
+		r.isIncomplete = r.isIncomplete || peer.isTraced && !h.isRejection
+	}
+	m.isDelivered = true
+	peer.promise(m)
+	switch h.kind {
+	case raftdiag.MsgVote, raftdiag.MsgApp, raftdiag.MsgSnap:
+		r.receiveRequest(n, &request{header: h, from: peer, sent: m, at: r.line, time: r.now, ownTerm: n.term})
+	case raftdiag.MsgVoteResp:
+		r.countVote(n, peer, h, m)
+	case raftdiag.MsgAppResp:
+		r.trackProgress(n, peer, h, m)
+	case raftdiag.MsgTimeoutNow:
+		n.heard = nil // it is meant to campaign at once
+	}
+}
+
+func (r *replay) receiveRequest(n *node, q *request) {
+	// A node that also owes an apply is probably blocked in the handler that ran before.
+	blocker := handlerOf(q.kind)
+	if n.owed(noApply, nil) != nil {
+		blocker = n.handler
+	}
+	q.logs = append(q.firstLog[:0], n.log)
+	n.inbox, n.handler = appendRecent(n.inbox, q, mostPending), handlerOf(q.kind)
+	if q.kind == raftdiag.MsgSnap && !n.wasOffered(q.end) {
+		n.snapshots = appendRecent(n.snapshots, q.source().upTo(q.end), mostSnapshots)
+	}
+	if d := r.owe(n, noResponse, nil, r.patience()); d != nil {
+		d.also, d.request = blocker, q
+	}
+}
+
+// takeRequest removes the request that the response m belongs to from the inbox. It returns nil if there is none.
+func (r *replay) takeRequest(n, peer *node, m *message) (best *request) {
+	isAmbiguous := false
+	for _, q := range n.inbox {
+		hasOtherID := q.id != m.id && min(q.id, m.id) != 0
+		if q.from != peer || q.changesLog() != (m.kind == raftdiag.MsgAppResp) || hasOtherID {
+			continue
+		}
+		isAmbiguous = isAmbiguous || best != nil && best.term != q.term
+		if best == nil || misfit(q, m) < misfit(best, m) {
+			best = q
+		}
+	}
+	if best == nil {
+		isRepeat := n.link(peer).find(m.header) != nil // equal lines with one timestamp are read once
+		r.isIncomplete = r.isIncomplete || !m.isRejection && !isRepeat
+		return nil
+	}
+	maySupersede := peer.term > best.term && r.now-best.time > slack
+	best.isGuessed = min(best.id, m.id) == 0 && (isAmbiguous || maySupersede)
+	// Some returns of a handler may not be traced, so much older requests are dropped.
+	n.inbox = slices.DeleteFunc(n.inbox, func(q *request) bool { return q == best || q.time <= best.time-r.patience() })
+	best.time = r.now
+	return best
+}
+
+// misfit scores how badly a response without an ID fits a request.
+func misfit(q *request, m *message) (score int) {
+	echoed := q.end
+	if m.isRejection && q.kind == raftdiag.MsgApp {
+		echoed = q.prev.index
+	}
+	if q.changesLog() && m.end != echoed {
+		score += 2
+	}
+	if !m.isRejection && m.term != q.term {
+		score++
+	}
+	return score
+}

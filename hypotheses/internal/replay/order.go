@@ -1,0 +1,157 @@
+package replay
+
+import (
+	"iter"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// mostAhead is how many of a node's next events are searched.
+const mostAhead = 256
+
+// A cursor is the next event of a node.
+type cursor struct {
+	lanes []*timeline.Lane // empty at the end
+	place int
+	head  raftdiag.Event
+	skew  raftdiag.Stamp // how far the node's clock is known to be behind
+
+	isChecked bool           // whether head waits for its sender was decided
+	awaits    timeline.Proof // the send that head must follow
+}
+
+func (c *cursor) open() {
+	if len(c.lanes) > 0 {
+		c.place, _ = c.lanes[0].Bounds()
+		c.head = c.lanes[0].Event(c.place)
+	}
+}
+
+func (c *cursor) advance() {
+	c.place, c.isChecked, c.awaits = c.place+1, false, timeline.Proof{}
+	if _, hi := c.lanes[0].Bounds(); c.place < hi {
+		c.head = c.lanes[0].Event(c.place)
+		return
+	}
+	c.lanes = c.lanes[1:]
+	c.open()
+}
+
+func (c *cursor) isBefore(o *cursor) bool {
+	a, b := c.head.Time+c.skew, o.head.Time+o.skew
+	return a < b || a == b && c.head.Pos.Line < o.head.Pos.Line
+}
+
+// ahead yields the events from a place on, up to the end of the node's process.
+func (c *cursor) ahead(from int) iter.Seq2[timeline.Proof, raftdiag.Event] {
+	return func(yield func(timeline.Proof, raftdiag.Event) bool) {
+		l := c.lanes[0]
+		_, hi := l.Bounds()
+		for i := from; i < min(hi, from+mostAhead); i++ {
+			if e := l.Event(i); e.Kind == raftdiag.Booted && i > c.place || !yield(l.Proof(i), e) {
+				return
+			}
+		}
+	}
+}
+
+// soon reports whether the node logs a matching event right after the current one.
+// A hand-placed trace call may follow the action that it should precede.
+func (c *cursor) soon(kind raftdiag.Kind, matches func(raftdiag.Event) bool) bool {
+	for _, e := range c.ahead(c.place + 1) {
+		if time.Duration(e.Time-c.head.Time) > slack {
+			break
+		}
+		if e.Kind == kind && (matches == nil || matches(e)) {
+			return true
+		}
+	}
+	return false
+}
+
+// nextNode returns the node whose event comes next, or nil at the end. Events are ordered by time, then by line.
+// Separate logs may have different clocks, so there a receipt also waits for its send.
+func (r *replay) nextNode() *node {
+	for {
+		var next, blocked *node
+		for _, n := range r.nodes {
+			switch {
+			case len(n.lanes) == 0:
+			case r.isWaiting(n):
+				blocked = earlier(blocked, n)
+			default:
+				next = earlier(next, n)
+			}
+		}
+		if next == nil {
+			return blocked
+		}
+		if next.isChecked || !r.hasSeparateLogs || next.head.Kind != raftdiag.Received {
+			return next
+		}
+		next.isChecked, next.awaits = true, r.findLaterSend(next)
+	}
+}
+
+func earlier(best, n *node) *node {
+	if best == nil || n.isBefore(&best.cursor) {
+		return n
+	}
+	return best
+}
+
+func (r *replay) isWaiting(n *node) bool {
+	if !n.awaits.OK() {
+		return false
+	}
+	sender := r.node(n.head.From)
+	return len(sender.lanes) > 0 && sender.lanes[0] == n.awaits.Lane && sender.place <= n.awaits.I
+}
+
+// findLaterSend returns the send of the message that n is about to receive, if that has not been replayed yet.
+func (r *replay) findLaterSend(n *node) timeline.Proof {
+	sender, h := r.node(n.head.From), headerOf(&n.head)
+	if len(sender.lanes) == 0 || sender.link(n).find(h) != nil {
+		return timeline.Proof{}
+	}
+	for p, e := range sender.ahead(sender.place) {
+		if e.Kind == raftdiag.Sent && e.To == n.id && h.matches(headerOf(&e)) {
+			return p
+		}
+	}
+	return timeline.Proof{}
+}
+
+// areSeparate reports whether some lanes come from different logs, or from logs that were concatenated.
+func areSeparate(lanes []*timeline.Lane) bool {
+	first, last := firstEvent(lanes[0]).Pos, lastEvent(lanes[0]).Pos
+	for _, l := range lanes[1:] {
+		if start := firstEvent(l).Pos; start.Source != first.Source || start.Line > last.Line || lastEvent(l).Pos.Line < first.Line {
+			return true
+		}
+	}
+	return false
+}
+
+// tick advances the clock to the next event of n. Without timestamps, sending a peer another
+// request starts a round, which counts as the shortest election timeout.
+func (r *replay) tick(n *node) {
+	e := &n.head
+	switch {
+	case r.covers(coversClock) && e.Time != raftdiag.NoStamp:
+		if r.start == raftdiag.NoStamp {
+			r.start = e.Time
+		}
+		at := time.Duration(e.Time + n.skew - r.start)
+		if n.awaits.OK() && at < r.now {
+			n.skew += raftdiag.Stamp(r.now - at)
+		}
+		r.now = max(r.now, at)
+	case e.Kind == raftdiag.Sent && handlerOf(e.Type) != "":
+		if l := n.link(r.node(e.To)); l.lastRequest != nil && l.lastRequest.time == r.now {
+			r.now += minTimeout
+		}
+	}
+}

@@ -1,0 +1,205 @@
+package replay
+
+import (
+	"cmp"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A savedState is what a node has on stable storage.
+type savedState struct {
+	termAndVote
+	tip entry
+}
+
+// A promise is a term or an entry that a peer has been told of.
+type promise struct {
+	entry
+	at line
+}
+
+// promise notes that a peer has received the message m from n. A message that never arrives binds nobody:
+// a test harness discards the responses of a node whose storage it has already copied for a restart.
+func (n *node) promise(m *message) {
+	if !m.at.OK() || m.at.step < n.bootLine.step {
+		return
+	}
+	if m.leader != nil { // its vote for itself has counted
+		n.voteIn(m.term).isDelivered = true
+	}
+	q := m.request
+	if q == nil || q.isRefused || q.isGuessed {
+		return
+	}
+	if q.term > n.promisedTerm.term {
+		n.promisedTerm = promise{entry{term: q.term}, m.at}
+	}
+	switch {
+	case q.kind == raftdiag.MsgVote:
+		n.voteIn(q.term).isDelivered = true
+	case q.kind == raftdiag.MsgApp && (q.end > n.promisedEntry.index || !n.log.holds(n.promisedEntry.entry)):
+		n.promisedEntry = promise{q.source().at(q.end), m.at}
+	}
+}
+
+func (r *replay) saveTermAndVote(n *node, e *raftdiag.Event) {
+	if !r.tracesMemory() {
+		r.setTermAndVote(n, e)
+	}
+	n.saved.termAndVote, n.unsavedTerm, n.unsavedVote = r.readTermAndVote(e), nil, nil
+}
+
+func (r *replay) saveLog(n *node, e *raftdiag.Event) {
+	tip := entry{max(e.Index, e.Last), termIf(e, raftdiag.HasTerm, e.Term)}
+	switch {
+	case r.tracesMemory():
+	case e.Has(raftdiag.HasLast):
+		r.observeLog(n, tip)
+	case !n.log.holds(tip) && !r.storePending(n, tip): // the line does not say that the log ends there
+		n.logAt = r.line
+		r.setLog(n, r.likeliestLog(n, tip), nil)
+	}
+	n.saved.tip, n.unsavedLog = tip, nil
+}
+
+// unappended returns the deviation, if any, by which the model's log may be ahead of the real one.
+// Where only saves are traced, an entry that was not saved may not have been appended either.
+func (r *replay) unappended(n *node) *deviation {
+	if r.tracesMemory() {
+		return nil
+	}
+	return n.unsavedLog
+}
+
+// An unsaved change is idle until a restart loses it.
+
+func (r *replay) checkTermSaved(n *node) {
+	if n.saved.term >= n.term || n.unsavedTerm != nil || !r.covers(coversSaves) {
+		return
+	}
+	if !n.soon(raftdiag.HardStateSaved, func(e raftdiag.Event) bool { return e.Term >= n.term }) {
+		n.unsavedTerm = r.deviate(n, termNotSaved, deviation{also: n.handler, because: n.saved.at, site: r.assignment(n.shown.at), isIdle: true})
+	}
+}
+
+func (r *replay) checkVoteSaved(n *node, handler Part) {
+	hasVote := func(s termAndVote) bool { return s.term > n.term || s.term == n.term && s.vote != 0 }
+	if hasVote(n.saved.termAndVote) || n.unsavedVote != nil || !r.covers(coversSaves) {
+		return
+	}
+	if !n.soon(raftdiag.HardStateSaved, func(e raftdiag.Event) bool { return hasVote(r.readTermAndVote(&e)) }) {
+		n.unsavedVote = r.deviate(n, voteNotSaved, deviation{also: handler, because: n.saved.at, site: r.assignment(n.shown.at), isIdle: true})
+	}
+}
+
+func (r *replay) checkLogSaved(n *node, handler Part) {
+	if n.log.endsAt(n.saved.tip) || n.unsavedLog != nil || !r.covers(coversSaves|coversLog) {
+		return
+	}
+	if !n.soon(raftdiag.Appended, func(e raftdiag.Event) bool { return e.Last >= n.log.last }) {
+		n.unsavedLog = r.deviate(n, logNotSaved, deviation{also: handler, got: n.log.tip(), because: n.logAt, site: r.assignment(n.logAt),
+			damage: span{n.applied + 1, n.log.last}, isIdle: true})
+	}
+}
+
+// assignment returns a line about the state if it locates an assignment, and not a save.
+func (r *replay) assignment(at line) line {
+	if r.tracesMemory() {
+		return at
+	}
+	return line{}
+}
+
+func (r *replay) stop(n *node) {
+	r.abandonObligations(n)
+	n.isUp = false
+}
+
+// boot starts a process, which must come back with the state that it had.
+func (r *replay) boot(n *node, e *raftdiag.Event) {
+	r.stop(n)
+	before, state, log := n.flaws, r.readTermAndVote(e), r.readBootLog(n, e)
+	if !e.Has(raftdiag.HasTerm) {
+		state.term = n.term
+	}
+	n.process = process{isUp: true, seq: e.Trace.Seq, shown: state, restored: max(e.Snapshot, e.Applied)}
+	if n.starts > 0 {
+		r.checkLogRestored(n, log, before)
+		r.checkTermRestored(n, e, before)
+	} else if n.inherited = log.last; !e.Has(raftdiag.HasLast) && state.term > 0 {
+		n.inherited = mostIndex
+	}
+	n.term, n.log, n.logAt, n.saved = state.term, log, r.line, savedState{state, log.tip()}
+	n.starts, n.bootedAt, n.bootLine = n.starts+1, r.now, r.line
+	n.promisedTerm.term = min(n.promisedTerm.term, state.term)
+	for _, candidate := range r.nodes {
+		if v := n.voteIn(state.term); candidate.id == state.vote && v.candidate == nil && state.term > 0 {
+			v.candidate, v.at, v.isRestored = candidate, r.line, true
+		}
+	}
+	if e.Config != nil && len(e.Config.Voters) > 0 {
+		n.config = e.Config
+	}
+	r.resetTimer(n, nil)
+}
+
+// readBootLog returns the log that a node starts with. The term of its last entry is on a line of its own.
+func (r *replay) readBootLog(n *node, e *raftdiag.Event) termLog {
+	if !e.Has(raftdiag.HasLast) {
+		return termLog{}.upTo(n.log.last)
+	}
+	tip := n.log.at(e.Last)
+	if n.saved.tip.index == e.Last {
+		tip = n.saved.tip
+	}
+	for _, next := range n.ahead(n.place + 1) {
+		if next.Kind == raftdiag.Appended && next.Last == e.Last {
+			tip.term = termIf(&next, raftdiag.HasTerm, next.Term)
+		}
+		break
+	}
+	return r.likeliestLog(n, tip)
+}
+
+func (r *replay) checkLogRestored(n *node, log termLog, before flaws) {
+	if n.log.endsAt(log.tip()) {
+		return
+	}
+	acknowledged := n.promisedEntry
+	isBroken := n.log.holds(acknowledged.entry) && !log.holds(acknowledged.entry)
+	d := deviation{got: log.tip(), want: n.log.tip(), because: n.logAt, cause: before.unsavedLog,
+		damage: span{n.log.fork(log), max(n.log.last, log.last) + 1}}
+	if isBroken {
+		d.because, d.violation = acknowledged.at, provenIfComplete
+	}
+	r.deviate(n, logLost, d)
+}
+
+func (r *replay) checkTermRestored(n *node, e *raftdiag.Event, before flaws) {
+	state, v := n.shown, n.voteIn(n.shown.term)
+	switch {
+	case state.term < n.term:
+		d := deviation{got: entry{term: state.term}, want: entry{term: n.term}, because: n.saved.at,
+			cause: cmp.Or(before.unsavedTerm, before.unsavedVote)}
+		// An empty state may have been traced before the real one was loaded.
+		mayBeEarly := state.term == 0 && e.Last == 0 && !r.tracesMemory()
+		if promised := n.promisedTerm; state.term < promised.term && (!mayBeEarly || n.actsBelow(promised.term)) {
+			d.because, d.violation = promised.at, proven
+		}
+		n.forgotten = r.deviate(n, termForgotten, d)
+	case v.candidate != nil && state.vote == 0:
+		isHeld := v.clearedBy == "" && (v.candidate != n || v.isOwnShown)
+		n.forgotten = r.deviate(n, voteForgotten, deviation{rival: v.candidate, because: v.at, cause: before.unsavedVote,
+			violation: proven.onlyIf(v.isDelivered && isHeld), isIdle: !isHeld})
+	}
+}
+
+// actsBelow reports whether the first action of a new process shows that it started below the term t.
+func (n *node) actsBelow(t term) bool {
+	for _, e := range n.ahead(n.place + 1) {
+		if e.Kind == raftdiag.Sent {
+			return e.Term < t || e.Term == t && e.Type == raftdiag.MsgVote
+		}
+	}
+	return false
+}

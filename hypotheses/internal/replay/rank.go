@@ -1,0 +1,244 @@
+package replay
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+)
+
+// The least and the most time that a test waits before it gives up.
+const (
+	shortestWait = 2 * time.Second
+	longestWait  = 10 * time.Second
+)
+
+// A stall is a way in which a cluster makes no progress. A rule has the set of those that it can cause.
+type stall uint8
+
+const (
+	noLeader stall = 1 << iota
+	unstableLeaders
+	stuckWrite
+)
+
+// A failure is what is wrong at the end of a trace.
+type failure struct {
+	stall stall        // 0 for damage
+	path  []*deviation // those that lead to it
+}
+
+// A harm is a broken safety property that remains at the end. A test does not see what has healed.
+type harm struct {
+	index index      // 0 for two leaders
+	shown *deviation // that states it; may be nil
+	node  *node      // that applied the index last; may be nil
+}
+
+// listDeviations returns all deviations in the order of the trace, and marks those that have healed as idle.
+func (r *replay) listDeviations() (all []*deviation) {
+	for _, rule := range Rules {
+		all = append(all, r.found[rule]...)
+	}
+	all = slices.DeleteFunc(all, func(d *deviation) bool { return d.isCutOff && r.now-d.until > minTimeout }) // a stopped node owes nothing
+	for _, d := range all {
+		switch l := d.leader; {
+		case l != nil:
+			d.isIdle = r.isMajority(d.node, r.acknowledgers(l, max(d.damage.last, l.firstOwnIndex())))
+		case d.rule == voteRefused || d.rule == noVoteRequest:
+			d.isIdle = r.election(d.term).winner != nil
+		}
+	}
+	slices.SortStableFunc(all, func(a, b *deviation) int { return cmp.Or(cmp.Compare(a.onset(), b.onset()), a.at.step-b.at.step) })
+	return all
+}
+
+// onset is when a deviation began. A node that keeps hearing of elections may wait for them, so its silence counts once it is overdue.
+func (d *deviation) onset() time.Duration {
+	if d.rule == noCampaign {
+		return d.due
+	}
+	return d.time
+}
+
+func (d *deviation) root() *deviation {
+	for d.cause != nil && d.cause.group != nil {
+		d = d.cause
+	}
+	return d
+}
+
+// lastLeadership returns the one that had a majority last, or nil.
+func (r *replay) lastLeadership() *leadership {
+	if len(r.leaderships) == 0 {
+		return nil
+	}
+	return slices.MaxFunc(r.leaderships, func(a, b *leadership) int { return cmp.Compare(a.until, b.until) })
+}
+
+func (r *replay) listHarms(all []*deviation) []harm {
+	var harms, rivalries []harm
+	final := r.lastLeadership()
+	for _, d := range all {
+		remains := false
+		switch d.rule {
+		case committedConflict, commandsDiffer:
+			remains = true
+		case applyUncommitted, applyAgain, applyGap, applyOutOfOrder, snapshotBackwards, wrongSnapshot:
+			remains = r.now-d.time < minTimeout // a test checks each applied entry at once
+		case commitWithoutMajority, commitUnacknowledged:
+			remains = !d.isIdle && !r.isMajority(d.node, r.holders(d.got))
+		case twoLeaders:
+			if d.got.term >= final.term {
+				rivalries = append(rivalries, harm{shown: d})
+			}
+		}
+		if remains {
+			harms = append(harms, harm{index: d.got.index, shown: d})
+		}
+	}
+	for _, c := range r.commits { // Leader Completeness
+		if final != nil && final.term > c.during && c.missingFrom(final.log, c.span) > 0 {
+			harms = append(harms, harm{index: c.missingFrom(final.log, c.span)})
+			break
+		}
+	}
+	// The process died right after an apply: the test compares commands, which older traces do not show.
+	if a := r.lastApply; a.node != nil && a.node.isUp && r.now-a.time < slack {
+		harms = append(harms, harm{index: a.index, node: a.node})
+	}
+	return append(harms, rivalries...)
+}
+
+// explainHarm returns the deviations that damaged the index, or that elected a leader who lacked it.
+func (r *replay) explainHarm(h harm, all []*deviation) []*deviation {
+	committed, wrong := r.firstCommit(h.index), map[candidacy]*leadership{}
+	for _, l := range r.leaderships {
+		isRival := h.shown != nil && h.shown.rule == twoLeaders && l.term == h.shown.got.term
+		lacksEntry := committed != nil && l.term >= committed.during && !l.log.holds(entry{h.index, committed.term})
+		if isRival || lacksEntry {
+			wrong[l.candidacy] = l
+		}
+	}
+	related := generic.Filter(all, func(d *deviation) bool {
+		l := wrong[d.elects]
+		return d.damage.contains(h.index) || l != nil && d.time >= l.bootedAt
+	})
+	path := generic.Filter(related, func(d *deviation) bool { return !d.isIdle && (len(wrong) > 0 || d.rule != oldTermCommitted) })
+	if len(path) == 0 {
+		path = generic.Filter(related, func(d *deviation) bool { return d.node == h.node })
+	}
+	if len(path) == 0 && h.shown != nil {
+		return generic.Filter(all, func(d *deviation) bool { return d.rule.IsMust && !d.isIdle })
+	}
+	if h.shown != nil {
+		path = append(path, h.shown)
+	}
+	return path
+}
+
+// listStalls returns what the cluster was failing to do since a time, the best description first.
+func (r *replay) listStalls(since time.Duration) []stall {
+	recent := generic.Filter(r.leaderships, func(l *leadership) bool { return l.until >= since })
+	isStable := func(l *leadership) bool {
+		return r.now-l.until < r.patience() && (len(recent) == 1 || l.until-l.since > r.patience()*3/2)
+	}
+	switch {
+	case slices.ContainsFunc(recent, isStable):
+		return []stall{stuckWrite, unstableLeaders, noLeader}
+	case len(recent) >= 3:
+		return []stall{unstableLeaders, stuckWrite, noLeader}
+	}
+	return []stall{noLeader, unstableLeaders, stuckWrite}
+}
+
+// explainStall returns the stall at the end of the trace, with the deviations of that period that can cause it.
+func (r *replay) explainStall(all []*deviation) failure {
+	since := max(min(r.progressed, r.now-shortestWait), r.now-longestWait)
+	recent := generic.Filter(all, func(d *deviation) bool { return d.until >= since && !d.isIdle })
+	count, latest := map[*Rule]int{}, map[*Rule]time.Duration{}
+	for _, d := range recent {
+		count[d.rule], latest[d.rule] = count[d.rule]+1, max(latest[d.rule], d.until)
+	}
+	recent = slices.DeleteFunc(recent, func(d *deviation) bool {
+		hasCeased := d.damage == span{} && latest[d.rule] < (since+r.now)/2 // so it did not keep the stall up
+		return hasCeased || d.rule.isRacy && count[d.rule] == 1
+	})
+	stalls := r.listStalls(since)
+	for _, isCutOff := range []bool{false, true} {
+		for _, s := range stalls {
+			if path := generic.Filter(recent, func(d *deviation) bool { return d.rule.stalls&s != 0 && d.isCutOff == isCutOff }); len(path) > 0 {
+				return failure{stalls[0], path}
+			}
+		}
+	}
+	return failure{}
+}
+
+// explain finds what is wrong at the end: damage that remains, or else a stall.
+func (r *replay) explain(all []*deviation) failure {
+	for _, h := range r.listHarms(all) {
+		if path := r.explainHarm(h, all); len(path) > 0 {
+			return failure{path: path}
+		}
+	}
+	return r.explainStall(all)
+}
+
+// A ranked deviation stands for its group.
+type ranked struct {
+	*deviation
+	effect   *deviation // for whose sake it is listed: itself, or a consequence
+	explains bool
+	stall    stall // that it explains
+}
+
+// rank returns one deviation for each rule and location, best first. A cause comes before its consequences.
+func (r *replay) rank(all []*deviation, f failure) (best []ranked) {
+	onPath := map[*deviation]bool{}
+	for _, d := range f.path {
+		onPath[d] = true
+	}
+	tier := func(d *deviation) int {
+		isRecent := r.now-d.until < shortestWait || d.rule.IsMust && !d.isIdle
+		isCurrent := isRecent && d.rule.stalls != 0
+		return slices.Index([]bool{onPath[d], r.isUnsafe(d), r.isViolation(d), isCurrent && !d.isIdle, isCurrent, !d.isIdle, true}, true)
+	}
+	all = generic.Filter(all, func(d *deviation) bool { return onPath[d] || r.isViolation(d) || r.isHint(d) })
+	slices.SortStableFunc(all, func(a, b *deviation) int { return tier(a) - tier(b) })
+	for _, d := range all {
+		for _, x := range []*deviation{d.root(), d} {
+			if !slices.ContainsFunc(best, func(o ranked) bool { return o.group == x.group }) {
+				best = append(best, ranked{x, d, onPath[d], f.stall})
+			}
+		}
+	}
+	return best
+}
+
+// isHint reports whether a deviation that explains nothing is worth a look. The others occur in correct programs too.
+func (r *replay) isHint(d *deviation) bool {
+	hasFailed := r.options.Test == raftdiag.TestFailed
+	switch {
+	case d.rule.Part == persistPart: // a crash may lose what no peer has seen
+		return hasFailed && d.node.starts > 1
+	case r.assumption(d) != "":
+		return hasFailed
+	case d.rule.IsMust:
+		return true
+	case d.rule.isRacy:
+		return d.group.count >= r.rounds || hasFailed && r.now-d.until < shortestWait
+	case hasFailed && r.now-d.until < shortestWait:
+		return true
+	}
+	return !d.isIdle && !d.isCutOff
+}
+
+// isViolation reports whether the trace proves the violation that the rule of d stands for.
+func (r *replay) isViolation(d *deviation) bool {
+	return d.violation == proven || d.violation == provenIfComplete && !r.isIncomplete
+}
+
+func (r *replay) isUnsafe(d *deviation) bool { return d.rule.IsUnsafe && r.isViolation(d) }

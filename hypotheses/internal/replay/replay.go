@@ -1,0 +1,192 @@
+package replay
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+const (
+	slack       = 50 * time.Millisecond  // how late a hand-placed trace call may be
+	minTimeout  = 150 * time.Millisecond // the shortest election timeout that the paper suggests
+	minPatience = time.Second
+
+	mostNodes = 64      // a larger cluster is not replayed
+	mostIndex = 1 << 60 // a greater index is a negative number, logged as unsigned
+)
+
+// A line is an event of the trace. The zero value is none.
+type line struct {
+	timeline.Proof
+	step int // its number in the order of the replay, from 1
+}
+
+// A replay is the state of a cluster after some events of its trace.
+type replay struct {
+	*trace
+	options         check.Options
+	nodes           []*node
+	hasSeparateLogs bool
+	hasConfig       bool // some line lists the voters
+	rounds          int  // how many exchanges with a peer may make no progress
+
+	line    line // the current event
+	start   raftdiag.Stamp
+	now     time.Duration // since start
+	timeout time.Duration // until the first campaign: an estimate of the election timeout
+
+	leaderships []*leadership // in the order of their start
+	elections   window[election]
+	commits     []commitRun
+	entries     window[entryFacts]
+	lastApply   application
+	progressed  time.Duration // when a node last applied a new entry
+
+	lastSites     map[Part]*raftdiag.Location // where each part has acted, for a tracer that does not declare it
+	appliesSingly bool                        // an applied line stands for one entry, not for a batch
+	isIncomplete  bool                        // a line is known to be missing
+	findings
+}
+
+func newReplay(t *trace, o check.Options) *replay {
+	r := &replay{trace: t, options: o, lastSites: map[Part]*raftdiag.Location{},
+		hasSeparateLogs: areSeparate(t.lanes), rounds: cmp.Or(o.Patience, timeline.DefaultPatience.Rounds) + 1}
+	for _, l := range t.lanes {
+		n := r.node(l.Node)
+		n.lanes, n.isTraced = append(n.lanes, l), true
+		r.hasConfig = r.hasConfig || len(l.Configs()) > 0
+		n.open()
+	}
+	return r
+}
+
+// patience is how long an obligation may stay open.
+func (r *replay) patience() time.Duration { return max(minPatience, r.timeout) }
+
+// run replays all events. observe, which may be nil, is called after each.
+func (r *replay) run(observe func(*node)) {
+	for n := r.nextNode(); n != nil; n = r.nextNode() {
+		r.tick(n)
+		r.line = line{n.lanes[0].Proof(n.place), r.line.step + 1}
+		r.step(n, &n.head)
+		if observe != nil {
+			observe(n)
+		}
+		n.advance()
+	}
+	for _, n := range r.nodes {
+		if n.isUp {
+			r.checkResultingLog(n, appendPart, nil) // the process died inside the handler
+			r.abandonObligations(n)
+		}
+	}
+}
+
+func (r *replay) step(n *node, e *raftdiag.Event) {
+	r.isIncomplete = r.isIncomplete || e.Trace.Seq > n.seq+1
+	n.seq = cmp.Or(e.Trace.Seq, n.seq)
+	switch {
+	case max(e.Last, e.Snapshot, e.Index, index(e.Entries)) > mostIndex:
+		r.isIncomplete = true
+	case e.Kind == raftdiag.Booted:
+		r.boot(n, e)
+	case e.Kind == raftdiag.Injected:
+		n.inject(e.Text)
+	case n.isUp: // goroutines may outlive their node
+		r.act(n, e)
+		if e.Trace.Site != nil && r.tracer.Sites == nil {
+			r.lastSites[actingPart(n, e)] = e.Trace.Site
+		}
+	}
+}
+
+func (r *replay) act(n *node, e *raftdiag.Event) {
+	switch e.Kind {
+	case raftdiag.Sent:
+		r.send(n, e)
+	case raftdiag.Received:
+		r.receive(n, e)
+	case raftdiag.State:
+		r.setTermAndVote(n, e)
+	case raftdiag.HardStateSaved:
+		r.saveTermAndVote(n, e)
+	case raftdiag.LogRow:
+		r.observeLog(n, entry{e.Last, termIf(e, raftdiag.HasLogTerm, e.LogTerm)})
+	case raftdiag.Appended:
+		r.saveLog(n, e)
+	case raftdiag.RoleChanged:
+		r.changeRole(n, e)
+	case raftdiag.Proposed:
+		r.propose(n, e)
+	case raftdiag.ProposalDropped:
+		r.refuseCommand(n, e)
+	case raftdiag.EntryCommitted:
+		r.setCommit(n, entry{e.Index, cmp.Or(e.Term, unknownTerm)})
+	case raftdiag.Committed:
+		if !r.shows(raftdiag.EntryCommitted) { // otherwise the same commit follows with its term
+			r.setCommit(n, entry{max(e.Last, e.Commit), unknownTerm})
+		}
+	case raftdiag.Applied, raftdiag.SnapshotInstalled:
+		r.apply(n, e)
+	case raftdiag.ConfigChanged:
+		n.reconfigure(e.Config)
+	case raftdiag.Stopped, raftdiag.Panicked:
+		r.stop(n)
+	}
+}
+
+// actingPart returns the part that logs an event, or nothing.
+func actingPart(n *node, e *raftdiag.Event) Part {
+	switch {
+	case e.Kind == raftdiag.Applied:
+		return applyPart
+	case e.Kind == raftdiag.EntryCommitted:
+		return partIf(n.leads != nil, commitPart)
+	case e.Kind == raftdiag.Sent:
+		return cmp.Or(partIf(e.Type == raftdiag.MsgApp, sendPart), partIf(e.Type == raftdiag.MsgVote, campaignPart))
+	case e.Kind == raftdiag.Received:
+		return cmp.Or(partIf(e.Type == raftdiag.MsgAppResp, progressPart), handlerOf(e.Type))
+	}
+	return ""
+}
+
+// termIf returns t if the event has its field.
+func termIf(e *raftdiag.Event, field raftdiag.Field, t term) term {
+	if e.Has(field) {
+		return t
+	}
+	return unknownTerm
+}
+
+// mostRecent is how many terms or indexes a window remembers.
+const mostRecent = 1 << 14
+
+// A window maps the most recent terms or indexes to values.
+type window[V any] struct {
+	keys   []uint64
+	values []V
+}
+
+// at returns the value of a key, which is zero if it is new or was forgotten. It is valid until the next call.
+func (w *window[V]) at(key uint64) *V {
+	i := int(key % mostRecent)
+	if more := i + 1 - len(w.keys); more > 0 {
+		w.keys, w.values = append(w.keys, make([]uint64, more)...), append(w.values, make([]V, more)...)
+	}
+	if w.keys[i] != key {
+		var zero V
+		w.keys[i], w.values[i] = key, zero
+	}
+	return &w.values[i]
+}
+
+// appendRecent appends to a list, and drops its older half if it has reached the limit.
+func appendRecent[T any](list []T, x T, limit int) []T {
+	if len(list) >= limit {
+		list = append(list[:0], list[limit/2:]...)
+	}
+	return append(list, x)
+}

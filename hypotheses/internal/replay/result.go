@@ -1,0 +1,180 @@
+package replay
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// mostListed is how many deviations a report has, apart from violations.
+const mostListed = 10
+
+// A Result is what the replay of a group found.
+type Result struct {
+	raftdiag.Replay
+	Violations []raftdiag.Violation
+	// Failure is the incident that the first deviation leads to, or nil.
+	Failure *check.Result
+}
+
+// Judge replays a group for which [Applies] is true, and explains why its test failed. Outside a test nothing
+// says that the run failed, so it explains only the failure point stuckAt, which may be nil.
+func Judge(lives []*timeline.Timeline, o check.Options, stuckAt *catalogue.Hypothesis) *Result {
+	result := &Result{Replay: raftdiag.Replay{Deviations: []raftdiag.Deviation{}}}
+	if f := o.Failure; f != nil && f.IsPanic {
+		result.addPanic(f)
+	}
+	traces := splitRuns(lives, o.Test)
+	for i, t := range slices.Backward(traces) {
+		r := newReplay(t, o)
+		r.run(nil)
+		all, f := r.listDeviations(), failure{}
+		switch {
+		case i < len(traces)-1:
+		case o.Test == raftdiag.TestFailed:
+			f = r.explain(all)
+		case stuckAt != nil:
+			f = r.explainStall(generic.Filter(all, func(d *deviation) bool { return d.rule.point == stuckAt }))
+		}
+		result.add(r, r.rank(all, f))
+	}
+	return result
+}
+
+func (result *Result) addPanic(f *raftdiag.TestFailure) {
+	d := raftdiag.Deviation{Rule: panicked.Name, Parts: []string{string(panicPart)}, Must: true, Count: 1, Nodes: []string{},
+		Location: cloneLocation(f.Location), Proof: []raftdiag.Quote{f.Shown}, Explains: true, NextStep: panicked.NextStep(),
+		Summary: "The process panicked: " + strings.TrimSuffix(strings.TrimPrefix(f.Message, "panic: "), ".") + "."}
+	result.Deviations, result.Failure = append(result.Deviations, d), newIncident(&d)
+}
+
+func (result *Result) add(r *replay, best []ranked) {
+	result.Untraced, result.IsIncomplete = r.untraced, result.IsIncomplete || r.isIncomplete
+	for _, x := range best {
+		violation := r.findViolation(x)
+		if violation == nil && len(result.Deviations) >= mostListed {
+			continue
+		}
+		d := r.report(x)
+		if violation != nil {
+			d.Unsafe = x.rule.IsUnsafe
+			result.addViolation(r, violation)
+		}
+		if result.Deviations = append(result.Deviations, d); len(result.Deviations) > 1 {
+			continue
+		}
+		if x.explains || r.isViolation(x.effect) {
+			w := r.watch(x.deviation)
+			if result.Scene = &w.Scene; x.explains {
+				result.Failure = r.describeFailure(x, &d, w)
+			}
+		}
+	}
+}
+
+// findViolation returns an occurrence in the group of x that is a proven violation, or nil.
+func (r *replay) findViolation(x ranked) *deviation {
+	for _, d := range append([]*deviation{x.deviation}, r.found[x.rule]...) {
+		if d.group == x.group && r.isViolation(d) {
+			return d
+		}
+	}
+	return nil
+}
+
+func (result *Result) addViolation(r *replay, d *deviation) {
+	nodes := nodeSet(0).with(d.node)
+	if d.rival != nil && d.rule != doubleVote && d.rule != voteForgotten {
+		nodes = nodes.with(d.rival)
+	}
+	result.Violations = append(result.Violations, raftdiag.Violation{Name: d.rule.violation, Nodes: r.names(nodes), Evidence: r.quoteProof(d),
+		Summary: asClause(r.describe(d, d.node.name()), r.names(nodes)), Unsafe: d.rule.IsUnsafe, Remedy: d.rule.NextStep()})
+}
+
+func asClause(sentence string, names []string) string {
+	return answer.Uncapitalize(strings.TrimSuffix(sentence, "."), names)
+}
+
+func (r *replay) report(x ranked) raftdiag.Deviation {
+	d, rule := x.deviation, x.rule
+	sentence, alike := r.describe(d, d.node.name()), nodeSet(0).with(d.node)
+	for _, o := range r.found[rule] {
+		if o.group == d.group && !alike.has(o.node) && r.describe(o, d.node.name()) == sentence {
+			alike = alike.with(o.node)
+		}
+	}
+	out := raftdiag.Deviation{Rule: rule.Name, Parts: []string{string(d.mainPart())}, Node: d.node.name(), Must: rule.IsMust,
+		Count: d.group.count, Location: cloneLocation(r.locate(d)), Proof: r.quoteProof(d), Nodes: r.names(d.group.nodes),
+		Explains: x.explains, Summary: r.describe(d, r.names(alike)...), NextStep: rule.NextStep()}
+	if d.also != "" && d.also != d.mainPart() {
+		out.Parts = append(out.Parts, string(d.also))
+	}
+	if first := d.group.first; r.isViolation(first) && r.describe(first, d.node.name()) != sentence {
+		out.Earlier = r.describe(first, first.node.name())
+	}
+	// The cause of a rule with a failure point describes a stall, and does not fit damage.
+	if cause := cmp.Or(textIf(rule.point == nil || x.stall != 0, rule.cause), textIf(x.effect != d, x.effect.rule.cause)); cause != "" {
+		out.Cause = &cause
+	}
+	return out
+}
+
+func (d *deviation) mainPart() Part { return cmp.Or(d.part, d.rule.Part) }
+
+// names returns the names of some nodes, numbers in their numeric order.
+func (r *replay) names(s nodeSet) (names []string) {
+	for _, n := range generic.Filter(r.nodes, s.has) {
+		names = append(names, n.name())
+	}
+	slices.SortFunc(names, compareNames)
+	return names
+}
+
+func compareNames(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) }
+
+// locate returns the code that acted, or that should have. It is nil if the trace does not say.
+func (r *replay) locate(d *deviation) *raftdiag.Location {
+	if d.rule.isOmission {
+		return cmp.Or(r.tracer.Sites[string(d.mainPart())], r.lastSites[d.mainPart()])
+	}
+	if at := cmp.Or(d.site, d.at); at.OK() {
+		return at.Event().Trace.Site
+	}
+	return nil
+}
+
+func cloneLocation(l *raftdiag.Location) *raftdiag.Location {
+	if l == nil {
+		return nil
+	}
+	return new(*l)
+}
+
+// quoteProof returns the lines that prove a deviation, in the order of the trace.
+func (r *replay) quoteProof(d *deviation) []raftdiag.Quote {
+	lines := []line{d.at, d.because}
+	if d.request != nil {
+		lines = append(lines, d.request.at)
+	}
+	lines = generic.Filter(lines, line.OK)
+	slices.SortFunc(lines, func(a, b line) int { return a.step - b.step })
+	quotes := []raftdiag.Quote{}
+	for _, l := range slices.Compact(lines) {
+		e := l.Event()
+		q := raftdiag.Quote{Source: e.Pos.Source, Line: e.Pos.Line, Node: e.Node.String(), Time: generic.Deref(phrase.Stamp(e.Time)),
+			Says: textIf(l == d.because && l != d.at, d.rule.proof)}
+		if r.options.Text != nil {
+			q.Text = r.options.Text(e.Pos)
+		}
+		quotes = append(quotes, q)
+	}
+	return quotes
+}

@@ -1,0 +1,176 @@
+package replay
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// How many messages a scene has before and after the offending step.
+const stepsBefore, stepsAfter = 14, 6
+
+// A watcher follows a second replay, and records what happens around one deviation.
+// That spares the first replay from keeping the state of every moment.
+type watcher struct {
+	raftdiag.Scene
+	r        *replay
+	d        *deviation
+	messages []*message // of Steps; nil for an action
+	after    int        // how many steps follow the offending one
+	commit   index      // of the deviating node, before its step
+	traffic  map[route]int
+}
+
+// A route is a kind of line about the messages from one node to another.
+type route struct {
+	kind       raftdiag.Kind
+	from, to   raftdiag.NodeID
+	isResponse bool
+}
+
+func (r *replay) watch(d *deviation) *watcher {
+	w := &watcher{r: newReplay(r.trace, r.options), d: d, traffic: map[route]int{}}
+	w.r.run(w.observe)
+	for i, m := range w.messages {
+		w.Steps[i].IsLost = m != nil && !m.isDelivered
+	}
+	return w
+}
+
+func (w *watcher) observe(n *node) {
+	e, step := &n.head, w.r.line.step
+	if w.r.now >= w.d.time-slack && w.r.now <= w.d.until || w.d.rule.IsMust && step > w.d.at.step {
+		w.count(e)
+	}
+	var m *message
+	if e.Kind == raftdiag.Sent && n.isUp && isValid(e) {
+		m = n.link(w.r.node(e.To)).find(headerOf(e))
+	}
+	switch {
+	case step == w.d.at.step:
+		w.addStep(e, m)
+		w.addNodes(n)
+	case m == nil || e.From != w.d.node.id && e.To != w.d.node.id:
+	case step < w.d.at.step:
+		if w.addStep(e, m); len(w.Steps) > stepsBefore {
+			w.Steps, w.messages = w.Steps[1:], w.messages[1:]
+		}
+	case w.after < stepsAfter:
+		w.after++
+		w.addStep(e, m)
+	}
+	if n.id == w.d.node.id {
+		w.commit = n.commit
+	}
+}
+
+func (w *watcher) count(e *raftdiag.Event) {
+	if e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgSnap || e.Type == raftdiag.MsgAppResp {
+		w.traffic[route{e.Kind, e.From, e.To, e.Type == raftdiag.MsgAppResp}]++
+	}
+}
+
+func (w *watcher) addStep(e *raftdiag.Event, m *message) {
+	s := raftdiag.SceneStep{From: e.Node.String(), Label: label(e), At: raftdiag.Where{Source: e.Pos.Source, Line: e.Pos.Line},
+		IsRejection: e.Reject, IsOffending: w.r.line.step == w.d.at.step}
+	if m != nil {
+		s.To = e.To.String()
+	}
+	w.Steps, w.messages = append(w.Steps, s), append(w.messages, m)
+}
+
+func (w *watcher) addNodes(actor *node) {
+	for _, n := range w.r.nodes {
+		if !n.isTraced {
+			continue
+		}
+		s := raftdiag.SceneNode{Node: n.name(), Role: n.role(), Term: uint64(n.term), Commit: uint64(n.commit), CommitBefore: uint64(n.commit),
+			Injected: cmp.Or(textIf(n.isCrashed, "crashed"), textIf(n.isDisconnected, "disconnected"))}
+		if n == actor {
+			s.CommitBefore = uint64(w.commit)
+		}
+		if n == actor && (w.d.rule == oldTermKept || w.d.rule == termLowered) {
+			s.Term = uint64(w.d.got.term)
+		}
+		if log := n.log; w.r.covers(coversLog) {
+			if n.unexplained != nil {
+				log = w.r.likeliestLog(n, *n.unexplained)
+			}
+			s.Log = listRuns(log)
+		}
+		w.Nodes = append(w.Nodes, s)
+	}
+	slices.SortFunc(w.Nodes, func(a, b raftdiag.SceneNode) int { return compareNames(a.Node, b.Node) })
+}
+
+func (n *node) role() string {
+	switch {
+	case !n.isUp:
+		return "stopped"
+	case n.leads != nil:
+		return "leader"
+	case n.campaignsIn(n.term) && n.heard == nil && (n.led == nil || n.led.term != n.term):
+		return "candidate"
+	}
+	return "follower"
+}
+
+func listRuns(log termLog) []raftdiag.EntryRange {
+	runs := []raftdiag.EntryRange{}
+	for _, first := range log.runs {
+		t, last := log.runAt(first.index)
+		run := raftdiag.EntryRange{First: uint64(first.index), Last: uint64(last)}
+		if t != unknownTerm {
+			run.Term = new(uint64(t))
+		}
+		runs = append(runs, run)
+	}
+	return runs
+}
+
+// label describes an event in the paper's words.
+func label(e *raftdiag.Event) string {
+	switch e.Kind {
+	case raftdiag.Sent:
+		return labelMessage(headerOf(e))
+	case raftdiag.Received:
+		return "receives " + labelMessage(headerOf(e))
+	case raftdiag.Booted:
+		return fmt.Sprintf("starts in term %d", e.Term)
+	case raftdiag.State, raftdiag.HardStateSaved:
+		return fmt.Sprintf("currentTerm = %d", e.Term)
+	case raftdiag.LogRow, raftdiag.Appended:
+		return "log " + describeEnd(entry{max(e.Index, e.Last), cmp.Or(e.LogTerm, e.Term, unknownTerm)})
+	case raftdiag.EntryCommitted, raftdiag.Committed:
+		return fmt.Sprintf("commitIndex = %d", max(e.Index, e.Last))
+	case raftdiag.Applied:
+		return fmt.Sprintf("applies index %d", e.Index)
+	case raftdiag.Proposed:
+		return fmt.Sprintf("returns index %d", e.Index)
+	case raftdiag.ProposalDropped:
+		return "refuses a command"
+	case raftdiag.RoleChanged:
+		return "becomes " + e.Role.String()
+	}
+	return e.Kind.String()
+}
+
+func labelMessage(h header) string {
+	name := fmt.Sprintf("%s term=%d", rpcName(h.kind), h.term)
+	switch h.kind {
+	case raftdiag.MsgVote, raftdiag.MsgPreVote:
+		return fmt.Sprintf("%s last=%d/%s", name, h.prev.index, formatTerm(h.prev.term))
+	case raftdiag.MsgApp:
+		commit := textIf(h.hasCommit, fmt.Sprint(" commit=", h.commit))
+		return fmt.Sprintf("%s prev=%d/%s entries=%d%s", name, h.prev.index, formatTerm(h.prev.term), h.entries(), commit)
+	case raftdiag.MsgSnap:
+		return fmt.Sprintf("%s index=%d", name, h.end)
+	case raftdiag.MsgAppResp:
+		return fmt.Sprintf("%s term=%d index=%d", cmp.Or(textIf(h.isRejection, "rejected"), "success"), h.term, h.end)
+	case raftdiag.MsgVoteResp, raftdiag.MsgPreVoteResp:
+		return fmt.Sprintf("vote %s term=%d", cmp.Or(textIf(h.isRejection, "refused"), "granted"), h.term)
+	}
+	return name
+}

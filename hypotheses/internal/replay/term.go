@@ -1,0 +1,168 @@
+package replay
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A termAndVote is currentTerm and votedFor as a line shows them.
+type termAndVote struct {
+	term term
+	vote raftdiag.NodeID // 0 if none
+	at   line
+}
+
+// readTermAndVote decodes a line. The format writes 0 for no vote, so tracers omit a vote for node 0.
+func (r *replay) readTermAndVote(e *raftdiag.Event) termAndVote {
+	if !e.Has(raftdiag.HasVote) {
+		return termAndVote{e.Term, raftdiag.NodeZero, r.line}
+	}
+	return termAndVote{e.Term, e.Vote, r.line}
+}
+
+// A termChange is the moment at which a node learned of a term.
+type termChange struct {
+	term    term
+	handler Part // empty if unknown
+	at      line
+	time    time.Duration
+}
+
+// raiseTerm is the rule for all servers: on seeing a higher term, adopt it and become a follower.
+func (r *replay) raiseTerm(n *node, t term, handler Part, at line) {
+	if t > n.term {
+		r.settleAll(n, winUnused, noVoteRequest)
+		r.stopLeading(n)
+		n.term, n.raised, n.streaks = t, termChange{t, handler, at, r.now}, nil
+	}
+}
+
+// setTermAndVote follows a line that shows currentTerm and votedFor.
+func (r *replay) setTermAndVote(n *node, e *raftdiag.Event) {
+	before, now := n.shown, r.readTermAndVote(e)
+	var handler Part // that brought this term
+	if i := slices.IndexFunc(n.inbox, func(q *request) bool { return q.term == now.term }); i >= 0 {
+		handler = handlerOf(n.inbox[i].kind)
+	} else if n.newerTerm.term == now.term {
+		handler = n.newerTerm.handler
+	}
+	isVoteCleared := before.vote != 0 && now.vote == 0
+	switch {
+	case now.term < before.term:
+		n.oldTerm = r.deviate(n, termLowered, deviation{also: cmp.Or(handler, n.handler), because: before.at,
+			got: entry{term: now.term}, want: entry{term: before.term}})
+		n.term = now.term
+	case now.term == before.term && isVoteCleared:
+		v := n.voteIn(now.term)
+		v.clearedBy, v.clearedAt = cmp.Or(handler, stepDownPart), r.line
+	}
+	// A node that adopts a term may still show its vote of the previous one.
+	isAdopted := now.term > n.term && handler != ""
+	if now.vote == n.id && now.term >= max(n.term, 1) && !isAdopted {
+		if n.voteIn(now.term).candidate == nil {
+			r.startCampaign(n, now.term)
+		}
+		n.voteIn(now.term).isOwnShown = true
+	}
+	n.shown = now
+	if handler != "" || n.leads == nil { // otherwise a leader is about to campaign, which startCampaign must see
+		r.raiseTerm(n, now.term, handler, r.line)
+	}
+}
+
+// respond pairs the response m with its request, and checks the rules on terms that all handlers share.
+// It returns the request, or nil if that is unknown or rightly refused for its term.
+func (r *replay) respond(n, peer *node, m *message) *request {
+	r.settle(n, noResponse, nil)
+	q := r.takeRequest(n, peer, m)
+	if q == nil {
+		return nil
+	}
+	m.request, n.handler = q, handlerOf(q.kind)
+	q.isRefused = m.isRejection || q.kind == raftdiag.MsgSnap && m.term > q.term // InstallSnapshot has no success flag
+	if m.term < q.ownTerm {                                                      // reply.Term may be set before the request's term is adopted
+		r.checkResponseTerm(n, q, m)
+	}
+	if q.term < q.ownTerm && !q.isRefused && !q.isGuessed {
+		d := deviation{part: n.handler, request: q, want: entry{term: q.ownTerm}, because: n.raised.at, cause: n.forgot(q.term)}
+		if q.changesLog() {
+			d.damage = q.span()
+		} else {
+			d.elects = candidacy{q.term, peer}
+		}
+		r.deviate(n, oldTermAccepted, d)
+	}
+	if r.mayDisregard(n, q) && m.term < q.term {
+		return nil
+	}
+	r.raiseTerm(n, q.term, n.handler, q.at)
+	r.checkTermSaved(n)
+	if q.isRefused && q.term < max(n.term, m.term) {
+		return nil
+	}
+	return q
+}
+
+func (r *replay) checkResponseTerm(n *node, q *request, m *message) {
+	d := deviation{request: q, got: entry{term: m.term}, want: entry{term: q.ownTerm}, because: n.raised.at}
+	if m.term > 0 && m.term == n.shown.term {
+		d.also, d.site = n.raised.handler, n.raised.at
+		n.oldTerm = r.deviate(n, oldTermKept, d)
+		m.flaw = n.oldTerm
+	} else {
+		d.part, d.isIdle = n.handler, q.term >= n.term
+		m.flaw = r.deviate(n, wrongReplyTerm, d)
+	}
+}
+
+// mayDisregard reports whether q is a RequestVote that n refused while it knew of a live leader, as section 6 allows.
+func (r *replay) mayDisregard(n *node, q *request) bool {
+	if q.changesLog() || !q.isRefused || n.term >= q.term {
+		return false
+	}
+	hearsLeader := n.heard != nil && n.heard.changesLog() && r.now-n.heard.time < r.patience()
+	return hearsLeader || n.leads != nil
+}
+
+// receiveResponse notes a higher term. It returns the request that m responds to, if both are of the node's term.
+func (r *replay) receiveResponse(n *node, h header, m *message, handler Part) *request {
+	if n.handler = handler; h.term > max(n.term, n.newerTerm.term) {
+		n.newerTerm = termChange{h.term, handler, r.line, r.now}
+	}
+	if q := m.request; q != nil && h.term <= q.term && q.term == n.term {
+		return q
+	}
+	return nil
+}
+
+// checkNewerTerm reports that n acts in the term t, a while after a response told it of a term that ends it.
+func (r *replay) checkNewerTerm(n *node, t term, grace time.Duration) bool {
+	seen := n.newerTerm
+	isIgnored := seen.term > t && r.now-seen.time > grace
+	if isIgnored {
+		r.deviate(n, termIgnored, deviation{also: seen.handler, site: seen.at, because: seen.at, want: entry{term: seen.term}})
+	}
+	return isIgnored
+}
+
+// forgot returns the deviation, if any, by which n lost what it knew of the term t.
+func (n *node) forgot(t term) *deviation {
+	for _, d := range []*deviation{n.forgotten, n.oldTerm} {
+		if d != nil && t <= d.term {
+			return d
+		}
+	}
+	return nil
+}
+
+func (r *replay) changeRole(n *node, e *raftdiag.Event) {
+	switch e.Role {
+	case raftdiag.Leader:
+		r.lead(n, cmp.Or(e.Term, n.term), campaignPart)
+	case raftdiag.Follower:
+		r.stopLeading(n)
+	}
+}

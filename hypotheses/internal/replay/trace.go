@@ -1,0 +1,200 @@
+package replay
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// A coverage is a set of things that a trace shows. A rule is silent unless the trace covers what it needs.
+type coverage uint16
+
+const (
+	coversTerm coverage = 1 << iota
+	coversVote
+	coversLog // the exact end of each log
+	coversCommit
+	coversApply
+	coversSaves
+	coversProposals
+	coversMessages
+	coversElections // RequestVote, from the first term on
+	coversClock
+)
+
+// coverageNames are the words by which a tracer declares its coverage.
+var coverageNames = map[string]coverage{"term": coversTerm, "vote": coversVote, "log": coversLog, "commit": coversCommit,
+	"apply": coversApply, "persist": coversSaves, "propose": coversProposals, "messages": coversMessages}
+
+// A trace is one run of one cluster, with what is known of it before the replay.
+type trace struct {
+	lanes    []*timeline.Lane // a node has several if the timeline took its restart for a new cluster
+	tracer   raftdiag.Tracer  // zero in older traces
+	coverage coverage
+	untraced []string // the fields that failed the tracer's self-check
+	kinds    uint64   // a bit for each kind of event that occurs
+}
+
+// Applies reports whether the lives of a group are the trace of a hand-written Raft.
+func Applies(lives []*timeline.Timeline, o check.Options) bool {
+	return !slices.ContainsFunc(lives, func(t *timeline.Timeline) bool {
+		isUnfit := func(l *timeline.Lane) bool { return l.Adrift || !isExact(l, o) || isOfLibrary(l) }
+		if len(t.Nodes) >= mostNodes || slices.ContainsFunc(t.Lanes, isUnfit) {
+			return true
+		}
+		return !isOneCluster(t.Lanes) || !tracesWholeCalls(t.Lanes)
+	})
+}
+
+// isExact reports whether a lane comes from event lines, and not from a known system's log or from debug prints.
+func isExact(l *timeline.Lane, o check.Options) bool {
+	if l.Len() == 0 || l.Node == 0 {
+		return false
+	}
+	source := firstEvent(l).Pos.Source
+	isHeuristic := o.ByWords != nil && o.ByWords(source)
+	return !isHeuristic && (o.SystemOf == nil || o.SystemOf(source) == raftdiag.UnknownSystem)
+}
+
+// isOfLibrary goes by the tracer's name. In older traces it looks for what only a library's loop writes.
+func isOfLibrary(l *timeline.Lane) bool {
+	if tracer := firstEvent(l).Trace.Tracer; tracer != nil && tracer.Name != "" {
+		return tracer.Name != "rafttrace" && tracer.Name != "overlay"
+	}
+	samples := l.Shows(raftdiag.Ready) + l.Shows(raftdiag.State) + l.Shows(raftdiag.LogRow) + l.Shows(raftdiag.ProgressRow)
+	return samples+l.Prints(timeline.Out, raftdiag.MsgHeartbeat)+l.Prints(timeline.In, raftdiag.MsgHeartbeat) > 0
+}
+
+// isOneCluster reports whether the lanes show several nodes from their start that belong together.
+// Nodes that each form a cluster of their own are misconfigured, and break no rule.
+func isOneCluster(lanes []*timeline.Lane) bool {
+	var voters []raftdiag.NodeID
+	boots, sent, received := 0, 0, 0
+	for _, l := range lanes {
+		boots, sent, received = boots+l.Shows(raftdiag.Booted), sent+l.Shows(raftdiag.Sent), received+l.Shows(raftdiag.Received)
+		if c := firstEvent(l).Config; c != nil && len(c.Voters) > 0 {
+			if voters != nil && !slices.ContainsFunc(c.Voters, func(id raftdiag.NodeID) bool { return slices.Contains(voters, id) }) {
+				return false
+			}
+			voters = append(voters, c.Voters...)
+		}
+	}
+	arePeers := len(voters) > 1 || sent > 0 && received > 0
+	return len(lanes) > 1 && boots > 0 && arePeers
+}
+
+// tracesWholeCalls reports whether each step of an RPC that the lanes show has the step before it.
+func tracesWholeCalls(lanes []*timeline.Lane) bool {
+	for _, rpc := range [][2]raftdiag.MessageType{{raftdiag.MsgVote, raftdiag.MsgVoteResp}, {raftdiag.MsgApp, raftdiag.MsgAppResp}} {
+		steps := []int{count(lanes, timeline.Out, rpc[0]), count(lanes, timeline.In, rpc[0]),
+			count(lanes, timeline.Out, rpc[1]), count(lanes, timeline.In, rpc[1])}
+		if missing := slices.Index(steps, 0); missing >= 0 && slices.Max(steps[missing:]) > 0 {
+			return false
+		}
+	}
+	return true
+}
+
+// count returns how many messages of a type were sent or received. A snapshot counts as an append.
+func count(lanes []*timeline.Lane, d timeline.Direction, kind raftdiag.MessageType) (n int) {
+	for _, l := range lanes {
+		if n += l.Prints(d, kind); kind == raftdiag.MsgApp {
+			n += l.Prints(d, raftdiag.MsgSnap)
+		}
+	}
+	return n
+}
+
+func firstEvent(l *timeline.Lane) raftdiag.Event {
+	lo, _ := l.Bounds()
+	return l.Event(lo)
+}
+
+func lastEvent(l *timeline.Lane) raftdiag.Event {
+	_, hi := l.Bounds()
+	return l.Event(hi - 1)
+}
+
+// splitRuns returns a trace for each cluster. The timeline starts a new life where most nodes restart empty.
+// In a failed test that restarted them one at a time, it is the same cluster, which has lost its state.
+func splitRuns(lives []*timeline.Timeline, outcome raftdiag.TestOutcome) (traces []*trace) {
+	var lanes []*timeline.Lane
+	for i, t := range lives {
+		lanes = append(lanes, t.Lanes...)
+		if i+1 == len(lives) || outcome != raftdiag.TestFailed || !overlap(t, lives[i+1]) {
+			traces, lanes = append(traces, newTrace(lanes)), nil
+		}
+	}
+	return traces
+}
+
+func overlap(earlier, later *timeline.Timeline) bool {
+	return slices.ContainsFunc(earlier.Lanes, func(a *timeline.Lane) bool {
+		return slices.ContainsFunc(later.Lanes, func(b *timeline.Lane) bool {
+			end, start := lastEvent(a).Pos, firstEvent(b).Pos
+			return end.Source == start.Source && start.Line < end.Line
+		})
+	})
+}
+
+func newTrace(lanes []*timeline.Lane) *trace {
+	t := &trace{lanes: lanes, coverage: ^coverage(0)}
+	start, hasClock := firstEvent(lanes[0]).Time, false
+	for _, l := range lanes {
+		boot := firstEvent(l)
+		if boot.Trace.Tracer != nil {
+			t.tracer = *boot.Trace.Tracer
+		}
+		t.dropUnless(boot.Kind == raftdiag.Booted, coversLog|coversElections)
+		t.dropUnless(boot.Has(raftdiag.HasLast), coversLog)
+		hasClock = hasClock || lastEvent(l).Time != start
+		for kind := range raftdiag.Kind(64) {
+			t.kinds |= uint64(min(l.Shows(kind), 1)) << kind
+		}
+		lo, hi := l.Bounds()
+		if p, ok := l.First(raftdiag.Appended, lo, hi); ok {
+			t.dropUnless(p.Event().Set.Has(raftdiag.HasLast), coversLog)
+		}
+		for _, p := range l.All(raftdiag.Untraced, lo, hi) {
+			if name := p.Event().Text; coverageNames[name] != 0 && !slices.Contains(t.untraced, name) {
+				t.untraced = append(t.untraced, name)
+			}
+		}
+	}
+	t.dropUnless(hasClock, coversClock)
+	t.dropUnless(count(lanes, timeline.Out, raftdiag.MsgVote) > 0, coversElections)
+	t.dropUnless(t.shows(raftdiag.HardStateSaved), coversSaves)
+	for name, bit := range coverageNames {
+		isDeclared := t.tracer.Covers == nil || slices.Contains(t.tracer.Covers, name)
+		t.dropUnless(isDeclared && !slices.Contains(t.untraced, name), bit)
+	}
+	return t
+}
+
+func (t *trace) dropUnless(isShown bool, c coverage) {
+	if !isShown {
+		t.coverage &^= c
+	}
+}
+
+func (t *trace) covers(c coverage) bool { return t.coverage&c == c }
+
+func (t *trace) shows(kind raftdiag.Kind) bool { return t.kinds>>kind&1 != 0 }
+
+// tracesMemory reports whether assignments are traced as state and log events. Otherwise only saves show the state.
+func (t *trace) tracesMemory() bool { return t.tracer.Name == "overlay" }
+
+// logKind is the kind of event that shows a change of a log.
+func (t *trace) logKind() raftdiag.Kind {
+	if t.tracesMemory() {
+		return raftdiag.LogRow
+	}
+	return raftdiag.Appended
+}
+
+// tracesLogChanges reports whether a log changes only with a line. Otherwise the messages are believed.
+func (t *trace) tracesLogChanges() bool {
+	return t.covers(coversLog) && (t.tracesMemory() || t.covers(coversSaves) || t.shows(raftdiag.Appended))
+}

@@ -1,0 +1,92 @@
+package replay
+
+import (
+	"cmp"
+	"slices"
+)
+
+// A vote is a node's vote in one term.
+type vote struct {
+	candidate   *node
+	at          line
+	start       int  // the run of the process that cast it
+	isDelivered bool // another node relies on it
+	isOwnShown  bool // a line shows the node itself in votedFor
+	isRequested bool // the node has sent RequestVote
+	isRestored  bool // only a boot line shows it
+	clearedBy   Part // the handler that reset votedFor within the term
+	clearedAt   line
+}
+
+// voteIn returns the vote that binds n in a term. One that no peer received may be lost in a crash.
+func (n *node) voteIn(t term) *vote {
+	v := n.votes.at(uint64(t))
+	if v.start != n.starts && !v.isDelivered {
+		*v = vote{start: n.starts}
+	}
+	return v
+}
+
+// respondToVote is the RequestVote handler of figure 2. A vote belongs to the term of the request.
+func (r *replay) respondToVote(n, candidate *node, m *message) {
+	q := r.respond(n, candidate, m)
+	if q == nil || q.isGuessed {
+		if !m.isRejection {
+			r.creditVote(n, candidate, candidate.term)
+			r.resetTimer(n, nil)
+		}
+		return
+	}
+	isStale := q.prev.isBehind(n.log.tip())
+	if flaw := q.sent.flaw; flaw != nil && isStale == m.isRejection && isStale != q.source().tip().isBehind(n.log.tip()) {
+		flaw.isIdle = false // the wrong last entry decided this vote
+	}
+	if m.isRejection {
+		r.checkRefusal(n, q)
+		return
+	}
+	r.checkOneVote(n, q)
+	r.checkUpToDate(n, q)
+	if v := n.voteIn(q.term); v.candidate != candidate {
+		*v = vote{candidate: candidate, at: r.line, start: n.starts}
+	}
+	r.creditVote(n, candidate, q.term)
+	r.checkVoteSaved(n, votePart)
+	r.resetTimer(n, q)
+}
+
+func (r *replay) checkOneVote(n *node, q *request) {
+	v := n.voteIn(q.term)
+	if v.candidate == nil || v.candidate == q.from {
+		return
+	}
+	isOwn := v.candidate == n
+	wasCast := !isOwn || v.isOwnShown && v.isRequested
+	r.deviate(n, doubleVote, deviation{also: cmp.Or(v.clearedBy, partIf(isOwn, campaignPart)), request: q, rival: v.candidate,
+		because: v.at, site: v.clearedAt, elects: candidacy{q.term, q.from}, cause: n.forgot(q.term),
+		violation: proven.onlyIf(wasCast && !v.isRestored)})
+}
+
+func (r *replay) checkUpToDate(n *node, q *request) {
+	isRepeat := n.voteIn(q.term).candidate == q.from // its log may have grown since the first grant
+	if isRepeat || slices.ContainsFunc(q.logs, func(l termLog) bool { return !q.prev.isBehind(l.tip()) }) {
+		return
+	}
+	r.deviate(n, staleLogVote, deviation{request: q, got: q.prev, want: n.log.tip(), because: n.logAt, elects: candidacy{q.term, q.from},
+		isIdle:    q.sent.flaw != nil && !q.source().tip().isBehind(n.log.tip()),
+		violation: provenIfComplete.onlyIf(r.unappended(n) == nil && n.unexplained == nil)})
+}
+
+func (r *replay) checkRefusal(n *node, q *request) {
+	voted := n.voteIn(q.term).candidate
+	mayHaveVoted := voted != nil && voted != q.from || slices.ContainsFunc(n.inbox, func(o *request) bool { return o.term >= q.term })
+	mayBeStale := n.inherited == mostIndex || slices.ContainsFunc(q.logs, func(l termLog) bool {
+		return max(l.tip().term, q.prev.term) == unknownTerm || q.prev.isBehind(l.tip())
+	})
+	isStranger := n.config != nil && !r.isVoter(n, q.from)
+	if isExcused := mayHaveVoted || mayBeStale || isStranger; isExcused || r.election(q.term).winner != nil {
+		return
+	}
+	keptOldVote := n.shown.term == q.term && n.shown.vote != 0 && n.shown.vote != q.from.id
+	r.deviate(n, voteRefused, deviation{also: partIf(keptOldVote, stepDownPart), request: q, because: n.logAt})
+}
