@@ -10,6 +10,7 @@ import (
 
 // The combine files relate the results of checks to one another, and make episodes of them:
 //
+//	combine_replay.go    traces of a hand-written Raft: what replay decides, and what the checks still do
 //	combine_gates.go     the checks on Raft messages, in order
 //	combine_rules.go     how their results depend on one another
 //	combine_states.go    what follows from an impossible state

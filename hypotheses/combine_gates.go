@@ -143,8 +143,8 @@ type combiner struct {
 	consequences []*gates.Result // the results that follow from an impossible state
 }
 
-// combineGates judges all lives of a group by their messages and states.
-func combineGates(lives []*timeline.Timeline, o check.Options) raftdiag.Group {
+// combineGates runs the selected checks on all lives of a group. amend may change the findings before they are summed up.
+func combineGates(lives []*timeline.Timeline, o check.Options, selects func(*gates.Check) bool, amend func(*raftdiag.Group)) raftdiag.Group {
 	g := newGroup(lives[0].Group)
 	var states []*gates.Result
 	var activity string
@@ -152,7 +152,7 @@ func combineGates(lives []*timeline.Timeline, o check.Options) raftdiag.Group {
 	for _, t := range lives {
 		c := &combiner{t: t, in: gates.NewInput(t, o), states: states}
 		for i := range gateSteps {
-			c.do(&gateSteps[i])
+			c.do(&gateSteps[i], selects)
 		}
 		slices.SortStableFunc(c.results, func(a, b *gates.Result) int {
 			return cmp.Or(cmp.Compare(termOf(a), termOf(b)), cmp.Compare(a.At.I, b.At.I))
@@ -169,11 +169,12 @@ func combineGates(lives []*timeline.Timeline, o check.Options) raftdiag.Group {
 	for _, s := range states {
 		g.Violations = append(g.Violations, *s.Violation)
 	}
+	amend(&g)
 	sumUp(&g, activity, gaps)
 	return g
 }
 
-func (c *combiner) do(step *gateStep) {
+func (c *combiner) do(step *gateStep, selects func(*gates.Check) bool) {
 	if step.edit != nil {
 		step.edit(c)
 		return
@@ -184,7 +185,7 @@ func (c *combiner) do(step *gateStep) {
 	}
 	var found []candidate
 	for _, check := range step.checks {
-		if check.Fallback && len(c.results)+len(c.states) > 0 {
+		if !selects(check.Check) || check.Fallback && len(c.results)+len(c.states) > 0 {
 			continue
 		}
 		for _, r := range check.Run(c.in) {

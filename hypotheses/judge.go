@@ -38,7 +38,7 @@ type Options struct {
 // forChecks returns the options that the judges need.
 func (o Options) forChecks() check.Options {
 	return check.Options{Patience: o.Patience, Complete: o.Complete, Test: o.Test.Outcome, Text: o.Text, Groups: o.Groups,
-		System: o.System, SystemOf: o.SystemOf, Packs: o.Packs, ByWords: o.ByWords}
+		System: o.System, SystemOf: o.SystemOf, Packs: o.Packs, ByWords: o.ByWords, Failure: o.Test.Failure}
 }
 
 // Judge weighs every group and sums up. It leaves the report's inputs and notes
@@ -73,7 +73,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 					"pass the logs of a single cluster, and check which field is parsed as the node (see raftdiag events LOG)"))
 			return
 		}
-		t.Visit(names[i], func(lives []*timeline.Timeline) { groups[i] = combineGates(lives, o.forChecks()) })
+		t.Visit(names[i], func(lives []*timeline.Timeline) { groups[i] = judgeMessages(lives, o.forChecks()) })
 		if alone && i > 0 {
 			shortenHealthy(&groups[i])
 		}

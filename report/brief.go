@@ -75,6 +75,7 @@ const (
 // The sections of the screen.
 const (
 	headSection = iota
+	codeSection
 	tableSection
 	evidenceSection
 	noteSection
@@ -103,8 +104,14 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 		f.offer(min(rankCause+i*rankLines, rankLines), x, func(p *page) { p.subline(s, line, 3) })
 		f.offer(rankFirstNote, x, func(p *page) { p.subline(s, line, 0) })
 	}
+	if s.Code != nil {
+		f.offer(rankHeadline, f.add(codeSection, nil), func(p *page) { p.code(s.Code) })
+	}
 	tableRank := rankTable
-	if s.Label == screen.Unsafe {
+	switch {
+	case s.IsOfDeviation: // after the test's message
+		tableRank = rankLines
+	case s.Label == screen.Unsafe:
 		tableRank = rankRest
 	}
 	f.offer(tableRank, f.add(tableSection, nil), func(p *page) { p.writeCentre(s) })
@@ -138,7 +145,9 @@ func (f *fitter) addEvidence(s *screen.Screen) {
 		case i == 0 && s.Label == screen.Unknown: // the line is the answer
 			f.offer(rankFirstEvidence, part, draw(4))
 			f.offer(rankFirstEvidence, part, draw(0))
-		case s.Label == screen.Unsafe: // only all lines together prove a violation
+		case s.IsOfDeviation && i == 2: // the table says more than a third line
+			f.offer(rankWholeEvidence, part, draw(2))
+		case s.Label == screen.Unsafe || s.IsOfDeviation: // only all lines together prove a violation
 			f.offer(rankFirstEvidence, part, draw(2))
 			f.offer(rankWholeEvidence, part, draw(4))
 			f.offer(rankRest, part, draw(0))

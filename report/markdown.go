@@ -211,6 +211,11 @@ func (d *document) head(s *screen.Screen) {
 	for _, line := range s.Lines {
 		d.paragraph(styled(normal, line))
 	}
+	if c := s.Code; c != nil {
+		if d.paragraph(styled(strong, c.Place)); c.Source != "" {
+			d.addBlocks(codeBlock(Safe(c.Source)))
+		}
+	}
 	var rows [][]span
 	for _, h := range s.Hypotheses {
 		_, t := markTones(h.Mark)

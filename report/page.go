@@ -164,7 +164,7 @@ func newPage(o Options) *page {
 
 // Our own glyphs, and what stands for them without UTF-8.
 var asciiGlyphs = strings.NewReplacer(
-	"●", "o", "✓", "+", "✗", "X", "☠", "D", "◐", "~", "·", ".", "─", "-", "━", "=", "│", "|", "…", "...", "→", "->", "←", "<-", "–", "-", "\u00A0", " ")
+	"●", "o", "✓", "+", "✗", "X", "☠", "D", "◐", "~", "·", ".", "─", "-", "━", "=", "│", "|", "…", "...", "→", "->", "×", "x", "←", "<-", "–", "-", "\u00A0", " ")
 
 // displayText converts text to what this page can display.
 func (p *page) displayText(text string) string {

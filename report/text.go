@@ -54,9 +54,20 @@ func (p *page) head(s *screen.Screen) {
 	for _, line := range s.Lines {
 		p.subline(s, line, 0)
 	}
+	if s.Code != nil {
+		p.blank()
+		p.code(s.Code)
+	}
 	if s.Hypotheses != nil || s.Members != nil {
 		p.blank()
 		p.writeCentre(s)
+	}
+}
+
+func (p *page) code(c *screen.Code) {
+	p.wrap(indent, styled(strong, capText(c.Place)))
+	if c.Source != "" {
+		p.wrapToWidth([]span{styled(normal, "      ")}, p.measure, 2, styled(normal, capText(c.Source)))
 	}
 }
 

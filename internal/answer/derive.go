@@ -13,6 +13,13 @@ import (
 
 // derive makes a group's answer from its other fields.
 func (s *Source) derive(g *raftdiag.Group) raftdiag.Answer {
+	if g.Replay != nil {
+		return s.deriveReplayed(g)
+	}
+	return s.deriveFromFindings(g)
+}
+
+func (s *Source) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 	var a raftdiag.Answer
 	v, e := MainFinding(g)
 	switch {

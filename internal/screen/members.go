@@ -47,15 +47,19 @@ func (b *builder) members() *Table {
 		}
 		t.Rows = append(t.Rows, Member{m.Status, []string{m.Name, string(m.Status), cmp.Or(deref(m.Role), "-"), index, b.describeLastLine(&m)}})
 	}
+	t.dropEmptyColumns()
+	return t
+}
+
+func (t *Table) dropEmptyColumns() {
 	for i := len(t.Columns) - 1; i >= 2; i-- {
-		if !slices.ContainsFunc(t.Rows, func(m Member) bool { return !slices.Contains([]string{"-", "?", noLog}, m.Cells[i]) }) {
+		if !slices.ContainsFunc(t.Rows, func(m Member) bool { return !slices.Contains([]string{"", "-", "?", noLog}, m.Cells[i]) }) {
 			t.Columns = slices.Delete(t.Columns, i, i+1)
 			for k := range t.Rows {
 				t.Rows[k].Cells = slices.Delete(t.Rows[k].Cells, i, i+1)
 			}
 		}
 	}
-	return t
 }
 
 // interestOf ranks a member for a table that cannot list them all.

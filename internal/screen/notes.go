@@ -27,6 +27,7 @@ const (
 	FiguresNote  NoteKind = "Stored"
 	BugNote      NoteKind = "Known bug"
 	AlsoNote     NoteKind = "Also"
+	HintNote     NoteKind = "Hint"
 	MeaningNote  NoteKind = "Meaning"
 	RuleNote     NoteKind = "Raft rule"
 	ErrorNote    NoteKind = "Unrecognised error"
@@ -67,7 +68,11 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 	for _, bug := range a.Bugs {
 		add(true, BugNote, describeBug(bug))
 	}
-	add(true, AlsoNote, a.Also...)
+	others, otherKind := b.otherDeviations()
+	add(true, AlsoNote, slices.DeleteFunc(slices.Clone(a.Also), func(text string) bool { return slices.Contains(others, text) })...)
+	for _, text := range others {
+		add(slices.Contains(a.Also, text), otherKind, text)
+	}
 	for _, text := range a.Unknown {
 		add(text != answer.CommitsUnknown && (s.Hypotheses == nil || text != answer.SaySuspects(b.episode)), CaveatNote, text)
 	}

@@ -21,6 +21,10 @@ type Screen struct {
 	// Lines follow the headline: the cause, the time and the figures, the test or the group. Each is whole sentences.
 	Lines []string `json:"lines"`
 
+	// IsOfDeviation says that the answer is a broken rule of Raft. Code is its location, if the trace has one.
+	IsOfDeviation bool  `json:"-"`
+	Code          *Code `json:"code,omitempty"`
+
 	// At most one of these is set.
 	Hypotheses []Hypothesis `json:"hypotheses,omitempty"`
 	Members    *Table       `json:"members,omitempty"`
@@ -98,10 +102,11 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 		g = &raftdiag.Group{}
 	}
 	b := &builder{Source: source, Extent: source.Extent(), report: r, answer: a, group: g, episode: answer.FindIncident(a, g)}
-	s := &Screen{Label: LabelOf(a), More: []string{}}
-	if s.Hypotheses = b.hypotheses(); s.Hypotheses == nil {
-		s.Members = b.members()
+	if len(a.Deviations) > 0 {
+		b.deviation = answer.MainDeviation(g)
 	}
+	s := &Screen{Label: LabelOf(a), IsOfDeviation: b.deviation != nil, Code: b.code(), More: []string{}}
+	s.Hypotheses, s.Members = b.centre()
 	s.Headline, s.Lines = b.head(s)
 	s.EvidenceTitle, s.Evidence = b.evidence()
 	s.Notes, s.Details = b.notes(s)
@@ -121,10 +126,11 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 type builder struct {
 	*answer.Source
 	answer.Extent
-	report  *raftdiag.Report
-	answer  *raftdiag.Answer
-	group   *raftdiag.Group
-	episode *raftdiag.Episode // that the answer is about; may be nil
+	report    *raftdiag.Report
+	answer    *raftdiag.Answer
+	group     *raftdiag.Group
+	episode   *raftdiag.Episode   // that the answer is about; may be nil
+	deviation *raftdiag.Deviation // likewise
 }
 
 func deref[T any](p *T) (v T) {

@@ -1,0 +1,101 @@
+package hypotheses
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/gates"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/replay"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// replacedChecks look for what the rules of package replay decide. They never run on the trace of a hand-written Raft.
+var replacedChecks = []*gates.Check{
+	gates.StaleLogVote, gates.ForgottenVote, gates.CommittedTruncation, gates.TwoLeaders, gates.TwoLeadersHeard, gates.CommittedConflict,
+	gates.DoubleVote, gates.VoteAfterOwn, gates.OldTermCommit, gates.Regression, gates.NextBelowMatch, gates.BrokenLogRow,
+	gates.OwnMatchBehind, gates.LossAtRestart, gates.ForgottenTerm, gates.HardStateLost, gates.RetractedAccept, gates.NextZero,
+	gates.StaleMatch, gates.AppliedOutOfOrder, gates.NeedlessElection, gates.AppliedAgain, gates.OscillatingNext, gates.RejectBelowMatch,
+}
+
+func isNotReplaced(c *gates.Check) bool { return !slices.Contains(replacedChecks, c) }
+
+// isBeyondReplay selects the checks for impossible states that no rule covers.
+func isBeyondReplay(c *gates.Check) bool {
+	return c == gates.StrayMessage || c == gates.ReportedViolation
+}
+
+// judgeMessages judges all lives of a group by their messages and states.
+func judgeMessages(lives []*timeline.Timeline, o check.Options) raftdiag.Group {
+	switch {
+	case !replay.Applies(lives, o):
+		return combineGates(lives, o, func(*gates.Check) bool { return true }, func(*raftdiag.Group) {})
+	case o.Test.IsFinished():
+		return judgeTestTrace(lives, o)
+	}
+	// Outside a test, partitions and crashes are real. The five hypotheses find where writes stop, and replay finds why.
+	return combineGates(lives, o, isNotReplaced, func(g *raftdiag.Group) {
+		_, e := answer.MainFinding(g)
+		result := replay.Judge(lives, o, findOngoingPoint(e))
+		if addReplay(g, result); result.Failure != nil && e != nil {
+			e.Causes = putFirst(e.Causes, result.Failure.Causes)
+		}
+	})
+}
+
+// findOngoingPoint returns where writes stop at the end of the logs, or nil. e may be nil.
+func findOngoingPoint(e *raftdiag.Episode) *catalogue.Hypothesis {
+	for _, h := range catalogue.Points {
+		if e != nil && e.IsOngoing() && h.Name == cmp.Or(generic.Deref(e.FailurePoint), e.MemberPoint) {
+			return h
+		}
+	}
+	return nil
+}
+
+// judgeTestTrace judges a test, which injects faults on purpose. The checks that start from a stuck write would
+// find those faults, so they run only if the test failed and no deviation explains that.
+func judgeTestTrace(lives []*timeline.Timeline, o check.Options) raftdiag.Group {
+	result, selects := replay.Judge(lives, o, nil), isBeyondReplay
+	if o.Test == raftdiag.TestFailed && result.Failure == nil {
+		selects = isNotReplaced
+	}
+	return combineGates(lives, o, selects, func(g *raftdiag.Group) {
+		addReplay(g, result)
+		isBlocked := func(e raftdiag.Episode) bool { return e.IsOngoing() && e.Impact != raftdiag.NoImpact }
+		if i := slices.IndexFunc(g.Episodes, isBlocked); i >= 0 && !isOutsideRaft(g.Episodes[i]) {
+			g.Verdict = raftdiag.Undecided
+			g.Notes = append(g.Notes, raftdiag.Note{Name: answer.StalledAtEnd, Summary: g.Episodes[i].Summary, Evidence: []raftdiag.Quote{}})
+		}
+		if g.Episodes = orEmpty(generic.Filter(g.Episodes, isOutsideRaft)); result.Failure == nil {
+			return
+		}
+		if g.Episodes = slices.Insert(g.Episodes, 0, newEpisode(result.Failure)); result.Failure.State == check.Down {
+			g.Verdict = raftdiag.Fault
+		}
+	})
+}
+
+// isOutsideRaft reports whether an episode has a cause that neither a rule of the paper nor an injected fault accounts for,
+// such as an RPC that cannot be decoded.
+func isOutsideRaft(e raftdiag.Episode) bool {
+	if len(e.Causes) == 0 || !e.IsOngoing() || causes.Has(e.Causes[0].Name, causes.IsInjectable) {
+		return false
+	}
+	cause := e.Causes[0].Name
+	return findOngoingPoint(&e) == catalogue.NoDelivery || causes.Has(cause, causes.IsOfIdentity|causes.StopsNode) || cause == "waiter-not-notified"
+}
+
+func addReplay(g *raftdiag.Group, result *replay.Result) {
+	if slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Name == "duplicate-id" }) {
+		result.Failure = nil // the model has taken several processes for one node
+		return
+	}
+	g.Replay, g.IsInstrumented = &result.Replay, true
+	g.Violations = orEmpty(slices.Concat(result.Violations, g.Violations))
+}

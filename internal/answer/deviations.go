@@ -1,0 +1,158 @@
+package answer
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// StalledAtEnd names the note on a stall that ends a failed test, and that the test may have injected.
+const StalledAtEnd = "stalled-at-end"
+
+// mostOtherDeviations is how many deviations an answer words beside the main one.
+const mostOtherDeviations = 2
+
+// MainDeviation returns the deviation that a group's answer is about, or nil if there are only hints.
+func MainDeviation(g *raftdiag.Group) *raftdiag.Deviation {
+	if r := g.Replay; r != nil && len(r.Deviations) > 0 && (r.Deviations[0].Explains || r.Scene != nil) {
+		return &r.Deviations[0]
+	}
+	return nil
+}
+
+// deriveReplayed makes the answer for the trace of a hand-written Raft.
+func (s *Source) deriveReplayed(g *raftdiag.Group) (a raftdiag.Answer) {
+	others := g.Replay.Deviations
+	switch d := MainDeviation(g); {
+	case d != nil:
+		if a, others = s.ofDeviation(g, d), others[1:]; a.Unsafe && !d.Unsafe {
+			others = addViolation(&a, g, others)
+		}
+	case g.TestRun.Outcome == raftdiag.TestFailed && len(g.Episodes)+len(g.Violations) == 0:
+		a = ofUnexplainedFailure(g)
+	default:
+		a = s.deriveFromFindings(g)
+	}
+	a.Deviations = g.Replay.Deviations
+	for _, d := range others[:min(len(others), mostOtherDeviations)] {
+		a.Also = append(a.Also, SayDeviation(&d))
+	}
+	if untraced := g.Replay.Untraced; len(untraced) > 0 {
+		a.Unknown = append(a.Unknown, "The trace failed its self-check for "+phrase.List(untraced)+", so the rules that need that were skipped.")
+	}
+	if g.Replay.IsIncomplete && len(a.Deviations) > 0 {
+		a.Unknown = append(a.Unknown, "Lines are missing from the trace, which can look like a deviation.")
+	}
+	return a
+}
+
+// SayDeviation words a deviation in one sentence, with its location and its count.
+func SayDeviation(d *raftdiag.Deviation) string {
+	var facts []string
+	if d.Location != nil {
+		facts = append(facts, d.Location.String())
+	}
+	if d.Count > 1 {
+		facts = append(facts, phrase.Times(d.Count))
+	}
+	if len(facts) == 0 {
+		return d.Summary
+	}
+	return fmt.Sprintf("%s (%s).", strings.TrimSuffix(d.Summary, "."), strings.Join(facts, ", "))
+}
+
+func (s *Source) ofDeviation(g *raftdiag.Group, d *raftdiag.Deviation) raftdiag.Answer {
+	a := raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.NodeScope, Nodes: d.Nodes, Headline: d.Summary, Detail: sayRepeats(d)}
+	switch e := mainEpisode(g); {
+	case e == nil || !e.IsOngoing():
+	case !d.Explains:
+		if a.Also = []string{s.headlineOf(g, e)}; s.stateOf(g, e) == raftdiag.Down {
+			a.State = raftdiag.Down
+		}
+	case !g.TestRun.Outcome.IsFinished(): // the deviation is the reason for the hypothesis that fails
+		a = s.OfEpisode(g, e)
+		a.Because, a.Rule = d.Summary, ""
+	default:
+		e, a.Episode = &g.Episodes[0], new(0)
+		if point := cmp.Or(deref(e.FailurePoint), e.MemberPoint); point != "" {
+			a.FailurePoint = &point
+		}
+		if e.Impact != raftdiag.NoImpact {
+			a.State = raftdiag.Down
+		}
+		if e.Assumes != "" {
+			a.Unknown = []string{say("assumes", values{what: e.Assumes})}
+		}
+	}
+	a.Cause, a.CauseNodes, a.Certainty, a.Proof = d.Cause, d.Nodes, raftdiag.Proven, d.Proof
+	isAssumed := a.Episode != nil && g.Episodes[*a.Episode].Assumes != ""
+	if isAssumed || g.Replay.IsIncomplete && !d.Unsafe {
+		a.Certainty = raftdiag.Likely
+	}
+	a.Steps = []raftdiag.AnswerStep{{Says: d.NextStep}}
+	a.Unsafe = g.Verdict == raftdiag.Unsafe
+	if g.TestRun.Outcome == raftdiag.TestFailed && !d.Explains {
+		a.Unknown = append(a.Unknown, "The trace does not show that this is why the test failed.")
+	}
+	return a
+}
+
+func sayRepeats(d *raftdiag.Deviation) string {
+	switch {
+	case d.Earlier != "":
+		return "Earlier, " + Uncapitalize(d.Earlier, d.Nodes)
+	case d.Count > 1:
+		return fmt.Sprintf("Seen %s, on %s.", phrase.Times(d.Count), phrase.Nodes(d.Nodes))
+	}
+	return ""
+}
+
+// addViolation states why a run is unsafe, where the main deviation does not. It returns the deviations that are left to mention.
+func addViolation(a *raftdiag.Answer, g *raftdiag.Group, others []raftdiag.Deviation) []raftdiag.Deviation {
+	v, _ := MainFinding(g)
+	if v == nil {
+		return others
+	}
+	a.Detail, a.Proof = "Safety violation: "+v.Summary+".", slices.Clone(a.Proof)
+	for _, q := range v.Evidence {
+		if !slices.ContainsFunc(a.Proof, func(o raftdiag.Quote) bool { return o.Position() == q.Position() }) {
+			a.Proof = append(a.Proof, q)
+		}
+	}
+	if i := slices.IndexFunc(others, func(d raftdiag.Deviation) bool { return d.Unsafe }); i >= 0 {
+		return slices.Delete(slices.Clone(others), i, i+1)
+	}
+	return others
+}
+
+func ofUnexplainedFailure(g *raftdiag.Group) raftdiag.Answer {
+	a := raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Headline: "The trace shows no broken rule of Raft that explains the failure."}
+	step := "Check what the trace does not show: the state machine, the contents of commands and snapshots, and the test's own expectations."
+	if i := slices.IndexFunc(g.Notes, func(n raftdiag.Note) bool { return n.Name == StalledAtEnd }); i >= 0 {
+		a.Also = []string{"The trace ends in a stall that the test may have injected: " + g.Notes[i].Summary + "."}
+		step = "Check whether the test leaves a majority running and connected at that point. If it does, check the transport."
+	}
+	if g.TestRun.Failure == nil && g.TestRun.Name == "" {
+		step += " A panic shows only in the test's output, so pass that too."
+	}
+	if applied := findCommonApplied(g); applied > 0 {
+		a.Detail = fmt.Sprintf("All nodes applied the log up to index %d.", applied)
+	}
+	a.Steps = []raftdiag.AnswerStep{{Says: step}}
+	return a
+}
+
+// findCommonApplied returns the applied index if it is the same on all nodes, or 0.
+func findCommonApplied(g *raftdiag.Group) (applied uint64) {
+	for i, n := range g.Nodes {
+		if i > 0 && deref(n.Applied) != applied {
+			return 0
+		}
+		applied = deref(n.Applied)
+	}
+	return applied
+}

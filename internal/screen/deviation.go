@@ -1,0 +1,143 @@
+package screen
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/phrase"
+)
+
+// Code is the line of the user's program that a deviation points to.
+type Code struct {
+	Place  string `json:"place"`            // "raft.go:412, in advanceCommitIndex"
+	Source string `json:"source,omitempty"` // the text of the line
+}
+
+// code returns the location of the main deviation, or nil.
+func (b *builder) code() *Code {
+	if b.deviation == nil || b.deviation.Location == nil {
+		return nil
+	}
+	at := b.deviation.Location
+	c := &Code{Place: at.String(), Source: strings.TrimSpace(at.Source)}
+	if at.Function != "" {
+		c.Place += ", in " + at.Function
+	}
+	if len(at.Guards) > 0 {
+		c.Place += ", guarded by " + phrase.List(at.Guards)
+	}
+	return c
+}
+
+// otherDeviations words the deviations beside the main one. Without a main one they are only hints.
+func (b *builder) otherDeviations() (texts []string, kind NoteKind) {
+	for _, d := range b.answer.Deviations {
+		texts = append(texts, answer.SayDeviation(&d))
+	}
+	if b.deviation == nil {
+		return texts, HintNote
+	}
+	return texts[1:], AlsoNote
+}
+
+// centre returns the hypotheses or the table of nodes. Either may be nil.
+func (b *builder) centre() ([]Hypothesis, *Table) {
+	g, d := b.group, b.deviation
+	switch {
+	case d != nil && (g.TestRun.Outcome.IsFinished() || !d.Explains):
+		if b.answer.FailurePoint != nil && b.episode != nil && b.episode.Leader != nil {
+			return b.replayedHypotheses(), nil
+		}
+		return nil, sceneTable(g.Replay.Scene, d.Node)
+	case g.Replay != nil && g.TestRun.Outcome == raftdiag.TestFailed && b.answer.State == raftdiag.Open:
+		return nil, nil
+	}
+	if rows := b.hypotheses(); rows != nil {
+		return rows, nil
+	}
+	return nil, b.members()
+}
+
+// replayedHypotheses returns the rows as the replay has weighed them.
+func (b *builder) replayedHypotheses() (rows []Hypothesis) {
+	for _, st := range stages {
+		i := slices.IndexFunc(b.episode.Hypotheses, func(f raftdiag.Finding) bool { return f.Name == st.point })
+		if i < 0 {
+			continue
+		}
+		f := b.episode.Hypotheses[i]
+		row := Hypothesis{ID: st.id, Name: st.name, Mark: NotLogged, Counts: f.Summary}
+		switch {
+		case st.point == *b.answer.FailurePoint:
+			row.Mark = Failed
+		case st.id == "":
+			continue
+		case f.IsConsequence:
+			row.Mark = NotReached
+		case f.Verdict == raftdiag.RuledOut:
+			row.Mark = Passed
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// sceneTable lists the nodes at the moment of a deviation, the offender first. Nodes in the same state share a row.
+func sceneTable(scene *raftdiag.Scene, offender string) *Table {
+	if scene == nil || len(scene.Nodes) == 0 {
+		return nil
+	}
+	t := &Table{Columns: []string{"NODE", "ROLE", "TERM", "LOG", "COMMIT", ""}}
+	for _, n := range scene.Nodes {
+		cells := []string{n.Node, n.Role, fmt.Sprint(n.Term), describeLog(n.Log), fmt.Sprint(n.Commit), ""}
+		if n.CommitBefore != n.Commit {
+			cells[4] = fmt.Sprintf("%d → %d", n.CommitBefore, n.Commit)
+		}
+		if n.Injected != "" {
+			cells[5] = n.Injected + " by the test"
+		}
+		row := Member{raftdiag.MemberRunning, cells}
+		if n.Role == string(raftdiag.MemberStopped) {
+			row.Status = raftdiag.MemberStopped
+		}
+		alike := slices.IndexFunc(t.Rows, func(m Member) bool { return m.Cells[0] != offender && slices.Equal(m.Cells[1:], cells[1:]) })
+		switch {
+		case n.Node == offender:
+			t.Rows = slices.Insert(t.Rows, 0, row)
+		case alike >= 0:
+			t.Rows[alike].Cells[0] += " " + n.Node
+		default:
+			t.Rows = append(t.Rows, row)
+		}
+	}
+	t.dropEmptyColumns()
+	return t
+}
+
+// describeLog lists the terms of a log's last entries: "1 1 2", or "… 3×12 5" with the length of a long run.
+func describeLog(runs []raftdiag.EntryRange) string {
+	const longRun, widest = 4, 18
+	if runs == nil {
+		return "?"
+	}
+	text := ""
+	for _, run := range slices.Backward(runs) {
+		term, n := "?", run.Last-run.First+1
+		if run.Term != nil {
+			term = fmt.Sprint(*run.Term)
+		}
+		word := fmt.Sprintf("%s×%d ", term, n)
+		if n < longRun {
+			word = strings.Repeat(term+" ", int(n))
+		}
+		if text != "" && len(word+text) > widest {
+			return fmt.Sprintf("… %s(to %d)", text, runs[len(runs)-1].Last)
+		}
+		text = word + text
+	}
+	return cmp.Or(strings.TrimSpace(text), "empty")
+}
