@@ -70,6 +70,9 @@ func Build(in Input) *Model {
 		return b.m
 	}
 	b.m.Group = b.Group.Group
+	if r := b.Group.Replay; r != nil && r.Scene != nil && len(r.Deviations) > 0 {
+		b.m.Deviation = &Deviation{r.Deviations[0].Node, r.Deviations[0].Summary, r.Scene}
+	}
 	b.main = chief(b.Group, b.answer)
 	b.order()
 	b.nodes()

@@ -27,6 +27,8 @@ type Model struct {
 	// Proof has an element for each line of its evidence, in the same order.
 	Screen *screen.Screen `json:"screen"`
 
+	Deviation *Deviation `json:"deviation,omitempty"` // nil unless a replay has found one
+
 	Decide *Question `json:"decide"` // what would decide an open verdict; null if it is decided
 
 	Nodes    []Node       `json:"nodes"`    // in the order of the lanes
@@ -46,6 +48,13 @@ type Model struct {
 	Harmless   []Harmless `json:"harmless"`
 	Groups     []GroupRow `json:"groups"`
 	Notes      []string   `json:"notes"`
+}
+
+// A Deviation is the step at which a hand-written Raft broke a rule.
+type Deviation struct {
+	Node    string          `json:"node"` // empty for a panic
+	Summary string          `json:"summary"`
+	Scene   *raftdiag.Scene `json:"scene"`
 }
 
 // A Row is one labelled part of the answer.

@@ -1,3 +1,4 @@
+import { drawDeviation } from "./deviation";
 import { Diagram } from "./diagram";
 import { drawHistory } from "./history";
 import { load } from "./model";
@@ -18,6 +19,7 @@ async function start() {
   const button = document.getElementById("theme")!, dark = matchMedia("(prefers-color-scheme: dark)");
   let night = dark.matches;
   report(model, names);
+  drawDeviation(model.deviation);
   if (!model.nodes.length || model.end <= 0) { // the logs print no time
     const theme = (on: boolean) => { document.documentElement.dataset.theme = on ? "dark" : "light"; button.textContent = on ? "Light" : "Dark"; };
     const size = () => { drawWay(model, names); };
@@ -35,7 +37,8 @@ async function start() {
   theme(night);
   let reach: ReturnType<typeof drawReach> = null;
   const diagram = new Diagram(scene, at => reach?.(at), () => filters(diagram));
-  const size = () => { if (!drawWay(model, names)) reach = drawReach(model, names); diagram.resize(); };
+  // Links and roles at the end of a trace would contradict the table of nodes, which shows the moment of the deviation.
+  const size = () => { if (!drawWay(model, names) && !model.deviation) reach = drawReach(model, names); diagram.resize(); };
   evidence(model, names, diagram);
   drawHistory(model, names, diagram);
   size();

@@ -3,14 +3,14 @@
 export interface Model {
   version: number; start: number; end: number;
   screen: Screen | null; group: string; headline: string; cause: string; command: string;
-  nodes: Node[]; clock: number; culprits: number[]; episodes: Episode[]; history: HistoryRow[]; stuck: Stuck | null;
+  nodes: Node[]; clock: number; culprits: number[]; episodes: Episode[]; history: HistoryRow[]; stuck: Stuck | null; deviation?: Deviation;
   proof: Proof[]; troubles: Trouble[]; messages: Columns; entries: Entry[]; stages: Stage[];
   groups: { name: string; verdict: string; says: string; alike: number }[];
 }
 
 // These are the types of internal/screen.
 export interface Screen {
-  label: string; lines: string[] | null; hypotheses?: Hypothesis[]; members?: Members;
+  label: string; lines: string[] | null; code?: { place: string; source?: string }; hypotheses?: Hypothesis[]; members?: Members;
   evidence_title: string; evidence: { file: string; line: number; text: string; note?: string }[];
   notes: Note[]; details: Note[];
   next: Procedure | null; pointers: { procedure: number; text: string; destructive: boolean }[]; procedures: Procedure[];
@@ -29,6 +29,13 @@ export interface Node {
   roles: { from: number; to: number; role: "leader" | "candidate"; term: number; times: number }[];
   pause: [number, number] | null;
 }
+
+export interface Deviation { node: string; summary: string; scene: { nodes: SceneNode[] | null; steps: SceneStep[] | null } }
+export interface SceneNode {
+  node: string; role: string; term: number; commit: number; commit_before: number; injected?: string;
+  log?: { first: number; last: number; term: number | null }[];
+}
+export interface SceneStep { from: string; to?: string; label: string; at: { source: string; line: number }; rejection?: boolean; lost?: boolean; offending?: boolean }
 
 export interface Episode { from: number; to: number; main: boolean; open: boolean; impact: string; point: string; says: string }
 export interface HistoryRow { name: string; says: string; routine: boolean; count: number; last: number; days: { day: string; count: number }[]; nodes: string }

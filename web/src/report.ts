@@ -17,6 +17,10 @@ export function report(model: Model, names: Names) {
   $("headline").textContent = model.headline;
   if (!screen) return;
   $("lines").append(...(screen.lines ?? []).map(line => element("p", line)));
+  if (screen.code) {
+    const box = $("lines").appendChild(element("div", screen.code.place, "source"));
+    if (screen.code.source) box.append(element("code", screen.code.source));
+  }
   if (screen.hypotheses) $("status").append(hypotheses(screen.hypotheses));
   if (screen.members) $("status").append(members(screen.members));
   $("notes").append(...notes(screen.notes));

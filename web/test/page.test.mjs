@@ -133,3 +133,56 @@ test("what prints no time has its proof and no diagram", { skip }, async () => {
   assert.deepEqual(wrong, []);
   await page.close();
 });
+
+/** The trace of three nodes with 40 entries, whose new leader commits entry 41 alone. */
+function earlyCommit() {
+  const lines = [], seq = [0, 0, 0];
+  const add = (node, kind, fields) => lines.push(JSON.stringify({ time: new Date(18e11 + lines.length).toISOString(), node, kind, ...fields, seq: ++seq[node] }));
+  const exchange = (peer, request, response, between) => {
+    const out = { from: 1, to: peer, term: 2, ...request }, back = { from: peer, to: 1, term: 2, reject: false, ...response };
+    add(1, "sent", out);
+    add(peer, "received", out);
+    between?.();
+    add(peer, "sent", back);
+    add(1, "received", back);
+  };
+  for (const node of [0, 1, 2]) {
+    add(node, "boot", { term: 1, vote: 0, last: 40, config: { voters: [0, 1, 2] }, tracer: "rafttrace" });
+    add(node, "appended", { term: 1, index: 40, last: 40 });
+  }
+  add(1, "hardstate", { term: 2, vote: 1 });
+  const append = { type: "MsgApp", log_term: 1, index: 40, entries: 0, commit: 0 };
+  for (const peer of [0, 2]) exchange(peer, { type: "MsgVote", log_term: 1, index: 40 }, { type: "MsgVoteResp" }, () => add(peer, "hardstate", { term: 2, vote: 1 }));
+  for (const peer of [0, 2]) exchange(peer, append, { type: "MsgAppResp", index: 40 });
+  add(1, "proposed", { term: 2, index: 41 });
+  add(1, "appended", { term: 2, index: 41, last: 41 });
+  add(1, "sent", { ...append, from: 1, to: 0, term: 2, entries: 1 });
+  add(1, "entry", { term: 2, index: 41, at: "raft.go:4", func: "commit" });
+  for (const node of [0, 1, 2]) add(node, "stop");
+  return lines.join("\n") + "\n";
+}
+
+test("a deviation: its source line, the messages around it and the logs", { skip }, async () => {
+  const source = "index = n // </script><b>";
+  writeFileSync(join(folder, "go.mod"), "module kv\n");
+  writeFileSync(join(folder, "raft.go"), `package kv\n\nfunc commit() {\n\t${source}\n}\n`);
+  writeFileSync(join(folder, "trace.log"), earlyCommit());
+  execFileSync(program, ["analyze", "--fail-on", "never", "--test-outcome", "failed", "-o", "html=deviation.html", "trace.log"], { cwd: folder });
+  const { page, wrong } = await open(pathToFileURL(join(folder, "deviation.html")).href, 1440, "dark");
+  assert.equal(await page.locator(".source code").textContent(), source);
+  assert.equal(await page.locator(".step .arrow").count(), 9);
+  assert.match(await page.locator(".step.lost").textContent(), /AppendEntries term=2 prev=40\/1 entries=1/);
+  assert.match(await page.locator(".step.offending").textContent(), /commitIndex = 41Leader 1 committed entry 41/);
+  assert.deepEqual(await page.locator(".logs tr:first-child th").allTextContents(), ["index", "1–39", "40", "41"]);
+  assert.deepEqual(await page.locator(".logs td:last-child").allTextContents(), ["", "2", ""]);
+  assert.equal(await page.locator(".logs .offending td.changed").last().textContent(), "2");
+  for (const width of [1440, 820, 390]) {
+    await page.setViewportSize({ width, height: 900 });
+    await page.evaluate(() => new Promise(drawn => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+    const arrow = await page.locator(".lost .arrow.back").boundingBox(), lane = await page.locator(".names b").first().boundingBox();
+    assert.ok(Math.abs(arrow.x - lane.x - lane.width / 2) < 2 && Math.abs(arrow.width - lane.width) < 2, `the arrow from node 1 to 0 at ${width} pixels`);
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `sideways scroll at ${width} pixels`);
+  }
+  assert.deepEqual(wrong, []);
+  await page.close();
+});
