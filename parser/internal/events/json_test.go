@@ -311,3 +311,12 @@ func TestForeignTraceKeys(t *testing.T) {
 		}
 	}
 }
+
+func TestRespelledInVirtualTime(t *testing.T) {
+	var e raftdiag.Event
+	line := `{"time":"2000-01-01T00:00:00.350000Z","node":"0","kind":"role","role":"leader","seq":3,"at":"raft.go:2"}`
+	want := `{"time":"2000-01-01T00:00:00.35Z","node":"0","kind":"role","role":"Leader","seq":3,"at":"raft.go:2"}`
+	if ok := newReader().readRespelledEvent([]byte(line), &e); !ok || string(e.AppendJSON(nil)) != want {
+		t.Errorf("%t, %s", ok, e.AppendJSON(nil))
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"math"
 	"strconv"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"github.com/tidwall/gjson"
@@ -121,6 +122,9 @@ func (p *Reader) plainValue(key string, v *gjson.Result) (value json.RawMessage,
 	case asTime:
 		if text == "" {
 			return json.RawMessage("null"), true
+		}
+		if json.Unmarshal(raw, new(time.Time)) == nil { // even if no log has such a year, as under testing/synctest
+			return raw, true
 		}
 		f, ok := p.Clock.Find([]byte(text), 0)
 		if !ok || f.Guess != stamp.Exact || f.From != 0 || f.To != len(text) {
